@@ -2,27 +2,27 @@
 //!
 //! sled keeps its page table in memory and leaves the segments of its file partially filled, so a row that stays there takes about four
 //! times its size on disk. Most rows are not changed again soon after they were written. When the current trees have grown, they are
-//! therefore frozen, and merged with the sorted file into the next one.
+//! therefore frozen, and merged with all sorted files into the next base file.
 
 use std::cmp::Ordering;
 use std::ops::Bound;
-use std::path::{Path, PathBuf};
 
 use crate::fault::Fault;
-use crate::fs::{io_fault, remove_if_exists, sync_dir};
+use crate::files::Numbered;
 use crate::sorted::{Block, Writer};
 use crate::tree::Current;
 
-/// What a step reads of the frozen trees, or writes: some milliseconds of work.
+/// What a step reads of the frozen trees and added files, or writes: some milliseconds of work.
 const STEP_BYTES: usize = 512 << 10;
 
 /// A merge in progress.
 #[derive(Debug)]
 pub(crate) struct Compaction {
     number: u64,
-    path: PathBuf,
+    /// The added files that are merged: those that the state had when this began.
+    pub(crate) added: Vec<Numbered>,
     writer: Writer,
-    /// Where the unread rows of the frozen trees begin.
+    /// Where the unread rows of the frozen trees and added files begin.
     from: Bound<Vec<u8>>,
     /// The next block of the present file, and what is left of the one before: its next row.
     block: usize,
@@ -31,14 +31,15 @@ pub(crate) struct Compaction {
 
 impl Compaction {
     pub(crate) fn begin(current: &Current) -> Result<Self, Fault> {
-        let (number, path) = current.next_file();
-        let writer = Writer::create(&path)?;
-        Ok(Self { number, path, writer, from: Bound::Unbounded, block: 0, rest: None })
+        let (number, writer) = current.files.create_base()?;
+        let added = current.files.added().to_vec();
+        Ok(Self { number, added, writer, from: Bound::Unbounded, block: 0, rest: None })
     }
 
     /// Merges some rows. Returns whether all are merged.
     pub(crate) fn step(&mut self, current: &Current) -> Result<bool, Fault> {
-        let (changes, are_last) = current.frozen_rows(self.from.as_ref().map(Vec::as_slice), STEP_BYTES)?;
+        let (changes, are_last) =
+            current.rows_to_merge(&self.added, self.from.as_ref().map(Vec::as_slice), STEP_BYTES)?;
         let mut changes = changes.into_iter().peekable();
         let end = self.writer.written() + STEP_BYTES as u64;
         while self.writer.written() < end && (are_last || changes.peek().is_some()) {
@@ -80,7 +81,8 @@ impl Compaction {
     /// Continues with the next block of the present file, unless `change` comes first. Returns whether the block was copied, because it has no
     /// changes.
     fn copy_or_read(&mut self, current: &Current, change: Option<&[u8]>) -> Result<bool, Fault> {
-        let Some((file, first)) = current.sorted().and_then(|file| Some((file, file.first_key(self.block)?)))
+        let Some((file, first)) =
+            current.files.base().and_then(|(_, file)| Some((file, file.first_key(self.block)?)))
         else {
             return Ok(false);
         };
@@ -100,21 +102,14 @@ impl Compaction {
         Ok(is_unchanged)
     }
 
-    /// Completes the file when all rows are merged, and returns its number. It is on disk then.
-    pub(crate) fn finish(self) -> Result<u64, Fault> {
-        let dir = self.path.parent().unwrap_or(&self.path);
-        let synced = || sync_dir(dir).map_err(|error| io_fault(dir, &error));
-        self.writer.finish().and_then(|()| synced()).inspect_err(|_| discard(&self.path))?;
-        Ok(self.number)
+    /// Completes the file when all rows are merged. Returns its number when it is on disk, and the added files that it contains.
+    pub(crate) fn finish(self) -> Result<(u64, Vec<Numbered>), Fault> {
+        self.writer.finish()?;
+        Ok((self.number, self.added))
     }
 
-    /// Gives up, and removes the incomplete file: the disk may be full.
+    /// Gives up, and removes the incomplete file.
     pub(crate) fn discard(self) {
-        discard(&self.path);
+        self.writer.discard();
     }
-}
-
-fn discard(path: &Path) {
-    // Otherwise the next compaction or opening removes it.
-    let _ = remove_if_exists(path);
 }

@@ -5,7 +5,8 @@
 //! - block 0, the head: `crc32 of the rest u32 | magic 8 | number of the flush u64 | length of the rows u64 | crc32 of
 //!   the rows u32`;
 //! - block 1, the end: `crc32 of the number u32 | number u64` when the flush is completed, else zeroes. Not synced;
-//! - from block 2 on, the rows: `key length u32 | key | value length u32, or u32::MAX for a removed row | value`.
+//! - from block 2 on, the rows: `key length u32 | key | value length u32, or u32::MAX for a removed row | value`. If the flush
+//!   has added a file, the magic is another, and the number of the file (u64) comes before the rows.
 //!
 //! All little-endian.
 
@@ -15,10 +16,11 @@ use std::path::{Path, PathBuf};
 
 use crate::fault::Fault;
 use crate::fs::{io_fault, sync_dir};
-use crate::overlay::Changes;
+use crate::overlay::{Change, Changes};
 
 const JOURNAL_FILE: &str = "journal";
 const MAGIC: &[u8; 8] = b"aubjour2";
+const MAGIC_WITH_FILE: &[u8; 8] = b"aubjour3";
 const BLOCK_BYTES: usize = 4096;
 const HEAD_BYTES: usize = 32;
 const ROWS_AT: usize = 2 * BLOCK_BYTES;
@@ -33,13 +35,22 @@ pub(crate) struct Journal {
     path: PathBuf,
 }
 
+/// What a flush writes.
+#[derive(Debug, PartialEq, Eq)]
+pub(crate) struct Flush {
+    /// The changes of the trees.
+    pub(crate) changes: Changes,
+    /// The number of the added file with its other rows. The file was on disk before the journal.
+    pub(crate) file: Option<u64>,
+}
+
 /// What a journal contains.
 #[derive(Debug, PartialEq, Eq)]
 pub(crate) enum Content {
     /// No flush was written.
     Nothing,
     /// The changes of a flush.
-    Flush(u64, Changes),
+    Flush(u64, Flush),
     /// The changes of this flush are in the tree, which was synced.
     Completed(u64),
     /// The changes of a flush cannot be read, because their writing was interrupted, or because they were damaged
@@ -62,8 +73,8 @@ impl Journal {
     }
 
     /// Writes and syncs the changes of flush `number`, overwriting those of an earlier one.
-    pub(crate) fn write(&self, number: u64, changes: &Changes) -> Result<(), Fault> {
-        let bytes = encode(number, changes)?;
+    pub(crate) fn write(&self, number: u64, changes: &[Change<'_>], file: Option<u64>) -> Result<(), Fault> {
+        let bytes = encode(number, changes, file)?;
         let written = (|| {
             if self.file.metadata()?.len() > RETAINED_BYTES.max(bytes.len() as u64) {
                 self.file.set_len(RETAINED_BYTES)?;
@@ -101,7 +112,8 @@ impl Journal {
         if head.iter().all(|byte| *byte == 0) {
             return Ok(Content::Nothing);
         }
-        if crc32fast::hash(&head[4..]).to_le_bytes() != head[..4] || head[4..12] != *MAGIC {
+        let has_file = head[4..12] == *MAGIC_WITH_FILE;
+        if crc32fast::hash(&head[4..]).to_le_bytes() != head[..4] || !(has_file || head[4..12] == *MAGIC) {
             return Ok(Content::Unreadable(None));
         }
         let (number, length) = (field(&head[12..20]), field(&head[20..28]));
@@ -117,15 +129,18 @@ impl Journal {
         if crc32fast::hash(&rows).to_le_bytes() != head[28..] {
             return unreadable;
         }
-        Ok(decode(&rows).map_or(Content::Unreadable(Some(number)), |changes| Content::Flush(number, changes)))
+        Ok(decode(&rows, has_file)
+            .map_or(Content::Unreadable(Some(number)), |flush| Content::Flush(number, flush)))
     }
 }
 
-fn encode(number: u64, changes: &Changes) -> Result<Vec<u8>, Fault> {
+fn encode(number: u64, changes: &[Change<'_>], file: Option<u64>) -> Result<Vec<u8>, Fault> {
     let rows_bytes: usize =
         changes.iter().map(|(key, value)| 8 + key.len() + value.as_ref().map_or(0, Vec::len)).sum();
+    let rows_bytes = rows_bytes + file.map_or(0, |_| 8);
     let mut bytes = Vec::with_capacity(ROWS_AT + rows_bytes);
     bytes.resize(ROWS_AT, 0);
+    bytes.extend(file.into_iter().flat_map(u64::to_le_bytes));
     let length = |bytes: &[u8]| {
         u32::try_from(bytes.len())
             .ok()
@@ -144,7 +159,7 @@ fn encode(number: u64, changes: &Changes) -> Result<Vec<u8>, Fault> {
         }
     }
     let sum = crc32fast::hash(&bytes[ROWS_AT..]);
-    bytes[4..12].copy_from_slice(MAGIC);
+    bytes[4..12].copy_from_slice(if file.is_some() { MAGIC_WITH_FILE } else { MAGIC });
     bytes[12..20].copy_from_slice(&number.to_le_bytes());
     bytes[20..28].copy_from_slice(&(rows_bytes as u64).to_le_bytes());
     bytes[28..HEAD_BYTES].copy_from_slice(&sum.to_le_bytes());
@@ -153,7 +168,7 @@ fn encode(number: u64, changes: &Changes) -> Result<Vec<u8>, Fault> {
     Ok(bytes)
 }
 
-fn decode(mut rows: &[u8]) -> Option<Changes> {
+fn decode(mut rows: &[u8], has_file: bool) -> Option<Flush> {
     fn length(rows: &mut &[u8]) -> Option<u32> {
         let (length, rest) = rows.split_first_chunk::<4>()?;
         *rows = rest;
@@ -164,6 +179,7 @@ fn decode(mut rows: &[u8]) -> Option<Changes> {
         *rows = rest;
         Some(field.to_vec())
     }
+    let file = if has_file { Some(u64::from_le_bytes(field(&mut rows, 8)?.try_into().ok()?)) } else { None };
     let mut changes = Changes::new();
     while !rows.is_empty() {
         let key = length(&mut rows)?;
@@ -174,16 +190,21 @@ fn decode(mut rows: &[u8]) -> Option<Changes> {
         };
         changes.insert(key, value);
     }
-    Some(changes)
+    Some(Flush { changes, file })
 }
 
 #[cfg(test)]
 mod tests {
     use super::*;
 
-    fn changes(count: u32) -> Changes {
+    fn flush(count: u32) -> Flush {
         let value = |n: u32| (!n.is_multiple_of(3)).then(|| vec![n as u8; (n as usize * 7) % 900]);
-        (0..count).map(|n| (n.to_be_bytes().to_vec(), value(n))).collect()
+        let changes = (0..count).map(|n| (n.to_be_bytes().to_vec(), value(n))).collect();
+        Flush { changes, file: (count <= 10).then_some(u64::from(count) + 1) }
+    }
+
+    fn write(journal: &Journal, number: u64, flush: &Flush) {
+        journal.write(number, &Vec::from_iter(&flush.changes), flush.file).unwrap();
     }
 
     #[test]
@@ -192,12 +213,12 @@ mod tests {
         let journal = Journal::open(dir.path()).unwrap();
         assert_eq!(journal.read().unwrap(), Content::Nothing);
         for (number, count) in [(1, 3000), (2, 10), (3, 0), (4, 500)] {
-            journal.write(number, &changes(count)).unwrap();
+            write(&journal, number, &flush(count));
             let again = Journal::open(dir.path()).unwrap();
-            assert_eq!(again.read().unwrap(), Content::Flush(number, changes(count)));
+            assert_eq!(again.read().unwrap(), Content::Flush(number, flush(count)));
         }
         let complete = std::fs::read(dir.path().join(JOURNAL_FILE)).unwrap();
-        let length = encode(4, &changes(500)).unwrap().len();
+        let length = encode(4, &Vec::from_iter(&flush(500).changes), None).unwrap().len();
         let places = [(0, None), (9, None), (15, None), (24, None), (31, None)];
         for (at, number) in
             places.into_iter().chain([ROWS_AT, length / 2, length - 1].map(|at| (at, Some(4))))
@@ -213,19 +234,20 @@ mod tests {
         let journal = Journal::open(dir.path()).unwrap();
         journal.complete(4).unwrap();
         assert_eq!(journal.read().unwrap(), Content::Completed(4));
-        journal.write(5, &changes(7)).unwrap();
-        assert_eq!(journal.read().unwrap(), Content::Flush(5, changes(7)));
+        write(&journal, 5, &flush(7));
+        assert_eq!(journal.read().unwrap(), Content::Flush(5, flush(7)));
     }
 
     #[test]
     fn the_file_shrinks_after_a_large_flush() {
         let dir = tempfile::tempdir().unwrap();
         let journal = Journal::open(dir.path()).unwrap();
-        let large = Changes::from([(vec![1], Some(vec![7; 3 * RETAINED_BYTES as usize]))]);
-        journal.write(1, &large).unwrap();
+        let changes = Changes::from([(vec![1], Some(vec![7; 3 * RETAINED_BYTES as usize]))]);
+        let large = Flush { changes, file: None };
+        write(&journal, 1, &large);
         assert_eq!(journal.read().unwrap(), Content::Flush(1, large));
-        journal.write(2, &changes(5)).unwrap();
-        assert_eq!(journal.read().unwrap(), Content::Flush(2, changes(5)));
+        write(&journal, 2, &flush(5));
+        assert_eq!(journal.read().unwrap(), Content::Flush(2, flush(5)));
         assert!(journal.file.metadata().unwrap().len() <= RETAINED_BYTES);
     }
 }

@@ -46,6 +46,40 @@ impl<T: Keyed, I: Iterator<Item = T>, J: Iterator<Item = T>> Iterator for Layers
     }
 }
 
+/// Merges sorted sources of which no two have the same key.
+pub(crate) struct Union<I: Iterator> {
+    sources: Vec<I>,
+    /// The next item of each source that has one, with the position of the source. The last comes first.
+    heads: Vec<(I::Item, usize)>,
+    reverse: bool,
+}
+
+impl<I: Iterator<Item: Keyed>> Union<I> {
+    /// The sources are in ascending order, or descending if `reverse`.
+    pub(crate) fn new(sources: impl Iterator<Item = I>, reverse: bool) -> Self {
+        let mut union = Self { sources: sources.collect(), heads: Vec::new(), reverse };
+        (0..union.sources.len()).for_each(|source| union.advance(source));
+        union
+    }
+
+    fn advance(&mut self, source: usize) {
+        if let Some(item) = self.sources[source].next() {
+            let at = self.heads.partition_point(|(head, _)| order(&item, head, self.reverse).is_lt());
+            self.heads.insert(at, (item, source));
+        }
+    }
+}
+
+impl<I: Iterator<Item: Keyed>> Iterator for Union<I> {
+    type Item = I::Item;
+
+    fn next(&mut self) -> Option<I::Item> {
+        let (item, source) = self.heads.pop()?;
+        self.advance(source);
+        Some(item)
+    }
+}
+
 /// Which of two comes first.
 pub(crate) fn order(one: &impl Keyed, other: &impl Keyed, reverse: bool) -> Ordering {
     match (one.key(), other.key()) {

@@ -5,6 +5,7 @@
 
 use std::cmp::Ordering;
 use std::collections::BTreeMap;
+use std::collections::btree_map::Entry;
 use std::ops::Bound;
 use std::sync::Arc;
 
@@ -31,14 +32,13 @@ impl Overlay {
     pub(crate) fn commit(&mut self, batch: Batch) {
         for (key, value) in batch.rows {
             let new = value.as_ref().map_or(0, Vec::len);
-            match self.active.get_mut(&key) {
-                Some(known) => {
-                    self.bytes = self.bytes + new - known.as_ref().map_or(0, Vec::len);
-                    *known = value;
+            match self.active.entry(key) {
+                Entry::Occupied(mut known) => {
+                    self.bytes = self.bytes + new - known.insert(value).map_or(0, |old| old.len());
                 }
-                None => {
-                    self.bytes += key.len() + new + ROW_OVERHEAD_BYTES;
-                    self.active.insert(key, value);
+                Entry::Vacant(unknown) => {
+                    self.bytes += unknown.key().len() + new + ROW_OVERHEAD_BYTES;
+                    unknown.insert(value);
                 }
             }
         }
@@ -104,7 +104,8 @@ pub(crate) enum Found<R> {
     Stored(R),
 }
 
-type Change<'a> = (&'a Vec<u8>, &'a Option<Vec<u8>>);
+/// One of [`Changes`].
+pub(crate) type Change<'a> = (&'a Vec<u8>, &'a Option<Vec<u8>>);
 
 impl Keyed for Change<'_> {
     fn key(&self) -> Option<&[u8]> {

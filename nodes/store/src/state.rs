@@ -97,8 +97,9 @@ pub trait State: Send + Sync + 'static {
         Ok(())
     }
 
-    /// Carries out some milliseconds of the work that keeps the state small on disk, if there is any to do, and returns whether more is left.
-    /// Operations continue meanwhile. To be called after flushes.
+    /// Carries out a step of the work that keeps the state small on disk, if there is any to do, and returns whether more is left.
+    /// Operations continue meanwhile. To be called after flushes. From the first call on, large flushes write files that later calls
+    /// merge.
     ///
     /// # Errors
     /// If the disk fails or is full, or stored data is damaged. The state can be used further, unless [`State::health`] tells otherwise.

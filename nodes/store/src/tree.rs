@@ -2,9 +2,9 @@
 //!
 //! Rows are in three layers. Each hides the rows with the same keys in those below:
 //! - the current trees, to which flushes write (see [`crate::large`]);
-//! - the frozen trees, if there are any: they were current before, and are being merged into the next sorted file
+//! - the frozen trees, if there are any: they were current before, and are being merged into the next base file
 //!   (see [`crate::compaction`]);
-//! - the sorted file, if there is one (see [`crate::sorted`]).
+//! - the sorted files (see [`crate::files`]).
 //!
 //! Frozen trees are in a database of their own, which is removed afterwards: sled's file hardly shrinks when its rows are removed, and
 //! opening it takes longer the more of its pages are free. Directories of databases: `tree`, `tree.1`, `tree.2` and so on. The one with the
@@ -14,9 +14,9 @@
 //! state.
 //!
 //! The default tree has two rows. `state` changes atomically: which pair is current (1 byte), the number of the last
-//! flush that was begun, and of the last that is complete; then, if there are frozen trees or a sorted file: the number of the frozen
-//! trees' database and 1, or 0 for none, and the number of the file, or 0 for none (8 bytes each, little-endian). `size` is the approximate
-//! size of the rows in the current trees (8 bytes).
+//! flush that was begun, and of the last that is complete; then, if there are frozen trees or sorted files: the number of the frozen
+//! trees' database and 1, or 0 for none, the number of the base file, or 0 for none, and those of the added files (8 bytes each,
+//! little-endian). `size` is the approximate size of the rows in the current trees (8 bytes).
 
 use std::ops::Bound;
 use std::path::{Path, PathBuf};
@@ -26,19 +26,19 @@ use std::sync::atomic::{AtomicI64, Ordering};
 use crate::batch::Row;
 use crate::engine::{self, Engine};
 use crate::fault::Fault;
+use crate::files::{self, Files, Numbered};
 use crate::fs::{io_fault, remove_if_exists};
 use crate::gaps::Gaps;
 use crate::large::{Rows, Stored, checksum, decode, is_removed};
 use crate::layers::{Keyed, Layers};
 use crate::memory::is_empty;
-use crate::overlay::Changes;
-use crate::sorted::{RowOfBlock, SortedFile};
+use crate::overlay::{Change, Changes};
+use crate::row_cache::RowCache;
+use crate::sorted::RowOfBlock;
 
 const STATE: &[u8] = b"state";
 const SIZE: &[u8] = b"size";
 const TREES: [[&[u8]; 2]; 2] = [[b"a", b"a.parts"], [b"b", b"b.parts"]];
-/// Names of sorted files: this, and the number.
-const FILE_PREFIX: &str = "sorted.";
 
 /// What a state has on disk.
 #[derive(Debug, Clone)]
@@ -49,8 +49,9 @@ pub(crate) struct Current {
     /// Approximate size of the rows in `trees`.
     bytes: Arc<AtomicI64>,
     frozen: Option<Frozen>,
-    sorted: Option<(u64, Arc<SortedFile>)>,
+    pub(crate) files: Files,
     gaps: Arc<Gaps>,
+    cache: Arc<RowCache>,
 }
 
 #[derive(Debug, Clone)]
@@ -73,8 +74,9 @@ struct Record {
     flushes: Flushes,
     /// The number of the database.
     frozen: Option<u64>,
-    /// The number of the file.
-    sorted: Option<u64>,
+    /// The numbers of the files.
+    base: Option<u64>,
+    added: Vec<u64>,
 }
 
 /// A row as it is stored.
@@ -99,12 +101,20 @@ impl Keyed for StoredRow {
 }
 
 /// A key, and its value, or `None` if the row is removed.
-type Change = (Vec<u8>, Option<Vec<u8>>);
+type OwnedChange = (Vec<u8>, Option<Vec<u8>>);
+
+/// The changes of a flush, by whether the state has their keys. Removals of rows that it does not have are in neither.
+#[derive(Default)]
+pub(crate) struct Divided<'a> {
+    pub(crate) known: Vec<Change<'a>>,
+    pub(crate) new: Vec<Change<'a>>,
+}
+
 impl StoredRow {
-    /// Whether the value is stored in parts, which are not read yet.
-    pub(crate) fn has_parts(&self) -> bool {
+    /// Whether it is the mark of a removed row.
+    fn is_mark(&self) -> bool {
         match self {
-            Self::Tree { key, value, .. } => matches!(decode(key, value), Some(Stored::Parts(..))),
+            Self::Tree { key, value, .. } => is_removed(key, value),
             Self::File(_) => false,
         }
     }
@@ -113,7 +123,7 @@ impl StoredRow {
 type StoredRows<'a> = Box<dyn Iterator<Item = Result<StoredRow, ReadError>> + 'a>;
 
 impl Current {
-    /// Opens the state in `path`. Removes rows that were staged before a crash, and databases and files that are not part of the state.
+    /// Opens the state in `path`. Removes rows that were staged before a crash.
     pub(crate) fn open(path: &Path, cache_bytes: u64) -> Result<(Self, Flushes), Fault> {
         let engine = Arc::new(Engine::open(path, cache_bytes)?);
         let record = Record::read(&engine)?;
@@ -123,7 +133,7 @@ impl Current {
             let trees = open_trees(&engine, Record::read(&engine)?.which)?;
             Ok(Frozen { engine, trees })
         });
-        let sorted = record.sorted.map(|number| open_file(path, number)).transpose()?;
+        let files = Files::open(path, record.base, &record.added)?;
         let trees = open_trees(&engine, record.which)?;
         let size = engine.run(|db| db.get(SIZE))?;
         let size = match size.and_then(|size| Some(i64::from_le_bytes(size.as_ref().try_into().ok()?))) {
@@ -133,8 +143,8 @@ impl Current {
         };
         let bytes = Arc::new(AtomicI64::new(size));
         let (frozen, gaps) = (frozen.transpose()?, Arc::default());
-        let current = Self { engine, which: record.which, trees, bytes, frozen, sorted, gaps };
-        current.remove_others()?;
+        let current =
+            Self { engine, which: record.which, trees, bytes, frozen, files, gaps, cache: Arc::default() };
         Ok((current, record.flushes))
     }
 
@@ -142,7 +152,16 @@ impl Current {
     pub(crate) fn other(&self, bytes: i64) -> Result<Self, Fault> {
         let (engine, which) = (Arc::clone(&self.engine), 1 - self.which);
         let (trees, bytes) = (open_trees(&engine, which)?, Arc::new(AtomicI64::new(bytes)));
-        Ok(Self { engine, which, trees, bytes, frozen: None, sorted: None, gaps: Arc::default() })
+        Ok(Self {
+            engine,
+            which,
+            trees,
+            bytes,
+            frozen: None,
+            files: self.files.emptied(),
+            gaps: Arc::default(),
+            cache: Arc::default(),
+        })
     }
 
     /// Empties the trees that are not in use, and returns them.
@@ -165,10 +184,6 @@ impl Current {
         self.frozen.is_some()
     }
 
-    pub(crate) fn sorted(&self) -> Option<&Arc<SortedFile>> {
-        self.sorted.as_ref().map(|(_, file)| file)
-    }
-
     fn engines(&self) -> impl Iterator<Item = &Arc<Engine>> {
         std::iter::once(&self.engine).chain(self.frozen.iter().map(|frozen| &frozen.engine))
     }
@@ -184,18 +199,14 @@ impl Current {
 
     /// Size on disk, in bytes.
     pub(crate) fn size(&self) -> Result<u64, Fault> {
-        let older = self.sorted().map_or(0, |file| file.size());
-        self.engines().try_fold(older, |size, engine| Ok(size + engine.run(sled::Db::size_on_disk)?))
+        self.engines()
+            .try_fold(self.files.size(), |size, engine| Ok(size + engine.run(sled::Db::size_on_disk)?))
     }
 
     /// Freezes the current trees, and makes those of a new database current. `flush` is the last one.
     pub(crate) fn freeze(&self, flush: u64, cache_bytes: u64) -> Result<Self, Fault> {
-        let record = Record {
-            which: 0,
-            flushes: Flushes { begun: flush, completed: flush },
-            frozen: Some(self.engine.number()),
-            sorted: self.sorted.as_ref().map(|(number, _)| *number),
-        };
+        let flushes = Flushes { begun: flush, completed: flush };
+        let record = Record { which: 0, frozen: Some(self.engine.number()), ..self.to_record(flushes) };
         let rows = [(STATE, record.encode()), (SIZE, 0_i64.to_le_bytes().to_vec())];
         let (engine, trees) = self.engine.create_next(&rows, cache_bytes, |engine| {
             let trees = open_trees(&engine, 0)?;
@@ -205,33 +216,29 @@ impl Current {
         Ok(Self { engine, which: 0, trees, bytes: Arc::default(), frozen, ..self.clone() })
     }
 
-    /// The number of the next sorted file, and its path.
-    pub(crate) fn next_file(&self) -> (u64, PathBuf) {
-        let number = self.sorted.as_ref().map_or(0, |(number, _)| *number) + 1;
-        (number, path_of(self.engine.path(), number))
+    /// With other files, which are not recorded yet.
+    pub(crate) fn with_files(&self, files: Files) -> Self {
+        Self { files, ..self.clone() }
     }
 
-    /// Puts a sorted file in the place of the frozen trees and of the file before. They are not removed.
-    pub(crate) fn with_file(&self, number: u64, flush: u64) -> Result<Self, Fault> {
-        let sorted = Some(open_file(self.engine.path(), number)?);
-        let next = Self { frozen: None, sorted, ..self.clone() };
-        next.record(Flushes { begun: flush, completed: flush })?;
-        next.engine.sync()?;
-        Ok(next)
+    /// Without the frozen trees, which the files contain. They are not removed.
+    pub(crate) fn without_frozen(self) -> Self {
+        Self { frozen: None, ..self }
     }
 
-    /// Removes the databases and files that are not part of the state. Open ones can still be read.
+    /// Removes the databases and files that are not part of the state. Open ones can still be read. No file may be written
+    /// meanwhile.
     pub(crate) fn remove_others(&self) -> Result<(), Fault> {
         let path = self.engine.path();
-        let file = self.sorted.as_ref().map(|(number, _)| path_of(path, *number));
-        let kept: Vec<PathBuf> = self.engines().map(|engine| engine.dir()).chain(file).collect();
+        let files = self.files.iter().map(|file| file.path().to_owned());
+        let kept: Vec<PathBuf> = self.engines().map(|engine| engine.dir()).chain(files).collect();
         let remove = || {
             for entry in std::fs::read_dir(path)? {
                 let entry = entry?;
                 if kept.contains(&entry.path()) {
                     continue;
                 }
-                if entry.file_name().to_string_lossy().starts_with(FILE_PREFIX) {
+                if Files::is_name(&entry.file_name().to_string_lossy()) {
                     remove_if_exists(&entry.path())?;
                 } else if engine::number_of(&entry.file_name()).is_some() {
                     std::fs::remove_dir_all(entry.path())?;
@@ -242,26 +249,52 @@ impl Current {
         remove().map_err(|error| io_fault(path, &error))
     }
 
-    /// Records these trees as current, and the flushes that they contain.
-    pub(crate) fn record(&self, flushes: Flushes) -> Result<(), Fault> {
-        let record = Record {
+    fn to_record(&self, flushes: Flushes) -> Record {
+        Record {
             which: self.which,
             flushes,
             frozen: self.frozen.as_ref().map(|frozen| frozen.engine.number()),
-            sorted: self.sorted.as_ref().map(|(number, _)| *number),
-        };
+            base: self.files.base().map(|(number, _)| *number),
+            added: self.files.added().iter().map(|(number, _)| *number).collect(),
+        }
+    }
+
+    /// Records these trees and files as current, and the flushes that they contain.
+    pub(crate) fn record(&self, flushes: Flushes) -> Result<(), Fault> {
+        let record = self.to_record(flushes);
         self.engine.run(|db| {
             db.insert(SIZE, &self.bytes().to_le_bytes())?;
             db.insert(STATE, record.encode()).map(drop)
         })
     }
 
-    /// Applies the changes of flush `number`, and syncs them. Safe to repeat, as `repeated` tells.
-    pub(crate) fn apply(&self, number: u64, changes: &Changes, repeated: bool) -> Result<(), Fault> {
+    /// Divides the changes of a flush. A few new rows count as known, because the filters of files are not exact.
+    pub(crate) fn divide<'a>(&self, changes: &'a Changes) -> Result<Divided<'a>, Fault> {
+        let (mut divided, mut may_be_in_files) = (Divided::default(), self.files.ascending_filter());
+        for change @ (key, value) in changes {
+            if may_be_in_files(key) || self.in_trees(key)?.is_some() {
+                divided.known.push(change);
+            } else if value.is_some() {
+                divided.new.push(change);
+            }
+        }
+        Ok(divided)
+    }
+
+    /// Applies flush `number`, and syncs it. Of `all` its changes, those that are not for the trees are in the files already. Safe to
+    /// repeat, as `repeated` tells.
+    pub(crate) fn apply(
+        &self,
+        number: u64,
+        all: &Changes,
+        for_trees: &[Change<'_>],
+        repeated: bool,
+    ) -> Result<(), Fault> {
         // sled recovers its writes in order: if any of the changes is there after a crash, this record is as well.
         self.record(Flushes { begun: number, completed: number - 1 })?;
-        self.gaps.begin_flush(changes);
-        for (key, value) in changes {
+        all.keys().for_each(|key| self.cache.remove(key));
+        self.gaps.begin_flush(all);
+        for (key, value) in for_trees {
             self.set(key, value.as_deref(), repeated)?;
         }
         self.gaps.end_flush();
@@ -271,24 +304,37 @@ impl Current {
 
     /// Sets or removes a row: see [`Rows::set`].
     pub(crate) fn set(&self, key: &[u8], value: Option<&[u8]>, repeated: bool) -> Result<(), Fault> {
-        let is_below = value.is_none()
-            && (self.frozen.is_some() || self.sorted().is_some_and(|file| file.may_contain(key)));
+        let is_below = value.is_none() && (self.frozen.is_some() || self.files.may_contain(key));
         let grown = self.engine.run(|_| self.trees.set(key, value, repeated, is_below))?;
         self.bytes.fetch_add(grown, Ordering::Relaxed);
         self.engine.changed(value.map_or(0, <[u8]>::len))
     }
 
+    /// The value of a row. The caller ensures that no flush writes this row meanwhile.
+    pub(crate) fn get(&self, key: &[u8]) -> Result<Option<Vec<u8>>, Fault> {
+        self.engine.health()?;
+        self.cache.get_or(key, || self.find(key)?.map(|row| Ok(self.read(row)?.1)).transpose())
+    }
+
     /// The row with this key in the uppermost layer that has one.
-    pub(crate) fn get(&self, key: &[u8]) -> Result<Option<StoredRow>, Fault> {
+    fn find(&self, key: &[u8]) -> Result<Option<StoredRow>, Fault> {
+        match self.in_trees(key)? {
+            Some(row) => Ok(Some(row).filter(|row| !row.is_mark())),
+            None => {
+                Ok(self.files.get(key).inspect_err(|fault| self.file_failed(fault))?.map(StoredRow::File))
+            }
+        }
+    }
+
+    /// The row with this key, or the mark of its removal, in the current or else in the frozen trees.
+    fn in_trees(&self, key: &[u8]) -> Result<Option<StoredRow>, Fault> {
         let frozen = self.frozen.iter().map(|frozen| (&frozen.engine, &frozen.trees, true));
         for (engine, trees, is_frozen) in std::iter::once((&self.engine, &self.trees, false)).chain(frozen) {
             if let Some(value) = engine.run(|_| trees.rows.get(key))? {
-                let found = !is_removed(key, &value);
-                return Ok(found.then(|| StoredRow::Tree { key: key.into(), value, is_frozen }));
+                return Ok(Some(StoredRow::Tree { key: key.into(), value, is_frozen }));
             }
         }
-        let row = self.sorted().map_or(Ok(None), |file| file.get(key));
-        Ok(row.inspect_err(|fault| self.file_failed(fault))?.map(StoredRow::File))
+        Ok(None)
     }
 
     /// Where the rows from a key on can begin, if nothing but marks of removed rows follows it.
@@ -306,30 +352,15 @@ impl Current {
         if is_empty(from, to) {
             return Box::new(std::iter::empty());
         }
-        let of = |trees: &Rows, is_frozen: bool| -> StoredRows<'a> {
-            let rows = trees.rows.range::<&[u8], _>((from, to));
-            let read = move |row: sled::Result<_>| match row {
-                Ok((key, value)) => Ok(StoredRow::Tree { key, value, is_frozen }),
-                Err(error) => Err(ReadError::Tree(error)),
-            };
-            if reverse { Box::new(rows.rev().map(read)) } else { Box::new(rows.map(read)) }
-        };
-        let mut rows = of(&self.trees, false);
-        if self.frozen.is_none() && self.sorted.is_none() {
+        let mut rows = tree_rows(&self.trees, false, (from, to), reverse);
+        if self.frozen.is_none() && self.files.is_empty() {
             return rows;
         }
         if let Some(frozen) = &self.frozen {
-            rows = Box::new(Layers::new(rows, of(&frozen.trees, true), reverse));
+            rows = Box::new(Layers::new(rows, tree_rows(&frozen.trees, true, (from, to), reverse), reverse));
         }
-        if let Some((_, file)) = &self.sorted {
-            let older =
-                file.range(from, to, reverse).map(|row| row.map(StoredRow::File).map_err(ReadError::File));
-            rows = Box::new(Layers::new(rows, older, reverse));
-        }
-        let is_mark = |row: &Result<StoredRow, ReadError>| match row {
-            Ok(StoredRow::Tree { key, value, .. }) => is_removed(key, value),
-            Ok(StoredRow::File(_)) | Err(_) => false,
-        };
+        let mut rows = Layers::new(rows, self.files.range(from, to, reverse).map(file_row), reverse);
+        let is_mark = |row: &Result<StoredRow, ReadError>| row.as_ref().is_ok_and(StoredRow::is_mark);
         if reverse {
             return Box::new(rows.filter(move |row| !is_mark(row)));
         }
@@ -354,27 +385,41 @@ impl Current {
         }))
     }
 
-    /// Rows of the frozen trees, in ascending order, until they have `bytes_max`, and whether they are the last. A value is `None` if the
-    /// row was removed.
-    pub(crate) fn frozen_rows(
+    /// Rows of the frozen trees and of the `added` files, in ascending order, until they have `bytes_max`, and whether they are the last.
+    pub(crate) fn rows_to_merge(
         &self,
+        added: &[Numbered],
         from: Bound<&[u8]>,
         bytes_max: usize,
-    ) -> Result<(Vec<Change>, bool), Fault> {
-        let mut found = Vec::new();
-        let Some(Frozen { engine, trees }) = &self.frozen else { return Ok((found, true)) };
-        let mut rows = trees.rows.range::<&[u8], _>((from, Bound::Unbounded));
-        let mut bytes = 0;
+    ) -> Result<(Vec<OwnedChange>, bool), Fault> {
+        let Frozen { engine, trees } = self.frozen.as_ref().expect("a compaction begins by freezing");
+        let frozen = tree_rows(trees, true, (from, Bound::Unbounded), false);
+        let mut rows = Layers::new(frozen, files::rows_of(added, from).map(file_row), false);
+        let (mut found, mut bytes) = (Vec::new(), 0);
         while bytes < bytes_max {
-            let Some((key, stored)) = engine.run(|_| rows.next().transpose())? else {
-                return Ok((found, true));
+            let (key, value) = match self.reading(engine, || rows.next().transpose())? {
+                None => return Ok((found, true)),
+                Some(StoredRow::Tree { key, value, .. }) if is_removed(&key, &value) => (key.to_vec(), None),
+                Some(row) => self.read(row).map(|(key, value)| (key, Some(value)))?,
             };
-            let is_removed = is_removed(&key, &stored);
-            let value = if is_removed { None } else { Some(value_of(engine, trees, &key, &stored)?) };
             bytes += key.len() + value.as_ref().map_or(0, Vec::len);
-            found.push((key.to_vec(), value));
+            found.push((key, value));
         }
         Ok((found, false))
+    }
+
+    /// Reads from files and from the trees of `engine`, and records a failure of either.
+    pub(crate) fn reading<T>(
+        &self,
+        engine: &Engine,
+        read: impl FnOnce() -> Result<T, ReadError>,
+    ) -> Result<T, Fault> {
+        let read = engine.run(|_| match read() {
+            Ok(found) => Ok(Ok(found)),
+            Err(ReadError::File(fault)) => Ok(Err(fault)),
+            Err(ReadError::Tree(error)) => Err(error),
+        })?;
+        read.inspect_err(|fault| self.file_failed(fault))
     }
 
     /// Verifies a stored row, and reads its parts if it has any. The caller ensures that the row is not changed meanwhile.
@@ -391,7 +436,7 @@ impl Current {
         }
     }
 
-    /// To be called when the sorted file cannot be read. Other rows can still be used if only a part of it is damaged.
+    /// To be called when a sorted file cannot be read. Other rows can still be used if only a part of it is damaged.
     pub(crate) fn file_failed(&self, fault: &Fault) {
         match fault {
             Fault::Corrupt(_) => self.engine.note_damage(fault),
@@ -412,20 +457,23 @@ impl Record {
             .chunks(8)
             .map(|bytes| Some(u64::from_le_bytes(bytes.try_into().ok()?)))
             .collect::<Option<_>>()?;
-        let (flushes, frozen, sorted) = match *numbers {
-            [begun, completed] => (Flushes { begun, completed }, 0, 0),
-            [begun, completed, frozen, sorted] => (Flushes { begun, completed }, frozen, sorted),
+        let (flushes, frozen, base, added) = match *numbers {
+            [begun, completed] => (Flushes { begun, completed }, 0, 0, Vec::new()),
+            [begun, completed, frozen, base, ref added @ ..] => {
+                (Flushes { begun, completed }, frozen, base, added.to_vec())
+            }
             _ => return None,
         };
-        let sorted = Some(sorted).filter(|number| *number > 0);
-        Some(Self { which: (*which).into(), flushes, frozen: frozen.checked_sub(1), sorted })
+        let base = Some(base).filter(|number| *number > 0);
+        Some(Self { which: (*which).into(), flushes, frozen: frozen.checked_sub(1), base, added })
     }
 
     fn encode(&self) -> Vec<u8> {
         let mut numbers = vec![self.flushes.begun, self.flushes.completed];
         // Without them, programs that know no sorted files can read the state.
-        if self.frozen.is_some() || self.sorted.is_some() {
-            numbers.extend([self.frozen.map_or(0, |number| number + 1), self.sorted.unwrap_or(0)]);
+        if self.frozen.is_some() || self.base.is_some() || !self.added.is_empty() {
+            numbers.extend([self.frozen.map_or(0, |number| number + 1), self.base.unwrap_or(0)]);
+            numbers.extend(&self.added);
         }
         std::iter::once(self.which as u8).chain(numbers.into_iter().flat_map(u64::to_le_bytes)).collect()
     }
@@ -457,12 +505,22 @@ fn drop_trees(engine: &Engine, which: usize) -> Result<(), Fault> {
     engine.run(|db| TREES[which].iter().try_for_each(|name| db.drop_tree(name).map(drop)))
 }
 
-fn path_of(path: &Path, number: u64) -> PathBuf {
-    path.join(format!("{FILE_PREFIX}{number}"))
+fn tree_rows<'a>(
+    trees: &Rows,
+    is_frozen: bool,
+    range: (Bound<&[u8]>, Bound<&[u8]>),
+    reverse: bool,
+) -> StoredRows<'a> {
+    let rows = trees.rows.range::<&[u8], _>(range);
+    let read = move |row: sled::Result<_>| match row {
+        Ok((key, value)) => Ok(StoredRow::Tree { key, value, is_frozen }),
+        Err(error) => Err(ReadError::Tree(error)),
+    };
+    if reverse { Box::new(rows.rev().map(read)) } else { Box::new(rows.map(read)) }
 }
 
-fn open_file(path: &Path, number: u64) -> Result<(u64, Arc<SortedFile>), Fault> {
-    Ok((number, Arc::new(SortedFile::open(&path_of(path, number))?)))
+fn file_row(row: Result<RowOfBlock, Fault>) -> Result<StoredRow, ReadError> {
+    row.map(StoredRow::File).map_err(ReadError::File)
 }
 
 pub(crate) fn damaged(engine: &Engine, what: &str) -> Fault {

@@ -15,9 +15,9 @@ use crate::service::Service;
 
 /// The version of the engine: of the entries that it knows, and of what it stores itself. Raised with each change after
 /// which the same entries would lead to another state, or earlier programs could not read the state.
-const ENGINE_VERSION: u32 = 3;
-/// The version that introduces compaction: see [`store::State::compact`].
-const COMPACTION_SINCE: u32 = 3;
+const ENGINE_VERSION: u32 = 4;
+/// The first version that reads all files of a compacted state: see [`store::State::compact`]. Version 3 knows no added files.
+const COMPACTION_SINCE: u32 = 4;
 
 /// What a group has activated, or what a program supports.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, Serialize, Deserialize)]
@@ -108,7 +108,7 @@ mod tests {
         let (old, new) = (Version { engine: 1, service: 3 }, Version { engine: 2, service: 2 });
         assert_eq!(old.common(new), Version { engine: 1, service: 2 });
         assert_eq!(old.latest(new), Version { engine: 2, service: 3 });
-        assert!(!new.allows_compaction() && Version { engine: 3, ..new }.allows_compaction());
+        assert!(!new.allows_compaction() && Version { engine: 4, ..new }.allows_compaction());
         assert!(new.includes(old.common(new)) && !new.includes(old) && !old.includes(new));
         assert_eq!(new.to_string(), "2.2");
     }

@@ -4,19 +4,17 @@ use std::fs::File;
 use std::ops::{Bound, Range};
 use std::os::unix::fs::FileExt;
 use std::path::{Path, PathBuf};
-use std::sync::Arc;
+use std::sync::{Arc, OnceLock};
 use std::time::{Duration, SystemTime};
 
-use quick_cache::Weighter;
-use quick_cache::sync::Cache;
-
 use super::index::Index;
-use super::{BLOCK_BYTES, Block, END_BYTES, MAGIC, RowOfBlock};
+use super::{Block, BlockCache, END_BYTES, HashedKey, MAGIC, RowOfBlock, filter};
 use crate::fault::Fault;
 use crate::fs::io_fault;
+use crate::memory::is_empty;
 
-/// Blocks that are kept in memory, in bytes.
-const CACHE_BYTES: u64 = 4 << 20;
+/// A scan adds only its first blocks to the cache, so that a long one does not displace those that are read often.
+const CACHED_OF_SCAN: usize = 2;
 
 /// An open file.
 #[derive(Debug)]
@@ -26,21 +24,22 @@ pub(crate) struct SortedFile {
     size: u64,
     written_at: SystemTime,
     index: Index,
-    blocks: Cache<usize, Arc<Block>, Weight>,
+    /// Known once the last block was read.
+    last_key: OnceLock<Vec<u8>>,
+    cache: Arc<BlockCache>,
+    /// Its id in the cache.
+    id: u64,
 }
 
-#[derive(Debug, Clone)]
-struct Weight;
-
-impl Weighter<usize, Arc<Block>> for Weight {
-    fn weight(&self, _: &usize, block: &Arc<Block>) -> u64 {
-        block.bytes() as u64
+impl Drop for SortedFile {
+    fn drop(&mut self) {
+        self.cache.remove_file(self.id);
     }
 }
 
 impl SortedFile {
     /// Fails with [`Fault::Corrupt`] if the file is missing or damaged. Blocks are verified when they are read.
-    pub(crate) fn open(path: &Path) -> Result<Self, Fault> {
+    pub(crate) fn open(path: &Path, cache: Arc<BlockCache>) -> Result<Self, Fault> {
         let failed = |error: std::io::Error| match error.kind() {
             std::io::ErrorKind::NotFound => Fault::Corrupt(format!("{} is missing", path.display())),
             _ => io_fault(path, &error),
@@ -61,8 +60,20 @@ impl SortedFile {
             return Err(damaged());
         }
         let index = Index::parse(index).ok_or_else(damaged)?;
-        let blocks = Cache::with_weighter(CACHE_BYTES as usize / BLOCK_BYTES, CACHE_BYTES, Weight);
-        Ok(Self { path: path.to_owned(), file, size, written_at, index, blocks })
+        Ok(Self {
+            path: path.to_owned(),
+            file,
+            size,
+            written_at,
+            index,
+            last_key: OnceLock::new(),
+            id: cache.next_file(),
+            cache,
+        })
+    }
+
+    pub(crate) fn path(&self) -> &Path {
+        &self.path
     }
 
     pub(crate) fn size(&self) -> u64 {
@@ -89,14 +100,32 @@ impl SortedFile {
     }
 
     /// Whether the file may have a row. If not, it has none.
-    pub(crate) fn may_contain(&self, key: &[u8]) -> bool {
+    pub(crate) fn may_contain(&self, key: HashedKey<'_>) -> bool {
         self.index.find(key).is_some()
     }
 
-    pub(crate) fn get(&self, key: &[u8]) -> Result<Option<RowOfBlock>, Fault> {
+    /// [`Self::may_contain`] for keys in ascending order.
+    pub(crate) fn ascending_filter(&self) -> impl FnMut(HashedKey<'_>) -> bool {
+        let mut block = None;
+        move |HashedKey { key, hash }| {
+            let next = block.map_or(0, |block| block + 1);
+            if self.first_key(next).is_some_and(|first| first <= key) {
+                block = self.index.last_from(Bound::Included(key));
+            }
+            block.is_some_and(|block| filter::may_contain(self.index.filter(block), hash))
+        }
+    }
+
+    pub(crate) fn get(&self, key: HashedKey<'_>) -> Result<Option<RowOfBlock>, Fault> {
         let Some(block) = self.index.find(key) else { return Ok(None) };
-        let block = self.block(block)?;
-        Ok(block.find(key).map(|row| RowOfBlock { block, row }))
+        let block = self.block(block, true)?;
+        Ok(block.find(key.key).map(|row| RowOfBlock { block, row }))
+    }
+
+    /// Whether the file may have rows between two keys. If not, all its rows come before or after them.
+    pub(crate) fn may_overlap(&self, from: Bound<&[u8]>, to: Bound<&[u8]>) -> bool {
+        self.first_key(0).is_some_and(|first| !is_empty(Bound::Included(first), to))
+            && self.last_key.get().is_none_or(|last| !is_empty(from, Bound::Included(last)))
     }
 
     /// The rows between two keys, in ascending order, or descending if `reverse`.
@@ -110,15 +139,20 @@ impl SortedFile {
             };
             (self.len() > 0).then_some(from.unwrap_or(0))
         };
-        Rows { file: self, from, to, reverse, next, rows: None }
+        Rows { file: self, from, to, reverse, next, rows: None, blocks_read: 0 }
     }
 
-    pub(crate) fn block(&self, number: usize) -> Result<Arc<Block>, Fault> {
-        if let Some(block) = self.blocks.get(&number) {
+    fn block(&self, number: usize, keep: bool) -> Result<Arc<Block>, Fault> {
+        if let Some(block) = self.cache.get((self.id, number)) {
             return Ok(block);
         }
         let block = Arc::new(self.read(number)?);
-        self.blocks.insert(number, Arc::clone(&block));
+        if number + 1 == self.len() {
+            self.last_key.get_or_init(|| block.key(block.len() - 1).to_vec());
+        }
+        if keep {
+            self.cache.insert((self.id, number), Arc::clone(&block));
+        }
         Ok(block)
     }
 
@@ -151,6 +185,7 @@ pub(crate) struct Rows<'a> {
     /// The next block to read.
     next: Option<usize>,
     rows: Option<(Arc<Block>, Range<usize>)>,
+    blocks_read: usize,
 }
 
 impl Iterator for Rows<'_> {
@@ -164,7 +199,8 @@ impl Iterator for Rows<'_> {
                 return Some(Ok(RowOfBlock { block: Arc::clone(block), row }));
             }
             let number = self.next.take()?;
-            let block = match self.file.block(number) {
+            self.blocks_read += 1;
+            let block = match self.file.block(number, self.blocks_read <= CACHED_OF_SCAN) {
                 Ok(block) => block,
                 Err(fault) => return Some(Err(fault)),
             };

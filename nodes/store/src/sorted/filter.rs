@@ -5,6 +5,19 @@ const PROBES: u32 = 6;
 /// The length of a filter is stored in two bytes.
 const BYTES_MAX: usize = 8 << 10;
 
+/// A key with its hash, which is computed once for the filters of all files.
+#[derive(Debug, Clone, Copy)]
+pub(crate) struct HashedKey<'a> {
+    pub(super) key: &'a [u8],
+    pub(super) hash: u32,
+}
+
+impl<'a> HashedKey<'a> {
+    pub(crate) fn new(key: &'a [u8]) -> Self {
+        Self { key, hash: hash(key) }
+    }
+}
+
 /// The filter of these keys, given by their hashes.
 pub(super) fn build(hashes: &[u32]) -> Vec<u8> {
     let mut filter = vec![0; (hashes.len() * BITS_PER_KEY).div_ceil(8).clamp(1, BYTES_MAX)];

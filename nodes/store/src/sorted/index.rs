@@ -2,7 +2,7 @@
 
 use std::ops::Bound;
 
-use super::filter;
+use super::filter::{self, HashedKey};
 
 const HEAD_BYTES: usize = 24;
 
@@ -83,9 +83,9 @@ impl Index {
     }
 
     /// The block that has this key, if any has it.
-    pub(super) fn find(&self, key: &[u8]) -> Option<usize> {
+    pub(super) fn find(&self, HashedKey { key, hash }: HashedKey<'_>) -> Option<usize> {
         let block = self.last_from(Bound::Included(key))?;
-        filter::may_contain(self.filter(block), filter::hash(key)).then_some(block)
+        filter::may_contain(self.filter(block), hash).then_some(block)
     }
 
     /// The last block that begins before the end `to` of a range.

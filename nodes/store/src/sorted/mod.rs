@@ -1,5 +1,4 @@
-//! Immutable files of sorted, compressed rows, as the SSTables of LevelDB: where a state keeps the rows that were written
-//! longer ago.
+//! Immutable files of sorted, compressed rows, as the SSTables of LevelDB: see [`crate::files`].
 //!
 //! Parts of a file:
 //! - blocks of about [`BLOCK_BYTES`] of rows, each compressed by itself. A row: `key length u16 | value length u32 | key |
@@ -11,13 +10,16 @@
 //! All little-endian. The index is in memory while the file is open.
 
 mod block;
+mod cache;
 mod file;
 mod filter;
 mod index;
 mod writer;
 
 pub(crate) use block::{Block, RowOfBlock};
+pub(crate) use cache::BlockCache;
 pub(crate) use file::SortedFile;
+pub(crate) use filter::HashedKey;
 pub(crate) use writer::Writer;
 
 const MAGIC: &[u8; 8] = b"aubsort1";

@@ -8,9 +8,9 @@ use super::block::append;
 use super::index::{Index, Place};
 use super::{BLOCK_BYTES, MAGIC, SortedFile, filter};
 use crate::fault::Fault;
-use crate::fs::{io_fault, remove_if_exists};
+use crate::fs::{io_fault, remove_if_exists, sync_dir};
 
-const COMPRESSION_LEVEL: i32 = 3;
+const COMPRESSION_LEVEL: i32 = 1;
 const BUFFER_BYTES: usize = 256 << 10;
 /// Written data is synced after so many bytes: one large sync at the end would delay other writers of the disk.
 const SYNC_BYTES: u64 = 2 << 20;
@@ -127,8 +127,18 @@ impl Writer {
         written.map_err(|error| io_fault(&self.path, &error))
     }
 
-    /// Completes the file. It is on disk when this returns; its name is as soon as the directory is synced.
+    /// Completes the file. It is on disk when this returns, and removed if that fails.
     pub(crate) fn finish(mut self) -> Result<(), Fault> {
+        self.write_end().inspect_err(|_| self.discard())
+    }
+
+    /// Gives up, and removes the incomplete file: the disk may be full.
+    pub(crate) fn discard(self) {
+        // Otherwise the next compaction or opening removes it.
+        let _ = remove_if_exists(&self.path);
+    }
+
+    fn write_end(&mut self) -> Result<(), Fault> {
         self.end_last_block()?;
         let index = std::mem::take(&mut self.index);
         let mut end = self.offset.to_le_bytes().to_vec();
@@ -137,6 +147,7 @@ impl Writer {
         self.write(index.bytes())?;
         self.write(&end)?;
         let synced = self.file.flush().and_then(|()| self.file.get_ref().sync_all());
-        synced.map_err(|error| io_fault(&self.path, &error))
+        let dir = self.path.parent().unwrap_or(&self.path);
+        synced.and_then(|()| sync_dir(dir)).map_err(|error| io_fault(&self.path, &error))
     }
 }

@@ -174,6 +174,13 @@ impl Rows {
             self.rows.insert(key.clone(), value.as_slice().into());
             batch.put(key, value);
         }
+        // Most flushes have enough new rows for a file of their own.
+        for _ in 0..random.below(4) * 4 {
+            let (key, value) =
+                (random.next().to_be_bytes().to_vec(), random.next().to_le_bytes().repeat(200));
+            self.rows.insert(key.clone(), value.as_slice().into());
+            batch.put(key, value);
+        }
         match disk {
             Some(disk) if replaces => {
                 let mut rows = self.rows.iter().map(|(key, value)| Ok((key.clone(), value.to_vec())));

@@ -1,50 +1,38 @@
-//! A replica's state on disk: a sled database and a file of older rows, plus the changes since the last flush in memory.
-//!
-//! A flush first writes all changes since the previous flush to the journal, then applies them to the tree one by
-//! one, and then syncs the tree. After a crash in between, the tree may contain some of them: opening applies all of
-//! them again. The state on disk is therefore that of the last completed flush or of the one in progress, never a
-//! mixture.
-//!
-//! The tree records which flushes it contains, and the journal has the number of the last one. Opening fails where these
-//! tell that flushed data is missing: see [`to_repeat`].
+//! A replica's state on disk: a sled database and files of sorted rows, plus the changes since the last flush in memory.
+//! [`flush`] writes these changes, and [`compact`] keeps the database small and the files few.
 //!
 //! An open database takes about a megabyte of memory, however small it is. One that is not used is therefore closed, and the
 //! next use opens it: see [`State::unload_if_unused`].
 //!
-//! Files: `tree/` or `tree.N/`, the database; `journal`; and `sorted.N`, the older rows.
+//! Files: `tree/` or `tree.N/`, the database; `journal`; `sorted.N` and `added.N`, see [`crate::files`].
+
+mod compact;
+mod flush;
 
 use std::ops::Bound;
 use std::path::{Path, PathBuf};
 use std::sync::atomic::{AtomicBool, Ordering};
 use std::sync::{Arc, Mutex, MutexGuard, PoisonError, RwLock, RwLockReadGuard, RwLockWriteGuard, Weak};
-use std::time::{Duration, Instant};
+use std::time::Instant;
 
 use crate::batch::{Batch, Row};
 use crate::compaction::Compaction;
 use crate::engine::Engine;
 use crate::fault::Fault;
-use crate::journal::{Content, Journal};
 use crate::large::check_keys;
 use crate::memory::is_empty;
-use crate::overlay::{Changes, Overlay};
+use crate::overlay::Overlay;
 use crate::pin::{Pin, Pins};
 use crate::state::{Stage, Staged, State};
-use crate::tree::{Current, Flushes, ReadError};
+use crate::tree::{Current, Flushes};
+use compact::COMPACTION_BYTES;
+use flush::{Flushed, LOST, open};
 
 /// Staged rows are synced after this many bytes.
 const STAGE_SYNC_BYTES: usize = 4 << 20;
 
 /// Opening a database takes about a second for each GiB that was written since it was opened last.
 const WRITTEN_MAX: u64 = 64 << 20;
-
-/// Rows are merged into the sorted file when those in the database have so many bytes, and a quarter of the file's. So a row is written
-/// again about five times while its state grows.
-const COMPACTION_BYTES: u64 = 16 << 20;
-const COMPACTION_SHARE: u64 = 4;
-/// Or when the file is so old and a row was changed: what was removed, personal data for example, does not stay in it for longer.
-const COMPACTION_AGE: Duration = Duration::from_secs(14 * 24 * 3600);
-
-const LOST: &str = "flushed data is missing";
 
 /// A [`State`] in a directory of its own. See the module documentation.
 #[derive(Debug)]
@@ -60,6 +48,8 @@ pub struct Disk {
     /// The one in progress. Locked before the following ones.
     compaction: Mutex<Option<Compaction>>,
     compaction_bytes: u64,
+    /// `compact` was called, so that files which flushes add are merged.
+    is_compacted: AtomicBool,
     /// Serializes flushes.
     flushes: Mutex<Flushed>,
     /// Serializes staging.
@@ -79,13 +69,6 @@ enum Database {
     },
     /// Reopening has failed.
     Failed(Fault),
-}
-
-#[derive(Debug)]
-struct Flushed {
-    journal: Journal,
-    /// The number of the last flush.
-    last: u64,
 }
 
 #[derive(Debug, Default)]
@@ -126,13 +109,14 @@ impl Disk {
             flushes: Mutex::new(flushed),
             compaction: Mutex::default(),
             compaction_bytes: COMPACTION_BYTES,
+            is_compacted: AtomicBool::new(false),
             stages: Mutex::default(),
             pins: Pins::default(),
             damage: Mutex::default(),
         })
     }
 
-    /// Begins compactions when the rows in the database have `bytes`, instead of 16 MiB.
+    /// Begins compactions when the rows in the database have `bytes`, instead of 16 MiB. The sizes of added files follow it.
     #[must_use]
     pub fn compact_from(self, bytes: u64) -> Self {
         Self { compaction_bytes: bytes, ..self }
@@ -174,64 +158,6 @@ impl Disk {
     fn write_overlay(&self) -> RwLockWriteGuard<'_, Overlay> {
         self.overlay.write().unwrap_or_else(PoisonError::into_inner)
     }
-
-    /// Reads a row, with its parts if `with_parts`.
-    fn stored(&self, key: &[u8], with_parts: bool) -> Result<Found, Fault> {
-        self.with_current(|current| match current.get(key)? {
-            None => Ok(Found::Value(None)),
-            Some(row) if !with_parts && row.has_parts() => Ok(Found::Parts),
-            Some(row) => current.read(row).map(|(_, value)| Found::Value(Some(value))),
-        })
-    }
-
-    /// Freezes the current trees if they have grown enough. Returns whether there are frozen trees.
-    fn freeze(&self) -> Result<bool, Fault> {
-        let is_due = |current: &Current| {
-            let (size, age) = current.sorted().map_or((0, Duration::ZERO), |file| (file.size(), file.age()));
-            let due =
-                if age > COMPACTION_AGE { 1 } else { self.compaction_bytes.max(size / COMPACTION_SHARE) };
-            Ok((current.is_frozen(), u64::try_from(current.bytes()).is_ok_and(|bytes| bytes >= due)))
-        };
-        let (is_frozen, is_due) = self.with_current(is_due)?;
-        if is_frozen || !is_due {
-            return Ok(is_frozen);
-        }
-        let flushed = lock(&self.flushes);
-        // Later, if the database has staged rows.
-        let Ok(stages) = self.stages.try_lock() else { return Ok(false) };
-        if stages.are_awaited() {
-            return Ok(false);
-        }
-        let current = self.copy_current()?;
-        // The last flush may have failed.
-        current.health()?;
-        let frozen = current.freeze(flushed.last, self.cache_bytes)?;
-        *self.write_database() = Database::Open(frozen);
-        Ok(true)
-    }
-
-    /// Makes a complete sorted file current.
-    fn complete(&self, compaction: Compaction) -> Result<(), Fault> {
-        let number = compaction.finish()?;
-        let flushed = lock(&self.flushes);
-        let current = self.copy_current()?;
-        current.health()?;
-        let merged = current.with_file(number, flushed.last)?;
-        *self.write_database() = Database::Open(merged.clone());
-        // Closes the database that was merged.
-        drop((flushed, current));
-        if let Err(fault) = merged.remove_others() {
-            // The next compaction or opening tries it again.
-            tracing::warn!(%fault, "a database that is not needed any more was not removed");
-        }
-        Ok(())
-    }
-}
-
-enum Found {
-    Value(Option<Vec<u8>>),
-    /// The value is in parts, which were not read.
-    Parts,
 }
 
 /// The database after it was opened again, and whether that succeeded.
@@ -248,67 +174,17 @@ fn opened_database(
     }
 }
 
-/// Opens the files of a state, and completes a flush that a crash interrupted.
-fn open(path: &Path, cache_bytes: u64) -> Result<(Current, Flushed), Fault> {
-    let (current, flushes) = Current::open(path, cache_bytes)?;
-    let journal = Journal::open(path)?;
-    let repeated = to_repeat(flushes, journal.read()?);
-    let repeated = repeated.map_err(|what| Fault::Corrupt(format!("{}: {what}", path.display())))?;
-    let last = match repeated {
-        None => flushes.completed,
-        Some((number, changes)) => {
-            current.apply(number, &changes, true)?;
-            journal.complete(number)?;
-            number
-        }
-    };
-    Ok((current, Flushed { journal, last }))
-}
-
-/// The flush that must be applied to the tree again, if any.
-///
-/// A flush is written to the journal when the tree contains all earlier ones, and applied when the journal has it. So the
-/// tree lacks the journal's flush at most. Where the journal is unreadable, the flush was not begun in the tree if a crash
-/// interrupted the writing of the journal, and the tree is complete without it.
-fn to_repeat(tree: Flushes, journal: Content) -> Result<Option<(u64, Changes)>, &'static str> {
-    const INCOMPLETE: &str = "the journal is damaged, and a flush is incomplete without it";
-    match journal {
-        Content::Flush(number, _) | Content::Unreadable(Some(number)) if number > tree.completed + 1 => {
-            Err(LOST)
-        }
-        Content::Completed(number) if number > tree.completed => Err(LOST),
-        // All rows were replaced since the flush if it has a lower number. If it has the same, sled has lost nothing that
-        // is not in the journal.
-        Content::Flush(number, _) if number < tree.begun && tree.begun > tree.completed => Err(INCOMPLETE),
-        Content::Flush(number, changes) => Ok((number >= tree.completed).then_some((number, changes))),
-        Content::Nothing | Content::Completed(_) | Content::Unreadable(_) if tree.begun == tree.completed => {
-            Ok(None)
-        }
-        Content::Nothing | Content::Completed(_) | Content::Unreadable(_) => Err(INCOMPLETE),
-    }
-}
-
 fn lock<T>(mutex: &Mutex<T>) -> MutexGuard<'_, T> {
     mutex.lock().unwrap_or_else(PoisonError::into_inner)
 }
 
 impl State for Disk {
     fn get(&self, key: &[u8]) -> Result<Option<Vec<u8>>, Fault> {
-        if let Some(known) = self.read_overlay().find(key) {
-            return Ok(known.clone());
-        }
-        if let Found::Value(value) = self.stored(key, false)? {
-            return Ok(value);
-        }
-        // While the overlay is locked, no flush begins. The row is not part of the current one, so its parts do not
-        // change.
+        // While the overlay is locked, no flush begins. A row that it lacks is not part of the current one either.
         let overlay = self.read_overlay();
-        if let Some(known) = overlay.find(key) {
-            return Ok(known.clone());
-        }
-        match self.stored(key, true)? {
-            Found::Value(value) => Ok(value),
-            Found::Parts => unreachable!("parts are read"),
+        match overlay.find(key) {
+            Some(known) => Ok(known.clone()),
+            None => self.with_current(|current| current.get(key)),
         }
     }
 
@@ -329,12 +205,8 @@ impl State for Disk {
             let gap_end = if reverse { None } else { current.gap_end(from) };
             let stored_from = gap_end.as_deref().map_or(from, Bound::Included);
             let stored = || current.range(stored_from, to, reverse);
-            let rows = current.engine.run(|_| match overlay.scan((from, to), limit, reverse, stored()) {
-                Ok(rows) => Ok(Ok(rows)),
-                Err(ReadError::File(fault)) => Ok(Err(fault)),
-                Err(ReadError::Tree(error)) => Err(error),
-            })?;
-            let rows = rows.inspect_err(|fault| current.file_failed(fault))?;
+            let rows =
+                current.reading(&current.engine, || overlay.scan((from, to), limit, reverse, stored()))?;
             rows.into_iter().map(|row| row.open(|row| current.read(row))).collect()
         })
     }
@@ -352,22 +224,7 @@ impl State for Disk {
     }
 
     fn flush(&self) -> Result<(), Fault> {
-        let mut flushed = lock(&self.flushes);
-        if self.is_unloaded() && self.read_overlay().is_empty() {
-            return Ok(());
-        }
-        let current = self.copy_current()?;
-        current.engine.health()?;
-        let Some(changes) = self.write_overlay().begin_flush() else { return Ok(()) };
-        let (number, begun) = (flushed.last + 1, Instant::now());
-        // The journal may be partially written. Nothing may be written over it.
-        flushed.journal.write(number, &changes).inspect_err(|fault| current.engine.poison(fault))?;
-        current.apply(number, &changes, false)?;
-        flushed.journal.complete(number).inspect_err(|fault| current.engine.poison(fault))?;
-        self.write_overlay().end_flush();
-        flushed.last = number;
-        metrics::histogram!("auberge_store_flush_seconds").record(begun.elapsed().as_secs_f64());
-        Ok(())
+        self.flush_changes()
     }
 
     fn unflushed_bytes(&self) -> usize {
@@ -510,29 +367,7 @@ impl State for Disk {
     }
 
     fn compact(&self) -> Result<bool, Fault> {
-        let mut compaction = lock(&self.compaction);
-        if self.is_unloaded() || !self.freeze()? {
-            return Ok(false);
-        }
-        let current = self.copy_current()?;
-        let mut merging = match compaction.take() {
-            Some(merging) => merging,
-            None => Compaction::begin(&current)?,
-        };
-        match merging.step(&current) {
-            Ok(false) => {
-                *compaction = Some(merging);
-                Ok(true)
-            }
-            Ok(true) => {
-                drop(current);
-                self.complete(merging).map(|()| false)
-            }
-            Err(fault) => {
-                merging.discard();
-                Err(fault)
-            }
-        }
+        self.compact_step()
     }
 
     fn size(&self) -> u64 {
