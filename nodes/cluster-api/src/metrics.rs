@@ -22,6 +22,7 @@ pub(crate) fn record(context: &Context) {
         gauge!("auberge_store_unflushed_bytes", "group" => group).set(bytes as f64);
     }
     gauge!("auberge_store_loaded_states").set(context.node.loaded_states() as f64);
+    gauge!("auberge_replicas_hibernating").set(context.node.hibernating_replicas() as f64);
     record_log(&context.node);
     if let Ok(disk) = rustix::fs::statvfs(&context.data_dir) {
         gauge!("auberge_disk_free_bytes").set(disk.f_bavail.saturating_mul(disk.f_frsize) as f64);
@@ -101,6 +102,7 @@ fn describe() {
         "auberge_replica_lag_entries",
         "Entries that the replica on `node` lacks; reported by the leader"
     );
+    describe_gauge!("auberge_replicas_hibernating", "Replicas of quiet groups, which have no heartbeats");
     describe_gauge!("auberge_group_voters", "Voting replicas; reported by the leader");
     describe_gauge!("auberge_group_voters_up", "Voting replicas on reachable nodes; reported by the leader");
     describe_gauge!("auberge_group_attention", "Conditions in the data that need staff or an operator");

@@ -3,14 +3,19 @@
 //! openraft would wake each replica five times per heartbeat interval, each at its own time. With many groups this
 //! dominates the load of an idle node, and heartbeats cannot be batched. Here a common schedule sends them together.
 //! openraft's own ticks are enabled only while the leader is missing, because they drive elections.
+//! Quiet groups have no heartbeats: see [`crate::hibernation`].
 
 use std::sync::{Arc, LazyLock};
 use std::time::{Duration, Instant};
 
+use futures::future::join_all;
 use openraft::async_runtime::WatchReceiver;
 use openraft::{Raft, ServerState};
 
+use crate::format::Settled;
 use crate::last_contact::LastContact;
+use crate::network::PeerFactory;
+use crate::options::Settings;
 use crate::state_machine::Applier;
 use crate::types::Types;
 
@@ -19,27 +24,42 @@ static START: LazyLock<Instant> = LazyLock::new(Instant::now);
 /// After this many heartbeat intervals without contact the leader counts as missing, and openraft's ticks are
 /// enabled.
 const MISSED_HEARTBEATS: u32 = 2;
+/// A group hibernates after this many heartbeat intervals without a call.
+const QUIET_HEARTBEATS: u32 = 25;
 
 /// Sends heartbeats until the replica has stopped. No election starts before `elections_from`.
 pub(crate) async fn run(
     raft: Raft<Types, Applier>,
     last_contact: Arc<LastContact>,
-    heartbeat: Duration,
+    peers: PeerFactory,
+    settings: Settings,
     mut elections_from: Option<Instant>,
 ) {
     let mut server = raft.server_metrics();
+    let (hibernation, heartbeat) = (&peers.shared.hibernation, settings.heartbeat());
+    let mut quiet_heartbeats = 0;
     loop {
         let now = Instant::now();
         elections_from = elections_from.filter(|from| *from > now);
         let heartbeat_at = next(now, heartbeat);
         let wake = elections_from.map_or(heartbeat_at, |from| heartbeat_at.min(from));
-        tokio::time::sleep_until(wake.into()).await;
+        if hibernation.is_hibernating() {
+            raft.runtime_config().tick(false);
+            tokio::select! {
+                () = hibernation.woken() => {}
+                _ = server.changed() => hibernation.wake(),
+            }
+        } else {
+            tokio::time::sleep_until(wake.into()).await;
+        }
         let (is_leader, is_single, has_leader) = {
             let server = server.borrow_and_update();
             let members = server.membership_config.nodes().count();
             (server.state == ServerState::Leader, members <= 1, server.current_leader.is_some())
         };
-        let healthy = is_leader || (has_leader && last_contact.within(heartbeat * MISSED_HEARTBEATS));
+        let in_contact = last_contact.within(heartbeat * MISSED_HEARTBEATS)
+            || hibernation.had_contact_within(settings.lease());
+        let healthy = is_leader || (has_leader && in_contact);
         let may_elect = elections_from.is_none_or(|from| wake >= from);
         raft.runtime_config().tick(!healthy && may_elect);
         if is_leader && is_single {
@@ -47,10 +67,38 @@ pub(crate) async fn run(
             if server.changed().await.is_err() {
                 return;
             }
-        } else if is_leader && raft.trigger().heartbeat().await.is_err() {
-            return;
+        } else if is_leader {
+            quiet_heartbeats = if hibernation.was_quiet() { quiet_heartbeats + 1 } else { 0 };
+            if quiet_heartbeats == QUIET_HEARTBEATS {
+                quiet_heartbeats = 0;
+                if followers_hibernate(&raft, &peers, heartbeat / 2).await && hibernation.begin_as_leader() {
+                    continue;
+                }
+            }
+            // It also wakes followers that have agreed to hibernate, if others have not.
+            if raft.trigger().heartbeat().await.is_err() {
+                return;
+            }
         }
     }
+}
+
+/// Asks all followers to hibernate. Returns whether all do.
+async fn followers_hibernate(raft: &Raft<Types, Applier>, peers: &PeerFactory, timeout: Duration) -> bool {
+    let Some(settled) = settled(raft) else { return false };
+    let server = raft.server_metrics().borrow_watched().clone();
+    let followers = server.membership_config.nodes().filter(|(id, _)| **id != server.id);
+    let asked = followers.map(|(id, node)| peers.hibernate(*id, node.clone(), settled.clone(), timeout));
+    join_all(asked).await.into_iter().all(|agrees| agrees)
+}
+
+/// The vote and the last entry of a replica that has a leader and has applied all its entries.
+pub(crate) fn settled(raft: &Raft<Types, Applier>) -> Option<Settled> {
+    let vote = raft.server_metrics().borrow_watched().vote;
+    let data = raft.data_metrics();
+    let data = data.borrow_watched();
+    let last = data.last_log.filter(|last| data.last_applied == Some(*last))?;
+    vote.committed.then(|| Settled { vote: vote.into(), last: last.into() })
 }
 
 /// The next scheduled heartbeat after `now`.

@@ -17,6 +17,11 @@ impl LastContact {
         self.0.store(now_ms() + 1, Ordering::Relaxed);
     }
 
+    /// From now on there was no contact.
+    pub fn clear(&self) {
+        self.0.store(0, Ordering::Relaxed);
+    }
+
     /// Whether the last contact was at most `silence_max` ago.
     pub fn within(&self, silence_max: Duration) -> bool {
         let at = self.0.load(Ordering::Relaxed);

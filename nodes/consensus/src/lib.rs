@@ -21,6 +21,7 @@
 mod error;
 mod format;
 mod heartbeat;
+mod hibernation;
 mod last_contact;
 mod log;
 mod membership;
@@ -44,6 +45,7 @@ mod vote_pause;
 mod wire;
 
 pub use error::{ChangeError, ProposeError, StateError, StopReason};
+pub use membership::ExpectedMember;
 pub use metadata::{applied_index, replica_id};
 pub use network::{Network, NetworkError, NoNetwork};
 pub use options::{Options, Settings};

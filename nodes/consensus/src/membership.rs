@@ -1,4 +1,4 @@
-//! Membership changes of a group.
+//! The members of a group, and changes of them.
 
 use std::collections::BTreeSet;
 
@@ -11,12 +11,40 @@ use crate::error::{ChangeError, ProposeError};
 use crate::replica::{Replica, not_leader};
 use crate::types::{RaftNode, Types};
 
+/// Another member of the group, as a replica expects it to be.
+#[derive(Debug, Clone, Copy)]
+pub struct ExpectedMember<'a> {
+    /// Its Raft id.
+    pub id: u64,
+    pub node: &'a str,
+    pub term: u64,
+    pub leads: bool,
+}
+
 impl Replica {
+    /// Checks the members that this replica depends on: a follower on its leader, a leader on all others. `is_live` tells whether one
+    /// runs as expected, on a node that can be reached. The group hibernates only while all do. Once this was called, it must be called
+    /// again at least twice per lease.
+    pub fn confirm_members(&self, is_live: impl Fn(ExpectedMember<'_>) -> bool) {
+        let (own, server) = (self.inner.id, self.inner.server.borrow_watched());
+        let (members, term) = (&server.membership_config, server.vote.leader_id.term);
+        let confirm = |id: u64, leads: bool| {
+            let member = members.membership().get_node(&id);
+            member.is_some_and(|member| is_live(ExpectedMember { id, node: &member.node, term, leads }))
+        };
+        self.inner.shared.hibernation.confirm(match server.current_leader {
+            None => false,
+            Some(leader) if leader == own => members.nodes().all(|(id, _)| *id == own || confirm(*id, false)),
+            Some(leader) => confirm(leader, true),
+        });
+    }
+
     /// Adds a learner. It receives a snapshot if it needs one. [`Status::matched`] shows its progress.
     ///
     /// # Errors
     /// See [`ChangeError`].
     pub async fn add_learner(&self, id: u64, member: RaftNode) -> Result<(), ChangeError> {
+        self.wake_to_write().await;
         self.inner.raft.add_learner(id, member, false).await.map(drop).map_err(|error| self.refused(error))
     }
 
@@ -37,8 +65,7 @@ impl Replica {
     /// See [`ChangeError`].
     pub async fn change_voters(&self, from: &BTreeSet<u64>, to: BTreeSet<u64>) -> Result<(), ChangeError> {
         let (log_id, joint, voters) = {
-            let server = self.inner.raft.server_metrics();
-            let members = &server.borrow_watched().membership_config;
+            let members = &self.inner.server.borrow_watched().membership_config;
             let voters: BTreeSet<u64> = members.voter_ids().collect();
             (*members.log_id(), members.membership().get_joint_config().len() > 1, voters)
         };
@@ -53,11 +80,13 @@ impl Replica {
         // The membership must not change between this check and the change.
         let unchanged = Precondition::LastMembershipLogId { last_membership_log_id: log_id };
         let change = ChangeMembers::ReplaceAllVoters(to);
+        self.wake_to_write().await;
         let changed = self.inner.raft.change_membership_if(change, false, [unchanged]).await;
         changed.map(drop).map_err(|error| self.refused(error))
     }
 
     async fn change(&self, change: ChangeMembers<u64, RaftNode>) -> Result<(), ChangeError> {
+        self.wake_to_write().await;
         self.inner.raft.change_membership(change, false).await.map(drop).map_err(|error| self.refused(error))
     }
 

@@ -15,7 +15,7 @@ use openraft::raft::{
 };
 use openraft::{OptionalSend, RaftNetworkFactory, RaftNetworkV2};
 
-use crate::format::{self, Refused, Request, Response, SnapshotEnd};
+use crate::format::{self, Refused, Request, Response, Settled, SnapshotEnd};
 use crate::outgoing::OutgoingSnapshot;
 use crate::shared::Shared;
 use crate::snapshot::{Snapshot, SnapshotData};
@@ -124,6 +124,20 @@ impl RaftNetworkFactory<Types> for PeerFactory {
     }
 }
 
+impl PeerFactory {
+    /// Asks a follower to hibernate. Returns whether it does.
+    pub(crate) async fn hibernate(
+        &self,
+        target: u64,
+        node: RaftNode,
+        settled: Settled,
+        timeout: Duration,
+    ) -> bool {
+        let peer = Peer { target, node, peers: self.clone(), heartbeats: true };
+        matches!(peer.call(&Request::Hibernate(settled), timeout).await, Ok(Response::Hibernate(true)))
+    }
+}
+
 impl Peer {
     async fn call(&self, request: &Request, timeout: Duration) -> Result<Response, RPCError<Types>> {
         let bytes = format::encode(request);
@@ -136,6 +150,7 @@ impl Peer {
             Request::Append(_) | Request::Vote(_) | Request::PreVote(_) | Request::Transfer(_) => {
                 network.call(self.target, &self.node, group, bytes, timeout).await
             }
+            Request::Hibernate(_) => network.heartbeat(self.target, &self.node, group, bytes, timeout).await,
             Request::Snapshot { .. } => network.bulk(self.target, &self.node, group, bytes, timeout).await,
         };
         let bytes = result.map_err(|error| match error {
@@ -175,9 +190,11 @@ impl RaftNetworkV2<Types> for Peer {
     ) -> Result<AppendEntriesResponse<Types>, RPCError<Types>> {
         match self.call(&Request::Append(rpc.into()), option.hard_ttl()).await? {
             Response::Append(response) => response.try_into().map_err(failed),
-            Response::Vote(_) | Response::Transfer(_) | Response::Part | Response::Snapshot(_) => {
-                Err(unexpected_response())
-            }
+            Response::Vote(_)
+            | Response::Transfer(_)
+            | Response::Part
+            | Response::Snapshot(_)
+            | Response::Hibernate(_) => Err(unexpected_response()),
         }
     }
 
@@ -188,9 +205,11 @@ impl RaftNetworkV2<Types> for Peer {
     ) -> Result<VoteResponse<Types>, RPCError<Types>> {
         match self.call(&Request::Vote(rpc.into()), option.hard_ttl()).await? {
             Response::Vote(response) => response.try_into().map_err(failed),
-            Response::Append(_) | Response::Transfer(_) | Response::Part | Response::Snapshot(_) => {
-                Err(unexpected_response())
-            }
+            Response::Append(_)
+            | Response::Transfer(_)
+            | Response::Part
+            | Response::Snapshot(_)
+            | Response::Hibernate(_) => Err(unexpected_response()),
         }
     }
 
@@ -201,9 +220,11 @@ impl RaftNetworkV2<Types> for Peer {
     ) -> Result<VoteResponse<Types>, RPCError<Types>> {
         match self.call(&Request::PreVote(rpc.into()), option.hard_ttl()).await? {
             Response::Vote(response) => response.try_into().map_err(failed),
-            Response::Append(_) | Response::Transfer(_) | Response::Part | Response::Snapshot(_) => {
-                Err(unexpected_response())
-            }
+            Response::Append(_)
+            | Response::Transfer(_)
+            | Response::Part
+            | Response::Snapshot(_)
+            | Response::Hibernate(_) => Err(unexpected_response()),
         }
     }
 
@@ -214,9 +235,11 @@ impl RaftNetworkV2<Types> for Peer {
     ) -> Result<TransferLeaderResponse<Types>, RPCError<Types>> {
         match self.call(&Request::Transfer(rpc.into()), option.hard_ttl()).await? {
             Response::Transfer(response) => response.try_into().map_err(failed),
-            Response::Append(_) | Response::Vote(_) | Response::Part | Response::Snapshot(_) => {
-                Err(unexpected_response())
-            }
+            Response::Append(_)
+            | Response::Vote(_)
+            | Response::Part
+            | Response::Snapshot(_)
+            | Response::Hibernate(_) => Err(unexpected_response()),
         }
     }
 
@@ -257,7 +280,8 @@ impl RaftNetworkV2<Types> for Peer {
                 | Response::Snapshot(_)
                 | Response::Append(_)
                 | Response::Vote(_)
-                | Response::Transfer(_) => {
+                | Response::Transfer(_)
+                | Response::Hibernate(_) => {
                     return Err(unexpected_response().into());
                 }
             }

@@ -33,23 +33,24 @@ pub(crate) struct Keep {
 /// Purges the log periodically until the replica has stopped.
 pub(crate) async fn purge_periodically(raft: Raft<Types, Applier>, shared: Arc<Shared>, keep: Keep) {
     let mut metrics = raft.metrics();
-    let mut has_peers = true;
+    let mut is_quiet = false;
     loop {
-        // Without peers, there is nothing to purge until the log or the state has changed.
-        if !has_peers && metrics.changed().await.is_err() {
+        // There is nothing to purge until the log or the state has changed.
+        if is_quiet && metrics.changed().await.is_err() {
             return;
         }
         tokio::time::sleep(INTERVAL).await;
-        let (snapshot, purged, matched) = {
+        let (snapshot, purged, matched, has_peers) = {
             let metrics = metrics.borrow_and_update();
             let is_leader = metrics.state == ServerState::Leader;
             let matched = metrics.replication.iter().filter(|_| is_leader).flatten();
             let matched: BTreeMap<u64, u64> =
                 matched.map(|(id, log_id)| (*id, log_id.map_or(0, |log_id| log_id.index))).collect();
             let index = |log_id: Option<crate::types::LogId>| log_id.map(|log_id| log_id.index);
-            has_peers = metrics.membership_config.nodes().count() > 1;
-            (index(metrics.snapshot), index(metrics.purged), matched)
+            let has_peers = metrics.membership_config.nodes().count() > 1;
+            (index(metrics.snapshot), index(metrics.purged), matched, has_peers)
         };
+        is_quiet = !has_peers || shared.hibernation.is_hibernating();
         let bytes = if has_peers { keep.bytes * PEERS_FACTOR } else { keep.bytes };
         let beyond = shared.log.last_beyond(&shared.group, bytes);
         // Only what a snapshot has can be purged: in the next round, when there is one.

@@ -7,7 +7,9 @@ use std::time::Duration;
 
 use openraft::async_runtime::WatchReceiver;
 use openraft::errors::{ClientWriteError, ForwardToLeader, RaftError};
+use openraft::metrics::RaftServerMetrics;
 use openraft::raft::ClientWriteResult;
+use openraft::type_config::alias::WatchReceiverOf;
 use openraft::{Instant as _, Raft};
 use store::Fault;
 use tokio::sync::{mpsc, oneshot, watch};
@@ -36,6 +38,8 @@ impl std::fmt::Debug for Replica {
 pub(crate) struct Inner {
     pub id: u64,
     pub raft: Raft<Types, Applier>,
+    /// Kept, because each read needs it, and subscribing writes memory that all processors share.
+    pub server: WatchReceiverOf<Types, RaftServerMetrics<Types>>,
     pub shared: Arc<Shared>,
     pub role: watch::Receiver<Role>,
     pub rpc: RpcHandler,
@@ -107,9 +111,34 @@ impl Replica {
         payload: Vec<u8>,
         done: impl FnOnce(Result<ApplyResult, ProposeError>) + Send + 'static,
     ) -> Result<(), ProposeError> {
+        self.wake_to_write().await;
         let completion = Completion(Box::new(move |written| done(apply_result(written))));
         let submitted = self.inner.raft.client_write_ff(Bytes(payload.into()), Some(completion)).await;
         submitted.map_err(|_| self.stopped())
+    }
+
+    /// Ends the hibernation of a leader, and renews its lease.
+    pub(crate) async fn wake_to_write(&self) {
+        let lacks_lease = &self.inner.shared.hibernation.lacks_lease;
+        if self.wake_if_leader() && lacks_lease.load(Ordering::SeqCst) {
+            // Without a majority, openraft refuses the write with the same error.
+            let _ = self.read_barrier().await;
+            lacks_lease.store(false, Ordering::SeqCst);
+        }
+    }
+
+    /// Returns whether this is the leader. Followers refuse calls without waking.
+    fn wake_if_leader(&self) -> bool {
+        let is_leader = self.is_leader();
+        if is_leader {
+            self.inner.shared.hibernation.wake();
+        }
+        is_leader
+    }
+
+    /// Whether the replica sends and expects no heartbeats, because its group is quiet.
+    pub fn is_hibernating(&self) -> bool {
+        self.inner.shared.hibernation.is_hibernating()
     }
 
     /// The error of a proposal that was dropped. If the replica is stopping, waits until the reason is known.
@@ -129,7 +158,7 @@ impl Replica {
     /// # Errors
     /// See [`ProposeError`]. Nothing is proposed.
     pub async fn read_barrier(&self) -> Result<(), ProposeError> {
-        if self.inner.role.borrow().leader && self.is_sole_voter() {
+        if self.wake_if_leader() && self.is_sole_voter() {
             return Ok(());
         }
         let (sender, receiver) = oneshot::channel();
@@ -164,14 +193,14 @@ impl Replica {
         } else {
             inner.rpc.last_contact.within(silence_max)
         };
+        let in_contact = in_contact || inner.shared.hibernation.had_contact_within(silence_max);
         let applied = inner.shared.applied_next.load(Ordering::Acquire);
         let committed = data.cluster_committed.as_ref().map_or(0, |committed| committed.index + 1);
         in_contact && committed.saturating_sub(applied) <= lag_max
     }
 
     pub(crate) fn is_sole_voter(&self) -> bool {
-        let server = self.inner.raft.server_metrics();
-        let members = &server.borrow_watched().membership_config;
+        let members = &self.inner.server.borrow_watched().membership_config;
         let mut voters = members.voter_ids();
         voters.next() == Some(self.inner.id) && voters.next().is_none()
     }
@@ -208,6 +237,7 @@ impl Replica {
     /// # Errors
     /// If the replica has stopped.
     pub async fn transfer_leader(&self, to: u64) -> Result<(), ProposeError> {
+        self.wake_to_write().await;
         self.inner.raft.trigger().transfer_leader(to).await.map_err(|_| self.stopped())
     }
 
@@ -220,6 +250,7 @@ impl Replica {
         if !self.inner.rpc.vote_pause.is_over() {
             return Ok(());
         }
+        self.inner.shared.hibernation.wake();
         self.inner.raft.trigger().elect(true).await.map_err(|_| self.stopped())
     }
 

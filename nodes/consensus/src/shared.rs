@@ -10,6 +10,7 @@ use tokio::runtime::{Handle, RuntimeFlavor};
 use tokio::sync::{Notify, oneshot, watch};
 
 use crate::error::{StateError, StopReason};
+use crate::hibernation::Hibernation;
 use crate::outgoing::OutgoingSnapshots;
 use crate::state_machine::StateMachine;
 use crate::types::LogId;
@@ -42,6 +43,7 @@ pub(crate) struct Shared {
     pub started: AtomicBool,
     /// Reads wait for a round of heartbeats.
     pub confirms_reads: AtomicBool,
+    pub hibernation: Hibernation,
     /// Snapshots that are being sent to peers.
     pub outgoing: Arc<OutgoingSnapshots>,
     /// Notified when an early flush is needed.
@@ -68,6 +70,7 @@ impl Shared {
             applied_next: AtomicU64::new(applied.map_or(0, |applied| applied.index + 1)),
             started: AtomicBool::new(false),
             confirms_reads: AtomicBool::new(false),
+            hibernation: Hibernation::default(),
             outgoing: Arc::default(),
             full: Notify::new(),
             flushed: Notify::new(),

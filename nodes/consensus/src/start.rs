@@ -112,7 +112,7 @@ impl Replica {
             shared: Arc::clone(&shared),
             snapshot_timeout: settings.snapshot_timeout(),
         };
-        let raft = Raft::new(id, Arc::new(config), peers, storage, applier).await;
+        let raft = Raft::new(id, Arc::new(config), peers.clone(), storage, applier).await;
         let raft = raft.map_err(|fatal| StartError::after_stop(&shared, &fatal))?;
         shared.started.store(true, Ordering::Release);
         if elect_at_once {
@@ -140,7 +140,8 @@ impl Replica {
         let heartbeat_task = tokio::spawn(heartbeat::run(
             raft.clone(),
             Arc::clone(&last_contact),
-            settings.heartbeat(),
+            peers,
+            settings.clone(),
             elections_from,
         ));
         let incoming = Mutex::new(None);
@@ -150,12 +151,14 @@ impl Replica {
             incoming,
             last_contact,
             vote_pause,
+            lease: settings.lease(),
             reported: AtomicBool::new(false),
         };
         let (reads, waiting) = mpsc::unbounded_channel();
         tokio::spawn(confirm_reads(raft.clone(), Arc::clone(&shared), waiting));
         Ok(Self::new(Inner {
             id,
+            server: raft.server_metrics(),
             raft,
             shared,
             role: watched,

@@ -49,8 +49,7 @@ impl Replica {
     /// Whether this replica leads a group that has learners, or whose voters are changing.
     pub fn changes_members(&self) -> bool {
         self.is_leader() && {
-            let server = self.inner.raft.server_metrics();
-            let members = &server.borrow_watched().membership_config;
+            let members = &self.inner.server.borrow_watched().membership_config;
             members.get_joint_config().len() > 1 || members.nodes().count() > members.voter_ids().count()
         }
     }

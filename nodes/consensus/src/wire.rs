@@ -2,6 +2,7 @@
 
 use std::sync::Arc;
 use std::sync::atomic::{AtomicBool, Ordering};
+use std::time::Duration;
 
 use openraft::Raft;
 use openraft::async_runtime::WatchReceiver;
@@ -11,6 +12,7 @@ use tokio::sync::Mutex;
 
 use crate::error::StateError;
 use crate::format::{self, Refused, Request, Response, SnapshotEnd};
+use crate::heartbeat::settled;
 use crate::last_contact::LastContact;
 use crate::shared::Shared;
 use crate::snapshot::{IncomingSnapshot, Snapshot, SnapshotData};
@@ -26,6 +28,7 @@ pub(crate) struct RpcHandler {
     /// Last contact with the leader.
     pub last_contact: Arc<LastContact>,
     pub vote_pause: VotePause,
+    pub lease: Duration,
     /// Whether a message of a newer format was reported.
     pub reported: AtomicBool,
 }
@@ -49,7 +52,12 @@ impl RpcHandler {
     }
 
     async fn dispatch(&self, request: Request) -> Result<Response, Refused> {
+        self.shared.hibernation.wake();
         match request {
+            Request::Hibernate(of_leader) => {
+                let has_the_same = settled(&self.raft) == Some(of_leader);
+                Ok(Response::Hibernate(has_the_same && self.shared.hibernation.begin_as_follower()))
+            }
             Request::Append(append) => {
                 let append = append.try_into().map_err(malformed)?;
                 let response = self.raft.append_entries(append).await.map_err(stopped)?;
@@ -61,7 +69,7 @@ impl RpcHandler {
             Request::Vote(request) => {
                 let request: VoteRequest<Types> = request.try_into().map_err(malformed)?;
                 // The leader itself has ended its lease for a transfer.
-                let response = if self.vote_pause.is_over() || request.leadership_transfer {
+                let response = if self.may_vote() || request.leadership_transfer {
                     self.raft.vote(request).await.map_err(stopped)?
                 } else {
                     self.no_vote()
@@ -69,7 +77,7 @@ impl RpcHandler {
                 Ok(Response::Vote(response.into()))
             }
             Request::PreVote(request) => {
-                let response = if self.vote_pause.is_over() {
+                let response = if self.may_vote() {
                     let request = request.try_into().map_err(malformed)?;
                     self.raft.pre_vote(request).await.map_err(stopped)?
                 } else {
@@ -90,6 +98,11 @@ impl RpcHandler {
                 }
             }
         }
+    }
+
+    /// openraft refuses votes during the leases that it has granted since the start. This covers the others.
+    fn may_vote(&self) -> bool {
+        self.vote_pause.is_over() && !self.shared.hibernation.had_contact_within(self.lease)
     }
 
     /// The response to a candidate while no vote is granted.

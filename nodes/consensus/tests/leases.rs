@@ -101,3 +101,49 @@ async fn one_round_of_messages_serves_all_waiting_reads() {
     println!("{READS} reads took {calls} messages");
     assert!(calls < READS as u64 / 10, "{calls} messages for {READS} reads");
 }
+
+/// Three voters that hibernate, for so long that openraft's leases have expired.
+async fn three_hibernating(network: &InMemoryNetwork) -> [Node; 3] {
+    let settings = Settings { heartbeat_ms: 200, ..settings() };
+    let nodes = three_led_by_the_first(network, [&settings; 3]).await;
+    let (until, mut since) = (tokio::time::Instant::now() + 3 * TIMEOUT, tokio::time::Instant::now());
+    loop {
+        nodes.iter().for_each(|node| node.replica.confirm_members(|_| true));
+        if !nodes.iter().all(|node| node.replica.is_hibernating()) {
+            since = tokio::time::Instant::now();
+            assert!(since < until, "the group does not hibernate");
+        } else if since.elapsed() > 2 * settings.lease() {
+            return nodes;
+        }
+        tokio::time::sleep(Duration::from_millis(20)).await;
+    }
+}
+
+#[tokio::test(flavor = "multi_thread")]
+async fn a_hibernating_group_sends_nothing_and_accepts_the_first_write() {
+    let network = InMemoryNetwork::new();
+    let nodes = three_hibernating(&network).await;
+    let calls = network.calls();
+    tokio::time::sleep(Duration::from_secs(1)).await;
+    assert_eq!(network.calls(), calls);
+    for node in &nodes {
+        node.replica.confirm_members(|_| true);
+        assert!(node.replica.is_fresh(Duration::from_secs(2), 0));
+    }
+    leader(&nodes).await.replica.propose(b"1".to_vec()).await.unwrap();
+    assert!(!common::wait_for_equal_rows(&nodes).await.is_empty());
+}
+
+#[tokio::test(flavor = "multi_thread")]
+async fn a_hibernating_leader_that_was_replaced_serves_no_read_and_no_write() {
+    let network = InMemoryNetwork::new();
+    let nodes = three_hibernating(&network).await;
+    let old = &leader(&nodes).await.replica;
+    network.isolate(old.id(), true);
+    let others: Vec<&Node> = nodes.iter().filter(|node| node.replica.id() != old.id()).collect();
+    others.iter().for_each(|node| node.replica.confirm_members(|member| member.id != old.id()));
+    common::propose_somewhere(&others, "1").await;
+    assert!(old.is_hibernating());
+    assert!(common::is_not_leader(&old.propose(b"2".to_vec()).await));
+    assert!(old.read_barrier().await.is_err());
+}

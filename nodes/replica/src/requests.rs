@@ -11,8 +11,10 @@ use link::{Handler, Identity};
 use protocol::codec;
 
 use crate::cluster::heartbeats::{Heartbeat, HeartbeatResponse};
+use crate::cluster::status_delta::StatusDelta;
 use crate::cluster::transport::{
-    CALL, HEARTBEATS, NODE_REQUEST, NODE_STATUS, RAFT, RETIRED_REPLICAS, SNAPSHOT, TASK, raft_target,
+    CALL, HEARTBEATS, NODE_REQUEST, NODE_STATUS, NODE_STATUS_DELTA, RAFT, RETIRED_REPLICAS, SNAPSHOT, TASK,
+    raft_target,
 };
 use crate::cluster::view::NodeStatus;
 use crate::node::Node;
@@ -48,7 +50,9 @@ impl Handler for RequestHandler {
             } else if let Some(group) = topic.strip_prefix(CALL) {
                 call(&node, group, bytes, deadline).await
             } else if topic == NODE_STATUS {
-                node_status(&node, from, &bytes)
+                node_status(&node, from, codec::decode(&bytes).map_err(|unreadable| unreadable.to_string())?)
+            } else if topic == NODE_STATUS_DELTA {
+                node_status_delta(&node, from, &bytes)
             } else if topic == TASK {
                 Ok(node.serve_task(from, &bytes).await)
             } else if topic == RETIRED_REPLICAS {
@@ -104,8 +108,15 @@ async fn call(node: &Arc<Node>, group: &str, bytes: Vec<u8>, deadline: Instant) 
     }
 }
 
-fn node_status(node: &Arc<Node>, from: &Identity, bytes: &[u8]) -> Result<Vec<u8>, String> {
-    let status: NodeStatus = codec::decode(bytes).map_err(|unreadable| unreadable.to_string())?;
+fn node_status_delta(node: &Arc<Node>, from: &Identity, bytes: &[u8]) -> Result<Vec<u8>, String> {
+    let delta: StatusDelta = codec::decode(bytes).map_err(|unreadable| unreadable.to_string())?;
+    let earlier =
+        node.cluster_view().borrow().nodes.get(&from.node).and_then(|observed| observed.status.clone());
+    let status = earlier.and_then(|earlier| delta.apply_to(&earlier));
+    node_status(node, from, status.ok_or("the earlier status is not known")?)
+}
+
+fn node_status(node: &Arc<Node>, from: &Identity, status: NodeStatus) -> Result<Vec<u8>, String> {
     if status.node != from.node || status.node_id != from.node_id {
         return Err("the status is another node's".to_owned());
     }

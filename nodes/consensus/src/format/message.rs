@@ -25,6 +25,16 @@ pub(crate) enum Request {
         bytes: Bytes,
         last: Option<Box<SnapshotEnd>>,
     },
+    /// The leader will send no more heartbeats if all followers agree. Older programs refuse it as malformed.
+    Hibernate(Settled),
+}
+
+/// What all replicas of a quiet group have in common.
+#[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
+pub(crate) struct Settled {
+    pub vote: Vote,
+    /// The last entry of the log, which is applied.
+    pub last: LogId,
 }
 
 #[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
@@ -36,6 +46,8 @@ pub(crate) enum Response {
     Part,
     /// The snapshot was installed, unless this vote of the replica is higher than the sender's.
     Snapshot(Vote),
+    /// Whether the follower agrees.
+    Hibernate(bool),
 }
 
 /// Why a replica did not process a request.

@@ -11,7 +11,7 @@ mod log;
 mod message;
 
 pub(crate) use log::{AppliedMembership, Entries, Entry, Identity, LogId, Vote};
-pub(crate) use message::{Refused, Request, Response, SnapshotEnd};
+pub(crate) use message::{Refused, Request, Response, Settled, SnapshotEnd};
 
 use protocol::codec::{self, DecodeError};
 use serde::Serialize;

@@ -2,6 +2,7 @@
 
 pub(crate) mod heartbeats;
 pub(crate) mod retired;
+pub(crate) mod status_delta;
 pub(crate) mod transport;
 pub(crate) mod view;
 
@@ -14,7 +15,7 @@ use tokio::task::JoinHandle;
 use crate::limits::Limits;
 use retired::RetirementSync;
 use transport::LinkTransport;
-use view::{ClusterView, NodeInfo};
+use view::{ClusterView, NodeInfo, NodeStatus};
 
 /// An append message is closed when it has grown to this size. Larger messages would use the link's bulk lane.
 const MESSAGE_BYTES_MAX: usize = 512 << 10;
@@ -29,8 +30,8 @@ pub(crate) struct Cluster {
     pub retirement_sync: RetirementSync,
     pub info: NodeInfo,
     pub incarnation: u64,
-    /// This node's latest [`view::NodeStatus`], encoded.
-    pub latest_status: watch::Sender<Arc<[u8]>>,
+    /// This node's latest announcement.
+    pub latest_status: watch::Sender<Option<Arc<NodeStatus>>>,
     leaving: OnceLock<()>,
     tasks: Mutex<Vec<JoinHandle<()>>>,
 }
@@ -53,7 +54,7 @@ impl Cluster {
             retirement_sync: RetirementSync::new(retired),
             info,
             incarnation: rand::random(),
-            latest_status: watch::Sender::new(Arc::from([])),
+            latest_status: watch::Sender::new(None),
             leaving: OnceLock::new(),
             tasks: Mutex::default(),
         }

@@ -19,6 +19,8 @@ pub(crate) const CALL: &str = "call/";
 pub(crate) const TASK: &str = "task";
 /// [`crate::NodeStatus`] announcements.
 pub(crate) const NODE_STATUS: &str = "node-status";
+/// The same as [`super::status_delta::StatusDelta`]s.
+pub(crate) const NODE_STATUS_DELTA: &str = "node-status-delta";
 /// The retired replicas stored on a node.
 pub(crate) const RETIRED_REPLICAS: &str = "retired-replicas";
 /// Steps of a cluster snapshot.

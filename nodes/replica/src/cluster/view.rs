@@ -230,10 +230,10 @@ impl ClusterView {
 }
 
 #[cfg(test)]
-mod tests {
+pub(super) mod tests {
     use super::*;
 
-    fn status(node: &str, sequence: u64, replicas: &[(&str, u64, bool)]) -> NodeStatus {
+    pub fn status(node: &str, sequence: u64, replicas: &[(&str, u64, bool)]) -> NodeStatus {
         let replicas = replicas.iter().map(|(group, term, leader)| ReplicaStatus {
             group: (*group).to_owned(),
             term: *term,

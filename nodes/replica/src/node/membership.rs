@@ -4,7 +4,7 @@ use std::collections::HashMap;
 use std::sync::Arc;
 use std::time::{Duration, Instant, SystemTime};
 
-use link::{Link, TrafficClass};
+use link::{Link, LinkError, TrafficClass};
 use protocol::codec;
 use tokio::sync::watch;
 use tokio::task::JoinHandle;
@@ -12,9 +12,11 @@ use tokio::time::MissedTickBehavior;
 
 use super::Node;
 use super::clock::watch_clock;
+use super::hibernation::confirm_periodically;
 use super::retired::exchange_retired;
 use crate::cluster::Cluster;
-use crate::cluster::transport::{self, NODE_STATUS};
+use crate::cluster::status_delta::StatusDelta;
+use crate::cluster::transport::{self, NODE_STATUS, NODE_STATUS_DELTA};
 use crate::cluster::view::{ClusterView, NodeInfo, NodeStatus};
 
 /// How often a node checks whether it has something to announce without a notification.
@@ -45,6 +47,7 @@ impl Node {
             tokio::spawn(announce(Arc::clone(self))),
             tokio::spawn(watch_peers(Arc::clone(self))),
             tokio::spawn(watch_clock(Arc::clone(self))),
+            tokio::spawn(confirm_periodically(Arc::clone(self))),
         ]);
     }
 
@@ -78,7 +81,7 @@ async fn announce(node: Arc<Node>) {
     let mut interval = tokio::time::interval(TICK);
     interval.set_missed_tick_behavior(MissedTickBehavior::Delay);
     let (mut sequence, mut ticks, mut disk_free_bytes) = (0, 0, 0);
-    let mut announced: Option<(Instant, NodeStatus)> = None;
+    let mut announced: Option<(Instant, Arc<NodeStatus>)> = None;
     loop {
         let due = tokio::select! {
             changed = changes.changed() => {
@@ -128,8 +131,9 @@ async fn announce(node: Arc<Node>) {
             continue;
         }
         sequence += 1;
-        announced = Some((Instant::now(), status.clone()));
-        cluster.latest_status.send_replace(codec::encode(&status).into());
+        let shared = Arc::new(status.clone());
+        announced = Some((Instant::now(), Arc::clone(&shared)));
+        cluster.latest_status.send_replace(Some(shared));
         node.update_view(cluster, |view| view.update_status(status, true));
     }
 }
@@ -191,6 +195,9 @@ async fn watch_peers(node: Arc<Node>) {
             unconnected_before = unconnected_now;
             node.changes.notify();
         }
+        if !lost.is_empty() {
+            node.confirm_members();
+        }
         lost.iter().for_each(|name| node.replace_lost_leaders(name));
         for (name, peer) in known {
             if transport::is_up(peer) && !sessions.contains_key(name) {
@@ -219,18 +226,38 @@ impl Drop for Session {
 }
 
 /// Sends this node's status to a peer, one announcement at a time. Those superseded meanwhile are skipped.
-async fn send_statuses(link: Link, peer: String, mut latest: watch::Receiver<Arc<[u8]>>) {
+async fn send_statuses(link: Link, peer: String, mut latest: watch::Receiver<Option<Arc<NodeStatus>>>) {
+    let mut received = None;
     loop {
-        let bytes = latest.borrow_and_update().to_vec();
-        if !bytes.is_empty()
-            && let Err(error) = link.call(&peer, TrafficClass::Control, NODE_STATUS, bytes, SEND_MAX).await
-        {
-            tracing::debug!(peer, %error, "sending the node status failed");
-            tokio::time::sleep(RETRY).await;
-            continue;
+        let status = latest.borrow_and_update().clone();
+        if let Some(status) = status {
+            if let Err(error) = send_status(&link, &peer, received.take(), &status).await {
+                tracing::debug!(peer, %error, "sending the node status failed");
+                tokio::time::sleep(RETRY).await;
+                continue;
+            }
+            received = Some(status);
         }
         if latest.changed().await.is_err() {
             return;
         }
     }
+}
+
+/// Sends what has changed since the status that the peer has `received`, or else the whole status.
+async fn send_status(
+    link: &Link,
+    peer: &str,
+    received: Option<Arc<NodeStatus>>,
+    status: &NodeStatus,
+) -> Result<(), LinkError> {
+    let send = |topic, bytes| link.call(peer, TrafficClass::Control, topic, bytes, SEND_MAX);
+    if let Some(delta) = received.and_then(|received| StatusDelta::between(&received, status)) {
+        match send(NODE_STATUS_DELTA, codec::encode(&delta)).await {
+            // The peer lacks the earlier status, or has an older program.
+            Err(LinkError::Refused(_)) => {}
+            sent => return sent.map(drop),
+        }
+    }
+    send(NODE_STATUS, codec::encode(status)).await.map(drop)
 }

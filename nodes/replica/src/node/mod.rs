@@ -5,6 +5,7 @@
 
 mod clock;
 mod files;
+mod hibernation;
 mod hosting;
 mod integrity;
 mod launch;
