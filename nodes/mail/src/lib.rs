@@ -12,6 +12,7 @@
 //! hotels.
 
 mod address;
+mod connection;
 mod directory;
 mod error;
 mod id;

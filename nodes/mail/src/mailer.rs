@@ -16,7 +16,7 @@ pub struct Mailer {
 }
 
 enum Backend {
-    Smtp(smtp::Transport),
+    Smtp(Box<smtp::Transport>),
     Directory(Arc<Directory>),
 }
 
@@ -30,13 +30,13 @@ impl std::fmt::Debug for Mailer {
 }
 
 impl Mailer {
-    /// Creates a mailer. The server is not contacted before the first mail. Must be called within a Tokio runtime.
+    /// Creates a mailer. The server is not contacted before the first mail.
     ///
     /// # Errors
     /// If the settings are invalid.
     pub fn new(settings: &Settings) -> Result<Self, SettingsError> {
         let backend = match settings {
-            Settings::Smtp(settings) => Backend::Smtp(smtp::transport(settings)?),
+            Settings::Smtp(settings) => Backend::Smtp(Box::new(smtp::transport(settings)?)),
             Settings::Directory { path } => {
                 let directory = Directory::create(path);
                 let directory = directory.map_err(|error| SettingsError::Directory(error.to_string()))?;
@@ -66,7 +66,7 @@ impl Mailer {
     async fn attempt(&self, message: &Message) -> Result<(), SendError> {
         let built = message.build()?;
         match &*self.backend {
-            Backend::Smtp(transport) => smtp::send(transport, built).await?,
+            Backend::Smtp(transport) => transport.send(&built).await?,
             Backend::Directory(directory) => {
                 let (directory, id) = (Arc::clone(directory), message.message_id.clone());
                 let written = move || directory.write(&id, &built.formatted());

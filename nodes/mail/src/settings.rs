@@ -92,7 +92,7 @@ fn default_timeout_secs() -> u64 {
 }
 
 fn default_connections() -> u32 {
-    4
+    16
 }
 
 /// Does not print the password.

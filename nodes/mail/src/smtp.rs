@@ -1,46 +1,99 @@
 //! Delivery to an SMTP server.
 
-use std::time::Duration;
+use std::sync::{Mutex, MutexGuard, PoisonError};
+use std::time::{Duration, Instant};
 
+use lettre::Message;
+use lettre::transport::smtp;
 use lettre::transport::smtp::authentication::Credentials;
-use lettre::transport::smtp::client::{Certificate, Tls, TlsParameters};
+use lettre::transport::smtp::client::{Certificate, TlsParameters};
 use lettre::transport::smtp::extension::ClientId;
-use lettre::transport::smtp::{self, PoolConfig};
-use lettre::{AsyncSmtpTransport, AsyncTransport, Message, Tokio1Executor};
+use tokio::sync::Semaphore;
 
+use crate::connection::{Connection, Failure, Server};
 use crate::error::{SendError, SettingsError};
 use crate::settings::{Encryption, Smtp};
 
-pub(crate) type Transport = AsyncSmtpTransport<Tokio1Executor>;
+/// A connection that was idle for longer is not used again: a firewall may have dropped it silently.
+const IDLE_MAX: Duration = Duration::from_secs(60);
+const TIMED_OUT: &str = "the server did not respond in time";
+
+/// A pool of connections to one server.
+pub(crate) struct Transport {
+    server: Server,
+    /// One for each connection that may be in use.
+    permits: Semaphore,
+    /// With the time of their last mail; the latest is last.
+    idle: Mutex<Vec<(Connection, Instant)>>,
+}
+
+impl Transport {
+    /// Sends one mail.
+    pub async fn send(&self, message: &Message) -> Result<(), SendError> {
+        let _permit = self.permits.acquire().await;
+        let connection = self.deliver(message).await.map_err(|failure| match failure {
+            Failure::Timeout => SendError::Transient(TIMED_OUT.to_owned()),
+            Failure::Closed(error) | Failure::Other(error) => classify(&error),
+        })?;
+        self.idle().push((connection, Instant::now()));
+        Ok(())
+    }
+
+    /// Returns the connection over which the mail was sent.
+    async fn deliver(&self, message: &Message) -> Result<Connection, Failure> {
+        let (envelope, content) = (message.envelope(), message.formatted());
+        if let Some(mut connection) = self.take_idle() {
+            match connection.send(envelope, &content).await {
+                Err(Failure::Closed(_)) => {}
+                sent => return sent.map(|()| connection),
+            }
+        }
+        let mut connection = Connection::open(&self.server).await?;
+        connection.send(envelope, &content).await.map(|()| connection)
+    }
+
+    fn take_idle(&self) -> Option<Connection> {
+        let mut idle = self.idle();
+        idle.retain(|(_, since)| since.elapsed() < IDLE_MAX);
+        idle.pop().map(|(connection, _)| connection)
+    }
+
+    fn idle(&self) -> MutexGuard<'_, Vec<(Connection, Instant)>> {
+        self.idle.lock().unwrap_or_else(PoisonError::into_inner)
+    }
+}
 
 /// Creates a transport. Does not connect yet.
 pub(crate) fn transport(settings: &Smtp) -> Result<Transport, SettingsError> {
-    let tls = match settings.encryption {
-        Encryption::None => Tls::None,
-        Encryption::Starttls => Tls::Required(parameters(settings)?),
-        Encryption::Tls => Tls::Wrapper(parameters(settings)?),
+    let (implicit_tls, starttls) = match settings.encryption {
+        Encryption::None => (None, None),
+        Encryption::Starttls => (None, Some(parameters(settings)?)),
+        Encryption::Tls => (Some(parameters(settings)?), None),
     };
-    let timeout = Duration::from_secs(settings.timeout_secs);
-    let mut builder = Transport::builder_dangerous(settings.host.clone())
-        .port(settings.port())
-        .tls(tls)
-        .timeout(Some(timeout))
-        .pool_config(PoolConfig::new().max_size(settings.connections_max.max(1)));
-    match (&settings.user, &settings.password) {
+    let credentials = match (&settings.user, &settings.password) {
         (Some(user), Some(password)) => {
             let local = matches!(settings.host.as_str(), "localhost" | "127.0.0.1" | "::1");
             if settings.encryption == Encryption::None && !local {
                 return Err(SettingsError::PasswordInTheClear);
             }
-            builder = builder.credentials(Credentials::new(user.clone(), password.clone()));
+            Some(Credentials::new(user.clone(), password.clone()))
         }
-        (None, None) => {}
+        (None, None) => None,
         (Some(_), None) | (None, Some(_)) => return Err(SettingsError::HalfCredentials),
-    }
-    if let Some(name) = &settings.hello_name {
-        builder = builder.hello_name(ClientId::Domain(name.clone()));
-    }
-    Ok(builder.build())
+    };
+    let server = Server {
+        address: (settings.host.clone(), settings.port()),
+        implicit_tls,
+        starttls,
+        credentials,
+        hello_name: settings.hello_name.clone().map_or_else(ClientId::default, ClientId::Domain),
+        timeout: Duration::from_secs(settings.timeout_secs),
+    };
+    Ok(Transport {
+        server,
+        permits: Semaphore::new(settings.connections_max.max(1) as usize),
+        idle: Mutex::default(),
+    })
 }
 
 fn parameters(settings: &Smtp) -> Result<TlsParameters, SettingsError> {
@@ -57,20 +110,12 @@ fn parameters(settings: &Smtp) -> Result<TlsParameters, SettingsError> {
     builder.build().map_err(|error| SettingsError::Tls(error.to_string()))
 }
 
-/// Sends one mail.
-pub(crate) async fn send(transport: &Transport, message: Message) -> Result<(), SendError> {
-    match transport.send(message).await {
-        Ok(_) => Ok(()),
-        Err(error) => Err(classify(&error)),
-    }
-}
-
 /// Classifies an error as permanent or transient. The server's text may contain addresses, so only its codes are
 /// included.
 fn classify(error: &smtp::Error) -> SendError {
     let Some(code) = error.status() else {
         let what = if error.is_timeout() {
-            "the server did not respond in time"
+            TIMED_OUT
         } else if error.is_tls() {
             "cannot establish a TLS connection to the server"
         } else if error.is_response() {
