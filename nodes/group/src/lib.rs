@@ -16,6 +16,7 @@ mod description;
 mod distribution;
 pub mod engine;
 mod replica;
+mod row_bytes;
 mod service;
 pub mod testing;
 mod tree;

@@ -21,9 +21,19 @@ pub(crate) type Overlay = BTreeMap<Vec<u8>, Option<Vec<u8>>>;
 #[derive(Debug, Clone, Serialize, Deserialize, PartialEq, Eq)]
 pub enum Outgoing {
     /// A command to another service.
-    Event { service: String, slot: u16, key: u128, command: Vec<u8> },
+    Event {
+        service: String,
+        slot: u16,
+        key: u128,
+        #[serde(with = "serde_bytes")]
+        command: Vec<u8>,
+    },
     /// An effect outside the group.
-    Effect { key: u128, effect: Vec<u8> },
+    Effect {
+        key: u128,
+        #[serde(with = "serde_bytes")]
+        effect: Vec<u8>,
+    },
 }
 
 impl Outgoing {

@@ -1,14 +1,13 @@
 //! Encoding of values: one version byte, then bincode. Variants and fields of persisted enums are only appended.
 
-use std::io;
-
 use serde::{Serialize, de::DeserializeOwned};
-use smallvec::SmallVec;
 
 /// The format version that is written.
 pub const FORMAT: u8 = 1;
 
 const CONFIG: bincode::config::Configuration = bincode::config::standard();
+/// Most encoded values have fewer bytes.
+const BUFFER_BYTES: usize = 1024;
 const SERIALISES: &str = "a type that serialises";
 
 /// Why bytes were not decoded.
@@ -30,25 +29,11 @@ pub enum DecodeError {
 /// # Panics
 /// When the type of `value` cannot be serialised, such as a map of unknown length: a programming error.
 pub fn encode<T: Serialize + ?Sized>(value: &T) -> Vec<u8> {
-    let mut buffer = Buffer::default();
-    buffer.0.push(FORMAT);
-    bincode::serde::encode_into_std_write(value, &mut buffer, CONFIG).expect(SERIALISES);
-    buffer.0.into_vec()
-}
-
-/// Where a value is encoded. Most have fewer bytes: they need one allocation, of their exact size, rather than one whenever they grow.
-#[derive(Default)]
-struct Buffer(SmallVec<[u8; 1024]>);
-
-impl io::Write for Buffer {
-    fn write(&mut self, bytes: &[u8]) -> io::Result<usize> {
-        self.0.extend_from_slice(bytes);
-        Ok(bytes.len())
-    }
-
-    fn flush(&mut self) -> io::Result<()> {
-        Ok(())
-    }
+    let mut buffer = Vec::with_capacity(BUFFER_BYTES);
+    buffer.push(FORMAT);
+    encode_into(&mut buffer, value);
+    // Values are kept for a while, so they get an allocation of their exact size. The allocator gives the buffer to the next call.
+    if buffer.len() <= BUFFER_BYTES { buffer.as_slice().to_vec() } else { buffer }
 }
 
 /// Appends `value` to `bytes` without a format version, for records that already begin with one.

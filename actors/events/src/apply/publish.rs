@@ -15,9 +15,11 @@ pub(super) fn publish(turn: &mut T<'_>, request: Publish) {
     let mut wanted = BTreeMap::new();
     // The endpoints of each audience: most changes of a request have the same ones.
     let mut receivers = BTreeMap::<u64, Vec<EndpointId>>::new();
+    // One scan instead of one for each audience, where nobody uses webhooks.
+    let has_endpoints = !turn.first(&AUDIENCES, 1).is_empty();
     for change in request.changes {
         let id = feed.next(turn.now());
-        for audience in audiences(&change.object) {
+        for audience in has_endpoints.then(|| audiences(&change.object)).into_iter().flatten() {
             let endpoints = receivers.entry(audience).or_insert_with(|| {
                 let found = turn.scan(&AUDIENCES, &(audience,), limits::RECEIVERS_MAX);
                 found.into_iter().map(|((_, endpoint), ())| endpoint).collect()

@@ -103,7 +103,7 @@ impl Api {
         request: &poem::Request,
         #[oai(name = "Idempotency-Key")] key: Header<Option<IdempotencyKey>>,
         new: Json<ReservationCreate>,
-    ) -> Result<Created<ReservationResponse>, ApiError> {
+    ) -> Result<Created<SerdeJson<ReservationResponse>>, ApiError> {
         let _in_progress = InProgress::begin();
         let new = new.0;
         let guest = new.guest.checked("/guest")?;
@@ -129,7 +129,8 @@ impl Api {
                 if matches!(failure, Failure::Refused(_)) {
                     self.0.give_back(&call, admission).await;
                 }
-                return Err(self.hold_error(&caller.call(), &offer, failure).await);
+                // Boxed, so that the future of each successful hold is not as large as this one.
+                return Err(Box::pin(self.hold_error(&caller.call(), &offer, failure)).await);
             }
         };
         let details = match details {
@@ -139,7 +140,7 @@ impl Api {
         Ok(Created::new(
             format!("/v1/reservations/{}", held.id),
             held.version.into(),
-            self.0.response_with(&caller.call(), held, details).await,
+            SerdeJson(self.0.response_with(&caller.call(), held, details).await),
         ))
     }
 

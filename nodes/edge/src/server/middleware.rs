@@ -264,7 +264,8 @@ impl<E: Endpoint<Output = Response>> Endpoint for Middleware<E> {
                         request.set_data(RequestId(Arc::clone(&request_id)));
                         request.set_data(address);
                         request.set_data(context);
-                        let handling = self.handle(request, address, conditions.coding);
+                        // Boxed: it contains the request several times, and the future of every request would be copied with it.
+                        let handling = Box::pin(self.handle(request, address, conditions.coding));
                         self.unless_stopped(handling.instrument(span)).await
                     }
                 }

@@ -37,6 +37,7 @@ pub struct Delivery {
     /// No row below this one is sent again.
     pub floor: u64,
     /// Row numbers and encoded commands, in order.
+    #[serde(with = "crate::row_bytes")]
     pub rows: Vec<(u64, Vec<u8>)>,
 }
 

@@ -28,7 +28,14 @@ pub enum Entry<C> {
     /// A command of a verified caller, under its idempotency key. See [`Entry::command`].
     Command { id: u128, digest: u64, caller: Principal, stamp: Stamp, command: C },
     /// Rows of another group's outbox. No row below `floor` is sent again.
-    Deliver { source: String, floor: u64, rows: Vec<(u64, Vec<u8>)>, caller: Principal, stamp: Stamp },
+    Deliver {
+        source: String,
+        floor: u64,
+        #[serde(with = "crate::row_bytes")]
+        rows: Vec<(u64, Vec<u8>)>,
+        caller: Principal,
+        stamp: Stamp,
+    },
     /// Timers are due.
     Fire { stamp: Stamp },
     /// Removes outbox rows that are done, and parks rows with the reason.
@@ -62,8 +69,20 @@ pub enum Entry<C> {
 /// [`Entry`] with borrowed fields: the same bytes without a clone of them.
 #[derive(Serialize)]
 enum EntryHead<'a> {
-    Command { id: u128, digest: u64, caller: &'a Principal, stamp: Stamp },
-    Deliver { source: &'a str, floor: u64, rows: &'a [(u64, Vec<u8>)], caller: &'a Principal, stamp: Stamp },
+    Command {
+        id: u128,
+        digest: u64,
+        caller: &'a Principal,
+        stamp: Stamp,
+    },
+    Deliver {
+        source: &'a str,
+        floor: u64,
+        #[serde(with = "crate::row_bytes")]
+        rows: &'a [(u64, Vec<u8>)],
+        caller: &'a Principal,
+        stamp: Stamp,
+    },
 }
 
 impl Entry<()> {
