@@ -7,8 +7,8 @@ use std::sync::atomic::{AtomicU32, Ordering};
 use store::{Batch, Disk, Fault, Row, State};
 
 const CACHE: u64 = 8 << 20;
-/// Rows of one flush: enough for a file.
-const ROWS: u32 = 200;
+/// Rows of one flush: enough for a file, also when the filters of many files take some of them for known ones.
+const ROWS: u32 = 300;
 
 /// A state whose flushes write files.
 fn open(path: &Path, compact_from: u64) -> Disk {

@@ -8,7 +8,7 @@ use quick_cache::sync::Cache;
 
 use super::{BLOCK_BYTES, Block};
 
-const CACHE_BYTES: u64 = 8 << 20;
+const CACHE_BYTES: u64 = 4 << 20;
 
 /// The id of a file, and the number of a block in it.
 type Key = (u64, usize);
