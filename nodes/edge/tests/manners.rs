@@ -237,7 +237,9 @@ async fn an_overloaded_server_refuses_new_work_only() {
     let state = Arc::clone(&overloaded);
     let server = server().refuse_when(move || state.load(Ordering::Relaxed), &["/v1/notes"]).endpoint();
     let headers = [TOKEN, JSON];
+    let begun = std::time::Instant::now();
     let refused = ask(&server, "POST /v1/notes", &headers, &note("first")).await;
+    assert!(begun.elapsed().as_millis() >= 500, "the client could send its next request at once");
     assert_eq!(
         (refused.status, refused.slug().as_str(), refused.header("retry-after")),
         (503, "unavailable", "1")

@@ -141,7 +141,9 @@ impl<E: Endpoint<Output = Response>> Middleware<E> {
     async fn handle(&self, request: Request, address: ClientAddress, coding: Coding) -> (Response, Quota) {
         match self.requests.take(&request, address) {
             Err((limited, quota)) => (limited.into_response(), quota),
-            Ok(quota) if self.special.overload.refuses(&request) => (overload::busy().into_response(), quota),
+            Ok(quota) if self.special.overload.refuses(&request) => {
+                (overload::busy().await.into_response(), quota)
+            }
             Ok(quota) if !coding.is_possible() => {
                 let detail = "Some of these content codings must be acceptable: zstd, br, gzip, identity.";
                 let problem = Problem::new(&problem_types::NOT_ACCEPTABLE).detail(detail);

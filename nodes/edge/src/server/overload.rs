@@ -2,6 +2,7 @@
 //! comes before the body is read.
 
 use std::sync::Arc;
+use std::time::Duration;
 
 use poem::Request;
 use poem::http::Method;
@@ -11,6 +12,9 @@ use crate::problem::{Problem, problem_types};
 
 /// When clients may try again, in seconds.
 const RETRY_AFTER_SECS: u32 = 1;
+/// A refusal is sent after this time. Proxies and connection pools send their next request as soon as they have a response, whatever
+/// `Retry-After` states, and refusing these took most of the processor time. Now an HTTP/1 connection costs two refusals a second.
+const DELAY: Duration = Duration::from_millis(500);
 
 /// Which requests are refused, and when.
 #[derive(Clone)]
@@ -41,7 +45,8 @@ impl Overload {
 }
 
 /// The response to a refused request.
-pub(crate) fn busy() -> ApiError {
+pub(crate) async fn busy() -> ApiError {
+    tokio::time::sleep(DELAY).await;
     let detail = "The server has too many requests. This one was not processed. Retry it later.";
     Problem::new(&problem_types::UNAVAILABLE).detail(detail).retry_after(RETRY_AFTER_SECS).into()
 }
