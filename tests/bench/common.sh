@@ -7,7 +7,8 @@ work=$(mktemp -d "${BENCH_DIR:-/var/tmp}/auberge-bench.XXXXXX")
 chmod 755 "$work"
 figures=$work/figures.jsonl
 touch "$figures"
-target=${CARGO_TARGET_DIR:-target}
+# Apart from other builds, because it has other flags.
+target=${CARGO_TARGET_DIR:-target}/bench
 # What is measured; AUBERGE_BIN names one that is built already.
 program=${AUBERGE_BIN:-$target/release/auberge}
 postgres=
@@ -17,10 +18,13 @@ fail() { say "$*"; exit 1; }
 wants() { [[ ,$steps, == *,$1,* ]]; }
 calc() { jq -n "$1"; }
 
-build() { # the program, unless one is given
+# The program and the small ones that are measured beside it, unless one is given. A release build, with the symbols and frame pointers
+# that profiles need.
+build() {
     [[ -z ${AUBERGE_BIN:-} ]] || return 0
     say "building"
-    cargo build --release --quiet --bin auberge
+    RUSTFLAGS='-C force-frame-pointers=yes' CARGO_PROFILE_RELEASE_STRIP=false cargo build --release --quiet --target-dir "$target" \
+        -p auberge -p edge -p pdf -p mail --bin auberge --example plain --example speed --example mail_speed
 }
 
 stop() { # PID: asks it to end, waits for up to 30 s, then insists
@@ -40,13 +44,23 @@ figure() {
         '{$name, $unit, $ours, $against, $theirs, $ratio, $target, $met}' >>"$figures"
 }
 
-until_ready() { # URL LOG: for up to 60 s
+until_ready() { # URL LOG [ARGUMENT OF CURL…]: for up to 60 s
     for _ in $(seq 6000); do
-        curl -fs -o /dev/null --max-time 5 "$1" && return 0
+        curl -fs -o /dev/null --max-time 5 "${@:3}" "$1" && return 0
         sleep 0.005
     done
     fail "no answer from $1; $(tail -n 3 "$2" 2>/dev/null)"
 }
+
+until_printed() { # PID LOG PATTERN: for up to five minutes
+    local end=$((SECONDS + 300))
+    until grep -qs "$3" "$2"; do
+        kill -0 "$1" 2>/dev/null && ((SECONDS < end)) || fail "no line matches '$3': $(tail -n 1 "$2")"
+        sleep 0.01
+    done
+}
+until_announced() { until_printed "$1" "$2" '^Auberge is ready'; } # PID LOG of a server
+until_counting() { until_printed "$1" "$2" '^counting$'; }         # PID LOG of a load
 
 told() { # FILE: a load's report in a line
     say "  $(jq -r 'def kinds: if . == {} then "" else " " + tostring end;
@@ -78,6 +92,13 @@ grow() { # COUNT ADMIN URL: makes at least so many reservations; sets `made`
     done
 }
 
+until_merged() { # DATA: until no state has two databases, which it has while its files are merged; for up to three minutes
+    for _ in $(seq 60); do
+        sleep 3
+        [[ -n $(dirname "$1"/groups/*/tree* | uniq -d) ]] || return 0
+    done
+}
+
 # The most holds a second, then SHARE times as many offered: `peak`, and the report of the second in overload.json. The server has as
 # many connections as it can use, and refuses what it cannot do in time.
 overload() { # SHARE ADMIN URL
@@ -92,7 +113,8 @@ offer() { # SHARE ADMIN URL: so many times as many holds as `peak`
 }
 
 ticks() { sed 's/.*) //' "/proc/$1/stat" | cut -d' ' -f12,13 | tr ' ' + | { read -r sum; echo $((sum)); }; }
-resident_mb() { calc "$(awk '/^VmRSS:/ {print $2}' "/proc/$1/status") / 1000"; }
+memory_mb() { calc "$(awk -v field="$2:" '$1 == field {print $2}' "/proc/$1/status") / 1000"; } # PID FIELD
+resident_mb() { memory_mb "$1" VmRSS; }
 
 as_postgres() { if [[ $(id -u) == 0 ]]; then (cd "$work" && runuser -u postgres -- "$@"); else "$@"; fi; }
 
