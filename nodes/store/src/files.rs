@@ -1,6 +1,7 @@
 //! The sorted files of a state.
 //!
-//! - The base file, `sorted.N`, is the result of the last compaction.
+//! - The base file, `sorted.N`, is the result of the last compaction, or has the rows of a snapshot. These are in `staged` until it
+//!   is installed.
 //! - Added files, `added.N`, have the new rows of large flushes. sled copies a page for each row that it inserts, which costs many times
 //!   as much as appending the row to a file.
 //!
@@ -14,12 +15,13 @@ use std::sync::atomic::{AtomicU64, Ordering};
 use std::time::Duration;
 
 use crate::fault::Fault;
-use crate::fs::remove_if_exists;
+use crate::fs::{io_fault, remove_if_exists, sync_dir};
 use crate::layers::{Keyed, Union};
 use crate::sorted::{BlockCache, HashedKey, RowOfBlock, SortedFile, Writer};
 
 const BASE_PREFIX: &str = "sorted.";
 const ADDED_PREFIX: &str = "added.";
+const STAGED: &str = "staged";
 
 /// An open file, and the number in its name.
 pub(crate) type Numbered = (u64, Arc<SortedFile>);
@@ -117,8 +119,30 @@ impl Files {
 
     /// Begins the next base file. Returns its number.
     pub(crate) fn create_base(&self) -> Result<(u64, Writer), Fault> {
-        let number = self.base.as_ref().map_or(0, |(number, _)| *number) + 1;
+        let number = self.next_base();
         Ok((number, Writer::create(&self.path(BASE_PREFIX, number))?))
+    }
+
+    fn next_base(&self) -> u64 {
+        self.base.as_ref().map_or(0, |(number, _)| *number) + 1
+    }
+
+    /// Begins the file of staged rows.
+    pub(crate) fn create_staged(&self) -> Result<Writer, Fault> {
+        Writer::create(&self.dir.join(STAGED))
+    }
+
+    /// Removes the file of staged rows, if there is one.
+    pub(crate) fn remove_staged(&self) -> Result<(), Fault> {
+        remove_if_exists(&self.dir.join(STAGED)).map_err(|error| io_fault(&self.dir, &error))
+    }
+
+    /// With the file of staged rows only. It becomes the next base file, so no compaction may be in progress.
+    pub(crate) fn replaced_by_staged(&self) -> Result<Self, Fault> {
+        let number = self.next_base();
+        let renamed = std::fs::rename(self.dir.join(STAGED), self.path(BASE_PREFIX, number));
+        renamed.and_then(|()| sync_dir(&self.dir)).map_err(|error| io_fault(&self.dir, &error))?;
+        self.emptied().with_base(number)
     }
 
     /// Writes a file that can be added, with the rows that `fill` adds. Returns its number when it is on disk.

@@ -134,6 +134,7 @@ impl Current {
             Ok(Frozen { engine, trees })
         });
         let files = Files::open(path, record.base, &record.added)?;
+        files.remove_staged()?;
         let trees = open_trees(&engine, record.which)?;
         let size = engine.run(|db| db.get(SIZE))?;
         let size = match size.and_then(|size| Some(i64::from_le_bytes(size.as_ref().try_into().ok()?))) {
@@ -167,6 +168,7 @@ impl Current {
     /// Empties the trees that are not in use, and returns them.
     pub(crate) fn stage(&self) -> Result<Self, Fault> {
         self.drop_others()?;
+        self.files.remove_staged()?;
         self.other(0)
     }
 

@@ -1,4 +1,4 @@
-//! New rows of large flushes, which are written to files instead of the database.
+//! New rows of large flushes and snapshots, which are written to files instead of the database.
 
 use std::ops::{Bound, Range};
 use std::path::{Path, PathBuf};
@@ -128,4 +128,39 @@ fn a_missing_file_is_reported_and_one_that_no_flush_has_recorded_is_removed() {
     std::fs::remove_file(&recorded[0]).unwrap();
     let fault = Disk::open(dir.path(), CACHE).unwrap_err();
     assert!(matches!(&fault, Fault::Corrupt(text) if text.contains("added.1 is missing")), "{fault}");
+}
+
+#[test]
+fn a_large_snapshot_becomes_a_file_and_rows_out_of_order_are_kept_too() {
+    let dir = tempfile::tempdir().unwrap();
+    let disk = open(dir.path(), 1 << 20);
+    write(&disk, 100);
+    let mut expected = rows(0..5000);
+    let late = (expected[4000].0.clone(), b"late".to_vec());
+    let staged = disk.stage(&mut expected.iter().chain([&late]).cloned().map(Ok)).unwrap();
+    assert_eq!(all(&disk).len(), ROWS as usize);
+    disk.install(staged, Vec::new()).unwrap();
+    expected[4000] = late;
+    assert!(all(&disk) == expected);
+    assert!(dir.path().join("sorted.1").exists() && added(dir.path()).is_empty());
+
+    disk.stage(&mut rows(0..2000).into_iter().map(Ok)).unwrap();
+    drop(disk);
+    assert!(all(&open(dir.path(), 1 << 20)) == expected);
+    assert!(!dir.path().join("staged").exists());
+}
+
+/// A replica that waits for a snapshot applies nothing, so that its state counts as not in use.
+#[test]
+fn staged_rows_can_be_installed_after_a_call_to_shorten_the_opening() {
+    let dir = tempfile::tempdir().unwrap();
+    let disk = Disk::open(dir.path(), CACHE).unwrap();
+    // So much that the opening would be shortened.
+    let large = (0..65_u8).map(|n| (vec![n], Some(vec![n; 1 << 20])));
+    disk.commit(Batch { rows: large.collect() }).unwrap();
+    disk.flush().unwrap();
+    let staged = disk.stage(&mut rows(0..10).into_iter().map(Ok)).unwrap();
+    disk.shorten_opening().unwrap();
+    disk.install(staged, Vec::new()).unwrap();
+    assert_eq!(all(&disk), rows(0..10));
 }

@@ -1,5 +1,5 @@
 //! A replica's state on disk: a sled database and files of sorted rows, plus the changes since the last flush in memory.
-//! [`flush`] writes these changes, and [`compact`] keeps the database small and the files few.
+//! [`flush`] writes these changes, [`compact`] keeps the database small and the files few, and [`stage`] replaces all rows.
 //!
 //! An open database takes about a megabyte of memory, however small it is. One that is not used is therefore closed, and the
 //! next use opens it: see [`State::unload_if_unused`].
@@ -8,11 +8,12 @@
 
 mod compact;
 mod flush;
+mod stage;
 
 use std::ops::Bound;
 use std::path::{Path, PathBuf};
 use std::sync::atomic::{AtomicBool, Ordering};
-use std::sync::{Arc, Mutex, MutexGuard, PoisonError, RwLock, RwLockReadGuard, RwLockWriteGuard, Weak};
+use std::sync::{Mutex, MutexGuard, PoisonError, RwLock, RwLockReadGuard, RwLockWriteGuard};
 use std::time::Instant;
 
 use crate::batch::{Batch, Row};
@@ -23,13 +24,11 @@ use crate::large::check_keys;
 use crate::memory::is_empty;
 use crate::overlay::Overlay;
 use crate::pin::{Pin, Pins};
-use crate::state::{Stage, Staged, State};
+use crate::state::{Staged, State};
 use crate::tree::{Current, Flushes};
 use compact::COMPACTION_BYTES;
 use flush::{Flushed, LOST, open};
-
-/// Staged rows are synced after this many bytes.
-const STAGE_SYNC_BYTES: usize = 4 << 20;
+use stage::Stages;
 
 /// Opening a database takes about a second for each GiB that was written since it was opened last.
 const WRITTEN_MAX: u64 = 64 << 20;
@@ -69,26 +68,6 @@ enum Database {
     },
     /// Reopening has failed.
     Failed(Fault),
-}
-
-#[derive(Debug, Default)]
-struct Stages {
-    /// Counts the stages.
-    number: u64,
-    /// The size of the rows that are staged, and the mark that is dropped with the [`Staged`] of the caller.
-    staged: Option<(i64, Weak<()>)>,
-}
-
-impl Stages {
-    /// Ends the present stage, if there is one.
-    fn discard(&mut self) {
-        *self = Self { number: self.number + 1, staged: None };
-    }
-
-    /// Whether staged rows can still be installed.
-    fn are_awaited(&self) -> bool {
-        self.staged.as_ref().is_some_and(|(_, mark)| mark.strong_count() > 0)
-    }
 }
 
 impl Disk {
@@ -274,7 +253,11 @@ impl State for Disk {
         if compaction.is_some() {
             return Ok(());
         }
-        let (mut flushed, mut stages) = (lock(&self.flushes), lock(&self.stages));
+        let mut flushed = lock(&self.flushes);
+        // Opening would remove the rows of a snapshot that is being received.
+        let Some(mut stages) = self.stages.try_lock().ok().filter(|stages| !stages.are_awaited()) else {
+            return Ok(());
+        };
         let written = match &*self.read_database() {
             Database::Open(current) => current.engine.written(),
             Database::Unloaded { .. } | Database::Failed(_) => 0,
@@ -386,70 +369,12 @@ impl State for Disk {
         self.pins.lock().read(pin, limit, |from| self.scan(from, Bound::Unbounded, limit, false))
     }
 
-    /// Stages in the other trees.
     fn stage(&self, rows: &mut dyn Iterator<Item = Result<Row, Fault>>) -> Result<Staged, Fault> {
-        let mut stages = lock(&self.stages);
-        stages.discard();
-        let staged = self.copy_current()?.stage()?;
-        // Synced while rows arrive: one large sync at the end would delay other writers of the disk, in particular
-        // the log.
-        std::thread::scope(|scope| {
-            let (written, to_sync) = std::sync::mpsc::sync_channel(1);
-            let engine = &staged.engine;
-            let syncing = scope.spawn(move || to_sync.into_iter().try_for_each(|()| engine.sync()));
-            let mut unsynced = 0;
-            for row in rows {
-                let (key, value) = row?;
-                unsynced += key.len() + value.len();
-                staged.set(&key, Some(&value), false)?;
-                // If a sync is already queued, it includes these rows.
-                if unsynced >= STAGE_SYNC_BYTES && written.try_send(()).is_ok() {
-                    unsynced = 0;
-                }
-            }
-            drop(written);
-            syncing.join().unwrap_or_else(|_| Err(Fault::Io("the sync thread panicked".to_owned())))
-        })?;
-        staged.engine.sync()?;
-        let mark = Arc::new(());
-        stages.staged = Some((staged.bytes(), Arc::downgrade(&mark)));
-        Ok(Staged(Stage::Trees { engine: Arc::downgrade(&staged.engine), number: stages.number, mark }))
+        self.stage_rows(rows)
     }
 
     fn install(&self, staged: Staged, more: Vec<Row>) -> Result<(), Fault> {
-        let Stage::Trees { engine, number, mark: _mark } = staged.0 else {
-            return Err(Fault::Io("the rows were staged by another state".to_owned()));
-        };
-        let mut compaction = lock(&self.compaction);
-        let mut flushed = lock(&self.flushes);
-        let mut stages = lock(&self.stages);
-        let current = self.copy_current()?;
-        let bytes = stages.staged.as_ref().map(|(bytes, _)| *bytes);
-        let Some(bytes) =
-            bytes.filter(|_| number == stages.number && std::ptr::eq(engine.as_ptr(), &*current.engine))
-        else {
-            return Err(Fault::Io("the staged rows were discarded".to_owned()));
-        };
-        let staged = current.other(bytes)?;
-        stages.discard();
-        for (key, value) in more {
-            staged.set(&key, Some(&value), false)?;
-        }
-        staged.engine.sync()?;
-        // A number that the journal does not contain, so that the journal is not applied again.
-        let flush = flushed.last + 1;
-        staged.record(Flushes { begun: flush, completed: flush })?;
-        staged.engine.sync()?;
-        flushed.last = flush;
-        self.pins.lock().invalidate();
-        {
-            let mut overlay = self.write_overlay();
-            *self.write_database() = Database::Open(staged.clone());
-            *overlay = Overlay::default();
-        }
-        *compaction = None;
-        staged.drop_others()?;
-        staged.remove_others()
+        self.install_staged(staged, more)
     }
 
     /// Atomic, also in a crash: the rows are staged in the other trees, which then become current.
