@@ -161,7 +161,7 @@ pub(crate) fn after_prefix(prefix: &[u8]) -> Option<Vec<u8>> {
     None
 }
 
-/// Returns the value, or panics with the fault. The kernel catches the panic and stops this replica only.
+/// Returns the value, or unwinds with the fault. The kernel catches and reports it, so no panic message is printed.
 pub(crate) fn sound<T>(result: Result<T, Fault>) -> T {
-    result.unwrap_or_else(|fault| std::panic::panic_any(fault))
+    result.unwrap_or_else(|fault| std::panic::resume_unwind(Box::new(fault)))
 }

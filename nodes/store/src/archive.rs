@@ -9,7 +9,7 @@ use std::ops::Bound;
 
 use crate::batch::Row;
 use crate::fault::Fault;
-use crate::pin::Pin;
+use crate::pin::{Pin, yield_to_commits};
 use crate::state::State;
 
 const MAGIC: &[u8; 8] = b"aubrows1";
@@ -46,7 +46,13 @@ pub fn export(state: &dyn State, from: Bound<&[u8]>, to: &mut dyn Write) -> Resu
 /// # Errors
 /// If the state cannot be read or was replaced since, or `to` cannot be written.
 pub fn export_pinned(state: &dyn State, pin: &Pin, to: &mut dyn Write) -> Result<u64, Fault> {
-    write(to, || state.pinned(pin, PINNED_ROWS))
+    write(to, || {
+        let rows = state.pinned(pin, PINNED_ROWS)?;
+        if rows.as_ref().is_some_and(Vec::is_empty) {
+            yield_to_commits();
+        }
+        Ok(rows)
+    })
 }
 
 fn write(

@@ -81,7 +81,7 @@ impl<I: Iterator<Item: Keyed>> Iterator for Union<I> {
 }
 
 /// Which of two comes first.
-pub(crate) fn order(one: &impl Keyed, other: &impl Keyed, reverse: bool) -> Ordering {
+fn order(one: &impl Keyed, other: &impl Keyed, reverse: bool) -> Ordering {
     match (one.key(), other.key()) {
         (None, _) => Ordering::Less,
         (_, None) => Ordering::Greater,

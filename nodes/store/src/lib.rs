@@ -48,4 +48,4 @@ pub use log::{
 pub use memory::Memory;
 pub use pin::Pin;
 pub use point_in_time::PointInTime;
-pub use state::{Staged, State};
+pub use state::{Slice, Staged, State};

@@ -92,7 +92,7 @@ impl State for Memory {
     }
 
     fn pinned(&self, pin: &Pin, limit: usize) -> Result<Option<Vec<Row>>, Fault> {
-        self.pins.lock().read(pin, limit, |from| self.scan(from, Bound::Unbounded, limit, false))
+        self.pins.lock().read(pin, |from| self.scan_slice(from, Bound::Unbounded, limit, false))
     }
 
     /// Atomic, also in a crash.

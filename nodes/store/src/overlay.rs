@@ -3,15 +3,14 @@
 //! A row that changes many times between two flushes is written to the tree once, and one that is created and removed
 //! (an outbox event) never: each change of a row in the tree copies its page.
 
-use std::cmp::Ordering;
 use std::collections::BTreeMap;
 use std::collections::btree_map::Entry;
 use std::ops::Bound;
 use std::sync::Arc;
 
-use crate::batch::{Batch, Row};
-use crate::fault::Fault;
-use crate::layers::{Keyed, Layers, order};
+use crate::batch::Batch;
+use crate::gaps::Gaps;
+use crate::layers::{Keyed, Layers};
 
 /// Key, and the value, or `None` if the row is removed.
 pub(crate) type Changes = BTreeMap<Vec<u8>, Option<Vec<u8>>>;
@@ -26,11 +25,16 @@ pub(crate) struct Overlay {
     flushing: Arc<Changes>,
     /// Approximate memory of `active`.
     bytes: usize,
+    /// Of the whole state, including these changes.
+    gaps: Gaps,
 }
 
 impl Overlay {
     pub(crate) fn commit(&mut self, batch: Batch) {
         for (key, value) in batch.rows {
+            if value.is_some() {
+                self.gaps.cut_at(&key);
+            }
             let new = value.as_ref().map_or(0, Vec::len);
             match self.active.entry(key) {
                 Entry::Occupied(mut known) => {
@@ -75,33 +79,40 @@ impl Overlay {
         self.flushing = Arc::default();
     }
 
-    /// At most `limit` rows between two keys: those of the tree, with the changes applied.
-    pub(crate) fn scan<R: Keyed, E>(
+    pub(crate) fn gaps(&self) -> &Gaps {
+        &self.gaps
+    }
+
+    /// The changes between two keys, and the `stored` rows that have not changed, in ascending order, or descending if `reverse`.
+    pub(crate) fn over<R: Keyed, E>(
         &self,
-        (from, to): (Bound<&[u8]>, Bound<&[u8]>),
-        limit: usize,
-        reverse: bool,
         stored: impl Iterator<Item = Result<R, E>>,
-    ) -> Result<Vec<Found<R>>, E> {
-        if self.is_empty() {
-            return stored.take(limit).map(|row| row.map(Found::Stored)).collect();
-        }
-        let active = self.active.range::<[u8], _>((from, to));
-        let flushing = self.flushing.range::<[u8], _>((from, to));
-        if reverse {
-            merge(Layers::new(active.rev(), flushing.rev(), reverse), stored, limit, reverse)
-        } else {
-            merge(Layers::new(active, flushing, reverse), stored, limit, reverse)
-        }
+        range: (Bound<&[u8]>, Bound<&[u8]>),
+        reverse: bool,
+    ) -> impl Iterator<Item = Result<Found<'_, R>, E>> {
+        let [active, flushing] = [&self.active, &*self.flushing].map(|changes| {
+            let mut changes = changes.range::<[u8], _>(range);
+            std::iter::from_fn(move || if reverse { changes.next_back() } else { changes.next() })
+        });
+        let changes = Layers::new(active, flushing, reverse).map(|change| Ok(Found::Changed(change)));
+        Layers::new(changes, stored.map(|row| row.map(Found::Stored)), reverse)
     }
 }
 
-/// A row found by a scan.
-pub(crate) enum Found<R> {
-    /// A committed change.
-    InMemory(Vec<u8>, Vec<u8>),
-    /// A stored row, not verified yet.
+/// What a scan finds for a key.
+pub(crate) enum Found<'a, R> {
+    Changed(Change<'a>),
+    /// Not verified yet.
     Stored(R),
+}
+
+impl<R: Keyed> Keyed for Found<'_, R> {
+    fn key(&self) -> Option<&[u8]> {
+        match self {
+            Self::Changed(change) => change.key(),
+            Self::Stored(row) => row.key(),
+        }
+    }
 }
 
 /// One of [`Changes`].
@@ -113,51 +124,12 @@ impl Keyed for Change<'_> {
     }
 }
 
-fn merge<'a, R: Keyed, E>(
-    changes: impl Iterator<Item = Change<'a>>,
-    stored: impl Iterator<Item = Result<R, E>>,
-    limit: usize,
-    reverse: bool,
-) -> Result<Vec<Found<R>>, E> {
-    let mut rows = Vec::new();
-    let (mut changes, mut stored) = (changes.peekable(), stored.peekable());
-    while rows.len() < limit {
-        let next = match (changes.peek(), stored.peek()) {
-            (None, None) => break,
-            (Some(_), None) => Ordering::Less,
-            (None, Some(_)) => Ordering::Greater,
-            (Some(change), Some(stored)) => order(change, stored, reverse),
-        };
-        if next == Ordering::Greater {
-            let Some(row) = stored.next() else { break };
-            rows.push(Found::Stored(row?));
-            continue;
-        }
-        if next == Ordering::Equal {
-            stored.next();
-        }
-        if let Some((key, Some(value))) = changes.next() {
-            rows.push(Found::InMemory(key.clone(), value.clone()));
-        }
-    }
-    Ok(rows)
-}
-
-impl<R> Found<R> {
-    /// Returns the row. `open` verifies a stored one.
-    pub(crate) fn open(self, open: impl FnOnce(R) -> Result<Row, Fault>) -> Result<Row, Fault> {
-        match self {
-            Self::InMemory(key, value) => Ok((key, value)),
-            Self::Stored(row) => open(row),
-        }
-    }
-}
-
 #[cfg(test)]
 mod tests {
     use proptest::prelude::*;
 
     use super::*;
+    use crate::{Fault, Row};
 
     type Model = BTreeMap<Vec<u8>, Vec<u8>>;
 
@@ -173,12 +145,12 @@ mod tests {
         let rows =
             tree.range::<[u8], _>(bounds).map(|(key, value)| Ok::<_, Fault>((key.clone(), value.clone())));
         let rows: Vec<_> = if reverse { rows.rev().collect() } else { rows.collect() };
-        let found = overlay.scan(bounds, limit, reverse, rows.into_iter()).unwrap();
-        found
-            .into_iter()
-            .map(|row| row.open(Ok).unwrap())
-            .flat_map(|(key, value)| [key[0], value[0]])
-            .collect()
+        let found =
+            overlay.over(rows.into_iter(), bounds, reverse).filter_map(|found| match found.unwrap() {
+                Found::Changed((key, value)) => Some([key[0], value.as_ref()?[0]]),
+                Found::Stored((key, value)) => Some([key[0], value[0]]),
+            });
+        found.take(limit).flatten().collect()
     }
 
     proptest! {

@@ -10,10 +10,12 @@
 use std::collections::BTreeMap;
 use std::ops::Bound;
 use std::sync::{Arc, Mutex, MutexGuard, PoisonError, Weak};
+use std::time::Duration;
 
 use crate::batch::{Batch, Row};
 use crate::fault::Fault;
 use crate::memory::is_empty;
+use crate::state::Slice;
 
 /// The memory that the previous values of one pin may take, in bytes, unless [`Pin::limit`] sets another limit.
 const PRESERVED_BYTES_MAX: usize = 256 << 20;
@@ -57,6 +59,12 @@ pub(crate) struct Pins {
 
 /// Lock on the pins of a state. While it is held, nothing is committed and no pin is created.
 pub(crate) struct PinsGuard<'a>(MutexGuard<'a, Vec<Weak<Mutex<Progress>>>>);
+
+/// To be called after a slice without rows. Locks are not fair: a reader that has nothing to do with its slice would take them again before a
+/// waiting commit has woken up.
+pub(crate) fn yield_to_commits() {
+    std::thread::sleep(Duration::from_micros(500));
+}
 
 impl Pins {
     pub(crate) fn pin(&self, from: Bound<&[u8]>) -> Pin {
@@ -103,17 +111,15 @@ impl PinsGuard<'_> {
         }
     }
 
-    /// The next rows of `pin`, about `limit` of them. `None` at the end. `scan` reads the current rows.
+    /// The next rows of `pin`. `None` at the end. `scan` reads the current rows.
     pub(crate) fn read(
         &mut self,
         pin: &Pin,
-        limit: usize,
-        scan: impl FnOnce(Bound<&[u8]>) -> Result<Vec<Row>, Fault>,
+        scan: impl FnOnce(Bound<&[u8]>) -> Result<Slice, Fault>,
     ) -> Result<Option<Vec<Row>>, Fault> {
         let mut progress = pin.readable()?;
         let Some(next) = progress.next.take() else { return Ok(None) };
-        let present = scan(next.as_ref().map(Vec::as_slice))?;
-        let last = if present.len() < limit { None } else { present.last().map(|(key, _)| key.clone()) };
+        let Slice { rows: present, end: last } = scan(next.as_ref().map(Vec::as_slice))?;
         let mut rows: BTreeMap<Vec<u8>, Vec<u8>> = present.into_iter().collect();
         // Split instead of iterated: there may be many more preserved rows than rows to read, and commits wait
         // meanwhile.

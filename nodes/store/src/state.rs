@@ -28,6 +28,23 @@ pub(crate) enum Stage {
     },
 }
 
+/// The first rows of a range: see [`State::scan_slice`].
+#[derive(Debug, Default)]
+pub struct Slice {
+    /// All rows up to `end`, in the order of the scan. There may be none.
+    pub rows: Vec<Row>,
+    /// The key after which the next slice begins. `None` at the end of the range.
+    pub end: Option<Vec<u8>>,
+}
+
+impl Slice {
+    /// Of the rows that a scan with this limit has found.
+    pub(crate) fn of(rows: Vec<Row>, limit: usize) -> Self {
+        let end = rows.last().filter(|_| rows.len() == limit).map(|(key, _)| key.clone());
+        Self { rows, end }
+    }
+}
+
 /// An ordered map of bytes. Supports one writer and any number of readers.
 pub trait State: Send + Sync + 'static {
     /// The value of `key`.
@@ -47,6 +64,20 @@ pub trait State: Send + Sync + 'static {
         limit: usize,
         reverse: bool,
     ) -> Result<Vec<Row>, Fault>;
+
+    /// As [`State::scan`], but ends early where many rows were removed, so that commits never wait long for it.
+    ///
+    /// # Errors
+    /// If the store has failed.
+    fn scan_slice(
+        &self,
+        from: Bound<&[u8]>,
+        to: Bound<&[u8]>,
+        limit: usize,
+        reverse: bool,
+    ) -> Result<Slice, Fault> {
+        Ok(Slice::of(self.scan(from, to, limit, reverse)?, limit))
+    }
 
     /// Applies `batch` atomically. Visible at once, on disk after [`State::flush`].
     ///
@@ -129,14 +160,13 @@ pub trait State: Send + Sync + 'static {
         Ok(())
     }
 
-    /// Reads the next rows, at most `limit`, to find damaged ones. Returns the key of the last, or `None` at the end. Does not
+    /// Reads the next rows, at most `limit`, to find damaged ones. Returns the key to continue after, or `None` at the end. Does not
     /// count as a use of the state, and reads nothing of an unloaded one.
     ///
     /// # Errors
     /// If a row is damaged, or the store has failed.
     fn verify(&self, from: Bound<&[u8]>, limit: usize) -> Result<Option<Vec<u8>>, Fault> {
-        let rows = self.scan(from, Bound::Unbounded, limit, false)?;
-        Ok(if rows.len() < limit { None } else { rows.into_iter().next_back().map(|(key, _)| key) })
+        Ok(self.scan_slice(from, Bound::Unbounded, limit, false)?.end)
     }
 
     /// Size on disk, in bytes.
@@ -149,7 +179,8 @@ pub trait State: Send + Sync + 'static {
         None
     }
 
-    /// The next rows of a pin of this state, in key order, about `limit` (at least 1) of them. `None` after the last.
+    /// The next rows of a pin of this state, in key order, about `limit` (at least 1) of them, or none where many were removed.
+    /// `None` after the last.
     ///
     /// # Errors
     /// If the store has failed, or the state was replaced since.

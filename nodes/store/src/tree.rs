@@ -28,10 +28,8 @@ use crate::engine::{self, Engine};
 use crate::fault::Fault;
 use crate::files::{self, Files, Numbered};
 use crate::fs::{io_fault, remove_if_exists};
-use crate::gaps::Gaps;
 use crate::large::{Rows, Stored, checksum, decode, is_removed};
 use crate::layers::{Keyed, Layers};
-use crate::memory::is_empty;
 use crate::overlay::{Change, Changes};
 use crate::row_cache::RowCache;
 use crate::sorted::RowOfBlock;
@@ -50,7 +48,6 @@ pub(crate) struct Current {
     bytes: Arc<AtomicI64>,
     frozen: Option<Frozen>,
     pub(crate) files: Files,
-    gaps: Arc<Gaps>,
     cache: Arc<RowCache>,
 }
 
@@ -112,7 +109,7 @@ pub(crate) struct Divided<'a> {
 
 impl StoredRow {
     /// Whether it is the mark of a removed row.
-    fn is_mark(&self) -> bool {
+    pub(crate) fn is_mark(&self) -> bool {
         match self {
             Self::Tree { key, value, .. } => is_removed(key, value),
             Self::File(_) => false,
@@ -143,9 +140,9 @@ impl Current {
             None => engine.run(sled::Db::size_on_disk)? as i64 / 4,
         };
         let bytes = Arc::new(AtomicI64::new(size));
-        let (frozen, gaps) = (frozen.transpose()?, Arc::default());
+        let frozen = frozen.transpose()?;
         let current =
-            Self { engine, which: record.which, trees, bytes, frozen, files, gaps, cache: Arc::default() };
+            Self { engine, which: record.which, trees, bytes, frozen, files, cache: Arc::default() };
         Ok((current, record.flushes))
     }
 
@@ -160,7 +157,6 @@ impl Current {
             bytes,
             frozen: None,
             files: self.files.emptied(),
-            gaps: Arc::default(),
             cache: Arc::default(),
         })
     }
@@ -295,11 +291,9 @@ impl Current {
         // sled recovers its writes in order: if any of the changes is there after a crash, this record is as well.
         self.record(Flushes { begun: number, completed: number - 1 })?;
         all.keys().for_each(|key| self.cache.remove(key));
-        self.gaps.begin_flush(all);
         for (key, value) in for_trees {
             self.set(key, value.as_deref(), repeated)?;
         }
-        self.gaps.end_flush();
         self.record(Flushes { begun: number, completed: number })?;
         self.engine.sync()
     }
@@ -339,21 +333,13 @@ impl Current {
         Ok(None)
     }
 
-    /// Where the rows from a key on can begin, if nothing but marks of removed rows follows it.
-    pub(crate) fn gap_end(&self, from: Bound<&[u8]>) -> Option<Vec<u8>> {
-        self.gaps.end(from)
-    }
-
-    /// The rows between two keys, in ascending order, or descending if `reverse`.
+    /// The rows and the marks of removed rows in a range that is not empty, in ascending order, or descending if `reverse`.
     pub(crate) fn range<'a>(
         &'a self,
         from: Bound<&'a [u8]>,
         to: Bound<&'a [u8]>,
         reverse: bool,
     ) -> StoredRows<'a> {
-        if is_empty(from, to) {
-            return Box::new(std::iter::empty());
-        }
         let mut rows = tree_rows(&self.trees, false, (from, to), reverse);
         if self.frozen.is_none() && self.files.is_empty() {
             return rows;
@@ -361,30 +347,7 @@ impl Current {
         if let Some(frozen) = &self.frozen {
             rows = Box::new(Layers::new(rows, tree_rows(&frozen.trees, true, (from, to), reverse), reverse));
         }
-        let mut rows = Layers::new(rows, self.files.range(from, to, reverse).map(file_row), reverse);
-        let is_mark = |row: &Result<StoredRow, ReadError>| row.as_ref().is_ok_and(StoredRow::is_mark);
-        if reverse {
-            return Box::new(rows.filter(move |row| !is_mark(row)));
-        }
-        // Until the first row is found.
-        let mut search = Some(self.gaps.search(from));
-        Box::new(std::iter::from_fn(move || {
-            for row in rows.by_ref() {
-                if !is_mark(&row) {
-                    if let (Some(search), Some(key)) = (search.take(), row.key()) {
-                        search.found(&self.gaps, key);
-                    }
-                    return Some(row);
-                }
-                if let Some(search) = &mut search {
-                    search.pass();
-                }
-            }
-            if let Some(search) = search.take() {
-                search.found_none(&self.gaps, to);
-            }
-            None
-        }))
+        Box::new(Layers::new(rows, self.files.range(from, to, reverse).map(file_row), reverse))
     }
 
     /// Rows of the frozen trees and of the `added` files, in ascending order, until they have `bytes_max`, and whether they are the last.

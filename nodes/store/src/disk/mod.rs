@@ -1,5 +1,6 @@
 //! A replica's state on disk: a sled database and files of sorted rows, plus the changes since the last flush in memory.
-//! [`flush`] writes these changes, [`compact`] keeps the database small and the files few, and [`stage`] replaces all rows.
+//! [`flush`] writes these changes, [`compact`] keeps the database small and the files few, [`scan`] reads ranges, and [`stage`] replaces all
+//! rows.
 //!
 //! An open database takes about a megabyte of memory, however small it is. One that is not used is therefore closed, and the
 //! next use opens it: see [`State::unload_if_unused`].
@@ -8,6 +9,7 @@
 
 mod compact;
 mod flush;
+mod scan;
 mod stage;
 
 use std::ops::Bound;
@@ -21,13 +23,13 @@ use crate::compaction::Compaction;
 use crate::engine::Engine;
 use crate::fault::Fault;
 use crate::large::check_keys;
-use crate::memory::is_empty;
 use crate::overlay::Overlay;
 use crate::pin::{Pin, Pins};
-use crate::state::{Staged, State};
+use crate::state::{Slice, Staged, State};
 use crate::tree::{Current, Flushes};
 use compact::COMPACTION_BYTES;
 use flush::{Flushed, LOST, open};
+use scan::{SLICE_MARKS, Scan};
 use stage::Stages;
 
 /// Opening a database takes about a second for each GiB that was written since it was opened last.
@@ -174,20 +176,17 @@ impl State for Disk {
         limit: usize,
         reverse: bool,
     ) -> Result<Vec<Row>, Fault> {
-        if is_empty(from, to) {
-            return Ok(Vec::new());
-        }
-        // The lock is held until the end, so that the result is consistent and a flush does not remove rows from the
-        // overlay in between.
-        let overlay = self.read_overlay();
-        self.with_current(|current| {
-            let gap_end = if reverse { None } else { current.gap_end(from) };
-            let stored_from = gap_end.as_deref().map_or(from, Bound::Included);
-            let stored = || current.range(stored_from, to, reverse);
-            let rows =
-                current.reading(&current.engine, || overlay.scan((from, to), limit, reverse, stored()))?;
-            rows.into_iter().map(|row| row.open(|row| current.read(row))).collect()
-        })
+        Ok(self.read_range(&Scan { from, to, limit, reverse, marks_max: None })?.rows)
+    }
+
+    fn scan_slice(
+        &self,
+        from: Bound<&[u8]>,
+        to: Bound<&[u8]>,
+        limit: usize,
+        reverse: bool,
+    ) -> Result<Slice, Fault> {
+        self.read_range(&Scan { from, to, limit, reverse, marks_max: Some(SLICE_MARKS) })
     }
 
     fn commit(&self, batch: Batch) -> Result<(), Fault> {
@@ -343,10 +342,10 @@ impl State for Disk {
             return Ok(None);
         }
         let used = self.used.load(Ordering::Relaxed);
-        let rows = self.scan(from, Bound::Unbounded, limit, false)?;
+        let slice = self.scan_slice(from, Bound::Unbounded, limit, false)?;
         // If the state was used meanwhile, it may be unloaded too early, and is loaded again.
         self.used.store(used, Ordering::Relaxed);
-        Ok(if rows.len() < limit { None } else { rows.into_iter().next_back().map(|(key, _)| key) })
+        Ok(slice.end)
     }
 
     fn compact(&self) -> Result<bool, Fault> {
@@ -366,7 +365,7 @@ impl State for Disk {
     }
 
     fn pinned(&self, pin: &Pin, limit: usize) -> Result<Option<Vec<Row>>, Fault> {
-        self.pins.lock().read(pin, limit, |from| self.scan(from, Bound::Unbounded, limit, false))
+        self.pins.lock().read(pin, |from| self.scan_slice(from, Bound::Unbounded, limit, false))
     }
 
     fn stage(&self, rows: &mut dyn Iterator<Item = Result<Row, Fault>>) -> Result<Staged, Fault> {
