@@ -22,7 +22,7 @@ use crate::files::copy_private;
 use crate::files::write_private;
 use crate::settings::{self, Bank, MailTransport, Settings};
 
-const HEAD: &str = "# InitResponse by `auberge serve --nodes` at each start: changes to it are lost. It holds secrets of the sandbox bank.\n\n";
+const HEAD: &str = "# Written by `auberge serve --nodes` at each start: changes to it are lost. It holds secrets of the sandbox bank.\n\n";
 /// The ports of links.
 const LINK_PORTS: std::ops::Range<u16> = 20_000..32_000;
 /// Certificates are renewed when they expire within this time, in seconds.

@@ -29,7 +29,7 @@ pub struct Arguments {
     #[arg(long)]
     no_demo: bool,
     /// Run a cluster of N processes on this machine, each with an edge on its own port, to try out moves and failures.
-    #[arg(long, value_name = "N", value_parser = clap::value_parser!(u16).range(1..=9), conflicts_with = "drop_unsynced")]
+    #[arg(long, value_name = "N", value_parser = clap::value_parser!(u16).range(1..=32), conflicts_with = "drop_unsynced")]
     nodes: Option<u16>,
     /// A settings file; `cluster.toml` is the commented sample.
     #[arg(long, value_name = "FILE")]
