@@ -18,6 +18,10 @@ fail() { say "$*"; exit 1; }
 wants() { [[ ,$steps, == *,$1,* ]]; }
 calc() { jq -n "$1"; }
 
+# Since the machine started: the ticks in which its processors worked, and those in which a hypervisor did not let them.
+machine_ticks() { awk '$1 == "cpu" {print "[" $2 + $3 + $4 + $7 + $8 "," $9 "]"}' CONVFMT=%.0f /proc/stat; }
+ticks_at_start=$(machine_ticks)
+
 # The program and the small ones that are measured beside it, unless one is given. A release build, with the symbols and frame pointers
 # that profiles need.
 build() {
@@ -25,6 +29,7 @@ build() {
     say "building"
     RUSTFLAGS='-C force-frame-pointers=yes' CARGO_PROFILE_RELEASE_STRIP=false cargo build --release --quiet --target-dir "$target" \
         -p auberge -p edge -p pdf -p mail --bin auberge --example plain --example speed --example mail_speed
+    ticks_at_start=$(machine_ticks)
 }
 
 stop() { # PID: asks it to end, waits for up to 30 s, then insists
@@ -112,6 +117,23 @@ offer() { # SHARE ADMIN URL: so many times as many holds as `peak`
         --per-second "$(calc "$peak * $1 | ceil")" --recovery "$(calc "[$peak / 2, 50] | max | ceil")"
 }
 
+# Records what the threads of these processes run and wait for, if `profile` is set. That slows them down.
+record_threads() { # PID…
+    [[ -n $profile ]] || return 0
+    command -v perf >/dev/null || fail "no perf: install it (Debian: linux-perf)"
+    perf record -q -g -m 2048 -k CLOCK_REALTIME -e cpu-clock/period=1000000/ -e context-switches/period=1/ --switch-events \
+        --no-buildid -o "$work/threads.perf" -p "$(IFS=,; echo "$*")" &
+    recording=$!
+}
+
+explain_gaps() { # LOAD NAME: ends the recording, and writes the profile of the load's longest gaps to profile.d/NAME.md
+    [[ -n $profile ]] || return 0
+    kill -INT "$recording"
+    wait "$recording" || true
+    # The log's last line is written when the load begins to count.
+    "$here/gaps" "$work/threads.perf" "$work/$1.json" "$(date -r "$work/$1.log" +%s.%N)" | tee "$here/profile.d/$2.md" >&2
+}
+
 ticks() { sed 's/.*) //' "/proc/$1/stat" | cut -d' ' -f12,13 | tr ' ' + | { read -r sum; echo $((sum)); }; }
 memory_mb() { calc "$(awk -v field="$2:" '$1 == field {print $2}' "/proc/$1/status") / 1000"; } # PID FIELD
 resident_mb() { memory_mb "$1" VmRSS; }
@@ -170,9 +192,11 @@ clean_work() {
 
 # The end: REPORT… are the loads' reports, by name. Writes $json if it is named, and prints the table.
 print_figures() {
-    local machine reports result
+    local machine reports result steal
+    steal=$(calc "[$ticks_at_start, $(machine_ticks)] | transpose | map(.[1] - .[0]) | 100 * .[1] / add | round")
     machine=$(jq -cn --arg processor "$(sed -n 's/^model name[^:]*: //p' /proc/cpuinfo | head -n 1)" --argjson cores "$(nproc)" \
-        --arg file_system "$(stat -f -c %T "$work")" --arg date "$(date -u +%F)" '{$processor, $cores, $file_system, $date}')
+        --arg file_system "$(df --output=fstype "$work" | tail -n 1)" --arg date "$(date -u +%F)" --argjson steal_percent "$steal" \
+        '{$processor, $cores, $file_system, $date, $steal_percent}')
     reports=$(for name in "$@"; do
         [[ ! -f $work/$name.json ]] || jq -c --arg name "$name" '{($name): del(.url, .gaps)}' "$work/$name.json"
     done | jq -cs 'add // {}')
@@ -180,8 +204,8 @@ print_figures() {
     [[ -z $json ]] || printf '%s\n' "$result" >"$json"
     jq -r '
         def shown: if . == null then "" elif . >= 100 then (round | tostring) else ((. * 100 | round) / 100 | tostring) end;
-        "\(.machine.processor), \(.machine.cores) cores, \(.machine.file_system), \(.machine.date)\n",
-        "| what | here | compared with | ratio | wanted |", "|---|---|---|---|---|",
+        "\(.machine.processor), \(.machine.cores) cores, \(.machine.file_system), \(.machine.date), \(.machine.steal_percent) % steal time\n",
+        "| what | here | compared with | ratio | goal |", "|---|---|---|---|---|",
         (.figures[] | "| \(.name) | \(.ours | shown) \(.unit) | \(.against)\(if .theirs != null then ": \(.theirs | shown)" else "" end) | " +
             "\(if .ratio then "\(.ratio | shown) ×" else "" end) | \(.target)\(if .met then "" else " (missed)" end) |")' <<<"$result"
     [[ -n $json ]] || printf '\n```json\n%s\n```\n' "$result"
