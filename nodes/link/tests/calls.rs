@@ -6,7 +6,7 @@ use std::sync::Arc;
 use std::sync::atomic::{AtomicBool, Ordering};
 use std::time::{Duration, Instant};
 
-use common::{Echo, TIMEOUT, TestCluster, down, seed, up};
+use common::{Echo, TIMEOUT, TestCluster, down, seed, unanswered_call, up};
 use futures::FutureExt;
 use futures::future::BoxFuture;
 use link::{Handler, Identity, Limits, Link, LinkError, TrafficClass};
@@ -89,12 +89,8 @@ async fn calls_over_the_limits_are_refused_at_once() {
     );
 
     // In the other direction, n2 handles at most one call at a time.
-    let mut first = {
-        let n1 = n1.clone();
-        Box::pin(async move { n1.call("n2", TrafficClass::Interactive, "never", vec![], TIMEOUT).await })
-    };
-    // The call is sent when it is polled, and frames arrive in order.
-    assert!(first.as_mut().now_or_never().is_none());
+    let first = unanswered_call(&n1, "n2");
+    // Frames arrive in order.
     assert_eq!(n1.call("n2", TrafficClass::Interactive, "echo", vec![], TIMEOUT).await, Err(LinkError::Busy));
     n2.shutdown().await;
     assert_eq!(first.await, Err(LinkError::PeerLost));
@@ -219,15 +215,10 @@ async fn a_restarted_peer_is_reconnected_at_its_address() {
     let mut now = n1;
     for round in 0..3_u8 {
         up(&n2, "n1").await;
-        let waiting = {
-            let n2 = n2.clone();
-            tokio::spawn(
-                async move { n2.call("n1", TrafficClass::Interactive, "never", vec![], TIMEOUT).await },
-            )
-        };
+        let waiting = unanswered_call(&n2, "n1");
         let address = now.address();
         now.shutdown().await;
-        assert!(matches!(waiting.await.expect("a task"), Err(LinkError::PeerLost | LinkError::NoSession)));
+        assert_eq!(waiting.await, Err(LinkError::PeerLost));
         down(&n2, "n1").await;
         assert_eq!(
             n2.call("n1", TrafficClass::Interactive, "echo", vec![], TIMEOUT).await,

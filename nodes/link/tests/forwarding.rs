@@ -7,7 +7,7 @@ use std::sync::Arc;
 use std::sync::atomic::{AtomicBool, Ordering};
 use std::time::Duration;
 
-use common::{TIMEOUT, TestCluster, down, refused, seed, up};
+use common::{TIMEOUT, TestCluster, down, refused, seed, unanswered_call, up};
 use link::{Link, LinkError, Peer, Seed, TrafficClass};
 
 /// An address that accepts connections and never answers, like a link that drops packets.
@@ -105,15 +105,12 @@ async fn another_node_takes_over_and_there_is_one_hop_at_most() {
     let n3 = inn.start("n3", vec![seed(&n1), seed(&n2)]).await;
     reached(&n1, "n2", Some("n3")).await;
     // The session through n3 ends with n3, and so do the calls that wait.
-    let waiting = {
-        let n1 = n1.clone();
-        tokio::spawn(async move { n1.call("n2", TrafficClass::Interactive, "never", vec![], TIMEOUT).await })
-    };
+    let waiting = unanswered_call(&n1, "n2");
     let n4 = inn.start("n4", vec![seed(&n1), seed(&n2)]).await;
     up(&n4, "n1").await;
     up(&n4, "n2").await;
     n3.shutdown().await;
-    assert!(matches!(waiting.await.expect("a task"), Err(LinkError::PeerLost | LinkError::NoSession)));
+    assert_eq!(waiting.await, Err(LinkError::PeerLost));
     reached(&n1, "n2", Some("n4")).await;
     assert_eq!(n1.call("n2", TrafficClass::Interactive, "echo", vec![1], TIMEOUT).await, Ok(vec![1]));
 

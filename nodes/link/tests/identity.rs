@@ -4,7 +4,7 @@ mod common;
 
 use std::sync::Arc;
 
-use common::{Echo, TIMEOUT, TestCluster, down, refused, seed, until, up};
+use common::{Echo, TIMEOUT, TestCluster, down, refused, seed, unanswered_call, until, up};
 use link::certificates::CertificateError;
 use link::{Link, LinkError, PeerState, Seed, StartError, TrafficClass};
 
@@ -142,17 +142,14 @@ async fn a_denied_certificate_ends_its_session_and_cannot_reconnect() {
     let n1 = inn.start("n1", vec![]).await;
     let n2 = inn.start("n2", vec![seed(&n1)]).await;
     up(&n1, "n2").await;
-    let waiting = {
-        let n2 = n2.clone();
-        up(&n2, "n1").await;
-        tokio::spawn(async move { n2.call("n1", TrafficClass::Interactive, "never", vec![], TIMEOUT).await })
-    };
+    up(&n2, "n1").await;
+    let waiting = unanswered_call(&n2, "n1");
     n1.deny(inn.fingerprint("n2"));
     assert!(n1.is_denied(&inn.fingerprint("n2")));
     let peer = down(&n1, "n2").await;
     assert_eq!(peer.state, PeerState::Down("the certificate is denied".to_owned()));
     assert!(refused(&n2, "n1").await.contains("denied"));
-    assert_eq!(waiting.await.expect("a task"), Err(LinkError::PeerLost));
+    assert_eq!(waiting.await, Err(LinkError::PeerLost));
     n2.shutdown().await;
 
     // Denied from the start, and dialled by this node.

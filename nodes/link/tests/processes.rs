@@ -7,7 +7,7 @@ use std::path::PathBuf;
 use std::process::{Child, Command, Stdio};
 use std::time::Duration;
 
-use common::{TIMEOUT, TestCluster, down, seed, up};
+use common::{TIMEOUT, TestCluster, down, seed, unanswered_call, up};
 use link::{Link, LinkError, PeerState, Seed, TrafficClass};
 use rustix::process::{Pid, Signal, kill_process};
 
@@ -48,22 +48,17 @@ impl Drop for Process {
     }
 }
 
-fn call(link: &Link, topic: &'static str) -> tokio::task::JoinHandle<Result<Vec<u8>, LinkError>> {
-    let link = link.clone();
-    tokio::spawn(async move { link.call("n2", TrafficClass::Interactive, topic, vec![1], TIMEOUT).await })
-}
-
 #[tokio::test(flavor = "multi_thread", worker_threads = 2)]
 async fn calls_to_a_killed_peer_fail_at_once_and_it_is_reconnected() {
     let inn = TestCluster::of("inn");
     let n1 = inn.start("n1", vec![]).await;
     let n2 = Process::start(&inn, "n2", "127.0.0.1:0", &[&n1]);
     up(&n1, "n2").await;
-    let waiting: Vec<_> = (0..4).map(|_| call(&n1, "never")).collect();
+    let waiting: Vec<_> = (0..4).map(|_| unanswered_call(&n1, "n2")).collect();
     assert_eq!(n1.call("n2", TrafficClass::Interactive, "echo", vec![1], TIMEOUT).await, Ok(vec![1]));
     n2.send(Signal::KILL);
     for call in waiting {
-        assert_eq!(call.await.expect("a task"), Err(LinkError::PeerLost));
+        assert_eq!(call.await, Err(LinkError::PeerLost));
     }
     down(&n1, "n2").await;
     assert_eq!(
@@ -88,12 +83,12 @@ async fn a_stopped_peer_is_detected_and_reconnects_when_it_continues() {
     let n2 = Process::start(&inn, "n2", "127.0.0.1:0", &[&n1]);
     for _ in 0..2 {
         up(&n1, "n2").await;
-        let waiting = call(&n1, "never");
+        let waiting = unanswered_call(&n1, "n2");
         n2.send(Signal::STOP);
         let peer = down(&n1, "n2").await;
         assert_eq!(peer.state, PeerState::Down("no response to pings".to_owned()));
         // The call had a minute left, but failed when the session ended.
-        assert_eq!(waiting.await.expect("a task"), Err(LinkError::PeerLost));
+        assert_eq!(waiting.await, Err(LinkError::PeerLost));
         n2.send(Signal::CONT);
     }
     up(&n1, "n2").await;

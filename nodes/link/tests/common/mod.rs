@@ -7,7 +7,10 @@ use std::time::{Duration, Instant};
 use futures::FutureExt;
 use futures::future::BoxFuture;
 use link::certificates::CertificateAuthority;
-use link::{Fingerprint, Handler, Identity, Limits, Link, Options, Peer, PeerState, Seed, TlsFiles};
+use link::{
+    Fingerprint, Handler, Identity, Limits, Link, LinkError, Options, Peer, PeerState, Seed, TlsFiles,
+    TrafficClass,
+};
 use tempfile::TempDir;
 
 /// Timeout that is never reached, even on a busy machine.
@@ -104,6 +107,17 @@ impl Handler for Echo {
         }
         .boxed()
     }
+}
+
+/// Sends a call that gets no response, and returns its result to wait for. A spawned task could send it too late, when the test has
+/// already ended the session.
+pub fn unanswered_call(link: &Link, to: &'static str) -> BoxFuture<'static, Result<Vec<u8>, LinkError>> {
+    let link = link.clone();
+    let mut call =
+        async move { link.call(to, TrafficClass::Interactive, "never", vec![], TIMEOUT).await }.boxed();
+    // A call is sent when it is first polled.
+    assert_eq!(call.as_mut().now_or_never(), None);
+    call
 }
 
 /// Waits until the state of peer `name` satisfies `wanted`.
