@@ -82,12 +82,7 @@ fn every_active_hotel_is_in_each_order_of_its_city_once(index: &Index, ranks: &[
     if ranks.is_empty() {
         return Vec::new();
     }
-    let mut cities: BTreeMap<Rank, Vec<(&Hotel, u32)>> = BTreeMap::new();
-    for (hotel, number) in index.numbers_of_hotels().filter(|(hotel, _)| hotel.active) {
-        if ranks.binary_search(&hotel.city).is_ok() {
-            cities.entry(hotel.city).or_default().push((hotel, number));
-        }
-    }
+    let cities = index.active_by_city(|city| ranks.binary_search(&city).is_ok());
     let mut violations = Vec::new();
     for rank in ranks {
         match (cities.get(rank), index.city(*rank)) {

@@ -29,6 +29,24 @@ pub(crate) struct CityHotels {
 }
 
 impl CityHotels {
+    /// Of these hotels with their numbers. Each order is sorted once: inserting the hotels one by one takes quadratic time.
+    pub(super) fn of(hotels: &[(&Hotel, u32)]) -> Self {
+        let mut city = Self::default();
+        for &(hotel, number) in hotels {
+            for sort in FIXED {
+                let (order, position) = city.order(hotel, sort);
+                order.push((position, number));
+            }
+            city.floor_entries(hotel, number).for_each(|(order, entry)| order.push(entry));
+            *city.currencies.entry(hotel.currency).or_default() += 1;
+        }
+        for order in [&mut city.recommended, &mut city.rating, &mut city.distance] {
+            order.sort_unstable();
+        }
+        city.floors.iter_mut().flatten().for_each(|order| order.sort_unstable());
+        city
+    }
+
     /// The number of hotels.
     pub fn count(&self) -> u32 {
         self.recommended.len() as u32
@@ -153,11 +171,7 @@ impl CityHotels {
 
     /// Checks that the orders contain exactly these hotels.
     pub fn violations(&self, hotels: &[(&Hotel, u32)]) -> Vec<String> {
-        let mut expected = Self::default();
-        for (hotel, number) in hotels {
-            expected.insert(hotel, *number);
-        }
-        if *self == expected {
+        if *self == Self::of(hotels) {
             Vec::new()
         } else {
             vec!["the orders of a city are not those of its hotels".into()]

@@ -8,14 +8,16 @@ use contracts::{Date, HotelId, HotelProfile, RoomTypeId, TouristTax};
 use gazetteer::Cities;
 use group::View;
 
-use super::Index;
+use super::{CityHotels, Index};
 use crate::reviews::{RATINGS, rated};
 use crate::state::{
     AS_OF, HOTELS, HotelTerms, NIGHTS, PHOTOS, StoredHotel, TERMS, TOURIST_TAXES, date_of, with_photos,
 };
 
-/// Hotels that are read ahead.
-const READ_AHEAD: usize = 64;
+/// Hotels that the reader passes on at a time: waking the other thread for each costs half as much as reading it.
+const BATCH_HOTELS: usize = 64;
+/// Batches that are read ahead.
+const READ_AHEAD: usize = 2;
 
 /// What the store has of a hotel, decoded.
 struct HotelRows {
@@ -46,27 +48,32 @@ impl Index {
     pub fn of_store(view: &View<'_>, cities: &Cities) -> Self {
         let mut index = Self { as_of: view.get(&AS_OF, &0).unwrap_or_default(), ..Self::default() };
         std::thread::scope(|scope| {
-            let (sender, hotels) = sync_channel(READ_AHEAD);
+            let (sender, batches) = sync_channel(READ_AHEAD);
             let reader = scope.spawn(move || {
-                for (id, stored) in view.all(&HOTELS) {
-                    if sender.send(HotelRows::read(view, id, &stored)).is_err() {
+                let mut hotels = view.all(&HOTELS).map(|(id, stored)| HotelRows::read(view, id, &stored));
+                loop {
+                    let batch: Vec<HotelRows> = hotels.by_ref().take(BATCH_HOTELS).collect();
+                    let is_last = batch.len() < BATCH_HOTELS;
+                    if sender.send(batch).is_err() || is_last {
                         return;
                     }
                 }
             });
-            hotels.into_iter().for_each(|hotel| index.add(cities, hotel));
+            for HotelRows { profile, terms, tourist_taxes, nights } in batches.into_iter().flatten() {
+                let hotel = index.new_hotel(cities, &profile, &terms, tourist_taxes, nights);
+                index.push(hotel);
+            }
             // With the fault that it found, if the store failed.
             reader.join().unwrap_or_else(|panic| resume_unwind(panic));
         });
+        let listed = index.active_by_city(|_| true).into_iter();
+        index.cities = listed.map(|(city, hotels)| (city, CityHotels::of(&hotels))).collect();
         index
     }
 
     /// Adds a hotel with its calendar from the store.
     pub fn add_stored(&mut self, view: &View<'_>, cities: &Cities, id: HotelId, stored: &StoredHotel) {
-        self.add(cities, HotelRows::read(view, id, stored));
-    }
-
-    fn add(&mut self, cities: &Cities, hotel: HotelRows) {
+        let hotel = HotelRows::read(view, id, stored);
         self.set_hotel(cities, &hotel.profile, &hotel.terms, hotel.tourist_taxes, hotel.nights);
     }
 }

@@ -142,6 +142,17 @@ impl Index {
         self.hotels.iter().zip(0..)
     }
 
+    /// The active hotels with their numbers, of the cities that `includes` selects.
+    pub fn active_by_city(&self, includes: impl Fn(Rank) -> bool) -> BTreeMap<Rank, Vec<(&Hotel, u32)>> {
+        let mut cities: BTreeMap<_, Vec<_>> = BTreeMap::new();
+        for (hotel, number) in
+            self.numbers_of_hotels().filter(|(hotel, _)| hotel.active && includes(hotel.city))
+        {
+            cities.entry(hotel.city).or_default().push((hotel, number));
+        }
+        cities
+    }
+
     /// The bits of amenities.
     pub fn amenities(&self) -> &AmenityBits {
         &self.amenities
@@ -161,6 +172,27 @@ impl Index {
         tourist_taxes: Vec<TouristTax>,
         nights: Vec<(RoomTypeId, Date, Night)>,
     ) {
+        let hotel = self.new_hotel(cities, profile, terms, tourist_taxes, nights);
+        let number = match self.numbers.get(&profile.id) {
+            Some(&number) => {
+                self.unlist(number);
+                self.hotels[number as usize] = hotel;
+                number
+            }
+            None => self.push(hotel),
+        };
+        self.list(number);
+    }
+
+    /// Makes a hotel, and records its city, amenities and time zone.
+    fn new_hotel(
+        &mut self,
+        cities: &Cities,
+        profile: &HotelProfile,
+        terms: &HotelTerms,
+        tourist_taxes: Vec<TouristTax>,
+        nights: Vec<(RoomTypeId, Date, Night)>,
+    ) -> Hotel {
         let place = cities.of_hotel(&profile.city, &profile.country, profile.latitude, profile.longitude);
         if !self.city_texts.contains_key(&place.rank) {
             let text = json::city(self.describe(cities, &place));
@@ -173,21 +205,15 @@ impl Index {
             hotel.set_night(*room_type, *date, night);
         }
         hotel.update_floors();
-        let number = match self.numbers.get(&profile.id) {
-            Some(number) => {
-                let number = *number;
-                self.unlist(number);
-                self.hotels[number as usize] = hotel;
-                number
-            }
-            None => {
-                let number = u32::try_from(self.hotels.len()).expect("fewer than 2³² hotels");
-                self.hotels.push(hotel);
-                self.numbers.insert(profile.id, number);
-                number
-            }
-        };
-        self.list(number);
+        hotel
+    }
+
+    /// Gives a new hotel its number. It is in no order of its city yet.
+    fn push(&mut self, hotel: Hotel) -> u32 {
+        let number = u32::try_from(self.hotels.len()).expect("fewer than 2³² hotels");
+        self.numbers.insert(hotel.id, number);
+        self.hotels.push(hotel);
+        number
     }
 
     /// Sets some nights. Ignored for an unknown hotel or room type: `set_hotel` is called with its nights later.
