@@ -43,6 +43,7 @@ pub mod testing;
 mod types;
 mod vote_pause;
 mod wire;
+mod write_permit;
 
 pub use error::{ChangeError, ProposeError, StateError, StopReason};
 pub use membership::ExpectedMember;

@@ -14,6 +14,7 @@ use crate::hibernation::Hibernation;
 use crate::outgoing::OutgoingSnapshots;
 use crate::state_machine::StateMachine;
 use crate::types::LogId;
+use crate::write_permit::WritePermit;
 
 /// Unflushed bytes at which an early flush is triggered.
 const FLUSH_AT_BYTES: usize = 8 << 20;
@@ -102,8 +103,10 @@ impl Shared {
 
     /// Flushes the log and then the state, so that the state on disk is never ahead of the log on disk.
     pub(crate) async fn flush(&self) -> Result<(), Fault> {
+        // Before the barrier: entries that are applied while this waits must be in the log on disk, too.
+        let permit = WritePermit::acquire().await;
         barrier(&self.log).await?;
-        self.blocking(|state| state.flush()).await?;
+        self.write(permit, |state| state.flush()).await?;
         self.flushed.notify_one();
         Ok(())
     }
@@ -113,8 +116,9 @@ impl Shared {
         loop {
             self.flushed.notified().await;
             while machine.allows_compaction() {
+                let permit = WritePermit::acquire().await;
                 let begun = Instant::now();
-                match self.blocking(|state| state.compact()).await {
+                match self.write(permit, |state| state.compact()).await {
                     Ok(true) => tokio::time::sleep(begun.elapsed() * 4).await,
                     Ok(false) => break,
                     // The state can be used further. If its disk fails, flushing it fails as well.
@@ -154,7 +158,8 @@ impl Shared {
                 }
                 self.flush().await
             } else if age > QUIET {
-                let shortened = self.blocking(|state| state.shorten_opening()).await;
+                let shortened =
+                    self.write(WritePermit::acquire().await, |state| state.shorten_opening()).await;
                 if shortened.is_ok() {
                     // Nothing has to be done until the state changes again.
                     self.applied.notified().await;
@@ -172,15 +177,24 @@ impl Shared {
 
     /// Loads the state if it was not used for a while: using it then would block a worker of the async runtime.
     pub(crate) async fn load_state(&self) -> Result<(), Fault> {
-        if self.state.is_unloaded() { self.blocking(|state| state.load()).await } else { Ok(()) }
+        if !self.state.is_unloaded() {
+            return Ok(());
+        }
+        // A caller waits for it, so it does not queue behind the writes of other groups.
+        let state = Arc::clone(&self.state);
+        tokio::task::spawn_blocking(move || state.load())
+            .await
+            .unwrap_or_else(|_| Err(Fault::Io("loading the state panicked".to_owned())))
     }
 
-    async fn blocking<T: Send + 'static>(
+    async fn write<T: Send + 'static>(
         &self,
+        permit: WritePermit,
         call: fn(&dyn State) -> Result<T, Fault>,
     ) -> Result<T, Fault> {
         let state = Arc::clone(&self.state);
-        tokio::task::spawn_blocking(move || call(&*state))
+        permit
+            .run(move || call(&*state))
             .await
             .unwrap_or_else(|_| Err(Fault::Io("writing the state panicked".to_owned())))
     }

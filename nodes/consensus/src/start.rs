@@ -24,6 +24,7 @@ use crate::state_machine::{Applier, StateMachine};
 use crate::types::{LogId, Types};
 use crate::vote_pause::VotePause;
 use crate::wire::RpcHandler;
+use crate::write_permit::WritePermit;
 
 /// Why a replica cannot start.
 #[derive(Debug, Clone, PartialEq, Eq, thiserror::Error)]
@@ -183,7 +184,7 @@ async fn verify_identity(
     let state = Arc::clone(state);
     let known = log.contains_group(group);
     let group = group.to_owned();
-    let claimed = tokio::task::spawn_blocking(move || {
+    let claimed = WritePermit::acquire().await.run(move || {
         let (applied, _) = applied_state(&*state)?;
         match read_row::<Identity>(&*state, IDENTITY)? {
             Some(found) if found.group != group || found.replica != id => {
