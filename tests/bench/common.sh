@@ -97,6 +97,10 @@ grow() { # COUNT ADMIN URL: makes at least so many reservations; sets `made`
     done
 }
 
+settings_for_groups() { # COUNT: of a server with so many groups. Six services have one each.
+    printf '[services.%s]\nshards = %s\n' reservations $((($1 - 6) / 2)) payments $((($1 - 6) / 2))
+}
+
 until_merged() { # DATA: until no state has two databases, which it has while its files are merged; for up to three minutes
     for _ in $(seq 60); do
         sleep 3
