@@ -1,5 +1,9 @@
 // A hotel's first day, played by the people who are part of it, each in a browser of their own.
 import assert from "node:assert/strict";
+import { browser, shoot } from "./browser.mjs";
+import { card, mailed, operate } from "./steps.mjs";
+
+const { PROFILE, SERVER_URL } = process.env;
 
 // The hotel is where it is afternoon or evening now, because a no-show can be recorded from 15:00 on.
 const PLACES = [["Honolulu", "Pacific/Honolulu"], ["Los Angeles", "America/Los_Angeles"], ["New York", "America/New_York"],
@@ -13,7 +17,7 @@ function place() {
 
 const plusDays = (date, days) => new Date(Date.parse(date) + days * 86_400_000).toISOString().slice(0, 10);
 
-export default async function day({ browser, card, confirmed, mailed, operate, shoot, PROFILE, SERVER_URL }) {
+export async function day() {
   const check = (page, name) => shoot(page, `day-${name}`);
   const person = async (name, options) => {
     const { context, page } = await browser(options, `${PROFILE}-${name}`);

@@ -6,9 +6,11 @@ import { existsSync, mkdirSync, readFileSync, writeFileSync } from "node:fs";
 import { dirname, join, relative } from "node:path";
 import { fileURLToPath } from "node:url";
 import assert from "node:assert/strict";
+import { browser } from "./browser.mjs";
+import { card, confirmed } from "./steps.mjs";
 
 const here = dirname(fileURLToPath(import.meta.url)), root = join(here, "../..");
-const { REWRITE_GOLDENS, SCREENSHOTS } = process.env;
+const { REWRITE_GOLDENS, SCREENSHOTS, SERVER_URL } = process.env;
 // When the server has started, by its own clock, in milliseconds since 1970.
 const CLOCK = Number(process.env.CLOCK);
 
@@ -62,7 +64,7 @@ async function toWebp(url) {
   return new Uint8Array(await (await canvas.convertToBlob({ type: "image/webp", quality: 0.85 })).arrayBuffer()).toBase64();
 }
 
-export default async function goldens({ browser, card, confirmed, SERVER_URL }) {
+export async function goldens() {
   const { context, page } = await browser({
     // The same letters on all machines.
     args: ["--headless", "--no-sandbox", "--disable-gpu", "--disable-quic", "--font-render-hinting=none", "--disable-lcd-text",

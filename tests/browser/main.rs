@@ -187,7 +187,7 @@ async fn an_operator_moves_a_leader_and_sees_an_outage() {
             journey
         });
     };
-    play(&cluster, "operate");
+    play(&cluster, "leader");
     cluster.kill("n2");
     cluster.kill("n3");
     play(&cluster, "outage");

@@ -1,0 +1,136 @@
+// Journeys of guests with an account.
+import { createHmac } from "node:crypto";
+import { join } from "node:path";
+import assert from "node:assert/strict";
+import { browser, shoot } from "./browser.mjs";
+import { cancel, card, checkout, confirmed, mailed, search } from "./steps.mjs";
+
+const { SCREENSHOTS, SERVER_URL } = process.env;
+
+// The code that an authenticator app shows (RFC 6238).
+function totp(key, millis) {
+  const bits = [...key].map((letter) => "ABCDEFGHIJKLMNOPQRSTUVWXYZ234567".indexOf(letter).toString(2).padStart(5, "0")).join("");
+  const counter = Buffer.alloc(8);
+  counter.writeBigUInt64BE(BigInt(Math.floor(millis / 30_000)));
+  const hash = createHmac("sha1", Buffer.from(bits.match(/.{8}/g).map((byte) => parseInt(byte, 2)))).update(counter).digest();
+  return String((hash.readUInt32BE(hash[19] & 15) & 0x7fffffff) % 1_000_000).padStart(6, "0");
+}
+
+// With an account: sign-up, confirmation by mail, sign-in, and a card that requires 3-D Secure.
+export async function account() {
+  const { context, page } = await browser();
+  await page.goto(`${SERVER_URL}/sign-up`);
+  await shoot(page, "sign-up");
+  await page.locator("#f-name").fill("Ada Guest");
+  await page.locator("#f-email").fill("ada@guest.example");
+  await page.locator("#f-password").fill("correct horse battery staple");
+  await page.locator("form.card button.full").click();
+  const link = await mailed("ada@guest.example", "/verify-email?token=");
+  await page.goto(link);
+  await shoot(page, "verify");
+  await page.locator("main form button").first().click();
+  await page.goto(`${SERVER_URL}/sign-in`);
+  if (await page.locator("#f-password").count()) {
+    await shoot(page, "sign-in");
+    await page.locator("#f-email").fill("ada@guest.example");
+    await page.locator("#f-password").fill("correct horse battery staple");
+    await page.locator("form.card button.full").click();
+    await page.waitForURL((url) => !url.pathname.startsWith("/sign-in"));
+  }
+  await page.goto(`${SERVER_URL}/account`);
+  await shoot(page, "account");
+  await search(page, "Kyoto", 50);
+  await checkout(page);
+  await page.locator("#f-name").fill("Ada Guest");
+  await page.locator("#f-email").fill("ada@guest.example");
+  await card(page, "4000 0000 0000 3220");
+  await page.locator("a.button", { hasText: "Go to the bank" }).waitFor();
+  await Promise.all([page.waitForURL((url) => !url.href.startsWith(SERVER_URL)), page.locator("a.button", { hasText: "Go to the bank" }).click().catch(() => {})]);
+  await page.screenshot({ path: join(SCREENSHOTS, "bank.png") });
+  await page.locator("button", { hasText: "Complete" }).click();
+  await confirmed(page);
+  await page.goto(`${SERVER_URL}/bookings`);
+  await page.locator("a[href^='/bookings/rsv_']").first().click();
+  await confirmed(page);
+  await cancel(page);
+  await page.locator("form[action='/sign-out'] button").first().click();
+  const closed = await page.request.get(`${SERVER_URL}/account`, { maxRedirects: 0 });
+  assert([302, 303].includes(closed.status()), `signed out, and the account answers ${closed.status()}`);
+  await context.close();
+}
+
+// Two-step verification, a passkey, an app and a device that get access, and the removal of all of it.
+export async function security() {
+  const { context, page } = await browser();
+  const password = "correct horse battery staple", email = "safe@guest.example";
+  const account = { email, password, name: "Ada Guest" };
+  const made = await page.request.post(`${SERVER_URL}/v1/users`, { data: account });
+  assert.equal(made.status(), 201);
+  const signIn = async () => {
+    await page.goto(`${SERVER_URL}/sign-in?next=/account`);
+    await page.locator("#f-email").fill(email);
+    await page.locator("#f-password").fill(password);
+    await page.locator("form[action='/sign-in'] button").click();
+  };
+  const signOut = () => page.locator("form[action='/sign-out'] button").first().click();
+  await signIn();
+  await page.waitForURL(/\/account$/);
+
+  // The authenticator app.
+  await page.locator("a[href='/account/two-step']").click();
+  await shoot(page, "two-step");
+  const key = (await page.locator(".steps .code").textContent()).replace(/\s/g, "");
+  const now = Date.now();
+  await page.locator("#f-code").fill(totp(key, now));
+  await page.locator("#f-password").fill(password);
+  await page.locator("main form button").click();
+  const [recovery] = await page.locator(".codes li").allTextContents();
+  await shoot(page, "recovery-codes");
+  await signOut();
+  await signIn();
+  await page.locator("#f-code").fill(totp(key, now));
+  await page.locator("main form button").first().click();
+  await page.locator(".wrong:visible", { hasText: "used before" }).waitFor();
+  await shoot(page, "sign-in-code");
+  await page.locator("#f-code").fill(recovery);
+  await page.locator("main form button").first().click();
+  await page.waitForURL(/\/account$/);
+
+  // A passkey of a virtual authenticator.
+  const devtools = await context.newCDPSession(page);
+  await devtools.send("WebAuthn.enable");
+  await devtools.send("WebAuthn.addVirtualAuthenticator", { options: { protocol: "ctap2", transport: "internal", hasResidentKey: true,
+    hasUserVerification: true, isUserVerified: true, automaticPresenceSimulation: true } });
+  await page.locator("#f-passkey-password").fill(password);
+  await page.locator("form[data-passkey] button").click();
+  await page.locator(".notice", { hasText: "Your passkey is added" }).waitFor();
+  await shoot(page, "account-protected");
+  await signOut();
+  await page.goto(`${SERVER_URL}/sign-in?next=/account`);
+  await shoot(page, "sign-in-passkey");
+  await page.locator("form[data-passkey] button").click();
+  await page.waitForURL(/\/account$/);
+
+  // A device: the user is signed in, so there is no password to type.
+  const started = await page.request.post(`${SERVER_URL}/oauth/device_authorization`, { form: { client_id: "cli", scope: "profile" } });
+  const { verification_uri_complete: address, device_code, user_code } = await started.json();
+  await page.goto(address);
+  await shoot(page, "device-code");
+  await page.locator("button[value=show]").click();
+  await page.locator(".notice .code", { hasText: user_code }).waitFor();
+  await shoot(page, "device-consent");
+  await page.locator("button[value=allow]").click();
+  await page.locator(".notice", { hasText: "is signed in" }).waitFor();
+  const grant_type = "urn:ietf:params:oauth:grant-type:device_code";
+  const tokens = await page.request.post(`${SERVER_URL}/oauth/token`, { form: { client_id: "cli", grant_type, device_code } });
+  const { access_token } = await tokens.json();
+  const me = await page.request.get(`${SERVER_URL}/v1/users/me`, { headers: { authorization: `Bearer ${access_token}` } });
+  assert.equal((await me.json()).email, email);
+  await page.goto(`${SERVER_URL}/account`);
+  await page.locator("#sessions li", { hasText: "command line" }).locator("button").click();
+  await page.locator(".notice", { hasText: "no longer has access" }).waitFor();
+  assert.equal(await page.locator("#sessions li", { hasText: "command line" }).count(), 0);
+  await page.locator("#passkeys li button").click();
+  await page.locator(".notice", { hasText: "The passkey is removed" }).waitFor();
+  await context.close();
+}

@@ -1,0 +1,76 @@
+// Chromium, and what is checked on every page. The settings are environment variables (see main.rs).
+import { createRequire } from "node:module";
+import { mkdirSync, readFileSync } from "node:fs";
+import { join } from "node:path";
+import assert from "node:assert/strict";
+
+const { CHROMIUM, PROFILE, SCREENSHOTS, SERVER_URL, TOOLS } = process.env;
+const { chromium } = createRequire(join(TOOLS, "package.json"))("playwright-core");
+mkdirSync(SCREENSHOTS, { recursive: true });
+
+// The errors of all pages. A journey fails if there are any.
+export const complaints = [];
+export const pages = [];
+
+// Removes the complaints that a journey has caused on purpose.
+export function expectComplaints(pattern) {
+  complaints.splice(0, complaints.length, ...complaints.filter((text) => !pattern.test(text)));
+}
+
+export async function browser(options = {}, profile = PROFILE) {
+  const context = await chromium.launchPersistentContext(profile, {
+    executablePath: CHROMIUM,
+    headless: true,
+    acceptDownloads: true,
+    viewport: { width: 1440, height: 900 },
+    args: ["--headless", "--no-sandbox", "--disable-gpu", "--disable-quic", "--no-first-run", "--disable-background-networking",
+      "--disable-component-update", "--disable-sync"],
+    ...options,
+  });
+  context.setDefaultTimeout(60_000);
+  const page = context.pages()[0] ?? (await context.newPage());
+  pages.push(page);
+  // Every blocked script, missing image or exception is an error of the page.
+  page.on("pageerror", (error) => complaints.push(`${page.url()}: ${error}`));
+  page.on("console", (message) => message.type() === "error" && complaints.push(`${page.url()}: ${message.text()}`));
+  page.on("response", (answer) => {
+    const own = answer.url().startsWith(SERVER_URL) && answer.status() >= 400;
+    if (own) complaints.push(`${answer.status()} ${answer.url()}`);
+  });
+  return { context, page };
+}
+
+// Changes the colours at once: they would never end to change in parts of the page that are not drawn yet.
+async function colours(page, colorScheme) {
+  await page.emulateMedia({ colorScheme, reducedMotion: "reduce" });
+}
+
+const axe = readFileSync(join(TOOLS, "node_modules/axe-core/axe.min.js"), "utf8");
+
+// Fails if the page violates a rule of accessibility. `options` are those of axe.
+export async function accessible(page, name, options = {}) {
+  await page.evaluate(`${axe}; undefined`);
+  // The only frames are the bank's: axe would wait a minute for an answer from them.
+  const { violations } = await page.evaluate(`axe.run(${JSON.stringify({ iframes: false, ...options })})`);
+  const found = violations.map(({ id, nodes }) => `${id}: ${nodes.slice(0, 3).map((node) => node.html).join(" ")}`);
+  assert.deepEqual(found, [], `${name}: ${page.url()}`);
+}
+
+// Takes screenshots at both widths, light and dark, and checks that the page is accessible and not wider than the window.
+export async function shoot(page, name) {
+  for (const width of [390, 1440]) {
+    for (const colorScheme of ["light", "dark"]) {
+      await page.setViewportSize({ width, height: width === 390 ? 844 : 900 });
+      await colours(page, colorScheme);
+      await page.screenshot({ path: join(SCREENSHOTS, `${name}-${width}-${colorScheme}.png`), fullPage: true });
+      // In the dark, only the colours differ.
+      await accessible(page, `${name}-${width}-${colorScheme}`, colorScheme === "dark" ? { runOnly: ["color-contrast"] } : {});
+    }
+    const wide = await page.evaluate(() => document.documentElement.scrollWidth - window.innerWidth);
+    assert(wide <= 0, `${name} is ${wide} pixels wider than ${width}`);
+  }
+  await colours(page, "light");
+  const heading = await page.locator("h1").count();
+  assert.equal(heading, 1, `${name} has ${heading} first headings`);
+  console.log(`  seen: ${name}`);
+}

@@ -1,0 +1,103 @@
+// The journey of staff at the front desk.
+import { readFileSync } from "node:fs";
+import assert from "node:assert/strict";
+import { browser, shoot } from "./browser.mjs";
+import { inDays, mailed } from "./steps.mjs";
+
+const { ADMIN, SERVER_URL } = process.env;
+
+// The front desk: a clerk checks guests in and undoes it, books by phone, takes cash, cancels, and changes rates and the hotel.
+export async function desk() {
+  const { context, page } = await browser();
+  const check = (name) => shoot(page, `desk-${name}`);
+  const { client_id: id, client_secret: secret } = JSON.parse(readFileSync(ADMIN, "utf8"));
+  let token;
+  const api = async (method, path, body, headers = {}) => {
+    const json = typeof body === "string" ? {} : { "Content-Type": "application/json" };
+    const authorization = token ? { Authorization: `Bearer ${token}` } : {};
+    const sent = typeof body === "string" ? body : JSON.stringify(body);
+    const answer = await fetch(SERVER_URL + path, { method, body: sent, headers: { ...authorization, ...json, ...headers } });
+    assert(answer.ok, `${method} ${path}: ${answer.status} ${answer.ok ? "" : await answer.text()}`);
+    return answer.status === 204 ? null : answer.json();
+  };
+  const basic = { Authorization: `Basic ${btoa(`${id}:${secret}`)}`, "Content-Type": "application/x-www-form-urlencoded" };
+  const issued = await api("POST", "/oauth/token", "grant_type=client_credentials", basic);
+  const [email, password] = ["clerk@desk.example", "front desk at night"];
+  await api("POST", "/v1/users", { email, password, name: "Clara Clerk" });
+  const link = new URL(await mailed(email, "/verify-email?token="));
+  await api("POST", "/v1/users/verify-email", { token: link.searchParams.get("token") });
+  token = issued.access_token;
+  const { items: [hotel] } = await api("GET", `/v1/hotels?city=Munich&check_in=${inDays(1)}&check_out=${inDays(2)}&guests=2&limit=1`);
+  await api("PUT", "/v1/users/roles", { email, administrator: false, hotels: [hotel.id] });
+
+  // Who works at one hotel lands at its front desk.
+  await page.goto(`${SERVER_URL}/sign-in`);
+  await page.getByLabel("Email").fill(email);
+  await page.getByLabel("Password").fill(password);
+  await page.getByRole("button", { name: "Sign in", exact: true }).click();
+  await page.waitForURL(new RegExp(`/desk/${hotel.id}$`));
+  const notice = (text) => page.locator("main .notice", { hasText: text }).first().waitFor();
+
+  // A guest without an email address, by keyboard, who pays in cash.
+  await page.getByRole("link", { name: "New booking" }).click();
+  await page.waitForURL(/\/new$/);
+  await page.locator("#check_in").press("Enter");
+  await page.waitForURL(/\/new\?/);
+  await page.keyboard.type("Wanda Walk-in");
+  await page.getByText("Now, in cash").click();
+  await check("new");
+  await page.getByRole("button", { name: "Book", exact: true }).click();
+  await notice("The booking for Wanda Walk-in is confirmed. It is paid");
+  await page.getByRole("link", { name: /^Receipt R-/ }).waitFor();
+  await page.getByLabel("New note").fill("Asked for a kettle");
+  await page.getByRole("button", { name: "Add" }).click();
+  await page.locator("#notes", { hasText: "Asked for a kettle" }).waitFor();
+  await check("booking");
+
+  await page.getByRole("link", { name: "Today", exact: true }).click();
+  const arrival = page.locator("#arrivals li", { hasText: "Wanda Walk-in" });
+  await arrival.getByRole("button", { name: /^Check in/ }).click();
+  await notice("Wanda Walk-in is checked in.");
+  await check("today");
+  await page.locator(".notice").getByRole("button", { name: "Undo" }).click();
+  await notice("Undone.");
+
+  // The bank has no part in the refund of cash: staff pays it out.
+  await page.getByLabel("Find a booking").fill("wanda");
+  await page.keyboard.press("Enter");
+  await check("find");
+  await page.getByRole("link", { name: "Wanda Walk-in" }).click();
+  await page.locator("#cancel summary").click();
+  await page.getByRole("button", { name: "Cancel the booking" }).click();
+  await notice("The booking is cancelled.");
+  for (let tries = 0; tries < 100 && !(await page.getByRole("button", { name: "Paid out" }).count()); tries++) await page.reload();
+  await page.getByRole("button", { name: "Paid out" }).click();
+  await notice("The refund is recorded as paid out.");
+
+  await page.getByRole("link", { name: "Rates" }).click();
+  await page.getByLabel("Sale").selectOption("closed");
+  await page.getByRole("button", { name: "Preview" }).click();
+  await notice("1 night would change. Nothing is saved yet.");
+  await check("rates");
+  await page.getByRole("button", { name: "Save the change" }).click();
+  await notice("The calendar is changed.");
+  await page.getByRole("button", { name: /^Undo/ }).first().click();
+  await notice("Undone.");
+
+  await page.getByRole("link", { name: "Hotel", exact: true }).click();
+  await page.getByLabel("Name of tax 1").fill("");
+  await page.locator("form", { has: page.getByLabel("Name of tax 1") }).getByRole("button").click();
+  await notice("Nothing was saved");
+  await page.getByLabel("Email for bookings").fill("desk@inn.example");
+  await page.locator("form", { has: page.getByLabel("Email for bookings") }).getByRole("button").click();
+  await notice("Saved.");
+  await check("hotel");
+
+  await page.getByRole("link", { name: "Staff" }).click();
+  await page.getByLabel("Email").fill("colleague@desk.example");
+  await page.getByRole("button", { name: "Send the invitation" }).click();
+  await notice("We have sent an invitation to colleague@desk.example.");
+  await check("staff");
+  await mailed("colleague@desk.example", "/desk/join");
+  await context.close();
+}

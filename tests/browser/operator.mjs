@@ -1,0 +1,101 @@
+// Journeys on the operators' page.
+import { readFileSync } from "node:fs";
+import assert from "node:assert/strict";
+import { accessible, browser, expectComplaints, shoot } from "./browser.mjs";
+import { operate } from "./steps.mjs";
+
+// The operators' page, with the client in the administrator's file.
+export async function leader() {
+  const { context, page } = await browser();
+  await operate(page);
+  await shoot(page, "operate");
+  const group = page.locator('tr[data-group="users/0"]');
+  await group.locator(".replica:not(.leads)").first().click();
+  await page.locator(".panel button", { hasText: /^Let n. lead/ }).click();
+  await page.locator(".panel button", { hasText: "Start" }).click();
+  await page.locator(".entries .pill", { hasText: "done" }).waitFor();
+  await page.locator("summary", { hasText: "Audit log" }).click();
+  await page.locator("td", { hasText: "users/0 (leadership)" }).first().waitFor();
+  await page.locator('button[aria-label="Drain n2"]').click();
+  await page.locator(".panel h2", { hasText: "Drain n2" }).waitFor();
+  await page.locator(".panel", { hasText: "Safe to stop, quorum 2/3" }).waitFor();
+  await shoot(page, "operate-plan");
+  await context.close();
+}
+
+// `auberge serve --nodes 3`, seen from n2: a group gets another leader, n3 is drained and used again, n1 is killed and started again; a
+// backup is created, verified and downloaded. The audit log has all of it.
+export async function failover() {
+  const { context, page } = await browser();
+  await operate(page);
+  await page.locator(".plot path").first().waitFor({ state: "attached" });
+  await page.locator(".overview .pill", { hasText: "healthy" }).waitFor();
+  await page.locator('tr[data-group="search/0"] .replica:not(.leads):not(.away)').first().click();
+  await page.locator(".panel button", { hasText: /^Let n. lead/ }).click();
+  await page.locator(".panel button", { hasText: "Start" }).click();
+  await page.locator(".entries li", { hasText: "search/0" }).locator(".pill", { hasText: "done" }).first().waitFor();
+  await page.locator('button[aria-label="Drain n3"]').click();
+  await page.locator(".panel", { hasText: "Safe to stop" }).waitFor();
+  const risk = page.getByLabel("Do it nevertheless");
+  if (await risk.count()) await risk.check();
+  await page.locator(".panel button", { hasText: /^Drain$/ }).click();
+  await page.locator('th[data-node="n3"] .pill', { hasText: /drain/ }).waitFor();
+  await page.waitForFunction(() => !document.querySelector(".map tbody td:nth-child(4) .leads"));
+  await page.locator('button[aria-label="Use n3 again"], button[aria-label="Use again n3"]').click();
+  await page.locator('th[data-node="n3"] .pill', { hasText: "up" }).waitFor();
+  await page.locator('button[aria-label="Kill n1"]').click();
+  await page.locator(".panel button", { hasText: /^Kill$/ }).click();
+  await page.locator('th[data-node="n1"] .pill', { hasText: "down" }).waitFor();
+  await page.waitForFunction(() => document.querySelectorAll(".replica.leads:not(.away)").length === document.querySelectorAll(".map tbody tr").length);
+  await shoot(page, "operate-killed");
+  await page.locator('button[aria-label="Start n1"]').click();
+  await page.locator('th[data-node="n1"] .pill', { hasText: "up" }).waitFor();
+  await page.locator(".overview .pill", { hasText: "healthy" }).waitFor();
+
+  await page.locator("summary", { hasText: "Backups" }).click();
+  // On a busy machine a group may still have no leader after the failure. A backup fails then, and says so.
+  for (;;) {
+    await page.locator("button", { hasText: "Create a backup" }).click();
+    const ended = page.locator(".entries .pill", { hasText: /^(complete|failed)$/ });
+    await ended.waitFor();
+    if (await ended.textContent() === "complete") break;
+    await page.locator("button[aria-label^='Delete the backup']").click();
+    await ended.waitFor({ state: "detached" });
+  }
+  await page.locator("button", { hasText: "Verify" }).click();
+  await page.locator(".entries .pill", { hasText: /^verified$/ }).waitFor();
+  const saved = page.waitForEvent("download");
+  await page.locator("button", { hasText: "Download" }).click();
+  assert.match((await saved).suggestedFilename(), /^bak_.*_n2\.backup$/);
+  const archive = readFileSync(await (await saved).path());
+  assert.equal(archive.subarray(-4).toString(), "end\n", "the archive is complete");
+
+  await page.locator("summary", { hasText: "Audit log" }).click();
+  for (const entry of [/^drain n3$/, /^uncordon n3$/, /^kill n1$/, /^start n1$/, /^backup bak_/, /^download bak_/]) {
+    await page.locator("td", { hasText: entry }).first().waitFor();
+  }
+  await page.locator("summary", { hasText: "Failed refunds" }).click();
+  await page.getByText("No refund has failed.").waitFor();
+  await page.locator("summary", { hasText: "Settings" }).click();
+  await page.getByLabel("pdf: replicas").selectOption("1");
+  await page.locator("button", { hasText: "Show what changes" }).click();
+  await page.locator(".panel", { hasText: "services.pdf.replicas" }).waitFor();
+  for (const colorScheme of ["light", "dark"]) {
+    // Without motion: colours on the way to others have no contrast.
+    await page.emulateMedia({ colorScheme, reducedMotion: "reduce" });
+    await accessible(page, colorScheme);
+  }
+  await shoot(page, "operate-settings");
+  await context.close();
+}
+
+// The same page on the only node that is left of three.
+export async function outage() {
+  const { context, page } = await browser();
+  await operate(page);
+  await page.locator(".outage", { hasText: "nothing is lost" }).waitFor();
+  await shoot(page, "operate-outage");
+  await context.close();
+  // Groups that do not answer are errors of the cluster, not of the page.
+  expectComplaints(/^50[34] |status of 50[34]/);
+}

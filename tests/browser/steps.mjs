@@ -1,0 +1,108 @@
+// Steps that several journeys take.
+import { mkdirSync, readdirSync, readFileSync, writeFileSync } from "node:fs";
+import { join } from "node:path";
+import assert from "node:assert/strict";
+import { shoot } from "./browser.mjs";
+
+const { ADMIN, DOWNLOADS, OUTBOX, SERVER_URL } = process.env;
+
+export const inDays = (days) => new Date(Date.now() + days * 86_400_000).toISOString().slice(0, 10);
+
+export async function operate(page) {
+  const { client_id: id, client_secret: secret } = JSON.parse(readFileSync(ADMIN, "utf8"));
+  await page.goto(`${SERVER_URL}/operate`);
+  await page.getByLabel("Client id").fill(id);
+  await page.getByLabel("Client secret").fill(secret);
+  await page.getByRole("button", { name: "Sign in with the client" }).click();
+  await page.locator(".map .replica").first().waitFor();
+}
+
+export async function search(page, city, days) {
+  await page.goto(`${SERVER_URL}/`);
+  const form = page.locator("form:has(#where)");
+  await form.locator("#where").fill(city);
+  await form.locator("#check_in").fill(inDays(days));
+  await form.locator("#check_out").fill(inDays(days + 2));
+  await form.locator("#adults").fill("2");
+  await form.locator("#where").press("Escape");
+  await form.locator("button:not([type=button])").first().click();
+  await page.waitForURL(/\/search/);
+}
+
+export async function checkout(page) {
+  await page.locator(".hotel-card h2 a").first().click();
+  await page.waitForURL(/\/hotels\//);
+  await page.locator("form[action='/checkout'] button").first().click();
+  await page.waitForURL(/\/checkout/);
+}
+
+export async function who(page, email) {
+  await page.locator("#f-name").fill("Łucja Żółć");
+  await page.locator("#f-email").fill(email);
+  await page.locator("#f-phone").fill("+48 12 345 67 89");
+  await page.locator("#f-requests").fill("A quiet room, please.");
+}
+
+export async function card(page, number) {
+  await page.locator("#card-number").fill(number);
+  await page.locator("#card-expiry").fill("12/34");
+  await page.locator("#card-cvc").fill("123");
+  await page.locator(".pay-line .button").click();
+}
+
+export async function confirmed(page) {
+  await page.waitForURL(/\/bookings\/rsv_[^/]*$/);
+  await page.locator(".pill", { hasText: /confirmed/i }).waitFor();
+}
+
+export async function download(page, label) {
+  const link = page.locator(".files a", { hasText: label });
+  const href = await link.getAttribute("href");
+  const answer = await page.request.get(new URL(href, page.url()).href);
+  assert.equal(answer.status(), 200, href);
+  const bytes = await answer.body();
+  const name = new URL(href, page.url()).pathname.split("/").pop();
+  mkdirSync(DOWNLOADS, { recursive: true });
+  writeFileSync(join(DOWNLOADS, name), bytes);
+  return { bytes, type: answer.headers()["content-type"] };
+}
+
+// Stays until `days` from now, and pays the difference.
+export async function change(page, days) {
+  await page.locator("a", { hasText: "Change the booking" }).click();
+  await page.waitForURL(/\/change/);
+  await page.locator("#check_out").fill(inDays(days));
+  await page.locator("button", { hasText: "Show prices" }).click();
+  await page.waitForURL(/check_out=/);
+  await shoot(page, "change");
+  await page.locator("#offers button", { hasText: "Change to this stay" }).first().click();
+  await page.waitForURL(/\/pay$/);
+  await shoot(page, "change-pay");
+  await card(page, "4242 4242 4242 4242");
+  await confirmed(page);
+  await page.locator(".timeline li", { hasText: "Booking changed" }).waitFor();
+}
+
+export async function cancel(page, name) {
+  await page.locator("a", { hasText: "Cancel the booking" }).click();
+  await page.waitForURL(/\/cancel/);
+  if (name) await shoot(page, name);
+  await page.locator("button", { hasText: "Cancel the booking" }).click();
+  await page.waitForURL(/\/bookings\/rsv_[^/]*$/);
+  await page.locator(".pill", { hasText: /cancelled/i }).waitFor();
+}
+
+// The first link in a mail to `to` whose path begins with `beginning`.
+export async function mailed(to, beginning) {
+  for (let tries = 0; tries < 600; tries++) {
+    for (const file of readdirSync(OUTBOX).filter((name) => name.endsWith(".eml"))) {
+      const raw = readFileSync(join(OUTBOX, file), "latin1");
+      if (!raw.includes(`To: ${to}`) && !raw.includes(`<${to}>`)) continue;
+      const text = raw.replace(/=\r?\n/g, "").replace(/=([0-9A-F]{2})/g, (_, hex) => String.fromCharCode(parseInt(hex, 16)));
+      const at = text.indexOf(SERVER_URL + beginning);
+      if (at >= 0) return text.slice(at).split(/[\s"'<>]/)[0];
+    }
+    await new Promise((resolve) => setTimeout(resolve, 100));
+  }
+  throw new Error(`no mail to ${to} with ${beginning}`);
+}
