@@ -2,7 +2,7 @@
 import { createHmac } from "node:crypto";
 import { join } from "node:path";
 import assert from "node:assert/strict";
-import { browser, shoot } from "./browser.mjs";
+import { arrive, browser, notice, shoot } from "./browser.mjs";
 import { cancel, card, checkout, confirmed, mailed, search } from "./steps.mjs";
 
 const { SCREENSHOTS, SERVER_URL } = process.env;
@@ -44,8 +44,8 @@ export async function account() {
   await page.locator("#f-name").fill("Ada Guest");
   await page.locator("#f-email").fill("ada@guest.example");
   await card(page, "4000 0000 0000 3220");
-  await page.locator("a.button", { hasText: "Go to the bank" }).waitFor();
-  await Promise.all([page.waitForURL((url) => !url.href.startsWith(SERVER_URL)), page.locator("a.button", { hasText: "Go to the bank" }).click().catch(() => {})]);
+  // The page that announces the bank goes there by itself, after a second.
+  await page.waitForURL((url) => !url.href.startsWith(`${SERVER_URL}/`));
   await page.screenshot({ path: join(SCREENSHOTS, "bank.png") });
   await page.locator("button", { hasText: "Complete" }).click();
   await confirmed(page);
@@ -74,7 +74,7 @@ export async function security() {
   };
   const signOut = () => page.locator("form[action='/sign-out'] button").first().click();
   await signIn();
-  await page.waitForURL(/\/account$/);
+  await arrive(page, /\/account$/);
 
   // The authenticator app.
   await page.locator("a[href='/account/two-step']").click();
@@ -84,7 +84,7 @@ export async function security() {
   await page.locator("#f-code").fill(totp(key, now));
   await page.locator("#f-password").fill(password);
   await page.locator("main form button").click();
-  const [recovery] = await page.locator(".codes li").allTextContents();
+  const recovery = await page.locator(".codes li").first().textContent();
   await shoot(page, "recovery-codes");
   await signOut();
   await signIn();
@@ -94,22 +94,27 @@ export async function security() {
   await shoot(page, "sign-in-code");
   await page.locator("#f-code").fill(recovery);
   await page.locator("main form button").first().click();
-  await page.waitForURL(/\/account$/);
+  await arrive(page, /\/account$/);
 
   // A passkey of a virtual authenticator.
   const devtools = await context.newCDPSession(page);
   await devtools.send("WebAuthn.enable");
   await devtools.send("WebAuthn.addVirtualAuthenticator", { options: { protocol: "ctap2", transport: "internal", hasResidentKey: true,
     hasUserVerification: true, isUserVerified: true, automaticPresenceSimulation: true } });
+  // It answers at once, and a person takes a moment.
+  await page.addInitScript(() => {
+    const get = navigator.credentials.get.bind(navigator.credentials);
+    navigator.credentials.get = (options) => new Promise((resolve) => setTimeout(resolve, 1000)).then(() => get(options));
+  });
   await page.locator("#f-passkey-password").fill(password);
   await page.locator("form[data-passkey] button").click();
-  await page.locator(".notice", { hasText: "Your passkey is added" }).waitFor();
+  await notice(page, "Your passkey is added");
   await shoot(page, "account-protected");
   await signOut();
   await page.goto(`${SERVER_URL}/sign-in?next=/account`);
   await shoot(page, "sign-in-passkey");
   await page.locator("form[data-passkey] button").click();
-  await page.waitForURL(/\/account$/);
+  await arrive(page, /\/account$/);
 
   // A device: the user is signed in, so there is no password to type.
   const started = await page.request.post(`${SERVER_URL}/oauth/device_authorization`, { form: { client_id: "cli", scope: "profile" } });
@@ -118,9 +123,10 @@ export async function security() {
   await shoot(page, "device-code");
   await page.locator("button[value=show]").click();
   await page.locator(".notice .code", { hasText: user_code }).waitFor();
+  await page.getByText(email).waitFor();
   await shoot(page, "device-consent");
   await page.locator("button[value=allow]").click();
-  await page.locator(".notice", { hasText: "is signed in" }).waitFor();
+  await notice(page, "is signed in");
   const grant_type = "urn:ietf:params:oauth:grant-type:device_code";
   const tokens = await page.request.post(`${SERVER_URL}/oauth/token`, { form: { client_id: "cli", grant_type, device_code } });
   const { access_token } = await tokens.json();
@@ -128,9 +134,9 @@ export async function security() {
   assert.equal((await me.json()).email, email);
   await page.goto(`${SERVER_URL}/account`);
   await page.locator("#sessions li", { hasText: "command line" }).locator("button").click();
-  await page.locator(".notice", { hasText: "no longer has access" }).waitFor();
+  await notice(page, "no longer has access");
   assert.equal(await page.locator("#sessions li", { hasText: "command line" }).count(), 0);
   await page.locator("#passkeys li button").click();
-  await page.locator(".notice", { hasText: "The passkey is removed" }).waitFor();
+  await notice(page, "The passkey is removed");
   await context.close();
 }

@@ -1,6 +1,6 @@
 // Journeys of guests who search, book and pay.
 import assert from "node:assert/strict";
-import { browser, expectComplaints, shoot } from "./browser.mjs";
+import { arrive, browser, expectComplaints, shoot } from "./browser.mjs";
 import { cancel, card, change, checkout, confirmed, download, mailed, search, who } from "./steps.mjs";
 
 const { BANK_KEY, BANK_URL, SERVER_URL } = process.env;
@@ -13,7 +13,7 @@ export async function guest() {
   await search(page, "Lisbon", 40);
   await shoot(page, "results");
   await page.locator(".hotel-card h2 a").first().click();
-  await page.waitForURL(/\/hotels\//);
+  await arrive(page, /\/hotels\//);
   await shoot(page, "hotel");
   await page.goBack();
   await checkout(page);
@@ -27,7 +27,7 @@ export async function guest() {
   assert.equal(await page.locator("#f-name").inputValue(), "Łucja Żółć");
   await page.locator("#f-email").fill("browser@guest.example");
   await card(page, "4000 0000 0000 0002");
-  await page.waitForURL(/\/pay/);
+  await arrive(page, /\/pay/);
   await shoot(page, "pay-declined");
   await card(page, "4242 4242 4242 4242");
   await confirmed(page);
@@ -98,7 +98,7 @@ export async function stripe() {
   await enter("4242");
   await page.locator("[data-wrong]:visible").waitFor();
   await enter("4000000000000341");
-  await page.waitForURL(/\/pay/);
+  await arrive(page, /\/pay/);
   await shoot(page, "pay-stripe-declined");
   await enter("4242424242424242");
   await confirmed(page);
@@ -111,6 +111,7 @@ export async function stripe() {
 export async function languages() {
   const { context, page } = await browser({ viewport: { width: 320, height: 800 } });
   const check = async (code) => {
+    await page.waitForLoadState();
     const { lang, dir, wide } = await page.evaluate(() => {
       const { lang, dir, scrollWidth } = document.documentElement;
       return { lang, dir, wide: scrollWidth - window.innerWidth };
@@ -126,15 +127,15 @@ export async function languages() {
     await page.locator(`.languages a[lang=${code}]`).click();
     await check(code);
     await page.locator("a.city").first().click();
-    await page.waitForURL(/\/search/);
+    await arrive(page, /\/search/);
     await check(code);
     // The name of the place, as it is shown, finds the place again.
     await page.locator(".seek button").click();
     await page.locator(".hotel-card h2 a").first().click();
-    await page.waitForURL(/\/hotels\//);
+    await arrive(page, /\/hotels\//);
     await check(code);
     await page.locator("form[action='/checkout'] button").first().click();
-    await page.waitForURL(/\/checkout/);
+    await arrive(page, /\/checkout/);
     await check(code);
   }
   await context.close();
@@ -145,7 +146,7 @@ export async function japanese() {
   const { context, page } = await browser();
   await page.goto(`${SERVER_URL}/?lang=ja`);
   await page.locator("a.city").first().click();
-  await page.waitForURL(/\/search/);
+  await arrive(page, /\/search/);
   await checkout(page);
   await page.locator("#f-name").fill("山田 太郎");
   await page.locator("#f-email").fill("taro@guest.example");
@@ -159,7 +160,7 @@ export async function japanese() {
   await shoot(page, "checkout-japanese");
   await page.locator("#f-invoice_address").fill("東京都千代田区1-1");
   await card(page, "4242 4242 4242 4242");
-  await page.waitForURL(/\/bookings\/rsv_[^/]*$/);
+  await arrive(page, /\/bookings\/rsv_[^/]*$/);
   await page.getByText("山田商事株式会社").waitFor();
   await page.getByText("22:00頃").waitFor();
   await context.close();
@@ -206,7 +207,6 @@ export async function plain() {
     await who(page, "plain@guest.example");
     await select.selectOption(secure);
     await page.locator(".pay-line .button").click();
-    await page.locator("a.button", { hasText: "Go to the bank" }).click().catch(() => {});
     await page.locator("button", { hasText: "Complete" }).click();
     await confirmed(page);
   }

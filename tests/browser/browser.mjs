@@ -4,7 +4,7 @@ import { mkdirSync, readFileSync } from "node:fs";
 import { join } from "node:path";
 import assert from "node:assert/strict";
 
-const { CHROMIUM, PROFILE, SCREENSHOTS, SERVER_URL, TOOLS } = process.env;
+const { CHROMIUM, LATENCY_MS, PROFILE, SCREENSHOTS, SERVER_URL, TOOLS } = process.env;
 const { chromium } = createRequire(join(TOOLS, "package.json"))("playwright-core");
 mkdirSync(SCREENSHOTS, { recursive: true });
 
@@ -28,6 +28,8 @@ export async function browser(options = {}, profile = PROFILE) {
     ...options,
   });
   context.setDefaultTimeout(60_000);
+  // Each request is sent late, which shows where a journey goes on without waiting for a page.
+  if (LATENCY_MS) await context.route("**", (route) => setTimeout(() => route.continue().catch(() => {}), Number(LATENCY_MS)));
   const page = context.pages()[0] ?? (await context.newPage());
   pages.push(page);
   // Every blocked script, missing image or exception is an error of the page.
@@ -40,6 +42,17 @@ export async function browser(options = {}, profile = PROFILE) {
   return { context, page };
 }
 
+// Waits until a page whose path matches is loaded. `waitForURL` would also match the query, as in `/sign-in?next=/account`.
+export async function arrive(page, path) {
+  await page.waitForURL((url) => path.test(url.pathname));
+}
+
+// Waits for a notice with this text, and for the rest of its page.
+export async function notice(page, text) {
+  await page.locator(".notice", { hasText: text }).first().waitFor();
+  await page.waitForLoadState();
+}
+
 // Changes the colours at once: they would never end to change in parts of the page that are not drawn yet.
 async function colours(page, colorScheme) {
   await page.emulateMedia({ colorScheme, reducedMotion: "reduce" });
@@ -49,6 +62,7 @@ const axe = readFileSync(join(TOOLS, "node_modules/axe-core/axe.min.js"), "utf8"
 
 // Fails if the page violates a rule of accessibility. `options` are those of axe.
 export async function accessible(page, name, options = {}) {
+  await page.waitForLoadState();
   await page.evaluate(`${axe}; undefined`);
   // The only frames are the bank's: axe would wait a minute for an answer from them.
   const { violations } = await page.evaluate(`axe.run(${JSON.stringify({ iframes: false, ...options })})`);
@@ -58,6 +72,7 @@ export async function accessible(page, name, options = {}) {
 
 // Takes screenshots at both widths, light and dark, and checks that the page is accessible and not wider than the window.
 export async function shoot(page, name) {
+  await page.waitForLoadState();
   for (const width of [390, 1440]) {
     for (const colorScheme of ["light", "dark"]) {
       await page.setViewportSize({ width, height: width === 390 ? 844 : 900 });

@@ -1,6 +1,6 @@
 // A hotel's first day, played by the people who are part of it, each in a browser of their own.
 import assert from "node:assert/strict";
-import { browser, shoot } from "./browser.mjs";
+import { arrive, browser, notice, shoot } from "./browser.mjs";
 import { card, mailed, operate } from "./steps.mjs";
 
 const { PROFILE, SERVER_URL } = process.env;
@@ -22,7 +22,7 @@ export async function day() {
   const person = async (name, options) => {
     const { context, page } = await browser(options, `${PROFILE}-${name}`);
     page.on("dialog", (dialog) => dialog.accept());
-    return { context, page, notice: (text) => page.locator(".notice", { hasText: text }).first().waitFor() };
+    return { context, page, notice: (text) => notice(page, text) };
   };
   const password = "a quiet house by the sea";
   const signUp = async (page, name, email) => {
@@ -36,7 +36,7 @@ export async function day() {
   };
   const signIn = async (page, email, next) => {
     await page.goto(`${SERVER_URL}${next}`);
-    await page.waitForURL(/\/sign-in/);
+    await arrive(page, /\/sign-in/);
     await page.locator("#f-email").fill(email);
     await page.locator("#f-password").fill(password);
     await page.locator("form[action='/sign-in'] button").click();
@@ -95,7 +95,7 @@ export async function day() {
   await signIn(rico.page, "rico@inn.example", invitation.pathname);
   await check(rico.page, "join");
   await rico.page.getByRole("button", { name: "Accept the invitation" }).click();
-  await rico.page.waitForURL(/\/sign-in/);
+  await arrive(rico.page, /\/sign-in/);
   await signIn(rico.page, "rico@inn.example", "/desk");
   await rico.page.waitForURL(desk);
   assert.deepEqual(await rico.page.locator("nav[aria-label='Front desk'] a").allTextContents(), ["Today", "New booking"]);
@@ -132,12 +132,12 @@ export async function day() {
   await yuki.page.locator(".seek button:not([type=button])").first().click();
   await yuki.page.getByRole("link", { name: "Inn by the Water" }).first().click();
   await yuki.page.locator("form[action='/checkout'] button").first().click();
-  await yuki.page.waitForURL(/\/checkout/);
+  await arrive(yuki.page, /\/checkout/);
   await yuki.page.locator("#f-name").fill("山田 由紀");
   await yuki.page.locator("#f-email").fill("yuki@guest.example");
   await card(yuki.page, "4242 4242 4242 4242");
   const paid = async () => {
-    await yuki.page.waitForURL(/\/bookings\/rsv_[^/]*$/);
+    await arrive(yuki.page, /\/bookings\/rsv_[^/]*$/);
     await yuki.page.locator(".pill", { hasText: "確定" }).first().waitFor();
   };
   await paid();
@@ -145,7 +145,7 @@ export async function day() {
   await yuki.page.locator("#check_out").fill(plusDays(arrival, 3));
   await yuki.page.locator("form.dates button").click();
   await yuki.page.locator("#offers button").first().click();
-  await yuki.page.waitForURL(/\/pay$/);
+  await arrive(yuki.page, /\/pay$/);
   await card(yuki.page, "4242 4242 4242 4242");
   await paid();
   await shoot(yuki.page, "day-changed");

@@ -1,7 +1,7 @@
 // The journey of staff at the front desk.
 import { readFileSync } from "node:fs";
 import assert from "node:assert/strict";
-import { browser, shoot } from "./browser.mjs";
+import { arrive, browser, notice, shoot } from "./browser.mjs";
 import { inDays, mailed } from "./steps.mjs";
 
 const { ADMIN, SERVER_URL } = process.env;
@@ -35,19 +35,18 @@ export async function desk() {
   await page.getByLabel("Email").fill(email);
   await page.getByLabel("Password").fill(password);
   await page.getByRole("button", { name: "Sign in", exact: true }).click();
-  await page.waitForURL(new RegExp(`/desk/${hotel.id}$`));
-  const notice = (text) => page.locator("main .notice", { hasText: text }).first().waitFor();
+  await arrive(page, new RegExp(`^/desk/${hotel.id}$`));
 
   // A guest without an email address, by keyboard, who pays in cash.
   await page.getByRole("link", { name: "New booking" }).click();
-  await page.waitForURL(/\/new$/);
+  await arrive(page, /\/new$/);
   await page.locator("#check_in").press("Enter");
   await page.waitForURL(/\/new\?/);
   await page.keyboard.type("Wanda Walk-in");
   await page.getByText("Now, in cash").click();
   await check("new");
   await page.getByRole("button", { name: "Book", exact: true }).click();
-  await notice("The booking for Wanda Walk-in is confirmed. It is paid");
+  await notice(page, "The booking for Wanda Walk-in is confirmed. It is paid");
   await page.getByRole("link", { name: /^Receipt R-/ }).waitFor();
   await page.getByLabel("New note").fill("Asked for a kettle");
   await page.getByRole("button", { name: "Add" }).click();
@@ -57,10 +56,10 @@ export async function desk() {
   await page.getByRole("link", { name: "Today", exact: true }).click();
   const arrival = page.locator("#arrivals li", { hasText: "Wanda Walk-in" });
   await arrival.getByRole("button", { name: /^Check in/ }).click();
-  await notice("Wanda Walk-in is checked in.");
+  await notice(page, "Wanda Walk-in is checked in.");
   await check("today");
   await page.locator(".notice").getByRole("button", { name: "Undo" }).click();
-  await notice("Undone.");
+  await notice(page, "Undone.");
 
   // The bank has no part in the refund of cash: staff pays it out.
   await page.getByLabel("Find a booking").fill("wanda");
@@ -69,34 +68,34 @@ export async function desk() {
   await page.getByRole("link", { name: "Wanda Walk-in" }).click();
   await page.locator("#cancel summary").click();
   await page.getByRole("button", { name: "Cancel the booking" }).click();
-  await notice("The booking is cancelled.");
+  await notice(page, "The booking is cancelled.");
   for (let tries = 0; tries < 100 && !(await page.getByRole("button", { name: "Paid out" }).count()); tries++) await page.reload();
   await page.getByRole("button", { name: "Paid out" }).click();
-  await notice("The refund is recorded as paid out.");
+  await notice(page, "The refund is recorded as paid out.");
 
   await page.getByRole("link", { name: "Rates" }).click();
   await page.getByLabel("Sale").selectOption("closed");
   await page.getByRole("button", { name: "Preview" }).click();
-  await notice("1 night would change. Nothing is saved yet.");
+  await notice(page, "1 night would change. Nothing is saved yet.");
   await check("rates");
   await page.getByRole("button", { name: "Save the change" }).click();
-  await notice("The calendar is changed.");
+  await notice(page, "The calendar is changed.");
   await page.getByRole("button", { name: /^Undo/ }).first().click();
-  await notice("Undone.");
+  await notice(page, "Undone.");
 
   await page.getByRole("link", { name: "Hotel", exact: true }).click();
   await page.getByLabel("Name of tax 1").fill("");
   await page.locator("form", { has: page.getByLabel("Name of tax 1") }).getByRole("button").click();
-  await notice("Nothing was saved");
+  await notice(page, "Nothing was saved");
   await page.getByLabel("Email for bookings").fill("desk@inn.example");
   await page.locator("form", { has: page.getByLabel("Email for bookings") }).getByRole("button").click();
-  await notice("Saved.");
+  await notice(page, "Saved.");
   await check("hotel");
 
   await page.getByRole("link", { name: "Staff" }).click();
   await page.getByLabel("Email").fill("colleague@desk.example");
   await page.getByRole("button", { name: "Send the invitation" }).click();
-  await notice("We have sent an invitation to colleague@desk.example.");
+  await notice(page, "We have sent an invitation to colleague@desk.example.");
   await check("staff");
   await mailed("colleague@desk.example", "/desk/join");
   await context.close();

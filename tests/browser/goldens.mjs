@@ -6,7 +6,7 @@ import { existsSync, mkdirSync, readFileSync, writeFileSync } from "node:fs";
 import { dirname, join, relative } from "node:path";
 import { fileURLToPath } from "node:url";
 import assert from "node:assert/strict";
-import { browser } from "./browser.mjs";
+import { arrive, browser } from "./browser.mjs";
 import { card, confirmed } from "./steps.mjs";
 
 const here = dirname(fileURLToPath(import.meta.url)), root = join(here, "../..");
@@ -136,11 +136,11 @@ export async function goldens() {
   await open(results, DESKTOP);
   await look("results-desktop", DESKTOP);
   await page.locator(".hotel-card h2 a").first().click();
-  await page.waitForURL(/\/hotels\//);
+  await arrive(page, /\/hotels\//);
   await look("hotel-phone", PHONE);
   await look("hotel-desktop", DESKTOP);
   await page.locator("form[action='/checkout'] button").first().click();
-  await page.waitForURL(/\/checkout/);
+  await arrive(page, /\/checkout/);
   await look("checkout-phone", PHONE);
   await look("checkout-desktop", DESKTOP);
   await page.locator("#f-name").fill("Łucja Żółć");

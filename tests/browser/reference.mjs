@@ -1,6 +1,6 @@
 // The journey of a developer.
 import assert from "node:assert/strict";
-import { accessible, browser, shoot } from "./browser.mjs";
+import { accessible, arrive, browser, shoot } from "./browser.mjs";
 
 const { SERVER_URL } = process.env;
 
@@ -43,6 +43,6 @@ export async function reference() {
   await page.locator("a", { hasText: /^Contents$/ }).click();
   await check();
   await page.locator("#contents a", { hasText: "Payments" }).click();
-  await page.waitForURL(/\/docs\/api\/payments$/);
+  await arrive(page, /\/docs\/api\/payments$/);
   await context.close();
 }

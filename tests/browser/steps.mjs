@@ -2,7 +2,7 @@
 import { mkdirSync, readdirSync, readFileSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
 import assert from "node:assert/strict";
-import { shoot } from "./browser.mjs";
+import { arrive, shoot } from "./browser.mjs";
 
 const { ADMIN, DOWNLOADS, OUTBOX, SERVER_URL } = process.env;
 
@@ -26,14 +26,14 @@ export async function search(page, city, days) {
   await form.locator("#adults").fill("2");
   await form.locator("#where").press("Escape");
   await form.locator("button:not([type=button])").first().click();
-  await page.waitForURL(/\/search/);
+  await arrive(page, /\/search/);
 }
 
 export async function checkout(page) {
   await page.locator(".hotel-card h2 a").first().click();
-  await page.waitForURL(/\/hotels\//);
+  await arrive(page, /\/hotels\//);
   await page.locator("form[action='/checkout'] button").first().click();
-  await page.waitForURL(/\/checkout/);
+  await arrive(page, /\/checkout/);
 }
 
 export async function who(page, email) {
@@ -44,6 +44,8 @@ export async function who(page, email) {
 }
 
 export async function card(page, number) {
+  // The form needs its script.
+  await page.waitForLoadState();
   await page.locator("#card-number").fill(number);
   await page.locator("#card-expiry").fill("12/34");
   await page.locator("#card-cvc").fill("123");
@@ -51,7 +53,7 @@ export async function card(page, number) {
 }
 
 export async function confirmed(page) {
-  await page.waitForURL(/\/bookings\/rsv_[^/]*$/);
+  await arrive(page, /\/bookings\/rsv_[^/]*$/);
   await page.locator(".pill", { hasText: /confirmed/i }).waitFor();
 }
 
@@ -70,13 +72,13 @@ export async function download(page, label) {
 // Stays until `days` from now, and pays the difference.
 export async function change(page, days) {
   await page.locator("a", { hasText: "Change the booking" }).click();
-  await page.waitForURL(/\/change/);
+  await arrive(page, /\/change/);
   await page.locator("#check_out").fill(inDays(days));
   await page.locator("button", { hasText: "Show prices" }).click();
   await page.waitForURL(/check_out=/);
   await shoot(page, "change");
   await page.locator("#offers button", { hasText: "Change to this stay" }).first().click();
-  await page.waitForURL(/\/pay$/);
+  await arrive(page, /\/pay$/);
   await shoot(page, "change-pay");
   await card(page, "4242 4242 4242 4242");
   await confirmed(page);
@@ -85,10 +87,10 @@ export async function change(page, days) {
 
 export async function cancel(page, name) {
   await page.locator("a", { hasText: "Cancel the booking" }).click();
-  await page.waitForURL(/\/cancel/);
+  await arrive(page, /\/cancel/);
   if (name) await shoot(page, name);
   await page.locator("button", { hasText: "Cancel the booking" }).click();
-  await page.waitForURL(/\/bookings\/rsv_[^/]*$/);
+  await arrive(page, /\/bookings\/rsv_[^/]*$/);
   await page.locator(".pill", { hasText: /cancelled/i }).waitFor();
 }
 
