@@ -53,6 +53,11 @@ impl BackgroundReader {
         }
     }
 
+    /// Counts rows that were read. A check whose count stays the same for long is given up.
+    pub fn count(&self, rows: usize) {
+        self.rows.fetch_add(rows as u64, Ordering::Relaxed);
+    }
+
     /// Pauses if it is time to.
     ///
     /// # Errors
@@ -76,6 +81,7 @@ impl BackgroundReader {
 impl State for BackgroundReader {
     fn get(&self, key: &[u8]) -> Result<Option<Vec<u8>>, Fault> {
         self.pause()?;
+        self.count(1);
         self.state.get(key)
     }
 
@@ -88,7 +94,7 @@ impl State for BackgroundReader {
     ) -> Result<Vec<Row>, Fault> {
         self.pause()?;
         let rows = self.state.scan(from, to, limit, reverse)?;
-        self.rows.fetch_add(rows.len() as u64, Ordering::Relaxed);
+        self.count(rows.len());
         Ok(rows)
     }
 

@@ -8,17 +8,20 @@
 //! Invariants:
 //! - states are compared as of the same entry, or named as not compared, with the reason;
 //! - a check delays no commit: what changes meanwhile is kept in memory up to a limit, beyond which the check ends;
-//! - a node reads for one check at a time, and pauses as long as it reads.
+//! - a node reads for one check at a time, and pauses as long as it reads;
+//! - a check that waits for another one is given up only if that one makes no progress.
 //!
 //! Each leader checks its groups by itself, once a day (`crate::group_checks`). The last result is stored in the group's state.
 
 mod background;
 mod compare;
+mod permit;
 mod progress;
 mod replica;
 
 pub use self::compare::GroupCheck;
 pub(crate) use self::compare::{Checked, Failure, compare, is_incomplete};
+pub(crate) use self::permit::ReadPermit;
 pub use self::progress::{CheckId, CheckProgress};
 pub(crate) use self::progress::{GroupChecks, Turn};
 pub use self::replica::{CheckedReplica, ReplicaCheckFailure, ReplicaCheckProgress};

@@ -7,9 +7,10 @@ use std::sync::{Arc, Mutex, MutexGuard, PoisonError};
 use group::engine::{AnyEngine, Checkpoint, Halt};
 use serde::{Deserialize, Serialize};
 use store::Fault;
-use tokio::sync::{Semaphore, mpsc};
+use tokio::sync::mpsc;
 
 use super::background::BackgroundReader;
+use super::permit::ReadPermit;
 
 /// Results that are kept.
 const KEPT_MAX: usize = 4;
@@ -40,7 +41,7 @@ pub enum ReplicaCheckFailure {
     Interrupted(String),
 }
 
-/// How far a check is on one replica.
+/// How far a check is on one replica. Sent: variants are only appended.
 #[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
 pub enum ReplicaCheckProgress {
     /// The entry of the check was not applied here. The last one that was.
@@ -55,13 +56,17 @@ pub enum ReplicaCheckProgress {
     },
     /// The check has ended.
     Ended(Result<CheckedReplica, ReplicaCheckFailure>),
+    /// The node is reading for another check.
+    Waiting {
+        /// Rows that were read for that one.
+        rows: u64,
+    },
 }
 
 /// The last checks of one replica, by id.
 pub(crate) struct ReplicaChecks {
     last: Mutex<VecDeque<(u128, Arc<Run>)>>,
-    /// Lets a node read for one check at a time.
-    turn: Arc<Semaphore>,
+    permit: Arc<ReadPermit>,
 }
 
 #[derive(Default)]
@@ -77,9 +82,9 @@ impl Run {
 }
 
 impl ReplicaChecks {
-    /// The replicas of a node share `turn`, which has one permit.
-    pub fn new(turn: Arc<Semaphore>) -> Self {
-        Self { last: Mutex::default(), turn }
+    /// The replicas of a node share `permit`.
+    pub fn new(permit: Arc<ReadPermit>) -> Self {
+        Self { last: Mutex::default(), permit }
     }
 
     fn last(&self) -> MutexGuard<'_, VecDeque<(u128, Arc<Run>)>> {
@@ -107,8 +112,11 @@ impl ReplicaChecks {
     pub fn progress(&self, id: u128) -> Option<ReplicaCheckProgress> {
         let run = self.find(id)?;
         let ended = run.result().clone();
-        let running = || ReplicaCheckProgress::Running { rows: run.rows.load(Ordering::Relaxed) };
-        Some(ended.map_or_else(running, ReplicaCheckProgress::Ended))
+        Some(match (ended, self.permit.rows_of_other(&run.rows)) {
+            (Some(result), _) => ReplicaCheckProgress::Ended(result),
+            (None, Some(rows)) => ReplicaCheckProgress::Waiting { rows },
+            (None, None) => ReplicaCheckProgress::Running { rows: run.rows.load(Ordering::Relaxed) },
+        })
     }
 
     /// Ends the checks that have no result, because the replica is being closed.
@@ -130,10 +138,10 @@ pub(crate) async fn check_queued(
     let stop = StopOnDrop::default();
     while let Some(checkpoint) = queue.recv().await {
         let Some(run) = checks.find(checkpoint.id) else { continue };
-        let Ok(turn) = Arc::clone(&checks.turn).acquire_owned().await else { return };
+        let permit = checks.permit.acquire(&run.rows).await;
         let (engine, stop) = (Arc::clone(&engine), Arc::clone(&stop.0));
         let checking = tokio::task::spawn_blocking(move || {
-            let _turn = turn;
+            let _permit = permit;
             let result = check(checkpoint, &*engine, replica, Arc::clone(&run.rows), stop);
             run.result().get_or_insert(result);
         });
@@ -171,6 +179,8 @@ fn check(
     for part in 0.. {
         state.pause().map_err(Halt::Store)?;
         let Some(found) = engine.memory_violations(part)? else { break };
+        // The engine does not tell how many rows a part has.
+        state.count(1);
         memory_violations.extend(found);
     }
     Ok(CheckedReplica { entry, rows, checksum, violations, memory_violations: shortened(memory_violations) })
@@ -193,5 +203,29 @@ impl From<Halt> for ReplicaCheckFailure {
             Halt::Store(Fault::Corrupt(_)) => Self::Damaged(halt.to_string()),
             Halt::Poison { why, .. } => Self::Damaged(why),
         }
+    }
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    #[tokio::test]
+    async fn a_check_that_waits_shows_the_progress_of_the_one_before_it() {
+        let permit = Arc::new(ReadPermit::default());
+        let [(large, first), (small, second)] = [(); 2].map(|()| {
+            let (checks, run) = (ReplicaChecks::new(Arc::clone(&permit)), Arc::new(Run::default()));
+            checks.last().push_back((1, Arc::clone(&run)));
+            (checks, run)
+        });
+        let reading = permit.acquire(&first.rows).await;
+        for rows in [256, 512] {
+            first.rows.store(rows, Ordering::Relaxed);
+            assert_eq!(large.progress(1), Some(ReplicaCheckProgress::Running { rows }));
+            assert_eq!(small.progress(1), Some(ReplicaCheckProgress::Waiting { rows }));
+        }
+        drop(reading);
+        let _reading = permit.acquire(&second.rows).await;
+        assert_eq!(small.progress(1), Some(ReplicaCheckProgress::Running { rows: 0 }));
     }
 }

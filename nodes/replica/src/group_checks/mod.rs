@@ -182,7 +182,8 @@ impl Check {
                     return Err(Failure::Interrupted(why.to_owned()));
                 }
                 Ok(ReplicaCheckProgress::Running { rows }) => self.advance(*rows),
-                Ok(ReplicaCheckProgress::NotBegun { .. }) | Err(_) => {}
+                Ok(ReplicaCheckProgress::NotBegun { .. } | ReplicaCheckProgress::Waiting { .. }) | Err(_) => {
+                }
             }
             if last.as_ref() != Some(&now) {
                 changed = Instant::now();

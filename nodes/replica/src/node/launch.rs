@@ -71,7 +71,7 @@ pub(super) async fn launch<S: Service, E: Effects<S>>(
     let service = S::Contract::SERVICE;
     let (verifier, changes) = (Arc::clone(&node.options.verifier), Arc::clone(&node.changes));
     let endpoint = Arc::new(ReplicaEndpoint::new(service, verifier, limits, changes));
-    let checks = Arc::new(ReplicaChecks::new(Arc::clone(&node.check_turn)));
+    let checks = Arc::new(ReplicaChecks::new(Arc::clone(&node.check_permit)));
     let outbox = Arc::<OpenOutbox>::default();
     let store = Arc::downgrade(&state);
     let plan = Plan {

@@ -28,7 +28,7 @@ use protocol::Contract;
 use tokio::sync::{Semaphore, watch};
 
 use crate::change_notifier::ChangeNotifier;
-use crate::checks::GroupChecks;
+use crate::checks::{GroupChecks, ReadPermit};
 use crate::cluster::Cluster;
 use crate::cluster::view::ClusterView;
 use crate::delivery_pause::DeliveryPause;
@@ -92,7 +92,7 @@ pub struct Node {
     /// Set once the groups of this node are checked regularly.
     pub(crate) checks_scheduled: OnceLock<()>,
     /// Lets the node's replicas check their states one after the other.
-    check_turn: Arc<Semaphore>,
+    check_permit: Arc<ReadPermit>,
     /// Limits how many states are opened at the same time.
     opening: Arc<Semaphore>,
     /// The versions that the services have activated. Their groups may be on other nodes.
@@ -164,7 +164,7 @@ impl Node {
             pins: Pins::default(),
             group_checks: GroupChecks::default(),
             checks_scheduled: OnceLock::new(),
-            check_turn: Arc::new(Semaphore::new(1)),
+            check_permit: Arc::default(),
             opening: Arc::new(Semaphore::new(OPENED_AT_ONCE)),
             active_services: watch::Sender::new(ActiveServices::default()),
             follows_active_services: OnceLock::new(),
