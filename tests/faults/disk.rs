@@ -85,6 +85,7 @@ async fn a_disk_that_was_full_is_used_again_without_a_restart() {
         let request = partner.post("/v1/reservations", &body).key(&format!("freed-{number}"));
         async move { request.attempt().await.ok().filter(|answer| answer.status == 201) }
     };
+    let admin = server.admin().await;
     let ballast = disk.fill();
     let mut held = 0;
     while held < 190 && hold(held).await.is_some() {
@@ -93,9 +94,11 @@ async fn a_disk_that_was_full_is_used_again_without_a_restart() {
     println!("{held} holds on the full disk");
     std::fs::remove_file(&ballast).unwrap();
     test_support::eventually("a hold after space was freed", || hold(1000)).await;
-    // The other groups learn from their next write that the log was read anew. A check writes to each of them.
+    // The other groups learn from their next write that the log was read anew. A check writes to each of them. They
+    // are unavailable while they start again, so `auth` may issue no token now.
     test_support::eventually("all groups", || async {
-        (server.check().await["not_checked"] == json!([])).then_some(())
+        let checked = admin.check().await;
+        (checked.status == 200 && checked.json()["not_checked"] == json!([])).then_some(())
     })
     .await;
     server.assert_invariants().await;

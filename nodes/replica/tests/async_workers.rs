@@ -1,7 +1,9 @@
 //! Services may read much when they are opened, queried and checked. None of it blocks the workers of the async runtime,
-//! which also answer the calls of other groups.
+//! which also answer the calls of other groups. Short reads run on a worker only until they turn out to be slow.
 
 mod support;
+
+use std::time::Duration;
 
 use consensus::testing::Watchdog;
 use group::{Call, Cost, Failure, NoEffects, Service, Turn, Unavailable, View, Why};
@@ -15,6 +17,8 @@ struct SlowContract;
 
 #[derive(Debug, Clone, Serialize, Deserialize)]
 enum Read {
+    /// A short read on a slow disk.
+    Slowly,
     Some,
     Much,
 }
@@ -61,16 +65,17 @@ impl Service for Slow {
 
     fn cost(read: &Read) -> Cost {
         match read {
-            Read::Some => Cost::Disk,
+            Read::Slowly | Read::Some => Cost::Disk,
             Read::Much => Cost::Heavy,
         }
     }
 
     fn query(&self, _: &View<'_>, _: &Principal, read: Read) -> Result<(), Never> {
-        self.0.watch(match read {
-            Read::Some => "a query",
-            Read::Much => "a heavy query",
-        });
+        match read {
+            Read::Slowly => std::thread::sleep(Duration::from_millis(100)),
+            Read::Some => self.0.watch("a query"),
+            Read::Much => self.0.watch("a heavy query"),
+        }
         Ok(())
     }
 
@@ -93,12 +98,16 @@ async fn no_service_blocks_an_async_worker() {
     let watched = watchdog.clone();
     node.host(0, 1, move || Slow(watched.clone()), NoEffects).await.unwrap();
     let (client, call) = (node.client(), Call::anonymous(LONG));
-    for read in [Read::Some, Read::Much] {
-        while let Err(failure) = client.query::<SlowContract>(&call, read.clone()).await {
-            assert_eq!(failure, Failure::Unavailable(Unavailable::new(Why::NoLeader)));
-            pause().await;
+    // A query can run in the task of its caller, and the test itself does not run on a worker.
+    let queries = tokio::spawn(async move {
+        for read in [Read::Slowly, Read::Some, Read::Much] {
+            while let Err(failure) = client.query::<SlowContract>(&call, read.clone()).await {
+                assert_eq!(failure, Failure::Unavailable(Unavailable::new(Why::NoLeader)));
+                pause().await;
+            }
         }
-    }
+    });
+    queries.await.unwrap();
     assert_eq!(watchdog.blocking(), Vec::<&str>::new());
     node.shutdown().await;
     log.close();

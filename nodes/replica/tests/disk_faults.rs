@@ -3,7 +3,7 @@
 mod support;
 
 use std::os::unix::fs::FileExt;
-use std::path::{Path, PathBuf};
+use std::path::Path;
 use std::sync::Arc;
 use std::time::Duration;
 
@@ -88,7 +88,7 @@ async fn a_damaged_log_is_found_without_a_reader_and_set_aside() {
     // Each row begins on a block of 4 KiB. Which of them are still needed does not matter.
     let rows = log.join("0000000000000001.rows");
     let used = std::fs::read(&rows).unwrap().iter().rposition(|byte| *byte != 0).unwrap() as u64;
-    (40..used).step_by(4096).for_each(|at| invert(&rows, at));
+    invert(&rows, (40..used).step_by(4096));
     until("announcement", || reported_as_damaged(&members[0], "n3", ids[2])).await;
     until("the damaged files", || log.join("damaged-1/0000000000000001.rows").exists()).await;
     assert!(damaged.files(), "the state is kept: an operator may need it");
@@ -114,7 +114,7 @@ async fn a_replica_with_a_damaged_state_is_announced() {
     let data = members.pop().unwrap().stop().await;
     let file = data.path().join("groups/tally-0/tree/db");
     let used = std::fs::read(&file).unwrap().iter().rposition(|byte| *byte != 0).unwrap() as u64;
-    (100..used).step_by(50).for_each(|at| invert(&file, at));
+    invert(&file, (100..used).step_by(50));
     members.push(cluster.start("n3", Some(data)).await);
     let _ = members[2].node.reopen_all().await.unwrap();
     until("announcement", || reported_as_damaged(&members[0], "n3", ids[2])).await;
@@ -144,9 +144,12 @@ async fn replace(members: &[TestNode], old: u64) {
     first.node.task_at_leader(change_voters(&voters, wanted), LONG).await.unwrap();
 }
 
-fn invert(file: &Path, at: u64) {
-    let file = std::fs::OpenOptions::new().read(true).write(true).open(PathBuf::from(file)).unwrap();
-    let mut byte = [0];
-    file.read_exact_at(&mut byte, at).unwrap();
-    file.write_all_at(&[!byte[0]], at).unwrap();
+/// Inverts bytes of a file. It is opened once, because a node moves it away as soon as it finds damage.
+fn invert(file: &Path, offsets: impl Iterator<Item = u64>) {
+    let file = std::fs::OpenOptions::new().read(true).write(true).open(file).unwrap();
+    for at in offsets {
+        let mut byte = [0];
+        file.read_exact_at(&mut byte, at).unwrap();
+        file.write_all_at(&[!byte[0]], at).unwrap();
+    }
 }

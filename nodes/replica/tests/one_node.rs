@@ -39,11 +39,10 @@ async fn acknowledged_commands_survive_a_restart() {
     let node = open(data.path(), &keys, Limits::default()).await;
     eventually!(node.totals().await == (16, 4));
     eventually!(node.lines().await == [1, 2, 3, 10]);
+    // A row leaves the outbox after its delivery.
+    eventually!(node.node.status().iter().all(|group| group.outbox == 0));
     let status = node.node.status();
-    assert!(
-        status.iter().all(|group| group.leader && group.outbox == 0 && group.parked.is_empty()),
-        "{status:?}"
-    );
+    assert!(status.iter().all(|group| group.leader && group.parked.is_empty()), "{status:?}");
     node.close().await;
 }
 

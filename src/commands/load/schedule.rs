@@ -148,17 +148,19 @@ mod tests {
 
     #[tokio::test(flavor = "multi_thread", worker_threads = 2)]
     async fn every_request_is_taken_once_and_never_too_early() {
-        let schedule = Arc::new(Schedule::new(Instant::now(), vec![phase(20_000, 50)]));
+        let schedule = Arc::new(Schedule::new(Instant::now(), vec![phase(20_000, 3_600_000)]));
         let releasing = Arc::clone(&schedule);
-        let thread = std::thread::spawn(move || releasing.release(|_| false));
+        let thread = std::thread::spawn(move || {
+            releasing.release(|_| releasing.taken.load(Ordering::Relaxed) >= 1_000)
+        });
         let mut taken = 0;
         while let Some(due) = schedule.next().await {
             assert!(due <= Instant::now());
             taken += 1;
         }
         thread.join().unwrap();
-        assert_eq!(taken + schedule.not_taken().count(), 1_000);
-        assert!(taken > 0);
+        assert_eq!(taken + schedule.not_taken().count() as u64, schedule.released.load(Ordering::Relaxed));
+        assert!(taken >= 1_000);
     }
 
     #[tokio::test]

@@ -5,7 +5,7 @@ use std::pin::Pin;
 use std::time::Duration;
 
 use reqwest::Method;
-use serde_json::Value;
+use serde_json::{Value, json};
 
 use crate::response::Answer;
 
@@ -95,6 +95,21 @@ impl Caller {
     pub fn form(&self, path: &str, fields: &[(&str, &str)]) -> RequestBuilder {
         let RequestBuilder { inner, request_line } = self.request(Method::POST, path);
         RequestBuilder { inner: inner.form(fields), request_line }
+    }
+
+    /// Has all groups checked. Returns the response with the result, or the first that is not a success.
+    pub async fn check(&self) -> Answer {
+        let mut path = "/v1/cluster/check".to_owned();
+        loop {
+            let answer = self.post(&path, &json!({})).await;
+            if answer.status != 200 {
+                return answer;
+            }
+            match answer.json()["next_id"].as_str() {
+                Some(id) => path = format!("/v1/cluster/check?id={id}"),
+                None => return answer,
+            }
+        }
     }
 }
 

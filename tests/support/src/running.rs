@@ -341,15 +341,7 @@ impl TestServer {
 
     /// The result of a check of all groups.
     pub async fn check(&self) -> Value {
-        let admin = self.admin().await;
-        let mut path = "/v1/cluster/check".to_owned();
-        loop {
-            let checked = admin.post(&path, &json!({})).await.expect(200).json();
-            match checked["next_id"].as_str() {
-                Some(id) => path = format!("/v1/cluster/check?id={id}"),
-                None => return checked,
-            }
-        }
+        self.admin().await.check().await.expect(200).json()
     }
 
     /// Checks all invariants.
