@@ -125,8 +125,15 @@ async fn secrets_and_keys_rotate_on_the_command_line() {
     let own = server.operate(&["client", "rotate", "admin", "--overlap", "0s"]).done();
     assert!(own.contains("admin.json has the new secret"), "{own}");
 
-    let list = || parsed(&server.operate(&["keys", "list", "--json"]).done());
-    let first = list();
+    // Keys of ID tokens are RSA keys, which take a random time to generate: no response waits for them for long.
+    let list = |count: usize| {
+        let server = &server;
+        test_support::eventually("the keys", move || async move {
+            let keys = parsed(&server.operate(&["keys", "list", "--json"]).done());
+            (keys.as_array().unwrap().len() >= count).then_some(keys)
+        })
+    };
+    let first = list(2).await;
     let signs = |key: &Value| (text(&key["purpose"]).to_owned(), text(&key["state"]).to_owned());
     let found: Vec<_> = first.as_array().unwrap().iter().map(signs).collect();
     assert_eq!(
@@ -135,12 +142,12 @@ async fn secrets_and_keys_rotate_on_the_command_line() {
     );
     let only = server.operate(&["keys", "withdraw", text(&first[0]["id"])]).refused();
     assert!(only.contains("Rotate keys first"), "{only}");
-    for _ in 0..2 {
-        let keys = parsed(&server.operate(&["keys", "rotate", "--json"]).done());
-        let states: Vec<&str> = keys.as_array().unwrap().iter().map(|key| text(&key["state"])).collect();
-        let expected = ["active", "announced", "active", "announced"];
-        assert_eq!(states, expected, "a second rotation within a minute has no effect");
-    }
+    server.operate(&["keys", "rotate"]).done();
+    let keys = list(4).await;
+    let states: Vec<&str> = keys.as_array().unwrap().iter().map(|key| text(&key["state"])).collect();
+    assert_eq!(states, ["active", "announced", "active", "announced"]);
+    let again = parsed(&server.operate(&["keys", "rotate", "--json"]).done());
+    assert_eq!(again, keys, "a second rotation within a minute has no effect");
     assert!(server.operate(&["keys", "list"]).done().contains("announced"));
     server.admin().await.get("/v1/cluster").await.expect(200);
     server.assert_invariants().await;
