@@ -151,7 +151,7 @@ mod tests {
         let schedule = Arc::new(Schedule::new(Instant::now(), vec![phase(20_000, 3_600_000)]));
         let releasing = Arc::clone(&schedule);
         let thread = std::thread::spawn(move || {
-            releasing.release(|_| releasing.taken.load(Ordering::Relaxed) >= 1_000)
+            releasing.release(|_| releasing.taken.load(Ordering::Relaxed) >= 1_000);
         });
         let mut taken = 0;
         while let Some(due) = schedule.next().await {
