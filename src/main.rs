@@ -1,27 +1,6 @@
-//! `auberge`: a booking platform for a hotel group, in one binary. `commands` is the command line, `client` reaches a
-//! running server, `server` composes the services into a process, and `services` lists them.
+//! `auberge`: the command line. Commands run a server with the crate `server`, or call a running one with `admin-client`.
 
-// A program for some services only uses a part of what the others need.
-#![cfg_attr(
-    not(all(
-        feature = "auth",
-        feature = "events",
-        feature = "payments",
-        feature = "pdf",
-        feature = "reservations",
-        feature = "search",
-        feature = "ui",
-        feature = "users"
-    )),
-    allow(dead_code, unused_imports, unused_variables)
-)]
-
-mod client;
 mod commands;
-mod files;
-mod server;
-mod services;
-mod settings;
 
 use std::process::ExitCode;
 

@@ -11,12 +11,12 @@ use reqwest::Method;
 use serde_json::{Value, json};
 use token::ClusterKey;
 
-use crate::client::{self, ApiClient};
 use crate::commands::cluster::init;
 use crate::commands::output;
-use crate::files::write_private;
-use crate::server::data_dir;
-use crate::server::trust::AdminFile;
+use admin_client::{self, ApiClient};
+use server::data_dir;
+use server::files::write_private;
+use server::trust::AdminFile;
 
 /// The default address of `auberge serve`.
 const DEFAULT_URL: &str = "http://127.0.0.1:8080";

@@ -10,9 +10,9 @@ use anyhow::{Context, bail};
 use clap::Subcommand;
 use token::ClusterKey;
 
-use crate::client::{self, Target};
 use crate::commands::output;
-use crate::server::{archive, restore};
+use admin_client::{self, Target};
+use server::{archive, restore};
 
 /// Timeout of the download, which may be large and slow.
 const TIMEOUT: Duration = Duration::from_secs(24 * 60 * 60);
@@ -70,7 +70,7 @@ async fn create(file: PathBuf, target: Target) -> anyhow::Result<()> {
         let status = response.status();
         return Err(client::problem(status, &response.bytes().await.unwrap_or_default()));
     }
-    let progress = output::progress(0, "bytes");
+    let progress = admin_client::progress::bar(0, "bytes");
     let mut last = Vec::new();
     loop {
         let part = match response.chunk().await {

@@ -6,8 +6,8 @@ use std::path::PathBuf;
 use clap::Args;
 
 use crate::commands::process::Stop;
-use crate::server::bank::open_sandbox;
-use crate::settings::{Payments, Settings};
+use server::bank::open_sandbox;
+use server::settings::{Payments, Settings};
 
 /// Run the sandbox bank alone, so that several nodes on this machine share it. No money moves.
 #[derive(Debug, Args)]

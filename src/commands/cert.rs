@@ -4,12 +4,12 @@ use std::path::{Path, PathBuf};
 
 use anyhow::Context;
 use clap::Subcommand;
-use link::CertificateInfo;
-use link::certificates::{CertificateAuthority, NODE_DAYS};
+use mesh::CertificateInfo;
+use mesh::certificates::{CertificateAuthority, NODE_DAYS};
 use token::ClusterKey;
 
 use super::output;
-use crate::files::copy_private;
+use server::files::copy_private;
 
 /// Commands for certificates. They need no running server.
 #[derive(Debug, Subcommand)]

@@ -12,10 +12,10 @@ use group::engine::{AHEAD_MAX_MILLIS, Engine};
 use protocol::Timestamp;
 use serde_json::json;
 
-use crate::client::{RetryingClient, Target};
 use crate::commands::output;
 use crate::commands::process::Incomplete;
-use crate::services;
+use admin_client::{RetryingClient, Target};
+use server::services;
 
 /// Check every invariant and every row's checksum, and compare the replicas of each group. Prints each violation, and what
 /// could not be checked. Exit code 1: something is violated. 3: nothing is violated, but not everything was checked.
@@ -76,7 +76,7 @@ fn summary(found: &CheckResult) -> String {
 /// Checks a running server or cluster. Each request waits for a part of the check.
 async fn check_server(target: &Target) -> anyhow::Result<CheckResult> {
     let mut server = RetryingClient::sign_in(target).await?;
-    let progress = output::spinner("checking");
+    let progress = admin_client::progress::spinner("checking");
     let mut path = "/v1/cluster/check".to_owned();
     loop {
         let found: CheckResult = server.post_idempotent(&path, &json!({})).await?;
@@ -114,7 +114,7 @@ fn check_store(data: &Path) -> anyhow::Result<CheckResult> {
     let mut groups: Vec<_> = std::fs::read_dir(data.join("groups"))?.collect::<Result<_, _>>()?;
     groups.sort_by_key(std::fs::DirEntry::file_name);
     found.groups_total = groups.len() as u32;
-    let progress = output::spinner("checking");
+    let progress = admin_client::progress::spinner("checking");
     for entry in groups {
         let name = entry.file_name().to_string_lossy().into_owned();
         found.checking = Some(name.clone());

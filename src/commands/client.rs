@@ -5,9 +5,9 @@ use clap::Subcommand;
 use contracts::ALL_HOTELS;
 use serde_json::{Value, json};
 
-use crate::client::{self, ApiClient, Target};
 use crate::commands::output;
-use crate::settings::Duration;
+use admin_client::{self, ApiClient, Target};
+use server::settings::Duration;
 
 /// Commands for OAuth clients.
 #[derive(Debug, Subcommand)]

@@ -6,7 +6,7 @@ use anyhow::{Context, bail};
 use clap::Subcommand;
 
 use super::output;
-use crate::settings::{self, Place, Scope};
+use server::settings::{self, Place, Scope};
 
 /// Commands for settings.
 #[derive(Debug, Subcommand)]

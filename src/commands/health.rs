@@ -6,7 +6,7 @@ use anyhow::{Context, bail};
 use clap::Args;
 use reqwest::Url;
 
-use crate::client;
+use admin_client;
 
 /// Timeout of the request.
 const TIMEOUT: Duration = Duration::from_secs(5);

@@ -7,8 +7,8 @@ use anyhow::{Context, bail};
 use clap::Subcommand;
 use serde::{Deserialize, Serialize};
 
-use crate::client::{self, ApiClient, Target};
 use crate::commands::output;
+use admin_client::{self, ApiClient, Target};
 
 /// Maximum number of lines in a request. The server accepts 200.
 const LINES_MAX: usize = 100;
@@ -77,7 +77,7 @@ pub async fn run(arguments: Arguments) -> anyhow::Result<()> {
         Box::new(BufReader::new(opened))
     };
     let server = target.sign_in().await?;
-    let progress = output::progress(bytes, "bytes");
+    let progress = admin_client::progress::bar(bytes, "bytes");
     let mut tally = Tally::default();
     let mut batch = Batch::default();
     let mut next_mark = 1000;

@@ -5,9 +5,9 @@ use reqwest::Method;
 use serde::{Deserialize, Serialize};
 use serde_json::{Value, json};
 
-use crate::client::{self, Target};
 use crate::commands::cluster::moves::segment;
 use crate::commands::output;
+use admin_client::{self, Target};
 
 /// Commands for the keys that sign access tokens and ID tokens.
 #[derive(Debug, Subcommand)]

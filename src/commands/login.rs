@@ -8,9 +8,9 @@ use anyhow::{Context, bail};
 use clap::Args;
 use serde_json::json;
 
-use crate::client::sign_in::{self, DeviceAuthorization, SignInStore};
-use crate::client::{default_url, is_plain_http_off_loopback, trimmed};
 use crate::commands::output;
+use admin_client::sign_in::{self, DeviceAuthorization, SignInStore};
+use admin_client::{default_url, is_plain_http_off_loopback, trimmed};
 
 /// The default address of `auberge serve`.
 const DEFAULT_URL: &str = "http://127.0.0.1:8080";
@@ -71,7 +71,7 @@ pub async fn login(arguments: Login) -> anyhow::Result<()> {
         println!("{}", instructions(&codes));
         std::io::stdout().flush()?;
     }
-    let waiting = output::spinner("waiting for your approval; Ctrl-C cancels");
+    let waiting = admin_client::progress::spinner("waiting for your approval; Ctrl-C cancels");
     let granted = tokio::select! {
         granted = sign_in::wait(&http, &url, &codes) => granted,
         _ = tokio::signal::ctrl_c() => Err(anyhow::anyhow!("interrupted: nobody is signed in; the code will expire unused")),

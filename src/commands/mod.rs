@@ -1,5 +1,5 @@
-//! The command line: one file a command. Commands reach a running server through [`crate::client`], or run one from
-//! [`crate::server`].
+//! The command line: one file a command. Commands reach a running server through [`admin_client`], or run one from
+//! [`server`].
 
 mod admin;
 mod backup;
@@ -12,7 +12,6 @@ mod config;
 mod health;
 mod import;
 mod keys;
-#[cfg(feature = "search")]
 mod load;
 mod login;
 mod node;
@@ -58,7 +57,6 @@ pub enum Command {
     #[command(subcommand)]
     User(user::Arguments),
     /// Generate load on a server and measure it.
-    #[cfg(feature = "search")]
     Load(load::Arguments),
     /// Check every invariant of a store or of a running server.
     Check(check::Arguments),
@@ -103,7 +101,6 @@ impl Command {
             Self::Keys(arguments) => keys::run(arguments).await,
             Self::Admin(arguments) => admin::run(arguments).await,
             Self::User(arguments) => user::run(arguments).await,
-            #[cfg(feature = "search")]
             Self::Load(arguments) => load::run(arguments).await,
             Self::Check(arguments) => check::run(arguments).await,
             Self::Health(arguments) => health::run(arguments).await,

@@ -10,8 +10,8 @@ use clap::Args;
 use tokio::sync::oneshot;
 
 use super::process::Stop;
-use crate::server::cluster_node::{self, ClusterNode, Options, RunningNode, not_ready_because};
-use crate::settings;
+use server::cluster_node::{self, ClusterNode, Options, RunningNode, not_ready_because};
+use server::settings;
 
 /// Run one node of a cluster. The table [nodes.NAME] of the settings has its addresses and its certificate.
 #[derive(Debug, Args)]

@@ -4,7 +4,7 @@ use anyhow::Context;
 use clap::Args;
 
 use crate::commands::output;
-use crate::server::openapi;
+use server::openapi;
 
 /// Print a service's OpenAPI document, or the combined one.
 #[derive(Debug, Args)]

@@ -1,4 +1,4 @@
-//! Output that commands share: JSON, tables and progress.
+//! Output that commands share: JSON and tables.
 
 use std::io::{IsTerminal, Write};
 
@@ -6,7 +6,7 @@ use clap::builder::styling::{AnsiColor, Styles};
 use console::{Color, Style, Term};
 use serde::Serialize;
 
-use crate::server::trust::AdministratorSignIn;
+use server::trust::AdministratorSignIn;
 
 /// The colours of `--help`.
 pub const HELP: Styles = Styles::styled()
@@ -94,27 +94,6 @@ pub fn with_colours(text: &str) -> String {
     STATES.iter().fold(text.to_owned(), |text, (state, colour)| {
         text.replace(state, &Style::new().fg(*colour).apply_to(state).to_string())
     })
-}
-
-/// A progress bar on a terminal; nothing in a pipe, where commands print lines instead.
-pub fn progress(total: u64, unit: &str) -> indicatif::ProgressBar {
-    if !std::io::stderr().is_terminal() {
-        return indicatif::ProgressBar::hidden();
-    }
-    let style = format!("{{wide_bar}} {{pos}}/{{len}} {unit}, {{per_sec}}, {{eta}} left");
-    let style = indicatif::ProgressStyle::with_template(&style)
-        .unwrap_or_else(|_| indicatif::ProgressStyle::default_bar());
-    indicatif::ProgressBar::new(total).with_style(style)
-}
-
-/// A spinner on a terminal; nothing in a pipe.
-pub fn spinner(what: &'static str) -> indicatif::ProgressBar {
-    if !std::io::stderr().is_terminal() {
-        return indicatif::ProgressBar::hidden();
-    }
-    let spinner = indicatif::ProgressBar::new_spinner().with_message(what);
-    spinner.enable_steady_tick(std::time::Duration::from_millis(120));
-    spinner
 }
 
 /// The administrator's sign-in. The password is included on a terminal only, because pipes are often logged.

@@ -6,9 +6,9 @@ use anyhow::bail;
 use clap::Args;
 use serde_json::Value;
 
-use crate::client::Target;
 use crate::commands::output;
-use crate::server::restore;
+use admin_client::Target;
+use server::restore;
 
 /// Restore an archive into an empty data directory: of a single node, or of the first node of a new cluster
 /// (`auberge cluster init --restore FILE` restores into a running node). Mails and payments of the restored store are paused
@@ -59,7 +59,8 @@ pub async fn run(arguments: Arguments) -> anyhow::Result<()> {
     let (Some(file), Some(key)) = (&arguments.file, &arguments.key) else {
         bail!("FILE and --key are required")
     };
-    let (shards, progress) = (arguments.shards.into_iter().collect(), output::progress(0, "bytes"));
+    let (shards, progress) =
+        (arguments.shards.into_iter().collect(), admin_client::progress::bar(0, "bytes"));
     tokio::task::block_in_place(|| match arguments.nodes {
         true => restore::restore_nodes(file, key, &arguments.data, &shards, &progress),
         false => restore::restore(file, key, &arguments.data, &shards, &progress),

@@ -4,8 +4,8 @@ use clap::{Subcommand, ValueEnum};
 use contracts::{ALL_HOTELS, HotelRole};
 use serde_json::{Value, json};
 
-use crate::client::{self, Target};
 use crate::commands::output;
+use admin_client::{self, Target};
 
 /// Commands for accounts.
 #[derive(Debug, Subcommand)]

@@ -11,22 +11,12 @@ use super::trust::until_ready;
 /// Hotels in one command. Few, because the allocator keeps the memory that a large command needs.
 const BATCH: usize = 50;
 
-/// The demo hotels are in the crate of `search`.
-///
-/// # Errors
-/// Always: this program was built without that service.
-#[cfg(not(feature = "search"))]
-pub async fn load(_: &Client, _: &dyn Credentials) -> anyhow::Result<()> {
-    anyhow::bail!("this program was built without `search`, which has the demo hotels: ask another node")
-}
-
 /// Loads the demo hotels, and returns when search finds them. Idempotent: hotels are upserted by their references.
 ///
 /// # Errors
 /// When reservations refuses a hotel, or a service cannot be reached.
-#[cfg(feature = "search")]
 pub async fn load(client: &Client, credentials: &dyn Credentials) -> anyhow::Result<()> {
-    let mut hotels = search::demo::hotels();
+    let mut hotels = demo::hotels();
     let mut last = None;
     loop {
         let batch: Vec<_> = hotels.by_ref().take(BATCH).collect();
@@ -36,11 +26,11 @@ pub async fn load(client: &Client, credentials: &dyn Credentials) -> anyhow::Res
             let token = credentials.service_token("setup", None).await.map_err(Failure::Unavailable)?;
             let call = Call::bearer(token, Duration::from_secs(30));
             // First, so that each hotel is written and sent to search once.
-            let information = batch.iter().map(|hotel| (hotel.id, search::demo::info(hotel))).collect();
+            let information = batch.iter().map(|hotel| (hotel.id, demo::info(hotel))).collect();
             client.call(&call, SetHotelInfo { hotels: information }).await?;
-            let meals = batch.iter().map(|hotel| (hotel.id, search::demo::meal_plans(hotel))).collect();
+            let meals = batch.iter().map(|hotel| (hotel.id, demo::meal_plans(hotel))).collect();
             client.call(&call, SetMealPlans { hotels: meals }).await?;
-            let taxes = batch.iter().map(|hotel| (hotel.id, search::demo::tourist_taxes(hotel)));
+            let taxes = batch.iter().map(|hotel| (hotel.id, demo::tourist_taxes(hotel)));
             client.call(&call, SetTouristTaxes { hotels: taxes.collect() }).await?;
             client.call(&call, ImportHotels { hotels: batch.clone() }).await
         })
@@ -50,7 +40,7 @@ pub async fn load(client: &Client, credentials: &dyn Credentials) -> anyhow::Res
 }
 
 /// Waits until search finds the last hotel: events arrive in order, so the others have arrived before it.
-async fn wait_until_found(client: &Client, last: Option<contracts::HotelId>) -> anyhow::Result<()> {
+async fn wait_until_found(client: &Client, last: Option<domain::HotelId>) -> anyhow::Result<()> {
     let Some(last) = last else { return Ok(()) };
     let call = Call::anonymous(Duration::from_secs(60));
     loop {

@@ -49,7 +49,7 @@ pub fn http_server(server: &Server) -> anyhow::Result<edge::Server> {
         data_dir: server.data.path.clone(),
         local: Arc::<DataDir>::clone(&server.data),
     };
-    let http = reference::mount(cluster_api::mount(http, dependencies))?;
+    let http = api_docs::mount(cluster_api::mount(http, dependencies))?;
     let http = http
         .notice(replica::clock_problem)
         .refuse_when(reservations::rest::congestion::is_overloaded, NEW_BOOKINGS);

@@ -15,7 +15,7 @@ use std::net::{SocketAddr, TcpListener};
 use std::path::{Path, PathBuf};
 
 use anyhow::{Context, bail};
-use link::certificates::{CertificateAuthority, read_certificate};
+use mesh::certificates::{CertificateAuthority, read_certificate};
 use token::ClusterKey;
 
 use crate::files::copy_private;

@@ -58,7 +58,7 @@ pub fn record_certificate(file: &Path) {
         "auberge_certificate_expiry_timestamp_seconds",
         "When the node's certificate expires, in Unix time"
     );
-    if let Ok(certificate) = link::certificates::read_certificate(file) {
+    if let Ok(certificate) = mesh::certificates::read_certificate(file) {
         gauge!("auberge_certificate_expiry_timestamp_seconds").set(certificate.expires_at_secs as f64);
     }
 }

@@ -6,7 +6,7 @@ use std::time::Duration;
 use serde_json::Value;
 use test_support::{Cluster, Stay, TestServer};
 
-use crate::text;
+use crate::cluster::text;
 
 const SETTINGS: &str = "[services.reservations]\nshards = 2\n";
 

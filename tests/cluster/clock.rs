@@ -4,8 +4,8 @@ use std::collections::BTreeMap;
 
 use test_support::{Cluster, NodePlan, WallClock, eventually};
 
-use crate::history::{History, inn};
-use crate::text;
+use crate::cluster::history::{History, inn};
+use crate::cluster::text;
 
 const GROUP: &str = "reservations/0";
 const MEANWHILE: usize = 60;

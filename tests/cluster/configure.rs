@@ -3,7 +3,7 @@
 use serde_json::{Value, json};
 use test_support::{Caller, Cluster, NodePlan, eventually};
 
-use crate::text;
+use crate::cluster::text;
 
 /// Waits until a group has a leader and the cluster has no moves, and returns the nodes of its replicas.
 async fn voters(cluster: &Cluster, admin: &Caller, group: &str) -> Vec<String> {

@@ -5,7 +5,7 @@ use std::collections::BTreeMap;
 use serde_json::{Value, json};
 use test_support::{Cluster, Network, eventually};
 
-use crate::history::{History, inn};
+use crate::cluster::history::{History, inn};
 
 const GROUP: &str = "reservations/0";
 /// Operations that have to complete while the link is cut.

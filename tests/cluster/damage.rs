@@ -6,7 +6,7 @@ use std::path::{Path, PathBuf};
 use serde_json::Value;
 use test_support::Cluster;
 
-use crate::history::{History, inn};
+use crate::cluster::history::{History, inn};
 
 const GROUP: &str = "reservations/0";
 const MEANWHILE: usize = 60;

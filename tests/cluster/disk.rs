@@ -2,7 +2,7 @@
 
 use test_support::{Cluster, NodePlan, SmallDisk};
 
-use crate::history::{History, inn};
+use crate::cluster::history::{History, inn};
 
 const MEANWHILE: usize = 60;
 

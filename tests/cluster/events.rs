@@ -5,8 +5,8 @@ use std::collections::BTreeMap;
 use serde_json::{Value, json};
 use test_support::{Cluster, Stay, WebhookReceiver, eventually};
 
-use crate::history::inn;
-use crate::text;
+use crate::cluster::history::inn;
+use crate::cluster::text;
 
 const GROUP: &str = "events/0";
 const BOOKINGS: usize = 12;

@@ -9,8 +9,8 @@ use serde_json::{Value, json};
 use test_support::{Answer, Caller, Cluster, RequestBuilder, Stay, hotel};
 use tokio::task::JoinHandle;
 
-use crate::linearizability::{self, Did, Operation};
-use crate::text;
+use crate::cluster::linearizability::{self, Did, Operation};
+use crate::cluster::text;
 
 /// Rooms per night: so few that nights sell out now and then.
 pub const ROOMS: u32 = 4;

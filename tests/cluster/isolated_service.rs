@@ -5,8 +5,8 @@ use std::collections::BTreeMap;
 use serde_json::{Value, json};
 use test_support::{Cluster, NodePlan};
 
-use crate::history::{History, inn};
-use crate::text;
+use crate::cluster::history::{History, inn};
+use crate::cluster::text;
 
 const MEANWHILE: usize = 40;
 const OTHERS: [&str; 7] = ["auth", "events", "payments", "pdf", "reservations", "ui", "users"];

@@ -8,7 +8,7 @@ use std::time::Duration;
 use serde_json::{Value, json};
 use test_support::{BackgroundProcess, Caller, TestServer, eventually};
 
-use crate::text;
+use crate::cluster::text;
 
 const EMAIL: &str = "operator@inn.example";
 const PASSWORD: &str = "a password of some length";

@@ -5,7 +5,7 @@ use std::collections::BTreeMap;
 use serde_json::json;
 use test_support::{Caller, Cluster, NodePlan, Stay, eventually};
 
-use crate::text;
+use crate::cluster::text;
 
 #[tokio::test(flavor = "multi_thread", worker_threads = 2)]
 async fn groups_are_recovered_from_the_remaining_replica() {

@@ -5,8 +5,8 @@ use std::collections::{BTreeMap, BTreeSet};
 use serde_json::{Value, json};
 use test_support::{Caller, Cluster, eventually};
 
-use crate::history::{History, inn};
-use crate::text;
+use crate::cluster::history::{History, inn};
+use crate::cluster::text;
 
 const MEANWHILE: usize = 40;
 

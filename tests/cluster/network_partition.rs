@@ -5,8 +5,8 @@ use std::collections::BTreeMap;
 use serde_json::json;
 use test_support::{Cluster, Network, Stay, eventually};
 
-use crate::history::{History, inn};
-use crate::text;
+use crate::cluster::history::{History, inn};
+use crate::cluster::text;
 
 const GROUP: &str = "reservations/0";
 /// Operations that have to complete between two faults.

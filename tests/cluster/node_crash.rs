@@ -5,7 +5,7 @@ use std::time::Duration;
 
 use test_support::Cluster;
 
-use crate::history::{History, inn};
+use crate::cluster::history::{History, inn};
 
 const GROUP: &str = "reservations/0";
 /// Operations that have to complete between two faults.

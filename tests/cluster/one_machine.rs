@@ -4,7 +4,7 @@
 use serde_json::{Value, json};
 use test_support::{Caller, TestServer, eventually};
 
-use crate::text;
+use crate::cluster::text;
 
 /// The state of a node, according to the node that `admin` calls.
 async fn state(admin: &Caller, node: &str) -> Option<String> {

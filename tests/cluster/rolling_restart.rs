@@ -4,8 +4,8 @@ use std::collections::BTreeMap;
 
 use test_support::Cluster;
 
-use crate::history::{History, inn};
-use crate::text;
+use crate::cluster::history::{History, inn};
+use crate::cluster::text;
 
 const MEANWHILE: usize = 40;
 

@@ -5,8 +5,8 @@ use reqwest::Method;
 use serde_json::{Value, json};
 use test_support::{Caller, TestServer};
 
-use crate::documents::documents;
-use crate::sample;
+use crate::conformance::documents::documents;
+use crate::conformance::sample;
 
 /// The operations that need no token, with the reason. Every addition must be deliberate.
 const OPEN: [&str; 29] = [

@@ -4,8 +4,8 @@ use std::collections::BTreeSet;
 
 use serde_json::{Value, json};
 
-use crate::documents::documents;
-use crate::responses::resolved;
+use crate::conformance::documents::documents;
+use crate::conformance::responses::resolved;
 
 /// Who sends a value. Clients may have to send more only in a new major version, and servers may not send less.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, PartialOrd, Ord)]

@@ -5,7 +5,7 @@ use std::process::Command;
 
 use serde_json::Value;
 
-use crate::{golden, goldens};
+use crate::conformance::{golden, goldens};
 
 const SERVICES: [&str; 8] =
     ["auth", "cluster", "events", "payments", "pdf", "reservations", "search", "users"];

@@ -4,9 +4,9 @@
 use serde_json::{Value, json};
 use test_support::{Answer, Caller, RequestBuilder};
 
-use crate::authorization::{Operation, Scene, operations};
-use crate::documents::documents;
-use crate::responses::resolved;
+use crate::conformance::authorization::{Operation, Scene, operations};
+use crate::conformance::documents::documents;
+use crate::conformance::responses::resolved;
 
 struct Walk {
     scene: Scene,

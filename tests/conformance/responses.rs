@@ -4,8 +4,8 @@
 use serde_json::Value;
 use test_support::{Answer, Caller};
 
-use crate::authorization::{Operation, Scene, operations};
-use crate::documents::documents;
+use crate::conformance::authorization::{Operation, Scene, operations};
+use crate::conformance::documents::documents;
 
 /// What a reference refers to.
 pub fn resolved<'a>(document: &'a Value, value: &'a Value) -> &'a Value {

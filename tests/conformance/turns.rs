@@ -8,7 +8,7 @@ use std::path::{Path, PathBuf};
 use proc_macro2::{TokenStream, TokenTree};
 use syn::{Fields, GenericArgument, Item, PathArguments, Type};
 
-use crate::{folders, golden, goldens};
+use crate::conformance::{folders, golden, goldens};
 
 /// Fields of refusals that hold names, which people have given. Versions of the program do not word them.
 const NAMES: [&str; 9] =
@@ -106,7 +106,7 @@ fn turns_compose_no_text_and_ask_no_library() {
         }
     }
     // Turns also call functions of the contracts. `text.rs` has the rules for letters that never change.
-    let contracts = root.join("actors/contracts/src");
+    let contracts = root.join("actors/shared/contracts/src");
     for file in sources(&contracts).into_iter().filter(|file| !file.ends_with("text.rs")) {
         let text = std::fs::read_to_string(&file).expect("a source file");
         let mut wrong = Vec::new();
@@ -125,7 +125,7 @@ fn turns_compose_no_text_and_ask_no_library() {
 
 /// The folders of the crates with turns.
 fn services(root: &Path) -> Vec<PathBuf> {
-    let mut crates = vec![root.join("nodes/directory")];
+    let mut crates = vec![root.join("nodes/control-plane/directory")];
     let services = std::fs::read_dir(root.join("actors")).expect("the services").flatten();
     crates.extend(services.map(|one| one.path()).filter(|path| path.join("src/apply").is_dir()));
     assert!(crates.len() >= 8, "{crates:?}");
@@ -244,7 +244,9 @@ fn sources(folder: &Path) -> Vec<PathBuf> {
 fn types() -> Types {
     let root = test_support::workspace();
     let mut types = Types::new();
-    for folder in ["actors/contracts/src", "nodes/directory/src"].map(|folder| root.join(folder)) {
+    for folder in
+        ["actors/shared/contracts/src", "nodes/control-plane/directory/src"].map(|folder| root.join(folder))
+    {
         for file in sources(&folder) {
             let below = file.strip_prefix(&folder).expect("below").with_extension("");
             let module = match folder.ends_with("directory/src") {

@@ -7,9 +7,9 @@ use std::time::Duration;
 
 use test_support::{Stay, TestServer};
 
-use crate::ledger::{Marks, Shared};
-use crate::load::guests;
-use crate::text;
+use crate::faults::ledger::{Marks, Shared};
+use crate::faults::load::guests;
+use crate::faults::text;
 
 #[tokio::test(flavor = "multi_thread", worker_threads = 2)]
 async fn a_backup_made_under_load_comes_back_whole() {

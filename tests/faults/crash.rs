@@ -5,8 +5,8 @@ use std::time::{Duration, Instant};
 
 use test_support::{TestServer, hotel};
 
-use crate::ledger::{Ledger, Marks, Shared, mails_arrived};
-use crate::load::guests;
+use crate::faults::ledger::{Ledger, Marks, Shared, mails_arrived};
+use crate::faults::load::guests;
 
 /// The number of concurrent guests.
 const LANES: usize = 6;

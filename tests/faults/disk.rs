@@ -6,8 +6,8 @@ use std::sync::Arc;
 use serde_json::json;
 use test_support::{ReadOnly, SmallDisk, Stay, TestServer};
 
-use crate::ledger::{Keyed, Marks, Shared};
-use crate::text;
+use crate::faults::ledger::{Keyed, Marks, Shared};
+use crate::faults::text;
 
 #[tokio::test]
 async fn a_full_disk_refuses_and_loses_nothing() {

@@ -6,7 +6,7 @@ use std::sync::Mutex;
 use serde_json::Value;
 use test_support::{Caller, TestServer};
 
-use crate::text;
+use crate::faults::text;
 
 /// A request that was sent under an idempotency key, with or without a response.
 #[derive(Debug, Clone)]

@@ -5,8 +5,8 @@ use std::sync::atomic::{AtomicU64, Ordering};
 use serde_json::{Value, json};
 use test_support::{Caller, Stay};
 
-use crate::ledger::{Keyed, Shared};
-use crate::text;
+use crate::faults::ledger::{Keyed, Shared};
+use crate::faults::text;
 
 /// Runs one guest after another until a request has no response.
 pub async fn guests(partner: Caller, admin: Caller, hotel: String, lane: usize, ledger: Shared) {

@@ -5,7 +5,7 @@ use std::path::Path;
 use serde_json::{Value, json};
 use test_support::{Caller, Stay, TestServer, eventually, hotel};
 
-use crate::text;
+use crate::faults::text;
 
 /// Hotels have slots by their reference. So many are in several of the shards.
 const HOTELS: u32 = 9;

@@ -4,8 +4,8 @@
 use serde_json::json;
 use test_support::TestServer;
 
-use crate::sign_in::Person;
-use crate::text;
+use crate::journeys::sign_in::Person;
+use crate::journeys::text;
 
 #[tokio::test]
 async fn an_account_is_registered_verified_changed_and_deleted() {

@@ -3,8 +3,8 @@
 use serde_json::{Value, json};
 use test_support::TestServer;
 
-use crate::sign_in::Person;
-use crate::text;
+use crate::journeys::sign_in::Person;
+use crate::journeys::text;
 
 fn parsed(printed: &str) -> Value {
     serde_json::from_str(printed).unwrap_or_else(|error| panic!("{error}: {printed}"))

@@ -4,7 +4,7 @@ use reqwest::Method;
 use serde_json::{Value, json};
 use test_support::{Answer, Caller, Stay, TestServer};
 
-use crate::text;
+use crate::journeys::text;
 
 const ACCEPT: &str = "application/json, text/event-stream";
 

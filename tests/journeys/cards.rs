@@ -3,7 +3,7 @@
 use serde_json::{Value, json};
 use test_support::{Caller, Stay, TestServer};
 
-use crate::text;
+use crate::journeys::text;
 
 async fn held(server: &TestServer, partner: &Caller, email: &str) -> Value {
     let hotel = server.hotel_id("river").await;

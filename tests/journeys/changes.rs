@@ -3,7 +3,7 @@
 use serde_json::{Value, json};
 use test_support::{Caller, Stay, TestServer, eventually};
 
-use crate::text;
+use crate::journeys::text;
 
 /// The offer of the flexible rate for another stay of a reservation.
 async fn offer(partner: &Caller, reservation: &Value, stay: &Stay) -> Value {

@@ -4,7 +4,7 @@
 use serde_json::json;
 use test_support::{Caller, Stay, TestServer, WallClock, eventually};
 
-use crate::text;
+use crate::journeys::text;
 
 async fn open(clock: &WallClock) -> TestServer {
     let plan = clock

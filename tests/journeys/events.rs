@@ -5,7 +5,7 @@ use protocol::Timestamp;
 use serde_json::{Value, json};
 use test_support::{Caller, Received, Stay, TestServer, WebhookReceiver, eventually};
 
-use crate::text;
+use crate::journeys::text;
 
 const LIFE: &str = "reservation.created,reservation.confirmed,reservation.cancelled";
 

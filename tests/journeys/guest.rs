@@ -3,7 +3,7 @@
 use serde_json::json;
 use test_support::{Stay, TestServer, pdf_text};
 
-use crate::text;
+use crate::journeys::text;
 
 #[tokio::test]
 async fn a_guest_finds_books_pays_and_cancels() {

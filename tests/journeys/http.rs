@@ -6,7 +6,7 @@ use serde_json::{Value, json};
 use test_support::{Caller, Stay, TestServer, eventually};
 use tokio::io::{AsyncReadExt, AsyncWriteExt};
 
-use crate::text;
+use crate::journeys::text;
 
 /// The trace of a request that another system has sampled.
 const TRACE: &str = "4bf92f3577b34da6a3ce929d0e0e4736";

@@ -3,7 +3,7 @@
 use serde_json::{Value, json};
 use test_support::{Mail, Stay, TestServer, pdf_text};
 
-use crate::text;
+use crate::journeys::text;
 
 /// Checks that the PDF of a mail contains these words.
 #[track_caller]

@@ -5,7 +5,7 @@ use std::collections::BTreeSet;
 use serde_json::Value;
 use test_support::{Stay, TestServer, hotel};
 
-use crate::text;
+use crate::journeys::text;
 
 #[tokio::test]
 async fn pages_contain_every_item_once() {

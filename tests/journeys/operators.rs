@@ -5,7 +5,7 @@ use std::time::{Duration, Instant};
 use serde_json::{Value, json};
 use test_support::TestServer;
 
-use crate::text;
+use crate::journeys::text;
 
 #[tokio::test]
 async fn a_single_server_reports_its_status() {

@@ -7,7 +7,7 @@ use test_support::{Caller, TestServer, eventually};
 use tokio::io::{AsyncBufReadExt, AsyncWriteExt, BufReader};
 use tokio::net::{TcpListener, TcpStream};
 
-use crate::text;
+use crate::journeys::text;
 
 /// An SMTP server that accepts all mail, except as `answers` says: recipients that contain the word get this answer.
 #[derive(Clone, Default)]

@@ -3,7 +3,7 @@
 use serde_json::json;
 use test_support::{Stay, TestServer};
 
-use crate::text;
+use crate::journeys::text;
 
 #[tokio::test]
 async fn other_clients_get_not_found() {

@@ -3,7 +3,7 @@
 use serde_json::{Value, json};
 use test_support::{Stay, TestServer, hotel};
 
-use crate::text;
+use crate::journeys::text;
 
 /// A hotel in Kuwait, whose prices have a digit that cards are not charged.
 fn dinar() -> Value {

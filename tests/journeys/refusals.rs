@@ -4,7 +4,7 @@ use serde_json::json;
 use test_support::{Stay, TestServer};
 use tokio::io::{AsyncReadExt, AsyncWriteExt};
 
-use crate::text;
+use crate::journeys::text;
 
 #[tokio::test]
 async fn errors_are_problem_documents_that_name_the_invalid_field() {

@@ -3,7 +3,7 @@
 use serde_json::Value;
 use test_support::TestServer;
 
-use crate::text;
+use crate::journeys::text;
 
 /// Errors in nine lines.
 const WRONG: &str = "\

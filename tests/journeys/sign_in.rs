@@ -3,7 +3,7 @@
 use serde_json::{Value, json};
 use test_support::{Answer, Caller, TestServer};
 
-use crate::{escaped, text};
+use crate::journeys::{escaped, text};
 
 /// A user who signs in through a public OAuth client.
 pub struct Person {

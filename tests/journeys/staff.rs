@@ -3,7 +3,7 @@
 use serde_json::json;
 use test_support::{Stay, TestServer, day};
 
-use crate::text;
+use crate::journeys::text;
 
 #[tokio::test]
 async fn staff_set_rates_and_inventory_and_list_arrivals() {

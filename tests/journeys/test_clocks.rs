@@ -3,7 +3,7 @@
 use serde_json::{Value, json};
 use test_support::{Caller, Stay, TestServer, day, eventually, hotel};
 
-use crate::text;
+use crate::journeys::text;
 
 /// The instant of an hour of a day from today on, in UTC.
 fn at(days: i64, hour: u8) -> String {

@@ -3,7 +3,7 @@
 use serde_json::json;
 use test_support::{Stay, TestServer};
 
-use crate::text;
+use crate::journeys::text;
 
 /// The library that shifts the clock of a process, in the directory of the Debian package.
 fn faketime() -> Option<String> {

@@ -8,7 +8,7 @@ use prost::Message;
 use serde_json::json;
 use test_support::{Stay, TestServer, WebhookReceiver, eventually};
 
-use crate::text;
+use crate::journeys::text;
 
 const TRACE: &str = "4bf92f3577b34da6a3ce929d0e0e4736";
 

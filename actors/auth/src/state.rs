@@ -1,10 +1,10 @@
 //! Stored trees.
 
-use contracts::UserId;
 use contracts::auth::{
     AttemptRow, ClientAuthentication, ClientKind, ClientProfile, GrantType, Refusal, SessionGrant,
 };
 use contracts::users::Grants;
+use domain::UserId;
 use group::Tree;
 use protocol::Timestamp;
 use serde::{Deserialize, Serialize};

@@ -1,7 +1,7 @@
 //! Effects: deliveries to webhook endpoints, and mails to their owners.
 
-use contracts::EndpointId;
 use contracts::events::Command;
+use domain::EndpointId;
 use group::{EffectContext, Effects, Outcome};
 use mail::{Address, Mailer, Message, SendError};
 

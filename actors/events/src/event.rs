@@ -1,5 +1,6 @@
 //! Events in JSON: the same in the feed, in streams and in deliveries.
 
+use api_types::Money;
 use contracts::events::{
     self, AvailabilityChange, PaymentChange, RatesChange, RefundChange, ReservationChange,
 };
@@ -7,7 +8,6 @@ use contracts::payments::PaymentStatus;
 use edge::{Date, Instant};
 use poem_openapi::Object;
 use poem_openapi::types::ToJSON;
-use rest::Money;
 
 /// An event.
 #[derive(Debug, Clone, Object)]
@@ -169,8 +169,8 @@ impl From<&ReservationChange> for EventObject {
             room_type_id: Some(reservation.room_type.to_string()),
             rate_plan_id: Some(reservation.rate_plan.to_string()),
             payment_id: reservation.payment.map(|payment| payment.to_string()),
-            check_in: Some(rest::date(reservation.stay.check_in())),
-            check_out: Some(rest::date(reservation.stay.check_out())),
+            check_in: Some(api_types::date(reservation.stay.check_in())),
+            check_out: Some(api_types::date(reservation.stay.check_out())),
             rooms: Some(reservation.rooms),
             guests: Some(reservation.guests),
             total: Some(reservation.total.into()),
@@ -248,7 +248,7 @@ impl From<&AvailabilityChange> for EventObject {
 impl From<&RatesChange> for EventObject {
     fn from(rates: &RatesChange) -> Self {
         let nights = rates.nights.iter().enumerate().map(|(index, night)| {
-            let price = |(plan, prices): &(contracts::RatePlanId, Vec<i64>)| {
+            let price = |(plan, prices): &(domain::RatePlanId, Vec<i64>)| {
                 prices.get(index).map(|amount| EventPrice { rate_plan_id: plan.to_string(), amount: *amount })
             };
             EventNight {
@@ -270,9 +270,9 @@ impl From<&RatesChange> for EventObject {
 }
 
 impl EventNight {
-    fn on(date: contracts::Date) -> Self {
+    fn on(date: domain::Date) -> Self {
         Self {
-            date: rest::date(date),
+            date: api_types::date(date),
             rooms_left: None,
             prices: None,
             min_stay: None,

@@ -28,8 +28,8 @@ pub use effects::EventEffects;
 pub use state::limits;
 pub use webhook::{AddressRule, Keys};
 
-use contracts::EndpointId;
 use contracts::events::{Answer, Command, Query, Refusal, Reply};
+use domain::EndpointId;
 use group::{Cost, IsFinal, Service, Turn, View};
 use protocol::Principal;
 use serde::{Deserialize, Serialize};

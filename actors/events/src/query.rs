@@ -4,7 +4,7 @@ use contracts::events::{
     Answer, Delivery, Endpoint, EventList, Filter, FollowedFeed, ListDeliveries, ListEndpoints, ListEvents,
     OpenedFeed, Query, Refusal, Viewer,
 };
-use contracts::{EndpointId, EventId};
+use domain::{EndpointId, EventId};
 use group::View;
 use protocol::Principal;
 

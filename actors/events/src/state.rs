@@ -1,7 +1,7 @@
 //! The trees of the store: key, value and meaning.
 
 use contracts::events::{Delivery, Endpoint, Event, Viewer};
-use contracts::{EndpointId, EventId};
+use domain::{EndpointId, EventId};
 use group::Tree;
 use protocol::Timestamp;
 use serde::{Deserialize, Serialize};

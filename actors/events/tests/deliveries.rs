@@ -1,15 +1,14 @@
 //! Webhook endpoints and their deliveries at the command boundary. The tests play the leader: they report what an effect did.
 
-mod common;
-
-use common::{availability, client, hotel, partner, publish, reservation};
+use crate::common::{availability, client, hotel, partner, publish, reservation};
 use contracts::events::{
     Attempt, AttemptError, CreateEndpoint, DeleteEndpoint, Delivered, DeliveredEvent, Delivery,
     DeliveryStatus, DisabledBy, EndAccess, Endpoint, EndpointChange, EndpointStatus, Event, EventType,
     Filter, FollowFeed, GetEndpoint, ListDeliveries, ListEndpoints, Progress, Redeliver, Refusal,
     RotateSecret, SendTest, UpdateEndpoint,
 };
-use contracts::{EndpointId, EventId, scope};
+use contracts::scope;
+use domain::{EndpointId, EventId};
 use events::{Effect, Events, limits};
 use group::testing::Bench;
 use protocol::Principal;
@@ -106,7 +105,7 @@ fn only_oauth_clients_have_endpoints_and_each_sees_its_own() {
         bench.call(&partner(), ListEndpoints { after: None, limit: 100 }).unwrap().len(),
         own.len() - 1
     );
-    bench.call(&Principal::service("auth"), EndAccess { client_id: common::PARTNER.into() }).unwrap();
+    bench.call(&Principal::service("auth"), EndAccess { client_id: crate::common::PARTNER.into() }).unwrap();
     assert_eq!(bench.call(&partner(), ListEndpoints { after: None, limit: 100 }).unwrap(), []);
     assert_eq!(bench.violations(), Vec::<String>::new());
 }
@@ -228,7 +227,7 @@ fn owners_request_tests_and_any_event_that_they_may_see() {
     assert_eq!(bench.effects(), [Effect::Deliver { endpoint }], "the other one was requested meanwhile");
     report(&bench, endpoint, &[(&events[0], ACCEPTED)]);
     assert_eq!(
-        common::seen(&bench, &partner(), None),
+        crate::common::seen(&bench, &partner(), None),
         [EventType::ReservationCreated],
         "tests are not in the feed"
     );

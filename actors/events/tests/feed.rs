@@ -1,10 +1,9 @@
 //! The feed at the command boundary.
 
-mod common;
-
-use common::{availability, client, hotel, owned, partner, payment, publish, reservation, seen, user};
+use crate::common::{availability, client, hotel, owned, partner, payment, publish, reservation, seen, user};
 use contracts::events::{EventType, Filter, FollowFeed, ListEvents, OpenFeed, Refusal};
-use contracts::{ALL_HOTELS, EventId, HotelRole, UserId, scope};
+use contracts::{ALL_HOTELS, HotelRole, scope};
+use domain::{EventId, UserId};
 use events::{Events, limits};
 use group::testing::Bench;
 use protocol::Principal;

@@ -1,6 +1,7 @@
 //! What the staff of a hotel may do with payments.
 
-use contracts::{HotelId, HotelTask, manages_all_hotels, manages_hotel, staff_may};
+use contracts::{HotelTask, manages_all_hotels, manages_hotel, staff_may};
+use domain::HotelId;
 use group::Turn;
 use protocol::Principal;
 

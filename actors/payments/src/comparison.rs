@@ -1,10 +1,10 @@
 //! What the reconciliation reads of a shard, and the differences that it has found.
 
-use contracts::PaymentId;
 use contracts::payments::{
     AreRecorded, CapturedPayment, Finding, FindingKind, ListCaptured, ListFindings, PAGE_MAX, Recorded,
     RefundStatus,
 };
+use domain::PaymentId;
 use group::View;
 use protocol::{Principal, Timestamp};
 

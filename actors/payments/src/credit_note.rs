@@ -1,8 +1,8 @@
 //! The data of a credit note, for the PDF document.
 
 use contracts::payments::{BankMode, Receipt, Refusal};
-use contracts::pricing::TaxAmount;
 use contracts::reservations::BookingNumber;
+use domain::pricing::TaxAmount;
 use serde_json::{Value, json};
 
 use crate::receipt::{hotel, instant, method_key, reason_key, reason_text};

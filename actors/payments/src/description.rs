@@ -1,6 +1,6 @@
 //! What operators are shown of a mail or a call to the bank that waits or has failed.
 
-use contracts::PaymentId;
+use domain::PaymentId;
 use group::{EffectDescription, EffectKind, View};
 
 use crate::Effect;

@@ -4,7 +4,7 @@ use std::sync::Arc;
 use std::time::Duration;
 
 use contracts::payments::{BankReport, BankReported, Command, IntentState, RefundReason, RefundStatus};
-use contracts::{Money, PaymentId, RefundId, ReservationId};
+use domain::{Money, PaymentId, RefundId, ReservationId};
 use group::{EffectContext, EffectDescription, Effects, Outcome, View};
 use protocol::Timestamp;
 

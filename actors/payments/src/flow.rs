@@ -6,7 +6,7 @@ use contracts::payments::{
     AwaitPayment, BankMode, CancelPayment, GetBankMode, GetPayment, Payment, Payments, Refund, Refusal,
     RequestRefund, RetryRefund,
 };
-use contracts::{PaymentId, RefundId};
+use domain::{PaymentId, RefundId};
 use group::{Call, Client, Failure, Unavailable, Why};
 use protocol::Variant;
 use tokio::time::Instant;

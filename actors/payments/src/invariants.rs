@@ -3,7 +3,7 @@
 use std::collections::BTreeMap;
 
 use contracts::payments::RefundStatus;
-use contracts::{HotelId, PaymentId, ReservationId};
+use domain::{HotelId, PaymentId, ReservationId};
 use group::View;
 
 use crate::comparison;

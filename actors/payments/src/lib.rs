@@ -42,7 +42,7 @@ pub use mails::{BookingUrl, Mails};
 pub use state::limits;
 
 use contracts::payments::{Answer, Command, Pass, Query, Refusal, Reply};
-use contracts::{Money, PaymentId, RefundId, ReservationId};
+use domain::{Money, PaymentId, RefundId, ReservationId};
 use group::{Distribution, IsFinal, RowKey, Service, Turn, View};
 use protocol::{Principal, Timestamp};
 use serde::{Deserialize, Serialize};
@@ -134,7 +134,9 @@ impl Service for Payments {
     type Timer = Timer;
     type Note = ();
 
-    const VERSION: u32 = 3;
+    fn version() -> u32 {
+        3
+    }
 
     fn distribution() -> Option<Distribution> {
         Some(shards::distribution())

@@ -6,9 +6,9 @@ use std::time::Duration;
 use contracts::payments::{Command, RefundStatus, Refusal};
 use contracts::pdf::{self, RenderDocument};
 use contracts::reservations::{self, BookingLink, GetGuestContact, GuestContact, GuestDetails};
-use contracts::{PaymentId, RefundId, ReservationId};
-use correspondence::{Locale, MailTemplates, add_details, text, with_details};
+use domain::{PaymentId, RefundId, ReservationId};
 use group::{EffectContext, Failure, Outcome};
+use guest_texts::{Locale, MailTemplates, add_details, text, with_details};
 use mail::{Address, Attachment, Mailer, Message, SendError};
 use serde_json::{Value, json};
 
@@ -202,7 +202,7 @@ struct Contact {
 
 impl Contact {
     fn locale(&self) -> Locale {
-        correspondence::locale(&self.details.language)
+        guest_texts::locale(&self.details.language)
     }
 }
 
@@ -214,7 +214,7 @@ async fn contact(context: &EffectContext, record: &Record) -> Result<Option<Cont
     let call = context.call(TIMEOUT).await;
     let call = call.map_err(|unavailable| MailError::Transient(unavailable.to_string()))?;
     let reservation = record.reservation.reservation();
-    let details = correspondence::guest_details(&context.client, &call, reservation).await;
+    let details = guest_texts::guest_details(&context.client, &call, reservation).await;
     let details = details.map_err(|unavailable| MailError::Transient(unavailable.to_string()))?;
     match context.client.call(&call, GetGuestContact { reservation }).await {
         // Staff can book for guests who have no mail address.

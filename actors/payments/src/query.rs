@@ -5,7 +5,8 @@ use contracts::payments::{
     PaymentCursor, PaymentPage, Query, Receipt, Refusal,
 };
 use contracts::reservations::PAID_CHANGES_MAX;
-use contracts::{HotelId, HotelTask, PaymentId, hotels_of, manages_all_hotels};
+use contracts::{HotelTask, hotels_of, manages_all_hotels};
+use domain::{HotelId, PaymentId};
 use group::{Tree, View};
 use protocol::{Principal, Timestamp};
 

@@ -2,7 +2,7 @@
 
 use contracts::payments::{BankMode, HotelMethod, Payable, Receipt, RefundReason, Refusal};
 use contracts::reservations::BookingNumber;
-use correspondence::Locale;
+use guest_texts::Locale;
 use protocol::Timestamp;
 use serde_json::{Value, json};
 
@@ -105,7 +105,7 @@ pub(crate) fn reason_key(reason: &RefundReason) -> &'static str {
 pub(crate) fn reason_text(reason: &RefundReason) -> String {
     match reason {
         RefundReason::Requested(text) if !text.trim().is_empty() => text.clone(),
-        known => correspondence::text!(Locale::DEFAULT, reason_key(known)),
+        known => guest_texts::text!(Locale::DEFAULT, reason_key(known)),
     }
 }
 

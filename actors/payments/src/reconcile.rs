@@ -12,7 +12,7 @@ use contracts::payments::{
     PaymentCursor, PaymentDiffers, PaymentMissing, Payments, Recorded, reconcile_from,
 };
 use contracts::reservations::{self, CompareCaptured, GetReceiptDetails, ListPaid, Reservations};
-use contracts::{PaymentId, ReservationId};
+use domain::{PaymentId, ReservationId};
 use group::{EffectContext, Failure, Outcome};
 use protocol::{Contract, SLOTS, Slot, Timestamp, Variant};
 

@@ -5,7 +5,7 @@ use contracts::payments::{
     RefundReason, RefundStatus,
 };
 use contracts::reservations::BookingLink;
-use contracts::{Currency, HotelId, Money, PaymentId, RefundId, ReservationId};
+use domain::{Currency, HotelId, Money, PaymentId, RefundId, ReservationId};
 use group::Turn;
 use protocol::{Principal, Timestamp};
 
@@ -230,7 +230,7 @@ impl Record {
 }
 
 impl RefundRow {
-    pub fn to_refund(&self, currency: contracts::Currency) -> Refund {
+    pub fn to_refund(&self, currency: domain::Currency) -> Refund {
         Refund {
             id: self.id,
             amount: Money::new(self.amount, currency),
@@ -248,7 +248,7 @@ impl RefundRow {
 }
 
 impl CreditNoteRow {
-    pub fn to_credit_note(self, currency: contracts::Currency) -> CreditNote {
+    pub fn to_credit_note(self, currency: domain::Currency) -> CreditNote {
         CreditNote {
             number: credit_note_number(self.number),
             refund: self.refund,

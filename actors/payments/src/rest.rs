@@ -16,7 +16,7 @@ use contracts::pdf::{self, RenderDocument};
 use contracts::reservations::{
     self, BookingLink, GetChange, GetChangeDue, GetGuestContact, GetPayable, GetReservation,
 };
-use contracts::{PaymentId, ReservationId};
+use domain::{PaymentId, ReservationId};
 use edge::{
     ApiError, Caller, Created, Cursor, Cursors, IdempotencyKey, Json, Limit, Page, Prefer, PreferenceApplied,
     Problem, SerdeJson, SignedIn, WithETag,
@@ -94,7 +94,7 @@ impl Api {
     #[allow(clippy::too_many_arguments)] // One argument for each query parameter.
     async fn list(
         &self,
-        #[oai(scope = "rest::scope::PAYMENTS_READ")] caller: SignedIn,
+        #[oai(scope = "api_types::scope::PAYMENTS_READ")] caller: SignedIn,
         /// Only payments of this reservation
         #[oai(validator(max_length = 64))]
         reservation_id: Query<Option<String>>,
@@ -110,7 +110,7 @@ impl Api {
         limit: Query<Limit>,
         cursor: Query<Option<Cursor>>,
     ) -> Result<SerdeJson<Page<Payment>>, ApiError> {
-        let hotel = hotel_id.0.as_deref().map(|id| rest::id_in_body(id, "/hotel_id")).transpose()?;
+        let hotel = hotel_id.0.as_deref().map(|id| api_types::id_in_body(id, "/hotel_id")).transpose()?;
         let status = status.0.map(payments::PaymentStatus::from);
         let needs_attention = needs_attention.0.unwrap_or_default();
         let updated_since = updated_since.0.map(Timestamp::from);
@@ -121,7 +121,7 @@ impl Api {
         let call = caller.call();
         let mut found = match &reservation_id.0 {
             Some(id) => {
-                let reservation: ReservationId = rest::id_in_body(id, "/reservation_id")?;
+                let reservation: ReservationId = api_types::id_in_body(id, "/reservation_id")?;
                 let mut found = self.call(&call, ListReservationPayments { reservation }).await?;
                 found.retain(|payment| {
                     hotel.is_none_or(|hotel| payment.hotel == Some(hotel))
@@ -166,7 +166,7 @@ impl Api {
     #[oai(path = "/payments", method = "post", operation_id = "createPayment")]
     async fn create(
         &self,
-        #[oai(scope = "rest::scope::PAYMENTS_WRITE")] caller: SignedIn,
+        #[oai(scope = "api_types::scope::PAYMENTS_WRITE")] caller: SignedIn,
         #[oai(name = "Idempotency-Key")] key: Header<Option<IdempotencyKey>>,
         #[oai(name = "Prefer")] prefer: Header<Prefer>,
         request: &poem::Request,
@@ -174,7 +174,7 @@ impl Api {
     ) -> Result<PreferenceApplied<Created<Payment>>, ApiError> {
         let PaymentCreate { reservation_id, payment_method: PaymentMethod(payment_method), return_url } =
             new.0;
-        let mut reservation: ReservationId = rest::id_in_body(&reservation_id, "/reservation_id")?;
+        let mut reservation: ReservationId = api_types::id_in_body(&reservation_id, "/reservation_id")?;
         if let Some(method) = HotelMethod::named(&payment_method) {
             let call = caller.call_with(key.0.as_ref(), "createPayment", &reservation_id);
             let response = self.record(&caller.call(), &call, reservation, method).await?;
@@ -223,12 +223,12 @@ impl Api {
     #[oai(path = "/payments/:payment_id", method = "get", operation_id = "getPayment")]
     async fn get(
         &self,
-        #[oai(scope = "rest::scope::PAYMENTS_READ")] caller: SignedIn,
+        #[oai(scope = "api_types::scope::PAYMENTS_READ")] caller: SignedIn,
         /// The payment
         payment_id: Path<String>,
     ) -> Result<WithETag<Payment>, ApiError> {
         let payment =
-            self.call(&caller.call(), GetPayment { payment: rest::id_in_path(&payment_id)? }).await?;
+            self.call(&caller.call(), GetPayment { payment: api_types::id_in_path(&payment_id)? }).await?;
         Ok(WithETag::new(payment.version, payment.into()))
     }
 
@@ -241,11 +241,11 @@ impl Api {
     #[oai(path = "/payments/:payment_id/cancel", method = "post", operation_id = "cancelPayment")]
     async fn cancel(
         &self,
-        #[oai(scope = "rest::scope::PAYMENTS_WRITE")] caller: SignedIn,
+        #[oai(scope = "api_types::scope::PAYMENTS_WRITE")] caller: SignedIn,
         /// The payment
         payment_id: Path<String>,
     ) -> Result<WithETag<Payment>, ApiError> {
-        let request = CancelPayment { payment: rest::id_in_path(&payment_id)? };
+        let request = CancelPayment { payment: api_types::id_in_path(&payment_id)? };
         let payment = flow::cancel_and_wait(&self.client, &caller.call(), request).await.map_err(failed)?;
         Ok(WithETag::new(payment.version, payment.into()))
     }
@@ -256,13 +256,13 @@ impl Api {
     #[oai(path = "/payments/:payment_id/refunds", method = "post", operation_id = "createRefund")]
     async fn refund(
         &self,
-        #[oai(scope = "rest::scope::HOTEL_MANAGE")] caller: SignedIn,
+        #[oai(scope = "api_types::scope::HOTEL_MANAGE")] caller: SignedIn,
         #[oai(name = "Idempotency-Key")] key: Header<Option<IdempotencyKey>>,
         /// The payment
         payment_id: Path<String>,
         new: Json<RefundCreate>,
     ) -> Result<Created<Refund>, ApiError> {
-        let payment: PaymentId = rest::id_in_path(&payment_id)?;
+        let payment: PaymentId = api_types::id_in_path(&payment_id)?;
         if let Some(currency) = new.0.amount.as_ref().and_then(|amount| amount.currency.as_ref()) {
             let paid = self.call(&caller.call(), GetPayment { payment }).await?.amount;
             if paid.is_some_and(|paid| paid.currency.code() != currency) {
@@ -288,14 +288,14 @@ impl Api {
     )]
     async fn retry_refund(
         &self,
-        #[oai(scope = "rest::scope::HOTEL_MANAGE")] caller: SignedIn,
+        #[oai(scope = "api_types::scope::HOTEL_MANAGE")] caller: SignedIn,
         /// The payment
         payment_id: Path<String>,
         /// The refund that failed
         refund_id: Path<String>,
     ) -> Result<Created<Refund>, ApiError> {
-        let payment: PaymentId = rest::id_in_path(&payment_id)?;
-        let request = RetryRefund { payment, refund: rest::id_in_path(&refund_id)? };
+        let payment: PaymentId = api_types::id_in_path(&payment_id)?;
+        let request = RetryRefund { payment, refund: api_types::id_in_path(&refund_id)? };
         let retried = flow::retry_and_wait(&self.client, &caller.call(), request).await;
         let (paid, refund) = retried.map_err(failed)?;
         Ok(Created::new(format!("/v1/payments/{payment}"), paid.version, Refund::new(payment, refund)))
@@ -312,16 +312,16 @@ impl Api {
     )]
     async fn settle_refund(
         &self,
-        #[oai(scope = "rest::scope::HOTEL_MANAGE")] caller: SignedIn,
+        #[oai(scope = "api_types::scope::HOTEL_MANAGE")] caller: SignedIn,
         /// The payment
         payment_id: Path<String>,
         /// The refund that failed
         refund_id: Path<String>,
         settlement: Json<RefundSettle>,
     ) -> Result<WithETag<Payment>, ApiError> {
-        let payment: PaymentId = rest::id_in_path(&payment_id)?;
+        let payment: PaymentId = api_types::id_in_path(&payment_id)?;
         let request =
-            SettleRefund { payment, refund: rest::id_in_path(&refund_id)?, note: settlement.0.note };
+            SettleRefund { payment, refund: api_types::id_in_path(&refund_id)?, note: settlement.0.note };
         let call = caller.call();
         self.call(&call, request).await?;
         let payment = self.call(&call, GetPayment { payment }).await?;
@@ -334,11 +334,11 @@ impl Api {
     #[oai(path = "/payments/:payment_id/receipt.pdf", method = "get", operation_id = "getReceipt")]
     async fn receipt(
         &self,
-        #[oai(scope = "rest::scope::PAYMENTS_READ")] caller: SignedIn,
+        #[oai(scope = "api_types::scope::PAYMENTS_READ")] caller: SignedIn,
         /// The payment
         payment_id: Path<String>,
     ) -> Result<edge::Pdf, ApiError> {
-        let (id, call) = (rest::id_in_path(&payment_id)?, caller.call());
+        let (id, call) = (api_types::id_in_path(&payment_id)?, caller.call());
         let reservation = self.call(&call, GetPayment { payment: id }).await?.reservation;
         let booking_url = (self.settings.booking_url)(reservation, self.link(&call, reservation).await?);
         let receipt = self.call(&call, GetReceipt { payment: id, booking_url }).await?;
@@ -353,12 +353,12 @@ impl Api {
     #[oai(path = "/payments/:payment_id/credit-notes", method = "get", operation_id = "listCreditNotes")]
     async fn credit_notes(
         &self,
-        #[oai(scope = "rest::scope::PAYMENTS_READ")] caller: SignedIn,
+        #[oai(scope = "api_types::scope::PAYMENTS_READ")] caller: SignedIn,
         /// The payment
         payment_id: Path<String>,
     ) -> Result<SerdeJson<Page<CreditNote>>, ApiError> {
         let payment =
-            self.call(&caller.call(), GetPayment { payment: rest::id_in_path(&payment_id)? }).await?;
+            self.call(&caller.call(), GetPayment { payment: api_types::id_in_path(&payment_id)? }).await?;
         Ok(SerdeJson(Page::single(payment.credit_notes.into_iter().map(CreditNote::from).collect())))
     }
 
@@ -372,14 +372,14 @@ impl Api {
     )]
     async fn credit_note(
         &self,
-        #[oai(scope = "rest::scope::PAYMENTS_READ")] caller: SignedIn,
+        #[oai(scope = "api_types::scope::PAYMENTS_READ")] caller: SignedIn,
         /// The payment
         payment_id: Path<String>,
         /// The number of the credit note: `CN-000123`
         #[oai(validator(max_length = 32))]
         number: Path<String>,
     ) -> Result<edge::Pdf, ApiError> {
-        let (payment, call) = (rest::id_in_path(&payment_id)?, caller.call());
+        let (payment, call) = (api_types::id_in_path(&payment_id)?, caller.call());
         let reservation = self.call(&call, GetPayment { payment }).await?.reservation;
         let booking_url = (self.settings.booking_url)(reservation, self.link(&call, reservation).await?);
         let note = self.call(&call, GetCreditNote { payment, number: number.0, booking_url }).await?;
@@ -502,9 +502,9 @@ impl Api {
         data_json: &str,
     ) -> Result<Vec<u8>, ApiError> {
         let own = Call { token: Some(self.own_token().await?), ..call };
-        let details = correspondence::guest_details(&self.client, &own, reservation).await;
+        let details = guest_texts::guest_details(&self.client, &own, reservation).await;
         let details = details.map_err(|unavailable| ApiError::unavailable(unavailable.retry_after_secs))?;
-        let data_json = correspondence::with_details(data_json, &details);
+        let data_json = guest_texts::with_details(data_json, &details);
         let request = RenderDocument { template: template.to_owned(), data_json };
         self.client.call(&own, request).await.map_err(|failure| {
             edge::api_error(failure, |refusal| {

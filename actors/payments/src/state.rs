@@ -3,7 +3,7 @@
 use contracts::payments::{
     BankMode, Failure, Finding, Pass, Payable, Reconciled, RefundReason, RefundStatus,
 };
-use contracts::{HotelId, Money, PaymentId, RefundId, ReservationId};
+use domain::{HotelId, Money, PaymentId, RefundId, ReservationId};
 use group::Tree;
 use protocol::Timestamp;
 use serde::{Deserialize, Serialize};
@@ -312,8 +312,8 @@ pub(crate) fn credit_note_number(number: u64) -> String {
 #[cfg(test)]
 mod tests {
     use contracts::payments::PaymentStatus;
-    use contracts::pricing::TaxAmount;
-    use contracts::{Currency, Date};
+    use domain::pricing::TaxAmount;
+    use domain::{Currency, Date};
     use protocol::codec;
 
     use super::*;

@@ -1,12 +1,10 @@
 //! Receipts, refunds, bank events and access, at the command boundary.
 
-mod common;
-
-use common::bench::*;
-use common::*;
+use crate::common::bench::*;
+use crate::common::*;
 use contracts::payments::*;
 use contracts::reservations::{self, BookingLink, RefundChanged, Reservations};
-use contracts::{PaymentId, RefundId, ReservationId};
+use domain::{PaymentId, RefundId, ReservationId};
 use payments::{Effect, limits};
 use protocol::Timestamp;
 
@@ -78,7 +76,7 @@ fn only_staff_of_the_hotel_and_administrators_refund() {
     let ask = |who: &protocol::Principal| {
         bench.call(who, RequestRefund { payment, amount: Some(1), reason: String::new() })
     };
-    assert_eq!(ask(&staff(contracts::HotelId::of_reference("other"))), Err(Refusal::NoSuchPayment));
+    assert_eq!(ask(&staff(domain::HotelId::of_reference("other"))), Err(Refusal::NoSuchPayment));
     assert!(ask(&staff(hotel())).is_ok());
     assert!(ask(&admin()).is_ok());
     use protocol::Contract as _;
@@ -203,7 +201,7 @@ fn payments_are_visible_to_their_owner_and_to_staff() {
             bench.call(who, ListPayments { hotel, status, after, limit, needs_attention: false }).unwrap();
         found.into_iter().map(|payment| payment.id).collect::<Vec<_>>()
     };
-    let other = contracts::HotelId::of_reference("other");
+    let other = domain::HotelId::of_reference("other");
     let partner = protocol::Principal { subject: "cli_partner".into(), ..guest() };
     for (who, expect) in [
         (guest(), vec![mine]),

@@ -1,12 +1,10 @@
 //! The REST API over HTTP: bodies, refusals, and webhooks of the bank.
 
-mod common;
-
 use std::sync::Arc;
 use std::time::Duration;
 
-use common::*;
-use contracts::ReservationId;
+use crate::common::*;
+use domain::ReservationId;
 use hmac::{Hmac, Mac};
 use payments::WebhookSecret;
 use payments::rest::{ApiSettings, api};
@@ -40,7 +38,7 @@ impl Served {
             booking_url: Arc::new(booking_url),
             cursors: edge::Cursors::random(),
             card_limits: edge::rate_limit::CardLimits {
-                addresses: token::ClusterKey::random().links("card-attempts"),
+                addresses: token::ClusterKey::random().mac("card-attempts"),
                 visitor_max: 12,
                 address_max: 60,
             },
@@ -165,7 +163,7 @@ async fn a_payment_is_made_refunded_and_has_a_receipt() {
 
     let refunds = format!("{path}/refunds");
     assert_eq!(served.send(&guest(), "POST", &refunds, None, Some(json!({}))).await.0, 403);
-    let other = staff(contracts::HotelId::of_reference("other"));
+    let other = staff(domain::HotelId::of_reference("other"));
     assert_eq!(served.send(&other, "POST", &refunds, None, Some(json!({}))).await.0, 404);
     let dollars = json!({"amount": {"amount": 1, "currency": "USD"}});
     assert_eq!(served.send(&admin(), "POST", &refunds, None, Some(dollars)).await.0, 422);
@@ -248,7 +246,7 @@ async fn an_unpayable_reservation_is_refused_and_a_declined_card_is_a_payment() 
     );
     let (status, open) = served.pay(reservation, "pm_card_visa", None).await;
     assert!(status == 409 && is(&open, "payment-open"), "{open}");
-    assert_eq!(served.pay(contracts::ReservationId(7), "pm_card_visa", None).await.0, 409);
+    assert_eq!(served.pay(domain::ReservationId(7), "pm_card_visa", None).await.0, 409);
     for (field, body) in [
         ("/reservation_id", json!({"reservation_id": "rsv_1", "payment_method": "pm_card_visa"})),
         (

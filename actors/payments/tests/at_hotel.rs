@@ -1,12 +1,10 @@
 //! Payments that a hotel takes itself: receipts without the bank, and refunds that staff pays out.
 
-mod common;
-
-use common::bench::*;
-use common::*;
-use contracts::HotelId;
+use crate::common::bench::*;
+use crate::common::*;
 use contracts::payments::*;
 use contracts::reservations::{OpenPayment, PaymentFailed, PaymentSucceeded, Reservations};
+use domain::HotelId;
 use payments::Effect;
 
 fn record(method: HotelMethod) -> RecordPayment {
@@ -20,7 +18,7 @@ fn record(method: HotelMethod) -> RecordPayment {
     }
 }
 
-fn paid(bench: &PaymentBench) -> contracts::PaymentId {
+fn paid(bench: &PaymentBench) -> domain::PaymentId {
     let payment = bench.call(&staff(hotel()), record(HotelMethod::Cash)).unwrap();
     quote(bench, payment, 20_000);
     bench.effects();

@@ -1,8 +1,6 @@
 //! Payments with the sandbox bank, over loopback: what banks say, and how banks fail.
 
-mod common;
-
-use common::*;
+use crate::common::*;
 use contracts::payments::*;
 use contracts::reservations;
 use sandbox_bank::{Fault, Operation};

@@ -1,12 +1,10 @@
 //! Abandoning an open payment: another card, or a hold that has ended.
 
-mod common;
-
-use common::bench::*;
-use common::*;
-use contracts::PaymentId;
+use crate::common::bench::*;
+use crate::common::*;
 use contracts::payments::*;
 use contracts::reservations::{PaymentAccepted, PaymentFailed, PaymentSucceeded, Reservations};
+use domain::PaymentId;
 use payments::{Effect, limits};
 
 fn action() -> BankReport {

@@ -1,9 +1,7 @@
 //! Card testing: the cards that a guest, an address or a reservation tries are limited.
 
-mod common;
-
-use common::bench::*;
-use common::*;
+use crate::common::bench::*;
+use crate::common::*;
 use contracts::payments::*;
 use payments::limits;
 use protocol::Principal;

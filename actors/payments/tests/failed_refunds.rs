@@ -1,12 +1,10 @@
 //! Refunds that fail, at once or days after they had succeeded: nothing that the guest is owed gets lost.
 
-mod common;
-
-use common::bench::*;
-use common::*;
+use crate::common::bench::*;
+use crate::common::*;
 use contracts::payments::*;
 use contracts::reservations::{self, RefundChanged, Reservations};
-use contracts::{PaymentId, RefundId};
+use domain::{PaymentId, RefundId};
 use payments::{Effect, limits};
 
 fn settle(bench: &PaymentBench, payment: PaymentId, refund: RefundId, status: RefundStatus) {
@@ -54,13 +52,13 @@ fn a_refund_that_fails_later_is_listed_for_staff_and_retried() {
         bench.call(who, request).expect("a list").len()
     };
     assert_eq!(
-        (list(&staff(hotel())), list(&admin()), list(&staff(contracts::HotelId::of_reference("other")))),
+        (list(&staff(hotel())), list(&admin()), list(&staff(domain::HotelId::of_reference("other")))),
         (1, 1, 0)
     );
     bench.effects();
 
     assert_eq!(
-        bench.call(&staff(contracts::HotelId::of_reference("other")), RetryRefund { payment, refund }),
+        bench.call(&staff(domain::HotelId::of_reference("other")), RetryRefund { payment, refund }),
         Err(Refusal::NoSuchPayment)
     );
     assert_eq!(

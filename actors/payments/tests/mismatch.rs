@@ -1,12 +1,10 @@
 //! The bank captured another amount, currency or in another mode than was requested.
 
-mod common;
-
-use common::bench::*;
-use common::*;
-use contracts::PaymentId;
+use crate::common::bench::*;
+use crate::common::*;
 use contracts::payments::*;
 use contracts::reservations::{self, Reservations};
+use domain::PaymentId;
 use payments::Effect;
 
 fn wrong_successes() -> [IntentSnapshot; 5] {
@@ -101,7 +99,7 @@ fn an_open_intent_that_does_not_match_is_cancelled_and_another_one_is_ignored() 
     assert!(bench.effects().is_empty());
     assert_invariants(&bench);
 
-    let bench = common::bench::bench();
+    let bench = crate::common::bench::bench();
     let payment = confirming(&bench, 1, 100);
     let other = IntentSnapshot { intent: "pi_other".into(), ..seen(IntentState::Succeeded, 100) };
     report(&bench, payment, BankReport::Intent(other));

@@ -1,12 +1,10 @@
 //! What the bank has and this service has lost is entered again; what differs from reservations is mended, or waits for staff.
 
-mod common;
-
-use common::bench::*;
-use common::*;
+use crate::common::bench::*;
+use crate::common::*;
 use contracts::payments::*;
 use contracts::reservations::{self, ReconcilePayment, Reservations};
-use contracts::{PaymentId, RefundId};
+use domain::{PaymentId, RefundId};
 use payments::{Effect, limits};
 use protocol::Timestamp;
 
@@ -147,7 +145,7 @@ fn two_charges_of_one_payment_wait_for_staff() {
         let note = note.to_owned();
         bench.call(&who, ResolveFinding { payment, note }).map(|finding| finding.outcome)
     };
-    assert_eq!(resolve(staff(contracts::HotelId::of_reference("other")), "x"), Err(Refusal::NoSuchFinding));
+    assert_eq!(resolve(staff(domain::HotelId::of_reference("other")), "x"), Err(Refusal::NoSuchFinding));
     assert!(matches!(resolve(staff(hotel()), " "), Err(Refusal::Invalid(InvalidField::Note { .. }))));
     for _ in 0..2 {
         assert_eq!(resolve(staff(hotel()), "refunded"), Ok(Some(FindingOutcome::Resolved)));

@@ -1,9 +1,7 @@
 //! Payments at the command boundary: commands in; replies, events and effects out.
 
-mod common;
-
-use common::bench::*;
-use common::*;
+use crate::common::bench::*;
+use crate::common::*;
 use contracts::payments::*;
 use contracts::reservations::{self, OpenPayment, PaymentFailed, PaymentSucceeded, Reservations};
 use payments::{Effect, limits};
@@ -308,7 +306,7 @@ fn a_success_after_a_failure_is_recorded() {
     assert_invariants(&bench);
 
     // Another payment has taken its place: this one is refunded.
-    let bench = common::bench::bench();
+    let bench = crate::common::bench::bench();
     let first = confirming(&bench, 1, 100);
     report(
         &bench,

@@ -1,12 +1,10 @@
 //! Random orders of commands, reports, events and timers: the invariants hold after each step.
 
-mod common;
-
-use common::bench::*;
-use common::*;
-use contracts::PaymentId;
+use crate::common::bench::*;
+use crate::common::*;
 use contracts::payments::*;
 use contracts::reservations::{self, PaymentSucceeded, Reservations};
+use domain::PaymentId;
 use payments::Effect;
 
 /// Knuth's MMIX generator: the same walks on each machine.

@@ -40,7 +40,7 @@ pub fn document(source: &str, data_json: &str, purpose: Purpose) -> Result<Vec<u
     if !data.is_object() {
         return Err(Refusal::BadData(BadData::NotAnObject));
     }
-    let messages = Some(correspondence::messages());
+    let messages = Some(guest_texts::messages());
     let markdown =
         render_untrusted_with(Format::Markdown, source, &data, LIMITS, messages).map_err(refusal)?;
     let banner = (purpose == Purpose::Preview).then_some(PREVIEW_BANNER);

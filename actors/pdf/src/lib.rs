@@ -40,13 +40,15 @@ impl Service for Pdf {
     type Timer = ();
     type Note = ();
 
-    const VERSION: u32 = if cfg!(feature = "next-version") { 2 } else { 1 };
+    fn version() -> u32 {
+        if is_next_version() { 2 } else { 1 }
+    }
 
     fn apply(&self, turn: &mut Turn<'_, Self>, command: Command) -> Result<Reply, Refusal> {
         match command {
             Command::PutTemplate(request) => apply::put(turn, request).map(Reply::from),
             Command::DeleteTemplate(request) => apply::delete(turn, &request).map(Reply::from),
-            #[cfg(feature = "next-version")]
+            #[cfg(debug_assertions)]
             Command::PutTrimmedTemplate(contracts::pdf::PutTrimmedTemplate(mut request)) => {
                 request.source.truncate(request.source.trim_ascii_end().len());
                 apply::put(turn, request).map(Reply::from)
@@ -93,4 +95,10 @@ fn purpose(caller: &Principal, template: &str) -> Result<Purpose, Refusal> {
     } else {
         Err(Refusal::Reserved(template.to_owned()))
     }
+}
+
+/// Whether this process stands in for the next release, in upgrade tests: `pdf` then has one more command and another rule.
+/// Always false in release builds.
+fn is_next_version() -> bool {
+    cfg!(debug_assertions) && std::env::var_os("AUBERGE_NEXT_VERSION").is_some()
 }

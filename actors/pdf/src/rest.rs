@@ -100,7 +100,7 @@ impl Api {
     #[oai(path = "/templates", method = "get", operation_id = "listTemplates")]
     async fn list(
         &self,
-        #[oai(scope = "rest::scope::TEMPLATES_MANAGE")] caller: SignedIn,
+        #[oai(scope = "api_types::scope::TEMPLATES_MANAGE")] caller: SignedIn,
         /// Only if changed at or after this instant, which excludes built-in templates that were never changed
         updated_since: Query<Option<Instant>>,
         limit: Query<Limit>,
@@ -130,7 +130,7 @@ impl Api {
     #[oai(path = "/templates/:name", method = "get", operation_id = "getTemplate")]
     async fn get(
         &self,
-        #[oai(scope = "rest::scope::TEMPLATES_MANAGE")] caller: SignedIn,
+        #[oai(scope = "api_types::scope::TEMPLATES_MANAGE")] caller: SignedIn,
         /// The template's name
         #[oai(validator(max_length = 64))]
         name: Path<String>,
@@ -145,7 +145,7 @@ impl Api {
     #[oai(path = "/templates/:name", method = "put", operation_id = "putTemplate")]
     async fn put(
         &self,
-        #[oai(scope = "rest::scope::TEMPLATES_MANAGE")] caller: SignedIn,
+        #[oai(scope = "api_types::scope::TEMPLATES_MANAGE")] caller: SignedIn,
         #[oai(name = "If-Match")] if_match: Header<Option<IfMatch>>,
         /// The template's name: lower-case letters, digits, `-` and `_`
         #[oai(validator(max_length = 64))]
@@ -157,8 +157,10 @@ impl Api {
         self.call(&caller, CheckTemplate { source: source.clone() }).await?;
         let request = PutTemplate { name: name.0, source: source.clone(), expected_version };
         // The next version, in tests of upgrades: uses its new command as soon as the group accepts it.
-        #[cfg(feature = "next-version")]
-        if let Ok(stored) = self.call(&caller, contracts::pdf::PutTrimmedTemplate(request.clone())).await {
+        #[cfg(debug_assertions)]
+        if crate::is_next_version()
+            && let Ok(stored) = self.call(&caller, contracts::pdf::PutTrimmedTemplate(request.clone())).await
+        {
             let template = stored.template;
             return Ok(WithETag::new(
                 template.version,
@@ -175,7 +177,7 @@ impl Api {
     #[oai(path = "/templates/:name", method = "delete", operation_id = "deleteTemplate")]
     async fn delete(
         &self,
-        #[oai(scope = "rest::scope::TEMPLATES_MANAGE")] caller: SignedIn,
+        #[oai(scope = "api_types::scope::TEMPLATES_MANAGE")] caller: SignedIn,
         #[oai(name = "If-Match")] if_match: Header<Option<IfMatch>>,
         /// The template's name
         #[oai(validator(max_length = 64))]
@@ -194,7 +196,7 @@ impl Api {
     #[oai(path = "/documents", method = "post", operation_id = "createDocument")]
     async fn document(
         &self,
-        #[oai(scope = "rest::scope::DOCUMENTS")] caller: SignedIn,
+        #[oai(scope = "api_types::scope::DOCUMENTS")] caller: SignedIn,
         document: Json<DocumentCreate>,
     ) -> Result<edge::Pdf, ApiError> {
         let DocumentCreate { template, data } = document.0;

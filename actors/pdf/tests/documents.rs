@@ -1,7 +1,5 @@
 //! The text and the structure of rendered documents.
 
-mod tools;
-
 use contracts::pdf::{Excess, Refusal};
 use pdf::Purpose;
 use pdf::builtin::source;
@@ -12,16 +10,16 @@ fn built_in(name: &str, data: &serde_json::Value) -> Vec<u8> {
     let document = pdf::document(source, &data.to_string(), Purpose::Document)
         .unwrap_or_else(|refusal| panic!("{name}: {refusal}"));
     assert!(document.starts_with(b"%PDF-1.7\n"));
-    tools::check(&document);
+    crate::tools::check(&document);
     document
 }
 
 #[test]
 fn built_in_documents_say_what_they_said() {
     for name in ["confirmation", "receipt", "credit-note"] {
-        let document = built_in(name, &tools::example(name));
-        if let Some(text) = tools::text(&document) {
-            tools::golden(&format!("{name}.txt"), &text);
+        let document = built_in(name, &crate::tools::example(name));
+        if let Some(text) = crate::tools::text(&document) {
+            crate::tools::golden(&format!("{name}.txt"), &text);
         }
     }
 }
@@ -56,11 +54,11 @@ fn names_are_found_again_in_every_script() {
         "Ann 😀",
         "𪚥",
     ] {
-        let mut data = tools::example("confirmation");
+        let mut data = crate::tools::example("confirmation");
         data["booking"]["guest_name"] = guest.into();
         data["hotel"]["name"] = guest.into();
         let document = built_in("confirmation", &data);
-        if let Some(words) = tools::words(&document) {
+        if let Some(words) = crate::tools::words(&document) {
             assert!(words.matches(guest).count() >= 2, "{guest}: {words}");
         }
     }
@@ -76,10 +74,10 @@ fn built_in_documents_are_in_the_language_of_the_guest() {
         ("ko", ["Booking confirmation", "Receipt", "Credit note"]),
     ] {
         for (name, title) in ["confirmation", "receipt", "credit-note"].into_iter().zip(expected) {
-            let mut data = tools::example(name);
+            let mut data = crate::tools::example(name);
             data["language"] = language.into();
             data["invoice"] = json!({"name": "Acme", "address": "Am Markt 1, Lübeck", "vat_id": "DE1"});
-            let Some(words) = tools::words(&built_in(name, &data)) else { return };
+            let Some(words) = crate::tools::words(&built_in(name, &data)) else { return };
             assert!(words.contains(title), "{language}, {name}: {words}");
             assert_eq!(words.contains("Acme"), name != "confirmation", "{language}, {name}: {words}");
         }
@@ -90,9 +88,9 @@ fn built_in_documents_are_in_the_language_of_the_guest() {
 fn text_in_two_directions_keeps_its_order() {
     let source = "Guest: فندق الكويت\n\nNear שלום today\n\nفندق Pearl";
     let document = pdf::document(source, "{}", Purpose::Document).expect("made");
-    tools::check(&document);
+    crate::tools::check(&document);
     // pdftotext moves the space behind such text to its front.
-    let Some(words) = tools::words(&document).map(|words| words.replace(' ', "")) else { return };
+    let Some(words) = crate::tools::words(&document).map(|words| words.replace(' ', "")) else { return };
     assert!(words.contains("Guest:فندقالكويت"), "{words}");
     assert!(words.contains("Nearשלוםtoday"), "{words}");
     // The first letter decides where a line begins: on the right here, so that the Latin name is on the left.
@@ -107,7 +105,7 @@ fn documents_are_small() {
         ("receipt", "محمد عبد السلام"),
         ("credit-note", "김민수"),
     ] {
-        let mut data = tools::example(name);
+        let mut data = crate::tools::example(name);
         data["guest_name"] = guest.into();
         let bytes = built_in(name, &data).len();
         assert!(bytes < 25_000, "{name} for {guest}: {bytes} bytes");
@@ -118,7 +116,7 @@ fn documents_are_small() {
 fn the_same_data_makes_the_same_bytes() {
     for (name, guest) in [("confirmation", "Ann"), ("receipt", "山田 太郎 (محمد)"), ("credit-note", "Łukasz")]
     {
-        let mut data = tools::example(name);
+        let mut data = crate::tools::example(name);
         *data
             .pointer_mut(if name == "confirmation" { "/booking/guest_name" } else { "/guest_name" })
             .expect("a name") = guest.into();
@@ -141,7 +139,7 @@ fn the_same_data_makes_the_same_bytes() {
 
 #[test]
 fn what_may_be_missing_may_be_missing() {
-    let mut data = tools::example("confirmation");
+    let mut data = crate::tools::example("confirmation");
     for field in ["phone", "email"] {
         data["hotel"][field] = serde_json::Value::Null;
     }
@@ -149,16 +147,16 @@ fn what_may_be_missing_may_be_missing() {
     data["taxes"] = json!([]);
     data["test"] = false.into();
     let document = built_in("confirmation", &data);
-    if let Some(words) = tools::words(&document) {
+    if let Some(words) = crate::tools::words(&document) {
         assert!(
             !words.contains("TEST") && !words.contains("Your wishes") && !words.contains("none"),
             "{words}"
         );
     }
-    let mut data = tools::example("receipt");
+    let mut data = crate::tools::example("receipt");
     data.as_object_mut().expect("an object").remove("time_zone");
     built_in("receipt", &data);
-    let mut data = tools::example("credit-note");
+    let mut data = crate::tools::example("credit-note");
     for field in ["time_zone", "reverses"] {
         data.as_object_mut().expect("an object").remove(field);
     }
@@ -167,14 +165,14 @@ fn what_may_be_missing_may_be_missing() {
 
 #[test]
 fn the_document_of_a_cancelled_booking_says_so() {
-    let mut data = tools::example("confirmation");
+    let mut data = crate::tools::example("confirmation");
     data["booking"]["status"] = "cancelled".into();
     data["cancellation"] =
         json!({"text": "This booking was cancelled by the hotel.", "open": false, "by": "hotel"});
     for test in [true, false] {
         data["test"] = test.into();
         let document = built_in("confirmation", &data);
-        let Some(words) = tools::words(&document) else { return };
+        let Some(words) = crate::tools::words(&document) else { return };
         for expected in
             ["CANCELLED", "Your booking is cancelled", "Cancelled booking", "was cancelled by the hotel"]
         {
@@ -189,20 +187,20 @@ fn the_document_of_a_cancelled_booking_says_so() {
 
 #[test]
 fn a_credit_note_that_reverses_another_says_so() {
-    let mut data = tools::example("credit-note");
+    let mut data = crate::tools::example("credit-note");
     data["reverses"] = "CN-000003".into();
     let document = built_in("credit-note", &data);
-    let Some(words) = tools::words(&document) else { return };
+    let Some(words) = crate::tools::words(&document) else { return };
     assert!(words.contains("Reversal of a credit note") && words.contains("CN-000003 is void"), "{words}");
 }
 
 #[test]
 fn long_stays_take_more_pages() {
-    let mut data = tools::example("confirmation");
+    let mut data = crate::tools::example("confirmation");
     let lines: Vec<_> = (0..90).map(|day| json!({"date": "2026-12-18", "amount": 10_000 + day})).collect();
     data["lines"] = lines.into();
     let document = built_in("confirmation", &data);
-    let Some(text) = tools::text(&document) else { return };
+    let Some(text) = crate::tools::text(&document) else { return };
     let pages: Vec<&str> = text.split('\u{c}').filter(|page| !page.trim().is_empty()).collect();
     assert!(pages.len() >= 3, "{}", pages.len());
     for (number, page) in pages.iter().enumerate() {
@@ -266,7 +264,7 @@ fn hostile_text_stays_text() {
                 &["/hotel/name", "/guest_name", "/number", "/reason", "/method", "/taxes/0/name"],
             ),
         ] {
-            let mut data = tools::example(name);
+            let mut data = crate::tools::example(name);
             for pointer in pointers {
                 *data.pointer_mut(pointer).expect("a field") = hostile.into();
             }
@@ -292,10 +290,10 @@ fn text_is_shown_as_it_was_typed() {
         "{{ x }} {% y %}",
         "it's & \"q\"",
     ] {
-        let mut data = tools::example("confirmation");
+        let mut data = crate::tools::example("confirmation");
         data["booking"]["guest_name"] = typed.into();
         let document = built_in("confirmation", &data);
-        if let Some(words) = tools::words(&document) {
+        if let Some(words) = crate::tools::words(&document) {
             assert!(words.contains(typed), "{typed}: {words}");
         }
     }
@@ -304,12 +302,12 @@ fn text_is_shown_as_it_was_typed() {
 #[test]
 fn long_text_is_broken_and_bounded() {
     for long in ["x".repeat(10_000), "Ł".repeat(10_000), "word ".repeat(2_000), "山".repeat(3_000)] {
-        let mut data = tools::example("confirmation");
+        let mut data = crate::tools::example("confirmation");
         data["booking"]["guest_name"] = long.clone().into();
         data["hotel"]["name"] = long.into();
         built_in("confirmation", &data);
     }
-    let mut data = tools::example("confirmation");
+    let mut data = crate::tools::example("confirmation");
     data["booking"]["requests"] = "x ".repeat(120_000).into();
     let refused =
         pdf::document(source("confirmation").expect("built in"), &data.to_string(), Purpose::Document);
@@ -352,9 +350,9 @@ fn the_language_of_templates() {
     let source = "# Title\n\nText *slanted*, **strong**, `code` and [a link](https://example.org).\n\n- one\n- two\n  1. three\n\n> quoted\n\n\
                   ---\n\n| Item | Price |\n|:--|--:|\n| Tea | 1 |\n| **Sum** | **1** |\n\n```\nlet x = 1;\n```\n\n```page\n```\n\n## Next\n\nLast.";
     let document = pdf::document(source, "{}", Purpose::Document).expect("made");
-    tools::check(&document);
-    if let Some(text) = tools::text(&document) {
-        tools::golden("language.txt", &text);
+    crate::tools::check(&document);
+    if let Some(text) = crate::tools::text(&document) {
+        crate::tools::golden("language.txt", &text);
     }
     assert!(document.windows(4).any(|window| window == b"/URI"), "the link can be followed");
 }

@@ -1,7 +1,5 @@
 //! Templates at the command boundary: commands and queries in; replies and refusals out.
 
-mod tools;
-
 use contracts::pdf::{
     CheckTemplate, Command, DeleteTemplate, DeletedTemplate, GetTemplate, ListTemplates, PutTemplate,
     Refusal, RenderDocument, StoredTemplate, Summary, TEMPLATES_MAX, Template,
@@ -222,7 +220,7 @@ fn who_may() {
 fn built_in_templates_are_rendered_only_by_the_services_whose_data_they_show() {
     let bench = Bench::new(Pdf);
     let render = |caller: &Principal, template: &str| {
-        let data_json = tools::example(template).to_string();
+        let data_json = crate::tools::example(template).to_string();
         bench.call(caller, RenderDocument { template: template.into(), data_json })
     };
     let scopes = |scopes: &[&str]| Principal {
@@ -236,8 +234,8 @@ fn built_in_templates_are_rendered_only_by_the_services_whose_data_they_show() {
         ("receipt", "ui", &[]),
     ] {
         let valid = render(&Principal::service(owner), template).expect("the owner renders it");
-        tools::check(&valid);
-        let text = tools::text(&valid);
+        crate::tools::check(&valid);
+        let text = crate::tools::text(&valid);
         assert!(text.is_none_or(|text| !text.contains("PREVIEW")), "{template} of {owner}");
         let refused = Err(Refusal::Reserved(template.into()));
         for other in others {
@@ -246,7 +244,7 @@ fn built_in_templates_are_rendered_only_by_the_services_whose_data_they_show() {
         assert_eq!(render(&scopes(&["documents"]), template), refused, "{template}");
         let preview = render(&scopes(&["documents", "templates:manage"]), template).expect("a preview");
         assert_ne!(preview, valid);
-        if let Some(text) = tools::text(&preview) {
+        if let Some(text) = crate::tools::text(&preview) {
             assert!(text.contains("PREVIEW – not a valid document"), "{text}");
         }
     }

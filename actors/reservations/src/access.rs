@@ -1,7 +1,8 @@
 //! Ownership of reservations, and what the staff of a hotel may do. Scopes are already checked by the contract.
 
 use contracts::reservations::{BookingLink, Refusal, Reservation};
-use contracts::{HotelId, HotelTask, manages_hotel, staff_may};
+use contracts::{HotelTask, manages_hotel, staff_may};
+use domain::HotelId;
 use group::Turn;
 use protocol::Principal;
 

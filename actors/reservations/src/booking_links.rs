@@ -1,16 +1,16 @@
 //! Links to a guest's booking, and whether documents about it are marked as a test.
 
 use contracts::reservations::{BookingLink, booking_path};
-use contracts::{HotelProfile, ReservationId};
-use token::LinkKey;
+use domain::{HotelProfile, ReservationId};
+use token::MacKey;
 
 /// Builds the links in mails and documents.
 #[derive(Debug, Clone)]
 pub struct BookingLinks {
     /// The configured public address, such as `https://auberge.example`. It never comes from a request.
     pub public_url: String,
-    /// `cluster_key.links("booking-link")`.
-    pub key: LinkKey,
+    /// `cluster_key.mac("booking-link")`.
+    pub key: MacKey,
     /// Whether the bank is the sandbox bank. If so, every page, mail and document is marked TEST.
     pub sandbox: bool,
 }
@@ -55,11 +55,11 @@ impl BookingLinks {
 }
 
 /// The tag in the URL of a link.
-fn tag(key: &LinkKey, link: BookingLink) -> String {
+fn tag(key: &MacKey, link: BookingLink) -> String {
     key.tag(&link.parts().each_ref().map(String::as_str))
 }
 
 /// Whether the tag is that of this link.
-pub(crate) fn verify(key: &LinkKey, link: BookingLink, tag: &str) -> bool {
+pub(crate) fn verify(key: &MacKey, link: BookingLink, tag: &str) -> bool {
     key.verify(&link.parts().each_ref().map(String::as_str), tag)
 }

@@ -1,7 +1,7 @@
 //! The dates for which a stay can be booked.
 
 use contracts::reservations::Refusal;
-use contracts::{Date, Stay};
+use domain::{Date, Stay};
 use jiff::tz::TimeZone;
 use protocol::Timestamp;
 

@@ -3,7 +3,7 @@
 use contracts::events::{AvailabilityChange, Change, EventObject, EventType, Publish};
 use contracts::reservations::{CALENDAR_NIGHTS_MAX, InvalidField, Nights, Refusal, Restriction};
 use contracts::search::{Night, UpdateTakenRooms};
-use contracts::{Date, HotelId, RoomTypeId, Stay};
+use domain::{Date, HotelId, RoomTypeId, Stay};
 use group::{Turn, View};
 use protocol::Timestamp;
 

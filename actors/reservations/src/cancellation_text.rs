@@ -2,8 +2,8 @@
 //! happened afterwards.
 
 use contracts::reservations::{CancelledBy, RefundStatus, Reservation, Status};
-use contracts::{HotelProfile, Money};
-use correspondence::{Locale, text};
+use domain::{HotelProfile, Money};
+use guest_texts::{Locale, text};
 use protocol::Timestamp;
 
 /// The text at `now`.
@@ -88,9 +88,9 @@ fn refund(locale: Locale, reservation: &Reservation) -> Option<String> {
 }
 
 fn amount(locale: Locale, reservation: &Reservation, minor: i64) -> String {
-    correspondence::amount(locale, Money::new(minor, reservation.currency()))
+    guest_texts::amount(locale, Money::new(minor, reservation.currency()))
 }
 
 fn instant(locale: Locale, at: Timestamp, hotel: &HotelProfile) -> String {
-    correspondence::instant(locale, at.millis(), &hotel.time_zone)
+    guest_texts::instant(locale, at.millis(), &hotel.time_zone)
 }

@@ -7,7 +7,7 @@
 use contracts::reservations::{
     CancelledBy, ChangeStatus, InvalidField, Policy, Quote, Refusal, Reservation, Status, StayChange,
 };
-use contracts::{Date, Money, Stay};
+use domain::{Date, Money, Stay};
 use jiff::tz::TimeZone;
 use protocol::Timestamp;
 
@@ -55,7 +55,7 @@ pub(crate) fn terms(
             }
             quote.policy = policy(old, quote.policy, now);
             let percent = if is_free { 0 } else { old.policy.penalty_percent };
-            contracts::pricing::share(paid, percent, old.currency)
+            domain::pricing::share(paid, percent, old.currency)
         }
         status @ (Status::CheckedIn
         | Status::CheckedOut

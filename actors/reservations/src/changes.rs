@@ -7,7 +7,7 @@
 //! charges = paid + returned by changes + kept by changes
 
 use contracts::reservations::{AdmissionId, PaymentState, Refund, RefundStatus, Reservation, StayChange};
-use contracts::{PaymentId, ReservationId};
+use domain::{PaymentId, ReservationId};
 use serde::{Deserialize, Serialize};
 
 /// All amounts are in minor units.

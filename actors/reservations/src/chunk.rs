@@ -1,7 +1,7 @@
 //! A calendar row: 32 nights of a room type, packed so that a hold reads and writes one or two small rows.
 
 use contracts::search::Night;
-use contracts::{Date, RatePlanId};
+use domain::{Date, RatePlanId};
 use serde::{Deserialize, Serialize};
 
 /// The number of nights in one row.

@@ -2,7 +2,7 @@
 //! of a hotel follow it. Whatever concerns several hotels or services (admissions, reconciliation, updates of search, the
 //! inventory that may be reduced) uses the server's time, `turn.now()`.
 
-use contracts::{HotelId, ReservationId};
+use domain::{HotelId, ReservationId};
 use group::{Turn, View};
 use protocol::Timestamp;
 

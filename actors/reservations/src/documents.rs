@@ -5,9 +5,9 @@ use contracts::reservations::{
     BookingNumber, CancelledBy, GetGuestContact, GetHotelTime, GuestDetails, Reservation, StayChange,
     StayDetails,
 };
-use contracts::{HotelId, HotelProfile, MealPlan, Money, ReservationId};
-use correspondence::{Locale, text};
+use domain::{HotelId, HotelProfile, MealPlan, Money, ReservationId};
 use group::{Call, Client, Failure, Unavailable};
+use guest_texts::{Locale, text};
 use protocol::Timestamp;
 use serde_json::{Value, json};
 
@@ -60,10 +60,10 @@ pub async fn confirmation_pdf(
 ) -> Result<Vec<u8>, Failure<pdf::Refusal>> {
     let now = hotel_time(client, call, links, hotel.id).await;
     let StayDetails { guest, party, meal_plan } =
-        correspondence::stay_details(client, call, reservation.id).await?;
+        guest_texts::stay_details(client, call, reservation.id).await?;
     let mut data = data(links, reservation, &guest, hotel, link, now);
     hotel_info::add_to(&mut data, &hotel_info::read(client, call, hotel.id).await?);
-    add_meals(&mut data, correspondence::locale(&guest.language), meal_plan);
+    add_meals(&mut data, guest_texts::locale(&guest.language), meal_plan);
     party::add_to(&mut data, &party);
     render_confirmation(client, call, &data).await
 }
@@ -86,7 +86,7 @@ pub fn data(
     link: &str,
     now: Timestamp,
 ) -> Value {
-    let locale = correspondence::locale(&details.language);
+    let locale = guest_texts::locale(&details.language);
     let quote = &reservation.quote;
     let (stay, currency) = (quote.stay, quote.currency.code());
     let lines: Vec<_> = quote
@@ -155,7 +155,7 @@ pub(crate) fn change_data(locale: Locale, change: &StayChange) -> Value {
 
 /// What a change of the stay cost, in sentences.
 fn change_text(locale: Locale, change: &StayChange) -> String {
-    let amount = |minor| correspondence::amount(locale, Money::new(minor, change.quote.currency));
+    let amount = |minor| guest_texts::amount(locale, Money::new(minor, change.quote.currency));
     let mut sentences = Vec::new();
     if change.payable > 0 {
         sentences.push(text!(locale, "change-paid", amount = amount(change.payable)));
@@ -181,5 +181,5 @@ fn instant(at: Timestamp) -> String {
 pub(crate) fn add_meals(data: &mut Value, locale: Locale, meals: Option<MealPlan>) {
     // An empty string rather than null, because stored templates concatenate it.
     data["booking"]["meals"] =
-        json!(meals.map(|meals| correspondence::meals(locale, meals)).unwrap_or_default());
+        json!(meals.map(|meals| guest_texts::meals(locale, meals)).unwrap_or_default());
 }

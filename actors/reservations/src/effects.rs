@@ -3,9 +3,9 @@
 use std::time::Duration;
 
 use contracts::reservations::{Command, GuestDetails, HotelInfo, Party, Reservation, Status, StayChange};
-use contracts::{HotelProfile, MealPlan};
-use correspondence::{Locale, MailTemplates, text};
+use domain::{HotelProfile, MealPlan};
 use group::{EffectContext, EffectDescription, Effects, Failure, Outcome, View};
+use guest_texts::{Locale, MailTemplates, text};
 use mail::{Address, Attachment, Mailer, Message, SendError};
 use serde_json::Value;
 
@@ -163,7 +163,7 @@ impl ReservationEffects {
         };
         // Hotels get their mails in English.
         let locale = match to {
-            Recipient::Guest => correspondence::locale(&details.language),
+            Recipient::Guest => guest_texts::locale(&details.language),
             Recipient::Hotel => Locale::DEFAULT,
         };
         let mut data =
@@ -275,7 +275,7 @@ impl ReservationEffects {
             let name = format!("{}.pdf", reservation.id);
             attachments.push(Attachment { name, content_type: "application/pdf".into(), bytes });
         }
-        let locale = correspondence::locale(data["language"].as_str().unwrap_or_default());
+        let locale = guest_texts::locale(data["language"].as_str().unwrap_or_default());
         let bytes = ics::calendar_text(locale, &self.links, reservation, hotel, info).into_bytes();
         let content_type = "text/calendar; charset=utf-8; method=PUBLISH".into();
         attachments.push(Attachment { name: format!("{}.ics", reservation.id), content_type, bytes });
@@ -327,7 +327,7 @@ fn guest_address(reservation: &Reservation) -> Option<Address> {
 
 #[cfg(test)]
 mod tests {
-    use contracts::pricing::TaxAmount;
+    use domain::pricing::TaxAmount;
     use serde_json::json;
 
     use super::*;

@@ -1,7 +1,7 @@
 //! What a hotel says of itself beside its profile, in queries and documents.
 
-use contracts::HotelId;
 use contracts::reservations::{GetHotelInfo, HOTEL_INFO_MAX, HotelInfo, ListHotelInfo};
+use domain::HotelId;
 use group::{Call, Client, Unavailable, View, Why};
 use serde_json::{Value, json};
 

@@ -2,9 +2,9 @@
 
 use contracts::payments::rooms_text;
 use contracts::reservations::{HotelInfo, Quote, Reservation, Status};
-use contracts::{Date, HotelProfile, TimeOfDay};
-use correspondence::{Locale, text};
+use domain::{Date, HotelProfile, TimeOfDay};
 use group::{Call, Client, Unavailable};
+use guest_texts::{Locale, text};
 use icalendar::{Calendar, Component as _, Event, EventLike as _, EventStatus, Property};
 use protocol::Timestamp;
 
@@ -22,9 +22,9 @@ pub async fn calendar_file(
     reservation: &Reservation,
     hotel: &HotelProfile,
 ) -> Result<String, Unavailable> {
-    let details = correspondence::guest_details(client, call, reservation.id).await?;
+    let details = guest_texts::guest_details(client, call, reservation.id).await?;
     let info = hotel_info::read(client, call, hotel.id).await?;
-    Ok(calendar_text(correspondence::locale(&details.language), links, reservation, hotel, &info))
+    Ok(calendar_text(guest_texts::locale(&details.language), links, reservation, hotel, &info))
 }
 
 /// The text of the file. It contains no secret link, because calendars are shared.

@@ -11,7 +11,7 @@
 use std::collections::BTreeSet;
 
 use contracts::reservations::{InvalidField, Refusal};
-use contracts::{HotelId, RatePlanId, RatePlanProfile, RoomTypeId, RoomTypeProfile};
+use domain::{HotelId, RatePlanId, RatePlanProfile, RoomTypeId, RoomTypeProfile};
 
 /// What room types and rate plans are matched by.
 trait Entry {

@@ -3,7 +3,7 @@
 use std::collections::BTreeMap;
 
 use contracts::reservations::{PaymentState, Reservation, Status, TimelineEvent};
-use contracts::{Date, RoomTypeId};
+use domain::{Date, RoomTypeId};
 use group::View;
 
 use crate::changes::Changes;

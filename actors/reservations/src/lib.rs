@@ -56,18 +56,18 @@ use contracts::reservations::{Answer, Command, Query, Refusal, Reply};
 use group::{Cost, Distribution, Service, Turn, View};
 use protocol::Principal;
 use serde::{Deserialize, Serialize};
-use token::LinkKey;
+use token::MacKey;
 
 /// The state machine.
 #[derive(Debug, Clone)]
 pub struct Reservations {
-    links: LinkKey,
+    links: MacKey,
 }
 
 impl Reservations {
-    /// Takes the key of the secret links in guests' mails: `cluster_key.links("booking-link")`. Only queries use it, so that
+    /// Takes the key of the secret links in guests' mails: `cluster_key.mac("booking-link")`. Only queries use it, so that
     /// turns are the same on each replica.
-    pub fn new(links: LinkKey) -> Self {
+    pub fn new(links: MacKey) -> Self {
         Self { links }
     }
 }
@@ -76,7 +76,7 @@ impl Reservations {
 #[derive(Debug, Clone, Copy, PartialEq, Eq, Serialize, Deserialize)]
 pub enum Effect {
     /// Sends a mail about a reservation.
-    Mail { reservation: contracts::ReservationId, occasion: Occasion, to: Recipient },
+    Mail { reservation: domain::ReservationId, occasion: Occasion, to: Recipient },
 }
 
 /// What a mail is about.
@@ -114,7 +114,9 @@ impl Service for Reservations {
     type Timer = Timer;
     type Note = ();
 
-    const VERSION: u32 = 5;
+    fn version() -> u32 {
+        5
+    }
     const TIME_ZONES: bool = true;
 
     fn distribution() -> Option<Distribution> {

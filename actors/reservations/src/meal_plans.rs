@@ -2,7 +2,7 @@
 //! the meals with which it was quoted, and no row of its own for them.
 
 use contracts::reservations::{ListMealPlans, MEAL_PLAN_HOTELS_MAX, MealPlans, OFFER_SECS, Quote};
-use contracts::{HotelId, MealPlan, RatePlanId};
+use domain::{HotelId, MealPlan, RatePlanId};
 use group::View;
 use protocol::Timestamp;
 use serde::{Deserialize, Serialize};

@@ -1,7 +1,7 @@
 //! Who stays, in queries and documents: the ages of children, and the taxes that are paid at the hotel.
 
-use contracts::ReservationId;
 use contracts::reservations::Party;
+use domain::ReservationId;
 use group::View;
 use serde_json::{Value, json};
 

@@ -3,9 +3,9 @@
 use std::collections::BTreeMap;
 
 use contracts::payments::Payable;
-use contracts::pricing::TaxAmount;
 use contracts::reservations::{Quote, Reservation, StayChange};
-use contracts::{Date, HotelProfile, Money};
+use domain::pricing::TaxAmount;
+use domain::{Date, HotelProfile, Money};
 
 pub(crate) fn payable(reservation: &Reservation, hotel: &HotelProfile) -> Payable {
     of_quote(reservation, &reservation.quote, hotel)

@@ -8,7 +8,7 @@ use contracts::reservations::{
     CalendarChange, GuestDetails, HotelInfo, ManagedHotel, Nights, Note, Party, RecordedChange, Reservation,
     Settings,
 };
-use contracts::{Currency, Date, HotelId, HotelProfile, RatePlanId, ReservationId, RoomTypeId, TouristTax};
+use domain::{Currency, Date, HotelId, HotelProfile, RatePlanId, ReservationId, RoomTypeId, TouristTax};
 use group::Tree;
 use protocol::{Timestamp, codec};
 use serde::{Deserialize, Serialize};

@@ -3,7 +3,7 @@
 use std::collections::BTreeMap;
 
 use contracts::reservations::{Quote, Refusal, Reservation, Status};
-use contracts::{Date, HotelId, RoomTypeId, Stay};
+use domain::{Date, HotelId, RoomTypeId, Stay};
 use group::Turn;
 use protocol::Timestamp;
 

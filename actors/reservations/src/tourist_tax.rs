@@ -1,7 +1,7 @@
 //! The taxes of hotels with an amount for each person and night, in queries.
 
 use contracts::reservations::{ListTouristTaxes, TOURIST_TAX_HOTELS_MAX};
-use contracts::{HotelId, TouristTax};
+use domain::{HotelId, TouristTax};
 use group::View;
 
 use crate::state::TOURIST_TAXES;

@@ -2,7 +2,7 @@
 //! else uses those of the program ([`named`]).
 
 use contracts::reservations::Policy;
-use contracts::{Cancellation, Date, TimeOfDay};
+use domain::{Cancellation, Date, TimeOfDay};
 use group::Turn;
 use jiff::tz::TimeZone;
 use protocol::Timestamp;

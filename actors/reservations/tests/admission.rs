@@ -1,13 +1,11 @@
 //! Admission: unpaid holds are counted by owner and by address before they are made.
 
-mod common;
-
-use common::*;
-use contracts::HotelId;
+use crate::common::*;
 use contracts::reservations::{
     Admission, AdmissionEnd, AdmissionId, AdmitHold, Configure, EndAdmission, Hold, PartyError, Refusal,
     Settings, Status, VisitorAddress,
 };
+use domain::HotelId;
 use protocol::Principal;
 
 const DAY: &str = "2026-12-24";

@@ -1,15 +1,10 @@
 //! Admission of holds over REST.
 
-#[path = "common/mod.rs"]
-mod common;
-#[path = "common/services.rs"]
-mod services;
-
-use common::{administrator, client, user};
-use contracts::HotelId;
+use crate::common::{administrator, client, user};
+use crate::services::{Answered, TestApi, test_api};
+use domain::HotelId;
 use protocol::Principal;
 use serde_json::{Value, json};
-use services::{Answered, TestApi, test_api};
 
 /// A hotel of 40 doubles.
 async fn opened() -> (TestApi, Value) {

@@ -1,16 +1,11 @@
 //! The REST API, with the service and test doubles of the others behind it.
 
-#[path = "common/mod.rs"]
-mod common;
-#[path = "common/services.rs"]
-mod services;
-
-use common::{administrator, client, payments, staff, user};
+use crate::common::{administrator, client, payments, staff, user};
+use crate::services::{Answered, TestApi, test_api};
 use contracts::reservations::{BookingLink, PaymentSucceeded};
-use contracts::{HotelId, Money, PaymentId, ReservationId};
+use domain::{HotelId, Money, PaymentId, ReservationId};
 use protocol::Principal;
 use serde_json::{Value, json};
-use services::{Answered, TestApi, test_api};
 
 const STAY: &str = "check_in=2026-12-24&check_out=2026-12-26";
 
@@ -606,7 +601,7 @@ async fn room_types_keep_their_identity_over_patches_and_imports() {
         read["room_types"].as_array().unwrap().iter().map(|room| (&room["id"], &room["name"])).collect();
     assert_eq!(found, [(&created["id"], &json!("Royal suite")), (&double["id"], &json!("Deluxe"))]);
 
-    // Many retired room types and rate plans do not lock the property.
+    // Many discontinued room types and rate plans do not lock the property.
     for round in 0..55 {
         let mut import = line();
         import["room_types"][0]["name"] = json!(format!("Room {round}"));
@@ -679,7 +674,7 @@ fn the_openapi_document_has_every_operation() {
     let services = group::testing::TestServices::new();
     let links = reservations::BookingLinks {
         public_url: "https://inn.example".into(),
-        key: key.links("booking-link"),
+        key: key.mac("booking-link"),
         sandbox: false,
     };
     let api = reservations::api(
@@ -687,9 +682,9 @@ fn the_openapi_document_has_every_operation() {
         std::sync::Arc::new(services.clone()),
         key.seal("offers"),
         links,
-        key.links("client-address"),
+        key.mac("client-address"),
         edge::Cursors::random(),
-        rest::attempts::AttemptLimits::in_memory(),
+        visitor::attempts::AttemptLimits::in_memory(),
     );
     let document: Value =
         serde_json::from_str(&poem_openapi::OpenApiService::new(api, "Reservations", "1").spec()).unwrap();

@@ -1,14 +1,12 @@
 //! Until when and by whom a reservation can be cancelled, and who pays for it.
 
-mod common;
-
-use common::*;
+use crate::common::*;
 use contracts::payments::{Payments, RefundPayment, RefundReason};
 use contracts::reservations::{
     Cancel, CancelledBy, CheckIn, CheckOut, DayList, GetDayList, InvalidField, NoShow, Refund, RefundStatus,
     Refusal, Reservation, Status,
 };
-use contracts::{Money, PaymentId, ReservationId};
+use domain::{Money, PaymentId, ReservationId};
 use protocol::Principal;
 
 /// The check-in date. Guests can cancel free of charge until 24 hours before 15:00 in Berlin, for 80 % of 105.00 after that.

@@ -1,8 +1,6 @@
 //! Changes of a stay: what they cost, the rooms that they take and release, and their payments.
 
-mod common;
-
-use common::*;
+use crate::common::*;
 use contracts::payments::{
     self, CancelPayment, NotPayable, Payments, Quoted, RefundDifference, RefundPayment, RefundReason,
 };
@@ -11,7 +9,7 @@ use contracts::reservations::{
     GetPayable, PaymentFailed, PaymentState, PaymentSucceeded, PreviewChange, Quote, RefundChanged, Refusal,
     Reservation, Status, StayChange, TimelineEvent, WithdrawChange,
 };
-use contracts::{Money, PaymentId, RefundId, ReservationId, RoomTypeId, Stay, TimeOfDay};
+use domain::{Money, PaymentId, RefundId, ReservationId, RoomTypeId, Stay, TimeOfDay};
 use protocol::Principal;
 use reservations::{Effect, Occasion, zone};
 
@@ -304,7 +302,7 @@ fn rooms_are_never_oversold_and_own_rooms_count_as_free() {
     // Others cannot change it, nor with an offer of another hotel.
     let quote = quote(&bench, nights("2027-02-01", 1), 1);
     assert_eq!(change_to(&bench, &bob, &anns, quote.clone(), None).unwrap_err(), Refusal::NoSuchReservation);
-    let elsewhere = Quote { hotel: contracts::HotelId(quote.hotel.0 ^ 1), ..quote };
+    let elsewhere = Quote { hotel: domain::HotelId(quote.hotel.0 ^ 1), ..quote };
     assert!(matches!(change_to(&bench, &ann, &anns, elsewhere, None), Err(Refusal::Invalid(_))));
     check(&bench);
 }

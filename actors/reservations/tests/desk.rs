@@ -1,8 +1,6 @@
 //! Bookings that staff makes, finding them, who did what, and undoing changes of the calendar.
 
-mod common;
-
-use common::*;
+use crate::common::*;
 use contracts::payments::{Command as PaymentCommand, NotPayable, Payments, Quoted};
 use contracts::reservations::{
     AddNote, BookForGuest, BookingNumber, CalendarChange, Cancel, CancelledBy, ChangeStay, CheckIn,
@@ -10,7 +8,8 @@ use contracts::reservations::{
     Guest, History, InvalidField, ListCalendarChanges, ListManagedHotels, Nights, NoShow, PaymentState,
     Precondition, PutHotel, Refusal, Reservation, SetCalendar, Status, TimelineEvent, UndoCalendarChange,
 };
-use contracts::{HotelId, HotelRole, HotelTask, Money, RatePlanId};
+use contracts::{HotelRole, HotelTask};
+use domain::{HotelId, Money, RatePlanId};
 use protocol::Principal;
 use reservations::{Effect, Occasion, Recipient};
 

@@ -1,8 +1,6 @@
 //! The details that guests give beside name and wishes.
 
-mod common;
-
-use common::*;
+use crate::common::*;
 use contracts::reservations::{
     BookForGuest, BookForGuestWithDetails, DeskPayment, DetailsChange, GetGuestDetails, GuestDetails,
     HoldWithDetails, InvalidField, InvoiceAddress, Modify, ModifyWithDetails, Refusal, Reservation, Status,
@@ -14,7 +12,7 @@ use protocol::Principal;
 fn details() -> GuestDetails {
     GuestDetails {
         language: "ja".into(),
-        arrival: Some(contracts::TimeOfDay::hour(22)),
+        arrival: Some(domain::TimeOfDay::hour(22)),
         invoice: Some(InvoiceAddress { name: "Acme".into(), address: "Am Markt 1".into(), vat_id: None }),
     }
 }

@@ -1,8 +1,6 @@
 //! What the service reports to the feed of events.
 
-mod common;
-
-use common::*;
+use crate::common::*;
 use contracts::events::{Command, EventObject, EventType, Events};
 use contracts::reservations::{CalendarChange, Nights, SetCalendar};
 

@@ -1,14 +1,12 @@
 //! Stays with a total of 0: confirmed without a payment.
 
-mod common;
-
-use common::*;
+use crate::common::*;
 use contracts::payments::{self, NotPayable, Payments, Quoted};
 use contracts::reservations::{
     CalendarChange, GetPayable, ListBy, ListReservations, Nights, PaymentState, Refusal, SetCalendar, Status,
     TimelineEvent,
 };
-use contracts::{HotelProfile, PaymentId};
+use domain::{HotelProfile, PaymentId};
 use reservations::{Effect, Occasion, Recipient};
 
 const DAY: &str = "2026-12-24";
@@ -20,7 +18,7 @@ fn free_hotel() -> HotelProfile {
     hotel
 }
 
-fn mails(id: contracts::ReservationId, occasion: Occasion) -> [Effect; 2] {
+fn mails(id: domain::ReservationId, occasion: Occasion) -> [Effect; 2] {
     [Recipient::Guest, Recipient::Hotel].map(|to| Effect::Mail { reservation: id, occasion, to })
 }
 
@@ -110,6 +108,6 @@ fn free_stays_count_like_unpaid_holds() {
     assert_eq!(sixth().unwrap().status, Status::Confirmed);
 }
 
-fn free_room_type(rooms: u32) -> contracts::RoomTypeProfile {
-    contracts::RoomTypeProfile { rooms, ..free_hotel().room_types[0].clone() }
+fn free_room_type(rooms: u32) -> domain::RoomTypeProfile {
+    domain::RoomTypeProfile { rooms, ..free_hotel().room_types[0].clone() }
 }

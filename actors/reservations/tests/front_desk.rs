@@ -1,15 +1,13 @@
 //! The front desk: when guests are checked in and out, early departure, and undoing.
 
-mod common;
-
-use common::*;
+use crate::common::*;
 use contracts::payments::{self, Payments};
 use contracts::reservations::{
     CheckIn, CheckOut, DayList, DeskAction, GetDayList, LocalTime, NoShow, Refusal, Reservation,
     Reservations as Contract, Status, TimelineEvent, Undo,
 };
 use contracts::search::{self, Search};
-use contracts::{Date, ReservationId, TimeOfDay};
+use domain::{Date, ReservationId, TimeOfDay};
 use protocol::Variant;
 
 fn desk<M>(bench: &ReservationBench, request: M) -> Result<Reservation, Refusal>
@@ -23,7 +21,7 @@ fn undo(bench: &ReservationBench, id: ReservationId, action: DeskAction) -> Resu
     desk(bench, Undo { reservation: id, expect: None, action })
 }
 
-fn double() -> contracts::RoomTypeId {
+fn double() -> domain::RoomTypeId {
     hotel().room_types[0].id
 }
 

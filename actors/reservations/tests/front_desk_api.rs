@@ -1,16 +1,11 @@
 //! Restrictions at booking and the front desk, over REST.
 
-#[path = "common/mod.rs"]
-mod common;
-#[path = "common/services.rs"]
-mod services;
-
-use common::{administrator, client, payments, staff};
+use crate::common::{administrator, client, payments, staff};
+use crate::services::{TestApi, test_api};
 use contracts::reservations::PaymentSucceeded;
-use contracts::{Date, HotelId, Money, PaymentId, ReservationId};
+use domain::{Date, HotelId, Money, PaymentId, ReservationId};
 use protocol::Principal;
 use serde_json::{Value, json};
-use services::{TestApi, test_api};
 
 fn hotel() -> HotelId {
     HotelId::of_reference("grand")

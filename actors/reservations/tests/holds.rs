@@ -1,14 +1,12 @@
 //! Holds: quoted prices are kept, and unavailable rooms are refused.
 
-mod common;
-
-use common::*;
+use crate::common::*;
 use contracts::reservations::{
     CalendarChange, Configure, Hold, ImportHotels, InvalidField, Nights, PartyError, Quote, Refusal,
     Restriction, SetCalendar, Settings, Status, TimelineEvent,
 };
 use contracts::search::{self, Search};
-use contracts::{Date, HotelProfile};
+use domain::{Date, HotelProfile};
 use protocol::Principal;
 
 const DAY: &str = "2026-12-24";
@@ -56,7 +54,7 @@ fn a_hold_over_two_calendar_rows_takes_each_night_once() {
     let double = hotel().room_types[0].id;
     // 20800 is a multiple of 32.
     let first = Date(20_800);
-    let stay = contracts::Stay::new(first.plus_days(-2), first.plus_days(2)).unwrap();
+    let stay = domain::Stay::new(first.plus_days(-2), first.plus_days(2)).unwrap();
     let held = hold(&bench, &user("ann"), quote(&bench, stay, 1)).unwrap();
     let expected = [(-3, 0), (-2, 1), (-1, 1), (0, 1), (1, 1), (2, 0)];
     for (day, rooms) in expected {
@@ -135,7 +133,7 @@ fn a_refused_hold_has_a_reason_and_changes_nothing() {
             "closed to departure, on a day in another calendar row than the nights",
             |bench, quote| {
                 let stay = nights("2027-01-12", 3);
-                *quote = Quote { stay, ..common::quote(bench, stay, 2) };
+                *quote = Quote { stay, ..crate::common::quote(bench, stay, 2) };
                 let change = CalendarChange { closed_to_departure: Some(true), ..Default::default() };
                 set_day(bench, "2027-01-15", change);
             },
@@ -229,7 +227,7 @@ fn a_stay_cannot_begin_before_the_hotels_local_date() {
         let id = hotel_in("grand", zone).id;
         let bench = open_with(hotel_in("grand", zone));
         let today = date(first);
-        let stay = |from: Date| contracts::Stay::new(from, from.plus_days(1)).unwrap();
+        let stay = |from: Date| domain::Stay::new(from, from.plus_days(1)).unwrap();
         assert!(!offers_at(&bench, id, stay(today), 1, 1).unwrap().is_empty(), "{zone}");
         assert_eq!(
             offers_at(&bench, id, stay(today.plus_days(-1)), 1, 1),

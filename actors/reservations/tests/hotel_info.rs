@@ -1,16 +1,11 @@
 //! What a hotel says of itself beside its profile: imports, changes, and where it appears.
 
-#[path = "common/mod.rs"]
-mod common;
-#[path = "common/services.rs"]
-mod services;
-
-use common::{administrator, client, payments, staff};
+use crate::common::{administrator, client, payments, staff};
+use crate::services::{TestApi, test_api};
 use contracts::reservations::PaymentSucceeded;
-use contracts::{HotelId, Money, PaymentId, ReservationId};
+use domain::{HotelId, Money, PaymentId, ReservationId};
 use protocol::Principal;
 use serde_json::{Value, json};
-use services::{TestApi, test_api};
 
 fn line() -> Value {
     json!({"reference": "inn", "name": "Inn by the Lake", "city": "Annecy", "country": "FR", "latitude": 45.899, "longitude": 6.128,

@@ -1,14 +1,12 @@
 //! Room types and rate plans keep their identity when they are renamed, whoever renames them; what is not named any more is
-//! retired.
+//! discontinued.
 
-mod common;
-
-use common::*;
+use crate::common::*;
 use contracts::reservations::{
     AddRoomType, CalendarChange, GetManagedHotel, ImportHotels, InvalidField, Nights, Precondition, PutHotel,
     Refusal, SetCalendar,
 };
-use contracts::{Currency, HotelProfile, RatePlanId, RatePlanProfile, RoomTypeId, RoomTypeProfile};
+use domain::{Currency, HotelProfile, RatePlanId, RatePlanProfile, RoomTypeId, RoomTypeProfile};
 
 const DAY: &str = "2026-12-24";
 
@@ -136,7 +134,7 @@ fn a_new_name_that_was_an_old_one_is_another_room_type() {
 }
 
 #[test]
-fn a_retired_room_type_honours_what_was_sold_and_comes_back_with_its_inventory() {
+fn a_discontinued_room_type_honours_what_was_sold_and_comes_back_with_its_inventory() {
     let bench = open_with(referenced());
     let stay = nights(DAY, 1);
     let reservation = confirmed(&bench, &user("ann"), stay);
@@ -152,10 +150,10 @@ fn a_retired_room_type_honours_what_was_sold_and_comes_back_with_its_inventory()
 }
 
 #[test]
-fn the_number_of_retired_room_types_and_rate_plans_is_no_limit_and_does_not_slow_down_holds() {
+fn the_number_of_discontinued_room_types_and_rate_plans_is_no_limit_and_does_not_slow_down_holds() {
     let bench = open();
     let sold = confirmed(&bench, &user("ann"), nights(DAY, 1));
-    // The price of a night under a rate plan that will be retired long ago.
+    // The price of a night under a rate plan that will be discontinued long ago.
     let (double, plan) = (hotel().room_types[0].id, hotel().room_types[0].rate_plans[0].id);
     let set = |plan, price| {
         let night = Nights { from: date(DAY), to: date(DAY) };

@@ -1,8 +1,6 @@
 //! The invariants find rows that are missing.
 
-mod common;
-
-use common::*;
+use crate::common::*;
 use store::{Batch, State};
 
 /// The first bytes of the keys of trees.

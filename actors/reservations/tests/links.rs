@@ -1,32 +1,28 @@
 //! The secret link to a reservation: what it allows, and how it is replaced.
 
-#[path = "common/mod.rs"]
-mod common;
-#[path = "common/services.rs"]
-mod services;
-
-use common::*;
+use crate::common::*;
+use crate::services::{TestApi, test_api};
 use contracts::reservations::{
     BookingLink, Cancel, GetGuestContact, GetReservationByLink, Guest, Hold, ImportHotels, InvalidField,
     ListBy, ListReservations, Modify, Refusal, Reservation, RevokeLinks, SendLink, Status, TimelineEvent,
 };
-use contracts::{ReservationId, scope};
+use contracts::scope;
+use domain::ReservationId;
 use protocol::Principal;
 use reservations::{Effect, Occasion, Recipient, Reservations};
 use serde_json::{Value, json};
-use services::{TestApi, test_api};
-use token::{ClusterKey, LinkKey};
+use token::{ClusterKey, MacKey};
 
 const DAY: &str = "2026-12-24";
 
 struct Fixture {
     bench: ReservationBench,
-    key: LinkKey,
+    key: MacKey,
 }
 
 impl Fixture {
     fn new() -> Self {
-        let key = ClusterKey::random().links("booking-link");
+        let key = ClusterKey::random().mac("booking-link");
         let bench = ReservationBench::new(Reservations::new(key.clone()));
         bench.call(&administrator(), ImportHotels { hotels: vec![hotel()] }).unwrap();
         Self { bench, key }
@@ -233,7 +229,7 @@ async fn booked(api: &TestApi, owner: &Principal) -> (ReservationId, String) {
     let (requests, admission) = (Some("Quiet, please.".into()), Some(admission));
     let hold = Hold { quote, guest, requests, reference: None, admission };
     let held = client.call(&call(owner), hold).await.unwrap();
-    let (payment, amount) = (contracts::PaymentId(1), held.total());
+    let (payment, amount) = (domain::PaymentId(1), held.total());
     let paid = contracts::reservations::PaymentSucceeded { reservation: held.id, payment, amount };
     client.call(&call(&payments()), paid).await.unwrap();
     api.services.settle().await;

@@ -1,15 +1,13 @@
 //! Random holds, payments, cancellations and delays are compared with a simple model. Every invariant is checked after every
 //! step.
 
-mod common;
-
 use std::collections::BTreeMap;
 
-use common::*;
+use crate::common::*;
 use contracts::reservations::{
     CalendarChange, Nights, PaymentFailed, Quote, Refusal, Reservation, SetCalendar, Status,
 };
-use contracts::{Date, PaymentId, Stay};
+use domain::{Date, PaymentId, Stay};
 use proptest::prelude::*;
 
 #[derive(Debug, Clone)]
@@ -196,7 +194,7 @@ fn pick(known: &mut [Modelled], index: usize) -> Option<&mut Modelled> {
 /// A quote from a time when rooms were left.
 fn earlier_quote(
     bench: &ReservationBench,
-    hotel: &contracts::HotelProfile,
+    hotel: &domain::HotelProfile,
     room: usize,
     stay: Stay,
     rooms: u32,

@@ -1,16 +1,15 @@
 //! Access to reservations and hotels, lists, and the work of staff.
 
-mod common;
-
-use common::*;
+use crate::common::*;
 use contracts::reservations::{
     CalendarChange, Cancel, CheckIn, CheckOut, DayList, GetDayList, GetHotel, GetReservationByLink, Guest,
     Hold, ImportHotels, InvalidField, ListBy, ListManagedHotels, ListReservations, LocalTime, Modify, Nights,
     NoShow, Position, Precondition, PutHotel, Quote, Refusal, Reservation, ReservationPage,
     Reservations as Contract, SetCalendar, Status, merge_pages,
 };
+use contracts::scope;
 use contracts::search::{self, Search};
-use contracts::{HotelId, HotelProfile, RoomTypeId, TimeOfDay, scope};
+use domain::{HotelId, HotelProfile, RoomTypeId, TimeOfDay};
 use protocol::{Principal, Variant};
 use reservations::Reservations;
 use token::ClusterKey;
@@ -19,7 +18,7 @@ const DAY: &str = "2026-12-24";
 
 #[test]
 fn a_reservation_is_visible_to_its_owner_and_to_staff() {
-    let links = ClusterKey::random().links("booking-link");
+    let links = ClusterKey::random().mac("booking-link");
     let bench = ReservationBench::new(Reservations::new(links.clone()));
     bench.call(&administrator(), ImportHotels { hotels: vec![hotel()] }).unwrap();
     let ann = user("ann");
@@ -49,14 +48,14 @@ fn a_reservation_is_visible_to_its_owner_and_to_staff() {
             assert_eq!(cancel(&bench, &caller, held.id), Err(Refusal::NoSuchReservation));
         }
     }
-    let by_link = |id: contracts::ReservationId, tag: String| {
+    let by_link = |id: domain::ReservationId, tag: String| {
         bench.call(&Principal::anonymous(), GetReservationByLink { reservation: id, tag }).map(|_| ())
     };
-    let tag_of = |id: contracts::ReservationId, number: &str| links.tag(&[&id.to_string(), number]);
+    let tag_of = |id: domain::ReservationId, number: &str| links.tag(&[&id.to_string(), number]);
     let tag = tag_of(held.id, "1");
     assert_eq!(by_link(held.id, tag.clone()), Ok(()));
     assert_eq!(by_link(held.id, tag[1..].to_owned()), Err(Refusal::NoSuchReservation));
-    let other = contracts::ReservationId(held.id.0 ^ 1);
+    let other = domain::ReservationId(held.id.0 ^ 1);
     assert_eq!(by_link(other, tag), Err(Refusal::NoSuchReservation));
     assert_eq!(by_link(other, tag_of(other, "1")), Err(Refusal::NoSuchReservation));
 }
@@ -122,7 +121,7 @@ fn lists_are_filtered_and_paged() {
         bench.advance_secs(1);
         let quote = quote(&bench, nights(DAY, 1), 1);
         let quote = Quote {
-            stay: contracts::Stay::new(date(DAY).plus_days(day), date(DAY).plus_days(day + 1)).unwrap(),
+            stay: domain::Stay::new(date(DAY).plus_days(day), date(DAY).plus_days(day + 1)).unwrap(),
             ..quote
         };
         let reference = Some(format!("P-{}", day % 3));

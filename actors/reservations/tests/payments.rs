@@ -1,33 +1,26 @@
 //! Payment events, cancellations and refunds.
 
-mod common;
-
-use common::*;
+use crate::common::*;
 use contracts::payments::{self, NotPayable, Payments, Quoted, RefundPayment, RefundReason};
 use contracts::reservations::{
     CalendarChange, GetPayable, Nights, PaymentFailed, PaymentState, PaymentSucceeded, Refund, RefundChanged,
     RefundStatus, Refusal, Reservation, SetCalendar, Status, TimelineEvent,
 };
-use contracts::{Money, PaymentId, RefundId, Stay};
+use domain::{Money, PaymentId, RefundId, Stay};
 use protocol::Principal;
 use reservations::{Effect, Occasion, Recipient};
 
 const DAY: &str = "2026-12-24";
 
-fn events(bench: &ReservationBench, id: contracts::ReservationId) -> Vec<TimelineEvent> {
+fn events(bench: &ReservationBench, id: domain::ReservationId) -> Vec<TimelineEvent> {
     read(bench, &payments(), id).unwrap().timeline.into_iter().map(|(_, event)| event).collect()
 }
 
-fn mails(id: contracts::ReservationId, occasion: Occasion) -> [Effect; 2] {
+fn mails(id: domain::ReservationId, occasion: Occasion) -> [Effect; 2] {
     [Recipient::Guest, Recipient::Hotel].map(|to| Effect::Mail { reservation: id, occasion, to })
 }
 
-fn refund(
-    id: contracts::ReservationId,
-    payment: u128,
-    amount: i64,
-    reason: RefundReason,
-) -> payments::Command {
+fn refund(id: domain::ReservationId, payment: u128, amount: i64, reason: RefundReason) -> payments::Command {
     let amount = Money::new(amount, hotel().currency);
     RefundPayment { payment: PaymentId(payment), reservation: id, amount, reason }.into()
 }
@@ -95,10 +88,7 @@ fn a_payment_is_quoted_or_refused_with_a_reason() {
     };
     let bench = open();
     let held = hold(&bench, &user("ann"), quote(&bench, nights(DAY, 1), 1)).unwrap();
-    assert_eq!(
-        answer(&bench, contracts::ReservationId(held.id.0 ^ 1), 1),
-        Err(NotPayable::NoSuchReservation)
-    );
+    assert_eq!(answer(&bench, domain::ReservationId(held.id.0 ^ 1), 1), Err(NotPayable::NoSuchReservation));
     assert_eq!(answer(&bench, held.id, 1), Ok(10_500));
     assert_eq!(answer(&bench, held.id, 1), Ok(10_500));
     assert_eq!(answer(&bench, held.id, 2), Err(NotPayable::PaymentOpen));
@@ -222,7 +212,7 @@ fn a_late_payment_is_refunded_in_full() {
     }
     assert_eq!(status(&bench, other.id), Status::Confirmed);
     // Also for an unknown reservation.
-    let unknown = contracts::ReservationId(late.id.0 ^ 1);
+    let unknown = domain::ReservationId(late.id.0 ^ 1);
     let amount = Money::new(5, hotel().currency);
     bench
         .call(&payments(), PaymentSucceeded { reservation: unknown, payment: PaymentId(5), amount })
@@ -274,7 +264,7 @@ fn a_late_payment_takes_the_rooms_again_if_they_are_free() {
     let held = hold(&bench, &ann, quote(&bench, stay, 2)).unwrap();
     open_payment(&bench, held.id, 7);
     bench.advance_secs(900);
-    confirmed(&bench, &user("bob"), common::nights("2026-12-25", 1));
+    confirmed(&bench, &user("bob"), crate::common::nights("2026-12-25", 1));
     pay(&bench, &held, 7);
     assert_eq!(status(&bench, held.id), Status::Expired);
     assert_eq!(

@@ -1,14 +1,12 @@
 //! A captured payment and its reservation agree again after one of the groups has lost entries.
 
-mod common;
-
-use common::*;
+use crate::common::*;
 use contracts::payments::{self, CapturedPayment, FindingOutcome, Payments, RefundPayment, RefundReason};
 use contracts::reservations::{
     CompareCaptured, GetReceiptDetails, ListPaid, PaymentState, ReconcilePayment, Refusal, Reservation,
     Status,
 };
-use contracts::{Money, PaymentId, ReservationId};
+use domain::{Money, PaymentId, ReservationId};
 use protocol::Timestamp;
 
 const DAY: &str = "2026-12-24";

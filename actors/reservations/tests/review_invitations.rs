@@ -1,14 +1,11 @@
 //! Invitations to review: one mail, a day after departure, to guests who have stayed and not reviewed.
 
-#[path = "common/mod.rs"]
-mod common;
-
-use common::*;
-use contracts::ReservationId;
+use crate::common::*;
 use contracts::reservations::{
     AdvanceTestClock, ChangeStay, CheckIn, CheckOut, CreateTestClock, DeleteTestClock, NoShow, ReviewStay,
 };
 use contracts::search::ReviewText;
+use domain::ReservationId;
 use reservations::{Effect, Occasion, Recipient, Reservations};
 
 const DAY_SECS: i64 = 86_400;

@@ -1,11 +1,9 @@
 //! Reviews: who may write one, and when.
 
-mod common;
-
-use common::*;
+use crate::common::*;
 use contracts::reservations::{CheckIn, CheckOut, Refusal, ReviewStay};
 use contracts::search::{self, AddReview, InvalidReview, ReviewText, Search};
-use contracts::{Date, ReservationId};
+use domain::{Date, ReservationId};
 
 fn content(rating: u8, text: &str) -> ReviewText {
     ReviewText { rating, title: String::new(), text: text.into(), author: "Ann".into() }

@@ -1,11 +1,9 @@
 //! Stored rows stay readable. `REWRITE_GOLDENS=1` renews the golden rows, which breaks existing stores.
 
-mod common;
-
 use std::fmt::Write as _;
 use std::sync::Arc;
 
-use common::*;
+use crate::common::*;
 use contracts::reservations::{
     CalendarChange, Configure, Guest, Hold, ListBy, ListReservations, Nights, SetCalendar, Settings, Status,
 };

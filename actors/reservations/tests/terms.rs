@@ -1,13 +1,11 @@
 //! The hotel's own hours and meal plans: where deadlines are counted from, and what a stay keeps when the hotel changes them.
 
-mod common;
-
-use common::*;
+use crate::common::*;
 use contracts::reservations::{
     CheckIn, GetMealPlan, GetMealPlans, HotelInfo, LocalTime, NoShow, Refusal, SetHotelInfo, SetMealPlans,
 };
 use contracts::search::{self, Search, UpdateTerms};
-use contracts::{MealPlan, RatePlanId, TimeOfDay};
+use domain::{MealPlan, RatePlanId, TimeOfDay};
 use protocol::Principal;
 
 fn time(text: &str) -> TimeOfDay {

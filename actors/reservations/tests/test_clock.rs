@@ -1,8 +1,7 @@
 //! Test clocks at the command boundary: what is due happens at its time, for one hotel only.
 
-mod common;
-
-use common::*;
+use crate::common::*;
+use contracts::events;
 use contracts::events::Events;
 use contracts::payments::{self, Payments};
 use contracts::reservations::{
@@ -10,7 +9,7 @@ use contracts::reservations::{
     InvalidField, ListTestClocks, NoShow, Refusal, Reservation, Status, TEST_CLOCK_DAYS_MAX, TestClock,
     TimelineEvent, Undo,
 };
-use contracts::{HotelId, HotelProfile, events};
+use domain::{HotelId, HotelProfile};
 use protocol::{Principal, Timestamp};
 
 const DAY_SECS: i64 = 86_400;
@@ -193,7 +192,7 @@ fn many_timers_take_several_turns() {
     assert_eq!(turns, 3);
     assert!(held.iter().all(|id| status(&bench, *id) == Status::Expired));
     // The same without an advance, and for a deletion.
-    let quote = common::quote(&bench, nights("2026-12-24", 2), 1);
+    let quote = crate::common::quote(&bench, nights("2026-12-24", 2), 1);
     let hold_all =
         || (0..300).map(|_| hold(&bench, &administrator(), quote.clone()).unwrap().id).collect::<Vec<_>>();
     let held = hold_all();

@@ -1,20 +1,15 @@
 //! Taxes with an amount for each person and night, and the ages of children that they depend on.
 
-#[path = "common/mod.rs"]
-mod common;
-#[path = "common/services.rs"]
-mod services;
-
-use common::*;
+use crate::common::*;
+use crate::services::test_api;
 use contracts::reservations::{
     BookForGuest, BookForParty, ChangeStatus, ChangeStay, ChangeStayOfParty, DeskPayment, GetParty,
     GetPartyOffers, GetStayDetails, GuestDetails, Hold, HoldForParty, HoldStay, InvalidField, Party,
     PartyError, PartyOffers, Quote, Refusal, Reservation, SetMealPlans, SetTouristTaxes, WithdrawChange,
 };
-use contracts::{MealPlan, Stay, TaxDue, TouristTax};
+use domain::{MealPlan, Stay, TaxDue, TouristTax};
 use protocol::Principal;
 use serde_json::{Value, json};
-use services::test_api;
 
 fn tax(name: &str, due: TaxDue) -> TouristTax {
     TouristTax { name: name.into(), amount: 300, exempt_below_age: Some(10), nights_max: Some(5), due }
@@ -82,7 +77,8 @@ fn an_offer_has_the_tax_that_is_paid_online_and_a_reservation_the_other_one() {
     assert_eq!(held.quote.total, quote.total);
     assert_eq!(found(party(&bench, &held)), (vec![9, 10], 1_800));
     // All guests of older clients are adults.
-    let adults = hold(&bench, &user("ann"), common::quote(&bench, nights("2027-01-04", 2), 1)).unwrap();
+    let adults =
+        hold(&bench, &user("ann"), crate::common::quote(&bench, nights("2027-01-04", 2), 1)).unwrap();
     assert_eq!(found(party(&bench, &adults)), (vec![], i64::from(adults.quote.guests) * 2 * 300));
     let other = GetParty { reservation: held.id };
     assert_eq!(bench.call(&user("eve"), other), Err(Refusal::NoSuchReservation));
@@ -170,8 +166,8 @@ fn a_change_of_the_stay_computes_the_taxes_anew() {
     let longer = change(3, 4, None);
     let paid_as = longer.paid_as.unwrap();
     open_payment(&bench, paid_as, 10);
-    let amount = contracts::Money::new(longer.payable, longer.quote.currency);
-    let (reservation, payment) = (paid_as, contracts::PaymentId(10));
+    let amount = domain::Money::new(longer.payable, longer.quote.currency);
+    let (reservation, payment) = (paid_as, domain::PaymentId(10));
     let paid = contracts::reservations::PaymentSucceeded { reservation, payment, amount };
     bench.call(&payments(), paid).unwrap();
     assert_eq!(found(party(&bench, &held)), (vec![9, 10], 2_700));

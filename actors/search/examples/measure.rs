@@ -3,7 +3,7 @@
 use std::time::{Duration, Instant};
 
 use contracts::search::{CityName, FindHotels, Night, Sort, UpdateHotel, UpdateNights};
-use contracts::{Date, HotelId, HotelProfile, RatePlanId, RoomTypeId, Stay};
+use domain::{Date, HotelId, HotelProfile, RatePlanId, RoomTypeId, Stay};
 use gazetteer::{Cities, Lookup, Rank};
 use group::testing::Bench;
 use protocol::{Principal, Timestamp};
@@ -14,7 +14,7 @@ fn main() {
     measure_cities();
     println!("with cities: {} kB resident", resident());
     let start = Instant::now();
-    let demo: Vec<HotelProfile> = search::demo::hotels().collect();
+    let demo: Vec<HotelProfile> = demo::hotels().collect();
     println!("{} hotels generated in {:?}", demo.len(), start.elapsed());
     let model =
         demo.iter().find(|hotel| hotel.city == "Berlin" && hotel.room_types.len() >= 3).expect("Berlin");

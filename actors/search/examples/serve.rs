@@ -18,7 +18,7 @@ async fn main() {
     let services = TestServices::new();
     services.add(search::Search::new(), NoEffects);
     let token = services.token(&Principal::service("reservations"));
-    for hotel in search::demo::hotels() {
+    for hotel in demo::hotels() {
         let call = Call::bearer(token.clone(), Duration::from_secs(5));
         let update = UpdateHotel { hotel, at: Timestamp(1) };
         services.client().call(&call, update).await.expect("updates are not refused");

@@ -2,8 +2,8 @@
 
 use std::collections::BTreeMap;
 
-use contracts::HotelId;
 use contracts::search::ReviewStatus;
+use domain::HotelId;
 use group::View;
 
 use crate::index::{Hotel, Index};

@@ -1,7 +1,7 @@
 //! Search for hotels: the cities of the world, and their hotels with available rooms and prices.
 //!
 //! Reservations sends all data, which it owns. Prices are exactly those that reservations quotes, since both use
-//! `contracts::pricing`; availability is as old as `as_of`. Each replica has an index in memory, which it builds from the
+//! `domain::pricing`; availability is as old as `as_of`. Each replica has an index in memory, which it builds from the
 //! store when it is opened and updates after each turn.
 //!
 //! Invariants (see [`Search`]'s `violations` and `memory_violations`):
@@ -14,21 +14,18 @@
 //! Deliberately absent: full-text search; exchange rates (prices are compared within a currency); changes of hotels.
 
 mod apply;
-pub mod demo;
-
 mod index;
 mod invariants;
 mod photo;
 mod query;
 pub mod rest;
 mod reviews;
-
 mod state;
 
 use std::sync::{PoisonError, RwLock, RwLockReadGuard, RwLockWriteGuard};
 
 use contracts::search::{Answer, Command, Night, Query, Refusal, Reply};
-use contracts::{Date, HotelId, HotelProfile, RoomTypeId, TouristTax};
+use domain::{Date, HotelId, HotelProfile, RoomTypeId, TouristTax};
 use group::{Cost, Service, Turn, View};
 use protocol::{Principal, Timestamp};
 use serde::{Deserialize, Serialize};
@@ -97,7 +94,9 @@ impl Service for Search {
     type Timer = Timer;
     type Note = Note;
 
-    const VERSION: u32 = 2;
+    fn version() -> u32 {
+        2
+    }
 
     fn apply(&self, turn: &mut Turn<'_, Self>, command: Command) -> Result<Reply, Refusal> {
         apply::apply(turn, command)

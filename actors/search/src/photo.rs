@@ -4,7 +4,7 @@
 use std::io::Cursor;
 
 use contracts::search::{PHOTO_WIDTHS, Photo, PhotoFile};
-use contracts::{HotelId, PhotoId};
+use domain::{HotelId, PhotoId};
 use image::codecs::jpeg::JpegEncoder;
 use image::imageops::{self, FilterType};
 use image::{DynamicImage, ImageDecoder as _, ImageFormat, ImageReader, Limits, Rgba, RgbaImage};

@@ -1,7 +1,7 @@
 //! The stored reviews, and the rating that results from them.
 
 use contracts::search::{RATED_FROM, Review, ReviewAnswer, ReviewStatus, ReviewText};
-use contracts::{Date, HotelId, HotelProfile, ReservationId, ReviewId};
+use domain::{Date, HotelId, HotelProfile, ReservationId, ReviewId};
 use group::Tree;
 use protocol::Timestamp;
 use serde::{Deserialize, Serialize};

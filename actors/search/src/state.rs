@@ -17,9 +17,7 @@
 
 use contracts::reservations::HotelInfo;
 use contracts::search::{Night, Photo};
-use contracts::{
-    Date, HotelId, HotelProfile, MealPlan, PhotoId, RatePlanId, RoomTypeId, TimeOfDay, TouristTax,
-};
+use domain::{Date, HotelId, HotelProfile, MealPlan, PhotoId, RatePlanId, RoomTypeId, TimeOfDay, TouristTax};
 use group::Tree;
 use protocol::Timestamp;
 use serde::{Deserialize, Serialize};

@@ -1,8 +1,6 @@
 //! What people type and the city that they expect.
 
-mod common;
-
-use common::*;
+use crate::common::*;
 use contracts::search::{CityMatch, CityMatchKind, CityName, FindHotels, Refusal, SuggestCities};
 use group::testing::Bench;
 use protocol::{Principal, Timestamp};
@@ -16,7 +14,7 @@ const FIRST_FIVE_MIN: f64 = 0.995;
 fn demo() -> Bench<Search> {
     let bench = Bench::new(Search::new());
     let mut last = String::new();
-    for hotel in search::demo::hotels() {
+    for hotel in demo::hotels() {
         let city = format!("{} {} {}", hotel.city, hotel.country, hotel.time_zone);
         if city != last {
             last = city;

@@ -1,14 +1,12 @@
 //! Search at the command boundary: updates from `reservations` as input, lists as output.
 
-mod common;
-
-use common::*;
-use contracts::pricing;
+use crate::common::*;
 use contracts::search::{
     City, CityName, Command, FindHotels, GetCity, GetHotel, ListTopCities, Night, Refusal, Sort,
     SuggestCities, UpdateHotel, UpdateNights, UpdateTakenRooms,
 };
-use contracts::{Cancellation, HotelProfile, Season, TaxRule};
+use domain::pricing;
+use domain::{Cancellation, HotelProfile, Season, TaxRule};
 
 #[test]
 fn totals_equal_the_price_calculation_of_reservations() {
@@ -329,7 +327,7 @@ fn invalid_requests_are_refused() {
     assert_eq!(ask(&bench, unknown), Err(Refusal::NoSuchCity));
     let past = sought(Some(stay(-1, 2)));
     assert_eq!(ask(&bench, past), Err(Refusal::StayInThePast { today: TODAY }));
-    assert_eq!(ask(&bench, GetHotel { hotel: contracts::HotelId(7) }), Err(Refusal::NoSuchHotel));
+    assert_eq!(ask(&bench, GetHotel { hotel: domain::HotelId(7) }), Err(Refusal::NoSuchHotel));
     for name in ["Munich", "münchen", "Мюнхен", "Munich, DE", "Munich Germany"] {
         assert_eq!(found(&bench, &named(name)).hotels.len(), 1, "{name}");
     }

@@ -1,16 +1,14 @@
 //! The index compared with a naive model that scans all hotels for each request.
 
-mod common;
-
 use std::collections::BTreeMap;
 
-use common::*;
+use crate::common::*;
 use contracts::search::{
     Command, FilteredSearch, FindFilteredHotels, FindHotels, MapHotels, Night, Position, Sort, UpdateHotel,
     UpdateNights, UpdateTakenRooms, UpdateTouristTaxes,
 };
-use contracts::tourist_tax::{self, Occupancy};
-use contracts::{
+use domain::tourist_tax::{self, Occupancy};
+use domain::{
     Currency, Date, HotelId, HotelProfile, RoomTypeId, Season, Stay, TaxDue, TaxRule, TouristTax, pricing,
 };
 use proptest::prelude::*;
@@ -100,7 +98,7 @@ impl Model {
         });
         let totals = available.flat_map(|room| {
             // Free cancellation ends 24 hours before 15:00 on the check-in date, and it is noon.
-            let is_free = |plan: &contracts::RatePlanProfile| {
+            let is_free = |plan: &domain::RatePlanProfile| {
                 plan.cancellation.free_until_hours.is_some() && stay.check_in() > TODAY
             };
             let plans = room.rate_plans.iter().filter(move |plan| plan.active && (!free || is_free(plan)));
@@ -174,9 +172,9 @@ fn any_hotel() -> impl Strategy<Value = HotelProfile> {
                     let plans = plans.into_iter().zip(0..).map(|((amount, active), place)| {
                         let mut plan = plan(&format!("plan {place}"), amount);
                         plan.cancellation.free_until_hours = (place % 2 == 0).then_some(24);
-                        contracts::RatePlanProfile { active, ..plan }
+                        domain::RatePlanProfile { active, ..plan }
                     });
-                    contracts::RoomTypeProfile {
+                    domain::RoomTypeProfile {
                         season,
                         active,
                         ..room(&format!("room {place}"), sleeps, rooms, plans.collect())
@@ -205,7 +203,7 @@ fn any_night(room_type: RoomTypeId) -> impl Strategy<Value = Night> {
     (proptest::option::of(0..6u32), 0..4u32, prices, restrictions).prop_map(
         move |(rooms, taken, prices, restrictions)| {
             let (stop_sell, min_stay, closed_to_arrival, closed_to_departure) = restrictions;
-            let id = |place| contracts::RatePlanId::of_name(room_type, &format!("plan {place}"));
+            let id = |place| domain::RatePlanId::of_name(room_type, &format!("plan {place}"));
             let prices: BTreeMap<_, _> =
                 prices.into_iter().map(|(place, price)| (id(place), price)).collect();
             let prices = prices.into_iter().collect();

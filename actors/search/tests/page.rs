@@ -1,8 +1,6 @@
 //! The JSON of a list of hotels, which is written from texts of the index.
 
-mod common;
-
-use common::*;
+use crate::common::*;
 use contracts::search::{FindHotels, FoundHotel, ListHotels, Night, Sort};
 use poem_openapi::types::{ParseFromJSON, ToJSON};
 use search::rest::HotelList;

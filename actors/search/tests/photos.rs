@@ -1,13 +1,12 @@
 //! Photos of hotels: what staff may do with them, and where guests see them.
 
-mod common;
-
-use common::*;
+use crate::common::*;
+use contracts::scope;
 use contracts::search::{
     AddPhoto, FindHotels, GetHotel, GetPhotoFile, ListPhotos, ListSiteMap, PHOTO_BYTES_MAX, PHOTOS_MAX,
     Photo, PhotoFile, Refusal, RemovePhoto, SiteMapPart, Sort, UpdatePhoto,
 };
-use contracts::{HotelId, PhotoId, scope};
+use domain::{HotelId, PhotoId};
 use group::testing::Bench;
 use protocol::{Principal, Variant};
 use search::Search;

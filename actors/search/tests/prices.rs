@@ -1,10 +1,8 @@
 //! The lowest prices of nights.
 
-mod common;
-
-use common::*;
+use crate::common::*;
 use contracts::search::{GetNightPrices, Night, NightPrice, Refusal};
-use contracts::{HotelId, TaxRule};
+use domain::{HotelId, TaxRule};
 
 #[test]
 fn each_night_has_its_lowest_price_and_what_its_day_allows() {

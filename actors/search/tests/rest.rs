@@ -1,10 +1,8 @@
 //! The REST API of search.
 
-mod common;
-
 use std::time::Duration;
 
-use common::*;
+use crate::common::*;
 use contracts::search::UpdateHotel;
 use group::testing::TestServices;
 use group::{Call, NoEffects};

@@ -1,13 +1,12 @@
 //! Reviews: who decides, who answers, and the rating that results.
 
-mod common;
-
-use common::*;
+use crate::common::*;
+use contracts::scope;
 use contracts::search::{
     AddReview, AnswerReview, GetHotel, GetReviewOfStay, InvalidReview, ListPendingReviews, ListReviews,
     ModerateReview, Refusal, Review, ReviewStatus, ReviewText, Search as Contract,
 };
-use contracts::{HotelId, ReservationId, ReviewId, scope};
+use domain::{HotelId, ReservationId, ReviewId};
 use group::testing::Bench;
 use protocol::{Principal, Variant};
 use search::Search;

@@ -1,10 +1,8 @@
 //! What hotels state beside their profiles: from when free cancellation is counted, and the meals of offers.
 
-mod common;
-
-use common::*;
+use crate::common::*;
 use contracts::search::{GetOfferedMeals, UpdateTerms};
-use contracts::{HotelProfile, MealPlan, TimeOfDay};
+use domain::{HotelProfile, MealPlan, TimeOfDay};
 use group::testing::Bench;
 use protocol::Timestamp;
 use search::Search;

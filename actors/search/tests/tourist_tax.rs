@@ -1,13 +1,11 @@
 //! Taxes with an amount for each person and night, in searches.
 
-mod common;
-
-use common::*;
+use crate::common::*;
 use contracts::search::{
     FilteredSearch, FindFilteredHotels, GetNightPrices, ListFilteredHotels, ListTaxesAtHotels, Refusal,
     UpdateTouristTaxes,
 };
-use contracts::{HotelProfile, TaxDue, TouristTax};
+use domain::{HotelProfile, TaxDue, TouristTax};
 use group::testing::Bench;
 use search::Search;
 use serde_json::{Value, json};

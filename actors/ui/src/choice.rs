@@ -2,7 +2,7 @@
 
 use language::{Language, Locale};
 use poem::http::{HeaderValue, Uri};
-use rest::visitor_language::{self, COOKIE};
+use visitor::language_choice::{self, COOKIE};
 
 /// Lifetime of the cookie, in seconds.
 const COOKIE_SECS: u32 = 365 * 24 * 3600;
@@ -22,7 +22,7 @@ impl Choice {
     /// The choice of a request, by its URL, its cookies and its `Accept-Language`.
     pub fn of(uri: &Uri, cookies: Option<&str>, accepted: Option<&str>) -> Self {
         let by_link = parameters(uri).find_map(|pair| Language::of_tag(pair.strip_prefix("lang=")?));
-        let locale = visitor_language::locale(by_link, cookies, accepted);
+        let locale = language_choice::locale(by_link, cookies, accepted);
         Self { locale, is_new: by_link.is_some() }
     }
 

@@ -1,8 +1,8 @@
 //! Errors of page handlers, and their texts.
 
-use contracts::ReservationId;
+use domain::ReservationId;
 use group::{Failure, Unavailable};
-use rest::attempts::AttemptRefused;
+use visitor::attempts::AttemptRefused;
 
 /// Why a page cannot be shown.
 #[derive(Debug, thiserror::Error)]

@@ -3,7 +3,7 @@
 //!
 //! - [`routes`] returns the pages: handlers that call services through their contracts and render templates;
 //! - [`Ui`] is the state machine of `contracts::ui`;
-//! - [`facade`] generates the pictures of hotels.
+//! - [`illustration`] generates the pictures of hotels.
 //!
 //! Invariants:
 //! - a page calls services with the session's access token if the user is signed in, and otherwise with the service token
@@ -22,8 +22,8 @@ mod context;
 mod credentials;
 mod desk;
 mod error;
-pub mod facade;
 mod format;
+pub mod illustration;
 mod map;
 mod operator_texts;
 mod pages;

@@ -1,9 +1,9 @@
 //! Who stays, in words: the ages of children, and the taxes that are paid at the hotel.
 
-use contracts::pricing::TaxAmount;
 use contracts::reservations::{Party, PartyQuote};
-use contracts::tourist_tax::{Occupancy, due};
-use contracts::{Currency, Money, TaxDue, TouristTax};
+use domain::pricing::TaxAmount;
+use domain::tourist_tax::{Occupancy, due};
+use domain::{Currency, Money, TaxDue, TouristTax};
 
 use crate::format::{Locale, amount, money};
 use crate::text::text;

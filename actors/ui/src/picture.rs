@@ -1,8 +1,8 @@
 //! URLs of hotel and city pictures. A URL contains all data of its picture, so pictures can be cached forever and are
 //! rendered without calls to services.
 
-use contracts::HotelId;
 use contracts::search::PHOTO_WIDTHS;
+use domain::HotelId;
 use protocol::Timestamp;
 use serde::Serialize;
 

@@ -1,7 +1,7 @@
 //! The state machine: which bookings a guest session has opened with secret links.
 
-use contracts::ReservationId;
 use contracts::ui::{Answer, Command, Query, Refusal, Reply, slot_of};
+use domain::ReservationId;
 use group::{Distribution, Service, Turn, View};
 use protocol::Principal;
 use serde::{Deserialize, Serialize};

@@ -2,9 +2,9 @@
 
 use poem::http::HeaderValue;
 use protocol::Timestamp;
-use rest::browser_session::{COOKIE, cookie_value};
 use serde::{Deserialize, Serialize};
 use token::Seal;
+use visitor::browser_session::{COOKIE, cookie_value};
 
 /// Lifetime of the cookie, in seconds.
 const COOKIE_SECS: i64 = 180 * 24 * 3600;

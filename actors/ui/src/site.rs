@@ -2,8 +2,8 @@
 
 use std::sync::Arc;
 
-use contracts::ReservationId;
 use contracts::reservations::{BookingLink, booking_path};
+use domain::ReservationId;
 use edge::csrf::Csrf;
 use edge::rate_limit::CardLimits;
 use futures::future::BoxFuture;
@@ -11,9 +11,9 @@ use group::{Call, Client, Credentials};
 use language::{Language, Locale};
 use quick_cache::sync::Cache;
 use render::{RenderError, Renderer};
-use rest::attempts::AttemptLimits;
-use rest::sign_in::SignIns;
 use serde::Serialize;
+use visitor::attempts::AttemptLimits;
+use visitor::sign_in::SignIns;
 
 use crate::assets::{AssetUrls, assets, templates};
 use crate::map::MapTiles;
@@ -30,12 +30,12 @@ pub struct Dependencies {
     pub sessions: token::Seal,
     /// Seals offers, the same as the REST API of reservations: `cluster_key.seal("offers")`.
     pub offers: token::Seal,
-    /// Tags the secret links of bookings, as in the mails: `cluster_key.links("booking-link")`.
-    pub links: token::LinkKey,
-    /// Derives the key of form tokens: `cluster_key.links("ui-forms")`.
-    pub forms: token::LinkKey,
-    /// Hashes the addresses of visitors, as the REST API of reservations does: `cluster_key.links("client-address")`.
-    pub addresses: token::LinkKey,
+    /// Tags the secret links of bookings, as in the mails: `cluster_key.mac("booking-link")`.
+    pub links: token::MacKey,
+    /// Derives the key of form tokens: `cluster_key.mac("ui-forms")`.
+    pub forms: token::MacKey,
+    /// Hashes the addresses of visitors, as the REST API of reservations does: `cluster_key.mac("client-address")`.
+    pub addresses: token::MacKey,
     /// The public URL, for example `https://inn.example`. Links use it, never the `Host` header.
     pub public_url: String,
     /// The bank's settings for browsers.

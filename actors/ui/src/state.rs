@@ -4,7 +4,7 @@
 //! |---|---|---|---|
 //! | `opened` | guest session, reservation | [`Opened`] | the session has opened the booking with its secret link |
 
-use contracts::ReservationId;
+use domain::ReservationId;
 use group::Tree;
 use protocol::Timestamp;
 use serde::{Deserialize, Serialize};

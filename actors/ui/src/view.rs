@@ -4,7 +4,7 @@ use std::collections::BTreeMap;
 
 use contracts::reservations::{HotelInfo, MealPlans, Policy, Quote, StayDetails};
 use contracts::search::City;
-use contracts::{Currency, Date, HotelProfile, RatePlanId, TouristTax};
+use domain::{Currency, Date, HotelProfile, RatePlanId, TouristTax};
 use protocol::Timestamp;
 use serde::Serialize;
 
@@ -102,7 +102,7 @@ impl HotelView {
     /// The meals of a rate plan in words, if the hotel states them.
     pub fn meals(&self, locale: Locale, plan: RatePlanId) -> Option<String> {
         let meals = self.meals.iter().find(|(known, _)| *known == plan);
-        meals.map(|(_, meals)| correspondence::meals(locale, *meals))
+        meals.map(|(_, meals)| guest_texts::meals(locale, *meals))
     }
 
     /// The language of what the hotel wrote itself. Only that of the demo hotels is known.
@@ -197,7 +197,7 @@ impl Stay {
 impl Stay {
     /// With who stays, and the meals with which the stay was sold, whatever the rate plan includes now.
     pub fn with_details(self, details: &StayDetails, currency: Currency, locale: Locale) -> Self {
-        let meals = details.meal_plan.map(|meals| correspondence::meals(locale, meals));
+        let meals = details.meal_plan.map(|meals| guest_texts::meals(locale, meals));
         Self { meals, ..self }.with_party(&details.party, currency, locale)
     }
 }
@@ -220,7 +220,7 @@ impl Price {
             };
             line(text, price.saturating_mul(i64::from(length)), false)
         });
-        let tax = |tax: &contracts::pricing::TaxAmount| {
+        let tax = |tax: &domain::pricing::TaxAmount| {
             let text = if tax.included {
                 text!(locale, "price-of-which", tax = &tax.name)
             } else {

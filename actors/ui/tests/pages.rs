@@ -203,7 +203,7 @@ async fn a_guest_changes_the_dates_after_seeing_the_difference() {
     let booking = format!("/bookings/{id}");
     let shown = browser.get(&format!("{booking}?key={}", services.tag(id))).await;
     assert!(shown.has("Change the booking"), "{}", shown.body);
-    let today = contracts::Date((protocol::Timestamp::wall_clock().millis() / 86_400_000) as i32);
+    let today = domain::Date((protocol::Timestamp::wall_clock().millis() / 86_400_000) as i32);
     let (from, to) = (today.plus_days(40), today.plus_days(49));
     let dates = format!("check_in={from}&check_out={to}&guests=2&rooms=1");
     let offers = browser.get(&format!("{booking}/change?{dates}")).await;
@@ -257,8 +257,8 @@ async fn a_booking_cannot_be_cancelled_once_the_check_in_day_is_over() {
     assert!(browser.get(&booking).await.has("Please contact the hotel."), "the redirect says why");
     // After the stay the page looks back.
     services.change(Status::Confirmed, |one| {
-        let today = contracts::Date((past.millis() / 86_400_000) as i32);
-        one.quote.stay = contracts::Stay::new(today.plus_days(-5), today.plus_days(-2)).unwrap();
+        let today = domain::Date((past.millis() / 86_400_000) as i32);
+        one.quote.stay = domain::Stay::new(today.plus_days(-5), today.plus_days(-2)).unwrap();
     });
     let over = browser.get(&booking).await;
     assert!(over.has("Your stay is over"), "{}", over.body);
@@ -767,7 +767,7 @@ async fn registration_and_reset_do_not_reveal_accounts() {
     let dead = browser
         .post(
             "/verify-email",
-            &[("csrf", &csrf), ("token", &format!("{}.1795435200.abc", contracts::UserId(7)))],
+            &[("csrf", &csrf), ("token", &format!("{}.1795435200.abc", domain::UserId(7)))],
         )
         .await;
     assert!(dead.has("This link is no longer valid"));

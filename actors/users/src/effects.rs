@@ -2,15 +2,15 @@
 
 mod texts;
 
-use contracts::UserId;
 use contracts::users::{Command, MailLink};
-use correspondence::{Locale, MailTemplates};
+use domain::UserId;
 use group::{EffectContext, EffectDescription, Effects, Outcome, Unavailable, View};
+use guest_texts::{Locale, MailTemplates};
 use mail::{Address, Mailer, Message, SendError};
 use protocol::Timestamp;
 use serde_json::json;
 use texts::Texts;
-use token::LinkKey;
+use token::MacKey;
 
 use crate::links::{email_change_parts, reset_parts, tag, verification_parts};
 use crate::service::{Effect, Users};
@@ -27,7 +27,7 @@ const TEMPLATES: &[(&str, &str)] = &[
 pub struct UserEffects {
     mailer: Mailer,
     templates: MailTemplates,
-    links: LinkKey,
+    links: MacKey,
     from: Address,
     brand: String,
     public_url: String,
@@ -40,7 +40,7 @@ impl UserEffects {
     /// When a template does not compile.
     pub fn new(
         mailer: Mailer,
-        links: LinkKey,
+        links: MacKey,
         from: Address,
         brand: String,
         public_url: String,
@@ -140,7 +140,7 @@ impl UserEffects {
                 self.send(&name, &email, Locale::DEFAULT, texts, link).await
             }
             Effect::MailNoticeInLanguage { email, notice, language } => {
-                let locale = correspondence::locale(&language);
+                let locale = guest_texts::locale(&language);
                 let (texts, path) = texts::notice(locale, &notice);
                 let (name, link) = (format!("{}.notice", context.id), format!("{}{path}", self.public_url));
                 self.send(&name, &email, locale, texts, link).await
@@ -152,14 +152,14 @@ impl UserEffects {
 /// The locale of an account.
 async fn of(context: &EffectContext, user: UserId) -> Result<Locale, Unavailable> {
     let language = context.read(move |view| view.get(&LANGUAGES, &user)).await?;
-    Ok(correspondence::locale(&language.unwrap_or_default()))
+    Ok(guest_texts::locale(&language.unwrap_or_default()))
 }
 
 /// The locale of the account with an address.
 async fn of_address(context: &EffectContext, email: &str) -> Result<Locale, Unavailable> {
     let address = address_key(email);
     let language = context.read(move |view| view.get(&LANGUAGES, &view.get(&ADDRESSES, &address)?)).await?;
-    Ok(correspondence::locale(&language.unwrap_or_default()))
+    Ok(guest_texts::locale(&language.unwrap_or_default()))
 }
 
 impl Effects<Users> for UserEffects {

@@ -1,7 +1,7 @@
 //! Invariants: pure checks over a view, with one line for each violation.
 
-use contracts::UserId;
 use contracts::users::Roles;
+use domain::UserId;
 use group::View;
 
 use crate::state::{ACCOUNTS, ADDRESSES, PASSKEYS, SECOND_FACTORS, STAFF_ROLES, USER_PASSKEYS, address_key};

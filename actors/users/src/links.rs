@@ -1,8 +1,8 @@
 //! Tags of the links in mails.
 
-use contracts::UserId;
+use domain::UserId;
 use protocol::Timestamp;
-use token::LinkKey;
+use token::MacKey;
 
 /// The tagged parts of a verification link. The link is valid for this email address only.
 pub(crate) fn verification_parts(user: UserId, until: Timestamp, email: &str) -> [String; 4] {
@@ -21,6 +21,6 @@ pub(crate) fn reset_parts(user: UserId, until: Timestamp, epoch: u32) -> [String
 }
 
 /// The tag of the parts of a link.
-pub(crate) fn tag(links: &LinkKey, parts: &[String; 4]) -> String {
+pub(crate) fn tag(links: &MacKey, parts: &[String; 4]) -> String {
     links.tag(&parts.each_ref().map(String::as_str))
 }

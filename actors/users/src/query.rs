@@ -5,7 +5,8 @@ use contracts::users::{
     ListAccountChanges, ListAccounts, PASSKEYS_MAX, PASSWORD_CHARS_MAX, Passkey, Refusal, SecondFactor,
     UserInfo, VerifyPassword,
 };
-use contracts::{ALL_HOTELS, HotelId, HotelRole, UserId, scope};
+use contracts::{ALL_HOTELS, HotelRole, scope};
+use domain::{HotelId, UserId};
 use group::View;
 use protocol::Principal;
 

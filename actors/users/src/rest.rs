@@ -20,9 +20,9 @@ use poem::Request;
 use poem_openapi::param::{Header, Query as Parameter};
 use poem_openapi::{Object, OpenApi, Tags};
 use protocol::Timestamp;
-use rest::attempts::AttemptLimits;
 use serde::Serialize;
 use tokio::sync::Semaphore;
+use visitor::attempts::AttemptLimits;
 
 use crate::password;
 
@@ -321,7 +321,7 @@ impl Api {
         let password_hash = self.hash(password).await?;
         let request = Register { email: email.clone(), name, password_hash };
         let (call, language) = (caller.call(), language.unwrap_or_default());
-        rest::details::register(&self.client, &call, request, language).await.map_err(failed)?;
+        api_types::details::register(&self.client, &call, request, language).await.map_err(failed)?;
         let registration = Registration { email, status: "verification_sent".to_owned() };
         Ok(Created::new("/v1/users/me", 1, registration))
     }
@@ -379,7 +379,7 @@ impl Api {
     #[oai(path = "/users/me", method = "get", operation_id = "getMe")]
     async fn me(
         &self,
-        #[oai(scope = "rest::scope::PROFILE")] caller: SignedIn,
+        #[oai(scope = "api_types::scope::PROFILE")] caller: SignedIn,
     ) -> Result<WithETag<User>, ApiError> {
         let call = caller.call();
         let account = self.account(&call).await?;
@@ -394,7 +394,7 @@ impl Api {
     async fn update(
         &self,
         request: &Request,
-        #[oai(scope = "rest::scope::PROFILE")] caller: SignedIn,
+        #[oai(scope = "api_types::scope::PROFILE")] caller: SignedIn,
         #[oai(name = "If-Match")] if_match: Header<Option<IfMatch>>,
         change: MergePatch<UserUpdate>,
     ) -> Result<WithETag<User>, ApiError> {
@@ -442,7 +442,7 @@ impl Api {
     async fn close(
         &self,
         request: &Request,
-        #[oai(scope = "rest::scope::PROFILE")] caller: SignedIn,
+        #[oai(scope = "api_types::scope::PROFILE")] caller: SignedIn,
         #[oai(name = "If-Match")] if_match: Header<Option<IfMatch>>,
         closure: Json<UserClose>,
     ) -> Result<NoContent, ApiError> {
@@ -460,7 +460,7 @@ impl Api {
     #[oai(path = "/users/me/verification", method = "post", operation_id = "resendVerification")]
     async fn resend(
         &self,
-        #[oai(scope = "rest::scope::PROFILE")] caller: SignedIn,
+        #[oai(scope = "api_types::scope::PROFILE")] caller: SignedIn,
     ) -> Result<NoContent, ApiError> {
         self.client.call(&caller.call(), ResendVerification).await.map_err(failed)?;
         Ok(NoContent)
@@ -472,7 +472,7 @@ impl Api {
     #[oai(path = "/users", method = "get", operation_id = "listUsers")]
     async fn list(
         &self,
-        #[oai(scope = "rest::scope::CLUSTER_READ")] caller: SignedIn,
+        #[oai(scope = "api_types::scope::CLUSTER_READ")] caller: SignedIn,
         /// Only if changed at or after this instant. A page may then have few items, or none, and still have a next page.
         updated_since: Parameter<Option<edge::Instant>>,
         limit: Parameter<Limit>,
@@ -504,12 +504,12 @@ impl Api {
     #[oai(path = "/users/roles", method = "put", operation_id = "setUserRoles")]
     async fn set_roles(
         &self,
-        #[oai(scope = "rest::scope::CLUSTER_MANAGE")] caller: SignedIn,
+        #[oai(scope = "api_types::scope::CLUSTER_MANAGE")] caller: SignedIn,
         grant: Json<UserRolesUpdate>,
     ) -> Result<WithETag<User>, ApiError> {
         let UserRolesUpdate { email, administrator, hotels, role } = grant.0;
         let all_hotels = hotels == [ALL_HOTELS];
-        let parse = |(at, text): (usize, &String)| rest::id_in_body(text, &format!("/hotels/{at}"));
+        let parse = |(at, text): (usize, &String)| api_types::id_in_body(text, &format!("/hotels/{at}"));
         let hotels = match all_hotels {
             true => Vec::new(),
             false => hotels.iter().enumerate().map(parse).collect::<Result<Vec<_>, _>>()?,
@@ -531,7 +531,7 @@ impl Api {
     #[oai(path = "/users/second-factor-reset", method = "post", operation_id = "resetSecondFactor")]
     async fn reset_second_factor(
         &self,
-        #[oai(scope = "rest::scope::CLUSTER_MANAGE")] caller: SignedIn,
+        #[oai(scope = "api_types::scope::CLUSTER_MANAGE")] caller: SignedIn,
         reset: Json<FactorReset>,
     ) -> Result<NoContent, ApiError> {
         let request = ResetSecondFactor { email: reset.0.email };
@@ -616,7 +616,7 @@ mod tests {
     #[tokio::test]
     async fn password_guesses_with_a_token_are_limited() {
         let services = TestServices::new();
-        services.add(crate::Users::new(token::ClusterKey::random().links("users")), NoEffects);
+        services.add(crate::Users::new(token::ClusterKey::random().mac("users")), NoEffects);
         let limits = AttemptLimits::in_memory();
         let api = Api::new(services.client(), Arc::new(services.clone()), Cursors::random(), limits);
         let (email, right) = ("ann@example.org", "correct horse battery");

@@ -1,23 +1,24 @@
 //! The state machine.
 
+use contracts::role_at;
 use contracts::users::{Answer, Command, Query, Refusal, Reply};
-use contracts::{UserId, role_at};
+use domain::UserId;
 use group::{Cost, Service, Turn, View};
 use protocol::{Principal, Timestamp};
 use serde::{Deserialize, Serialize};
-use token::LinkKey;
+use token::MacKey;
 
 use crate::{apply, invariants, query, staff};
 
 /// The service.
 #[derive(Debug, Clone)]
 pub struct Users {
-    pub(crate) links: LinkKey,
+    pub(crate) links: MacKey,
 }
 
 impl Users {
     /// `links` tags the links in mails.
-    pub fn new(links: LinkKey) -> Self {
+    pub fn new(links: MacKey) -> Self {
         Self { links }
     }
 }
@@ -94,7 +95,9 @@ impl Service for Users {
     type Timer = Timer;
     type Note = ();
 
-    const VERSION: u32 = 4;
+    fn version() -> u32 {
+        4
+    }
 
     fn apply(&self, turn: &mut Turn<'_, Self>, command: Command) -> Result<Reply, Refusal> {
         match command {

@@ -3,7 +3,8 @@
 use contracts::users::{
     GetStaffNames, GetStaffRoles, ListStaff, NAMES_MAX, Refusal, Staff, StaffMember, StaffRoles,
 };
-use contracts::{HotelId, HotelTask, UserId, manages_hotel, staff_may};
+use contracts::{HotelTask, manages_hotel, staff_may};
+use domain::{HotelId, UserId};
 use group::View;
 use protocol::Principal;
 

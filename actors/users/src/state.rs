@@ -13,8 +13,9 @@
 //! | roles at hotels | user and hotel | [`HotelRole`] |
 //! | roles of invitations | email address in lower case and hotel | [`HotelRole`] |
 
+use contracts::HotelRole;
 use contracts::users::{Account, Invitation, Passkey, Refusal, Roles};
-use contracts::{HotelId, HotelRole, UserId, text};
+use domain::{HotelId, UserId, text};
 use group::Tree;
 use protocol::{Principal, Timestamp, codec};
 use serde::{Deserialize, Serialize};

@@ -4,7 +4,7 @@ use std::net::{IpAddr, Ipv6Addr};
 
 use poem::Request;
 use protocol::codec;
-use token::LinkKey;
+use token::MacKey;
 
 /// The client's address, as far as it can be trusted. The server adds it to each request's data.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
@@ -33,7 +33,7 @@ impl ClientAddress {
     }
 
     /// The address as keyed hashes. All requests without an address have the same.
-    pub fn hashed(&self, key: &LinkKey) -> HashedAddress {
+    pub fn hashed(&self, key: &MacKey) -> HashedAddress {
         let hash = |text: String| codec::hash128(&[key.tag(&["client-address", &text]).as_bytes()]);
         match self.ip.map(|ip| ip.to_canonical()) {
             None => HashedAddress { address: hash("none".to_owned()), network: None },
@@ -69,7 +69,7 @@ mod tests {
 
     #[test]
     fn an_address_is_hashed_with_a_key_and_an_ipv6_address_by_its_networks() {
-        let key = token::ClusterKey::random().links("client-address");
+        let key = token::ClusterKey::random().mac("client-address");
         let hashed = |ip: &str| ClientAddress { ip: ip.parse().ok(), local: false }.hashed(&key);
         assert_eq!(hashed("192.0.2.7"), hashed("::ffff:192.0.2.7"));
         assert_ne!(hashed("192.0.2.7"), hashed("192.0.2.8"));
@@ -84,7 +84,7 @@ mod tests {
         assert_ne!(one.address, same_48.address);
         assert_eq!(one.network, same_48.network);
         assert_ne!(one.network, other.network);
-        let another = token::ClusterKey::random().links("client-address");
+        let another = token::ClusterKey::random().mac("client-address");
         let ip = "192.0.2.7".parse().ok();
         assert_ne!(ClientAddress { ip, local: false }.hashed(&another), hashed("192.0.2.7"));
     }

@@ -62,7 +62,7 @@ impl RequestLimiter {
 #[derive(Clone)]
 pub struct CardLimits {
     /// The key of the hashes of addresses.
-    pub addresses: token::LinkKey,
+    pub addresses: token::MacKey,
     /// The most attempts of an account or of a guest's session in an hour.
     pub visitor_max: u32,
     /// The most attempts of an address in an hour.

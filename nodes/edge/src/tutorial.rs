@@ -1,7 +1,7 @@
 //! How to write an API: operations that list, read, create and update resources.
 //!
 //! - `caller: edge::Caller` (token optional) or `edge::SignedIn` (401 without) is the **first** argument; name the scope with
-//!   `#[oai(scope = "rest::scope::RESERVATIONS_READ")]`. The group that receives the call checks it, by its contract.
+//!   `#[oai(scope = "api_types::scope::RESERVATIONS_READ")]`. The group that receives the call checks it, by its contract.
 //! - An operation returns `Result<R, edge::ApiError>`, where `R` is [`Json`](crate::Json), [`SerdeJson`](crate::SerdeJson),
 //!   [`WithETag`](crate::WithETag), [`Created`](crate::Created), [`Accepted`](crate::Accepted),
 //!   [`NoContent`](crate::NoContent), [`Pdf`](crate::Pdf) or [`Calendar`](crate::Calendar).
@@ -15,7 +15,7 @@
 //! - All methods of one path are in one `#[OpenApi] impl`.
 //! - A list that is not the same for everybody uses `self.cursors.of(&caller)`.
 //! - A change that existing clients could not work with gets a date in `versions.rs`, and the operation compares
-//!   `caller.api_version()`. An operation that will be removed is marked `deprecated`, and listed in `src/services.rs`.
+//!   `caller.api_version()`. An operation that will be removed is marked `deprecated`, and listed in `src/server/services/mod.rs`.
 //! - Every field of a request has a bound: `#[oai(validator(min_length = 1, max_length = 120))]`.
 //!
 //! ```

@@ -1,10 +1,8 @@
 //! OpenAPI documents.
 
-mod support;
-
+use crate::support::{Api, ask, server};
 use edge::{OpenApiDocuments, lint_document};
 use serde_json::json;
-use support::{Api, ask, server};
 
 #[test]
 fn the_document_of_an_api_has_no_lint_errors() {

@@ -1,12 +1,10 @@
 //! A fast path changes nothing that clients see.
 
-mod support;
-
 use std::sync::Arc;
 use std::sync::atomic::{AtomicUsize, Ordering};
 
+use crate::support::{ask, server};
 use edge::{ApiError, Caller, FastAnswer, FastPath, PlainRequest};
-use support::{ask, server};
 
 /// Answers lists of notes without parameters, or with a title, and counts them.
 struct Notes(Arc<AtomicUsize>);
@@ -73,7 +71,7 @@ async fn responses_have_the_same_headers_as_without_it() {
         assert_eq!(taken.load(Ordering::Relaxed) > before, *is_fast, "{line} {headers:?}");
         // What differs between two responses, or between these two bodies.
         let own = ["x-request-id", "traceresponse", "etag", "content-length", "ratelimit"];
-        let shown = |answer: &support::Answer| {
+        let shown = |answer: &crate::support::Answer| {
             let same = answer.headers.iter().filter(|(name, _)| !own.contains(&name.as_str()));
             same.map(|(name, value)| format!("{name}: {value:?}")).collect::<Vec<_>>()
         };

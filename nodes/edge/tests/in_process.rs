@@ -1,12 +1,10 @@
 //! Calls of operations in the process, by an endpoint that offers them in another protocol.
 
-mod support;
-
+use crate::support::{ask, server};
 use edge::{InProcess, OwnErrorFormat, Problem};
 use poem::http::StatusCode;
 use poem::{Endpoint, IntoResponse, Request, Response};
 use serde_json::{Value, json};
-use support::{ask, server};
 
 /// Reads the note that the query names, and returns what the operation returned.
 struct Reader;

@@ -1,14 +1,12 @@
 //! What HTTP clients rely on, whatever the operation: negotiation, conditions, limits, traces, versions.
 
-mod support;
-
 use std::sync::Arc;
 use std::sync::atomic::{AtomicBool, Ordering};
 
+use crate::support::{ask, server};
 use edge::{ApiError, Deprecation, Json};
 use poem_openapi::{Object, OpenApi, Tags};
 use protocol::Timestamp;
-use support::{ask, server};
 
 const TOKEN: (&str, &str) = ("authorization", "Bearer good");
 const JSON: (&str, &str) = ("content-type", "application/json");

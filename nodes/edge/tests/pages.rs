@@ -1,12 +1,10 @@
 //! Pages and static files.
 
-mod support;
-
+use crate::support::ask;
 use edge::assets::Assets;
 use poem::endpoint::make_sync;
 use poem::http::{StatusCode, header};
 use poem::{Endpoint, IntoResponse, Request, Response, Route};
-use support::ask;
 
 fn assets() -> Assets {
     Assets::new("/assets")

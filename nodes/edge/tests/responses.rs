@@ -1,8 +1,6 @@
 //! Responses of the whole server, without a socket.
 
-mod support;
-
-use support::{Answer, ask, server};
+use crate::support::{Answer, ask, server};
 
 const TOKEN: (&str, &str) = ("authorization", "Bearer good");
 const JSON: (&str, &str) = ("content-type", "application/json");

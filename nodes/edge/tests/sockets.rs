@@ -1,11 +1,9 @@
 //! The server on a socket: shutdown, and refused configurations.
 
-mod support;
-
 use std::net::SocketAddr;
 use std::time::Duration;
 
-use support::server;
+use crate::support::server;
 use tokio::io::{AsyncReadExt, AsyncWriteExt};
 use tokio::net::TcpStream;
 

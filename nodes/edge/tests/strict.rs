@@ -1,9 +1,7 @@
 //! Whatever of a request cannot be read, is repeated or is not known, is refused by name.
 
-mod support;
-
+use crate::support::{ask, server};
 use serde_json::{Value, json};
-use support::{ask, server};
 
 const TOKEN: (&str, &str) = ("authorization", "Bearer good");
 const JSON: (&str, &str) = ("content-type", "application/json");

@@ -4,8 +4,8 @@ use clap::Args;
 use cluster_model::AuditResponse;
 
 use super::format::date_and_time;
-use crate::client::{OperatorAccess, Page, RetryingClient};
 use crate::commands::output;
+use admin_client::{OperatorAccess, Page, RetryingClient};
 
 /// Maximum number of entries in a response.
 const PAGE_MAX: u32 = 100;

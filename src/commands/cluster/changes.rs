@@ -7,8 +7,8 @@ use cluster_model::{MoveResponse, NodeResponse};
 use serde::de::DeserializeOwned;
 use tokio::time::{Instant, timeout_at};
 
-use crate::client::RetryingClient;
-use crate::client::events::EventStream;
+use admin_client::RetryingClient;
+use admin_client::events::EventStream;
 
 /// The stream of the cluster's events.
 pub const EVENTS: &str = "/v1/cluster/events";

@@ -10,10 +10,10 @@ use super::format::count;
 use super::moves::Waiting;
 use super::risk::{self, Force};
 use super::{follow, rebalance};
-use crate::client::{RetryingClient, Target};
 use crate::commands::output;
-use crate::server::cluster_node::{bank_name, cluster_settings};
-use crate::settings::{self, Settings};
+use admin_client::{RetryingClient, Target};
+use server::cluster_node::{bank_name, cluster_settings};
+use server::settings::{self, Settings};
 
 /// The endpoint.
 pub const PATH: &str = "/v1/cluster/configure";

@@ -4,9 +4,9 @@ use clap::Args;
 use cluster_model::ConfirmedClock;
 use serde_json::json;
 
-use crate::client::OperatorAccess;
 use crate::commands::output;
-use crate::server::{clock, data_dir};
+use admin_client::OperatorAccess;
+use server::{clock, data_dir};
 
 /// Confirm that the clock of a machine is right, after it was corrected or the server was off for long.
 ///

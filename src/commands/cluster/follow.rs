@@ -11,7 +11,7 @@ use indicatif::{MultiProgress, ProgressBar, ProgressDrawTarget, ProgressStyle};
 
 use super::changes::{Change, Changes};
 use super::{format, tables};
-use crate::client::{Page, RetryingClient};
+use admin_client::{Page, RetryingClient};
 
 /// In a pipe, the progress of a phase is printed again after this time.
 const REPORT_INTERVAL: Duration = Duration::from_secs(5);

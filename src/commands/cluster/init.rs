@@ -8,12 +8,12 @@ use clap::Args;
 use protocol::Timestamp;
 use token::ClusterKey;
 
-use crate::client;
 use crate::commands::output::{self, administrator};
 use crate::commands::restore::shards_of;
-use crate::server::cluster_node::init::{InitRequest, InitResponse, PATH};
-use crate::server::data_dir::{self, ClusterNodeMetadata};
-use crate::settings;
+use admin_client;
+use server::cluster_node::init::{InitRequest, InitResponse, PATH};
+use server::data_dir::{self, ClusterNodeMetadata};
+use server::settings;
 
 /// A hint about a restored cluster.
 pub const RESTORED_HINT: &str = "mails and payments are paused: release them with `auberge restore --release-effects --running`; \

@@ -23,8 +23,8 @@ use cluster_model::{ClusterResponse, Groups, Nodes};
 use serde::Serialize;
 use serde::de::DeserializeOwned;
 
-use crate::client::OperatorAccess;
 use crate::commands::output;
+use admin_client::OperatorAccess;
 
 /// Commands for a cluster.
 #[derive(Debug, Subcommand)]

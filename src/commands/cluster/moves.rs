@@ -5,8 +5,8 @@ use cluster_model::{MoveCreate, MoveResponse};
 use serde_json::json;
 
 use super::{follow, tables};
-use crate::client::{Page, RetryingClient, Target};
 use crate::commands::output;
+use admin_client::{Page, RetryingClient, Target};
 
 /// Move a replica, or a leadership.
 #[derive(Debug, Args)]

@@ -11,9 +11,9 @@ use super::follow::Emptied;
 use super::moves::{Waiting, segment};
 use super::risk::{self, Force};
 use super::{follow, format, tables};
-use crate::client::RetryingClient;
-use crate::client::Target;
 use crate::commands::output;
+use admin_client::RetryingClient;
+use admin_client::Target;
 
 /// Empty a node.
 #[derive(Debug, Args)]

@@ -6,9 +6,9 @@ use cluster_model::{Rebalance as RebalanceRequest, RebalanceResponse, StepRespon
 use super::format::count;
 use super::moves::Waiting;
 use super::{follow, tables};
-use crate::client::RetryingClient;
-use crate::client::Target;
 use crate::commands::output;
+use admin_client::RetryingClient;
+use admin_client::Target;
 
 /// Distribute groups and leaders evenly over the nodes.
 #[derive(Debug, Args)]

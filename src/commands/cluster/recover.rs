@@ -8,8 +8,8 @@ use cluster_model::{ClusterResponse, GroupResponse, Recovery};
 
 use super::moves::segment;
 use super::outage;
-use crate::client::{self, ApiClient, OperatorAccess, reported};
 use crate::commands::output;
+use admin_client::{self, ApiClient, OperatorAccess, reported};
 
 /// How long the recovery of one group takes at most. It includes waiting for the directory, which may just have been recovered.
 const RECOVERY_MAX: Duration = Duration::from_secs(60);

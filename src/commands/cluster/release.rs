@@ -4,7 +4,7 @@ use clap::Args;
 use cluster_model::{Release as Request, ReleaseAction};
 use serde_json::Value;
 
-use crate::client::Target;
+use admin_client::Target;
 
 /// Retry a message, mail or payment that failed for good, after its cause was removed. `auberge cluster status` shows them.
 #[derive(Debug, Args)]

@@ -14,8 +14,8 @@ use serde_json::{Value, json};
 
 use super::changes::EVENTS;
 use super::{follow, format, tables};
-use crate::client::OperatorAccess;
-use crate::client::events::EventStream;
+use admin_client::OperatorAccess;
+use admin_client::events::EventStream;
 
 /// Interval of attempts to connect.
 const RECONNECT_INTERVAL: Duration = Duration::from_secs(1);

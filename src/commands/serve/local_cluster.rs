@@ -16,16 +16,16 @@ use tokio::process::{Child, ChildStdin, Command};
 use tokio::sync::mpsc;
 
 use super::{Arguments, SANDBOX};
-use crate::client::{self, ApiClient, Target};
 use crate::commands::cluster::init;
 use crate::commands::output::administrator;
 use crate::commands::process::Stop;
-use crate::files::write_private;
-use crate::server::cluster_node::init::{InitRequest, InitResponse};
-use crate::server::local_cluster::{LocalCluster, LocalNode};
-use crate::server::node_processes::{self, Outcome, Requested};
-use crate::server::{bank, data_dir};
-use crate::settings::{Bank, MailTransport, Settings};
+use admin_client::{self, ApiClient, Target};
+use server::cluster_node::init::{InitRequest, InitResponse};
+use server::files::write_private;
+use server::local_cluster::{LocalCluster, LocalNode};
+use server::node_processes::{self, Outcome, Requested};
+use server::settings::{Bank, MailTransport, Settings};
+use server::{bank, data_dir};
 
 /// Maximum time for nodes to listen, or to end.
 const NODES_MAX: Duration = Duration::from_secs(30);

@@ -12,9 +12,9 @@ use clap::Args;
 
 use super::output::administrator;
 use super::process::Stop;
-use crate::server::{Options, Server, demo, edge, mail};
-use crate::services;
-use crate::settings::{self, Settings};
+use server::services;
+use server::settings::{self, Settings};
+use server::{Options, Server, demo, edge, mail};
 
 /// Run all services on this machine. No other program is needed.
 #[derive(Debug, Args)]

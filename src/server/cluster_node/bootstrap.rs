@@ -19,9 +19,9 @@ use protocol::Timestamp;
 use super::follow;
 use super::init::{InitRequest, InitResponse, PATH};
 use super::membership::ClusterNode;
-use crate::server::{demo, first_start, mail, restore, trust};
 use crate::services;
 use crate::settings::Settings;
+use crate::{demo, first_start, mail, restore, trust};
 
 /// Maximum time to wait for the nodes of `wait_for`.
 const WANTED_MAX: Duration = Duration::from_secs(20);

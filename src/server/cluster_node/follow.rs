@@ -11,7 +11,7 @@ use directory::{
     NodeRecord, Reconciler, ReconcilerOptions,
 };
 use group::{Client, Failure};
-use link::{Fingerprint, Seed};
+use mesh::{Fingerprint, Seed};
 use tokio::sync::watch;
 use tokio_util::sync::CancellationToken;
 

@@ -3,12 +3,12 @@
 use std::path::{Path, PathBuf};
 
 use anyhow::{Context, bail};
-use link::certificates::read_certificate;
-use link::{CertificateInfo, Seed, TlsFiles};
+use mesh::certificates::read_certificate;
+use mesh::{CertificateInfo, Seed, TlsFiles};
 use token::ClusterKey;
 
+use crate::data_dir::{self, ClusterNodeMetadata};
 use crate::files::copy_private;
-use crate::server::data_dir::{self, ClusterNodeMetadata};
 use crate::settings::{self, Settings};
 
 pub struct Identity {
@@ -37,7 +37,7 @@ impl Identity {
             return Ok(Self {
                 cluster,
                 name: name.to_owned(),
-                id: stored_id(data)?.unwrap_or_else(link::certificates::new_node_id),
+                id: stored_id(data)?.unwrap_or_else(mesh::certificates::new_node_id),
                 certificate: None,
                 tls: None,
                 settings: node.clone(),
@@ -135,8 +135,8 @@ impl Identity {
     }
 
     /// The options of the node's link.
-    pub fn link(&self, seeds: Vec<Seed>) -> link::Options {
-        link::Options {
+    pub fn link(&self, seeds: Vec<Seed>) -> mesh::Options {
+        mesh::Options {
             cluster: self.cluster.clone(),
             node: self.name.clone(),
             node_id: self.id,
@@ -146,7 +146,7 @@ impl Identity {
             tls: self.tls.clone(),
             insecure: self.tls.is_none(),
             denied: Vec::new(),
-            limits: link::Limits::default(),
+            limits: mesh::Limits::default(),
         }
     }
 
@@ -168,7 +168,7 @@ fn stored_id(data: &Path) -> anyhow::Result<Option<u64>> {
 
 #[cfg(test)]
 mod tests {
-    use link::certificates::CertificateAuthority;
+    use mesh::certificates::CertificateAuthority;
 
     use super::*;
 

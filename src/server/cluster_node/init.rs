@@ -5,7 +5,7 @@ use std::path::PathBuf;
 
 use serde::{Deserialize, Serialize};
 
-use crate::server::trust::AdministratorSignIn;
+use crate::trust::AdministratorSignIn;
 
 /// The path.
 pub const PATH: &str = "/v1/cluster/init";

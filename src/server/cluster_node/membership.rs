@@ -7,14 +7,14 @@ use std::time::Duration;
 use anyhow::{Context, bail};
 use directory::{ChangeNotifier, NodeProfile};
 use group::{Call, Effects, Service};
-use link::Link;
+use mesh::Mesh;
 use protocol::{Contract, Timestamp};
 use replica::{ClusterView, Node, StartMode};
 use tokio::sync::{Mutex, watch};
 
 use super::identity::Identity;
 use super::tasks;
-use crate::server::Server;
+use crate::Server;
 use crate::services::{self, ServiceRegistry};
 use crate::settings::Bank;
 
@@ -23,7 +23,7 @@ pub struct ClusterNode {
     pub server: Server,
     pub identity: Identity,
     /// Its connections to other nodes.
-    pub link: Link,
+    pub link: Mesh,
     /// Notifies when the directory's records have changed on this node.
     pub directory_changes: ChangeNotifier,
     membership: watch::Sender<Membership>,
@@ -45,7 +45,7 @@ pub enum Membership {
 
 impl ClusterNode {
     /// A node whose services are not registered yet.
-    pub fn new(server: Server, identity: Identity, link: Link, directory_changes: ChangeNotifier) -> Self {
+    pub fn new(server: Server, identity: Identity, link: Mesh, directory_changes: ChangeNotifier) -> Self {
         let joined = server.data.metadata().node.is_some_and(|node| node.joined);
         let membership = if joined { Membership::Joined } else { Membership::None };
         let membership = watch::Sender::new(membership);

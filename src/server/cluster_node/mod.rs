@@ -17,7 +17,7 @@ use std::time::{Duration, Instant};
 
 use anyhow::{Context, bail};
 use directory::{ChangeNotifier, Directory};
-use link::{Link, Peer, PeerState, StartError};
+use mesh::{Mesh, Peer, PeerState, StartError};
 use replica::{Node, NodeInfo, NodeOptions};
 use token::Verifier;
 use tokio::task::JoinHandle;
@@ -145,7 +145,7 @@ pub async fn start(options: Options) -> anyhow::Result<Arc<ClusterNode>> {
     });
     let parts = ServerParts { data, log, verifier, node: Arc::clone(&node) };
     let seeds = settings.seeds().into_iter().filter(|seed| seed.name != *name);
-    let seeds = seeds.map(|seed| link::Seed::from((seed.name, seed.address))).collect();
+    let seeds = seeds.map(|seed| mesh::Seed::from((seed.name, seed.address))).collect();
     let options = identity.link(seeds);
     let profile = profile(&identity, &settings);
     let server = Server::assemble(parts, settings, public_url, payment_settings, None)?;
@@ -159,8 +159,8 @@ pub async fn start(options: Options) -> anyhow::Result<Arc<ClusterNode>> {
         let metadata = cluster_node.server.data.metadata();
         cluster_node.register_services(&metadata.shards).await?;
     }
-    // Other nodes may report replicas of this node as retired.
-    node.sync_retired_replicas(STATUS_WAIT_MAX).await;
+    // Other nodes may report replicas of this node as fenced.
+    node.sync_fenced_replicas(STATUS_WAIT_MAX).await;
     // Stored replicas are opened without the directory: all other nodes may be down.
     for error in node.reopen_all().await.context("opening the stored replicas")? {
         tracing::error!(%error, "a stored replica could not be opened; the others serve");
@@ -187,10 +187,10 @@ fn open_log(data: &Path, other_nodes: bool, drop_unsynced: bool) -> anyhow::Resu
 }
 
 /// Starts the link. Waits for its address: a process that was just killed may still hold it.
-async fn listen(options: &link::Options, node: &Arc<Node>) -> Result<Link, StartError> {
+async fn listen(options: &mesh::Options, node: &Arc<Node>) -> Result<Mesh, StartError> {
     let begun = Instant::now();
     loop {
-        match Link::start(options.clone(), node.handler()).await {
+        match Mesh::start(options.clone(), node.handler()).await {
             Err(StartError::Listen { source, .. })
                 if source.kind() == std::io::ErrorKind::AddrInUse && begun.elapsed() < LISTEN_MAX =>
             {

@@ -11,7 +11,7 @@ use group::engine::{Contents, Division};
 use store::{Batch, Disk, Fault, Row, State};
 
 use super::{CACHE_BYTES, read_to_end, store_of};
-use crate::server::archive::Head;
+use crate::archive::Head;
 use crate::services;
 use crate::settings::SHARDS_MAX;
 

@@ -2,7 +2,8 @@
 
 use contracts::reservations::BookingLink;
 use contracts::users::{Grants, MailLink};
-use contracts::{UserId, auth as keys, pdf as papers, scope, ui as pages, users as accounts};
+use contracts::{auth as keys, pdf as papers, scope, ui as pages, users as accounts};
+use domain::UserId;
 use protocol::{Principal, Timestamp};
 
 use crate::effects::Performed;

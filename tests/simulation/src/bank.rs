@@ -4,7 +4,7 @@
 use std::collections::BTreeMap;
 
 use contracts::payments::{FoundRefund, IntentSnapshot, IntentState, RefundReason, RefundStatus};
-use contracts::{Money, PaymentId, RefundId, ReservationId};
+use domain::{Money, PaymentId, RefundId, ReservationId};
 use protocol::Timestamp;
 
 use crate::rng::Rng;

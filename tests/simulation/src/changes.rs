@@ -5,7 +5,7 @@ use contracts::reservations::{
     Admission, AdmissionEnd, AdmissionId, AdmitHold, ChangeStay, CompareCaptured, EndAdmission, GetChange,
     GetChangeOffers, Refusal, Reservation, TimelineEvent, VisitorAddress, WithdrawChange,
 };
-use contracts::{Money, ReservationId, Stay};
+use domain::{Money, ReservationId, Stay};
 use payments::Payments;
 use protocol::{Principal, Timestamp};
 use reservations::Reservations;

@@ -3,12 +3,13 @@
 //!
 //! The effects of payments mirror `payments::PaymentEffects` request by request: change both together.
 
+use contracts::auth as keys;
 use contracts::payments::{
     BankMode, BankReport, BankReported, Command, GetPayment, IntentSnapshot, IntentState, Payment,
     PaymentStatus, RefundStatus,
 };
 use contracts::reservations::{GetManagedHotel, GetReservation};
-use contracts::{PaymentId, RefundId, auth as keys};
+use domain::{PaymentId, RefundId};
 use group::Outgoing;
 use group::engine::Entry;
 use payments::Payments;

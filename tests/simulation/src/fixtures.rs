@@ -1,8 +1,9 @@
 //! Test data: hotels and callers.
 
-use contracts::{
+use contracts::scope;
+use domain::{
     Cancellation, Currency, HotelId, HotelProfile, RatePlanId, RatePlanProfile, RoomTypeId, RoomTypeProfile,
-    Season, TaxRule, scope,
+    Season, TaxRule,
 };
 use protocol::Principal;
 

@@ -8,7 +8,7 @@ use contracts::reservations::{
     BookForGuest, CheckIn, CheckOut, DeskAction, DeskPayment, GetCalendar, GetChangeDue, GetManagedHotel,
     GetOffers, Guest, Nights, NoShow, PaymentState, Refusal, Reservation, Status, TimelineEvent, Undo,
 };
-use contracts::{Date, ReservationId, Stay};
+use domain::{Date, ReservationId, Stay};
 use payments::Payments;
 use protocol::Principal;
 use reservations::Reservations;

@@ -11,7 +11,8 @@ use contracts::reservations::{
     GetOffers, GetPayable, GetReservation, Guest, Hold, ImportHotels, Modify, Nights, Quote, Refusal,
     Reservation, RevokeLinks, SendLink, SetCalendar, Status, VisitorAddress,
 };
-use contracts::{Date, Money, PaymentId, ReservationId, RoomTypeId, Stay, scope};
+use contracts::scope;
+use domain::{Date, Money, PaymentId, ReservationId, RoomTypeId, Stay};
 use payments::Payments;
 use protocol::{Principal, Timestamp};
 use reservations::{Reservations, zone};
@@ -78,7 +79,7 @@ impl World {
         let Some(place) = self.some_place() else { return Ok(()) };
         let (hotel, today) = (hotel_id(place), self.today(place));
         let room_type = RoomTypeId::of_name(hotel, if self.rng.chance(50) { "Double" } else { "Family" });
-        let plan = contracts::RatePlanId::of_name(room_type, "Flexible");
+        let plan = domain::RatePlanId::of_name(room_type, "Flexible");
         let from = today.plus_days(self.rng.between(0, 20) as i32);
         let nights = Nights { from, to: from.plus_days(self.rng.between(0, 5) as i32) };
         let change = match self.rng.below(7) {

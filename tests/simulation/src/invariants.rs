@@ -3,6 +3,7 @@
 
 use std::collections::BTreeMap;
 
+use contracts::auth as keys;
 use contracts::payments::{
     ListReservationPayments, Payment, PaymentStatus, Refund, RefundReason, RefundStatus,
 };
@@ -11,7 +12,7 @@ use contracts::reservations::{
     TimelineEvent,
 };
 use contracts::search::{self as finding, CityName, FindHotels, Sort};
-use contracts::{ReservationId, Stay, UserId, auth as keys};
+use domain::{ReservationId, Stay, UserId};
 use payments::Payments;
 use protocol::Principal;
 use reservations::Reservations;

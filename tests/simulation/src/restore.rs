@@ -149,7 +149,7 @@ fn check(archive: &Archive) -> Result<(), Violation> {
         let violations = match group.split('/').next() {
             Some("payments") => violations(Payments, rows),
             Some("reservations") => {
-                violations(Reservations::new(ClusterKey::random().links("booking-link")), rows)
+                violations(Reservations::new(ClusterKey::random().mac("booking-link")), rows)
             }
             Some("ui") => violations(Ui, rows),
             _ => continue,

@@ -1,7 +1,7 @@
 //! Test clocks: staff creates, advances and deletes them at random.
 
 use contracts::reservations::{AdvanceTestClock, CreateTestClock, DeleteTestClock, GetHotelTime};
-use contracts::{Date, HotelId};
+use domain::{Date, HotelId};
 use protocol::{Principal, Timestamp};
 use reservations::{Reservations, zone};
 

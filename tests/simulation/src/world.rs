@@ -12,7 +12,7 @@ use pdf::Pdf;
 use protocol::{Contract, Principal, ReplyMessage, RequestMessage, Route, Timestamp, Variant, codec};
 use reservations::Reservations;
 use search::Search;
-use token::{ClusterKey, LinkKey};
+use token::{ClusterKey, MacKey};
 use ui::Ui;
 use users::Users;
 
@@ -79,7 +79,7 @@ pub struct World {
     pub epoch: u64,
     pub bank: Bank,
     pub mails: Mails,
-    pub account_links: LinkKey,
+    pub account_links: MacKey,
     pub known: Known,
     pub accounts: Accounts,
     pub repeats: Vec<Repeat>,
@@ -137,7 +137,7 @@ impl World {
     /// If a service cannot be opened.
     pub fn new(seed: u64) -> Result<Self, Violation> {
         let key = ClusterKey::random();
-        let (booking_links, account_links) = (key.links("booking-link"), key.links("account-link"));
+        let (booking_links, account_links) = (key.mac("booking-link"), key.mac("account-link"));
         let desk = |shard| {
             let links = booking_links.clone();
             Group::new(shard, move || Reservations::new(links.clone()))

@@ -1,8 +1,9 @@
 //! Creates an OAuth client.
 
 use contracts::auth::{ClientKind, ClientProfile, CreateClient, GrantType, InvalidField, Refusal, UI_CLIENT};
-use contracts::text::is_blank;
-use contracts::{ALL_HOTELS, HotelId, scope};
+use contracts::{ALL_HOTELS, scope};
+use domain::HotelId;
+use domain::text::is_blank;
 use group::Turn;
 
 use crate::limits::{HOTELS_MAX, NAME_CHARS_MAX, REDIRECTS_MAX};

@@ -1,7 +1,7 @@
 //! Ends sessions at the request of their user: at one device, everywhere, or of an app that had access.
 
-use contracts::UserId;
 use contracts::auth::{EndOwnSessions, OwnSessions, Refusal};
+use domain::UserId;
 use group::Turn;
 
 use super::session;

@@ -1,9 +1,9 @@
 //! Starts and ends sessions.
 
-use contracts::UserId;
 use contracts::auth::{
     BROWSER_CHARS_MAX, InvalidGrant, Refusal, SessionGrant, StartBrowserSession, StartSession, UI_CLIENT,
 };
+use domain::UserId;
 use group::Turn;
 use protocol::Slot;
 

@@ -1,8 +1,8 @@
 //! The sessions of a user, for the user.
 
-use contracts::UserId;
 use contracts::auth::{BrowserSession, GetBrowserSession, ListOwnSessions, OwnSession, Refusal, UI_CLIENT};
 use contracts::users::Grants;
+use domain::UserId;
 use group::View;
 use protocol::Principal;
 use token::PublicKeys;

@@ -2,9 +2,9 @@
 
 use std::sync::Arc;
 
-use contracts::UserId;
 use contracts::auth::{AuthorizedApp, BrowserSession, GetBrowserSession, ListOwnSessions};
 use contracts::users::{GetOwnAccount, Grants};
+use domain::UserId;
 use group::{Call, Failure, Unavailable};
 use poem::Request;
 use protocol::Timestamp;
@@ -31,7 +31,7 @@ impl Context {
         call: &Call,
     ) -> Result<Option<BrowserUser>, Unavailable> {
         let now = Timestamp::wall_clock();
-        let Some(session) = rest::browser_session::session_of(request, &self.sessions, now) else {
+        let Some(session) = visitor::browser_session::session_of(request, &self.sessions, now) else {
             return Ok(None);
         };
         let found = available(self.client.call(call, GetBrowserSession { session }).await)?;

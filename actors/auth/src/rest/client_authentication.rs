@@ -8,7 +8,7 @@ use poem::http::header;
 use poem::{Request, RequestBody};
 use poem_openapi::registry::{MetaSecurityScheme, Registry};
 use poem_openapi::{ApiExtractor, ApiExtractorType, ExtractParamOptions};
-use rest::attempts::AttemptRefused;
+use visitor::attempts::AttemptRefused;
 
 use super::error::OAuthError;
 use super::{Context, registration};

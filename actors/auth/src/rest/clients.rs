@@ -176,7 +176,7 @@ impl Clients {
     #[oai(path = "/clients", method = "post", operation_id = "createClient")]
     async fn create(
         &self,
-        #[oai(scope = "rest::scope::CLUSTER_MANAGE")] caller: edge::SignedIn,
+        #[oai(scope = "api_types::scope::CLUSTER_MANAGE")] caller: edge::SignedIn,
         body: Json<NewClientBody>,
     ) -> Result<NoStore<MadeClient>, ApiError> {
         let body = body.0;
@@ -211,7 +211,7 @@ impl Clients {
     #[oai(path = "/clients", method = "get", operation_id = "listClients")]
     async fn list(
         &self,
-        #[oai(scope = "rest::scope::CLUSTER_READ")] caller: edge::SignedIn,
+        #[oai(scope = "api_types::scope::CLUSTER_READ")] caller: edge::SignedIn,
         /// Only if created or revoked at or after this instant
         updated_since: param::Query<Option<Instant>>,
         limit: param::Query<Limit>,
@@ -242,7 +242,7 @@ impl Clients {
     #[oai(path = "/clients/:client_id", method = "get", operation_id = "getClient")]
     async fn get(
         &self,
-        #[oai(scope = "rest::scope::CLUSTER_READ")] caller: edge::SignedIn,
+        #[oai(scope = "api_types::scope::CLUSTER_READ")] caller: edge::SignedIn,
         /// The client's id
         client_id: param::Path<String>,
     ) -> Result<WithETag<ClientBody>, ApiError> {
@@ -257,7 +257,7 @@ impl Clients {
     #[oai(path = "/clients/:client_id", method = "patch", operation_id = "updateClient")]
     async fn update(
         &self,
-        #[oai(scope = "rest::scope::CLUSTER_MANAGE")] caller: edge::SignedIn,
+        #[oai(scope = "api_types::scope::CLUSTER_MANAGE")] caller: edge::SignedIn,
         #[oai(name = "If-Match")] if_match: param::Header<Option<IfMatch>>,
         /// The client's id
         client_id: param::Path<String>,
@@ -285,7 +285,7 @@ impl Clients {
     #[oai(path = "/clients/:client_id/secret", method = "post", operation_id = "rotateClientSecret")]
     async fn rotate(
         &self,
-        #[oai(scope = "rest::scope::CLUSTER_MANAGE")] caller: edge::SignedIn,
+        #[oai(scope = "api_types::scope::CLUSTER_MANAGE")] caller: edge::SignedIn,
         /// The client's id
         client_id: param::Path<String>,
         body: OptionalJson<SecretRotation>,
@@ -308,7 +308,7 @@ impl Clients {
     #[oai(path = "/clients/:client_id", method = "delete", operation_id = "revokeClient")]
     async fn revoke(
         &self,
-        #[oai(scope = "rest::scope::CLUSTER_MANAGE")] caller: edge::SignedIn,
+        #[oai(scope = "api_types::scope::CLUSTER_MANAGE")] caller: edge::SignedIn,
         /// The client's id
         client_id: param::Path<String>,
     ) -> Result<NoContent, ApiError> {

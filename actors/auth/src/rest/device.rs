@@ -8,7 +8,7 @@ use group::{Call, Failure};
 use poem::Request;
 use poem::http::StatusCode;
 use poem_openapi::{Object, OpenApi};
-use rest::attempts::AttemptRefused;
+use visitor::attempts::AttemptRefused;
 
 use super::pages::{FormData, Page};
 use super::redirect::BrowserResponse;

@@ -9,8 +9,8 @@ use poem_openapi::registry::{
 };
 use poem_openapi::types::Type;
 use poem_openapi::{ApiResponse, Object};
-use rest::attempts::AttemptRefused;
 use serde::Serialize;
+use visitor::attempts::AttemptRefused;
 
 /// An OAuth error response.
 #[derive(Debug, Clone, PartialEq, Eq, Object, Serialize)]

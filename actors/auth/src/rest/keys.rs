@@ -79,7 +79,7 @@ impl Keys {
     #[oai(path = "/keys", method = "get", operation_id = "listSigningKeys")]
     async fn list(
         &self,
-        #[oai(scope = "rest::scope::CLUSTER_READ")] caller: SignedIn,
+        #[oai(scope = "api_types::scope::CLUSTER_READ")] caller: SignedIn,
     ) -> Result<Json<SigningKeys>, ApiError> {
         // The list of public keys needs no token, so the scope is checked with a list that needs it.
         let authorized = contracts::auth::ListClients { after: None, limit: 1 };
@@ -98,7 +98,7 @@ impl Keys {
     #[oai(path = "/keys", method = "post", operation_id = "rotateSigningKeys")]
     async fn rotate(
         &self,
-        #[oai(scope = "rest::scope::CLUSTER_MANAGE")] caller: SignedIn,
+        #[oai(scope = "api_types::scope::CLUSTER_MANAGE")] caller: SignedIn,
     ) -> Result<Json<SigningKeys>, ApiError> {
         let call = caller.call();
         self.client.call(&call, RotateKeys).await.map_err(|failure| edge::api_error(failure, problem))?;
@@ -125,7 +125,7 @@ impl Keys {
     #[oai(path = "/keys/:key_id", method = "delete", operation_id = "withdrawSigningKey")]
     async fn withdraw(
         &self,
-        #[oai(scope = "rest::scope::CLUSTER_MANAGE")] caller: SignedIn,
+        #[oai(scope = "api_types::scope::CLUSTER_MANAGE")] caller: SignedIn,
         /// The key's id
         key_id: param::Path<String>,
     ) -> Result<NoContent, ApiError> {

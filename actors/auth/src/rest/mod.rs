@@ -23,14 +23,14 @@ mod user_info;
 
 use std::sync::Arc;
 
-use ::token::{ClusterKey, LinkKey, Seal};
+use ::token::{ClusterKey, MacKey, Seal};
 use contracts::auth::{Refusal, access_token_id};
 use edge::Cursors;
 use edge::csrf::Csrf;
 use group::{Call, Client, Credentials, Failure};
 use poem_openapi::{OpenApi, Tags};
-use rest::attempts::AttemptLimits;
-use rest::sign_in::SignIns;
+use visitor::attempts::AttemptLimits;
+use visitor::sign_in::SignIns;
 
 pub use clients::PROBLEMS;
 
@@ -60,7 +60,7 @@ pub(crate) struct Context {
     /// Seals authorization requests into the form of the consent page.
     requests: Seal,
     /// Tags user codes, which are too short to be hashed without a key.
-    user_codes: LinkKey,
+    user_codes: MacKey,
     attempts: AttemptLimits,
     sign_ins: SignIns,
     pages: pages::Pages,
@@ -97,7 +97,7 @@ pub fn api(dependencies: Dependencies) -> impl OpenApi + use<> {
         sessions,
         csrf: Csrf::new(cluster.derive_bytes("auth forms").as_slice()),
         requests: cluster.seal("authorization request"),
-        user_codes: cluster.links("device user code"),
+        user_codes: cluster.mac("device user code"),
         attempts,
         sign_ins,
         pages: pages::Pages::new(),

@@ -54,7 +54,7 @@ impl Pages {
             |name: header::HeaderName| request.headers().get(name).and_then(|value| value.to_str().ok());
         let asked_for = asked_for(&Parameters::of_query(request));
         let (cookies, accepted) = (text(header::COOKIE), text(header::ACCEPT_LANGUAGE));
-        let locale = rest::visitor_language::locale(asked_for, cookies, accepted);
+        let locale = visitor::language_choice::locale(asked_for, cookies, accepted);
         LocalPages { renderer: &self.0[locale.language as usize], locale, asked_for }
     }
 }

@@ -5,7 +5,7 @@ use edge::{ClientAddress, Parameters};
 use group::Call;
 use poem::Request;
 use poem::http::header;
-use rest::sign_in::{PasswordStep, SignInError, SignedIn};
+use visitor::sign_in::{PasswordStep, SignInError, SignedIn};
 
 use super::Context;
 use super::pages::LocalPages;

@@ -36,7 +36,7 @@ impl UserInfoEndpoint {
     #[oai(path = "/userinfo", method = "get", operation_id = "getUserInfo")]
     async fn get(
         &self,
-        #[oai(scope = "rest::scope::OPENID")] caller: SignedIn,
+        #[oai(scope = "api_types::scope::OPENID")] caller: SignedIn,
     ) -> Result<NoStore<UserInfoBody>, ApiError> {
         self.read(&caller).await
     }
@@ -47,7 +47,7 @@ impl UserInfoEndpoint {
     #[oai(path = "/userinfo", method = "post", operation_id = "postUserInfo")]
     async fn post(
         &self,
-        #[oai(scope = "rest::scope::OPENID")] caller: SignedIn,
+        #[oai(scope = "api_types::scope::OPENID")] caller: SignedIn,
     ) -> Result<NoStore<UserInfoBody>, ApiError> {
         self.read(&caller).await
     }

@@ -5,7 +5,7 @@ use std::collections::BTreeSet;
 use contracts::events::{
     Delivered, DeliveredEvent, Delivery, DeliveryStatus, DisabledBy, EndpointStatus, Progress,
 };
-use contracts::{EndpointId, EventId};
+use domain::{EndpointId, EventId};
 
 use super::{T, endpoint, round};
 use crate::Effect;

@@ -5,7 +5,7 @@ use contracts::events::{
     RotateSecret, UpdateEndpoint, Viewer,
 };
 use contracts::users::check_email;
-use contracts::{EndpointId, EventId};
+use domain::{EndpointId, EventId};
 use protocol::{Principal, Slot};
 
 use super::{T, find_own, remove_old, round};

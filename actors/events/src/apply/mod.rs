@@ -11,8 +11,8 @@ mod round;
 pub(crate) use remove_old::{remove_deleted, remove_old};
 pub(crate) use round::retry;
 
-use contracts::EndpointId;
 use contracts::events::{Command, Refusal, Reply};
+use domain::EndpointId;
 use group::Turn;
 
 use crate::Events;

@@ -2,8 +2,8 @@
 
 use std::collections::BTreeMap;
 
-use contracts::EndpointId;
 use contracts::events::{Change, EndpointStatus, Event, Publish, audiences};
+use domain::EndpointId;
 
 use super::{T, round};
 use crate::Timer;

@@ -4,7 +4,7 @@ use contracts::events::{
     Change, Delivery, DeliveryStatus, EndpointStatus, Event, EventObject, EventType, Redeliver, Refusal,
     SendTest,
 };
-use contracts::{EndpointId, EventId};
+use domain::{EndpointId, EventId};
 
 use super::delivered::{first_pending, schedule_first};
 use super::{T, find_own, round};

@@ -2,7 +2,7 @@
 
 use std::collections::BTreeSet;
 
-use contracts::{EndpointId, EventId};
+use domain::{EndpointId, EventId};
 
 use super::T;
 use super::delivered::schedule_first;

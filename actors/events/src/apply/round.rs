@@ -1,7 +1,7 @@
 //! When a round of deliveries to an endpoint begins: one at a time, and only if there is something to deliver.
 
 use contracts::events::{EndpointStatus, Progress};
-use contracts::{EndpointId, EventId};
+use domain::{EndpointId, EventId};
 
 use super::T;
 use crate::state::{DUE, ENDPOINTS, FEED, READERS, Reader, ReaderState};

@@ -4,7 +4,7 @@ use contracts::events::{
     self, CreateEndpoint, DeleteEndpoint, Endpoint, EndpointChange, GetEndpoint, ListDeliveries,
     ListEndpoints, RotateSecret, SendTest, UpdateEndpoint,
 };
-use contracts::{EndpointId, EventId};
+use domain::{EndpointId, EventId};
 use edge::{
     Accepted, ApiError, Created, Cursor, IdempotencyKey, IfMatch, Json, Limit, MergePatch, NoContent,
     NoStore, Page, SignedIn, WithETag,
@@ -40,7 +40,7 @@ impl Api {
     #[oai(path = "/webhook-endpoints", method = "post", operation_id = "createWebhookEndpoint")]
     async fn create(
         &self,
-        #[oai(scope = "rest::scope::RESERVATIONS_READ")] caller: SignedIn,
+        #[oai(scope = "api_types::scope::RESERVATIONS_READ")] caller: SignedIn,
         #[oai(name = "Idempotency-Key")] key: Header<Option<IdempotencyKey>>,
         endpoint: Json<WebhookEndpointCreate>,
     ) -> Result<Created<WebhookEndpoint>, ApiError> {
@@ -51,7 +51,7 @@ impl Api {
             description: new.description,
             filter: events::Filter {
                 types: types(new.event_types.unwrap_or_default())?,
-                hotel: new.hotel_id.map(|id| rest::id_in_body(&id, "/hotel_id")).transpose()?,
+                hotel: new.hotel_id.map(|id| api_types::id_in_body(&id, "/hotel_id")).transpose()?,
             },
         };
         let call = caller.call_with(key.0.as_ref(), "createWebhookEndpoint", "me");
@@ -66,7 +66,7 @@ impl Api {
     #[oai(path = "/webhook-endpoints", method = "get", operation_id = "listWebhookEndpoints")]
     async fn list(
         &self,
-        #[oai(scope = "rest::scope::RESERVATIONS_READ")] caller: SignedIn,
+        #[oai(scope = "api_types::scope::RESERVATIONS_READ")] caller: SignedIn,
         limit: Query<Limit>,
         cursor: Query<Option<Cursor>>,
     ) -> Result<Json<Page<WebhookEndpoint>>, ApiError> {
@@ -84,12 +84,12 @@ impl Api {
     #[oai(path = "/webhook-endpoints/:endpoint_id", method = "get", operation_id = "getWebhookEndpoint")]
     async fn get(
         &self,
-        #[oai(scope = "rest::scope::RESERVATIONS_READ")] caller: SignedIn,
+        #[oai(scope = "api_types::scope::RESERVATIONS_READ")] caller: SignedIn,
         /// The endpoint's id
         #[oai(validator(max_length = 64))]
         endpoint_id: Path<String>,
     ) -> Result<WithETag<WebhookEndpoint>, ApiError> {
-        let endpoint = rest::id_in_path(&endpoint_id.0)?;
+        let endpoint = api_types::id_in_path(&endpoint_id.0)?;
         let found = self.shared.call(&caller.call(), GetEndpoint { endpoint }).await?;
         Ok(WithETag::new(found.version.into(), (*found).into()))
     }
@@ -100,17 +100,18 @@ impl Api {
     #[oai(path = "/webhook-endpoints/:endpoint_id", method = "patch", operation_id = "updateWebhookEndpoint")]
     async fn update(
         &self,
-        #[oai(scope = "rest::scope::RESERVATIONS_READ")] caller: SignedIn,
+        #[oai(scope = "api_types::scope::RESERVATIONS_READ")] caller: SignedIn,
         #[oai(name = "If-Match")] if_match: Header<Option<IfMatch>>,
         /// The endpoint's id
         #[oai(validator(max_length = 64))]
         endpoint_id: Path<String>,
         change: MergePatch<WebhookEndpointUpdate>,
     ) -> Result<WithETag<WebhookEndpoint>, ApiError> {
-        let (endpoint, expect) = (rest::id_in_path(&endpoint_id.0)?, expected_version(if_match.0.as_ref())?);
+        let (endpoint, expect) =
+            (api_types::id_in_path(&endpoint_id.0)?, expected_version(if_match.0.as_ref())?);
         let new = change.0;
         let hotel =
-            nullable(new.hotel_id).map(|id| id.map(|id| rest::id_in_body(&id, "/hotel_id")).transpose());
+            nullable(new.hotel_id).map(|id| id.map(|id| api_types::id_in_body(&id, "/hotel_id")).transpose());
         let change = EndpointChange {
             url: new.url.map(|url| self.checked(url)).transpose()?,
             email: new.email,
@@ -133,13 +134,14 @@ impl Api {
     )]
     async fn delete(
         &self,
-        #[oai(scope = "rest::scope::RESERVATIONS_READ")] caller: SignedIn,
+        #[oai(scope = "api_types::scope::RESERVATIONS_READ")] caller: SignedIn,
         #[oai(name = "If-Match")] if_match: Header<Option<IfMatch>>,
         /// The endpoint's id
         #[oai(validator(max_length = 64))]
         endpoint_id: Path<String>,
     ) -> Result<NoContent, ApiError> {
-        let (endpoint, expect) = (rest::id_in_path(&endpoint_id.0)?, expected_version(if_match.0.as_ref())?);
+        let (endpoint, expect) =
+            (api_types::id_in_path(&endpoint_id.0)?, expected_version(if_match.0.as_ref())?);
         self.shared.call(&caller.call(), DeleteEndpoint { endpoint, expect }).await?;
         Ok(NoContent)
     }
@@ -155,13 +157,13 @@ impl Api {
     )]
     async fn rotate_secret(
         &self,
-        #[oai(scope = "rest::scope::RESERVATIONS_READ")] caller: SignedIn,
+        #[oai(scope = "api_types::scope::RESERVATIONS_READ")] caller: SignedIn,
         #[oai(name = "Idempotency-Key")] key: Header<Option<IdempotencyKey>>,
         /// The endpoint's id
         #[oai(validator(max_length = 64))]
         endpoint_id: Path<String>,
     ) -> Result<NoStore<WebhookEndpoint>, ApiError> {
-        let endpoint = rest::id_in_path(&endpoint_id.0)?;
+        let endpoint = api_types::id_in_path(&endpoint_id.0)?;
         let call = caller.call_with(key.0.as_ref(), "rotateWebhookEndpointSecret", &endpoint_id.0);
         let rotated = self.shared.call(&call, RotateSecret { endpoint }).await?;
         Ok(NoStore(self.with_secret(*rotated)))
@@ -178,13 +180,13 @@ impl Api {
     )]
     async fn test(
         &self,
-        #[oai(scope = "rest::scope::RESERVATIONS_READ")] caller: SignedIn,
+        #[oai(scope = "api_types::scope::RESERVATIONS_READ")] caller: SignedIn,
         #[oai(name = "Idempotency-Key")] key: Header<Option<IdempotencyKey>>,
         /// The endpoint's id
         #[oai(validator(max_length = 64))]
         endpoint_id: Path<String>,
     ) -> Result<Accepted<WebhookDelivery>, ApiError> {
-        let endpoint: EndpointId = rest::id_in_path(&endpoint_id.0)?;
+        let endpoint: EndpointId = api_types::id_in_path(&endpoint_id.0)?;
         let call = caller.call_with(key.0.as_ref(), "testWebhookEndpoint", &endpoint_id.0);
         let delivery = self.shared.call(&call, SendTest { endpoint }).await?;
         Ok(accepted(endpoint, delivery))
@@ -200,7 +202,7 @@ impl Api {
     )]
     async fn deliveries(
         &self,
-        #[oai(scope = "rest::scope::RESERVATIONS_READ")] caller: SignedIn,
+        #[oai(scope = "api_types::scope::RESERVATIONS_READ")] caller: SignedIn,
         /// The endpoint's id
         #[oai(validator(max_length = 64))]
         endpoint_id: Path<String>,
@@ -209,7 +211,7 @@ impl Api {
         limit: Query<Limit>,
         cursor: Query<Option<Cursor>>,
     ) -> Result<Json<Page<WebhookDelivery>>, ApiError> {
-        let endpoint = rest::id_in_path(&endpoint_id.0)?;
+        let endpoint = api_types::id_in_path(&endpoint_id.0)?;
         let status = status.0.map(events::DeliveryStatus::from);
         let list = ("listWebhookDeliveries", endpoint, status);
         let before: Option<EventId> = self.shared.cursors.decode(&list, cursor.0)?;
@@ -230,7 +232,7 @@ impl Api {
     )]
     async fn replay(
         &self,
-        #[oai(scope = "rest::scope::RESERVATIONS_READ")] caller: SignedIn,
+        #[oai(scope = "api_types::scope::RESERVATIONS_READ")] caller: SignedIn,
         #[oai(name = "Idempotency-Key")] key: Header<Option<IdempotencyKey>>,
         /// The endpoint's id
         #[oai(validator(max_length = 64))]
@@ -239,7 +241,7 @@ impl Api {
         #[oai(validator(max_length = 64))]
         event_id: Path<String>,
     ) -> Result<Accepted<WebhookDelivery>, ApiError> {
-        let (endpoint, event) = (rest::id_in_path(&endpoint_id.0)?, rest::id_in_path(&event_id.0)?);
+        let (endpoint, event) = (api_types::id_in_path(&endpoint_id.0)?, api_types::id_in_path(&event_id.0)?);
         let call = caller.call_with(key.0.as_ref(), "replayWebhookDelivery", &endpoint_id.0);
         let delivery = self.shared.call(&call, events::Redeliver { endpoint, event }).await?;
         Ok(accepted(endpoint, delivery))

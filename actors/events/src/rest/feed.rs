@@ -3,8 +3,8 @@
 use std::collections::BTreeSet;
 use std::sync::Arc;
 
-use contracts::EventId;
 use contracts::events::{EventType, Filter, ListEvents};
+use domain::EventId;
 use edge::{ApiError, Cursor, Limit, ShutdownSignal, SignedIn};
 use futures::stream::{BoxStream, StreamExt};
 use poem::http::header;
@@ -69,7 +69,7 @@ impl Api {
     #[allow(clippy::too_many_arguments)] // One argument for each parameter.
     async fn list(
         &self,
-        #[oai(scope = "rest::scope::RESERVATIONS_READ")] caller: SignedIn,
+        #[oai(scope = "api_types::scope::RESERVATIONS_READ")] caller: SignedIn,
         /// Only events of these types, separated by commas, such as `reservation.confirmed,reservation.cancelled`
         #[oai(validator(max_length = 600))]
         types: Query<Option<String>>,
@@ -88,12 +88,12 @@ impl Api {
     ) -> Result<Feed, ApiError> {
         let filter = Filter {
             types: parse_types(types.0.as_deref(), "/types")?,
-            hotel: hotel_id.0.as_deref().map(|id| rest::id_in_body(id, "/hotel_id")).transpose()?,
+            hotel: hotel_id.0.as_deref().map(|id| api_types::id_in_body(id, "/hotel_id")).transpose()?,
         };
-        let after = after.0.as_deref().map(|id| rest::id_in_body(id, "/after")).transpose()?;
+        let after = after.0.as_deref().map(|id| api_types::id_in_body(id, "/after")).transpose()?;
         if accepts_stream(request) {
             let last = last_event_id.0.as_deref().filter(|id| !id.is_empty());
-            let last = last.map(|id| rest::id_in_body(id, "/Last-Event-Id")).transpose()?;
+            let last = last.map(|id| api_types::id_in_body(id, "/Last-Event-Id")).transpose()?;
             let place =
                 Arc::clone(&self.places).try_acquire_owned().map_err(|_| ApiError::unavailable(10))?;
             let subscription = Subscription::open(

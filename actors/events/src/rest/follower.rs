@@ -3,8 +3,8 @@
 use std::sync::{Arc, Mutex, PoisonError};
 use std::time::Duration;
 
-use contracts::EventId;
 use contracts::events::{Change, Event, FollowFeed, OpenFeed};
+use domain::EventId;
 use group::{Call, Client, Credentials};
 use tokio::sync::broadcast;
 

@@ -4,8 +4,8 @@
 use std::sync::Arc;
 use std::time::Duration;
 
-use contracts::EventId;
 use contracts::events::{Event, Filter, ListEvents, OpenFeed, OpenedFeed, Viewer};
+use domain::EventId;
 use edge::{ApiError, Caller, ShutdownSignal};
 use futures::stream::{self, BoxStream, StreamExt};
 use group::{Call, Failure};

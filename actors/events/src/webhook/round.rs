@@ -3,7 +3,7 @@
 use std::collections::BTreeMap;
 
 use contracts::events::{DeliveredEvent, Endpoint, EndpointStatus, Event, Progress};
-use contracts::{EndpointId, EventId};
+use domain::{EndpointId, EventId};
 use group::View;
 
 use crate::query::wants;

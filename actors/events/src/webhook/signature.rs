@@ -3,20 +3,20 @@
 //!
 //! Source: <https://docs.stripe.com/webhooks/signature>.
 
-use contracts::EndpointId;
 use contracts::events::Endpoint;
+use domain::EndpointId;
 use hmac::{Hmac, Mac};
 use protocol::Timestamp;
 use sha2::Sha256;
-use token::LinkKey;
+use token::MacKey;
 
 /// Derives the secrets of endpoints, so that none is stored. Cheap to clone.
 #[derive(Debug, Clone)]
-pub struct Keys(LinkKey);
+pub struct Keys(MacKey);
 
 impl Keys {
-    /// Takes `cluster_key.links("webhook-secret")`.
-    pub fn new(key: LinkKey) -> Self {
+    /// Takes `cluster_key.mac("webhook-secret")`.
+    pub fn new(key: MacKey) -> Self {
         Self(key)
     }
 

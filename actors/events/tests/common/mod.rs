@@ -1,16 +1,14 @@
 //! Callers and changes for the tests.
 
-#![allow(dead_code, reason = "each test uses a part")]
-
 use contracts::events::{
     AvailabilityChange, Change, EventObject, EventType, Filter, ListEvents, PaymentChange, Publish,
     ReservationChange,
 };
 use contracts::payments::PaymentStatus;
 use contracts::reservations::Status;
-use contracts::{
+use contracts::scope;
+use domain::{
     Currency, Date, EventId, HotelId, Money, PaymentId, RatePlanId, ReservationId, RoomTypeId, Stay, UserId,
-    scope,
 };
 use events::Events;
 use group::testing::Bench;

@@ -1,7 +1,7 @@
 //! Payments that a hotel takes itself. The bank has no part in them, also not in their refunds.
 
 use contracts::payments::{RecordPayment, RefundReason, RefundStatus, Refusal};
-use contracts::{Money, PaymentId, RefundId};
+use domain::{Money, PaymentId, RefundId};
 
 use super::{T, credit_note, refund, save, start};
 use crate::access;

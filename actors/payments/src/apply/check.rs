@@ -1,7 +1,7 @@
 //! Retrieving the intent of a payment from the bank: by a timer, after a bank event, or when the guest returns.
 
-use contracts::PaymentId;
 use contracts::payments::{GuestReturned, Refusal};
+use domain::PaymentId;
 
 use super::{T, save};
 use crate::limits;

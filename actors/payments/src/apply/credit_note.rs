@@ -2,8 +2,8 @@
 //! another one, which reverses the first. So the credit notes of a payment always add up to what was refunded, receipts are never
 //! changed, and no number is withdrawn.
 
-use contracts::RefundId;
 use contracts::payments::RefundStatus;
+use domain::RefundId;
 
 use super::T;
 use crate::state::{CREDIT_NOTES, CreditNoteRow, LAST_CREDIT_NOTE, Record};

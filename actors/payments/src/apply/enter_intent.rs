@@ -1,8 +1,8 @@
 //! The bank has an intent that this service lacks, because its group lost entries: the payment is entered again.
 
-use contracts::PaymentId;
 use contracts::payments::{EnterIntent, Failure, FindingKind, FindingOutcome, IntentState};
 use contracts::reservations::PaymentFailed;
+use domain::PaymentId;
 
 use super::{T, check, finding, intent_reported, save};
 use crate::Effect;

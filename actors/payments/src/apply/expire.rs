@@ -1,7 +1,7 @@
 //! The time limit of a payment: a payment that cannot succeed any more fails; otherwise its intent is cancelled at the bank
 //! first.
 
-use contracts::PaymentId;
+use domain::PaymentId;
 
 use super::{T, fail};
 use crate::Effect;

@@ -1,12 +1,12 @@
 //! Differences between the bank, this service and reservations. Most are mended by sending reservations the current state of the
 //! payment; the others wait for staff.
 
-use contracts::PaymentId;
 use contracts::payments::{
     Finding, FindingKind, FindingOutcome, PaymentDiffers, PaymentMissing, PaymentReconciled, Refusal,
     ResolveFinding,
 };
 use contracts::reservations::ReconcilePayment;
+use domain::PaymentId;
 
 use super::T;
 use super::refund::check_note;

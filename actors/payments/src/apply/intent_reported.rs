@@ -1,8 +1,8 @@
 //! The effects of this service reported the state of an intent.
 
-use contracts::Money;
 use contracts::payments::{BankMode, IntentSnapshot, IntentState};
 use contracts::reservations::PaymentAccepted;
+use domain::Money;
 
 use super::{T, check, fail, mismatch, save, succeed};
 use crate::Effect;

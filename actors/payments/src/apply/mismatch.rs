@@ -3,7 +3,7 @@
 
 use contracts::payments::{Failure, IntentSnapshot, RefundReason};
 use contracts::reservations::PaymentFailed;
-use contracts::{Currency, Money, RefundId};
+use domain::{Currency, Money, RefundId};
 
 use super::{T, refund};
 use crate::state::{CURRENT, Record, Stage, TimelineEvent};

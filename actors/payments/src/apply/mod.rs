@@ -22,10 +22,10 @@ mod set_vat_id;
 mod start;
 mod succeed;
 
-use contracts::PaymentId;
 use contracts::payments::{
     BankReport, BankReported, Command, RefundDifference, RefundPayment, RefundReason, Refusal, Reply,
 };
+use domain::PaymentId;
 use group::Turn;
 use protocol::codec;
 
@@ -120,7 +120,7 @@ fn mail_key(payment: PaymentId) -> u128 {
 }
 
 /// The ordering key of a refund: refunds do not wait for each other.
-fn refund_key(refund: contracts::RefundId) -> u128 {
+fn refund_key(refund: domain::RefundId) -> u128 {
     refund.0
 }
 

@@ -1,8 +1,8 @@
 //! Reports changes of payments and refunds to the feed of events.
 
-use contracts::ReservationId;
 use contracts::events::{Change, EventObject, EventType, PaymentChange, Publish, RefundChange};
 use contracts::payments::{PaymentStatus, RefundStatus};
+use domain::ReservationId;
 
 use super::T;
 use crate::state::{PAYMENTS, Record, RefundRow};
@@ -82,7 +82,7 @@ fn of_refund(
     let refund = RefundChange {
         id: refund.id,
         status: refund.status,
-        amount: contracts::Money::new(refund.amount, record.currency()?),
+        amount: domain::Money::new(refund.amount, record.currency()?),
         payment: record.id,
         reservation,
         hotel: record.hotel(),

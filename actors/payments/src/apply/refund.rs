@@ -5,8 +5,8 @@ use contracts::payments::{
     SettleRefund,
 };
 use contracts::reservations::RefundChanged;
-use contracts::text::is_blank;
-use contracts::{Money, PaymentId, RefundId};
+use domain::text::is_blank;
+use domain::{Money, PaymentId, RefundId};
 
 use super::{T, at_hotel, credit_note, refund_key, save, within_bounds};
 use crate::state::{PAYMENTS, Record, RefundRow, Stage, TimelineEvent};

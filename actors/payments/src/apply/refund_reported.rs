@@ -2,7 +2,7 @@
 //! fail days later, when the guest's bank returns the money.
 
 use contracts::payments::RefundStatus;
-use contracts::{Money, PaymentId, RefundId};
+use domain::{Money, PaymentId, RefundId};
 
 use super::{T, credit_note, mail_key, refund, save};
 use crate::limits;

@@ -2,7 +2,7 @@
 //! refunded twice.
 
 use contracts::payments::{FoundRefund, RefundStatus};
-use contracts::{Money, RefundId};
+use domain::{Money, RefundId};
 
 use super::{T, refund, refund_reported, save};
 use crate::state::{PAYMENTS, Record, RefundRow, TimelineEvent};

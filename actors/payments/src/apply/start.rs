@@ -2,7 +2,7 @@
 
 use contracts::payments::{InvalidField, Refusal, StartPayment};
 use contracts::reservations::OpenPayment;
-use contracts::{PaymentId, ReservationId};
+use domain::{PaymentId, ReservationId};
 
 use super::{T, save};
 use crate::state::{ALL, BY_OWNER, BY_TIME, CURRENT, OF_RESERVATION, PAYMENTS, Record, TimelineEvent};

@@ -2,7 +2,7 @@
 
 use contracts::payments::RefundReason;
 use contracts::reservations::PaymentSucceeded;
-use contracts::{Money, RefundId};
+use domain::{Money, RefundId};
 
 use super::{T, mail_key, refund, save};
 use crate::Effect;

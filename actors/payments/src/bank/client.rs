@@ -5,7 +5,7 @@ use std::sync::atomic::{AtomicBool, Ordering};
 use std::time::{Duration, Instant};
 
 use contracts::payments::{BankMode, PAGE_MAX, RefundReason};
-use contracts::{Money, PaymentId, RefundId, ReservationId};
+use domain::{Money, PaymentId, RefundId, ReservationId};
 use group::{OpenSpan, SpanKind, TraceContext};
 use protocol::Timestamp;
 use serde::de::DeserializeOwned;

@@ -4,7 +4,7 @@
 //! multiples of `Currency::rounding_increment`, to which offers are rounded already. HUF and TWD are special cases of payouts
 //! to the merchant only.
 
-use contracts::Money;
+use domain::Money;
 
 /// Currencies without decimals in ISO 4217, for which the bank uses two.
 const BANK_HUNDREDTHS: [&str; 2] = ["ISK", "UGX"];

@@ -1,7 +1,7 @@
 //! The objects in the bank's responses, with the fields that are read. Unknown fields are ignored.
 
 use contracts::payments::{FoundRefund, IntentSnapshot, IntentState, RefundReason, RefundStatus};
-use contracts::{PaymentId, ReservationId};
+use domain::{PaymentId, ReservationId};
 use protocol::Timestamp;
 use serde::Deserialize;
 use std::collections::BTreeMap;

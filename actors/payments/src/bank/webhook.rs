@@ -2,7 +2,7 @@
 //!
 //! Source: <https://docs.stripe.com/webhooks/signature>.
 
-use contracts::PaymentId;
+use domain::PaymentId;
 use hmac::{Hmac, Mac};
 use protocol::Timestamp;
 use serde::Deserialize;

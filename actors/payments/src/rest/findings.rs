@@ -98,7 +98,7 @@ impl FindingsApi {
     #[oai(path = "/findings", method = "get", operation_id = "listFindings")]
     async fn list(
         &self,
-        #[oai(scope = "rest::scope::HOTEL_MANAGE")] caller: SignedIn,
+        #[oai(scope = "api_types::scope::HOTEL_MANAGE")] caller: SignedIn,
         /// Only findings that have not ended
         open: Query<Option<bool>>,
         /// Only if found or ended at or after this instant
@@ -136,12 +136,12 @@ impl FindingsApi {
     #[oai(path = "/findings/:payment_id/resolve", method = "post", operation_id = "resolveFinding")]
     async fn resolve(
         &self,
-        #[oai(scope = "rest::scope::HOTEL_MANAGE")] caller: SignedIn,
+        #[oai(scope = "api_types::scope::HOTEL_MANAGE")] caller: SignedIn,
         /// The payment of the finding
         payment_id: Path<String>,
         resolution: Json<FindingResolve>,
     ) -> Result<SerdeJson<Finding>, ApiError> {
-        let payment = rest::id_in_path(&payment_id)?;
+        let payment = api_types::id_in_path(&payment_id)?;
         let request = ResolveFinding { payment, note: resolution.0.note };
         let finding = self.client.call(&caller.call(), request).await.map_err(failed)?;
         Ok(SerdeJson(finding.into()))

@@ -3,11 +3,11 @@
 use std::fmt::{self, Display, Formatter};
 use std::str::FromStr;
 
+use api_types::{Money, TimelineEntry};
 use contracts::payments::{self, RefundReason};
 use poem_openapi::registry::{MetaSchema, MetaSchemaRef, Registry};
 use poem_openapi::types::{ParseError, ParseFromJSON, ParseResult, ToJSON, Type};
 use poem_openapi::{Enum, Object};
-use rest::{Money, TimelineEntry};
 use serde::Serialize;
 
 /// The status of a payment.
@@ -335,7 +335,7 @@ impl From<PaymentStatus> for payments::PaymentStatus {
 
 impl Refund {
     /// A refund of `payment`.
-    pub fn new(payment: contracts::PaymentId, refund: payments::Refund) -> Self {
+    pub fn new(payment: domain::PaymentId, refund: payments::Refund) -> Self {
         Self {
             id: refund.id.to_string(),
             payment_id: payment.to_string(),

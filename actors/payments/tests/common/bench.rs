@@ -1,8 +1,8 @@
 //! Payments on a bench, step by step.
 
-use contracts::PaymentId;
 use contracts::payments::*;
 use contracts::reservations::Reservations;
+use domain::PaymentId;
 use group::testing::Bench;
 
 use super::*;

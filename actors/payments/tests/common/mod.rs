@@ -1,6 +1,4 @@
 //! Callers, test doubles of other services, and the sandbox bank.
-#![allow(dead_code, reason = "each test file uses its part")]
-
 pub mod bench;
 
 use std::collections::{BTreeMap, BTreeSet};
@@ -12,12 +10,13 @@ use contracts::payments::{
     CapturedPayment, FindingOutcome, GetPayment, NotPayable, Payable, Payment, PaymentReconciled, Quoted,
     RefundPayment, RefundReason, StartPayment,
 };
-use contracts::pricing::TaxAmount;
 use contracts::reservations::{
     self, BookingLink, CompareCaptured, Compared, GetGuestContact, GetPayable, GetReceiptDetails,
     GuestContact, OpenPayment, PaidReservation, PaymentSucceeded, ReconcilePayment, Reservations,
 };
-use contracts::{Date, HotelId, Money, PaymentId, ReservationId, events, pdf};
+use contracts::{events, pdf};
+use domain::pricing::TaxAmount;
+use domain::{Date, HotelId, Money, PaymentId, ReservationId};
 use group::testing::TestServices;
 use group::{Call, NoEffects, Service, Turn, View};
 use mail::{Address, Mailer};
@@ -65,7 +64,7 @@ pub fn reservation(n: u64) -> ReservationId {
 }
 
 pub fn euros(minor: i64) -> Money {
-    Money::new(minor, contracts::Currency::EUR)
+    Money::new(minor, domain::Currency::EUR)
 }
 
 pub fn payable(amount: Money) -> Payable {

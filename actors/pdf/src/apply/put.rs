@@ -26,7 +26,7 @@ pub(crate) fn put(
     // The same source is not a change: the version stays, so that a retry does not break the edits of others.
     let same = turn.get(&SOURCES, &name).is_some_and(|kept| kept == source);
     // The next version, in tests of upgrades: each request is a change.
-    #[cfg(feature = "next-version")]
+    #[cfg(debug_assertions)]
     let same = same && turn.version() < 2;
     let kept = match before {
         Some(kept) if same => kept,

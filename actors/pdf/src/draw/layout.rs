@@ -30,7 +30,7 @@ pub(super) fn pages(head: &Head, blocks: &[Block], pages_max: usize) -> Result<V
 }
 
 fn direction(head: &Head) -> Direction {
-    match correspondence::locale(&head.language).language.direction() {
+    match guest_texts::locale(&head.language).language.direction() {
         "rtl" => Direction::RightToLeft,
         _ => Direction::LeftToRight,
     }
@@ -99,8 +99,8 @@ fn furniture(page: &mut Page, head: &Head, number: usize, count: usize) {
     for line in flow::plain(&head.footer, QUIET, WIDTH * 0.75, 1) {
         sheet.line(&line, MARGIN, FOOT);
     }
-    let locale = correspondence::locale(&head.language);
-    let page_number = correspondence::text!(locale, "page-of", page = number, pages = count);
+    let locale = guest_texts::locale(&head.language);
+    let page_number = guest_texts::text!(locale, "page-of", page = number, pages = count);
     for line in flow::plain(&page_number, QUIET, WIDTH, 1) {
         sheet.line(&line, MARGIN + WIDTH - line.width, FOOT);
     }

@@ -2,7 +2,7 @@
 
 use contracts::HotelTask;
 use contracts::reservations::{AddNote, InvalidField, NOTE_CHARS_MAX, NOTES_MAX, Note, Refusal};
-use contracts::text::is_blank;
+use domain::text::is_blank;
 use group::Turn;
 
 use super::find_visible;

@@ -5,11 +5,12 @@
 //! long after each refusal. Those with an account are counted apart from those without, so that nobody without an account can
 //! use up their limit.
 
+use contracts::HotelTask;
 use contracts::reservations::{
     Admission, AdmissionEnd, AdmissionId, AdmitHold, EndAdmission, PartyError, ROOMS_MAX, Refusal, Settings,
     VisitorAddress,
 };
-use contracts::{HotelId, HotelTask};
+use domain::HotelId;
 use group::Turn;
 use protocol::{Principal, Timestamp, codec};
 

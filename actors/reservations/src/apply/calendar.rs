@@ -1,8 +1,9 @@
 //! Sets rates, inventory or restrictions for a range of nights, or for none of them.
 
+use contracts::HotelTask;
 use contracts::reservations::{CalendarChange, InvalidField, Nights, Refusal, SetCalendar};
 use contracts::search::UpdateNights;
-use contracts::{Date, HotelId, HotelTask, RoomTypeId, RoomTypeProfile};
+use domain::{Date, HotelId, RoomTypeId, RoomTypeProfile};
 use group::Turn;
 
 use super::{calendar_history, publish};

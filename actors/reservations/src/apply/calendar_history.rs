@@ -1,9 +1,10 @@
 //! Records the changes of calendars, and undoes them.
 
+use contracts::HotelTask;
 use contracts::reservations::{
     CALENDAR_CHANGES_KEPT, CalendarChange, Nights, RecordedChange, Refusal, SetCalendar, UndoCalendarChange,
 };
-use contracts::{HotelId, HotelTask};
+use domain::HotelId;
 use group::Turn;
 
 use super::calendar::{self, each};

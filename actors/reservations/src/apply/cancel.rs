@@ -5,7 +5,8 @@
 use contracts::reservations::{
     Cancel, CancelledBy, InvalidField, Refusal, Reservation, Status, TimelineEvent,
 };
-use contracts::{HotelTask, Money, staff_may};
+use contracts::{HotelTask, staff_may};
+use domain::Money;
 use group::Turn;
 use protocol::{Principal, Timestamp};
 

@@ -5,7 +5,7 @@ use contracts::reservations::{
     AdmissionEnd, AdmissionId, ChangeStatus, OpenPayment, PaymentAccepted, PaymentFailed, PaymentSucceeded,
     Reservation, StayChange, TimelineEvent,
 };
-use contracts::{PaymentId, ReservationId};
+use domain::{PaymentId, ReservationId};
 use group::Turn;
 use protocol::Timestamp;
 

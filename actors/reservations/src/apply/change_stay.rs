@@ -4,7 +4,8 @@ use contracts::reservations::{
     AdmissionEnd, ChangeStatus, ChangeStay, ChangedReservation, PAID_CHANGES_MAX, PaymentState, Quote,
     Refusal, Reservation, Status, StayChange, TimelineEvent, WithdrawChange,
 };
-use contracts::{HotelTask, Money, PaymentId, ReservationId, payments};
+use contracts::{HotelTask, payments};
+use domain::{Money, PaymentId, ReservationId};
 use group::Turn;
 use protocol::Timestamp;
 
@@ -211,7 +212,7 @@ pub(super) fn take_effect(
 pub(super) fn refund_charge(
     turn: &mut Turn<'_, Reservations>,
     charge: &Charge,
-    currency: contracts::Currency,
+    currency: domain::Currency,
     reason: payments::RefundReason,
 ) {
     let amount = Money::new(charge.promised, currency);

@@ -2,10 +2,10 @@
 //! would silently be amounts of the new currency, and staff would see amounts of both.
 
 use contracts::reservations::{CurrencyUse, Refusal};
-use contracts::{Date, HotelProfile};
+use domain::{Date, HotelProfile};
 use group::Turn;
 
-use super::retired::first_taken;
+use super::discontinue::first_taken;
 use crate::chunk::night_at;
 use crate::limits::CALENDAR_ROWS_MAX;
 use crate::state::CALENDAR;
@@ -39,7 +39,7 @@ pub(super) fn check_change(
 fn first_priced(
     turn: &Turn<'_, Reservations>,
     hotel: &HotelProfile,
-    room_type: contracts::RoomTypeId,
+    room_type: domain::RoomTypeId,
 ) -> Option<Date> {
     let today = zone::today(&zone::in_turn(turn, &hotel.time_zone), turn.now());
     let rows = turn.scan(&CALENDAR, &(room_type,), CALENDAR_ROWS_MAX);

@@ -1,10 +1,10 @@
 //! Stores and changes the details that guests give beside names and wishes, together with the reservation.
 
-use contracts::ReservationId;
 use contracts::reservations::{
     BookForGuestWithDetails, DetailsChange, GuestDetails, HoldWithDetails, InvalidField, ModifyWithDetails,
     PaymentState, Refusal, Reservation, TimelineEvent,
 };
+use domain::ReservationId;
 use group::Turn;
 
 use super::{book_for_guest, find_visible, modify, record, save};

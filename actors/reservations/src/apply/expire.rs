@@ -1,7 +1,7 @@
 //! Ends a hold that was not paid in time, releases its rooms, and has its open payment cancelled at the bank.
 
-use contracts::ReservationId;
 use contracts::reservations::{Status, TimelineEvent};
+use domain::ReservationId;
 use group::Turn;
 
 use super::{cancel_open_payment, change_payment, find, record, release_rooms, save};

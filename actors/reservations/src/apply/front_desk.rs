@@ -1,9 +1,10 @@
 //! The front desk: check-in, check-out and no-show.
 
+use contracts::HotelTask;
 use contracts::reservations::{
     CheckIn, CheckOut, HotelInfo, LocalHour, LocalTime, NoShow, Refusal, Reservation, Status, TimelineEvent,
 };
-use contracts::{HotelId, HotelTask, ReservationId, Stay, TimeOfDay};
+use domain::{HotelId, ReservationId, Stay, TimeOfDay};
 use group::Turn;
 use jiff::tz::TimeZone;
 use protocol::Timestamp;

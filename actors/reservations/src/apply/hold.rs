@@ -52,7 +52,7 @@ pub(super) fn hold_for(
         return Err(Refusal::SoldOut { night });
     }
     // No writes above this line, no refusals below it.
-    let id = contracts::ReservationId(turn.fresh_id(quote.hotel.slot()));
+    let id = domain::ReservationId(turn.fresh_id(quote.hotel.slot()));
     let expires_at = now.plus_secs(i64::from(settings.hold_secs));
     calendar.take(stay, i64::from(rooms));
     calendar.write(turn);

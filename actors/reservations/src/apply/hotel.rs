@@ -2,15 +2,16 @@
 
 use std::collections::BTreeSet;
 
+use contracts::HotelTask;
 use contracts::reservations::{
     AddRoomType, IMPORT_MAX, ImportHotels, Imported, InvalidField, ManagedHotel, Precondition, PutHotel,
     Refusal,
 };
 use contracts::search::UpdateHotel;
-use contracts::{HotelId, HotelProfile, HotelTask, RoomTypeProfile};
+use domain::{HotelId, HotelProfile, RoomTypeProfile};
 use group::Turn;
 
-use super::retired::{self, Removed};
+use super::discontinue::{self, Removed};
 use super::{currency, publish};
 use crate::chunk::night_at;
 use crate::limits::{CALENDAR_ROWS_MAX, RATE_PLANS_MAX, ROOM_TYPES_MAX};
@@ -90,8 +91,8 @@ fn upsert(
     let found = turn.get(&HOTELS, &hotel.id);
     let mut removed = Removed::default();
     if let Some(row) = &found {
-        retired::retire_missing(&mut hotel, &row.hotel);
-        removed = retired::remove_oldest(turn, &mut hotel);
+        discontinue::discontinue_missing(&mut hotel, &row.hotel);
+        removed = discontinue::remove_oldest(turn, &mut hotel);
         if row.hotel == hotel {
             return Ok((row.clone(), Upserted::Unchanged));
         }
@@ -105,7 +106,7 @@ fn upsert(
     for room_type in hotel.room_types.iter().chain(&removed.room_types) {
         turn.put(&ROOMS, &room_type.id, &facts(&hotel, room_type));
     }
-    retired::remove_prices(turn, hotel.id, &removed);
+    discontinue::remove_prices(turn, hotel.id, &removed);
     let version = found.as_ref().map_or(1, |row| row.version + 1);
     let row = write(turn, hotel, version);
     Ok((row, if found.is_some() { Upserted::Updated } else { Upserted::Created }))

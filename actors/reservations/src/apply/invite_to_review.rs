@@ -1,8 +1,8 @@
 //! Invites the guest to review a stay, a day after departure. Each stay has at most one invitation. The timer is set when the
 //! reservation is confirmed, and again when the stay ends earlier.
 
-use contracts::ReservationId;
 use contracts::reservations::{Reservation, Status};
+use domain::ReservationId;
 use group::Turn;
 use protocol::Timestamp;
 

@@ -12,6 +12,7 @@ mod change_stay;
 mod configure;
 mod currency;
 mod details;
+mod discontinue;
 mod expire;
 mod front_desk;
 mod hold;
@@ -28,7 +29,6 @@ mod publish;
 mod publish_terms;
 mod reconcile_payment;
 mod refund_changed;
-mod retired;
 mod review_stay;
 mod set_hotel_info;
 mod set_meal_plans;
@@ -43,11 +43,12 @@ pub(crate) use front_desk::settle_no_show;
 pub(crate) use invite_to_review::invite_to_review;
 pub(crate) use test_clock::wake;
 
+use contracts::payments;
 use contracts::reservations::{
     AdmissionEnd, AdmissionId, BookingNumber, Command, EndAdmission, PaymentState, Refund, RefundStatus,
     Refusal, Reply, Reservation, Status, TimelineEvent,
 };
-use contracts::{Money, PaymentId, ReservationId, Stay, payments};
+use domain::{Money, PaymentId, ReservationId, Stay};
 use group::Turn;
 use protocol::Timestamp;
 

@@ -1,8 +1,8 @@
 //! A payment was started: sends the amount that is owed. The hold is not extended before the bank has accepted the card.
 
-use contracts::PaymentId;
 use contracts::payments::{NotPayable, Quoted};
 use contracts::reservations::{OpenPayment, PaymentState, Reservation, Status, TimelineEvent};
+use domain::PaymentId;
 use group::Turn;
 
 use super::{find, record, save};

@@ -1,11 +1,11 @@
 //! Stores who stays beside a reservation: the ages of children, and the taxes that are paid at the hotel.
 
-use contracts::ReservationId;
 use contracts::reservations::{
     BookForGuestWithDetails, BookForParty, ChangeStayOfParty, ChangedReservation, HeldStay, HoldForParty,
     HoldStay, HoldWithDetails, Party, Quote, Refusal, Reservation, StayDetails, check_children,
 };
-use contracts::tourist_tax::{Occupancy, TaxDue, due};
+use domain::ReservationId;
+use domain::tourist_tax::{Occupancy, TaxDue, due};
 use group::Turn;
 
 use super::{change_stay, details};

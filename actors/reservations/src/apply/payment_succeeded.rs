@@ -5,7 +5,7 @@ use contracts::payments::RefundReason;
 use contracts::reservations::{
     PaymentState, PaymentSucceeded, Refund, RefundStatus, Reservation, Status, TimelineEvent,
 };
-use contracts::{Money, PaymentId};
+use domain::{Money, PaymentId};
 use group::Turn;
 
 use super::change_stay::changes;

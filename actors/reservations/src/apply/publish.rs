@@ -3,9 +3,9 @@
 use contracts::events::{
     Change, EventObject, EventType, Publish, RatesChange, RatesNight, ReservationChange,
 };
-use contracts::pricing::night_price;
 use contracts::reservations::{Nights, Reservation, Status};
-use contracts::{Currency, HotelId, RoomTypeProfile};
+use domain::pricing::night_price;
+use domain::{Currency, HotelId, RoomTypeProfile};
 use group::Turn;
 use protocol::Timestamp;
 

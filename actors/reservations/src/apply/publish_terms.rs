@@ -1,7 +1,7 @@
 //! Sends search what it needs of a hotel beside its profile.
 
-use contracts::HotelId;
 use contracts::search::UpdateTerms;
+use domain::HotelId;
 use group::Turn;
 
 use super::front_desk;

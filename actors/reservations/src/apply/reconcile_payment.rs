@@ -5,7 +5,7 @@ use contracts::reservations::{
     BeginPass, MarkReconciled, PaymentState, PaymentSucceeded, ReconcilePayment, Reservation, Status,
     TimelineEvent,
 };
-use contracts::{Money, ReservationId};
+use domain::{Money, ReservationId};
 use group::Turn;
 
 use super::payment_succeeded::{payment_succeeded, refund_late_payment};

@@ -1,7 +1,8 @@
 //! Stores what meals rate plans include. A hotel that exists gets a new version, as with each change of it.
 
+use contracts::HotelTask;
 use contracts::reservations::{InvalidField, MEAL_PLAN_HOTELS_MAX, MealPlans, Refusal, SetMealPlans};
-use contracts::{HotelId, HotelTask};
+use domain::HotelId;
 use group::Turn;
 
 use super::{hotel, publish_terms};

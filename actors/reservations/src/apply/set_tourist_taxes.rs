@@ -4,7 +4,7 @@
 use contracts::HotelTask;
 use contracts::reservations::{InvalidField, Refusal, SetTouristTaxes, TOURIST_TAX_HOTELS_MAX};
 use contracts::search::UpdateTouristTaxes;
-use contracts::tourist_tax::TOURIST_TAXES_MAX;
+use domain::tourist_tax::TOURIST_TAXES_MAX;
 use group::Turn;
 
 use super::hotel as profile;

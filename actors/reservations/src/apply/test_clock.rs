@@ -1,10 +1,11 @@
 //! Test clocks: creates, advances and deletes them, and fires the timers of their hotels.
 
+use contracts::HotelTask;
 use contracts::reservations::{
     AdvanceTestClock, CreateTestClock, DeleteTestClock, InvalidField, Refusal, Status, TEST_CLOCK_DAYS_MAX,
     TestClock,
 };
-use contracts::{HotelId, HotelTask, ReservationId};
+use domain::{HotelId, ReservationId};
 use group::Turn;
 use protocol::Timestamp;
 

@@ -1,7 +1,8 @@
 //! Undoes a check-in, a check-out or a no-show on the same day.
 
+use contracts::HotelTask;
 use contracts::reservations::{DeskAction, Refusal, Reservation, Status, TimelineEvent, Undo};
-use contracts::{HotelTask, Stay};
+use domain::Stay;
 use group::Turn;
 
 use super::front_desk::set_status;
@@ -74,7 +75,7 @@ fn take_again(
     let (room_type, rooms) = (reservation.room_type(), reservation.quote.rooms);
     let mut calendar = Calendar::of_turn(turn, room_type, nights.check_in(), last_night(nights));
     let today = zone::today(&zone::in_turn(turn, &facts.time_zone), turn.now());
-    let sold = |night: &contracts::Date| *night >= today && calendar.free(*night, facts.rooms) < rooms;
+    let sold = |night: &domain::Date| *night >= today && calendar.free(*night, facts.rooms) < rooms;
     if let Some(night) = nights.nights().find(sold) {
         return Err(Refusal::SoldOut { night });
     }

@@ -3,7 +3,7 @@
 use std::collections::BTreeSet;
 use std::sync::LazyLock;
 
-use contracts::{
+use domain::{
     Cancellation, Currency, HotelId, HotelProfile, RatePlanId, RatePlanProfile, RoomTypeId, RoomTypeProfile,
     Season,
 };
@@ -193,7 +193,7 @@ impl Check {
         }
     }
 
-    fn taxes(&mut self, taxes: &[TaxRule]) -> Vec<contracts::TaxRule> {
+    fn taxes(&mut self, taxes: &[TaxRule]) -> Vec<domain::TaxRule> {
         self.that("/taxes", taxes.len() <= TAXES_MAX, "at most 10");
         self.unique_names("/taxes", taxes.iter().map(|tax| tax.name.as_str()));
         let mut rules = Vec::new();
@@ -204,7 +204,7 @@ impl Check {
             let valid = (0.0..=100.0).contains(&tax.percent) && exact;
             self.that(&format!("/taxes/{index}/percent"), valid, "0 to 100, with at most two decimals");
             let (name, included) = (tax.name.trim().to_owned(), tax.included);
-            rules.push(contracts::TaxRule {
+            rules.push(domain::TaxRule {
                 name,
                 basis_points: basis_points.clamp(0.0, 10_000.0) as u32,
                 included,

@@ -1,7 +1,7 @@
 //! Validation of what a hotel says of itself beside its profile.
 
 use contracts::reservations::HotelInfo;
-use contracts::{TimeOfDay, TouristTax};
+use domain::{TimeOfDay, TouristTax};
 
 use super::{Fault, tourist_taxes};
 
@@ -28,7 +28,7 @@ pub(crate) struct InfoInput {
     pub check_out_time: Option<String>,
     pub phone: Option<Option<String>>,
     pub vat_id: Option<Option<String>>,
-    pub tourist_taxes: Option<Vec<rest::TouristTax>>,
+    pub tourist_taxes: Option<Vec<api_types::TouristTax>>,
 }
 
 impl InfoChange {
@@ -67,7 +67,7 @@ impl InfoChange {
 
 fn time(pointer: &str, text: Option<String>, faults: &mut Vec<Fault>) -> Option<TimeOfDay> {
     let parsed = text?.trim().parse::<TimeOfDay>();
-    let fault = |error: &contracts::TimeOfDayError| {
+    let fault = |error: &domain::TimeOfDayError| {
         faults.push(Fault { pointer: pointer.to_owned(), why: error.to_string() });
     };
     parsed.inspect_err(fault).ok()
@@ -130,12 +130,12 @@ mod tests {
             check_out_time: Some("24:00".into()),
             phone: Some(Some("reception".into())),
             vat_id: Some(Some("FR\n1".into())),
-            tourist_taxes: Some(vec![rest::TouristTax {
+            tourist_taxes: Some(vec![api_types::TouristTax {
                 name: " ".into(),
                 amount: 0,
                 exempt_below_age: Some(19),
                 max_nights: Some(0),
-                due: rest::party::Due::Online,
+                due: api_types::party::Due::Online,
             }]),
         });
         let pointers: Vec<_> = faults.unwrap_err().into_iter().map(|fault| fault.pointer).collect();

@@ -57,7 +57,7 @@ pub(crate) struct PropertyRatePlanCreate {
     /// The cancellation terms.
     pub cancellation: CancellationRule,
     /// The meals in the price. If it is absent, what is stored stays.
-    pub meal_plan: Option<rest::MealPlan>,
+    pub meal_plan: Option<api_types::MealPlan>,
     /// Whether it is on sale.
     #[oai(default = "yes")]
     pub active: bool,
@@ -135,7 +135,7 @@ pub(crate) struct PropertyCreate {
     pub taxes: Vec<TaxRule>,
     /// Taxes with an amount for each person and night. An import leaves what is stored if they are absent.
     #[oai(validator(max_items = 5))]
-    pub tourist_taxes: Option<Vec<rest::TouristTax>>,
+    pub tourist_taxes: Option<Vec<api_types::TouristTax>>,
     /// The mail address of the hotel.
     #[oai(validator(max_length = 254))]
     pub email: Option<String>,
@@ -181,8 +181,8 @@ fn yes() -> bool {
     true
 }
 
-impl From<&contracts::TaxRule> for TaxRule {
-    fn from(rule: &contracts::TaxRule) -> Self {
+impl From<&domain::TaxRule> for TaxRule {
+    fn from(rule: &domain::TaxRule) -> Self {
         Self {
             name: rule.name.clone(),
             percent: f64::from(rule.basis_points) / 100.0,
@@ -191,21 +191,21 @@ impl From<&contracts::TaxRule> for TaxRule {
     }
 }
 
-impl From<contracts::Cancellation> for CancellationRule {
-    fn from(terms: contracts::Cancellation) -> Self {
+impl From<domain::Cancellation> for CancellationRule {
+    fn from(terms: domain::Cancellation) -> Self {
         Self { free_until_hours: terms.free_until_hours, penalty_percent: terms.penalty_percent }
     }
 }
 
-impl From<&contracts::Season> for SeasonFactors {
-    fn from(season: &contracts::Season) -> Self {
+impl From<&domain::Season> for SeasonFactors {
+    fn from(season: &domain::Season) -> Self {
         Self { months: season.months.to_vec(), weekdays: season.weekdays.to_vec() }
     }
 }
 
 /// The description of a stored hotel, to be changed and validated like a new one.
-impl From<&contracts::HotelProfile> for PropertyCreate {
-    fn from(hotel: &contracts::HotelProfile) -> Self {
+impl From<&domain::HotelProfile> for PropertyCreate {
+    fn from(hotel: &domain::HotelProfile) -> Self {
         Self {
             reference: hotel.reference.clone(),
             name: hotel.name.clone(),
@@ -235,8 +235,8 @@ impl From<&contracts::HotelProfile> for PropertyCreate {
     }
 }
 
-impl From<&contracts::RoomTypeProfile> for PropertyRoomTypeCreate {
-    fn from(room_type: &contracts::RoomTypeProfile) -> Self {
+impl From<&domain::RoomTypeProfile> for PropertyRoomTypeCreate {
+    fn from(room_type: &domain::RoomTypeProfile) -> Self {
         Self {
             reference: room_type.reference.clone(),
             name: room_type.name.clone(),
@@ -249,8 +249,8 @@ impl From<&contracts::RoomTypeProfile> for PropertyRoomTypeCreate {
     }
 }
 
-impl From<&contracts::RatePlanProfile> for PropertyRatePlanCreate {
-    fn from(plan: &contracts::RatePlanProfile) -> Self {
+impl From<&domain::RatePlanProfile> for PropertyRatePlanCreate {
+    fn from(plan: &domain::RatePlanProfile) -> Self {
         Self {
             reference: plan.reference.clone(),
             name: plan.name.clone(),

@@ -1,7 +1,7 @@
 //! The meals that a description of room types states.
 
 use contracts::reservations::MealPlans;
-use contracts::{HotelProfile, MealPlan, RoomTypeProfile};
+use domain::{HotelProfile, MealPlan, RoomTypeProfile};
 
 use super::input::PropertyRoomTypeCreate;
 use crate::identity;

@@ -7,7 +7,7 @@ mod meals;
 mod read;
 mod tourist_taxes;
 
-use contracts::HotelProfile;
+use domain::HotelProfile;
 
 use check::validate;
 pub(crate) use check::{validate_details, validate_room_type, validate_room_type_details};
@@ -73,7 +73,7 @@ pub(crate) fn validate_all(new: &PropertyCreate) -> Result<Description, Vec<Faul
 
 #[cfg(test)]
 mod tests {
-    use contracts::{HotelId, RoomTypeId};
+    use domain::{HotelId, RoomTypeId};
     use serde_json::{Value, json};
 
     use super::*;
@@ -111,10 +111,10 @@ mod tests {
         line["room_types"][0]["rate_plans"][0]["meal_plan"] = json!("half_board");
         let Description { mut hotel, meals, .. } = hotel_of_json(&line.to_string()).unwrap();
         // The hotel was imported before, and its room type has got another id since.
-        let plan = contracts::RatePlanId(7);
+        let plan = domain::RatePlanId(7);
         hotel.room_types[0].id = RoomTypeId(5);
         hotel.room_types[0].rate_plans[0].id = plan;
-        assert_eq!(meals.in_hotel(&hotel), [(plan, contracts::MealPlan::HalfBoard)]);
+        assert_eq!(meals.in_hotel(&hotel), [(plan, domain::MealPlan::HalfBoard)]);
     }
 
     #[test]

@@ -1,7 +1,7 @@
 //! Reads JSON field by field, so that every missing, unknown or mistyped field is reported with its pointer.
 
-use contracts::MealPlan;
-use rest::party::Due;
+use api_types::party::Due;
+use domain::MealPlan;
 use serde::de::DeserializeOwned;
 use serde_json::{Map, Value};
 
@@ -65,7 +65,7 @@ fn tax(mut fields: Fields<'_>) -> TaxRule {
     tax
 }
 
-fn tourist_tax(mut fields: Fields<'_>) -> rest::TouristTax {
+fn tourist_tax(mut fields: Fields<'_>) -> api_types::TouristTax {
     let due = match fields.required::<String>("due").as_str() {
         "online" => Due::Online,
         "at_hotel" => Due::AtHotel,
@@ -77,7 +77,7 @@ fn tourist_tax(mut fields: Fields<'_>) -> rest::TouristTax {
             Due::Online
         }
     };
-    let tax = rest::TouristTax {
+    let tax = api_types::TouristTax {
         name: fields.required("name"),
         amount: fields.required("amount"),
         exempt_below_age: fields.optional("exempt_below_age"),

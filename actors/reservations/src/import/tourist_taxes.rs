@@ -1,7 +1,7 @@
 //! Validation of taxes with an amount for each person and night.
 
-use contracts::TouristTax;
-use contracts::tourist_tax::TOURIST_TAXES_MAX;
+use domain::TouristTax;
+use domain::tourist_tax::TOURIST_TAXES_MAX;
 
 use super::Fault;
 
@@ -14,7 +14,7 @@ const AGE_MAX: u8 = 18;
 /// The greatest number of nights.
 const NIGHTS_MAX: u16 = 365;
 
-pub(super) fn check(taxes: Vec<rest::TouristTax>, faults: &mut Vec<Fault>) -> Vec<TouristTax> {
+pub(super) fn check(taxes: Vec<api_types::TouristTax>, faults: &mut Vec<Fault>) -> Vec<TouristTax> {
     let mut fault = |pointer: String, valid: bool, why: &str| {
         if !valid {
             faults.push(Fault { pointer, why: why.to_owned() });

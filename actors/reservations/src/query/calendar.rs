@@ -1,9 +1,10 @@
 //! The nights of a room type for staff: inventory, restrictions and prices.
 
+use contracts::HotelTask;
 use contracts::reservations::{
     CALENDAR_CHANGES_KEPT, CalendarNight, GetCalendar, ListCalendarChanges, RecordedChange, Refusal,
 };
-use contracts::{Date, HotelTask, pricing};
+use domain::{Date, pricing};
 use group::View;
 use protocol::Principal;
 
@@ -25,7 +26,7 @@ pub(super) fn get_calendar(
     let calendar = Calendar::of_view(view, room_type.id, nights.from, nights.to);
     let priced = |night| {
         let (chunk, index) = calendar.at(night);
-        let price = |plan: &contracts::RatePlanProfile| {
+        let price = |plan: &domain::RatePlanProfile| {
             let set = chunk.price(plan.id, index);
             (plan.id, pricing::night_price(plan, &room_type.season, night, set, hotel.currency))
         };

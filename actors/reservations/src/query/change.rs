@@ -4,7 +4,7 @@ use contracts::payments::{NotPayable, Payable};
 use contracts::reservations::{
     ChangeDue, GetChange, GetChangeDue, PAID_CHANGES_MAX, PreviewChange, Refusal, Reservation, StayChange,
 };
-use contracts::{Money, ReservationId};
+use domain::{Money, ReservationId};
 use group::View;
 use protocol::Principal;
 

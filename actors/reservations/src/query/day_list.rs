@@ -1,7 +1,8 @@
 //! The arrivals, departures and in-house guests of a hotel on a date.
 
+use contracts::HotelTask;
 use contracts::reservations::{DayList, GetDayList, Refusal, Reservation, ReservationPage, Status};
-use contracts::{Date, HotelTask, ReservationId, Stay};
+use domain::{Date, ReservationId, Stay};
 use group::View;
 use protocol::Principal;
 

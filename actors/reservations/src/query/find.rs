@@ -4,7 +4,7 @@ use contracts::HotelTask;
 use contracts::reservations::{
     BookingNumber, FindReservations, Position, Refusal, Reservation, ReservationPage,
 };
-use contracts::text::lower_case;
+use domain::text::lower_case;
 use group::View;
 use protocol::Principal;
 

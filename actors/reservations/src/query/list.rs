@@ -1,7 +1,8 @@
 //! Lists of reservations: one shard's part of a page. `contracts::reservations::merge_pages` joins the parts.
 
+use contracts::HotelTask;
 use contracts::reservations::{ListBy, ListReservations, Position, Refusal, Reservation, ReservationPage};
-use contracts::{Date, HotelId, HotelTask, ReservationId};
+use domain::{Date, HotelId, ReservationId};
 use group::View;
 use protocol::Principal;
 

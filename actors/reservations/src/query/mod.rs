@@ -15,7 +15,8 @@ use contracts::reservations::{
     GetPayable, GetReservation, GetReservationByLink, GuestContact, GuestDetails, ListManagedHotels,
     ManagedHotel, PaymentState, Query, Refusal, Reservation, Status,
 };
-use contracts::{HotelId, HotelProfile, HotelTask, ReservationId, hotels_of, manages_all_hotels};
+use contracts::{HotelTask, hotels_of, manages_all_hotels};
+use domain::{HotelId, HotelProfile, ReservationId};
 use group::View;
 use protocol::Principal;
 

@@ -4,8 +4,8 @@ use contracts::reservations::{
     CancelledBy, GetChangeOffers, GetOffers, GetPartyOffers, OFFER_SECS, Offer, Offers, Party, PartyOffers,
     Quote, Refusal, Reservation, Status, check_children, check_party,
 };
-use contracts::tourist_tax::{Occupancy, TaxDue, due};
-use contracts::{
+use domain::tourist_tax::{Occupancy, TaxDue, due};
+use domain::{
     Date, HotelId, HotelProfile, RatePlanProfile, ReservationId, RoomTypeProfile, Stay, TouristTax, pricing,
 };
 use group::View;

@@ -1,11 +1,11 @@
 //! What the reconciliation of payments reads of a shard.
 
-use contracts::ReservationId;
 use contracts::payments::{PAGE_MAX, Payable};
 use contracts::reservations::{
     CompareCaptured, Compared, GetReceiptDetails, ListPaid, PaidReservation, PaymentState, Refusal,
     Reservation,
 };
+use domain::ReservationId;
 use group::View;
 
 use super::change::changes;

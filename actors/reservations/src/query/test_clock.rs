@@ -1,7 +1,8 @@
 //! Reads test clocks, for staff.
 
 use contracts::reservations::{GetTestClock, ListTestClocks, Refusal, TestClock};
-use contracts::{HotelId, HotelTask, manages_hotel};
+use contracts::{HotelTask, manages_hotel};
+use domain::HotelId;
 use group::View;
 use protocol::Principal;
 

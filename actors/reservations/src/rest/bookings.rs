@@ -1,11 +1,13 @@
 //! Operations on reservations: create, read, change, cancel, and their documents.
 
+use api_types::Money;
+use api_types::details::{InvoiceAddress, arrival_time};
 use contracts::reservations::{
     Cancel, DetailsChange, FindReservations, GetChange, GetReservation, GetReservationByLink, Guest,
     GuestDetails, Hold, HoldStay, ListBy, ListReservations, Modify, ModifyWithDetails, PartyQuote, Position,
     Refusal, Reservation, RevokeLinks, SendLink, TimelineEvent, merge_pages,
 };
-use contracts::{HotelId, ReservationId};
+use domain::{HotelId, ReservationId};
 use edge::{
     ApiError, Caller, ClientAddress, Created, Cursor, IdempotencyKey, IfMatch, Json, Limit, MergePatch,
     NoContent, OptionalJson, Page, SerdeJson, SignedIn, WithETag,
@@ -15,8 +17,6 @@ use poem_openapi::param::{Header, Path, Query as Parameter};
 use poem_openapi::types::MaybeUndefined;
 use poem_openapi::{Object, OpenApi};
 use protocol::Timestamp;
-use rest::Money;
-use rest::details::{InvoiceAddress, arrival_time};
 
 use super::congestion::InProgress;
 use super::response::ReservationResponse;
@@ -32,7 +32,7 @@ struct ReservationCreate {
     #[oai(validator(min_length = 10, max_length = 20000))]
     offer: String,
     /// The guest.
-    guest: rest::Guest,
+    guest: api_types::Guest,
     /// Special requests of the guest.
     #[oai(validator(max_length = 1000))]
     requests: Option<String>,
@@ -99,7 +99,7 @@ impl Api {
     #[oai(path = "/reservations", method = "post", operation_id = "createReservation")]
     async fn create(
         &self,
-        #[oai(scope = "rest::scope::RESERVATIONS_WRITE")] caller: SignedIn,
+        #[oai(scope = "api_types::scope::RESERVATIONS_WRITE")] caller: SignedIn,
         request: &poem::Request,
         #[oai(name = "Idempotency-Key")] key: Header<Option<IdempotencyKey>>,
         new: Json<ReservationCreate>,
@@ -114,7 +114,7 @@ impl Api {
         };
         let guest = Guest { name: guest.name, email: guest.email, phone: guest.phone };
         // The seal itself does not expire. The turn decides whether the quote is still valid.
-        let offer = rest::party::open(&self.0.offers, &new.offer, now())
+        let offer = api_types::party::open(&self.0.offers, &new.offer, now())
             .map_err(|_| ApiError::invalid("/offer", "not a valid offer"))?;
         let quote = offer.quoted.clone();
         let requests = prose(new.requests, "/requests")?;
@@ -123,7 +123,7 @@ impl Api {
         let admission = self.0.admit(&call, ClientAddress::of(request), &quote).await?;
         let hold = Hold { quote, guest, requests, reference, admission };
         let request = HoldStay { hold, guest: details, children: offer.children.clone() };
-        let (held, details) = match rest::party::hold(&self.0.client, &call, request).await {
+        let (held, details) = match api_types::party::hold(&self.0.client, &call, request).await {
             Ok(held) => held,
             Err(failure) => {
                 if matches!(failure, Failure::Refused(_)) {
@@ -152,7 +152,7 @@ impl Api {
     #[allow(clippy::too_many_arguments)]
     async fn list(
         &self,
-        #[oai(scope = "rest::scope::RESERVATIONS_READ")] caller: SignedIn,
+        #[oai(scope = "api_types::scope::RESERVATIONS_READ")] caller: SignedIn,
         /// Only reservations of this hotel, for its staff
         #[oai(validator(max_length = 64))]
         hotel_id: Parameter<Option<String>>,
@@ -175,7 +175,7 @@ impl Api {
         cursor: Parameter<Option<Cursor>>,
     ) -> Result<SerdeJson<Page<ReservationResponse>>, ApiError> {
         let hotel =
-            hotel_id.0.as_deref().map(|id| rest::id_in_body::<HotelId>(id, "/hotel_id")).transpose()?;
+            hotel_id.0.as_deref().map(|id| api_types::id_in_body::<HotelId>(id, "/hotel_id")).transpose()?;
         if let Some(text) = q.0 {
             let others = status.0.is_some()
                 || check_in_from.0.is_some()
@@ -193,8 +193,8 @@ impl Api {
         let mut listing = ListReservations {
             by: hotel.map_or(ListBy::Owner, ListBy::Hotel),
             status: status.0.map(Into::into),
-            check_in_from: check_in_from.0.map(rest::contract_date),
-            check_in_to: check_in_to.0.map(rest::contract_date),
+            check_in_from: check_in_from.0.map(api_types::contract_date),
+            check_in_to: check_in_to.0.map(api_types::contract_date),
             reference: reference.0,
             updated_since: updated_since.0.map(Timestamp::from),
             after: None,
@@ -214,7 +214,7 @@ impl Api {
     #[oai(path = "/reservations/:reservation_id", method = "get", operation_id = "getReservation")]
     async fn get(
         &self,
-        #[oai(scope = "rest::scope::RESERVATIONS_READ")] caller: Caller,
+        #[oai(scope = "api_types::scope::RESERVATIONS_READ")] caller: Caller,
         /// The reservation
         reservation_id: Path<String>,
         /// The key of the secret link in the guest's mail, for callers without an access token
@@ -242,7 +242,7 @@ impl Api {
     #[oai(path = "/reservations/:reservation_id", method = "patch", operation_id = "updateReservation")]
     async fn update(
         &self,
-        #[oai(scope = "rest::scope::RESERVATIONS_WRITE")] caller: SignedIn,
+        #[oai(scope = "api_types::scope::RESERVATIONS_WRITE")] caller: SignedIn,
         #[oai(name = "If-Match")] if_match: Header<Option<IfMatch>>,
         /// The reservation
         reservation_id: Path<String>,
@@ -254,7 +254,7 @@ impl Api {
             MaybeUndefined::Null => Some(None),
             MaybeUndefined::Value(requests) => Some(prose(Some(requests), "/requests")?),
         };
-        let id = rest::id_in_path::<ReservationId>(&reservation_id)?;
+        let id = api_types::id_in_path::<ReservationId>(&reservation_id)?;
         let call = caller.call();
         // The changed fields are merged with the guest as read here, so no other change may happen in between.
         let mut details = DetailsChange {
@@ -288,14 +288,14 @@ impl Api {
     #[oai(path = "/reservations/:reservation_id/cancel", method = "post", operation_id = "cancelReservation")]
     async fn cancel(
         &self,
-        #[oai(scope = "rest::scope::RESERVATIONS_WRITE")] caller: SignedIn,
+        #[oai(scope = "api_types::scope::RESERVATIONS_WRITE")] caller: SignedIn,
         #[oai(name = "Idempotency-Key")] key: Header<Option<IdempotencyKey>>,
         #[oai(name = "If-Match")] if_match: Header<Option<IfMatch>>,
         /// The reservation
         reservation_id: Path<String>,
         cancellation: OptionalJson<ReservationCancel>,
     ) -> Result<WithETag<ReservationResponse>, ApiError> {
-        let reservation = rest::id_in_path::<ReservationId>(&reservation_id)?;
+        let reservation = api_types::id_in_path::<ReservationId>(&reservation_id)?;
         let call = caller.call_with(key.0.as_ref(), "cancelReservation", &reservation_id);
         let expect = expected_version(if_match.0.as_ref())?;
         let penalty = cancellation.0.and_then(|cancellation| cancellation.penalty);
@@ -315,7 +315,7 @@ impl Api {
     )]
     async fn confirmation(
         &self,
-        #[oai(scope = "rest::scope::RESERVATIONS_READ")] caller: Caller,
+        #[oai(scope = "api_types::scope::RESERVATIONS_READ")] caller: Caller,
         /// The reservation
         reservation_id: Path<String>,
         /// The key of the secret link in the guest's mail, for callers without an access token
@@ -353,7 +353,7 @@ impl Api {
     )]
     async fn calendar(
         &self,
-        #[oai(scope = "rest::scope::RESERVATIONS_READ")] caller: Caller,
+        #[oai(scope = "api_types::scope::RESERVATIONS_READ")] caller: Caller,
         /// The reservation
         reservation_id: Path<String>,
         /// The key of the secret link in the guest's mail, for callers without an access token
@@ -379,13 +379,13 @@ impl Api {
     )]
     async fn send_link(
         &self,
-        #[oai(scope = "rest::scope::RESERVATIONS_WRITE")] caller: SignedIn,
+        #[oai(scope = "api_types::scope::RESERVATIONS_WRITE")] caller: SignedIn,
         #[oai(name = "Idempotency-Key")] key: Header<Option<IdempotencyKey>>,
         #[oai(name = "If-Match")] if_match: Header<Option<IfMatch>>,
         /// The reservation
         reservation_id: Path<String>,
     ) -> Result<WithETag<ReservationResponse>, ApiError> {
-        let reservation = rest::id_in_path::<ReservationId>(&reservation_id)?;
+        let reservation = api_types::id_in_path::<ReservationId>(&reservation_id)?;
         let call = caller.call_with(key.0.as_ref(), "sendReservationLink", &reservation_id);
         let expect = expected_version(if_match.0.as_ref())?;
         let changed = self.0.call(&call, SendLink { reservation, expect }).await?;
@@ -403,12 +403,12 @@ impl Api {
     )]
     async fn revoke_links(
         &self,
-        #[oai(scope = "rest::scope::RESERVATIONS_WRITE")] caller: SignedIn,
+        #[oai(scope = "api_types::scope::RESERVATIONS_WRITE")] caller: SignedIn,
         #[oai(name = "If-Match")] if_match: Header<Option<IfMatch>>,
         /// The reservation
         reservation_id: Path<String>,
     ) -> Result<NoContent, ApiError> {
-        let reservation = rest::id_in_path::<ReservationId>(&reservation_id)?;
+        let reservation = api_types::id_in_path::<ReservationId>(&reservation_id)?;
         let expect = expected_version(if_match.0.as_ref())?;
         self.0.call(&caller.call(), RevokeLinks { reservation, expect }).await?;
         Ok(NoContent)
@@ -417,7 +417,7 @@ impl Api {
 
 impl Api {
     async fn find(&self, caller: &Caller, id: &str, key: Option<String>) -> Result<Reservation, ApiError> {
-        let reservation = rest::id_in_path::<ReservationId>(id)?;
+        let reservation = api_types::id_in_path::<ReservationId>(id)?;
         match key {
             Some(tag) => self.0.call(&caller.call(), GetReservationByLink { reservation, tag }).await,
             None => self.0.call(&caller.call(), GetReservation { reservation }).await,
@@ -475,7 +475,7 @@ fn merged(guest: Guest, change: GuestUpdate) -> Result<Guest, ApiError> {
         MaybeUndefined::Value(phone) => Some(phone),
     };
     let (name, email) = (change.name.unwrap_or(guest.name), change.email.unwrap_or(guest.email));
-    let guest = rest::Guest { name, email, phone, language: None }.checked("/guest")?;
+    let guest = api_types::Guest { name, email, phone, language: None }.checked("/guest")?;
     Ok(Guest { name: guest.name, email: guest.email, phone: guest.phone })
 }
 

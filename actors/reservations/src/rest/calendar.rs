@@ -1,7 +1,7 @@
 //! Operations on the calendar: rates, inventory and restrictions of single nights.
 
 use contracts::reservations::{self, GetCalendar, Nights, SetCalendar};
-use contracts::{HotelId, RatePlanId, RoomTypeId};
+use domain::{HotelId, RatePlanId, RoomTypeId};
 use edge::{ApiError, MergePatch, NoContent, Page, SerdeJson, SignedIn};
 use poem_openapi::param::{Path, Query as Parameter};
 use poem_openapi::types::MaybeUndefined;
@@ -90,7 +90,7 @@ impl Api {
     )]
     async fn get(
         &self,
-        #[oai(scope = "rest::scope::HOTEL_MANAGE")] caller: SignedIn,
+        #[oai(scope = "api_types::scope::HOTEL_MANAGE")] caller: SignedIn,
         /// The property
         property_id: Path<String>,
         /// The room type
@@ -101,7 +101,7 @@ impl Api {
         to: Parameter<edge::Date>,
     ) -> Result<SerdeJson<Page<CalendarNight>>, ApiError> {
         let (hotel, room_type) = ids(&property_id, &room_type_id)?;
-        let nights = Nights { from: rest::contract_date(from.0), to: rest::contract_date(to.0) };
+        let nights = Nights { from: api_types::contract_date(from.0), to: api_types::contract_date(to.0) };
         let nights = self.0.call(&caller.call(), GetCalendar { hotel, room_type, nights }).await?;
         Ok(SerdeJson(Page::single(nights.into_iter().map(CalendarNight::from).collect())))
     }
@@ -116,7 +116,7 @@ impl Api {
     )]
     async fn put(
         &self,
-        #[oai(scope = "rest::scope::HOTEL_MANAGE")] caller: SignedIn,
+        #[oai(scope = "api_types::scope::HOTEL_MANAGE")] caller: SignedIn,
         /// The property
         property_id: Path<String>,
         /// The room type
@@ -125,10 +125,11 @@ impl Api {
     ) -> Result<NoContent, ApiError> {
         let (hotel, room_type) = ids(&property_id, &room_type_id)?;
         let change = change.0;
-        let nights = Nights { from: rest::contract_date(change.from), to: rest::contract_date(change.to) };
+        let nights =
+            Nights { from: api_types::contract_date(change.from), to: api_types::contract_date(change.to) };
         let mut prices = Vec::new();
         for (index, price) in change.prices.unwrap_or_default().into_iter().enumerate() {
-            let plan = rest::id_in_body::<RatePlanId>(
+            let plan = api_types::id_in_body::<RatePlanId>(
                 &price.rate_plan_id,
                 &format!("/prices/{index}/rate_plan_id"),
             )?;
@@ -156,7 +157,7 @@ impl From<contracts::reservations::CalendarNight> for CalendarNight {
     fn from((date, night, prices): contracts::reservations::CalendarNight) -> Self {
         let price = |(plan, amount): (RatePlanId, i64)| NightPrice { rate_plan_id: plan.to_string(), amount };
         Self {
-            date: rest::date(date),
+            date: api_types::date(date),
             rooms: night.rooms,
             taken: night.taken,
             prices: prices.into_iter().map(price).collect(),
@@ -169,5 +170,5 @@ impl From<contracts::reservations::CalendarNight> for CalendarNight {
 }
 
 fn ids(property: &str, room_type: &str) -> Result<(HotelId, RoomTypeId), ApiError> {
-    Ok((rest::id_in_path(property)?, rest::id_in_path(room_type)?))
+    Ok((api_types::id_in_path(property)?, api_types::id_in_path(room_type)?))
 }

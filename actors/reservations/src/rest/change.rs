@@ -1,14 +1,14 @@
 //! Changes of a stay: other dates, rooms, guests or another rate.
 
-use contracts::ReservationId;
+use api_types::Money;
 use contracts::reservations::{
     self, ChangeOffer, ChangeStay, GetReservation, PreviewChange, Quote, StayChange, WithdrawChange,
 };
+use domain::ReservationId;
 use edge::{ApiError, ClientAddress, IdempotencyKey, IfMatch, Json, SignedIn, WithETag};
 use group::Failure;
 use poem_openapi::param::{Header, Path};
 use poem_openapi::{Object, OpenApi};
-use rest::Money;
 use serde::Serialize;
 
 use super::response::ReservationResponse;
@@ -93,8 +93,8 @@ impl From<StayChange> for StayChangeResponse {
                 reservations::ChangeStatus::AwaitingPayment => StayChangeStatus::AwaitingPayment,
                 reservations::ChangeStatus::Done => StayChangeStatus::Done,
             },
-            check_in: rest::date(quote.stay.check_in()),
-            check_out: rest::date(quote.stay.check_out()),
+            check_in: api_types::date(quote.stay.check_in()),
+            check_out: api_types::date(quote.stay.check_out()),
             rooms: quote.rooms,
             guests: quote.guests,
             total_before: money(change.total_before),
@@ -124,7 +124,7 @@ impl Api {
     #[oai(path = "/reservations/:reservation_id/change", method = "post", operation_id = "changeReservation")]
     async fn change(
         &self,
-        #[oai(scope = "rest::scope::RESERVATIONS_WRITE")] caller: SignedIn,
+        #[oai(scope = "api_types::scope::RESERVATIONS_WRITE")] caller: SignedIn,
         request: &poem::Request,
         #[oai(name = "Idempotency-Key")] key: Header<Option<IdempotencyKey>>,
         #[oai(name = "If-Match")] if_match: Header<Option<IfMatch>>,
@@ -132,7 +132,7 @@ impl Api {
         reservation_id: Path<String>,
         change: Json<ReservationChange>,
     ) -> Result<WithETag<ReservationResponse>, ApiError> {
-        let reservation = rest::id_in_path::<ReservationId>(&reservation_id)?;
+        let reservation = api_types::id_in_path::<ReservationId>(&reservation_id)?;
         let ReservationChange { offer, penalty, dry_run } = change.0;
         let (quote, children) = self.quote(reservation, &offer)?;
         let penalty = penalty.map(|penalty| penalty.into_contract("/penalty")).transpose()?;
@@ -146,7 +146,7 @@ impl Api {
         let call = caller.call_with(key.0.as_ref(), "changeReservation", &reservation_id);
         let admission = self.0.admit(&call, ClientAddress::of(request), &quote).await?;
         let change = ChangeStay { reservation, expect, quote, penalty, admission };
-        match rest::party::change_stay(&self.0.client, &call, change, children).await {
+        match api_types::party::change_stay(&self.0.client, &call, change, children).await {
             Ok(changed) => Ok(self.response(&caller, changed.reservation, changed.change).await),
             Err(failure) => {
                 if matches!(failure, Failure::Refused(_)) {
@@ -167,11 +167,11 @@ impl Api {
     )]
     async fn withdraw(
         &self,
-        #[oai(scope = "rest::scope::RESERVATIONS_WRITE")] caller: SignedIn,
+        #[oai(scope = "api_types::scope::RESERVATIONS_WRITE")] caller: SignedIn,
         /// The reservation
         reservation_id: Path<String>,
     ) -> Result<WithETag<ReservationResponse>, ApiError> {
-        let reservation = rest::id_in_path::<ReservationId>(&reservation_id)?;
+        let reservation = api_types::id_in_path::<ReservationId>(&reservation_id)?;
         let found = self.0.call(&caller.call(), WithdrawChange { reservation }).await?;
         Ok(WithETag::new(found.version.into(), self.0.response(&caller.call(), found).await))
     }
@@ -183,7 +183,7 @@ impl Api {
         let quote = match self.0.offers.open::<ChangeOffer>(offer, now()) {
             Ok(found) => (found.change_of == reservation).then_some((found.new_stay, found.children)),
             Err(_) => {
-                let offer = rest::party::open(&self.0.offers, offer, now()).ok();
+                let offer = api_types::party::open(&self.0.offers, offer, now()).ok();
                 offer.map(|offer| (offer.quoted, offer.children))
             }
         };

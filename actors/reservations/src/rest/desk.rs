@@ -1,11 +1,11 @@
 //! Operations of the front desk's pages: bookings that staff makes, the history and notes of a reservation, and the changes of a
 //! calendar.
 
-use contracts::HotelId;
 use contracts::reservations::{
     AddNote, BookForGuest, DeskPayment, GetHistory, GetReservation, Guest, GuestDetails, History,
     ListCalendarChanges, RecordedChange, Reservation, UndoCalendarChange,
 };
+use domain::HotelId;
 use edge::{ApiError, Created, IdempotencyKey, Json, NoContent, Page, SerdeJson, SignedIn};
 use poem_openapi::param::{Header, Path};
 use poem_openapi::{Enum, Object, OpenApi};
@@ -113,8 +113,8 @@ impl From<RecordedChange> for CalendarChange {
             at: change.at.into(),
             by: change.by,
             room_type_id: change.room_type.to_string(),
-            from: rest::date(change.nights.from),
-            to: rest::date(change.nights.to),
+            from: api_types::date(change.nights.from),
+            to: api_types::date(change.nights.to),
             undone: change.undone,
         }
     }
@@ -130,15 +130,15 @@ impl Api {
     #[oai(path = "/properties/:property_id/reservations", method = "post", operation_id = "bookForGuest")]
     async fn book(
         &self,
-        #[oai(scope = "rest::scope::HOTEL_MANAGE")] caller: SignedIn,
+        #[oai(scope = "api_types::scope::HOTEL_MANAGE")] caller: SignedIn,
         #[oai(name = "Idempotency-Key")] key: Header<Option<IdempotencyKey>>,
         /// The property
         property_id: Path<String>,
         new: Json<DeskReservationCreate>,
     ) -> Result<Created<ReservationResponse>, ApiError> {
-        let hotel = rest::id_in_path::<HotelId>(&property_id)?;
+        let hotel = api_types::id_in_path::<HotelId>(&property_id)?;
         let new = new.0;
-        let offer = rest::party::open(&self.0.offers, &new.offer, now()).ok();
+        let offer = api_types::party::open(&self.0.offers, &new.offer, now()).ok();
         let offer = offer.filter(|offer| offer.quoted.hotel == hotel);
         let offer = offer.ok_or_else(|| ApiError::invalid("/offer", "not a valid offer of this property"))?;
         let language = new.guest.language.clone().unwrap_or_default();
@@ -155,7 +155,7 @@ impl Api {
         };
         let call = caller.call_with(key.0.as_ref(), "bookForGuest", &property_id);
         let booked =
-            rest::party::book_for_guest(&self.0.client, &call, request, details, offer.children).await;
+            api_types::party::book_for_guest(&self.0.client, &call, request, details, offer.children).await;
         let booked = booked.map_err(|failure| edge::api_error(failure, problem))?;
         let (location, version) = (format!("/v1/reservations/{}", booked.id), booked.version.into());
         Ok(Created::new(location, version, self.0.response(&caller.call(), booked).await))
@@ -171,11 +171,11 @@ impl Api {
     )]
     async fn history(
         &self,
-        #[oai(scope = "rest::scope::HOTEL_MANAGE")] caller: SignedIn,
+        #[oai(scope = "api_types::scope::HOTEL_MANAGE")] caller: SignedIn,
         /// The reservation
         reservation_id: Path<String>,
     ) -> Result<SerdeJson<Page<HistoryEntry>>, ApiError> {
-        let (reservation, call) = (rest::id_in_path(&reservation_id)?, caller.call());
+        let (reservation, call) = (api_types::id_in_path(&reservation_id)?, caller.call());
         let history = self.0.call(&call, GetHistory { reservation }).await?;
         let found = self.0.call(&call, GetReservation { reservation }).await?;
         Ok(SerdeJson(Page::single(entries(&found, history))))
@@ -191,12 +191,12 @@ impl Api {
     )]
     async fn add_note(
         &self,
-        #[oai(scope = "rest::scope::HOTEL_MANAGE")] caller: SignedIn,
+        #[oai(scope = "api_types::scope::HOTEL_MANAGE")] caller: SignedIn,
         /// The reservation
         reservation_id: Path<String>,
         new: Json<NoteCreate>,
     ) -> Result<NoContent, ApiError> {
-        let reservation = rest::id_in_path(&reservation_id)?;
+        let reservation = api_types::id_in_path(&reservation_id)?;
         let text = prose(Some(new.0.text), "/text")?.unwrap_or_default();
         self.0.call(&caller.call(), AddNote { reservation, text }).await?;
         Ok(NoContent)
@@ -212,11 +212,11 @@ impl Api {
     )]
     async fn changes(
         &self,
-        #[oai(scope = "rest::scope::HOTEL_MANAGE")] caller: SignedIn,
+        #[oai(scope = "api_types::scope::HOTEL_MANAGE")] caller: SignedIn,
         /// The property
         property_id: Path<String>,
     ) -> Result<SerdeJson<Page<CalendarChange>>, ApiError> {
-        let hotel = rest::id_in_path::<HotelId>(&property_id)?;
+        let hotel = api_types::id_in_path::<HotelId>(&property_id)?;
         let limit = contracts::reservations::CALENDAR_CHANGES_KEPT;
         let found = self.0.call(&caller.call(), ListCalendarChanges { hotel, limit }).await?;
         Ok(SerdeJson(Page::single(found.into_iter().map(CalendarChange::from).collect())))
@@ -233,13 +233,13 @@ impl Api {
     )]
     async fn undo_change(
         &self,
-        #[oai(scope = "rest::scope::HOTEL_MANAGE")] caller: SignedIn,
+        #[oai(scope = "api_types::scope::HOTEL_MANAGE")] caller: SignedIn,
         /// The property
         property_id: Path<String>,
         /// The number of the change
         change_number: Path<u32>,
     ) -> Result<NoContent, ApiError> {
-        let hotel = rest::id_in_path::<HotelId>(&property_id)?;
+        let hotel = api_types::id_in_path::<HotelId>(&property_id)?;
         self.0.call(&caller.call(), UndoCalendarChange { hotel, number: change_number.0 }).await?;
         Ok(NoContent)
     }
@@ -250,7 +250,7 @@ fn checked(guest: DeskGuest) -> Result<Guest, ApiError> {
     let DeskGuest { name, email, phone, language: _ } = guest;
     let has_email = email.is_some();
     let email = email.unwrap_or_else(|| "none@none.invalid".to_owned());
-    let guest = rest::Guest { name, email, phone, language: None }.checked("/guest")?;
+    let guest = api_types::Guest { name, email, phone, language: None }.checked("/guest")?;
     let email = if has_email { guest.email } else { String::new() };
     Ok(Guest { name: guest.name, email, phone: guest.phone })
 }

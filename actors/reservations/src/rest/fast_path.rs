@@ -1,7 +1,7 @@
 //! The fast path of `listOffers`, for guests without children and without a reservation that changes.
 
-use contracts::HotelId;
 use contracts::reservations::{GetPartyOffers, default_guests};
+use domain::HotelId;
 use edge::{Caller, FastAnswer, PlainRequest};
 use group::Client;
 use token::Seal;
@@ -14,7 +14,7 @@ pub const LIST_OFFERS: &str = "/v1/hotels/{hotel_id}/offers";
 /// The initial capacity of a response, in bytes: enough for most hotels.
 const CAPACITY_BYTES: usize = 16 << 10;
 
-/// The fast path of [`LIST_OFFERS`], for `src/services.rs`. `offers` is `cluster_key.seal("offers")`.
+/// The fast path of [`LIST_OFFERS`], for `src/server/services/mod.rs`. `offers` is `cluster_key.seal("offers")`.
 pub fn fast_path(client: Client, offers: Seal) -> impl edge::FastPath {
     FastOffers { client, seal: offers }
 }
@@ -37,7 +37,7 @@ impl edge::FastPath for FastOffers {
                 _ => return None,
             }
         }
-        let stay = rest::stay(check_in?, check_out?).ok()?;
+        let stay = api_types::stay(check_in?, check_out?).ok()?;
         let rooms = rooms.unwrap_or(1);
         let guests = guests.unwrap_or_else(|| default_guests(rooms));
         let request = GetPartyOffers { hotel, stay, guests, rooms, children: None, change_of: None };

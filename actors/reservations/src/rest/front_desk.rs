@@ -3,7 +3,7 @@
 use contracts::reservations::{
     CheckIn, CheckOut, DayList, DeskAction, GetDayList, NoShow, Reservation, Reservations, Undo,
 };
-use contracts::{HotelId, ReservationId};
+use domain::{HotelId, ReservationId};
 use edge::{ApiError, IfMatch, Page, SerdeJson, SignedIn, WithETag};
 use poem_openapi::OpenApi;
 use poem_openapi::param::{Header, Path, Query as Parameter};
@@ -22,7 +22,7 @@ impl Api {
     #[oai(path = "/properties/:property_id/arrivals", method = "get", operation_id = "listArrivals")]
     async fn arrivals(
         &self,
-        #[oai(scope = "rest::scope::HOTEL_MANAGE")] caller: SignedIn,
+        #[oai(scope = "api_types::scope::HOTEL_MANAGE")] caller: SignedIn,
         /// The property
         property_id: Path<String>,
         /// The hotel's local date
@@ -37,7 +37,7 @@ impl Api {
     #[oai(path = "/properties/:property_id/departures", method = "get", operation_id = "listDepartures")]
     async fn departures(
         &self,
-        #[oai(scope = "rest::scope::HOTEL_MANAGE")] caller: SignedIn,
+        #[oai(scope = "api_types::scope::HOTEL_MANAGE")] caller: SignedIn,
         /// The property
         property_id: Path<String>,
         /// The hotel's local date
@@ -52,7 +52,7 @@ impl Api {
     #[oai(path = "/properties/:property_id/in-house", method = "get", operation_id = "listInHouse")]
     async fn in_house(
         &self,
-        #[oai(scope = "rest::scope::HOTEL_MANAGE")] caller: SignedIn,
+        #[oai(scope = "api_types::scope::HOTEL_MANAGE")] caller: SignedIn,
         /// The property
         property_id: Path<String>,
         /// The hotel's local date
@@ -73,7 +73,7 @@ impl Api {
     )]
     async fn overdue_arrivals(
         &self,
-        #[oai(scope = "rest::scope::HOTEL_MANAGE")] caller: SignedIn,
+        #[oai(scope = "api_types::scope::HOTEL_MANAGE")] caller: SignedIn,
         /// The property
         property_id: Path<String>,
         /// The hotel's local date
@@ -89,7 +89,7 @@ impl Api {
     #[oai(path = "/reservations/:reservation_id/check-in", method = "post", operation_id = "checkIn")]
     async fn check_in(
         &self,
-        #[oai(scope = "rest::scope::HOTEL_MANAGE")] caller: SignedIn,
+        #[oai(scope = "api_types::scope::HOTEL_MANAGE")] caller: SignedIn,
         /// The reservation
         reservation_id: Path<String>,
     ) -> Result<WithETag<ReservationResponse>, ApiError> {
@@ -104,7 +104,7 @@ impl Api {
     #[oai(path = "/reservations/:reservation_id/check-out", method = "post", operation_id = "checkOut")]
     async fn check_out(
         &self,
-        #[oai(scope = "rest::scope::HOTEL_MANAGE")] caller: SignedIn,
+        #[oai(scope = "api_types::scope::HOTEL_MANAGE")] caller: SignedIn,
         /// The reservation
         reservation_id: Path<String>,
     ) -> Result<WithETag<ReservationResponse>, ApiError> {
@@ -118,7 +118,7 @@ impl Api {
     #[oai(path = "/reservations/:reservation_id/no-show", method = "post", operation_id = "noShow")]
     async fn no_show(
         &self,
-        #[oai(scope = "rest::scope::HOTEL_MANAGE")] caller: SignedIn,
+        #[oai(scope = "api_types::scope::HOTEL_MANAGE")] caller: SignedIn,
         /// The reservation
         reservation_id: Path<String>,
     ) -> Result<WithETag<ReservationResponse>, ApiError> {
@@ -131,7 +131,7 @@ impl Api {
     #[oai(path = "/reservations/:reservation_id/check-in", method = "delete", operation_id = "undoCheckIn")]
     async fn undo_check_in(
         &self,
-        #[oai(scope = "rest::scope::HOTEL_MANAGE")] caller: SignedIn,
+        #[oai(scope = "api_types::scope::HOTEL_MANAGE")] caller: SignedIn,
         #[oai(name = "If-Match")] if_match: Header<Option<IfMatch>>,
         /// The reservation
         reservation_id: Path<String>,
@@ -146,7 +146,7 @@ impl Api {
     #[oai(path = "/reservations/:reservation_id/check-out", method = "delete", operation_id = "undoCheckOut")]
     async fn undo_check_out(
         &self,
-        #[oai(scope = "rest::scope::HOTEL_MANAGE")] caller: SignedIn,
+        #[oai(scope = "api_types::scope::HOTEL_MANAGE")] caller: SignedIn,
         #[oai(name = "If-Match")] if_match: Header<Option<IfMatch>>,
         /// The reservation
         reservation_id: Path<String>,
@@ -161,7 +161,7 @@ impl Api {
     #[oai(path = "/reservations/:reservation_id/no-show", method = "delete", operation_id = "undoNoShow")]
     async fn undo_no_show(
         &self,
-        #[oai(scope = "rest::scope::HOTEL_MANAGE")] caller: SignedIn,
+        #[oai(scope = "api_types::scope::HOTEL_MANAGE")] caller: SignedIn,
         #[oai(name = "If-Match")] if_match: Header<Option<IfMatch>>,
         /// The reservation
         reservation_id: Path<String>,
@@ -178,8 +178,8 @@ impl Api {
         date: edge::Date,
         list: DayList,
     ) -> Result<SerdeJson<Page<ReservationResponse>>, ApiError> {
-        let hotel = rest::id_in_path::<HotelId>(property)?;
-        let request = GetDayList { hotel, date: rest::contract_date(date), list };
+        let hotel = api_types::id_in_path::<HotelId>(property)?;
+        let request = GetDayList { hotel, date: api_types::contract_date(date), list };
         let page = self.0.call(&caller.call(), request).await?;
         let found = page.items.into_iter().map(|(_, found)| found).collect();
         Ok(SerdeJson(Page::single(self.0.responses(&caller.call(), found).await)))
@@ -194,7 +194,7 @@ impl Api {
     where
         M: Variant<Contract = Reservations, Reply = Reservation>,
     {
-        let id = rest::id_in_path::<ReservationId>(reservation)?;
+        let id = api_types::id_in_path::<ReservationId>(reservation)?;
         let changed = self.0.call(&caller.call(), request(id)).await?;
         Ok(WithETag::new(changed.version.into(), self.0.response(&caller.call(), changed).await))
     }
@@ -206,7 +206,7 @@ impl Api {
         if_match: Option<&IfMatch>,
         action: DeskAction,
     ) -> Result<WithETag<ReservationResponse>, ApiError> {
-        let reservation = rest::id_in_path::<ReservationId>(reservation)?;
+        let reservation = api_types::id_in_path::<ReservationId>(reservation)?;
         let expect = expected_version(if_match)?;
         let undone = self.0.call(&caller.call(), Undo { reservation, expect, action }).await?;
         Ok(WithETag::new(undone.version.into(), self.0.response(&caller.call(), undone).await))

@@ -1,11 +1,11 @@
 //! Hotels in responses and changes. The API calls them properties.
 
+use api_types::TouristTax;
 use contracts::reservations::{HotelInfo, ManagedHotel, MealPlans};
-use contracts::{HotelProfile, MealPlan, RatePlanProfile, RoomTypeProfile};
+use domain::{HotelProfile, MealPlan, RatePlanProfile, RoomTypeProfile};
 use edge::ApiError;
 use poem_openapi::Object;
 use poem_openapi::types::MaybeUndefined;
-use rest::TouristTax;
 use serde::Serialize;
 
 use super::meal_plans::of_plan;
@@ -106,7 +106,7 @@ pub(super) struct RatePlanResponse {
     /// The meals in the price, if the hotel states them.
     #[oai(skip_serializing_if_is_none)]
     #[serde(skip_serializing_if = "Option::is_none")]
-    pub meal_plan: Option<rest::MealPlan>,
+    pub meal_plan: Option<api_types::MealPlan>,
     /// Whether it is on sale.
     pub active: bool,
 }
@@ -202,7 +202,7 @@ impl HotelResponse {
         managed: ManagedHotel,
         info: HotelInfo,
         meals: &MealPlans,
-        tourist_taxes: Vec<contracts::TouristTax>,
+        tourist_taxes: Vec<domain::TouristTax>,
     ) -> Self {
         let hotel = managed.hotel;
         Self {

@@ -6,7 +6,7 @@ use contracts::reservations::{
     GetManagedHotel, GetTouristTaxes, HotelInfo, ListHotelInfo, ListTouristTaxes, ManagedHotel, Reservations,
     SetHotelInfo, SetTouristTaxes,
 };
-use contracts::{HotelId, TouristTax};
+use domain::{HotelId, TouristTax};
 use edge::ApiError;
 use group::{Call, Failure, Why};
 use protocol::Variant;

@@ -3,7 +3,7 @@
 use contracts::reservations::{
     AddRoomType, GetManagedHotel, ListManagedHotels, ManagedHotel, Precondition, PutHotel,
 };
-use contracts::{HotelId, HotelProfile, RoomTypeId};
+use domain::{HotelId, HotelProfile, RoomTypeId};
 use edge::{
     ApiError, Created, Cursor, IdempotencyKey, IfMatch, Json, Limit, MergePatch, Page, SerdeJson, SignedIn,
     WithETag,
@@ -33,7 +33,7 @@ impl Api {
     #[oai(path = "/properties", method = "post", operation_id = "createProperty")]
     async fn create(
         &self,
-        #[oai(scope = "rest::scope::HOTEL_MANAGE")] caller: SignedIn,
+        #[oai(scope = "api_types::scope::HOTEL_MANAGE")] caller: SignedIn,
         #[oai(name = "Idempotency-Key")] key: Header<Option<IdempotencyKey>>,
         new: Json<PropertyCreate>,
     ) -> Result<Created<HotelResponse>, ApiError> {
@@ -58,7 +58,7 @@ impl Api {
     #[oai(path = "/properties", method = "get", operation_id = "listProperties")]
     async fn list(
         &self,
-        #[oai(scope = "rest::scope::HOTEL_MANAGE")] caller: SignedIn,
+        #[oai(scope = "api_types::scope::HOTEL_MANAGE")] caller: SignedIn,
         /// Only if changed at or after this instant. A page may then have few items, or none, and still have a next page.
         updated_since: Parameter<Option<edge::Instant>>,
         limit: Parameter<Limit>,
@@ -96,7 +96,7 @@ impl Api {
     #[oai(path = "/properties/import", method = "post", operation_id = "importProperties")]
     async fn import(
         &self,
-        #[oai(scope = "rest::scope::HOTEL_MANAGE")] caller: SignedIn,
+        #[oai(scope = "api_types::scope::HOTEL_MANAGE")] caller: SignedIn,
         items: ImportItems,
     ) -> Result<SerdeJson<ImportResults>, ApiError> {
         let call = caller.call();
@@ -111,7 +111,7 @@ impl Api {
     #[oai(path = "/properties/:property_id", method = "get", operation_id = "getProperty")]
     async fn get(
         &self,
-        #[oai(scope = "rest::scope::HOTEL_MANAGE")] caller: SignedIn,
+        #[oai(scope = "api_types::scope::HOTEL_MANAGE")] caller: SignedIn,
         /// The property
         property_id: Path<String>,
     ) -> Result<WithETag<HotelResponse>, ApiError> {
@@ -127,7 +127,7 @@ impl Api {
     #[oai(path = "/properties/:property_id", method = "patch", operation_id = "updateProperty")]
     async fn update(
         &self,
-        #[oai(scope = "rest::scope::HOTEL_MANAGE")] caller: SignedIn,
+        #[oai(scope = "api_types::scope::HOTEL_MANAGE")] caller: SignedIn,
         #[oai(name = "If-Match")] if_match: Header<Option<IfMatch>>,
         /// The property
         property_id: Path<String>,
@@ -149,7 +149,7 @@ impl Api {
     #[oai(path = "/properties/:property_id/room-types", method = "post", operation_id = "createRoomType")]
     async fn add_room_type(
         &self,
-        #[oai(scope = "rest::scope::HOTEL_MANAGE")] caller: SignedIn,
+        #[oai(scope = "api_types::scope::HOTEL_MANAGE")] caller: SignedIn,
         #[oai(name = "Idempotency-Key")] key: Header<Option<IdempotencyKey>>,
         #[oai(name = "If-Match")] if_match: Header<Option<IfMatch>>,
         /// The property
@@ -157,7 +157,7 @@ impl Api {
         new: Json<PropertyRoomTypeCreate>,
     ) -> Result<Created<HotelResponse>, ApiError> {
         let expect = expected_version(if_match.0.as_ref())?;
-        let hotel = rest::id_in_path::<HotelId>(&property_id)?;
+        let hotel = api_types::id_in_path::<HotelId>(&property_id)?;
         let room_type = validate_room_type(hotel, &new.0).map_err(invalid)?;
         let (name, active) = (room_type.name.clone(), room_type.active);
         let meals = StatedMeals::of(std::slice::from_ref(&new.0), std::slice::from_ref(&room_type));
@@ -185,7 +185,7 @@ impl Api {
     )]
     async fn update_room_type(
         &self,
-        #[oai(scope = "rest::scope::HOTEL_MANAGE")] caller: SignedIn,
+        #[oai(scope = "api_types::scope::HOTEL_MANAGE")] caller: SignedIn,
         #[oai(name = "If-Match")] if_match: Header<Option<IfMatch>>,
         /// The property
         property_id: Path<String>,
@@ -194,7 +194,7 @@ impl Api {
         change: MergePatch<PropertyRoomTypeUpdate>,
     ) -> Result<WithETag<HotelResponse>, ApiError> {
         let expected = expected_version(if_match.0.as_ref())?;
-        let id = rest::id_in_path::<RoomTypeId>(&room_type_id)?;
+        let id = api_types::id_in_path::<RoomTypeId>(&room_type_id)?;
         let call = caller.call();
         let found = self.read(&call, &property_id).await?;
         let mut hotel = found.hotel;
@@ -214,7 +214,7 @@ impl Api {
 
 impl Api {
     async fn read(&self, call: &Call, id: &str) -> Result<ManagedHotel, ApiError> {
-        self.0.call(call, GetManagedHotel { hotel: rest::id_in_path(id)? }).await
+        self.0.call(call, GetManagedHotel { hotel: api_types::id_in_path(id)? }).await
     }
 
     async fn put(

@@ -2,8 +2,8 @@
 
 use std::collections::BTreeSet;
 
-use contracts::HotelId;
 use contracts::reservations::{GetManagedHotel, ImportHotels, Imported};
+use domain::HotelId;
 use edge::{ApiError, Problem, problem_types};
 use futures::StreamExt as _;
 use group::Call;

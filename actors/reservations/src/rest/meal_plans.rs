@@ -3,7 +3,7 @@
 use contracts::reservations::{
     GetManagedHotel, GetMealPlans, ListMealPlans, ManagedHotel, MealPlans, SetMealPlans,
 };
-use contracts::{HotelId, RatePlanId};
+use domain::{HotelId, RatePlanId};
 use edge::ApiError;
 use group::{Call, Client, Failure, Why};
 
@@ -49,11 +49,11 @@ impl Shared {
 
 /// The meal plans of a hotel. During the upgrade that introduces them, no hotel has any.
 pub(super) async fn of_hotel(client: &Client, call: &Call, hotel: HotelId) -> Result<MealPlans, ApiError> {
-    let found = correspondence::unless_unavailable(client.call(call, GetMealPlans { hotel }).await);
+    let found = guest_texts::unless_unavailable(client.call(call, GetMealPlans { hotel }).await);
     found.map_err(|unavailable| ApiError::unavailable(unavailable.retry_after_secs))
 }
 
 /// The meals of a rate plan in a response.
-pub(super) fn of_plan(meals: &MealPlans, plan: RatePlanId) -> Option<rest::MealPlan> {
+pub(super) fn of_plan(meals: &MealPlans, plan: RatePlanId) -> Option<api_types::MealPlan> {
     meals.iter().find(|(known, _)| *known == plan).map(|(_, meals)| (*meals).into())
 }

@@ -28,15 +28,15 @@ use contracts::payments::NotPayable;
 use contracts::reservations::{
     CancelledBy, GetManagedHotel, Refusal, Reservation, Restriction, Status, StayDetails,
 };
-use contracts::{HotelId, HotelProfile, ReservationId};
+use domain::{HotelId, HotelProfile, ReservationId};
 use edge::{ApiError, Cursors, IfMatch, Problem, problem_types};
 use futures::future::join_all;
 use group::{Call, Client, Credentials};
 use poem_openapi::{OpenApi, Tags};
 use protocol::{Timestamp, Variant};
 use quick_cache::sync::Cache;
-use rest::attempts::AttemptLimits;
-use token::{LinkKey, Seal};
+use token::{MacKey, Seal};
+use visitor::attempts::AttemptLimits;
 
 use self::response::ReservationResponse;
 use crate::booking_links::BookingLinks;
@@ -108,19 +108,19 @@ struct Shared {
     links: BookingLinks,
     cursors: Cursors,
     /// Hashes the addresses of visitors.
-    addresses: LinkKey,
+    addresses: MacKey,
     /// Tokens and hotels whose holds need no admission, as a hash.
     exempt: Arc<Cache<u128, ()>>,
     attempts: AttemptLimits,
 }
 
-/// The API. `offers` is `cluster_key.seal("offers")`, `addresses` is `cluster_key.links("client-address")`; `credentials` issue the tokens with which documents are rendered.
+/// The API. `offers` is `cluster_key.seal("offers")`, `addresses` is `cluster_key.mac("client-address")`; `credentials` issue the tokens with which documents are rendered.
 pub fn api(
     client: Client,
     credentials: Arc<dyn Credentials>,
     offers: Seal,
     links: BookingLinks,
-    addresses: LinkKey,
+    addresses: MacKey,
     cursors: Cursors,
     attempts: AttemptLimits,
 ) -> impl OpenApi + 'static {
@@ -171,9 +171,7 @@ impl Shared {
     /// Whoever gets the reservation may see the details, also with nothing but the key of its link.
     async fn details(&self, reservation: ReservationId) -> StayDetails {
         match self.service_call().await {
-            Ok(own) => {
-                correspondence::stay_details(&self.client, &own, reservation).await.unwrap_or_default()
-            }
+            Ok(own) => guest_texts::stay_details(&self.client, &own, reservation).await.unwrap_or_default(),
             Err(_) => StayDetails::default(),
         }
     }

@@ -1,7 +1,7 @@
 //! Offers: the prices of a stay.
 
 use contracts::reservations::{GetPartyOffers, PartyQuote, Quote, default_guests};
-use contracts::{HotelId, ReservationId};
+use domain::{HotelId, ReservationId};
 use edge::{ApiError, Caller, Page, SerdeJson};
 use group::{Call, Client};
 use poem_openapi::OpenApi;
@@ -49,14 +49,15 @@ impl Api {
         #[oai(validator(max_length = 64))]
         reservation_id: Parameter<Option<String>>,
     ) -> Result<SerdeJson<Page<OfferItem>>, ApiError> {
-        let hotel = rest::id_in_path::<HotelId>(&hotel_id)?;
-        let stay = rest::stay(check_in.0, check_out.0)?;
+        let hotel = api_types::id_in_path::<HotelId>(&hotel_id)?;
+        let stay = api_types::stay(check_in.0, check_out.0)?;
         let rooms = rooms.0.unwrap_or(1);
-        let children = rest::party::children(children.0.as_deref())?;
+        let children = api_types::party::children(children.0.as_deref())?;
         let count = children.as_ref().map_or(0, Vec::len) as u32;
         let guests = guests.0.unwrap_or_else(|| default_guests(rooms) + count);
         let id = reservation_id.0.as_deref();
-        let change_of = id.map(|id| rest::id_in_body::<ReservationId>(id, "/reservation_id")).transpose()?;
+        let change_of =
+            id.map(|id| api_types::id_in_body::<ReservationId>(id, "/reservation_id")).transpose()?;
         let request = GetPartyOffers { hotel, stay, guests, rooms, children, change_of };
         list(&self.0.client, &self.0.offers, &caller.call(), request).await.map(SerdeJson)
     }
@@ -71,7 +72,7 @@ pub(super) async fn list(
 ) -> Result<Page<OfferItem>, ApiError> {
     let (hotel, change_of) = (request.hotel, request.change_of);
     let offers = async {
-        let found = rest::party::offers(client, call, request).await;
+        let found = api_types::party::offers(client, call, request).await;
         found.map_err(|failure| edge::api_error(failure, problem))
     };
     let (found, meals) = futures::try_join!(offers, meal_plans::of_hotel(client, call, hotel))?;
@@ -85,7 +86,7 @@ impl Shared {
         let Quote { hotel, stay, guests, rooms, .. } = offer.quoted;
         let children = Some(offer.children.clone());
         let request = GetPartyOffers { hotel, stay, guests, rooms, children, change_of: None };
-        let Ok(found) = rest::party::offers(&self.client, call, request).await else {
+        let Ok(found) = api_types::party::offers(&self.client, call, request).await else {
             return Vec::new();
         };
         let meals = self.meal_plans(call, hotel).await.unwrap_or_default();

@@ -1,13 +1,13 @@
 //! Offers and reservations in responses.
 
-use contracts::ReservationId;
+use api_types::details::InvoiceAddress;
+use api_types::{Money, Nightly, Tax, TaxAtHotel, TimelineEntry};
 use contracts::reservations::{
     self, BookingNumber, ChangeOffer, MealPlans, Offer, Party, PaymentState, Quote, Reservation, StayDetails,
 };
+use domain::ReservationId;
 use poem_openapi::Object;
 use protocol::Timestamp;
-use rest::details::InvoiceAddress;
-use rest::{Money, Nightly, Tax, TaxAtHotel, TimelineEntry};
 use serde::Serialize;
 use token::Seal;
 
@@ -82,7 +82,7 @@ pub struct OfferItem {
     /// The meals in the price, if the hotel states them.
     #[oai(skip_serializing_if_is_none)]
     #[serde(skip_serializing_if = "Option::is_none")]
-    pub meal_plan: Option<rest::MealPlan>,
+    pub meal_plan: Option<api_types::MealPlan>,
     /// The hotel's time zone.
     pub time_zone: String,
     /// The sealed quote: pass it to `POST /v1/reservations`.
@@ -104,7 +104,7 @@ impl OfferItem {
         // The seal itself does not expire; the turn decides whether the quote is still valid. So a late retry under the same
         // idempotency key returns the first reply.
         let sealed = match change_of {
-            None => rest::party::seal(seal, quote, &party.children, None),
+            None => api_types::party::seal(seal, quote, &party.children, None),
             Some(change_of) => {
                 let (new_stay, children) = (quote.clone(), party.children.clone());
                 seal.seal(&ChangeOffer { change_of, new_stay, children }, None)
@@ -118,8 +118,8 @@ impl OfferItem {
             rate_plan_name: quote.plan_name.clone(),
             sleeps: offer.sleeps.into(),
             rooms_left: offer.rooms_left,
-            check_in: rest::date(quote.stay.check_in()),
-            check_out: rest::date(quote.stay.check_out()),
+            check_in: api_types::date(quote.stay.check_in()),
+            check_out: api_types::date(quote.stay.check_out()),
             rooms: quote.rooms,
             guests: quote.guests,
             children: children(party),
@@ -137,7 +137,7 @@ impl OfferItem {
 }
 
 fn nightly(quote: &Quote) -> Vec<Nightly> {
-    quote.priced_nights().map(|(night, amount)| Nightly { date: rest::date(night), amount }).collect()
+    quote.priced_nights().map(|(night, amount)| Nightly { date: api_types::date(night), amount }).collect()
 }
 
 fn children(party: &Party) -> Option<Vec<u8>> {
@@ -212,7 +212,7 @@ pub struct ReservationResponse {
     #[serde(skip_serializing_if = "Option::is_none")]
     pub children: Option<Vec<u8>>,
     /// The guest.
-    pub guest: rest::Guest,
+    pub guest: api_types::Guest,
     /// Special requests.
     #[oai(skip_serializing_if_is_none)]
     #[serde(skip_serializing_if = "Option::is_none")]
@@ -232,7 +232,7 @@ pub struct ReservationResponse {
     /// The meals in the price, as they were offered. Absent in lists, and if the hotel did not state them.
     #[oai(skip_serializing_if_is_none)]
     #[serde(skip_serializing_if = "Option::is_none")]
-    pub meal_plan: Option<rest::MealPlan>,
+    pub meal_plan: Option<api_types::MealPlan>,
     /// The price of each night for all rooms, in minor units.
     pub nightly: Vec<Nightly>,
     /// Mandatory taxes and fees.
@@ -323,8 +323,8 @@ impl ReservationResponse {
             hotel_id: quote.hotel.to_string(),
             room_type_id: quote.room_type.to_string(),
             rate_plan_id: quote.rate_plan.to_string(),
-            check_in: rest::date(quote.stay.check_in()),
-            check_out: rest::date(quote.stay.check_out()),
+            check_in: api_types::date(quote.stay.check_in()),
+            check_out: api_types::date(quote.stay.check_out()),
             rooms: quote.rooms,
             guests: quote.guests,
             children: None,
@@ -345,7 +345,7 @@ impl ReservationResponse {
             refund_if_cancelled_now,
             cancelled_by: reservation.cancelled_by.map(Into::into),
             penalty: Some(money(reservation.penalty)).filter(|penalty| penalty.amount > 0),
-            departed_on: reservation.departed_on.map(rest::date),
+            departed_on: reservation.departed_on.map(api_types::date),
             refund,
             change: None,
             timeline: reservation

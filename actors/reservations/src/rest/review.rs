@@ -1,12 +1,12 @@
 //! The guest's review of a stay.
 
-use contracts::ReservationId;
+use api_types::Review;
 use contracts::reservations::{GetReservation, ReviewStay};
 use contracts::search::{GetReviewOfStay, ReviewText};
+use domain::ReservationId;
 use edge::{ApiError, Json, NoContent, SerdeJson, SignedIn};
 use poem_openapi::param::Path;
 use poem_openapi::{Object, OpenApi};
-use rest::Review;
 
 use super::{Shared, Tag};
 
@@ -39,12 +39,12 @@ impl Api {
     #[oai(path = "/reservations/:reservation_id/review", method = "put", operation_id = "reviewStay")]
     async fn put(
         &self,
-        #[oai(scope = "rest::scope::RESERVATIONS_WRITE")] caller: SignedIn,
+        #[oai(scope = "api_types::scope::RESERVATIONS_WRITE")] caller: SignedIn,
         /// The reservation
         reservation_id: Path<String>,
         review: Json<ReviewCreate>,
     ) -> Result<NoContent, ApiError> {
-        let reservation = rest::id_in_path::<ReservationId>(&reservation_id)?;
+        let reservation = api_types::id_in_path::<ReservationId>(&reservation_id)?;
         let ReviewCreate { rating, title, text, author } = review.0;
         let trimmed = |text: String| text.trim().to_owned();
         let content = ReviewText {
@@ -63,11 +63,11 @@ impl Api {
     #[oai(path = "/reservations/:reservation_id/review", method = "get", operation_id = "getReviewOfStay")]
     async fn get(
         &self,
-        #[oai(scope = "rest::scope::RESERVATIONS_READ")] caller: SignedIn,
+        #[oai(scope = "api_types::scope::RESERVATIONS_READ")] caller: SignedIn,
         /// The reservation
         reservation_id: Path<String>,
     ) -> Result<SerdeJson<Review>, ApiError> {
-        let reservation = rest::id_in_path::<ReservationId>(&reservation_id)?;
+        let reservation = api_types::id_in_path::<ReservationId>(&reservation_id)?;
         // Whoever may not see the reservation does not see its review.
         self.0.call(&caller.call(), GetReservation { reservation }).await?;
         let found = self.0.client.call(&self.0.service_call().await?, GetReviewOfStay { reservation }).await;

@@ -1,9 +1,9 @@
 //! Operations on test clocks, for staff of stores with the sandbox bank. A property has at most one, so its id is the property's.
 
-use contracts::HotelId;
 use contracts::reservations::{
     AdvanceTestClock, CreateTestClock, DeleteTestClock, GetTestClock, ListTestClocks, Refusal,
 };
+use domain::HotelId;
 use edge::{
     ApiError, Created, Cursor, IdempotencyKey, Json, Limit, NoContent, Page, Problem, SerdeJson, SignedIn,
 };
@@ -62,11 +62,11 @@ impl Api {
     #[oai(path = "/test-clocks", method = "post", operation_id = "createTestClock")]
     async fn create(
         &self,
-        #[oai(scope = "rest::scope::HOTEL_MANAGE")] caller: SignedIn,
+        #[oai(scope = "api_types::scope::HOTEL_MANAGE")] caller: SignedIn,
         #[oai(name = "Idempotency-Key")] key: Header<Option<IdempotencyKey>>,
         new: Json<TestClockCreate>,
     ) -> Result<Created<TestClock>, ApiError> {
-        let hotel = rest::id_in_body::<HotelId>(&new.0.property_id, "/property_id")?;
+        let hotel = api_types::id_in_body::<HotelId>(&new.0.property_id, "/property_id")?;
         if !self.0.links.sandbox {
             return Err(Problem::new(&problems::SANDBOX_ONLY)
                 .detail(
@@ -88,7 +88,7 @@ impl Api {
     #[oai(path = "/test-clocks", method = "get", operation_id = "listTestClocks")]
     async fn list(
         &self,
-        #[oai(scope = "rest::scope::HOTEL_MANAGE")] caller: SignedIn,
+        #[oai(scope = "api_types::scope::HOTEL_MANAGE")] caller: SignedIn,
         limit: Parameter<Limit>,
         cursor: Parameter<Option<Cursor>>,
     ) -> Result<SerdeJson<Page<TestClock>>, ApiError> {
@@ -109,11 +109,11 @@ impl Api {
     #[oai(path = "/test-clocks/:property_id", method = "get", operation_id = "getTestClock")]
     async fn get(
         &self,
-        #[oai(scope = "rest::scope::HOTEL_MANAGE")] caller: SignedIn,
+        #[oai(scope = "api_types::scope::HOTEL_MANAGE")] caller: SignedIn,
         /// The property
         property_id: Path<String>,
     ) -> Result<SerdeJson<TestClock>, ApiError> {
-        let hotel = rest::id_in_path::<HotelId>(&property_id)?;
+        let hotel = api_types::id_in_path::<HotelId>(&property_id)?;
         Ok(SerdeJson(self.0.call(&caller.call(), GetTestClock { hotel }).await?.into()))
     }
 
@@ -124,11 +124,11 @@ impl Api {
     #[oai(path = "/test-clocks/:property_id", method = "delete", operation_id = "deleteTestClock")]
     async fn delete(
         &self,
-        #[oai(scope = "rest::scope::HOTEL_MANAGE")] caller: SignedIn,
+        #[oai(scope = "api_types::scope::HOTEL_MANAGE")] caller: SignedIn,
         /// The property
         property_id: Path<String>,
     ) -> Result<NoContent, ApiError> {
-        let hotel = rest::id_in_path::<HotelId>(&property_id)?;
+        let hotel = api_types::id_in_path::<HotelId>(&property_id)?;
         let call = caller.call();
         while !self.0.call(&call, DeleteTestClock { hotel }).await? {}
         Ok(NoContent)
@@ -141,13 +141,13 @@ impl Api {
     #[oai(path = "/test-clocks/:property_id/advance", method = "post", operation_id = "advanceTestClock")]
     async fn advance(
         &self,
-        #[oai(scope = "rest::scope::HOTEL_MANAGE")] caller: SignedIn,
+        #[oai(scope = "api_types::scope::HOTEL_MANAGE")] caller: SignedIn,
         #[oai(name = "Idempotency-Key")] key: Header<Option<IdempotencyKey>>,
         /// The property
         property_id: Path<String>,
         advance: Json<TestClockAdvance>,
     ) -> Result<SerdeJson<TestClock>, ApiError> {
-        let hotel = rest::id_in_path::<HotelId>(&property_id)?;
+        let hotel = api_types::id_in_path::<HotelId>(&property_id)?;
         let to = Timestamp::from(advance.0.now);
         let call = caller.call_with(key.0.as_ref(), "advanceTestClock", &hotel.to_string());
         let clock = self.0.call(&call, AdvanceTestClock { hotel, to }).await?;

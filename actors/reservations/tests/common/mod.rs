@@ -1,6 +1,4 @@
 //! A hotel, callers, and short functions for requests.
-#![allow(dead_code)]
-
 use std::sync::atomic::{AtomicU64, Ordering};
 
 use contracts::reservations::{
@@ -8,14 +6,15 @@ use contracts::reservations::{
     ImportHotels, Nights, Offer, OpenPayment, PaymentAccepted, PaymentSucceeded, Quote, Refusal, Reservation,
     Status, VisitorAddress,
 };
-use contracts::{
+use contracts::scope;
+use domain::{
     Cancellation, Currency, Date, HotelId, HotelProfile, Money, PaymentId, RatePlanId, RatePlanProfile,
-    ReservationId, RoomTypeId, RoomTypeProfile, Season, Stay, TaxRule, scope,
+    ReservationId, RoomTypeId, RoomTypeProfile, Season, Stay, TaxRule,
 };
 use group::testing::Bench;
 use protocol::{Principal, Timestamp};
 use reservations::Reservations;
-use token::{ClusterKey, LinkKey};
+use token::{ClusterKey, MacKey};
 
 pub type ReservationBench = Bench<Reservations>;
 
@@ -112,8 +111,8 @@ pub fn hotel() -> HotelProfile {
     hotel_in("grand", "Europe/Berlin")
 }
 
-pub fn links() -> LinkKey {
-    ClusterKey::random().links("booking-link")
+pub fn links() -> MacKey {
+    ClusterKey::random().mac("booking-link")
 }
 
 /// A service with [`hotel`].

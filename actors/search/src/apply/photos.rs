@@ -3,7 +3,8 @@
 use contracts::search::{
     AddPhoto, PHOTO_BYTES_MAX, PHOTO_TEXT_CHARS_MAX, PHOTOS_MAX, Photo, Refusal, RemovePhoto, UpdatePhoto,
 };
-use contracts::{HotelId, HotelProfile, HotelTask, staff_may};
+use contracts::{HotelTask, staff_may};
+use domain::{HotelId, HotelProfile};
 use group::Turn;
 
 use super::update_hotel;

@@ -4,8 +4,9 @@ use contracts::search::{
     AddReview, AnswerReview, InvalidReview, ModerateReview, REVIEW_ANSWER_CHARS_MAX, Refusal, Review,
     ReviewAnswer, ReviewStatus,
 };
-use contracts::text::is_blank;
-use contracts::{HotelTask, ReviewId, manages_all_hotels, staff_may};
+use contracts::{HotelTask, manages_all_hotels, staff_may};
+use domain::ReviewId;
+use domain::text::is_blank;
 use group::Turn;
 
 use super::update_hotel::note_hotel;

@@ -1,6 +1,6 @@
 //! Stores a hotel that is new or has changed.
 
-use contracts::HotelProfile;
+use domain::HotelProfile;
 use group::Turn;
 use protocol::Timestamp;
 

@@ -4,7 +4,7 @@
 use std::collections::BTreeMap;
 
 use contracts::search::Night;
-use contracts::{Date, HotelId, RoomTypeId};
+use domain::{Date, HotelId, RoomTypeId};
 use group::Turn;
 use protocol::Timestamp;
 

@@ -1,8 +1,8 @@
 //! The calendar of a room type, as columns: each has the values of one kind by day, so that pricing a stay reads a short, adjacent
 //! piece of the columns that it needs.
 
-use contracts::Date;
 use contracts::search::Night;
+use domain::Date;
 
 /// The days with a value, in ascending order.
 #[derive(Debug, Clone, PartialEq, Eq)]

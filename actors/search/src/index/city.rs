@@ -2,8 +2,8 @@
 
 use std::collections::{BTreeMap, BinaryHeap};
 
-use contracts::Currency;
 use contracts::search::{Position, Sort};
+use domain::Currency;
 
 use super::hotel::{CheapestOffer, Hotel, SIZES};
 use super::stay_query::StayQuery;

@@ -4,10 +4,10 @@ mod prices;
 
 use std::sync::Arc;
 
-use contracts::pricing::TaxAmount;
 use contracts::search::{Night, Position, Sort};
-use contracts::tourist_tax::{Occupancy, TaxDue};
-use contracts::{
+use domain::pricing::TaxAmount;
+use domain::tourist_tax::{Occupancy, TaxDue};
+use domain::{
     Cancellation, Currency, Date, HotelId, HotelProfile, MealPlan, RatePlanId, RoomTypeId, RoomTypeProfile,
     Season, TaxRule, TimeOfDay, TouristTax, pricing, tourist_tax,
 };

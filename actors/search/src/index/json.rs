@@ -4,7 +4,7 @@
 use std::sync::Arc;
 
 use contracts::search::{self, CityName};
-use contracts::{Currency, HotelProfile, MealPlan, RatePlanProfile, RoomTypeProfile};
+use domain::{Currency, HotelProfile, MealPlan, RatePlanProfile, RoomTypeProfile};
 use gazetteer::CityRecord;
 use serde::Serialize;
 
@@ -28,7 +28,7 @@ pub(super) fn hotel(profile: &HotelProfile, place: &CityRecord, distance_metres:
         amenities: profile.amenities.clone(),
         photos: profile.photos.clone(),
         demo: profile.demo,
-        from: rest::Money::new(0, profile.currency),
+        from: api_types::Money::new(0, profile.currency),
         total: None,
         offer: None,
     };
@@ -48,7 +48,7 @@ pub(super) fn offer(
         rate_plan: rate_plan.name.clone(),
         meal_plan: meals.map(Into::into),
         nights: 0,
-        nightly_total: rest::Money::new(0, Currency::EUR),
+        nightly_total: api_types::Money::new(0, Currency::EUR),
         rooms_left: 0,
         free_cancellation_until: None,
         taxes_at_hotel: None,

@@ -4,7 +4,7 @@ use std::panic::resume_unwind;
 use std::sync::mpsc::sync_channel;
 
 use contracts::search::Night;
-use contracts::{Date, HotelId, HotelProfile, RoomTypeId, TouristTax};
+use domain::{Date, HotelId, HotelProfile, RoomTypeId, TouristTax};
 use gazetteer::Cities;
 use group::View;
 

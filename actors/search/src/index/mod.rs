@@ -14,7 +14,7 @@ use std::collections::BTreeMap;
 use std::sync::Arc;
 
 use contracts::search::{City, Night};
-use contracts::{Date, HotelId, HotelProfile, RoomTypeId, TouristTax};
+use domain::{Date, HotelId, HotelProfile, RoomTypeId, TouristTax};
 use jiff::tz::TimeZone;
 use protocol::Timestamp;
 

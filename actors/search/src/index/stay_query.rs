@@ -1,7 +1,7 @@
 //! A query for a stay, and seasonal prices of its nights, grouped by month and weekday.
 
-use contracts::tourist_tax::Occupancy;
-use contracts::{Currency, Season, Stay, pricing};
+use domain::tourist_tax::Occupancy;
+use domain::{Currency, Season, Stay, pricing};
 
 /// A query for rooms for a stay.
 #[derive(Debug)]
@@ -61,7 +61,7 @@ impl StayQuery {
     }
 }
 
-/// `contracts::pricing::night_price` for a night without a calendar price: the same result, in 64 bits if they suffice.
+/// `domain::pricing::night_price` for a night without a calendar price: the same result, in 64 bits if they suffice.
 pub(crate) fn night_price(amount: i64, month: u16, weekday: u16, currency: Currency) -> i64 {
     let factor = u64::from(month) * u64::from(weekday);
     if (0..1 << 31).contains(&amount) && currency.rounding_increment() == 1 {
@@ -72,8 +72,8 @@ pub(crate) fn night_price(amount: i64, month: u16, weekday: u16, currency: Curre
 
 #[cfg(test)]
 mod tests {
-    use contracts::pricing::night_price;
-    use contracts::{Cancellation, Date, RatePlanId, RatePlanProfile};
+    use domain::pricing::night_price;
+    use domain::{Cancellation, Date, RatePlanId, RatePlanProfile};
     use proptest::prelude::*;
 
     use super::*;

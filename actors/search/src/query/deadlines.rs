@@ -3,7 +3,7 @@
 use std::cell::Cell;
 
 use contracts::search::FindHotels;
-use contracts::{Date, TimeOfDay};
+use domain::{Date, TimeOfDay};
 use protocol::Timestamp;
 
 use crate::index::{Hotel, Index, Plan};

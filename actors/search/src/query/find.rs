@@ -1,7 +1,7 @@
 //! Finds hotels of a city, page by page: as values for other services, or as the body of a response.
 
 use contracts::search::{FilteredSearch, FoundHotel, FoundHotels, FoundOffer, Refusal};
-use contracts::tourist_tax::Occupancy;
+use domain::tourist_tax::Occupancy;
 use gazetteer::Cities;
 use protocol::Timestamp;
 

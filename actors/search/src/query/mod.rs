@@ -18,7 +18,7 @@ use contracts::search::{
     FindHotels, GetOfferedMeals, HotelDetails, ListFilteredHotels, ListHotels, ListTopCities, MapHotels,
     Query, Refusal, SuggestCities,
 };
-use contracts::{HotelId, RatePlanId};
+use domain::{HotelId, RatePlanId};
 use gazetteer::{Cities, CityRecord, Found, Lookup, MatchKind, Rank};
 use group::View;
 use protocol::Principal;

@@ -2,9 +2,9 @@
 
 use std::borrow::Cow;
 
-use contracts::Currency;
-use contracts::pricing::TaxAmount;
 use contracts::search::{HotelPage, Position};
+use domain::Currency;
+use domain::pricing::TaxAmount;
 use protocol::Timestamp;
 
 /// The length of what is written for each hotel beside the texts of the index, in bytes.
@@ -114,7 +114,7 @@ impl Json {
             }
             if !offer.taxes_at_hotel.is_empty() {
                 let taxes: Vec<_> =
-                    offer.taxes_at_hotel.iter().cloned().map(rest::TaxAtHotel::from).collect();
+                    offer.taxes_at_hotel.iter().cloned().map(api_types::TaxAtHotel::from).collect();
                 self.text(",\"taxes_at_hotel\":");
                 self.text(&serde_json::to_string(&taxes).expect("names and amounts serialise"));
             }

@@ -2,10 +2,11 @@
 
 use std::collections::BTreeMap;
 
+use contracts::manages_all_hotels;
 use contracts::search::{
     GetReviewOfStay, ListPendingReviews, ListReviews, Refusal, Review, ReviewPage, ReviewPosition,
 };
-use contracts::{HotelId, ReviewId, manages_all_hotels};
+use domain::{HotelId, ReviewId};
 use group::View;
 use protocol::{Principal, Timestamp};
 

@@ -2,7 +2,7 @@
 
 use contracts::reservations::{Settings, check_children, check_party};
 use contracts::search::{FilteredSearch, FindHotels, Position, Refusal, Sort};
-use contracts::{Date, Stay};
+use domain::{Date, Stay};
 use gazetteer::{Cities, CityRecord};
 use jiff::tz::TimeZone;
 use protocol::Timestamp;

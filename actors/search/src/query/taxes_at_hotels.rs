@@ -1,9 +1,9 @@
 //! What guests pay at hotels beside the total.
 
-use contracts::HotelId;
-use contracts::pricing::TaxAmount;
 use contracts::search::ListTaxesAtHotels;
-use contracts::tourist_tax::Occupancy;
+use domain::HotelId;
+use domain::pricing::TaxAmount;
+use domain::tourist_tax::Occupancy;
 
 use super::LIMIT_MAX;
 use crate::index::Index;

@@ -13,7 +13,7 @@ pub const LIST_HOTELS: &str = "/v1/hotels";
 /// The most characters of the name of a city.
 const CITY_CHARS_MAX: usize = 120;
 
-/// The fast path of [`LIST_HOTELS`], for `src/services.rs`.
+/// The fast path of [`LIST_HOTELS`], for `src/server/services/mod.rs`.
 pub fn fast_path(client: group::Client, cursors: Cursors) -> impl edge::FastPath {
     Shared { client, cursors }
 }
@@ -68,7 +68,7 @@ impl edge::FastPath for Shared {
         let rooms = rooms.unwrap_or(1);
         let find = FindHotels {
             city: city?,
-            stay: Some(rest::stay(check_in?, check_out?).ok()?),
+            stay: Some(api_types::stay(check_in?, check_out?).ok()?),
             guests: guests.unwrap_or_else(|| default_guests(rooms.into()) as u16),
             rooms,
             price_min: None,

@@ -2,7 +2,7 @@
 
 use contracts::reservations::{HotelInfo, MealPlans};
 use contracts::search::HotelDetails;
-use contracts::{RatePlanProfile, RoomTypeProfile, TaxRule, TouristTax};
+use domain::{RatePlanProfile, RoomTypeProfile, TaxRule, TouristTax};
 use poem_openapi::Object;
 
 use super::list::{kilometres, rating};
@@ -58,7 +58,7 @@ pub struct Hotel {
     /// The mandatory taxes and fees.
     pub taxes: Vec<TaxRate>,
     /// The taxes with an amount for each person and night.
-    pub tourist_taxes: Vec<rest::TouristTax>,
+    pub tourist_taxes: Vec<api_types::TouristTax>,
     /// The room types that can be booked.
     pub room_types: Vec<RoomType>,
     /// Whether the hotel can be booked.
@@ -102,7 +102,7 @@ pub struct RatePlan {
     pub cancellation: CancellationPolicy,
     /// The meals in the price. Omitted if the hotel does not state them.
     #[oai(skip_serializing_if_is_none)]
-    pub meal_plan: Option<rest::MealPlan>,
+    pub meal_plan: Option<api_types::MealPlan>,
 }
 
 /// A cancellation policy: free until some hours before check-in, then a percentage of the total.

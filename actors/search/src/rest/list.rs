@@ -62,11 +62,11 @@ pub struct HotelItem {
     /// Whether this is a fictional hotel for demonstrations.
     pub demo: bool,
     /// The lowest price of a night for the requested rooms in the cheapest season, including mandatory taxes.
-    pub from: rest::Money,
+    pub from: api_types::Money,
     /// The total of the cheapest offer, including mandatory taxes. Omitted if the request has no dates.
     #[oai(skip_serializing_if_is_none)]
     #[serde(skip_serializing_if = "Option::is_none")]
-    pub total: Option<rest::Money>,
+    pub total: Option<api_types::Money>,
     /// The cheapest offer. Omitted if the request has no dates.
     #[oai(skip_serializing_if_is_none)]
     #[serde(skip_serializing_if = "Option::is_none")]
@@ -87,11 +87,11 @@ pub struct CheapestOffer {
     /// The meals in the price. Omitted if the hotel does not state them.
     #[oai(skip_serializing_if_is_none)]
     #[serde(skip_serializing_if = "Option::is_none")]
-    pub meal_plan: Option<rest::MealPlan>,
+    pub meal_plan: Option<api_types::MealPlan>,
     /// The number of nights.
     pub nights: u32,
     /// The price of all nights and rooms, without the taxes that are not included in the prices of nights.
-    pub nightly_total: rest::Money,
+    pub nightly_total: api_types::Money,
     /// The number of rooms of this type that are available on every night.
     pub rooms_left: u32,
     /// The end of free cancellation. Omitted if cancellation is not free.
@@ -101,7 +101,7 @@ pub struct CheapestOffer {
     /// The taxes that guests pay at the hotel. They are not part of the total. Omitted if there are none.
     #[oai(skip_serializing_if_is_none)]
     #[serde(skip_serializing_if = "Option::is_none")]
-    pub taxes_at_hotel: Option<Vec<rest::TaxAtHotel>>,
+    pub taxes_at_hotel: Option<Vec<api_types::TaxAtHotel>>,
 }
 
 /// The rating in points. `None` if there is none.

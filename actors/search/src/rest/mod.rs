@@ -16,7 +16,7 @@ use contracts::search::{
     CityName, FilteredSearch, FindHotels, GetHotel, ListFilteredHotels, ListHotels, Position, Refusal,
     Search, Sort, SuggestCities,
 };
-use contracts::{HotelId, Stay};
+use domain::{HotelId, Stay};
 use edge::{
     ApiError, Caller, Cursor, Cursors, ETag, Limit, Page, Problem, SerdeJson, SignedIn, WithETag,
     WrittenJson, problem_types,
@@ -90,7 +90,7 @@ struct Shared {
 /// Cities and hotels.
 struct Api(Shared);
 
-/// The API of search, for `src/services.rs`.
+/// The API of search, for `src/server/services/mod.rs`.
 pub fn api(client: group::Client, cursors: Cursors) -> impl OpenApi + 'static {
     let shared = Shared { client: client.clone(), cursors };
     (Api(shared.clone()), prices::Api(shared.clone()), reviews::Api(shared), PhotosApi { client })
@@ -274,7 +274,7 @@ impl Api {
         #[oai(name = "Accept-Language", validator(max_length = 8192))]
         accept_language: Header<Option<String>>,
     ) -> Result<WrittenJson<HotelList>, ApiError> {
-        let children = rest::party::children(children.0.as_deref())?.unwrap_or_default();
+        let children = api_types::party::children(children.0.as_deref())?.unwrap_or_default();
         let find = FindHotels {
             city: CityName::parse(city.0.trim()),
             stay: stay(check_in.0, check_out.0)?,
@@ -304,7 +304,7 @@ impl Api {
         /// The id of the hotel
         hotel_id: Path<String>,
     ) -> Result<WithETag<Hotel>, ApiError> {
-        let id: HotelId = rest::id_in_path(&hotel_id)?;
+        let id: HotelId = api_types::id_in_path(&hotel_id)?;
         let details = self.0.call(&caller, GetHotel { hotel: id }).await?;
         // The rest is known without `reservations`, so the response does not wait long for it.
         let call = caller.call();
@@ -332,7 +332,7 @@ const fn one() -> u16 {
 fn stay(check_in: Option<edge::Date>, check_out: Option<edge::Date>) -> Result<Option<Stay>, ApiError> {
     match (check_in, check_out) {
         (None, None) => Ok(None),
-        (Some(check_in), Some(check_out)) => rest::stay(check_in, check_out).map(Some),
+        (Some(check_in), Some(check_out)) => api_types::stay(check_in, check_out).map(Some),
         (Some(_), None) => Err(ApiError::unprocessable("/check_out", "required with check_in")),
         (None, Some(_)) => Err(ApiError::unprocessable("/check_in", "required with check_out")),
     }

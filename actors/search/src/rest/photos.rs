@@ -2,9 +2,9 @@
 
 use std::sync::LazyLock;
 
-use contracts::HotelId;
 use contracts::reservations::{self, GetManagedHotel};
 use contracts::search::{AddPhoto, ListPhotos, Photo, Refusal, RemovePhoto, Search, UpdatePhoto};
+use domain::HotelId;
 use edge::{
     ApiError, Created, IdempotencyKey, IfMatch, Json, MergePatch, NoContent, Page, SerdeJson, SignedIn,
     WithETag,
@@ -103,7 +103,7 @@ impl PhotosApi {
 }
 
 /// One of the photos, as it is stored now.
-fn found(photos: Vec<Photo>, id: contracts::PhotoId) -> Result<Photo, ApiError> {
+fn found(photos: Vec<Photo>, id: domain::PhotoId) -> Result<Photo, ApiError> {
     let photo = photos.into_iter().find(|photo| photo.id == id);
     photo.ok_or_else(|| ApiError::not_found("The property has no such photo."))
 }
@@ -116,11 +116,11 @@ impl PhotosApi {
     #[oai(path = "/properties/:property_id/photos", method = "get", operation_id = "listPropertyPhotos")]
     async fn list(
         &self,
-        #[oai(scope = "rest::scope::HOTEL_MANAGE")] caller: SignedIn,
+        #[oai(scope = "api_types::scope::HOTEL_MANAGE")] caller: SignedIn,
         /// The property
         property_id: Path<String>,
     ) -> Result<SerdeJson<Page<PropertyPhoto>>, ApiError> {
-        let hotel: HotelId = rest::id_in_path(&property_id)?;
+        let hotel: HotelId = api_types::id_in_path(&property_id)?;
         self.authorize(&caller, hotel).await?;
         let photos = self.call(&caller.call(), ListPhotos { hotel }).await?;
         Ok(SerdeJson(Page::single(photos.into_iter().map(PropertyPhoto::from).collect())))
@@ -133,13 +133,13 @@ impl PhotosApi {
     #[oai(path = "/properties/:property_id/photos", method = "post", operation_id = "createPropertyPhoto")]
     async fn create(
         &self,
-        #[oai(scope = "rest::scope::HOTEL_MANAGE")] caller: SignedIn,
+        #[oai(scope = "api_types::scope::HOTEL_MANAGE")] caller: SignedIn,
         #[oai(name = "Idempotency-Key")] key: Header<Option<IdempotencyKey>>,
         /// The property
         property_id: Path<String>,
         new: Json<PropertyPhotoCreate>,
     ) -> Result<Created<PropertyPhoto>, ApiError> {
-        let hotel: HotelId = rest::id_in_path(&property_id)?;
+        let hotel: HotelId = api_types::id_in_path(&property_id)?;
         self.authorize(&caller, hotel).await?;
         let PropertyPhotoCreate { image, alt_text } = new.0;
         let file = data_encoding::BASE64
@@ -173,7 +173,7 @@ impl PhotosApi {
     )]
     async fn update(
         &self,
-        #[oai(scope = "rest::scope::HOTEL_MANAGE")] caller: SignedIn,
+        #[oai(scope = "api_types::scope::HOTEL_MANAGE")] caller: SignedIn,
         #[oai(name = "If-Match")] if_match: Header<Option<IfMatch>>,
         /// The property
         property_id: Path<String>,
@@ -181,8 +181,8 @@ impl PhotosApi {
         photo_id: Path<String>,
         change: MergePatch<PropertyPhotoUpdate>,
     ) -> Result<WithETag<PropertyPhoto>, ApiError> {
-        let hotel: HotelId = rest::id_in_path(&property_id)?;
-        let photo = rest::id_in_path(&photo_id)?;
+        let hotel: HotelId = api_types::id_in_path(&property_id)?;
+        let photo = api_types::id_in_path(&photo_id)?;
         let expect = edge::expected_version(if_match.0.as_ref())?;
         let expect = expect.map(|version| u32::try_from(version).unwrap_or(u32::MAX));
         let PropertyPhotoUpdate { alt_text, position } = change.0;
@@ -201,14 +201,14 @@ impl PhotosApi {
     )]
     async fn delete(
         &self,
-        #[oai(scope = "rest::scope::HOTEL_MANAGE")] caller: SignedIn,
+        #[oai(scope = "api_types::scope::HOTEL_MANAGE")] caller: SignedIn,
         /// The property
         property_id: Path<String>,
         /// The photo
         photo_id: Path<String>,
     ) -> Result<NoContent, ApiError> {
-        let hotel: HotelId = rest::id_in_path(&property_id)?;
-        let photo = rest::id_in_path(&photo_id)?;
+        let hotel: HotelId = api_types::id_in_path(&property_id)?;
+        let photo = api_types::id_in_path(&photo_id)?;
         self.call(&caller.call(), RemovePhoto { hotel, photo }).await?;
         Ok(NoContent)
     }

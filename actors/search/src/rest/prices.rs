@@ -2,7 +2,7 @@
 
 use contracts::reservations::default_guests;
 use contracts::search::{self, GetNightPrices, PRICED_NIGHTS_MAX};
-use contracts::{Currency, HotelId};
+use domain::{Currency, HotelId};
 use edge::{ApiError, Caller, Page, SerdeJson};
 use poem_openapi::param::{Path, Query};
 use poem_openapi::{Object, OpenApi};
@@ -21,7 +21,7 @@ pub struct HotelNight {
     /// are available.
     #[oai(skip_serializing_if_is_none)]
     #[serde(skip_serializing_if = "Option::is_none")]
-    pub price: Option<rest::Money>,
+    pub price: Option<api_types::Money>,
     /// The shortest stay of guests who arrive on this day, in nights. Omitted if no stay can begin on it.
     #[oai(skip_serializing_if_is_none)]
     #[serde(skip_serializing_if = "Option::is_none")]
@@ -58,8 +58,8 @@ impl Api {
         #[oai(default = "one", validator(minimum(value = "1"), maximum(value = "50")))]
         rooms: Query<u16>,
     ) -> Result<SerdeJson<Page<HotelNight>>, ApiError> {
-        let hotel: HotelId = rest::id_in_path(&hotel_id)?;
-        let (from, to) = (rest::contract_date(from.0), rest::contract_date(to.0));
+        let hotel: HotelId = api_types::id_in_path(&hotel_id)?;
+        let (from, to) = (api_types::contract_date(from.0), api_types::contract_date(to.0));
         let nights = to.0.saturating_sub(from.0).saturating_add(1);
         let nights = match u32::try_from(nights) {
             Ok(0) | Err(_) => return Err(ApiError::unprocessable("/to", "before `from`")),
@@ -69,7 +69,7 @@ impl Api {
             }
             Ok(nights) => nights,
         };
-        let children = rest::party::children(children.0.as_deref())?.unwrap_or_default();
+        let children = api_types::party::children(children.0.as_deref())?.unwrap_or_default();
         let otherwise = default_guests(rooms.0.into()) as u16 + children.len() as u16;
         let guests = guests.0.unwrap_or(otherwise);
         let request = GetNightPrices { hotel, from, nights, guests, rooms: rooms.0, children };
@@ -82,8 +82,8 @@ impl Api {
 impl HotelNight {
     fn new(night: search::NightPrice, currency: Currency) -> Self {
         Self {
-            date: rest::date(night.date),
-            price: night.price.map(|price| rest::Money::new(price, currency)),
+            date: api_types::date(night.date),
+            price: night.price.map(|price| api_types::Money::new(price, currency)),
             min_stay: night.min_stay,
             departure: night.departure,
         }

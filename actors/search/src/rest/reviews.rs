@@ -1,14 +1,14 @@
 //! Reviews of hotels: their list, the decisions of operators, and the answers of hotels. `reservations` has the operation with
 //! which guests write them.
 
+use api_types::Review;
 use contracts::search::{
     AnswerReview, ListPendingReviews, ListReviews, ModerateReview, ReviewPage, ReviewPosition,
 };
-use contracts::{HotelId, ReviewId};
+use domain::{HotelId, ReviewId};
 use edge::{ApiError, Caller, Cursor, Json, Limit, Page, SerdeJson, SignedIn};
 use poem_openapi::param::{Path, Query};
 use poem_openapi::{Object, OpenApi};
-use rest::Review;
 use serde::Serialize;
 
 use super::{Shared, Tag};
@@ -48,7 +48,7 @@ impl Api {
         limit: Query<Limit>,
         cursor: Query<Option<Cursor>>,
     ) -> Result<SerdeJson<Page<Review>>, ApiError> {
-        let hotel: HotelId = rest::id_in_path(&hotel_id)?;
+        let hotel: HotelId = api_types::id_in_path(&hotel_id)?;
         let list = ("listReviews", hotel);
         let after = self.0.cursors.decode::<ReviewPosition>(&list, cursor.0)?;
         let request = ListReviews { hotel, after, limit: limit.0.get() as u8 };
@@ -62,7 +62,7 @@ impl Api {
     #[oai(path = "/reviews/pending", method = "get", operation_id = "listPendingReviews")]
     async fn pending(
         &self,
-        #[oai(scope = "rest::scope::HOTEL_MANAGE")] caller: SignedIn,
+        #[oai(scope = "api_types::scope::HOTEL_MANAGE")] caller: SignedIn,
         limit: Query<Limit>,
         cursor: Query<Option<Cursor>>,
     ) -> Result<SerdeJson<Page<Review>>, ApiError> {
@@ -78,11 +78,11 @@ impl Api {
     #[oai(path = "/reviews/:review_id/publish", method = "post", operation_id = "publishReview")]
     async fn publish(
         &self,
-        #[oai(scope = "rest::scope::HOTEL_MANAGE")] caller: SignedIn,
+        #[oai(scope = "api_types::scope::HOTEL_MANAGE")] caller: SignedIn,
         /// The review
         review_id: Path<String>,
     ) -> Result<SerdeJson<Review>, ApiError> {
-        let review: ReviewId = rest::id_in_path(&review_id)?;
+        let review: ReviewId = api_types::id_in_path(&review_id)?;
         let decided = self.0.call_as(&caller, ModerateReview { review, rejected_because: None }).await?;
         Ok(SerdeJson(Review::from(decided)))
     }
@@ -93,12 +93,12 @@ impl Api {
     #[oai(path = "/reviews/:review_id/reject", method = "post", operation_id = "rejectReview")]
     async fn reject(
         &self,
-        #[oai(scope = "rest::scope::HOTEL_MANAGE")] caller: SignedIn,
+        #[oai(scope = "api_types::scope::HOTEL_MANAGE")] caller: SignedIn,
         /// The review
         review_id: Path<String>,
         body: Json<ReviewReject>,
     ) -> Result<SerdeJson<Review>, ApiError> {
-        let review: ReviewId = rest::id_in_path(&review_id)?;
+        let review: ReviewId = api_types::id_in_path(&review_id)?;
         let request = ModerateReview { review, rejected_because: Some(body.0.reason.trim().to_owned()) };
         Ok(SerdeJson(Review::from(self.0.call_as(&caller, request).await?)))
     }
@@ -109,12 +109,12 @@ impl Api {
     #[oai(path = "/reviews/:review_id/answer", method = "put", operation_id = "answerReview")]
     async fn answer(
         &self,
-        #[oai(scope = "rest::scope::HOTEL_MANAGE")] caller: SignedIn,
+        #[oai(scope = "api_types::scope::HOTEL_MANAGE")] caller: SignedIn,
         /// The review
         review_id: Path<String>,
         body: Json<ReviewAnswerUpdate>,
     ) -> Result<SerdeJson<Review>, ApiError> {
-        let review: ReviewId = rest::id_in_path(&review_id)?;
+        let review: ReviewId = api_types::id_in_path(&review_id)?;
         let request = AnswerReview { review, text: Some(body.0.text.trim().to_owned()) };
         Ok(SerdeJson(Review::from(self.0.call_as(&caller, request).await?)))
     }
@@ -125,11 +125,11 @@ impl Api {
     #[oai(path = "/reviews/:review_id/answer", method = "delete", operation_id = "removeReviewAnswer")]
     async fn remove_answer(
         &self,
-        #[oai(scope = "rest::scope::HOTEL_MANAGE")] caller: SignedIn,
+        #[oai(scope = "api_types::scope::HOTEL_MANAGE")] caller: SignedIn,
         /// The review
         review_id: Path<String>,
     ) -> Result<SerdeJson<Review>, ApiError> {
-        let review: ReviewId = rest::id_in_path(&review_id)?;
+        let review: ReviewId = api_types::id_in_path(&review_id)?;
         Ok(SerdeJson(Review::from(self.0.call_as(&caller, AnswerReview { review, text: None }).await?)))
     }
 }

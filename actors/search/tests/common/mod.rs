@@ -1,11 +1,9 @@
 //! Sample hotels and requests.
-#![allow(dead_code)] // Each test binary uses a part of this module.
-
 use contracts::search::{
     CityName, Command, FindHotels, FoundHotel, FoundHotels, Night, Refusal, Sort, UpdateHotel, UpdateNights,
     UpdateTakenRooms,
 };
-use contracts::{
+use domain::{
     Cancellation, Currency, Date, HotelId, HotelProfile, RatePlanId, RatePlanProfile, RoomTypeId,
     RoomTypeProfile, Season, Stay, TaxRule,
 };

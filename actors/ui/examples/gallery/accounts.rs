@@ -1,8 +1,8 @@
 //! Accounts, sessions and documents of the sample services.
 
-use contracts::UserId;
 use contracts::users::{self, Account, Grants, Roles};
 use contracts::{auth, pdf};
+use domain::UserId;
 use protocol::{Principal, Timestamp};
 
 use crate::services::{EMAIL, PASSWORD, STAFF, STAFF_EMAIL, SampleServices};

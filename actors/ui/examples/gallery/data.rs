@@ -1,14 +1,14 @@
 //! Sample hotels, offers and bookings.
 
 use contracts::payments::{CreditNote, Payment, PaymentStatus};
-use contracts::pricing::{TaxAmount, price_stay};
 use contracts::reservations::{
     CancelledBy, Guest, GuestDetails, InvoiceAddress, Offer, Party, PaymentState, Policy, Quote, Refund,
     RefundStatus, Reservation, Status, TimelineEvent,
 };
 use contracts::search::{self, City};
-use contracts::tourist_tax::{Occupancy, due};
-use contracts::{
+use domain::pricing::{TaxAmount, price_stay};
+use domain::tourist_tax::{Occupancy, due};
+use domain::{
     Cancellation, Currency, Date, HotelId, HotelProfile, PaymentId, RatePlanId, RatePlanProfile, RefundId,
     ReservationId, ReviewId, RoomTypeId, RoomTypeProfile, Season, Stay, TaxDue, TaxRule, TouristTax,
 };
@@ -346,7 +346,7 @@ pub fn party(nights: u32, guests: u32, children: Vec<u8>) -> Party {
 pub fn details() -> GuestDetails {
     GuestDetails {
         language: "en".to_owned(),
-        arrival: Some(contracts::TimeOfDay::hour(22)),
+        arrival: Some(domain::TimeOfDay::hour(22)),
         invoice: Some(InvoiceAddress {
             name: "Analytical Engines Ltd".to_owned(),
             address: "12 St James's Square\nLondon".to_owned(),

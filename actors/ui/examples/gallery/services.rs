@@ -12,14 +12,14 @@ use contracts::reservations::{
 };
 use contracts::search::{self, CityName, FoundHotel, FoundHotels, FoundOffer, HotelDetails, Search, Sort};
 use contracts::users::Users;
-use contracts::{HotelId, HotelProfile, PaymentId, ReservationId, Stay, UserId};
+use domain::{HotelId, HotelProfile, PaymentId, ReservationId, Stay, UserId};
 use futures::future::BoxFuture;
 use group::testing::TestServices;
 use group::{
     Attempt, Call, EncodedCommand, Failure, GroupHandle, Inbox, NoEffects, Placement, Unavailable, Why,
 };
 use protocol::{Contract, Principal, Timestamp};
-use token::{ClusterKey, LinkKey};
+use token::{ClusterKey, MacKey};
 
 use crate::data;
 
@@ -35,7 +35,7 @@ pub const STAFF: UserId = UserId(8);
 /// All services at once.
 pub struct SampleServices {
     pub(crate) services: TestServices,
-    links: LinkKey,
+    links: MacKey,
     cluster: ClusterKey,
     state: Mutex<State>,
 }
@@ -53,9 +53,9 @@ struct State {
 /// The dependencies of the pages.
 pub fn dependencies(services: &Arc<SampleServices>, public_url: &str) -> ui::Dependencies {
     let client = group::Client::new(Arc::new(SamplePlacement(Arc::clone(services))));
-    let attempts = rest::attempts::AttemptLimits::in_memory();
+    let attempts = visitor::attempts::AttemptLimits::in_memory();
     ui::Dependencies {
-        sign_ins: rest::sign_in::SignIns::new(
+        sign_ins: visitor::sign_in::SignIns::new(
             client.clone(),
             attempts.clone(),
             &services.cluster,
@@ -67,8 +67,8 @@ pub fn dependencies(services: &Arc<SampleServices>, public_url: &str) -> ui::Dep
         sessions: services.cluster.seal("ui-session"),
         offers: services.cluster.seal("offers"),
         links: services.links.clone(),
-        forms: services.cluster.links("ui-forms"),
-        addresses: services.cluster.links("client-address"),
+        forms: services.cluster.mac("ui-forms"),
+        addresses: services.cluster.mac("client-address"),
         public_url: public_url.to_owned(),
         bank: ui::Bank {
             test: true,
@@ -80,7 +80,7 @@ pub fn dependencies(services: &Arc<SampleServices>, public_url: &str) -> ui::Dep
         documents: Arc::new(SampleDocuments(Arc::clone(services))),
         attempts,
         card_limits: edge::rate_limit::CardLimits {
-            addresses: token::ClusterKey::random().links("card-attempts"),
+            addresses: token::ClusterKey::random().mac("card-attempts"),
             visitor_max: 20,
             address_max: 60,
         },
@@ -147,7 +147,7 @@ impl SampleServices {
             }
             state.bookings.insert(grown.id, grown);
         }
-        Arc::new(Self { services, links: cluster.links("booking-link"), cluster, state: Mutex::new(state) })
+        Arc::new(Self { services, links: cluster.mac("booking-link"), cluster, state: Mutex::new(state) })
     }
 
     fn state(&self) -> MutexGuard<'_, State> {
@@ -341,7 +341,7 @@ impl SampleServices {
             }
             search::Query::ListPhotos(_) => Ok(search::Answer::Photos(Vec::new())),
             search::Query::GetOfferedMeals(request) => {
-                let meals = |(_, plan): &(_, _)| (*plan, contracts::MealPlan::Breakfast);
+                let meals = |(_, plan): &(_, _)| (*plan, domain::MealPlan::Breakfast);
                 Ok(search::Answer::OfferedMeals(request.offers.iter().map(meals).collect()))
             }
             search::Query::GetPhotoFile(_) => Err(search::Refusal::NoSuchPhoto),
@@ -512,7 +512,7 @@ impl SampleServices {
         let seen = |id| self.seen(actor, id);
         match query {
             Query::GetHotelInfo(_) => Ok(Answer::HotelInfo(reservations::HotelInfo {
-                check_in: contracts::TimeOfDay::hour(14),
+                check_in: domain::TimeOfDay::hour(14),
                 phone: Some("+33 4 50 12 34 56".into()),
                 vat_id: Some("FR12345678901".into()),
                 ..reservations::HotelInfo::default()
@@ -575,13 +575,13 @@ impl SampleServices {
             Query::GetStayDetails(request) => {
                 let quote = seen(request.reservation)?.quote;
                 let party = data::party(quote.stay.length(), quote.guests, Vec::new());
-                let meal_plan = Some(contracts::MealPlan::HalfBoard);
+                let meal_plan = Some(domain::MealPlan::HalfBoard);
                 Ok(reservations::StayDetails { guest: data::details(), party, meal_plan }.into())
             }
             Query::GetMealPlans(request) => {
                 let (_, hotel) = self.find(request.hotel).ok_or(Refusal::NoSuchHotel)?;
                 let plans = hotel.room_types.iter().flat_map(|room| &room.rate_plans);
-                Ok(Answer::MealPlans(plans.map(|plan| (plan.id, contracts::MealPlan::Breakfast)).collect()))
+                Ok(Answer::MealPlans(plans.map(|plan| (plan.id, domain::MealPlan::Breakfast)).collect()))
             }
             Query::PreviewChange(request) => {
                 let one = seen(request.reservation)?;

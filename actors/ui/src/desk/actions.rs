@@ -1,9 +1,10 @@
 //! Check-in, check-out, no-show, and undoing them. Each leads back to the page it came from, which offers to undo it.
 
+use contracts::HotelTask;
 use contracts::reservations::{
     CheckIn, CheckOut, DeskAction, NoShow, Reservation, Reservations, Status, Undo,
 };
-use contracts::{HotelTask, ReservationId};
+use domain::ReservationId;
 use group::Failure;
 use poem::web::Path;
 use poem::{Response, handler};

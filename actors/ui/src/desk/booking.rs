@@ -7,12 +7,13 @@ mod money;
 pub(super) use changes::{add_note, cancel, change_guest, read_guest, send_mail};
 pub(super) use money::{give_refund, record, settle, take_payment};
 
+use contracts::HotelTask;
 use contracts::payments::{ListReservationPayments, Payment};
 use contracts::reservations::{
     BookingNumber, GetHistory, GetReservation, GuestDetails, HotelInfo, Refusal, Reservation, Status,
     TimelineEvent,
 };
-use contracts::{HotelTask, ReservationId};
+use domain::ReservationId;
 use group::Failure;
 use poem::web::Path;
 use poem::{Response, handler};

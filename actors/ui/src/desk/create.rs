@@ -112,7 +112,7 @@ fn description(context: &PageContext, fields: &Fields, city: &City) -> Result<Va
         typed => typed.to_uppercase(),
     };
     let parsed = currency
-        .parse::<contracts::Currency>()
+        .parse::<domain::Currency>()
         .map_err(|_| ("currency", "Please type the code of a currency, such as EUR.".to_owned()))?;
     let price = parse_amount(context.locale, fields.get("amount"), format::minor_digits(parsed))
         .filter(|price| price.at_least == price.at_most)

@@ -1,7 +1,8 @@
 //! Finding a booking by what the guest says: a name, a phone number, an email address or a number.
 
+use contracts::HotelTask;
 use contracts::reservations::{FindReservations, GetReservation, Reservation, Status};
-use contracts::{HotelTask, ReservationId};
+use domain::ReservationId;
 use poem::web::Path;
 use poem::{Response, handler};
 use serde_json::{Value, json};

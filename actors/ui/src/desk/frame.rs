@@ -4,7 +4,8 @@ use std::cmp::Ordering;
 
 use contracts::reservations::{GetManagedHotel, ListManagedHotels, ManagedHotel};
 use contracts::users::GetOwnRole;
-use contracts::{Date, HotelId, HotelProfile, HotelRole, HotelTask};
+use contracts::{HotelRole, HotelTask};
+use domain::{Date, HotelId, HotelProfile};
 use group::{Call, Failure};
 use poem::Response;
 use serde::Serialize;

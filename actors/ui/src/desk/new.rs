@@ -1,11 +1,12 @@
 //! A new booking by phone or for a guest at the desk: one page, made for the keyboard.
 
+use contracts::HotelTask;
 use contracts::payments::HotelMethod;
 use contracts::reservations::{
     BookForGuest, DeskPayment, GetPartyOffers, GuestDetails, MealPlans, Offer, Party, PartyQuote, Quote,
     Refusal, Status, check_children, check_party,
 };
-use contracts::{Date, HotelTask, Stay};
+use domain::{Date, Stay};
 use group::Failure;
 use language::Language;
 use poem::web::Path;
@@ -104,7 +105,7 @@ async fn page(
                 children: Some(wanted.children.clone()),
                 change_of: None,
             };
-            match rest::party::offers(&context.site.dependencies.client, &desk.call, request).await {
+            match api_types::party::offers(&context.site.dependencies.client, &desk.call, request).await {
                 Ok(found) => {
                     party = found.party;
                     found.offers.offers
@@ -151,12 +152,12 @@ fn offer_view(context: &PageContext, offer: &Offer, party: &Party, meals: &MealP
     let per_night = quote.total / i64::from(quote.stay.length());
     let plan = quote.rate_plan.to_string();
     json!({
-        "room": quote.room_name, "plan": quote.plan_name, "meals": meals.map(|(_, meals)| correspondence::meals(context.locale.in_english(), *meals)),
+        "room": quote.room_name, "plan": quote.plan_name, "meals": meals.map(|(_, meals)| guest_texts::meals(context.locale.in_english(), *meals)),
         "sleeps": offer.sleeps, "left": offer.rooms_left,
         "total": amount(context.locale, quote.total, quote.currency),
         "per_night": (quote.stay.length() > 1).then(|| amount(context.locale, per_night, quote.currency)),
         "checked": plan == chosen, "id": plan,
-        "offer": rest::party::seal(&context.site.dependencies.offers, quote, &party.children, None),
+        "offer": api_types::party::seal(&context.site.dependencies.offers, quote, &party.children, None),
         "free_until": quote.policy.free_until.filter(|until| *until > context.hotel_now)
             .map(|until| format::deadline(context.locale, until, &quote.time_zone, context.hotel_now)),
     })
@@ -170,7 +171,7 @@ pub(super) async fn book(
 ) -> Result<Response, PageError> {
     context.check_form(&fields)?;
     let desk = Desk::open(&mut context, &hotel, HotelTask::Bookings).await?;
-    let offer = rest::party::open(&context.site.dependencies.offers, fields.get("offer"), context.now);
+    let offer = api_types::party::open(&context.site.dependencies.offers, fields.get("offer"), context.now);
     let (mut form, guest, requests) = read_guest(&fields);
     let PartyQuote { quoted: quote, children } = match offer {
         Ok(offer) | Err(token::SealError::Expired(offer)) if offer.quoted.hotel == desk.hotel.id => offer,
@@ -188,7 +189,7 @@ pub(super) async fn book(
     let keyed = desk.call.with_key("desk book", &context.session.form_subject(), fields.get("once"));
     let details = GuestDetails { language: fields.get("language").to_owned(), ..GuestDetails::default() };
     let client = &context.site.dependencies.client;
-    let booked = match rest::party::book_for_guest(client, &keyed, request, details, children).await {
+    let booked = match api_types::party::book_for_guest(client, &keyed, request, details, children).await {
         Ok(booked) => booked,
         Err(failure) => {
             match failure {

@@ -1,9 +1,10 @@
 //! The photos of the hotel: upload, order, descriptions and removal. Uploads go through the operation of the REST API, which
 //! prepares them.
 
+use contracts::HotelTask;
 use contracts::search::{ListPhotos, PHOTOS_MAX, Photo, Refusal, RemovePhoto, UpdatePhoto};
-use contracts::{HotelTask, PhotoId};
 use data_encoding::BASE64;
+use domain::PhotoId;
 use edge::{InProcess, Problem};
 use group::Failure;
 use poem::web::{Multipart, Path};

@@ -3,10 +3,11 @@
 mod edit;
 mod log;
 
+use contracts::HotelTask;
 use contracts::reservations::{
     CalendarNight, GetCalendar, ListCalendarChanges, Nights, SetCalendar, UndoCalendarChange,
 };
-use contracts::{Date, HotelTask, RoomTypeProfile};
+use domain::{Date, RoomTypeProfile};
 use futures::future::join_all;
 use group::Failure;
 use poem::web::Path;

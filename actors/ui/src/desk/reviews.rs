@@ -1,10 +1,11 @@
 //! Reviews at the front desk: the answers of a hotel, and the decisions of those who manage all hotels.
 
+use contracts::HotelTask;
 use contracts::search::{
     AnswerReview, ListPendingReviews, ListReviews, ModerateReview, Refusal, Review, ReviewPage,
     ReviewPosition, Search,
 };
-use contracts::{HotelId, HotelTask, ReviewId};
+use domain::{HotelId, ReviewId};
 use group::{Call, Failure};
 use poem::web::Path;
 use poem::{Response, handler};

@@ -4,7 +4,8 @@
 pub(super) mod fields;
 mod tourist_taxes;
 
-use contracts::{HotelProfile, HotelTask, RoomTypeProfile};
+use contracts::HotelTask;
+use domain::{HotelProfile, RoomTypeProfile};
 use edge::{InProcess, Problem, problem_types};
 use poem::web::Path;
 use poem::{Request, Response, handler};

@@ -1,7 +1,7 @@
 //! The entrance of the front desk: the hotel of the signed-in user, or a choice between several.
 
-use contracts::HotelId;
 use contracts::reservations::{ListManagedHotels, ManagedHotel};
+use domain::HotelId;
 use group::{Call, Failure};
 use poem::{Response, handler};
 use serde_json::json;

@@ -1,10 +1,11 @@
 //! The day at the hotel: who arrives, who departs, who stays, and which rooms are free.
 
+use contracts::HotelTask;
 use contracts::reservations::{
     CalendarNight, DayList, GetCalendar, GetDayList, GetReservation, ListBy, ListReservations, Nights,
     Reservation, ReservationPage, Status, TimelineEvent,
 };
-use contracts::{Date, HotelTask, ReservationId, RoomTypeProfile, Stay};
+use domain::{Date, ReservationId, RoomTypeProfile, Stay};
 use futures::future::{join_all, try_join_all};
 use poem::web::Path;
 use poem::{Response, handler};

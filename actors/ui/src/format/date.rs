@@ -1,6 +1,6 @@
 //! Dates and instants, in the hotel's time zone.
 
-use contracts::{Date, TimeOfDay};
+use domain::{Date, TimeOfDay};
 use jiff::civil;
 use jiff::tz::TimeZone;
 use language::{DateStyle, Locale};

@@ -1,6 +1,6 @@
 //! Formatting of amounts with their currency.
 
-use contracts::{Currency, Money};
+use domain::{Currency, Money};
 
 use super::Locale;
 

@@ -184,7 +184,7 @@ async fn profile_page(
 /// The language of the mails to the user. English if it is not known, or not at the moment.
 async fn language_of(context: &PageContext, call: &Call) -> Language {
     let found = context.site.dependencies.client.call(call, GetLanguage).await.unwrap_or_default();
-    correspondence::locale(&found.language).language
+    guest_texts::locale(&found.language).language
 }
 
 /// Sets the language of the mails to the user, if another one was selected.

@@ -1,10 +1,10 @@
 //! A booking: its number, price and terms, next steps, and the cancellation deadline.
 
-use contracts::Money;
 use contracts::payments::ListReservationPayments;
 use contracts::reservations::{
     BookingNumber, CancelledBy, PaymentState, RefundStatus, Reservation, Status, TimelineEvent,
 };
+use domain::Money;
 use poem::web::Path;
 use poem::{Response, handler};
 use protocol::Timestamp;

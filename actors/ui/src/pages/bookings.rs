@@ -6,7 +6,7 @@ use contracts::reservations::{
     GetReservation, ListBy, ListReservations, Position, Reservation, Status, merge_pages,
 };
 use contracts::ui::ListOpenedBookings;
-use contracts::{Date, HotelId, ReservationId};
+use domain::{Date, HotelId, ReservationId};
 use futures::future::join_all;
 use group::{Call, Failure};
 use poem::{Response, handler};

@@ -1,7 +1,7 @@
 //! Cancelling a booking. The refund is shown before.
 
-use contracts::Money;
 use contracts::reservations::{Cancel, Refusal, Status};
+use domain::Money;
 use group::Failure;
 use poem::web::Path;
 use poem::{Response, handler};

@@ -6,7 +6,7 @@ use contracts::payments::{
     self, CancelPayment, CountCardAttempt, GuestReturned, ListReservationPayments, Payment, StartPayment,
 };
 use contracts::reservations::{self, GetPayable, Reservation, StayChange};
-use contracts::{Money, PaymentId, ReservationId};
+use domain::{Money, PaymentId, ReservationId};
 use group::{Call, Failure};
 use serde_json::{Value, json};
 

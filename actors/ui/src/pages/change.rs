@@ -1,10 +1,10 @@
 //! Changing a booking: other dates, rooms, guests or another rate. Each offer shows what it costs more or less than the booking.
 
-use contracts::Money;
 use contracts::reservations::{
     ChangeOffer, ChangeStatus, ChangeStay, GetChange, GetPartyOffers, Offer, Party, PreviewChange, Quote,
     Refusal, Reservation, Status, StayChange, WithdrawChange,
 };
+use domain::Money;
 use group::{Call, Failure};
 use poem::web::Path;
 use poem::{Response, handler};
@@ -147,7 +147,7 @@ pub(super) async fn submit(
         Err(failure) => return Err(failure.into()),
     };
     let change = ChangeStay { reservation, expect: None, quote, penalty: None, admission };
-    match rest::party::change_stay(&client, &call, change, children).await {
+    match api_types::party::change_stay(&client, &call, change, children).await {
         Ok(changed) if changed.change.status == ChangeStatus::AwaitingPayment => {
             Ok(context.redirect(&format!("{booking}/pay")))
         }
@@ -219,7 +219,7 @@ async fn page(
             children: Some(search.children.clone()),
             change_of: Some(reservation.id),
         };
-        match rest::party::offers(&context.site.dependencies.client, &call, request).await {
+        match api_types::party::offers(&context.site.dependencies.client, &call, request).await {
             Ok(found) => {
                 for offer in found.offers.offers.into_iter().take(OFFERS_MAX) {
                     match offer_view(context, &call, &reservation, &hotel, offer, &found.party).await? {

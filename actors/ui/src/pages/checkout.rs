@@ -43,7 +43,7 @@ pub(super) async fn without_offer(mut context: PageContext) -> Result<Response, 
 /// Shows the checkout of an offer. A POST without side effects, because an offer is too long for a URL.
 #[handler]
 pub(super) async fn show(mut context: PageContext, fields: Fields) -> Result<Response, PageError> {
-    match rest::party::open(&context.site.dependencies.offers, fields.get("offer"), context.now) {
+    match api_types::party::open(&context.site.dependencies.offers, fields.get("offer"), context.now) {
         Ok(offer) => {
             let id = offer.quoted.hotel;
             let hotel = lookup::hotel(&context, id).await?;
@@ -67,7 +67,7 @@ pub(super) async fn show(mut context: PageContext, fields: Fields) -> Result<Res
 pub(super) async fn book(mut context: PageContext, fields: Fields) -> Result<Response, PageError> {
     context.check_form(&fields)?;
     let sealed = fields.get("offer");
-    let offer = match rest::party::open(&context.site.dependencies.offers, sealed, context.now) {
+    let offer = match api_types::party::open(&context.site.dependencies.offers, sealed, context.now) {
         Ok(offer) => offer,
         Err(token::SealError::Expired(offer)) => {
             return back_to_hotel(&mut context, &offer, &Refusal::OfferExpired).await;
@@ -112,7 +112,7 @@ pub(super) async fn book(mut context: PageContext, fields: Fields) -> Result<Res
     let hold = Hold { quote: quote.clone(), guest, requests, reference: None, admission };
     let client = &context.site.dependencies.client;
     let request = HoldStay { hold, guest: details, children: offer.children.clone() };
-    let held = rest::party::hold(client, &keyed, request).await;
+    let held = api_types::party::hold(client, &keyed, request).await;
     if matches!(held, Err(Failure::Refused(_))) {
         admission::give_back(&context, &keyed, admission).await;
     }

@@ -1,10 +1,10 @@
 //! The details that guests can add to a booking: when they arrive, and who receives the invoice. Optional, and folded away until
 //! there is something in them.
 
-use contracts::TimeOfDay;
 use contracts::reservations::{
     GuestDetails, INVOICE_ADDRESS_CHARS_MAX, INVOICE_NAME_CHARS_MAX, InvoiceAddress, VAT_ID_CHARS_MAX,
 };
+use domain::TimeOfDay;
 use serde_json::{Value, json};
 
 use crate::context::Fields;

@@ -1,9 +1,9 @@
 //! Files of a booking: confirmation, receipt, calendar file and QR code.
 
-use contracts::ReservationId;
 use contracts::payments::{GetCreditNote, GetReceipt, ListReservationPayments, Payment};
 use contracts::pdf;
 use contracts::reservations::{GetReservationByLink, PaymentState};
+use domain::ReservationId;
 use group::Failure;
 use poem::http::header;
 use poem::web::Path;
@@ -97,9 +97,9 @@ async fn rendered(
     data_json: &str,
 ) -> Result<Vec<u8>, PageError> {
     let client = &context.site.dependencies.client;
-    let details = correspondence::guest_details(client, &opened.call, opened.reservation.id).await;
+    let details = guest_texts::guest_details(client, &opened.call, opened.reservation.id).await;
     let details = details.map_err(PageError::Unavailable)?;
-    let data_json = correspondence::with_details(data_json, &details);
+    let data_json = guest_texts::with_details(data_json, &details);
     let request = pdf::RenderDocument { template: template.to_owned(), data_json };
     Ok(client.call(&context.as_ui().await?, request).await?)
 }

@@ -37,7 +37,7 @@ pub(super) async fn find(mut context: PageContext, fields: Fields) -> Result<Res
     let (Ok(number), true) = (number, form.is_valid()) else { return page(&mut context, &form) };
     context.site.dependencies.attempts.mail(context.address).await?;
     let client = context.site.dependencies.client.clone();
-    rest::find_booking::mail_link(client, context.as_ui().await?, number, email.to_owned());
+    api_types::find_booking::mail_link(client, context.as_ui().await?, number, email.to_owned());
     check_your_email(&mut context, "find-sent")
 }
 

@@ -2,7 +2,7 @@
 
 use contracts::reservations::{GetPartyOffers, InvalidField, Offer, Party, PartyError, Refusal, Restriction};
 use contracts::search::ListPhotos;
-use contracts::{HotelId, HotelProfile, Money, RoomTypeId, Stay, TaxDue};
+use domain::{HotelId, HotelProfile, Money, RoomTypeId, Stay, TaxDue};
 use group::Failure;
 use poem::web::Path;
 use poem::{Response, handler};
@@ -116,7 +116,7 @@ async fn offers(
         children: Some(search.children.clone()),
         change_of: None,
     };
-    match rest::party::offers(&context.site.dependencies.client, &context.anonymous(), request).await {
+    match api_types::party::offers(&context.site.dependencies.client, &context.anonymous(), request).await {
         Ok(found) => Ok(((found.offers.offers, found.party), None)),
         Err(Failure::Refused(Refusal::NoSuchHotel)) => Err(PageError::NotFound),
         Err(Failure::Refused(refusal)) => {
@@ -214,7 +214,7 @@ fn rooms(
             "total": price(quote.total),
             "per_night": if nights > 1 { text!(context.locale, "per-night", price = price(per_night(quote.total, nights))) } else { String::new() },
             "at_hotel": taxes_at_hotel(context.locale, &party.taxes_at_hotel, quote.currency),
-            "offer": rest::party::seal(
+            "offer": api_types::party::seal(
                 &context.site.dependencies.offers, quote, &party.children, Some(quote.expires_at)
             ),
         });

@@ -5,7 +5,7 @@ use std::collections::BTreeSet;
 use contracts::search::{
     City, CityName, FilteredSearch, FindHotels, FoundHotels, HotelMap, MapHotels, MappedHotel, Sort,
 };
-use contracts::{HotelId, HotelProfile, Money};
+use domain::{HotelId, HotelProfile, Money};
 use serde_json::{Value, json};
 
 use super::places;

@@ -1,7 +1,7 @@
 //! The published reviews on a hotel's page.
 
-use contracts::HotelId;
 use contracts::search::{ListReviews, Review, ReviewPosition};
+use domain::HotelId;
 use serde_json::{Value, json};
 
 use super::search::SearchForm;

@@ -8,7 +8,7 @@ use contracts::reservations::{
 };
 use contracts::search::{self, City, CityMatch, CityMatchKind, CityName, Search, SuggestCities};
 use contracts::ui::{GetOpenedBooking, RememberBooking};
-use contracts::{HotelId, ReservationId, TouristTax};
+use domain::{HotelId, ReservationId, TouristTax};
 use group::{Call, Failure};
 use protocol::Variant;
 use tokio::time::Instant;
@@ -99,7 +99,7 @@ pub(crate) async fn stay_details(
     reservation: ReservationId,
 ) -> StayDetails {
     let client = &context.site.dependencies.client;
-    correspondence::stay_details(client, call, reservation).await.unwrap_or_default()
+    guest_texts::stay_details(client, call, reservation).await.unwrap_or_default()
 }
 
 /// Cities that match a query; empty when there is no such city.

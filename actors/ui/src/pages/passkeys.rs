@@ -5,9 +5,9 @@ use data_encoding::BASE64URL_NOPAD;
 use group::Failure;
 use poem::http::header;
 use poem::{Request, Response, handler};
-use rest::sign_in::SignInError;
 use serde::Serialize;
 use token::{PasskeyPublicKey, PasskeyResponse};
+use visitor::sign_in::SignInError;
 
 use super::account::{me, signed_in};
 use super::sign_in::{FIELDS, explain, finish, page};

@@ -3,9 +3,9 @@
 
 use std::time::Duration;
 
-use contracts::ReservationId;
 use contracts::payments::{Payment, PaymentStatus};
 use contracts::reservations::{GetReservation, Status};
+use domain::ReservationId;
 use group::{Call, Failure};
 use poem::web::Path;
 use poem::{Response, handler};

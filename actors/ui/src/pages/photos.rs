@@ -1,7 +1,7 @@
 //! Photos that hotels have uploaded. An id belongs to one file for ever, so they can be cached without end.
 
-use contracts::PhotoId;
 use contracts::search::GetPhotoFile;
+use domain::PhotoId;
 use group::Failure;
 use poem::http::header;
 use poem::web::Path;

@@ -1,13 +1,13 @@
 //! Generated pictures. All their data is in the URL, so they can be cached forever.
 
-use contracts::HotelId;
+use domain::HotelId;
 use poem::http::header;
 use poem::web::Path;
 use poem::{Response, handler};
 
 use crate::context::{Fields, PageContext};
 use crate::error::PageError;
-use crate::facade::{self, Scene};
+use crate::illustration::{self, Scene};
 use crate::picture::population;
 
 const IMMUTABLE: &str = "public, max-age=31536000, immutable";
@@ -47,12 +47,12 @@ pub(super) async fn hotel(Path(name): Path<String>, fields: Fields) -> Result<Re
 pub(super) async fn city(Path(name): Path<String>, fields: Fields) -> Result<Response, PageError> {
     let id: u32 = name.strip_suffix(".svg").and_then(|id| id.parse().ok()).ok_or(PageError::NotFound)?;
     let size = population(number(&fields, "size")?);
-    Ok(svg(facade::vignette(id.into(), latitude(&fields)?, size, hour(&fields)?)))
+    Ok(svg(illustration::vignette(id.into(), latitude(&fields)?, size, hour(&fields)?)))
 }
 
 #[handler]
 pub(super) async fn skyline(fields: Fields) -> Result<Response, PageError> {
-    Ok(svg(facade::skyline(hour(&fields)?, fields.get("narrow") == "true")))
+    Ok(svg(illustration::skyline(hour(&fields)?, fields.get("narrow") == "true")))
 }
 
 /// Browsers request this path even though pages link another icon.

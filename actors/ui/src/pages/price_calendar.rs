@@ -4,7 +4,7 @@
 use std::collections::BTreeSet;
 
 use contracts::search::{GetNightPrices, NightPrice, NightPrices, PRICED_NIGHTS_MAX};
-use contracts::{Date, HotelId, Money, Stay};
+use domain::{Date, HotelId, Money, Stay};
 use serde::Serialize;
 
 use super::search::SearchForm;
@@ -208,7 +208,7 @@ fn previous_month(first: Date) -> Date {
 
 #[cfg(test)]
 mod tests {
-    use contracts::Currency;
+    use domain::Currency;
 
     use super::*;
 

@@ -1,12 +1,12 @@
 //! Search results: filters and hotel cards. The URL contains the whole search.
 
-use contracts::pricing::TaxAmount;
 use contracts::reservations::MealPlans;
 use contracts::search::{
     self, City, CityMatch, CityMatchKind, FilteredSearch, FindFilteredHotels, FindHotels, FoundHotel,
     FoundHotels, GetOfferedMeals, HotelMap, ListTaxesAtHotels, Position, Sort,
 };
-use contracts::{Currency, HotelId, Money};
+use domain::pricing::TaxAmount;
+use domain::{Currency, HotelId, Money};
 use group::Failure;
 use poem::{Response, handler};
 use serde_json::{Value, json};
@@ -406,7 +406,7 @@ fn card(context: &PageContext, search: &SearchForm, city: &City, hotel: &FoundHo
     let offered =
         hotel.offer.as_ref().and_then(|offer| meals.iter().find(|(plan, _)| *plan == offer.rate_plan));
     if let Some((_, meals)) = offered {
-        facts.push(json!({ "icon": "breakfast", "label": correspondence::meals(locale, *meals) }));
+        facts.push(json!({ "icon": "breakfast", "label": guest_texts::meals(locale, *meals) }));
     }
     facts.extend(by_popularity(&hotel.amenities).into_iter().take(4).map(|key| amenity(locale, key)));
     let free_until = hotel.offer.as_ref().and_then(|offer| offer.free_cancellation_until);

@@ -1,8 +1,8 @@
 //! A guest's review of a stay: the invitation on the booking's page, and the form.
 
-use contracts::ReservationId;
 use contracts::reservations::{Refusal, Reservation, ReviewStay};
 use contracts::search::{GetReviewOfStay, InvalidReview, RATING_MAX, Review, ReviewStatus, ReviewText};
+use domain::ReservationId;
 use group::Failure;
 use poem::web::Path;
 use poem::{Response, handler};

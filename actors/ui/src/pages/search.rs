@@ -3,7 +3,7 @@
 use std::collections::BTreeMap;
 
 use contracts::reservations::{CHILD_AGE_MAX, Quote, check_children, check_party};
-use contracts::{Date, Stay};
+use domain::{Date, Stay};
 use protocol::Timestamp;
 use serde::Serialize;
 
@@ -192,8 +192,8 @@ fn stay(check_in: &str, check_out: &str, today: Date, locale: Locale) -> Result<
         return Err(text!(locale, "search-horizon"));
     }
     Stay::new(from, to).map_err(|error| match error {
-        contracts::StayError::Backwards => text!(locale, "search-order"),
-        contracts::StayError::TooLong => text!(locale, "search-too-long", max = Stay::NIGHTS_MAX),
+        domain::StayError::Backwards => text!(locale, "search-order"),
+        domain::StayError::TooLong => text!(locale, "search-too-long", max = Stay::NIGHTS_MAX),
     })
 }
 

@@ -5,8 +5,8 @@ use contracts::auth::{EndSession, StartBrowserSession, StartSession, refresh_has
 use contracts::users::Grants;
 use poem::http::header;
 use poem::{Request, Response, handler};
-use rest::sign_in::{PasswordStep, SignInError, SignedIn as SignedInUser};
 use serde_json::{Value, json};
+use visitor::sign_in::{PasswordStep, SignInError, SignedIn as SignedInUser};
 
 use super::passkeys;
 use crate::context::{Fields, PageContext, local_path};

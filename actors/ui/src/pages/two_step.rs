@@ -7,9 +7,9 @@ use data_encoding::BASE64;
 use group::Failure;
 use poem::http::header;
 use poem::{Request, Response, handler};
-use rest::sign_in::PasswordStep;
 use serde_json::json;
 use token::TotpSecret;
+use visitor::sign_in::PasswordStep;
 
 use super::account::{me, signed_in};
 use super::sign_in::{explain, start};

@@ -1,11 +1,12 @@
 //! Changes to an existing account.
 
+use contracts::HotelRole;
 use contracts::events::EventType;
 use contracts::users::{
     Account, ChangePassword, CloseAccount, InvalidField, Refusal, Roles, SetRoles, SetRolesAtHotels,
     UpdateProfile, check_name,
 };
-use contracts::{HotelRole, UserId};
+use domain::UserId;
 use group::Turn;
 
 use super::staff::put_role;

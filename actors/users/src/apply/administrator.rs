@@ -1,8 +1,8 @@
 //! Creates the administrator's account during bootstrap.
 
-use contracts::UserId;
 use contracts::events::EventType;
 use contracts::users::{Account, CreateAdministrator, Refusal, Roles, check_email, check_name};
+use domain::UserId;
 use group::Turn;
 use protocol::Slot;
 

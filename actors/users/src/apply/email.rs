@@ -1,9 +1,9 @@
 //! Replaces the email address of an account. The account keeps its address, and with it its roles, until the owner of the new
 //! mailbox opens a link.
 
-use contracts::UserId;
 use contracts::events::EventType;
 use contracts::users::{Account, ChangeEmail, InvalidField, Refusal, check_email};
+use domain::UserId;
 use group::Turn;
 
 use super::register::mail_already_registered;

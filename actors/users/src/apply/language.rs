@@ -1,8 +1,8 @@
 //! The language of an account's mails.
 
-use contracts::UserId;
-use contracts::text::is_language_tag;
 use contracts::users::{InvalidField, Refusal, RegisterWithLanguage, SetLanguage};
+use domain::UserId;
+use domain::text::is_language_tag;
 use group::Turn;
 
 use super::{own_account, register};

@@ -19,10 +19,10 @@ pub(crate) use register::register;
 pub(crate) use reset::{request_reset, reset_password};
 pub(crate) use verify::{resend_verification, verify_email};
 
-use contracts::UserId;
 use contracts::auth::{UserChanged, user_key};
 use contracts::events::{Change, EventObject, EventType, Publish};
 use contracts::users::{InvalidField, Refusal};
+use domain::UserId;
 use group::Turn;
 
 use crate::service::{Effect, Notice, Users};

@@ -1,9 +1,9 @@
 //! Passkeys: added, used and removed.
 
-use contracts::UserId;
 use contracts::users::{
     AddPasskey, InvalidField, NewPasskey, PASSKEYS_MAX, Passkey, Refusal, RemovePasskey, UsePasskey,
 };
+use domain::UserId;
 use group::Turn;
 use protocol::Timestamp;
 

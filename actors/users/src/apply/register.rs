@@ -1,8 +1,8 @@
 //! Registers an account.
 
-use contracts::UserId;
 use contracts::events::EventType;
 use contracts::users::{Refusal, Register, Roles, check_email, check_name};
+use domain::UserId;
 use group::Turn;
 use protocol::{Slot, Timestamp};
 

@@ -2,7 +2,7 @@
 
 use contracts::users::{MailLink, Refusal, RequestPasswordReset, ResetPassword};
 use group::Turn;
-use token::LinkKey;
+use token::MacKey;
 
 use super::{RESET_SECS, check_hash, notify, open_account, revoke_sessions, save};
 use crate::links::{reset_parts, tag};
@@ -29,7 +29,7 @@ pub(crate) fn request_reset(
 /// also proves that the user can read the mail, so the address becomes verified.
 pub(crate) fn reset_password(
     turn: &mut Turn<'_, Users>,
-    links: &LinkKey,
+    links: &MacKey,
     request: ResetPassword,
 ) -> Result<(), Refusal> {
     let ResetPassword { link, password_hash } = request;

@@ -5,7 +5,8 @@ use contracts::users::{
     INVITATION_DAYS, INVITATIONS_MAX, Invitation, InviteStaff, InviteWithRole, Refusal, RemoveStaff,
     RevokeInvitation, Roles, SetRoles, SetStaffRole, check_email,
 };
-use contracts::{HotelId, HotelRole, UserId, manages_hotel};
+use contracts::{HotelRole, manages_hotel};
+use domain::{HotelId, UserId};
 use group::{Key, Tree, Turn};
 
 use super::account::roles_changed;

@@ -3,7 +3,7 @@
 use contracts::events::EventType;
 use contracts::users::{MailLink, Refusal, VerifyEmail};
 use group::Turn;
-use token::LinkKey;
+use token::MacKey;
 
 use super::{VERIFICATION_SECS, email, open_account, own_account, publish, save};
 use crate::links::{email_change_parts, tag, verification_parts};
@@ -13,7 +13,7 @@ use crate::state::MailKind;
 /// Verifies the address of an account. Repeating it is not an error.
 pub(crate) fn verify_email(
     turn: &mut Turn<'_, Users>,
-    links: &LinkKey,
+    links: &MacKey,
     request: &VerifyEmail,
 ) -> Result<(), Refusal> {
     let link = &request.link;

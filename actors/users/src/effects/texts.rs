@@ -1,7 +1,7 @@
 //! The texts of the mails. They contain nothing that a user typed, so that the registration form cannot be used to send text to
 //! other people.
 
-use correspondence::{Locale, text};
+use guest_texts::{Locale, text};
 
 use crate::service::Notice;
 

@@ -1,10 +1,11 @@
 //! Operations on the staff of a hotel.
 
+use contracts::HotelRole;
 use contracts::users::{
     AcceptInvitations, GetStaffRoles, InviteWithRole, ListStaff, RemoveStaff, RevokeInvitation, SetStaffRole,
     check_email,
 };
-use contracts::{HotelId, HotelRole};
+use domain::HotelId;
 use edge::{ApiError, Json, MergePatch, NoContent, SerdeJson, SignedIn};
 use group::Client;
 use poem_openapi::param::Path;
@@ -112,11 +113,11 @@ impl StaffApi {
     #[oai(path = "/properties/:property_id/staff", method = "get", operation_id = "getStaff")]
     async fn list(
         &self,
-        #[oai(scope = "rest::scope::HOTEL_MANAGE")] caller: SignedIn,
+        #[oai(scope = "api_types::scope::HOTEL_MANAGE")] caller: SignedIn,
         /// The property
         property_id: Path<String>,
     ) -> Result<SerdeJson<Staff>, ApiError> {
-        let hotel = rest::id_in_path::<HotelId>(&property_id)?;
+        let hotel = api_types::id_in_path::<HotelId>(&property_id)?;
         let call = caller.call();
         let staff = self.client.call(&call, ListStaff { hotel }).await.map_err(failed)?;
         let roles = self.client.call(&call, GetStaffRoles { hotel }).await.map_err(failed)?;
@@ -144,12 +145,12 @@ impl StaffApi {
     #[oai(path = "/properties/:property_id/invitations", method = "post", operation_id = "inviteStaff")]
     async fn invite(
         &self,
-        #[oai(scope = "rest::scope::HOTEL_MANAGE")] caller: SignedIn,
+        #[oai(scope = "api_types::scope::HOTEL_MANAGE")] caller: SignedIn,
         /// The property
         property_id: Path<String>,
         new: Json<InvitationCreate>,
     ) -> Result<NoContent, ApiError> {
-        let hotel = rest::id_in_path::<HotelId>(&property_id)?;
+        let hotel = api_types::id_in_path::<HotelId>(&property_id)?;
         let InvitationCreate { email, role } = new.0;
         let request =
             InviteWithRole { hotel, email: email.trim().to_owned(), role: role.unwrap_or_default().into() };
@@ -164,7 +165,7 @@ impl StaffApi {
     #[oai(path = "/users/me/invitations/accept", method = "post", operation_id = "acceptInvitations")]
     async fn accept(
         &self,
-        #[oai(scope = "rest::scope::PROFILE")] caller: SignedIn,
+        #[oai(scope = "api_types::scope::PROFILE")] caller: SignedIn,
     ) -> Result<NoContent, ApiError> {
         self.client.call(&caller.call(), AcceptInvitations).await.map_err(failed)?;
         Ok(NoContent)
@@ -180,13 +181,14 @@ impl StaffApi {
     )]
     async fn remove(
         &self,
-        #[oai(scope = "rest::scope::HOTEL_MANAGE")] caller: SignedIn,
+        #[oai(scope = "api_types::scope::HOTEL_MANAGE")] caller: SignedIn,
         /// The property
         property_id: Path<String>,
         /// The user
         user_id: Path<String>,
     ) -> Result<NoContent, ApiError> {
-        let (hotel, user) = (rest::id_in_path::<HotelId>(&property_id)?, rest::id_in_path(&user_id)?);
+        let (hotel, user) =
+            (api_types::id_in_path::<HotelId>(&property_id)?, api_types::id_in_path(&user_id)?);
         self.client.call(&caller.call(), RemoveStaff { hotel, user }).await.map_err(failed)?;
         Ok(NoContent)
     }
@@ -201,14 +203,15 @@ impl StaffApi {
     )]
     async fn update(
         &self,
-        #[oai(scope = "rest::scope::HOTEL_MANAGE")] caller: SignedIn,
+        #[oai(scope = "api_types::scope::HOTEL_MANAGE")] caller: SignedIn,
         /// The property
         property_id: Path<String>,
         /// The user
         user_id: Path<String>,
         change: MergePatch<StaffMemberUpdate>,
     ) -> Result<NoContent, ApiError> {
-        let (hotel, user) = (rest::id_in_path::<HotelId>(&property_id)?, rest::id_in_path(&user_id)?);
+        let (hotel, user) =
+            (api_types::id_in_path::<HotelId>(&property_id)?, api_types::id_in_path(&user_id)?);
         let request = SetStaffRole { hotel, user, role: change.0.role.into() };
         self.client.call(&caller.call(), request).await.map_err(failed)?;
         Ok(NoContent)
@@ -224,14 +227,14 @@ impl StaffApi {
     )]
     async fn revoke(
         &self,
-        #[oai(scope = "rest::scope::HOTEL_MANAGE")] caller: SignedIn,
+        #[oai(scope = "api_types::scope::HOTEL_MANAGE")] caller: SignedIn,
         /// The property
         property_id: Path<String>,
         /// The email address that was invited
         #[oai(validator(max_length = 254))]
         email: Path<String>,
     ) -> Result<NoContent, ApiError> {
-        let hotel = rest::id_in_path::<HotelId>(&property_id)?;
+        let hotel = api_types::id_in_path::<HotelId>(&property_id)?;
         if check_email(&email).is_err() {
             return Err(ApiError::not_found("This is not an email address."));
         }

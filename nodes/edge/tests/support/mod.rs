@@ -1,8 +1,6 @@
 //! An API that can fail in every way, and a client without a socket.
 
 // Each test file is a program of its own and uses its part of this.
-#![allow(dead_code)]
-
 use std::time::Duration;
 
 use edge::{

@@ -1,8 +1,8 @@
 //! Prices that few searches need: of rate plans with a condition, and of single nights.
 
 use contracts::search::NightPrice;
-use contracts::tourist_tax::Occupancy;
-use contracts::{Currency, Date, Stay};
+use domain::tourist_tax::Occupancy;
+use domain::{Currency, Date, Stay};
 
 use super::{CheapestOffer, Hotel, Plan, Room};
 use crate::index::StayQuery;

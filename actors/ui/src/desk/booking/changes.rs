@@ -1,8 +1,8 @@
 //! Changes by staff: the guest's details, notes, emails, and cancelling.
 
-use contracts::Money;
 use contracts::reservations::{AddNote, Cancel, Guest, Modify, Reservation, SendLink, Status};
 use contracts::users::{check_email, check_name};
+use domain::Money;
 use poem::web::Path;
 use poem::{Response, handler};
 use serde_json::{Value, json};

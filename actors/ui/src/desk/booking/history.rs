@@ -2,10 +2,10 @@
 
 use std::collections::BTreeMap;
 
-use contracts::UserId;
 use contracts::payments::{Payment, RefundStatus};
 use contracts::reservations::{CancelledBy, History, Reservation, TimelineEvent};
 use contracts::users::GetStaffNames;
+use domain::UserId;
 use serde_json::{Value, json};
 
 use crate::context::PageContext;

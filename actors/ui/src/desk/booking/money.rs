@@ -2,12 +2,12 @@
 
 use std::time::Duration;
 
-use contracts::Money;
 use contracts::payments::{
     AwaitPayment, BankMode, HotelMethod, Payment, PaymentStatus, RecordPayment, Refund, RefundStatus,
     Refusal, RequestRefund, SettleRefund,
 };
 use contracts::reservations::{GetChangeDue, GetReservation, Reservation, Status};
+use domain::Money;
 use group::{Call, Failure};
 use poem::web::Path;
 use poem::{Response, handler};

@@ -1,7 +1,7 @@
 //! A change of a range of nights, as it is typed.
 
 use contracts::reservations::{CalendarChange, CalendarNight, Nights};
-use contracts::{Date, RatePlanId, RoomTypeId, RoomTypeProfile, pricing};
+use domain::{Date, RatePlanId, RoomTypeId, RoomTypeProfile, pricing};
 use serde_json::{Value, json};
 
 use crate::context::{Fields, PageContext};

@@ -1,7 +1,7 @@
 //! The latest changes of the calendar, in words.
 
-use contracts::Currency;
 use contracts::reservations::{CalendarChange, RecordedChange};
+use domain::Currency;
 use serde_json::{Value, json};
 
 use crate::context::PageContext;

@@ -1,7 +1,7 @@
 //! The fields of the forms, and the bodies of requests that they become.
 
 use contracts::reservations::{HotelInfo, MealPlans};
-use contracts::{HotelProfile, MealPlan, RoomTypeProfile};
+use domain::{HotelProfile, MealPlan, RoomTypeProfile};
 use serde_json::{Value, json};
 
 use crate::context::{Fields, PageContext};
@@ -97,7 +97,7 @@ pub(super) fn room_values(
         let field = |name: &str, stored: Option<String>| {
             value(typed, &format!("{name}-{index}"), stored.unwrap_or_default())
         };
-        let amount = |plan: &&contracts::RatePlanProfile| {
+        let amount = |plan: &&domain::RatePlanProfile| {
             format::amount_field(context.locale, plan.amount, hotel.currency)
         };
         json!({
@@ -120,7 +120,7 @@ pub(super) fn room_values(
 /// The meal plans to select: name and label.
 pub(super) fn meal_plans(context: &PageContext) -> [Value; 5] {
     let locale = context.locale.in_english();
-    MealPlan::ALL.map(|plan| json!({ "name": plan.as_str(), "label": correspondence::meals(locale, plan) }))
+    MealPlan::ALL.map(|plan| json!({ "name": plan.as_str(), "label": guest_texts::meals(locale, plan) }))
 }
 
 /// The body that changes or creates a room type. A rate plan keeps its reference at the same line, so that it can be renamed.

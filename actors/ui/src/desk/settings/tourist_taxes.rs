@@ -1,7 +1,7 @@
 //! The form of the taxes with an amount for each person and night.
 
-use contracts::tourist_tax::TOURIST_TAXES_MAX;
-use contracts::{HotelProfile, TaxDue, TouristTax};
+use domain::tourist_tax::TOURIST_TAXES_MAX;
+use domain::{HotelProfile, TaxDue, TouristTax};
 use serde_json::{Value, json};
 
 use super::fields::{number, value};

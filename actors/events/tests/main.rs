@@ -1,0 +1,5 @@
+//! Integration tests of `events`.
+
+mod common;
+mod deliveries;
+mod feed;

@@ -1,0 +1,3 @@
+//! Integration tests of `sandbox-bank`.
+
+mod api;

@@ -1,0 +1,14 @@
+//! Integration tests of `payments`.
+
+mod afterwards;
+mod api;
+mod at_hotel;
+mod bank;
+mod cancel;
+mod card_testing;
+mod common;
+mod failed_refunds;
+mod mismatch;
+mod reconciliation;
+mod tables;
+mod walk;

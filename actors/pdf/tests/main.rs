@@ -1,0 +1,6 @@
+//! Integration tests of `pdf`.
+
+mod documents;
+mod rest;
+mod templates;
+mod tools;

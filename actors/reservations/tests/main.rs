@@ -1,0 +1,30 @@
+//! Integration tests of `reservations`.
+
+mod admission;
+mod admission_api;
+mod api;
+mod cancellation;
+mod change_stay;
+mod common;
+mod desk;
+mod details;
+mod events;
+mod free;
+mod front_desk;
+mod front_desk_api;
+mod holds;
+mod hotel_info;
+mod identity;
+mod invariants;
+mod links;
+mod model;
+mod owners;
+mod payments;
+mod reconciliation;
+mod review_invitations;
+mod reviews;
+mod services;
+mod stored;
+mod terms;
+mod test_clock;
+mod tourist_tax;

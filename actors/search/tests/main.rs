@@ -1,0 +1,13 @@
+//! Integration tests of `search`.
+
+mod cities;
+mod common;
+mod finding;
+mod naive;
+mod page;
+mod photos;
+mod prices;
+mod rest;
+mod reviews;
+mod terms;
+mod tourist_tax;

@@ -1,0 +1,137 @@
+//! The details that guests give beside name and wishes: in requests and responses, and bookings and accounts with them.
+
+use contracts::reservations::{
+    self, BookForGuest, BookForGuestWithDetails, GuestDetails, Hold, HoldWithDetails, Refusal, Reservation,
+};
+use contracts::users::{self, Register, RegisterWithLanguage};
+use domain::{TimeOfDay, TimeOfDayError};
+use edge::ApiError;
+use group::{Call, Client, Failure, Why};
+use poem_openapi::Object;
+use serde::Serialize;
+
+/// Who receives the invoice. Receipts and credit notes show it.
+#[derive(Clone, Object, Serialize)]
+pub struct InvoiceAddress {
+    /// The company or person.
+    #[oai(validator(min_length = 1, max_length = 200))]
+    pub name: String,
+    /// Street, city and country, on one line or several.
+    #[oai(validator(min_length = 1, max_length = 500))]
+    pub address: String,
+    /// The VAT identification number.
+    #[oai(skip_serializing_if_is_none, validator(min_length = 1, max_length = 40))]
+    #[serde(skip_serializing_if = "Option::is_none")]
+    pub vat_id: Option<String>,
+}
+
+impl std::fmt::Debug for InvoiceAddress {
+    // Personal data must not be logged.
+    fn fmt(&self, f: &mut std::fmt::Formatter<'_>) -> std::fmt::Result {
+        f.write_str("InvoiceAddress")
+    }
+}
+
+impl From<reservations::InvoiceAddress> for InvoiceAddress {
+    fn from(invoice: reservations::InvoiceAddress) -> Self {
+        Self { name: invoice.name, address: invoice.address, vat_id: invoice.vat_id }
+    }
+}
+
+impl InvoiceAddress {
+    /// Trims and validates the fields.
+    ///
+    /// # Errors
+    /// 400 that names the field.
+    pub fn checked(self) -> Result<reservations::InvoiceAddress, ApiError> {
+        let line = |text: String, field: &str| match text.trim() {
+            text if text.contains(char::is_control) || text.is_empty() => {
+                Err(ApiError::invalid(format!("/invoice_address/{field}"), "one line of text"))
+            }
+            text => Ok(text.to_owned()),
+        };
+        let address = self.address.trim().replace("\r\n", "\n");
+        if address.is_empty() || address.contains(|letter: char| letter.is_control() && letter != '\n') {
+            let detail = "street, city and country, without control characters but line ends";
+            return Err(ApiError::invalid("/invoice_address/address", detail));
+        }
+        Ok(reservations::InvoiceAddress {
+            name: line(self.name, "name")?,
+            address,
+            vat_id: self.vat_id.map(|id| line(id, "vat_id")).transpose()?,
+        })
+    }
+}
+
+/// The time of arrival in a request.
+///
+/// # Errors
+/// 400 if it is not a time of day.
+pub fn arrival_time(text: &str) -> Result<TimeOfDay, ApiError> {
+    text.parse().map_err(|error: TimeOfDayError| ApiError::invalid("/arrival_time", error.to_string()))
+}
+
+/// Holds rooms and stores the details. While an upgrade from a version without details is in progress, they are not stored.
+///
+/// # Errors
+/// As [`Hold`].
+pub async fn hold(
+    client: &Client,
+    call: &Call,
+    hold: Hold,
+    details: GuestDetails,
+) -> Result<Reservation, Failure<Refusal>> {
+    if details == GuestDetails::default() {
+        return client.call(call, hold).await;
+    }
+    match client.call(call, HoldWithDetails { hold: hold.clone(), details }).await {
+        Err(Failure::Unavailable(unavailable)) if unavailable.why == Why::Upgrading => {
+            client.call(call, hold).await
+        }
+        result => result,
+    }
+}
+
+/// Books for a guest and stores the details, as [`hold`] does.
+///
+/// # Errors
+/// As [`BookForGuest`].
+pub async fn book_for_guest(
+    client: &Client,
+    call: &Call,
+    booking: BookForGuest,
+    details: GuestDetails,
+) -> Result<Reservation, Failure<Refusal>> {
+    if details == GuestDetails::default() {
+        return client.call(call, booking).await;
+    }
+    let request = BookForGuestWithDetails { booking: booking.clone(), details };
+    match client.call(call, request).await {
+        Err(Failure::Unavailable(unavailable)) if unavailable.why == Why::Upgrading => {
+            client.call(call, booking).await
+        }
+        result => result,
+    }
+}
+
+/// Creates an account whose mails are in a language. While an upgrade from a version without languages is in progress, they are in
+/// English.
+///
+/// # Errors
+/// As [`Register`].
+pub async fn register(
+    client: &Client,
+    call: &Call,
+    register: Register,
+    language: String,
+) -> Result<(), Failure<users::Refusal>> {
+    if language.is_empty() {
+        return client.call(call, register).await;
+    }
+    match client.call(call, RegisterWithLanguage { register: register.clone(), language }).await {
+        Err(Failure::Unavailable(unavailable)) if unavailable.why == Why::Upgrading => {
+            client.call(call, register).await
+        }
+        result => result,
+    }
+}

@@ -1,0 +1,33 @@
+//! REST types that several APIs share, and their conversions from and to the types of contracts.
+//!
+//! It is a crate of its own because no other one may contain it: `contracts` must not depend on Poem, since state machines
+//! use it, and `edge` must not depend on contracts, since it contains nothing about hotels.
+//!
+//! Invariants:
+//! - every string and list of a request has a bound, and errors name the field;
+//! - a malformed id in a path is answered with 404, like an unknown id.
+//!
+//! Deliberately absent: types of a single API; business rules.
+
+pub mod details;
+pub mod find_booking;
+mod guest;
+mod id;
+mod meal_plan;
+mod money;
+pub mod party;
+mod price;
+mod review;
+pub mod scope;
+mod stay;
+mod timeline;
+
+pub use guest::Guest;
+pub use id::{id_in_body, id_in_path};
+pub use meal_plan::MealPlan;
+pub use money::{Money, currency};
+pub use party::{TaxAtHotel, TouristTax};
+pub use price::{Nightly, Tax, nightly, taxes};
+pub use review::{Review, ReviewAnswer, ReviewStatus};
+pub use stay::{contract_date, date, stay};
+pub use timeline::TimelineEntry;

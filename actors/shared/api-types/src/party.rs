@@ -1,0 +1,240 @@
+//! Guests with children, and the taxes with an amount for each person and night: in requests and responses, in sealed offers, and
+//! bookings with them.
+
+use contracts::reservations::{
+    BookForGuest, BookForParty, ChangeStay, ChangeStayOfParty, ChangedReservation, GetChangeOffers,
+    GetOffers, GetPartyOffers, GuestDetails, HoldForParty, HoldStay, Party, PartyOffers, PartyQuote, Quote,
+    Refusal, Reservation, StayDetails,
+};
+use domain::TaxDue;
+use domain::pricing::TaxAmount;
+use edge::ApiError;
+use group::{Call, Client, Failure, Why};
+use poem_openapi::{Enum, Object};
+use protocol::Timestamp;
+use serde::Serialize;
+use token::{Seal, SealError};
+
+use crate::details;
+
+/// When a tourist tax is paid.
+#[derive(Debug, Clone, Copy, PartialEq, Eq, Enum, Serialize)]
+#[oai(rename = "TouristTaxDue", rename_all = "snake_case")]
+#[serde(rename_all = "snake_case")]
+pub enum Due {
+    /// With the stay: it is part of the total.
+    Online,
+    /// At the hotel: it is not part of the total.
+    AtHotel,
+}
+
+/// A tax with an amount for each person and night, such as a city tax or a Kurtaxe.
+#[derive(Debug, Clone, PartialEq, Eq, Object, Serialize)]
+pub struct TouristTax {
+    /// The name, as shown to guests.
+    #[oai(validator(min_length = 1, max_length = 60))]
+    pub name: String,
+    /// The amount for one person and night, in minor units of the hotel's currency.
+    #[oai(validator(minimum(value = "1"), maximum(value = "1000000000")))]
+    pub amount: i64,
+    /// Children below this age are exempt. Absent: nobody is.
+    #[oai(skip_serializing_if_is_none, validator(minimum(value = "1"), maximum(value = "18")))]
+    #[serde(skip_serializing_if = "Option::is_none")]
+    pub exempt_below_age: Option<u8>,
+    /// The tax is due for this number of nights of a stay at most. Absent: for all.
+    #[oai(skip_serializing_if_is_none, validator(minimum(value = "1"), maximum(value = "365")))]
+    #[serde(skip_serializing_if = "Option::is_none")]
+    pub max_nights: Option<u16>,
+    /// When it is paid.
+    pub due: Due,
+}
+
+impl From<domain::TouristTax> for TouristTax {
+    fn from(tax: domain::TouristTax) -> Self {
+        let due = match tax.due {
+            TaxDue::Online => Due::Online,
+            TaxDue::AtHotel => Due::AtHotel,
+        };
+        Self {
+            name: tax.name,
+            amount: tax.amount,
+            exempt_below_age: tax.exempt_below_age,
+            max_nights: tax.nights_max,
+            due,
+        }
+    }
+}
+
+impl From<TouristTax> for domain::TouristTax {
+    fn from(tax: TouristTax) -> Self {
+        let due = match tax.due {
+            Due::Online => TaxDue::Online,
+            Due::AtHotel => TaxDue::AtHotel,
+        };
+        Self {
+            name: tax.name.trim().to_owned(),
+            amount: tax.amount,
+            exempt_below_age: tax.exempt_below_age,
+            nights_max: tax.max_nights,
+            due,
+        }
+    }
+}
+
+/// A tax that guests pay at the hotel. It is not part of the total.
+#[derive(Debug, Clone, PartialEq, Eq, Object, Serialize)]
+pub struct TaxAtHotel {
+    /// The name, as shown to guests.
+    pub name: String,
+    /// The amount, in minor units of the currency of the total.
+    pub amount: i64,
+}
+
+impl From<TaxAmount> for TaxAtHotel {
+    fn from(tax: TaxAmount) -> Self {
+        Self { name: tax.name, amount: tax.amount }
+    }
+}
+
+/// The ages of children in a query parameter: `4,9`.
+///
+/// # Errors
+/// 400 if it contains anything else than ages from 0 to 17.
+pub fn children(text: Option<&str>) -> Result<Option<Vec<u8>>, ApiError> {
+    let wrong = || ApiError::invalid("/children", "ages from 0 to 17, separated by commas, such as `4,9`");
+    let age = |part: &str| {
+        let age = part.trim().parse().ok().filter(|age| *age <= contracts::reservations::CHILD_AGE_MAX);
+        age.ok_or_else(wrong)
+    };
+    let Some(text) = text else { return Ok(None) };
+    text.split(',').filter(|part| !part.trim().is_empty()).map(age).collect::<Result<_, _>>().map(Some)
+}
+
+/// Seals an offer. Without children, its content is that of earlier versions.
+pub fn seal(offers: &Seal, quote: &Quote, children: &[u8], expires: Option<Timestamp>) -> String {
+    if children.is_empty() {
+        return offers.seal(quote, expires);
+    }
+    offers.seal(&PartyQuote { quoted: quote.clone(), children: children.to_vec() }, expires)
+}
+
+/// Opens an offer.
+///
+/// # Errors
+/// See [`SealError`].
+#[allow(
+    clippy::result_large_err,
+    reason = "an expired offer is read as well: it says what to look for again"
+)]
+pub fn open(offers: &Seal, offer: &str, now: Timestamp) -> Result<PartyQuote, SealError<PartyQuote>> {
+    let alone = |quoted| PartyQuote { quoted, children: Vec::new() };
+    match offers.open::<Quote>(offer, now) {
+        Ok(quote) => Ok(alone(quote)),
+        Err(SealError::Expired(quote)) => Err(SealError::Expired(alone(quote))),
+        Err(SealError::Invalid) => offers.open(offer, now),
+    }
+}
+
+/// The offers for a stay. While an upgrade from a version without children is in progress, all guests count as adults: no hotel has
+/// taxes that depend on them.
+///
+/// # Errors
+/// As [`GetPartyOffers`].
+pub async fn offers(
+    client: &Client,
+    call: &Call,
+    request: GetPartyOffers,
+) -> Result<PartyOffers, Failure<Refusal>> {
+    let GetPartyOffers { hotel, stay, guests, rooms, change_of, .. } = request;
+    match client.call(call, request).await {
+        Err(Failure::Unavailable(unavailable)) if unavailable.why == Why::Upgrading => {}
+        found => return found,
+    }
+    let offers = match change_of {
+        None => client.call(call, GetOffers { hotel, stay, guests, rooms }).await?,
+        Some(reservation) => {
+            client.call(call, GetChangeOffers { reservation, hotel, stay, guests, rooms }).await?
+        }
+    };
+    Ok(PartyOffers { offers, party: Party::default() })
+}
+
+/// Holds rooms. While an upgrade from a version without [`HoldStay`] is in progress, and for a key that was first used before it, the
+/// details are stored, but not returned.
+///
+/// # Errors
+/// As [`HoldStay`].
+pub async fn hold(
+    client: &Client,
+    call: &Call,
+    request: HoldStay,
+) -> Result<(Reservation, Option<StayDetails>), Failure<Refusal>> {
+    match client.call(call, request.clone()).await {
+        Err(Failure::Unavailable(unavailable)) if unavailable.why == Why::Upgrading => {}
+        Err(Failure::KeyReused) => {}
+        held => return held.map(|held| (held.reservation, Some(held.details))),
+    }
+    let HoldStay { hold, guest: details, children } = request;
+    let reservation = if children.is_empty() {
+        details::hold(client, call, hold, details).await?
+    } else {
+        client.call(call, HoldForParty { hold, details, children }).await?
+    };
+    Ok((reservation, None))
+}
+
+/// Books for a guest, as [`details::book_for_guest`] does, and stores the ages of the children.
+///
+/// # Errors
+/// As [`BookForGuest`].
+pub async fn book_for_guest(
+    client: &Client,
+    call: &Call,
+    booking: BookForGuest,
+    details: GuestDetails,
+    children: Vec<u8>,
+) -> Result<Reservation, Failure<Refusal>> {
+    if children.is_empty() {
+        return details::book_for_guest(client, call, booking, details).await;
+    }
+    client.call(call, BookForParty { booking, details, children }).await
+}
+
+/// Changes a stay, and stores the ages of the children. While an upgrade from a version without children is in progress, they are not
+/// stored.
+///
+/// # Errors
+/// As [`ChangeStay`].
+pub async fn change_stay(
+    client: &Client,
+    call: &Call,
+    change: ChangeStay,
+    children: Vec<u8>,
+) -> Result<ChangedReservation, Failure<Refusal>> {
+    match client.call(call, ChangeStayOfParty { change: change.clone(), children }).await {
+        Err(Failure::Unavailable(unavailable)) if unavailable.why == Why::Upgrading => {
+            client.call(call, change).await
+        }
+        result => result,
+    }
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    #[test]
+    fn ages_are_parsed_or_refused() {
+        for (text, expected) in [
+            (None, Some(None)),
+            (Some(""), Some(Some(vec![]))),
+            (Some("4, 17"), Some(Some(vec![4, 17]))),
+            (Some("0"), Some(Some(vec![0]))),
+            (Some("18"), None),
+            (Some("-1"), None),
+            (Some("four"), None),
+        ] {
+            assert_eq!(children(text).ok(), expected, "{text:?}");
+        }
+    }
+}

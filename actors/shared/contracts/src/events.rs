@@ -1,0 +1,202 @@
+//! The contract of `events`: what the other services report, the feed of events that integrators read, and their webhook
+//! endpoints.
+//!
+//! There is one group, as of `search`: the feed has one order, and a position in it is the id of an event.
+
+mod delivery;
+mod endpoint;
+mod event;
+mod viewer;
+
+use protocol::{Access, ReadConsistency, Request, Route, Timestamp};
+use serde::{Deserialize, Serialize};
+
+pub use delivery::{
+    Attempt, AttemptError, Delivered, DeliveredEvent, Delivery, DeliveryStatus, ListDeliveries, Progress,
+    Redeliver, SendTest,
+};
+pub use endpoint::{
+    CreateEndpoint, DeleteEndpoint, DisabledBy, EndAccess, Endpoint, EndpointChange, EndpointStatus,
+    GetEndpoint, InvalidField, ListEndpoints, RotateSecret, UpdateEndpoint,
+};
+pub use event::{
+    AvailabilityChange, Change, Event, EventObject, EventType, PaymentChange, RatesChange, RatesNight,
+    RefundChange, ReservationChange,
+};
+pub use viewer::{Viewer, audiences};
+
+use crate::scope;
+use domain::{EventId, HotelId};
+
+/// Those who may read events, as far as these are theirs: see [`Viewer`].
+const READERS: Access = Access::scopes(&[
+    scope::RESERVATIONS_READ,
+    scope::PAYMENTS_READ,
+    scope::PROFILE,
+    scope::HOTEL_MANAGE,
+    scope::CLUSTER_MANAGE,
+]);
+
+/// The service itself: its effects, and the streams of the edges.
+const SELF: Access = Access::services(&["events"]);
+
+/// Appends what changed to the feed.
+#[derive(Debug, Clone, PartialEq, Serialize, Deserialize, Request)]
+#[request(
+    reply = (),
+    route = Route::SINGLE,
+    access = Access::services(&["payments", "reservations", "users"]),
+)]
+pub struct Publish {
+    pub changes: Vec<Change>,
+    /// The time of the change, by the clock of the sender.
+    pub at: Timestamp,
+}
+
+/// Lists events that the caller may see, in the order of the feed.
+#[derive(Debug, Clone, PartialEq, Serialize, Deserialize, Request)]
+#[request(
+    reply = EventList,
+    route = Route::SINGLE,
+    access = READERS,
+    consistency = ReadConsistency::BoundedStaleness,
+)]
+pub struct ListEvents {
+    /// Only events after this one; `None`: from the oldest.
+    pub after: Option<EventId>,
+    /// The most events.
+    pub limit: u16,
+    pub filter: Filter,
+}
+
+/// Which events are wanted, of those that the caller may see.
+#[derive(Debug, Clone, PartialEq, Eq, Default, Serialize, Deserialize)]
+pub struct Filter {
+    /// Of these types; empty: of all.
+    pub types: Vec<EventType>,
+    /// Of this hotel.
+    pub hotel: Option<HotelId>,
+}
+
+impl Filter {
+    /// Whether a change passes the filter.
+    pub fn matches(&self, change: &Change) -> bool {
+        let of_type = self.types.is_empty() || self.types.contains(&change.kind);
+        of_type && self.hotel.is_none_or(|hotel| change.object.hotel() == Some(hotel))
+    }
+}
+
+/// Some events of the feed.
+#[derive(Debug, Clone, PartialEq, Serialize, Deserialize)]
+pub struct EventList {
+    pub events: Vec<Event>,
+    /// All events up to this position were considered.
+    pub until: EventId,
+    /// Whether the feed has later events, which the filter may exclude.
+    pub more: bool,
+}
+
+/// Finds out what the caller may see, and where the feed ends.
+#[derive(Debug, Clone, PartialEq, Serialize, Deserialize, Request)]
+#[request(
+    reply = OpenedFeed,
+    route = Route::SINGLE,
+    // The streams of an edge begin where the feed ends.
+    access = READERS.or_services(&["events"]),
+    consistency = ReadConsistency::BoundedStaleness,
+)]
+pub struct OpenFeed;
+
+/// The reply to [`OpenFeed`].
+#[derive(Debug, Clone, PartialEq, Serialize, Deserialize)]
+pub struct OpenedFeed {
+    pub viewer: Viewer,
+    /// The position of the latest event.
+    pub latest: EventId,
+}
+
+/// Waits for events after a position, and returns all of them, whoever may see them. Sent by edges, which serve many streams
+/// from one answer.
+#[derive(Debug, Clone, PartialEq, Serialize, Deserialize, Request)]
+#[request(
+    reply = FollowedFeed,
+    route = Route::SINGLE,
+    access = SELF,
+    consistency = ReadConsistency::BoundedStaleness,
+)]
+pub struct FollowFeed {
+    pub after: EventId,
+    /// The most events.
+    pub limit: u16,
+}
+
+/// The reply to [`FollowFeed`].
+#[derive(Debug, Clone, PartialEq, Serialize, Deserialize)]
+pub struct FollowedFeed {
+    /// Empty if there were none until the deadline.
+    pub events: Vec<Event>,
+}
+
+/// Why a request is refused.
+#[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize, thiserror::Error)]
+pub enum Refusal {
+    /// Events after the requested position were removed, because they are too old.
+    #[error("events after this position were removed")]
+    Removed,
+    #[error("there is no such webhook endpoint")]
+    NoSuchEndpoint,
+    /// Neither in the feed, nor visible to the endpoint's owner.
+    #[error("there is no such event")]
+    NoSuchEvent,
+    /// Only OAuth clients have webhook endpoints.
+    #[error("only OAuth clients have webhook endpoints")]
+    NotAClient,
+    #[error("a client has at most {max} webhook endpoints")]
+    TooManyEndpoints { max: u32 },
+    /// The version is not the expected one.
+    #[error("the webhook endpoint has changed")]
+    Changed,
+    #[error("the webhook endpoint is disabled")]
+    Disabled,
+    #[error("{0}")]
+    Invalid(InvalidField),
+}
+
+protocol::contract! {
+    /// The service `events`.
+    pub struct Events = "events";
+    refusal Refusal;
+
+    /// Commands, stored by position.
+    #[derive(Debug, Clone, PartialEq, Serialize, Deserialize)]
+    pub enum Command {
+        Publish,
+        CreateEndpoint,
+        UpdateEndpoint,
+        DeleteEndpoint,
+        RotateSecret,
+        SendTest,
+        Redeliver,
+        Delivered,
+        EndAccess,
+    }
+
+    /// Replies to commands, stored by position.
+    #[derive(Debug, Clone, PartialEq, Serialize, Deserialize)]
+    pub enum Reply { Done(()), Endpoint(Box<Endpoint>), Delivery(Delivery) }
+
+    /// Queries.
+    #[derive(Debug, Clone, PartialEq, Serialize, Deserialize)]
+    pub enum Query { ListEvents, OpenFeed, FollowFeed, GetEndpoint, ListEndpoints, ListDeliveries }
+
+    /// Replies to queries.
+    #[derive(Debug, Clone, PartialEq, Serialize, Deserialize)]
+    pub enum Answer {
+        Events(EventList),
+        Opened(OpenedFeed),
+        Followed(FollowedFeed),
+        Endpoint(Box<Endpoint>),
+        Endpoints(Vec<Endpoint>),
+        Deliveries(Vec<Delivery>),
+    }
+}

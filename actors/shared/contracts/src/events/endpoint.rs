@@ -1,0 +1,146 @@
+//! Webhook endpoints of OAuth clients.
+
+use protocol::{Access, Request, Route, Timestamp};
+use serde::{Deserialize, Serialize};
+
+use super::{EventType, Events, Filter, READERS};
+use domain::{EndpointId, HotelId};
+
+/// A webhook endpoint. It has no secret: the keys of its signatures are derived from its id and the number of the key.
+#[derive(Clone, PartialEq, Eq, Serialize, Deserialize)]
+pub struct Endpoint {
+    pub id: EndpointId,
+    /// Grows with each change: the entity tag.
+    pub version: u32,
+    pub url: String,
+    /// Is notified when the endpoint is disabled because it fails.
+    pub email: String,
+    pub description: Option<String>,
+    pub filter: Filter,
+    pub status: EndpointStatus,
+    /// The number of the key that signs deliveries, from 1.
+    pub key: u32,
+    /// The previous key signs as well until then.
+    pub previous_key_until: Option<Timestamp>,
+    pub created_at: Timestamp,
+    pub updated_at: Timestamp,
+}
+
+impl std::fmt::Debug for Endpoint {
+    // URLs can contain secrets, and mail addresses are personal data.
+    fn fmt(&self, f: &mut std::fmt::Formatter<'_>) -> std::fmt::Result {
+        write!(f, "Endpoint({})", self.id)
+    }
+}
+
+/// Whether an endpoint gets events.
+#[derive(Debug, Clone, Copy, PartialEq, Eq, Serialize, Deserialize)]
+pub enum EndpointStatus {
+    Enabled,
+    /// Events wait until it is enabled, as long as they are in the feed.
+    Disabled(DisabledBy),
+}
+
+/// Why an endpoint is disabled.
+#[derive(Debug, Clone, Copy, PartialEq, Eq, Serialize, Deserialize)]
+pub enum DisabledBy {
+    Owner,
+    /// No delivery has succeeded for three days.
+    Failures,
+}
+
+/// Creates an endpoint for the calling OAuth client. The API has checked the URL.
+#[derive(Clone, PartialEq, Eq, Serialize, Deserialize, Request)]
+#[request(reply = Box<Endpoint>, route = Route::SINGLE, access = READERS)]
+pub struct CreateEndpoint {
+    pub url: String,
+    pub email: String,
+    pub description: Option<String>,
+    pub filter: Filter,
+}
+
+impl std::fmt::Debug for CreateEndpoint {
+    // See `Endpoint`.
+    fn fmt(&self, f: &mut std::fmt::Formatter<'_>) -> std::fmt::Result {
+        f.write_str("CreateEndpoint")
+    }
+}
+
+/// Changes an endpoint.
+#[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize, Request)]
+#[request(reply = Box<Endpoint>, route = Route::SINGLE, access = READERS)]
+pub struct UpdateEndpoint {
+    pub endpoint: EndpointId,
+    /// The version that the caller has read.
+    pub expect: Option<u32>,
+    pub change: EndpointChange,
+}
+
+/// The changes of [`UpdateEndpoint`]; `None` leaves a value as it is.
+#[derive(Clone, PartialEq, Eq, Default, Serialize, Deserialize)]
+pub struct EndpointChange {
+    pub url: Option<String>,
+    pub email: Option<String>,
+    pub description: Option<Option<String>>,
+    pub types: Option<Vec<EventType>>,
+    pub hotel: Option<Option<HotelId>>,
+    pub enabled: Option<bool>,
+}
+
+impl std::fmt::Debug for EndpointChange {
+    // See `Endpoint`.
+    fn fmt(&self, f: &mut std::fmt::Formatter<'_>) -> std::fmt::Result {
+        f.write_str("EndpointChange")
+    }
+}
+
+/// Deletes an endpoint with its deliveries.
+#[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize, Request)]
+#[request(reply = (), route = Route::SINGLE, access = READERS)]
+pub struct DeleteEndpoint {
+    pub endpoint: EndpointId,
+    /// The version that the caller has read.
+    pub expect: Option<u32>,
+}
+
+/// Replaces the key of an endpoint's signatures. Both keys sign for a day.
+#[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize, Request)]
+#[request(reply = Box<Endpoint>, route = Route::SINGLE, access = READERS)]
+pub struct RotateSecret {
+    pub endpoint: EndpointId,
+}
+
+/// From `auth`: an OAuth client was revoked. Its endpoints are deleted.
+#[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize, Request)]
+#[request(reply = (), route = Route::SINGLE, access = Access::services(&["auth"]))]
+pub struct EndAccess {
+    pub client_id: String,
+}
+
+/// Reads one of the caller's endpoints.
+#[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize, Request)]
+#[request(reply = Box<Endpoint>, route = Route::SINGLE, access = READERS)]
+pub struct GetEndpoint {
+    pub endpoint: EndpointId,
+}
+
+/// Lists the caller's endpoints, oldest first.
+#[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize, Request)]
+#[request(reply = Vec<Endpoint>, route = Route::SINGLE, access = READERS)]
+pub struct ListEndpoints {
+    /// Only endpoints after this one.
+    pub after: Option<EndpointId>,
+    /// The most endpoints.
+    pub limit: u16,
+}
+
+/// An invalid field of an endpoint.
+#[derive(Debug, Clone, Copy, PartialEq, Eq, Serialize, Deserialize, thiserror::Error)]
+pub enum InvalidField {
+    #[error("the URL has more than {bytes_max} bytes")]
+    Url { bytes_max: u32 },
+    #[error("the mail address is invalid")]
+    Email,
+    #[error("the description has more than {chars_max} characters")]
+    Description { chars_max: u32 },
+}

@@ -1,0 +1,262 @@
+//! Events: what happened to which object. They contain no personal data of guests, because they are kept for weeks and sent to
+//! other systems: whoever may see the event can read the object.
+
+use protocol::Timestamp;
+use serde::{Deserialize, Serialize};
+
+use crate::payments::{self, PaymentStatus};
+use crate::reservations::{PaymentState, Reservation, Status};
+use domain::{
+    Currency, Date, EndpointId, EventId, HotelId, Money, PaymentId, RatePlanId, RefundId, ReservationId,
+    RoomTypeId, Stay, UserId,
+};
+
+macro_rules! event_types {
+    ($($(#[$doc:meta])* $name:ident = $text:literal,)+) => {
+        /// What happened. Stored by position: types are only appended.
+        #[derive(Debug, Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Serialize, Deserialize)]
+        pub enum EventType {
+            $($(#[$doc])* $name,)+
+        }
+
+        impl EventType {
+            /// All types.
+            pub const ALL: &[Self] = &[$(Self::$name),+];
+
+            /// The name in the REST API.
+            pub const fn as_str(self) -> &'static str {
+                match self {
+                    $(Self::$name => $text,)+
+                }
+            }
+        }
+    };
+}
+
+event_types! {
+    /// Rooms are held.
+    ReservationCreated = "reservation.created",
+    ReservationConfirmed = "reservation.confirmed",
+    ReservationCancelled = "reservation.cancelled",
+    /// The hold ended without payment.
+    ReservationExpired = "reservation.expired",
+    ReservationCheckedIn = "reservation.checked_in",
+    ReservationCheckedOut = "reservation.checked_out",
+    ReservationNoShow = "reservation.no_show",
+    /// Any other change, such as guest details, an extended hold or a refund.
+    ReservationUpdated = "reservation.updated",
+    PaymentCreated = "payment.created",
+    /// The guest has to authenticate (3-D Secure).
+    PaymentRequiresAction = "payment.requires_action",
+    PaymentSucceeded = "payment.succeeded",
+    PaymentFailed = "payment.failed",
+    RefundCreated = "refund.created",
+    RefundSucceeded = "refund.succeeded",
+    /// Possibly after it had succeeded.
+    RefundFailed = "refund.failed",
+    /// The number of rooms that can be sold on some nights.
+    AvailabilityUpdated = "availability.updated",
+    /// Prices or restrictions of some nights.
+    RatesUpdated = "rates.updated",
+    HotelCreated = "hotel.created",
+    /// The hotel, its room types or its rate plans.
+    HotelUpdated = "hotel.updated",
+    UserCreated = "user.created",
+    UserUpdated = "user.updated",
+    UserDeleted = "user.deleted",
+    /// The owner of a webhook endpoint tests it.
+    EndpointTest = "webhook_endpoint.test",
+}
+
+impl std::str::FromStr for EventType {
+    type Err = ();
+
+    fn from_str(text: &str) -> Result<Self, ()> {
+        Self::ALL.iter().copied().find(|kind| kind.as_str() == text).ok_or(())
+    }
+}
+
+/// An event of the feed.
+#[derive(Debug, Clone, PartialEq, Serialize, Deserialize)]
+pub struct Event {
+    pub id: EventId,
+    /// The time of the change, by the clock of the service that reported it.
+    pub at: Timestamp,
+    pub change: Change,
+}
+
+/// What happened, and the object after it.
+#[derive(Debug, Clone, PartialEq, Serialize, Deserialize)]
+pub struct Change {
+    pub kind: EventType,
+    pub object: EventObject,
+}
+
+/// The object of an event, as far as its service knows it without further requests.
+#[derive(Debug, Clone, PartialEq, Serialize, Deserialize)]
+pub enum EventObject {
+    Reservation(Box<ReservationChange>),
+    Payment(Box<PaymentChange>),
+    Refund(Box<RefundChange>),
+    Availability(AvailabilityChange),
+    Rates(Box<RatesChange>),
+    Hotel {
+        hotel: HotelId,
+        version: u32,
+        /// The owner's identifier of the hotel.
+        reference: String,
+        /// Whether it can be booked.
+        active: bool,
+    },
+    User(UserId),
+    Endpoint(EndpointId),
+}
+
+impl EventObject {
+    /// The hotel that it belongs to.
+    pub fn hotel(&self) -> Option<HotelId> {
+        match self {
+            Self::Reservation(reservation) => Some(reservation.hotel),
+            Self::Payment(payment) => payment.hotel,
+            Self::Refund(refund) => refund.hotel,
+            Self::Availability(availability) => Some(availability.hotel),
+            Self::Rates(rates) => Some(rates.hotel),
+            Self::Hotel { hotel, .. } => Some(*hotel),
+            Self::User(_) | Self::Endpoint(_) => None,
+        }
+    }
+
+    /// Events with the same key are delivered in order. Refunds are ordered with their payment.
+    pub fn order_key(&self) -> u128 {
+        match self {
+            Self::Reservation(reservation) => reservation.id.0,
+            Self::Payment(payment) => payment.id.0,
+            Self::Refund(refund) => refund.payment.0,
+            Self::Availability(availability) => availability.room_type.0,
+            Self::Rates(rates) => rates.room_type.0,
+            Self::Hotel { hotel, .. } => hotel.0,
+            Self::User(user) => user.0,
+            Self::Endpoint(endpoint) => endpoint.0,
+        }
+    }
+}
+
+/// A reservation without the guest.
+#[derive(Debug, Clone, PartialEq, Serialize, Deserialize)]
+pub struct ReservationChange {
+    pub id: ReservationId,
+    pub version: u32,
+    pub status: Status,
+    pub hotel: HotelId,
+    pub room_type: RoomTypeId,
+    pub rate_plan: RatePlanId,
+    pub stay: Stay,
+    pub rooms: u32,
+    pub guests: u32,
+    pub total: Money,
+    /// Minor units.
+    pub paid: i64,
+    /// The open payment, or the one that succeeded.
+    pub payment: Option<PaymentId>,
+    /// The user, guest session or OAuth client that made it.
+    pub owner: String,
+    /// The booker's own reference.
+    pub reference: Option<String>,
+    pub hold_expires_at: Option<Timestamp>,
+    pub created_at: Timestamp,
+    pub updated_at: Timestamp,
+}
+
+impl From<&Reservation> for ReservationChange {
+    fn from(reservation: &Reservation) -> Self {
+        Self {
+            id: reservation.id,
+            version: reservation.version,
+            status: reservation.status,
+            hotel: reservation.hotel(),
+            room_type: reservation.room_type(),
+            rate_plan: reservation.rate_plan(),
+            stay: reservation.stay(),
+            rooms: reservation.quote.rooms,
+            guests: reservation.quote.guests,
+            total: reservation.total(),
+            paid: reservation.paid(),
+            payment: match reservation.payment {
+                PaymentState::Unpaid => None,
+                PaymentState::Open(payment) | PaymentState::Paid { payment, .. } => Some(payment),
+            },
+            owner: reservation.owner.clone(),
+            reference: reservation.reference.clone(),
+            hold_expires_at: reservation.hold_expires_at,
+            created_at: reservation.created_at,
+            updated_at: reservation.updated_at,
+        }
+    }
+}
+
+/// A payment.
+#[derive(Debug, Clone, PartialEq, Serialize, Deserialize)]
+pub struct PaymentChange {
+    pub id: PaymentId,
+    pub version: u64,
+    pub status: PaymentStatus,
+    pub reservation: ReservationId,
+    /// `None` until `reservations` has returned the amount.
+    pub hotel: Option<HotelId>,
+    pub amount: Option<Money>,
+    /// The sum of the refunds that succeeded, in minor units.
+    pub refunded: i64,
+    /// The code of the failure: see [`payments::Failure`].
+    pub failure: Option<String>,
+    /// Who started it, and who made the reservation.
+    pub owners: Vec<String>,
+    pub created_at: Timestamp,
+}
+
+/// A refund.
+#[derive(Debug, Clone, PartialEq, Serialize, Deserialize)]
+pub struct RefundChange {
+    pub id: RefundId,
+    pub status: payments::RefundStatus,
+    pub amount: Money,
+    pub payment: PaymentId,
+    pub reservation: ReservationId,
+    pub hotel: Option<HotelId>,
+    /// See [`PaymentChange::owners`].
+    pub owners: Vec<String>,
+    pub created_at: Timestamp,
+}
+
+/// How many rooms can be sold on consecutive nights.
+#[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
+pub struct AvailabilityChange {
+    pub hotel: HotelId,
+    pub room_type: RoomTypeId,
+    /// The first night.
+    pub from: Date,
+    /// For each night; 0 while the night is not sold.
+    pub rooms_left: Vec<u32>,
+}
+
+/// Prices and restrictions of consecutive nights.
+#[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
+pub struct RatesChange {
+    pub hotel: HotelId,
+    pub room_type: RoomTypeId,
+    pub currency: Currency,
+    /// The first night.
+    pub from: Date,
+    /// The price of a room for each night, in minor units, by rate plan. Only plans that are on sale.
+    pub prices: Vec<(RatePlanId, Vec<i64>)>,
+    /// The restrictions of each night.
+    pub nights: Vec<RatesNight>,
+}
+
+/// The restrictions of a night.
+#[derive(Debug, Clone, Copy, PartialEq, Eq, Serialize, Deserialize)]
+pub struct RatesNight {
+    /// The minimum stay of guests who arrive on this day, in nights; 0 and 1 are no restriction.
+    pub min_stay: u8,
+    pub closed_to_arrival: bool,
+    pub closed_to_departure: bool,
+}

@@ -1,0 +1,24 @@
+//! The contracts of all services, one module each.
+//!
+//! Invariants:
+//! - logs contain these types for years: variants of enums and fields are only appended;
+//! - they are independent of the types of the REST APIs, which change more often. Each API converts them.
+//!
+//! Deliberately absent: business rules, which belong to the services. The exceptions are the rights of hotel staff
+//! ([`staff_may`]) and the delay between attempts ([`auth::count_attempt`]).
+
+pub mod auth;
+pub mod events;
+mod managed;
+pub mod payments;
+pub mod pdf;
+pub mod reservations;
+pub mod scope;
+pub mod search;
+pub mod ui;
+pub mod users;
+
+pub use managed::{
+    ALL_HOTELS, HotelRole, HotelTask, hotels_of, managed_hotels, manages_all_hotels, manages_hotel, role_at,
+    staff_may,
+};

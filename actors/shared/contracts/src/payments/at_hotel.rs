@@ -1,0 +1,60 @@
+//! Payments that a hotel takes itself, in cash or with its card terminal.
+
+use protocol::{Access, Request, Route};
+use serde::{Deserialize, Serialize};
+
+use super::{BankMode, Payments};
+use crate::scope;
+use domain::{HotelId, Money, PaymentId, ReservationId};
+
+/// How a guest paid at the hotel. Stored: variants are only appended.
+#[derive(Debug, Clone, Copy, PartialEq, Eq, Serialize, Deserialize)]
+pub enum HotelMethod {
+    Cash,
+    CardTerminal,
+}
+
+impl HotelMethod {
+    pub const ALL: [Self; 2] = [Self::Cash, Self::CardTerminal];
+
+    /// The payment method in REST requests and in stored payments. Those of the bank begin with `pm_`.
+    pub const fn as_str(self) -> &'static str {
+        match self {
+            Self::Cash => "cash",
+            Self::CardTerminal => "card_terminal",
+        }
+    }
+
+    /// The method with this [`Self::as_str`].
+    pub fn named(name: &str) -> Option<Self> {
+        Self::ALL.into_iter().find(|method| method.as_str() == name)
+    }
+
+    /// The name on receipts.
+    pub const fn label(self) -> &'static str {
+        match self {
+            Self::Cash => "Cash",
+            Self::CardTerminal => "Card, at the hotel",
+        }
+    }
+}
+
+/// Staff has taken what is due for a reservation. It succeeds without the bank, gets a receipt, and confirms a reservation that is
+/// held. The bank cannot refund it: staff pays the guest, see [`super::SettleRefund`].
+#[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize, Request)]
+#[request(
+    reply = PaymentId,
+    route = Route::Slot(self.reservation.slot()),
+    access = Access::scopes(&[scope::HOTEL_MANAGE]),
+    since = 2,
+)]
+pub struct RecordPayment {
+    /// The hotel of the reservation.
+    pub hotel: HotelId,
+    pub reservation: ReservationId,
+    pub method: HotelMethod,
+    /// The total that staff saw. If `reservations` returns another amount, nothing is recorded.
+    pub expected_amount: Option<Money>,
+    /// The mode of the store's bank: receipts of a sandbox are marked as tests.
+    pub mode: BankMode,
+}

@@ -1,0 +1,70 @@
+//! What a guest owes for a reservation.
+
+use protocol::{Access, Request, Route};
+use serde::{Deserialize, Serialize};
+
+use super::Payments;
+use domain::{Date, HotelId, Money, PaymentId};
+
+/// The amount that is owed for a reservation, and the details that the receipt needs.
+#[derive(Debug, Clone, PartialEq, Serialize, Deserialize)]
+pub struct Payable {
+    /// Calculated by `reservations`. It never comes from a client.
+    pub amount: Money,
+    pub hotel: HotelId,
+    pub hotel_name: String,
+    pub hotel_address: String,
+    pub hotel_city: String,
+    /// ISO 3166-1: `DE`.
+    pub hotel_country: String,
+    /// The hotel's time zone, for dates on the receipt.
+    pub time_zone: String,
+    pub guest_name: String,
+    /// Receives the receipt.
+    pub guest_email: String,
+    pub rooms: u32,
+    /// The name of the room type.
+    pub room_name: String,
+    /// The name of the rate plan.
+    pub plan_name: String,
+    pub check_in: Date,
+    pub check_out: Date,
+    /// The price of each night for all rooms, in minor units.
+    pub nights: Vec<(Date, i64)>,
+    pub taxes: Vec<domain::pricing::TaxAmount>,
+    /// The owner of the reservation, who also sees payments that others make for it.
+    pub owner: String,
+}
+
+impl Payable {
+    /// The rooms in documents and mails.
+    pub fn rooms_text(&self) -> String {
+        rooms_text(self.rooms, &self.room_name)
+    }
+}
+
+/// `Double room`, or `2 × Double room`.
+pub fn rooms_text(rooms: u32, name: &str) -> String {
+    if rooms == 1 { name.to_owned() } else { format!("{rooms} × {name}") }
+}
+
+/// Why a reservation cannot be paid.
+#[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
+pub enum NotPayable {
+    NoSuchReservation,
+    /// It has expired, was cancelled, or is already confirmed.
+    NotHeld,
+    /// Another payment is open.
+    PaymentOpen,
+    /// The total is 0, so it was confirmed without a payment.
+    NothingDue,
+}
+
+/// The reply of `reservations` to [`crate::reservations::OpenPayment`], sent as an event.
+#[derive(Debug, Clone, PartialEq, Serialize, Deserialize, Request)]
+#[request(reply = (), route = Route::Slot(self.payment.slot()), access = Access::services(&["reservations"]))]
+pub struct Quoted {
+    pub payment: PaymentId,
+    /// What is owed, or why nothing can be paid.
+    pub answer: Result<Payable, NotPayable>,
+}

@@ -1,0 +1,128 @@
+//! Refunds of payments.
+
+use protocol::{Access, Request, Route, Timestamp};
+use serde::{Deserialize, Serialize};
+
+use super::Payments;
+use crate::scope;
+use domain::{Money, PaymentId, RefundId, ReservationId};
+
+/// Why a payment is refunded.
+#[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
+pub enum RefundReason {
+    /// The reservation was cancelled, and its policy grants a refund.
+    Cancelled,
+    /// The payment succeeded after the hold had ended.
+    TooLate,
+    /// Staff of the hotel or an administrator requested it, with this reason.
+    Requested(String),
+    /// The bank captured another amount, another currency or in another mode than was requested.
+    BankMismatch,
+    /// The bank had charged the payment, and its reservation does not exist any more.
+    BookingLost,
+    /// The stay was changed, and costs less.
+    Changed,
+}
+
+/// The status of a refund.
+#[derive(Debug, Clone, Copy, PartialEq, Eq, Serialize, Deserialize)]
+pub enum RefundStatus {
+    Pending,
+    Succeeded,
+    /// The bank could not refund the money, possibly days after the refund had succeeded. Staff retries it with
+    /// [`RetryRefund`], or pays the guest in another way and records that with [`SettleRefund`].
+    Failed,
+}
+
+/// A refund.
+#[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
+pub struct Refund {
+    /// Not the bank's id.
+    pub id: RefundId,
+    pub amount: Money,
+    pub reason: RefundReason,
+    pub status: RefundStatus,
+    pub created_at: Timestamp,
+    /// When it succeeded or failed.
+    pub settled_at: Option<Timestamp>,
+    /// The refund that replaces this one, which failed.
+    pub retried_as: Option<RefundId>,
+    /// How staff paid the guest, if the bank could not.
+    pub settled_otherwise: Option<String>,
+}
+
+/// From `reservations`: refunds a payment that succeeded. The reply is the refund, or `None` if there was nothing to refund.
+#[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize, Request)]
+#[request(
+    reply = Option<RefundId>,
+    route = Route::Slot(self.payment.slot()),
+    access = Access::services(&["reservations"]),
+)]
+pub struct RefundPayment {
+    pub payment: PaymentId,
+    /// The reservation that the payment is for.
+    pub reservation: ReservationId,
+    /// The total that the guest gets back. Refunds that were made before or are pending count towards it, so that it does not
+    /// matter in which order a cancellation and a refund by staff arrive. Never more than was captured.
+    pub amount: Money,
+    pub reason: RefundReason,
+}
+
+/// From `reservations`: refunds the difference of a stay that was changed and costs less. Like [`RefundPayment`] otherwise.
+#[derive(Debug, Clone, Copy, PartialEq, Eq, Serialize, Deserialize, Request)]
+#[request(
+    reply = Option<RefundId>,
+    route = Route::Slot(self.payment.slot()),
+    access = Access::services(&["reservations"]),
+    since = 2,
+)]
+pub struct RefundDifference {
+    pub payment: PaymentId,
+    /// The id under which the payment was made.
+    pub reservation: ReservationId,
+    /// The total that the guest gets back of this payment.
+    pub amount: Money,
+}
+
+/// Staff of the hotel or an administrator refunds a payment.
+#[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize, Request)]
+#[request(
+    reply = RefundId,
+    route = Route::Slot(self.payment.slot()),
+    access = Access::scopes(&[scope::HOTEL_MANAGE, scope::CLUSTER_MANAGE]),
+)]
+pub struct RequestRefund {
+    pub payment: PaymentId,
+    /// Minor units of the payment's currency; `None`: all that has not been refunded yet.
+    pub amount: Option<i64>,
+    /// Free text for the guest and for staff.
+    pub reason: String,
+}
+
+/// Staff of the hotel or an administrator makes a refund that failed once more: a new refund with the same amount and reason.
+/// Retrying it again returns the same new refund.
+#[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize, Request)]
+#[request(
+    reply = RefundId,
+    route = Route::Slot(self.payment.slot()),
+    access = Access::scopes(&[scope::HOTEL_MANAGE, scope::CLUSTER_MANAGE]),
+)]
+pub struct RetryRefund {
+    pub payment: PaymentId,
+    pub refund: RefundId,
+}
+
+/// Staff of the hotel or an administrator has paid the guest in another way, for example by bank transfer, because the bank
+/// could not refund the card. The refund counts as succeeded from then on.
+#[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize, Request)]
+#[request(
+    reply = (),
+    route = Route::Slot(self.payment.slot()),
+    access = Access::scopes(&[scope::HOTEL_MANAGE, scope::CLUSTER_MANAGE]),
+)]
+pub struct SettleRefund {
+    pub payment: PaymentId,
+    pub refund: RefundId,
+    /// How the guest was paid, for staff and for the guest.
+    pub note: String,
+}

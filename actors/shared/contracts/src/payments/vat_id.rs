@@ -1,0 +1,21 @@
+//! The VAT ids of hotels, for receipts and credit notes.
+
+use protocol::{Access, Request, Route};
+use serde::{Deserialize, Serialize};
+
+use super::Payments;
+use domain::HotelId;
+
+/// A hotel has another VAT id from now on. Documents have the one that was valid when they were issued.
+#[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize, Request)]
+#[request(
+    reply = (),
+    route = Route::Slot(self.hotel.slot()),
+    access = Access::services(&["reservations"]),
+    since = 3,
+)]
+pub struct SetVatId {
+    pub hotel: HotelId,
+    /// Empty: none.
+    pub vat_id: String,
+}

@@ -1,0 +1,39 @@
+//! Bookings that staff makes for guests, by phone or at the desk, and payments at the hotel.
+
+use protocol::{Access, Request, Route};
+use serde::{Deserialize, Serialize};
+
+use super::{Guest, Quote, Reservation, Reservations};
+use crate::scope;
+
+/// The first version of the service with the messages of the front desk's pages.
+pub(super) const SINCE: u32 = 3;
+
+/// Books for a guest. The reservation belongs to the hotel: its owner is the hotel's id.
+#[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize, Request)]
+#[request(
+    reply = Reservation,
+    route = Route::Slot(self.quote.hotel.slot()),
+    access = Access::scopes(&[scope::HOTEL_MANAGE]),
+    since = SINCE,
+)]
+pub struct BookForGuest {
+    /// Price and conditions, from an opened offer.
+    pub quote: Quote,
+    /// The mail address may be empty: then no mails are sent.
+    pub guest: Guest,
+    /// Special requests of the guest.
+    pub requests: Option<String>,
+    /// The hotel's own reference.
+    pub reference: Option<String>,
+    pub payment: DeskPayment,
+}
+
+/// How a booking that staff makes is paid. Stored: variants are only appended.
+#[derive(Debug, Clone, Copy, PartialEq, Eq, Serialize, Deserialize)]
+pub enum DeskPayment {
+    /// By card, at the bank. The rooms are held until then, as they are for guests.
+    Card,
+    /// At the hotel, now or later. The reservation is confirmed at once; see [`crate::payments::RecordPayment`].
+    AtHotel,
+}

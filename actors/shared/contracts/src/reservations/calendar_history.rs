@@ -1,0 +1,56 @@
+//! The changes of a hotel's calendar: who made them, and undoing them.
+
+use protocol::{Access, Request, Route, Timestamp};
+use serde::{Deserialize, Serialize};
+
+use super::book_for_guest::SINCE;
+use super::{CalendarChange, Nights, Reservations};
+use crate::scope;
+use domain::{HotelId, RoomTypeId};
+
+/// The number of changes that are kept for each hotel.
+pub const CALENDAR_CHANGES_KEPT: u32 = 200;
+
+/// Reads the latest changes of a hotel's calendar, the newest first.
+#[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize, Request)]
+#[request(
+    reply = Vec<RecordedChange>,
+    route = Route::Slot(self.hotel.slot()),
+    access = Access::scopes(&[scope::HOTEL_MANAGE]),
+    since = SINCE,
+)]
+pub struct ListCalendarChanges {
+    pub hotel: HotelId,
+    /// At most [`CALENDAR_CHANGES_KEPT`].
+    pub limit: u32,
+}
+
+/// A change of the calendar that was made.
+#[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
+pub struct RecordedChange {
+    /// Counts the changes of the hotel, from 1.
+    pub number: u32,
+    pub at: Timestamp,
+    /// The user or client that made it.
+    pub by: String,
+    pub room_type: RoomTypeId,
+    pub nights: Nights,
+    pub change: CalendarChange,
+    /// Whether it was undone.
+    pub undone: bool,
+}
+
+/// Sets the nights of a change back to what they were before it. Refused if a later change concerns one of these nights; a retry
+/// changes nothing.
+#[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize, Request)]
+#[request(
+    reply = (),
+    route = Route::Slot(self.hotel.slot()),
+    access = Access::scopes(&[scope::HOTEL_MANAGE]),
+    since = SINCE,
+)]
+pub struct UndoCalendarChange {
+    pub hotel: HotelId,
+    /// See [`RecordedChange::number`].
+    pub number: u32,
+}

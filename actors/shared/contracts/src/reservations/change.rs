@@ -1,0 +1,209 @@
+//! Changes of a stay: other dates, rooms, guests or another rate, with the difference in price.
+//!
+//! A change that costs a guest more waits for an additional payment. That payment is made under an id of its own, see
+//! [`ReservationId::for_change`]: to `payments` it is a reservation like any other, with at most one payment that is open or has
+//! succeeded.
+
+use protocol::{Access, Request, Route, Timestamp};
+use serde::{Deserialize, Serialize};
+
+use super::hold::OWNER_OR_STAFF;
+use super::{AdmissionId, Offers, Quote, Reservation, Reservations};
+use crate::scope;
+use domain::{HotelId, Money, PaymentId, ReservationId, Stay};
+
+/// The version of the service that introduced changes of a stay.
+const SINCE: u32 = 3;
+
+/// The most changes of one reservation that are paid or held for a payment.
+pub const PAID_CHANGES_MAX: u8 = 63;
+
+/// The upper bits of the time in an id, which are 0 until the year 2109, have the number of the change.
+const CHANGE_SHIFT: u32 = 106;
+const CHANGE_BITS: u128 = (PAID_CHANGES_MAX as u128) << CHANGE_SHIFT;
+
+impl ReservationId {
+    /// The id under which the change with this number is paid; 0 is the reservation itself. It has the same slot.
+    #[must_use]
+    pub const fn for_change(self, number: u8) -> Self {
+        let number = if number > PAID_CHANGES_MAX { PAID_CHANGES_MAX } else { number };
+        Self(self.0 & !CHANGE_BITS | (number as u128) << CHANGE_SHIFT)
+    }
+
+    /// The number of the change that is paid under this id; 0 if this is a reservation.
+    pub const fn change_number(self) -> u8 {
+        ((self.0 & CHANGE_BITS) >> CHANGE_SHIFT) as u8
+    }
+
+    /// The reservation whose change is paid under this id.
+    #[must_use]
+    pub const fn reservation(self) -> Self {
+        self.for_change(0)
+    }
+}
+
+/// Changes a stay to that of a quote. One turn releases the rooms of the old stay and takes those of the new one, or does neither.
+///
+/// A hold gets the new stay and total. Of a paid reservation the difference is refunded, or has to be paid: guests and partners
+/// pay it first, while the rooms of both stays are held; for changes by the hotel it is due at the hotel.
+#[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize, Request)]
+#[request(
+    reply = ChangedReservation,
+    route = Route::Slot(self.reservation.slot()),
+    access = OWNER_OR_STAFF,
+    since = SINCE,
+)]
+pub struct ChangeStay {
+    pub reservation: ReservationId,
+    /// The version that the reservation must have.
+    pub expect: Option<u32>,
+    /// From an offer of the same hotel.
+    pub quote: Quote,
+    /// What the hotel keeps of the difference if the new stay costs less. Only the hotel may set it; `None` means that it keeps
+    /// nothing.
+    pub penalty: Option<Money>,
+    /// The admission of rooms that are held until they are paid. See [`super::Hold`].
+    pub admission: Option<AdmissionId>,
+}
+
+/// The content of a sealed offer of [`GetChangeOffers`]. It is valid for this reservation only, because it can have prices of the
+/// time when that was booked. The names of its fields differ from those of a [`Quote`], so that neither is taken for the other.
+#[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
+pub struct ChangeOffer {
+    pub change_of: ReservationId,
+    pub new_stay: Quote,
+    /// The age of each child.
+    #[serde(default)]
+    pub children: Vec<u8>,
+}
+
+/// Reads what [`ChangeStay`] would do now.
+#[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize, Request)]
+#[request(
+    reply = StayChange,
+    route = Route::Slot(self.reservation.slot()),
+    access = super::list::READERS,
+    since = SINCE,
+)]
+pub struct PreviewChange {
+    pub reservation: ReservationId,
+    pub quote: Quote,
+    pub penalty: Option<Money>,
+}
+
+/// Gives up a change that waits for its payment: the old stay stands.
+#[derive(Debug, Clone, Copy, PartialEq, Eq, Serialize, Deserialize, Request)]
+#[request(
+    reply = Reservation,
+    route = Route::Slot(self.reservation.slot()),
+    access = OWNER_OR_STAFF,
+    since = SINCE,
+)]
+pub struct WithdrawChange {
+    pub reservation: ReservationId,
+}
+
+/// Reads the change that waits for its payment, else the latest one.
+#[derive(Debug, Clone, Copy, PartialEq, Eq, Serialize, Deserialize, Request)]
+#[request(
+    reply = Option<StayChange>,
+    route = Route::Slot(self.reservation.slot()),
+    access = // Whoever pays has to know under which id. Access::scopes(&[scope::RESERVATIONS_READ, scope::HOTEL_MANAGE, scope::PAYMENTS_WRITE]) .or_services(&["ui", "payments", "reservations"]),
+    since = SINCE,
+)]
+pub struct GetChange {
+    pub reservation: ReservationId,
+}
+
+/// Reads what the hotel offers for a changed stay. The reservation's own rooms count as free, and nights that it keeps in the same
+/// room type and rate plan keep their price.
+#[derive(Debug, Clone, Copy, PartialEq, Eq, Serialize, Deserialize, Request)]
+#[request(
+    reply = Offers,
+    route = Route::Slot(self.reservation.slot()),
+    access = super::list::READERS,
+    since = SINCE,
+)]
+pub struct GetChangeOffers {
+    pub reservation: ReservationId,
+    pub hotel: HotelId,
+    pub stay: Stay,
+    pub guests: u32,
+    pub rooms: u32,
+}
+
+/// How far a change is.
+#[derive(Debug, Clone, Copy, PartialEq, Eq, Serialize, Deserialize)]
+pub enum ChangeStatus {
+    /// It was only calculated.
+    Preview,
+    /// The rooms of both stays are held until the difference is paid.
+    AwaitingPayment,
+    /// The reservation has the new stay.
+    Done,
+}
+
+impl ChangeStatus {
+    /// The name in REST responses.
+    pub const fn as_str(self) -> &'static str {
+        match self {
+            Self::Preview => "preview",
+            Self::AwaitingPayment => "awaiting_payment",
+            Self::Done => "done",
+        }
+    }
+}
+
+/// A change of a stay and its price. Amounts are in minor units of the reservation's currency.
+#[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
+pub struct StayChange {
+    pub status: ChangeStatus,
+    /// The new stay.
+    pub quote: Quote,
+    /// The total of the old stay.
+    pub total_before: i64,
+    /// What the hotel keeps of the difference, because the new stay costs less.
+    pub penalty: i64,
+    /// What the guest gets back.
+    pub refund: i64,
+    /// What has to be paid for the change to take effect.
+    pub payable: i64,
+    /// What has to be paid at the hotel, also for earlier changes.
+    pub due_at_hotel: i64,
+    /// Until when it has to be paid; only while it waits for the payment.
+    pub expires_at: Option<Timestamp>,
+    /// The id under which it is paid, if it has to be; also after it was.
+    pub paid_as: Option<ReservationId>,
+    /// The payment that is open or has succeeded.
+    pub payment: Option<PaymentId>,
+}
+
+/// A reservation and its change.
+#[derive(Debug, Clone, PartialEq, Serialize, Deserialize)]
+pub struct ChangedReservation {
+    pub reservation: Reservation,
+    pub change: StayChange,
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    #[test]
+    fn changes_are_paid_under_ids_of_their_own_in_the_same_slot() {
+        // The slot 0x1234, an instant in 2026, and random bits.
+        let id = ReservationId(0x1234 << 112 | 1_800_000_000_000 << 64 | 0xfeed_beef);
+        assert_eq!((id.change_number(), id.reservation(), id.for_change(0)), (0, id, id));
+        let mut ids = std::collections::BTreeSet::from([id]);
+        for number in 1..=PAID_CHANGES_MAX {
+            let paid_as = id.for_change(number);
+            assert!(ids.insert(paid_as));
+            assert_eq!(
+                (paid_as.slot(), paid_as.change_number(), paid_as.reservation()),
+                (id.slot(), number, id)
+            );
+        }
+        let last_day = ReservationId(4_102_444_800_000 << 64);
+        assert_eq!(last_day.change_number(), 0, "in the year 2100");
+    }
+}

@@ -1,0 +1,160 @@
+//! What a guest says about a stay beside name and wishes: the language of mails and documents, the time of arrival, and the address
+//! of the invoice.
+
+use protocol::{Access, Request, Route};
+use serde::{Deserialize, Serialize};
+
+use super::{BookForGuest, Hold, InvalidField, Modify, Reservation, Reservations};
+use crate::scope;
+use domain::text::{is_blank, is_language_tag};
+use domain::{ReservationId, TimeOfDay};
+
+/// The version of the service that introduced these details.
+const SINCE: u32 = 4;
+
+/// The longest name on an invoice, in characters.
+pub const INVOICE_NAME_CHARS_MAX: usize = 200;
+/// The longest address on an invoice, in characters.
+pub const INVOICE_ADDRESS_CHARS_MAX: usize = 500;
+/// The longest VAT id, in characters.
+pub const VAT_ID_CHARS_MAX: usize = 40;
+
+/// Details of a stay that guests may give.
+#[derive(Clone, PartialEq, Eq, Default, Serialize, Deserialize)]
+pub struct GuestDetails {
+    /// The language of mails and documents, as a tag of BCP 47: `ja`, `en-US`. Empty if it is not known: then they are in English.
+    pub language: String,
+    /// When the guest plans to arrive. A time before noon is that of the day after check-in.
+    pub arrival: Option<TimeOfDay>,
+    /// Who receives the invoice. Receipts show it.
+    pub invoice: Option<InvoiceAddress>,
+}
+
+impl std::fmt::Debug for GuestDetails {
+    // Personal data is never logged.
+    fn fmt(&self, f: &mut std::fmt::Formatter<'_>) -> std::fmt::Result {
+        f.debug_struct("GuestDetails").field("language", &self.language).finish_non_exhaustive()
+    }
+}
+
+/// The address of an invoice.
+#[derive(Clone, PartialEq, Eq, Serialize, Deserialize)]
+pub struct InvoiceAddress {
+    /// The company or person.
+    pub name: String,
+    /// Street, city and country, on one line or several.
+    pub address: String,
+    pub vat_id: Option<String>,
+}
+
+impl std::fmt::Debug for InvoiceAddress {
+    // Personal data is never logged.
+    fn fmt(&self, f: &mut std::fmt::Formatter<'_>) -> std::fmt::Result {
+        f.write_str("InvoiceAddress")
+    }
+}
+
+impl GuestDetails {
+    /// Whether the details can be stored.
+    ///
+    /// # Errors
+    /// The first invalid field.
+    pub fn check(&self) -> Result<(), InvalidField> {
+        if !self.language.is_empty() && !is_language_tag(&self.language) {
+            return Err(InvalidField::Language);
+        }
+        let Some(InvoiceAddress { name, address, vat_id }) = &self.invoice else { return Ok(()) };
+        let fits = |text: &str, max: usize| !is_blank(text) && text.chars().count() <= max;
+        if !fits(name, INVOICE_NAME_CHARS_MAX) {
+            return Err(InvalidField::InvoiceName { chars_max: INVOICE_NAME_CHARS_MAX as u32 });
+        }
+        if !fits(address, INVOICE_ADDRESS_CHARS_MAX) {
+            return Err(InvalidField::InvoiceAddress { chars_max: INVOICE_ADDRESS_CHARS_MAX as u32 });
+        }
+        if vat_id.as_deref().is_some_and(|id| !fits(id, VAT_ID_CHARS_MAX)) {
+            return Err(InvalidField::VatId { chars_max: VAT_ID_CHARS_MAX as u32 });
+        }
+        Ok(())
+    }
+}
+
+/// [`Hold`] with details of the guest. Both are stored, or neither.
+#[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize, Request)]
+#[request(reply = Reservation, route = self.hold.route(), access = self.hold.access(), since = SINCE)]
+pub struct HoldWithDetails {
+    pub hold: Hold,
+    pub details: GuestDetails,
+}
+
+/// [`BookForGuest`] with details of the guest. Both are stored, or neither.
+#[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize, Request)]
+#[request(reply = Reservation, route = self.booking.route(), access = self.booking.access(), since = SINCE)]
+pub struct BookForGuestWithDetails {
+    pub booking: BookForGuest,
+    pub details: GuestDetails,
+}
+
+/// [`Modify`] with changes to the details. All changes are made, or none.
+#[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize, Request)]
+#[request(reply = Reservation, route = self.modify.route(), access = self.modify.access(), since = SINCE)]
+pub struct ModifyWithDetails {
+    pub modify: Modify,
+    pub details: DetailsChange,
+}
+
+/// Changes to [`GuestDetails`]. `None` leaves a field unchanged; `Some(None)` removes its value.
+#[derive(Debug, Clone, PartialEq, Eq, Default, Serialize, Deserialize)]
+pub struct DetailsChange {
+    pub language: Option<String>,
+    pub arrival: Option<Option<TimeOfDay>>,
+    /// Refused while a payment is open and after one has succeeded: receipts are never changed.
+    pub invoice: Option<Option<InvoiceAddress>>,
+}
+
+/// Reads the details of a reservation, for those who may see it.
+#[derive(Debug, Clone, Copy, PartialEq, Eq, Serialize, Deserialize, Request)]
+#[request(
+    reply = GuestDetails,
+    route = Route::Slot(self.reservation.slot()),
+    // Whoever may read a payment gets its receipt, which has these details.
+    access = Access::scopes(&[scope::RESERVATIONS_READ, scope::HOTEL_MANAGE]).or_services(&["ui", "payments", "reservations"]),
+    since = SINCE,
+)]
+pub struct GetGuestDetails {
+    /// Also the id under which a change of the stay is paid.
+    pub reservation: ReservationId,
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    #[test]
+    fn invalid_details_are_refused_by_field() {
+        let invoice = |name: &str, address: &str, vat_id: Option<&str>| GuestDetails {
+            invoice: Some(InvoiceAddress {
+                name: name.into(),
+                address: address.into(),
+                vat_id: vat_id.map(Into::into),
+            }),
+            ..GuestDetails::default()
+        };
+        let language = |tag: &str| GuestDetails { language: tag.into(), ..GuestDetails::default() };
+        for (details, wrong) in [
+            (GuestDetails::default(), ""),
+            (language("en-US"), ""),
+            (language("zh-Hant-TW"), ""),
+            (language("en_US"), "guest/language"),
+            (language("-"), "guest/language"),
+            (language(&"a".repeat(36)), "guest/language"),
+            (invoice("Acme GmbH", "Am Markt 1\nLübeck", Some("DE123456789")), ""),
+            (invoice(" ", "Am Markt 1", None), "invoice_address/name"),
+            (invoice("Acme", "", None), "invoice_address/address"),
+            (invoice("Acme", &"a".repeat(501), None), "invoice_address/address"),
+            (invoice("Acme", "Am Markt 1", Some("")), "invoice_address/vat_id"),
+        ] {
+            let found = details.check().map_or_else(InvalidField::field, |()| "");
+            assert_eq!(found, wrong, "{:?}", details.language);
+        }
+    }
+}

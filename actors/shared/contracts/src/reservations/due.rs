@@ -1,0 +1,28 @@
+//! What a guest pays at the hotel because the hotel made the stay dearer.
+
+use protocol::{Access, Request, Route};
+use serde::{Deserialize, Serialize};
+
+use super::Reservations;
+use crate::scope;
+use domain::{Money, ReservationId};
+
+/// Reads what is due at the hotel for changes of a stay that was paid before. `None` if nothing is.
+#[derive(Debug, Clone, Copy, PartialEq, Eq, Serialize, Deserialize, Request)]
+#[request(
+    reply = Option<ChangeDue>,
+    route = Route::Slot(self.reservation.slot()),
+    access = Access::scopes(&[scope::HOTEL_MANAGE]),
+    since = 4,
+)]
+pub struct GetChangeDue {
+    pub reservation: ReservationId,
+}
+
+/// The reply to [`GetChangeDue`].
+#[derive(Debug, Clone, Copy, PartialEq, Eq, Serialize, Deserialize)]
+pub struct ChangeDue {
+    pub amount: Money,
+    /// The id under which it is paid next, see [`ReservationId::for_change`].
+    pub paid_as: ReservationId,
+}

@@ -1,0 +1,89 @@
+//! How staff finds a reservation, and what only staff sees of it: who did what, and notes.
+
+use protocol::{Access, Request, Route, Timestamp};
+use serde::{Deserialize, Serialize};
+
+use super::book_for_guest::SINCE;
+use super::{ReservationPage, Reservations};
+use crate::scope;
+use domain::{HotelId, ReservationId};
+
+/// The longest note, in characters.
+pub const NOTE_CHARS_MAX: usize = 1_000;
+/// The most notes of a reservation.
+pub const NOTES_MAX: usize = 100;
+
+/// Finds reservations of a hotel by what a guest says at the desk: a part of the name, the phone number, the mail address, the
+/// booking number or the reference. The latest check-in comes first. A reservation is found once it was confirmed.
+#[derive(Clone, PartialEq, Eq, Serialize, Deserialize, Request)]
+#[request(
+    reply = ReservationPage,
+    route = Route::Slot(self.hotel.slot()),
+    access = Access::scopes(&[scope::HOTEL_MANAGE]),
+    since = SINCE,
+)]
+pub struct FindReservations {
+    pub hotel: HotelId,
+    pub text: String,
+    /// The most reservations in the reply, 1 to 100.
+    pub limit: u32,
+}
+
+impl std::fmt::Debug for FindReservations {
+    // Personal data is never logged.
+    fn fmt(&self, f: &mut std::fmt::Formatter<'_>) -> std::fmt::Result {
+        f.debug_struct("FindReservations").field("hotel", &self.hotel).finish_non_exhaustive()
+    }
+}
+
+/// Adds a note for colleagues. The guest does not see it. Repeating the last note adds nothing.
+#[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize, Request)]
+#[request(
+    reply = (),
+    route = Route::Slot(self.reservation.slot()),
+    access = Access::scopes(&[scope::HOTEL_MANAGE]),
+    since = SINCE,
+)]
+pub struct AddNote {
+    pub reservation: ReservationId,
+    /// 1 to [`NOTE_CHARS_MAX`] characters.
+    pub text: String,
+}
+
+/// Reads who did what to a reservation, and its notes. For staff.
+#[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize, Request)]
+#[request(
+    reply = History,
+    route = Route::Slot(self.reservation.slot()),
+    access = Access::scopes(&[scope::HOTEL_MANAGE]),
+    since = SINCE,
+)]
+pub struct GetHistory {
+    pub reservation: ReservationId,
+}
+
+/// What only staff sees of a reservation.
+#[derive(Debug, Clone, PartialEq, Eq, Default, Serialize, Deserialize)]
+pub struct History {
+    /// Who caused entries of the timeline: the entry's index, and a user, a guest session, a client, or the bearer of the
+    /// secret link. Entries that services caused are missing, and those before version 3 of the service.
+    pub authors: Vec<(u32, String)>,
+    /// In the order of time.
+    pub notes: Vec<Note>,
+}
+
+/// A note of staff about a reservation.
+#[derive(Clone, PartialEq, Eq, Serialize, Deserialize)]
+pub struct Note {
+    pub at: Timestamp,
+    /// The user or client that wrote it.
+    pub by: String,
+    pub text: String,
+}
+
+impl std::fmt::Debug for Note {
+    // Notes can contain personal data, which is never logged.
+    fn fmt(&self, f: &mut std::fmt::Formatter<'_>) -> std::fmt::Result {
+        f.write_str("Note")
+    }
+}

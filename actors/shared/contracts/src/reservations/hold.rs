@@ -1,0 +1,77 @@
+//! The life of one reservation: room hold, changes, cancellation, check-in and check-out.
+
+use protocol::{Access, Request, Route};
+use serde::{Deserialize, Serialize};
+
+use super::{AdmissionId, Guest, Quote, Reservation, Reservations};
+use crate::scope;
+use domain::{Money, ReservationId};
+
+/// Holds rooms for every night of a stay, or for none.
+#[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize, Request)]
+#[request(
+    reply = Reservation,
+    route = Route::Slot(self.quote.hotel.slot()),
+    access = Access::scopes(&[scope::RESERVATIONS_WRITE]).or_services(&["ui"]),
+)]
+pub struct Hold {
+    /// Price and conditions, from an opened offer.
+    pub quote: Quote,
+    pub guest: Guest,
+    /// Special requests of the guest.
+    pub requests: Option<String>,
+    /// The booker's own reference.
+    pub reference: Option<String>,
+    /// The admission that was counted for it; only callers who manage the hotel need none.
+    pub admission: Option<AdmissionId>,
+}
+
+/// Changes guest details or special requests.
+#[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize, Request)]
+#[request(reply = Reservation, route = Route::Slot(self.reservation.slot()), access = OWNER_OR_STAFF)]
+pub struct Modify {
+    pub reservation: ReservationId,
+    /// The version that the reservation must have.
+    pub expect: Option<u32>,
+    pub guest: Option<Guest>,
+    /// `Some(None)` removes the requests.
+    pub requests: Option<Option<String>>,
+}
+
+/// Cancels a reservation. A guest or partner pays what the cancellation policy says; when the hotel cancels, everything is
+/// refunded unless it sets a fee.
+#[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize, Request)]
+#[request(reply = Reservation, route = Route::Slot(self.reservation.slot()), access = OWNER_OR_STAFF)]
+pub struct Cancel {
+    pub reservation: ReservationId,
+    /// The version that the reservation must have.
+    pub expect: Option<u32>,
+    /// The cancellation fee that the hotel keeps. Only the hotel may set it; `None` means no fee when the hotel cancels.
+    pub penalty: Option<Money>,
+}
+
+/// Those who may change a reservation, if the state shows that it is theirs.
+pub(super) const OWNER_OR_STAFF: Access =
+    Access::scopes(&[scope::RESERVATIONS_WRITE, scope::HOTEL_MANAGE]).or_services(&["ui"]);
+
+/// Reads one reservation, for those who may see it: its owner, the bearer of its secret link, staff of its hotel,
+/// administrators; `payments` and `reservations` in their own name.
+#[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize, Request)]
+#[request(reply = Reservation, route = Route::Slot(self.reservation.slot()), access = super::list::READERS)]
+pub struct GetReservation {
+    pub reservation: ReservationId,
+}
+
+/// Reads one reservation by the secret link that was mailed to its guest.
+#[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize, Request)]
+#[request(
+    reply = Reservation,
+    route = Route::Slot(self.reservation.slot()),
+    // The tag is the credential.
+    access = Access::ANYONE,
+)]
+pub struct GetReservationByLink {
+    pub reservation: ReservationId,
+    /// The link's tag, see [`BookingLink`](super::BookingLink).
+    pub tag: String,
+}

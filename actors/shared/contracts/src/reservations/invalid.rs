@@ -1,0 +1,162 @@
+//! Why a field of a request is invalid.
+
+use serde::{Deserialize, Serialize};
+
+use domain::Currency;
+use domain::party::PartyError;
+
+/// Why a field is invalid: a code, because replies are stored and versions of the program word them differently.
+#[derive(Debug, Clone, Copy, PartialEq, Eq, Serialize, Deserialize, thiserror::Error)]
+pub enum InvalidField {
+    /// The caller is a service in its own name, or the bearer of a link.
+    #[error("a reservation needs an owner: a user, a guest session or a client")]
+    NoOwner,
+    #[error(transparent)]
+    Party(PartyError),
+    /// The nights, the taxes and the total of a quote do not match.
+    #[error("its prices do not add up")]
+    OfferPrices,
+    /// The bearer of a link cannot change the address to which links are sent.
+    #[error("whoever opened the booking with its link cannot change the mail address: contact the hotel")]
+    EmailByLink,
+    /// Guests and partners pay what the policy says.
+    #[error("only the hotel may set the cancellation fee")]
+    FeeNotByHotel,
+    #[error("nothing has been paid yet: a hold is cancelled free of charge")]
+    FeeOfHold,
+    #[error("the reservation is in {currency}")]
+    FeeCurrency {
+        /// The currency of the reservation.
+        currency: Currency,
+    },
+    /// See [`Currency::rounding_increment`].
+    #[error("amounts in {currency} must be a multiple of {increment} minor units")]
+    FeeIncrement { currency: Currency, increment: i64 },
+    #[error("between 0 and {paid}, the amount paid")]
+    FeeRange {
+        /// Minor units.
+        paid: i64,
+    },
+    #[error("a price is not negative")]
+    NegativePrice,
+    #[error("the last night is not before the first")]
+    NightsBackwards,
+    #[error("at most {max} nights at a time")]
+    TooManyNights { max: u32 },
+    #[error("a night between 1970 and 2100")]
+    NightOutOfRange,
+    #[error("at most {max} at a time")]
+    TooManyHotels { max: u32 },
+    #[error("not the id of this reference")]
+    HotelId,
+    #[error("no such time zone")]
+    NoSuchTimeZone,
+    #[error("an id is a duplicate or belongs to another hotel")]
+    RoomTypeIds,
+    #[error("a room type of another hotel")]
+    RoomTypeOfOther,
+    #[error("at most {max} room types on sale")]
+    TooManyRoomTypes { max: u32 },
+    #[error("two room types on sale have the same name")]
+    RoomTypeNames,
+    #[error("two room types have the same reference")]
+    RoomTypeReferences,
+    /// Of a room type that is added.
+    #[error("another room type of the property that is on sale has this name")]
+    NameTaken,
+    /// Of a room type that is added.
+    #[error("another room type of the property has this reference")]
+    ReferenceTaken,
+    #[error("an id is a duplicate or an amount is negative")]
+    RatePlans,
+    #[error("at most {max} rate plans on sale")]
+    TooManyRatePlans { max: u32 },
+    #[error("two rate plans on sale have the same name")]
+    RatePlanNames,
+    #[error("two rate plans have the same reference")]
+    RatePlanReferences,
+    /// The time of a test clock.
+    #[error("at most {days_max} days after the server's time")]
+    TestClockTooFar { days_max: u32 },
+    /// Of a change of the stay.
+    #[error("an offer of another hotel")]
+    OfferOfOtherHotel,
+    /// Of a change of the stay.
+    #[error("between 0 and {difference}, the amount by which the new stay costs less")]
+    FeeAboveDifference {
+        /// Minor units.
+        difference: i64,
+    },
+    /// Of a note of staff.
+    #[error("1 to {chars_max} characters")]
+    Note { chars_max: u32 },
+    #[error("at most {max} notes")]
+    TooManyNotes { max: u32 },
+    /// Of the guest's mails and documents.
+    #[error("a language tag such as `ja` or `en-US`")]
+    Language,
+    /// Not sent any more: a [`domain::TimeOfDay`] is always valid.
+    #[error("a time of day such as 22:30")]
+    ArrivalTime,
+    #[error("the company or person, 1 to {chars_max} characters")]
+    InvoiceName { chars_max: u32 },
+    #[error("street, city and country, 1 to {chars_max} characters")]
+    InvoiceAddress { chars_max: u32 },
+    #[error("1 to {chars_max} characters, or no id at all")]
+    VatId { chars_max: u32 },
+    /// The receipt has the address, and is never changed.
+    #[error("it cannot be changed once a payment has started: ask the hotel for an invoice")]
+    InvoiceFixed,
+    /// Of a hotel.
+    #[error("at most {max}, each with an amount above 0")]
+    TouristTaxes { max: u32 },
+}
+
+impl InvalidField {
+    /// The JSON pointer of the field, without the first slash.
+    pub const fn field(self) -> &'static str {
+        match self {
+            Self::NoOwner => "owner",
+            Self::Party(error) => error.field(),
+            Self::OfferPrices | Self::OfferOfOtherHotel => "offer",
+            Self::EmailByLink => "guest/email",
+            Self::FeeNotByHotel
+            | Self::FeeOfHold
+            | Self::FeeAboveDifference { .. }
+            | Self::FeeIncrement { .. }
+            | Self::FeeRange { .. } => "penalty",
+            Self::FeeCurrency { .. } => "penalty/currency",
+            Self::NegativePrice => "prices",
+            Self::NightsBackwards | Self::TooManyNights { .. } | Self::NightOutOfRange => "to",
+            Self::TooManyHotels { .. } => "hotels",
+            Self::HotelId => "id",
+            Self::NoSuchTimeZone => "time_zone",
+            Self::RoomTypeIds
+            | Self::RoomTypeOfOther
+            | Self::TooManyRoomTypes { .. }
+            | Self::RoomTypeNames
+            | Self::RoomTypeReferences => "room_types",
+            Self::NameTaken => "name",
+            Self::ReferenceTaken => "reference",
+            Self::RatePlans
+            | Self::TooManyRatePlans { .. }
+            | Self::RatePlanNames
+            | Self::RatePlanReferences => "rate_plans",
+            Self::TestClockTooFar { .. } => "now",
+            Self::Note { .. } | Self::TooManyNotes { .. } => "text",
+            Self::Language => "guest/language",
+            Self::ArrivalTime => "arrival_time",
+            Self::InvoiceName { .. } => "invoice_address/name",
+            Self::InvoiceAddress { .. } => "invoice_address/address",
+            Self::VatId { .. } => "invoice_address/vat_id",
+            Self::InvoiceFixed => "invoice_address",
+            Self::TouristTaxes { .. } => "tourist_taxes",
+        }
+    }
+}
+
+impl From<PartyError> for InvalidField {
+    fn from(error: PartyError) -> Self {
+        Self::Party(error)
+    }
+}

@@ -1,0 +1,140 @@
+//! Booking numbers: short enough to be said over the phone. With the guest's mail address, a number finds the booking.
+
+use protocol::{Access, Request, Route, codec};
+use serde::{Deserialize, Serialize};
+
+use super::Reservations;
+use domain::ReservationId;
+
+/// Digits and capital letters without 0, O, 1 and I, which are mistaken for one another.
+const ALPHABET: &[u8; 32] = b"23456789ABCDEFGHJKLMNPQRSTUVWXYZ";
+
+/// The number of characters without the check character.
+const LENGTH: u32 = 7;
+
+/// The number of a booking: `K7QM-X3RA`. It is derived from the id, and the last character shows typing errors. Two bookings can
+/// have the same number, so it always comes with the guest's mail address.
+#[derive(Debug, Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Serialize, Deserialize)]
+pub struct BookingNumber(pub u64);
+
+/// The text is not a booking number.
+#[derive(Debug, Clone, Copy, PartialEq, Eq, thiserror::Error)]
+#[error("not a booking number: it has 8 letters and digits, like K7QM-X3RA")]
+pub struct NotABookingNumber;
+
+impl From<ReservationId> for BookingNumber {
+    fn from(id: ReservationId) -> Self {
+        let hash = codec::hash128(&[b"booking number", &id.0.to_be_bytes()]);
+        Self((hash >> (128 - 5 * LENGTH)) as u64)
+    }
+}
+
+impl BookingNumber {
+    /// The values of the characters, without the check character.
+    fn digits(self) -> impl Iterator<Item = u8> {
+        (0..LENGTH).rev().map(move |place| (self.0 >> (5 * place) & 31) as u8)
+    }
+
+    /// The sum of the characters, each multiplied by another power of 2 in the field with 32 elements. So it changes with each
+    /// character, and if two are exchanged.
+    fn check_digit(self) -> u8 {
+        self.digits().fold(0, |sum, digit| double(sum ^ digit))
+    }
+}
+
+/// A product with 2 in the field with 32 elements, modulo x⁵ + x² + 1.
+const fn double(value: u8) -> u8 {
+    let doubled = value << 1;
+    if doubled & 32 == 0 { doubled } else { doubled ^ 0b10_0101 }
+}
+
+impl std::fmt::Display for BookingNumber {
+    fn fmt(&self, f: &mut std::fmt::Formatter<'_>) -> std::fmt::Result {
+        for (place, digit) in self.digits().chain([self.check_digit()]).enumerate() {
+            let dash = if place == 4 { "-" } else { "" };
+            write!(f, "{dash}{}", char::from(ALPHABET[usize::from(digit)]))?;
+        }
+        Ok(())
+    }
+}
+
+impl std::str::FromStr for BookingNumber {
+    type Err = NotABookingNumber;
+
+    /// Spaces, dashes and small letters are accepted.
+    fn from_str(text: &str) -> Result<Self, NotABookingNumber> {
+        let typed = text.bytes().filter(|byte| !matches!(byte, b' ' | b'-'));
+        let digits =
+            typed.map(|byte| ALPHABET.iter().position(|letter| *letter == byte.to_ascii_uppercase()));
+        let digits: Vec<usize> = digits.collect::<Option<_>>().ok_or(NotABookingNumber)?;
+        let (check, digits) = digits.split_last().ok_or(NotABookingNumber)?;
+        if digits.len() != LENGTH as usize {
+            return Err(NotABookingNumber);
+        }
+        let number = Self(digits.iter().fold(0, |number, digit| number << 5 | *digit as u64));
+        if usize::from(number.check_digit()) == *check { Ok(number) } else { Err(NotABookingNumber) }
+    }
+}
+
+/// Finds the booking with this number whose guest has this mail address. Each shard looks for it.
+#[derive(Clone, PartialEq, Eq, Serialize, Deserialize, Request)]
+#[request(reply = Option<ReservationId>, route = Route::AllShards, access = PAGES_AND_API, since = 3)]
+pub struct FindBooking {
+    pub number: BookingNumber,
+    pub email: String,
+}
+
+impl std::fmt::Debug for FindBooking {
+    // Personal data is never logged.
+    fn fmt(&self, f: &mut std::fmt::Formatter<'_>) -> std::fmt::Result {
+        f.write_str("FindBooking")
+    }
+}
+
+/// Mails the guest the valid link once more, at most once a minute.
+#[derive(Debug, Clone, Copy, PartialEq, Eq, Serialize, Deserialize, Request)]
+#[request(reply = (), route = Route::Slot(self.reservation.slot()), access = PAGES_AND_API, since = 3)]
+pub struct MailLink {
+    pub reservation: ReservationId,
+}
+
+/// Whoever asks gets nothing but a mail to the guest.
+const PAGES_AND_API: Access = Access::services(&["ui", "reservations"]);
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    #[test]
+    fn a_number_can_be_typed_in_several_ways() {
+        let number = BookingNumber::from(ReservationId(7));
+        let text = number.to_string();
+        assert_eq!((text.len(), text.as_bytes()[4]), (9, b'-'));
+        assert!(!text.contains(['0', 'O', '1', 'I']));
+        for typed in [text.clone(), text.to_lowercase(), text.replace('-', " "), text.replace('-', "")] {
+            assert_eq!(typed.parse(), Ok(number), "{typed}");
+        }
+        for wrong in ["", "K7QM", &text[1..], &format!("{text}2"), &text.replace('-', "é")] {
+            assert_eq!(wrong.parse::<BookingNumber>(), Err(NotABookingNumber), "{wrong}");
+        }
+    }
+
+    #[test]
+    fn one_wrong_character_and_two_exchanged_ones_are_noticed() {
+        for id in 0..50 {
+            let text = BookingNumber::from(ReservationId(id)).to_string().replace('-', "").into_bytes();
+            for place in 0..text.len() {
+                for letter in ALPHABET.iter().filter(|letter| **letter != text[place]) {
+                    let mut typed = text.clone();
+                    typed[place] = *letter;
+                    assert!(String::from_utf8(typed).unwrap().parse::<BookingNumber>().is_err());
+                }
+                for other in (0..place).filter(|other| text[*other] != text[place]) {
+                    let mut typed = text.clone();
+                    typed.swap(place, other);
+                    assert!(String::from_utf8(typed).unwrap().parse::<BookingNumber>().is_err());
+                }
+            }
+        }
+    }
+}

@@ -1,0 +1,72 @@
+//! What `payments` reports about the payment of a reservation.
+
+use protocol::{Access, Request, Route};
+use serde::{Deserialize, Serialize};
+
+use super::Reservations;
+use crate::payments::{Payable, RefundStatus};
+use crate::scope;
+use domain::{Money, PaymentId, RefundId, ReservationId};
+
+/// A payment was started. Answered by the event [`crate::payments::Quoted`].
+#[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize, Request)]
+#[request(reply = (), route = Route::Slot(self.reservation.slot()), access = Access::services(&["payments"]))]
+pub struct OpenPayment {
+    pub reservation: ReservationId,
+    pub payment: PaymentId,
+}
+
+/// The money was received.
+#[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize, Request)]
+#[request(reply = (), route = Route::Slot(self.reservation.slot()), access = Access::services(&["payments"]))]
+pub struct PaymentSucceeded {
+    pub reservation: ReservationId,
+    pub payment: PaymentId,
+    pub amount: Money,
+}
+
+/// The payment failed. Another attempt is allowed.
+#[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize, Request)]
+#[request(reply = (), route = Route::Slot(self.reservation.slot()), access = Access::services(&["payments"]))]
+pub struct PaymentFailed {
+    pub reservation: ReservationId,
+    pub payment: PaymentId,
+}
+
+/// The bank accepted the card: the guest has to authenticate (3-D Secure), or the bank is processing the payment. A card that
+/// is declined or unknown is never accepted.
+#[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize, Request)]
+#[request(reply = (), route = Route::Slot(self.reservation.slot()), access = Access::services(&["payments"]))]
+pub struct PaymentAccepted {
+    pub reservation: ReservationId,
+    pub payment: PaymentId,
+}
+
+/// A refund was started, succeeded or failed. A refund that succeeded can fail days later, so the sums are absolute.
+#[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize, Request)]
+#[request(reply = (), route = Route::Slot(self.reservation.slot()), access = Access::services(&["payments"]))]
+pub struct RefundChanged {
+    pub reservation: ReservationId,
+    pub payment: PaymentId,
+    pub refund: RefundId,
+    /// The amount of this refund; 0 if nothing was left to refund.
+    pub amount: Money,
+    pub status: RefundStatus,
+    /// The sum of the payment's refunds that have succeeded, in minor units.
+    pub refunded: i64,
+    /// The sum of those that are pending.
+    pub pending: i64,
+    /// The sum of those that failed and that staff has to resolve.
+    pub failed: i64,
+}
+
+/// Reads what would have to be paid, for those who may see the reservation.
+#[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize, Request)]
+#[request(
+    reply = Payable,
+    route = Route::Slot(self.reservation.slot()),
+    access = Access::scopes(&[scope::PAYMENTS_WRITE]).or_services(&["ui", "payments"]),
+)]
+pub struct GetPayable {
+    pub reservation: ReservationId,
+}

@@ -1,0 +1,92 @@
+//! Reconciliation with `payments`, which directs it. See [`crate::payments::Pass`].
+
+use protocol::{Access, Request, Route, Slot, Timestamp};
+use serde::{Deserialize, Serialize};
+
+use super::Reservations;
+use crate::payments::{CapturedPayment, Payable};
+use domain::{HotelId, PaymentId, ReservationId};
+
+/// Only `payments` sends it.
+const BILLING: Access = Access::services(&["payments"]);
+
+/// The current state of a captured payment whose reservation differs. The reservation is confirmed, cancelled again or updated; if
+/// the payment can pay for no reservation, it is refunded. Answered by the event [`crate::payments::PaymentReconciled`].
+#[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize, Request)]
+#[request(reply = (), route = Route::Slot(self.payment.reservation.slot()), access = BILLING)]
+pub struct ReconcilePayment {
+    pub payment: CapturedPayment,
+}
+
+/// A pass begins that compares what changed between `from` and `until`.
+#[derive(Debug, Clone, Copy, PartialEq, Eq, Serialize, Deserialize, Request)]
+#[request(reply = (), route = Route::Slot(self.slot), access = BILLING)]
+pub struct BeginPass {
+    /// Any slot of the shard.
+    pub slot: Slot,
+    pub from: Timestamp,
+    pub until: Timestamp,
+}
+
+/// The pass that compares what changed until `until` is complete. See [`crate::payments::Reconciled::complete`].
+#[derive(Debug, Clone, Copy, PartialEq, Eq, Serialize, Deserialize, Request)]
+#[request(reply = (), route = Route::Slot(self.slot), access = BILLING)]
+pub struct MarkReconciled {
+    /// Any slot of the shard.
+    pub slot: Slot,
+    pub until: Timestamp,
+}
+
+/// Reads up to which instant each shard was compared; `None`: never.
+#[derive(Debug, Clone, Copy, PartialEq, Eq, Serialize, Deserialize, Request)]
+#[request(reply = Option<Timestamp>, route = Route::AllShards, access = BILLING)]
+pub struct GetReconciledUntil;
+
+/// Reads which of these payments their reservations do not agree with. All reservations are of one shard.
+#[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize, Request)]
+#[request(
+    reply = Compared,
+    route = self.payments.first().map_or(Route::SINGLE, |payment| Route::Slot(payment.reservation.slot())),
+    access = BILLING,
+)]
+pub struct CompareCaptured {
+    pub payments: Vec<CapturedPayment>,
+    /// A reservation that changed later may be in progress: it cannot differ yet.
+    pub until: Timestamp,
+}
+
+/// The reply to [`CompareCaptured`].
+#[derive(Debug, Clone, Default, PartialEq, Eq, Serialize, Deserialize)]
+pub struct Compared {
+    /// The payments that their reservations do not agree with.
+    pub differing: Vec<PaymentId>,
+    /// Whether there are others that may differ, and have to be compared again later.
+    pub in_progress: bool,
+}
+
+/// A reservation and the payment that paid for it.
+#[derive(Debug, Clone, Copy, PartialEq, Eq, Serialize, Deserialize)]
+pub struct PaidReservation {
+    pub reservation: ReservationId,
+    pub hotel: HotelId,
+    pub payment: PaymentId,
+    /// When the reservation changed last.
+    pub changed_at: Timestamp,
+}
+
+/// Lists the paid reservations that changed in a period, in the order of their changes: from every shard one page.
+#[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize, Request)]
+#[request(reply = Vec<PaidReservation>, route = Route::AllShards, access = BILLING)]
+pub struct ListPaid {
+    pub from: Timestamp,
+    pub until: Timestamp,
+    /// The last reservation of the page before, with the time of its change.
+    pub after: Option<(Timestamp, ReservationId)>,
+}
+
+/// Reads what a receipt says about a reservation, whatever its status. For a payment that has to be entered again.
+#[derive(Debug, Clone, Copy, PartialEq, Eq, Serialize, Deserialize, Request)]
+#[request(reply = Payable, route = Route::Slot(self.reservation.slot()), access = BILLING)]
+pub struct GetReceiptDetails {
+    pub reservation: ReservationId,
+}

@@ -1,0 +1,164 @@
+//! Why `reservations` refuses a request.
+
+use serde::{Deserialize, Serialize};
+
+use super::offer::Restriction;
+use super::{CancelledBy, InvalidField, LocalHour, LocalTime, Status};
+use crate::payments::NotPayable;
+use crate::search::InvalidReview;
+use domain::{Currency, Date};
+use protocol::Timestamp;
+
+/// A refusal: a decision of the service, replicated like a reply.
+#[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize, thiserror::Error)]
+pub enum Refusal {
+    /// The reservation does not exist, or the caller may not see it.
+    #[error("no such reservation")]
+    NoSuchReservation,
+    #[error("no such hotel")]
+    NoSuchHotel,
+    #[error("no such room type")]
+    NoSuchRoomType,
+    #[error("no such rate plan")]
+    NoSuchRatePlan,
+    /// `night` is the first night without enough rooms.
+    #[error("not enough rooms are left on {night}")]
+    SoldOut { night: Date },
+    /// `night` is the first night that is closed for sale.
+    #[error("the hotel does not sell these rooms on {night}")]
+    StopSell { night: Date },
+    /// The hotel, the room type or the rate plan is off sale.
+    #[error("this is not on sale any more")]
+    Inactive,
+    #[error("the offer has expired")]
+    OfferExpired,
+    /// The check-in date is in the past. `today` is the hotel's local date.
+    #[error("the stay begins in the past: it is {today} at the hotel")]
+    InThePast { today: Date },
+    /// The stay ends after `last`, the last departure date that is sold.
+    #[error("nights are sold until {last} only")]
+    BeyondHorizon { last: Date },
+    #[error("at most {limit} unpaid reservations at a time")]
+    TooManyHolds { limit: u32 },
+    /// A field is invalid.
+    #[error("{}: {_0}", _0.field())]
+    Invalid(InvalidField),
+    /// The version is not the expected one.
+    #[error("it was changed meanwhile")]
+    Changed,
+    #[error("a reservation that is {} does not allow this", status.as_str())]
+    WrongStatus { status: Status },
+    /// An action of an earlier day. `today` is the hotel's local date.
+    #[error("this can be undone on the same day only: it is {today} at the hotel")]
+    WrongDay { today: Date },
+    #[error("it cannot be paid now")]
+    NotPayable(NotPayable),
+    /// The caller is not staff of this hotel and no administrator.
+    #[error("not one of your hotels")]
+    NotYourHotel,
+    #[error("a hotel with this reference exists")]
+    ReferenceTaken,
+    /// The inventory would be less than the rooms that are held and sold. `night` is the first such night.
+    #[error("{taken} of the rooms {room_type} are held or sold on {night}: {rooms} would be too few")]
+    InventoryBelowTaken {
+        /// The room type's name.
+        room_type: String,
+        night: Date,
+        /// Rooms that are held and sold.
+        taken: u32,
+        /// The inventory that was requested.
+        rooms: u32,
+    },
+    /// The hotel does not accept this arrival, departure or length of stay.
+    #[error("{restriction}")]
+    Restricted { restriction: Restriction },
+    /// What [`Refusal::OutsideHours`] was before version 4.
+    #[error("{}", possible(from, until.as_ref()))]
+    NotNow { from: LocalHour, until: Option<LocalHour> },
+    /// The reservation could be cancelled until `until`.
+    #[error("the reservation can no longer be cancelled")]
+    TooLateToCancel {
+        until: Timestamp,
+        /// Who asked for it: the hotel has more time than guests and partners.
+        by: CancelledBy,
+    },
+    /// More rooms than visitors may hold unpaid at a time.
+    #[error("visitors hold at most {limit} rooms unpaid: book fewer rooms, or ask the hotel")]
+    TooManyRooms { limit: u32 },
+    /// The hold has no admission.
+    #[error("the hold is not admitted")]
+    NotAdmitted,
+    /// The hotel's currency cannot change.
+    #[error("the currency stays {currency} as long as {used}")]
+    CurrencyInUse {
+        /// The stored currency.
+        currency: Currency,
+        used: CurrencyUse,
+    },
+    /// The secret link was valid once. It was replaced or turned off.
+    #[error("this link was replaced or turned off: use the link in the latest mail about the booking")]
+    LinkReplaced,
+    /// The caller may see the reservation, but does not have the guest's rights, such as to its link.
+    #[error("only the guest and the owner of the reservation may do this")]
+    NotTheGuest,
+    /// A new link was mailed less than a minute ago.
+    #[error("a new link was sent less than a minute ago: try again in {wait_secs} seconds")]
+    LinkJustSent { wait_secs: u32 },
+    #[error("the hotel has no test clock")]
+    NoSuchTestClock,
+    #[error("the hotel has a test clock: advance it, or delete it first")]
+    TestClockExists,
+    /// `now` is the time at the hotel.
+    #[error("a test clock only goes forward")]
+    TestClockIsLater { now: Timestamp },
+    /// Guests and partners could change the stay until `until`.
+    #[error("guests and partners can change the stay until the end of the check-in day: contact the hotel")]
+    TooLateToChange { until: Timestamp },
+    /// Free cancellation has ended, or the rate plan has none: the stay can get longer or shorter, but not move.
+    #[error("free cancellation has ended: the stay can be made longer or shorter, but its dates cannot move")]
+    DatesAreFixed,
+    /// Guests who are in the hotel keep their check-in date, and depart today or later.
+    #[error("a guest in the hotel arrived on {check_in} and departs on {earliest} or later")]
+    InHouse { check_in: Date, earliest: Date },
+    #[error("the offer is the stay as it is booked")]
+    NothingChanges,
+    #[error(
+        "{limit} changes of this reservation were held for a payment, which is the limit: contact the hotel"
+    )]
+    TooManyChanges { limit: u8 },
+    /// It was never made, or is too old to be kept.
+    #[error("no such change of the calendar")]
+    NoSuchChange,
+    /// A later change of the calendar concerns the same nights.
+    #[error("change {number} of the calendar concerns the same nights: undo that one first")]
+    ChangedLater { number: u32 },
+    #[error("the stay is not over yet: it can be reviewed from {from} on")]
+    StayNotOver { from: Date },
+    #[error("this stay has a review, and a review cannot be changed")]
+    AlreadyReviewed,
+    #[error("{}: {_0}", _0.field())]
+    InvalidReview(InvalidReview),
+    /// The front desk may do this only between two times at the hotel; without `until` at any time after `from`.
+    #[error("{}", possible(from, until.as_ref()))]
+    OutsideHours { from: LocalTime, until: Option<LocalTime> },
+}
+
+/// Why a currency is in use.
+#[derive(Debug, Clone, Copy, PartialEq, Eq, Serialize, Deserialize, thiserror::Error)]
+pub enum CurrencyUse {
+    #[error("rooms are on sale: take the hotel off sale first")]
+    OnSale,
+    /// `night` is the first one from today on.
+    #[error("the calendar has prices, first on {night}: remove them first")]
+    Calendar { night: Date },
+    /// `night` is the first one from yesterday on.
+    #[error("rooms are held or sold, first on {night}")]
+    Reserved { night: Date },
+}
+
+fn possible<T: std::fmt::Display>(from: &T, until: Option<&T>) -> String {
+    match until {
+        Some(until) => format!("this is possible from {from} to {until}, the hotel's local time"),
+        None => format!("this is possible from {from} on, the hotel's local time"),
+    }
+}

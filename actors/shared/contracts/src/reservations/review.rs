@@ -1,0 +1,29 @@
+//! The review that a guest writes after a stay.
+
+use protocol::{Access, Request, Route};
+use serde::{Deserialize, Serialize};
+
+use super::hold::OWNER_OR_STAFF;
+use super::{Reservation, Reservations, Status};
+use crate::search::ReviewText;
+use domain::{Date, ReservationId};
+
+/// Reviews a stay: once, and only whoever has the guest's rights. `search` publishes it after an operator's decision.
+#[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize, Request)]
+#[request(reply = (), route = Route::Slot(self.reservation.slot()), access = OWNER_OR_STAFF, since = 4)]
+pub struct ReviewStay {
+    pub reservation: ReservationId,
+    pub content: ReviewText,
+}
+
+impl Reservation {
+    /// Whether the stay is over, so that the guest can review it. Not all hotels check their guests out at the front desk: for them
+    /// the stay is over on the check-out date.
+    pub fn is_stay_over(&self, today: Date) -> bool {
+        match self.status {
+            Status::CheckedOut => true,
+            Status::Confirmed | Status::CheckedIn => today >= self.stay().check_out(),
+            Status::Held | Status::Expired | Status::Cancelled | Status::NoShow => false,
+        }
+    }
+}

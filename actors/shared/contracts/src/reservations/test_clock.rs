@@ -1,0 +1,79 @@
+//! Test clocks: a time of its own for a hotel, which integrators set forward to see today what happens in weeks.
+
+use protocol::{Access, Request, Route, Timestamp};
+use serde::{Deserialize, Serialize};
+
+use super::Reservations;
+use crate::scope;
+use domain::HotelId;
+
+/// How many days a hotel can be ahead of the server.
+pub const TEST_CLOCK_DAYS_MAX: u32 = 730;
+
+/// Gives a hotel a test clock. It shows the server's time, and goes on with it, until it is advanced.
+#[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize, Request)]
+#[request(reply = TestClock, route = Route::Slot(self.hotel.slot()), access = STAFF, since = SINCE)]
+pub struct CreateTestClock {
+    pub hotel: HotelId,
+    /// Advances it at once, as [`AdvanceTestClock`] does.
+    pub to: Option<Timestamp>,
+}
+
+/// Sets a test clock forward, and ends the holds and sends the refunds that are due until then, in order, each at its time.
+/// One turn does this for a limited number: then the clock is at the time of the last one, and the request has to be repeated.
+#[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize, Request)]
+#[request(reply = TestClock, route = Route::Slot(self.hotel.slot()), access = STAFF, since = SINCE)]
+pub struct AdvanceTestClock {
+    pub hotel: HotelId,
+    pub to: Timestamp,
+}
+
+/// Removes a test clock: the hotel is back at the server's time. Its open holds end first, and due refunds are sent, because
+/// their times may be far in the future. If they are too many for one turn, the reply is `false`, and the request has to be
+/// repeated.
+#[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize, Request)]
+#[request(reply = bool, route = Route::Slot(self.hotel.slot()), access = STAFF, since = SINCE)]
+pub struct DeleteTestClock {
+    pub hotel: HotelId,
+}
+
+/// Reads the test clock of a hotel.
+#[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize, Request)]
+#[request(reply = TestClock, route = Route::Slot(self.hotel.slot()), access = STAFF, since = SINCE)]
+pub struct GetTestClock {
+    pub hotel: HotelId,
+}
+
+/// Reads the test clocks of the hotels that the caller manages, in the order of the hotels' ids. Sent to every shard.
+#[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize, Request)]
+#[request(reply = Vec<TestClock>, route = Route::AllShards, access = STAFF, since = SINCE)]
+pub struct ListTestClocks {
+    /// Only of hotels with an id after this one.
+    pub after: Option<HotelId>,
+    /// The most clocks that each shard returns.
+    pub limit: u32,
+}
+
+/// Reads the time at a hotel: that of its test clock, or the server's.
+#[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize, Request)]
+#[request(reply = Timestamp, route = Route::Slot(self.hotel.slot()), access = Access::ANYONE, since = SINCE)]
+pub struct GetHotelTime {
+    pub hotel: HotelId,
+}
+
+/// The test clock of a hotel.
+#[derive(Debug, Clone, Copy, PartialEq, Eq, Serialize, Deserialize)]
+pub struct TestClock {
+    pub hotel: HotelId,
+    /// The time at the hotel.
+    pub now: Timestamp,
+    /// The server's time at its creation.
+    pub created_at: Timestamp,
+}
+
+/// The version of the service that introduced test clocks.
+const SINCE: u32 = 2;
+
+const STAFF: Access = Access::scopes(&[scope::HOTEL_MANAGE]);
+
+// Offers disclose it, too.

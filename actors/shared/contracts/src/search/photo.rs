@@ -1,0 +1,115 @@
+//! Photos that hotels have uploaded. They are stored in a few widths, as JPEG without metadata.
+
+use protocol::{Access, ReadConsistency, Request, Route};
+use serde::{Deserialize, Serialize};
+
+use super::Search;
+use crate::scope;
+use domain::{HotelId, PhotoId};
+
+/// The version of the service that introduced photos.
+const SINCE: u32 = 2;
+
+/// The most photos of a hotel.
+pub const PHOTOS_MAX: usize = 12;
+/// The widths in pixels in which photos are stored. A smaller photo has its own width in place of those above it.
+pub const PHOTO_WIDTHS: [u16; 3] = [480, 960, 1600];
+/// The most bytes of all files of one photo: with [`PHOTOS_MAX`], a hotel has at most 6 MB in the store.
+pub const PHOTO_BYTES_MAX: usize = 500_000;
+/// The longest description, in characters.
+pub const PHOTO_TEXT_CHARS_MAX: usize = 200;
+
+/// A photo of a hotel.
+#[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
+pub struct Photo {
+    pub id: PhotoId,
+    /// What the photo shows, for guests who cannot see it.
+    pub alt_text: String,
+    /// The stored widths in pixels, in ascending order; at least one.
+    pub widths: Vec<u16>,
+    /// The height of the largest file, in pixels.
+    pub height: u16,
+    /// Grows with each change: the entity tag.
+    pub version: u32,
+}
+
+impl Photo {
+    /// The width of the largest file, in pixels.
+    pub fn width(&self) -> u16 {
+        self.widths.last().copied().unwrap_or_default()
+    }
+
+    /// The path of the photo on the server. `width` is one of [`PHOTO_WIDTHS`] or [`Photo::widths`].
+    pub fn path(&self, width: u16) -> String {
+        format!("/photos/{}/{width}.jpg", self.id)
+    }
+}
+
+/// A photo in one width.
+#[derive(Clone, PartialEq, Eq, Serialize, Deserialize)]
+pub struct PhotoFile {
+    /// In pixels.
+    pub width: u16,
+    pub jpeg: Vec<u8>,
+}
+
+impl std::fmt::Debug for PhotoFile {
+    fn fmt(&self, f: &mut std::fmt::Formatter<'_>) -> std::fmt::Result {
+        write!(f, "PhotoFile({} px, {} bytes)", self.width, self.jpeg.len())
+    }
+}
+
+/// Adds a photo after the others. Does nothing if the hotel has it. Returns all photos.
+#[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize, Request)]
+#[request(reply = Vec<Photo>, route = Route::SINGLE, access = STAFF, since = SINCE)]
+pub struct AddPhoto {
+    pub hotel: HotelId,
+    pub photo: Photo,
+    /// One for each of [`Photo::widths`], with at most [`PHOTO_BYTES_MAX`] together.
+    pub files: Vec<PhotoFile>,
+}
+
+/// Changes the description of a photo, or its place among the photos of the hotel. Returns all photos.
+#[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize, Request)]
+#[request(reply = Vec<Photo>, route = Route::SINGLE, access = STAFF, since = SINCE)]
+pub struct UpdatePhoto {
+    pub hotel: HotelId,
+    pub photo: PhotoId,
+    pub alt_text: Option<String>,
+    /// From 1; larger numbers than that of photos mean the last place.
+    pub position: Option<u8>,
+    /// The version that the photo must have.
+    pub expect: Option<u32>,
+}
+
+/// Removes a photo and its files. Does nothing if the hotel has no such photo. Returns all photos.
+#[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize, Request)]
+#[request(reply = Vec<Photo>, route = Route::SINGLE, access = STAFF, since = SINCE)]
+pub struct RemovePhoto {
+    pub hotel: HotelId,
+    pub photo: PhotoId,
+}
+
+/// Lists the photos of a hotel in their order.
+#[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize, Request)]
+#[request(reply = Vec<Photo>, route = Route::SINGLE, access = Access::ANYONE, since = SINCE)]
+pub struct ListPhotos {
+    pub hotel: HotelId,
+}
+
+/// Reads the smallest file of a photo that is at least this wide, or else the largest.
+#[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize, Request)]
+#[request(
+    reply = PhotoFile,
+    route = Route::SINGLE,
+    access = Access::ANYONE,
+    consistency = ReadConsistency::BoundedStaleness,
+    since = SINCE,
+)]
+pub struct GetPhotoFile {
+    pub photo: PhotoId,
+    /// In pixels.
+    pub width: u16,
+}
+
+const STAFF: Access = Access::scopes(&[scope::HOTEL_MANAGE]);

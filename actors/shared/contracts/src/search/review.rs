@@ -1,0 +1,225 @@
+//! Reviews: a guest writes one after each stay, operators publish or reject it, and the hotel can answer it.
+//!
+//! `reservations` decides who may write a review and sends it here. The rating of a hotel is the mean of its published reviews as
+//! soon as there are [`RATED_FROM`]; until then it is the rating of its profile.
+
+use protocol::{Access, ReadConsistency, Request, Route, Timestamp, codec};
+use serde::{Deserialize, Serialize};
+
+use super::Search;
+use super::filtered::{SINCE, public_query};
+use crate::scope;
+use domain::text::is_blank;
+use domain::{Date, HotelId, ReservationId, ReviewId};
+
+/// The number of published reviews from which on they determine the rating of a hotel.
+pub const RATED_FROM: u32 = 3;
+
+/// The best rating. The lowest is 1.
+pub const RATING_MAX: u8 = 10;
+
+/// The greatest lengths, in characters.
+pub const REVIEW_TITLE_CHARS_MAX: usize = 100;
+pub const REVIEW_TEXT_CHARS_MAX: usize = 3_000;
+pub const REVIEW_AUTHOR_CHARS_MAX: usize = 60;
+/// Also for the reason of a rejection.
+pub const REVIEW_ANSWER_CHARS_MAX: usize = 2_000;
+
+impl ReviewId {
+    /// The id of the review of a stay. It does not reveal the id of the reservation.
+    pub fn of_stay(reservation: ReservationId) -> Self {
+        Self(codec::hash128(&[b"review", &reservation.0.to_be_bytes()]))
+    }
+}
+
+/// What a guest writes.
+#[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
+pub struct ReviewText {
+    /// From 1 to [`RATING_MAX`].
+    pub rating: u8,
+    /// Empty if there is none.
+    pub title: String,
+    /// Plain text; empty if the guest only rated the stay.
+    pub text: String,
+    /// The name under which it is published.
+    pub author: String,
+}
+
+impl ReviewText {
+    /// Checks the lengths and the rating.
+    ///
+    /// # Errors
+    /// The first field that is invalid.
+    pub fn check(&self) -> Result<(), InvalidReview> {
+        let is_long = |text: &str, chars_max: usize| text.chars().count() > chars_max;
+        if !(1..=RATING_MAX).contains(&self.rating) {
+            Err(InvalidReview::Rating { max: RATING_MAX })
+        } else if is_blank(&self.author) || is_long(&self.author, REVIEW_AUTHOR_CHARS_MAX) {
+            Err(InvalidReview::Author { chars_max: REVIEW_AUTHOR_CHARS_MAX as u32 })
+        } else if is_long(&self.title, REVIEW_TITLE_CHARS_MAX) {
+            Err(InvalidReview::Title { chars_max: REVIEW_TITLE_CHARS_MAX as u32 })
+        } else if is_long(&self.text, REVIEW_TEXT_CHARS_MAX) {
+            Err(InvalidReview::Text { chars_max: REVIEW_TEXT_CHARS_MAX as u32 })
+        } else {
+            Ok(())
+        }
+    }
+}
+
+/// Why a review, its answer or its rejection is invalid.
+#[derive(Debug, Clone, Copy, PartialEq, Eq, Serialize, Deserialize, thiserror::Error)]
+pub enum InvalidReview {
+    #[error("a whole number from 1 to {max}")]
+    Rating { max: u8 },
+    #[error("a name of 1 to {chars_max} characters")]
+    Author { chars_max: u32 },
+    #[error("at most {chars_max} characters")]
+    Title { chars_max: u32 },
+    #[error("at most {chars_max} characters")]
+    Text { chars_max: u32 },
+    #[error("a text of 1 to {chars_max} characters")]
+    Answer { chars_max: u32 },
+    #[error("a text of 1 to {chars_max} characters, which the guest can read")]
+    Reason { chars_max: u32 },
+}
+
+impl InvalidReview {
+    /// The name of the field in requests.
+    pub const fn field(self) -> &'static str {
+        match self {
+            Self::Rating { .. } => "rating",
+            Self::Author { .. } => "author",
+            Self::Title { .. } => "title",
+            Self::Text { .. } | Self::Answer { .. } => "text",
+            Self::Reason { .. } => "reason",
+        }
+    }
+}
+
+/// A review.
+#[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
+pub struct Review {
+    pub id: ReviewId,
+    pub hotel: HotelId,
+    pub hotel_name: String,
+    pub content: ReviewText,
+    /// The check-out date.
+    pub stayed_until: Date,
+    pub written_at: Timestamp,
+    pub status: ReviewStatus,
+    pub answer: Option<ReviewAnswer>,
+}
+
+/// Whether a review is published.
+#[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
+pub enum ReviewStatus {
+    /// No operator has decided yet.
+    Pending,
+    Published,
+    /// With the reason, for the guest.
+    Rejected {
+        reason: String,
+    },
+}
+
+/// What the hotel answers.
+#[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
+pub struct ReviewAnswer {
+    pub text: String,
+    pub at: Timestamp,
+}
+
+/// Stores a review that waits for an operator's decision. Ignored if the stay has one.
+#[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize, Request)]
+#[request(reply = (), route = Route::SINGLE, access = Access::services(&["reservations"]), since = SINCE)]
+pub struct AddReview {
+    pub reservation: ReservationId,
+    pub hotel: HotelId,
+    pub stayed_until: Date,
+    pub content: ReviewText,
+    /// The time of the review, by the clock of `reservations`.
+    pub at: Timestamp,
+}
+
+/// Publishes or rejects a review, also one that was decided before. For those who manage all hotels.
+#[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize, Request)]
+#[request(
+    reply = Review,
+    route = Route::SINGLE,
+    access = Access::scopes(&[scope::HOTEL_MANAGE, scope::CLUSTER_MANAGE]),
+    since = SINCE,
+)]
+pub struct ModerateReview {
+    pub review: ReviewId,
+    /// Why it is rejected, for the guest; none: it is published.
+    pub rejected_because: Option<String>,
+}
+
+/// Answers a published review for its hotel.
+#[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize, Request)]
+#[request(
+    reply = Review,
+    route = Route::SINGLE,
+    access = Access::scopes(&[scope::HOTEL_MANAGE, scope::CLUSTER_MANAGE]),
+    since = SINCE,
+)]
+pub struct AnswerReview {
+    pub review: ReviewId,
+    /// None removes the answer.
+    pub text: Option<String>,
+}
+
+/// Lists reviews that wait for a decision, the oldest first. For those who manage all hotels.
+#[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize, Request)]
+#[request(
+    reply = ReviewPage,
+    route = Route::SINGLE,
+    access = Access::scopes(&[scope::HOTEL_MANAGE, scope::CLUSTER_MANAGE]),
+    since = SINCE,
+)]
+pub struct ListPendingReviews {
+    pub after: Option<ReviewPosition>,
+    /// The maximum number of reviews.
+    pub limit: u8,
+}
+
+/// Lists the published reviews of a hotel, the latest first.
+#[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize, Request)]
+#[request(
+    reply = ReviewPage,
+    route = Route::SINGLE,
+    access = Access::ANYONE,
+    consistency = ReadConsistency::BoundedStaleness,
+    since = SINCE,
+)]
+pub struct ListReviews {
+    pub hotel: HotelId,
+    pub after: Option<ReviewPosition>,
+    /// The maximum number of reviews.
+    pub limit: u8,
+}
+
+/// A position in a list of reviews.
+pub type ReviewPosition = (Timestamp, ReviewId);
+
+/// Some reviews.
+#[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
+pub struct ReviewPage {
+    pub reviews: Vec<Review>,
+    /// The position of the last one, if more follow.
+    pub next: Option<ReviewPosition>,
+    /// The number of reviews on all pages.
+    pub count: u32,
+}
+
+/// Reads the review of a stay, for services that have checked that the caller may see the reservation.
+#[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize, Request)]
+#[request(
+    reply = Option<Review>,
+    route = Route::SINGLE,
+    access = Access::services(&["reservations", "ui"]),
+    since = SINCE,
+)]
+pub struct GetReviewOfStay {
+    pub reservation: ReservationId,
+}

@@ -1,0 +1,602 @@
+//! The contract of `users`: accounts and their roles.
+
+mod check;
+mod language;
+mod passkey;
+mod second_factor;
+mod staff;
+mod staff_role;
+
+pub use check::{InvalidField, check_email, check_name, check_password};
+pub use language::{AccountLanguage, GetLanguage, RegisterWithLanguage, SetLanguage};
+pub use passkey::{
+    AddPasskey, GetPasskey, ListPasskeys, NewPasskey, PASSKEYS_MAX, Passkey, RemovePasskey, UsePasskey,
+};
+pub use second_factor::{
+    DisableSecondFactor, EnableSecondFactor, GetSecondFactor, RECOVERY_CODES, ResetSecondFactor,
+    SecondFactor, SecondFactorProof, UseSecondFactor,
+};
+pub use staff::{
+    AcceptInvitations, GetStaffNames, INVITATION_DAYS, INVITATIONS_MAX, Invitation, InviteStaff, ListStaff,
+    NAMES_MAX, RemoveStaff, RevokeInvitation, Staff, StaffMember,
+};
+pub use staff_role::{GetOwnRole, GetStaffRoles, InviteWithRole, SetRolesAtHotels, SetStaffRole, StaffRoles};
+
+use protocol::{Access, Request, Route, Timestamp, VariantOf, codec};
+use serde::{Deserialize, Serialize};
+
+use crate::{HotelRole, scope};
+use domain::{HotelId, UserId};
+
+/// The shortest password, in characters.
+pub const PASSWORD_CHARS_MIN: usize = 10;
+/// The longest password, in characters.
+pub const PASSWORD_CHARS_MAX: usize = 128;
+/// The longest email address, in bytes (RFC 5321 §4.5.3.1.3).
+pub const EMAIL_BYTES_MAX: usize = 254;
+/// The longest name, in characters.
+pub const NAME_CHARS_MAX: usize = 120;
+
+/// The part of a link's token that can be in a log: user, expiry and a hash of the tag.
+#[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
+pub struct MailLink {
+    pub user: UserId,
+    /// When the link expires.
+    pub until: Timestamp,
+    /// See [`MailLink::tag_hash`].
+    pub tag_hash: [u8; 32],
+}
+
+impl MailLink {
+    /// Parses the token of a link: `usr_….1795435200.TAG`. The service verifies it.
+    pub fn of_token(token: &str) -> Option<Self> {
+        let mut parts = token.split('.');
+        let user = parts.next()?.parse().ok()?;
+        let until = Timestamp(parts.next()?.parse::<i64>().ok()?.checked_mul(1000)?);
+        let tag = parts.next().filter(|tag| !tag.is_empty() && tag.len() <= 64)?;
+        parts.next().is_none().then(|| Self { user, until, tag_hash: Self::tag_hash(tag) })
+    }
+
+    /// Formats the token that [`MailLink::of_token`] parses.
+    pub fn token(user: UserId, until: Timestamp, tag: &str) -> String {
+        format!("{user}.{}.{tag}", until.seconds())
+    }
+
+    /// The hash of a tag in commands.
+    pub fn tag_hash(tag: &str) -> [u8; 32] {
+        codec::hash_secret("auberge users mail link", tag)
+    }
+}
+
+/// Roles of an account, in addition to those of a guest.
+#[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize, Default)]
+pub struct Roles {
+    /// All scopes.
+    pub administrator: bool,
+    /// Hotels of which the user is staff, sorted.
+    pub hotels: Vec<HotelId>,
+    /// Staff of all hotels, also of those that are created later.
+    pub all_hotels: bool,
+}
+
+/// What a user's tokens can contain.
+#[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
+pub struct Grants {
+    pub user: UserId,
+    /// All scopes of the user's roles, sorted.
+    pub scopes: Vec<String>,
+    /// Hotels of which the user is staff, with the role there ([`HotelRole::in_token`]), or [`ALL_HOTELS`](crate::ALL_HOTELS).
+    pub hotels: Vec<String>,
+    /// Incremented when the password or the roles change or the account is closed. Refresh tokens of earlier epochs are
+    /// invalid.
+    pub epoch: u32,
+}
+
+/// An account, as its owner can see it.
+#[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
+pub struct Account {
+    pub id: UserId,
+    /// As typed.
+    pub email: String,
+    /// As typed.
+    pub name: String,
+    /// Whether the email address is verified.
+    pub verified: bool,
+    pub roles: Roles,
+    pub created_at: Timestamp,
+    /// Incremented with each change.
+    pub version: u64,
+    /// The address that replaces `email` when its owner opens the link in a mail.
+    pub pending_email: Option<String>,
+}
+
+/// Creates an account. The reply does not reveal whether the address has an account.
+#[derive(Debug, Clone, PartialEq, Serialize, Deserialize, Request)]
+#[request(reply = (), route = Route::SINGLE, access = Access::ANYONE)]
+pub struct Register {
+    /// Checked by [`check_email`].
+    pub email: String,
+    /// Checked by [`check_name`].
+    pub name: String,
+    /// argon2id, as a PHC string.
+    pub password_hash: String,
+}
+
+/// Verifies an email address with a link from a mail. If the link is for the account's new address, this address becomes the
+/// account's address.
+#[derive(Debug, Clone, PartialEq, Serialize, Deserialize, Request)]
+#[request(reply = (), route = Route::SINGLE, access = Access::ANYONE)]
+pub struct VerifyEmail {
+    pub link: MailLink,
+}
+
+/// Sends the verification mail again to the caller.
+#[derive(Debug, Clone, PartialEq, Serialize, Deserialize, Request)]
+#[request(reply = (), route = Route::SINGLE, access = Access::scopes(&[scope::PROFILE]))]
+pub struct ResendVerification;
+
+/// Sends a mail to reset the password. The reply does not reveal whether the address has an account.
+#[derive(Debug, Clone, PartialEq, Serialize, Deserialize, Request)]
+#[request(reply = (), route = Route::SINGLE, access = Access::ANYONE)]
+pub struct RequestPasswordReset {
+    pub email: String,
+}
+
+/// Sets a new password with a link from a mail and ends all sessions of the account.
+#[derive(Debug, Clone, PartialEq, Serialize, Deserialize, Request)]
+#[request(reply = (), route = Route::SINGLE, access = Access::ANYONE)]
+pub struct ResetPassword {
+    pub link: MailLink,
+    /// argon2id, as a PHC string.
+    pub password_hash: String,
+}
+
+/// Changes the caller's account.
+#[derive(Debug, Clone, PartialEq, Serialize, Deserialize, Request)]
+#[request(reply = Account, route = Route::SINGLE, access = Access::scopes(&[scope::PROFILE]))]
+pub struct UpdateProfile {
+    pub name: Option<String>,
+    /// The version that the account must have.
+    pub expected_version: Option<u64>,
+}
+
+/// Changes the password and ends all sessions of the account. The API of `users` has verified the current password.
+#[derive(Debug, Clone, PartialEq, Serialize, Deserialize, Request)]
+#[request(reply = Account, route = Route::SINGLE, access = Access::services(&["users"]))]
+pub struct ChangePassword {
+    pub user: UserId,
+    /// argon2id, as a PHC string.
+    pub password_hash: String,
+}
+
+/// Closes an account. The sender has verified the password: a token with the scope `profile` is not sufficient.
+#[derive(Debug, Clone, PartialEq, Serialize, Deserialize, Request)]
+#[request(reply = (), route = Route::SINGLE, access = Access::services(&["ui", "users"]))]
+pub struct CloseAccount {
+    pub user: UserId,
+    /// The version that the account must have.
+    pub expected_version: Option<u64>,
+}
+
+/// Requests another email address for an account, and mails a link to it. The address changes when the link is opened; until
+/// then the account keeps its address. The sender has verified the password.
+#[derive(Debug, Clone, PartialEq, Serialize, Deserialize, Request)]
+#[request(reply = Account, route = Route::SINGLE, access = Access::services(&["ui", "users"]))]
+pub struct ChangeEmail {
+    pub user: UserId,
+    /// Checked by [`check_email`].
+    pub email: String,
+    /// The version that the account must have.
+    pub expected_version: Option<u64>,
+}
+
+/// Sets all roles of an account. An account whose address is not verified can have none, because anyone can register an
+/// address.
+#[derive(Debug, Clone, PartialEq, Serialize, Deserialize, Request)]
+#[request(reply = Account, route = Route::SINGLE, access = Access::scopes(&[scope::CLUSTER_MANAGE]))]
+pub struct SetRoles {
+    pub email: String,
+    pub roles: Roles,
+}
+
+/// Creates the administrator's account. The reply is `None` if the address has an account, which does not change.
+#[derive(Debug, Clone, PartialEq, Serialize, Deserialize, Request)]
+#[request(reply = Option<Account>, route = Route::SINGLE, access = Access::services(&["users"]))]
+pub struct CreateAdministrator {
+    pub email: String,
+    /// The name of the account.
+    pub name: String,
+    /// argon2id, as a PHC string.
+    pub password_hash: String,
+}
+
+/// Verifies a password. The reply is `None` if the account does not exist or the password is wrong. Queries are not
+/// stored, and `Debug` does not show the password.
+#[derive(Clone, PartialEq, Serialize, Deserialize, Request)]
+#[request(reply = Option<Grants>, route = Route::SINGLE, access = Access::services(&["auth", "ui", "users"]))]
+pub struct VerifyPassword {
+    pub email: String,
+    pub password: String,
+}
+
+impl std::fmt::Debug for VerifyPassword {
+    fn fmt(&self, f: &mut std::fmt::Formatter<'_>) -> std::fmt::Result {
+        f.write_str("VerifyPassword")
+    }
+}
+
+/// Reads what a user's tokens can contain.
+#[derive(Debug, Clone, PartialEq, Serialize, Deserialize, Request)]
+#[request(reply = Grants, route = Route::SINGLE, access = Access::services(&["auth", "ui"]))]
+pub struct GetGrants {
+    pub user: UserId,
+}
+
+/// Reads the caller's account.
+#[derive(Debug, Clone, PartialEq, Serialize, Deserialize, Request)]
+#[request(
+    reply = Account,
+    route = Route::SINGLE,
+    access = Access::scopes(&[scope::PROFILE]).or_services(&["auth"]),
+)]
+pub struct GetOwnAccount;
+
+/// Reads what an app may know about the caller (OpenID Connect Core §5.3).
+#[derive(Debug, Clone, PartialEq, Serialize, Deserialize, Request)]
+#[request(reply = UserInfo, route = Route::SINGLE, access = Access::scopes(&[scope::OPENID]))]
+pub struct GetUserInfo;
+
+/// The reply to [`GetUserInfo`].
+#[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
+pub struct UserInfo {
+    pub user: UserId,
+    /// With the scope `profile`.
+    pub name: Option<String>,
+    /// The address and whether it is verified, with the scope `email` or `profile`.
+    pub email: Option<(String, bool)>,
+}
+
+/// Hashes a new password, for callers that cannot hash it themselves. `Debug` does not show the password.
+#[derive(Clone, PartialEq, Serialize, Deserialize, Request)]
+#[request(reply = String, route = Route::SINGLE, access = Access::services(&["ui", "users"]))]
+pub struct HashPassword {
+    /// [`PASSWORD_CHARS_MIN`] to [`PASSWORD_CHARS_MAX`] characters.
+    pub password: String,
+    /// Random bytes from the caller.
+    pub salt: [u8; 16],
+}
+// The reply is a PHC string.
+
+impl std::fmt::Debug for HashPassword {
+    fn fmt(&self, f: &mut std::fmt::Formatter<'_>) -> std::fmt::Result {
+        f.write_str("HashPassword")
+    }
+}
+
+/// Lists accounts by email address.
+#[derive(Debug, Clone, PartialEq, Serialize, Deserialize, Request)]
+#[request(
+    reply = Vec<Account>,
+    route = Route::SINGLE,
+    access = Access::scopes(&[scope::CLUSTER_READ, scope::CLUSTER_MANAGE]),
+)]
+pub struct ListAccounts {
+    /// Only addresses that sort after this one.
+    pub after: Option<String>,
+    /// The largest number of accounts, 1 to 101.
+    pub limit: u16,
+}
+
+/// Lists accounts as [`ListAccounts`] does, with the times of their last changes.
+#[derive(Debug, Clone, PartialEq, Serialize, Deserialize, Request)]
+#[request(
+    reply = Vec<AccountChange>,
+    route = Route::SINGLE,
+    access = Access::scopes(&[scope::CLUSTER_READ, scope::CLUSTER_MANAGE]),
+    since = 2,
+)]
+pub struct ListAccountChanges {
+    /// Only addresses that sort after this one.
+    pub after: Option<String>,
+    /// The largest number of accounts, 1 to 101.
+    pub limit: u16,
+}
+
+/// An account and when it was last changed.
+#[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
+pub struct AccountChange {
+    pub account: Account,
+    pub updated_at: Timestamp,
+}
+
+/// The reply to [`VerifyPassword`] if the account does not exist or the password is wrong.
+#[derive(Debug, Clone, Copy, PartialEq, Eq, Serialize, Deserialize)]
+pub struct WrongPassword;
+
+/// A domain refusal.
+#[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize, thiserror::Error)]
+pub enum Refusal {
+    /// The account does not exist or is closed.
+    #[error("no such user")]
+    NoSuchUser,
+    /// The link is forged, has expired, or was used.
+    #[error("the link is not valid")]
+    BadLink,
+    /// The account has another version than expected: its current version.
+    #[error("the account has been changed")]
+    Stale(u64),
+    /// The caller is a client or a service, not a user.
+    #[error("only a user can do this")]
+    NotAUser,
+    /// A field is invalid.
+    #[error("{}: {_0}", _0.field())]
+    Invalid(InvalidField),
+    /// The email address of the account is not verified.
+    #[error("the email address of the account is not verified")]
+    Unverified,
+    /// Another account has the email address.
+    #[error("another account has this email address")]
+    AddressTaken,
+    /// Mails to this account were requested too often. The next one can be requested after this number of seconds.
+    #[error("too many mails were requested")]
+    TooManyMails(u32),
+    /// Two-step verification is on already.
+    #[error("two-step verification is on already")]
+    SecondFactorExists,
+    /// The code of the authenticator app is wrong or was used, or two-step verification is off; or a passkey is unknown or has
+    /// signed a newer challenge.
+    #[error("the code is wrong or was used before")]
+    WrongCode,
+    /// The caller is not staff of this hotel and no administrator.
+    #[error("not one of your hotels")]
+    NotYourHotel,
+    /// Staff cannot take the role away from themselves.
+    #[error("another member of staff has to take away your own role")]
+    OwnRole,
+    /// See [`INVITATIONS_MAX`].
+    #[error("the hotel has {INVITATIONS_MAX} open invitations")]
+    TooManyInvitations,
+    /// There is no valid invitation to the caller's address.
+    #[error("there is no invitation to this address")]
+    NotInvited,
+}
+
+protocol::contract! {
+    /// The service `users`.
+    pub struct Users = "users";
+    refusal Refusal;
+
+    /// Commands, stored by position. Commands contain hashes of passwords only.
+    #[derive(Debug, Clone, PartialEq, Serialize, Deserialize)]
+    pub enum Command {
+        Register,
+        VerifyEmail,
+        ResendVerification,
+        RequestPasswordReset,
+        ResetPassword,
+        UpdateProfile,
+        ChangePassword,
+        CloseAccount,
+        SetRoles,
+        CreateAdministrator,
+        ChangeEmail,
+        EnableSecondFactor,
+        DisableSecondFactor,
+        ResetSecondFactor,
+        UseSecondFactor,
+        AddPasskey,
+        RemovePasskey,
+        UsePasskey,
+        InviteStaff,
+        RemoveStaff,
+        RevokeInvitation,
+        AcceptInvitations,
+        InviteWithRole,
+        SetStaffRole,
+        RegisterWithLanguage,
+        SetLanguage,
+        SetRolesAtHotels,
+    }
+
+    /// Replies to commands, stored by position.
+    #[derive(Debug, Clone, PartialEq, Serialize, Deserialize)]
+    pub enum Reply { Done(()), Account(Account) }
+
+    /// Queries.
+    #[derive(Debug, Clone, PartialEq, Serialize, Deserialize)]
+    pub enum Query {
+        VerifyPassword,
+        GetGrants,
+        GetOwnAccount,
+        HashPassword,
+        ListAccounts,
+        GetUserInfo,
+        GetSecondFactor,
+        GetPasskey,
+        ListPasskeys,
+        ListAccountChanges,
+        ListStaff,
+        GetStaffNames,
+        GetStaffRoles,
+        GetOwnRole,
+        GetLanguage,
+    }
+
+    /// Replies to queries.
+    #[derive(Debug, Clone, PartialEq, Serialize, Deserialize)]
+    pub enum Answer {
+        WrongPassword(WrongPassword),
+        Grants(Grants),
+        Account(Account),
+        PasswordHash(String),
+        Accounts(Vec<Account>),
+        UserInfo(UserInfo),
+        SecondFactor(Option<SecondFactor>),
+        Passkey(Option<Passkey>),
+        Passkeys(Vec<Passkey>),
+        AccountChanges(Vec<AccountChange>),
+        Staff(Staff),
+        StaffNames(Vec<(UserId, String)>),
+        StaffRoles(StaffRoles),
+        OwnRole(Option<HotelRole>),
+        Language(AccountLanguage),
+    }
+}
+
+impl From<Option<Account>> for Reply {
+    fn from(account: Option<Account>) -> Self {
+        account.map_or(Self::Done(()), Self::Account)
+    }
+}
+
+impl VariantOf<Reply> for Option<Account> {
+    fn from_message(message: Reply) -> Option<Self> {
+        match message {
+            Reply::Done(()) => Some(None),
+            Reply::Account(account) => Some(Some(account)),
+        }
+    }
+}
+
+impl From<Option<Grants>> for Answer {
+    fn from(grants: Option<Grants>) -> Self {
+        grants.map_or(Self::WrongPassword(WrongPassword), Self::Grants)
+    }
+}
+
+impl VariantOf<Answer> for Option<Grants> {
+    fn from_message(message: Answer) -> Option<Self> {
+        match message {
+            Answer::WrongPassword(WrongPassword) => Some(None),
+            Answer::Grants(grants) => Some(Some(grants)),
+            Answer::Account(_)
+            | Answer::PasswordHash(_)
+            | Answer::Accounts(_)
+            | Answer::UserInfo(_)
+            | Answer::SecondFactor(_)
+            | Answer::Passkey(_)
+            | Answer::Passkeys(_)
+            | Answer::AccountChanges(_)
+            | Answer::Staff(_)
+            | Answer::StaffNames(_)
+            | Answer::StaffRoles(_)
+            | Answer::OwnRole(_)
+            | Answer::Language(_) => None,
+        }
+    }
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    #[test]
+    fn link_tokens_round_trip() {
+        let (user, until) = (UserId(7), Timestamp(1_795_435_200_000));
+        let token = MailLink::token(user, until, "abc");
+        assert_eq!(
+            MailLink::of_token(&token),
+            Some(MailLink { user, until, tag_hash: MailLink::tag_hash("abc") })
+        );
+        for bad in [
+            "",
+            "usr_1.2.3",
+            &token[1..],
+            &format!("{token}.x"),
+            &token.replace("abc", ""),
+            &token.replace("1795435200", "x"),
+        ] {
+            assert_eq!(MailLink::of_token(bad), None, "{bad}");
+        }
+    }
+
+    /// Logs and idempotency rows contain these bytes.
+    #[test]
+    fn stored_bytes_are_still_read() {
+        let link = || MailLink { user: UserId(7), until: Timestamp(5), tag_hash: [9; 32] };
+        let link_bytes = [&[7, 10][..], &[9; 32]].concat();
+        let roles = || Roles { administrator: true, hotels: vec![HotelId(3)], all_hotels: true };
+        let commands: [(Command, &[&[u8]]); 18] = [
+            (
+                Register { email: "e".into(), name: "n".into(), password_hash: "p".into() }.into(),
+                &[&[0], b"\x01e\x01n\x01p"],
+            ),
+            (VerifyEmail { link: link() }.into(), &[&[1], &link_bytes]),
+            (ResendVerification.into(), &[&[2]]),
+            (RequestPasswordReset { email: "e".into() }.into(), &[&[3], b"\x01e"]),
+            (
+                ResetPassword { link: link(), password_hash: "p".into() }.into(),
+                &[&[4], &link_bytes, b"\x01p"],
+            ),
+            (
+                UpdateProfile { name: Some("n".into()), expected_version: Some(4) }.into(),
+                &[&[5], b"\x01\x01n\x01\x04"],
+            ),
+            (ChangePassword { user: UserId(7), password_hash: "p".into() }.into(), &[&[6], b"\x07\x01p"]),
+            (CloseAccount { user: UserId(7), expected_version: None }.into(), &[&[7], &[7, 0]]),
+            (SetRoles { email: "e".into(), roles: roles() }.into(), &[&[8], b"\x01e\x01\x01\x03\x01"]),
+            (
+                CreateAdministrator { email: "e".into(), name: "n".into(), password_hash: "p".into() }.into(),
+                &[&[9], b"\x01e\x01n\x01p"],
+            ),
+            (
+                ChangeEmail { user: UserId(7), email: "e".into(), expected_version: Some(4) }.into(),
+                &[&[10], b"\x07\x01e\x01\x04"],
+            ),
+            (
+                EnableSecondFactor {
+                    user: UserId(7),
+                    secret: "s".into(),
+                    step: 9,
+                    recovery: vec!["r".into()],
+                }
+                .into(),
+                &[&[11], b"\x07\x01s\x09\x01\x01r"],
+            ),
+            (DisableSecondFactor { user: UserId(7) }.into(), &[&[12, 7]]),
+            (ResetSecondFactor { email: "e".into() }.into(), &[&[13], b"\x01e"]),
+            (
+                UseSecondFactor { user: UserId(7), proof: SecondFactorProof::Recovery("r".into()) }.into(),
+                &[&[14, 7, 1], b"\x01r"],
+            ),
+            (
+                AddPasskey {
+                    user: UserId(7),
+                    passkey: NewPasskey {
+                        credential: vec![1],
+                        key: vec![2, 3],
+                        algorithm: -7,
+                        name: "n".into(),
+                    },
+                }
+                .into(),
+                &[&[15, 7, 1, 1, 2, 2, 3, 13], b"\x01n"],
+            ),
+            (RemovePasskey { user: UserId(7), credential: vec![1] }.into(), &[&[16, 7, 1, 1]]),
+            (UsePasskey { credential: vec![1], challenged_at: Timestamp(5) }.into(), &[&[17, 1, 1, 10]]),
+        ];
+        for (command, parts) in commands {
+            let bytes = [&[1][..], &parts.concat()].concat();
+            assert_eq!(codec::encode(&command), bytes, "{command:?}");
+            assert_eq!(codec::decode::<Command>(&bytes), Ok(command));
+        }
+        let account = Account {
+            id: UserId(7),
+            email: "e".into(),
+            name: "n".into(),
+            verified: true,
+            roles: roles(),
+            created_at: Timestamp(5),
+            version: 2,
+            pending_email: Some("f".into()),
+        };
+        let replies: [(Reply, &[u8]); 2] = [
+            (().into(), &[1, 0]),
+            (account.into(), b"\x01\x01\x07\x01e\x01n\x01\x01\x01\x03\x01\x0a\x02\x01\x01f"),
+        ];
+        for (reply, bytes) in replies {
+            assert_eq!(codec::encode(&reply), bytes, "{reply:?}");
+            assert_eq!(codec::decode::<Reply>(bytes), Ok(reply));
+        }
+    }
+}

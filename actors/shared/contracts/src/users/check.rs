@@ -1,0 +1,158 @@
+//! The rules for email addresses, names and passwords.
+
+use serde::{Deserialize, Serialize};
+
+use super::{EMAIL_BYTES_MAX, NAME_CHARS_MAX, PASSWORD_CHARS_MAX, PASSWORD_CHARS_MIN};
+use domain::text::{is_blank, is_space};
+
+/// Why a field is invalid: a code, because replies are stored and versions of the program word them differently. The text is
+/// the end of a sentence.
+#[derive(Debug, Clone, Copy, PartialEq, Eq, Serialize, Deserialize, thiserror::Error)]
+pub enum InvalidField {
+    #[error("must be at most {bytes_max} bytes long")]
+    EmailTooLong { bytes_max: u32 },
+    #[error("is not a valid email address")]
+    Email,
+    /// The new address of an account is its current one.
+    #[error("is the address of this account already")]
+    SameEmail,
+    #[error("is required")]
+    NoName,
+    #[error("must be at most {chars_max} characters long")]
+    NameTooLong { chars_max: u32 },
+    #[error("must not contain line breaks or control characters")]
+    NameWithControls,
+    #[error("must be at least {chars_min} characters long")]
+    PasswordTooShort { chars_min: u32 },
+    #[error("must be at most {chars_max} characters long")]
+    PasswordTooLong { chars_max: u32 },
+    #[error("must not be the email address")]
+    PasswordIsEmail,
+    #[error("must not be a single repeated character")]
+    PasswordRepeats,
+    /// A command contains a password that is not hashed.
+    #[error("is not hashed")]
+    PasswordNotHashed,
+    /// Of a member of staff.
+    #[error("must be at most {max}")]
+    TooManyHotels { max: u32 },
+    /// A secret or a recovery code is too long, or there are too many codes.
+    #[error("is not a valid second factor")]
+    SecondFactor,
+    /// A passkey is known already or too long, or the account has too many.
+    #[error("cannot be added: it is known already, or there are too many")]
+    Passkey,
+    #[error("must be a language tag such as `ja`")]
+    Language,
+}
+
+impl InvalidField {
+    /// The JSON pointer of the field, without the first slash.
+    pub const fn field(self) -> &'static str {
+        match self {
+            Self::EmailTooLong { .. } | Self::Email | Self::SameEmail => "email",
+            Self::NoName | Self::NameTooLong { .. } | Self::NameWithControls => "name",
+            Self::PasswordTooShort { .. }
+            | Self::PasswordTooLong { .. }
+            | Self::PasswordIsEmail
+            | Self::PasswordRepeats
+            | Self::PasswordNotHashed => "password",
+            Self::TooManyHotels { .. } => "hotels",
+            Self::SecondFactor => "second_factor",
+            Self::Passkey => "passkey",
+            Self::Language => "language",
+        }
+    }
+}
+
+/// Checks the form of an email address.
+///
+/// # Errors
+/// What is wrong.
+pub fn check_email(email: &str) -> Result<(), InvalidField> {
+    let plausible = |email: &str| {
+        let (local, domain) = email.rsplit_once('@')?;
+        let dotted = domain.contains('.') && !domain.starts_with('.') && !domain.ends_with('.');
+        let plain = |c: char| !c.is_control() && !is_space(c) && !"<>()[],;:\\\"".contains(c);
+        (!local.is_empty() && local.len() <= 64 && dotted && email.chars().all(plain)).then_some(())
+    };
+    if email.len() > EMAIL_BYTES_MAX {
+        Err(InvalidField::EmailTooLong { bytes_max: EMAIL_BYTES_MAX as u32 })
+    } else {
+        plausible(email).ok_or(InvalidField::Email)
+    }
+}
+
+/// Checks a name.
+///
+/// # Errors
+/// What is wrong.
+pub fn check_name(name: &str) -> Result<(), InvalidField> {
+    if is_blank(name) {
+        Err(InvalidField::NoName)
+    } else if name.chars().count() > NAME_CHARS_MAX {
+        Err(InvalidField::NameTooLong { chars_max: NAME_CHARS_MAX as u32 })
+    } else if name.chars().any(char::is_control) {
+        Err(InvalidField::NameWithControls)
+    } else {
+        Ok(())
+    }
+}
+
+/// Checks a new password. Only its length matters (NIST SP 800-63B §5.1.1).
+///
+/// # Errors
+/// What is wrong.
+pub fn check_password(password: &str, email: &str) -> Result<(), InvalidField> {
+    let length = password.chars().count();
+    if length < PASSWORD_CHARS_MIN {
+        Err(InvalidField::PasswordTooShort { chars_min: PASSWORD_CHARS_MIN as u32 })
+    } else if length > PASSWORD_CHARS_MAX {
+        Err(InvalidField::PasswordTooLong { chars_max: PASSWORD_CHARS_MAX as u32 })
+    } else if !email.is_empty() && password.eq_ignore_ascii_case(email) {
+        Err(InvalidField::PasswordIsEmail)
+    } else if password.chars().all(|c| password.starts_with(c)) {
+        Err(InvalidField::PasswordRepeats)
+    } else {
+        Ok(())
+    }
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    #[test]
+    fn emails_passwords_and_names_are_checked() {
+        for good in ["a@b.example", "łukasz.żółć+x@hôtel.example", "o'hara@a.b.c"] {
+            assert_eq!(check_email(good), Ok(()), "{good}");
+        }
+        for bad in [
+            "",
+            "a",
+            "@b.c",
+            "a@b",
+            "a b@c.d",
+            "a@b.c\r\nBcc: x@y.z",
+            "<a@b.c>",
+            "a@.c",
+            &format!("{}@b.c", "x".repeat(65)),
+            &format!("a@{}.c", "x".repeat(254)),
+        ] {
+            assert!(check_email(bad).is_err(), "{bad}");
+        }
+        for (password, good) in [
+            ("short", false),
+            ("long enough", true),
+            ("aaaaaaaaaaaa", false),
+            ("me@hotel.example", false),
+            (&"x y".repeat(50), false),
+            ("пароль пароль", true),
+        ] {
+            assert_eq!(check_password(password, "Me@hotel.example").is_ok(), good, "{password}");
+        }
+        for (name, good) in [("Łukasz", true), (" ", false), ("a\nb", false), (&"x".repeat(121), false)] {
+            assert_eq!(check_name(name).is_ok(), good, "{name:?}");
+        }
+    }
+}

@@ -1,0 +1,101 @@
+//! The staff of a hotel, as its staff manages it.
+
+use protocol::{Access, Request, Route, Timestamp};
+use serde::{Deserialize, Serialize};
+
+use super::Users;
+use crate::scope;
+use domain::{HotelId, UserId};
+
+/// The first version of the service with these messages.
+const SINCE: u32 = 3;
+/// The most open invitations of a hotel.
+pub const INVITATIONS_MAX: usize = 50;
+/// How long an invitation is valid, in days.
+pub const INVITATION_DAYS: i64 = 14;
+/// The most users in one [`GetStaffNames`].
+pub const NAMES_MAX: usize = 200;
+
+/// Invites somebody to the staff of a hotel, by mail. The reply does not reveal whether the address has an account.
+#[derive(Debug, Clone, PartialEq, Serialize, Deserialize, Request)]
+#[request(reply = (), route = Route::SINGLE, access = Access::scopes(&[scope::HOTEL_MANAGE]), since = SINCE)]
+pub struct InviteStaff {
+    pub hotel: HotelId,
+    /// Checked by [`super::check_email`].
+    pub email: String,
+}
+
+/// Accepts all invitations to the caller's address, which must be verified. Ends the caller's sessions, so that new tokens contain
+/// the new role.
+#[derive(Debug, Clone, PartialEq, Serialize, Deserialize, Request)]
+#[request(reply = (), route = Route::SINGLE, access = Access::scopes(&[scope::PROFILE]), since = SINCE)]
+pub struct AcceptInvitations;
+
+/// Takes the role away from a member of staff, and signs this user out.
+#[derive(Debug, Clone, PartialEq, Serialize, Deserialize, Request)]
+#[request(reply = (), route = Route::SINGLE, access = Access::scopes(&[scope::HOTEL_MANAGE]), since = SINCE)]
+pub struct RemoveStaff {
+    pub hotel: HotelId,
+    pub user: UserId,
+}
+
+/// Takes back an invitation. Without effect if there is none.
+#[derive(Debug, Clone, PartialEq, Serialize, Deserialize, Request)]
+#[request(reply = (), route = Route::SINGLE, access = Access::scopes(&[scope::HOTEL_MANAGE]), since = SINCE)]
+pub struct RevokeInvitation {
+    pub hotel: HotelId,
+    pub email: String,
+}
+
+/// Reads the staff of a hotel and its invitations.
+#[derive(Debug, Clone, PartialEq, Serialize, Deserialize, Request)]
+#[request(
+    reply = Staff,
+    route = Route::SINGLE,
+    access = Access::scopes(&[scope::HOTEL_MANAGE]),
+    since = SINCE,
+)]
+pub struct ListStaff {
+    pub hotel: HotelId,
+}
+
+/// Reads the names of users who are staff of a hotel. Others are missing in the reply.
+#[derive(Debug, Clone, PartialEq, Serialize, Deserialize, Request)]
+#[request(
+    reply = Vec<(UserId, String)>,
+    route = Route::SINGLE,
+    access = Access::scopes(&[scope::HOTEL_MANAGE]),
+    since = SINCE,
+)]
+pub struct GetStaffNames {
+    pub hotel: HotelId,
+    /// At most [`NAMES_MAX`].
+    pub users: Vec<UserId>,
+}
+
+/// The staff of a hotel.
+#[derive(Debug, Clone, PartialEq, Eq, Default, Serialize, Deserialize)]
+pub struct Staff {
+    /// By name. Administrators and the staff of all hotels are not listed.
+    pub members: Vec<StaffMember>,
+    /// By address.
+    pub invitations: Vec<Invitation>,
+}
+
+/// A member of staff.
+#[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
+pub struct StaffMember {
+    pub user: UserId,
+    pub name: String,
+    pub email: String,
+    /// Whether two-step verification is on.
+    pub two_step: bool,
+}
+
+/// An invitation to the staff of a hotel.
+#[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
+pub struct Invitation {
+    /// As typed.
+    pub email: String,
+    pub expires_at: Timestamp,
+}

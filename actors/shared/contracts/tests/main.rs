@@ -1,0 +1,4 @@
+//! Integration tests of `contracts`.
+
+mod stored_events;
+mod stored_messages;

@@ -1,0 +1,29 @@
+//! The hotel domain: ids, dates, money, hotel profiles, and the price calculation.
+//!
+//! Invariants:
+//! - these types are stored and logged: enum variants and fields are only appended;
+//! - there is one price calculation ([`pricing`]), so search shows exactly the price that reservations quotes.
+//!
+//! Deliberately absent: requests between services (see `contracts`), I/O, and REST types (see `api-types`).
+
+mod date;
+mod hotel;
+mod id;
+mod meal_plan;
+mod money;
+pub mod party;
+pub mod pricing;
+pub mod text;
+mod time_of_day;
+pub mod tourist_tax;
+
+pub use date::{Date, Stay, StayError};
+pub use hotel::{Cancellation, HotelProfile, RatePlanProfile, RoomTypeProfile, Season, TaxRule};
+pub use id::{
+    EndpointId, EventId, HotelId, IdError, PaymentId, PhotoId, RatePlanId, RefundId, ReservationId, ReviewId,
+    RoomTypeId, UserId,
+};
+pub use meal_plan::{MealPlan, MealPlanError};
+pub use money::{Currency, CurrencyError, Money};
+pub use time_of_day::{TimeOfDay, TimeOfDayError};
+pub use tourist_tax::{TaxDue, TouristTax};

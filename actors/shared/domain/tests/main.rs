@@ -1,0 +1,3 @@
+//! Integration tests of `domain`.
+
+mod prices;

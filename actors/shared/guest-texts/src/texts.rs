@@ -1,0 +1,59 @@
+//! The texts, from the Fluent files in `locales`: one folder for each language.
+
+use std::sync::LazyLock;
+
+use domain::MealPlan;
+use language::{Catalogue, Language, Locale, Value};
+
+macro_rules! files {
+    ($($Language:ident $folder:literal),+) => {
+        [$(
+            (Language::$Language, include_str!(concat!("../locales/", $folder, "/account.ftl"))),
+            (Language::$Language, include_str!(concat!("../locales/", $folder, "/common.ftl"))),
+            (Language::$Language, include_str!(concat!("../locales/", $folder, "/booking.ftl"))),
+            (Language::$Language, include_str!(concat!("../locales/", $folder, "/payment.ftl"))),
+        )+]
+    };
+}
+
+static MESSAGES: LazyLock<Catalogue> = LazyLock::new(|| {
+    let files = files!(
+        English "en", German "de", French "fr", Spanish "es", Portuguese "pt", Japanese "ja", Arabic "ar"
+    );
+    Catalogue::new(files).expect("the tests read the files")
+});
+
+/// All texts.
+pub fn messages() -> &'static Catalogue {
+    &MESSAGES
+}
+
+/// The locale of a stored language. One that has no texts, and an empty one, is English.
+pub fn locale(tag: &str) -> Locale {
+    Locale::of_tag(tag).unwrap_or(Locale::DEFAULT)
+}
+
+/// The text of a message. [`text!`](crate::text) is shorter.
+pub fn message(locale: Locale, key: &str, values: &[(&str, Value<'_>)]) -> String {
+    MESSAGES.text(locale, key, values)
+}
+
+/// What a meal plan includes, in words.
+pub fn meals(locale: Locale, plan: MealPlan) -> String {
+    let key = match plan {
+        MealPlan::RoomOnly => "meals-room-only",
+        MealPlan::Breakfast => "meals-breakfast",
+        MealPlan::HalfBoard => "meals-half-board",
+        MealPlan::FullBoard => "meals-full-board",
+        MealPlan::AllInclusive => "meals-all-inclusive",
+    };
+    message(locale, key, &[])
+}
+
+/// The text of a message in a locale: `text!(locale, "confirmed-title", hotel = &hotel.name)`.
+#[macro_export]
+macro_rules! text {
+    ($locale:expr, $key:expr $(, $name:ident = $value:expr)* $(,)?) => {
+        $crate::message($locale, $key, &[$((stringify!($name), $crate::Value::from($value))),*])
+    };
+}

@@ -1,0 +1,3 @@
+//! Integration tests of `guest-texts`.
+
+mod messages;

@@ -1,0 +1,9 @@
+//! The person at a browser: sign-in, session cookie, choice of language, and attempt limits. The pages and the OAuth endpoints
+//! share these, so that both apply the same rules.
+//!
+//! Deliberately absent: accounts (see `users`) and tokens (see `auth`).
+
+pub mod attempts;
+pub mod browser_session;
+pub mod language_choice;
+pub mod sign_in;

@@ -1,0 +1,4 @@
+//! Integration tests of `ui`.
+
+mod messages;
+mod pages;

@@ -1,0 +1,9 @@
+//! Integration tests of `directory`.
+
+mod bench;
+mod commands;
+mod nodes;
+mod plans;
+mod reconciler;
+mod risks;
+mod world;

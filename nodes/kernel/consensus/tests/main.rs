@@ -1,0 +1,7 @@
+//! Integration tests of `consensus`.
+
+mod async_workers;
+mod common;
+mod leases;
+mod single_voter;
+mod three_voters;

@@ -1,0 +1,7 @@
+//! Integration tests of `mesh`.
+
+mod calls;
+mod common;
+mod forwarding;
+mod identity;
+mod processes;

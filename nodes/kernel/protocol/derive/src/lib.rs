@@ -1,0 +1,55 @@
+//! `#[derive(Request)]`. Import it from `protocol`, whose trait `Request` documents it.
+
+use proc_macro::TokenStream;
+use quote::quote;
+use syn::{DeriveInput, Error, Expr, Type, parse_macro_input};
+
+/// Implements `protocol::Request` from `#[request(reply = …, route = …, access = …)]`.
+#[proc_macro_derive(Request, attributes(request))]
+pub fn derive_request(input: TokenStream) -> TokenStream {
+    let input = parse_macro_input!(input as DeriveInput);
+    implement(&input).unwrap_or_else(|error| error.into_compile_error().into())
+}
+
+fn implement(input: &DeriveInput) -> syn::Result<TokenStream> {
+    let mut reply: Option<Type> = None;
+    let [mut route, mut access, mut consistency, mut since]: [Option<Expr>; 4] = Default::default();
+    for attribute in input.attrs.iter().filter(|attribute| attribute.path().is_ident("request")) {
+        attribute.parse_nested_meta(|key| {
+            match key.path.require_ident()?.to_string().as_str() {
+                "reply" => reply = Some(key.value()?.parse()?),
+                "route" => route = Some(key.value()?.parse()?),
+                "access" => access = Some(key.value()?.parse()?),
+                "consistency" => consistency = Some(key.value()?.parse()?),
+                "since" => since = Some(key.value()?.parse()?),
+                _ => return Err(key.error("expected `reply`, `route`, `access`, `consistency` or `since`")),
+            }
+            Ok(())
+        })?;
+    }
+    let name = &input.ident;
+    // No defaults for these: a forgotten route or access rule must not compile.
+    let (Some(reply), Some(route), Some(access)) = (reply, route, access) else {
+        return Err(Error::new(name.span(), "expected `#[request(reply = …, route = …, access = …)]`"));
+    };
+    let (consistency, since) = (consistency.iter(), since.iter());
+    let implementation = quote! {
+        impl ::protocol::Request for #name {
+            type Reply = #reply;
+            #(const SINCE: u32 = #since;)*
+
+            fn route(&self) -> ::protocol::Route {
+                #route
+            }
+
+            fn access(&self) -> ::protocol::Access {
+                #access
+            }
+
+            #(fn consistency(&self) -> ::protocol::ReadConsistency {
+                #consistency
+            })*
+        }
+    };
+    Ok(implementation.into())
+}

@@ -1,0 +1,117 @@
+//! Checks of a group: while commands go on, of a replica with other rows, and with a replica missing.
+
+use std::ops::Bound;
+use std::sync::Arc;
+use std::sync::atomic::{AtomicBool, Ordering};
+use std::time::Duration;
+
+use crate::support::{
+    GROUP, LONG, Put, TallyContract, TestCluster, TestNode, WAITS_FOR_COMMITS, bootstrap_group, check,
+    leader, until, writer,
+};
+use group::Call;
+use replica::{CheckId, CheckProgress, GroupCheck};
+use store::{Batch, Disk, State};
+
+#[tokio::test(flavor = "multi_thread", worker_threads = 4)]
+async fn commands_are_committed_while_every_replica_is_checked() {
+    let mut cluster = TestCluster::new();
+    let members = cluster.three().await;
+    bootstrap_group(&members).await;
+    let call = cluster.call(LONG);
+    let ballast = (0..2000).map(|number| {
+        let put = Put::Ballast(number, 100);
+        members[number as usize % 3].client.command::<TallyContract>(&call, put)
+    });
+    futures::future::try_join_all(ballast).await.unwrap();
+    // With this row, checking the invariants ends only after further commands.
+    members[0].put(&call, WAITS_FOR_COMMITS).await.unwrap();
+    let stop = Arc::new(AtomicBool::new(false));
+    let keys = Arc::clone(&cluster.keys);
+    let call = move || Call::bearer(keys.sign("usr_1", "tally:write"), LONG);
+    let writing = writer(members[1].client.clone(), call, 0, Arc::clone(&stop));
+    for member in &members {
+        // Any node can be asked.
+        let checked = check(member).await;
+        assert_eq!((checked.violations, checked.not_checked), (Vec::new(), Vec::new()));
+        assert_eq!(checked.replicas, 3);
+        assert!(checked.rows > 2000, "{}", checked.rows);
+    }
+    stop.store(true, Ordering::Relaxed);
+    writing.await.unwrap();
+    for member in members {
+        member.stop().await;
+    }
+}
+
+/// Changes a row of a stopped replica, with a valid checksum.
+fn change_a_row(node_data: &std::path::Path) {
+    let disk = Disk::open(&node_data.join("groups/tally-0"), 4 << 20).unwrap();
+    let (from, to) = (Bound::Included(&[32_u8][..]), Bound::Excluded(&[33_u8][..]));
+    let (key, mut value) = disk.scan(from, to, 1, false).unwrap().remove(0);
+    *value.last_mut().unwrap() += 1;
+    let mut batch = Batch::default();
+    batch.put(key, value);
+    disk.commit(batch).unwrap();
+    disk.flush().unwrap();
+}
+
+#[tokio::test(flavor = "multi_thread", worker_threads = 4)]
+async fn a_replica_with_another_row_is_named_and_found_without_being_asked() {
+    let mut cluster = TestCluster::new();
+    cluster.limits.check_every = Duration::from_secs(1);
+    let mut members = cluster.three().await;
+    bootstrap_group(&members).await;
+    let call = cluster.call(LONG);
+    for number in 0..20 {
+        members[0].put(&call, number).await.unwrap();
+    }
+    let last = |members: &[TestNode]| leader(members).and_then(|leader| leader.status().last_check);
+    until("a scheduled check", || last(&members).is_some()).await;
+    until("a check of all replicas", || last(&members).is_some_and(|last| last.not_checked.is_empty())).await;
+    assert_eq!(last(&members).unwrap().violations, Vec::<String>::new());
+
+    let data = members.pop().unwrap().stop().await;
+    change_a_row(data.path());
+    members.push(cluster.start("n3", Some(data)).await);
+    assert!(members[2].node.reopen_all().await.unwrap().is_empty());
+    until("a leader", || leader(&members).is_some() && members[2].node.ready()).await;
+    let is_named = |violations: &[String]| {
+        violations
+            .iter()
+            .any(|line| line.starts_with("the state of n3 differs") && line.contains(" at entry "))
+    };
+    let checked = check(&members[0]).await;
+    assert!(is_named(&checked.violations), "{checked:?}");
+    assert_eq!(checked.replicas, 3);
+    until("the violation in the status", || last(&members).is_some_and(|last| is_named(&last.violations)))
+        .await;
+    for member in members {
+        member.stop().await;
+    }
+}
+
+#[tokio::test(flavor = "multi_thread", worker_threads = 4)]
+async fn a_replica_that_is_down_is_named_as_not_checked() {
+    let mut cluster = TestCluster::new();
+    let mut members = cluster.three().await;
+    bootstrap_group(&members).await;
+    members[0].put(&cluster.call(LONG), 1).await.unwrap();
+    members.pop().unwrap().kill().await;
+    until("the loss of n3", || !members[0].node.cluster_view().borrow().is_live("n3")).await;
+    until("a leader", || leader(&members).is_some()).await;
+    let checked = check(&members[0]).await;
+    assert_eq!(checked.not_checked, ["the replica on n3: it cannot be reached"]);
+    assert_eq!((checked.replicas, checked.violations), (2, Vec::new()));
+    // Following the same check returns its result; it is not run again.
+    let id = CheckId::random();
+    let follow = async |member: &TestNode| match member.node.check_group(GROUP, id, LONG).await.unwrap() {
+        CheckProgress::Ended(check) => check,
+        CheckProgress::Running { rows } => panic!("{rows} rows after {LONG:?}"),
+    };
+    let (one, other): (GroupCheck, GroupCheck) = (follow(&members[0]).await, follow(&members[1]).await);
+    assert_eq!(one, other);
+    for member in members {
+        member.stop().await;
+    }
+}

@@ -1,0 +1,12 @@
+//! Integration tests of `replica`.
+
+mod async_workers;
+mod checks;
+mod cluster;
+mod cluster_snapshot;
+mod disk_faults;
+mod fenced_replicas;
+mod hibernation;
+mod one_node;
+mod support;
+mod upgrade;

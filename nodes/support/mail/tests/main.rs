@@ -1,0 +1,4 @@
+//! Integration tests of `mail`.
+
+mod directory;
+mod smtp;

@@ -1,0 +1,4 @@
+//! Integration tests of `render`.
+
+mod builtin;
+mod untrusted;

@@ -1,0 +1,202 @@
+//! A client for long operations: it retries while an edge is unavailable, and signs in again when its token has expired.
+
+use std::path::{Path, PathBuf};
+use std::time::{Duration, Instant};
+
+use anyhow::Context;
+use clap::Args;
+use protocol::Timestamp;
+use reqwest::{Method, StatusCode};
+use serde::Serialize;
+use serde::de::DeserializeOwned;
+use token::ClusterKey;
+
+use super::api_client::{self, ApiClient};
+use super::target::{self, Target, quoted};
+use server::data_dir;
+
+/// Maximum time of retries.
+const RETRY_MAX: Duration = Duration::from_secs(60);
+/// Retries are reported after this time.
+const REPORT_AFTER: Duration = Duration::from_secs(2);
+/// Interval of retries.
+const RETRY_INTERVAL: Duration = Duration::from_millis(500);
+
+/// A client that retries, and signs in again when its token has expired.
+pub struct RetryingClient<'a> {
+    credentials: Credentials<'a>,
+    server: ApiClient,
+}
+
+/// How the client signs in.
+enum Credentials<'a> {
+    Target(&'a Target),
+    Access(&'a OperatorAccess),
+}
+
+impl<'a> RetryingClient<'a> {
+    /// Signs in.
+    ///
+    /// # Errors
+    /// As [`Target::sign_in`].
+    pub async fn sign_in(target: &'a Target) -> anyhow::Result<Self> {
+        Ok(Self { credentials: Credentials::Target(target), server: target.sign_in().await? })
+    }
+
+    /// Signs in with an [`OperatorAccess`].
+    ///
+    /// # Errors
+    /// As [`OperatorAccess::sign_in`].
+    pub async fn with_access(access: &'a OperatorAccess) -> anyhow::Result<Self> {
+        Ok(Self { credentials: Credentials::Access(access), server: access.sign_in().await? })
+    }
+
+    async fn sign_in_again(&self) -> anyhow::Result<ApiClient> {
+        match self.credentials {
+            Credentials::Target(target) => target.sign_in_again(&self.server).await,
+            Credentials::Access(access) => match &access.data {
+                Some(data) => with_node_credential(data, access.target.address()),
+                None => access.target.sign_in_again(&self.server).await,
+            },
+        }
+    }
+
+    /// The client for requests that must not be retried.
+    pub fn once(&self) -> &ApiClient {
+        &self.server
+    }
+
+    /// Gets JSON, and retries transient failures.
+    ///
+    /// # Errors
+    /// When the server refuses, or is unavailable for a minute.
+    pub async fn get<T: DeserializeOwned>(&mut self, path: &str) -> anyhow::Result<T> {
+        self.send(Method::GET, path, None::<&()>).await
+    }
+
+    /// Posts JSON with retries, for requests without side effects.
+    ///
+    /// # Errors
+    /// As [`RetryingClient::get`].
+    pub async fn post_idempotent<T: DeserializeOwned>(
+        &mut self,
+        path: &str,
+        body: &impl Serialize,
+    ) -> anyhow::Result<T> {
+        self.send(Method::POST, path, Some(body)).await
+    }
+
+    async fn send<T: DeserializeOwned>(
+        &mut self,
+        method: Method,
+        path: &str,
+        body: Option<&impl Serialize>,
+    ) -> anyhow::Result<T> {
+        let begun = Instant::now();
+        let mut reported = false;
+        loop {
+            let why = match self.attempt(method.clone(), path, body).await? {
+                Ok(found) => return Ok(found),
+                Err(why) => why,
+            };
+            if begun.elapsed() > RETRY_MAX {
+                return Err(why.context("no response for a minute; operations in progress continue"));
+            }
+            if !reported && begun.elapsed() > REPORT_AFTER {
+                eprintln!("waiting for the cluster, for {} s at most: {why:#}", RETRY_MAX.as_secs());
+                reported = true;
+            }
+            tokio::time::sleep(RETRY_INTERVAL).await;
+        }
+    }
+
+    /// One attempt. The inner error is transient, the outer one is not.
+    async fn attempt<T: DeserializeOwned>(
+        &mut self,
+        method: Method,
+        path: &str,
+        body: Option<&impl Serialize>,
+    ) -> anyhow::Result<Result<T, anyhow::Error>> {
+        let mut request = self.server.request(method, path).timeout(Duration::from_secs(15));
+        if let Some(body) = body {
+            request = request.json(body);
+        }
+        let response = match request.send().await {
+            Ok(response) => response,
+            Err(error) => return Ok(Err(anyhow::Error::new(error).context("no response"))),
+        };
+        let status = response.status();
+        let bytes = match response.bytes().await {
+            Ok(bytes) => bytes,
+            Err(error) => return Ok(Err(anyhow::Error::new(error).context("the response was cut off"))),
+        };
+        if status.is_success() {
+            return serde_json::from_slice(&bytes)
+                .context("unexpected response: does the server run another version?")
+                .map(Ok);
+        }
+        let problem = api_client::problem(status, &bytes);
+        match status {
+            StatusCode::UNAUTHORIZED => match self.sign_in_again().await {
+                Ok(server) => {
+                    self.server = server;
+                    Ok(Err(problem))
+                }
+                Err(why) => Ok(Err(why)),
+            },
+            StatusCode::TOO_MANY_REQUESTS => Ok(Err(problem)),
+            status if status.is_server_error() => Ok(Err(problem)),
+            _ => Err(problem),
+        }
+    }
+}
+
+/// The credentials of commands that must work without a quorum: the nodes verify the administrator of the file by themselves.
+#[derive(Debug, Args)]
+pub struct OperatorAccess {
+    /// Use the cluster key in a node's data directory on this machine, and send requests to that node: for when the
+    /// administrator's file is not at hand.
+    #[arg(long, value_name = "DIR")]
+    data: Option<PathBuf>,
+    #[command(flatten)]
+    target: Target,
+}
+
+impl OperatorAccess {
+    /// The data directory whose key is used.
+    pub fn data(&self) -> Option<&Path> {
+        self.data.as_deref()
+    }
+
+    /// A client with the operator's token, or with a node's credential.
+    ///
+    /// # Errors
+    /// As [`Target::sign_in`]; and when the directory is not a data directory.
+    pub async fn sign_in(&self) -> anyhow::Result<ApiClient> {
+        match &self.data {
+            Some(data) => with_node_credential(data, self.target.address()),
+            None => self.target.sign_in_without_quorum().await,
+        }
+    }
+
+    /// The options that select the server and the credentials, to be repeated in another command.
+    pub fn options(&self) -> String {
+        let data = self.data.as_ref().map(|data| format!(" --data {}", quoted(&data.display().to_string())));
+        data.unwrap_or_default() + &self.target.options()
+    }
+}
+
+/// A client of the node whose data directory is given, with the node's credential, which is valid for a minute.
+fn with_node_credential(data: &Path, url: Option<String>) -> anyhow::Result<ApiClient> {
+    let metadata = data_dir::read(data)?;
+    let metadata =
+        metadata.with_context(|| format!("{} is not the data directory of a node", data.display()))?;
+    let (name, own_url) = match metadata.node {
+        Some(node) => (node.name, Some(node.url)),
+        None => (data_dir::SINGLE_NODE_NAME.to_owned(), target::url_of(&data.join("admin.json"))),
+    };
+    let url = url.or(own_url).context("name the address of the server with --url")?;
+    let key = ClusterKey::load(&data.join("cluster.key")).context("the cluster key")?;
+    let credential = key.node_credential(&name, Timestamp::wall_clock());
+    ApiClient::with_token(url, credential)
+}

@@ -1,0 +1,331 @@
+//! The composition of a process: data directory, groups, bank, mail and edge. A single node ([`Server::start`]) opens all
+//! groups itself; a node of a cluster ([`cluster_node`]) opens those that the directory places on it.
+
+// A program for some services only uses a part of what the others need.
+#![cfg_attr(
+    not(all(
+        feature = "auth",
+        feature = "events",
+        feature = "payments",
+        feature = "pdf",
+        feature = "reservations",
+        feature = "search",
+        feature = "ui",
+        feature = "users"
+    )),
+    allow(dead_code, unused_imports, unused_variables)
+)]
+
+pub mod archive;
+pub mod bank;
+pub mod clock;
+pub mod cluster_node;
+pub mod data_dir;
+pub mod demo;
+pub mod edge;
+pub mod files;
+pub mod first_start;
+pub mod local_cluster;
+mod local_node;
+pub mod mail;
+mod metrics;
+pub mod node_processes;
+pub mod openapi;
+pub mod operator_texts;
+mod operators;
+pub mod reconciliation;
+pub mod restore;
+pub mod services;
+pub mod settings;
+mod traces;
+pub mod trust;
+
+use std::path::Path;
+use std::sync::{Arc, Mutex, PoisonError};
+use std::time::Duration;
+
+use anyhow::bail;
+use group::{Client, Credentials};
+use replica::{Limits, Node, NodeOptions};
+use store::{LogSettings, NodeLog};
+use token::Verifier;
+use tokio::task::JoinHandle;
+
+use crate::services::{ApiDependencies, ServiceDependencies};
+use crate::settings::{Bank, Settings};
+use bank::PaymentSettings;
+use data_dir::DataDir;
+use trust::AdministratorSignIn;
+
+/// Options of [`Server::start`].
+pub struct Options<'a> {
+    /// The data directory.
+    pub data: &'a Path,
+    pub settings: Settings,
+    /// The address that clients use, without a slash at its end.
+    pub public_url: String,
+    /// Hold the log's writes in memory until they are synced, so that a killed process loses what a power failure would
+    /// lose (states keep their writes in memory between flushes anyway). For crash tests.
+    pub drop_unsynced: bool,
+}
+
+/// A process with its groups.
+pub struct Server {
+    pub node: Arc<Node>,
+    /// Calls the services.
+    pub client: Client,
+    /// Issues tokens of the services.
+    pub credentials: Arc<dyn Credentials>,
+    pub verifier: Arc<Verifier>,
+    pub data: Arc<DataDir>,
+    pub settings: Settings,
+    pub dependencies: Arc<ServiceDependencies>,
+    /// The administrator's sign-in, on the first start only.
+    pub sign_in: Option<AdministratorSignIn>,
+    log: Arc<NodeLog>,
+    sandbox: Mutex<Option<sandbox_bank::Running>>,
+    /// Keeps the reconciliation of payments started.
+    reconciliation: Mutex<Option<JoinHandle<()>>>,
+    _clock: clock::Watch,
+}
+
+/// What a [`Server`] is assembled from.
+pub struct ServerParts {
+    pub data: Arc<DataDir>,
+    /// The log that all groups share.
+    pub log: Arc<NodeLog>,
+    pub verifier: Arc<Verifier>,
+    pub node: Arc<Node>,
+}
+
+impl Server {
+    /// Opens every group on a single node, and returns when each of them leads.
+    ///
+    /// # Errors
+    /// When something cannot be opened.
+    pub async fn start(options: Options<'_>) -> anyhow::Result<Self> {
+        let Options { data, settings, public_url, drop_unsynced } = options;
+        let kind = settings.payments.bank.unwrap_or(Bank::Sandbox);
+        let data = Arc::new(DataDir::open(data, &settings, kind)?);
+        clock::start(&data.path, &settings);
+        let log = open_log(&data.path, drop_unsynced).map_err(|fault| log_error(&data.path, &fault))?;
+        let verifier = Arc::new(Verifier::new(public_url.clone(), &data.key));
+        operators::load(&data.path, &data.key, &verifier);
+        let node = Node::new(NodeOptions {
+            data: data.path.clone(),
+            log: Arc::clone(&log),
+            verifier: Arc::clone(&verifier),
+            network: Arc::new(consensus::NoNetwork),
+            limits: limits(&settings),
+            epoch: data.metadata().epoch,
+            cache_bytes: settings.limits.cache_mib << 20,
+        });
+        let (sandbox, payment_settings) = match kind {
+            Bank::Sandbox => {
+                let sandbox = bank::open_sandbox(&data.path, &settings, &public_url).await?;
+                let payment_settings = PaymentSettings::of_sandbox(&sandbox);
+                (Some(sandbox), payment_settings)
+            }
+            Bank::Stripe => (None, PaymentSettings::of_settings(&settings, kind)?),
+        };
+        let parts = ServerParts { data, log, verifier, node };
+        let mut server = Self::assemble(parts, settings, public_url, payment_settings, sandbox)?;
+        match server.prepare().await {
+            Ok(()) => Ok(server),
+            Err(error) => Err(match clock::hint(&server.node, &server.data.path) {
+                Some(hint) => error.context(hint),
+                None => error,
+            }),
+        }
+    }
+
+    async fn prepare(&mut self) -> anyhow::Result<()> {
+        self.open_all().await?;
+        self.wait_for_leaders().await?;
+        if clock::is_confirmed(&self.data.path) {
+            clock::reset_groups(&self.node).await?;
+            clock::end_confirmation(&self.data.path)?;
+        }
+        first_start::check_bank(self).await?;
+        first_start::configure(self).await?;
+        if self.data.metadata().sessions_to_end {
+            first_start::end_sessions(self).await?;
+            self.data.update_metadata(|metadata| metadata.sessions_to_end = false)?;
+        }
+        if !self.data.metadata().set_up {
+            let host = mail::host_of(&self.dependencies.apis.public_url);
+            self.sign_in = trust::set_up_account(&self.client, &*self.credentials, host).await?;
+            self.data.update_metadata(|metadata| metadata.set_up = true)?;
+        }
+        self.start_reconciliation();
+        Ok(())
+    }
+
+    /// Assembles a server whose groups are not open yet.
+    ///
+    /// # Errors
+    /// When the settings of mail are not valid.
+    pub fn assemble(
+        parts: ServerParts,
+        settings: Settings,
+        public_url: String,
+        payment_settings: PaymentSettings,
+        sandbox: Option<sandbox_bank::Running>,
+    ) -> anyhow::Result<Self> {
+        metrics::install();
+        let ServerParts { data, log, verifier, node } = parts;
+        let client = node.client();
+        let name = data.node_name();
+        traces::export(&settings.traces, &name)?;
+        let credentials: Arc<dyn Credentials> =
+            Arc::new(auth::ServiceTokens::new(client.clone(), data.key.clone(), &name));
+        node.set_credentials(Arc::clone(&credentials));
+        let apis = ApiDependencies {
+            key: data.key.clone(),
+            bank: payment_settings.bank,
+            webhook_secret: payment_settings.webhook_secret,
+            publishable_key: payment_settings.publishable_key,
+            bank_script_url: payment_settings.script_url,
+            private_webhooks: settings.webhooks.allows_private(&public_url),
+            public_url,
+            card_attempts_max: settings.limits.card_attempts_max,
+            address_card_attempts_max: settings.limits.address_card_attempts_max,
+            staff_needs_second_factor: settings.accounts.staff_needs_second_factor,
+            #[cfg(feature = "ui")]
+            texts: operator_texts::load(&settings.site)?,
+            #[cfg(feature = "ui")]
+            map_tiles: settings.map.tiles(),
+        };
+        let mailer = mail::mailer(&settings, &data.path)?;
+        let from = mail::address(&settings.mail.from)?;
+        let brand_name = settings.brand.name.clone();
+        let reconcile_every = settings.payments.reconcile_every.0;
+        let review_invitations = settings.reservations.review_invitations;
+        let dependencies =
+            ServiceDependencies { apis, mailer, from, brand_name, reconcile_every, review_invitations };
+        let dependencies = Arc::new(dependencies);
+        Ok(Self {
+            _clock: clock::Watch::start(&data.path),
+            node,
+            client,
+            credentials,
+            verifier,
+            data,
+            settings,
+            dependencies,
+            sign_in: None,
+            log,
+            sandbox: Mutex::new(sandbox),
+            reconciliation: Mutex::default(),
+        })
+    }
+
+    /// Opens `auth` first: calls to the other services need its signing keys.
+    async fn open_all(&self) -> anyhow::Result<()> {
+        let shards = self.data.metadata().shards;
+        let (node, dependencies) = (&self.node, &self.dependencies);
+        services::SingleNode::open(node, &shards, dependencies, |name| name == "auth").await?;
+        if clock::is_confirmed(&self.data.path) {
+            clock::reset_groups(node).await?;
+            first_start::wait_for_signing_key(self).await?;
+        }
+        trust::set_up_client(&self.client, &self.data, &dependencies.apis.public_url, Vec::new()).await?;
+        trust::start_fetching_keys(&self.client, &self.data, &self.verifier).await?;
+        services::SingleNode::open(node, &shards, dependencies, |name| name != "auth").await
+    }
+
+    /// Has payments compared with the bank and with reservations from now on, until the server stops.
+    pub fn start_reconciliation(&self) {
+        let (client, credentials) = (self.client.clone(), Arc::clone(&self.credentials));
+        let task = tokio::spawn(reconciliation::keep_started(client, credentials));
+        *self.reconciliation.lock().unwrap_or_else(PoisonError::into_inner) = Some(task);
+    }
+
+    /// Closes the groups, the sandbox bank and the log.
+    pub async fn stop(&self) {
+        if let Some(task) = self.reconciliation.lock().unwrap_or_else(PoisonError::into_inner).take() {
+            task.abort();
+        }
+        let sandbox = self.sandbox.lock().unwrap_or_else(PoisonError::into_inner).take();
+        if let Some(sandbox) = sandbox {
+            sandbox.stop().await;
+        }
+        self.node.shutdown().await;
+        let log = Arc::clone(&self.log);
+        let _ = tokio::task::spawn_blocking(move || log.close()).await;
+    }
+
+    /// Resolves when the log could not be written for longer than `log_failure_max` of `[limits]`, with the reason. A full
+    /// disk is no reason: searches are answered meanwhile, and the disk is used again once it has space.
+    pub async fn log_lost(&self) -> anyhow::Error {
+        loop {
+            tokio::time::sleep(Duration::from_secs(1)).await;
+            if let Some((since, fault @ store::Fault::Io(_))) = self.log.failing_since()
+                && since.elapsed() > self.settings.limits.log_failure_max.0
+                && !fault.is_disk_full()
+            {
+                return anyhow::anyhow!(
+                    "{} could not be written for {} s ({fault}). Everything that was acknowledged is on the disk: repair \
+                     the disk, and start again",
+                    self.data.path.join("log").display(),
+                    since.elapsed().as_secs()
+                );
+            }
+        }
+    }
+
+    /// Groups that are quarantined because their log cannot be applied. The others serve; `readyz` and `status` name them.
+    fn quarantined_groups(&self) -> Vec<String> {
+        let quarantined = self.node.status().into_iter().filter(|group| group.quarantined.is_some());
+        quarantined.map(|group| group.group).collect()
+    }
+
+    async fn wait_for_leaders(&self) -> anyhow::Result<()> {
+        for _ in 0..2000 {
+            if self.node.status().iter().all(|group| group.leader || group.quarantined.is_some()) {
+                return Ok(());
+            }
+            tokio::time::sleep(Duration::from_millis(5)).await;
+        }
+        bail!("not every group has a leader after 10 s");
+    }
+}
+
+/// Limits of each group.
+pub fn limits(settings: &Settings) -> Limits {
+    Limits {
+        calls_max: settings.limits.calls_max,
+        check_every: settings.limits.check_every.0,
+        ..Limits::default()
+    }
+}
+
+/// Opens the log that all groups of a node share.
+///
+/// # Errors
+/// When it cannot be opened.
+pub fn open_log(data: &Path, drop_unsynced: bool) -> Result<Arc<NodeLog>, store::Fault> {
+    let dir = data.join("log");
+    if drop_unsynced {
+        store::SegmentLogStorage::open(&dir).and_then(|rows| {
+            NodeLog::with_storage(
+                Arc::new(store::UnsyncedLogStorage::new(Arc::new(rows))),
+                LogSettings::default(),
+            )
+        })
+    } else {
+        NodeLog::open(&dir, LogSettings::default())
+    }
+}
+
+/// The error of a log that cannot be opened, with what an operator can do.
+pub fn log_error(data: &Path, fault: &store::Fault) -> anyhow::Error {
+    match fault {
+        store::Fault::Io(_) => anyhow::anyhow!("the log: {fault}"),
+        store::Fault::Corrupt(_) => anyhow::anyhow!(
+            "the log: {fault}. Acknowledged changes may be lost, and no other machine has a copy: keep {} for examination, and \
+             restore a backup into a new directory with `auberge restore FILE --data DIR`",
+            data.display()
+        ),
+    }
+}

@@ -1,0 +1,547 @@
+//! The services: where state machines are registered with nodes, and APIs with the edge. One line a service.
+
+#[cfg(feature = "ui")]
+mod documents;
+
+use std::collections::BTreeMap;
+use std::sync::Arc;
+use std::time::Duration;
+
+use anyhow::Context;
+use edge::Cursors;
+use group::engine::Version;
+use group::{Client, Credentials, Effects, NoEffects, Service};
+use mail::{Address, Mailer};
+use protocol::Contract;
+use replica::{HostError, Node};
+use reservations::BookingLinks;
+use token::ClusterKey;
+use tokio::task::JoinSet;
+use visitor::attempts::AttemptLimits;
+#[cfg(any(feature = "auth", feature = "ui"))]
+use visitor::sign_in::SignIns;
+
+#[cfg(feature = "ui")]
+use documents::ReservationDocuments;
+
+/// The names of all services.
+pub const NAMES: [&str; 8] = ["auth", "events", "payments", "pdf", "reservations", "search", "ui", "users"];
+
+/// The services that this program was built without. Their groups run on other nodes.
+pub fn missing() -> Vec<&'static str> {
+    let versions = versions();
+    NAMES.into_iter().filter(|name| !versions.contains_key(*name)).collect()
+}
+
+/// The operations of the APIs that will be removed. Each is also marked with `#[oai(deprecated)]`.
+pub const DEPRECATED: &[edge::Deprecation] = &[];
+
+/// The state-machine versions of the services that this program was built with.
+pub fn versions() -> BTreeMap<String, Version> {
+    let built = [
+        #[cfg(feature = "auth")]
+        ("auth", Version::supported::<auth::Auth>()),
+        #[cfg(feature = "events")]
+        ("events", Version::supported::<events::Events>()),
+        #[cfg(feature = "payments")]
+        ("payments", Version::supported::<payments::Payments>()),
+        #[cfg(feature = "pdf")]
+        ("pdf", Version::supported::<pdf::Pdf>()),
+        #[cfg(feature = "reservations")]
+        ("reservations", Version::supported::<reservations::Reservations>()),
+        #[cfg(feature = "search")]
+        ("search", Version::supported::<search::Search>()),
+        #[cfg(feature = "ui")]
+        ("ui", Version::supported::<ui::Ui>()),
+        #[cfg(feature = "users")]
+        ("users", Version::supported::<users::Users>()),
+        (directory::SERVICE, Version::supported::<directory::Directory>()),
+    ];
+    built.into_iter().map(|(name, version)| (name.to_owned(), version)).collect()
+}
+
+/// What the services need.
+pub struct ServiceDependencies {
+    pub apis: ApiDependencies,
+    pub mailer: Mailer,
+    /// The sender of all mails.
+    pub from: Address,
+    /// The name of the hotel group in mails.
+    pub brand_name: String,
+    /// The pause between two pages of the bank's lists.
+    pub reconcile_every: Duration,
+    /// Whether guests are invited to review their stays.
+    pub review_invitations: bool,
+}
+
+/// What the APIs and pages need.
+pub struct ApiDependencies {
+    /// The cluster key, from which all other keys are derived.
+    pub key: ClusterKey,
+    pub bank: payments::BankSettings,
+    /// Verifies the signatures of the bank's webhooks.
+    pub webhook_secret: Option<payments::WebhookSecret>,
+    /// The bank's key for pages.
+    pub publishable_key: String,
+    /// The script with the bank's card field, for pages; empty for the sandbox bank.
+    pub bank_script_url: String,
+    /// The prefix of links, without a slash at its end.
+    pub public_url: String,
+    /// The most cards that a guest tries in an hour.
+    pub card_attempts_max: u32,
+    /// The same of all guests of an address.
+    pub address_card_attempts_max: u32,
+    /// Whether webhook endpoints may be at private addresses.
+    pub private_webhooks: bool,
+    /// Staff and operators sign in as guests until they have turned on two-step verification.
+    pub staff_needs_second_factor: bool,
+    /// The operator's texts, for pages.
+    #[cfg(feature = "ui")]
+    pub texts: ui::OperatorTexts,
+    /// The server of map tiles, for pages.
+    #[cfg(feature = "ui")]
+    pub map_tiles: Option<ui::MapTiles>,
+}
+
+/// The purposes of derived keys. Changing one invalidates what was made with it.
+mod purpose {
+    pub const OFFERS: &str = "offers";
+    pub const BOOKING_LINKS: &str = "booking-link";
+    pub const ACCOUNT_LINKS: &str = "account-link";
+    pub const SESSIONS: &str = "ui-session";
+    pub const FORMS: &str = "ui-forms";
+    pub const ADDRESSES: &str = "client-address";
+    pub const CARD_ATTEMPTS: &str = "card-attempts";
+    pub const CURSORS: &str = "cursors";
+    pub const ATTEMPTS: &str = "attempts";
+    /// The secrets of webhook endpoints.
+    pub const WEBHOOK_SECRETS: &str = "webhook-secret";
+    /// Names this store in the metadata of the bank's payments.
+    pub const INSTALLATION: &str = "installation";
+}
+
+/// Where services are registered: a single node, which opens all groups at once, or a cluster's node, which opens the
+/// groups that the directory places on it.
+pub trait ServiceRegistry: Send {
+    /// Registers a service: how its state machine is made, and what performs its effects.
+    fn register<S: Service, E: Effects<S> + Clone>(
+        &mut self,
+        make: impl Fn() -> S + Clone + Send + Sync + 'static,
+        effects: E,
+    ) -> impl Future<Output = anyhow::Result<()>> + Send;
+}
+
+/// Registers every service.
+///
+/// # Errors
+/// When a service cannot be made (for example, a mail's template does not compile), or the registry refuses it.
+pub async fn register_all(
+    dependencies: &ServiceDependencies,
+    registry: &mut impl ServiceRegistry,
+) -> anyhow::Result<()> {
+    let ServiceDependencies { apis, mailer, from, brand_name, reconcile_every, review_invitations } =
+        dependencies;
+    let booking_links = apis.key.mac(purpose::BOOKING_LINKS);
+    let account_links = apis.key.mac(purpose::ACCOUNT_LINKS);
+
+    #[cfg(feature = "auth")]
+    {
+        let (key, issuer) = (apis.key.clone(), apis.public_url.clone());
+        let effects = Arc::new(auth::AuthEffects::new(apis.key.clone()));
+        registry.register(move || auth::Auth::new(key.clone(), issuer.clone()), effects).await?;
+    }
+    #[cfg(feature = "events")]
+    {
+        let effects = events::EventEffects::new(
+            apis.webhook_keys(),
+            apis.webhook_addresses(),
+            mailer.clone(),
+            from.clone(),
+            brand_name.clone(),
+            apis.public_url.clone(),
+        );
+        let effects = Arc::new(effects.map_err(anyhow::Error::msg)?);
+        registry.register(|| events::Events, effects).await?;
+    }
+    #[cfg(feature = "pdf")]
+    registry.register(|| pdf::Pdf, NoEffects).await?;
+    #[cfg(feature = "search")]
+    registry.register(search::Search::new, NoEffects).await?;
+    #[cfg(feature = "ui")]
+    registry.register(ui::Ui::default, NoEffects).await?;
+    #[cfg(feature = "users")]
+    {
+        let effects = Arc::new(users::UserEffects::new(
+            mailer.clone(),
+            account_links.clone(),
+            from.clone(),
+            brand_name.clone(),
+            apis.public_url.clone(),
+        )?);
+        registry.register(move || users::Users::new(account_links.clone()), effects).await?;
+    }
+    #[cfg(feature = "reservations")]
+    {
+        let effects =
+            reservations::ReservationEffects::new(apis.booking_links(), from.clone(), mailer.clone())
+                .invite_to_review(*review_invitations);
+        let make = move || reservations::Reservations::new(booking_links.clone());
+        registry.register(make, Arc::new(effects)).await?;
+    }
+    #[cfg(feature = "payments")]
+    {
+        let bank = payments::Bank::new(apis.bank.clone()).map_err(anyhow::Error::msg).context("the bank")?;
+        let bank = bank.of_installation(&apis.key.mac(purpose::INSTALLATION).tag(&[]));
+        let receipts = payments::Mails::new(mailer.clone(), from.clone(), apis.booking_url());
+        let effects = payments::PaymentEffects::new(bank, receipts).reconcile_every(*reconcile_every);
+        registry.register(|| payments::Payments, Arc::new(effects)).await?;
+    }
+    Ok(())
+}
+
+/// A single node: opens every group at once, as its only voter.
+pub struct SingleNode<'a> {
+    node: &'a Arc<Node>,
+    /// Shards of each service.
+    shards: &'a BTreeMap<String, u16>,
+    /// Selects the services to open. `auth` is opened first: calls to the others need its signing keys.
+    includes: fn(&str) -> bool,
+    /// Opening a group mostly waits for the disk, so they do it together.
+    opening: JoinSet<anyhow::Result<()>>,
+}
+
+impl<'a> SingleNode<'a> {
+    /// Opens the groups of the services that `includes` selects.
+    ///
+    /// # Errors
+    /// When a service cannot be made, or a group cannot be opened.
+    pub async fn open(
+        node: &'a Arc<Node>,
+        shards: &'a BTreeMap<String, u16>,
+        dependencies: &ServiceDependencies,
+        includes: fn(&str) -> bool,
+    ) -> anyhow::Result<()> {
+        let mut groups = Self { node, shards, includes, opening: JoinSet::new() };
+        register_all(dependencies, &mut groups).await?;
+        while let Some(opened) = groups.opening.join_next().await {
+            opened??;
+        }
+        Ok(())
+    }
+}
+
+impl ServiceRegistry for SingleNode<'_> {
+    async fn register<S: Service, E: Effects<S> + Clone>(
+        &mut self,
+        make: impl Fn() -> S + Clone + Send + Sync + 'static,
+        effects: E,
+    ) -> anyhow::Result<()> {
+        let service = <S::Contract as Contract>::SERVICE;
+        if !(self.includes)(service) {
+            return Ok(());
+        }
+        let shards = self.shards[service];
+        for shard in 0..shards {
+            let (node, make, effects) = (Arc::clone(self.node), make.clone(), effects.clone());
+            self.opening.spawn(async move {
+                match node.host(shard, shards, make, effects).await {
+                    // The other services can serve without it, but none without `auth`.
+                    Err(HostError::Store { group, fault: fault @ store::Fault::Corrupt(_) })
+                        if service != "auth" =>
+                    {
+                        tracing::error!(group, %fault, "the store of a group is damaged: the other groups start without it");
+                        Ok(())
+                    }
+                    hosted => hosted.context(service),
+                }
+            });
+        }
+        Ok(())
+    }
+}
+
+/// Mounts the APIs of the services that this program has, and the pages.
+///
+/// # Errors
+/// When a page's template does not compile.
+#[cfg(not(feature = "ui"))]
+pub fn mount(
+    server: edge::Server,
+    client: &Client,
+    credentials: &Arc<dyn Credentials>,
+    apis: &ApiDependencies,
+) -> anyhow::Result<edge::Server> {
+    Ok(mount_apis(server, client, credentials, apis))
+}
+
+/// Mounts every API, and the pages.
+///
+/// # Errors
+/// When a page's template does not compile.
+#[cfg(feature = "ui")]
+pub fn mount(
+    server: edge::Server,
+    client: &Client,
+    credentials: &Arc<dyn Credentials>,
+    apis: &ApiDependencies,
+) -> anyhow::Result<edge::Server> {
+    let site = ui::Site::new(ui::Dependencies {
+        client: client.clone(),
+        credentials: Arc::clone(credentials),
+        sessions: apis.key.seal(purpose::SESSIONS),
+        offers: apis.key.seal(purpose::OFFERS),
+        links: apis.key.mac(purpose::BOOKING_LINKS),
+        forms: apis.key.mac(purpose::FORMS),
+        addresses: apis.key.mac(purpose::ADDRESSES),
+        public_url: apis.public_url.clone(),
+        bank: ui::Bank {
+            test: apis.is_test_mode(),
+            tokenise_url: if apis.bank.sandbox {
+                format!("{}/v1/payment_methods", bank_url(apis))
+            } else {
+                String::new()
+            },
+            script_url: apis.bank_script_url.clone(),
+            api_url: if apis.bank.sandbox { String::new() } else { bank_url(apis).to_owned() },
+            publishable_key: apis.publishable_key.clone(),
+        },
+        documents: Arc::new(ReservationDocuments {
+            client: client.clone(),
+            credentials: Arc::clone(credentials),
+            booking_links: apis.booking_links(),
+        }),
+        attempts: attempts(client, credentials, &apis.key),
+        sign_ins: sign_ins(client, credentials, apis),
+        card_limits: apis.card_limits(),
+        texts: apis.texts.clone(),
+        map_tiles: apis.map_tiles.clone(),
+    })?;
+    let site = Arc::new(site);
+    let pages = ui::routes(Arc::clone(&site));
+    let (photos, photos_bytes_max) = ui::PHOTOS_FORM;
+    Ok(mount_apis(server, client, credentials, apis)
+        .body_limit(photos, photos_bytes_max)
+        .pages(pages)
+        .error_page(move |problem, request_id| ui::error_page(&site, problem, request_id)))
+}
+
+/// Mounts the APIs without the pages: what the OpenAPI documents describe.
+pub fn mount_apis(
+    server: edge::Server,
+    client: &Client,
+    credentials: &Arc<dyn Credentials>,
+    apis: &ApiDependencies,
+) -> edge::Server {
+    let limits = attempts(client, credentials, &apis.key);
+    #[cfg(feature = "auth")]
+    let signing_in = sign_ins(client, credentials, apis);
+    let client = || client.clone();
+    let credentials = || Arc::clone(credentials);
+    let cursors = || cursors(&apis.key);
+    let bills = payments::rest::ApiSettings {
+        credentials: credentials(),
+        webhook_secret: apis.webhook_secret.clone(),
+        public_url: apis.public_url.clone(),
+        booking_url: apis.booking_url(),
+        cursors: cursors(),
+        card_limits: apis.card_limits(),
+        mode: apis.bank.mode(),
+    };
+    let offers = || apis.key.seal(purpose::OFFERS);
+    let addresses = apis.key.mac(purpose::ADDRESSES);
+    #[cfg(feature = "auth")]
+    let server = server
+        .service(
+            "auth",
+            "Auberge auth",
+            auth::api(auth::Dependencies {
+                client: client(),
+                credentials: credentials(),
+                cluster: apis.key.clone(),
+                public_url: apis.public_url.clone(),
+                sessions: apis.key.seal(purpose::SESSIONS),
+                attempts: limits.clone(),
+                sign_ins: signing_in,
+                cursors: cursors(),
+            }),
+        )
+        .problems(auth::rest::PROBLEMS);
+    #[cfg(feature = "users")]
+    let server = server
+        .service(
+            "users",
+            "Auberge users",
+            users::Api::new(client(), credentials(), cursors(), limits.clone()).with_staff(),
+        )
+        .problems(users::PROBLEMS);
+    #[cfg(feature = "search")]
+    let server = server
+        .service("search", "Auberge search", search::rest::api(client(), cursors()))
+        .fast_path(search::rest::LIST_HOTELS, search::rest::fast_path(client(), cursors()))
+        .body_limit(search::rest::UPLOAD_PATH, search::rest::UPLOAD_BYTES_MAX)
+        .problems(search::rest::ALL);
+    #[cfg(feature = "reservations")]
+    let server = server
+        .service(
+            "reservations",
+            "Auberge reservations",
+            reservations::api(
+                client(),
+                credentials(),
+                offers(),
+                apis.booking_links(),
+                addresses,
+                cursors(),
+                limits,
+            ),
+        )
+        .fast_path(reservations::rest::LIST_OFFERS, reservations::rest::fast_path(client(), offers()))
+        .problems(reservations::rest::PROBLEMS);
+    #[cfg(feature = "events")]
+    let server = server
+        .service(
+            "events",
+            "Auberge events",
+            events::rest::api(
+                client(),
+                credentials(),
+                cursors(),
+                apis.webhook_keys(),
+                apis.webhook_addresses(),
+            ),
+        )
+        .problems(events::rest::ALL);
+    #[cfg(feature = "payments")]
+    let server = server
+        .service("payments", "Auberge payments", payments::rest::api(client(), bills))
+        .problems(payments::rest::ALL);
+    #[cfg(feature = "pdf")]
+    let server =
+        server.service("pdf", "Auberge documents", pdf::api(client(), cursors())).problems(pdf::PROBLEMS);
+    server
+}
+
+/// The limits of attempts, counted over all edges of the cluster.
+fn attempts(client: &Client, credentials: &Arc<dyn Credentials>, key: &ClusterKey) -> AttemptLimits {
+    AttemptLimits::replicated(client.clone(), Arc::clone(credentials), key.mac(purpose::ATTEMPTS))
+}
+
+/// Sign-in of users, for the pages and for `/oauth`.
+#[cfg(any(feature = "auth", feature = "ui"))]
+fn sign_ins(client: &Client, credentials: &Arc<dyn Credentials>, apis: &ApiDependencies) -> SignIns {
+    let attempts = attempts(client, credentials, &apis.key);
+    SignIns::new(client.clone(), attempts, &apis.key, &apis.public_url, apis.staff_needs_second_factor)
+}
+
+/// Cursors of lists, under the key that all edges of the cluster derive.
+pub fn cursors(key: &ClusterKey) -> Cursors {
+    Cursors::new(key.seal(purpose::CURSORS))
+}
+
+impl ApiDependencies {
+    /// Placeholders that suffice to describe the APIs.
+    pub fn for_documents() -> Self {
+        Self {
+            key: ClusterKey::random(),
+            bank: payments::BankSettings {
+                base_url: String::new(),
+                secret_key: String::new(),
+                sandbox: true,
+                timeout: None,
+            },
+            webhook_secret: None,
+            publishable_key: String::new(),
+            bank_script_url: String::new(),
+            public_url: "http://127.0.0.1:8080".to_owned(),
+            card_attempts_max: 20,
+            address_card_attempts_max: 60,
+            private_webhooks: false,
+            staff_needs_second_factor: false,
+            #[cfg(feature = "ui")]
+            texts: ui::OperatorTexts::default(),
+            #[cfg(feature = "ui")]
+            map_tiles: None,
+        }
+    }
+
+    /// The links under which guests find their bookings.
+    pub fn booking_links(&self) -> BookingLinks {
+        BookingLinks {
+            public_url: self.public_url.clone(),
+            key: self.key.mac(purpose::BOOKING_LINKS),
+            sandbox: self.is_test_mode(),
+        }
+    }
+
+    /// The sandbox, or a bank's test mode: pages, mails and PDFs are then marked TEST.
+    fn is_test_mode(&self) -> bool {
+        self.bank.mode() != contracts::payments::BankMode::Live
+    }
+
+    fn card_limits(&self) -> edge::rate_limit::CardLimits {
+        edge::rate_limit::CardLimits {
+            addresses: self.key.mac(purpose::CARD_ATTEMPTS),
+            visitor_max: self.card_attempts_max,
+            address_max: self.address_card_attempts_max,
+        }
+    }
+
+    #[cfg(feature = "events")]
+    fn webhook_keys(&self) -> events::Keys {
+        events::Keys::new(self.key.mac(purpose::WEBHOOK_SECRETS))
+    }
+
+    #[cfg(feature = "events")]
+    fn webhook_addresses(&self) -> events::AddressRule {
+        if self.private_webhooks { events::AddressRule::Any } else { events::AddressRule::Public }
+    }
+
+    fn booking_url(&self) -> payments::BookingUrl {
+        let links = self.booking_links();
+        Arc::new(move |reservation, link| match link {
+            Some(link) => links.secret_link(link),
+            None => links.plain_link(reservation),
+        })
+    }
+}
+
+fn bank_url(apis: &ApiDependencies) -> &str {
+    apis.bank.base_url.trim_end_matches('/')
+}
+
+/// An operation on the state of any service.
+pub trait ServiceVisitor {
+    type Output;
+    fn visit<S: group::Service>(&mut self, service: S, state: Arc<dyn store::State>) -> Self::Output;
+}
+
+/// Calls `visitor` with the service of this name, or returns `None` if there is no such service. The service has a random
+/// key: checking invariants decrypts no secrets.
+pub fn visit<V: ServiceVisitor>(
+    service: &str,
+    state: Arc<dyn store::State>,
+    visitor: &mut V,
+) -> Option<V::Output> {
+    let key = ClusterKey::random();
+    Some(match service {
+        #[cfg(feature = "auth")]
+        "auth" => visitor.visit(auth::Auth::new(key, ""), state),
+        #[cfg(feature = "events")]
+        "events" => visitor.visit(events::Events, state),
+        #[cfg(feature = "payments")]
+        "payments" => visitor.visit(payments::Payments, state),
+        #[cfg(feature = "pdf")]
+        "pdf" => visitor.visit(pdf::Pdf, state),
+        #[cfg(feature = "reservations")]
+        "reservations" => {
+            visitor.visit(reservations::Reservations::new(key.mac(purpose::BOOKING_LINKS)), state)
+        }
+        #[cfg(feature = "search")]
+        "search" => visitor.visit(search::Search::new(), state),
+        #[cfg(feature = "ui")]
+        "ui" => visitor.visit(ui::Ui, state),
+        #[cfg(feature = "users")]
+        "users" => visitor.visit(users::Users::new(key.mac(purpose::ACCOUNT_LINKS)), state),
+        _ => return None,
+    })
+}

@@ -1,0 +1,6 @@
+//! Integration tests of `simulation`.
+
+mod faults;
+mod recovery;
+mod restore;
+mod run;
