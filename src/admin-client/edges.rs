@@ -96,7 +96,7 @@ pub async fn find(url: &str, nodes: &[String]) -> anyhow::Result<Edge> {
             Ok(edge)
         }
         Ok(None) | Err(_) => {
-            bail!("no node answers at {}: start one, or name another address with --url", urls.join(", "))
+            bail!("no node answers at {}: start one, or pass a different address with --url", urls.join(", "))
         }
     }
 }

@@ -132,7 +132,7 @@ impl<'a> RetryingClient<'a> {
         };
         if status.is_success() {
             return serde_json::from_slice(&bytes)
-                .context("unexpected response: does the server run another version?")
+                .context("unexpected response: is the server running a different version?")
                 .map(Ok);
         }
         let problem = api_client::problem(status, &bytes);
@@ -154,8 +154,8 @@ impl<'a> RetryingClient<'a> {
 /// The credentials of commands that must work without a quorum: the nodes verify the administrator of the file by themselves.
 #[derive(Debug, Args)]
 pub struct OperatorAccess {
-    /// Use the cluster key in a node's data directory on this machine, and send requests to that node: for when the
-    /// administrator's file is not at hand.
+    /// Use the cluster key in a node's data directory on this machine, and send requests to that node: useful when you do not
+    /// have the administrator's file.
     #[arg(long, value_name = "DIR")]
     data: Option<PathBuf>,
     #[command(flatten)]
@@ -195,7 +195,7 @@ fn with_node_credential(data: &Path, url: Option<String>) -> anyhow::Result<ApiC
         Some(node) => (node.name, Some(node.url)),
         None => (data_dir::SINGLE_NODE_NAME.to_owned(), target::url_of(&data.join("admin.json"))),
     };
-    let url = url.or(own_url).context("name the address of the server with --url")?;
+    let url = url.or(own_url).context("specify the server's address with --url")?;
     let key = ClusterKey::load(&data.join("cluster.key")).context("the cluster key")?;
     let credential = key.node_credential(&name, Timestamp::wall_clock());
     ApiClient::with_token(url, credential)

@@ -96,7 +96,7 @@ impl Target {
         // The secret is sent to the server in the file, and to another only if the file was named with --admin.
         if url != own && self.admin.is_none() {
             bail!(
-                "{} is for another server than {url}: sign in there with `auberge login --url {url}`, or name the file \
+                "{} is for a different server than {url}: sign in there with `auberge login --url {url}`, or name the file \
                  with --admin",
                 file.display()
             );

@@ -1,4 +1,4 @@
-//! Waits that say what they are for.
+//! Waits that report their purpose.
 
 use std::time::Duration;
 

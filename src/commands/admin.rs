@@ -1,4 +1,4 @@
-//! `auberge admin recover`: the way back for whoever has lost `admin.json`, on the machine of a node. The cluster key in the
+//! `auberge admin recover`: restores access after `admin.json` is lost. Runs on a node's machine. The cluster key in the
 //! data directory authorises it.
 
 use std::path::{Path, PathBuf};
@@ -13,7 +13,7 @@ use token::ClusterKey;
 
 use crate::commands::cluster::init;
 use crate::commands::output;
-use admin_client::{self, ApiClient};
+use admin_client::ApiClient;
 use server::data_dir;
 use server::files::write_private;
 use server::trust::AdminFile;
@@ -24,10 +24,10 @@ const DEFAULT_URL: &str = "http://127.0.0.1:8080";
 /// Commands for the administrator.
 #[derive(Debug, Subcommand)]
 pub enum Arguments {
-    /// Write a new `admin.json`, when it was lost or its client was revoked. The server must be running.
+    /// Write a new `admin.json` if the old one was lost or its client was revoked. The server must be running.
     ///
-    /// The administrator's client gets a new secret, and the old one becomes invalid. If the client was revoked, another one is
-    /// created. Run the command on the machine of a node: the cluster key in its data directory authorises it.
+    /// The administrator's client gets a new secret, and the old one becomes invalid. If the client was revoked, a new one is
+    /// created. Run the command on a node's machine: the cluster key in its data directory authorises it.
     Recover(Recover),
 }
 
@@ -36,7 +36,7 @@ pub struct Recover {
     /// The data directory of the node [default: ./auberge-data].
     #[arg(long, value_name = "DIR")]
     data: Option<PathBuf>,
-    /// The node's settings file, which has its data directory.
+    /// The node's settings file, which specifies its data directory.
     #[arg(long, value_name = "FILE", conflicts_with = "data")]
     config: Option<PathBuf>,
     /// The address of the node's edge [default: the one in its data directory, or http://127.0.0.1:8080].
@@ -65,7 +65,7 @@ pub async fn run(arguments: Arguments) -> anyhow::Result<()> {
     let before = std::fs::read(&file).ok().and_then(|text| serde_json::from_slice::<AdminFile>(&text).ok());
     let edges = before.as_ref().map(|before| before.edges.clone()).unwrap_or_default();
     let known = before.map(|before| before.url).or_else(|| node.as_ref().map(|node| node.url.clone()));
-    let url = client::trimmed(&url.or(known).unwrap_or_else(|| DEFAULT_URL.to_owned()));
+    let url = admin_client::trimmed(&url.or(known).unwrap_or_else(|| DEFAULT_URL.to_owned()));
     let key = ClusterKey::load(&data.join("cluster.key")).context("the cluster key")?;
     let name = node.map_or_else(|| data_dir::SINGLE_NODE_NAME.to_owned(), |node| node.name);
     // The credential is valid for a minute, on nodes with the same cluster key only.
@@ -88,7 +88,7 @@ fn node_directory(given: &Path) -> anyhow::Result<PathBuf> {
     let found = found.into_iter().find(|data| data.join("cluster.key").exists());
     let Some(found) = found else {
         bail!(
-            "there is no cluster.key in {}: run this on the machine of a node, and name its data directory with --data",
+            "there is no cluster.key in {}: run this on a node's machine, and pass its data directory with --data",
             given.display()
         );
     };
@@ -116,7 +116,7 @@ async fn recover(server: &ApiClient) -> anyhow::Result<Value> {
         );
     }
     if !is("/client-revoked") && !is("/not-found") {
-        return Err(client::problem(status, &bytes));
+        return Err(admin_client::problem(status, &bytes));
     }
     let body = json!({
         "name": "Administrator", "scope": scope::ALL.join(" "), "grant_types": ["client_credentials"],

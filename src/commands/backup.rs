@@ -10,8 +10,7 @@ use anyhow::{Context, bail};
 use clap::Subcommand;
 use token::ClusterKey;
 
-use crate::commands::output;
-use admin_client::{self, Target};
+use admin_client::Target;
 use server::{archive, restore};
 
 /// Timeout of the download, which may be large and slow.
@@ -28,7 +27,7 @@ pub enum Arguments {
         #[command(flatten)]
         target: Target,
     },
-    /// Decrypt an archive and read it to its end, as a restore does, without a server.
+    /// Decrypt and read a whole archive, as a restore would. Needs no server.
     Verify {
         /// The archive.
         file: PathBuf,
@@ -68,7 +67,7 @@ async fn create(file: PathBuf, target: Target) -> anyhow::Result<()> {
         server.request(reqwest::Method::GET, "/v1/cluster/backup").timeout(TIMEOUT).send().await?;
     if !response.status().is_success() {
         let status = response.status();
-        return Err(client::problem(status, &response.bytes().await.unwrap_or_default()));
+        return Err(admin_client::problem(status, &response.bytes().await.unwrap_or_default()));
     }
     let progress = admin_client::progress::bar(0, "bytes");
     let mut last = Vec::new();

@@ -1,4 +1,4 @@
-//! `auberge bank`: the sandbox bank alone, for a test cluster to share.
+//! `auberge bank`: a standalone sandbox bank for a test cluster to share.
 
 use std::net::SocketAddr;
 use std::path::PathBuf;
@@ -9,13 +9,13 @@ use crate::commands::process::Stop;
 use server::bank::open_sandbox;
 use server::settings::{Payments, Settings};
 
-/// Run the sandbox bank alone, so that several nodes on this machine share it. No money moves.
+/// Run a standalone sandbox bank that several nodes on this machine can share. No money moves.
 #[derive(Debug, Args)]
 pub struct Arguments {
     /// The directory of its store; created if it is missing.
     #[arg(long, value_name = "DIR", default_value = "./auberge-bank")]
     data: PathBuf,
-    /// The address to listen on, on loopback [default: the port of the last start].
+    /// The address to listen on, on loopback [default: the port used last time].
     #[arg(long, value_name = "ADDR")]
     address: Option<SocketAddr>,
     /// The server that receives its webhooks: the `public_url` of the cluster's settings.

@@ -14,7 +14,7 @@ use server::files::copy_private;
 /// Commands for certificates. They need no running server.
 #[derive(Debug, Subcommand)]
 pub enum Arguments {
-    /// Create the certificate authority of a new cluster: once, on a machine that is not a node.
+    /// Create a new cluster's certificate authority. Run this once, on a machine that is not a node.
     Init {
         /// The folder of the authority. Anyone who can read it can create nodes of the cluster.
         #[arg(long, value_name = "DIR")]

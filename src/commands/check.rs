@@ -17,8 +17,8 @@ use crate::commands::process::Incomplete;
 use admin_client::{RetryingClient, Target};
 use server::services;
 
-/// Check every invariant and every row's checksum, and compare the replicas of each group. Prints each violation, and what
-/// could not be checked. Exit code 1: something is violated. 3: nothing is violated, but not everything was checked.
+/// Check every invariant and every row's checksum, and compare the replicas of each group. Prints each violation and each skipped
+/// check. Exits with 1 if there are violations, or 3 if there are none but the check was incomplete.
 #[derive(Debug, Args)]
 pub struct Arguments {
     /// The store of a server that is not running [default: check the running server].

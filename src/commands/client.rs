@@ -6,7 +6,7 @@ use contracts::ALL_HOTELS;
 use serde_json::{Value, json};
 
 use crate::commands::output;
-use admin_client::{self, ApiClient, Target};
+use admin_client::{ApiClient, Target};
 use server::settings::Duration;
 
 /// Commands for OAuth clients.
@@ -15,7 +15,7 @@ pub enum Arguments {
     /// Create a client that signs in with its own secret (`client_credentials`), for a partner or an SDK; with a redirect URI,
     /// an app that users sign in to.
     Create {
-        /// A name for people.
+        /// A display name.
         #[arg(long)]
         name: String,
         /// Its scopes, separated by spaces.
@@ -24,7 +24,7 @@ pub enum Arguments {
         /// A hotel (`htl_…`) that it may manage with the scope `hotel:manage`; may be repeated, or separated by commas.
         #[arg(long = "hotel", visible_alias = "hotels", value_name = "ID", value_delimiter = ',')]
         hotels: Vec<String>,
-        /// It may manage all hotels with the scope `hotel:manage`, also those that are created later.
+        /// Allow it to manage all hotels with the scope `hotel:manage`, including future ones.
         #[arg(long, conflicts_with = "hotels")]
         all_hotels: bool,
         /// Where users return to the app after they have signed in (`authorization_code`); may be repeated.
@@ -39,9 +39,9 @@ pub enum Arguments {
         #[command(flatten)]
         target: Target,
     },
-    /// Change a client. What is not named stays as it is; what is named is replaced as a whole.
+    /// Update a client. Each option replaces the whole value; omitted options are unchanged.
     Update {
-        /// The client's id, or its name if no other client has it.
+        /// The client's id, or its name if that is unique.
         client: String,
         /// A new name.
         #[arg(long)]
@@ -52,7 +52,7 @@ pub enum Arguments {
         /// All hotels (`htl_…`) that it may manage; may be repeated, or separated by commas.
         #[arg(long = "hotel", visible_alias = "hotels", value_name = "ID", value_delimiter = ',')]
         hotels: Option<Vec<String>>,
-        /// It may manage all hotels.
+        /// Allow it to manage all hotels.
         #[arg(long, conflicts_with = "hotels")]
         all_hotels: bool,
         /// All its redirect URIs; may be repeated.
@@ -72,11 +72,11 @@ pub enum Arguments {
         #[command(flatten)]
         target: Target,
     },
-    /// Replace a client's secret. The previous one stays valid for a day, unless another time is given.
+    /// Replace a client's secret. The previous one stays valid for a day by default.
     Rotate {
-        /// The client's id, or its name if no other client has it.
+        /// The client's id, or its name if that is unique.
         client: String,
-        /// How long the previous secret stays valid: `2h`, `168h`, or `0s` if others may know it.
+        /// How long the previous secret stays valid: `2h`, `168h`, or `0s` if it may have leaked.
         #[arg(long, value_name = "TIME", default_value = "24h")]
         overlap: Duration,
         /// Print JSON.
@@ -85,7 +85,7 @@ pub enum Arguments {
         #[command(flatten)]
         target: Target,
     },
-    /// Revoke a client's access, at once.
+    /// Revoke a client's access immediately.
     Revoke {
         /// The client's id.
         client_id: String,
@@ -136,12 +136,12 @@ pub async fn run(arguments: Arguments) -> anyhow::Result<()> {
             ];
             changes.extend(named.into_iter().filter_map(|(name, value)| Some((name.to_owned(), value?))));
             if changes.is_empty() {
-                bail!("name what to change: see `auberge client update --help`");
+                bail!("nothing to change: see `auberge client update --help`");
             }
             let server = target.sign_in().await?;
             let id = find(&server, &client).await?;
             let request = server.request(reqwest::Method::PATCH, &format!("/v1/clients/{id}")).json(&changes);
-            let changed: Value = client::send(request).await?;
+            let changed: Value = admin_client::send(request).await?;
             if json {
                 return output::print_json(&changed);
             }
@@ -162,7 +162,7 @@ pub async fn run(arguments: Arguments) -> anyhow::Result<()> {
         Arguments::Revoke { client_id, target } => {
             let server = target.sign_in().await?;
             let request = server.request(reqwest::Method::DELETE, &format!("/v1/clients/{client_id}"));
-            client::send::<Value>(request).await?;
+            admin_client::send::<Value>(request).await?;
             println!("{client_id} is revoked");
         }
     }

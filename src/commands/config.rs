@@ -11,14 +11,14 @@ use server::settings::{self, Place, Scope};
 /// Commands for settings.
 #[derive(Debug, Subcommand)]
 pub enum Arguments {
-    /// Print all errors in a settings file, with their lines.
+    /// Print all errors in a settings file, with line numbers.
     ///
-    /// Variables (AUBERGE_…) override the file, as they do at start. Files that the settings name are read: certificates, and
-    /// the cluster keys of the nodes whose folders are on this machine.
+    /// Variables (AUBERGE_…) override the file, as they do at startup. Files that the settings refer to are also read:
+    /// certificates, and the cluster keys of the nodes whose folders are on this machine.
     Check {
         /// The file.
         file: PathBuf,
-        /// The node of this machine: its certificate and its cluster key must be here.
+        /// The node that runs on this machine. Its certificate and cluster key must be present.
         #[arg(long, value_name = "NODE")]
         name: Option<String>,
         /// A data directory, whose cluster key is checked.

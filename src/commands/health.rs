@@ -6,12 +6,10 @@ use anyhow::{Context, bail};
 use clap::Args;
 use reqwest::Url;
 
-use admin_client;
-
 /// Timeout of the request.
 const TIMEOUT: Duration = Duration::from_secs(5);
 
-/// Check whether a server serves requests: exit code 0 if it does, and 1 otherwise. Needs no credentials.
+/// Check whether a server is ready for requests: exit code 0 if it does, and 1 otherwise. Needs no credentials.
 #[derive(Debug, Args)]
 pub struct Arguments {
     /// The server's address. On loopback any certificate is accepted, because certificates do not contain this address.
@@ -35,11 +33,11 @@ pub async fn run(arguments: Arguments) -> anyhow::Result<()> {
     let status = response.status();
     let text = response.bytes().await.context("the response was cut off")?;
     if !status.is_success() {
-        return Err(client::problem(status, &text));
+        return Err(admin_client::problem(status, &text));
     }
     let text = String::from_utf8_lossy(&text);
     if text.is_empty() {
-        bail!("{url} is not a server of auberge");
+        bail!("{url} is not an Auberge server");
     }
     println!("{}", text.trim_end());
     Ok(())

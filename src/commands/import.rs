@@ -7,8 +7,7 @@ use anyhow::{Context, bail};
 use clap::Subcommand;
 use serde::{Deserialize, Serialize};
 
-use crate::commands::output;
-use admin_client::{self, ApiClient, Target};
+use admin_client::{ApiClient, Target};
 
 /// Maximum number of lines in a request. The server accepts 200.
 const LINES_MAX: usize = 100;
@@ -20,7 +19,7 @@ const LINE_BYTES_MAX: usize = 256 << 10;
 /// Commands for imports.
 #[derive(Debug, Subcommand)]
 pub enum Arguments {
-    /// Import hotels, room types, rate plans and inventory: one JSON object a line, upserted by `reference`. An interrupted
+    /// Import hotels, room types, rate plans and inventory: one JSON object per line, upserted by `reference`. An interrupted
     /// import can be run again: hotels that were imported are left unchanged.
     Hotels {
         /// The file, or - for standard input.
@@ -120,7 +119,7 @@ async fn send(server: &ApiClient, batch: Batch, json: bool, tally: &mut Tally) -
     }
     let request = server.request(reqwest::Method::POST, "/v1/properties/import");
     let request = request.header("content-type", "application/x-ndjson").body(batch.body);
-    let results: Results = client::send(request).await?;
+    let results: Results = admin_client::send(request).await?;
     for mut result in results.items {
         // The server numbers the lines of its request.
         let at = usize::try_from(result.line).unwrap_or(usize::MAX).saturating_sub(1);
@@ -133,7 +132,7 @@ async fn send(server: &ApiClient, batch: Batch, json: bool, tally: &mut Tally) -
                 tally.failed += 1;
                 if !json {
                     let problem = result.problem.clone().unwrap_or_default();
-                    let why = client::problem(
+                    let why = admin_client::problem(
                         reqwest::StatusCode::UNPROCESSABLE_ENTITY,
                         problem.to_string().as_bytes(),
                     );

@@ -7,7 +7,7 @@ use serde_json::{Value, json};
 
 use crate::commands::cluster::moves::segment;
 use crate::commands::output;
-use admin_client::{self, Target};
+use admin_client::Target;
 
 /// Commands for the keys that sign access tokens and ID tokens.
 #[derive(Debug, Subcommand)]
@@ -22,8 +22,8 @@ pub enum Arguments {
     },
     /// Generate a signing key, which replaces the active one after a minute.
     ///
-    /// Tokens that the previous key signed stay valid until they expire, so nobody is signed out. Keys also rotate by
-    /// themselves, every 30 days.
+    /// Tokens that the previous key signed stay valid until they expire, so nobody is signed out. Keys also rotate automatically
+    /// every 30 days.
     Rotate {
         /// Print JSON.
         #[arg(long)]
@@ -31,7 +31,7 @@ pub enum Arguments {
         #[command(flatten)]
         target: Target,
     },
-    /// Withdraw a signing key that others may know: tokens that it signed become invalid at once.
+    /// Withdraw a signing key that may have leaked. Tokens that it signed become invalid immediately.
     Withdraw {
         /// The key's id, from `auberge keys list`.
         key: String,
@@ -68,7 +68,7 @@ pub async fn run(arguments: Arguments) -> anyhow::Result<()> {
         Arguments::Withdraw { key, target } => {
             let server = target.sign_in().await?;
             let path = format!("/v1/keys/{}", segment(&key)?);
-            client::send::<Value>(server.request(Method::DELETE, &path)).await?;
+            admin_client::send::<Value>(server.request(Method::DELETE, &path)).await?;
             println!("{key} is withdrawn: tokens that it signed become invalid within seconds");
             Ok(())
         }

@@ -58,7 +58,7 @@ fn print(report: &Report) {
         );
     }
     println!(
-        "{} bytes a response; this load generator used {:.2} s of CPU",
+        "{} bytes per response; this load generator used {:.2} s of CPU",
         report.bytes_per_answer, report.own_cpu_seconds
     );
     println!("the longest time without any success: {:.0} ms", report.longest_gap_ms);

@@ -8,7 +8,6 @@ use anyhow::{Context, bail};
 use clap::Args;
 use serde_json::json;
 
-use crate::commands::output;
 use admin_client::sign_in::{self, DeviceAuthorization, SignInStore};
 use admin_client::{default_url, is_plain_http_off_loopback, trimmed};
 
@@ -28,12 +27,12 @@ pub struct Login {
     /// Request only these scopes, separated by spaces. Scopes that your account does not have are never granted.
     #[arg(long, value_name = "SCOPES", default_value = "")]
     scope: String,
-    /// Print JSON, one object a line: the code, then the outcome.
+    /// Print JSON, one object per line: the code, then the outcome.
     #[arg(long)]
     json: bool,
 }
 
-/// End a sign-in, here and on the server.
+/// Sign out, on this machine and on the server.
 #[derive(Debug, Args)]
 pub struct Logout {
     /// The server, if you are signed in at several.

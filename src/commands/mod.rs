@@ -1,4 +1,4 @@
-//! The command line: one file a command. Commands reach a running server through [`admin_client`], or run one from
+//! The command line: one file per command. Commands reach a running server through [`admin_client`], or run one from
 //! [`server`].
 
 mod admin;
@@ -35,7 +35,7 @@ pub enum Command {
     /// Initialise and operate a cluster.
     #[command(subcommand)]
     Cluster(cluster::Arguments),
-    /// Run the sandbox bank alone, for a test cluster to share.
+    /// Run a standalone sandbox bank for a test cluster to share.
     Bank(bank::Arguments),
     /// Import your own data into a running server.
     #[command(subcommand)]
@@ -44,13 +44,13 @@ pub enum Command {
     Login(login::Login),
     /// Sign out, on this machine and on the server.
     Logout(login::Logout),
-    /// Manage OAuth clients of partners and SDKs.
+    /// Manage OAuth clients for partners and SDKs.
     #[command(subcommand)]
     Client(client::Arguments),
     /// Manage the keys that sign access tokens.
     #[command(subcommand)]
     Keys(keys::Arguments),
-    /// Regain the administrator's access, on the machine of a node.
+    /// Recover administrator access. Run this on a node's machine.
     #[command(subcommand)]
     Admin(admin::Arguments),
     /// Manage accounts and their roles.
@@ -60,14 +60,14 @@ pub enum Command {
     Load(load::Arguments),
     /// Check every invariant of a store or of a running server.
     Check(check::Arguments),
-    /// Check whether a server serves requests, for containers and scripts.
+    /// Check whether a server is ready for requests, for containers and scripts.
     Health(health::Arguments),
     /// Print a service's OpenAPI document, or the combined one.
     Openapi(openapi::Arguments),
     /// Create an encrypted archive of all stores, while the server runs.
     #[command(subcommand)]
     Backup(backup::Arguments),
-    /// Restore an archive into an empty data directory, of a single node or of a new cluster's first node.
+    /// Restore an archive into an empty data directory, for a single node or a new cluster's first node.
     Restore(restore::Arguments),
     /// Manage the cluster's certificate authority and its nodes' certificates.
     #[command(subcommand)]

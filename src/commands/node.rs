@@ -13,7 +13,7 @@ use super::process::Stop;
 use server::cluster_node::{self, ClusterNode, Options, RunningNode, not_ready_because};
 use server::settings;
 
-/// Run one node of a cluster. The table [nodes.NAME] of the settings has its addresses and its certificate.
+/// Run one node of a cluster. The [nodes.NAME] table in the settings specifies its addresses and its certificate.
 #[derive(Debug, Args)]
 pub struct Arguments {
     /// The settings file, the same on every node.
@@ -28,7 +28,7 @@ pub struct Arguments {
     /// Exit at the end of standard input, which means that the parent process has ended.
     #[arg(long, hide = true)]
     with_parent: bool,
-    /// Hold writes in memory until they are synced, so that a killed process loses what a power failure would.
+    /// Hold writes in memory until they are synced, so that killing the process simulates a power failure.
     #[arg(long, hide = true)]
     drop_unsynced: bool,
 }

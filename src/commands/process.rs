@@ -23,7 +23,7 @@ pub fn fail(error: &anyhow::Error) -> ExitCode {
     if error.is::<Incomplete>() { ExitCode::from(3) } else { ExitCode::FAILURE }
 }
 
-/// Makes all files that this process creates readable by their owner only, also those that libraries create.
+/// Makes all files that this process creates readable by their owner only, including files that libraries create.
 pub fn keep_files_private() {
     rustix::process::umask(rustix::fs::Mode::from_bits_truncate(0o077));
 }
@@ -73,7 +73,7 @@ pub fn start_logs() {
     }
 }
 
-/// The default filter. `link` logs connections of peers, so the libraries need not.
+/// The default filter. `mesh` logs peer connections, so the libraries need not.
 const DEFAULT_FILTER: &str = "warn,openraft=off,ractor_cluster=error";
 
 /// Below the level info, ractor_cluster logs frames, which contain tokens. They are never logged.

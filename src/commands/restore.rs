@@ -6,7 +6,6 @@ use anyhow::bail;
 use clap::Args;
 use serde_json::Value;
 
-use crate::commands::output;
 use admin_client::Target;
 use server::restore;
 
@@ -31,14 +30,14 @@ pub struct Arguments {
     /// Create a directory for `auberge serve --nodes N`.
     #[arg(long, conflicts_with = "release_effects")]
     nodes: bool,
-    /// Give a service another number of shards, up to 1024: payments, reservations or ui. Can be repeated. Change the number in the
-    /// settings file, too.
+    /// Restore a service (payments, reservations or ui) with a different number of shards, up to 1024; may be repeated. Change
+    /// the number in the settings file, too.
     #[arg(long, value_name = "SERVICE=N", value_delimiter = ',', value_parser = shards_of, conflicts_with = "release_effects")]
     shards: Vec<(String, u16)>,
-    /// Release the mails and payments of a restored store: from its next start on, or at once with --running.
+    /// Release the mails and payments of a restored store at its next start, or immediately with --running.
     #[arg(long)]
     release_effects: bool,
-    /// Release those of a running server or cluster.
+    /// Release them on a running server or cluster.
     #[arg(long, requires = "release_effects")]
     running: bool,
     #[command(flatten)]

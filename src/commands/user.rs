@@ -5,27 +5,27 @@ use contracts::{ALL_HOTELS, HotelRole};
 use serde_json::{Value, json};
 
 use crate::commands::output;
-use admin_client::{self, Target};
+use admin_client::Target;
 
 /// Commands for accounts.
 #[derive(Debug, Subcommand)]
 pub enum Arguments {
-    /// Set all roles of an account, in place of its current roles. Without any role, all are taken away.
+    /// Replace an account's roles. If no role is given, all roles are revoked.
     ///
     /// The account's address must be verified. Its owner is notified by mail and signs in again.
     Grant {
-        /// The account's mail address.
+        /// The account's email address.
         email: String,
-        /// Grant the role administrator.
+        /// Grant the administrator role.
         #[arg(long)]
         administrator: bool,
-        /// Grant the role staff of this hotel (`htl_…`); may be repeated, or separated by commas.
+        /// Grant the staff role at this hotel (`htl_…`); may be repeated, or separated by commas.
         #[arg(long = "hotel", visible_alias = "hotels", value_name = "ID", value_delimiter = ',')]
         hotels: Vec<String>,
-        /// Grant the role staff of all hotels, also of those that are created later.
+        /// Grant the staff role at all hotels, including future ones.
         #[arg(long, conflicts_with = "hotels")]
         all_hotels: bool,
-        /// The role at the hotels of `--hotel`, also for somebody who works there already.
+        /// The role at the hotels of `--hotel`, including for existing staff.
         #[arg(long, value_enum, default_value_t, requires = "hotels")]
         role: Role,
         /// Print JSON.
@@ -34,21 +34,21 @@ pub enum Arguments {
         #[command(flatten)]
         target: Target,
     },
-    /// Turn off two-step verification, for somebody who has lost the authenticator app and the recovery codes.
+    /// Turn off two-step verification, for a user who has lost their authenticator app and recovery codes.
     ///
-    /// Make sure that it is the owner of the account who asks. The owner is notified by mail.
+    /// Make sure that the request comes from the account's owner. The owner is notified by mail.
     ResetSecondFactor {
-        /// The account's mail address.
+        /// The account's email address.
         email: String,
         #[command(flatten)]
         target: Target,
     },
 }
 
-/// What staff does at a hotel.
+/// A staff role at a hotel.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, Default, ValueEnum)]
 pub enum Role {
-    /// Everything, also the hotel's description and its staff.
+    /// Everything, including the hotel's description and its staff.
     #[default]
     Manager,
     /// Guests, bookings and payments.
@@ -76,7 +76,7 @@ pub async fn run(arguments: Arguments) -> anyhow::Result<()> {
         Arguments::ResetSecondFactor { email, target } => {
             let server = target.sign_in().await?;
             let request = server.request(reqwest::Method::POST, "/v1/users/second-factor-reset");
-            client::send::<Value>(request.json(&json!({"email": email}))).await?;
+            admin_client::send::<Value>(request.json(&json!({"email": email}))).await?;
             println!("{email}: two-step verification is off");
             return Ok(());
         }
@@ -90,7 +90,7 @@ pub async fn run(arguments: Arguments) -> anyhow::Result<()> {
         body["role"] = json!(role.as_str());
     }
     let request = server.request(reqwest::Method::PUT, "/v1/users/roles").json(&body);
-    let user: Value = client::send(request).await?;
+    let user: Value = admin_client::send(request).await?;
     if json {
         return output::print_json(&user);
     }

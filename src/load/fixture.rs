@@ -98,7 +98,7 @@ impl Partner {
     /// Revokes its client.
     pub async fn revoke(&self, server: &ApiClient) -> anyhow::Result<()> {
         let request = server.request(Method::DELETE, &format!("/v1/clients/{}", self.client_id));
-        client::send::<Value>(request).await.map(drop).context("revoking the partner's client")
+        admin_client::send::<Value>(request).await.map(drop).context("revoking the partner's client")
     }
 }
 
@@ -115,7 +115,7 @@ pub(super) async fn read_json<T: serde::de::DeserializeOwned>(
         Ok(status) if status.is_success() => {
             serde_json::from_slice(response.body).context("unexpected response")
         }
-        Ok(status) => Err(client::problem(status, response.body)),
+        Ok(status) => Err(admin_client::problem(status, response.body)),
         Err(_) => bail!("the server responded with {}", response.status),
     }
 }
@@ -126,9 +126,10 @@ pub(super) async fn hotels(server: &ApiClient, on_sale: bool) -> anyhow::Result<
     let request =
         server.request(Method::POST, "/v1/properties/import").header("content-type", "application/x-ndjson");
     let results: Results =
-        client::send(request.body(lines.join("\n"))).await.context("importing the load hotels")?;
+        admin_client::send(request.body(lines.join("\n"))).await.context("importing the load hotels")?;
     if let Some(problem) = results.items.iter().find_map(|result| result.problem.as_ref()) {
-        let why = client::problem(reqwest::StatusCode::UNPROCESSABLE_ENTITY, problem.to_string().as_bytes());
+        let why =
+            admin_client::problem(reqwest::StatusCode::UNPROCESSABLE_ENTITY, problem.to_string().as_bytes());
         return Err(why.context("importing the load hotels"));
     }
     Ok(results.items.into_iter().filter_map(|result| result.property_id).collect())

@@ -1,4 +1,4 @@
-//! Times without any success, over all connections: how long users waited for a response or for a new leader.
+//! Periods without any success, across all connections: how long users waited for a response or for a new leader.
 
 use std::sync::Mutex;
 use std::sync::atomic::{AtomicU64, Ordering};

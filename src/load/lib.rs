@@ -71,7 +71,7 @@ pub struct Options {
     /// Length of the measurement in seconds, after a warm-up of a second.
     #[arg(long, value_name = "S", default_value = "10", value_parser = clap::value_parser!(u64).range(1..=SECONDS_MAX))]
     seconds: u64,
-    /// Send N requests a second, however slow the responses are. Latencies count from the moment when a request is due. Use enough
+    /// Send N requests a second, however slow the responses are. Latency is measured from the time a request is due. Use enough
     /// connections: a request for which none is free within a second is not sent, and counted as late [default: each connection
     /// sends the next request after the response].
     #[arg(long, value_name = "N", value_parser = clap::value_parser!(u64).range(1..=PER_SECOND_MAX))]
@@ -84,7 +84,7 @@ pub struct Options {
     /// Open N streams of `GET /v1/events` as well, and measure the time until they get the event of a hold.
     #[arg(long, value_name = "N", value_parser = clap::value_parser!(u64).range(1..=SUBSCRIBERS_MAX))]
     subscribers: Option<u64>,
-    /// Stop after N successes, if that is earlier.
+    /// Stop early after N successes.
     #[arg(long, value_name = "N", value_parser = clap::value_parser!(u64).range(1..))]
     count: Option<u64>,
     /// Search in this city; may be repeated [default: 200 cities of the demo].
@@ -93,7 +93,7 @@ pub struct Options {
     /// Send only GET requests to this path.
     #[arg(long, value_name = "PATH", conflicts_with_all = ["mix", "cities"])]
     get: Option<String>,
-    /// The server's process on this machine, to measure its CPU time; may be repeated, for the sum.
+    /// The server's process on this machine, to measure its CPU time; may be repeated to sum several processes.
     #[arg(long = "pid", value_name = "PID")]
     pids: Vec<u32>,
     /// The administrator's file, from the data directory of the server [default: ./auberge-data/admin.json].

@@ -1,4 +1,4 @@
-//! How long the server needs after an overload until it responds as fast as before.
+//! The time that the server takes to return to normal latency after an overload.
 
 use std::time::{Duration, Instant};
 
@@ -37,7 +37,7 @@ pub struct Recovery {
 
 impl Recovery {
     /// `None` when nothing succeeded before the overload.
-    pub fn of(samples: &[Sample], overload: Window, per_second: u64) -> Option<Self> {
+    pub(super) fn of(samples: &[Sample], overload: Window, per_second: u64) -> Option<Self> {
         let is_before = |sample: &&Sample| sample.due < overload.from && overload.from - sample.due <= BEFORE;
         let mut before: Vec<_> = samples.iter().filter(is_before).filter_map(|sample| sample.took).collect();
         before.sort_unstable();

@@ -84,7 +84,7 @@ pub async fn reset_groups(node: &Node) -> anyhow::Result<()> {
     Ok(())
 }
 
-/// What to do when the start fails because the clocks of the groups are ahead.
+/// The advice shown when startup fails because the clocks of the groups are ahead.
 pub fn hint(node: &Node, data: &Path) -> Option<String> {
     let ahead = node.status().iter().map(|group| group.clock_ahead_secs).max().filter(|secs| *secs > 0)?;
     Some(format!(

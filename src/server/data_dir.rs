@@ -7,7 +7,7 @@
 //! DATA/node.json       the metadata ([`NodeMetadata`])
 //! DATA/admin.json      the administrator's client (0600)
 //! DATA/operators       hashes of the secrets of clients that may operate the cluster, sealed (0600); in no backup
-//! DATA/clock           the time at which the server ran last
+//! DATA/clock           the time at which the server last ran
 //! DATA/log/            the log that all groups share
 //! DATA/groups/GROUP/   one store for each group
 //! DATA/bank/           the sandbox bank's store

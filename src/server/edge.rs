@@ -78,7 +78,7 @@ fn readiness(node: &Node, data: &DataDir) -> Result<(), String> {
 pub async fn serve(server: edge::Server, address: SocketAddr) -> anyhow::Result<Serving> {
     let bound = server.bind(&address.to_string()).await?;
     if let Some(metrics) = bound.metrics_addr() {
-        tracing::info!(%metrics, "serving metrics on an address of their own");
+        tracing::info!(%metrics, "serving metrics on a separate address");
     }
     let (stop, stopping) = oneshot::channel::<()>();
     let task = tokio::spawn(bound.run(async move {
@@ -127,7 +127,7 @@ fn rate(per_second: u32) -> edge::rate_limit::Rate {
     edge::rate_limit::Rate { per_second, burst: per_second.saturating_mul(4) }
 }
 
-/// The limits of connections. The log, the stores and the links to other nodes keep half of the file descriptors: a log that
+/// The limits of connections. The log, the stores and the mesh keep half of the file descriptors: a log that
 /// cannot open its next segment stops all groups.
 fn connection_limits(limits: &Limits) -> edge::ConnectionLimits {
     let most = limits.connections_max;

@@ -1,4 +1,4 @@
-//! What is done once every group has a leader: at each start of a single node, and when a cluster is initialised.
+//! Startup steps that run once every group has a leader: at each start of a single node, and when a cluster is initialised.
 
 use std::time::Duration;
 

@@ -89,7 +89,7 @@ pub struct Server {
     _clock: clock::Watch,
 }
 
-/// What a [`Server`] is assembled from.
+/// The parts of a [`Server`].
 pub struct ServerParts {
     pub data: Arc<DataDir>,
     /// The log that all groups share.

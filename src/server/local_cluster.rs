@@ -23,7 +23,7 @@ use crate::files::write_private;
 use crate::settings::{self, Bank, MailTransport, Settings};
 
 const HEAD: &str = "# Written by `auberge serve --nodes` at each start: changes to it are lost. It holds secrets of the sandbox bank.\n\n";
-/// The ports of links.
+/// The mesh ports.
 const LINK_PORTS: std::ops::Range<u16> = 20_000..32_000;
 /// Certificates are renewed when they expire within this time, in seconds.
 const RENEW_SECS: i64 = 30 * 24 * 60 * 60;
@@ -182,7 +182,7 @@ fn free_link(before: Option<SocketAddr>, taken: &mut Vec<TcpListener>) -> anyhow
         let around = (first..LINK_PORTS.end).chain(LINK_PORTS.start..first);
         around.map(at).find_map(bind)
     });
-    let bound = bound.context("no port is free for a node's link")?;
+    let bound = bound.context("no free port for a node's mesh address")?;
     let address = bound.local_addr()?;
     // Bound until all ports are assigned, so that none is assigned twice.
     taken.push(bound);

@@ -1,4 +1,4 @@
-//! What the cluster API needs of the data directory: the node's identity, and the format of archives.
+//! The cluster API's interface to the data directory: the node's identity, and the format of archives.
 
 use std::io;
 

@@ -1,4 +1,4 @@
-//! What Prometheus is told about the metrics that the process records, and the metrics of a node's certificate. Those of the
+//! Prometheus descriptions of the metrics that the process records, and the metrics of a node's certificate. Those of the
 //! HTTP server are described in `edge`, those of a node's state in `cluster-api`.
 
 use std::path::Path;
@@ -13,14 +13,14 @@ const COUNTERS: [&str; 3] =
 pub fn install() {
     edge::install_metrics();
     describe_counter!("auberge_calls_total", "Calls of services, by request and result");
-    describe_histogram!("auberge_call_seconds", "Time from a call to its result");
+    describe_histogram!("auberge_call_seconds", "Latency of calls");
     describe_counter!("auberge_deliveries_total", "Batches of messages that services sent to one another");
     describe_counter!("auberge_effects_total", "Attempts at mails, payments and webhooks, by service");
     describe_histogram!("auberge_effect_seconds", "Duration of these attempts");
     describe_counter!("auberge_mails_total", "Attempts to send a mail");
     describe_histogram!("auberge_mail_seconds", "Duration of these attempts");
     describe_counter!("auberge_bank_requests_total", "Requests to the bank");
-    describe_histogram!("auberge_bank_request_seconds", "Time from a request to the bank to its response");
+    describe_histogram!("auberge_bank_request_seconds", "Latency of requests to the bank");
     describe_counter!(
         "auberge_bank_mismatches_total",
         "Charges that differed from what was requested; refunded"

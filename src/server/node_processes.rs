@@ -1,5 +1,5 @@
-//! Requests of nodes to `auberge serve --nodes`, which runs their processes: to kill one, and to start it again. They come through the
-//! socket `DIR/processes.sock`, which only the owner of the directory can open.
+//! Requests from nodes to `auberge serve --nodes`, which runs their processes: to kill one, and to start it again. They come
+//! through the socket `DIR/processes.sock`, which only the owner of the directory can open.
 
 use std::io;
 use std::os::unix::fs::PermissionsExt;

@@ -1,7 +1,7 @@
 //! The clients that may operate the cluster, in the data directory: a node that is started while `auth` has no majority
 //! verifies operators with them.
 //!
-//! The file contains hashes of secrets, and is sealed with the cluster key besides.
+//! The file contains hashes of secrets, and is also sealed with the cluster key.
 
 use std::path::Path;
 use std::sync::Arc;

@@ -46,7 +46,7 @@ pub fn restore_nodes(
 /// counts the bytes of the archive that were read.
 ///
 /// # Errors
-/// When the directory has a store already, or the archive cannot be restored.
+/// When the directory already has a store, or the archive cannot be restored.
 pub fn restore(
     file: &Path,
     key_file: &Path,
@@ -55,7 +55,7 @@ pub fn restore(
     progress: &ProgressBar,
 ) -> anyhow::Result<()> {
     if ["groups", "log", "node.json"].iter().any(|name| data.join(name).exists()) {
-        bail!("{} has a store already; name an empty directory with --data", data.display());
+        bail!("{} already has a store; name an empty directory with --data", data.display());
     }
     let key = ClusterKey::load(key_file).context("the cluster key")?;
     let archive = Archive { file, key: &key, progress };
@@ -87,7 +87,7 @@ pub fn restore(
 /// When the settings contradict the archive, or the archive cannot be restored.
 pub fn into_node(file: &Path, data: &DataDir, settings: &Settings, shards: &Shards) -> anyhow::Result<()> {
     if data.path.join("groups").exists() {
-        bail!("{} has a store already: restore into an empty directory", data.path.display());
+        bail!("{} already has a store: restore into an empty directory", data.path.display());
     }
     let archive = Archive { file, key: &data.key, progress: &ProgressBar::hidden() };
     let (_, mut head) = archive.open()?;
@@ -277,7 +277,7 @@ pub fn release(data: &Path) -> anyhow::Result<()> {
             .with_context(|| format!("{}", path.display()))?;
     }
     write_private(&file, &serde_json::to_vec_pretty(&NodeMetadata { effects_held: false, ..metadata })?)?;
-    println!("mails and payments are released; they are sent from the next start on");
+    println!("mails and payments are released; they will be sent after the next start");
     Ok(())
 }
 
@@ -317,9 +317,9 @@ mod tests {
         let started = DataDir::open(&data, &Settings::default(), Bank::Sandbox).map(|_| ());
         assert!(started.unwrap_err().to_string().contains("a restore did not finish"));
         let again = restore().unwrap_err().to_string();
-        assert!(again.contains("has a store already"), "{again}");
+        assert!(again.contains("already has a store"), "{again}");
         std::fs::remove_dir_all(data.join("groups")).unwrap();
         std::fs::create_dir_all(data.join("log")).unwrap();
-        assert!(restore().unwrap_err().to_string().contains("has a store already"));
+        assert!(restore().unwrap_err().to_string().contains("already has a store"));
     }
 }

@@ -5,7 +5,7 @@ use std::path::PathBuf;
 use std::process::Command;
 use std::time::SystemTime;
 
-use test_support::{Cluster, Plan, StripeServer, TestServer, WallClock, tool, workspace};
+use test_support::{Cluster, Plan, StripeServer, TestServer, WallClock, workspace};
 
 /// Runs one of the journeys of `journeys.mjs` against a server with the demo hotels.
 async fn play(journey: &str) {
@@ -14,17 +14,8 @@ async fn play(journey: &str) {
 
 /// Node.js, Chromium and the folder with playwright-core, if they are installed.
 fn browser() -> Option<(PathBuf, PathBuf, PathBuf)> {
-    let tools = workspace().join("target/tools/browser");
-    let (node, chromium) = (tool("node")?, tool("chromium")?);
-    if !tools.join("node_modules/playwright-core").is_dir() {
-        assert!(
-            std::env::var_os("AUBERGE_TOOLS").is_none_or(|word| word != "required"),
-            "playwright-core is missing"
-        );
-        eprintln!("left out: playwright-core is not installed (tests/run installs it)");
-        return None;
-    }
-    Some((node, chromium, tools))
+    let (node, packages) = prerequisites::node()?;
+    Some((node, prerequisites::program("chromium")?, packages))
 }
 
 /// The command that runs a journey; the files of the browser are in `directory`.
@@ -130,7 +121,7 @@ const GOLDENS_AT: u64 = 1_803_981_600;
 /// The main pages are compared with the pictures in `tests/browser/goldens`; `REWRITE_GOLDENS=1` writes them anew. The demo hotels are
 /// always the same, and so are their prices on a given day.
 #[tokio::test(flavor = "multi_thread", worker_threads = 2)]
-#[ignore = "machines with other font settings draw letters differently: see CONTRIBUTING.md"]
+#[ignore = "machines with other font settings draw letters differently: see docs/internals/testing.md"]
 async fn the_main_pages_look_as_before() {
     let (Some(clock), Some(_)) = (WallClock::new(), browser()) else { return };
     let now = SystemTime::UNIX_EPOCH.elapsed().unwrap().as_secs();

@@ -1,7 +1,7 @@
 #!/usr/bin/env python3
-"""Makes README's pictures from the screenshots that the browser tests have taken.
+"""Makes the pictures in docs/images from the screenshots that the browser tests have taken.
 
-    cargo nextest run -p auberge --test browser
+    cargo nextest run --workspace -E 'test(/^browser::/)'
     python3 tests/browser/pictures.py     # needs Pillow: pip install pillow
 """
 
@@ -12,7 +12,7 @@ from PIL import Image
 
 ROOT = Path(__file__).parents[2]
 SCREENSHOTS = ROOT / "target/screenshots"
-PICTURES = ROOT / "actors/ui/screenshots"
+PICTURES = ROOT / "docs/images"
 WIDTH = 1280
 
 # Each picture, its screenshot, and the height that is shown, in pixels of the page.

@@ -35,7 +35,7 @@ async fn changed_settings_are_previewed_applied_and_audited() {
     };
     assert_eq!(voters(&cluster, &admin, "pdf/0").await, ["n1", "n2", "n3"]);
     let same = configure(&cluster, "", &[]).done();
-    assert!(same.contains("has these settings already"), "{same}");
+    assert!(same.contains("already has these settings"), "{same}");
 
     // Settings that are fixed at initialisation and invalid values are refused.
     let shards = configure(&cluster, "[services.pdf]\nshards = 2\n", &[]).refused();

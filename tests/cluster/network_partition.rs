@@ -83,9 +83,8 @@ async fn a_partitioned_cluster_stays_linearizable() {
 
     // Packets are delayed and lost.
     let network = cluster.network.as_ref().expect("the nodes run on their own hosts");
-    if (0..3).all(|host| network.add_delay_and_loss(host, 20, 5)) {
+    if let Some(_wires) = network.add_delay_and_loss(20, 5) {
         history.wait_for_operations(MEANWHILE).await;
-        (0..3).for_each(|host| network.clear_delay_and_loss(host));
     }
     history.end(&cluster).await;
 }

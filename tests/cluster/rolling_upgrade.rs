@@ -1,14 +1,20 @@
 //! An upgrade, node by node and service by service, to a program with another command and another rule.
 
 use std::collections::BTreeMap;
+use std::path::PathBuf;
 
 use serde_json::{Value, json};
-use test_support::{Caller, Cluster, NodePlan, eventually, tool};
+use test_support::{Caller, Cluster, NodePlan, eventually};
 
 use crate::cluster::history::{History, inn};
 use crate::cluster::text;
 
 const MEANWHILE: usize = 30;
+
+/// The variables with which a debug build stands in for the next release.
+fn next_version() -> Vec<(String, String)> {
+    vec![("AUBERGE_NEXT_VERSION".to_owned(), "1".to_owned())]
+}
 
 /// Stores a template whose source ends in white space. Returns its version and the stored source. The old version keeps the white
 /// space, and an unchanged source is no change; the next one removes it, and each request is a change.
@@ -22,11 +28,6 @@ async fn put(cluster: &Cluster, admin: &Caller, node: &str) -> (String, String) 
 
 #[tokio::test(flavor = "multi_thread", worker_threads = 2)]
 async fn a_cluster_rolls_to_the_next_version_and_back_before_its_activation() {
-    let Some(next) =
-        tool("auberge").filter(|program| program.parent().is_some_and(|folder| folder.ends_with("next")))
-    else {
-        return;
-    };
     let mut cluster = Cluster::plan(3).hotels(inn()).open().await;
     let admin = cluster.admin("n1").await;
     let before = put(&cluster, &admin, "n1").await;
@@ -34,19 +35,11 @@ async fn a_cluster_rolls_to_the_next_version_and_back_before_its_activation() {
     let history = History::begin(&cluster).await;
     history.wait_for_operations(MEANWHILE).await;
     // Two nodes forward and back, then all three forward.
-    let forward = Some(next);
-    let steps = [
-        ("n1", &forward),
-        ("n2", &forward),
-        ("n1", &None),
-        ("n2", &None),
-        ("n3", &forward),
-        ("n1", &forward),
-    ];
-    for (name, program) in steps {
+    let steps = [("n1", true), ("n2", true), ("n1", false), ("n2", false), ("n3", true), ("n1", true)];
+    for (name, forward) in steps {
         cluster.stop(name);
         history.wait_for_operations(MEANWHILE).await;
-        cluster.set_program(name, program.clone());
+        cluster.set_variables(name, if forward { next_version() } else { Vec::new() });
         cluster.start(name).await;
         cluster.wait_until_healthy().await;
         history.wait_for_operations(MEANWHILE).await;
@@ -61,7 +54,7 @@ async fn a_cluster_rolls_to_the_next_version_and_back_before_its_activation() {
     }
     cluster.operate("n1", &["check"]).done();
     cluster.stop("n2");
-    cluster.set_program("n2", forward);
+    cluster.set_variables("n2", next_version());
     cluster.start("n2").await;
     eventually("the next version", || async {
         let (_, source) = put(&cluster, &admin, "n3").await;
@@ -80,8 +73,24 @@ async fn a_cluster_rolls_to_the_next_version_and_back_before_its_activation() {
 }
 
 #[tokio::test(flavor = "multi_thread", worker_threads = 2)]
+async fn a_service_is_upgraded_alone() {
+    upgrade_pdf(None).await;
+}
+
+#[tokio::test(flavor = "multi_thread", worker_threads = 2)]
+#[ignore = "needs a second build: part of `tests/run long`"]
 async fn a_service_is_upgraded_alone_on_a_node_that_has_no_other() {
-    let Some(program) = tool("auberge-pdf") else { return };
+    let program = test_support::workspace().join("target/tools/bin/auberge-pdf");
+    let found = program.is_file().then_some(program);
+    if let Some(program) =
+        prerequisites::require("the build with one service", "run tests/run one-service", found)
+    {
+        upgrade_pdf(Some(program)).await;
+    }
+}
+
+/// Upgrades the one node that runs `pdf`, optionally to a program that has no other service.
+async fn upgrade_pdf(pdf_only: Option<PathBuf>) {
     let settings = "[services.pdf]\nonly_on = [\"documents\"]\nreplicas = 1\n\n";
     let plan = |program| NodePlan { labels: vec!["documents".to_owned()], program, ..NodePlan::default() };
     let mut cluster = Cluster::plan(4).node("n4", plan(None)).settings(settings).hotels(inn()).open().await;
@@ -92,7 +101,8 @@ async fn a_service_is_upgraded_alone_on_a_node_that_has_no_other() {
     history.use_nodes(&cluster, &["n1", "n2", "n3"]);
     history.wait_for_operations(MEANWHILE).await;
     cluster.stop("n4");
-    cluster.set_program("n4", Some(program));
+    cluster.set_program("n4", pdf_only.clone());
+    cluster.set_variables("n4", next_version());
     cluster.start("n4").await;
     // The edges of the other nodes have the old program, and send its requests: the new rule applies to them.
     eventually("the next version of pdf", || async {
@@ -100,19 +110,21 @@ async fn a_service_is_upgraded_alone_on_a_node_that_has_no_other() {
         (changed.0 != before.0 && changed.1 == "Hello  ").then_some(())
     })
     .await;
-    // This program cannot run the other services, whose replicas are moved to other nodes.
-    eventually("only pdf on n4", || async {
-        let shown = cluster.status(&admin).await?;
-        let mut others = shown["groups"]
-            .as_array()?
-            .iter()
-            .filter(|group| group["service"] != "pdf" && group["service"] != "directory");
-        let is_on_n4 = |replica: &Value| replica["node"] == "n4";
-        let moved =
-            others.all(|group| !group["replicas"].as_array().is_some_and(|all| all.iter().any(is_on_n4)));
-        moved.then_some(())
-    })
-    .await;
+    if pdf_only.is_some() {
+        // This program cannot run the other services, whose replicas are moved to other nodes.
+        eventually("only pdf on n4", || async {
+            let shown = cluster.status(&admin).await?;
+            let mut others = shown["groups"]
+                .as_array()?
+                .iter()
+                .filter(|group| group["service"] != "pdf" && group["service"] != "directory");
+            let is_on_n4 = |replica: &Value| replica["node"] == "n4";
+            let moved =
+                others.all(|group| !group["replicas"].as_array().is_some_and(|all| all.iter().any(is_on_n4)));
+            moved.then_some(())
+        })
+        .await;
+    }
     history.wait_for_operations(MEANWHILE).await;
     assert_eq!(history.refusals(), BTreeMap::new());
     history.end(&cluster).await;

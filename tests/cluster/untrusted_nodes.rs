@@ -71,7 +71,7 @@ async fn untrusted_nodes_are_rejected() {
     std::fs::write(own.join("cluster.key"), [7; 32]).unwrap();
     let _ = std::fs::remove_dir_all(&data);
     let found = cluster.auberge(&["config", "check", &config.to_string_lossy()]);
-    assert!(found.code == Some(1) && found.out.contains("another cluster key than n1"), "{found:?}");
+    assert!(found.code == Some(1) && found.out.contains("a different cluster key from n1"), "{found:?}");
     cluster.launch("n4");
     cluster.wait_for_log("n4", "is not the cluster's key").await;
     assert_eq!(Caller::new(cluster.url("n4")).get("/readyz").await.status, 503);

@@ -175,7 +175,7 @@ fn a_breaking_change_needs_a_new_major_version() {
         let found = breaking_changes(&released, &current);
         assert!(
             found.is_empty(),
-            "these changes break clients of the last release (CONTRIBUTING.md, \"Change the REST API\"):\n{}",
+            "these changes break clients of the last release (docs/internals/extending.md, \"Change the REST API\"):\n{}",
             found.join("\n")
         );
     }

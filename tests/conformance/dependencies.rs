@@ -1,11 +1,10 @@
 //! The allowed dependencies between crates.
 
 use std::collections::{BTreeMap, BTreeSet};
-use std::process::Command;
 
 use serde_json::Value;
 
-use crate::conformance::{golden, goldens};
+use crate::conformance::{cargo, golden, goldens};
 
 const SERVICES: [&str; 8] = ["auth", "events", "payments", "pdf", "reservations", "search", "ui", "users"];
 
@@ -21,7 +20,7 @@ const HOMES: [(&str, &str); 16] = [
     ("pdf-canvas", "pdf"),
     ("rustybuzz", "pdf"),
     ("argon2", "users"),
-    ("orion", "auberge"),
+    ("orion", "server"),
     ("fst", "gazetteer"),
     ("rmcp", "mcp"),
     ("fluent-bundle", "language"),
@@ -40,15 +39,8 @@ struct Crate {
 }
 
 fn crates() -> Vec<Crate> {
-    let cargo = std::env::var_os("CARGO").unwrap_or_else(|| "cargo".into());
     let root = test_support::workspace();
-    let ran = Command::new(cargo)
-        .args(["metadata", "--no-deps", "--format-version", "1", "--offline"])
-        .current_dir(&root)
-        .output()
-        .unwrap();
-    assert!(ran.status.success(), "{}", String::from_utf8_lossy(&ran.stderr));
-    let found: Value = serde_json::from_slice(&ran.stdout).unwrap();
+    let found: Value = serde_json::from_str(&cargo("metadata --no-deps --format-version 1")).unwrap();
     let mut crates: Vec<Crate> =
         found["packages"].as_array().unwrap().iter().map(|one| read(one, &root)).collect();
     crates.sort_by(|one, other| one.name.cmp(&other.name));
@@ -105,8 +97,10 @@ fn nodes_know_no_hotel() {
     let level = |folder: &str| match folder.split('/').next() {
         Some("nodes") => 0,
         Some("actors") => 1,
-        Some("") | None => 2,
-        Some(_) => 3,
+        Some("openapi") => 2,
+        Some("src") => 3,
+        Some("") | None => 4,
+        Some(_) => 5,
     };
     for one in &crates {
         for other in &one.uses {
@@ -128,7 +122,7 @@ fn foreign_crates_have_one_home_each() {
             let used = one.uses.contains(foreign) || one.tests.contains(foreign);
             assert!(!used || one.name == home, "{} uses {foreign}, whose home is {home}", one.name);
         }
-        let apis = ["edge", "auberge", "cluster-api", "mcp", "reference", "sandbox-bank", "rest"];
+        let apis = ["edge", "server", "cluster-api", "mcp", "api-docs", "sandbox-bank", "visitor", "gallery"];
         if one.uses.contains("poem") && !apis.contains(&one.name.as_str()) {
             assert!(SERVICES.contains(&one.name.as_str()), "{} has no api, and uses poem", one.name);
         }

@@ -49,11 +49,12 @@ fn alerts_and_the_dashboard_use_metrics_that_exist() {
 #[test]
 fn each_alert_is_raised_by_its_condition_only() {
     let folder = test_support::workspace().join("nodes/deploy/prometheus");
-    // Debian's package `prometheus` has it.
-    let mut promtool = Command::new("promtool");
-    let Ok(tested) = promtool.args(["test", "rules", "alerts_test.yml"]).current_dir(folder).output() else {
-        return;
-    };
+    let Some(promtool) = prerequisites::program("promtool") else { return };
+    let tested = Command::new(promtool)
+        .args(["test", "rules", "alerts_test.yml"])
+        .current_dir(folder)
+        .output()
+        .unwrap();
     assert!(tested.status.success(), "{}", String::from_utf8_lossy(&[tested.stdout, tested.stderr].concat()));
 }
 
@@ -61,9 +62,10 @@ fn each_alert_is_raised_by_its_condition_only() {
 fn each_alert_is_tested_and_explained() {
     let deploy = test_support::workspace().join("nodes/deploy");
     let alerts = words(r"- alert: (\w+)", &read(&deploy.join("prometheus/alerts.yml")));
-    let explained = words(r"(?m)^### (\w+)$", &read(&deploy.join("operations.md")));
+    let runbook = read(&test_support::workspace().join("docs/operations/alerts.md"));
+    let explained = words(r"(?m)^### (\w+)$", &runbook);
     let tested = words(r#"alertname="(\w+)""#, &read(&deploy.join("prometheus/alerts_test.yml")));
     assert!(!alerts.is_empty());
-    assert_eq!(alerts, explained, "operations.md has a paragraph for each alert");
+    assert_eq!(alerts, explained, "docs/operations/alerts.md has an entry for each alert");
     assert_eq!(alerts, tested, "alerts_test.yml has each alert");
 }

@@ -29,10 +29,14 @@ fn folders_do_not_import_each_other_in_a_cycle() {
     assert!(cycles.is_empty(), "{}", cycles.join("\n"));
 }
 
-/// The `src` folders of the workspace's crates.
+/// The source folders of the workspace's crates.
 fn sources(root: &Path) -> Vec<PathBuf> {
-    let mut found = vec![root.join("src")];
-    let mut open: Vec<PathBuf> = ["nodes", "actors", "tests"].iter().map(|name| root.join(name)).collect();
+    let mut found: Vec<PathBuf> =
+        ["commands", "admin-client", "load", "server"].map(|name| root.join("src").join(name)).into();
+    let mut open: Vec<PathBuf> = ["nodes", "actors", "openapi/api-docs", "openapi/mcp", "tests"]
+        .iter()
+        .map(|name| root.join(name))
+        .collect();
     while let Some(folder) = open.pop() {
         let below = std::fs::read_dir(&folder).into_iter().flatten().flatten().map(|entry| entry.path());
         for path in below.filter(|path| path.is_dir()) {

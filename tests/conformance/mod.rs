@@ -3,15 +3,18 @@
 
 mod api_docs;
 mod authorization;
+mod commands;
 mod compatibility;
 mod dependencies;
 mod deploy;
 mod documents;
 mod folders;
 mod inputs;
+mod links;
 mod responses;
 mod sample;
 mod shards;
+mod suite;
 mod turns;
 
 use std::path::{Path, PathBuf};
@@ -41,4 +44,18 @@ fn golden(file: &Path, text: &str) {
 
 fn goldens() -> PathBuf {
     test_support::workspace().join("tests/goldens")
+}
+
+/// The output of a cargo command, whose arguments are separated by spaces.
+fn cargo(arguments: &str) -> String {
+    let cargo = std::env::var_os("CARGO").unwrap_or_else(|| "cargo".into());
+    let mut command = std::process::Command::new(cargo);
+    let ran = command
+        .args(arguments.split(' '))
+        .arg("--offline")
+        .current_dir(test_support::workspace())
+        .output()
+        .unwrap();
+    assert!(ran.status.success(), "{}", String::from_utf8_lossy(&ran.stderr));
+    String::from_utf8(ran.stdout).unwrap()
 }

@@ -23,7 +23,7 @@ fn every_tree_of_a_service_with_several_shards_has_a_place() {
                 trees += 1;
                 assert!(
                     placed.contains(&tree[1].parse().unwrap()),
-                    "`{}` in {}: `distribution` of {service} has no line for it (see CONTRIBUTING.md, \"Add a service\")",
+                    "`{}` in {}: `distribution` of {service} has no line for it (see docs/internals/extending.md, \"Add a service\")",
                     &tree[2],
                     file.display()
                 );

@@ -47,7 +47,7 @@ const WORDS: [&str; 16] = [
 
 /// Crates that turns may use. `token` hashes with a key: an algorithm, which does not change. `jiff` computes with the calendar
 /// and with the rules of time zones that the group stores. Golden bytes prove what `serde` writes.
-const CRATES: [&str; 6] = ["contracts", "group", "jiff", "protocol", "serde", "token"];
+const CRATES: [&str; 7] = ["domain", "contracts", "group", "jiff", "protocol", "serde", "token"];
 
 /// A module that turns import, and that also has what a replica does around its turns.
 const SERVICE: &str = "service.rs";
@@ -105,9 +105,10 @@ fn turns_compose_no_text_and_ask_no_library() {
             found.extend(wrong.into_iter().map(|what| format!("{name}: {what}")));
         }
     }
-    // Turns also call functions of the contracts. `text.rs` has the rules for letters that never change.
-    let contracts = root.join("actors/shared/contracts/src");
-    for file in sources(&contracts).into_iter().filter(|file| !file.ends_with("text.rs")) {
+    // Turns also call functions of the contracts and the domain. `text.rs` has the rules for letters that never change.
+    let shared =
+        ["contracts", "domain"].map(|name| sources(&root.join("actors/shared").join(name).join("src")));
+    for file in shared.concat().into_iter().filter(|file| !file.ends_with("text.rs")) {
         let text = std::fs::read_to_string(&file).expect("a source file");
         let mut wrong = Vec::new();
         inspect(
@@ -240,12 +241,13 @@ fn sources(folder: &Path) -> Vec<PathBuf> {
     found
 }
 
-/// All types of the contracts.
+/// All types of the contracts and the domain.
 fn types() -> Types {
     let root = test_support::workspace();
     let mut types = Types::new();
     for folder in
-        ["actors/shared/contracts/src", "nodes/control-plane/directory/src"].map(|folder| root.join(folder))
+        ["actors/shared/contracts/src", "actors/shared/domain/src", "nodes/control-plane/directory/src"]
+            .map(|folder| root.join(folder))
     {
         for file in sources(&folder) {
             let below = file.strip_prefix(&folder).expect("below").with_extension("");

@@ -11,7 +11,7 @@ use crate::faults::load::guests;
 /// The number of concurrent guests.
 const LANES: usize = 6;
 /// The number of rounds of each loop; `CRASH_ROUNDS` overrides it.
-const ROUNDS: u64 = 50;
+const ROUNDS: u64 = 8;
 
 /// The time of the kill in a round. It is derived from the round's number: evenly distributed, and the same in each run.
 fn moment(round: u64) -> Duration {

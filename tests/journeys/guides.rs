@@ -2,7 +2,7 @@
 
 use std::process::Command;
 
-use test_support::{TestServer, tool};
+use test_support::TestServer;
 
 /// The shell commands of a guide, as the server shows them.
 async fn commands(server: &TestServer, guide: &str) -> String {
@@ -13,7 +13,11 @@ async fn commands(server: &TestServer, guide: &str) -> String {
 
 #[tokio::test(flavor = "multi_thread", worker_threads = 2)]
 async fn the_introduction_books_a_room() {
-    let (Some(_), Some(_), Some(bash)) = (tool("jq"), tool("uuidgen"), tool("bash")) else { return };
+    let (Some(_), Some(_), Some(bash)) =
+        (prerequisites::program("jq"), prerequisites::program("uuidgen"), prerequisites::program("bash"))
+    else {
+        return;
+    };
     let server = TestServer::plan().demo().open().await;
     // The later guides use the variables of the introduction.
     let mut script = "set -euo pipefail\n".to_owned();

@@ -32,10 +32,10 @@ async fn prometheus_accepts_the_metrics_of_a_booking() {
         assert!(text.contains(&format!("\n{name}_count ")), "{name} is missing:\n{text}");
     }
     check(&text);
-    // Debian's package `prometheus` has it.
-    let mut promtool = Command::new("promtool");
+    let Some(promtool) = prerequisites::program("promtool") else { return };
+    let mut promtool = Command::new(promtool);
     promtool.args(["check", "metrics"]).stdin(Stdio::piped()).stdout(Stdio::piped()).stderr(Stdio::piped());
-    let Ok(mut linter) = promtool.spawn() else { return };
+    let mut linter = promtool.spawn().unwrap();
     linter.stdin.take().unwrap().write_all(text.as_bytes()).unwrap();
     let found = linter.wait_with_output().unwrap();
     let problems = [found.stdout, found.stderr].concat();

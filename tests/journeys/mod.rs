@@ -7,6 +7,7 @@ mod cards;
 mod changes;
 mod clock;
 mod connections;
+mod documentation;
 mod events;
 mod guest;
 mod guides;

@@ -106,7 +106,7 @@ async fn failed_mails_are_listed_and_sent_once_their_cause_is_mended() {
     );
 
     let shown = server.operate(&["cluster", "outbox", "--kind", "mail"]).done();
-    assert!(shown.contains("g…@typo.example") && shown.contains("failed for good"), "{shown}");
+    assert!(shown.contains("g…@typo.example") && shown.contains("failed permanently"), "{shown}");
 
     post.answers.lock().unwrap().clear();
     let row = refused["row"].to_string();

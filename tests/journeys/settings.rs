@@ -35,7 +35,7 @@ async fn config_check_reports_all_errors_at_once() {
     assert_eq!(found.code, Some(1), "{found:?}");
     for (line, message) in [
         (2, "unknown field `addres`"),
-        (4, "`from` is no sender"),
+        (4, "`from` is not a valid sender"),
         (6, "set `webhook_secret`"),
         (9, "of the same mode"),
         (11, "write 90s, 5m or 2h"),

@@ -5,20 +5,9 @@ use test_support::{Stay, TestServer};
 
 use crate::journeys::text;
 
-/// The library that shifts the clock of a process, in the directory of the Debian package.
-fn faketime() -> Option<String> {
-    let places = ["x86_64-linux-gnu", "aarch64-linux-gnu"]
-        .map(|machine| format!("/usr/lib/{machine}/faketime/libfaketime.so.1"));
-    let found = places.into_iter().find(|place| std::path::Path::new(place).is_file());
-    if found.is_none() {
-        test_support::tool("faketime");
-    }
-    found
-}
-
 #[tokio::test]
 async fn holds_and_offers_expire() {
-    let Some(library) = faketime() else { return };
+    let Some(library) = prerequisites::faketime("libfaketime.so.1") else { return };
     let mut server = TestServer::open().await;
     let (id, secret) =
         server.new_client("reservations:read reservations:write payments:write payments:read", &[]).await;
@@ -69,7 +58,7 @@ async fn holds_and_offers_expire() {
 
 #[tokio::test]
 async fn a_stay_that_is_over_cannot_be_cancelled() {
-    let Some(library) = faketime() else { return };
+    let Some(library) = prerequisites::faketime("libfaketime.so.1") else { return };
     let mut server = TestServer::open().await;
     let river = server.hotel_id("river").await;
     let (id, secret) =

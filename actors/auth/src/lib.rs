@@ -10,12 +10,12 @@
 //! - once there is a signing key, exactly one key signs;
 //! - no credential is in a command, in the store or in a log: the API generates secrets, proposes their hashes and sends
 //!   the secrets in the HTTP response only. Signing keys are sealed with the cluster key;
-//! - claims follow from the state: no query signs claims that the caller supplies, except what an ID token repeats from the
+//! - claims derive from the state: no query signs claims that the caller supplies, except those an ID token copies from the
 //!   authorization request.
 //!
 //! # RFC 9700 and OAuth 2.1
 //!
-//! `O` is draft-ietf-oauth-v2-1. A test proves that the tests of this table exist.
+//! `O` is draft-ietf-oauth-v2-1. A test checks that every test named in this table exists.
 //!
 //! | requirement | where | test |
 //! |---|---|---|

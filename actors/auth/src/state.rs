@@ -53,7 +53,7 @@ pub(crate) const ATTEMPTS: Tree<u128, AttemptRow> = Tree::new(44, "attempts");
 /// Under key 0: the number of rows in [`ATTEMPTS`].
 pub(crate) const ATTEMPT_ROWS: Tree<u8, u64> = Tree::new(45, "attempts, counted");
 
-/// What sessions of the Booking UI run in, for their users: `Firefox on Linux`. Without a row, it is unknown.
+/// The browser of each Booking UI session, shown to its user: `Firefox on Linux`. Without a row, it is unknown.
 pub(crate) const BROWSERS: Tree<u128, String> = Tree::new(46, "browsers");
 
 /// Keys of ID tokens by id (the thumbprint of the JSON Web Key), as [`KEYS`].
@@ -185,7 +185,7 @@ pub(crate) struct Session {
 }
 
 impl Session {
-    /// What the client receives about the session.
+    /// The session data that the client receives.
     pub fn grant(&self, id: u128) -> SessionGrant {
         SessionGrant {
             session: session_name(id),

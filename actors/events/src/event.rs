@@ -14,7 +14,7 @@ use poem_openapi::types::ToJSON;
 pub struct Event {
     /// `evt_…`. An event may be delivered more than once, always with the same id. Ids grow with time.
     pub id: String,
-    /// What happened, such as `reservation.confirmed`. There will be further types: ignore those that you do not know.
+    /// The event type, such as `reservation.confirmed`. More types will be added: ignore any that you do not recognise.
     #[oai(rename = "type")]
     pub kind: String,
     /// When it happened.

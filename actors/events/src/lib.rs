@@ -1,17 +1,17 @@
-//! The feed of events, and their delivery to webhook endpoints.
+//! The event feed, and the delivery of events to webhook endpoints.
 //!
-//! The other services report changes by their outboxes: each change once, and those of one hotel in order. Readers follow the
-//! feed (`GET /v1/events`, as pages or as server-sent events) or have events delivered to webhook endpoints.
+//! The other services report changes through their outboxes: each change once, and those of one hotel in order. Readers follow
+//! the feed (`GET /v1/events`, as pages or as server-sent events) or have events delivered to webhook endpoints.
 //!
 //! There is one group, although there could be one for each hotel's slot: so the feed has one order, a position in it is the id
-//! of an event, and the endpoints are where the events are. `search`, too, gets every change in one group, so the feed limits
-//! nothing that was not limited before.
+//! of an event, and the endpoints are stored with the events. `search` also receives every change in one group, so the feed adds
+//! no new bottleneck.
 //!
 //! Invariants (see [`Events`]'s `violations`):
-//! - ids of events only grow, also after a restore or a recovery: a reader who continues from an id misses no later event;
-//! - an endpoint gets each event that it wants at least once, and the events of one object in order;
-//! - a delivery that is pending is attempted until it succeeds, or for three days; its result stays visible;
-//! - no secret is stored: the keys of signatures are derived from the cluster key.
+//! - event ids only increase, even after a restore or a recovery: a reader who continues from an id misses no later event;
+//! - an endpoint gets each event that it subscribes to at least once, and the events of one object in order;
+//! - a pending delivery is attempted until it succeeds, or for three days; its result stays visible;
+//! - no secret is stored: signing keys are derived from the cluster key.
 //!
 //! Deliberately absent: personal data of guests (readers may read the objects); events older than 30 days.
 

@@ -1,4 +1,4 @@
-//! Answers from the state.
+//! Queries.
 
 use contracts::events::{
     Answer, Delivery, Endpoint, EventList, Filter, FollowedFeed, ListDeliveries, ListEndpoints, ListEvents,

@@ -57,7 +57,7 @@ impl Feed {
 /// See [`ENDPOINTS`].
 #[derive(Debug, Clone, PartialEq, Serialize, Deserialize)]
 pub(crate) struct EndpointRow {
-    /// What the OAuth client that owns it may see, since the endpoint was created.
+    /// The events that its OAuth client may see, since the endpoint was created.
     pub viewer: Viewer,
     pub endpoint: Endpoint,
 }
@@ -76,7 +76,7 @@ pub(crate) struct Reader {
     pub failing_since: Option<Timestamp>,
 }
 
-/// What an endpoint waits for.
+/// The condition that an endpoint is waiting for.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, Serialize, Deserialize)]
 pub(crate) enum ReaderState {
     /// It has all events that it wants: the next one starts a round.

@@ -1,4 +1,5 @@
-//! Webhook endpoints and their deliveries at the command boundary. The tests play the leader: they report what an effect did.
+//! Webhook endpoints and their deliveries at the command boundary. The tests play the leader: they report the outcome of each
+//! effect.
 
 use crate::common::{availability, client, hotel, partner, publish, reservation};
 use contracts::events::{

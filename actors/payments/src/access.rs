@@ -1,4 +1,4 @@
-//! What the staff of a hotel may do with payments.
+//! Permissions of hotel staff on payments.
 
 use contracts::{HotelTask, manages_all_hotels, manages_hotel, staff_may};
 use domain::HotelId;

@@ -1,4 +1,4 @@
-//! What the reconciliation reads of a shard, and the differences that it has found.
+//! The shard data that reconciliation reads, and the differences that it has found.
 
 use contracts::payments::{
     AreRecorded, CapturedPayment, Finding, FindingKind, ListCaptured, ListFindings, PAGE_MAX, Recorded,

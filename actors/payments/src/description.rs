@@ -1,4 +1,4 @@
-//! What operators are shown of a mail or a call to the bank that waits or has failed.
+//! The description, for operators, of a mail or bank call that is queued or has failed.
 
 use domain::PaymentId;
 use group::{EffectDescription, EffectKind, View};

@@ -51,7 +51,7 @@ fn refunds_never_exceed_what_was_captured(id: PaymentId, record: &Record) -> Opt
 fn success_has_an_intent_and_a_receipt(id: PaymentId, record: &Record) -> Option<String> {
     let paid = record.intent.is_some() || record.hotel_method().is_some();
     let proof = paid && record.receipt.is_some() && record.captured > 0;
-    // What the bank captured by mistake has no receipt.
+    // A mistaken capture has no receipt.
     if record.stage == Stage::Mismatched {
         let wrong = record.intent.is_none() || record.receipt.is_some() || record.captured <= 0;
         return wrong.then(|| format!("{id}: a mismatch without an intent or money, or with a receipt"));
@@ -65,7 +65,7 @@ fn success_has_an_intent_and_a_receipt(id: PaymentId, record: &Record) -> Option
     }
 }
 
-/// What the bank captured by mistake has no receipt that could be credited.
+/// A mistaken capture has no receipt that could be credited.
 fn each_refund_that_succeeded_has_a_credit_note(id: PaymentId, record: &Record) -> Option<String> {
     record.receipt?;
     let credited: i64 = record

@@ -1,16 +1,16 @@
-//! Payments, refunds and receipts: what guests owe, what the bank reports, and what is refunded.
+//! Payments, refunds and receipts: amounts due, reports from the bank, and refunded amounts.
 //!
 //! A payment obtains the amount from reservations, has the bank create an intent, records the intent's id, and only then has
-//! it confirmed: a crash at any point resumes without charging twice. What the bank reports comes back as a command; a
+//! it confirmed: a crash at any point resumes without charging twice. The bank's report comes back as a command; a
 //! webhook only triggers retrieval.
 //!
 //! Invariants (see [`Payments`]'s `violations`):
 //! - at most one payment of a reservation is open or has succeeded;
 //! - refunds never exceed the captured amount;
 //! - a refund that failed is replaced by another one, paid in another way, or in the list for staff;
-//! - what the bank captured by mistake is refunded in full;
+//! - an amount that the bank captured by mistake is refunded in full;
 //! - the receipt numbers of a hotel have no gap: each is assigned in the turn that records the success;
-//! - the credit note numbers of a hotel have no gap, and the credit notes of a payment add up to what was refunded;
+//! - the credit note numbers of a hotel have no gap, and the credit notes of a payment add up to the refunded amount;
 //! - every payment that succeeded has a receipt and an intent, unless the hotel took it itself;
 //! - a store never changes its kind of bank.
 //!
@@ -97,7 +97,7 @@ pub enum Effect {
     MailReceipt { payment: PaymentId },
     /// Mails the guest that a refund was made.
     MailRefund { payment: PaymentId, refund: RefundId },
-    /// Refunds all that the bank captured, because it is not what was requested; like [`Effect::Refund`]. Alerts operators.
+    /// Refunds the whole captured amount, because it differs from the request; like [`Effect::Refund`]. Alerts operators.
     RefundAll {
         payment: PaymentId,
         /// The bank stores this id in the refund's metadata.
@@ -105,7 +105,7 @@ pub enum Effect {
         /// The bank's id.
         intent: String,
     },
-    /// Compares one page of what the bank, this service and reservations have. `None`: a new pass begins.
+    /// Compares one page of the records of the bank, this service and reservations. `None`: a new pass begins.
     Reconcile { pass: Option<Pass> },
 }
 

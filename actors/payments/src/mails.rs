@@ -113,7 +113,7 @@ impl Mails {
         let data = receipt::data(&record, &vat_ids, &booking_url);
         let mut data = data.ok_or_else(|| MailError::Permanent(format!("{payment} is not captured")))?;
         let (mut credit_note, mut attachments) = (None, Vec::new());
-        // What the bank captured by mistake has no receipt, and its refund no credit note.
+        // A mistaken capture has no receipt, and its refund no credit note.
         if record.receipt.is_some() {
             // Reversed or not yet issued again: the refund is being retried, and another mail follows its success.
             let Some(note) = record.valid_credit_note(id) else { return Ok(()) };
@@ -241,7 +241,7 @@ async fn document(context: &EffectContext, template: &str, data_json: String) ->
     context.client.call(&call, request).await.map_err(failed)
 }
 
-/// Adds what only the mail shows: whom it greets, and the payment method in its language.
+/// Adds the mail-only data: the name in the greeting, and the payment method in its language.
 fn for_mail(locale: Locale, contact: &Contact, data: &mut Value) {
     data["booking"]["guest_name"] = contact.name.as_str().into();
     data["paid"]["method_name"] = match data["paid"]["method_key"].as_str() {

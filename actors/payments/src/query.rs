@@ -4,8 +4,8 @@ use contracts::payments::{
     Answer, GetCreditNote, GetPayment, GetReceipt, ListPayments, ListReservationPayments, Payment,
     PaymentCursor, PaymentPage, Query, Receipt, Refusal,
 };
-use contracts::reservations::PAID_CHANGES_MAX;
 use contracts::{HotelTask, hotels_of, manages_all_hotels};
+use domain::PAID_CHANGES_MAX;
 use domain::{HotelId, PaymentId};
 use group::{Tree, View};
 use protocol::{Principal, Timestamp};

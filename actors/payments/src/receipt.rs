@@ -24,7 +24,7 @@ pub(crate) fn receipt(record: &Record, vat_ids: &VatIds, booking_url: &str) -> R
     })
 }
 
-/// The data of a payment for documents and mails; `None` if the bank has captured nothing. What the bank captured by mistake
+/// The data of a payment for documents and mails; `None` if the bank has captured nothing. A mistaken capture
 /// has no receipt number.
 pub(crate) fn data(record: &Record, vat_ids: &VatIds, booking_url: &str) -> Option<Value> {
     let payable = record.payable.as_ref().filter(|_| record.captured > 0)?;

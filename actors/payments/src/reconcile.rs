@@ -1,5 +1,5 @@
-//! Compares what the bank, this service and reservations have, page by page. Each side is read at its leader; what differs is sent
-//! as a command to the shard that owns the payment, which decides in a turn.
+//! Compares the records of the bank, this service and reservations, page by page. Each is read at its leader; a difference is
+//! sent as a command to the shard that owns the payment, which decides in a turn.
 //!
 //! `tests/simulation` mirrors these steps: change both together.
 

@@ -49,7 +49,7 @@ impl Record {
         }
     }
 
-    /// What reservations has to know of a payment that succeeded. What the bank captured by mistake pays for nothing.
+    /// What reservations has to know of a payment that succeeded. A mistaken capture pays for nothing.
     pub fn to_captured(&self) -> Option<CapturedPayment> {
         let captured = self.amount().filter(|_| self.stage == Stage::Succeeded)?;
         let cancelled = |refund: &RefundRow| refund.reason == RefundReason::Cancelled;
@@ -143,7 +143,7 @@ impl Record {
             Stage::Quoting | Stage::Creating | Stage::Confirming | Stage::Waiting => {
                 PaymentStatus::Processing
             }
-            // The guest must not continue what is being cancelled.
+            // The guest must not continue a payment that is being cancelled.
             Stage::Action if self.cancelling.is_some() => PaymentStatus::Processing,
             Stage::Action => PaymentStatus::RequiresAction,
             Stage::Mismatched if self.refunded() >= self.captured => PaymentStatus::Refunded,

@@ -19,7 +19,7 @@ use contracts::reservations::{
 use domain::{PaymentId, ReservationId};
 use edge::{
     ApiError, Caller, Created, Cursor, Cursors, IdempotencyKey, Json, Limit, Page, Prefer, PreferenceApplied,
-    Problem, SerdeJson, SignedIn, WithETag,
+    Problem, SignedIn, WithETag,
 };
 use group::{Call, Client, Credentials, Failure};
 use poem_openapi::param::{Header, Path, Query};
@@ -40,7 +40,7 @@ pub use types::{
 /// The deadline of calls that no request limits.
 const TIMEOUT: Duration = Duration::from_secs(10);
 
-/// What the API needs in addition to a client.
+/// The dependencies of the API, in addition to a client.
 #[derive(Clone)]
 pub struct ApiSettings {
     /// Issues tokens of this service, for documents and bank events.
@@ -109,7 +109,7 @@ impl Api {
         updated_since: Query<Option<edge::Instant>>,
         limit: Query<Limit>,
         cursor: Query<Option<Cursor>>,
-    ) -> Result<SerdeJson<Page<Payment>>, ApiError> {
+    ) -> Result<Json<Page<Payment>>, ApiError> {
         let hotel = hotel_id.0.as_deref().map(|id| api_types::id_in_body(id, "/hotel_id")).transpose()?;
         let status = status.0.map(payments::PaymentStatus::from);
         let needs_attention = needs_attention.0.unwrap_or_default();
@@ -141,7 +141,7 @@ impl Api {
                     let page = PaymentPage::merge(pages, limit as usize - 1);
                     let next_cursor = page.scanned_to.map(|next| cursors.encode(&filters, &next));
                     let items = page.items.into_iter().map(Payment::from).collect();
-                    return Ok(SerdeJson(Page { items, next_cursor }));
+                    return Ok(Json(Page { items, next_cursor }));
                 }
                 let pages = self.client.call_every_shard(&call, request).await.map_err(failed)?;
                 pages.into_iter().flatten().collect()
@@ -149,7 +149,7 @@ impl Api {
         };
         found.sort_by_key(|payment| std::cmp::Reverse(position(payment)));
         let page = cursors.page(found, limit.0, &filters, position);
-        Ok(SerdeJson(page.map(Payment::from)))
+        Ok(Json(page.map(Payment::from)))
     }
 
     /// Pay for a reservation
@@ -356,10 +356,10 @@ impl Api {
         #[oai(scope = "api_types::scope::PAYMENTS_READ")] caller: SignedIn,
         /// The payment
         payment_id: Path<String>,
-    ) -> Result<SerdeJson<Page<CreditNote>>, ApiError> {
+    ) -> Result<Json<Page<CreditNote>>, ApiError> {
         let payment =
             self.call(&caller.call(), GetPayment { payment: api_types::id_in_path(&payment_id)? }).await?;
-        Ok(SerdeJson(Page::single(payment.credit_notes.into_iter().map(CreditNote::from).collect())))
+        Ok(Json(Page::single(payment.credit_notes.into_iter().map(CreditNote::from).collect())))
     }
 
     /// Get a credit note as PDF

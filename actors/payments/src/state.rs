@@ -44,7 +44,7 @@ pub(crate) const ATTENTION: Tree<(u8, Timestamp, PaymentId), ()> = Tree::new(50,
 /// The cards that were tried lately, by the hash of a guest or of an address; only in the shard of [`protocol::Route::SINGLE`].
 pub(crate) const ATTEMPTS: Tree<u128, AttemptsRow> = Tree::new(51, "card attempts");
 
-/// The payments whose money was captured, by the time of their last change: what is compared with reservations.
+/// The payments whose money was captured, by the time of their last change: these are compared with reservations.
 pub(crate) const CAPTURED: Tree<(Timestamp, PaymentId), ()> = Tree::new(52, "captured payments by change");
 /// Under key 0: how far the reconciliation has come; only in the shard of [`protocol::Route::SINGLE`].
 pub(crate) const RECONCILIATION: Tree<u8, Progress> = Tree::new(53, "reconciliation");
@@ -54,7 +54,7 @@ pub(crate) const RECONCILED: Tree<u8, Reconciled> = Tree::new(54, "reconciled");
 pub(crate) const FINDINGS: Tree<PaymentId, Finding> = Tree::new(55, "findings");
 /// All [`FINDINGS`], by the time at which they were found.
 pub(crate) const FINDINGS_BY_TIME: Tree<(Timestamp, PaymentId), ()> = Tree::new(56, "findings by time");
-/// Those that have not ended.
+/// Unresolved ones only.
 pub(crate) const OPEN_FINDINGS: Tree<(Timestamp, PaymentId), ()> = Tree::new(57, "open findings by time");
 
 /// The VAT ids of a hotel in the order of time, each with the time from which on documents have it. An empty one is none.
@@ -130,7 +130,7 @@ pub(crate) struct Record {
     pub return_url: String,
     /// The total that the payer saw.
     pub expected_amount: Option<Money>,
-    /// What reservations returned.
+    /// The reply from reservations.
     pub payable: Option<Payable>,
     pub stage: Stage,
     /// The bank's id of the intent, recorded before the intent is confirmed.
@@ -160,7 +160,7 @@ pub(crate) struct Record {
     /// The failure code that the payment gets once its intent is cancelled at the bank: the guest has abandoned it, or its
     /// hold has ended.
     pub cancelling: Option<String>,
-    /// What the bank captured, if it is not what was requested, or if the reservation does not exist any more.
+    /// The captured amount, if it differs from the request, or if the reservation no longer exists.
     pub mismatch: Option<Money>,
     /// When it changed last.
     pub changed_at: Timestamp,

@@ -209,7 +209,7 @@ fn payments_are_visible_to_their_owner_and_to_staff() {
         (staff(hotel()), vec![theirs, mine]),
         (staff(other), vec![]),
         (admin(), vec![theirs, mine]),
-        // The owner of the reservations sees what guests pay with their links.
+        // The owner of the reservations sees the payments that guests make with their links.
         (partner, vec![theirs, mine]),
     ] {
         assert_eq!(list(&who, None, None, None, 10), expect, "{}", who.subject);

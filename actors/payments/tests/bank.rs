@@ -1,4 +1,4 @@
-//! Payments with the sandbox bank, over loopback: what banks say, and how banks fail.
+//! Payments with the sandbox bank, over loopback: bank responses and bank failures.
 
 use crate::common::*;
 use contracts::payments::*;

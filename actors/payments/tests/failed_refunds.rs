@@ -102,7 +102,7 @@ fn staff_settles_a_failed_refund_in_another_way() {
     assert_eq!((found.status, found.refunded), (PaymentStatus::PartiallyRefunded, 400));
     assert_eq!(found.refunds[0].settled_otherwise.as_deref(), Some("Bank transfer"));
     assert_eq!(found.attention, vec![]);
-    // What the bank reports about it does not count any more.
+    // The bank's reports about it no longer count.
     settle(&bench, payment, refund, RefundStatus::Failed);
     assert_eq!(read(&bench, payment).refunded, 400);
     assert_eq!(bench.call(&admin(), RetryRefund { payment, refund }), Err(Refusal::RefundNotFailed));

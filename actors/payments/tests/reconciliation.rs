@@ -1,4 +1,4 @@
-//! What the bank has and this service has lost is entered again; what differs from reservations is mended, or waits for staff.
+//! Records that only the bank still has are entered again; differences from reservations are repaired, or wait for staff.
 
 use crate::common::bench::*;
 use crate::common::*;

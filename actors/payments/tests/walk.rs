@@ -24,7 +24,7 @@ impl Rng {
 
 const AMOUNT: i64 = 1000;
 
-/// What the walk has produced so far.
+/// The results of the walk so far.
 #[derive(Default)]
 struct Produced {
     payments: Vec<PaymentId>,

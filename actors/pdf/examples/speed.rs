@@ -1,8 +1,8 @@
 //! Prints how many documents of each built-in template one core makes in a second:
 //! `cargo run --release -p pdf --example speed`.
 //!
-//! Guests, numbers and amounts differ from document to document, hotels repeat, as they do in a group of hotels. On Linux, only the time
-//! on the processor counts; the fastest of ten rounds, since other programs may run at the same time.
+//! Guests, numbers and amounts differ between documents, while hotels repeat, as in a hotel group. On Linux, only CPU time is
+//! counted. The fastest of ten rounds is reported, since other programs may run at the same time.
 
 use std::sync::LazyLock;
 use std::time::{Duration, Instant};

@@ -1,7 +1,7 @@
 //! The built-in templates.
 //!
-//! The texts, dates and amounts are in the language that the data names. A stored template has the same means: after
-//! `{% set locale = language %}`, `t("receipt")` is a text of the crate `correspondence`, and filters format as in this language.
+//! The texts, dates and amounts are in the language that the data names. A stored template has the same features: after
+//! `{% set locale = language %}`, `t("receipt")` is a text of the crate `guest-texts`, and filters format as in this language.
 //! Without `locale`, a template is in English.
 //!
 //! The fields of their data, as JSON types; `?` marks fields that may be missing or null. Amounts are integers of minor

@@ -13,7 +13,7 @@ const LIMITS: Limits = Limits {
     work_bytes_max: 4 << 20,
 };
 
-/// What a document is rendered for.
+/// The purpose for which a document is rendered.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
 pub enum Purpose {
     /// To be sent and kept.
@@ -28,7 +28,7 @@ const PREVIEW_BANNER: &str = "PREVIEW – not a valid document";
 /// Renders a PDF file. The same source and data give the same bytes.
 ///
 /// # Errors
-/// What is wrong with the data or the template, and where; or which limit was reached.
+/// The error in the data or the template and its location, or the limit that was reached.
 pub fn document(source: &str, data_json: &str, purpose: Purpose) -> Result<Vec<u8>, Refusal> {
     if data_json.len() > DATA_BYTES_MAX {
         return Err(Refusal::TooLarge(Excess::Data { bytes_max: DATA_BYTES_MAX as u32 }));
@@ -58,7 +58,7 @@ pub fn document(source: &str, data_json: &str, purpose: Purpose) -> Result<Vec<u
 /// Whether a template can be used.
 ///
 /// # Errors
-/// What is wrong with it, and where.
+/// The error and its location.
 pub(crate) fn check(source: &str) -> Result<(), Refusal> {
     check_untrusted(source, LIMITS).map_err(refusal)
 }

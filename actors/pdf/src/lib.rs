@@ -1,14 +1,14 @@
-//! The service `pdf`: stores templates and renders documents from a template and data.
+//! The `pdf` service: stores templates and renders documents from a template and data.
 //!
 //! A template is Markdown with Jinja values (see [`builtin`] for the built-in templates and their data).
 //! Rendering escapes the data for Markdown; `draw` lays out the Markdown and draws the pages.
 //!
 //! Invariants:
 //! - the same template and data give the same bytes on every machine: no clock, no randomness, no system fonts;
-//! - text of users cannot become Markdown syntax or PDF structure, and nothing is fetched;
+//! - user-supplied text cannot become Markdown syntax or PDF structure, and nothing is fetched;
 //! - documents of a built-in template are made only by the service whose data they show: others get a marked preview or a
 //!   refusal, so that nobody forges a receipt;
-//! - template, data, work and pages of a document are limited, and a refusal names the limit;
+//! - template size, data size, rendering work and page count are limited, and a refusal names the limit;
 //! - a built-in template can be overridden and reset, never lost; a version number is never reused.
 //!
 //! Deliberately absent: stored documents (each request renders again), images, includes, and characters that none of the fonts has:
@@ -82,7 +82,7 @@ impl Service for Pdf {
     }
 }
 
-/// What `caller` may render from a template. The owner of a built-in one makes valid documents; whoever manages templates
+/// The rendering rights of `caller` for a template. The owner of a built-in one makes valid documents; whoever manages templates
 /// sees a preview of them.
 fn purpose(caller: &Principal, template: &str) -> Result<Purpose, Refusal> {
     if builtin::source(template).is_none()

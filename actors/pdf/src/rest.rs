@@ -7,14 +7,13 @@ use contracts::pdf::{
     Summary,
 };
 use edge::{
-    ApiError, Cursor, Cursors, IfMatch, Instant, Json, Limit, NoContent, Page, Problem, SerdeJson, SignedIn,
-    WithETag, problem_types,
+    ApiError, Cursor, Cursors, IfMatch, Instant, Json, Limit, NoContent, Page, Problem, SignedIn, WithETag,
+    problem_types,
 };
 use poem_openapi::param::{Header, Path, Query};
 use poem_openapi::types::Any;
 use poem_openapi::{Object, OpenApi, Tags};
 use protocol::{Timestamp, Variant};
-use serde::Serialize;
 
 edge::problems! {
     /// The template is invalid.
@@ -32,7 +31,7 @@ enum Tag {
 }
 
 /// A template, without its source.
-#[derive(Debug, Clone, Object, Serialize)]
+#[derive(Debug, Clone, Object)]
 pub struct TemplateSummary {
     /// The name of the template.
     name: String,
@@ -42,7 +41,6 @@ pub struct TemplateSummary {
     overridden: bool,
     /// When it was last changed; absent for an unchanged built-in template.
     #[oai(skip_serializing_if_is_none)]
-    #[serde(skip_serializing_if = "Option::is_none")]
     updated_at: Option<Instant>,
 }
 
@@ -105,7 +103,7 @@ impl Api {
         updated_since: Query<Option<Instant>>,
         limit: Query<Limit>,
         cursor: Query<Option<Cursor>>,
-    ) -> Result<SerdeJson<Page<TemplateSummary>>, ApiError> {
+    ) -> Result<Json<Page<TemplateSummary>>, ApiError> {
         let updated_since = updated_since.0.map(Timestamp::from);
         let list = ("listTemplates", updated_since);
         let cursors = self.cursors.of(&caller);
@@ -121,7 +119,7 @@ impl Api {
         let name = |template: &Summary| template.name.clone();
         let (items, next) = edge::read_matching(limit.0.get(), after, name, matches, read).await?;
         let next_cursor = next.map(|next| cursors.encode(&list, &next));
-        Ok(SerdeJson(Page { items: items.into_iter().map(TemplateSummary::from).collect(), next_cursor }))
+        Ok(Json(Page { items: items.into_iter().map(TemplateSummary::from).collect(), next_cursor }))
     }
 
     /// Get a template
@@ -225,7 +223,7 @@ fn problem(refusal: Refusal) -> Problem {
     let said = refusal.to_string();
     match refusal {
         Refusal::NoTemplate => {
-            Problem::new(&problem_types::NOT_FOUND).detail("There is no template of this name.")
+            Problem::new(&problem_types::NOT_FOUND).detail("There is no template with this name.")
         }
         Refusal::BadName => Problem::new(&problem_types::INVALID).field("/name", said),
         Refusal::BadTemplate { line, reason } => {
@@ -241,9 +239,8 @@ fn problem(refusal: Refusal) -> Problem {
         }
         Refusal::BuiltIn => Problem::new(&problem_types::CONFLICT)
             .detail("A built-in template can be overridden, but not deleted."),
-        Refusal::TooMany => {
-            Problem::new(&problem_types::CONFLICT).detail("No more templates are kept; delete one first.")
-        }
+        Refusal::TooMany => Problem::new(&problem_types::CONFLICT)
+            .detail("No more templates can be stored; delete one first."),
         Refusal::Reserved(_) => Problem::new(&problem_types::FORBIDDEN).detail(format!(
             "{said}. The scope templates:manage shows a preview; store a template under a name of its own."
         )),

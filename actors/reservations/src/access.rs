@@ -1,4 +1,4 @@
-//! Ownership of reservations, and what the staff of a hotel may do. Scopes are already checked by the contract.
+//! Ownership of reservations, and the permissions of hotel staff. Scopes are already checked by the contract.
 
 use contracts::reservations::{BookingLink, Refusal, Reservation};
 use contracts::{HotelTask, manages_hotel, staff_may};

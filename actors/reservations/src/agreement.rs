@@ -5,7 +5,7 @@ use contracts::reservations::{PaymentState, RefundStatus, Reservation, Status};
 
 use crate::changes::{Changes, Charge};
 
-/// What has to be done so that both sides agree.
+/// The action that makes both sides agree.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
 pub(crate) enum Difference {
     /// The payment confirms the reservation.

@@ -121,8 +121,8 @@ impl Calendar {
         }
     }
 
-    /// Sends search and the feed of events what is taken and left on these nights. `own` as in [`Self::free`], `now` is the time at
-    /// the hotel.
+    /// Sends search and the feed of events the rooms taken and left on these nights. `own` as in [`Self::free`], `now` is the
+    /// time at the hotel.
     pub fn notify(
         &self,
         turn: &mut Turn<'_, Reservations>,

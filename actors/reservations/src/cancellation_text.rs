@@ -1,5 +1,5 @@
-//! The cancellation of a reservation in sentences, for mails and PDF documents: the terms while the guest can cancel, and what
-//! happened afterwards.
+//! The cancellation of a reservation in sentences, for mails and PDF documents: the terms while the guest can cancel, and the
+//! outcome afterwards.
 
 use contracts::reservations::{CancelledBy, RefundStatus, Reservation, Status};
 use domain::{HotelProfile, Money};

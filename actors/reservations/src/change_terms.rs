@@ -1,8 +1,9 @@
-//! What a change of the stay costs, and who may make it. Queries and turns decide alike.
+//! The cost of changing a stay, and who may change it. Queries and turns use the same rules.
 //!
-//! Guests and partners change anything while cancellation is free, and get the whole difference back. After that, or if the rate
-//! plan has no free cancellation, the stay can get longer or shorter, and what they give up costs what its cancellation costs.
-//! Its dates cannot move then, and the new stay is not free to cancel either: otherwise a change would be a way around the fee.
+//! Guests and partners can change anything while cancellation is free, and get the whole difference back. After that, or if the
+//! rate plan has no free cancellation, the stay can get longer or shorter, and the part that they give up incurs its cancellation
+//! fee. Its dates cannot move then, and the new stay is not free to cancel either: otherwise a change would be a way around the
+//! fee.
 
 use contracts::reservations::{
     CancelledBy, ChangeStatus, InvalidField, Policy, Quote, Refusal, Reservation, Status, StayChange,
@@ -35,7 +36,7 @@ pub(crate) fn terms(
         return Err(Refusal::NothingChanges);
     }
     let cheaper = old.total - quote.total;
-    // What was not paid yet is neither refunded nor kept.
+    // An unpaid amount is neither refunded nor kept.
     let paid = (cheaper - changes.due_at_hotel).max(0);
     let kept = match reservation.status {
         Status::Held if penalty.is_some_and(|fee| fee.amount != 0) => {

@@ -1,8 +1,8 @@
-//! What changes of the stay did to a reservation's payments.
+//! The effect of stay changes on a reservation's payments.
 //!
 //! Each charge has a payment of its own: the first one that of the reservation, further ones those of changes that cost more. The
-//! reservation itself shows what is paid for its current stay. What changes have returned is not part of that, and neither is
-//! what the hotel kept when the stay got cheaper:
+//! reservation itself shows the amount paid for its current stay. This excludes amounts that changes have returned, and
+//! amounts that the hotel kept when the stay became cheaper:
 //!
 //! charges = paid + returned by changes + kept by changes
 
@@ -15,11 +15,11 @@ use serde::{Deserialize, Serialize};
 pub(crate) struct Changes {
     /// In the order of their payments; empty before the first change of a paid reservation.
     pub charges: Vec<Charge>,
-    /// What changes have returned to the guest.
+    /// The amount that changes have returned to the guest.
     pub returned: i64,
-    /// What the hotel kept when the stay got cheaper.
+    /// The amount that the hotel kept when the stay became cheaper.
     pub kept: i64,
-    /// What the guest pays at the hotel, because the hotel made the stay dearer.
+    /// The amount due at the hotel because the hotel raised the price of the stay.
     pub due_at_hotel: i64,
     /// The number of the latest change.
     pub number: u8,
@@ -29,7 +29,7 @@ pub(crate) struct Changes {
     pub latest: Option<StayChange>,
 }
 
-/// What one payment has paid.
+/// The amount of one payment.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, Serialize, Deserialize)]
 pub(crate) struct Charge {
     pub payment: PaymentId,
@@ -50,7 +50,7 @@ impl Charge {
         Self { payment, paid_as, captured, promised: 0, refunded: 0, pending: 0, failed: 0 }
     }
 
-    /// What was refunded, or has to be. Staff can refund more than was promised.
+    /// The amount refunded or to be refunded. Staff can refund more than was promised.
     fn given_back(&self) -> i64 {
         self.promised.max(self.refunded + self.pending + self.failed)
     }
@@ -99,17 +99,17 @@ impl Changes {
         grown
     }
 
-    /// What the guest has paid in all, without what was or is to be refunded.
+    /// The guest's total payments, less past and pending refunds.
     pub fn balance(&self) -> i64 {
         self.charges.iter().map(|charge| charge.captured - charge.given_back()).sum()
     }
 
-    /// What was refunded of the current stay: by staff, or because the reservation ended.
+    /// The amount refunded for the current stay: by staff, or because the reservation ended.
     pub fn refunded(&self) -> i64 {
         (self.charges.iter().map(Charge::given_back).sum::<i64>() - self.returned).max(0)
     }
 
-    /// The state of all refunds: a failure first, then what is on its way, then what was refunded.
+    /// The state of all refunds: a failure first, then pending refunds, then completed ones.
     pub fn refund(&self) -> Option<Refund> {
         let sum = |of: fn(&Charge) -> i64| self.charges.iter().map(of).sum::<i64>();
         let failed = sum(|charge| charge.failed);

@@ -1,4 +1,4 @@
-//! What operators are shown of a mail that waits or has failed.
+//! The description, for operators, of a mail that is queued or has failed.
 
 use contracts::reservations::Reservation;
 use group::{EffectDescription, View};

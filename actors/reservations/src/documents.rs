@@ -46,10 +46,10 @@ pub(crate) async fn hotel_time(
 }
 
 /// Renders the confirmation as PDF. `call` is in the name of `reservations`; the caller has verified that the recipient may
-/// see the reservation, and `link` is what [`link_for`] returned for the recipient.
+/// see the reservation, and `link` is the result of [`link_for`] for the recipient.
 ///
 /// # Errors
-/// What pdf refuses, or that it is unavailable.
+/// Returns the refusal of pdf, or an error if it is unavailable.
 pub async fn confirmation_pdf(
     client: &Client,
     call: &Call,
@@ -124,7 +124,7 @@ pub fn data(
         "lines": lines,
         "taxes": taxes,
         "total": {"amount": quote.total, "currency": currency},
-        // What is paid at the hotel; null if nothing is due.
+        // The amount payable at the hotel; null if nothing is due.
         "due": Some(reservation.due_at_hotel()).filter(|due| *due > 0).map(|due| json!({"amount": due, "currency": currency})),
         "penalty": {"amount": reservation.penalty, "currency": currency},
         "refund": refund,
@@ -144,7 +144,7 @@ fn language_name(tag: &str) -> &str {
     language::Language::of_tag(tag).map_or(tag, |language| language.english_name())
 }
 
-/// What a change of the stay cost, for mails about it.
+/// The cost of a change of the stay, for mails about it.
 pub(crate) fn change_data(locale: Locale, change: &StayChange) -> Value {
     let money = |amount: i64| json!({"amount": amount, "currency": change.quote.currency.code()});
     json!({
@@ -153,7 +153,7 @@ pub(crate) fn change_data(locale: Locale, change: &StayChange) -> Value {
     })
 }
 
-/// What a change of the stay cost, in sentences.
+/// The cost of a change of the stay, in sentences.
 fn change_text(locale: Locale, change: &StayChange) -> String {
     let amount = |minor| guest_texts::amount(locale, Money::new(minor, change.quote.currency));
     let mut sentences = Vec::new();

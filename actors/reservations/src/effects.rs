@@ -307,7 +307,7 @@ impl ReservationEffects {
     }
 }
 
-/// What mails say about a booking.
+/// The booking data that mails show.
 struct Booking {
     reservation: Reservation,
     details: GuestDetails,

@@ -1,4 +1,4 @@
-//! Who did what to a reservation, beside its timeline.
+//! The audit trail of a reservation, stored separately from its timeline.
 
 use contracts::HotelTask;
 use contracts::reservations::{GetHistory, History, Refusal, Reservation};
@@ -20,7 +20,7 @@ pub(crate) fn record_authors(turn: &mut Turn<'_, Reservations>, first: usize, re
     }
 }
 
-/// What only staff sees of a reservation.
+/// The staff-only data of a reservation.
 pub(crate) fn get_history(
     view: &View<'_>,
     caller: &Principal,

@@ -1,4 +1,4 @@
-//! What a hotel says of itself beside its profile, in queries and documents.
+//! Hotel details that are not part of the profile, in queries and documents.
 
 use contracts::reservations::{GetHotelInfo, HOTEL_INFO_MAX, HotelInfo, ListHotelInfo};
 use domain::HotelId;

@@ -1,7 +1,7 @@
-//! Which stored room types and rate plans the entries of a new description are about, so that neither a new name nor a second
+//! Matches the entries of a new description to stored room types and rate plans, so that neither a new name nor a second
 //! import adds rooms.
 //!
-//! An entry is about, in this order:
+//! An entry matches, in this order:
 //! 1. the stored one with its reference;
 //! 2. the stored one with its name, unless both have a reference;
 //! 3. the stored one that was created under its name and was renamed since, unless it has a reference.
@@ -13,7 +13,7 @@ use std::collections::BTreeSet;
 use contracts::reservations::{InvalidField, Refusal};
 use domain::{HotelId, RatePlanId, RatePlanProfile, RoomTypeId, RoomTypeProfile};
 
-/// What room types and rate plans are matched by.
+/// The key by which room types and rate plans are matched.
 trait Entry {
     type Id: Copy + Ord;
 

@@ -124,7 +124,7 @@ fn confirmed_implies_paid(found: &Reservation, changes: &Changes) -> Option<Stri
     is_wrong.then(|| format!("{} is {} and not paid correctly", found.id, found.status.as_str()))
 }
 
-/// What a changed reservation was charged is what it is paid with, what changes have returned, and what the hotel kept of them.
+/// The charges of a changed reservation equal its paid amount plus the amounts that changes returned and the hotel kept.
 fn charges_are_what_was_paid_returned_and_kept(found: &Reservation, changes: &Changes) -> Option<String> {
     let charged: i64 = changes.charges.iter().map(|charge| charge.captured).sum();
     let is_wrong = !changes.charges.is_empty() && charged != found.paid() + changes.returned + changes.kept;

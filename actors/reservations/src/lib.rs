@@ -79,7 +79,7 @@ pub enum Effect {
     Mail { reservation: domain::ReservationId, occasion: Occasion, to: Recipient },
 }
 
-/// What a mail is about.
+/// The subject matter of a mail.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, Serialize, Deserialize)]
 pub enum Occasion {
     Confirmed,

@@ -1,5 +1,5 @@
-//! What meals rate plans include, apart from the profile of the hotel. The row keeps what was changed and when, so that a stay has
-//! the meals with which it was quoted, and no row of its own for them.
+//! The meal plans of rate plans, stored separately from the hotel profile. The row keeps a history of changes, so that a stay has
+//! the meals with which it was quoted, without needing a row of its own.
 
 use contracts::reservations::{ListMealPlans, MEAL_PLAN_HOTELS_MAX, MealPlans, OFFER_SECS, Quote};
 use domain::{HotelId, MealPlan, RatePlanId};
@@ -18,7 +18,7 @@ pub(crate) struct PlanMeals {
     pub plan: RatePlanId,
     /// For new offers.
     pub meals: MealPlan,
-    /// What was offered before, and until when by the hotel's time; the oldest first. `None`: the hotel had not stated it.
+    /// Earlier meal plans, and until when by the hotel's time; the oldest first. `None`: the hotel had not stated it.
     earlier: Vec<(Timestamp, Option<MealPlan>)>,
 }
 
@@ -28,7 +28,7 @@ impl PlanMeals {
         Self { plan, meals, earlier: Vec::new() }
     }
 
-    /// Changes what is offered from `now` on. `None` as the former value: it was offered without stated meals.
+    /// Changes the meal plan from `now` on. `None` as the former value: it was offered without stated meals.
     pub fn change(&mut self, former: Option<MealPlan>, meals: MealPlan, now: Timestamp) {
         // Later times are from a clock that was ahead.
         self.earlier.retain(|(until, _)| *until < now);
@@ -49,7 +49,7 @@ pub(crate) fn of_quote(view: &View<'_>, quote: &Quote) -> Option<MealPlan> {
     quoted(&view.get(&MEAL_PLANS, &quote.hotel)?, quote)
 }
 
-/// As [`of_quote`], from what the hotel's row says.
+/// As [`of_quote`], from the hotel's row.
 pub(crate) fn quoted(row: &[PlanMeals], quote: &Quote) -> Option<MealPlan> {
     row.iter().find(|of| of.plan == quote.rate_plan)?.quoted_at(quote.expires_at.plus_secs(-OFFER_SECS))
 }

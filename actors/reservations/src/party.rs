@@ -1,4 +1,4 @@
-//! Who stays, in queries and documents: the ages of children, and the taxes that are paid at the hotel.
+//! The party, in queries and documents: the ages of children, and the taxes that are paid at the hotel.
 
 use contracts::reservations::Party;
 use domain::ReservationId;

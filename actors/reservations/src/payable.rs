@@ -47,7 +47,7 @@ pub(crate) fn payable_due(reservation: &Reservation, due: i64, hotel: &HotelProf
     let mut nights: Vec<_> = whole.nights.iter().map(|(night, price)| (*night, share(*price))).collect();
     let added: i64 = taxes.iter().filter(|tax| !tax.included).map(|tax| tax.amount).sum();
     let listed: i64 = nights.iter().map(|(_, price)| price).sum::<i64>() + added;
-    // What rounding has left out.
+    // The rounding remainder.
     if let Some((_, last)) = nights.last_mut() {
         *last += due - listed;
     }

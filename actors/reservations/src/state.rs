@@ -20,7 +20,7 @@ use crate::meal_plans::PlanMeals;
 /// Hotels as their staff describes them. They are never removed, only taken off sale.
 pub(crate) const HOTELS: Tree<HotelId, HotelRow> = Tree::new(32, "hotels");
 
-/// What a hold needs of a room type. Written together with its hotel; small, because each hold reads it.
+/// The room type data that a hold needs. Written together with its hotel; small, because each hold reads it.
 pub(crate) const ROOMS: Tree<RoomTypeId, RoomFacts> = Tree::new(33, "rooms");
 
 /// 32 nights of a room type, by the day number divided by 32. An absent row has no restrictions, and no rooms are taken.
@@ -48,8 +48,8 @@ pub(crate) const ADMISSIONS: Tree<u128, AdmissionRow> = Tree::new(40, "admission
 /// row means that nothing is counted.
 pub(crate) const COUNTERS: Tree<u128, CounterRow> = Tree::new(41, "hold counters");
 
-/// The reservations that a payment has paid for, by the time of their last change: what is compared with payments. That of a hotel
-/// with a test clock can be ahead of the server's; it is compared when the server's time gets there.
+/// The reservations that a payment has paid for, by the time of their last change: these are compared with payments. That of a
+/// hotel with a test clock can be ahead of the server's; it is compared when the server's time gets there.
 pub(crate) const PAID: Tree<(Timestamp, ReservationId), ()> = Tree::new(42, "paid reservations by change");
 
 /// Under key 0: how far this shard was compared with payments.
@@ -62,7 +62,7 @@ pub(crate) const TEST_CLOCKS: Tree<HotelId, TestClockRow> = Tree::new(44, "test 
 pub(crate) const HOTEL_TIMERS: Tree<(HotelId, Timestamp, ReservationId), Timer> =
     Tree::new(45, "timers of hotels with a test clock");
 
-/// What changes of the stay did to a reservation's payments, and the change that waits for one. Absent until the first change of a
+/// The effect of stay changes on a reservation's payments, and the change that waits for one. Absent until the first change of a
 /// reservation that is not a hold any more.
 pub(crate) const CHANGES: Tree<ReservationId, ChangesRow> = Tree::new(46, "changes of stays");
 
@@ -84,7 +84,7 @@ pub(crate) const CALENDAR_CHANGES: Tree<(HotelId, u32), CalendarChangeRow> =
 /// The number of the last change of a hotel's calendar.
 pub(crate) const LAST_CALENDAR_CHANGE: Tree<HotelId, u32> = Tree::new(49, "last changes of calendars");
 
-/// What hotels say of themselves beside their profile. An absent row means the defaults.
+/// Hotel details that are not part of the profile. An absent row means the defaults.
 pub(crate) const HOTEL_INFO: Tree<HotelId, HotelInfo> = Tree::new(53, "information about hotels");
 /// The meals of a hotel's rate plans. A rate plan is missing if the hotel does not state them.
 pub(crate) const MEAL_PLANS: Tree<HotelId, Vec<PlanMeals>> = Tree::new(70, "meal plans");
@@ -92,7 +92,7 @@ pub(crate) const MEAL_PLANS: Tree<HotelId, Vec<PlanMeals>> = Tree::new(70, "meal
 /// Stays whose guests were invited to review them.
 pub(crate) const REVIEW_INVITATIONS: Tree<ReservationId, ()> = Tree::new(71, "invitations to review");
 
-/// What guests said about their stays beside names and wishes. Absent for a reservation without such details.
+/// Guest details other than names and special requests. Absent for a reservation without such details.
 pub(crate) const DETAILS: Tree<ReservationId, DetailsRow> = Tree::new(60, "details of guests");
 
 /// The taxes of hotels with an amount for each person and night. Absent for a hotel without such taxes.
@@ -162,7 +162,7 @@ impl From<DetailsRow> for GuestDetails {
 #[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
 pub(crate) struct CalendarChangeRow {
     pub change: RecordedChange,
-    /// What the nights had before.
+    /// The previous values of the nights.
     pub replaced: Vec<(Nights, CalendarChange)>,
 }
 

@@ -1,4 +1,4 @@
-//! What a response says of a stay beside the reservation itself.
+//! The details of a stay that a response includes in addition to the reservation.
 
 use contracts::reservations::{GuestDetails, Reservation, StayDetails};
 use group::View;

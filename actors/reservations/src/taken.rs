@@ -29,7 +29,7 @@ pub(crate) fn of_both(one: &Taken, other: &Taken) -> Taken {
     both
 }
 
-/// All rooms that a reservation takes, with those that are held for a change.
+/// All rooms that a reservation takes, including any held for a change.
 pub(crate) fn of_reservation(reservation: &Reservation, changes: &Changes) -> Taken {
     let place = |night| ((reservation.room_type(), night), reservation.quote.rooms);
     let own: Taken = reservation.taken_nights().map(place).collect();

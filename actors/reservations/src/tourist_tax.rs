@@ -1,4 +1,4 @@
-//! The taxes of hotels with an amount for each person and night, in queries.
+//! Hotels' per-person, per-night taxes, in queries.
 
 use contracts::reservations::{ListTouristTaxes, TOURIST_TAX_HOTELS_MAX};
 use domain::{HotelId, TouristTax};

@@ -1,4 +1,4 @@
-//! Changes of a stay: what they cost, the rooms that they take and release, and their payments.
+//! Changes of a stay: their cost, the rooms that they take and release, and their payments.
 
 use crate::common::*;
 use contracts::payments::{

@@ -1,4 +1,4 @@
-//! The details that guests give beside name and wishes.
+//! Guest details other than name and special requests.
 
 use crate::common::*;
 use contracts::reservations::{

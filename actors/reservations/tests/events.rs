@@ -1,4 +1,4 @@
-//! What the service reports to the feed of events.
+//! The service's reports to the event feed.
 
 use crate::common::*;
 use contracts::events::{Command, EventObject, EventType, Events};

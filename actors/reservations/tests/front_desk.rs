@@ -121,7 +121,7 @@ fn an_early_departure_releases_the_nights_that_are_left() {
         at: bench.now(),
     });
     assert_eq!(bench.sent::<Search>(), [freed]);
-    // What was charged is not changed.
+    // The amount charged does not change.
     assert_eq!(bench.sent::<Payments>(), []);
     assert_eq!((departed.penalty, departed.latest_refund(), departed.paid()), (0, None, guest.paid()));
     let listed = |list, day: &str| {

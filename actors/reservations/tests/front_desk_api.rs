@@ -68,7 +68,7 @@ async fn a_restriction_since_the_offer_is_a_conflict_with_alternatives() {
         let refused = api.post(&partner, "/v1/reservations", booking(double)).await;
         assert_eq!((refused.status, &refused.json["type"]), (409, &json!(format!("/problems/{kind}"))));
         assert_eq!(refused.json[member], expected, "{}", refused.text);
-        // What the hotel still sells can be booked at once.
+        // Rooms that are still on sale can be booked at once.
         let alternative = &refused.json["alternatives"][0];
         assert_eq!(alternative["room_type_name"], "Family", "{}", refused.text);
         let held = api.post(&partner, "/v1/reservations", booking(alternative)).await;

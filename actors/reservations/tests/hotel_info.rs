@@ -1,4 +1,4 @@
-//! What a hotel says of itself beside its profile: imports, changes, and where it appears.
+//! Hotel details: imports, changes, and where they appear.
 
 use crate::common::{administrator, client, payments, staff};
 use crate::services::{TestApi, test_api};

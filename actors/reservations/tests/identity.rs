@@ -1,4 +1,4 @@
-//! Room types and rate plans keep their identity when they are renamed, whoever renames them; what is not named any more is
+//! Room types and rate plans keep their identity when they are renamed, whoever renames them; any that are no longer listed are
 //! discontinued.
 
 use crate::common::*;
@@ -164,7 +164,7 @@ fn the_number_of_discontinued_room_types_and_rate_plans_is_no_limit_and_does_not
         )
     };
     set(plan, Some(12_345)).unwrap();
-    // What a hold of this room type reads: its facts and its calendar.
+    // The rows that a hold of this room type reads: its facts and its calendar.
     let size = || {
         let rows = bench.rows().into_iter();
         let own = rows

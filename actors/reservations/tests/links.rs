@@ -1,4 +1,4 @@
-//! The secret link to a reservation: what it allows, and how it is replaced.
+//! The secret link to a reservation: its permissions, and how it is replaced.
 
 use crate::common::*;
 use crate::services::{TestApi, test_api};

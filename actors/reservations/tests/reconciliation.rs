@@ -92,7 +92,7 @@ fn a_payment_that_can_pay_for_nothing_is_refunded_once() {
         let payment = captured(reservation, 8);
         assert!(differs(&bench, &payment));
         assert_eq!(reconcile(&bench, &payment), (FindingOutcome::Refunded, Some((10_500, reason))));
-        // What payments has refunded since, or is refunding, is not requested again.
+        // Refunds that payments has made or started since are not requested again.
         for refunding in [
             CapturedPayment { pending: 10_500, ..payment.clone() },
             CapturedPayment { refunded: 10_500, ..payment.clone() },

@@ -1,4 +1,5 @@
-//! The hotel's own hours and meal plans: where deadlines are counted from, and what a stay keeps when the hotel changes them.
+//! The hotel's own hours and meal plans: where deadlines are counted from, and the terms that a stay keeps when the hotel changes
+//! them.
 
 use crate::common::*;
 use contracts::reservations::{
@@ -88,7 +89,7 @@ fn a_stay_keeps_the_meals_with_which_it_was_offered() {
     let offered = quote(&bench, nights("2026-12-26", 1), 1);
     bench.advance_secs(60);
     state_meals(&bench, plan, MealPlan::RoomOnly);
-    // The offer is still valid, with what it promised.
+    // The offer is still valid, on its original terms.
     let held = hold(&bench, &ann, offered).unwrap();
     bench.advance_secs(60);
     let later = confirmed(&bench, &ann, nights("2026-12-28", 1));

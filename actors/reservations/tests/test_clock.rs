@@ -1,4 +1,4 @@
-//! Test clocks at the command boundary: what is due happens at its time, for one hotel only.
+//! Test clocks at the command boundary: timers fire when they are due, for one hotel only.
 
 use crate::common::*;
 use contracts::events;

@@ -1,4 +1,4 @@
-//! Taxes with an amount for each person and night, and the ages of children that they depend on.
+//! Per-person, per-night taxes, and the ages of children that they depend on.
 
 use crate::common::*;
 use crate::services::test_api;
@@ -57,7 +57,7 @@ fn party(bench: &ReservationBench, reservation: &Reservation) -> Party {
     bench.call(&user("ann"), GetParty { reservation: reservation.id }).unwrap()
 }
 
-/// The ages, and what is due at the hotel.
+/// The ages, and the amount due at the hotel.
 fn found(party: Party) -> (Vec<u8>, i64) {
     (party.children, party.taxes_at_hotel.iter().map(|tax| tax.amount).sum())
 }
@@ -171,7 +171,7 @@ fn a_change_of_the_stay_computes_the_taxes_anew() {
     let paid = contracts::reservations::PaymentSucceeded { reservation, payment, amount };
     bench.call(&payments(), paid).unwrap();
     assert_eq!(found(party(&bench, &held)), (vec![9, 10], 2_700));
-    // Fewer guests cost less, and what they paid in taxes is refunded.
+    // Fewer guests cost less, and their taxes are refunded.
     let fewer = change(3, 3, Some(&[9]));
     assert_eq!(fewer.refund, 3 * 300);
     assert_eq!(found(party(&bench, &held)), (vec![9], 1_800));

@@ -1,17 +1,17 @@
 //! Search for hotels: the cities of the world, and their hotels with available rooms and prices.
 //!
 //! Reservations sends all data, which it owns. Prices are exactly those that reservations quotes, since both use
-//! `domain::pricing`; availability is as old as `as_of`. Each replica has an index in memory, which it builds from the
+//! `domain::pricing`; availability is current as of `as_of`. Each replica has an index in memory, which it builds from the
 //! store when it is opened and updates after each turn.
 //!
 //! Invariants (see [`Search`]'s `violations` and `memory_violations`):
-//! - the index contains exactly what the store contains;
-//! - every hotel belongs to one city, and every active hotel is in each order of its city once;
+//! - the index matches the store exactly;
+//! - every hotel belongs to one city, and every active hotel appears once in each sort order of its city;
 //! - an update never overwrites a later one, in whatever order they arrive;
 //! - the rating of a hotel is computed from exactly its published reviews;
 //! - each photo has its files.
 //!
-//! Deliberately absent: full-text search; exchange rates (prices are compared within a currency); changes of hotels.
+//! Deliberately absent: full-text search; exchange rates (prices are compared within a currency); editing hotels.
 
 mod apply;
 mod index;

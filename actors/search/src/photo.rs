@@ -1,4 +1,4 @@
-//! Prepares uploaded photos: reads the file, turns it upright, and writes it as JPEG in a few widths. What cameras add to a file,
+//! Prepares uploaded photos: reads the file, turns it upright, and writes it as JPEG in a few widths. Camera metadata,
 //! such as the place where a photo was taken, is not written.
 
 use std::io::Cursor;
@@ -39,7 +39,7 @@ pub(crate) enum PhotoError {
     TooManyPixels,
     #[error("must be at most {RATIO_MAX} times as wide as high, or as high as wide")]
     Ratio,
-    #[error("has too many details to be stored: use a smaller one")]
+    #[error("is too detailed to store: use a smaller one")]
     TooManyDetails,
 }
 

@@ -57,7 +57,7 @@ pub(crate) struct StoredTouristTaxes {
     pub at: Timestamp,
 }
 
-/// What a hotel states beside its profile, and when that last changed, by the clock of reservations.
+/// A hotel's terms, and when they last changed, by the clock of reservations.
 #[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
 pub struct HotelTerms {
     /// Cancellation deadlines are counted back from it.
@@ -102,7 +102,7 @@ pub(crate) fn with_photos(profile: HotelProfile, uploaded: &[Photo]) -> HotelPro
 /// How far the clock of reservations may be ahead of this service's, in seconds.
 const AHEAD_SECS_MAX: i64 = 60;
 
-/// Whether an update of the time `at` replaces what is stored with the time `stored`. Times far in the future are of a group
+/// Whether an update of the time `at` replaces the value stored with the time `stored`. Times far in the future are of a group
 /// whose clock was ahead: any update replaces them, because later ones have earlier times once the clock was set back.
 pub(crate) fn replaces(at: Timestamp, stored: Timestamp, now: Timestamp) -> bool {
     at >= stored || stored > now.plus_secs(AHEAD_SECS_MAX)

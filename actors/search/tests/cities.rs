@@ -1,4 +1,4 @@
-//! What people type and the city that they expect.
+//! Typed queries and the cities that they should find.
 
 use crate::common::*;
 use contracts::search::{CityMatch, CityMatchKind, CityName, FindHotels, Refusal, SuggestCities};

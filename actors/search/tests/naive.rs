@@ -54,7 +54,7 @@ impl Model {
                     self.tourist_taxes.insert(*hotel, (*at, taxes.clone()));
                 }
             }
-            // Photos do not change what is found, and these hotels have no reviews and no terms of their own.
+            // Photos do not change the search results, and these hotels have no reviews and no terms of their own.
             Command::UpdateTerms(_)
             | Command::AddPhoto(_)
             | Command::UpdatePhoto(_)

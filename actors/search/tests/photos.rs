@@ -1,4 +1,4 @@
-//! Photos of hotels: what staff may do with them, and where guests see them.
+//! Photos of hotels: staff permissions, and where guests see them.
 
 use crate::common::*;
 use contracts::scope;

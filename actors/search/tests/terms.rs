@@ -1,4 +1,4 @@
-//! What hotels state beside their profiles: from when free cancellation is counted, and the meals of offers.
+//! Hotel terms: the time from which free cancellation is counted, and the meals of offers.
 
 use crate::common::*;
 use contracts::search::{GetOfferedMeals, UpdateTerms};

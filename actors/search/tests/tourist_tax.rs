@@ -1,4 +1,4 @@
-//! Taxes with an amount for each person and night, in searches.
+//! Per-person, per-night taxes, in searches.
 
 use crate::common::*;
 use contracts::search::{

@@ -1,4 +1,4 @@
-//! The language of a visitor: that of a link with `?lang=`, which a cookie remembers, or what the browser prefers.
+//! The language of a visitor: that of a link with `?lang=`, which a cookie remembers, or the browser's preference.
 
 use language::{Language, Locale};
 use poem::http::{HeaderValue, Uri};

@@ -3,7 +3,7 @@
 //!
 //! - [`routes`] returns the pages: handlers that call services through their contracts and render templates;
 //! - [`Ui`] is the state machine of `contracts::ui`;
-//! - [`illustration`] generates the pictures of hotels.
+//! - [`illustration`] generates the hotel illustrations.
 //!
 //! Invariants:
 //! - a page calls services with the session's access token if the user is signed in, and otherwise with the service token

@@ -1,4 +1,4 @@
-//! Who stays, in words: the ages of children, and the taxes that are paid at the hotel.
+//! The party, in words: the ages of children, and the taxes that are paid at the hotel.
 
 use contracts::reservations::{Party, PartyQuote};
 use domain::pricing::TaxAmount;
@@ -57,7 +57,7 @@ pub(crate) fn of_offer(offer: &PartyQuote, hotel: &HotelView) -> Party {
 }
 
 impl Stay {
-    /// Adds the ages of children, and what is paid at the hotel.
+    /// Adds the ages of children, and the amount payable at the hotel.
     pub fn with_party(mut self, party: &Party, currency: Currency, locale: Locale) -> Self {
         if let Some(ages) = ages(locale, &party.children) {
             self.people = format!("{} · {ages}", self.people);

@@ -71,7 +71,7 @@ impl Session {
         HeaderValue::from_str(&text).expect("a sealed value is base64url")
     }
 
-    /// What form tokens are bound to. It changes with each sign-in and sign-out.
+    /// The value that form tokens are bound to. It changes with each sign-in and sign-out.
     pub fn form_subject(&self) -> String {
         format!("{}/{}", self.guest, self.user.as_ref().map_or("", |user| &user.session))
     }

@@ -105,7 +105,7 @@ impl HotelView {
         meals.map(|(_, meals)| guest_texts::meals(locale, *meals))
     }
 
-    /// The language of what the hotel wrote itself. Only that of the demo hotels is known.
+    /// The language of the hotel's own texts. Only that of the demo hotels is known.
     pub fn language(&self) -> &'static str {
         if self.profile.demo { "en" } else { "" }
     }
@@ -150,7 +150,7 @@ pub(crate) struct Price {
     pub taxes: Vec<PriceLine>,
     pub total: String,
     pub total_label: String,
-    /// What is paid at the hotel beside the total.
+    /// The charges payable at the hotel in addition to the total.
     pub at_hotel: Vec<PriceLine>,
 }
 

@@ -1,4 +1,3 @@
 //! Integration tests of `ui`.
 
 mod messages;
-mod pages;

@@ -2,9 +2,9 @@
 //!
 //! Invariants:
 //! - an email address has at most one account, regardless of case; closing an account releases its address;
-//! - no password and no tag of a link is in a log: the APIs propose hashes of them;
+//! - passwords and link tags never appear in a log: the APIs propose their hashes;
 //! - an account with roles has a verified address;
-//! - whoever has only a token with the scope `profile` can neither close the account nor change its address or password;
+//! - a token with the `profile` scope alone can neither close the account nor change its address or password;
 //! - registration and password reset do not reveal whether an address has an account.
 //!
 //! Deliberately absent: tokens and sessions (they belong to `auth`), bookings (they belong to `reservations`).

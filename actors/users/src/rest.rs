@@ -20,7 +20,6 @@ use poem::Request;
 use poem_openapi::param::{Header, Query as Parameter};
 use poem_openapi::{Object, OpenApi, Tags};
 use protocol::Timestamp;
-use serde::Serialize;
 use tokio::sync::Semaphore;
 use visitor::attempts::AttemptLimits;
 
@@ -38,7 +37,7 @@ edge::problems! {
     /// Another account has the email address.
     ADDRESS_TAKEN = "address-taken", "Another account has this email address", 409;
     /// Staff cannot take the role away from themselves.
-    OWN_ROLE = "own-role", "Another member of staff has to take away your own role", 409;
+    OWN_ROLE = "own-role", "Only another member of staff can revoke your role", 409;
     /// A hotel has at most 50 open invitations.
     TOO_MANY_INVITATIONS = "too-many-invitations", "The hotel has too many open invitations", 409;
 }
@@ -101,7 +100,7 @@ struct UserCreate {
 }
 
 /// The result of a registration. It does not reveal whether the address had an account.
-#[derive(Object, Serialize)]
+#[derive(Object)]
 struct Registration {
     /// The email address
     email: String,
@@ -110,7 +109,7 @@ struct Registration {
 }
 
 /// An account.
-#[derive(Object, Serialize)]
+#[derive(Object)]
 struct User {
     /// `usr_…`
     id: String,
@@ -128,11 +127,9 @@ struct User {
     created_at: edge::Instant,
     /// The address that replaces `email` when the link in the mail to it is opened
     #[oai(skip_serializing_if_is_none)]
-    #[serde(skip_serializing_if = "Option::is_none")]
     pending_email: Option<String>,
     /// The language of mails to the user. Only in your own account
     #[oai(skip_serializing_if_is_none)]
-    #[serde(skip_serializing_if = "Option::is_none")]
     language: Option<String>,
 }
 
@@ -271,7 +268,7 @@ fn problem(refusal: Refusal) -> Problem {
             Problem::new(&ADDRESS_TAKEN).detail("Sign in to the other account, or choose another address.")
         }
         Refusal::SecondFactorExists => {
-            Problem::new(&problem_types::CONFLICT).detail("Two-step verification is on already.")
+            Problem::new(&problem_types::CONFLICT).detail("Two-step verification is already on.")
         }
         Refusal::WrongCode => Problem::new(&problem_types::FORBIDDEN).detail("The code is wrong."),
         Refusal::TooManyMails(secs) => Problem::new(&problem_types::RATE_LIMITED).retry_after(secs),

@@ -39,7 +39,7 @@ pub(crate) const CHANGES: Tree<UserId, Timestamp> = Tree::new(37, "changes");
 /// Invitations to the staff of hotels, by [`address_key`] and hotel.
 pub(crate) const INVITATIONS: Tree<(String, HotelId), Invitation> = Tree::new(38, "invitations");
 
-/// The roles of the staff of hotels. Absent for managers, and for those who are staff of all hotels.
+/// The roles of the staff of hotels. Absent for managers, and for staff of all hotels.
 pub(crate) const STAFF_ROLES: Tree<(UserId, HotelId), HotelRole> = Tree::new(39, "roles at hotels");
 
 /// The roles that invitations give. Absent for managers.

@@ -89,7 +89,7 @@ impl Fixture {
     }
 
     fn reset_link(&self) -> MailLink {
-        self.mac().pop().expect("a mail with a link")
+        self.links().pop().expect("a mail with a link")
     }
 
     fn own(&self, user: UserId) -> contracts::users::Account {
@@ -384,7 +384,7 @@ fn a_change_of_address_does_not_reveal_accounts_and_ends_with_a_new_password() {
     ));
     fixture.bench.advance_secs(61);
     fixture.change_email(id, "x@home.example").unwrap();
-    let link = fixture.mac().pop().unwrap();
+    let link = fixture.links().pop().unwrap();
     // The owner of the old mailbox, who is notified, sets a new password: the change can no longer be confirmed.
     let password_hash = password::hash("battery staple", [2; 16]);
     fixture.bench.call(&Principal::service("users"), ChangePassword { user: id, password_hash }).unwrap();
@@ -393,7 +393,7 @@ fn a_change_of_address_does_not_reveal_accounts_and_ends_with_a_new_password() {
     // The address was registered by somebody else in the meantime.
     fixture.bench.advance_secs(3600);
     fixture.change_email(id, "y@home.example").unwrap();
-    let link = fixture.mac().pop().unwrap();
+    let link = fixture.links().pop().unwrap();
     fixture.register("y@home.example", "a third password").unwrap();
     assert_eq!(fixture.anonymous(VerifyEmail { link }), Err(Refusal::AddressTaken));
     assert_eq!(fixture.bench.violations(), Vec::<String>::new());

@@ -84,7 +84,7 @@ spec:
             periodSeconds: 2
             timeoutSeconds: 2
           securityContext: *restricted
-          # "Sizing" in operations.md.
+          # "Sizing" in docs/operations.md.
           resources:
             requests: {cpu: "1", memory: 1Gi}
             limits: {memory: 2Gi}

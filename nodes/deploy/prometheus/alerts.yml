@@ -1,6 +1,6 @@
 # Alerts for Auberge: `promtool check rules alerts.yml`, `promtool test rules alerts_test.yml`
 #
-# `page` needs somebody now, `ticket` within days. operations.md has a paragraph for each alert, under its name.
+# `page` needs somebody now, `ticket` within days. docs/operations/alerts.md has an entry for each alert.
 groups:
   - name: auberge
     rules:
@@ -88,7 +88,7 @@ groups:
         expr: auberge_outbox_parked_rows > 0
         for: 5m
         labels: {severity: ticket}
-        annotations: {summary: "{{ $value }} messages, mails or payments of {{ $labels.group }} failed for good"}
+        annotations: {summary: "{{ $value }} messages, mails or payments of {{ $labels.group }} failed permanently"}
 
       - alert: EffectsHeld
         expr: auberge_outbox_held == 1

@@ -27,7 +27,7 @@ pub struct RequestId(pub Arc<str>);
 #[derive(Debug, Clone, Copy)]
 pub struct Deadline(pub tokio::time::Instant);
 
-/// What the server has read from a request's headers for all operations, in the request's data.
+/// Header values that the server parses for all operations, stored in the request's data.
 #[derive(Debug, Clone)]
 pub(crate) struct RequestContext {
     pub trace: TraceContext,

@@ -1,4 +1,4 @@
-//! Lists of what has changed, for services whose queries do not filter by it.
+//! Lists of changed items, for services whose queries have no such filter.
 
 use std::future::Future;
 

@@ -1,7 +1,7 @@
 //! Protection of forms against cross-site request forgery.
 //!
-//! Each form contains a token that is bound to the session of its page. Each time the form is shown, the token is another
-//! one, so that the length of a compressed page does not reveal it (BREACH).
+//! Each form contains a token that is bound to the session of its page. The token differs each time the form is shown, so that
+//! the length of a compressed page does not reveal it (BREACH).
 
 use data_encoding::BASE64URL_NOPAD;
 use poem::Request;

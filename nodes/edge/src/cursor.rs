@@ -298,9 +298,9 @@ impl<T: Type> Type for Page<T> {
 impl<T: ToJSON> ToJSON for Page<T> {
     fn to_json(&self) -> Option<Value> {
         let items: Vec<Value> = self.items.iter().filter_map(ToJSON::to_json).collect();
-        Some(
-            serde_json::json!({ "items": items, "next_cursor": self.next_cursor.as_ref().map(|cursor| &cursor.0) }),
-        )
+        let next_cursor = self.next_cursor.as_ref().map(|cursor| cursor.0.as_str());
+        // Not `json!`, which would copy the items.
+        Some(Value::from_iter([("items", Value::from(items)), ("next_cursor", next_cursor.into())]))
     }
 }
 

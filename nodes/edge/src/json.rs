@@ -1,4 +1,4 @@
-//! JSON whose objects name no member twice. Parsers differ in which of two members they use (RFC 8259, 4), so that a proxy
+//! JSON without duplicate member names. Parsers differ in which of two members they use (RFC 8259, 4), so that a proxy
 //! or a signature check may have seen another value than the operation.
 
 use std::fmt;

@@ -1,4 +1,4 @@
-//! The methods of a path that is in no OpenAPI document. Like Poem's `get` and `post`, and every path answers OPTIONS, names
+//! The methods of a path that is in no OpenAPI document. Like Poem's `get` and `post`, but every path also answers OPTIONS, lists
 //! its methods in `Allow`, and answers HEAD if it answers GET.
 
 use poem::endpoint::BoxEndpoint;

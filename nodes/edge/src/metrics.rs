@@ -1,7 +1,7 @@
 //! Metrics of the process, in Prometheus' text format.
 //!
-//! Everything that is recorded with the macros of the crate `metrics` is shown: counters and histograms of what happens. The
-//! state of the moment, such as the groups of a node, is recorded anew for each response ([`Snapshot`]).
+//! Everything that is recorded with the macros of the crate `metrics` is shown: counters and histograms of events. Current state,
+//! such as a node's groups, is recorded afresh for each response ([`Snapshot`]).
 
 use std::sync::{Arc, OnceLock};
 use std::time::Duration;
@@ -78,7 +78,7 @@ impl Metrics {
     }
 }
 
-/// Installs the process's recorder. What is recorded before is lost.
+/// Installs the process's recorder. Earlier measurements are lost.
 pub fn install() {
     Metrics::install();
 }

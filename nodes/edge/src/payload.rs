@@ -10,7 +10,6 @@ use poem_openapi::registry::{
 };
 use poem_openapi::types::{ParseFromJSON, ToJSON, Type};
 use poem_openapi::{ApiExtractor, ApiExtractorType, ApiResponse, ExtractParamOptions};
-use serde::Serialize;
 
 use crate::error::ApiError;
 use crate::json::parse_json;
@@ -20,8 +19,6 @@ use crate::validate::{self, Nulls};
 pub(crate) const JSON: &str = "application/json";
 /// The media types of a [`MergePatch`]. Other formats of changes are JSON, too, and mean something else.
 const MERGE_PATCH: [&str; 2] = ["application/merge-patch+json", JSON];
-/// The initial capacity of a [`SerdeJson`] body, in bytes: enough for most lists, so that the buffer need not grow.
-const CAPACITY_BYTES: usize = 12 << 10;
 
 /// A JSON body of a request or a response.
 #[derive(Debug, Clone, PartialEq, Eq)]
@@ -31,11 +28,6 @@ pub struct Json<T>(pub T);
 /// documented as nullable (`#[oai(nullable)] phone: MaybeUndefined<String>`), and is refused for all others.
 #[derive(Debug, Clone, PartialEq, Eq)]
 pub struct MergePatch<T>(pub T);
-
-/// A JSON body of a response, written by serde: half the cost of [`Json`], for lists that are requested often. The
-/// `Serialize` implementation of `T` must agree with its schema.
-#[derive(Debug, Clone, PartialEq, Eq)]
-pub struct SerdeJson<T>(pub T);
 
 /// A JSON body of a response that is written already, by whoever has the data. It must agree with the schema of `T`.
 #[derive(Debug, Clone, PartialEq, Eq)]
@@ -71,8 +63,8 @@ pub(crate) fn response_meta(
     }
 }
 
-/// Encodes a value as JSON.
-pub(crate) fn json_bytes<T: ToJSON>(value: &T) -> Vec<u8> {
+/// Encodes a value as JSON, as its schema describes it.
+pub fn json_bytes<T: ToJSON>(value: &T) -> Vec<u8> {
     serde_json::to_vec(&value.to_json()).expect("values serialise")
 }
 
@@ -211,36 +203,6 @@ impl<T: ToJSON> IntoResponse for Json<T> {
 }
 
 impl<T: ToJSON> ApiResponse for Json<T> {
-    fn meta() -> MetaResponses {
-        response_meta("Success", 200, JSON, T::schema_ref())
-    }
-
-    fn register(registry: &mut Registry) {
-        T::register(registry);
-    }
-}
-
-impl<T: Type> Payload for SerdeJson<T> {
-    const CONTENT_TYPE: &'static str = JSON;
-
-    fn schema_ref() -> MetaSchemaRef {
-        T::schema_ref()
-    }
-
-    fn register(registry: &mut Registry) {
-        T::register(registry);
-    }
-}
-
-impl<T: Serialize + Send> IntoResponse for SerdeJson<T> {
-    fn into_response(self) -> Response {
-        let mut bytes = Vec::with_capacity(CAPACITY_BYTES);
-        serde_json::to_writer(&mut bytes, &self.0).expect("values serialise");
-        Response::builder().content_type(JSON).body(bytes)
-    }
-}
-
-impl<T: Type + Serialize> ApiResponse for SerdeJson<T> {
     fn meta() -> MetaResponses {
         response_meta("Success", 200, JSON, T::schema_ref())
     }

@@ -5,6 +5,7 @@ use std::borrow::Cow;
 use poem::{IntoResponse, Response, http::HeaderValue, http::StatusCode, http::header};
 use poem_openapi::payload::Payload;
 use poem_openapi::registry::{MetaSchema, MetaSchemaRef, Registry};
+use poem_openapi::types::ToJSON;
 use poem_openapi::types::Type;
 use serde::ser::{Serialize, SerializeMap, Serializer};
 use serde_json::{Map, Value};
@@ -156,8 +157,8 @@ impl Problem {
     /// # Panics
     /// When `value` cannot be serialised: a programming error.
     #[must_use]
-    pub fn with(mut self, member: &str, value: &impl serde::Serialize) -> Self {
-        self.more.insert(member.to_owned(), serde_json::to_value(value).expect("a value that serialises"));
+    pub fn with(mut self, member: &str, value: &impl ToJSON) -> Self {
+        self.more.insert(member.to_owned(), value.to_json().unwrap_or_default());
         self
     }
 

@@ -1,17 +1,14 @@
-//! Responses with a status or headers of their own, and files.
+//! Responses with a custom status or headers, and files.
 
 use poem::http::{HeaderValue, StatusCode, header};
 use poem::{IntoResponse, Response};
 use poem_openapi::ApiResponse;
 use poem_openapi::registry::{MetaHeader, MetaResponse, MetaResponses, MetaSchema, MetaSchemaRef, Registry};
 use poem_openapi::types::ToJSON;
-use serde::Serialize;
 
 use crate::etag::ETag;
-use crate::payload::{JSON, SerdeJson, json_bytes, response_meta};
+use crate::payload::{JSON, json_bytes, response_meta};
 
-/// The initial capacity of a body with one resource, in bytes.
-const RESOURCE_BYTES: usize = 2 << 10;
 const LOCATION: (&str, &str) = ("Location", "The path of the resource");
 const ETAG: (&str, &str) = ("ETag", "The version of the resource, for `If-Match`");
 const DISPOSITION: (&str, &str) = ("Content-Disposition", "The name of the file");
@@ -68,24 +65,6 @@ impl<T: ToJSON> IntoResponse for Created<T> {
     fn into_response(self) -> Response {
         let body = json_bytes(&self.value);
         self.with_body(body)
-    }
-}
-
-impl<T: Serialize + Send> IntoResponse for Created<SerdeJson<T>> {
-    fn into_response(self) -> Response {
-        let mut body = Vec::with_capacity(RESOURCE_BYTES);
-        serde_json::to_writer(&mut body, &self.value.0).expect("values serialise");
-        self.with_body(body)
-    }
-}
-
-impl<T: ToJSON> ApiResponse for Created<SerdeJson<T>> {
-    fn meta() -> MetaResponses {
-        Created::<T>::meta()
-    }
-
-    fn register(registry: &mut Registry) {
-        T::register(registry);
     }
 }
 

@@ -2,7 +2,7 @@
 //!
 //! - `caller: edge::Caller` (token optional) or `edge::SignedIn` (401 without) is the **first** argument; name the scope with
 //!   `#[oai(scope = "api_types::scope::RESERVATIONS_READ")]`. The group that receives the call checks it, by its contract.
-//! - An operation returns `Result<R, edge::ApiError>`, where `R` is [`Json`](crate::Json), [`SerdeJson`](crate::SerdeJson),
+//! - An operation returns `Result<R, edge::ApiError>`, where `R` is [`Json`](crate::Json),
 //!   [`WithETag`](crate::WithETag), [`Created`](crate::Created), [`Accepted`](crate::Accepted),
 //!   [`NoContent`](crate::NoContent), [`Pdf`](crate::Pdf) or [`Calendar`](crate::Calendar).
 //! - [`problems!`](crate::problems) declares the problem types of a service; refusals are converted in the closure of
@@ -19,11 +19,10 @@
 //! - Every field of a request has a bound: `#[oai(validator(min_length = 1, max_length = 120))]`.
 //!
 //! ```
-//! use edge::{ApiError, Created, Cursor, Cursors, SerdeJson, IdempotencyKey, IfMatch, Json, Limit, MergePatch, Page, Problem, WithETag, problem_types};
+//! use edge::{ApiError, Created, Cursor, Cursors, IdempotencyKey, IfMatch, Json, Limit, MergePatch, Page, Problem, WithETag, problem_types};
 //! use poem_openapi::param::{Header, Path, Query};
 //! use poem_openapi::types::MaybeUndefined;
 //! use poem_openapi::{Object, OpenApi, Tags};
-//! use serde::Serialize;
 //!
 //! edge::problems! {
 //!     /// The title is taken.
@@ -37,7 +36,7 @@
 //! }
 //!
 //! /// A note.
-//! #[derive(Debug, Clone, Object, Serialize)]
+//! #[derive(Debug, Clone, Object)]
 //! pub struct Note {
 //!     /// Its id.
 //!     pub id: String,
@@ -95,12 +94,12 @@
 //!         #[oai(validator(max_length = 80))]
 //!         title: Query<Option<String>>,
 //!         limit: Query<Limit>, cursor: Query<Option<Cursor>>,
-//!     ) -> Result<SerdeJson<Page<Note>>, ApiError> {
+//!     ) -> Result<Json<Page<Note>>, ApiError> {
 //!         let list = ("listNotes", &title.0);
 //!         let after: Option<String> = self.cursors.decode(&list, cursor.0)?;
 //!         # let found: Vec<Note> = Vec::new(); let _ = after;
 //!         // Query `limit + 1` notes after `after`:
-//!         Ok(SerdeJson(self.cursors.page(found, limit.0, &list, |last| last.id.clone())))
+//!         Ok(Json(self.cursors.page(found, limit.0, &list, |last| last.id.clone())))
 //!     }
 //!
 //!     /// Create a note

@@ -18,7 +18,7 @@ const ERRORS_MAX: usize = 20;
 /// The depth up to which values are validated: schemas may be recursive.
 const DEPTH_MAX: usize = 32;
 
-/// What `null` means for members that are not nullable.
+/// The meaning of `null` for members that are not nullable.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
 pub(crate) enum Nulls {
     /// The same as an absent member, as many client libraries write it.

@@ -1,4 +1,4 @@
-//! Code blocks: JSON and shell commands with a little colour, which needs no script.
+//! Code blocks: JSON and shell commands with a little colour, without a script.
 
 use std::fmt::Write;
 

@@ -1,4 +1,4 @@
-//! The pages as Markdown, and `/llms.txt`, for those who read by machine.
+//! The pages as Markdown, and `/llms.txt`, for machine readers.
 
 use std::fmt::Write;
 
@@ -137,7 +137,7 @@ fn members(members: &[Member], depth: usize, out: &mut String) {
     }
 }
 
-/// A type with what it allows.
+/// A type with its constraints.
 fn ty(ty: &Type, required: bool) -> String {
     let mut words = vec![ty.name.clone()];
     words.extend(required.then(|| "required".to_owned()));

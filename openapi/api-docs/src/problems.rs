@@ -1,4 +1,4 @@
-//! Problem types: what each means, what to do, and which operations answer it. The texts are in `openapi/problems.toml`.
+//! Problem types: the meaning of each, its remedy, and the operations that return it. The texts are in `openapi/problems.toml`.
 
 use std::collections::BTreeMap;
 
@@ -24,7 +24,7 @@ struct Explanation {
     every: Option<Every>,
 }
 
-/// Operations that answer a problem type because of what they take.
+/// Operations that return a problem type because of their inputs.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, Deserialize)]
 #[serde(rename_all = "kebab-case")]
 enum Every {

@@ -12,7 +12,7 @@ use crate::assets::{PREFIX, assets};
 use crate::plain::llms_txt;
 use crate::site::{Page, Site, renderer};
 
-/// Adds `/docs`, `/llms.txt`, and the URIs of problem types. Mount the APIs first: the pages describe what is there.
+/// Adds `/docs`, `/llms.txt`, and the URIs of problem types. Mount the APIs first: the pages describe the mounted APIs.
 ///
 /// # Errors
 /// When a template does not compile.

@@ -17,7 +17,7 @@ pub(crate) struct Entry {
     pub detail: String,
     pub kind: &'static str,
     pub url: String,
-    /// What is searched beside the title, in lower case.
+    /// The searchable text other than the title, in lower case.
     #[serde(skip)]
     text: String,
 }
@@ -73,7 +73,7 @@ impl Index {
 }
 
 impl Entry {
-    /// How far the entry is from what is sought; none if it lacks one of the words.
+    /// How far the entry is from the query; none if it lacks one of the words.
     fn distance(&self, words: &[&str]) -> Option<usize> {
         let (title, detail) = (self.title.to_lowercase(), self.detail.to_lowercase());
         let of_word = |word: &&str| {

@@ -1,4 +1,4 @@
-//! All pages, and what each shows.
+//! All pages and their content.
 
 use edge::ProblemType;
 use render::{RenderError, Renderer};
@@ -165,7 +165,7 @@ impl Site {
         plain::page(self, page)
     }
 
-    /// What contains all words of a query, best first.
+    /// The entries that contain all words of a query, best first.
     pub fn found(&self, query: &str) -> Vec<&Entry> {
         self.index.find(query)
     }

@@ -14,7 +14,7 @@ use rmcp::transport::streamable_http_server::{StreamableHttpServerConfig, Stream
 use crate::server::BookingServer;
 use crate::{Settings, challenge};
 
-/// What a tool gets to know of the HTTP request that called it.
+/// The parts of the calling HTTP request that a tool receives.
 #[derive(Clone)]
 pub(crate) struct Visit {
     pub api: InProcess,

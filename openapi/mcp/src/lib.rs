@@ -1,16 +1,16 @@
-//! Assistants book hotels: a server of the Model Context Protocol (streamable HTTP) at `/mcp` of every edge.
+//! A Model Context Protocol server (streamable HTTP) at `/mcp` on every edge, through which assistants book hotels.
 //!
-//! A tool calls operations of the REST API in the process, with the caller's access token: [`edge::InProcess`]. So an assistant
-//! may do what the token may do, and gets the same validation, limits and problems.
+//! A tool calls operations of the REST API in-process, with the caller's access token: [`edge::InProcess`]. So an assistant
+//! has the token's permissions, and gets the same validation, limits and problems.
 //!
 //! Invariants:
-//! - nothing is kept between two requests, so that any edge answers each of them. The protocol has no sessions since 2026-07-28,
+//! - no state is kept between requests, so any edge can answer any request. The protocol has no sessions since 2026-07-28,
 //!   and older clients get none;
-//! - whoever may do something over REST without a token may do it here. A tool that needs a token answers without one with 401
+//! - operations that need no token over REST need none here. Called without a token, a tool that needs one returns 401
 //!   and the scopes to ask for, from which clients find `/oauth/authorize` by themselves (RFC 9728);
 //! - a page of another site cannot call this server: a foreign `Origin` is refused;
 //! - money is text, such as `129.00 EUR`: assistants forget that 12900 are cents;
-//! - what costs money or ends a booking needs the amount that the guest was told.
+//! - a tool that costs money or ends a booking requires the amount that was shown to the guest.
 //!
 //! Deliberately absent: card data; tools for staff and operators; resources, prompts and subscriptions.
 
@@ -25,7 +25,7 @@ use std::sync::Arc;
 
 pub use endpoint::mount;
 
-/// What the server has to know.
+/// The server's configuration.
 #[derive(Clone)]
 pub struct Settings {
     /// The address of the server for clients, without a slash at its end.

@@ -1,4 +1,4 @@
-//! Why a tool did nothing, as an assistant can use it: the problem of the REST API, and what to do.
+//! Tool failures in a form that an assistant can use: the problem from the REST API, and the next step.
 
 use edge::Problem;
 use rmcp::model::{CallToolResult, ContentBlock};
@@ -52,7 +52,7 @@ fn described(problem: &Problem) -> Value {
     value
 }
 
-/// What an assistant does next. `None` where the detail says all.
+/// The assistant's next step. `None` where the detail is sufficient.
 fn what_to_do(slug: &str) -> Option<&'static str> {
     Some(match slug {
         "invalid-request" | "unprocessable" | "stay-in-the-past" => {

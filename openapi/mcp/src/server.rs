@@ -1,4 +1,4 @@
-//! The server of the protocol: what it says about itself, and calls of its tools.
+//! The protocol server: its self-description, and tool calls.
 
 use poem::http::request::Parts;
 use rmcp::handler::server::common::reject_cursor;

@@ -10,7 +10,7 @@ use admin_client::{OperatorAccess, Page, RetryingClient};
 /// Maximum number of entries in a response.
 const PAGE_MAX: u32 = 100;
 
-/// Show the audit log: actions of operators, and automatic actions of the cluster.
+/// Show the audit log: operator actions and the cluster's automatic actions.
 #[derive(Debug, Args)]
 pub struct Audit {
     /// Maximum number of entries. The cluster keeps the newest 10,000.

@@ -20,14 +20,14 @@ pub const PATH: &str = "/v1/cluster/configure";
 
 /// Apply the settings `replicas`, `only_on`, `never_with` and `replace_after` of a settings file to the cluster.
 ///
-/// Prints the changes and the moves that follow. Replicas are then added, moved and removed automatically while the cluster
-/// serves. The number of shards and the bank cannot change.
+/// Prints the changes and the resulting moves. Replicas are then added, moved and removed automatically while the cluster stays
+/// online. The number of shards and the bank cannot change.
 #[derive(Debug, Args)]
 pub struct Configure {
-    /// The settings file, of which [cluster] and [services] are applied.
+    /// The settings file. Only [cluster] and [services] are applied.
     #[arg(long, value_name = "FILE")]
     config: PathBuf,
-    /// Print the changes and the moves, and do nothing.
+    /// Print the changes and the moves without applying them.
     #[arg(long)]
     dry_run: bool,
     #[command(flatten)]
@@ -72,7 +72,7 @@ pub async fn run(arguments: Configure) -> anyhow::Result<()> {
     Ok(())
 }
 
-/// What is printed with `--json`.
+/// The output of `--json`.
 #[derive(Serialize)]
 struct Outcome<'a> {
     #[serde(flatten)]
@@ -120,8 +120,8 @@ fn lines(configured: &Configured) -> Vec<String> {
         );
     }
     lines.push(match (configured.changes.len(), configured.plan.len(), configured.dry_run) {
-        (0, 0, _) => "the cluster has these settings already".to_owned(),
-        (0, moves, _) => format!("the cluster has these settings already; {} to come", number_of(moves)),
+        (0, 0, _) => "the cluster already has these settings".to_owned(),
+        (0, moves, _) => format!("the cluster already has these settings; {} to come", number_of(moves)),
         (_, moves, true) => format!("nothing was changed; {} would begin at once", number_of(moves)),
         (_, 0, false) => "applied; no moves are needed".to_owned(),
         (_, moves, false) => format!("applied; {} to come", number_of(moves)),
@@ -199,7 +199,7 @@ mod tests {
         assert_eq!(last(&configured(false, vec![change()], vec![], vec![])), "applied; no moves are needed");
         assert_eq!(
             last(&configured(false, vec![], vec![], vec![])),
-            "the cluster has these settings already"
+            "the cluster already has these settings"
         );
     }
 }

@@ -8,12 +8,12 @@ use crate::commands::output;
 use admin_client::OperatorAccess;
 use server::{clock, data_dir};
 
-/// Confirm that the clock of a machine is right, after it was corrected or the server was off for long.
+/// Confirm that a machine's clock is correct, after it was adjusted or the server was off for a long time.
 ///
-/// The server follows the clock from then on, also if it has jumped. Groups whose clocks are ahead of it, because a node that led
-/// them had a wrong clock, are set back: holds and sessions that were made in that future end, and everything else works again.
+/// The server follows the clock from then on, even if it has jumped. Groups whose clocks are ahead of it, because a node that led
+/// them had a wrong clock, are set back: holds and sessions created at those future times end, and everything else works again.
 /// Works on a single machine and in a cluster, where the command acts on the node that answers. With --data it also works when
-/// nobody can sign in, and when the server is stopped: then for its next start.
+/// nobody can sign in, and when the server is stopped, in which case it applies at the next start.
 #[derive(Debug, Args)]
 pub struct ConfirmClock {
     /// Print JSON.
@@ -36,7 +36,7 @@ pub async fn run(arguments: ConfirmClock) -> anyhow::Result<()> {
             return output::print_json(&json!({"next_start": true}));
         }
         println!(
-            "The server is stopped. Its next start follows the clock of this machine, and sets back what is ahead of it."
+            "The server is stopped. Its next start follows the clock of this machine, and resets clocks that are ahead."
         );
         return Ok(());
     }

@@ -262,7 +262,7 @@ struct Progress {
     moves: BTreeMap<String, PrintedMove>,
 }
 
-/// What was last shown of a move.
+/// The last displayed state of a move.
 struct PrintedMove {
     phase: Option<MovePhase>,
     at: Instant,

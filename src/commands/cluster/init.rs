@@ -10,7 +10,6 @@ use token::ClusterKey;
 
 use crate::commands::output::{self, administrator};
 use crate::commands::restore::shards_of;
-use admin_client;
 use server::cluster_node::init::{InitRequest, InitResponse, PATH};
 use server::data_dir::{self, ClusterNodeMetadata};
 use server::settings;
@@ -23,31 +22,31 @@ const TIMEOUT: Duration = Duration::from_secs(180);
 /// Timeout of a restore, because an archive may be large.
 const RESTORE_TIMEOUT: Duration = Duration::from_secs(6 * 60 * 60);
 
-/// Initialise a new cluster: once, on one of its nodes, when the nodes are running. The bank cannot change later, and the number of
-/// shards only with a restore.
+/// Initialise a new cluster. Run this once, on one node, after starting the nodes. The bank cannot change later, and the number
+/// of shards only with a restore.
 #[derive(Debug, Args)]
 pub struct Init {
     /// The node's data directory, whose cluster key authorises the request.
     #[arg(long, value_name = "DIR")]
     data: Option<PathBuf>,
-    /// The node's settings file, which has its data directory.
+    /// The node's settings file, which specifies its data directory.
     #[arg(long, value_name = "FILE")]
     config: Option<PathBuf>,
     /// The address of the node's edge [default: the one in its data directory].
     #[arg(long, value_name = "URL")]
     url: Option<String>,
-    /// The cluster key, in place of a data directory: for another machine than the node's.
+    /// The cluster key, instead of a data directory, for running this command from another machine.
     #[arg(long, value_name = "FILE", requires = "url", conflicts_with_all = ["data", "config"])]
     cluster_key: Option<PathBuf>,
     /// Load demo hotels.
     #[arg(long, conflicts_with = "restore")]
     demo: bool,
-    /// Restore every group from this archive on the node's machine, which needs the same cluster key. Nodes, placement and
-    /// moves are not in an archive.
+    /// Restore every group from this archive on the node's machine, which needs the same cluster key. Archives do not include
+    /// nodes, placement or moves.
     #[arg(long, value_name = "ARCHIVE")]
     restore: Option<PathBuf>,
-    /// Give a service of the archive another number of shards: payments, reservations or ui. Can be repeated. The node's settings
-    /// have the new number.
+    /// Restore a service (payments, reservations or ui) with a different number of shards; may be repeated. The node's settings
+    /// must have the new number.
     #[arg(long, value_name = "SERVICE=N", value_delimiter = ',', value_parser = shards_of, requires = "restore")]
     shards: Vec<(String, u16)>,
     /// Print JSON.
@@ -124,7 +123,7 @@ async fn send(key: &ClusterKey, sender: &str, url: &str, init: &InitRequest) -> 
     let status = response.status();
     let bytes = response.bytes().await.context("the response was cut off")?;
     if !status.is_success() {
-        return Err(client::problem(status, &bytes));
+        return Err(admin_client::problem(status, &bytes));
     }
     serde_json::from_slice(&bytes).context("unexpected response")
 }

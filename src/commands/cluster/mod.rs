@@ -29,36 +29,36 @@ use admin_client::OperatorAccess;
 /// Commands for a cluster.
 #[derive(Debug, Subcommand)]
 pub enum Arguments {
-    /// Initialise a new cluster: once, on one of its nodes, when the nodes are running.
+    /// Initialise a new cluster. Run this once, on one node, after starting the nodes.
     Init(init::Init),
-    /// Show nodes, groups, moves in progress, and problems that need your attention. Works without a quorum, and says then what is
-    /// lost and what to do.
+    /// Show nodes, groups, moves in progress, and problems that need your attention. Also works without a quorum, and then
+    /// explains the outage and how to recover.
     Status(ReadArguments),
     /// Show the nodes.
     Nodes(ReadArguments),
-    /// Show the groups: their leaders, the nodes of their replicas, and how far these lag.
+    /// Show the groups: their leaders, replica locations and replication lag.
     Groups(ReadArguments),
-    /// Show changes as they happen: a table on a terminal, one line an event in a pipe. Stop with Ctrl-C.
+    /// Show changes as they happen: a table on a terminal, one line per event in a pipe. Stop with Ctrl-C.
     Watch(ReadArguments),
     /// Show the audit log, newest first.
     Audit(audit::Audit),
-    /// Move a replica or the leadership of a group to another node, while it serves. Returns when the move is done.
+    /// Move a replica or the leadership of a group to another node, without downtime. Returns when the move is done.
     Move(moves::Move),
-    /// Show moves, newest first; with an id, follow that move to its end.
+    /// Show moves, newest first; with an id, follow that move until it finishes.
     Moves(moves::List),
     /// Cancel a move that has not changed the voters yet.
     Cancel(moves::Cancel),
-    /// Empty a node: transfer its leaderships at once, and move its replicas to nodes that can take them.
+    /// Empty a node: transfer its leaderships immediately, and move its replicas to nodes that can take them.
     Drain(nodes::Drain),
     /// Allow a drained node to take groups again.
     Uncordon(nodes::Node),
-    /// Remove a node for good: it is emptied first, and its certificate is revoked.
+    /// Remove a node permanently: it is emptied first, and its certificate is revoked.
     Decommission(nodes::Drain),
-    /// Apply a changed settings file to the cluster: replicas, placement rules, times.
+    /// Apply a changed settings file to the cluster: replicas, placement rules and timeouts.
     Configure(configure::Configure),
     /// Distribute groups and leaders evenly over the nodes.
     Rebalance(rebalance::Rebalance),
-    /// Recreate a group from one surviving replica, when the majority of its replicas is lost for good.
+    /// Recreate a group from one surviving replica, when the majority of its replicas is permanently lost.
     Recover(recover::Recover),
     Outbox(outbox::Outbox),
     Release(release::Release),

@@ -31,7 +31,7 @@ pub struct Move {
 /// Arguments of commands that start moves.
 #[derive(Debug, Args)]
 pub struct Waiting {
-    /// Return when the moves have begun.
+    /// Return as soon as the moves have started.
     #[arg(long)]
     pub no_wait: bool,
     /// Print JSON.
@@ -42,12 +42,12 @@ pub struct Waiting {
 /// Show moves.
 #[derive(Debug, Args)]
 pub struct List {
-    /// The move to follow to its end: `mov_17`.
+    /// The move to follow until it finishes: `mov_17`.
     id: Option<String>,
     /// Maximum number of moves.
     #[arg(long, default_value_t = 20, value_parser = clap::value_parser!(u16).range(1..=100))]
     limit: u16,
-    /// Print JSON, and do not wait for the end of the move.
+    /// Print JSON, and do not wait for the move to finish.
     #[arg(long)]
     json: bool,
     #[command(flatten)]

@@ -20,7 +20,7 @@ use admin_client::Target;
 pub struct Drain {
     /// The node's name.
     node: String,
-    /// Print the plan, and do nothing.
+    /// Print the plan without running it.
     #[arg(long)]
     dry_run: bool,
     #[command(flatten)]

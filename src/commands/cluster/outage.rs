@@ -1,4 +1,4 @@
-//! What an operator reads while groups have no majority: what is lost, what works, and what to do.
+//! The outage report shown while groups have no majority: the impact, the parts that still work, and the steps to recover.
 
 use std::fmt::Write;
 
@@ -35,7 +35,7 @@ pub fn text(outage: &OutageResponse, options: &str) -> String {
     if let Some(command) = next(outage, options) {
         let _ = writeln!(
             text,
-            "2. Only if their disks are lost for good: recover the groups. What the remaining replicas do not have is lost then.\n   \
+            "2. Only if their disks are permanently lost: recover the groups. Data not on a remaining replica is lost.\n   \
              {command}\n   It prints the next command; with --all instead of the group it recovers all of them."
         );
     }

@@ -1,4 +1,4 @@
-//! `auberge cluster outbox`: mails, calls to the bank and messages that wait or have failed.
+//! `auberge cluster outbox`: pending and failed emails, bank calls and messages.
 
 use clap::{Args, ValueEnum};
 use cluster_model::{OutboxRowKind, OutboxRowResponse, OutboxRowState};
@@ -10,8 +10,8 @@ use admin_client::{OperatorAccess, Page, RetryingClient};
 /// Maximum number of rows in a response.
 const PAGE_MAX: u32 = 100;
 
-/// Show mails, refunds, other calls to the bank and messages that wait or have failed. `auberge cluster release` retries or drops
-/// those that failed for good.
+/// Show pending and failed emails, refunds, other bank calls and messages. `auberge cluster release` retries or drops permanent
+/// failures.
 #[derive(Debug, Args)]
 pub struct Outbox {
     /// Only rows of this kind.
@@ -66,7 +66,7 @@ pub async fn run(arguments: Outbox) -> anyhow::Result<()> {
         return output::print_json(&rows);
     }
     if rows.is_empty() {
-        println!("nothing waits, and nothing has failed");
+        println!("no pending or failed rows");
     } else {
         println!("{}", table(&rows));
     }
@@ -77,7 +77,7 @@ pub async fn run(arguments: Outbox) -> anyhow::Result<()> {
 fn table(rows: &[OutboxRowResponse]) -> String {
     let line = |row: &OutboxRowResponse| {
         let state = match row.state {
-            OutboxRowState::Parked => "failed for good".to_owned(),
+            OutboxRowState::Parked => "failed permanently".to_owned(),
             OutboxRowState::Retrying if row.failed_attempts == 1 => "failed once".to_owned(),
             OutboxRowState::Retrying => format!("failed {} times", row.failed_attempts),
             OutboxRowState::Waiting => "waits".to_owned(),
@@ -124,7 +124,7 @@ mod tests {
             "12",
             "mail confirmed",
             "g…@exmaple.org",
-            "failed for good",
+            "failed permanently",
             "550 no such domain",
         ] {
             assert!(line.contains(part), "{part} is missing in {line}");

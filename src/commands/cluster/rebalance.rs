@@ -13,7 +13,7 @@ use admin_client::Target;
 /// Distribute groups and leaders evenly over the nodes.
 #[derive(Debug, Args)]
 pub struct Rebalance {
-    /// Print the plan, and do nothing.
+    /// Print the plan without running it.
     #[arg(long)]
     dry_run: bool,
     #[command(flatten)]
@@ -33,7 +33,7 @@ pub async fn run(arguments: Rebalance) -> anyhow::Result<()> {
     if !arguments.waiting.json {
         begun.plan.iter().for_each(|step| println!("{}", line(step)));
         match begun.plan.len() {
-            0 => println!("groups and leaders are balanced already"),
+            0 => println!("groups and leaders are already balanced"),
             steps if arguments.dry_run => println!("{} would be made", count(steps, "move")),
             _ => {}
         }

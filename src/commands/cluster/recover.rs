@@ -9,14 +9,14 @@ use cluster_model::{ClusterResponse, GroupResponse, Recovery};
 use super::moves::segment;
 use super::outage;
 use crate::commands::output;
-use admin_client::{self, ApiClient, OperatorAccess, reported};
+use admin_client::{ApiClient, OperatorAccess, reported};
 
 /// How long the recovery of one group takes at most. It includes waiting for the directory, which may just have been recovered.
 const RECOVERY_MAX: Duration = Duration::from_secs(60);
 
 /// Recreate a group from one surviving replica.
 ///
-/// Only for a group whose majority is lost for good. Changes that the lost replicas had acknowledged and this one does not
+/// Only for a group whose majority is permanently lost. Changes that the lost replicas had acknowledged and this one does not
 /// have are lost. If a majority can be restored, start its nodes instead. Works without the directory and without `auth`, and
 /// prints the next command.
 #[derive(Debug, Args)]
@@ -33,7 +33,7 @@ pub struct Recover {
     /// Confirm that bookings may be lost.
     #[arg(long)]
     accept_data_loss: bool,
-    /// Recover from this replica although another surviving one has more log entries.
+    /// Recover from this replica even if another survivor has more log entries.
     #[arg(long)]
     force: bool,
     /// Print JSON.
@@ -53,7 +53,7 @@ pub async fn run(arguments: Recover) -> anyhow::Result<()> {
     if let (Some(group), Some(on)) = (&arguments.group, &arguments.on) {
         if !arguments.accept_data_loss {
             bail!(
-                "changes that the lost replicas of {group} have and {on} does not have would be lost for good; confirm with \
+                "changes that the lost replicas of {group} have and {on} does not have would be lost permanently; confirm with \
                  --accept-data-loss, or start the lost nodes"
             );
         }
@@ -117,7 +117,7 @@ async fn recover(
     let request = Recovery { on: on.to_owned(), accept_data_loss: true, force: arguments.force };
     let what = format!("{group} to be recovered on {on}");
     let request = server.request(reqwest::Method::POST, &path).json(&request);
-    let recovered: GroupResponse = reported(&what, RECOVERY_MAX, client::send(request)).await?;
+    let recovered: GroupResponse = reported(&what, RECOVERY_MAX, admin_client::send(request)).await?;
     if !arguments.json {
         println!(
             "{group} is recreated on {on}; it grows to {} replicas if there are enough nodes",
@@ -127,7 +127,7 @@ async fn recover(
     Ok(recovered)
 }
 
-/// What to do after a recovery: the next command, or how the lost nodes return.
+/// The next step after a recovery: the next command, or how the lost nodes return.
 fn what_next(cluster: &ClusterResponse, options: &str) -> String {
     let Some(lost) = &cluster.outage else {
         return format!(

@@ -6,14 +6,14 @@ use serde_json::Value;
 
 use admin_client::Target;
 
-/// Retry a message, mail or payment that failed for good, after its cause was removed. `auberge cluster status` shows them.
+/// Retry a message, mail or payment that failed permanently, once you have fixed the cause. `auberge cluster status` shows them.
 #[derive(Debug, Args)]
 pub struct Release {
     /// The group, such as reservations/0.
     group: String,
     /// The number of the row in the group's outbox.
     row: u64,
-    /// Drop it for good, and continue with what waits behind it.
+    /// Drop it permanently, and continue with the rows queued behind it.
     #[arg(long)]
     skip: bool,
     #[command(flatten)]

@@ -10,10 +10,10 @@ use directory::GroupAtRisk;
 /// Arguments of commands that may put groups at risk.
 #[derive(Debug, Default, Args)]
 pub struct Force {
-    /// Do it although groups would be left without a majority or without a spare replica. Asks for a confirmation.
+    /// Proceed even if groups would be left without a majority or a spare replica. Asks for confirmation.
     #[arg(long)]
     pub force: bool,
-    /// Confirm --force, in scripts.
+    /// Confirm --force without a prompt, for scripts.
     #[arg(long, requires = "force")]
     pub yes: bool,
 }
@@ -49,7 +49,7 @@ impl Force {
     }
 }
 
-/// What would be left of the groups, one line for those with the same numbers.
+/// The remaining replicas of the groups. Groups with the same numbers share a line.
 pub fn lines(at_risk: &[GroupAtRiskResponse]) -> Vec<String> {
     let count = |number: u32| u8::try_from(number).unwrap_or(u8::MAX);
     let risk = |risk: &GroupAtRiskResponse| GroupAtRisk {

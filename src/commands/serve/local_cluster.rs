@@ -19,7 +19,7 @@ use super::{Arguments, SANDBOX};
 use crate::commands::cluster::init;
 use crate::commands::output::administrator;
 use crate::commands::process::Stop;
-use admin_client::{self, ApiClient, Target};
+use admin_client::{ApiClient, Target};
 use server::cluster_node::init::{InitRequest, InitResponse};
 use server::files::write_private;
 use server::local_cluster::{LocalCluster, LocalNode};
@@ -110,7 +110,7 @@ pub async fn run(arguments: &Arguments, settings: Settings, count: u16) -> anyho
     outcome
 }
 
-/// Kills or starts a node. What is so already stays so.
+/// Kills or starts a node. Idempotent.
 async fn change_process<'a>(
     plan: &'a LocalCluster,
     node: &str,
@@ -182,7 +182,7 @@ fn command(plan: &LocalCluster, node: &LocalNode) -> String {
 }
 
 fn quoted(path: &Path) -> String {
-    client::quoted(&path.display().to_string())
+    admin_client::quoted(&path.display().to_string())
 }
 
 /// Returns once every edge listens.
@@ -319,7 +319,7 @@ fn report_exit(plan: &LocalCluster, Exit { node, status, .. }: &Exit<'_>) {
     println!("{} has ended ({how}). To restart it: {}", node.name, command(plan, node));
 }
 
-/// Stops all nodes, also those that were restarted by hand, and then the bank.
+/// Stops all nodes, including any restarted by hand, and then the bank.
 async fn stop_all(
     running: Vec<Running<'_>>,
     mut exits: Exits<'_>,

@@ -34,7 +34,7 @@ pub struct Arguments {
     /// A settings file; `cluster.toml` is the commented sample.
     #[arg(long, value_name = "FILE")]
     config: Option<PathBuf>,
-    /// Hold writes in memory until they are synced, so that a killed process loses what a power failure would.
+    /// Hold writes in memory until they are synced, so that killing the process simulates a power failure.
     #[arg(long, hide = true)]
     drop_unsynced: bool,
 }

@@ -95,9 +95,9 @@ pub struct Opened<R> {
 /// When it is not an archive. A key of another cluster is detected at the first read.
 pub fn open<R: Read>(key: &ClusterKey, mut from: R) -> anyhow::Result<Opened<R>> {
     let mut magic = [0; MAGIC.len()];
-    from.read_exact(&mut magic).context("this is not an archive of auberge")?;
+    from.read_exact(&mut magic).context("this is not an Auberge archive")?;
     if magic != MAGIC {
-        bail!("this is not an archive of auberge");
+        bail!("this is not an Auberge archive");
     }
     let mut nonce = [0; 24];
     from.read_exact(&mut nonce).context("the archive ends early")?;

@@ -99,12 +99,12 @@ async fn initialise(node: &Arc<ClusterNode>, request: InitRequest) -> anyhow::Re
     let retry = server.data.path.join("admin.json").exists();
     if node.is_joined() && !metadata.restored && (metadata.set_up || !retry) {
         bail!(
-            "the cluster {} is initialised already; a new node joins it automatically",
+            "the cluster {} is already initialised; a new node joins it automatically",
             node.identity.cluster
         );
     }
     if !node.is_joined() && node.others_have_a_directory() {
-        bail!("a cluster exists already, and this node is about to join it");
+        bail!("a cluster already exists, and this node is about to join it");
     }
     if let Some(archive) = request.restore.filter(|_| !metadata.restored) {
         let (node, shards) = (Arc::clone(node), request.shards);
@@ -219,7 +219,7 @@ pub fn cluster_settings(
     }
 }
 
-/// Waits for the nodes in `wanted`, and briefly for the others of the settings. Returns those that cannot be reached.
+/// Waits for the nodes in `wanted`, and briefly for the others of the settings. Returns the unreachable ones.
 async fn wait_for(node: &ClusterNode, wanted: &[String]) -> anyhow::Result<Vec<String>> {
     let begun = Instant::now();
     let seeds: Vec<String> = node.server.settings.seeds().into_iter().map(|seed| seed.name).collect();

@@ -134,7 +134,7 @@ impl Identity {
         format!("{scheme}://{address}")
     }
 
-    /// The options of the node's link.
+    /// The options of the node's mesh.
     pub fn link(&self, seeds: Vec<Seed>) -> mesh::Options {
         mesh::Options {
             cluster: self.cluster.clone(),

@@ -41,7 +41,7 @@ const LISTEN_RETRY: Duration = Duration::from_millis(50);
 /// Maximum time to wait for the status of other nodes before replicas are opened.
 const STATUS_WAIT_MAX: Duration = Duration::from_millis(500);
 
-/// What a node is started with.
+/// A node's start options.
 pub struct Options {
     /// Its name: `[nodes.NAME]` in the settings.
     pub name: String,
@@ -105,7 +105,7 @@ impl RunningNode {
     }
 }
 
-/// Opens a node's replicas and its link to other nodes.
+/// Opens a node's replicas and its mesh.
 ///
 /// # Errors
 /// When the settings and the node's certificate or data directory disagree, or something cannot be opened.
@@ -152,7 +152,7 @@ pub async fn start(options: Options) -> anyhow::Result<Arc<ClusterNode>> {
     let directory_changes = ChangeNotifier::default();
     let notifier = directory_changes.clone();
     node.register(1, move || Directory::new(notifier.clone()), |_| group::NoEffects);
-    let link = listen(&options, &node).await.context("the link to other nodes")?;
+    let link = listen(&options, &node).await.context("the mesh between nodes")?;
     node.connect(link.clone(), profile, server.data.key.clone());
     let cluster_node = Arc::new(ClusterNode::new(server, identity, link, directory_changes));
     if cluster_node.is_joined() {
@@ -186,7 +186,7 @@ fn open_log(data: &Path, other_nodes: bool, drop_unsynced: bool) -> anyhow::Resu
     }
 }
 
-/// Starts the link. Waits for its address: a process that was just killed may still hold it.
+/// Starts the mesh. Waits for its address: a process that was just killed may still hold it.
 async fn listen(options: &mesh::Options, node: &Arc<Node>) -> Result<Mesh, StartError> {
     let begun = Instant::now();
     loop {

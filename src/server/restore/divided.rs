@@ -1,4 +1,4 @@
-//! Restores an archive with another number of shards. It is read twice: see [`group::engine::Division`].
+//! Restores an archive with a different number of shards. It is read twice: see [`group::engine::Division`].
 
 use std::collections::BTreeMap;
 use std::io::Read;

@@ -1,4 +1,4 @@
-//! The documents of a reservation, for the pages: the same that the REST API of reservations returns.
+//! The documents of a reservation, for the pages: the same ones that the REST API of reservations returns.
 
 use std::sync::Arc;
 use std::time::Duration;

@@ -1,4 +1,4 @@
-//! The services: where state machines are registered with nodes, and APIs with the edge. One line a service.
+//! The services: where state machines are registered with nodes, and APIs with the edge. One line per service.
 
 #[cfg(feature = "ui")]
 mod documents;
@@ -60,13 +60,13 @@ pub fn versions() -> BTreeMap<String, Version> {
     built.into_iter().map(|(name, version)| (name.to_owned(), version)).collect()
 }
 
-/// What the services need.
+/// The dependencies of the services.
 pub struct ServiceDependencies {
     pub apis: ApiDependencies,
     pub mailer: Mailer,
     /// The sender of all mails.
     pub from: Address,
-    /// The name of the hotel group in mails.
+    /// The hotel group's name, as shown in emails.
     pub brand_name: String,
     /// The pause between two pages of the bank's lists.
     pub reconcile_every: Duration,
@@ -74,7 +74,7 @@ pub struct ServiceDependencies {
     pub review_invitations: bool,
 }
 
-/// What the APIs and pages need.
+/// The dependencies of the APIs and pages.
 pub struct ApiDependencies {
     /// The cluster key, from which all other keys are derived.
     pub key: ClusterKey,
@@ -285,7 +285,20 @@ pub fn mount(
     credentials: &Arc<dyn Credentials>,
     apis: &ApiDependencies,
 ) -> anyhow::Result<edge::Server> {
-    let site = ui::Site::new(ui::Dependencies {
+    Ok(mount_pages(mount_apis(server, client, credentials, apis), site(client, credentials, apis)?))
+}
+
+/// The site that renders the pages.
+///
+/// # Errors
+/// When a page's template does not compile.
+#[cfg(feature = "ui")]
+pub fn site(
+    client: &Client,
+    credentials: &Arc<dyn Credentials>,
+    apis: &ApiDependencies,
+) -> anyhow::Result<ui::Site> {
+    Ok(ui::Site::new(ui::Dependencies {
         client: client.clone(),
         credentials: Arc::clone(credentials),
         sessions: apis.key.seal(purpose::SESSIONS),
@@ -315,17 +328,21 @@ pub fn mount(
         card_limits: apis.card_limits(),
         texts: apis.texts.clone(),
         map_tiles: apis.map_tiles.clone(),
-    })?;
-    let site = Arc::new(site);
-    let pages = ui::routes(Arc::clone(&site));
-    let (photos, photos_bytes_max) = ui::PHOTOS_FORM;
-    Ok(mount_apis(server, client, credentials, apis)
-        .body_limit(photos, photos_bytes_max)
-        .pages(pages)
-        .error_page(move |problem, request_id| ui::error_page(&site, problem, request_id)))
+    })?)
 }
 
-/// Mounts the APIs without the pages: what the OpenAPI documents describe.
+/// Mounts the pages of a site.
+#[cfg(feature = "ui")]
+pub fn mount_pages(server: edge::Server, site: ui::Site) -> edge::Server {
+    let site = Arc::new(site);
+    let (photos, photos_bytes_max) = ui::PHOTOS_FORM;
+    server
+        .body_limit(photos, photos_bytes_max)
+        .pages(ui::routes(Arc::clone(&site)))
+        .error_page(move |problem, request_id| ui::error_page(&site, problem, request_id))
+}
+
+/// Mounts the APIs without the pages: the part that the OpenAPI documents describe.
 pub fn mount_apis(
     server: edge::Server,
     client: &Client,
@@ -464,7 +481,7 @@ impl ApiDependencies {
         }
     }
 
-    /// The links under which guests find their bookings.
+    /// The links through which guests find their bookings.
     pub fn booking_links(&self) -> BookingLinks {
         BookingLinks {
             public_url: self.public_url.clone(),

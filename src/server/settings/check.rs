@@ -32,7 +32,7 @@ impl std::fmt::Display for Finding {
 pub enum Scope {
     /// Those of `auberge serve` and `auberge node`.
     Server,
-    /// All, also those that only `auberge node` needs.
+    /// All, including those that only `auberge node` needs.
     All,
     /// The settings of the whole cluster. The secrets of nodes may be missing.
     Cluster,

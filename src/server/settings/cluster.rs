@@ -41,7 +41,7 @@ impl Default for Cluster {
 #[serde(deny_unknown_fields)]
 pub struct Seed {
     pub name: String,
-    /// The address of its link: `host:port`.
+    /// Its mesh address: `host:port`.
     pub address: String,
 }
 
@@ -96,7 +96,7 @@ pub fn edges(default: SocketAddr, nodes: &BTreeMap<String, Node>) -> Vec<String>
         if !http.ip().is_unspecified() {
             return http.to_string();
         }
-        // It listens on all addresses: others reach it where they reach its link.
+        // It listens on all addresses: others reach it at the host of its mesh address.
         let link = node.advertised();
         let host = link.rsplit_once(':').map_or(link.as_str(), |(host, _)| host);
         format!("{host}:{}", http.port())

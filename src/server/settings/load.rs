@@ -4,7 +4,7 @@ use std::path::{Path, PathBuf};
 
 use anyhow::{Context, bail};
 use figment::Figment;
-use figment::providers::{Env, Format, Serialized, Toml};
+use figment::providers::{Env, Serialized};
 
 use super::Settings;
 use super::check::{Finding, Scope, check, parse};
@@ -56,7 +56,7 @@ pub fn settings_of(text: &str, scope: Scope) -> (Settings, Vec<Finding>) {
     let (file, mut findings) = parse(text);
     let mut layers = Figment::from(Serialized::defaults(Settings::default()));
     // Tables without wrong values, so that this layer is readable.
-    layers = layers.merge(Toml::string(&file.to_string()));
+    layers = layers.merge(Serialized::defaults(file));
     let mut unreadable = |name: &str, why: String| {
         findings.push(Finding { line: None, text: format!("{name}: {why}") });
     };

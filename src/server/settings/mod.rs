@@ -49,7 +49,7 @@ pub struct Settings {
 #[derive(Debug, Clone, Serialize, Deserialize)]
 #[serde(deny_unknown_fields, default)]
 pub struct Brand {
-    /// The name of the hotel group in mails.
+    /// The hotel group's name, as shown in emails.
     pub name: String,
 }
 
@@ -80,7 +80,7 @@ pub struct Http {
     pub address: SocketAddr,
     /// The address that guests use: the prefix of links in mails and QR codes. `http://ADDRESS` by default.
     pub public_url: Option<String>,
-    /// A reverse proxy in front terminates TLS.
+    /// Whether a reverse proxy terminates TLS.
     pub behind_proxy: bool,
     /// Origins whose pages may call the API (CORS).
     pub cors_origins: Vec<String>,
@@ -351,8 +351,8 @@ pub struct Limits {
     pub address_card_attempts_max: u32,
     /// How often each group is checked as `auberge check` does.
     pub check_every: Duration,
-    /// How long a process that cannot write its log tries again before it ends, so that its supervisor restarts it. While
-    /// the disk is full it does not end.
+    /// How long a process that cannot write its log keeps retrying before it exits, so that its supervisor restarts it. It does
+    /// not exit while the disk is full.
     pub log_failure_max: Duration,
     /// How far the clock of a node may be off those of most nodes. Beyond, the node follows these and leads no group.
     pub clock_offset_max: Duration,

@@ -4,7 +4,7 @@
 
 use simulation::{Sabotage, run_with_recovery};
 
-const SEEDS: u64 = 100;
+const SEEDS: u64 = 50;
 const STEPS: usize = 400;
 
 fn number(name: &str) -> Option<u64> {

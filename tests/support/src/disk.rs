@@ -3,6 +3,8 @@
 use std::path::PathBuf;
 use std::process::Command;
 
+use prerequisites::require;
+
 /// A small tmpfs. It is unmounted when dropped.
 #[derive(Debug)]
 pub struct SmallDisk {
@@ -21,13 +23,12 @@ impl SmallDisk {
         let place = directory.path().join("disk");
         std::fs::create_dir(&place).expect("cannot create the mount point");
         let size = format!("size={mebibytes}m");
-        let mounted =
-            Command::new("mount").args(["-t", "tmpfs", "-o", &size, "tmpfs"]).arg(&place).output().ok()?;
-        if !mounted.status.success() {
-            let why = String::from_utf8_lossy(&mounted.stderr).trim().to_owned();
-            eprintln!("skipped: cannot mount a small file system: {why}");
-            return None;
-        }
+        let mounted = Command::new("mount").args(["-t", "tmpfs", "-o", &size, "tmpfs"]).arg(&place).output();
+        require(
+            "permission to mount",
+            "run as root",
+            mounted.ok().filter(|mounted| mounted.status.success()),
+        )?;
         Some(Self { _directory: directory, place })
     }
 
@@ -51,10 +52,11 @@ impl ReadOnly {
     pub fn of(directory: &std::path::Path) -> Option<Self> {
         let files = Self(directory.to_owned());
         let done = files.change("+i");
-        if !done {
-            eprintln!("skipped: cannot make {} immutable", directory.display());
-        }
-        done.then_some(files)
+        require(
+            "immutable files",
+            "run as root, with TMPDIR on a file system such as ext4",
+            done.then_some(files),
+        )
     }
 
     fn change(&self, attribute: &str) -> bool {

@@ -1,6 +1,6 @@
 //! Shifts the wall clock of running processes, with libfaketime.
 
-use std::path::{Path, PathBuf};
+use std::path::PathBuf;
 
 /// The wall clock of processes that are started with [`WallClock::variables`]. Their monotonic clock stays right.
 #[derive(Debug)]
@@ -15,12 +15,7 @@ impl WallClock {
     /// # Panics
     /// When a temporary file cannot be written.
     pub fn new() -> Option<Self> {
-        let places = ["x86_64-linux-gnu", "aarch64-linux-gnu"]
-            .map(|machine| format!("/usr/lib/{machine}/faketime/libfaketimeMT.so.1"));
-        let Some(library) = places.into_iter().find(|place| Path::new(place).is_file()) else {
-            crate::tool("faketime");
-            return None;
-        };
+        let library = prerequisites::faketime("libfaketimeMT.so.1")?;
         let directory = tempfile::tempdir().expect("a temporary directory");
         let clock = Self { library, directory };
         clock.shift("+0");

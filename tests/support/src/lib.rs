@@ -19,11 +19,11 @@ mod faketime;
 mod hotels;
 mod mail;
 mod network;
+mod pdf;
 mod process;
 mod response;
 mod running;
 mod stripe_server;
-mod tools;
 mod webhook_receiver;
 
 pub use booking::{Stay, day};
@@ -35,11 +35,12 @@ pub use faketime::WallClock;
 pub use hotels::{hotel, two_hotels};
 pub use mail::{Attachment, Mail, read as read_mails};
 pub use network::Network;
+pub use pdf::pdf_text;
+pub use prerequisites::workspace;
 pub use process::{BackgroundProcess, Ran, free_port};
 pub use response::Answer;
 pub use running::{Plan, TestServer};
 pub use stripe_server::StripeServer;
-pub use tools::{pdf_text, tool, workspace};
 pub use webhook_receiver::{Received, WebhookReceiver};
 
 use std::time::Duration;

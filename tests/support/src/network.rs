@@ -6,6 +6,10 @@ use std::net::Ipv4Addr;
 use std::process::Command;
 use std::sync::Mutex;
 
+mod lossy_wire;
+
+use lossy_wire::LossyWire;
+
 /// Virtual hosts and the bridge between them. They are removed when dropped.
 #[derive(Debug)]
 pub struct Network {
@@ -16,24 +20,17 @@ pub struct Network {
 
 impl Network {
     /// Creates the hosts. Returns `None` when this user must not create network namespaces.
-    ///
-    /// # Panics
-    /// When tools are required, the user is root, and the hosts cannot be created.
     pub fn of(hosts: u8) -> Option<Self> {
-        let required = std::env::var_os("AUBERGE_TOOLS").is_some_and(|word| word == "required");
         let number = free_number();
         let network = Self { number, hosts };
         // Remove what a killed test has left behind.
         network.remove();
-        match network.make() {
-            Ok(()) => Some(network),
-            Err(why) => {
-                let root = run(&["id", "-u"]).is_ok_and(|id| id.trim() == "0");
-                assert!(!(required && root), "cannot create network namespaces: {why}");
-                eprintln!("skipped: cannot create network namespaces: {why}");
-                None
-            }
-        }
+        let made = network.make().inspect_err(|why| eprintln!("{why}"));
+        prerequisites::require(
+            "network namespaces",
+            "run as root, with iproute2",
+            made.ok().map(|()| network),
+        )
     }
 
     fn make(&self) -> Result<(), String> {
@@ -118,24 +115,12 @@ impl Network {
         done.expect("cannot change the link between two hosts");
     }
 
-    /// Delays the packets of a host to the others and drops some of them. Returns `false` when `tc` fails.
-    pub fn add_delay_and_loss(&self, host: u8, delay_ms: u32, loss_percent: u32) -> bool {
-        let (delay, loss) = (format!("{delay_ms}ms"), format!("{loss_percent}%"));
-        let space = self.space(host);
-        let disturbed = run(&[
-            "ip", "netns", "exec", &space, "tc", "qdisc", "replace", "dev", "links", "root", "netem",
-            "delay", &delay, "loss", &loss,
-        ]);
-        if let Err(why) = &disturbed {
-            eprintln!("skipped: cannot delay and drop packets: {why}");
-        }
-        disturbed.is_ok()
-    }
-
-    /// Ends [`Network::add_delay_and_loss`].
-    pub fn clear_delay_and_loss(&self, host: u8) {
-        let space = self.space(host);
-        let _ = run(&["ip", "netns", "exec", &space, "tc", "qdisc", "del", "dev", "links", "root"]);
+    /// Delays the packets between any two hosts and drops some of them, until the result is dropped.
+    pub fn add_delay_and_loss(&self, delay_ms: u32, loss_percent: u32) -> Option<Vec<LossyWire>> {
+        // A packet passes the wires of both hosts.
+        let (delay_ms, loss_percent) = (f64::from(delay_ms) / 2.0, f64::from(loss_percent) / 2.0);
+        let insert = |host| LossyWire::insert(&self.port(host), &self.bridge(), delay_ms, loss_percent);
+        (0..self.hosts).map(insert).collect()
     }
 
     /// A command that runs a program on a host.

@@ -4,7 +4,7 @@ use std::process::Command;
 
 use serde_json::Value;
 
-use crate::{BackgroundProcess, Caller, Plan, TestServer, free_port, tool};
+use crate::{BackgroundProcess, Caller, Plan, TestServer, free_port};
 
 /// A running `localstripe`.
 pub struct StripeServer {
@@ -24,7 +24,7 @@ impl StripeServer {
     /// # Panics
     /// When it does not start.
     pub async fn open() -> Option<Self> {
-        let program = tool("localstripe")?;
+        let program = prerequisites::python_program("localstripe")?;
         let directory = tempfile::tempdir().expect("a directory");
         let port = free_port();
         let process = run(&program, directory.path(), port);

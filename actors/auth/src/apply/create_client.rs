@@ -44,7 +44,7 @@ pub(crate) fn create_client(turn: &mut Turn<'_, Auth>, new: CreateClient) -> Res
     Ok(client.profile(&id, turn.now()))
 }
 
-/// What is wrong with the first invalid field.
+/// The error of the first invalid field.
 pub(crate) fn check(new: &CreateClient) -> Result<(), InvalidField> {
     let controls = new.name.chars().any(char::is_control);
     if is_blank(&new.name) || new.name.chars().count() > NAME_CHARS_MAX || controls {

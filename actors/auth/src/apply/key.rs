@@ -1,5 +1,5 @@
-//! The lifecycle of a signing key: announced, active, retired, removed. Keys of access tokens and keys of ID tokens have the
-//! same one, and their ids tell them apart.
+//! The lifecycle of a signing key: announced, active, retired, removed. Access token keys and ID token keys share this
+//! lifecycle, and their ids distinguish them.
 
 use contracts::auth::{InstallKey, KeyGenerated, Refusal, SealedKey, WithdrawKey};
 use group::{Tree, Turn};

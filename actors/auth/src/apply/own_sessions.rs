@@ -1,4 +1,4 @@
-//! Ends sessions at the request of their user: at one device, everywhere, or of an app that had access.
+//! Ends sessions at their user's request: on one device, everywhere, or for an app that had access.
 
 use contracts::auth::{EndOwnSessions, OwnSessions, Refusal};
 use domain::UserId;

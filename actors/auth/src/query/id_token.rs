@@ -1,4 +1,4 @@
-//! Issues ID tokens (OpenID Connect Core §2). Who the user is follows from the session; the caller adds what the client sent.
+//! Issues ID tokens (OpenID Connect Core §2). The session identifies the user; the caller adds the client's parameters.
 
 use contracts::auth::{BearerToken, IdToken, IssueIdToken, Refusal};
 use contracts::scope;

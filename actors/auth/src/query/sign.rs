@@ -1,4 +1,4 @@
-//! Issues access tokens. Claims follow from the state: the caller chooses the token's id and a subset of scopes only.
+//! Issues access tokens. Claims derive from the state: the caller chooses the token's id and a subset of scopes only.
 
 use std::sync::Arc;
 

@@ -53,7 +53,7 @@ struct Decision {
     code: Option<String>,
 }
 
-/// What a consent page is about. Sealed into its form as JSON.
+/// The request behind a consent page. Sealed into its form as JSON.
 #[derive(Debug, Clone, Serialize, Deserialize)]
 struct Shown {
     request: ValidRequest,

@@ -7,12 +7,11 @@ use contracts::auth::{
 };
 use edge::{
     ApiError, Cursor, Cursors, IfMatch, Instant, Json, Limit, MergePatch, NoContent, NoStore, OptionalJson,
-    Page, Problem, ProblemType, SerdeJson, WithETag, problem_types,
+    Page, Problem, ProblemType, WithETag, problem_types,
 };
 use group::Client;
 use poem_openapi::{Enum, Object, OpenApi, param};
 use protocol::Timestamp;
-use serde::Serialize;
 
 use super::Tag;
 
@@ -41,9 +40,8 @@ pub(super) struct Clients {
 }
 
 /// The client type.
-#[derive(Debug, Clone, Copy, PartialEq, Eq, Enum, Serialize)]
+#[derive(Debug, Clone, Copy, PartialEq, Eq, Enum)]
 #[oai(rename_all = "snake_case", rename = "OAuthClientKind")]
-#[serde(rename_all = "snake_case")]
 pub enum Kind {
     /// Has a secret.
     Confidential,
@@ -52,9 +50,8 @@ pub enum Kind {
 }
 
 /// A grant type.
-#[derive(Debug, Clone, Copy, PartialEq, Eq, Enum, Serialize)]
+#[derive(Debug, Clone, Copy, PartialEq, Eq, Enum)]
 #[oai(rename_all = "snake_case", rename = "GrantType")]
-#[serde(rename_all = "snake_case")]
 pub enum Grant {
     /// RFC 6749 §4.1, with PKCE.
     AuthorizationCode,
@@ -64,7 +61,6 @@ pub enum Grant {
     ClientCredentials,
     /// RFC 8628.
     #[oai(rename = "urn:ietf:params:oauth:grant-type:device_code")]
-    #[serde(rename = "urn:ietf:params:oauth:grant-type:device_code")]
     DeviceCode,
 }
 
@@ -94,7 +90,7 @@ pub struct NewClientBody {
 }
 
 /// A client.
-#[derive(Debug, Clone, Object, Serialize)]
+#[derive(Debug, Clone, Object)]
 #[oai(rename = "OAuthClient")]
 pub struct ClientBody {
     /// The client's id.
@@ -115,11 +111,9 @@ pub struct ClientBody {
     pub created_at: Instant,
     /// When the client was revoked.
     #[oai(skip_serializing_if_is_none)]
-    #[serde(skip_serializing_if = "Option::is_none")]
     pub revoked_at: Option<Instant>,
     /// Until when the previous secret is valid, after a rotation.
     #[oai(skip_serializing_if_is_none)]
-    #[serde(skip_serializing_if = "Option::is_none")]
     pub previous_secret_expires_at: Option<Instant>,
 }
 
@@ -216,7 +210,7 @@ impl Clients {
         updated_since: param::Query<Option<Instant>>,
         limit: param::Query<Limit>,
         cursor: param::Query<Option<Cursor>>,
-    ) -> Result<SerdeJson<Page<ClientBody>>, ApiError> {
+    ) -> Result<Json<Page<ClientBody>>, ApiError> {
         let updated_since = updated_since.0.map(Timestamp::from);
         let list = ("listClients", updated_since);
         let cursors = self.cursors.of(&caller);
@@ -233,7 +227,7 @@ impl Clients {
         let id = |client: &ClientProfile| client.id.clone();
         let (items, next) = edge::read_matching(limit.0.get(), after, id, matches, read).await?;
         let next_cursor = next.map(|next| cursors.encode(&list, &next));
-        Ok(SerdeJson(Page { items: items.into_iter().map(ClientBody::from).collect(), next_cursor }))
+        Ok(Json(Page { items: items.into_iter().map(ClientBody::from).collect(), next_cursor }))
     }
 
     /// Get a client
@@ -366,7 +360,7 @@ pub(super) fn problem(refusal: Refusal) -> Problem {
         }
         Refusal::NoSuchClient => Problem::new(&problem_types::NOT_FOUND).detail("The client does not exist."),
         Refusal::ClientExists => {
-            Problem::new(&problem_types::CONFLICT).detail("A client with this id exists.")
+            Problem::new(&problem_types::CONFLICT).detail("A client with this id already exists.")
         }
         Refusal::InvalidClient
         | Refusal::InvalidGrant(_)
@@ -388,7 +382,7 @@ pub(super) fn problem(refusal: Refusal) -> Problem {
         }
         Refusal::NoSuchKey => Problem::new(&problem_types::NOT_FOUND).detail("The key does not exist."),
         Refusal::LastKey => Problem::new(&LAST_KEY)
-            .detail("Rotate keys first, and wait until the new key is active: a minute."),
+            .detail("Rotate keys first, and wait a minute for the new key to become active."),
         Refusal::ClientRevoked => {
             Problem::new(&CLIENT_REVOKED).detail("A revocation cannot be undone. Create another client.")
         }

@@ -1,11 +1,11 @@
-//! Authorization codes that carry what the ID token repeats from the authorization request. `auth` stores the hash of the
-//! whole code, so nobody can change this part of it.
+//! Authorization codes that carry the values that the ID token copies from the authorization request. `auth` stores the hash of
+//! the whole code, so nobody can change this part of it.
 
 use data_encoding::BASE64URL_NOPAD;
 use protocol::Timestamp;
 use serde::{Deserialize, Serialize};
 
-/// What an ID token says about the sign-in.
+/// The sign-in claims of an ID token.
 #[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
 pub(super) struct SignInFacts {
     pub nonce: Option<String>,

@@ -9,11 +9,10 @@ use poem_openapi::registry::{
 };
 use poem_openapi::types::Type;
 use poem_openapi::{ApiResponse, Object};
-use serde::Serialize;
 use visitor::attempts::AttemptRefused;
 
 /// An OAuth error response.
-#[derive(Debug, Clone, PartialEq, Eq, Object, Serialize)]
+#[derive(Debug, Clone, PartialEq, Eq, Object)]
 pub struct OAuthProblem {
     /// An error code of RFC 6749, 7009 or 8628.
     pub error: String,
@@ -65,7 +64,7 @@ impl OAuthError {
         Self {
             status: StatusCode::TOO_MANY_REQUESTS,
             retry_after_secs: Some(retry_after_secs),
-            ..Self::new("slow_down", "Too many attempts. Wait as long as `Retry-After` says.")
+            ..Self::new("slow_down", "Too many attempts. Wait for the time given in `Retry-After`.")
         }
     }
 }
@@ -148,7 +147,7 @@ impl IntoResponse for OAuthError {
         if let Some(secs) = self.retry_after_secs {
             response = response.header(header::RETRY_AFTER, secs.to_string());
         }
-        response.body(serde_json::to_vec(&body).expect("two strings are JSON"))
+        response.body(edge::json_bytes(&body))
     }
 }
 

@@ -7,7 +7,6 @@ use edge::{ApiError, Instant, Json, NoContent, SignedIn};
 use group::{Call, Client};
 use poem_openapi::{Enum, Object, OpenApi, param};
 use protocol::Timestamp;
-use serde::Serialize;
 
 use super::Tag;
 use super::clients::problem;
@@ -22,9 +21,8 @@ pub(super) struct Keys {
 }
 
 /// Where a key is in its life.
-#[derive(Debug, Clone, Copy, PartialEq, Eq, Enum, Serialize)]
+#[derive(Debug, Clone, Copy, PartialEq, Eq, Enum)]
 #[oai(rename_all = "snake_case")]
-#[serde(rename_all = "snake_case")]
 pub enum KeyState {
     /// Published. It does not sign yet, so that all nodes and API servers can fetch it first.
     Announced,
@@ -34,10 +32,9 @@ pub enum KeyState {
     Retired,
 }
 
-/// What a key signs.
-#[derive(Debug, Clone, Copy, PartialEq, Eq, Enum, Serialize)]
+/// The kind of token that a key signs.
+#[derive(Debug, Clone, Copy, PartialEq, Eq, Enum)]
 #[oai(rename = "SigningKeyPurpose", rename_all = "snake_case")]
-#[serde(rename_all = "snake_case")]
 pub enum Purpose {
     /// Access tokens (PASETO).
     AccessToken,
@@ -46,12 +43,12 @@ pub enum Purpose {
 }
 
 /// A key that signs tokens.
-#[derive(Debug, Clone, Object, Serialize)]
+#[derive(Debug, Clone, Object)]
 #[oai(rename = "SigningKey")]
 pub struct SigningKeyBody {
     /// The key's id, which is in tokens: `k4.pid.…` for access tokens, a thumbprint for ID tokens.
     pub id: String,
-    /// What the key signs.
+    /// The kind of token that the key signs.
     pub purpose: Purpose,
     /// Where the key is in its life.
     pub state: KeyState,
@@ -59,12 +56,11 @@ pub struct SigningKeyBody {
     pub active_from: Instant,
     /// When the key stops to sign.
     #[oai(skip_serializing_if_is_none)]
-    #[serde(skip_serializing_if = "Option::is_none")]
     pub retired_at: Option<Instant>,
 }
 
 /// The keys that sign tokens, those of access tokens first, oldest first.
-#[derive(Debug, Clone, Object, Serialize)]
+#[derive(Debug, Clone, Object)]
 #[oai(rename = "SigningKeyList")]
 pub struct SigningKeys {
     /// All keys whose tokens are accepted.

@@ -66,7 +66,7 @@ pub(crate) struct Context {
     pages: pages::Pages,
 }
 
-/// What the API needs.
+/// The dependencies of the API.
 pub struct Dependencies {
     pub client: Client,
     /// Issue the tokens of `svc:auth`.

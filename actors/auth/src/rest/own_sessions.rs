@@ -6,7 +6,6 @@ use contracts::auth::{
 use edge::{ApiError, Instant, Json, NoContent, Problem, SignedIn, problem_types};
 use group::{Client, Failure};
 use poem_openapi::{Object, OpenApi, param};
-use serde::Serialize;
 
 use super::{Tag, clients};
 
@@ -15,7 +14,7 @@ pub(super) struct Sessions {
 }
 
 /// A session: a browser that is signed in, or an app that has access.
-#[derive(Debug, Clone, Object, Serialize)]
+#[derive(Debug, Clone, Object)]
 #[oai(rename = "Session")]
 pub struct SessionBody {
     /// `ses_…`
@@ -26,11 +25,9 @@ pub struct SessionBody {
     pub client_id: String,
     /// The name of the client. Absent for the website.
     #[oai(skip_serializing_if_is_none)]
-    #[serde(skip_serializing_if = "Option::is_none")]
     pub client_name: Option<String>,
     /// The browser, as it describes itself: `Firefox on Linux`.
     #[oai(skip_serializing_if_is_none)]
-    #[serde(skip_serializing_if = "Option::is_none")]
     pub browser: Option<String>,
     /// The scopes of its access tokens, separated by spaces.
     pub scope: String,
@@ -43,7 +40,7 @@ pub struct SessionBody {
 }
 
 /// The sessions of a user.
-#[derive(Debug, Clone, Object, Serialize)]
+#[derive(Debug, Clone, Object)]
 #[oai(rename = "SessionList")]
 pub struct SessionsBody {
     /// All active sessions, the latest first.
@@ -51,7 +48,7 @@ pub struct SessionsBody {
 }
 
 /// An app to which the user has granted access.
-#[derive(Debug, Clone, Object, Serialize)]
+#[derive(Debug, Clone, Object)]
 #[oai(rename = "AuthorizedApp")]
 pub struct AppBody {
     /// The client's id.
@@ -69,7 +66,7 @@ pub struct AppBody {
 }
 
 /// The apps to which a user has granted access.
-#[derive(Debug, Clone, Object, Serialize)]
+#[derive(Debug, Clone, Object)]
 #[oai(rename = "AuthorizedAppList")]
 pub struct AppsBody {
     /// All apps, by client id.

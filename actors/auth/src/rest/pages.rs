@@ -1,6 +1,7 @@
-//! The pages of sign-in for apps and devices. They work without scripts and use the style sheet of the Booking UI.
+//! The sign-in pages for apps and devices. They work without scripts and use the style sheet of the Booking UI.
 //!
-//! They are in the language that the client asks for (`ui_locales`), else in that of the Booking UI. The texts are in `locales`.
+//! They are in the language that the client asks for (`ui_locales`), otherwise in that of the Booking UI. The texts are in
+//! `locales`.
 
 use std::sync::LazyLock;
 
@@ -141,7 +142,7 @@ impl LocalPages<'_> {
         self.render(status, &page, None, None)
     }
 
-    /// What the user decides about.
+    /// The request that the user approves or denies.
     pub fn client(&self, name: String, scopes: &[String], redirect_uri: Option<&str>) -> ClientView {
         ClientView {
             name,
@@ -151,7 +152,7 @@ impl LocalPages<'_> {
         }
     }
 
-    /// What a scope permits an app to do, for the user who grants it.
+    /// The description of a scope, for the user who grants it.
     fn permission(&self, scope: &str) -> String {
         let key = format!("permission-{}", scope.replace(':', "-"));
         let is_known = MESSAGES.messages().contains_key(&key);
@@ -204,7 +205,7 @@ pub(super) struct FormData {
     pub email: String,
 }
 
-/// What the user decides about.
+/// The request that the user approves or denies.
 #[derive(Debug, Clone, Serialize, Default)]
 pub(super) struct ClientView {
     pub name: String,

@@ -26,7 +26,7 @@ pub enum BrowserResponse {
     },
 }
 
-/// What a page's content security policy permits in addition to its own origin.
+/// The sources that a page's content security policy permits in addition to its own origin.
 #[derive(Debug, Clone, PartialEq, Eq, Default)]
 pub struct Sources {
     /// Where the page's form can be sent or redirected to (`form-action`).

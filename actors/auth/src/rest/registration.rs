@@ -12,7 +12,7 @@ use group::{Call, Failure};
 use poem::http::{StatusCode, header};
 use poem::{FromRequest, IntoResponse, Request, RequestBody, Response};
 use poem_openapi::registry::{MetaMediaType, MetaRequest, MetaResponse, MetaResponses, Registry};
-use poem_openapi::types::{ToJSON, Type};
+use poem_openapi::types::Type;
 use poem_openapi::{ApiExtractor, ApiExtractorType, ApiResponse, ExtractParamOptions, Object, OpenApi};
 use protocol::{Timestamp, codec};
 use serde::Deserialize;
@@ -21,7 +21,7 @@ use super::error::OAuthError;
 use super::{Context, Tag};
 use crate::apply::create_client;
 
-/// What registered apps may do: book, and pay for it.
+/// The scopes of registered apps: booking and paying.
 const SCOPES: [&str; 4] =
     [scope::RESERVATIONS_READ, scope::RESERVATIONS_WRITE, scope::PAYMENTS_READ, scope::PAYMENTS_WRITE];
 
@@ -109,7 +109,7 @@ impl Registration {
             return Err(OAuthError::new("invalid_redirect_uri", why));
         }
         if self.client_id().len() > BYTES_MAX {
-            let why = "The name and the redirect URIs are too long together.";
+            let why = "Together, the name and the redirect URIs are too long.";
             return Err(OAuthError::new("invalid_client_metadata", why));
         }
         Ok(())
@@ -268,7 +268,7 @@ struct Registered(RegisteredClient);
 
 impl IntoResponse for Registered {
     fn into_response(self) -> Response {
-        let body = serde_json::to_vec(&self.0.to_json()).expect("values serialise");
+        let body = edge::json_bytes(&self.0);
         Response::builder()
             .status(StatusCode::CREATED)
             .content_type("application/json")

@@ -24,7 +24,7 @@ fn message(pages: &LocalPages<'_>, error: &SignInError) -> String {
     }
 }
 
-/// What a form needs next, if the user is not signed in yet.
+/// The next step of a form, if the user is not signed in yet.
 #[derive(Debug, Clone, Default)]
 pub(super) struct Asked {
     pub message: Option<String>,
@@ -35,7 +35,7 @@ pub(super) struct Asked {
 }
 
 impl Context {
-    /// Signs in with the password or the code in a form. The error is what the form asks for next.
+    /// Signs in with the password or the code in a form. The error is the form's next step.
     pub(super) async fn sign_in(
         &self,
         request: &Request,

@@ -233,7 +233,7 @@ impl Tokens {
         self.session_tokens(&call, grant, refresh_token, signed_in).await
     }
 
-    /// The tokens of a session. `signed_in` when the session is new, with what is known about the sign-in.
+    /// The tokens of a session. `signed_in` when the session is new, with the details of the sign-in.
     async fn session_tokens(
         &self,
         call: &Call,
@@ -367,7 +367,7 @@ fn granted(reply: TokenExchangeReply) -> Result<SessionGrant, OAuthError> {
     match reply {
         TokenExchangeReply::Granted(grant) => Ok(grant),
         TokenExchangeReply::Reused => {
-            Err(OAuthError::invalid_grant("The grant was used before. The session has ended."))
+            Err(OAuthError::invalid_grant("The grant was already used. The session has ended."))
         }
     }
 }

@@ -1,4 +1,4 @@
-//! `/oauth/userinfo`: what an app may know about the user (OpenID Connect Core §5.3).
+//! `/oauth/userinfo`: the user's claims that an app may read (OpenID Connect Core §5.3).
 
 use contracts::users::{GetUserInfo, Refusal, UserInfo};
 use edge::{ApiError, NoStore, Problem, SignedIn, problem_types};
@@ -65,7 +65,7 @@ impl UserInfoEndpoint {
 fn problem(refusal: Refusal) -> Problem {
     match refusal {
         Refusal::NotAUser => {
-            Problem::new(&problem_types::FORBIDDEN).detail("The access token is not that of a user.")
+            Problem::new(&problem_types::FORBIDDEN).detail("The access token does not belong to a user.")
         }
         // The account was closed: its tokens become invalid within seconds.
         _ => Problem::new(&problem_types::UNAUTHENTICATED).detail("The account does not exist."),

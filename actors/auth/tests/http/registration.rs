@@ -1,4 +1,4 @@
-//! Apps that register themselves, and what their clients may do.
+//! Apps that register themselves, and the permissions of their clients.
 
 use contracts::auth::{GetClient, Refusal, RevokeClient};
 use group::Failure;

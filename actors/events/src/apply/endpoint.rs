@@ -145,12 +145,12 @@ fn find_expected(turn: &T<'_>, id: EndpointId, expect: Option<u32>) -> Result<En
     }
 }
 
-/// Whether the caller is an OAuth client in its own name. What a client may see does not change, unlike a user's roles.
+/// Whether the caller is an OAuth client in its own name. A client's access does not change, unlike a user's roles.
 fn is_client(caller: &Principal) -> bool {
     caller.on_behalf_of.is_none() && caller.as_service().is_none() && caller.subject == caller.client_id
 }
 
-/// Checks what the state machine relies on. The API checks the URL itself.
+/// Checks the state machine's preconditions. The API checks the URL itself.
 fn check(url: Option<&str>, email: Option<&str>, description: Option<&str>) -> Result<(), Refusal> {
     let invalid = |why| Err(Refusal::Invalid(why));
     if url.is_some_and(|url| url.len() > limits::URL_BYTES_MAX) {

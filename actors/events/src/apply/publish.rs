@@ -1,4 +1,4 @@
-//! Appends events to the feed, and starts the endpoints that want them.
+//! Appends events to the feed, and starts the endpoints that subscribe to them.
 
 use std::collections::BTreeMap;
 

@@ -1,4 +1,4 @@
-//! When a round of deliveries to an endpoint begins: one at a time, and only if there is something to deliver.
+//! Starts delivery rounds for an endpoint: one at a time, and only if there is something to deliver.
 
 use contracts::events::{EndpointStatus, Progress};
 use domain::{EndpointId, EventId};

@@ -56,7 +56,7 @@ pub struct EventPage {
 impl Api {
     /// List events
     ///
-    /// What happened to the objects that you may see, oldest first and without gaps, for 30 days: your reservations and payments
+    /// Events about the objects that you may see, oldest first and without gaps, for 30 days: your reservations and payments
     /// (`reservation.*`, `payment.*`, `refund.*`), your account (`user.*`), and all of the hotels whose bookings you handle, also
     /// `availability.updated`, `rates.updated`, `hotel.created` and `hotel.updated`. Events of one object are in the order in
     /// which they happened.
@@ -132,7 +132,7 @@ pub(super) fn event_types<'a>(
 ) -> Result<Vec<EventType>, ApiError> {
     let mut found = BTreeSet::new();
     for (at, name) in names.enumerate() {
-        let kind = name.parse().map_err(|()| ApiError::invalid(pointer(at), "not a type of event"))?;
+        let kind = name.parse().map_err(|()| ApiError::invalid(pointer(at), "not an event type"))?;
         found.insert(kind);
     }
     Ok(found.into_iter().collect())

@@ -1,5 +1,5 @@
 //! The stream of one client. It begins with stored events, and continues with those that the [`Follower`] reads. Each event
-//! comes once, and none is left out: where the two do not meet, the stream reads the feed itself.
+//! is sent once, and none is skipped: if there is a gap between the two, the stream reads the feed itself.
 
 use std::sync::Arc;
 use std::time::Duration;

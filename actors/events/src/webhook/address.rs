@@ -1,4 +1,4 @@
-//! Which addresses deliveries may go to. Endpoints are chosen by clients, and must not reach what only this machine reaches.
+//! The addresses that deliveries may go to. Clients choose the endpoints, which must not reach this machine's private network.
 
 use std::net::{IpAddr, Ipv4Addr, Ipv6Addr};
 

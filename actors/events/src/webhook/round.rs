@@ -1,4 +1,4 @@
-//! Selects what a round delivers: deliveries that are due, and new events.
+//! Selects the contents of a round: due deliveries and new events.
 
 use std::collections::BTreeMap;
 

@@ -1,4 +1,4 @@
-//! The bank's store: rows of JSON, changed in atomic batches that are on disk before anybody learns of them.
+//! The bank's store: rows of JSON, changed in atomic batches that are on disk before they become visible.
 //!
 //! Keys: `intent/pi_…`, `refund/re_…`, `refunds-of/pi_…/SEQ`, `charge/ch_…`, `charges-of/pi_…/SEQ`, `method/pm_…`,
 //! `intent-list/SEQ` and `refund-list/SEQ` (ids in the order of their creation), `key/…` (idempotency), `event/SEQ` (not delivered yet), `later/MILLIS/re_…` (refunds that will change), `meta/…`.

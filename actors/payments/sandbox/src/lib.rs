@@ -1,5 +1,5 @@
 //! The sandbox bank: a small HTTP server with Stripe's PaymentIntents API on loopback, so that everything works
-//! without a bank, with the faults of a real one.
+//! without a real bank, but with the failure modes of one.
 //!
 //! PaymentIntents (create, confirm, retrieve, cancel, list), Refunds (create, retrieve, list), Charges (retrieve, list),
 //! PaymentMethods (create, retrieve), idempotency keys, signed webhooks that are retried until they are accepted, a

@@ -1,4 +1,4 @@
-//! Payments that a hotel takes itself. The bank has no part in them, also not in their refunds.
+//! Payments that a hotel takes itself. The bank is not involved in them or their refunds.
 
 use contracts::payments::{RecordPayment, RefundReason, RefundStatus, Refusal};
 use domain::{Money, PaymentId, RefundId};
@@ -26,8 +26,8 @@ pub(super) fn record_payment(turn: &mut T<'_>, request: RecordPayment) -> Result
     Ok(id)
 }
 
-/// Records a refund that the hotel has to pay itself. Staff who asks for a refund pays it at once. What reservations asks for,
-/// for example after a cancellation, is in the list for staff until it is paid.
+/// Records a refund that the hotel has to pay itself. Staff who request a refund pay it at once. A refund that reservations
+/// requests, for example after a cancellation, is in the list for staff until it is paid.
 pub(super) fn begin_refund(
     turn: &mut T<'_>,
     mut record: Record,

@@ -41,7 +41,7 @@ pub(super) fn enter_intent(turn: &mut T<'_>, request: EnterIntent) {
     record.intent = Some(id.clone());
     record.mode = Some(mode);
     record.payable = record.payable.or(payable);
-    // Until the bank reports what became of it, which counts also for a payment that has failed.
+    // Until the bank reports its outcome; this also applies to a payment that has failed.
     record.stage = Stage::Failed;
     record.failure = Some(Failure { code: "bank_unavailable".to_owned() });
     record.record(turn.now(), TimelineEvent::EnteredAgain);
@@ -70,7 +70,7 @@ fn write_indices(turn: &mut T<'_>, record: &Record) {
     }
 }
 
-/// The reservation may have been cancelled, or may lack what is refunded. A payment that is refunded at once pays for none.
+/// The reservation may have been cancelled, or may lack the refund. A payment that is refunded at once pays for none.
 fn agree_with_reservations(turn: &mut T<'_>, payment: PaymentId) {
     let record = turn.get(&PAYMENTS, &payment).filter(|record| record.refunds.is_empty());
     match record {

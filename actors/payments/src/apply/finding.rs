@@ -1,5 +1,5 @@
-//! Differences between the bank, this service and reservations. Most are mended by sending reservations the current state of the
-//! payment; the others wait for staff.
+//! Differences between the bank, this service and reservations. Most are repaired by sending reservations the current state of
+//! the payment; the others wait for staff.
 
 use contracts::payments::{
     Finding, FindingKind, FindingOutcome, PaymentDiffers, PaymentMissing, PaymentReconciled, Refusal,
@@ -38,7 +38,7 @@ pub(super) fn payment_missing(turn: &mut T<'_>, request: PaymentMissing) {
     }
 }
 
-/// Reservations has compared the payment, and has mended what differed.
+/// Reservations has compared the payment, and has repaired the differences.
 pub(super) fn payment_reconciled(turn: &mut T<'_>, request: PaymentReconciled) {
     end(turn, request.payment, request.outcome, None);
 }

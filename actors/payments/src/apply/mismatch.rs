@@ -12,7 +12,7 @@ use crate::state::{CURRENT, Record, Stage, TimelineEvent};
 pub(super) fn refund_all(turn: &mut T<'_>, mut record: Record, expected: Money, intent: &IntentSnapshot) {
     let (reservation, payment, now) = (record.reservation, record.id, turn.now());
     let currency = intent.currency.parse().unwrap_or(expected.currency);
-    // What the bank reports may not be an amount of its currency. The refund is of the whole charge in any case.
+    // The reported amount may not be valid in its currency. The refund is of the whole charge in any case.
     let captured = [intent.received, intent.amount].into_iter().find(|amount| *amount > 0);
     let captured = Money::new(captured.unwrap_or(expected.amount), currency);
     let was_open = record.stage.is_open();

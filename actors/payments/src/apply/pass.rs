@@ -1,4 +1,4 @@
-//! The schedule of the reconciliation: one effect at a time compares one page, reports how far it has come, and a timer starts the
+//! The schedule of the reconciliation: one effect at a time compares one page, reports its progress, and a timer starts the
 //! next one.
 
 use contracts::payments::{BeginPass, MarkReconciled, Pass, PassAdvanced};

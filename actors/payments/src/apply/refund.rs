@@ -16,7 +16,7 @@ use crate::{Effect, access, limits};
 /// Refunds that failed are made good by the new one, so that the guest never gets less because of them.
 pub(super) fn refund_payment(turn: &mut T<'_>, request: RefundPayment) -> Result<Option<RefundId>, Refusal> {
     let RefundPayment { payment, reservation, amount, reason } = request;
-    // This group has lost the payment. Once reconciliation has entered it again, reservations requests what is still due.
+    // This group has lost the payment. Once reconciliation has entered it again, reservations requests the amount still due.
     if !turn.has(&PAYMENTS, &payment) {
         return Ok(None);
     }
@@ -139,7 +139,7 @@ pub(super) fn settle_refund(turn: &mut T<'_>, request: SettleRefund) -> Result<(
     Ok(())
 }
 
-/// Records a refund and creates it at the bank. `minor` does not exceed what is left.
+/// Records a refund and creates it at the bank. `minor` does not exceed the refundable amount.
 pub(super) fn begin(turn: &mut T<'_>, mut record: Record, id: RefundId, minor: i64, reason: RefundReason) {
     let now = turn.now();
     let Some(currency) = record.currency() else { return };

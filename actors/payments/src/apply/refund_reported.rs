@@ -1,4 +1,4 @@
-//! The bank reported the status of a refund. A pending refund is retrieved again later, and also one that succeeded: it can
+//! The bank reported the status of a refund. A pending refund is retrieved again later, and so is one that succeeded: it can
 //! fail days later, when the guest's bank returns the money.
 
 use contracts::payments::RefundStatus;

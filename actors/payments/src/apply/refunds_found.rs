@@ -7,7 +7,7 @@ use domain::{Money, RefundId};
 use super::{T, refund, refund_reported, save};
 use crate::state::{PAYMENTS, Record, RefundRow, TimelineEvent};
 
-/// `instead_of` is a refund that was requested without knowledge of the others. What they cover of it is not refunded again.
+/// `instead_of` is a refund that was requested without knowledge of the others. The part that they cover is not refunded again.
 pub(super) fn refunds_found(
     turn: &mut T<'_>,
     mut record: Record,

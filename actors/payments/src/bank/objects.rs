@@ -220,7 +220,7 @@ impl BankRefund {
     }
 }
 
-/// The reason of a refund in its metadata. What staff has written stays here.
+/// The reason of a refund in its metadata. Text written by staff is not sent.
 pub(crate) const fn reason_code(reason: &RefundReason) -> &'static str {
     match reason {
         RefundReason::Cancelled => "cancelled",

@@ -1,19 +1,17 @@
 //! Differences that the reconciliation has found, for staff and operators.
 
 use contracts::payments::{self, ListFindings, PAGE_MAX, PaymentCursor, ResolveFinding};
-use edge::{ApiError, Cursor, Cursors, Json, Limit, Page, SerdeJson, SignedIn};
+use edge::{ApiError, Cursor, Cursors, Json, Limit, Page, SignedIn};
 use group::Client;
 use poem_openapi::param::{Path, Query};
 use poem_openapi::{Enum, Object, OpenApi};
 use protocol::Timestamp;
-use serde::Serialize;
 
 use super::{Tag, failed};
 
-/// What differs.
-#[derive(Debug, Clone, Copy, PartialEq, Eq, Enum, Serialize)]
+/// The kind of difference.
+#[derive(Debug, Clone, Copy, PartialEq, Eq, Enum)]
 #[oai(rename_all = "snake_case")]
-#[serde(rename_all = "snake_case")]
 pub enum FindingKind {
     /// The bank had charged a payment that was missing here. It was entered again.
     PaymentLost,
@@ -26,9 +24,8 @@ pub enum FindingKind {
 }
 
 /// How a difference ended.
-#[derive(Debug, Clone, Copy, PartialEq, Eq, Enum, Serialize)]
+#[derive(Debug, Clone, Copy, PartialEq, Eq, Enum)]
 #[oai(rename_all = "snake_case")]
-#[serde(rename_all = "snake_case")]
 pub enum FindingOutcome {
     /// The reservation is confirmed.
     Confirmed,
@@ -45,7 +42,7 @@ pub enum FindingOutcome {
 }
 
 /// A difference between the bank, payments and reservations.
-#[derive(Debug, Clone, PartialEq, Eq, Object, Serialize)]
+#[derive(Debug, Clone, PartialEq, Eq, Object)]
 pub struct Finding {
     /// The payment. There is at most one finding of each.
     pub payment_id: String,
@@ -53,9 +50,8 @@ pub struct Finding {
     pub reservation_id: String,
     /// The hotel, if it is known.
     #[oai(skip_serializing_if_is_none)]
-    #[serde(skip_serializing_if = "Option::is_none")]
     pub hotel_id: Option<String>,
-    /// What differs.
+    /// The kind of difference.
     pub kind: FindingKind,
     /// Whether staff has to resolve it. All others are resolved without staff.
     pub needs_staff: bool,
@@ -63,19 +59,16 @@ pub struct Finding {
     pub found_at: edge::Instant,
     /// How it ended; absent while it is open.
     #[oai(skip_serializing_if_is_none)]
-    #[serde(skip_serializing_if = "Option::is_none")]
     pub outcome: Option<FindingOutcome>,
     /// When it ended. It is listed for another 30 days.
     #[oai(skip_serializing_if_is_none)]
-    #[serde(skip_serializing_if = "Option::is_none")]
     pub ended_at: Option<edge::Instant>,
-    /// What staff has done about it.
+    /// The action that staff took.
     #[oai(skip_serializing_if_is_none)]
-    #[serde(skip_serializing_if = "Option::is_none")]
     pub note: Option<String>,
 }
 
-/// What staff has done about a difference.
+/// The action that staff took to resolve a difference.
 #[derive(Debug, Clone, Object)]
 pub struct FindingResolve {
     /// For example `Second charge refunded at the bank on 24 November`.
@@ -105,7 +98,7 @@ impl FindingsApi {
         updated_since: Query<Option<edge::Instant>>,
         limit: Query<Limit>,
         cursor: Query<Option<Cursor>>,
-    ) -> Result<SerdeJson<Page<Finding>>, ApiError> {
+    ) -> Result<Json<Page<Finding>>, ApiError> {
         let open = open.0.unwrap_or_default();
         let updated_since = updated_since.0.map(Timestamp::from);
         let filters = ("listFindings", open, updated_since);
@@ -127,12 +120,12 @@ impl FindingsApi {
             |finding: &payments::Finding| updated_since.is_none_or(|since| changed_at(finding) >= since);
         let (found, next) = edge::read_matching(limit.0.get(), after, position, matches, read).await?;
         let next_cursor = next.map(|next| cursors.encode(&filters, &next));
-        Ok(SerdeJson(Page { items: found.into_iter().map(Finding::from).collect(), next_cursor }))
+        Ok(Json(Page { items: found.into_iter().map(Finding::from).collect(), next_cursor }))
     }
 
     /// Resolve a finding
     ///
-    /// Records what staff has done about a finding that `needs_staff`. Repeating it changes nothing.
+    /// Records how staff resolved a finding that `needs_staff`. Repeating it changes nothing.
     #[oai(path = "/findings/:payment_id/resolve", method = "post", operation_id = "resolveFinding")]
     async fn resolve(
         &self,
@@ -140,11 +133,11 @@ impl FindingsApi {
         /// The payment of the finding
         payment_id: Path<String>,
         resolution: Json<FindingResolve>,
-    ) -> Result<SerdeJson<Finding>, ApiError> {
+    ) -> Result<Json<Finding>, ApiError> {
         let payment = api_types::id_in_path(&payment_id)?;
         let request = ResolveFinding { payment, note: resolution.0.note };
         let finding = self.client.call(&caller.call(), request).await.map_err(failed)?;
-        Ok(SerdeJson(finding.into()))
+        Ok(Json(finding.into()))
     }
 }
 

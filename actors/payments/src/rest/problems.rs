@@ -6,23 +6,23 @@ use edge::{Problem, problem_types};
 
 edge::problems! {
     /// A payment of the reservation is open.
-    PAYMENT_OPEN = "payment-open", "Another payment of this reservation is open", 409;
+    PAYMENT_OPEN = "payment-open", "Another payment for this reservation is open", 409;
     /// The reservation is paid.
-    ALREADY_PAID = "already-paid", "The reservation is paid already", 409;
+    ALREADY_PAID = "already-paid", "The reservation is already paid", 409;
     /// The reservation has expired, was cancelled, or is not held for another reason.
     NOT_PAYABLE = "not-payable", "The reservation cannot be paid now", 409;
     /// Only a captured payment can be refunded.
     NOT_REFUNDABLE = "not-refundable", "Only a payment that succeeded can be refunded", 409;
-    /// The refund exceeds what is left of the payment.
-    REFUND_TOO_LARGE = "refund-too-large", "The refund is more than what is left of the payment", 409;
+    /// The refund exceeds the refundable amount of the payment.
+    REFUND_TOO_LARGE = "refund-too-large", "The refund exceeds the refundable amount", 409;
     /// Only a refund that failed can be retried or settled in another way.
     REFUND_NOT_FAILED = "refund-not-failed", "The refund has not failed", 409;
     /// Too many payments of the reservation have failed.
-    TOO_MANY_ATTEMPTS = "too-many-attempts", "Too many payments of this reservation have failed", 409;
+    TOO_MANY_ATTEMPTS = "too-many-attempts", "Too many payments for this reservation have failed", 409;
     /// The payment has not succeeded.
-    NO_RECEIPT = "no-receipt", "There is no receipt before the payment has succeeded", 409;
+    NO_RECEIPT = "no-receipt", "There is no receipt until the payment succeeds", 409;
     /// The signature of a webhook is invalid.
-    BAD_SIGNATURE = "bad-signature", "The signature is not the bank's", 400;
+    BAD_SIGNATURE = "bad-signature", "The signature is not from the bank", 400;
     /// The signature of a webhook is too old: a replay, or a wrong clock.
     STALE_SIGNATURE = "stale-signature", "The signature is too old", 400;
 }
@@ -41,13 +41,13 @@ pub(super) fn payment_problem(refusal: Refusal) -> Problem {
         Refusal::NotRefundable => Problem::new(&NOT_REFUNDABLE),
         Refusal::MoreThanLeft { left } => Problem::new(&REFUND_TOO_LARGE)
             .detail(format!("{left} minor units are left."))
-            .field("/amount", "more than is left"),
+            .field("/amount", "exceeds the refundable amount"),
         Refusal::NoReceipt => Problem::new(&NO_RECEIPT),
         Refusal::NoSuchCreditNote => {
-            Problem::new(&problem_types::NOT_FOUND).detail("This payment has no credit note of this number.")
+            Problem::new(&problem_types::NOT_FOUND).detail("This payment has no credit note with this number.")
         }
         Refusal::TooManyCards { retry_after_secs } => Problem::new(&problem_types::RATE_LIMITED)
-            .detail("Too many cards were tried by this guest or from this network. Wait as long as `Retry-After` states.")
+            .detail("Too many cards were tried by this guest or from this network. Wait for the time given in `Retry-After`.")
             .retry_after(retry_after_secs),
         Refusal::TooManyAttempts { limit } => Problem::new(&TOO_MANY_ATTEMPTS)
             .detail(format!("{limit} payments have failed. Cancel this reservation, and make another one.")),
@@ -85,8 +85,9 @@ fn not_payable(why: &NotPayable) -> Problem {
         NotPayable::NoSuchReservation => {
             Problem::new(&problem_types::NOT_FOUND).detail("There is no such reservation.")
         }
-        NotPayable::NotHeld => Problem::new(&NOT_PAYABLE)
-            .detail("The reservation is not held any more, or it is confirmed already."),
+        NotPayable::NotHeld => {
+            Problem::new(&NOT_PAYABLE).detail("The reservation is no longer held, or is already confirmed.")
+        }
         NotPayable::PaymentOpen => Problem::new(&PAYMENT_OPEN),
         NotPayable::NothingDue => Problem::new(&NOT_PAYABLE)
             .detail("Its total is 0: the reservation was confirmed without a payment."),

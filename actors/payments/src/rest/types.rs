@@ -8,12 +8,10 @@ use contracts::payments::{self, RefundReason};
 use poem_openapi::registry::{MetaSchema, MetaSchemaRef, Registry};
 use poem_openapi::types::{ParseError, ParseFromJSON, ParseResult, ToJSON, Type};
 use poem_openapi::{Enum, Object};
-use serde::Serialize;
 
 /// The status of a payment.
-#[derive(Debug, Clone, Copy, PartialEq, Eq, Enum, Serialize)]
+#[derive(Debug, Clone, Copy, PartialEq, Eq, Enum)]
 #[oai(rename_all = "snake_case")]
-#[serde(rename_all = "snake_case")]
 pub enum PaymentStatus {
     /// Waiting for the bank: read the payment again later.
     Processing,
@@ -27,9 +25,8 @@ pub enum PaymentStatus {
 }
 
 /// The status of a refund.
-#[derive(Debug, Clone, Copy, PartialEq, Eq, Enum, Serialize)]
+#[derive(Debug, Clone, Copy, PartialEq, Eq, Enum)]
 #[oai(rename_all = "snake_case")]
-#[serde(rename_all = "snake_case")]
 pub enum RefundStatus {
     Pending,
     Succeeded,
@@ -39,21 +36,21 @@ pub enum RefundStatus {
 }
 
 /// Why a payment failed.
-#[derive(Debug, Clone, PartialEq, Eq, Object, Serialize)]
+#[derive(Debug, Clone, PartialEq, Eq, Object)]
 pub struct PaymentFailure {
     /// A stable code: `card_declined`, `insufficient_funds`, `expired_card`, `authentication_expired`, `cancelled`, …
     pub code: String,
 }
 
 /// The action that the guest has to take.
-#[derive(Debug, Clone, PartialEq, Eq, Object, Serialize)]
+#[derive(Debug, Clone, PartialEq, Eq, Object)]
 pub struct NextAction {
     /// The page of the guest's bank (3-D Secure). It leads back to the payment's `return_url`.
     pub redirect_url: String,
 }
 
 /// A refund.
-#[derive(Debug, Clone, PartialEq, Eq, Object, Serialize)]
+#[derive(Debug, Clone, PartialEq, Eq, Object)]
 pub struct Refund {
     /// `ref_…`
     pub id: String,
@@ -69,22 +66,18 @@ pub struct Refund {
     pub created_at: edge::Instant,
     /// When it succeeded or failed.
     #[oai(skip_serializing_if_is_none)]
-    #[serde(skip_serializing_if = "Option::is_none")]
     pub settled_at: Option<edge::Instant>,
     /// The refund that replaces this one, which failed.
     #[oai(skip_serializing_if_is_none)]
-    #[serde(skip_serializing_if = "Option::is_none")]
     pub retried_as: Option<String>,
     /// How staff paid the guest, because the bank could not.
     #[oai(skip_serializing_if_is_none)]
-    #[serde(skip_serializing_if = "Option::is_none")]
     pub settled_otherwise: Option<String>,
 }
 
 /// Why staff has to act on a payment.
-#[derive(Debug, Clone, Copy, PartialEq, Eq, Enum, Serialize)]
+#[derive(Debug, Clone, Copy, PartialEq, Eq, Enum)]
 #[oai(rename_all = "snake_case", rename = "PaymentAttention")]
-#[serde(rename_all = "snake_case")]
 pub enum Attention {
     /// A refund failed: retry it, or pay the guest in another way and settle it.
     RefundFailed,
@@ -100,8 +93,8 @@ pub struct RefundSettle {
     pub note: String,
 }
 
-/// A credit note: it reduces what the receipt says was paid. Receipts are never changed.
-#[derive(Debug, Clone, PartialEq, Eq, Object, Serialize)]
+/// A credit note: it reduces the amount paid on the receipt. Receipts are never changed.
+#[derive(Debug, Clone, PartialEq, Eq, Object)]
 pub struct CreditNote {
     /// `CN-000123`, consecutive for each hotel.
     pub number: String,
@@ -113,7 +106,6 @@ pub struct CreditNote {
     pub issued_at: edge::Instant,
     /// The credit note that this one reverses, because the bank returned the money of the refund.
     #[oai(skip_serializing_if_is_none)]
-    #[serde(skip_serializing_if = "Option::is_none")]
     pub reverses: Option<String>,
 }
 
@@ -130,7 +122,7 @@ impl From<payments::CreditNote> for CreditNote {
 }
 
 /// A payment.
-#[derive(Debug, Clone, PartialEq, Eq, Object, Serialize)]
+#[derive(Debug, Clone, PartialEq, Eq, Object)]
 pub struct Payment {
     /// `pay_…`
     pub id: String,
@@ -138,33 +130,26 @@ pub struct Payment {
     pub reservation_id: String,
     /// The hotel; absent until the amount is known.
     #[oai(skip_serializing_if_is_none)]
-    #[serde(skip_serializing_if = "Option::is_none")]
     pub hotel_id: Option<String>,
     /// The status.
     pub status: PaymentStatus,
     /// The amount of the reservation; absent until it is known.
     #[oai(skip_serializing_if_is_none)]
-    #[serde(skip_serializing_if = "Option::is_none")]
     pub amount: Option<Money>,
     /// The refunded amount; absent if nothing was refunded.
     #[oai(skip_serializing_if_is_none)]
-    #[serde(skip_serializing_if = "Option::is_none")]
     pub refunded: Option<Money>,
     /// Why it failed.
     #[oai(skip_serializing_if_is_none)]
-    #[serde(skip_serializing_if = "Option::is_none")]
     pub failure: Option<PaymentFailure>,
     /// The action that the guest has to take, while `requires_action`.
     #[oai(skip_serializing_if_is_none)]
-    #[serde(skip_serializing_if = "Option::is_none")]
     pub next_action: Option<NextAction>,
     /// The masked card: `Visa •••• 4242`.
     #[oai(skip_serializing_if_is_none)]
-    #[serde(skip_serializing_if = "Option::is_none")]
     pub method: Option<String>,
     /// `R-000123`, consecutive for each hotel; present once succeeded.
     #[oai(skip_serializing_if_is_none)]
-    #[serde(skip_serializing_if = "Option::is_none")]
     pub receipt_number: Option<String>,
     /// In the order of their creation.
     pub refunds: Vec<Refund>,
@@ -172,13 +157,11 @@ pub struct Payment {
     pub credit_notes: Vec<CreditNote>,
     /// Whether no real money moves; absent until the bank has an intent.
     #[oai(skip_serializing_if_is_none)]
-    #[serde(skip_serializing_if = "Option::is_none")]
     pub test: Option<bool>,
     /// When it was created.
     pub created_at: edge::Instant,
     /// When it succeeded.
     #[oai(skip_serializing_if_is_none)]
-    #[serde(skip_serializing_if = "Option::is_none")]
     pub succeeded_at: Option<edge::Instant>,
     /// Why staff has to act; empty if nothing is to be done.
     pub attention: Vec<Attention>,

@@ -1,4 +1,4 @@
-//! Fonts that come with the program, for text that the standard fonts lack.
+//! Fonts bundled with the program, for text that the standard fonts lack.
 //!
 //! All are members of Noto Sans. `fonts/subset.py` makes them and says which characters they have.
 

@@ -8,7 +8,7 @@ use flate2::{Compress, Compression, FlushCompress, Status};
 /// A file in the making.
 pub(super) struct File {
     bytes: Vec<u8>,
-    /// Where the objects begin, from number 1 on. 0 for those that are still missing.
+    /// Where the objects begin, from number 1 on. 0 for objects not yet written.
     starts: Vec<usize>,
 }
 

@@ -1,8 +1,8 @@
 //! Writes the finished pages as a small, reproducible file.
 //!
 //! The library writes only their contents. Its files are not compressed, contain the current time and neither links nor
-//! embedded fonts, and number objects in an order that varies. Text of users is in compressed contents or hexadecimal strings,
-//! never in the file's structure.
+//! embedded fonts, and number objects in an order that varies. User-supplied text is in compressed contents or hexadecimal
+//! strings, never in the file's structure.
 
 use super::embed::Fonts;
 use super::file::{File, array, hexadecimal};

@@ -21,7 +21,7 @@ pub(super) struct Head {
     pub address: String,
     /// `contact`: below the address.
     pub contact: String,
-    /// `label`: at the top right: what kind of document this is.
+    /// `label`: at the top right: the kind of document.
     pub label: String,
     /// `number`: below the label.
     pub number: String,

@@ -4,7 +4,7 @@
 //! fonts and QR codes.
 //!
 //! Latin text is drawn with the standard fonts of PDF readers. All other text is divided by script and direction (`script`) and drawn
-//! with embedded parts of the fonts that come along (`faces`, `embed`).
+//! with embedded parts of the bundled fonts (`faces`, `embed`).
 //!
 //! The dialect: CommonMark with tables, and
 //! - a head of `key: value` lines between two lines of `---` (see [`head`]);

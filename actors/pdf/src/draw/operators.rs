@@ -67,7 +67,7 @@ enum Part {
     Text(usize),
 }
 
-/// What the library has written before, by operator. About 1 MB.
+/// The library's cached output, by operator. About 1 MB.
 static WRITTEN: LazyLock<Cache<Operator, Arc<[u8]>>> = LazyLock::new(|| Cache::new(8_000));
 
 impl Content {
@@ -75,7 +75,7 @@ impl Content {
         self.parts.push(Part::Operator(operator));
     }
 
-    /// Adds what the library cannot write.
+    /// Adds content that the library cannot write.
     pub(super) fn text(&mut self, text: impl AsRef<[u8]>) {
         self.text.extend_from_slice(text.as_ref());
         match self.parts.last_mut() {

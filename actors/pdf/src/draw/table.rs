@@ -134,7 +134,7 @@ fn row(sheet: &mut Sheet, columns: &Columns, table: &Table, cells: &[Cell]) -> R
     Ok(())
 }
 
-/// Shares `room` out: what a column needs on one line if all fit, else in proportion, but never less than the longest
+/// Shares `room` out: the width that a column needs on one line if all fit, else in proportion, but never less than the longest
 /// word where that is possible.
 fn widths(table: &Table, facts: bool, count: usize, room: f32) -> Vec<f32> {
     let mut least = vec![0.0f32; count];

@@ -11,24 +11,17 @@ pub fn example(name: &str) -> serde_json::Value {
 
 /// Runs a tool on a document; `None` if the tool is not installed.
 fn run(tool: &str, before: &[&str], document: &[u8], after: &[&str]) -> Option<(bool, String)> {
+    let tool = prerequisites::program(tool)?;
     static COUNTER: AtomicU32 = AtomicU32::new(0);
     let name = format!("document-{}-{}.pdf", std::process::id(), COUNTER.fetch_add(1, Ordering::Relaxed));
     let file = std::env::temp_dir().join(name);
     std::fs::write(&file, document).expect("written");
     let output = Command::new(tool).args(before).arg(&file).args(after).stdin(Stdio::null()).output();
     std::fs::remove_file(&file).expect("removed");
-    match output {
-        Err(error) if error.kind() == std::io::ErrorKind::NotFound => {
-            eprintln!("{tool} is not installed: nothing checked");
-            None
-        }
-        Err(error) => panic!("{tool}: {error}"),
-        Ok(output) => {
-            let text = String::from_utf8_lossy(&output.stdout).into_owned()
-                + &String::from_utf8_lossy(&output.stderr);
-            Some((output.status.success(), text))
-        }
-    }
+    let output = output.expect("the tool starts");
+    let text =
+        String::from_utf8_lossy(&output.stdout).into_owned() + &String::from_utf8_lossy(&output.stderr);
+    Some((output.status.success(), text))
 }
 
 /// Checks a document's structure.
@@ -47,14 +40,12 @@ pub fn text(document: &[u8]) -> Option<String> {
 }
 
 /// The text, with all white space collapsed to single spaces, and without the marks of direction that pdftotext adds.
-#[allow(dead_code)]
 pub fn words(document: &[u8]) -> Option<String> {
     let is_mark = |character: char| matches!(character, '\u{202a}'..='\u{202e}');
     text(document).map(|text| text.replace(is_mark, "").split_whitespace().collect::<Vec<_>>().join(" "))
 }
 
 /// Compares with the golden file; `REWRITE_GOLDENS=1` renews it.
-#[allow(dead_code)]
 pub fn golden(name: &str, text: &str) {
     let path = format!("{}/tests/golden/{name}", env!("CARGO_MANIFEST_DIR"));
     let text: String = text.lines().map(|line| format!("{}\n", line.trim_end())).collect();

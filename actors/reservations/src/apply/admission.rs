@@ -36,7 +36,7 @@ const DAY_SECS_MAX: i64 = 25 * 3600;
 /// A limit that a hold counts against.
 struct Limit {
     key: u128,
-    /// What the hold adds.
+    /// The amount that the hold adds.
     amount: u32,
     max: u32,
 }

@@ -1,4 +1,4 @@
-//! Staff books for a guest. Such a booking belongs to the hotel, so that it does not depend on who made it. If the guest pays
+//! Staff book for a guest. Such a booking belongs to the hotel, so that it does not depend on who made it. If the guest pays
 //! at the hotel, it is confirmed at once.
 
 use contracts::HotelTask;

@@ -50,7 +50,7 @@ pub(super) fn check(turn: &Turn<'_, Reservations>, request: &SetCalendar) -> Res
     Ok(())
 }
 
-/// Writes a change that [`check`] has accepted, and returns what it replaces.
+/// Writes a change that [`check`] has accepted, and returns the values that it replaces.
 pub(super) fn write(
     turn: &mut Turn<'_, Reservations>,
     request: &SetCalendar,

@@ -1,5 +1,5 @@
-//! Cancels a reservation. A hold is released free of charge. A guest or partner who cancels a paid reservation pays what its
-//! policy says at this instant, and can cancel until the end of the check-in day. The hotel can cancel until check-out; then
+//! Cancels a reservation. A hold is released free of charge. A guest or partner who cancels a paid reservation pays the fee that
+//! its policy sets at this instant, and can cancel until the end of the check-in day. The hotel can cancel until check-out; then
 //! everything is refunded, unless staff sets a fee.
 
 use contracts::reservations::{
@@ -111,7 +111,7 @@ fn paid_penalty(
     let invalid = |why| Err(Refusal::Invalid(why));
     let (currency, paid) = (reservation.currency(), reservation.paid());
     match (by, requested) {
-        // Nothing can be kept of what is not paid yet.
+        // No fee can be kept from an unpaid amount.
         (CancelledBy::Guest | CancelledBy::Partner, _) => Ok(reservation.penalty_at(now).min(paid)),
         (CancelledBy::Hotel, None) => Ok(0),
         (CancelledBy::Hotel, Some(fee)) if fee.currency != currency => {

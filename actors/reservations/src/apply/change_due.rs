@@ -1,10 +1,9 @@
-//! Money that became due at the hotel because the hotel made a paid stay dearer. Each payment of it has an id of its own, like that of
-//! a change.
+//! Money that became due at the hotel because the hotel raised the price of a paid stay. Each payment of it has an id of its own,
+//! like that of a change.
 
 use contracts::payments::Payable;
-use contracts::reservations::{
-    OpenPayment, PAID_CHANGES_MAX, PaymentState, PaymentSucceeded, Reservation, TimelineEvent,
-};
+use contracts::reservations::{OpenPayment, PaymentState, PaymentSucceeded, Reservation, TimelineEvent};
+use domain::PAID_CHANGES_MAX;
 use group::Turn;
 
 use super::change_stay::changes;
@@ -14,9 +13,9 @@ use crate::payable::payable_due;
 use crate::state::{CHANGES, HOTELS};
 use crate::{Reservations, clock};
 
-/// What has to be paid under this id. `None` if it is not the next one, or if nothing is due.
+/// The amount due under this id. `None` if it is not the next one, or if nothing is due.
 pub(super) fn open(turn: &mut Turn<'_, Reservations>, request: &OpenPayment) -> Option<Payable> {
-    // The old rule: what was due could not be recorded.
+    // The old rule: the amount due could not be recorded.
     if turn.version() < 4 {
         return None;
     }
@@ -38,7 +37,7 @@ pub(super) fn open(turn: &mut Turn<'_, Reservations>, request: &OpenPayment) -> 
     Some(payable)
 }
 
-/// The guest has paid what was due. Returns `false` if the payment was for something else.
+/// The guest has paid the amount due. Returns `false` if the payment was for something else.
 pub(super) fn succeeded(turn: &mut Turn<'_, Reservations>, request: &PaymentSucceeded) -> bool {
     let PaymentSucceeded { reservation: paid_as, payment, amount } = *request;
     let Some(mut reservation) = find(turn, paid_as.reservation()) else { return false };
@@ -54,7 +53,7 @@ pub(super) fn succeeded(turn: &mut Turn<'_, Reservations>, request: &PaymentSucc
     }
     changes.charges.push(Charge::new(payment, paid_as, amount.amount));
     changes.due_at_hotel = 0;
-    // A change that waits for its payment was calculated with what was due.
+    // A change that waits for its payment was calculated with the amount due.
     if let Some(pending) = &mut changes.pending {
         pending.change.due_at_hotel = (pending.change.due_at_hotel - amount.amount).max(0);
     }

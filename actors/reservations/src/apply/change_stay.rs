@@ -1,10 +1,11 @@
 //! Changes a stay: releases the rooms of the old one and takes those of the new one, or does neither.
 
 use contracts::reservations::{
-    AdmissionEnd, ChangeStatus, ChangeStay, ChangedReservation, PAID_CHANGES_MAX, PaymentState, Quote,
-    Refusal, Reservation, Status, StayChange, TimelineEvent, WithdrawChange,
+    AdmissionEnd, ChangeStatus, ChangeStay, ChangedReservation, PaymentState, Quote, Refusal, Reservation,
+    Status, StayChange, TimelineEvent, WithdrawChange,
 };
 use contracts::{HotelTask, payments};
+use domain::PAID_CHANGES_MAX;
 use domain::{Money, PaymentId, ReservationId};
 use group::Turn;
 use protocol::Timestamp;
@@ -126,7 +127,7 @@ fn made(reservation: &Reservation, changes: &Changes, quote: &Quote) -> Option<S
         .then_some(made)
 }
 
-/// Refuses what the hotel does not sell. An offer promises the price, not that the hotel still sells these nights.
+/// Refuses stays that are not on sale. An offer guarantees the price, not that the hotel still sells these nights.
 fn check_sold(
     turn: &Turn<'_, Reservations>,
     reservation: &Reservation,

@@ -1,4 +1,4 @@
-//! Stores and changes the details that guests give beside names and wishes, together with the reservation.
+//! Stores and changes guest details other than names and special requests, together with the reservation.
 
 use contracts::reservations::{
     BookForGuestWithDetails, DetailsChange, GuestDetails, HoldWithDetails, InvalidField, ModifyWithDetails,

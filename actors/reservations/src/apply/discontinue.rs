@@ -1,5 +1,5 @@
-//! Room types and rate plans that a new description does not name are discontinued: they go off sale, and what was sold of them
-//! stays valid. Their number is not limited, but only the latest are kept with the hotel, which each offer reads.
+//! Room types and rate plans that a new description does not name are discontinued: they go off sale, and their existing
+//! reservations stay valid. Their number is not limited, but only the latest are kept with the hotel, which each offer reads.
 
 use contracts::search::UpdateNights;
 use domain::{HotelId, HotelProfile, RatePlanId, RatePlanProfile, RoomTypeId, RoomTypeProfile};
@@ -10,7 +10,7 @@ use crate::limits::{CALENDAR_ROWS_MAX, RATE_PLANS_KEPT, ROOM_TYPES_KEPT};
 use crate::state::CALENDAR;
 use crate::{Reservations, zone};
 
-/// What is not kept with the hotel any more.
+/// The entries that are no longer kept with the hotel.
 #[derive(Debug, Default)]
 pub(super) struct Removed {
     pub room_types: Vec<RoomTypeProfile>,
@@ -41,7 +41,7 @@ pub(super) fn discontinue_missing(hotel: &mut HotelProfile, before: &HotelProfil
     }
 }
 
-/// Removes what has been off sale longest from a hotel that has more than is kept. Room types with rooms held or sold stay.
+/// Removes the entries that have been off sale longest from a hotel that has too many. Room types with rooms held or sold stay.
 pub(super) fn remove_oldest(turn: &Turn<'_, Reservations>, hotel: &mut HotelProfile) -> Removed {
     let mut removed = Removed::default();
     for room_type in &mut hotel.room_types {

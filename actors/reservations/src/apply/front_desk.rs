@@ -62,7 +62,7 @@ pub(super) fn check_out(
     Ok(save(turn, reservation, now))
 }
 
-/// Allowed from the hotel's time of check-in on, without an end: a night audit may be late. Costs what a cancellation costs at that
+/// Allowed from the hotel's time of check-in on, without an end: a night audit may be late. Incurs the cancellation fee at that
 /// time, and releases the rooms. The rest is refunded at the end of the day, because until then the no-show can be undone.
 pub(super) fn no_show(turn: &mut Turn<'_, Reservations>, request: NoShow) -> Result<Reservation, Refusal> {
     let (mut reservation, zone, now) = find_for_staff(turn, request.reservation, Status::Confirmed)?;
@@ -70,7 +70,7 @@ pub(super) fn no_show(turn: &mut Turn<'_, Reservations>, request: NoShow) -> Res
         LocalTime { date: reservation.stay().check_in(), time: info(turn, reservation.hotel()).check_in };
     check_time(turn, now, &zone, from, None)?;
     // No writes above this line, no refusals below it.
-    // Nothing can be kept of what is not paid yet.
+    // No fee can be kept from an unpaid amount.
     reservation.penalty = reservation.penalty_at(now).min(reservation.paid());
     release_rooms(turn, &reservation, now);
     if reservation.paid() - reservation.refunded > reservation.penalty {

@@ -101,7 +101,7 @@ pub(super) fn hold_for(
     let row = ReservationRow::from(reservation);
     turn.put(&RESERVATIONS, &id, &row);
     let reservation = Reservation::from(row);
-    // Those who hold for children store their ages afterwards.
+    // Callers that hold rooms for children store their ages afterwards.
     party::store_new(turn, id, &reservation.quote);
     Ok(reservation)
 }

@@ -69,7 +69,7 @@ pub(super) fn add_room_type(
     let used: BTreeSet<_> = hotel.room_types.iter().map(|known| known.id).collect();
     room_type.id = identity::new_room_type_id(hotel.id, &room_type, &used);
     identity::adopt_rate_plans(&mut room_type, &[]);
-    // Those on sale come first, so that the last ones are those that have been off sale longest.
+    // Entries on sale come first, so the last entries have been off sale longest.
     let at = hotel.room_types.iter().rposition(|known| known.active).map_or(0, |last| last + 1);
     hotel.room_types.insert(at, room_type);
     let (row, _) = upsert(turn, hotel)?;
@@ -133,7 +133,7 @@ fn facts(hotel: &HotelProfile, room_type: &RoomTypeProfile) -> RoomFacts {
     }
 }
 
-/// Checks what the state machine relies on. The APIs check the bounds of fields and report them with JSON pointers.
+/// Checks the state machine's preconditions. The APIs check the bounds of fields and report them with JSON pointers.
 fn check_ids(turn: &Turn<'_, Reservations>, hotel: &HotelProfile) -> Result<(), Refusal> {
     if hotel.id != HotelId::of_reference(&hotel.reference) {
         return Err(Refusal::Invalid(InvalidField::HotelId));
@@ -157,7 +157,7 @@ fn check_ids(turn: &Turn<'_, Reservations>, hotel: &HotelProfile) -> Result<(), 
     Ok(())
 }
 
-/// Limits what is on sale, and keeps names unique among it. What is off sale is not limited.
+/// Limits the entries on sale, and keeps their names unique. Entries that are off sale are not limited.
 fn check_on_sale(hotel: &HotelProfile) -> Result<(), Refusal> {
     let on_sale: Vec<_> = hotel.room_types.iter().filter(|room_type| room_type.active).collect();
     if on_sale.len() > ROOM_TYPES_MAX {
@@ -190,8 +190,8 @@ fn unique<'a>(mut texts: impl Iterator<Item = &'a String>) -> bool {
     texts.all(|text| seen.insert(text))
 }
 
-/// Refuses an inventory below what is held and sold, from today on: the server's date, because a hotel whose test clock is deleted
-/// comes back to it.
+/// Refuses an inventory below the rooms held and sold, from today on: the server's date, because a hotel whose test clock is
+/// deleted comes back to it.
 fn check_inventory(
     turn: &Turn<'_, Reservations>,
     hotel: &HotelProfile,

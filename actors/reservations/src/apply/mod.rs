@@ -276,7 +276,7 @@ fn cancel_open_payment(turn: &mut Turn<'_, Reservations>, reservation: &Reservat
     }
 }
 
-/// Requests a refund from payments, unless the amount is 0. The amount is what the guest gets back in total.
+/// Requests a refund from payments, unless the amount is 0. The amount is the guest's total refund.
 fn send_refund(
     turn: &mut Turn<'_, Reservations>,
     reservation: ReservationId,
@@ -293,7 +293,7 @@ fn send_refund(
 fn settle(turn: &mut Turn<'_, Reservations>, reservation: &mut Reservation, penalty: i64) {
     let mut changes = change_stay::changes(turn, reservation.id);
     if !changes.charges.is_empty() {
-        // What is due at the hotel was never paid, so it cannot be kept.
+        // The amount due at the hotel was never paid, so it cannot be kept.
         reservation.penalty = penalty.min(reservation.paid());
         for charge in changes.promise(changes.balance() - changes.kept - reservation.penalty) {
             let reason = payments::RefundReason::Cancelled;

@@ -1,5 +1,5 @@
 //! Changes guest details or special requests, until check-out. A new mail address gets a new secret link, and the one that
-//! the old mailbox has opens nothing.
+//! was sent to the old address stops working.
 
 use contracts::reservations::{
     BookingLink, InvalidField, Modify, Refusal, Reservation, Status, TimelineEvent,

@@ -1,4 +1,4 @@
-//! Stores who stays beside a reservation: the ages of children, and the taxes that are paid at the hotel.
+//! Stores the party of a reservation: the ages of children, and the taxes payable at the hotel.
 
 use contracts::reservations::{
     BookForGuestWithDetails, BookForParty, ChangeStayOfParty, ChangedReservation, HeldStay, HoldForParty,

@@ -1,4 +1,4 @@
-//! Sends search what it needs of a hotel beside its profile.
+//! Sends search the hotel data that it needs in addition to the profile.
 
 use contracts::search::UpdateTerms;
 use domain::HotelId;

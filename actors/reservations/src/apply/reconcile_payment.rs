@@ -90,7 +90,7 @@ fn pay(
     }
 }
 
-/// The refund shows that the reservation was cancelled, and what was kept is the fee. The guest had mail about it.
+/// The refund shows that the reservation was cancelled, and the amount kept is the fee. The guest was already notified.
 fn cancel_again(turn: &mut Turn<'_, Reservations>, mut reservation: Reservation, payment: &CapturedPayment) {
     let now = clock::now(turn, reservation.hotel());
     if reservation.status.takes_rooms() {
@@ -108,7 +108,7 @@ fn cancel_again(turn: &mut Turn<'_, Reservations>, mut reservation: Reservation,
             PaymentState::Paid { payment: payment.payment, amount: payment.captured.amount };
         reservation.penalty = payment.left();
     } else {
-        // What other payments have refunded follows when they are compared.
+        // Refunds of other payments follow when those are compared.
         changes.report(payment.payment, payment.refunded, payment.pending, payment.failed);
         reservation.penalty = (changes.balance() - changes.kept).clamp(0, reservation.paid());
         turn.put(&CHANGES, &reservation.id, &changes.into());

@@ -1,5 +1,5 @@
 //! A refund was started, succeeded or failed. The event has the sums of the payment's refunds, so that a refund that fails
-//! after it had succeeded lowers what was refunded.
+//! after it had succeeded lowers the refunded amount.
 
 use contracts::payments;
 use contracts::reservations::{

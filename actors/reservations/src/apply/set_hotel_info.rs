@@ -1,4 +1,4 @@
-//! Stores what hotels say of themselves beside their profile. A hotel that exists gets a new version, as with each change of it.
+//! Stores hotel details that are not part of the profile. An existing hotel gets a new version, as with any other change.
 
 use contracts::HotelTask;
 use contracts::payments::SetVatId;

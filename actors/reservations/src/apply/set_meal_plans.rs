@@ -1,4 +1,4 @@
-//! Stores what meals rate plans include. A hotel that exists gets a new version, as with each change of it.
+//! Stores the meal plans of rate plans. An existing hotel gets a new version, as with any other change.
 
 use contracts::HotelTask;
 use contracts::reservations::{InvalidField, MEAL_PLAN_HOTELS_MAX, MealPlans, Refusal, SetMealPlans};

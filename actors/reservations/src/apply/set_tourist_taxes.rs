@@ -1,5 +1,5 @@
-//! Stores the taxes of hotels with an amount for each person and night. A hotel that exists gets a new version, as with each change
-//! of it. Bookings keep the taxes that they were made with.
+//! Stores hotels' per-person, per-night taxes. An existing hotel gets a new version, as with any other
+//! change. Bookings keep the taxes that they were made with.
 
 use contracts::HotelTask;
 use contracts::reservations::{InvalidField, Refusal, SetTouristTaxes, TOURIST_TAX_HOTELS_MAX};

@@ -170,7 +170,7 @@ impl Check {
     fn prose(&mut self, pointer: &str, text: &str, most: usize) {
         self.that(pointer, text.chars().count() <= most, &format!("at most {most} characters"));
         let control = |letter: char| letter.is_control() && letter != '\n';
-        self.that(pointer, !text.contains(control), "no control characters but line ends");
+        self.that(pointer, !text.contains(control), "no control characters except line breaks");
     }
 
     fn unique_names<'a>(&mut self, pointer: &str, names: impl Iterator<Item = &'a str>) {

@@ -1,4 +1,4 @@
-//! Validation of what a hotel says of itself beside its profile.
+//! Validation of hotel details that are not part of the profile.
 
 use contracts::reservations::HotelInfo;
 use domain::{TimeOfDay, TouristTax};
@@ -10,7 +10,7 @@ const PHONE_CHARS_MAX: usize = 32;
 /// The longest tax number, in characters.
 const VAT_ID_CHARS_MAX: usize = 30;
 
-/// What changes. Absent members are unchanged, and an inner `None` removes a value.
+/// The changes. Absent members are unchanged, and an inner `None` removes a value.
 #[derive(Debug, Clone, Default, PartialEq, Eq)]
 pub struct InfoChange {
     check_in: Option<TimeOfDay>,
@@ -54,7 +54,7 @@ impl InfoChange {
         if faults.is_empty() { Ok(change) } else { Err(faults) }
     }
 
-    /// What is stored after the change.
+    /// The stored value after the change.
     pub(crate) fn apply(self, before: &HotelInfo) -> HotelInfo {
         HotelInfo {
             check_in: self.check_in.unwrap_or(before.check_in),

@@ -1,12 +1,11 @@
 //! The description of a hotel as its staff submits it: as an import line, or as a request of the REST API.
 
 use poem_openapi::Object;
-use serde::Serialize;
 
 use super::InfoInput;
 
 /// A tax or fee on the room price.
-#[derive(Debug, Clone, Object, Serialize)]
+#[derive(Debug, Clone, Object)]
 pub(crate) struct TaxRule {
     /// The name on invoices.
     #[oai(validator(min_length = 1, max_length = 60))]
@@ -20,11 +19,10 @@ pub(crate) struct TaxRule {
 }
 
 /// The cancellation terms of a rate plan.
-#[derive(Debug, Clone, Object, Serialize)]
+#[derive(Debug, Clone, Object)]
 pub(crate) struct CancellationRule {
     /// Cancellation is free until this many hours before check-in begins on the day of arrival; absent: never free.
     #[oai(skip_serializing_if_is_none, validator(maximum(value = "8760")))]
-    #[serde(skip_serializing_if = "Option::is_none")]
     pub free_until_hours: Option<u32>,
     /// The cancellation fee after that, in percent of the total.
     #[oai(validator(maximum(value = "100")))]
@@ -32,7 +30,7 @@ pub(crate) struct CancellationRule {
 }
 
 /// Seasonal price factors, in thousandths of the rate plan's amount.
-#[derive(Debug, Clone, Object, Serialize)]
+#[derive(Debug, Clone, Object)]
 pub(crate) struct SeasonFactors {
     /// Twelve, January first.
     #[oai(validator(min_items = 12, max_items = 12))]
@@ -56,7 +54,7 @@ pub(crate) struct PropertyRatePlanCreate {
     pub amount: i64,
     /// The cancellation terms.
     pub cancellation: CancellationRule,
-    /// The meals in the price. If it is absent, what is stored stays.
+    /// The meals in the price. If it is absent, the stored value is kept.
     pub meal_plan: Option<api_types::MealPlan>,
     /// Whether it is on sale.
     #[oai(default = "yes")]
@@ -133,23 +131,23 @@ pub(crate) struct PropertyCreate {
     /// Mandatory taxes and fees.
     #[oai(default, validator(max_items = 10))]
     pub taxes: Vec<TaxRule>,
-    /// Taxes with an amount for each person and night. An import leaves what is stored if they are absent.
+    /// Per-person, per-night taxes. If absent, an import keeps the stored taxes.
     #[oai(validator(max_items = 5))]
     pub tourist_taxes: Option<Vec<api_types::TouristTax>>,
     /// The mail address of the hotel.
     #[oai(validator(max_length = 254))]
     pub email: Option<String>,
-    /// When check-in begins, in local time. Without it, `15:00`; an import leaves what is stored.
+    /// When check-in begins, in local time. Without it, `15:00`; an import keeps the stored value.
     #[oai(validator(max_length = 5))]
     pub check_in_time: Option<String>,
-    /// When check-out ends, in local time. Without it, `11:00`; an import leaves what is stored.
+    /// When check-out ends, in local time. Without it, `11:00`; an import keeps the stored value.
     #[oai(validator(max_length = 5))]
     pub check_out_time: Option<String>,
-    /// The phone number for guests, with country code. An import leaves what is stored if it is absent, and removes it if it is
+    /// The phone number for guests, with country code. An import keeps the stored value if it is absent, and removes it if it is
     /// empty.
     #[oai(validator(max_length = 32))]
     pub phone: Option<String>,
-    /// The VAT id, or another tax number, for receipts. An import leaves what is stored if it is absent, and removes it if it is
+    /// The VAT id, or another tax number, for receipts. An import keeps the stored value if it is absent, and removes it if it is
     /// empty.
     #[oai(validator(max_length = 30))]
     pub vat_id: Option<String>,
@@ -165,7 +163,7 @@ pub(crate) struct PropertyCreate {
 }
 
 impl PropertyCreate {
-    /// What the hotel says of itself beside its profile.
+    /// Hotel details that are not part of the profile.
     pub fn info(&self) -> InfoInput {
         InfoInput {
             check_in_time: self.check_in_time.clone(),

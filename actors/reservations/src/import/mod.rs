@@ -34,7 +34,7 @@ pub struct Fault {
 #[derive(Debug, Clone, PartialEq)]
 pub struct Description {
     pub hotel: HotelProfile,
-    /// What changes of the information beside the profile.
+    /// The changes to the hotel details.
     pub info: InfoChange,
     pub meals: StatedMeals,
 }
@@ -57,7 +57,7 @@ pub fn hotel_of_json(line: &str) -> Result<Description, Vec<Fault>> {
     validate_all(&read::line(value)?)
 }
 
-/// Validates the description of a new or imported hotel, and what it says beside its profile.
+/// Validates the description of a new or imported hotel, and its hotel details.
 ///
 /// # Errors
 /// Every invalid field.

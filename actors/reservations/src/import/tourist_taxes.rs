@@ -1,4 +1,4 @@
-//! Validation of taxes with an amount for each person and night.
+//! Validation of per-person, per-night taxes.
 
 use domain::TouristTax;
 use domain::tourist_tax::TOURIST_TAXES_MAX;

@@ -1,9 +1,10 @@
-//! The change of a stay: what it would cost, and how far it is.
+//! The change of a stay: its cost and its progress.
 
 use contracts::payments::{NotPayable, Payable};
 use contracts::reservations::{
-    ChangeDue, GetChange, GetChangeDue, PAID_CHANGES_MAX, PreviewChange, Refusal, Reservation, StayChange,
+    ChangeDue, GetChange, GetChangeDue, PreviewChange, Refusal, Reservation, StayChange,
 };
+use domain::PAID_CHANGES_MAX;
 use domain::{Money, ReservationId};
 use group::View;
 use protocol::Principal;
@@ -20,7 +21,7 @@ pub(super) fn changes(view: &View<'_>, reservation: ReservationId) -> Changes {
     view.get(&CHANGES, &reservation).map(Changes::from).unwrap_or_default()
 }
 
-/// What has to be paid for the change with this id.
+/// The amount due for the change with this id.
 pub(super) fn get_payable(
     view: &View<'_>,
     reservation: &Reservation,
@@ -55,7 +56,7 @@ pub(super) fn get_change(
     Ok(changes.pending.map(|pending| pending.change).or(changes.latest))
 }
 
-/// What is due at the hotel for earlier changes. See `apply/change_due.rs`.
+/// The amount due at the hotel for earlier changes. See `apply/change_due.rs`.
 pub(super) fn get_change_due(
     view: &View<'_>,
     caller: &Principal,

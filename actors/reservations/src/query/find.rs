@@ -1,4 +1,4 @@
-//! Finds reservations by what a guest says at the desk.
+//! Finds reservations by the details that a guest gives at the desk.
 
 use contracts::HotelTask;
 use contracts::reservations::{

@@ -146,7 +146,7 @@ fn get_reservation_by_link(
     if earlier.rev().any(is_tag_of) { Err(Refusal::LinkReplaced) } else { Err(Refusal::NoSuchReservation) }
 }
 
-/// How to reach the guest. Staff is not told the link: what they do, they do in their own name.
+/// How to reach the guest. Staff do not get the link: they act in their own name.
 fn get_guest_contact(
     view: &View<'_>,
     caller: &Principal,

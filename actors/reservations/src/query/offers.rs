@@ -24,7 +24,7 @@ pub(super) fn get_offers(view: &View<'_>, request: &GetOffers) -> Result<Offers,
     offers(view, request, (&hotel, &taxes), None, &[])
 }
 
-/// Offers for guests with children, and what they pay at the hotel.
+/// Offers for guests with children, and the amounts payable at the hotel.
 pub(super) fn get_party_offers(
     view: &View<'_>,
     caller: &Principal,
@@ -138,7 +138,7 @@ fn rooms_left(calendar: &Calendar, room_type: &RoomTypeProfile, stay: Stay) -> O
     stay.nights().map(|night| calendar.free(night, room_type.rooms)).min()
 }
 
-/// What the deadlines of an offer are computed from.
+/// The inputs for computing the deadlines of an offer.
 struct Times {
     now: Timestamp,
     check_in: zone::CheckIn,

@@ -1,4 +1,4 @@
-//! What the reconciliation of payments reads of a shard.
+//! The shard data that payment reconciliation reads.
 
 use contracts::payments::{PAGE_MAX, Payable};
 use contracts::reservations::{

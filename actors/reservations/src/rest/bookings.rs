@@ -10,7 +10,7 @@ use contracts::reservations::{
 use domain::{HotelId, ReservationId};
 use edge::{
     ApiError, Caller, ClientAddress, Created, Cursor, IdempotencyKey, IfMatch, Json, Limit, MergePatch,
-    NoContent, OptionalJson, Page, SerdeJson, SignedIn, WithETag,
+    NoContent, OptionalJson, Page, SignedIn, WithETag,
 };
 use group::{Call, Failure};
 use poem_openapi::param::{Header, Path, Query as Parameter};
@@ -84,7 +84,7 @@ struct ReservationUpdate {
 #[oai(deny_unknown_fields)]
 struct ReservationCancel {
     /// The cancellation fee that the hotel keeps, at most the amount paid. Only for the hotel, which by default keeps nothing;
-    /// guests and partners pay what the policy says.
+    /// guests and partners pay the fee that the policy sets.
     penalty: Option<Money>,
 }
 
@@ -103,7 +103,7 @@ impl Api {
         request: &poem::Request,
         #[oai(name = "Idempotency-Key")] key: Header<Option<IdempotencyKey>>,
         new: Json<ReservationCreate>,
-    ) -> Result<Created<SerdeJson<ReservationResponse>>, ApiError> {
+    ) -> Result<Created<ReservationResponse>, ApiError> {
         let _in_progress = InProgress::begin();
         let new = new.0;
         let guest = new.guest.checked("/guest")?;
@@ -140,7 +140,7 @@ impl Api {
         Ok(Created::new(
             format!("/v1/reservations/{}", held.id),
             held.version.into(),
-            SerdeJson(self.0.response_with(&caller.call(), held, details).await),
+            self.0.response_with(&caller.call(), held, details).await,
         ))
     }
 
@@ -167,13 +167,13 @@ impl Api {
         reference: Parameter<Option<String>>,
         /// Only if changed at or after this instant
         updated_since: Parameter<Option<edge::Instant>>,
-        /// With `hotel_id`: what the guest says at the desk, a part of the name, the phone number, the email address, the booking
+        /// With `hotel_id`: a part of the name, the phone number, the email address, the booking
         /// number or the reference. The latest check-in comes first, there is one page, and other filters are not possible
         #[oai(validator(min_length = 1, max_length = 120))]
         q: Parameter<Option<String>>,
         limit: Parameter<Limit>,
         cursor: Parameter<Option<Cursor>>,
-    ) -> Result<SerdeJson<Page<ReservationResponse>>, ApiError> {
+    ) -> Result<Json<Page<ReservationResponse>>, ApiError> {
         let hotel =
             hotel_id.0.as_deref().map(|id| api_types::id_in_body::<HotelId>(id, "/hotel_id")).transpose()?;
         if let Some(text) = q.0 {
@@ -188,7 +188,7 @@ impl Api {
             let request = FindReservations { hotel, text, limit: u32::try_from(limit.0.get()).unwrap_or(20) };
             let found =
                 self.0.call(&caller.call(), request).await?.items.into_iter().map(|(_, one)| one).collect();
-            return Ok(SerdeJson(Page::single(self.0.responses(&caller.call(), found).await)));
+            return Ok(Json(Page::single(self.0.responses(&caller.call(), found).await)));
         }
         let mut listing = ListReservations {
             by: hotel.map_or(ListBy::Owner, ListBy::Hotel),
@@ -205,7 +205,7 @@ impl Api {
         listing.after = cursors.decode::<Position>(&filters, cursor.0)?;
         let (found, next) = self.list_page(&caller.call(), listing, limit.0.get()).await?;
         let next_cursor = next.map(|next| cursors.encode(&filters, &next));
-        Ok(SerdeJson(Page { items: self.0.responses(&caller.call(), found).await, next_cursor }))
+        Ok(Json(Page { items: self.0.responses(&caller.call(), found).await, next_cursor }))
     }
 
     /// Get a reservation
@@ -496,7 +496,7 @@ pub(super) fn prose(text: Option<String>, pointer: &str) -> Result<Option<String
     let text = text.map(|text| text.trim().replace("\r\n", "\n")).filter(|text| !text.is_empty());
     match &text {
         Some(text) if text.contains(|letter: char| letter.is_control() && letter != '\n') => {
-            Err(ApiError::invalid(pointer, "no control characters but line ends"))
+            Err(ApiError::invalid(pointer, "no control characters except line breaks"))
         }
         _ => Ok(text),
     }

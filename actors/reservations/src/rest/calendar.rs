@@ -2,11 +2,10 @@
 
 use contracts::reservations::{self, GetCalendar, Nights, SetCalendar};
 use domain::{HotelId, RatePlanId, RoomTypeId};
-use edge::{ApiError, MergePatch, NoContent, Page, SerdeJson, SignedIn};
+use edge::{ApiError, Json, MergePatch, NoContent, Page, SignedIn};
 use poem_openapi::param::{Path, Query as Parameter};
 use poem_openapi::types::MaybeUndefined;
 use poem_openapi::{Object, OpenApi};
-use serde::Serialize;
 
 use super::{Shared, Tag};
 
@@ -48,7 +47,7 @@ struct CalendarUpdate {
 }
 
 /// A price of a rate plan.
-#[derive(Debug, Clone, Object, Serialize)]
+#[derive(Debug, Clone, Object)]
 pub struct NightPrice {
     /// The rate plan.
     pub rate_plan_id: String,
@@ -57,7 +56,7 @@ pub struct NightPrice {
 }
 
 /// A night of a room type.
-#[derive(Debug, Clone, Object, Serialize)]
+#[derive(Debug, Clone, Object)]
 pub struct CalendarNight {
     /// The date on which the night begins.
     pub date: edge::Date,
@@ -99,11 +98,11 @@ impl Api {
         from: Parameter<edge::Date>,
         /// The last night, included
         to: Parameter<edge::Date>,
-    ) -> Result<SerdeJson<Page<CalendarNight>>, ApiError> {
+    ) -> Result<Json<Page<CalendarNight>>, ApiError> {
         let (hotel, room_type) = ids(&property_id, &room_type_id)?;
         let nights = Nights { from: api_types::contract_date(from.0), to: api_types::contract_date(to.0) };
         let nights = self.0.call(&caller.call(), GetCalendar { hotel, room_type, nights }).await?;
-        Ok(SerdeJson(Page::single(nights.into_iter().map(CalendarNight::from).collect())))
+        Ok(Json(Page::single(nights.into_iter().map(CalendarNight::from).collect())))
     }
 
     /// Set rates, inventory or restrictions for a range of nights

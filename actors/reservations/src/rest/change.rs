@@ -9,7 +9,6 @@ use edge::{ApiError, ClientAddress, IdempotencyKey, IfMatch, Json, SignedIn, Wit
 use group::Failure;
 use poem_openapi::param::{Header, Path};
 use poem_openapi::{Object, OpenApi};
-use serde::Serialize;
 
 use super::response::ReservationResponse;
 use super::{Shared, Tag, expected_version, now, problem};
@@ -23,25 +22,25 @@ struct ReservationChange {
     /// The sealed offer of the new stay, from `GET /v1/hotels/{hotel_id}/offers` with this `reservation_id`.
     #[oai(validator(min_length = 10, max_length = 20000))]
     offer: String,
-    /// What the hotel keeps of the difference if the new stay costs less. Only for the hotel, which by default keeps nothing.
+    /// The part of the difference that the hotel keeps if the new stay costs less. Only for the hotel, which by default keeps
+    /// nothing.
     penalty: Option<Money>,
-    /// If true, nothing changes: the response says what the change would cost.
+    /// If true, nothing changes: the response shows the cost of the change.
     #[oai(default)]
     dry_run: bool,
 }
 
 /// How far a change is.
-#[derive(Debug, Clone, Copy, PartialEq, Eq, poem_openapi::Enum, Serialize)]
+#[derive(Debug, Clone, Copy, PartialEq, Eq, poem_openapi::Enum)]
 #[oai(rename_all = "snake_case")]
-#[serde(rename_all = "snake_case")]
 pub enum StayChangeStatus {
     Preview,
     AwaitingPayment,
     Done,
 }
 
-/// A change of the stay, and what it costs.
-#[derive(Debug, Clone, Object, Serialize)]
+/// A change of the stay, and its cost.
+#[derive(Debug, Clone, Object)]
 #[oai(rename = "StayChange")]
 pub struct StayChangeResponse {
     /// `preview` for a dry run; `awaiting_payment` while the rooms of both stays are held; `done` when the reservation has the new
@@ -63,22 +62,19 @@ pub struct StayChangeResponse {
     pub total_before: Money,
     /// The total of the new stay.
     pub total: Money,
-    /// What has to be paid for the change to take effect: `POST /v1/payments` with the reservation. 0 for a hold, of which the new
+    /// The amount due for the change to take effect: `POST /v1/payments` with the reservation. 0 for a hold, of which the new
     /// total has to be paid.
     pub payable: Money,
-    /// What the guest gets back.
+    /// The amount refunded to the guest.
     pub refundable: Money,
-    /// What the hotel keeps of the difference: the fee of the rate plan for what was given up.
+    /// The part of the difference that the hotel keeps: the fee of the rate plan for what was given up.
     #[oai(skip_serializing_if_is_none)]
-    #[serde(skip_serializing_if = "Option::is_none")]
     pub penalty: Option<Money>,
-    /// What the guest pays at the hotel, with earlier changes.
+    /// The amount due at the hotel, including earlier changes.
     #[oai(skip_serializing_if_is_none)]
-    #[serde(skip_serializing_if = "Option::is_none")]
     pub due_at_hotel: Option<Money>,
     /// Until when it has to be paid. Then the reservation stays as it was.
     #[oai(skip_serializing_if_is_none)]
-    #[serde(skip_serializing_if = "Option::is_none")]
     pub hold_expires_at: Option<edge::Instant>,
 }
 
@@ -114,13 +110,14 @@ impl From<StayChange> for StayChangeResponse {
 impl Api {
     /// Change the stay
     ///
-    /// To other dates, rooms, guests or another rate of the same hotel. `change` in the response says what it costs; with `dry_run`
+    /// To other dates, rooms, guests or another rate of the same hotel. `change` in the response shows the cost; with `dry_run`
     /// nothing else happens. A hold gets the new stay and total. If a paid stay gets cheaper, the difference is refunded. If it
     /// gets dearer, guests and partners pay the difference first: the rooms of both stays are held for 15 minutes, and without the
     /// payment the reservation stays as it was. When the hotel changes the stay, the difference is due at the hotel; it can also
     /// change the stay of a guest who is there. Guests and partners change anything while cancellation is free. After that they can
-    /// make the stay longer or shorter, and what they give up costs the cancellation fee. 409 `change-closed` if the dates cannot
-    /// change any more, `sold-out`, `stop-sell` or `stay-restricted` if the new stay is not available, 410 `offer-expired`.
+    /// make the stay longer or shorter, and the part given up incurs the cancellation fee. 409 `change-closed` if the dates
+    /// cannot change any more, `sold-out`, `stop-sell` or `stay-restricted` if the new stay is not available, 410
+    /// `offer-expired`.
     #[oai(path = "/reservations/:reservation_id/change", method = "post", operation_id = "changeReservation")]
     async fn change(
         &self,

@@ -1,7 +1,7 @@
 //! Whether this process has more new bookings in progress than it can make in a reasonable time.
 //!
-//! A booking waits for the processors several times: to be read, proposed, written, applied and answered. When more are asked for than
-//! can be made, these waits grow until no client waits any longer, and refusing a booking that was read costs nearly half as much as
+//! A booking waits for a CPU several times: to be read, proposed, written, applied and answered. When more are asked for than
+//! can be made, these waits grow until every client times out, and refusing a booking that was read costs nearly half as much as
 //! making it. The edge therefore asks [`is_overloaded`] before it reads one.
 
 use std::sync::atomic::{AtomicU64, Ordering};

@@ -1,4 +1,4 @@
-//! Operations of the front desk's pages: bookings that staff makes, the history and notes of a reservation, and the changes of a
+//! Operations of the front desk's pages: bookings that staff make, the history and notes of a reservation, and the changes of a
 //! calendar.
 
 use contracts::reservations::{
@@ -6,10 +6,9 @@ use contracts::reservations::{
     ListCalendarChanges, RecordedChange, Reservation, UndoCalendarChange,
 };
 use domain::HotelId;
-use edge::{ApiError, Created, IdempotencyKey, Json, NoContent, Page, SerdeJson, SignedIn};
+use edge::{ApiError, Created, IdempotencyKey, Json, NoContent, Page, SignedIn};
 use poem_openapi::param::{Header, Path};
 use poem_openapi::{Enum, Object, OpenApi};
-use serde::Serialize;
 
 use super::bookings::{line, prose};
 use super::response::ReservationResponse;
@@ -71,24 +70,22 @@ struct NoteCreate {
 }
 
 /// An entry in the history of a reservation.
-#[derive(Debug, Clone, Object, Serialize)]
+#[derive(Debug, Clone, Object)]
 struct HistoryEntry {
     /// When it happened.
     at: edge::Instant,
-    /// What happened, as in `timeline` of the reservation; `note` for a note.
+    /// The event, as in `timeline` of the reservation; `note` for a note.
     what: String,
     /// Who did it: a user, a client, a guest's session or the bearer of the secret link. Absent if a service or a timer did it.
     #[oai(skip_serializing_if_is_none)]
-    #[serde(skip_serializing_if = "Option::is_none")]
     by: Option<String>,
     /// The text of a note.
     #[oai(skip_serializing_if_is_none)]
-    #[serde(skip_serializing_if = "Option::is_none")]
     text: Option<String>,
 }
 
 /// A change of a calendar that was made.
-#[derive(Debug, Clone, Object, Serialize)]
+#[derive(Debug, Clone, Object)]
 struct CalendarChange {
     /// Counts the changes of the property.
     number: u32,
@@ -163,7 +160,7 @@ impl Api {
 
     /// Get the history of a reservation
     ///
-    /// For staff: what happened, who did it, and the notes of colleagues, in the order of time. There is one page.
+    /// For staff: events, who caused them, and colleagues' notes, in chronological order. There is only one page.
     #[oai(
         path = "/reservations/:reservation_id/history",
         method = "get",
@@ -174,11 +171,11 @@ impl Api {
         #[oai(scope = "api_types::scope::HOTEL_MANAGE")] caller: SignedIn,
         /// The reservation
         reservation_id: Path<String>,
-    ) -> Result<SerdeJson<Page<HistoryEntry>>, ApiError> {
+    ) -> Result<Json<Page<HistoryEntry>>, ApiError> {
         let (reservation, call) = (api_types::id_in_path(&reservation_id)?, caller.call());
         let history = self.0.call(&call, GetHistory { reservation }).await?;
         let found = self.0.call(&call, GetReservation { reservation }).await?;
-        Ok(SerdeJson(Page::single(entries(&found, history))))
+        Ok(Json(Page::single(entries(&found, history))))
     }
 
     /// Add a note to a reservation
@@ -215,11 +212,11 @@ impl Api {
         #[oai(scope = "api_types::scope::HOTEL_MANAGE")] caller: SignedIn,
         /// The property
         property_id: Path<String>,
-    ) -> Result<SerdeJson<Page<CalendarChange>>, ApiError> {
+    ) -> Result<Json<Page<CalendarChange>>, ApiError> {
         let hotel = api_types::id_in_path::<HotelId>(&property_id)?;
         let limit = contracts::reservations::CALENDAR_CHANGES_KEPT;
         let found = self.0.call(&caller.call(), ListCalendarChanges { hotel, limit }).await?;
-        Ok(SerdeJson(Page::single(found.into_iter().map(CalendarChange::from).collect())))
+        Ok(Json(Page::single(found.into_iter().map(CalendarChange::from).collect())))
     }
 
     /// Undo a change of a calendar

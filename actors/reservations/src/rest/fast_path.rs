@@ -11,9 +11,6 @@ use super::offers;
 /// The path of `listOffers`.
 pub const LIST_OFFERS: &str = "/v1/hotels/{hotel_id}/offers";
 
-/// The initial capacity of a response, in bytes: enough for most hotels.
-const CAPACITY_BYTES: usize = 16 << 10;
-
 /// The fast path of [`LIST_OFFERS`], for `src/server/services/mod.rs`. `offers` is `cluster_key.seal("offers")`.
 pub fn fast_path(client: Client, offers: Seal) -> impl edge::FastPath {
     FastOffers { client, seal: offers }
@@ -43,9 +40,7 @@ impl edge::FastPath for FastOffers {
         let request = GetPartyOffers { hotel, stay, guests, rooms, children: None, change_of: None };
         Some(Box::pin(async move {
             let page = offers::list(&self.client, &self.seal, &caller.call(), request).await?;
-            let mut json = Vec::with_capacity(CAPACITY_BYTES);
-            serde_json::to_writer(&mut json, &page).expect("values serialise");
-            Ok(json)
+            Ok(edge::json_bytes(&page))
         }))
     }
 }

@@ -8,7 +8,7 @@ use super::{Shared, Tag};
 
 pub(super) struct Api(pub Shared);
 
-/// What a guest knows of a booking.
+/// The details by which a guest identifies a booking.
 #[derive(Debug, Object)]
 #[oai(deny_unknown_fields)]
 struct ReservationFind {

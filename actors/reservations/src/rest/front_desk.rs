@@ -4,7 +4,7 @@ use contracts::reservations::{
     CheckIn, CheckOut, DayList, DeskAction, GetDayList, NoShow, Reservation, Reservations, Undo,
 };
 use domain::{HotelId, ReservationId};
-use edge::{ApiError, IfMatch, Page, SerdeJson, SignedIn, WithETag};
+use edge::{ApiError, IfMatch, Json, Page, SignedIn, WithETag};
 use poem_openapi::OpenApi;
 use poem_openapi::param::{Header, Path, Query as Parameter};
 use protocol::Variant;
@@ -27,7 +27,7 @@ impl Api {
         property_id: Path<String>,
         /// The hotel's local date
         date: Parameter<edge::Date>,
-    ) -> Result<SerdeJson<Page<ReservationResponse>>, ApiError> {
+    ) -> Result<Json<Page<ReservationResponse>>, ApiError> {
         self.day_list(&caller, &property_id, date.0, DayList::Arrivals).await
     }
 
@@ -42,7 +42,7 @@ impl Api {
         property_id: Path<String>,
         /// The hotel's local date
         date: Parameter<edge::Date>,
-    ) -> Result<SerdeJson<Page<ReservationResponse>>, ApiError> {
+    ) -> Result<Json<Page<ReservationResponse>>, ApiError> {
         self.day_list(&caller, &property_id, date.0, DayList::Departures).await
     }
 
@@ -57,7 +57,7 @@ impl Api {
         property_id: Path<String>,
         /// The hotel's local date
         date: Parameter<edge::Date>,
-    ) -> Result<SerdeJson<Page<ReservationResponse>>, ApiError> {
+    ) -> Result<Json<Page<ReservationResponse>>, ApiError> {
         self.day_list(&caller, &property_id, date.0, DayList::InHouse).await
     }
 
@@ -78,7 +78,7 @@ impl Api {
         property_id: Path<String>,
         /// The hotel's local date
         date: Parameter<edge::Date>,
-    ) -> Result<SerdeJson<Page<ReservationResponse>>, ApiError> {
+    ) -> Result<Json<Page<ReservationResponse>>, ApiError> {
         self.day_list(&caller, &property_id, date.0, DayList::Overdue).await
     }
 
@@ -113,7 +113,7 @@ impl Api {
 
     /// Mark a reservation as a no-show
     ///
-    /// Allowed from the time of the check-in date at which check-in begins. Costs what a cancellation costs at that time, and
+    /// Allowed from the time of the check-in date at which check-in begins. Incurs the cancellation fee at that time, and
     /// releases the rooms. The rest is refunded at the end of the day, because until then the no-show can be undone.
     #[oai(path = "/reservations/:reservation_id/no-show", method = "post", operation_id = "noShow")]
     async fn no_show(
@@ -177,12 +177,12 @@ impl Api {
         property: &str,
         date: edge::Date,
         list: DayList,
-    ) -> Result<SerdeJson<Page<ReservationResponse>>, ApiError> {
+    ) -> Result<Json<Page<ReservationResponse>>, ApiError> {
         let hotel = api_types::id_in_path::<HotelId>(property)?;
         let request = GetDayList { hotel, date: api_types::contract_date(date), list };
         let page = self.0.call(&caller.call(), request).await?;
         let found = page.items.into_iter().map(|(_, found)| found).collect();
-        Ok(SerdeJson(Page::single(self.0.responses(&caller.call(), found).await)))
+        Ok(Json(Page::single(self.0.responses(&caller.call(), found).await)))
     }
 
     async fn set_status<M>(

@@ -6,7 +6,6 @@ use domain::{HotelProfile, MealPlan, RatePlanProfile, RoomTypeProfile};
 use edge::ApiError;
 use poem_openapi::Object;
 use poem_openapi::types::MaybeUndefined;
-use serde::Serialize;
 
 use super::meal_plans::of_plan;
 use crate::identity;
@@ -31,7 +30,7 @@ pub(super) struct PropertyRoomTypeUpdate {
     /// The number of rooms.
     #[oai(validator(maximum(value = "100000")))]
     pub rooms: Option<u32>,
-    /// All rate plans on sale, by reference, else by name; those that are missing go off sale.
+    /// All rate plans on sale, by reference, else by name; any that are missing go off sale.
     #[oai(validator(min_items = 1, max_items = 20))]
     pub rate_plans: Option<Vec<PropertyRatePlanCreate>>,
     /// Seasonal price factors; null removes them.
@@ -88,14 +87,13 @@ pub(super) struct PropertyUpdate {
 }
 
 /// A rate plan.
-#[derive(Debug, Clone, Object, Serialize)]
+#[derive(Debug, Clone, Object)]
 #[oai(rename = "PropertyRatePlan")]
 pub(super) struct RatePlanResponse {
     /// Its id.
     pub id: String,
     /// Your own reference.
     #[oai(skip_serializing_if_is_none)]
-    #[serde(skip_serializing_if = "Option::is_none")]
     pub reference: Option<String>,
     /// The name that guests see.
     pub name: String,
@@ -105,21 +103,19 @@ pub(super) struct RatePlanResponse {
     pub cancellation: CancellationRule,
     /// The meals in the price, if the hotel states them.
     #[oai(skip_serializing_if_is_none)]
-    #[serde(skip_serializing_if = "Option::is_none")]
     pub meal_plan: Option<api_types::MealPlan>,
     /// Whether it is on sale.
     pub active: bool,
 }
 
 /// A room type.
-#[derive(Debug, Clone, Object, Serialize)]
+#[derive(Debug, Clone, Object)]
 #[oai(rename = "PropertyRoomType")]
 pub(super) struct RoomTypeResponse {
     /// Its id.
     pub id: String,
     /// Your own reference.
     #[oai(skip_serializing_if_is_none)]
-    #[serde(skip_serializing_if = "Option::is_none")]
     pub reference: Option<String>,
     /// The name that guests see.
     pub name: String,
@@ -136,7 +132,7 @@ pub(super) struct RoomTypeResponse {
 }
 
 /// A property.
-#[derive(Debug, Clone, Object, Serialize)]
+#[derive(Debug, Clone, Object)]
 #[oai(rename = "Property")]
 pub(super) struct HotelResponse {
     /// Its id.
@@ -173,7 +169,6 @@ pub(super) struct HotelResponse {
     pub tourist_taxes: Vec<TouristTax>,
     /// The mail address of the hotel.
     #[oai(skip_serializing_if_is_none)]
-    #[serde(skip_serializing_if = "Option::is_none")]
     pub email: Option<String>,
     /// When check-in begins, in local time.
     pub check_in_time: String,
@@ -181,11 +176,9 @@ pub(super) struct HotelResponse {
     pub check_out_time: String,
     /// The phone number for guests.
     #[oai(skip_serializing_if_is_none)]
-    #[serde(skip_serializing_if = "Option::is_none")]
     pub phone: Option<String>,
     /// The VAT id, or another tax number, for receipts.
     #[oai(skip_serializing_if_is_none)]
-    #[serde(skip_serializing_if = "Option::is_none")]
     pub vat_id: Option<String>,
     /// HTTPS URLs of photos.
     pub photos: Vec<String>,
@@ -298,7 +291,7 @@ fn given(change: &MaybeUndefined<String>) -> Option<Option<String>> {
 }
 
 impl PropertyUpdate {
-    /// What changes beside the profile.
+    /// The changes to the hotel details.
     pub fn info(&self) -> Result<InfoChange, ApiError> {
         let input = InfoInput {
             check_in_time: self.check_in_time.clone(),

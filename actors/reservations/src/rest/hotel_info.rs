@@ -1,4 +1,4 @@
-//! What hotels say of themselves beside their profile, as members of properties. It is stored apart from the profile.
+//! Hotel details that are not part of the profile, as members of properties. They are stored separately.
 
 use std::collections::BTreeMap;
 
@@ -22,7 +22,7 @@ impl Shared {
         found.map_err(|unavailable| ApiError::unavailable(unavailable.retry_after_secs))
     }
 
-    /// Changes what a hotel says of itself. Returns whether anything has changed.
+    /// Changes the hotel details. Returns whether anything has changed.
     pub(super) async fn change_hotel_info(
         &self,
         call: &Call,
@@ -56,7 +56,7 @@ impl Shared {
         }
     }
 
-    /// The response for a hotel after a change of its profile that was stored as `stored`, and a change of what is beside it.
+    /// The response for a hotel after a change of its profile that was stored as `stored`, and a change of its details.
     pub(super) async fn property_with(
         &self,
         call: &Call,
@@ -104,7 +104,7 @@ impl Shared {
         Ok(found.into_iter().map(response).collect())
     }
 
-    /// What the shards have stored for hotels. During the upgrade that introduces it, no hotel has any.
+    /// The stored details of hotels. During the upgrade that introduces them, no hotel has any.
     async fn every<M, T>(&self, call: &Call, request: M) -> Result<BTreeMap<HotelId, T>, ApiError>
     where
         M: Variant<Contract = Reservations, Reply = Vec<(HotelId, T)>>,

@@ -5,8 +5,7 @@ use contracts::reservations::{
 };
 use domain::{HotelId, HotelProfile, RoomTypeId};
 use edge::{
-    ApiError, Created, Cursor, IdempotencyKey, IfMatch, Json, Limit, MergePatch, Page, SerdeJson, SignedIn,
-    WithETag,
+    ApiError, Created, Cursor, IdempotencyKey, IfMatch, Json, Limit, MergePatch, Page, SignedIn, WithETag,
 };
 use group::Call;
 use poem_openapi::OpenApi;
@@ -41,7 +40,7 @@ impl Api {
         let call = caller.call_with(key.0.as_ref(), "createProperty", &hotel.id.to_string());
         let created = self.put(&call, hotel, Precondition::Absent).await?;
         let call = caller.call();
-        // A repeated request must not undo what staff has changed since.
+        // A repeated request must not undo later changes by staff.
         let hotel = created.hotel.id;
         let is_new = self.0.call(&call, GetManagedHotel { hotel }).await?.version == created.version;
         let (info, meals) =
@@ -63,7 +62,7 @@ impl Api {
         updated_since: Parameter<Option<edge::Instant>>,
         limit: Parameter<Limit>,
         cursor: Parameter<Option<Cursor>>,
-    ) -> Result<SerdeJson<Page<HotelResponse>>, ApiError> {
+    ) -> Result<Json<Page<HotelResponse>>, ApiError> {
         let updated_since = updated_since.0.map(Timestamp::from);
         let operation = ("listProperties", updated_since);
         let cursors = self.0.cursors.of(&caller);
@@ -85,7 +84,7 @@ impl Api {
         let found = edge::read_matching(limit.0.get(), after, |managed| managed.hotel.id, matches, read);
         let (found, next) = found.await?;
         let next_cursor = next.map(|next| cursors.encode(&operation, &next));
-        Ok(SerdeJson(Page { items: self.0.properties(call, found).await?, next_cursor }))
+        Ok(Json(Page { items: self.0.properties(call, found).await?, next_cursor }))
     }
 
     /// Import properties
@@ -98,11 +97,11 @@ impl Api {
         &self,
         #[oai(scope = "api_types::scope::HOTEL_MANAGE")] caller: SignedIn,
         items: ImportItems,
-    ) -> Result<SerdeJson<ImportResults>, ApiError> {
+    ) -> Result<Json<ImportResults>, ApiError> {
         let call = caller.call();
         // Lines are refused one by one. This call refuses callers who may not import at all, even with an empty file.
         self.0.call_every_shard(&call, ListManagedHotels { after: None, limit: 1 }).await?;
-        import(&self.0, &call, items.0).await.map(SerdeJson)
+        import(&self.0, &call, items.0).await.map(Json)
     }
 
     /// Get a property

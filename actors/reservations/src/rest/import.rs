@@ -8,7 +8,6 @@ use edge::{ApiError, Problem, problem_types};
 use futures::StreamExt as _;
 use group::Call;
 use poem_openapi::{Enum, Object};
-use serde::Serialize;
 
 use super::Shared;
 use super::hotel::invalid;
@@ -22,9 +21,8 @@ pub(super) const BYTES_MAX: usize = 1 << 20;
 const CONCURRENCY: usize = 16;
 
 /// The outcome of an item.
-#[derive(Debug, Clone, Copy, PartialEq, Eq, Enum, Serialize)]
+#[derive(Debug, Clone, Copy, PartialEq, Eq, Enum)]
 #[oai(rename_all = "snake_case")]
-#[serde(rename_all = "snake_case")]
 pub enum ImportStatus {
     Created,
     Updated,
@@ -34,47 +32,42 @@ pub enum ImportStatus {
 }
 
 /// The result of an item.
-#[derive(Debug, Clone, Object, Serialize)]
+#[derive(Debug, Clone, Object)]
 pub struct ImportResult {
     /// The number of the item, from 1: its position in the array, or its line.
     pub line: u32,
     /// The property's reference, if the item could be read.
     #[oai(skip_serializing_if_is_none)]
-    #[serde(skip_serializing_if = "Option::is_none")]
     pub reference: Option<String>,
     /// The property's id, if the item could be read.
     #[oai(skip_serializing_if_is_none)]
-    #[serde(skip_serializing_if = "Option::is_none")]
     pub property_id: Option<String>,
     /// The outcome.
     pub status: ImportStatus,
     /// Why it failed.
     #[oai(skip_serializing_if_is_none)]
-    #[serde(skip_serializing_if = "Option::is_none")]
     pub problem: Option<ImportProblem>,
 }
 
 /// Why an item failed: the problem that a request for it alone would have returned.
-#[derive(Debug, Clone, Object, Serialize)]
+#[derive(Debug, Clone, Object)]
 pub struct ImportProblem {
     /// The type of problem, as a relative URI.
     #[oai(rename = "type")]
-    #[serde(rename = "type")]
     pub kind: String,
     /// The type of problem in few words.
     pub title: String,
     /// The HTTP status.
     pub status: u16,
-    /// What this occurrence is about.
+    /// The details of this occurrence.
     #[oai(skip_serializing_if_is_none)]
-    #[serde(skip_serializing_if = "Option::is_none")]
     pub detail: Option<String>,
     /// The invalid fields.
     pub errors: Vec<ImportFault>,
 }
 
 /// An invalid field.
-#[derive(Debug, Clone, Object, Serialize)]
+#[derive(Debug, Clone, Object)]
 pub struct ImportFault {
     /// A JSON pointer into the item.
     pub pointer: String,
@@ -99,7 +92,7 @@ impl From<Problem> for ImportProblem {
 }
 
 /// The results of all items.
-#[derive(Debug, Clone, Object, Serialize)]
+#[derive(Debug, Clone, Object)]
 pub struct ImportResults {
     /// In the order of the request, without empty lines.
     pub items: Vec<ImportResult>,

@@ -1,4 +1,4 @@
-//! The body of an import: a JSON array of properties, or a property on each line (NDJSON), which is what exports and log tools
+//! The body of an import: a JSON array of properties, or a property on each line (NDJSON), as exports and log tools
 //! write. The client's content type is ignored.
 
 use edge::{ApiError, Problem, problem_types};

@@ -1,4 +1,4 @@
-//! The meals of rate plans, as members of properties, offers and reservations. They are stored apart from all of these.
+//! The meals of rate plans, as members of properties, offers and reservations. They are stored separately from all of these.
 
 use contracts::reservations::{
     GetManagedHotel, GetMealPlans, ListMealPlans, ManagedHotel, MealPlans, SetMealPlans,

@@ -54,7 +54,7 @@ mod problems {
         /// The hotel does not accept this arrival, departure or length of stay.
         RESTRICTED = "stay-restricted", "The hotel does not accept this arrival, departure or length of stay", 409;
         /// The hotel, room type or rate plan is off sale.
-        INACTIVE = "inactive", "This is not on sale any more", 409;
+        INACTIVE = "inactive", "This is no longer on sale", 409;
         /// The quote has expired.
         OFFER_EXPIRED = "offer-expired", "The offer has expired", 410;
         /// The limit of unpaid reservations is reached.
@@ -62,29 +62,29 @@ mod problems {
         /// The status does not allow the action.
         WRONG_STATUS = "wrong-status", "The reservation's status does not allow this", 409;
         /// The date does not allow the action.
-        WRONG_DAY = "wrong-day", "Not on this day", 409;
+        WRONG_DAY = "wrong-day", "Not possible on this day", 409;
         /// The reservation is not held, or a payment is open.
         NOT_PAYABLE = "not-payable", "The reservation cannot be paid now", 409;
         /// The reference is in use.
-        REFERENCE_TAKEN = "reference-taken", "A property with this reference exists", 409;
-        /// The inventory would be less than what is held and sold.
-        INVENTORY_BELOW_TAKEN = "inventory-below-taken", "More rooms are held and sold than there would be", 409;
+        REFERENCE_TAKEN = "reference-taken", "A property with this reference already exists", 409;
+        /// The inventory would be less than the rooms held and sold.
+        INVENTORY_BELOW_TAKEN = "inventory-below-taken", "The inventory would be below the rooms held and sold", 409;
         /// The check-in day is over or, for the hotel, the stay.
         CANCELLATION_CLOSED = "cancellation-closed", "The reservation can no longer be cancelled", 409;
         /// The rate plan or the date does not allow the change of the stay.
-        CHANGE_CLOSED = "change-closed", "The stay can no longer be changed like this", 409;
+        CHANGE_CLOSED = "change-closed", "The stay can no longer be changed in this way", 409;
         /// The currency of a property changes only while it has no prices and no reservations in the old one.
         CURRENCY_IN_USE = "currency-in-use", "The property has prices or reservations in its currency", 409;
         /// The secret link was replaced or turned off.
         LINK_REPLACED = "link-replaced", "The link is no longer valid", 410;
         /// Test clocks need the sandbox bank.
-        SANDBOX_ONLY = "sandbox-only", "Only with the sandbox bank", 409;
+        SANDBOX_ONLY = "sandbox-only", "Only available with the sandbox bank", 409;
         /// A property has at most one test clock.
-        TEST_CLOCK_EXISTS = "test-clock-exists", "The property has a test clock", 409;
+        TEST_CLOCK_EXISTS = "test-clock-exists", "The property already has a test clock", 409;
         /// A later change of the calendar concerns the same nights.
-        CHANGED_LATER = "changed-later", "A later change concerns the same nights", 409;
+        CHANGED_LATER = "changed-later", "A later change affects the same nights", 409;
         /// A stay has one review, which cannot be changed.
-        ALREADY_REVIEWED = "already-reviewed", "The stay has another review", 409;
+        ALREADY_REVIEWED = "already-reviewed", "The stay already has a different review", 409;
     }
 }
 
@@ -155,7 +155,7 @@ impl Shared {
         self.client.call_every_shard(call, request).await.map_err(|failure| edge::api_error(failure, problem))
     }
 
-    /// A call in the name of this service, for what a guest's token does not allow: documents, and a hotel's mail address.
+    /// A call in the name of this service, for data that a guest's token cannot access: documents, and a hotel's mail address.
     async fn service_call(&self) -> Result<Call, ApiError> {
         let token = self.credentials.service_token("reservations", None).await;
         let token = token.map_err(|unavailable| ApiError::unavailable(unavailable.retry_after_secs))?;
@@ -236,7 +236,7 @@ pub(crate) fn problem(refusal: Refusal) -> Problem {
             of(&problem_types::UNPROCESSABLE).field("/check_in", "before the hotel's current date")
         }
         Refusal::BeyondHorizon { .. } => {
-            of(&problem_types::UNPROCESSABLE).field("/check_out", "after the last night that is sold")
+            of(&problem_types::UNPROCESSABLE).field("/check_out", "after the last bookable night")
         }
         Refusal::TooManyHolds { limit } | Refusal::TooManyRooms { limit } => {
             of(&problems::TOO_MANY_HOLDS).with("limit", &limit)
@@ -246,7 +246,7 @@ pub(crate) fn problem(refusal: Refusal) -> Problem {
             Problem::new(&problem_types::UNPROCESSABLE).field(format!("/{}", why.field()), why.to_string())
         }
         Refusal::Changed => Problem::new(&problem_types::PRECONDITION_FAILED)
-            .detail("It was changed meanwhile: read it again."),
+            .detail("It has changed in the meantime: read it again."),
         Refusal::WrongStatus { status } => {
             of(&problems::WRONG_STATUS).with("reservation_status", &status.as_str())
         }
@@ -278,7 +278,7 @@ pub(crate) fn problem(refusal: Refusal) -> Problem {
         }
         Refusal::InHouse { .. } => of(&problems::WRONG_DAY),
         Refusal::NothingChanges => {
-            of(&problem_types::UNPROCESSABLE).field("/offer", "the stay as it is booked")
+            of(&problem_types::UNPROCESSABLE).field("/offer", "identical to the booked stay")
         }
         Refusal::TestClockExists => of(&problems::TEST_CLOCK_EXISTS),
         Refusal::TestClockIsLater { now } => {
@@ -324,9 +324,8 @@ fn sentence(text: &str) -> String {
 }
 
 /// The status of a reservation in requests and responses.
-#[derive(Debug, Clone, Copy, PartialEq, Eq, poem_openapi::Enum, serde::Serialize)]
+#[derive(Debug, Clone, Copy, PartialEq, Eq, poem_openapi::Enum)]
 #[oai(rename_all = "snake_case", rename = "ReservationStatus")]
-#[serde(rename_all = "snake_case")]
 pub enum ReservationStatus {
     Held,
     Confirmed,

@@ -2,7 +2,7 @@
 
 use contracts::reservations::{GetPartyOffers, PartyQuote, Quote, default_guests};
 use domain::{HotelId, ReservationId};
-use edge::{ApiError, Caller, Page, SerdeJson};
+use edge::{ApiError, Caller, Json, Page};
 use group::{Call, Client};
 use poem_openapi::OpenApi;
 use poem_openapi::param::{Path, Query as Parameter};
@@ -48,7 +48,7 @@ impl Api {
         /// keeps in the same room type and rate plan keep their price. Needs an access token.
         #[oai(validator(max_length = 64))]
         reservation_id: Parameter<Option<String>>,
-    ) -> Result<SerdeJson<Page<OfferItem>>, ApiError> {
+    ) -> Result<Json<Page<OfferItem>>, ApiError> {
         let hotel = api_types::id_in_path::<HotelId>(&hotel_id)?;
         let stay = api_types::stay(check_in.0, check_out.0)?;
         let rooms = rooms.0.unwrap_or(1);
@@ -59,7 +59,7 @@ impl Api {
         let change_of =
             id.map(|id| api_types::id_in_body::<ReservationId>(id, "/reservation_id")).transpose()?;
         let request = GetPartyOffers { hotel, stay, guests, rooms, children, change_of };
-        list(&self.0.client, &self.0.offers, &caller.call(), request).await.map(SerdeJson)
+        list(&self.0.client, &self.0.offers, &caller.call(), request).await.map(Json)
     }
 }
 

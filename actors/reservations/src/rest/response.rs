@@ -8,7 +8,6 @@ use contracts::reservations::{
 use domain::ReservationId;
 use poem_openapi::Object;
 use protocol::Timestamp;
-use serde::Serialize;
 use token::Seal;
 
 use super::ReservationStatus;
@@ -16,7 +15,7 @@ use super::change::StayChangeResponse;
 use super::meal_plans::of_plan;
 
 /// The cancellation terms.
-#[derive(Debug, Clone, Object, Serialize)]
+#[derive(Debug, Clone, Object)]
 pub struct CancellationTerms {
     /// Cancellation is free until this instant; null: never free.
     #[oai(nullable)]
@@ -38,7 +37,7 @@ impl From<&Quote> for CancellationTerms {
 }
 
 /// A room type at a rate plan that is available for the whole stay.
-#[derive(Debug, Clone, Object, Serialize)]
+#[derive(Debug, Clone, Object)]
 #[oai(rename = "Offer")]
 pub struct OfferItem {
     /// The room type.
@@ -65,7 +64,6 @@ pub struct OfferItem {
     pub guests: u32,
     /// The age of each child. Omitted if there are none.
     #[oai(skip_serializing_if_is_none)]
-    #[serde(skip_serializing_if = "Option::is_none")]
     pub children: Option<Vec<u8>>,
     /// The price of each night for all rooms, in minor units.
     pub nightly: Vec<Nightly>,
@@ -75,13 +73,11 @@ pub struct OfferItem {
     pub total: Money,
     /// The taxes that guests pay at the hotel. They are not part of the total. Omitted if there are none.
     #[oai(skip_serializing_if_is_none)]
-    #[serde(skip_serializing_if = "Option::is_none")]
     pub taxes_at_hotel: Option<Vec<TaxAtHotel>>,
     /// The cancellation terms.
     pub cancellation: CancellationTerms,
     /// The meals in the price, if the hotel states them.
     #[oai(skip_serializing_if_is_none)]
-    #[serde(skip_serializing_if = "Option::is_none")]
     pub meal_plan: Option<api_types::MealPlan>,
     /// The hotel's time zone.
     pub time_zone: String,
@@ -150,7 +146,7 @@ fn taxes_at_hotel(party: &Party) -> Option<Vec<TaxAtHotel>> {
 }
 
 /// The state of the refunds.
-#[derive(Debug, Clone, Object, Serialize)]
+#[derive(Debug, Clone, Object)]
 #[oai(rename = "ReservationRefund")]
 pub struct RefundResponse {
     /// The amount that failed, else the amount that is pending, else all that was refunded.
@@ -160,9 +156,8 @@ pub struct RefundResponse {
 }
 
 /// Who cancelled a reservation.
-#[derive(Debug, Clone, Copy, PartialEq, Eq, poem_openapi::Enum, Serialize)]
+#[derive(Debug, Clone, Copy, PartialEq, Eq, poem_openapi::Enum)]
 #[oai(rename_all = "snake_case")]
-#[serde(rename_all = "snake_case")]
 pub enum CancelledBy {
     Guest,
     Hotel,
@@ -180,7 +175,7 @@ impl From<reservations::CancelledBy> for CancelledBy {
 }
 
 /// A reservation.
-#[derive(Debug, Clone, Object, Serialize)]
+#[derive(Debug, Clone, Object)]
 #[oai(rename = "Reservation")]
 pub struct ReservationResponse {
     /// Its id.
@@ -209,29 +204,23 @@ pub struct ReservationResponse {
     pub guests: u32,
     /// The age of each child. Omitted if there are none, and in lists.
     #[oai(skip_serializing_if_is_none)]
-    #[serde(skip_serializing_if = "Option::is_none")]
     pub children: Option<Vec<u8>>,
     /// The guest.
     pub guest: api_types::Guest,
     /// Special requests.
     #[oai(skip_serializing_if_is_none)]
-    #[serde(skip_serializing_if = "Option::is_none")]
     pub requests: Option<String>,
     /// The booker's own reference.
     #[oai(skip_serializing_if_is_none)]
-    #[serde(skip_serializing_if = "Option::is_none")]
     pub reference: Option<String>,
     /// When the guest plans to arrive, in the hotel's time. A time before noon is that of the next day. Absent in lists.
     #[oai(skip_serializing_if_is_none)]
-    #[serde(skip_serializing_if = "Option::is_none")]
     pub arrival_time: Option<String>,
     /// Who receives the invoice. Absent in lists.
     #[oai(skip_serializing_if_is_none)]
-    #[serde(skip_serializing_if = "Option::is_none")]
     pub invoice_address: Option<InvoiceAddress>,
     /// The meals in the price, as they were offered. Absent in lists, and if the hotel did not state them.
     #[oai(skip_serializing_if_is_none)]
-    #[serde(skip_serializing_if = "Option::is_none")]
     pub meal_plan: Option<api_types::MealPlan>,
     /// The price of each night for all rooms, in minor units.
     pub nightly: Vec<Nightly>,
@@ -241,7 +230,6 @@ pub struct ReservationResponse {
     pub total: Money,
     /// The taxes that guests pay at the hotel. They are not part of the total. Omitted if there are none, and in lists.
     #[oai(skip_serializing_if_is_none)]
-    #[serde(skip_serializing_if = "Option::is_none")]
     pub taxes_at_hotel: Option<Vec<TaxAtHotel>>,
     /// The cancellation terms as quoted.
     pub cancellation: CancellationTerms,
@@ -249,35 +237,28 @@ pub struct ReservationResponse {
     pub paid: Money,
     /// The open payment, or the one that succeeded.
     #[oai(skip_serializing_if_is_none)]
-    #[serde(skip_serializing_if = "Option::is_none")]
     pub payment_id: Option<String>,
     /// When the hold ends; only while held.
     #[oai(skip_serializing_if_is_none)]
-    #[serde(skip_serializing_if = "Option::is_none")]
     pub hold_expires_at: Option<edge::Instant>,
     /// The refund if the guest or partner cancelled it now.
     pub refund_if_cancelled_now: Money,
     /// Who cancelled it: `guest`, `hotel` or `partner` (the OAuth client that made it).
     #[oai(skip_serializing_if_is_none)]
-    #[serde(skip_serializing_if = "Option::is_none")]
     pub cancelled_by: Option<CancelledBy>,
     /// The cancellation fee that was kept.
     #[oai(skip_serializing_if_is_none)]
-    #[serde(skip_serializing_if = "Option::is_none")]
     pub penalty: Option<Money>,
     /// The hotel's local date of check-out; only after check-out. Before the booked date it is an early departure, which
     /// releases the nights that are left and does not change the price.
     #[oai(skip_serializing_if_is_none)]
-    #[serde(skip_serializing_if = "Option::is_none")]
     pub departed_on: Option<edge::Date>,
     /// The state of the refunds; absent if there are none. The refund of a no-show is sent at the end of the day, because until then the no-show can be
     /// undone.
     #[oai(skip_serializing_if_is_none)]
-    #[serde(skip_serializing_if = "Option::is_none")]
     pub refund: Option<RefundResponse>,
     /// The change of the stay that waits for its payment, else the latest one. Absent in lists.
     #[oai(skip_serializing_if_is_none)]
-    #[serde(skip_serializing_if = "Option::is_none")]
     pub change: Option<StayChangeResponse>,
     /// The history.
     pub timeline: Vec<TimelineEntry>,
@@ -290,7 +271,7 @@ pub struct ReservationResponse {
 }
 
 impl ReservationResponse {
-    /// Adds what lists do not have.
+    /// Adds the data that lists omit.
     pub(super) fn with_details(mut self, details: StayDetails) -> Self {
         let StayDetails { guest, party, meal_plan } = details;
         self.children = children(&party);

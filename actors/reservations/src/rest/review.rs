@@ -4,7 +4,7 @@ use api_types::Review;
 use contracts::reservations::{GetReservation, ReviewStay};
 use contracts::search::{GetReviewOfStay, ReviewText};
 use domain::ReservationId;
-use edge::{ApiError, Json, NoContent, SerdeJson, SignedIn};
+use edge::{ApiError, Json, NoContent, SignedIn};
 use poem_openapi::param::Path;
 use poem_openapi::{Object, OpenApi};
 
@@ -66,7 +66,7 @@ impl Api {
         #[oai(scope = "api_types::scope::RESERVATIONS_READ")] caller: SignedIn,
         /// The reservation
         reservation_id: Path<String>,
-    ) -> Result<SerdeJson<Review>, ApiError> {
+    ) -> Result<Json<Review>, ApiError> {
         let reservation = api_types::id_in_path::<ReservationId>(&reservation_id)?;
         // Whoever may not see the reservation does not see its review.
         self.0.call(&caller.call(), GetReservation { reservation }).await?;
@@ -77,6 +77,6 @@ impl Api {
             })
         })?;
         let review = found.ok_or_else(|| ApiError::not_found("The stay has no review."))?;
-        Ok(SerdeJson(Review::from(review)))
+        Ok(Json(Review::from(review)))
     }
 }

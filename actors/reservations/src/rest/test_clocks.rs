@@ -4,21 +4,18 @@ use contracts::reservations::{
     AdvanceTestClock, CreateTestClock, DeleteTestClock, GetTestClock, ListTestClocks, Refusal,
 };
 use domain::HotelId;
-use edge::{
-    ApiError, Created, Cursor, IdempotencyKey, Json, Limit, NoContent, Page, Problem, SerdeJson, SignedIn,
-};
+use edge::{ApiError, Created, Cursor, IdempotencyKey, Json, Limit, NoContent, Page, Problem, SignedIn};
 use group::{Call, Failure};
 use poem_openapi::param::{Header, Path, Query as Parameter};
 use poem_openapi::{Object, OpenApi};
 use protocol::Timestamp;
-use serde::Serialize;
 
 use super::{Shared, Tag, problem, problems};
 
 pub(super) struct Api(pub Shared);
 
 /// The clock of a property for tests. It goes on at the normal pace, and can be advanced.
-#[derive(Debug, Clone, Object, Serialize)]
+#[derive(Debug, Clone, Object)]
 struct TestClock {
     /// The property.
     property_id: String,
@@ -91,7 +88,7 @@ impl Api {
         #[oai(scope = "api_types::scope::HOTEL_MANAGE")] caller: SignedIn,
         limit: Parameter<Limit>,
         cursor: Parameter<Option<Cursor>>,
-    ) -> Result<SerdeJson<Page<TestClock>>, ApiError> {
+    ) -> Result<Json<Page<TestClock>>, ApiError> {
         let cursors = self.0.cursors.of(&caller);
         let after = cursors.decode::<HotelId>(&"listTestClocks", cursor.0)?;
         // One more shows whether there is a next page.
@@ -100,7 +97,7 @@ impl Api {
         let mut found: Vec<_> = pages.into_iter().flatten().collect();
         found.sort_by_key(|clock| clock.hotel);
         let page = cursors.page(found, limit.0, &"listTestClocks", |last| last.hotel);
-        Ok(SerdeJson(page.map(TestClock::from)))
+        Ok(Json(page.map(TestClock::from)))
     }
 
     /// Get the test clock of a property
@@ -112,9 +109,9 @@ impl Api {
         #[oai(scope = "api_types::scope::HOTEL_MANAGE")] caller: SignedIn,
         /// The property
         property_id: Path<String>,
-    ) -> Result<SerdeJson<TestClock>, ApiError> {
+    ) -> Result<Json<TestClock>, ApiError> {
         let hotel = api_types::id_in_path::<HotelId>(&property_id)?;
-        Ok(SerdeJson(self.0.call(&caller.call(), GetTestClock { hotel }).await?.into()))
+        Ok(Json(self.0.call(&caller.call(), GetTestClock { hotel }).await?.into()))
     }
 
     /// Delete a test clock
@@ -136,7 +133,7 @@ impl Api {
 
     /// Advance a test clock
     ///
-    /// What is due until then happens in order, each at its time: holds expire, and refunds of no-shows are sent. The response
+    /// Everything due by then happens in order, each at its time: holds expire, and refunds of no-shows are sent. The response
     /// follows when this is done.
     #[oai(path = "/test-clocks/:property_id/advance", method = "post", operation_id = "advanceTestClock")]
     async fn advance(
@@ -146,12 +143,12 @@ impl Api {
         /// The property
         property_id: Path<String>,
         advance: Json<TestClockAdvance>,
-    ) -> Result<SerdeJson<TestClock>, ApiError> {
+    ) -> Result<Json<TestClock>, ApiError> {
         let hotel = api_types::id_in_path::<HotelId>(&property_id)?;
         let to = Timestamp::from(advance.0.now);
         let call = caller.call_with(key.0.as_ref(), "advanceTestClock", &hotel.to_string());
         let clock = self.0.call(&call, AdvanceTestClock { hotel, to }).await?;
-        Ok(SerdeJson(self.reach(&caller.call(), clock, Some(to)).await?.into()))
+        Ok(Json(self.reach(&caller.call(), clock, Some(to)).await?.into()))
     }
 }
 

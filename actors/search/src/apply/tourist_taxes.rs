@@ -1,4 +1,4 @@
-//! Stores the taxes of a hotel that have an amount for each person and night.
+//! Stores a hotel's per-person, per-night taxes.
 
 use contracts::search::UpdateTouristTaxes;
 use group::Turn;

@@ -10,7 +10,7 @@ use crate::state::{
 };
 use crate::{Note, Search};
 
-/// The maximum number of rows of nights of a hotel, far beyond what its room types and the booking horizon need.
+/// The maximum number of rows of nights of a hotel, far beyond the needs of its room types and the booking horizon.
 const ROWS_MAX: usize = 20_000;
 
 pub(super) fn update_hotel(turn: &mut Turn<'_, Search>, profile: HotelProfile, at: Timestamp) {

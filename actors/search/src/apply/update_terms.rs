@@ -1,4 +1,4 @@
-//! Stores what deadlines are counted from at a hotel, and the meals of its rate plans.
+//! Stores the time from which a hotel's deadlines are counted, and the meals of its rate plans.
 
 use contracts::search::UpdateTerms;
 use group::Turn;

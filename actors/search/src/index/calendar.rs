@@ -61,7 +61,7 @@ impl<T: Copy + PartialEq> Column<T> {
     }
 }
 
-/// What can be sold on a day that has a calendar entry.
+/// The availability on a day that has a calendar entry.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
 pub(crate) struct Day {
     /// The number of rooms that are available; 0 if the night is not sold.
@@ -117,7 +117,7 @@ impl Calendar {
         Day { left: self.rooms, min_stay: 0, closed_to_departure: false }
     }
 
-    /// What can be sold on a day.
+    /// The availability on a day.
     pub fn day(&self, day: i32) -> Day {
         self.days.between(day, day).first().map_or_else(|| self.usual(), |(_, day)| *day)
     }

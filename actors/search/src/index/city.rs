@@ -1,4 +1,4 @@
-//! The orders of a city's hotels. With them, the cost of a page does not depend on the number of hotels.
+//! The sort orders of a city's hotels. With them, the cost of a page does not depend on the number of hotels.
 
 use std::collections::{BTreeMap, BinaryHeap};
 

@@ -23,7 +23,7 @@ use gazetteer::{CityRecord, Rank, metres_between};
 /// The number of room sizes for price floors: rooms for one, two, and three or more guests.
 pub(crate) const SIZES: usize = 3;
 
-/// What a search reads of each hotel that it considers. It mostly waits for memory, so all other data is stored apart.
+/// The data that a search reads for each hotel that it considers. It mostly waits for memory, so all other data is stored apart.
 #[derive(Debug, Clone, PartialEq)]
 pub(crate) struct Hotel {
     pub id: HotelId,
@@ -53,7 +53,7 @@ pub(crate) struct Hotel {
     pub description: Box<Description>,
 }
 
-/// What pages show of a hotel.
+/// The hotel data that pages show.
 #[derive(Debug, Clone, PartialEq)]
 pub(crate) struct Description {
     pub latitude: f64,
@@ -208,7 +208,7 @@ impl Hotel {
         pricing::total(nightly, &self.taxes, self.currency).saturating_add(added)
     }
 
-    /// What guests pay at the hotel.
+    /// The charges payable at the hotel.
     pub fn taxes_at_hotel(&self, stay: Occupancy<'_>) -> Vec<TaxAmount> {
         tourist_tax::due(&self.tourist_taxes, TaxDue::AtHotel, stay, self.currency)
     }

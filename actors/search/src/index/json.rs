@@ -1,4 +1,4 @@
-//! What hotels and cities always say in responses, as JSON. A list of hotels is copied from these texts; only prices and
+//! The fixed parts of hotels and cities in responses, as JSON. A list of hotels is copied from these texts; only prices and
 //! availability are written for each request. The types of the REST API write them, so that they agree with its document.
 
 use std::sync::Arc;

@@ -19,7 +19,7 @@ const BATCH_HOTELS: usize = 64;
 /// Batches that are read ahead.
 const READ_AHEAD: usize = 2;
 
-/// What the store has of a hotel, decoded.
+/// The stored data of a hotel, decoded.
 struct HotelRows {
     profile: HotelProfile,
     terms: HotelTerms,

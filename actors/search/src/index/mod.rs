@@ -1,4 +1,4 @@
-//! The index in memory: hotels with the data that queries need, and the orders of each city.
+//! The index in memory: hotels with the data that queries need, and the sort orders of each city.
 
 mod amenities;
 mod calendar;
@@ -33,7 +33,7 @@ pub(crate) struct Index {
     hotels: Vec<Hotel>,
     numbers: BTreeMap<HotelId, u32>,
     cities: BTreeMap<Rank, CityHotels>,
-    /// The cities that have or had hotels, by GeoNames id: those that are searched.
+    /// The cities that have or had hotels, by GeoNames id: only these are searched.
     places: BTreeMap<u32, CityRecord>,
     /// The JSON of each of them, up to the number of its hotels.
     city_texts: BTreeMap<Rank, Arc<str>>,
@@ -69,7 +69,7 @@ impl Index {
         &self.hotels[number as usize]
     }
 
-    /// Reads what a page needs of these hotels. A search mostly waits for memory: here for all hotels at once, and otherwise for one
+    /// Reads the page data of these hotels. A search mostly waits for memory: here for all hotels at once, and otherwise for one
     /// after the other.
     pub fn read_ahead(&self, numbers: impl Iterator<Item = u32> + Clone) {
         /// The unit in which a processor reads memory, in bytes.

@@ -7,7 +7,7 @@ use domain::Currency;
 use domain::pricing::TaxAmount;
 use protocol::Timestamp;
 
-/// The length of what is written for each hotel beside the texts of the index, in bytes.
+/// The length of the output for each hotel other than the texts of the index, in bytes.
 const WRITTEN_BYTES: usize = 320;
 
 /// The contents of a page.

@@ -1,4 +1,4 @@
-//! What guests pay at hotels beside the total.
+//! Charges that guests pay at the hotel in addition to the total.
 
 use contracts::search::ListTaxesAtHotels;
 use domain::HotelId;

@@ -52,9 +52,8 @@ impl From<found::City> for City {
 }
 
 /// How a city matches a text.
-#[derive(Debug, Clone, Copy, PartialEq, Eq, Enum, Serialize)]
+#[derive(Debug, Clone, Copy, PartialEq, Eq, Enum)]
 #[oai(rename_all = "snake_case")]
-#[serde(rename_all = "snake_case")]
 pub enum CityMatchKind {
     /// The text is a name of the city.
     Name,
@@ -71,11 +70,10 @@ pub enum CityMatchKind {
 }
 
 /// A city that matches a text.
-#[derive(Debug, Clone, PartialEq, Object, Serialize)]
+#[derive(Debug, Clone, PartialEq, Object)]
 pub struct CityMatch {
     /// The city.
     #[oai(flatten)]
-    #[serde(flatten)]
     pub city: City,
     /// The name that matched, as it is written in its language, such as `Monaco di Baviera`.
     pub matched_name: String,

@@ -18,7 +18,7 @@ pub fn fast_path(client: group::Client, cursors: Cursors) -> impl edge::FastPath
     Shared { client, cursors }
 }
 
-/// What `listHotels` accepts, without its rare parameters.
+/// The parameters of `listHotels`, except the rare ones.
 #[derive(Default)]
 struct Parameters {
     city: Option<CityName>,

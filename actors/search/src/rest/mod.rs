@@ -18,8 +18,8 @@ use contracts::search::{
 };
 use domain::{HotelId, Stay};
 use edge::{
-    ApiError, Caller, Cursor, Cursors, ETag, Limit, Page, Problem, SerdeJson, SignedIn, WithETag,
-    WrittenJson, problem_types,
+    ApiError, Caller, Cursor, Cursors, ETag, Json, Limit, Page, Problem, SignedIn, WithETag, WrittenJson,
+    problem_types,
 };
 use group::Call;
 use poem_openapi::param::{Header, Path, Query};
@@ -77,7 +77,7 @@ impl From<Order> for Sort {
     }
 }
 
-/// How long a response waits for what `reservations` knows of a hotel.
+/// How long a response waits for hotel details from `reservations`.
 const INFO_TIMEOUT: Duration = Duration::from_secs(1);
 
 /// The dependencies of all operations.
@@ -109,7 +109,7 @@ fn problem(refusal: Refusal) -> Problem {
             Problem::new(&problem_types::UNPROCESSABLE).field("/image", refusal.to_string())
         }
         Refusal::PhotoChanged => Problem::new(&problem_types::PRECONDITION_FAILED)
-            .detail("It was changed meanwhile: read it again."),
+            .detail("It has changed in the meantime: read it again."),
         Refusal::NoSuchCity => Problem::new(&NO_SUCH_CITY)
             .detail("No city has this id or name.")
             .field("/city", "not a known city"),
@@ -211,12 +211,12 @@ impl Api {
         /// The languages of the caller
         #[oai(name = "Accept-Language", validator(max_length = 8192))]
         accept_language: Header<Option<String>>,
-    ) -> Result<SerdeJson<Page<CityMatch>>, ApiError> {
+    ) -> Result<Json<Page<CityMatch>>, ApiError> {
         let limit = limit.0.get() as u8;
         let languages = languages(&accept_language);
         let request = SuggestCities { text: q.0.unwrap_or_default(), limit, languages };
         let cities = self.0.call(&caller, request).await?;
-        Ok(SerdeJson(Page::single(cities.into_iter().map(CityMatch::from).collect())))
+        Ok(Json(Page::single(cities.into_iter().map(CityMatch::from).collect())))
     }
 
     /// List hotels of a city

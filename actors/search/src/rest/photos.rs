@@ -6,13 +6,11 @@ use contracts::reservations::{self, GetManagedHotel};
 use contracts::search::{AddPhoto, ListPhotos, Photo, Refusal, RemovePhoto, Search, UpdatePhoto};
 use domain::HotelId;
 use edge::{
-    ApiError, Created, IdempotencyKey, IfMatch, Json, MergePatch, NoContent, Page, SerdeJson, SignedIn,
-    WithETag,
+    ApiError, Created, IdempotencyKey, IfMatch, Json, MergePatch, NoContent, Page, SignedIn, WithETag,
 };
 use poem_openapi::param::{Header, Path};
 use poem_openapi::{Object, OpenApi};
 use protocol::Variant;
-use serde::Serialize;
 use tokio::sync::Semaphore;
 
 use super::{Tag, problem};
@@ -33,14 +31,14 @@ pub struct PhotosApi {
 }
 
 /// A photo that staff has uploaded.
-#[derive(Debug, Clone, Object, Serialize)]
+#[derive(Debug, Clone, Object)]
 pub(super) struct PropertyPhoto {
     /// Its id.
     pub id: String,
     /// The path of the largest file on this server. In place of its width, the path can have another one: it leads to the smallest
     /// file that is at least as wide.
     pub path: String,
-    /// What the photo shows, for guests who cannot see it.
+    /// A description of the photo, for guests who cannot see it.
     pub alt_text: String,
     /// The width of the largest file, in pixels.
     pub width: u32,
@@ -54,7 +52,7 @@ pub(super) struct PropertyPhotoCreate {
     /// A JPEG, PNG or WebP file in base 64 (RFC 4648): at most 10 MB and 50 megapixels, and at least 480 pixels wide and high.
     #[oai(validator(min_length = 4, max_length = 13981016))]
     pub image: String,
-    /// What the photo shows, for guests who cannot see it, such as `Terrace with a view of the lake`.
+    /// A description of the photo, for guests who cannot see it, such as `Terrace with a view of the lake`.
     #[oai(default, validator(max_length = 200))]
     pub alt_text: String,
 }
@@ -62,7 +60,7 @@ pub(super) struct PropertyPhotoCreate {
 /// Changes to a photo. Absent fields are unchanged.
 #[derive(Debug, Clone, Object)]
 pub(super) struct PropertyPhotoUpdate {
-    /// What the photo shows, for guests who cannot see it.
+    /// A description of the photo, for guests who cannot see it.
     #[oai(validator(max_length = 200))]
     pub alt_text: Option<String>,
     /// The place among the photos of the property, from 1. Lists show the first photo.
@@ -91,7 +89,7 @@ impl PhotosApi {
         self.client.call(call, request).await.map_err(|failure| edge::api_error(failure, problem))
     }
 
-    /// Refuses those who do not work for the hotel, before anything is done for them: preparing a photo takes a second.
+    /// Refuses callers who do not work for the hotel, before any work is done: preparing a photo takes a second.
     async fn authorize(&self, caller: &SignedIn, hotel: HotelId) -> Result<(), ApiError> {
         let managed = self.client.call(&caller.call(), GetManagedHotel { hotel }).await;
         let refused = |refusal| match refusal {
@@ -119,11 +117,11 @@ impl PhotosApi {
         #[oai(scope = "api_types::scope::HOTEL_MANAGE")] caller: SignedIn,
         /// The property
         property_id: Path<String>,
-    ) -> Result<SerdeJson<Page<PropertyPhoto>>, ApiError> {
+    ) -> Result<Json<Page<PropertyPhoto>>, ApiError> {
         let hotel: HotelId = api_types::id_in_path(&property_id)?;
         self.authorize(&caller, hotel).await?;
         let photos = self.call(&caller.call(), ListPhotos { hotel }).await?;
-        Ok(SerdeJson(Page::single(photos.into_iter().map(PropertyPhoto::from).collect())))
+        Ok(Json(Page::single(photos.into_iter().map(PropertyPhoto::from).collect())))
     }
 
     /// Add a photo to a property
@@ -144,7 +142,7 @@ impl PhotosApi {
         let PropertyPhotoCreate { image, alt_text } = new.0;
         let file = data_encoding::BASE64
             .decode(image.as_bytes())
-            .map_err(|_| ApiError::invalid("/image", "must be a file in base 64"))?;
+            .map_err(|_| ApiError::invalid("/image", "must be a base64-encoded file"))?;
         // Closed only if the process ends.
         let place = PREPARING.acquire().await.map_err(|_| ApiError::unavailable(1))?;
         let prepared = tokio::task::spawn_blocking(move || photo::prepare(hotel, &file, alt_text)).await;

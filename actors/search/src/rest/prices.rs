@@ -3,28 +3,25 @@
 use contracts::reservations::default_guests;
 use contracts::search::{self, GetNightPrices, PRICED_NIGHTS_MAX};
 use domain::{Currency, HotelId};
-use edge::{ApiError, Caller, Page, SerdeJson};
+use edge::{ApiError, Caller, Json, Page};
 use poem_openapi::param::{Path, Query};
 use poem_openapi::{Object, OpenApi};
-use serde::Serialize;
 
 use super::{Shared, Tag, one};
 
 pub(super) struct Api(pub Shared);
 
 /// A night at a hotel with its lowest price.
-#[derive(Debug, Clone, PartialEq, Object, Serialize)]
+#[derive(Debug, Clone, PartialEq, Object)]
 pub struct HotelNight {
     /// The date on which the night begins.
     pub date: edge::Date,
     /// The lowest price of this night for the requested rooms, including mandatory taxes. Omitted if not enough rooms of one type
     /// are available.
     #[oai(skip_serializing_if_is_none)]
-    #[serde(skip_serializing_if = "Option::is_none")]
     pub price: Option<api_types::Money>,
     /// The shortest stay of guests who arrive on this day, in nights. Omitted if no stay can begin on it.
     #[oai(skip_serializing_if_is_none)]
-    #[serde(skip_serializing_if = "Option::is_none")]
     pub min_stay: Option<u8>,
     /// Whether a stay can end on this day.
     pub departure: bool,
@@ -57,7 +54,7 @@ impl Api {
         /// The number of rooms, all of one room type.
         #[oai(default = "one", validator(minimum(value = "1"), maximum(value = "50")))]
         rooms: Query<u16>,
-    ) -> Result<SerdeJson<Page<HotelNight>>, ApiError> {
+    ) -> Result<Json<Page<HotelNight>>, ApiError> {
         let hotel: HotelId = api_types::id_in_path(&hotel_id)?;
         let (from, to) = (api_types::contract_date(from.0), api_types::contract_date(to.0));
         let nights = to.0.saturating_sub(from.0).saturating_add(1);
@@ -75,7 +72,7 @@ impl Api {
         let request = GetNightPrices { hotel, from, nights, guests, rooms: rooms.0, children };
         let found = self.0.call(&caller, request).await?;
         let items = found.nights.into_iter().map(|night| HotelNight::new(night, found.currency));
-        Ok(SerdeJson(Page::single(items.collect())))
+        Ok(Json(Page::single(items.collect())))
     }
 }
 

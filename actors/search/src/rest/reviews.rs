@@ -6,7 +6,7 @@ use contracts::search::{
     AnswerReview, ListPendingReviews, ListReviews, ModerateReview, ReviewPage, ReviewPosition,
 };
 use domain::{HotelId, ReviewId};
-use edge::{ApiError, Caller, Cursor, Json, Limit, Page, SerdeJson, SignedIn};
+use edge::{ApiError, Caller, Cursor, Json, Limit, Page, SignedIn};
 use poem_openapi::param::{Path, Query};
 use poem_openapi::{Object, OpenApi};
 use serde::Serialize;
@@ -47,7 +47,7 @@ impl Api {
         hotel_id: Path<String>,
         limit: Query<Limit>,
         cursor: Query<Option<Cursor>>,
-    ) -> Result<SerdeJson<Page<Review>>, ApiError> {
+    ) -> Result<Json<Page<Review>>, ApiError> {
         let hotel: HotelId = api_types::id_in_path(&hotel_id)?;
         let list = ("listReviews", hotel);
         let after = self.0.cursors.decode::<ReviewPosition>(&list, cursor.0)?;
@@ -65,7 +65,7 @@ impl Api {
         #[oai(scope = "api_types::scope::HOTEL_MANAGE")] caller: SignedIn,
         limit: Query<Limit>,
         cursor: Query<Option<Cursor>>,
-    ) -> Result<SerdeJson<Page<Review>>, ApiError> {
+    ) -> Result<Json<Page<Review>>, ApiError> {
         let list = "listPendingReviews";
         let after = self.0.cursors.decode::<ReviewPosition>(&list, cursor.0)?;
         let found = self.0.call_as(&caller, ListPendingReviews { after, limit: limit.0.get() as u8 }).await?;
@@ -81,10 +81,10 @@ impl Api {
         #[oai(scope = "api_types::scope::HOTEL_MANAGE")] caller: SignedIn,
         /// The review
         review_id: Path<String>,
-    ) -> Result<SerdeJson<Review>, ApiError> {
+    ) -> Result<Json<Review>, ApiError> {
         let review: ReviewId = api_types::id_in_path(&review_id)?;
         let decided = self.0.call_as(&caller, ModerateReview { review, rejected_because: None }).await?;
-        Ok(SerdeJson(Review::from(decided)))
+        Ok(Json(Review::from(decided)))
     }
 
     /// Reject a review
@@ -97,10 +97,10 @@ impl Api {
         /// The review
         review_id: Path<String>,
         body: Json<ReviewReject>,
-    ) -> Result<SerdeJson<Review>, ApiError> {
+    ) -> Result<Json<Review>, ApiError> {
         let review: ReviewId = api_types::id_in_path(&review_id)?;
         let request = ModerateReview { review, rejected_because: Some(body.0.reason.trim().to_owned()) };
-        Ok(SerdeJson(Review::from(self.0.call_as(&caller, request).await?)))
+        Ok(Json(Review::from(self.0.call_as(&caller, request).await?)))
     }
 
     /// Answer a review
@@ -113,10 +113,10 @@ impl Api {
         /// The review
         review_id: Path<String>,
         body: Json<ReviewAnswerUpdate>,
-    ) -> Result<SerdeJson<Review>, ApiError> {
+    ) -> Result<Json<Review>, ApiError> {
         let review: ReviewId = api_types::id_in_path(&review_id)?;
         let request = AnswerReview { review, text: Some(body.0.text.trim().to_owned()) };
-        Ok(SerdeJson(Review::from(self.0.call_as(&caller, request).await?)))
+        Ok(Json(Review::from(self.0.call_as(&caller, request).await?)))
     }
 
     /// Remove the answer to a review
@@ -128,15 +128,15 @@ impl Api {
         #[oai(scope = "api_types::scope::HOTEL_MANAGE")] caller: SignedIn,
         /// The review
         review_id: Path<String>,
-    ) -> Result<SerdeJson<Review>, ApiError> {
+    ) -> Result<Json<Review>, ApiError> {
         let review: ReviewId = api_types::id_in_path(&review_id)?;
-        Ok(SerdeJson(Review::from(self.0.call_as(&caller, AnswerReview { review, text: None }).await?)))
+        Ok(Json(Review::from(self.0.call_as(&caller, AnswerReview { review, text: None }).await?)))
     }
 }
 
 impl Api {
-    fn page(&self, list: &impl Serialize, found: ReviewPage) -> SerdeJson<Page<Review>> {
+    fn page(&self, list: &impl Serialize, found: ReviewPage) -> Json<Page<Review>> {
         let next_cursor = found.next.map(|next| self.0.cursors.encode(list, &next));
-        SerdeJson(Page { items: found.reviews.into_iter().map(Review::from).collect(), next_cursor })
+        Json(Page { items: found.reviews.into_iter().map(Review::from).collect(), next_cursor })
     }
 }

@@ -1,4 +1,4 @@
-//! The details that guests give beside name and wishes: in requests and responses, and bookings and accounts with them.
+//! Guest details other than name and special requests: in requests and responses, and in bookings and accounts.
 
 use contracts::reservations::{
     self, BookForGuest, BookForGuestWithDetails, GuestDetails, Hold, HoldWithDetails, Refusal, Reservation,
@@ -8,10 +8,9 @@ use domain::{TimeOfDay, TimeOfDayError};
 use edge::ApiError;
 use group::{Call, Client, Failure, Why};
 use poem_openapi::Object;
-use serde::Serialize;
 
 /// Who receives the invoice. Receipts and credit notes show it.
-#[derive(Clone, Object, Serialize)]
+#[derive(Clone, Object)]
 pub struct InvoiceAddress {
     /// The company or person.
     #[oai(validator(min_length = 1, max_length = 200))]
@@ -21,7 +20,6 @@ pub struct InvoiceAddress {
     pub address: String,
     /// The VAT identification number.
     #[oai(skip_serializing_if_is_none, validator(min_length = 1, max_length = 40))]
-    #[serde(skip_serializing_if = "Option::is_none")]
     pub vat_id: Option<String>,
 }
 
@@ -52,7 +50,7 @@ impl InvoiceAddress {
         };
         let address = self.address.trim().replace("\r\n", "\n");
         if address.is_empty() || address.contains(|letter: char| letter.is_control() && letter != '\n') {
-            let detail = "street, city and country, without control characters but line ends";
+            let detail = "street, city and country, without control characters except line breaks";
             return Err(ApiError::invalid("/invoice_address/address", detail));
         }
         Ok(reservations::InvoiceAddress {

@@ -2,10 +2,9 @@
 
 use edge::ApiError;
 use poem_openapi::Object;
-use serde::Serialize;
 
 /// The guest of a reservation.
-#[derive(Clone, PartialEq, Eq, Object, Serialize)]
+#[derive(Clone, PartialEq, Eq, Object)]
 pub struct Guest {
     /// The full name, as on the passport.
     #[oai(validator(min_length = 1, max_length = 120))]
@@ -15,7 +14,6 @@ pub struct Guest {
     pub email: String,
     /// The phone number for the hotel, with country code.
     #[oai(skip_serializing_if_is_none, validator(max_length = 32))]
-    #[serde(skip_serializing_if = "Option::is_none")]
     pub phone: Option<String>,
     /// The language of mails and documents, a tag of BCP 47 such as `ja` or `en-US`. English without one, and for languages that have
     /// no texts. The header `Accept-Language` does not change it. Absent in lists.
@@ -23,7 +21,6 @@ pub struct Guest {
         skip_serializing_if_is_none,
         validator(min_length = 2, max_length = 35, pattern = "^[A-Za-z]{2,8}(-[A-Za-z0-9]{1,8})*$")
     )]
-    #[serde(skip_serializing_if = "Option::is_none")]
     pub language: Option<String>,
 }
 

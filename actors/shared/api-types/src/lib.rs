@@ -1,6 +1,6 @@
 //! REST types that several APIs share, and their conversions from and to the types of contracts.
 //!
-//! It is a crate of its own because no other one may contain it: `contracts` must not depend on Poem, since state machines
+//! It is a separate crate because no other crate can hold it: `contracts` must not depend on Poem, since state machines
 //! use it, and `edge` must not depend on contracts, since it contains nothing about hotels.
 //!
 //! Invariants:

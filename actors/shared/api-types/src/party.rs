@@ -1,4 +1,4 @@
-//! Guests with children, and the taxes with an amount for each person and night: in requests and responses, in sealed offers, and
+//! Guests with children, and per-person, per-night taxes: in requests and responses, in sealed offers, and
 //! bookings with them.
 
 use contracts::reservations::{
@@ -18,9 +18,8 @@ use token::{Seal, SealError};
 use crate::details;
 
 /// When a tourist tax is paid.
-#[derive(Debug, Clone, Copy, PartialEq, Eq, Enum, Serialize)]
+#[derive(Debug, Clone, Copy, PartialEq, Eq, Enum)]
 #[oai(rename = "TouristTaxDue", rename_all = "snake_case")]
-#[serde(rename_all = "snake_case")]
 pub enum Due {
     /// With the stay: it is part of the total.
     Online,
@@ -29,7 +28,7 @@ pub enum Due {
 }
 
 /// A tax with an amount for each person and night, such as a city tax or a Kurtaxe.
-#[derive(Debug, Clone, PartialEq, Eq, Object, Serialize)]
+#[derive(Debug, Clone, PartialEq, Eq, Object)]
 pub struct TouristTax {
     /// The name, as shown to guests.
     #[oai(validator(min_length = 1, max_length = 60))]
@@ -39,11 +38,9 @@ pub struct TouristTax {
     pub amount: i64,
     /// Children below this age are exempt. Absent: nobody is.
     #[oai(skip_serializing_if_is_none, validator(minimum(value = "1"), maximum(value = "18")))]
-    #[serde(skip_serializing_if = "Option::is_none")]
     pub exempt_below_age: Option<u8>,
     /// The tax is due for this number of nights of a stay at most. Absent: for all.
     #[oai(skip_serializing_if_is_none, validator(minimum(value = "1"), maximum(value = "365")))]
-    #[serde(skip_serializing_if = "Option::is_none")]
     pub max_nights: Option<u16>,
     /// When it is paid.
     pub due: Due,

@@ -2,10 +2,9 @@
 
 use contracts::search::{self, ReviewStatus as Status};
 use poem_openapi::{Enum, Object};
-use serde::Serialize;
 
 /// The review of a stay.
-#[derive(Debug, Clone, PartialEq, Object, Serialize)]
+#[derive(Debug, Clone, PartialEq, Object)]
 pub struct Review {
     /// The id.
     pub id: String,
@@ -17,11 +16,9 @@ pub struct Review {
     pub rating: u8,
     /// The title. Omitted if there is none.
     #[oai(skip_serializing_if_is_none)]
-    #[serde(skip_serializing_if = "Option::is_none")]
     pub title: Option<String>,
     /// The text. Omitted if the guest only rated the stay.
     #[oai(skip_serializing_if_is_none)]
-    #[serde(skip_serializing_if = "Option::is_none")]
     pub text: Option<String>,
     /// The name under which the guest writes.
     pub author: String,
@@ -33,18 +30,15 @@ pub struct Review {
     pub status: ReviewStatus,
     /// Why it is not published. Only for rejected reviews.
     #[oai(skip_serializing_if_is_none)]
-    #[serde(skip_serializing_if = "Option::is_none")]
     pub rejected_because: Option<String>,
-    /// What the hotel answers. Omitted if there is no answer.
+    /// The hotel's answer. Omitted if there is no answer.
     #[oai(skip_serializing_if_is_none)]
-    #[serde(skip_serializing_if = "Option::is_none")]
     pub answer: Option<ReviewAnswer>,
 }
 
 /// Whether a review is published.
-#[derive(Debug, Clone, Copy, PartialEq, Eq, Enum, Serialize)]
+#[derive(Debug, Clone, Copy, PartialEq, Eq, Enum)]
 #[oai(rename_all = "snake_case")]
-#[serde(rename_all = "snake_case")]
 pub enum ReviewStatus {
     /// It waits for an operator's decision.
     Pending,
@@ -53,7 +47,7 @@ pub enum ReviewStatus {
 }
 
 /// A hotel's answer to a review.
-#[derive(Debug, Clone, PartialEq, Object, Serialize)]
+#[derive(Debug, Clone, PartialEq, Object)]
 pub struct ReviewAnswer {
     /// The text.
     pub text: String,

@@ -2,10 +2,9 @@
 
 use poem_openapi::Object;
 use protocol::Timestamp;
-use serde::Serialize;
 
 /// An event in the history of a resource.
-#[derive(Debug, Clone, PartialEq, Eq, Object, Serialize)]
+#[derive(Debug, Clone, PartialEq, Eq, Object)]
 pub struct TimelineEntry {
     /// The time of the event.
     pub at: edge::Instant,

@@ -10,10 +10,9 @@
 //!
 //! For guests without an account, the UI acts with its own service token on behalf of `gst_…`.
 
+use domain::UserId;
 use protocol::codec;
 use serde::{Deserialize, Serialize};
-
-use domain::UserId;
 
 mod attempt;
 mod client;
@@ -86,7 +85,7 @@ pub enum Refusal {
     #[error("the device code has expired")]
     ExpiredToken,
     /// A client with this id and other properties exists.
-    #[error("a client with this id exists")]
+    #[error("a client with this id already exists")]
     ClientExists,
     /// The client does not exist.
     #[error("no such client")]

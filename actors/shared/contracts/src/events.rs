@@ -1,13 +1,14 @@
-//! The contract of `events`: what the other services report, the feed of events that integrators read, and their webhook
+//! The contract of `events`: reports from the other services, the event feed that integrators read, and their webhook
 //! endpoints.
 //!
-//! There is one group, as of `search`: the feed has one order, and a position in it is the id of an event.
+//! There is one group, as in `search`: the feed has one order, and a position in it is the id of an event.
 
 mod delivery;
 mod endpoint;
 mod event;
 mod viewer;
 
+use domain::{EventId, HotelId};
 use protocol::{Access, ReadConsistency, Request, Route, Timestamp};
 use serde::{Deserialize, Serialize};
 
@@ -26,9 +27,8 @@ pub use event::{
 pub use viewer::{Viewer, audiences};
 
 use crate::scope;
-use domain::{EventId, HotelId};
 
-/// Those who may read events, as far as these are theirs: see [`Viewer`].
+/// Callers who may read events, as far as these are theirs: see [`Viewer`].
 const READERS: Access = Access::scopes(&[
     scope::RESERVATIONS_READ,
     scope::PAYMENTS_READ,
@@ -40,7 +40,7 @@ const READERS: Access = Access::scopes(&[
 /// The service itself: its effects, and the streams of the edges.
 const SELF: Access = Access::services(&["events"]);
 
-/// Appends what changed to the feed.
+/// Appends changes to the feed.
 #[derive(Debug, Clone, PartialEq, Serialize, Deserialize, Request)]
 #[request(
     reply = (),
@@ -69,7 +69,7 @@ pub struct ListEvents {
     pub filter: Filter,
 }
 
-/// Which events are wanted, of those that the caller may see.
+/// The subscribed events, among those that the caller may see.
 #[derive(Debug, Clone, PartialEq, Eq, Default, Serialize, Deserialize)]
 pub struct Filter {
     /// Of these types; empty: of all.
@@ -96,7 +96,7 @@ pub struct EventList {
     pub more: bool,
 }
 
-/// Finds out what the caller may see, and where the feed ends.
+/// Reads the caller's view of the feed, and the position of its end.
 #[derive(Debug, Clone, PartialEq, Serialize, Deserialize, Request)]
 #[request(
     reply = OpenedFeed,
@@ -151,7 +151,7 @@ pub enum Refusal {
     /// Only OAuth clients have webhook endpoints.
     #[error("only OAuth clients have webhook endpoints")]
     NotAClient,
-    #[error("a client has at most {max} webhook endpoints")]
+    #[error("a client can have at most {max} webhook endpoints")]
     TooManyEndpoints { max: u32 },
     /// The version is not the expected one.
     #[error("the webhook endpoint has changed")]

@@ -1,7 +1,7 @@
 //! The contracts of all services, one module each.
 //!
 //! Invariants:
-//! - logs contain these types for years: variants of enums and fields are only appended;
+//! - logs contain these types for years: enum variants and fields are only appended;
 //! - they are independent of the types of the REST APIs, which change more often. Each API converts them.
 //!
 //! Deliberately absent: business rules, which belong to the services. The exceptions are the rights of hotel staff

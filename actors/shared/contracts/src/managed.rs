@@ -1,13 +1,13 @@
-//! Which hotels a caller works for, and what this role allows. The scope `hotel:manage` alone is valid for no hotel: the token names
-//! each hotel with the role there, or [`ALL_HOTELS`].
+//! Which hotels a caller works for, and the permissions of that role. The scope `hotel:manage` alone is valid for no hotel: the
+//! token names each hotel with the role there, or [`ALL_HOTELS`].
 
+use domain::HotelId;
 use protocol::Principal;
 use serde::{Deserialize, Serialize};
 
 use crate::scope;
-use domain::HotelId;
 
-/// In a list of hotels: all hotels, also those that are created later.
+/// In a list of hotels: all hotels, including any created later.
 pub const ALL_HOTELS: &str = "*";
 
 /// The role of a member of staff at a hotel. Stored: variants are only appended.
@@ -21,7 +21,7 @@ pub enum HotelRole {
     RevenueManager,
 }
 
-/// What the staff of a hotel does.
+/// The tasks of hotel staff.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
 pub enum HotelTask {
     /// Guests, bookings and payments.
@@ -30,7 +30,7 @@ pub enum HotelTask {
     Rates,
     /// The hotel's description, room types and staff.
     Hotel,
-    /// Reading what all of the staff may know: the hotel's description and its calendar.
+    /// Reading data that all staff may see: the hotel's description and its calendar.
     Read,
 }
 

@@ -1,4 +1,4 @@
-//! The messages of `payments`: payments, refunds and receipts, and what the bank reports.
+//! The messages of `payments`: payments, refunds and receipts, and reports from the bank.
 
 mod at_hotel;
 mod bank;
@@ -36,17 +36,16 @@ pub use refund::{
 pub use refusal::Refusal;
 pub use vat_id::SetVatId;
 
+use domain::{PaymentId, RefundId};
 use protocol::{Timestamp, VariantOf};
 use serde::{Deserialize, Serialize};
-
-use domain::{PaymentId, RefundId};
 
 protocol::contract! {
     /// The contract of `payments`.
     pub struct Payments = "payments";
     refusal Refusal;
 
-    /// What changes payments.
+    /// Commands that change payments.
     #[derive(Debug, Clone, PartialEq, Serialize, Deserialize)]
     pub enum Command {
         Quoted,
@@ -86,7 +85,7 @@ protocol::contract! {
         Finding(Finding),
     }
 
-    /// What can be read.
+    /// Queries.
     #[derive(Debug, Clone, PartialEq, Serialize, Deserialize)]
     pub enum Query {
         GetPayment,

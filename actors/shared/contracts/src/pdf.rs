@@ -59,7 +59,7 @@ pub struct Template {
 #[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize, thiserror::Error)]
 pub enum Refusal {
     /// No template of this name.
-    #[error("there is no template of this name")]
+    #[error("there is no template with this name")]
     NoTemplate,
     /// A name that a template cannot have.
     #[error(
@@ -77,7 +77,7 @@ pub enum Refusal {
     /// Data that is no JSON object.
     #[error("the data cannot be read: {0}")]
     BadData(BadData),
-    /// The template asks for what the data does not have, or has otherwise. Only queries refuse with it.
+    /// The template needs a value that is missing from the data or has another type. Only queries refuse with it.
     #[error("the data does not fit the template{}: {reason}", at(*.line))]
     DataMismatch {
         /// The template's line, from 1, where it is known.
@@ -86,10 +86,10 @@ pub enum Refusal {
         reason: String,
     },
     /// A limit was reached.
-    #[error("too much: {0}")]
+    #[error("limit exceeded: {0}")]
     TooLarge(Excess),
     /// The template was changed since it was read.
-    #[error("the template has changed meanwhile")]
+    #[error("the template has changed in the meantime")]
     Changed {
         /// The version now; none where there is no such template.
         version: Option<u64>,
@@ -98,7 +98,7 @@ pub enum Refusal {
     #[error("a built-in template can be overridden but not deleted")]
     BuiltIn,
     /// As many templates as are kept.
-    #[error("no more than {TEMPLATES_MAX} templates are kept")]
+    #[error("at most {TEMPLATES_MAX} templates can be stored")]
     TooMany,
     /// A built-in template, which only the service whose data it shows renders.
     #[error("documents of the built-in template `{0}` are made only by the service whose data it shows")]
@@ -109,7 +109,7 @@ pub enum Refusal {
 #[derive(Debug, Clone, Copy, PartialEq, Eq, Serialize, Deserialize, thiserror::Error)]
 pub enum BadData {
     /// Line and column are counted from 1.
-    #[error("no JSON at line {line}, column {column}")]
+    #[error("invalid JSON at line {line}, column {column}")]
     NotJson { line: u32, column: u32 },
     #[error("not a JSON object")]
     NotAnObject,

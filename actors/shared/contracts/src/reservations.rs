@@ -34,8 +34,8 @@ pub use book_for_guest::{BookForGuest, DeskPayment};
 pub use calendar::{CALENDAR_NIGHTS_MAX, CalendarChange, CalendarNight, GetCalendar, Nights, SetCalendar};
 pub use calendar_history::{CALENDAR_CHANGES_KEPT, ListCalendarChanges, RecordedChange, UndoCalendarChange};
 pub use change::{
-    ChangeOffer, ChangeStatus, ChangeStay, ChangedReservation, GetChange, GetChangeOffers, PAID_CHANGES_MAX,
-    PreviewChange, StayChange, WithdrawChange,
+    ChangeOffer, ChangeStatus, ChangeStay, ChangedReservation, GetChange, GetChangeOffers, PreviewChange,
+    StayChange, WithdrawChange,
 };
 pub use desk::{CheckIn, CheckOut, DeskAction, NoShow, Undo};
 pub use details::{
@@ -81,18 +81,18 @@ pub use test_clock::{
 pub use tourist_tax::{GetTouristTaxes, ListTouristTaxes, SetTouristTaxes, TOURIST_TAX_HOTELS_MAX};
 
 pub use domain::party::{CHILD_AGE_MAX, PartyError, ROOMS_MAX, check_children, check_party, default_guests};
+use domain::{HotelId, HotelProfile, MealPlan, ReservationId, TouristTax};
 use protocol::Timestamp;
 use serde::{Deserialize, Serialize};
 
 use crate::payments::Payable;
-use domain::{HotelId, HotelProfile, MealPlan, ReservationId, TouristTax};
 
 protocol::contract! {
     /// The contract of `reservations`.
     pub struct Reservations = "reservations";
     refusal Refusal;
 
-    /// What changes reservations, rates or inventory.
+    /// Commands that change reservations, rates or inventory.
     // `Hold` is the largest and the most frequent: it needs no allocation of its own.
     #[allow(clippy::large_enum_variant)]
     #[derive(Debug, Clone, PartialEq, Serialize, Deserialize)]
@@ -158,7 +158,7 @@ protocol::contract! {
         HeldStay(HeldStay),
     }
 
-    /// What can be read.
+    /// Queries.
     #[derive(Debug, Clone, PartialEq, Serialize, Deserialize)]
     pub enum Query {
         GetHotel,

@@ -1,4 +1,4 @@
-//! OAuth scopes of access tokens: each name once, with what it allows.
+//! OAuth scopes of access tokens: each name once, with its description.
 
 use protocol::scope;
 
@@ -11,7 +11,7 @@ macro_rules! scopes {
         )+
         /// The names of all scopes.
         pub const ALL: [&str; [$($name),+].len()] = [$($name),+];
-        /// All scopes, in the order of [`ALL`]: name, and what it allows as the OpenAPI documents describe it.
+        /// All scopes, in the order of [`ALL`]: name, and the description that the OpenAPI documents show.
         pub const DESCRIBED: &[(&str, &str)] = &[$(($name, $description)),+];
     };
 }

@@ -28,11 +28,10 @@ pub use tourist_tax::{ListTaxesAtHotels, UpdateTouristTaxes};
 
 use std::sync::Arc;
 
-use protocol::{Access, ReadConsistency, Request, Route, Timestamp};
-use serde::{Deserialize, Serialize};
-
 use domain::pricing::TaxAmount;
 use domain::{Currency, Date, HotelId, HotelProfile, MealPlan, RatePlanId, RoomTypeId, Stay};
+use protocol::{Access, ReadConsistency, Request, Route, Timestamp};
+use serde::{Deserialize, Serialize};
 
 /// The calendar entry of one night of a room type. A night without an entry has the room type's number of rooms, the
 /// prices of the season, and no restrictions.
@@ -113,14 +112,14 @@ pub enum Refusal {
     },
     #[error("the review does not exist")]
     NoSuchReview,
-    /// Staff answers reviews of its own hotels, and only those who manage all hotels publish reviews.
+    /// Staff answer reviews of their own hotels, and only managers of all hotels publish reviews.
     #[error("not allowed for this hotel")]
     NotYourHotel,
     #[error("{}: {_0}", _0.field())]
     InvalidReview(InvalidReview),
     #[error("the photo does not exist")]
     NoSuchPhoto,
-    #[error("the hotel has {max} photos, the most that are possible: remove one first")]
+    #[error("the hotel has reached the limit of {max} photos: remove one first")]
     TooManyPhotos { max: u32 },
     /// Its files are too large, or its description is too long.
     #[error("the photo is too large")]

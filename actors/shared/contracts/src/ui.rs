@@ -4,11 +4,11 @@
 //! belong to it and are found in `reservations`. This service adds the bookings that were opened in the browser with a
 //! secret link from a mail.
 
+use domain::ReservationId;
 use protocol::{Access, Request, Route, Slot, codec};
 use serde::{Deserialize, Serialize};
 
 use crate::reservations::BookingLink;
-use domain::ReservationId;
 
 /// The slot of a guest session.
 pub fn slot_of(guest: &str) -> Slot {

@@ -22,11 +22,11 @@ pub use staff::{
 };
 pub use staff_role::{GetOwnRole, GetStaffRoles, InviteWithRole, SetRolesAtHotels, SetStaffRole, StaffRoles};
 
+use domain::{HotelId, UserId};
 use protocol::{Access, Request, Route, Timestamp, VariantOf, codec};
 use serde::{Deserialize, Serialize};
 
 use crate::{HotelRole, scope};
-use domain::{HotelId, UserId};
 
 /// The shortest password, in characters.
 pub const PASSWORD_CHARS_MIN: usize = 10;
@@ -75,11 +75,11 @@ pub struct Roles {
     pub administrator: bool,
     /// Hotels of which the user is staff, sorted.
     pub hotels: Vec<HotelId>,
-    /// Staff of all hotels, also of those that are created later.
+    /// Staff of all hotels, including any created later.
     pub all_hotels: bool,
 }
 
-/// What a user's tokens can contain.
+/// The grants that a user's tokens can contain.
 #[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
 pub struct Grants {
     pub user: UserId,
@@ -225,7 +225,7 @@ impl std::fmt::Debug for VerifyPassword {
     }
 }
 
-/// Reads what a user's tokens can contain.
+/// Reads the grants that a user's tokens can contain.
 #[derive(Debug, Clone, PartialEq, Serialize, Deserialize, Request)]
 #[request(reply = Grants, route = Route::SINGLE, access = Access::services(&["auth", "ui"]))]
 pub struct GetGrants {
@@ -241,7 +241,7 @@ pub struct GetGrants {
 )]
 pub struct GetOwnAccount;
 
-/// Reads what an app may know about the caller (OpenID Connect Core §5.3).
+/// Reads the caller's claims that an app may see (OpenID Connect Core §5.3).
 #[derive(Debug, Clone, PartialEq, Serialize, Deserialize, Request)]
 #[request(reply = UserInfo, route = Route::SINGLE, access = Access::scopes(&[scope::OPENID]))]
 pub struct GetUserInfo;
@@ -341,17 +341,17 @@ pub enum Refusal {
     #[error("too many mails were requested")]
     TooManyMails(u32),
     /// Two-step verification is on already.
-    #[error("two-step verification is on already")]
+    #[error("two-step verification is already on")]
     SecondFactorExists,
     /// The code of the authenticator app is wrong or was used, or two-step verification is off; or a passkey is unknown or has
     /// signed a newer challenge.
-    #[error("the code is wrong or was used before")]
+    #[error("the code is wrong or was already used")]
     WrongCode,
     /// The caller is not staff of this hotel and no administrator.
     #[error("not one of your hotels")]
     NotYourHotel,
     /// Staff cannot take the role away from themselves.
-    #[error("another member of staff has to take away your own role")]
+    #[error("only another member of staff can revoke your role")]
     OwnRole,
     /// See [`INVITATIONS_MAX`].
     #[error("the hotel has {INVITATIONS_MAX} open invitations")]

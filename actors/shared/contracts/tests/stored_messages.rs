@@ -261,7 +261,7 @@ fn commands_of_reservations_keep_their_bytes() {
     same(Before::CheckOut(reservation), CheckOut { reservation }.into());
     same(Before::NoShow(reservation), NoShow { reservation }.into());
     same(Before::Configure { slot, settings: settings.clone() }, Configure { slot, settings }.into());
-    // The positions are what is stored.
+    // Variants are stored by position.
     assert_eq!(codec::encode(&Before::CheckIn(ReservationId(7))), [1, 10, 7]);
     assert_eq!(codec::encode(&Command::from(CheckIn { reservation: ReservationId(7) })), [1, 10, 7]);
 }

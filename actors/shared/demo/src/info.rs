@@ -1,4 +1,4 @@
-//! What demo hotels say of themselves beside their profile. Phone numbers and VAT ids have the form of real ones, and belong to
+//! Details of demo hotels that are not part of the profile. Phone numbers and VAT ids have a realistic format, but belong to
 //! nobody.
 
 use contracts::reservations::{HotelInfo, MealPlans};

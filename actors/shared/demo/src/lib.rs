@@ -172,7 +172,7 @@ mod tests {
         );
     }
 
-    /// Clusters store the demo hotels: a change of the generator or its data must not rename those that exist.
+    /// Clusters store the demo hotels: a change of the generator or its data must not rename existing hotels.
     #[test]
     fn the_generated_hotels_do_not_change() {
         let hotels: Vec<HotelProfile> = hotels().collect();

@@ -1,4 +1,4 @@
-//! The city taxes of some destinations that have an amount for each person and night, as of 2024.
+//! The per-person, per-night city taxes of some destinations, as of 2024.
 
 use domain::{HotelProfile, TaxDue, TouristTax};
 

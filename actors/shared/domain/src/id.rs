@@ -168,6 +168,13 @@ const fn within(owner: u128, hash: u128) -> u128 {
     hash & !SLOT_BITS | owner & SLOT_BITS
 }
 
+impl ReviewId {
+    /// The id of the review of a stay. It does not reveal the id of the reservation.
+    pub fn of_stay(reservation: ReservationId) -> Self {
+        Self(codec::hash128(&[b"review", &reservation.0.to_be_bytes()]))
+    }
+}
+
 #[cfg(test)]
 mod tests {
     use super::*;

@@ -6,6 +6,7 @@
 //!
 //! Deliberately absent: requests between services (see `contracts`), I/O, and REST types (see `api-types`).
 
+mod change_id;
 mod date;
 mod hotel;
 mod id;
@@ -17,6 +18,7 @@ pub mod text;
 mod time_of_day;
 pub mod tourist_tax;
 
+pub use change_id::PAID_CHANGES_MAX;
 pub use date::{Date, Stay, StayError};
 pub use hotel::{Cancellation, HotelProfile, RatePlanProfile, RoomTypeProfile, Season, TaxRule};
 pub use id::{

@@ -23,7 +23,7 @@ pub enum MealPlan {
 pub struct MealPlanError;
 
 impl MealPlan {
-    /// In the order of what they include.
+    /// Ordered by the meals that they include.
     pub const ALL: [Self; 5] =
         [Self::RoomOnly, Self::Breakfast, Self::HalfBoard, Self::FullBoard, Self::AllInclusive];
 

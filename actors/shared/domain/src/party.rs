@@ -11,7 +11,7 @@ pub const CHILD_AGE_MAX: u8 = 17;
 /// Why no rooms are offered for a number of guests and rooms.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, Serialize, Deserialize, thiserror::Error)]
 pub enum PartyError {
-    #[error("1 to {ROOMS_MAX} rooms are booked at once")]
+    #[error("1 to {ROOMS_MAX} rooms can be booked at once")]
     Rooms,
     #[error("at least one guest for each room")]
     Guests,

@@ -1,8 +1,8 @@
 //! The price of a stay. `search` and `reservations` use this one calculation, so that a search result shows the price that is
 //! charged, to the cent.
 //!
-//! Rounding: every amount is computed exactly and rounded once, half up. What is charged (nights, added taxes, cancellation
-//! fees) is rounded to [`Currency::rounding_increment`], so that sums of it can be charged as well. Included taxes are only
+//! Rounding: every amount is computed exactly and rounded once, half up. Charged amounts (nights, added taxes, cancellation
+//! fees) are rounded to [`Currency::rounding_increment`], so that their sums can be charged as well. Included taxes are only
 //! itemized: each is rounded to a minor unit, and the price without them is the remainder, so that both add up to the price.
 
 use serde::{Deserialize, Serialize};

@@ -1,4 +1,4 @@
-//! Taxes with an amount for each person and night, such as a city tax or a Kurtaxe. `search` and `reservations` use this one
+//! Per-person, per-night taxes, such as a city tax or a Kurtaxe. `search` and `reservations` use this one
 //! calculation, as they do for [`pricing`](crate::pricing).
 
 use serde::{Deserialize, Serialize};
@@ -42,7 +42,7 @@ pub struct Occupancy<'a> {
 }
 
 impl TouristTax {
-    /// What is due for a stay, in minor units.
+    /// The amount due for a stay, in minor units.
     pub fn amount_for(&self, stay: Occupancy<'_>, currency: Currency) -> i64 {
         let is_exempt = |age: &&u8| self.exempt_below_age.is_some_and(|limit| **age < limit);
         let exempt = stay.children.iter().filter(is_exempt).count() as u32;
@@ -62,7 +62,7 @@ pub fn due(taxes: &[TouristTax], due: TaxDue, stay: Occupancy<'_>, currency: Cur
     taxes.iter().filter(|tax| tax.due == due).map(amount).filter(|tax| tax.amount > 0).collect()
 }
 
-/// What these taxes add to the total of a stay.
+/// The amount that these taxes add to the total of a stay.
 pub fn added(taxes: &[TouristTax], stay: Occupancy<'_>, currency: Currency) -> i64 {
     let online = taxes.iter().filter(|tax| tax.due == TaxDue::Online);
     online.fold(0, |sum, tax| sum.saturating_add(tax.amount_for(stay, currency)))

@@ -1,4 +1,4 @@
-//! Names of cities in other languages than English, for display: those written by hand for the cities that travellers visit most,
+//! Names of cities in languages other than English, for display: those written by hand for the cities that travellers visit most,
 //! then those of CLDR. Both files have the language, the GeoNames id and the name.
 
 use std::collections::BTreeMap;

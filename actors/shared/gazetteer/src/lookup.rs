@@ -1,4 +1,4 @@
-//! Lookup of cities by a text that somebody types.
+//! Lookup of cities by typed text.
 
 use super::areas::Area;
 use super::cities::Cities;

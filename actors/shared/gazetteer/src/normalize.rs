@@ -3,7 +3,7 @@
 use unicode_normalization::UnicodeNormalization;
 use unicode_normalization::char::{canonical_combining_class, is_combining_mark};
 
-/// Abbreviated first parts of names, and what they stand for.
+/// Abbreviated first parts of names, and their expansions.
 const ABBREVIATIONS: [(&str, &str); 5] =
     [("st", "saint"), ("ste", "sainte"), ("mt", "mount"), ("ft", "fort"), ("sta", "santa")];
 
@@ -39,7 +39,7 @@ pub(crate) fn normalize(text: &str) -> String {
     normalized
 }
 
-/// Replaces an abbreviation at the end by what it stands for.
+/// Replaces an abbreviation at the end with its expansion.
 fn write_out(normalized: &mut String) {
     let start = normalized.rfind(' ').map_or(0, |space| space + 1);
     if let Some((_, full)) = ABBREVIATIONS.iter().find(|(short, _)| *short == &normalized[start..]) {

@@ -21,7 +21,7 @@ impl Qualified {
 /// The commas of Latin, Arabic, Japanese and Chinese text.
 const COMMAS: [char; 4] = [',', '،', '、', '，'];
 
-/// Splits at commas. What follows the first comma must name areas, else the text is one name.
+/// Splits at commas. The text after the first comma must name areas, else the text is one name.
 pub(crate) fn at_commas(areas: &Areas, text: &str) -> Qualified {
     let mut parts = text.split(COMMAS).map(normalize).filter(|part| !part.is_empty());
     let name = parts.next().unwrap_or_default();

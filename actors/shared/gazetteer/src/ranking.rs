@@ -1,6 +1,6 @@
 //! The order of the results of a lookup.
 //!
-//! | tier | what matches |
+//! | tier | match |
 //! |---|---|
 //! | exact | a whole name in English, in a language of the country, in a language of the caller, or in another script |
 //! | prefix | the beginning of such a name |
@@ -96,7 +96,7 @@ fn precedes(one: &Candidate, better: &Candidate) -> bool {
             Tier::Code | Tier::Word | Tier::AreaPrefix | Tier::OtherExact,
             Tier::Prefix | Tier::Code | Tier::Word | Tier::AreaPrefix,
         ) => 1,
-        // What begins like a name that hardly anybody writes is rather the misspelled name of a larger city.
+        // A text that begins like a rarely used name is more likely the misspelled name of a larger city.
         (Tier::Spelling, Tier::OtherPrefix | Tier::Transliteration) => PREFIX_FACTOR,
         _ => return false,
     };

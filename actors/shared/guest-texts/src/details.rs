@@ -19,7 +19,8 @@ pub async fn guest_details(
     unless_unavailable(client.call(call, GetGuestDetails { reservation }).await)
 }
 
-/// Reads what responses, pages and documents say of a stay beside the reservation itself. There is nothing if the caller may not see it.
+/// Reads the stay details that responses, pages and documents add to a reservation. There is nothing if the caller may not see
+/// it.
 ///
 /// # Errors
 /// When `reservations` is unavailable. While an upgrade from a version without [`GetStayDetails`] is in progress, each part is read by

@@ -1,7 +1,7 @@
 //! The texts of all mails and documents for guests, in seven languages, and the layout that all mails share.
 //!
-//! It is a crate of its own because `reservations`, `payments`, `pdf` and `users` write to the same guests: the same thing has the same
-//! name in a mail and in its attachment. Their templates are with the services.
+//! It is a separate crate because `reservations`, `payments`, `pdf` and `users` write to the same guests: the same thing has the
+//! same name in a mail and in its attachment. Their templates are with the services.
 //!
 //! Invariants:
 //! - all languages have the same messages with the same variables, and each message is used;

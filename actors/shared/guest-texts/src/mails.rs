@@ -7,7 +7,7 @@ use serde_json::Value;
 
 use crate::texts::messages;
 
-/// What all mails share: the layout and the parts of mails with formatting, the greeting and the sender of those without.
+/// The common parts of mails: the layout and the parts of mails with formatting, the greeting and the sender of those without.
 const SHARED: [(&str, &str); 4] = [
     ("end.txt", include_str!("../templates/end.txt")),
     ("layout.html", include_str!("../templates/layout.html")),

@@ -38,7 +38,7 @@ pub fn message(locale: Locale, key: &str, values: &[(&str, Value<'_>)]) -> Strin
     MESSAGES.text(locale, key, values)
 }
 
-/// What a meal plan includes, in words.
+/// The description of a meal plan.
 pub fn meals(locale: Locale, plan: MealPlan) -> String {
     let key = match plan {
         MealPlan::RoomOnly => "meals-room-only",

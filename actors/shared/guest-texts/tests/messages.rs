@@ -7,7 +7,7 @@ use std::path::{Path, PathBuf};
 const FAMILIES: [&str; 2] = ["reason-", "method-"];
 
 /// The services whose templates and programs use the texts.
-const SERVICES: [&str; 5] = ["correspondence", "payments", "pdf", "reservations", "users"];
+const SERVICES: [&str; 5] = ["shared/guest-texts", "payments", "pdf", "reservations", "users"];
 
 fn files(folder: &Path, extensions: &[&str], found: &mut Vec<(String, String)>) {
     for entry in std::fs::read_dir(folder).into_iter().flatten().flatten() {
@@ -22,7 +22,7 @@ fn files(folder: &Path, extensions: &[&str], found: &mut Vec<(String, String)>) 
 
 /// The templates and the programs of all services, except mails to hotels, which are in English.
 fn sources() -> Vec<(String, String)> {
-    let actors = Path::new(env!("CARGO_MANIFEST_DIR")).parent().unwrap();
+    let actors = Path::new(env!("CARGO_MANIFEST_DIR")).ancestors().nth(2).unwrap();
     let mut found = Vec::new();
     for service in SERVICES {
         files(&actors.join(service).join("templates"), &["html", "txt", "md"], &mut found);

@@ -1,4 +1,4 @@
-//! Limits of attempts that several APIs and the pages share: passwords, client secrets, codes of devices, requests for mails.
+//! Attempt limits that several APIs and the pages share: passwords, client secrets, codes of devices, requests for mails.
 //! The counters are in `auth`, so that all edges of a cluster count together.
 //!
 //! Limits must not be usable against others. Therefore failed sign-ins are counted by account *and* client address, counters

@@ -1,11 +1,11 @@
-//! The language in which a browser's visitor reads: the pages for guests and those of OAuth are in the same one.
+//! The visitor's language: guest pages and OAuth pages use the same one.
 
 use language::{Language, Locale};
 
 /// The name of the cookie. It exists only after a visitor has selected a language.
 pub const COOKIE: &str = "auberge-language";
 
-/// The locale of a request: the language that its link names, else that of its cookies, else what the browser prefers
+/// The locale of a request: the language that its link names, else that of its cookies, else the browser's preference
 /// (`Accept-Language`).
 pub fn locale(by_link: Option<Language>, cookies: Option<&str>, accepted: Option<&str>) -> Locale {
     let preferred = accepted.map_or(Locale::DEFAULT, Locale::accepted);

@@ -63,7 +63,7 @@ pub enum PasswordStep {
 #[derive(Debug, Clone, PartialEq, Eq)]
 pub struct SignedIn {
     pub grants: Grants,
-    /// The grants lack what staff and operators may do, because the user has to set up two-step verification first.
+    /// The grants lack staff and operator permissions, because the user has to set up two-step verification first.
     pub limited: bool,
 }
 
@@ -93,7 +93,7 @@ pub enum SignInError {
     Unavailable(Unavailable),
 }
 
-/// What a page keeps between the password and the code.
+/// The state that a page keeps between the password and the code.
 #[derive(Serialize, Deserialize)]
 struct Proof {
     user: UserId,
@@ -233,7 +233,7 @@ impl SignIns {
         self.cluster.wrap_totp_secret(secret)
     }
 
-    /// Opens what [`SignIns::wrap`] has encrypted.
+    /// Decrypts the output of [`SignIns::wrap`].
     pub fn unwrap(&self, wrapped: &str) -> Option<TotpSecret> {
         self.cluster.unwrap_totp_secret(wrapped)
     }
@@ -287,7 +287,7 @@ impl SignIns {
         self.recovery.tag(&[&user.to_string(), &letters.to_ascii_lowercase()])
     }
 
-    /// What a user without two-step verification may do.
+    /// The grants of a user without two-step verification.
     fn without_code(&self, grants: Grants) -> SignedIn {
         let limited = self.staff_needs_codes && grants.scopes.iter().any(|scope| is_of_staff(scope));
         if !limited {

@@ -28,7 +28,7 @@ function drawParked() {
   parked.hidden = !rows.length;
   fill(parked, JSON.stringify([rows, mayManage()]), () => [
     h("h2", {}, "Parked events and effects"),
-    h("p", { className: "soft" }, "They failed for good: mails, calls to the bank, or events for other services. Retry them when the cause is mended."),
+    h("p", { className: "soft" }, "They failed permanently: mails, calls to the bank, or events for other services. Retry them when the cause is mended."),
     h("ul", { className: "entries plain" }, rows.map(({ group, row, why }) => h("li", {},
       h("div", {}, h("b", {}, group), ` row ${row}`, h("small", {}, why)),
       mayManage() && h("span", { className: "row" }, release(group, row, "retry", "Try again"), release(group, row, "skip", "Drop"))))),

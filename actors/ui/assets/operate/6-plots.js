@@ -5,12 +5,12 @@ const duration = (seconds) => seconds >= 10 ? `${Math.round(seconds)} s` : secon
 const whole = (number) => Math.round(number).toLocaleString("en");
 const FIGURES = [
   ["Requests", "requests_per_second", rate],
-  ["Errors of the server", "errors_per_second", rate],
+  ["Server errors", "errors_per_second", rate],
   ["Response time, median", "latency_p50_seconds", duration],
-  ["Response time, 99 of 100", "latency_p99_seconds", duration],
+  ["Latency (p99)", "latency_p99_seconds", duration],
   ["Calls in progress", "calls_in_flight", whole],
   ["Waiting mails, payments and events", "outbox_rows", whole],
-  ["Writing the log to disk, 99 of 100", "log_write_p99_seconds", duration],
+  ["Log write latency (p99)", "log_write_p99_seconds", duration],
   ["Free disk", "disk_free_bytes", bytes],
   ["Stored data", "stored_bytes", bytes],
   ["Memory", "memory_bytes", bytes],

@@ -71,7 +71,7 @@ impl Opened {
         Self::read(context, &hotel, &reservation).await
     }
 
-    /// Returns to the booking, which shows what was done, or why it was refused. `section` begins with `#` or is empty.
+    /// Returns to the booking, which shows the result, or the reason for a refusal. `section` begins with `#` or is empty.
     fn show_result<R: Explain>(
         &self,
         mut context: PageContext,
@@ -181,8 +181,8 @@ async fn page(
     desk.page(context, "desk/booking.html", Section::Other, &title, view)
 }
 
-/// What is possible, but not in the day's list, so that nobody presses it for a guest who is only late or goes out: a no-show on the
-/// day of arrival, and an early departure.
+/// Actions that are possible but not in the day's list, so that nobody presses it for a guest who is only late or goes out: a
+/// no-show on the day of arrival, and an early departure.
 fn rare_action(
     desk: &Desk,
     info: &HotelInfo,
@@ -199,7 +199,7 @@ fn rare_action(
     }
 }
 
-/// What the guest said beside wishes, each in a line.
+/// Guest details other than special requests, one per line.
 fn guest_details(locale: format::Locale, details: &GuestDetails) -> Vec<String> {
     let arrival = details.arrival.map(|time| format!("Arrives at about {}", format::time(locale, time)));
     let name = language::Language::of_tag(&details.language).map(language::Language::english_name);

@@ -1,4 +1,4 @@
-//! Finding a booking by what the guest says: a name, a phone number, an email address or a number.
+//! Finding a booking by the guest's details: a name, a phone number, an email address or a number.
 
 use contracts::HotelTask;
 use contracts::reservations::{FindReservations, GetReservation, Reservation, Status};

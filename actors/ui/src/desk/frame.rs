@@ -1,4 +1,4 @@
-//! What all pages of the front desk share: the hotel, the signed-in user's call, and the navigation.
+//! The context of all front desk pages: the hotel, the signed-in user's call, and the navigation.
 
 use std::cmp::Ordering;
 

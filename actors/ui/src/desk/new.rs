@@ -61,7 +61,7 @@ impl Wanted {
         let rooms = number("rooms", 1);
         let guests = number("guests", 2.max(rooms));
         let ages = fields.get("children").to_owned();
-        // What is no age is none of a child, either.
+        // A value that is not an age is not a child's age either.
         let parts = ages.split([',', ' ']).filter(|part| !part.is_empty());
         let children: Vec<u8> = parts.map(|part| part.parse().unwrap_or(u8::MAX)).collect();
         let check = || check_party(guests, rooms).and_then(|()| check_children(guests, &children));

@@ -90,7 +90,7 @@ pub(super) async fn decide(mut context: PageContext, fields: Fields) -> Result<R
     Ok(context.redirect("/desk/reviews"))
 }
 
-/// How many reviews wait for a decision of this user. `None` for those who do not decide.
+/// How many reviews wait for a decision of this user. `None` for users who do not moderate.
 pub(super) async fn waiting(context: &PageContext, call: &Call) -> Option<String> {
     let request = ListPendingReviews { after: None, limit: 1 };
     let page = context.site.dependencies.client.call(call, request).await.ok()?;

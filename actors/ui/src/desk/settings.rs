@@ -22,7 +22,7 @@ pub(super) async fn show(mut context: PageContext, Path(hotel): Path<String>) ->
     page(&mut context, &desk, None).await
 }
 
-/// What could not be saved: the form, what was typed, and why.
+/// A failed save: the form, the input, and the reason.
 struct Refused<'a> {
     form: String,
     typed: &'a Fields,

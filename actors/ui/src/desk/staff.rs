@@ -1,4 +1,4 @@
-//! The staff of a hotel: who works here, who is invited, and who does no more.
+//! The staff of a hotel: members, invitations and removals.
 
 use contracts::users::{
     AcceptInvitations, GetStaffRoles, InviteWithRole, ListStaff, Refusal, RemoveStaff, RevokeInvitation,
@@ -20,7 +20,7 @@ use crate::view::Form;
 
 const FIELDS: [&str; 2] = ["email", "role"];
 
-/// The roles, with what they allow.
+/// The roles, with their permissions.
 const ROLES: [(HotelRole, &str, &str); 3] = [
     (HotelRole::Manager, "Manager", "Everything, also the hotel’s texts and its staff"),
     (HotelRole::Receptionist, "Receptionist", "Guests, bookings and payments"),

@@ -1,4 +1,4 @@
-//! The entrance of the front desk: the hotel of the signed-in user, or a choice between several.
+//! The front desk's start page: the hotel of the signed-in user, or a choice between several.
 
 use contracts::reservations::{ListManagedHotels, ManagedHotel};
 use domain::HotelId;

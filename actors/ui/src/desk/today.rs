@@ -1,4 +1,4 @@
-//! The day at the hotel: who arrives, who departs, who stays, and which rooms are free.
+//! The day at the hotel: arrivals, departures, in-house guests and available rooms.
 
 use contracts::HotelTask;
 use contracts::reservations::{
@@ -97,7 +97,7 @@ impl Lists {
             client.call(&desk.call, request)
         };
         let days = [DayList::Arrivals, DayList::Departures, DayList::InHouse].map(of_day);
-        // What earlier days left undone is on today's page only.
+        // Tasks left over from earlier days appear on today's page only.
         let is_today = date == desk.today;
         let (days, overdue, checked_in, no_shows) = futures::join!(
             try_join_all(days),
@@ -141,7 +141,7 @@ fn was_done_on(reservation: &Reservation, event: TimelineEvent, date: Date) -> b
     latest.is_some_and(|(at, _)| today_in(*at, &reservation.quote.time_zone) == date)
 }
 
-/// A reservation in a list, with what can be done now.
+/// A reservation in a list, with its available actions.
 pub(super) fn row(context: &PageContext, desk: &Desk, one: &Reservation) -> Value {
     let (word, pill) = words::status(one.status);
     let path = desk.href(&format!("/bookings/{}", one.id));
@@ -166,7 +166,7 @@ pub(super) fn row(context: &PageContext, desk: &Desk, one: &Reservation) -> Valu
     })
 }
 
-/// The form that undoes what was recorded today.
+/// The form that undoes today's action.
 fn undo(desk: &Desk, one: &Reservation) -> Option<Value> {
     let action = actions::undoable(one.status)?;
     let event = match one.status {
@@ -178,7 +178,7 @@ fn undo(desk: &Desk, one: &Reservation) -> Option<Value> {
     was_done_on(one, event, desk.today).then(|| json!({ "href": href, "action": action }))
 }
 
-/// What was just done to a reservation.
+/// The action just taken on a reservation.
 pub(super) async fn done(context: &PageContext, desk: &Desk, id: &str) -> Option<Value> {
     let reservation: ReservationId = id.parse().ok()?;
     let client = &context.site.dependencies.client;

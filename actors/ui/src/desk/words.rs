@@ -1,4 +1,4 @@
-//! The words of the front desk: statuses, and why a service refuses something.
+//! Front desk wording: statuses, and explanations of refusals.
 
 use contracts::payments::NotPayable;
 use contracts::reservations::{LocalHour, LocalTime, Refusal, Reservation, Status};
@@ -29,7 +29,7 @@ pub(super) fn rooms(reservation: &Reservation) -> String {
     contracts::payments::rooms_text(reservation.quote.rooms, &reservation.quote.room_name)
 }
 
-/// What the guest still has to pay, if anything.
+/// The guest's outstanding balance, if any.
 pub(super) fn due(context: &PageContext, reservation: &Reservation) -> Option<String> {
     let owed = match reservation.status {
         Status::Held => reservation.quote.total,
@@ -38,7 +38,7 @@ pub(super) fn due(context: &PageContext, reservation: &Reservation) -> Option<St
     (owed > 0).then(|| amount(context.locale, owed, reservation.currency()))
 }
 
-/// Why a service refuses what staff asked for, and what to do.
+/// Why a service refuses a request from staff, and what to do.
 pub(super) fn refusal(context: &PageContext, refusal: &Refusal) -> String {
     let day = |date| format::day(context.locale, date);
     let hour = |at: LocalHour| format!("{:02}:00 on {}", at.hour, day(at.date));

@@ -59,7 +59,7 @@ fn pictures_are_small_well_formed_and_without_active_content() {
     }
 }
 
-/// What is outside of a picture is not in its file.
+/// Shapes outside a picture are omitted from its file.
 #[test]
 fn the_skyline_of_phones_is_a_third_of_the_whole() {
     for hour in [10, 21] {

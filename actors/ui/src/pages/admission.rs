@@ -47,7 +47,7 @@ pub(super) async fn give_back(context: &PageContext, call: &Call, admission: Opt
     }
 }
 
-/// What a visitor can do instead of waiting.
+/// A visitor's alternatives to waiting.
 pub(super) fn later_text(locale: Locale, seconds: u32, signed_in: bool) -> String {
     let key = if signed_in { "checkout-busy-network-account" } else { "checkout-busy-network-guest" };
     text!(locale, key, minutes = seconds.div_ceil(60))

@@ -102,7 +102,7 @@ pub(super) fn status_label(locale: Locale, reservation: &Reservation) -> (String
     (text!(locale, key), pill)
 }
 
-/// What the guest sees first: the state of the booking in words, and what to do.
+/// The first thing that the guest sees: the booking's status in words, and the next step.
 fn state(context: &PageContext, reservation: &Reservation, hotel: &HotelView) -> Value {
     let locale = context.locale;
     let (word, pill) = status_label(locale, reservation);
@@ -174,7 +174,7 @@ fn is_over(context: &PageContext, reservation: &Reservation, hotel: &HotelView) 
     format::today_in(context.hotel_now, &hotel.profile.time_zone) >= reservation.stay().check_out()
 }
 
-/// What staff sees in place of the words for the guest.
+/// The text that staff see in place of the guest's.
 fn staff_state(locale: Locale, reservation: &Reservation) -> Value {
     let (word, pill) = status_label(locale, reservation);
     let (tone, icon, key) = match reservation.status {
@@ -194,7 +194,7 @@ fn staff_state(locale: Locale, reservation: &Reservation) -> Value {
     json!({ "tone": tone, "icon": icon, "title": title, "text": text, "primary": desk, "word": word, "pill": pill })
 }
 
-/// Who cancelled, and what the hotel keeps.
+/// Who cancelled, and the fee that the hotel keeps.
 fn cancelled_text(locale: Locale, reservation: &Reservation) -> String {
     let by_hotel = reservation.cancelled_by == Some(CancelledBy::Hotel);
     let who = match reservation.cancelled_by {

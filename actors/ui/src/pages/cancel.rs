@@ -1,4 +1,4 @@
-//! Cancelling a booking. The refund is shown before.
+//! Cancelling a booking. The refund is shown first.
 
 use contracts::reservations::{Cancel, Refusal, Status};
 use domain::Money;
@@ -34,7 +34,7 @@ pub(super) async fn cancel(
     context.check_form(&fields)?;
     let opened = lookup::booking(&mut context, &id, "").await?;
     let reservation = &opened.reservation;
-    // The booking is cancelled only if the refund is what the page showed.
+    // The booking is cancelled only if the refund matches the amount shown on the page.
     if fields.get("expected") != refund(&opened, context.hotel_now).amount.to_string() {
         let mut form = Form::of(&[]);
         let locale = context.locale;
@@ -58,7 +58,7 @@ pub(super) async fn cancel(
     }
 }
 
-/// What is refunded if this visitor cancels. When the hotel cancels, it keeps nothing.
+/// The refund if this visitor cancels. When the hotel cancels, it keeps nothing.
 fn refund(opened: &OpenedBooking, now: protocol::Timestamp) -> Money {
     let reservation = &opened.reservation;
     match opened.visitor {

@@ -16,7 +16,7 @@ use crate::format::Locale;
 use crate::site::Bank;
 use crate::text::text;
 
-/// The bank's documented test cards, for browsers without JavaScript: token, name, and a message that says what happens.
+/// The bank's documented test cards, for browsers without JavaScript: token, name, and a message that describes the outcome.
 const TEST_CARDS: [(&str, &str, &str); 7] = [
     ("pm_card_visa", "Visa 4242", "test-card-succeeds"),
     ("pm_card_mastercard", "Mastercard 4444", "test-card-succeeds"),
@@ -66,11 +66,11 @@ pub(super) enum Attempt {
     TooLate,
     /// The reservation is paid already.
     Paid,
-    /// Too many cards were tried, by this guest, from this address or for this reservation. What the guest can do.
+    /// Too many cards were tried, by this guest, from this address or for this reservation. Explains the guest's options.
     TooManyCards(String),
 }
 
-/// What is paid: a held booking, or a change of a booking.
+/// The subject of a payment: a held booking, or a change of a booking.
 #[derive(Debug, Clone, Copy)]
 pub(super) struct Due {
     /// The id under which it is paid.

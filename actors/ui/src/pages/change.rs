@@ -1,4 +1,4 @@
-//! Changing a booking: other dates, rooms, guests or another rate. Each offer shows what it costs more or less than the booking.
+//! Changing a booking: other dates, rooms, guests or another rate. Each offer shows its price difference from the booking.
 
 use contracts::reservations::{
     ChangeOffer, ChangeStatus, ChangeStay, GetChange, GetPartyOffers, Offer, Party, PreviewChange, Quote,
@@ -64,7 +64,7 @@ pub(super) fn stay_to_pay(context: &PageContext, change: &StayChange, hotel: &Ho
     Stay { price: Price { lines, taxes: Vec::new(), total, total_label, at_hotel: Vec::new() }, ..stay }
 }
 
-/// What the booking's page shows at its top while a change waits for its payment.
+/// The notice at the top of the booking's page while a change waits for its payment.
 pub(super) fn state(locale: Locale, reservation: &Reservation, change: &StayChange) -> Value {
     let price = money(locale, Money::new(change.payable, change.quote.currency));
     let day = |date| format::day(locale, date);
@@ -125,7 +125,7 @@ pub(super) async fn submit(
         return page(&mut context, opened, &fields, form).await;
     };
     let preview = PreviewChange { reservation, quote: quote.clone(), penalty: None };
-    // The booking is changed only if the difference is what the page showed.
+    // The booking is changed only if the difference matches the amount shown on the page.
     match client.call(&opened.call, preview).await {
         Ok(change) if difference(&change).to_string() == fields.get("expected") => {}
         Ok(_) => {
@@ -184,7 +184,7 @@ async fn refused(
     page(context, opened, fields, failure(&text!(context.locale, "change-failed"), &text)).await
 }
 
-/// What the guest pays more, or gets back if it is negative. Of a hold: by how much the total differs.
+/// The extra charge, or the refund if it is negative. For a hold: the difference in the total.
 fn difference(change: &StayChange) -> i64 {
     match change.payable - change.refund {
         0 => change.quote.total - change.total_before + change.penalty,

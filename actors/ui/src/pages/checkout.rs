@@ -204,7 +204,7 @@ pub(super) fn countdown(
     let time = text!(locale, "minutes", minutes = minutes.max(1));
     json!({
         "text": text!(locale, running, time = time),
-        // The script replaces the braces and what they contain.
+        // The script replaces the braces and their content.
         "running": text!(locale, running, time = "{time}"),
         "until": until.millis(), "expired": text!(locale, expired),
     })

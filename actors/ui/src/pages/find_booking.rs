@@ -1,4 +1,4 @@
-//! Finds a booking by its number and mail address. The link is mailed, and the page says the same if there is no such booking.
+//! Finds a booking by its number and mail address. The link is mailed, and the page is the same if there is no such booking.
 
 use contracts::reservations::BookingNumber;
 use contracts::users;

@@ -19,7 +19,7 @@ use crate::error::PageError;
 use crate::site::Site;
 use crate::view::HotelView;
 
-/// How long a page waits for what a hotel says of itself.
+/// How long a page waits for hotel details.
 const INFO_TIMEOUT: Duration = Duration::from_secs(2);
 
 /// A hotel by its id. `search` also returns its city. When `search` has no entry yet or is unavailable, the hotel comes
@@ -69,7 +69,7 @@ pub(super) async fn hotel(context: &PageContext, id: HotelId) -> Result<HotelVie
     }
 }
 
-/// What a hotel says of itself beside its profile; the defaults while `reservations` is unavailable.
+/// Hotel details that are not part of the profile; the defaults while `reservations` is unavailable.
 pub(crate) async fn hotel_info(context: &PageContext, hotel: HotelId) -> HotelInfo {
     context.site.dependencies.client.call(&soon(context), GetHotelInfo { hotel }).await.unwrap_or_default()
 }
@@ -79,7 +79,7 @@ pub(crate) async fn meal_plans(context: &PageContext, hotel: HotelId) -> MealPla
     context.site.dependencies.client.call(&soon(context), GetMealPlans { hotel }).await.unwrap_or_default()
 }
 
-/// A call for what the page can do without.
+/// A call for optional page data.
 fn soon(context: &PageContext) -> Call {
     let call = context.anonymous();
     Call { deadline: call.deadline.min(Instant::now() + INFO_TIMEOUT), ..call }
@@ -139,7 +139,7 @@ pub(super) fn matched_name<'a>(found: &'a CityMatch, shown: &str) -> Option<&'a 
     (found.kind != CityMatchKind::Spelling && !is_shown).then_some(&*found.name)
 }
 
-/// What a visitor is to a booking.
+/// A visitor's relationship to a booking.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
 pub(super) enum Visitor {
     /// The owner: the account or the browser that made the booking.

@@ -33,7 +33,7 @@ pub(super) fn challenge(context: &PageContext) -> Option<Challenge> {
     Some(Challenge { site: site.to_owned(), value })
 }
 
-/// What the account page shows about passkeys.
+/// The passkeys section of the account page.
 #[derive(Debug, Serialize)]
 pub(super) struct PasskeysView {
     challenge: Option<Challenge>,

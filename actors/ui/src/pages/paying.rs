@@ -43,7 +43,7 @@ pub(super) async fn paying(
     let booking = format!("/bookings/{id}");
     let Some(payment) = payment else { return Ok(context.redirect(&booking)) };
     match payment.status {
-        // Also what the bank captured by mistake: it is refunded, and another attempt is allowed.
+        // Includes a mistaken capture: it is refunded, and another attempt is allowed.
         _ if payment.failure.is_some() => Ok(context.redirect(&format!("{booking}/pay"))),
         PaymentStatus::Failed => Ok(context.redirect(&format!("{booking}/pay"))),
         PaymentStatus::PartiallyRefunded | PaymentStatus::Refunded => Ok(context.redirect(&booking)),

@@ -1,4 +1,4 @@
-//! Photos that hotels have uploaded. An id belongs to one file for ever, so they can be cached without end.
+//! Photos that hotels have uploaded. An id belongs to one file permanently, so they can be cached indefinitely.
 
 use contracts::search::GetPhotoFile;
 use domain::PhotoId;

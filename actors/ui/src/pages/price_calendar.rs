@@ -17,7 +17,7 @@ use crate::text::text;
 pub(super) struct PriceCalendar {
     /// Whether it is shown without being opened: a guest is selecting dates.
     open: bool,
-    /// What to do next.
+    /// The next step.
     hint: String,
     note: String,
     weekdays: [String; 7],
@@ -45,7 +45,7 @@ struct Day {
     selected: bool,
     /// Selects the day.
     href: Option<String>,
-    /// What the link does, with the date and the price.
+    /// The link's action, with the date and the price.
     label: String,
 }
 

@@ -252,7 +252,7 @@ async fn find(
     }
 }
 
-/// What guests pay at each hotel beside the total.
+/// The charges payable at each hotel in addition to the total.
 type TaxesAtHotels = Vec<(HotelId, Vec<TaxAmount>)>;
 
 /// The page is shown without them if they cannot be read.

@@ -85,7 +85,7 @@ async fn page(context: &mut PageContext, opened: &OpenedBooking, form: Form) -> 
     context.form_page("review.html", &title, view)
 }
 
-/// What the booking's page says about the review: an invitation to write one, or what became of it.
+/// The review section of the booking's page: an invitation to write one, or its status.
 pub(super) async fn card(context: &PageContext, opened: &OpenedBooking, hotel: &HotelView) -> Option<Value> {
     if !can_write(context, opened, hotel) {
         return None;

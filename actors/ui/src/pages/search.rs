@@ -16,7 +16,7 @@ use crate::text::text;
 const GUESTS_MAX: u16 = 20;
 const ROOMS_MAX: u16 = 9;
 
-/// The least number of fields for the ages of children. Those that are not needed yet are hidden by the style sheet.
+/// The least number of fields for the ages of children. Fields that are not needed yet are hidden by the style sheet.
 const AGE_FIELDS: usize = 4;
 
 /// How far ahead stays can be booked, in days.
@@ -147,7 +147,7 @@ impl SearchForm {
 /// The number of all guests and the ages of children. The form has a number of adults and a field for each age, links have the
 /// number of all guests and a list of ages.
 fn party(fields: &Fields) -> (u16, Vec<u8>) {
-    // What is no age is none of a child, either.
+    // A value that is not an age is not a child's age either.
     let age = |text: &str| text.trim().parse().unwrap_or(u8::MAX);
     let listed = fields.get("children").split(',');
     let ages = fields.all("age").chain(listed).filter(|text| !text.trim().is_empty());

@@ -15,7 +15,7 @@ use crate::format::Locale;
 use crate::text::text;
 use crate::user_agent;
 
-/// What the account page shows about sessions.
+/// The sessions section of the account page.
 #[derive(Debug, Serialize)]
 pub(super) struct SessionsView {
     browsers: Vec<BrowserView>,
@@ -86,7 +86,7 @@ pub(super) async fn end(mut context: PageContext, fields: Fields) -> Result<Resp
     }
 }
 
-/// What a scope permits an app to do.
+/// The description of a scope.
 fn permission(locale: Locale, scope: &str) -> String {
     text!(locale, &format!("permission-{}", scope.replace(':', "-")))
 }

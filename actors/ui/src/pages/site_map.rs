@@ -1,4 +1,4 @@
-//! What tells search engines which pages there are: `robots.txt` and the sitemap, in parts if it is large.
+//! The list of pages for search engines: `robots.txt` and the sitemap, which is split if it is large.
 
 use contracts::search::{ListSiteMap, SiteMapPart};
 use group::Failure;

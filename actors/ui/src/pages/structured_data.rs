@@ -1,4 +1,4 @@
-//! What search engines read of a hotel: its description as JSON-LD, in the vocabulary of schema.org.
+//! Structured data for search engines: its description as JSON-LD, in the vocabulary of schema.org.
 
 use serde_json::{Map, Value, json};
 

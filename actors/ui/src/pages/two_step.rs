@@ -23,7 +23,7 @@ use crate::view::Form;
 
 const FIELDS: [&str; 2] = ["code", "password"];
 
-/// What the account page says about it.
+/// Its section of the account page.
 pub(super) async fn status(context: &PageContext, account: &Account) -> Result<String, PageError> {
     let factor = factor(context, account).await?;
     Ok(factor.map_or_else(String::new, |factor| day(context.locale, today_in(factor.enabled_at, "UTC"))))

@@ -6,11 +6,10 @@ use contracts::users::{
     check_email,
 };
 use domain::HotelId;
-use edge::{ApiError, Json, MergePatch, NoContent, SerdeJson, SignedIn};
+use edge::{ApiError, Json, MergePatch, NoContent, SignedIn};
 use group::Client;
 use poem_openapi::param::Path;
 use poem_openapi::{Enum, Object, OpenApi};
-use serde::Serialize;
 
 use super::{Tag, failed};
 
@@ -19,10 +18,9 @@ pub struct StaffApi {
     pub(super) client: Client,
 }
 
-/// What a member of staff may do at a property.
-#[derive(Debug, Clone, Copy, Default, Enum, Serialize)]
+/// The role of a member of staff at a property.
+#[derive(Debug, Clone, Copy, Default, Enum)]
 #[oai(rename_all = "snake_case")]
-#[serde(rename_all = "snake_case")]
 pub(super) enum StaffRole {
     /// Everything
     #[default]
@@ -71,7 +69,7 @@ struct StaffMemberUpdate {
 }
 
 /// A member of staff.
-#[derive(Debug, Clone, Object, Serialize)]
+#[derive(Debug, Clone, Object)]
 struct StaffMember {
     /// The user
     user_id: String,
@@ -86,7 +84,7 @@ struct StaffMember {
 }
 
 /// An invitation to the staff of a property.
-#[derive(Debug, Clone, Object, Serialize)]
+#[derive(Debug, Clone, Object)]
 struct Invitation {
     /// The email address
     email: String,
@@ -97,7 +95,7 @@ struct Invitation {
 }
 
 /// The staff of a property.
-#[derive(Debug, Clone, Object, Serialize)]
+#[derive(Debug, Clone, Object)]
 struct Staff {
     /// By name, without administrators and the staff of all properties
     members: Vec<StaffMember>,
@@ -116,7 +114,7 @@ impl StaffApi {
         #[oai(scope = "api_types::scope::HOTEL_MANAGE")] caller: SignedIn,
         /// The property
         property_id: Path<String>,
-    ) -> Result<SerdeJson<Staff>, ApiError> {
+    ) -> Result<Json<Staff>, ApiError> {
         let hotel = api_types::id_in_path::<HotelId>(&property_id)?;
         let call = caller.call();
         let staff = self.client.call(&call, ListStaff { hotel }).await.map_err(failed)?;
@@ -133,7 +131,7 @@ impl StaffApi {
             email: invitation.email,
             expires_at: invitation.expires_at.into(),
         };
-        Ok(SerdeJson(Staff {
+        Ok(Json(Staff {
             members: staff.members.into_iter().map(member).collect(),
             invitations: staff.invitations.into_iter().map(invitation).collect(),
         }))

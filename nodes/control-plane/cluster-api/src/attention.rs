@@ -107,7 +107,7 @@ pub fn placement_violations(records: &State) -> Option<String> {
     })
 }
 
-/// What the last check of a group has found.
+/// The result of a group's last check.
 fn failed_check(group: &GroupResponse) -> Option<String> {
     let violations = &group.last_check.as_ref()?.violations;
     let first = violations.first()?;

@@ -1,7 +1,7 @@
 //! `POST /v1/cluster/check`: every invariant, and the state of every replica.
 //!
-//! The groups are checked one after the other, each by its leader, which keeps the result. A request returns after some
-//! seconds at the latest. The next one continues the check by its id, on whichever edge.
+//! The groups are checked one after the other, each by its leader, which keeps the result. A request returns within a few
+//! seconds. The next one continues the check by its id, on any edge.
 
 use std::time::Duration;
 

@@ -1,4 +1,4 @@
-//! What the operations read from and act on.
+//! The context shared by the operations.
 
 use std::path::PathBuf;
 use std::sync::Arc;
@@ -46,7 +46,7 @@ pub struct Context {
     http_address: String,
     /// Where this node's data is.
     pub data_dir: PathBuf,
-    /// What the nodes measured.
+    /// The history of node metrics.
     pub history: History,
     /// The backups on this node's disk.
     pub backups: Arc<BackupFiles>,

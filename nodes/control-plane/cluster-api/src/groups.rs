@@ -188,7 +188,7 @@ async fn record(context: &Context, caller: &SignedIn, recovered: RecordRecovery)
 async fn group(context: &Context, caller: &SignedIn, name: &str) -> Result<GroupResponse, ApiError> {
     let groups = context.cluster(&caller.call()).await.groups;
     let found = groups.into_iter().find(|group| group.group == name);
-    found.ok_or_else(|| ApiError::not_found("There is no group of this name."))
+    found.ok_or_else(|| ApiError::not_found("There is no group with this name."))
 }
 
 /// Refuses if another replica has more log entries than the one on this node: they would be lost without need.

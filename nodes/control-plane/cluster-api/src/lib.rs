@@ -1,11 +1,11 @@
-//! The operators' API: `/v1/cluster`. The same paths answer on a single node and on every node of a cluster. What is read
-//! comes from the directory and from the status that nodes report. Commands go to the directory with the operator's own
-//! token, except those that must work without it, such as recovering a group: these go to the nodes.
+//! The operators' API: `/v1/cluster`. The same paths are served on a single node and on every node of a cluster. Reads come from
+//! the directory and from the status that nodes report. Commands go to the directory with the operator's own token, except those
+//! that must work without it, such as recovering a group: these go to the nodes.
 //!
 //! Invariants:
 //! - the caller's token is checked here before anything is read or done, and again by the directory for its commands;
 //! - signing in and reading work as long as this node does. Without the directory its records are missing, and the response
-//!   says what is lost and what to do;
+//!   describes the outage and how to recover;
 //! - every refusal names its reason.
 //!
 //! Deliberately absent: any decision on where replicas go, which is the directory's; request and response types, which are
@@ -67,7 +67,7 @@ enum Tag {
     Cluster,
 }
 
-/// What the API needs of the process that serves it.
+/// The API's interface to the process that serves it.
 pub struct Dependencies {
     /// This node's groups, and what it knows of other nodes.
     pub node: Arc<Node>,
@@ -116,7 +116,7 @@ pub trait LocalNode: Send + Sync {
     /// Whether `auberge serve --nodes` runs all nodes on this machine, and changes their processes on request.
     fn has_processes(&self) -> bool;
 
-    /// Ends the process of a node at once, or starts it again. What is so already stays so.
+    /// Ends the process of a node at once, or starts it again. Idempotent.
     ///
     /// # Errors
     /// When `auberge serve --nodes` has ended, or the process cannot be started.

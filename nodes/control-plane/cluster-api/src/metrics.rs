@@ -1,7 +1,6 @@
-//! Metrics of this node's state: its replicas, log, disk, clock, and links to other nodes.
+//! Metrics of this node's state: its replicas, log, disk, clock, and mesh connections.
 //!
-//! Each node reports what it has itself, and only a group's leader what the group has once, so that sums over all nodes are
-//! right.
+//! Each node reports its own values, and only a group's leader reports group-wide values, so sums over all nodes are correct.
 
 use metrics::{counter, describe_counter, describe_gauge, gauge};
 use replica::{ObservedNode, ReplicaStatus};
@@ -107,7 +106,7 @@ fn describe() {
     describe_gauge!("auberge_group_voters_up", "Voting replicas on reachable nodes; reported by the leader");
     describe_gauge!("auberge_group_attention", "Conditions in the data that need staff or an operator");
     describe_gauge!("auberge_outbox_rows", "Messages, mails and payments that are waiting or in progress");
-    describe_gauge!("auberge_outbox_parked_rows", "Those that failed for good and wait for an operator");
+    describe_gauge!("auberge_outbox_parked_rows", "Outbox rows that failed permanently and need an operator");
     describe_gauge!("auberge_outbox_held", "1 while mails and payments are paused after a restore");
     describe_gauge!("auberge_check_violations", "Violated invariants that the last check found");
     describe_gauge!("auberge_check_timestamp_seconds", "When the last check ended, in Unix time");

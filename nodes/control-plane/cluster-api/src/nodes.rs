@@ -37,7 +37,7 @@ impl NodesApi {
 
     /// List nodes
     ///
-    /// Sorted by name, without those that were decommissioned. There is one page.
+    /// Sorted by name, without decommissioned nodes. There is one page.
     #[oai(path = "/cluster/nodes", method = "get", operation_id = "listNodes")]
     async fn nodes(
         &self,

@@ -1,4 +1,4 @@
-//! What is lost while groups have no majority, and what brings it back. Pure.
+//! The impact of an outage in which groups have no majority, and the steps to recover. Pure.
 
 use std::collections::BTreeSet;
 

@@ -1,4 +1,4 @@
-//! `GET /v1/cluster/outbox`: mails, calls to the bank and messages that wait or have failed.
+//! `GET /v1/cluster/outbox`: pending and failed emails, bank calls and messages.
 
 use std::sync::Arc;
 use std::time::Duration;
@@ -26,7 +26,7 @@ impl OutboxApi {
     /// List what waits or has failed
     ///
     /// Mails, calls to the bank and messages between services that are not done yet: first those that failed permanently, which
-    /// `releaseParked` retries or drops. What groups without a leader and nodes that cannot be reached have is missing.
+    /// `releaseParked` retries or drops. Rows of leaderless groups and unreachable nodes are omitted.
     #[oai(path = "/cluster/outbox", method = "get", operation_id = "listOutbox")]
     async fn list(
         &self,
@@ -53,7 +53,7 @@ impl OutboxApi {
 }
 
 impl Context {
-    /// Whether a row has failed for good.
+    /// Whether a row has failed permanently.
     pub async fn is_parked(&self, group: &str, row: u64) -> Result<bool, ApiError> {
         let place = RowPlace { waits: false, group: group.to_owned(), row };
         let after = RowPlace { row: row.saturating_sub(1), ..place.clone() };

@@ -11,19 +11,19 @@ edge::problems! {
     /// The cluster is not initialized.
     NOT_FOUNDED = "not-founded", "There is no cluster yet", 409;
     /// The setting was fixed when the cluster was created.
-    FIXED = "fixed", "This was fixed when the cluster was made", 409;
+    FIXED = "fixed", "This setting was fixed at cluster creation", 409;
     /// The name belongs to another node, or to a decommissioned one.
-    WRONG_NODE = "wrong-node", "The node is not the one that is known by this name", 409;
+    WRONG_NODE = "wrong-node", "A different node is registered under this name", 409;
     /// The node is draining or drained.
-    NODE_CORDONED = "node-cordoned", "The node takes nothing now", 409;
+    NODE_CORDONED = "node-cordoned", "The node is not accepting replicas", 409;
     /// The node cannot be reached.
     NODE_DOWN = "node-down", "The node is down", 409;
     /// Only one node can be drained at a time.
     ONE_AT_A_TIME = "one-node-at-a-time", "One node at a time", 409;
     /// The group already has, or does not have, a replica on the node.
-    WRONG_PLACE = "wrong-place", "The group is not where this move would have it", 409;
+    WRONG_PLACE = "wrong-place", "The group's placement does not match this move", 409;
     /// The group has an active move.
-    MOVING = "already-moving", "The group is being moved already", 409;
+    MOVING = "already-moving", "The group is already being moved", 409;
     /// Too few voters would remain.
     QUORUM = "quorum-at-risk", "A group would lose its quorum", 409;
     /// No spare replica would remain: one more failure would stop a group.
@@ -31,11 +31,11 @@ edge::problems! {
     /// The disk is too full.
     DISK = "disk-too-full", "The node has too little free disk", 409;
     /// A placement rule forbids it.
-    RULE = "placement-rule", "A placement rule is against it", 409;
+    RULE = "placement-rule", "A placement rule forbids this", 409;
     /// No node can take the replica.
     NO_PLACE = "no-place", "No node can take it", 409;
     /// The group has no replica yet.
-    UNFOUNDED = "group-not-founded", "The group is not founded yet", 409;
+    UNFOUNDED = "group-not-founded", "The group is not bootstrapped yet", 409;
     /// The move is switching, or has ended.
     TOO_LATE = "too-late-to-cancel", "The move cannot be cancelled any more", 409;
     /// A majority of the group can be reached.
@@ -72,14 +72,13 @@ pub fn problem(refusal: Refusal) -> Problem {
         }
         // The names in these refusals are the client's input, which is not echoed.
         Refusal::NoSuchNode { .. } => {
-            Problem::new(&problem_types::NOT_FOUND).detail("There is no node of this name.")
+            Problem::new(&problem_types::NOT_FOUND).detail("There is no node with this name.")
         }
         Refusal::NoSuchGroup { .. } => {
-            Problem::new(&problem_types::NOT_FOUND).detail("There is no group of this name.")
+            Problem::new(&problem_types::NOT_FOUND).detail("There is no group with this name.")
         }
-        Refusal::NoSuchMove { .. } => {
-            Problem::new(&problem_types::NOT_FOUND).detail("There is no move of this id, or it was dropped.")
-        }
+        Refusal::NoSuchMove { .. } => Problem::new(&problem_types::NOT_FOUND)
+            .detail("There is no move with this id, or it was dropped."),
         Refusal::WrongIdentity { .. } | Refusal::Decommissioned { .. } => {
             Problem::new(&WRONG_NODE).detail(detail)
         }
@@ -140,25 +139,25 @@ mod tests {
     #[test]
     fn problem_types_are_stable() {
         let known = "\
-409 already-moving: The group is being moved already
+409 already-moving: The group is already being moved
 409 disk-too-full: The node has too little free disk
-409 fixed: This was fixed when the cluster was made
-409 group-not-founded: The group is not founded yet
+409 fixed: This setting was fixed at cluster creation
+409 group-not-founded: The group is not bootstrapped yet
 409 no-place: No node can take it
 409 no-processes: The nodes are not run by `auberge serve --nodes`
 409 no-spare-replica: A group would have no spare replica
-409 node-cordoned: The node takes nothing now
+409 node-cordoned: The node is not accepting replicas
 409 node-down: The node is down
 409 not-founded: There is no cluster yet
 409 not-lost: The group is not lost
 409 one-node-at-a-time: One node at a time
 409 one-node: A move needs a second node
-409 placement-rule: A placement rule is against it
+409 placement-rule: A placement rule forbids this
 409 quorum-at-risk: A group would lose its quorum
 409 replica-behind: Another replica has more entries
 409 too-late-to-cancel: The move cannot be cancelled any more
-409 wrong-node: The node is not the one that is known by this name
-409 wrong-place: The group is not where this move would have it
+409 wrong-node: A different node is registered under this name
+409 wrong-place: The group's placement does not match this move
 ";
         assert_eq!(edge::problem_table(ALL), known);
     }
@@ -169,7 +168,7 @@ mod tests {
         let at_risk = |live| GroupAtRisk { group: group(), live, voters: 3, needed: 2 };
         let rule = PlacementRule::NeverWith { service: "auth".to_owned(), other: "pdf".to_owned() };
         let table = [
-            (Refusal::NoSuchNode { node: node() }, 404, "not-found", "There is no node of this name."),
+            (Refusal::NoSuchNode { node: node() }, 404, "not-found", "There is no node with this name."),
             (Refusal::NodeDown { node: node() }, 409, "node-down", "Node `n2` is down."),
             (
                 Refusal::OneAtATime { other: node(), state: Lifecycle::Draining },

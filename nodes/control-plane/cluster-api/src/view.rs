@@ -60,7 +60,7 @@ pub fn cluster(identity: &ClusterIdentity, records: Option<&State>, view: &Local
         attention::sentences(&cluster, records.is_none() && !identity.single_node, replace_after);
     attention.splice(..0, clocks);
     attention.extend(records.and_then(attention::placement_violations));
-    // What the services report about their states.
+    // Conditions that the services report about their states.
     for GroupResponse { group, .. } in &cluster.groups {
         let lines = view.leader(group).into_iter().flat_map(|(_, leader)| &leader.attention);
         attention.extend(lines.map(|line| format!("{group}: {line}")));

@@ -10,7 +10,7 @@ use serde::{Deserialize, Serialize};
 pub struct CheckResult {
     /// Violated invariants, damaged replicas, and differences between replicas, one line each
     pub violations: Vec<String>,
-    /// What could not be checked, with the reason, one line each
+    /// Skipped checks, with the reason, one line each
     pub not_checked: Vec<String>,
     /// Number of groups that were checked
     pub groups: u32,
@@ -40,6 +40,6 @@ pub struct LastCheckResponse {
     pub at: Instant,
     /// Violated invariants, damaged replicas, and differences between replicas, one line each
     pub violations: Vec<String>,
-    /// What could not be checked, with the reason, one line each
+    /// Skipped checks, with the reason, one line each
     pub not_checked: Vec<String>,
 }

@@ -7,7 +7,7 @@ use serde::{Deserialize, Serialize};
 pub struct ConfirmedClock {
     /// The node.
     pub node: String,
-    /// What is still wrong with the clock of its machine. `None`: the node follows it.
+    /// The remaining problem with its machine's clock. `None`: the node follows it.
     #[serde(skip_serializing_if = "Option::is_none")]
     pub problem: Option<String>,
     /// The groups whose clocks were ahead and were set back.

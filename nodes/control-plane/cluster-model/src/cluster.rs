@@ -18,7 +18,8 @@ pub struct ClusterResponse {
     pub epoch: u64,
     /// Overall state
     pub state: ClusterState,
-    /// What is lost, what works, and which nodes to start, while groups have no majority; absent otherwise
+    /// The impact of the outage, the parts that still work, and the nodes to start, while groups have no majority; absent
+    /// otherwise
     #[oai(skip_serializing_if_is_none)]
     #[serde(skip_serializing_if = "Option::is_none")]
     pub outage: Option<OutageResponse>,

@@ -117,7 +117,7 @@ pub struct Groups {
     pub items: Vec<GroupResponse>,
 }
 
-/// What to do with a parked row.
+/// The action to take on a parked row.
 #[derive(Debug, Clone, PartialEq, Serialize, Deserialize, Object)]
 #[oai(rename = "ParkedRowRelease")]
 pub struct Release {
@@ -125,7 +125,7 @@ pub struct Release {
     pub action: ReleaseAction,
 }
 
-/// What to do with a parked row.
+/// The action to take on a parked row.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, Serialize, Deserialize, Enum)]
 #[oai(rename_all = "snake_case")]
 #[serde(rename_all = "snake_case")]

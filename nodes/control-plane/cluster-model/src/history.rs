@@ -1,4 +1,4 @@
-//! What the nodes measured: `GET /v1/cluster/history`.
+//! The history of node metrics: `GET /v1/cluster/history`.
 
 use edge::Instant;
 use poem_openapi::Object;
@@ -24,7 +24,7 @@ pub struct NodeHistoryResponse {
     pub samples: Vec<SampleResponse>,
 }
 
-/// What a node measured in some seconds.
+/// A node's measurements over a few seconds.
 #[derive(Debug, Clone, PartialEq, Serialize, Deserialize, Object)]
 #[oai(rename = "NodeSample")]
 pub struct SampleResponse {

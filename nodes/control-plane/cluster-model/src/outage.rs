@@ -1,4 +1,4 @@
-//! What is lost when groups have no majority, and what an operator can do.
+//! Outages in which groups have no majority, and the operator's options.
 
 use poem_openapi::Object;
 use serde::{Deserialize, Serialize};

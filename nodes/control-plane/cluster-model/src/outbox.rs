@@ -12,9 +12,9 @@ pub struct OutboxRowResponse {
     pub group: String,
     /// Row number within the group's outbox
     pub row: u64,
-    /// What it is for
+    /// Its purpose
     pub kind: OutboxRowKind,
-    /// What it does, such as `receipt` or `refund`; of a message, the service that gets it
+    /// Its action, such as `receipt` or `refund`; for a message, the receiving service
     pub name: String,
     /// The first letter and the domain of the address to which a mail goes
     #[oai(skip_serializing_if_is_none)]
@@ -38,7 +38,7 @@ pub struct OutboxRowResponse {
     pub next_attempt_at: Option<Instant>,
 }
 
-/// What a row of an outbox is for.
+/// The purpose of an outbox row.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, Serialize, Deserialize, Enum)]
 #[oai(rename_all = "snake_case")]
 #[serde(rename_all = "snake_case")]

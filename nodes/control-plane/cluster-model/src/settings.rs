@@ -34,7 +34,7 @@ pub struct ServiceResponse {
     pub never_with: Vec<String>,
 }
 
-/// A request to change the settings. What is absent stays as it is.
+/// A request to change the settings. Omitted fields are unchanged.
 #[derive(Debug, Clone, PartialEq, Serialize, Deserialize, Object)]
 #[oai(deny_unknown_fields, rename = "ClusterSettingsUpdate")]
 pub struct Configure {
@@ -60,7 +60,7 @@ pub struct Configure {
     pub services: Vec<ConfigureService>,
 }
 
-/// New settings of a service. What is absent stays as it is.
+/// New settings of a service. Omitted fields are unchanged.
 #[derive(Debug, Clone, PartialEq, Serialize, Deserialize, Object)]
 #[oai(deny_unknown_fields, rename = "ServiceSettingsUpdate")]
 pub struct ConfigureService {

@@ -103,7 +103,7 @@ pub fn learners_belong_to_a_move(view: &View<'_>) -> Vec<String> {
             });
             if !joins {
                 violations.push(format!(
-                    "{} has a learner on {} that no move wants",
+                    "{} has a learner on {} that belongs to no move",
                     group.group, replica.location.node
                 ));
             }

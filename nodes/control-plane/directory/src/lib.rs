@@ -1,7 +1,7 @@
 //! The control plane: which replica is on which node, and how replicas move while groups serve.
 //!
 //! The directory is itself a group ([`group::Service`]). The node that leads it runs the [`reconciler`], which observes nodes
-//! through a [`NodeClient`], records what changed, and executes what the records call for. What to do is computed by pure
+//! through a [`NodeClient`], records changes, and carries out the recorded moves. Plans are computed by pure
 //! functions ([`plan`]), so a dry run and the command cannot differ.
 //!
 //! Invariants (see [`invariants`]):

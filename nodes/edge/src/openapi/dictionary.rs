@@ -4,7 +4,7 @@ use std::sync::Arc;
 
 use serde_json::{Map, Value};
 
-/// What the documents say about a member wherever it occurs, in addition to its Rust type: one entry for `hotel_id` gives its
+/// The documentation of a member wherever it occurs, in addition to its Rust type: one entry for `hotel_id` gives its
 /// pattern and an example to all schemas and parameters of that name.
 ///
 /// The value has three objects. `info` describes the API. `members` has schemas by name, or by `Schema.name` where a name has another meaning;
@@ -46,7 +46,7 @@ impl DataDictionary {
         }
     }
 
-    /// What the example of a schema or of an operation contains beside the required members.
+    /// The optional members in the example of a schema or an operation.
     pub(super) fn example(&self, name: &str) -> Option<&Map<String, Value>> {
         self.0["examples"][name].as_object()
     }

@@ -41,7 +41,7 @@ const HEADERS: [(&str, u32, &str, &str); 10] = [
         "The id of the request, as the client or the server has chosen it.",
     ),
 ];
-/// Those that every response may have.
+/// Headers that every response may have.
 const COMMON: [&str; 4] = ["Access-Control-Allow-Origin", "RateLimit", "RateLimit-Policy", "X-Request-Id"];
 
 /// `components/headers`, with those that `document` refers to.

@@ -1,5 +1,5 @@
 //! OpenAPI documents: one for each service and a combined one. poem-openapi generates them from the Rust types; the modules
-//! here add what it cannot say, and correct what client generators do not understand.
+//! here add details that it cannot express, and rewrite constructs that client generators do not support.
 //!
 //! OpenAPI 3.0.3 and not 3.1, because some generators read 3.0 only.
 

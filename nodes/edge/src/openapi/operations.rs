@@ -1,4 +1,4 @@
-//! Corrections of operations: who may call them, what they take, and which errors they return.
+//! Corrections of operations: their access rules, inputs and errors.
 
 use serde_json::{Value, json};
 

@@ -7,7 +7,7 @@ use super::{SCHEMAS, headers};
 use crate::error::DOCUMENTED;
 use crate::problem::{ProblemJson, problem_types};
 
-/// What the server may answer before an operation is called, or if it fails: always a problem.
+/// Responses that the server may send before an operation is called, or if it fails: always a problem.
 const ALWAYS: [u16; 4] = [400, 429, 500, 503];
 
 /// Adds the errors that every operation may return. `has_problems` is whether the document has the schema of problems.

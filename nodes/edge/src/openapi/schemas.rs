@@ -71,7 +71,7 @@ fn members(
             always.push(json!(member));
         }
     }
-    // Responses omit what is absent. What is `null` instead is always there.
+    // Responses omit absent members. Nullable members are always present.
     if let Some(required) = (!always.is_empty()).then(|| schema.entry("required").or_insert(json!([])))
         && let Some(required) = required.as_array_mut()
     {

@@ -70,7 +70,7 @@ struct Network {
     quiet: BTreeSet<Quiet>,
 }
 
-/// What a connection's task, its requests and the registry share.
+/// State shared by a connection's task, its requests and the registry.
 #[derive(Debug, Default)]
 struct Shared {
     requests: AtomicUsize,

@@ -1,7 +1,7 @@
-//! Fast paths of the operations that are requested most often. A plain request of such an operation skips what all others pass:
+//! Fast paths for the most frequent operations. A plain request for such an operation skips the usual steps:
 //! routing, reading of bodies and cookies, validation against the document, and extraction of each parameter. The operation itself
-//! stays as it is: it is documented, and answers every request that its fast path leaves to it. So errors in requests have one
-//! origin.
+//! stays as it is: it is documented, and answers every request that its fast path leaves to it. Request errors therefore come
+//! from one place.
 
 use std::borrow::Cow;
 use std::sync::Arc;

@@ -1,4 +1,4 @@
-//! Calls of the APIs' operations in the process, for endpoints that offer them in another protocol.
+//! In-process calls to API operations, for endpoints that offer them in another protocol.
 
 use std::sync::Arc;
 

@@ -1,6 +1,6 @@
-//! What an operation accepts in its query and in its headers, from its documentation. Whatever else is in the query is
-//! refused by name: a filter with a typing error would return everything. Poem reads the first of several values, and treats
-//! a header that is not ASCII as absent; here, both are refused.
+//! The query parameters and headers that an operation accepts, from its documentation. Unknown query parameters are rejected,
+//! because a misspelt filter would return everything. Poem reads the first of several values, and treats a header that is not
+//! ASCII as absent; here, both are refused.
 
 use std::collections::HashMap;
 

@@ -64,7 +64,7 @@ pub struct Settings {
     pub tls: Option<Tls>,
     /// The OAuth scopes that the documents list.
     pub scopes: Scopes,
-    /// What the documents say about members beside their types.
+    /// The documentation of members, in addition to their types.
     pub dictionary: DataDictionary,
     /// Origins whose scripts may call the API: `https://app.example`.
     pub cors_origins: Vec<String>,

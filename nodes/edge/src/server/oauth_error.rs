@@ -1,4 +1,4 @@
-//! Errors of the OAuth endpoints that programs call (RFC 6749, 5.2), for what fails outside an operation: their clients read
+//! Errors of the OAuth endpoints that programs call (RFC 6749, 5.2), for failures outside an operation: their clients read
 //! `error`, not problems.
 
 use poem::Response;

@@ -1,5 +1,5 @@
-//! Refuses requests for new work while the server has too much of it. A refusal must cost little, because there are many: it
-//! comes before the body is read.
+//! Refuses requests for new work while the server is overloaded. Refusals are frequent and must be cheap, so they happen before
+//! the body is read.
 
 use std::sync::Arc;
 use std::time::Duration;

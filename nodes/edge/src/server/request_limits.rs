@@ -1,7 +1,7 @@
 //! Rate limits of requests, and the headers that tell clients about them (draft-ietf-httpapi-ratelimit-headers-12).
 //!
-//! A request with a valid access token counts for its OAuth client, or for its user if it has one; every other request counts
-//! for its address. Requests of this machine have a limit that no program reaches.
+//! A request with a valid access token counts against its OAuth client, or its user if it has one; every other request counts
+//! against its address. Requests from this machine have a limit that no program reaches.
 
 use std::hash::{BuildHasher, Hash, RandomState};
 use std::net::IpAddr;
@@ -36,7 +36,7 @@ pub(crate) struct RequestLimits {
     verifier: Option<Arc<Verifier>>,
 }
 
-/// What is left of a limit after a request.
+/// The remaining quota after a request.
 pub(crate) struct Quota {
     name: &'static str,
     policy: HeaderValue,

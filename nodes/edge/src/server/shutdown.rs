@@ -1,4 +1,4 @@
-//! Notification of requests and streaming responses about a shutdown.
+//! Notifies requests and streaming responses of a shutdown.
 
 use std::time::Duration;
 

@@ -23,7 +23,7 @@ pub(crate) struct Socket<T> {
     /// When a write that makes no progress fails.
     stalled: Pin<Box<Sleep>>,
     is_stalled: bool,
-    /// What is written in place of a response of hyper, and how much of it is written.
+    /// The replacement for a hyper response, and how much of it is written.
     replacement: Vec<u8>,
     written: usize,
 }

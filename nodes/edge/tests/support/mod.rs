@@ -5,14 +5,13 @@ use std::time::Duration;
 
 use edge::{
     ApiError, Created, Cursor, Cursors, IdempotencyKey, IfMatch, Json, Limit, MergePatch, Page, Problem,
-    SerdeJson, WithETag, problem_types,
+    WithETag, problem_types,
 };
 use poem::http::{Method, StatusCode};
 use poem::{Endpoint, Request, Response};
 use poem_openapi::param::{Header, Path, Query};
 use poem_openapi::types::MaybeUndefined;
 use poem_openapi::{Enum, Object, OpenApi, Tags};
-use serde::Serialize;
 use serde_json::Value;
 
 edge::problems! {
@@ -27,7 +26,7 @@ pub enum Tag {
 }
 
 /// A note.
-#[derive(Debug, Clone, Object, Serialize)]
+#[derive(Debug, Clone, Object)]
 pub struct Note {
     /// Its id.
     pub id: String,
@@ -102,7 +101,7 @@ pub struct WallChange {
 }
 
 /// How a change was read.
-#[derive(Debug, Clone, Object, Serialize)]
+#[derive(Debug, Clone, Object)]
 pub struct WallChanged {
     /// As Rust shows it.
     pub change: String,
@@ -135,12 +134,12 @@ impl Api {
         tone: Query<Option<Tone>>,
         limit: Query<Limit>,
         cursor: Query<Option<Cursor>>,
-    ) -> Result<SerdeJson<Page<Note>>, ApiError> {
+    ) -> Result<Json<Page<Note>>, ApiError> {
         let _ = (day.0, tone.0);
         let list = ("listNotes", &title.0);
         let after: u32 = self.cursors.decode(&list, cursor.0)?.unwrap_or(0);
         let found = (after + 1..=45).take(limit.get() + 1).map(|id| note(&id.to_string())).collect();
-        Ok(SerdeJson(self.cursors.page(found, limit.0, &list, |last: &Note| last.id.parse::<u32>().unwrap())))
+        Ok(Json(self.cursors.page(found, limit.0, &list, |last: &Note| last.id.parse::<u32>().unwrap())))
     }
 
     /// Create a note

@@ -1,4 +1,4 @@
-//! Quiet groups send no heartbeats, as TiKV's hibernated regions. The liveness of their nodes replaces the heartbeats.
+//! Quiet groups send no heartbeats, like TiKV's hibernated regions. The liveness of their nodes replaces the heartbeats.
 //!
 //! A leader that has had no calls for a while asks its followers to hibernate, and does so itself if all agree. A replica wakes with
 //! the next call or message, or when its node no longer [confirms](crate::Replica::confirm_members) the replicas that it depends on.

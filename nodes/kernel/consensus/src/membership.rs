@@ -1,4 +1,4 @@
-//! The members of a group, and changes of them.
+//! Group membership and membership changes.
 
 use std::collections::BTreeSet;
 

@@ -21,7 +21,7 @@ use crate::shared::Shared;
 use crate::snapshot::{Snapshot, SnapshotData};
 use crate::types::{Bytes, RaftNode, Types, Vote};
 
-/// Length of a part of a snapshot, in bytes. Fits into one part of the link.
+/// Length of a part of a snapshot, in bytes. Fits into one part of a mesh call.
 const SNAPSHOT_PART_BYTES: usize = 250 << 10;
 
 /// Transports messages between the replicas of a group.

@@ -1,8 +1,8 @@
 //! Raft's read index: before a read, a majority confirms that this replica still leads. One round of messages serves all
 //! reads that wait when it begins.
 //!
-//! The leader's lease is not used: a virtual machine that was paused, and its clock with it, would still believe in a
-//! lease that has expired.
+//! The leader's lease is not used: a virtual machine that was paused, and its clock with it, would still rely on a lease that has
+//! expired.
 
 use std::sync::Arc;
 use std::sync::atomic::Ordering;

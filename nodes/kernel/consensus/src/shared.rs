@@ -111,7 +111,7 @@ impl Shared {
         Ok(())
     }
 
-    /// Compacts the state after flushes, and leaves most of the time to other work: what has to wait is merged together later.
+    /// Compacts the state after flushes, and leaves most of the time to other work: deferred work is merged together later.
     pub(crate) async fn compact_periodically(&self, machine: &dyn StateMachine) -> ! {
         loop {
             self.flushed.notified().await;

@@ -45,7 +45,7 @@ pub(crate) type Membership = StoredMembershipOf<Types>;
 pub(crate) type Members = openraft::Membership<u64, RaftNode>;
 pub(crate) type SnapshotMeta = SnapshotMetaOf<Types>;
 
-/// Location of a replica. The link resolves the name of the node to its address.
+/// Location of a replica. The mesh resolves the name of the node to its address.
 #[derive(Debug, Clone, PartialEq, Eq, Default, Serialize, Deserialize)]
 pub struct RaftNode {
     /// Name of the node that the replica runs on.

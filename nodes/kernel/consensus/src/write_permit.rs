@@ -1,7 +1,7 @@
 //! Limits how many states of this process are written at the same time.
 //!
-//! Each write takes a thread, and each thread keeps memory of its own. Hundreds of groups flush in the same moment after they were created,
-//! and after each command that all shards get. They share one disk, so more threads would not finish sooner.
+//! Each write takes a thread, and each thread keeps memory of its own. Hundreds of groups flush at the same moment after they are
+//! created, and after each command that all shards get. They share one disk, so more threads would not finish sooner.
 
 use tokio::sync::{Semaphore, SemaphorePermit};
 use tokio::task::JoinError;

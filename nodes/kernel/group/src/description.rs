@@ -1,10 +1,10 @@
-//! What operators are shown of an effect that waits or has failed.
+//! The operator's summary of a pending or failed effect.
 
 use std::fmt::Debug;
 
 use serde::{Deserialize, Serialize};
 
-/// What an effect does. Sent between nodes: variants are only appended.
+/// The kind of an effect. Sent between nodes: variants are only appended.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, Default, Serialize, Deserialize)]
 pub enum EffectKind {
     /// Something inside the system.
@@ -19,7 +19,7 @@ pub enum EffectKind {
 #[derive(Debug, Clone, PartialEq, Eq, Default)]
 pub struct EffectDescription {
     pub kind: EffectKind,
-    /// What it does, such as `receipt`. Empty if this program cannot read the effect.
+    /// Its action, such as `receipt`. Empty if this program cannot read the effect.
     pub name: String,
     /// The shortened address to which a mail goes.
     pub recipient: Option<String>,

@@ -6,7 +6,7 @@
 //! Invariants:
 //! - a turn is committed as a whole or not at all, together with the reply that is stored under its idempotency key;
 //! - only the leader processes outboxes, timers and effects;
-//! - the receiving group verifies the token of every caller, also of callers inside the cluster;
+//! - the receiving group verifies the token of every caller, including callers inside the cluster;
 //! - a command is encoded once; the same bytes are hashed, logged and sent.
 //!
 //! Deliberately absent: hotels, sockets, HTTP, Raft.

@@ -1,5 +1,5 @@
-//! What a node reports about a replica, and how a replica starts. The runtime fills it in; routing, the directory and the
-//! cluster API read it.
+//! The status that a node reports for a replica, and how a replica starts. The runtime fills in the status; routing, the
+//! directory and the cluster API read it.
 
 use std::collections::BTreeMap;
 
@@ -57,7 +57,7 @@ pub struct ReplicaStatus {
     pub supported: Version,
     /// How far the group's clock is ahead of this node's, in seconds; 0 while they agree.
     pub clock_ahead_secs: u64,
-    /// What operators have to know about the state, one line each.
+    /// Notices for operators about the state, one line each.
     pub attention: Vec<String>,
     /// Why the replica must be replaced: its data on the node's disk is damaged, or missing.
     pub damaged: Option<String>,
@@ -72,7 +72,7 @@ pub struct LastCheck {
     pub at: Timestamp,
     /// Violated invariants and differences between replicas, one line each. Long lists are cut off.
     pub violations: Vec<String>,
-    /// What could not be checked, with the reason, one line each.
+    /// Skipped checks, with the reason, one line each.
     pub not_checked: Vec<String>,
 }
 

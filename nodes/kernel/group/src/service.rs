@@ -78,7 +78,7 @@ pub trait Service: Send + Sync + Sized + 'static {
         query: Query<Self>,
     ) -> Result<Answer<Self>, Refusal<Self>>;
 
-    /// What answering `query` costs. It decides which thread runs it.
+    /// The cost of answering `query`. It decides which thread runs it.
     fn cost(_query: &Query<Self>) -> Cost {
         Cost::Disk
     }
@@ -116,7 +116,7 @@ pub trait Service: Send + Sync + Sized + 'static {
         None
     }
 
-    /// What operators have to know about the state; one line each, for the status of the cluster. Called each second on the
+    /// Notices for operators about the state; one line each, for the status of the cluster. Called each second on the
     /// leader: keep it cheap, and return few lines.
     fn attention(&self, _view: &View<'_>) -> Vec<String> {
         Vec::new()
@@ -166,7 +166,7 @@ pub trait Effects<S: Service>: Send + Sync + 'static {
         false
     }
 
-    /// What operators are shown of an effect that waits or has failed. `view` is the state of its group.
+    /// The operator's summary of a pending or failed effect. `view` is the state of its group.
     fn describe(&self, _view: &View<'_>, effect: &S::Effect) -> EffectDescription {
         EffectDescription::named(EffectKind::Other, effect)
     }

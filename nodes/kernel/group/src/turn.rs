@@ -5,7 +5,7 @@ use std::collections::BTreeMap;
 use std::ops::Bound;
 
 use jiff::tz::TimeZone;
-use protocol::{Contract, Principal, Request, RequestMessage, Slot, Timestamp, Variant, codec};
+use protocol::{Contract, Principal, RequestMessage, Slot, Timestamp, Variant, codec};
 use serde::{Deserialize, Serialize};
 use store::State;
 
@@ -57,7 +57,7 @@ impl Outgoing {
     }
 }
 
-/// What a turn produces in addition to its writes.
+/// A turn's output other than its writes.
 pub(crate) struct TurnOutput<S: Service> {
     pub outgoing: Vec<Outgoing>,
     pub timers: Vec<(Timestamp, S::Timer)>,
@@ -72,7 +72,7 @@ impl<S: Service> Default for TurnOutput<S> {
     }
 }
 
-/// What the engine passes to a turn, beside the state.
+/// A turn's inputs from the engine, other than the state.
 pub(crate) struct TurnContext<'a> {
     pub caller: Principal,
     pub now: Timestamp,
@@ -116,7 +116,7 @@ impl<'a, S: Service> Turn<'a, S> {
 
     /// Whether all groups of the receiving service accept `M`, as far as this group knows. An event that they do not accept yet
     /// waits in the outbox, with all later ones of its key.
-    pub fn accepts<M: Request>(&self) -> bool {
+    pub fn accepts<M: Variant>(&self) -> bool {
         let service = <M::Contract as Contract>::SERVICE;
         let active = if service == <S::Contract as Contract>::SERVICE {
             self.version()

@@ -23,7 +23,7 @@ pub(crate) struct Opening {
     pub forward_to: Option<String>,
 }
 
-/// What each side says about itself.
+/// Each side's description of itself.
 #[derive(Debug, Clone, Serialize, Deserialize)]
 pub(crate) struct Hello {
     pub protocol: u16,

@@ -25,7 +25,7 @@ use crate::tls::TlsContext;
 /// Maximum length of a part, in bytes.
 const PART_BYTES_MAX: usize = 1 << 20;
 
-/// Tests run several links in one process. Their endpoints need distinct names.
+/// Tests run several meshes in one process. Their endpoints need distinct names.
 static ENDPOINTS: AtomicU64 = AtomicU64::new(1);
 
 /// Sessions with all other nodes. Cheap to clone. Runs until [`Mesh::shutdown`].

@@ -6,7 +6,7 @@
 //!   continues with the time of the others.
 //! - Without other nodes, a jump of a few minutes is followed once it has lasted for a minute. A larger one needs an operator
 //!   ([`confirm`]).
-//! - At the start, the wall clock is compared with the time at which the process ran last ([`start`]).
+//! - At the start, the wall clock is compared with the time at which the process last ran ([`start`]).
 //!
 //! Invariant: a wall clock that is ahead for a while changes nothing that is stored, signed or due.
 
@@ -29,16 +29,16 @@ const READING_MILLIS_MAX: i64 = 5;
 /// How often they are read to achieve that.
 const READINGS_MAX: u32 = 10;
 
-/// What a node announces of its machine's clock.
+/// A node's announcement of its machine's clock.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, Serialize, Deserialize)]
 pub struct Announcement {
     /// The wall clock.
     pub wall_clock: Timestamp,
-    /// What the node knows of it.
+    /// Its status on this node.
     pub trust: Trust,
 }
 
-/// What a node knows of its wall clock.
+/// The status of a node's wall clock.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, Serialize, Deserialize)]
 pub enum Trust {
     /// Nothing: the process has just started.
@@ -49,7 +49,7 @@ pub enum Trust {
     Doubted,
 }
 
-/// What the time of this process is based on.
+/// The source of this process's time.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
 pub enum Basis {
     /// The machine's wall clock.
@@ -65,7 +65,7 @@ pub enum Basis {
 /// The state of this process's clock.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
 pub struct Status {
-    /// What the time is based on.
+    /// The source of the time.
     pub basis: Basis,
     /// How far the wall clock is ahead of the time, in milliseconds; negative when it is behind.
     pub wall_clock_ahead_millis: i64,
@@ -115,7 +115,7 @@ pub(crate) fn now() -> Timestamp {
     Timestamp(elapsed + PROCESS.offset.load(Ordering::Relaxed))
 }
 
-/// Compares the wall clock with the time at which the process ran last, and sets how far a clock may be off the majority.
+/// Compares the wall clock with the time at which the process last ran, and sets how far a clock may be off the majority.
 /// To be called before anything is opened.
 pub fn start(last_run: Option<Timestamp>, offset_max: Duration) {
     PROCESS.check(&mut PROCESS.clock(), |clock, reading| {
@@ -123,7 +123,7 @@ pub fn start(last_run: Option<Timestamp>, offset_max: Duration) {
     });
 }
 
-/// What this node announces to others.
+/// This node's announcement to others.
 pub fn announcement() -> Announcement {
     let mut clock = PROCESS.clock();
     PROCESS.check(&mut clock, Clock::observe);

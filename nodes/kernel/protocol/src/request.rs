@@ -11,7 +11,7 @@ use crate::{Access, Contract, Message, ReadConsistency, Route};
 /// Derive it: `#[request(reply = Reservation, route = Route::Slot(self.hotel.slot()), access = STAFF)]`. The optional keys are
 /// `consistency` and `since`. Then append the struct to a list of [`contract!`](crate::contract), and handle it in the service.
 pub trait Request: Message {
-    /// What the service returns when it does not refuse.
+    /// The service's reply on success.
     type Reply: Send + 'static;
 
     /// The version of the service's state machine that introduced the request. A group accepts it as soon as all its

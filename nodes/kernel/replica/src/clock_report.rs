@@ -1,8 +1,8 @@
-//! What operators read about clocks: of this machine, and of groups.
+//! Messages for operators about the clocks of this machine and of groups.
 
 use protocol::clock::{Basis, Status, status};
 
-/// What is wrong with the clock of this machine and what to do, in one sentence. `None` while it is right.
+/// The problem with this machine's clock and its remedy, in one sentence. `None` while it is right.
 pub fn clock_problem() -> Option<String> {
     describe(status())
 }
@@ -46,7 +46,7 @@ pub fn duration(secs: u64) -> String {
     }
 }
 
-/// What is wrong with the clock of a group, and what to do.
+/// The problem with a group's clock, and its remedy.
 pub fn group_clock_problem(ahead_secs: u64) -> String {
     format!(
         "the group's clock is {} ahead, because a node that led it had a wrong clock: `auberge cluster confirm-clock` sets it back",

@@ -44,7 +44,7 @@ pub(crate) enum PauseError {
     Ended,
 }
 
-/// What an outbox starts.
+/// The work that an outbox starts.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
 pub(crate) enum Work {
     Delivery,

@@ -1,5 +1,5 @@
-//! Requests that parts of the program outside of this crate, such as the cluster API, send to other nodes. What they contain is for
-//! those parts to define. Each has the credential of the node that sends it, as only nodes with the cluster's key have one.
+//! Requests that parts of the program outside of this crate, such as the cluster API, send to other nodes. Those parts define
+//! their content. Each has the credential of the node that sends it, as only nodes with the cluster's key have one.
 
 use std::sync::Arc;
 use std::time::Duration;
@@ -50,7 +50,7 @@ impl Node {
         let cluster = self.cluster.get().ok_or("this node is starting")?;
         let sender = cluster.key.check_node_credential(&request.credential, Timestamp::wall_clock());
         if sender.map_err(|rejected| rejected.to_string())? != from.node {
-            return Err("the credential is another node's".to_owned());
+            return Err("the credential belongs to another node".to_owned());
         }
         let respond = self.respond.get().ok_or("this node is starting")?;
         respond(request.bytes).await

@@ -118,7 +118,7 @@ fn node_status_delta(node: &Arc<Node>, from: &Identity, bytes: &[u8]) -> Result<
 
 fn node_status(node: &Arc<Node>, from: &Identity, status: NodeStatus) -> Result<Vec<u8>, String> {
     if status.node != from.node || status.node_id != from.node_id {
-        return Err("the status is another node's".to_owned());
+        return Err("the status belongs to another node".to_owned());
     }
     node.receive_status(status);
     Ok(Vec::new())

@@ -28,7 +28,7 @@ impl Traces {
     }
 
     /// The command `id` has created the object `key`, or added outbox rows with this key. All later rows with the key belong to the
-    /// same trace, until another command adds one: what is done for a payment belongs to the request that began it. A trace that is
+    /// same trace, until another command adds one: work on a payment belongs to the request that began it. A trace that is
     /// recorded stays, so that it does not end where the bank reports the payment with a request of its own.
     pub fn caused(&self, id: u128, key: u128) {
         let Some(trace) = self.commands.get(&id) else { return };

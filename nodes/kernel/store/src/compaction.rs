@@ -12,7 +12,7 @@ use crate::files::Numbered;
 use crate::sorted::{Block, Writer};
 use crate::tree::Current;
 
-/// What a step reads of the frozen trees and added files, or writes: some milliseconds of work.
+/// The amount that a step reads from the frozen trees and added files, or writes: a few milliseconds of work.
 const STEP_BYTES: usize = 512 << 10;
 
 /// A merge in progress.

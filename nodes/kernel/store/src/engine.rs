@@ -33,7 +33,7 @@ const SETTINGS_FILE: &str = "conf";
 /// Without synchronous updates, the file is synced after so many bytes of rows. sled uses a part of its file again when it
 /// has written three others, of half a MiB each.
 const UNSYNCED_BYTES_MAX: usize = 128 << 10;
-/// What a changed row adds to them, because sled writes whole pages now and then.
+/// The overhead that a changed row adds to them, because sled writes whole pages now and then.
 const ROW_COST_BYTES: usize = 1 << 10;
 /// sled's background threads keep the lock of a closed database for a moment.
 const LOCK_WAIT: Duration = Duration::from_secs(5);
@@ -221,9 +221,9 @@ fn create(path: &Path, tree: &Path, rows: &[(&[u8], Vec<u8>)]) -> Result<(), Fau
 
 /// Prepares the files of a database that was not closed. Does nothing while another process has it open.
 ///
-/// sled stores a snapshot of its page table when it opens a database. What the snapshot tells of must be on the disk before: the
-/// data may still be in the page cache, as a killed process has left it. And an unfinished snapshot, because the disk was full or the
-/// process was killed, would be taken for a damaged one.
+/// sled stores a snapshot of its page table when it opens a database. The data that the snapshot refers to must be on disk first:
+/// the data may still be in the page cache, as a killed process has left it. And an unfinished snapshot, because the disk was
+/// full or the process was killed, would be taken for a damaged one.
 fn prepare(tree: &Path) -> std::io::Result<()> {
     // It does not exist in a new database.
     let Ok(database) = File::open(tree.join(DATA_FILE)) else { return Ok(()) };

@@ -6,7 +6,7 @@
 //!   the rows u32`;
 //! - block 1, the end: `crc32 of the number u32 | number u64` when the flush is completed, else zeroes. Not synced;
 //! - from block 2 on, the rows: `key length u32 | key | value length u32, or u32::MAX for a removed row | value`. If the flush
-//!   has added a file, the magic is another, and the number of the file (u64) comes before the rows.
+//!   has added a file, the magic is different, and the number of the file (u64) comes before the rows.
 //!
 //! All little-endian.
 
@@ -35,7 +35,7 @@ pub(crate) struct Journal {
     path: PathBuf,
 }
 
-/// What a flush writes.
+/// The content of a flush.
 #[derive(Debug, PartialEq, Eq)]
 pub(crate) struct Flush {
     /// The changes of the trees.
@@ -44,7 +44,7 @@ pub(crate) struct Flush {
     pub(crate) file: Option<u64>,
 }
 
-/// What a journal contains.
+/// The content of a journal.
 #[derive(Debug, PartialEq, Eq)]
 pub(crate) enum Content {
     /// No flush was written.
@@ -94,7 +94,7 @@ impl Journal {
         self.file.write_all_at(&end, BLOCK_BYTES as u64).map_err(|error| io_fault(&self.path, &error))
     }
 
-    /// Reads the last flush. What is read is on disk: a killed process may have left it in the page cache only.
+    /// Reads the last flush. The data read is on disk: a killed process may have left it in the page cache only.
     pub(crate) fn read(&self) -> Result<Content, Fault> {
         let failed = |error| io_fault(&self.path, &error);
         let file_length = self.file.metadata().map_err(failed)?.len();

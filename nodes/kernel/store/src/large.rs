@@ -6,7 +6,7 @@
 //! Two trees:
 //! - `rows`. Key: the row's key. Value: the value if it is small, or its length in bytes (8 bytes, little-endian);
 //!   then 4 bytes of checksum over key and value; then 0 or 1, which tells them apart. Or 2 at the end, after nothing but the
-//!   checksum: the row was removed, and an older one with its key is in what lies below these trees (see [`crate::tree`]);
+//!   checksum: the row was removed, and an older one with its key is in a layer below these trees (see [`crate::tree`]);
 //! - `parts` of large values. Key: length of the row's key (2 bytes), the row's key, number of the part (4 bytes), both
 //!   big-endian. Value: up to [`PART_BYTES`] of the value.
 

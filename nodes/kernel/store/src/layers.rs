@@ -3,7 +3,7 @@
 use std::cmp::Ordering;
 use std::iter::Peekable;
 
-/// What has a key: a row, or a change of one.
+/// A keyed item: a row, or a change to one.
 pub(crate) trait Keyed {
     /// `None` for an error, which comes first.
     fn key(&self) -> Option<&[u8]>;

@@ -99,7 +99,7 @@ impl Overlay {
     }
 }
 
-/// What a scan finds for a key.
+/// A scan's result for a key.
 pub(crate) enum Found<'a, R> {
     Changed(Change<'a>),
     /// Not verified yet.

@@ -222,7 +222,7 @@ impl Progress {
     fn preserve(&mut self, key: Vec<u8>, value: Option<Vec<u8>>) {
         self.bytes += memory_of(&key, value.as_deref());
         if self.bytes > self.bytes_max {
-            // What is preserved already is freed by the reader.
+            // Values that are already preserved are freed by the reader.
             self.ended = Some(End::TooManyChanges);
         } else {
             self.previous.insert(key, value);

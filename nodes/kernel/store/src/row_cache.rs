@@ -1,4 +1,4 @@
-//! Rows that were read lately, and keys that were not found. Each turn reads the same few: settings, and the facts of a hotel. Without
+//! Recently read rows, and keys that were not found. Each turn reads the same few: settings, and the facts of a hotel. Without
 //! this, each read searches the trees and all files.
 
 use std::sync::OnceLock;

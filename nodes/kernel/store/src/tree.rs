@@ -1,4 +1,4 @@
-//! What a state has on disk, and the record of it.
+//! A state's on-disk layers, and the record that describes them.
 //!
 //! Rows are in three layers. Each hides the rows with the same keys in those below:
 //! - the current trees, to which flushes write (see [`crate::large`]);
@@ -38,7 +38,7 @@ const STATE: &[u8] = b"state";
 const SIZE: &[u8] = b"size";
 const TREES: [[&[u8]; 2]; 2] = [[b"a", b"a.parts"], [b"b", b"b.parts"]];
 
-/// What a state has on disk.
+/// A state's on-disk layers.
 #[derive(Debug, Clone)]
 pub(crate) struct Current {
     pub(crate) engine: Arc<Engine>,

@@ -183,7 +183,7 @@ fn format_number(value: &FluentValue<'_>, memoizer: &IntlLangMemoizer) -> Option
     memoizer.with_try_get::<NumberLocale, _, _>((), |locale| number(locale.0, found.value as i64, 0)).ok()
 }
 
-/// What a message refers to: its variables, and other messages.
+/// A message's references: its variables, and other messages.
 #[derive(Debug, Default)]
 struct References {
     variables: BTreeSet<String>,

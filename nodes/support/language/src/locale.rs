@@ -84,7 +84,7 @@ impl Language {
 }
 
 impl Language {
-    /// What separates the parts of an address or of a short list.
+    /// The separator between the parts of an address or of a short list.
     pub const fn separator(self) -> &'static str {
         match self {
             Self::Arabic => "، ",

@@ -1,4 +1,4 @@
-//! What a calendar needs: the names of months and weekdays, and the day on which weeks begin.
+//! Calendar data: the names of months and weekdays, and the day on which weeks begin.
 
 use std::sync::LazyLock;
 

@@ -71,7 +71,7 @@ pub fn money(locale: Locale, amount: i64, currency: &str, digits: u32) -> String
     }
 }
 
-/// What stands before and after the digits of an amount: the symbol of the currency and the sign.
+/// The prefix and suffix of an amount: the currency symbol and the sign.
 #[derive(Debug, Clone)]
 struct Affixes {
     before: String,

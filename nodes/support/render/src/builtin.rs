@@ -128,7 +128,7 @@ impl Renderer {
 pub struct Data(Value);
 
 impl Data {
-    /// Converts data. What cannot be converted is an error when it is rendered.
+    /// Converts data. A value that cannot be converted is an error when it is rendered.
     pub fn new(data: &impl Serialize) -> Self {
         Self(Value::from_serialize(data))
     }

@@ -15,7 +15,7 @@ pub(crate) const TEMPLATE: &str = "";
 /// The most compiled templates that are kept. Each has at most 64 KiB of source.
 const IDLE_MAX: usize = 32;
 
-/// Those that nobody uses, the one used last at the end.
+/// Idle ones, the most recently used last.
 static IDLE: Mutex<Vec<Compiled>> = Mutex::new(Vec::new());
 
 /// A template in an environment of its own. Used by one document at a time, because the environment counts the work done.

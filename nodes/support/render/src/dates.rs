@@ -71,7 +71,7 @@ pub fn format_time(locale: Option<Locale>, time: &str) -> Option<String> {
 /// CET`.
 ///
 /// # Errors
-/// What cannot be parsed, without repeating the input.
+/// Names the value that cannot be parsed, without repeating the input.
 pub fn format_instant(
     locale: Option<Locale>,
     instant: &str,

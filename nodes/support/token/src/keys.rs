@@ -145,7 +145,7 @@ impl FromIterator<PublicKey> for PublicKeys {
 }
 
 impl PublicKeys {
-    /// Parses PASERK keys. Those that are not `k4.public.…` are ignored.
+    /// Parses PASERK keys. Keys other than `k4.public.…` are ignored.
     pub fn from_paserk<T: AsRef<str>>(keys: impl IntoIterator<Item = T>) -> Self {
         keys.into_iter().filter_map(|key| PublicKey::from_paserk(key.as_ref())).collect()
     }

@@ -1,7 +1,7 @@
-//! Passkeys (Web Authentication Level 3 §7): what a browser returns, and whether it is right.
+//! Passkeys (Web Authentication Level 3 §7): browser responses and their verification.
 //!
-//! Attestation is not asked for: it tells which device made a key, and guests may use any. The browser returns the public key in
-//! the form that verification takes, so nothing here reads CBOR.
+//! Attestation is not requested: it identifies the device that created a key, and guests may use any. The browser returns the
+//! public key in the form that verification takes, so nothing here reads CBOR.
 
 use aws_lc_rs::digest::{SHA256, digest};
 use aws_lc_rs::signature::{
@@ -25,7 +25,7 @@ pub struct RelyingParty {
     origin: String,
 }
 
-/// What a browser returns in both ceremonies.
+/// A browser's response in both ceremonies.
 #[derive(Debug, Clone, PartialEq, Eq)]
 pub struct PasskeyResponse {
     /// `clientDataJSON`.
@@ -111,7 +111,7 @@ impl RelyingParty {
             && key.parse().is_some_and(|key| key.verify_sig(&signed, signature).is_ok())
     }
 
-    /// What both ceremonies have in common.
+    /// The part common to both ceremonies.
     fn check(&self, ceremony: &str, challenge: &str, response: &PasskeyResponse) -> Option<()> {
         let client: ClientData = serde_json::from_slice(&response.client_data).ok()?;
         let data = &response.authenticator_data;
@@ -143,7 +143,7 @@ mod tests {
         RelyingParty::of_url("https://inn.example").unwrap()
     }
 
-    /// What an authenticator returns for the site `id`.
+    /// An authenticator's response for the site `id`.
     fn response(ceremony: &str, id: &str, origin: &str, flags: u8, rest: &[u8]) -> PasskeyResponse {
         let challenge = BASE64URL_NOPAD.encode(CHALLENGE.as_bytes());
         let client =

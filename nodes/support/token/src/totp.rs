@@ -1,4 +1,4 @@
-//! Secrets of authenticator apps, and the codes that these make of them (TOTP, RFC 6238).
+//! Secrets of authenticator apps, and the codes derived from them (TOTP, RFC 6238).
 
 use data_encoding::BASE32_NOPAD;
 use protocol::Timestamp;

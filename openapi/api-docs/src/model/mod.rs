@@ -1,4 +1,4 @@
-//! What the pages show of the API, read from the combined OpenAPI document: the one that the server serves.
+//! The API model that the pages show, read from the combined OpenAPI document that the server serves.
 
 mod example;
 mod operation;
@@ -43,7 +43,7 @@ pub(crate) struct Resource {
 }
 
 impl Api {
-    /// Reads a document. What it lacks is empty: nothing here fails.
+    /// Reads a document. Missing parts are empty: nothing here fails.
     pub fn of(document: &Value) -> Self {
         let url = text(&document["servers"][0]["url"]).trim_end_matches('/').to_owned();
         let schemas = Schemas::of(document);

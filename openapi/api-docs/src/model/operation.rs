@@ -1,4 +1,4 @@
-//! An operation: what it takes, who may call it, and what it answers.
+//! An operation: its inputs, its access rules and its responses.
 
 use serde::Serialize;
 use serde_json::{Value, json};

@@ -22,7 +22,7 @@ pub(crate) struct Member {
     pub members: Vec<Member>,
 }
 
-/// What a value can be.
+/// The allowed values.
 #[derive(Debug, Clone, Default, Serialize)]
 pub(crate) struct Type {
     /// `string`, `array of Night`.
@@ -108,7 +108,7 @@ impl<'a> Schemas<'a> {
                 }
             })
             .collect();
-        // The id and what is required come first.
+        // The id and required members come first.
         members.sort_by_key(|member| (!member.required, member.name != "id"));
         members
     }

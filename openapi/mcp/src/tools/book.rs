@@ -67,7 +67,7 @@ impl Call for ReserveRoom {
             item.room_type_id == offer.room_type_id && item.rate_plan_id == offer.rate_plan_id
         };
         let Some(fresh) = found.items.into_iter().find(same) else {
-            return Err(Failed::new("Nothing was reserved: this room is not available any more.", AGAIN));
+            return Err(Failed::new("Nothing was reserved: this room is no longer available.", AGAIN));
         };
         let total = fresh.total.text();
         if total != self.total.trim() {

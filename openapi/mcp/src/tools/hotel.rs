@@ -100,7 +100,7 @@ struct Offer {
     /// Cancelling is free until this instant. Absent if it never is.
     #[serde(skip_serializing_if = "Option::is_none")]
     free_cancellation_until: Option<String>,
-    /// What cancelling costs afterwards.
+    /// The cancellation fee after that.
     cancellation_fee: String,
 }
 

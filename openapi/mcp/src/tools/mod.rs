@@ -23,7 +23,7 @@ use crate::Settings;
 use crate::endpoint::Visit;
 use crate::problem::Failed;
 
-/// What calling a tool changes.
+/// The side effects of calling a tool.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
 enum Effect {
     /// Nothing.
@@ -36,7 +36,7 @@ enum Effect {
     Ends,
 }
 
-/// The arguments of a tool, and what it does with them.
+/// The arguments of a tool, and its implementation.
 trait Call: DeserializeOwned + JsonSchema + Send + 'static {
     const NAME: &'static str;
     const TITLE: &'static str;

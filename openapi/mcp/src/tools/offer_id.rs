@@ -1,5 +1,5 @@
 //! Short names of offers. The REST API seals an offer into a text of several hundred characters, which assistants copy
-//! wrongly. The name says what the offer is for instead, and the room is reserved with a fresh offer of the same price.
+//! incorrectly. The short name describes the offer instead, and the room is reserved with a fresh offer of the same price.
 
 use std::fmt;
 use std::str::FromStr;

@@ -65,7 +65,7 @@ pub(super) struct Payment {
     /// With `requires_action`: the page of the bank where the guest confirms the payment. Give them this link.
     #[serde(skip_serializing_if = "Option::is_none")]
     confirm_at: Option<String>,
-    /// What comes next.
+    /// The next step.
     next_step: &'static str,
 }
 
@@ -111,7 +111,7 @@ impl Call for PayReservation {
             "requires_action" => {
                 "Give the guest the link `confirm_at`. Then read the reservation: it is `confirmed` when the payment has succeeded."
             }
-            _ => "Read the reservation in some seconds: it is `confirmed` when the payment has succeeded.",
+            _ => "Read the reservation in a few seconds: it is `confirmed` when the payment has succeeded.",
         };
         Ok(Payment {
             status: paid.status,
@@ -135,7 +135,7 @@ pub(super) struct GetPaymentLink {
 pub(super) struct PaymentLink {
     /// The page where the guest signs in and pays. Give them this link.
     url: String,
-    /// What is to be paid.
+    /// The amount due.
     amount: String,
     /// The room is released at this instant unless it is paid.
     #[serde(skip_serializing_if = "Option::is_none")]

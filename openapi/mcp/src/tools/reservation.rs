@@ -94,10 +94,10 @@ pub(super) struct Reservation {
     /// Cancelling is free until this instant. Absent if it never is.
     #[serde(skip_serializing_if = "Option::is_none")]
     free_cancellation_until: Option<String>,
-    /// What the guest would get back by cancelling now. Absent if there is nothing to cancel.
+    /// The refund if the guest cancels now. Absent if there is nothing to cancel.
     #[serde(skip_serializing_if = "Option::is_none")]
     refund_if_cancelled_now: Option<String>,
-    /// After a cancellation: what the guest gets back, and whether it is on its way.
+    /// After a cancellation: the refund, and whether it is on its way.
     #[serde(skip_serializing_if = "Option::is_none")]
     refund: Option<String>,
 }

@@ -6,7 +6,7 @@ use std::sync::Arc;
 use rmcp::model::JsonObject;
 use serde_json::Value;
 
-/// A schema without what says nothing: optional members are absent and not `null`, and numbers have bounds instead of formats.
+/// A schema without redundant parts: optional members are absent and not `null`, and numbers have bounds instead of formats.
 pub(super) fn tidy(schema: &JsonObject) -> Arc<JsonObject> {
     let mut schema = schema.clone();
     schema.remove("$schema");

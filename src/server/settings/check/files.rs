@@ -56,7 +56,7 @@ pub fn check(settings: &Settings, text: &str, place: Place<'_>) -> Vec<Finding> 
             None => first = Some((name.clone(), key)),
             Some((other, known)) if known.fingerprint() != key.fingerprint() => {
                 let message =
-                    format!("has another cluster key than {other}: copy one `cluster.key` to all nodes");
+                    format!("has a different cluster key from {other}: copy one `cluster.key` to all nodes");
                 findings.add_table(&format!("nodes.{name}"), &message);
             }
             Some(_) => {}
@@ -214,7 +214,7 @@ mod tests {
         ClusterKey::load_or_create(&second).unwrap();
         let other = texts(&settings, Place::default());
         assert_eq!(other.len(), 1, "{other:?}");
-        assert!(other[0].contains("another cluster key than n1"), "{other:?}");
+        assert!(other[0].contains("a different cluster key from n1"), "{other:?}");
 
         std::fs::remove_file(&second).unwrap();
         crate::files::copy_private(&first, &second).unwrap();

@@ -50,14 +50,13 @@ fn check_nodes(settings: &Settings, findings: &mut Findings<'_>) {
     for (at, (name, node)) in settings.nodes.iter().enumerate() {
         let table = format!("nodes.{name}");
         if !is_valid_name(name) {
-            findings.add_table(&table, &format!("is not a valid name of a node: it {NAME}"));
+            findings.add_table(&table, &format!("is not a valid node name: it {NAME}"));
         }
         if node.advertise.as_deref().is_some_and(|address| !is_address(address)) {
             findings.add(&table, "advertise", ADDRESS);
         }
         if node.advertise.is_none() && node.link.ip().is_unspecified() {
-            let message =
-                "is every address of the machine: set `advertise` to the address that other nodes connect to";
+            let message = "is a wildcard address: set `advertise` to the address that other nodes connect to";
             findings.add(&table, "link", message);
         }
         if node.link.port() == 0 {
@@ -82,7 +81,7 @@ fn check_nodes(settings: &Settings, findings: &mut Findings<'_>) {
                 findings.add(
                     "cluster",
                     "insecure",
-                    &format!("and the certificates of {name} exclude each other"),
+                    &format!("and the certificates of {name} are mutually exclusive"),
                 );
             }
             (Some(_), false) | (None, true) => {}

@@ -137,7 +137,7 @@ fn check_map(settings: &Settings, findings: &mut Findings<'_>) {
         findings.add("map", "tiles", "must begin with https:// (or http:// in your own network) and a host");
     }
     if map.attribution.as_ref().is_none_or(|text| text.trim().is_empty()) {
-        findings.add("map", "tiles", "needs `attribution`: whose data the tiles show");
+        findings.add("map", "tiles", "needs `attribution`: the source of the map data");
     }
     if map.attribution_url.as_ref().is_some_and(|url| !url.starts_with("https://")) {
         findings.add("map", "attribution_url", "must begin with https://");
@@ -150,7 +150,8 @@ fn check_mail(settings: &Settings, findings: &mut Findings<'_>) {
         findings.add("mail", "transport", "is smtp: set the server with `host`");
     }
     if mail::address(&mail.from).is_err() {
-        let message = format!("is no sender: `{}`. Write `Name <address>`, or an address alone", mail.from);
+        let message =
+            format!("is not a valid sender: `{}`. Write `Name <address>`, or an address alone", mail.from);
         findings.add("mail", "from", &message);
     }
     if mail.host.as_deref().is_some_and(|host| host.is_empty() || host.contains(['/', ' ', '@'])) {
@@ -179,7 +180,7 @@ fn check_payments(settings: &Settings, findings: &mut Findings<'_>) {
         findings.add(
             "payments",
             "reconcile_every",
-            "must be 1s to 1h: charges without a booking are found by it",
+            "must be 1s to 1h: reconciliation finds charges without a booking",
         );
     }
     let name = match payments.bank {

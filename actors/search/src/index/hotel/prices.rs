@@ -19,7 +19,7 @@ impl Hotel {
         fitting.flat_map(|room| room.plans.iter()).any(suits)
     }
 
-    /// The lowest price of a night, and what its day allows.
+    /// The lowest price of a night, and the restrictions of its day.
     pub fn night(&self, date: Date, guests: u32, rooms: u32, children: &[u8]) -> NightPrice {
         let mut night = NightPrice { date, price: None, min_stay: None, departure: false };
         let Ok(stay) = Stay::new(date, date.plus_days(1)) else { return night };

@@ -7,8 +7,6 @@
 use protocol::{Access, Request, Route, Timestamp};
 use serde::{Deserialize, Serialize};
 
-use super::Auth;
-
 /// A success exempts later attempts under the same key from shared counters for 30 days (in seconds).
 const TRUST_SECS: i64 = 30 * 86_400;
 
@@ -28,7 +26,7 @@ pub struct AttemptRule {
 /// A counter.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, Serialize, Deserialize)]
 pub struct AttemptCounter {
-    /// What is counted: a keyed hash.
+    /// The subject of a counter: a keyed hash.
     pub key: u128,
     pub rule: AttemptRule,
 }
@@ -41,7 +39,7 @@ pub struct CountAttempt {
     /// The counter of this attempt, for example of one account and one client address.
     pub own: AttemptCounter,
     /// Counters shared with others, for example of a client address. They do not apply to an `own` key that has succeeded
-    /// within the last 30 days, so that attempts of others cannot delay those who have signed in before.
+    /// within the last 30 days, so that attempts of others cannot delay users who have signed in before.
     pub shared: Vec<AttemptCounter>,
 }
 
@@ -91,7 +89,7 @@ impl AttemptRow {
     }
 }
 
-/// What to store for a counted attempt, or the number of seconds after which it can be made.
+/// The value to store for a counted attempt, or the number of seconds after which it can be made.
 ///
 /// # Errors
 /// When a counter delays the attempt.
@@ -119,7 +117,7 @@ pub fn count_attempt(
     Ok((AttemptCounted { shared: !trusted }, rows.collect()))
 }
 
-/// What to store when a counted attempt was successful.
+/// The value to store when a counted attempt was successful.
 pub fn take_back_attempt(
     request: &AttemptSucceeded,
     now: Timestamp,

@@ -3,7 +3,6 @@
 use protocol::{Access, Request, Route, Timestamp, codec};
 use serde::{Deserialize, Serialize};
 
-use super::Auth;
 use crate::scope;
 
 /// The client type (RFC 6749 §2.1).

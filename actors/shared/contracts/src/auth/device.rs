@@ -3,7 +3,7 @@
 use protocol::{Access, Request, Route, Timestamp, VariantOf};
 use serde::{Deserialize, Serialize};
 
-use super::{Auth, ClientAuthentication, Reply, SessionGrant};
+use super::{ClientAuthentication, Reply, SessionGrant};
 use crate::users::Grants;
 
 /// Starts a device authorization.

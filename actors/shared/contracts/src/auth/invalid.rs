@@ -1,5 +1,5 @@
-//! Why a grant, or a field of a request, is invalid. Codes, because replies are stored and versions of the program word them
-//! differently.
+//! Reasons why a grant or a request field is invalid. They are codes because replies are stored and versions of the program word
+//! them differently.
 
 use serde::{Deserialize, Serialize};
 
@@ -17,7 +17,7 @@ pub enum InvalidGrant {
     #[error("the code has expired")]
     CodeExpired,
     /// A hash of a new code is in use.
-    #[error("the code was issued before")]
+    #[error("the code was already issued")]
     CodeNotNew,
     #[error("unknown refresh token")]
     UnknownRefreshToken,
@@ -28,7 +28,7 @@ pub enum InvalidGrant {
     #[error("the refresh token was used too often")]
     RefreshTokenOverused,
     /// A hash of a new refresh token is in use.
-    #[error("the refresh token was issued before")]
+    #[error("the refresh token was already issued")]
     RefreshTokenNotNew,
     #[error("the session has ended")]
     SessionEnded,

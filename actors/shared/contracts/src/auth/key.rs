@@ -3,7 +3,6 @@
 use protocol::{Access, Request, Route, Timestamp};
 use serde::{Deserialize, Serialize};
 
-use super::Auth;
 use crate::scope;
 
 /// A signing key that can be stored: the public key, and the secret key sealed with the cluster key.

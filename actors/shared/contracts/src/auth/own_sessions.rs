@@ -5,7 +5,7 @@ use std::collections::BTreeMap;
 use protocol::{Access, Request, Route, Timestamp};
 use serde::{Deserialize, Serialize};
 
-use super::{Auth, BearerToken, SessionGrant, StartSession, UI_CLIENT};
+use super::{BearerToken, SessionGrant, StartSession, UI_CLIENT};
 use crate::scope;
 use crate::users::Grants;
 

@@ -1,11 +1,11 @@
 //! Authorization codes, sessions and refresh tokens.
 
+use domain::UserId;
 use protocol::{Access, Request, Route, Timestamp, VariantOf};
 use serde::{Deserialize, Serialize};
 
-use super::{Auth, ClientAuthentication, Reply};
+use super::{ClientAuthentication, Reply};
 use crate::users::Grants;
-use domain::UserId;
 
 /// A session of a user at a client.
 #[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]

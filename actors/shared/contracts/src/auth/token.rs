@@ -3,7 +3,7 @@
 use protocol::{Access, Request, Route, Timestamp};
 use serde::{Deserialize, Serialize};
 
-use super::{Auth, BearerToken, ClientAuthentication};
+use super::{BearerToken, ClientAuthentication};
 
 /// An access token.
 #[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]

@@ -1,10 +1,10 @@
 //! Deliveries of events to webhook endpoints. A delivery has the id of its event.
 
+use domain::{EndpointId, EventId};
 use protocol::{Request, Route, Timestamp};
 use serde::{Deserialize, Serialize};
 
-use super::{EventType, Events, READERS, SELF};
-use domain::{EndpointId, EventId};
+use super::{EventType, READERS, SELF};
 
 /// The delivery of an event to an endpoint.
 #[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]

@@ -1,10 +1,10 @@
 //! Webhook endpoints of OAuth clients.
 
+use domain::{EndpointId, HotelId};
 use protocol::{Access, Request, Route, Timestamp};
 use serde::{Deserialize, Serialize};
 
-use super::{EventType, Events, Filter, READERS};
-use domain::{EndpointId, HotelId};
+use super::{EventType, Filter, READERS};
 
 /// A webhook endpoint. It has no secret: the keys of its signatures are derived from its id and the number of the key.
 #[derive(Clone, PartialEq, Eq, Serialize, Deserialize)]
@@ -139,7 +139,7 @@ pub struct ListEndpoints {
 pub enum InvalidField {
     #[error("the URL has more than {bytes_max} bytes")]
     Url { bytes_max: u32 },
-    #[error("the mail address is invalid")]
+    #[error("the email address is invalid")]
     Email,
     #[error("the description has more than {chars_max} characters")]
     Description { chars_max: u32 },

@@ -1,19 +1,19 @@
-//! Events: what happened to which object. They contain no personal data of guests, because they are kept for weeks and sent to
+//! Events: changes to objects. They contain no personal data of guests, because they are kept for weeks and sent to
 //! other systems: whoever may see the event can read the object.
 
+use domain::{
+    Currency, Date, EndpointId, EventId, HotelId, Money, PaymentId, RatePlanId, RefundId, ReservationId,
+    RoomTypeId, Stay, UserId,
+};
 use protocol::Timestamp;
 use serde::{Deserialize, Serialize};
 
 use crate::payments::{self, PaymentStatus};
 use crate::reservations::{PaymentState, Reservation, Status};
-use domain::{
-    Currency, Date, EndpointId, EventId, HotelId, Money, PaymentId, RatePlanId, RefundId, ReservationId,
-    RoomTypeId, Stay, UserId,
-};
 
 macro_rules! event_types {
     ($($(#[$doc:meta])* $name:ident = $text:literal,)+) => {
-        /// What happened. Stored by position: types are only appended.
+        /// The event type. Stored by position: types are only appended.
         #[derive(Debug, Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Serialize, Deserialize)]
         pub enum EventType {
             $($(#[$doc])* $name,)+
@@ -85,7 +85,7 @@ pub struct Event {
     pub change: Change,
 }
 
-/// What happened, and the object after it.
+/// The change, and the object after it.
 #[derive(Debug, Clone, PartialEq, Serialize, Deserialize)]
 pub struct Change {
     pub kind: EventType,

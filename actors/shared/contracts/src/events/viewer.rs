@@ -1,13 +1,13 @@
 //! Who may see which event.
 
+use domain::HotelId;
 use protocol::{Principal, codec};
 use serde::{Deserialize, Serialize};
 
 use super::EventObject;
 use crate::{HotelTask, hotels_of, manages_all_hotels, scope};
-use domain::HotelId;
 
-/// What a caller may see of the feed, from the caller's token.
+/// A caller's view of the feed, derived from the caller's token.
 #[derive(Debug, Clone, PartialEq, Eq, Default, Serialize, Deserialize)]
 pub struct Viewer {
     /// The user or OAuth client.
@@ -24,7 +24,7 @@ pub struct Viewer {
 }
 
 impl Viewer {
-    /// What `caller` may see.
+    /// The view of `caller`.
     pub fn of(caller: &Principal) -> Self {
         Self {
             subject: caller.effective_subject().to_owned(),
@@ -67,7 +67,7 @@ impl Viewer {
 /// The audience of events of any hotel.
 const ALL_HOTELS: u64 = 0;
 
-/// The hashes by which those who may see events of this object are found.
+/// The hashes that identify the permitted viewers of this object's events.
 pub fn audiences(object: &EventObject) -> Vec<u64> {
     let mut found = match object {
         EventObject::Reservation(reservation) => vec![subject(&reservation.owner)],

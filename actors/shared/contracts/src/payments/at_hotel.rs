@@ -1,11 +1,11 @@
 //! Payments that a hotel takes itself, in cash or with its card terminal.
 
+use domain::{HotelId, Money, PaymentId, ReservationId};
 use protocol::{Access, Request, Route};
 use serde::{Deserialize, Serialize};
 
-use super::{BankMode, Payments};
+use super::BankMode;
 use crate::scope;
-use domain::{HotelId, Money, PaymentId, ReservationId};
 
 /// How a guest paid at the hotel. Stored: variants are only appended.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, Serialize, Deserialize)]
@@ -39,8 +39,8 @@ impl HotelMethod {
     }
 }
 
-/// Staff has taken what is due for a reservation. It succeeds without the bank, gets a receipt, and confirms a reservation that is
-/// held. The bank cannot refund it: staff pays the guest, see [`super::SettleRefund`].
+/// Staff have taken the amount due for a reservation. It succeeds without the bank, gets a receipt, and confirms a reservation
+/// that is held. The bank cannot refund it: staff pays the guest, see [`super::SettleRefund`].
 #[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize, Request)]
 #[request(
     reply = PaymentId,

@@ -1,11 +1,11 @@
-//! What the bank reports.
+//! Reports from the bank.
 
+use domain::{PaymentId, RefundId};
 use protocol::{Access, Request, Route, Slot, codec};
 use serde::{Deserialize, Serialize};
 
-use super::{FoundRefund, Payments, RefundStatus};
+use super::{FoundRefund, RefundStatus};
 use crate::scope;
-use domain::{PaymentId, RefundId};
 
 /// The kind of bank that a store's payments are with. A store never changes it.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, Serialize, Deserialize)]
@@ -74,7 +74,7 @@ pub enum IntentState {
     Canceled,
 }
 
-/// What an effect of this service learned from the bank.
+/// A result from the bank, obtained by an effect of this service.
 #[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
 pub enum BankReport {
     /// An unconfirmed intent was created. Recorded before it is confirmed.
@@ -100,7 +100,7 @@ pub enum BankReport {
     },
 }
 
-/// From this service's own effects: what the bank reported.
+/// From this service's own effects: the bank's report.
 #[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize, Request)]
 #[request(reply = (), route = Route::Slot(self.payment.slot()), access = Access::services(&["payments"]))]
 pub struct BankReported {
@@ -130,7 +130,7 @@ pub struct BankEvent {
     pub intent: Option<String>,
 }
 
-/// What was done with a bank event.
+/// The outcome of handling a bank event.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
 pub enum BankEventReply {
     /// The event is about a known payment.

@@ -1,8 +1,7 @@
 //! Why a field of a request is invalid.
 
-use serde::{Deserialize, Serialize};
-
 use domain::Currency;
+use serde::{Deserialize, Serialize};
 
 /// Why a field is invalid: a code, because replies are stored and versions of the program word them differently.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, Serialize, Deserialize, thiserror::Error)]
@@ -21,7 +20,7 @@ pub enum InvalidField {
     /// See [`Currency::rounding_increment`].
     #[error("amounts in {currency} must be a multiple of {increment} minor units")]
     AmountIncrement { currency: Currency, increment: i64 },
-    #[error("this payment has {max} refunds already")]
+    #[error("this payment already has {max} refunds")]
     TooManyRefunds { max: u32 },
     /// How a guest was paid in another way.
     #[error("1 to {chars_max} characters")]

@@ -1,10 +1,8 @@
-//! What a guest owes for a reservation.
+//! The amount due for a reservation.
 
+use domain::{Date, HotelId, Money, PaymentId};
 use protocol::{Access, Request, Route};
 use serde::{Deserialize, Serialize};
-
-use super::Payments;
-use domain::{Date, HotelId, Money, PaymentId};
 
 /// The amount that is owed for a reservation, and the details that the receipt needs.
 #[derive(Debug, Clone, PartialEq, Serialize, Deserialize)]
@@ -65,6 +63,6 @@ pub enum NotPayable {
 #[request(reply = (), route = Route::Slot(self.payment.slot()), access = Access::services(&["reservations"]))]
 pub struct Quoted {
     pub payment: PaymentId,
-    /// What is owed, or why nothing can be paid.
+    /// The amount due, or why nothing can be paid.
     pub answer: Result<Payable, NotPayable>,
 }

@@ -1,13 +1,13 @@
 //! Payments of reservations.
 
+use domain::{HotelId, Money, PaymentId, RefundId, ReservationId};
 use protocol::{Access, Request, Route, Timestamp};
 use serde::{Deserialize, Serialize};
 
-use super::{CreditNote, Payments, Refund, RefundStatus};
+use super::{CreditNote, Refund, RefundStatus};
 use crate::scope;
-use domain::{HotelId, Money, PaymentId, RefundId, ReservationId};
 
-/// Those who may read payments, as far as the state shows that these are theirs.
+/// Callers who may read payments, as far as the state shows that these are theirs.
 pub(super) const READERS: Access = Access::scopes(&[
     scope::PAYMENTS_READ,
     scope::PAYMENTS_WRITE,

@@ -1,10 +1,10 @@
 //! Receipts of payments that succeeded, and credit notes of refunds.
 
-use protocol::{Access, Request, Route, Timestamp};
+use domain::{Money, PaymentId, RefundId};
+use protocol::{Request, Route, Timestamp};
 use serde::{Deserialize, Serialize};
 
-use super::{Payments, payment::READERS};
-use domain::{Money, PaymentId, RefundId};
+use super::payment::READERS;
 
 /// Reads the data of a receipt, for the template `receipt` of the pdf service.
 #[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize, Request)]
@@ -26,7 +26,7 @@ pub struct GetCreditNote {
     pub booking_url: String,
 }
 
-/// A credit note: a refund that succeeded reduces what the receipt says was paid. The receipt itself is never changed. If the
+/// A credit note: a refund that succeeded reduces the amount paid on the receipt. The receipt itself is never changed. If the
 /// bank returns the money of a refund later, another credit note reverses the first one. Numbers are consecutive for each hotel.
 #[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
 pub struct CreditNote {

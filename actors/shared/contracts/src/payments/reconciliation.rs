@@ -1,15 +1,15 @@
 //! Reconciliation of the bank, `payments` and `reservations`. A group that was recovered from a replica that lagged, or restored
-//! from a backup, lacks what the others know.
+//! from a backup, lacks data that the others have.
 //!
-//! Each shard of both services stores up to which instant its state was compared. A state that was set back has an earlier
-//! instant, so the next pass begins there, whatever set it back.
+//! Each shard of both services stores the instant up to which its state was compared. A rolled-back state has an earlier
+//! instant, so the next pass begins there, whatever caused the rollback.
 
+use domain::{HotelId, Money, PaymentId, RefundId, ReservationId};
 use protocol::{Access, Request, Route, Slot, Timestamp};
 use serde::{Deserialize, Serialize};
 
-use super::{BankMode, IntentSnapshot, Payable, PaymentCursor, Payments, RefundReason, RefundStatus};
+use super::{BankMode, IntentSnapshot, Payable, PaymentCursor, RefundReason, RefundStatus};
 use crate::scope;
-use domain::{HotelId, Money, PaymentId, RefundId, ReservationId};
 
 /// The most objects that one page of a comparison has.
 pub const PAGE_MAX: u32 = 100;
@@ -25,7 +25,7 @@ pub fn reconcile_from(until: Option<Timestamp>, now: Timestamp) -> Timestamp {
 /// How far a shard was compared. Each shard stores it with its state, so that a state that was set back tells that it was.
 #[derive(Debug, Clone, Copy, Default, PartialEq, Eq, Serialize, Deserialize)]
 pub struct Reconciled {
-    /// What changed before was compared; `None`: nothing was.
+    /// Changes before this instant were compared; `None`: none were.
     pub until: Option<Timestamp>,
     /// The [`Pass::until`] of the pass in progress, which identifies it.
     pub pass: Option<Timestamp>,
@@ -61,7 +61,7 @@ const STAFF: Access = Access::scopes(&[scope::HOTEL_MANAGE, scope::CLUSTER_MANAG
 #[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
 pub struct Pass {
     pub from: Timestamp,
-    /// What changed later may be in progress.
+    /// Later changes may be in progress.
     pub until: Timestamp,
     pub step: PassStep,
     /// Whether something may differ that is in progress: the next pass begins where this one began.
@@ -96,7 +96,7 @@ pub struct PassAdvanced {
     pub pause_secs: u32,
 }
 
-/// A pass begins that compares what changed between `from` and `until`.
+/// A pass begins that compares the changes between `from` and `until`.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, Serialize, Deserialize, Request)]
 #[request(reply = (), route = Route::Slot(self.slot), access = OWN)]
 pub struct BeginPass {
@@ -106,7 +106,7 @@ pub struct BeginPass {
     pub until: Timestamp,
 }
 
-/// The pass that compares what changed until `until` is complete. See [`Reconciled::complete`].
+/// The pass that compares the changes up to `until` is complete. See [`Reconciled::complete`].
 #[derive(Debug, Clone, Copy, PartialEq, Eq, Serialize, Deserialize, Request)]
 #[request(reply = (), route = Route::Slot(self.slot), access = OWN)]
 pub struct MarkReconciled {
@@ -192,9 +192,9 @@ pub struct CapturedPayment {
     pub captured: Money,
     /// The sum of the refunds that succeeded.
     pub refunded: i64,
-    /// The sum of those that are pending.
+    /// The sum of pending refunds.
     pub pending: i64,
-    /// The sum of those that failed and that staff has to resolve.
+    /// The sum of failed refunds that staff have to resolve.
     pub failed: i64,
     /// Whether a refund was made because the reservation was cancelled or the guest did not arrive.
     pub cancelled: bool,
@@ -205,7 +205,7 @@ pub struct CapturedPayment {
 }
 
 impl CapturedPayment {
-    /// What the hotel has kept of it.
+    /// The part that the hotel has kept.
     pub const fn left(&self) -> i64 {
         self.captured.amount - self.refunded - self.pending - self.failed
     }
@@ -242,7 +242,7 @@ pub struct PaymentMissing {
     pub hotel: HotelId,
 }
 
-/// From `reservations`: what it has done about [`crate::reservations::ReconcilePayment`].
+/// From `reservations`: the outcome of [`crate::reservations::ReconcilePayment`].
 #[derive(Debug, Clone, Copy, PartialEq, Eq, Serialize, Deserialize, Request)]
 #[request(reply = (), route = Route::Slot(self.payment.slot()), access = Access::services(&["reservations"]))]
 pub struct PaymentReconciled {
@@ -261,11 +261,11 @@ pub struct Finding {
     /// `None` while it is being mended, or waits for staff: see [`FindingKind::needs_staff`].
     pub outcome: Option<FindingOutcome>,
     pub ended_at: Option<Timestamp>,
-    /// What staff has done about it.
+    /// The action that staff took.
     pub note: Option<String>,
 }
 
-/// What differs.
+/// The kind of difference.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, Serialize, Deserialize)]
 pub enum FindingKind {
     /// The bank had charged a payment that this service lacked, or had recorded as failed. It was entered again.
@@ -309,7 +309,7 @@ pub enum FindingOutcome {
 #[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize, Request)]
 #[request(reply = Vec<Finding>, route = Route::AllShards, access = STAFF)]
 pub struct ListFindings {
-    /// Only those that have not ended.
+    /// Unresolved ones only.
     pub open: bool,
     /// Only findings before this one, by `found_at`.
     pub after: Option<PaymentCursor>,
@@ -322,6 +322,6 @@ pub struct ListFindings {
 #[request(reply = Finding, route = Route::Slot(self.payment.slot()), access = STAFF)]
 pub struct ResolveFinding {
     pub payment: PaymentId,
-    /// What was done.
+    /// The action taken.
     pub note: String,
 }

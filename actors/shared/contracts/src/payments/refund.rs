@@ -1,11 +1,10 @@
 //! Refunds of payments.
 
+use domain::{Money, PaymentId, RefundId, ReservationId};
 use protocol::{Access, Request, Route, Timestamp};
 use serde::{Deserialize, Serialize};
 
-use super::Payments;
 use crate::scope;
-use domain::{Money, PaymentId, RefundId, ReservationId};
 
 /// Why a payment is refunded.
 #[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]

@@ -1,9 +1,9 @@
 //! Why `payments` refuses a request.
 
+use domain::PaymentId;
 use serde::{Deserialize, Serialize};
 
 use super::InvalidField;
-use domain::PaymentId;
 
 /// A refusal: a decision of the service, replicated like a reply.
 #[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize, thiserror::Error)]
@@ -11,24 +11,24 @@ pub enum Refusal {
     /// The payment does not exist, or the caller may not see it.
     #[error("no such payment")]
     NoSuchPayment,
-    #[error("another payment of this reservation is open")]
+    #[error("another payment for this reservation is open")]
     PaymentOpen(PaymentId),
-    #[error("this reservation is paid already")]
+    #[error("this reservation is already paid")]
     AlreadyPaid(PaymentId),
     /// A field is invalid.
     #[error("`{}`: {_0}", _0.field())]
     Invalid(InvalidField),
     #[error("only a payment that succeeded can be refunded")]
     NotRefundable,
-    #[error("more than is left of the payment")]
+    #[error("exceeds the refundable amount")]
     MoreThanLeft {
         /// The amount that has not been refunded yet, in minor units.
         left: i64,
     },
     /// A receipt exists only once the payment has succeeded.
-    #[error("there is no receipt before the payment has succeeded")]
+    #[error("there is no receipt until the payment succeeds")]
     NoReceipt,
-    #[error("this payment has no credit note of this number")]
+    #[error("this payment has no credit note with this number")]
     NoSuchCreditNote,
     #[error("no such refund")]
     NoSuchRefund,
@@ -39,7 +39,7 @@ pub enum Refusal {
     #[error("too many cards were tried")]
     TooManyCards { retry_after_secs: u32 },
     /// Too many payments of this reservation have failed.
-    #[error("{limit} payments of this reservation have failed, which is the limit")]
+    #[error("this reservation has reached the limit of {limit} failed payments")]
     TooManyAttempts { limit: u32 },
     /// The payment has no difference, or one that is mended without staff.
     #[error("there is nothing to resolve")]

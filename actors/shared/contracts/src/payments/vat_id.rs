@@ -1,10 +1,8 @@
 //! The VAT ids of hotels, for receipts and credit notes.
 
+use domain::HotelId;
 use protocol::{Access, Request, Route};
 use serde::{Deserialize, Serialize};
-
-use super::Payments;
-use domain::HotelId;
 
 /// A hotel has another VAT id from now on. Documents have the one that was valid when they were issued.
 #[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize, Request)]

@@ -3,12 +3,11 @@
 //! The edge asks for an admission before it sends [`super::Hold`]. One shard counts for all, so a limit does not grow with
 //! the number of shards or edges.
 
+use domain::HotelId;
 use protocol::{Access, Request, Route, codec};
 use serde::{Deserialize, Serialize};
 
-use super::Reservations;
 use crate::scope;
-use domain::HotelId;
 
 /// Identifies the admission of one hold among those of its owner.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, Serialize, Deserialize)]

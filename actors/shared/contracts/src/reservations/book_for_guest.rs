@@ -1,9 +1,9 @@
-//! Bookings that staff makes for guests, by phone or at the desk, and payments at the hotel.
+//! Bookings that staff make for guests, by phone or at the desk, and payments at the hotel.
 
 use protocol::{Access, Request, Route};
 use serde::{Deserialize, Serialize};
 
-use super::{Guest, Quote, Reservation, Reservations};
+use super::{Guest, Quote, Reservation};
 use crate::scope;
 
 /// The first version of the service with the messages of the front desk's pages.

@@ -1,12 +1,11 @@
 //! Rates, inventory and restrictions of single nights.
 
+use domain::{Date, HotelId, RatePlanId, RoomTypeId};
 use protocol::{Access, Request, Route};
 use serde::{Deserialize, Serialize};
 
-use super::Reservations;
 use crate::scope;
 use crate::search::Night;
-use domain::{Date, HotelId, RatePlanId, RoomTypeId};
 
 /// The most nights in one [`SetCalendar`] or [`GetCalendar`].
 pub const CALENDAR_NIGHTS_MAX: i32 = 732;
@@ -32,7 +31,7 @@ pub struct SetCalendar {
     pub change: CalendarChange,
 }
 
-/// What to change for each night of a range. `None` leaves a value unchanged.
+/// The changes for each night of a range. `None` leaves a value unchanged.
 #[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize, Default)]
 pub struct CalendarChange {
     /// The number of rooms; `Some(None)` returns to the room type's own number.

@@ -1,12 +1,12 @@
 //! The changes of a hotel's calendar: who made them, and undoing them.
 
+use domain::{HotelId, RoomTypeId};
 use protocol::{Access, Request, Route, Timestamp};
 use serde::{Deserialize, Serialize};
 
 use super::book_for_guest::SINCE;
-use super::{CalendarChange, Nights, Reservations};
+use super::{CalendarChange, Nights};
 use crate::scope;
-use domain::{HotelId, RoomTypeId};
 
 /// The number of changes that are kept for each hotel.
 pub const CALENDAR_CHANGES_KEPT: u32 = 200;
@@ -40,7 +40,7 @@ pub struct RecordedChange {
     pub undone: bool,
 }
 
-/// Sets the nights of a change back to what they were before it. Refused if a later change concerns one of these nights; a retry
+/// Restores the nights of a change to their previous values. Refused if a later change concerns one of these nights; a retry
 /// changes nothing.
 #[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize, Request)]
 #[request(

@@ -4,43 +4,16 @@
 //! [`ReservationId::for_change`]: to `payments` it is a reservation like any other, with at most one payment that is open or has
 //! succeeded.
 
+use domain::{HotelId, Money, PaymentId, ReservationId, Stay};
 use protocol::{Access, Request, Route, Timestamp};
 use serde::{Deserialize, Serialize};
 
 use super::hold::OWNER_OR_STAFF;
-use super::{AdmissionId, Offers, Quote, Reservation, Reservations};
+use super::{AdmissionId, Offers, Quote, Reservation};
 use crate::scope;
-use domain::{HotelId, Money, PaymentId, ReservationId, Stay};
 
 /// The version of the service that introduced changes of a stay.
 const SINCE: u32 = 3;
-
-/// The most changes of one reservation that are paid or held for a payment.
-pub const PAID_CHANGES_MAX: u8 = 63;
-
-/// The upper bits of the time in an id, which are 0 until the year 2109, have the number of the change.
-const CHANGE_SHIFT: u32 = 106;
-const CHANGE_BITS: u128 = (PAID_CHANGES_MAX as u128) << CHANGE_SHIFT;
-
-impl ReservationId {
-    /// The id under which the change with this number is paid; 0 is the reservation itself. It has the same slot.
-    #[must_use]
-    pub const fn for_change(self, number: u8) -> Self {
-        let number = if number > PAID_CHANGES_MAX { PAID_CHANGES_MAX } else { number };
-        Self(self.0 & !CHANGE_BITS | (number as u128) << CHANGE_SHIFT)
-    }
-
-    /// The number of the change that is paid under this id; 0 if this is a reservation.
-    pub const fn change_number(self) -> u8 {
-        ((self.0 & CHANGE_BITS) >> CHANGE_SHIFT) as u8
-    }
-
-    /// The reservation whose change is paid under this id.
-    #[must_use]
-    pub const fn reservation(self) -> Self {
-        self.for_change(0)
-    }
-}
 
 /// Changes a stay to that of a quote. One turn releases the rooms of the old stay and takes those of the new one, or does neither.
 ///
@@ -59,8 +32,8 @@ pub struct ChangeStay {
     pub expect: Option<u32>,
     /// From an offer of the same hotel.
     pub quote: Quote,
-    /// What the hotel keeps of the difference if the new stay costs less. Only the hotel may set it; `None` means that it keeps
-    /// nothing.
+    /// The part of the difference that the hotel keeps if the new stay costs less. Only the hotel may set it; `None` means that
+    /// it keeps nothing.
     pub penalty: Option<Money>,
     /// The admission of rooms that are held until they are paid. See [`super::Hold`].
     pub admission: Option<AdmissionId>,
@@ -77,7 +50,7 @@ pub struct ChangeOffer {
     pub children: Vec<u8>,
 }
 
-/// Reads what [`ChangeStay`] would do now.
+/// Previews the result of [`ChangeStay`].
 #[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize, Request)]
 #[request(
     reply = StayChange,
@@ -108,14 +81,16 @@ pub struct WithdrawChange {
 #[request(
     reply = Option<StayChange>,
     route = Route::Slot(self.reservation.slot()),
-    access = // Whoever pays has to know under which id. Access::scopes(&[scope::RESERVATIONS_READ, scope::HOTEL_MANAGE, scope::PAYMENTS_WRITE]) .or_services(&["ui", "payments", "reservations"]),
+    // Whoever pays has to know under which id.
+    access = Access::scopes(&[scope::RESERVATIONS_READ, scope::HOTEL_MANAGE, scope::PAYMENTS_WRITE])
+        .or_services(&["ui", "payments", "reservations"]),
     since = SINCE,
 )]
 pub struct GetChange {
     pub reservation: ReservationId,
 }
 
-/// Reads what the hotel offers for a changed stay. The reservation's own rooms count as free, and nights that it keeps in the same
+/// Reads the hotel's offers for a changed stay. The reservation's own rooms count as free, and nights that it keeps in the same
 /// room type and rate plan keep their price.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, Serialize, Deserialize, Request)]
 #[request(
@@ -162,13 +137,13 @@ pub struct StayChange {
     pub quote: Quote,
     /// The total of the old stay.
     pub total_before: i64,
-    /// What the hotel keeps of the difference, because the new stay costs less.
+    /// The part of the difference that the hotel keeps, because the new stay costs less.
     pub penalty: i64,
-    /// What the guest gets back.
+    /// The amount refunded to the guest.
     pub refund: i64,
-    /// What has to be paid for the change to take effect.
+    /// The amount due for the change to take effect.
     pub payable: i64,
-    /// What has to be paid at the hotel, also for earlier changes.
+    /// The amount due at the hotel, including earlier changes.
     pub due_at_hotel: i64,
     /// Until when it has to be paid; only while it waits for the payment.
     pub expires_at: Option<Timestamp>,
@@ -183,27 +158,4 @@ pub struct StayChange {
 pub struct ChangedReservation {
     pub reservation: Reservation,
     pub change: StayChange,
-}
-
-#[cfg(test)]
-mod tests {
-    use super::*;
-
-    #[test]
-    fn changes_are_paid_under_ids_of_their_own_in_the_same_slot() {
-        // The slot 0x1234, an instant in 2026, and random bits.
-        let id = ReservationId(0x1234 << 112 | 1_800_000_000_000 << 64 | 0xfeed_beef);
-        assert_eq!((id.change_number(), id.reservation(), id.for_change(0)), (0, id, id));
-        let mut ids = std::collections::BTreeSet::from([id]);
-        for number in 1..=PAID_CHANGES_MAX {
-            let paid_as = id.for_change(number);
-            assert!(ids.insert(paid_as));
-            assert_eq!(
-                (paid_as.slot(), paid_as.change_number(), paid_as.reservation()),
-                (id.slot(), number, id)
-            );
-        }
-        let last_day = ReservationId(4_102_444_800_000 << 64);
-        assert_eq!(last_day.change_number(), 0, "in the year 2100");
-    }
 }

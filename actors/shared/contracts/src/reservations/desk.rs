@@ -1,11 +1,11 @@
 //! The front desk: check-in, check-out, no-show, and undoing them.
 
+use domain::ReservationId;
 use protocol::{Access, Request, Route};
 use serde::{Deserialize, Serialize};
 
-use super::{Reservation, Reservations};
+use super::Reservation;
 use crate::scope;
-use domain::ReservationId;
 
 /// Front desk: the guest arrived.
 #[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize, Request)]

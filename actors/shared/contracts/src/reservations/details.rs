@@ -1,13 +1,13 @@
-//! What a guest says about a stay beside name and wishes: the language of mails and documents, the time of arrival, and the address
+//! Guest details other than name and special requests: the language of mails and documents, the time of arrival, and the address
 //! of the invoice.
 
+use domain::text::{is_blank, is_language_tag};
+use domain::{ReservationId, TimeOfDay};
 use protocol::{Access, Request, Route};
 use serde::{Deserialize, Serialize};
 
-use super::{BookForGuest, Hold, InvalidField, Modify, Reservation, Reservations};
+use super::{BookForGuest, Hold, InvalidField, Modify, Reservation};
 use crate::scope;
-use domain::text::{is_blank, is_language_tag};
-use domain::{ReservationId, TimeOfDay};
 
 /// The version of the service that introduced these details.
 const SINCE: u32 = 4;
@@ -111,7 +111,7 @@ pub struct DetailsChange {
     pub invoice: Option<Option<InvoiceAddress>>,
 }
 
-/// Reads the details of a reservation, for those who may see it.
+/// Reads the details of a reservation, for callers who may see it.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, Serialize, Deserialize, Request)]
 #[request(
     reply = GuestDetails,

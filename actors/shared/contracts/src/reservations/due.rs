@@ -1,13 +1,12 @@
-//! What a guest pays at the hotel because the hotel made the stay dearer.
+//! The amount due at the hotel because the hotel raised the price of the stay.
 
+use domain::{Money, ReservationId};
 use protocol::{Access, Request, Route};
 use serde::{Deserialize, Serialize};
 
-use super::Reservations;
 use crate::scope;
-use domain::{Money, ReservationId};
 
-/// Reads what is due at the hotel for changes of a stay that was paid before. `None` if nothing is.
+/// Reads the amount due at the hotel for changes of a stay that was paid before. `None` if nothing is.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, Serialize, Deserialize, Request)]
 #[request(
     reply = Option<ChangeDue>,

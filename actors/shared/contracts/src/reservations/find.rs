@@ -1,19 +1,19 @@
-//! How staff finds a reservation, and what only staff sees of it: who did what, and notes.
+//! Reservation search for staff, and staff-only data: the audit trail and notes.
 
+use domain::{HotelId, ReservationId};
 use protocol::{Access, Request, Route, Timestamp};
 use serde::{Deserialize, Serialize};
 
+use super::ReservationPage;
 use super::book_for_guest::SINCE;
-use super::{ReservationPage, Reservations};
 use crate::scope;
-use domain::{HotelId, ReservationId};
 
 /// The longest note, in characters.
 pub const NOTE_CHARS_MAX: usize = 1_000;
 /// The most notes of a reservation.
 pub const NOTES_MAX: usize = 100;
 
-/// Finds reservations of a hotel by what a guest says at the desk: a part of the name, the phone number, the mail address, the
+/// Finds reservations of a hotel by a search term: a part of the name, the phone number, the mail address, the
 /// booking number or the reference. The latest check-in comes first. A reservation is found once it was confirmed.
 #[derive(Clone, PartialEq, Eq, Serialize, Deserialize, Request)]
 #[request(
@@ -50,7 +50,7 @@ pub struct AddNote {
     pub text: String,
 }
 
-/// Reads who did what to a reservation, and its notes. For staff.
+/// Reads the audit trail of a reservation, and its notes. For staff.
 #[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize, Request)]
 #[request(
     reply = History,
@@ -62,7 +62,7 @@ pub struct GetHistory {
     pub reservation: ReservationId,
 }
 
-/// What only staff sees of a reservation.
+/// The staff-only data of a reservation.
 #[derive(Debug, Clone, PartialEq, Eq, Default, Serialize, Deserialize)]
 pub struct History {
     /// Who caused entries of the timeline: the entry's index, and a user, a guest session, a client, or the bearer of the

@@ -1,11 +1,11 @@
-//! The life of one reservation: room hold, changes, cancellation, check-in and check-out.
+//! The lifecycle of one reservation: room hold, changes, cancellation, check-in and check-out.
 
+use domain::{Money, ReservationId};
 use protocol::{Access, Request, Route};
 use serde::{Deserialize, Serialize};
 
-use super::{AdmissionId, Guest, Quote, Reservation, Reservations};
+use super::{AdmissionId, Guest, Quote, Reservation};
 use crate::scope;
-use domain::{Money, ReservationId};
 
 /// Holds rooms for every night of a stay, or for none.
 #[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize, Request)]
@@ -38,8 +38,8 @@ pub struct Modify {
     pub requests: Option<Option<String>>,
 }
 
-/// Cancels a reservation. A guest or partner pays what the cancellation policy says; when the hotel cancels, everything is
-/// refunded unless it sets a fee.
+/// Cancels a reservation. A guest or partner pays the fee that the cancellation policy sets; when the hotel cancels, everything
+/// is refunded unless it sets a fee.
 #[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize, Request)]
 #[request(reply = Reservation, route = Route::Slot(self.reservation.slot()), access = OWNER_OR_STAFF)]
 pub struct Cancel {
@@ -50,11 +50,11 @@ pub struct Cancel {
     pub penalty: Option<Money>,
 }
 
-/// Those who may change a reservation, if the state shows that it is theirs.
+/// Callers who may change a reservation, if the state shows that it is theirs.
 pub(super) const OWNER_OR_STAFF: Access =
     Access::scopes(&[scope::RESERVATIONS_WRITE, scope::HOTEL_MANAGE]).or_services(&["ui"]);
 
-/// Reads one reservation, for those who may see it: its owner, the bearer of its secret link, staff of its hotel,
+/// Reads one reservation, for callers who may see it: its owner, the bearer of its secret link, staff of its hotel,
 /// administrators; `payments` and `reservations` in their own name.
 #[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize, Request)]
 #[request(reply = Reservation, route = Route::Slot(self.reservation.slot()), access = super::list::READERS)]

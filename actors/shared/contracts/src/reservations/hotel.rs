@@ -1,11 +1,10 @@
 //! Hotels as their staff manages them.
 
+use domain::{HotelId, HotelProfile, RoomTypeProfile};
 use protocol::{Access, Request, Route, Timestamp};
 use serde::{Deserialize, Serialize};
 
-use super::Reservations;
 use crate::scope;
-use domain::{HotelId, HotelProfile, RoomTypeProfile};
 
 /// The most hotels in one [`ImportHotels`].
 pub const IMPORT_MAX: usize = 200;
@@ -41,7 +40,7 @@ pub struct Imported {
 )]
 pub struct PutHotel {
     pub hotel: HotelProfile,
-    /// What must be stored now.
+    /// The value to store now.
     pub expect: Precondition,
 }
 

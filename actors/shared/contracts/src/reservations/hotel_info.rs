@@ -1,11 +1,10 @@
-//! What guests need to know of a hotel beside its rooms: when they can come and must leave, its phone, and its VAT id.
+//! Hotel details for guests: check-in and check-out times, phone number and VAT id.
 
+use domain::{HotelId, TimeOfDay};
 use protocol::{Access, Request, Route};
 use serde::{Deserialize, Serialize};
 
-use super::Reservations;
 use crate::scope;
-use domain::{HotelId, TimeOfDay};
 
 /// The version of the service that introduced these messages.
 const SINCE: u32 = 4;
@@ -13,7 +12,7 @@ const SINCE: u32 = 4;
 /// The most hotels in one [`SetHotelInfo`] or [`ListHotelInfo`].
 pub const HOTEL_INFO_MAX: usize = 200;
 
-/// What a hotel says of itself beside its profile.
+/// Hotel details that are not part of the profile.
 #[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
 pub struct HotelInfo {
     /// When check-in begins. The cancellation deadlines of new offers are counted back from it, and no-shows are recorded from it on.
@@ -32,7 +31,7 @@ impl Default for HotelInfo {
     }
 }
 
-/// Stores what hotels say of themselves. All hotels of one command belong to one shard. It can be stored before the hotel.
+/// Stores hotel details. All hotels of one command belong to one shard. It can be stored before the hotel.
 #[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize, Request)]
 #[request(
     reply = (),
@@ -45,14 +44,14 @@ pub struct SetHotelInfo {
     pub hotels: Vec<(HotelId, HotelInfo)>,
 }
 
-/// Reads what a hotel says of itself. The defaults if nothing is stored.
+/// Reads a hotel's details. The defaults if nothing is stored.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, Serialize, Deserialize, Request)]
 #[request(reply = HotelInfo, route = Route::Slot(self.hotel.slot()), access = Access::ANYONE, since = SINCE)]
 pub struct GetHotelInfo {
     pub hotel: HotelId,
 }
 
-/// Reads what hotels say of themselves. Sent to every shard. Hotels without stored values are missing.
+/// Reads hotel details. Sent to every shard. Hotels without stored values are missing.
 #[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize, Request)]
 #[request(
     reply = Vec<(HotelId, HotelInfo)>,

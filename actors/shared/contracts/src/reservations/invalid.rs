@@ -1,9 +1,8 @@
 //! Why a field of a request is invalid.
 
-use serde::{Deserialize, Serialize};
-
 use domain::Currency;
 use domain::party::PartyError;
+use serde::{Deserialize, Serialize};
 
 /// Why a field is invalid: a code, because replies are stored and versions of the program word them differently.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, Serialize, Deserialize, thiserror::Error)]
@@ -17,9 +16,9 @@ pub enum InvalidField {
     #[error("its prices do not add up")]
     OfferPrices,
     /// The bearer of a link cannot change the address to which links are sent.
-    #[error("whoever opened the booking with its link cannot change the mail address: contact the hotel")]
+    #[error("the email address cannot be changed through the booking's link: contact the hotel")]
     EmailByLink,
-    /// Guests and partners pay what the policy says.
+    /// Guests and partners pay the fee that the policy sets.
     #[error("only the hotel may set the cancellation fee")]
     FeeNotByHotel,
     #[error("nothing has been paid yet: a hold is cancelled free of charge")]
@@ -37,9 +36,9 @@ pub enum InvalidField {
         /// Minor units.
         paid: i64,
     },
-    #[error("a price is not negative")]
+    #[error("a price must not be negative")]
     NegativePrice,
-    #[error("the last night is not before the first")]
+    #[error("the last night must not be before the first")]
     NightsBackwards,
     #[error("at most {max} nights at a time")]
     TooManyNights { max: u32 },

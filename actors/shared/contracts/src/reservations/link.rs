@@ -2,15 +2,15 @@
 //! no rights of the reservation's owner.
 //!
 //! A reservation has one valid link at a time. Links are numbered; a new link, or turning links off, raises the number, and
-//! earlier links open nothing. The tag in the URL is derived from the reservation and the number when a mail is sent, so no
+//! earlier links stop working. The tag in the URL is derived from the reservation and the number when a mail is sent, so no
 //! secret is stored or logged.
 
+use domain::ReservationId;
 use protocol::{Access, Principal, Request, Route};
 use serde::{Deserialize, Serialize};
 
-use super::{Reservation, Reservations};
+use super::Reservation;
 use crate::scope;
-use domain::ReservationId;
 
 /// The prefix of [`BookingLink::subject`].
 const SUBJECT_PREFIX: &str = "lnk_";
@@ -24,7 +24,7 @@ pub struct BookingLink {
 }
 
 impl BookingLink {
-    /// What the tag in the URL authenticates: `MacKey("booking-link").tag(…)` of these parts.
+    /// The data that the tag in the URL authenticates: `MacKey("booking-link").tag(…)` of these parts.
     pub fn parts(self) -> [String; 2] {
         [self.reservation.to_string(), self.number.to_string()]
     }
@@ -93,7 +93,7 @@ pub struct RevokeLinks {
     pub expect: Option<u32>,
 }
 
-/// Reads how to reach the guest, with the secret link: for those who may act as the guest (the owner, the bearer of the
+/// Reads how to reach the guest, with the secret link: for callers who may act as the guest (the owner, the bearer of the
 /// link), and for `payments` and `reservations`, which mail the guest. Staff and clients that may only read do not get it.
 #[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize, Request)]
 #[request(

@@ -2,14 +2,14 @@
 
 use std::collections::BTreeMap;
 
+use domain::{Date, HotelId, ReservationId};
 use protocol::{Access, Request, Route, Timestamp};
 use serde::{Deserialize, Serialize};
 
-use super::{Reservation, Reservations, Status};
+use super::{Reservation, Status};
 use crate::scope;
-use domain::{Date, HotelId, ReservationId};
 
-/// Those who may read reservations, as far as the state shows that these are theirs. `reservations` reads them for its own
+/// Callers who may read reservations, as far as the state shows that these are theirs. `reservations` reads them for its own
 /// mails.
 pub(super) const READERS: Access = Access::scopes(&[scope::RESERVATIONS_READ, scope::HOTEL_MANAGE])
     .or_services(&["ui", "payments", "reservations"]);

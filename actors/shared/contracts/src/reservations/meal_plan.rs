@@ -1,11 +1,10 @@
-//! What meals the rate plans of hotels include, and those of reservations.
+//! The meal plans of rate plans and reservations.
 
+use domain::{HotelId, MealPlan, RatePlanId, ReservationId};
 use protocol::{Access, Request, Route};
 use serde::{Deserialize, Serialize};
 
-use super::Reservations;
 use crate::scope;
-use domain::{HotelId, MealPlan, RatePlanId, ReservationId};
 
 /// The version of the service that introduced these messages.
 const SINCE: u32 = 4;
@@ -16,7 +15,7 @@ pub const MEAL_PLAN_HOTELS_MAX: usize = 200;
 /// The meal plans of a hotel's rate plans. A rate plan is missing if the hotel does not state its meals.
 pub type MealPlans = Vec<(RatePlanId, MealPlan)>;
 
-/// Stores what meals rate plans include. All hotels of one command belong to one shard. It can be stored before the hotel. What a
+/// Stores the meal plans of rate plans. All hotels of one command belong to one shard. It can be stored before the hotel. What a
 /// command does not name is unchanged, and so are reservations.
 #[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize, Request)]
 #[request(
@@ -45,7 +44,7 @@ pub struct ListMealPlans {
     pub hotels: Vec<HotelId>,
 }
 
-/// Reads the meal plan with which a stay was sold, for those who may see the reservation.
+/// Reads the meal plan with which a stay was sold, for callers who may see the reservation.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, Serialize, Deserialize, Request)]
 #[request(
     reply = Option<MealPlan>,

@@ -1,10 +1,8 @@
 //! Booking numbers: short enough to be said over the phone. With the guest's mail address, a number finds the booking.
 
+use domain::ReservationId;
 use protocol::{Access, Request, Route, codec};
 use serde::{Deserialize, Serialize};
-
-use super::Reservations;
-use domain::ReservationId;
 
 /// Digits and capital letters without 0, O, 1 and I, which are mistaken for one another.
 const ALPHABET: &[u8; 32] = b"23456789ABCDEFGHJKLMNPQRSTUVWXYZ";

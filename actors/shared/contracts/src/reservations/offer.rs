@@ -1,10 +1,10 @@
 //! Offers: quoted prices of a stay, valid for half an hour.
 
+use domain::{Currency, Date, HotelId, RatePlanId, RoomTypeId, Stay, TimeOfDay, pricing::TaxAmount};
 use protocol::{Access, Request, Route, Timestamp};
 use serde::{Deserialize, Serialize};
 
-use super::{Policy, Reservations};
-use domain::{Currency, Date, HotelId, RatePlanId, RoomTypeId, Stay, TimeOfDay, pricing::TaxAmount};
+use super::Policy;
 
 /// How long a quote is valid, in seconds.
 pub const OFFER_SECS: i64 = 30 * 60;
@@ -120,7 +120,7 @@ pub struct Offer {
     pub rooms_left: u32,
 }
 
-/// Reads what a hotel offers for a stay.
+/// Reads a hotel's offers for a stay.
 #[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize, Request)]
 #[request(reply = Offers, route = Route::Slot(self.hotel.slot()), access = Access::ANYONE)]
 pub struct GetOffers {
@@ -130,7 +130,7 @@ pub struct GetOffers {
     pub rooms: u32,
 }
 
-/// What a hotel offers for a stay.
+/// A hotel's offers for a stay.
 #[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
 pub struct Offers {
     /// The hotel's time zone.

@@ -1,16 +1,13 @@
-//! Who stays: the ages of the children among the guests, and the taxes that they pay at the hotel. A [`Quote`] has the number of
+//! The party: the ages of the children among the guests, and the taxes that they pay at the hotel. A [`Quote`] has the number of
 //! guests only, so these are stored beside the reservation.
 
+use domain::pricing::TaxAmount;
+use domain::{HotelId, ReservationId, Stay};
 use protocol::{Access, Request, Route};
 use serde::{Deserialize, Serialize};
 
-use super::{
-    BookForGuest, ChangeStay, ChangedReservation, GuestDetails, Hold, Offers, Quote, Reservation,
-    Reservations,
-};
+use super::{BookForGuest, ChangeStay, ChangedReservation, GuestDetails, Hold, Offers, Quote, Reservation};
 use crate::scope;
-use domain::pricing::TaxAmount;
-use domain::{HotelId, ReservationId, Stay};
 
 /// The version of the service that introduced children.
 const SINCE: u32 = 4;
@@ -33,7 +30,7 @@ pub struct PartyQuote {
     pub children: Vec<u8>,
 }
 
-/// Reads what a hotel offers to guests with children.
+/// Reads a hotel's offers to guests with children.
 #[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize, Request)]
 #[request(
     reply = PartyOffers,
@@ -53,7 +50,7 @@ pub struct GetPartyOffers {
     pub change_of: Option<ReservationId>,
 }
 
-/// What a hotel offers to guests, of whom some are children.
+/// A hotel's offers for a party with children.
 #[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
 pub struct PartyOffers {
     pub offers: Offers,
@@ -95,7 +92,7 @@ pub struct ChangeStayOfParty {
     pub children: Vec<u8>,
 }
 
-/// Reads the ages of children and the taxes at the hotel, for those who may see the reservation.
+/// Reads the ages of children and the taxes at the hotel, for callers who may see the reservation.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, Serialize, Deserialize, Request)]
 #[request(
     reply = Party,

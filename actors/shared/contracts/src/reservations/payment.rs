@@ -1,12 +1,11 @@
-//! What `payments` reports about the payment of a reservation.
+//! Reports from `payments` about the payment for a reservation.
 
+use domain::{Money, PaymentId, RefundId, ReservationId};
 use protocol::{Access, Request, Route};
 use serde::{Deserialize, Serialize};
 
-use super::Reservations;
 use crate::payments::{Payable, RefundStatus};
 use crate::scope;
-use domain::{Money, PaymentId, RefundId, ReservationId};
 
 /// A payment was started. Answered by the event [`crate::payments::Quoted`].
 #[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize, Request)]
@@ -54,13 +53,13 @@ pub struct RefundChanged {
     pub status: RefundStatus,
     /// The sum of the payment's refunds that have succeeded, in minor units.
     pub refunded: i64,
-    /// The sum of those that are pending.
+    /// The sum of pending refunds.
     pub pending: i64,
-    /// The sum of those that failed and that staff has to resolve.
+    /// The sum of failed refunds that staff have to resolve.
     pub failed: i64,
 }
 
-/// Reads what would have to be paid, for those who may see the reservation.
+/// Reads the amount that would be due, for callers who may see the reservation.
 #[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize, Request)]
 #[request(
     reply = Payable,

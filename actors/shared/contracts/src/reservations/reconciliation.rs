@@ -1,11 +1,10 @@
 //! Reconciliation with `payments`, which directs it. See [`crate::payments::Pass`].
 
+use domain::{HotelId, PaymentId, ReservationId};
 use protocol::{Access, Request, Route, Slot, Timestamp};
 use serde::{Deserialize, Serialize};
 
-use super::Reservations;
 use crate::payments::{CapturedPayment, Payable};
-use domain::{HotelId, PaymentId, ReservationId};
 
 /// Only `payments` sends it.
 const BILLING: Access = Access::services(&["payments"]);
@@ -18,7 +17,7 @@ pub struct ReconcilePayment {
     pub payment: CapturedPayment,
 }
 
-/// A pass begins that compares what changed between `from` and `until`.
+/// A pass begins that compares the changes between `from` and `until`.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, Serialize, Deserialize, Request)]
 #[request(reply = (), route = Route::Slot(self.slot), access = BILLING)]
 pub struct BeginPass {
@@ -28,7 +27,7 @@ pub struct BeginPass {
     pub until: Timestamp,
 }
 
-/// The pass that compares what changed until `until` is complete. See [`crate::payments::Reconciled::complete`].
+/// The pass that compares the changes up to `until` is complete. See [`crate::payments::Reconciled::complete`].
 #[derive(Debug, Clone, Copy, PartialEq, Eq, Serialize, Deserialize, Request)]
 #[request(reply = (), route = Route::Slot(self.slot), access = BILLING)]
 pub struct MarkReconciled {
@@ -84,7 +83,7 @@ pub struct ListPaid {
     pub after: Option<(Timestamp, ReservationId)>,
 }
 
-/// Reads what a receipt says about a reservation, whatever its status. For a payment that has to be entered again.
+/// Reads the receipt data of a reservation, whatever its status. For a payment that has to be entered again.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, Serialize, Deserialize, Request)]
 #[request(reply = Payable, route = Route::Slot(self.reservation.slot()), access = BILLING)]
 pub struct GetReceiptDetails {

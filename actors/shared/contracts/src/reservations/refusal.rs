@@ -1,12 +1,12 @@
 //! Why `reservations` refuses a request.
 
+use domain::{Currency, Date};
 use serde::{Deserialize, Serialize};
 
 use super::offer::Restriction;
 use super::{CancelledBy, InvalidField, LocalHour, LocalTime, Status};
 use crate::payments::NotPayable;
 use crate::search::InvalidReview;
-use domain::{Currency, Date};
 use protocol::Timestamp;
 
 /// A refusal: a decision of the service, replicated like a reply.
@@ -28,7 +28,7 @@ pub enum Refusal {
     #[error("the hotel does not sell these rooms on {night}")]
     StopSell { night: Date },
     /// The hotel, the room type or the rate plan is off sale.
-    #[error("this is not on sale any more")]
+    #[error("this is no longer on sale")]
     Inactive,
     #[error("the offer has expired")]
     OfferExpired,
@@ -36,7 +36,7 @@ pub enum Refusal {
     #[error("the stay begins in the past: it is {today} at the hotel")]
     InThePast { today: Date },
     /// The stay ends after `last`, the last departure date that is sold.
-    #[error("nights are sold until {last} only")]
+    #[error("nights can only be booked until {last}")]
     BeyondHorizon { last: Date },
     #[error("at most {limit} unpaid reservations at a time")]
     TooManyHolds { limit: u32 },
@@ -44,7 +44,7 @@ pub enum Refusal {
     #[error("{}: {_0}", _0.field())]
     Invalid(InvalidField),
     /// The version is not the expected one.
-    #[error("it was changed meanwhile")]
+    #[error("it has changed in the meantime")]
     Changed,
     #[error("a reservation that is {} does not allow this", status.as_str())]
     WrongStatus { status: Status },
@@ -56,7 +56,7 @@ pub enum Refusal {
     /// The caller is not staff of this hotel and no administrator.
     #[error("not one of your hotels")]
     NotYourHotel,
-    #[error("a hotel with this reference exists")]
+    #[error("a hotel with this reference already exists")]
     ReferenceTaken,
     /// The inventory would be less than the rooms that are held and sold. `night` is the first such night.
     #[error("{taken} of the rooms {room_type} are held or sold on {night}: {rooms} would be too few")]
@@ -72,7 +72,7 @@ pub enum Refusal {
     /// The hotel does not accept this arrival, departure or length of stay.
     #[error("{restriction}")]
     Restricted { restriction: Restriction },
-    /// What [`Refusal::OutsideHours`] was before version 4.
+    /// The form of [`Refusal::OutsideHours`] before version 4.
     #[error("{}", possible(from, until.as_ref()))]
     NotNow { from: LocalHour, until: Option<LocalHour> },
     /// The reservation could be cancelled until `until`.
@@ -83,7 +83,7 @@ pub enum Refusal {
         by: CancelledBy,
     },
     /// More rooms than visitors may hold unpaid at a time.
-    #[error("visitors hold at most {limit} rooms unpaid: book fewer rooms, or ask the hotel")]
+    #[error("visitors can hold at most {limit} unpaid rooms: book fewer rooms, or ask the hotel")]
     TooManyRooms { limit: u32 },
     /// The hold has no admission.
     #[error("the hold is not admitted")]
@@ -118,23 +118,23 @@ pub enum Refusal {
     #[error("free cancellation has ended: the stay can be made longer or shorter, but its dates cannot move")]
     DatesAreFixed,
     /// Guests who are in the hotel keep their check-in date, and depart today or later.
-    #[error("a guest in the hotel arrived on {check_in} and departs on {earliest} or later")]
+    #[error("the guest checked in on {check_in} and can depart on {earliest} at the earliest")]
     InHouse { check_in: Date, earliest: Date },
-    #[error("the offer is the stay as it is booked")]
+    #[error("the offer is identical to the booked stay")]
     NothingChanges,
     #[error(
         "{limit} changes of this reservation were held for a payment, which is the limit: contact the hotel"
     )]
     TooManyChanges { limit: u8 },
     /// It was never made, or is too old to be kept.
-    #[error("no such change of the calendar")]
+    #[error("no such calendar change")]
     NoSuchChange,
     /// A later change of the calendar concerns the same nights.
-    #[error("change {number} of the calendar concerns the same nights: undo that one first")]
+    #[error("calendar change {number} affects the same nights: undo that one first")]
     ChangedLater { number: u32 },
-    #[error("the stay is not over yet: it can be reviewed from {from} on")]
+    #[error("the stay is not over yet: it can be reviewed from {from}")]
     StayNotOver { from: Date },
-    #[error("this stay has a review, and a review cannot be changed")]
+    #[error("this stay already has a review, and reviews cannot be changed")]
     AlreadyReviewed,
     #[error("{}: {_0}", _0.field())]
     InvalidReview(InvalidReview),

@@ -1,15 +1,15 @@
 //! A reservation as it is stored and returned: the quote, the guest and its history.
 
+use domain::{
+    Currency, Date, HotelId, Money, PaymentId, RatePlanId, ReservationId, RoomTypeId, Stay,
+    pricing::TaxAmount,
+};
 use protocol::Timestamp;
 use serde::{Deserialize, Serialize};
 
 use super::admission::AdmissionId;
 use super::link::BookingLink;
 use super::offer::Quote;
-use domain::{
-    Currency, Date, HotelId, Money, PaymentId, RatePlanId, ReservationId, RoomTypeId, Stay,
-    pricing::TaxAmount,
-};
 
 /// The status of a reservation. The first four take rooms, see [`Status::takes_rooms`].
 #[derive(Debug, Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Serialize, Deserialize)]
@@ -149,7 +149,7 @@ impl RefundStatus {
 /// The state of the refunds of a reservation's payment.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, Serialize, Deserialize)]
 pub struct Refund {
-    /// Minor units: what failed, else what is on its way, else all that was refunded.
+    /// Minor units: the failed amount, else the pending amount, else the refunded total.
     pub amount: i64,
     pub status: RefundStatus,
 }
@@ -325,14 +325,14 @@ impl Reservation {
         self.timeline.iter().any(|(_, event)| *event == TimelineEvent::Confirmed)
     }
 
-    /// What the guest still owes for a booking that was confirmed without a payment, to be paid at the hotel; in minor units.
+    /// The amount still due for a booking that was confirmed without a payment, to be paid at the hotel; in minor units.
     pub fn due_at_hotel(&self) -> i64 {
         let is_live = matches!(self.status, Status::Confirmed | Status::CheckedIn | Status::CheckedOut);
         let is_paid = matches!(self.payment, PaymentState::Paid { .. });
         if is_live && !is_paid { self.quote.total } else { 0 }
     }
 
-    /// What is still to be paid at the hotel in all: [`Self::due_at_hotel`], or the rest of a stay that the hotel made dearer.
+    /// The total still due at the hotel: [`Self::due_at_hotel`], or the rest of a stay that the hotel made dearer.
     pub fn owed_at_hotel(&self) -> i64 {
         let is_live = matches!(self.status, Status::Confirmed | Status::CheckedIn | Status::CheckedOut);
         if is_live { (self.quote.total - self.paid()).max(0) } else { 0 }

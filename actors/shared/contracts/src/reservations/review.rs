@@ -1,12 +1,12 @@
 //! The review that a guest writes after a stay.
 
-use protocol::{Access, Request, Route};
+use domain::{Date, ReservationId};
+use protocol::{Request, Route};
 use serde::{Deserialize, Serialize};
 
 use super::hold::OWNER_OR_STAFF;
-use super::{Reservation, Reservations, Status};
+use super::{Reservation, Status};
 use crate::search::ReviewText;
-use domain::{Date, ReservationId};
 
 /// Reviews a stay: once, and only whoever has the guest's rights. `search` publishes it after an operator's decision.
 #[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize, Request)]

@@ -5,7 +5,6 @@ use std::collections::BTreeMap;
 use protocol::{Access, Request, Route, Slot};
 use serde::{Deserialize, Serialize};
 
-use super::Reservations;
 use crate::scope;
 
 /// Operators: replaces the settings of one shard.

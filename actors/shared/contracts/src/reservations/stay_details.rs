@@ -1,19 +1,19 @@
-//! What a response says of a stay beside the reservation itself, read or returned at once.
+//! The details of a stay that a response includes in addition to the reservation, read or returned together.
 
+use domain::{MealPlan, ReservationId};
 use protocol::{Access, Request, Route};
 use serde::{Deserialize, Serialize};
 
-use super::{GuestDetails, Hold, Party, Reservation, Reservations};
+use super::{GuestDetails, Hold, Party, Reservation};
 use crate::scope;
-use domain::{MealPlan, ReservationId};
 
 /// The version of the service that introduced these messages.
 const SINCE: u32 = 5;
 
-/// What is stored beside a reservation.
+/// The data stored alongside a reservation.
 #[derive(Debug, Clone, PartialEq, Eq, Default, Serialize, Deserialize)]
 pub struct StayDetails {
-    /// What the guest said beside name and wishes.
+    /// Guest details other than name and special requests.
     pub guest: GuestDetails,
     /// The children, and the taxes that are paid at the hotel.
     pub party: Party,
@@ -38,7 +38,7 @@ pub struct HeldStay {
     pub details: StayDetails,
 }
 
-/// Reads the details of a stay, for those who may see the reservation.
+/// Reads the details of a stay, for callers who may see the reservation.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, Serialize, Deserialize, Request)]
 #[request(
     reply = StayDetails,

@@ -1,11 +1,10 @@
-//! Test clocks: a time of its own for a hotel, which integrators set forward to see today what happens in weeks.
+//! Test clocks: a separate time for one hotel, which integrators advance to test events that are weeks away.
 
+use domain::HotelId;
 use protocol::{Access, Request, Route, Timestamp};
 use serde::{Deserialize, Serialize};
 
-use super::Reservations;
 use crate::scope;
-use domain::HotelId;
 
 /// How many days a hotel can be ahead of the server.
 pub const TEST_CLOCK_DAYS_MAX: u32 = 730;

@@ -1,11 +1,11 @@
-//! The taxes of hotels with an amount for each person and night. They are stored apart from the profile.
+//! Hotels' per-person, per-night taxes. They are stored separately from the profile.
 
+use domain::{HotelId, TouristTax};
 use protocol::{Access, Request, Route};
 use serde::{Deserialize, Serialize};
 
-use super::{HOTEL_INFO_MAX, Reservations};
+use super::HOTEL_INFO_MAX;
 use crate::scope;
-use domain::{HotelId, TouristTax};
 
 /// The version of the service that introduced these messages.
 const SINCE: u32 = 4;

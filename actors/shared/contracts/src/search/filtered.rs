@@ -1,13 +1,13 @@
 //! Searches with conditions and results that version 2 of `search` added. Searches without them are still sent as [`FindHotels`]
 //! and [`ListHotels`](super::ListHotels), which a group answers while the cluster is upgraded.
 
+use domain::{Currency, HotelId};
 use protocol::{Access, ReadConsistency, Request, Route};
 use std::sync::Arc;
 
 use serde::{Deserialize, Serialize};
 
-use super::{FindHotels, FoundHotels, HotelPage, Search};
-use domain::{Currency, HotelId};
+use super::{FindHotels, FoundHotels, HotelPage};
 
 /// The version of `search` that introduced these requests.
 pub(super) const SINCE: u32 = 2;

@@ -1,11 +1,10 @@
 //! Photos that hotels have uploaded. They are stored in a few widths, as JPEG without metadata.
 
+use domain::{HotelId, PhotoId};
 use protocol::{Access, ReadConsistency, Request, Route};
 use serde::{Deserialize, Serialize};
 
-use super::Search;
 use crate::scope;
-use domain::{HotelId, PhotoId};
 
 /// The version of the service that introduced photos.
 const SINCE: u32 = 2;
@@ -23,7 +22,7 @@ pub const PHOTO_TEXT_CHARS_MAX: usize = 200;
 #[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
 pub struct Photo {
     pub id: PhotoId,
-    /// What the photo shows, for guests who cannot see it.
+    /// A description of the photo, for guests who cannot see it.
     pub alt_text: String,
     /// The stored widths in pixels, in ascending order; at least one.
     pub widths: Vec<u16>,

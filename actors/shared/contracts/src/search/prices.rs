@@ -1,11 +1,10 @@
 //! The lowest price of each night at a hotel.
 
+use domain::{Currency, Date, HotelId};
 use protocol::{Access, ReadConsistency, Request, Route};
 use serde::{Deserialize, Serialize};
 
-use super::Search;
-use super::filtered::{SINCE, public_query};
-use domain::{Currency, Date, HotelId};
+use super::filtered::SINCE;
 
 /// The most nights in one reply: two months.
 pub const PRICED_NIGHTS_MAX: u32 = 62;

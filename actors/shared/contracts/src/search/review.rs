@@ -3,14 +3,13 @@
 //! `reservations` decides who may write a review and sends it here. The rating of a hotel is the mean of its published reviews as
 //! soon as there are [`RATED_FROM`]; until then it is the rating of its profile.
 
-use protocol::{Access, ReadConsistency, Request, Route, Timestamp, codec};
-use serde::{Deserialize, Serialize};
-
-use super::Search;
-use super::filtered::{SINCE, public_query};
-use crate::scope;
 use domain::text::is_blank;
 use domain::{Date, HotelId, ReservationId, ReviewId};
+use protocol::{Access, ReadConsistency, Request, Route, Timestamp};
+use serde::{Deserialize, Serialize};
+
+use super::filtered::SINCE;
+use crate::scope;
 
 /// The number of published reviews from which on they determine the rating of a hotel.
 pub const RATED_FROM: u32 = 3;
@@ -25,14 +24,7 @@ pub const REVIEW_AUTHOR_CHARS_MAX: usize = 60;
 /// Also for the reason of a rejection.
 pub const REVIEW_ANSWER_CHARS_MAX: usize = 2_000;
 
-impl ReviewId {
-    /// The id of the review of a stay. It does not reveal the id of the reservation.
-    pub fn of_stay(reservation: ReservationId) -> Self {
-        Self(codec::hash128(&[b"review", &reservation.0.to_be_bytes()]))
-    }
-}
-
-/// What a guest writes.
+/// A guest's review.
 #[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
 pub struct ReviewText {
     /// From 1 to [`RATING_MAX`].
@@ -122,7 +114,7 @@ pub enum ReviewStatus {
     },
 }
 
-/// What the hotel answers.
+/// The hotel's answer.
 #[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
 pub struct ReviewAnswer {
     pub text: String,
@@ -141,7 +133,7 @@ pub struct AddReview {
     pub at: Timestamp,
 }
 
-/// Publishes or rejects a review, also one that was decided before. For those who manage all hotels.
+/// Publishes or rejects a review, also one that was decided before. For managers of all hotels.
 #[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize, Request)]
 #[request(
     reply = Review,
@@ -169,7 +161,7 @@ pub struct AnswerReview {
     pub text: Option<String>,
 }
 
-/// Lists reviews that wait for a decision, the oldest first. For those who manage all hotels.
+/// Lists reviews that wait for a decision, the oldest first. For managers of all hotels.
 #[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize, Request)]
 #[request(
     reply = ReviewPage,

@@ -1,10 +1,8 @@
-//! The hotels that search engines are told about.
+//! The hotels that are listed for search engines.
 
+use domain::HotelId;
 use protocol::{Access, ReadConsistency, Request, Route};
 use serde::{Deserialize, Serialize};
-
-use super::Search;
-use domain::HotelId;
 
 /// The most hotels in one part. The protocol of sitemaps permits 50,000 addresses.
 pub const SITE_MAP_HOTELS_MAX: u32 = 10_000;

@@ -1,11 +1,10 @@
-//! What `search` needs of hotels beside their profiles: from when deadlines are counted, and what meals rate plans include.
+//! Hotel data that `search` needs in addition to profiles: the time from which deadlines are counted, and meal plans.
 
+use domain::{HotelId, MealPlan, RatePlanId, TimeOfDay};
 use protocol::{Access, ReadConsistency, Request, Route, Timestamp};
 use serde::{Deserialize, Serialize};
 
-use super::Search;
-use super::filtered::{SINCE, public_query};
-use domain::{HotelId, MealPlan, RatePlanId, TimeOfDay};
+use super::filtered::SINCE;
 
 /// Stores when check-in begins at a hotel, and its meal plans. Ignored if later ones are stored. It can be stored before the hotel.
 #[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize, Request)]
@@ -20,7 +19,7 @@ pub struct UpdateTerms {
     pub at: Timestamp,
 }
 
-/// Reads the meal plans of found offers. Those that the hotel does not state are missing.
+/// Reads the meal plans of found offers. Meal plans that the hotel does not state are omitted.
 #[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize, Request)]
 #[request(
     reply = Vec<(RatePlanId, MealPlan)>,

@@ -1,12 +1,11 @@
-//! Taxes with an amount for each person and night: `reservations` sends them apart from the profile of a hotel.
+//! Per-person, per-night taxes: `reservations` sends them separately from the hotel profile.
 
+use domain::pricing::TaxAmount;
+use domain::{HotelId, TouristTax};
 use protocol::{Access, ReadConsistency, Request, Route, Timestamp};
 use serde::{Deserialize, Serialize};
 
-use super::Search;
-use super::filtered::{SINCE, public_query};
-use domain::pricing::TaxAmount;
-use domain::{HotelId, TouristTax};
+use super::filtered::SINCE;
 
 /// Replaces the taxes of a hotel. Ignored if later ones are stored. They can arrive before the hotel.
 #[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize, Request)]
@@ -18,7 +17,7 @@ pub struct UpdateTouristTaxes {
     pub at: Timestamp,
 }
 
-/// Reads what guests pay at hotels beside the total. Hotels where nothing is due are missing.
+/// Reads the charges payable at hotels in addition to the total. Hotels where nothing is due are missing.
 #[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize, Request)]
 #[request(
     reply = Vec<(HotelId, Vec<TaxAmount>)>,

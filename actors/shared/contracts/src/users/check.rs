@@ -1,9 +1,9 @@
 //! The rules for email addresses, names and passwords.
 
+use domain::text::{is_blank, is_space};
 use serde::{Deserialize, Serialize};
 
 use super::{EMAIL_BYTES_MAX, NAME_CHARS_MAX, PASSWORD_CHARS_MAX, PASSWORD_CHARS_MIN};
-use domain::text::{is_blank, is_space};
 
 /// Why a field is invalid: a code, because replies are stored and versions of the program word them differently. The text is
 /// the end of a sentence.
@@ -14,7 +14,7 @@ pub enum InvalidField {
     #[error("is not a valid email address")]
     Email,
     /// The new address of an account is its current one.
-    #[error("is the address of this account already")]
+    #[error("is already the address of this account")]
     SameEmail,
     #[error("is required")]
     NoName,
@@ -40,7 +40,7 @@ pub enum InvalidField {
     #[error("is not a valid second factor")]
     SecondFactor,
     /// A passkey is known already or too long, or the account has too many.
-    #[error("cannot be added: it is known already, or there are too many")]
+    #[error("cannot be added: it is already registered, or there are too many")]
     Passkey,
     #[error("must be a language tag such as `ja`")]
     Language,
@@ -68,7 +68,7 @@ impl InvalidField {
 /// Checks the form of an email address.
 ///
 /// # Errors
-/// What is wrong.
+/// The reason.
 pub fn check_email(email: &str) -> Result<(), InvalidField> {
     let plausible = |email: &str| {
         let (local, domain) = email.rsplit_once('@')?;
@@ -86,7 +86,7 @@ pub fn check_email(email: &str) -> Result<(), InvalidField> {
 /// Checks a name.
 ///
 /// # Errors
-/// What is wrong.
+/// The reason.
 pub fn check_name(name: &str) -> Result<(), InvalidField> {
     if is_blank(name) {
         Err(InvalidField::NoName)
@@ -102,7 +102,7 @@ pub fn check_name(name: &str) -> Result<(), InvalidField> {
 /// Checks a new password. Only its length matters (NIST SP 800-63B §5.1.1).
 ///
 /// # Errors
-/// What is wrong.
+/// The reason.
 pub fn check_password(password: &str, email: &str) -> Result<(), InvalidField> {
     let length = password.chars().count();
     if length < PASSWORD_CHARS_MIN {

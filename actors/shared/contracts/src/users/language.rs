@@ -3,7 +3,7 @@
 use protocol::{Access, Request, Route};
 use serde::{Deserialize, Serialize};
 
-use super::{Register, Users};
+use super::Register;
 use crate::scope;
 
 /// The version of the service that introduced languages.

@@ -1,10 +1,8 @@
 //! Passkeys (Web Authentication). Responses of browsers are verified outside the service, by `visitor::sign_in`.
 
+use domain::UserId;
 use protocol::{Access, Request, Route, Timestamp};
 use serde::{Deserialize, Serialize};
-
-use super::Users;
-use domain::UserId;
 
 /// Passkeys of one account.
 pub const PASSKEYS_MAX: usize = 20;

@@ -3,12 +3,11 @@
 //! A code is checked where the cluster key is, outside the service: `visitor::sign_in` opens the secret, finds the step for which
 //! the code is valid, and sends [`UseSecondFactor`]. The service accepts each step and each recovery code once.
 
+use domain::UserId;
 use protocol::{Access, Request, Route, Timestamp};
 use serde::{Deserialize, Serialize};
 
-use super::Users;
 use crate::scope;
-use domain::UserId;
 
 /// Recovery codes of one account.
 pub const RECOVERY_CODES: usize = 10;
@@ -46,7 +45,7 @@ pub struct ResetSecondFactor {
     pub email: String,
 }
 
-/// What a user proves the second factor with.
+/// A user's proof of the second factor.
 #[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
 pub enum SecondFactorProof {
     /// The step of a valid code.

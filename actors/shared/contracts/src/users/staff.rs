@@ -1,11 +1,10 @@
-//! The staff of a hotel, as its staff manages it.
+//! Management of a hotel's staff by its own members.
 
+use domain::{HotelId, UserId};
 use protocol::{Access, Request, Route, Timestamp};
 use serde::{Deserialize, Serialize};
 
-use super::Users;
 use crate::scope;
-use domain::{HotelId, UserId};
 
 /// The first version of the service with these messages.
 const SINCE: u32 = 3;

@@ -1,11 +1,11 @@
 //! The roles of a hotel's staff.
 
+use domain::{HotelId, UserId};
 use protocol::{Access, Request, Route};
 use serde::{Deserialize, Serialize};
 
-use super::{Account, SetRoles, Users};
+use super::{Account, SetRoles};
 use crate::{HotelRole, scope};
-use domain::{HotelId, UserId};
 
 /// The first version of the service with these messages.
 const SINCE: u32 = 4;

@@ -89,7 +89,7 @@ pub(in crate::desk) async fn send_mail(
     opened.show_result(context, sent.map(text), "")
 }
 
-/// The cancellation form: what the guest paid, and the fee that the policy allows.
+/// The cancellation form: the amount paid, and the fee that the policy allows.
 pub(super) fn cancel_view(context: &PageContext, desk: &Desk, reservation: &Reservation) -> Option<Value> {
     let is_open = match reservation.status {
         Status::Held => true,

@@ -1,4 +1,4 @@
-//! What happened to a booking, who did it, and what was mailed.
+//! The history of a booking: events, who caused them, and mails sent.
 
 use std::collections::BTreeMap;
 

@@ -1,4 +1,4 @@
-//! What the guest has paid and owes: payments at the hotel, refunds, and refunds that staff pays out.
+//! The guest's payments and balance: payments at the hotel, refunds, and refunds that staff pays out.
 
 use std::time::Duration;
 
@@ -103,7 +103,7 @@ fn refund_view(context: &PageContext, payment: &Payment, refund: &Refund) -> Val
     })
 }
 
-/// Records what the guest has paid at the hotel.
+/// Records the guest's payment at the hotel.
 #[handler]
 pub(in crate::desk) async fn take_payment(
     mut context: PageContext,

@@ -8,7 +8,7 @@ use crate::context::{Fields, PageContext};
 use crate::desk::frame::Desk;
 use crate::format::{self, parse_amount};
 
-/// What is typed for a price to return to the standard one.
+/// The input that resets a price to the standard one.
 const STANDARD: &str = "standard";
 
 /// A change of a room type's nights. Some changes can be made for all room types at once.
@@ -151,7 +151,7 @@ impl Edit {
             "prices": plans.map(|plan| price(plan.id, &plan.name, plan.amount)).collect::<Vec<_>>(),
             "count": field("rooms"), "min_stay": field("min_stay"), "sale": typed("sale"), "arrival": typed("arrival"),
             "departure": typed("departure"), "all": self.all_rooms,
-            // The same fields again, to save what the preview shows.
+            // The same fields again, to save the previewed change.
             "typed": self.typed.iter().filter(|(name, value)| name != "csrf" && !value.is_empty())
                 .map(|(name, value)| json!({ "name": name, "value": value })).collect::<Vec<_>>(),
         })

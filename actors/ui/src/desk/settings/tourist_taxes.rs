@@ -1,4 +1,4 @@
-//! The form of the taxes with an amount for each person and night.
+//! The form for per-person, per-night taxes.
 
 use domain::tourist_tax::TOURIST_TAXES_MAX;
 use domain::{HotelProfile, TaxDue, TouristTax};

@@ -21,7 +21,7 @@ pub const PART_BYTES: u64 = 1 << 20;
 pub struct BackupFiles {
     dir: PathBuf,
     local: Arc<dyn LocalNode>,
-    /// What is known about backups since the start of the process. The others are complete.
+    /// The status of backups since the process started. The others are complete.
     states: Mutex<BTreeMap<String, (BackupState, Option<String>)>>,
 }
 
@@ -50,7 +50,7 @@ pub fn parse_id(id: &str) -> Option<(Instant, &str)> {
 impl BackupFiles {
     pub fn new(data: &Path, local: Arc<dyn LocalNode>) -> Arc<Self> {
         let dir = data.join("backups");
-        // What a process did not finish before it ended.
+        // Unfinished work of an earlier process.
         let files = fs::read_dir(&dir).into_iter().flatten().flatten().map(|file| file.path());
         for partial in files.filter(|file| file.extension().is_some_and(|end| end == "part")) {
             let _ = fs::remove_file(partial);

@@ -65,7 +65,7 @@ impl BackupsApi {
         context.check_disk(&caller).await?;
         let id = files::new_id(&context.local.name(), Timestamp::wall_clock());
         if !context.backups.begin(&id) {
-            let detail = "This node is creating a backup already: wait until it is complete.";
+            let detail = "This node is already creating a backup: wait until it is complete.";
             return Err(Problem::new(&problem_types::CONFLICT).detail(detail).into());
         }
         tracing::warn!(by = by.subject, id, "audit: backup started");
@@ -179,7 +179,7 @@ fn accepted(value: BackupResponse) -> Accepted<BackupResponse> {
 }
 
 fn no_such_backup() -> ApiError {
-    ApiError::not_found("There is no backup of this id.")
+    ApiError::not_found("There is no backup with this id.")
 }
 
 fn from_json<T: DeserializeOwned>(bytes: &[u8]) -> Result<T, ApiError> {
@@ -191,7 +191,7 @@ impl Context {
     async fn peer<T: DeserializeOwned>(&self, node: &str, request: PeerRequest) -> Result<T, ApiError> {
         let response = self.node.request(node, codec::encode(&request), REQUEST_MAX).await;
         let response = response.map_err(|error| {
-            let detail = format!("{node} has this backup, and cannot be asked now: {error}.");
+            let detail = format!("{node} has this backup but is unavailable: {error}.");
             Problem::new(&problem_types::UNAVAILABLE).detail(detail).retry_after(5)
         })?;
         codec::decode(&response).map_err(|_| ApiError::unavailable(5))

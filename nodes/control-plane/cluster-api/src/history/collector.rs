@@ -1,5 +1,5 @@
-//! Takes this node's samples, and gets those of the others. Each node has the samples of all, so that a node that is down has
-//! a past, and one that was restarted gets its own back.
+//! Takes this node's samples and fetches those of the others. Each node keeps every node's samples, so a down node's history
+//! stays available and a restarted node gets its own back.
 
 use std::path::PathBuf;
 use std::sync::{Arc, Weak};

@@ -1,5 +1,5 @@
-//! `GET /v1/cluster/history`: what the nodes measured in the last hours. It is kept in the memory of the nodes, so that it can be
-//! read without a quorum. For longer times there is `/metrics`.
+//! `GET /v1/cluster/history`: node metrics for the last few hours. The history is kept in the nodes' memory, so that it can be
+//! read without a quorum. For longer periods, use `/metrics`.
 
 mod collector;
 mod samples;

@@ -10,7 +10,7 @@ pub const STEP_SECS: i64 = 10;
 /// Older samples are dropped.
 pub const KEPT_SECS: i64 = 6 * 60 * 60;
 
-/// What a node measured in the ten seconds from an instant on. Nodes send it to each other: of a node with another form of it
+/// A node's measurements for the ten seconds from an instant. Nodes send it to each other: of a node with another form of it
 /// there are no samples until it has the same program.
 #[derive(Debug, Clone, Copy, Default, PartialEq, Serialize, Deserialize)]
 pub struct Sample {

@@ -1,4 +1,4 @@
-//! What the process has counted so far, read from its own metrics.
+//! The process's current counters, read from its own metrics.
 
 /// Totals since the start of the process.
 #[derive(Debug, Clone, Default, PartialEq)]

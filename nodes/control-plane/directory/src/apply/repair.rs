@@ -1,4 +1,4 @@
-//! Starts the moves that the state of the cluster calls for.
+//! Starts the moves that the cluster's state requires.
 
 use group::Turn;
 

@@ -3,7 +3,6 @@
 use protocol::{Access, Request, Route, scope};
 use serde::{Deserialize, Serialize};
 
-use super::request;
 use crate::records::{ClusterInit, MoveId, MoveRecord, NodeRecord, Operation, Plan, Settings};
 
 /// Access to commands that are also sent while `auth` is not available.
@@ -123,7 +122,7 @@ pub struct RecordClockReset {
     pub secs: u64,
 }
 
-/// What an operator did to the process of a node or with a backup. The directory has no part in it, and only records it.
+/// An operator's action on a node's process or on a backup. The directory has no part in it, and only records it.
 #[derive(Debug, Clone, PartialEq, Serialize, Deserialize, Request)]
 #[request(reply = (), route = Route::SINGLE, access = repair(), since = 2)]
 pub struct RecordOperation {

@@ -3,7 +3,6 @@
 use protocol::{Access, Request, Route, scope};
 use serde::{Deserialize, Serialize};
 
-use super::request;
 use crate::records::{
     AuditRecord, Cluster, GroupRecord, MoveId, MoveRecord, NodeRecord, Plan, Settings, State,
 };
@@ -110,9 +109,9 @@ pub enum Intent {
     Drain(String),
     /// [`DecommissionNode`](super::DecommissionNode).
     Decommission(String),
-    /// [`Repair`](super::Repair): what the reconciler does next.
+    /// [`Repair`](super::Repair): the reconciler's next moves.
     Repair,
-    /// [`ConfigureCluster`](super::ConfigureCluster): what the reconciler would do next with these settings.
+    /// [`ConfigureCluster`](super::ConfigureCluster): the reconciler's next moves under these settings.
     Configure(Box<Settings>),
 }
 

@@ -4,7 +4,7 @@ use group::engine::Version;
 use protocol::{Access, Request, Route};
 use serde::{Deserialize, Serialize};
 
-use super::{StartedMoves, request};
+use super::StartedMoves;
 use crate::records::{MoveId, MovePhase, MoveRecord, NodeProfile, NodeRecord, Progress};
 
 /// The reconciler calls with its own token, or with its node's credential while `auth` is not available.
@@ -113,7 +113,7 @@ pub struct RecordMeasurements {
     pub groups: Vec<MeasuredGroup>,
 }
 
-/// What the leader of a group has reported.
+/// The report of a group's leader.
 #[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
 pub struct MeasuredGroup {
     pub group: String,

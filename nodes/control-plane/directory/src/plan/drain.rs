@@ -9,8 +9,8 @@ use crate::records::{
     ReplicaRecord, State, StayReason,
 };
 
-/// What moves off a drained node, and what remains because no other node can take it. A node with remaining replicas can be
-/// stopped if no group is at risk: each group keeps its quorum without it.
+/// The replicas that move off a drained node, and the ones that remain because no other node can take them. A node with remaining
+/// replicas can be stopped if no group is at risk: each group keeps its quorum without it.
 ///
 /// Groups have spare replicas so that one node can be stopped. A group is therefore at risk only if it would lose its quorum,
 /// or if another of its replicas is missing already and no spare one would be left. What an operator has accepted for this node is
@@ -55,7 +55,7 @@ pub fn drain(state: &State, node: &str) -> Result<Plan, Refusal> {
     Ok(plan)
 }
 
-/// What moves off a node that is removed permanently. A replica that no other node can take is removed without a
+/// The moves off a node that is removed permanently. A replica that no other node can take is removed without a
 /// replacement. The group is then at risk if this takes its last spare replica.
 ///
 /// # Errors
@@ -116,7 +116,7 @@ pub(super) fn move_off(
 /// The removal of a replica without a replacement.
 pub(super) struct Removal {
     pub planned: PlannedMove,
-    /// What would be left of the group, if the removal takes its last spare replica.
+    /// The group's remaining replicas, if the removal takes its last spare replica.
     pub risk: Option<GroupAtRisk>,
 }
 

@@ -3,8 +3,8 @@
 //!
 //! - [`bootstrap_nodes`]: where each group of a new cluster starts;
 //! - [`relocate`]: an operator's move;
-//! - [`repair`]: what the state of the cluster calls for: replacement, draining, growth, shrinking;
-//! - [`drain`], [`decommission`]: emptying a node, and what remains on it;
+//! - [`repair`]: automatic moves: replacement, draining, growth, shrinking;
+//! - [`drain`], [`decommission`]: emptying a node, and the replicas that remain on it;
 //! - [`rebalance`], [`leaders`]: balancing groups and leaders;
 //! - [`placement_violations`]: replicas that violate a placement rule;
 //! - [`without`], [`quorum_status`]: the quorums of groups, now and without a node;

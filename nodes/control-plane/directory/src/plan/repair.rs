@@ -1,4 +1,4 @@
-//! Moves that the state of the cluster calls for.
+//! Automatic moves that the cluster's state requires.
 
 use std::cmp::Reverse;
 

@@ -1,4 +1,4 @@
-//! The reconciler: observes the nodes, records what changed, and executes what the records call for.
+//! The reconciler: observes the nodes, records changes, and carries out the recorded moves.
 //!
 //! One runs on each node that has a replica of the directory, and is active while that replica leads. It may be stopped
 //! at any point: all state that matters is in the records, and every task is idempotent.
@@ -9,7 +9,7 @@
 //! - a stale replica is deleted only while the group has a recorded leader that does not have it as a member;
 //! - the phase `switching` is recorded before the voters change, and a move cannot be cancelled from then on.
 //!
-//! Deliberately absent: decisions on what should be done ([`crate::plan`] makes them from the records).
+//! Deliberately absent: planning decisions ([`crate::plan`] makes them from the records).
 
 mod execute;
 mod jobs;
@@ -33,7 +33,7 @@ use crate::service::ChangeNotifier;
 use progress::ProgressTracker;
 use term::Term;
 
-/// What the reconciler and its jobs share. Cheap to clone.
+/// State shared by the reconciler and its jobs. Cheap to clone.
 #[derive(Clone)]
 pub(crate) struct Context {
     pub nodes: Arc<dyn NodeClient>,

@@ -19,7 +19,7 @@ pub struct ReconcilerOptions {
     pub lost_after: Duration,
     /// A move whose new node cannot be reached fails after this.
     pub fail_after: Duration,
-    /// What a move waits for is recorded after this.
+    /// The reason why a move is waiting is recorded after this.
     pub report_waiting_after: Duration,
     /// Leaders are balanced when no node has changed its state for this long.
     pub rebalance_after: Duration,

@@ -20,7 +20,7 @@ pub struct AuditRecord {
     pub action: AuditAction,
 }
 
-/// What was done. `Display` has the details for operators, which versions of the program may word differently.
+/// The action taken. `Display` has the details for operators, which versions of the program may word differently.
 #[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
 pub enum AuditAction {
     Found {

@@ -77,7 +77,7 @@ impl fmt::Display for SettingValue {
 }
 
 impl Settings {
-    /// What would change if these settings were replaced by `asked`; empty if they are equal.
+    /// The differences between these settings and `asked`; empty if they are equal.
     pub fn differences(&self, asked: &Self) -> Vec<Difference> {
         let mut found = Vec::new();
         let mut differ = |setting: Setting, from: SettingValue, to: SettingValue| {

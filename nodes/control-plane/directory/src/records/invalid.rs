@@ -5,7 +5,7 @@ use serde::{Deserialize, Serialize};
 /// Why a field is invalid: a code, because replies are stored and versions of the program word them differently.
 #[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize, thiserror::Error)]
 pub enum InvalidField {
-    #[error("a cluster's name is a DNS label in small letters")]
+    #[error("a cluster's name must be a lowercase DNS label")]
     ClusterName,
     #[error("1 or more")]
     Epoch,
@@ -15,7 +15,7 @@ pub enum InvalidField {
     NodesOfOneName,
     #[error("the directory's own group has to be there already")]
     NoDirectory,
-    #[error("a node's name is a DNS label in small letters")]
+    #[error("a node's name must be a lowercase DNS label")]
     NodeName,
     #[error("host:port, 255 bytes at most")]
     Address,
@@ -23,7 +23,7 @@ pub enum InvalidField {
     HttpAddress,
     #[error("255 bytes at most each")]
     NodeTexts,
-    #[error("at most 16, each in small letters")]
+    #[error("at most 16, all lowercase")]
     Labels,
     #[error("names of nodes")]
     Unconnected,
@@ -87,11 +87,11 @@ pub enum InvalidService {
     ShardsOfDirectory,
     #[error("1, 3, 5 or 7")]
     Replicas,
-    #[error("at most 16 labels, each in small letters")]
+    #[error("at most 16 labels, all lowercase")]
     OnlyOn,
     #[error("a service cannot avoid itself")]
     AvoidsItself,
-    #[error("names a service that there is not")]
+    #[error("names an unknown service")]
     AvoidsUnknown,
 }
 

@@ -9,10 +9,10 @@ use super::{Difference, GroupAtRisk, InvalidField, Lifecycle, MoveId, MovePhase,
 #[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize, thiserror::Error)]
 pub enum Refusal {
     /// The cluster is not initialized.
-    #[error("there is no cluster yet: `auberge cluster init` makes one")]
+    #[error("there is no cluster yet: `auberge cluster init` creates one")]
     NotInitialized,
     /// The cluster is initialized already.
-    #[error("the cluster `{name}` was made already")]
+    #[error("the cluster `{name}` already exists")]
     AlreadyInitialized { name: String },
     /// The setting was fixed when the cluster was created.
     #[error("{} cannot change: it was fixed at {} when the cluster was made, not {}", _0.setting, _0.from, _0.to)]
@@ -54,7 +54,7 @@ pub enum Refusal {
     /// The group has no voter on the node.
     #[error("{group} has no replica on `{node}`")]
     NotThere { group: String, node: String },
-    /// The group is being moved already.
+    /// The group is already being moved.
     #[error("{group} is being moved already: {id}")]
     Busy {
         group: String,
@@ -139,7 +139,7 @@ pub enum PlacementRule {
     },
 }
 
-/// What there are too many of.
+/// The limit that was exceeded.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, Serialize, Deserialize, thiserror::Error)]
 pub enum Counted {
     #[error("nodes")]

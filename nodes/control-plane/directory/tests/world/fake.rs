@@ -17,7 +17,6 @@ struct Inner {
     rafts: BTreeMap<String, Raft>,
     /// Every replica id that was opened.
     ids: u64,
-    stuck: BTreeSet<u64>,
     damaged: BTreeSet<u64>,
 }
 
@@ -104,7 +103,7 @@ impl Inner {
             let log = raft.log;
             let members: Vec<u64> = raft.voters.union(&raft.learners).copied().collect();
             for id in members {
-                if self.is_up(&group, id) && !self.stuck.contains(&id) {
+                if self.is_up(&group, id) {
                     let matched = self.rafts.get_mut(&group).unwrap().matched.entry(id).or_default();
                     *matched = (*matched + CATCHES_UP).min(log);
                 }
@@ -159,28 +158,8 @@ impl World {
         inner.damaged.insert(id);
     }
 
-    /// New replicas receive no entries.
-    pub fn stick_next(&self, stuck: bool) {
-        let mut inner = self.inner();
-        let next = inner.ids + 1;
-        if stuck {
-            inner.stuck.insert(next);
-        } else {
-            inner.stuck.clear();
-        }
-    }
-
     pub fn set_log(&self, group: &str, log: u64) {
         self.inner().rafts.get_mut(group).unwrap().log = log;
-    }
-
-    pub fn lead(&self, group: &str, node: &str) {
-        let mut inner = self.inner();
-        let voters = inner.rafts[group].voters.clone();
-        let id = voters.into_iter().find(|id| inner.location(group, *id) == Some(node)).unwrap();
-        let raft = inner.rafts.get_mut(group).unwrap();
-        raft.leader = Some(id);
-        raft.term += 1;
     }
 
     /// A recovery: one replica becomes the only voter, under a new id.

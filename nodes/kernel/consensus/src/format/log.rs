@@ -1,4 +1,4 @@
-//! What is stored in the log and in the state.
+//! The stored formats of the log and the state.
 
 use std::collections::{BTreeMap, BTreeSet};
 
@@ -46,7 +46,7 @@ pub(crate) enum Payload {
 pub(crate) struct Membership {
     /// The voters; the old and the new ones during a change.
     pub voters: Vec<BTreeSet<u64>>,
-    /// All members. Those that are not voters are learners.
+    /// All members. Non-voters are learners.
     pub nodes: BTreeMap<u64, RaftNode>,
 }
 

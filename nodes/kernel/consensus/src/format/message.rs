@@ -29,7 +29,7 @@ pub(crate) enum Request {
     Hibernate(Settled),
 }
 
-/// What all replicas of a quiet group have in common.
+/// The state that all replicas of a quiet group have in common.
 #[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
 pub(crate) struct Settled {
     pub vote: Vote,
@@ -116,7 +116,7 @@ pub(crate) enum Transferred {
     EntriesMissing { expected: Option<LogId>, actual: Option<LogId> },
 }
 
-/// What follows the rows of a snapshot.
+/// The trailer after the rows of a snapshot.
 #[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
 pub(crate) struct SnapshotEnd {
     /// The leader's vote.

@@ -1,7 +1,7 @@
-//! What this crate stores and sends, in types of its own: openraft can be upgraded or replaced without changing a byte.
+//! This crate's own storage and wire types: openraft can be upgraded or replaced without changing a byte.
 //!
-//! A value is one version byte, then bincode. The version rises with every change of a type below, also when a variant
-//! is appended: an older program then reports the value as unsupported instead of taking it for damaged. A value is
+//! A value is one version byte, then bincode. The version increases with every change to a type below, even when a variant
+//! is appended: an older program then reports the value as unsupported rather than damaged. A value is
 //! written with the lowest version that has all it contains, so that programs of two versions work together until the
 //! newer one needs more. Golden bytes in the tests prove that everything written so far is still read.
 

@@ -1,4 +1,4 @@
-//! What the kernel provides to effects.
+//! The context that the kernel provides to effects.
 
 use std::sync::Arc;
 use std::time::Duration;

@@ -1,4 +1,4 @@
-//! Where groups are and how they are reached: what the client requires of the node that it runs on.
+//! Where groups are and how they are reached: the client's interface to the node that it runs on.
 
 use std::any::Any;
 use std::sync::Arc;

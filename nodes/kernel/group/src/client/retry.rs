@@ -1,4 +1,4 @@
-//! When a failed attempt is repeated, and where. Callers see latency in place of failovers.
+//! When a failed attempt is repeated, and where. Callers see a failover only as latency.
 
 use std::time::Duration;
 
@@ -41,7 +41,7 @@ impl LastTarget {
     }
 }
 
-/// What follows a failed attempt.
+/// The next step after a failed attempt.
 #[derive(Debug, PartialEq, Eq)]
 enum Decision {
     /// The caller gets the failure.

@@ -1,5 +1,5 @@
-//! Trace contexts (W3C Trace Context): the ids by which the log lines, calls and requests to other systems that belong to one
-//! request are found. They are not stored.
+//! Trace contexts (W3C Trace Context): the ids that correlate the log lines, calls and outgoing requests of one request. They are
+//! not stored.
 
 use std::sync::Arc;
 
@@ -89,7 +89,7 @@ impl TraceContext {
         text
     }
 
-    /// The value of `tracestate`: what other systems have added to the trace.
+    /// The value of `tracestate`: data that other systems have added to the trace.
     pub fn state(&self) -> Option<&str> {
         self.state.as_deref()
     }

@@ -6,7 +6,7 @@ use protocol::{Contract, ReplyMessage, RequestMessage, Variant};
 use super::{Call, Client, Failure, Unavailable, Why};
 
 /// The refusals of the service that a request is for.
-type RefusalOf<M> = <<M as protocol::Request>::Contract as Contract>::Refusal;
+type RefusalOf<M> = <<M as Variant>::Contract as Contract>::Refusal;
 
 impl Client {
     /// Sends a request to the group that it is for and returns its reply. Retried until the call's deadline; a command is
@@ -53,5 +53,5 @@ impl Client {
 
 /// A reply of another type than the request's: the service and its contract do not fit together.
 fn wrong_type<R>() -> Failure<R> {
-    Unavailable::new(Why::Store("the reply is of another type than the request's".to_owned())).into()
+    Unavailable::new(Why::Store("the reply type does not match the request".to_owned())).into()
 }

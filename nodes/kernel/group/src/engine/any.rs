@@ -1,5 +1,5 @@
 //! The engine of any service. The parts of a replica that do not depend on the service (its actors, its consensus) use this
-//! trait, so that they are compiled once and not once a service.
+//! trait, so that they are compiled once rather than once per service.
 
 use std::any::Any;
 use std::sync::Arc;

@@ -188,7 +188,7 @@ impl<S: Service> Engine<S> {
         Ok(result)
     }
 
-    /// What a turn on top of `batch` gets.
+    /// The context of a turn on top of `batch`.
     pub(super) fn context(
         &self,
         batch: &PendingBatch<S>,

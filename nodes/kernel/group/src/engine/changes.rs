@@ -1,5 +1,5 @@
-//! Tells long polls when the state has changed: after each batch, or only after those that change the row they depend on. With many
-//! calls that wait, most batches concern none or one of them.
+//! Wakes long polls when the state changes: after each batch, or only after those that change the row they depend on. With many
+//! waiting calls, most batches affect at most one.
 
 use std::collections::HashMap;
 use std::sync::{Mutex, PoisonError};

@@ -1,4 +1,4 @@
-//! Reading a state for longer than a commit may wait: checks of a whole state, and queries that take their time.
+//! Reading a state for longer than a commit may wait: checks of a whole state, and slow queries.
 
 use std::sync::Arc;
 

@@ -1,9 +1,9 @@
-//! Restoring a service with another number of shards: the rows of its groups are distributed anew.
+//! Restoring a service with a different number of shards: the rows of its groups are redistributed.
 //!
 //! It takes two passes over the rows of all groups. The first ([`Contents`]) finds which rows of outboxes their receivers have
-//! applied: those are dropped, because the numbers of rows and the names of groups change, and with them what inboxes are
-//! compared by. All inboxes are therefore empty afterwards, those of unchanged services included. The second pass
-//! ([`Division`]) returns for each row the shards that get it.
+//! applied: those are dropped, because the numbers of rows and the names of groups change, and inboxes are compared by both. All
+//! inboxes are therefore empty afterwards, those of unchanged services included. The second pass ([`Division`]) returns for each
+//! row the shards that get it.
 //!
 //! Rows of one key stay in their order: a new number is given to each row of an outbox, to parked rows and to timers, in the order
 //! of the old ones.
@@ -23,7 +23,7 @@ use crate::distribution::{Distribution, Rule};
 use crate::tree::{FIRST_PREFIX, Tree};
 use crate::turn::Outgoing;
 
-/// What the first pass finds.
+/// The result of the first pass.
 #[derive(Debug)]
 pub struct Contents {
     /// The beginning of the names of all sources in inboxes: the epoch.
@@ -70,7 +70,7 @@ impl Contents {
         Ok(!is_of(key, &INBOX))
     }
 
-    /// Whether the receiver has applied a row of the outbox of `source`. What it has refused is sent again.
+    /// Whether the receiver has applied a row of the outbox of `source`. Refused rows are sent again.
     fn is_delivered(&self, source: &str, row: u64, outgoing: &Outgoing) -> bool {
         let Outgoing::Event { service, slot, .. } = outgoing else { return false };
         let Some(shards) = self.shards.get(service) else { return false };
@@ -95,7 +95,7 @@ pub struct Division<'a> {
     parked: BTreeMap<u64, u64>,
 }
 
-/// What is known of a new shard when all rows were read.
+/// The summary of a new shard after all rows have been read.
 #[derive(Debug, Default, Clone)]
 struct Last {
     clock: Timestamp,
@@ -347,7 +347,7 @@ mod tests {
         let sent = sent
             .into_iter()
             .map(|(key, value)| (OUTBOX.decode_key(key).unwrap(), OUTBOX.decode_value(value).unwrap().key()));
-        // 3 is the number of the parked row: what waits behind it comes after it.
+        // 3 is the number of the parked row: rows queued behind it come after it.
         assert_eq!(sent.collect::<Vec<_>>(), [(1, 1), (2, 4), (4, 7)]);
         assert!(rows.contains_key(&PARKED.key(&3)));
         let last: BTreeMap<_, _> = division.complete(0).into_iter().collect();

@@ -40,7 +40,7 @@ impl RowRefusal {
 /// The text of an encoded refusal.
 pub(super) fn refusal_text<S: Service>(refusal: &[u8]) -> String {
     codec::decode::<Refusal<S>>(refusal).map_or_else(
-        |_| "refused for a reason that a newer program gave".to_owned(),
+        |_| "refused by a newer version for an unknown reason".to_owned(),
         |refusal| refusal.to_string(),
     )
 }

@@ -7,6 +7,7 @@ mod batch;
 mod changes;
 mod checkpoint;
 mod clock;
+mod commit_lock;
 mod divided;
 mod entry;
 mod inbox;
@@ -19,8 +20,9 @@ mod version;
 
 use std::panic::{AssertUnwindSafe, catch_unwind};
 use std::sync::atomic::{AtomicBool, AtomicI64, AtomicU64, Ordering};
-use std::sync::{Arc, Mutex, MutexGuard, PoisonError, RwLock, RwLockReadGuard, TryLockError};
+use std::sync::{Arc, Mutex, MutexGuard, PoisonError};
 
+use parking_lot::RwLockReadGuard;
 use protocol::{Principal, Timestamp};
 use store::{Batch, Fault, State};
 use tokio::sync::watch;
@@ -42,6 +44,7 @@ use crate::service::{Answer, Query, Refusal, Service};
 use crate::turn::Outgoing;
 use crate::view::View;
 use changes::AwaitedRows;
+use commit_lock::CommitLock;
 use inbox::refusal_text;
 use rows::{BUCKETS, EFFECTS_HELD, META, OUTBOX, PARKED, ParkReason, TIME_ZONE_RELEASE, TIMERS};
 
@@ -55,7 +58,7 @@ pub struct LogEntry<'a> {
     pub awaited: bool,
 }
 
-/// What a committed batch gives the replica to do.
+/// The replica's follow-up work after a committed batch.
 #[derive(Debug, Default)]
 pub struct Committed {
     /// New rows of the outbox, for the leader.
@@ -103,7 +106,7 @@ pub struct Engine<S: Service> {
     service: S,
     state: Arc<dyn State>,
     /// Locked for writing while a batch is committed, for reading by queries.
-    commits: RwLock<()>,
+    commits: CommitLock,
     /// `commits` is locked for longer than a commit takes: readers do not wait for it.
     replacing: AtomicBool,
     meta: Mutex<Meta>,
@@ -128,7 +131,7 @@ impl<S: Service> Engine<S> {
         let engine = Self {
             service,
             state,
-            commits: RwLock::new(()),
+            commits: CommitLock::default(),
             replacing: AtomicBool::new(false),
             meta: Mutex::new(Meta::default()),
             clock: AtomicI64::default(),
@@ -159,7 +162,7 @@ impl<S: Service> Engine<S> {
     pub fn replace(&self, replace: &mut dyn FnMut() -> Result<(), Fault>) -> Result<(), Halt> {
         self.replacing.store(true, Ordering::Release);
         let replaced = {
-            let _commits = self.commits.write().unwrap_or_else(PoisonError::into_inner);
+            let _commits = self.commits.write();
             replace().map_err(Halt::Store).and_then(|()| self.read_again())
         };
         self.replacing.store(false, Ordering::Release);
@@ -186,7 +189,7 @@ impl<S: Service> Engine<S> {
     /// Commits a batch and passes the notes of its turns to the service, while nothing is read.
     fn commit(&self, batch: Batch, notes: Vec<S::Note>, meta: Meta) -> Result<(), Halt> {
         let waiting = self.awaited_rows.changed_by(&batch);
-        let commits = self.commits.write().unwrap_or_else(PoisonError::into_inner);
+        let commits = self.commits.write();
         self.state.commit(batch)?;
         if !notes.is_empty() {
             guarded(0, || self.service.committed(notes))?;
@@ -201,10 +204,9 @@ impl<S: Service> Engine<S> {
     /// Waits for a commit, but not for the replacement of the state.
     fn between_commits(&self) -> Result<RwLockReadGuard<'_, ()>, Halt> {
         match self.commits.try_read() {
-            Ok(commits) => Ok(commits),
-            Err(TryLockError::Poisoned(poisoned)) => Ok(poisoned.into_inner()),
-            Err(TryLockError::WouldBlock) if self.replacing.load(Ordering::Acquire) => Err(Halt::Replacing),
-            Err(TryLockError::WouldBlock) => Ok(self.commits.read().unwrap_or_else(PoisonError::into_inner)),
+            Some(commits) => Ok(commits),
+            None if self.replacing.load(Ordering::Acquire) => Err(Halt::Replacing),
+            None => Ok(self.commits.read()),
         }
     }
 
@@ -248,7 +250,7 @@ impl<S: Service> Engine<S> {
         })
     }
 
-    /// What operators have to know about the state: one line each.
+    /// Notices for operators about the state: one line each.
     ///
     /// # Errors
     /// When the state cannot be read.

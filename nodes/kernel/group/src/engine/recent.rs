@@ -1,5 +1,5 @@
 //! Replies to commands without an idempotency key. Only the kernel's client repeats such a command, for up to [`REPEATED_MAX`]. Its
-//! reply is therefore stored for minutes, where that to a command with a key is stored for a day.
+//! reply is therefore stored for minutes, whereas the reply to a command with a key is stored for a day.
 //!
 //! The id of such a command begins with the time when it was generated (see [`Attempt::first`](crate::client::Attempt::first)), so
 //! the oldest replies are the first rows of the tree.

@@ -43,7 +43,7 @@ pub(super) const LAST_CHECK: Tree<u8, LastCheck> = Tree::kernel(13, "last check"
 /// Id of a command without an idempotency key → its [`StoredReply`], for some minutes: see [`super::recent`].
 pub(super) const RECENT_REPLIES: Tree<u128, ()> = Tree::kernel(14, "recent replies");
 
-/// What the engine stores about the group itself.
+/// The engine's metadata about the group.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, Serialize, Deserialize, Default)]
 pub struct Meta {
     pub clock: Timestamp,
@@ -81,7 +81,7 @@ pub(crate) struct StoredReply<R, F> {
     pub result: Result<R, F>,
 }
 
-/// An outbox row that failed for good, as it is stored.
+/// An outbox row that failed permanently, as it is stored.
 #[derive(Debug, Clone, Serialize, Deserialize)]
 pub(super) struct StoredParked {
     pub outgoing: Outgoing,
@@ -97,7 +97,7 @@ pub(super) enum ParkReason {
     Refused(Vec<u8>),
 }
 
-/// An outbox row that failed for good, with the reason.
+/// An outbox row that failed permanently, with the reason.
 #[derive(Debug, Clone)]
 pub struct Parked {
     pub outgoing: Outgoing,

@@ -1,7 +1,7 @@
 //! Time zone rules as part of the replicated state.
 //!
-//! Governments change time zones, so each program comes with other rules. A turn that used those of its program could have
-//! another result on each node during an upgrade. Groups of services that need local time ([`Service::TIME_ZONES`]) store the
+//! Governments change time zones, so each program ships with different rules. A turn that used its program's rules could have a
+//! different result on each node during an upgrade. Groups of services that need local time ([`Service::TIME_ZONES`]) store the
 //! rules instead; the leader replaces them by an entry when its program has newer ones.
 
 use std::collections::HashMap;

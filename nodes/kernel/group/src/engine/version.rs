@@ -1,9 +1,9 @@
 //! The version of a group's state machine.
 //!
-//! All replicas must apply an entry alike, also during an upgrade, when they run different programs. What a turn does
+//! All replicas must apply an entry identically, even during an upgrade, when they run different programs. A turn's behaviour
 //! therefore depends on the version that the group has activated, never on the program that applies it. The leader activates a
 //! version by an entry ([`Entry::Activate`](super::Entry)) as soon as all members run a program that supports it. Before that,
-//! requests that the version introduces are not proposed, and programs can be exchanged in both directions. After it, a program
+//! requests that the version introduces are not proposed, and programs can be upgraded or rolled back. After it, a program
 //! without that version stops its replica with [`Halt::Unsupported`](super::Halt).
 
 use protocol::Contract;
@@ -19,7 +19,7 @@ const ENGINE_VERSION: u32 = 4;
 /// The first version that reads all files of a compacted state: see [`store::State::compact`]. Version 3 knows no added files.
 const COMPACTION_SINCE: u32 = 4;
 
-/// What a group has activated, or what a program supports.
+/// The version that a group has activated or a program supports.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, Serialize, Deserialize)]
 pub struct Version {
     /// The version of the engine.
@@ -43,7 +43,7 @@ impl std::fmt::Display for Version {
 
 impl Version {
     /// The version that this program supports for a service.
-    pub const fn supported<S: Service>() -> Self {
+    pub fn supported<S: Service>() -> Self {
         Self { engine: ENGINE_VERSION, service: S::version() }
     }
 

@@ -55,7 +55,7 @@ struct TestGroup {
     processing: Arc<dyn Processing>,
 }
 
-/// What [`TestServices`] does with a group, whatever its service.
+/// The operations of [`TestServices`] on a group, whatever its service.
 trait Processing: Send + Sync {
     fn outbox(&self) -> Vec<(u64, Outgoing)>;
     fn settle(&self, done: Vec<u64>, parked: Vec<(u64, String)>);
@@ -353,7 +353,7 @@ impl<S: Service, E: Effects<S>> Processing for Group<S, E> {
                         return;
                     }
                     Outcome::Retry(_) => tokio::time::sleep(RETRY_PAUSE).await,
-                    Outcome::Poison(why) => panic!("an effect of {service} failed for good: {why}"),
+                    Outcome::Poison(why) => panic!("an effect of {service} failed permanently: {why}"),
                 }
             }
             panic!("an effect of {service} failed {ATTEMPTS_MAX} times");

@@ -1,4 +1,4 @@
-//! Test nodes: an authority and certificates in a temporary directory, and links on loopback.
+//! Test nodes: an authority and certificates in a temporary directory, and meshes on loopback.
 use std::sync::Arc;
 use std::time::{Duration, Instant};
 

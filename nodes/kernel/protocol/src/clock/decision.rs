@@ -1,4 +1,4 @@
-//! Which clock is right, as a function of readings. All values are milliseconds. A clock is stored as its offset: its time minus
+//! Decides from readings which clock is correct. All values are milliseconds. A clock is stored as its offset: its time minus
 //! the elapsed time, which stays the same while it is right.
 
 use std::collections::BTreeMap;

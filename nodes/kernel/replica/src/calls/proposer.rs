@@ -64,7 +64,7 @@ impl Proposals {
         (sender, Arc::clone(&scheduled), ProposerState { core, queue, scheduled })
     }
 
-    /// Stops the proposer; what is queued is dropped.
+    /// Stops the proposer; queued entries are dropped.
     pub fn stop(&self) {
         self.proposer.stop(None);
     }
@@ -103,7 +103,7 @@ impl Actor for Proposer {
         Drain: Self::Msg,
         state: &mut Self::State,
     ) -> Result<(), ActorProcessingErr> {
-        // Before the queue is emptied: what is queued from now on schedules another run.
+        // Before the queue is emptied: anything queued from now on schedules another run.
         state.scheduled.store(false, Ordering::Release);
         let core = &state.core;
         // Shared by the batch: whoever locks the gate waits until all of it is applied.

@@ -3,8 +3,9 @@
 //! `block_in_place` moves the other tasks of a worker to another thread, which costs more than a read of pages that are in memory. A
 //! disk can be slow, though, or a kind of read long: then its reads leave the worker free.
 //!
-//! The average decides, not a single read. When all processors are busy, the system now and then takes one from a thread in the middle of a
-//! read for some milliseconds. Moving tasks because of that made hundreds of threads, each of which keeps memory of its own.
+//! The average decides, not a single read. When all processors are busy, the system occasionally preempts a thread in the middle
+//! of a read for a few milliseconds. Moving tasks for that reason created hundreds of threads, each of which keeps memory of its
+//! own.
 
 use std::collections::HashMap;
 use std::sync::atomic::{AtomicU64, Ordering};

@@ -13,7 +13,7 @@ pub struct GroupCheck {
     pub replicas: u32,
     /// Violated invariants and differences between replicas, one line each.
     pub violations: Vec<String>,
-    /// What could not be checked, with the reason, one line each.
+    /// Skipped checks, with the reason, one line each.
     pub not_checked: Vec<String>,
     /// How long the check took, in milliseconds.
     pub millis: u64,

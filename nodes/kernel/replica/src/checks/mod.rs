@@ -7,7 +7,7 @@
 //!
 //! Invariants:
 //! - states are compared as of the same entry, or named as not compared, with the reason;
-//! - a check delays no commit: what changes meanwhile is kept in memory up to a limit, beyond which the check ends;
+//! - a check delays no commit: concurrent changes are kept in memory up to a limit, beyond which the check ends;
 //! - a node reads for one check at a time, and pauses as long as it reads;
 //! - a check that waits for another one is given up only if that one makes no progress.
 //!

@@ -1,4 +1,4 @@
-//! The checks of a node's groups: their ids, how far they are, and their results.
+//! The checks of a node's groups: their ids, their progress, and their results.
 
 use std::collections::{BTreeMap, VecDeque};
 use std::fmt;

@@ -1,4 +1,4 @@
-//! What one replica does for a check, and the results of its last checks.
+//! One replica's part in a check, and the results of its latest checks.
 
 use std::collections::VecDeque;
 use std::sync::atomic::{AtomicBool, AtomicU64, Ordering};

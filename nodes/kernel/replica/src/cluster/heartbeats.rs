@@ -1,7 +1,7 @@
 //! Heartbeats of all groups to one node, in one message.
 //!
 //! Every group's leader sends heartbeats to every replica, five times a second and all at the same time
-//! (`consensus/src/heartbeat.rs`). In a message each, they were most of what a quiet node did.
+//! (`consensus/src/heartbeat.rs`). Sent as separate messages, they were most of a quiet node's work.
 
 use std::collections::HashMap;
 use std::sync::{Arc, Mutex, MutexGuard, PoisonError};

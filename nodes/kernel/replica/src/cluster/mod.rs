@@ -1,4 +1,4 @@
-//! A node's connection to its cluster: the mesh, and what the nodes have announced. Does not depend on [`crate::Node`].
+//! A node's connection to its cluster: the mesh, and the nodes' announcements. Does not depend on [`crate::Node`].
 
 pub(crate) mod fenced;
 pub(crate) mod heartbeats;

@@ -50,7 +50,7 @@ pub struct NodeStatus {
     pub disk_free_bytes: u64,
     /// Whether the node is about to stop. Nothing should be moved to it.
     pub leaving: bool,
-    /// What is wrong with the clock of the node's machine and what to do, in one sentence.
+    /// The problem with the clock of the node's machine and its remedy, in one sentence.
     pub clock_problem: Option<String>,
     /// All replicas of the node, ordered by group; those that could not be opened are listed as quarantined.
     pub replicas: Vec<ReplicaStatus>,

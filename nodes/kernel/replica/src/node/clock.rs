@@ -1,5 +1,5 @@
-//! What this node does while its clock is wrong: it leads no group that another node can lead. Its time is then that of the other
-//! nodes, and nothing goes wrong by it; but it would be alone with a wrong clock as soon as these cannot be reached.
+//! While this node's clock is wrong, it leads no group that another node can lead. It uses the other nodes' time, which is safe,
+//! but it would be left with only its wrong clock if they became unreachable.
 
 use std::sync::Arc;
 use std::time::Duration;

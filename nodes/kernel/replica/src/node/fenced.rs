@@ -1,4 +1,4 @@
-//! Fenced replicas: those that lost their group when it was recovered without them.
+//! Fenced replicas: former members of a group that was recovered without them.
 //!
 //! A recovery ([`Node::recover`]) leaves old replicas behind, on disks that may come back. Enough of them would form a
 //! majority of the old group, elect a leader, and serve calls. Therefore the node that recovers a group stores which
@@ -100,7 +100,7 @@ impl Node {
         let message: FencedMessage = codec::decode(bytes).map_err(|unreadable| unreadable.to_string())?;
         let sender = cluster.key.check_node_credential(&message.credential, Timestamp::wall_clock());
         if sender.map_err(|rejected| rejected.to_string())? != peer {
-            return Err("the credential is another node's".to_owned());
+            return Err("the credential belongs to another node".to_owned());
         }
         let groups: Vec<String> = message.fenced.keys().cloned().collect();
         self.add_fenced(message.fenced).await.map_err(|error| error.to_string())?;

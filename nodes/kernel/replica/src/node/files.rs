@@ -1,4 +1,4 @@
-//! What a replica has on this node's disk: its store in `DATA/groups/`, its entries in the shared log, and its record
+//! A replica's files on this node's disk: its store in `DATA/groups/`, its entries in the shared log, and its record
 //! in `DATA/replicas.json`.
 
 use std::path::PathBuf;
@@ -14,7 +14,7 @@ use super::{HostError, Node};
 /// Ids are below this, so that JSON parsers which read numbers as doubles read them exactly.
 const ID_LIMIT: u64 = 1 << 53;
 
-/// What the disk has of a group that `replicas.json` does not list.
+/// The data on disk of a group that `replicas.json` does not list.
 pub(super) enum Unlisted {
     Nothing,
     /// Rows without a replica's identity, which a restore has put there.

@@ -1,8 +1,8 @@
-//! Finds damaged data on this node's disk, also where nobody reads it, and gives up a damaged log.
+//! Finds damaged data on this node's disk, even data that is never read, and sets a damaged log aside.
 //!
 //! A damaged state is announced with its replica's status. The directory replaces the replica while the group has a
-//! majority without it; else nothing is deleted, and operators see why in the status. Until then the replica serves what is
-//! not damaged.
+//! majority without it; otherwise nothing is deleted, and operators see why in the status. Until then the replica serves its
+//! undamaged data.
 //!
 //! A damaged log may lack votes and acknowledged entries of any replica of the node. In a cluster it is set aside, and all
 //! replicas are closed and announced as damaged: the directory creates new ones, with new raft ids. On a single machine the

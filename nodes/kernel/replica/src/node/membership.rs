@@ -1,4 +1,4 @@
-//! Exchanges node status with the other nodes, and follows which of them can be reached.
+//! Exchanges node status with the other nodes, and tracks which of them are reachable.
 
 use std::collections::HashMap;
 use std::sync::Arc;

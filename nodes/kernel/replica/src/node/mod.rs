@@ -44,7 +44,7 @@ use stored::StoredReplicas;
 /// So many states are opened at the same time. Each takes a thread, whose memory the allocator keeps for a while.
 const OPENED_AT_ONCE: usize = 16;
 
-/// What a node needs to host groups.
+/// A node's dependencies for hosting groups.
 pub struct NodeOptions {
     /// The data directory. Stores of groups are in its subdirectory `groups/`.
     pub data: PathBuf,
@@ -333,7 +333,7 @@ impl Node {
         all.filter_map(|(group, handle)| Some((group, handle.state()?.unflushed_bytes()))).collect()
     }
 
-    /// How many groups have their state in memory. Those that are not used for a while are unloaded.
+    /// How many groups have their state in memory. Idle states are unloaded after a while.
     pub fn loaded_states(&self) -> usize {
         self.handles().values().filter_map(ReplicaHandle::state).filter(|state| !state.is_unloaded()).count()
     }

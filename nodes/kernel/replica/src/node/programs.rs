@@ -1,4 +1,4 @@
-//! What the programs of the cluster's nodes support, as their replicas have announced it.
+//! The versions that the cluster's nodes support, as announced by their replicas.
 
 use std::sync::{Arc, Weak};
 use std::time::Duration;
@@ -12,7 +12,7 @@ use crate::supervision::activation::{ActiveServices, Programs};
 /// How often a node looks for services whose groups have activated another version.
 const FOLLOW_EVERY: Duration = Duration::from_secs(1);
 
-/// What a node knows of the programs. A replica's task holds it, so that the node can be dropped.
+/// A node's view of the programs. A replica's task holds it, so that the node can be dropped.
 pub(super) struct KnownPrograms(pub Weak<Node>);
 
 impl Programs for KnownPrograms {

@@ -1,4 +1,4 @@
-//! Unloads the states that nobody uses, so that quiet groups take little memory.
+//! Unloads idle states, so that quiet groups take little memory.
 
 use std::sync::{Arc, Weak};
 

@@ -1,4 +1,4 @@
-//! The effects of any service, so that the outbox is compiled once and not once a service.
+//! The effects of any service, so that the outbox is compiled once rather than once per service.
 
 use std::marker::PhantomData;
 use std::sync::Arc;

@@ -1,4 +1,5 @@
-//! The latest failures of effects that are tried again, for operators. In the leader's memory: a new leader begins without them.
+//! The latest failures of effects that are being retried, for operators. Kept in the leader's memory: a new leader begins without
+//! them.
 
 use std::collections::BTreeMap;
 use std::sync::{Mutex, MutexGuard, PoisonError};

@@ -1,4 +1,4 @@
-//! Lists the rows of outboxes for operators: what failed for good, and what waits.
+//! Lists the rows of outboxes for operators: permanently failed rows and pending rows.
 
 use group::engine::Halt;
 use group::{EffectDescription, EffectKind, Outgoing, StateReader, Unavailable};
@@ -12,7 +12,7 @@ const PAGE: usize = 100;
 /// The most rows that are read for one list of a group. Of a longer outbox, the first ones are listed.
 const READ_MAX: usize = 10_000;
 
-/// What a row of an outbox is for. Sent between nodes: variants are only appended.
+/// The purpose of an outbox row. Sent between nodes: variants are only appended.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, Serialize, Deserialize)]
 pub enum RowKind {
     Mail,
@@ -24,7 +24,7 @@ pub enum RowKind {
     Other,
 }
 
-/// Where a row is in the list of all rows: those that failed for good are first.
+/// Where a row is in the list of all rows: permanently failed rows come first.
 #[derive(Debug, Clone, PartialEq, Eq, PartialOrd, Ord, Hash, Serialize, Deserialize)]
 pub struct RowPlace {
     /// Whether it will be tried, or tried again, without an operator.
@@ -40,7 +40,7 @@ pub struct RowPlace {
 pub struct OutboxRow {
     pub place: RowPlace,
     pub kind: RowKind,
-    /// What it does, such as `receipt`; of a message, the service that gets it.
+    /// Its action, such as `receipt`; for a message, the receiving service.
     pub name: String,
     /// The shortened address to which a mail goes.
     pub recipient: Option<String>,
@@ -88,7 +88,7 @@ pub(crate) fn rows_of(
     Ok(())
 }
 
-/// The next rows, those that failed for good with the reason.
+/// The next rows, with the reason for each permanent failure.
 fn page_after(
     outbox: &OutboxContext,
     after: &RowPlace,

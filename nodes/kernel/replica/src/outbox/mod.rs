@@ -73,7 +73,7 @@ pub(crate) struct OutboxContext {
     pub delivery_pause: Arc<DeliveryPause>,
     /// The cluster's epoch. It distinguishes rows with the same number before and after a restore.
     pub epoch: u64,
-    /// What operators are shown of effects that are tried again.
+    /// The operator's summary of effects that are being retried.
     pub failures: Failures,
     pub done: DoneRows,
 }

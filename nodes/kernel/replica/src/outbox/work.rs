@@ -175,7 +175,7 @@ pub(super) async fn perform(
     let name = recorded.is_some().then(|| context.effects.name(&effect));
     let attempted = attempt_once(&context, row, effect, attempt, trace.clone()).instrument(span).await;
     if matches!(attempted, Outcome::Report(_)) {
-        // What follows from the result belongs to the same trace.
+        // Follow-up work belongs to the same trace.
         context.core.traces.proposed(row.into(), Some(&trace));
     }
     let result = record_attempt(context.core.service, &attempted, begun);
@@ -240,7 +240,7 @@ async fn settle(context: &OutboxContext, row: u64, outcome: Outcome<Vec<u8>>) ->
         }
         Outcome::Report(command) => (Entry::report(row, core.stamp(), &command), false),
         Outcome::Poison(why) => {
-            tracing::error!(group = %core.name, row, "an effect failed for good and is parked");
+            tracing::error!(group = %core.name, row, "an effect failed permanently and is parked");
             (codec::encode(&Entry::<()>::Settle { done: Vec::new(), parked: vec![(row, why)] }), true)
         }
         Outcome::Retry(why) => {

@@ -1,4 +1,4 @@
-//! What a node does for a cluster snapshot: pauses its outboxes, blocks proposals, pins states. All of it under leases.
+//! A node's part in a cluster snapshot: it pauses its outboxes, blocks proposals and pins states, all under leases.
 
 use std::collections::BTreeMap;
 use std::sync::{Arc, Weak};

@@ -1,4 +1,5 @@
-//! Activates what all replicas of a group support, on the leader: versions of the state machine, and newer time zone rules.
+//! Activates the upgrades that all replicas of a group support, on the leader: versions of the state machine, and newer time zone
+//! rules.
 //! See [`group::engine::Version`].
 
 use std::sync::Arc;

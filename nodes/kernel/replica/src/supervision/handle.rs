@@ -112,7 +112,7 @@ impl Deref for ReplicaHandle {
     }
 }
 
-/// What a node does with a replica.
+/// A node's operations on a replica.
 pub(crate) struct Operations {
     group: String,
     id: u64,

@@ -31,7 +31,7 @@ const FAILURE_WINDOW: Duration = Duration::from_secs(60);
 pub(crate) type OpenEngine =
     dyn Fn(Arc<dyn store::State>, Listener) -> Result<Arc<dyn AnyEngine>, Halt> + Send + Sync;
 
-/// What is needed to open a replica, any number of times.
+/// The inputs for opening a replica, any number of times.
 pub(crate) struct Plan {
     pub name: Arc<str>,
     /// The name of the service.

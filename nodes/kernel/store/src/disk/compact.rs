@@ -16,7 +16,7 @@ use crate::tree::{Current, Flushes};
 /// again about five times while its state grows.
 pub(super) const COMPACTION_BYTES: u64 = 16 << 20;
 const COMPACTION_SHARE: u64 = 4;
-/// Or when a file is so old and a row was changed: what was removed, personal data for example, does not stay in it for longer.
+/// Or when a file is so old and a row was changed: removed data, personal data for example, does not stay in it for longer.
 const COMPACTION_AGE: Duration = Duration::from_secs(14 * 24 * 3600);
 /// Each scan reads all files. With so many added ones, flushes write to the trees only.
 pub(super) const ADDED_FILES_MAX: usize = 32;

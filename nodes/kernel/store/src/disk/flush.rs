@@ -4,8 +4,8 @@
 //! applies them to the tree one by one, and then syncs the tree. After a crash in between, the tree may contain some of them: opening
 //! applies all of them again. The state on disk is therefore that of the last completed flush or of the one in progress, never a mixture.
 //!
-//! The tree records which flushes it contains, and the journal has the number of the last one. Opening fails where these
-//! tell that flushed data is missing: see [`to_repeat`].
+//! The tree records which flushes it contains, and the journal has the number of the last one. Opening fails if these show that
+//! flushed data is missing: see [`to_repeat`].
 
 use std::path::Path;
 use std::sync::atomic::Ordering;

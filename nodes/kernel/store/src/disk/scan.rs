@@ -18,7 +18,7 @@ const GAP_MARKS: usize = 64;
 /// The scan of a slice passes so many marks at most, which takes about a millisecond.
 pub(super) const SLICE_MARKS: usize = 512;
 
-/// What a scan reads.
+/// The input of a scan.
 pub(super) struct Scan<'a> {
     pub from: Bound<&'a [u8]>,
     pub to: Bound<&'a [u8]>,

@@ -3,7 +3,7 @@
 //!
 //! `DIR/NUMBER.rows`: a segment, named by its first row (16 hexadecimal digits). It consists of frames (see
 //! [`super::frame`]). Numbers of rows have no gaps, within a segment and between segments. Rows are written one at a
-//! time, each synced before the next: this is what tells a damaged row from one whose writing was interrupted (see
+//! time, each synced before the next: this distinguishes a damaged row from one whose writing was interrupted (see
 //! [`Segment::open`]).
 //!
 //! `DIR/newest-NUMBER`: an empty file that names the newest segment, to detect that it is missing. `DIR/spare-N`: files for reuse. `DIR/fresh`: a file that is being created.

@@ -1,4 +1,4 @@
-//! Immutable files of sorted, compressed rows, as the SSTables of LevelDB: see [`crate::files`].
+//! Immutable files of sorted, compressed rows, like LevelDB's SSTables: see [`crate::files`].
 //!
 //! Parts of a file:
 //! - blocks of about [`BLOCK_BYTES`] of rows, each compressed by itself. A row: `key length u16 | value length u32 | key |

@@ -57,7 +57,7 @@ fn nothing_acknowledged_is_lost_in_a_power_cut() {
 #[test]
 fn nothing_acknowledged_is_lost_where_the_file_system_lacks_synchronous_updates() {
     let memory = Path::new("/dev/shm");
-    if memory.is_dir() {
+    if prerequisites::require("/dev/shm", "mount a tmpfs there", memory.is_dir().then_some(())).is_some() {
         cut_power_often(memory, 1 << 32);
     }
 }

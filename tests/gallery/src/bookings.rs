@@ -1,0 +1,126 @@
+//! Sample bookings. A partner makes them, so no browser or account owns them.
+
+use contracts::payments::StartPayment;
+use contracts::reservations::{
+    AdmissionId, AdmitHold, AdvanceTestClock, Cancel, CheckIn, CheckOut, CreateTestClock, GetHotelTime,
+    GetOffers, GetReservation, Guest, GuestDetails, Hold, HoldStay, InvoiceAddress, ListTestClocks, NoShow,
+    Reservation, Status, VisitorAddress,
+};
+use domain::{Date, HotelId, ReservationId, Stay, TimeOfDay};
+use protocol::{Principal, Timestamp, codec};
+
+use crate::{EMAIL, Gallery, hotel};
+
+const HOUR_SECS: i64 = 3_600;
+const DAY_SECS: i64 = 24 * HOUR_SECS;
+
+impl Gallery {
+    /// Books three nights and takes the booking to this status. Each status has its own hotel, because some of them need the
+    /// hotel's test clock to be advanced.
+    pub async fn book(&self, status: Status) -> ReservationId {
+        // Stays that have to begin are near, so that the clock stays before the dates that the pages suggest.
+        let (index, days_ahead) = match status {
+            Status::Held => (0, 18),
+            Status::Confirmed => (2, 18),
+            Status::CheckedIn => (4, 1),
+            Status::CheckedOut => (6, 1),
+            Status::Expired => (8, 18),
+            Status::Cancelled => (10, 18),
+            Status::NoShow => (12, 1),
+        };
+        let held = self.hold(hotel(index), days_ahead).await;
+        let (reservation, hotel) = (held.id, held.hotel());
+        let arrival = held.quote.policy.guest_until.plus_secs(-2 * HOUR_SECS);
+        if !matches!(status, Status::Held | Status::Expired) {
+            self.pay(&held).await;
+        }
+        match status {
+            Status::Held | Status::Confirmed => {}
+            Status::Expired => {
+                self.advance_hotel_clock(hotel, held.hold_expires_at.expect("a hold expires")).await;
+            }
+            Status::Cancelled => {
+                let bearer =
+                    Principal { on_behalf_of: Some(held.link().subject()), ..Principal::service("ui") };
+                self.call(&bearer, Cancel { reservation, expect: None, penalty: None }).await;
+            }
+            Status::CheckedIn | Status::CheckedOut => {
+                self.advance_hotel_clock(hotel, arrival).await;
+                self.as_administrator(CheckIn { reservation }).await;
+                if status == Status::CheckedOut {
+                    self.advance_hotel_clock(hotel, arrival.plus_secs(2 * DAY_SECS + 12 * HOUR_SECS)).await;
+                    self.as_administrator(CheckOut { reservation }).await;
+                }
+            }
+            Status::NoShow => {
+                self.advance_hotel_clock(hotel, arrival).await;
+                self.as_administrator(NoShow { reservation }).await;
+            }
+        }
+        assert_eq!(self.reservation(reservation).await.status, status);
+        reservation
+    }
+
+    /// The current state of a booking.
+    pub async fn reservation(&self, reservation: ReservationId) -> Reservation {
+        self.as_administrator(GetReservation { reservation }).await
+    }
+
+    /// The tag in the valid secret link of a booking.
+    pub async fn tag(&self, reservation: ReservationId) -> String {
+        let link = self.reservation(reservation).await.link();
+        self.apis.booking_links().key.tag(&link.parts().each_ref().map(String::as_str))
+    }
+
+    /// Advances the test clock of a hotel, and creates it if there is none.
+    pub async fn advance_hotel_clock(&self, hotel: HotelId, to: Timestamp) {
+        let clocks = self.as_administrator(ListTestClocks { after: None, limit: 100 }).await;
+        if clocks.iter().any(|clock| clock.hotel == hotel) {
+            self.as_administrator(AdvanceTestClock { hotel, to }).await;
+        } else {
+            self.as_administrator(CreateTestClock { hotel, to: Some(to) }).await;
+        }
+    }
+
+    /// Holds the hotel's first offer.
+    async fn hold(&self, hotel: HotelId, days_ahead: i32) -> Reservation {
+        let now = self.as_partner(GetHotelTime { hotel }).await;
+        let check_in = Date((now.seconds() / DAY_SECS) as i32).plus_days(days_ahead);
+        let stay = Stay::new(check_in, check_in.plus_days(3)).expect("three nights");
+        let offers = self.as_partner(GetOffers { hotel, stay, guests: 2, rooms: 1 }).await.offers;
+        let quote = offers.into_iter().next().expect("a free room").quote;
+        let admission = AdmissionId::new(codec::hash128(&[&token::random_bytes()]), hotel, 1);
+        let address = VisitorAddress { address: 0, network: None };
+        self.as_partner(AdmitHold { admission, hotel, rooms: 1, address }).await;
+        let hold = Hold {
+            quote,
+            guest: Guest { name: "Ada Lovelace".into(), email: EMAIL.into(), phone: None },
+            requests: Some("A quiet room, please. We arrive late.".into()),
+            reference: None,
+            admission: Some(admission),
+        };
+        self.as_partner(HoldStay { hold, guest: guest_details(), children: Vec::new() }).await.reservation
+    }
+
+    async fn pay(&self, held: &Reservation) {
+        let payment = StartPayment {
+            reservation: held.id,
+            payment_method: "pm_card_visa".into(),
+            return_url: "https://partner.example/paid".into(),
+            expected_amount: Some(held.total()),
+        };
+        self.as_partner(payment).await;
+    }
+}
+
+fn guest_details() -> GuestDetails {
+    GuestDetails {
+        language: "en".to_owned(),
+        arrival: Some(TimeOfDay::hour(22)),
+        invoice: Some(InvoiceAddress {
+            name: "Analytical Engines Ltd".to_owned(),
+            address: "12 St James's Square\nLondon".to_owned(),
+            vat_id: Some("GB123456789".to_owned()),
+        }),
+    }
+}

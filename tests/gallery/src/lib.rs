@@ -1,0 +1,160 @@
+//! The pages on the real services, in one process and with sample data. The page tests run on a [`Gallery`], and
+//! `cargo run -p gallery` serves one.
+//!
+//! The server's own code registers the services and assembles the site, so a new request or page needs no change here.
+//!
+//! Invariants:
+//! - every answer comes from a real state machine or from the sandbox bank, and all sample data is created by commands;
+//! - a command returns after its events were delivered and its effects performed, so tests never wait or poll;
+//! - the clock of the services stands still, unless [`Gallery::keep_time`] runs.
+//!
+//! Deliberately absent: Raft, disks, the REST APIs and the bank's webhooks. The journeys and browser tests cover them.
+
+mod accounts;
+mod bookings;
+mod hotels;
+mod placement;
+mod urls;
+
+pub use accounts::{EMAIL, PASSWORD, STAFF_EMAIL};
+pub use hotels::hotel;
+
+use std::path::Path;
+use std::sync::Arc;
+use std::time::Duration;
+
+use contracts::auth::InstallKey;
+use contracts::{ALL_HOTELS, scope};
+use group::{Call, Client, Credentials};
+use mail::{Address, Mailer};
+use protocol::{Principal, Timestamp, Variant};
+use sandbox_bank::Sandbox;
+use server::bank::PaymentSettings;
+use server::services::{ApiDependencies, ServiceDependencies};
+use tempfile::TempDir;
+use token::Verifier;
+
+use placement::InMemory;
+
+/// The name of the only node.
+const NODE: &str = "gallery";
+/// The timeout of the calls that create sample data.
+const TIMEOUT: Duration = Duration::from_secs(600);
+
+/// All services, with sample hotels, reviews and accounts. Bookings are made on demand, by [`Gallery::book`].
+///
+/// Its methods panic when a service refuses a request: the sample data is then wrong.
+pub struct Gallery {
+    placement: InMemory,
+    client: Client,
+    credentials: Arc<dyn Credentials>,
+    apis: ApiDependencies,
+    mails: TempDir,
+    _bank: sandbox_bank::Running,
+}
+
+impl Gallery {
+    /// Starts the services at the current time of the process. Links begin with `public_url`.
+    pub async fn start(public_url: &str) -> Self {
+        let mails = tempfile::tempdir().expect("a temporary directory");
+        let bank = Sandbox::start_on(Arc::new(store::Memory::new()), sandbox_bank::Options::new("")).await;
+        let bank = bank.expect("a free port on loopback");
+        let dependencies = dependencies(public_url, &bank, mails.path());
+        let key = &dependencies.apis.key;
+        let mut placement = InMemory::new(Verifier::new(public_url, key));
+        server::services::register_all(&dependencies, &mut placement).await.expect("the services start");
+        let client = Client::new(Arc::new(placement.clone()));
+        let credentials = Arc::new(auth::ServiceTokens::new(client.clone(), key.clone(), NODE));
+        let gallery = Self { placement, client, credentials, apis: dependencies.apis, mails, _bank: bank };
+
+        // `auth::bootstrap` would also generate an RSA key, which is slow and which no page needs.
+        gallery.call(&Principal::service("node"), InstallKey(auth::new_sealed_key(&gallery.apis.key))).await;
+        gallery.refresh_verifier().await;
+        gallery.add_hotels().await;
+        gallery.add_accounts().await;
+        gallery
+    }
+
+    /// A new site on these services.
+    pub fn site(&self) -> ui::Site {
+        server::services::site(&self.client, &self.credentials, &self.apis).expect("the templates compile")
+    }
+
+    /// The directory that mails are written to.
+    pub fn mails(&self) -> &Path {
+        self.mails.path()
+    }
+
+    /// Sends a request as an administrator, who manages all hotels.
+    pub async fn as_administrator<M: Variant>(&self, request: M) -> M::Reply {
+        let administrator = client(auth::ADMIN_CLIENT, &scope::ALL);
+        self.call(&Principal { resources: vec![ALL_HOTELS.to_owned()], ..administrator }, request).await
+    }
+
+    /// Sends a request as the partner that makes the sample bookings.
+    pub async fn as_partner<M: Variant>(&self, request: M) -> M::Reply {
+        let scopes = [scope::RESERVATIONS_READ, scope::RESERVATIONS_WRITE, scope::PAYMENTS_WRITE];
+        self.call(&client("cli_partner", &scopes), request).await
+    }
+
+    /// Makes the services follow the time of the process, so that holds, offers and tokens expire. Never returns.
+    pub async fn keep_time(&self) {
+        loop {
+            tokio::time::sleep(Duration::from_secs(1)).await;
+            self.placement.advance_to(Timestamp::wall_clock()).await;
+            self.refresh_verifier().await;
+        }
+    }
+
+    async fn call<M: Variant>(&self, caller: &Principal, request: M) -> M::Reply {
+        let services = self.placement.services();
+        let reply = services.client().call(&Call::bearer(services.token(caller), TIMEOUT), request).await;
+        let reply = reply.unwrap_or_else(|failure| panic!("{}: {failure:?}", std::any::type_name::<M>()));
+        self.placement.settle().await;
+        reply
+    }
+
+    async fn refresh_verifier(&self) {
+        let verifier = self.placement.verifier();
+        auth::refresh_verifier(&self.client, &self.apis.key, NODE, verifier).await.expect("auth answers");
+    }
+}
+
+/// An OAuth client with these scopes.
+fn client(id: &str, scopes: &[&str]) -> Principal {
+    let scopes = scopes.iter().map(|scope| (*scope).to_owned()).collect();
+    Principal { subject: id.to_owned(), client_id: id.to_owned(), scopes, ..Principal::default() }
+}
+
+fn dependencies(public_url: &str, bank: &sandbox_bank::Running, mails: &Path) -> ServiceDependencies {
+    let PaymentSettings { bank, publishable_key, .. } = PaymentSettings::of_sandbox(bank);
+    let public_url = public_url.to_owned();
+    let texts = operator_texts();
+    ServiceDependencies {
+        apis: ApiDependencies {
+            bank,
+            publishable_key,
+            public_url,
+            texts,
+            ..ApiDependencies::for_documents()
+        },
+        mailer: Mailer::new(&mail::Settings::Directory { path: mails.to_owned() }).expect("a directory"),
+        from: Address::new("Auberge", "bookings@inn.example").expect("a valid address"),
+        brand_name: "Auberge".to_owned(),
+        reconcile_every: Duration::from_secs(60),
+        review_invitations: true,
+    }
+}
+
+/// One text of each kind: a page with a translation, a missing text, and a link to another site.
+fn operator_texts() -> ui::OperatorTexts {
+    let terms = "# Terms and conditions\n\n## Bookings\n\nA booking is a contract with the hotel.";
+    ui::OperatorTexts {
+        terms: Some(ui::OperatorText::Page {
+            default: ui::Article::new(terms),
+            translations: [("de".to_owned(), ui::Article::new("# Geschäftsbedingungen\n\nGerne."))].into(),
+        }),
+        privacy: None,
+        contact: Some(ui::OperatorText::Address("https://inn.example/contact".into())),
+    }
+}

@@ -1,0 +1,154 @@
+//! Registering, signing in and out, and the account page.
+
+use contracts::reservations::Status;
+use gallery::{EMAIL, PASSWORD};
+use poem::http::StatusCode;
+
+use crate::browser::{Browser, assert_well_formed, escape};
+use crate::site::Site;
+use crate::steps::{book, sign_in, to_checkout};
+
+#[tokio::test]
+async fn registration_and_reset_do_not_reveal_accounts() {
+    let site = Site::start().await;
+    let mut browser = site.browser();
+    let page = browser.get("/sign-up").await;
+    let csrf = page.hidden("csrf");
+    let bad = browser
+        .post("/sign-up", &[("csrf", &csrf), ("name", ""), ("email", "x"), ("password", "short")])
+        .await;
+    assert!(bad.has("The name is required.") && bad.has("at least 10 characters"));
+    let mut bodies = Vec::new();
+    for email in [EMAIL, "unknown@analytical.example"] {
+        let seen = browser.post("/password-reset", &[("csrf", &csrf), ("email", email)]).await;
+        assert_eq!(seen.status, StatusCode::OK);
+        bodies.push(seen.body);
+    }
+    assert_eq!(bodies[0], bodies[1]);
+    let seen = browser
+        .post(
+            "/sign-up",
+            &[("csrf", &csrf), ("name", "Ada"), ("email", EMAIL), ("password", "a long sentence")],
+        )
+        .await;
+    assert!(seen.has("Check your email"));
+    let dead = browser
+        .post(
+            "/verify-email",
+            &[("csrf", &csrf), ("token", &format!("{}.1795435200.abc", domain::UserId(7)))],
+        )
+        .await;
+    assert!(dead.has("This link is no longer valid"));
+}
+
+#[tokio::test]
+async fn signing_in_redirects_to_local_paths_only() {
+    let site = Site::start().await;
+    for (next, expected) in [
+        ("/account", "/account"),
+        ("", "/bookings"),
+        ("//evil.example", "/bookings"),
+        ("https://evil.example/", "/bookings"),
+        ("/\\evil", "/bookings"),
+    ] {
+        let mut browser = site.browser();
+        let page = browser.get(&format!("/sign-in?next={}", escape(next))).await;
+        let wrong = browser
+            .post(
+                "/sign-in",
+                &[("csrf", &page.hidden("csrf")), ("email", EMAIL), ("password", "wrong"), ("next", next)],
+            )
+            .await;
+        assert!(
+            wrong.has("The email address or password is incorrect")
+                && wrong.has(EMAIL)
+                && !wrong.has("value=\"wrong\"")
+        );
+        let right =
+            [("csrf", &*page.hidden("csrf")), ("email", EMAIL), ("password", PASSWORD), ("next", next)];
+        let seen = browser.post("/sign-in", &right).await;
+        assert_eq!((seen.status, seen.location.as_str()), (StatusCode::SEE_OTHER, expected), "{next}");
+    }
+}
+
+#[tokio::test]
+async fn the_account_page_requires_sign_in() {
+    let site = Site::start().await;
+    let mut browser = site.browser();
+    assert_eq!(browser.get("/account").await.location, "/sign-in?next=%2Faccount");
+    let page = browser.get("/sign-in").await;
+    let form = page.hidden("csrf");
+    browser.post("/sign-in", &[("csrf", &form), ("email", EMAIL), ("password", PASSWORD)]).await;
+    assert_eq!(
+        browser.post("/account", &[("csrf", &form), ("name", "A")]).await.status,
+        StatusCode::FORBIDDEN,
+        "forms from before the sign-in are refused"
+    );
+    let account = browser.get("/account").await;
+    assert_well_formed(&account, "/account");
+    assert!(account.has("Ada Lovelace") && account.has("not verified yet") && account.has("Sign out"));
+    for text in
+        ["Firefox on Linux", "This browser", "Safari on iPhone", "Trip Planner", "see your reservations"]
+    {
+        assert!(account.has(text), "{text}: {}", account.body);
+    }
+    let empty = browser.post("/account", &[("csrf", &account.hidden("csrf")), ("name", " ")]).await;
+    assert!(empty.has("The name is required."));
+    let csrf = account.hidden("csrf");
+    let close = async |browser: &mut Browser, password: &str| {
+        browser.post("/account/close", &[("csrf", &*csrf), ("close-password", password)]).await
+    };
+    for password in ["", "wrong"] {
+        let open = close(&mut browser, password).await;
+        assert!(open.has("This is not your password. Your account is still open."), "{password}");
+        assert_well_formed(&open, "/account/close");
+    }
+    let change = async |browser: &mut Browser, email: &str, password: &str| {
+        let fields = [("csrf", &*csrf), ("new-email", email), ("email-password", password)];
+        browser.post("/account/email", &fields).await
+    };
+    let wrong = change(&mut browser, "ada@new.example", "wrong").await;
+    assert!(wrong.has("This is not your password.") && wrong.has("ada@new.example"));
+    assert!(change(&mut browser, "ada", PASSWORD).await.has("This is not a valid email address."));
+    let asked = change(&mut browser, "ada@new.example", PASSWORD).await;
+    assert_eq!((asked.status, asked.location.as_str()), (StatusCode::SEE_OTHER, "/account"));
+    assert!(browser.get("/account").await.has("We have sent you an email with a link."));
+    let out = browser.post("/sign-out", &[("csrf", &account.hidden("csrf"))]).await;
+    assert_eq!(out.location, "/");
+    assert!(browser.get("/").await.has("You have signed out."));
+    assert!(!browser.get("/").await.has("You have signed out."), "shown once");
+}
+
+#[tokio::test]
+async fn signing_out_forgets_the_bookings_of_the_browser() {
+    for way_out in ["/sign-out", "/account/close"] {
+        let site = Site::start().await;
+        let mut browser = site.browser();
+        // One booking made in this browser, and one opened with its link.
+        let checkout = to_checkout(&mut browser).await;
+        let paying = book(&mut browser, &checkout, "Ada", "a@b.example", "pm_card_visa").await;
+        let made = browser.get(&paying.location).await.location;
+        let opened = site.book(Status::CheckedIn).await;
+        browser.get(&format!("/bookings/{opened}?key={}", site.tag(opened).await)).await;
+        sign_in(&mut browser, EMAIL, "/account").await;
+        let before = browser.cookie.clone();
+        let list = browser.get("/bookings").await;
+        for path in [&made, &format!("/bookings/{opened}")] {
+            let number = path.rsplit('/').next().unwrap();
+            assert!(list.has(number), "{path}");
+            assert_eq!(browser.get(path).await.status, StatusCode::OK, "{path}");
+        }
+        let account = browser.get("/account").await;
+        let fields = [("csrf", &*account.hidden("csrf")), ("close-password", PASSWORD)];
+        let out = browser.post(way_out, &fields).await;
+        assert_eq!(out.location, "/", "{way_out}");
+        for path in [&made, &format!("/bookings/{opened}")] {
+            assert_eq!(browser.get(path).await.status, StatusCode::NOT_FOUND, "{way_out}: {path}");
+        }
+        assert!(browser.get("/bookings").await.has("No bookings yet"), "{way_out}");
+        // A copy of the earlier cookie does not open the link either: the store has forgotten it.
+        let mut copy = Browser { cookie: before, ..site.browser() };
+        let stale = copy.get(&format!("/bookings/{opened}")).await;
+        assert_eq!(stale.status, StatusCode::NOT_FOUND, "{way_out}");
+    }
+}

@@ -1,0 +1,155 @@
+//! Choosing a hotel: places, filters, the map, prices by date, and reviews.
+
+use contracts::reservations::Status;
+use poem::http::StatusCode;
+
+use crate::browser::{Browser, Seen, assert_well_formed};
+use crate::site::Site;
+
+#[tokio::test]
+async fn the_name_that_was_typed_leads_to_the_city_that_is_shown() {
+    let site = Site::start().await;
+    let mut browser = site.browser();
+    let options = browser.get("/complete?q=tukh").await;
+    assert!(options.body.contains("Tukholma → Stockholm, Sweden"), "{}", options.body);
+    assert!(options.body.contains("data-value=\"Stockholm, Sweden\""), "{}", options.body);
+    // The field then has the name under which the city is found again.
+    let page = browser.get("/search?city=Tukholma").await;
+    assert!(page.body.contains("Tukholma → Stockholm"), "{}", page.body);
+    assert!(page.body.contains("value=\"Stockholm, Sweden\""), "{}", page.body);
+    let page = browser.get("/search?city=Stockholm").await;
+    assert!(!page.body.contains("→ Stockholm"), "{}", page.body);
+}
+
+#[tokio::test]
+async fn other_places_are_proposed_and_a_misspelled_one_is_not_guessed() {
+    let site = Site::start().await;
+    let mut browser = site.browser();
+    let page = browser.get("/search?city=Paris").await;
+    assert!(page.body.contains("Hotels in Paris") && page.body.contains("Did you mean"), "{}", page.body);
+    assert!(page.body.contains("Paris, United States"), "{}", page.body);
+    let page = browser.get("/search?city=Amstredam").await;
+    assert_well_formed(&page, "/search");
+    assert!(!page.body.contains("Hotels in Amsterdam"), "{}", page.body);
+    assert!(page.body.contains("Which place do you mean?"), "{}", page.body);
+    assert!(page.body.contains(">Amsterdam, Netherlands</bdi></a>"), "{}", page.body);
+    for nonsense in ["xqzzw", "%F0%9F%8F%A8"] {
+        let page = browser.get(&format!("/search?city={nonsense}")).await;
+        assert_well_formed(&page, "/search");
+        assert!(page.body.contains("We could not find this place"), "{}", page.body);
+        assert!(!page.body.contains("Did you mean"), "{}", page.body);
+    }
+}
+
+#[tokio::test]
+async fn results_have_a_map_and_their_number_and_can_be_cancelled_free_of_charge() {
+    let site = Site::start().await;
+    let mut browser = site.browser();
+    let all = browser.get("/search?city=Paris").await;
+    let cards = all.body.matches("<article class=\"hotel-card\"").count();
+    assert!(all.has(&format!("<b class=\"count\">{cards} hotels</b>")), "{}", all.body);
+    // Each hotel is a link on the map in two sizes, and a card.
+    let key = all.body.split("<article class=\"hotel-card\" data-hotel=\"").nth(1).unwrap();
+    let key = key.split('"').next().unwrap();
+    assert_eq!(all.body.matches(&format!("data-hotel=\"{key}\"")).count(), 3);
+    let free = browser.get("/search?city=Paris&free_cancellation=true").await;
+    assert_well_formed(&free, "results with free cancellation");
+    let few = free.body.matches("<article class=\"hotel-card\"").count();
+    assert!(0 < few && few < cards, "{few} of {cards}");
+    assert!(free.has("name=\"free_cancellation\" value=\"true\" checked"));
+}
+
+#[tokio::test]
+async fn prices_are_filtered_by_decimals_in_the_form_of_the_browsers_language() {
+    let site = Site::start().await;
+    let stay = "city=Paris&check_in=2025-05-09&check_out=2025-05-11";
+    let cards = |page: &Seen| page.body.matches("class=\"hotel-card\"").count();
+    let mut browser = site.browser();
+    let all = browser.get(&format!("/search?{stay}")).await;
+    let totals: Vec<i64> = all
+        .body
+        .split("class=\"price\">€")
+        .skip(1)
+        .map(|rest| rest.split('<').next().unwrap().replace([',', '.'], "").parse().unwrap())
+        .collect();
+    let (least, most) = (*totals.iter().min().unwrap(), *totals.iter().max().unwrap());
+    assert!(totals.len() > 1 && least < most, "{totals:?}");
+    let decimal = |minor: i64, point: char| format!("{}{point}{:02}", minor / 100, minor % 100);
+    let at_most = totals.iter().filter(|total| **total <= least).count();
+    for (language, price, found) in [
+        ("en-GB", decimal(least, '.'), at_most),
+        ("de", decimal(least, ','), at_most),
+        ("en-GB", decimal(least - 1, '.'), 0),
+        ("de", decimal(least - 1, ','), 0),
+    ] {
+        let mut browser = Browser { language, ..site.browser() };
+        let page = browser.get(&format!("/search?{stay}&max_price={price}")).await;
+        assert_eq!(cards(&page), found, "{language} {price}");
+        // The price is kept as it was entered, in links too.
+        assert!(page.has(&format!("value=\"{price}\"")), "{language} {price}");
+        assert!(found == 0 || page.has(&format!("max_price={}", price.replace(',', "%2C"))), "{price}");
+        assert!(page.has("In EUR"), "{price}");
+    }
+    let page = browser.get(&format!("/search?{stay}&min_price={}&currency=EUR", decimal(most, '.'))).await;
+    assert_eq!(cards(&page), totals.iter().filter(|total| **total >= most).count());
+    let page = browser.get(&format!("/search?{stay}&max_price=cheap")).await;
+    assert!(page.has("Please enter prices as numbers, for example 200.50."), "{}", page.body);
+    assert_eq!(cards(&page), totals.len());
+    let page = browser.get(&format!("/search?{stay}&guests=1&rooms=2")).await;
+    assert!(page.has("at least one guest for each room"), "{}", page.body);
+}
+
+#[tokio::test]
+async fn dates_are_selected_by_their_prices() {
+    let site = Site::start().await;
+    let mut browser = site.browser();
+    let hotel = format!("/hotels/{}", gallery::hotel(0));
+    let page = browser.get(&hotel).await;
+    assert!(
+        page.has("Compare prices by date") && !page.has("<details class=\"calendar\" id=\"calendar\" open>")
+    );
+    let link = |page: &Seen, part: &str| {
+        let links = page.body.split("<a href=\"").skip(1).filter_map(|rest| rest.split('"').next());
+        let found = links.map(|href| href.replace("&amp;", "&").replace("&#x2f;", "/"));
+        found.filter(|href| href.contains(part)).last().unwrap_or_else(|| panic!("no link with {part}"))
+    };
+    let arrival = link(&page, "&arrival=");
+    let selecting = browser.get(arrival.split('#').next().unwrap()).await;
+    assert_well_formed(&selecting, &arrival);
+    assert!(selecting.has("Now select your check-out date"), "{}", selecting.body);
+    let chosen = arrival.split("&arrival=").nth(1).unwrap()[..10].to_owned();
+    let later = browser.get(&format!("{}&month={}", arrival.split('#').next().unwrap(), &chosen[..7])).await;
+    let stay = link(&later, &format!("?check_in={chosen}&check_out="));
+    let page = browser.get(stay.split('#').next().unwrap()).await;
+    assert_eq!(page.status, StatusCode::OK);
+    assert!(page.has(&format!("name=\"check_in\" type=\"date\" value=\"{chosen}\"")), "{stay}");
+}
+
+#[tokio::test]
+async fn a_guest_reviews_a_past_stay() {
+    let site = Site::start().await;
+    let mut browser = site.browser();
+    let id = site.book(Status::CheckedOut).await;
+    let booking = browser.get(&format!("/bookings/{id}?key={}", site.tag(id).await)).await;
+    assert!(booking.has("How was your stay?") && booking.has("Write a review"));
+    let path = format!("/bookings/{id}/review");
+    let form = browser.get(&path).await;
+    assert_well_formed(&form, &path);
+    let csrf = form.hidden("csrf");
+    let fields =
+        [("csrf", csrf.as_str()), ("rating", ""), ("text", "Calm & <b>bright</b>"), ("author", "Ada")];
+    let wrong = browser.post(&path, &fields).await;
+    assert_well_formed(&wrong, "review without a rating");
+    assert!(wrong.has("Please choose a rating from 1 to 10.") && wrong.has("Calm &amp; &lt;b&gt;"));
+    let fields = [("csrf", csrf.as_str()), ("rating", "9"), ("text", "Calm"), ("author", "Ada")];
+    let sent = browser.post(&path, &fields).await;
+    assert_eq!(sent.location, format!("/bookings/{id}"), "{}", sent.body);
+    assert!(browser.get(&sent.location).await.has("Thank you for your review"));
+
+    // Before the stay there is no form.
+    let id = site.book(Status::Confirmed).await;
+    browser.get(&format!("/bookings/{id}?key={}", site.tag(id).await)).await;
+    assert_eq!(browser.get(&format!("/bookings/{id}/review")).await.status, StatusCode::SEE_OTHER);
+    let hotel = browser.get(&format!("/hotels/{}", gallery::hotel(0))).await;
+    assert!(hotel.has("2 reviews") && hotel.has("Answer from") && hotel.has("Quiet nights"));
+}
