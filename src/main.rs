@@ -8,9 +8,6 @@ use clap::Parser;
 
 use commands::{Command, process};
 
-#[global_allocator]
-static ALLOCATOR: mimalloc::MiMalloc = mimalloc::MiMalloc;
-
 fn main() -> ExitCode {
     let command = Command::parse();
     process::start_logs();

@@ -72,7 +72,7 @@ impl ApiClient {
         self.answer(path, self.request(reqwest::Method::POST, path).json(body)).await
     }
 
-    /// Sends a request, and says what it waits for if that takes long.
+    /// Sends a request, and prints a progress message if it is slow.
     async fn answer<T: DeserializeOwned>(
         &self,
         path: &str,

@@ -5,7 +5,7 @@ use std::time::Duration;
 /// A shorter wait is not reported.
 const UNREPORTED: Duration = Duration::from_secs(2);
 
-/// Runs `work`, and prints what it waits for if it takes longer than two seconds.
+/// Runs `work`, and prints a progress message if it takes longer than two seconds.
 ///
 /// # Errors
 /// When it takes longer than `most`.

@@ -7,15 +7,13 @@ use std::time::Instant;
 use anyhow::{Context, bail};
 use clap::Args;
 use cluster_model::CheckResult;
-use group::Service;
-use group::engine::{AHEAD_MAX_MILLIS, Engine};
+use group::engine::{AHEAD_MAX_MILLIS, AnyEngine};
 use protocol::Timestamp;
 use serde_json::json;
 
 use crate::commands::output;
 use crate::commands::process::Incomplete;
 use admin_client::{RetryingClient, Target};
-use server::services;
 
 /// Check every invariant and every row's checksum, and compare the replicas of each group. Prints each violation and each skipped
 /// check. Exits with 1 if there are violations, or 3 if there are none but the check was incomplete.
@@ -147,33 +145,23 @@ fn check_group(name: &str, path: &Path, has_log: bool) -> anyhow::Result<(u64, V
         return Ok((rows, vec![why.to_owned()]));
     }
     let service = name.rsplit_once('-').map_or(name, |(service, _)| service);
-    let violations = services::visit(service, Arc::new(disk), &mut InvariantChecker)
-        .unwrap_or_else(|| Ok(vec!["this version has no such service".to_owned()]))?;
+    let violations = match services::stored(service).map(|service| service.open(Arc::new(disk))) {
+        None => vec!["this version has no such service".to_owned()],
+        Some(Err(halt)) => vec![halt.to_string()],
+        Some(Ok(engine)) => violations(&*engine),
+    };
     Ok((rows, violations))
 }
 
 /// Checks the invariants of a service's state.
-struct InvariantChecker;
-
-impl services::ServiceVisitor for InvariantChecker {
-    type Output = anyhow::Result<Vec<String>>;
-
-    fn visit<S: Service>(&mut self, service: S, state: Arc<dyn store::State>) -> Self::Output {
-        let engine = match Engine::open(service, state, Box::new(|_| {})) {
-            Ok(engine) => engine,
-            Err(halt) => return Ok(vec![halt.to_string()]),
-        };
-        let mut violations = match engine.violations() {
-            Ok(violations) => violations,
-            Err(halt) => vec![halt.to_string()],
-        };
-        let ahead = engine.clock().millis().saturating_sub(Timestamp::wall_clock().millis());
-        if ahead > AHEAD_MAX_MILLIS {
-            violations.push(replica::group_clock_problem(ahead.unsigned_abs() / 1000));
-        }
-        for (row, parked) in engine.parked(0, usize::MAX).unwrap_or_default() {
-            violations.push(format!("outbox row {row} is parked: {}", parked.why));
-        }
-        Ok(violations)
+fn violations(engine: &dyn AnyEngine) -> Vec<String> {
+    let mut violations = engine.violations().unwrap_or_else(|halt| vec![halt.to_string()]);
+    let ahead = engine.clock().millis().saturating_sub(Timestamp::wall_clock().millis());
+    if ahead > AHEAD_MAX_MILLIS {
+        violations.push(replica::group_clock_problem(ahead.unsigned_abs() / 1000));
     }
+    for (row, parked) in engine.parked(0, usize::MAX).unwrap_or_default() {
+        violations.push(format!("outbox row {row} is parked: {}", parked.why));
+    }
+    violations
 }

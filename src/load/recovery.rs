@@ -43,7 +43,7 @@ impl Recovery {
         before.sort_unstable();
         let normal = *before.get(before.len() * 99 / 100)?;
         let parts = (AFTER.as_millis() / PART.as_millis()) as usize;
-        // Of each part: the requests, and those that were normal.
+        // Of each part: all requests, and the normal ones.
         let mut counts = vec![(0_u64, 0_u64); parts];
         for sample in samples {
             let Some(since) = sample.due.checked_duration_since(overload.to) else { continue };

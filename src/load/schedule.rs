@@ -26,7 +26,7 @@ pub(super) struct Schedule {
     phases: Vec<Phase>,
     /// The number of requests that were due so far.
     released: AtomicU64,
-    /// The number of those that were taken.
+    /// The number of requests taken.
     taken: AtomicU64,
     /// A permit for each request that is due and was not taken.
     due: Semaphore,

@@ -68,7 +68,7 @@ pub(super) struct Tally {
     pub failures: BTreeMap<String, u64>,
     /// Responses with status 429 or 503, by problem type.
     pub refusals: BTreeMap<String, u64>,
-    /// Those that say when to try again.
+    /// Refusals with `Retry-After`.
     pub refused_with_retry_after: u64,
     /// Requests that were due and not sent, because no connection was free in time.
     pub late: u64,

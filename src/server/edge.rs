@@ -11,7 +11,6 @@ use tokio::task::JoinHandle;
 
 use super::Server;
 use super::data_dir::DataDir;
-use crate::services;
 use crate::settings::{Limits, Settings};
 
 /// Maximum time that a shutdown waits for accepted requests.

@@ -1,7 +1,7 @@
 //! The composition of a process: data directory, groups, bank, mail and edge. A single node ([`Server::start`]) opens all
-//! groups itself; a node of a cluster ([`cluster_node`]) opens those that the directory places on it.
+//! groups itself; a node of a cluster ([`cluster_node`]) opens the groups that the directory places on it.
 
-// A program for some services only uses a part of what the others need.
+// A build with only some services leaves shared code unused.
 #![cfg_attr(
     not(all(
         feature = "auth",
@@ -35,8 +35,8 @@ pub mod operator_texts;
 mod operators;
 pub mod reconciliation;
 pub mod restore;
-pub mod services;
 pub mod settings;
+mod single_node;
 mod traces;
 pub mod trust;
 
@@ -51,10 +51,10 @@ use store::{LogSettings, NodeLog};
 use token::Verifier;
 use tokio::task::JoinHandle;
 
-use crate::services::{ApiDependencies, ServiceDependencies};
 use crate::settings::{Bank, Settings};
 use bank::PaymentSettings;
 use data_dir::DataDir;
+use services::{ApiDependencies, ServiceDependencies};
 use trust::AdministratorSignIn;
 
 /// Options of [`Server::start`].
@@ -224,14 +224,16 @@ impl Server {
     async fn open_all(&self) -> anyhow::Result<()> {
         let shards = self.data.metadata().shards;
         let (node, dependencies) = (&self.node, &self.dependencies);
-        services::SingleNode::open(node, &shards, dependencies, |name| name == "auth").await?;
+        let (auth, others) =
+            services::launchers(dependencies)?.into_iter().partition(|one| one.service() == "auth");
+        single_node::host(node, &shards, auth).await?;
         if clock::is_confirmed(&self.data.path) {
             clock::reset_groups(node).await?;
             first_start::wait_for_signing_key(self).await?;
         }
         trust::set_up_client(&self.client, &self.data, &dependencies.apis.public_url, Vec::new()).await?;
         trust::start_fetching_keys(&self.client, &self.data, &self.verifier).await?;
-        services::SingleNode::open(node, &shards, dependencies, |name| name != "auth").await
+        single_node::host(node, &shards, others).await
     }
 
     /// Has payments compared with the bank and with reservations from now on, until the server stops.
@@ -318,7 +320,7 @@ pub fn open_log(data: &Path, drop_unsynced: bool) -> Result<Arc<NodeLog>, store:
     }
 }
 
-/// The error of a log that cannot be opened, with what an operator can do.
+/// The error of a log that cannot be opened, with advice for the operator.
 pub fn log_error(data: &Path, fault: &store::Fault) -> anyhow::Error {
     match fault {
         store::Fault::Io(_) => anyhow::anyhow!("the log: {fault}"),

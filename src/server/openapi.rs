@@ -5,7 +5,7 @@ use std::sync::{Arc, LazyLock};
 
 use group::{Client, Credentials, Inbox, Placement, Unavailable, Why};
 
-use crate::services::{self, ApiDependencies};
+use services::ApiDependencies;
 
 /// A placement without services: describing an API calls none.
 struct NoServices;

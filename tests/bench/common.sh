@@ -10,7 +10,7 @@ touch "$figures"
 # Apart from other builds, because it has other flags.
 target=${CARGO_TARGET_DIR:-target}/bench
 # What is measured; AUBERGE_BIN names one that is built already.
-program=${AUBERGE_BIN:-$target/release/auberge}
+program=${AUBERGE_BIN:-$target/dist/auberge}
 postgres=
 
 say() { printf '%s %s\n' "$(date +%T)" "$*" >&2; }
@@ -22,12 +22,12 @@ calc() { jq -n "$1"; }
 machine_ticks() { awk '$1 == "cpu" {print "[" $2 + $3 + $4 + $7 + $8 "," $9 "]"}' CONVFMT=%.0f /proc/stat; }
 ticks_at_start=$(machine_ticks)
 
-# The program and the small ones that are measured beside it, unless one is given. A release build, with the symbols and frame pointers
+# The program and the small ones that are measured beside it, unless one is given. The profile `dist`, with the symbols and frame pointers
 # that profiles need.
 build() {
     [[ -z ${AUBERGE_BIN:-} ]] || return 0
     say "building"
-    RUSTFLAGS='-C force-frame-pointers=yes' CARGO_PROFILE_RELEASE_STRIP=false cargo build --release --quiet --target-dir "$target" \
+    RUSTFLAGS='-C force-frame-pointers=yes' CARGO_PROFILE_DIST_STRIP=false cargo build --profile dist --quiet --target-dir "$target" \
         -p auberge -p edge -p pdf -p mail --bin auberge --example plain --example speed --example mail_speed
     ticks_at_start=$(machine_ticks)
 }

@@ -268,7 +268,7 @@ async fn recover_from_n1(cluster: &mut Cluster, group: &str) {
     cluster.ready("n1").await;
 }
 
-/// What is left of each payment, in minor units, as the bank has it.
+/// The unrefunded amount of each payment, in minor units, as the bank has it.
 async fn books_of_the_bank(cluster: &Cluster) -> BTreeMap<String, i64> {
     let bank = cluster.bank();
     let listed = |path: &'static str| {

@@ -7,7 +7,7 @@ use test_support::{Answer, Caller};
 use crate::conformance::authorization::{Operation, Scene, operations};
 use crate::conformance::documents::documents;
 
-/// What a reference refers to.
+/// The target of a reference.
 pub fn resolved<'a>(document: &'a Value, value: &'a Value) -> &'a Value {
     match value["$ref"].as_str() {
         Some(at) => document.pointer(at.trim_start_matches('#')).unwrap_or_else(|| panic!("{at} is missing")),
@@ -15,7 +15,7 @@ pub fn resolved<'a>(document: &'a Value, value: &'a Value) -> &'a Value {
     }
 }
 
-/// What is wrong with a value by its schema, one line each.
+/// A value's schema violations, one line each.
 fn faults(document: &Value, schema: &Value, value: &Value, at: &str, found: &mut Vec<String>) {
     let schema = resolved(document, schema);
     let mut fault = |what: String| found.push(format!("{at}: {what}"));

@@ -24,7 +24,7 @@ const TEXTS: [(&str, &str); 6] = [
     ("pdf::Refusal::Reserved.0", "the name of a template"),
 ];
 
-/// What the folders of turns do not use: tables that grow with versions of Rust, and floating point numbers, whose functions
+/// Banned in turns: tables that grow with versions of Rust, and floating point numbers, whose functions
 /// differ between machines.
 const WORDS: [&str; 16] = [
     "to_lowercase",

@@ -1,4 +1,4 @@
-//! What the server has acknowledged and so must never lose.
+//! Acknowledged writes, which the server must never lose.
 
 use std::collections::BTreeMap;
 use std::sync::Mutex;

@@ -33,7 +33,7 @@ async fn done(caller: &Caller, name: &str, arguments: Value) -> Value {
     result["structuredContent"].clone()
 }
 
-/// What an assistant reads when a tool did nothing.
+/// The error text that an assistant gets from a failed tool.
 async fn failed(caller: &Caller, name: &str, arguments: Value) -> Value {
     let result = call(caller, name, arguments).await.expect(200).json()["result"].clone();
     assert_eq!(result["isError"], true, "{result}");

@@ -151,7 +151,7 @@ async fn a_payment_is_made_refunded_and_has_a_receipt() {
         status == 200 && receipt.starts_with("%PDF receipt") && receipt.contains("R-000001"),
         "{receipt}"
     );
-    // A token that may only read gets the link for those who sign in.
+    // A token that may only read gets the link for signed-in users.
     assert!(receipt.contains(&format!("https://auberge.example/r/{reservation}\"")), "{receipt}");
     let mut owner = guest();
     owner.scopes.push("reservations:write".to_owned());

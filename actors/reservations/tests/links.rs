@@ -28,7 +28,7 @@ impl Fixture {
         Self { bench, key }
     }
 
-    /// What the link with this number opens.
+    /// The target of the link with this number.
     fn open(&self, reservation: ReservationId, number: u32) -> Result<u32, Refusal> {
         let parts = BookingLink { reservation, number }.parts();
         let tag = self.key.tag(&parts.each_ref().map(String::as_str));

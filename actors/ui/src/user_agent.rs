@@ -3,7 +3,7 @@
 use crate::format::Locale;
 use crate::text::text;
 
-/// Browsers by a part of the header. Most of them also name those that follow.
+/// Browsers by a part of the header. Most of them also name the browsers further down this list.
 const BROWSERS: [(&str, &str); 10] = [
     ("Edg", "Edge"),
     ("OPR/", "Opera"),

@@ -1,4 +1,4 @@
-//! A plain Poem route that answers a fixed number of bytes: the yardstick for what a request costs at least.
+//! A plain Poem route that answers a fixed number of bytes: the baseline for the cost of a request.
 //!
 //! `plain 127.0.0.1:8099 12000` serves 12,000 bytes of JSON under every path until it is ended. They are copied for each
 //! answer, as those of a page that was just written would be.

@@ -24,7 +24,7 @@ pub(crate) struct Asset {
 }
 
 impl Asset {
-    /// The file compressed with zstd: a fifth smaller than what is compressed anew for each response.
+    /// The file compressed with zstd: a fifth smaller than with per-response compression.
     pub(crate) fn compressed(&self) -> Option<&[u8]> {
         let compress = || zstd::bulk::compress(&self.bytes, COMPRESSION_LEVEL).ok();
         self.compressed.get_or_init(compress).as_deref()

@@ -134,7 +134,7 @@ impl Caller {
     }
 
     /// [`Caller::call`] with the client's idempotency key, if it sent one. Keys are distinguished by `operation` and
-    /// `owner`, the resource or user that owns what the operation changes.
+    /// `owner`, the resource or user that owns the operation's target.
     pub fn call_with(&self, key: Option<&IdempotencyKey>, operation: &str, owner: &str) -> Call {
         match key {
             Some(key) => self.call().with_key(operation, owner, key.as_str()),

@@ -52,7 +52,7 @@ impl Cursors {
         Self { seal: self.seal.clone(), holder }
     }
 
-    /// The cursors of `list`, for those who both read and write them.
+    /// The cursors of `list`, for callers that both read and write them.
     pub fn list(&self, list: &impl Serialize) -> ListCursors<'_> {
         ListCursors { seal: &self.seal, id: self.list_id(list) }
     }

@@ -49,7 +49,7 @@ impl Metrics {
         Self { recorded: INSTALLED.get_or_init(install).clone(), snapshots: Vec::new() }
     }
 
-    /// The same metrics, and those that `snapshots` record.
+    /// The same metrics, plus the ones that `snapshots` record.
     #[must_use]
     pub fn with_snapshots(self, snapshots: Vec<Snapshot>) -> Self {
         Self { snapshots, ..self }

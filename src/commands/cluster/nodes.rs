@@ -142,7 +142,7 @@ fn stays(stays: &[RemainingReplicaResponse]) -> Vec<String> {
     reasons.into_iter().map(line).collect()
 }
 
-/// The result, and what the operator can do with the node.
+/// The result, and the operator's next steps for the node.
 fn outcome(node: &NodeResponse) -> String {
     let state = tables::node_state(node.state);
     if node.state == NodeState::Decommissioned {

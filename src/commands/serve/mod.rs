@@ -12,7 +12,6 @@ use clap::Args;
 
 use super::output::administrator;
 use super::process::Stop;
-use server::services;
 use server::settings::{self, Settings};
 use server::{Options, Server, demo, edge, mail};
 

@@ -29,7 +29,7 @@ pub fn is_complete(tail: &[u8]) -> bool {
     tail == END
 }
 
-/// Encrypts what is written to it.
+/// An encrypting writer.
 pub(crate) struct Sealer<'a> {
     to: &'a mut dyn Write,
     sealer: StreamSealer,

@@ -19,7 +19,6 @@ use protocol::Timestamp;
 use super::follow;
 use super::init::{InitRequest, InitResponse, PATH};
 use super::membership::ClusterNode;
-use crate::services;
 use crate::settings::Settings;
 use crate::{demo, first_start, mail, restore, trust};
 

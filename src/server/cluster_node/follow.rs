@@ -18,7 +18,6 @@ use tokio_util::sync::CancellationToken;
 use super::bootstrap::cluster_settings;
 use super::membership::{ClusterNode, Membership, bank_name};
 use super::tasks::Tasks;
-use crate::services;
 
 /// Interval of polling the directory.
 const POLL_INTERVAL: Duration = Duration::from_secs(1);

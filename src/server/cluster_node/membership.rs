@@ -6,16 +6,15 @@ use std::time::Duration;
 
 use anyhow::{Context, bail};
 use directory::{ChangeNotifier, NodeProfile};
-use group::{Call, Effects, Service};
+use group::Call;
 use mesh::Mesh;
-use protocol::{Contract, Timestamp};
-use replica::{ClusterView, Node, StartMode};
+use protocol::Timestamp;
+use replica::{ClusterView, StartMode};
 use tokio::sync::{Mutex, watch};
 
 use super::identity::Identity;
 use super::tasks;
 use crate::Server;
-use crate::services::{self, ServiceRegistry};
 use crate::settings::Bank;
 
 /// A node of a cluster.
@@ -140,8 +139,11 @@ impl ClusterNode {
         if new.is_empty() {
             return Ok(());
         }
-        let mut registry = NodeRegistry { node: &self.server.node, shards: &new };
-        services::register_all(&self.server.dependencies, &mut registry).await?;
+        for launcher in services::launchers(&self.server.dependencies)? {
+            if let Some(shards) = new.get(launcher.service()) {
+                self.server.node.register(*shards, launcher);
+            }
+        }
         for service in services::missing() {
             if let Some(shards) = new.get(service) {
                 self.server.node.register_remote(service, *shards);
@@ -186,26 +188,5 @@ pub fn bank_name(bank: Bank) -> &'static str {
     match bank {
         Bank::Sandbox => "sandbox",
         Bank::Stripe => "stripe",
-    }
-}
-
-/// The registry of a cluster's node. The directory decides which groups are opened on the node.
-struct NodeRegistry<'a> {
-    node: &'a Arc<Node>,
-    /// The shards of the services to register.
-    shards: &'a BTreeMap<&'a str, u16>,
-}
-
-impl ServiceRegistry for NodeRegistry<'_> {
-    async fn register<S: Service, E: Effects<S> + Clone>(
-        &mut self,
-        make: impl Fn() -> S + Clone + Send + Sync + 'static,
-        effects: E,
-    ) -> anyhow::Result<()> {
-        let service = <S::Contract as Contract>::SERVICE;
-        if let Some(shards) = self.shards.get(service) {
-            self.node.register(*shards, make, move |_| effects.clone());
-        }
-        Ok(())
     }
 }

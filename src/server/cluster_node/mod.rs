@@ -16,7 +16,7 @@ use std::sync::Arc;
 use std::time::{Duration, Instant};
 
 use anyhow::{Context, bail};
-use directory::{ChangeNotifier, Directory};
+use directory::ChangeNotifier;
 use mesh::{Mesh, Peer, PeerState, StartError};
 use replica::{Node, NodeInfo, NodeOptions};
 use token::Verifier;
@@ -26,7 +26,6 @@ use tokio_util::sync::CancellationToken;
 use super::bank::PaymentSettings;
 use super::data_dir::DataDir;
 use super::{Server, ServerParts, edge, operators, trust};
-use crate::services;
 use crate::settings::Settings;
 pub use bootstrap::{cluster_settings, groups_of};
 pub use membership::{ClusterNode, bank_name};
@@ -151,7 +150,7 @@ pub async fn start(options: Options) -> anyhow::Result<Arc<ClusterNode>> {
     let server = Server::assemble(parts, settings, public_url, payment_settings, None)?;
     let directory_changes = ChangeNotifier::default();
     let notifier = directory_changes.clone();
-    node.register(1, move || Directory::new(notifier.clone()), |_| group::NoEffects);
+    node.register(1, services::directory(notifier));
     let link = listen(&options, &node).await.context("the mesh between nodes")?;
     node.connect(link.clone(), profile, server.data.key.clone());
     let cluster_node = Arc::new(ClusterNode::new(server, identity, link, directory_changes));

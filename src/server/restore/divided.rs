@@ -3,7 +3,6 @@
 use std::collections::BTreeMap;
 use std::io::Read;
 use std::path::Path;
-use std::sync::Arc;
 
 use anyhow::{Context, bail};
 use group::Distribution;
@@ -12,7 +11,6 @@ use store::{Batch, Disk, Fault, Row, State};
 
 use super::{CACHE_BYTES, read_to_end, store_of};
 use crate::archive::Head;
-use crate::services;
 use crate::settings::SHARDS_MAX;
 
 /// The number of shards by service.
@@ -53,7 +51,7 @@ pub fn change(before: &Shards, changes: &Shards) -> anyhow::Result<Shards> {
     Ok(before.clone().into_iter().chain(changes.clone()).collect())
 }
 
-/// Reads what the rows of all groups depend on.
+/// Reads the data that the rows of all groups depend on.
 ///
 /// # Errors
 /// When the archive cannot be read to its end.
@@ -140,14 +138,7 @@ impl NewStore {
 
 /// How the rows of a service are distributed. `None` if it always has one shard.
 fn distribution(service: &str) -> Option<Distribution> {
-    struct Distributions;
-    impl services::ServiceVisitor for Distributions {
-        type Output = Option<Distribution>;
-        fn visit<S: group::Service>(&mut self, _: S, _: Arc<dyn State>) -> Self::Output {
-            S::distribution()
-        }
-    }
-    services::visit(service, Arc::new(store::Memory::new()), &mut Distributions).flatten()
+    services::stored(service)?.distribution
 }
 
 #[cfg(test)]

@@ -18,8 +18,6 @@ use std::path::PathBuf;
 
 use serde::{Deserialize, Serialize};
 
-use crate::services;
-
 /// Shards of a service, at most.
 pub const SHARDS_MAX: u16 = 1_024;
 

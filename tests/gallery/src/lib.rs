@@ -29,8 +29,7 @@ use group::{Call, Client, Credentials};
 use mail::{Address, Mailer};
 use protocol::{Principal, Timestamp, Variant};
 use sandbox_bank::Sandbox;
-use server::bank::PaymentSettings;
-use server::services::{ApiDependencies, ServiceDependencies};
+use services::{ApiDependencies, ServiceDependencies};
 use tempfile::TempDir;
 use token::Verifier;
 
@@ -62,7 +61,7 @@ impl Gallery {
         let dependencies = dependencies(public_url, &bank, mails.path());
         let key = &dependencies.apis.key;
         let mut placement = InMemory::new(Verifier::new(public_url, key));
-        server::services::register_all(&dependencies, &mut placement).await.expect("the services start");
+        services::register_all(&dependencies, &mut placement).expect("the services start");
         let client = Client::new(Arc::new(placement.clone()));
         let credentials = Arc::new(auth::ServiceTokens::new(client.clone(), key.clone(), NODE));
         let gallery = Self { placement, client, credentials, apis: dependencies.apis, mails, _bank: bank };
@@ -77,7 +76,7 @@ impl Gallery {
 
     /// A new site on these services.
     pub fn site(&self) -> ui::Site {
-        server::services::site(&self.client, &self.credentials, &self.apis).expect("the templates compile")
+        services::site(&self.client, &self.credentials, &self.apis).expect("the templates compile")
     }
 
     /// The directory that mails are written to.
@@ -127,7 +126,9 @@ fn client(id: &str, scopes: &[&str]) -> Principal {
 }
 
 fn dependencies(public_url: &str, bank: &sandbox_bank::Running, mails: &Path) -> ServiceDependencies {
-    let PaymentSettings { bank, publishable_key, .. } = PaymentSettings::of_sandbox(bank);
+    let publishable_key = bank.publishable_key.clone();
+    let (base_url, secret_key) = (bank.base_url.clone(), bank.secret_key.clone());
+    let bank = payments::BankSettings { base_url, secret_key, sandbox: true, timeout: None };
     let public_url = public_url.to_owned();
     let texts = operator_texts();
     ServiceDependencies {

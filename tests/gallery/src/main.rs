@@ -17,7 +17,7 @@ async fn main() -> anyhow::Result<()> {
     let index =
         poem::endpoint::make_sync(move |_| Response::builder().content_type("text/html").body(index.clone()));
     let server = edge::Server::new(edge::Settings { public_url, ..edge::Settings::default() });
-    let server = server::services::mount_pages(server, gallery.site().reloading(TEMPLATES.as_ref()));
+    let server = services::mount_pages(server, gallery.site().reloading(TEMPLATES.as_ref()));
     let bound = server.route("/gallery", index).bind(&address).await?;
     println!("http://{}/gallery", bound.local_addr());
     println!("Sign in as {EMAIL} or {STAFF_EMAIL} with the password \"{PASSWORD}\".");

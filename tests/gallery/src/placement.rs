@@ -11,7 +11,7 @@ use group::{
     Attempt, Call, Effects, EncodedCommand, Failure, GroupHandle, Inbox, Placement, Service, Unavailable, Why,
 };
 use protocol::{Contract, Timestamp};
-use server::services::ServiceRegistry;
+use services::ServiceRegistry;
 use token::Verifier;
 use tokio::sync::Mutex;
 
@@ -65,20 +65,19 @@ impl InMemory {
 }
 
 impl ServiceRegistry for InMemory {
-    async fn register<S: Service, E: Effects<S> + Clone>(
+    fn register<S: Service, E: Effects<S> + Clone>(
         &mut self,
         make: impl Fn() -> S + Clone + Send + Sync + 'static,
         effects: E,
-    ) -> anyhow::Result<()> {
+    ) {
         let name = <S::Contract as Contract>::SERVICE;
         self.services().add(make(), effects);
-        let group = self.services().local(name, 0)?;
+        let group = self.services().local(name, 0).expect("the service was added");
         let group =
             group.downcast_ref::<Arc<dyn GroupHandle<S::Contract>>>().expect("the service's contract");
         let handle: Arc<dyn GroupHandle<S::Contract>> =
             Arc::new(Handle { group: Arc::clone(group), shared: Arc::clone(&self.shared) });
         self.handles.insert(name, Arc::new(handle));
-        Ok(())
     }
 }
 

@@ -19,7 +19,7 @@ use crate::invariants::refunds_fit_the_folio;
 use crate::member::Violation;
 use crate::world::World;
 
-/// What each reservation was before the latest action of the front desk.
+/// The state of each reservation before the latest action of the front desk.
 pub type BeforeActions = BTreeMap<ReservationId, (DeskAction, Reservation)>;
 
 impl World {

@@ -245,7 +245,7 @@ const fn over(status: Status) -> bool {
     }
 }
 
-/// What the guest owes for the reservation of a payment, without goodwill refunds, in minor units.
+/// The amount that the guest owes for the reservation of a payment, without goodwill refunds, in minor units.
 fn folio(reservation: &Reservation, payment: &Payment) -> i64 {
     let counts =
         matches!(reservation.payment, PaymentState::Paid { payment: paid, .. } if paid == payment.id);

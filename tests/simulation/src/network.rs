@@ -22,7 +22,7 @@ struct Packet {
     rows: Vec<(u64, Vec<u8>)>,
 }
 
-/// What a leader has in memory.
+/// A leader's in-memory state.
 #[derive(Debug, Default)]
 pub struct Leading {
     era: u64,

@@ -32,7 +32,7 @@ pub struct Tally {
 pub struct Failed {
     /// The seed.
     pub seed: u64,
-    /// What is broken.
+    /// The violation.
     pub why: Violation,
     /// The last lines of the trace, oldest first.
     pub trace: Vec<String>,

@@ -43,7 +43,7 @@ pub struct Repeat {
     again: Again,
 }
 
-/// What is broken on purpose, to prove that it is found.
+/// A deliberate defect, to prove that it is found.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
 pub enum Sabotage {
     /// Nothing.

@@ -5,6 +5,7 @@ use std::path::PathBuf;
 use std::sync::{Arc, RwLock};
 use std::time::Duration;
 
+use futures::future::BoxFuture;
 use poem::Server;
 use poem::listener::{Acceptor, Listener, TcpListener};
 use serde::{Deserialize, Serialize};
@@ -118,11 +119,14 @@ impl Sandbox {
     ///
     /// # Errors
     /// See [`StartError`].
-    pub async fn start(options: Options) -> Result<Running, StartError> {
-        let dir = options.dir.clone();
-        let opened = tokio::task::spawn_blocking(move || Disk::open(&dir, CACHE_BYTES)).await;
-        let disk = opened.map_err(|error| store::Fault::Io(error.to_string()))??;
-        Self::start_on(Arc::new(disk), options).await
+    pub fn start(options: Options) -> BoxFuture<'static, Result<Running, StartError>> {
+        // Boxed, so that it is compiled here and not in each crate that awaits it.
+        Box::pin(async move {
+            let dir = options.dir.clone();
+            let opened = tokio::task::spawn_blocking(move || Disk::open(&dir, CACHE_BYTES)).await;
+            let disk = opened.map_err(|error| store::Fault::Io(error.to_string()))??;
+            Self::start_on(Arc::new(disk), options).await
+        })
     }
 
     /// Like [`Sandbox::start`], with the caller's store.

@@ -33,7 +33,7 @@ pub(crate) struct WebhookTarget {
     pub secret: String,
 }
 
-/// Stores an event to send. Merchants subscribe to types of events: those that say the same as another one, such as `charge.succeeded`,
+/// Stores an event to send. Merchants subscribe to types of events: duplicates of other types, such as `charge.succeeded`,
 /// are not sent.
 pub(crate) fn enqueue(tx: &mut Transaction<'_>, kind: &str, object: &Value) -> Result<(), Fault> {
     let sequence = tx.next()?;

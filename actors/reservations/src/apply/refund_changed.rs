@@ -38,7 +38,7 @@ pub(super) fn refund_changed(turn: &mut Turn<'_, Reservations>, request: RefundC
     }
 }
 
-/// What guest and staff have to know: a failure first, then what is on its way, then what was refunded. What a cancellation
+/// The refund to show to guest and staff: a failed one first, then a pending one, then a completed one. What a cancellation
 /// owes is on its way, even if payments has not started it yet.
 pub(super) fn state(reservation: &Reservation, pending: i64, failed: i64) -> Option<Refund> {
     let due = match reservation.status {

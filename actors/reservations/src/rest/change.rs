@@ -67,7 +67,7 @@ pub struct StayChangeResponse {
     pub payable: Money,
     /// The amount refunded to the guest.
     pub refundable: Money,
-    /// The part of the difference that the hotel keeps: the fee of the rate plan for what was given up.
+    /// The part of the difference that the hotel keeps: the fee of the rate plan for the released nights.
     #[oai(skip_serializing_if_is_none)]
     pub penalty: Option<Money>,
     /// The amount due at the hotel, including earlier changes.

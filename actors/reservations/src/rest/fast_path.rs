@@ -11,7 +11,7 @@ use super::offers;
 /// The path of `listOffers`.
 pub const LIST_OFFERS: &str = "/v1/hotels/{hotel_id}/offers";
 
-/// The fast path of [`LIST_OFFERS`], for `src/server/services/mod.rs`. `offers` is `cluster_key.seal("offers")`.
+/// The fast path of [`LIST_OFFERS`], for `src/services/lib.rs`. `offers` is `cluster_key.seal("offers")`.
 pub fn fast_path(client: Client, offers: Seal) -> impl edge::FastPath {
     FastOffers { client, seal: offers }
 }

@@ -13,7 +13,7 @@ pub const LIST_HOTELS: &str = "/v1/hotels";
 /// The most characters of the name of a city.
 const CITY_CHARS_MAX: usize = 120;
 
-/// The fast path of [`LIST_HOTELS`], for `src/server/services/mod.rs`.
+/// The fast path of [`LIST_HOTELS`], for `src/services/lib.rs`.
 pub fn fast_path(client: group::Client, cursors: Cursors) -> impl edge::FastPath {
     Shared { client, cursors }
 }

@@ -90,7 +90,7 @@ struct Shared {
 /// Cities and hotels.
 struct Api(Shared);
 
-/// The API of search, for `src/server/services/mod.rs`.
+/// The API of search, for `src/services/lib.rs`.
 pub fn api(client: group::Client, cursors: Cursors) -> impl OpenApi + 'static {
     let shared = Shared { client: client.clone(), cursors };
     (Api(shared.clone()), prices::Api(shared.clone()), reviews::Api(shared), PhotosApi { client })

@@ -2,7 +2,7 @@
 //! The counters are in `auth`, so that all edges of a cluster count together.
 //!
 //! Limits must not be usable against others. Therefore failed sign-ins are counted by account *and* client address, counters
-//! of an address delay only those who have not signed in from there before, and delays are short.
+//! of an address delay only users who have not signed in from there before, and delays are short.
 
 mod memory;
 mod rules;
@@ -90,7 +90,7 @@ impl AttemptLimits {
         self.count(own, self.shared("sign-in", address, rules::SIGN_IN_ADDRESS, rules::SIGN_IN_NETWORK)).await
     }
 
-    /// Counts an attempt to enter the code of an authenticator app, before it is checked. Only those who know the password get
+    /// Counts an attempt to enter the code of an authenticator app, before it is checked. Only callers who know the password get
     /// so far, so the account has one counter for all addresses.
     ///
     /// # Errors

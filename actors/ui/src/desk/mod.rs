@@ -1,7 +1,7 @@
 //! The front desk at `/desk`: pages for the staff of hotels. They call the services with the signed-in user's own token, so
 //! that they have exactly this user's permissions.
 //!
-//! Deliberately absent: rules about what is allowed when. The services decide, and [`words`] explains their refusals.
+//! Deliberately absent: business rules. The services decide, and [`words`] explains their refusals.
 
 mod actions;
 mod booking;

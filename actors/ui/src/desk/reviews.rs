@@ -1,4 +1,4 @@
-//! Reviews at the front desk: the answers of a hotel, and the decisions of those who manage all hotels.
+//! Reviews at the front desk: the answers of a hotel, and moderation by group-wide staff.
 
 use contracts::HotelTask;
 use contracts::search::{

@@ -87,7 +87,7 @@ pub(super) async fn show(
     context.page("hotel.html", &profile.name, view)
 }
 
-/// The photos of the hotel, with the descriptions of those that it has uploaded.
+/// The photos of the hotel, with descriptions for its own uploads.
 async fn photos(context: &PageContext, profile: &HotelProfile) -> Vec<Photo> {
     let own = ListPhotos { hotel: profile.id };
     let own = context.site.dependencies.client.call(&context.anonymous(), own).await.unwrap_or_default();

@@ -52,7 +52,7 @@ use crate::site::Site;
 pub use error_page::error_page;
 pub(crate) use hotel_reviews::paragraphs;
 
-/// The pages for guests and operators, and those that `add` adds.
+/// The pages for guests and operators, plus any that `add` adds.
 pub(crate) fn routes(site: Arc<Site>, add: impl FnOnce(Route) -> Route) -> BoxEndpoint<'static, Response> {
     let assets = site.assets.clone().endpoint();
     let route = Route::new()

@@ -20,7 +20,7 @@ use crate::party::taxes_at_hotel;
 use crate::picture::{self, PictureSource};
 use crate::text::text;
 
-/// Cities that are looked up for a text, and those that are proposed besides the chosen one.
+/// The number of cities to look up for a text, and to suggest besides the chosen one.
 const SUGGESTIONS: u8 = 7;
 const RUNNERS_UP: usize = 4;
 

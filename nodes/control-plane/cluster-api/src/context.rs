@@ -119,7 +119,7 @@ impl Context {
         }
     }
 
-    /// Records what an operator did without the directory in the audit log. In the background, because it may have no leader now.
+    /// Adds an operator's action that bypassed the directory to the audit log. In the background, because it may have no leader now.
     pub fn record(&self, caller: &SignedIn, subject: &str, operation: Operation) {
         if self.is_single_node() {
             return;

@@ -258,7 +258,7 @@ impl Watch {
         }
     }
 
-    /// Polls the state, and formats what has changed.
+    /// Polls the state, and formats the changes.
     async fn poll(&mut self, at: tokio::time::Instant) -> String {
         // The deadline of the request does not apply to the stream.
         let call = Call { deadline: at + QUERY_MAX, ..self.caller.call() };

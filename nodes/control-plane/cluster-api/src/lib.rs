@@ -69,7 +69,7 @@ enum Tag {
 
 /// The API's interface to the process that serves it.
 pub struct Dependencies {
-    /// This node's groups, and what it knows of other nodes.
+    /// This node's groups, and its view of other nodes.
     pub node: Arc<Node>,
     /// To call the directory.
     pub client: Client,

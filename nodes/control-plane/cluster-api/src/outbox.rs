@@ -25,7 +25,7 @@ pub struct OutboxApi(pub(crate) Guard);
 impl OutboxApi {
     /// List what waits or has failed
     ///
-    /// Mails, calls to the bank and messages between services that are not done yet: first those that failed permanently, which
+    /// Mails, calls to the bank and messages between services that are not done yet: first the permanent failures, which
     /// `releaseParked` retries or drops. Rows of leaderless groups and unreachable nodes are omitted.
     #[oai(path = "/cluster/outbox", method = "get", operation_id = "listOutbox")]
     async fn list(

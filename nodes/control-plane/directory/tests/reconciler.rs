@@ -258,7 +258,7 @@ async fn a_damaged_replica_is_replaced_unless_the_group_has_no_majority_without_
     let after = ids("s/0");
     assert_eq!((after["n1"], after["n3"]), (before["n1"], before["n3"]));
     assert_eq!(cluster.world.has("n2", "s/0"), 1, "the damaged one is deleted");
-    // Two of three: the group may need what is left of them.
+    // Two of three: the group may need the remaining replicas.
     cluster.world.damage("s/1", "n1");
     cluster.world.damage("s/1", "n2");
     cluster.work(40).await;

@@ -32,7 +32,7 @@ impl DataDictionary {
         }
     }
 
-    /// Adds to the schema of a member what it lacks. `sent` is whether clients send it.
+    /// Completes the schema of a member. `sent` is whether clients send it.
     pub(super) fn complete(&self, owner: &str, name: &str, schema: &mut Value, sent: bool) {
         let members = &self.0["members"];
         for key in [format!("{owner}.{name}"), name.to_owned()] {

@@ -2,7 +2,7 @@
 
 use serde_json::{Map, Value, json};
 
-/// Name, longest value, example, and what it means. Numbers have no length.
+/// Name, longest value, example, and meaning. Numbers have no length.
 const HEADERS: [(&str, u32, &str, &str); 10] = [
     (
         "Access-Control-Allow-Origin",

@@ -30,7 +30,7 @@ use crate::problem::{ProblemType, problem_types};
 const VERSION: &str = "1.0.0";
 const SCHEMAS: &str = "#/components/schemas/";
 
-/// OAuth scopes: name, and what it allows.
+/// OAuth scopes, with their descriptions.
 pub type Scopes = &'static [(&'static str, &'static str)];
 
 /// The OpenAPI documents of a server's services. They are made anew each time: most processes are never asked for them.

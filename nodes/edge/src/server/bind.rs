@@ -7,6 +7,7 @@ use std::path::PathBuf;
 use std::sync::Arc;
 use std::time::{Duration, SystemTime};
 
+use futures::future::BoxFuture;
 use futures::{FutureExt, Stream, StreamExt, stream};
 use poem::endpoint::BoxEndpoint;
 use poem::listener::{AcceptorExt, IntoTlsConfigStream, RustlsCertificate, RustlsConfig, TcpAcceptor};
@@ -135,46 +136,54 @@ impl BoundServer {
 
     /// Serves until `shutdown` resolves. Then accepts no new requests, and waits up to [`Settings::shutdown`] for those in
     /// progress.
-    pub async fn run(self, shutdown: impl Future<Output = ()>) {
-        let (requests, metrics) = (self.requests, self.metrics.clone());
-        let housekeeping = tokio::spawn(async move {
-            for round in 1u32.. {
-                tokio::time::sleep(UPKEEP_INTERVAL).await;
-                metrics.run_upkeep();
-                if round % FORGET_IDLE_EVERY == 0 {
-                    requests.forget_idle();
+    pub fn run(self, shutdown: impl Future<Output = ()> + Send + 'static) -> BoxFuture<'static, ()> {
+        self.run_until(Box::pin(shutdown))
+    }
+
+    /// Boxed and not generic, so that the HTTP server is compiled here and not in the crate that awaits it.
+    #[inline(never)]
+    fn run_until(self, shutdown: BoxFuture<'static, ()>) -> BoxFuture<'static, ()> {
+        Box::pin(async move {
+            let (requests, metrics) = (self.requests, self.metrics.clone());
+            let housekeeping = tokio::spawn(async move {
+                for round in 1u32.. {
+                    tokio::time::sleep(UPKEEP_INTERVAL).await;
+                    metrics.run_upkeep();
+                    if round % FORGET_IDLE_EVERY == 0 {
+                        requests.forget_idle();
+                    }
                 }
-            }
-        });
-        let settings = self.settings;
-        let stopping = self.shutdown_signal;
-        let serving = |endpoint, connections: ConnectionLimits| Serving {
-            endpoint: Arc::new(endpoint),
-            connections: Connections::new(connections),
-            head: settings.head_limits(),
-            behind_proxy: settings.behind_proxy,
-            shutdown: settings.shutdown,
-        };
-        if let Some(socket) = self.metrics_socket {
-            let limits = ConnectionLimits {
-                connections_max: METRICS_CONNECTIONS_MAX,
-                per_address_max: METRICS_CONNECTIONS_MAX,
-                ..settings.connections.clone()
+            });
+            let settings = self.settings;
+            let stopping = self.shutdown_signal;
+            let serving = |endpoint, connections: ConnectionLimits| Serving {
+                endpoint: Arc::new(endpoint),
+                connections: Connections::new(connections),
+                head: settings.head_limits(),
+                behind_proxy: settings.behind_proxy,
+                shutdown: settings.shutdown,
             };
-            let serving = serving(builtin::metrics_only(self.metrics), limits);
-            tokio::spawn(serving.run(socket, stopping.clone()));
-        }
-        let serving = serving(self.endpoint, settings.connections.clone());
-        let serve = match settings.tls.clone() {
-            None => serving.run(self.socket, stopping).boxed(),
-            Some(tls) => serving.run(self.socket.rustls(certificates(tls).boxed()), stopping).boxed(),
-        };
-        let stop = async {
-            shutdown.await;
-            self.shutdown_sender.begin();
-        };
-        tokio::join!(serve, stop);
-        housekeeping.abort();
+            if let Some(socket) = self.metrics_socket {
+                let limits = ConnectionLimits {
+                    connections_max: METRICS_CONNECTIONS_MAX,
+                    per_address_max: METRICS_CONNECTIONS_MAX,
+                    ..settings.connections.clone()
+                };
+                let serving = serving(builtin::metrics_only(self.metrics), limits);
+                tokio::spawn(serving.run(socket, stopping.clone()));
+            }
+            let serving = serving(self.endpoint, settings.connections.clone());
+            let serve = match settings.tls.clone() {
+                None => serving.run(self.socket, stopping).boxed(),
+                Some(tls) => serving.run(self.socket.rustls(certificates(tls).boxed()), stopping).boxed(),
+            };
+            let stop = async {
+                shutdown.await;
+                self.shutdown_sender.begin();
+            };
+            tokio::join!(serve, stop);
+            housekeeping.abort();
+        })
     }
 }
 

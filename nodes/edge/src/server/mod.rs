@@ -84,7 +84,7 @@ pub struct Settings {
     pub requests: Rate,
     /// The requests of an OAuth client with a token of its own, from all addresses.
     pub client_requests: Rate,
-    /// The maximum time that a shutdown waits for requests in progress. Those that take longer than three quarters of it get a
+    /// The maximum time that a shutdown waits for requests in progress. Requests that take longer than three quarters of it get a
     /// 503 with `Retry-After`.
     pub shutdown: Duration,
 }

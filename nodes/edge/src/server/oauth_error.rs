@@ -6,7 +6,7 @@ use poem::http::{StatusCode, header};
 
 use crate::problem::Problem;
 
-/// The endpoints. Those that people open in a browser are not among them.
+/// The endpoints, except for pages that people open in a browser.
 pub(super) const ENDPOINTS: [&str; 5] =
     ["/oauth/token", "/oauth/revoke", "/oauth/introspect", "/oauth/register", "/oauth/device_authorization"];
 

@@ -45,7 +45,7 @@ pub(crate) fn path_templates<F: OpenApi>() -> impl Iterator<Item = (String, Path
     })
 }
 
-/// An operation, and what it accepts.
+/// An operation and its accepted inputs.
 pub(crate) struct Operation {
     pub method: Method,
     pub endpoint: BoxEndpoint<'static>,

@@ -10,7 +10,7 @@ pub enum StateError {
     /// The store has failed, or its content is damaged.
     #[error(transparent)]
     Store(#[from] Fault),
-    /// A newer version of the program wrote what is to be read or applied: the text names it. Nothing is damaged, and
+    /// A newer version of the program wrote the entry or the state: the text names it. Nothing is damaged, and
     /// it must not be skipped. Only an upgrade of this program helps.
     #[error("this program does not support {0}: upgrade it")]
     Unsupported(String),

@@ -53,7 +53,7 @@ pub(crate) async fn purge_periodically(raft: Raft<Types, Applier>, shared: Arc<S
         is_quiet = !has_peers || shared.hibernation.is_hibernating();
         let bytes = if has_peers { keep.bytes * PEERS_FACTOR } else { keep.bytes };
         let beyond = shared.log.last_beyond(&shared.group, bytes);
-        // Only what a snapshot has can be purged: in the next round, when there is one.
+        // Only entries in a snapshot can be purged: in the next round, when there is one.
         if beyond > snapshot && raft.trigger().snapshot().await.is_err() {
             return;
         }

@@ -28,7 +28,7 @@ pub struct EffectDescription {
 }
 
 impl EffectDescription {
-    /// An effect with the name of the enum's variant, without what it contains: `create_intent`.
+    /// An effect with the name of the enum's variant, without its contents: `create_intent`.
     pub fn named(kind: EffectKind, variant: &impl Debug) -> Self {
         let shown = format!("{variant:?}");
         let mut name = String::new();
@@ -49,7 +49,7 @@ impl EffectDescription {
         Self { kind, name, recipient, about: None }
     }
 
-    /// With the id of what the effect is about.
+    /// Adds the id of the effect's subject.
     #[must_use]
     pub fn about(self, id: impl ToString) -> Self {
         Self { about: Some(id.to_string()), ..self }

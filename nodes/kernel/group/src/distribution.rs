@@ -7,7 +7,7 @@ use serde::de::DeserializeOwned;
 use store::Fault;
 
 use crate::engine::StoredReply;
-use crate::service::{Refusal, Reply, Service};
+use crate::service::{Reply, Service};
 use crate::tree::{Key, Tree, Value};
 
 type SlotOf = Box<dyn Fn(&[u8]) -> Result<Slot, Fault>>;
@@ -88,7 +88,7 @@ impl Distribution {
     #[must_use]
     pub fn replies<S: Service>(mut self, slot: fn(&Reply<S>) -> Option<Slot>) -> Self {
         self.reply = Box::new(move |bytes| {
-            let stored: StoredReply<Reply<S>, Refusal<S>> = codec::decode(bytes).ok()?;
+            let stored = StoredReply::<S::Contract>::decode(bytes).ok()?;
             stored.result.ok().and_then(|reply| slot(&reply))
         });
         self

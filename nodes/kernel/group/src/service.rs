@@ -96,7 +96,7 @@ pub trait Service: Send + Sync + Sized + 'static {
         None
     }
 
-    /// The replica was opened, or its state was replaced by a snapshot: rebuild what is kept in memory.
+    /// The replica was opened, or its state was replaced by a snapshot: rebuild the in-memory data.
     fn opened(&self, _view: &View<'_>) {}
 
     /// Turns were committed; these are their notes, in order. No query runs meanwhile.
@@ -109,7 +109,7 @@ pub trait Service: Send + Sync + Sized + 'static {
         Vec::new()
     }
 
-    /// Checks whether a part of what the service keeps in memory matches the state. Called for the parts 0, 1, 2, … until
+    /// Checks whether a part of the service's in-memory data matches the state. Called for the parts 0, 1, 2, … until
     /// it returns `None`, which means that there is no such part. No turn is committed during a call, but between two:
     /// choose parts that take about a millisecond.
     fn memory_violations(&self, _view: &View<'_>, _part: usize) -> Option<Vec<String>> {

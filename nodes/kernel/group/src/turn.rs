@@ -226,7 +226,7 @@ impl<'a, S: Service> Turn<'a, S> {
             protocol::Route::Slot(slot) => slot.number(),
             protocol::Route::AllShards => panic!("a command goes to one shard"),
         };
-        let command = codec::encode(command);
+        let command = C::codecs().command.encode(command);
         self.output.outgoing.push(Outgoing::Event { service: C::SERVICE.to_owned(), slot, key, command });
     }
 

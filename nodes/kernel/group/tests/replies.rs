@@ -30,7 +30,7 @@ impl Group {
         self.apply(&Entry::Command { id, digest, caller: Principal::default(), stamp, command: 1 })
     }
 
-    /// Removes what has expired, two rows at a time.
+    /// Removes expired rows, two rows at a time.
     fn forget(&self, now: Timestamp) {
         while let Some(before) = self.0.expired_before(now).unwrap() {
             self.apply(&Entry::ForgetRecent { before, rows_max: 2 });

@@ -5,6 +5,7 @@ use std::sync::atomic::{AtomicU64, Ordering};
 use std::sync::{Arc, Mutex, PoisonError};
 use std::time::{Duration, Instant};
 
+use futures::future::BoxFuture;
 use ractor::Actor;
 use tokio::net::TcpListener;
 use tokio::sync::{Semaphore, watch};
@@ -40,48 +41,57 @@ impl Mesh {
     ///
     /// # Errors
     /// If settings, certificates or the address are unusable.
-    pub async fn start(options: Options, handler: Arc<dyn Handler>) -> Result<Self, StartError> {
-        validate(&options)?;
-        let own = Identity { cluster: options.cluster, node: options.node, node_id: options.node_id };
-        let (tls, certified) = TlsContext::load(&own.cluster, options.tls.clone())?;
-        if let (Some(certified), Some(files)) = (certified, options.tls)
-            && certified.identity != own
-        {
-            let why =
-                format!("the certificate is for {}, this node is {}", certified.identity.uri(), own.uri());
-            return Err(StartError::Certificate { path: files.certificate, why });
-        }
-        let listen_error = |source| StartError::Listen { address: options.listen, source };
-        let listener = TcpListener::bind(options.listen).await.map_err(listen_error)?;
-        let address = listener.local_addr().map_err(listen_error)?;
-        let table = Arc::new(PeerTable::new(own.clone(), options.denied));
-        let dispatcher =
-            Arc::new(Dispatcher { table: Arc::clone(&table), handler, limits: options.limits.clone() });
-        let number = ENDPOINTS.fetch_add(1, Ordering::Relaxed);
-        let endpoint_name = format!("mesh/{}/{number}", own.node);
-        let (endpoint, _) = Actor::spawn(Some(endpoint_name.clone()), Endpoint, Arc::clone(&dispatcher))
-            .await
-            .map_err(|error| StartError::Endpoint(error.to_string()))?;
-        let inner = Arc::new(Inner {
-            own,
-            incarnation: rand::random(),
-            advertise: options.advertise.unwrap_or_else(|| address.to_string()),
-            endpoint_name,
-            forwarded: Semaphore::new(options.limits.forwarded_max),
-            limits: options.limits,
-            tls,
-            table,
-            root: CancellationToken::new(),
-            tasks: TaskTracker::new(),
-            address,
-            dispatcher,
-            endpoint,
-            seeds: Mutex::default(),
-        });
-        inner.tasks.spawn(connect::listen(Arc::clone(&inner), listener));
-        let mesh = Self { inner };
-        mesh.set_peers(options.seeds);
-        Ok(mesh)
+    pub fn start(
+        options: Options,
+        handler: Arc<dyn Handler>,
+    ) -> BoxFuture<'static, Result<Self, StartError>> {
+        // Boxed, so that it is compiled here and not in each crate that awaits it.
+        Box::pin(async move {
+            validate(&options)?;
+            let own = Identity { cluster: options.cluster, node: options.node, node_id: options.node_id };
+            let (tls, certified) = TlsContext::load(&own.cluster, options.tls.clone())?;
+            if let (Some(certified), Some(files)) = (certified, options.tls)
+                && certified.identity != own
+            {
+                let why = format!(
+                    "the certificate is for {}, this node is {}",
+                    certified.identity.uri(),
+                    own.uri()
+                );
+                return Err(StartError::Certificate { path: files.certificate, why });
+            }
+            let listen_error = |source| StartError::Listen { address: options.listen, source };
+            let listener = TcpListener::bind(options.listen).await.map_err(listen_error)?;
+            let address = listener.local_addr().map_err(listen_error)?;
+            let table = Arc::new(PeerTable::new(own.clone(), options.denied));
+            let dispatcher =
+                Arc::new(Dispatcher { table: Arc::clone(&table), handler, limits: options.limits.clone() });
+            let number = ENDPOINTS.fetch_add(1, Ordering::Relaxed);
+            let endpoint_name = format!("mesh/{}/{number}", own.node);
+            let (endpoint, _) = Actor::spawn(Some(endpoint_name.clone()), Endpoint, Arc::clone(&dispatcher))
+                .await
+                .map_err(|error| StartError::Endpoint(error.to_string()))?;
+            let inner = Arc::new(Inner {
+                own,
+                incarnation: rand::random(),
+                advertise: options.advertise.unwrap_or_else(|| address.to_string()),
+                endpoint_name,
+                forwarded: Semaphore::new(options.limits.forwarded_max),
+                limits: options.limits,
+                tls,
+                table,
+                root: CancellationToken::new(),
+                tasks: TaskTracker::new(),
+                address,
+                dispatcher,
+                endpoint,
+                seeds: Mutex::default(),
+            });
+            inner.tasks.spawn(connect::listen(Arc::clone(&inner), listener));
+            let mesh = Self { inner };
+            mesh.set_peers(options.seeds);
+            Ok(mesh)
+        })
     }
 
     /// Identity of this node.

@@ -2,6 +2,8 @@
 
 use serde::{Serialize, de::DeserializeOwned};
 
+use crate::Contract;
+
 /// The format version that is written.
 pub const FORMAT: u8 = 1;
 
@@ -29,9 +31,14 @@ pub enum DecodeError {
 /// # Panics
 /// When the type of `value` cannot be serialised, such as a map of unknown length: a programming error.
 pub fn encode<T: Serialize + ?Sized>(value: &T) -> Vec<u8> {
+    encode_with(|bytes| encode_into(bytes, value))
+}
+
+/// The format version, followed by the values that `append` adds with [`encode_into`].
+pub fn encode_with(append: impl FnOnce(&mut Vec<u8>)) -> Vec<u8> {
     let mut buffer = Vec::with_capacity(BUFFER_BYTES);
     buffer.push(FORMAT);
-    encode_into(&mut buffer, value);
+    append(&mut buffer);
     // Values are kept for a while, so they get an allocation of their exact size. The allocator gives the buffer to the next call.
     if buffer.len() <= BUFFER_BYTES { buffer.as_slice().to_vec() } else { buffer }
 }
@@ -49,9 +56,22 @@ pub fn encode_into<T: Serialize + ?Sized>(bytes: &mut Vec<u8>, value: &T) {
 /// # Errors
 /// When the format version is not supported or the bytes are no `T`.
 pub fn decode<T: DeserializeOwned>(bytes: &[u8]) -> Result<T, DecodeError> {
+    decode_head(bytes).map(|(value, _)| value)
+}
+
+/// Decodes the first value of [`encode_with`], and returns it with the remaining bytes.
+///
+/// # Errors
+/// As [`decode`].
+pub fn decode_head<T: DeserializeOwned>(bytes: &[u8]) -> Result<(T, &[u8]), DecodeError> {
+    let bytes = without_format(bytes)?;
+    decode_prefix(bytes).map(|(value, length)| (value, &bytes[length..]))
+}
+
+fn without_format(bytes: &[u8]) -> Result<&[u8], DecodeError> {
     match bytes.split_first() {
         None => Err(DecodeError::Empty),
-        Some((&FORMAT, rest)) => decode_prefix(rest).map(|(value, _)| value),
+        Some((&FORMAT, rest)) => Ok(rest),
         Some((&version, _)) => Err(DecodeError::NewerVersion(version)),
     }
 }
@@ -63,6 +83,63 @@ pub fn decode<T: DeserializeOwned>(bytes: &[u8]) -> Result<T, DecodeError> {
 pub fn decode_prefix<T: DeserializeOwned>(bytes: &[u8]) -> Result<(T, usize), DecodeError> {
     bincode::serde::decode_from_slice(bytes, CONFIG)
         .map_err(|error| DecodeError::Malformed(error.to_string()))
+}
+
+/// The functions of this module for one type, as pointers. A generic function is compiled again in every crate that calls it,
+/// which is slow for the large enums of contracts. A `Codec` in a `static` is compiled once, in the crate of that `static`.
+pub struct Codec<T> {
+    /// See [`encode_into`].
+    pub encode_into: fn(&mut Vec<u8>, &T),
+    /// See [`decode_prefix`].
+    pub decode_prefix: fn(&[u8]) -> Decoded<T>,
+}
+
+type Decoded<T> = Result<(T, usize), DecodeError>;
+
+impl<T: Serialize + DeserializeOwned> Codec<T> {
+    /// The codec of `T`.
+    pub const NEW: Self = Self { encode_into, decode_prefix };
+
+    /// See [`encode`].
+    pub fn encode(&self, value: &T) -> Vec<u8> {
+        encode_with(|bytes| (self.encode_into)(bytes, value))
+    }
+
+    /// See [`decode`].
+    ///
+    /// # Errors
+    /// As [`decode`].
+    pub fn decode(&self, bytes: &[u8]) -> Result<T, DecodeError> {
+        self.decode_tail(without_format(bytes)?)
+    }
+
+    /// Decodes the bytes that remain after [`decode_head`].
+    ///
+    /// # Errors
+    /// When they are not a `T`.
+    pub fn decode_tail(&self, bytes: &[u8]) -> Result<T, DecodeError> {
+        (self.decode_prefix)(bytes).map(|(value, _)| value)
+    }
+}
+
+/// The codecs of a contract's messages.
+pub struct Codecs<C: Contract + ?Sized> {
+    pub command: Codec<C::Command>,
+    pub reply: Codec<C::Reply>,
+    pub refusal: Codec<C::Refusal>,
+    pub query: Codec<C::Query>,
+    pub answer: Codec<C::Answer>,
+}
+
+impl<C: Contract + ?Sized> Codecs<C> {
+    /// The codecs of `C`. Use [`Contract::codecs`], which does not compile them again.
+    pub const NEW: Self = Self {
+        command: Codec::NEW,
+        reply: Codec::NEW,
+        refusal: Codec::NEW,
+        query: Codec::NEW,
+        answer: Codec::NEW,
+    };
 }
 
 /// A 128-bit hash of several parts. Each part is hashed with its length, so that parts cannot run into each other.

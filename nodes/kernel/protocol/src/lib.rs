@@ -59,6 +59,10 @@ pub trait Contract: Send + Sync + 'static {
     fn command_access(command: &Self::Command) -> Access;
     /// Who may send a query.
     fn query_access(query: &Self::Query) -> Access;
+    /// Encodes and decodes the messages.
+    fn codecs() -> &'static codec::Codecs<Self> {
+        &codec::Codecs::NEW
+    }
     /// The name of a command, for metrics.
     fn command_name(_command: &Self::Command) -> &'static str {
         "command"

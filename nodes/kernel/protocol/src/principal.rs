@@ -43,7 +43,7 @@ impl Principal {
         self.scopes.iter().any(|have| have == scope)
     }
 
-    /// The owner of what the caller creates: the subject acted for, else the caller.
+    /// The owner of the caller's new resources: the subject acted for, else the caller.
     pub fn effective_subject(&self) -> &str {
         self.on_behalf_of.as_deref().unwrap_or(&self.subject)
     }

@@ -116,6 +116,10 @@ macro_rules! contract {
             type Query = $Query;
             type Answer = $Answer;
 
+            fn codecs() -> &'static $crate::codec::Codecs<Self> {
+                static CODECS: $crate::codec::Codecs<$Contract> = $crate::codec::Codecs::NEW;
+                &CODECS
+            }
             fn route_command(command: &$Command) -> $crate::Route {
                 match *command { $($(#[$c_meta])* $Command::$CommandName(ref request) => $crate::Request::route(request),)* }
             }

@@ -111,7 +111,7 @@ impl DeliveryPause {
         self.state().active().is_some_and(|pause| pause.owner == owner)
     }
 
-    /// Ends the pause of `owner` for good, whether or not it has started or expired. Returns whether there was one: the
+    /// Ends the pause of `owner` permanently, whether or not it has started or expired. Returns whether there was one: the
     /// outboxes must be resumed then.
     pub fn end(&self, owner: u128) -> bool {
         let mut state = self.state();

@@ -54,7 +54,7 @@ pub use clock_report::{clock_problem, duration, group_clock_problem};
 pub use cluster::view::{ClusterView, GroupLocation, NodeInfo, NodeStatus, ObservedNode, unconnected};
 pub use group::{RaftRole, ReplicaStatus, StartMode};
 pub use limits::Limits;
-pub use node::{HostError, Node, NodeOptions, give_up_log};
+pub use node::{HostError, Launcher, Node, NodeOptions, give_up_log};
 pub use node_requests::Respond;
 pub use outbox::{OutboxList, OutboxRow, RowKind, RowPlace};
 pub use snapshot::{ClusterSnapshot, SnapshotError};

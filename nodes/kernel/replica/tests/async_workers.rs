@@ -8,7 +8,7 @@ use crate::support::{Keys, LONG};
 use consensus::testing::Watchdog;
 use group::{Call, Cost, Failure, NoEffects, Service, Turn, Unavailable, View, Why};
 use protocol::{Access, Contract, Principal, Route};
-use replica::Limits;
+use replica::{Launcher, Limits};
 use serde::{Deserialize, Serialize};
 
 struct SlowContract;
@@ -94,7 +94,7 @@ async fn no_service_blocks_an_async_worker() {
     let (node, log) = keys.node(data.path(), Limits::default());
     let watchdog = Watchdog::new();
     let watched = watchdog.clone();
-    node.host(0, 1, move || Slow(watched.clone()), NoEffects).await.unwrap();
+    node.host(0, 1, Launcher::new(move || Slow(watched.clone()), NoEffects)).await.unwrap();
     let (client, call) = (node.client(), Call::anonymous(LONG));
     // A query can run in the task of its caller, and the test itself does not run on a worker.
     let queries = tokio::spawn(async move {

@@ -29,7 +29,7 @@ async fn a_disk_that_was_full_for_a_while_is_used_again_without_a_restart() {
     let storage = Arc::new(MemoryLogStorage::new());
     let log = NodeLog::with_storage(storage.clone(), LogSettings::default()).unwrap();
     let node = keys.node_with(data.path(), Arc::clone(&log), limits());
-    node.host::<Tally, NoEffects>(0, 1, Tally::default, NoEffects).await.unwrap();
+    node.host(0, 1, replica::Launcher::new(Tally::default, NoEffects)).await.unwrap();
     let put = async |number| {
         let call = keys.call("usr_1", "tally:write", Duration::from_secs(2));
         node.client().command::<TallyContract>(&call, Put::One(number)).await
@@ -58,7 +58,7 @@ async fn a_state_that_could_not_be_flushed_is_used_again_without_a_restart() {
             std::os::unix::fs::symlink("/dev/full", &journal).unwrap();
         }
         let (node, log) = keys.node(data.path(), limits());
-        node.host::<Tally, NoEffects>(0, 1, Tally::default, NoEffects).await.unwrap();
+        node.host(0, 1, replica::Launcher::new(Tally::default, NoEffects)).await.unwrap();
         if full {
             until("quarantine", || node.status()[0].quarantined.is_some()).await;
             std::fs::remove_file(&journal).unwrap();

@@ -90,7 +90,7 @@ impl Service for NextTally {
 }
 
 fn next(node: &Node) {
-    node.register::<NextTally, NoEffects>(1, || NextTally, |_| NoEffects);
+    node.register(1, replica::Launcher::new(|| NextTally, NoEffects));
 }
 
 /// Stops a node, and starts it with another program; `None` is the old one.

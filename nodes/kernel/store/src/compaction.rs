@@ -24,7 +24,7 @@ pub(crate) struct Compaction {
     writer: Writer,
     /// Where the unread rows of the frozen trees and added files begin.
     from: Bound<Vec<u8>>,
-    /// The next block of the present file, and what is left of the one before: its next row.
+    /// The next block of the present file, and the remainder of the previous one: its next row.
     block: usize,
     rest: Option<(Block, usize)>,
 }

@@ -8,6 +8,7 @@ use crate::error::{SendError, SettingsError};
 use crate::message::Message;
 use crate::settings::Settings;
 use crate::smtp;
+use futures::future::BoxFuture;
 
 /// Delivers mails as configured. Cheap to clone. Keeps a pool of connections.
 #[derive(Clone)]
@@ -50,17 +51,20 @@ impl Mailer {
     ///
     /// # Errors
     /// [`SendError::Permanent`] if a retry cannot succeed, otherwise [`SendError::Transient`].
-    pub async fn send(&self, message: &Message) -> Result<(), SendError> {
-        let begun = Instant::now();
-        let sent = self.attempt(message).await;
-        let result = match &sent {
-            Ok(()) => "sent",
-            Err(SendError::Transient(_)) => "failed",
-            Err(SendError::Permanent(_)) => "refused",
-        };
-        metrics::counter!("auberge_mails_total", "result" => result).increment(1);
-        metrics::histogram!("auberge_mail_seconds").record(begun.elapsed().as_secs_f64());
-        sent
+    pub fn send<'a>(&'a self, message: &'a Message) -> BoxFuture<'a, Result<(), SendError>> {
+        // Boxed, so that it is compiled here and not in each crate that awaits it.
+        Box::pin(async move {
+            let begun = Instant::now();
+            let sent = self.attempt(message).await;
+            let result = match &sent {
+                Ok(()) => "sent",
+                Err(SendError::Transient(_)) => "failed",
+                Err(SendError::Permanent(_)) => "refused",
+            };
+            metrics::counter!("auberge_mails_total", "result" => result).increment(1);
+            metrics::histogram!("auberge_mail_seconds").record(begun.elapsed().as_secs_f64());
+            sent
+        })
     }
 
     async fn attempt(&self, message: &Message) -> Result<(), SendError> {

@@ -1,4 +1,4 @@
-//! Stored templates: what they can do, and their restrictions.
+//! Stored templates: their features and restrictions.
 
 use render::untrusted::check_untrusted;
 use render::{Format, Limit, Limits, RenderErrorKind, render_untrusted};

@@ -99,7 +99,7 @@ impl PublicKey {
 }
 
 /// Identifies the holder of an access token, its subject at its client, as the token says. Nothing is verified and expired tokens
-/// are read, too: for what is useless without a valid token, such as cursors. `None` if it is no access token.
+/// are read, too: for values that are useless without a valid token, such as cursors. `None` if it is no access token.
 pub fn unverified_holder(token: &str) -> Option<u128> {
     let Holder { subject, client } = unverified(token)?;
     Some(codec::hash128(&[subject.as_bytes(), client.as_bytes()]))

@@ -4,7 +4,6 @@ use mesh::is_valid_name;
 
 use super::Findings;
 use super::server::{NOT_ON_LOOPBACK, is_plain_http};
-use crate::services;
 use crate::settings::Settings;
 
 const NAME: &str = "must be 1 to 63 of a-z, 0-9 and -, without - at either end";

@@ -2,7 +2,6 @@
 
 use super::Findings;
 use crate::mail;
-use crate::services;
 use crate::settings::{Bank, Duration, Encryption, MailTransport, SHARDS_MAX, Settings};
 
 const BRAND_CHARS_MAX: usize = 120;

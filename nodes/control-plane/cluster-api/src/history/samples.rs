@@ -16,7 +16,7 @@ pub const KEPT_SECS: i64 = 6 * 60 * 60;
 pub struct Sample {
     /// HTTP requests per second.
     pub requests: f32,
-    /// Of these, those that failed on the server's side.
+    /// The server errors among them.
     pub errors: f32,
     /// Duration of requests in seconds: the median, and the 99th percentile. Without requests there are none.
     pub latency_p50: Option<f32>,

@@ -92,7 +92,7 @@ pub struct AuditPage {
     pub next: Option<u64>,
 }
 
-/// Returns what a command would do, or why it would be refused (dry run). With groups in [`Plan::at_risk`], the command is
+/// A dry run: returns the plan of a command, or the reason for refusing it. With groups in [`Plan::at_risk`], the command is
 /// refused unless it is forced.
 #[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize, Request)]
 #[request(reply = Plan, route = Route::SINGLE, access = readers())]

@@ -88,7 +88,7 @@ pub enum Step {
     Switched,
     /// Replicas that are no longer needed were deleted where their nodes could be reached: the move has ended.
     Removed,
-    /// The move failed before `switching`: `removing` what was added, then `failed`.
+    /// The move failed before `switching`: `removing` the new replica, then `failed`.
     Fail { why: String },
     /// The move waits; with an empty reason, it no longer waits.
     Waiting {

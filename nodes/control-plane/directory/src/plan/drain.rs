@@ -138,7 +138,7 @@ pub(super) fn remove_without_successor(
         leader_only: false,
         cause: MoveCause::Decommission,
     };
-    // Those that stay may reach each other through this node only.
+    // The remaining nodes may reach each other through this node only.
     let connected = quorum_status(state, group, Some(node)).live;
     let left_by = |planned: &PlannedMove| {
         let left = after(state, group, planned);

@@ -9,7 +9,7 @@ pub struct ReconcilerOptions {
     pub resync_every: Duration,
     /// The shortest time between two passes.
     pub min_interval: Duration,
-    /// How often a move polls for what it waits for.
+    /// The polling interval of a waiting move.
     pub poll_every: Duration,
     /// Backoff of a job after a failure.
     pub retry_after: Duration,

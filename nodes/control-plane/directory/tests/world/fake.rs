@@ -313,7 +313,7 @@ impl World {
         let mut inner = self.inner();
         let row = (group.to_owned(), id);
         let votes = inner.rafts.get(group).is_some_and(|raft| raft.voters.contains(&id));
-        // What a damaged replica has stored cannot be used: it counts as lost.
+        // A damaged replica's data cannot be used: it counts as lost.
         let damaged = inner.damaged.contains(&id);
         let there = inner.live(node)?;
         assert!(

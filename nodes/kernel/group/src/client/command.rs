@@ -13,7 +13,7 @@ pub struct EncodedCommand<C: Contract> {
 impl<C: Contract> EncodedCommand<C> {
     /// Encodes a command.
     pub fn encode(command: C::Command) -> Self {
-        Self { bytes: codec::encode(&command), command: Box::new(command) }
+        Self { bytes: C::codecs().command.encode(&command), command: Box::new(command) }
     }
 
     /// A command with the bytes that it was decoded from.

@@ -80,6 +80,19 @@ impl Unavailable {
     }
 }
 
+impl<R> Failure<R> {
+    /// The refusal, or else the same failure with any type of refusal.
+    pub(crate) fn into_refusal<Other>(self) -> Result<R, Failure<Other>> {
+        Err(match self {
+            Self::Refused(refusal) => return Ok(refusal),
+            Self::Unauthenticated(why) => Failure::Unauthenticated(why),
+            Self::Forbidden(scopes) => Failure::Forbidden(scopes),
+            Self::KeyReused => Failure::KeyReused,
+            Self::Unavailable(unavailable) => Failure::Unavailable(unavailable),
+        })
+    }
+}
+
 impl<R> From<Unavailable> for Failure<R> {
     fn from(unavailable: Unavailable) -> Self {
         Self::Unavailable(unavailable)

@@ -15,8 +15,8 @@ use std::any::Any;
 use std::sync::Arc;
 
 use futures::future::BoxFuture;
+use protocol::codec::Codec;
 use protocol::{Contract, Route, Slot, codec};
-use serde::de::DeserializeOwned;
 use tokio::time::Instant;
 
 pub use call::{Attempt, Call, Replayed};
@@ -76,7 +76,8 @@ impl Client {
                 Ok(Target::Local(group)) => handle_of::<C>(&group).command(call, attempt, &command).await,
                 Ok(Target::Remote(node)) => {
                     let kind = CallKind::Command { attempt, key: call.key };
-                    Box::pin(self.call_remote(&node, C::SERVICE, shard, call, kind, command.bytes())).await
+                    let sent = self.call_remote(&node, C::SERVICE, shard, call, kind, command.bytes());
+                    read(sent.await, (&C::codecs().reply, &C::codecs().refusal), call)
                 }
                 Err(unavailable) => Err(unavailable.into()),
             };
@@ -151,7 +152,8 @@ impl Client {
                 },
                 Ok(Target::Remote(node)) => {
                     let payload = codec::encode(&delivery);
-                    self.call_remote(&node, service, shard, call, CallKind::Deliver, &payload).await
+                    let sent = self.call_remote(&node, service, shard, call, CallKind::Deliver, &payload);
+                    read(sent.await, (&Codec::NEW, &Codec::NEW), call)
                 }
                 Err(unavailable) => Err(unavailable.into()),
             };
@@ -190,9 +192,9 @@ impl Client {
             let result = match retry.target() {
                 Ok(Target::Local(group)) => handle_of::<C>(&group).query(call, query.clone()).await,
                 Ok(Target::Remote(node)) => {
-                    let payload = codec::encode(query);
-                    Box::pin(self.call_remote(&node, C::SERVICE, shard, call, CallKind::Query, &payload))
-                        .await
+                    let payload = C::codecs().query.encode(query);
+                    let sent = self.call_remote(&node, C::SERVICE, shard, call, CallKind::Query, &payload);
+                    read(sent.await, (&C::codecs().answer, &C::codecs().refusal), call)
                 }
                 Err(unavailable) => Err(unavailable.into()),
             };
@@ -203,34 +205,24 @@ impl Client {
         }
     }
 
-    /// One attempt at another node.
-    async fn call_remote<T: DeserializeOwned, R: DeserializeOwned>(
-        &self,
-        node: &str,
-        service: &str,
+    /// One attempt at another node. Returns the encoded response.
+    fn call_remote<'a>(
+        &'a self,
+        node: &'a str,
+        service: &'a str,
         shard: u16,
-        call: &Call,
+        call: &'a Call,
         kind: CallKind,
-        payload: &[u8],
-    ) -> Result<T, Failure<R>> {
-        let left = call.deadline.saturating_duration_since(Instant::now());
-        if left.is_zero() {
-            return Err(Unavailable::new(Why::Deadline).into());
-        }
-        let Some(transport) = self.placement.transport() else {
-            return Err(Unavailable::new(Why::NoLeader).into());
-        };
-        let group = format!("{service}/{shard}");
-        let why = match transport.call(node, &group, wire::encode(call, kind, payload), left).await {
-            Ok(bytes) => match wire::decode_result::<Result<T, Failure<R>>>(&bytes, call) {
-                Ok(result) => return result,
-                // The call may have been executed; a repeated attempt gets the same result.
-                Err(unreadable) => {
-                    tracing::warn!(node, group, %unreadable, "cannot read a response");
-                    Why::Unknown
-                }
-            },
-            Err(error) => {
+        payload: &'a [u8],
+    ) -> BoxFuture<'a, Result<Vec<u8>, Why>> {
+        Box::pin(async move {
+            let left = call.deadline.saturating_duration_since(Instant::now());
+            if left.is_zero() {
+                return Err(Why::Deadline);
+            }
+            let transport = self.placement.transport().ok_or(Why::NoLeader)?;
+            let group = format!("{service}/{shard}");
+            transport.call(node, &group, wire::encode(call, kind, payload), left).await.map_err(|error| {
                 tracing::debug!(node, group, request_id = &*call.request_id, %error, "a call failed");
                 match error {
                     TransportError::NotSent(_) => Why::NoLeader,
@@ -238,10 +230,23 @@ impl Client {
                     TransportError::Lost => Why::Unknown,
                     TransportError::Timeout => Why::Deadline,
                 }
-            }
-        };
-        Err(Unavailable::new(why).into())
+            })
+        })
     }
+}
+
+/// The result in the response of another node.
+fn read<T, R>(
+    response: Result<Vec<u8>, Why>,
+    codecs: wire::ResultCodecs<T, R>,
+    call: &Call,
+) -> Result<T, Failure<R>> {
+    let bytes = response.map_err(Unavailable::new)?;
+    wire::decode_result(&bytes, codecs, call).unwrap_or_else(|unreadable| {
+        tracing::warn!(request_id = &*call.request_id, %unreadable, "cannot read a response");
+        // The call may have been executed; a repeated attempt gets the same result.
+        Err(Unavailable::new(Why::Unknown).into())
+    })
 }
 
 fn handle_of<C: Contract>(group: &Arc<dyn Any + Send + Sync>) -> &dyn GroupHandle<C> {

@@ -6,12 +6,13 @@
 use std::sync::Arc;
 
 use protocol::Contract;
-use protocol::codec::{self, DecodeError};
+use protocol::codec::{self, Codec, DecodeError};
 use serde::{Deserialize, Serialize};
 use tokio::time::Instant;
 
 use super::call::{Attempt, Call, Replayed};
 use super::command::EncodedCommand;
+use super::failure::Failure;
 use super::trace::TraceContext;
 
 /// The kind of a call.
@@ -96,31 +97,55 @@ pub fn decode(bytes: Vec<u8>, deadline: Instant) -> Result<Request, DecodeError>
     Ok(Request { call, kind, payload_at: length + 1, bytes })
 }
 
-/// The response to a command. A byte behind the result says that it was stored before; older programs ignore it.
-pub fn encode_result<T: Serialize>(result: &T, call: &Call) -> Vec<u8> {
-    let mut bytes = codec::encode(result);
-    if call.replayed.as_ref().is_some_and(Replayed::get) {
-        bytes.push(1);
-    }
-    bytes
+/// The codecs of a call's reply or answer, and of its refusal.
+pub type ResultCodecs<T, R> = (&'static Codec<T>, &'static Codec<R>);
+
+/// The response to a call: the bytes of `result`. An additional byte marks a result that was stored before.
+pub fn encode_result<T, R>(
+    result: Result<T, Failure<R>>,
+    codecs: ResultCodecs<T, R>,
+    call: &Call,
+) -> Vec<u8> {
+    codec::encode_with(|bytes| {
+        // The value or the refusal comes last, so it can follow a head in which `()` takes its place.
+        let mut head = |head: Result<(), Failure<()>>| codec::encode_into(bytes, &head);
+        match result.map_err(Failure::into_refusal) {
+            Ok(value) => {
+                head(Ok(()));
+                (codecs.0.encode_into)(bytes, &value);
+            }
+            Err(Ok(refusal)) => {
+                head(Err(Failure::Refused(())));
+                (codecs.1.encode_into)(bytes, &refusal);
+            }
+            Err(Err(failure)) => head(Err(failure)),
+        }
+        if call.replayed.as_ref().is_some_and(Replayed::get) {
+            bytes.push(1);
+        }
+    })
 }
 
 /// Reads a response, and marks the call if the result was stored before.
 ///
 /// # Errors
-/// When the bytes are of a newer version, or no `T`.
-pub fn decode_result<T: serde::de::DeserializeOwned>(bytes: &[u8], call: &Call) -> Result<T, DecodeError> {
-    match bytes.split_first() {
-        None => Err(DecodeError::Empty),
-        Some((&codec::FORMAT, rest)) => {
-            let (result, length) = codec::decode_prefix(rest)?;
-            if rest.get(length) == Some(&1) {
-                call.mark_replayed();
-            }
-            Ok(result)
-        }
-        Some((&version, _)) => Err(DecodeError::NewerVersion(version)),
+/// When the bytes are of a newer version, or malformed.
+pub fn decode_result<T, R>(
+    bytes: &[u8],
+    codecs: ResultCodecs<T, R>,
+    call: &Call,
+) -> Result<Result<T, Failure<R>>, DecodeError> {
+    let (head, rest): (Result<(), Failure<()>>, _) = codec::decode_head(bytes)?;
+    let (result, length) = match head.map_err(Failure::into_refusal) {
+        Ok(()) => (codecs.0.decode_prefix)(rest).map(|(value, length)| (Ok(value), length))?,
+        Err(Ok(())) => (codecs.1.decode_prefix)(rest)
+            .map(|(refusal, length)| (Err(Failure::Refused(refusal)), length))?,
+        Err(Err(failure)) => (Err(failure), 0),
+    };
+    if rest.get(length) == Some(&1) {
+        call.mark_replayed();
     }
+    Ok(result)
 }
 
 impl Request {
@@ -129,8 +154,23 @@ impl Request {
     /// # Errors
     /// When it is not a `T`, or longer.
     pub fn payload<T: serde::de::DeserializeOwned>(&self) -> Result<T, DecodeError> {
+        self.payload_by(codec::decode_prefix)
+    }
+
+    /// Decodes the payload of a [`CallKind::Query`].
+    ///
+    /// # Errors
+    /// As [`Request::payload`].
+    pub fn query<C: Contract>(&self) -> Result<C::Query, DecodeError> {
+        self.payload_by(C::codecs().query.decode_prefix)
+    }
+
+    fn payload_by<T>(
+        &self,
+        decode: impl FnOnce(&[u8]) -> Result<(T, usize), DecodeError>,
+    ) -> Result<T, DecodeError> {
         let rest = &self.bytes[self.payload_at..];
-        let (payload, length) = codec::decode_prefix(rest)?;
+        let (payload, length) = decode(rest)?;
         if length < rest.len() {
             return Err(DecodeError::Malformed(format!("{} bytes behind a call", rest.len() - length)));
         }
@@ -142,7 +182,7 @@ impl Request {
     /// # Errors
     /// As [`Request::payload`].
     pub fn command<C: Contract>(&self) -> Result<EncodedCommand<C>, DecodeError> {
-        let command = self.payload()?;
+        let command = self.payload_by(C::codecs().command.decode_prefix)?;
         let rest = &self.bytes[self.payload_at..];
         let mut bytes = Vec::with_capacity(rest.len() + 1);
         bytes.push(codec::FORMAT);

@@ -1,7 +1,7 @@
 //! Applying log entries.
 
 use protocol::codec::DecodeError;
-use protocol::{Principal, Timestamp, codec};
+use protocol::{Contract, Principal, Timestamp, codec};
 use store::{Batch, Row};
 
 use super::batch::PendingBatch;
@@ -56,10 +56,13 @@ impl<S: Service> Engine<S> {
         let unsupported = |error: DecodeError| Halt::Unsupported {
             what: format!("entry {} of the log ({error})", entry.index),
         };
-        let decoded: Entry<Command<S>> = codec::decode(entry.payload).map_err(unsupported)?;
+        let codecs = S::Contract::codecs();
+        // The command of an entry is its last field.
+        let (decoded, command): (Entry<()>, _) = codec::decode_head(entry.payload).map_err(unsupported)?;
+        let command = || codecs.command.decode_tail(command).map_err(unsupported);
         let result = match decoded {
-            Entry::Command { id, digest, caller, stamp, command } => {
-                return Ok(self.apply_command(batch, id, digest, caller, stamp, command, entry.awaited));
+            Entry::Command { id, digest, caller, stamp, command: () } => {
+                return Ok(self.apply_command(batch, id, digest, caller, stamp, command()?, entry.awaited));
             }
             Entry::Deliver { source, floor, rows, caller, stamp } => {
                 let received = self.receive(batch, &source, floor, rows, &caller, stamp);
@@ -71,7 +74,8 @@ impl<S: Service> Engine<S> {
                 batch.settle(state, &done, parked.collect());
                 EntryResult::Done
             }
-            Entry::Report { row, stamp, command } => {
+            Entry::Report { row, stamp, command: () } => {
+                let command = command()?;
                 // A repeated report (the leader died after the proposal) finds no row and changes nothing.
                 if batch.has_row(state, row) {
                     let caller = Principal::service(service_name::<S>());
@@ -79,7 +83,8 @@ impl<S: Service> Engine<S> {
                     let refused =
                         self.turn(batch, caller, stamp, |turn, service| service.apply(turn, command)).err();
                     batch.cause = None;
-                    let parked = refused.map(|refusal| (row, ParkReason::Refused(codec::encode(&refusal))));
+                    let parked =
+                        refused.map(|refusal| (row, ParkReason::Refused(codecs.refusal.encode(&refusal))));
                     batch.settle(state, &[row], parked.into_iter().collect());
                 }
                 EntryResult::Done
@@ -143,7 +148,7 @@ impl<S: Service> Engine<S> {
         let known = recent.as_ref().and_then(|key| batch.bytes(state, key));
         if let Some(bytes) = known.or_else(|| batch.bytes(state, &REPLIES.key(&id))) {
             return awaited.then(|| {
-                let stored: StoredReply<Reply<S>, Refusal<S>> = codec::decode(&bytes)
+                let stored = StoredReply::<S::Contract>::decode(&bytes)
                     .unwrap_or_else(|error| panic!("a stored reply is damaged: {error}"));
                 if stored.digest == digest {
                     EntryResult::Repeated(stored.result)
@@ -156,8 +161,8 @@ impl<S: Service> Engine<S> {
         batch.cause = awaited.then_some(id);
         let result = self.turn(batch, caller, stamp, |turn, service| service.apply(turn, command));
         batch.cause = None;
-        let stored = StoredReply { digest, result };
-        let bytes = Some(codec::encode(&stored));
+        let stored = StoredReply::<S::Contract> { digest, result };
+        let bytes = Some(stored.encode());
         match recent.filter(|_| is_recent(engine_version, id, digest, sent_at)) {
             Some(key) => drop(batch.overlay.insert(key, bytes)),
             None => {

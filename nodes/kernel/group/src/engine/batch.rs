@@ -46,7 +46,7 @@ impl<S: Service> PendingBatch<S> {
         self.bytes(state, &OUTBOX.key(&row)).is_some()
     }
 
-    /// Adds what a turn wrote and produced.
+    /// Adds a turn's writes and outputs.
     pub fn add(&mut self, now: Timestamp, writes: Overlay, output: TurnOutput<S>) {
         self.meta.clock = now;
         self.overlay.extend(writes);

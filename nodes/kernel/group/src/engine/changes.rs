@@ -20,7 +20,7 @@ impl AwaitedRows {
         RowChanges { changes, row, awaited: self }
     }
 
-    /// Those who wait for rows of the batch, to be woken when it is committed.
+    /// The waiters for rows of the batch, to be woken when it is committed.
     pub fn changed_by(&self, batch: &Batch) -> Vec<watch::Sender<()>> {
         let rows = self.0.lock().unwrap_or_else(PoisonError::into_inner);
         if rows.is_empty() {
@@ -29,7 +29,7 @@ impl AwaitedRows {
         batch.rows.iter().filter_map(|(key, _)| rows.get(key.as_slice()).cloned()).collect()
     }
 
-    /// Those who wait for any row.
+    /// The waiters for any row.
     pub fn all(&self) -> Vec<watch::Sender<()>> {
         self.0.lock().unwrap_or_else(PoisonError::into_inner).values().cloned().collect()
     }

@@ -73,7 +73,7 @@ impl<S: Service> Engine<S> {
         guarded(0, || self.service.violations(&View::new(state, clock)))
     }
 
-    /// Checks a part of what the service keeps in memory. Commits wait meanwhile. See [`Service::memory_violations`].
+    /// Checks a part of the service's in-memory data. Commits wait meanwhile. See [`Service::memory_violations`].
     ///
     /// # Errors
     /// When the state cannot be read.

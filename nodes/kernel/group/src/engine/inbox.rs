@@ -7,7 +7,7 @@ use serde::{Deserialize, Serialize};
 use super::batch::PendingBatch;
 use super::rows::INBOX;
 use super::{Engine, Stamp};
-use crate::service::{Command, Refusal, Service};
+use crate::service::Service;
 
 /// The rows of one source that were applied: all below the floor, and some above it.
 #[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize, Default)]
@@ -39,7 +39,7 @@ impl RowRefusal {
 
 /// The text of an encoded refusal.
 pub(super) fn refusal_text<S: Service>(refusal: &[u8]) -> String {
-    codec::decode::<Refusal<S>>(refusal).map_or_else(
+    S::Contract::codecs().refusal.decode(refusal).map_or_else(
         |_| "refused by a newer version for an unknown reason".to_owned(),
         |refusal| refusal.to_string(),
     )
@@ -113,12 +113,14 @@ impl<S: Service> Engine<S> {
         caller: &Principal,
         stamp: Stamp,
     ) -> Result<Result<(), RowRefusal>, DecodeError> {
-        let command: Command<S> = codec::decode(command)?;
+        let command = S::Contract::codecs().command.decode(command)?;
         // Checked here, where the command is decoded anyway. The sender's token was verified before the proposal.
         if !S::Contract::command_access(&command).allows(caller) {
             return Ok(Err(RowRefusal::Forbidden));
         }
         let applied = self.turn(batch, caller.clone(), stamp, |turn, service| service.apply(turn, command));
-        Ok(applied.map(drop).map_err(|refusal| RowRefusal::Refused(codec::encode(&refusal))))
+        Ok(applied
+            .map(drop)
+            .map_err(|refusal| RowRefusal::Refused(S::Contract::codecs().refusal.encode(&refusal))))
     }
 }

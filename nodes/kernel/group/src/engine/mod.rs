@@ -123,7 +123,7 @@ pub struct Engine<S: Service> {
 }
 
 impl<S: Service> Engine<S> {
-    /// Opens the service on a state and has it rebuild what it keeps in memory.
+    /// Opens the service on a state and has it rebuild its in-memory data.
     ///
     /// # Errors
     /// When the state cannot be read.
@@ -238,7 +238,7 @@ impl<S: Service> Engine<S> {
         self.read(now, |view| self.service.query(view, caller, query))
     }
 
-    /// Checks the service's invariants, and what it keeps in memory: one line for each violation. Commits wait
+    /// Checks the service's invariants and in-memory data: one line for each violation. Commits wait
     /// meanwhile: on a running replica use [`Checkpoint`]s.
     ///
     /// # Errors

@@ -1,6 +1,6 @@
 //! The kernel's trees in each state. Prefix 0 belongs to consensus.
 
-use protocol::Timestamp;
+use protocol::{Contract, Timestamp, codec};
 use serde::{Deserialize, Serialize};
 
 use super::version::Version;
@@ -52,7 +52,7 @@ pub struct Meta {
     pub(super) version: Version,
 }
 
-/// A state that may lack entries skips so many row numbers: those that the missing entries gave are not given again.
+/// A state that may lack entries skips this many row numbers, so that numbers issued by the missing entries are not reused.
 pub(super) const SKIPPED_ROWS: u64 = 1 << 40;
 
 impl Meta {
@@ -74,11 +74,32 @@ impl Meta {
 }
 
 /// The result of a command, stored under its idempotency key.
-#[derive(Debug, Serialize, Deserialize)]
-pub(crate) struct StoredReply<R, F> {
+pub(crate) struct StoredReply<C: Contract> {
     /// The digest of the command.
     pub digest: u64,
-    pub result: Result<R, F>,
+    pub result: Result<C::Reply, C::Refusal>,
+}
+
+/// The bytes are those of the tuple `(digest, result)`.
+impl<C: Contract> StoredReply<C> {
+    pub fn encode(&self) -> Vec<u8> {
+        codec::encode_with(|bytes| {
+            codec::encode_into(bytes, &(self.digest, self.result.as_ref().map(drop).map_err(drop)));
+            match &self.result {
+                Ok(reply) => (C::codecs().reply.encode_into)(bytes, reply),
+                Err(refusal) => (C::codecs().refusal.encode_into)(bytes, refusal),
+            }
+        })
+    }
+
+    pub fn decode(bytes: &[u8]) -> Result<Self, codec::DecodeError> {
+        let ((digest, outcome), rest): ((u64, Result<(), ()>), _) = codec::decode_head(bytes)?;
+        let result = match outcome {
+            Ok(()) => Ok(C::codecs().reply.decode_tail(rest)?),
+            Err(()) => Err(C::codecs().refusal.decode_tail(rest)?),
+        };
+        Ok(Self { digest, result })
+    }
 }
 
 /// An outbox row that failed permanently, as it is stored.

@@ -13,7 +13,7 @@ use super::Engine;
 use super::rows::SERVICES;
 use crate::service::Service;
 
-/// The version of the engine: of the entries that it knows, and of what it stores itself. Raised with each change after
+/// The version of the engine: of its entry types and its own stored rows. Raised with each change after
 /// which the same entries would lead to another state, or earlier programs could not read the state.
 const ENGINE_VERSION: u32 = 4;
 /// The first version that reads all files of a compacted state: see [`store::State::compact`]. Version 3 knows no added files.
@@ -85,7 +85,7 @@ impl<S: Service> Engine<S> {
     /// The name of an encoded command if the group accepts it now: this program can read it, and the version that introduced it
     /// is active.
     pub fn accepted(&self, command: &[u8]) -> Option<&'static str> {
-        let command = protocol::codec::decode(command).ok()?;
+        let command = S::Contract::codecs().command.decode(command).ok()?;
         let active = S::Contract::command_since(&command) <= self.version().service;
         active.then(|| S::Contract::command_name(&command))
     }

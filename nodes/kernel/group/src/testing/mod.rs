@@ -17,7 +17,7 @@ use protocol::codec;
 use crate::engine::{Engine, Entry, LogEntry, Version};
 use crate::service::Service;
 
-/// Activates what this program supports, as the leader of a new group does first.
+/// Activates this program's version, as the leader of a new group does first.
 fn activate<S: Service>(engine: &Engine<S>) {
     let version = Entry::<()>::Activate { version: Version::supported::<S>(), services: Vec::new() };
     let time_zones = engine.newer_time_zones().unwrap_or_else(|halt| panic!("{halt}"));

@@ -124,7 +124,7 @@ impl TestServices {
     /// Delivers messages and performs effects until all outboxes are empty.
     ///
     /// # Panics
-    /// When a message is refused, an effect fails for good, or an effect fails on twenty attempts.
+    /// When a message is refused, an effect fails permanently, or an effect fails on twenty attempts.
     pub async fn settle(&self) {
         loop {
             let mut idle = true;

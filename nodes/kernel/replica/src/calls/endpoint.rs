@@ -64,7 +64,7 @@ pub(crate) enum ReplicaState {
     Open(Arc<OpenReplica>),
     /// Closed after repeated failures, with the reason.
     Quarantined(String),
-    /// Closed because a newer version of this program wrote what it must read, with the reason. Nothing is damaged.
+    /// Closed because a newer version of this program wrote its data, with the reason. Nothing is damaged.
     Unsupported(String),
     /// Shut down.
     Closed,

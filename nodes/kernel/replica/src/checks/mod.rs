@@ -3,7 +3,7 @@
 //! The leader proposes an entry of the log. Each replica that applies it pins its state as of this entry, and reads the
 //! pinned rows in the background while later entries are applied (`replica`, `background`). The leader collects the
 //! results (`crate::group_checks`) and compares them (`compare`). One replica, a follower if possible, checks the service's invariants
-//! as well; each checks what it keeps in memory.
+//! as well; each checks its in-memory data.
 //!
 //! Invariants:
 //! - states are compared as of the same entry, or named as not compared, with the reason;

@@ -28,7 +28,7 @@ pub struct CheckedReplica {
     pub checksum: u128,
     /// The violated invariants. `None` if another replica checks them.
     pub violations: Option<Vec<String>>,
-    /// Differences between the state and what the replica keeps in memory.
+    /// Differences between the state and the replica's in-memory data.
     pub memory_violations: Vec<String>,
 }
 

@@ -56,7 +56,7 @@ impl Node {
     }
 
     /// Makes this node's replica the only voter of its group, under a new raft id, which is returned: for a group that
-    /// has lost its majority for good. [`consensus::recover_as_sole_voter`] tells what that means.
+    /// has permanently lost its majority. [`consensus::recover_as_sole_voter`] explains the consequences.
     ///
     /// # Errors
     /// When the node has no replica of the group, or it cannot be opened.
@@ -171,9 +171,7 @@ impl Node {
         let failed = |why: &str| HostError::Start { group: group.to_owned(), why: why.to_owned() };
         let damaged = |why: &str| HostError::store(group, Fault::Corrupt(why.to_owned()));
         let cluster = self.cluster.get().ok_or_else(|| failed("the node is not connected"))?;
-        let launch = self.launch_of(group).ok_or_else(|| failed("the service is not registered"))?;
-        let shard = group.rsplit('/').next().and_then(|shard| shard.parse().ok());
-        let shard = shard.ok_or_else(|| failed("the name of the group is invalid"))?;
+        let launcher = self.launch_of(group).ok_or_else(|| failed("the service is not registered"))?;
         let own = consensus::RaftNode { node: cluster.name.to_string() };
         match stored.lifecycle {
             Lifecycle::Creating | Lifecycle::Active | Lifecycle::LogLost
@@ -220,7 +218,7 @@ impl Node {
             StartMode::Join => None,
         };
         let network: Arc<dyn consensus::Network> = Arc::<MeshTransport>::clone(&cluster.transport);
-        launch(Arc::clone(self), shard, LaunchOptions { options, state, network, bootstrap }).await?;
+        launcher.launch(Arc::clone(self), LaunchOptions { options, state, network, bootstrap }).await?;
         let consensus = self.with_handle(group, |handle| handle.consensus()).flatten();
         let Some(status) = consensus.map(|consensus| consensus.status()) else { return Ok(()) };
         let created = stored.start == StartMode::Join || !status.voters.is_empty();

@@ -40,7 +40,7 @@ pub fn give_up_log(data: &Path, log: &Path) -> Result<PathBuf, Fault> {
 }
 
 impl Node {
-    /// Starts to verify what this node has stored, unless it does so already.
+    /// Starts verifying this node's stored data, unless that is already running.
     pub(super) fn start_verifying(self: &Arc<Self>) {
         if !self.verifying.swap(true, Ordering::Relaxed) {
             tokio::spawn(verify(Arc::downgrade(self)));

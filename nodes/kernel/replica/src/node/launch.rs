@@ -15,16 +15,49 @@ use super::programs::KnownPrograms;
 use super::{HostError, Node};
 use crate::calls::endpoint::ReplicaEndpoint;
 use crate::checks::ReplicaChecks;
-use crate::outbox::{OpenOutbox, TypedEffects};
+use crate::outbox::{AnyEffects, OpenOutbox, TypedEffects};
 use crate::supervision::ReplicaHandle;
-use crate::supervision::supervisor::{Plan, Supervisor};
+use crate::supervision::handle::TypedCalls;
+use crate::supervision::supervisor::{OpenEngine, Plan, Supervisor};
 
 /// How long opening a replica and initializing its group may take.
 const START_MAX: Duration = Duration::from_secs(60);
 
-/// Starts a replica of a registered service, of this shard.
-pub(super) type Launch =
-    dyn Fn(Arc<Node>, u16, LaunchOptions) -> BoxFuture<'static, Result<(), HostError>> + Send + Sync;
+/// A service as a node hosts it. All code that depends on the service's types is compiled where this is created; the code that
+/// starts and runs replicas is compiled once, in this crate.
+#[derive(Clone)]
+pub struct Launcher {
+    service: &'static str,
+    open: Arc<OpenEngine>,
+    effects: Arc<dyn AnyEffects>,
+    calls: fn(Arc<ReplicaEndpoint>) -> TypedCalls,
+}
+
+impl Launcher {
+    /// `make` creates the state machine of a replica. The shards on a node share `effects`.
+    pub fn new<S: Service, E: Effects<S>>(make: impl Fn() -> S + Send + Sync + 'static, effects: E) -> Self {
+        Self {
+            service: S::Contract::SERVICE,
+            open: Arc::new(move |state, listener| Ok(Arc::new(Engine::open(make(), state, listener)?))),
+            effects: Arc::new(TypedEffects::<S, E>::new(Arc::new(effects))),
+            calls: TypedCalls::new::<S>,
+        }
+    }
+
+    /// The name of the service.
+    pub fn service(&self) -> &'static str {
+        self.service
+    }
+
+    /// Starts a replica, and adds it to the node.
+    pub(super) fn launch(
+        &self,
+        node: Arc<Node>,
+        options: LaunchOptions,
+    ) -> BoxFuture<'_, Result<(), HostError>> {
+        Box::pin(launch(node, self, options))
+    }
+}
 
 pub(super) struct LaunchOptions {
     pub options: consensus::Options,
@@ -46,29 +79,12 @@ impl LaunchOptions {
     }
 }
 
-/// The [`Launch`] of a service.
-pub(super) fn launcher<S: Service, E: Effects<S>>(
-    make: impl Fn() -> S + Send + Sync + 'static,
-    effects: impl Fn(u16) -> E + Send + Sync + 'static,
-) -> Arc<Launch> {
-    let make: Arc<dyn Fn() -> S + Send + Sync> = Arc::new(make);
-    Arc::new(move |node, shard, options| {
-        Box::pin(launch(node, Arc::clone(&make), Arc::new(effects(shard)), options))
-    })
-}
-
-/// Starts a replica, and adds it to the node.
-pub(super) async fn launch<S: Service, E: Effects<S>>(
-    node: Arc<Node>,
-    make: Arc<dyn Fn() -> S + Send + Sync>,
-    effects: Arc<E>,
-    options: LaunchOptions,
-) -> Result<(), HostError> {
+async fn launch(node: Arc<Node>, launcher: &Launcher, options: LaunchOptions) -> Result<(), HostError> {
     let LaunchOptions { options, state, network, bootstrap } = options;
     let (group, id) = (options.group.to_string(), options.id);
     let failed = |why: String| HostError::Start { group: group.clone(), why };
     let limits = node.options.limits.clone();
-    let service = S::Contract::SERVICE;
+    let service = launcher.service;
     let (verifier, changes) = (Arc::clone(&node.options.verifier), Arc::clone(&node.changes));
     let endpoint = Arc::new(ReplicaEndpoint::new(service, verifier, limits, changes));
     let checks = Arc::new(ReplicaChecks::new(Arc::clone(&node.check_permit)));
@@ -77,8 +93,8 @@ pub(super) async fn launch<S: Service, E: Effects<S>>(
     let plan = Plan {
         name: Arc::clone(&options.group),
         service,
-        open: Arc::new(move |state, listener| Ok(Arc::new(Engine::open(make(), state, listener)?))),
-        effects: Arc::new(TypedEffects::<S, E>::new(effects)),
+        open: Arc::clone(&launcher.open),
+        effects: Arc::clone(&launcher.effects),
         options,
         log: Arc::clone(&node.options.log),
         state,
@@ -96,8 +112,16 @@ pub(super) async fn launch<S: Service, E: Effects<S>>(
     };
     let supervisor = Actor::spawn(None, Supervisor, plan).await;
     let (supervisor, _) = supervisor.map_err(|error| failed(error.to_string()))?;
-    let handle =
-        ReplicaHandle::new::<S>(group.clone(), id, Arc::clone(&endpoint), supervisor, store, checks, outbox);
+    let handle = ReplicaHandle::new(
+        group.clone(),
+        id,
+        Arc::clone(&endpoint),
+        (launcher.calls)(Arc::clone(&endpoint)),
+        supervisor,
+        store,
+        checks,
+        outbox,
+    );
     if let Err(why) = wait_until_open(&endpoint, bootstrap).await {
         handle.close().await;
         return Err(failed(why));

@@ -21,7 +21,7 @@ use crate::cluster::view::{ClusterView, NodeInfo, NodeStatus};
 
 /// How often a node checks whether it has something to announce without a notification.
 const TICK: Duration = Duration::from_millis(100);
-/// Every so many ticks, a node measures what is costly to measure, and announces what has changed.
+/// The number of ticks between a node's expensive measurements, after which it announces any changes.
 const TICKS_PER_STATUS: u32 = 10;
 /// A node announces itself at least this often.
 const ANNOUNCE_EVERY: Duration = Duration::from_secs(10);
@@ -146,7 +146,7 @@ fn unconnected(mesh: &Mesh) -> Vec<String> {
     others.map(|peer| peer.name.clone()).collect()
 }
 
-/// Measures what is costly to measure, on a thread that may block. Returns the free bytes on the disk.
+/// Takes the expensive measurements, on a thread that may block. Returns the free bytes on the disk.
 async fn measure(node: &Arc<Node>) -> Option<u64> {
     let node = Arc::clone(node);
     let measured = tokio::task::spawn_blocking(move || {
@@ -244,7 +244,7 @@ async fn send_statuses(mesh: Mesh, peer: String, mut latest: watch::Receiver<Opt
     }
 }
 
-/// Sends what has changed since the status that the peer has `received`, or else the whole status.
+/// Sends the changes since the status that the peer has `received`, or else the whole status.
 async fn send_status(
     mesh: &Mesh,
     peer: &str,

@@ -23,8 +23,7 @@ use std::path::PathBuf;
 use std::sync::atomic::{AtomicBool, AtomicU64, Ordering};
 use std::sync::{Arc, Mutex, MutexGuard, OnceLock, PoisonError, RwLock};
 
-use group::{Client, Credentials, Effects, ReplicaStatus, Service, Unavailable, Why};
-use protocol::Contract;
+use group::{Client, Credentials, ReplicaStatus, Unavailable, Why};
 use tokio::sync::{Semaphore, watch};
 
 use crate::change_notifier::ChangeNotifier;
@@ -38,7 +37,8 @@ use crate::pins::Pins;
 use crate::supervision::ReplicaHandle;
 use crate::supervision::activation::ActiveServices;
 pub use integrity::give_up_log;
-use launch::{Launch, LaunchOptions, launch, launcher};
+use launch::LaunchOptions;
+pub use launch::Launcher;
 use stored::StoredReplicas;
 
 /// So many states are opened at the same time. Each takes a thread, whose memory the allocator keeps for a while.
@@ -116,7 +116,7 @@ struct Failed {
 struct Registered {
     shards: u16,
     /// Absent when this node cannot host the service.
-    launch: Option<Arc<Launch>>,
+    launch: Option<Launcher>,
 }
 
 /// Why a group cannot be hosted.
@@ -195,15 +195,9 @@ impl Node {
         self.credentials.get()
     }
 
-    /// Registers a service: its number of shards in the cluster, and how to create it and its effects. Opens nothing.
-    pub fn register<S: Service, E: Effects<S>>(
-        &self,
-        shards: u16,
-        make: impl Fn() -> S + Send + Sync + 'static,
-        effects: impl Fn(u16) -> E + Send + Sync + 'static,
-    ) {
-        let launch = Some(launcher::<S, E>(make, effects));
-        self.services().insert(<S::Contract as Contract>::SERVICE.to_owned(), Registered { shards, launch });
+    /// Registers a service with its number of shards in the cluster. Opens nothing.
+    pub fn register(&self, shards: u16, launcher: Launcher) {
+        self.services().insert(launcher.service().to_owned(), Registered { shards, launch: Some(launcher) });
     }
 
     /// Registers a service that this node cannot host: its shards are called on other nodes.
@@ -221,18 +215,17 @@ impl Node {
     ///
     /// # Panics
     /// When the node has no credentials yet.
-    pub async fn host<S: Service, E: Effects<S>>(
+    pub async fn host(
         self: &Arc<Self>,
         shard: u16,
         shards: u16,
-        make: impl Fn() -> S + Send + Sync + 'static,
-        effects: E,
+        launcher: Launcher,
     ) -> Result<(), HostError> {
-        let service = <S::Contract as Contract>::SERVICE;
+        let service = launcher.service();
         self.register_remote(service, shards);
         let group = format!("{service}/{shard}");
         let hosted = match LaunchOptions::single_node(self, &group).await {
-            Ok(options) => launch(Arc::clone(self), Arc::new(make), Arc::new(effects), options).await,
+            Ok(options) => launcher.launch(Arc::clone(self), options).await,
             Err(error) => Err(error),
         };
         hosted.inspect_err(|error| self.set_failed(&group, 1, error))
@@ -427,7 +420,7 @@ impl Node {
         self.groups.read().unwrap_or_else(PoisonError::into_inner).get(group).map(read)
     }
 
-    fn launch_of(&self, group: &str) -> Option<Arc<Launch>> {
+    fn launch_of(&self, group: &str) -> Option<Launcher> {
         let service = group.split('/').next().unwrap_or_default();
         self.services().get(service).and_then(|registered| registered.launch.clone())
     }

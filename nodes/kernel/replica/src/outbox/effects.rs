@@ -44,7 +44,9 @@ impl<S: Service, E: Effects<S>> AnyEffects for TypedEffects<S, E> {
             };
             match self.0.perform(context, effect).await {
                 Outcome::Done => Outcome::Done,
-                Outcome::Report(command) => Outcome::Report(codec::encode(&command)),
+                Outcome::Report(command) => {
+                    Outcome::Report(<S::Contract as protocol::Contract>::codecs().command.encode(&command))
+                }
                 Outcome::Retry(why) => Outcome::Retry(why),
                 Outcome::Poison(why) => Outcome::Poison(why),
             }

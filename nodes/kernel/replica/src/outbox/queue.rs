@@ -96,7 +96,7 @@ pub(super) struct EffectQueue {
     keys: HashMap<u128, KeyQueue>,
     /// The number of rows in all queues.
     waiting: usize,
-    /// Those that somebody waits for, and those in the background.
+    /// Foreground and background effects.
     foreground: Lane,
     background: Lane,
 }

@@ -1,5 +1,6 @@
 //! The steps of a cluster snapshot on a single node, when they arrive late, repeatedly, or not at all.
 
+use crate::Launcher;
 use std::sync::Arc;
 use std::time::{Duration, Instant};
 
@@ -30,7 +31,7 @@ impl TestNode {
     async fn open() -> Self {
         let (dir, keys) = (tempfile::tempdir().unwrap(), Keys::new());
         let (node, log) = keys.node(dir.path(), Limits::default());
-        node.host(0, 1, || Sum, NoEffects).await.unwrap();
+        node.host(0, 1, Launcher::new(|| Sum, NoEffects)).await.unwrap();
         while !node.ready() {
             tokio::time::sleep(Duration::from_millis(5)).await;
         }

@@ -47,23 +47,37 @@ pub(crate) struct ReplicaHandle {
     state: Weak<dyn store::State>,
 }
 
+/// The entry points of a replica that depend on the types of its contract.
+pub(crate) struct TypedCalls {
+    handle: Arc<dyn Any + Send + Sync>,
+    serve: Arc<dyn Serve>,
+}
+
+impl TypedCalls {
+    pub fn new<S: Service>(endpoint: Arc<ReplicaEndpoint>) -> Self {
+        let typed = Arc::new(TypedEndpoint::<S>::new(endpoint));
+        let handle: Arc<dyn GroupHandle<S::Contract>> = Arc::<TypedEndpoint<S>>::clone(&typed);
+        Self { handle: Arc::new(handle), serve: typed }
+    }
+}
+
 impl ReplicaHandle {
-    pub fn new<S: Service>(
+    #[allow(clippy::too_many_arguments)] // One for each part of a replica.
+    pub fn new(
         group: String,
         id: u64,
         endpoint: Arc<ReplicaEndpoint>,
+        TypedCalls { handle, serve }: TypedCalls,
         supervisor: ActorRef<SupervisorMessage>,
         state: Weak<dyn store::State>,
         checks: Arc<ReplicaChecks>,
         outbox: Arc<OpenOutbox>,
     ) -> Self {
-        let typed = Arc::new(TypedEndpoint::<S>::new(Arc::clone(&endpoint)));
-        let handle: Arc<dyn GroupHandle<S::Contract>> = Arc::<TypedEndpoint<S>>::clone(&typed);
         Self {
             id,
-            group: Arc::new(handle),
+            group: handle,
             inbox: Arc::<ReplicaEndpoint>::clone(&endpoint),
-            serve: typed,
+            serve,
             operations: Arc::new(Operations {
                 group,
                 id,

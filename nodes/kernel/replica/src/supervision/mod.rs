@@ -2,7 +2,7 @@
 
 pub(crate) mod activation;
 pub(crate) mod clock;
-mod handle;
+pub(crate) mod handle;
 mod pinned_state;
 pub(crate) mod supervisor;
 

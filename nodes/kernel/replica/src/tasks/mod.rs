@@ -78,7 +78,7 @@ pub enum Task {
         id: u64,
     },
     /// Make this node's replica the only voter of its group, under a new raft id, which is returned: for a group that
-    /// has lost its majority for good. Entries that the replica lacks are lost.
+    /// has permanently lost its majority. Entries that the replica lacks are lost.
     Recover {
         /// The group.
         group: String,

@@ -69,7 +69,7 @@ impl TestCluster {
 
     /// Starts a node on a new data directory, or on the one of an earlier node.
     pub async fn start(&mut self, name: &str, data: Option<TempDir>) -> TestNode {
-        let register = |node: &Node| node.register::<Tally, NoEffects>(1, Tally::default, |_| NoEffects);
+        let register = |node: &Node| node.register(1, replica::Launcher::new(Tally::default, NoEffects));
         self.start_program(name, data, register).await
     }
 

@@ -11,7 +11,7 @@ use group::{
     View, Why,
 };
 use protocol::{Access, Contract, Principal, Route};
-use replica::{Limits, Node};
+use replica::{Launcher, Limits, Node};
 use serde::{Deserialize, Serialize};
 
 use super::{Keys, LONG};
@@ -180,8 +180,8 @@ pub struct TestNode {
 pub async fn open(data: &Path, keys: &Arc<Keys>, limits: Limits) -> TestNode {
     let (node, log) = keys.node(data, limits);
     let attempts = Arc::new(AtomicU32::new(0));
-    node.host(0, 1, || Ledger, NoEffects).await.unwrap();
-    node.host(0, 1, || Till, TillEffects(Arc::clone(&attempts))).await.unwrap();
+    node.host(0, 1, Launcher::new(|| Ledger, NoEffects)).await.unwrap();
+    node.host(0, 1, Launcher::new(|| Till, TillEffects(Arc::clone(&attempts)))).await.unwrap();
     TestNode { client: node.client(), node, log, attempts }
 }
 

@@ -129,7 +129,7 @@ impl Disk {
         flushed: &Flushed,
         change: impl FnOnce(&Current) -> Result<Current, Fault>,
     ) -> Result<Current, Fault> {
-        // This copy closes what was merged, after readers have got the lock again.
+        // This copy closes the merged sources, after readers have the lock again.
         let current = self.copy_current()?;
         current.health()?;
         let next = change(&current)?;

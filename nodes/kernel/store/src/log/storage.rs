@@ -194,8 +194,8 @@ impl LogStorage for MemoryLogStorage {
     }
 }
 
-/// For crash tests: keeps rows in memory until [`LogStorage::sync`], so that `kill -9` loses what was not synced.
-/// (Otherwise the page cache would preserve what a killed process wrote.)
+/// For crash tests: keeps rows in memory until [`LogStorage::sync`], so that `kill -9` loses unsynced writes.
+/// (Otherwise the page cache would preserve a killed process's writes.)
 pub struct UnsyncedLogStorage {
     inner: Arc<dyn LogStorage>,
     pending: Mutex<BTreeMap<u64, Vec<u8>>>,

@@ -1,4 +1,4 @@
-//! A disk that loses power: what it may contain afterwards.
+//! The possible contents of a disk after a power cut.
 //!
 //! Synced data is there. Of what was written since the last sync of a file, any sectors may be there, whatever the order in
 //! which they were written; the file may have its new length without the data. Of the files that were created, renamed and

@@ -1,4 +1,4 @@
-//! What the recorded process does, and what its files must contain after each step. Each step depends on the seed and its
+//! The workload of the recorded process, and the expected contents of its files after each step. Each step depends on the seed and its
 //! number only.
 
 use std::collections::BTreeMap;

@@ -4,6 +4,7 @@
 use futures::future::BoxFuture;
 use group::wire::{self, CallKind};
 use group::{Failure, GroupHandle, Inbox, Service};
+use protocol::Contract;
 use protocol::codec::{self, DecodeError};
 use tokio::time::Instant;
 
@@ -22,16 +23,24 @@ impl<S: Service> Serve for TypedEndpoint<S> {
     fn serve(&self, bytes: Vec<u8>, deadline: Instant) -> BoxFuture<'_, Result<Vec<u8>, DecodeError>> {
         Box::pin(async move {
             let request = wire::decode(bytes, deadline)?;
-            let call = &request.call;
+            let (call, codecs) = (&request.call, S::Contract::codecs());
             // The caller's node may run a newer program, whose requests this one does not know.
             let unknown = || codec::encode(&Err::<(), Failure<()>>(upgrading().into()));
             Ok(match request.kind {
                 CallKind::Command { attempt, .. } => match request.command() {
-                    Ok(command) => wire::encode_result(&self.command(call, attempt, &command).await, call),
+                    Ok(command) => wire::encode_result(
+                        self.command(call, attempt, &command).await,
+                        (&codecs.reply, &codecs.refusal),
+                        call,
+                    ),
                     Err(_) => unknown(),
                 },
-                CallKind::Query => match request.payload() {
-                    Ok(query) => codec::encode(&self.query(call, query).await),
+                CallKind::Query => match request.query::<S::Contract>() {
+                    Ok(query) => wire::encode_result(
+                        self.query(call, query).await,
+                        (&codecs.answer, &codecs.refusal),
+                        call,
+                    ),
                     Err(_) => unknown(),
                 },
                 CallKind::Deliver => codec::encode(&self.deliver(call, &request.payload()?).await),

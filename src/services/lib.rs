@@ -1,7 +1,23 @@
 //! The services: where state machines are registered with nodes, and APIs with the edge. One line per service.
 
+// A build with only some services leaves shared code unused.
+#![cfg_attr(
+    not(all(
+        feature = "auth",
+        feature = "events",
+        feature = "payments",
+        feature = "pdf",
+        feature = "reservations",
+        feature = "search",
+        feature = "ui",
+        feature = "users"
+    )),
+    allow(dead_code, unused_imports, unused_variables)
+)]
+
 #[cfg(feature = "ui")]
 mod documents;
+mod stored;
 
 use std::collections::BTreeMap;
 use std::sync::Arc;
@@ -12,17 +28,20 @@ use edge::Cursors;
 use group::engine::Version;
 use group::{Client, Credentials, Effects, NoEffects, Service};
 use mail::{Address, Mailer};
-use protocol::Contract;
-use replica::{HostError, Node};
+use replica::Launcher;
 use reservations::BookingLinks;
 use token::ClusterKey;
-use tokio::task::JoinSet;
 use visitor::attempts::AttemptLimits;
 #[cfg(any(feature = "auth", feature = "ui"))]
 use visitor::sign_in::SignIns;
 
 #[cfg(feature = "ui")]
 use documents::ReservationDocuments;
+pub use stored::{StoredService, stored};
+
+/// Declared here because release builds optimise this crate and not the binary's, and every allocation passes through it.
+#[global_allocator]
+static ALLOCATOR: mimalloc::MiMalloc = mimalloc::MiMalloc;
 
 /// The names of all services.
 pub const NAMES: [&str; 8] = ["auth", "events", "payments", "pdf", "reservations", "search", "ui", "users"];
@@ -103,7 +122,7 @@ pub struct ApiDependencies {
     pub map_tiles: Option<ui::MapTiles>,
 }
 
-/// The purposes of derived keys. Changing one invalidates what was made with it.
+/// The purposes of derived keys. Changing one invalidates all values made with that key.
 mod purpose {
     pub const OFFERS: &str = "offers";
     pub const BOOKING_LINKS: &str = "booking-link";
@@ -120,22 +139,21 @@ mod purpose {
     pub const INSTALLATION: &str = "installation";
 }
 
-/// Where services are registered: a single node, which opens all groups at once, or a cluster's node, which opens the
-/// groups that the directory places on it.
-pub trait ServiceRegistry: Send {
+/// Receives the services: a node, or a test that runs them in memory.
+pub trait ServiceRegistry {
     /// Registers a service: how its state machine is made, and what performs its effects.
     fn register<S: Service, E: Effects<S> + Clone>(
         &mut self,
         make: impl Fn() -> S + Clone + Send + Sync + 'static,
         effects: E,
-    ) -> impl Future<Output = anyhow::Result<()>> + Send;
+    );
 }
 
 /// Registers every service.
 ///
 /// # Errors
-/// When a service cannot be made (for example, a mail's template does not compile), or the registry refuses it.
-pub async fn register_all(
+/// When a service cannot be made (for example, a mail's template does not compile).
+pub fn register_all(
     dependencies: &ServiceDependencies,
     registry: &mut impl ServiceRegistry,
 ) -> anyhow::Result<()> {
@@ -148,7 +166,7 @@ pub async fn register_all(
     {
         let (key, issuer) = (apis.key.clone(), apis.public_url.clone());
         let effects = Arc::new(auth::AuthEffects::new(apis.key.clone()));
-        registry.register(move || auth::Auth::new(key.clone(), issuer.clone()), effects).await?;
+        registry.register(move || auth::Auth::new(key.clone(), issuer.clone()), effects);
     }
     #[cfg(feature = "events")]
     {
@@ -161,14 +179,14 @@ pub async fn register_all(
             apis.public_url.clone(),
         );
         let effects = Arc::new(effects.map_err(anyhow::Error::msg)?);
-        registry.register(|| events::Events, effects).await?;
+        registry.register(|| events::Events, effects);
     }
     #[cfg(feature = "pdf")]
-    registry.register(|| pdf::Pdf, NoEffects).await?;
+    registry.register(|| pdf::Pdf, NoEffects);
     #[cfg(feature = "search")]
-    registry.register(search::Search::new, NoEffects).await?;
+    registry.register(search::Search::new, NoEffects);
     #[cfg(feature = "ui")]
-    registry.register(ui::Ui::default, NoEffects).await?;
+    registry.register(ui::Ui::default, NoEffects);
     #[cfg(feature = "users")]
     {
         let effects = Arc::new(users::UserEffects::new(
@@ -178,7 +196,7 @@ pub async fn register_all(
             brand_name.clone(),
             apis.public_url.clone(),
         )?);
-        registry.register(move || users::Users::new(account_links.clone()), effects).await?;
+        registry.register(move || users::Users::new(account_links.clone()), effects);
     }
     #[cfg(feature = "reservations")]
     {
@@ -186,7 +204,7 @@ pub async fn register_all(
             reservations::ReservationEffects::new(apis.booking_links(), from.clone(), mailer.clone())
                 .invite_to_review(*review_invitations);
         let make = move || reservations::Reservations::new(booking_links.clone());
-        registry.register(make, Arc::new(effects)).await?;
+        registry.register(make, Arc::new(effects));
     }
     #[cfg(feature = "payments")]
     {
@@ -194,69 +212,33 @@ pub async fn register_all(
         let bank = bank.of_installation(&apis.key.mac(purpose::INSTALLATION).tag(&[]));
         let receipts = payments::Mails::new(mailer.clone(), from.clone(), apis.booking_url());
         let effects = payments::PaymentEffects::new(bank, receipts).reconcile_every(*reconcile_every);
-        registry.register(|| payments::Payments, Arc::new(effects)).await?;
+        registry.register(|| payments::Payments, Arc::new(effects));
     }
     Ok(())
 }
 
-/// A single node: opens every group at once, as its only voter.
-pub struct SingleNode<'a> {
-    node: &'a Arc<Node>,
-    /// Shards of each service.
-    shards: &'a BTreeMap<String, u16>,
-    /// Selects the services to open. `auth` is opened first: calls to the others need its signing keys.
-    includes: fn(&str) -> bool,
-    /// Opening a group mostly waits for the disk, so they do it together.
-    opening: JoinSet<anyhow::Result<()>>,
+/// The services of this program, ready to be hosted.
+///
+/// # Errors
+/// As [`register_all`].
+pub fn launchers(dependencies: &ServiceDependencies) -> anyhow::Result<Vec<Launcher>> {
+    let mut launchers = Vec::new();
+    register_all(dependencies, &mut launchers)?;
+    Ok(launchers)
 }
 
-impl<'a> SingleNode<'a> {
-    /// Opens the groups of the services that `includes` selects.
-    ///
-    /// # Errors
-    /// When a service cannot be made, or a group cannot be opened.
-    pub async fn open(
-        node: &'a Arc<Node>,
-        shards: &'a BTreeMap<String, u16>,
-        dependencies: &ServiceDependencies,
-        includes: fn(&str) -> bool,
-    ) -> anyhow::Result<()> {
-        let mut groups = Self { node, shards, includes, opening: JoinSet::new() };
-        register_all(dependencies, &mut groups).await?;
-        while let Some(opened) = groups.opening.join_next().await {
-            opened??;
-        }
-        Ok(())
-    }
+/// The directory, ready to be hosted. It reports changes of its records to `notifier`.
+pub fn directory(notifier: directory::ChangeNotifier) -> Launcher {
+    Launcher::new(move || directory::Directory::new(notifier.clone()), NoEffects)
 }
 
-impl ServiceRegistry for SingleNode<'_> {
-    async fn register<S: Service, E: Effects<S> + Clone>(
+impl ServiceRegistry for Vec<Launcher> {
+    fn register<S: Service, E: Effects<S> + Clone>(
         &mut self,
         make: impl Fn() -> S + Clone + Send + Sync + 'static,
         effects: E,
-    ) -> anyhow::Result<()> {
-        let service = <S::Contract as Contract>::SERVICE;
-        if !(self.includes)(service) {
-            return Ok(());
-        }
-        let shards = self.shards[service];
-        for shard in 0..shards {
-            let (node, make, effects) = (Arc::clone(self.node), make.clone(), effects.clone());
-            self.opening.spawn(async move {
-                match node.host(shard, shards, make, effects).await {
-                    // The other services can serve without it, but none without `auth`.
-                    Err(HostError::Store { group, fault: fault @ store::Fault::Corrupt(_) })
-                        if service != "auth" =>
-                    {
-                        tracing::error!(group, %fault, "the store of a group is damaged: the other groups start without it");
-                        Ok(())
-                    }
-                    hosted => hosted.context(service),
-                }
-            });
-        }
-        Ok(())
+    ) {
+        self.push(Launcher::new(make, effects));
     }
 }
 
@@ -524,41 +506,4 @@ impl ApiDependencies {
 
 fn bank_url(apis: &ApiDependencies) -> &str {
     apis.bank.base_url.trim_end_matches('/')
-}
-
-/// An operation on the state of any service.
-pub trait ServiceVisitor {
-    type Output;
-    fn visit<S: group::Service>(&mut self, service: S, state: Arc<dyn store::State>) -> Self::Output;
-}
-
-/// Calls `visitor` with the service of this name, or returns `None` if there is no such service. The service has a random
-/// key: checking invariants decrypts no secrets.
-pub fn visit<V: ServiceVisitor>(
-    service: &str,
-    state: Arc<dyn store::State>,
-    visitor: &mut V,
-) -> Option<V::Output> {
-    let key = ClusterKey::random();
-    Some(match service {
-        #[cfg(feature = "auth")]
-        "auth" => visitor.visit(auth::Auth::new(key, ""), state),
-        #[cfg(feature = "events")]
-        "events" => visitor.visit(events::Events, state),
-        #[cfg(feature = "payments")]
-        "payments" => visitor.visit(payments::Payments, state),
-        #[cfg(feature = "pdf")]
-        "pdf" => visitor.visit(pdf::Pdf, state),
-        #[cfg(feature = "reservations")]
-        "reservations" => {
-            visitor.visit(reservations::Reservations::new(key.mac(purpose::BOOKING_LINKS)), state)
-        }
-        #[cfg(feature = "search")]
-        "search" => visitor.visit(search::Search::new(), state),
-        #[cfg(feature = "ui")]
-        "ui" => visitor.visit(ui::Ui, state),
-        #[cfg(feature = "users")]
-        "users" => visitor.visit(users::Users::new(key.mac(purpose::ACCOUNT_LINKS)), state),
-        _ => return None,
-    })
 }
