@@ -10,9 +10,9 @@ use commands::{Command, process};
 
 fn main() -> ExitCode {
     let command = Command::parse();
-    process::start_logs();
+    globals::start_logs();
     if command.is_server() {
-        process::allocate_large_blocks_from_system();
+        globals::allocate_large_blocks_from_system();
     }
     process::keep_files_private();
     process::raise_descriptor_limit();

@@ -39,10 +39,6 @@ use visitor::sign_in::SignIns;
 use documents::ReservationDocuments;
 pub use stored::{StoredService, stored};
 
-/// Declared here because release builds optimise this crate and not the binary's, and every allocation passes through it.
-#[global_allocator]
-static ALLOCATOR: mimalloc::MiMalloc = mimalloc::MiMalloc;
-
 /// The names of all services.
 pub const NAMES: [&str; 8] = ["auth", "events", "payments", "pdf", "reservations", "search", "ui", "users"];
 

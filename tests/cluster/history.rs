@@ -20,6 +20,8 @@ const GUESTS: usize = 4;
 /// linearizability check fast.
 const NIGHTS: usize = 120;
 const OPERATIONS_EACH: usize = 40;
+/// A history with no more holds than this proves too little.
+const HOLDS_MIN: usize = 20;
 /// Delay between the operations of a client.
 const PAUSE: Duration = Duration::from_millis(30);
 /// Delay before a retry.
@@ -114,6 +116,9 @@ impl History {
     /// # Panics
     /// When the history is not linearizable, or a reservation is missing or listed twice.
     pub async fn end(mut self, cluster: &Cluster) {
+        // The number of operations during the faults depends on the speed of the machine.
+        let holds = || self.shared.known.iter().map(|night| night.lock().unwrap().len()).sum::<usize>();
+        test_support::eventually("enough holds", || async { (holds() > HOLDS_MIN).then_some(()) }).await;
         self.shared.stop.store(true, Ordering::Relaxed);
         for guest in std::mem::take(&mut self.guests) {
             guest.await.expect("a client panicked");
@@ -153,7 +158,7 @@ impl History {
             shared.begun.elapsed().as_secs_f64(),
             held.len()
         );
-        assert!(held.len() > 20, "too little load: {} holds", held.len());
+        assert!(held.len() > HOLDS_MIN, "too little load: {} holds", held.len());
     }
 }
 

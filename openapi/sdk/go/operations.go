@@ -162,8 +162,8 @@ func (params *ListEventsParams) query() url.Values {
 
 // List: List events.
 //
-// What happened to the objects that you may see, oldest first and without gaps, for 30 days: your reservations
-// and payments (`reservation.*`, `payment.*`, `refund.*`), your account (`user.*`), and all of the hotels whose
+// Events about the objects that you may see, oldest first and without gaps, for 30 days: your reservations and
+// payments (`reservation.*`, `payment.*`, `refund.*`), your account (`user.*`), and all of the hotels whose
 // bookings you handle, also `availability.updated`, `rates.updated`, `hotel.created` and `hotel.updated`. Events
 // of one object are in the order in which they happened.
 //
@@ -260,7 +260,7 @@ func (group *Findings) ListAll(ctx context.Context, params *ListFindingsParams, 
 
 // Resolve: Resolve a finding.
 //
-// Records what staff has done about a finding that `needs_staff`. Repeating it changes nothing.
+// Records how staff resolved a finding that `needs_staff`. Repeating it changes nothing.
 //
 // Scope: `hotel:manage`.
 func (group *Findings) Resolve(ctx context.Context, paymentID string, body *FindingResolve, options ...Option) (*Finding, error) {
@@ -1182,13 +1182,13 @@ func (group *Reservations) Cancel(ctx context.Context, reservationID string, bod
 
 // Change: Change the stay.
 //
-// To other dates, rooms, guests or another rate of the same hotel. `change` in the response says what it costs;
-// with `dry_run` nothing else happens. A hold gets the new stay and total. If a paid stay gets cheaper, the
+// To other dates, rooms, guests or another rate of the same hotel. `change` in the response shows the cost; with
+// `dry_run` nothing else happens. A hold gets the new stay and total. If a paid stay gets cheaper, the
 // difference is refunded. If it gets dearer, guests and partners pay the difference first: the rooms of both
 // stays are held for 15 minutes, and without the payment the reservation stays as it was. When the hotel changes
 // the stay, the difference is due at the hotel; it can also change the stay of a guest who is there. Guests and
 // partners change anything while cancellation is free. After that they can make the stay longer or shorter, and
-// what they give up costs the cancellation fee. 409 `change-closed` if the dates cannot change any more,
+// the part given up incurs the cancellation fee. 409 `change-closed` if the dates cannot change any more,
 // `sold-out`, `stop-sell` or `stay-restricted` if the new stay is not available, 410 `offer-expired`.
 //
 // Scope: `reservations:write`.
@@ -1334,9 +1334,8 @@ type ListReservationsParams struct {
 	Reference string
 	// Only if changed at or after this instant
 	UpdatedSince time.Time
-	// With `hotel_id`: what the guest says at the desk, a part of the name, the phone number, the email address, the
-	// booking number or the reference. The latest check-in comes first, there is one page, and other filters are not
-	// possible
+	// With `hotel_id`: a part of the name, the phone number, the email address, the booking number or the reference.
+	// The latest check-in comes first, there is one page, and other filters are not possible
 	Q string
 	// The maximum number of items of the page.
 	Limit int32
@@ -1394,7 +1393,7 @@ func (group *Reservations) ListAll(ctx context.Context, params *ListReservations
 
 // ListHistory: Get the history of a reservation.
 //
-// For staff: what happened, who did it, and the notes of colleagues, in the order of time. There is one page.
+// For staff: events, who caused them, and colleagues' notes, in chronological order. There is only one page.
 //
 // Scope: `hotel:manage`.
 func (group *Reservations) ListHistory(ctx context.Context, reservationID string, options ...Option) (*HistoryEntryPage, error) {
@@ -1406,9 +1405,9 @@ func (group *Reservations) ListHistory(ctx context.Context, reservationID string
 
 // NoShow: Mark a reservation as a no-show.
 //
-// Allowed from the time of the check-in date at which check-in begins. Costs what a cancellation costs at that
-// time, and releases the rooms. The rest is refunded at the end of the day, because until then the no-show can
-// be undone.
+// Allowed from the time of the check-in date at which check-in begins. Incurs the cancellation fee at that time,
+// and releases the rooms. The rest is refunded at the end of the day, because until then the no-show can be
+// undone.
 //
 // Scope: `hotel:manage`.
 func (group *Reservations) NoShow(ctx context.Context, reservationID string, options ...Option) (*Reservation, error) {
@@ -1774,7 +1773,7 @@ type TestClocks struct{ client *Client }
 
 // Advance: Advance a test clock.
 //
-// What is due until then happens in order, each at its time: holds expire, and refunds of no-shows are sent. The
+// Everything due by then happens in order, each at its time: holds expire, and refunds of no-shows are sent. The
 // response follows when this is done.
 //
 // Scope: `hotel:manage`.

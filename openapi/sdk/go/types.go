@@ -236,7 +236,7 @@ type CityMatchPage struct {
 	NextCursor *string `json:"next_cursor"`
 }
 
-// A credit note: it reduces what the receipt says was paid. Receipts are never changed.
+// A credit note: it reduces the amount paid on the receipt. Receipts are never changed.
 type CreditNote struct {
 	// The amount of the refund.
 	Amount Money `json:"amount"`
@@ -322,8 +322,8 @@ type Event struct {
 	Data EventData `json:"data"`
 	// `evt_…`. An event may be delivered more than once, always with the same id. Ids grow with time.
 	ID string `json:"id"`
-	// What happened, such as `reservation.confirmed`. There will be further types: ignore those that you do not
-	// know.
+	// The event type, such as `reservation.confirmed`. More types will be added: ignore any that you do not
+	// recognise.
 	Type string `json:"type"`
 }
 
@@ -439,11 +439,11 @@ type Finding struct {
 	FoundAt time.Time `json:"found_at"`
 	// The hotel, if it is known.
 	HotelID string `json:"hotel_id,omitempty"`
-	// What differs.
+	// The kind of difference.
 	Kind FindingKind `json:"kind"`
 	// Whether staff has to resolve it. All others are resolved without staff.
 	NeedsStaff bool `json:"needs_staff"`
-	// What staff has done about it.
+	// The action that staff took.
 	Note string `json:"note,omitempty"`
 	// How it ended; absent while it is open.
 	Outcome FindingOutcome `json:"outcome,omitempty"`
@@ -453,7 +453,7 @@ type Finding struct {
 	ReservationID string `json:"reservation_id"`
 }
 
-// What differs.
+// The kind of difference.
 type FindingKind string
 
 const (
@@ -483,7 +483,7 @@ type FindingPage struct {
 	NextCursor *string `json:"next_cursor"`
 }
 
-// What staff has done about a difference.
+// The action that staff took to resolve a difference.
 type FindingResolve struct {
 	// For example `Second charge refunded at the bank on 24 November`.
 	Note string `json:"note"`
@@ -524,7 +524,7 @@ type HistoryEntry struct {
 	By string `json:"by,omitempty"`
 	// The text of a note.
 	Text string `json:"text,omitempty"`
-	// What happened, as in `timeline` of the reservation; `note` for a note.
+	// The event, as in `timeline` of the reservation; `note` for a note.
 	What string `json:"what"`
 }
 
@@ -687,7 +687,7 @@ type ImportFault struct {
 
 // Why an item failed: the problem that a request for it alone would have returned.
 type ImportProblem struct {
-	// What this occurrence is about.
+	// The details of this occurrence.
 	Detail string `json:"detail,omitempty"`
 	// The invalid fields.
 	Errors []ImportFault `json:"errors"`
@@ -1140,9 +1140,9 @@ type PropertyCreate struct {
 	Address string `json:"address,omitempty"`
 	// Short names, such as `wifi`.
 	Amenities []string `json:"amenities,omitempty"`
-	// When check-in begins, in local time. Without it, `15:00`; an import leaves what is stored.
+	// When check-in begins, in local time. Without it, `15:00`; an import keeps the stored value.
 	CheckInTime string `json:"check_in_time,omitempty"`
-	// When check-out ends, in local time. Without it, `11:00`; an import leaves what is stored.
+	// When check-out ends, in local time. Without it, `11:00`; an import keeps the stored value.
 	CheckOutTime string `json:"check_out_time,omitempty"`
 	// The name of the city.
 	City string `json:"city"`
@@ -1160,7 +1160,7 @@ type PropertyCreate struct {
 	Longitude float64 `json:"longitude"`
 	// The name that guests see.
 	Name string `json:"name"`
-	// The phone number for guests, with country code. An import leaves what is stored if it is absent, and removes
+	// The phone number for guests, with country code. An import keeps the stored value if it is absent, and removes
 	// it if it is empty.
 	Phone string `json:"phone,omitempty"`
 	// HTTPS URLs of photos.
@@ -1175,9 +1175,9 @@ type PropertyCreate struct {
 	Taxes []TaxRule `json:"taxes,omitempty"`
 	// IANA name.
 	TimeZone string `json:"time_zone"`
-	// Taxes with an amount for each person and night. An import leaves what is stored if they are absent.
+	// Per-person, per-night taxes. If absent, an import keeps the stored taxes.
 	TouristTaxes []TouristTax `json:"tourist_taxes,omitempty"`
-	// The VAT id, or another tax number, for receipts. An import leaves what is stored if it is absent, and removes
+	// The VAT id, or another tax number, for receipts. An import keeps the stored value if it is absent, and removes
 	// it if it is empty.
 	VatID string `json:"vat_id,omitempty"`
 }
@@ -1192,7 +1192,7 @@ type PropertyPage struct {
 
 // A photo that staff has uploaded.
 type PropertyPhoto struct {
-	// What the photo shows, for guests who cannot see it.
+	// A description of the photo, for guests who cannot see it.
 	AltText string `json:"alt_text"`
 	// The height of the largest file, in pixels.
 	Height int32 `json:"height"`
@@ -1207,7 +1207,7 @@ type PropertyPhoto struct {
 
 // A photo to add.
 type PropertyPhotoCreate struct {
-	// What the photo shows, for guests who cannot see it, such as `Terrace with a view of the lake`.
+	// A description of the photo, for guests who cannot see it, such as `Terrace with a view of the lake`.
 	AltText string `json:"alt_text,omitempty"`
 	// A JPEG, PNG or WebP file in base 64 (RFC 4648): at most 10 MB and 50 megapixels, and at least 480 pixels wide
 	// and high.
@@ -1224,7 +1224,7 @@ type PropertyPhotoPage struct {
 
 // Changes to a photo. Absent fields are unchanged.
 type PropertyPhotoUpdate struct {
-	// What the photo shows, for guests who cannot see it.
+	// A description of the photo, for guests who cannot see it.
 	AltText *string `json:"alt_text,omitempty"`
 	// The place among the photos of the property, from 1. Lists show the first photo.
 	Position *int32 `json:"position,omitempty"`
@@ -1256,7 +1256,7 @@ type PropertyRatePlanCreate struct {
 	Amount int64 `json:"amount"`
 	// The cancellation terms.
 	Cancellation CancellationRule `json:"cancellation"`
-	// The meals in the price. If it is absent, what is stored stays.
+	// The meals in the price. If it is absent, the stored value is kept.
 	MealPlan MealPlan `json:"meal_plan,omitempty"`
 	// The name that guests see; unique within the room type.
 	Name string `json:"name"`
@@ -1308,7 +1308,7 @@ type PropertyRoomTypeUpdate struct {
 	Active *bool `json:"active,omitempty"`
 	// The name that guests see.
 	Name *string `json:"name,omitempty"`
-	// All rate plans on sale, by reference, else by name; those that are missing go off sale.
+	// All rate plans on sale, by reference, else by name; any that are missing go off sale.
 	RatePlans *[]PropertyRatePlanCreate `json:"rate_plans,omitempty"`
 	// Your own reference, unique within the property. Imports find the room type by it. Null removes it.
 	Reference *Nullable[string] `json:"reference,omitempty"`
@@ -1502,18 +1502,18 @@ type Reservation struct {
 // How to cancel a reservation.
 type ReservationCancel struct {
 	// The cancellation fee that the hotel keeps, at most the amount paid. Only for the hotel, which by default keeps
-	// nothing; guests and partners pay what the policy says.
+	// nothing; guests and partners pay the fee that the policy sets.
 	Penalty *Money `json:"penalty,omitempty"`
 }
 
 // How to change a stay.
 type ReservationChange struct {
-	// If true, nothing changes: the response says what the change would cost.
+	// If true, nothing changes: the response shows the cost of the change.
 	DryRun *bool `json:"dry_run,omitempty"`
 	// The sealed offer of the new stay, from `GET /v1/hotels/{hotel_id}/offers` with this `reservation_id`.
 	Offer string `json:"offer"`
-	// What the hotel keeps of the difference if the new stay costs less. Only for the hotel, which by default keeps
-	// nothing.
+	// The part of the difference that the hotel keeps if the new stay costs less. Only for the hotel, which by
+	// default keeps nothing.
 	Penalty *Money `json:"penalty,omitempty"`
 }
 
@@ -1533,7 +1533,7 @@ type ReservationCreate struct {
 	Requests string `json:"requests,omitempty"`
 }
 
-// What a guest knows of a booking.
+// The details by which a guest identifies a booking.
 type ReservationFind struct {
 	// The booking number: 8 letters and digits. Spaces, dashes and small letters are accepted.
 	BookingNumber string `json:"booking_number"`
@@ -1585,7 +1585,7 @@ type ReservationUpdate struct {
 
 // The review of a stay.
 type Review struct {
-	// What the hotel answers. Omitted if there is no answer.
+	// The hotel's answer. Omitted if there is no answer.
 	Answer *ReviewAnswer `json:"answer,omitempty"`
 	// The name under which the guest writes.
 	Author string `json:"author"`
@@ -1722,7 +1722,7 @@ type StaffMember struct {
 	Email string `json:"email"`
 	// The user's name
 	Name string `json:"name"`
-	// What a member of staff may do at a property.
+	// The role of a member of staff at a property.
 	Role StaffRole `json:"role"`
 	// Whether two-step verification is on
 	TwoStep bool `json:"two_step"`
@@ -1732,11 +1732,11 @@ type StaffMember struct {
 
 // The new role of a member of staff.
 type StaffMemberUpdate struct {
-	// What a member of staff may do at a property.
+	// The role of a member of staff at a property.
 	Role StaffRole `json:"role"`
 }
 
-// What a member of staff may do at a property.
+// The role of a member of staff at a property.
 type StaffRole string
 
 const (
@@ -1745,26 +1745,26 @@ const (
 	StaffRoleRevenueManager StaffRole = "revenue_manager"
 )
 
-// A change of the stay, and what it costs.
+// A change of the stay, and its cost.
 type StayChange struct {
 	// The check-in date of the new stay.
 	CheckIn string `json:"check_in"`
 	// The check-out date of the new stay.
 	CheckOut string `json:"check_out"`
-	// What the guest pays at the hotel, with earlier changes.
+	// The amount due at the hotel, including earlier changes.
 	DueAtHotel *Money `json:"due_at_hotel,omitempty"`
 	// The number of guests.
 	Guests int32 `json:"guests"`
 	// Until when it has to be paid. Then the reservation stays as it was.
 	HoldExpiresAt *time.Time `json:"hold_expires_at,omitempty"`
-	// What has to be paid for the change to take effect: `POST /v1/payments` with the reservation. 0 for a hold, of
-	// which the new total has to be paid.
+	// The amount due for the change to take effect: `POST /v1/payments` with the reservation. 0 for a hold, of which
+	// the new total has to be paid.
 	Payable Money `json:"payable"`
-	// What the hotel keeps of the difference: the fee of the rate plan for what was given up.
+	// The part of the difference that the hotel keeps: the fee of the rate plan for the released nights.
 	Penalty *Money `json:"penalty,omitempty"`
 	// The name of the rate plan.
 	RatePlanName string `json:"rate_plan_name"`
-	// What the guest gets back.
+	// The amount refunded to the guest.
 	Refundable Money `json:"refundable"`
 	// The name of the room type.
 	RoomTypeName string `json:"room_type_name"`

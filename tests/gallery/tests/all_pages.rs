@@ -32,7 +32,7 @@ async fn search_engines_read_a_hotel_and_find_all_pages() {
     let site = Site::start().await;
     let mut browser = site.browser();
     let path = format!("/hotels/{}", gallery::hotel(0));
-    let address = format!("{}{path}", URL);
+    let address = format!("{URL}{path}");
     let hotel = browser.get(&path).await;
     assert!(unescaped(&hotel).contains(&format!("rel=\"canonical\" href=\"{address}\">")), "{}", hotel.body);
     assert!(hotel.has("<meta name=\"description\" content=\"") && hotel.has("href=\"tel:+33450123456\""));

@@ -119,6 +119,7 @@ impl Sandbox {
     ///
     /// # Errors
     /// See [`StartError`].
+    #[inline(never)]
     pub fn start(options: Options) -> BoxFuture<'static, Result<Running, StartError>> {
         // Boxed, so that it is compiled here and not in each crate that awaits it.
         Box::pin(async move {

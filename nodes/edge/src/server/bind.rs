@@ -79,7 +79,13 @@ impl Server {
     ///
     /// # Errors
     /// See [`BindError`].
-    pub async fn bind(self, address: &str) -> Result<BoundServer, BindError> {
+    #[inline(never)]
+    pub fn bind(self, address: &str) -> BoxFuture<'_, Result<BoundServer, BindError>> {
+        // Boxed, so that the middleware is compiled here and not in the crate that awaits this.
+        Box::pin(self.bind_unboxed(address))
+    }
+
+    async fn bind_unboxed(self, address: &str) -> Result<BoundServer, BindError> {
         let listen = |source| BindError::Listen { address: address.to_owned(), source };
         let socket = tokio::net::TcpListener::bind(address).await.map_err(listen)?;
         let bound = socket.local_addr().map_err(listen)?;

@@ -41,6 +41,7 @@ impl Mesh {
     ///
     /// # Errors
     /// If settings, certificates or the address are unusable.
+    #[inline(never)]
     pub fn start(
         options: Options,
         handler: Arc<dyn Handler>,

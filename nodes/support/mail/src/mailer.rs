@@ -51,6 +51,7 @@ impl Mailer {
     ///
     /// # Errors
     /// [`SendError::Permanent`] if a retry cannot succeed, otherwise [`SendError::Transient`].
+    #[inline(never)]
     pub fn send<'a>(&'a self, message: &'a Message) -> BoxFuture<'a, Result<(), SendError>> {
         // Boxed, so that it is compiled here and not in each crate that awaits it.
         Box::pin(async move {

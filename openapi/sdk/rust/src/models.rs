@@ -327,7 +327,7 @@ pub struct CityMatchPage {
     pub next_cursor: Option<String>,
 }
 
-/// A credit note: it reduces what the receipt says was paid. Receipts are never changed.
+/// A credit note: it reduces the amount paid on the receipt. Receipts are never changed.
 #[derive(Debug, Clone, Default, PartialEq, Serialize, Deserialize)]
 pub struct CreditNote {
     /// The amount of the refund.
@@ -453,8 +453,8 @@ pub struct Event {
     /// `evt_…`. An event may be delivered more than once, always with the same id. Ids grow with time.
     #[serde(rename = "id")]
     pub id: String,
-    /// What happened, such as `reservation.confirmed`. There will be further types: ignore those that you do not
-    /// know.
+    /// The event type, such as `reservation.confirmed`. More types will be added: ignore any that you do not
+    /// recognise.
     #[serde(rename = "type")]
     pub r#type: String,
 }
@@ -620,13 +620,13 @@ pub struct Finding {
     /// The hotel, if it is known.
     #[serde(rename = "hotel_id", skip_serializing_if = "Option::is_none")]
     pub hotel_id: Option<String>,
-    /// What differs.
+    /// The kind of difference.
     #[serde(rename = "kind")]
     pub kind: models::FindingKind,
     /// Whether staff has to resolve it. All others are resolved without staff.
     #[serde(rename = "needs_staff")]
     pub needs_staff: bool,
-    /// What staff has done about it.
+    /// The action that staff took.
     #[serde(rename = "note", skip_serializing_if = "Option::is_none")]
     pub note: Option<String>,
     /// How it ended; absent while it is open.
@@ -641,7 +641,7 @@ pub struct Finding {
 }
 
 crate::values::open_enum! {
-    /// What differs.
+    /// The kind of difference.
     FindingKind {
         PaymentLost = "payment_lost",
         ReservationDiffers = "reservation_differs",
@@ -673,7 +673,7 @@ pub struct FindingPage {
     pub next_cursor: Option<String>,
 }
 
-/// What staff has done about a difference.
+/// The action that staff took to resolve a difference.
 #[derive(Debug, Clone, Default, PartialEq, Serialize, Deserialize)]
 pub struct FindingResolve {
     /// For example `Second charge refunded at the bank on 24 November`.
@@ -741,7 +741,7 @@ pub struct HistoryEntry {
     /// The text of a note.
     #[serde(rename = "text", skip_serializing_if = "Option::is_none")]
     pub text: Option<String>,
-    /// What happened, as in `timeline` of the reservation; `note` for a note.
+    /// The event, as in `timeline` of the reservation; `note` for a note.
     #[serde(rename = "what")]
     pub what: String,
 }
@@ -971,7 +971,7 @@ pub struct ImportFault {
 /// Why an item failed: the problem that a request for it alone would have returned.
 #[derive(Debug, Clone, Default, PartialEq, Serialize, Deserialize)]
 pub struct ImportProblem {
-    /// What this occurrence is about.
+    /// The details of this occurrence.
     #[serde(rename = "detail", skip_serializing_if = "Option::is_none")]
     pub detail: Option<String>,
     /// The invalid fields.
@@ -1332,9 +1332,8 @@ pub struct ListReservationsParams {
     /// Only if changed at or after this instant
     #[serde(rename = "updated_since", skip_serializing_if = "Option::is_none")]
     pub updated_since: Option<String>,
-    /// With `hotel_id`: what the guest says at the desk, a part of the name, the phone number, the email address, the
-    /// booking number or the reference. The latest check-in comes first, there is one page, and other filters are not
-    /// possible
+    /// With `hotel_id`: a part of the name, the phone number, the email address, the booking number or the reference.
+    /// The latest check-in comes first, there is one page, and other filters are not possible
     #[serde(rename = "q", skip_serializing_if = "Option::is_none")]
     pub q: Option<String>,
     /// The maximum number of items of the page.
@@ -1887,10 +1886,10 @@ pub struct PropertyCreate {
     /// Short names, such as `wifi`.
     #[serde(rename = "amenities", skip_serializing_if = "Option::is_none")]
     pub amenities: Option<Vec<String>>,
-    /// When check-in begins, in local time. Without it, `15:00`; an import leaves what is stored.
+    /// When check-in begins, in local time. Without it, `15:00`; an import keeps the stored value.
     #[serde(rename = "check_in_time", skip_serializing_if = "Option::is_none")]
     pub check_in_time: Option<String>,
-    /// When check-out ends, in local time. Without it, `11:00`; an import leaves what is stored.
+    /// When check-out ends, in local time. Without it, `11:00`; an import keeps the stored value.
     #[serde(rename = "check_out_time", skip_serializing_if = "Option::is_none")]
     pub check_out_time: Option<String>,
     /// The name of the city.
@@ -1917,7 +1916,7 @@ pub struct PropertyCreate {
     /// The name that guests see.
     #[serde(rename = "name")]
     pub name: String,
-    /// The phone number for guests, with country code. An import leaves what is stored if it is absent, and removes
+    /// The phone number for guests, with country code. An import keeps the stored value if it is absent, and removes
     /// it if it is empty.
     #[serde(rename = "phone", skip_serializing_if = "Option::is_none")]
     pub phone: Option<String>,
@@ -1939,10 +1938,10 @@ pub struct PropertyCreate {
     /// IANA name.
     #[serde(rename = "time_zone")]
     pub time_zone: String,
-    /// Taxes with an amount for each person and night. An import leaves what is stored if they are absent.
+    /// Per-person, per-night taxes. If absent, an import keeps the stored taxes.
     #[serde(rename = "tourist_taxes", skip_serializing_if = "Option::is_none")]
     pub tourist_taxes: Option<Vec<models::TouristTax>>,
-    /// The VAT id, or another tax number, for receipts. An import leaves what is stored if it is absent, and removes
+    /// The VAT id, or another tax number, for receipts. An import keeps the stored value if it is absent, and removes
     /// it if it is empty.
     #[serde(rename = "vat_id", skip_serializing_if = "Option::is_none")]
     pub vat_id: Option<String>,
@@ -1962,7 +1961,7 @@ pub struct PropertyPage {
 /// A photo that staff has uploaded.
 #[derive(Debug, Clone, Default, PartialEq, Serialize, Deserialize)]
 pub struct PropertyPhoto {
-    /// What the photo shows, for guests who cannot see it.
+    /// A description of the photo, for guests who cannot see it.
     #[serde(rename = "alt_text")]
     pub alt_text: String,
     /// The height of the largest file, in pixels.
@@ -1983,7 +1982,7 @@ pub struct PropertyPhoto {
 /// A photo to add.
 #[derive(Debug, Clone, Default, PartialEq, Serialize, Deserialize)]
 pub struct PropertyPhotoCreate {
-    /// What the photo shows, for guests who cannot see it, such as `Terrace with a view of the lake`.
+    /// A description of the photo, for guests who cannot see it, such as `Terrace with a view of the lake`.
     #[serde(rename = "alt_text", skip_serializing_if = "Option::is_none")]
     pub alt_text: Option<String>,
     /// A JPEG, PNG or WebP file in base 64 (RFC 4648): at most 10 MB and 50 megapixels, and at least 480 pixels wide
@@ -2006,7 +2005,7 @@ pub struct PropertyPhotoPage {
 /// Changes to a photo. Absent fields are unchanged.
 #[derive(Debug, Clone, Default, PartialEq, Serialize, Deserialize)]
 pub struct PropertyPhotoUpdate {
-    /// What the photo shows, for guests who cannot see it.
+    /// A description of the photo, for guests who cannot see it.
     #[serde(rename = "alt_text", skip_serializing_if = "Option::is_none")]
     pub alt_text: Option<String>,
     /// The place among the photos of the property, from 1. Lists show the first photo.
@@ -2052,7 +2051,7 @@ pub struct PropertyRatePlanCreate {
     /// The cancellation terms.
     #[serde(rename = "cancellation")]
     pub cancellation: models::CancellationRule,
-    /// The meals in the price. If it is absent, what is stored stays.
+    /// The meals in the price. If it is absent, the stored value is kept.
     #[serde(rename = "meal_plan", skip_serializing_if = "Option::is_none")]
     pub meal_plan: Option<models::MealPlan>,
     /// The name that guests see; unique within the room type.
@@ -2127,7 +2126,7 @@ pub struct PropertyRoomTypeUpdate {
     /// The name that guests see.
     #[serde(rename = "name", skip_serializing_if = "Option::is_none")]
     pub name: Option<String>,
-    /// All rate plans on sale, by reference, else by name; those that are missing go off sale.
+    /// All rate plans on sale, by reference, else by name; any that are missing go off sale.
     #[serde(rename = "rate_plans", skip_serializing_if = "Option::is_none")]
     pub rate_plans: Option<Vec<models::PropertyRatePlanCreate>>,
     /// Your own reference, unique within the property. Imports find the room type by it. Null removes it.
@@ -2403,7 +2402,7 @@ pub struct Reservation {
 #[derive(Debug, Clone, Default, PartialEq, Serialize, Deserialize)]
 pub struct ReservationCancel {
     /// The cancellation fee that the hotel keeps, at most the amount paid. Only for the hotel, which by default keeps
-    /// nothing; guests and partners pay what the policy says.
+    /// nothing; guests and partners pay the fee that the policy sets.
     #[serde(rename = "penalty", skip_serializing_if = "Option::is_none")]
     pub penalty: Option<models::Money>,
 }
@@ -2411,14 +2410,14 @@ pub struct ReservationCancel {
 /// How to change a stay.
 #[derive(Debug, Clone, Default, PartialEq, Serialize, Deserialize)]
 pub struct ReservationChange {
-    /// If true, nothing changes: the response says what the change would cost.
+    /// If true, nothing changes: the response shows the cost of the change.
     #[serde(rename = "dry_run", skip_serializing_if = "Option::is_none")]
     pub dry_run: Option<bool>,
     /// The sealed offer of the new stay, from `GET /v1/hotels/{hotel_id}/offers` with this `reservation_id`.
     #[serde(rename = "offer")]
     pub offer: String,
-    /// What the hotel keeps of the difference if the new stay costs less. Only for the hotel, which by default keeps
-    /// nothing.
+    /// The part of the difference that the hotel keeps if the new stay costs less. Only for the hotel, which by
+    /// default keeps nothing.
     #[serde(rename = "penalty", skip_serializing_if = "Option::is_none")]
     pub penalty: Option<models::Money>,
 }
@@ -2446,7 +2445,7 @@ pub struct ReservationCreate {
     pub requests: Option<String>,
 }
 
-/// What a guest knows of a booking.
+/// The details by which a guest identifies a booking.
 #[derive(Debug, Clone, Default, PartialEq, Serialize, Deserialize)]
 pub struct ReservationFind {
     /// The booking number: 8 letters and digits. Spaces, dashes and small letters are accepted.
@@ -2513,7 +2512,7 @@ pub struct ReservationUpdate {
 /// The review of a stay.
 #[derive(Debug, Clone, Default, PartialEq, Serialize, Deserialize)]
 pub struct Review {
-    /// What the hotel answers. Omitted if there is no answer.
+    /// The hotel's answer. Omitted if there is no answer.
     #[serde(rename = "answer", skip_serializing_if = "Option::is_none")]
     pub answer: Option<models::ReviewAnswer>,
     /// The name under which the guest writes.
@@ -2703,7 +2702,7 @@ pub struct StaffMember {
     /// The user's name
     #[serde(rename = "name")]
     pub name: String,
-    /// What a member of staff may do at a property.
+    /// The role of a member of staff at a property.
     #[serde(rename = "role")]
     pub role: models::StaffRole,
     /// Whether two-step verification is on
@@ -2717,13 +2716,13 @@ pub struct StaffMember {
 /// The new role of a member of staff.
 #[derive(Debug, Clone, Default, PartialEq, Serialize, Deserialize)]
 pub struct StaffMemberUpdate {
-    /// What a member of staff may do at a property.
+    /// The role of a member of staff at a property.
     #[serde(rename = "role")]
     pub role: models::StaffRole,
 }
 
 crate::values::open_enum! {
-    /// What a member of staff may do at a property.
+    /// The role of a member of staff at a property.
     StaffRole {
         Manager = "manager",
         Receptionist = "receptionist",
@@ -2731,7 +2730,7 @@ crate::values::open_enum! {
     }
 }
 
-/// A change of the stay, and what it costs.
+/// A change of the stay, and its cost.
 #[derive(Debug, Clone, Default, PartialEq, Serialize, Deserialize)]
 pub struct StayChange {
     /// The check-in date of the new stay.
@@ -2740,7 +2739,7 @@ pub struct StayChange {
     /// The check-out date of the new stay.
     #[serde(rename = "check_out")]
     pub check_out: String,
-    /// What the guest pays at the hotel, with earlier changes.
+    /// The amount due at the hotel, including earlier changes.
     #[serde(rename = "due_at_hotel", skip_serializing_if = "Option::is_none")]
     pub due_at_hotel: Option<models::Money>,
     /// The number of guests.
@@ -2749,17 +2748,17 @@ pub struct StayChange {
     /// Until when it has to be paid. Then the reservation stays as it was.
     #[serde(rename = "hold_expires_at", skip_serializing_if = "Option::is_none")]
     pub hold_expires_at: Option<String>,
-    /// What has to be paid for the change to take effect: `POST /v1/payments` with the reservation. 0 for a hold, of
-    /// which the new total has to be paid.
+    /// The amount due for the change to take effect: `POST /v1/payments` with the reservation. 0 for a hold, of which
+    /// the new total has to be paid.
     #[serde(rename = "payable")]
     pub payable: models::Money,
-    /// What the hotel keeps of the difference: the fee of the rate plan for what was given up.
+    /// The part of the difference that the hotel keeps: the fee of the rate plan for the released nights.
     #[serde(rename = "penalty", skip_serializing_if = "Option::is_none")]
     pub penalty: Option<models::Money>,
     /// The name of the rate plan.
     #[serde(rename = "rate_plan_name")]
     pub rate_plan_name: String,
-    /// What the guest gets back.
+    /// The amount refunded to the guest.
     #[serde(rename = "refundable")]
     pub refundable: models::Money,
     /// The name of the room type.

@@ -151,8 +151,8 @@ pub struct Events<'c>(&'c Client);
 impl Events<'_> {
     /// List events.
     ///
-    /// What happened to the objects that you may see, oldest first and without gaps, for 30 days: your reservations
-    /// and payments (`reservation.*`, `payment.*`, `refund.*`), your account (`user.*`), and all of the hotels whose
+    /// Events about the objects that you may see, oldest first and without gaps, for 30 days: your reservations and
+    /// payments (`reservation.*`, `payment.*`, `refund.*`), your account (`user.*`), and all of the hotels whose
     /// bookings you handle, also `availability.updated`, `rates.updated`, `hotel.created` and `hotel.updated`. Events
     /// of one object are in the order in which they happened.
     ///
@@ -195,7 +195,7 @@ impl Findings<'_> {
 
     /// Resolve a finding.
     ///
-    /// Records what staff has done about a finding that `needs_staff`. Repeating it changes nothing.
+    /// Records how staff resolved a finding that `needs_staff`. Repeating it changes nothing.
     ///
     /// Scope: `hotel:manage`.
     pub fn resolve(&self, payment_id: &str, body: &FindingResolve) -> Request<models::Finding> {
@@ -838,13 +838,13 @@ impl Reservations<'_> {
 
     /// Change the stay.
     ///
-    /// To other dates, rooms, guests or another rate of the same hotel. `change` in the response says what it costs;
-    /// with `dry_run` nothing else happens. A hold gets the new stay and total. If a paid stay gets cheaper, the
+    /// To other dates, rooms, guests or another rate of the same hotel. `change` in the response shows the cost; with
+    /// `dry_run` nothing else happens. A hold gets the new stay and total. If a paid stay gets cheaper, the
     /// difference is refunded. If it gets dearer, guests and partners pay the difference first: the rooms of both
     /// stays are held for 15 minutes, and without the payment the reservation stays as it was. When the hotel changes
     /// the stay, the difference is due at the hotel; it can also change the stay of a guest who is there. Guests and
     /// partners change anything while cancellation is free. After that they can make the stay longer or shorter, and
-    /// what they give up costs the cancellation fee. 409 `change-closed` if the dates cannot change any more,
+    /// the part given up incurs the cancellation fee. 409 `change-closed` if the dates cannot change any more,
     /// `sold-out`, `stop-sell` or `stay-restricted` if the new stay is not available, 410 `offer-expired`.
     ///
     /// Scope: `reservations:write`.
@@ -996,7 +996,7 @@ impl Reservations<'_> {
 
     /// Get the history of a reservation.
     ///
-    /// For staff: what happened, who did it, and the notes of colleagues, in the order of time. There is one page.
+    /// For staff: events, who caused them, and colleagues' notes, in chronological order. There is only one page.
     ///
     /// Scope: `hotel:manage`.
     pub fn list_history(&self, reservation_id: &str) -> Request<models::HistoryEntryPage> {
@@ -1011,9 +1011,9 @@ impl Reservations<'_> {
 
     /// Mark a reservation as a no-show.
     ///
-    /// Allowed from the time of the check-in date at which check-in begins. Costs what a cancellation costs at that
-    /// time, and releases the rooms. The rest is refunded at the end of the day, because until then the no-show can
-    /// be undone.
+    /// Allowed from the time of the check-in date at which check-in begins. Incurs the cancellation fee at that time,
+    /// and releases the rooms. The rest is refunded at the end of the day, because until then the no-show can be
+    /// undone.
     ///
     /// Scope: `hotel:manage`.
     pub fn no_show(&self, reservation_id: &str) -> Request<models::Reservation> {
@@ -1287,7 +1287,7 @@ pub struct TestClocks<'c>(&'c Client);
 impl TestClocks<'_> {
     /// Advance a test clock.
     ///
-    /// What is due until then happens in order, each at its time: holds expire, and refunds of no-shows are sent. The
+    /// Everything due by then happens in order, each at its time: holds expire, and refunds of no-shows are sent. The
     /// response follows when this is done.
     ///
     /// Scope: `hotel:manage`.

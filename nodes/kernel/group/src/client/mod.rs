@@ -206,6 +206,7 @@ impl Client {
     }
 
     /// One attempt at another node. Returns the encoded response.
+    #[inline(never)]
     fn call_remote<'a>(
         &'a self,
         node: &'a str,

@@ -12,12 +12,6 @@ use tokio::runtime::{Handle, RuntimeFlavor};
 /// How long a worker waits before it hands its other tasks to another thread. Longer than a time slice of the operating system,
 /// so that a busy machine does not start a thread whenever a holder of the lock is preempted.
 const PATIENCE: Duration = Duration::from_millis(20);
-fn patience() -> Duration {
-    static P: std::sync::OnceLock<Duration> = std::sync::OnceLock::new();
-    *P.get_or_init(
-        || if std::env::var_os("OLD_LOCK").is_some() { Duration::from_secs(9999) } else { PATIENCE },
-    )
-}
 
 /// Exclusive for a commit, shared for reads.
 #[derive(Default)]
@@ -25,11 +19,11 @@ pub(super) struct CommitLock(RwLock<()>);
 
 impl CommitLock {
     pub fn write(&self) -> RwLockWriteGuard<'_, ()> {
-        self.0.try_write_for(patience()).unwrap_or_else(|| off_worker(|| self.0.write()))
+        self.0.try_write_for(PATIENCE).unwrap_or_else(|| off_worker(|| self.0.write()))
     }
 
     pub fn read(&self) -> RwLockReadGuard<'_, ()> {
-        self.0.try_read_for(patience()).unwrap_or_else(|| off_worker(|| self.0.read()))
+        self.0.try_read_for(PATIENCE).unwrap_or_else(|| off_worker(|| self.0.read()))
     }
 
     pub fn try_read(&self) -> Option<RwLockReadGuard<'_, ()>> {

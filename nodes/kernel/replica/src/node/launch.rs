@@ -50,6 +50,7 @@ impl Launcher {
     }
 
     /// Starts a replica, and adds it to the node.
+    #[inline(never)]
     pub(super) fn launch(
         &self,
         node: Arc<Node>,

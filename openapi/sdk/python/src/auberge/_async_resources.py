@@ -87,7 +87,7 @@ class AsyncEvents(_Resource):
     ) -> AsyncPages[models.EventPage, models.Event]:
         """List events.
 
-        What happened to the objects that you may see, oldest first and without gaps, for 30 days: your reservations and payments
+        Events about the objects that you may see, oldest first and without gaps, for 30 days: your reservations and payments
         (`reservation.*`, `payment.*`, `refund.*`), your account (`user.*`), and all of the hotels whose bookings you handle, also
         `availability.updated`, `rates.updated`, `hotel.created` and `hotel.updated`. Events of one object are in the order in
         which they happened.
@@ -133,7 +133,7 @@ class AsyncFindings(_Resource):
     async def resolve(self, payment_id: str, body: models.FindingResolve) -> models.Finding:
         """Resolve a finding.
 
-        Records what staff has done about a finding that `needs_staff`. Repeating it changes nothing.
+        Records how staff resolved a finding that `needs_staff`. Repeating it changes nothing.
 
         Scope: `hotel:manage`.
         """
@@ -820,7 +820,7 @@ class AsyncReservations(_Resource):
         - `check_in_to`: Only with a check-in on or before this date
         - `reference`: Only with this reference of yours
         - `updated_since`: Only if changed at or after this instant
-        - `q`: With `hotel_id`: what the guest says at the desk, a part of the name, the phone number, the email address, the booking number or the reference. The latest check-in comes first, there is one page, and other filters are not possible
+        - `q`: With `hotel_id`: a part of the name, the phone number, the email address, the booking number or the reference. The latest check-in comes first, there is one page, and other filters are not possible
         - `limit`: The maximum number of items of the page.
         """
         call = Call(
@@ -952,13 +952,14 @@ class AsyncReservations(_Resource):
     ) -> models.Reservation:
         """Change the stay.
 
-        To other dates, rooms, guests or another rate of the same hotel. `change` in the response says what it costs; with `dry_run`
+        To other dates, rooms, guests or another rate of the same hotel. `change` in the response shows the cost; with `dry_run`
         nothing else happens. A hold gets the new stay and total. If a paid stay gets cheaper, the difference is refunded. If it
         gets dearer, guests and partners pay the difference first: the rooms of both stays are held for 15 minutes, and without the
         payment the reservation stays as it was. When the hotel changes the stay, the difference is due at the hotel; it can also
         change the stay of a guest who is there. Guests and partners change anything while cancellation is free. After that they can
-        make the stay longer or shorter, and what they give up costs the cancellation fee. 409 `change-closed` if the dates cannot
-        change any more, `sold-out`, `stop-sell` or `stay-restricted` if the new stay is not available, 410 `offer-expired`.
+        make the stay longer or shorter, and the part given up incurs the cancellation fee. 409 `change-closed` if the dates
+        cannot change any more, `sold-out`, `stop-sell` or `stay-restricted` if the new stay is not available, 410
+        `offer-expired`.
 
         Scope: `reservations:write`.
         """
@@ -1039,7 +1040,7 @@ class AsyncReservations(_Resource):
     def list_history(self, reservation_id: str) -> AsyncPages[models.HistoryEntryPage, models.HistoryEntry]:
         """Get the history of a reservation.
 
-        For staff: what happened, who did it, and the notes of colleagues, in the order of time. There is one page.
+        For staff: events, who caused them, and colleagues' notes, in chronological order. There is only one page.
 
         Scope: `hotel:manage`.
         """
@@ -1092,7 +1093,7 @@ class AsyncReservations(_Resource):
     async def no_show(self, reservation_id: str) -> models.Reservation:
         """Mark a reservation as a no-show.
 
-        Allowed from the time of the check-in date at which check-in begins. Costs what a cancellation costs at that time, and
+        Allowed from the time of the check-in date at which check-in begins. Incurs the cancellation fee at that time, and
         releases the rooms. The rest is refunded at the end of the day, because until then the no-show can be undone.
 
         Scope: `hotel:manage`.
@@ -1322,7 +1323,7 @@ class AsyncTestClocks(_Resource):
     ) -> models.TestClock:
         """Advance a test clock.
 
-        What is due until then happens in order, each at its time: holds expire, and refunds of no-shows are sent. The response
+        Everything due by then happens in order, each at its time: holds expire, and refunds of no-shows are sent. The response
         follows when this is done.
 
         Scope: `hotel:manage`.

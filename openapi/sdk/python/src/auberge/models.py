@@ -321,7 +321,7 @@ class FieldProblem(Model):
 
 class FindingResolve(Model):
     """
-    What staff has done about a difference.
+    The action that staff took to resolve a difference.
     """
 
     model_config = ConfigDict(
@@ -402,7 +402,7 @@ class HistoryEntry(Model):
     """
     what: str
     """
-    What happened, as in `timeline` of the reservation; `note` for a note.
+    The event, as in `timeline` of the reservation; `note` for a note.
     """
 
 
@@ -443,7 +443,7 @@ class ImportProblem(Model):
 
     detail: str | None = None
     """
-    What this occurrence is about.
+    The details of this occurrence.
     """
     errors: list[ImportFault]
     """
@@ -680,7 +680,7 @@ class PropertyPhoto(Model):
 
     alt_text: str
     """
-    What the photo shows, for guests who cannot see it.
+    A description of the photo, for guests who cannot see it.
     """
     height: int
     """
@@ -711,7 +711,7 @@ class PropertyPhotoCreate(Model):
     )
     alt_text: str = ""
     """
-    What the photo shows, for guests who cannot see it, such as `Terrace with a view of the lake`.
+    A description of the photo, for guests who cannot see it, such as `Terrace with a view of the lake`.
     """
     image: str
     """
@@ -744,7 +744,7 @@ class PropertyPhotoUpdate(Model):
     )
     alt_text: str | None = None
     """
-    What the photo shows, for guests who cannot see it.
+    A description of the photo, for guests who cannot see it.
     """
     position: int | None = None
     """
@@ -792,7 +792,7 @@ class PropertyRatePlanCreate(Model):
     A rate plan to create, or to update by its reference, else by its name.
 
     - `cancellation`: The cancellation terms.
-    - `meal_plan`: The meals in the price. If it is absent, what is stored stays.
+    - `meal_plan`: The meals in the price. If it is absent, the stored value is kept.
     """
 
     model_config = ConfigDict(
@@ -895,7 +895,7 @@ class ReservationCancel(Model):
     How to cancel a reservation.
 
     - `penalty`: The cancellation fee that the hotel keeps, at most the amount paid. Only for the hotel, which by default keeps nothing;
-    guests and partners pay what the policy says.
+    guests and partners pay the fee that the policy sets.
     """
 
     model_config = ConfigDict(
@@ -908,7 +908,8 @@ class ReservationChange(Model):
     """
     How to change a stay.
 
-    - `penalty`: What the hotel keeps of the difference if the new stay costs less. Only for the hotel, which by default keeps nothing.
+    - `penalty`: The part of the difference that the hotel keeps if the new stay costs less. Only for the hotel, which by default keeps
+    nothing.
     """
 
     model_config = ConfigDict(
@@ -916,7 +917,7 @@ class ReservationChange(Model):
     )
     dry_run: bool = False
     """
-    If true, nothing changes: the response says what the change would cost.
+    If true, nothing changes: the response shows the cost of the change.
     """
     offer: str
     """
@@ -957,7 +958,7 @@ class ReservationCreate(Model):
 
 class ReservationFind(Model):
     """
-    What a guest knows of a booking.
+    The details by which a guest identifies a booking.
     """
 
     model_config = ConfigDict(
@@ -1853,7 +1854,7 @@ class CityMatchPage(Model):
 
 class CreditNote(Model):
     """
-    A credit note: it reduces what the receipt says was paid. Receipts are never changed.
+    A credit note: it reduces the amount paid on the receipt. Receipts are never changed.
 
     - `amount`: The amount of the refund.
     """
@@ -2028,7 +2029,7 @@ class Finding(Model):
     """
     A difference between the bank, payments and reservations.
 
-    - `kind`: What differs.
+    - `kind`: The kind of difference.
     - `outcome`: How it ended; absent while it is open.
     """
 
@@ -2046,7 +2047,7 @@ class Finding(Model):
     """
     kind: Literal["payment_lost", "reservation_differs", "payment_missing", "charged_twice"] | str
     """
-    What differs.
+    The kind of difference.
     """
     needs_staff: bool
     """
@@ -2054,7 +2055,7 @@ class Finding(Model):
     """
     note: str | None = None
     """
-    What staff has done about it.
+    The action that staff took.
     """
     outcome: Literal["confirmed", "cancelled", "refunded", "updated", "agreed", "resolved"] | str | None = None
     """
@@ -2292,7 +2293,7 @@ class Invitation(Model):
     """
     role: Literal["manager", "receptionist", "revenue_manager"] | str
     """
-    What a member of staff may do at a property.
+    The role of a member of staff at a property.
     """
 
 
@@ -2312,7 +2313,7 @@ class InvitationCreate(Model):
     """
     role: Literal["manager", "receptionist", "revenue_manager"] | str | None = None
     """
-    What a member of staff may do at a property.
+    The role of a member of staff at a property.
     """
 
 
@@ -2515,7 +2516,7 @@ class PropertyRoomTypeUpdate(Model):
     """
     rate_plans: list[PropertyRatePlanCreate] | None = None
     """
-    All rate plans on sale, by reference, else by name; those that are missing go off sale.
+    All rate plans on sale, by reference, else by name; any that are missing go off sale.
     """
     reference: str | None = None
     """
@@ -2576,7 +2577,7 @@ class Review(Model):
     """
     The review of a stay.
 
-    - `answer`: What the hotel answers. Omitted if there is no answer.
+    - `answer`: The hotel's answer. Omitted if there is no answer.
     - `status`: Whether it is published.
     """
 
@@ -2657,7 +2658,7 @@ class StaffMember(Model):
     """
     role: Literal["manager", "receptionist", "revenue_manager"] | str
     """
-    What a member of staff may do at a property.
+    The role of a member of staff at a property.
     """
     two_step: bool
     """
@@ -2679,19 +2680,19 @@ class StaffMemberUpdate(Model):
     )
     role: Literal["manager", "receptionist", "revenue_manager"] | str
     """
-    What a member of staff may do at a property.
+    The role of a member of staff at a property.
     """
 
 
 class StayChange(Model):
     """
-    A change of the stay, and what it costs.
+    A change of the stay, and its cost.
 
-    - `due_at_hotel`: What the guest pays at the hotel, with earlier changes.
-    - `payable`: What has to be paid for the change to take effect: `POST /v1/payments` with the reservation. 0 for a hold, of which the new
+    - `due_at_hotel`: The amount due at the hotel, including earlier changes.
+    - `payable`: The amount due for the change to take effect: `POST /v1/payments` with the reservation. 0 for a hold, of which the new
     total has to be paid.
-    - `penalty`: What the hotel keeps of the difference: the fee of the rate plan for what was given up.
-    - `refundable`: What the guest gets back.
+    - `penalty`: The part of the difference that the hotel keeps: the fee of the rate plan for the released nights.
+    - `refundable`: The amount refunded to the guest.
     - `status`: `preview` for a dry run; `awaiting_payment` while the rooms of both stays are held; `done` when the reservation has the new
     stay.
     - `total`: The total of the new stay.
@@ -3214,11 +3215,11 @@ class PropertyCreate(Model):
     """
     check_in_time: str | None = None
     """
-    When check-in begins, in local time. Without it, `15:00`; an import leaves what is stored.
+    When check-in begins, in local time. Without it, `15:00`; an import keeps the stored value.
     """
     check_out_time: str | None = None
     """
-    When check-out ends, in local time. Without it, `11:00`; an import leaves what is stored.
+    When check-out ends, in local time. Without it, `11:00`; an import keeps the stored value.
     """
     city: str
     """
@@ -3254,7 +3255,7 @@ class PropertyCreate(Model):
     """
     phone: str | None = None
     """
-    The phone number for guests, with country code. An import leaves what is stored if it is absent, and removes it if it is
+    The phone number for guests, with country code. An import keeps the stored value if it is absent, and removes it if it is
     empty.
     """
     photos: list[str] = []
@@ -3283,11 +3284,11 @@ class PropertyCreate(Model):
     """
     tourist_taxes: list[TouristTax] | None = None
     """
-    Taxes with an amount for each person and night. An import leaves what is stored if they are absent.
+    Per-person, per-night taxes. If absent, an import keeps the stored taxes.
     """
     vat_id: str | None = None
     """
-    The VAT id, or another tax number, for receipts. An import leaves what is stored if it is absent, and removes it if it is
+    The VAT id, or another tax number, for receipts. An import keeps the stored value if it is absent, and removes it if it is
     empty.
     """
 
@@ -3562,7 +3563,7 @@ class Event(Model):
     """
     type: str
     """
-    What happened, such as `reservation.confirmed`. There will be further types: ignore those that you do not know.
+    The event type, such as `reservation.confirmed`. More types will be added: ignore any that you do not recognise.
     """
 
 

@@ -402,7 +402,7 @@ export type CityMatchPage = {
 };
 
 /**
- * A credit note: it reduces what the receipt says was paid. Receipts are never changed.
+ * A credit note: it reduces the amount paid on the receipt. Receipts are never changed.
  *
  * - `amount`: The amount of the refund.
  */
@@ -545,7 +545,7 @@ export type Event = {
      */
     id: string;
     /**
-     * What happened, such as `reservation.confirmed`. There will be further types: ignore those that you do not know.
+     * The event type, such as `reservation.confirmed`. More types will be added: ignore any that you do not recognise.
      */
     type: string;
 };
@@ -738,7 +738,7 @@ export type FieldProblem = {
 /**
  * A difference between the bank, payments and reservations.
  *
- * - `kind`: What differs.
+ * - `kind`: The kind of difference.
  * - `outcome`: How it ended; absent while it is open.
  */
 export type Finding = {
@@ -760,7 +760,7 @@ export type Finding = {
      */
     needs_staff: boolean;
     /**
-     * What staff has done about it.
+     * The action that staff took.
      */
     note?: string;
     outcome?: FindingOutcome;
@@ -775,7 +775,7 @@ export type Finding = {
 };
 
 /**
- * What differs.
+ * The kind of difference.
  */
 export type FindingKind = 'payment_lost' | 'reservation_differs' | 'payment_missing' | 'charged_twice';
 
@@ -799,7 +799,7 @@ export type FindingPage = {
 };
 
 /**
- * What staff has done about a difference.
+ * The action that staff took to resolve a difference.
  */
 export type FindingResolve = {
     /**
@@ -870,7 +870,7 @@ export type HistoryEntry = {
      */
     text?: string;
     /**
-     * What happened, as in `timeline` of the reservation; `note` for a note.
+     * The event, as in `timeline` of the reservation; `note` for a note.
      */
     what: string;
 };
@@ -1151,7 +1151,7 @@ export type ImportFault = {
  */
 export type ImportProblem = {
     /**
-     * What this occurrence is about.
+     * The details of this occurrence.
      */
     detail?: string;
     /**
@@ -1781,11 +1781,11 @@ export type PropertyCreate = {
      */
     amenities?: Array<string>;
     /**
-     * When check-in begins, in local time. Without it, `15:00`; an import leaves what is stored.
+     * When check-in begins, in local time. Without it, `15:00`; an import keeps the stored value.
      */
     check_in_time?: string;
     /**
-     * When check-out ends, in local time. Without it, `11:00`; an import leaves what is stored.
+     * When check-out ends, in local time. Without it, `11:00`; an import keeps the stored value.
      */
     check_out_time?: string;
     /**
@@ -1821,7 +1821,7 @@ export type PropertyCreate = {
      */
     name: string;
     /**
-     * The phone number for guests, with country code. An import leaves what is stored if it is absent, and removes it if it is
+     * The phone number for guests, with country code. An import keeps the stored value if it is absent, and removes it if it is
      * empty.
      */
     phone?: string;
@@ -1850,11 +1850,11 @@ export type PropertyCreate = {
      */
     time_zone: string;
     /**
-     * Taxes with an amount for each person and night. An import leaves what is stored if they are absent.
+     * Per-person, per-night taxes. If absent, an import keeps the stored taxes.
      */
     tourist_taxes?: Array<TouristTax>;
     /**
-     * The VAT id, or another tax number, for receipts. An import leaves what is stored if it is absent, and removes it if it is
+     * The VAT id, or another tax number, for receipts. An import keeps the stored value if it is absent, and removes it if it is
      * empty.
      */
     vat_id?: string;
@@ -1879,7 +1879,7 @@ export type PropertyPage = {
  */
 export type PropertyPhoto = {
     /**
-     * What the photo shows, for guests who cannot see it.
+     * A description of the photo, for guests who cannot see it.
      */
     alt_text: string;
     /**
@@ -1906,7 +1906,7 @@ export type PropertyPhoto = {
  */
 export type PropertyPhotoCreate = {
     /**
-     * What the photo shows, for guests who cannot see it, such as `Terrace with a view of the lake`.
+     * A description of the photo, for guests who cannot see it, such as `Terrace with a view of the lake`.
      */
     alt_text?: string;
     /**
@@ -1934,7 +1934,7 @@ export type PropertyPhotoPage = {
  */
 export type PropertyPhotoUpdate = {
     /**
-     * What the photo shows, for guests who cannot see it.
+     * A description of the photo, for guests who cannot see it.
      */
     alt_text?: string;
     /**
@@ -1978,7 +1978,7 @@ export type PropertyRatePlan = {
  * A rate plan to create, or to update by its reference, else by its name.
  *
  * - `cancellation`: The cancellation terms.
- * - `meal_plan`: The meals in the price. If it is absent, what is stored stays.
+ * - `meal_plan`: The meals in the price. If it is absent, the stored value is kept.
  */
 export type PropertyRatePlanCreate = {
     /**
@@ -2086,7 +2086,7 @@ export type PropertyRoomTypeUpdate = {
      */
     name?: string;
     /**
-     * All rate plans on sale, by reference, else by name; those that are missing go off sale.
+     * All rate plans on sale, by reference, else by name; any that are missing go off sale.
      */
     rate_plans?: Array<PropertyRatePlanCreate>;
     /**
@@ -2398,7 +2398,7 @@ export type Reservation = {
  * How to cancel a reservation.
  *
  * - `penalty`: The cancellation fee that the hotel keeps, at most the amount paid. Only for the hotel, which by default keeps nothing;
- * guests and partners pay what the policy says.
+ * guests and partners pay the fee that the policy sets.
  */
 export type ReservationCancel = {
     penalty?: Money;
@@ -2407,11 +2407,12 @@ export type ReservationCancel = {
 /**
  * How to change a stay.
  *
- * - `penalty`: What the hotel keeps of the difference if the new stay costs less. Only for the hotel, which by default keeps nothing.
+ * - `penalty`: The part of the difference that the hotel keeps if the new stay costs less. Only for the hotel, which by default keeps
+ * nothing.
  */
 export type ReservationChange = {
     /**
-     * If true, nothing changes: the response says what the change would cost.
+     * If true, nothing changes: the response shows the cost of the change.
      */
     dry_run?: boolean;
     /**
@@ -2448,7 +2449,7 @@ export type ReservationCreate = {
 };
 
 /**
- * What a guest knows of a booking.
+ * The details by which a guest identifies a booking.
  */
 export type ReservationFind = {
     /**
@@ -2515,7 +2516,7 @@ export type ReservationUpdate = {
 /**
  * The review of a stay.
  *
- * - `answer`: What the hotel answers. Omitted if there is no answer.
+ * - `answer`: The hotel's answer. Omitted if there is no answer.
  * - `status`: Whether it is published.
  */
 export type Review = {
@@ -2785,18 +2786,18 @@ export type StaffMemberUpdate = {
 };
 
 /**
- * What a member of staff may do at a property.
+ * The role of a member of staff at a property.
  */
 export type StaffRole = 'manager' | 'receptionist' | 'revenue_manager';
 
 /**
- * A change of the stay, and what it costs.
+ * A change of the stay, and its cost.
  *
- * - `due_at_hotel`: What the guest pays at the hotel, with earlier changes.
- * - `payable`: What has to be paid for the change to take effect: `POST /v1/payments` with the reservation. 0 for a hold, of which the new
+ * - `due_at_hotel`: The amount due at the hotel, including earlier changes.
+ * - `payable`: The amount due for the change to take effect: `POST /v1/payments` with the reservation. 0 for a hold, of which the new
  * total has to be paid.
- * - `penalty`: What the hotel keeps of the difference: the fee of the rate plan for what was given up.
- * - `refundable`: What the guest gets back.
+ * - `penalty`: The part of the difference that the hotel keeps: the fee of the rate plan for the released nights.
+ * - `refundable`: The amount refunded to the guest.
  * - `status`: `preview` for a dry run; `awaiting_payment` while the rooms of both stays are held; `done` when the reservation has the new
  * stay.
  * - `total`: The total of the new stay.
@@ -3708,7 +3709,7 @@ export type ListReservationsQuery = {
      */
     updated_since?: string;
     /**
-     * With `hotel_id`: what the guest says at the desk, a part of the name, the phone number, the email address, the booking
+     * With `hotel_id`: a part of the name, the phone number, the email address, the booking
      * number or the reference. The latest check-in comes first, there is one page, and other filters are not possible
      */
     q?: string;

@@ -15,8 +15,8 @@ public final class EventsApi {
     /**
      * List events.
      *
-     * What happened to the objects that you may see, oldest first and without gaps, for 30 days: your reservations
-     * and payments ({@code reservation.*}, {@code payment.*}, {@code refund.*}), your account ({@code user.*}), and all of the hotels whose
+     * Events about the objects that you may see, oldest first and without gaps, for 30 days: your reservations and
+     * payments ({@code reservation.*}, {@code payment.*}, {@code refund.*}), your account ({@code user.*}), and all of the hotels whose
      * bookings you handle, also {@code availability.updated}, {@code rates.updated}, {@code hotel.created} and {@code hotel.updated}.
      * Events of one object are in the order in which they happened.
      *

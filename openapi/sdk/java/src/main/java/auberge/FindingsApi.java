@@ -43,7 +43,7 @@ public final class FindingsApi {
     /**
      * Resolve a finding.
      *
-     * Records what staff has done about a finding that {@code needs_staff}. Repeating it changes nothing.
+     * Records how staff resolved a finding that {@code needs_staff}. Repeating it changes nothing.
      *
      * Scope: {@code hotel:manage}.
      */

@@ -68,13 +68,13 @@ public final class ReservationsApi {
     /**
      * Change the stay.
      *
-     * To other dates, rooms, guests or another rate of the same hotel. {@code change} in the response says what it costs;
-     * with {@code dry_run} nothing else happens. A hold gets the new stay and total. If a paid stay gets cheaper, the
+     * To other dates, rooms, guests or another rate of the same hotel. {@code change} in the response shows the cost; with
+     * {@code dry_run} nothing else happens. A hold gets the new stay and total. If a paid stay gets cheaper, the
      * difference is refunded. If it gets dearer, guests and partners pay the difference first: the rooms of both
      * stays are held for 15 minutes, and without the payment the reservation stays as it was. When the hotel changes
      * the stay, the difference is due at the hotel; it can also change the stay of a guest who is there. Guests and
      * partners change anything while cancellation is free. After that they can make the stay longer or shorter, and
-     * what they give up costs the cancellation fee. 409 {@code change-closed} if the dates cannot change any more,
+     * the part given up incurs the cancellation fee. 409 {@code change-closed} if the dates cannot change any more,
      * {@code sold-out}, {@code stop-sell} or {@code stay-restricted} if the new stay is not available, 410 {@code offer-expired}.
      *
      * Scope: {@code reservations:write}.
@@ -251,7 +251,7 @@ public final class ReservationsApi {
     /**
      * Get the history of a reservation.
      *
-     * For staff: what happened, who did it, and the notes of colleagues, in the order of time. There is one page.
+     * For staff: events, who caused them, and colleagues' notes, in chronological order. There is only one page.
      *
      * Scope: {@code hotel:manage}.
      */
@@ -268,9 +268,9 @@ public final class ReservationsApi {
     /**
      * Mark a reservation as a no-show.
      *
-     * Allowed from the time of the check-in date at which check-in begins. Costs what a cancellation costs at that
-     * time, and releases the rooms. The rest is refunded at the end of the day, because until then the no-show can
-     * be undone.
+     * Allowed from the time of the check-in date at which check-in begins. Incurs the cancellation fee at that time,
+     * and releases the rooms. The rest is refunded at the end of the day, because until then the no-show can be
+     * undone.
      *
      * Scope: {@code hotel:manage}.
      */

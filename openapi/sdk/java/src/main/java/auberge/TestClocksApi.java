@@ -15,7 +15,7 @@ public final class TestClocksApi {
     /**
      * Advance a test clock.
      *
-     * What is due until then happens in order, each at its time: holds expire, and refunds of no-shows are sent. The
+     * Everything due by then happens in order, each at its time: holds expire, and refunds of no-shows are sent. The
      * response follows when this is done.
      *
      * Scope: {@code hotel:manage}.

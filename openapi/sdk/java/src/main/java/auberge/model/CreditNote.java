@@ -5,7 +5,7 @@ import com.fasterxml.jackson.annotation.JsonProperty;
 import java.time.Instant;
 
 /**
- * A credit note: it reduces what the receipt says was paid. Receipts are never changed.
+ * A credit note: it reduces the amount paid on the receipt. Receipts are never changed.
  */
 public final class CreditNote {
     @JsonProperty("amount") private Money amount;

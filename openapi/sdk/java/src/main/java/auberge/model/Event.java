@@ -56,8 +56,8 @@ public final class Event {
     }
 
     /**
-     * What happened, such as {@code reservation.confirmed}. There will be further types: ignore those that you do not
-     * know.
+     * The event type, such as {@code reservation.confirmed}. More types will be added: ignore any that you do not
+     * recognise.
      */
     public String type() {
         return type;

@@ -66,7 +66,7 @@ public final class Finding {
     }
 
     /**
-     * What differs.
+     * The kind of difference.
      */
     public FindingKind kind() {
         return kind;
@@ -92,7 +92,7 @@ public final class Finding {
     }
 
     /**
-     * What staff has done about it.
+     * The action that staff took.
      */
     public String note() {
         return note;

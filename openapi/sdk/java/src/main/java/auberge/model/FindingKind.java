@@ -5,7 +5,7 @@ import com.fasterxml.jackson.annotation.JsonEnumDefaultValue;
 import com.fasterxml.jackson.annotation.JsonValue;
 
 /**
- * What differs.
+ * The kind of difference.
  */
 public enum FindingKind {
     PAYMENT_LOST("payment_lost"),

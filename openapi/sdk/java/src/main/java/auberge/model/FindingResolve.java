@@ -4,7 +4,7 @@ package auberge.model;
 import com.fasterxml.jackson.annotation.JsonProperty;
 
 /**
- * What staff has done about a difference.
+ * The action that staff took to resolve a difference.
  */
 public final class FindingResolve {
     @JsonProperty("note") private String note;

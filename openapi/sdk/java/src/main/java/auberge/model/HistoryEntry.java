@@ -57,7 +57,7 @@ public final class HistoryEntry {
     }
 
     /**
-     * What happened, as in {@code timeline} of the reservation; {@code note} for a note.
+     * The event, as in {@code timeline} of the reservation; {@code note} for a note.
      */
     public String what() {
         return what;

@@ -19,7 +19,7 @@ public final class ImportProblem {
     @JsonProperty("type") private String type;
 
     /**
-     * What this occurrence is about.
+     * The details of this occurrence.
      */
     public String detail() {
         return detail;

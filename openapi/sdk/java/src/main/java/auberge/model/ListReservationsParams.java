@@ -106,9 +106,8 @@ public final class ListReservationsParams {
     }
 
     /**
-     * With {@code hotel_id}: what the guest says at the desk, a part of the name, the phone number, the email address, the
-     * booking number or the reference. The latest check-in comes first, there is one page, and other filters are not
-     * possible
+     * With {@code hotel_id}: a part of the name, the phone number, the email address, the booking number or the reference.
+     * The latest check-in comes first, there is one page, and other filters are not possible
      */
     public String q() {
         return q;

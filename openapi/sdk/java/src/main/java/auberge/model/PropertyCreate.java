@@ -92,7 +92,7 @@ public final class PropertyCreate {
     }
 
     /**
-     * When check-in begins, in local time. Without it, {@code 15:00}; an import leaves what is stored.
+     * When check-in begins, in local time. Without it, {@code 15:00}; an import keeps the stored value.
      */
     public String checkInTime() {
         return checkInTime;
@@ -105,7 +105,7 @@ public final class PropertyCreate {
     }
 
     /**
-     * When check-out ends, in local time. Without it, {@code 11:00}; an import leaves what is stored.
+     * When check-out ends, in local time. Without it, {@code 11:00}; an import keeps the stored value.
      */
     public String checkOutTime() {
         return checkOutTime;
@@ -222,7 +222,7 @@ public final class PropertyCreate {
     }
 
     /**
-     * The phone number for guests, with country code. An import leaves what is stored if it is absent, and removes
+     * The phone number for guests, with country code. An import keeps the stored value if it is absent, and removes
      * it if it is empty.
      */
     public String phone() {
@@ -314,7 +314,7 @@ public final class PropertyCreate {
     }
 
     /**
-     * Taxes with an amount for each person and night. An import leaves what is stored if they are absent.
+     * Per-person, per-night taxes. If absent, an import keeps the stored taxes.
      */
     public List<TouristTax> touristTaxes() {
         return touristTaxes;
@@ -327,7 +327,7 @@ public final class PropertyCreate {
     }
 
     /**
-     * The VAT id, or another tax number, for receipts. An import leaves what is stored if it is absent, and removes
+     * The VAT id, or another tax number, for receipts. An import keeps the stored value if it is absent, and removes
      * it if it is empty.
      */
     public String vatId() {

@@ -18,7 +18,7 @@ public final class PropertyPhoto {
     @JsonProperty("width") private int width;
 
     /**
-     * What the photo shows, for guests who cannot see it.
+     * A description of the photo, for guests who cannot see it.
      */
     public String altText() {
         return altText;

@@ -12,7 +12,7 @@ public final class PropertyPhotoCreate {
     @JsonProperty("image") private String image;
 
     /**
-     * What the photo shows, for guests who cannot see it, such as {@code Terrace with a view of the lake}.
+     * A description of the photo, for guests who cannot see it, such as {@code Terrace with a view of the lake}.
      */
     public String altText() {
         return altText;

@@ -12,7 +12,7 @@ public final class PropertyPhotoUpdate {
     @JsonProperty("position") private Integer position;
 
     /**
-     * What the photo shows, for guests who cannot see it.
+     * A description of the photo, for guests who cannot see it.
      */
     public PropertyPhotoUpdate altText(String altText) {
         this.altText = altText;

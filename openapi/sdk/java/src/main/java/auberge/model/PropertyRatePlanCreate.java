@@ -59,7 +59,7 @@ public final class PropertyRatePlanCreate {
     }
 
     /**
-     * The meals in the price. If it is absent, what is stored stays.
+     * The meals in the price. If it is absent, the stored value is kept.
      */
     public MealPlan mealPlan() {
         return mealPlan;

@@ -40,7 +40,7 @@ public final class PropertyRoomTypeUpdate {
     }
 
     /**
-     * All rate plans on sale, by reference, else by name; those that are missing go off sale.
+     * All rate plans on sale, by reference, else by name; any that are missing go off sale.
      */
     public PropertyRoomTypeUpdate ratePlans(List<PropertyRatePlanCreate> ratePlans) {
         this.ratePlans = ratePlans;

@@ -11,7 +11,7 @@ public final class ReservationCancel {
 
     /**
      * The cancellation fee that the hotel keeps, at most the amount paid. Only for the hotel, which by default keeps
-     * nothing; guests and partners pay what the policy says.
+     * nothing; guests and partners pay the fee that the policy sets.
      */
     public Money penalty() {
         return penalty;

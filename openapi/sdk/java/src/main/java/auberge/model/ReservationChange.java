@@ -14,7 +14,7 @@ public final class ReservationChange {
     @JsonProperty("penalty") private Money penalty;
 
     /**
-     * If true, nothing changes: the response says what the change would cost.
+     * If true, nothing changes: the response shows the cost of the change.
      */
     public Boolean dryRun() {
         return dryRun;
@@ -40,8 +40,8 @@ public final class ReservationChange {
     }
 
     /**
-     * What the hotel keeps of the difference if the new stay costs less. Only for the hotel, which by default keeps
-     * nothing.
+     * The part of the difference that the hotel keeps if the new stay costs less. Only for the hotel, which by
+     * default keeps nothing.
      */
     public Money penalty() {
         return penalty;

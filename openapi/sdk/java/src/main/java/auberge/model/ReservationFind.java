@@ -4,7 +4,7 @@ package auberge.model;
 import com.fasterxml.jackson.annotation.JsonProperty;
 
 /**
- * What a guest knows of a booking.
+ * The details by which a guest identifies a booking.
  */
 public final class ReservationFind {
     @JsonProperty("booking_number") private String bookingNumber;

@@ -34,7 +34,7 @@ public final class Review {
     @JsonProperty("written_at") private Instant writtenAt;
 
     /**
-     * What the hotel answers. Omitted if there is no answer.
+     * The hotel's answer. Omitted if there is no answer.
      */
     public ReviewAnswer answer() {
         return answer;

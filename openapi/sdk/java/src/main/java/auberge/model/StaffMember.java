@@ -44,7 +44,7 @@ public final class StaffMember {
     }
 
     /**
-     * What a member of staff may do at a property.
+     * The role of a member of staff at a property.
      */
     public StaffRole role() {
         return role;

@@ -5,7 +5,7 @@ import com.fasterxml.jackson.annotation.JsonEnumDefaultValue;
 import com.fasterxml.jackson.annotation.JsonValue;
 
 /**
- * What a member of staff may do at a property.
+ * The role of a member of staff at a property.
  */
 public enum StaffRole {
     MANAGER("manager"),

@@ -6,7 +6,7 @@ import java.time.Instant;
 import java.time.LocalDate;
 
 /**
- * A change of the stay, and what it costs.
+ * A change of the stay, and its cost.
  */
 public final class StayChange {
     @JsonProperty("check_in") private LocalDate checkIn;
@@ -64,7 +64,7 @@ public final class StayChange {
     }
 
     /**
-     * What the guest pays at the hotel, with earlier changes.
+     * The amount due at the hotel, including earlier changes.
      */
     public Money dueAtHotel() {
         return dueAtHotel;
@@ -103,8 +103,8 @@ public final class StayChange {
     }
 
     /**
-     * What has to be paid for the change to take effect: {@code POST /v1/payments} with the reservation. 0 for a hold, of
-     * which the new total has to be paid.
+     * The amount due for the change to take effect: {@code POST /v1/payments} with the reservation. 0 for a hold, of which
+     * the new total has to be paid.
      */
     public Money payable() {
         return payable;
@@ -117,7 +117,7 @@ public final class StayChange {
     }
 
     /**
-     * What the hotel keeps of the difference: the fee of the rate plan for what was given up.
+     * The part of the difference that the hotel keeps: the fee of the rate plan for the released nights.
      */
     public Money penalty() {
         return penalty;
@@ -143,7 +143,7 @@ public final class StayChange {
     }
 
     /**
-     * What the guest gets back.
+     * The amount refunded to the guest.
      */
     public Money refundable() {
         return refundable;

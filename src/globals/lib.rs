@@ -1,0 +1,58 @@
+//! The allocator and the logger of the process.
+//!
+//! Every request passes through both, and their code is compiled in the crate that installs them. Release builds do not optimise
+//! the command line, so they have this crate of their own.
+
+use std::io::IsTerminal;
+use std::os::unix::process::CommandExt;
+use std::process::Command;
+
+use tracing::{Level, Metadata};
+use tracing_subscriber::filter::{FilterExt, filter_fn};
+use tracing_subscriber::prelude::*;
+use tracing_subscriber::{EnvFilter, Layer};
+
+#[global_allocator]
+static ALLOCATOR: mimalloc::MiMalloc = mimalloc::MiMalloc;
+
+/// Has blocks of 1 MiB and more allocated by the system instead of being cut from memory that is used again, by starting this program
+/// anew in the same process: the allocator reads its options only when a program starts.
+///
+/// Each store has 4 MB of page tables, hardly any of which is ever written. Memory from the system is zero without being touched; memory
+/// that is used again has to be overwritten, and stays resident. An idle node saves 30 MB, and 2 MB for each further group.
+pub fn allocate_large_blocks_from_system() {
+    const LARGEST_OF_ALLOCATOR: &str = "MIMALLOC_ARENA_MAX_OBJECT_SIZE";
+    if std::env::var_os(LARGEST_OF_ALLOCATOR).is_some() {
+        return;
+    }
+    let Ok(program) = std::env::current_exe() else { return };
+    let mut arguments = std::env::args_os();
+    let mut command = Command::new(program);
+    if let Some(name) = arguments.next() {
+        command.arg0(name);
+    }
+    // In KiB. Returns only if it fails, and then the server runs as well, with more memory.
+    let error = command.args(arguments).env(LARGEST_OF_ALLOCATOR, "1024").exec();
+    tracing::debug!(%error, "cannot start with the allocator's option");
+}
+
+/// Starts logging to stderr: text on a terminal, JSON elsewhere. `AUBERGE_LOG` sets the filter.
+pub fn start_logs() {
+    let requested = EnvFilter::try_from_env("AUBERGE_LOG").unwrap_or_else(|_| EnvFilter::new(DEFAULT_FILTER));
+    // Without the level hint every record of the `log` crate (sled has many) would be evaluated.
+    let filter = requested.and(filter_fn(may_be_logged).with_max_level_hint(Level::TRACE));
+    let to_stderr = tracing_subscriber::fmt::layer().with_writer(std::io::stderr);
+    if std::io::stderr().is_terminal() {
+        tracing_subscriber::registry().with(to_stderr.with_filter(filter)).init();
+    } else {
+        tracing_subscriber::registry().with(to_stderr.json().with_filter(filter)).init();
+    }
+}
+
+/// The default filter. `mesh` logs peer connections, so the libraries need not.
+const DEFAULT_FILTER: &str = "warn,openraft=off,ractor_cluster=error";
+
+/// Below the level info, ractor_cluster logs frames, which contain tokens. They are never logged.
+fn may_be_logged(what: &Metadata<'_>) -> bool {
+    !what.target().starts_with("ractor_cluster") || *what.level() <= Level::INFO
+}
