@@ -2,12 +2,14 @@
 
 use std::time::{Duration, Instant};
 
-use contracts::search::{CityName, FindHotels, Night, Sort, UpdateHotel, UpdateNights};
+use contracts::search::{CityName, FindHotels, ListHotels, Night, Sort, UpdateHotel, UpdateNights};
 use domain::{Date, HotelId, HotelProfile, RatePlanId, RoomTypeId, Stay};
 use gazetteer::{Cities, Lookup, Rank};
 use group::testing::Bench;
+use poem_openapi::types::{ParseFromJSON, ToJSON};
 use protocol::{Principal, Timestamp};
 use search::Search;
+use search::rest::HotelList;
 
 fn main() {
     println!("idle: {} kB resident", resident());
@@ -87,24 +89,42 @@ fn measure_city(model: &HotelProfile, count: usize) {
         let mut day = 0;
         let (took, found) = each(20_000, || {
             day = (day + 1) % 400;
-            let stay = Stay::new(Date(20_800 + day), Date(20_803 + day)).expect("a stay");
-            let sought = FindHotels {
-                city: CityName::Name("Berlin".into()),
-                stay: Some(stay),
-                guests: 2,
-                rooms: 1,
-                price_min: None,
-                price_max: None,
-                stars: Vec::new(),
-                amenities: Vec::new(),
-                sort,
-                limit: 20,
-                after: None,
-                languages: Vec::new(),
-            };
-            bench.call(&Principal::anonymous(), sought).expect("a city").hotels.len()
+            bench.call(&Principal::anonymous(), search_berlin(day, sort)).expect("a city").hotels.len()
         });
         println!("{count} hotels, {sort:?}: {took:?} a page ({found} found)");
+    }
+    measure_json(&bench);
+}
+
+/// Compares a whole search, with its pre-rendered JSON, to only writing the same page with `ToJSON`.
+fn measure_json(bench: &Bench<Search>) {
+    let list = || {
+        bench
+            .call(&Principal::anonymous(), ListHotels(search_berlin(0, Sort::Recommended)))
+            .expect("a city")
+            .json
+    };
+    let page = HotelList::parse_from_json_string(&list()).expect("the page fits its schema");
+    let (search, bytes) = each(5_000, || list().len());
+    let (to_json, _) = each(5_000, || page.to_json_string().len());
+    println!("  {bytes} bytes: {search:?} to search and write them, {to_json:?} for `ToJSON` alone");
+}
+
+fn search_berlin(day: i32, sort: Sort) -> FindHotels {
+    let stay = Stay::new(Date(20_800 + day), Date(20_803 + day)).expect("a stay");
+    FindHotels {
+        city: CityName::Name("Berlin".into()),
+        stay: Some(stay),
+        guests: 2,
+        rooms: 1,
+        price_min: None,
+        price_max: None,
+        stars: Vec::new(),
+        amenities: Vec::new(),
+        sort,
+        limit: 20,
+        after: None,
+        languages: Vec::new(),
     }
 }
 

@@ -6,7 +6,7 @@
 //! Invariants:
 //! - every answer comes from a real state machine or from the sandbox bank, and all sample data is created by commands;
 //! - a command returns after its events were delivered and its effects performed, so tests never wait or poll;
-//! - the clock of the services stands still, unless [`Gallery::keep_time`] runs.
+//! - the clock of the services stands still, except in [`Gallery::tick`].
 //!
 //! Deliberately absent: Raft, disks, the REST APIs and the bank's webhooks. The journeys and browser tests cover them.
 
@@ -99,10 +99,15 @@ impl Gallery {
     /// Makes the services follow the time of the process, so that holds, offers and tokens expire. Never returns.
     pub async fn keep_time(&self) {
         loop {
-            tokio::time::sleep(Duration::from_secs(1)).await;
-            self.placement.advance_to(Timestamp::wall_clock()).await;
-            self.refresh_verifier().await;
+            self.tick().await;
         }
+    }
+
+    /// Waits a second, and advances the services to the time of the process.
+    pub async fn tick(&self) {
+        tokio::time::sleep(Duration::from_secs(1)).await;
+        self.placement.advance_to(Timestamp::wall_clock()).await;
+        self.refresh_verifier().await;
     }
 
     async fn call<M: Variant>(&self, caller: &Principal, request: M) -> M::Reply {

@@ -138,6 +138,8 @@ async fn declined_cards_sold_out_rooms_and_3d_secure_are_handled() {
     let form = browser.get(&back.location).await;
     assert_well_formed(&form, "pay");
     assert!(form.has("Your bank declined the card") && form.has("Your room is held"));
+    // The payments of a reservation are ordered by their time.
+    site.tick().await;
     let asked = pay(&mut browser, &back.location, &form, "pm_card_threeDSecure2Required").await;
     let bank = browser.get(&asked.location).await;
     assert_well_formed(&bank, "bank");
@@ -151,6 +153,7 @@ async fn declined_cards_sold_out_rooms_and_3d_secure_are_handled() {
     let form = browser.get(&left.location).await;
     assert_well_formed(&form, "pay after another card");
     assert!(form.has("Please choose another card") && form.has("nothing was charged"), "{}", form.body);
+    site.tick().await;
     let again = pay(&mut browser, &left.location, &form, "pm_card_threeDSecure2Required").await;
     assert_eq!(again.location, asked.location);
     confirm_at_bank(&browser.get(&again.location).await).await;
