@@ -1,9 +1,10 @@
 # Sourced by scripts that call a server: `start_server` starts one with demo hotels and a sandbox bank, `wait_for_server` waits
 # until it is ready. Afterwards `$url` is its address, `$data/admin.json` holds an operator's OAuth client, and `$files` is a
 # folder for other files.
-# Expects `root`, the folder of the repository.
+# Expects `root`, the folder of the repository, and tests/prerequisites/require.sh.
 
 start_server() {
+    require curl "run tests/prerequisites/install" has curl || exit 0
     program="$root/target/debug/auberge"
     if [ ! -x "$program" ]; then
         echo "target/debug/auberge is missing: run \`cargo build\` first" >&2

@@ -58,7 +58,7 @@ async fn create(file: PathBuf, target: Target) -> anyhow::Result<()> {
     let server = target.sign_in().await?;
     let partial = file.with_extension("part");
     if file.exists() {
-        bail!("{} exists already", file.display());
+        bail!("{} already exists", file.display());
     }
     let created =
         std::fs::OpenOptions::new().write(true).create(true).truncate(true).mode(0o600).open(&partial);

@@ -95,7 +95,10 @@ fn init(dir: &Path, cluster: &str, cluster_key: Option<&Path>) -> anyhow::Result
             ClusterKey::load_or_create(&key).context("the cluster key")?;
         }
     }
-    println!("The authority of {cluster} is in {}. Keep that folder off the nodes.", dir.display());
+    println!(
+        "Created the certificate authority for {cluster} in {}. Keep that folder off the nodes.",
+        dir.display()
+    );
     println!("Next, for each node: auberge cert node NAME --dir {} --address HOST", dir.display());
     Ok(())
 }
@@ -124,6 +127,6 @@ fn show(dir: &Path, certificate: &CertificateInfo, json: bool) -> anyhow::Result
         certificate.identity.node, certificate.identity.cluster, certificate.identity.node_id
     );
     println!("fingerprint {}", certificate.fingerprint);
-    println!("Copy {} to the node, readable by its owner only.", folder.display());
+    println!("Copy {} to the node, and make it readable only by its owner.", folder.display());
     Ok(())
 }

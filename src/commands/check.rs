@@ -141,7 +141,7 @@ fn check_group(name: &str, path: &Path, has_log: bool) -> anyhow::Result<(u64, V
     };
     // A restored store has no log until it is opened for the first time.
     if !has_log && consensus::applied_index(&disk)?.is_some() {
-        let why = "the directory `log` is missing, and with it what was acknowledged since the last flush";
+        let why = "the directory `log` is missing, so writes acknowledged since the last flush are lost";
         return Ok((rows, vec![why.to_owned()]));
     }
     let service = name.rsplit_once('-').map_or(name, |(service, _)| service);

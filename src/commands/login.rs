@@ -21,7 +21,7 @@ const TIMEOUT: Duration = Duration::from_secs(30);
 /// Commands that operate the server then act as you, until `auberge logout`.
 #[derive(Debug, Args)]
 pub struct Login {
-    /// The server [default: AUBERGE_URL, that of ./auberge-data/admin.json, or http://127.0.0.1:8080].
+    /// The server [default: AUBERGE_URL, the URL in ./auberge-data/admin.json, or http://127.0.0.1:8080].
     #[arg(long, value_name = "URL")]
     url: Option<String>,
     /// Request only these scopes, separated by spaces. Scopes that your account does not have are never granted.

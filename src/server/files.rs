@@ -34,7 +34,7 @@ pub fn copy_private(from: &Path, to: &Path) -> anyhow::Result<()> {
     let mut target = match target {
         Ok(target) => target,
         Err(error) if error.kind() == io::ErrorKind::AlreadyExists => {
-            bail!("{} exists already", to.display())
+            bail!("{} already exists", to.display())
         }
         Err(error) => return Err(error).with_context(|| format!("cannot write {}", to.display())),
     };

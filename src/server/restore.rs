@@ -34,7 +34,7 @@ pub fn restore_nodes(
     progress: &ProgressBar,
 ) -> anyhow::Result<()> {
     if dir.join("nodes.toml").exists() || dir.join("authority").exists() {
-        bail!("{} already holds a cluster; name an empty directory with --data", dir.display());
+        bail!("{} already holds a cluster; specify an empty directory with --data", dir.display());
     }
     restore(file, key_file, &dir.join("n1"), shards, progress)?;
     let authority = dir.join("authority");
@@ -55,7 +55,7 @@ pub fn restore(
     progress: &ProgressBar,
 ) -> anyhow::Result<()> {
     if ["groups", "log", "node.json"].iter().any(|name| data.join(name).exists()) {
-        bail!("{} already has a store; name an empty directory with --data", data.display());
+        bail!("{} already has a store; specify an empty directory with --data", data.display());
     }
     let key = ClusterKey::load(key_file).context("the cluster key")?;
     let archive = Archive { file, key: &key, progress };

@@ -36,7 +36,7 @@ async fn a_backup_made_under_load_comes_back_whole() {
     server.operate(&["backup", "create", &name]).done();
     assert_eq!(fs::metadata(&archive).unwrap().permissions().mode() & 0o777, 0o600);
     let again = server.operate(&["backup", "create", &name]).refused();
-    assert!(again.contains("exists already"), "{again}");
+    assert!(again.contains("already exists"), "{again}");
     server.stop();
     for lane in busy {
         lane.await.unwrap();

@@ -101,7 +101,9 @@ fn counters_are_the_sums_of_admissions(view: &View<'_>) -> Vec<String> {
     }
     sums.into_iter()
         .filter(|(_, more)| *more != 0)
-        .map(|(key, more)| format!("the hold counter {key:032x} lacks {more} of what is admitted"))
+        .map(|(key, more)| {
+            format!("the hold counter {key:032x} is {more} below the number of admitted holds")
+        })
         .collect()
 }
 

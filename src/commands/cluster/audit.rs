@@ -46,7 +46,7 @@ pub async fn run(arguments: Audit) -> anyhow::Result<()> {
         return output::print_json(&entries);
     }
     if entries.is_empty() {
-        println!("the audit log is empty; a single node has none");
+        println!("the audit log is empty; a single node does not keep one");
     } else {
         println!("{}", table(&entries));
     }

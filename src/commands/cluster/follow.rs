@@ -360,7 +360,7 @@ fn steps(one: &MoveResponse) -> u64 {
 pub fn sentence(one: &MoveResponse) -> String {
     let names = |names: &[String]| names.join(" and ");
     if one.leader_only && one.leave == one.take && one.phase == MovePhase::Done {
-        return format!("{} leads {} already", names(&one.take), one.group);
+        return format!("{} already leads {}", names(&one.take), one.group);
     }
     let what = match (one.leave.as_slice(), one.take.as_slice()) {
         ([], take) if one.leader_only => format!("the leadership of {} to {}", one.group, names(take)),

@@ -30,7 +30,7 @@ impl Identity {
         let Some(node) = settings.nodes.get(name) else {
             let known: Vec<_> = settings.nodes.keys().map(String::as_str).collect();
             let known = if known.is_empty() { "none".to_owned() } else { known.join(", ") };
-            bail!("the settings have no [nodes.{name}]; there are: {known}");
+            bail!("the settings have no [nodes.{name}]; configured nodes: {known}");
         };
         let cluster = settings.cluster.name.clone();
         if settings.cluster.insecure {
@@ -191,7 +191,7 @@ mod tests {
         for (cluster, configured, name, message) in [
             ("spa", "n1", "n1", "belongs to the cluster inn, not to spa"),
             ("inn", "n2", "n2", "is the certificate of node n1, not of n2"),
-            ("inn", "n1", "n2", "there are: n1"),
+            ("inn", "n1", "n2", "configured nodes: n1"),
         ] {
             let why = Identity::of(&settings(cluster, configured), name, &data).map(|_| ()).unwrap_err();
             assert!(why.to_string().contains(message), "{why}");

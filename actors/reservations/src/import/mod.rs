@@ -49,7 +49,7 @@ pub fn hotel_of_json(line: &str) -> Result<Description, Vec<Fault>> {
         return Err(whole(format!("a line has at most {LINE_BYTES_MAX} bytes")));
     }
     let (value, repeated) = edge::parse_json(line.as_bytes())
-        .map_err(|error| whole(format!("no JSON from column {} on", error.column())))?;
+        .map_err(|error| whole(format!("invalid JSON at column {}", error.column())))?;
     if !repeated.is_empty() {
         let fault = |error: edge::FieldError| Fault { pointer: error.pointer, why: error.detail };
         return Err(repeated.into_iter().map(fault).collect());
@@ -259,7 +259,7 @@ mod tests {
     #[test]
     fn faults_never_repeat_the_value() {
         for (line, pointer, expected) in [
-            ("{", "", "no JSON from column 1 on"),
+            ("{", "", "invalid JSON at column 1"),
             ("[]", "", "a JSON object"),
             ("{}", "/room_types", "missing"),
             (r#"{"room_types": 7}"#, "/room_types", "a list"),

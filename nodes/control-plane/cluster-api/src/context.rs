@@ -179,6 +179,6 @@ pub fn allows(
     if access.allows(&caller) {
         Ok(caller)
     } else {
-        Err(ApiError::forbidden(format!("One of the scopes {} is needed.", access.scopes.join(", "))))
+        Err(ApiError::forbidden(format!("Requires one of these scopes: {}.", access.scopes.join(", "))))
     }
 }

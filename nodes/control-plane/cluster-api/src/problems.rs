@@ -54,9 +54,7 @@ pub fn failed(failure: Failure<Refusal>) -> ApiError {
 /// The response to an operation that needs a directory, on a single node.
 pub fn single_node() -> ApiError {
     Problem::new(&ONE_NODE)
-        .detail(
-            "This is a single node: `auberge serve --nodes 3` or `auberge node` start a cluster of several.",
-        )
+        .detail("This is a single node. Start a cluster with `auberge serve --nodes 3` or `auberge node`.")
         .into()
 }
 

@@ -174,7 +174,7 @@ fn check_pem(path: &Path, label: &str) -> Result<(), String> {
     }
 }
 
-/// Checks the cluster key of a data directory that exists already.
+/// Checks the cluster key of a data directory that already exists.
 fn check_data(data: &Path) -> anyhow::Result<()> {
     let Some(metadata) = data_dir::read(data)? else { return Ok(()) };
     let file = data.join("cluster.key");

@@ -3,7 +3,7 @@
 //! leave (see [`simulated_disk`]). The log and the state are opened with each of them, and must contain everything that was
 //! acknowledged, and nothing that was removed.
 //!
-//! `POWER_CUTS=10000 cargo nextest run -p store --test power_loss` runs as many. A failure names its seed and its cut;
+//! `tests/run all-power-cuts` runs 10,000 cuts. A failure names its seed and its cut;
 //! `POWER_CUT=SEED/CUT` runs that one alone, and keeps its files.
 
 mod random;
