@@ -24,7 +24,7 @@ impl StripeServer {
     /// # Panics
     /// When it does not start.
     pub async fn open() -> Option<Self> {
-        let program = prerequisites::python_program("localstripe")?;
+        let program = prerequisites::python_program("python")?;
         let directory = tempfile::tempdir().expect("a directory");
         let port = free_port();
         let process = run(&program, directory.path(), port);
@@ -96,9 +96,10 @@ impl Drop for StripeServer {
 
 fn run(program: &std::path::Path, directory: &std::path::Path, port: u16) -> BackgroundProcess {
     let mut command = Command::new(program);
-    // It stores its data in the working directory and in TMPDIR.
+    // It would otherwise save its data to a fixed path in /tmp, which may belong to another user.
+    let start = "from localstripe import resources as r, server; r.Store.dump_to_disk = lambda _: None; server.start()";
     command
-        .args(["--port", &port.to_string(), "--from-scratch"])
+        .args(["-c", start, "--port", &port.to_string(), "--from-scratch"])
         .current_dir(directory)
         .env("TMPDIR", directory);
     BackgroundProcess::start(&mut command, &directory.join("bank.log"))
