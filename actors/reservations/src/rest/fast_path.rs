@@ -40,11 +40,57 @@ impl edge::FastPath for FastOffers {
         let request = GetPartyOffers { hotel, stay, guests, rooms, children: None, change_of: None };
         Some(Box::pin(async move {
             let page = offers::list(&self.client, &self.seal, &caller.call(), request).await?;
-            Ok(edge::json_bytes(&page))
+            Ok(serde_json::to_vec(&page).expect("offers serialise"))
         }))
     }
 }
 
 fn number(text: &str, most: u32) -> Option<u32> {
     text.parse().ok().filter(|number| (1..=most).contains(number))
+}
+
+#[cfg(test)]
+mod tests {
+    use api_types::{MealPlan, Money, Nightly, Tax, TaxAtHotel};
+    use poem_openapi::types::ToJSON;
+
+    use crate::rest::response::{CancellationTerms, OfferItem};
+
+    #[test]
+    fn serde_writes_an_offer_as_its_schema_describes_it() {
+        let date: edge::Date = "2026-12-24".parse().unwrap();
+        let instant = edge::Instant(protocol::Timestamp(1_795_435_200_123));
+        let money = Money { amount: 21_000, currency: "EUR".into() };
+        for optional in [true, false] {
+            let offer = OfferItem {
+                room_type_id: "rmt_1".into(),
+                rate_plan_id: "rpl_1".into(),
+                name: "Double, Flexible".into(),
+                room_type_name: "Double".into(),
+                rate_plan_name: "Flexible".into(),
+                sleeps: 3,
+                rooms_left: 4,
+                check_in: date,
+                check_out: date,
+                rooms: 1,
+                guests: 2,
+                children: optional.then(|| vec![4]),
+                nightly: vec![Nightly { date, amount: 20_000 }],
+                taxes: vec![Tax { name: "VAT".into(), amount: 1_000, included: false }],
+                total: money.clone(),
+                taxes_at_hotel: optional.then(|| vec![TaxAtHotel { name: "City tax".into(), amount: 300 }]),
+                cancellation: CancellationTerms {
+                    free_until: optional.then_some(instant),
+                    penalty: money.clone(),
+                    cancellable_until: instant,
+                },
+                meal_plan: optional.then_some(MealPlan::HalfBoard),
+                time_zone: "Europe/Berlin".into(),
+                offer: "v4.local.x".into(),
+                offer_expires_at: instant,
+            };
+            let page = edge::Page::single(vec![offer]);
+            assert_eq!(serde_json::to_value(&page).ok(), page.to_json());
+        }
+    }
 }

@@ -8,6 +8,7 @@ use contracts::reservations::{
 use domain::ReservationId;
 use poem_openapi::Object;
 use protocol::Timestamp;
+use serde::Serialize;
 use token::Seal;
 
 use super::ReservationStatus;
@@ -15,7 +16,7 @@ use super::change::StayChangeResponse;
 use super::meal_plans::of_plan;
 
 /// The cancellation terms.
-#[derive(Debug, Clone, Object)]
+#[derive(Debug, Clone, Object, Serialize)]
 pub struct CancellationTerms {
     /// Cancellation is free until this instant; null: never free.
     #[oai(nullable)]
@@ -37,7 +38,8 @@ impl From<&Quote> for CancellationTerms {
 }
 
 /// A room type at a rate plan that is available for the whole stay.
-#[derive(Debug, Clone, Object)]
+// `Serialize` is for the fast path, and must agree with `Object`: see docs/adr/0009-json.md.
+#[derive(Debug, Clone, Object, Serialize)]
 #[oai(rename = "Offer")]
 pub struct OfferItem {
     /// The room type.
@@ -64,6 +66,7 @@ pub struct OfferItem {
     pub guests: u32,
     /// The age of each child. Omitted if there are none.
     #[oai(skip_serializing_if_is_none)]
+    #[serde(skip_serializing_if = "Option::is_none")]
     pub children: Option<Vec<u8>>,
     /// The price of each night for all rooms, in minor units.
     pub nightly: Vec<Nightly>,
@@ -73,11 +76,13 @@ pub struct OfferItem {
     pub total: Money,
     /// The taxes that guests pay at the hotel. They are not part of the total. Omitted if there are none.
     #[oai(skip_serializing_if_is_none)]
+    #[serde(skip_serializing_if = "Option::is_none")]
     pub taxes_at_hotel: Option<Vec<TaxAtHotel>>,
     /// The cancellation terms.
     pub cancellation: CancellationTerms,
     /// The meals in the price, if the hotel states them.
     #[oai(skip_serializing_if_is_none)]
+    #[serde(skip_serializing_if = "Option::is_none")]
     pub meal_plan: Option<api_types::MealPlan>,
     /// The hotel's time zone.
     pub time_zone: String,

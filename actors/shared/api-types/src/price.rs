@@ -2,9 +2,10 @@
 
 use domain::pricing::{PriceBreakdown, TaxAmount};
 use poem_openapi::Object;
+use serde::Serialize;
 
 /// The price of one night for all rooms.
-#[derive(Debug, Clone, PartialEq, Eq, Object)]
+#[derive(Debug, Clone, PartialEq, Eq, Object, Serialize)]
 pub struct Nightly {
     /// The date on which the night begins.
     pub date: edge::Date,
@@ -13,7 +14,7 @@ pub struct Nightly {
 }
 
 /// A tax or fee.
-#[derive(Debug, Clone, PartialEq, Eq, Object)]
+#[derive(Debug, Clone, PartialEq, Eq, Object, Serialize)]
 pub struct Tax {
     /// The name, as shown to guests.
     pub name: String,
