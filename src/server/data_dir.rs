@@ -44,8 +44,9 @@ pub struct DataDir {
 /// The content of `node.json`.
 #[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
 pub struct NodeMetadata {
-    /// The version of this format.
-    pub format: u16,
+    /// The version of the directory's format; absent in those of builds whose records could not grow.
+    #[serde(default)]
+    pub format_version: u16,
     /// Starts at 1 and grows by 1 with each restore, which distinguishes outbox rows from those before the restore.
     pub epoch: u64,
     /// Shards of each service.
@@ -85,7 +86,7 @@ pub struct ClusterNodeMetadata {
 }
 
 /// The format of directories that this program reads and writes.
-const FORMAT: u16 = 3;
+const FORMAT: u16 = 1;
 const NODE_FILE: &str = "node.json";
 
 impl DataDir {
@@ -194,7 +195,7 @@ impl Drop for DataDir {
 impl NodeMetadata {
     fn new(settings: &Settings, bank: Bank) -> Self {
         Self {
-            format: FORMAT,
+            format_version: FORMAT,
             epoch: 1,
             shards: settings.shards(),
             bank,
@@ -308,14 +309,14 @@ fn same_node<'a>(
 /// # Errors
 /// When another version wrote it.
 pub fn check_format(metadata: &NodeMetadata) -> anyhow::Result<()> {
-    if metadata.format > FORMAT {
-        bail!("the data was written by a newer version of auberge (format {})", metadata.format);
+    let format = metadata.format_version;
+    if format > FORMAT {
+        bail!("the data was written by a newer version of auberge (format {format})");
     }
-    if metadata.format < FORMAT {
+    if format < FORMAT {
         bail!(
-            "the data was written by a build before the first release (format {}, this build has {FORMAT}): name an \
-             empty one with --data",
-            metadata.format
+            "the data was written by a build before the first release, which this one cannot read: name an empty directory \
+             with --data"
         );
     }
     Ok(())
@@ -353,7 +354,10 @@ mod tests {
     #[test]
     fn directories_of_other_formats_are_refused() {
         for (format, message) in [(FORMAT - 1, "before the first release"), (FORMAT + 1, "a newer version")] {
-            let metadata = NodeMetadata { format, ..NodeMetadata::new(&Settings::default(), Bank::Sandbox) };
+            let metadata = NodeMetadata {
+                format_version: format,
+                ..NodeMetadata::new(&Settings::default(), Bank::Sandbox)
+            };
             let why = check_format(&metadata).unwrap_err().to_string();
             assert!(why.contains(message), "{why}");
         }

@@ -3,7 +3,7 @@
 use std::time::Duration;
 
 use anyhow::Context;
-use contracts::reservations::{ImportHotels, SetHotelInfo, SetMealPlans, SetTouristTaxes};
+use contracts::reservations::ImportHotels;
 use group::{Call, Client, Credentials, Failure};
 
 use super::trust::until_ready;
@@ -25,13 +25,6 @@ pub async fn load(client: &Client, credentials: &dyn Credentials) -> anyhow::Res
         until_ready(|| async {
             let token = credentials.service_token("setup", None).await.map_err(Failure::Unavailable)?;
             let call = Call::bearer(token, Duration::from_secs(30));
-            // First, so that each hotel is written and sent to search once.
-            let information = batch.iter().map(|hotel| (hotel.id, demo::info(hotel))).collect();
-            client.call(&call, SetHotelInfo { hotels: information }).await?;
-            let meals = batch.iter().map(|hotel| (hotel.id, demo::meal_plans(hotel))).collect();
-            client.call(&call, SetMealPlans { hotels: meals }).await?;
-            let taxes = batch.iter().map(|hotel| (hotel.id, demo::tourist_taxes(hotel)));
-            client.call(&call, SetTouristTaxes { hotels: taxes.collect() }).await?;
             client.call(&call, ImportHotels { hotels: batch.clone() }).await
         })
         .await?;

@@ -74,7 +74,7 @@ impl ui::Documents for ReservationDocuments {
         Box::pin(async move {
             let Some((found, hotel)) = self.find(call, reservation).await? else { return Ok(None) };
             let links = &self.booking_links;
-            let text = reservations::calendar_file(&self.client, call, links, &found, &hotel).await?;
+            let text = reservations::calendar_file(links, &found, &hotel);
             Ok(Some(File { name: format!("{reservation}.ics"), bytes: text.into_bytes() }))
         })
     }

@@ -53,13 +53,13 @@ const CRATES: [&str; 7] = ["domain", "contracts", "group", "jiff", "protocol", "
 const SERVICE: &str = "service.rs";
 
 /// The types that contracts define, by module and name: each field with its name and the names in its type.
-type Types = BTreeMap<(String, String), Vec<(String, Vec<String>)>>;
+type Types = BTreeMap<(String, String), Members>;
+type Members = Vec<(String, Vec<String>)>;
 
 #[test]
 fn refusals_are_codes() {
     let types = types();
     let mut texts = BTreeSet::new();
-    let mut listed = String::new();
     for module in ["auth", "directory", "events", "payments", "pdf", "reservations", "search", "ui", "users"]
     {
         let (mut open, mut seen) = (vec![(module.to_owned(), "Refusal".to_owned())], BTreeSet::new());
@@ -68,9 +68,7 @@ fn refusals_are_codes() {
                 continue;
             }
             let (module, name) = &one;
-            listed.push_str(&format!("{module}::{name}\n"));
             for (field, parts) in &types[&one] {
-                listed.push_str(&format!("    {field}: {}\n", parts.join(" ")).replace(": \n", "\n"));
                 let is_text = parts.iter().any(|part| part == "String" || part == "str");
                 if is_text && !NAMES.contains(&field.rsplit('.').next().unwrap_or_default()) {
                     let dot = if field.contains('.') { "::" } else { "." };
@@ -85,8 +83,19 @@ fn refusals_are_codes() {
     assert!(unknown.is_empty(), "use a variant, or a number, in place of these texts: {unknown:#?}");
     let gone: Vec<_> = known.difference(&texts).collect();
     assert!(gone.is_empty(), "these texts are gone: remove them from the list: {gone:#?}");
-    // Positions are what is stored: variants and fields are only appended.
-    golden(&goldens().join("refusals.txt"), &listed);
+}
+
+/// Fields and variants are stored by position, so a change to this golden may rename them or append to them, and nothing else.
+#[test]
+fn messages_and_their_types_keep_their_positions() {
+    let mut listed = String::new();
+    for ((module, name), fields) in types() {
+        listed.push_str(&format!("{module}::{name}\n"));
+        for (field, parts) in fields {
+            listed.push_str(&format!("    {field}: {}\n", parts.join(" ")).replace(": \n", "\n"));
+        }
+    }
+    golden(&goldens().join("contracts.txt"), &listed);
 }
 
 #[test]
@@ -267,6 +276,14 @@ fn types() -> Types {
                         });
                         (one.ident, variants.collect())
                     }
+                    Item::Macro(one)
+                        if one.mac.path.segments.last().is_some_and(|last| last.ident == "contract") =>
+                    {
+                        types.extend(
+                            message_lists(one.mac.tokens).map(|(name, list)| ((module.clone(), name), list)),
+                        );
+                        continue;
+                    }
                     _ => continue,
                 };
                 types.insert((module.clone(), name.to_string()), fields);
@@ -276,7 +293,20 @@ fn types() -> Types {
     types
 }
 
-fn fields(prefix: &str, fields: &Fields) -> Vec<(String, Vec<String>)> {
+/// The enums that `contract!` declares, with the names of their variants.
+fn message_lists(tokens: TokenStream) -> impl Iterator<Item = (String, Members)> {
+    let tokens: Vec<_> = tokens.into_iter().collect();
+    let name = |token| matches!(token, TokenTree::Ident(_)).then(|| (token.to_string(), Vec::new()));
+    let lists = tokens.windows(3).filter_map(|window| match window {
+        [keyword, list, TokenTree::Group(variants)] if keyword.to_string() == "enum" => {
+            Some((list.to_string(), variants.stream().into_iter().filter_map(name).collect()))
+        }
+        _ => None,
+    });
+    lists.collect::<Vec<_>>().into_iter()
+}
+
+fn fields(prefix: &str, fields: &Fields) -> Members {
     let name =
         |at: usize, field: &syn::Field| field.ident.as_ref().map_or(at.to_string(), ToString::to_string);
     let mut found = Vec::new();

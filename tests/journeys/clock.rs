@@ -125,7 +125,7 @@ async fn a_store_that_is_400_days_ahead_is_healed() {
     let data = server.data.to_string_lossy().into_owned();
     server.stop();
     clock.shift("+0");
-    // As an earlier version left it.
+    // Without the record of the last time that was seen.
     std::fs::remove_file(server.data.join("clock")).unwrap();
     let why = server.try_start().await.expect_err("no signing key is valid yet");
     assert!(why.contains("days ahead") && why.contains("confirm-clock --data"), "{why}");

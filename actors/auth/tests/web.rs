@@ -71,6 +71,8 @@ impl Service for FakeUsers {
 
 fn account() -> users::Account {
     users::Account {
+        language: String::new(),
+        updated_at: protocol::Timestamp::default(),
         id: UserId(1),
         email: "ann@example.org".into(),
         name: "Ann".into(),

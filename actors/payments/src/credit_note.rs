@@ -7,15 +7,9 @@ use serde_json::{Value, json};
 
 use crate::receipt::{hotel, instant, method_key, reason_key, reason_text};
 use crate::state::{CreditNoteRow, Record, credit_note_number, receipt_number};
-use crate::vat_id::VatIds;
 
 /// The credit note with this number.
-pub(crate) fn credit_note(
-    record: &Record,
-    vat_ids: &VatIds,
-    number: &str,
-    booking_url: &str,
-) -> Result<Receipt, Refusal> {
+pub(crate) fn credit_note(record: &Record, number: &str, booking_url: &str) -> Result<Receipt, Refusal> {
     let note = record.credit_notes.iter().find(|note| credit_note_number(note.number) == number);
     let note = note.ok_or(Refusal::NoSuchCreditNote)?;
     let (Some(receipt), Some(paid_at), Some(payable)) =
@@ -29,7 +23,7 @@ pub(crate) fn credit_note(
         "number": number,
         "receipt": {"number": receipt_number(receipt), "issued_at": instant(paid_at)},
         "reverses": note.reverses.map(credit_note_number).unwrap_or_default(),
-        "hotel": hotel(payable, vat_ids.at(note.issued_at)),
+        "hotel": hotel(payable),
         "guest_name": payable.guest_name,
         "booking": {
             "number": BookingNumber::from(record.reservation.reservation()).to_string(),

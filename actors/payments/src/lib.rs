@@ -34,7 +34,6 @@ mod record;
 pub mod rest;
 mod shards;
 mod state;
-mod vat_id;
 
 pub use bank::{Bank, BankSettings, Signature, WebhookSecret};
 pub use effects::PaymentEffects;
@@ -133,10 +132,6 @@ impl Service for Payments {
     type Effect = Effect;
     type Timer = Timer;
     type Note = ();
-
-    fn version() -> u32 {
-        3
-    }
 
     fn distribution() -> Option<Distribution> {
         Some(shards::distribution())

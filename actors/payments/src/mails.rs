@@ -13,7 +13,6 @@ use mail::{Address, Attachment, Mailer, Message, SendError};
 use serde_json::{Value, json};
 
 use crate::state::{self, PAYMENTS, Record};
-use crate::vat_id::VatIds;
 use crate::{credit_note, receipt};
 
 /// The deadline for rendering a receipt.
@@ -76,10 +75,10 @@ impl Mails {
     }
 
     async fn send_receipt(&self, context: &EffectContext, payment: PaymentId) -> Result<(), MailError> {
-        let (record, vat_ids) = record(context, payment).await?;
+        let record = record(context, payment).await?;
         let Some(contact) = contact(context, &record).await? else { return Ok(()) };
         let locale = contact.locale();
-        let (number, mut data) = self.receipt_data(&record, &vat_ids, &contact)?;
+        let (number, mut data) = self.receipt_data(&record, &contact)?;
         let document = document(context, pdf::RECEIPT, data.to_string()).await?;
         for_mail(locale, &contact, &mut data);
         let hotel = data["hotel"]["name"].as_str().unwrap_or_default();
@@ -101,7 +100,7 @@ impl Mails {
         payment: PaymentId,
         id: RefundId,
     ) -> Result<(), MailError> {
-        let (record, vat_ids) = record(context, payment).await?;
+        let record = record(context, payment).await?;
         let found = record.to_payment();
         let Some(refund) = found.refunds.iter().find(|refund| refund.id == id) else { return Ok(()) };
         // The refund has failed since this effect was stored.
@@ -110,7 +109,7 @@ impl Mails {
         }
         let Some(contact) = contact(context, &record).await? else { return Ok(()) };
         let booking_url = (self.booking_url)(record.reservation.reservation(), contact.link);
-        let data = receipt::data(&record, &vat_ids, &booking_url);
+        let data = receipt::data(&record, &booking_url);
         let mut data = data.ok_or_else(|| MailError::Permanent(format!("{payment} is not captured")))?;
         let (mut credit_note, mut attachments) = (None, Vec::new());
         // A mistaken capture has no receipt, and its refund no credit note.
@@ -118,7 +117,7 @@ impl Mails {
             // Reversed or not yet issued again: the refund is being retried, and another mail follows its success.
             let Some(note) = record.valid_credit_note(id) else { return Ok(()) };
             let number = state::credit_note_number(note.number);
-            let note = credit_note::credit_note(&record, &vat_ids, &number, &booking_url);
+            let note = credit_note::credit_note(&record, &number, &booking_url);
             let note = note.map_err(|refusal| MailError::Permanent(refusal.to_string()))?;
             let data_json = with_details(&note.data_json, &contact.details);
             let document = document(context, pdf::CREDIT_NOTE, data_json).await?;
@@ -149,14 +148,9 @@ impl Mails {
     }
 
     /// The number and the data of the receipt.
-    fn receipt_data(
-        &self,
-        record: &Record,
-        vat_ids: &VatIds,
-        contact: &Contact,
-    ) -> Result<(String, Value), MailError> {
+    fn receipt_data(&self, record: &Record, contact: &Contact) -> Result<(String, Value), MailError> {
         let url = (self.booking_url)(record.reservation.reservation(), contact.link);
-        let (Some(number), Some(mut data)) = (record.receipt, receipt::data(record, vat_ids, &url)) else {
+        let (Some(number), Some(mut data)) = (record.receipt, receipt::data(record, &url)) else {
             return Err(MailError::Permanent(Refusal::NoReceipt.to_string()));
         };
         add_details(&mut data, &contact.details);
@@ -179,14 +173,8 @@ impl Mails {
     }
 }
 
-/// The payment, and the VAT ids of its hotel.
-async fn record(context: &EffectContext, payment: PaymentId) -> Result<(Record, VatIds), MailError> {
-    let read = |view: &group::View<'_>| {
-        let record = view.get(&PAYMENTS, &payment)?;
-        let vat_ids = VatIds::of(view, &record);
-        Some((record, vat_ids))
-    };
-    let found = context.read(read).await;
+async fn record(context: &EffectContext, payment: PaymentId) -> Result<Record, MailError> {
+    let found = context.read(|view| view.get(&PAYMENTS, &payment)).await;
     let found = found.map_err(|unavailable| MailError::Transient(unavailable.to_string()))?;
     found.ok_or_else(|| MailError::Permanent(format!("{payment} does not exist")))
 }
@@ -214,17 +202,15 @@ async fn contact(context: &EffectContext, record: &Record) -> Result<Option<Cont
     let call = context.call(TIMEOUT).await;
     let call = call.map_err(|unavailable| MailError::Transient(unavailable.to_string()))?;
     let reservation = record.reservation.reservation();
-    let details = guest_texts::guest_details(&context.client, &call, reservation).await;
-    let details = details.map_err(|unavailable| MailError::Transient(unavailable.to_string()))?;
     match context.client.call(&call, GetGuestContact { reservation }).await {
         // Staff can book for guests who have no mail address.
         Ok(GuestContact { email, .. }) if email.is_empty() => Ok(None),
-        Ok(GuestContact { name, email, link }) => {
+        Ok(GuestContact { name, email, link, details }) => {
             Ok(Some(Contact { name, email, link: Some(link), details }))
         }
         Err(Failure::Refused(reservations::Refusal::NoSuchReservation)) => {
             let (name, email) = (payable.guest_name.clone(), payable.guest_email.clone());
-            Ok(Some(Contact { name, email, link: None, details }))
+            Ok(Some(Contact { name, email, link: None, details: GuestDetails::default() }))
         }
         Err(failure) => Err(failed(failure)),
     }

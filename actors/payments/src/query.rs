@@ -18,7 +18,6 @@ use crate::receipt;
 use crate::state::{
     ALL, ATTENTION, BANK, BY_HOTEL, BY_OWNER, BY_TIME, OF_RESERVATION, PAYMENTS, RECONCILED, Record,
 };
-use crate::vat_id::VatIds;
 
 /// The most payments on one page, including the one that shows whether there is another page.
 const PAGE_MAX: u32 = 101;
@@ -63,12 +62,12 @@ fn list_reservation_payments(
 
 fn get_receipt(view: &View<'_>, caller: &Principal, request: &GetReceipt) -> Result<Receipt, Refusal> {
     let record = visible(view, caller, request.payment)?;
-    receipt::receipt(&record, &VatIds::of(view, &record), &request.booking_url)
+    receipt::receipt(&record, &request.booking_url)
 }
 
 fn get_credit_note(view: &View<'_>, caller: &Principal, request: &GetCreditNote) -> Result<Receipt, Refusal> {
     let record = visible(view, caller, request.payment)?;
-    credit_note::credit_note(&record, &VatIds::of(view, &record), &request.number, &request.booking_url)
+    credit_note::credit_note(&record, &request.number, &request.booking_url)
 }
 
 /// The payment, if the caller may see it.

@@ -7,12 +7,11 @@ use protocol::Timestamp;
 use serde_json::{Value, json};
 
 use crate::state::{Record, receipt_number};
-use crate::vat_id::VatIds;
 
 /// The receipt of a payment that succeeded. Nothing that happens later changes it: refunds have credit notes.
-pub(crate) fn receipt(record: &Record, vat_ids: &VatIds, booking_url: &str) -> Result<Receipt, Refusal> {
+pub(crate) fn receipt(record: &Record, booking_url: &str) -> Result<Receipt, Refusal> {
     let (Some(number), Some(payable), Some(data)) =
-        (record.receipt, &record.payable, data(record, vat_ids, booking_url))
+        (record.receipt, &record.payable, data(record, booking_url))
     else {
         return Err(Refusal::NoReceipt);
     };
@@ -26,7 +25,7 @@ pub(crate) fn receipt(record: &Record, vat_ids: &VatIds, booking_url: &str) -> R
 
 /// The data of a payment for documents and mails; `None` if the bank has captured nothing. A mistaken capture
 /// has no receipt number.
-pub(crate) fn data(record: &Record, vat_ids: &VatIds, booking_url: &str) -> Option<Value> {
+pub(crate) fn data(record: &Record, booking_url: &str) -> Option<Value> {
     let payable = record.payable.as_ref().filter(|_| record.captured > 0)?;
     let paid_at = record.succeeded_at.unwrap_or(record.created_at);
     let paid_in = record.currency()?;
@@ -48,7 +47,7 @@ pub(crate) fn data(record: &Record, vat_ids: &VatIds, booking_url: &str) -> Opti
         .collect();
     Some(json!({
         "number": record.receipt.map(receipt_number),
-        "hotel": hotel(payable, vat_ids.at(paid_at)),
+        "hotel": hotel(payable),
         "guest_name": payable.guest_name,
         "booking": {
             "number": BookingNumber::from(record.reservation.reservation()).to_string(),
@@ -110,9 +109,9 @@ pub(crate) fn reason_text(reason: &RefundReason) -> String {
 }
 
 /// The hotel in documents.
-pub(crate) fn hotel(payable: &Payable, vat_id: &str) -> Value {
+pub(crate) fn hotel(payable: &Payable) -> Value {
     json!({
-        "vat_id": vat_id,
+        "vat_id": payable.hotel_vat_id.as_deref().unwrap_or_default(),
         "name": payable.hotel_name,
         "address": payable.hotel_address,
         "city": payable.hotel_city,

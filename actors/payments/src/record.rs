@@ -6,13 +6,12 @@ use contracts::payments::{
 };
 use contracts::reservations::BookingLink;
 use domain::{Currency, HotelId, Money, PaymentId, RefundId, ReservationId};
-use group::Turn;
 use protocol::{Principal, Timestamp};
 
+use crate::access;
 use crate::state::{
     CreditNoteRow, Record, RefundRow, Stage, TimelineEvent, credit_note_number, limits, receipt_number,
 };
-use crate::{Payments, access};
 
 impl Record {
     /// A payment to which nothing has happened yet.
@@ -205,12 +204,6 @@ impl Record {
     /// their own name, which have verified access themselves.
     pub fn is_visible_to(&self, caller: &Principal) -> bool {
         self.is_visible_by(caller, self.reservation.reservation()) || access::may(caller, self.place())
-    }
-
-    /// Like [`Self::is_visible_to`], in a turn. The version 1 did not know changes, whose payments have ids of their own.
-    pub fn is_visible_in(&self, turn: &Turn<'_, Payments>) -> bool {
-        let linked = if turn.version() >= 2 { self.reservation.reservation() } else { self.reservation };
-        self.is_visible_by(turn.caller(), linked) || access::may_in(turn, self.place())
     }
 
     fn is_visible_by(&self, caller: &Principal, linked: ReservationId) -> bool {

@@ -502,8 +502,13 @@ impl Api {
         data_json: &str,
     ) -> Result<Vec<u8>, ApiError> {
         let own = Call { token: Some(self.own_token().await?), ..call };
-        let details = guest_texts::guest_details(&self.client, &own, reservation).await;
-        let details = details.map_err(|unavailable| ApiError::unavailable(unavailable.retry_after_secs))?;
+        let details = match self.client.call(&own, GetGuestContact { reservation }).await {
+            Err(Failure::Unavailable(unavailable)) => {
+                return Err(ApiError::unavailable(unavailable.retry_after_secs));
+            }
+            // The reservation may have been lost in a restore.
+            found => found.map(|contact| contact.details).unwrap_or_default(),
+        };
         let data_json = guest_texts::with_details(data_json, &details);
         let request = RenderDocument { template: template.to_owned(), data_json };
         self.client.call(&own, request).await.map_err(|failure| {

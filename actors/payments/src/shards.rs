@@ -8,7 +8,7 @@ use protocol::{Slot, codec};
 use crate::state::{
     ATTEMPTS, ATTENTION, BANK, BY_HOTEL, BY_OWNER, BY_TIME, CAPTURED, CREDIT_NOTES, CURRENT, FINDINGS,
     FINDINGS_BY_TIME, LAST_CREDIT_NOTE, LAST_RECEIPT, OF_RESERVATION, OPEN_FINDINGS, PARKED, PARKED_COUNT,
-    PAYMENTS, RECEIPTS, RECONCILED, RECONCILIATION, VAT_IDS,
+    PAYMENTS, RECEIPTS, RECONCILED, RECONCILIATION,
 };
 use crate::{Effect, Payments, Timer};
 
@@ -37,7 +37,6 @@ pub(crate) fn distribution() -> Distribution {
         .by_slot(FINDINGS, |payment| payment.slot())
         .by_slot(FINDINGS_BY_TIME, |(_, payment)| payment.slot())
         .by_slot(OPEN_FINDINGS, |(_, payment)| payment.slot())
-        .by_slot(VAT_IDS, |hotel| hotel.slot())
 }
 
 fn of_timer(timer: &Timer) -> Slot {

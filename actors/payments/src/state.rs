@@ -57,9 +57,6 @@ pub(crate) const FINDINGS_BY_TIME: Tree<(Timestamp, PaymentId), ()> = Tree::new(
 /// Unresolved ones only.
 pub(crate) const OPEN_FINDINGS: Tree<(Timestamp, PaymentId), ()> = Tree::new(57, "open findings by time");
 
-/// The VAT ids of a hotel in the order of time, each with the time from which on documents have it. An empty one is none.
-pub(crate) const VAT_IDS: Tree<HotelId, Vec<(Timestamp, String)>> = Tree::new(58, "VAT ids");
-
 /// See [`RECONCILIATION`].
 #[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
 pub(crate) struct Progress {
@@ -329,6 +326,7 @@ mod tests {
             return_url: "https://hotel.example".into(),
             expected_amount: Some(money(100)),
             payable: Some(Payable {
+                hotel_vat_id: None,
                 amount: money(100),
                 hotel: HotelId(3),
                 hotel_name: "Grand".into(),

@@ -245,11 +245,6 @@ fn payments_are_visible_to_their_owner_and_to_staff() {
 #[test]
 fn a_receipt_is_never_changed_and_a_refund_has_a_credit_note() {
     let bench = bench();
-    let set_vat_id = |vat_id: &str| {
-        let request = SetVatId { hotel: hotel(), vat_id: vat_id.into() };
-        assert_eq!(bench.call(&from_reservations(), request), Ok(()));
-    };
-    set_vat_id("DE111111111");
     let payment = succeeded(&bench, 1, 1000);
     let open = confirming(&bench, 2, 100);
     let receipt = |payment| bench.call(&guest(), GetReceipt { payment, booking_url: "https://x/r/1".into() });
@@ -258,7 +253,6 @@ fn a_receipt_is_never_changed_and_a_refund_has_a_credit_note() {
     let before = receipt(payment);
     let Ok(Some(refund)) = bench.call(&from_reservations(), cancelled(payment, 400)) else { panic!() };
     bench.advance_secs(60);
-    set_vat_id("DE222222222");
     settle(&bench, payment, refund, RefundStatus::Pending);
     assert_eq!(read(&bench, payment).credit_notes, [], "nothing is credited before the bank has refunded it");
     settle(&bench, payment, refund, RefundStatus::Succeeded);
@@ -291,7 +285,7 @@ fn a_receipt_is_never_changed_and_a_refund_has_a_credit_note() {
     assert_eq!((number.as_str(), guest_email.as_str()), ("CN-000001", "guest@example.org"));
     let data: serde_json::Value = serde_json::from_str(&data_json).expect("JSON");
     assert_eq!(data["receipt"]["number"], "R-000001");
-    assert_eq!(data["hotel"]["vat_id"], "DE222222222");
+    assert_eq!(data["hotel"]["vat_id"], "DE111111111");
     assert_eq!((&data["credit"]["amount"], &data["reverses"]), (&400.into(), &"".into()));
     assert_eq!(data["issued_at"], "2026-11-23T12:01:00Z");
     assert_eq!(data["reason"], "Cancellation");

@@ -101,7 +101,7 @@ pub(crate) fn is_same(one: &Quote, other: &Quote) -> bool {
         let Quote { room_type, rate_plan, stay, rooms, guests, total, .. } = *quote;
         (room_type, rate_plan, stay, rooms, guests, total)
     };
-    of(one) == of(other)
+    of(one) == of(other) && one.children == other.children
 }
 
 fn is_free(quote: &Quote, now: Timestamp) -> bool {

@@ -1,6 +1,5 @@
 //! The description, for operators, of a mail that is queued or has failed.
 
-use contracts::reservations::Reservation;
 use group::{EffectDescription, View};
 
 use crate::state::{HOTELS, RESERVATIONS};
@@ -8,7 +7,7 @@ use crate::{Effect, Recipient};
 
 pub(crate) fn describe(view: &View<'_>, effect: &Effect) -> EffectDescription {
     let Effect::Mail { reservation: id, occasion, to } = effect;
-    let reservation = view.get(&RESERVATIONS, id).map(Reservation::from);
+    let reservation = view.get(&RESERVATIONS, id);
     let address = reservation.and_then(|reservation| match to {
         Recipient::Guest => Some(reservation.guest.email),
         Recipient::Hotel => view.get(&HOTELS, &reservation.hotel())?.hotel.email,

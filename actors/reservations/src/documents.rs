@@ -2,17 +2,16 @@
 
 use contracts::pdf::{self, RenderDocument};
 use contracts::reservations::{
-    BookingNumber, CancelledBy, GetGuestContact, GetHotelTime, GuestDetails, Reservation, StayChange,
-    StayDetails,
+    BookingNumber, CancelledBy, GetGuestContact, GetHotelTime, Quote, Reservation, StayChange,
 };
-use domain::{HotelId, HotelProfile, MealPlan, Money, ReservationId};
+use domain::{HotelId, HotelProfile, Money, ReservationId};
 use group::{Call, Client, Failure, Unavailable};
 use guest_texts::{Locale, text};
 use protocol::Timestamp;
 use serde_json::{Value, json};
 
 use crate::booking_links::BookingLinks;
-use crate::{cancellation_text, hotel_info, party};
+use crate::cancellation_text;
 
 /// The link to a reservation for a reader of its documents: the secret link for whoever has the guest's rights, and
 /// otherwise the link without the secret. `call` is the reader's.
@@ -59,12 +58,7 @@ pub async fn confirmation_pdf(
     link: &str,
 ) -> Result<Vec<u8>, Failure<pdf::Refusal>> {
     let now = hotel_time(client, call, links, hotel.id).await;
-    let StayDetails { guest, party, meal_plan } =
-        guest_texts::stay_details(client, call, reservation.id).await?;
-    let mut data = data(links, reservation, &guest, hotel, link, now);
-    hotel_info::add_to(&mut data, &hotel_info::read(client, call, hotel.id).await?);
-    add_meals(&mut data, guest_texts::locale(&guest.language), meal_plan);
-    party::add_to(&mut data, &party);
+    let data = data(links, reservation, hotel, link, now);
     render_confirmation(client, call, &data).await
 }
 
@@ -81,13 +75,12 @@ pub(crate) async fn render_confirmation(
 pub fn data(
     links: &BookingLinks,
     reservation: &Reservation,
-    details: &GuestDetails,
     hotel: &HotelProfile,
     link: &str,
     now: Timestamp,
 ) -> Value {
+    let (quote, details) = (&reservation.quote, &reservation.details);
     let locale = guest_texts::locale(&details.language);
-    let quote = &reservation.quote;
     let (stay, currency) = (quote.stay, quote.currency.code());
     let lines: Vec<_> = quote
         .priced_nights()
@@ -98,6 +91,9 @@ pub fn data(
         .iter()
         .map(|tax| json!({"name": tax.name, "amount": tax.amount, "included": tax.included}))
         .collect();
+    let taxes_at_hotel: Vec<_> =
+        quote.taxes_at_hotel.iter().map(|tax| json!({"name": tax.name, "amount": tax.amount})).collect();
+    let ages: Vec<_> = quote.children.iter().map(u8::to_string).collect();
     let refund = reservation.latest_refund().map(
         |refund| json!({"amount": refund.amount, "currency": currency, "status": refund.status.as_str()}),
     );
@@ -107,6 +103,8 @@ pub fn data(
             "name": hotel.name, "address": hotel.address, "city": hotel.city, "country": hotel.country,
             // An empty string rather than null, because stored templates concatenate them.
             "email": hotel.email.as_deref().unwrap_or_default(),
+            "phone": hotel.phone.as_deref().unwrap_or_default(), "vat_id": hotel.vat_id.as_deref().unwrap_or_default(),
+            "check_in": hotel.times.check_in.to_string(), "check_out": hotel.times.check_out.to_string(),
         },
         "booking": {
             "number": BookingNumber::from(reservation.id).to_string(), "url": link, "status": reservation.status.as_str(),
@@ -120,9 +118,11 @@ pub fn data(
             "reference": reservation.reference.as_deref().unwrap_or_default(),
             "arrival_time": details.arrival.map(|time| time.to_string()).unwrap_or_default(),
             "language": language_name(&details.language),
+            "meals": meals(locale, quote), "children": ages.join(", "),
         },
         "lines": lines,
         "taxes": taxes,
+        "taxes_at_hotel": taxes_at_hotel,
         "total": {"amount": quote.total, "currency": currency},
         // The amount payable at the hotel; null if nothing is due.
         "due": Some(reservation.due_at_hotel()).filter(|due| *due > 0).map(|due| json!({"amount": due, "currency": currency})),
@@ -137,6 +137,11 @@ pub fn data(
         "test": links.is_test(hotel),
         "issued_at": instant(now),
     })
+}
+
+/// The meals in the price, in words; empty if the hotel did not state them.
+pub(crate) fn meals(locale: Locale, quote: &Quote) -> String {
+    quote.meal_plan.map(|meals| guest_texts::meals(locale, meals)).unwrap_or_default()
 }
 
 /// The language of the guest, for the hotel: its English name, or its tag.
@@ -175,11 +180,4 @@ fn change_text(locale: Locale, change: &StayChange) -> String {
 
 fn instant(at: Timestamp) -> String {
     jiff::Timestamp::from_millisecond(at.millis()).unwrap_or(jiff::Timestamp::UNIX_EPOCH).to_string()
-}
-
-/// Adds the meals to the data of a document, where templates find them: `booking.meals`.
-pub(crate) fn add_meals(data: &mut Value, locale: Locale, meals: Option<MealPlan>) {
-    // An empty string rather than null, because stored templates concatenate it.
-    data["booking"]["meals"] =
-        json!(meals.map(|meals| guest_texts::meals(locale, meals)).unwrap_or_default());
 }

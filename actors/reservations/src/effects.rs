@@ -2,19 +2,16 @@
 
 use std::time::Duration;
 
-use contracts::reservations::{Command, GuestDetails, HotelInfo, Party, Reservation, Status, StayChange};
-use domain::{HotelProfile, MealPlan};
+use contracts::reservations::{Command, Reservation, Status, StayChange};
+use domain::HotelProfile;
 use group::{EffectContext, EffectDescription, Effects, Failure, Outcome, View};
 use guest_texts::{Locale, MailTemplates, text};
 use mail::{Address, Attachment, Mailer, Message, SendError};
 use serde_json::Value;
 
 use crate::booking_links::BookingLinks;
-use crate::changes::Changes;
-use crate::state::{CHANGES, DETAILS, HOTELS, RESERVATIONS, REVIEWS};
-use crate::{
-    Effect, Occasion, Recipient, Reservations, description, documents, hotel_info, ics, meal_plans, party,
-};
+use crate::state::{CHANGES, HOTELS, RESERVATIONS};
+use crate::{Effect, Occasion, Recipient, Reservations, description, documents, ics};
 
 /// The deadline for rendering the confirmation.
 const TIMEOUT: Duration = Duration::from_secs(20);
@@ -106,14 +103,10 @@ impl ReservationEffects {
             return Ok(());
         }
         let found = context.read(|view| {
-            let reservation = Reservation::from(view.get(&RESERVATIONS, &id)?);
+            let reservation = view.get(&RESERVATIONS, &id)?;
             let hotel = view.get(&HOTELS, &reservation.hotel())?.hotel;
-            let latest = view.get(&CHANGES, &id).and_then(|row| Changes::from(row).latest);
-            let details = view.get(&DETAILS, &id).map(GuestDetails::from).unwrap_or_default();
-            let (info, party) = (hotel_info::of(view, hotel.id), party::of(view, id));
-            let meals = meal_plans::of_quote(view, &reservation.quote);
-            let is_reviewed = view.get(&REVIEWS, &id).is_some();
-            Some(Booking { reservation, details, party, hotel, info, meals, latest, is_reviewed })
+            let latest = view.get(&CHANGES, &id).and_then(|changes| changes.latest);
+            Some(Booking { reservation, hotel, latest })
         });
         let found = found.await.map_err(|unavailable| MailError::Transient(unavailable.to_string()))?;
         let booking =
@@ -136,8 +129,8 @@ impl ReservationEffects {
         occasion: Occasion,
         to: Recipient,
     ) -> Result<Option<Message>, MailError> {
-        let Booking { reservation, details, party, hotel, info, meals, latest, is_reviewed } = booking;
-        if occasion == Occasion::ReviewInvited && *is_reviewed {
+        let Booking { reservation, hotel, latest } = booking;
+        if occasion == Occasion::ReviewInvited && reservation.review.is_some() {
             return Ok(None);
         }
         if let Occasion::LinkReplaced { number } = occasion
@@ -163,14 +156,11 @@ impl ReservationEffects {
         };
         // Hotels get their mails in English.
         let locale = match to {
-            Recipient::Guest => guest_texts::locale(&details.language),
+            Recipient::Guest => guest_texts::locale(&reservation.details.language),
             Recipient::Hotel => Locale::DEFAULT,
         };
-        let mut data =
-            documents::data(&self.links, reservation, details, hotel, &link, reservation.updated_at);
-        hotel_info::add_to(&mut data, info);
-        documents::add_meals(&mut data, locale, *meals);
-        party::add_to(&mut data, party);
+        let mut data = documents::data(&self.links, reservation, hotel, &link, reservation.updated_at);
+        data["booking"]["meals"] = documents::meals(locale, &reservation.quote).into();
         if let (Occasion::StayChanged { .. }, Some(change)) = (occasion, latest) {
             data["change"] = documents::change_data(locale, change);
         }
@@ -212,7 +202,7 @@ impl ReservationEffects {
         };
         let (attachments, reply_to) = match to {
             Recipient::Guest => (
-                self.attachments(context, reservation, (hotel, info), occasion, &data).await?,
+                self.attachments(context, reservation, hotel, occasion, &data).await?,
                 hotel.email.as_ref().and_then(|email| Address::new(hotel.name.clone(), email.clone()).ok()),
             ),
             // An answer to the mail reaches the guest.
@@ -250,7 +240,7 @@ impl ReservationEffects {
         &self,
         context: &EffectContext,
         reservation: &Reservation,
-        (hotel, info): (&HotelProfile, &HotelInfo),
+        hotel: &HotelProfile,
         occasion: Occasion,
         data: &Value,
     ) -> Result<Vec<Attachment>, MailError> {
@@ -275,8 +265,7 @@ impl ReservationEffects {
             let name = format!("{}.pdf", reservation.id);
             attachments.push(Attachment { name, content_type: "application/pdf".into(), bytes });
         }
-        let locale = guest_texts::locale(data["language"].as_str().unwrap_or_default());
-        let bytes = ics::calendar_text(locale, &self.links, reservation, hotel, info).into_bytes();
+        let bytes = ics::calendar_file(&self.links, reservation, hotel).into_bytes();
         let content_type = "text/calendar; charset=utf-8; method=PUBLISH".into();
         attachments.push(Attachment { name: format!("{}.ics", reservation.id), content_type, bytes });
         Ok(attachments)
@@ -310,14 +299,9 @@ impl ReservationEffects {
 /// The booking data that mails show.
 struct Booking {
     reservation: Reservation,
-    details: GuestDetails,
-    party: Party,
     hotel: HotelProfile,
-    info: HotelInfo,
-    meals: Option<MealPlan>,
     /// The latest change of the stay.
     latest: Option<StayChange>,
-    is_reviewed: bool,
 }
 
 /// The guest's address, if the mail library accepts it.
@@ -327,7 +311,6 @@ fn guest_address(reservation: &Reservation) -> Option<Address> {
 
 #[cfg(test)]
 mod tests {
-    use domain::pricing::TaxAmount;
     use serde_json::json;
 
     use super::*;
@@ -340,9 +323,8 @@ mod tests {
     fn mails_equal_the_golden_text() {
         let templates = MailTemplates::new(TEMPLATES).unwrap();
         let family = |mut data: Value| {
-            let taxes_at_hotel =
-                vec![TaxAmount { name: "Kurtaxe <b>".into(), amount: 1_240, included: false }];
-            party::add_to(&mut data, &Party { children: vec![4, 9], taxes_at_hotel });
+            data["booking"]["children"] = json!("4, 9");
+            data["taxes_at_hotel"] = json!([{"name": "Kurtaxe <b>", "amount": 1_240}]);
             data
         };
         let data = |test: bool, penalty: i64, refund: Option<i64>, requests: Option<&str>, by: &str| {

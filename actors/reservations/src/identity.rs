@@ -6,7 +6,7 @@
 //! 2. the stored one with its name, unless both have a reference;
 //! 3. the stored one that was created under its name and was renamed since, unless it has a reference.
 //!
-//! All others are new. An entry without a reference leaves the stored reference as it is.
+//! All others are new. An entry without a reference, or without a meal plan, leaves the stored one as it is.
 
 use std::collections::BTreeSet;
 
@@ -86,6 +86,7 @@ pub(crate) fn adopt_rate_plans(room_type: &mut RoomTypeProfile, stored: &[RatePl
     for (plan, found) in room_type.rate_plans.iter_mut().zip(found) {
         if let Some(stored) = found {
             plan.id = stored.id;
+            plan.meal_plan = plan.meal_plan.or(stored.meal_plan);
             plan.reference = plan.reference.take().or_else(|| stored.reference.clone());
         } else {
             let derived = match &plan.reference {

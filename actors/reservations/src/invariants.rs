@@ -34,8 +34,8 @@ pub fn all(view: &View<'_>) -> Vec<String> {
     let mut violations = never_more_rooms_taken_than_exist(view);
     let mut reserved = Rooms::new();
     for (id, row) in view.all(&RESERVATIONS) {
-        let reservation = Reservation::from(row);
-        let changes = view.get(&CHANGES, &id).map(Changes::from).unwrap_or_default();
+        let reservation = row;
+        let changes = view.get(&CHANGES, &id).unwrap_or_default();
         violations.extend(OF_EACH_RESERVATION.iter().filter_map(|check| check(&reservation, &changes)));
         violations.extend(a_reservation_is_in_its_indices(view, &reservation));
         if reservation.status.takes_rooms() {
@@ -112,8 +112,7 @@ fn counters_are_the_sums_of_admissions(view: &View<'_>) -> Vec<String> {
 /// be due at the hotel.
 fn confirmed_implies_paid(found: &Reservation, changes: &Changes) -> Option<String> {
     let is_paid = matches!(found.payment, PaymentState::Paid { .. });
-    let pays_at_hotel =
-        !is_paid && found.timeline.iter().any(|(_, event)| *event == TimelineEvent::PayAtHotel);
+    let pays_at_hotel = !is_paid && found.has_event(TimelineEvent::PayAtHotel);
     let needs_payment = if changes.number > 0 { !changes.charges.is_empty() } else { found.quote.total > 0 };
     let is_wrong = match found.status {
         Status::Confirmed | Status::CheckedIn | Status::CheckedOut | Status::NoShow => {
@@ -157,7 +156,7 @@ fn a_departure_date_and_a_due_refund_fit_the_status(found: &Reservation, _: &Cha
 
 /// A timeline is in the order of time, from creation to the last change.
 fn the_timeline_is_ordered(found: &Reservation, _: &Changes) -> Option<String> {
-    let times: Vec<_> = found.timeline.iter().map(|(at, _)| *at).collect();
+    let times: Vec<_> = found.timeline.iter().map(|entry| entry.at).collect();
     let is_wrong = !times.is_sorted()
         || times.first() != Some(&found.created_at)
         || times.last() > Some(&found.updated_at);
@@ -166,7 +165,7 @@ fn the_timeline_is_ordered(found: &Reservation, _: &Changes) -> Option<String> {
 
 /// The first link of a reservation has the number 1, and each event that replaced it raised the number.
 fn links_are_numbered_from_one(found: &Reservation, _: &Changes) -> Option<String> {
-    let replaced = found.timeline.iter().filter(|(_, event)| *event == TimelineEvent::LinkReplaced).count();
+    let replaced = found.events().filter(|event| *event == TimelineEvent::LinkReplaced).count();
     // Long timelines do not contain all events.
     let is_wrong = (found.link as usize) < replaced + 1;
     is_wrong.then(|| format!("{}: its link has no valid number", found.id))

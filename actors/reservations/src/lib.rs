@@ -25,29 +25,22 @@ mod clock;
 mod description;
 pub mod documents;
 mod effects;
-mod history;
-mod hotel_info;
 mod ics;
 mod identity;
 pub mod import;
 pub mod invariants;
 mod limits;
-mod meal_plans;
-mod party;
 mod payable;
 mod query;
 pub mod rest;
 mod shards;
 mod state;
-mod stay_details;
 mod taken;
-mod tourist_tax;
 pub mod zone;
 
 pub use booking_links::BookingLinks;
 pub use documents::{confirmation_pdf, link_for};
 pub use effects::ReservationEffects;
-pub use hotel_info::read as hotel_info;
 pub use ics::calendar_file;
 pub use rest::api;
 pub use state::Timer;
@@ -114,9 +107,6 @@ impl Service for Reservations {
     type Timer = Timer;
     type Note = ();
 
-    fn version() -> u32 {
-        5
-    }
     const TIME_ZONES: bool = true;
 
     fn distribution() -> Option<Distribution> {
@@ -169,22 +159,10 @@ impl Service for Reservations {
             | Query::GetHotelTime(_)
             | Query::PreviewChange(_)
             | Query::GetChange(_)
-            | Query::GetChangeOffers(_)
             | Query::FindBooking(_)
-            | Query::GetHistory(_)
+            | Query::ListNotes(_)
             | Query::ListCalendarChanges(_)
-            | Query::GetChangeDue(_)
-            | Query::GetHotelInfo(_)
-            | Query::ListHotelInfo(_)
-            | Query::GetGuestDetails(_)
-            | Query::GetMealPlans(_)
-            | Query::ListMealPlans(_)
-            | Query::GetMealPlan(_)
-            | Query::GetTouristTaxes(_)
-            | Query::ListTouristTaxes(_)
-            | Query::GetPartyOffers(_)
-            | Query::GetParty(_)
-            | Query::GetStayDetails(_) => Cost::Disk,
+            | Query::GetChangeDue(_) => Cost::Disk,
         }
     }
 

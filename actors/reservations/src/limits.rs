@@ -9,7 +9,5 @@ pub(crate) const RATE_PLANS_MAX: usize = 20;
 pub(crate) const ROOM_TYPES_KEPT: usize = 2 * ROOM_TYPES_MAX;
 /// The same for the rate plans of a room type.
 pub(crate) const RATE_PLANS_KEPT: usize = 2 * RATE_PLANS_MAX;
-/// How many rate plans of a hotel have stored meals.
-pub(crate) const RATE_PLANS_OF_HOTEL_MAX: usize = ROOM_TYPES_KEPT * RATE_PLANS_KEPT;
 /// The most calendar rows of one room type: all nights that can be sold, and years of past ones.
 pub(crate) const CALENDAR_ROWS_MAX: usize = 1_000;

@@ -73,5 +73,6 @@ fn of_quote(reservation: &Reservation, quote: &Quote, hotel: &HotelProfile) -> P
         nights: quote.priced_nights().collect(),
         taxes: quote.taxes.clone(),
         owner: reservation.owner.clone(),
+        hotel_vat_id: hotel.vat_id.clone(),
     }
 }

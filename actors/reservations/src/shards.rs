@@ -6,10 +6,9 @@ use group::Distribution;
 use protocol::Slot;
 
 use crate::state::{
-    ADMISSIONS, AUTHORS, BY_HOTEL, BY_NUMBER, BY_OWNER, BY_REFERENCE, CALENDAR, CALENDAR_CHANGES, CHANGES,
-    COUNTERS, DETAILS, HOTEL_INFO, HOTEL_TIMERS, HOTELS, LAST_CALENDAR_CHANGE, MEAL_PLANS, NOTES, PAID,
-    PARTIES, RECONCILED, RESERVATIONS, REVIEW_INVITATIONS, REVIEWS, ROOMS, SETTINGS, TEST_CLOCKS,
-    TOURIST_TAXES, Timer,
+    ADMISSIONS, BY_HOTEL, BY_NUMBER, BY_OWNER, BY_REFERENCE, CALENDAR, CALENDAR_CHANGES, CHANGES, COUNTERS,
+    HOTEL_TIMERS, HOTELS, LAST_CALENDAR_CHANGE, NOTES, PAID, RECONCILED, RESERVATIONS, ROOMS, SETTINGS,
+    TEST_CLOCKS, Timer,
 };
 use crate::{Effect, Reservations};
 
@@ -32,17 +31,9 @@ pub(crate) fn distribution() -> Distribution {
         .by_slot(HOTEL_TIMERS, |(hotel, _, _)| hotel.slot())
         .by_slot(CHANGES, |reservation| reservation.slot())
         .by_slot(BY_NUMBER, |(_, reservation)| reservation.slot())
-        .by_slot(AUTHORS, |(reservation, _)| reservation.slot())
         .by_slot(NOTES, |(reservation, _)| reservation.slot())
-        .by_slot(REVIEWS, |reservation| reservation.slot())
         .by_slot(CALENDAR_CHANGES, |(hotel, _)| hotel.slot())
         .by_slot(LAST_CALENDAR_CHANGE, |hotel| hotel.slot())
-        .by_slot(HOTEL_INFO, |hotel| hotel.slot())
-        .by_slot(DETAILS, |reservation| reservation.slot())
-        .by_slot(MEAL_PLANS, |hotel| hotel.slot())
-        .by_slot(TOURIST_TAXES, |hotel| hotel.slot())
-        .by_slot(PARTIES, |reservation| reservation.slot())
-        .by_slot(REVIEW_INVITATIONS, |reservation| reservation.slot())
 }
 
 fn of_timer(timer: &Timer) -> Slot {
@@ -59,7 +50,6 @@ fn of_timer(timer: &Timer) -> Slot {
 fn of_reply(reply: &Reply) -> Option<Slot> {
     match reply {
         Reply::Reservation(reservation) => Some(reservation.id.slot()),
-        Reply::HeldStay(held) => Some(held.reservation.id.slot()),
         Reply::Changed(changed) => Some(changed.reservation.id.slot()),
         Reply::ManagedHotel(managed) => Some(managed.hotel.id.slot()),
         Reply::Done(())

@@ -5,17 +5,15 @@
 
 use contracts::payments::Reconciled;
 use contracts::reservations::{
-    CalendarChange, GuestDetails, HotelInfo, ManagedHotel, Nights, Note, Party, RecordedChange, Reservation,
-    Settings,
+    CalendarChange, ManagedHotel, Nights, Note, RecordedChange, Reservation, Settings,
 };
-use domain::{Currency, Date, HotelId, HotelProfile, RatePlanId, ReservationId, RoomTypeId, TouristTax};
+use domain::{Currency, Date, HotelId, HotelProfile, HotelTimes, RatePlanId, ReservationId, RoomTypeId};
 use group::Tree;
 use protocol::{Timestamp, codec};
 use serde::{Deserialize, Serialize};
 
 use crate::changes::Changes;
 use crate::chunk::Chunk;
-use crate::meal_plans::PlanMeals;
 
 /// Hotels as their staff describes them. They are never removed, only taken off sale.
 pub(crate) const HOTELS: Tree<HotelId, HotelRow> = Tree::new(32, "hotels");
@@ -26,7 +24,7 @@ pub(crate) const ROOMS: Tree<RoomTypeId, RoomFacts> = Tree::new(33, "rooms");
 /// 32 nights of a room type, by the day number divided by 32. An absent row has no restrictions, and no rooms are taken.
 pub(crate) const CALENDAR: Tree<(RoomTypeId, i32), Chunk> = Tree::new(34, "calendar");
 
-pub(crate) const RESERVATIONS: Tree<ReservationId, ReservationRow> = Tree::new(35, "reservations");
+pub(crate) const RESERVATIONS: Tree<ReservationId, Reservation> = Tree::new(35, "reservations");
 
 /// The reservations of an owner, newest first: hash of the owner, [`rank`], id.
 pub(crate) const BY_OWNER: Tree<(u64, u64, ReservationId), ()> = Tree::new(36, "reservations by owner");
@@ -64,99 +62,20 @@ pub(crate) const HOTEL_TIMERS: Tree<(HotelId, Timestamp, ReservationId), Timer> 
 
 /// The effect of stay changes on a reservation's payments, and the change that waits for one. Absent until the first change of a
 /// reservation that is not a hold any more.
-pub(crate) const CHANGES: Tree<ReservationId, ChangesRow> = Tree::new(46, "changes of stays");
+pub(crate) const CHANGES: Tree<ReservationId, Changes> = Tree::new(46, "changes of stays");
 
 /// Booking numbers, from the confirmation on. Two reservations can have the same one.
 pub(crate) const BY_NUMBER: Tree<(u64, ReservationId), ()> = Tree::new(47, "reservations by booking number");
-/// Who caused an entry of a reservation's timeline: reservation, index of the entry.
-pub(crate) const AUTHORS: Tree<(ReservationId, u32), String> = Tree::new(50, "authors of timelines");
 
 /// Notes of staff: reservation, number from 0.
-pub(crate) const NOTES: Tree<(ReservationId, u32), Note> = Tree::new(51, "notes");
-
-/// The hash of the guest's review of a stay, which search has.
-pub(crate) const REVIEWS: Tree<ReservationId, u128> = Tree::new(52, "reviewed stays");
+pub(crate) const NOTES: Tree<(ReservationId, u32), Note> = Tree::new(48, "notes");
 
 /// The latest changes of a hotel's calendar, by their number.
 pub(crate) const CALENDAR_CHANGES: Tree<(HotelId, u32), CalendarChangeRow> =
-    Tree::new(48, "changes of calendars");
+    Tree::new(49, "changes of calendars");
 
 /// The number of the last change of a hotel's calendar.
-pub(crate) const LAST_CALENDAR_CHANGE: Tree<HotelId, u32> = Tree::new(49, "last changes of calendars");
-
-/// Hotel details that are not part of the profile. An absent row means the defaults.
-pub(crate) const HOTEL_INFO: Tree<HotelId, HotelInfo> = Tree::new(53, "information about hotels");
-/// The meals of a hotel's rate plans. A rate plan is missing if the hotel does not state them.
-pub(crate) const MEAL_PLANS: Tree<HotelId, Vec<PlanMeals>> = Tree::new(70, "meal plans");
-
-/// Stays whose guests were invited to review them.
-pub(crate) const REVIEW_INVITATIONS: Tree<ReservationId, ()> = Tree::new(71, "invitations to review");
-
-/// Guest details other than names and special requests. Absent for a reservation without such details.
-pub(crate) const DETAILS: Tree<ReservationId, DetailsRow> = Tree::new(60, "details of guests");
-
-/// The taxes of hotels with an amount for each person and night. Absent for a hotel without such taxes.
-pub(crate) const TOURIST_TAXES: Tree<HotelId, TouristTaxesRow> = Tree::new(80, "tourist taxes");
-/// Who stays: ages of children, and taxes that are paid at the hotel. Absent if there are neither. Those of a change that waits for
-/// its payment are stored under the id of the payment.
-pub(crate) const PARTIES: Tree<ReservationId, PartyRow> = Tree::new(81, "parties");
-
-/// See [`TOURIST_TAXES`]. A new form is a new variant at the end.
-#[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
-pub(crate) enum TouristTaxesRow {
-    V1(Vec<TouristTax>),
-}
-
-impl From<Vec<TouristTax>> for TouristTaxesRow {
-    fn from(taxes: Vec<TouristTax>) -> Self {
-        Self::V1(taxes)
-    }
-}
-
-impl From<TouristTaxesRow> for Vec<TouristTax> {
-    fn from(row: TouristTaxesRow) -> Self {
-        let TouristTaxesRow::V1(taxes) = row;
-        taxes
-    }
-}
-
-/// See [`PARTIES`]. A new form is a new variant at the end.
-#[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
-pub(crate) enum PartyRow {
-    V1(Party),
-}
-
-impl From<Party> for PartyRow {
-    fn from(party: Party) -> Self {
-        Self::V1(party)
-    }
-}
-
-impl From<PartyRow> for Party {
-    fn from(row: PartyRow) -> Self {
-        let PartyRow::V1(party) = row;
-        party
-    }
-}
-
-/// See [`DETAILS`]. A new form is a new variant at the end.
-#[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
-pub(crate) enum DetailsRow {
-    V1(GuestDetails),
-}
-
-impl From<GuestDetails> for DetailsRow {
-    fn from(details: GuestDetails) -> Self {
-        Self::V1(details)
-    }
-}
-
-impl From<DetailsRow> for GuestDetails {
-    fn from(row: DetailsRow) -> Self {
-        let DetailsRow::V1(details) = row;
-        details
-    }
-}
+pub(crate) const LAST_CALENDAR_CHANGE: Tree<HotelId, u32> = Tree::new(50, "last changes of calendars");
 
 /// See [`CALENDAR_CHANGES`].
 #[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
@@ -223,49 +142,12 @@ pub(crate) struct RoomFacts {
     pub plans: Vec<RatePlanId>,
     /// The currency of all prices. Offers in an earlier one are not honoured.
     pub currency: Currency,
+    pub times: HotelTimes,
 }
 
 impl RoomFacts {
     pub fn sells(&self, plan: RatePlanId) -> bool {
         self.active && self.plans.contains(&plan)
-    }
-}
-
-/// A reservation as it is stored. A new form is a new variant at the end.
-#[derive(Debug, Clone, PartialEq, Serialize, Deserialize)]
-pub(crate) enum ReservationRow {
-    V1(Box<Reservation>),
-}
-
-impl From<Reservation> for ReservationRow {
-    fn from(reservation: Reservation) -> Self {
-        Self::V1(Box::new(reservation))
-    }
-}
-
-impl From<ReservationRow> for Reservation {
-    fn from(row: ReservationRow) -> Self {
-        let ReservationRow::V1(reservation) = row;
-        *reservation
-    }
-}
-
-/// See [`CHANGES`]. A new form is a new variant at the end.
-#[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
-pub(crate) enum ChangesRow {
-    V1(Changes),
-}
-
-impl From<Changes> for ChangesRow {
-    fn from(changes: Changes) -> Self {
-        Self::V1(changes)
-    }
-}
-
-impl From<ChangesRow> for Changes {
-    fn from(row: ChangesRow) -> Self {
-        let ChangesRow::V1(changes) = row;
-        changes
     }
 }
 

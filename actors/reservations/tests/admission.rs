@@ -220,7 +220,14 @@ fn a_paid_hold_counts_no_more_and_a_released_one_counts_on_for_its_address() {
 #[test]
 fn a_hold_needs_an_admission_unless_its_caller_manages_the_hotel() {
     let bench = open();
-    let request = |quote| Hold { quote, guest: guest(), requests: None, reference: None, admission: None };
+    let request = |quote| Hold {
+        quote,
+        guest: guest(),
+        requests: None,
+        reference: None,
+        admission: None,
+        details: Default::default(),
+    };
     for caller in [session(1), user("ann"), client("partner")] {
         let quote = quote(&bench, nights(DAY, 1), 1);
         assert_eq!(bench.call(&caller, request(quote)), Err(Refusal::NotAdmitted));

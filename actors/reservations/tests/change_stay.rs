@@ -5,9 +5,9 @@ use contracts::payments::{
     self, CancelPayment, NotPayable, Payments, Quoted, RefundDifference, RefundPayment, RefundReason,
 };
 use contracts::reservations::{
-    ChangeStatus, ChangeStay, ChangedReservation, CheckIn, GetChange, GetChangeDue, GetChangeOffers,
-    GetPayable, PaymentFailed, PaymentState, PaymentSucceeded, PreviewChange, Quote, RefundChanged, Refusal,
-    Reservation, Status, StayChange, TimelineEvent, WithdrawChange,
+    ChangeStatus, ChangeStay, ChangedReservation, CheckIn, GetChange, GetChangeDue, GetOffers, GetPayable,
+    PaymentFailed, PaymentState, PaymentSucceeded, PreviewChange, Quote, RefundChanged, Refusal, Reservation,
+    Status, StayChange, TimelineEvent, WithdrawChange,
 };
 use domain::{Money, PaymentId, RefundId, ReservationId, RoomTypeId, Stay, TimeOfDay};
 use protocol::Principal;
@@ -25,7 +25,8 @@ fn offer(
     at: usize,
 ) -> Result<Quote, Refusal> {
     let (reservation, hotel) = (of.id, of.hotel());
-    let request = GetChangeOffers { reservation, hotel, stay, guests: rooms, rooms };
+    let request =
+        GetOffers { children: None, change_of: Some(reservation), hotel, stay, guests: rooms, rooms };
     let mut offers = bench.call(caller, request)?.offers;
     if offers.len() <= at {
         return Err(Refusal::SoldOut { night: stay.check_in() });
@@ -87,7 +88,7 @@ fn difference(paid_as: ReservationId, payment: u128, amount: i64) -> payments::C
 }
 
 fn has(reservation: &Reservation, event: TimelineEvent) -> bool {
-    reservation.timeline.iter().any(|(_, found)| *found == event)
+    reservation.has_event(event)
 }
 
 #[track_caller]

@@ -4,9 +4,9 @@ use crate::common::*;
 use contracts::payments::{Command as PaymentCommand, NotPayable, Payments, Quoted};
 use contracts::reservations::{
     AddNote, BookForGuest, BookingNumber, CalendarChange, Cancel, CancelledBy, ChangeStay, CheckIn,
-    DeskPayment, FindReservations, GetCalendar, GetChangeOffers, GetHistory, GetManagedHotel, GetPayable,
-    Guest, History, InvalidField, ListCalendarChanges, ListManagedHotels, Nights, NoShow, PaymentState,
-    Precondition, PutHotel, Refusal, Reservation, SetCalendar, Status, TimelineEvent, UndoCalendarChange,
+    DeskPayment, FindReservations, GetCalendar, GetManagedHotel, GetOffers, GetPayable, Guest, InvalidField,
+    ListCalendarChanges, ListManagedHotels, ListNotes, Nights, NoShow, PaymentState, Precondition, PutHotel,
+    Refusal, Reservation, SetCalendar, Status, TimelineEvent, UndoCalendarChange,
 };
 use contracts::{HotelRole, HotelTask};
 use domain::{HotelId, Money, RatePlanId};
@@ -25,7 +25,14 @@ fn book(
 ) -> Result<Reservation, Refusal> {
     let guest = Guest { name: name.into(), email: email.into(), phone: Some("+48 12 345-67-89".into()) };
     let quote = quote(bench, nights("2026-11-24", 2), 1);
-    let request = BookForGuest { quote, guest, requests: None, reference: Some("T-7".into()), payment };
+    let request = BookForGuest {
+        quote,
+        guest,
+        requests: None,
+        reference: Some("T-7".into()),
+        payment,
+        details: Default::default(),
+    };
     bench.call(&clerk(), request)
 }
 
@@ -66,7 +73,7 @@ fn a_guest_who_pays_at_the_hotel_is_booked_at_once_and_pays_later() {
     pay(&bench, &booked, 7);
     let paid = read(&bench, &clerk(), booked.id).unwrap();
     assert_eq!((paid.status, paid.paid(), paid.due_at_hotel()), (Status::CheckedIn, booked.quote.total, 0));
-    assert_eq!(paid.timeline.last().unwrap().1, TimelineEvent::PaidLater);
+    assert_eq!(paid.timeline.last().unwrap().event, TimelineEvent::PaidLater);
     // Another payment pays for nothing and is refunded.
     pay(&bench, &booked, 8);
     assert_eq!(read(&bench, &clerk(), booked.id).unwrap().payment, paid.payment);
@@ -80,7 +87,8 @@ fn a_payment_at_the_hotel_that_a_change_of_the_stay_overtakes_is_paid_back() {
     open_payment(&bench, booked.id, 7);
     let (reservation, hotel) = (booked.id, booked.hotel());
     let stay = nights("2026-11-24", 3);
-    let request = GetChangeOffers { reservation, hotel, stay, guests: 1, rooms: 1 };
+    let request =
+        GetOffers { children: None, change_of: Some(reservation), hotel, stay, guests: 1, rooms: 1 };
     let quote = bench.call(&clerk(), request).unwrap().offers.remove(0).quote;
     let request = ChangeStay { reservation, expect: None, quote, penalty: None, admission: None };
     let longer = bench.call(&clerk(), request).unwrap().reservation;
@@ -130,6 +138,7 @@ fn only_staff_of_the_hotel_uses_the_desk() {
         requests: None,
         reference: None,
         payment: DeskPayment::AtHotel,
+        details: Default::default(),
     };
     assert_eq!(bench.call(&other, request), Err(Refusal::NotYourHotel));
     let find = FindReservations { hotel: hotel().id, text: "Ada".into(), limit: 10 };
@@ -139,7 +148,7 @@ fn only_staff_of_the_hotel_uses_the_desk() {
         bench.call(&other, AddNote { reservation, text: "x".into() }),
         Err(Refusal::NoSuchReservation)
     );
-    assert_eq!(bench.call(&other, GetHistory { reservation }), Err(Refusal::NoSuchReservation));
+    assert_eq!(bench.call(&other, ListNotes { reservation }), Err(Refusal::NoSuchReservation));
 }
 
 #[test]
@@ -183,10 +192,12 @@ fn the_history_names_who_did_what() {
     for text in ["", "  ", &"x".repeat(1001)] {
         assert!(matches!(note(text), Err(Refusal::Invalid(InvalidField::Note { .. }))), "{text}");
     }
-    let History { authors, notes } = bench.call(&clerk(), GetHistory { reservation: paid.id }).unwrap();
-    let events: Vec<_> = paid.timeline.iter().map(|(_, event)| *event).collect();
+    let notes = bench.call(&clerk(), ListNotes { reservation: paid.id }).unwrap();
+    let events: Vec<_> = paid.events().collect();
     assert_eq!(events, [TimelineEvent::Held, TimelineEvent::PaymentStarted, TimelineEvent::Confirmed]);
-    assert_eq!(authors, [(3, "usr_staff".to_owned())], "services are no authors");
+    let timeline = read(&bench, &clerk(), paid.id).unwrap().timeline;
+    let authors: Vec<_> = timeline.iter().map(|entry| entry.by.as_deref()).collect();
+    assert_eq!(authors, [None, None, None, Some("usr_staff")], "services are no authors");
     assert_eq!(notes.iter().map(|note| note.text.as_str()).collect::<Vec<_>>(), ["Asked for a kettle"]);
 }
 

@@ -2,9 +2,8 @@
 
 use crate::common::*;
 use contracts::reservations::{
-    BookForGuest, BookForGuestWithDetails, DeskPayment, DetailsChange, GetGuestDetails, GuestDetails,
-    HoldWithDetails, InvalidField, InvoiceAddress, Modify, ModifyWithDetails, Refusal, Reservation, Status,
-    TimelineEvent,
+    BookForGuest, DeskPayment, DetailsChange, GuestDetails, InvalidField, InvoiceAddress, Modify, Refusal,
+    Reservation, Status, TimelineEvent,
 };
 use contracts::reservations::{Guest, Hold};
 use protocol::Principal;
@@ -24,8 +23,8 @@ fn hold_with(
 ) -> Result<Reservation, Refusal> {
     let quote = quote(bench, nights("2026-12-24", 2), 1);
     let admission = admit(bench, caller, &quote, HERE)?;
-    let hold = Hold { quote, guest: guest(), requests: None, reference: None, admission };
-    bench.call(caller, HoldWithDetails { hold, details })
+    let hold = Hold { quote, guest: guest(), requests: None, reference: None, admission, details };
+    bench.call(caller, hold)
 }
 
 fn read_details(
@@ -33,7 +32,7 @@ fn read_details(
     caller: &Principal,
     reservation: &Reservation,
 ) -> Result<GuestDetails, Refusal> {
-    bench.call(caller, GetGuestDetails { reservation: reservation.id })
+    Ok(read(bench, caller, reservation.id)?.details)
 }
 
 fn change(
@@ -42,8 +41,8 @@ fn change(
     guest: Option<Guest>,
     details: DetailsChange,
 ) -> Result<Reservation, Refusal> {
-    let modify = Modify { reservation: reservation.id, expect: None, guest, requests: None };
-    bench.call(&user("ann"), ModifyWithDetails { modify, details })
+    let modify = Modify { reservation: reservation.id, expect: None, guest, requests: None, details };
+    bench.call(&user("ann"), modify)
 }
 
 #[test]
@@ -75,7 +74,7 @@ fn each_change_has_a_version_and_an_entry_in_the_timeline() {
     let german = DetailsChange { language: Some("de".into()), ..DetailsChange::default() };
     let changed = change(&bench, &held, None, german.clone()).unwrap();
     assert_eq!(changed.version, held.version + 1);
-    assert_eq!(changed.timeline.last().unwrap().1, TimelineEvent::Changed);
+    assert_eq!(changed.timeline.last().unwrap().event, TimelineEvent::Changed);
     assert_eq!(change(&bench, &held, None, german).unwrap().version, changed.version, "nothing changed");
     // With a new name it is one change.
     let guest = Guest { name: "Ann".into(), ..guest() };
@@ -111,8 +110,9 @@ fn staff_books_with_the_language_of_the_guest() {
         requests: None,
         reference: None,
         payment: DeskPayment::AtHotel,
+        details: details(),
     };
-    let request = BookForGuestWithDetails { booking, details: details() };
+    let request = booking;
     let booked = bench.call(&staff(hotel().id), request).unwrap();
     assert_eq!(booked.status, Status::Confirmed);
     assert_eq!(read_details(&bench, &staff(hotel().id), &booked), Ok(details()));

@@ -30,7 +30,7 @@ fn a_stay_for_nothing_is_confirmed_and_mailed_at_once_and_does_not_expire() {
     let booked = hold(&bench, &user("ann"), offer).unwrap();
     assert_eq!((booked.status, booked.hold_expires_at), (Status::Confirmed, None));
     assert_eq!(booked.payment, PaymentState::Unpaid);
-    let events: Vec<_> = booked.timeline.iter().map(|(_, event)| *event).collect();
+    let events: Vec<_> = booked.events().collect();
     assert_eq!(events, [TimelineEvent::Held, TimelineEvent::Confirmed]);
     assert_eq!(bench.effects(), mails(booked.id, Occasion::Confirmed));
     bench.advance_secs(24 * 3600);

@@ -32,7 +32,7 @@ fn taken_on(bench: &ReservationBench, days: [&str; 3]) -> [u32; 3] {
 fn events(reservation: &Reservation) -> Vec<TimelineEvent> {
     // From the arrival on.
     let before = [TimelineEvent::Held, TimelineEvent::PaymentStarted, TimelineEvent::Confirmed];
-    reservation.timeline.iter().map(|(_, event)| *event).filter(|event| !before.contains(event)).collect()
+    reservation.events().filter(|event| !before.contains(event)).collect()
 }
 
 #[test]
@@ -195,7 +195,7 @@ fn an_undone_departure_takes_its_nights_again_only_if_they_are_free() {
     bench.sent::<Search>();
     let undone = undo(&bench, guest.id, DeskAction::CheckOut).unwrap();
     assert_eq!((undone.status, undone.departed_on), (Status::CheckedIn, None));
-    assert_eq!(undone.timeline.last().unwrap().1, TimelineEvent::CheckOutUndone);
+    assert_eq!(undone.timeline.last().unwrap().event, TimelineEvent::CheckOutUndone);
     assert_eq!(taken_on(&bench, DAYS), [1, 1, 1]);
     assert_eq!(bench.sent::<Search>().len(), 1);
     assert_eq!(bench.violations(), [] as [String; 0]);

@@ -40,10 +40,7 @@ fn a_hold_takes_rooms_notifies_search_and_expires_after_fifteen_minutes() {
     assert_eq!((status(&bench, held.id), taken(&bench, double, date(DAY))), (Status::Expired, 0));
     assert_eq!(bench.sent::<Search>(), [rooms_taken(0)]);
     let expired = read(&bench, &user("ann"), held.id).unwrap();
-    assert_eq!(
-        expired.timeline.iter().map(|(_, event)| *event).collect::<Vec<_>>(),
-        [TimelineEvent::Held, TimelineEvent::Expired]
-    );
+    assert_eq!(expired.events().collect::<Vec<_>>(), [TimelineEvent::Held, TimelineEvent::Expired]);
     assert_eq!(bench.effects(), []);
     assert_eq!(bench.violations(), [] as [String; 0]);
 }
@@ -332,7 +329,14 @@ fn a_hold_writes_three_small_rows() {
     // Written by the shard that counts unpaid holds.
     let admission = admit(&bench, &partner, &quote, HERE).unwrap();
     let before = own(&bench);
-    let request = Hold { quote, guest: guest(), requests: None, reference: None, admission };
+    let request = Hold {
+        quote,
+        guest: guest(),
+        requests: None,
+        reference: None,
+        admission,
+        details: Default::default(),
+    };
     bench.call(&partner, request).unwrap();
     let written: Vec<_> = own(&bench).into_iter().filter(|row| !before.contains(row)).collect();
     assert_eq!(written.iter().map(|(key, _)| key[0]).collect::<Vec<_>>(), [34, 35, 36]);

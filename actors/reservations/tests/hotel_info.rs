@@ -98,6 +98,32 @@ async fn a_change_is_a_new_version_of_the_property() {
 }
 
 #[tokio::test]
+async fn one_version_covers_the_whole_hotel() {
+    let api = test_api(false);
+    let mut new = line();
+    new["tourist_taxes"] = json!([{"name": "City tax", "amount": 310, "due": "at_hotel"}]);
+    let created = api.post(&administrator(), "/v1/properties", new).await;
+    assert_eq!(created.etag.as_deref(), Some("\"1\""), "one command: {}", created.text);
+    let (clerk, path) = (staff(HotelId::of_reference("inn")), path());
+    let changes = [
+        json!({"phone": "+33 1 23 45 67 89"}),
+        json!({"vat_id": "FR99999999999"}),
+        json!({"check_in_time": "13:00", "check_out_time": "12:00", "tourist_taxes": []}),
+    ];
+    for (version, change) in (1..).zip(changes) {
+        let etag = format!("\"{version}\"");
+        let if_match = [("If-Match", etag.as_str())];
+        let changed = api.send(&clerk, "PATCH", &path, Some(change.to_string()), &if_match).await;
+        assert_eq!(changed.etag, Some(format!("\"{}\"", version + 1)), "{}", changed.text);
+        // A colleague who still has the earlier version overwrites nothing.
+        let stale =
+            api.send(&clerk, "PATCH", &path, Some(json!({"phone": null}).to_string()), &if_match).await;
+        assert_eq!(stale.status, 412);
+        assert_eq!(api.get(&clerk, &path).await.json, changed.json);
+    }
+}
+
+#[tokio::test]
 async fn staff_states_the_meals_of_rate_plans() {
     let api = test_api(false);
     let created = api.post(&administrator(), "/v1/properties", line()).await;

@@ -117,7 +117,7 @@ fn a_new_link_replaces_the_earlier_ones() {
     }
     let sent = send(&fixture, &partner, booked.id).unwrap();
     assert_eq!((sent.link, sent.version), (2, booked.version + 1));
-    assert_eq!(sent.timeline.last().map(|(_, event)| *event), Some(TimelineEvent::LinkReplaced));
+    assert_eq!(sent.events().next_back(), Some(TimelineEvent::LinkReplaced));
     let mail = |number| Effect::Mail {
         reservation: booked.id,
         occasion: Occasion::LinkReplaced { number },
@@ -161,7 +161,10 @@ fn a_changed_mail_address_gets_a_new_link_and_the_old_mailbox_loses_its_own() {
     let ann = user("ann");
     let change = |caller: &Principal, reservation: ReservationId, email: &str, name: &str| {
         let guest = Some(Guest { name: name.into(), email: email.into(), phone: None });
-        fixture.bench.call(caller, Modify { reservation, expect: None, guest, requests: None })
+        fixture.bench.call(
+            caller,
+            Modify { reservation, expect: None, guest, requests: None, details: Default::default() },
+        )
     };
     let booked = fixture.confirmed(&ann);
     let renamed = change(&ann, booked.id, "guest@example.org", "Ann").unwrap();
@@ -219,7 +222,14 @@ async fn booked(api: &TestApi, owner: &Principal) -> (ReservationId, String) {
     let client = api.services.client();
     client.call(&call(&administrator()), ImportHotels { hotels: vec![hotel()] }).await.unwrap();
     let stay = nights(DAY, 2);
-    let offers = contracts::reservations::GetOffers { hotel: hotel().id, stay, guests: 2, rooms: 1 };
+    let offers = contracts::reservations::GetOffers {
+        hotel: hotel().id,
+        stay,
+        guests: 2,
+        rooms: 1,
+        children: None,
+        change_of: None,
+    };
     let quote = client.call(&call(owner), offers).await.unwrap().offers.remove(0).quote;
     let guest = Guest { phone: Some("+48 12 345 67 89".into()), ..guest() };
     let admission = contracts::reservations::AdmissionId::new(1, quote.hotel, quote.rooms);
@@ -227,7 +237,7 @@ async fn booked(api: &TestApi, owner: &Principal) -> (ReservationId, String) {
     let admit = contracts::reservations::AdmitHold { admission, hotel, rooms, address: HERE };
     client.call(&call(owner), admit).await.unwrap();
     let (requests, admission) = (Some("Quiet, please.".into()), Some(admission));
-    let hold = Hold { quote, guest, requests, reference: None, admission };
+    let hold = Hold { quote, guest, requests, reference: None, admission, details: Default::default() };
     let held = client.call(&call(owner), hold).await.unwrap();
     let (payment, amount) = (domain::PaymentId(1), held.total());
     let paid = contracts::reservations::PaymentSucceeded { reservation: held.id, payment, amount };

@@ -68,7 +68,8 @@ fn a_change_requires_the_expected_version() {
     let change = |expect, name: &str, requests: Option<&str>| {
         let guest = Some(Guest { name: name.into(), ..guest() });
         let requests = Some(requests.map(str::to_owned));
-        bench.call(&ann, Modify { reservation: held.id, expect, guest, requests })
+        bench
+            .call(&ann, Modify { reservation: held.id, expect, guest, requests, details: Default::default() })
     };
     let changed = change(Some(1), "Ann", Some("Quiet, please.")).unwrap();
     assert_eq!((changed.version, changed.guest.name.as_str()), (2, "Ann"));
@@ -126,7 +127,8 @@ fn lists_are_filtered_and_paged() {
         };
         let reference = Some(format!("P-{}", day % 3));
         let admission = admit(&bench, &partner, &quote, HERE).unwrap();
-        let command = Hold { quote, guest: guest(), requests: None, reference, admission };
+        let command =
+            Hold { quote, guest: guest(), requests: None, reference, admission, details: Default::default() };
         made.push((bench.call(&partner, command)).unwrap());
     }
     hold(&bench, &user("ann"), quote(&bench, nights(DAY, 1), 1)).unwrap();

@@ -13,7 +13,7 @@ use reservations::{Effect, Occasion, Recipient};
 const DAY: &str = "2026-12-24";
 
 fn events(bench: &ReservationBench, id: domain::ReservationId) -> Vec<TimelineEvent> {
-    read(bench, &payments(), id).unwrap().timeline.into_iter().map(|(_, event)| event).collect()
+    read(bench, &payments(), id).unwrap().events().collect()
 }
 
 fn mails(id: domain::ReservationId, occasion: Occasion) -> [Effect; 2] {
@@ -203,7 +203,7 @@ fn a_late_payment_is_refunded_in_full() {
         let found = read(&bench, &ann, reservation.id).unwrap();
         assert_eq!(found.status, after);
         assert_eq!(found.refund.map(|refund| refund.status), refunding);
-        assert_eq!(found.timeline.last().unwrap().1, TimelineEvent::PaidTooLate);
+        assert_eq!(found.timeline.last().unwrap().event, TimelineEvent::PaidTooLate);
         assert_eq!(bench.effects(), []);
         let succeeded = payments::RefundStatus::Succeeded;
         let found = refund_changed(&bench, reservation, payment, succeeded, (amount, 0, 0));

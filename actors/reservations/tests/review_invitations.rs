@@ -74,8 +74,9 @@ fn the_invitation_follows_the_stay() {
         bench.call(&desk, CheckIn { reservation }).unwrap();
     }
     let stay = nights("2026-11-24", 5);
-    let request = contracts::reservations::GetChangeOffers {
-        reservation: longer.id,
+    let request = contracts::reservations::GetOffers {
+        children: None,
+        change_of: Some(longer.id),
         hotel: hotel().id,
         stay,
         guests: 2,

@@ -2,35 +2,25 @@
 //! them.
 
 use crate::common::*;
-use contracts::reservations::{
-    CheckIn, GetMealPlan, GetMealPlans, HotelInfo, LocalTime, NoShow, Refusal, SetHotelInfo, SetMealPlans,
-};
-use contracts::search::{self, Search, UpdateTerms};
-use domain::{MealPlan, RatePlanId, TimeOfDay};
-use protocol::Principal;
+use contracts::reservations::{CheckIn, LocalTime, NoShow, Refusal};
+use contracts::search::{Command, Search};
+use domain::{HotelProfile, MealPlan, TimeOfDay};
 
 fn time(text: &str) -> TimeOfDay {
     text.parse().unwrap()
 }
 
 fn state_hours(bench: &ReservationBench, check_in: &str, check_out: &str) {
-    let info = HotelInfo { check_in: time(check_in), check_out: time(check_out), ..HotelInfo::default() };
-    bench.call(&staff(hotel().id), SetHotelInfo { hotels: vec![(hotel().id, info)] }).unwrap();
+    change_hotel(bench, |hotel| {
+        (hotel.times.check_in, hotel.times.check_out) = (time(check_in), time(check_out))
+    })
+    .unwrap();
 }
 
-fn state_meals(bench: &ReservationBench, plan: RatePlanId, meals: MealPlan) {
-    let request = SetMealPlans { hotels: vec![(hotel().id, vec![(plan, meals)])] };
-    bench.call(&staff(hotel().id), request).unwrap();
-}
-
-fn terms(bench: &ReservationBench) -> Vec<UpdateTerms> {
-    let events = bench.sent::<Search>().into_iter();
-    events
-        .filter_map(|event| match event {
-            search::Command::UpdateTerms(terms) => Some(terms),
-            _ => None,
-        })
-        .collect()
+/// The versions of the hotel that were sent to search since the last call.
+fn terms(bench: &ReservationBench) -> Vec<HotelProfile> {
+    let hotel = |command| if let Command::UpdateHotel(update) = command { Some(update.hotel) } else { None };
+    bench.sent::<Search>().into_iter().filter_map(hotel).collect()
 }
 
 #[test]
@@ -41,7 +31,7 @@ fn deadlines_are_counted_from_the_hours_that_the_hotel_stated_when_it_sold_the_s
     terms(&bench);
     state_hours(&bench, "16:30", "10:15");
     let sent = terms(&bench);
-    assert_eq!(sent.iter().map(|terms| terms.check_in).collect::<Vec<_>>(), [time("16:30")]);
+    assert_eq!(sent.iter().map(|hotel| hotel.times.check_in).collect::<Vec<_>>(), [time("16:30")]);
     let after = confirmed(&bench, &user("ann"), nights("2026-12-24", 1));
     assert_eq!(after.quote.policy.free_until, Some(at("2026-12-23T15:30:00Z")));
     assert_eq!(read(&bench, &user("ann"), before.id).unwrap().quote.policy, before.quote.policy);
@@ -74,36 +64,26 @@ fn the_front_desk_works_by_the_hotel_s_hours() {
 #[test]
 fn a_stay_keeps_the_meals_with_which_it_was_offered() {
     let bench = open();
-    let plan = hotel().room_types[0].rate_plans[0].id;
     let ann = user("ann");
-    let meals = |reservation| bench.call(&ann, GetMealPlan { reservation }).unwrap();
+    let state_meals = |meals| {
+        change_hotel(&bench, |hotel| hotel.room_types[0].rate_plans[0].meal_plan = Some(meals)).unwrap()
+    };
     let unstated = confirmed(&bench, &ann, nights("2026-12-24", 1));
-    bench.advance_secs(60);
     terms(&bench);
-    state_meals(&bench, plan, MealPlan::Breakfast);
-    assert_eq!(terms(&bench)[0].meal_plans, [(plan, MealPlan::Breakfast)]);
+    state_meals(MealPlan::Breakfast);
+    assert_eq!(terms(&bench)[0].room_types[0].rate_plans[0].meal_plan, Some(MealPlan::Breakfast));
     // The same again changes nothing.
-    state_meals(&bench, plan, MealPlan::Breakfast);
+    state_meals(MealPlan::Breakfast);
     assert_eq!(terms(&bench), []);
-    bench.advance_secs(60);
     let offered = quote(&bench, nights("2026-12-26", 1), 1);
-    bench.advance_secs(60);
-    state_meals(&bench, plan, MealPlan::RoomOnly);
-    // The offer is still valid, on its original terms.
+    // The offer stays valid, on its original terms, however often the rate plan changes.
+    for _ in 0..30 {
+        state_meals(MealPlan::HalfBoard);
+        state_meals(MealPlan::RoomOnly);
+    }
     let held = hold(&bench, &ann, offered).unwrap();
-    bench.advance_secs(60);
     let later = confirmed(&bench, &ann, nights("2026-12-28", 1));
-    assert_eq!(
-        [unstated.id, held.id, later.id].map(meals),
-        [None, Some(MealPlan::Breakfast), Some(MealPlan::RoomOnly)]
-    );
-    let stated = bench.call(&Principal::anonymous(), GetMealPlans { hotel: hotel().id }).unwrap();
-    assert_eq!(stated, [(plan, MealPlan::RoomOnly)]);
-    assert_eq!(
-        bench.call(&user("bob"), GetMealPlan { reservation: held.id }),
-        Err(Refusal::NoSuchReservation)
-    );
-    let foreign = SetMealPlans { hotels: vec![(hotel_in("other", "Asia/Tokyo").id, Vec::new())] };
-    assert_eq!(bench.call(&staff(hotel().id), foreign), Err(Refusal::NotYourHotel));
+    let meals = [unstated.id, held.id, later.id].map(|id| read(&bench, &ann, id).unwrap().quote.meal_plan);
+    assert_eq!(meals, [None, Some(MealPlan::Breakfast), Some(MealPlan::RoomOnly)]);
     assert_eq!(bench.violations(), [] as [String; 0]);
 }

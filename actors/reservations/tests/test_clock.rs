@@ -29,7 +29,7 @@ fn time_at(bench: &ReservationBench, hotel: HotelId) -> Timestamp {
 }
 
 fn last(reservation: &Reservation) -> (Timestamp, TimelineEvent) {
-    *reservation.timeline.last().unwrap()
+    reservation.timeline.last().map(|last| (last.at, last.event)).unwrap()
 }
 
 fn other() -> HotelProfile {

@@ -3,11 +3,10 @@
 use crate::common::*;
 use crate::services::test_api;
 use contracts::reservations::{
-    BookForGuest, BookForParty, ChangeStatus, ChangeStay, ChangeStayOfParty, DeskPayment, GetParty,
-    GetPartyOffers, GetStayDetails, GuestDetails, Hold, HoldForParty, HoldStay, InvalidField, Party,
-    PartyError, PartyOffers, Quote, Refusal, Reservation, SetMealPlans, SetTouristTaxes, WithdrawChange,
+    BookForGuest, ChangeStatus, ChangeStay, DeskPayment, GetOffers, InvalidField, PartyError, Quote, Refusal,
+    Reservation, WithdrawChange,
 };
-use domain::{MealPlan, Stay, TaxDue, TouristTax};
+use domain::{HotelProfile, Stay, TaxDue, TouristTax};
 use protocol::Principal;
 use serde_json::{Value, json};
 
@@ -17,101 +16,65 @@ fn tax(name: &str, due: TaxDue) -> TouristTax {
 
 /// A hotel with a tax that is paid online, and one that is paid at the hotel.
 fn open_taxed() -> ReservationBench {
-    let bench = open();
-    let taxes = vec![tax("City tax", TaxDue::Online), tax("Kurtaxe", TaxDue::AtHotel)];
-    bench.call(&staff(hotel().id), SetTouristTaxes { hotels: vec![(hotel().id, taxes)] }).unwrap();
-    bench
+    let tourist_taxes = vec![tax("City tax", TaxDue::Online), tax("Kurtaxe", TaxDue::AtHotel)];
+    open_with(HotelProfile { tourist_taxes, ..hotel() })
 }
 
-fn party_offers(
+/// The quote of the first offer for two rooms.
+fn party_quote(
     bench: &ReservationBench,
     caller: &Principal,
     stay: Stay,
     guests: u32,
     children: Option<&[u8]>,
     change_of: Option<&Reservation>,
-) -> Result<PartyOffers, Refusal> {
-    let request = GetPartyOffers {
-        hotel: hotel().id,
-        stay,
-        guests,
-        rooms: 2,
+) -> Result<Quote, Refusal> {
+    let request = GetOffers {
         children: children.map(<[u8]>::to_vec),
         change_of: change_of.map(|reservation| reservation.id),
+        ..GetOffers::new(hotel().id, stay, guests, 2)
     };
-    bench.call(caller, request)
-}
-
-fn first(offers: PartyOffers) -> Quote {
-    offers.offers.offers[0].quote.clone()
-}
-
-fn hold_for(bench: &ReservationBench, quote: Quote, children: &[u8]) -> Result<Reservation, Refusal> {
-    let admission = admit(bench, &user("ann"), &quote, HERE)?;
-    let hold = Hold { quote, guest: guest(), requests: None, reference: None, admission };
-    let request = HoldForParty { hold, details: GuestDetails::default(), children: children.to_vec() };
-    bench.call(&user("ann"), request)
-}
-
-fn party(bench: &ReservationBench, reservation: &Reservation) -> Party {
-    bench.call(&user("ann"), GetParty { reservation: reservation.id }).unwrap()
+    Ok(bench.call(caller, request)?.offers.remove(0).quote)
 }
 
 /// The ages, and the amount due at the hotel.
-fn found(party: Party) -> (Vec<u8>, i64) {
-    (party.children, party.taxes_at_hotel.iter().map(|tax| tax.amount).sum())
+fn party(quote: &Quote) -> (Vec<u8>, i64) {
+    (quote.children.clone(), quote.taxes_at_hotel.iter().map(|tax| tax.amount).sum())
+}
+
+fn stored_party(bench: &ReservationBench, reservation: &Reservation) -> (Vec<u8>, i64) {
+    party(&read(bench, &user("ann"), reservation.id).unwrap().quote)
 }
 
 #[test]
-fn an_offer_has_the_tax_that_is_paid_online_and_a_reservation_the_other_one() {
+fn an_offer_has_the_tax_that_is_paid_online_and_the_one_at_the_hotel() {
     let bench = open_taxed();
     let stay = nights("2026-12-24", 2);
     let plain = quote(&open(), stay, 2);
-    let offers = party_offers(&bench, &user("ann"), stay, 4, Some(&[9, 10]), None).unwrap();
-    assert_eq!(found(offers.party.clone()), (vec![9, 10], 3 * 2 * 300));
-    let quote = first(offers);
-    let tax = quote.taxes.last().unwrap();
+    let family = party_quote(&bench, &user("ann"), stay, 4, Some(&[9, 10]), None).unwrap();
+    assert_eq!(party(&family), (vec![9, 10], 3 * 2 * 300));
+    let tax = family.taxes.last().unwrap();
     assert_eq!((tax.name.as_str(), tax.amount, tax.included), ("City tax", 1_800, false));
-    assert_eq!(quote.total, plain.total + 1_800);
-    let held = hold_for(&bench, quote.clone(), &[9, 10]).unwrap();
-    assert_eq!(held.quote.total, quote.total);
-    assert_eq!(found(party(&bench, &held)), (vec![9, 10], 1_800));
-    // All guests of older clients are adults.
-    let adults =
-        hold(&bench, &user("ann"), crate::common::quote(&bench, nights("2027-01-04", 2), 1)).unwrap();
-    assert_eq!(found(party(&bench, &adults)), (vec![], i64::from(adults.quote.guests) * 2 * 300));
-    let other = GetParty { reservation: held.id };
-    assert_eq!(bench.call(&user("eve"), other), Err(Refusal::NoSuchReservation));
+    assert_eq!(family.total, plain.total + 1_800);
+    let held = hold(&bench, &user("ann"), family.clone()).unwrap();
+    assert_eq!(held.quote, family);
+    // Without ages, all guests are adults.
+    let adults = hold(&bench, &user("ann"), quote(&bench, nights("2027-01-04", 2), 1)).unwrap();
+    assert_eq!(stored_party(&bench, &adults), (vec![], i64::from(adults.quote.guests) * 2 * 300));
     // Bookings keep the taxes that they were made with.
-    bench.call(&staff(hotel().id), SetTouristTaxes { hotels: vec![(hotel().id, Vec::new())] }).unwrap();
-    assert_eq!(found(party(&bench, &held)), (vec![9, 10], 1_800));
+    change_hotel(&bench, |hotel| hotel.tourist_taxes.clear()).unwrap();
+    assert_eq!(stored_party(&bench, &held), (vec![9, 10], 1_800));
     assert_eq!(bench.violations(), [] as [String; 0]);
 }
 
-/// Whoever holds rooms gets the details at once; everybody else reads them.
 #[test]
-fn the_reply_to_a_hold_has_the_details_that_are_read_later() {
+fn the_tax_at_the_hotel_is_that_of_the_offer_even_if_it_has_risen_since() {
     let bench = open_taxed();
-    let stay = nights("2026-12-24", 2);
-    let quote = first(party_offers(&bench, &user("ann"), stay, 4, Some(&[9, 10]), None).unwrap());
-    let breakfast = SetMealPlans { hotels: vec![(hotel().id, vec![(quote.rate_plan, MealPlan::Breakfast)])] };
-    bench.call(&staff(hotel().id), breakfast).unwrap();
-    let japanese = GuestDetails { language: "ja".into(), ..GuestDetails::default() };
-    let adults = (GuestDetails::default(), vec![], nights("2027-01-04", 2));
-    for (details, children, stay) in [(japanese, vec![9, 10], stay), adults] {
-        let quote = first(party_offers(&bench, &user("ann"), stay, 4, Some(&children), None).unwrap());
-        let admission = admit(&bench, &user("ann"), &quote, HERE).unwrap();
-        let hold = Hold { quote, guest: guest(), requests: None, reference: None, admission };
-        let request = HoldStay { hold, guest: details.clone(), children: children.clone() };
-        let held = bench.call(&user("ann"), request).unwrap();
-        assert_eq!(held.details.guest, details);
-        assert_eq!(held.details.party.children, children);
-        assert!(!held.details.party.taxes_at_hotel.is_empty());
-        assert_eq!(held.details.meal_plan, Some(MealPlan::Breakfast));
-        let read = GetStayDetails { reservation: held.reservation.id };
-        assert_eq!(bench.call(&user("ann"), read), Ok(held.details));
-        assert_eq!(bench.call(&user("eve"), read), Err(Refusal::NoSuchReservation));
-    }
+    let offered =
+        party_quote(&bench, &user("ann"), nights("2026-12-24", 2), 4, Some(&[9, 10]), None).unwrap();
+    change_hotel(&bench, |hotel| hotel.tourist_taxes[1].amount = 900).unwrap();
+    let held = hold(&bench, &user("ann"), offered).unwrap();
+    assert_eq!(stored_party(&bench, &held), (vec![9, 10], 1_800));
 }
 
 #[test]
@@ -120,9 +83,9 @@ fn children_have_an_age_and_somebody_who_is_older() {
     let stay = nights("2026-12-24", 2);
     let refused = Err(Refusal::Invalid(InvalidField::Party(PartyError::Children)));
     for children in [&[18][..], &[4, 5, 6, 7]] {
-        assert_eq!(party_offers(&bench, &user("ann"), stay, 4, Some(children), None).map(|_| ()), refused);
-        let quote = Quote { guests: 4, ..quote(&bench, stay, 2) };
-        assert_eq!(hold_for(&bench, quote, children).map(|_| ()), refused);
+        assert_eq!(party_quote(&bench, &user("ann"), stay, 4, Some(children), None).map(|_| ()), refused);
+        let quote = Quote { guests: 4, children: children.to_vec(), ..quote(&bench, stay, 2) };
+        assert_eq!(hold(&bench, &user("ann"), quote).map(|_| ()), refused);
     }
     assert_eq!(taken(&bench, hotel().room_types[0].id, date("2026-12-24")), 0);
 }
@@ -131,38 +94,34 @@ fn children_have_an_age_and_somebody_who_is_older() {
 fn staff_books_for_a_family() {
     let bench = open_taxed();
     let clerk = staff(hotel().id);
-    let quote = first(party_offers(&bench, &clerk, nights("2026-12-24", 1), 3, Some(&[2]), None).unwrap());
-    let payment = DeskPayment::AtHotel;
-    let booking = BookForGuest { quote, guest: guest(), requests: None, reference: None, payment };
-    let request = BookForParty { booking, details: GuestDetails::default(), children: vec![2] };
+    let quote = party_quote(&bench, &clerk, nights("2026-12-24", 1), 3, Some(&[2]), None).unwrap();
+    let (payment, details) = (DeskPayment::AtHotel, Default::default());
+    let request = BookForGuest { quote, guest: guest(), requests: None, reference: None, payment, details };
     let booked = bench.call(&clerk, request).unwrap();
-    let read = bench.call(&clerk, GetParty { reservation: booked.id }).unwrap();
-    assert_eq!(found(read), (vec![2], 600));
+    assert_eq!(party(&read(&bench, &clerk, booked.id).unwrap().quote), (vec![2], 600));
 }
 
 #[test]
 fn a_change_of_the_stay_computes_the_taxes_anew() {
     let bench = open_taxed();
     let ann = user("ann");
-    let quote = first(party_offers(&bench, &ann, nights("2026-12-24", 2), 4, Some(&[9, 10]), None).unwrap());
-    let held = hold_for(&bench, quote, &[9, 10]).unwrap();
+    let quote = party_quote(&bench, &ann, nights("2026-12-24", 2), 4, Some(&[9, 10]), None).unwrap();
+    let held = hold(&bench, &ann, quote).unwrap();
     open_payment(&bench, held.id, 9);
     pay(&bench, &held, 9);
     let change = |nights_now: i32, guests: u32, children: Option<&[u8]>| {
         let stay = nights("2026-12-24", nights_now);
-        let offers = party_offers(&bench, &ann, stay, guests, children, Some(&held)).unwrap();
-        let children = offers.party.children.clone();
-        let quote = first(offers);
+        let quote = party_quote(&bench, &ann, stay, guests, children, Some(&held)).unwrap();
         let admission = admit(&bench, &ann, &quote, HERE).unwrap();
         let change = ChangeStay { reservation: held.id, expect: None, quote, penalty: None, admission };
-        bench.call(&ann, ChangeStayOfParty { change, children }).unwrap().change
+        bench.call(&ann, change).unwrap().change
     };
     // A longer stay waits for its payment, and the ages stay as they are.
     let longer = change(3, 4, None);
     assert_eq!(longer.status, ChangeStatus::AwaitingPayment);
-    assert_eq!(found(party(&bench, &held)), (vec![9, 10], 1_800));
+    assert_eq!(stored_party(&bench, &held), (vec![9, 10], 1_800));
     bench.call(&ann, WithdrawChange { reservation: held.id }).unwrap();
-    assert_eq!(found(party(&bench, &held)), (vec![9, 10], 1_800));
+    assert_eq!(stored_party(&bench, &held), (vec![9, 10], 1_800));
     let longer = change(3, 4, None);
     let paid_as = longer.paid_as.unwrap();
     open_payment(&bench, paid_as, 10);
@@ -170,11 +129,14 @@ fn a_change_of_the_stay_computes_the_taxes_anew() {
     let (reservation, payment) = (paid_as, domain::PaymentId(10));
     let paid = contracts::reservations::PaymentSucceeded { reservation, payment, amount };
     bench.call(&payments(), paid).unwrap();
-    assert_eq!(found(party(&bench, &held)), (vec![9, 10], 2_700));
+    assert_eq!(stored_party(&bench, &held), (vec![9, 10], 2_700));
     // Fewer guests cost less, and their taxes are refunded.
     let fewer = change(3, 3, Some(&[9]));
     assert_eq!(fewer.refund, 3 * 300);
-    assert_eq!(found(party(&bench, &held)), (vec![9], 1_800));
+    assert_eq!(stored_party(&bench, &held), (vec![9], 1_800));
+    // A mistaken age can be corrected, although the total stays the same.
+    assert_eq!(change(3, 3, Some(&[8])).status, ChangeStatus::Done);
+    assert_eq!(stored_party(&bench, &held), (vec![8], 1_800));
     assert_eq!(bench.violations(), [] as [String; 0]);
 }
 

@@ -100,7 +100,10 @@ fn measure_city(model: &HotelProfile, count: usize) {
 fn measure_json(bench: &Bench<Search>) {
     let list = || {
         bench
-            .call(&Principal::anonymous(), ListHotels(search_berlin(0, Sort::Recommended)))
+            .call(
+                &Principal::anonymous(),
+                ListHotels { search: search_berlin(0, Sort::Recommended), count: false },
+            )
             .expect("a city")
             .json
     };
@@ -125,6 +128,8 @@ fn search_berlin(day: i32, sort: Sort) -> FindHotels {
         limit: 20,
         after: None,
         languages: Vec::new(),
+        free_cancellation: false,
+        children: Vec::new(),
     }
 }
 

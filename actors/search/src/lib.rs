@@ -25,13 +25,12 @@ mod state;
 use std::sync::{PoisonError, RwLock, RwLockReadGuard, RwLockWriteGuard};
 
 use contracts::search::{Answer, Command, Night, Query, Refusal, Reply};
-use domain::{Date, HotelId, HotelProfile, RoomTypeId, TouristTax};
+use domain::{Date, HotelId, HotelProfile, RoomTypeId};
 use group::{Cost, Service, Turn, View};
 use protocol::{Principal, Timestamp};
 use serde::{Deserialize, Serialize};
 
 use crate::index::Index;
-use crate::state::HotelTerms;
 use gazetteer::Cities;
 
 /// The service.
@@ -69,12 +68,7 @@ pub enum Timer {}
 #[derive(Debug)]
 pub enum Note {
     /// A hotel and its calendar.
-    Hotel {
-        profile: Box<HotelProfile>,
-        terms: HotelTerms,
-        tourist_taxes: Vec<TouristTax>,
-        nights: Vec<(RoomTypeId, Date, Night)>,
-    },
+    Hotel { profile: Box<HotelProfile>, nights: Vec<(RoomTypeId, Date, Night)> },
     /// Some nights of a room type.
     Nights { hotel: HotelId, room_type: RoomTypeId, nights: Vec<(Date, Night)> },
     /// Past nights of a room type were removed.
@@ -93,10 +87,6 @@ impl Service for Search {
     type Effect = Effect;
     type Timer = Timer;
     type Note = Note;
-
-    fn version() -> u32 {
-        2
-    }
 
     fn apply(&self, turn: &mut Turn<'_, Self>, command: Command) -> Result<Reply, Refusal> {
         apply::apply(turn, command)
@@ -119,8 +109,8 @@ impl Service for Search {
         let mut index = self.write();
         for note in notes {
             match note {
-                Note::Hotel { profile, terms, tourist_taxes, nights } => {
-                    index.set_hotel(&self.cities, &profile, &terms, tourist_taxes, nights);
+                Note::Hotel { profile, nights } => {
+                    index.set_hotel(&self.cities, &profile, nights);
                 }
                 Note::Nights { hotel, room_type, nights } => index.set_nights(hotel, room_type, &nights),
                 Note::Forgotten { hotel, room_type, before } => index.forget(hotel, room_type, before),
@@ -144,12 +134,8 @@ impl Service for Search {
             | Query::SuggestCities(_)
             | Query::GetCity(_)
             | Query::ListTopCities(_)
-            | Query::FindFilteredHotels(_)
-            | Query::ListFilteredHotels(_)
             | Query::MapHotels(_)
-            | Query::GetNightPrices(_)
-            | Query::GetOfferedMeals(_)
-            | Query::ListTaxesAtHotels(_) => Cost::Memory,
+            | Query::GetNightPrices(_) => Cost::Memory,
         }
     }
 

@@ -4,10 +4,8 @@
 //! |---|---|---|---|
 //! | [`HOTELS`] | hotel | [`StoredHotel`] | the latest profile of the hotel, and its time |
 //! | [`NIGHTS`] | hotel, room type, month of 32 days | [`StoredNight`]s, ascending | the nights with a calendar entry |
-//! | [`TERMS`] | hotel | [`HotelTerms`] | when check-in begins, and the meals of rate plans |
 //! | [`AS_OF`] | 0 | instant | the latest time of an update |
 //! | [`PHOTOS`] | hotel | [`Photo`]s | the photos that a hotel has uploaded, in their order |
-//! | [`TOURIST_TAXES`] | hotel | [`StoredTouristTaxes`] | its taxes for each person and night, and their time |
 //! | [`PHOTO_FILES`] | photo, width | JPEG | the files of these photos |
 //!
 //! The trees of reviews are in [`reviews`](crate::reviews).
@@ -15,9 +13,8 @@
 //! Nights may be stored before their hotel or room type. The city of a hotel is not stored: it is derived from the profile
 //! and the program's table of cities, which a newer version may correct.
 
-use contracts::reservations::HotelInfo;
 use contracts::search::{Night, Photo};
-use domain::{Date, HotelId, HotelProfile, MealPlan, PhotoId, RatePlanId, RoomTypeId, TimeOfDay, TouristTax};
+use domain::{Date, HotelId, HotelProfile, PhotoId, RoomTypeId};
 use group::Tree;
 use protocol::Timestamp;
 use serde::{Deserialize, Serialize};
@@ -27,15 +24,9 @@ pub(crate) const HOTELS: Tree<HotelId, StoredHotel> = Tree::new(32, "hotels");
 pub(crate) const NIGHTS: Tree<(HotelId, RoomTypeId, i32), Vec<StoredNight>> = Tree::new(33, "nights");
 pub(crate) const AS_OF: Tree<u8, Timestamp> = Tree::new(34, "as of");
 
-/// Absent for a hotel that states neither.
-pub(crate) const TERMS: Tree<HotelId, HotelTerms> = Tree::new(50, "terms of hotels");
-
 pub(crate) const PHOTOS: Tree<HotelId, Vec<Photo>> = Tree::new(35, "photos");
 /// Apart from [`PHOTOS`], so that lists are read and changed without the files.
 pub(crate) const PHOTO_FILES: Tree<(PhotoId, u16), Vec<u8>> = Tree::new(36, "photo files");
-
-/// Apart from [`HOTELS`], whose rows have no place for them. They can be stored before the hotel.
-pub(crate) const TOURIST_TAXES: Tree<HotelId, StoredTouristTaxes> = Tree::new(60, "tourist taxes");
 
 /// The number of days in a row of [`NIGHTS`].
 pub(crate) const DAYS_PER_ROW: i32 = 32;
@@ -48,34 +39,6 @@ pub(crate) const PAST_DAYS_KEPT: i32 = 40;
 pub(crate) struct StoredHotel {
     pub profile: HotelProfile,
     pub at: Timestamp,
-}
-
-/// Tourist taxes and the time of their last change, by the clock of reservations.
-#[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
-pub(crate) struct StoredTouristTaxes {
-    pub taxes: Vec<TouristTax>,
-    pub at: Timestamp,
-}
-
-/// A hotel's terms, and when they last changed, by the clock of reservations.
-#[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
-pub struct HotelTerms {
-    /// Cancellation deadlines are counted back from it.
-    pub check_in: TimeOfDay,
-    pub meal_plans: Vec<(RatePlanId, MealPlan)>,
-    pub at: Timestamp,
-}
-
-impl Default for HotelTerms {
-    fn default() -> Self {
-        Self { check_in: HotelInfo::default().check_in, meal_plans: Vec::new(), at: Timestamp::default() }
-    }
-}
-
-impl HotelTerms {
-    pub fn meals(&self, plan: RatePlanId) -> Option<MealPlan> {
-        self.meal_plans.iter().find(|(known, _)| *known == plan).map(|(_, meals)| *meals)
-    }
 }
 
 /// A night and the times of its last changes, by the clock of reservations.

@@ -4,8 +4,7 @@ use std::collections::BTreeMap;
 
 use crate::common::*;
 use contracts::search::{
-    Command, FilteredSearch, FindFilteredHotels, FindHotels, MapHotels, Night, Position, Sort, UpdateHotel,
-    UpdateNights, UpdateTakenRooms, UpdateTouristTaxes,
+    Command, FindHotels, MapHotels, Night, Position, Sort, UpdateHotel, UpdateNights, UpdateTakenRooms,
 };
 use domain::tourist_tax::{self, Occupancy};
 use domain::{
@@ -19,7 +18,6 @@ use protocol::Timestamp;
 struct Model {
     hotels: BTreeMap<HotelId, (Timestamp, HotelProfile)>,
     nights: BTreeMap<(HotelId, RoomTypeId, Date), (Timestamp, Timestamp, Night)>,
-    tourist_taxes: BTreeMap<HotelId, (Timestamp, Vec<TouristTax>)>,
 }
 
 impl Model {
@@ -49,14 +47,8 @@ impl Model {
                     }
                 }
             }
-            Command::UpdateTouristTaxes(UpdateTouristTaxes { hotel, taxes, at }) => {
-                if self.tourist_taxes.get(hotel).is_none_or(|known| known.0 <= *at) {
-                    self.tourist_taxes.insert(*hotel, (*at, taxes.clone()));
-                }
-            }
-            // Photos do not change the search results, and these hotels have no reviews and no terms of their own.
-            Command::UpdateTerms(_)
-            | Command::AddPhoto(_)
+            // Photos do not change the search results, and these hotels have no reviews.
+            Command::AddPhoto(_)
             | Command::UpdatePhoto(_)
             | Command::RemovePhoto(_)
             | Command::AddReview(_)
@@ -111,9 +103,8 @@ impl Model {
                 pricing::price_stay(nights, u32::from(rooms), &hotel.taxes, hotel.currency).total
             })
         });
-        let taxes = self.tourist_taxes.get(&hotel.id).map(|known| known.1.as_slice()).unwrap_or_default();
         let people = Occupancy { nights: stay.length(), guests: guests.into(), children: &[] };
-        totals.min().map(|total| total + tourist_tax::added(taxes, people, hotel.currency))
+        totals.min().map(|total| total + tourist_tax::added(&hotel.tourist_taxes, people, hotel.currency))
     }
 
     fn find(&self, asked: &FindHotels, stay: Stay, free: bool) -> Vec<(Position, i64)> {
@@ -238,16 +229,16 @@ fn any_command() -> impl Strategy<Value = Command> {
             TouristTax { name: "tax".into(), amount, exempt_below_age: None, nights_max, due }
         },
     );
-    let taxes =
-        (0..12u8, proptest::collection::vec(tax, 0..3), 0..20i64).prop_map(|(number, taxes, millis)| {
-            UpdateTouristTaxes { hotel: HotelId::of_reference(&number.to_string()), taxes, at: at(millis) }
-        });
-    let hotel = (any_hotel(), 0..20i64).prop_map(|(hotel, millis)| UpdateHotel { hotel, at: at(millis) });
+    let hotel = (any_hotel(), proptest::collection::vec(tax, 0..3), 0..20i64).prop_map(
+        |(hotel, tourist_taxes, millis)| UpdateHotel {
+            hotel: HotelProfile { tourist_taxes, ..hotel },
+            at: at(millis),
+        },
+    );
     prop_oneof![
         3 => hotel.prop_map(Command::from),
         2 => nights.prop_map(Command::from),
         2 => taken.prop_map(Command::from),
-        1 => taxes.prop_map(Command::from),
     ]
 }
 
@@ -299,7 +290,7 @@ proptest! {
         for (mut asked, stay) in requests {
             let expected: Vec<_> = model.find(&asked, stay, free).into_iter().map(|(place, total)| (place.hotel, total)).collect();
             let mut seen = Vec::new();
-            let everywhere = FilteredSearch { find: asked.clone(), free_cancellation: free, children: Vec::new() };
+            let everywhere = FindHotels { free_cancellation: free, ..asked.clone() };
             let map = ask(&bench, MapHotels(everywhere)).unwrap();
             let mut mapped: Vec<_> = map.hotels.iter().map(|hotel| (hotel.id, hotel.price)).collect();
             mapped.sort_unstable();
@@ -307,12 +298,7 @@ proptest! {
             sorted.sort_unstable();
             prop_assert_eq!((mapped, map.count), (sorted, expected.len() as u32));
             loop {
-                let answer = if free {
-                    let search = FilteredSearch { find: asked.clone(), free_cancellation: true, children: Vec::new() };
-                    ask(&bench, FindFilteredHotels(search)).unwrap()
-                } else {
-                    found(&bench, &asked)
-                };
+                let answer = found(&bench, &FindHotels { free_cancellation: free, ..asked.clone() });
                 seen.extend(answer.hotels.iter().map(|hotel| (hotel.id, hotel.offer.as_ref().unwrap().total)));
                 asked.after = answer.next;
                 if asked.after.is_none() {

@@ -73,7 +73,7 @@ fn a_page_has_the_documented_schema_and_the_values_that_are_found() {
         },
     ] {
         let found = found(&bench, &request);
-        let page = ask(&bench, ListHotels(request.clone())).unwrap();
+        let page = ask(&bench, ListHotels { search: request.clone(), count: false }).unwrap();
         let body: Value = serde_json::from_str(&page.json).unwrap();
         let documented = HotelList::parse_from_json(Some(body.clone())).unwrap();
         assert_eq!(documented.to_json().as_ref(), Some(&body), "{request:?}");

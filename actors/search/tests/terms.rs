@@ -1,16 +1,17 @@
 //! Hotel terms: the time from which free cancellation is counted, and the meals of offers.
 
 use crate::common::*;
-use contracts::search::{GetOfferedMeals, UpdateTerms};
-use domain::{HotelProfile, MealPlan, TimeOfDay};
+use contracts::search::UpdateHotel;
+use domain::{HotelProfile, MealPlan};
 use group::testing::Bench;
 use protocol::Timestamp;
 use search::Search;
 
 fn state(bench: &Bench<Search>, hotel: &HotelProfile, check_in: &str, meals: MealPlan, millis: i64) {
-    let plan = hotel.room_types[0].rate_plans[0].id;
-    let check_in: TimeOfDay = check_in.parse().unwrap();
-    apply(bench, UpdateTerms { hotel: hotel.id, check_in, meal_plans: vec![(plan, meals)], at: at(millis) });
+    let mut hotel = hotel.clone();
+    hotel.times.check_in = check_in.parse().unwrap();
+    hotel.room_types[0].rate_plans[0].meal_plan = Some(meals);
+    apply(bench, UpdateHotel { hotel, at: at(millis) });
 }
 
 /// When free cancellation ends, in hours before midnight in Berlin after the check-in date, by hotel.
@@ -29,10 +30,8 @@ fn deadlines(bench: &Bench<Search>) -> Vec<(String, i64)> {
 fn free_cancellation_is_counted_from_the_hotel_s_check_in_time() {
     let bench = bench();
     let [usual, late] = ["a", "b"].map(plain);
-    // The terms can arrive before the hotel.
     state(&bench, &late, "16:30", MealPlan::HalfBoard, 5);
     add(&bench, &usual);
-    add(&bench, &late);
     let hours = |check_in: i64| 24 * 60 + 24 * 60 - check_in;
     let expected = |late| [("Hotel a".to_owned(), hours(15 * 60)), ("Hotel b".to_owned(), hours(late))];
     assert_eq!(deadlines(&bench), expected(16 * 60 + 30));
@@ -52,10 +51,11 @@ fn offers_have_the_meals_that_the_hotel_states() {
         add(&bench, hotel);
     }
     state(&bench, &stated, "15:00", MealPlan::HalfBoard, 1);
-    let offers: Vec<_> =
-        [&silent, &stated].map(|hotel| (hotel.id, hotel.room_types[0].rate_plans[0].id)).to_vec();
-    let meals = ask(&bench, GetOfferedMeals { offers: offers.clone() }).unwrap();
-    assert_eq!(meals, [(offers[1].1, MealPlan::HalfBoard)]);
-    let page = ask(&bench, contracts::search::ListHotels(sought(Some(stay(10, 12))))).unwrap();
+    let hotels = found(&bench, &sought(Some(stay(10, 12)))).hotels;
+    let meals = |id| hotels.iter().find(|hotel| hotel.id == id).unwrap().offer.as_ref().unwrap().meal_plan;
+    assert_eq!([silent.id, stated.id].map(meals), [None, Some(MealPlan::HalfBoard)]);
+    let page =
+        ask(&bench, contracts::search::ListHotels { search: sought(Some(stay(10, 12))), count: false })
+            .unwrap();
     assert_eq!(page.json.matches(r#""meal_plan":"half_board""#).count(), 1, "{}", page.json);
 }

@@ -1,10 +1,7 @@
 //! Per-person, per-night taxes, in searches.
 
 use crate::common::*;
-use contracts::search::{
-    FilteredSearch, FindFilteredHotels, GetNightPrices, ListFilteredHotels, ListTaxesAtHotels, Refusal,
-    UpdateTouristTaxes,
-};
+use contracts::search::{FindHotels, GetNightPrices, ListHotels, Refusal, UpdateHotel};
 use domain::{HotelProfile, TaxDue, TouristTax};
 use group::testing::Bench;
 use search::Search;
@@ -21,14 +18,12 @@ fn taxes() -> Vec<TouristTax> {
     vec![tax("City tax", TaxDue::Online), tax("\"Kurtaxe\"", TaxDue::AtHotel)]
 }
 
-fn set_taxes(bench: &Bench<Search>, hotel: &HotelProfile, taxes: Vec<TouristTax>, millis: i64) {
-    apply(bench, UpdateTouristTaxes { hotel: hotel.id, taxes, at: at(millis) });
+fn set_taxes(bench: &Bench<Search>, hotel: &HotelProfile, tourist_taxes: Vec<TouristTax>, millis: i64) {
+    apply(bench, UpdateHotel { hotel: HotelProfile { tourist_taxes, ..hotel.clone() }, at: at(millis) });
 }
 
-fn with_children(guests: u16, children: &[u8]) -> FilteredSearch {
-    let mut find = sought(Some(stay(1, 4)));
-    find.guests = guests;
-    FilteredSearch { find, free_cancellation: false, children: children.to_vec() }
+fn with_children(guests: u16, children: &[u8]) -> FindHotels {
+    FindHotels { guests, children: children.to_vec(), ..sought(Some(stay(1, 4))) }
 }
 
 fn family_hotel() -> HotelProfile {
@@ -41,11 +36,9 @@ fn family_hotel() -> HotelProfile {
 fn the_total_has_what_is_due_online_for_the_people_and_nights() {
     let bench = bench();
     let made = family_hotel();
-    // They can arrive before the hotel.
     set_taxes(&bench, &made, taxes(), 1);
-    add(&bench, &made);
-    let total = |search: FilteredSearch| {
-        let found = ask(&bench, FindFilteredHotels(search)).unwrap();
+    let total = |search: FindHotels| {
+        let found = ask(&bench, search).unwrap();
         found.hotels[0].offer.as_ref().unwrap().total
     };
     assert_eq!(total(with_children(2, &[])), 30_000 + 2 * 2 * 300);
@@ -68,11 +61,13 @@ fn what_is_due_at_the_hotel_is_listed_beside_the_total() {
     add(&bench, &made);
     add(&bench, &other);
     set_taxes(&bench, &made, taxes(), 1);
-    let request =
-        ListTaxesAtHotels { hotels: vec![made.id, other.id], nights: 3, guests: 3, children: vec![9] };
-    let found = ask(&bench, request).unwrap();
-    assert_eq!((found.len(), found[0].0, found[0].1[0].amount), (1, made.id, 1_200));
-    let page = ask(&bench, ListFilteredHotels { search: with_children(3, &[9]), count: false }).unwrap();
+    let found = found(&bench, &with_children(3, &[9])).hotels;
+    let due = |hotel: &HotelProfile| {
+        let offer = found.iter().find(|found| found.id == hotel.id).unwrap().offer.as_ref().unwrap();
+        offer.taxes_at_hotel.iter().map(|tax| tax.amount).collect::<Vec<_>>()
+    };
+    assert_eq!((due(&made), due(&other)), (vec![1_200], vec![]));
+    let page = ask(&bench, ListHotels { search: with_children(3, &[9]), count: false }).unwrap();
     let page: Value = serde_json::from_str(&page.json).unwrap();
     let offers = page["items"].as_array().unwrap().iter().map(|item| &item["offer"]["taxes_at_hotel"]);
     let expected = [json!([{"name": "\"Kurtaxe\"", "amount": 1_200}])];
@@ -87,7 +82,7 @@ fn at_least_one_guest_is_an_adult() {
     let bench = bench();
     add(&bench, &family_hotel());
     for (guests, children) in [(2, &[4, 5][..]), (2, &[18])] {
-        let refused = ask(&bench, FindFilteredHotels(with_children(guests, children)));
+        let refused = ask(&bench, with_children(guests, children));
         assert!(matches!(refused, Err(Refusal::Party(error)) if error.field() == "children"), "{children:?}");
     }
 }

@@ -1,13 +1,12 @@
 //! The party, in words: the ages of children, and the taxes that are paid at the hotel.
 
-use contracts::reservations::{Party, PartyQuote};
+use contracts::reservations::Quote;
 use domain::pricing::TaxAmount;
-use domain::tourist_tax::{Occupancy, due};
 use domain::{Currency, Money, TaxDue, TouristTax};
 
 use crate::format::{Locale, amount, money};
 use crate::text::text;
-use crate::view::{HotelView, PriceLine, Stay};
+use crate::view::{PriceLine, Stay};
 
 /// `Children’s ages: 4, 9`; `None` without children.
 pub(crate) fn ages(locale: Locale, children: &[u8]) -> Option<String> {
@@ -48,27 +47,19 @@ pub(crate) fn policy(locale: Locale, tax: &TouristTax, currency: Currency) -> St
     locale.language.join(parts.iter().map(String::as_str))
 }
 
-/// Who would stay, by an offer and the hotel's taxes of today.
-pub(crate) fn of_offer(offer: &PartyQuote, hotel: &HotelView) -> Party {
-    let PartyQuote { quoted: quote, children } = offer;
-    let stay = Occupancy { nights: quote.stay.length(), guests: quote.guests, children };
-    let taxes_at_hotel = due(&hotel.tourist_taxes, TaxDue::AtHotel, stay, quote.currency);
-    Party { children: children.clone(), taxes_at_hotel }
-}
-
 impl Stay {
     /// Adds the ages of children, and the amount payable at the hotel.
-    pub fn with_party(mut self, party: &Party, currency: Currency, locale: Locale) -> Self {
-        if let Some(ages) = ages(locale, &party.children) {
+    pub fn with_party(mut self, quote: &Quote, locale: Locale) -> Self {
+        if let Some(ages) = ages(locale, &quote.children) {
             self.people = format!("{} · {ages}", self.people);
         }
-        self.hotel_href.push_str(&parameter(&party.children));
+        self.hotel_href.push_str(&parameter(&quote.children));
         let line = |tax: &TaxAmount| PriceLine {
             text: text!(locale, "price-at-hotel", tax = &tax.name),
-            amount: amount(locale, tax.amount, currency),
+            amount: amount(locale, tax.amount, quote.currency),
             included: false,
         };
-        self.price.at_hotel = party.taxes_at_hotel.iter().map(line).collect();
+        self.price.at_hotel = quote.taxes_at_hotel.iter().map(line).collect();
         self
     }
 }

@@ -2,9 +2,9 @@
 
 use std::collections::BTreeMap;
 
-use contracts::reservations::{HotelInfo, MealPlans, Policy, Quote, StayDetails};
+use contracts::reservations::{Policy, Quote};
 use contracts::search::City;
-use domain::{Currency, Date, HotelProfile, RatePlanId, TouristTax};
+use domain::{Date, HotelProfile};
 use protocol::Timestamp;
 use serde::Serialize;
 
@@ -77,11 +77,6 @@ pub(crate) struct HotelView {
     pub distance_metres: Option<u32>,
     /// The city, if `search` has returned it.
     pub found_city: Option<City>,
-    pub info: HotelInfo,
-    /// The meals of its rate plans, for new offers.
-    pub meals: MealPlans,
-    /// The taxes with an amount for each person and night.
-    pub tourist_taxes: Vec<TouristTax>,
 }
 
 impl HotelView {
@@ -97,12 +92,6 @@ impl HotelView {
             photos: &self.profile.photos,
         };
         of_hotel(&source, now, wide)
-    }
-
-    /// The meals of a rate plan in words, if the hotel states them.
-    pub fn meals(&self, locale: Locale, plan: RatePlanId) -> Option<String> {
-        let meals = self.meals.iter().find(|(known, _)| *known == plan);
-        meals.map(|(_, meals)| guest_texts::meals(locale, *meals))
     }
 
     /// The language of the hotel's own texts. Only that of the demo hotels is known.
@@ -182,23 +171,16 @@ impl Stay {
             room: format!("{rooms}{}, {}", quote.room_name, quote.plan_name),
             lang: hotel.language(),
             people: text!(locale, "party", guests = quote.guests, rooms = quote.rooms),
-            meals: hotel.meals(locale, quote.rate_plan),
+            meals: quote.meal_plan.map(|meals| guest_texts::meals(locale, meals)),
             arrive: format::near_day(locale, quote.stay.check_in(), now),
-            from: text!(locale, "from-time", time = format::time(locale, hotel.info.check_in)),
+            from: text!(locale, "from-time", time = format::time(locale, hotel.profile.times.check_in)),
             leave: format::near_day(locale, quote.stay.check_out(), now),
-            until: text!(locale, "until-time", time = format::time(locale, hotel.info.check_out)),
+            until: text!(locale, "until-time", time = format::time(locale, hotel.profile.times.check_out)),
             nights: text!(locale, "nights", nights = quote.stay.length()),
             price: Price::of(quote, locale),
             terms: terms(quote.policy, quote.penalty(), quote, hotel, locale, now),
         }
-    }
-}
-
-impl Stay {
-    /// With who stays, and the meals with which the stay was sold, whatever the rate plan includes now.
-    pub fn with_details(self, details: &StayDetails, currency: Currency, locale: Locale) -> Self {
-        let meals = details.meal_plan.map(|meals| guest_texts::meals(locale, meals));
-        Self { meals, ..self }.with_party(&details.party, currency, locale)
+        .with_party(quote, locale)
     }
 }
 

@@ -14,7 +14,7 @@ use token::MacKey;
 
 use crate::links::{email_change_parts, reset_parts, tag, verification_parts};
 use crate::service::{Effect, Users};
-use crate::state::{ADDRESSES, LANGUAGES, address_key};
+use crate::state::{ACCOUNTS, ADDRESSES, address_key};
 
 /// The template of all mails, as text and as HTML.
 const TEMPLATES: &[(&str, &str)] = &[
@@ -134,12 +134,7 @@ impl UserEffects {
                 let link = self.email_change_link(user, &email, until, epoch);
                 self.send(&name, &email, locale, texts::new_email(locale), link).await
             }
-            Effect::MailNotice { email, notice } => {
-                let (texts, path) = texts::notice(Locale::DEFAULT, &notice);
-                let (name, link) = (format!("{}.notice", context.id), format!("{}{path}", self.public_url));
-                self.send(&name, &email, Locale::DEFAULT, texts, link).await
-            }
-            Effect::MailNoticeInLanguage { email, notice, language } => {
+            Effect::MailNotice { email, notice, language } => {
                 let locale = guest_texts::locale(&language);
                 let (texts, path) = texts::notice(locale, &notice);
                 let (name, link) = (format!("{}.notice", context.id), format!("{}{path}", self.public_url));
@@ -151,14 +146,16 @@ impl UserEffects {
 
 /// The locale of an account.
 async fn of(context: &EffectContext, user: UserId) -> Result<Locale, Unavailable> {
-    let language = context.read(move |view| view.get(&LANGUAGES, &user)).await?;
+    let language = context.read(move |view| Some(view.get(&ACCOUNTS, &user)?.language)).await?;
     Ok(guest_texts::locale(&language.unwrap_or_default()))
 }
 
 /// The locale of the account with an address.
 async fn of_address(context: &EffectContext, email: &str) -> Result<Locale, Unavailable> {
     let address = address_key(email);
-    let language = context.read(move |view| view.get(&LANGUAGES, &view.get(&ADDRESSES, &address)?)).await?;
+    let language = context
+        .read(move |view| Some(view.get(&ACCOUNTS, &view.get(&ADDRESSES, &address)?)?.language))
+        .await?;
     Ok(guest_texts::locale(&language.unwrap_or_default()))
 }
 
@@ -174,9 +171,7 @@ impl Effects<Users> for UserEffects {
             | Effect::MailReset { email, .. }
             | Effect::MailEmailChange { email, .. }
             | Effect::MailAlreadyRegistered { email } => (email, None),
-            Effect::MailNotice { email, notice } | Effect::MailNoticeInLanguage { email, notice, .. } => {
-                (email, Some(notice))
-            }
+            Effect::MailNotice { email, notice, .. } => (email, Some(notice)),
         };
         match notice {
             Some(notice) => EffectDescription::mail(notice, Some(email)),

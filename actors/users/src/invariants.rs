@@ -4,13 +4,12 @@ use contracts::users::Roles;
 use domain::UserId;
 use group::View;
 
-use crate::state::{ACCOUNTS, ADDRESSES, PASSKEYS, SECOND_FACTORS, STAFF_ROLES, USER_PASSKEYS, address_key};
+use crate::state::{ACCOUNTS, ADDRESSES, PASSKEYS, USER_PASSKEYS, address_key};
 
 pub(crate) fn violations(view: &View<'_>) -> Vec<String> {
     let mut violations = every_address_belongs_to_its_account(view);
     violations.extend(every_open_account_has_its_address(view));
     violations.extend(every_account_with_roles_is_verified(view));
-    violations.extend(every_role_is_that_of_staff(view));
     violations.extend(every_second_factor_belongs_to_an_open_account(view));
     violations.extend(every_passkey_belongs_to_an_open_account(view));
     violations
@@ -38,15 +37,8 @@ fn every_account_with_roles_is_verified(view: &View<'_>) -> Vec<String> {
     wrong.map(|(user, _)| format!("{user} has roles, but its address is not verified")).collect()
 }
 
-fn every_role_is_that_of_staff(view: &View<'_>) -> Vec<String> {
-    let wrong = view.all(&STAFF_ROLES).filter(|((user, hotel), _)| {
-        view.get(&ACCOUNTS, user).is_none_or(|account| !account.roles.hotels.contains(hotel))
-    });
-    wrong.map(|((user, hotel), _)| format!("{user} has a role at {hotel}, but is no staff of it")).collect()
-}
-
 fn every_second_factor_belongs_to_an_open_account(view: &View<'_>) -> Vec<String> {
-    let wrong = view.all(&SECOND_FACTORS).filter(|(user, _)| is_closed(view, *user));
+    let wrong = view.all(&ACCOUNTS).filter(|(_, account)| account.closed && account.second_factor.is_some());
     wrong.map(|(user, _)| format!("{user} has a second factor, but no open account")).collect()
 }
 

@@ -1,19 +1,17 @@
 //! Queries.
 
 use contracts::users::{
-    Account, AccountChange, AccountLanguage, GetPasskey, Grants, HashPassword, InvalidField,
-    ListAccountChanges, ListAccounts, PASSKEYS_MAX, PASSWORD_CHARS_MAX, Passkey, Refusal, SecondFactor,
-    UserInfo, VerifyPassword,
+    Account, GetPasskey, Grants, HashPassword, InvalidField, ListAccounts, PASSKEYS_MAX, PASSWORD_CHARS_MAX,
+    Passkey, Refusal, SecondFactor, UserInfo, VerifyPassword,
 };
-use contracts::{ALL_HOTELS, HotelRole, scope};
-use domain::{HotelId, UserId};
+use contracts::{ALL_HOTELS, scope};
+use domain::UserId;
 use group::View;
 use protocol::Principal;
 
 use crate::password;
 use crate::state::{
-    ACCOUNTS, ADDRESSES, AccountRecord, CHANGES, LANGUAGES, PASSKEYS, SECOND_FACTORS, STAFF_ROLES,
-    USER_PASSKEYS, address_key, passkey_key, user_of,
+    ACCOUNTS, ADDRESSES, AccountRecord, PASSKEYS, USER_PASSKEYS, address_key, passkey_key, user_of,
 };
 
 /// Scopes of every user.
@@ -42,11 +40,11 @@ pub(crate) fn verify_password(view: &View<'_>, request: &VerifyPassword) -> Opti
         password::hash_dummy(password);
         return None;
     };
-    password::matches(password, &account.password_hash).then(|| grants_of(view, user, &account))
+    password::matches(password, &account.password_hash).then(|| grants_of(user, &account))
 }
 
 pub(crate) fn grants(view: &View<'_>, user: UserId) -> Result<Grants, Refusal> {
-    open_account(view, user).map(|account| grants_of(view, user, &account))
+    open_account(view, user).map(|account| grants_of(user, &account))
 }
 
 pub(crate) fn own_account(view: &View<'_>, caller: &Principal) -> Result<Account, Refusal> {
@@ -54,16 +52,9 @@ pub(crate) fn own_account(view: &View<'_>, caller: &Principal) -> Result<Account
     open_account(view, user).map(|account| account.account(user))
 }
 
-/// The language of the mails to the caller.
-pub(crate) fn language(view: &View<'_>, caller: &Principal) -> Result<AccountLanguage, Refusal> {
-    let user = user_of(caller)?;
-    open_account(view, user)?;
-    Ok(AccountLanguage { language: view.get(&LANGUAGES, &user).unwrap_or_default() })
-}
-
 /// The second factor, if two-step verification is on.
 pub(crate) fn second_factor(view: &View<'_>, user: UserId) -> Option<SecondFactor> {
-    let record = view.get(&SECOND_FACTORS, &user)?;
+    let record = view.get(&ACCOUNTS, &user)?.second_factor?;
     let recovery_codes = u8::try_from(record.recovery.len()).unwrap_or(u8::MAX);
     Some(SecondFactor { secret: record.secret, enabled_at: record.enabled_at, recovery_codes })
 }
@@ -110,26 +101,11 @@ pub(crate) fn list_accounts(view: &View<'_>, request: ListAccounts) -> Vec<Accou
         .collect()
 }
 
-/// As [`list_accounts`], with the time of each account's last change.
-pub(crate) fn list_account_changes(view: &View<'_>, request: ListAccountChanges) -> Vec<AccountChange> {
-    let ListAccountChanges { after, limit } = request;
-    let changed = |account: Account| AccountChange {
-        updated_at: view.get(&CHANGES, &account.id).unwrap_or(account.created_at),
-        account,
-    };
-    list_accounts(view, ListAccounts { after, limit }).into_iter().map(changed).collect()
-}
-
 fn open_account(view: &View<'_>, user: UserId) -> Result<AccountRecord, Refusal> {
     view.get(&ACCOUNTS, &user).filter(|account| !account.closed).ok_or(Refusal::NoSuchUser)
 }
 
-/// The hotel and the user's role there, as tokens name them.
-fn role_at(view: &View<'_>, user: UserId, hotel: HotelId) -> String {
-    view.get(&STAFF_ROLES, &(user, hotel)).unwrap_or(HotelRole::Manager).in_token(hotel)
-}
-
-fn grants_of(view: &View<'_>, user: UserId, account: &AccountRecord) -> Grants {
+fn grants_of(user: UserId, account: &AccountRecord) -> Grants {
     let mut scopes: Vec<_> = GUEST.iter().map(|scope| (*scope).to_owned()).collect();
     if account.roles.administrator {
         scopes = scope::ALL.iter().map(|scope| (*scope).to_owned()).collect();
@@ -139,7 +115,7 @@ fn grants_of(view: &View<'_>, user: UserId, account: &AccountRecord) -> Grants {
     scopes.sort_unstable();
     let hotels = match account.roles.administrator || account.roles.all_hotels {
         true => vec![ALL_HOTELS.to_owned()],
-        false => account.roles.hotels.iter().map(|hotel| role_at(view, user, *hotel)).collect(),
+        false => account.roles.hotels.iter().map(|(hotel, role)| role.in_token(*hotel)).collect(),
     };
     Grants { user, scopes, hotels, epoch: account.epoch }
 }

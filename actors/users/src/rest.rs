@@ -6,10 +6,9 @@ use std::sync::Arc;
 
 use contracts::ALL_HOTELS;
 use contracts::users::{
-    self as contract, AccountChange, ChangeEmail, ChangePassword, CloseAccount, GetLanguage, GetOwnAccount,
-    InvalidField, ListAccountChanges, MailLink, Refusal, Register, RequestPasswordReset, ResendVerification,
-    ResetPassword, ResetSecondFactor, Roles, SetLanguage, SetRoles, SetRolesAtHotels, UpdateProfile,
-    VerifyEmail, VerifyPassword, check_password,
+    self as contract, Account, ChangeEmail, ChangePassword, CloseAccount, GetOwnAccount, InvalidField,
+    ListAccounts, MailLink, Refusal, Register, RequestPasswordReset, ResendVerification, ResetPassword,
+    ResetSecondFactor, Roles, SetRoles, UpdateProfile, VerifyEmail, VerifyPassword, check_password,
 };
 use edge::{
     ApiError, ClientAddress, Created, Cursors, IfMatch, Json, Limit, MergePatch, NoContent, Page, Problem,
@@ -230,8 +229,8 @@ struct UserRolesUpdate {
     role: Option<staff::StaffRole>,
 }
 
-impl From<contract::Account> for User {
-    fn from(account: contract::Account) -> Self {
+impl From<Account> for User {
+    fn from(account: Account) -> Self {
         Self {
             id: account.id.to_string(),
             email: account.email,
@@ -240,11 +239,11 @@ impl From<contract::Account> for User {
             administrator: account.roles.administrator,
             hotels: match account.roles.all_hotels {
                 true => vec![ALL_HOTELS.to_owned()],
-                false => account.roles.hotels.iter().map(ToString::to_string).collect(),
+                false => account.roles.hotels.keys().map(ToString::to_string).collect(),
             },
             created_at: account.created_at.into(),
             pending_email: account.pending_email,
-            language: None,
+            language: Some(account.language).filter(|tag| !tag.is_empty()),
         }
     }
 }
@@ -316,9 +315,9 @@ impl Api {
         check_password(&password, &email).map_err(|why| invalid("/password", why))?;
         self.attempts.mail(ClientAddress::of(request)).await?;
         let password_hash = self.hash(password).await?;
-        let request = Register { email: email.clone(), name, password_hash };
-        let (call, language) = (caller.call(), language.unwrap_or_default());
-        api_types::details::register(&self.client, &call, request, language).await.map_err(failed)?;
+        let language = language.unwrap_or_default();
+        let registration = Register { email: email.clone(), name, password_hash, language };
+        self.client.call(&caller.call(), registration).await.map_err(failed)?;
         let registration = Registration { email, status: "verification_sent".to_owned() };
         Ok(Created::new("/v1/users/me", 1, registration))
     }
@@ -380,7 +379,7 @@ impl Api {
     ) -> Result<WithETag<User>, ApiError> {
         let call = caller.call();
         let account = self.account(&call).await?;
-        Ok(WithETag::new(account.version, self.own(&call, account).await))
+        Ok(WithETag::new(account.version, account.into()))
     }
 
     /// Change your account
@@ -421,14 +420,11 @@ impl Api {
             account = self.change_password(account, current, new, address).await?;
             expected_version = expected_version.map(|_| account.version);
         }
-        if name.is_some() {
-            let request = UpdateProfile { name, expected_version };
+        if name.is_some() || language.is_some() {
+            let request = UpdateProfile { name, expected_version, language };
             account = self.client.call(&call, request).await.map_err(failed)?;
         }
-        if let Some(language) = language {
-            self.client.call(&call, SetLanguage { language }).await.map_err(failed)?;
-        }
-        Ok(WithETag::new(account.version, self.own(&call, account).await))
+        Ok(WithETag::new(account.version, account.into()))
     }
 
     /// Close your account
@@ -482,16 +478,16 @@ impl Api {
         let call = &caller.call();
         let read = |after: Option<String>| async move {
             let limit = Limit::MAX + 1;
-            let found = self.client.call(call, ListAccountChanges { after, limit }).await?;
+            let found = self.client.call(call, ListAccounts { after, limit }).await?;
             let more = found.len() == usize::from(limit);
             Ok::<_, Failure<Refusal>>((found, more))
         };
-        let matches = |found: &AccountChange| updated_since.is_none_or(|since| found.updated_at >= since);
-        let address = |found: &AccountChange| found.account.email.to_lowercase();
+        let matches = |found: &Account| updated_since.is_none_or(|since| found.updated_at >= since);
+        let address = |found: &Account| found.email.to_lowercase();
         let found = edge::read_matching(limit.0.get(), after, address, matches, read).await;
         let (found, next) = found.map_err(failed)?;
         let next_cursor = next.map(|next| cursors.encode(&list, &next));
-        Ok(Json(Page { items: found.into_iter().map(|found| found.account.into()).collect(), next_cursor }))
+        Ok(Json(Page { items: found.into_iter().map(User::from).collect(), next_cursor }))
     }
 
     /// Set roles
@@ -511,13 +507,11 @@ impl Api {
             true => Vec::new(),
             false => hotels.iter().enumerate().map(parse).collect::<Result<Vec<_>, _>>()?,
         };
-        let roles = SetRoles { email, roles: Roles { administrator, hotels, all_hotels } };
-        let call = caller.call();
-        let account = match role {
-            Some(role) => self.client.call(&call, SetRolesAtHotels { roles, role: role.into() }).await,
-            None => self.client.call(&call, roles).await,
-        };
-        let account = account.map_err(failed)?;
+        let keep_hotel_roles = role.is_none();
+        let hotels = hotels.into_iter().map(|hotel| (hotel, role.unwrap_or_default().into())).collect();
+        let request =
+            SetRoles { email, roles: Roles { administrator, hotels, all_hotels }, keep_hotel_roles };
+        let account = self.client.call(&caller.call(), request).await.map_err(failed)?;
         Ok(WithETag::new(account.version, account.into()))
     }
 
@@ -553,23 +547,17 @@ impl Api {
         hashed.await.map_err(|_| ApiError::unavailable(1))
     }
 
-    async fn account(&self, call: &group::Call) -> Result<contract::Account, ApiError> {
+    async fn account(&self, call: &group::Call) -> Result<Account, ApiError> {
         self.client.call(call, GetOwnAccount).await.map_err(failed)
-    }
-
-    /// The caller's own account in a response. During an upgrade, it can lack the language.
-    async fn own(&self, call: &group::Call, account: contract::Account) -> User {
-        let found = self.client.call(call, GetLanguage).await.unwrap_or_default();
-        User { language: Some(found.language).filter(|tag| !tag.is_empty()), ..account.into() }
     }
 
     async fn change_password(
         &self,
-        account: contract::Account,
+        account: Account,
         current: String,
         new: String,
         address: ClientAddress,
-    ) -> Result<contract::Account, ApiError> {
+    ) -> Result<Account, ApiError> {
         self.check_current(&account, current, "/password/current", address).await?;
         let request = ChangePassword { user: account.id, password_hash: self.hash(new).await? };
         self.client.call(&self.own_call().await?, request).await.map_err(failed)
@@ -578,7 +566,7 @@ impl Api {
     /// Verifies the current password of an account. Wrong ones count like failed sign-ins.
     async fn check_current(
         &self,
-        account: &contract::Account,
+        account: &Account,
         password: String,
         pointer: &str,
         address: ClientAddress,
@@ -620,6 +608,7 @@ mod tests {
         let register = Register {
             email: email.into(),
             name: "Ann".into(),
+            language: String::new(),
             password_hash: api.hash(right.into()).await.unwrap(),
         };
         let timeout = std::time::Duration::from_secs(60);

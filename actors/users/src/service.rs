@@ -54,10 +54,8 @@ pub enum Effect {
         /// The epoch for which the link is valid.
         epoch: u32,
     },
-    /// Notify the owner of an account about a change.
-    MailNotice { email: String, notice: Notice },
-    /// [`Effect::MailNotice`] in the language of the account.
-    MailNoticeInLanguage { email: String, notice: Notice, language: String },
+    /// Notify the owner of an account about a change, in the language that the account had then.
+    MailNotice { email: String, notice: Notice, language: String },
 }
 
 /// The changes about which the owner of an account is notified. Persisted in the outbox: append variants only.
@@ -95,10 +93,6 @@ impl Service for Users {
     type Timer = Timer;
     type Note = ();
 
-    fn version() -> u32 {
-        4
-    }
-
     fn apply(&self, turn: &mut Turn<'_, Self>, command: Command) -> Result<Reply, Refusal> {
         match command {
             Command::Register(request) => apply::register(turn, request).map(Reply::from),
@@ -133,19 +127,13 @@ impl Service for Users {
             Command::AddPasskey(request) => apply::passkey::add(turn, request).map(Reply::from),
             Command::RemovePasskey(request) => apply::passkey::remove(turn, &request).map(Reply::from),
             Command::UsePasskey(request) => apply::passkey::use_passkey(turn, &request).map(Reply::from),
-            Command::InviteStaff(request) => apply::staff::invite(turn, request).map(Reply::from),
+            Command::InviteStaff(request) => apply::staff::invite(turn, &request).map(Reply::from),
             Command::AcceptInvitations(_) => apply::staff::accept(turn).map(Reply::from),
             Command::RemoveStaff(request) => apply::staff::remove(turn, &request).map(Reply::from),
-            Command::InviteWithRole(request) => apply::staff::invite_as(turn, &request).map(Reply::from),
             Command::SetStaffRole(request) => apply::staff::set_role(turn, &request).map(Reply::from),
             Command::RevokeInvitation(request) => {
                 apply::staff::revoke_invitation(turn, &request).map(Reply::from)
             }
-            Command::RegisterWithLanguage(request) => {
-                apply::register_with_language(turn, request).map(Reply::from)
-            }
-            Command::SetLanguage(request) => apply::set_language(turn, &request).map(Reply::from),
-            Command::SetRolesAtHotels(request) => apply::set_roles_at_hotels(turn, request).map(Reply::from),
         }
     }
 
@@ -164,21 +152,15 @@ impl Service for Users {
             Query::GetSecondFactor(request) => Ok(query::second_factor(view, request.user).into()),
             Query::GetPasskey(request) => Ok(query::passkey(view, &request).into()),
             Query::ListPasskeys(request) => Ok(query::passkeys(view, request.user).into()),
-            Query::ListAccountChanges(request) => Ok(query::list_account_changes(view, request).into()),
             Query::ListStaff(request) => staff::list(view, caller, &request).map(Answer::from),
             Query::GetStaffNames(request) => staff::names(view, caller, &request).map(Answer::from),
-            Query::GetStaffRoles(request) => staff::roles(view, caller, &request).map(Answer::from),
             Query::GetOwnRole(request) => Ok(role_at(caller, request.hotel).into()),
-            Query::GetLanguage(_) => query::language(view, caller).map(Answer::from),
         }
     }
 
     fn cost(query: &Query) -> Cost {
         match query {
-            Query::VerifyPassword(_)
-            | Query::HashPassword(_)
-            | Query::ListStaff(_)
-            | Query::GetStaffRoles(_) => Cost::Heavy,
+            Query::VerifyPassword(_) | Query::HashPassword(_) | Query::ListStaff(_) => Cost::Heavy,
             Query::GetGrants(_)
             | Query::GetOwnAccount(_)
             | Query::ListAccounts(_)
@@ -186,10 +168,8 @@ impl Service for Users {
             | Query::GetSecondFactor(_)
             | Query::GetPasskey(_)
             | Query::ListPasskeys(_)
-            | Query::ListAccountChanges(_)
             | Query::GetStaffNames(_)
-            | Query::GetOwnRole(_)
-            | Query::GetLanguage(_) => Cost::Disk,
+            | Query::GetOwnRole(_) => Cost::Disk,
         }
     }
 

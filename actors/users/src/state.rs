@@ -4,16 +4,10 @@
 //! |---|---|---|
 //! | accounts | user | [`AccountRecord`] |
 //! | addresses | email address in lower case | user |
-//! | second factors | user | [`SecondFactorRecord`] |
 //! | passkeys | hash of the passkey's id | [`PasskeyRecord`] |
 //! | passkeys of users | user and hash | nothing |
-//! | changes | user | when the account was last changed |
-//! | languages | user | the language of the mails to the account |
 //! | invitations | email address in lower case and hotel | [`Invitation`] |
-//! | roles at hotels | user and hotel | [`HotelRole`] |
-//! | roles of invitations | email address in lower case and hotel | [`HotelRole`] |
 
-use contracts::HotelRole;
 use contracts::users::{Account, Invitation, Passkey, Refusal, Roles};
 use domain::{HotelId, UserId, text};
 use group::Tree;
@@ -25,27 +19,13 @@ pub(crate) const ACCOUNTS: Tree<UserId, AccountRecord> = Tree::new(32, "accounts
 /// Users by email address, for open accounts.
 pub(crate) const ADDRESSES: Tree<String, UserId> = Tree::new(33, "addresses");
 
-/// Second factors of the accounts that have two-step verification.
-pub(crate) const SECOND_FACTORS: Tree<UserId, SecondFactorRecord> = Tree::new(34, "second factors");
-
 /// Passkeys by [`passkey_key`].
-pub(crate) const PASSKEYS: Tree<u128, PasskeyRecord> = Tree::new(35, "passkeys");
+pub(crate) const PASSKEYS: Tree<u128, PasskeyRecord> = Tree::new(34, "passkeys");
 /// Passkeys by user.
-pub(crate) const USER_PASSKEYS: Tree<(UserId, u128), ()> = Tree::new(36, "passkeys of users");
-
-/// When an account was last changed. Absent if that was before version 2 of the service.
-pub(crate) const CHANGES: Tree<UserId, Timestamp> = Tree::new(37, "changes");
+pub(crate) const USER_PASSKEYS: Tree<(UserId, u128), ()> = Tree::new(35, "passkeys of users");
 
 /// Invitations to the staff of hotels, by [`address_key`] and hotel.
-pub(crate) const INVITATIONS: Tree<(String, HotelId), Invitation> = Tree::new(38, "invitations");
-
-/// The roles of the staff of hotels. Absent for managers, and for staff of all hotels.
-pub(crate) const STAFF_ROLES: Tree<(UserId, HotelId), HotelRole> = Tree::new(39, "roles at hotels");
-
-/// The roles that invitations give. Absent for managers.
-pub(crate) const INVITED_ROLES: Tree<(String, HotelId), HotelRole> = Tree::new(40, "roles of invitations");
-/// The languages of mails to accounts, as tags of BCP 47. Absent if it is not known.
-pub(crate) const LANGUAGES: Tree<UserId, String> = Tree::new(60, "languages");
+pub(crate) const INVITATIONS: Tree<(String, HotelId), Invitation> = Tree::new(36, "invitations");
 
 /// The key of a passkey: ids have different lengths.
 pub(crate) fn passkey_key(credential: &[u8]) -> u128 {
@@ -94,6 +74,12 @@ pub(crate) struct AccountRecord {
     pub closed: bool,
     /// The address that replaces `email` when its owner opens the link in a mail.
     pub pending_email: Option<String>,
+    /// When it got its version.
+    pub updated_at: Timestamp,
+    /// See [`Account::language`].
+    pub language: String,
+    /// Present while two-step verification is on.
+    pub second_factor: Option<SecondFactorRecord>,
 }
 
 /// The kinds of mails that people without the account's password can request.
@@ -154,6 +140,12 @@ impl AccountRecord {
         }
     }
 
+    /// Makes a change the next version of the account.
+    pub fn next_version(&mut self, now: Timestamp) {
+        self.version += 1;
+        self.updated_at = now;
+    }
+
     /// The account as its owner can see it.
     pub fn account(&self, id: UserId) -> Account {
         Account {
@@ -165,6 +157,8 @@ impl AccountRecord {
             created_at: self.created_at,
             version: self.version,
             pending_email: self.pending_email.clone(),
+            updated_at: self.updated_at,
+            language: self.language.clone(),
         }
     }
 }

@@ -3,11 +3,10 @@
 use contracts::auth::UserChanged;
 use contracts::users::{
     AcceptInvitations, AddPasskey, ChangeEmail, ChangePassword, CloseAccount, CreateAdministrator,
-    DisableSecondFactor, EnableSecondFactor, GetGrants, GetLanguage, GetOwnAccount, GetOwnRole, GetPasskey,
-    GetSecondFactor, GetStaffNames, GetStaffRoles, GetUserInfo, Grants, InvalidField, InviteStaff,
-    InviteWithRole, ListPasskeys, ListStaff, MailLink, NewPasskey, Refusal, Register, RegisterWithLanguage,
-    RemovePasskey, RemoveStaff, RequestPasswordReset, ResetPassword, ResetSecondFactor, RevokeInvitation,
-    Roles, SecondFactorProof, SetLanguage, SetRoles, SetRolesAtHotels, SetStaffRole, UpdateProfile,
+    DisableSecondFactor, EnableSecondFactor, GetGrants, GetOwnAccount, GetOwnRole, GetPasskey,
+    GetSecondFactor, GetStaffNames, GetUserInfo, Grants, InvalidField, InviteStaff, ListPasskeys, ListStaff,
+    MailLink, NewPasskey, Refusal, Register, RemovePasskey, RemoveStaff, RequestPasswordReset, ResetPassword,
+    ResetSecondFactor, RevokeInvitation, Roles, SecondFactorProof, SetRoles, SetStaffRole, UpdateProfile,
     UsePasskey, UseSecondFactor, VerifyEmail, VerifyPassword,
 };
 use contracts::{ALL_HOTELS, HotelRole, scope};
@@ -39,7 +38,12 @@ impl Fixture {
 
     fn register(&self, email: &str, password: &str) -> Result<(), Refusal> {
         let password_hash = password::hash(password, [1; 16]);
-        self.anonymous(Register { email: email.into(), name: "Łucja".into(), password_hash })
+        self.anonymous(Register {
+            email: email.into(),
+            name: "Łucja".into(),
+            password_hash,
+            language: String::new(),
+        })
     }
 
     fn verify(&self, email: &str, password: &str) -> Option<Grants> {
@@ -82,8 +86,7 @@ impl Fixture {
             }
             Effect::MailVerification { .. }
             | Effect::MailAlreadyRegistered { .. }
-            | Effect::MailNotice { .. }
-            | Effect::MailNoticeInLanguage { .. } => None,
+            | Effect::MailNotice { .. } => None,
         };
         self.bench.effects().into_iter().filter_map(of).collect()
     }
@@ -115,7 +118,7 @@ fn profile(id: UserId) -> Principal {
 }
 
 fn notice(email: &str, notice: Notice) -> Effect {
-    Effect::MailNotice { email: email.into(), notice }
+    Effect::MailNotice { email: email.into(), notice, language: String::new() }
 }
 
 #[test]
@@ -150,8 +153,12 @@ fn registration_fields_are_checked() {
         ("a@b.c", "A\u{7}", &hash, "name"),
         ("a@b.c", "A", "correct horse", "password"),
     ] {
-        let request =
-            Register { email: email.into(), name: name.into(), password_hash: password_hash.into() };
+        let request = Register {
+            email: email.into(),
+            name: name.into(),
+            password_hash: password_hash.into(),
+            language: String::new(),
+        };
         assert!(
             matches!(fixture.anonymous(request), Err(Refusal::Invalid(why)) if why.field() == field),
             "{field}"
@@ -218,7 +225,8 @@ fn a_profile_is_changed_by_its_owner_only() {
     let fixture = Fixture::new();
     let id = fixture.registered();
     let me = user(id, &[scope::PROFILE]);
-    let rename = |expected_version| UpdateProfile { name: Some("Lu".into()), expected_version };
+    let rename =
+        |expected_version| UpdateProfile { name: Some("Lu".into()), expected_version, language: None };
     assert_eq!(fixture.bench.call(&me, rename(Some(7))), Err(Refusal::Stale(1)));
     let client = Principal { subject: "cli_partner".into(), ..me.clone() };
     assert_eq!(fixture.bench.call(&client, rename(None)), Err(Refusal::NotAUser));
@@ -243,12 +251,15 @@ fn roles_determine_scopes() {
     let grants =
         |fixture: &Fixture| fixture.bench.call(&Principal::service("auth"), GetGrants { user: id }).unwrap();
     assert!(!grants(&fixture).scopes.contains(&scope::HOTEL_MANAGE.to_owned()));
-    let set = |email: &str, roles| fixture.bench.call(&admin, SetRoles { email: email.into(), roles });
+    let set = |email: &str, roles| {
+        fixture.bench.call(&admin, SetRoles { email: email.into(), roles, keep_hotel_roles: true })
+    };
     assert_eq!(set("nobody@inn.example", Roles::default()), Err(Refusal::NoSuchUser));
-    set(EMAIL, Roles { hotels: vec![hotel, hotel], ..Roles::default() }).unwrap();
+    set(EMAIL, Roles { hotels: [(hotel, HotelRole::Manager)].into(), ..Roles::default() }).unwrap();
     assert!(grants(&fixture).scopes.contains(&scope::HOTEL_MANAGE.to_owned()));
     assert_eq!(grants(&fixture).hotels, [hotel.to_string()]);
-    let administrator = || Roles { administrator: true, hotels: vec![hotel], all_hotels: false };
+    let administrator =
+        || Roles { administrator: true, hotels: [(hotel, HotelRole::Manager)].into(), all_hotels: false };
     set(EMAIL, administrator()).unwrap();
     set(EMAIL, administrator()).unwrap();
     assert_eq!(fixture.bench.sent::<contracts::auth::Auth>().len(), 2, "the third changed nothing");
@@ -270,10 +281,15 @@ fn a_grant_changes_the_role_of_somebody_who_works_there() {
     let id = fixture.verified();
     let admin = user(UserId(1), &[scope::CLUSTER_MANAGE]);
     let hotel = HotelId::of_reference("inn");
-    let roles = SetRoles { email: EMAIL.into(), roles: Roles { hotels: vec![hotel], ..Roles::default() } };
+    let roles = SetRoles {
+        email: EMAIL.into(),
+        roles: Roles { hotels: [(hotel, HotelRole::Manager)].into(), ..Roles::default() },
+        keep_hotel_roles: true,
+    };
     let hotels = || fixture.bench.call(&Principal::service("auth"), GetGrants { user: id }).unwrap().hotels;
     let grant = |role| {
-        fixture.bench.call(&admin, SetRolesAtHotels { roles: roles.clone(), role }).unwrap();
+        let roles = Roles { hotels: [(hotel, role)].into(), ..Roles::default() };
+        fixture.bench.call(&admin, SetRoles { email: EMAIL.into(), roles, keep_hotel_roles: false }).unwrap();
         (hotels(), fixture.bench.effects().len())
     };
     let at = |role: HotelRole| vec![role.in_token(hotel)];
@@ -308,11 +324,12 @@ fn roles_go_to_verified_accounts_only() {
     let fixture = Fixture::new();
     let id = fixture.registered();
     let admin = user(UserId(1), &[scope::CLUSTER_MANAGE]);
-    let set = |roles| fixture.bench.call(&admin, SetRoles { email: EMAIL.into(), roles });
+    let set =
+        |roles| fixture.bench.call(&admin, SetRoles { email: EMAIL.into(), roles, keep_hotel_roles: true });
     for roles in [
         Roles { administrator: true, ..Roles::default() },
         Roles { all_hotels: true, ..Roles::default() },
-        Roles { hotels: vec![HotelId::of_reference("inn")], ..Roles::default() },
+        Roles { hotels: [(HotelId::of_reference("inn"), HotelRole::Manager)].into(), ..Roles::default() },
     ] {
         assert_eq!(set(roles), Err(Refusal::Unverified));
     }
@@ -328,7 +345,10 @@ fn an_address_changes_when_its_new_mailbox_confirms_it() {
     let id = fixture.verified();
     let admin = user(UserId(1), &[scope::CLUSTER_MANAGE]);
     let roles = Roles { administrator: true, ..Roles::default() };
-    fixture.bench.call(&admin, SetRoles { email: EMAIL.into(), roles: roles.clone() }).unwrap();
+    fixture
+        .bench
+        .call(&admin, SetRoles { email: EMAIL.into(), roles: roles.clone(), keep_hotel_roles: true })
+        .unwrap();
     fixture.anonymous(RequestPasswordReset { email: EMAIL.into() }).unwrap();
     let reset = fixture.reset_link();
 
@@ -527,7 +547,9 @@ fn staff_invites_and_removes_colleagues() {
     let fixture = Fixture::new();
     let (inn, other) = (HotelId::of_reference("inn"), HotelId::of_reference("other"));
     let clerk = Principal { resources: vec![inn.to_string()], ..user(UserId(1), &[scope::HOTEL_MANAGE]) };
-    let invite = |hotel, email: &str| fixture.bench.call(&clerk, InviteStaff { hotel, email: email.into() });
+    let invite = |hotel, email: &str| {
+        fixture.bench.call(&clerk, InviteStaff { hotel, email: email.into(), role: HotelRole::Manager })
+    };
     let list = || fixture.bench.call(&clerk, ListStaff { hotel: inn }).unwrap();
     assert_eq!(invite(other, EMAIL), Err(Refusal::NotYourHotel));
     assert!(matches!(invite(inn, "nonsense"), Err(Refusal::Invalid(_))));
@@ -578,19 +600,23 @@ fn staff_has_the_role_of_its_invitation() {
     let me = user(id, &[scope::PROFILE]);
     let ui = Principal::service("ui");
     let hotels = || fixture.bench.call(&ui, GetGrants { user: id }).unwrap().hotels;
-    let roles = || fixture.bench.call(&manager, GetStaffRoles { hotel: inn }).unwrap();
+    let roles = || {
+        let staff = fixture.bench.call(&manager, ListStaff { hotel: inn }).unwrap();
+        let members: Vec<_> = staff.members.iter().map(|member| (member.user, member.role)).collect();
+        (members, staff.invitations.iter().map(|invitation| invitation.role).collect::<Vec<_>>())
+    };
 
     let role = HotelRole::Receptionist;
-    fixture.bench.call(&manager, InviteWithRole { hotel: inn, email: EMAIL.into(), role }).unwrap();
-    assert_eq!((roles().of_invitation(EMAIL), roles().of_member(id)), (role, HotelRole::Manager));
+    fixture.bench.call(&manager, InviteStaff { hotel: inn, email: EMAIL.into(), role }).unwrap();
+    assert_eq!(roles(), (vec![], vec![role]));
     fixture.bench.call(&me, AcceptInvitations).unwrap();
-    assert_eq!((roles().of_member(id), roles().invitations), (role, vec![]));
+    assert_eq!(roles(), (vec![(id, role)], vec![]));
     assert_eq!(hotels(), [role.in_token(inn)]);
 
     // Only managers manage the staff.
     let receptionist = Principal { subject: id.to_string(), resources: hotels(), ..manager.clone() };
     assert_eq!(fixture.bench.call(&receptionist, GetOwnRole { hotel: inn }), Ok(Some(role)));
-    let invite = InviteWithRole { hotel: inn, email: "x@inn.example".into(), role };
+    let invite = InviteStaff { hotel: inn, email: "x@inn.example".into(), role };
     assert_eq!(fixture.bench.call(&receptionist, invite), Err(Refusal::NotYourHotel));
     let promote = SetStaffRole { hotel: inn, user: id, role: HotelRole::Manager };
     assert_eq!(fixture.bench.call(&receptionist, promote.clone()), Err(Refusal::NotYourHotel));
@@ -614,7 +640,7 @@ fn staff_has_the_role_of_its_invitation() {
     // A role ends with the work at the hotel.
     fixture.bench.call(&manager, SetStaffRole { hotel: inn, user: id, role }).unwrap();
     fixture.bench.call(&manager, RemoveStaff { hotel: inn, user: id }).unwrap();
-    assert_eq!((roles().members, hotels()), (vec![], vec![]));
+    assert_eq!((roles().0, hotels()), (vec![], vec![]));
     assert_eq!(fixture.bench.violations(), Vec::<String>::new());
 }
 
@@ -623,30 +649,31 @@ fn an_account_keeps_the_language_of_its_mails_until_it_is_closed() {
     let fixture = Fixture::new();
     let register = |language: &str| {
         let password_hash = password::hash("correct horse", [1; 16]);
-        let register = Register { email: EMAIL.into(), name: "Łucja".into(), password_hash };
-        fixture.anonymous(RegisterWithLanguage { register, language: language.into() })
+        let register =
+            Register { email: EMAIL.into(), name: "Łucja".into(), password_hash, language: language.into() };
+        fixture.anonymous(register)
     };
     let wrong = Err(Refusal::Invalid(InvalidField::Language));
     assert_eq!(register("日本語"), wrong);
     assert_eq!(register("ja"), Ok(()));
     let Some(Effect::MailVerification { user, .. }) = fixture.bench.effects().pop() else { panic!() };
-    let language = || fixture.bench.call(&profile(user), GetLanguage).unwrap().language;
+    let language = || fixture.bench.call(&profile(user), GetOwnAccount).unwrap().language;
     // Whoever registers the address again changes nothing.
     assert_eq!(register("de"), Ok(()));
     assert_eq!(language(), "ja");
     fixture.bench.effects();
 
-    let set = |language: &str| fixture.bench.call(&profile(user), SetLanguage { language: language.into() });
+    let set = |language: &str| {
+        let request = UpdateProfile { name: None, expected_version: None, language: Some(language.into()) };
+        fixture.bench.call(&profile(user), request).map(drop)
+    };
     assert_eq!(set(""), wrong);
     assert_eq!(set("fr-CA"), Ok(()));
     assert_eq!(language(), "fr-CA");
     let close = CloseAccount { user, expected_version: None };
     fixture.bench.call(&Principal::service("users"), close).unwrap();
-    let notice = Effect::MailNoticeInLanguage {
-        email: EMAIL.into(),
-        notice: Notice::AccountClosed,
-        language: "fr-CA".into(),
-    };
+    let notice =
+        Effect::MailNotice { email: EMAIL.into(), notice: Notice::AccountClosed, language: "fr-CA".into() };
     assert!(fixture.bench.effects().contains(&notice));
-    assert!(fixture.bench.call(&profile(user), GetLanguage).is_err());
+    assert!(fixture.bench.call(&profile(user), GetOwnAccount).is_err());
 }

@@ -30,8 +30,11 @@ impl Gallery {
 
     async fn add_guest(&self) {
         let (email, name) = (EMAIL.to_owned(), "Ada Lovelace".to_owned());
-        self.call(&Principal::anonymous(), Register { email, name, password_hash: PASSWORD_HASH.into() })
-            .await;
+        self.call(
+            &Principal::anonymous(),
+            Register { email, name, password_hash: PASSWORD_HASH.into(), language: String::new() },
+        )
+        .await;
         let ui = Principal::service("ui");
         let grants = self.call(&ui, VerifyPassword { email: EMAIL.into(), password: PASSWORD.into() }).await;
         let grants = grants.expect("the hash matches the password");
@@ -77,7 +80,10 @@ impl Gallery {
         let (email, name) = (STAFF_EMAIL.to_owned(), "Charles Babbage".to_owned());
         let account = CreateAdministrator { email: email.clone(), name, password_hash: PASSWORD_HASH.into() };
         self.call(&Principal::service("users"), account).await;
-        let roles = Roles { hotels: hotels::ids().collect(), ..Roles::default() };
-        self.as_administrator(SetRoles { email, roles }).await;
+        let roles = Roles {
+            hotels: hotels::ids().map(|hotel| (hotel, contracts::HotelRole::Manager)).collect(),
+            ..Roles::default()
+        };
+        self.as_administrator(SetRoles { email, roles, keep_hotel_roles: true }).await;
     }
 }

@@ -3,7 +3,7 @@
 use contracts::payments::StartPayment;
 use contracts::reservations::{
     AdmissionId, AdmitHold, AdvanceTestClock, Cancel, CheckIn, CheckOut, CreateTestClock, GetHotelTime,
-    GetOffers, GetReservation, Guest, GuestDetails, Hold, HoldStay, InvoiceAddress, ListTestClocks, NoShow,
+    GetOffers, GetReservation, Guest, GuestDetails, Hold, InvoiceAddress, ListTestClocks, NoShow,
     Reservation, Status, VisitorAddress,
 };
 use domain::{Date, HotelId, ReservationId, Stay, TimeOfDay};
@@ -87,7 +87,7 @@ impl Gallery {
         let now = self.as_partner(GetHotelTime { hotel }).await;
         let check_in = Date((now.seconds() / DAY_SECS) as i32).plus_days(days_ahead);
         let stay = Stay::new(check_in, check_in.plus_days(3)).expect("three nights");
-        let offers = self.as_partner(GetOffers { hotel, stay, guests: 2, rooms: 1 }).await.offers;
+        let offers = self.as_partner(GetOffers::new(hotel, stay, 2, 1)).await.offers;
         let quote = offers.into_iter().next().expect("a free room").quote;
         let admission = AdmissionId::new(codec::hash128(&[&token::random_bytes()]), hotel, 1);
         let address = VisitorAddress { address: 0, network: None };
@@ -98,8 +98,9 @@ impl Gallery {
             requests: Some("A quiet room, please. We arrive late.".into()),
             reference: None,
             admission: Some(admission),
+            details: guest_details(),
         };
-        self.as_partner(HoldStay { hold, guest: guest_details(), children: Vec::new() }).await.reservation
+        self.as_partner(hold).await
     }
 
     async fn pay(&self, held: &Reservation) {

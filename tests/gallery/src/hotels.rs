@@ -1,10 +1,10 @@
 //! Sample hotels: eight in Paris, and one in each of eight other cities. The first one has reviews.
 
-use contracts::reservations::{HotelInfo, ImportHotels, SetHotelInfo, SetMealPlans, SetTouristTaxes};
+use contracts::reservations::ImportHotels;
 use contracts::search::{AddReview, AnswerReview, ModerateReview, ReviewText};
 use domain::{
-    Cancellation, Date, HotelId, HotelProfile, MealPlan, RatePlanId, RatePlanProfile, ReservationId,
-    ReviewId, RoomTypeId, RoomTypeProfile, Season, TaxDue, TaxRule, TimeOfDay, TouristTax,
+    Cancellation, Date, HotelId, HotelProfile, HotelTimes, MealPlan, RatePlanId, RatePlanProfile,
+    ReservationId, ReviewId, RoomTypeId, RoomTypeProfile, Season, TaxDue, TaxRule, TimeOfDay, TouristTax,
 };
 use protocol::Principal;
 
@@ -63,22 +63,6 @@ pub(crate) fn ids() -> impl Iterator<Item = HotelId> {
 impl Gallery {
     pub(crate) async fn add_hotels(&self) {
         let hotels: Vec<_> = (0..HOTELS.len()).map(profile).collect();
-        let info = HotelInfo {
-            check_in: TimeOfDay::hour(14),
-            phone: Some("+33 4 50 12 34 56".into()),
-            vat_id: Some("FR12345678901".into()),
-            ..HotelInfo::default()
-        };
-        self.as_administrator(SetHotelInfo { hotels: ids().map(|id| (id, info.clone())).collect() }).await;
-        let (name, due) = ("City tax".to_owned(), TaxDue::AtHotel);
-        let tax = TouristTax { name, amount: 310, exempt_below_age: Some(18), nights_max: None, due };
-        self.as_administrator(SetTouristTaxes { hotels: ids().map(|id| (id, vec![tax.clone()])).collect() })
-            .await;
-        let breakfast = |hotel: &HotelProfile| {
-            let plans = hotel.room_types.iter().flat_map(|room| &room.rate_plans);
-            (hotel.id, plans.map(|plan| (plan.id, MealPlan::Breakfast)).collect())
-        };
-        self.as_administrator(SetMealPlans { hotels: hotels.iter().map(breakfast).collect() }).await;
         self.as_administrator(ImportHotels { hotels }).await;
 
         let text = "A calm room over the courtyard.\nBreakfast could start earlier.";
@@ -133,6 +117,16 @@ fn profile(index: usize) -> HotelProfile {
         ],
         active: true,
         demo: true,
+        times: HotelTimes { check_in: TimeOfDay::hour(14), ..HotelTimes::default() },
+        phone: Some("+33 4 50 12 34 56".into()),
+        vat_id: Some("FR12345678901".into()),
+        tourist_taxes: vec![TouristTax {
+            name: "City tax".into(),
+            amount: 310,
+            exempt_below_age: Some(18),
+            nights_max: None,
+            due: TaxDue::AtHotel,
+        }],
     }
 }
 
@@ -146,6 +140,7 @@ fn room_type(index: usize, name: &str, sleeps: u8, rooms: u32, price: f64) -> Ro
         cancellation: Cancellation { free_until_hours, penalty_percent },
         active: true,
         reference: None,
+        meal_plan: Some(MealPlan::Breakfast),
     };
     let flexible = index.is_multiple_of(2).then(|| plan("Flexible", price * 1.14, Some(48), 80));
     RoomTypeProfile {

@@ -59,7 +59,9 @@ impl World {
         let own = |user: UserId| principal(&user.to_string(), &[scope::PROFILE]);
         match (self.rng.below(12), user, link) {
             (0..3, ..) => {
-                let command = accounts::Register { email, name: "Anna".into(), password_hash }.into();
+                let command =
+                    accounts::Register { email, name: "Anna".into(), password_hash, language: String::new() }
+                        .into();
                 self.send::<users::Users>(&nobody, command)?
                     .map_err(|refused| format!("register: {refused}"))?;
             }
@@ -86,7 +88,7 @@ impl World {
             }
             (9, Some(user), _) => {
                 let name = Some(format!("Anna {}", self.rng.below(3)));
-                let command = accounts::UpdateProfile { name, expected_version: None }.into();
+                let command = accounts::UpdateProfile { name, expected_version: None, language: None }.into();
                 let _ = self.send::<users::Users>(&own(user), command)?;
             }
             (10, Some(user), _) if self.rng.chance(30) => {
@@ -106,8 +108,10 @@ impl World {
             _ => {
                 let roles =
                     accounts::Roles { administrator: self.rng.chance(20), ..accounts::Roles::default() };
-                let _ =
-                    self.send::<users::Users>(&administrator(), accounts::SetRoles { email, roles }.into())?;
+                let _ = self.send::<users::Users>(
+                    &administrator(),
+                    accounts::SetRoles { email, roles, keep_hotel_roles: true }.into(),
+                )?;
             }
         }
         Ok(())
@@ -206,7 +210,7 @@ impl World {
                 format!("{user}.{}.email-change", until.seconds()),
                 link("email", user, until, &format!("{epoch} {email}")),
             ),
-            users::Effect::MailNotice { .. } | users::Effect::MailNoticeInLanguage { .. } => {
+            users::Effect::MailNotice { .. } => {
                 (format!("{at}:{row}.notice"), None)
             }
         }

@@ -3,7 +3,7 @@
 use contracts::payments::ListCaptured;
 use contracts::reservations::{
     Admission, AdmissionEnd, AdmissionId, AdmitHold, ChangeStay, CompareCaptured, EndAdmission, GetChange,
-    GetChangeOffers, Refusal, Reservation, TimelineEvent, VisitorAddress, WithdrawChange,
+    GetOffers, Refusal, Reservation, TimelineEvent, VisitorAddress, WithdrawChange,
 };
 use domain::{Money, ReservationId, Stay};
 use payments::Payments;
@@ -31,7 +31,14 @@ impl World {
             return Ok(());
         };
         let rooms = if self.rng.chance(20) { 2 } else { 1 };
-        let request = GetChangeOffers { reservation, hotel: found.hotel(), stay, guests: rooms, rooms };
+        let request = GetOffers {
+            children: None,
+            change_of: Some(reservation),
+            hotel: found.hotel(),
+            stay,
+            guests: rooms,
+            rooms,
+        };
         let Ok(offers) = self.call::<Reservations, _>(&who, request)? else { return Ok(()) };
         let Some(offer) = self.rng.pick(&offers.offers) else { return Ok(()) };
         let quote = offer.quote.clone();
@@ -69,7 +76,7 @@ impl World {
 /// Whether the stay was changed after it was paid, so that several payments can count.
 pub fn was_changed(reservation: &Reservation) -> bool {
     let changed = |event| matches!(event, TimelineEvent::ChangeHeld | TimelineEvent::StayChanged);
-    reservation.timeline.iter().any(|(_, event)| changed(*event))
+    reservation.events().any(changed)
 }
 
 /// Each captured payment has refunded what its reservation has promised of it, also after changes of the stay.

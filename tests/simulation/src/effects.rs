@@ -12,6 +12,7 @@ use contracts::reservations::{GetManagedHotel, GetReservation};
 use domain::{PaymentId, RefundId};
 use group::Outgoing;
 use group::engine::Entry;
+use group::engine::ReportHead;
 use payments::Payments;
 use protocol::codec;
 use reservations::{Occasion, Recipient, Reservations};
@@ -152,11 +153,11 @@ impl World {
             Outcome::Retry => *self.leading(at).attempts.entry(row).or_default() += 1,
             Outcome::Paid(command) => {
                 let shard = at - 6 - usize::from(SHARDS);
-                self.payments[shard].propose(&Entry::Report { row, stamp, command: *command })?;
+                self.payments[shard].propose(&Entry::Report(ReportHead { row, stamp }, *command))?;
                 self.nothing_is_parked(at)?;
             }
             Outcome::Keys(command) => {
-                self.auth.propose(&Entry::Report { row, stamp, command: *command })?;
+                self.auth.propose(&Entry::Report(ReportHead { row, stamp }, *command))?;
                 self.nothing_is_parked(at)?;
             }
         }

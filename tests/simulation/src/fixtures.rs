@@ -39,6 +39,7 @@ pub fn hotel(place: usize, rng: &mut Rng) -> HotelProfile {
             cancellation: Cancellation { free_until_hours, penalty_percent },
             active,
             reference: None,
+            meal_plan: None,
         };
         RoomTypeProfile {
             id: room,
@@ -82,6 +83,10 @@ pub fn hotel(place: usize, rng: &mut Rng) -> HotelProfile {
         room_types: vec![room_type("Double", 2, price, rng), room_type("Family", 4, price * 3 / 2, rng)],
         active: rng.chance(95),
         demo: false,
+        times: domain::HotelTimes::default(),
+        phone: None,
+        vat_id: None,
+        tourist_taxes: Vec::new(),
     }
 }
 

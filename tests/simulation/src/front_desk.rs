@@ -48,7 +48,14 @@ impl World {
         let Ok(stay) = Stay::new(check_in, check_in.plus_days(self.rng.between(1, 4) as i32)) else {
             return Ok(());
         };
-        let request = GetOffers { hotel, stay, guests: self.rng.between(1, 3) as u32, rooms: 1 };
+        let request = GetOffers {
+            hotel,
+            stay,
+            guests: self.rng.between(1, 3) as u32,
+            rooms: 1,
+            children: None,
+            change_of: None,
+        };
         let Ok(found) = self.call::<Reservations, _>(&Principal::anonymous(), request)? else {
             return Ok(());
         };
@@ -56,8 +63,14 @@ impl World {
         let staff = receptionist(hotel);
         let payment = if self.rng.chance(80) { DeskPayment::AtHotel } else { DeskPayment::Card };
         let guest = Guest { name: "A walk-in".into(), email: "walk-in@example.org".into(), phone: None };
-        let request =
-            BookForGuest { quote: offer.quote.clone(), guest, requests: None, reference: None, payment };
+        let request = BookForGuest {
+            quote: offer.quote.clone(),
+            guest,
+            requests: None,
+            reference: None,
+            payment,
+            details: Default::default(),
+        };
         let Ok(booked) = self.call::<Reservations, _>(&staff, request)? else { return Ok(()) };
         self.known.reservations.push((booked.id, staff));
         if self.rng.chance(40) {
@@ -217,7 +230,7 @@ fn is_unpaid(refund: &Refund) -> bool {
 
 /// Whether the booking was confirmed without a payment, because the guest pays at the hotel.
 pub fn agreed_at_hotel(reservation: &Reservation) -> bool {
-    reservation.timeline.iter().any(|(_, event)| *event == TimelineEvent::PayAtHotel)
+    reservation.has_event(TimelineEvent::PayAtHotel)
 }
 
 /// The same, while the guest has not paid yet.

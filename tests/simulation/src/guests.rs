@@ -123,7 +123,14 @@ impl World {
         if self.call::<Reservations, _>(&who, request)? != Ok(Admission::Counted) || self.rng.chance(5) {
             return Ok(());
         }
-        let request = Hold { quote, guest: named, requests: None, reference, admission: Some(admission) };
+        let request = Hold {
+            quote,
+            guest: named,
+            requests: None,
+            reference,
+            admission: Some(admission),
+            details: Default::default(),
+        };
         match self.call::<Reservations, _>(&who, request)? {
             Ok(held) => self.known.reservations.push((held.id, who)),
             Err(_) => {
@@ -140,7 +147,8 @@ impl World {
         let stay = Stay::new(check_in, check_in.plus_days(self.rng.between(1, 4) as i32));
         let (Ok(stay), guests) = (stay, self.rng.between(1, 4) as u32) else { return Ok(()) };
         let rooms = if guests > 1 && self.rng.chance(30) { 2 } else { 1 };
-        let request = GetOffers { hotel: hotel_id(place), stay, guests, rooms };
+        let request =
+            GetOffers { hotel: hotel_id(place), stay, guests, rooms, children: None, change_of: None };
         if let Ok(found) = self.call::<Reservations, _>(&Principal::anonymous(), request)?
             && let Some(offer) = self.rng.pick(&found.offers)
         {
@@ -194,7 +202,8 @@ impl World {
             _ => {
                 let email = format!("guest{}@example.org", self.rng.below(3));
                 let guest = Some(Guest { name: "A guest".to_owned(), email, phone: None });
-                let request = Modify { reservation, expect: None, guest, requests: None };
+                let request =
+                    Modify { reservation, expect: None, guest, requests: None, details: Default::default() };
                 self.call::<Reservations, _>(&who, request).map(|_| ())
             }
         }
@@ -204,7 +213,8 @@ impl World {
     pub fn modify(&mut self) -> Result<(), Violation> {
         let Some((reservation, who)) = self.some_reservation() else { return Ok(()) };
         let requests = Some(self.rng.chance(70).then(|| "A quiet room".to_owned()));
-        let request = Modify { reservation, expect: None, guest: None, requests };
+        let request =
+            Modify { reservation, expect: None, guest: None, requests, details: Default::default() };
         self.call::<Reservations, _>(&who, request).map(|_| ())
     }
 

@@ -91,7 +91,7 @@ pub fn what_search_finds_is_what_reservations_offers(world: &mut World) -> Resul
         for (day, nights, guests) in (0..NIGHTS).flat_map(|day| [(day, 1, 1), (day, 1, 3), (day, 3, 2)]) {
             let check_in = today.plus_days(day);
             let stay = Stay::new(check_in, check_in.plus_days(nights)).map_err(|error| error.to_string())?;
-            let request = GetOffers { hotel, stay, guests, rooms: 1 };
+            let request = GetOffers { hotel, stay, guests, rooms: 1, children: None, change_of: None };
             let offers = match world.call::<Reservations, _>(&nobody, request)? {
                 Ok(offers) => offers.offers,
                 Err(Refusal::Inactive) => Vec::new(),
@@ -114,6 +114,8 @@ pub fn what_search_finds_is_what_reservations_offers(world: &mut World) -> Resul
                 limit: 10,
                 after: None,
                 languages: Vec::new(),
+                free_cancellation: false,
+                children: Vec::new(),
             };
             let found = match world.query::<Search>(&nobody, finding::Query::FindHotels(sought))? {
                 Ok(finding::Answer::Hotels(found)) => found.hotels,
@@ -456,5 +458,5 @@ fn payments_of(world: &mut World, id: ReservationId) -> Result<Vec<Payment>, Vio
 }
 
 fn happened(reservation: &Reservation, what: TimelineEvent) -> bool {
-    reservation.timeline.iter().any(|(_, happened)| *happened == what)
+    reservation.has_event(what)
 }

@@ -6,7 +6,9 @@
 use std::ops::Bound;
 use std::sync::Arc;
 
-use group::engine::{Applied, Committed, Engine, Entry, EntryResult, LogEntry, Stamp, Version};
+use group::engine::{
+    Applied, CommandHead, Committed, Engine, Entry, EntryResult, LogEntry, ReportHead, Stamp, Version,
+};
 use group::{Answer, Command, Outgoing, Query, Refusal, Service};
 use protocol::{Contract, Principal, Timestamp, codec};
 use store::{Batch, Fault, Memory, Row, State};
@@ -223,7 +225,7 @@ impl<S: Service> Group<S> {
         if !<S::Contract as Contract>::command_access(&command).allows(caller) {
             return Err(format!("{}: {} may not send {command:?}", self.name, caller.subject));
         }
-        self.propose(&Entry::Command { id, digest, caller: caller.clone(), stamp, command })
+        self.propose(&Entry::Command(CommandHead { id, digest, caller: caller.clone(), stamp }, command))
     }
 
     /// Executes a query on the leader.
@@ -246,10 +248,10 @@ impl<S: Service> Group<S> {
     fn skewed(&self, entry: &Entry<Command<S>>) -> Entry<Command<S>> {
         let mut entry = entry.clone();
         match &mut entry {
-            Entry::Command { stamp, .. }
+            Entry::Command(CommandHead { stamp, .. }, _)
             | Entry::Deliver { stamp, .. }
             | Entry::Fire { stamp }
-            | Entry::Report { stamp, .. }
+            | Entry::Report(ReportHead { stamp, .. }, _)
             | Entry::ResetClock { stamp } => stamp.now.0 += self.skew_millis,
             Entry::Settle { .. }
             | Entry::Release { .. }

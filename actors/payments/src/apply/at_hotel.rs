@@ -10,7 +10,7 @@ use crate::state::{Record, RefundRow, TimelineEvent};
 /// The amount comes from reservations, as that of a payment by card does. The payment belongs to the hotel.
 pub(super) fn record_payment(turn: &mut T<'_>, request: RecordPayment) -> Result<PaymentId, Refusal> {
     let RecordPayment { hotel, reservation, method, expected_amount, mode } = request;
-    if !access::may_in(turn, Some(hotel)) {
+    if !access::may(turn.caller(), Some(hotel)) {
         return Err(Refusal::NoSuchPayment);
     }
     start::check_no_other(turn, reservation)?;

@@ -14,7 +14,7 @@ pub(super) fn cancel_payment(turn: &mut T<'_>, request: &CancelPayment) -> Resul
     if hold_ended && !turn.has(&PAYMENTS, &payment) {
         return Ok(());
     }
-    let record = turn.get(&PAYMENTS, &payment).filter(|record| record.is_visible_in(turn));
+    let record = turn.get(&PAYMENTS, &payment).filter(|record| record.is_visible_to(turn.caller()));
     let mut record = record.ok_or(Refusal::NoSuchPayment)?;
     let code = if hold_ended { "reservation_not_held" } else { "cancelled" };
     match record.stage {

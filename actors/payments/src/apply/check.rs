@@ -10,7 +10,7 @@ use crate::{Effect, Timer};
 
 /// The guest returned from 3-D Secure.
 pub(super) fn guest_returned(turn: &mut T<'_>, request: &GuestReturned) -> Result<(), Refusal> {
-    let record = turn.get(&PAYMENTS, &request.payment).filter(|record| record.is_visible_in(turn));
+    let record = turn.get(&PAYMENTS, &request.payment).filter(|record| record.is_visible_to(turn.caller()));
     let record = record.ok_or(Refusal::NoSuchPayment)?;
     if is_useful(record.stage) {
         retrieve(turn, record);

@@ -46,7 +46,7 @@ pub(super) fn payment_reconciled(turn: &mut T<'_>, request: PaymentReconciled) {
 /// From staff.
 pub(super) fn resolve_finding(turn: &mut T<'_>, request: ResolveFinding) -> Result<Finding, Refusal> {
     let ResolveFinding { payment, note } = request;
-    let may = |finding: &Finding| access::may_in(turn, finding.hotel);
+    let may = |finding: &Finding| access::may(turn.caller(), finding.hotel);
     let finding = turn.get(&FINDINGS, &payment).filter(|finding| finding.kind.needs_staff() && may(finding));
     let finding = finding.ok_or(Refusal::NoSuchFinding)?;
     check_note(&note)?;

@@ -18,7 +18,6 @@ mod quoted;
 mod refund;
 mod refund_reported;
 mod refunds_found;
-mod set_vat_id;
 mod start;
 mod succeed;
 
@@ -62,7 +61,6 @@ pub(crate) fn dispatch(turn: &mut T<'_>, command: Command) -> Result<Reply, Refu
         Command::PaymentMissing(request) => finding::payment_missing(turn, request).into(),
         Command::PaymentReconciled(request) => finding::payment_reconciled(turn, request).into(),
         Command::ResolveFinding(request) => finding::resolve_finding(turn, request)?.into(),
-        Command::SetVatId(request) => set_vat_id::set_vat_id(turn, request).into(),
     })
 }
 

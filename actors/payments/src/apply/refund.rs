@@ -201,7 +201,7 @@ pub(super) fn changed(
 
 fn find_for_staff(turn: &T<'_>, payment: PaymentId) -> Result<Record, Refusal> {
     let record = turn.get(&PAYMENTS, &payment).ok_or(Refusal::NoSuchPayment)?;
-    access::may_in(turn, record.hotel()).then_some(record).ok_or(Refusal::NoSuchPayment)
+    access::may(turn.caller(), record.hotel()).then_some(record).ok_or(Refusal::NoSuchPayment)
 }
 
 fn find_refund(record: &Record, id: RefundId) -> Result<&RefundRow, Refusal> {

@@ -69,6 +69,7 @@ pub fn euros(minor: i64) -> Money {
 
 pub fn payable(amount: Money) -> Payable {
     Payable {
+        hotel_vat_id: Some("DE111111111".into()),
         amount,
         hotel: hotel(),
         hotel_name: "Hotel Grand".into(),
@@ -237,11 +238,13 @@ impl Service for FakeReservations {
                 let state = self.state();
                 let email = state.email.clone().unwrap_or_else(|| "guest@example.org".into());
                 let link = BookingLink { reservation, number: state.link + 1 };
-                Ok(GuestContact { name: "Łukasz <Żółć>".into(), email, link }.into())
+                Ok(GuestContact {
+                    name: "Łukasz <Żółć>".into(), email, link, details: state.details.clone()
+                }
+                .into())
             }
             reservations::Query::GetReconciledUntil(_) => Ok(reservations::Answer::ReconciledUntil(None)),
             reservations::Query::GetChange(_) => Ok(reservations::Answer::LatestChange(None)),
-            reservations::Query::GetGuestDetails(_) => Ok(self.state().details.clone().into()),
             reservations::Query::CompareCaptured(CompareCaptured { payments, .. }) => {
                 let state = self.state();
                 let differing = payments.iter().filter(|payment| !state.agrees(payment));

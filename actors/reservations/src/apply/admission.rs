@@ -14,8 +14,8 @@ use domain::HotelId;
 use group::Turn;
 use protocol::{Principal, Timestamp, codec};
 
+use crate::Reservations;
 use crate::state::{ADMISSIONS, AdmissionRow, COUNTERS, CounterRow, SETTINGS, Timer};
-use crate::{Reservations, access};
 
 /// How many times the limit of an address all addresses of its IPv6 /48 have together. A /48 is one site, or some customers of
 /// a small provider.
@@ -67,7 +67,7 @@ pub(super) fn admit_hold(
 ) -> Result<Admission, Refusal> {
     let AdmitHold { admission, hotel, rooms, address } = *request;
     let (owner, now) = (turn.caller().effective_subject().to_owned(), turn.now());
-    if access::may_in(turn, hotel, HotelTask::Bookings) {
+    if contracts::staff_may(turn.caller(), hotel, HotelTask::Bookings) {
         return Ok(Admission::Exempt);
     }
     if rooms == 0 || rooms > ROOMS_MAX {

@@ -6,18 +6,17 @@ use contracts::reservations::{BookForGuest, DeskPayment, Hold, Refusal, Reservat
 use group::Turn;
 
 use super::{confirm, hold, record, save};
-use crate::{Reservations, access, clock, history};
+use crate::{Reservations, access, clock};
 
 pub(super) fn book_for_guest(
     turn: &mut Turn<'_, Reservations>,
     request: BookForGuest,
 ) -> Result<Reservation, Refusal> {
-    let BookForGuest { quote, guest, requests, reference, payment } = request;
-    access::require_in(turn, quote.hotel, HotelTask::Bookings)?;
+    let BookForGuest { quote, guest, requests, reference, payment, details } = request;
+    access::require(turn.caller(), quote.hotel, HotelTask::Bookings)?;
     let owner = quote.hotel.to_string();
-    let request = Hold { quote, guest, requests, reference, admission: None };
+    let request = Hold { quote, guest, requests, reference, admission: None, details };
     let mut reservation = hold::hold_for(turn, request, owner)?;
-    history::record_authors(turn, 0, &reservation);
     // A stay with a total of 0 is confirmed already.
     if payment == DeskPayment::Card || reservation.status != Status::Held {
         return Ok(reservation);

@@ -22,7 +22,7 @@ pub(super) fn set_calendar(turn: &mut Turn<'_, Reservations>, request: SetCalend
 /// Refuses a change that is invalid, or that leaves fewer rooms than are taken.
 pub(super) fn check(turn: &Turn<'_, Reservations>, request: &SetCalendar) -> Result<(), Refusal> {
     let SetCalendar { hotel, room_type, nights, ref change } = *request;
-    access::require_in(turn, hotel, HotelTask::Rates)?;
+    access::require(turn.caller(), hotel, HotelTask::Rates)?;
     let facts =
         turn.get(&ROOMS, &room_type).filter(|facts| facts.hotel == hotel).ok_or(Refusal::NoSuchRoomType)?;
     check_bounds(nights)?;

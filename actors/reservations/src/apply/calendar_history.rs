@@ -43,10 +43,6 @@ pub(super) fn record(
     request: &SetCalendar,
     replaced: Vec<(Nights, CalendarChange)>,
 ) {
-    // The old rule: version 2 records no changes.
-    if turn.version() < 3 {
-        return;
-    }
     let hotel = request.hotel;
     let number = turn.get(&LAST_CALENDAR_CHANGE, &hotel).unwrap_or(0) + 1;
     let change = RecordedChange {
@@ -67,7 +63,7 @@ pub(super) fn record(
 
 pub(super) fn undo(turn: &mut Turn<'_, Reservations>, request: &UndoCalendarChange) -> Result<(), Refusal> {
     let UndoCalendarChange { hotel, number } = *request;
-    access::require_in(turn, hotel, HotelTask::Rates)?;
+    access::require(turn.caller(), hotel, HotelTask::Rates)?;
     let row = turn.get(&CALENDAR_CHANGES, &(hotel, number)).ok_or(Refusal::NoSuchChange)?;
     if row.change.undone {
         return Ok(());

@@ -10,13 +10,13 @@ use domain::Money;
 use group::Turn;
 use protocol::{Principal, Timestamp};
 
-use super::{cancel_open_payment, find_expected, front_desk, mail, record, release_rooms, save, settle};
-use crate::{Occasion, Reservations, access, clock, zone};
+use super::{cancel_open_payment, find_expected, mail, record, release_rooms, save, settle};
+use crate::{Occasion, Reservations, clock, zone};
 
 pub(super) fn cancel(turn: &mut Turn<'_, Reservations>, request: Cancel) -> Result<Reservation, Refusal> {
     let mut reservation = find_expected(turn, request.reservation, request.expect)?;
     let now = clock::now(turn, reservation.hotel());
-    let is_staff = access::may_in(turn, reservation.hotel(), HotelTask::Bookings);
+    let is_staff = contracts::staff_may(turn.caller(), reservation.hotel(), HotelTask::Bookings);
     let by = cancelled_by(Caller { principal: turn.caller(), is_staff }, &reservation, request.penalty)?;
     let (paid, penalty) = match reservation.status {
         Status::Held => (false, held_penalty(request.penalty)?),
@@ -89,7 +89,7 @@ fn cancellable_until(turn: &Turn<'_, Reservations>, reservation: &Reservation, b
         CancelledBy::Guest | CancelledBy::Partner => reservation.quote.policy.guest_until,
         CancelledBy::Hotel => {
             let time_zone = zone::in_turn(turn, &reservation.quote.time_zone);
-            let time = front_desk::info(turn, reservation.hotel()).check_out;
+            let time = super::front_desk::times(turn, reservation).check_out;
             zone::instant(&time_zone, reservation.stay().check_out(), time)
         }
     }

@@ -15,10 +15,6 @@ use crate::{Reservations, clock};
 
 /// The amount due under this id. `None` if it is not the next one, or if nothing is due.
 pub(super) fn open(turn: &mut Turn<'_, Reservations>, request: &OpenPayment) -> Option<Payable> {
-    // The old rule: the amount due could not be recorded.
-    if turn.version() < 4 {
-        return None;
-    }
     let reservation = find(turn, request.reservation.reservation())?;
     let mut changes = changes(turn, reservation.id);
     let number = request.reservation.change_number();
@@ -33,7 +29,7 @@ pub(super) fn open(turn: &mut Turn<'_, Reservations>, request: &OpenPayment) -> 
     let payable = payable_due(&reservation, changes.due_at_hotel, &hotel);
     // Further changes and payments have other ids, whether this payment succeeds or not.
     changes.number = number;
-    turn.put(&CHANGES, &reservation.id, &changes.into());
+    turn.put(&CHANGES, &reservation.id, &changes);
     Some(payable)
 }
 
@@ -43,8 +39,7 @@ pub(super) fn succeeded(turn: &mut Turn<'_, Reservations>, request: &PaymentSucc
     let Some(mut reservation) = find(turn, paid_as.reservation()) else { return false };
     let mut changes = changes(turn, reservation.id);
     let is_known = changes.charges.iter().any(|charge| charge.payment == payment);
-    if turn.version() < 4
-        || is_known
+    if is_known
         || !is_due(&reservation, changes.due_at_hotel)
         || changes.due_at_hotel != amount.amount
         || reservation.currency() != amount.currency
@@ -64,7 +59,7 @@ pub(super) fn succeeded(turn: &mut Turn<'_, Reservations>, request: &PaymentSucc
     reservation.payment = PaymentState::Paid { payment, amount: reservation.quote.total };
     let now = clock::now(turn, reservation.hotel());
     record(&mut reservation, now, TimelineEvent::PaidLater);
-    turn.put(&CHANGES, &reservation.id, &changes.into());
+    turn.put(&CHANGES, &reservation.id, &changes);
     save(turn, reservation, now);
     true
 }

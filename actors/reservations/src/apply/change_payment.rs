@@ -10,7 +10,7 @@ use group::Turn;
 use protocol::Timestamp;
 
 use super::change_stay::{changes, take_effect};
-use super::{change_due, end_admission, find, party, record, save, send_refund};
+use super::{change_due, end_admission, find, record, save, send_refund};
 use crate::changes::{Changes, PendingChange};
 use crate::clock::HotelClock;
 use crate::payable::payable_change;
@@ -58,9 +58,6 @@ pub(super) fn give_up(
     now: Timestamp,
 ) {
     let Some(pending) = changes.pending.take() else { return };
-    if let Some(paid_as) = pending.change.paid_as {
-        party::forget(turn, paid_as);
-    }
     if let Some(payment) = pending.change.payment {
         turn.emit(reservation.id.0, payments::CancelPayment { payment });
     }
@@ -85,7 +82,7 @@ pub(super) fn expire(turn: &mut Turn<'_, Reservations>, paid_as: ReservationId) 
     let expires_at = changes.pending.as_ref().and_then(|pending| pending.change.expires_at);
     if expires_at.is_none_or(|expires_at| expires_at <= now) {
         end(turn, &mut reservation, &mut changes, now);
-        turn.put(&CHANGES, &reservation.id, &changes.into());
+        turn.put(&CHANGES, &reservation.id, &changes);
         save(turn, reservation, now);
     }
 }
@@ -116,7 +113,7 @@ fn open_change(
     if pending.change.payment.replace(payment).is_none() {
         let now = clock::now(turn, reservation.hotel());
         record(&mut reservation, now, TimelineEvent::PaymentStarted);
-        turn.put(&CHANGES, &reservation.id, &changes.into());
+        turn.put(&CHANGES, &reservation.id, &changes);
         save(turn, reservation, now);
     }
     payable
@@ -130,7 +127,7 @@ pub(super) fn failed(turn: &mut Turn<'_, Reservations>, request: &PaymentFailed)
         pending.change.payment = None;
         let now = clock::now(turn, reservation.hotel());
         record(&mut reservation, now, TimelineEvent::PaymentFailed);
-        turn.put(&CHANGES, &reservation.id, &changes.into());
+        turn.put(&CHANGES, &reservation.id, &changes);
         save(turn, reservation, now);
     }
 }
@@ -149,7 +146,7 @@ pub(super) fn accepted(turn: &mut Turn<'_, Reservations>, request: &PaymentAccep
     pending.change.expires_at = Some(expires_at);
     clock.schedule(turn, expires_at, request.reservation, Timer::ExpireHold(request.reservation));
     record(&mut reservation, clock.now, TimelineEvent::HoldExtended);
-    turn.put(&CHANGES, &reservation.id, &changes.into());
+    turn.put(&CHANGES, &reservation.id, &changes);
     save(turn, reservation, clock.now);
 }
 
@@ -176,9 +173,8 @@ pub(super) fn succeeded(turn: &mut Turn<'_, Reservations>, request: PaymentSucce
     if let Some((owner, admission)) = pending.admission {
         end_admission(turn, reservation.id, owner, admission, AdmissionEnd::Paid);
     }
-    party::take_effect(turn, paid_as);
     take_effect(turn, &mut reservation, &mut changes, pending.change, Some((payment, amount)), now);
-    turn.put(&CHANGES, &reservation.id, &changes.into());
+    turn.put(&CHANGES, &reservation.id, &changes);
     save(turn, reservation, now);
 }
 

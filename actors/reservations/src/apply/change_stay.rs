@@ -14,7 +14,7 @@ use super::cancel::Caller;
 use super::hold::check_quote;
 use super::{
     cancel_open_payment, change_payment, confirm, end_admission, find_expected, find_visible,
-    invite_to_review, mail, party, record, save,
+    invite_to_review, mail, record, save,
 };
 use crate::calendar::Calendar;
 use crate::change_terms::{self, check_dates, open_for};
@@ -22,13 +22,11 @@ use crate::changes::{Changes, Charge};
 use crate::clock::HotelClock;
 use crate::state::{BY_HOTEL, CHANGES, ROOMS, SETTINGS};
 use crate::taken::{self, Taken};
-use crate::{Occasion, Reservations, access, zone};
+use crate::{Occasion, Reservations, zone};
 
-/// Without `children`, their ages stay as they are if the number of guests does.
 pub(super) fn change_stay(
     turn: &mut Turn<'_, Reservations>,
     request: ChangeStay,
-    children: Option<Vec<u8>>,
 ) -> Result<ChangedReservation, Refusal> {
     let ChangeStay { reservation: id, expect, quote, penalty, admission } = request;
     let found = find_visible(turn, id)?;
@@ -41,7 +39,7 @@ pub(super) fn change_stay(
     check_quote(&quote, &reservation.owner)?;
     let clock = HotelClock::of(turn, reservation.hotel());
     let now = clock.now;
-    let by_staff = access::may_in(turn, reservation.hotel(), HotelTask::Bookings);
+    let by_staff = contracts::staff_may(turn.caller(), reservation.hotel(), HotelTask::Bookings);
     let caller = Caller { principal: turn.caller(), is_staff: by_staff };
     let mut change = change_terms::terms(caller, &reservation, &changes, quote, penalty, now)?;
     let waits = change.payable > 0;
@@ -61,15 +59,12 @@ pub(super) fn change_stay(
     taken::check(turn, &before, &after, today)?;
     // No writes above this line, no refusals below it.
     taken::exchange(turn, reservation.hotel(), &before, &after, now);
-    let guests = change.quote.guests;
-    let children = children.unwrap_or_else(|| party::children_after(turn, &reservation, guests));
     if is_held {
         // The rooms are counted once.
         if let Some(former) = admission.and_then(|new| reservation.admission.replace(new)) {
             end_admission(turn, id, reservation.owner.clone(), former, AdmissionEnd::Refused);
         }
         change.status = ChangeStatus::Done;
-        party::store(turn, id, &change.quote, children);
         change_hold(turn, &mut reservation, change.quote.clone(), now);
         return Ok(ChangedReservation { reservation: save(turn, reservation, now), change });
     }
@@ -77,8 +72,6 @@ pub(super) fn change_stay(
     changes.begin(&reservation);
     changes.number += 1;
     let admission = admission.map(|admission| (turn.caller().effective_subject().to_owned(), admission));
-    let stored_as = if waits { id.for_change(changes.number) } else { id };
-    party::store(turn, stored_as, &change.quote, children);
     if waits {
         change_payment::begin(turn, &mut reservation, &mut changes, change, admission);
     } else {
@@ -89,7 +82,7 @@ pub(super) fn change_stay(
         take_effect(turn, &mut reservation, &mut changes, change, None, now);
     }
     let change = current(&changes).expect("a change was just made");
-    turn.put(&CHANGES, &id, &changes.into());
+    turn.put(&CHANGES, &id, &changes);
     Ok(ChangedReservation { reservation: save(turn, reservation, now), change })
 }
 
@@ -106,12 +99,12 @@ pub(super) fn withdraw_change(
     // No writes above this line, no refusals below it.
     let now = HotelClock::of(turn, reservation.hotel()).now;
     change_payment::end(turn, &mut reservation, &mut changes, now);
-    turn.put(&CHANGES, &reservation.id, &changes.into());
+    turn.put(&CHANGES, &reservation.id, &changes);
     Ok(save(turn, reservation, now))
 }
 
 pub(super) fn changes(turn: &Turn<'_, Reservations>, reservation: ReservationId) -> Changes {
-    turn.get(&CHANGES, &reservation).map(Changes::from).unwrap_or_default()
+    turn.get(&CHANGES, &reservation).unwrap_or_default()
 }
 
 fn current(changes: &Changes) -> Option<StayChange> {

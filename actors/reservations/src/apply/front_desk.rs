@@ -2,16 +2,16 @@
 
 use contracts::HotelTask;
 use contracts::reservations::{
-    CheckIn, CheckOut, HotelInfo, LocalHour, LocalTime, NoShow, Refusal, Reservation, Status, TimelineEvent,
+    CheckIn, CheckOut, LocalTime, NoShow, Refusal, Reservation, Status, TimelineEvent,
 };
-use domain::{HotelId, ReservationId, Stay, TimeOfDay};
+use domain::{HotelTimes, ReservationId, Stay, TimeOfDay};
 use group::Turn;
 use jiff::tz::TimeZone;
 use protocol::Timestamp;
 
 use super::{find, find_visible, invite_to_review, record, release_nights, release_rooms, save, settle};
 use crate::clock::HotelClock;
-use crate::state::{HOTEL_INFO, ROOMS, Timer};
+use crate::state::{ROOMS, Timer};
 use crate::{Reservations, access, clock, zone};
 
 /// Allowed from the beginning of the check-in date to the hotel's time of check-out on the check-out date. So the guests of a night
@@ -20,8 +20,8 @@ pub(super) fn check_in(turn: &mut Turn<'_, Reservations>, request: CheckIn) -> R
     let (reservation, zone, now) = find_for_staff(turn, request.reservation, Status::Confirmed)?;
     let stay = reservation.stay();
     let from = LocalTime { date: stay.check_in(), time: TimeOfDay::MIDNIGHT };
-    let until = LocalTime { date: stay.check_out(), time: info(turn, reservation.hotel()).check_out };
-    check_time(turn, now, &zone, from, Some(until))?;
+    let until = LocalTime { date: stay.check_out(), time: times(turn, &reservation).check_out };
+    check_time(now, &zone, from, Some(until))?;
     // No writes above this line, no refusals below it.
     Ok(set_status(turn, reservation, Status::CheckedIn, TimelineEvent::CheckedIn, now))
 }
@@ -42,7 +42,7 @@ pub(super) fn check_out(
         Err(Refusal::WrongStatus { status: Status::Confirmed }) => {
             let (reservation, zone, now) = find_for_staff(turn, request.reservation, Status::Confirmed)?;
             let departed_on = reservation.stay().check_out();
-            if now < zone::instant(&zone, departed_on, info(turn, reservation.hotel()).check_out) {
+            if now < zone::instant(&zone, departed_on, times(turn, &reservation).check_out) {
                 return Err(Refusal::WrongStatus { status: Status::Confirmed });
             }
             (reservation, departed_on, now)
@@ -66,9 +66,8 @@ pub(super) fn check_out(
 /// time, and releases the rooms. The rest is refunded at the end of the day, because until then the no-show can be undone.
 pub(super) fn no_show(turn: &mut Turn<'_, Reservations>, request: NoShow) -> Result<Reservation, Refusal> {
     let (mut reservation, zone, now) = find_for_staff(turn, request.reservation, Status::Confirmed)?;
-    let from =
-        LocalTime { date: reservation.stay().check_in(), time: info(turn, reservation.hotel()).check_in };
-    check_time(turn, now, &zone, from, None)?;
+    let from = LocalTime { date: reservation.stay().check_in(), time: times(turn, &reservation).check_in };
+    check_time(now, &zone, from, None)?;
     // No writes above this line, no refusals below it.
     // No fee can be kept from an unpaid amount.
     reservation.penalty = reservation.penalty_at(now).min(reservation.paid());
@@ -98,7 +97,6 @@ pub(crate) fn settle_no_show(turn: &mut Turn<'_, Reservations>, id: ReservationI
 
 /// Refuses times before `from`, and from `until` on.
 fn check_time(
-    turn: &Turn<'_, Reservations>,
     now: Timestamp,
     zone: &TimeZone,
     from: LocalTime,
@@ -108,17 +106,12 @@ fn check_time(
     if now >= at(from) && until.is_none_or(|until| now < at(until)) {
         return Ok(());
     }
-    if turn.version() >= 4 {
-        return Err(Refusal::OutsideHours { from, until });
-    }
-    // Before, all hotels had the same full hours.
-    let hour = |local: LocalTime| LocalHour { date: local.date, hour: local.time.parts().0 };
-    Err(Refusal::NotNow { from: hour(from), until: until.map(hour) })
+    Err(Refusal::OutsideHours { from, until })
 }
 
 /// The times that the hotel states now.
-pub(super) fn info(turn: &Turn<'_, Reservations>, hotel: HotelId) -> HotelInfo {
-    turn.get(&HOTEL_INFO, &hotel).unwrap_or_default()
+pub(super) fn times(turn: &Turn<'_, Reservations>, reservation: &Reservation) -> HotelTimes {
+    turn.get(&ROOMS, &reservation.room_type()).expect("a reservation's room type is never removed").times
 }
 
 /// The reservation, the hotel's time zone and the time there, for staff of the hotel. For guests the reservation does not exist.
@@ -128,7 +121,7 @@ pub(super) fn find_for_staff(
     required: Status,
 ) -> Result<(Reservation, TimeZone, Timestamp), Refusal> {
     let reservation = find_visible(turn, id)?;
-    access::require_in(turn, reservation.hotel(), HotelTask::Bookings)?;
+    access::require(turn.caller(), reservation.hotel(), HotelTask::Bookings)?;
     if reservation.status != required {
         return Err(Refusal::WrongStatus { status: reservation.status });
     }

@@ -3,17 +3,15 @@
 use contracts::HotelTask;
 use contracts::reservations::{
     BookingLink, Hold, InvalidField, PartyError, PaymentState, Quote, ROOMS_MAX, Refusal, Reservation,
-    Status, TimelineEvent,
+    Status, TimelineEntry, TimelineEvent, check_children,
 };
 use group::Turn;
 
-use super::{confirm, party, publish};
+use super::{author, confirm, publish};
 use crate::calendar::Calendar;
 use crate::clock::HotelClock;
-use crate::state::{
-    BY_OWNER, BY_REFERENCE, RESERVATIONS, ROOMS, ReservationRow, SETTINGS, Timer, rank, short_hash,
-};
-use crate::{Reservations, access, booking_window, zone};
+use crate::state::{BY_OWNER, BY_REFERENCE, RESERVATIONS, ROOMS, SETTINGS, Timer, rank, short_hash};
+use crate::{Reservations, booking_window, zone};
 
 pub(super) fn hold(turn: &mut Turn<'_, Reservations>, request: Hold) -> Result<Reservation, Refusal> {
     let owner = turn.caller().effective_subject().to_owned();
@@ -26,14 +24,15 @@ pub(super) fn hold_for(
     request: Hold,
     owner: String,
 ) -> Result<Reservation, Refusal> {
-    let Hold { quote, guest, requests, reference, admission } = request;
+    let Hold { quote, guest, requests, reference, admission, details } = request;
     let (stay, rooms, total) = (quote.stay, quote.rooms, quote.total);
     let clock = HotelClock::of(turn, quote.hotel);
     let now = clock.now;
     let settings = turn.get(&SETTINGS, &0).unwrap_or_default();
     check_quote(&quote, &owner)?;
+    details.check().map_err(Refusal::Invalid)?;
     // Callers who manage the hotel could close its nights anyway.
-    if admission.is_none() && !access::may_in(turn, quote.hotel, HotelTask::Bookings) {
+    if admission.is_none() && !contracts::staff_may(turn.caller(), quote.hotel, HotelTask::Bookings) {
         return Err(Refusal::NotAdmitted);
     }
     let facts = turn.get(&ROOMS, &quote.room_type).filter(|facts| facts.hotel == quote.hotel);
@@ -63,6 +62,8 @@ pub(super) fn hold_for(
     if let Some(reference) = &reference {
         turn.put(&BY_REFERENCE, &(owner_hash, short_hash(reference), rank(now), id), &());
     }
+    // Holds are frequent, and their owner is recorded anyway.
+    let by = if turn.caller().effective_subject() == owner { None } else { author(turn) };
     let mut reservation = Reservation {
         id,
         version: 1,
@@ -80,7 +81,7 @@ pub(super) fn hold_for(
         penalty: 0,
         refund: None,
         refunded: 0,
-        timeline: vec![(now, TimelineEvent::Held)],
+        timeline: vec![TimelineEntry { at: now, event: TimelineEvent::Held, by }],
         departed_on: None,
         refund_due_at: None,
         cancelled_by: None,
@@ -88,6 +89,9 @@ pub(super) fn hold_for(
         admission: admission.filter(|_| total > 0),
         link: 1,
         link_sent_at: None,
+        details,
+        invited_to_review: false,
+        review: None,
     };
     // One message for all events, because holds are frequent.
     let mut changes = vec![publish::of_reservation(None, &reservation), availability];
@@ -98,11 +102,7 @@ pub(super) fn hold_for(
         clock.schedule(turn, expires_at, id, Timer::ExpireHold(id));
     }
     publish::publish(turn, reservation.hotel(), now, changes);
-    let row = ReservationRow::from(reservation);
-    turn.put(&RESERVATIONS, &id, &row);
-    let reservation = Reservation::from(row);
-    // Callers that hold rooms for children store their ages afterwards.
-    party::store_new(turn, id, &reservation.quote);
+    turn.put(&RESERVATIONS, &id, &reservation);
     Ok(reservation)
 }
 
@@ -115,6 +115,7 @@ pub(super) fn check_quote(quote: &Quote, owner: &str) -> Result<(), Refusal> {
     if quote.rooms == 0 || quote.rooms > ROOMS_MAX {
         return invalid(PartyError::Rooms.into());
     }
+    check_children(quote.guests, &quote.children).map_err(|error| Refusal::Invalid(error.into()))?;
     let nightly: i128 = quote.nightly.iter().copied().map(i128::from).sum();
     let added: i128 = quote.taxes.iter().filter(|tax| !tax.included).map(|tax| i128::from(tax.amount)).sum();
     if quote.nightly.len() != quote.stay.length() as usize || nightly + added != i128::from(quote.total) {

@@ -8,6 +8,7 @@ use contracts::reservations::{
     Refusal,
 };
 use contracts::search::UpdateHotel;
+use domain::tourist_tax::TOURIST_TAXES_MAX;
 use domain::{HotelId, HotelProfile, RoomTypeProfile};
 use group::Turn;
 
@@ -24,7 +25,7 @@ pub(super) fn import(turn: &mut Turn<'_, Reservations>, request: ImportHotels) -
     }
     let mut imported = Imported { created: 0, updated: 0, unchanged: 0 };
     for mut hotel in request.hotels {
-        access::require_in(turn, hotel.id, HotelTask::Hotel)?;
+        access::require(turn.caller(), hotel.id, HotelTask::Hotel)?;
         check_ids(turn, &hotel)?;
         if let Some(row) = turn.get(&HOTELS, &hotel.id) {
             identity::adopt_room_types(hotel.id, &mut hotel.room_types, &row.hotel.room_types);
@@ -40,7 +41,7 @@ pub(super) fn import(turn: &mut Turn<'_, Reservations>, request: ImportHotels) -
 
 pub(super) fn put(turn: &mut Turn<'_, Reservations>, request: PutHotel) -> Result<ManagedHotel, Refusal> {
     let PutHotel { hotel, expect } = request;
-    access::require_in(turn, hotel.id, HotelTask::Hotel)?;
+    access::require(turn.caller(), hotel.id, HotelTask::Hotel)?;
     let found = turn.get(&HOTELS, &hotel.id);
     match (expect, &found) {
         (Precondition::Absent, Some(_)) => return Err(Refusal::ReferenceTaken),
@@ -59,7 +60,7 @@ pub(super) fn add_room_type(
     request: AddRoomType,
 ) -> Result<ManagedHotel, Refusal> {
     let AddRoomType { hotel, mut room_type, expect } = request;
-    access::require_in(turn, hotel, HotelTask::Hotel)?;
+    access::require(turn.caller(), hotel, HotelTask::Hotel)?;
     let row = turn.get(&HOTELS, &hotel).ok_or(Refusal::NoSuchHotel)?;
     if expect.is_some_and(|version| version != row.version) {
         return Err(Refusal::Changed);
@@ -86,7 +87,7 @@ fn upsert(
     turn: &mut Turn<'_, Reservations>,
     mut hotel: HotelProfile,
 ) -> Result<(HotelRow, Upserted), Refusal> {
-    access::require_in(turn, hotel.id, HotelTask::Hotel)?;
+    access::require(turn.caller(), hotel.id, HotelTask::Hotel)?;
     check_ids(turn, &hotel)?;
     let found = turn.get(&HOTELS, &hotel.id);
     let mut removed = Removed::default();
@@ -99,6 +100,7 @@ fn upsert(
         currency::check_change(turn, &row.hotel, &hotel)?;
     }
     check_on_sale(&hotel)?;
+    check_tourist_taxes(&hotel)?;
     for room_type in &hotel.room_types {
         check_inventory(turn, &hotel, room_type)?;
     }
@@ -113,7 +115,7 @@ fn upsert(
 }
 
 /// Writes a new version of a hotel, and notifies search and the feed of events.
-pub(super) fn write(turn: &mut Turn<'_, Reservations>, hotel: HotelProfile, version: u32) -> HotelRow {
+fn write(turn: &mut Turn<'_, Reservations>, hotel: HotelProfile, version: u32) -> HotelRow {
     let row = HotelRow { version, updated_at: turn.now(), hotel };
     turn.put(&HOTELS, &row.hotel.id, &row);
     let update = UpdateHotel { hotel: row.hotel.clone(), at: turn.now() };
@@ -130,6 +132,7 @@ fn facts(hotel: &HotelProfile, room_type: &RoomTypeProfile) -> RoomFacts {
         time_zone: hotel.time_zone.clone(),
         plans: room_type.rate_plans.iter().filter(|plan| plan.active).map(|plan| plan.id).collect(),
         currency: hotel.currency,
+        times: hotel.times,
     }
 }
 
@@ -181,6 +184,14 @@ fn check_on_sale(hotel: &HotelProfile) -> Result<(), Refusal> {
         if !unique(plans.iter().filter_map(|plan| plan.reference.as_ref())) {
             return Err(Refusal::Invalid(InvalidField::RatePlanReferences));
         }
+    }
+    Ok(())
+}
+
+fn check_tourist_taxes(hotel: &HotelProfile) -> Result<(), Refusal> {
+    let taxes = &hotel.tourist_taxes;
+    if taxes.len() > TOURIST_TAXES_MAX || taxes.iter().any(|tax| tax.amount <= 0) {
+        return Err(Refusal::Invalid(InvalidField::TouristTaxes { max: TOURIST_TAXES_MAX as u32 }));
     }
     Ok(())
 }

@@ -11,7 +11,6 @@ mod change_payment;
 mod change_stay;
 mod configure;
 mod currency;
-mod details;
 mod discontinue;
 mod expire;
 mod front_desk;
@@ -21,18 +20,13 @@ mod invite_to_review;
 mod links;
 mod modify;
 mod open_payment;
-mod party;
 mod payment_accepted;
 mod payment_failed;
 mod payment_succeeded;
 mod publish;
-mod publish_terms;
 mod reconcile_payment;
 mod refund_changed;
 mod review_stay;
-mod set_hotel_info;
-mod set_meal_plans;
-mod set_tourist_taxes;
 mod test_clock;
 mod undo;
 
@@ -46,7 +40,7 @@ pub(crate) use test_clock::wake;
 use contracts::payments;
 use contracts::reservations::{
     AdmissionEnd, AdmissionId, BookingNumber, Command, EndAdmission, PaymentState, Refund, RefundStatus,
-    Refusal, Reply, Reservation, Status, TimelineEvent,
+    Refusal, Reply, Reservation, Status, TimelineEntry, TimelineEvent,
 };
 use domain::{Money, PaymentId, ReservationId, Stay};
 use group::Turn;
@@ -54,7 +48,7 @@ use protocol::Timestamp;
 
 use crate::calendar::{Calendar, last_night};
 use crate::state::{BY_HOTEL, BY_NUMBER, CHANGES, PAID, RESERVATIONS, ROOMS};
-use crate::{Effect, Occasion, Recipient, Reservations, access, history};
+use crate::{Effect, Occasion, Recipient, Reservations, access};
 
 #[allow(clippy::unit_arg, reason = "requests without a result reply with the unit value")]
 pub(crate) fn dispatch(turn: &mut Turn<'_, Reservations>, command: Command) -> Result<Reply, Refusal> {
@@ -81,8 +75,6 @@ pub(crate) fn dispatch(turn: &mut Turn<'_, Reservations>, command: Command) -> R
         Command::Modify(request) => modify::modify(turn, request)?.into(),
         Command::Cancel(request) => cancel::cancel(turn, request)?.into(),
         Command::PutHotel(request) => hotel::put(turn, request)?.into(),
-        Command::SetHotelInfo(request) => set_hotel_info::set_hotel_info(turn, request)?.into(),
-        Command::SetMealPlans(request) => set_meal_plans::set_meal_plans(turn, request)?.into(),
         Command::SetCalendar(request) => calendar::set_calendar(turn, request)?.into(),
         Command::CheckIn(request) => front_desk::check_in(turn, request)?.into(),
         Command::CheckOut(request) => front_desk::check_out(turn, request)?.into(),
@@ -104,18 +96,10 @@ pub(crate) fn dispatch(turn: &mut Turn<'_, Reservations>, command: Command) -> R
         Command::UndoCalendarChange(request) => calendar_history::undo(turn, &request)?.into(),
         Command::AddNote(request) => add_note::add_note(turn, request)?.into(),
         Command::MarkReconciled(request) => reconcile_payment::mark_reconciled(turn, request).into(),
-        Command::ChangeStay(request) => change_stay::change_stay(turn, request, None)?.into(),
+        Command::ChangeStay(request) => change_stay::change_stay(turn, request)?.into(),
         Command::MailLink(request) => links::mail_link(turn, request).into(),
         Command::ReviewStay(request) => review_stay::review_stay(turn, request)?.into(),
         Command::WithdrawChange(request) => change_stay::withdraw_change(turn, request)?.into(),
-        Command::HoldWithDetails(request) => details::hold(turn, request)?.into(),
-        Command::BookForGuestWithDetails(request) => details::book_for_guest(turn, request)?.into(),
-        Command::ModifyWithDetails(request) => details::modify(turn, request)?.into(),
-        Command::SetTouristTaxes(request) => set_tourist_taxes::set_tourist_taxes(turn, request)?.into(),
-        Command::HoldForParty(request) => party::hold(turn, request)?.into(),
-        Command::HoldStay(request) => party::hold_stay(turn, request)?.into(),
-        Command::BookForParty(request) => party::book_for_guest(turn, request)?.into(),
-        Command::ChangeStayOfParty(request) => party::change_stay(turn, request)?.into(),
     })
 }
 
@@ -124,12 +108,12 @@ pub(crate) fn dispatch(turn: &mut Turn<'_, Reservations>, command: Command) -> R
 const TIMELINE_MAX: usize = 60;
 
 fn find(turn: &Turn<'_, Reservations>, id: ReservationId) -> Option<Reservation> {
-    turn.get(&RESERVATIONS, &id).map(Reservation::from)
+    turn.get(&RESERVATIONS, &id)
 }
 
 /// The reservation, if the caller may see and change it.
 fn find_visible(turn: &Turn<'_, Reservations>, id: ReservationId) -> Result<Reservation, Refusal> {
-    let found = find(turn, id).filter(|reservation| access::may_change(turn, reservation));
+    let found = find(turn, id).filter(|reservation| access::may_see(turn.caller(), reservation));
     found.ok_or(Refusal::NoSuchReservation)
 }
 
@@ -149,7 +133,7 @@ fn find_expected(
 /// Appends to the timeline. If the group's clock was ahead and was set back, the times before are in the future: the order stays
 /// that of the events.
 fn record(reservation: &mut Reservation, now: Timestamp, event: TimelineEvent) {
-    let now = reservation.timeline.last().map_or(now, |(last, _)| now.max(*last));
+    let at = reservation.timeline.last().map_or(now, |last| now.max(last.at));
     let changes_status = match event {
         TimelineEvent::PaymentStarted
         | TimelineEvent::PaymentFailed
@@ -178,7 +162,7 @@ fn record(reservation: &mut Reservation, now: Timestamp, event: TimelineEvent) {
         | TimelineEvent::PaidLater => true,
     };
     if changes_status || reservation.timeline.len() < TIMELINE_MAX {
-        reservation.timeline.push((now, event));
+        reservation.timeline.push(TimelineEntry { at, event, by: None });
     }
 }
 
@@ -187,7 +171,7 @@ fn save(turn: &mut Turn<'_, Reservations>, mut reservation: Reservation, now: Ti
     end_admission_of_former_hold(turn, &mut reservation);
     end_change(turn, &mut reservation, now);
     // The clock of the group may have been set back.
-    let updated_at = reservation.timeline.last().map_or(now, |(last, _)| now.max(*last));
+    let updated_at = reservation.timeline.last().map_or(now, |last| now.max(last.at));
     let before = reservation.updated_at;
     if matches!(reservation.payment, PaymentState::Paid { .. }) {
         turn.remove(&PAID, &(before, reservation.id));
@@ -196,11 +180,20 @@ fn save(turn: &mut Turn<'_, Reservations>, mut reservation: Reservation, now: Ti
     reservation.version += 1;
     reservation.updated_at = updated_at;
     let before = find(turn, reservation.id);
-    history::record_authors(turn, before.as_ref().map_or(0, |before| before.timeline.len()), &reservation);
+    let known = before.as_ref().map_or(0, |before| before.timeline.len());
+    for entry in reservation.timeline.iter_mut().skip(known) {
+        entry.by = author(turn);
+    }
     let before = before.map(|before| before.status);
     publish::publish(turn, reservation.hotel(), now, vec![publish::of_reservation(before, &reservation)]);
-    turn.put(&RESERVATIONS, &reservation.id, &reservation.clone().into());
+    turn.put(&RESERVATIONS, &reservation.id, &reservation);
     reservation
+}
+
+/// The author of the turn's entries in a timeline. Services and timers are no authors.
+fn author(turn: &Turn<'_, Reservations>) -> Option<String> {
+    let subject = turn.caller().effective_subject();
+    (!subject.is_empty() && !subject.starts_with("svc:")).then(|| subject.to_owned())
 }
 
 /// A hold that was paid or has ended does not count as unpaid any more.
@@ -231,7 +224,7 @@ fn end_change(turn: &mut Turn<'_, Reservations>, reservation: &mut Reservation, 
         let mut changes = change_stay::changes(turn, reservation.id);
         if changes.pending.is_some() {
             change_payment::end(turn, reservation, &mut changes, now);
-            turn.put(&CHANGES, &reservation.id, &changes.into());
+            turn.put(&CHANGES, &reservation.id, &changes);
         }
     }
 }
@@ -242,9 +235,7 @@ fn confirm(turn: &mut Turn<'_, Reservations>, reservation: &mut Reservation, now
     reservation.hold_expires_at = None;
     record(reservation, now, TimelineEvent::Confirmed);
     turn.put(&BY_HOTEL, &(reservation.hotel(), reservation.stay().check_in(), reservation.id), &());
-    if turn.version() >= 3 {
-        turn.put(&BY_NUMBER, &(BookingNumber::from(reservation.id).0, reservation.id), &());
-    }
+    turn.put(&BY_NUMBER, &(BookingNumber::from(reservation.id).0, reservation.id), &());
     invite_to_review::schedule(turn, reservation);
     mail(turn, reservation.id, Occasion::Confirmed);
 }
@@ -300,7 +291,7 @@ fn settle(turn: &mut Turn<'_, Reservations>, reservation: &mut Reservation, pena
             change_stay::refund_charge(turn, &charge, reservation.currency(), reason);
         }
         changes.show(reservation);
-        turn.put(&CHANGES, &reservation.id, &changes.into());
+        turn.put(&CHANGES, &reservation.id, &changes);
         return;
     }
     let due = (reservation.paid() - reservation.refunded - penalty).max(0);

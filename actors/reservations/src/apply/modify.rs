@@ -2,7 +2,7 @@
 //! was sent to the old address stops working.
 
 use contracts::reservations::{
-    BookingLink, InvalidField, Modify, Refusal, Reservation, Status, TimelineEvent,
+    BookingLink, InvalidField, Modify, PaymentState, Refusal, Reservation, Status, TimelineEvent,
 };
 use group::Turn;
 
@@ -23,11 +23,17 @@ pub(super) fn modify(turn: &mut Turn<'_, Reservations>, request: Modify) -> Resu
     if moves && BookingLink::of_caller(turn.caller()).is_some() {
         return Err(Refusal::Invalid(InvalidField::EmailByLink));
     }
+    let details = request.details.apply(reservation.details.clone());
+    details.check().map_err(Refusal::Invalid)?;
+    if details.invoice != reservation.details.invoice && reservation.payment != PaymentState::Unpaid {
+        return Err(Refusal::Invalid(InvalidField::InvoiceFixed));
+    }
     // No writes above this line, no refusals below it.
-    let before = (reservation.guest.clone(), reservation.requests.clone());
+    let before = reservation.clone();
     reservation.guest = request.guest.unwrap_or(reservation.guest);
     reservation.requests = request.requests.unwrap_or(reservation.requests);
-    if (&reservation.guest, &reservation.requests) != (&before.0, &before.1) {
+    reservation.details = details;
+    if reservation != before {
         let now = clock::now(turn, reservation.hotel());
         record(&mut reservation, now, TimelineEvent::Changed);
         if moves {

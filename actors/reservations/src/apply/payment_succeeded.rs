@@ -84,7 +84,7 @@ fn paid_later(
     if changes.number > 0 {
         changes.due_at_hotel = 0;
         changes.begin(&reservation);
-        turn.put(&CHANGES, &reservation.id, &changes.into());
+        turn.put(&CHANGES, &reservation.id, &changes);
     }
     let now = clock::now(turn, reservation.hotel());
     record(&mut reservation, now, TimelineEvent::PaidLater);
@@ -108,7 +108,7 @@ pub(super) fn refund_late_payment(
         PaymentState::Unpaid | PaymentState::Open(_)
             if reservation.status == Status::Held
                 || is_free_of_charge(&reservation)
-                || turn.version() >= 4 && reservation.due_at_hotel() > 0 =>
+                || reservation.due_at_hotel() > 0 =>
         {
             reservation.payment = PaymentState::Unpaid;
         }

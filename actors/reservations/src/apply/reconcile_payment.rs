@@ -111,7 +111,7 @@ fn cancel_again(turn: &mut Turn<'_, Reservations>, mut reservation: Reservation,
         // Refunds of other payments follow when those are compared.
         changes.report(payment.payment, payment.refunded, payment.pending, payment.failed);
         reservation.penalty = (changes.balance() - changes.kept).clamp(0, reservation.paid());
-        turn.put(&CHANGES, &reservation.id, &changes.into());
+        turn.put(&CHANGES, &reservation.id, &changes);
     }
     update(turn, reservation, payment);
 }
@@ -121,7 +121,7 @@ fn update(turn: &mut Turn<'_, Reservations>, mut reservation: Reservation, payme
     let mut changes = change_stay::changes(turn, reservation.id);
     if changes.report(payment.payment, payment.refunded, payment.pending, payment.failed) {
         changes.show(&mut reservation);
-        turn.put(&CHANGES, &reservation.id, &changes.into());
+        turn.put(&CHANGES, &reservation.id, &changes);
     } else {
         reservation.refunded = payment.refunded;
         reservation.refund = refund_changed::state(&reservation, payment.pending, payment.failed);

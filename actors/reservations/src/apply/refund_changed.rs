@@ -21,7 +21,7 @@ pub(super) fn refund_changed(turn: &mut Turn<'_, Reservations>, request: RefundC
     if !changes.charges.is_empty() {
         if changes.report(payment, refunded, pending, failed) {
             changes.show(&mut reservation);
-            turn.put(&CHANGES, &reservation.id, &changes.into());
+            turn.put(&CHANGES, &reservation.id, &changes);
         }
     } else if matches!(reservation.payment, PaymentState::Paid { payment: paid, .. } if paid == payment) {
         reservation.refunded = refunded;

@@ -6,19 +6,19 @@ use group::Turn;
 use protocol::codec;
 
 use super::find_visible;
-use crate::state::{REVIEWS, ROOMS};
+use crate::state::{RESERVATIONS, ROOMS};
 use crate::{Reservations, access, clock, zone};
 
 pub(super) fn review_stay(turn: &mut Turn<'_, Reservations>, request: ReviewStay) -> Result<(), Refusal> {
     let ReviewStay { reservation: id, content } = request;
-    let reservation = find_visible(turn, id)?;
+    let mut reservation = find_visible(turn, id)?;
     // The hotel does not review itself.
     if !access::has_guest_rights(turn.caller(), &reservation) {
         return Err(Refusal::NotTheGuest);
     }
     content.check().map_err(Refusal::InvalidReview)?;
     let hash = hash(&content);
-    match turn.get(&REVIEWS, &id) {
+    match reservation.review {
         // A retry, because the first reply was lost.
         Some(known) if known == hash => return Ok(()),
         Some(_) => return Err(Refusal::AlreadyReviewed),
@@ -31,7 +31,9 @@ pub(super) fn review_stay(turn: &mut Turn<'_, Reservations>, request: ReviewStay
         return Err(Refusal::StayNotOver { from: reservation.stay().check_out() });
     }
     // No writes above this line, no refusals below it.
-    turn.put(&REVIEWS, &id, &hash);
+    // Not a new version: no response shows it.
+    reservation.review = Some(hash);
+    turn.put(&RESERVATIONS, &id, &reservation);
     let review = AddReview {
         reservation: id,
         hotel: reservation.hotel(),
@@ -39,8 +41,7 @@ pub(super) fn review_stay(turn: &mut Turn<'_, Reservations>, request: ReviewStay
         content,
         at: turn.now(),
     };
-    // With a key of its own: a review that search does not accept yet, during an upgrade, delays nothing else.
-    turn.emit(hash, review);
+    turn.emit(id.0, review);
     Ok(())
 }
 

@@ -29,7 +29,7 @@ pub(super) fn create(
     request: CreateTestClock,
 ) -> Result<TestClock, Refusal> {
     let CreateTestClock { hotel, to } = request;
-    access::require_in(turn, hotel, HotelTask::Hotel)?;
+    access::require(turn.caller(), hotel, HotelTask::Hotel)?;
     if !turn.has(&HOTELS, &hotel) {
         return Err(Refusal::NoSuchHotel);
     }
@@ -83,7 +83,7 @@ pub(crate) fn wake(turn: &mut Turn<'_, Reservations>, hotel: HotelId) {
 }
 
 fn check_exists(turn: &Turn<'_, Reservations>, hotel: HotelId) -> Result<(), Refusal> {
-    access::require_in(turn, hotel, HotelTask::Hotel)?;
+    access::require(turn.caller(), hotel, HotelTask::Hotel)?;
     if turn.has(&TEST_CLOCKS, &hotel) { Ok(()) } else { Err(Refusal::NoSuchTestClock) }
 }
 
@@ -159,7 +159,7 @@ fn adopt_timers(turn: &mut Turn<'_, Reservations>, hotel: HotelId) {
     let slot = hotel.slot().number();
     let oldest = ReservationId(u128::from(slot) << 112 | u128::from(oldest) << 64);
     let recent = turn.scan_after(&RESERVATIONS, &slot, &oldest, usize::MAX);
-    for reservation in recent.into_iter().map(|(_, row)| contracts::reservations::Reservation::from(row)) {
+    for (_, reservation) in recent {
         if let Some(at) = reservation.hold_expires_at.filter(|_| reservation.hotel() == hotel) {
             clock.schedule(turn, at, reservation.id, Timer::ExpireHold(reservation.id));
         }

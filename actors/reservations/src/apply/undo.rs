@@ -16,7 +16,7 @@ use crate::{Reservations, access, clock, zone};
 const TIMELINE_MAX: usize = 200;
 
 pub(super) fn undo(turn: &mut Turn<'_, Reservations>, request: &Undo) -> Result<Reservation, Refusal> {
-    access::require_in(turn, find_visible(turn, request.reservation)?.hotel(), HotelTask::Bookings)?;
+    access::require(turn.caller(), find_visible(turn, request.reservation)?.hotel(), HotelTask::Bookings)?;
     let mut reservation = find_expected(turn, request.reservation, request.expect)?;
     let (done, undone, required, before) = match request.action {
         DeskAction::CheckIn => {
@@ -30,7 +30,7 @@ pub(super) fn undo(turn: &mut Turn<'_, Reservations>, request: &Undo) -> Result<
         }
     };
     // A retry, because the first reply was lost.
-    if reservation.timeline.last().is_some_and(|(_, last)| *last == undone) {
+    if reservation.events().next_back() == Some(undone) {
         return Ok(reservation);
     }
     if reservation.status != required {
@@ -41,7 +41,7 @@ pub(super) fn undo(turn: &mut Turn<'_, Reservations>, request: &Undo) -> Result<
     let time_zone = zone::in_turn(turn, &facts.time_zone);
     let now = clock::now(turn, reservation.hotel());
     let today = zone::today(&time_zone, now);
-    let done_at = reservation.timeline.iter().rev().find(|(_, event)| *event == done).map(|(at, _)| *at);
+    let done_at = reservation.time_of(done);
     if done_at.is_none_or(|at| now >= zone::end_of_day(&time_zone, at))
         || reservation.timeline.len() >= TIMELINE_MAX
     {

@@ -4,14 +4,14 @@ use std::collections::BTreeSet;
 use std::sync::LazyLock;
 
 use domain::{
-    Cancellation, Currency, HotelId, HotelProfile, RatePlanId, RatePlanProfile, RoomTypeId, RoomTypeProfile,
-    Season,
+    Cancellation, Currency, HotelId, HotelProfile, HotelTimes, RatePlanId, RatePlanProfile, RoomTypeId,
+    RoomTypeProfile, Season, TimeOfDay,
 };
 
-use super::Fault;
 use super::input::{
     CancellationRule, PropertyCreate, PropertyRatePlanCreate, PropertyRoomTypeCreate, SeasonFactors, TaxRule,
 };
+use super::{Fault, tourist_taxes};
 use crate::limits::{RATE_PLANS_MAX, ROOM_TYPES_MAX};
 use crate::zone;
 
@@ -20,6 +20,8 @@ static CITIES: LazyLock<gazetteer::Cities> = LazyLock::new(gazetteer::Cities::ne
 const TAXES_MAX: usize = 10;
 const AMENITIES_MAX: usize = 60;
 const PHOTOS_MAX: usize = 20;
+const PHONE_CHARS_MAX: usize = 32;
+const VAT_ID_CHARS_MAX: usize = 30;
 const ROOMS_PER_TYPE_MAX: u32 = 100_000;
 /// The highest price of a rate plan, in minor units.
 const AMOUNT_MAX: i64 = 1_000_000_000_000;
@@ -122,6 +124,18 @@ impl Check {
             check.that(&format!("/photos/{index}"), valid, "an https address of at most 500 characters");
         }
         let taxes = check.taxes(&new.taxes);
+        let usual = HotelTimes::default();
+        let times = HotelTimes {
+            check_in: check.time("/check_in_time", new.check_in_time.as_deref(), usual.check_in),
+            check_out: check.time("/check_out_time", new.check_out_time.as_deref(), usual.check_out),
+        };
+        let (phone, vat_id) = (unless_blank(new.phone.as_deref()), unless_blank(new.vat_id.as_deref()));
+        let why = "a phone number with country code, such as +33 4 50 12 34 56";
+        check.that("/phone", phone.is_none_or(is_phone), why);
+        let why = "at most 30 letters, digits, spaces and - . /, such as FR12345678901";
+        check.that("/vat_id", vat_id.is_none_or(is_vat_id), why);
+        let tourist_taxes =
+            tourist_taxes::check(new.tourist_taxes.clone().unwrap_or_default(), &mut check.faults);
         let amenities: BTreeSet<_> =
             new.amenities.iter().map(|amenity| amenity.trim().to_lowercase()).collect();
         Some(HotelProfile {
@@ -145,6 +159,10 @@ impl Check {
             room_types: Vec::new(),
             active: new.active,
             demo: false,
+            times,
+            phone: phone.map(str::to_owned),
+            vat_id: vat_id.map(str::to_owned),
+            tourist_taxes,
         })
     }
 
@@ -165,6 +183,13 @@ impl Check {
         let length = text.trim().chars().count();
         self.that(pointer, (least..=most).contains(&length), &format!("{least} to {most} characters"));
         self.that(pointer, !text.contains(char::is_control), "no control characters");
+    }
+
+    fn time(&mut self, pointer: &str, text: Option<&str>, usual: TimeOfDay) -> TimeOfDay {
+        text.map_or(Ok(usual), |text| text.trim().parse()).unwrap_or_else(|error: domain::TimeOfDayError| {
+            self.that(pointer, false, &error.to_string());
+            usual
+        })
     }
 
     fn prose(&mut self, pointer: &str, text: &str, most: usize) {
@@ -314,8 +339,24 @@ impl Check {
             cancellation: Cancellation { free_until_hours, penalty_percent },
             active: plan.active,
             reference,
+            meal_plan: plan.meal_plan.map(Into::into),
         }
     }
+}
+
+fn unless_blank(text: Option<&str>) -> Option<&str> {
+    text.map(str::trim).filter(|text| !text.is_empty())
+}
+
+fn is_phone(text: &str) -> bool {
+    let digits = text.bytes().filter(u8::is_ascii_digit).count();
+    let known = |letter: char| letter.is_ascii_digit() || "+ ()-./".contains(letter);
+    text.len() <= PHONE_CHARS_MAX && digits >= 3 && text.chars().all(known)
+}
+
+fn is_vat_id(text: &str) -> bool {
+    let known = |letter: char| letter.is_alphanumeric() || " -./".contains(letter);
+    text.chars().count() <= VAT_ID_CHARS_MAX && text.chars().all(known)
 }
 
 fn is_country(text: &str) -> bool {

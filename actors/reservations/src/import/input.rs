@@ -2,8 +2,6 @@
 
 use poem_openapi::Object;
 
-use super::InfoInput;
-
 /// A tax or fee on the room price.
 #[derive(Debug, Clone, Object)]
 pub(crate) struct TaxRule {
@@ -162,19 +160,6 @@ pub(crate) struct PropertyCreate {
     pub active: bool,
 }
 
-impl PropertyCreate {
-    /// Hotel details that are not part of the profile.
-    pub fn info(&self) -> InfoInput {
-        InfoInput {
-            check_in_time: self.check_in_time.clone(),
-            check_out_time: self.check_out_time.clone(),
-            phone: self.phone.clone().map(Some),
-            vat_id: self.vat_id.clone().map(Some),
-            tourist_taxes: self.tourist_taxes.clone(),
-        }
-    }
-}
-
 fn yes() -> bool {
     true
 }
@@ -220,12 +205,11 @@ impl From<&domain::HotelProfile> for PropertyCreate {
             currency: hotel.currency.to_string(),
             taxes: hotel.taxes.iter().map(TaxRule::from).collect(),
             email: hotel.email.clone(),
-            // These are stored apart from the profile.
-            check_in_time: None,
-            check_out_time: None,
-            phone: None,
-            vat_id: None,
-            tourist_taxes: None,
+            check_in_time: Some(hotel.times.check_in.to_string()),
+            check_out_time: Some(hotel.times.check_out.to_string()),
+            phone: hotel.phone.clone(),
+            vat_id: hotel.vat_id.clone(),
+            tourist_taxes: Some(hotel.tourist_taxes.iter().cloned().map(Into::into).collect()),
             photos: hotel.photos.clone(),
             room_types: hotel.room_types.iter().map(PropertyRoomTypeCreate::from).collect(),
             active: hotel.active,
@@ -254,8 +238,7 @@ impl From<&domain::RatePlanProfile> for PropertyRatePlanCreate {
             name: plan.name.clone(),
             amount: plan.amount,
             cancellation: plan.cancellation.into(),
-            // Stored apart from the profile.
-            meal_plan: None,
+            meal_plan: plan.meal_plan.map(Into::into),
             active: plan.active,
         }
     }

@@ -1,22 +1,18 @@
 //! Reading and validating the description of a hotel. Import lines and the REST API share one form.
 
 mod check;
-mod info;
 mod input;
-mod meals;
 mod read;
 mod tourist_taxes;
 
 use domain::HotelProfile;
 
-use check::validate;
-pub(crate) use check::{validate_details, validate_room_type, validate_room_type_details};
-pub use info::InfoChange;
-pub(crate) use info::InfoInput;
+pub(crate) use check::{validate, validate_details, validate_room_type, validate_room_type_details};
 pub(crate) use input::{
     CancellationRule, PropertyCreate, PropertyRatePlanCreate, PropertyRoomTypeCreate, SeasonFactors, TaxRule,
 };
-pub use meals::StatedMeals;
+
+use crate::identity;
 
 /// The longest import line, in bytes.
 const LINE_BYTES_MAX: usize = 256 * 1024;
@@ -30,13 +26,36 @@ pub struct Fault {
     pub why: String,
 }
 
-/// A hotel as an import line or a request describes it.
-#[derive(Debug, Clone, PartialEq)]
+/// A hotel as an import line describes it.
+#[derive(Debug, Clone)]
 pub struct Description {
+    /// As a new hotel, with defaults for the members that the line lacks.
     pub hotel: HotelProfile,
-    /// The changes to the hotel details.
-    pub info: InfoChange,
-    pub meals: StatedMeals,
+    line: PropertyCreate,
+}
+
+impl Description {
+    /// The stored hotel after the import. Settings that staff usually enter at the desk stay as they are unless the line has them.
+    pub(crate) fn applied_to(&self, stored: &HotelProfile) -> HotelProfile {
+        let (line, mut hotel) = (&self.line, self.hotel.clone());
+        if line.check_in_time.is_none() {
+            hotel.times.check_in = stored.times.check_in;
+        }
+        if line.check_out_time.is_none() {
+            hotel.times.check_out = stored.times.check_out;
+        }
+        if line.phone.is_none() {
+            hotel.phone.clone_from(&stored.phone);
+        }
+        if line.vat_id.is_none() {
+            hotel.vat_id.clone_from(&stored.vat_id);
+        }
+        if line.tourist_taxes.is_none() {
+            hotel.tourist_taxes.clone_from(&stored.tourist_taxes);
+        }
+        identity::adopt_room_types(hotel.id, &mut hotel.room_types, &stored.room_types);
+        hotel
+    }
 }
 
 /// Reads and validates an import line.
@@ -54,21 +73,8 @@ pub fn hotel_of_json(line: &str) -> Result<Description, Vec<Fault>> {
         let fault = |error: edge::FieldError| Fault { pointer: error.pointer, why: error.detail };
         return Err(repeated.into_iter().map(fault).collect());
     }
-    validate_all(&read::line(value)?)
-}
-
-/// Validates the description of a new or imported hotel, and its hotel details.
-///
-/// # Errors
-/// Every invalid field.
-pub(crate) fn validate_all(new: &PropertyCreate) -> Result<Description, Vec<Fault>> {
-    match (validate(new), InfoChange::of(new.info())) {
-        (Ok(hotel), Ok(info)) => {
-            let meals = StatedMeals::of(&new.room_types, &hotel.room_types);
-            Ok(Description { hotel, info, meals })
-        }
-        (hotel, info) => Err([hotel.err(), info.err()].into_iter().flatten().flatten().collect()),
-    }
+    let line = read::line(value)?;
+    Ok(Description { hotel: validate(&line)?, line })
 }
 
 #[cfg(test)]
@@ -88,8 +94,8 @@ mod tests {
 
     #[test]
     fn a_valid_line_is_a_hotel() {
-        let Description { hotel, meals, .. } = hotel_of_json(&good().to_string()).unwrap();
-        assert!(meals.is_empty());
+        let hotel = hotel_of_json(&good().to_string()).unwrap().hotel;
+        assert_eq!(hotel.room_types[0].rate_plans[0].meal_plan, None);
         assert_eq!(hotel.id, HotelId::of_reference("grand"));
         assert_eq!(hotel.amenities, ["pool", "wifi"]);
         assert_eq!(hotel.taxes[0].basis_points, 750);
@@ -106,15 +112,23 @@ mod tests {
     }
 
     #[test]
-    fn stated_meals_are_those_of_the_stored_rate_plans() {
+    fn an_import_keeps_absent_settings_and_removes_empty_ones() {
         let mut line = good();
         line["room_types"][0]["rate_plans"][0]["meal_plan"] = json!("half_board");
-        let Description { mut hotel, meals, .. } = hotel_of_json(&line.to_string()).unwrap();
-        // The hotel was imported before, and its room type has got another id since.
-        let plan = domain::RatePlanId(7);
-        hotel.room_types[0].id = RoomTypeId(5);
-        hotel.room_types[0].rate_plans[0].id = plan;
-        assert_eq!(meals.in_hotel(&hotel), [(plan, domain::MealPlan::HalfBoard)]);
+        (line["check_in_time"], line["check_out_time"]) = (json!("14:00"), json!("12:00"));
+        (line["phone"], line["vat_id"]) = (json!("+33 4 50 12 34 56"), json!("FR12345678901"));
+        line["tourist_taxes"] = json!([{"name": "City tax", "amount": 310, "due": "online"}]);
+        let mut stored = hotel_of_json(&line.to_string()).unwrap().hotel;
+        // Its room type has got another id since.
+        stored.room_types[0].id = RoomTypeId(5);
+        stored.room_types[0].rate_plans[0].id = domain::RatePlanId(7);
+        let imported = |line: Value| hotel_of_json(&line.to_string()).unwrap().applied_to(&stored);
+        assert_eq!(imported(good()), stored);
+
+        let mut line = good();
+        (line["check_in_time"], line["phone"], line["vat_id"]) = (json!("15:30"), json!(" "), json!(""));
+        let times = domain::HotelTimes { check_in: "15:30".parse().unwrap(), ..stored.times };
+        assert_eq!(imported(line), HotelProfile { times, phone: None, vat_id: None, ..stored.clone() });
     }
 
     #[test]
@@ -123,6 +137,11 @@ mod tests {
             let mut room = good()["room_types"][0].clone();
             change(&mut room);
             json!([room])
+        };
+        let tourist_tax = |member: &str, value: Value| {
+            let mut tax = json!({"name": "City tax", "amount": 310, "due": "online"});
+            tax[member] = value;
+            json!([tax])
         };
         // Two room types, or two rate plans of one, that differ in their names but not in their references.
         let twins = |plans: bool| {
@@ -151,7 +170,17 @@ mod tests {
             ("/email", json!("nobody"), "/email"),
             ("/email", json!("a@b.c\r\nBcc: x@y.z"), "/email"),
             ("/check_in_time", json!("3 pm"), "/check_in_time"),
+            ("/check_out_time", json!("24:00"), "/check_out_time"),
             ("/phone", json!("none"), "/phone"),
+            ("/vat_id", json!("FR\n1"), "/vat_id"),
+            ("/tourist_taxes", tourist_tax("name", json!(" ")), "/tourist_taxes/0/name"),
+            ("/tourist_taxes", tourist_tax("amount", json!(0)), "/tourist_taxes/0/amount"),
+            (
+                "/tourist_taxes",
+                tourist_tax("exempt_below_age", json!(19)),
+                "/tourist_taxes/0/exempt_below_age",
+            ),
+            ("/tourist_taxes", tourist_tax("max_nights", json!(0)), "/tourist_taxes/0/max_nights"),
             (
                 "/tourist_taxes",
                 json!([{"name": "City tax", "amount": 310, "due": "later"}]),

@@ -18,7 +18,7 @@ use crate::payable::payable_change;
 use crate::state::CHANGES;
 
 pub(super) fn changes(view: &View<'_>, reservation: ReservationId) -> Changes {
-    view.get(&CHANGES, &reservation).map(Changes::from).unwrap_or_default()
+    view.get(&CHANGES, &reservation).unwrap_or_default()
 }
 
 /// The amount due for the change with this id.

@@ -11,9 +11,9 @@ mod test_clock;
 
 use contracts::payments::{NotPayable, Payable};
 use contracts::reservations::{
-    Answer, BookingLink, FindBooking, GetGuestContact, GetGuestDetails, GetHotel, GetManagedHotel,
-    GetPayable, GetReservation, GetReservationByLink, GuestContact, GuestDetails, ListManagedHotels,
-    ManagedHotel, PaymentState, Query, Refusal, Reservation, Status,
+    Answer, BookingLink, FindBooking, GetGuestContact, GetHotel, GetManagedHotel, GetPayable, GetReservation,
+    GetReservationByLink, GuestContact, ListManagedHotels, ListNotes, ManagedHotel, Note, PaymentState,
+    Query, Refusal, Reservation, Status,
 };
 use contracts::{HotelTask, hotels_of, manages_all_hotels};
 use domain::{HotelId, HotelProfile, ReservationId};
@@ -22,8 +22,8 @@ use protocol::Principal;
 
 use crate::booking_links;
 use crate::payable::payable;
-use crate::state::{BY_NUMBER, DETAILS, HOTELS, HotelRow, RECONCILED, RESERVATIONS};
-use crate::{Reservations, access, clock, history, hotel_info, meal_plans, party, stay_details, tourist_tax};
+use crate::state::{BY_NUMBER, HOTELS, HotelRow, NOTES, RECONCILED, RESERVATIONS};
+use crate::{Reservations, access, clock};
 
 /// How many bookings with one number are compared. Two with the same number are rare.
 const NUMBERS_CHECKED: usize = 20;
@@ -41,7 +41,7 @@ pub(crate) fn dispatch(
         Query::GetHotel(request) => get_hotel(view, &request)?.into(),
         Query::GetManagedHotel(request) => get_managed_hotel(view, caller, &request)?.into(),
         Query::ListManagedHotels(request) => list_managed_hotels(view, caller, &request).into(),
-        Query::GetOffers(request) => offers::get_offers(view, &request)?.into(),
+        Query::GetOffers(request) => offers::get_offers(view, caller, &request)?.into(),
         Query::GetReservation(request) => get_reservation(view, caller, &request)?.into(),
         Query::GetReservationByLink(request) => get_reservation_by_link(service, view, &request)?.into(),
         Query::ListReservations(request) => list::list_reservations(view, caller, &request)?.into(),
@@ -60,29 +60,9 @@ pub(crate) fn dispatch(
         Query::GetChange(request) => change::get_change(view, caller, request)?.into(),
         Query::GetChangeDue(request) => change::get_change_due(view, caller, request)?.into(),
         Query::FindBooking(request) => find_booking(view, &request).into(),
-        Query::GetChangeOffers(request) => offers::get_change_offers(view, caller, &request)?.into(),
         Query::FindReservations(request) => find::find_reservations(view, caller, &request)?.into(),
         Query::ListCalendarChanges(request) => calendar::list_changes(view, caller, &request)?.into(),
-        Query::GetHotelInfo(request) => hotel_info::of(view, request.hotel).into(),
-        Query::ListHotelInfo(request) => hotel_info::list(view, &request).into(),
-        Query::GetTouristTaxes(request) => tourist_tax::of(view, request.hotel).into(),
-        Query::ListTouristTaxes(request) => tourist_tax::list(view, &request).into(),
-        Query::GetPartyOffers(request) => offers::get_party_offers(view, caller, &request)?.into(),
-        Query::GetParty(request) => party::of(view, visible(view, caller, request.reservation)?.id).into(),
-        Query::GetGuestDetails(request) => get_guest_details(view, caller, request)?.into(),
-        Query::GetMealPlans(request) => meal_plans::of_hotel(view, request.hotel).into(),
-        Query::ListMealPlans(request) => meal_plans::list(view, &request).into(),
-        Query::GetMealPlan(request) => {
-            let found = visible(view, caller, request.reservation)?;
-            meal_plans::of_quote(view, &found.quote).into()
-        }
-        Query::GetStayDetails(request) => {
-            stay_details::of(view, &visible(view, caller, request.reservation)?).into()
-        }
-        Query::GetHistory(request) => {
-            let found = visible(view, caller, request.reservation)?;
-            history::get_history(view, caller, &request, &found)?.into()
-        }
+        Query::ListNotes(request) => list_notes(view, caller, &request)?.into(),
     })
 }
 
@@ -157,16 +137,13 @@ fn get_guest_contact(
         return Err(Refusal::NotTheGuest);
     }
     let link = found.link();
-    Ok(GuestContact { name: found.guest.name, email: found.guest.email, link })
+    Ok(GuestContact { name: found.guest.name, email: found.guest.email, link, details: found.details })
 }
 
-fn get_guest_details(
-    view: &View<'_>,
-    caller: &Principal,
-    request: GetGuestDetails,
-) -> Result<GuestDetails, Refusal> {
+fn list_notes(view: &View<'_>, caller: &Principal, request: &ListNotes) -> Result<Vec<Note>, Refusal> {
     let found = visible(view, caller, request.reservation)?;
-    Ok(view.get(&DETAILS, &found.id).map(GuestDetails::from).unwrap_or_default())
+    access::require(caller, found.hotel(), HotelTask::Bookings)?;
+    Ok(view.scan(&NOTES, &(found.id,)).map(|(_, note)| note).collect())
 }
 
 /// The booking with this number and this mail address.
@@ -212,7 +189,7 @@ fn hotel(view: &View<'_>, id: HotelId) -> Result<HotelRow, Refusal> {
 }
 
 fn reservation(view: &View<'_>, id: ReservationId) -> Option<Reservation> {
-    view.get(&RESERVATIONS, &id).map(Reservation::from)
+    view.get(&RESERVATIONS, &id)
 }
 
 /// The reservation, if the caller may see it.

@@ -1,13 +1,12 @@
 //! Offers for a stay: the price of each room type and rate plan that fits and is available.
 
 use contracts::reservations::{
-    CancelledBy, GetChangeOffers, GetOffers, GetPartyOffers, OFFER_SECS, Offer, Offers, Party, PartyOffers,
-    Quote, Refusal, Reservation, Status, check_children, check_party,
+    CancelledBy, GetOffers, OFFER_SECS, Offer, Offers, Quote, Refusal, Reservation, Status, check_children,
+    check_party,
 };
+use domain::pricing::TaxAmount;
 use domain::tourist_tax::{Occupancy, TaxDue, due};
-use domain::{
-    Date, HotelId, HotelProfile, RatePlanProfile, ReservationId, RoomTypeProfile, Stay, TouristTax, pricing,
-};
+use domain::{Date, HotelId, HotelProfile, RatePlanProfile, ReservationId, RoomTypeProfile, Stay, pricing};
 use group::View;
 use protocol::{Principal, Timestamp};
 
@@ -15,49 +14,20 @@ use crate::apply::{Caller, cancelled_by};
 use crate::calendar::Calendar;
 use crate::state::SETTINGS;
 use crate::taken::{self, Taken};
-use crate::{booking_window, change_terms, clock, hotel_info, party, tourist_tax, zone};
+use crate::{booking_window, change_terms, clock, zone};
 
-pub(super) fn get_offers(view: &View<'_>, request: &GetOffers) -> Result<Offers, Refusal> {
-    check_party(request.guests, request.rooms).map_err(|error| Refusal::Invalid(error.into()))?;
-    let hotel = super::hotel(view, request.hotel)?.hotel;
-    let taxes = tourist_tax::of(view, hotel.id);
-    offers(view, request, (&hotel, &taxes), None, &[])
-}
-
-/// Offers for guests with children, and the amounts payable at the hotel.
-pub(super) fn get_party_offers(
+pub(super) fn get_offers(
     view: &View<'_>,
     caller: &Principal,
-    request: &GetPartyOffers,
-) -> Result<PartyOffers, Refusal> {
-    let GetPartyOffers { hotel, stay, guests, rooms, ref children, change_of } = *request;
-    let own = change_of.map(|id| Own::of(view, caller, id, hotel)).transpose()?;
-    let kept = || match &own {
-        Some(own) if own.found.quote.guests == guests => party::of(view, own.found.id).children,
-        Some(_) | None => Vec::new(),
-    };
-    let children = children.clone().unwrap_or_else(kept);
-    check_children(guests, &children).map_err(|error| Refusal::Invalid(error.into()))?;
-    let request = GetOffers { hotel, stay, guests, rooms };
-    check_party(guests, rooms).map_err(|error| Refusal::Invalid(error.into()))?;
-    let profile = super::hotel(view, hotel)?.hotel;
-    let taxes = tourist_tax::of(view, hotel);
-    let offers = offers(view, &request, (&profile, &taxes), own.as_ref(), &children)?;
-    let people = Occupancy { nights: stay.length(), guests, children: &children };
-    let taxes_at_hotel = due(&taxes, TaxDue::AtHotel, people, profile.currency);
-    Ok(PartyOffers { offers, party: Party { children, taxes_at_hotel } })
-}
-
-/// Offers for another stay of a reservation.
-pub(super) fn get_change_offers(
-    view: &View<'_>,
-    caller: &Principal,
-    request: &GetChangeOffers,
+    request: &GetOffers,
 ) -> Result<Offers, Refusal> {
-    let GetChangeOffers { reservation, hotel, stay, guests, rooms } = *request;
-    let children = None;
-    let request = GetPartyOffers { hotel, stay, guests, rooms, children, change_of: Some(reservation) };
-    Ok(get_party_offers(view, caller, &request)?.offers)
+    let GetOffers { hotel, guests, rooms, ref children, change_of, .. } = *request;
+    let own = change_of.map(|id| Own::of(view, caller, id, hotel)).transpose()?;
+    let booked = own.as_ref().map(|own| &own.found.quote).filter(|booked| booked.guests == guests);
+    let children = children.as_ref().or(booked.map(|booked| &booked.children)).map_or(&[][..], Vec::as_slice);
+    check_children(guests, children).map_err(|error| Refusal::Invalid(error.into()))?;
+    check_party(guests, rooms).map_err(|error| Refusal::Invalid(error.into()))?;
+    offers(view, request, &super::hotel(view, hotel)?.hotel, own.as_ref(), children)
 }
 
 /// The reservation whose stay changes.
@@ -85,7 +55,7 @@ fn is_guest(caller: &Principal, reservation: &Reservation) -> bool {
 fn offers(
     view: &View<'_>,
     request: &GetOffers,
-    (hotel, taxes): (&HotelProfile, &[TouristTax]),
+    hotel: &HotelProfile,
     own: Option<&Own>,
     children: &[u8],
 ) -> Result<Offers, Refusal> {
@@ -100,11 +70,11 @@ fn offers(
         None => booking_window::check(&time_zone, stay, now, horizon_days)?,
         Some(own) => change_terms::check_dates(&own.found, stay, &time_zone, now, horizon_days)?,
     }
-    let check_in = zone::CheckIn::new(&time_zone, stay.check_in(), hotel_info::of(view, hotel.id).check_in);
-    let times = Times { now, check_in };
-    // They are the same for each offer.
+    let check_in = zone::CheckIn::new(&time_zone, stay.check_in(), hotel.times.check_in);
     let people = Occupancy { nights: stay.length(), guests, children };
-    let tourist_taxes = due(taxes, TaxDue::Online, people, hotel.currency);
+    let [taxes_online, taxes_at_hotel] =
+        [TaxDue::Online, TaxDue::AtHotel].map(|when| due(&hotel.tourist_taxes, when, people, hotel.currency));
+    let common = CommonTerms { now, check_in, children, taxes_online, taxes_at_hotel };
     let mut offers = Vec::new();
     for room_type in hotel.room_types.iter().filter(|room_type| room_type.active) {
         // The departure day is not a night of the stay, but can be closed to departure.
@@ -118,11 +88,7 @@ fn offers(
             continue;
         };
         for plan in room_type.rate_plans.iter().filter(|plan| plan.active) {
-            let mut quote = quote(&times, request, hotel, room_type, plan, &calendar, own);
-            for tax in &tourist_taxes {
-                quote.total = quote.total.saturating_add(tax.amount);
-                quote.taxes.push(tax.clone());
-            }
+            let mut quote = quote(&common, request, hotel, room_type, plan, &calendar, own);
             if let Some(own) = own.filter(|own| own.by_guest && own.found.status == Status::Confirmed) {
                 quote.policy = change_terms::policy(&own.found.quote, quote.policy, now);
             }
@@ -138,14 +104,18 @@ fn rooms_left(calendar: &Calendar, room_type: &RoomTypeProfile, stay: Stay) -> O
     stay.nights().map(|night| calendar.free(night, room_type.rooms)).min()
 }
 
-/// The inputs for computing the deadlines of an offer.
-struct Times {
+/// The terms that all offers for a stay share.
+struct CommonTerms<'a> {
     now: Timestamp,
     check_in: zone::CheckIn,
+    children: &'a [u8],
+    /// Tourist taxes that are part of the total.
+    taxes_online: Vec<TaxAmount>,
+    taxes_at_hotel: Vec<TaxAmount>,
 }
 
 fn quote(
-    times: &Times,
+    common: &CommonTerms<'_>,
     request: &GetOffers,
     hotel: &HotelProfile,
     room_type: &RoomTypeProfile,
@@ -182,9 +152,12 @@ fn quote(
         guests: request.guests,
         currency: hotel.currency,
         nightly: price.nightly.into_iter().map(|(_, amount)| amount).collect(),
-        taxes: price.taxes,
-        total: price.total,
-        policy: times.check_in.policy(plan.cancellation),
-        expires_at: times.now.plus_secs(OFFER_SECS),
+        taxes: price.taxes.into_iter().chain(common.taxes_online.iter().cloned()).collect(),
+        total: common.taxes_online.iter().fold(price.total, |total, tax| total.saturating_add(tax.amount)),
+        policy: common.check_in.policy(plan.cancellation),
+        expires_at: common.now.plus_secs(OFFER_SECS),
+        meal_plan: plan.meal_plan,
+        taxes_at_hotel: common.taxes_at_hotel.clone(),
+        children: common.children.to_vec(),
     }
 }

@@ -4,8 +4,8 @@ use api_types::Money;
 use api_types::details::{InvoiceAddress, arrival_time};
 use contracts::reservations::{
     Cancel, DetailsChange, FindReservations, GetChange, GetReservation, GetReservationByLink, Guest,
-    GuestDetails, Hold, HoldStay, ListBy, ListReservations, Modify, ModifyWithDetails, PartyQuote, Position,
-    Refusal, Reservation, RevokeLinks, SendLink, TimelineEvent, merge_pages,
+    GuestDetails, Hold, ListBy, ListReservations, Modify, Position, Quote, Refusal, Reservation, RevokeLinks,
+    SendLink, TimelineEvent, merge_pages,
 };
 use domain::{HotelId, ReservationId};
 use edge::{
@@ -114,34 +114,28 @@ impl Api {
         };
         let guest = Guest { name: guest.name, email: guest.email, phone: guest.phone };
         // The seal itself does not expire. The turn decides whether the quote is still valid.
-        let offer = api_types::party::open(&self.0.offers, &new.offer, now())
+        let quote = self
+            .0
+            .offers
+            .open::<Quote>(&new.offer, now())
             .map_err(|_| ApiError::invalid("/offer", "not a valid offer"))?;
-        let quote = offer.quoted.clone();
         let requests = prose(new.requests, "/requests")?;
         let reference = line(new.reference, "/reference")?;
         let call = caller.call_with(key.0.as_ref(), "createReservation", &quote.hotel.to_string());
         let admission = self.0.admit(&call, ClientAddress::of(request), &quote).await?;
-        let hold = Hold { quote, guest, requests, reference, admission };
-        let request = HoldStay { hold, guest: details, children: offer.children.clone() };
-        let (held, details) = match api_types::party::hold(&self.0.client, &call, request).await {
+        let hold = Hold { quote: quote.clone(), guest, requests, reference, admission, details };
+        let held = match self.0.client.call(&call, hold).await {
             Ok(held) => held,
             Err(failure) => {
                 if matches!(failure, Failure::Refused(_)) {
                     self.0.give_back(&call, admission).await;
                 }
                 // Boxed, so that the future of each successful hold is not as large as this one.
-                return Err(Box::pin(self.hold_error(&caller.call(), &offer, failure)).await);
+                return Err(Box::pin(self.hold_error(&caller.call(), &quote, failure)).await);
             }
         };
-        let details = match details {
-            Some(details) => details,
-            None => self.0.details(held.id).await,
-        };
-        Ok(Created::new(
-            format!("/v1/reservations/{}", held.id),
-            held.version.into(),
-            self.0.response_with(&caller.call(), held, details).await,
-        ))
+        let (location, version) = (format!("/v1/reservations/{}", held.id), held.version.into());
+        Ok(Created::new(location, version, self.0.response(&caller.call(), held).await))
     }
 
     /// List reservations
@@ -223,10 +217,8 @@ impl Api {
     ) -> Result<WithETag<ReservationResponse>, ApiError> {
         let found = self.find(&caller, &reservation_id, key.0).await?;
         let (id, version) = (found.id, found.version.into());
-        let was_changed = found
-            .timeline
-            .iter()
-            .any(|(_, event)| matches!(event, TimelineEvent::ChangeHeld | TimelineEvent::StayChanged));
+        let was_changed =
+            found.has_event(TimelineEvent::ChangeHeld) || found.has_event(TimelineEvent::StayChanged);
         let mut response = self.0.response(&caller.call(), found).await;
         if was_changed {
             // The caller has shown the key of the link, or may read the reservation.
@@ -270,12 +262,8 @@ impl Api {
                 (Some(merged(found.guest, guest)?), Some(expected.unwrap_or(found.version)))
             }
         };
-        let modify = Modify { reservation: id, expect, guest, requests };
-        let changed = if details == DetailsChange::default() {
-            self.0.call(&call, modify).await?
-        } else {
-            self.0.call(&call, ModifyWithDetails { modify, details }).await?
-        };
+        let changed =
+            self.0.call(&call, Modify { reservation: id, expect, guest, requests, details }).await?;
         Ok(WithETag::new(changed.version.into(), self.0.response(&caller.call(), changed).await))
     }
 
@@ -363,8 +351,7 @@ impl Api {
         let found = self.find(&caller, &reservation_id, key.0).await?;
         let call = self.0.service_call().await?;
         let hotel = self.0.hotel(&call, found.hotel()).await?;
-        let text = ics::calendar_file(&self.0.client, &call, &self.0.links, &found, &hotel).await;
-        let text = text.map_err(|unavailable| ApiError::unavailable(unavailable.retry_after_secs))?;
+        let text = ics::calendar_file(&self.0.links, &found, &hotel);
         Ok(edge::Calendar { name: format!("{}.ics", found.id), bytes: text.into_bytes() })
     }
 
@@ -438,7 +425,7 @@ impl Api {
     }
 
     /// The problem of a failed hold, with alternatives if the offer is not available any more.
-    async fn hold_error(&self, call: &Call, offer: &PartyQuote, failure: Failure<Refusal>) -> ApiError {
+    async fn hold_error(&self, call: &Call, quote: &Quote, failure: Failure<Refusal>) -> ApiError {
         let expired = matches!(failure, Failure::Refused(Refusal::OfferExpired));
         let unavailable = matches!(
             failure,
@@ -453,12 +440,11 @@ impl Api {
         if !expired && !unavailable {
             return error;
         }
-        let alternatives = self.0.alternatives(call, offer).await;
+        let alternatives = self.0.alternatives(call, quote).await;
         let problem = edge::Problem::from(error);
         if unavailable {
             return problem.with("alternatives", &alternatives).into();
         }
-        let quote = &offer.quoted;
         let (room_type, plan) = (quote.room_type.to_string(), quote.rate_plan.to_string());
         match alternatives.iter().find(|offer| offer.room_type_id == room_type && offer.rate_plan_id == plan)
         {

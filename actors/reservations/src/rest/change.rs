@@ -131,7 +131,7 @@ impl Api {
     ) -> Result<WithETag<ReservationResponse>, ApiError> {
         let reservation = api_types::id_in_path::<ReservationId>(&reservation_id)?;
         let ReservationChange { offer, penalty, dry_run } = change.0;
-        let (quote, children) = self.quote(reservation, &offer)?;
+        let quote = self.quote(reservation, &offer)?;
         let penalty = penalty.map(|penalty| penalty.into_contract("/penalty")).transpose()?;
         let expect = expected_version(if_match.0.as_ref())?;
         if dry_run {
@@ -143,7 +143,7 @@ impl Api {
         let call = caller.call_with(key.0.as_ref(), "changeReservation", &reservation_id);
         let admission = self.0.admit(&call, ClientAddress::of(request), &quote).await?;
         let change = ChangeStay { reservation, expect, quote, penalty, admission };
-        match api_types::party::change_stay(&self.0.client, &call, change, children).await {
+        match self.0.client.call(&call, change).await {
             Ok(changed) => Ok(self.response(&caller, changed.reservation, changed.change).await),
             Err(failure) => {
                 if matches!(failure, Failure::Refused(_)) {
@@ -175,14 +175,11 @@ impl Api {
 }
 
 impl Api {
-    /// The quote of an offer and the ages of children: for a change of this reservation, or for a new one.
-    fn quote(&self, reservation: ReservationId, offer: &str) -> Result<(Quote, Vec<u8>), ApiError> {
+    /// The quote of an offer: for a change of this reservation, or for a new one.
+    fn quote(&self, reservation: ReservationId, offer: &str) -> Result<Quote, ApiError> {
         let quote = match self.0.offers.open::<ChangeOffer>(offer, now()) {
-            Ok(found) => (found.change_of == reservation).then_some((found.new_stay, found.children)),
-            Err(_) => {
-                let offer = api_types::party::open(&self.0.offers, offer, now()).ok();
-                offer.map(|offer| (offer.quoted, offer.children))
-            }
+            Ok(found) => (found.change_of == reservation).then_some(found.new_stay),
+            Err(_) => self.0.offers.open(offer, now()).ok(),
         };
         quote.ok_or_else(|| ApiError::invalid("/offer", "not a valid offer for this reservation"))
     }

@@ -2,8 +2,8 @@
 //! calendar.
 
 use contracts::reservations::{
-    AddNote, BookForGuest, DeskPayment, GetHistory, GetReservation, Guest, GuestDetails, History,
-    ListCalendarChanges, RecordedChange, Reservation, UndoCalendarChange,
+    AddNote, BookForGuest, DeskPayment, GetReservation, Guest, GuestDetails, ListCalendarChanges, ListNotes,
+    Note, Quote, RecordedChange, TimelineEntry, UndoCalendarChange,
 };
 use domain::HotelId;
 use edge::{ApiError, Created, IdempotencyKey, Json, NoContent, Page, SignedIn};
@@ -12,7 +12,7 @@ use poem_openapi::{Enum, Object, OpenApi};
 
 use super::bookings::{line, prose};
 use super::response::ReservationResponse;
-use super::{Shared, Tag, now, problem};
+use super::{Shared, Tag, now};
 
 pub(super) struct Api(pub Shared);
 
@@ -135,13 +135,13 @@ impl Api {
     ) -> Result<Created<ReservationResponse>, ApiError> {
         let hotel = api_types::id_in_path::<HotelId>(&property_id)?;
         let new = new.0;
-        let offer = api_types::party::open(&self.0.offers, &new.offer, now()).ok();
-        let offer = offer.filter(|offer| offer.quoted.hotel == hotel);
+        let offer = self.0.offers.open::<Quote>(&new.offer, now()).ok();
+        let offer = offer.filter(|offer| offer.hotel == hotel);
         let offer = offer.ok_or_else(|| ApiError::invalid("/offer", "not a valid offer of this property"))?;
         let language = new.guest.language.clone().unwrap_or_default();
         let details = GuestDetails { language, ..GuestDetails::default() };
         let request = BookForGuest {
-            quote: offer.quoted,
+            quote: offer,
             guest: checked(new.guest)?,
             requests: prose(new.requests, "/requests")?,
             reference: line(new.reference, "/reference")?,
@@ -149,11 +149,10 @@ impl Api {
                 DeskPaymentPlace::Card => DeskPayment::Card,
                 DeskPaymentPlace::AtHotel => DeskPayment::AtHotel,
             },
+            details,
         };
         let call = caller.call_with(key.0.as_ref(), "bookForGuest", &property_id);
-        let booked =
-            api_types::party::book_for_guest(&self.0.client, &call, request, details, offer.children).await;
-        let booked = booked.map_err(|failure| edge::api_error(failure, problem))?;
+        let booked = self.0.call(&call, request).await?;
         let (location, version) = (format!("/v1/reservations/{}", booked.id), booked.version.into());
         Ok(Created::new(location, version, self.0.response(&caller.call(), booked).await))
     }
@@ -173,9 +172,9 @@ impl Api {
         reservation_id: Path<String>,
     ) -> Result<Json<Page<HistoryEntry>>, ApiError> {
         let (reservation, call) = (api_types::id_in_path(&reservation_id)?, caller.call());
-        let history = self.0.call(&call, GetHistory { reservation }).await?;
+        let notes = self.0.call(&call, ListNotes { reservation }).await?;
         let found = self.0.call(&call, GetReservation { reservation }).await?;
-        Ok(Json(Page::single(entries(&found, history))))
+        Ok(Json(Page::single(entries(found.timeline, notes))))
     }
 
     /// Add a note to a reservation
@@ -252,26 +251,21 @@ fn checked(guest: DeskGuest) -> Result<Guest, ApiError> {
     Ok(Guest { name: guest.name, email, phone: guest.phone })
 }
 
-fn entries(reservation: &Reservation, history: History) -> Vec<HistoryEntry> {
-    let author =
-        |index| history.authors.iter().find(|(of, _)| *of == index).map(|(_, author)| author.clone());
-    let event =
-        |(index, (at, what)): (u32, &(protocol::Timestamp, contracts::reservations::TimelineEvent))| {
-            HistoryEntry { at: (*at).into(), what: what.as_str().to_owned(), by: author(index), text: None }
-        };
-    let mut entries: Vec<_> =
-        (0..).zip(&reservation.timeline).map(|entry| (entry.1.0, event(entry))).collect();
-    let note = |note: contracts::reservations::Note| {
-        let entry = HistoryEntry {
-            at: note.at.into(),
-            what: "note".to_owned(),
-            by: Some(note.by),
-            text: Some(note.text),
-        };
-        (note.at, entry)
-    };
-    entries.extend(history.notes.into_iter().map(note));
+fn entries(timeline: Vec<TimelineEntry>, notes: Vec<Note>) -> Vec<HistoryEntry> {
+    let events = timeline.into_iter().map(|TimelineEntry { at, event, by }| HistoryEntry {
+        at: at.into(),
+        what: event.as_str().to_owned(),
+        by,
+        text: None,
+    });
+    let notes = notes.into_iter().map(|Note { at, by, text }| HistoryEntry {
+        at: at.into(),
+        what: "note".to_owned(),
+        by: Some(by),
+        text: Some(text),
+    });
+    let mut entries: Vec<_> = events.chain(notes).collect();
     // Stable: events of one instant keep their order.
-    entries.sort_by_key(|(at, _)| *at);
-    entries.into_iter().map(|(_, entry)| entry).collect()
+    entries.sort_by_key(|entry| entry.at);
+    entries
 }

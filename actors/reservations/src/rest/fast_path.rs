@@ -1,6 +1,6 @@
 //! The fast path of `listOffers`, for guests without children and without a reservation that changes.
 
-use contracts::reservations::{GetPartyOffers, default_guests};
+use contracts::reservations::{GetOffers, default_guests};
 use domain::HotelId;
 use edge::{Caller, FastAnswer, PlainRequest};
 use group::Client;
@@ -37,7 +37,7 @@ impl edge::FastPath for FastOffers {
         let stay = api_types::stay(check_in?, check_out?).ok()?;
         let rooms = rooms.unwrap_or(1);
         let guests = guests.unwrap_or_else(|| default_guests(rooms));
-        let request = GetPartyOffers { hotel, stay, guests, rooms, children: None, change_of: None };
+        let request = GetOffers::new(hotel, stay, guests, rooms);
         Some(Box::pin(async move {
             let page = offers::list(&self.client, &self.seal, &caller.call(), request).await?;
             Ok(serde_json::to_vec(&page).expect("offers serialise"))

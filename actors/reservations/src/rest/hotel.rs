@@ -1,18 +1,16 @@
 //! Hotels in responses and changes. The API calls them properties.
 
 use api_types::TouristTax;
-use contracts::reservations::{HotelInfo, ManagedHotel, MealPlans};
-use domain::{HotelProfile, MealPlan, RatePlanProfile, RoomTypeProfile};
+use contracts::reservations::ManagedHotel;
+use domain::{HotelProfile, RatePlanProfile, RoomTypeProfile};
 use edge::ApiError;
 use poem_openapi::Object;
 use poem_openapi::types::MaybeUndefined;
 
-use super::meal_plans::of_plan;
 use crate::identity;
 use crate::import::{
-    CancellationRule, Fault, InfoChange, InfoInput, PropertyCreate, PropertyRatePlanCreate,
-    PropertyRoomTypeCreate, SeasonFactors, TaxRule, validate_details, validate_room_type,
-    validate_room_type_details,
+    CancellationRule, Fault, PropertyCreate, PropertyRatePlanCreate, PropertyRoomTypeCreate, SeasonFactors,
+    TaxRule, validate_details, validate_room_type, validate_room_type_details,
 };
 
 /// Changes to a room type. Absent fields are unchanged.
@@ -190,13 +188,8 @@ pub(super) struct HotelResponse {
     pub updated_at: edge::Instant,
 }
 
-impl HotelResponse {
-    pub fn new(
-        managed: ManagedHotel,
-        info: HotelInfo,
-        meals: &MealPlans,
-        tourist_taxes: Vec<domain::TouristTax>,
-    ) -> Self {
+impl From<ManagedHotel> for HotelResponse {
+    fn from(managed: ManagedHotel) -> Self {
         let hotel = managed.hotel;
         Self {
             id: hotel.id.to_string(),
@@ -214,52 +207,44 @@ impl HotelResponse {
             amenities: hotel.amenities,
             currency: hotel.currency.to_string(),
             taxes: hotel.taxes.iter().map(TaxRule::from).collect(),
-            tourist_taxes: tourist_taxes.into_iter().map(TouristTax::from).collect(),
+            tourist_taxes: hotel.tourist_taxes.into_iter().map(TouristTax::from).collect(),
             email: hotel.email,
-            check_in_time: info.check_in.to_string(),
-            check_out_time: info.check_out.to_string(),
-            phone: info.phone,
-            vat_id: info.vat_id,
+            check_in_time: hotel.times.check_in.to_string(),
+            check_out_time: hotel.times.check_out.to_string(),
+            phone: hotel.phone,
+            vat_id: hotel.vat_id,
             photos: hotel.photos,
-            room_types: hotel
-                .room_types
-                .into_iter()
-                .map(|room_type| RoomTypeResponse::new(room_type, meals))
-                .collect(),
+            room_types: hotel.room_types.into_iter().map(Into::into).collect(),
             active: hotel.active,
             updated_at: managed.updated_at.into(),
         }
     }
 }
 
-impl RoomTypeResponse {
-    fn new(room_type: RoomTypeProfile, meals: &MealPlans) -> Self {
+impl From<RoomTypeProfile> for RoomTypeResponse {
+    fn from(room_type: RoomTypeProfile) -> Self {
         Self {
             id: room_type.id.to_string(),
             reference: room_type.reference,
             name: room_type.name,
             sleeps: room_type.sleeps.into(),
             rooms: room_type.rooms,
-            rate_plans: room_type
-                .rate_plans
-                .into_iter()
-                .map(|plan| RatePlanResponse::new(plan, meals))
-                .collect(),
+            rate_plans: room_type.rate_plans.into_iter().map(Into::into).collect(),
             season: (&room_type.season).into(),
             active: room_type.active,
         }
     }
 }
 
-impl RatePlanResponse {
-    fn new(plan: RatePlanProfile, meals: &MealPlans) -> Self {
+impl From<RatePlanProfile> for RatePlanResponse {
+    fn from(plan: RatePlanProfile) -> Self {
         Self {
             id: plan.id.to_string(),
             reference: plan.reference,
             name: plan.name,
             amount: plan.amount,
             cancellation: plan.cancellation.into(),
-            meal_plan: of_plan(meals, plan.id),
+            meal_plan: plan.meal_plan.map(Into::into),
             active: plan.active,
         }
     }
@@ -281,28 +266,7 @@ pub(super) fn invalid(faults: Vec<Fault>) -> ApiError {
     problem.fields(faults.into_iter().map(field)).into()
 }
 
-/// A member of a change: absent, null or a value.
-fn given(change: &MaybeUndefined<String>) -> Option<Option<String>> {
-    match change {
-        MaybeUndefined::Undefined => None,
-        MaybeUndefined::Null => Some(None),
-        MaybeUndefined::Value(new) => Some(Some(new.clone())),
-    }
-}
-
 impl PropertyUpdate {
-    /// The changes to the hotel details.
-    pub fn info(&self) -> Result<InfoChange, ApiError> {
-        let input = InfoInput {
-            check_in_time: self.check_in_time.clone(),
-            check_out_time: self.check_out_time.clone(),
-            phone: given(&self.phone),
-            vat_id: given(&self.vat_id),
-            tourist_taxes: self.tourist_taxes.clone(),
-        };
-        InfoChange::of(input).map_err(invalid)
-    }
-
     /// Applies the changes and validates the result like a new hotel. Room types are unchanged, whatever their number.
     pub fn apply(self, hotel: &HotelProfile) -> Result<HotelProfile, ApiError> {
         let old = PropertyCreate::from(hotel);
@@ -313,7 +277,12 @@ impl PropertyUpdate {
             description: self.description.unwrap_or(old.description),
             amenities: self.amenities.unwrap_or(old.amenities),
             taxes: self.taxes.unwrap_or(old.taxes),
+            tourist_taxes: self.tourist_taxes.or(old.tourist_taxes),
             email: changed(self.email, old.email),
+            check_in_time: self.check_in_time.or(old.check_in_time),
+            check_out_time: self.check_out_time.or(old.check_out_time),
+            phone: changed(self.phone, old.phone),
+            vat_id: changed(self.vat_id, old.vat_id),
             photos: self.photos.unwrap_or(old.photos),
             active: self.active.unwrap_or(old.active),
             ..old
@@ -324,12 +293,6 @@ impl PropertyUpdate {
 }
 
 impl PropertyRoomTypeUpdate {
-    /// The meals of its rate plans, in their order.
-    pub fn meals(&self) -> Vec<Option<MealPlan>> {
-        let plans = self.rate_plans.iter().flatten();
-        plans.map(|plan| plan.meal_plan.map(MealPlan::from)).collect()
-    }
-
     /// Applies the changes and validates the result like a new room type. The room type keeps its id, and so do rate plans
     /// that keep their reference or their name.
     pub fn apply(

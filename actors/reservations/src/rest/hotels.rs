@@ -16,10 +16,7 @@ use super::hotel::{HotelResponse, PropertyRoomTypeUpdate, PropertyUpdate, invali
 use super::import::{ImportResults, import};
 use super::import_items::ImportItems;
 use super::{Shared, Tag, expected_version};
-use crate::import::{
-    Description, InfoChange, PropertyCreate, PropertyRoomTypeCreate, StatedMeals, validate_all,
-    validate_room_type,
-};
+use crate::import::{PropertyCreate, PropertyRoomTypeCreate, validate, validate_room_type};
 
 pub(super) struct Api(pub Shared);
 
@@ -36,19 +33,14 @@ impl Api {
         #[oai(name = "Idempotency-Key")] key: Header<Option<IdempotencyKey>>,
         new: Json<PropertyCreate>,
     ) -> Result<Created<HotelResponse>, ApiError> {
-        let Description { hotel, info, meals } = validate_all(&new.0).map_err(invalid)?;
+        let hotel = validate(&new.0).map_err(invalid)?;
         let call = caller.call_with(key.0.as_ref(), "createProperty", &hotel.id.to_string());
         let created = self.put(&call, hotel, Precondition::Absent).await?;
-        let call = caller.call();
-        // A repeated request must not undo later changes by staff.
-        let hotel = created.hotel.id;
-        let is_new = self.0.call(&call, GetManagedHotel { hotel }).await?.version == created.version;
-        let (info, meals) =
-            if is_new { (info, meals) } else { (InfoChange::default(), StatedMeals::default()) };
-        let meals = meals.in_hotel(&created.hotel);
-        let created = self.0.state_meals(&call, hotel, meals).await?.unwrap_or(created);
-        let (version, property) = self.0.property_with(&call, created, info).await?;
-        Ok(Created::new(format!("/v1/properties/{hotel}"), version, property))
+        Ok(Created::new(
+            format!("/v1/properties/{}", created.hotel.id),
+            created.version.into(),
+            created.into(),
+        ))
     }
 
     /// List the properties that you manage
@@ -84,7 +76,7 @@ impl Api {
         let found = edge::read_matching(limit.0.get(), after, |managed| managed.hotel.id, matches, read);
         let (found, next) = found.await?;
         let next_cursor = next.map(|next| cursors.encode(&operation, &next));
-        Ok(Json(Page { items: self.0.properties(call, found).await?, next_cursor }))
+        Ok(Json(Page { items: found.into_iter().map(Into::into).collect(), next_cursor }))
     }
 
     /// Import properties
@@ -114,10 +106,7 @@ impl Api {
         /// The property
         property_id: Path<String>,
     ) -> Result<WithETag<HotelResponse>, ApiError> {
-        let call = caller.call();
-        let found = self.read(&call, &property_id).await?;
-        let (version, property) = self.0.property(&call, found).await?;
-        Ok(WithETag::new(version, property))
+        self.read(&caller.call(), &property_id).await.map(with_etag)
     }
 
     /// Change a property
@@ -135,11 +124,9 @@ impl Api {
         let expected = expected_version(if_match.0.as_ref())?;
         let call = caller.call();
         let found = self.read(&call, &property_id).await?;
-        let info = change.0.info()?;
         let hotel = change.0.apply(&found.hotel)?;
         let stored = self.put(&call, hotel, Precondition::Version(expected.unwrap_or(found.version))).await?;
-        let (version, property) = self.0.property_with(&call, stored, info).await?;
-        Ok(WithETag::new(version, property))
+        Ok(with_etag(stored))
     }
 
     /// Add a room type
@@ -159,7 +146,6 @@ impl Api {
         let hotel = api_types::id_in_path::<HotelId>(&property_id)?;
         let room_type = validate_room_type(hotel, &new.0).map_err(invalid)?;
         let (name, active) = (room_type.name.clone(), room_type.active);
-        let meals = StatedMeals::of(std::slice::from_ref(&new.0), std::slice::from_ref(&room_type));
         let call = caller.call_with(key.0.as_ref(), "createRoomType", &property_id);
         let stored = self.0.call(&call, AddRoomType { hotel, room_type, expect }).await?;
         // The state decides on the id. The latest of this name is the first one.
@@ -168,10 +154,7 @@ impl Api {
             Some(added) => format!("/v1/properties/{hotel}/room-types/{}", added.id),
             None => format!("/v1/properties/{hotel}"),
         };
-        let (call, meals) = (caller.call(), meals.in_hotel(&stored.hotel));
-        let stored = self.0.state_meals(&call, hotel, meals).await?.unwrap_or(stored);
-        let (version, property) = self.0.property(&call, stored).await?;
-        Ok(Created::new(location, version, property))
+        Ok(Created::new(location, stored.version.into(), stored.into()))
     }
 
     /// Change a room type
@@ -199,15 +182,9 @@ impl Api {
         let mut hotel = found.hotel;
         let missing = || ApiError::not_found("There is no such room type.");
         let at = hotel.room_types.iter().position(|room_type| room_type.id == id).ok_or_else(missing)?;
-        let stated = change.0.meals();
         hotel.room_types[at] = change.0.apply(&hotel, &hotel.room_types[at])?;
-        // The rate plans of the change come first, with their stored ids.
-        let plans = hotel.room_types[at].rate_plans.iter().zip(stated);
-        let meals = plans.filter_map(|(plan, meals)| Some((plan.id, meals?))).collect();
         let stored = self.put(&call, hotel, Precondition::Version(expected.unwrap_or(found.version))).await?;
-        let stored = self.0.state_meals(&call, stored.hotel.id, meals).await?.unwrap_or(stored);
-        let (version, property) = self.0.property(&call, stored).await?;
-        Ok(WithETag::new(version, property))
+        Ok(with_etag(stored))
     }
 }
 
@@ -224,4 +201,8 @@ impl Api {
     ) -> Result<ManagedHotel, ApiError> {
         self.0.call(call, PutHotel { hotel, expect }).await
     }
+}
+
+fn with_etag(hotel: ManagedHotel) -> WithETag<HotelResponse> {
+    WithETag::new(hotel.version.into(), hotel.into())
 }

@@ -2,15 +2,15 @@
 
 use std::collections::BTreeSet;
 
-use contracts::reservations::{GetManagedHotel, ImportHotels, Imported};
+use contracts::reservations::{GetManagedHotel, Precondition, PutHotel, Refusal};
 use domain::HotelId;
 use edge::{ApiError, Problem, problem_types};
 use futures::StreamExt as _;
-use group::Call;
+use group::{Call, Failure};
 use poem_openapi::{Enum, Object};
 
-use super::Shared;
 use super::hotel::invalid;
+use super::{Shared, problem};
 use crate::import::{Description, hotel_of_json};
 
 /// The most items of a request.
@@ -19,6 +19,8 @@ pub(super) const ITEMS_MAX: usize = 200;
 pub(super) const BYTES_MAX: usize = 1 << 20;
 /// How many hotels are written concurrently.
 const CONCURRENCY: usize = 16;
+/// How often a hotel is read and written, if others change it in between.
+const ATTEMPTS: usize = 5;
 
 /// The outcome of an item.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, Enum)]
@@ -152,26 +154,34 @@ async fn write(
     let (reference, property_id, (status, problem)) = match described {
         Err(error) => (None, None, failed(error)),
         Ok(described) => {
-            let Description { hotel, info, meals } = *described;
-            let (reference, id) = (hotel.reference.clone(), hotel.id);
-            let stored = async {
-                let imported = shared.call(call, ImportHotels { hotels: vec![hotel] }).await?;
-                let mut changed = shared.change_hotel_info(call, id, info).await?;
-                if !meals.is_empty() {
-                    let stored = shared.call(call, GetManagedHotel { hotel: id }).await?;
-                    let meals = meals.in_hotel(&stored.hotel);
-                    changed |= shared.state_meals(call, id, meals).await?.is_some();
-                }
-                Ok((imported, changed))
-            };
-            let result = match stored.await {
-                Ok((Imported { created: 1, .. }, _)) => (ImportStatus::Created, None),
-                Ok((Imported { updated: 1, .. }, _) | (_, true)) => (ImportStatus::Updated, None),
-                Ok(_) => (ImportStatus::Unchanged, None),
-                Err(error) => failed(error),
-            };
+            let (reference, id) = (described.hotel.reference.clone(), described.hotel.id);
+            let result = store(shared, call, &described).await.map_or_else(failed, |status| (status, None));
             (Some(reference), Some(id.to_string()), result)
         }
     };
     ImportResult { line, reference, property_id, status, problem }
+}
+
+/// Creates or updates a hotel with one command. A line keeps some stored settings, so it is written only over the version that
+/// they were read from.
+async fn store(shared: &Shared, call: &Call, described: &Description) -> Result<ImportStatus, ApiError> {
+    let refused = |failure| edge::api_error(failure, problem);
+    for _ in 0..ATTEMPTS {
+        let (hotel, expect) =
+            match shared.client.call(call, GetManagedHotel { hotel: described.hotel.id }).await {
+                Ok(stored) => (described.applied_to(&stored.hotel), Precondition::Version(stored.version)),
+                Err(Failure::Refused(Refusal::NoSuchHotel)) => {
+                    (described.hotel.clone(), Precondition::Absent)
+                }
+                Err(failure) => return Err(refused(failure)),
+            };
+        return match shared.client.call(call, PutHotel { hotel, expect }).await {
+            Ok(_) if expect == Precondition::Absent => Ok(ImportStatus::Created),
+            Ok(stored) if expect == Precondition::Version(stored.version) => Ok(ImportStatus::Unchanged),
+            Ok(_) => Ok(ImportStatus::Updated),
+            Err(Failure::Refused(Refusal::Changed | Refusal::ReferenceTaken)) => continue,
+            Err(failure) => Err(refused(failure)),
+        };
+    }
+    Err(problem(Refusal::Changed).into())
 }

@@ -10,11 +10,9 @@ mod fast_path;
 mod find_booking;
 mod front_desk;
 mod hotel;
-mod hotel_info;
 mod hotels;
 mod import;
 mod import_items;
-mod meal_plans;
 mod offers;
 mod response;
 mod review;
@@ -25,10 +23,8 @@ use std::sync::Arc;
 use std::time::Duration;
 
 use contracts::payments::NotPayable;
-use contracts::reservations::{
-    CancelledBy, GetManagedHotel, Refusal, Reservation, Restriction, Status, StayDetails,
-};
-use domain::{HotelId, HotelProfile, ReservationId};
+use contracts::reservations::{CancelledBy, GetManagedHotel, Refusal, Reservation, Restriction, Status};
+use domain::{HotelId, HotelProfile};
 use edge::{ApiError, Cursors, IfMatch, Problem, problem_types};
 use futures::future::join_all;
 use group::{Call, Client, Credentials};
@@ -164,26 +160,7 @@ impl Shared {
 
     /// A reservation in a response.
     async fn response(&self, call: &Call, reservation: Reservation) -> ReservationResponse {
-        let details = self.details(reservation.id).await;
-        self.response_with(call, reservation, details).await
-    }
-
-    /// Whoever gets the reservation may see the details, also with nothing but the key of its link.
-    async fn details(&self, reservation: ReservationId) -> StayDetails {
-        match self.service_call().await {
-            Ok(own) => guest_texts::stay_details(&self.client, &own, reservation).await.unwrap_or_default(),
-            Err(_) => StayDetails::default(),
-        }
-    }
-
-    /// A reservation in a response, whose details are known.
-    async fn response_with(
-        &self,
-        call: &Call,
-        reservation: Reservation,
-        details: StayDetails,
-    ) -> ReservationResponse {
-        self.responses(call, vec![reservation]).await.remove(0).with_details(details)
+        self.responses(call, vec![reservation]).await.remove(0)
     }
 
     /// Reservations in a response.
@@ -251,9 +228,6 @@ pub(crate) fn problem(refusal: Refusal) -> Problem {
             of(&problems::WRONG_STATUS).with("reservation_status", &status.as_str())
         }
         Refusal::WrongDay { today } => of(&problems::WRONG_DAY).with("today", &today.to_string()),
-        Refusal::NotNow { from, until } => of(&problems::WRONG_DAY)
-            .with("from", &from.to_string())
-            .with("until", &until.map(|until| until.to_string())),
         Refusal::OutsideHours { from, until } => of(&problems::WRONG_DAY)
             .with("from", &from.to_string())
             .with("until", &until.map(|until| until.to_string())),

@@ -1,6 +1,6 @@
 //! Offers: the prices of a stay.
 
-use contracts::reservations::{GetPartyOffers, PartyQuote, Quote, default_guests};
+use contracts::reservations::{GetOffers, Quote, default_guests};
 use domain::{HotelId, ReservationId};
 use edge::{ApiError, Caller, Json, Page};
 use group::{Call, Client};
@@ -9,7 +9,7 @@ use poem_openapi::param::{Path, Query as Parameter};
 use token::Seal;
 
 use super::response::OfferItem;
-use super::{Shared, Tag, meal_plans, problem};
+use super::{Shared, Tag, problem};
 
 /// The most alternatives in a problem.
 const ALTERNATIVES_MAX: usize = 10;
@@ -58,7 +58,7 @@ impl Api {
         let id = reservation_id.0.as_deref();
         let change_of =
             id.map(|id| api_types::id_in_body::<ReservationId>(id, "/reservation_id")).transpose()?;
-        let request = GetPartyOffers { hotel, stay, guests, rooms, children, change_of };
+        let request = GetOffers { hotel, stay, guests, rooms, children, change_of };
         list(&self.0.client, &self.0.offers, &caller.call(), request).await.map(Json)
     }
 }
@@ -68,29 +68,20 @@ pub(super) async fn list(
     client: &Client,
     seal: &Seal,
     call: &Call,
-    request: GetPartyOffers,
+    request: GetOffers,
 ) -> Result<Page<OfferItem>, ApiError> {
-    let (hotel, change_of) = (request.hotel, request.change_of);
-    let offers = async {
-        let found = api_types::party::offers(client, call, request).await;
-        found.map_err(|failure| edge::api_error(failure, problem))
-    };
-    let (found, meals) = futures::try_join!(offers, meal_plans::of_hotel(client, call, hotel))?;
-    let seal = |offer| OfferItem::seal(offer, &found.party, &meals, seal, change_of);
-    Ok(Page::single(found.offers.offers.iter().map(seal).collect()))
+    let change_of = request.change_of;
+    let found = client.call(call, request).await.map_err(|failure| edge::api_error(failure, problem))?;
+    Ok(Page::single(found.offers.iter().map(|offer| OfferItem::seal(offer, seal, change_of)).collect()))
 }
 
 impl Shared {
     /// The current offers for the stay of a quote that is not available any more; empty if they cannot be read.
-    pub(super) async fn alternatives(&self, call: &Call, offer: &PartyQuote) -> Vec<OfferItem> {
-        let Quote { hotel, stay, guests, rooms, .. } = offer.quoted;
-        let children = Some(offer.children.clone());
-        let request = GetPartyOffers { hotel, stay, guests, rooms, children, change_of: None };
-        let Ok(found) = api_types::party::offers(&self.client, call, request).await else {
-            return Vec::new();
-        };
-        let meals = self.meal_plans(call, hotel).await.unwrap_or_default();
-        let first = found.offers.offers.iter().take(ALTERNATIVES_MAX);
-        first.map(|offer| OfferItem::seal(offer, &found.party, &meals, &self.offers, None)).collect()
+    pub(super) async fn alternatives(&self, call: &Call, quote: &Quote) -> Vec<OfferItem> {
+        let Quote { hotel, stay, guests, rooms, .. } = *quote;
+        let children = Some(quote.children.clone());
+        let request = GetOffers { hotel, stay, guests, rooms, children, change_of: None };
+        let found = self.client.call(call, request).await.map(|found| found.offers).unwrap_or_default();
+        found.iter().take(ALTERNATIVES_MAX).map(|offer| OfferItem::seal(offer, &self.offers, None)).collect()
     }
 }

@@ -2,9 +2,7 @@
 
 use api_types::details::InvoiceAddress;
 use api_types::{Money, Nightly, Tax, TaxAtHotel, TimelineEntry};
-use contracts::reservations::{
-    self, BookingNumber, ChangeOffer, MealPlans, Offer, Party, PaymentState, Quote, Reservation, StayDetails,
-};
+use contracts::reservations::{self, BookingNumber, ChangeOffer, Offer, PaymentState, Quote, Reservation};
 use domain::ReservationId;
 use poem_openapi::Object;
 use protocol::Timestamp;
@@ -13,7 +11,6 @@ use token::Seal;
 
 use super::ReservationStatus;
 use super::change::StayChangeResponse;
-use super::meal_plans::of_plan;
 
 /// The cancellation terms.
 #[derive(Debug, Clone, Object, Serialize)]
@@ -94,22 +91,13 @@ pub struct OfferItem {
 
 impl OfferItem {
     /// An offer for the change of a reservation is valid for it only.
-    pub(super) fn seal(
-        offer: &Offer,
-        party: &Party,
-        meals: &MealPlans,
-        seal: &Seal,
-        change_of: Option<ReservationId>,
-    ) -> Self {
+    pub(super) fn seal(offer: &Offer, seal: &Seal, change_of: Option<ReservationId>) -> Self {
         let quote = &offer.quote;
         // The seal itself does not expire; the turn decides whether the quote is still valid. So a late retry under the same
         // idempotency key returns the first reply.
         let sealed = match change_of {
-            None => api_types::party::seal(seal, quote, &party.children, None),
-            Some(change_of) => {
-                let (new_stay, children) = (quote.clone(), party.children.clone());
-                seal.seal(&ChangeOffer { change_of, new_stay, children }, None)
-            }
+            None => seal.seal(quote, None),
+            Some(change_of) => seal.seal(&ChangeOffer { change_of, new_stay: quote.clone() }, None),
         };
         Self {
             room_type_id: quote.room_type.to_string(),
@@ -123,13 +111,13 @@ impl OfferItem {
             check_out: api_types::date(quote.stay.check_out()),
             rooms: quote.rooms,
             guests: quote.guests,
-            children: children(party),
+            children: children(quote),
             nightly: nightly(quote),
             taxes: quote.taxes.iter().cloned().map(Tax::from).collect(),
             total: Money::new(quote.total, quote.currency),
-            taxes_at_hotel: taxes_at_hotel(party),
+            taxes_at_hotel: taxes_at_hotel(quote),
             cancellation: quote.into(),
-            meal_plan: of_plan(meals, quote.rate_plan),
+            meal_plan: quote.meal_plan.map(Into::into),
             time_zone: quote.time_zone.clone(),
             offer: sealed,
             offer_expires_at: quote.expires_at.into(),
@@ -141,13 +129,13 @@ fn nightly(quote: &Quote) -> Vec<Nightly> {
     quote.priced_nights().map(|(night, amount)| Nightly { date: api_types::date(night), amount }).collect()
 }
 
-fn children(party: &Party) -> Option<Vec<u8>> {
-    Some(party.children.clone()).filter(|children| !children.is_empty())
+fn children(quote: &Quote) -> Option<Vec<u8>> {
+    Some(quote.children.clone()).filter(|children| !children.is_empty())
 }
 
-fn taxes_at_hotel(party: &Party) -> Option<Vec<TaxAtHotel>> {
-    let taxes = || party.taxes_at_hotel.iter().cloned().map(TaxAtHotel::from).collect();
-    (!party.taxes_at_hotel.is_empty()).then(taxes)
+fn taxes_at_hotel(quote: &Quote) -> Option<Vec<TaxAtHotel>> {
+    let taxes = || quote.taxes_at_hotel.iter().cloned().map(TaxAtHotel::from).collect();
+    (!quote.taxes_at_hotel.is_empty()).then(taxes)
 }
 
 /// The state of the refunds.
@@ -207,7 +195,7 @@ pub struct ReservationResponse {
     pub rooms: u32,
     /// The number of guests, with the children.
     pub guests: u32,
-    /// The age of each child. Omitted if there are none, and in lists.
+    /// The age of each child. Omitted if there are none.
     #[oai(skip_serializing_if_is_none)]
     pub children: Option<Vec<u8>>,
     /// The guest.
@@ -218,13 +206,13 @@ pub struct ReservationResponse {
     /// The booker's own reference.
     #[oai(skip_serializing_if_is_none)]
     pub reference: Option<String>,
-    /// When the guest plans to arrive, in the hotel's time. A time before noon is that of the next day. Absent in lists.
+    /// When the guest plans to arrive, in the hotel's time. A time before noon is that of the next day.
     #[oai(skip_serializing_if_is_none)]
     pub arrival_time: Option<String>,
-    /// Who receives the invoice. Absent in lists.
+    /// Who receives the invoice.
     #[oai(skip_serializing_if_is_none)]
     pub invoice_address: Option<InvoiceAddress>,
-    /// The meals in the price, as they were offered. Absent in lists, and if the hotel did not state them.
+    /// The meals in the price, as they were offered. Absent if the hotel did not state them.
     #[oai(skip_serializing_if_is_none)]
     pub meal_plan: Option<api_types::MealPlan>,
     /// The price of each night for all rooms, in minor units.
@@ -233,7 +221,7 @@ pub struct ReservationResponse {
     pub taxes: Vec<Tax>,
     /// The total price.
     pub total: Money,
-    /// The taxes that guests pay at the hotel. They are not part of the total. Omitted if there are none, and in lists.
+    /// The taxes that guests pay at the hotel. They are not part of the total. Omitted if there are none.
     #[oai(skip_serializing_if_is_none)]
     pub taxes_at_hotel: Option<Vec<TaxAtHotel>>,
     /// The cancellation terms as quoted.
@@ -276,23 +264,11 @@ pub struct ReservationResponse {
 }
 
 impl ReservationResponse {
-    /// Adds the data that lists omit.
-    pub(super) fn with_details(mut self, details: StayDetails) -> Self {
-        let StayDetails { guest, party, meal_plan } = details;
-        self.children = children(&party);
-        self.taxes_at_hotel = taxes_at_hotel(&party);
-        self.meal_plan = meal_plan.map(Into::into);
-        self.guest.language = Some(guest.language).filter(|tag| !tag.is_empty());
-        self.arrival_time = guest.arrival.map(|time| time.to_string());
-        self.invoice_address = guest.invoice.map(Into::into);
-        self
-    }
-
     pub(super) fn new(reservation: Reservation, now: Timestamp) -> Self {
         let refund_if_cancelled_now = reservation.refund_at(now).into();
         let paid = reservation.paid();
         let refund = reservation.latest_refund();
-        let Reservation { id, status, quote, guest, payment, .. } = reservation;
+        let Reservation { id, status, quote, guest, payment, details, .. } = reservation;
         let money = |amount| Money::new(amount, quote.currency);
         let payment_id = match payment {
             PaymentState::Unpaid => None,
@@ -313,17 +289,20 @@ impl ReservationResponse {
             check_out: api_types::date(quote.stay.check_out()),
             rooms: quote.rooms,
             guests: quote.guests,
-            children: None,
-            guest: guest.into(),
+            children: children(&quote),
+            guest: api_types::Guest {
+                language: Some(details.language).filter(|tag| !tag.is_empty()),
+                ..guest.into()
+            },
             requests: reservation.requests,
             reference: reservation.reference,
-            arrival_time: None,
-            invoice_address: None,
-            meal_plan: None,
+            arrival_time: details.arrival.map(|time| time.to_string()),
+            invoice_address: details.invoice.map(Into::into),
+            meal_plan: quote.meal_plan.map(Into::into),
             nightly: nightly(&quote),
             taxes: quote.taxes.iter().cloned().map(Tax::from).collect(),
             total: money(quote.total),
-            taxes_at_hotel: None,
+            taxes_at_hotel: taxes_at_hotel(&quote),
             cancellation: (&quote).into(),
             paid: money(paid),
             payment_id,
@@ -337,7 +316,7 @@ impl ReservationResponse {
             timeline: reservation
                 .timeline
                 .iter()
-                .map(|(at, what)| TimelineEntry::new(*at, what.as_str()))
+                .map(|entry| TimelineEntry::new(entry.at, entry.event.as_str()))
                 .collect(),
             time_zone: quote.time_zone.clone(),
             created_at: reservation.created_at.into(),

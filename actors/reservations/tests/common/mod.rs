@@ -2,9 +2,9 @@
 use std::sync::atomic::{AtomicU64, Ordering};
 
 use contracts::reservations::{
-    Admission, AdmissionId, AdmitHold, Cancel, GetCalendar, GetOffers, GetReservation, Guest, Hold,
-    ImportHotels, Nights, Offer, OpenPayment, PaymentAccepted, PaymentSucceeded, Quote, Refusal, Reservation,
-    Status, VisitorAddress,
+    Admission, AdmissionId, AdmitHold, Cancel, GetCalendar, GetManagedHotel, GetOffers, GetReservation,
+    Guest, Hold, ImportHotels, ManagedHotel, Nights, Offer, OpenPayment, PaymentAccepted, PaymentSucceeded,
+    Precondition, PutHotel, Quote, Refusal, Reservation, Status, VisitorAddress,
 };
 use contracts::scope;
 use domain::{
@@ -66,6 +66,7 @@ pub fn hotel_in(reference: &str, zone: &str) -> HotelProfile {
             cancellation,
             active: true,
             reference: None,
+            meal_plan: None,
         };
         let flexible = Cancellation { free_until_hours: Some(24), penalty_percent: 80 };
         let fixed = Cancellation { free_until_hours: None, penalty_percent: 100 };
@@ -104,6 +105,10 @@ pub fn hotel_in(reference: &str, zone: &str) -> HotelProfile {
         room_types: vec![room("Double", 2, 2, 10_000), room("Single", 1, 1, 7_000)],
         active: true,
         demo: false,
+        times: domain::HotelTimes::default(),
+        phone: None,
+        vat_id: None,
+        tourist_taxes: Vec::new(),
     }
 }
 
@@ -127,6 +132,18 @@ pub fn open_with(hotel: HotelProfile) -> ReservationBench {
     bench
 }
 
+/// Changes the description of [`hotel`], as its manager.
+pub fn change_hotel(
+    bench: &ReservationBench,
+    change: impl FnOnce(&mut HotelProfile),
+) -> Result<ManagedHotel, Refusal> {
+    let manager = staff(hotel().id);
+    let ManagedHotel { mut hotel, version, .. } =
+        bench.call(&manager, GetManagedHotel { hotel: hotel().id })?;
+    change(&mut hotel);
+    bench.call(&manager, PutHotel { hotel, expect: Precondition::Version(version) })
+}
+
 pub fn date(text: &str) -> Date {
     text.parse().unwrap()
 }
@@ -147,7 +164,12 @@ pub fn offers_at(
     guests: u32,
     rooms: u32,
 ) -> Result<Vec<Offer>, Refusal> {
-    Ok(bench.call(&Principal::anonymous(), GetOffers { hotel, stay, guests, rooms })?.offers)
+    Ok(bench
+        .call(
+            &Principal::anonymous(),
+            GetOffers { hotel, stay, guests, rooms, children: None, change_of: None },
+        )?
+        .offers)
 }
 
 pub fn offers(bench: &ReservationBench, stay: Stay, guests: u32, rooms: u32) -> Result<Vec<Offer>, Refusal> {
@@ -161,7 +183,17 @@ pub fn quote(bench: &ReservationBench, stay: Stay, rooms: u32) -> Quote {
 
 pub fn hold(bench: &ReservationBench, caller: &Principal, quote: Quote) -> Result<Reservation, Refusal> {
     let admission = admit(bench, caller, &quote, HERE)?;
-    bench.call(caller, Hold { quote, guest: guest(), requests: None, reference: None, admission })
+    bench.call(
+        caller,
+        Hold {
+            quote,
+            guest: guest(),
+            requests: None,
+            reference: None,
+            admission,
+            details: Default::default(),
+        },
+    )
 }
 
 /// Delivers the events that the service has sent to itself.

@@ -2,10 +2,8 @@
 
 mod photos;
 mod review;
-mod tourist_taxes;
 mod update_hotel;
 mod update_nights;
-mod update_terms;
 
 use contracts::search::{Command, Refusal, Reply, UpdateHotel, UpdateNights, UpdateTakenRooms};
 use group::Turn;
@@ -27,16 +25,6 @@ pub(crate) fn apply(turn: &mut Turn<'_, Search>, command: Command) -> Result<Rep
         }
         Command::UpdateTakenRooms(UpdateTakenRooms { hotel, room_type, from, taken, at }) => {
             update_nights::update_taken_rooms(turn, (hotel, room_type), from, &taken, at);
-            at
-        }
-        Command::UpdateTerms(request) => {
-            let at = request.at;
-            update_terms::update_terms(turn, request);
-            at
-        }
-        Command::UpdateTouristTaxes(request) => {
-            let at = request.at;
-            tourist_taxes::update_tourist_taxes(turn, request);
             at
         }
         Command::AddReview(request) => {

@@ -5,9 +5,7 @@ use group::Turn;
 use protocol::Timestamp;
 
 use crate::reviews::{RATINGS, rated};
-use crate::state::{
-    HOTELS, NIGHTS, PHOTOS, StoredHotel, TERMS, TOURIST_TAXES, date_of, replaces, with_photos,
-};
+use crate::state::{HOTELS, NIGHTS, PHOTOS, StoredHotel, date_of, replaces, with_photos};
 use crate::{Note, Search};
 
 /// The maximum number of rows of nights of a hotel, far beyond the needs of its room types and the booking horizon.
@@ -23,7 +21,7 @@ pub(super) fn update_hotel(turn: &mut Turn<'_, Search>, profile: HotelProfile, a
     note_hotel(turn, stored.profile);
 }
 
-/// Updates the index after a change of the hotel, its terms, its tourist taxes, its photos or its rating.
+/// Updates the index after a change of the hotel, its photos or its rating.
 pub(super) fn note_hotel(turn: &mut Turn<'_, Search>, profile: HotelProfile) {
     let id = profile.id;
     let profile = rated(profile, turn.get(&RATINGS, &id));
@@ -34,7 +32,5 @@ pub(super) fn note_hotel(turn: &mut Turn<'_, Search>, profile: HotelProfile) {
         nights.into_iter().map(move |stored| (room_type, date_of(row, stored.day), stored.night))
     });
     let nights = nights.collect();
-    let terms = turn.get(&TERMS, &id).unwrap_or_default();
-    let tourist_taxes = turn.get(&TOURIST_TAXES, &id).map(|stored| stored.taxes).unwrap_or_default();
-    turn.note(Note::Hotel { profile: Box::new(profile), terms, tourist_taxes, nights });
+    turn.note(Note::Hotel { profile: Box::new(profile), nights });
 }

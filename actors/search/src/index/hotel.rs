@@ -17,7 +17,6 @@ use super::calendar::{Calendar, Column};
 use super::json;
 use super::stay_query::{self, StayQuery};
 use super::zones::Zones;
-use crate::state::HotelTerms;
 use gazetteer::{CityRecord, Rank, metres_between};
 
 /// The number of room sizes for price floors: rooms for one, two, and three or more guests.
@@ -117,7 +116,6 @@ impl Hotel {
     /// A hotel with empty calendars.
     pub fn new(
         profile: &HotelProfile,
-        terms: &HotelTerms,
         place: &CityRecord,
         amenities: &mut AmenityBits,
         zones: &mut Zones,
@@ -133,16 +131,12 @@ impl Hotel {
             distance_metres,
             currency: profile.currency,
             taxes: profile.taxes.iter().filter(|tax| !tax.included).cloned().collect(),
-            tourist_taxes: Box::default(),
+            tourist_taxes: profile.tourist_taxes.as_slice().into(),
             zone: zones.add(&profile.time_zone),
-            check_in: terms.check_in,
+            check_in: profile.times.check_in,
             amenity_bits: amenities.add(&profile.amenities),
             text: json::hotel(profile, place, distance_metres),
-            rooms: profile
-                .room_types
-                .iter()
-                .filter_map(|room| Room::new(room, terms, profile.currency))
-                .collect(),
+            rooms: profile.room_types.iter().filter_map(|room| Room::new(room, profile.currency)).collect(),
             floors: Box::new([[0; 12]; SIZES]),
             description: Box::new(Description {
                 latitude: profile.latitude,
@@ -254,18 +248,13 @@ impl Hotel {
         }
     }
 
-    /// The meals of a rate plan that is sold.
-    pub fn meals(&self, plan: RatePlanId) -> Option<MealPlan> {
-        self.rooms.iter().flat_map(|room| &room.plans).find(|known| known.id == plan)?.meals
-    }
-
     fn room(&mut self, room_type: RoomTypeId) -> Option<&mut Room> {
         self.rooms.iter_mut().find(|room| room.id == room_type)
     }
 }
 
 impl Room {
-    fn new(profile: &RoomTypeProfile, terms: &HotelTerms, currency: Currency) -> Option<Self> {
+    fn new(profile: &RoomTypeProfile, currency: Currency) -> Option<Self> {
         let sold = profile.rate_plans.iter().filter(|plan| plan.active);
         let mut plans: Vec<Plan> = sold
             .map(|plan| Plan {
@@ -273,8 +262,8 @@ impl Room {
                 name: plan.name.as_str().into(),
                 amount: plan.amount,
                 cancellation: plan.cancellation,
-                meals: terms.meals(plan.id),
-                text: json::offer(profile, plan, terms.meals(plan.id)),
+                meals: plan.meal_plan,
+                text: json::offer(profile, plan),
                 prices: Column::default(),
             })
             .collect();

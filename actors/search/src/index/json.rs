@@ -4,7 +4,7 @@
 use std::sync::Arc;
 
 use contracts::search::{self, CityName};
-use domain::{Currency, HotelProfile, MealPlan, RatePlanProfile, RoomTypeProfile};
+use domain::{Currency, HotelProfile, RatePlanProfile, RoomTypeProfile};
 use gazetteer::CityRecord;
 use serde::Serialize;
 
@@ -36,17 +36,13 @@ pub(super) fn hotel(profile: &HotelProfile, place: &CityRecord, distance_metres:
 }
 
 /// An offer up to the number of nights.
-pub(super) fn offer(
-    room_type: &RoomTypeProfile,
-    rate_plan: &RatePlanProfile,
-    meals: Option<MealPlan>,
-) -> Arc<str> {
+pub(super) fn offer(room_type: &RoomTypeProfile, rate_plan: &RatePlanProfile) -> Arc<str> {
     let offer = CheapestOffer {
         room_type_id: room_type.id.to_string(),
         room_type: room_type.name.clone(),
         rate_plan_id: rate_plan.id.to_string(),
         rate_plan: rate_plan.name.clone(),
-        meal_plan: meals.map(Into::into),
+        meal_plan: rate_plan.meal_plan.map(Into::into),
         nights: 0,
         nightly_total: api_types::Money::new(0, Currency::EUR),
         rooms_left: 0,

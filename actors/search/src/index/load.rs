@@ -4,15 +4,13 @@ use std::panic::resume_unwind;
 use std::sync::mpsc::sync_channel;
 
 use contracts::search::Night;
-use domain::{Date, HotelId, HotelProfile, RoomTypeId, TouristTax};
+use domain::{Date, HotelId, HotelProfile, RoomTypeId};
 use gazetteer::Cities;
 use group::View;
 
 use super::{CityHotels, Index};
 use crate::reviews::{RATINGS, rated};
-use crate::state::{
-    AS_OF, HOTELS, HotelTerms, NIGHTS, PHOTOS, StoredHotel, TERMS, TOURIST_TAXES, date_of, with_photos,
-};
+use crate::state::{AS_OF, HOTELS, NIGHTS, PHOTOS, StoredHotel, date_of, with_photos};
 
 /// Hotels that the reader passes on at a time: waking the other thread for each costs half as much as reading it.
 const BATCH_HOTELS: usize = 64;
@@ -22,8 +20,6 @@ const READ_AHEAD: usize = 2;
 /// The stored data of a hotel, decoded.
 struct HotelRows {
     profile: HotelProfile,
-    terms: HotelTerms,
-    tourist_taxes: Vec<TouristTax>,
     nights: Vec<(RoomTypeId, Date, Night)>,
 }
 
@@ -34,12 +30,7 @@ impl HotelRows {
             nights.extend(stored.into_iter().map(|night| (room_type, date_of(row, night.day), night.night)));
         }
         let profile = rated(stored.profile.clone(), view.get(&RATINGS, &id));
-        Self {
-            profile: with_photos(profile, &view.get(&PHOTOS, &id).unwrap_or_default()),
-            terms: view.get(&TERMS, &id).unwrap_or_default(),
-            tourist_taxes: view.get(&TOURIST_TAXES, &id).map(|stored| stored.taxes).unwrap_or_default(),
-            nights,
-        }
+        Self { profile: with_photos(profile, &view.get(&PHOTOS, &id).unwrap_or_default()), nights }
     }
 }
 
@@ -59,8 +50,8 @@ impl Index {
                     }
                 }
             });
-            for HotelRows { profile, terms, tourist_taxes, nights } in batches.into_iter().flatten() {
-                let hotel = index.new_hotel(cities, &profile, &terms, tourist_taxes, nights);
+            for HotelRows { profile, nights } in batches.into_iter().flatten() {
+                let hotel = index.new_hotel(cities, &profile, nights);
                 index.push(hotel);
             }
             // With the fault that it found, if the store failed.
@@ -74,6 +65,6 @@ impl Index {
     /// Adds a hotel with its calendar from the store.
     pub fn add_stored(&mut self, view: &View<'_>, cities: &Cities, id: HotelId, stored: &StoredHotel) {
         let hotel = HotelRows::read(view, id, stored);
-        self.set_hotel(cities, &hotel.profile, &hotel.terms, hotel.tourist_taxes, hotel.nights);
+        self.set_hotel(cities, &hotel.profile, hotel.nights);
     }
 }

@@ -14,11 +14,10 @@ use std::collections::BTreeMap;
 use std::sync::Arc;
 
 use contracts::search::{City, Night};
-use domain::{Date, HotelId, HotelProfile, RoomTypeId, TouristTax};
+use domain::{Date, HotelId, HotelProfile, RoomTypeId};
 use jiff::tz::TimeZone;
 use protocol::Timestamp;
 
-use crate::state::HotelTerms;
 use gazetteer::{Cities, CityRecord, Rank, country};
 
 pub(crate) use amenities::AmenityBits;
@@ -168,11 +167,9 @@ impl Index {
         &mut self,
         cities: &Cities,
         profile: &HotelProfile,
-        terms: &HotelTerms,
-        tourist_taxes: Vec<TouristTax>,
         nights: Vec<(RoomTypeId, Date, Night)>,
     ) {
-        let hotel = self.new_hotel(cities, profile, terms, tourist_taxes, nights);
+        let hotel = self.new_hotel(cities, profile, nights);
         let number = match self.numbers.get(&profile.id) {
             Some(&number) => {
                 self.unlist(number);
@@ -189,8 +186,6 @@ impl Index {
         &mut self,
         cities: &Cities,
         profile: &HotelProfile,
-        terms: &HotelTerms,
-        tourist_taxes: Vec<TouristTax>,
         nights: Vec<(RoomTypeId, Date, Night)>,
     ) -> Hotel {
         let place = cities.of_hotel(&profile.city, &profile.country, profile.latitude, profile.longitude);
@@ -199,8 +194,7 @@ impl Index {
             self.city_texts.insert(place.rank, text);
             self.places.insert(place.id, place);
         }
-        let mut hotel = Hotel::new(profile, terms, &place, &mut self.amenities, &mut self.zones);
-        hotel.tourist_taxes = tourist_taxes.into();
+        let mut hotel = Hotel::new(profile, &place, &mut self.amenities, &mut self.zones);
         for (room_type, date, night) in &nights {
             hotel.set_night(*room_type, *date, night);
         }

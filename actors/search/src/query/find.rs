@@ -1,6 +1,6 @@
 //! Finds hotels of a city, page by page: as values for other services, or as the body of a response.
 
-use contracts::search::{FilteredSearch, FoundHotel, FoundHotels, FoundOffer, Refusal};
+use contracts::search::{FindHotels, FoundHotel, FoundHotels, FoundOffer, Refusal};
 use domain::tourist_tax::Occupancy;
 use gazetteer::Cities;
 use protocol::Timestamp;
@@ -15,10 +15,9 @@ pub(super) fn find(
     now: Timestamp,
     index: &Index,
     cities: &Cities,
-    search: &FilteredSearch,
+    request: &FindHotels,
 ) -> Result<FoundHotels, Refusal> {
-    let selected = select(now, index, cities, search)?;
-    let request = &search.find;
+    let selected = select(now, index, cities, request)?;
     let deadlines = Deadlines::new(now, index, request);
     let found = |listed: &ListedHotel| {
         let hotel = index.numbered(listed.number);
@@ -33,6 +32,8 @@ pub(super) fn find(
                 total: offer.total,
                 rooms_left: offer.left,
                 free_cancellation_until: deadlines.of(hotel, plan),
+                meal_plan: plan.meals,
+                taxes_at_hotel: hotel.taxes_at_hotel(occupancy(request)),
             }
         });
         let shown = &hotel.description;
@@ -49,7 +50,7 @@ pub(super) fn find(
             amenities: shown.amenities.clone(),
             photos: shown.photos.clone(),
             currency: hotel.currency,
-            from: from(hotel, request, &search.children).unwrap_or_default(),
+            from: from(hotel, request, &request.children).unwrap_or_default(),
             offer,
             demo: shown.demo,
         }
@@ -67,11 +68,10 @@ pub(super) fn page<'a>(
     now: Timestamp,
     index: &'a Index,
     cities: &Cities,
-    search: &FilteredSearch,
+    request: &FindHotels,
     count: bool,
 ) -> Result<Page<'a>, Refusal> {
-    let selected = select(now, index, cities, search)?;
-    let request = &search.find;
+    let selected = select(now, index, cities, request)?;
     let deadlines = Deadlines::new(now, index, request);
     let listed = |listed: &ListedHotel| {
         let hotel = index.numbered(listed.number);
@@ -83,17 +83,13 @@ pub(super) fn page<'a>(
                 total: offer.total,
                 rooms_left: offer.left,
                 free_cancellation_until: deadlines.of(hotel, plan),
-                taxes_at_hotel: hotel.taxes_at_hotel(Occupancy {
-                    nights: request.stay.map_or(0, |stay| stay.length()),
-                    guests: request.guests.into(),
-                    children: &search.children,
-                }),
+                taxes_at_hotel: hotel.taxes_at_hotel(occupancy(request)),
             }
         });
         PageHotel {
             text: &hotel.text,
             currency: hotel.currency,
-            from: from(hotel, request, &search.children).unwrap_or_default(),
+            from: from(hotel, request, &request.children).unwrap_or_default(),
             offer,
         }
     };
@@ -102,7 +98,12 @@ pub(super) fn page<'a>(
         next: selected.next,
         as_of: index.as_of,
         city: index.city_text(cities, &selected.place),
-        count: count.then(|| selected.count(now, index, search)),
+        count: count.then(|| selected.count(now, index, request)),
         nights: request.stay.map_or(0, |stay| stay.length()),
     })
+}
+
+fn occupancy(request: &FindHotels) -> Occupancy<'_> {
+    let nights = request.stay.map_or(0, |stay| stay.length());
+    Occupancy { nights, guests: request.guests.into(), children: &request.children }
 }

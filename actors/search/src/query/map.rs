@@ -1,6 +1,6 @@
 //! The hotels of a search with their positions.
 
-use contracts::search::{FilteredSearch, HotelMap, MAP_HOTELS_MAX, MappedHotel, Refusal};
+use contracts::search::{FindHotels, HotelMap, MAP_HOTELS_MAX, MappedHotel, Refusal};
 use gazetteer::Cities;
 use protocol::Timestamp;
 
@@ -11,10 +11,10 @@ pub(super) fn map(
     now: Timestamp,
     index: &Index,
     cities: &Cities,
-    search: &FilteredSearch,
+    request: &FindHotels,
 ) -> Result<HotelMap, Refusal> {
-    let selected = select(now, index, cities, search)?;
-    let found: Vec<ListedHotel> = all(now, index, search, &selected).into_iter().flatten().collect();
+    let selected = select(now, index, cities, request)?;
+    let found: Vec<ListedHotel> = all(now, index, request, &selected).into_iter().flatten().collect();
     let mapped = |listed: &ListedHotel| {
         let hotel = index.numbered(listed.number);
         MappedHotel {
@@ -24,7 +24,7 @@ pub(super) fn map(
             longitude: hotel.description.longitude,
             currency: hotel.currency,
             price: listed.offer.map_or_else(
-                || from(hotel, &search.find, &search.children).unwrap_or_default(),
+                || from(hotel, request, &request.children).unwrap_or_default(),
                 |offer| offer.total,
             ),
         }

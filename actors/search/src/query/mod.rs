@@ -9,16 +9,14 @@ mod photos;
 mod reviews;
 mod select;
 mod site_map;
-mod taxes_at_hotels;
 
 use std::cmp::Reverse;
 
 use contracts::search::{
-    Answer, CityCandidate, CityMatch, CityMatchKind, CityName, FilteredSearch, FindFilteredHotels,
-    FindHotels, GetOfferedMeals, HotelDetails, ListFilteredHotels, ListHotels, ListTopCities, MapHotels,
-    Query, Refusal, SuggestCities,
+    Answer, CityCandidate, CityMatch, CityMatchKind, CityName, HotelDetails, ListHotels, ListTopCities,
+    MapHotels, Query, Refusal, SuggestCities,
 };
-use domain::{HotelId, RatePlanId};
+use domain::HotelId;
 use gazetteer::{Cities, CityRecord, Found, Lookup, MatchKind, Rank};
 use group::View;
 use protocol::Principal;
@@ -42,18 +40,11 @@ pub(crate) fn query(
 ) -> Result<Answer, Refusal> {
     let cities = &search.cities;
     match query {
-        Query::ListHotels(ListHotels(request)) => {
-            let index = &search.read();
-            Ok(find::page(view.now(), index, cities, &unfiltered(request), false)?.to_json().into())
-        }
-        Query::ListFilteredHotels(ListFilteredHotels { search: request, count }) => {
+        Query::ListHotels(ListHotels { search: request, count }) => {
             let index = &search.read();
             Ok(find::page(view.now(), index, cities, &request, count)?.to_json().into())
         }
         Query::FindHotels(request) => {
-            find::find(view.now(), &search.read(), cities, &unfiltered(request)).map(Answer::from)
-        }
-        Query::FindFilteredHotels(FindFilteredHotels(request)) => {
             find::find(view.now(), &search.read(), cities, &request).map(Answer::from)
         }
         Query::MapHotels(MapHotels(request)) => {
@@ -65,7 +56,6 @@ pub(crate) fn query(
         Query::GetNightPrices(request) => {
             night_prices::night_prices(view.now(), &search.read(), &request).map(Answer::from)
         }
-        Query::ListTaxesAtHotels(request) => Ok(taxes_at_hotels::list(&search.read(), &request).into()),
         Query::GetHotel(request) => hotel(view, &search.read(), cities, request.hotel).map(Answer::from),
         Query::SuggestCities(SuggestCities { text, limit, languages }) => {
             let index = &search.read();
@@ -77,12 +67,6 @@ pub(crate) fn query(
             let index = &search.read();
             let place = place(index, cities, &request.city, &[])?;
             Ok(Answer::Cities(vec![index.describe(cities, &place)]))
-        }
-        Query::GetOfferedMeals(GetOfferedMeals { offers }) => {
-            let index = &search.read();
-            let meals =
-                |(hotel, plan): &(HotelId, RatePlanId)| Some((*plan, index.hotel(*hotel)?.meals(*plan)?));
-            Ok(Answer::OfferedMeals(offers.iter().take(LIMIT_MAX.into()).filter_map(meals).collect()))
         }
         Query::ListPhotos(request) => Ok(photos::list(view, &request).into()),
         Query::GetPhotoFile(request) => photos::file(view, &request).map(Answer::from),
@@ -98,11 +82,6 @@ pub(crate) fn query(
             ))
         }
     }
-}
-
-/// A search without the conditions of later versions.
-const fn unfiltered(find: FindHotels) -> FilteredSearch {
-    FilteredSearch { find, free_cancellation: false, children: Vec::new() }
 }
 
 fn hotel(view: &View<'_>, index: &Index, cities: &Cities, id: HotelId) -> Result<Box<HotelDetails>, Refusal> {

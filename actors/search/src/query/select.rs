@@ -1,7 +1,7 @@
 //! Selects the hotels of a page: those of a city that match a request, in its order.
 
 use contracts::reservations::{Settings, check_children, check_party};
-use contracts::search::{FilteredSearch, FindHotels, Position, Refusal, Sort};
+use contracts::search::{FindHotels, Position, Refusal, Sort};
 use domain::{Date, Stay};
 use gazetteer::{Cities, CityRecord};
 use jiff::tz::TimeZone;
@@ -23,8 +23,8 @@ pub(super) struct Selected {
 
 impl Selected {
     /// The number of all hotels that match.
-    pub fn count(&self, now: Timestamp, index: &Index, search: &FilteredSearch) -> u32 {
-        all(now, index, search, self).map_or(0, |hotels| hotels.count() as u32)
+    pub fn count(&self, now: Timestamp, index: &Index, request: &FindHotels) -> u32 {
+        all(now, index, request, self).map_or(0, |hotels| hotels.count() as u32)
     }
 }
 
@@ -32,11 +32,11 @@ impl Selected {
 pub(super) fn all<'a>(
     now: Timestamp,
     index: &'a Index,
-    search: &'a FilteredSearch,
+    request: &'a FindHotels,
     selected: &Selected,
 ) -> Option<impl Iterator<Item = ListedHotel> + 'a> {
     let hotels = index.city(selected.place.rank).filter(|_| selected.is_bookable)?;
-    let filter = HotelFilter::new(now, index, hotels, search);
+    let filter = HotelFilter::new(now, index, hotels, request);
     Some(hotels.walk(Sort::Recommended, None).filter_map(move |(position, number)| {
         let (_, offer) = filter.pass(number)?;
         Some(ListedHotel { position, number, offer })
@@ -47,11 +47,10 @@ pub(super) fn select(
     now: Timestamp,
     index: &Index,
     cities: &Cities,
-    search: &FilteredSearch,
+    request: &FindHotels,
 ) -> Result<Selected, Refusal> {
-    let request = &search.find;
     check_party(u32::from(request.guests), u32::from(request.rooms))?;
-    check_children(request.guests.into(), &search.children)?;
+    check_children(request.guests.into(), &request.children)?;
     let place = place(index, cities, &request.city, &request.languages)?;
     let bookable = match request.stay {
         Some(stay) => is_bookable(stay, place.time_zone, now)?,
@@ -61,7 +60,7 @@ pub(super) fn select(
         return Ok(Selected { place, hotels: Vec::new(), next: None, is_bookable: bookable });
     };
     let limit = usize::from(request.limit.clamp(1, LIMIT_MAX));
-    let mut listed = HotelFilter::new(now, index, hotels, search).page(limit + 1);
+    let mut listed = HotelFilter::new(now, index, hotels, request).page(limit + 1);
     let more = listed.len() > limit;
     listed.truncate(limit);
     let next = listed.last().filter(|_| more).map(|last| last.position);
@@ -111,8 +110,7 @@ struct HotelFilter<'a> {
 }
 
 impl<'a> HotelFilter<'a> {
-    fn new(now: Timestamp, index: &'a Index, hotels: &'a CityHotels, search: &'a FilteredSearch) -> Self {
-        let request = &search.find;
+    fn new(now: Timestamp, index: &'a Index, hotels: &'a CityHotels, request: &'a FindHotels) -> Self {
         let amenities = index.amenities().filter(&request.amenities);
         let stars = request.stars.iter().filter(|stars| **stars < 8).fold(0, |bits, stars| bits | 1 << stars);
         let (guests, rooms) = party(request);
@@ -120,15 +118,15 @@ impl<'a> HotelFilter<'a> {
             index,
             hotels,
             request,
-            children: &search.children,
+            children: &request.children,
             query: request.stay.map(|stay: Stay| StayQuery {
-                children: search.children.clone(),
+                children: request.children.clone(),
                 ..StayQuery::new(stay, guests, rooms)
             }),
             stars: if request.stars.is_empty() { u8::MAX } else { stars },
             amenity_bits: amenities.bits,
             other_amenities: amenities.others,
-            deadlines: search.free_cancellation.then(|| Deadlines::new(now, index, request)),
+            deadlines: request.free_cancellation.then(|| Deadlines::new(now, index, request)),
         }
     }
 

@@ -1,7 +1,7 @@
 //! The fast path of `listHotels`, for searches with dates.
 
 use contracts::reservations::default_guests;
-use contracts::search::{CityName, FilteredSearch, FindHotels, Sort};
+use contracts::search::{CityName, FindHotels, Sort};
 use edge::{Caller, Cursor, Cursors, FastAnswer, Limit, PlainRequest};
 use poem_openapi::types::ParseFromParameter;
 
@@ -66,7 +66,7 @@ impl edge::FastPath for Shared {
         let Parameters { city, check_in, check_out, guests, rooms, sort, limit, cursor } =
             Parameters::of(request)?;
         let rooms = rooms.unwrap_or(1);
-        let find = FindHotels {
+        let search = FindHotels {
             city: city?,
             stay: Some(api_types::stay(check_in?, check_out?).ok()?),
             guests: guests.unwrap_or_else(|| default_guests(rooms.into()) as u16),
@@ -79,8 +79,9 @@ impl edge::FastPath for Shared {
             limit: 0,
             after: None,
             languages: request.languages(),
+            free_cancellation: false,
+            children: Vec::new(),
         };
-        let search = FilteredSearch { find, free_cancellation: false, children: Vec::new() };
         Some(Box::pin(async move {
             let json = self.list_hotels(&caller, search, false, limit.unwrap_or_default(), cursor).await?;
             Ok(json.into_bytes())

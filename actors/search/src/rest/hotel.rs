@@ -1,8 +1,7 @@
 //! The response for a hotel with its room types and rate plans.
 
-use contracts::reservations::{HotelInfo, MealPlans};
 use contracts::search::HotelDetails;
-use domain::{RatePlanProfile, RoomTypeProfile, TaxRule, TouristTax};
+use domain::{RatePlanProfile, RoomTypeProfile, TaxRule};
 use poem_openapi::Object;
 
 use super::list::{kilometres, rating};
@@ -42,11 +41,9 @@ pub struct Hotel {
     /// The photos: paths on this server, and URLs of other servers. In place of its width, a path can have another one.
     pub photos: Vec<String>,
     /// When check-in begins, in local time.
-    #[oai(skip_serializing_if_is_none)]
-    pub check_in_time: Option<String>,
+    pub check_in_time: String,
     /// When check-out ends, in local time.
-    #[oai(skip_serializing_if_is_none)]
-    pub check_out_time: Option<String>,
+    pub check_out_time: String,
     /// The phone number for guests.
     #[oai(skip_serializing_if_is_none)]
     pub phone: Option<String>,
@@ -115,14 +112,8 @@ pub struct CancellationPolicy {
     pub penalty_percent: u8,
 }
 
-impl Hotel {
-    /// `info` is absent while `reservations`, which has it, is unavailable.
-    pub(super) fn new(
-        details: HotelDetails,
-        info: Option<HotelInfo>,
-        meals: &MealPlans,
-        tourist_taxes: Vec<TouristTax>,
-    ) -> Self {
+impl From<HotelDetails> for Hotel {
+    fn from(details: HotelDetails) -> Self {
         let profile = details.profile;
         Self {
             id: profile.id.to_string(),
@@ -140,18 +131,18 @@ impl Hotel {
             description: profile.description,
             amenities: profile.amenities,
             photos: profile.photos,
-            check_in_time: info.as_ref().map(|info| info.check_in.to_string()),
-            check_out_time: info.as_ref().map(|info| info.check_out.to_string()),
-            phone: info.as_ref().and_then(|info| info.phone.clone()),
-            vat_id: info.and_then(|info| info.vat_id),
+            check_in_time: profile.times.check_in.to_string(),
+            check_out_time: profile.times.check_out.to_string(),
+            phone: profile.phone,
+            vat_id: profile.vat_id,
             currency: profile.currency.to_string(),
             taxes: profile.taxes.into_iter().map(TaxRate::from).collect(),
-            tourist_taxes: tourist_taxes.into_iter().map(Into::into).collect(),
+            tourist_taxes: profile.tourist_taxes.into_iter().map(Into::into).collect(),
             room_types: profile
                 .room_types
                 .into_iter()
                 .filter(|room| room.active)
-                .map(|room| RoomType::new(room, meals))
+                .map(RoomType::from)
                 .collect(),
             active: profile.active,
             demo: profile.demo,
@@ -165,21 +156,20 @@ impl From<TaxRule> for TaxRate {
     }
 }
 
-impl RoomType {
-    fn new(room: RoomTypeProfile, meals: &MealPlans) -> Self {
+impl From<RoomTypeProfile> for RoomType {
+    fn from(room: RoomTypeProfile) -> Self {
         let sold = room.rate_plans.into_iter().filter(|plan| plan.active);
         Self {
             id: room.id.to_string(),
             name: room.name,
             sleeps: room.sleeps,
-            rate_plans: sold.map(|plan| RatePlan::new(plan, meals)).collect(),
+            rate_plans: sold.map(RatePlan::from).collect(),
         }
     }
 }
 
-impl RatePlan {
-    fn new(plan: RatePlanProfile, meals: &MealPlans) -> Self {
-        let meals = meals.iter().find(|(known, _)| *known == plan.id);
+impl From<RatePlanProfile> for RatePlan {
+    fn from(plan: RatePlanProfile) -> Self {
         Self {
             id: plan.id.to_string(),
             name: plan.name,
@@ -187,7 +177,7 @@ impl RatePlan {
                 free_until_hours: plan.cancellation.free_until_hours,
                 penalty_percent: plan.cancellation.penalty_percent,
             },
-            meal_plan: meals.map(|(_, meals)| (*meals).into()),
+            meal_plan: plan.meal_plan.map(Into::into),
         }
     }
 }

@@ -9,24 +9,20 @@ mod prices;
 mod reviews;
 
 use std::collections::BTreeSet;
-use std::time::Duration;
 
-use contracts::reservations::{GetHotelInfo, GetMealPlans, GetTouristTaxes, default_guests};
+use contracts::reservations::default_guests;
 use contracts::search::{
-    CityName, FilteredSearch, FindHotels, GetHotel, ListFilteredHotels, ListHotels, Position, Refusal,
-    Search, Sort, SuggestCities,
+    CityName, FindHotels, GetHotel, ListHotels, Position, Refusal, Search, Sort, SuggestCities,
 };
 use domain::{HotelId, Stay};
 use edge::{
     ApiError, Caller, Cursor, Cursors, ETag, Json, Limit, Page, Problem, SignedIn, WithETag, WrittenJson,
     problem_types,
 };
-use group::Call;
 use poem_openapi::param::{Header, Path, Query};
 use poem_openapi::types::ToJSON as _;
 use poem_openapi::{OpenApi, Tags};
 use protocol::Variant;
-use tokio::time::Instant;
 
 pub use city::{City, CityMatch, CityMatchKind};
 pub use fast_path::{LIST_HOTELS, fast_path};
@@ -76,9 +72,6 @@ impl From<Order> for Sort {
         }
     }
 }
-
-/// How long a response waits for hotel details from `reservations`.
-const INFO_TIMEOUT: Duration = Duration::from_secs(1);
 
 /// The dependencies of all operations.
 #[derive(Debug, Clone)]
@@ -166,22 +159,15 @@ impl Shared {
     async fn list_hotels(
         &self,
         caller: &Caller,
-        mut search: FilteredSearch,
+        mut search: FindHotels,
         count: bool,
         limit: Limit,
         cursor: Option<Cursor>,
     ) -> Result<String, ApiError> {
-        let list = self.cursors.list(&(
-            (if search.free_cancellation { "listCancellable" } else { "listHotels" }, &search.find),
-            &search.children,
-        ));
-        search.find.limit = limit.get() as u8;
-        search.find.after = list.decode::<Position>(cursor)?;
-        let mut page = if search.free_cancellation || count || !search.children.is_empty() {
-            self.call(caller, ListFilteredHotels { search, count }).await?
-        } else {
-            self.call(caller, ListHotels(search.find)).await?
-        };
+        let list = self.cursors.list(&("listHotels", &search));
+        search.limit = limit.get() as u8;
+        search.after = list.decode::<Position>(cursor)?;
+        let mut page = self.call(caller, ListHotels { search, count }).await?;
         if let Some(next) = page.next {
             let at = page.cursor_at as usize;
             let cursor = format!("\"{}\"", list.encode(&next));
@@ -275,7 +261,7 @@ impl Api {
         accept_language: Header<Option<String>>,
     ) -> Result<WrittenJson<HotelList>, ApiError> {
         let children = api_types::party::children(children.0.as_deref())?.unwrap_or_default();
-        let find = FindHotels {
+        let search = FindHotels {
             city: CityName::parse(city.0.trim()),
             stay: stay(check_in.0, check_out.0)?,
             guests: guests.0.unwrap_or_else(|| default_guests(rooms.0.into()) as u16 + children.len() as u16),
@@ -288,8 +274,9 @@ impl Api {
             limit: 0,
             after: None,
             languages: languages(&accept_language),
+            free_cancellation: free_cancellation.0 == Some(true),
+            children,
         };
-        let search = FilteredSearch { find, free_cancellation: free_cancellation.0 == Some(true), children };
         let listed = self.0.list_hotels(&caller, search, count.0 == Some(true), limit.0, cursor.0);
         Ok(WrittenJson::new(listed.await?))
     }
@@ -305,17 +292,7 @@ impl Api {
         hotel_id: Path<String>,
     ) -> Result<WithETag<Hotel>, ApiError> {
         let id: HotelId = api_types::id_in_path(&hotel_id)?;
-        let details = self.0.call(&caller, GetHotel { hotel: id }).await?;
-        // The rest is known without `reservations`, so the response does not wait long for it.
-        let call = caller.call();
-        let call = Call { deadline: call.deadline.min(Instant::now() + INFO_TIMEOUT), ..call };
-        let client = &self.0.client;
-        let (info, meals, taxes) = tokio::join!(
-            client.call(&call, GetHotelInfo { hotel: id }),
-            client.call(&call, GetMealPlans { hotel: id }),
-            client.call(&call, GetTouristTaxes { hotel: id }),
-        );
-        let hotel = Hotel::new(*details, info.ok(), &meals.unwrap_or_default(), taxes.unwrap_or_default());
+        let hotel = Hotel::from(*self.0.call(&caller, GetHotel { hotel: id }).await?);
         Ok(WithETag { etag: ETag::of_bytes(hotel.to_json_string().as_bytes()), value: hotel })
     }
 }

@@ -37,6 +37,7 @@ pub fn plan(name: &str, amount: i64) -> RatePlanProfile {
         cancellation,
         active: true,
         reference: None,
+        meal_plan: None,
     }
 }
 
@@ -76,6 +77,10 @@ pub fn hotel(reference: &str, room_types: Vec<RoomTypeProfile>) -> HotelProfile 
         room_types,
         active: true,
         demo: false,
+        times: domain::HotelTimes::default(),
+        phone: None,
+        vat_id: None,
+        tourist_taxes: Vec::new(),
     };
     with_ids(&mut hotel);
     hotel
@@ -142,6 +147,8 @@ pub fn sought(stay: Option<Stay>) -> FindHotels {
         limit: 20,
         after: None,
         languages: Vec::new(),
+        free_cancellation: false,
+        children: Vec::new(),
     }
 }
 

@@ -1,12 +1,8 @@
-//! Guest details other than name and special requests: in requests and responses, and in bookings and accounts.
+//! Guest details other than name and special requests, in requests and responses.
 
-use contracts::reservations::{
-    self, BookForGuest, BookForGuestWithDetails, GuestDetails, Hold, HoldWithDetails, Refusal, Reservation,
-};
-use contracts::users::{self, Register, RegisterWithLanguage};
+use contracts::reservations;
 use domain::{TimeOfDay, TimeOfDayError};
 use edge::ApiError;
-use group::{Call, Client, Failure, Why};
 use poem_openapi::Object;
 
 /// Who receives the invoice. Receipts and credit notes show it.
@@ -67,69 +63,4 @@ impl InvoiceAddress {
 /// 400 if it is not a time of day.
 pub fn arrival_time(text: &str) -> Result<TimeOfDay, ApiError> {
     text.parse().map_err(|error: TimeOfDayError| ApiError::invalid("/arrival_time", error.to_string()))
-}
-
-/// Holds rooms and stores the details. While an upgrade from a version without details is in progress, they are not stored.
-///
-/// # Errors
-/// As [`Hold`].
-pub async fn hold(
-    client: &Client,
-    call: &Call,
-    hold: Hold,
-    details: GuestDetails,
-) -> Result<Reservation, Failure<Refusal>> {
-    if details == GuestDetails::default() {
-        return client.call(call, hold).await;
-    }
-    match client.call(call, HoldWithDetails { hold: hold.clone(), details }).await {
-        Err(Failure::Unavailable(unavailable)) if unavailable.why == Why::Upgrading => {
-            client.call(call, hold).await
-        }
-        result => result,
-    }
-}
-
-/// Books for a guest and stores the details, as [`hold`] does.
-///
-/// # Errors
-/// As [`BookForGuest`].
-pub async fn book_for_guest(
-    client: &Client,
-    call: &Call,
-    booking: BookForGuest,
-    details: GuestDetails,
-) -> Result<Reservation, Failure<Refusal>> {
-    if details == GuestDetails::default() {
-        return client.call(call, booking).await;
-    }
-    let request = BookForGuestWithDetails { booking: booking.clone(), details };
-    match client.call(call, request).await {
-        Err(Failure::Unavailable(unavailable)) if unavailable.why == Why::Upgrading => {
-            client.call(call, booking).await
-        }
-        result => result,
-    }
-}
-
-/// Creates an account whose mails are in a language. While an upgrade from a version without languages is in progress, they are in
-/// English.
-///
-/// # Errors
-/// As [`Register`].
-pub async fn register(
-    client: &Client,
-    call: &Call,
-    register: Register,
-    language: String,
-) -> Result<(), Failure<users::Refusal>> {
-    if language.is_empty() {
-        return client.call(call, register).await;
-    }
-    match client.call(call, RegisterWithLanguage { register: register.clone(), language }).await {
-        Err(Failure::Unavailable(unavailable)) if unavailable.why == Why::Upgrading => {
-            client.call(call, register).await
-        }
-        result => result,
-    }
 }

@@ -1,21 +1,10 @@
-//! Guests with children, and per-person, per-night taxes: in requests and responses, in sealed offers, and
-//! bookings with them.
+//! Guests with children, and per-person, per-night taxes, in requests and responses.
 
-use contracts::reservations::{
-    BookForGuest, BookForParty, ChangeStay, ChangeStayOfParty, ChangedReservation, GetChangeOffers,
-    GetOffers, GetPartyOffers, GuestDetails, HoldForParty, HoldStay, Party, PartyOffers, PartyQuote, Quote,
-    Refusal, Reservation, StayDetails,
-};
 use domain::TaxDue;
 use domain::pricing::TaxAmount;
 use edge::ApiError;
-use group::{Call, Client, Failure, Why};
 use poem_openapi::{Enum, Object};
-use protocol::Timestamp;
 use serde::Serialize;
-use token::{Seal, SealError};
-
-use crate::details;
 
 /// When a tourist tax is paid.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, Enum)]
@@ -105,115 +94,6 @@ pub fn children(text: Option<&str>) -> Result<Option<Vec<u8>>, ApiError> {
     };
     let Some(text) = text else { return Ok(None) };
     text.split(',').filter(|part| !part.trim().is_empty()).map(age).collect::<Result<_, _>>().map(Some)
-}
-
-/// Seals an offer. Without children, its content is that of earlier versions.
-pub fn seal(offers: &Seal, quote: &Quote, children: &[u8], expires: Option<Timestamp>) -> String {
-    if children.is_empty() {
-        return offers.seal(quote, expires);
-    }
-    offers.seal(&PartyQuote { quoted: quote.clone(), children: children.to_vec() }, expires)
-}
-
-/// Opens an offer.
-///
-/// # Errors
-/// See [`SealError`].
-#[allow(
-    clippy::result_large_err,
-    reason = "an expired offer is read as well: it says what to look for again"
-)]
-pub fn open(offers: &Seal, offer: &str, now: Timestamp) -> Result<PartyQuote, SealError<PartyQuote>> {
-    let alone = |quoted| PartyQuote { quoted, children: Vec::new() };
-    match offers.open::<Quote>(offer, now) {
-        Ok(quote) => Ok(alone(quote)),
-        Err(SealError::Expired(quote)) => Err(SealError::Expired(alone(quote))),
-        Err(SealError::Invalid) => offers.open(offer, now),
-    }
-}
-
-/// The offers for a stay. While an upgrade from a version without children is in progress, all guests count as adults: no hotel has
-/// taxes that depend on them.
-///
-/// # Errors
-/// As [`GetPartyOffers`].
-pub async fn offers(
-    client: &Client,
-    call: &Call,
-    request: GetPartyOffers,
-) -> Result<PartyOffers, Failure<Refusal>> {
-    let GetPartyOffers { hotel, stay, guests, rooms, change_of, .. } = request;
-    match client.call(call, request).await {
-        Err(Failure::Unavailable(unavailable)) if unavailable.why == Why::Upgrading => {}
-        found => return found,
-    }
-    let offers = match change_of {
-        None => client.call(call, GetOffers { hotel, stay, guests, rooms }).await?,
-        Some(reservation) => {
-            client.call(call, GetChangeOffers { reservation, hotel, stay, guests, rooms }).await?
-        }
-    };
-    Ok(PartyOffers { offers, party: Party::default() })
-}
-
-/// Holds rooms. While an upgrade from a version without [`HoldStay`] is in progress, and for a key that was first used before it, the
-/// details are stored, but not returned.
-///
-/// # Errors
-/// As [`HoldStay`].
-pub async fn hold(
-    client: &Client,
-    call: &Call,
-    request: HoldStay,
-) -> Result<(Reservation, Option<StayDetails>), Failure<Refusal>> {
-    match client.call(call, request.clone()).await {
-        Err(Failure::Unavailable(unavailable)) if unavailable.why == Why::Upgrading => {}
-        Err(Failure::KeyReused) => {}
-        held => return held.map(|held| (held.reservation, Some(held.details))),
-    }
-    let HoldStay { hold, guest: details, children } = request;
-    let reservation = if children.is_empty() {
-        details::hold(client, call, hold, details).await?
-    } else {
-        client.call(call, HoldForParty { hold, details, children }).await?
-    };
-    Ok((reservation, None))
-}
-
-/// Books for a guest, as [`details::book_for_guest`] does, and stores the ages of the children.
-///
-/// # Errors
-/// As [`BookForGuest`].
-pub async fn book_for_guest(
-    client: &Client,
-    call: &Call,
-    booking: BookForGuest,
-    details: GuestDetails,
-    children: Vec<u8>,
-) -> Result<Reservation, Failure<Refusal>> {
-    if children.is_empty() {
-        return details::book_for_guest(client, call, booking, details).await;
-    }
-    client.call(call, BookForParty { booking, details, children }).await
-}
-
-/// Changes a stay, and stores the ages of the children. While an upgrade from a version without children is in progress, they are not
-/// stored.
-///
-/// # Errors
-/// As [`ChangeStay`].
-pub async fn change_stay(
-    client: &Client,
-    call: &Call,
-    change: ChangeStay,
-    children: Vec<u8>,
-) -> Result<ChangedReservation, Failure<Refusal>> {
-    match client.call(call, ChangeStayOfParty { change: change.clone(), children }).await {
-        Err(Failure::Unavailable(unavailable)) if unavailable.why == Why::Upgrading => {
-            client.call(call, change).await
-        }
-        result => result,
-    }
 }
 
 #[cfg(test)]

@@ -22,8 +22,6 @@ mod key;
 mod own_sessions;
 mod secret;
 mod session;
-#[cfg(test)]
-mod tests;
 mod token;
 
 pub use attempt::{

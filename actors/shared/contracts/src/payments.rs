@@ -9,7 +9,6 @@ mod receipt;
 mod reconciliation;
 mod refund;
 mod refusal;
-mod vat_id;
 
 pub use at_hotel::{HotelMethod, RecordPayment};
 pub use bank::{
@@ -34,7 +33,6 @@ pub use refund::{
     SettleRefund,
 };
 pub use refusal::Refusal;
-pub use vat_id::SetVatId;
 
 use domain::{PaymentId, RefundId};
 use protocol::{Timestamp, VariantOf};
@@ -70,7 +68,6 @@ protocol::contract! {
         BeginPass,
         RefundDifference,
         RecordPayment,
-        SetVatId,
     }
 
     /// The replies to commands.

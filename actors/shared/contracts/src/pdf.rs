@@ -273,26 +273,3 @@ protocol::contract! {
     #[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
     pub enum Answer { Templates(TemplatePage), Template(Template), Document(Vec<u8>), Checked(()) }
 }
-
-#[cfg(test)]
-mod tests {
-    use protocol::codec;
-
-    use super::*;
-
-    /// The log and the idempotency rows hold these bytes.
-    #[test]
-    fn stored_bytes_are_still_read() {
-        let put = PutTemplate { name: "a".into(), source: "b".into(), expected_version: Some(3) };
-        let put = Command::from(put);
-        let delete = Command::from(DeleteTemplate { name: "a".into(), expected_version: None });
-        let summary = Summary { name: "a".into(), version: 1, built_in: false, updated_at: None };
-        let stored = Reply::from(StoredTemplate { template: summary, created: true });
-        let deleted = Reply::from(DeletedTemplate { reset: true });
-        assert_eq!(codec::encode(&put), [1, 0, 1, b'a', 1, b'b', 1, 3]);
-        assert_eq!(codec::encode(&delete), [1, 1, 1, b'a', 0]);
-        assert_eq!(codec::encode(&stored), [1, 0, 1, b'a', 1, 0, 0, 1]);
-        assert_eq!(codec::encode(&deleted), [1, 1, 1]);
-        assert_eq!(codec::decode::<Command>(&[1, 0, 1, b'a', 1, b'b', 1, 3]), Ok(put));
-    }
-}

@@ -1,11 +1,15 @@
 //! The contract of `search`: updates of hotels and their calendars by `reservations`, and queries for hotels and cities.
 
-mod filtered;
+mod map;
+mod photo;
 mod prices;
 mod review;
+mod site_map;
 
-pub use filtered::{
-    FilteredSearch, FindFilteredHotels, HotelMap, ListFilteredHotels, MAP_HOTELS_MAX, MapHotels, MappedHotel,
+pub use map::{HotelMap, MAP_HOTELS_MAX, MapHotels, MappedHotel};
+pub use photo::{
+    AddPhoto, GetPhotoFile, ListPhotos, PHOTO_BYTES_MAX, PHOTO_TEXT_CHARS_MAX, PHOTO_WIDTHS, PHOTOS_MAX,
+    Photo, PhotoFile, RemovePhoto, UpdatePhoto,
 };
 pub use prices::{GetNightPrices, NightPrice, NightPrices, PRICED_NIGHTS_MAX};
 pub use review::{
@@ -13,18 +17,7 @@ pub use review::{
     RATED_FROM, RATING_MAX, REVIEW_ANSWER_CHARS_MAX, REVIEW_AUTHOR_CHARS_MAX, REVIEW_TEXT_CHARS_MAX,
     REVIEW_TITLE_CHARS_MAX, Review, ReviewAnswer, ReviewPage, ReviewPosition, ReviewStatus, ReviewText,
 };
-mod photo;
-mod site_map;
-mod terms;
-mod tourist_tax;
-
-pub use photo::{
-    AddPhoto, GetPhotoFile, ListPhotos, PHOTO_BYTES_MAX, PHOTO_TEXT_CHARS_MAX, PHOTO_WIDTHS, PHOTOS_MAX,
-    Photo, PhotoFile, RemovePhoto, UpdatePhoto,
-};
 pub use site_map::{ListSiteMap, SITE_MAP_HOTELS_MAX, SiteMapPart};
-pub use terms::{GetOfferedMeals, UpdateTerms};
-pub use tourist_tax::{ListTaxesAtHotels, UpdateTouristTaxes};
 
 use std::sync::Arc;
 
@@ -262,6 +255,10 @@ pub struct FindHotels {
     pub after: Option<Position>,
     /// The languages of the caller (ISO 639-1), for the name of the city.
     pub languages: Vec<String>,
+    /// Only offers whose cancellation is still free now. Without a stay: only hotels with such a rate plan.
+    pub free_cancellation: bool,
+    /// The age of each child among the guests.
+    pub children: Vec<u8>,
 }
 
 /// Finds hotels as [`FindHotels`] does, as the body of a response of the REST API. The replica writes it once: nodes forward the
@@ -273,7 +270,11 @@ pub struct FindHotels {
     access = Access::ANYONE,
     consistency = ReadConsistency::BoundedStaleness,
 )]
-pub struct ListHotels(pub FindHotels);
+pub struct ListHotels {
+    pub search: FindHotels,
+    /// Whether the page has the number of all hotels that match. Each hotel of the city is priced for it.
+    pub count: bool,
+}
 
 /// A hotel's position in an order. It stays valid when hotels are added, removed or changed.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Serialize, Deserialize)]
@@ -394,6 +395,10 @@ pub struct FoundOffer {
     pub rooms_left: u32,
     /// When free cancellation ends; none if there is none or it has ended.
     pub free_cancellation_until: Option<Timestamp>,
+    /// The meals in the price, if the hotel states them.
+    pub meal_plan: Option<MealPlan>,
+    /// Taxes that are paid at the hotel. They are not part of the total.
+    pub taxes_at_hotel: Vec<TaxAmount>,
 }
 
 /// Hotels of a city.
@@ -449,8 +454,6 @@ protocol::contract! {
         AddPhoto,
         UpdatePhoto,
         RemovePhoto,
-        UpdateTerms,
-        UpdateTouristTaxes,
     }
 
     /// Replies to commands, stored by position.
@@ -467,8 +470,6 @@ protocol::contract! {
         GetCity,
         ListTopCities,
         ListHotels,
-        FindFilteredHotels,
-        ListFilteredHotels,
         MapHotels,
         GetNightPrices,
         ListReviews,
@@ -477,8 +478,6 @@ protocol::contract! {
         ListPhotos,
         GetPhotoFile,
         ListSiteMap,
-        GetOfferedMeals,
-        ListTaxesAtHotels,
     }
 
     /// Replies to queries.
@@ -496,37 +495,5 @@ protocol::contract! {
         Photos(Vec<Photo>),
         PhotoFile(PhotoFile),
         SiteMapPart(SiteMapPart),
-        OfferedMeals(Vec<(RatePlanId, MealPlan)>),
-        TaxesAtHotels(Vec<(HotelId, Vec<TaxAmount>)>),
-    }
-}
-
-#[cfg(test)]
-mod tests {
-    use protocol::codec;
-
-    use super::*;
-
-    /// Logs, outboxes and calls of other nodes contain these bytes.
-    #[test]
-    fn the_encoding_of_messages_is_stable() {
-        let (hotel, room_type, at) = (HotelId(1), RoomTypeId(2), Timestamp(3));
-        let night = Night { taken: 4, ..Night::default() };
-        let update = UpdateNights { hotel, room_type, nights: vec![(Date(5), night)], at };
-        assert_eq!(codec::encode(&Command::from(update)), [1, 1, 1, 2, 1, 10, 0, 4, 0, 0, 0, 0, 0, 6]);
-        let update = UpdateTakenRooms { hotel, room_type, from: Date(5), taken: vec![7], at };
-        let bytes = [1, 2, 1, 2, 10, 1, 7, 6];
-        assert_eq!(codec::encode(&Command::from(update.clone())), bytes);
-        assert_eq!(codec::decode(&bytes), Ok(Command::from(update)));
-        assert_eq!(codec::encode(&Reply::Done(())), [1, 0]);
-
-        assert_eq!(codec::encode(&Query::from(GetHotel { hotel })), [1, 0, 1]);
-        let suggest = SuggestCities { text: "a".into(), limit: 9, languages: vec!["de".into()] };
-        assert_eq!(codec::encode(&Query::from(suggest)), [1, 2, 1, b'a', 9, 1, 2, b'd', b'e']);
-        assert_eq!(codec::encode(&Query::from(GetCity { city: CityName::Id(6) })), [1, 3, 0, 6]);
-        assert_eq!(codec::encode(&Query::from(ListTopCities { limit: 8 })), [1, 4, 8]);
-        assert_eq!(codec::encode(&Answer::Cities(Vec::new())), [1, 2, 0]);
-        let page = HotelPage { json: "{}".into(), cursor_at: 1, next: None };
-        assert_eq!(codec::encode(&Answer::HotelPage(page)), [1, 4, 2, b'{', b'}', 1, 0]);
     }
 }

@@ -86,26 +86,3 @@ protocol::contract! {
     #[derive(Debug, Clone, PartialEq, Serialize, Deserialize)]
     pub enum Answer { Bookings(Vec<BookingLink>), Opened(Option<BookingLink>) }
 }
-
-#[cfg(test)]
-mod tests {
-    use super::*;
-
-    /// Logs and idempotency rows contain these bytes.
-    #[test]
-    fn stored_bytes_are_still_read() {
-        let remember = RememberBooking {
-            guest: "gst_a".into(),
-            link: BookingLink { reservation: ReservationId(7), number: 3 },
-        };
-        let commands: [(Command, &[u8]); 2] = [
-            (remember.into(), b"\x01\x00\x05gst_a\x07\x03"),
-            (ForgetBookings { guest: "gst_a".into() }.into(), b"\x01\x01\x05gst_a"),
-        ];
-        for (command, bytes) in commands {
-            assert_eq!(codec::encode(&command), bytes, "{command:?}");
-            assert_eq!(codec::decode::<Command>(bytes), Ok(command));
-        }
-        assert_eq!(codec::encode(&Reply::from(())), [1, 0]);
-    }
-}

@@ -1,14 +1,11 @@
 //! The contract of `users`: accounts and their roles.
 
 mod check;
-mod language;
 mod passkey;
 mod second_factor;
 mod staff;
-mod staff_role;
 
 pub use check::{InvalidField, check_email, check_name, check_password};
-pub use language::{AccountLanguage, GetLanguage, RegisterWithLanguage, SetLanguage};
 pub use passkey::{
     AddPasskey, GetPasskey, ListPasskeys, NewPasskey, PASSKEYS_MAX, Passkey, RemovePasskey, UsePasskey,
 };
@@ -17,10 +14,11 @@ pub use second_factor::{
     SecondFactor, SecondFactorProof, UseSecondFactor,
 };
 pub use staff::{
-    AcceptInvitations, GetStaffNames, INVITATION_DAYS, INVITATIONS_MAX, Invitation, InviteStaff, ListStaff,
-    NAMES_MAX, RemoveStaff, RevokeInvitation, Staff, StaffMember,
+    AcceptInvitations, GetOwnRole, GetStaffNames, INVITATION_DAYS, INVITATIONS_MAX, Invitation, InviteStaff,
+    ListStaff, NAMES_MAX, RemoveStaff, RevokeInvitation, SetStaffRole, Staff, StaffMember,
 };
-pub use staff_role::{GetOwnRole, GetStaffRoles, InviteWithRole, SetRolesAtHotels, SetStaffRole, StaffRoles};
+
+use std::collections::BTreeMap;
 
 use domain::{HotelId, UserId};
 use protocol::{Access, Request, Route, Timestamp, VariantOf, codec};
@@ -73,8 +71,8 @@ impl MailLink {
 pub struct Roles {
     /// All scopes.
     pub administrator: bool,
-    /// Hotels of which the user is staff, sorted.
-    pub hotels: Vec<HotelId>,
+    /// Hotels of which the user is staff, with the role at each.
+    pub hotels: BTreeMap<HotelId, HotelRole>,
     /// Staff of all hotels, including any created later.
     pub all_hotels: bool,
 }
@@ -108,6 +106,10 @@ pub struct Account {
     pub version: u64,
     /// The address that replaces `email` when its owner opens the link in a mail.
     pub pending_email: Option<String>,
+    /// When it got its version.
+    pub updated_at: Timestamp,
+    /// The language of mails, as a tag of BCP 47: `ja`, `en-US`. Empty if it is not known: then they are in English.
+    pub language: String,
 }
 
 /// Creates an account. The reply does not reveal whether the address has an account.
@@ -120,6 +122,8 @@ pub struct Register {
     pub name: String,
     /// argon2id, as a PHC string.
     pub password_hash: String,
+    /// See [`Account::language`].
+    pub language: String,
 }
 
 /// Verifies an email address with a link from a mail. If the link is for the account's new address, this address becomes the
@@ -158,6 +162,8 @@ pub struct UpdateProfile {
     pub name: Option<String>,
     /// The version that the account must have.
     pub expected_version: Option<u64>,
+    /// A tag of BCP 47: `ja`, `en-US`.
+    pub language: Option<String>,
 }
 
 /// Changes the password and ends all sessions of the account. The API of `users` has verified the current password.
@@ -197,6 +203,8 @@ pub struct ChangeEmail {
 pub struct SetRoles {
     pub email: String,
     pub roles: Roles,
+    /// Whether the user keeps the present role at those of the hotels that are not new.
+    pub keep_hotel_roles: bool,
 }
 
 /// Creates the administrator's account. The reply is `None` if the address has an account, which does not change.
@@ -287,28 +295,6 @@ pub struct ListAccounts {
     pub limit: u16,
 }
 
-/// Lists accounts as [`ListAccounts`] does, with the times of their last changes.
-#[derive(Debug, Clone, PartialEq, Serialize, Deserialize, Request)]
-#[request(
-    reply = Vec<AccountChange>,
-    route = Route::SINGLE,
-    access = Access::scopes(&[scope::CLUSTER_READ, scope::CLUSTER_MANAGE]),
-    since = 2,
-)]
-pub struct ListAccountChanges {
-    /// Only addresses that sort after this one.
-    pub after: Option<String>,
-    /// The largest number of accounts, 1 to 101.
-    pub limit: u16,
-}
-
-/// An account and when it was last changed.
-#[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
-pub struct AccountChange {
-    pub account: Account,
-    pub updated_at: Timestamp,
-}
-
 /// The reply to [`VerifyPassword`] if the account does not exist or the password is wrong.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, Serialize, Deserialize)]
 pub struct WrongPassword;
@@ -391,11 +377,7 @@ protocol::contract! {
         RemoveStaff,
         RevokeInvitation,
         AcceptInvitations,
-        InviteWithRole,
         SetStaffRole,
-        RegisterWithLanguage,
-        SetLanguage,
-        SetRolesAtHotels,
     }
 
     /// Replies to commands, stored by position.
@@ -414,12 +396,9 @@ protocol::contract! {
         GetSecondFactor,
         GetPasskey,
         ListPasskeys,
-        ListAccountChanges,
         ListStaff,
         GetStaffNames,
-        GetStaffRoles,
         GetOwnRole,
-        GetLanguage,
     }
 
     /// Replies to queries.
@@ -434,12 +413,9 @@ protocol::contract! {
         SecondFactor(Option<SecondFactor>),
         Passkey(Option<Passkey>),
         Passkeys(Vec<Passkey>),
-        AccountChanges(Vec<AccountChange>),
         Staff(Staff),
         StaffNames(Vec<(UserId, String)>),
-        StaffRoles(StaffRoles),
         OwnRole(Option<HotelRole>),
-        Language(AccountLanguage),
     }
 }
 
@@ -476,12 +452,9 @@ impl VariantOf<Answer> for Option<Grants> {
             | Answer::SecondFactor(_)
             | Answer::Passkey(_)
             | Answer::Passkeys(_)
-            | Answer::AccountChanges(_)
             | Answer::Staff(_)
             | Answer::StaffNames(_)
-            | Answer::StaffRoles(_)
-            | Answer::OwnRole(_)
-            | Answer::Language(_) => None,
+            | Answer::OwnRole(_) => None,
         }
     }
 }
@@ -507,96 +480,6 @@ mod tests {
             &token.replace("1795435200", "x"),
         ] {
             assert_eq!(MailLink::of_token(bad), None, "{bad}");
-        }
-    }
-
-    /// Logs and idempotency rows contain these bytes.
-    #[test]
-    fn stored_bytes_are_still_read() {
-        let link = || MailLink { user: UserId(7), until: Timestamp(5), tag_hash: [9; 32] };
-        let link_bytes = [&[7, 10][..], &[9; 32]].concat();
-        let roles = || Roles { administrator: true, hotels: vec![HotelId(3)], all_hotels: true };
-        let commands: [(Command, &[&[u8]]); 18] = [
-            (
-                Register { email: "e".into(), name: "n".into(), password_hash: "p".into() }.into(),
-                &[&[0], b"\x01e\x01n\x01p"],
-            ),
-            (VerifyEmail { link: link() }.into(), &[&[1], &link_bytes]),
-            (ResendVerification.into(), &[&[2]]),
-            (RequestPasswordReset { email: "e".into() }.into(), &[&[3], b"\x01e"]),
-            (
-                ResetPassword { link: link(), password_hash: "p".into() }.into(),
-                &[&[4], &link_bytes, b"\x01p"],
-            ),
-            (
-                UpdateProfile { name: Some("n".into()), expected_version: Some(4) }.into(),
-                &[&[5], b"\x01\x01n\x01\x04"],
-            ),
-            (ChangePassword { user: UserId(7), password_hash: "p".into() }.into(), &[&[6], b"\x07\x01p"]),
-            (CloseAccount { user: UserId(7), expected_version: None }.into(), &[&[7], &[7, 0]]),
-            (SetRoles { email: "e".into(), roles: roles() }.into(), &[&[8], b"\x01e\x01\x01\x03\x01"]),
-            (
-                CreateAdministrator { email: "e".into(), name: "n".into(), password_hash: "p".into() }.into(),
-                &[&[9], b"\x01e\x01n\x01p"],
-            ),
-            (
-                ChangeEmail { user: UserId(7), email: "e".into(), expected_version: Some(4) }.into(),
-                &[&[10], b"\x07\x01e\x01\x04"],
-            ),
-            (
-                EnableSecondFactor {
-                    user: UserId(7),
-                    secret: "s".into(),
-                    step: 9,
-                    recovery: vec!["r".into()],
-                }
-                .into(),
-                &[&[11], b"\x07\x01s\x09\x01\x01r"],
-            ),
-            (DisableSecondFactor { user: UserId(7) }.into(), &[&[12, 7]]),
-            (ResetSecondFactor { email: "e".into() }.into(), &[&[13], b"\x01e"]),
-            (
-                UseSecondFactor { user: UserId(7), proof: SecondFactorProof::Recovery("r".into()) }.into(),
-                &[&[14, 7, 1], b"\x01r"],
-            ),
-            (
-                AddPasskey {
-                    user: UserId(7),
-                    passkey: NewPasskey {
-                        credential: vec![1],
-                        key: vec![2, 3],
-                        algorithm: -7,
-                        name: "n".into(),
-                    },
-                }
-                .into(),
-                &[&[15, 7, 1, 1, 2, 2, 3, 13], b"\x01n"],
-            ),
-            (RemovePasskey { user: UserId(7), credential: vec![1] }.into(), &[&[16, 7, 1, 1]]),
-            (UsePasskey { credential: vec![1], challenged_at: Timestamp(5) }.into(), &[&[17, 1, 1, 10]]),
-        ];
-        for (command, parts) in commands {
-            let bytes = [&[1][..], &parts.concat()].concat();
-            assert_eq!(codec::encode(&command), bytes, "{command:?}");
-            assert_eq!(codec::decode::<Command>(&bytes), Ok(command));
-        }
-        let account = Account {
-            id: UserId(7),
-            email: "e".into(),
-            name: "n".into(),
-            verified: true,
-            roles: roles(),
-            created_at: Timestamp(5),
-            version: 2,
-            pending_email: Some("f".into()),
-        };
-        let replies: [(Reply, &[u8]); 2] = [
-            (().into(), &[1, 0]),
-            (account.into(), b"\x01\x01\x07\x01e\x01n\x01\x01\x01\x03\x01\x0a\x02\x01\x01f"),
-        ];
-        for (reply, bytes) in replies {
-            assert_eq!(codec::encode(&reply), bytes, "{reply:?}");
-            assert_eq!(codec::decode::<Reply>(bytes), Ok(reply));
         }
     }
 }

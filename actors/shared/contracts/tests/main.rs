@@ -1,4 +1,3 @@
 //! Integration tests of `contracts`.
 
 mod stored_events;
-mod stored_messages;

@@ -14,9 +14,6 @@ use std::collections::{BTreeMap, BTreeSet};
 
 use domain::{HotelId, HotelProfile};
 
-pub use self::info::{info, meal_plans};
-pub use self::tourist_tax::tourist_taxes;
-
 use self::country::Country;
 use self::random::Random;
 use gazetteer::{Cities, CityRecord};
@@ -112,8 +109,14 @@ fn hotel(
         room_types: rooms::room_types(id, stars, place, country, random),
         active: true,
         demo: true,
+        times: domain::HotelTimes::default(),
+        phone: None,
+        vat_id: None,
+        tourist_taxes: Vec::new(),
     };
-    if !tourist_taxes(&hotel).is_empty() {
+    info::add_to(&mut hotel);
+    hotel.tourist_taxes = tourist_tax::tourist_taxes(&hotel);
+    if !hotel.tourist_taxes.is_empty() {
         // The percentage of the country stands for city taxes.
         hotel.taxes.retain(|tax| tax.included);
     }

@@ -1,6 +1,8 @@
 //! Room types, rate plans and seasons.
 
-use domain::{Cancellation, HotelId, RatePlanId, RatePlanProfile, RoomTypeId, RoomTypeProfile, Season};
+use domain::{
+    Cancellation, HotelId, MealPlan, RatePlanId, RatePlanProfile, RoomTypeId, RoomTypeProfile, Season,
+};
 
 use crate::country::Country;
 use crate::random::Random;
@@ -110,6 +112,11 @@ impl RatePlans {
             cancellation,
             active: true,
             reference: None,
+            meal_plan: Some(if name.contains("breakfast") {
+                MealPlan::Breakfast
+            } else {
+                MealPlan::RoomOnly
+            }),
         });
         made.collect()
     }

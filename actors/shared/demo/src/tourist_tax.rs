@@ -14,7 +14,7 @@ const CITIES: [City; 4] = [
 ];
 
 /// The taxes of a demo hotel; none in most cities, which have a percentage or no such tax.
-pub fn tourist_taxes(hotel: &HotelProfile) -> Vec<TouristTax> {
+pub(crate) fn tourist_taxes(hotel: &HotelProfile) -> Vec<TouristTax> {
     let city = CITIES.iter().find(|city| (city.0, city.1) == (hotel.city.as_str(), hotel.country.as_str()));
     let tax = |(_, _, name, amounts, age, nights_max, due): &City| TouristTax {
         name: (*name).to_owned(),
@@ -34,7 +34,7 @@ mod tests {
     fn hotels_of_these_cities_have_no_other_city_tax() {
         let mut taxed = std::collections::BTreeSet::new();
         for hotel in super::super::hotels() {
-            if !tourist_taxes(&hotel).is_empty() {
+            if !hotel.tourist_taxes.is_empty() {
                 assert!(hotel.taxes.iter().all(|tax| tax.included), "{hotel:?}");
                 taxed.insert(hotel.city.clone());
             }

@@ -1,8 +1,8 @@
-//! The profile of a hotel, as it is imported, and as search and the pages show it.
+//! A hotel: one record with one version, as its staff describe it, and as search and the pages show it.
 
 use serde::{Deserialize, Serialize};
 
-use crate::{Currency, HotelId, RatePlanId, RoomTypeId};
+use crate::{Currency, HotelId, MealPlan, RatePlanId, RoomTypeId, TimeOfDay, TouristTax};
 
 /// A hotel with its room types and rate plans.
 #[derive(Debug, Clone, PartialEq, Serialize, Deserialize)]
@@ -45,6 +45,28 @@ pub struct HotelProfile {
     pub active: bool,
     /// Whether it is a demo hotel.
     pub demo: bool,
+    pub times: HotelTimes,
+    /// The phone number for guests.
+    pub phone: Option<String>,
+    /// The VAT id, or another tax number, for receipts.
+    pub vat_id: Option<String>,
+    /// Taxes with an amount for each person and night.
+    pub tourist_taxes: Vec<TouristTax>,
+}
+
+/// The local times of a hotel's day.
+#[derive(Debug, Clone, Copy, PartialEq, Eq, Serialize, Deserialize)]
+pub struct HotelTimes {
+    /// When check-in begins. The cancellation deadlines of new offers are counted back from it, and no-shows are recorded from it on.
+    pub check_in: TimeOfDay,
+    /// When check-out ends.
+    pub check_out: TimeOfDay,
+}
+
+impl Default for HotelTimes {
+    fn default() -> Self {
+        Self { check_in: TimeOfDay::hour(15), check_out: TimeOfDay::hour(11) }
+    }
 }
 
 /// A tax or fee on the room price.
@@ -90,9 +112,11 @@ pub struct RatePlanProfile {
     pub active: bool,
     /// The owner's identifier of the rate plan, unique in the room type. Imports find it by its reference, else by its name.
     pub reference: Option<String>,
+    /// The meals in the price, if the hotel states them.
+    pub meal_plan: Option<MealPlan>,
 }
 
-/// A cancellation policy: free until some hours before check-in (see `reservations::HotelInfo::check_in`), then a share of the total.
+/// A cancellation policy: free until some hours before [`HotelTimes::check_in`], then a share of the total.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, Serialize, Deserialize)]
 pub struct Cancellation {
     /// Hours before check-in begins on the day of arrival; none if cancellation is never free.

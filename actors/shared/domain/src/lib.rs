@@ -20,7 +20,7 @@ pub mod tourist_tax;
 
 pub use change_id::PAID_CHANGES_MAX;
 pub use date::{Date, Stay, StayError};
-pub use hotel::{Cancellation, HotelProfile, RatePlanProfile, RoomTypeProfile, Season, TaxRule};
+pub use hotel::{Cancellation, HotelProfile, HotelTimes, RatePlanProfile, RoomTypeProfile, Season, TaxRule};
 pub use id::{
     EndpointId, EventId, HotelId, IdError, PaymentId, PhotoId, RatePlanId, RefundId, ReservationId, ReviewId,
     RoomTypeId, UserId,

@@ -169,6 +169,7 @@ mod tests {
             cancellation: crate::Cancellation { free_until_hours: None, penalty_percent: 33 },
             active: true,
             reference: None,
+            meal_plan: None,
         };
         for (code, set, night, tax, fee) in [
             ("KWD", None, 94_760, 7_110, 33_620),

@@ -14,7 +14,7 @@ mod format;
 mod mails;
 mod texts;
 
-pub use details::{add_details, guest_details, stay_details, unless_unavailable, with_details};
+pub use details::{add_details, with_details};
 pub use format::{amount, instant};
 pub use language::{Locale, Value};
 pub use mails::{MailParts, MailTemplates};

@@ -10,8 +10,7 @@ pub(super) use money::{give_refund, record, settle, take_payment};
 use contracts::HotelTask;
 use contracts::payments::{ListReservationPayments, Payment};
 use contracts::reservations::{
-    BookingNumber, GetHistory, GetReservation, GuestDetails, HotelInfo, Refusal, Reservation, Status,
-    TimelineEvent,
+    BookingNumber, GetReservation, GuestDetails, ListNotes, Refusal, Reservation, Status, TimelineEvent,
 };
 use domain::ReservationId;
 use group::Failure;
@@ -25,7 +24,6 @@ use crate::context::{Fields, PageContext};
 use crate::error::PageError;
 use crate::format;
 use crate::pages::details::invoice_text;
-use crate::pages::lookup;
 use crate::view::{Form, HotelView, Stay};
 
 /// The fields of the guest's details.
@@ -127,14 +125,12 @@ async fn page(
     let (href, Opened { desk, reservation }) = (opened.href(), opened);
     let id = reservation.id;
     // The page is shown without payments or notes while their service is unavailable.
-    let (payments, history, info, details) = futures::join!(
+    let (payments, notes) = futures::join!(
         client.call(&desk.call, ListReservationPayments { reservation: id }),
-        client.call(&desk.call, GetHistory { reservation: id }),
-        lookup::hotel_info(context, desk.hotel.id),
-        lookup::stay_details(context, &desk.call, id),
+        client.call(&desk.call, ListNotes { reservation: id }),
     );
-    let (payments, history): (Option<Vec<Payment>>, _) = (payments.ok(), history.unwrap_or_default());
-    let names = history::names(context, &desk, &reservation, &history).await;
+    let (payments, notes): (Option<Vec<Payment>>, _) = (payments.ok(), notes.unwrap_or_default());
+    let names = history::names(context, &desk, &reservation, &notes).await;
     // The desk is in English.
     let (locale, now) = (context.locale.in_english(), context.hotel_now);
     let hotel = HotelView {
@@ -146,16 +142,12 @@ async fn page(
         country: desk.hotel.country.clone(),
         distance_metres: None,
         found_city: None,
-        info,
-        meals: Vec::new(),
-        tourist_taxes: Vec::new(),
     };
     let stay = Stay::of(&reservation.quote, &hotel, locale, now);
-    let stay = stay.with_details(&details, reservation.currency(), locale);
     let (word, pill) = words::status(reservation.status);
     let mut row = today::row(context, &desk, &reservation);
     if let (Some((name, label)), Some(actions)) =
-        (rare_action(&desk, &hotel.info, &reservation, now), row["actions"].as_array_mut())
+        (rare_action(&desk, &reservation, now), row["actions"].as_array_mut())
     {
         actions.insert(0, json!({ "href": format!("{href}/{name}"), "label": label, "kind": "quiet" }));
     }
@@ -164,7 +156,7 @@ async fn page(
         "done": done, "href": href, "number": id.to_string(), "booking_number": BookingNumber::from(id).to_string(), "word": word, "pill": pill, "stay": stay, "form": form,
         "guest": { "name": reservation.guest.name, "email": reservation.guest.email, "phone": reservation.guest.phone,
             "requests": reservation.requests, "dial": reservation.guest.phone.as_deref().map(format::dialled) },
-        "details": guest_details(locale, &details.guest),
+        "details": guest_details(locale, &reservation.details),
         "reference": reservation.reference, "booked": booked(context, &reservation),
         "left_early": (reservation.departure() < reservation.stay().check_out()).then(|| format::day(locale, reservation.departure())),
         "row": row,
@@ -174,8 +166,8 @@ async fn page(
         "mails": history::mails(context, &reservation, payments.as_deref().unwrap_or_default()),
         "can_mail": is_confirmed && !reservation.guest.email.is_empty(),
         "files": is_confirmed.then(|| format!("/bookings/{id}/confirmation.pdf")),
-        "notes": history::notes(context, &desk, &history, &names),
-        "timeline": history::timeline(context, &desk, &reservation, &history, &names),
+        "notes": history::notes(context, &desk, &notes, &names),
+        "timeline": history::timeline(context, &desk, &reservation, &names),
     });
     let title = reservation.guest.name.clone();
     desk.page(context, "desk/booking.html", Section::Other, &title, view)
@@ -185,13 +177,14 @@ async fn page(
 /// no-show on the day of arrival, and an early departure.
 fn rare_action(
     desk: &Desk,
-    info: &HotelInfo,
     reservation: &Reservation,
     now: protocol::Timestamp,
 ) -> Option<(&'static str, &'static str)> {
     let time = format::local_time(now, &desk.hotel.time_zone);
     match reservation.status {
-        Status::Confirmed if desk.today == reservation.stay().check_in() && time >= info.check_in.parts() => {
+        Status::Confirmed
+            if desk.today == reservation.stay().check_in() && time >= desk.hotel.times.check_in.parts() =>
+        {
             Some(("no-show", "No-show"))
         }
         Status::CheckedIn if desk.today < reservation.departure() => Some(("check-out", "Check out early")),
@@ -212,8 +205,7 @@ fn guest_details(locale: format::Locale, details: &GuestDetails) -> Vec<String> 
 /// When and how it was booked.
 fn booked(context: &PageContext, reservation: &Reservation) -> String {
     let at = format::instant(context.locale, reservation.created_at, &reservation.quote.time_zone);
-    let by_desk = reservation.timeline.iter().any(|(_, event)| *event == TimelineEvent::PayAtHotel)
-        || reservation.owner.starts_with("htl_");
+    let by_desk = reservation.has_event(TimelineEvent::PayAtHotel) || reservation.owner.starts_with("htl_");
     let how = match reservation.owner.get(..4) {
         _ if by_desk => "at the front desk",
         Some("usr_" | "gst_") => "online",

@@ -3,8 +3,8 @@
 use contracts::HotelTask;
 use contracts::payments::HotelMethod;
 use contracts::reservations::{
-    BookForGuest, DeskPayment, GetPartyOffers, GuestDetails, MealPlans, Offer, Party, PartyQuote, Quote,
-    Refusal, Status, check_children, check_party,
+    BookForGuest, DeskPayment, GetOffers, GuestDetails, Offer, Quote, Refusal, Status, check_children,
+    check_party,
 };
 use domain::{Date, Stay};
 use group::Failure;
@@ -20,7 +20,6 @@ use crate::context::{Fields, PageContext};
 use crate::desk::words::count;
 use crate::error::PageError;
 use crate::format::{self, amount};
-use crate::pages::lookup;
 use crate::party::taxes_at_hotel;
 use crate::view::Form;
 
@@ -94,10 +93,9 @@ async fn page(
     mut form: Form,
 ) -> Result<Response, PageError> {
     let wanted = Wanted::of(fields, desk.today);
-    let mut party = Party::default();
     let offers = match &wanted.stay {
         Ok(stay) => {
-            let request = GetPartyOffers {
+            let request = GetOffers {
                 hotel: desk.hotel.id,
                 stay: *stay,
                 guests: wanted.guests,
@@ -105,11 +103,8 @@ async fn page(
                 children: Some(wanted.children.clone()),
                 change_of: None,
             };
-            match api_types::party::offers(&context.site.dependencies.client, &desk.call, request).await {
-                Ok(found) => {
-                    party = found.party;
-                    found.offers.offers
-                }
+            match context.site.dependencies.client.call(&desk.call, request).await {
+                Ok(found) => found.offers,
                 Err(Failure::Refused(refusal)) => {
                     let why = words::refusal(context, &refusal);
                     form.fail("No rooms for this stay", &why);
@@ -124,9 +119,9 @@ async fn page(
         }
     };
     let chosen = fields.get("plan");
-    let meals = lookup::meal_plans(context, desk.hotel.id).await;
-    let view = |offer| offer_view(context, offer, &party, &meals, chosen);
-    let offers: Vec<_> = offers.iter().map(view).collect();
+    // They are the same for all offers.
+    let taxes = offers.first().map(|offer| offer.quote.taxes_at_hotel.clone()).unwrap_or_default();
+    let offers: Vec<_> = offers.iter().map(|offer| offer_view(context, offer, chosen)).collect();
     let payment = fields.get("payment");
     let payments = PAYMENTS.map(|(name, label, hint)| {
         json!({ "name": name, "label": label, "hint": hint, "checked": name == payment || (payment.is_empty() && name == "later") })
@@ -138,7 +133,7 @@ async fn page(
         "form": form, "languages": languages, "offers": offers, "payments": payments, "any_chosen": offers.iter().any(|offer| offer["checked"] == true),
         "check_in": wanted.check_in.to_string(), "check_out": wanted.check_out.to_string(), "first_day": desk.today.to_string(),
         "guests": wanted.guests, "rooms": wanted.rooms, "children": wanted.ages,
-        "at_hotel": taxes_at_hotel(context.locale.in_english(), &party.taxes_at_hotel, desk.hotel.currency), "once": token::random_secret("once_"),
+        "at_hotel": taxes_at_hotel(context.locale.in_english(), &taxes, desk.hotel.currency), "once": token::random_secret("once_"),
         "stay": wanted.stay.ok().map(|stay| format!(
             "{} to {}, {}", format::day(context.locale, stay.check_in()), format::day(context.locale, stay.check_out()), count(stay.length(), "night")
         )),
@@ -146,18 +141,17 @@ async fn page(
     desk.page(context, "desk/new.html", Section::New, "New booking", view)
 }
 
-fn offer_view(context: &PageContext, offer: &Offer, party: &Party, meals: &MealPlans, chosen: &str) -> Value {
+fn offer_view(context: &PageContext, offer: &Offer, chosen: &str) -> Value {
     let quote = &offer.quote;
-    let meals = meals.iter().find(|(plan, _)| *plan == quote.rate_plan);
     let per_night = quote.total / i64::from(quote.stay.length());
     let plan = quote.rate_plan.to_string();
     json!({
-        "room": quote.room_name, "plan": quote.plan_name, "meals": meals.map(|(_, meals)| guest_texts::meals(context.locale.in_english(), *meals)),
+        "room": quote.room_name, "plan": quote.plan_name, "meals": quote.meal_plan.map(|meals| guest_texts::meals(context.locale.in_english(), meals)),
         "sleeps": offer.sleeps, "left": offer.rooms_left,
         "total": amount(context.locale, quote.total, quote.currency),
         "per_night": (quote.stay.length() > 1).then(|| amount(context.locale, per_night, quote.currency)),
         "checked": plan == chosen, "id": plan,
-        "offer": api_types::party::seal(&context.site.dependencies.offers, quote, &party.children, None),
+        "offer": context.site.dependencies.offers.seal(quote, None),
         "free_until": quote.policy.free_until.filter(|until| *until > context.hotel_now)
             .map(|until| format::deadline(context.locale, until, &quote.time_zone, context.hotel_now)),
     })
@@ -171,10 +165,10 @@ pub(super) async fn book(
 ) -> Result<Response, PageError> {
     context.check_form(&fields)?;
     let desk = Desk::open(&mut context, &hotel, HotelTask::Bookings).await?;
-    let offer = api_types::party::open(&context.site.dependencies.offers, fields.get("offer"), context.now);
+    let offer = context.site.dependencies.offers.open::<Quote>(fields.get("offer"), context.now);
     let (mut form, guest, requests) = read_guest(&fields);
-    let PartyQuote { quoted: quote, children } = match offer {
-        Ok(offer) | Err(token::SealError::Expired(offer)) if offer.quoted.hotel == desk.hotel.id => offer,
+    let quote = match offer {
+        Ok(offer) | Err(token::SealError::Expired(offer)) if offer.hotel == desk.hotel.id => offer,
         _ => {
             form.fail("Please choose a room", "");
             return page(&mut context, &desk, &fields, form).await;
@@ -185,11 +179,10 @@ pub(super) async fn book(
     }
     let payment = if fields.get("payment") == "card" { DeskPayment::Card } else { DeskPayment::AtHotel };
     let reference = None;
-    let request = BookForGuest { quote: quote.clone(), guest, requests, reference, payment };
-    let keyed = desk.call.with_key("desk book", &context.session.form_subject(), fields.get("once"));
     let details = GuestDetails { language: fields.get("language").to_owned(), ..GuestDetails::default() };
-    let client = &context.site.dependencies.client;
-    let booked = match api_types::party::book_for_guest(client, &keyed, request, details, children).await {
+    let request = BookForGuest { quote: quote.clone(), guest, requests, reference, payment, details };
+    let keyed = desk.call.with_key("desk book", &context.session.form_subject(), fields.get("once"));
+    let booked = match context.site.dependencies.client.call(&keyed, request).await {
         Ok(booked) => booked,
         Err(failure) => {
             match failure {

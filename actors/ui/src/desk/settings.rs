@@ -14,7 +14,6 @@ use serde_json::{Value, json};
 use super::frame::{Desk, Section};
 use crate::context::{Fields, PageContext};
 use crate::error::PageError;
-use crate::pages::lookup;
 
 #[handler]
 pub(super) async fn show(mut context: PageContext, Path(hotel): Path<String>) -> Result<Response, PageError> {
@@ -34,17 +33,12 @@ async fn page(
     desk: &Desk,
     refused: Option<Refused<'_>>,
 ) -> Result<Response, PageError> {
-    let (info, meals, taxes) = futures::join!(
-        lookup::hotel_info(context, desk.hotel.id),
-        lookup::meal_plans(context, desk.hotel.id),
-        lookup::tourist_taxes(context, desk.hotel.id),
-    );
     let typed =
         |form: &str| refused.as_ref().filter(|refused| refused.form == form).map(|refused| refused.typed);
     let hotel = &desk.hotel;
     let rooms = hotel.room_types.iter().map(|room| {
         let id = room.id.to_string();
-        let values = fields::room_values(context, hotel, Some(room), &meals, typed(&id));
+        let values = fields::room_values(context, hotel, Some(room), typed(&id));
         json!({ "id": id, "title": room.name, "active": room.active, "form": values, "open": typed(&id).is_some() })
     });
     let rooms: Vec<_> = rooms.collect();
@@ -59,11 +53,11 @@ async fn page(
         json!({ "form": refused.form, "errors": errors })
     });
     let view = json!({
-        "version": desk.version, "details": fields::details(hotel, &info, typed("details")),
+        "version": desk.version, "details": fields::details(hotel, typed("details")),
         "taxes": fields::taxes(hotel, typed("taxes")),
-        "tourist_taxes": tourist_taxes::lines(context, hotel, &taxes, typed("tourist-taxes")), "rooms": rooms, "refused": faults,
+        "tourist_taxes": tourist_taxes::lines(context, hotel, typed("tourist-taxes")), "rooms": rooms, "refused": faults,
         "meal_plans": fields::meal_plans(context),
-        "new_room": fields::room_values(context, hotel, None, &meals, typed("new")), "adding": typed("new").is_some(),
+        "new_room": fields::room_values(context, hotel, None, typed("new")), "adding": typed("new").is_some(),
         "place": format!("{}, {}", hotel.city, hotel.country), "time_zone": hotel.time_zone,
         "currency": hotel.currency.to_string(), "id": hotel.id.to_string(), "reference": hotel.reference,
     });

@@ -1,8 +1,7 @@
 //! The staff of a hotel: members, invitations and removals.
 
 use contracts::users::{
-    AcceptInvitations, GetStaffRoles, InviteWithRole, ListStaff, Refusal, RemoveStaff, RevokeInvitation,
-    SetStaffRole,
+    AcceptInvitations, InviteStaff, ListStaff, Refusal, RemoveStaff, RevokeInvitation, SetStaffRole,
 };
 use contracts::{HotelRole, HotelTask};
 use group::Failure;
@@ -40,22 +39,16 @@ pub(super) async fn show(mut context: PageContext, Path(hotel): Path<String>) ->
 
 async fn page(context: &mut PageContext, desk: &Desk, form: Form) -> Result<Response, PageError> {
     let request = ListStaff { hotel: desk.hotel.id };
-    let client = &context.site.dependencies.client;
-    let roles_of = GetStaffRoles { hotel: desk.hotel.id };
-    let (found, known) = futures::try_join!(
-        async { client.call(&desk.call, request).await.map_err(PageError::from) },
-        async { client.call(&desk.call, roles_of).await.map_err(PageError::from) },
-    )?;
+    let found = context.site.dependencies.client.call(&desk.call, request).await?;
     let own = context.session.user.as_ref().map(|user| user.user.clone()).unwrap_or_default();
     let members = found.members.iter().map(|member| {
         let user = member.user.to_string();
-        json!({ "name": member.name, "email": member.email, "two_step": member.two_step, "own": user == own, "user": user, "roles": roles(known.of_member(member.user)) })
+        json!({ "name": member.name, "email": member.email, "two_step": member.two_step, "own": user == own, "user": user, "roles": roles(member.role) })
     });
     let zone = &desk.hotel.time_zone;
     let invitations = found.invitations.iter().map(|invitation| {
         let until = format::deadline(context.locale, invitation.expires_at, zone, context.now);
-        let role = known.of_invitation(&invitation.email);
-        json!({ "email": invitation.email, "until": until, "role": label(role) })
+        json!({ "email": invitation.email, "until": until, "role": label(invitation.role) })
     });
     let view = json!({
         "roles": roles(HotelRole::named(&form.values["role"]).unwrap_or(HotelRole::Receptionist)),
@@ -74,7 +67,7 @@ pub(super) async fn invite(
     let desk = Desk::open(&mut context, &hotel, HotelTask::Hotel).await?;
     let email = fields.get("email").to_owned();
     let role = HotelRole::named(fields.get("role")).ok_or(PageError::BadRequest)?;
-    let request = InviteWithRole { hotel: desk.hotel.id, email: email.clone(), role };
+    let request = InviteStaff { hotel: desk.hotel.id, email: email.clone(), role };
     match context.site.dependencies.client.call(&desk.call, request).await {
         Ok(()) => {
             context.flash("", format!("We have sent an invitation to {email}."));

@@ -137,8 +137,7 @@ impl Lists {
 
 /// Whether the event was last recorded on this date at the hotel.
 fn was_done_on(reservation: &Reservation, event: TimelineEvent, date: Date) -> bool {
-    let latest = reservation.timeline.iter().rfind(|(_, what)| *what == event);
-    latest.is_some_and(|(at, _)| today_in(*at, &reservation.quote.time_zone) == date)
+    reservation.time_of(event).is_some_and(|at| today_in(at, &reservation.quote.time_zone) == date)
 }
 
 /// A reservation in a list, with its available actions.
@@ -184,7 +183,7 @@ pub(super) async fn done(context: &PageContext, desk: &Desk, id: &str) -> Option
     let client = &context.site.dependencies.client;
     let one = client.call(&desk.call, GetReservation { reservation }).await.ok()?;
     let name = &one.guest.name;
-    let latest = one.timeline.iter().rfind(|(_, event)| *event != TimelineEvent::DepartedEarly)?.1;
+    let latest = one.events().rfind(|event| *event != TimelineEvent::DepartedEarly)?;
     let text = match latest {
         TimelineEvent::CheckedIn => format!("{name} is checked in."),
         TimelineEvent::CheckedOut if one.departure() < one.stay().check_out() => {

@@ -1,7 +1,7 @@
 //! Front desk wording: statuses, and explanations of refusals.
 
 use contracts::payments::NotPayable;
-use contracts::reservations::{LocalHour, LocalTime, Refusal, Reservation, Status};
+use contracts::reservations::{LocalTime, Refusal, Reservation, Status};
 
 use crate::context::PageContext;
 use crate::format::{self, amount};
@@ -41,7 +41,6 @@ pub(super) fn due(context: &PageContext, reservation: &Reservation) -> Option<St
 /// Why a service refuses a request from staff, and what to do.
 pub(super) fn refusal(context: &PageContext, refusal: &Refusal) -> String {
     let day = |date| format::day(context.locale, date);
-    let hour = |at: LocalHour| format!("{:02}:00 on {}", at.hour, day(at.date));
     let time = |at: LocalTime| format!("{} on {}", at.time, day(at.date));
     match refusal {
         Refusal::Changed => {
@@ -56,10 +55,6 @@ pub(super) fn refusal(context: &PageContext, refusal: &Refusal) -> String {
             format!("This is possible from {} until {}.", time(*from), time(*until))
         }
         Refusal::OutsideHours { from, until: None } => format!("This is possible from {} on.", time(*from)),
-        Refusal::NotNow { from, until: Some(until) } => {
-            format!("This is possible from {} until {}.", hour(*from), hour(*until))
-        }
-        Refusal::NotNow { from, until: None } => format!("This is possible from {} on.", hour(*from)),
         Refusal::SoldOut { night } => {
             format!("The rooms have been sold to others: none are left for the night of {}.", day(*night))
         }

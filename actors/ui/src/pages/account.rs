@@ -1,8 +1,7 @@
 //! The account of the signed-in user.
 
 use contracts::users::{
-    self, Account, ChangeEmail, CloseAccount, GetLanguage, GetOwnAccount, SetLanguage, UpdateProfile,
-    VerifyPassword,
+    self, Account, ChangeEmail, CloseAccount, GetOwnAccount, UpdateProfile, VerifyPassword,
 };
 use group::{Call, Failure};
 use language::Language;
@@ -53,10 +52,13 @@ pub(super) async fn save(mut context: PageContext, fields: Fields) -> Result<Res
         return profile_page(&mut context, &account, form).await;
     }
     let expected_version = fields.get("version").parse().ok();
-    let request = UpdateProfile { name: Some(fields.get("name").to_owned()), expected_version };
+    // The form shows the language without its region, which stays unless another language is selected.
+    let present = guest_texts::locale(&account.language).language;
+    let selected = Language::of_tag(fields.get("language")).filter(|selected| *selected != present);
+    let language = selected.map(|selected| selected.code().to_owned());
+    let request = UpdateProfile { name: Some(fields.get("name").to_owned()), expected_version, language };
     match context.site.dependencies.client.call(&call, request).await {
         Ok(_) => {
-            set_language(&context, &call, fields.get("language")).await?;
             context.flash("", text!(context.locale, "account-saved"));
             Ok(context.redirect("/account"))
         }
@@ -181,29 +183,13 @@ async fn profile_page(
     page(context, account, Forms { profile, ..Forms::of(account) }).await
 }
 
-/// The language of the mails to the user. English if it is not known, or not at the moment.
-async fn language_of(context: &PageContext, call: &Call) -> Language {
-    let found = context.site.dependencies.client.call(call, GetLanguage).await.unwrap_or_default();
-    guest_texts::locale(&found.language).language
-}
-
-/// Sets the language of the mails to the user, if another one was selected.
-async fn set_language(context: &PageContext, call: &Call, code: &str) -> Result<(), PageError> {
-    let Some(selected) = Language::of_tag(code) else { return Ok(()) };
-    if selected != language_of(context, call).await {
-        let request = SetLanguage { language: selected.code().to_owned() };
-        context.site.dependencies.client.call(call, request).await?;
-    }
-    Ok(())
-}
-
 async fn page(context: &mut PageContext, account: &Account, forms: Forms) -> Result<Response, PageError> {
     let call = signed_in(context).await?;
     let sessions = SessionsView::of(context, &call).await?;
     let two_step = two_step::status(context, account).await?;
     let passkeys = PasskeysView::of(context, account).await?;
     let Forms { profile, email, closing } = forms;
-    let language = language_of(context, &call).await;
+    let language = guest_texts::locale(&account.language).language;
     let languages = Language::ALL
         .map(|one| json!({ "code": one.code(), "name": one.name(), "selected": one == language }));
     let view = json!({

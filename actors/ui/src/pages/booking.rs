@@ -2,7 +2,7 @@
 
 use contracts::payments::ListReservationPayments;
 use contracts::reservations::{
-    BookingNumber, CancelledBy, PaymentState, RefundStatus, Reservation, Status, TimelineEvent,
+    BookingNumber, CancelledBy, PaymentState, RefundStatus, Reservation, Status, TimelineEntry, TimelineEvent,
 };
 use domain::Money;
 use poem::web::Path;
@@ -42,7 +42,6 @@ pub(super) async fn show(
     let change = change::waiting(&context, &opened.call, &opened.reservation).await?;
     let hotel = lookup::hotel(&context, opened.reservation.hotel()).await?;
     let review = review::card(&context, &opened, &hotel).await;
-    let details = lookup::stay_details(&context, &opened.call, opened.reservation.id).await;
     let (link, visitor, reservation) = (opened.link(), opened.visitor, opened.reservation);
     let is_staff = visitor == Visitor::Staff;
     let (locale, now) = (context.locale, context.hotel_now);
@@ -53,17 +52,16 @@ pub(super) async fn show(
     };
     let title = state["title"].as_str().unwrap_or_default().to_owned();
     let stay = Stay::of(&reservation.quote, &hotel, locale, now);
-    let stay = stay.with_details(&details, reservation.currency(), locale);
     let is_held = reservation.status == Status::Held;
     let until = reservation.hold_expires_at.filter(|_| is_held);
     let until = until.or_else(|| change.as_ref()?.expires_at);
-    let timeline = reservation.timeline.iter().map(|(at, what)| {
+    let timeline = reservation.timeline.iter().map(|TimelineEntry { at, event: what, .. }| {
         json!({ "at": format::instant(locale, *at, &hotel.profile.time_zone), "iso": iso(*at), "what": text!(locale, event_text(*what, &reservation)) })
     });
     let view = json!({
         "state": state, "stay": stay, "number": BookingNumber::from(reservation.id).to_string(),
         "guest": { "name": reservation.guest.name, "requests": reservation.requests },
-        "details": details::shown(locale, &details.guest),
+        "details": details::shown(locale, &reservation.details),
         "hold": until.map(|until| countdown(locale, "hold-room", until, now, "hold-room-expired")),
         "refund": refund(locale, &reservation), "next": if is_staff { Vec::new() } else { next(&context, &reservation, &hotel) },
         "timeline": timeline.collect::<Vec<_>>(),
@@ -233,13 +231,13 @@ fn next(context: &PageContext, reservation: &Reservation, hotel: &HotelView) -> 
         Status::Confirmed if !is_over(context, reservation, hotel) => {
             let has_requests = reservation.requests.is_some();
             let received = if has_requests { "booking-next-hotel-requests" } else { "booking-next-hotel" };
-            let time = format::time(locale, hotel.info.check_in);
+            let time = format::time(locale, hotel.profile.times.check_in);
             let mut next = vec![
                 text!(locale, "booking-next-mail", email = &reservation.guest.email),
                 text!(locale, received, hotel = &hotel.profile.name),
                 text!(locale, "booking-next-arrival", time = time, place = hotel.place()),
             ];
-            if let Some(phone) = &hotel.info.phone {
+            if let Some(phone) = &hotel.profile.phone {
                 next.push(text!(locale, "booking-next-phone", phone = phone));
             }
             next
@@ -256,7 +254,7 @@ fn next(context: &PageContext, reservation: &Reservation, hotel: &HotelView) -> 
 
 /// Whether the hotel confirmed the booking before it was paid.
 fn pays_at_hotel(reservation: &Reservation) -> bool {
-    reservation.timeline.iter().any(|(_, event)| *event == TimelineEvent::PayAtHotel)
+    reservation.has_event(TimelineEvent::PayAtHotel)
 }
 
 /// The message for a timeline event.

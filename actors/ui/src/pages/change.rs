@@ -1,8 +1,8 @@
 //! Changing a booking: other dates, rooms, guests or another rate. Each offer shows its price difference from the booking.
 
 use contracts::reservations::{
-    ChangeOffer, ChangeStatus, ChangeStay, GetChange, GetPartyOffers, Offer, Party, PreviewChange, Quote,
-    Refusal, Reservation, Status, StayChange, WithdrawChange,
+    ChangeOffer, ChangeStatus, ChangeStay, GetChange, GetOffers, Offer, PreviewChange, Quote, Refusal,
+    Reservation, Status, StayChange, WithdrawChange,
 };
 use domain::Money;
 use group::{Call, Failure};
@@ -120,7 +120,7 @@ pub(super) async fn submit(
     }
     let sealed = context.site.dependencies.offers.open::<ChangeOffer>(fields.get("offer"), context.hotel_now);
     let offer = sealed.ok().filter(|offer| offer.change_of == reservation);
-    let Some(ChangeOffer { new_stay: quote, children, .. }) = offer else {
+    let Some(ChangeOffer { new_stay: quote, .. }) = offer else {
         let form = failed(context.locale, "change-price-expired", "change-price-expired-text");
         return page(&mut context, opened, &fields, form).await;
     };
@@ -147,7 +147,7 @@ pub(super) async fn submit(
         Err(failure) => return Err(failure.into()),
     };
     let change = ChangeStay { reservation, expect: None, quote, penalty: None, admission };
-    match api_types::party::change_stay(&client, &call, change, children).await {
+    match client.call(&call, change).await {
         Ok(changed) if changed.change.status == ChangeStatus::AwaitingPayment => {
             Ok(context.redirect(&format!("{booking}/pay")))
         }
@@ -206,12 +206,11 @@ async fn page(
     }
     let hotel = lookup::hotel(context, reservation.hotel()).await?;
     let quote = &reservation.quote;
-    let party = lookup::stay_details(context, &call, reservation.id).await.party;
-    let search = SearchForm::of_stay(fields, quote, &party.children, context.now, context.locale);
+    let search = SearchForm::of_stay(fields, quote, &quote.children, context.now, context.locale);
     let mut notice = None;
     let mut offers = Vec::new();
     if let Some(stay) = search.stay.filter(|_| search.is_valid()) {
-        let request = GetPartyOffers {
+        let request = GetOffers {
             hotel: reservation.hotel(),
             stay,
             guests: search.guests.into(),
@@ -219,10 +218,10 @@ async fn page(
             children: Some(search.children.clone()),
             change_of: Some(reservation.id),
         };
-        match api_types::party::offers(&context.site.dependencies.client, &call, request).await {
+        match context.site.dependencies.client.call(&call, request).await {
             Ok(found) => {
-                for offer in found.offers.offers.into_iter().take(OFFERS_MAX) {
-                    match offer_view(context, &call, &reservation, &hotel, offer, &found.party).await? {
+                for offer in found.offers.into_iter().take(OFFERS_MAX) {
+                    match offer_view(context, &call, &reservation, &hotel, offer).await? {
                         Ok(view) => offers.push(view),
                         Err(refusal) => notice = Some(refusal_text(context, &refusal)),
                     }
@@ -241,7 +240,7 @@ async fn page(
         (false, _) => "change-rule-late",
     };
     let view = json!({
-        "stay": Stay::of(quote, &hotel, context.locale, context.hotel_now).with_party(&party, quote.currency, context.locale), "search": search, "form": form,
+        "stay": Stay::of(quote, &hotel, context.locale, context.hotel_now), "search": search, "form": form,
         "offers": offers, "notice": notice, "rule": text!(context.locale, rule), "once": token::random_secret("once_"),
         "action": format!("{booking}/change"), "back_href": booking,
     });
@@ -255,7 +254,6 @@ async fn offer_view(
     reservation: &Reservation,
     hotel: &HotelView,
     offer: Offer,
-    party: &Party,
 ) -> Result<Result<Value, Refusal>, PageError> {
     let quote: Quote = offer.quote;
     let preview = PreviewChange { reservation: reservation.id, quote: quote.clone(), penalty: None };
@@ -285,13 +283,12 @@ async fn offer_view(
         Err(Failure::Refused(refusal)) => return Ok(Err(refusal)),
         Err(failure) => return Err(failure.into()),
     };
-    let children = party.children.clone();
-    let sealed = ChangeOffer { change_of: reservation.id, new_stay: quote.clone(), children };
+    let sealed = ChangeOffer { change_of: reservation.id, new_stay: quote.clone() };
     Ok(Ok(json!({
-        "room": quote.room_name, "rate": quote.plan_name, "meals": hotel.meals(locale, quote.rate_plan), "total": price(quote.total), "difference": note,
+        "room": quote.room_name, "rate": quote.plan_name, "meals": quote.meal_plan.map(|meals| guest_texts::meals(locale, meals)), "total": price(quote.total), "difference": note,
         "expected": expected, "offer": context.site.dependencies.offers.seal(&sealed, Some(quote.expires_at)),
         "terms": terms(quote.policy, quote.penalty(), &quote, hotel, context.locale, context.hotel_now),
-        "at_hotel": taxes_at_hotel(locale, &party.taxes_at_hotel, quote.currency),
+        "at_hotel": taxes_at_hotel(locale, &quote.taxes_at_hotel, quote.currency),
         "dates": format!("{} – {}", format::day(context.locale, quote.stay.check_in()), format::day(context.locale, quote.stay.check_out())),
     })))
 }

@@ -1,7 +1,7 @@
 //! Checkout: the price breakdown of an offer, the guest's details and, unless the total is 0, the card. One button books and
 //! pays.
 
-use contracts::reservations::{Guest, GuestDetails, Hold, HoldStay, PartyQuote, Refusal};
+use contracts::reservations::{Guest, GuestDetails, Hold, Quote, Refusal};
 use group::Failure;
 use poem::http::{StatusCode, header};
 use poem::{Response, handler};
@@ -43,9 +43,9 @@ pub(super) async fn without_offer(mut context: PageContext) -> Result<Response, 
 /// Shows the checkout of an offer. A POST without side effects, because an offer is too long for a URL.
 #[handler]
 pub(super) async fn show(mut context: PageContext, fields: Fields) -> Result<Response, PageError> {
-    match api_types::party::open(&context.site.dependencies.offers, fields.get("offer"), context.now) {
+    match context.site.dependencies.offers.open::<Quote>(fields.get("offer"), context.now) {
         Ok(offer) => {
-            let id = offer.quoted.hotel;
+            let id = offer.hotel;
             let hotel = lookup::hotel(&context, id).await?;
             lookup::set_time(&mut context, id).await;
             let mut form = Form::of(&FIELDS);
@@ -67,14 +67,14 @@ pub(super) async fn show(mut context: PageContext, fields: Fields) -> Result<Res
 pub(super) async fn book(mut context: PageContext, fields: Fields) -> Result<Response, PageError> {
     context.check_form(&fields)?;
     let sealed = fields.get("offer");
-    let offer = match api_types::party::open(&context.site.dependencies.offers, sealed, context.now) {
+    let offer = match context.site.dependencies.offers.open::<Quote>(sealed, context.now) {
         Ok(offer) => offer,
         Err(token::SealError::Expired(offer)) => {
             return back_to_hotel(&mut context, &offer, &Refusal::OfferExpired).await;
         }
         Err(token::SealError::Invalid) => return Err(PageError::BadRequest),
     };
-    let quote = &offer.quoted;
+    let quote = &offer;
     let (mut form, guest, requests, details) = read(context.locale, &fields);
     let once = fields.get("once");
     if once.len() < 20 {
@@ -109,15 +109,13 @@ pub(super) async fn book(mut context: PageContext, fields: Fields) -> Result<Res
         Err(Failure::Refused(refusal)) => return back_to_hotel(&mut context, &offer, &refusal).await,
         Err(failure) => return Err(failure.into()),
     };
-    let hold = Hold { quote: quote.clone(), guest, requests, reference: None, admission };
-    let client = &context.site.dependencies.client;
-    let request = HoldStay { hold, guest: details, children: offer.children.clone() };
-    let held = api_types::party::hold(client, &keyed, request).await;
+    let hold = Hold { quote: quote.clone(), guest, requests, reference: None, admission, details };
+    let held = context.site.dependencies.client.call(&keyed, hold).await;
     if matches!(held, Err(Failure::Refused(_))) {
         admission::give_back(&context, &keyed, admission).await;
     }
     let held = match held {
-        Ok((held, _)) => held,
+        Ok(held) => held,
         // The same page was submitted again with other content, so it needs a new idempotency key.
         Err(Failure::KeyReused) => {
             let locale = context.locale;
@@ -153,12 +151,11 @@ pub(super) async fn book(mut context: PageContext, fields: Fields) -> Result<Res
 /// Redirects to the hotel's rooms for the same dates, with the reason.
 async fn back_to_hotel(
     context: &mut PageContext,
-    offer: &PartyQuote,
+    quote: &Quote,
     refusal: &Refusal,
 ) -> Result<Response, PageError> {
     let why = hotel::refusal_text(context, refusal);
     context.flash("heed", text!(context.locale, "refused-rooms-now", reason = why));
-    let quote = &offer.quoted;
     let stay = quote.stay;
     Ok(context.redirect(&format!(
         "/hotels/{}?check_in={}&check_out={}&guests={}&rooms={}{}#rooms",
@@ -167,24 +164,23 @@ async fn back_to_hotel(
         stay.check_out(),
         quote.guests,
         quote.rooms,
-        party::parameter(&offer.children)
+        party::parameter(&quote.children)
     )))
 }
 
 fn page(
     context: &mut PageContext,
-    offer: &PartyQuote,
+    quote: &Quote,
     hotel: &HotelView,
     sealed: &str,
     form: &Form,
     once: &str,
 ) -> Result<Response, PageError> {
     let (locale, now) = (context.locale, context.hotel_now);
-    let (quote, party) = (&offer.quoted, party::of_offer(offer, hotel));
-    let stay = Stay::of(quote, hotel, locale, now).with_party(&party, quote.currency, locale);
+    let stay = Stay::of(quote, hotel, locale, now);
     let view = json!({
         "stay": stay, "free": quote.total == 0,
-        "form": form, "details": details::view(locale, hotel.info.check_in, form), "offer": sealed, "once": once, "action": "/checkout/book",
+        "form": form, "details": details::view(locale, hotel.profile.times.check_in, form), "offer": sealed, "once": once, "action": "/checkout/book",
         "bank": card::form(locale, &context.site.dependencies.bank),
         "hold": countdown(locale, "hold-price", quote.expires_at, now, "hold-price-expired"),
     });

@@ -97,9 +97,7 @@ async fn rendered(
     data_json: &str,
 ) -> Result<Vec<u8>, PageError> {
     let client = &context.site.dependencies.client;
-    let details = guest_texts::guest_details(client, &opened.call, opened.reservation.id).await;
-    let details = details.map_err(PageError::Unavailable)?;
-    let data_json = guest_texts::with_details(data_json, &details);
+    let data_json = guest_texts::with_details(data_json, &opened.reservation.details);
     let request = pdf::RenderDocument { template: template.to_owned(), data_json };
     Ok(client.call(&context.as_ui().await?, request).await?)
 }

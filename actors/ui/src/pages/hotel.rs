@@ -1,6 +1,6 @@
 //! One hotel: picture, facts, policies, and a table of its rooms with total prices.
 
-use contracts::reservations::{GetPartyOffers, InvalidField, Offer, Party, PartyError, Refusal, Restriction};
+use contracts::reservations::{GetOffers, InvalidField, Offer, PartyError, Refusal, Restriction};
 use contracts::search::ListPhotos;
 use domain::{HotelId, HotelProfile, Money, RoomTypeId, Stay, TaxDue};
 use group::Failure;
@@ -38,7 +38,7 @@ pub(super) async fn show(
     lookup::set_time(&mut context, id).await;
     let (offers, notice) = match search.stay.filter(|_| search.is_valid()) {
         Some(stay) => offers(&context, id, stay, &search).await?,
-        None => ((Vec::new(), Party::default()), None),
+        None => (Vec::new(), None),
     };
     let (calendar, reviews, map) = futures::join!(
         price_calendar::of_hotel(&context, id, &fields, &search, &hotel.profile.time_zone),
@@ -56,7 +56,7 @@ pub(super) async fn show(
     let mut picture = hotel.picture(context.now, true);
     picture.photo = photos.first().cloned();
     let gallery = photos.get(1..).unwrap_or_default();
-    let time = format::time(locale, hotel.info.check_in);
+    let time = format::time(locale, hotel.profile.times.check_in);
     let city = locale.language.join([hotel.city.as_str(), hotel.country.as_str()]);
     let description = text!(locale, "hotel-description", hotel = &profile.name, place = city, time = time);
     let view = json!({
@@ -81,7 +81,7 @@ pub(super) async fn show(
         "rooms": rooms(&context, &hotel, &offers, nights),
         "summary": summary, "notice": notice,
         "price_note": text!(locale, "hotel-price-note", nights = nights, guests = guests, rooms = rooms_wanted),
-        "price_extra": (!offers.1.taxes_at_hotel.is_empty()).then(|| text!(locale, "hotel-price-extra")),
+        "price_extra": offers.iter().any(|offer| !offer.quote.taxes_at_hotel.is_empty()).then(|| text!(locale, "hotel-price-extra")),
         "empty": no_rooms_text(locale, &hotel, &search),
     });
     context.page("hotel.html", &profile.name, view)
@@ -107,8 +107,8 @@ async fn offers(
     hotel: HotelId,
     stay: Stay,
     search: &SearchForm,
-) -> Result<((Vec<Offer>, Party), Option<String>), PageError> {
-    let request = GetPartyOffers {
+) -> Result<(Vec<Offer>, Option<String>), PageError> {
+    let request = GetOffers {
         hotel,
         stay,
         guests: search.guests.into(),
@@ -116,12 +116,10 @@ async fn offers(
         children: Some(search.children.clone()),
         change_of: None,
     };
-    match api_types::party::offers(&context.site.dependencies.client, &context.anonymous(), request).await {
-        Ok(found) => Ok(((found.offers.offers, found.party), None)),
+    match context.site.dependencies.client.call(&context.anonymous(), request).await {
+        Ok(found) => Ok((found.offers, None)),
         Err(Failure::Refused(Refusal::NoSuchHotel)) => Err(PageError::NotFound),
-        Err(Failure::Refused(refusal)) => {
-            Ok(((Vec::new(), Party::default()), Some(refusal_text(context, &refusal))))
-        }
+        Err(Failure::Refused(refusal)) => Ok((Vec::new(), Some(refusal_text(context, &refusal)))),
         Err(failure) => Err(failure.into()),
     }
 }
@@ -170,7 +168,6 @@ pub(super) fn refusal_text(context: &PageContext, refusal: &Refusal) -> String {
         | Refusal::WrongStatus { .. }
         | Refusal::NotAdmitted
         | Refusal::WrongDay { .. }
-        | Refusal::NotNow { .. }
         | Refusal::OutsideHours { .. }
         | Refusal::NotPayable(_)
         | Refusal::NotYourHotel
@@ -197,26 +194,19 @@ fn location(locale: Locale, hotel: &HotelView) -> String {
 }
 
 /// One row for each room type, in the hotel's order, with its rates.
-fn rooms(
-    context: &PageContext,
-    hotel: &HotelView,
-    (offers, party): &(Vec<Offer>, Party),
-    nights: u32,
-) -> Vec<Value> {
+fn rooms(context: &PageContext, hotel: &HotelView, offers: &[Offer], nights: u32) -> Vec<Value> {
     let mut rooms: Vec<(RoomTypeId, Value, Vec<Value>)> = Vec::new();
     for offer in offers {
         let quote = &offer.quote;
         let price = |amount| money(context.locale, Money::new(amount, quote.currency));
         let rate = json!({
-            "name": quote.plan_name, "meals": hotel.meals(context.locale, quote.rate_plan),
+            "name": quote.plan_name, "meals": quote.meal_plan.map(|meals| guest_texts::meals(context.locale, meals)),
             "terms": terms(quote.policy, quote.penalty(), quote, hotel, context.locale, context.hotel_now),
             "free": quote.policy.free_until.is_some_and(|until| until > context.hotel_now),
             "total": price(quote.total),
             "per_night": if nights > 1 { text!(context.locale, "per-night", price = price(per_night(quote.total, nights))) } else { String::new() },
-            "at_hotel": taxes_at_hotel(context.locale, &party.taxes_at_hotel, quote.currency),
-            "offer": api_types::party::seal(
-                &context.site.dependencies.offers, quote, &party.children, Some(quote.expires_at)
-            ),
+            "at_hotel": taxes_at_hotel(context.locale, &quote.taxes_at_hotel, quote.currency),
+            "offer": context.site.dependencies.offers.seal(quote, Some(quote.expires_at)),
         });
         match rooms.iter_mut().find(|(id, ..)| *id == quote.room_type) {
             Some((.., rates)) => rates.push(rate),
@@ -246,12 +236,14 @@ fn policies(locale: Locale, hotel: &HotelView) -> Vec<Value> {
         text!(locale, key, tax = &tax.name, percent = percent)
     });
     let per_person =
-        hotel.tourist_taxes.iter().map(|tax| crate::party::policy(locale, tax, profile.currency));
+        hotel.profile.tourist_taxes.iter().map(|tax| crate::party::policy(locale, tax, profile.currency));
     let taxes: Vec<_> = taxes.chain(per_person).collect();
-    let (from, until) =
-        (format::time(locale, hotel.info.check_in), format::time(locale, hotel.info.check_out));
+    let (from, until) = (
+        format::time(locale, hotel.profile.times.check_in),
+        format::time(locale, hotel.profile.times.check_out),
+    );
     let policy = |name: &str, text: String| json!({ "name": text!(locale, name), "text": text });
-    let at_hotel = hotel.tourist_taxes.iter().any(|tax| tax.due == TaxDue::AtHotel);
+    let at_hotel = hotel.profile.tourist_taxes.iter().any(|tax| tax.due == TaxDue::AtHotel);
     let payment = if at_hotel { "policy-payment-taxes" } else { "policy-payment-text" };
     let mut policies = vec![
         policy("check-in", text!(locale, "policy-check-in", time = from)),
@@ -262,12 +254,12 @@ fn policies(locale: Locale, hotel: &HotelView) -> Vec<Value> {
     if !taxes.is_empty() {
         policies.push(policy("policy-taxes", taxes.join(" · ")));
     }
-    if let Some(phone) = &hotel.info.phone {
+    if let Some(phone) = &hotel.profile.phone {
         let mut phone_number = policy("policy-phone", phone.clone());
         phone_number["dial"] = json!(format::dialled(phone));
         policies.push(phone_number);
     }
-    if let Some(vat_id) = &hotel.info.vat_id {
+    if let Some(vat_id) = &hotel.profile.vat_id {
         policies.push(policy("policy-vat-id", vat_id.clone()));
     }
     policies

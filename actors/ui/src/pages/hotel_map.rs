@@ -2,9 +2,7 @@
 
 use std::collections::BTreeSet;
 
-use contracts::search::{
-    City, CityName, FilteredSearch, FindHotels, FoundHotels, HotelMap, MapHotels, MappedHotel, Sort,
-};
+use contracts::search::{City, CityName, FindHotels, FoundHotels, HotelMap, MapHotels, MappedHotel, Sort};
 use domain::{HotelId, HotelProfile, Money};
 use serde_json::{Value, json};
 
@@ -15,7 +13,7 @@ use crate::format::money_rounded;
 use crate::map::{Drawing, MapCity, MapHotel, draw};
 
 /// All hotels that match a search. `None` if they cannot be read: the list is shown without them.
-pub(super) async fn all(context: &PageContext, search: FilteredSearch) -> Option<HotelMap> {
+pub(super) async fn all(context: &PageContext, search: FindHotels) -> Option<HotelMap> {
     context.site.dependencies.client.call(&context.anonymous(), MapHotels(search)).await.ok()
 }
 
@@ -63,10 +61,10 @@ pub(super) async fn of_hotel(
         limit: 1,
         after: None,
         languages: Vec::new(),
+        free_cancellation: false,
+        children: search.children.clone(),
     };
-    let all =
-        all(context, FilteredSearch { find, free_cancellation: false, children: search.children.clone() })
-            .await?;
+    let all = all(context, find).await?;
     let own = MapHotel {
         key: hotel.id.to_string(),
         href: "#main".to_owned(),

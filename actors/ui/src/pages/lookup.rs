@@ -1,17 +1,13 @@
 //! Lookups that several pages share: hotels, cities and bookings.
 
-use std::time::Duration;
-
 use contracts::reservations::{
-    BookingLink, GetHotel, GetHotelInfo, GetHotelTime, GetMealPlans, GetReservation, GetReservationByLink,
-    GetTouristTaxes, HotelInfo, MealPlans, Refusal, Reservation, StayDetails,
+    BookingLink, GetHotel, GetHotelTime, GetReservation, GetReservationByLink, Refusal, Reservation,
 };
 use contracts::search::{self, City, CityMatch, CityMatchKind, CityName, Search, SuggestCities};
 use contracts::ui::{GetOpenedBooking, RememberBooking};
-use domain::{HotelId, ReservationId, TouristTax};
+use domain::{HotelId, ReservationId};
 use group::{Call, Failure};
 use protocol::Variant;
-use tokio::time::Instant;
 
 use super::places;
 use crate::context::PageContext;
@@ -19,21 +15,11 @@ use crate::error::PageError;
 use crate::site::Site;
 use crate::view::HotelView;
 
-/// How long a page waits for hotel details.
-const INFO_TIMEOUT: Duration = Duration::from_secs(2);
-
 /// A hotel by its id. `search` also returns its city. When `search` has no entry yet or is unavailable, the hotel comes
 /// from `reservations`.
 pub(super) async fn hotel(context: &PageContext, id: HotelId) -> Result<HotelView, PageError> {
     let client = &context.site.dependencies.client;
-    let call = context.anonymous();
-    let (details, info, meals, tourist_taxes) = futures::join!(
-        client.call(&call, search::GetHotel { hotel: id }),
-        hotel_info(context, id),
-        meal_plans(context, id),
-        tourist_taxes(context, id),
-    );
-    if let Ok(details) = details {
+    if let Ok(details) = client.call(&context.anonymous(), search::GetHotel { hotel: id }).await {
         return Ok(HotelView {
             locale: context.locale,
             city: places::city(context.locale, &details.city),
@@ -43,9 +29,6 @@ pub(super) async fn hotel(context: &PageContext, id: HotelId) -> Result<HotelVie
             distance_metres: Some(details.distance_metres),
             found_city: Some(details.city),
             profile: details.profile,
-            info,
-            meals,
-            tourist_taxes,
         });
     }
     match client.call(&context.anonymous(), GetHotel { hotel: id }).await {
@@ -60,46 +43,10 @@ pub(super) async fn hotel(context: &PageContext, id: HotelId) -> Result<HotelVie
             distance_metres: None,
             found_city: None,
             profile,
-            info,
-            meals,
-            tourist_taxes,
         }),
         Err(Failure::Refused(_)) => Err(PageError::NotFound),
         Err(failure) => Err(failure.into()),
     }
-}
-
-/// Hotel details that are not part of the profile; the defaults while `reservations` is unavailable.
-pub(crate) async fn hotel_info(context: &PageContext, hotel: HotelId) -> HotelInfo {
-    context.site.dependencies.client.call(&soon(context), GetHotelInfo { hotel }).await.unwrap_or_default()
-}
-
-/// The meals of a hotel's rate plans; none while `reservations` is unavailable.
-pub(crate) async fn meal_plans(context: &PageContext, hotel: HotelId) -> MealPlans {
-    context.site.dependencies.client.call(&soon(context), GetMealPlans { hotel }).await.unwrap_or_default()
-}
-
-/// A call for optional page data.
-fn soon(context: &PageContext) -> Call {
-    let call = context.anonymous();
-    Call { deadline: call.deadline.min(Instant::now() + INFO_TIMEOUT), ..call }
-}
-
-/// The taxes of a hotel with an amount for each person and night; none while `reservations` is unavailable.
-pub(crate) async fn tourist_taxes(context: &PageContext, hotel: HotelId) -> Vec<TouristTax> {
-    let call = context.anonymous();
-    let call = Call { deadline: call.deadline.min(Instant::now() + INFO_TIMEOUT), ..call };
-    context.site.dependencies.client.call(&call, GetTouristTaxes { hotel }).await.unwrap_or_default()
-}
-
-/// The details of a stay, for a visitor who may see the reservation. The page is shown without them while they cannot be read.
-pub(crate) async fn stay_details(
-    context: &PageContext,
-    call: &Call,
-    reservation: ReservationId,
-) -> StayDetails {
-    let client = &context.site.dependencies.client;
-    guest_texts::stay_details(client, call, reservation).await.unwrap_or_default()
 }
 
 /// Cities that match a query; empty when there is no such city.

@@ -75,8 +75,7 @@ fn fail_bad_card(locale: Locale, form: &mut Form) {
 
 /// Whether a payment was started since the change was requested. An earlier one that failed does not concern it.
 fn is_of_change(reservation: &Reservation, payment: &Payment) -> bool {
-    let held = reservation.timeline.iter().rfind(|(_, event)| *event == TimelineEvent::ChangeHeld);
-    held.is_some_and(|(at, _)| payment.created_at >= *at)
+    reservation.time_of(TimelineEvent::ChangeHeld).is_some_and(|at| payment.created_at >= at)
 }
 
 async fn page(
@@ -107,11 +106,7 @@ async fn page(
     let (locale, now) = (context.locale, context.hotel_now);
     let stay = match &change {
         Some(change) => change::stay_to_pay(context, change, &hotel),
-        None => {
-            let details = lookup::stay_details(context, &call, reservation.id).await;
-            let stay = Stay::of(&reservation.quote, &hotel, locale, now);
-            stay.with_details(&details, reservation.currency(), locale)
-        }
+        None => Stay::of(&reservation.quote, &hotel, locale, now),
     };
     let until =
         change.as_ref().map_or(reservation.hold_expires_at, |change| change.expires_at).unwrap_or(now);

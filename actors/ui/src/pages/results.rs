@@ -1,12 +1,9 @@
 //! Search results: filters and hotel cards. The URL contains the whole search.
 
-use contracts::reservations::MealPlans;
 use contracts::search::{
-    self, City, CityMatch, CityMatchKind, FilteredSearch, FindFilteredHotels, FindHotels, FoundHotel,
-    FoundHotels, GetOfferedMeals, HotelMap, ListTaxesAtHotels, Position, Sort,
+    self, City, CityMatch, CityMatchKind, FindHotels, FoundHotel, FoundHotels, HotelMap, Position, Sort,
 };
-use domain::pricing::TaxAmount;
-use domain::{Currency, HotelId, Money};
+use domain::{Currency, Money};
 use group::Failure;
 use poem::{Response, handler};
 use serde_json::{Value, json};
@@ -187,14 +184,12 @@ pub(super) async fn results(mut context: PageContext, fields: Fields) -> Result<
             limit: PAGE,
             after,
             languages: context.languages.clone(),
-        };
-        let filtered = FilteredSearch {
-            find: query,
             free_cancellation: filters.free_cancellation,
             children: search.children.clone(),
         };
-        let (hotels, mapped) =
-            futures::join!(find(&context, &filtered), hotel_map::all(&context, filtered.clone()));
+        let call = context.anonymous();
+        let find = context.site.dependencies.client.call(&call, query.clone());
+        let (hotels, mapped) = futures::join!(find, hotel_map::all(&context, query));
         all = mapped;
         match hotels {
             Ok(hotels) => found = Some(hotels),
@@ -219,13 +214,10 @@ pub(super) async fn results(mut context: PageContext, fields: Fields) -> Result<
         search.place = places::full_name(locale, &found.city);
     }
     // If `search` is unavailable, the page is shown without other cities.
-    let listed = async {
-        match (&found, is_uncertain) {
-            (None, false) => Vec::new(),
-            _ => lookup::suggest(&context, city_text.clone(), SUGGESTIONS).await.unwrap_or_default(),
-        }
+    let listed = match (&found, is_uncertain) {
+        (None, false) => Vec::new(),
+        _ => lookup::suggest(&context, city_text.clone(), SUGGESTIONS).await.unwrap_or_default(),
     };
-    let (listed, meals) = futures::join!(listed, offered_meals(&context, found.as_ref()));
     let chosen = found.as_ref().map(|found| found.city.id);
     let matched = listed.iter().find(|one| Some(one.city.id) == chosen);
     let matched = matched.and_then(|one| lookup::matched_name(one, &search.place)).zip(found.as_ref());
@@ -234,50 +226,8 @@ pub(super) async fn results(mut context: PageContext, fields: Fields) -> Result<
     });
     let also = runners_up(locale, &listed, chosen, &search);
     let is_first = after.is_none();
-    let at_hotels = taxes_at_hotels(&context, &search, found.as_ref()).await;
-    let links = Links { base, filtered, is_first, price_error, matched, is_uncertain, meals, at_hotels };
+    let links = Links { base, filtered, is_first, price_error, matched, is_uncertain };
     show(&mut context, &search, &filters, (found, all), also, links)
-}
-
-/// A page of hotels.
-async fn find(
-    context: &PageContext,
-    search: &FilteredSearch,
-) -> Result<FoundHotels, Failure<search::Refusal>> {
-    let client = &context.site.dependencies.client;
-    if search.free_cancellation || !search.children.is_empty() {
-        client.call(&context.anonymous(), FindFilteredHotels(search.clone())).await
-    } else {
-        client.call(&context.anonymous(), search.find.clone()).await
-    }
-}
-
-/// The charges payable at each hotel in addition to the total.
-type TaxesAtHotels = Vec<(HotelId, Vec<TaxAmount>)>;
-
-/// The page is shown without them if they cannot be read.
-async fn taxes_at_hotels(
-    context: &PageContext,
-    search: &SearchForm,
-    found: Option<&FoundHotels>,
-) -> TaxesAtHotels {
-    let (Some(stay), Some(found)) = (search.stay, found) else { return Vec::new() };
-    let hotels = found.hotels.iter().map(|hotel| hotel.id).collect();
-    let (nights, guests, children) = (stay.length(), search.guests, search.children.clone());
-    let request = ListTaxesAtHotels { hotels, nights, guests, children };
-    context.site.dependencies.client.call(&context.anonymous(), request).await.unwrap_or_default()
-}
-
-/// The meals of the offers that were found. The page is shown without them while the search of an earlier version answers.
-async fn offered_meals(context: &PageContext, found: Option<&FoundHotels>) -> MealPlans {
-    let hotels = found.into_iter().flat_map(|found| &found.hotels);
-    let offers: Vec<_> =
-        hotels.filter_map(|hotel| Some((hotel.id, hotel.offer.as_ref()?.rate_plan))).collect();
-    if offers.is_empty() {
-        return Vec::new();
-    }
-    let client = &context.site.dependencies.client;
-    client.call(&context.anonymous(), GetOfferedMeals { offers }).await.unwrap_or_default()
 }
 
 struct Links {
@@ -291,9 +241,6 @@ struct Links {
     matched: Option<String>,
     /// Whether the text only resembles names of cities.
     is_uncertain: bool,
-    /// The meals of the hotels' offers.
-    meals: MealPlans,
-    at_hotels: TaxesAtHotels,
 }
 
 fn show(
@@ -310,7 +257,7 @@ fn show(
     let currency = filters.currency.filter(|_| filters.has_prices()).or(shown);
     let cards: Vec<_> = found
         .iter()
-        .flat_map(|found| found.hotels.iter().map(|hotel| card(context, search, &found.city, hotel, &links)))
+        .flat_map(|found| found.hotels.iter().map(|hotel| card(context, search, &found.city, hotel)))
         .collect();
     let next = found.as_ref().and_then(|found| found.next);
     let next_href = next
@@ -386,9 +333,8 @@ fn show(
     context.page("results.html", &heading, view)
 }
 
-fn card(context: &PageContext, search: &SearchForm, city: &City, hotel: &FoundHotel, links: &Links) -> Value {
-    let (meals, at_hotels) = (&links.meals, &links.at_hotels);
-    let at_hotel = at_hotels.iter().find(|(id, _)| *id == hotel.id).map(|(_, taxes)| taxes.as_slice());
+fn card(context: &PageContext, search: &SearchForm, city: &City, hotel: &FoundHotel) -> Value {
+    let at_hotel = hotel.offer.as_ref().map(|offer| offer.taxes_at_hotel.as_slice());
     let source = PictureSource {
         hotel: hotel.id,
         name: &hotel.name,
@@ -403,10 +349,8 @@ fn card(context: &PageContext, search: &SearchForm, city: &City, hotel: &FoundHo
     let total = hotel.offer.as_ref().map_or(hotel.from, |offer| offer.total);
     let price = |amount: i64| money(locale, Money::new(amount, hotel.currency));
     let mut facts: Vec<_> = hotel.offer.iter().map(|offer| json!({ "icon": "key", "label": format!("{}, {}", offer.room_type_name, offer.rate_plan_name) })).collect();
-    let offered =
-        hotel.offer.as_ref().and_then(|offer| meals.iter().find(|(plan, _)| *plan == offer.rate_plan));
-    if let Some((_, meals)) = offered {
-        facts.push(json!({ "icon": "breakfast", "label": guest_texts::meals(locale, *meals) }));
+    if let Some(meals) = hotel.offer.as_ref().and_then(|offer| offer.meal_plan) {
+        facts.push(json!({ "icon": "breakfast", "label": guest_texts::meals(locale, meals) }));
     }
     facts.extend(by_popularity(&hotel.amenities).into_iter().take(4).map(|key| amenity(locale, key)));
     let free_until = hotel.offer.as_ref().and_then(|offer| offer.free_cancellation_until);
@@ -542,6 +486,8 @@ async fn usual_currency(context: &PageContext, city: &str) -> Option<Currency> {
         limit: 1,
         after: None,
         languages: context.languages.clone(),
+        free_cancellation: false,
+        children: Vec::new(),
     };
     let found = context.site.dependencies.client.call(&context.anonymous(), cheapest).await.ok()?;
     found.hotels.first().map(|hotel| hotel.currency)

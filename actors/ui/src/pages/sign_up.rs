@@ -38,9 +38,9 @@ pub(super) async fn sign_up(mut context: PageContext, fields: Fields) -> Result<
     }
     context.site.dependencies.attempts.mail(context.address).await?;
     let password_hash = hash(&context, password).await?;
-    let request = Register { email: email.to_owned(), name: name.to_owned(), password_hash };
-    let (client, language) = (&context.site.dependencies.client, context.locale.tag().to_owned());
-    match api_types::details::register(client, &context.anonymous(), request, language).await {
+    let language = context.locale.tag().to_owned();
+    let request = Register { email: email.to_owned(), name: name.to_owned(), password_hash, language };
+    match context.site.dependencies.client.call(&context.anonymous(), request).await {
         Ok(()) => check_your_email(&mut context, "sign-up-done"),
         Err(Failure::Refused(users::Refusal::Invalid(why))) => {
             match FIELDS.into_iter().find(|known| *known == why.field()) {

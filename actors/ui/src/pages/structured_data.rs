@@ -8,7 +8,7 @@ use crate::view::HotelView;
 
 /// The hotel as `https://schema.org/Hotel`. Properties without a value are left out.
 pub(super) fn hotel(site: &Site, hotel: &HotelView) -> Value {
-    let (profile, info) = (&hotel.profile, &hotel.info);
+    let profile = &hotel.profile;
     let public_url = &site.dependencies.public_url;
     let url = format!("{public_url}/hotels/{}", profile.id);
     let photos = profile.photos.iter().filter(|photo| is_shown(photo));
@@ -31,10 +31,10 @@ pub(super) fn hotel(site: &Site, hotel: &HotelView) -> Value {
             "addressCountry": profile.country,
         },
         "geo": { "@type": "GeoCoordinates", "latitude": profile.latitude, "longitude": profile.longitude },
-        "telephone": info.phone,
-        "vatID": info.vat_id,
-        "checkinTime": format!("{}:00", info.check_in),
-        "checkoutTime": format!("{}:00", info.check_out),
+        "telephone": profile.phone,
+        "vatID": profile.vat_id,
+        "checkinTime": format!("{}:00", profile.times.check_in),
+        "checkoutTime": format!("{}:00", profile.times.check_out),
         "currenciesAccepted": profile.currency.to_string(),
         "amenityFeature": amenities,
     });

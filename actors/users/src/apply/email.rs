@@ -24,7 +24,7 @@ pub(crate) fn change_email(turn: &mut Turn<'_, Users>, request: ChangeEmail) -> 
     let now = turn.now();
     account.request_mail(MailKind::EmailChange, now).map_err(Refusal::TooManyMails)?;
     account.pending_email = Some(email.clone());
-    account.version += 1;
+    account.next_version(turn.now());
     save(turn, user, &account);
     match turn.get(&ADDRESSES, &address_key(&email)) {
         Some(owner) => mail_already_registered(turn, owner),
@@ -50,7 +50,7 @@ pub(super) fn replace(
     let old = std::mem::replace(&mut account.email, new);
     account.pending_email = None;
     account.verified = true;
-    account.version += 1;
+    account.next_version(turn.now());
     turn.remove(&ADDRESSES, &address_key(&old));
     turn.put(&ADDRESSES, &address_key(&account.email), &user);
     revoke_sessions(turn, user, &mut account);

@@ -3,7 +3,6 @@
 mod account;
 mod administrator;
 mod email;
-mod language;
 pub(crate) mod passkey;
 mod register;
 mod reset;
@@ -11,10 +10,9 @@ pub(crate) mod second_factor;
 pub(crate) mod staff;
 mod verify;
 
-pub(crate) use account::{change_password, close, set_roles, set_roles_at_hotels, update_profile};
+pub(crate) use account::{change_password, close, set_roles, update_profile};
 pub(crate) use administrator::create_administrator;
 pub(crate) use email::change_email;
-pub(crate) use language::{register_with_language, set_language};
 pub(crate) use register::register;
 pub(crate) use reset::{request_reset, reset_password};
 pub(crate) use verify::{resend_verification, verify_email};
@@ -23,10 +21,11 @@ use contracts::auth::{UserChanged, user_key};
 use contracts::events::{Change, EventObject, EventType, Publish};
 use contracts::users::{InvalidField, Refusal};
 use domain::UserId;
+use domain::text::is_language_tag;
 use group::Turn;
 
 use crate::service::{Effect, Notice, Users};
-use crate::state::{ACCOUNTS, AccountRecord, CHANGES, user_of};
+use crate::state::{ACCOUNTS, ADDRESSES, AccountRecord, address_key, user_of};
 
 /// Lifetime of a verification link, in seconds.
 const VERIFICATION_SECS: i64 = 48 * 3600;
@@ -39,12 +38,7 @@ fn own_account(turn: &Turn<'_, Users>) -> Result<(UserId, AccountRecord), Refusa
     open_account(turn, user).map(|account| (user, account))
 }
 
-/// Stores an account. A new version is a change; others only count requests for mails.
 fn save(turn: &mut Turn<'_, Users>, user: UserId, account: &AccountRecord) {
-    let before = turn.get(&ACCOUNTS, &user).map(|before| before.version);
-    if turn.version() >= 2 && before != Some(account.version) {
-        turn.put(&CHANGES, &user, &turn.now());
-    }
     turn.put(&ACCOUNTS, &user, account);
 }
 
@@ -62,19 +56,21 @@ fn publish(turn: &mut Turn<'_, Users>, user: UserId, kind: EventType) {
 
 /// Notifies the owner of an account by mail.
 fn notify(turn: &mut Turn<'_, Users>, user: UserId, email: &str, notice: Notice) {
-    let (email, language) = (email.to_owned(), language::of_mail(turn, user, email));
-    // Accounts have languages only since a version of the service that knows this effect.
+    // An invitation is for an address, which may have an account.
+    let by_address = || turn.get(&ACCOUNTS, &turn.get(&ADDRESSES, &address_key(email))?);
+    let language = turn.get(&ACCOUNTS, &user).or_else(by_address).map(|account| account.language);
     turn.effect(
         user.0,
-        &match language.is_empty() {
-            true => Effect::MailNotice { email, notice },
-            false => Effect::MailNoticeInLanguage { email, notice, language },
-        },
+        &Effect::MailNotice { email: email.to_owned(), notice, language: language.unwrap_or_default() },
     );
 }
 
 fn open_account(turn: &Turn<'_, Users>, user: UserId) -> Result<AccountRecord, Refusal> {
     turn.get(&ACCOUNTS, &user).filter(|account| !account.closed).ok_or(Refusal::NoSuchUser)
+}
+
+fn check_language(language: &str) -> Result<(), Refusal> {
+    if is_language_tag(language) { Ok(()) } else { Err(Refusal::Invalid(InvalidField::Language)) }
 }
 
 fn check_hash(password_hash: &str) -> Result<(), Refusal> {

@@ -6,23 +6,26 @@ use domain::UserId;
 use group::Turn;
 use protocol::{Slot, Timestamp};
 
-use super::{VERIFICATION_SECS, check_hash, publish, save};
+use super::{VERIFICATION_SECS, check_hash, check_language, publish, save};
 use crate::service::{Effect, Users};
 use crate::state::{ACCOUNTS, ADDRESSES, AccountRecord, MailKind, MailRequests, address_key};
 
 /// Creates an account. If the address has one, its owner is notified by mail; the reply is the same.
 pub(crate) fn register(turn: &mut Turn<'_, Users>, request: Register) -> Result<(), Refusal> {
-    let Register { email, name, password_hash } = request;
+    let Register { email, name, password_hash, language } = request;
     check_email(&email).map_err(Refusal::Invalid)?;
     check_name(&name).map_err(Refusal::Invalid)?;
     check_hash(&password_hash)?;
+    if !language.is_empty() {
+        check_language(&language)?;
+    }
     let now = turn.now();
     if let Some(user) = turn.get(&ADDRESSES, &address_key(&email)) {
         mail_already_registered(turn, user);
         return Ok(());
     }
     let user = UserId(turn.fresh_id(Slot::default()));
-    let mut account = new_account(email.clone(), name, password_hash, now);
+    let mut account = AccountRecord { language, ..new_account(email.clone(), name, password_hash, now) };
     let _ = account.request_mail(MailKind::Registration, now);
     turn.put(&ADDRESSES, &address_key(&email), &user);
     save(turn, user, &account);
@@ -61,5 +64,8 @@ pub(super) fn new_account(
         mails: [MailRequests::default(); 4],
         closed: false,
         pending_email: None,
+        updated_at: now,
+        language: String::new(),
+        second_factor: None,
     }
 }

@@ -41,7 +41,7 @@ pub(crate) fn reset_password(
     }
     account.password_hash = password_hash;
     account.verified = true;
-    account.version += 1;
+    account.next_version(turn.now());
     revoke_sessions(turn, link.user, &mut account);
     save(turn, link.user, &account);
     notify(turn, link.user, &account.email, Notice::PasswordChanged);

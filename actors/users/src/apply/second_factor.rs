@@ -6,25 +6,26 @@ use contracts::users::{
 };
 use group::Turn;
 
-use super::{notify, open_account};
+use super::{notify, open_account, save};
 use crate::service::{Notice, Users};
-use crate::state::{ADDRESSES, SECOND_FACTORS, SecondFactorRecord, address_key};
+use crate::state::{ADDRESSES, SecondFactorRecord, address_key};
 
 /// The longest encrypted secret and the longest tag of a recovery code, in bytes.
 const BYTES_MAX: usize = 512;
 
 pub(crate) fn enable(turn: &mut Turn<'_, Users>, request: EnableSecondFactor) -> Result<(), Refusal> {
     let EnableSecondFactor { user, secret, step, recovery } = request;
-    let account = open_account(turn, user)?;
-    if turn.has(&SECOND_FACTORS, &user) {
+    let mut account = open_account(turn, user)?;
+    if account.second_factor.is_some() {
         return Err(Refusal::SecondFactorExists);
     }
     let is_long = |text: &String| text.is_empty() || text.len() > BYTES_MAX;
     if is_long(&secret) || recovery.len() > RECOVERY_CODES || recovery.iter().any(is_long) {
         return Err(Refusal::Invalid(InvalidField::SecondFactor));
     }
-    let record = SecondFactorRecord { secret, enabled_at: turn.now(), last_step: step, recovery };
-    turn.put(&SECOND_FACTORS, &user, &record);
+    account.second_factor =
+        Some(SecondFactorRecord { secret, enabled_at: turn.now(), last_step: step, recovery });
+    save(turn, user, &account);
     notify(turn, user, &account.email, Notice::SecondFactorEnabled);
     Ok(())
 }
@@ -32,9 +33,9 @@ pub(crate) fn enable(turn: &mut Turn<'_, Users>, request: EnableSecondFactor) ->
 /// Without effect if it is off.
 pub(crate) fn disable(turn: &mut Turn<'_, Users>, request: &DisableSecondFactor) -> Result<(), Refusal> {
     let user = request.user;
-    let account = open_account(turn, user)?;
-    if turn.has(&SECOND_FACTORS, &user) {
-        turn.remove(&SECOND_FACTORS, &user);
+    let mut account = open_account(turn, user)?;
+    if account.second_factor.take().is_some() {
+        save(turn, user, &account);
         notify(turn, user, &account.email, Notice::SecondFactorDisabled);
     }
     Ok(())
@@ -48,7 +49,8 @@ pub(crate) fn reset(turn: &mut Turn<'_, Users>, request: &ResetSecondFactor) -> 
 /// Accepts each code once (RFC 6238 §5.2). Steps only grow, so a code that somebody has watched is useless afterwards.
 pub(crate) fn use_code(turn: &mut Turn<'_, Users>, request: UseSecondFactor) -> Result<(), Refusal> {
     let UseSecondFactor { user, proof } = request;
-    let mut record = turn.get(&SECOND_FACTORS, &user).ok_or(Refusal::WrongCode)?;
+    let mut account = open_account(turn, user).map_err(|_| Refusal::WrongCode)?;
+    let record = account.second_factor.as_mut().ok_or(Refusal::WrongCode)?;
     match proof {
         SecondFactorProof::Step(step) if step > record.last_step => record.last_step = step,
         SecondFactorProof::Step(_) => return Err(Refusal::WrongCode),
@@ -57,6 +59,6 @@ pub(crate) fn use_code(turn: &mut Turn<'_, Users>, request: UseSecondFactor) -> 
             record.recovery.remove(at);
         }
     }
-    turn.put(&SECOND_FACTORS, &user, &record);
+    save(turn, user, &account);
     Ok(())
 }

@@ -25,7 +25,7 @@ pub(crate) fn verify_email(
     if is_for(&verification_parts(link.user, link.until, &account.email)) {
         if !account.verified {
             account.verified = true;
-            account.version += 1;
+            account.next_version(turn.now());
             save(turn, link.user, &account);
             publish(turn, link.user, EventType::UserUpdated);
         }

@@ -2,8 +2,7 @@
 
 use contracts::HotelRole;
 use contracts::users::{
-    AcceptInvitations, GetStaffRoles, InviteWithRole, ListStaff, RemoveStaff, RevokeInvitation, SetStaffRole,
-    check_email,
+    AcceptInvitations, InviteStaff, ListStaff, RemoveStaff, RevokeInvitation, SetStaffRole, check_email,
 };
 use domain::HotelId;
 use edge::{ApiError, Json, MergePatch, NoContent, SignedIn};
@@ -116,18 +115,16 @@ impl StaffApi {
         property_id: Path<String>,
     ) -> Result<Json<Staff>, ApiError> {
         let hotel = api_types::id_in_path::<HotelId>(&property_id)?;
-        let call = caller.call();
-        let staff = self.client.call(&call, ListStaff { hotel }).await.map_err(failed)?;
-        let roles = self.client.call(&call, GetStaffRoles { hotel }).await.map_err(failed)?;
+        let staff = self.client.call(&caller.call(), ListStaff { hotel }).await.map_err(failed)?;
         let member = |member: contracts::users::StaffMember| StaffMember {
             user_id: member.user.to_string(),
             name: member.name,
             email: member.email,
             two_step: member.two_step,
-            role: roles.of_member(member.user).into(),
+            role: member.role.into(),
         };
         let invitation = |invitation: contracts::users::Invitation| Invitation {
-            role: roles.of_invitation(&invitation.email).into(),
+            role: invitation.role.into(),
             email: invitation.email,
             expires_at: invitation.expires_at.into(),
         };
@@ -151,7 +148,7 @@ impl StaffApi {
         let hotel = api_types::id_in_path::<HotelId>(&property_id)?;
         let InvitationCreate { email, role } = new.0;
         let request =
-            InviteWithRole { hotel, email: email.trim().to_owned(), role: role.unwrap_or_default().into() };
+            InviteStaff { hotel, email: email.trim().to_owned(), role: role.unwrap_or_default().into() };
         self.client.call(&caller.call(), request).await.map_err(failed)?;
         Ok(NoContent)
     }

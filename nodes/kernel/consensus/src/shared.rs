@@ -12,7 +12,6 @@ use tokio::sync::{Notify, oneshot, watch};
 use crate::error::{StateError, StopReason};
 use crate::hibernation::Hibernation;
 use crate::outgoing::OutgoingSnapshots;
-use crate::state_machine::StateMachine;
 use crate::types::LogId;
 use crate::write_permit::WritePermit;
 
@@ -112,10 +111,10 @@ impl Shared {
     }
 
     /// Compacts the state after flushes, and leaves most of the time to other work: deferred work is merged together later.
-    pub(crate) async fn compact_periodically(&self, machine: &dyn StateMachine) -> ! {
+    pub(crate) async fn compact_periodically(&self) -> ! {
         loop {
             self.flushed.notified().await;
-            while machine.allows_compaction() {
+            loop {
                 let permit = WritePermit::acquire().await;
                 let begun = Instant::now();
                 match self.write(permit, |state| state.compact()).await {

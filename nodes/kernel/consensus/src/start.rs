@@ -128,7 +128,7 @@ impl Replica {
             tokio::spawn(async move {
                 let fault = tokio::select! {
                     fault = shared.flush_periodically(every) => fault,
-                    never = shared.compact_periodically(&*machine) => never,
+                    never = shared.compact_periodically() => never,
                 };
                 shared.stop(StopReason::Store(fault.to_string()));
                 let _ = raft.shutdown().await;

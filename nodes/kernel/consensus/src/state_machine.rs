@@ -33,11 +33,6 @@ pub trait StateMachine: Send + Sync + 'static {
     /// Called after the state was replaced by a snapshot.
     fn replaced(&self);
 
-    /// Whether the state may be [compacted](store::State::compact). Programs that do not know compacted states could not read it.
-    fn allows_compaction(&self) -> bool {
-        true
-    }
-
     /// Replaces the state by a snapshot: calls `replace`, which does it. The old rows are visible until it returns. A
     /// state machine whose readers must not see rows of both excludes them meanwhile.
     ///

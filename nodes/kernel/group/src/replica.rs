@@ -109,7 +109,6 @@ impl ReplicaStatus {
 #[serde(rename_all = "snake_case")]
 pub enum StartMode {
     /// As the only voter of a new group.
-    #[serde(alias = "found")]
     Bootstrap,
     /// Without members, until the group's leader sends entries or a snapshot.
     Join,

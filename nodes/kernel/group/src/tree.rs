@@ -3,9 +3,11 @@
 
 use std::marker::PhantomData;
 
-use protocol::codec;
+use protocol::codec::{self, DecodeError};
 use serde::{Serialize, de::DeserializeOwned};
 use store::Fault;
+
+use crate::engine::Halt;
 
 /// A key, encoded by `storekey`.
 pub trait Key: storekey::Encode + storekey::Decode + Clone {}
@@ -90,6 +92,16 @@ impl<K: Key, V: Value> Tree<K, V> {
     }
 
     pub(crate) fn read_value(&self, bytes: &[u8]) -> V {
-        codec::decode(bytes).unwrap_or_else(|error| panic!("a value of `{}` is damaged: {error}", self.name))
+        codec::decode(bytes).unwrap_or_else(|error| unreadable(self.name, &error))
     }
+}
+
+/// Stops the replica. A value that a newer program wrote is not damage: upgrading this program is enough.
+fn unreadable(tree: &str, error: &DecodeError) -> ! {
+    if matches!(error, DecodeError::NewerDefinition(_)) {
+        std::panic::resume_unwind(Box::new(Halt::Unsupported {
+            what: format!("a value of `{tree}` ({error})"),
+        }));
+    }
+    panic!("a value of `{tree}` is damaged: {error}")
 }

@@ -114,16 +114,16 @@ impl<'a, S: Service> Turn<'a, S> {
         self.context.version
     }
 
-    /// Whether all groups of the receiving service accept `M`, as far as this group knows. An event that they do not accept yet
+    /// Whether all groups of the receiving service accept `request`, as far as this group knows. An event that they do not accept yet
     /// waits in the outbox, with all later ones of its key.
-    pub fn accepts<M: Variant>(&self) -> bool {
+    pub fn accepts<M: Variant>(&self, request: &M) -> bool {
         let service = <M::Contract as Contract>::SERVICE;
         let active = if service == <S::Contract as Contract>::SERVICE {
             self.version()
         } else {
             self.get(&SERVICES, &service.to_owned()).unwrap_or(1)
         };
-        active >= M::SINCE
+        active >= request.since()
     }
 
     /// The time zone of this IANA name, by the rules that the group stores. `None` if there is no such time zone. Only for

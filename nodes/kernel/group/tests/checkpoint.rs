@@ -5,7 +5,7 @@ use std::sync::mpsc::{Receiver, Sender, channel};
 use std::sync::{Arc, Mutex};
 use std::time::Duration;
 
-use group::engine::{Checkpoint, Committed, Engine, Entry, LogEntry, Stamp};
+use group::engine::{Checkpoint, CommandHead, Committed, Engine, Entry, LogEntry, Stamp};
 use group::testing::{Adder, AdderQuery, Sum, Zero};
 use group::{LastCheck, Service, Tree, Turn, View};
 use protocol::{Principal, Timestamp, codec};
@@ -17,7 +17,7 @@ const NOON: i64 = 1_795_435_200_000;
 fn add(number: u64) -> Vec<u8> {
     let caller = Principal { scopes: vec!["adder:write".into()], ..Principal::default() };
     let stamp = Stamp { now: Timestamp(NOON + number as i64), entropy: number.into() };
-    codec::encode(&Entry::Command { id: number.into(), digest: 0, caller, stamp, command: number })
+    codec::encode(&Entry::Command(CommandHead { id: number.into(), digest: 0, caller, stamp }, number))
 }
 
 fn check(id: u128) -> Vec<u8> {

@@ -3,6 +3,7 @@
 mod checkpoint;
 mod clock;
 mod failover;
+mod growing_records;
 mod long_poll;
 mod replies;
 mod world;

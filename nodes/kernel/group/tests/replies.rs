@@ -2,7 +2,7 @@
 
 use std::sync::Arc;
 
-use group::engine::{Engine, Entry, EntryResult, LogEntry, Stamp, Version};
+use group::engine::{CommandHead, Engine, Entry, EntryResult, LogEntry, Stamp};
 use group::testing::{Sum, Zero};
 use protocol::{Principal, Timestamp, codec};
 use store::Memory;
@@ -12,11 +12,8 @@ const NOON: Timestamp = Timestamp(1_795_435_200_000);
 struct Group(Engine<Sum>);
 
 impl Group {
-    fn new(engine_version: u32) -> Self {
-        let group = Self(Engine::open(Sum, Arc::new(Memory::new()), Box::new(drop)).unwrap());
-        let version = Version { engine: engine_version, service: 1 };
-        group.apply(&Entry::Activate { version, services: Vec::new() });
-        group
+    fn new() -> Self {
+        Self(Engine::open(Sum, Arc::new(Memory::new()), Box::new(drop)).unwrap())
     }
 
     fn apply(&self, entry: &Entry<u64>) -> EntryResult<u64, Zero> {
@@ -27,7 +24,7 @@ impl Group {
     /// Adds 1. `digest` is 0 for a command without a key.
     fn add(&self, id: u128, digest: u64, now: Timestamp) -> EntryResult<u64, Zero> {
         let stamp = Stamp { now, entropy: 7 };
-        self.apply(&Entry::Command { id, digest, caller: Principal::default(), stamp, command: 1 })
+        self.apply(&Entry::Command(CommandHead { id, digest, caller: Principal::default(), stamp }, 1))
     }
 
     /// Removes expired rows, two rows at a time.
@@ -53,7 +50,7 @@ fn id_of(at: Timestamp, random: u128) -> u128 {
 
 #[test]
 fn replies_to_commands_without_a_key_are_stored_for_minutes() {
-    let group = Group::new(2);
+    let group = Group::new();
     let keyed = group.add(u128::MAX / 5, 99, NOON);
     assert!(matches!(keyed, EntryResult::Reply(1)), "{keyed:?}");
     let before = group.rows();
@@ -76,7 +73,7 @@ fn replies_to_commands_without_a_key_are_stored_for_minutes() {
 
 #[test]
 fn a_command_is_applied_once_whatever_the_clock_of_its_client_says() {
-    let group = Group::new(2);
+    let group = Group::new();
     for (nth, ahead) in [-7200, -61, -59, 0, 59, 61, 7200].into_iter().enumerate() {
         let id = id_of(NOON.plus_secs(ahead), nth as u128);
         let total = nth as u64 + 1;
@@ -92,14 +89,4 @@ fn a_command_is_applied_once_whatever_the_clock_of_its_client_says() {
             );
         }
     }
-}
-
-#[test]
-fn an_upgrade_forgets_no_reply() {
-    let group = Group::new(1);
-    assert!(matches!(group.add(id_of(NOON, 1), 0, NOON), EntryResult::Reply(1)));
-    let version = Version { engine: 2, service: 1 };
-    group.apply(&Entry::Activate { version, services: Vec::new() });
-    assert!(matches!(group.add(id_of(NOON, 1), 0, NOON), EntryResult::Repeated(Ok(1))));
-    assert!(matches!(group.add(id_of(NOON, 2), 0, NOON), EntryResult::Reply(2)));
 }

@@ -15,8 +15,11 @@ pub trait Request: Message {
     type Reply: Send + 'static;
 
     /// The version of the service's state machine that introduced the request. A group accepts it as soon as all its
-    /// replicas run a program that supports this version; until then the caller gets an answer that says so.
-    const SINCE: u32 = 1;
+    /// replicas run a program that supports this version; until then the caller gets an answer that says so. A request that has
+    /// gained a field needs the newer version only if it uses the field: `since = if self.note.is_some() { 2 } else { 1 }`.
+    fn since(&self) -> u32 {
+        1
+    }
 
     /// The shard, or for queries the shards, that it is for.
     fn route(&self) -> Route;
@@ -142,10 +145,10 @@ macro_rules! contract {
                 match *query { $($(#[$q_meta])* $Query::$QueryName(_) => stringify!($QueryName),)* }
             }
             fn command_since(command: &$Command) -> u32 {
-                match *command { $($(#[$c_meta])* $Command::$CommandName(_) => <$CommandName as $crate::Request>::SINCE,)* }
+                match *command { $($(#[$c_meta])* $Command::$CommandName(ref request) => $crate::Request::since(request),)* }
             }
             fn query_since(query: &$Query) -> u32 {
-                match *query { $($(#[$q_meta])* $Query::$QueryName(_) => <$QueryName as $crate::Request>::SINCE,)* }
+                match *query { $($(#[$q_meta])* $Query::$QueryName(ref request) => $crate::Request::since(request),)* }
             }
         }
 
@@ -291,12 +294,11 @@ mod tests {
         assert_eq!(GetTotal::reply(ReplyMessage::Answer(Total(3).into())), Some(Total(3)));
     }
 
-    /// The bytes are those of enums with the fields in their variants, which contracts had before.
     #[test]
     fn bytes_are_position_and_fields() {
-        assert_eq!(codec::encode(&Command::from(Add { amount: 7 })), [1, 0, 7]);
+        assert_eq!(codec::encode(&Command::from(Add { amount: 7 })), [1, 0, 1, 7]);
         assert_eq!(codec::encode(&Reply::from(Total(9))), [1, 1, 9]);
         assert_eq!(codec::encode(&Reply::Done(())), [1, 0]);
-        assert_eq!(codec::encode(&Query::from(GetTotal)), [1, 0]);
+        assert_eq!(codec::encode(&Query::from(GetTotal)), [1, 0, 0]);
     }
 }

@@ -43,7 +43,6 @@ fn added(dir: &Path) -> Vec<PathBuf> {
     files.filter(|path| path.file_stem().is_some_and(|stem| stem == "added")).collect()
 }
 
-/// During an upgrade, the previous program must still be able to read the state.
 #[test]
 fn a_state_that_is_not_compacted_gets_no_files() {
     let dir = tempfile::tempdir().unwrap();

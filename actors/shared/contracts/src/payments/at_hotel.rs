@@ -46,7 +46,6 @@ impl HotelMethod {
     reply = PaymentId,
     route = Route::Slot(self.reservation.slot()),
     access = Access::scopes(&[scope::HOTEL_MANAGE]),
-    since = 2,
 )]
 pub struct RecordPayment {
     /// The hotel of the reservation.

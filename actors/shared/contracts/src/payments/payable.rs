@@ -32,6 +32,8 @@ pub struct Payable {
     pub taxes: Vec<domain::pricing::TaxAmount>,
     /// The owner of the reservation, who also sees payments that others make for it.
     pub owner: String,
+    /// The VAT id, or another tax number, of the hotel.
+    pub hotel_vat_id: Option<String>,
 }
 
 impl Payable {

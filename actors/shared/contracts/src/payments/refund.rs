@@ -73,7 +73,6 @@ pub struct RefundPayment {
     reply = Option<RefundId>,
     route = Route::Slot(self.payment.slot()),
     access = Access::services(&["reservations"]),
-    since = 2,
 )]
 pub struct RefundDifference {
     pub payment: PaymentId,

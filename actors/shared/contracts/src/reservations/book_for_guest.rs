@@ -3,11 +3,8 @@
 use protocol::{Access, Request, Route};
 use serde::{Deserialize, Serialize};
 
-use super::{Guest, Quote, Reservation};
+use super::{Guest, GuestDetails, Quote, Reservation};
 use crate::scope;
-
-/// The first version of the service with the messages of the front desk's pages.
-pub(super) const SINCE: u32 = 3;
 
 /// Books for a guest. The reservation belongs to the hotel: its owner is the hotel's id.
 #[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize, Request)]
@@ -15,7 +12,6 @@ pub(super) const SINCE: u32 = 3;
     reply = Reservation,
     route = Route::Slot(self.quote.hotel.slot()),
     access = Access::scopes(&[scope::HOTEL_MANAGE]),
-    since = SINCE,
 )]
 pub struct BookForGuest {
     /// Price and conditions, from an opened offer.
@@ -27,6 +23,7 @@ pub struct BookForGuest {
     /// The hotel's own reference.
     pub reference: Option<String>,
     pub payment: DeskPayment,
+    pub details: GuestDetails,
 }
 
 /// How a booking that staff makes is paid. Stored: variants are only appended.

@@ -4,7 +4,6 @@ use domain::{HotelId, RoomTypeId};
 use protocol::{Access, Request, Route, Timestamp};
 use serde::{Deserialize, Serialize};
 
-use super::book_for_guest::SINCE;
 use super::{CalendarChange, Nights};
 use crate::scope;
 
@@ -17,7 +16,6 @@ pub const CALENDAR_CHANGES_KEPT: u32 = 200;
     reply = Vec<RecordedChange>,
     route = Route::Slot(self.hotel.slot()),
     access = Access::scopes(&[scope::HOTEL_MANAGE]),
-    since = SINCE,
 )]
 pub struct ListCalendarChanges {
     pub hotel: HotelId,
@@ -47,7 +45,6 @@ pub struct RecordedChange {
     reply = (),
     route = Route::Slot(self.hotel.slot()),
     access = Access::scopes(&[scope::HOTEL_MANAGE]),
-    since = SINCE,
 )]
 pub struct UndoCalendarChange {
     pub hotel: HotelId,

@@ -4,28 +4,20 @@
 //! [`ReservationId::for_change`]: to `payments` it is a reservation like any other, with at most one payment that is open or has
 //! succeeded.
 
-use domain::{HotelId, Money, PaymentId, ReservationId, Stay};
+use domain::{Money, PaymentId, ReservationId};
 use protocol::{Access, Request, Route, Timestamp};
 use serde::{Deserialize, Serialize};
 
 use super::hold::OWNER_OR_STAFF;
-use super::{AdmissionId, Offers, Quote, Reservation};
+use super::{AdmissionId, Quote, Reservation};
 use crate::scope;
-
-/// The version of the service that introduced changes of a stay.
-const SINCE: u32 = 3;
 
 /// Changes a stay to that of a quote. One turn releases the rooms of the old stay and takes those of the new one, or does neither.
 ///
 /// A hold gets the new stay and total. Of a paid reservation the difference is refunded, or has to be paid: guests and partners
 /// pay it first, while the rooms of both stays are held; for changes by the hotel it is due at the hotel.
 #[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize, Request)]
-#[request(
-    reply = ChangedReservation,
-    route = Route::Slot(self.reservation.slot()),
-    access = OWNER_OR_STAFF,
-    since = SINCE,
-)]
+#[request(reply = ChangedReservation, route = Route::Slot(self.reservation.slot()), access = OWNER_OR_STAFF)]
 pub struct ChangeStay {
     pub reservation: ReservationId,
     /// The version that the reservation must have.
@@ -39,25 +31,17 @@ pub struct ChangeStay {
     pub admission: Option<AdmissionId>,
 }
 
-/// The content of a sealed offer of [`GetChangeOffers`]. It is valid for this reservation only, because it can have prices of the
+/// The content of a sealed offer for a change ([`super::GetOffers::change_of`]). It is valid for this reservation only, because it can have prices of the
 /// time when that was booked. The names of its fields differ from those of a [`Quote`], so that neither is taken for the other.
 #[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
 pub struct ChangeOffer {
     pub change_of: ReservationId,
     pub new_stay: Quote,
-    /// The age of each child.
-    #[serde(default)]
-    pub children: Vec<u8>,
 }
 
 /// Previews the result of [`ChangeStay`].
 #[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize, Request)]
-#[request(
-    reply = StayChange,
-    route = Route::Slot(self.reservation.slot()),
-    access = super::list::READERS,
-    since = SINCE,
-)]
+#[request(reply = StayChange, route = Route::Slot(self.reservation.slot()), access = super::list::READERS)]
 pub struct PreviewChange {
     pub reservation: ReservationId,
     pub quote: Quote,
@@ -66,12 +50,7 @@ pub struct PreviewChange {
 
 /// Gives up a change that waits for its payment: the old stay stands.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, Serialize, Deserialize, Request)]
-#[request(
-    reply = Reservation,
-    route = Route::Slot(self.reservation.slot()),
-    access = OWNER_OR_STAFF,
-    since = SINCE,
-)]
+#[request(reply = Reservation, route = Route::Slot(self.reservation.slot()), access = OWNER_OR_STAFF)]
 pub struct WithdrawChange {
     pub reservation: ReservationId,
 }
@@ -84,27 +63,9 @@ pub struct WithdrawChange {
     // Whoever pays has to know under which id.
     access = Access::scopes(&[scope::RESERVATIONS_READ, scope::HOTEL_MANAGE, scope::PAYMENTS_WRITE])
         .or_services(&["ui", "payments", "reservations"]),
-    since = SINCE,
 )]
 pub struct GetChange {
     pub reservation: ReservationId,
-}
-
-/// Reads the hotel's offers for a changed stay. The reservation's own rooms count as free, and nights that it keeps in the same
-/// room type and rate plan keep their price.
-#[derive(Debug, Clone, Copy, PartialEq, Eq, Serialize, Deserialize, Request)]
-#[request(
-    reply = Offers,
-    route = Route::Slot(self.reservation.slot()),
-    access = super::list::READERS,
-    since = SINCE,
-)]
-pub struct GetChangeOffers {
-    pub reservation: ReservationId,
-    pub hotel: HotelId,
-    pub stay: Stay,
-    pub guests: u32,
-    pub rooms: u32,
 }
 
 /// How far a change is.

@@ -1,16 +1,11 @@
 //! Guest details other than name and special requests: the language of mails and documents, the time of arrival, and the address
 //! of the invoice.
 
+use domain::TimeOfDay;
 use domain::text::{is_blank, is_language_tag};
-use domain::{ReservationId, TimeOfDay};
-use protocol::{Access, Request, Route};
 use serde::{Deserialize, Serialize};
 
-use super::{BookForGuest, Hold, InvalidField, Modify, Reservation};
-use crate::scope;
-
-/// The version of the service that introduced these details.
-const SINCE: u32 = 4;
+use super::InvalidField;
 
 /// The longest name on an invoice, in characters.
 pub const INVOICE_NAME_CHARS_MAX: usize = 200;
@@ -78,30 +73,6 @@ impl GuestDetails {
     }
 }
 
-/// [`Hold`] with details of the guest. Both are stored, or neither.
-#[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize, Request)]
-#[request(reply = Reservation, route = self.hold.route(), access = self.hold.access(), since = SINCE)]
-pub struct HoldWithDetails {
-    pub hold: Hold,
-    pub details: GuestDetails,
-}
-
-/// [`BookForGuest`] with details of the guest. Both are stored, or neither.
-#[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize, Request)]
-#[request(reply = Reservation, route = self.booking.route(), access = self.booking.access(), since = SINCE)]
-pub struct BookForGuestWithDetails {
-    pub booking: BookForGuest,
-    pub details: GuestDetails,
-}
-
-/// [`Modify`] with changes to the details. All changes are made, or none.
-#[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize, Request)]
-#[request(reply = Reservation, route = self.modify.route(), access = self.modify.access(), since = SINCE)]
-pub struct ModifyWithDetails {
-    pub modify: Modify,
-    pub details: DetailsChange,
-}
-
 /// Changes to [`GuestDetails`]. `None` leaves a field unchanged; `Some(None)` removes its value.
 #[derive(Debug, Clone, PartialEq, Eq, Default, Serialize, Deserialize)]
 pub struct DetailsChange {
@@ -111,18 +82,15 @@ pub struct DetailsChange {
     pub invoice: Option<Option<InvoiceAddress>>,
 }
 
-/// Reads the details of a reservation, for callers who may see it.
-#[derive(Debug, Clone, Copy, PartialEq, Eq, Serialize, Deserialize, Request)]
-#[request(
-    reply = GuestDetails,
-    route = Route::Slot(self.reservation.slot()),
-    // Whoever may read a payment gets its receipt, which has these details.
-    access = Access::scopes(&[scope::RESERVATIONS_READ, scope::HOTEL_MANAGE]).or_services(&["ui", "payments", "reservations"]),
-    since = SINCE,
-)]
-pub struct GetGuestDetails {
-    /// Also the id under which a change of the stay is paid.
-    pub reservation: ReservationId,
+impl DetailsChange {
+    /// The details after the change.
+    pub fn apply(self, details: GuestDetails) -> GuestDetails {
+        GuestDetails {
+            language: self.language.unwrap_or(details.language),
+            arrival: self.arrival.unwrap_or(details.arrival),
+            invoice: self.invoice.unwrap_or(details.invoice),
+        }
+    }
 }
 
 #[cfg(test)]

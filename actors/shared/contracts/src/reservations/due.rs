@@ -12,7 +12,6 @@ use crate::scope;
     reply = Option<ChangeDue>,
     route = Route::Slot(self.reservation.slot()),
     access = Access::scopes(&[scope::HOTEL_MANAGE]),
-    since = 4,
 )]
 pub struct GetChangeDue {
     pub reservation: ReservationId,

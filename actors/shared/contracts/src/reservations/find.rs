@@ -1,11 +1,10 @@
-//! Reservation search for staff, and staff-only data: the audit trail and notes.
+//! Reservation search for staff, and their notes.
 
 use domain::{HotelId, ReservationId};
 use protocol::{Access, Request, Route, Timestamp};
 use serde::{Deserialize, Serialize};
 
 use super::ReservationPage;
-use super::book_for_guest::SINCE;
 use crate::scope;
 
 /// The longest note, in characters.
@@ -20,7 +19,6 @@ pub const NOTES_MAX: usize = 100;
     reply = ReservationPage,
     route = Route::Slot(self.hotel.slot()),
     access = Access::scopes(&[scope::HOTEL_MANAGE]),
-    since = SINCE,
 )]
 pub struct FindReservations {
     pub hotel: HotelId,
@@ -42,7 +40,6 @@ impl std::fmt::Debug for FindReservations {
     reply = (),
     route = Route::Slot(self.reservation.slot()),
     access = Access::scopes(&[scope::HOTEL_MANAGE]),
-    since = SINCE,
 )]
 pub struct AddNote {
     pub reservation: ReservationId,
@@ -50,26 +47,15 @@ pub struct AddNote {
     pub text: String,
 }
 
-/// Reads the audit trail of a reservation, and its notes. For staff.
+/// Reads the notes of a reservation, the oldest first. For staff.
 #[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize, Request)]
 #[request(
-    reply = History,
+    reply = Vec<Note>,
     route = Route::Slot(self.reservation.slot()),
     access = Access::scopes(&[scope::HOTEL_MANAGE]),
-    since = SINCE,
 )]
-pub struct GetHistory {
+pub struct ListNotes {
     pub reservation: ReservationId,
-}
-
-/// The staff-only data of a reservation.
-#[derive(Debug, Clone, PartialEq, Eq, Default, Serialize, Deserialize)]
-pub struct History {
-    /// Who caused entries of the timeline: the entry's index, and a user, a guest session, a client, or the bearer of the
-    /// secret link. Entries that services caused are missing, and those before version 3 of the service.
-    pub authors: Vec<(u32, String)>,
-    /// In the order of time.
-    pub notes: Vec<Note>,
 }
 
 /// A note of staff about a reservation.

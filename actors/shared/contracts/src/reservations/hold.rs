@@ -4,7 +4,7 @@ use domain::{Money, ReservationId};
 use protocol::{Access, Request, Route};
 use serde::{Deserialize, Serialize};
 
-use super::{AdmissionId, Guest, Quote, Reservation};
+use super::{AdmissionId, DetailsChange, Guest, GuestDetails, Quote, Reservation};
 use crate::scope;
 
 /// Holds rooms for every night of a stay, or for none.
@@ -24,9 +24,10 @@ pub struct Hold {
     pub reference: Option<String>,
     /// The admission that was counted for it; only callers who manage the hotel need none.
     pub admission: Option<AdmissionId>,
+    pub details: GuestDetails,
 }
 
-/// Changes guest details or special requests.
+/// Changes the guest, guest details or special requests: all of them, or none.
 #[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize, Request)]
 #[request(reply = Reservation, route = Route::Slot(self.reservation.slot()), access = OWNER_OR_STAFF)]
 pub struct Modify {
@@ -36,6 +37,7 @@ pub struct Modify {
     pub guest: Option<Guest>,
     /// `Some(None)` removes the requests.
     pub requests: Option<Option<String>>,
+    pub details: DetailsChange,
 }
 
 /// Cancels a reservation. A guest or partner pays the fee that the cancellation policy sets; when the hotel cancels, everything

@@ -112,6 +112,8 @@ pub struct GuestContact {
     pub email: String,
     /// The valid link.
     pub link: BookingLink,
+    /// Among them, the language of mails.
+    pub details: super::GuestDetails,
 }
 
 impl std::fmt::Debug for GuestContact {

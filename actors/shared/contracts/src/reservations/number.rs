@@ -76,7 +76,7 @@ impl std::str::FromStr for BookingNumber {
 
 /// Finds the booking with this number whose guest has this mail address. Each shard looks for it.
 #[derive(Clone, PartialEq, Eq, Serialize, Deserialize, Request)]
-#[request(reply = Option<ReservationId>, route = Route::AllShards, access = PAGES_AND_API, since = 3)]
+#[request(reply = Option<ReservationId>, route = Route::AllShards, access = PAGES_AND_API)]
 pub struct FindBooking {
     pub number: BookingNumber,
     pub email: String,
@@ -91,7 +91,7 @@ impl std::fmt::Debug for FindBooking {
 
 /// Mails the guest the valid link once more, at most once a minute.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, Serialize, Deserialize, Request)]
-#[request(reply = (), route = Route::Slot(self.reservation.slot()), access = PAGES_AND_API, since = 3)]
+#[request(reply = (), route = Route::Slot(self.reservation.slot()), access = PAGES_AND_API)]
 pub struct MailLink {
     pub reservation: ReservationId,
 }

@@ -1,6 +1,9 @@
 //! Offers: quoted prices of a stay, valid for half an hour.
 
-use domain::{Currency, Date, HotelId, RatePlanId, RoomTypeId, Stay, TimeOfDay, pricing::TaxAmount};
+use domain::{
+    Currency, Date, HotelId, MealPlan, RatePlanId, ReservationId, RoomTypeId, Stay, TimeOfDay,
+    pricing::TaxAmount,
+};
 use protocol::{Access, Request, Route, Timestamp};
 use serde::{Deserialize, Serialize};
 
@@ -19,20 +22,6 @@ pub struct LocalTime {
 impl std::fmt::Display for LocalTime {
     fn fmt(&self, f: &mut std::fmt::Formatter<'_>) -> std::fmt::Result {
         write!(f, "{} {}", self.date, self.time)
-    }
-}
-
-/// A full hour of a local date at the hotel, in refusals from before version 4.
-#[derive(Debug, Clone, Copy, PartialEq, Eq, Serialize, Deserialize)]
-pub struct LocalHour {
-    pub date: Date,
-    /// 0 to 23.
-    pub hour: i8,
-}
-
-impl std::fmt::Display for LocalHour {
-    fn fmt(&self, f: &mut std::fmt::Formatter<'_>) -> std::fmt::Result {
-        write!(f, "{} {:02}:00", self.date, self.hour)
     }
 }
 
@@ -68,7 +57,7 @@ impl Restriction {
     }
 }
 
-/// The content of a sealed offer: price, taxes and policy to the cent. It becomes part of the reservation. The APIs seal it
+/// The content of a sealed offer: everything that the guest is promised, to the cent. It becomes part of the reservation. The APIs seal it
 /// for clients (`ClusterKey::seal("offers")`) and open it again before they send [`super::Hold`].
 #[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
 pub struct Quote {
@@ -84,6 +73,7 @@ pub struct Quote {
     pub stay: Stay,
     /// 1 to [`super::ROOMS_MAX`].
     pub rooms: u32,
+    /// All people, with the children.
     pub guests: u32,
     /// The currency of all amounts.
     pub currency: Currency,
@@ -96,6 +86,12 @@ pub struct Quote {
     pub policy: Policy,
     /// The quote is valid until this instant.
     pub expires_at: Timestamp,
+    /// The meals in the price, if the hotel states them.
+    pub meal_plan: Option<MealPlan>,
+    /// Taxes that are paid at the hotel. They are not part of the total.
+    pub taxes_at_hotel: Vec<TaxAmount>,
+    /// The age of each child at the time of the stay.
+    pub children: Vec<u8>,
 }
 
 impl Quote {
@@ -122,12 +118,29 @@ pub struct Offer {
 
 /// Reads a hotel's offers for a stay.
 #[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize, Request)]
-#[request(reply = Offers, route = Route::Slot(self.hotel.slot()), access = Access::ANYONE)]
+#[request(
+    reply = Offers,
+    route = Route::Slot(self.hotel.slot()),
+    access = if self.change_of.is_some() { super::list::READERS } else { Access::ANYONE },
+)]
 pub struct GetOffers {
     pub hotel: HotelId,
     pub stay: Stay,
+    /// All people, with the children.
     pub guests: u32,
     pub rooms: u32,
+    /// The age of each child. `None`: there are none, or for a change, the ages stay as they are if the number of guests does.
+    pub children: Option<Vec<u8>>,
+    /// The reservation whose stay is to change. Its own rooms count as free, and nights that it keeps in the same room type and
+    /// rate plan keep their price.
+    pub change_of: Option<ReservationId>,
+}
+
+impl GetOffers {
+    /// For a new booking of adults.
+    pub const fn new(hotel: HotelId, stay: Stay, guests: u32, rooms: u32) -> Self {
+        Self { hotel, stay, guests, rooms, children: None, change_of: None }
+    }
 }
 
 /// A hotel's offers for a stay.

@@ -4,7 +4,7 @@ use domain::{Currency, Date};
 use serde::{Deserialize, Serialize};
 
 use super::offer::Restriction;
-use super::{CancelledBy, InvalidField, LocalHour, LocalTime, Status};
+use super::{CancelledBy, InvalidField, LocalTime, Status};
 use crate::payments::NotPayable;
 use crate::search::InvalidReview;
 use protocol::Timestamp;
@@ -72,9 +72,6 @@ pub enum Refusal {
     /// The hotel does not accept this arrival, departure or length of stay.
     #[error("{restriction}")]
     Restricted { restriction: Restriction },
-    /// The form of [`Refusal::OutsideHours`] before version 4.
-    #[error("{}", possible(from, until.as_ref()))]
-    NotNow { from: LocalHour, until: Option<LocalHour> },
     /// The reservation could be cancelled until `until`.
     #[error("the reservation can no longer be cancelled")]
     TooLateToCancel {

@@ -8,6 +8,7 @@ use protocol::Timestamp;
 use serde::{Deserialize, Serialize};
 
 use super::admission::AdmissionId;
+use super::details::GuestDetails;
 use super::link::BookingLink;
 use super::offer::Quote;
 
@@ -155,6 +156,17 @@ pub struct Refund {
 }
 
 /// An entry of a reservation's timeline.
+#[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
+pub struct TimelineEntry {
+    /// By the hotel's clock.
+    pub at: Timestamp,
+    pub event: TimelineEvent,
+    /// Who caused it: a user, a guest session, a client, or the bearer of the secret link. `None` for services and timers, and
+    /// for the owner's own hold. Only staff are shown it.
+    pub by: Option<String>,
+}
+
+/// Something that happened to a reservation.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, Serialize, Deserialize)]
 pub enum TimelineEvent {
     Held,
@@ -231,7 +243,7 @@ impl TimelineEvent {
     }
 }
 
-/// A reservation. It is stored in this form: a change of its fields needs a new version of the stored row.
+/// A reservation. It is stored in this form, so new fields are appended.
 #[derive(Debug, Clone, PartialEq, Serialize, Deserialize)]
 pub struct Reservation {
     /// Contains the hotel's slot.
@@ -262,7 +274,7 @@ pub struct Reservation {
     /// The sum of all refunds that have succeeded, in minor units. A refund that fails later lowers it.
     pub refunded: i64,
     /// In the order of time.
-    pub timeline: Vec<(Timestamp, TimelineEvent)>,
+    pub timeline: Vec<TimelineEntry>,
     /// The local date of check-out; only while the status is [`Status::CheckedOut`]. The nights from this date on are released.
     pub departed_on: Option<Date>,
     /// When the refund of a no-show is sent. Until then the no-show can be undone.
@@ -275,6 +287,11 @@ pub struct Reservation {
     pub link: u32,
     /// When the guest or the hotel last asked for a new link by mail.
     pub link_sent_at: Option<Timestamp>,
+    pub details: GuestDetails,
+    /// Whether the guest was invited to review the stay.
+    pub invited_to_review: bool,
+    /// The hash of the guest's review. `search` has its text.
+    pub review: Option<u128>,
 }
 
 impl Reservation {
@@ -320,9 +337,24 @@ impl Reservation {
         BookingLink { reservation: self.id, number: self.link }
     }
 
+    /// The events of the timeline, in the order of time.
+    pub fn events(&self) -> impl DoubleEndedIterator<Item = TimelineEvent> {
+        self.timeline.iter().map(|entry| entry.event)
+    }
+
+    /// When an event last happened.
+    pub fn time_of(&self, event: TimelineEvent) -> Option<Timestamp> {
+        self.timeline.iter().rfind(|entry| entry.event == event).map(|entry| entry.at)
+    }
+
+    /// Whether an event has ever happened.
+    pub fn has_event(&self, event: TimelineEvent) -> bool {
+        self.time_of(event).is_some()
+    }
+
     /// Whether it was ever confirmed: then the guest has had mail with a link.
     pub fn was_confirmed(&self) -> bool {
-        self.timeline.iter().any(|(_, event)| *event == TimelineEvent::Confirmed)
+        self.has_event(TimelineEvent::Confirmed)
     }
 
     /// The amount still due for a booking that was confirmed without a payment, to be paid at the hotel; in minor units.
@@ -374,8 +406,7 @@ impl Reservation {
 
     /// When it was cancelled.
     pub fn cancelled_at(&self) -> Option<Timestamp> {
-        let event = self.timeline.iter().rfind(|(_, event)| *event == TimelineEvent::Cancelled);
-        event.map(|(at, _)| *at)
+        self.time_of(TimelineEvent::Cancelled)
     }
 
     /// The fee of a cancellation by the guest at `now`, in minor units: 0 for a hold and until the deadline, then the policy's

@@ -10,7 +10,7 @@ use crate::search::ReviewText;
 
 /// Reviews a stay: once, and only whoever has the guest's rights. `search` publishes it after an operator's decision.
 #[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize, Request)]
-#[request(reply = (), route = Route::Slot(self.reservation.slot()), access = OWNER_OR_STAFF, since = 4)]
+#[request(reply = (), route = Route::Slot(self.reservation.slot()), access = OWNER_OR_STAFF)]
 pub struct ReviewStay {
     pub reservation: ReservationId,
     pub content: ReviewText,

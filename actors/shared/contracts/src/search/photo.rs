@@ -6,9 +6,6 @@ use serde::{Deserialize, Serialize};
 
 use crate::scope;
 
-/// The version of the service that introduced photos.
-const SINCE: u32 = 2;
-
 /// The most photos of a hotel.
 pub const PHOTOS_MAX: usize = 12;
 /// The widths in pixels in which photos are stored. A smaller photo has its own width in place of those above it.
@@ -60,7 +57,7 @@ impl std::fmt::Debug for PhotoFile {
 
 /// Adds a photo after the others. Does nothing if the hotel has it. Returns all photos.
 #[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize, Request)]
-#[request(reply = Vec<Photo>, route = Route::SINGLE, access = STAFF, since = SINCE)]
+#[request(reply = Vec<Photo>, route = Route::SINGLE, access = STAFF)]
 pub struct AddPhoto {
     pub hotel: HotelId,
     pub photo: Photo,
@@ -70,7 +67,7 @@ pub struct AddPhoto {
 
 /// Changes the description of a photo, or its place among the photos of the hotel. Returns all photos.
 #[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize, Request)]
-#[request(reply = Vec<Photo>, route = Route::SINGLE, access = STAFF, since = SINCE)]
+#[request(reply = Vec<Photo>, route = Route::SINGLE, access = STAFF)]
 pub struct UpdatePhoto {
     pub hotel: HotelId,
     pub photo: PhotoId,
@@ -83,7 +80,7 @@ pub struct UpdatePhoto {
 
 /// Removes a photo and its files. Does nothing if the hotel has no such photo. Returns all photos.
 #[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize, Request)]
-#[request(reply = Vec<Photo>, route = Route::SINGLE, access = STAFF, since = SINCE)]
+#[request(reply = Vec<Photo>, route = Route::SINGLE, access = STAFF)]
 pub struct RemovePhoto {
     pub hotel: HotelId,
     pub photo: PhotoId,
@@ -91,7 +88,7 @@ pub struct RemovePhoto {
 
 /// Lists the photos of a hotel in their order.
 #[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize, Request)]
-#[request(reply = Vec<Photo>, route = Route::SINGLE, access = Access::ANYONE, since = SINCE)]
+#[request(reply = Vec<Photo>, route = Route::SINGLE, access = Access::ANYONE)]
 pub struct ListPhotos {
     pub hotel: HotelId,
 }
@@ -103,7 +100,6 @@ pub struct ListPhotos {
     route = Route::SINGLE,
     access = Access::ANYONE,
     consistency = ReadConsistency::BoundedStaleness,
-    since = SINCE,
 )]
 pub struct GetPhotoFile {
     pub photo: PhotoId,

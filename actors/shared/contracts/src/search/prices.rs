@@ -4,8 +4,6 @@ use domain::{Currency, Date, HotelId};
 use protocol::{Access, ReadConsistency, Request, Route};
 use serde::{Deserialize, Serialize};
 
-use super::filtered::SINCE;
-
 /// The most nights in one reply: two months.
 pub const PRICED_NIGHTS_MAX: u32 = 62;
 
@@ -16,7 +14,6 @@ pub const PRICED_NIGHTS_MAX: u32 = 62;
     route = Route::SINGLE,
     access = Access::ANYONE,
     consistency = ReadConsistency::BoundedStaleness,
-    since = SINCE,
 )]
 pub struct GetNightPrices {
     pub hotel: HotelId,

@@ -8,7 +8,6 @@ use domain::{Date, HotelId, ReservationId, ReviewId};
 use protocol::{Access, ReadConsistency, Request, Route, Timestamp};
 use serde::{Deserialize, Serialize};
 
-use super::filtered::SINCE;
 use crate::scope;
 
 /// The number of published reviews from which on they determine the rating of a hotel.
@@ -123,7 +122,7 @@ pub struct ReviewAnswer {
 
 /// Stores a review that waits for an operator's decision. Ignored if the stay has one.
 #[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize, Request)]
-#[request(reply = (), route = Route::SINGLE, access = Access::services(&["reservations"]), since = SINCE)]
+#[request(reply = (), route = Route::SINGLE, access = Access::services(&["reservations"]))]
 pub struct AddReview {
     pub reservation: ReservationId,
     pub hotel: HotelId,
@@ -139,7 +138,6 @@ pub struct AddReview {
     reply = Review,
     route = Route::SINGLE,
     access = Access::scopes(&[scope::HOTEL_MANAGE, scope::CLUSTER_MANAGE]),
-    since = SINCE,
 )]
 pub struct ModerateReview {
     pub review: ReviewId,
@@ -153,7 +151,6 @@ pub struct ModerateReview {
     reply = Review,
     route = Route::SINGLE,
     access = Access::scopes(&[scope::HOTEL_MANAGE, scope::CLUSTER_MANAGE]),
-    since = SINCE,
 )]
 pub struct AnswerReview {
     pub review: ReviewId,
@@ -167,7 +164,6 @@ pub struct AnswerReview {
     reply = ReviewPage,
     route = Route::SINGLE,
     access = Access::scopes(&[scope::HOTEL_MANAGE, scope::CLUSTER_MANAGE]),
-    since = SINCE,
 )]
 pub struct ListPendingReviews {
     pub after: Option<ReviewPosition>,
@@ -182,7 +178,6 @@ pub struct ListPendingReviews {
     route = Route::SINGLE,
     access = Access::ANYONE,
     consistency = ReadConsistency::BoundedStaleness,
-    since = SINCE,
 )]
 pub struct ListReviews {
     pub hotel: HotelId,
@@ -206,12 +201,7 @@ pub struct ReviewPage {
 
 /// Reads the review of a stay, for services that have checked that the caller may see the reservation.
 #[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize, Request)]
-#[request(
-    reply = Option<Review>,
-    route = Route::SINGLE,
-    access = Access::services(&["reservations", "ui"]),
-    since = SINCE,
-)]
+#[request(reply = Option<Review>, route = Route::SINGLE, access = Access::services(&["reservations", "ui"]))]
 pub struct GetReviewOfStay {
     pub reservation: ReservationId,
 }

@@ -14,7 +14,6 @@ pub const SITE_MAP_HOTELS_MAX: u32 = 10_000;
     route = Route::SINGLE,
     access = Access::ANYONE,
     consistency = ReadConsistency::BoundedStaleness,
-    since = 2,
 )]
 pub struct ListSiteMap {
     /// From 0.

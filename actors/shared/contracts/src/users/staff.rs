@@ -4,10 +4,8 @@ use domain::{HotelId, UserId};
 use protocol::{Access, Request, Route, Timestamp};
 use serde::{Deserialize, Serialize};
 
-use crate::scope;
+use crate::{HotelRole, scope};
 
-/// The first version of the service with these messages.
-const SINCE: u32 = 3;
 /// The most open invitations of a hotel.
 pub const INVITATIONS_MAX: usize = 50;
 /// How long an invitation is valid, in days.
@@ -15,32 +13,50 @@ pub const INVITATION_DAYS: i64 = 14;
 /// The most users in one [`GetStaffNames`].
 pub const NAMES_MAX: usize = 200;
 
-/// Invites somebody to the staff of a hotel, by mail. The reply does not reveal whether the address has an account.
+/// Invites somebody to the staff of a hotel, by mail. The reply does not reveal whether the address has an account. Another
+/// invitation to the same address replaces the role.
 #[derive(Debug, Clone, PartialEq, Serialize, Deserialize, Request)]
-#[request(reply = (), route = Route::SINGLE, access = Access::scopes(&[scope::HOTEL_MANAGE]), since = SINCE)]
+#[request(reply = (), route = Route::SINGLE, access = Access::scopes(&[scope::HOTEL_MANAGE]))]
 pub struct InviteStaff {
     pub hotel: HotelId,
     /// Checked by [`super::check_email`].
     pub email: String,
+    pub role: HotelRole,
 }
 
 /// Accepts all invitations to the caller's address, which must be verified. Ends the caller's sessions, so that new tokens contain
 /// the new role.
 #[derive(Debug, Clone, PartialEq, Serialize, Deserialize, Request)]
-#[request(reply = (), route = Route::SINGLE, access = Access::scopes(&[scope::PROFILE]), since = SINCE)]
+#[request(reply = (), route = Route::SINGLE, access = Access::scopes(&[scope::PROFILE]))]
 pub struct AcceptInvitations;
 
 /// Takes the role away from a member of staff, and signs this user out.
 #[derive(Debug, Clone, PartialEq, Serialize, Deserialize, Request)]
-#[request(reply = (), route = Route::SINGLE, access = Access::scopes(&[scope::HOTEL_MANAGE]), since = SINCE)]
+#[request(reply = (), route = Route::SINGLE, access = Access::scopes(&[scope::HOTEL_MANAGE]))]
 pub struct RemoveStaff {
     pub hotel: HotelId,
     pub user: UserId,
 }
 
+/// Gives a member of staff another role, and signs this user out.
+#[derive(Debug, Clone, PartialEq, Serialize, Deserialize, Request)]
+#[request(reply = (), route = Route::SINGLE, access = Access::scopes(&[scope::HOTEL_MANAGE]))]
+pub struct SetStaffRole {
+    pub hotel: HotelId,
+    pub user: UserId,
+    pub role: HotelRole,
+}
+
+/// Reads the caller's own role at a hotel. `None` if it has none.
+#[derive(Debug, Clone, PartialEq, Serialize, Deserialize, Request)]
+#[request(reply = Option<HotelRole>, route = Route::SINGLE, access = Access::scopes(&[scope::HOTEL_MANAGE]))]
+pub struct GetOwnRole {
+    pub hotel: HotelId,
+}
+
 /// Takes back an invitation. Without effect if there is none.
 #[derive(Debug, Clone, PartialEq, Serialize, Deserialize, Request)]
-#[request(reply = (), route = Route::SINGLE, access = Access::scopes(&[scope::HOTEL_MANAGE]), since = SINCE)]
+#[request(reply = (), route = Route::SINGLE, access = Access::scopes(&[scope::HOTEL_MANAGE]))]
 pub struct RevokeInvitation {
     pub hotel: HotelId,
     pub email: String,
@@ -48,12 +64,7 @@ pub struct RevokeInvitation {
 
 /// Reads the staff of a hotel and its invitations.
 #[derive(Debug, Clone, PartialEq, Serialize, Deserialize, Request)]
-#[request(
-    reply = Staff,
-    route = Route::SINGLE,
-    access = Access::scopes(&[scope::HOTEL_MANAGE]),
-    since = SINCE,
-)]
+#[request(reply = Staff, route = Route::SINGLE, access = Access::scopes(&[scope::HOTEL_MANAGE]))]
 pub struct ListStaff {
     pub hotel: HotelId,
 }
@@ -64,7 +75,6 @@ pub struct ListStaff {
     reply = Vec<(UserId, String)>,
     route = Route::SINGLE,
     access = Access::scopes(&[scope::HOTEL_MANAGE]),
-    since = SINCE,
 )]
 pub struct GetStaffNames {
     pub hotel: HotelId,
@@ -89,6 +99,7 @@ pub struct StaffMember {
     pub email: String,
     /// Whether two-step verification is on.
     pub two_step: bool,
+    pub role: HotelRole,
 }
 
 /// An invitation to the staff of a hotel.
@@ -97,4 +108,5 @@ pub struct Invitation {
     /// As typed.
     pub email: String,
     pub expires_at: Timestamp,
+    pub role: HotelRole,
 }

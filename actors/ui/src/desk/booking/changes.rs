@@ -1,6 +1,6 @@
 //! Changes by staff: the guest's details, notes, emails, and cancelling.
 
-use contracts::reservations::{AddNote, Cancel, Guest, Modify, Reservation, SendLink, Status};
+use contracts::reservations::{AddNote, Cancel, DetailsChange, Guest, Modify, Reservation, SendLink, Status};
 use contracts::users::{check_email, check_name};
 use domain::Money;
 use poem::web::Path;
@@ -29,7 +29,7 @@ pub(in crate::desk) async fn change_guest(
         return page(&mut context, opened, None, form).await;
     }
     let (reservation, guest, requests) = (opened.reservation.id, Some(guest), Some(requests));
-    let request = Modify { reservation, expect: None, guest, requests };
+    let request = Modify { reservation, expect: None, guest, requests, details: DetailsChange::default() };
     let changed = context.site.dependencies.client.call(&opened.desk.call, request).await;
     opened.show_result(context, changed.map(|_| "The guest’s details are saved.".to_owned()), "")
 }

@@ -3,7 +3,7 @@
 use std::collections::BTreeMap;
 
 use contracts::payments::{Payment, RefundStatus};
-use contracts::reservations::{CancelledBy, History, Reservation, TimelineEvent};
+use contracts::reservations::{CancelledBy, Note, Reservation, TimelineEntry, TimelineEvent};
 use contracts::users::GetStaffNames;
 use domain::UserId;
 use serde_json::{Value, json};
@@ -19,10 +19,10 @@ pub(super) async fn names(
     context: &PageContext,
     desk: &Desk,
     reservation: &Reservation,
-    history: &History,
+    notes: &[Note],
 ) -> Names {
-    let authors = history.authors.iter().map(|(_, author)| author);
-    let subjects: Vec<_> = authors.chain(history.notes.iter().map(|note| &note.by)).cloned().collect();
+    let authors = reservation.timeline.iter().filter_map(|entry| entry.by.as_ref());
+    let subjects: Vec<_> = authors.chain(notes.iter().map(|note| &note.by)).cloned().collect();
     let users: Vec<UserId> = subjects.iter().filter_map(|subject| subject.parse().ok()).collect();
     let request = GetStaffNames { hotel: desk.hotel.id, users };
     let client = &context.site.dependencies.client;
@@ -46,27 +46,23 @@ fn at(context: &PageContext, desk: &Desk, at: protocol::Timestamp) -> String {
     format::deadline(context.locale, at, &desk.hotel.time_zone, context.hotel_now)
 }
 
-pub(super) fn notes(context: &PageContext, desk: &Desk, history: &History, names: &Names) -> Vec<Value> {
-    let note = |note: &contracts::reservations::Note| json!({ "text": note.text, "by": names.get(&note.by), "at": at(context, desk, note.at) });
-    history.notes.iter().rev().map(note).collect()
+pub(super) fn notes(context: &PageContext, desk: &Desk, notes: &[Note], names: &Names) -> Vec<Value> {
+    let note = |note: &Note| json!({ "text": note.text, "by": names.get(&note.by), "at": at(context, desk, note.at) });
+    notes.iter().rev().map(note).collect()
 }
 
 pub(super) fn timeline(
     context: &PageContext,
     desk: &Desk,
     reservation: &Reservation,
-    history: &History,
     names: &Names,
 ) -> Vec<Value> {
-    let entry = |(index, (when, event)): (u32, &(protocol::Timestamp, TimelineEvent))| {
-        let author = history.authors.iter().find(|(of, _)| *of == index);
-        let by = author.and_then(|(_, author)| names.get(author));
-        json!({ "at": at(context, desk, *when), "what": text(*event, reservation), "by": by })
+    let entry = |entry: &TimelineEntry| {
+        let by = entry.by.as_ref().and_then(|author| names.get(author));
+        json!({ "at": at(context, desk, entry.at), "what": text(entry.event, reservation), "by": by })
     };
-    let mut entries: Vec<_> = (0..).zip(&reservation.timeline).map(entry).collect();
     // The newest first.
-    entries.reverse();
-    entries
+    reservation.timeline.iter().rev().map(entry).collect()
 }
 
 fn text(event: TimelineEvent, reservation: &Reservation) -> &'static str {
@@ -108,7 +104,7 @@ pub(super) fn mails(context: &PageContext, reservation: &Reservation, payments: 
         return Vec::new();
     }
     let mut mails: Vec<(protocol::Timestamp, String)> = Vec::new();
-    for (when, event) in &reservation.timeline {
+    for TimelineEntry { at: when, event, .. } in &reservation.timeline {
         match event {
             TimelineEvent::Confirmed => mails.push((*when, "Confirmation".to_owned())),
             TimelineEvent::Cancelled if reservation.was_confirmed() => {

@@ -1,6 +1,5 @@
 //! The fields of the forms, and the bodies of requests that they become.
 
-use contracts::reservations::{HotelInfo, MealPlans};
 use domain::{HotelProfile, MealPlan, RoomTypeProfile};
 use serde_json::{Value, json};
 
@@ -15,7 +14,7 @@ pub(super) fn value(typed: Option<&Fields>, name: &str, stored: impl Into<String
     typed.map_or_else(|| stored.into(), |typed| typed.get(name).to_owned())
 }
 
-pub(super) fn details(hotel: &HotelProfile, info: &HotelInfo, typed: Option<&Fields>) -> Value {
+pub(super) fn details(hotel: &HotelProfile, typed: Option<&Fields>) -> Value {
     let active = typed.map_or(hotel.active, |typed| typed.get("active") == "1");
     json!({
         "name": value(typed, "name", &hotel.name), "address": value(typed, "address", &hotel.address),
@@ -23,10 +22,10 @@ pub(super) fn details(hotel: &HotelProfile, info: &HotelInfo, typed: Option<&Fie
         "description": value(typed, "description", &hotel.description),
         "amenities": value(typed, "amenities", hotel.amenities.join(", ")),
         "photos": value(typed, "photos", hotel.photos.join("\n")), "active": active,
-        "check_in_time": value(typed, "check_in_time", info.check_in.to_string()),
-        "check_out_time": value(typed, "check_out_time", info.check_out.to_string()),
-        "phone": value(typed, "phone", info.phone.as_deref().unwrap_or_default()),
-        "vat_id": value(typed, "vat_id", info.vat_id.as_deref().unwrap_or_default()),
+        "check_in_time": value(typed, "check_in_time", hotel.times.check_in.to_string()),
+        "check_out_time": value(typed, "check_out_time", hotel.times.check_out.to_string()),
+        "phone": value(typed, "phone", hotel.phone.as_deref().unwrap_or_default()),
+        "vat_id": value(typed, "vat_id", hotel.vat_id.as_deref().unwrap_or_default()),
     })
 }
 
@@ -85,7 +84,6 @@ pub(super) fn room_values(
     context: &PageContext,
     hotel: &HotelProfile,
     room: Option<&RoomTypeProfile>,
-    meals: &MealPlans,
     typed: Option<&Fields>,
 ) -> Value {
     let of = |read: fn(&RoomTypeProfile) -> String, otherwise: &str| {
@@ -104,9 +102,7 @@ pub(super) fn room_values(
             "name": field("plan", plan.map(|plan| plan.name.clone())), "amount": field("amount", plan.map(amount)),
             "free": field("free", plan.and_then(|plan| plan.cancellation.free_until_hours).map(|hours| hours.to_string())),
             "fee": field("fee", plan.map(|plan| plan.cancellation.penalty_percent.to_string())),
-            "meals": field("meals", plan.and_then(|plan| {
-                meals.iter().find(|(known, _)| *known == plan.id).map(|(_, meals)| meals.as_str().to_owned())
-            })),
+            "meals": field("meals", plan.and_then(|plan| plan.meal_plan).map(|meals| meals.as_str().to_owned())),
         })
     };
     json!({

@@ -9,14 +9,9 @@ use crate::context::{Fields, PageContext};
 use crate::format::{self, parse_amount};
 
 /// A line for each tax, and an empty one for another.
-pub(super) fn lines(
-    context: &PageContext,
-    hotel: &HotelProfile,
-    taxes: &[TouristTax],
-    typed: Option<&Fields>,
-) -> Vec<Value> {
+pub(super) fn lines(context: &PageContext, hotel: &HotelProfile, typed: Option<&Fields>) -> Vec<Value> {
     let line = |index: usize| {
-        let tax = taxes.get(index);
+        let tax = hotel.tourist_taxes.get(index);
         let field = |name: &str, stored: Option<String>| {
             value(typed, &format!("{name}-{index}"), stored.unwrap_or_default())
         };
@@ -32,7 +27,7 @@ pub(super) fn lines(
             "due": field("due", tax.map(due)),
         })
     };
-    (0..(taxes.len() + 1).min(TOURIST_TAXES_MAX)).map(line).collect()
+    (0..(hotel.tourist_taxes.len() + 1).min(TOURIST_TAXES_MAX)).map(line).collect()
 }
 
 pub(super) fn body(context: &PageContext, hotel: &HotelProfile, fields: &Fields) -> Value {

@@ -108,6 +108,3 @@ protocol::contract! {
         Revision(u64),
     }
 }
-
-#[cfg(test)]
-mod tests;

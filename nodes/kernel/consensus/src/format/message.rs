@@ -25,7 +25,7 @@ pub(crate) enum Request {
         bytes: Bytes,
         last: Option<Box<SnapshotEnd>>,
     },
-    /// The leader will send no more heartbeats if all followers agree. Older programs refuse it as malformed.
+    /// The leader will send no more heartbeats if all followers agree.
     Hibernate(Settled),
 }
 

@@ -13,7 +13,7 @@ mod message;
 pub(crate) use log::{AppliedMembership, Entries, Entry, Identity, LogId, Vote};
 pub(crate) use message::{Refused, Request, Response, Settled, SnapshotEnd};
 
-use protocol::codec::{self, DecodeError};
+use protocol::codec::{DecodeError, positional};
 use serde::Serialize;
 use serde::de::DeserializeOwned;
 use store::Fault;
@@ -32,7 +32,7 @@ pub(crate) fn encode<T: Serialize + ?Sized>(value: &T) -> Vec<u8> {
 pub(crate) fn encode_with_capacity<T: Serialize + ?Sized>(value: &T, capacity: usize) -> Vec<u8> {
     let mut bytes = Vec::with_capacity(capacity + 1);
     bytes.push(VERSION);
-    codec::encode_into(&mut bytes, value);
+    positional::encode_into(&mut bytes, value);
     bytes
 }
 
@@ -40,7 +40,7 @@ pub(crate) fn encode_with_capacity<T: Serialize + ?Sized>(value: &T, capacity: u
 pub(crate) fn decode<T: DeserializeOwned>(what: &str, bytes: &[u8]) -> Result<T, StateError> {
     let damaged = |error: DecodeError| Fault::Corrupt(format!("{what}: {error}")).into();
     match bytes.split_first() {
-        Some((&VERSION, value)) => codec::decode_prefix(value).map(|(value, _)| value).map_err(damaged),
+        Some((&VERSION, value)) => positional::decode_prefix(value).map(|(value, _)| value).map_err(damaged),
         Some((&version, _)) if version > VERSION => {
             Err(StateError::Unsupported(format!("{what} of format {version}")))
         }

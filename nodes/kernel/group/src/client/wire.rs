@@ -35,9 +35,10 @@ pub enum CallKind {
 #[derive(Serialize, Deserialize)]
 struct Header<T> {
     token: Option<T>,
-    /// The request's id. If the call belongs to a trace, `traceparent` and `tracestate` follow, after spaces.
     request_id: T,
     kind: CallKind,
+    /// `traceparent` and `tracestate`, if the call belongs to a trace.
+    trace: Option<(T, Option<T>)>,
 }
 
 /// A call from another node.
@@ -53,17 +54,10 @@ pub struct Request {
 
 /// The bytes of a call with a payload that [`codec::encode`] has encoded. The transport sends the time left separately.
 pub fn encode(call: &Call, kind: CallKind, payload: &[u8]) -> Vec<u8> {
-    let mut request_id = std::borrow::Cow::Borrowed(&*call.request_id);
-    if let Some(trace) = &call.trace {
-        let request_id = request_id.to_mut();
-        request_id.push(' ');
-        request_id.push_str(&trace.parent());
-        if let Some(state) = trace.state() {
-            request_id.push(' ');
-            request_id.push_str(state);
-        }
-    }
-    let mut bytes = codec::encode(&Header { token: call.token.as_deref(), request_id: &*request_id, kind });
+    let parent = call.trace.as_ref().map(TraceContext::parent);
+    let trace = parent.as_deref().zip(call.trace.as_ref().map(TraceContext::state));
+    let header = Header { token: call.token.as_deref(), request_id: &*call.request_id, kind, trace };
+    let mut bytes = codec::encode(&header);
     // The call has a format version of its own.
     bytes.extend_from_slice(payload.get(1..).unwrap_or_default());
     bytes
@@ -79,19 +73,12 @@ pub fn decode(bytes: Vec<u8>, deadline: Instant) -> Result<Request, DecodeError>
         Some((&codec::FORMAT, rest)) => rest,
         Some((&version, _)) => return Err(DecodeError::NewerVersion(version)),
     };
-    let (Header { token, request_id, kind }, length) = codec::decode_prefix::<Header<Arc<str>>>(rest)?;
+    let (Header { token, request_id, kind, trace }, length) = codec::decode_prefix::<Header<Arc<str>>>(rest)?;
     let key = match kind {
         CallKind::Command { key, .. } => key,
         CallKind::Query | CallKind::Deliver => None,
     };
-    let (request_id, trace) = match request_id.split_once(' ') {
-        None => (request_id, None),
-        Some((id, trace)) => {
-            let (parent, state) =
-                trace.split_once(' ').map_or((trace, None), |(parent, state)| (parent, Some(state)));
-            (id.into(), TraceContext::parse(parent, state))
-        }
-    };
+    let trace = trace.and_then(|(parent, state)| TraceContext::parse(&parent, state.as_deref()));
     let replayed = key.map(|_| Replayed::default());
     let call = Call { token, deadline, key, request_id, trace, replayed };
     Ok(Request { call, kind, payload_at: length + 1, bytes })
@@ -275,8 +262,14 @@ mod tests {
     fn the_encoding_of_calls_does_not_change() {
         let call = Call { token: Some("t".into()), key: Some(5), request_id: "r".into(), ..call() };
         let kind = CallKind::Command { attempt: Attempt { id: 3, repeat: true }, key: call.key };
-        assert_eq!(encode(&call, kind, &codec::encode(&9_u8)), [1, 1, 1, b't', 1, b'r', 0, 3, 1, 1, 5, 9]);
-        assert_eq!(encode(&call, CallKind::Query, &codec::encode(&9_u8)), [1, 1, 1, b't', 1, b'r', 1, 9]);
-        assert_eq!(encode(&call, CallKind::Deliver, &codec::encode(&9_u8)), [1, 1, 1, b't', 1, b'r', 2, 9]);
+        assert_eq!(
+            encode(&call, kind, &codec::encode(&9_u8)),
+            [1, 3, 1, 1, b't', 1, b'r', 0, 2, 2, 3, 1, 1, 5, 9]
+        );
+        assert_eq!(encode(&call, CallKind::Query, &codec::encode(&9_u8)), [1, 3, 1, 1, b't', 1, b'r', 1, 9]);
+        assert_eq!(
+            encode(&call, CallKind::Deliver, &codec::encode(&9_u8)),
+            [1, 3, 1, 1, b't', 1, b'r', 2, 9]
+        );
     }
 }

@@ -8,7 +8,8 @@ use super::batch::PendingBatch;
 use super::recent::{is_recent, may_be_recent};
 use super::rows::{EFFECTS_HELD, LAST_CHECK, META, ParkReason, RECENT_REPLIES, REPLIES, StoredReply, TIMERS};
 use super::{
-    Engine, Entry, EntryResult, Halt, LogEntry, Stamp, check_supported, guarded, lock, service_name,
+    CommandHead, Engine, Entry, EntryResult, Halt, LogEntry, ReportHead, Stamp, check_supported, guarded,
+    lock, service_name,
 };
 use crate::service::{Command, Refusal, Reply, Service};
 use crate::turn::{Turn, TurnContext};
@@ -57,12 +58,12 @@ impl<S: Service> Engine<S> {
             what: format!("entry {} of the log ({error})", entry.index),
         };
         let codecs = S::Contract::codecs();
-        // The command of an entry is its last field.
+        // The command of an entry comes last.
         let (decoded, command): (Entry<()>, _) = codec::decode_head(entry.payload).map_err(unsupported)?;
         let command = || codecs.command.decode_tail(command).map_err(unsupported);
         let result = match decoded {
-            Entry::Command { id, digest, caller, stamp, command: () } => {
-                return Ok(self.apply_command(batch, id, digest, caller, stamp, command()?, entry.awaited));
+            Entry::Command(head, ()) => {
+                return Ok(self.apply_command(batch, head, command()?, entry.awaited));
             }
             Entry::Deliver { source, floor, rows, caller, stamp } => {
                 let received = self.receive(batch, &source, floor, rows, &caller, stamp);
@@ -74,7 +75,7 @@ impl<S: Service> Engine<S> {
                 batch.settle(state, &done, parked.collect());
                 EntryResult::Done
             }
-            Entry::Report { row, stamp, command: () } => {
+            Entry::Report(ReportHead { row, stamp }, ()) => {
                 let command = command()?;
                 // A repeated report (the leader died after the proposal) finds no row and changes nothing.
                 if batch.has_row(state, row) {
@@ -131,20 +132,15 @@ impl<S: Service> Engine<S> {
         Ok(entry.awaited.then_some(result))
     }
 
-    #[expect(clippy::too_many_arguments, reason = "the fields of one entry")]
     fn apply_command(
         &self,
         batch: &mut PendingBatch<S>,
-        id: u128,
-        digest: u64,
-        caller: Principal,
-        stamp: Stamp,
+        CommandHead { id, digest, caller, stamp }: CommandHead,
         command: Command<S>,
         awaited: bool,
     ) -> Option<Applied<S>> {
         let state = &**self.state();
-        let engine_version = batch.meta.version.engine;
-        let recent = may_be_recent(engine_version, digest).then(|| RECENT_REPLIES.key(&id));
+        let recent = may_be_recent(digest).then(|| RECENT_REPLIES.key(&id));
         let known = recent.as_ref().and_then(|key| batch.bytes(state, key));
         if let Some(bytes) = known.or_else(|| batch.bytes(state, &REPLIES.key(&id))) {
             return awaited.then(|| {
@@ -163,7 +159,7 @@ impl<S: Service> Engine<S> {
         batch.cause = None;
         let stored = StoredReply::<S::Contract> { digest, result };
         let bytes = Some(stored.encode());
-        match recent.filter(|_| is_recent(engine_version, id, digest, sent_at)) {
+        match recent.filter(|_| is_recent(id, digest, sent_at)) {
             Some(key) => drop(batch.overlay.insert(key, bytes)),
             None => {
                 batch.overlay.insert(REPLIES.key(&id), bytes);

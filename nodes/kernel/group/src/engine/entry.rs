@@ -22,11 +22,31 @@ impl Stamp {
     }
 }
 
-/// One log entry. Stored: variants are only appended.
+/// The part of [`Entry::Command`] before the command.
+#[derive(Debug, Clone, Serialize, Deserialize)]
+pub struct CommandHead<P = Principal> {
+    /// The idempotency key.
+    pub id: u128,
+    /// Identifies the content of the command; 0 if the client gave no key.
+    pub digest: u64,
+    pub caller: P,
+    pub stamp: Stamp,
+}
+
+/// The part of [`Entry::Report`] before the command.
+#[derive(Debug, Clone, Copy, Serialize, Deserialize)]
+pub struct ReportHead {
+    /// The effect's row in the outbox.
+    pub row: u64,
+    pub stamp: Stamp,
+}
+
+/// One log entry. Stored: variants are only appended. A command follows its head in a tuple, whose elements are simply
+/// concatenated: so `Entry<()>` reads and writes the head alone, and the command is encoded only once.
 #[derive(Debug, Clone, Serialize, Deserialize)]
 pub enum Entry<C> {
     /// A command of a verified caller, under its idempotency key. See [`Entry::command`].
-    Command { id: u128, digest: u64, caller: Principal, stamp: Stamp, command: C },
+    Command(CommandHead, C),
     /// Rows of another group's outbox. No row below `floor` is sent again.
     Deliver {
         source: String,
@@ -41,7 +61,7 @@ pub enum Entry<C> {
     /// Removes outbox rows that are done, and parks rows with the reason.
     Settle { done: Vec<u64>, parked: Vec<(u64, String)> },
     /// The result of an effect, applied in the turn that removes the effect's row.
-    Report { row: u64, stamp: Stamp, command: C },
+    Report(ReportHead, C),
     /// An operator releases a parked row: it is tried again or dropped.
     Release { row: u64, retry: bool },
     /// Removes the stored replies of this hour and earlier.
@@ -69,12 +89,7 @@ pub enum Entry<C> {
 /// [`Entry`] with borrowed fields: the same bytes without a clone of them.
 #[derive(Serialize)]
 enum EntryHead<'a> {
-    Command {
-        id: u128,
-        digest: u64,
-        caller: &'a Principal,
-        stamp: Stamp,
-    },
+    Command(CommandHead<&'a Principal>),
     Deliver {
         source: &'a str,
         floor: u64,
@@ -88,7 +103,7 @@ enum EntryHead<'a> {
 impl Entry<()> {
     /// The bytes of [`Entry::Command`], from a command that [`codec::encode`] has encoded already.
     pub fn command(id: u128, digest: u64, caller: &Principal, stamp: Stamp, command: &[u8]) -> Vec<u8> {
-        let mut entry = codec::encode(&EntryHead::Command { id, digest, caller, stamp });
+        let mut entry = codec::encode(&EntryHead::Command(CommandHead { id, digest, caller, stamp }));
         // The entry has a format version of its own.
         entry.extend_from_slice(&command[1..]);
         entry
@@ -102,7 +117,7 @@ impl Entry<()> {
     /// The bytes of [`Entry::Report`], from a command that [`codec::encode`] has encoded already.
     pub fn report(row: u64, stamp: Stamp, command: &[u8]) -> Vec<u8> {
         // `()` has no bytes: the command's follow.
-        let mut entry = codec::encode(&Self::Report { row, stamp, command: () });
+        let mut entry = codec::encode(&Self::Report(ReportHead { row, stamp }, ()));
         entry.extend_from_slice(&command[1..]);
         entry
     }
@@ -144,15 +159,12 @@ mod tests {
         let caller = Principal { scopes: vec!["a".into()], ..Principal::service("till") };
         let stamp = Stamp { now: Timestamp(1_795_435_200_000), entropy: u128::MAX / 3 };
         let command = ("Łukasz".to_owned(), 7_u64, vec![1_u8, 2]);
-        let whole = codec::encode(&Entry::Command {
-            id: 1 << 100,
-            digest: u64::MAX,
-            caller: caller.clone(),
-            stamp,
-            command: command.clone(),
-        });
+        let whole = codec::encode(&Entry::Command(
+            CommandHead { id: 1 << 100, digest: u64::MAX, caller: caller.clone(), stamp },
+            command.clone(),
+        ));
         assert_eq!(Entry::command(1 << 100, u64::MAX, &caller, stamp, &codec::encode(&command)), whole);
-        let whole = codec::encode(&Entry::Report { row: 300, stamp, command: command.clone() });
+        let whole = codec::encode(&Entry::Report(ReportHead { row: 300, stamp }, command.clone()));
         assert_eq!(Entry::report(300, stamp, &codec::encode(&command)), whole);
 
         let rows = vec![(3, vec![1, 2, 3]), (u64::MAX, Vec::new())];

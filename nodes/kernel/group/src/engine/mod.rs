@@ -32,7 +32,7 @@ pub use apply::Applied;
 pub use checkpoint::Checkpoint;
 pub use clock::AHEAD_MAX_MILLIS;
 pub use divided::{Contents, Division};
-pub use entry::{Entry, EntryResult, Stamp};
+pub use entry::{CommandHead, Entry, EntryResult, ReportHead, Stamp};
 pub use poll::poll;
 pub use restored::{begin_epoch, release_effects};
 pub use rows::{Meta, Parked};
@@ -363,12 +363,15 @@ fn lock<T>(mutex: &Mutex<T>) -> MutexGuard<'_, T> {
 
 /// Runs code that panics when the store fails or a service has a bug.
 fn guarded<T>(index: u64, run: impl FnOnce() -> T) -> Result<T, Halt> {
-    catch_unwind(AssertUnwindSafe(run)).map_err(|panic| match panic.downcast::<Fault>() {
-        Ok(fault) => Halt::Store(*fault),
-        Err(panic) => {
-            let why = panic.downcast_ref::<String>().cloned();
-            let why = why.or_else(|| panic.downcast_ref::<&str>().map(|why| (*why).to_owned()));
-            Halt::Poison { index, why: why.unwrap_or_else(|| "a panic without a message".to_owned()) }
+    catch_unwind(AssertUnwindSafe(run)).map_err(|panic| {
+        if let Some(halt) = panic.downcast_ref::<Halt>() {
+            return halt.clone();
         }
+        if let Some(fault) = panic.downcast_ref::<Fault>() {
+            return Halt::Store(fault.clone());
+        }
+        let why = panic.downcast_ref::<String>().cloned();
+        let why = why.or_else(|| panic.downcast_ref::<&str>().map(|why| (*why).to_owned()));
+        Halt::Poison { index, why: why.unwrap_or_else(|| "a panic without a message".to_owned()) }
     })
 }

@@ -13,8 +13,6 @@ use super::{Engine, Halt};
 use crate::client::REPEATED_MAX;
 use crate::service::Service;
 
-/// The version of the engine that introduces these rows.
-const SINCE: u32 = 2;
 /// The digest of commands without a key.
 const NO_DIGEST: u64 = 0;
 /// How far the time in an id may be from that of the entry. With another one, the reply is stored as if there were a key.
@@ -28,15 +26,13 @@ fn millis(id: u128) -> u64 {
 }
 
 /// Whether the reply to a command is stored for minutes only.
-pub(super) fn is_recent(engine_version: u32, id: u128, digest: u64, now: Timestamp) -> bool {
-    engine_version >= SINCE
-        && digest == NO_DIGEST
-        && millis(id).abs_diff(now.millis().unsigned_abs()) <= DIFFERENCE_MAX_MILLIS
+pub(super) fn is_recent(id: u128, digest: u64, now: Timestamp) -> bool {
+    digest == NO_DIGEST && millis(id).abs_diff(now.millis().unsigned_abs()) <= DIFFERENCE_MAX_MILLIS
 }
 
 /// Whether the reply to a command may be among the recent ones.
-pub(super) fn may_be_recent(engine_version: u32, digest: u64) -> bool {
-    engine_version >= SINCE && digest == NO_DIGEST
+pub(super) fn may_be_recent(digest: u64) -> bool {
+    digest == NO_DIGEST
 }
 
 impl<S: Service> PendingBatch<S> {

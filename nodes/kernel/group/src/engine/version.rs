@@ -15,9 +15,7 @@ use crate::service::Service;
 
 /// The version of the engine: of its entry types and its own stored rows. Raised with each change after
 /// which the same entries would lead to another state, or earlier programs could not read the state.
-const ENGINE_VERSION: u32 = 4;
-/// The first version that reads all files of a compacted state: see [`store::State::compact`]. Version 3 knows no added files.
-const COMPACTION_SINCE: u32 = 4;
+const ENGINE_VERSION: u32 = 1;
 
 /// The version that a group has activated or a program supports.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, Serialize, Deserialize)]
@@ -45,11 +43,6 @@ impl Version {
     /// The version that this program supports for a service.
     pub fn supported<S: Service>() -> Self {
         Self { engine: ENGINE_VERSION, service: S::version() }
-    }
-
-    /// Whether states can be compacted: every program that supports this version reads them.
-    pub const fn allows_compaction(self) -> bool {
-        self.engine >= COMPACTION_SINCE
     }
 
     /// Whether a program that supports this version supports `other`.
@@ -108,7 +101,6 @@ mod tests {
         let (old, new) = (Version { engine: 1, service: 3 }, Version { engine: 2, service: 2 });
         assert_eq!(old.common(new), Version { engine: 1, service: 2 });
         assert_eq!(old.latest(new), Version { engine: 2, service: 3 });
-        assert!(!new.allows_compaction() && Version { engine: 4, ..new }.allows_compaction());
         assert!(new.includes(old.common(new)) && !new.includes(old) && !old.includes(new));
         assert_eq!(new.to_string(), "2.2");
     }

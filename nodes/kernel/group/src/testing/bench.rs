@@ -5,7 +5,7 @@ use std::sync::{Arc, Mutex};
 use protocol::{Contract, Principal, ReplyMessage, RequestMessage, Timestamp, Variant, codec};
 use store::{Memory, State};
 
-use crate::engine::{Applied, Committed, Engine, Entry, EntryResult, LogEntry, Stamp};
+use crate::engine::{Applied, CommandHead, Committed, Engine, Entry, EntryResult, LogEntry, Stamp};
 use crate::service::{Answer, Command, Query, Refusal, Reply, Service};
 use crate::turn::Outgoing;
 
@@ -99,7 +99,8 @@ impl<S: Service> Bench<S> {
         let stamp = self.stamp();
         let id = key.unwrap_or(stamp.entropy);
         let digest = codec::hash128(&[&codec::encode(&command)]) as u64;
-        match self.apply(&Entry::Command { id, digest, caller: caller.clone(), stamp, command }) {
+        match self.apply(&Entry::Command(CommandHead { id, digest, caller: caller.clone(), stamp }, command))
+        {
             EntryResult::Reply(reply) => Ok(reply),
             EntryResult::Refused(refusal) => Err(refusal),
             EntryResult::Repeated(result) => result,

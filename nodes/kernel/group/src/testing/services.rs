@@ -13,7 +13,9 @@ use crate::client::{
     Attempt, Call, Client, Credentials, EffectContext, EncodedCommand, Failure, GroupHandle, Inbox,
     Placement, StateReader, TraceContext, Unavailable, Why,
 };
-use crate::engine::{Applied, Committed, Engine, Entry, EntryResult, LogEntry, Stamp, poll, service_name};
+use crate::engine::{
+    Applied, Committed, Engine, Entry, EntryResult, LogEntry, ReportHead, Stamp, poll, service_name,
+};
 use crate::service::{Answer, Command, Effects, Outcome, Query, Refusal, Reply, Service};
 use crate::turn::Outgoing;
 use crate::view::View;
@@ -349,7 +351,10 @@ impl<S: Service, E: Effects<S>> Processing for Group<S, E> {
                 match self.effects.perform(&context, effect).await {
                     Outcome::Done => return self.settle(vec![row], Vec::new()),
                     Outcome::Report(command) => {
-                        self.apply_entry(&Entry::Report { row, stamp: self.services.stamp(), command });
+                        self.apply_entry(&Entry::Report(
+                            ReportHead { row, stamp: self.services.stamp() },
+                            command,
+                        ));
                         return;
                     }
                     Outcome::Retry(_) => tokio::time::sleep(RETRY_PAUSE).await,

@@ -36,7 +36,10 @@ fn implement(input: &DeriveInput) -> syn::Result<TokenStream> {
     let implementation = quote! {
         impl ::protocol::Request for #name {
             type Reply = #reply;
-            #(const SINCE: u32 = #since;)*
+
+            #(fn since(&self) -> u32 {
+                #since
+            })*
 
             fn route(&self) -> ::protocol::Route {
                 #route

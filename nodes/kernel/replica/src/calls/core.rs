@@ -148,10 +148,6 @@ impl StateMachine for EngineStateMachine {
         self.0.replace(replace).map_err(state_error)
     }
 
-    fn allows_compaction(&self) -> bool {
-        self.0.version().allows_compaction()
-    }
-
     fn replaced(&self) {
         if let Err(halt) = self.0.reopen() {
             std::panic::panic_any(halt.to_string());

@@ -30,7 +30,6 @@ const FENCED_MAX: usize = 4096;
 pub(crate) struct StoredReplica {
     pub id: u64,
     pub start: StartMode,
-    #[serde(alias = "life")]
     pub lifecycle: Lifecycle,
 }
 
@@ -38,16 +37,12 @@ pub(crate) struct StoredReplica {
 #[serde(rename_all = "snake_case")]
 pub(crate) enum Lifecycle {
     /// Being created. Its store may not exist yet.
-    #[serde(alias = "making")]
     Creating,
     /// In use. Its store exists, unless somebody removed it.
-    #[serde(alias = "kept")]
     Active,
     /// Being deleted.
-    #[serde(alias = "dropping")]
     Deleting,
     /// Becoming the only voter of its group, under this id.
-    #[serde(alias = "refounding")]
     Recovering(u64),
     /// Closed, because its part of the log is lost, and with it the votes that it gave. Its state is kept until the
     /// directory replaces it, or an operator recovers the group from it.
@@ -58,7 +53,7 @@ pub(crate) enum Lifecycle {
 struct StoredFile {
     format: u16,
     replicas: BTreeMap<String, StoredReplica>,
-    #[serde(default, alias = "voids", skip_serializing_if = "FencedReplicas::is_empty")]
+    #[serde(default, skip_serializing_if = "FencedReplicas::is_empty")]
     fenced: FencedReplicas,
 }
 
@@ -200,25 +195,6 @@ mod tests {
             StoredReplicas::new(data.path()).all().unwrap(),
             BTreeMap::from([("till/1".to_owned(), second)])
         );
-    }
-
-    #[test]
-    fn the_names_that_earlier_versions_wrote_are_read() {
-        let data = tempfile::tempdir().unwrap();
-        let written = r#"{"format": 1, "replicas": {
-            "till/0": {"id": 7, "start": "found", "life": "making"},
-            "till/1": {"id": 8, "start": "join", "life": "kept"},
-            "till/2": {"id": 9, "start": "join", "life": {"refounding": 10}}
-        }, "voids": {"till/3": [77]}}"#;
-        fs::write(data.path().join(FILE), written).unwrap();
-        let replicas = StoredReplicas::new(data.path());
-        let expected = [
-            StoredReplica { id: 7, start: StartMode::Bootstrap, lifecycle: Lifecycle::Creating },
-            StoredReplica { id: 8, start: StartMode::Join, lifecycle: Lifecycle::Active },
-            StoredReplica { id: 9, start: StartMode::Join, lifecycle: Lifecycle::Recovering(10) },
-        ];
-        assert_eq!(replicas.all().unwrap().into_values().collect::<Vec<_>>(), expected);
-        assert_eq!(replicas.fenced().unwrap(), FencedReplicas::from([("till/3".to_owned(), [77].into())]));
     }
 
     #[test]

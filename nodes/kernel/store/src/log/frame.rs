@@ -14,7 +14,7 @@
 /// Size of the blocks to which frames are aligned, in bytes: the largest common physical sector, and a page.
 pub(super) const BLOCK_BYTES: u64 = 4096;
 pub(super) const FRAME_BYTES: usize = 32;
-const VERSION: u8 = 2;
+const VERSION: u8 = 1;
 const ROW: u8 = 1;
 const SYNCED: u8 = 2;
 

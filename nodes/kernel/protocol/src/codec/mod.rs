@@ -1,4 +1,19 @@
-//! Encoding of values: one version byte, then bincode. Variants and fields of persisted enums are only appended.
+//! The encoding of everything that is stored or sent: one version byte, then bincode, with structs that can grow.
+//!
+//! A struct is written as a count and that many fields. Empty fields at its end are left out, and a reader fills in those that are
+//! missing. A value is *empty* if all its bytes are zero: `None`, `false`, 0, an empty text or collection, the first variant of an
+//! enum, or a struct of such values. So a field can be appended to any struct, as a variant can to any enum:
+//!
+//! - A value that does not use the new field keeps its bytes. Older programs read it, and replicas stay equal during an upgrade.
+//! - An older program that meets the field gets [`DecodeError::NewerDefinition`]. It never drops the field silently.
+//!
+//! Fields and variants are identified by position: they can be renamed, but not reordered or removed. Tuples cannot grow.
+
+mod de;
+pub mod positional;
+mod ser;
+#[cfg(test)]
+mod tests;
 
 use serde::{Serialize, de::DeserializeOwned};
 
@@ -21,6 +36,9 @@ pub enum DecodeError {
     /// The bytes have a format version that this program does not support.
     #[error("format version {0} is newer than the supported version {FORMAT}")]
     NewerVersion(u8),
+    /// The bytes have a field or a variant that a newer program has appended to its type.
+    #[error("{0} is unknown")]
+    NewerDefinition(String),
     /// The bytes are no value of the requested type.
     #[error("{0}")]
     Malformed(String),
@@ -48,7 +66,7 @@ pub fn encode_with(append: impl FnOnce(&mut Vec<u8>)) -> Vec<u8> {
 /// # Panics
 /// See [`encode`].
 pub fn encode_into<T: Serialize + ?Sized>(bytes: &mut Vec<u8>, value: &T) {
-    bincode::serde::encode_into_std_write(value, bytes, CONFIG).expect(SERIALISES);
+    value.serialize(&mut ser::Serializer(bytes)).expect(SERIALISES);
 }
 
 /// Decodes what [`encode`] returned.
@@ -81,8 +99,9 @@ fn without_format(bytes: &[u8]) -> Result<&[u8], DecodeError> {
 /// # Errors
 /// When the bytes are no `T`.
 pub fn decode_prefix<T: DeserializeOwned>(bytes: &[u8]) -> Result<(T, usize), DecodeError> {
-    bincode::serde::decode_from_slice(bytes, CONFIG)
-        .map_err(|error| DecodeError::Malformed(error.to_string()))
+    let mut deserializer = de::Deserializer::new(bytes);
+    let value = T::deserialize(&mut deserializer).map_err(|error| *error.0)?;
+    Ok((value, bytes.len() - deserializer.rest.len()))
 }
 
 /// The functions of this module for one type, as pointers. A generic function is compiled again in every crate that calls it,
@@ -158,23 +177,4 @@ pub fn hash128(parts: &[&[u8]]) -> u128 {
 /// A one-way hash of a secret with at least 128 bits of entropy, such as a token, to store instead of the secret.
 pub fn hash_secret(purpose: &str, secret: &str) -> [u8; 32] {
     *blake3::Hasher::new_derive_key(purpose).update(secret.as_bytes()).finalize().as_bytes()
-}
-
-#[cfg(test)]
-mod tests {
-    use super::*;
-
-    #[test]
-    fn values_decode_and_other_bytes_are_refused_with_the_reason() {
-        let bytes = encode(&("abc", 7u64));
-        assert_eq!(decode::<(String, u64)>(&bytes), Ok(("abc".into(), 7)));
-        assert_eq!(decode::<u8>(&[]), Err(DecodeError::Empty));
-        assert_eq!(decode::<u8>(&[9, 1]), Err(DecodeError::NewerVersion(9)));
-        assert!(matches!(decode::<String>(&[1, 200, 1]), Err(DecodeError::Malformed(_))));
-    }
-
-    #[test]
-    fn the_hash_depends_on_where_parts_end() {
-        assert_ne!(hash128(&[b"ab", b"c"]), hash128(&[b"a", b"bc"]));
-    }
 }

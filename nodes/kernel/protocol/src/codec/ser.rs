@@ -1,0 +1,212 @@
+//! Writes values in the format that [`super`] describes.
+
+use bincode::error::EncodeError;
+use serde::Serialize;
+use serde::ser::{self, Error as _};
+
+use super::CONFIG;
+
+/// The greatest number that bincode writes as one byte.
+const FIELDS_MAX: u8 = 250;
+
+type Written = Result<(), EncodeError>;
+
+pub(super) struct Serializer<'a>(pub &'a mut Vec<u8>);
+
+impl Serializer<'_> {
+    fn write(&mut self, value: impl bincode::Encode) -> Written {
+        bincode::encode_into_std_write(value, self.0, CONFIG).map(drop)
+    }
+
+    fn length(&mut self, length: Option<usize>) -> Written {
+        self.write(length.ok_or_else(|| EncodeError::custom("a collection of unknown length"))?)
+    }
+}
+
+/// A struct that is being written.
+pub(super) struct Fields<'a> {
+    bytes: &'a mut Vec<u8>,
+    /// The position of the field count in `bytes`.
+    count_at: usize,
+    written: u8,
+    /// The end of the last field that is not empty.
+    end: usize,
+}
+
+impl<'a> Fields<'a> {
+    fn begin(bytes: &'a mut Vec<u8>) -> Self {
+        let count_at = bytes.len();
+        bytes.push(0);
+        Self { bytes, count_at, written: 0, end: count_at + 1 }
+    }
+
+    /// Counts the field that begins at `start`. Not generic, so that it is compiled once.
+    fn count(&mut self, start: usize) {
+        assert!(self.written < FIELDS_MAX, "a struct has at most {FIELDS_MAX} fields");
+        self.written += 1;
+        if self.bytes[start..].iter().any(|byte| *byte != 0) {
+            self.bytes[self.count_at] = self.written;
+            self.end = self.bytes.len();
+        }
+    }
+}
+
+macro_rules! primitives {
+    ($($method:ident($type:ty)),*) => {$(
+        fn $method(self, value: $type) -> Written {
+            self.write(value)
+        }
+    )*};
+}
+
+impl<'a> ser::Serializer for &'a mut Serializer<'_> {
+    type Ok = ();
+    type Error = EncodeError;
+    type SerializeSeq = Self;
+    type SerializeTuple = Self;
+    type SerializeTupleStruct = Self;
+    type SerializeTupleVariant = Self;
+    type SerializeMap = Self;
+    type SerializeStruct = Fields<'a>;
+    type SerializeStructVariant = Fields<'a>;
+
+    primitives! {
+        serialize_bool(bool), serialize_char(char), serialize_str(&str), serialize_bytes(&[u8]),
+        serialize_u8(u8), serialize_u16(u16), serialize_u32(u32), serialize_u64(u64), serialize_u128(u128),
+        serialize_i8(i8), serialize_i16(i16), serialize_i32(i32), serialize_i64(i64), serialize_i128(i128),
+        serialize_f32(f32), serialize_f64(f64)
+    }
+
+    fn serialize_none(self) -> Written {
+        self.write(false)
+    }
+
+    fn serialize_some<T: Serialize + ?Sized>(self, value: &T) -> Written {
+        self.write(true)?;
+        value.serialize(self)
+    }
+
+    fn serialize_unit(self) -> Written {
+        Ok(())
+    }
+
+    /// As a struct without fields, so that it can get some.
+    fn serialize_unit_struct(self, _: &'static str) -> Written {
+        self.write(0_u8)
+    }
+
+    fn serialize_unit_variant(self, _: &'static str, index: u32, _: &'static str) -> Written {
+        self.write(index)
+    }
+
+    fn serialize_newtype_struct<T: Serialize + ?Sized>(self, _: &'static str, value: &T) -> Written {
+        value.serialize(self)
+    }
+
+    fn serialize_newtype_variant<T: Serialize + ?Sized>(
+        self,
+        _: &'static str,
+        index: u32,
+        _: &'static str,
+        value: &T,
+    ) -> Written {
+        self.write(index)?;
+        value.serialize(self)
+    }
+
+    fn serialize_seq(self, length: Option<usize>) -> Result<Self, EncodeError> {
+        self.length(length).map(|()| self)
+    }
+
+    fn serialize_map(self, length: Option<usize>) -> Result<Self, EncodeError> {
+        self.length(length).map(|()| self)
+    }
+
+    fn serialize_tuple(self, _: usize) -> Result<Self, EncodeError> {
+        Ok(self)
+    }
+
+    fn serialize_tuple_struct(self, _: &'static str, _: usize) -> Result<Self, EncodeError> {
+        Ok(self)
+    }
+
+    fn serialize_tuple_variant(
+        self,
+        _: &'static str,
+        index: u32,
+        _: &'static str,
+        _: usize,
+    ) -> Result<Self, EncodeError> {
+        self.write(index).map(|()| self)
+    }
+
+    fn serialize_struct(self, _: &'static str, _: usize) -> Result<Fields<'a>, EncodeError> {
+        Ok(Fields::begin(self.0))
+    }
+
+    fn serialize_struct_variant(
+        self,
+        _: &'static str,
+        index: u32,
+        _: &'static str,
+        _: usize,
+    ) -> Result<Fields<'a>, EncodeError> {
+        self.write(index)?;
+        Ok(Fields::begin(self.0))
+    }
+
+    fn is_human_readable(&self) -> bool {
+        false
+    }
+}
+
+/// Collections and tuples, whose elements follow one another.
+macro_rules! elements {
+    ($($trait:ident($($method:ident),*)),*) => {$(
+        impl ser::$trait for &mut Serializer<'_> {
+            type Ok = ();
+            type Error = EncodeError;
+
+            $(fn $method<T: Serialize + ?Sized>(&mut self, value: &T) -> Written {
+                value.serialize(&mut **self)
+            })*
+
+            fn end(self) -> Written {
+                Ok(())
+            }
+        }
+    )*};
+}
+
+elements! {
+    SerializeSeq(serialize_element), SerializeTuple(serialize_element), SerializeTupleStruct(serialize_field),
+    SerializeTupleVariant(serialize_field), SerializeMap(serialize_key, serialize_value)
+}
+
+macro_rules! fields {
+    ($($trait:ident),*) => {$(
+        impl ser::$trait for Fields<'_> {
+            type Ok = ();
+            type Error = EncodeError;
+
+            fn serialize_field<T: Serialize + ?Sized>(&mut self, _: &'static str, value: &T) -> Written {
+                let start = self.bytes.len();
+                value.serialize(&mut Serializer(self.bytes))?;
+                self.count(start);
+                Ok(())
+            }
+
+            /// The following fields would be read in its place.
+            fn skip_field(&mut self, name: &'static str) -> Written {
+                Err(EncodeError::custom(format_args!("`{name}` has `skip_serializing_if`")))
+            }
+
+            fn end(self) -> Written {
+                self.bytes.truncate(self.end);
+                Ok(())
+            }
+        }
+    )*};
+}
+
+fields!(SerializeStruct, SerializeStructVariant);
