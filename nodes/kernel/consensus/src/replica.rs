@@ -93,9 +93,9 @@ impl Replica {
             let _ = sender.send(result);
         };
         self.submit(payload, done).await?;
-        match receiver.await {
-            Ok(result) => result,
-            Err(_) => Err(self.dropped_proposal().await),
+        match self.unless_stopped(receiver).await {
+            Some(Ok(result)) => result,
+            Some(Err(_)) | None => Err(self.dropped_proposal().await),
         }
     }
 
@@ -146,9 +146,20 @@ impl Replica {
         if self.inner.shared.stop_reason().is_some() {
             return self.stopped();
         }
-        match self.inner.raft.with_raft_state(|_| ()).await {
-            Ok(()) => ProposeError::Unknown,
-            Err(_) => self.stopped(),
+        match self.unless_stopped(self.inner.raft.with_raft_state(|_| ())).await {
+            Some(Ok(())) => ProposeError::Unknown,
+            Some(Err(_)) | None => self.stopped(),
+        }
+    }
+
+    /// Waits for an answer of openraft, or returns `None` when the replica stops. A message that is sent just as openraft
+    /// ends can stay in its channel, where it is neither answered nor dropped.
+    async fn unless_stopped<T>(&self, answer: impl Future<Output = T>) -> Option<T> {
+        let mut stopped = self.inner.shared.stopped.subscribe();
+        tokio::select! {
+            biased;
+            answer = answer => Some(answer),
+            _ = stopped.wait_for(Option::is_some) => None,
         }
     }
 
