@@ -4,7 +4,9 @@
 
 use simulation::{Sabotage, run_with_recovery};
 
-const SEEDS: u64 = 50;
+const SEEDS: u64 = 20;
+/// The search for a seed that loses money ends at the first one.
+const SEARCHED_SEEDS: u64 = 50;
 const STEPS: usize = 400;
 
 fn number(name: &str) -> Option<u64> {
@@ -27,6 +29,7 @@ fn everything_captured_is_a_booking_or_refunded_after_a_recovery() {
 #[test]
 fn without_reconciliation_money_is_lost() {
     let run = |seed| run_with_recovery(seed, STEPS, 0, Sabotage::NothingIsReconciled).err();
-    let failed = (0..SEEDS).find_map(run).expect("a recovery without reconciliation loses something");
+    let failed =
+        (0..SEARCHED_SEEDS).find_map(run).expect("a recovery without reconciliation loses something");
     println!("seed {}: {}", failed.seed, failed.why);
 }

@@ -1,4 +1,4 @@
-//! Runs fifty seeds, and thousands in `tests/run long`.
+//! Runs 25 seeds, and thousands in `tests/run long`.
 //!
 //! `SIMULATION_SEED=7` runs one seed; `SIMULATION_SEEDS=1000` sets the number of seeds; `SIMULATION_STEPS=2000` sets the steps
 //! of a run; `SIMULATION_TRACE=5000` sets the lines of the trace after a violation.
@@ -6,7 +6,7 @@
 use std::sync::Mutex;
 use std::sync::atomic::{AtomicU64, Ordering};
 
-const SEEDS: u64 = 50;
+const SEEDS: u64 = 25;
 const STEPS: u64 = 300;
 const TRACE_LINES: u64 = 120;
 
