@@ -20,7 +20,7 @@ async fn prometheus_accepts_the_metrics_of_a_booking() {
 
     let text = server.anyone().get("/metrics").await.expect(200).text();
     for series in [
-        r#"auberge_calls_total{service="reservations",request="HoldStay",result="ok"} "#,
+        r#"auberge_calls_total{service="reservations",request="Hold",result="ok"} "#,
         r#"auberge_calls_total{service="reservations",request="PaymentSucceeded",result="ok"} "#,
         r#"auberge_replica_leader{group="reservations/0"} 1"#,
         r#"auberge_outbox_parked_rows{group="reservations/0"} 0"#,

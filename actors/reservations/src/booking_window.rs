@@ -1,26 +1,47 @@
 //! The dates for which a stay can be booked.
 
 use contracts::reservations::Refusal;
-use domain::{Date, Stay};
+use domain::{Date, HotelTimes, Stay};
 use jiff::tz::TimeZone;
 use protocol::Timestamp;
 
 use crate::zone;
 
-/// Refuses stays that begin before the hotel's current date, or end after the last night that is sold.
-pub(crate) fn check(
-    time_zone: &TimeZone,
-    stay: Stay,
-    now: Timestamp,
-    horizon_days: u32,
-) -> Result<(), Refusal> {
-    let today = zone::today(time_zone, now);
-    let last = Date(today.0.saturating_add_unsigned(horizon_days));
-    if stay.check_in() < today {
-        Err(Refusal::InThePast { today })
-    } else if stay.check_out() > last {
-        Err(Refusal::BeyondHorizon { last })
-    } else {
-        Ok(())
+/// The dates that are on sale to one caller.
+#[derive(Debug, Clone, Copy)]
+pub(crate) struct BookingWindow {
+    /// The calendar date at the hotel.
+    pub today: Date,
+    /// The earliest check-in. Staff can sell the running night after midnight; guests cannot, because nobody may be up to let
+    /// them in.
+    first: Date,
+    /// The latest check-out.
+    last: Date,
+}
+
+impl BookingWindow {
+    pub fn new(
+        zone: &TimeZone,
+        times: HotelTimes,
+        now: Timestamp,
+        horizon_days: u32,
+        is_staff: bool,
+    ) -> Self {
+        let today = zone::today(zone, now);
+        let first = if is_staff { times.business_date(zone, now) } else { today };
+        Self { today, first, last: Date(today.0.saturating_add_unsigned(horizon_days)) }
+    }
+
+    /// Refuses stays that begin too early or end too late.
+    pub fn check(self, stay: Stay) -> Result<(), Refusal> {
+        if stay.check_in() < self.first {
+            return Err(Refusal::InThePast { today: self.first });
+        }
+        self.check_end(stay)
+    }
+
+    /// Refuses stays that end after the last night that is sold.
+    pub fn check_end(self, stay: Stay) -> Result<(), Refusal> {
+        if stay.check_out() > self.last { Err(Refusal::BeyondHorizon { last: self.last }) } else { Ok(()) }
     }
 }

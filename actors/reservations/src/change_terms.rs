@@ -8,15 +8,14 @@
 use contracts::reservations::{
     CancelledBy, ChangeStatus, InvalidField, Policy, Quote, Refusal, Reservation, Status, StayChange,
 };
-use domain::{Date, Money, Stay};
-use jiff::tz::TimeZone;
+use domain::{Money, Stay};
 use protocol::Timestamp;
 
 use crate::apply::{Caller, cancelled_by};
+use crate::booking_window::BookingWindow;
 use crate::calendar::Calendar;
 use crate::changes::Changes;
 use crate::taken::Taken;
-use crate::{booking_window, zone};
 
 /// The change of `reservation` to `quote` at `now`, the time at the hotel.
 pub(crate) fn terms(
@@ -141,20 +140,17 @@ fn kept_by_hotel(reservation: &Reservation, difference: i64, fee: Option<Money>)
 pub(crate) fn check_dates(
     reservation: &Reservation,
     stay: Stay,
-    time_zone: &TimeZone,
-    now: Timestamp,
-    horizon_days: u32,
+    window: BookingWindow,
 ) -> Result<(), Refusal> {
-    let (check_in, today) = (reservation.stay().check_in(), zone::today(time_zone, now));
+    let check_in = reservation.stay().check_in();
     if stay.check_in() != check_in && reservation.status != Status::CheckedIn {
-        return booking_window::check(time_zone, stay, now, horizon_days);
+        return window.check(stay);
     }
-    let earliest = today.max(check_in.plus_days(1));
+    let earliest = window.today.max(check_in.plus_days(1));
     if stay.check_in() != check_in || stay.check_out() < earliest {
         return Err(Refusal::InHouse { check_in, earliest });
     }
-    let last = Date(today.0.saturating_add_unsigned(horizon_days));
-    if stay.check_out() > last { Err(Refusal::BeyondHorizon { last }) } else { Ok(()) }
+    window.check_end(stay)
 }
 
 /// Shows a calendar as it is for the guest of a reservation: its own rooms are free, and restrictions that its stay already has

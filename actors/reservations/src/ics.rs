@@ -21,8 +21,8 @@ pub fn calendar_file(links: &BookingLinks, reservation: &Reservation, hotel: &Ho
     let location = [&hotel.name, &hotel.address, &hotel.city, &hotel.country];
     let location: Vec<_> = location.into_iter().filter(|part| !part.is_empty()).map(String::as_str).collect();
     let time_zone = zone::named(&hotel.time_zone);
-    let start = zone::instant(&time_zone, stay.check_in(), hotel.times.check_in);
-    let end = zone::instant(&time_zone, stay.check_out(), hotel.times.check_out);
+    let start = hotel.times.check_in.on(stay.check_in(), &time_zone);
+    let end = hotel.times.check_out.on(stay.check_out(), &time_zone);
     let event = Event::new()
         .uid(&format!("{}@{}", reservation.id, links.host()))
         .summary(&title)

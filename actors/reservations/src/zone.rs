@@ -35,18 +35,6 @@ pub fn local(zone: &TimeZone, at: Timestamp) -> jiff::ZonedDateTime {
     at.to_zoned_datetime(zone.clone())
 }
 
-/// The instant of a time of day of a local date. If daylight saving time skips it, the time after it.
-pub fn instant(zone: &TimeZone, date: Date, time: TimeOfDay) -> Timestamp {
-    let (hour, minute) = time.parts();
-    let local = date.civil().at(hour, minute, 0, 0).to_zoned_datetime(zone.clone());
-    Timestamp(local.map_or(i64::from(date.0) * 86_400_000, |local| local.timestamp().as_millisecond()))
-}
-
-/// The next midnight.
-pub fn end_of_day(zone: &TimeZone, now: Timestamp) -> Timestamp {
-    instant(zone, today(zone, now).plus_days(1), TimeOfDay::MIDNIGHT)
-}
-
 /// The check-in of a stay: cancellation policies count from it.
 #[derive(Debug, Clone, Copy)]
 pub struct CheckIn {
@@ -58,8 +46,8 @@ pub struct CheckIn {
 impl CheckIn {
     /// On a local date, at a hotel whose check-in begins at `time`.
     pub fn new(zone: &TimeZone, date: Date, time: TimeOfDay) -> Self {
-        let begins = instant(zone, date, time);
-        Self { begins, day_ends: Timestamp(end_of_day(zone, begins).millis() - 1) }
+        let begins = time.on(date, zone);
+        Self { begins, day_ends: Timestamp(TimeOfDay::MIDNIGHT.on(date.plus_days(1), zone).millis() - 1) }
     }
 
     /// The cancellation policy of the stay. `free_until_hours` counts elapsed hours before the check-in, whatever daylight saving

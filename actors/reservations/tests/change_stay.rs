@@ -362,7 +362,7 @@ fn the_hotel_extends_and_shortens_a_stay_while_the_guest_is_there() {
     let paid = confirmed(&bench, &ann, nights(DAY, 2));
     bench.sent::<Payments>();
     let berlin = zone::named("Europe/Berlin");
-    bench.set_now(zone::instant(&berlin, date(DAY), TimeOfDay::hour(15)));
+    bench.set_now(TimeOfDay::hour(15).on(date(DAY), &berlin));
     let stays = bench.call(&desk, CheckIn { reservation: paid.id }).unwrap();
     let status = Status::CheckedIn;
     assert_eq!(change(&bench, &ann, &stays, nights(DAY, 3), 1).unwrap_err(), Refusal::WrongStatus { status });
@@ -375,7 +375,7 @@ fn the_hotel_extends_and_shortens_a_stay_while_the_guest_is_there() {
     // The guest arrived: the check-in date stays, and nobody departs in the past.
     let refusal = offer(&bench, &desk, &longer.reservation, nights("2026-12-25", 2), 1, 0).unwrap_err();
     assert!(matches!(refusal, Refusal::InHouse { .. }), "{refusal}");
-    bench.set_now(zone::instant(&berlin, date("2026-12-25"), TimeOfDay::hour(9)));
+    bench.set_now(TimeOfDay::hour(9).on(date("2026-12-25"), &berlin));
     // What was due at the hotel is not refunded. The hotel keeps a part of the rest.
     let quote = offer(&bench, &desk, &longer.reservation, nights(DAY, 1), 1, 0).unwrap();
     let too_much = change_to(&bench, &desk, &longer.reservation, quote.clone(), Some(31_501));

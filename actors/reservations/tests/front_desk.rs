@@ -3,8 +3,8 @@
 use crate::common::*;
 use contracts::payments::{self, Payments};
 use contracts::reservations::{
-    CheckIn, CheckOut, DayList, DeskAction, GetDayList, LocalTime, NoShow, Refusal, Reservation,
-    Reservations as Contract, Status, TimelineEvent, Undo,
+    BookForGuest, CheckIn, CheckOut, DayList, DeskAction, DeskPayment, GetDayList, GetOffers, LocalTime,
+    NoShow, Refusal, Reservation, Reservations as Contract, Status, TimelineEvent, Undo,
 };
 use contracts::search::{self, Search};
 use domain::{Date, ReservationId, TimeOfDay};
@@ -155,7 +155,7 @@ fn a_check_in_is_undone_on_the_same_day() {
     assert_eq!(undo(&bench, guest.id, DeskAction::CheckIn), Ok(undone));
     assert_eq!(taken_on(&bench, DAYS), [1, 1, 1]);
     desk(&bench, CheckIn { reservation: guest.id }).unwrap();
-    bench.set_now(at("2026-11-24T23:00:00Z"));
+    bench.set_now(at("2026-11-25T04:00:00Z"));
     let today = date("2026-11-25");
     assert_eq!(undo(&bench, guest.id, DeskAction::CheckIn), Err(Refusal::WrongDay { today }));
     assert_eq!(bench.violations(), [] as [String; 0]);
@@ -223,14 +223,14 @@ fn absent() -> (ReservationBench, Reservation) {
     let marked = desk(&bench, NoShow { reservation: paid.id }).unwrap();
     assert_eq!((marked.penalty, marked.latest_refund().unwrap().amount), (25_200, 6_300));
     assert_eq!(taken_on(&bench, DAYS), [0, 0, 0]);
-    assert_eq!(refunds(&bench), [] as [i64; 0], "until midnight it can be undone");
+    assert_eq!(refunds(&bench), [] as [i64; 0], "until the day ends it can be undone");
     (bench, marked)
 }
 
 #[test]
 fn a_no_show_is_refunded_at_the_end_of_the_day() {
     let (bench, marked) = absent();
-    bench.set_now(at("2026-11-24T22:59:59Z"));
+    bench.set_now(at("2026-11-25T03:59:59Z"));
     assert_eq!(refunds(&bench), [] as [i64; 0]);
     bench.advance_secs(1);
     assert_eq!(refunds(&bench), [6_300]);
@@ -250,7 +250,7 @@ fn an_undone_no_show_is_confirmed_again_and_nothing_is_refunded() {
     assert_eq!(taken_on(&bench, DAYS), [1, 1, 1]);
     // Recorded again: the refund is sent once, although two timers fire.
     desk(&bench, NoShow { reservation: marked.id }).unwrap();
-    bench.advance_secs(3_600);
+    bench.set_now(at("2026-11-25T04:00:00Z"));
     assert_eq!(refunds(&bench), [6_300]);
     assert_eq!(bench.violations(), [] as [String; 0]);
 }
@@ -280,5 +280,48 @@ fn a_night_that_is_over_is_taken_again_whatever_its_inventory_is_now() {
     assert_eq!(desk(&bench, CheckIn { reservation: paid.id }).unwrap().status, Status::CheckedIn);
     let last: Date = date(DAYS[0]);
     assert_eq!(taken(&bench, double(), last), 1);
+    assert_eq!(bench.violations(), [] as [String; 0]);
+}
+
+#[test]
+fn a_no_show_of_last_evening_is_undone_after_midnight_unless_its_room_was_sold() {
+    let (bench, marked) = absent();
+    bench.set_now(at("2026-11-25T00:30:00+01:00"));
+    let clerk = staff(hotel().id);
+    let offers = bench.call(&clerk, GetOffers::new(hotel().id, nights(DAYS[0], 1), 4, 2)).unwrap();
+    let walk_in = hold(&bench, &desk_clerk(), offers.offers[0].quote.clone()).unwrap();
+    assert_eq!(undo(&bench, marked.id, DeskAction::NoShow), Err(Refusal::SoldOut { night: date(DAYS[0]) }));
+    cancel(&bench, &clerk, walk_in.id).unwrap();
+    assert_eq!(undo(&bench, marked.id, DeskAction::NoShow).unwrap().status, Status::Confirmed);
+    assert_eq!(taken_on(&bench, DAYS), [1, 1, 1]);
+    assert_eq!(bench.violations(), [] as [String; 0]);
+}
+
+/// Staff who may also hold rooms as guests do.
+fn desk_clerk() -> protocol::Principal {
+    let mut clerk = staff(hotel().id);
+    clerk.scopes.push(contracts::scope::RESERVATIONS_WRITE.to_owned());
+    clerk
+}
+
+#[test]
+fn staff_sell_the_running_night_until_the_hotel_s_day_ends() {
+    let bench = open();
+    let request = GetOffers::new(hotel().id, nights(DAYS[0], 1), 2, 1);
+    let past = Refusal::InThePast { today: date(DAYS[1]) };
+    bench.set_now(at("2026-11-25T01:30:00+01:00"));
+    assert_eq!(bench.call(&user("ann"), request.clone()), Err(past.clone()));
+    let quote = bench.call(&desk_clerk(), request.clone()).unwrap().offers.remove(0).quote;
+    assert_eq!(hold(&bench, &user("ann"), quote.clone()), Err(past.clone()));
+    let (payment, details) = (DeskPayment::AtHotel, Default::default());
+    let booking = BookForGuest { quote, guest: guest(), requests: None, reference: None, payment, details };
+    let booked = bench.call(&desk_clerk(), booking).unwrap();
+    assert_eq!(desk(&bench, CheckIn { reservation: booked.id }).unwrap().status, Status::CheckedIn);
+    assert_eq!(taken_on(&bench, DAYS), [1, 0, 0]);
+
+    bench.set_now(at("2026-11-25T05:00:00+01:00"));
+    assert_eq!(bench.call(&desk_clerk(), request.clone()), Err(past));
+    change_hotel(&bench, |hotel| hotel.times.day_end = "06:30".parse().unwrap()).unwrap();
+    assert!(bench.call(&desk_clerk(), request).is_ok());
     assert_eq!(bench.violations(), [] as [String; 0]);
 }

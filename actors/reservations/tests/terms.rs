@@ -12,7 +12,7 @@ fn time(text: &str) -> TimeOfDay {
 
 fn state_hours(bench: &ReservationBench, check_in: &str, check_out: &str) {
     change_hotel(bench, |hotel| {
-        (hotel.times.check_in, hotel.times.check_out) = (time(check_in), time(check_out))
+        (hotel.times.check_in, hotel.times.check_out) = (time(check_in), time(check_out));
     })
     .unwrap();
 }

@@ -122,19 +122,19 @@ fn deadlines_the_front_desk_and_refunds_follow_the_clock() {
         Err(Refusal::OutsideHours { .. })
     ));
 
-    // The refund of a no-show is sent at midnight at the hotel.
+    // The refund of a no-show is sent when the hotel's day ends.
     advance(&bench, at("2026-12-24T20:00:00Z"));
     bench.sent::<Payments>();
     bench.call(&desk, NoShow { reservation: absent.id }).unwrap();
     let undo = Undo { reservation: absent.id, expect: None, action: DeskAction::NoShow };
     bench.call(&desk, undo.clone()).unwrap();
     bench.call(&desk, NoShow { reservation: absent.id }).unwrap();
-    advance(&bench, at("2026-12-24T22:59:59Z"));
+    advance(&bench, at("2026-12-25T03:59:59Z"));
     assert!(bench.sent::<Payments>().is_empty());
     advance(&bench, at("2026-12-25T12:00:00Z"));
     let refunds = bench.sent::<Payments>();
     assert!(matches!(&refunds[..], [payments::Command::RefundPayment(_)]), "{refunds:?}");
-    assert_eq!(read(&bench, &ann, absent.id).unwrap().updated_at, at("2026-12-24T23:00:00Z"));
+    assert_eq!(read(&bench, &ann, absent.id).unwrap().updated_at, at("2026-12-25T04:00:00Z"));
     assert!(matches!(bench.call(&desk, undo), Err(Refusal::WrongDay { .. })));
 }
 
@@ -146,7 +146,7 @@ fn a_no_show_from_before_the_clock_follows_it() {
     bench.set_now(at("2026-12-24T20:00:00Z"));
     bench.call(&staff(hotel().id), NoShow { reservation: paid.id }).unwrap();
     bench.sent::<Payments>();
-    create(&bench, Some(at("2026-12-25T00:00:00Z")));
+    create(&bench, Some(at("2026-12-25T05:00:00Z")));
     assert_eq!(bench.sent::<Payments>().len(), 1);
     // Its own timer finds nothing to do.
     bench.advance_secs(DAY_SECS);

@@ -57,7 +57,7 @@ fn the_total_has_what_is_due_online_for_the_people_and_nights() {
 #[test]
 fn what_is_due_at_the_hotel_is_listed_beside_the_total() {
     let bench = bench();
-    let (made, other) = (family_hotel(), plain("b"));
+    let (made, other) = (family_hotel(), hotel("b", family_hotel().room_types));
     add(&bench, &made);
     add(&bench, &other);
     set_taxes(&bench, &made, taxes(), 1);

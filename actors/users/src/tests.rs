@@ -677,3 +677,19 @@ fn an_account_keeps_the_language_of_its_mails_until_it_is_closed() {
     assert!(fixture.bench.effects().contains(&notice));
     assert!(fixture.bench.call(&profile(user), GetOwnAccount).is_err());
 }
+
+#[test]
+fn an_address_that_is_too_long_in_lower_case_is_refused() {
+    let fixture = Fixture::new();
+    let (hotel, email) = (HotelId::of_reference("inn"), format!("a@{}.de", "Ⱥ".repeat(124)));
+    let manager = Principal { resources: vec![hotel.to_string()], ..user(UserId(1), &[scope::HOTEL_MANAGE]) };
+    let refused = Err(Refusal::Invalid(InvalidField::EmailTooLong { bytes_max: 254 }));
+    let invite = InviteStaff { hotel, email: email.clone(), role: HotelRole::Manager };
+    assert_eq!(fixture.bench.call(&manager, invite), refused);
+    assert_eq!(fixture.bench.call(&manager, RevokeInvitation { hotel, email: email.clone() }), refused);
+    let password_hash = password::hash("correct horse", [1; 16]);
+    assert_eq!(
+        fixture.anonymous(Register { email, name: "A".into(), password_hash, language: String::new() }),
+        refused
+    );
+}

@@ -210,9 +210,7 @@ impl World {
                 format!("{user}.{}.email-change", until.seconds()),
                 link("email", user, until, &format!("{epoch} {email}")),
             ),
-            users::Effect::MailNotice { .. } => {
-                (format!("{at}:{row}.notice"), None)
-            }
+            users::Effect::MailNotice { .. } => (format!("{at}:{row}.notice"), None),
         }
     }
 }

@@ -90,7 +90,7 @@ fn cancellable_until(turn: &Turn<'_, Reservations>, reservation: &Reservation, b
         CancelledBy::Hotel => {
             let time_zone = zone::in_turn(turn, &reservation.quote.time_zone);
             let time = super::front_desk::times(turn, reservation).check_out;
-            zone::instant(&time_zone, reservation.stay().check_out(), time)
+            time.on(reservation.stay().check_out(), &time_zone)
         }
     }
 }

@@ -13,9 +13,10 @@ use protocol::Timestamp;
 use super::cancel::Caller;
 use super::hold::check_quote;
 use super::{
-    cancel_open_payment, change_payment, confirm, end_admission, find_expected, find_visible,
+    cancel_open_payment, change_payment, confirm, end_admission, find_expected, find_visible, front_desk,
     invite_to_review, mail, record, save,
 };
+use crate::booking_window::BookingWindow;
 use crate::calendar::Calendar;
 use crate::change_terms::{self, check_dates, open_for};
 use crate::changes::{Changes, Charge};
@@ -55,7 +56,8 @@ pub(super) fn change_stay(
     let new = taken::of_quote(&change.quote);
     check_sold(turn, &reservation, &before, &change.quote, now)?;
     let after = if waits { taken::of_both(&taken::of_quote(&reservation.quote), &new) } else { new };
-    let today = zone::today(&zone::in_turn(turn, &change.quote.time_zone), now);
+    let time_zone = zone::in_turn(turn, &change.quote.time_zone);
+    let today = front_desk::times(turn, &reservation).business_date(&time_zone, now);
     taken::check(turn, &before, &after, today)?;
     // No writes above this line, no refusals below it.
     taken::exchange(turn, reservation.hotel(), &before, &after, now);
@@ -141,7 +143,8 @@ fn check_sold(
     }
     let horizon_days = turn.get(&SETTINGS, &0).unwrap_or_default().horizon_days;
     let (stay, time_zone) = (quote.stay, zone::in_turn(turn, &facts.time_zone));
-    check_dates(reservation, stay, &time_zone, now, horizon_days)?;
+    let is_staff = contracts::staff_may(turn.caller(), quote.hotel, HotelTask::Bookings);
+    check_dates(reservation, stay, BookingWindow::new(&time_zone, facts.times, now, horizon_days, is_staff))?;
     let mut calendar = Calendar::of_turn(turn, quote.room_type, stay.check_in(), stay.check_out());
     open_for(&mut calendar, own, reservation, stay);
     calendar.check_restrictions(stay)

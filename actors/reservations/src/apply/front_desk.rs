@@ -42,7 +42,7 @@ pub(super) fn check_out(
         Err(Refusal::WrongStatus { status: Status::Confirmed }) => {
             let (reservation, zone, now) = find_for_staff(turn, request.reservation, Status::Confirmed)?;
             let departed_on = reservation.stay().check_out();
-            if now < zone::instant(&zone, departed_on, times(turn, &reservation).check_out) {
+            if now < times(turn, &reservation).check_out.on(departed_on, &zone) {
                 return Err(Refusal::WrongStatus { status: Status::Confirmed });
             }
             (reservation, departed_on, now)
@@ -63,7 +63,7 @@ pub(super) fn check_out(
 }
 
 /// Allowed from the hotel's time of check-in on, without an end: a night audit may be late. Incurs the cancellation fee at that
-/// time, and releases the rooms. The rest is refunded at the end of the day, because until then the no-show can be undone.
+/// time, and releases the rooms. The rest is refunded when the hotel's day ends, because until then the no-show can be undone.
 pub(super) fn no_show(turn: &mut Turn<'_, Reservations>, request: NoShow) -> Result<Reservation, Refusal> {
     let (mut reservation, zone, now) = find_for_staff(turn, request.reservation, Status::Confirmed)?;
     let from = LocalTime { date: reservation.stay().check_in(), time: times(turn, &reservation).check_in };
@@ -73,7 +73,7 @@ pub(super) fn no_show(turn: &mut Turn<'_, Reservations>, request: NoShow) -> Res
     reservation.penalty = reservation.penalty_at(now).min(reservation.paid());
     release_rooms(turn, &reservation, now);
     if reservation.paid() - reservation.refunded > reservation.penalty {
-        let due_at = zone::end_of_day(&zone, now);
+        let due_at = times(turn, &reservation).end_of_day(&zone, now);
         reservation.refund_due_at = Some(due_at);
         let clock = HotelClock::of(turn, reservation.hotel());
         clock.schedule(turn, due_at, reservation.id, Timer::SettleNoShow(reservation.id));
@@ -102,7 +102,7 @@ fn check_time(
     from: LocalTime,
     until: Option<LocalTime>,
 ) -> Result<(), Refusal> {
-    let at = |local: LocalTime| zone::instant(zone, local.date, local.time);
+    let at = |local: LocalTime| local.time.on(local.date, zone);
     if now >= at(from) && until.is_none_or(|until| now < at(until)) {
         return Ok(());
     }

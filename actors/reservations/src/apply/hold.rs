@@ -8,10 +8,11 @@ use contracts::reservations::{
 use group::Turn;
 
 use super::{author, confirm, publish};
+use crate::booking_window::BookingWindow;
 use crate::calendar::Calendar;
 use crate::clock::HotelClock;
 use crate::state::{BY_OWNER, BY_REFERENCE, RESERVATIONS, ROOMS, SETTINGS, Timer, rank, short_hash};
-use crate::{Reservations, booking_window, zone};
+use crate::{Reservations, zone};
 
 pub(super) fn hold(turn: &mut Turn<'_, Reservations>, request: Hold) -> Result<Reservation, Refusal> {
     let owner = turn.caller().effective_subject().to_owned();
@@ -31,8 +32,9 @@ pub(super) fn hold_for(
     let settings = turn.get(&SETTINGS, &0).unwrap_or_default();
     check_quote(&quote, &owner)?;
     details.check().map_err(Refusal::Invalid)?;
+    let is_staff = contracts::staff_may(turn.caller(), quote.hotel, HotelTask::Bookings);
     // Callers who manage the hotel could close its nights anyway.
-    if admission.is_none() && !contracts::staff_may(turn.caller(), quote.hotel, HotelTask::Bookings) {
+    if admission.is_none() && !is_staff {
         return Err(Refusal::NotAdmitted);
     }
     let facts = turn.get(&ROOMS, &quote.room_type).filter(|facts| facts.hotel == quote.hotel);
@@ -43,7 +45,8 @@ pub(super) fn hold_for(
     if !facts.sells(quote.rate_plan) {
         return Err(Refusal::Inactive);
     }
-    booking_window::check(&zone::in_turn(turn, &facts.time_zone), stay, now, settings.horizon_days)?;
+    let zone = zone::in_turn(turn, &facts.time_zone);
+    BookingWindow::new(&zone, facts.times, now, settings.horizon_days, is_staff).check(stay)?;
     // An offer promises the price, not that the hotel still sells these nights.
     let mut calendar = Calendar::of_turn(turn, quote.room_type, stay.check_in(), stay.check_out());
     calendar.check_restrictions(stay)?;

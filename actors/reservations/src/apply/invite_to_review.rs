@@ -21,7 +21,7 @@ pub(super) fn schedule(turn: &mut Turn<'_, Reservations>, reservation: &Reservat
 pub(super) fn due_at(turn: &Turn<'_, Reservations>, reservation: &Reservation) -> Timestamp {
     let time_zone = zone::in_turn(turn, &reservation.quote.time_zone);
     let time = front_desk::times(turn, reservation).check_out;
-    zone::instant(&time_zone, reservation.departure().plus_days(1), time)
+    time.on(reservation.departure().plus_days(1), &time_zone)
 }
 
 pub(crate) fn invite_to_review(turn: &mut Turn<'_, Reservations>, id: ReservationId) {

@@ -1,4 +1,4 @@
-//! Undoes a check-in, a check-out or a no-show on the same day.
+//! Undoes a check-in, a check-out or a no-show on the same business day.
 
 use contracts::HotelTask;
 use contracts::reservations::{DeskAction, Refusal, Reservation, Status, TimelineEvent, Undo};
@@ -40,9 +40,9 @@ pub(super) fn undo(turn: &mut Turn<'_, Reservations>, request: &Undo) -> Result<
         turn.get(&ROOMS, &reservation.room_type()).expect("a reservation's room type is never removed");
     let time_zone = zone::in_turn(turn, &facts.time_zone);
     let now = clock::now(turn, reservation.hotel());
-    let today = zone::today(&time_zone, now);
+    let today = facts.times.business_date(&time_zone, now);
     let done_at = reservation.time_of(done);
-    if done_at.is_none_or(|at| now >= zone::end_of_day(&time_zone, at))
+    if done_at.is_none_or(|at| now >= facts.times.end_of_day(&time_zone, at))
         || reservation.timeline.len() >= TIMELINE_MAX
     {
         return Err(Refusal::WrongDay { today });
@@ -64,7 +64,7 @@ pub(super) fn undo(turn: &mut Turn<'_, Reservations>, request: &Undo) -> Result<
     Ok(set_status(turn, reservation, before, undone, now))
 }
 
-/// The calendar with the rooms taken again. Only nights from today on can have been sold to others; the inventory of past
+/// The calendar with the rooms taken again. Only nights from the business date on can have been sold to others; the inventory of past
 /// nights may have been reduced. Both by the server's time, because a hotel can come back to it.
 fn take_again(
     turn: &Turn<'_, Reservations>,
@@ -74,7 +74,7 @@ fn take_again(
 ) -> Result<Calendar, Refusal> {
     let (room_type, rooms) = (reservation.room_type(), reservation.quote.rooms);
     let mut calendar = Calendar::of_turn(turn, room_type, nights.check_in(), last_night(nights));
-    let today = zone::today(&zone::in_turn(turn, &facts.time_zone), turn.now());
+    let today = facts.times.business_date(&zone::in_turn(turn, &facts.time_zone), turn.now());
     let sold = |night: &domain::Date| *night >= today && calendar.free(*night, facts.rooms) < rooms;
     if let Some(night) = nights.nights().find(sold) {
         return Err(Refusal::SoldOut { night });

@@ -128,7 +128,13 @@ impl Check {
         let times = HotelTimes {
             check_in: check.time("/check_in_time", new.check_in_time.as_deref(), usual.check_in),
             check_out: check.time("/check_out_time", new.check_out_time.as_deref(), usual.check_out),
+            day_end: check.time("/day_end_time", new.day_end_time.as_deref(), usual.day_end),
         };
+        check.that(
+            "/day_end_time",
+            times.day_end < TimeOfDay::hour(12),
+            "a time from 00:00 to 11:59, such as 05:00",
+        );
         let (phone, vat_id) = (unless_blank(new.phone.as_deref()), unless_blank(new.vat_id.as_deref()));
         let why = "a phone number with country code, such as +33 4 50 12 34 56";
         check.that("/phone", phone.is_none_or(is_phone), why);

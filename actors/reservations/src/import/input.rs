@@ -141,6 +141,10 @@ pub(crate) struct PropertyCreate {
     /// When check-out ends, in local time. Without it, `11:00`; an import keeps the stored value.
     #[oai(validator(max_length = 5))]
     pub check_out_time: Option<String>,
+    /// When the business day ends, in local time, before noon. Until then staff can sell the running night, and undo the day's
+    /// check-ins, check-outs and no-shows. Without it, `05:00`; an import keeps the stored value.
+    #[oai(validator(max_length = 5))]
+    pub day_end_time: Option<String>,
     /// The phone number for guests, with country code. An import keeps the stored value if it is absent, and removes it if it is
     /// empty.
     #[oai(validator(max_length = 32))]
@@ -207,6 +211,7 @@ impl From<&domain::HotelProfile> for PropertyCreate {
             email: hotel.email.clone(),
             check_in_time: Some(hotel.times.check_in.to_string()),
             check_out_time: Some(hotel.times.check_out.to_string()),
+            day_end_time: Some(hotel.times.day_end.to_string()),
             phone: hotel.phone.clone(),
             vat_id: hotel.vat_id.clone(),
             tourist_taxes: Some(hotel.tourist_taxes.iter().cloned().map(Into::into).collect()),

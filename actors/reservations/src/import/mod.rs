@@ -44,6 +44,9 @@ impl Description {
         if line.check_out_time.is_none() {
             hotel.times.check_out = stored.times.check_out;
         }
+        if line.day_end_time.is_none() {
+            hotel.times.day_end = stored.times.day_end;
+        }
         if line.phone.is_none() {
             hotel.phone.clone_from(&stored.phone);
         }
@@ -116,6 +119,7 @@ mod tests {
         let mut line = good();
         line["room_types"][0]["rate_plans"][0]["meal_plan"] = json!("half_board");
         (line["check_in_time"], line["check_out_time"]) = (json!("14:00"), json!("12:00"));
+        line["day_end_time"] = json!("03:00");
         (line["phone"], line["vat_id"]) = (json!("+33 4 50 12 34 56"), json!("FR12345678901"));
         line["tourist_taxes"] = json!([{"name": "City tax", "amount": 310, "due": "online"}]);
         let mut stored = hotel_of_json(&line.to_string()).unwrap().hotel;
@@ -171,6 +175,7 @@ mod tests {
             ("/email", json!("a@b.c\r\nBcc: x@y.z"), "/email"),
             ("/check_in_time", json!("3 pm"), "/check_in_time"),
             ("/check_out_time", json!("24:00"), "/check_out_time"),
+            ("/day_end_time", json!("12:00"), "/day_end_time"),
             ("/phone", json!("none"), "/phone"),
             ("/vat_id", json!("FR\n1"), "/vat_id"),
             ("/tourist_taxes", tourist_tax("name", json!(" ")), "/tourist_taxes/0/name"),

@@ -40,6 +40,7 @@ pub(super) fn line(value: Value) -> Result<PropertyCreate, Vec<Fault>> {
             email: fields.or_default("email"),
             check_in_time: fields.optional("check_in_time"),
             check_out_time: fields.optional("check_out_time"),
+            day_end_time: fields.optional("day_end_time"),
             phone: fields.optional("phone"),
             vat_id: fields.optional("vat_id"),
             photos: fields.or_default("photos"),

@@ -4,6 +4,7 @@ use contracts::reservations::{
     CancelledBy, GetOffers, OFFER_SECS, Offer, Offers, Quote, Refusal, Reservation, Status, check_children,
     check_party,
 };
+use contracts::{HotelTask, staff_may};
 use domain::pricing::TaxAmount;
 use domain::tourist_tax::{Occupancy, TaxDue, due};
 use domain::{Date, HotelId, HotelProfile, RatePlanProfile, ReservationId, RoomTypeProfile, Stay, pricing};
@@ -11,10 +12,11 @@ use group::View;
 use protocol::{Principal, Timestamp};
 
 use crate::apply::{Caller, cancelled_by};
+use crate::booking_window::BookingWindow;
 use crate::calendar::Calendar;
 use crate::state::SETTINGS;
 use crate::taken::{self, Taken};
-use crate::{booking_window, change_terms, clock, zone};
+use crate::{change_terms, clock, zone};
 
 pub(super) fn get_offers(
     view: &View<'_>,
@@ -27,7 +29,7 @@ pub(super) fn get_offers(
     let children = children.as_ref().or(booked.map(|booked| &booked.children)).map_or(&[][..], Vec::as_slice);
     check_children(guests, children).map_err(|error| Refusal::Invalid(error.into()))?;
     check_party(guests, rooms).map_err(|error| Refusal::Invalid(error.into()))?;
-    offers(view, request, &super::hotel(view, hotel)?.hotel, own.as_ref(), children)
+    offers(view, caller, request, &super::hotel(view, hotel)?.hotel, own.as_ref(), children)
 }
 
 /// The reservation whose stay changes.
@@ -54,6 +56,7 @@ fn is_guest(caller: &Principal, reservation: &Reservation) -> bool {
 
 fn offers(
     view: &View<'_>,
+    caller: &Principal,
     request: &GetOffers,
     hotel: &HotelProfile,
     own: Option<&Own>,
@@ -66,9 +69,11 @@ fn offers(
     let horizon_days = view.get(&SETTINGS, &0).unwrap_or_default().horizon_days;
     let now = clock::now_in(view, hotel.id);
     let time_zone = zone::named(&hotel.time_zone);
+    let is_staff = staff_may(caller, hotel.id, HotelTask::Bookings);
+    let window = BookingWindow::new(&time_zone, hotel.times, now, horizon_days, is_staff);
     match own {
-        None => booking_window::check(&time_zone, stay, now, horizon_days)?,
-        Some(own) => change_terms::check_dates(&own.found, stay, &time_zone, now, horizon_days)?,
+        None => window.check(stay)?,
+        Some(own) => change_terms::check_dates(&own.found, stay, window)?,
     }
     let check_in = zone::CheckIn::new(&time_zone, stay.check_in(), hotel.times.check_in);
     let people = Occupancy { nights: stay.length(), guests, children };

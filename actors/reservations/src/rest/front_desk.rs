@@ -127,7 +127,7 @@ impl Api {
 
     /// Undo a check-in
     ///
-    /// Allowed until midnight at the hotel. The reservation is confirmed again. Repeating it changes nothing.
+    /// Allowed until the hotel's day ends (`day_end_time`). The reservation is confirmed again. Repeating it changes nothing.
     #[oai(path = "/reservations/:reservation_id/check-in", method = "delete", operation_id = "undoCheckIn")]
     async fn undo_check_in(
         &self,
@@ -141,7 +141,7 @@ impl Api {
 
     /// Undo a check-out
     ///
-    /// Allowed until midnight at the hotel. The guest is checked in again. Nights that an early departure released are taken
+    /// Allowed until the hotel's day ends (`day_end_time`). The guest is checked in again. Nights that an early departure released are taken
     /// again if they are free; otherwise 409 `sold-out` with the `night`, and nothing changes.
     #[oai(path = "/reservations/:reservation_id/check-out", method = "delete", operation_id = "undoCheckOut")]
     async fn undo_check_out(
@@ -156,7 +156,7 @@ impl Api {
 
     /// Undo a no-show
     ///
-    /// Allowed until midnight at the hotel. The reservation is confirmed again, and nothing is kept or refunded. Its nights are
+    /// Allowed until the hotel's day ends (`day_end_time`). The reservation is confirmed again, and nothing is kept or refunded. Its nights are
     /// taken again if they are free; otherwise 409 `sold-out` with the `night`, and nothing changes.
     #[oai(path = "/reservations/:reservation_id/no-show", method = "delete", operation_id = "undoNoShow")]
     async fn undo_no_show(

@@ -71,6 +71,9 @@ pub(super) struct PropertyUpdate {
     /// When check-out ends, in local time, such as `11:00`.
     #[oai(validator(max_length = 5))]
     pub check_out_time: Option<String>,
+    /// When the business day ends, in local time, before noon, such as `05:00`.
+    #[oai(validator(max_length = 5))]
+    pub day_end_time: Option<String>,
     /// The phone number for guests, with country code; null removes it.
     #[oai(nullable, validator(max_length = 32))]
     pub phone: MaybeUndefined<String>,
@@ -172,6 +175,8 @@ pub(super) struct HotelResponse {
     pub check_in_time: String,
     /// When check-out ends, in local time.
     pub check_out_time: String,
+    /// When the business day ends, in local time. Until then staff can sell the running night, and undo the day's actions.
+    pub day_end_time: String,
     /// The phone number for guests.
     #[oai(skip_serializing_if_is_none)]
     pub phone: Option<String>,
@@ -211,6 +216,7 @@ impl From<ManagedHotel> for HotelResponse {
             email: hotel.email,
             check_in_time: hotel.times.check_in.to_string(),
             check_out_time: hotel.times.check_out.to_string(),
+            day_end_time: hotel.times.day_end.to_string(),
             phone: hotel.phone,
             vat_id: hotel.vat_id,
             photos: hotel.photos,
@@ -281,6 +287,7 @@ impl PropertyUpdate {
             email: changed(self.email, old.email),
             check_in_time: self.check_in_time.or(old.check_in_time),
             check_out_time: self.check_out_time.or(old.check_out_time),
+            day_end_time: self.day_end_time.or(old.day_end_time),
             phone: changed(self.phone, old.phone),
             vat_id: changed(self.vat_id, old.vat_id),
             photos: self.photos.unwrap_or(old.photos),

@@ -22,7 +22,11 @@ pub(crate) fn add_to(hotel: &mut HotelProfile) {
     let prefix = if hotel.country == "GR" { "EL" } else { hotel.country.as_str() };
     let in_union = EUROPEAN_UNION.contains(&hotel.country.as_str());
     hotel.vat_id = in_union.then(|| format!("{prefix}000{:06}", random.below(1_000_000)));
-    hotel.times = HotelTimes { check_in: TimeOfDay::hour(check_in), check_out: TimeOfDay::hour(check_out) };
+    hotel.times = HotelTimes {
+        check_in: TimeOfDay::hour(check_in),
+        check_out: TimeOfDay::hour(check_out),
+        ..hotel.times
+    };
     hotel.phone = phone;
 }
 

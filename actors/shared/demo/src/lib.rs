@@ -182,7 +182,7 @@ mod tests {
         let digest = protocol::codec::hash128(&[&protocol::codec::encode(&hotels)]);
         assert_eq!(
             (hotels.len(), format!("{digest:032x}").as_str()),
-            (3350, "3673568d02b923a98e0fd3b766151306")
+            (3350, "725f1244124429a6b5a59906a3e11d54")
         );
     }
 

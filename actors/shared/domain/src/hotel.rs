@@ -1,8 +1,10 @@
 //! A hotel: one record with one version, as its staff describe it, and as search and the pages show it.
 
+use jiff::tz::TimeZone;
+use protocol::Timestamp;
 use serde::{Deserialize, Serialize};
 
-use crate::{Currency, HotelId, MealPlan, RatePlanId, RoomTypeId, TimeOfDay, TouristTax};
+use crate::{Currency, Date, HotelId, MealPlan, RatePlanId, RoomTypeId, TimeOfDay, TouristTax};
 
 /// A hotel with its room types and rate plans.
 #[derive(Debug, Clone, PartialEq, Serialize, Deserialize)]
@@ -61,11 +63,28 @@ pub struct HotelTimes {
     pub check_in: TimeOfDay,
     /// When check-out ends.
     pub check_out: TimeOfDay,
+    /// When the business day ends, on the morning after its date. Before noon.
+    pub day_end: TimeOfDay,
+}
+
+impl HotelTimes {
+    /// The business date: after midnight it is still yesterday's, until the day ends. Until then staff can sell the running
+    /// night, and undo the day's check-ins, check-outs and no-shows.
+    pub fn business_date(self, zone: &TimeZone, at: Timestamp) -> Date {
+        let instant = jiff::Timestamp::from_millisecond(at.millis()).unwrap_or(jiff::Timestamp::UNIX_EPOCH);
+        let today = Date::from(zone.to_datetime(instant).date());
+        if at < self.day_end.on(today, zone) { today.plus_days(-1) } else { today }
+    }
+
+    /// The end of the business day that `at` belongs to.
+    pub fn end_of_day(self, zone: &TimeZone, at: Timestamp) -> Timestamp {
+        self.day_end.on(self.business_date(zone, at).plus_days(1), zone)
+    }
 }
 
 impl Default for HotelTimes {
     fn default() -> Self {
-        Self { check_in: TimeOfDay::hour(15), check_out: TimeOfDay::hour(11) }
+        Self { check_in: TimeOfDay::hour(15), check_out: TimeOfDay::hour(11), day_end: TimeOfDay::hour(5) }
     }
 }
 
@@ -143,5 +162,31 @@ impl Season {
 impl Default for Season {
     fn default() -> Self {
         Self::FLAT
+    }
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    #[test]
+    fn the_business_day_ends_at_the_hotel_s_own_time() {
+        let at = |text: &str| Timestamp(text.parse::<jiff::Timestamp>().unwrap().as_millisecond());
+        let zone = TimeZone::get("Europe/Berlin").unwrap();
+        for (day_end, now, date, end) in [
+            ("05:00", "2026-11-24T23:30+01:00", "2026-11-24", "2026-11-25T05:00+01:00"),
+            ("05:00", "2026-11-25T04:59:59+01:00", "2026-11-24", "2026-11-25T05:00+01:00"),
+            ("05:00", "2026-11-25T05:00+01:00", "2026-11-25", "2026-11-26T05:00+01:00"),
+            ("00:00", "2026-11-25T00:00+01:00", "2026-11-25", "2026-11-26T00:00+01:00"),
+            // Daylight saving time skips 02:30, so the day ends an hour later by the clock.
+            ("02:30", "2027-03-28T03:15+02:00", "2027-03-27", "2027-03-28T03:30+02:00"),
+            // It repeats 02:30: the day ends once, and does not come back.
+            ("02:30", "2026-10-25T02:15+02:00", "2026-10-24", "2026-10-25T02:30+02:00"),
+            ("02:30", "2026-10-25T02:15+01:00", "2026-10-25", "2026-10-26T02:30+01:00"),
+        ] {
+            let times = HotelTimes { day_end: day_end.parse().unwrap(), ..HotelTimes::default() };
+            assert_eq!(times.business_date(&zone, at(now)).to_string(), date, "{day_end} {now}");
+            assert_eq!(times.end_of_day(&zone, at(now)), at(end), "{day_end} {now}");
+        }
     }
 }

@@ -1,6 +1,10 @@
 //! A local time of day.
 
+use jiff::tz::TimeZone;
+use protocol::Timestamp;
 use serde::{Deserialize, Serialize};
+
+use crate::Date;
 
 /// A local time of day, to the minute. As text, `15:00`.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Hash, Serialize, Deserialize)]
@@ -23,6 +27,13 @@ impl TimeOfDay {
     /// A full hour. Later hours than 23 are 23.
     pub const fn hour(hour: u8) -> Self {
         Self { minutes: if hour > 23 { 23 } else { hour as u16 } * 60 }
+    }
+
+    /// The instant of this time on a local date. If daylight saving time skips it, the time after it.
+    pub fn on(self, date: Date, zone: &TimeZone) -> Timestamp {
+        let (hour, minute) = self.parts();
+        let local = date.civil().at(hour, minute, 0, 0).to_zoned_datetime(zone.clone());
+        Timestamp(local.map_or(i64::from(date.0) * 86_400_000, |local| local.timestamp().as_millisecond()))
     }
 
     /// The hour and the minute.

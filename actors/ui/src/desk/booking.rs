@@ -180,14 +180,15 @@ fn rare_action(
     reservation: &Reservation,
     now: protocol::Timestamp,
 ) -> Option<(&'static str, &'static str)> {
-    let time = format::local_time(now, &desk.hotel.time_zone);
+    let zone = &desk.hotel.time_zone;
+    let (date, arrival) = (format::today_in(now, zone), reservation.stay().check_in());
+    let is_expected = (date, format::local_time(now, zone)) >= (arrival, desk.hotel.times.check_in.parts());
     match reservation.status {
-        Status::Confirmed
-            if desk.today == reservation.stay().check_in() && time >= desk.hotel.times.check_in.parts() =>
-        {
-            Some(("no-show", "No-show"))
-        }
-        Status::CheckedIn if desk.today < reservation.departure() => Some(("check-out", "Check out early")),
+        Status::Confirmed if desk.today == arrival && is_expected => Some(("no-show", "No-show")),
+        // The guest arrives for the coming night, before the last one's business day has ended.
+        Status::Confirmed if desk.today < arrival && date == arrival => Some(("check-in", "Check in early")),
+        Status::CheckedIn if date < reservation.departure() => Some(("check-out", "Check out early")),
+        Status::CheckedIn if desk.today < reservation.departure() => Some(("check-out", "Check out")),
         _ => None,
     }
 }

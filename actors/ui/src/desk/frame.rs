@@ -13,7 +13,7 @@ use serde_json::{Value, json};
 
 use crate::context::PageContext;
 use crate::error::PageError;
-use crate::format::{Locale, today_in};
+use crate::format::{Locale, business_date};
 use crate::pages::lookup;
 
 /// The most other hotels in the menu. The page `/desk` has all of them.
@@ -26,7 +26,7 @@ pub(super) struct Desk {
     pub hotel: HotelProfile,
     /// The entity tag of the hotel.
     pub version: u32,
-    /// The date at the hotel.
+    /// The business date, which ends on the next morning.
     pub today: Date,
     /// The user's role at the hotel.
     pub role: HotelRole,
@@ -91,7 +91,7 @@ impl Desk {
         others.retain(|(other, _)| *other != id);
         others.sort_by(by_name);
         others.truncate(MENU_MAX as usize);
-        let today = today_in(context.hotel_now, &hotel.time_zone);
+        let today = business_date(&hotel, context.hotel_now);
         Ok(Self { call, hotel, version, today, role, others })
     }
 

@@ -16,7 +16,7 @@ use super::{actions, words};
 use crate::context::{Fields, PageContext};
 use crate::desk::words::count;
 use crate::error::PageError;
-use crate::format::{self, today_in};
+use crate::format::{self, business_date};
 
 /// The nights for which free rooms are shown.
 const NIGHTS: i32 = 7;
@@ -118,7 +118,7 @@ impl Lists {
         let (mut overdue, mut overstayed, mut no_shows) =
             (today_only(overdue?), today_only(checked_in?), today_only(no_shows?));
         overstayed.retain(|one| one.departure() < date);
-        no_shows.retain(|one| was_done_on(one, TimelineEvent::NoShow, date));
+        no_shows.retain(|one| was_done_today(desk, one, TimelineEvent::NoShow));
         overdue.retain(|one| one.stay().check_in() < date);
         let listed: Vec<_> = overdue.iter().chain(&arrivals).map(|one| one.id).collect();
         let others =
@@ -135,9 +135,9 @@ impl Lists {
     }
 }
 
-/// Whether the event was last recorded on this date at the hotel.
-fn was_done_on(reservation: &Reservation, event: TimelineEvent, date: Date) -> bool {
-    reservation.time_of(event).is_some_and(|at| today_in(at, &reservation.quote.time_zone) == date)
+/// Whether the event was last recorded on the present business date.
+fn was_done_today(desk: &Desk, reservation: &Reservation, event: TimelineEvent) -> bool {
+    reservation.time_of(event).is_some_and(|at| business_date(&desk.hotel, at) == desk.today)
 }
 
 /// A reservation in a list, with its available actions.
@@ -174,7 +174,7 @@ fn undo(desk: &Desk, one: &Reservation) -> Option<Value> {
         _ => TimelineEvent::NoShow,
     };
     let href = desk.href(&format!("/bookings/{}/undo", one.id));
-    was_done_on(one, event, desk.today).then(|| json!({ "href": href, "action": action }))
+    was_done_today(desk, one, event).then(|| json!({ "href": href, "action": action }))
 }
 
 /// The action just taken on a reservation.

@@ -50,7 +50,7 @@ pub(super) fn refusal(context: &PageContext, refusal: &Refusal) -> String {
         Refusal::WrongStatus { status: found } => {
             format!("The booking has the status “{}”, which does not allow this.", status(*found).0)
         }
-        Refusal::WrongDay { .. } => "This can only be undone on the same day.".to_owned(),
+        Refusal::WrongDay { .. } => "This can only be undone on the same business day.".to_owned(),
         Refusal::OutsideHours { from, until: Some(until) } => {
             format!("This is possible from {} until {}.", time(*from), time(*until))
         }

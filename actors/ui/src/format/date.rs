@@ -74,6 +74,11 @@ pub(crate) fn today_in(at: Timestamp, zone: &str) -> Date {
     Date::from(zoned(at, zone).date())
 }
 
+/// The business date of a hotel.
+pub(crate) fn business_date(hotel: &domain::HotelProfile, at: Timestamp) -> Date {
+    hotel.times.business_date(&TimeZone::get(&hotel.time_zone).unwrap_or(TimeZone::UTC), at)
+}
+
 #[cfg(test)]
 mod tests {
     use super::*;

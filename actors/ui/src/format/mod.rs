@@ -4,7 +4,8 @@ mod date;
 mod money;
 
 pub(crate) use date::{
-    day, day_month, deadline, instant, local_hour, local_time, month, near_day, time, today_in, weekday,
+    business_date, day, day_month, deadline, instant, local_hour, local_time, month, near_day, time,
+    today_in, weekday,
 };
 pub(crate) use language::Locale;
 pub(crate) use money::{

@@ -80,6 +80,7 @@ pub(crate) fn revoke_invitation(
     request: &RevokeInvitation,
 ) -> Result<(), Refusal> {
     require_manager(turn, request.hotel)?;
+    check_email(&request.email).map_err(Refusal::Invalid)?;
     let key = (address_key(&request.email), request.hotel);
     turn.remove(&INVITATIONS, &key);
     Ok(())

@@ -313,7 +313,8 @@ async fn a_task_needs_a_token_of_the_directory() {
         (cluster.keys.sign("svc:directory", ""), &first, true),
     ];
     for (token, task, may) in table {
-        let order = codec::encode(&(token, task));
+        // As a struct of two fields.
+        let order = codec::encode(&(2_u8, token, task));
         let answer =
             members[0].mesh.call("n2", TrafficClass::Interactive, "task", order, LONG).await.unwrap();
         let answer: Result<replica::TaskOutput, TaskError> = codec::decode(&answer).unwrap();

@@ -48,7 +48,7 @@ pub enum DeskAction {
     NoShow,
 }
 
-/// Front desk: an action was a mistake. Allowed until midnight at the hotel. Nights that the action released are taken again
+/// Front desk: an action was a mistake. Allowed until the hotel's day ends. Nights that the action released are taken again
 /// if they are still free; otherwise nothing changes.
 #[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize, Request)]
 #[request(

@@ -49,7 +49,7 @@ pub enum Refusal {
     #[error("a reservation that is {} does not allow this", status.as_str())]
     WrongStatus { status: Status },
     /// An action of an earlier day. `today` is the hotel's local date.
-    #[error("this can be undone on the same day only: it is {today} at the hotel")]
+    #[error("this can be undone on the same business day only: the hotel's is {today}")]
     WrongDay { today: Date },
     #[error("it cannot be paid now")]
     NotPayable(NotPayable),

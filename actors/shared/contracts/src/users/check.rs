@@ -1,6 +1,6 @@
 //! The rules for email addresses, names and passwords.
 
-use domain::text::{is_blank, is_space};
+use domain::text::{is_blank, is_space, lower_case};
 use serde::{Deserialize, Serialize};
 
 use super::{EMAIL_BYTES_MAX, NAME_CHARS_MAX, PASSWORD_CHARS_MAX, PASSWORD_CHARS_MIN};
@@ -76,7 +76,8 @@ pub fn check_email(email: &str) -> Result<(), InvalidField> {
         let plain = |c: char| !c.is_control() && !is_space(c) && !"<>()[],;:\\\"".contains(c);
         (!local.is_empty() && local.len() <= 64 && dotted && email.chars().all(plain)).then_some(())
     };
-    if email.len() > EMAIL_BYTES_MAX {
+    // Addresses are keys in lower case, in which some letters take more bytes.
+    if email.len() > EMAIL_BYTES_MAX || lower_case(email).len() > EMAIL_BYTES_MAX {
         Err(InvalidField::EmailTooLong { bytes_max: EMAIL_BYTES_MAX as u32 })
     } else {
         plausible(email).ok_or(InvalidField::Email)

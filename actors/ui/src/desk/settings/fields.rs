@@ -24,6 +24,7 @@ pub(super) fn details(hotel: &HotelProfile, typed: Option<&Fields>) -> Value {
         "photos": value(typed, "photos", hotel.photos.join("\n")), "active": active,
         "check_in_time": value(typed, "check_in_time", hotel.times.check_in.to_string()),
         "check_out_time": value(typed, "check_out_time", hotel.times.check_out.to_string()),
+        "day_end_time": value(typed, "day_end_time", hotel.times.day_end.to_string()),
         "phone": value(typed, "phone", hotel.phone.as_deref().unwrap_or_default()),
         "vat_id": value(typed, "vat_id", hotel.vat_id.as_deref().unwrap_or_default()),
     })
@@ -40,6 +41,7 @@ pub(super) fn details_body(fields: &Fields) -> Value {
         "description": fields.get("description").replace("\r\n", "\n"), "amenities": list("amenities", &[',', '\n']),
         "photos": list("photos", &['\n']), "active": fields.get("active") == "1",
         "check_in_time": fields.get("check_in_time"), "check_out_time": fields.get("check_out_time"),
+        "day_end_time": fields.get("day_end_time"),
         "phone": or_null("phone"), "vat_id": or_null("vat_id"),
     })
 }
@@ -176,6 +178,7 @@ pub(in crate::desk) fn explain(pointer: &str, detail: &str) -> String {
         "photos" => "Photos",
         "check_in_time" => "Check-in from",
         "check_out_time" => "Check-out until",
+        "day_end_time" => "Business day ends at",
         "phone" => "Phone for guests",
         "vat_id" => "VAT ID",
         "percent" => "Percent",

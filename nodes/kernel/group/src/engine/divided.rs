@@ -312,12 +312,9 @@ mod tests {
     fn rows_that_were_applied_are_dropped_and_the_others_stay_in_order() {
         let shards = BTreeMap::from([("adder".to_owned(), 2), (TILL.to_owned(), 1)]);
         let mut contents = Contents::new(shards, 3);
-        // As `Seen` is stored: the floor, the rows above it, and the refused ones. Row 3 was refused, and is sent again.
-        let seen = codec::encode(&(2u64, vec![2u64, 3], vec![(3u64, 0u32)]));
-        for (source, seen) in [
-            ("3/adder/1", &seen),
-            ("2/adder/0", &codec::encode(&(9u64, Vec::<u64>::new(), Vec::<(u64, u32)>::new()))),
-        ] {
+        // As `Seen` is stored: the number of its fields, the floor, the rows above it, and the refused ones. Row 3 was refused, and is sent again.
+        let seen = codec::encode(&(3u8, 2u64, vec![2u64, 3], vec![(3u64, 0u32)]));
+        for (source, seen) in [("3/adder/1", &seen), ("2/adder/0", &codec::encode(&(1u8, 9u64)))] {
             contents.read("till/0", &(INBOX.key(&source.to_owned()), seen.clone())).unwrap();
         }
         let parked = StoredParked { outgoing: event(7), why: ParkReason::Reported("no".into()) };
