@@ -87,6 +87,15 @@ export async function desk() {
   await page.getByLabel("Name of tax 1").fill("");
   await page.locator("form", { has: page.getByLabel("Name of tax 1") }).getByRole("button").click();
   await notice(page, "Nothing was saved");
+  await page.getByLabel("Name of tax 1").fill("VAT");
+  await page.getByLabel("Percent of tax 1").fill("9,975");
+  await page.getByText("Base and dates of tax 1").click();
+  await page.getByLabel("Due on").first().selectOption("compound");
+  await page.getByLabel("Last night").first().fill(inDays(90));
+  await page.locator("form", { has: page.getByLabel("Name of tax 1") }).getByRole("button").click();
+  await notice(page, "Saved.");
+  const { taxes: [vat] } = await api("GET", `/v1/properties/${hotel.id}`);
+  assert.deepEqual([vat.percent, vat.base, vat.valid_until], [9.975, "compound", await page.getByLabel("Last night").first().inputValue()]);
   await page.getByLabel("Email for bookings").fill("desk@inn.example");
   await page.locator("form", { has: page.getByLabel("Email for bookings") }).getByRole("button").click();
   await notice(page, "Saved.");

@@ -1,7 +1,7 @@
 //! Changes of a stay, and finding a booking by its number.
 
 use serde_json::{Value, json};
-use test_support::{Caller, Stay, TestServer, eventually};
+use test_support::{Caller, Stay, TestServer};
 
 use crate::journeys::text;
 
@@ -12,6 +12,23 @@ async fn offer(partner: &Caller, reservation: &Value, stay: &Stay) -> Value {
     let offers = partner.get(&path).await.expect(200).json();
     let items = offers["items"].as_array().unwrap().clone();
     items.into_iter().find(|offer| offer["rate_plan_name"] == "Flexible").expect("a flexible offer")
+}
+
+#[tokio::test]
+async fn a_payment_that_succeeded_shows_at_once_and_a_change_can_follow() {
+    let server = TestServer::open().await;
+    let partner = server.booker().await;
+    let river = server.hotel_id("river").await;
+    for day in (20..80).step_by(3) {
+        let first = partner.offer(&river, &Stay::from_day(day, 2), "Flexible").await;
+        let held = partner.hold(&first, "ola@guest.example").await;
+        let shorter = offer(&partner, &held, &Stay::from_day(day, 1)).await;
+        assert_eq!(partner.pay(&held, "pm_card_visa").await["status"], "succeeded");
+        assert_eq!(partner.reservation(&held).await["status"], "confirmed");
+        let change = format!("/v1/reservations/{}/change", text(&held["id"]));
+        let done = partner.post(&change, &json!({"offer": shorter["offer"]})).await.expect(200).json();
+        assert_eq!((&done["status"], &done["paid"]), (&json!("confirmed"), &shorter["total"]), "{done}");
+    }
 }
 
 #[tokio::test]
@@ -39,10 +56,8 @@ async fn a_stay_gets_longer_for_a_payment_and_shorter_with_a_refund() {
     assert_eq!(waiting["change"]["status"], "awaiting_payment", "{waiting}");
     let payment = partner.pay(&held, "pm_card_visa").await;
     assert_eq!((&payment["amount"]["amount"], &payment["reservation_id"]), (&json!(21_600), &held["id"]));
-    let changed = eventually("the stay to change", || async {
-        Some(partner.reservation(&held).await).filter(|found| found["check_out"] == longer["check_out"])
-    })
-    .await;
+    let changed = partner.reservation(&held).await;
+    assert_eq!(changed["check_out"], longer["check_out"]);
     assert_eq!((&changed["total"], &changed["paid"]), (&longer["total"], &longer["total"]));
     let payments = partner.get(&format!("/v1/payments?reservation_id={}", text(&held["id"]))).await;
     assert_eq!(payments.expect(200).json()["items"].as_array().unwrap().len(), 2);

@@ -1,8 +1,8 @@
 //! The data of a credit note, for the PDF document.
 
-use contracts::payments::{BankMode, Receipt, Refusal};
+use contracts::payments::{BankMode, Receipt, RefundReason, Refusal};
 use contracts::reservations::BookingNumber;
-use domain::pricing::TaxAmount;
+use domain::TaxAmount;
 use serde_json::{Value, json};
 
 use crate::receipt::{hotel, instant, method_key, reason_key, reason_text};
@@ -50,20 +50,43 @@ pub(crate) fn credit_note(record: &Record, number: &str, booking_url: &str) -> R
     })
 }
 
-/// The taxes in the credited amount: their share of the receipt's taxes. Each share is the difference of two rounded sums, so
-/// that the shares of a payment that is refunded in parts add up to the taxes of the receipt.
+/// The taxes in the credited amount: their share of what earlier credit notes have left of the receipt, so that the shares of a
+/// payment that is refunded in parts add up to the taxes of the receipt. A cancellation returns tourist taxes first, because they
+/// are no part of its fee.
 fn taxes(record: &Record, note: &CreditNoteRow, taxes: &[TaxAmount]) -> Vec<Value> {
     let original = note.reverses.unwrap_or(note.number);
-    let before: i64 = record
-        .credit_notes
-        .iter()
-        .filter(|earlier| earlier.number < original)
-        .map(|earlier| if earlier.reverses.is_some() { -earlier.amount } else { earlier.amount })
-        .sum();
-    let share = |tax: i64, of: i64| {
-        let (tax, of, whole) = (i128::from(tax), i128::from(of), i128::from(record.captured.max(1)));
-        i64::try_from((tax * of * 2 + whole) / (whole * 2)).unwrap_or_default()
+    let notes = || record.credit_notes.iter().filter(|earlier| earlier.number <= original);
+    let stands = |one: &&CreditNoteRow| {
+        one.reverses.is_none() && notes().all(|other| other.reverses != Some(one.number))
     };
-    let credited = |tax: i64| share(tax, before + note.amount) - share(tax, before);
-    taxes.iter().map(|tax| json!({"name": tax.name, "amount": credited(tax.amount)})).collect()
+    let (mut left, mut left_total, mut credited) = (taxes.to_vec(), record.captured, Vec::new());
+    for note in notes().filter(stands) {
+        let is_cancellation = record
+            .refunds
+            .iter()
+            .any(|refund| refund.id == note.refund && refund.reason == RefundReason::Cancelled);
+        let goes_first = |tax: &TaxAmount| is_cancellation && tax.is_tourist_tax;
+        let first_left: i64 =
+            left.iter().filter(|tax| goes_first(tax)).map(|tax| tax.amount).sum::<i64>().max(0);
+        let first = note.amount.min(first_left);
+        credited.clear();
+        for tax in &mut left {
+            let (part, whole) = if goes_first(tax) {
+                (first, first_left)
+            } else {
+                (note.amount - first, left_total - first_left)
+            };
+            let (amount, base) = (share(tax.amount, part, whole), share(tax.base, part, whole));
+            (tax.amount, tax.base) = (tax.amount - amount, tax.base - base);
+            credited.push(TaxAmount { amount, base, ..tax.clone() });
+        }
+        left_total -= note.amount;
+    }
+    credited.iter().filter(|tax| (tax.amount, tax.base) != (0, 0)).map(guest_texts::tax_data).collect()
+}
+
+/// `amount` × `part` / `whole`, rounded half up.
+fn share(amount: i64, part: i64, whole: i64) -> i64 {
+    let (amount, part, whole) = (i128::from(amount), i128::from(part), i128::from(whole.max(1)));
+    i64::try_from((amount * part * 2 + whole).div_euclid(whole * 2)).unwrap_or_default()
 }

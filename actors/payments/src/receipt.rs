@@ -36,15 +36,13 @@ pub(crate) fn data(record: &Record, booking_url: &str) -> Option<Value> {
         .nights
         .iter()
         .map(|(night, amount)| {
+            let earlier = payable.earlier_rooms.iter().find(|(until, _)| night < until);
+            let rooms = earlier.map_or(&rooms, |(_, rooms)| rooms);
             let (text, date) = (format!("{night} · {rooms}"), night.to_string());
             json!({"text": text, "date": date, "room": rooms, "quantity": 1, "amount": amount})
         })
         .collect();
-    let taxes: Vec<Value> = payable
-        .taxes
-        .iter()
-        .map(|tax| json!({"name": tax.name, "amount": tax.amount, "included": tax.included}))
-        .collect();
+    let taxes: Vec<Value> = payable.taxes.iter().map(guest_texts::tax_data).collect();
     Some(json!({
         "number": record.receipt.map(receipt_number),
         "hotel": hotel(payable),
@@ -57,6 +55,7 @@ pub(crate) fn data(record: &Record, booking_url: &str) -> Option<Value> {
             "check_out": payable.check_out.to_string(),
         },
         "lines": lines,
+        "fee": payable.fee,
         "taxes": taxes,
         "total": {"amount": payable.amount.amount, "currency": currency},
         "paid": {

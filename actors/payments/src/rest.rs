@@ -1,5 +1,6 @@
 //! The REST API.
 
+mod applied;
 mod findings;
 mod problems;
 mod types;
@@ -161,6 +162,8 @@ impl Api {
     /// reservation (409 `too-many-attempts`). A reservation with a total of 0 is confirmed without a payment; paying for it
     /// is 409 `not-payable`.
     ///
+    /// Once a payment is `succeeded`, every read of its reservation shows it.
+    ///
     /// Staff of the hotel can record what the guest paid there, with the payment method `cash` or `card_terminal`; also what became
     /// due because the hotel changed a paid stay.
     #[oai(path = "/payments", method = "post", operation_id = "createPayment")]
@@ -208,7 +211,7 @@ impl Api {
         let start = StartPayment { reservation, payment_method, return_url, expected_amount: None };
         let wait = prefer.0.wait.map(|wait| wait.min(flow::WAIT_MAX));
         let started = flow::start_and_wait(&self.client, &call, start, wait.unwrap_or(flow::WAIT_MAX)).await;
-        let payment = started.map_err(failed)?;
+        let payment = self.once_applied(&call, started.map_err(failed)?).await;
         // The reservation may have changed between the two calls.
         if let Some(problem) = payment.failure.as_ref().and_then(payment_failure_problem) {
             return Err(self.with_open_payment(&caller.call(), reservation, problem).await.into());
@@ -229,6 +232,7 @@ impl Api {
     ) -> Result<WithETag<Payment>, ApiError> {
         let payment =
             self.call(&caller.call(), GetPayment { payment: api_types::id_in_path(&payment_id)? }).await?;
+        let payment = self.once_applied(&caller.call(), payment).await;
         Ok(WithETag::new(payment.version, payment.into()))
     }
 
@@ -247,6 +251,7 @@ impl Api {
     ) -> Result<WithETag<Payment>, ApiError> {
         let request = CancelPayment { payment: api_types::id_in_path(&payment_id)? };
         let payment = flow::cancel_and_wait(&self.client, &caller.call(), request).await.map_err(failed)?;
+        let payment = self.once_applied(&caller.call(), payment).await;
         Ok(WithETag::new(payment.version, payment.into()))
     }
 
@@ -466,7 +471,7 @@ impl Api {
             }
         }
         let recorded = flow::start_and_wait(&self.client, call, record, flow::WAIT_MAX).await;
-        let payment = recorded.map_err(failed)?;
+        let payment = self.once_applied(call, recorded.map_err(failed)?).await;
         if let Some(problem) = payment.failure.as_ref().and_then(payment_failure_problem) {
             return Err(self.with_open_payment(unkeyed, reservation, problem).await.into());
         }

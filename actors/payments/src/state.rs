@@ -309,7 +309,7 @@ pub(crate) fn credit_note_number(number: u64) -> String {
 #[cfg(test)]
 mod tests {
     use contracts::payments::PaymentStatus;
-    use domain::pricing::TaxAmount;
+    use domain::TaxAmount;
     use domain::{Currency, Date};
     use protocol::codec;
 
@@ -327,6 +327,8 @@ mod tests {
             expected_amount: Some(money(100)),
             payable: Some(Payable {
                 hotel_vat_id: None,
+                fee: 0,
+                earlier_rooms: Vec::new(),
                 amount: money(100),
                 hotel: HotelId(3),
                 hotel_name: "Grand".into(),
@@ -342,7 +344,12 @@ mod tests {
                 check_in: Date(1),
                 check_out: Date(2),
                 nights: vec![(Date(1), 100)],
-                taxes: vec![TaxAmount { name: "VAT".into(), amount: 7, included: true }],
+                taxes: vec![TaxAmount {
+                    name: "VAT".into(),
+                    amount: 7,
+                    included: true,
+                    ..TaxAmount::default()
+                }],
                 owner: "cli_partner".into(),
             }),
             stage: Stage::Succeeded,

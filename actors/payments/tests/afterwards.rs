@@ -290,7 +290,8 @@ fn a_receipt_is_never_changed_and_a_refund_has_a_credit_note() {
     assert_eq!(data["issued_at"], "2026-11-23T12:01:00Z");
     assert_eq!(data["reason"], "Cancellation");
     // 6.54 of VAT in 10.00: 2.62 in 4.00.
-    assert_eq!(data["taxes"], serde_json::json!([{"name": "VAT", "amount": 262}]));
+    let tax = serde_json::json!({"name": "VAT", "percent": 7.0, "taxable_amount": 3_738, "amount": 262, "included": true});
+    assert_eq!(data["taxes"], serde_json::json!([tax]));
     assert_invariants(&bench);
 }
 

@@ -119,6 +119,24 @@ fn is(problem: &Value, kind: &str) -> bool {
 }
 
 #[tokio::test]
+async fn a_payment_is_processing_until_its_reservation_shows_it() {
+    let served = Served::new().await;
+    // Only recent payments are checked, by the wall clock.
+    let services = &served.world.services;
+    services.advance_secs((Timestamp::wall_clock().seconds() - services.now().seconds()).max(0));
+    served.world.reservations.state().lags = true;
+    let (status, payment) = served.pay(served.world.hold(1, euros(10_700)), "pm_card_visa", None).await;
+    assert_eq!(
+        (status, &payment["status"], &payment["receipt_number"]),
+        (201, &json!("processing"), &Value::Null)
+    );
+    let path = format!("/v1/payments/{}", payment["id"].as_str().expect("an id"));
+    assert_eq!(served.send(&guest(), "GET", &path, None, None).await.1["status"], "processing");
+    served.world.reservations.state().lags = false;
+    assert_eq!(served.send(&guest(), "GET", &path, None, None).await.1["status"], "succeeded");
+}
+
+#[tokio::test]
 async fn a_payment_is_made_refunded_and_has_a_receipt() {
     let served = Served::new().await;
     let reservation = served.world.hold(1, euros(10_700));

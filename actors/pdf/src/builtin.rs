@@ -15,8 +15,8 @@
 //! booking      { number, url, status, guest_name, room_type, rate_plan, rooms, guests, check_in, check_out, nights,
 //!                requests?, arrival_time?, meals?, children? }     meals: in words; children: their ages, "4, 9"; status as in the API: "held",
 //!                                                         "confirmed", "cancelled", …; rooms, guests, nights: integers
-//! lines        [ { date, amount } ]                       one a night, for all rooms
-//! taxes        [ { name, amount, included: bool } ]
+//! lines        [ { date, amount, room? } ]                one a night, for all rooms; room: if the guest has moved since
+//! taxes        [ { name, amount, included: bool, percent?, taxable_amount? } ]   percent: a number, due on taxable_amount
 //! total        { amount, currency }
 //! taxes_at_hotel? [ { name, amount } ]                    paid at the hotel beside the total
 //! cancellation { text, open?: bool, by? }                 text: the policy or what happened, in words, in the hotel's time; open:
@@ -35,6 +35,7 @@
 //! guest_name
 //! booking      { number, url, check_in, check_out }
 //! lines        [ { text, quantity, amount, date?, room? } ]   amount: of the whole line; date and room replace text
+//! fee?         an amount                                  for what a change of the stay gives up
 //! taxes        as above
 //! total        { amount, currency }
 //! paid         { amount, currency, method, method_key?, at }  method in words: "Visa …4242"; method_key: its message, if it has one
@@ -54,7 +55,7 @@
 //! booking      { number, url, room, check_in, check_out }
 //! reason       of the refund, in words; reason_key?: its message, if it has one
 //! credit       { amount, currency }                       positive
-//! taxes        [ { name, amount } ]                       the taxes in the credited amount; positive
+//! taxes        as above                                   the taxes in the credited amount; positive
 //! method, method_key?   as above
 //! time_zone?   UTC if it is missing
 //! test, issued_at

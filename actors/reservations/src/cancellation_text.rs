@@ -34,23 +34,15 @@ pub(crate) fn text(
 /// The cancellation policy.
 fn terms(locale: Locale, reservation: &Reservation, hotel: &HotelProfile) -> String {
     let quote = &reservation.quote;
-    let percent = quote.policy.penalty_percent;
     let amount = || amount(locale, reservation, quote.penalty());
     let last = instant(locale, quote.policy.guest_until, hotel);
     match quote.policy.free_until.filter(|until| *until < quote.policy.guest_until) {
         _ if quote.penalty() == 0 => text!(locale, "terms-free", until = last),
         Some(until) => {
             let until = instant(locale, until, hotel);
-            text!(
-                locale,
-                "terms-free-then-fee",
-                until = until,
-                amount = amount(),
-                percent = percent,
-                last = last
-            )
+            text!(locale, "terms-free-then-fee", until = until, amount = amount(), last = last)
         }
-        None => text!(locale, "terms-fee", amount = amount(), percent = percent, last = last),
+        None => text!(locale, "terms-fee", amount = amount(), last = last),
     }
 }
 

@@ -1,14 +1,14 @@
 //! The cost of changing a stay, and who may change it. Queries and turns use the same rules.
 //!
 //! Guests and partners can change anything while cancellation is free, and get the whole difference back. After that, or if the
-//! rate plan has no free cancellation, the stay can get longer or shorter, and the part that they give up incurs its cancellation
-//! fee. Its dates cannot move then, and the new stay is not free to cancel either: otherwise a change would be a way around the
+//! rate plan has no free cancellation, the stay can get longer or shorter, and the nights and rooms that they give up incur its cancellation
+//! fee, whatever else they add. Its dates cannot move then, and the new stay is not free to cancel either: otherwise a change would be a way around the
 //! fee.
 
 use contracts::reservations::{
     CancelledBy, ChangeStatus, InvalidField, Policy, Quote, Refusal, Reservation, Status, StayChange,
 };
-use domain::{Money, Stay};
+use domain::{Date, Money, Stay};
 use protocol::Timestamp;
 
 use crate::apply::{Caller, cancelled_by};
@@ -16,6 +16,9 @@ use crate::booking_window::BookingWindow;
 use crate::calendar::Calendar;
 use crate::changes::Changes;
 use crate::taken::Taken;
+
+/// The factor by which a guest's changes can raise the total of a booking that is paid at the hotel.
+const UNPAID_GROWTH_MAX: i64 = 2;
 
 /// The change of `reservation` to `quote` at `now`, the time at the hotel.
 pub(crate) fn terms(
@@ -34,6 +37,7 @@ pub(crate) fn terms(
     if is_same(old, &quote) {
         return Err(Refusal::NothingChanges);
     }
+    quote.policy = policy(reservation, &quote, by_hotel, now);
     let cheaper = old.total - quote.total;
     // An unpaid amount is neither refunded nor kept.
     let paid = (cheaper - changes.due_at_hotel).max(0);
@@ -53,9 +57,13 @@ pub(crate) fn terms(
             if !is_free && !contains(old.stay, quote.stay) && !contains(quote.stay, old.stay) {
                 return Err(Refusal::DatesAreFixed);
             }
-            quote.policy = policy(old, quote.policy, now);
+            let agreed = changes.agreed_total.unwrap_or(old.total);
+            if reservation.due_at_hotel() > 0 && quote.total > agreed.saturating_mul(UNPAID_GROWTH_MAX) {
+                return Err(Refusal::UnpaidGrowsTooMuch);
+            }
             let percent = if is_free { 0 } else { old.policy.penalty_percent };
-            domain::pricing::share(paid, percent, old.currency)
+            let given_up = (given_up(old, &quote) - changes.due_at_hotel).max(0);
+            domain::pricing::share(given_up, percent, old.currency)
         }
         status @ (Status::CheckedIn
         | Status::CheckedOut
@@ -67,16 +75,42 @@ pub(crate) fn terms(
     if reservation.due_at_hotel() > 0 {
         return Ok(preview(old.total, quote));
     }
-    let (back, dearer) = ((cheaper - kept).max(0), (-cheaper).max(0));
+    let (back, dearer) = ((cheaper - kept).max(0), (kept - cheaper).max(0));
     let less_due = back.min(changes.due_at_hotel);
     let more_due = if by_hotel { dearer } else { 0 };
+    let due_at_hotel = changes.due_at_hotel - less_due + more_due;
+    // After a refund by staff, the hotel still keeps what a cancellation would leave it.
+    let fee_left =
+        if by_hotel || is_free(old, now) { 0 } else { quote.penalty().min(quote.total - due_at_hotel) };
+    let refundable = changes.refundable(reservation) - changes.kept - kept - fee_left;
+    let refund = (back - less_due).min(refundable.max(0));
     Ok(StayChange {
         penalty: kept,
-        refund: back - less_due,
+        refund,
+        refunded_before: back - less_due - refund,
         payable: dearer - more_due,
-        due_at_hotel: changes.due_at_hotel - less_due + more_due,
+        due_at_hotel,
         ..preview(old.total, quote)
     })
+}
+
+/// The price of the nights and rooms that `new` lacks, with their taxes but without tourist taxes.
+fn given_up(old: &Quote, new: &Quote) -> i64 {
+    let price_in = |quote: &Quote, night| {
+        quote.priced_nights().find(|(own, _)| *own == night).map_or(0, |(_, price)| price)
+    };
+    let surplus = |one: &Quote, other: &Quote| -> i64 {
+        one.priced_nights().map(|(night, price)| (price - price_in(other, night)).max(0)).sum()
+    };
+    if surplus(new, old) == 0 {
+        return (old.fee_base() - new.fee_base()).max(0);
+    }
+    let nights = old.nightly.iter().sum::<i64>().max(1);
+    domain::pricing::round(
+        i128::from(surplus(old, new)) * i128::from(old.fee_base()),
+        nights.into(),
+        old.currency,
+    )
 }
 
 fn preview(total_before: i64, quote: Quote) -> StayChange {
@@ -91,6 +125,7 @@ fn preview(total_before: i64, quote: Quote) -> StayChange {
         expires_at: None,
         paid_as: None,
         payment: None,
+        refunded_before: 0,
     }
 }
 
@@ -108,9 +143,13 @@ fn is_free(quote: &Quote, now: Timestamp) -> bool {
     penalty_percent == 0 || free_until.is_some_and(|until| now <= until)
 }
 
-/// The policy of a stay that a guest changes at `now`.
-pub(crate) fn policy(old: &Quote, new: Policy, now: Timestamp) -> Policy {
-    if is_free(old, now) {
+/// The policy after a change to `quote` at `now`. Once a fee is due, only the hotel can lift it, by choosing another rate plan.
+pub(crate) fn policy(reservation: &Reservation, quote: &Quote, by_hotel: bool, now: Timestamp) -> Policy {
+    let (old, new) = (&reservation.quote, quote.policy);
+    if reservation.status == Status::Held
+        || is_free(old, now)
+        || (by_hotel && quote.rate_plan != old.rate_plan)
+    {
         return new;
     }
     let penalty_percent = new.penalty_percent.max(old.policy.penalty_percent);
@@ -155,9 +194,20 @@ pub(crate) fn check_dates(
 
 /// Shows a calendar as it is for the guest of a reservation: its own rooms are free, and restrictions that its stay already has
 /// behind it do not count. The calendar must not be written.
-pub(crate) fn open_for(calendar: &mut Calendar, own: &Taken, reservation: &Reservation, stay: Stay) {
+pub(crate) fn open_for(
+    calendar: &mut Calendar,
+    own: &Taken,
+    reservation: &Reservation,
+    stay: Stay,
+    today: Date,
+) {
     let (old, in_house) = (reservation.stay(), reservation.status == Status::CheckedIn);
     for night in stay.nights() {
+        // A night that is over stays in the rooms that it had.
+        if night < today {
+            let (chunk, index) = calendar.at_mut(night);
+            chunk.set_stop_sell(index, false);
+        }
         if let Some(rooms) = own.get(&(calendar.room_type(), night)) {
             let (chunk, index) = calendar.at_mut(night);
             chunk.set_taken(index, chunk.taken(index).saturating_sub(*rooms));

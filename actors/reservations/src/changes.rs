@@ -27,6 +27,10 @@ pub(crate) struct Changes {
     pub pending: Option<PendingChange>,
     /// The latest change that took effect.
     pub latest: Option<StayChange>,
+    /// The latest payment of `due_at_hotel`, until it has succeeded.
+    pub payment_at_hotel: Option<PaymentId>,
+    /// The total before the changes that the guest has made since the hotel's last one.
+    pub agreed_total: Option<i64>,
 }
 
 /// The amount of one payment.
@@ -102,6 +106,13 @@ impl Changes {
     /// The guest's total payments, less past and pending refunds.
     pub fn balance(&self) -> i64 {
         self.charges.iter().map(|charge| charge.captured - charge.given_back()).sum()
+    }
+
+    /// The most that can still be refunded, also before the first change.
+    pub fn refundable(&self, reservation: &Reservation) -> i64 {
+        let mut begun = Self { charges: self.charges.clone(), ..Self::default() };
+        begun.begin(reservation);
+        begun.balance()
     }
 
     /// The amount refunded for the current stay: by staff, or because the reservation ended.

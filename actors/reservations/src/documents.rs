@@ -84,13 +84,14 @@ pub fn data(
     let (stay, currency) = (quote.stay, quote.currency.code());
     let lines: Vec<_> = quote
         .priced_nights()
-        .map(|(night, amount)| json!({"date": night.to_string(), "amount": amount}))
+        .map(|(night, amount)| {
+            let room = quote
+                .earlier_on(night)
+                .map(|segment| contracts::payments::rooms_text(segment.rooms, &segment.room_name));
+            json!({"date": night.to_string(), "amount": amount, "room": room})
+        })
         .collect();
-    let taxes: Vec<_> = quote
-        .taxes
-        .iter()
-        .map(|tax| json!({"name": tax.name, "amount": tax.amount, "included": tax.included}))
-        .collect();
+    let taxes: Vec<_> = quote.taxes.iter().map(guest_texts::tax_data).collect();
     let taxes_at_hotel: Vec<_> =
         quote.taxes_at_hotel.iter().map(|tax| json!({"name": tax.name, "amount": tax.amount})).collect();
     let ages: Vec<_> = quote.children.iter().map(u8::to_string).collect();

@@ -46,7 +46,7 @@ pub use rest::api;
 pub use state::Timer;
 
 use contracts::reservations::{Answer, Command, Query, Refusal, Reply};
-use group::{Cost, Distribution, Service, Turn, View};
+use group::{Cost, Distribution, IsFinal, RowKey, Service, Turn, View};
 use protocol::Principal;
 use serde::{Deserialize, Serialize};
 use token::MacKey;
@@ -162,8 +162,19 @@ impl Service for Reservations {
             | Query::FindBooking(_)
             | Query::ListNotes(_)
             | Query::ListCalendarChanges(_)
+            | Query::AwaitPaymentApplied(_)
             | Query::GetChangeDue(_) => Cost::Disk,
         }
+    }
+
+    fn long_poll(query: &Query) -> Option<IsFinal<Self>> {
+        let is_final: IsFinal<Self> = |_, answer| *answer != Answer::PaymentApplied(false);
+        matches!(query, Query::AwaitPaymentApplied(_)).then_some(is_final)
+    }
+
+    fn polled_row(query: &Query) -> Option<RowKey> {
+        let Query::AwaitPaymentApplied(request) = query else { return None };
+        Some(state::RESERVATIONS.key(&request.reservation))
     }
 
     fn violations(&self, view: &View<'_>) -> Vec<String> {

@@ -2,9 +2,9 @@
 
 use std::collections::BTreeMap;
 
-use contracts::payments::Payable;
+use contracts::payments::{Payable, rooms_text};
 use contracts::reservations::{Quote, Reservation, StayChange};
-use domain::pricing::TaxAmount;
+use domain::TaxAmount;
 use domain::{Date, HotelProfile, Money};
 
 pub(crate) fn payable(reservation: &Reservation, hotel: &HotelProfile) -> Payable {
@@ -24,15 +24,13 @@ pub(crate) fn payable_change(
     }
     let mut taxes = new.taxes.clone();
     for tax in &old.taxes {
-        match taxes.iter_mut().find(|new| (&new.name, new.included) == (&tax.name, tax.included)) {
-            Some(new) => new.amount -= tax.amount,
-            None => taxes.push(TaxAmount { amount: -tax.amount, ..tax.clone() }),
-        }
+        tax.clone().add_to(&mut taxes, -1);
     }
     Payable {
         amount: Money::new(change.payable, new.currency),
         nights: nights.into_iter().filter(|(_, difference)| *difference != 0).collect(),
         taxes: taxes.into_iter().filter(|tax| tax.amount != 0).collect(),
+        fee: change.penalty,
         ..of_quote(reservation, new, hotel)
     }
 }
@@ -42,8 +40,11 @@ pub(crate) fn payable_due(reservation: &Reservation, due: i64, hotel: &HotelProf
     let whole = of_quote(reservation, &reservation.quote, hotel);
     let total = i128::from(whole.amount.amount.max(1));
     let share = |amount: i64| (i128::from(amount) * i128::from(due) / total) as i64;
-    let taxes: Vec<_> =
-        whole.taxes.iter().map(|tax| TaxAmount { amount: share(tax.amount), ..tax.clone() }).collect();
+    let taxes: Vec<_> = whole
+        .taxes
+        .iter()
+        .map(|tax| TaxAmount { amount: share(tax.amount), base: share(tax.base), ..tax.clone() })
+        .collect();
     let mut nights: Vec<_> = whole.nights.iter().map(|(night, price)| (*night, share(*price))).collect();
     let added: i64 = taxes.iter().filter(|tax| !tax.included).map(|tax| tax.amount).sum();
     let listed: i64 = nights.iter().map(|(_, price)| price).sum::<i64>() + added;
@@ -74,5 +75,11 @@ fn of_quote(reservation: &Reservation, quote: &Quote, hotel: &HotelProfile) -> P
         taxes: quote.taxes.clone(),
         owner: reservation.owner.clone(),
         hotel_vat_id: hotel.vat_id.clone(),
+        fee: 0,
+        earlier_rooms: quote
+            .earlier
+            .iter()
+            .map(|segment| (segment.until, rooms_text(segment.rooms, &segment.room_name)))
+            .collect(),
     }
 }

@@ -17,7 +17,16 @@ pub(crate) type Taken = BTreeMap<(RoomTypeId, Date), u32>;
 
 /// The rooms of a stay.
 pub(crate) fn of_quote(quote: &Quote) -> Taken {
-    quote.stay.nights().map(|night| ((quote.room_type, night), quote.rooms)).collect()
+    of_nights(quote, quote.stay.nights())
+}
+
+/// The rooms of some nights of a stay.
+pub(crate) fn of_nights(quote: &Quote, nights: impl Iterator<Item = Date>) -> Taken {
+    let place = |night| {
+        let (room_type, rooms) = quote.rooms_on(night);
+        ((room_type, night), rooms)
+    };
+    nights.map(place).collect()
 }
 
 /// The rooms of two stays of which one will be given up: where both need the same rooms, they are taken once.
@@ -31,8 +40,7 @@ pub(crate) fn of_both(one: &Taken, other: &Taken) -> Taken {
 
 /// All rooms that a reservation takes, including any held for a change.
 pub(crate) fn of_reservation(reservation: &Reservation, changes: &Changes) -> Taken {
-    let place = |night| ((reservation.room_type(), night), reservation.quote.rooms);
-    let own: Taken = reservation.taken_nights().map(place).collect();
+    let own = of_nights(&reservation.quote, reservation.taken_nights());
     match &changes.pending {
         Some(pending) if reservation.status == Status::Confirmed => {
             of_both(&own, &of_quote(&pending.change.quote))

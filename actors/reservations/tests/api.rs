@@ -95,7 +95,10 @@ async fn an_offer_becomes_a_reservation() {
         offer["nightly"],
         json!([{"date": "2026-12-24", "amount": 10000}, {"date": "2026-12-25", "amount": 10000}])
     );
-    assert_eq!(offer["taxes"], json!([{"name": "City tax", "amount": 1000, "included": false}]));
+    assert_eq!(
+        offer["taxes"],
+        json!([{"name": "City tax", "amount": 1000, "included": false, "percent": 5.0, "taxable_amount": 20000}])
+    );
     assert_eq!(offer["total"], json!({"amount": 21000, "currency": "EUR"}));
     assert_eq!(
         offer["cancellation"],
@@ -336,7 +339,7 @@ async fn a_paid_booking_is_mailed_rendered_and_cancelled() {
     assert_eq!(data["hotel"]["email"], "desk@grand.example");
     assert_eq!(
         data["cancellation"]["text"],
-        "You can cancel free of charge until Wednesday, 23 December 2026, 15:00 CET. After that, the cancellation fee is €168.00 (80 % of the total). Cancellation is possible until Thursday, 24 December 2026, 23:59 CET."
+        "You can cancel free of charge until Wednesday, 23 December 2026, 15:00 CET. After that, the cancellation fee is €168.00. Cancellation is possible until Thursday, 24 December 2026, 23:59 CET."
     );
     let calendar = api.get(&ann, &format!("/v1/reservations/{id}/calendar.ics")).await;
     assert_eq!(calendar.status, 200);

@@ -5,9 +5,9 @@ use contracts::payments::{
     self, CancelPayment, NotPayable, Payments, Quoted, RefundDifference, RefundPayment, RefundReason,
 };
 use contracts::reservations::{
-    ChangeStatus, ChangeStay, ChangedReservation, CheckIn, GetChange, GetChangeDue, GetOffers, GetPayable,
-    PaymentFailed, PaymentState, PaymentSucceeded, PreviewChange, Quote, RefundChanged, Refusal, Reservation,
-    Status, StayChange, TimelineEvent, WithdrawChange,
+    AwaitPaymentApplied, ChangeStatus, ChangeStay, ChangedReservation, CheckIn, GetChange, GetChangeDue,
+    GetOffers, GetPayable, PaymentFailed, PaymentState, PaymentSucceeded, PreviewChange, Quote,
+    RefundChanged, Refusal, Reservation, Status, StayChange, TimelineEvent, WithdrawChange,
 };
 use domain::{Money, PaymentId, RefundId, ReservationId, RoomTypeId, Stay, TimeOfDay};
 use protocol::Principal;
@@ -16,7 +16,7 @@ use reservations::{Effect, Occasion, zone};
 const DAY: &str = "2026-12-24";
 
 /// An offer for another stay of a reservation: by the index in the list, which begins with doubles, flexible and saver.
-fn offer(
+pub fn offer(
     bench: &ReservationBench,
     caller: &Principal,
     of: &Reservation,
@@ -34,7 +34,7 @@ fn offer(
     Ok(offers.remove(at).quote)
 }
 
-fn change_to(
+pub fn change_to(
     bench: &ReservationBench,
     caller: &Principal,
     of: &Reservation,
@@ -47,7 +47,7 @@ fn change_to(
     bench.call(caller, ChangeStay { reservation: of.id, expect: None, quote, penalty, admission })
 }
 
-fn change(
+pub fn change(
     bench: &ReservationBench,
     caller: &Principal,
     of: &Reservation,
@@ -76,14 +76,14 @@ fn waiting(bench: &ReservationBench, of: ReservationId) -> Option<StayChange> {
 }
 
 /// Pays for a change that waits.
-fn pay_change(bench: &ReservationBench, change: &StayChange, payment: u128) {
+pub fn pay_change(bench: &ReservationBench, change: &StayChange, payment: u128) {
     let reservation = change.paid_as.unwrap();
     open_payment(bench, reservation, payment);
     let amount = money(change.payable);
     bench.call(&payments(), PaymentSucceeded { reservation, payment: PaymentId(payment), amount }).unwrap();
 }
 
-fn difference(paid_as: ReservationId, payment: u128, amount: i64) -> payments::Command {
+pub fn difference(paid_as: ReservationId, payment: u128, amount: i64) -> payments::Command {
     RefundDifference { payment: PaymentId(payment), reservation: paid_as, amount: money(amount) }.into()
 }
 
@@ -92,7 +92,7 @@ fn has(reservation: &Reservation, event: TimelineEvent) -> bool {
 }
 
 #[track_caller]
-fn check(bench: &ReservationBench) {
+pub fn check(bench: &ReservationBench) {
     assert_eq!(bench.violations(), [] as [String; 0]);
 }
 
@@ -352,7 +352,7 @@ fn nights_that_stay_keep_their_price() {
     let longer = offer(&bench, &ann, &paid, nights(DAY, 3), 1, 0).unwrap();
     assert_eq!(longer.nightly, [10_000, 10_000, 20_000]);
     let another_room = offer(&bench, &ann, &paid, nights(DAY, 1), 2, 0).unwrap();
-    assert_eq!(another_room.nightly, [20_000], "the agreed price for each room");
+    assert_eq!(another_room.nightly, [30_000], "a further room has the current price");
 }
 
 #[test]
@@ -514,5 +514,27 @@ fn what_a_change_by_the_hotel_costs_is_paid_there() {
     assert!(matches!(&bench.sent::<Payments>()[..], [payments::Command::RefundPayment(_)]));
     cancel(&bench, &desk, paid.id).unwrap();
     assert_eq!(bench.sent::<Payments>().len(), 2);
+    check(&bench);
+}
+
+#[test]
+fn a_payment_is_applied_when_its_success_has_arrived() {
+    let (bench, ann, desk) = (open(), user("ann"), staff(hotel().id));
+    let held = hold(&bench, &ann, quote(&bench, nights(DAY, 1), 1)).unwrap();
+    let pay_as = |paid_as, number, amount| {
+        let payment = PaymentId(number);
+        let is_applied =
+            || bench.call(&payments(), AwaitPaymentApplied { reservation: held.id, payment }).unwrap();
+        open_payment(&bench, paid_as, number);
+        assert!(!is_applied());
+        bench.call(&payments(), PaymentSucceeded { reservation: paid_as, payment, amount }).unwrap();
+        assert!(is_applied());
+    };
+    pay_as(held.id, 1, held.total());
+    let longer = change(&bench, &ann, &held, nights(DAY, 2), 1).unwrap().change;
+    pay_as(longer.paid_as.unwrap(), 2, money(longer.payable));
+    change(&bench, &desk, &held, nights(DAY, 3), 1).unwrap();
+    let due = bench.call(&desk, GetChangeDue { reservation: held.id }).unwrap().unwrap();
+    pay_as(due.paid_as, 3, due.amount);
     check(&bench);
 }

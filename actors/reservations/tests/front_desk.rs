@@ -242,6 +242,15 @@ fn a_no_show_is_refunded_at_the_end_of_the_day() {
 }
 
 #[test]
+fn a_later_end_of_the_day_does_not_reopen_a_no_show_that_was_refunded() {
+    let (bench, marked) = absent();
+    change_hotel(&bench, |hotel| hotel.times.day_end = domain::TimeOfDay::hour(8)).unwrap();
+    bench.advance_secs(7 * 3_600);
+    assert_eq!(refunds(&bench), [6_300]);
+    assert!(matches!(undo(&bench, marked.id, DeskAction::NoShow), Err(Refusal::WrongDay { .. })));
+}
+
+#[test]
 fn an_undone_no_show_is_confirmed_again_and_nothing_is_refunded() {
     let (bench, marked) = absent();
     let undone = undo(&bench, marked.id, DeskAction::NoShow).unwrap();
@@ -250,7 +259,7 @@ fn an_undone_no_show_is_confirmed_again_and_nothing_is_refunded() {
     assert_eq!(taken_on(&bench, DAYS), [1, 1, 1]);
     // Recorded again: the refund is sent once, although two timers fire.
     desk(&bench, NoShow { reservation: marked.id }).unwrap();
-    bench.set_now(at("2026-11-25T04:00:00Z"));
+    bench.advance_secs(6 * 3_600);
     assert_eq!(refunds(&bench), [6_300]);
     assert_eq!(bench.violations(), [] as [String; 0]);
 }

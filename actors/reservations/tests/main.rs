@@ -4,6 +4,7 @@ mod admission;
 mod admission_api;
 mod api;
 mod cancellation;
+mod change_by_night;
 mod change_stay;
 mod common;
 mod desk;

@@ -56,6 +56,8 @@ fn an_offer_has_the_tax_that_is_paid_online_and_the_one_at_the_hotel() {
     let tax = family.taxes.last().unwrap();
     assert_eq!((tax.name.as_str(), tax.amount, tax.included), ("City tax", 1_800, false));
     assert_eq!(family.total, plain.total + 1_800);
+    assert_eq!(family.penalty(), plain.penalty(), "the tax is not part of a fee");
+    assert!(plain.penalty() > 0);
     let held = hold(&bench, &user("ann"), family.clone()).unwrap();
     assert_eq!(held.quote, family);
     // Without ages, all guests are adults.

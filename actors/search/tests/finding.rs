@@ -19,9 +19,9 @@ fn totals_equal_the_price_calculation_of_reservations() {
         ],
     );
     grand.taxes = vec![
-        TaxRule { name: "VAT".into(), basis_points: 700, included: true },
-        TaxRule { name: "City".into(), basis_points: 535, included: false },
-        TaxRule { name: "Fee".into(), basis_points: 1_475, included: false },
+        TaxRule::new("VAT", domain::Percent::from_basis_points(700), true),
+        TaxRule::new("City", domain::Percent::from_basis_points(535), false),
+        TaxRule::new("Fee", domain::Percent::from_basis_points(1_475), false),
     ];
     for room in &mut grand.room_types {
         room.season = Season {
@@ -49,7 +49,7 @@ fn totals_equal_the_price_calculation_of_reservations() {
             let set = (night == own.0 && plan.id == saver).then_some(5_555);
             (night, pricing::night_price(plan, &room.season, night, set, grand.currency))
         });
-        let quote = pricing::price_stay(nights, u32::from(rooms), &grand.taxes, grand.currency);
+        let quote = pricing::price_stay(nights, u32::from(rooms), 0, &grand.taxes, grand.currency);
         let nightly: i64 = quote.nightly.iter().map(|(_, amount)| amount).sum();
         assert_eq!((offer.room_type, offer.rate_plan), (room.id, plan.id), "{stay:?}");
         assert_eq!((offer.nightly, offer.total), (nightly, quote.total), "{stay:?}");

@@ -100,7 +100,14 @@ impl Model {
                     let set = prices.iter().find(|(id, _)| *id == plan.id).map(|(_, price)| *price);
                     (date, pricing::night_price(plan, &room.season, date, set, hotel.currency))
                 });
-                pricing::price_stay(nights, u32::from(rooms), &hotel.taxes, hotel.currency).total
+                pricing::price_stay(
+                    nights,
+                    u32::from(rooms),
+                    plan.meal_amount * i64::from(guests),
+                    &hotel.taxes,
+                    hotel.currency,
+                )
+                .total
             })
         });
         let people = Occupancy { nights: stay.length(), guests: guests.into(), children: &[] };
@@ -152,7 +159,7 @@ fn season() -> impl Strategy<Value = Season> {
 fn any_hotel() -> impl Strategy<Value = HotelProfile> {
     let plans = proptest::collection::vec((3_000..20_000i64, prop::bool::weighted(0.9)), 1..4);
     let room_type = (1..5u8, 1..6u32, plans, season(), prop::bool::weighted(0.9));
-    let taxes = proptest::collection::vec((0..2_500u32, any::<bool>()), 0..3);
+    let taxes = proptest::collection::vec((0..2_500u16, any::<bool>(), 0..10u8), 0..3);
     let facts = (0..12u8, 0..6u8, 0..100u8, prop::bool::weighted(0.9), prop::bool::weighted(0.95));
     let words = proptest::sample::subsequence(vec!["bar", "pool", "spa", "wifi"], 0..=4);
     (facts, proptest::collection::vec(room_type, 1..4), taxes, words).prop_map(
@@ -163,7 +170,7 @@ fn any_hotel() -> impl Strategy<Value = HotelProfile> {
                     let plans = plans.into_iter().zip(0..).map(|((amount, active), place)| {
                         let mut plan = plan(&format!("plan {place}"), amount);
                         plan.cancellation.free_until_hours = (place % 2 == 0).then_some(24);
-                        domain::RatePlanProfile { active, ..plan }
+                        domain::RatePlanProfile { active, meal_amount: i64::from(place) * 900, ..plan }
                     });
                     domain::RoomTypeProfile {
                         season,
@@ -175,7 +182,16 @@ fn any_hotel() -> impl Strategy<Value = HotelProfile> {
             (made.stars, made.rating_tenths, made.active) = (stars, rating, active);
             made.currency = if euro { Currency::EUR } else { "CHF".parse().unwrap() };
             made.amenities = words.into_iter().map(String::from).collect();
-            let tax = |(basis_points, included)| TaxRule { name: "tax".into(), basis_points, included };
+            let tax = |(basis_points, included, kind)| {
+                let flat = TaxRule::new("tax", domain::Percent::from_basis_points(basis_points), included);
+                match kind {
+                    0 => TaxRule { base: domain::TaxBase::Net, ..flat },
+                    1 => TaxRule { base: domain::TaxBase::Compound, ..flat },
+                    2 => TaxRule { applies_to: domain::PricePart::Room, ..flat },
+                    3 => TaxRule { valid_until: Some(TODAY.plus_days(5)), ..flat },
+                    _ => flat,
+                }
+            };
             made.taxes = taxes.into_iter().map(tax).collect();
             made
         },

@@ -9,7 +9,7 @@ fn each_night_has_its_lowest_price_and_what_its_day_allows() {
     let bench = bench();
     let double = room("Double", 2, 2, vec![plan("Flexible", 10_000), plan("Saver", 9_000)]);
     let mut made = hotel("a", vec![double, room("Suite", 4, 1, vec![plan("Flexible", 30_000)])]);
-    made.taxes = vec![TaxRule { name: "City".into(), basis_points: 1_000, included: false }];
+    made.taxes = vec![TaxRule::new("City", domain::Percent::from_basis_points(1_000), false)];
     add(&bench, &made);
     let saver = made.room_types[0].rate_plans[1].id;
     let nights = vec![

@@ -1,7 +1,7 @@
 //! The party, in words: the ages of children, and the taxes that are paid at the hotel.
 
 use contracts::reservations::Quote;
-use domain::pricing::TaxAmount;
+use domain::TaxAmount;
 use domain::{Currency, Money, TaxDue, TouristTax};
 
 use crate::format::{Locale, amount, money};

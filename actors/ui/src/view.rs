@@ -202,12 +202,9 @@ impl Price {
             };
             line(text, price.saturating_mul(i64::from(length)), false)
         });
-        let tax = |tax: &domain::pricing::TaxAmount| {
-            let text = if tax.included {
-                text!(locale, "price-of-which", tax = &tax.name)
-            } else {
-                tax.name.clone()
-            };
+        let tax = |tax: &domain::TaxAmount| {
+            let label = guest_texts::tax_label(locale, tax, quote.currency);
+            let text = if tax.included { text!(locale, "price-of-which", tax = label) } else { label };
             line(text, tax.amount, tax.included)
         };
         Self {
@@ -249,7 +246,7 @@ pub(crate) fn terms(
 ) -> String {
     let until = |at: Timestamp| format::deadline(locale, at, &hotel.profile.time_zone, now);
     let kept = || amount(locale, penalty, quote.currency);
-    let keeps_all = policy.penalty_percent == 100;
+    let keeps_all = penalty >= quote.total;
     match policy.free_until {
         Some(at) if at > now && penalty > 0 && keeps_all => {
             text!(locale, "terms-free-then-all", until = until(at))

@@ -538,6 +538,8 @@ func (group *Payments) Cancel(ctx context.Context, paymentID string, options ...
 // hour are limited (429), and the payments of a reservation (409 `too-many-attempts`). A reservation with a
 // total of 0 is confirmed without a payment; paying for it is 409 `not-payable`.
 //
+// Once a payment is `succeeded`, every read of its reservation shows it.
+//
 // Staff of the hotel can record what the guest paid there, with the payment method `cash` or `card_terminal`;
 // also what became due because the hotel changed a paid stay.
 //
@@ -1460,7 +1462,8 @@ func (group *Reservations) SendLink(ctx context.Context, reservationID string, o
 
 // UndoCheckIn: Undo a check-in.
 //
-// Allowed until midnight at the hotel. The reservation is confirmed again. Repeating it changes nothing.
+// Allowed until the hotel's day ends (`day_end_time`). The reservation is confirmed again. Repeating it changes
+// nothing.
 //
 // Scope: `hotel:manage`.
 func (group *Reservations) UndoCheckIn(ctx context.Context, reservationID string, options ...Option) (*Reservation, error) {
@@ -1472,8 +1475,9 @@ func (group *Reservations) UndoCheckIn(ctx context.Context, reservationID string
 
 // UndoCheckOut: Undo a check-out.
 //
-// Allowed until midnight at the hotel. The guest is checked in again. Nights that an early departure released
-// are taken again if they are free; otherwise 409 `sold-out` with the `night`, and nothing changes.
+// Allowed until the hotel's day ends (`day_end_time`). The guest is checked in again. Nights that an early
+// departure released are taken again if they are free; otherwise 409 `sold-out` with the `night`, and nothing
+// changes.
 //
 // Scope: `hotel:manage`.
 func (group *Reservations) UndoCheckOut(ctx context.Context, reservationID string, options ...Option) (*Reservation, error) {
@@ -1485,8 +1489,9 @@ func (group *Reservations) UndoCheckOut(ctx context.Context, reservationID strin
 
 // UndoNoShow: Undo a no-show.
 //
-// Allowed until midnight at the hotel. The reservation is confirmed again, and nothing is kept or refunded. Its
-// nights are taken again if they are free; otherwise 409 `sold-out` with the `night`, and nothing changes.
+// Allowed until the hotel's day ends (`day_end_time`). The reservation is confirmed again, and nothing is kept
+// or refunded. Its nights are taken again if they are free; otherwise 409 `sold-out` with the `night`, and
+// nothing changes.
 //
 // Scope: `hotel:manage`.
 func (group *Reservations) UndoNoShow(ctx context.Context, reservationID string, options ...Option) (*Reservation, error) {

@@ -545,9 +545,9 @@ type Hotel struct {
 	// The amenities, such as `wifi`, in alphabetical order.
 	Amenities []string `json:"amenities"`
 	// When check-in begins, in local time.
-	CheckInTime string `json:"check_in_time,omitempty"`
+	CheckInTime string `json:"check_in_time"`
 	// When check-out ends, in local time.
-	CheckOutTime string `json:"check_out_time,omitempty"`
+	CheckOutTime string `json:"check_out_time"`
 	// The name of the city.
 	City string `json:"city"`
 	// The id of the city.
@@ -582,7 +582,7 @@ type Hotel struct {
 	// The number of stars, from 0 (unrated) to 5.
 	Stars int32 `json:"stars"`
 	// The mandatory taxes and fees.
-	Taxes []TaxRate `json:"taxes"`
+	Taxes []TaxRule `json:"taxes"`
 	// The time zone (IANA name) of all dates and deadlines of this hotel.
 	TimeZone string `json:"time_zone"`
 	// The taxes with an amount for each person and night.
@@ -813,6 +813,8 @@ type Nightly struct {
 	Amount int64 `json:"amount"`
 	// The date on which the night begins.
 	Date string `json:"date"`
+	// The room type of this night, if the guest has moved to another one since.
+	RoomTypeID string `json:"room_type_id,omitempty"`
 }
 
 // A note for colleagues.
@@ -980,6 +982,15 @@ const (
 	PaymentStatusRefunded          PaymentStatus = "refunded"
 )
 
+// A part of the price of a night.
+type PricePart string
+
+const (
+	PricePartAll   PricePart = "all"
+	PricePartRoom  PricePart = "room"
+	PricePartMeals PricePart = "meals"
+)
+
 // What went wrong: the last part of the type of a problem.
 type ProblemCode string
 
@@ -1096,6 +1107,9 @@ type Property struct {
 	Country string `json:"country"`
 	// ISO 4217.
 	Currency string `json:"currency"`
+	// When the business day ends, in local time. Until then staff can sell the running night, and undo the day's
+	// actions.
+	DayEndTime string `json:"day_end_time"`
 	// Plain text.
 	Description string `json:"description"`
 	// The mail address of the hotel.
@@ -1150,6 +1164,9 @@ type PropertyCreate struct {
 	Country string `json:"country"`
 	// ISO 4217.
 	Currency string `json:"currency"`
+	// When the business day ends, in local time, before noon. Until then staff can sell the running night, and undo
+	// the day's check-ins, check-outs and no-shows. Without it, `05:00`; an import keeps the stored value.
+	DayEndTime string `json:"day_end_time,omitempty"`
 	// Plain text.
 	Description string `json:"description,omitempty"`
 	// The mail address of the hotel.
@@ -1240,6 +1257,8 @@ type PropertyRatePlan struct {
 	Cancellation CancellationRule `json:"cancellation"`
 	// Its id.
 	ID string `json:"id"`
+	// The part of a night's price that is for the meals of each guest, in minor units. Absent: 0.
+	MealAmount *int64 `json:"meal_amount,omitempty"`
 	// The meals in the price, if the hotel states them.
 	MealPlan MealPlan `json:"meal_plan,omitempty"`
 	// The name that guests see.
@@ -1256,6 +1275,9 @@ type PropertyRatePlanCreate struct {
 	Amount int64 `json:"amount"`
 	// The cancellation terms.
 	Cancellation CancellationRule `json:"cancellation"`
+	// The part of a night's price that is for the meals of each guest, in minor units. Only taxes depend on it.
+	// Absent: 0.
+	MealAmount *int64 `json:"meal_amount,omitempty"`
 	// The meals in the price. If it is absent, the stored value is kept.
 	MealPlan MealPlan `json:"meal_plan,omitempty"`
 	// The name that guests see; unique within the room type.
@@ -1332,6 +1354,8 @@ type PropertyUpdate struct {
 	CheckInTime *string `json:"check_in_time,omitempty"`
 	// When check-out ends, in local time, such as `11:00`.
 	CheckOutTime *string `json:"check_out_time,omitempty"`
+	// When the business day ends, in local time, before noon, such as `05:00`.
+	DayEndTime *string `json:"day_end_time,omitempty"`
 	// Plain text.
 	Description *string `json:"description,omitempty"`
 	// The mail address of the hotel; null removes it.
@@ -1419,8 +1443,7 @@ type Registration struct {
 
 // A reservation.
 type Reservation struct {
-	// When the guest plans to arrive, in the hotel's time. A time before noon is that of the next day. Absent in
-	// lists.
+	// When the guest plans to arrive, in the hotel's time. A time before noon is that of the next day.
 	ArrivalTime string `json:"arrival_time,omitempty"`
 	// The booking number that the guest has, short enough to be said over the phone.
 	BookingNumber string `json:"booking_number"`
@@ -1434,7 +1457,7 @@ type Reservation struct {
 	CheckIn string `json:"check_in"`
 	// The check-out date.
 	CheckOut string `json:"check_out"`
-	// The age of each child. Omitted if there are none, and in lists.
+	// The age of each child. Omitted if there are none.
 	Children []int32 `json:"children,omitempty"`
 	// When it was created.
 	CreatedAt time.Time `json:"created_at"`
@@ -1451,9 +1474,9 @@ type Reservation struct {
 	HotelID string `json:"hotel_id"`
 	// Its id.
 	ID string `json:"id"`
-	// Who receives the invoice. Absent in lists.
+	// Who receives the invoice.
 	InvoiceAddress *InvoiceAddress `json:"invoice_address,omitempty"`
-	// The meals in the price, as they were offered. Absent in lists, and if the hotel did not state them.
+	// The meals in the price, as they were offered. Absent if the hotel did not state them.
 	MealPlan MealPlan `json:"meal_plan,omitempty"`
 	// The price of each night for all rooms, in minor units.
 	Nightly []Nightly `json:"nightly"`
@@ -1486,8 +1509,7 @@ type Reservation struct {
 	Status ReservationStatus `json:"status"`
 	// Mandatory taxes and fees.
 	Taxes []Tax `json:"taxes"`
-	// The taxes that guests pay at the hotel. They are not part of the total. Omitted if there are none, and in
-	// lists.
+	// The taxes that guests pay at the hotel. They are not part of the total. Omitted if there are none.
 	TaxesAtHotel []TaxAtHotel `json:"taxes_at_hotel,omitempty"`
 	// The hotel's time zone.
 	TimeZone string `json:"time_zone"`
@@ -1796,6 +1818,10 @@ type Tax struct {
 	Included bool `json:"included"`
 	// The name, as shown to guests.
 	Name string `json:"name"`
+	// The rate. Absent for a tax with an amount for each person.
+	Percent *float64 `json:"percent,omitempty"`
+	// The amount on which `percent` is due, in minor units: the net price for an included tax.
+	TaxableAmount *int64 `json:"taxable_amount,omitempty"`
 }
 
 // A tax that guests pay at the hotel. It is not part of the total.
@@ -1806,24 +1832,34 @@ type TaxAtHotel struct {
 	Name string `json:"name"`
 }
 
-// A tax or fee on the price of rooms.
-type TaxRate struct {
-	// Whether the prices of nights include this tax.
-	Included bool `json:"included"`
-	// The name, as shown to guests.
-	Name string `json:"name"`
-	// The percentage of the price.
-	Percent float64 `json:"percent"`
-}
+// The amount on which a tax is due.
+type TaxBase string
 
-// A tax or fee on the room price.
+const (
+	TaxBasePrice    TaxBase = "price"
+	TaxBaseNet      TaxBase = "net"
+	TaxBaseCompound TaxBase = "compound"
+)
+
+// A tax or service charge that is a percentage of the price.
 type TaxRule struct {
+	// The part of the price on which it is due. Absent: `all`.
+	AppliesTo PricePart `json:"applies_to,omitempty"`
+	// The amount on which it is due. Absent: `price`.
+	Base TaxBase `json:"base,omitempty"`
 	// Whether prices include it.
 	Included *bool `json:"included,omitempty"`
-	// The name on invoices.
+	// The name on receipts. Taxes of the same name must be for different nights, or for different parts of the
+	// price.
 	Name string `json:"name"`
-	// Percent, with at most two decimals.
+	// Percent, with at most four decimals.
 	Percent float64 `json:"percent"`
+	// Whether it is owed only for nights that were slept, and so is never part of a cancellation fee. Absent: no.
+	TouristTax *bool `json:"tourist_tax,omitempty"`
+	// The first night for which it is due.
+	ValidFrom string `json:"valid_from,omitempty"`
+	// The last night for which it is due.
+	ValidUntil string `json:"valid_until,omitempty"`
 }
 
 // A template.

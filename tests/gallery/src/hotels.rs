@@ -105,8 +105,8 @@ fn profile(index: usize) -> HotelProfile {
         amenities: amenities.split(' ').map(str::to_owned).collect(),
         currency: currency.parse().expect("a currency code"),
         taxes: vec![
-            TaxRule { name: "VAT".into(), basis_points: 1_000, included: true },
-            TaxRule { name: "City tax".into(), basis_points: 450, included: false },
+            TaxRule::new("VAT", domain::Percent::from_basis_points(1_000), true),
+            TaxRule::new("City tax", domain::Percent::from_basis_points(450), false),
         ],
         email: None,
         photos: Vec::new(),
@@ -141,6 +141,7 @@ fn room_type(index: usize, name: &str, sleeps: u8, rooms: u32, price: f64) -> Ro
         active: true,
         reference: None,
         meal_plan: Some(MealPlan::Breakfast),
+        meal_amount: 0,
     };
     let flexible = index.is_multiple_of(2).then(|| plan("Flexible", price * 1.14, Some(48), 80));
     RoomTypeProfile {

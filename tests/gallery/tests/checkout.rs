@@ -195,7 +195,12 @@ async fn a_stay_for_nothing_is_booked_without_a_card() {
     .await;
     let mut browser = site.browser();
     let checkout = to_checkout(&mut browser).await;
-    assert!(checkout.has("There is nothing to pay") && !checkout.has("payment_method"), "{}", checkout.body);
+    assert!(!checkout.has("payment_method"), "{}", checkout.body);
+    assert!(
+        checkout.has("City tax, to pay at the hotel") && !checkout.has("nothing to pay"),
+        "{}",
+        checkout.body
+    );
     let booked = book(&mut browser, &checkout, "Ada Lovelace", "ada@inn.example", "").await;
     assert_eq!(booked.status, StatusCode::SEE_OTHER, "{}", booked.body);
     let place = booked.location.clone();

@@ -40,6 +40,7 @@ pub fn hotel(place: usize, rng: &mut Rng) -> HotelProfile {
             active,
             reference: None,
             meal_plan: None,
+            meal_amount: 0,
         };
         RoomTypeProfile {
             id: room,
@@ -75,8 +76,8 @@ pub fn hotel(place: usize, rng: &mut Rng) -> HotelProfile {
         amenities: vec!["wifi".into()],
         currency: currency.parse().unwrap_or(Currency::EUR),
         taxes: vec![
-            TaxRule { name: "VAT".into(), basis_points: 700, included: true },
-            TaxRule { name: "City tax".into(), basis_points: 500, included: false },
+            TaxRule::new("VAT", domain::Percent::from_basis_points(700), true),
+            TaxRule::new("City tax", domain::Percent::from_basis_points(500), false),
         ],
         email: Some("desk@hotel.example".into()),
         photos: Vec::new(),

@@ -15,7 +15,7 @@ use contracts::reservations::{
     GuestContact, OpenPayment, PaidReservation, PaymentSucceeded, ReconcilePayment, Reservations,
 };
 use contracts::{events, pdf};
-use domain::pricing::TaxAmount;
+use domain::TaxAmount;
 use domain::{Date, HotelId, Money, PaymentId, ReservationId};
 use group::testing::TestServices;
 use group::{Call, NoEffects, Service, Turn, View};
@@ -70,6 +70,8 @@ pub fn euros(minor: i64) -> Money {
 pub fn payable(amount: Money) -> Payable {
     Payable {
         hotel_vat_id: Some("DE111111111".into()),
+        fee: 0,
+        earlier_rooms: Vec::new(),
         amount,
         hotel: hotel(),
         hotel_name: "Hotel Grand".into(),
@@ -85,7 +87,14 @@ pub fn payable(amount: Money) -> Payable {
         check_in: Date(20_800),
         check_out: Date(20_802),
         nights: vec![(Date(20_800), amount.amount - 1), (Date(20_801), 1)],
-        taxes: vec![TaxAmount { name: "VAT".into(), amount: 654, included: true }],
+        taxes: vec![TaxAmount {
+            name: "VAT".into(),
+            amount: 654,
+            included: true,
+            rate: Some(domain::Percent::from_basis_points(700)),
+            base: 9_346,
+            is_tourist_tax: false,
+        }],
         owner: "cli_partner".into(),
     }
 }
@@ -117,6 +126,8 @@ pub struct FakeState {
     pub lost: BTreeSet<ReservationId>,
     /// What all guests said about language and invoice.
     pub details: reservations::GuestDetails,
+    /// Whether it claims that no success has arrived yet.
+    pub lags: bool,
 }
 
 impl FakeState {
@@ -230,6 +241,7 @@ impl Service for FakeReservations {
                     None => Err(reservations::Refusal::NotPayable(NotPayable::NotHeld)),
                 }
             }
+            reservations::Query::AwaitPaymentApplied(_) => Ok((!self.state().lags).into()),
             // The contract has checked the scope.
             reservations::Query::GetGuestContact(GetGuestContact { reservation })
                 if ["usr_guest", "svc:payments"].contains(&caller.effective_subject())

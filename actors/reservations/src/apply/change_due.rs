@@ -29,6 +29,7 @@ pub(super) fn open(turn: &mut Turn<'_, Reservations>, request: &OpenPayment) -> 
     let payable = payable_due(&reservation, changes.due_at_hotel, &hotel);
     // Further changes and payments have other ids, whether this payment succeeds or not.
     changes.number = number;
+    changes.payment_at_hotel = Some(request.payment);
     turn.put(&CHANGES, &reservation.id, &changes);
     Some(payable)
 }
@@ -38,6 +39,9 @@ pub(super) fn succeeded(turn: &mut Turn<'_, Reservations>, request: &PaymentSucc
     let PaymentSucceeded { reservation: paid_as, payment, amount } = *request;
     let Some(mut reservation) = find(turn, paid_as.reservation()) else { return false };
     let mut changes = changes(turn, reservation.id);
+    if changes.payment_at_hotel.take_if(|open| *open == payment).is_some() {
+        turn.put(&CHANGES, &reservation.id, &changes);
+    }
     let is_known = changes.charges.iter().any(|charge| charge.payment == payment);
     if is_known
         || !is_due(&reservation, changes.due_at_hotel)

@@ -73,6 +73,9 @@ pub(super) fn change_stay(
     change_payment::give_up(turn, &mut reservation, &mut changes, now);
     changes.begin(&reservation);
     changes.number += 1;
+    // What the hotel agrees to is the measure of later changes by the guest.
+    changes.agreed_total =
+        if by_staff { None } else { changes.agreed_total.or(Some(reservation.quote.total)) };
     let admission = admission.map(|admission| (turn.caller().effective_subject().to_owned(), admission));
     if waits {
         change_payment::begin(turn, &mut reservation, &mut changes, change, admission);
@@ -144,9 +147,10 @@ fn check_sold(
     let horizon_days = turn.get(&SETTINGS, &0).unwrap_or_default().horizon_days;
     let (stay, time_zone) = (quote.stay, zone::in_turn(turn, &facts.time_zone));
     let is_staff = contracts::staff_may(turn.caller(), quote.hotel, HotelTask::Bookings);
+    let today = facts.times.business_date(&time_zone, now);
     check_dates(reservation, stay, BookingWindow::new(&time_zone, facts.times, now, horizon_days, is_staff))?;
     let mut calendar = Calendar::of_turn(turn, quote.room_type, stay.check_in(), stay.check_out());
-    open_for(&mut calendar, own, reservation, stay);
+    open_for(&mut calendar, own, reservation, stay, today);
     calendar.check_restrictions(stay)
 }
 
@@ -179,7 +183,7 @@ pub(super) fn take_effect(
     if let (Some((payment, amount)), Some(paid_as)) = (paid, change.paid_as) {
         changes.charges.push(Charge::new(payment, paid_as, amount.amount));
     }
-    changes.returned += change.refund;
+    changes.returned += change.refund + change.refunded_before;
     changes.kept += change.penalty;
     changes.due_at_hotel = change.due_at_hotel;
     for charge in changes.promise(change.refund) {

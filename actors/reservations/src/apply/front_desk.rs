@@ -72,8 +72,9 @@ pub(super) fn no_show(turn: &mut Turn<'_, Reservations>, request: NoShow) -> Res
     // No fee can be kept from an unpaid amount.
     reservation.penalty = reservation.penalty_at(now).min(reservation.paid());
     release_rooms(turn, &reservation, now);
+    let due_at = times(turn, &reservation).end_of_day(&zone, now);
+    reservation.no_show_final_at = Some(due_at);
     if reservation.paid() - reservation.refunded > reservation.penalty {
-        let due_at = times(turn, &reservation).end_of_day(&zone, now);
         reservation.refund_due_at = Some(due_at);
         let clock = HotelClock::of(turn, reservation.hotel());
         clock.schedule(turn, due_at, reservation.id, Timer::SettleNoShow(reservation.id));

@@ -95,6 +95,7 @@ pub(super) fn hold_for(
         details,
         invited_to_review: false,
         review: None,
+        no_show_final_at: None,
     };
     // One message for all events, because holds are frequent.
     let mut changes = vec![publish::of_reservation(None, &reservation), availability];

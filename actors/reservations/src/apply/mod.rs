@@ -46,8 +46,8 @@ use domain::{Money, PaymentId, ReservationId, Stay};
 use group::Turn;
 use protocol::Timestamp;
 
-use crate::calendar::{Calendar, last_night};
-use crate::state::{BY_HOTEL, BY_NUMBER, CHANGES, PAID, RESERVATIONS, ROOMS};
+use crate::state::{BY_HOTEL, BY_NUMBER, CHANGES, PAID, RESERVATIONS};
+use crate::taken::{self, Taken};
 use crate::{Effect, Occasion, Recipient, Reservations, access};
 
 #[allow(clippy::unit_arg, reason = "requests without a result reply with the unit value")]
@@ -138,6 +138,7 @@ fn record(reservation: &mut Reservation, now: Timestamp, event: TimelineEvent) {
         TimelineEvent::PaymentStarted
         | TimelineEvent::PaymentFailed
         | TimelineEvent::Changed
+        | TimelineEvent::StayChanged
         | TimelineEvent::LinkReplaced => false,
         TimelineEvent::Held
         | TimelineEvent::HoldExtended
@@ -157,7 +158,6 @@ fn record(reservation: &mut Reservation, now: Timestamp, event: TimelineEvent) {
         | TimelineEvent::RoomsTakenAgain
         | TimelineEvent::ChangeHeld
         | TimelineEvent::ChangeEnded
-        | TimelineEvent::StayChanged
         | TimelineEvent::PayAtHotel
         | TimelineEvent::PaidLater => true,
     };
@@ -252,12 +252,8 @@ fn release_nights(
     nights: Stay,
     now: Timestamp,
 ) {
-    let mut calendar =
-        Calendar::of_turn(turn, reservation.room_type(), nights.check_in(), last_night(nights));
-    calendar.take(nights, -i64::from(reservation.quote.rooms));
-    calendar.write(turn);
-    let own = turn.get(&ROOMS, &reservation.room_type()).map_or(0, |facts| facts.rooms);
-    calendar.notify(turn, reservation.hotel(), nights, own, now);
+    let released = taken::of_nights(&reservation.quote, nights.nights());
+    taken::exchange(turn, reservation.hotel(), &released, &Taken::new(), now);
 }
 
 /// The hold has ended: its open payment is cancelled at the bank. If that is too late, payments reports the success.

@@ -7,8 +7,8 @@ use group::Turn;
 
 use super::front_desk::set_status;
 use super::{find_expected, find_visible};
-use crate::calendar::{Calendar, last_night};
-use crate::state::{ROOMS, RoomFacts};
+use crate::state::ROOMS;
+use crate::taken::{self, Taken};
 use crate::{Reservations, access, clock, zone};
 
 /// The length of a timeline after which nothing is undone any more, so that undoing and repeating does not grow a row without
@@ -41,10 +41,14 @@ pub(super) fn undo(turn: &mut Turn<'_, Reservations>, request: &Undo) -> Result<
     let time_zone = zone::in_turn(turn, &facts.time_zone);
     let now = clock::now(turn, reservation.hotel());
     let today = facts.times.business_date(&time_zone, now);
-    let done_at = reservation.time_of(done);
-    if done_at.is_none_or(|at| now >= facts.times.end_of_day(&time_zone, at))
-        || reservation.timeline.len() >= TIMELINE_MAX
-    {
+    let final_at = match request.action {
+        // Its refund is sent then, also if the hotel has moved the end of its day since.
+        DeskAction::NoShow => reservation.no_show_final_at,
+        DeskAction::CheckIn | DeskAction::CheckOut => {
+            reservation.time_of(done).map(|at| facts.times.end_of_day(&time_zone, at))
+        }
+    };
+    if final_at.is_none_or(|at| now >= at) || reservation.timeline.len() >= TIMELINE_MAX {
         return Err(Refusal::WrongDay { today });
     }
     let released = match request.action {
@@ -52,33 +56,13 @@ pub(super) fn undo(turn: &mut Turn<'_, Reservations>, request: &Undo) -> Result<
         DeskAction::CheckOut => Stay::new(reservation.departure(), reservation.stay().check_out()).ok(),
         DeskAction::NoShow => Some(reservation.stay()),
     };
-    let calendar = released.map(|nights| take_again(turn, &reservation, nights, &facts)).transpose()?;
+    let released = taken::of_nights(&reservation.quote, released.iter().flat_map(Stay::nights));
+    // By the server's time, because a hotel can come back to it.
+    taken::check(turn, &Taken::new(), &released, facts.times.business_date(&time_zone, turn.now()))?;
     // No writes above this line, no refusals below it.
-    if let (Some(calendar), Some(nights)) = (calendar, released) {
-        calendar.write(turn);
-        calendar.notify(turn, reservation.hotel(), nights, facts.rooms, now);
-    }
+    taken::exchange(turn, reservation.hotel(), &Taken::new(), &released, now);
     reservation.departed_on = None;
     reservation.refund_due_at = None;
     reservation.penalty = 0;
     Ok(set_status(turn, reservation, before, undone, now))
-}
-
-/// The calendar with the rooms taken again. Only nights from the business date on can have been sold to others; the inventory of past
-/// nights may have been reduced. Both by the server's time, because a hotel can come back to it.
-fn take_again(
-    turn: &Turn<'_, Reservations>,
-    reservation: &Reservation,
-    nights: Stay,
-    facts: &RoomFacts,
-) -> Result<Calendar, Refusal> {
-    let (room_type, rooms) = (reservation.room_type(), reservation.quote.rooms);
-    let mut calendar = Calendar::of_turn(turn, room_type, nights.check_in(), last_night(nights));
-    let today = facts.times.business_date(&zone::in_turn(turn, &facts.time_zone), turn.now());
-    let sold = |night: &domain::Date| *night >= today && calendar.free(*night, facts.rooms) < rooms;
-    if let Some(night) = nights.nights().find(sold) {
-        return Err(Refusal::SoldOut { night });
-    }
-    calendar.take(nights, i64::from(rooms));
-    Ok(calendar)
 }

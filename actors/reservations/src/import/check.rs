@@ -4,12 +4,12 @@ use std::collections::BTreeSet;
 use std::sync::LazyLock;
 
 use domain::{
-    Cancellation, Currency, HotelId, HotelProfile, HotelTimes, RatePlanId, RatePlanProfile, RoomTypeId,
-    RoomTypeProfile, Season, TimeOfDay,
+    Cancellation, Currency, HotelId, HotelProfile, HotelTimes, Percent, RatePlanId, RatePlanProfile,
+    RoomTypeId, RoomTypeProfile, Season, TaxRule, TimeOfDay,
 };
 
 use super::input::{
-    CancellationRule, PropertyCreate, PropertyRatePlanCreate, PropertyRoomTypeCreate, SeasonFactors, TaxRule,
+    CancellationRule, PropertyCreate, PropertyRatePlanCreate, PropertyRoomTypeCreate, SeasonFactors,
 };
 use super::{Fault, tourist_taxes};
 use crate::limits::{RATE_PLANS_MAX, ROOM_TYPES_MAX};
@@ -224,22 +224,20 @@ impl Check {
         }
     }
 
-    fn taxes(&mut self, taxes: &[TaxRule]) -> Vec<domain::TaxRule> {
+    fn taxes(&mut self, taxes: &[api_types::TaxRule]) -> Vec<TaxRule> {
         self.that("/taxes", taxes.len() <= TAXES_MAX, "at most 10");
-        self.unique_names("/taxes", taxes.iter().map(|tax| tax.name.as_str()));
-        let mut rules = Vec::new();
-        for (index, tax) in taxes.iter().enumerate() {
-            self.text(&format!("/taxes/{index}/name"), &tax.name, 1, 60);
-            let basis_points = (tax.percent * 100.0).round();
-            let exact = (tax.percent * 100.0 - basis_points).abs() < 1e-6;
-            let valid = (0.0..=100.0).contains(&tax.percent) && exact;
-            self.that(&format!("/taxes/{index}/percent"), valid, "0 to 100, with at most two decimals");
-            let (name, included) = (tax.name.trim().to_owned(), tax.included);
-            rules.push(domain::TaxRule {
-                name,
-                basis_points: basis_points.clamp(0.0, 10_000.0) as u32,
-                included,
-            });
+        let mut rules: Vec<TaxRule> = Vec::new();
+        for (index, tax) in taxes.iter().enumerate().take(TAXES_MAX) {
+            let at = |field: &str| format!("/taxes/{index}/{field}");
+            self.text(&at("name"), &tax.name, 1, 60);
+            let rate = Percent::from_f64(tax.percent);
+            self.that(&at("percent"), rate.is_some(), "0 to 100, with at most four decimals");
+            let rule = tax.to_rule(rate.unwrap_or_default());
+            let has_nights = rule.valid_from.is_none_or(|first| rule.is_valid(first));
+            self.that(&at("valid_until"), has_nights, "not before the first night");
+            let is_repeated = rules.iter().any(|above| above.name == rule.name && above.overlaps(&rule));
+            self.that(&at("name"), !is_repeated, "this name is used above for some of the same nights");
+            rules.push(rule);
         }
         rules
     }
@@ -329,6 +327,12 @@ impl Check {
             (0..=AMOUNT_MAX).contains(&plan.amount),
             "0 to 1000000000000 minor units",
         );
+        let meal_amount = plan.meal_amount.unwrap_or_default();
+        self.that(
+            &format!("{pointer}/meal_amount"),
+            (0..=AMOUNT_MAX).contains(&meal_amount),
+            "0 to 1000000000000 minor units",
+        );
         let CancellationRule { free_until_hours, penalty_percent } = plan.cancellation;
         let hours = free_until_hours.is_none_or(|hours| hours <= 24 * 365);
         self.that(&format!("{pointer}/cancellation/free_until_hours"), hours, "0 to 8760, or null");
@@ -346,6 +350,7 @@ impl Check {
             active: plan.active,
             reference,
             meal_plan: plan.meal_plan.map(Into::into),
+            meal_amount,
         }
     }
 }

@@ -1,20 +1,7 @@
 //! The description of a hotel as its staff submits it: as an import line, or as a request of the REST API.
 
+use api_types::TaxRule;
 use poem_openapi::Object;
-
-/// A tax or fee on the room price.
-#[derive(Debug, Clone, Object)]
-pub(crate) struct TaxRule {
-    /// The name on invoices.
-    #[oai(validator(min_length = 1, max_length = 60))]
-    pub name: String,
-    /// Percent, with at most two decimals.
-    #[oai(validator(minimum(value = "0"), maximum(value = "100")))]
-    pub percent: f64,
-    /// Whether prices include it.
-    #[oai(default)]
-    pub included: bool,
-}
 
 /// The cancellation terms of a rate plan.
 #[derive(Debug, Clone, Object)]
@@ -54,6 +41,9 @@ pub(crate) struct PropertyRatePlanCreate {
     pub cancellation: CancellationRule,
     /// The meals in the price. If it is absent, the stored value is kept.
     pub meal_plan: Option<api_types::MealPlan>,
+    /// The part of a night's price that is for the meals of each guest, in minor units. Only taxes depend on it. Absent: 0.
+    #[oai(validator(minimum(value = "0"), maximum(value = "1000000000000")))]
+    pub meal_amount: Option<i64>,
     /// Whether it is on sale.
     #[oai(default = "yes")]
     pub active: bool,
@@ -168,16 +158,6 @@ fn yes() -> bool {
     true
 }
 
-impl From<&domain::TaxRule> for TaxRule {
-    fn from(rule: &domain::TaxRule) -> Self {
-        Self {
-            name: rule.name.clone(),
-            percent: f64::from(rule.basis_points) / 100.0,
-            included: rule.included,
-        }
-    }
-}
-
 impl From<domain::Cancellation> for CancellationRule {
     fn from(terms: domain::Cancellation) -> Self {
         Self { free_until_hours: terms.free_until_hours, penalty_percent: terms.penalty_percent }
@@ -244,6 +224,7 @@ impl From<&domain::RatePlanProfile> for PropertyRatePlanCreate {
             amount: plan.amount,
             cancellation: plan.cancellation.into(),
             meal_plan: plan.meal_plan.map(Into::into),
+            meal_amount: Some(plan.meal_amount),
             active: plan.active,
         }
     }

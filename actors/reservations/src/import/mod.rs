@@ -9,7 +9,7 @@ use domain::HotelProfile;
 
 pub(crate) use check::{validate, validate_details, validate_room_type, validate_room_type_details};
 pub(crate) use input::{
-    CancellationRule, PropertyCreate, PropertyRatePlanCreate, PropertyRoomTypeCreate, SeasonFactors, TaxRule,
+    CancellationRule, PropertyCreate, PropertyRatePlanCreate, PropertyRoomTypeCreate, SeasonFactors,
 };
 
 use crate::identity;
@@ -101,7 +101,7 @@ mod tests {
         assert_eq!(hotel.room_types[0].rate_plans[0].meal_plan, None);
         assert_eq!(hotel.id, HotelId::of_reference("grand"));
         assert_eq!(hotel.amenities, ["pool", "wifi"]);
-        assert_eq!(hotel.taxes[0].basis_points, 750);
+        assert_eq!(hotel.taxes[0].rate.to_f64(), 7.5);
         assert_eq!(hotel.room_types[0].id, RoomTypeId::of_name(hotel.id, "Double"));
         assert_eq!(hotel.room_types[0].rate_plans[0].cancellation.free_until_hours, Some(24));
         assert!(hotel.active && !hotel.demo);
@@ -194,7 +194,14 @@ mod tests {
             ("/tourist_taxes", json!([{"name": "City tax", "due": "online"}]), "/tourist_taxes/0/amount"),
             ("/photos", json!(["http://plain.example/a.jpg"]), "/photos/0"),
             ("/taxes/0/percent", json!(100.5), "/taxes/0/percent"),
-            ("/taxes/0/percent", json!(7.555), "/taxes/0/percent"),
+            ("/taxes/0/percent", json!(7.55555), "/taxes/0/percent"),
+            ("/taxes", json!([{"name": "A", "percent": 1, "base": "gross"}]), "/taxes/0/base"),
+            ("/taxes", json!([{"name": "A", "percent": 1, "valid_from": "May"}]), "/taxes/0/valid_from"),
+            (
+                "/taxes",
+                json!([{"name": "A", "percent": 1, "valid_from": "2027-05-02", "valid_until": "2027-05-01"}]),
+                "/taxes/0/valid_until",
+            ),
             ("/taxes", json!([{"name": "A", "percent": 1}, {"name": "A", "percent": 2}]), "/taxes/1/name"),
             ("/room_types", json!([]), "/room_types"),
             ("/room_types", room(|room| room["sleeps"] = json!(0)), "/room_types/0/sleeps"),

@@ -1,5 +1,6 @@
 //! Reads JSON field by field, so that every missing, unknown or mistyped field is reported with its pointer.
 
+use api_types::TaxRule;
 use api_types::party::Due;
 use domain::MealPlan;
 use serde::de::DeserializeOwned;
@@ -7,7 +8,7 @@ use serde_json::{Map, Value};
 
 use super::Fault;
 use super::input::{
-    CancellationRule, PropertyCreate, PropertyRatePlanCreate, PropertyRoomTypeCreate, SeasonFactors, TaxRule,
+    CancellationRule, PropertyCreate, PropertyRatePlanCreate, PropertyRoomTypeCreate, SeasonFactors,
 };
 
 /// Reads an import line.
@@ -61,9 +62,22 @@ fn tax(mut fields: Fields<'_>) -> TaxRule {
         name: fields.required("name"),
         percent: fields.required("percent"),
         included: fields.or_default("included"),
+        base: fields.optional("base"),
+        applies_to: fields.optional("applies_to"),
+        valid_from: date(&mut fields, "valid_from"),
+        valid_until: date(&mut fields, "valid_until"),
+        tourist_tax: fields.optional("tourist_tax"),
     };
     fields.end();
     tax
+}
+
+fn date(fields: &mut Fields<'_>, name: &str) -> Option<edge::Date> {
+    let date = fields.optional::<String>(name)?.parse().ok();
+    if date.is_none() {
+        fields.fault(name, "a date such as 2027-01-01");
+    }
+    date
 }
 
 fn tourist_tax(mut fields: Fields<'_>) -> api_types::TouristTax {
@@ -136,6 +150,7 @@ fn rate_plan(mut fields: Fields<'_>) -> PropertyRatePlanCreate {
         amount: fields.required("amount"),
         cancellation: cancellation.unwrap_or(CancellationRule { free_until_hours: None, penalty_percent: 0 }),
         meal_plan: meal_plan.map(Into::into),
+        meal_amount: fields.optional("meal_amount"),
         active: fields.optional("active").unwrap_or(true),
     };
     fields.end();

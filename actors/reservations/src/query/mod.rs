@@ -6,14 +6,15 @@ mod day_list;
 mod find;
 mod list;
 mod offers;
+mod past_nights;
 mod reconciliation;
 mod test_clock;
 
 use contracts::payments::{NotPayable, Payable};
 use contracts::reservations::{
-    Answer, BookingLink, FindBooking, GetGuestContact, GetHotel, GetManagedHotel, GetPayable, GetReservation,
-    GetReservationByLink, GuestContact, ListManagedHotels, ListNotes, ManagedHotel, Note, PaymentState,
-    Query, Refusal, Reservation, Status,
+    Answer, AwaitPaymentApplied, BookingLink, FindBooking, GetGuestContact, GetHotel, GetManagedHotel,
+    GetPayable, GetReservation, GetReservationByLink, GuestContact, ListManagedHotels, ListNotes,
+    ManagedHotel, Note, PaymentState, Query, Refusal, Reservation, Status,
 };
 use contracts::{HotelTask, hotels_of, manages_all_hotels};
 use domain::{HotelId, HotelProfile, ReservationId};
@@ -59,11 +60,24 @@ pub(crate) fn dispatch(
         Query::PreviewChange(request) => change::preview_change(view, caller, &request)?.into(),
         Query::GetChange(request) => change::get_change(view, caller, request)?.into(),
         Query::GetChangeDue(request) => change::get_change_due(view, caller, request)?.into(),
+        Query::AwaitPaymentApplied(request) => is_applied(view, request).into(),
         Query::FindBooking(request) => find_booking(view, &request).into(),
         Query::FindReservations(request) => find::find_reservations(view, caller, &request)?.into(),
         Query::ListCalendarChanges(request) => calendar::list_changes(view, caller, &request)?.into(),
         Query::ListNotes(request) => list_notes(view, caller, &request)?.into(),
     })
+}
+
+/// A payment is open here from when its amount is quoted, which is before it can succeed, until its outcome is applied.
+fn is_applied(view: &View<'_>, request: AwaitPaymentApplied) -> bool {
+    let AwaitPaymentApplied { reservation, payment } = request;
+    let changes = change::changes(view, reservation);
+    let is_open = view
+        .get(&RESERVATIONS, &reservation)
+        .is_some_and(|found| found.payment == PaymentState::Open(payment))
+        || changes.pending.is_some_and(|pending| pending.change.payment == Some(payment))
+        || changes.payment_at_hotel == Some(payment);
+    !is_open
 }
 
 fn get_hotel(view: &View<'_>, request: &GetHotel) -> Result<HotelProfile, Refusal> {

@@ -1,16 +1,17 @@
 //! Offers for a stay: the price of each room type and rate plan that fits and is available.
 
 use contracts::reservations::{
-    CancelledBy, GetOffers, OFFER_SECS, Offer, Offers, Quote, Refusal, Reservation, Status, check_children,
-    check_party,
+    CancelledBy, GetOffers, OFFER_SECS, Offer, Offers, Quote, ROOMS_MAX, Refusal, Reservation,
+    check_children, check_party,
 };
 use contracts::{HotelTask, staff_may};
-use domain::pricing::TaxAmount;
+use domain::TaxAmount;
 use domain::tourist_tax::{Occupancy, TaxDue, due};
 use domain::{Date, HotelId, HotelProfile, RatePlanProfile, ReservationId, RoomTypeProfile, Stay, pricing};
 use group::View;
 use protocol::{Principal, Timestamp};
 
+use super::past_nights;
 use crate::apply::{Caller, cancelled_by};
 use crate::booking_window::BookingWindow;
 use crate::calendar::Calendar;
@@ -80,22 +81,33 @@ fn offers(
     let [taxes_online, taxes_at_hotel] =
         [TaxDue::Online, TaxDue::AtHotel].map(|when| due(&hotel.tourist_taxes, when, people, hotel.currency));
     let common = CommonTerms { now, check_in, children, taxes_online, taxes_at_hotel };
+    let today = hotel.times.business_date(&time_zone, now);
+    let booked = own.map(|own| &own.found.quote).filter(|booked| booked.stay.check_in() == stay.check_in());
+    let over = booked.map_or(0, |booked| past_nights::count(booked, today)).min(stay.length() as usize);
     let mut offers = Vec::new();
     for room_type in hotel.room_types.iter().filter(|room_type| room_type.active) {
         // The departure day is not a night of the stay, but can be closed to departure.
         let mut calendar = Calendar::of_view(view, room_type.id, stay.check_in(), stay.check_out());
         if let Some(own) = own {
-            change_terms::open_for(&mut calendar, &own.taken, &own.found, stay);
+            change_terms::open_for(&mut calendar, &own.taken, &own.found, stay, today);
         }
         let fits = u32::from(room_type.sleeps).saturating_mul(rooms) >= guests;
-        let Some(rooms_left) = rooms_left(&calendar, room_type, stay).filter(|left| fits && *left >= rooms)
+        let Some(rooms_left) =
+            rooms_left(&calendar, room_type, stay, over).filter(|left| fits && *left >= rooms)
         else {
             continue;
         };
         for plan in room_type.rate_plans.iter().filter(|plan| plan.active) {
             let mut quote = quote(&common, request, hotel, room_type, plan, &calendar, own);
-            if let Some(own) = own.filter(|own| own.by_guest && own.found.status == Status::Confirmed) {
-                quote.policy = change_terms::policy(&own.found.quote, quote.policy, now);
+            if let Some(own) = own {
+                quote.policy = change_terms::policy(&own.found, &quote, !own.by_guest, now);
+            }
+            if let Some(booked) = booked.filter(|_| over > 0) {
+                // There is nothing to choose when no night is left.
+                if over == quote.nightly.len() && plan.id != booked.rate_plan {
+                    continue;
+                }
+                past_nights::keep(&mut quote, booked, over, hotel);
             }
             offers.push(Offer { quote, sleeps: room_type.sleeps, rooms_left });
         }
@@ -103,10 +115,16 @@ fn offers(
     Ok(Offers { time_zone: hotel.time_zone.clone(), offers })
 }
 
-/// The least number of available rooms on any night of the stay; `None` if a restriction forbids the stay.
-fn rooms_left(calendar: &Calendar, room_type: &RoomTypeProfile, stay: Stay) -> Option<u32> {
+/// The least number of available rooms on any night of the stay after the first `over`; `None` if a restriction forbids the stay.
+fn rooms_left(calendar: &Calendar, room_type: &RoomTypeProfile, stay: Stay, over: usize) -> Option<u32> {
     calendar.check_restrictions(stay).ok()?;
-    stay.nights().map(|night| calendar.free(night, room_type.rooms)).min()
+    Some(
+        stay.nights()
+            .skip(over)
+            .map(|night| calendar.free(night, room_type.rooms))
+            .min()
+            .unwrap_or(ROOMS_MAX),
+    )
 }
 
 /// The terms that all offers for a stay share.
@@ -128,23 +146,25 @@ fn quote(
     calendar: &Calendar,
     own: Option<&Own>,
 ) -> Quote {
-    // Nights that a reservation keeps in the same room type and rate plan keep their price.
+    // Rooms that a reservation keeps in the same room type and rate plan keep their price: their number, and their price.
     let agreed = |night: Date| {
         let old = &own?.found.quote;
         let same = (old.room_type, old.rate_plan, old.currency) == (room_type.id, plan.id, hotel.currency);
+        let same = same && old.earlier_on(night).is_none();
         let (_, price) = old.priced_nights().find(|(agreed, _)| same && *agreed == night)?;
-        Some(price / i64::from(old.rooms))
+        let rooms = old.rooms.min(request.rooms);
+        Some((rooms, pricing::round(i128::from(price) * i128::from(rooms), old.rooms.into(), old.currency)))
     };
     let price = |night| {
-        if let Some(price) = agreed(night) {
-            return (night, price);
-        }
+        let (kept, agreed) = agreed(night).unwrap_or_default();
         let (chunk, index) = calendar.at(night);
-        let set = chunk.price(plan.id, index);
-        (night, pricing::night_price(plan, &room_type.season, night, set, hotel.currency))
+        let current =
+            pricing::night_price(plan, &room_type.season, night, chunk.price(plan.id, index), hotel.currency);
+        (night, current.saturating_mul((request.rooms - kept).into()).saturating_add(agreed))
     };
     let nights = request.stay.nights().map(price);
-    let price = pricing::price_stay(nights, request.rooms, &hotel.taxes, hotel.currency);
+    let meals = plan.meal_amount.saturating_mul(request.guests.into());
+    let price = pricing::price_stay(nights, 1, meals, &hotel.taxes, hotel.currency);
     Quote {
         hotel: hotel.id,
         room_type: room_type.id,
@@ -164,5 +184,6 @@ fn quote(
         meal_plan: plan.meal_plan,
         taxes_at_hotel: common.taxes_at_hotel.clone(),
         children: common.children.to_vec(),
+        earlier: Vec::new(),
     }
 }

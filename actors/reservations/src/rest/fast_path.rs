@@ -75,8 +75,18 @@ mod tests {
                 rooms: 1,
                 guests: 2,
                 children: optional.then(|| vec![4]),
-                nightly: vec![Nightly { date, amount: 20_000 }],
-                taxes: vec![Tax { name: "VAT".into(), amount: 1_000, included: false }],
+                nightly: vec![Nightly {
+                    date,
+                    amount: 20_000,
+                    room_type_id: optional.then(|| "rt_1".into()),
+                }],
+                taxes: vec![Tax {
+                    name: "VAT".into(),
+                    amount: 1_000,
+                    included: false,
+                    percent: optional.then_some(9.975),
+                    taxable_amount: optional.then_some(10_025),
+                }],
                 total: money.clone(),
                 taxes_at_hotel: optional.then(|| vec![TaxAtHotel { name: "City tax".into(), amount: 300 }]),
                 cancellation: CancellationTerms {

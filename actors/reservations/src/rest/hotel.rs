@@ -1,5 +1,6 @@
 //! Hotels in responses and changes. The API calls them properties.
 
+use api_types::TaxRule;
 use api_types::TouristTax;
 use contracts::reservations::ManagedHotel;
 use domain::{HotelProfile, RatePlanProfile, RoomTypeProfile};
@@ -10,7 +11,7 @@ use poem_openapi::types::MaybeUndefined;
 use crate::identity;
 use crate::import::{
     CancellationRule, Fault, PropertyCreate, PropertyRatePlanCreate, PropertyRoomTypeCreate, SeasonFactors,
-    TaxRule, validate_details, validate_room_type, validate_room_type_details,
+    validate_details, validate_room_type, validate_room_type_details,
 };
 
 /// Changes to a room type. Absent fields are unchanged.
@@ -105,6 +106,9 @@ pub(super) struct RatePlanResponse {
     /// The meals in the price, if the hotel states them.
     #[oai(skip_serializing_if_is_none)]
     pub meal_plan: Option<api_types::MealPlan>,
+    /// The part of a night's price that is for the meals of each guest, in minor units. Absent: 0.
+    #[oai(skip_serializing_if_is_none)]
+    pub meal_amount: Option<i64>,
     /// Whether it is on sale.
     pub active: bool,
 }
@@ -251,6 +255,7 @@ impl From<RatePlanProfile> for RatePlanResponse {
             amount: plan.amount,
             cancellation: plan.cancellation.into(),
             meal_plan: plan.meal_plan.map(Into::into),
+            meal_amount: Some(plan.meal_amount).filter(|amount| *amount > 0),
             active: plan.active,
         }
     }

@@ -247,9 +247,10 @@ pub(crate) fn problem(refusal: Refusal) -> Problem {
         Refusal::NotYourHotel | Refusal::NotTheGuest => of(&problem_types::FORBIDDEN),
         Refusal::LinkReplaced => of(&problems::LINK_REPLACED),
         Refusal::LinkJustSent { wait_secs } => of(&problem_types::RATE_LIMITED).retry_after(wait_secs),
-        Refusal::TooLateToChange { .. } | Refusal::DatesAreFixed | Refusal::TooManyChanges { .. } => {
-            of(&problems::CHANGE_CLOSED)
-        }
+        Refusal::TooLateToChange { .. }
+        | Refusal::DatesAreFixed
+        | Refusal::UnpaidGrowsTooMuch
+        | Refusal::TooManyChanges { .. } => of(&problems::CHANGE_CLOSED),
         Refusal::InHouse { .. } => of(&problems::WRONG_DAY),
         Refusal::NothingChanges => {
             of(&problem_types::UNPROCESSABLE).field("/offer", "identical to the booked stay")

@@ -126,7 +126,11 @@ impl OfferItem {
 }
 
 fn nightly(quote: &Quote) -> Vec<Nightly> {
-    quote.priced_nights().map(|(night, amount)| Nightly { date: api_types::date(night), amount }).collect()
+    let nightly = |(night, amount)| {
+        let other = Some(quote.rooms_on(night).0).filter(|room_type| *room_type != quote.room_type);
+        Nightly { date: api_types::date(night), amount, room_type_id: other.map(|id| id.to_string()) }
+    };
+    quote.priced_nights().map(nightly).collect()
 }
 
 fn children(quote: &Quote) -> Option<Vec<u8>> {

@@ -67,6 +67,7 @@ pub fn hotel_in(reference: &str, zone: &str) -> HotelProfile {
             active: true,
             reference: None,
             meal_plan: None,
+            meal_amount: 0,
         };
         let flexible = Cancellation { free_until_hours: Some(24), penalty_percent: 80 };
         let fixed = Cancellation { free_until_hours: None, penalty_percent: 100 };
@@ -97,8 +98,8 @@ pub fn hotel_in(reference: &str, zone: &str) -> HotelProfile {
         amenities: vec!["wifi".into()],
         currency: Currency::EUR,
         taxes: vec![
-            TaxRule { name: "VAT".into(), basis_points: 700, included: true },
-            TaxRule { name: "City tax".into(), basis_points: 500, included: false },
+            TaxRule::new("VAT", domain::Percent::from_basis_points(700), true),
+            TaxRule::new("City tax", domain::Percent::from_basis_points(500), false),
         ],
         email: Some("desk@grand.example".into()),
         photos: Vec::new(),

@@ -5,11 +5,11 @@ mod prices;
 use std::sync::Arc;
 
 use contracts::search::{Night, Position, Sort};
-use domain::pricing::TaxAmount;
+use domain::TaxAmount;
 use domain::tourist_tax::{Occupancy, TaxDue};
 use domain::{
-    Cancellation, Currency, Date, HotelId, HotelProfile, MealPlan, RatePlanId, RoomTypeId, RoomTypeProfile,
-    Season, TaxRule, TimeOfDay, TouristTax, pricing, tourist_tax,
+    Cancellation, Currency, Date, HotelId, HotelProfile, MealPlan, Percent, RatePlanId, RoomTypeId,
+    RoomTypeProfile, Season, TaxRule, TimeOfDay, TouristTax, pricing, tourist_tax,
 };
 
 use super::amenities::AmenityBits;
@@ -32,7 +32,9 @@ pub(crate) struct Hotel {
     pub rating_tenths: u8,
     pub distance_metres: u32,
     pub currency: Currency,
-    /// The taxes that are added to the prices of nights.
+    /// Whether every added tax is flat: then the lowest sum of nights has the lowest total.
+    pub has_flat_taxes: bool,
+    /// With flat taxes, only those that are added.
     pub taxes: Box<[TaxRule]>,
     /// The taxes with an amount for each person and night.
     pub tourist_taxes: Box<[TouristTax]>,
@@ -94,6 +96,8 @@ pub(crate) struct Plan {
     pub cancellation: Cancellation,
     /// The meals in the price, if the hotel states them.
     pub meals: Option<MealPlan>,
+    /// The price of the meals of each guest.
+    meal_amount: i64,
     /// The JSON of an offer of it up to the number of nights.
     pub text: Arc<str>,
     /// Prices of the calendar, as they are charged.
@@ -122,6 +126,7 @@ impl Hotel {
     ) -> Self {
         let metres = metres_between((place.latitude, place.longitude), (profile.latitude, profile.longitude));
         let distance_metres = metres.round() as u32;
+        let has_flat_taxes = profile.taxes.iter().all(|tax| tax.included || tax.is_flat());
         let mut hotel = Self {
             id: profile.id,
             active: profile.active,
@@ -130,7 +135,8 @@ impl Hotel {
             rating_tenths: profile.rating_tenths,
             distance_metres,
             currency: profile.currency,
-            taxes: profile.taxes.iter().filter(|tax| !tax.included).cloned().collect(),
+            has_flat_taxes,
+            taxes: profile.taxes.iter().filter(|tax| !(has_flat_taxes && tax.included)).cloned().collect(),
             tourist_taxes: profile.tourist_taxes.as_slice().into(),
             zone: zones.add(&profile.time_zone),
             check_in: profile.times.check_in,
@@ -174,18 +180,12 @@ impl Hotel {
 
     /// The cheapest available offer for a stay.
     pub fn cheapest(&self, query: &StayQuery) -> Option<CheapestOffer> {
-        self.cheapest_of(query, |room| room.cheapest(query, self.currency))
-    }
-
-    /// The cheapest offer of all rooms, each of which `offer` prices: see [`Room::cheapest`].
-    fn cheapest_of(
-        &self,
-        query: &StayQuery,
-        offer: impl Fn(&Room) -> Option<(i64, usize, u32)>,
-    ) -> Option<CheapestOffer> {
+        if !self.has_flat_taxes {
+            return self.cheapest_with(query, |_| true);
+        }
         let mut best: Option<CheapestOffer> = None;
         for (place, room) in self.rooms.iter().enumerate() {
-            if let Some((nightly, plan, left)) = offer(room)
+            if let Some((nightly, plan, left)) = room.cheapest(query, self.currency)
                 && best.is_none_or(|best| nightly < best.nightly)
             {
                 best = Some(CheapestOffer { room: place, plan, nightly, total: 0, left });
@@ -196,7 +196,7 @@ impl Hotel {
         Some(CheapestOffer { total: self.total(best.nightly, query.occupancy()), ..best })
     }
 
-    /// The price of nights with all taxes that are added to them.
+    /// The price of nights with all taxes that are added to them, if these are flat.
     fn total(&self, nightly: i64, stay: Occupancy<'_>) -> i64 {
         let added = tourist_tax::added(&self.tourist_taxes, stay, self.currency);
         pricing::total(nightly, &self.taxes, self.currency).saturating_add(added)
@@ -218,7 +218,12 @@ impl Hotel {
         let fitting = self.rooms.iter().filter(|room| room.takes(guests, rooms));
         let from = fitting.map(|room| room.from).min()?;
         let stay = Occupancy { nights: 1, guests, children };
-        Some(self.total(from.saturating_mul(i64::from(rooms)), stay))
+        if self.has_flat_taxes {
+            return Some(self.total(from.saturating_mul(i64::from(rooms)), stay));
+        }
+        // Without a date, the taxes count that have no end.
+        let price = pricing::price_stay([(Date(i32::MAX), from)], rooms, 0, &self.taxes, self.currency);
+        Some(price.total.saturating_add(tourist_tax::added(&self.tourist_taxes, stay, self.currency)))
     }
 
     /// Sets a night. Returns whether its prices have changed. Ignored for room types that are not sold.
@@ -234,10 +239,11 @@ impl Hotel {
 
     /// Computes [`Hotel::floors`].
     pub fn update_floors(&mut self) {
-        // Without tourist taxes, which only make a stay dearer. Rounded down here, while taxes are rounded half up on the sum: see `ROUNDING` in `city`.
-        let rate: u64 = self.taxes.iter().map(|tax| u64::from(tax.basis_points)).sum();
+        // Without tourist taxes and taxes that are not flat, which only make a stay dearer. Rounded down here, while taxes are rounded half up on the sum: see `ROUNDING` in `city`.
+        let flat = self.taxes.iter().filter(|tax| !tax.included && tax.is_flat());
+        let rate: i128 = flat.map(|tax| tax.rate.millionths()).sum();
         let taxed = |floor: i64| {
-            i64::try_from(i128::from(floor) * i128::from(10_000 + rate) / 10_000).unwrap_or(i64::MAX)
+            i64::try_from(i128::from(floor) * (Percent::WHOLE + rate) / Percent::WHOLE).unwrap_or(i64::MAX)
         };
         for (floors, sleeps) in self.floors.iter_mut().zip(1..) {
             *floors = [i64::MAX; 12];
@@ -263,6 +269,7 @@ impl Room {
                 amount: plan.amount,
                 cancellation: plan.cancellation,
                 meals: plan.meal_plan,
+                meal_amount: plan.meal_amount,
                 text: json::offer(profile, plan),
                 prices: Column::default(),
             })

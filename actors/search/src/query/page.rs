@@ -4,7 +4,7 @@ use std::borrow::Cow;
 
 use contracts::search::{HotelPage, Position};
 use domain::Currency;
-use domain::pricing::TaxAmount;
+use domain::TaxAmount;
 use protocol::Timestamp;
 
 /// The length of the output for each hotel other than the texts of the index, in bytes.

@@ -1,7 +1,8 @@
 //! The response for a hotel with its room types and rate plans.
 
+use api_types::TaxRule;
 use contracts::search::HotelDetails;
-use domain::{RatePlanProfile, RoomTypeProfile, TaxRule};
+use domain::{RatePlanProfile, RoomTypeProfile};
 use poem_openapi::Object;
 
 use super::list::{kilometres, rating};
@@ -53,7 +54,7 @@ pub struct Hotel {
     /// The currency code (ISO 4217) of all prices of this hotel.
     pub currency: String,
     /// The mandatory taxes and fees.
-    pub taxes: Vec<TaxRate>,
+    pub taxes: Vec<TaxRule>,
     /// The taxes with an amount for each person and night.
     pub tourist_taxes: Vec<api_types::TouristTax>,
     /// The room types that can be booked.
@@ -62,17 +63,6 @@ pub struct Hotel {
     pub active: bool,
     /// Whether this is a fictional hotel for demonstrations.
     pub demo: bool,
-}
-
-/// A tax or fee on the price of rooms.
-#[derive(Debug, Clone, PartialEq, Object)]
-pub struct TaxRate {
-    /// The name, as shown to guests.
-    pub name: String,
-    /// The percentage of the price.
-    pub percent: f64,
-    /// Whether the prices of nights include this tax.
-    pub included: bool,
 }
 
 /// A room type: rooms that are sold as equal.
@@ -136,7 +126,7 @@ impl From<HotelDetails> for Hotel {
             phone: profile.phone,
             vat_id: profile.vat_id,
             currency: profile.currency.to_string(),
-            taxes: profile.taxes.into_iter().map(TaxRate::from).collect(),
+            taxes: profile.taxes.iter().map(TaxRule::from).collect(),
             tourist_taxes: profile.tourist_taxes.into_iter().map(Into::into).collect(),
             room_types: profile
                 .room_types
@@ -147,12 +137,6 @@ impl From<HotelDetails> for Hotel {
             active: profile.active,
             demo: profile.demo,
         }
-    }
-}
-
-impl From<TaxRule> for TaxRate {
-    fn from(rule: TaxRule) -> Self {
-        Self { name: rule.name, percent: f64::from(rule.basis_points) / 100.0, included: rule.included }
     }
 }
 

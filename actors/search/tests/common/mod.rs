@@ -38,6 +38,7 @@ pub fn plan(name: &str, amount: i64) -> RatePlanProfile {
         active: true,
         reference: None,
         meal_plan: None,
+        meal_amount: 0,
     }
 }
 
@@ -71,7 +72,7 @@ pub fn hotel(reference: &str, room_types: Vec<RoomTypeProfile>) -> HotelProfile 
         description: String::new(),
         amenities: vec!["wifi".into()],
         currency: Currency::EUR,
-        taxes: vec![TaxRule { name: "VAT".into(), basis_points: 700, included: true }],
+        taxes: vec![TaxRule::new("VAT", domain::Percent::from_basis_points(700), true)],
         email: None,
         photos: Vec::new(),
         room_types,

@@ -20,6 +20,7 @@ mod price;
 mod review;
 pub mod scope;
 mod stay;
+mod tax_rule;
 mod timeline;
 
 pub use guest::Guest;
@@ -27,7 +28,8 @@ pub use id::{id_in_body, id_in_path};
 pub use meal_plan::MealPlan;
 pub use money::{Money, currency};
 pub use party::{TaxAtHotel, TouristTax};
-pub use price::{Nightly, Tax, nightly, taxes};
+pub use price::{Nightly, Tax};
 pub use review::{Review, ReviewAnswer, ReviewStatus};
 pub use stay::{contract_date, date, stay};
+pub use tax_rule::TaxRule;
 pub use timeline::TimelineEntry;

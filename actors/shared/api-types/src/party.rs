@@ -1,7 +1,7 @@
 //! Guests with children, and per-person, per-night taxes, in requests and responses.
 
+use domain::TaxAmount;
 use domain::TaxDue;
-use domain::pricing::TaxAmount;
 use edge::ApiError;
 use poem_openapi::{Enum, Object};
 use serde::Serialize;

@@ -1,6 +1,6 @@
 //! Price breakdowns.
 
-use domain::pricing::{PriceBreakdown, TaxAmount};
+use domain::{Percent, TaxAmount};
 use poem_openapi::Object;
 use serde::Serialize;
 
@@ -11,10 +11,14 @@ pub struct Nightly {
     pub date: edge::Date,
     /// The amount, in minor units of the currency.
     pub amount: i64,
+    /// The room type of this night, if the guest has moved to another one since.
+    #[oai(skip_serializing_if_is_none)]
+    #[serde(skip_serializing_if = "Option::is_none")]
+    pub room_type_id: Option<String>,
 }
 
 /// A tax or fee.
-#[derive(Debug, Clone, PartialEq, Eq, Object, Serialize)]
+#[derive(Debug, Clone, PartialEq, Object, Serialize)]
 pub struct Tax {
     /// The name, as shown to guests.
     pub name: String,
@@ -22,20 +26,19 @@ pub struct Tax {
     pub amount: i64,
     /// Whether the amounts of the nights include this tax.
     pub included: bool,
+    /// The rate. Absent for a tax with an amount for each person.
+    #[oai(skip_serializing_if_is_none)]
+    #[serde(skip_serializing_if = "Option::is_none")]
+    pub percent: Option<f64>,
+    /// The amount on which `percent` is due, in minor units: the net price for an included tax.
+    #[oai(skip_serializing_if_is_none)]
+    #[serde(skip_serializing_if = "Option::is_none")]
+    pub taxable_amount: Option<i64>,
 }
 
 impl From<TaxAmount> for Tax {
     fn from(tax: TaxAmount) -> Self {
-        Self { name: tax.name, amount: tax.amount, included: tax.included }
+        let (percent, taxable_amount) = (tax.rate.map(Percent::to_f64), tax.rate.map(|_| tax.base));
+        Self { name: tax.name, amount: tax.amount, included: tax.included, percent, taxable_amount }
     }
-}
-
-/// The nights of a price breakdown.
-pub fn nightly(quote: &PriceBreakdown) -> Vec<Nightly> {
-    quote.nightly.iter().map(|(date, amount)| Nightly { date: crate::date(*date), amount: *amount }).collect()
-}
-
-/// The taxes of a price breakdown.
-pub fn taxes(quote: &PriceBreakdown) -> Vec<Tax> {
-    quote.taxes.iter().cloned().map(Tax::from).collect()
 }

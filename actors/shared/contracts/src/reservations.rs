@@ -1,6 +1,7 @@
 //! The messages of `reservations`: hotels with their rates and inventory, offers, and reservations.
 
 mod admission;
+mod applied;
 mod book_for_guest;
 mod calendar;
 mod calendar_history;
@@ -25,6 +26,7 @@ mod settings;
 mod test_clock;
 
 pub use admission::{Admission, AdmissionEnd, AdmissionId, AdmitHold, EndAdmission, VisitorAddress};
+pub use applied::AwaitPaymentApplied;
 pub use book_for_guest::{BookForGuest, DeskPayment};
 pub use calendar::{CALENDAR_NIGHTS_MAX, CalendarChange, CalendarNight, GetCalendar, Nights, SetCalendar};
 pub use calendar_history::{CALENDAR_CHANGES_KEPT, ListCalendarChanges, RecordedChange, UndoCalendarChange};
@@ -48,7 +50,7 @@ pub use invalid::InvalidField;
 pub use link::{BookingLink, GetGuestContact, GuestContact, RevokeLinks, SendLink, booking_path};
 pub use list::{DayList, GetDayList, ListBy, ListReservations, Position, ReservationPage, merge_pages};
 pub use number::{BookingNumber, FindBooking, MailLink, NotABookingNumber};
-pub use offer::{GetOffers, LocalTime, OFFER_SECS, Offer, Offers, Quote, Restriction};
+pub use offer::{GetOffers, LocalTime, OFFER_SECS, Offer, Offers, Quote, Restriction, Segment};
 pub use payment::{GetPayable, OpenPayment, PaymentAccepted, PaymentFailed, PaymentSucceeded, RefundChanged};
 pub use reconciliation::{
     BeginPass, CompareCaptured, Compared, GetReceiptDetails, GetReconciledUntil, ListPaid, MarkReconciled,
@@ -161,6 +163,7 @@ protocol::contract! {
         ListNotes,
         ListCalendarChanges,
         GetChangeDue,
+        AwaitPaymentApplied,
     }
 
     /// The replies to queries.
@@ -189,5 +192,6 @@ protocol::contract! {
         Notes(Vec<Note>),
         CalendarChanges(Vec<RecordedChange>),
         ChangeDue(Option<ChangeDue>),
+        PaymentApplied(bool),
     }
 }

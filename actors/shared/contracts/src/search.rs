@@ -21,7 +21,7 @@ pub use site_map::{ListSiteMap, SITE_MAP_HOTELS_MAX, SiteMapPart};
 
 use std::sync::Arc;
 
-use domain::pricing::TaxAmount;
+use domain::TaxAmount;
 use domain::{Currency, Date, HotelId, HotelProfile, MealPlan, RatePlanId, RoomTypeId, Stay};
 use protocol::{Access, ReadConsistency, Request, Route, Timestamp};
 use serde::{Deserialize, Serialize};

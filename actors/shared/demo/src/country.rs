@@ -3,7 +3,7 @@
 use std::collections::BTreeMap;
 use std::sync::LazyLock;
 
-use domain::{Currency, TaxRule};
+use domain::{Currency, Percent, TaxRule};
 use serde::Deserialize;
 
 use crate::culture::Culture;
@@ -51,10 +51,8 @@ static COUNTRIES: LazyLock<BTreeMap<String, Country>> = LazyLock::new(|| {
 impl From<CountryData> for Country {
     fn from(data: CountryData) -> Self {
         let exponent = iso_currency::Currency::from_code(&data.currency).and_then(|known| known.exponent());
-        let tax = |tax: TaxData| TaxRule {
-            name: tax.name,
-            basis_points: (tax.percent * 100.0).round() as u32,
-            included: tax.included,
+        let tax = |tax: TaxData| {
+            TaxRule::new(&tax.name, Percent::from_f64(tax.percent).expect("a percentage"), tax.included)
         };
         Self {
             calling_code: data.calling_code,

@@ -182,7 +182,7 @@ mod tests {
         let digest = protocol::codec::hash128(&[&protocol::codec::encode(&hotels)]);
         assert_eq!(
             (hotels.len(), format!("{digest:032x}").as_str()),
-            (3350, "725f1244124429a6b5a59906a3e11d54")
+            (3350, "a47eeb2618a5b72146424a4c00d2a1dd")
         );
     }
 

@@ -112,6 +112,7 @@ impl RatePlans {
             cancellation,
             active: true,
             reference: None,
+            meal_amount: 0,
             meal_plan: Some(if name.contains("breakfast") {
                 MealPlan::Breakfast
             } else {

@@ -4,7 +4,7 @@ use jiff::tz::TimeZone;
 use protocol::Timestamp;
 use serde::{Deserialize, Serialize};
 
-use crate::{Currency, Date, HotelId, MealPlan, RatePlanId, RoomTypeId, TimeOfDay, TouristTax};
+use crate::{Currency, Date, HotelId, MealPlan, RatePlanId, RoomTypeId, TaxRule, TimeOfDay, TouristTax};
 
 /// A hotel with its room types and rate plans.
 #[derive(Debug, Clone, PartialEq, Serialize, Deserialize)]
@@ -88,16 +88,6 @@ impl Default for HotelTimes {
     }
 }
 
-/// A tax or fee on the room price.
-#[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
-pub struct TaxRule {
-    pub name: String,
-    /// Hundredths of a percent: 7.5 % is 750.
-    pub basis_points: u32,
-    /// Whether prices already include it.
-    pub included: bool,
-}
-
 /// A room type.
 #[derive(Debug, Clone, PartialEq, Serialize, Deserialize)]
 pub struct RoomTypeProfile {
@@ -133,6 +123,8 @@ pub struct RatePlanProfile {
     pub reference: Option<String>,
     /// The meals in the price, if the hotel states them.
     pub meal_plan: Option<MealPlan>,
+    /// The part of a night's price that is for the meals of each guest, in minor units. Only taxes depend on it.
+    pub meal_amount: i64,
 }
 
 /// A cancellation policy: free until some hours before [`HotelTimes::check_in`], then a share of the total.

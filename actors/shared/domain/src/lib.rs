@@ -14,18 +14,20 @@ mod meal_plan;
 mod money;
 pub mod party;
 pub mod pricing;
+mod tax;
 pub mod text;
 mod time_of_day;
 pub mod tourist_tax;
 
 pub use change_id::PAID_CHANGES_MAX;
 pub use date::{Date, Stay, StayError};
-pub use hotel::{Cancellation, HotelProfile, HotelTimes, RatePlanProfile, RoomTypeProfile, Season, TaxRule};
+pub use hotel::{Cancellation, HotelProfile, HotelTimes, RatePlanProfile, RoomTypeProfile, Season};
 pub use id::{
     EndpointId, EventId, HotelId, IdError, PaymentId, PhotoId, RatePlanId, RefundId, ReservationId, ReviewId,
     RoomTypeId, UserId,
 };
 pub use meal_plan::{MealPlan, MealPlanError};
 pub use money::{Currency, CurrencyError, Money};
+pub use tax::{Percent, PricePart, TaxAmount, TaxBase, TaxRule};
 pub use time_of_day::{TimeOfDay, TimeOfDayError};
 pub use tourist_tax::{TaxDue, TouristTax};

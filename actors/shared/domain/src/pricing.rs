@@ -7,17 +7,7 @@
 
 use serde::{Deserialize, Serialize};
 
-use crate::{Currency, Date, RatePlanProfile, Season, TaxRule};
-
-/// The amount of a tax.
-#[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
-pub struct TaxAmount {
-    pub name: String,
-    /// In minor units.
-    pub amount: i64,
-    /// Whether the nightly prices include it.
-    pub included: bool,
-}
+use crate::{Currency, Date, RatePlanProfile, Season, TaxAmount, TaxRule, tax};
 
 /// The price of a stay, itemized.
 #[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
@@ -46,27 +36,21 @@ pub fn night_price(
     round(i128::from(plan.amount) * factor, 1_000_000, currency)
 }
 
-/// The price of a stay. `nights` has the price of one room for each night, in minor units.
+/// The price of a stay. `nights` has the price of one room for each night, and `meals` is the part of a night's price for all
+/// rooms that is for meals; both in minor units.
 pub fn price_stay(
     nights: impl IntoIterator<Item = (Date, i64)>,
     rooms: u32,
+    meals: i64,
     taxes: &[TaxRule],
     currency: Currency,
 ) -> PriceBreakdown {
     let nightly: Vec<_> =
         nights.into_iter().map(|(night, price)| (night, price.saturating_mul(i64::from(rooms)))).collect();
-    let sum = nightly.iter().fold(0i64, |sum, (_, amount)| sum.saturating_add(*amount));
-    let included = taxes.iter().filter(|rule| rule.included).map(|rule| i128::from(rule.basis_points)).sum();
-    let tax = |rule: &TaxRule| TaxAmount {
-        name: rule.name.clone(),
-        amount: if rule.included {
-            included_tax(rule, sum, included)
-        } else {
-            added_tax(rule, sum, currency)
-        },
-        included: rule.included,
-    };
-    PriceBreakdown { total: total(sum, taxes, currency), taxes: taxes.iter().map(tax).collect(), nightly }
+    let taxes = tax::taxes(taxes, &nightly, meals, currency);
+    let added = taxes.iter().filter(|tax| !tax.included).map(|tax| tax.amount);
+    let total = nightly.iter().map(|(_, amount)| *amount).chain(added).fold(0, i64::saturating_add);
+    PriceBreakdown { nightly, taxes, total }
 }
 
 /// A percentage of an amount. Used for cancellation fees.
@@ -75,9 +59,9 @@ pub fn share(amount: i64, percent: u8, currency: Currency) -> i64 {
 }
 
 /// The total of a stay, without a breakdown. `search` calls it for every hotel, so unlike [`price_stay`] it does not allocate.
-/// It equals the total of [`price_stay`].
+/// It equals the total of [`price_stay`] if every tax that is added [is flat](TaxRule::is_flat).
 pub fn total(sum_of_nights: i64, taxes: &[TaxRule], currency: Currency) -> i64 {
-    let added = |sum: i64, rule: &TaxRule| sum.saturating_add(added_tax(rule, sum_of_nights, currency));
+    let added = |sum: i64, rule: &TaxRule| sum.saturating_add(rule.added_to(sum_of_nights.into(), currency));
     sum_of_nights.saturating_add(taxes.iter().filter(|rule| !rule.included).fold(0, added))
 }
 
@@ -88,19 +72,7 @@ pub fn round(numerator: i128, denominator: i128, currency: Currency) -> i64 {
     i64::try_from(steps * i128::from(increment)).unwrap_or(i64::MAX)
 }
 
-/// A tax on the price of the nights.
-fn added_tax(rule: &TaxRule, sum: i64, currency: Currency) -> i64 {
-    round(i128::from(sum) * i128::from(rule.basis_points), 10_000, currency)
-}
-
-/// A tax that the price contains. All included taxes are due on the same net price, so the gross price is divided by one plus
-/// the sum of their rates, `included`: 115.00 with 10 % and 5 % contains 10.00 and 5.00.
-fn included_tax(rule: &TaxRule, sum: i64, included: i128) -> i64 {
-    let tax = half_up(i128::from(sum) * i128::from(rule.basis_points), 10_000 + included);
-    i64::try_from(tax).unwrap_or(i64::MAX)
-}
-
-fn half_up(numerator: i128, denominator: i128) -> i128 {
+pub(crate) fn half_up(numerator: i128, denominator: i128) -> i128 {
     let (numerator, denominator) = (2 * numerator + denominator, 2 * denominator);
     // Nearly all amounts fit into 64 bits, whose division is many times faster.
     match (i64::try_from(numerator), i64::try_from(denominator)) {
@@ -113,8 +85,8 @@ fn half_up(numerator: i128, denominator: i128) -> i128 {
 mod tests {
     use super::*;
 
-    fn rule(basis_points: u32, included: bool) -> TaxRule {
-        TaxRule { name: "VAT".into(), basis_points, included }
+    fn rule(basis_points: u16, included: bool) -> TaxRule {
+        TaxRule::new("VAT", crate::Percent::from_basis_points(basis_points), included)
     }
 
     fn currency(code: &str) -> Currency {
@@ -132,7 +104,7 @@ mod tests {
         ];
         for (prices, rooms, rule, total_expected, tax_expected) in table {
             let nights = prices.iter().enumerate().map(|(day, price)| (Date(day as i32), *price));
-            let quote = price_stay(nights, rooms, std::slice::from_ref(&rule), Currency::EUR);
+            let quote = price_stay(nights, rooms, 0, std::slice::from_ref(&rule), Currency::EUR);
             assert_eq!((quote.total, quote.taxes[0].amount), (total_expected, tax_expected), "{prices:?}");
             let sum = quote.nightly.iter().map(|(_, amount)| amount).sum();
             assert_eq!(total(sum, std::slice::from_ref(&rule), Currency::EUR), total_expected);
@@ -154,7 +126,7 @@ mod tests {
             (10_000, vec![rule(700, true), rule(300, true)], vec![636, 273], 10_000),
         ];
         for (gross, rules, taxes, total) in table {
-            let priced = price_stay([(Date(0), gross)], 1, &rules, Currency::EUR);
+            let priced = price_stay([(Date(0), gross)], 1, 0, &rules, Currency::EUR);
             let found: Vec<_> = priced.taxes.iter().map(|tax| tax.amount).collect();
             assert_eq!((found, priced.total), (taxes, total), "{rules:?}");
         }
@@ -170,6 +142,7 @@ mod tests {
             active: true,
             reference: None,
             meal_plan: None,
+            meal_amount: 0,
         };
         for (code, set, night, tax, fee) in [
             ("KWD", None, 94_760, 7_110, 33_620),
@@ -180,7 +153,7 @@ mod tests {
         ] {
             let currency = currency(code);
             let price = night_price(&plan, &Season::FLAT, Date(0), set, currency);
-            let priced = price_stay([(Date(0), price)], 1, &[rule(750, false)], currency);
+            let priced = price_stay([(Date(0), price)], 1, 0, &[rule(750, false)], currency);
             let found = (price, priced.taxes[0].amount, share(priced.total, 33, currency));
             assert_eq!(found, (night, tax, fee), "{code}");
             assert_eq!(priced.total, night + tax);

@@ -3,8 +3,8 @@
 
 use serde::{Deserialize, Serialize};
 
-use crate::Currency;
-use crate::pricing::{TaxAmount, round};
+use crate::pricing::round;
+use crate::{Currency, TaxAmount};
 
 /// The most such taxes of a hotel.
 pub const TOURIST_TAXES_MAX: usize = 5;
@@ -57,7 +57,8 @@ pub fn due(taxes: &[TouristTax], due: TaxDue, stay: Occupancy<'_>, currency: Cur
     let amount = |tax: &TouristTax| TaxAmount {
         name: tax.name.clone(),
         amount: tax.amount_for(stay, currency),
-        included: false,
+        is_tourist_tax: true,
+        ..TaxAmount::default()
     };
     taxes.iter().filter(|tax| tax.due == due).map(amount).filter(|tax| tax.amount > 0).collect()
 }

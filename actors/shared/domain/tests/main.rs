@@ -1,3 +1,4 @@
 //! Integration tests of `domain`.
 
 mod prices;
+mod taxes;

@@ -1,7 +1,7 @@
 //! Prices against exact rational arithmetic.
 
 use domain::pricing::{night_price, price_stay, share, total};
-use domain::{Cancellation, Currency, Date, RatePlanId, RatePlanProfile, Season, TaxRule};
+use domain::{Cancellation, Currency, Date, Percent, RatePlanId, RatePlanProfile, Season, TaxRule};
 use proptest::prelude::*;
 
 /// An exact fraction with a positive denominator.
@@ -25,15 +25,14 @@ fn currency() -> impl Strategy<Value = Currency> {
 }
 
 fn taxes() -> impl Strategy<Value = Vec<TaxRule>> {
-    let rule = (0..=10_000u32, any::<bool>());
-    proptest::collection::vec(rule, 0..=10).prop_map(|rules| {
-        let rule = |(place, (basis_points, included)): (usize, _)| TaxRule {
-            name: format!("tax {place}"),
-            basis_points,
+    let rule = (0..=1_000_000u32, any::<bool>()).prop_map(|(millionths, included)| {
+        TaxRule::new(
+            "Tax",
+            Percent::from_f64(f64::from(millionths) / 10_000.0).expect("a percentage"),
             included,
-        };
-        rules.into_iter().enumerate().map(rule).collect()
-    })
+        )
+    });
+    proptest::collection::vec(rule, 0..=10)
 }
 
 proptest! {
@@ -45,18 +44,18 @@ proptest! {
     ) {
         let increment = currency.rounding_increment();
         let nights = prices.iter().zip(0..).map(|(price, day)| (Date(day), price / increment * increment));
-        let priced = price_stay(nights.clone(), rooms, &taxes, currency);
+        let priced = price_stay(nights.clone(), rooms, 0, &taxes, currency);
         let gross: i64 = nights.map(|(_, price)| price * i64::from(rooms)).sum();
         prop_assert_eq!(priced.nightly.iter().map(|(_, amount)| amount).sum::<i64>(), gross);
 
-        let included: i128 = taxes.iter().filter(|rule| rule.included).map(|rule| i128::from(rule.basis_points)).sum();
+        let included: i128 = taxes.iter().filter(|rule| rule.included).map(|rule| rule.rate.millionths()).sum();
         for (rule, tax) in taxes.iter().zip(&priced.taxes) {
-            let share = i128::from(gross) * i128::from(rule.basis_points);
+            let share = i128::from(gross) * rule.rate.millionths();
             let (exact, increment) = if rule.included {
                 // net = gross / (1 + included), tax = net × rate
-                (Fraction(share, 10_000 + included), 1)
+                (Fraction(share, Percent::WHOLE + included), 1)
             } else {
-                (Fraction(share, 10_000), increment)
+                (Fraction(share, Percent::WHOLE), increment)
             };
             prop_assert!(exact.rounds_to(tax.amount, increment), "{rule:?} of {gross}: {tax:?}");
         }
@@ -64,8 +63,8 @@ proptest! {
         // The remainder without included taxes differs from the exact net price by their rounding only.
         let net = gross - priced.taxes.iter().filter(|tax| tax.included).map(|tax| tax.amount).sum::<i64>();
         let count = taxes.iter().filter(|rule| rule.included).count() as i128;
-        let off = i128::from(net) * (10_000 + included) - i128::from(gross) * 10_000;
-        prop_assert!(2 * off.abs() <= count * (10_000 + included), "{net} of {gross}");
+        let off = i128::from(net) * (Percent::WHOLE + included) - i128::from(gross) * Percent::WHOLE;
+        prop_assert!(2 * off.abs() <= count * (Percent::WHOLE + included), "{net} of {gross}");
 
         let added: i64 = priced.taxes.iter().filter(|tax| !tax.included).map(|tax| tax.amount).sum();
         prop_assert_eq!(priced.total, gross + added);
@@ -81,7 +80,7 @@ proptest! {
         let season = Season { months: [month; 12], weekdays: [weekday; 7] };
         let cancellation = Cancellation { free_until_hours: None, penalty_percent: percent };
         let plan =
-            RatePlanProfile { id: RatePlanId(0), name: String::new(), amount, cancellation, active: true, reference: None, meal_plan: None };
+            RatePlanProfile { id: RatePlanId(0), name: String::new(), amount, cancellation, active: true, reference: None, meal_plan: None, meal_amount: 0 };
         let increment = currency.rounding_increment();
         let price = night_price(&plan, &season, Date(0), None, currency);
         let exact = Fraction(i128::from(amount) * i128::from(month) * i128::from(weekday), 1_000_000);

@@ -12,10 +12,12 @@
 mod details;
 mod format;
 mod mails;
+mod taxes;
 mod texts;
 
 pub use details::{add_details, with_details};
 pub use format::{amount, instant};
 pub use language::{Locale, Value};
 pub use mails::{MailParts, MailTemplates};
+pub use taxes::{tax_data, tax_label};
 pub use texts::{locale, meals, message, messages};

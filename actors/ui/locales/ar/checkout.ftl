@@ -19,6 +19,7 @@ checkout-nothing-to-pay = لا يوجد ما تدفعه، لا الآن ولا �
 checkout-book = احجز الآن
 checkout-payment = الدفع
 checkout-pay-now = تدفع الآن، ولا يبقى شيء للدفع في الفندق.
+checkout-pay-now-taxes = تدفع الآن، ولا تدفع في الفندق سوى الضرائب المستحقة هناك.
 checkout-book-and-pay = احجز وادفع { $amount }
 checkout-room-first = يُرجى اختيار غرفة أولًا.
 

@@ -19,6 +19,7 @@ checkout-nothing-to-pay = Es ist nichts zu zahlen, weder jetzt noch im Hotel.
 checkout-book = Jetzt buchen
 checkout-payment = Zahlung
 checkout-pay-now = Sie zahlen jetzt; im Hotel ist nichts mehr zu zahlen.
+checkout-pay-now-taxes = Sie zahlen jetzt. Im Hotel zahlen Sie nur noch die Steuern, die dort fällig sind.
 checkout-book-and-pay = Kostenpflichtig buchen: { $amount }
 checkout-room-first = Bitte wählen Sie zuerst ein Zimmer.
 

@@ -23,6 +23,7 @@ refused-many-rooms = Unbezahlt können höchstens { rooms } gleichzeitig reservi
 refused-late-cancellation = Diese Buchung kann nicht mehr online storniert werden. Bitte wenden Sie sich an das Hotel.
 refused-late-change = Diese Buchung kann nicht mehr online geändert werden. Bitte wenden Sie sich an das Hotel.
 refused-fixed-dates = Die Frist für die kostenlose Stornierung ist vorbei, deshalb lässt sich der Aufenthalt nicht mehr verschieben. Sie können aber Nächte hinzubuchen oder abgeben.
+refused-unpaid-growth = Diese Buchung ist noch nicht bezahlt. Um sie so stark zu erweitern, wenden Sie sich bitte an das Hotel.
 refused-in-house = Der Gast ist am { $arrival } angereist. Bitte wählen Sie eine Abreise ab dem { $earliest }.
 refused-no-change = So ist Ihre Buchung bereits.
 refused-other = Das ist nicht mehr möglich.

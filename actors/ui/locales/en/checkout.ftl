@@ -19,6 +19,7 @@ checkout-nothing-to-pay = There is nothing to pay, neither now nor at the hotel.
 checkout-book = Book now
 checkout-payment = Payment
 checkout-pay-now = You pay now; there is nothing left to pay at the hotel.
+checkout-pay-now-taxes = You pay now. Only the taxes that are due there are paid at the hotel.
 checkout-book-and-pay = Book and pay { $amount }
 checkout-room-first = Please choose a room first.
 

@@ -25,6 +25,7 @@ refused-many-rooms = At most { rooms } can be held at a time before they are pai
 refused-late-cancellation = This booking can no longer be cancelled online. Please contact the hotel.
 refused-late-change = This booking can no longer be changed online. Please contact the hotel.
 refused-fixed-dates = Free cancellation has ended, so the dates can no longer be moved. You can still add or give up nights.
+refused-unpaid-growth = This booking is not paid yet. To make it this much larger, please contact the hotel.
 refused-in-house = The guest arrived on { $arrival }. Please choose a check-out date from { $earliest } on.
 refused-no-change = This is your booking as it is.
 refused-other = This is no longer possible.

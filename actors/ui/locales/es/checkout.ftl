@@ -19,6 +19,7 @@ checkout-nothing-to-pay = No hay nada que pagar, ni ahora ni en el hotel.
 checkout-book = Reservar ahora
 checkout-payment = Pago
 checkout-pay-now = Paga ahora; en el hotel no queda nada por pagar.
+checkout-pay-now-taxes = Paga ahora. En el hotel solo se pagan los impuestos que se abonan allí.
 checkout-book-and-pay = Reservar y pagar { $amount }
 checkout-room-first = Elija primero una habitación.
 

@@ -23,6 +23,7 @@ refused-many-rooms = Antes de pagar se pueden apartar como máximo { rooms } a l
 refused-late-cancellation = Esta reserva ya no se puede cancelar en línea. Póngase en contacto con el hotel.
 refused-late-change = Esta reserva ya no se puede modificar en línea. Póngase en contacto con el hotel.
 refused-fixed-dates = El plazo de cancelación gratuita ha terminado, así que las fechas ya no se pueden mover. Aún puede añadir o quitar noches.
+refused-unpaid-growth = Esta reserva aún no está pagada. Para ampliarla tanto, póngase en contacto con el hotel.
 refused-in-house = El huésped llegó el { $arrival }. Elija una fecha de salida a partir del { $earliest }.
 refused-no-change = Así es ya su reserva.
 refused-other = Esto ya no es posible.

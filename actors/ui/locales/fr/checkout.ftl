@@ -19,6 +19,7 @@ checkout-nothing-to-pay = Il n’y a rien à payer, ni maintenant ni à l’hôt
 checkout-book = Réserver
 checkout-payment = Paiement
 checkout-pay-now = Vous payez maintenant ; rien d’autre n’est à régler à l’hôtel.
+checkout-pay-now-taxes = Vous payez maintenant. Seules les taxes dues sur place se règlent à l’hôtel.
 checkout-book-and-pay = Réserver et payer { $amount }
 checkout-room-first = Choisissez d’abord une chambre.
 

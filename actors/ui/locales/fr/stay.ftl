@@ -23,6 +23,7 @@ refused-many-rooms = Au maximum { rooms } peuvent être retenues à la fois avan
 refused-late-cancellation = Cette réservation ne peut plus être annulée en ligne. Contactez l’hôtel.
 refused-late-change = Cette réservation ne peut plus être modifiée en ligne. Veuillez contacter l’hôtel.
 refused-fixed-dates = L’annulation gratuite n’est plus possible : le séjour ne peut donc plus être décalé. Vous pouvez encore ajouter ou supprimer des nuits.
+refused-unpaid-growth = Cette réservation n’est pas encore payée. Pour l’augmenter autant, veuillez contacter l’hôtel.
 refused-in-house = Le client est arrivé le { $arrival }. Veuillez choisir un départ à partir du { $earliest }.
 refused-no-change = C’est déjà votre réservation actuelle.
 refused-other = Ce n’est plus possible.

@@ -19,6 +19,7 @@ checkout-nothing-to-pay = お支払いはありません。ホテルでのお支
 checkout-book = 予約を確定する
 checkout-payment = お支払い
 checkout-pay-now = お支払いは今回のみです。ホテルでのお支払いはありません。
+checkout-pay-now-taxes = 今回お支払いいただきます。ホテルでのお支払いは、現地払いの税金のみです。
 checkout-book-and-pay = { $amount }を支払って予約する
 checkout-room-first = 先に客室をお選びください。
 

@@ -23,6 +23,7 @@ refused-many-rooms = お支払い前に確保できるのは{ rooms }までで�
 refused-late-cancellation = この予約はオンラインでキャンセルできなくなりました。ホテルへお問い合わせください。
 refused-late-change = この予約はオンラインで変更できなくなりました。ホテルへお問い合わせください。
 refused-fixed-dates = 無料キャンセルの期限が過ぎたため、日程の移動はできません。宿泊数の追加や短縮は可能です。
+refused-unpaid-growth = このご予約はまだお支払いが済んでいません。これほど大きく追加する場合は、ホテルにお問い合わせください。
 refused-in-house = お客様は{ $arrival }にご到着済みです。{ $earliest }以降のチェックアウト日をお選びください。
 refused-no-change = 現在のご予約と同じ内容です。
 refused-other = このお手続きはできなくなりました。

@@ -19,6 +19,7 @@ checkout-nothing-to-pay = Não há nada a pagar, nem agora nem no hotel.
 checkout-book = Reservar agora
 checkout-payment = Pagamento
 checkout-pay-now = Você paga agora; no hotel não há mais nada a pagar.
+checkout-pay-now-taxes = Você paga agora. No hotel, você paga apenas os impostos cobrados no local.
 checkout-book-and-pay = Reservar e pagar { $amount }
 checkout-room-first = Escolha primeiro um quarto.
 

@@ -23,6 +23,7 @@ refused-many-rooms = Antes do pagamento, podem ser separados no máximo { rooms 
 refused-late-cancellation = Esta reserva não pode mais ser cancelada on-line. Fale com o hotel.
 refused-late-change = Esta reserva não pode mais ser alterada on-line. Fale com o hotel.
 refused-fixed-dates = O prazo de cancelamento grátis terminou, por isso as datas não podem mais ser mudadas. Você ainda pode acrescentar ou retirar noites.
+refused-unpaid-growth = Esta reserva ainda não foi paga. Para aumentá-la tanto, entre em contato com o hotel.
 refused-in-house = O hóspede chegou em { $arrival }. Escolha uma saída a partir de { $earliest }.
 refused-no-change = Sua reserva já é assim.
 refused-other = Isto não é mais possível.

@@ -2,6 +2,7 @@
 //! both have the same rules.
 
 pub(super) mod fields;
+mod taxes;
 mod tourist_taxes;
 
 use contracts::HotelTask;
@@ -54,7 +55,7 @@ async fn page(
     });
     let view = json!({
         "version": desk.version, "details": fields::details(hotel, typed("details")),
-        "taxes": fields::taxes(hotel, typed("taxes")),
+        "taxes": taxes::lines(hotel, typed("taxes")),
         "tourist_taxes": tourist_taxes::lines(context, hotel, typed("tourist-taxes")), "rooms": rooms, "refused": faults,
         "meal_plans": fields::meal_plans(context),
         "new_room": fields::room_values(context, hotel, None, typed("new")), "adding": typed("new").is_some(),
@@ -82,7 +83,7 @@ pub(super) async fn save(
     let path = ["v1", "properties", property.as_str()];
     let saved: Result<Value, Problem> = match form.as_str() {
         "details" => api.patch(&path, &fields::details_body(&fields), version).await,
-        "taxes" => api.patch(&path, &fields::taxes_body(&context, &fields), version).await,
+        "taxes" => api.patch(&path, &taxes::body(&fields), version).await,
         "tourist-taxes" => {
             api.patch(&path, &tourist_taxes::body(&context, &desk.hotel, &fields), version).await
         }

@@ -108,6 +108,7 @@ pub(super) fn refusal(context: &PageContext, refusal: &Refusal) -> String {
         | Refusal::TestClockIsLater { .. }
         | Refusal::TooLateToChange { .. }
         | Refusal::DatesAreFixed
+        | Refusal::UnpaidGrowsTooMuch
         | Refusal::InHouse { .. }
         | Refusal::NothingChanges
         | Refusal::TooManyChanges { .. }

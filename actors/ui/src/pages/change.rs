@@ -187,7 +187,7 @@ async fn refused(
 /// The extra charge, or the refund if it is negative. For a hold: the difference in the total.
 fn difference(change: &StayChange) -> i64 {
     match change.payable - change.refund {
-        0 => change.quote.total - change.total_before + change.penalty,
+        0 => change.quote.total - change.total_before + change.penalty + change.refunded_before,
         paid => paid,
     }
 }

@@ -2,7 +2,7 @@
 
 use contracts::reservations::{GetOffers, InvalidField, Offer, PartyError, Refusal, Restriction};
 use contracts::search::ListPhotos;
-use domain::{HotelId, HotelProfile, Money, RoomTypeId, Stay, TaxDue};
+use domain::{Date, HotelId, HotelProfile, Money, PricePart, RoomTypeId, Stay, TaxDue, TaxRule};
 use group::Failure;
 use poem::web::Path;
 use poem::{Response, handler};
@@ -69,7 +69,7 @@ pub(super) async fn show(
             "photos": gallery,
             "paragraphs": profile.description.split("\n").map(str::trim).filter(|text| !text.is_empty()).collect::<Vec<_>>(),
             "amenities": by_popularity(&profile.amenities).into_iter().map(|key| amenity(locale, key)).collect::<Vec<_>>(),
-            "policies": policies(locale, &hotel),
+            "policies": policies(locale, &hotel, context.hotel_now),
         },
         "calendar": calendar.filter(|_| profile.active),
         "reviews": reviews,
@@ -155,6 +155,7 @@ pub(super) fn refusal_text(context: &PageContext, refusal: &Refusal) -> String {
             text!(locale, "refused-late-change")
         }
         Refusal::DatesAreFixed => text!(locale, "refused-fixed-dates"),
+        Refusal::UnpaidGrowsTooMuch => text!(locale, "refused-unpaid-growth"),
         Refusal::InHouse { check_in, earliest } => {
             text!(locale, "refused-in-house", arrival = day(*check_in), earliest = day(*earliest))
         }
@@ -225,16 +226,29 @@ fn rooms(context: &PageContext, hotel: &HotelView, offers: &[Offer], nights: u32
     rooms.into_iter().map(with_rates).collect()
 }
 
-fn policies(locale: Locale, hotel: &HotelView) -> Vec<Value> {
+/// A percentage tax in words: `VAT 19 %, included in all prices, on meals only`.
+fn tax_policy(locale: Locale, tax: &TaxRule, today: Date) -> String {
+    let key = if tax.included { "policy-tax-in-prices" } else { "policy-tax-in-totals" };
+    let parts = [
+        Some(text!(locale, key, tax = &tax.name, percent = language::percentage(locale, tax.rate.to_f64()))),
+        match tax.applies_to {
+            PricePart::All => None,
+            PricePart::Room => Some(text!(locale, "policy-tax-room")),
+            PricePart::Meals => Some(text!(locale, "policy-tax-meals")),
+        },
+        tax.valid_from
+            .filter(|first| *first > today)
+            .map(|first| text!(locale, "policy-tax-from", date = format::day(locale, first))),
+        tax.valid_until.map(|last| text!(locale, "policy-tax-until", date = format::day(locale, last))),
+    ];
+    locale.language.join(parts.iter().flatten().map(String::as_str))
+}
+
+fn policies(locale: Locale, hotel: &HotelView, now: protocol::Timestamp) -> Vec<Value> {
     let profile = &hotel.profile;
-    let taxes = profile.taxes.iter().map(|tax| {
-        let percent = match tax.basis_points {
-            points if points % 100 == 0 => language::number(locale, i64::from(points / 100), 0),
-            points => language::number(locale, points.into(), 2),
-        };
-        let key = if tax.included { "policy-tax-in-prices" } else { "policy-tax-in-totals" };
-        text!(locale, key, tax = &tax.name, percent = percent)
-    });
+    let today = format::today_in(now, &profile.time_zone);
+    let current = profile.taxes.iter().filter(|tax| tax.valid_until.is_none_or(|last| last >= today));
+    let taxes = current.map(|tax| tax_policy(locale, tax, today));
     let per_person =
         hotel.profile.tourist_taxes.iter().map(|tax| crate::party::policy(locale, tax, profile.currency));
     let taxes: Vec<_> = taxes.chain(per_person).collect();

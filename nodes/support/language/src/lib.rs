@@ -22,4 +22,4 @@ pub use catalogue::{Catalogue, CatalogueError, Value};
 pub use dates::{DateStyle, date, date_time, time};
 pub use locale::{Language, Locale};
 pub use months::{first_weekday, month, weekdays};
-pub use numbers::{country, decimal_separator, money, number};
+pub use numbers::{country, decimal_separator, money, number, percentage};

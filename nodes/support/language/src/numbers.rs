@@ -47,6 +47,13 @@ pub fn number(locale: Locale, value: i64, decimals: u32) -> String {
     FORMATTERS[locale.index()].decimal.format(&decimal(value, decimals)).to_string()
 }
 
+/// Formats a percentage without its sign, with the decimals that it has, up to four: `7`, `9,975`.
+pub fn percentage(locale: Locale, percent: f64) -> String {
+    let mut number = decimal((percent * 10_000.0).round() as i64, 4);
+    number.trim_end();
+    FORMATTERS[locale.index()].decimal.format(&number).to_string()
+}
+
 fn decimal(value: i64, decimals: u32) -> Decimal {
     let mut number = Decimal::from(value);
     number.multiply_pow10(-i16::try_from(decimals).unwrap_or(i16::MAX));

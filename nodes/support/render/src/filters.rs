@@ -12,9 +12,10 @@ pub(crate) fn locale(state: &State<'_, '_>) -> Option<Locale> {
     state.lookup("locale").and_then(|tag| Locale::of_tag(tag.as_str()?))
 }
 
-/// Adds `money`, `date`, `datetime`, `time`, `country` and `plural`.
+/// Adds `money`, `percentage`, `date`, `datetime`, `time`, `country` and `plural`.
 pub(crate) fn install(environment: &mut Environment<'_>) {
     environment.add_filter("money", money);
+    environment.add_filter("percentage", percentage);
     environment.add_filter("date", date);
     environment.add_filter("datetime", datetime);
     environment.add_filter("time", time);
@@ -40,6 +41,11 @@ fn money(state: &State<'_, '_>, value: &Value, currency: Option<&str>) -> Result
     };
     let amount = amount.as_i64().filter(|_| amount.is_integer()).ok_or_else(|| invalid(usage))?;
     format_money(locale(state), amount, &currency).ok_or_else(|| invalid("money: unknown currency"))
+}
+
+/// `{{ tax.percent|percentage }} %`
+fn percentage(state: &State<'_, '_>, percent: f64) -> String {
+    language::percentage(locale(state).unwrap_or(Locale::DEFAULT), percent)
 }
 
 fn style(name: Option<&str>, otherwise: DateStyle) -> Result<DateStyle, Error> {

@@ -10,11 +10,12 @@ use crate::error::RenderError;
 const STATEMENTS: [&str; 7] = ["if", "elif", "else", "endif", "for", "endfor", "set"];
 
 /// Filters available in stored templates.
-pub(crate) const FILTERS: [&str; 17] = [
+pub(crate) const FILTERS: [&str; 18] = [
     "money",
     "date",
     "datetime",
     "time",
+    "percentage",
     "country",
     "plural",
     "upper",

@@ -770,11 +770,11 @@ pub struct Hotel {
     #[serde(rename = "amenities")]
     pub amenities: Vec<String>,
     /// When check-in begins, in local time.
-    #[serde(rename = "check_in_time", skip_serializing_if = "Option::is_none")]
-    pub check_in_time: Option<String>,
+    #[serde(rename = "check_in_time")]
+    pub check_in_time: String,
     /// When check-out ends, in local time.
-    #[serde(rename = "check_out_time", skip_serializing_if = "Option::is_none")]
-    pub check_out_time: Option<String>,
+    #[serde(rename = "check_out_time")]
+    pub check_out_time: String,
     /// The name of the city.
     #[serde(rename = "city")]
     pub city: String,
@@ -826,7 +826,7 @@ pub struct Hotel {
     pub stars: i32,
     /// The mandatory taxes and fees.
     #[serde(rename = "taxes")]
-    pub taxes: Vec<models::TaxRate>,
+    pub taxes: Vec<models::TaxRule>,
     /// The time zone (IANA name) of all dates and deadlines of this hotel.
     #[serde(rename = "time_zone")]
     pub time_zone: String,
@@ -1467,6 +1467,9 @@ pub struct Nightly {
     /// The date on which the night begins.
     #[serde(rename = "date")]
     pub date: String,
+    /// The room type of this night, if the guest has moved to another one since.
+    #[serde(rename = "room_type_id", skip_serializing_if = "Option::is_none")]
+    pub room_type_id: Option<String>,
 }
 
 /// A note for colleagues.
@@ -1697,6 +1700,15 @@ crate::values::open_enum! {
 }
 
 crate::values::open_enum! {
+    /// A part of the price of a night.
+    PricePart {
+        All = "all",
+        Room = "room",
+        Meals = "meals",
+    }
+}
+
+crate::values::open_enum! {
     /// What went wrong: the last part of the type of a problem.
     ProblemCode {
         AddressTaken = "address-taken",
@@ -1821,6 +1833,10 @@ pub struct Property {
     /// ISO 4217.
     #[serde(rename = "currency")]
     pub currency: String,
+    /// When the business day ends, in local time. Until then staff can sell the running night, and undo the day's
+    /// actions.
+    #[serde(rename = "day_end_time")]
+    pub day_end_time: String,
     /// Plain text.
     #[serde(rename = "description")]
     pub description: String,
@@ -1901,6 +1917,10 @@ pub struct PropertyCreate {
     /// ISO 4217.
     #[serde(rename = "currency")]
     pub currency: String,
+    /// When the business day ends, in local time, before noon. Until then staff can sell the running night, and undo
+    /// the day's check-ins, check-outs and no-shows. Without it, `05:00`; an import keeps the stored value.
+    #[serde(rename = "day_end_time", skip_serializing_if = "Option::is_none")]
+    pub day_end_time: Option<String>,
     /// Plain text.
     #[serde(rename = "description", skip_serializing_if = "Option::is_none")]
     pub description: Option<String>,
@@ -2028,6 +2048,9 @@ pub struct PropertyRatePlan {
     /// Its id.
     #[serde(rename = "id")]
     pub id: String,
+    /// The part of a night's price that is for the meals of each guest, in minor units. Absent: 0.
+    #[serde(rename = "meal_amount", skip_serializing_if = "Option::is_none")]
+    pub meal_amount: Option<i64>,
     /// The meals in the price, if the hotel states them.
     #[serde(rename = "meal_plan", skip_serializing_if = "Option::is_none")]
     pub meal_plan: Option<models::MealPlan>,
@@ -2051,6 +2074,10 @@ pub struct PropertyRatePlanCreate {
     /// The cancellation terms.
     #[serde(rename = "cancellation")]
     pub cancellation: models::CancellationRule,
+    /// The part of a night's price that is for the meals of each guest, in minor units. Only taxes depend on it.
+    /// Absent: 0.
+    #[serde(rename = "meal_amount", skip_serializing_if = "Option::is_none")]
+    pub meal_amount: Option<i64>,
     /// The meals in the price. If it is absent, the stored value is kept.
     #[serde(rename = "meal_plan", skip_serializing_if = "Option::is_none")]
     pub meal_plan: Option<models::MealPlan>,
@@ -2161,6 +2188,9 @@ pub struct PropertyUpdate {
     /// When check-out ends, in local time, such as `11:00`.
     #[serde(rename = "check_out_time", skip_serializing_if = "Option::is_none")]
     pub check_out_time: Option<String>,
+    /// When the business day ends, in local time, before noon, such as `05:00`.
+    #[serde(rename = "day_end_time", skip_serializing_if = "Option::is_none")]
+    pub day_end_time: Option<String>,
     /// Plain text.
     #[serde(rename = "description", skip_serializing_if = "Option::is_none")]
     pub description: Option<String>,
@@ -2281,8 +2311,7 @@ pub struct Registration {
 /// A reservation.
 #[derive(Debug, Clone, Default, PartialEq, Serialize, Deserialize)]
 pub struct Reservation {
-    /// When the guest plans to arrive, in the hotel's time. A time before noon is that of the next day. Absent in
-    /// lists.
+    /// When the guest plans to arrive, in the hotel's time. A time before noon is that of the next day.
     #[serde(rename = "arrival_time", skip_serializing_if = "Option::is_none")]
     pub arrival_time: Option<String>,
     /// The booking number that the guest has, short enough to be said over the phone.
@@ -2303,7 +2332,7 @@ pub struct Reservation {
     /// The check-out date.
     #[serde(rename = "check_out")]
     pub check_out: String,
-    /// The age of each child. Omitted if there are none, and in lists.
+    /// The age of each child. Omitted if there are none.
     #[serde(rename = "children", skip_serializing_if = "Option::is_none")]
     pub children: Option<Vec<i32>>,
     /// When it was created.
@@ -2328,10 +2357,10 @@ pub struct Reservation {
     /// Its id.
     #[serde(rename = "id")]
     pub id: String,
-    /// Who receives the invoice. Absent in lists.
+    /// Who receives the invoice.
     #[serde(rename = "invoice_address", skip_serializing_if = "Option::is_none")]
     pub invoice_address: Option<models::InvoiceAddress>,
-    /// The meals in the price, as they were offered. Absent in lists, and if the hotel did not state them.
+    /// The meals in the price, as they were offered. Absent if the hotel did not state them.
     #[serde(rename = "meal_plan", skip_serializing_if = "Option::is_none")]
     pub meal_plan: Option<models::MealPlan>,
     /// The price of each night for all rooms, in minor units.
@@ -2380,8 +2409,7 @@ pub struct Reservation {
     /// Mandatory taxes and fees.
     #[serde(rename = "taxes")]
     pub taxes: Vec<models::Tax>,
-    /// The taxes that guests pay at the hotel. They are not part of the total. Omitted if there are none, and in
-    /// lists.
+    /// The taxes that guests pay at the hotel. They are not part of the total. Omitted if there are none.
     #[serde(rename = "taxes_at_hotel", skip_serializing_if = "Option::is_none")]
     pub taxes_at_hotel: Option<Vec<models::TaxAtHotel>>,
     /// The hotel's time zone.
@@ -2800,6 +2828,12 @@ pub struct Tax {
     /// The name, as shown to guests.
     #[serde(rename = "name")]
     pub name: String,
+    /// The rate. Absent for a tax with an amount for each person.
+    #[serde(rename = "percent", skip_serializing_if = "Option::is_none")]
+    pub percent: Option<f64>,
+    /// The amount on which `percent` is due, in minor units: the net price for an included tax.
+    #[serde(rename = "taxable_amount", skip_serializing_if = "Option::is_none")]
+    pub taxable_amount: Option<i64>,
 }
 
 /// A tax that guests pay at the hotel. It is not part of the total.
@@ -2813,32 +2847,43 @@ pub struct TaxAtHotel {
     pub name: String,
 }
 
-/// A tax or fee on the price of rooms.
-#[derive(Debug, Clone, Default, PartialEq, Serialize, Deserialize)]
-pub struct TaxRate {
-    /// Whether the prices of nights include this tax.
-    #[serde(rename = "included")]
-    pub included: bool,
-    /// The name, as shown to guests.
-    #[serde(rename = "name")]
-    pub name: String,
-    /// The percentage of the price.
-    #[serde(rename = "percent")]
-    pub percent: f64,
+crate::values::open_enum! {
+    /// The amount on which a tax is due.
+    TaxBase {
+        Price = "price",
+        Net = "net",
+        Compound = "compound",
+    }
 }
 
-/// A tax or fee on the room price.
+/// A tax or service charge that is a percentage of the price.
 #[derive(Debug, Clone, Default, PartialEq, Serialize, Deserialize)]
 pub struct TaxRule {
+    /// The part of the price on which it is due. Absent: `all`.
+    #[serde(rename = "applies_to", skip_serializing_if = "Option::is_none")]
+    pub applies_to: Option<models::PricePart>,
+    /// The amount on which it is due. Absent: `price`.
+    #[serde(rename = "base", skip_serializing_if = "Option::is_none")]
+    pub base: Option<models::TaxBase>,
     /// Whether prices include it.
     #[serde(rename = "included", skip_serializing_if = "Option::is_none")]
     pub included: Option<bool>,
-    /// The name on invoices.
+    /// The name on receipts. Taxes of the same name must be for different nights, or for different parts of the
+    /// price.
     #[serde(rename = "name")]
     pub name: String,
-    /// Percent, with at most two decimals.
+    /// Percent, with at most four decimals.
     #[serde(rename = "percent")]
     pub percent: f64,
+    /// Whether it is owed only for nights that were slept, and so is never part of a cancellation fee. Absent: no.
+    #[serde(rename = "tourist_tax", skip_serializing_if = "Option::is_none")]
+    pub tourist_tax: Option<bool>,
+    /// The first night for which it is due.
+    #[serde(rename = "valid_from", skip_serializing_if = "Option::is_none")]
+    pub valid_from: Option<String>,
+    /// The last night for which it is due.
+    #[serde(rename = "valid_until", skip_serializing_if = "Option::is_none")]
+    pub valid_until: Option<String>,
 }
 
 /// A template.

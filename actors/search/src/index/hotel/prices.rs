@@ -1,16 +1,47 @@
-//! Prices that few searches need: of rate plans with a condition, and of single nights.
+//! Prices that few searches need: of rate plans with a condition, with taxes that are not flat, and of single nights.
 
 use contracts::search::NightPrice;
-use domain::tourist_tax::Occupancy;
-use domain::{Currency, Date, Stay};
+use domain::{Currency, Date, Stay, pricing, tourist_tax};
 
 use super::{CheapestOffer, Hotel, Plan, Room};
-use crate::index::StayQuery;
+use crate::index::{StayQuery, stay_query};
 
 impl Hotel {
     /// The cheapest available offer for a stay with a rate plan that `suits`.
     pub fn cheapest_with(&self, query: &StayQuery, suits: impl Fn(&Plan) -> bool) -> Option<CheapestOffer> {
-        self.cheapest_of(query, |room| room.cheapest_with(query, self.currency, &suits))
+        let rooms = self.rooms.iter().enumerate().filter(|(_, room)| room.takes(query.guests, query.rooms));
+        let suits = &suits;
+        let offers = rooms.flat_map(|(place, room)| {
+            let left = room.calendar.available(query.check_in, query.check_out);
+            let plans =
+                room.plans.iter().enumerate().filter(move |(_, plan)| left >= query.rooms && suits(plan));
+            plans.map(move |(index, plan)| {
+                let (nightly, total) = self.price(query, room, plan);
+                CheapestOffer { room: place, plan: index, nightly, total, left }
+            })
+        });
+        offers.min_by_key(|offer| offer.total)
+    }
+
+    /// The sum of the nights for all rooms, and the total.
+    fn price(&self, query: &StayQuery, room: &Room, plan: &Plan) -> (i64, i64) {
+        let nightly = room.price(query, plan, self.currency).saturating_mul(query.rooms.into());
+        if self.has_flat_taxes {
+            return (nightly, self.total(nightly, query.occupancy()));
+        }
+        let nights = (query.check_in..query.check_out)
+            .map(Date)
+            .map(|night| (night, room.night_price(plan, night, self.currency)));
+        let meals = plan.meal_amount.saturating_mul(query.guests.into());
+        let price = pricing::price_stay(nights, query.rooms, meals, &self.taxes, self.currency);
+        (
+            nightly,
+            price.total.saturating_add(tourist_tax::added(
+                &self.tourist_taxes,
+                query.occupancy(),
+                self.currency,
+            )),
+        )
     }
 
     /// Whether a room type for these guests has a rate plan that `suits`.
@@ -23,7 +54,7 @@ impl Hotel {
     pub fn night(&self, date: Date, guests: u32, rooms: u32, children: &[u8]) -> NightPrice {
         let mut night = NightPrice { date, price: None, min_stay: None, departure: false };
         let Ok(stay) = Stay::new(date, date.plus_days(1)) else { return night };
-        let query = StayQuery::new(stay, guests, rooms);
+        let query = StayQuery { children: children.to_vec(), ..StayQuery::new(stay, guests, rooms) };
         for room in self.rooms.iter().filter(|room| room.takes(guests, rooms)) {
             let day = room.calendar.day(date.0);
             // Room types that never have enough rooms do not count.
@@ -32,36 +63,19 @@ impl Hotel {
             if day.left < rooms {
                 continue;
             }
-            let prices = room.plans.iter().map(|plan| room.price(&query, plan, self.currency));
-            let price = prices.min().map(|price| price.saturating_mul(i64::from(rooms)));
-            night.price = night.price.into_iter().chain(price).min();
+            let totals = room.plans.iter().map(|plan| self.price(&query, room, plan).1);
+            night.price = night.price.into_iter().chain(totals).min();
             night.min_stay = night.min_stay.into_iter().chain(day.min_stay()).min();
         }
-        let stay = Occupancy { nights: 1, guests, children };
-        night.price = night.price.map(|price| self.total(price, stay));
         night
     }
 }
 
 impl Room {
-    /// As [`Room::cheapest`], of the rate plans that `suits` accepts.
-    fn cheapest_with(
-        &self,
-        query: &StayQuery,
-        currency: Currency,
-        suits: impl Fn(&Plan) -> bool,
-    ) -> Option<(i64, usize, u32)> {
-        if !self.takes(query.guests, query.rooms) {
-            return None;
-        }
-        let suits = &suits;
-        let plans = || self.plans.iter().zip(0..).filter(move |(plan, _)| suits(plan));
-        plans().next()?;
-        let left = self.calendar.available(query.check_in, query.check_out);
-        if left < query.rooms {
-            return None;
-        }
-        let (sum, plan) = plans().map(|(plan, place)| (self.price(query, plan, currency), place)).min()?;
-        Some((sum.saturating_mul(i64::from(query.rooms)), plan, left))
+    /// The price of one room for a night.
+    fn night_price(&self, plan: &Plan, night: Date, currency: Currency) -> i64 {
+        let (month, weekday) = (self.season.months[night.month0()], self.season.weekdays[night.weekday0()]);
+        let set = plan.prices.between(night.0, night.0).first().map(|(_, price)| *price);
+        set.unwrap_or_else(|| stay_query::night_price(plan.amount, month, weekday, currency))
     }
 }

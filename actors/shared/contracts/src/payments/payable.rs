@@ -29,11 +29,15 @@ pub struct Payable {
     pub check_out: Date,
     /// The price of each night for all rooms, in minor units.
     pub nights: Vec<(Date, i64)>,
-    pub taxes: Vec<domain::pricing::TaxAmount>,
+    pub taxes: Vec<domain::TaxAmount>,
     /// The owner of the reservation, who also sees payments that others make for it.
     pub owner: String,
     /// The VAT id, or another tax number, of the hotel.
     pub hotel_vat_id: Option<String>,
+    /// The part of the amount that is a fee for nights and rooms that a change gives up, in minor units.
+    pub fee: i64,
+    /// The rooms of the nights before each date, as [`rooms_text`], if they were others.
+    pub earlier_rooms: Vec<(Date, String)>,
 }
 
 impl Payable {

@@ -98,7 +98,7 @@ pub struct StayChange {
     pub quote: Quote,
     /// The total of the old stay.
     pub total_before: i64,
-    /// The part of the difference that the hotel keeps, because the new stay costs less.
+    /// The fee that the hotel keeps for the nights and rooms that are given up.
     pub penalty: i64,
     /// The amount refunded to the guest.
     pub refund: i64,
@@ -112,6 +112,8 @@ pub struct StayChange {
     pub paid_as: Option<ReservationId>,
     /// The payment that is open or has succeeded.
     pub payment: Option<PaymentId>,
+    /// The part of the difference that is not in `refund`, because staff has refunded it before.
+    pub refunded_before: i64,
 }
 
 /// A reservation and its change.

@@ -1,8 +1,7 @@
 //! Offers: quoted prices of a stay, valid for half an hour.
 
 use domain::{
-    Currency, Date, HotelId, MealPlan, RatePlanId, ReservationId, RoomTypeId, Stay, TimeOfDay,
-    pricing::TaxAmount,
+    Currency, Date, HotelId, MealPlan, RatePlanId, ReservationId, RoomTypeId, Stay, TaxAmount, TimeOfDay,
 };
 use protocol::{Access, Request, Route, Timestamp};
 use serde::{Deserialize, Serialize};
@@ -92,9 +91,40 @@ pub struct Quote {
     pub taxes_at_hotel: Vec<TaxAmount>,
     /// The age of each child at the time of the stay.
     pub children: Vec<u8>,
+    /// The first nights of the stay, in order, if they were over when its room, rate plan, guests or taxes changed. The fields above
+    /// then describe the nights after these; prices and taxes are always those of the whole stay.
+    pub earlier: Vec<Segment>,
+}
+
+/// Consecutive nights of a stay in the same rooms, at the same rate plan and with the same guests.
+#[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
+pub struct Segment {
+    /// The day after its last night. It begins with the stay, or where the segment before it ends.
+    pub until: Date,
+    pub room_type: RoomTypeId,
+    pub rate_plan: RatePlanId,
+    pub room_name: String,
+    pub rooms: u32,
+    pub guests: u32,
+    pub children: Vec<u8>,
+    /// Its part of [`Quote::taxes`].
+    pub taxes: Vec<TaxAmount>,
+    /// Its part of [`Quote::taxes_at_hotel`].
+    pub taxes_at_hotel: Vec<TaxAmount>,
 }
 
 impl Quote {
+    /// The segment of a night that was spent in other rooms, or with other guests, than the last ones of the stay.
+    pub fn earlier_on(&self, night: Date) -> Option<&Segment> {
+        self.earlier.iter().find(|segment| night < segment.until)
+    }
+
+    /// The room type and the number of rooms of a night.
+    pub fn rooms_on(&self, night: Date) -> (RoomTypeId, u32) {
+        self.earlier_on(night)
+            .map_or((self.room_type, self.rooms), |segment| (segment.room_type, segment.rooms))
+    }
+
     /// The nights with their prices.
     pub fn priced_nights(&self) -> impl Iterator<Item = (Date, i64)> {
         self.stay.nights().zip(self.nightly.iter().copied())
@@ -102,7 +132,13 @@ impl Quote {
 
     /// The cancellation fee after the deadline, in minor units.
     pub fn penalty(&self) -> i64 {
-        domain::pricing::share(self.total, self.policy.penalty_percent, self.currency)
+        domain::pricing::share(self.fee_base(), self.policy.penalty_percent, self.currency)
+    }
+
+    /// The amount of which fees are a share: the total without tourist taxes, which are owed only for nights that were slept.
+    pub fn fee_base(&self) -> i64 {
+        let tourist_taxes = self.taxes.iter().filter(|tax| tax.is_tourist_tax);
+        self.total - tourist_taxes.map(|tax| tax.amount).sum::<i64>()
     }
 }
 
@@ -132,7 +168,7 @@ pub struct GetOffers {
     /// The age of each child. `None`: there are none, or for a change, the ages stay as they are if the number of guests does.
     pub children: Option<Vec<u8>>,
     /// The reservation whose stay is to change. Its own rooms count as free, and nights that it keeps in the same room type and
-    /// rate plan keep their price.
+    /// rate plan keep their price, for the rooms that were booked. Nights that are over stay as they were.
     pub change_of: Option<ReservationId>,
 }
 

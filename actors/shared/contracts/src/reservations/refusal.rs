@@ -114,6 +114,9 @@ pub enum Refusal {
     /// Free cancellation has ended, or the rate plan has none: the stay can get longer or shorter, but not move.
     #[error("free cancellation has ended: the stay can be made longer or shorter, but its dates cannot move")]
     DatesAreFixed,
+    /// Nothing secures the rooms of a booking that is paid at the hotel.
+    #[error("a booking that is paid at the hotel can at most be doubled: ask the hotel for more")]
+    UnpaidGrowsTooMuch,
     /// Guests who are in the hotel keep their check-in date, and depart today or later.
     #[error("the guest checked in on {check_in} and can depart on {earliest} at the earliest")]
     InHouse { check_in: Date, earliest: Date },

@@ -1,8 +1,7 @@
 //! A reservation as it is stored and returned: the quote, the guest and its history.
 
 use domain::{
-    Currency, Date, HotelId, Money, PaymentId, RatePlanId, ReservationId, RoomTypeId, Stay,
-    pricing::TaxAmount,
+    Currency, Date, HotelId, Money, PaymentId, RatePlanId, ReservationId, RoomTypeId, Stay, TaxAmount,
 };
 use protocol::Timestamp;
 use serde::{Deserialize, Serialize};
@@ -292,6 +291,8 @@ pub struct Reservation {
     pub invited_to_review: bool,
     /// The hash of the guest's review. `search` has its text.
     pub review: Option<u128>,
+    /// The end of the business day on which the latest no-show was recorded, as the hotel had set it then.
+    pub no_show_final_at: Option<Timestamp>,
 }
 
 impl Reservation {

@@ -45,6 +45,7 @@ vat-id = الرقم الضريبي { $number }
 arrival = { $date }، من الساعة { $time }
 departure = { $date }، حتى الساعة { $time }
 included-tax = يشمل الإجمالي: { $tax } { $amount }
+tax-on = { $tax } ({ $percent }% من { $base })
 issued-at = صدر في { $at }
 local-times = جميع الأوقات بالتوقيت المحلي للفندق ({ $zone }).
 view-booking = عرض الحجز

@@ -32,8 +32,8 @@ your-arrival = Ihre Ankunft
 about-time = gegen { $time } Uhr
 
 terms-free = Sie können bis { $until } kostenlos stornieren.
-terms-free-then-fee = Sie können bis { $until } kostenlos stornieren. Danach beträgt die Stornogebühr { $amount } ({ $percent } % des Gesamtpreises). Stornieren können Sie bis { $last }.
-terms-fee = Die Stornogebühr beträgt { $amount } ({ $percent } % des Gesamtpreises). Stornieren können Sie bis { $last }.
+terms-free-then-fee = Sie können bis { $until } kostenlos stornieren. Danach beträgt die Stornogebühr { $amount }. Stornieren können Sie bis { $last }.
+terms-fee = Die Stornogebühr beträgt { $amount }. Stornieren können Sie bis { $last }.
 terms-closed = Diese Buchung kann nicht mehr online storniert werden. Bitte wenden Sie sich an das Hotel.
 terms-begun = Diese Buchung kann nicht mehr storniert werden, weil der Aufenthalt begonnen hat.
 terms-expired = Das Zimmer wurde nicht rechtzeitig bezahlt und ist wieder frei.

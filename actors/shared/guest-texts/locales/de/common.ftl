@@ -36,6 +36,7 @@ vat-id = USt-IdNr. { $number }
 arrival = { $date }, ab { $time } Uhr
 departure = { $date }, bis { $time } Uhr
 included-tax = Im Gesamtpreis enthalten: { $tax } { $amount }
+tax-on = { $tax } ({ $percent } % von { $base })
 issued-at = Ausgestellt: { $at }
 local-times = Alle Zeiten sind Ortszeiten des Hotels ({ $zone }).
 view-booking = Buchung ansehen

@@ -35,8 +35,8 @@ about-time = at about { $time }
 
 # The cancellation policy, or what happened.
 terms-free = You can cancel free of charge until { $until }.
-terms-free-then-fee = You can cancel free of charge until { $until }. After that, the cancellation fee is { $amount } ({ $percent } % of the total). Cancellation is possible until { $last }.
-terms-fee = The cancellation fee is { $amount } ({ $percent } % of the total). Cancellation is possible until { $last }.
+terms-free-then-fee = You can cancel free of charge until { $until }. After that, the cancellation fee is { $amount }. Cancellation is possible until { $last }.
+terms-fee = The cancellation fee is { $amount }. Cancellation is possible until { $last }.
 terms-closed = This booking can no longer be cancelled online. Please contact the hotel.
 terms-begun = This booking can no longer be cancelled, because the stay has begun.
 terms-expired = The room was not paid for in time and has been released.

@@ -43,6 +43,7 @@ vat-id = VAT ID { $number }
 arrival = { $date }, from { $time }
 departure = { $date }, until { $time }
 included-tax = Included in the total: { $tax } { $amount }
+tax-on = { $tax } ({ $percent } % of { $base })
 issued-at = Issued { $at }
 local-times = All times are local to the hotel ({ $zone }).
 view-booking = View your booking

@@ -32,8 +32,8 @@ your-arrival = Su llegada
 about-time = hacia las { $time }
 
 terms-free = Puede cancelar gratis hasta el { $until }.
-terms-free-then-fee = Puede cancelar gratis hasta el { $until }. Después, los gastos de cancelación son de { $amount } ({ $percent } % del total). Se puede cancelar hasta el { $last }.
-terms-fee = Los gastos de cancelación son de { $amount } ({ $percent } % del total). Se puede cancelar hasta el { $last }.
+terms-free-then-fee = Puede cancelar gratis hasta el { $until }. Después, los gastos de cancelación son de { $amount }. Se puede cancelar hasta el { $last }.
+terms-fee = Los gastos de cancelación son de { $amount }. Se puede cancelar hasta el { $last }.
 terms-closed = Esta reserva ya no se puede cancelar en línea. Póngase en contacto con el hotel.
 terms-begun = Esta reserva ya no se puede cancelar porque la estancia ha empezado.
 terms-expired = La habitación no se pagó a tiempo y ha quedado libre.

@@ -39,6 +39,7 @@ vat-id = NIF/IVA { $number }
 arrival = { $date }, desde las { $time }
 departure = { $date }, hasta las { $time }
 included-tax = Incluido en el total: { $tax } { $amount }
+tax-on = { $tax } ({ $percent } % de { $base })
 issued-at = Emitido: { $at }
 local-times = Todas las horas son locales del hotel ({ $zone }).
 view-booking = Ver la reserva

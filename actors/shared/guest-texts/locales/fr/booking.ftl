@@ -32,8 +32,8 @@ your-arrival = Votre arrivée
 about-time = vers { $time }
 
 terms-free = Vous pouvez annuler sans frais jusqu’au { $until }.
-terms-free-then-fee = Vous pouvez annuler sans frais jusqu’au { $until }. Ensuite, les frais d’annulation sont de { $amount } ({ $percent } % du total). L’annulation est possible jusqu’au { $last }.
-terms-fee = Les frais d’annulation sont de { $amount } ({ $percent } % du total). L’annulation est possible jusqu’au { $last }.
+terms-free-then-fee = Vous pouvez annuler sans frais jusqu’au { $until }. Ensuite, les frais d’annulation sont de { $amount }. L’annulation est possible jusqu’au { $last }.
+terms-fee = Les frais d’annulation sont de { $amount }. L’annulation est possible jusqu’au { $last }.
 terms-closed = Cette réservation ne peut plus être annulée en ligne. Veuillez contacter l’hôtel.
 terms-begun = Cette réservation ne peut plus être annulée, car le séjour a commencé.
 terms-expired = La chambre n’a pas été payée à temps et a été libérée.

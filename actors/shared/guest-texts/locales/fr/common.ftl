@@ -39,6 +39,7 @@ vat-id = N° de TVA { $number }
 arrival = { $date }, à partir de { $time }
 departure = { $date }, jusqu’à { $time }
 included-tax = Inclus dans le total : { $tax } { $amount }
+tax-on = { $tax } ({ $percent } % de { $base })
 issued-at = Émis le { $at }
 local-times = Toutes les heures sont à l’heure locale de l’hôtel ({ $zone }).
 view-booking = Voir la réservation

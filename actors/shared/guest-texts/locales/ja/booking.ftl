@@ -32,8 +32,8 @@ your-arrival = 到着予定
 about-time = { $time }頃
 
 terms-free = { $until }まで無料でキャンセルできます。
-terms-free-then-fee = { $until }まで無料でキャンセルできます。以降のキャンセル料は{ $amount }（合計の{ $percent }％）です。キャンセルは{ $last }まで承ります。
-terms-fee = キャンセル料は{ $amount }（合計の{ $percent }％）です。キャンセルは{ $last }まで承ります。
+terms-free-then-fee = { $until }まで無料でキャンセルできます。以降のキャンセル料は{ $amount }です。キャンセルは{ $last }まで承ります。
+terms-fee = キャンセル料は{ $amount }です。キャンセルは{ $last }まで承ります。
 terms-closed = この予約はオンラインでキャンセルできなくなりました。ホテルへお問い合わせください。
 terms-begun = ご滞在が始まっているため、この予約はキャンセルできません。
 terms-expired = お支払い期限が過ぎたため、客室の確保を解除しました。

@@ -30,6 +30,7 @@ vat-id = 税務登録番号 { $number }
 arrival = { $date } { $time }から
 departure = { $date } { $time }まで
 included-tax = うち{ $tax } { $amount }
+tax-on = { $tax }（{ $base }の{ $percent }%）
 issued-at = 発行：{ $at }
 local-times = 時刻はすべてホテルの現地時間です（{ $zone }）。
 view-booking = 予約を確認する

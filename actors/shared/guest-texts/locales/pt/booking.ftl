@@ -32,8 +32,8 @@ your-arrival = Sua chegada
 about-time = por volta das { $time }
 
 terms-free = Você pode cancelar grátis até { $until }.
-terms-free-then-fee = Você pode cancelar grátis até { $until }. Depois, a taxa de cancelamento é de { $amount } ({ $percent } % do total). É possível cancelar até { $last }.
-terms-fee = A taxa de cancelamento é de { $amount } ({ $percent } % do total). É possível cancelar até { $last }.
+terms-free-then-fee = Você pode cancelar grátis até { $until }. Depois, a taxa de cancelamento é de { $amount }. É possível cancelar até { $last }.
+terms-fee = A taxa de cancelamento é de { $amount }. É possível cancelar até { $last }.
 terms-closed = Esta reserva não pode mais ser cancelada on-line. Fale com o hotel.
 terms-begun = Esta reserva não pode mais ser cancelada, porque a estadia já começou.
 terms-expired = O quarto não foi pago a tempo e foi liberado.

@@ -39,6 +39,7 @@ vat-id = CNPJ/NIF { $number }
 arrival = { $date }, a partir das { $time }
 departure = { $date }, até as { $time }
 included-tax = Incluído no total: { $tax } { $amount }
+tax-on = { $tax } ({ $percent }% de { $base })
 issued-at = Emitido: { $at }
 local-times = Todos os horários são locais do hotel ({ $zone }).
 view-booking = Ver a reserva

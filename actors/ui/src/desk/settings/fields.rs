@@ -6,7 +6,7 @@ use serde_json::{Value, json};
 use crate::context::{Fields, PageContext};
 use crate::format::{self, parse_amount};
 
-/// Empty lines for further taxes and rates.
+/// Empty lines for further rates.
 const SPARE: usize = 1;
 
 /// The values of a form: as typed, otherwise as stored.
@@ -56,31 +56,6 @@ pub(in crate::desk) fn decimal(text: &str) -> Value {
     text.replace(',', ".").parse::<f64>().map_or_else(|_| json!(text), |number| json!(number))
 }
 
-pub(super) fn taxes(hotel: &HotelProfile, typed: Option<&Fields>) -> Vec<Value> {
-    let percent = |basis_points: u32| (f64::from(basis_points) / 100.0).to_string();
-    let line = |index: usize| {
-        let tax = hotel.taxes.get(index);
-        let field = |name: &str, stored: String| value(typed, &format!("{name}-{index}"), stored);
-        json!({
-            "name": field("name", tax.map(|tax| tax.name.clone()).unwrap_or_default()),
-            "percent": field("percent", tax.map(|tax| percent(tax.basis_points)).unwrap_or_default()),
-            "included": typed.map_or(tax.is_some_and(|tax| tax.included), |typed| typed.get(&format!("included-{index}")) == "1"),
-        })
-    };
-    (0..hotel.taxes.len() + SPARE).map(line).collect()
-}
-
-pub(super) fn taxes_body(_context: &PageContext, fields: &Fields) -> Value {
-    let line = |index: usize| {
-        let field = |name: &str| fields.get(&format!("{name}-{index}"));
-        let is_empty = field("name").is_empty() && field("percent").is_empty();
-        (!is_empty).then(|| {
-            json!({ "name": field("name"), "percent": decimal(field("percent")), "included": field("included") == "1" })
-        })
-    };
-    json!({ "taxes": (0..10).filter_map(line).collect::<Vec<_>>() })
-}
-
 /// A room type's form; without a room type that of a new one.
 pub(super) fn room_values(
     context: &PageContext,
@@ -97,13 +72,12 @@ pub(super) fn room_values(
         let field = |name: &str, stored: Option<String>| {
             value(typed, &format!("{name}-{index}"), stored.unwrap_or_default())
         };
-        let amount = |plan: &&domain::RatePlanProfile| {
-            format::amount_field(context.locale, plan.amount, hotel.currency)
-        };
+        let amount = |amount| format::amount_field(context.locale, amount, hotel.currency);
         json!({
-            "name": field("plan", plan.map(|plan| plan.name.clone())), "amount": field("amount", plan.map(amount)),
+            "name": field("plan", plan.map(|plan| plan.name.clone())), "amount": field("amount", plan.map(|plan| amount(plan.amount))),
             "free": field("free", plan.and_then(|plan| plan.cancellation.free_until_hours).map(|hours| hours.to_string())),
             "fee": field("fee", plan.map(|plan| plan.cancellation.penalty_percent.to_string())),
+            "meal_amount": field("meal-amount", plan.map(|plan| plan.meal_amount).filter(|amount| *amount > 0).map(amount)),
             "meals": field("meals", plan.and_then(|plan| plan.meal_plan).map(|meals| meals.as_str().to_owned())),
         })
     };
@@ -135,16 +109,21 @@ pub(super) fn room_body(
         if field("plan").is_empty() {
             return None;
         }
-        let amount = parse_amount(context.locale, field("amount"), digits);
-        let amount = amount.filter(|amount| amount.at_least == amount.at_most).map(|amount| amount.at_most);
+        let amount = |name: &str| {
+            let exact = parse_amount(context.locale, field(name), digits)
+                .filter(|amount| amount.at_least == amount.at_most);
+            exact.map_or_else(|| json!(field(name)), |amount| json!(amount.at_most))
+        };
         let mut cancellation = json!({ "penalty_percent": number(field("fee")) });
         if !field("free").is_empty() {
             cancellation["free_until_hours"] = number(field("free"));
         }
         let mut plan = json!({
-            "name": field("plan"), "amount": amount.map_or_else(|| json!(field("amount")), |amount| json!(amount)),
-            "cancellation": cancellation,
+            "name": field("plan"), "amount": amount("amount"), "cancellation": cancellation,
         });
+        if !field("meal-amount").is_empty() {
+            plan["meal_amount"] = amount("meal-amount");
+        }
         if !field("meals").is_empty() {
             plan["meal_plan"] = json!(field("meals"));
         }
@@ -167,7 +146,7 @@ pub(in crate::desk) fn explain(pointer: &str, detail: &str) -> String {
         .find_map(|part| part.parse::<usize>().ok())
         .map(|index| format!(" in line {}", index + 1));
     let name = parts.iter().rfind(|part| part.parse::<usize>().is_err()).copied().unwrap_or_default();
-    let detail = if name == "amount" { "please type an amount, such as 120" } else { detail };
+    let detail = if name.ends_with("amount") { "please type an amount, such as 120" } else { detail };
     let label = match name {
         "name" => "Name",
         "address" => "Address",
@@ -182,6 +161,9 @@ pub(in crate::desk) fn explain(pointer: &str, detail: &str) -> String {
         "phone" => "Phone for guests",
         "vat_id" => "VAT ID",
         "percent" => "Percent",
+        "valid_from" => "First night",
+        "valid_until" => "Last night",
+        "meal_amount" => "Meals per guest",
         "exempt_below_age" => "Free below the age",
         "max_nights" => "Nights at most",
         "tourist_taxes" => "Tourist taxes",

@@ -339,6 +339,8 @@ class Payments(_Resource):
         reservation (409 `too-many-attempts`). A reservation with a total of 0 is confirmed without a payment; paying for it
         is 409 `not-payable`.
 
+        Once a payment is `succeeded`, every read of its reservation shows it.
+
         Staff of the hotel can record what the guest paid there, with the payment method `cash` or `card_terminal`; also what became
         due because the hotel changed a paid stay.
 
@@ -965,7 +967,7 @@ class Reservations(_Resource):
     def undo_check_in(self, reservation_id: str, *, if_match: str | None = None) -> models.Reservation:
         """Undo a check-in.
 
-        Allowed until midnight at the hotel. The reservation is confirmed again. Repeating it changes nothing.
+        Allowed until the hotel's day ends (`day_end_time`). The reservation is confirmed again. Repeating it changes nothing.
 
         Scope: `hotel:manage`.
         """
@@ -988,7 +990,7 @@ class Reservations(_Resource):
     def undo_check_out(self, reservation_id: str, *, if_match: str | None = None) -> models.Reservation:
         """Undo a check-out.
 
-        Allowed until midnight at the hotel. The guest is checked in again. Nights that an early departure released are taken
+        Allowed until the hotel's day ends (`day_end_time`). The guest is checked in again. Nights that an early departure released are taken
         again if they are free; otherwise 409 `sold-out` with the `night`, and nothing changes.
 
         Scope: `hotel:manage`.
@@ -1068,7 +1070,7 @@ class Reservations(_Resource):
     def undo_no_show(self, reservation_id: str, *, if_match: str | None = None) -> models.Reservation:
         """Undo a no-show.
 
-        Allowed until midnight at the hotel. The reservation is confirmed again, and nothing is kept or refunded. Its nights are
+        Allowed until the hotel's day ends (`day_end_time`). The reservation is confirmed again, and nothing is kept or refunded. Its nights are
         taken again if they are free; otherwise 409 `sold-out` with the `night`, and nothing changes.
 
         Scope: `hotel:manage`.

@@ -573,6 +573,10 @@ class Nightly(Model):
     """
     The date on which the night begins.
     """
+    room_type_id: str | None = None
+    """
+    The room type of this night, if the guest has moved to another one since.
+    """
 
 
 class NoteCreate(Model):
@@ -773,6 +777,10 @@ class PropertyRatePlan(Model):
     """
     Its id.
     """
+    meal_amount: int | None = None
+    """
+    The part of a night's price that is for the meals of each guest, in minor units. Absent: 0.
+    """
     meal_plan: Literal["room_only", "breakfast", "half_board", "full_board", "all_inclusive"] | str | None = None
     """
     The meals that a rate plan includes: none, breakfast, breakfast and dinner, all three, or also snacks and drinks.
@@ -807,6 +815,10 @@ class PropertyRatePlanCreate(Model):
     The price of a room for a night, in minor units.
     """
     cancellation: CancellationRule
+    meal_amount: int | None = None
+    """
+    The part of a night's price that is for the meals of each guest, in minor units. Only taxes depend on it. Absent: 0.
+    """
     meal_plan: Literal["room_only", "breakfast", "half_board", "full_board", "all_inclusive"] | str | None = None
     """
     The meals that a rate plan includes: none, breakfast, breakfast and dinner, all three, or also snacks and drinks.
@@ -1204,6 +1216,14 @@ class Tax(Model):
     """
     The name, as shown to guests.
     """
+    percent: float | None = None
+    """
+    The rate. Absent for a tax with an amount for each person.
+    """
+    taxable_amount: int | None = None
+    """
+    The amount on which `percent` is due, in minor units: the net price for an included tax.
+    """
 
 
 class TaxAtHotel(Model):
@@ -1221,41 +1241,45 @@ class TaxAtHotel(Model):
     """
 
 
-class TaxRate(Model):
-    """
-    A tax or fee on the price of rooms.
-    """
-
-    included: bool
-    """
-    Whether the prices of nights include this tax.
-    """
-    name: str
-    """
-    The name, as shown to guests.
-    """
-    percent: float
-    """
-    The percentage of the price.
-    """
-
-
 class TaxRule(Model):
     """
-    A tax or fee on the room price.
+    A tax or service charge that is a percentage of the price.
+
+    - `applies_to`: The part of the price on which it is due. Absent: `all`.
+    - `base`: The amount on which it is due. Absent: `price`.
     """
 
+    applies_to: Literal["all", "room", "meals"] | str | None = None
+    """
+    A part of the price of a night.
+    """
+    base: Literal["price", "net", "compound"] | str | None = None
+    """
+    The amount on which a tax is due.
+    """
     included: bool = False
     """
     Whether prices include it.
     """
     name: str
     """
-    The name on invoices.
+    The name on receipts. Taxes of the same name must be for different nights, or for different parts of the price.
     """
     percent: float
     """
-    Percent, with at most two decimals.
+    Percent, with at most four decimals.
+    """
+    tourist_tax: bool | None = None
+    """
+    Whether it is owed only for nights that were slept, and so is never part of a cancellation fee. Absent: no.
+    """
+    valid_from: date_aliased | None = None
+    """
+    The first night for which it is due.
+    """
+    valid_until: date_aliased | None = None
+    """
+    The last night for which it is due.
     """
 
 
@@ -2913,11 +2937,11 @@ class Hotel(Model):
     """
     The amenities, such as `wifi`, in alphabetical order.
     """
-    check_in_time: str | None = None
+    check_in_time: str
     """
     When check-in begins, in local time.
     """
-    check_out_time: str | None = None
+    check_out_time: str
     """
     When check-out ends, in local time.
     """
@@ -2985,7 +3009,7 @@ class Hotel(Model):
     """
     The number of stars, from 0 (unrated) to 5.
     """
-    taxes: list[TaxRate]
+    taxes: list[TaxRule]
     """
     The mandatory taxes and fees.
     """
@@ -3123,6 +3147,10 @@ class Property(Model):
     """
     ISO 4217.
     """
+    day_end_time: str
+    """
+    When the business day ends, in local time. Until then staff can sell the running night, and undo the day's actions.
+    """
     description: str
     """
     Plain text.
@@ -3233,6 +3261,11 @@ class PropertyCreate(Model):
     """
     ISO 4217.
     """
+    day_end_time: str | None = None
+    """
+    When the business day ends, in local time, before noon. Until then staff can sell the running night, and undo the day's
+    check-ins, check-outs and no-shows. Without it, `05:00`; an import keeps the stored value.
+    """
     description: str = ""
     """
     Plain text.
@@ -3336,6 +3369,10 @@ class PropertyUpdate(Model):
     """
     When check-out ends, in local time, such as `11:00`.
     """
+    day_end_time: str | None = None
+    """
+    When the business day ends, in local time, before noon, such as `05:00`.
+    """
     description: str | None = None
     """
     Plain text.
@@ -3381,8 +3418,8 @@ class Reservation(Model):
     - `cancellation`: The cancellation terms as quoted.
     - `cancelled_by`: Who cancelled it: `guest`, `hotel` or `partner` (the OAuth client that made it).
     - `change`: The change of the stay that waits for its payment, else the latest one. Absent in lists.
-    - `invoice_address`: Who receives the invoice. Absent in lists.
-    - `meal_plan`: The meals in the price, as they were offered. Absent in lists, and if the hotel did not state them.
+    - `invoice_address`: Who receives the invoice.
+    - `meal_plan`: The meals in the price, as they were offered. Absent if the hotel did not state them.
     - `paid`: The amount paid.
     - `penalty`: The cancellation fee that was kept.
     - `refund`: The state of the refunds; absent if there are none. The refund of a no-show is sent at the end of the day, because until then the no-show can be
@@ -3393,7 +3430,7 @@ class Reservation(Model):
 
     arrival_time: str | None = None
     """
-    When the guest plans to arrive, in the hotel's time. A time before noon is that of the next day. Absent in lists.
+    When the guest plans to arrive, in the hotel's time. A time before noon is that of the next day.
     """
     booking_number: str
     """
@@ -3415,7 +3452,7 @@ class Reservation(Model):
     """
     children: list[int] | None = None
     """
-    The age of each child. Omitted if there are none, and in lists.
+    The age of each child. Omitted if there are none.
     """
     created_at: datetime
     """
@@ -3498,7 +3535,7 @@ class Reservation(Model):
     """
     taxes_at_hotel: list[TaxAtHotel] | None = None
     """
-    The taxes that guests pay at the hotel. They are not part of the total. Omitted if there are none, and in lists.
+    The taxes that guests pay at the hotel. They are not part of the total. Omitted if there are none.
     """
     time_zone: str
     """

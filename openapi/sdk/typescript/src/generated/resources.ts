@@ -284,6 +284,8 @@ export class PaymentsResource extends Resource {
    * reservation (409 `too-many-attempts`). A reservation with a total of 0 is confirmed without a payment; paying for it
    * is 409 `not-payable`.
    *
+   * Once a payment is `succeeded`, every read of its reservation shows it.
+   *
    * Staff of the hotel can record what the guest paid there, with the payment method `cash` or `card_terminal`; also what became
    * due because the hotel changed a paid stay.
    *
@@ -792,7 +794,7 @@ export class ReservationsResource extends Resource {
   /**
    * Undo a check-in.
    *
-   * Allowed until midnight at the hotel. The reservation is confirmed again. Repeating it changes nothing.
+   * Allowed until the hotel's day ends (`day_end_time`). The reservation is confirmed again. Repeating it changes nothing.
    *
    * Scope: `hotel:manage`.
    */
@@ -815,7 +817,7 @@ export class ReservationsResource extends Resource {
   /**
    * Undo a check-out.
    *
-   * Allowed until midnight at the hotel. The guest is checked in again. Nights that an early departure released are taken
+   * Allowed until the hotel's day ends (`day_end_time`). The guest is checked in again. Nights that an early departure released are taken
    * again if they are free; otherwise 409 `sold-out` with the `night`, and nothing changes.
    *
    * Scope: `hotel:manage`.
@@ -887,7 +889,7 @@ export class ReservationsResource extends Resource {
   /**
    * Undo a no-show.
    *
-   * Allowed until midnight at the hotel. The reservation is confirmed again, and nothing is kept or refunded. Its nights are
+   * Allowed until the hotel's day ends (`day_end_time`). The reservation is confirmed again, and nothing is kept or refunded. Its nights are
    * taken again if they are free; otherwise 409 `sold-out` with the `night`, and nothing changes.
    *
    * Scope: `hotel:manage`.

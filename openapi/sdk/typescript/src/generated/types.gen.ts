@@ -908,11 +908,11 @@ export type Hotel = {
     /**
      * When check-in begins, in local time.
      */
-    check_in_time?: string;
+    check_in_time: string;
     /**
      * When check-out ends, in local time.
      */
-    check_out_time?: string;
+    check_out_time: string;
     /**
      * The name of the city.
      */
@@ -980,7 +980,7 @@ export type Hotel = {
     /**
      * The mandatory taxes and fees.
      */
-    taxes: Array<TaxRate>;
+    taxes: Array<TaxRule>;
     /**
      * The time zone (IANA name) of all dates and deadlines of this hotel.
      */
@@ -1361,6 +1361,10 @@ export type Nightly = {
      * The date on which the night begins.
      */
     date: string;
+    /**
+     * The room type of this night, if the guest has moved to another one since.
+     */
+    room_type_id?: string;
 };
 
 /**
@@ -1628,6 +1632,11 @@ export type PaymentPage = {
 export type PaymentStatus = 'processing' | 'requires_action' | 'succeeded' | 'failed' | 'partially_refunded' | 'refunded';
 
 /**
+ * A part of the price of a night.
+ */
+export type PricePart = 'all' | 'room' | 'meals';
+
+/**
  * Problem details (RFC 9457). Some problem types have additional members.
  */
 export type Problem = {
@@ -1694,6 +1703,10 @@ export type Property = {
      * ISO 4217.
      */
     currency: string;
+    /**
+     * When the business day ends, in local time. Until then staff can sell the running night, and undo the day's actions.
+     */
+    day_end_time: string;
     /**
      * Plain text.
      */
@@ -1800,6 +1813,11 @@ export type PropertyCreate = {
      * ISO 4217.
      */
     currency: string;
+    /**
+     * When the business day ends, in local time, before noon. Until then staff can sell the running night, and undo the day's
+     * check-ins, check-outs and no-shows. Without it, `05:00`; an import keeps the stored value.
+     */
+    day_end_time?: string;
     /**
      * Plain text.
      */
@@ -1963,6 +1981,10 @@ export type PropertyRatePlan = {
      * Its id.
      */
     id: string;
+    /**
+     * The part of a night's price that is for the meals of each guest, in minor units. Absent: 0.
+     */
+    meal_amount?: number;
     meal_plan?: MealPlan;
     /**
      * The name that guests see.
@@ -1990,6 +2012,10 @@ export type PropertyRatePlanCreate = {
      */
     amount: number;
     cancellation: CancellationRule;
+    /**
+     * The part of a night's price that is for the meals of each guest, in minor units. Only taxes depend on it. Absent: 0.
+     */
+    meal_amount?: number;
     meal_plan?: MealPlan;
     /**
      * The name that guests see; unique within the room type.
@@ -2128,6 +2154,10 @@ export type PropertyUpdate = {
      * When check-out ends, in local time, such as `11:00`.
      */
     check_out_time?: string;
+    /**
+     * When the business day ends, in local time, before noon, such as `05:00`.
+     */
+    day_end_time?: string;
     /**
      * Plain text.
      */
@@ -2269,8 +2299,8 @@ export type Registration = {
  * - `cancellation`: The cancellation terms as quoted.
  * - `cancelled_by`: Who cancelled it: `guest`, `hotel` or `partner` (the OAuth client that made it).
  * - `change`: The change of the stay that waits for its payment, else the latest one. Absent in lists.
- * - `invoice_address`: Who receives the invoice. Absent in lists.
- * - `meal_plan`: The meals in the price, as they were offered. Absent in lists, and if the hotel did not state them.
+ * - `invoice_address`: Who receives the invoice.
+ * - `meal_plan`: The meals in the price, as they were offered. Absent if the hotel did not state them.
  * - `paid`: The amount paid.
  * - `penalty`: The cancellation fee that was kept.
  * - `refund`: The state of the refunds; absent if there are none. The refund of a no-show is sent at the end of the day, because until then the no-show can be
@@ -2280,7 +2310,7 @@ export type Registration = {
  */
 export type Reservation = {
     /**
-     * When the guest plans to arrive, in the hotel's time. A time before noon is that of the next day. Absent in lists.
+     * When the guest plans to arrive, in the hotel's time. A time before noon is that of the next day.
      */
     arrival_time?: string;
     /**
@@ -2299,7 +2329,7 @@ export type Reservation = {
      */
     check_out: string;
     /**
-     * The age of each child. Omitted if there are none, and in lists.
+     * The age of each child. Omitted if there are none.
      */
     children?: Array<number>;
     /**
@@ -2376,7 +2406,7 @@ export type Reservation = {
      */
     taxes: Array<Tax>;
     /**
-     * The taxes that guests pay at the hotel. They are not part of the total. Omitted if there are none, and in lists.
+     * The taxes that guests pay at the hotel. They are not part of the total. Omitted if there are none.
      */
     taxes_at_hotel?: Array<TaxAtHotel>;
     /**
@@ -2862,6 +2892,14 @@ export type Tax = {
      * The name, as shown to guests.
      */
     name: string;
+    /**
+     * The rate. Absent for a tax with an amount for each person.
+     */
+    percent?: number;
+    /**
+     * The amount on which `percent` is due, in minor units: the net price for an included tax.
+     */
+    taxable_amount?: number;
 };
 
 /**
@@ -2879,39 +2917,43 @@ export type TaxAtHotel = {
 };
 
 /**
- * A tax or fee on the price of rooms.
+ * The amount on which a tax is due.
  */
-export type TaxRate = {
-    /**
-     * Whether the prices of nights include this tax.
-     */
-    included: boolean;
-    /**
-     * The name, as shown to guests.
-     */
-    name: string;
-    /**
-     * The percentage of the price.
-     */
-    percent: number;
-};
+export type TaxBase = 'price' | 'net' | 'compound';
 
 /**
- * A tax or fee on the room price.
+ * A tax or service charge that is a percentage of the price.
+ *
+ * - `applies_to`: The part of the price on which it is due. Absent: `all`.
+ * - `base`: The amount on which it is due. Absent: `price`.
  */
 export type TaxRule = {
+    applies_to?: PricePart;
+    base?: TaxBase;
     /**
      * Whether prices include it.
      */
     included?: boolean;
     /**
-     * The name on invoices.
+     * The name on receipts. Taxes of the same name must be for different nights, or for different parts of the price.
      */
     name: string;
     /**
-     * Percent, with at most two decimals.
+     * Percent, with at most four decimals.
      */
     percent: number;
+    /**
+     * Whether it is owed only for nights that were slept, and so is never part of a cancellation fee. Absent: no.
+     */
+    tourist_tax?: boolean;
+    /**
+     * The first night for which it is due.
+     */
+    valid_from?: string;
+    /**
+     * The last night for which it is due.
+     */
+    valid_until?: string;
 };
 
 /**

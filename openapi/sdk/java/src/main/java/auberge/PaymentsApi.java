@@ -68,6 +68,8 @@ public final class PaymentsApi {
      * hour are limited (429), and the payments of a reservation (409 {@code too-many-attempts}). A reservation with a
      * total of 0 is confirmed without a payment; paying for it is 409 {@code not-payable}.
      *
+     * Once a payment is {@code succeeded}, every read of its reservation shows it.
+     *
      * Staff of the hotel can record what the guest paid there, with the payment method {@code cash} or {@code card_terminal};
      * also what became due because the hotel changed a paid stay.
      *

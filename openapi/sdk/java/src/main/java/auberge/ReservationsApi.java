@@ -341,7 +341,8 @@ public final class ReservationsApi {
     /**
      * Undo a check-in.
      *
-     * Allowed until midnight at the hotel. The reservation is confirmed again. Repeating it changes nothing.
+     * Allowed until the hotel's day ends ({@code day_end_time}). The reservation is confirmed again. Repeating it changes
+     * nothing.
      *
      * Scope: {@code hotel:manage}.
      */
@@ -358,8 +359,9 @@ public final class ReservationsApi {
     /**
      * Undo a check-out.
      *
-     * Allowed until midnight at the hotel. The guest is checked in again. Nights that an early departure released
-     * are taken again if they are free; otherwise 409 {@code sold-out} with the {@code night}, and nothing changes.
+     * Allowed until the hotel's day ends ({@code day_end_time}). The guest is checked in again. Nights that an early
+     * departure released are taken again if they are free; otherwise 409 {@code sold-out} with the {@code night}, and nothing
+     * changes.
      *
      * Scope: {@code hotel:manage}.
      */
@@ -376,8 +378,9 @@ public final class ReservationsApi {
     /**
      * Undo a no-show.
      *
-     * Allowed until midnight at the hotel. The reservation is confirmed again, and nothing is kept or refunded. Its
-     * nights are taken again if they are free; otherwise 409 {@code sold-out} with the {@code night}, and nothing changes.
+     * Allowed until the hotel's day ends ({@code day_end_time}). The reservation is confirmed again, and nothing is kept
+     * or refunded. Its nights are taken again if they are free; otherwise 409 {@code sold-out} with the {@code night}, and
+     * nothing changes.
      *
      * Scope: {@code hotel:manage}.
      */

@@ -50,7 +50,7 @@ public final class Hotel {
 
     @JsonProperty("stars") private int stars;
 
-    @JsonProperty("taxes") private List<TaxRate> taxes;
+    @JsonProperty("taxes") private List<TaxRule> taxes;
 
     @JsonProperty("time_zone") private String timeZone;
 
@@ -335,12 +335,12 @@ public final class Hotel {
     /**
      * The mandatory taxes and fees.
      */
-    public List<TaxRate> taxes() {
+    public List<TaxRule> taxes() {
         return taxes;
     }
 
     /** Sets {@link #taxes()}. */
-    public Hotel taxes(List<TaxRate> taxes) {
+    public Hotel taxes(List<TaxRule> taxes) {
         this.taxes = taxes;
         return this;
     }

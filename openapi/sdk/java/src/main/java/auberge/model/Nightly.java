@@ -12,6 +12,8 @@ public final class Nightly {
 
     @JsonProperty("date") private LocalDate date;
 
+    @JsonProperty("room_type_id") private String roomTypeId;
+
     /**
      * The amount, in minor units of the currency.
      */
@@ -35,6 +37,19 @@ public final class Nightly {
     /** Sets {@link #date()}. */
     public Nightly date(LocalDate date) {
         this.date = date;
+        return this;
+    }
+
+    /**
+     * The room type of this night, if the guest has moved to another one since.
+     */
+    public String roomTypeId() {
+        return roomTypeId;
+    }
+
+    /** Sets {@link #roomTypeId()}. */
+    public Nightly roomTypeId(String roomTypeId) {
+        this.roomTypeId = roomTypeId;
         return this;
     }
 }

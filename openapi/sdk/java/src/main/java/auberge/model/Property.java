@@ -25,6 +25,8 @@ public final class Property {
 
     @JsonProperty("currency") private String currency;
 
+    @JsonProperty("day_end_time") private String dayEndTime;
+
     @JsonProperty("description") private String description;
 
     @JsonProperty("email") private String email;
@@ -160,6 +162,20 @@ public final class Property {
     /** Sets {@link #currency()}. */
     public Property currency(String currency) {
         this.currency = currency;
+        return this;
+    }
+
+    /**
+     * When the business day ends, in local time. Until then staff can sell the running night, and undo the day's
+     * actions.
+     */
+    public String dayEndTime() {
+        return dayEndTime;
+    }
+
+    /** Sets {@link #dayEndTime()}. */
+    public Property dayEndTime(String dayEndTime) {
+        this.dayEndTime = dayEndTime;
         return this;
     }
 

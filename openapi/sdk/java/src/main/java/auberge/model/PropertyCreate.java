@@ -24,6 +24,8 @@ public final class PropertyCreate {
 
     @JsonProperty("currency") private String currency;
 
+    @JsonProperty("day_end_time") private String dayEndTime;
+
     @JsonProperty("description") private String description;
 
     @JsonProperty("email") private String email;
@@ -153,6 +155,20 @@ public final class PropertyCreate {
     /** Sets {@link #currency()}. */
     public PropertyCreate currency(String currency) {
         this.currency = currency;
+        return this;
+    }
+
+    /**
+     * When the business day ends, in local time, before noon. Until then staff can sell the running night, and undo
+     * the day's check-ins, check-outs and no-shows. Without it, {@code 05:00}; an import keeps the stored value.
+     */
+    public String dayEndTime() {
+        return dayEndTime;
+    }
+
+    /** Sets {@link #dayEndTime()}. */
+    public PropertyCreate dayEndTime(String dayEndTime) {
+        this.dayEndTime = dayEndTime;
         return this;
     }
 

@@ -15,6 +15,8 @@ public final class PropertyRatePlan {
 
     @JsonProperty("id") private String id;
 
+    @JsonProperty("meal_amount") private Long mealAmount;
+
     @JsonProperty("meal_plan") private MealPlan mealPlan;
 
     @JsonProperty("name") private String name;
@@ -70,6 +72,19 @@ public final class PropertyRatePlan {
     /** Sets {@link #id()}. */
     public PropertyRatePlan id(String id) {
         this.id = id;
+        return this;
+    }
+
+    /**
+     * The part of a night's price that is for the meals of each guest, in minor units. Absent: 0.
+     */
+    public Long mealAmount() {
+        return mealAmount;
+    }
+
+    /** Sets {@link #mealAmount()}. */
+    public PropertyRatePlan mealAmount(long mealAmount) {
+        this.mealAmount = mealAmount;
         return this;
     }
 

@@ -13,6 +13,8 @@ public final class PropertyRatePlanCreate {
 
     @JsonProperty("cancellation") private CancellationRule cancellation;
 
+    @JsonProperty("meal_amount") private Long mealAmount;
+
     @JsonProperty("meal_plan") private MealPlan mealPlan;
 
     @JsonProperty("name") private String name;
@@ -55,6 +57,20 @@ public final class PropertyRatePlanCreate {
     /** Sets {@link #cancellation()}. */
     public PropertyRatePlanCreate cancellation(CancellationRule cancellation) {
         this.cancellation = cancellation;
+        return this;
+    }
+
+    /**
+     * The part of a night's price that is for the meals of each guest, in minor units. Only taxes depend on it.
+     * Absent: 0.
+     */
+    public Long mealAmount() {
+        return mealAmount;
+    }
+
+    /** Sets {@link #mealAmount()}. */
+    public PropertyRatePlanCreate mealAmount(long mealAmount) {
+        this.mealAmount = mealAmount;
         return this;
     }
 

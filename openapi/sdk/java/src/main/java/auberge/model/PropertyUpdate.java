@@ -19,6 +19,8 @@ public final class PropertyUpdate {
 
     @JsonProperty("check_out_time") private String checkOutTime;
 
+    @JsonProperty("day_end_time") private String dayEndTime;
+
     @JsonProperty("description") private String description;
 
     @JsonProperty("email") private Optional<String> email;
@@ -74,6 +76,14 @@ public final class PropertyUpdate {
      */
     public PropertyUpdate checkOutTime(String checkOutTime) {
         this.checkOutTime = checkOutTime;
+        return this;
+    }
+
+    /**
+     * When the business day ends, in local time, before noon, such as {@code 05:00}.
+     */
+    public PropertyUpdate dayEndTime(String dayEndTime) {
+        this.dayEndTime = dayEndTime;
         return this;
     }
 

@@ -85,8 +85,7 @@ public final class Reservation {
     @JsonProperty("updated_at") private Instant updatedAt;
 
     /**
-     * When the guest plans to arrive, in the hotel's time. A time before noon is that of the next day. Absent in
-     * lists.
+     * When the guest plans to arrive, in the hotel's time. A time before noon is that of the next day.
      */
     public String arrivalTime() {
         return arrivalTime;
@@ -177,7 +176,7 @@ public final class Reservation {
     }
 
     /**
-     * The age of each child. Omitted if there are none, and in lists.
+     * The age of each child. Omitted if there are none.
      */
     public List<Integer> children() {
         return children;
@@ -282,7 +281,7 @@ public final class Reservation {
     }
 
     /**
-     * Who receives the invoice. Absent in lists.
+     * Who receives the invoice.
      */
     public InvoiceAddress invoiceAddress() {
         return invoiceAddress;
@@ -295,7 +294,7 @@ public final class Reservation {
     }
 
     /**
-     * The meals in the price, as they were offered. Absent in lists, and if the hotel did not state them.
+     * The meals in the price, as they were offered. Absent if the hotel did not state them.
      */
     public MealPlan mealPlan() {
         return mealPlan;
@@ -504,8 +503,7 @@ public final class Reservation {
     }
 
     /**
-     * The taxes that guests pay at the hotel. They are not part of the total. Omitted if there are none, and in
-     * lists.
+     * The taxes that guests pay at the hotel. They are not part of the total. Omitted if there are none.
      */
     public List<TaxAtHotel> taxesAtHotel() {
         return taxesAtHotel;

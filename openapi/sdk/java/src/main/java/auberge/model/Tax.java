@@ -13,6 +13,10 @@ public final class Tax {
 
     @JsonProperty("name") private String name;
 
+    @JsonProperty("percent") private Double percent;
+
+    @JsonProperty("taxable_amount") private Long taxableAmount;
+
     /**
      * The amount, in minor units of the currency.
      */
@@ -49,6 +53,32 @@ public final class Tax {
     /** Sets {@link #name()}. */
     public Tax name(String name) {
         this.name = name;
+        return this;
+    }
+
+    /**
+     * The rate. Absent for a tax with an amount for each person.
+     */
+    public Double percent() {
+        return percent;
+    }
+
+    /** Sets {@link #percent()}. */
+    public Tax percent(double percent) {
+        this.percent = percent;
+        return this;
+    }
+
+    /**
+     * The amount on which {@code percent} is due, in minor units: the net price for an included tax.
+     */
+    public Long taxableAmount() {
+        return taxableAmount;
+    }
+
+    /** Sets {@link #taxableAmount()}. */
+    public Tax taxableAmount(long taxableAmount) {
+        this.taxableAmount = taxableAmount;
         return this;
     }
 }

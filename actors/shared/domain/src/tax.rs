@@ -1,0 +1,252 @@
+//! Taxes and service charges that are a percentage of the price.
+//!
+//! A stay is divided into periods in which the same rules are valid, and each period into its room and its meals. Most stays are
+//! one such part. The included taxes are taken out of each part, which leaves its net price. An added tax is rounded once, on
+//! the sum of its bases in all parts, so a receipt's base times its rate is its amount.
+
+use serde::{Deserialize, Serialize};
+
+use crate::pricing::{half_up, round};
+use crate::{Currency, Date};
+
+/// A percentage from 0 to 100 with up to four decimals.
+#[derive(Debug, Clone, Copy, Default, PartialEq, Eq, Serialize, Deserialize)]
+pub struct Percent(u32);
+
+impl Percent {
+    /// 100 % in [`Percent::millionths`].
+    pub const WHOLE: i128 = 1_000_000;
+
+    /// From hundredths of a percent: 750 is 7.5 %.
+    pub const fn from_basis_points(basis_points: u16) -> Self {
+        Self(basis_points as u32 * 100)
+    }
+
+    /// `None` unless it is from 0 to 100 and has at most four decimals.
+    pub fn from_f64(percent: f64) -> Option<Self> {
+        let millionths = (percent * 10_000.0).round();
+        let exact = (percent * 10_000.0 - millionths).abs() < 1e-6;
+        ((0.0..=100.0).contains(&percent) && exact).then_some(Self(millionths as u32))
+    }
+
+    /// 9.975 for 9.975 %.
+    pub fn to_f64(self) -> f64 {
+        f64::from(self.0) / 10_000.0
+    }
+
+    /// 99,750 for 9.975 %.
+    pub const fn millionths(self) -> i128 {
+        self.0 as i128
+    }
+}
+
+/// A tax or service charge that is a percentage of the price.
+#[derive(Debug, Clone, Default, PartialEq, Eq, Serialize, Deserialize)]
+pub struct TaxRule {
+    pub name: String,
+    pub rate: Percent,
+    /// Whether prices already include it.
+    pub included: bool,
+    pub base: TaxBase,
+    pub applies_to: PricePart,
+    /// The first night for which it is due.
+    pub valid_from: Option<Date>,
+    /// The last night for which it is due.
+    pub valid_until: Option<Date>,
+    /// Whether it is owed only for nights that were slept.
+    pub is_tourist_tax: bool,
+}
+
+/// The amount on which a tax is due. Stored: variants are only appended.
+#[derive(Debug, Clone, Copy, Default, PartialEq, Eq, Serialize, Deserialize)]
+pub enum TaxBase {
+    /// The nightly prices as they are. An included tax is due on the net price.
+    #[default]
+    Price,
+    /// The prices without the included taxes.
+    Net,
+    /// The price with the other charges: all that are not compound, and the compound ones that are listed before this one. For
+    /// an included tax, only included charges count.
+    Compound,
+}
+
+/// A part of the price of a night. Stored: variants are only appended.
+#[derive(Debug, Clone, Copy, Default, PartialEq, Eq, Serialize, Deserialize)]
+pub enum PricePart {
+    #[default]
+    All,
+    /// The price without the meals.
+    Room,
+    /// See [`RatePlanProfile::meal_amount`](crate::RatePlanProfile::meal_amount).
+    Meals,
+}
+
+/// The amount of a tax for a stay.
+#[derive(Debug, Clone, Default, PartialEq, Eq, Serialize, Deserialize)]
+pub struct TaxAmount {
+    pub name: String,
+    /// In minor units.
+    pub amount: i64,
+    /// Whether the nightly prices include it.
+    pub included: bool,
+    /// `None` for a tax with an amount for each person.
+    pub rate: Option<Percent>,
+    /// The amount on which `rate` is due, in minor units.
+    pub base: i64,
+    /// Whether it is owed only for nights that were slept. Such a tax is never part of a fee.
+    pub is_tourist_tax: bool,
+}
+
+impl TaxAmount {
+    /// Adds it, times `factor`, to the sum of the same tax and rate.
+    pub fn add_to(self, sums: &mut Vec<Self>, factor: i64) {
+        let (amount, base) = (self.amount * factor, self.base * factor);
+        match sums
+            .iter_mut()
+            .find(|sum| (&sum.name, sum.included, sum.rate) == (&self.name, self.included, self.rate))
+        {
+            Some(sum) => (sum.amount, sum.base) = (sum.amount + amount, sum.base + base),
+            None => sums.push(Self { amount, base, ..self }),
+        }
+    }
+}
+
+impl TaxRule {
+    /// A tax on the whole price of every night.
+    pub fn new(name: &str, rate: Percent, included: bool) -> Self {
+        Self { name: name.to_owned(), rate, included, ..Self::default() }
+    }
+
+    /// Whether it is due for this night.
+    pub fn is_valid(&self, night: Date) -> bool {
+        self.valid_from.is_none_or(|first| first <= night)
+            && self.valid_until.is_none_or(|last| night <= last)
+    }
+
+    /// Whether some part of some night has both taxes.
+    pub fn overlaps(&self, other: &Self) -> bool {
+        let first = self.valid_from.max(other.valid_from).unwrap_or(Date(i32::MIN));
+        let same_part = other.applies_to == PricePart::All || self.covers(other.applies_to);
+        same_part && self.is_valid(first) && other.is_valid(first)
+    }
+
+    /// Whether it is due on all of the sum of the nightly prices, whatever the dates, the meals and the other taxes are.
+    pub fn is_flat(&self) -> bool {
+        (self.base, self.applies_to, self.valid_from, self.valid_until)
+            == (TaxBase::Price, PricePart::All, None, None)
+    }
+
+    fn covers(&self, part: PricePart) -> bool {
+        self.applies_to == PricePart::All || self.applies_to == part
+    }
+
+    fn is_compound(&self) -> bool {
+        self.base == TaxBase::Compound
+    }
+
+    /// The amount that it adds to `base`.
+    pub(crate) fn added_to(&self, base: i128, currency: Currency) -> i64 {
+        round(base * self.rate.millionths(), Percent::WHOLE, currency)
+    }
+}
+
+/// The taxes of a stay, in the order of `rules`. Rules that apply to none of its nights are left out. `nightly` has the price of
+/// each night for all rooms, and `meals` is the part of each that is for meals; both in minor units.
+pub fn taxes(rules: &[TaxRule], nightly: &[(Date, i64)], meals: i64, currency: Currency) -> Vec<TaxAmount> {
+    let mut lines: Vec<Line<'_>> = rules
+        .iter()
+        .map(|rule| Line { rule, applies: false, was_applied: false, base: 0, amount: 0 })
+        .collect();
+    // Taxes that do not tell the parts apart are not rounded for each.
+    let meals = if rules.iter().all(|rule| rule.applies_to == PricePart::All) { 0 } else { meals };
+    let same_rules = |one: &(Date, i64), other: &(Date, i64)| {
+        rules.iter().all(|rule| rule.is_valid(one.0) == rule.is_valid(other.0))
+    };
+    for period in nightly.chunk_by(same_rules) {
+        let price: i128 = period.iter().map(|(_, price)| i128::from(*price)).sum();
+        let meals: i128 = period.iter().map(|(_, price)| i128::from(meals.min(*price))).sum();
+        let parts = [(PricePart::Room, price - meals), (PricePart::Meals, meals)];
+        for (part, price) in parts.into_iter().take(if meals > 0 { 2 } else { 1 }) {
+            for line in &mut lines {
+                line.applies = line.rule.is_valid(period[0].0) && line.rule.covers(part);
+                line.was_applied |= line.applies;
+            }
+            let net = take_out_included(&mut lines, price);
+            add_to(&mut lines, price, net, currency);
+        }
+    }
+    lines.iter().filter(|line| line.was_applied).map(Line::to_amount).collect()
+}
+
+/// The sums of a rule over the parts so far.
+struct Line<'a> {
+    rule: &'a TaxRule,
+    /// To the current part.
+    applies: bool,
+    was_applied: bool,
+    base: i128,
+    amount: i128,
+}
+
+impl Line<'_> {
+    fn is(&self, included: bool, compound: bool) -> bool {
+        self.applies && self.rule.included == included && self.rule.is_compound() == compound
+    }
+
+    fn to_amount(&self) -> TaxAmount {
+        let narrow = |amount| i64::try_from(amount).unwrap_or(i64::MAX);
+        TaxAmount {
+            name: self.rule.name.clone(),
+            amount: narrow(self.amount),
+            included: self.rule.included,
+            rate: Some(self.rule.rate),
+            base: narrow(self.base),
+            is_tourist_tax: self.rule.is_tourist_tax,
+        }
+    }
+}
+
+/// Enters the taxes that `price` includes, and returns the net price.
+fn take_out_included(lines: &mut [Line<'_>], price: i128) -> i128 {
+    let mut rest = price;
+    // The last compound tax is due on everything else, so it comes off first.
+    for line in lines.iter_mut().rev().filter(|line| line.is(true, true)) {
+        let rate = line.rule.rate.millionths();
+        let tax = half_up(rest * rate, Percent::WHOLE + rate);
+        rest -= tax;
+        line.amount += tax;
+        line.base += rest;
+    }
+    // The others are due on one net price: 115.00 with 10 % and 5 % contains 10.00 and 5.00.
+    let simple = |line: &Line<'_>| line.is(true, false);
+    let rates: i128 = lines.iter().filter(|line| simple(line)).map(|line| line.rule.rate.millionths()).sum();
+    let mut net = rest;
+    for line in lines.iter_mut().filter(|line| simple(line)) {
+        let tax = half_up(rest * line.rule.rate.millionths(), Percent::WHOLE + rates);
+        net -= tax;
+        line.amount += tax;
+    }
+    // Many taxes on a few cents can each be rounded up.
+    let net = net.max(0);
+    for line in lines.iter_mut().filter(|line| simple(line)) {
+        line.base += net;
+    }
+    net
+}
+
+/// Enters the taxes that are added to `price`.
+fn add_to(lines: &mut [Line<'_>], price: i128, net: i128, currency: Currency) {
+    let mut with_charges = price;
+    for compound in [false, true] {
+        for line in lines.iter_mut().filter(|line| line.is(false, compound)) {
+            line.base += match line.rule.base {
+                TaxBase::Price => price,
+                TaxBase::Net => net,
+                TaxBase::Compound => with_charges,
+            };
+            let amount = i128::from(line.rule.added_to(line.base, currency));
+            with_charges += amount - line.amount;
+            line.amount = amount;
+        }
+    }
+}
