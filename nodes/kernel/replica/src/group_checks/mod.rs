@@ -29,8 +29,8 @@ const ANSWER_MAX: Duration = Duration::from_secs(5);
 const STALLED_MAX: Duration = Duration::from_secs(30);
 /// The pause between two questions to a replica doubles from the first to the second value.
 const POLL: (Duration, Duration) = (Duration::from_millis(5), Duration::from_millis(500));
-/// How long it may take to find the leader of a group.
-const LEADER_MAX: Duration = Duration::from_secs(2);
+/// How long it may take to find the leader of a group: long enough for an election that needs several rounds.
+const LEADER_MAX: Duration = Duration::from_secs(5);
 /// A voter that lacks more entries does not check the invariants.
 const LAG_MAX: u64 = 10_000;
 /// Lines of a result that are stored in the state, and characters of a line.
