@@ -65,12 +65,15 @@ impl Cluster {
         .await
     }
 
-    /// Transfers the leadership of a group to a node, and waits until that node has led the group. On a busy machine another
-    /// one may be elected at any time, so a move that has completed is not verified again.
+    /// Transfers the leadership of a group to a node, and waits until that node leads the group.
     pub async fn lead(&self, group: &str, to: &str) {
         eventually(&format!("{to} to lead {group}"), || async {
-            let transfer = || self.operate(to, &["cluster", "move", group, "--to", to, "--leader-only"]);
-            (self.leader(to, group).await == to || transfer().code == Some(0)).then_some(())
+            if self.leader(to, group).await == to {
+                return Some(());
+            }
+            // Repeated: on a busy machine another node may be elected right after the transfer.
+            self.operate(to, &["cluster", "move", group, "--to", to, "--leader-only"]);
+            None
         })
         .await;
     }

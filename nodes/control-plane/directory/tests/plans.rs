@@ -92,6 +92,7 @@ fn initial_state(shape: &Shape) -> Option<State> {
                 leader: None,
                 bytes: 1000,
                 version: Version::default(),
+                leader_pinned_until: None,
             };
             groups.insert(group, record);
         }

@@ -16,8 +16,14 @@ pub struct Handover {
 }
 
 /// Transfers that balance leaders, given [`GroupRecord::leader`]. Leaders on nodes that are draining or drained come
-/// first. A difference of one is left as it is, since moving it would only swap the nodes.
+/// first. A difference of one is left as it is, since moving it would only swap the nodes. A leader that an operator has
+/// pinned only leaves a node that is draining.
 pub fn leaders(state: &State) -> Vec<Handover> {
+    balance(state, |group| group.leader_pinned_until.is_some_and(|until| state.now < until))
+}
+
+/// As [`leaders`], with `is_pinned` selecting the leaders that stay.
+pub(super) fn balance(state: &State, is_pinned: impl Fn(&GroupRecord) -> bool) -> Vec<Handover> {
     let mut led: BTreeMap<&str, usize> = BTreeMap::new();
     for node in state.nodes.values().filter(|node| node.up && node.lifecycle == Lifecycle::Active) {
         led.insert(node.name(), 0);
@@ -51,7 +57,8 @@ pub fn leaders(state: &State) -> Vec<Handover> {
             for group in &groups {
                 let from = leads[group.group.as_str()];
                 let leaving = state.nodes.get(from).is_some_and(|node| node.lifecycle != Lifecycle::Active);
-                if must != leaving || handovers.iter().any(|done: &Handover| done.group == group.group) {
+                let is_planned = handovers.iter().any(|done: &Handover| done.group == group.group);
+                if must != leaving || is_planned || (!must && is_pinned(group)) {
                     continue;
                 }
                 for to in takers(group).into_iter().filter(|to| to != from) {

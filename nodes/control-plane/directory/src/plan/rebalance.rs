@@ -2,7 +2,7 @@
 
 use std::cmp::Reverse;
 
-use super::leaders::leaders;
+use super::leaders::balance;
 use super::projection::Projection;
 use super::quorum::{is_reachable, quorum_status};
 use super::relocate::after;
@@ -32,7 +32,8 @@ pub fn rebalance(state: &State) -> Plan {
         let Some(planned) = level_load(state, &projection, &groups, &plan) else { break };
         push(&mut plan, &mut projection, planned);
     }
-    for handover in leaders(state) {
+    // An operator asks for this plan, so it overrides their earlier moves.
+    for handover in balance(state, |_| false) {
         if !plan.moves.iter().any(|planned| planned.group == handover.group) {
             plan.moves.push(PlannedMove {
                 group: handover.group,

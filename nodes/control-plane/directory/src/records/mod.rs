@@ -251,6 +251,8 @@ pub struct GroupRecord {
     pub bytes: u64,
     /// The state-machine version that it had activated when it was last measured.
     pub version: Version,
+    /// After an operator has moved the leadership: automatic balancing leaves it alone until then.
+    pub leader_pinned_until: Option<Timestamp>,
 }
 
 /// A replica.
