@@ -298,6 +298,7 @@ pub fn limits(settings: &Settings) -> Limits {
     Limits {
         calls_max: settings.limits.calls_max,
         check_every: settings.limits.check_every.0,
+        heartbeat: settings.cluster.heartbeat.0,
         ..Limits::default()
     }
 }

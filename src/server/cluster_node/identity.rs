@@ -135,7 +135,7 @@ impl Identity {
     }
 
     /// The options of the node's mesh.
-    pub fn link(&self, seeds: Vec<Seed>) -> mesh::Options {
+    pub fn link(&self, seeds: Vec<Seed>, heartbeat: std::time::Duration) -> mesh::Options {
         mesh::Options {
             cluster: self.cluster.clone(),
             node: self.name.clone(),
@@ -146,7 +146,8 @@ impl Identity {
             tls: self.tls.clone(),
             insecure: self.tls.is_none(),
             denied: Vec::new(),
-            limits: mesh::Limits::default(),
+            // Slightly more often than heartbeats arrive, as the mesh expects.
+            limits: mesh::Limits { ping_every: heartbeat * 3 / 4, ..mesh::Limits::default() },
         }
     }
 

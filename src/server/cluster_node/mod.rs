@@ -145,7 +145,7 @@ pub async fn start(options: Options) -> anyhow::Result<Arc<ClusterNode>> {
     let parts = ServerParts { data, log, verifier, node: Arc::clone(&node) };
     let seeds = settings.seeds().into_iter().filter(|seed| seed.name != *name);
     let seeds = seeds.map(|seed| mesh::Seed::from((seed.name, seed.address))).collect();
-    let options = identity.link(seeds);
+    let options = identity.link(seeds, settings.cluster.heartbeat.0);
     let profile = profile(&identity, &settings);
     let server = Server::assemble(parts, settings, public_url, payment_settings, None)?;
     let directory_changes = ChangeNotifier::default();

@@ -200,6 +200,7 @@ mod tests {
             (of_node("[cluster]\nname = \"Inn\"\n"), Some((6, "a-z, 0-9"))),
             (of_node("[cluster]\nreplicas = 2\n"), Some((6, "1, 3, 5 or 7"))),
             (of_node("[cluster]\nreplace_after = \"5 d\"\n"), Some((6, "write 90s, 5m or 2h"))),
+            (of_node("[cluster]\nheartbeat = \"2s\"\n"), Some((6, "from 100ms to 1s"))),
             (of_node("[cluster]\nreplace_after = 300\n"), Some((6, "a duration with its unit"))),
             (of_node("[cluster]\ninsecure = true\n"), Some((6, "certificates"))),
             (of_node("[cluster]\nseeds = [{ name = \"n1\", address = \"x\" }]\n"), Some((6, "host:port"))),

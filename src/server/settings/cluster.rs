@@ -20,6 +20,8 @@ pub struct Cluster {
     pub replicas: u16,
     /// The replicas of a node that is down for this long are replaced on other nodes.
     pub replace_after: Duration,
+    /// The interval between a leader's heartbeats. A node counts as lost after about four without a sign of life.
+    pub heartbeat: Duration,
     /// Connections between nodes are neither encrypted nor authenticated. For one machine only.
     pub insecure: bool,
 }
@@ -31,6 +33,7 @@ impl Default for Cluster {
             seeds: Vec::new(),
             replicas: 3,
             replace_after: Duration::from_secs(300),
+            heartbeat: Duration(replica::Limits::default().heartbeat),
             insecure: false,
         }
     }

@@ -17,6 +17,8 @@ use crate::running::{HOLDS_OF_CLIENTS, binary};
 
 /// The name of every test cluster.
 const NAME: &str = "inn";
+/// Longer than the default: unoptimised nodes that share a busy machine stall for long enough to be voted out.
+const HEARTBEAT: &str = "500ms";
 
 /// Options of one node.
 #[derive(Debug, Clone, Default)]
@@ -346,6 +348,7 @@ impl Cluster {
             Some(network) => self.clean(network.command(node.host, &program)),
             None => self.command(&program),
         };
+        command.env("AUBERGE_CLUSTER__HEARTBEAT", HEARTBEAT);
         command.envs(node.plan.variables.iter().map(|(name, value)| (name, value)));
         command.arg("node").arg("--config").arg(self.config()).args(["--name", name]);
         let log = self.path().join(format!("{name}-{}.log", node.starts + 1));

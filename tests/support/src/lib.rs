@@ -46,7 +46,7 @@ pub use webhook_receiver::{Received, WebhookReceiver};
 use std::time::Duration;
 
 /// How long functions wait for a condition. It is so long that a timeout means a hang, also on a slow machine.
-pub const PATIENCE: Duration = Duration::from_secs(120);
+pub const PATIENCE: Duration = Duration::from_secs(240);
 
 /// Calls `ask` repeatedly until it returns a value.
 ///

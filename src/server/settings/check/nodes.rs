@@ -27,6 +27,9 @@ pub(super) fn check_cluster(settings: &Settings, findings: &mut Findings<'_>) {
     if cluster.replace_after.secs() < 10 {
         findings.add("cluster", "replace_after", "must be at least 10s: a restart takes that long");
     }
+    if !(100..=1000).contains(&cluster.heartbeat.0.as_millis()) {
+        findings.add("cluster", "heartbeat", "must be from 100ms to 1s");
+    }
     for seed in &cluster.seeds {
         if !is_valid_name(&seed.name) {
             findings.add("cluster", "seeds", &format!("names `{}`; a name {NAME}", seed.name));

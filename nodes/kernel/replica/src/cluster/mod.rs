@@ -58,6 +58,7 @@ impl Cluster {
     /// Consensus settings of groups that may have several replicas.
     pub fn settings(&self, limits: &Limits) -> consensus::Settings {
         consensus::Settings {
+            heartbeat_ms: u64::try_from(limits.heartbeat.as_millis()).unwrap_or(u64::MAX),
             message_bytes_max: MESSAGE_BYTES_MAX,
             snapshot_every_entries: limits.log_cut_every_entries,
             keep_entries: limits.log_kept_entries,

@@ -7,8 +7,8 @@ use protocol::codec;
 use super::Node;
 use crate::cluster::view::unconnected;
 
-/// How long a replica tries to become the leader. After that, consensus detects the missing leader by its own timeout.
-const CAMPAIGN_MAX: Duration = Duration::from_secs(2);
+/// How long a replica tries to become the leader, in leases. After that, consensus detects the missing leader by its own timeout.
+const CAMPAIGN_LEASES: u32 = 3;
 /// The pause between two attempts. No replica votes before the lost leader's lease has expired; frequent attempts keep
 /// the delay after that short.
 const ATTEMPT_EVERY: Duration = Duration::from_millis(15);
@@ -47,7 +47,7 @@ impl Node {
                 Ok(position) => lease + STAGGER * position,
             };
             tracing::debug!(group, lost, position, "the leader's node was lost");
-            tokio::spawn(campaign(consensus, lost, wait));
+            tokio::spawn(campaign(consensus, lost, wait, lease * CAMPAIGN_LEASES));
         }
     }
 
@@ -112,12 +112,12 @@ async fn transfer(group: String, consensus: consensus::Replica, next: u64) {
 }
 
 /// Starts elections until the group has another leader than `lost`.
-async fn campaign(consensus: consensus::Replica, lost: u64, wait: Duration) {
+async fn campaign(consensus: consensus::Replica, lost: u64, wait: Duration, at_most: Duration) {
     let roles = consensus.role();
     let begun = Instant::now();
     let mut term = roles.borrow().term;
     tokio::time::sleep(wait).await;
-    while begun.elapsed() < CAMPAIGN_MAX {
+    while begun.elapsed() < at_most {
         let role = roles.borrow().clone();
         if role.stopped.is_some() || role.leader || role.leader_id.is_some_and(|leader| leader != lost) {
             return;
