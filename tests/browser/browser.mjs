@@ -1,10 +1,10 @@
-// Chromium, and what is checked on every page. The settings are environment variables (see main.rs).
+// Chromium, and what is checked on every page. The settings are environment variables (see mod.rs).
 import { createRequire } from "node:module";
 import { mkdirSync, readFileSync } from "node:fs";
 import { join } from "node:path";
 import assert from "node:assert/strict";
 
-const { CHROMIUM, LATENCY_MS, PROFILE, SCREENSHOTS, SERVER_URL, TOOLS } = process.env;
+const { ALL_SCREENSHOTS, CHROMIUM, LATENCY_MS, PROFILE, SCREENSHOTS, SERVER_URL, TOOLS } = process.env;
 const { chromium } = createRequire(join(TOOLS, "package.json"))("playwright-core");
 mkdirSync(SCREENSHOTS, { recursive: true });
 
@@ -63,21 +63,25 @@ const axe = readFileSync(join(TOOLS, "node_modules/axe-core/axe.min.js"), "utf8"
 // Fails if the page violates a rule of accessibility. `options` are those of axe.
 export async function accessible(page, name, options = {}) {
   await page.waitForLoadState();
-  await page.evaluate(`${axe}; undefined`);
+  if (await page.evaluate(() => !window.axe)) await page.evaluate(`${axe}; undefined`);
   // The only frames are the bank's: axe would wait a minute for an answer from them.
-  const { violations } = await page.evaluate(`axe.run(${JSON.stringify({ iframes: false, ...options })})`);
+  const all = JSON.stringify({ iframes: false, resultTypes: ["violations"], ...options });
+  const violations = await page.evaluate(`axe.run(${all}).then((results) => results.violations)`);
   const found = violations.map(({ id, nodes }) => `${id}: ${nodes.slice(0, 3).map((node) => node.html).join(" ")}`);
   assert.deepEqual(found, [], `${name}: ${page.url()}`);
 }
 
-// Takes screenshots at both widths, light and dark, and checks that the page is accessible and not wider than the window.
+// Checks at both widths, light and dark, that the page is accessible and not wider than the window. Takes a screenshot of the wide
+// light page, and of all four with `ALL_SCREENSHOTS=1`.
 export async function shoot(page, name) {
   await page.waitForLoadState();
   for (const width of [390, 1440]) {
     for (const colorScheme of ["light", "dark"]) {
       await page.setViewportSize({ width, height: width === 390 ? 844 : 900 });
       await colours(page, colorScheme);
-      await page.screenshot({ path: join(SCREENSHOTS, `${name}-${width}-${colorScheme}.png`), fullPage: true });
+      if (ALL_SCREENSHOTS || (width === 1440 && colorScheme === "light")) {
+        await page.screenshot({ path: join(SCREENSHOTS, `${name}-${width}-${colorScheme}.png`), fullPage: true });
+      }
       // In the dark, only the colours differ.
       await accessible(page, `${name}-${width}-${colorScheme}`, colorScheme === "dark" ? { runOnly: ["color-contrast"] } : {});
     }

@@ -10,7 +10,7 @@ require() {
     fi
     echo "skipped: $1 ($2)" >&2
     mkdir -p "$root/target"
-    printf '%s\t%s\t%s\n' "$1" "$2" "${TEST_PART:-$0}" >>"$root/target/skipped.tsv"
+    printf '%s\t%s\t%s\t%s\n' "$1" "$2" "${TEST_PART:-$0}" "${TEST_PART:-}" >>"$root/target/skipped.tsv"
     return 1
 }
 

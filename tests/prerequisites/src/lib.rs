@@ -35,7 +35,8 @@ pub fn require<T>(name: &str, remedy: &str, found: Option<T>) -> Option<T> {
 fn report_missing(name: &str, remedy: &str, in_ci: bool, list: &Path) {
     assert!(!in_ci, "missing: {name} ({remedy})");
     let thread = std::thread::current();
-    let line = format!("{name}\t{}\t{}\n", remedy.replace('\n', " "), thread.name().unwrap_or("a test"));
+    let (test, part) = (thread.name().unwrap_or("a test"), std::env::var("TEST_PART").unwrap_or_default());
+    let line = format!("{name}\t{}\t{test}\t{part}\n", remedy.replace('\n', " "));
     eprint!("skipped: {line}");
     // One write in append mode, so that the lines of parallel tests do not mix.
     std::fs::create_dir_all(list.parent().expect("the list is in a directory"))
@@ -94,9 +95,12 @@ mod tests {
         report_missing("a tool", "install it", false, &list);
         let listed = std::fs::read_to_string(&list).unwrap();
         std::fs::remove_file(&list).unwrap();
+        let part = std::env::var("TEST_PART").unwrap_or_default();
         assert_eq!(
             listed,
-            "a tool\tinstall it\ttests::elsewhere_it_is_listed_with_its_remedy_and_the_test\n"
+            format!(
+                "a tool\tinstall it\ttests::elsewhere_it_is_listed_with_its_remedy_and_the_test\t{part}\n"
+            )
         );
     }
 }
