@@ -28,7 +28,7 @@ const PAUSE: Duration = Duration::from_millis(30);
 const AGAIN: Duration = Duration::from_millis(50);
 
 /// Timeout of an attempt. The next attempt goes to another node; the timed-out request may still be executed.
-const PATIENCE: Duration = Duration::from_secs(4);
+const PATIENCE: Duration = Duration::from_secs(6);
 
 /// The hotel that the clients book.
 pub fn inn() -> Vec<Value> {

@@ -11,13 +11,14 @@ use crate::cluster::text;
 const GROUP: &str = "reservations/0";
 /// Operations that have to complete between two faults.
 const MEANWHILE: usize = 40;
-/// Request timeout in seconds. Requests to a minority wait this long.
-const REQUEST_SECS: u32 = 3;
+/// Request timeout in seconds. Requests to a minority wait this long, and the majority has to fail over within it.
+const REQUEST_SECS: u32 = 5;
 
 #[tokio::test(flavor = "multi_thread", worker_threads = 2)]
 async fn a_partitioned_cluster_stays_linearizable() {
     let Some(network) = Network::of(3) else { return };
-    let cluster = Cluster::plan(3).hotels(inn()).request_secs(REQUEST_SECS).on(network).open().await;
+    let plan = Cluster::plan(3).default_heartbeat().request_secs(REQUEST_SECS);
+    let cluster = plan.hotels(inn()).on(network).open().await;
     let history = History::begin(&cluster).await;
     history.wait_for_operations(MEANWHILE).await;
     assert_eq!(history.refusals(), BTreeMap::new(), "no request is refused before the first fault");

@@ -19,6 +19,7 @@ use crate::running::{HOLDS_OF_CLIENTS, binary};
 const NAME: &str = "inn";
 /// Longer than the default: unoptimised nodes that share a busy machine stall for long enough to be voted out.
 const HEARTBEAT: &str = "500ms";
+const HEARTBEAT_VARIABLE: &str = "AUBERGE_CLUSTER__HEARTBEAT";
 
 /// Options of one node.
 #[derive(Debug, Clone, Default)]
@@ -74,6 +75,15 @@ impl TestClusterPlan {
     #[must_use]
     pub fn request_secs(self, request_secs: u32) -> Self {
         Self { request_secs, ..self }
+    }
+
+    /// Gives every node so far the heartbeat interval of real clusters, for tests that bound the time of a failover.
+    #[must_use]
+    pub fn default_heartbeat(mut self) -> Self {
+        for node in self.nodes.values_mut() {
+            node.variables.push((HEARTBEAT_VARIABLE.to_owned(), "200ms".to_owned()));
+        }
+        self
     }
 
     /// Sets the hotels to import.
@@ -348,7 +358,7 @@ impl Cluster {
             Some(network) => self.clean(network.command(node.host, &program)),
             None => self.command(&program),
         };
-        command.env("AUBERGE_CLUSTER__HEARTBEAT", HEARTBEAT);
+        command.env(HEARTBEAT_VARIABLE, HEARTBEAT);
         command.envs(node.plan.variables.iter().map(|(name, value)| (name, value)));
         command.arg("node").arg("--config").arg(self.config()).args(["--name", name]);
         let log = self.path().join(format!("{name}-{}.log", node.starts + 1));
