@@ -28,7 +28,7 @@ const PAUSE: Duration = Duration::from_millis(30);
 const AGAIN: Duration = Duration::from_millis(50);
 
 /// Timeout of an attempt. The next attempt goes to another node; the timed-out request may still be executed.
-const PATIENCE: Duration = Duration::from_secs(6);
+const PATIENCE: Duration = Duration::from_secs(4);
 
 /// The hotel that the clients book.
 pub fn inn() -> Vec<Value> {
@@ -49,6 +49,8 @@ struct Shared {
     offers: Vec<String>,
     /// Names and URLs of the nodes that the clients use.
     edges: Mutex<Vec<(String, String)>>,
+    /// Nodes whose responses the clients wait for, however long they take.
+    awaited: Mutex<Vec<String>>,
     /// Number of operations begun. It selects the night and the kind of the next operation.
     turns: AtomicUsize,
     /// Recorded operations, per night.
@@ -75,6 +77,7 @@ impl History {
             stop: AtomicBool::new(false),
             offers,
             edges: Mutex::default(),
+            awaited: Mutex::default(),
             turns: AtomicUsize::new(0),
             nights: (0..NIGHTS).map(|_| Mutex::default()).collect(),
             known: (0..NIGHTS).map(|_| Mutex::default()).collect(),
@@ -91,6 +94,11 @@ impl History {
     pub fn use_nodes(&self, cluster: &Cluster, names: &[&str]) {
         let edges = names.iter().map(|name| ((*name).to_owned(), cluster.url(name))).collect();
         *self.shared.edges.lock().unwrap() = edges;
+    }
+
+    /// Makes the clients wait for every response of these nodes, so that none of their refusals goes unseen.
+    pub fn await_responses_of(&self, names: Vec<String>) {
+        *self.shared.awaited.lock().unwrap() = names;
     }
 
     /// Waits until `operations` more operations have completed.
@@ -209,7 +217,9 @@ impl Shared {
                 edges[attempt % edges.len()].clone()
             };
             let at = Instant::now();
-            match send(&self.partner.at(url)).within(PATIENCE).attempt().await {
+            let is_awaited = self.awaited.lock().unwrap().contains(&name);
+            let timeout = if is_awaited { test_support::PATIENCE } else { PATIENCE };
+            match send(&self.partner.at(url)).within(timeout).attempt().await {
                 Ok(answer) if answer.status != 503 => return (at, answer),
                 Ok(answer) => {
                     answer.problem(503, "unavailable");

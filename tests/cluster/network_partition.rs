@@ -11,8 +11,9 @@ use crate::cluster::text;
 const GROUP: &str = "reservations/0";
 /// Operations that have to complete between two faults.
 const MEANWHILE: usize = 40;
-/// Request timeout in seconds. Requests to a minority wait this long, and the majority has to fail over within it.
-const REQUEST_SECS: u32 = 5;
+/// Request timeout in seconds. Requests to a minority wait this long, and the majority has to fail over within it,
+/// also on an overloaded machine.
+const REQUEST_SECS: u32 = 20;
 
 #[tokio::test(flavor = "multi_thread", worker_threads = 2)]
 async fn a_partitioned_cluster_stays_linearizable() {
@@ -32,16 +33,19 @@ async fn a_partitioned_cluster_stays_linearizable() {
         let hotel = cluster.hotel(&isolated).await;
         // A night that no other client uses.
         let offer = partner.offer(&hotel, &Stay::from_day(400 + i64::from(leads), 1), "Flexible").await;
+        history.await_responses_of(cluster.others(&isolated));
         cluster.set_isolated(&isolated, true);
         // The clients still use all nodes, so the responses of the isolated node are part of the history.
         history.wait_for_operations(MEANWHILE).await;
 
         // The isolated node refuses reads and writes.
         let read = format!("/v1/hotels/{hotel}/offers?{}", Stay::from_day(400, 1).query());
-        partner.get(&read).await.problem(503, "unavailable");
         let body = json!({"offer": offer, "guest": {"name": "Alone", "email": "alone@guest.example"}});
         let key = format!("alone-{leads}");
-        partner.post("/v1/reservations", &body).key(&key).await.problem(503, "unavailable");
+        let (read, write) =
+            tokio::join!(partner.get(&read), partner.post("/v1/reservations", &body).key(&key));
+        read.problem(503, "unavailable");
+        write.problem(503, "unavailable");
         let readiness = partner.get("/readyz").await;
         assert_eq!(readiness.status, 503, "{}", readiness.text());
         partner.get("/healthz").await.expect(200);
@@ -64,18 +68,21 @@ async fn a_partitioned_cluster_stays_linearizable() {
     }
 
     // Isolate all nodes: none of them serves requests.
+    history.await_responses_of(Vec::new());
     for name in cluster.names() {
         cluster.set_isolated(&name, true);
     }
-    for name in cluster.names() {
-        let (read, partner) = (format!("/v1/reservations/{held_last}"), partner_last.at(cluster.url(&name)));
+    let read = format!("/v1/reservations/{held_last}");
+    let refuses = async |name: String| {
+        let partner = partner_last.at(cluster.url(&name));
         // A leader may serve reads until its lease ends: no other leader can commit a change before that.
         eventually(&format!("{name} to refuse reads"), || async {
             let answer = partner.get(&read).await;
             (answer.status != 200).then(|| answer.problem(503, "unavailable"))
         })
         .await;
-    }
+    };
+    futures::future::join_all(cluster.names().into_iter().map(refuses)).await;
     for name in cluster.names() {
         cluster.set_isolated(&name, false);
     }
