@@ -22,8 +22,8 @@ pub use keys::Keys;
 pub use tally::{COUNTS, Get, Never, Put, Tally, TallyContract, WAITS_FOR_COMMITS};
 
 pub const GROUP: &str = "tally/0";
-/// A timeout that is never reached, however busy the machine is.
-pub const LONG: Duration = Duration::from_secs(30);
+/// Reached only by a test that hangs. The deadline of a `Call` is fixed, so this has to cover all commands that share one.
+pub const LONG: Duration = Duration::from_secs(300);
 
 pub struct TestNode {
     pub name: String,
