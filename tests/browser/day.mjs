@@ -162,17 +162,23 @@ export async function day() {
   await rico.page.waitForURL((url) => !url.pathname.endsWith("/change"));
   await rico.page.goto(walkIn);
   await rico.page.getByText(/^To pay: .*120/).waitFor();
+  await rico.page.getByLabel("Amount received").fill("20");
+  await rico.page.getByRole("button", { name: "Paid in cash" }).click();
+  await rico.page.getByText(/^To pay: .*100/).waitFor();
   await rico.page.getByRole("button", { name: "Paid with the card terminal" }).click();
-  await rico.notice("recorded as paid");
+  await rico.notice(/100.* recorded as paid/);
   assert.equal(await rico.page.getByText(/^To pay: /).count(), 0);
   const receipts = await rico.page.getByRole("link", { name: /^Receipt R-/ }).evaluateAll((links) => links.map((link) => link.href));
-  assert.equal(receipts.length, 2);
+  assert.equal(receipts.length, 3);
   const names = await Promise.all(receipts.map(async (href) => (await rico.page.request.get(href)).headers()["content-disposition"]));
   assert.notEqual(names[0], names[1], "each payment has a receipt of its own");
   await check(rico.page, "booking");
   await rico.page.getByRole("link", { name: "Today", exact: true }).click();
   await check(rico.page, "today");
   await rico.page.goto(walkIn);
+  await rico.page.getByText("Early departure", { exact: true }).click();
+  await rico.page.getByLabel(/^No fee: .* is refunded when the day ends/).check();
+  await check(rico.page, "departure");
   await rico.page.getByRole("button", { name: "Check out early" }).click();
   await rico.notice("Walter Walk-in is checked out early. The remaining nights are on sale again.");
 

@@ -105,7 +105,9 @@ fn turns_compose_no_text_and_ask_no_library() {
     for folder in services(&root) {
         let foreign = foreign_crates(&folder);
         for (file, text) in modules_of_turns(&folder.join("src")) {
-            let of_turn = file.strip_prefix(folder.join("src")).is_ok_and(|file| file.starts_with("apply"));
+            let in_apply = file.strip_prefix(folder.join("src")).is_ok_and(|file| file.starts_with("apply"));
+            // A crate that is arranged by subject has its transitions wherever a turn is passed.
+            let of_turn = in_apply || (folder.join("src/apply.rs").is_file() && text.contains("&mut Turn<"));
             let mut wrong = Vec::new();
             inspect(text.parse().expect("Rust"), &foreign, &mut wrong);
             // Other modules also word what is shown.
@@ -137,7 +139,8 @@ fn turns_compose_no_text_and_ask_no_library() {
 fn services(root: &Path) -> Vec<PathBuf> {
     let mut crates = vec![root.join("nodes/control-plane/directory")];
     let services = std::fs::read_dir(root.join("actors")).expect("the services").flatten();
-    crates.extend(services.map(|one| one.path()).filter(|path| path.join("src/apply").is_dir()));
+    let has_turns = |path: &PathBuf| path.join("src/apply").is_dir() || path.join("src/apply.rs").is_file();
+    crates.extend(services.map(|one| one.path()).filter(has_turns));
     assert!(crates.len() >= 8, "{crates:?}");
     crates
 }
@@ -145,6 +148,7 @@ fn services(root: &Path) -> Vec<PathBuf> {
 /// The files in `apply` and all modules of the crate that they import, each with its text without tests.
 fn modules_of_turns(src: &Path) -> BTreeMap<PathBuf, String> {
     let (mut open, mut found) = (sources(&src.join("apply")), BTreeMap::new());
+    open.extend(Some(src.join("apply.rs")).filter(|file| file.is_file()));
     while let Some(file) = open.pop() {
         let name = file.file_name().unwrap_or_default().to_string_lossy().into_owned();
         if found.contains_key(&file) || name == SERVICE || name == "tests.rs" {
@@ -154,12 +158,15 @@ fn modules_of_turns(src: &Path) -> BTreeMap<PathBuf, String> {
         let text = text.split("#[cfg(test)]").next().unwrap_or_default().to_owned();
         let module = folders::module(file.strip_prefix(src).expect("below src"));
         for path in folders::paths(&text, &module) {
-            let Some(first) = path.first() else { continue };
-            open.extend(Some(src.join(format!("{first}.rs"))).filter(|file| file.is_file()));
             // Of a folder only the modules that are named.
-            let named = path.get(1).map(|second| src.join(first).join(format!("{second}.rs")));
-            let parent = Some(src.join(first).join("mod.rs"));
-            open.extend([named, parent].into_iter().flatten().filter(|file| file.is_file()));
+            for length in 1..=path.len() {
+                let module = src.join(path[..length].join("/"));
+                open.extend(
+                    [module.with_extension("rs"), module.join("mod.rs")]
+                        .into_iter()
+                        .filter(|file| file.is_file()),
+                );
+            }
         }
         found.insert(file, text);
     }

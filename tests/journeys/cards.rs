@@ -47,7 +47,7 @@ async fn a_reservation_can_be_paid_after_declined_cards() {
     })
     .await;
     partner.once(&held, "confirmed").await;
-    partner.post("/v1/payments", &pay(&held, "pm_card_visa")).await.problem(409, "not-payable");
+    partner.post("/v1/payments", &pay(&held, "pm_card_visa")).await.problem(409, "already-paid");
     let paid =
         partner.get(&format!("/v1/payments?reservation_id={}", text(&held["id"]))).await.expect(200).json();
     let stands: Vec<&str> =

@@ -26,7 +26,7 @@ pub(crate) fn credit_note(record: &Record, number: &str, booking_url: &str) -> R
         "hotel": hotel(payable),
         "guest_name": payable.guest_name,
         "booking": {
-            "number": BookingNumber::from(record.reservation.reservation()).to_string(),
+            "number": BookingNumber::from(record.reservation).to_string(),
             "url": booking_url,
             "room": format!("{}, {}", payable.rooms_text(), payable.plan_name),
             "check_in": payable.check_in.to_string(),
@@ -50,9 +50,9 @@ pub(crate) fn credit_note(record: &Record, number: &str, booking_url: &str) -> R
     })
 }
 
-/// The taxes in the credited amount: their share of what earlier credit notes have left of the receipt, so that the shares of a
-/// payment that is refunded in parts add up to the taxes of the receipt. A cancellation returns tourist taxes first, because they
-/// are no part of its fee.
+/// The taxes in the credited amount. A change names those of the nights that it gave up. Otherwise they are a share of what earlier
+/// credit notes have left of the receipt, so that the shares of a payment that is refunded in parts add up to the taxes of the
+/// receipt. A cancellation returns tourist taxes first, because they are no part of its fee.
 fn taxes(record: &Record, note: &CreditNoteRow, taxes: &[TaxAmount]) -> Vec<Value> {
     let original = note.reverses.unwrap_or(note.number);
     let notes = || record.credit_notes.iter().filter(|earlier| earlier.number <= original);
@@ -61,10 +61,14 @@ fn taxes(record: &Record, note: &CreditNoteRow, taxes: &[TaxAmount]) -> Vec<Valu
     };
     let (mut left, mut left_total, mut credited) = (taxes.to_vec(), record.captured, Vec::new());
     for note in notes().filter(stands) {
-        let is_cancellation = record
-            .refunds
-            .iter()
-            .any(|refund| refund.id == note.refund && refund.reason == RefundReason::Cancelled);
+        let refund = record.refunds.iter().find(|refund| refund.id == note.refund);
+        if let Some(named) = refund.and_then(|refund| refund.taxes.as_ref()) {
+            named.iter().for_each(|tax| tax.clone().add_to(&mut left, -1));
+            credited.clone_from(named);
+            left_total -= note.amount;
+            continue;
+        }
+        let is_cancellation = refund.is_some_and(|refund| refund.reason == RefundReason::Cancelled);
         let goes_first = |tax: &TaxAmount| is_cancellation && tax.is_tourist_tax;
         let first_left: i64 =
             left.iter().filter(|tax| goes_first(tax)).map(|tax| tax.amount).sum::<i64>().max(0);
@@ -76,17 +80,11 @@ fn taxes(record: &Record, note: &CreditNoteRow, taxes: &[TaxAmount]) -> Vec<Valu
             } else {
                 (note.amount - first, left_total - first_left)
             };
-            let (amount, base) = (share(tax.amount, part, whole), share(tax.base, part, whole));
-            (tax.amount, tax.base) = (tax.amount - amount, tax.base - base);
-            credited.push(TaxAmount { amount, base, ..tax.clone() });
+            let share = tax.share(part, whole);
+            (tax.amount, tax.base) = (tax.amount - share.amount, tax.base - share.base);
+            credited.push(share);
         }
         left_total -= note.amount;
     }
     credited.iter().filter(|tax| (tax.amount, tax.base) != (0, 0)).map(guest_texts::tax_data).collect()
-}
-
-/// `amount` × `part` / `whole`, rounded half up.
-fn share(amount: i64, part: i64, whole: i64) -> i64 {
-    let (amount, part, whole) = (i128::from(amount), i128::from(part), i128::from(whole.max(1)));
-    i64::try_from((amount * part * 2 + whole).div_euclid(whole * 2)).unwrap_or_default()
 }

@@ -8,7 +8,7 @@ use group::View;
 
 use crate::comparison;
 use crate::state::{
-    ALL, ATTENTION, CREDIT_NOTES, CURRENT, LAST_CREDIT_NOTE, LAST_RECEIPT, PAYMENTS, RECEIPTS, Record, Stage,
+    ALL, ATTENTION, CREDIT_NOTES, LAST_CREDIT_NOTE, LAST_RECEIPT, OPEN, PAYMENTS, RECEIPTS, Record, Stage,
 };
 
 /// The violations of all invariants.
@@ -24,22 +24,17 @@ pub(crate) fn violations(view: &View<'_>) -> Vec<String> {
         if !comparison::is_listed_as_captured(view, &record) {
             found.push(format!("{id}: captured, and missing in the list of captured payments"));
         }
-        if is_current(&record)
+        if record.stage.is_open()
             && let Some(other) = live.insert(record.reservation, id)
         {
-            found.push(format!("{}: {other} and {id} are both open or succeeded", record.reservation));
+            found.push(format!("{}: {other} and {id} are both open", record.reservation));
         }
     }
-    found.extend(the_index_equals_the_current_payments(view, &live));
+    found.extend(the_index_equals_the_open_payments(view, &live));
     found.extend(receipt_numbers_have_no_gap(view));
     found.extend(credit_note_numbers_have_no_gap(view));
     found.extend(comparison::waiting_for_staff(view));
     found
-}
-
-/// Whether a payment is the one that a reservation may have.
-fn is_current(record: &Record) -> bool {
-    (record.stage.is_open() || record.stage == Stage::Succeeded) && !record.surplus
 }
 
 fn refunds_never_exceed_what_was_captured(id: PaymentId, record: &Record) -> Option<String> {
@@ -109,16 +104,13 @@ fn failed_refunds_are_replaced_or_listed(view: &View<'_>, id: PaymentId, record:
     }
 }
 
-fn the_index_equals_the_current_payments(
+fn the_index_equals_the_open_payments(
     view: &View<'_>,
     live: &BTreeMap<ReservationId, PaymentId>,
 ) -> Vec<String> {
-    let index: BTreeMap<_, _> = view.all(&CURRENT).collect();
+    let index: BTreeMap<_, _> = view.all(&OPEN).collect();
     let differs = index != *live;
-    differs
-        .then(|| "the index of current payments differs from the payments".to_owned())
-        .into_iter()
-        .collect()
+    differs.then(|| "the index of open payments differs from the payments".to_owned()).into_iter().collect()
 }
 
 fn receipt_numbers_have_no_gap(view: &View<'_>) -> Vec<String> {

@@ -108,7 +108,7 @@ impl Mails {
             return Ok(());
         }
         let Some(contact) = contact(context, &record).await? else { return Ok(()) };
-        let booking_url = (self.booking_url)(record.reservation.reservation(), contact.link);
+        let booking_url = (self.booking_url)(record.reservation, contact.link);
         let data = receipt::data(&record, &booking_url);
         let mut data = data.ok_or_else(|| MailError::Permanent(format!("{payment} is not captured")))?;
         let (mut credit_note, mut attachments) = (None, Vec::new());
@@ -149,7 +149,7 @@ impl Mails {
 
     /// The number and the data of the receipt.
     fn receipt_data(&self, record: &Record, contact: &Contact) -> Result<(String, Value), MailError> {
-        let url = (self.booking_url)(record.reservation.reservation(), contact.link);
+        let url = (self.booking_url)(record.reservation, contact.link);
         let (Some(number), Some(mut data)) = (record.receipt, receipt::data(record, &url)) else {
             return Err(MailError::Permanent(Refusal::NoReceipt.to_string()));
         };
@@ -201,7 +201,7 @@ async fn contact(context: &EffectContext, record: &Record) -> Result<Option<Cont
     let Some(payable) = &record.payable else { return Ok(None) };
     let call = context.call(TIMEOUT).await;
     let call = call.map_err(|unavailable| MailError::Transient(unavailable.to_string()))?;
-    let reservation = record.reservation.reservation();
+    let reservation = record.reservation;
     match context.client.call(&call, GetGuestContact { reservation }).await {
         // Staff can book for guests who have no mail address.
         Ok(GuestContact { email, .. }) if email.is_empty() => Ok(None),

@@ -5,7 +5,6 @@ use contracts::payments::{
     PaymentCursor, PaymentPage, Query, Receipt, Refusal,
 };
 use contracts::{HotelTask, hotels_of, manages_all_hotels};
-use domain::PAID_CHANGES_MAX;
 use domain::{HotelId, PaymentId};
 use group::{Tree, View};
 use protocol::{Principal, Timestamp};
@@ -50,12 +49,7 @@ fn list_reservation_payments(
     caller: &Principal,
     request: &ListReservationPayments,
 ) -> Vec<Payment> {
-    // With the payments of its changes, the newest first.
-    let paid_as = (0..=PAID_CHANGES_MAX).rev().map(|number| request.reservation.for_change(number));
-    let payments_of = |paid_as| -> Vec<PaymentId> {
-        view.scan_back(&OF_RESERVATION, &paid_as).map(|((_, payment), ())| payment).collect()
-    };
-    let ids = paid_as.flat_map(payments_of);
+    let ids = view.scan_back(&OF_RESERVATION, &request.reservation).map(|((_, payment), ())| payment);
     let records = ids.filter_map(|payment| visible(view, caller, payment).ok());
     records.map(|record| record.to_payment()).collect()
 }

@@ -48,7 +48,7 @@ pub(crate) fn data(record: &Record, booking_url: &str) -> Option<Value> {
         "hotel": hotel(payable),
         "guest_name": payable.guest_name,
         "booking": {
-            "number": BookingNumber::from(record.reservation.reservation()).to_string(),
+            "number": BookingNumber::from(record.reservation).to_string(),
             "url": booking_url,
             "room": format!("{rooms}, {}", payable.plan_name),
             "check_in": payable.check_in.to_string(),
@@ -94,6 +94,7 @@ pub(crate) fn reason_key(reason: &RefundReason) -> &'static str {
         RefundReason::BankMismatch => "reason-bank-mismatch",
         RefundReason::BookingLost => "reason-booking-lost",
         RefundReason::Changed => "reason-changed",
+        RefundReason::Correction => "reason-correction",
         RefundReason::Requested(text) if text.trim().is_empty() => "reason-by-hotel",
         RefundReason::Requested(_) => "",
     }

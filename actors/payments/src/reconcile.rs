@@ -172,7 +172,8 @@ impl Reconciliation<'_> {
             let Recorded::Intent { payment, intent, .. } = object else { continue };
             // As it is now, not as it was in the list.
             let intent = self.bank.retrieve(&intent).await.map_err(away)?.snapshot();
-            let payable = self.receipt_details(reservation).await?;
+            let details = GetReceiptDetails { reservation, payment, amount: intent.amount };
+            let payable = self.receipt_details(details).await?;
             tracing::warn!(%payment, %reservation, "the bank has a payment that is missing here: it is entered again");
             let created_at = Timestamp(created.saturating_mul(1000));
             let mode = self.bank.mode();
@@ -181,9 +182,9 @@ impl Reconciliation<'_> {
         Ok(in_progress)
     }
 
-    async fn receipt_details(&self, reservation: ReservationId) -> Result<Option<Payable>, Why> {
+    async fn receipt_details(&self, request: GetReceiptDetails) -> Result<Option<Payable>, Why> {
         let call = self.context.call(TIMEOUT).await.map_err(|why| why.to_string())?;
-        match self.context.client.call(&call, GetReceiptDetails { reservation }).await {
+        match self.context.client.call(&call, request).await {
             Ok(payable) => Ok(Some(payable)),
             Err(Failure::Refused(reservations::Refusal::NoSuchReservation)) => Ok(None),
             Err(failure) => Err(failure.to_string()),
@@ -246,9 +247,11 @@ impl Reconciliation<'_> {
         page.truncate(PAGE_MAX as usize);
         let last = page.last().filter(|_| page.len() == PAGE_MAX as usize);
         let last = last.map(|last| (last.changed_at, last.reservation));
-        let objects = page.into_iter().map(|paid| (Recorded::Payment(paid.payment), paid));
-        for (_, paid) in self.not_recorded(objects.collect()).await? {
-            let (payment, reservation, hotel) = (paid.payment, paid.reservation, paid.hotel);
+        let objects = page.iter().flat_map(|paid| {
+            paid.payments.iter().map(|payment| (Recorded::Payment(*payment), (paid.reservation, paid.hotel)))
+        });
+        for (object, (reservation, hotel)) in self.not_recorded(objects.collect()).await? {
+            let payment = object.payment();
             tracing::error!(%payment, %reservation, "a reservation is paid by a payment that does not exist: staff has to resolve it");
             self.call(PaymentMissing { pass: until, payment, reservation, hotel }).await?;
         }
@@ -256,11 +259,14 @@ impl Reconciliation<'_> {
     }
 
     /// The objects that their shards have not recorded.
-    async fn not_recorded<T>(&self, objects: Vec<(Recorded, T)>) -> Result<Vec<(Recorded, T)>, Why> {
+    async fn not_recorded<T: Sync>(&self, objects: Vec<(Recorded, T)>) -> Result<Vec<(Recorded, T)>, Why> {
         let mut missing = Vec::new();
         for objects in self.by_shard::<Payments, _>(objects, |(object, _)| object.payment().slot())? {
-            let request = AreRecorded { objects: objects.iter().map(|(object, _)| object.clone()).collect() };
-            let recorded = self.call(request).await?;
+            let mut recorded = Vec::new();
+            for page in objects.chunks(PAGE_MAX as usize) {
+                let objects = page.iter().map(|(object, _)| object.clone()).collect();
+                recorded.extend(self.call(AreRecorded { objects }).await?);
+            }
             let paired = objects.into_iter().zip(recorded);
             missing.extend(paired.filter(|(_, recorded)| !recorded).map(|(object, _)| object));
         }

@@ -2,7 +2,7 @@
 
 use contracts::payments::{
     Attention, BankMode, CapturedPayment, CreditNote, HotelMethod, Payment, PaymentStatus, Refund,
-    RefundReason, RefundStatus,
+    RefundReason, RefundStatus, RefundSums,
 };
 use contracts::reservations::BookingLink;
 use domain::{Currency, HotelId, Money, PaymentId, RefundId, ReservationId};
@@ -56,9 +56,7 @@ impl Record {
             payment: self.id,
             reservation: self.reservation,
             captured,
-            refunded: self.refunded(),
-            pending: self.pending(),
-            failed: self.unresolved(),
+            refunds: self.refund_sums(),
             cancelled: self.refunds.iter().any(cancelled),
             changed_at: self.changed_at,
             version: self.version,
@@ -129,6 +127,18 @@ impl Record {
         sum.min(self.left())
     }
 
+    /// The refunds as reservations needs them.
+    pub fn refund_sums(&self) -> RefundSums {
+        let is_correction =
+            |refund: &&RefundRow| refund.reason == RefundReason::Correction && refund.retried_as.is_none();
+        RefundSums {
+            refunded: self.refunded(),
+            pending: self.pending(),
+            failed: self.unresolved(),
+            corrections: self.refunds.iter().filter(is_correction).map(|refund| refund.amount).sum(),
+        }
+    }
+
     /// Why staff has to act.
     pub fn attention(&self) -> Vec<Attention> {
         let failed = (self.unresolved() > 0).then_some(Attention::RefundFailed);
@@ -169,7 +179,7 @@ impl Record {
     pub fn to_payment(&self) -> Payment {
         Payment {
             id: self.id,
-            reservation: self.reservation.reservation(),
+            reservation: self.reservation,
             hotel: self.hotel(),
             status: self.status(),
             amount: self.amount(),
@@ -203,7 +213,7 @@ impl Record {
     /// pages have shown that the link is valid), staff of the hotel, administrators, and `payments` and `reservations` in
     /// their own name, which have verified access themselves.
     pub fn is_visible_to(&self, caller: &Principal) -> bool {
-        self.is_visible_by(caller, self.reservation.reservation()) || access::may(caller, self.place())
+        self.is_visible_by(caller, self.reservation) || access::may(caller, self.place())
     }
 
     fn is_visible_by(&self, caller: &Principal, linked: ReservationId) -> bool {

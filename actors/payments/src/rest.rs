@@ -1,6 +1,7 @@
 //! The REST API.
 
 mod applied;
+mod create;
 mod findings;
 mod problems;
 mod types;
@@ -9,14 +10,12 @@ use std::sync::Arc;
 use std::time::Duration;
 
 use contracts::payments::{
-    self, BankEvent, BankEventReply, CancelPayment, CountCardAttempt, GetCreditNote, GetPayment, GetReceipt,
-    HotelMethod, ListChangedPayments, ListPayments, ListReservationPayments, PaymentCursor, PaymentPage,
-    RecordPayment, RequestRefund, RetryRefund, SettleRefund, StartPayment,
+    self, BankEvent, BankEventReply, CancelPayment, GetCreditNote, GetPayment, GetReceipt, HotelMethod,
+    ListChangedPayments, ListPayments, ListReservationPayments, PaymentCursor, PaymentPage, RecordPayment,
+    RequestRefund, RetryRefund, SettleRefund, StartPayment,
 };
 use contracts::pdf::{self, RenderDocument};
-use contracts::reservations::{
-    self, BookingLink, GetChange, GetChangeDue, GetGuestContact, GetPayable, GetReservation,
-};
+use contracts::reservations::{BookingLink, GetGuestContact, GetPayable};
 use domain::{PaymentId, ReservationId};
 use edge::{
     ApiError, Caller, Created, Cursor, Cursors, IdempotencyKey, Json, Limit, Page, Prefer, PreferenceApplied,
@@ -34,8 +33,8 @@ pub use findings::{Finding, FindingKind, FindingOutcome, FindingResolve, Finding
 pub use problems::ALL;
 use problems::{payment_failure_problem, payment_problem, reservation_problem};
 pub use types::{
-    Attention, CreditNote, NextAction, Payment, PaymentCreate, PaymentFailure, PaymentMethod, PaymentStatus,
-    Refund, RefundAmount, RefundCreate, RefundSettle, RefundStatus,
+    Attention, CreditNote, NextAction, PartAmount, Payment, PaymentCreate, PaymentFailure, PaymentMethod,
+    PaymentStatus, Refund, RefundCreate, RefundSettle, RefundStatus,
 };
 
 /// The deadline of calls that no request limits.
@@ -158,63 +157,54 @@ impl Api {
     /// Waits up to nine seconds for the bank, or as long as `Prefer: wait=SECONDS` allows if that is less. A declined card is
     /// a payment with the status `failed`, returned with 201. A payment with the status `processing` can be read again later.
     /// While a payment of the reservation is open, another one is refused with its id as `payment_id`: complete it, or cancel
-    /// it to use another card. The cards that a guest or an address tries in an hour are limited (429), and the payments of a
-    /// reservation (409 `too-many-attempts`). A reservation with a total of 0 is confirmed without a payment; paying for it
+    /// it to use another card. The cards that a guest or an address tries in an hour are limited (429), and so are failed
+    /// payments in a row (409 `too-many-attempts`). A reservation with a total of 0 is confirmed without a payment; paying for it
     /// is 409 `not-payable`.
     ///
     /// Once a payment is `succeeded`, every read of its reservation shows it.
     ///
-    /// Staff of the hotel can record what the guest paid there, with the payment method `cash` or `card_terminal`; also what became
-    /// due because the hotel changed a paid stay.
+    /// A confirmed reservation can have any number of payments, each up to the amount that is due. Staff of the hotel can record
+    /// what the guest paid there, with the payment method `cash` or `card_terminal`.
     #[oai(path = "/payments", method = "post", operation_id = "createPayment")]
     async fn create(
         &self,
         #[oai(scope = "api_types::scope::PAYMENTS_WRITE")] caller: SignedIn,
         #[oai(name = "Idempotency-Key")] key: Header<Option<IdempotencyKey>>,
         #[oai(name = "Prefer")] prefer: Header<Prefer>,
-        request: &poem::Request,
+        request_head: &poem::Request,
         new: Json<PaymentCreate>,
     ) -> Result<PreferenceApplied<Created<Payment>>, ApiError> {
-        let PaymentCreate { reservation_id, payment_method: PaymentMethod(payment_method), return_url } =
-            new.0;
-        let mut reservation: ReservationId = api_types::id_in_body(&reservation_id, "/reservation_id")?;
-        if let Some(method) = HotelMethod::named(&payment_method) {
-            let call = caller.call_with(key.0.as_ref(), "createPayment", &reservation_id);
-            let response = self.record(&caller.call(), &call, reservation, method).await?;
-            return Ok(PreferenceApplied { wait: None, response });
-        }
-        let return_url = return_url.unwrap_or_else(|| format!("{}/", self.settings.public_url));
-        let mut payable = self.client.call(&caller.call(), GetPayable { reservation }).await;
-        if let Err(Failure::Refused(reservations::Refusal::NotPayable(
-            payments::NotPayable::NotHeld | payments::NotPayable::NothingDue,
-        ))) = payable
-            && let Some(paid_as) = self.change_to_pay(&caller.call(), reservation).await?
-        {
-            reservation = paid_as;
-            payable = self.client.call(&caller.call(), GetPayable { reservation }).await;
-        }
-        match payable {
-            Ok(_) => {}
-            // Payments knows by itself whether a payment is open; reservations learns a moment later that one has failed.
-            Err(Failure::Refused(reservations::Refusal::NotPayable(payments::NotPayable::PaymentOpen))) => {}
-            // With an idempotency key this may be a retry of a payment that succeeded; the state decides.
-            Err(Failure::Refused(reservations::Refusal::NotPayable(why)))
-                if key.0.is_some()
-                    && !matches!(
-                        why,
-                        payments::NotPayable::NoSuchReservation | payments::NotPayable::NothingDue
-                    ) => {}
-            Err(failure) => return Err(edge::api_error(failure, reservation_problem)),
-        }
-        self.count_card_attempt(&caller, request).await?;
-        let call = caller.call_with(key.0.as_ref(), "createPayment", &reservation_id);
-        let start = StartPayment { reservation, payment_method, return_url, expected_amount: None };
-        let wait = prefer.0.wait.map(|wait| wait.min(flow::WAIT_MAX));
-        let started = flow::start_and_wait(&self.client, &call, start, wait.unwrap_or(flow::WAIT_MAX)).await;
+        let PaymentCreate {
+            reservation_id,
+            payment_method: PaymentMethod(payment_method),
+            return_url,
+            amount,
+        } = new.0;
+        let reservation: ReservationId = api_types::id_in_body(&reservation_id, "/reservation_id")?;
+        let (unkeyed, call) =
+            (caller.call(), caller.call_with(key.0.as_ref(), "createPayment", &reservation_id));
+        let method = HotelMethod::named(&payment_method);
+        let amount = self.amount(&unkeyed, reservation, amount).await?;
+        let request = GetPayable { reservation, amount, at_hotel: method.is_some() };
+        let not_payable = self.check_payable(&unkeyed, request, key.0.is_some()).await?;
+        let (started, wait) = if let Some(method) = method {
+            let hotel = self.reservation(&unkeyed, reservation).await?.hotel();
+            let record = RecordPayment { hotel, reservation, method, amount, mode: self.settings.mode };
+            (flow::start_and_wait(&self.client, &call, record, flow::WAIT_MAX).await, None)
+        } else {
+            self.count_card_attempt(&caller, request_head).await?;
+            let return_url = return_url.unwrap_or_else(|| format!("{}/", self.settings.public_url));
+            let start = StartPayment { reservation, payment_method, return_url, amount };
+            let wait = prefer.0.wait.map(|wait| wait.min(flow::WAIT_MAX));
+            (flow::start_and_wait(&self.client, &call, start, wait.unwrap_or(flow::WAIT_MAX)).await, wait)
+        };
         let payment = self.once_applied(&call, started.map_err(failed)?).await;
-        // The reservation may have changed between the two calls.
+        // The reservation may have changed since it was checked.
         if let Some(problem) = payment.failure.as_ref().and_then(payment_failure_problem) {
-            return Err(self.with_open_payment(&caller.call(), reservation, problem).await.into());
+            return Err(self
+                .with_open_payment(&unkeyed, reservation, not_payable.unwrap_or(problem))
+                .await
+                .into());
         }
         let response = Created::new(format!("/v1/payments/{}", payment.id), payment.version, payment.into());
         Ok(PreferenceApplied { wait, response })
@@ -257,7 +247,8 @@ impl Api {
 
     /// Refund a payment
     ///
-    /// For staff of the hotel and administrators. Cancellations are refunded automatically.
+    /// For staff of the hotel and administrators. The folio gets a discount of the same amount, unless it is a `correction`.
+    /// Cancellations and changes are refunded automatically.
     #[oai(path = "/payments/:payment_id/refunds", method = "post", operation_id = "createRefund")]
     async fn refund(
         &self,
@@ -276,7 +267,7 @@ impl Api {
         }
         let call = caller.call_with(key.0.as_ref(), "createRefund", &payment_id);
         let (amount, reason) = (new.0.amount.map(|amount| amount.amount), new.0.reason.unwrap_or_default());
-        let request = RequestRefund { payment, amount, reason };
+        let request = RequestRefund { payment, amount, reason, is_correction: new.0.correction };
         let refunded = flow::refund_and_wait(&self.client, &call, request).await;
         let (paid, refund) = refunded.map_err(failed)?;
         Ok(Created::new(format!("/v1/payments/{payment}"), paid.version, Refund::new(payment, refund)))
@@ -426,71 +417,6 @@ impl Api {
 }
 
 impl Api {
-    /// The id under which the change of a stay is paid. Also of one that was paid: this may be a retry under its idempotency key.
-    async fn change_to_pay(
-        &self,
-        call: &Call,
-        reservation: ReservationId,
-    ) -> Result<Option<ReservationId>, ApiError> {
-        match self.client.call(call, GetChange { reservation }).await {
-            Ok(change) => Ok(change.and_then(|change| change.paid_as)),
-            Err(Failure::Refused(_) | Failure::Forbidden(_)) => Ok(None),
-            Err(failure) => Err(edge::api_error(failure, reservation_problem)),
-        }
-    }
-
-    /// Limits the cards that a guest tries.
-    async fn count_card_attempt(&self, caller: &Caller, request: &poem::Request) -> Result<(), ApiError> {
-        // `payments` would count nothing for an OAuth client. It verifies the token when the payment is started.
-        if caller.unverified_subject().is_some_and(|subject| !CountCardAttempt::concerns(&subject)) {
-            return Ok(());
-        }
-        let limits = &self.settings.card_limits;
-        let address = limits.hash(edge::ClientAddress::of(request));
-        let (visitor_max, address_max) = (limits.visitor_max, limits.address_max);
-        self.call(&caller.call(), CountCardAttempt { address, visitor_max, address_max }).await
-    }
-
-    /// Records a payment that the hotel has taken.
-    async fn record(
-        &self,
-        unkeyed: &Call,
-        call: &Call,
-        reservation: ReservationId,
-        method: HotelMethod,
-    ) -> Result<Created<Payment>, ApiError> {
-        let found = self.client.call(unkeyed, GetReservation { reservation }).await;
-        let found = found.map_err(|failure| edge::api_error(failure, reservation_problem))?;
-        let (hotel, mode) = (found.hotel(), self.settings.mode);
-        let mut record = RecordPayment { hotel, reservation, method, expected_amount: None, mode };
-        // The stay is paid, but the hotel has made it dearer since.
-        if found.due_at_hotel() == 0 && found.owed_at_hotel() > 0 {
-            let due = self.client.call(unkeyed, GetChangeDue { reservation }).await;
-            if let Some(due) = due.map_err(|failure| edge::api_error(failure, reservation_problem))? {
-                (record.reservation, record.expected_amount) = (due.paid_as, Some(due.amount));
-            }
-        }
-        let recorded = flow::start_and_wait(&self.client, call, record, flow::WAIT_MAX).await;
-        let payment = self.once_applied(call, recorded.map_err(failed)?).await;
-        if let Some(problem) = payment.failure.as_ref().and_then(payment_failure_problem) {
-            return Err(self.with_open_payment(unkeyed, reservation, problem).await.into());
-        }
-        Ok(Created::new(format!("/v1/payments/{}", payment.id), payment.version, payment.into()))
-    }
-
-    /// Adds the id of the reservation's open payment to a problem that says that there is one.
-    async fn with_open_payment(&self, call: &Call, reservation: ReservationId, problem: Problem) -> Problem {
-        if !std::ptr::eq(problem.kind(), &problems::PAYMENT_OPEN) {
-            return problem;
-        }
-        let found = self.client.call(call, ListReservationPayments { reservation }).await.unwrap_or_default();
-        let open = found.into_iter().find(|payment| payment.is_open());
-        match open {
-            Some(open) => problem.with("payment_id", &open.id.to_string()),
-            None => problem,
-        }
-    }
-
     async fn call<M>(&self, call: &Call, request: M) -> Result<M::Reply, ApiError>
     where
         M: Variant<Contract = payments::Payments>,

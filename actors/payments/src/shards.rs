@@ -6,9 +6,9 @@ use group::Distribution;
 use protocol::{Slot, codec};
 
 use crate::state::{
-    ATTEMPTS, ATTENTION, BANK, BY_HOTEL, BY_OWNER, BY_TIME, CAPTURED, CREDIT_NOTES, CURRENT, FINDINGS,
-    FINDINGS_BY_TIME, LAST_CREDIT_NOTE, LAST_RECEIPT, OF_RESERVATION, OPEN_FINDINGS, PARKED, PARKED_COUNT,
-    PAYMENTS, RECEIPTS, RECONCILED, RECONCILIATION,
+    ATTEMPTS, ATTENTION, BANK, BY_HOTEL, BY_OWNER, BY_TIME, CAPTURED, CREDIT_NOTES, FINDINGS,
+    FINDINGS_BY_TIME, LAST_CREDIT_NOTE, LAST_RECEIPT, OF_RESERVATION, OPEN, OPEN_FINDINGS, PARKED,
+    PARKED_COUNT, PAYMENTS, RECEIPTS, RECONCILED, RECONCILIATION,
 };
 use crate::{Effect, Payments, Timer};
 
@@ -17,7 +17,7 @@ pub(crate) fn distribution() -> Distribution {
         .replies::<Payments>(of_reply)
         .by_slot(PAYMENTS, |payment| payment.slot())
         .by_slot(OF_RESERVATION, |(reservation, _)| reservation.slot())
-        .by_slot(CURRENT, |reservation| reservation.slot())
+        .by_slot(OPEN, |reservation| reservation.slot())
         .by_slot(BY_TIME, |(_, _, payment)| payment.slot())
         .by_slot(BY_OWNER, |(_, _, payment)| payment.slot())
         .by_slot(BY_HOTEL, |(hotel, _, _)| hotel.slot())

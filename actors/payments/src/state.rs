@@ -3,7 +3,7 @@
 use contracts::payments::{
     BankMode, Failure, Finding, Pass, Payable, Reconciled, RefundReason, RefundStatus,
 };
-use domain::{HotelId, Money, PaymentId, RefundId, ReservationId};
+use domain::{HotelId, Money, PaymentId, RefundId, ReservationId, TaxAmount};
 use group::Tree;
 use protocol::Timestamp;
 use serde::{Deserialize, Serialize};
@@ -13,8 +13,8 @@ pub(crate) const PAYMENTS: Tree<PaymentId, Record> = Tree::new(32, "payments");
 /// The payments of a reservation, in the order of their creation.
 pub(crate) const OF_RESERVATION: Tree<(ReservationId, PaymentId), ()> =
     Tree::new(33, "payments of a reservation");
-/// The payment of a reservation that is open or has succeeded. A second one is refused.
-pub(crate) const CURRENT: Tree<ReservationId, PaymentId> = Tree::new(34, "current payment");
+/// The open payment of a reservation. A second one is refused.
+pub(crate) const OPEN: Tree<ReservationId, PaymentId> = Tree::new(34, "open payment");
 /// All payments by creation time, for administrators. All keys begin with [`ALL`].
 pub(crate) const BY_TIME: Tree<(u8, Timestamp, PaymentId), ()> = Tree::new(35, "payments by time");
 /// The prefix of the keys of [`BY_TIME`].
@@ -93,7 +93,7 @@ pub mod limits {
     pub const TIMELINE_MAX: usize = 300;
     /// The most parked events in each shard; the oldest is removed for a new one.
     pub const PARKED_MAX: u32 = 1000;
-    /// The most payments of one reservation, failed ones included.
+    /// The most payments by card of one reservation that fail in a row.
     pub const ATTEMPTS_MAX: usize = 10;
     /// The time in which the cards that a guest or an address tries are counted, in seconds.
     pub const ATTEMPTS_SECS: i64 = 3600;
@@ -125,7 +125,7 @@ pub(crate) struct Record {
     /// `pm_…`, the bank's id of a card.
     pub payment_method: String,
     pub return_url: String,
-    /// The total that the payer saw.
+    /// The amount that the payer named.
     pub expected_amount: Option<Money>,
     /// The reply from reservations.
     pub payable: Option<Payable>,
@@ -140,7 +140,7 @@ pub(crate) struct Record {
     pub captured: i64,
     pub receipt: Option<u64>,
     pub refunds: Vec<RefundRow>,
-    /// Whether the payment succeeded although another payment of the reservation had taken its place. It is refunded in full.
+    /// Whether the payment succeeded after it had failed, while another one was open. It is refunded in full.
     pub surplus: bool,
     /// Whether a [`crate::Effect::Check`] is in progress.
     pub checking: bool,
@@ -209,6 +209,8 @@ pub(crate) struct RefundRow {
     pub retried_as: Option<RefundId>,
     /// How staff paid the guest, if the bank could not. The bank's reports do not count any more then.
     pub settled_otherwise: Option<String>,
+    /// The taxes in `amount`, if reservations has named them.
+    pub taxes: Option<Vec<TaxAmount>>,
 }
 
 /// A credit note as it is stored. It is never changed.
@@ -361,6 +363,7 @@ mod tests {
             captured: 100,
             receipt: Some(1),
             refunds: vec![RefundRow {
+                taxes: None,
                 id: RefundId(4),
                 amount: 5,
                 reason: RefundReason::Requested("Noise".into()),

@@ -2,6 +2,7 @@
 
 use crate::common::bench::*;
 use crate::common::*;
+use contracts::payments::RefundSums;
 use contracts::payments::*;
 use contracts::reservations::{self, BookingLink, RefundChanged, Reservations};
 use domain::{PaymentId, RefundId, ReservationId};
@@ -31,7 +32,12 @@ fn receipt_numbers_have_no_gap() {
 fn refunds_never_exceed_what_was_captured() {
     let bench = bench();
     let payment = succeeded(&bench, 1, 1000);
-    let ask = |amount| bench.call(&staff(hotel()), RequestRefund { payment, amount, reason: "Noise".into() });
+    let ask = |amount| {
+        bench.call(
+            &staff(hotel()),
+            RequestRefund { payment, amount, reason: "Noise".into(), is_correction: false },
+        )
+    };
     assert!(matches!(ask(Some(0)), Err(Refusal::Invalid(InvalidField::NoAmount))));
     assert!(matches!(ask(Some(-5)), Err(Refusal::Invalid(InvalidField::NoAmount))));
     assert_eq!(ask(Some(1001)), Err(Refusal::MoreThanLeft { left: 1000 }));
@@ -50,7 +56,7 @@ fn refunds_never_exceed_what_was_captured() {
     assert_eq!(bench.call(&from_reservations(), cancelled(payment, 100)), Ok(None));
     let command = bench.sent::<Reservations>();
     assert!(
-        matches!(&command[..], [reservations::Command::RefundChanged(RefundChanged { amount, refunded: 1000, .. })] if amount.amount == 0),
+        matches!(&command[..], [reservations::Command::RefundChanged(RefundChanged { amount, sums: RefundSums { refunded: 1000, .. }, .. })] if amount.amount == 0),
         "{command:?}"
     );
     assert_invariants(&bench);
@@ -62,6 +68,7 @@ fn cancelled(payment: PaymentId, amount: i64) -> RefundPayment {
         reservation: reservation(1),
         amount: euros(amount),
         reason: RefundReason::Cancelled,
+        credit: None,
     }
 }
 
@@ -74,21 +81,26 @@ fn only_staff_of_the_hotel_and_administrators_refund() {
     let bench = bench();
     let payment = succeeded(&bench, 1, 1000);
     let ask = |who: &protocol::Principal| {
-        bench.call(who, RequestRefund { payment, amount: Some(1), reason: String::new() })
+        bench.call(
+            who,
+            RequestRefund { payment, amount: Some(1), reason: String::new(), is_correction: false },
+        )
     };
     assert_eq!(ask(&staff(domain::HotelId::of_reference("other"))), Err(Refusal::NoSuchPayment));
     assert!(ask(&staff(hotel())).is_ok());
     assert!(ask(&admin()).is_ok());
     use protocol::Contract as _;
-    let access =
-        Payments::command_access(&RequestRefund { payment, amount: None, reason: String::new() }.into());
+    let access = Payments::command_access(
+        &RequestRefund { payment, amount: None, reason: String::new(), is_correction: false }.into(),
+    );
     assert!(!access.allows(&guest()), "the guest who paid may not");
-    let long = RequestRefund { payment, amount: Some(1), reason: "x".repeat(201) };
+    let long = RequestRefund { payment, amount: Some(1), reason: "x".repeat(201), is_correction: false };
     assert!(matches!(bench.call(&admin(), long), Err(Refusal::Invalid(InvalidField::Reason { .. }))));
     let open = confirming(&bench, 2, 100);
-    let early = RequestRefund { payment: open, amount: None, reason: String::new() };
+    let early = RequestRefund { payment: open, amount: None, reason: String::new(), is_correction: false };
     assert_eq!(bench.call(&admin(), early), Err(Refusal::NotRefundable));
-    let none = RequestRefund { payment: PaymentId(5), amount: None, reason: String::new() };
+    let none =
+        RequestRefund { payment: PaymentId(5), amount: None, reason: String::new(), is_correction: false };
     assert_eq!(bench.call(&admin(), none), Err(Refusal::NoSuchPayment));
 }
 
@@ -101,6 +113,7 @@ fn a_cancelled_reservation_is_refunded_and_notified() {
         reservation: reservation(2),
         amount: euros(1),
         reason: RefundReason::Cancelled,
+        credit: None,
     };
     assert_eq!(bench.call(&from_reservations(), other), Err(Refusal::NoSuchPayment));
     let Ok(Some(refund)) = bench.call(&from_reservations(), cancelled(payment, 5000)) else { panic!() };
@@ -109,7 +122,15 @@ fn a_cancelled_reservation_is_refunded_and_notified() {
     assert_eq!(bench.effects(), std::slice::from_ref(&effect));
     let event = |status, refunded, pending, failed| {
         let (reservation, amount) = (reservation(1), euros(1000));
-        RefundChanged { reservation, payment, refund, amount, status, refunded, pending, failed }.into()
+        RefundChanged {
+            reservation,
+            payment,
+            refund,
+            amount,
+            status,
+            sums: RefundSums { refunded, pending, failed, corrections: 0 },
+        }
+        .into()
     };
     assert_eq!(bench.sent::<Reservations>(), [event(RefundStatus::Pending, 0, 1000, 0)]);
     // Pending: retrieved again, with growing pauses.
@@ -131,7 +152,14 @@ fn a_cancelled_reservation_is_refunded_and_notified() {
         (PaymentStatus::Succeeded, 0, RefundStatus::Failed)
     );
     // It can be tried again.
-    assert!(bench.call(&admin(), RequestRefund { payment, amount: None, reason: String::new() }).is_ok());
+    assert!(
+        bench
+            .call(
+                &admin(),
+                RequestRefund { payment, amount: None, reason: String::new(), is_correction: false }
+            )
+            .is_ok()
+    );
     assert_invariants(&bench);
 }
 
@@ -300,7 +328,9 @@ fn credit_notes_are_numbered_without_a_gap_and_add_up_to_what_was_refunded() {
     let bench = bench();
     let (one, two) = (succeeded(&bench, 1, 1000), succeeded(&bench, 2, 500));
     let ask = |payment, amount| {
-        bench.call(&admin(), RequestRefund { payment, amount, reason: String::new() }).expect("a refund")
+        bench
+            .call(&admin(), RequestRefund { payment, amount, reason: String::new(), is_correction: false })
+            .expect("a refund")
     };
     let numbers = |payment| {
         let notes = read(&bench, payment).credit_notes.into_iter();

@@ -8,14 +8,8 @@ use domain::HotelId;
 use payments::Effect;
 
 fn record(method: HotelMethod) -> RecordPayment {
-    let expected_amount = Some(euros(20_000));
-    RecordPayment {
-        hotel: hotel(),
-        reservation: reservation(1),
-        method,
-        expected_amount,
-        mode: BankMode::Live,
-    }
+    let amount = Some(euros(20_000));
+    RecordPayment { hotel: hotel(), reservation: reservation(1), method, amount, mode: BankMode::Live }
 }
 
 fn paid(bench: &PaymentBench) -> domain::PaymentId {
@@ -33,7 +27,9 @@ fn it_succeeds_with_a_receipt_and_without_the_bank() {
         let n = method as u64 + 1;
         let request = RecordPayment { reservation: reservation(n), ..record(method) };
         let payment = bench.call(&staff(hotel()), request).unwrap();
-        let opened = OpenPayment { reservation: reservation(n), payment }.into();
+        let opened =
+            OpenPayment { reservation: reservation(n), payment, amount: Some(euros(20_000)), at_hotel: true }
+                .into();
         assert_eq!(bench.sent::<Reservations>(), [opened]);
         quote(&bench, payment, 20_000);
         let succeeded = PaymentSucceeded { reservation: reservation(n), payment, amount: euros(20_000) };
@@ -66,9 +62,10 @@ fn only_staff_records_and_only_what_is_due_at_its_hotel() {
     assert_eq!(code(payment).as_deref(), Some("amount_changed"));
     let failed = PaymentFailed { reservation: reservation(1), payment };
     assert_eq!(bench.sent::<Reservations>(), [failed.into()]);
-    // A second payment is refused.
-    let payment = paid(&bench);
-    assert_eq!(bench.call(&staff(hotel()), record(HotelMethod::Cash)), Err(Refusal::AlreadyPaid(payment)));
+    // Reservations decides whether a second payment is due. Only one is open at a time.
+    paid(&bench);
+    let second = bench.call(&staff(hotel()), record(HotelMethod::Cash)).unwrap();
+    assert_eq!(bench.call(&staff(hotel()), record(HotelMethod::Cash)), Err(Refusal::PaymentOpen(second)));
     assert_invariants(&bench);
 }
 
@@ -76,13 +73,14 @@ fn only_staff_records_and_only_what_is_due_at_its_hotel() {
 fn staff_pays_refunds_at_once_and_those_of_cancellations_later() {
     let bench = bench();
     let payment = paid(&bench);
-    let request = RequestRefund { payment, amount: Some(5_000), reason: "Noise".into() };
+    let request =
+        RequestRefund { payment, amount: Some(5_000), reason: "Noise".into(), is_correction: false };
     bench.call(&staff(hotel()), request).unwrap();
     let read = || bench.call(&staff(hotel()), GetPayment { payment }).unwrap();
     assert_eq!((read().status, read().refunded), (PaymentStatus::PartiallyRefunded, 5_000));
     assert_eq!(read().credit_notes.len(), 1);
     let (amount, reason) = (euros(20_000), RefundReason::Cancelled);
-    let request = RefundPayment { payment, reservation: reservation(1), amount, reason };
+    let request = RefundPayment { payment, reservation: reservation(1), amount, reason, credit: None };
     let refund = bench.call(&from_reservations(), request).unwrap().unwrap();
     assert_eq!(
         (read().refunded, read().attention),

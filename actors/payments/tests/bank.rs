@@ -1,6 +1,7 @@
 //! Payments with the sandbox bank, over loopback: bank responses and bank failures.
 
 use crate::common::*;
+use contracts::payments::RefundSums;
 use contracts::payments::*;
 use contracts::reservations;
 use sandbox_bank::{Fault, Operation};
@@ -200,7 +201,10 @@ async fn a_late_payment_is_refunded_automatically() {
     assert!(
         matches!(
             command,
-            Some(reservations::Command::RefundChanged(reservations::RefundChanged { refunded: 900, .. }))
+            Some(reservations::Command::RefundChanged(reservations::RefundChanged {
+                sums: RefundSums { refunded: 900, .. },
+                ..
+            }))
         ),
         "{command:?}"
     );
@@ -232,7 +236,7 @@ async fn a_refund_is_mailed_to_the_current_address_with_the_current_link() {
 
 async fn refund(world: &World, payment: &Payment, amount: i64) -> Payment {
     let amount = Some(amount);
-    let request = RequestRefund { payment: payment.id, amount, reason: "Noise".into() };
+    let request = RequestRefund { payment: payment.id, amount, reason: "Noise".into(), is_correction: false };
     world.services.client().call(&world.call(&staff(hotel())), request).await.expect("a refund");
     world.services.settle().await;
     world.payment(payment.id).await

@@ -2,6 +2,7 @@
 
 use crate::common::bench::*;
 use crate::common::*;
+use contracts::payments::RefundSums;
 use contracts::payments::*;
 use contracts::reservations::{self, RefundChanged, Reservations};
 use domain::{PaymentId, RefundId};
@@ -12,23 +13,26 @@ fn settle(bench: &PaymentBench, payment: PaymentId, refund: RefundId, status: Re
 }
 
 fn goodwill(bench: &PaymentBench, payment: PaymentId, amount: i64) -> RefundId {
-    let request = RequestRefund { payment, amount: Some(amount), reason: "Noise".into() };
+    let request =
+        RequestRefund { payment, amount: Some(amount), reason: "Noise".into(), is_correction: false };
     bench.call(&staff(hotel()), request).expect("a refund")
 }
 
 /// A cancellation: the guest gets back `total`.
 fn cancelled(bench: &PaymentBench, payment: PaymentId, total: i64) -> Option<RefundId> {
     let (reservation, amount) = (reservation(1), euros(total));
-    let request = RefundPayment { payment, reservation, amount, reason: RefundReason::Cancelled };
+    let request =
+        RefundPayment { payment, reservation, amount, reason: RefundReason::Cancelled, credit: None };
     bench.call(&from_reservations(), request).expect("accepted")
 }
 
 /// Succeeded, pending and failed sums, as reservations was last told.
 fn sums(bench: &PaymentBench) -> (i64, i64, i64) {
     match bench.sent::<Reservations>().pop() {
-        Some(reservations::Command::RefundChanged(RefundChanged { refunded, pending, failed, .. })) => {
-            (refunded, pending, failed)
-        }
+        Some(reservations::Command::RefundChanged(RefundChanged {
+            sums: RefundSums { refunded, pending, failed, .. },
+            ..
+        })) => (refunded, pending, failed),
         other => panic!("{other:?}"),
     }
 }
@@ -150,7 +154,8 @@ fn a_cancellation_and_goodwill_refunds_give_everything_due_in_any_order() {
         let bench = bench();
         let payment = succeeded(&bench, 1, 1000);
         let first = cancelled(&bench, payment, due).expect("a refund");
-        let request = RequestRefund { payment, amount: Some(300), reason: "Noise".into() };
+        let request =
+            RequestRefund { payment, amount: Some(300), reason: "Noise".into(), is_correction: false };
         let granted = bench.call(&admin(), request);
         let expected = if due == 1000 { Err(Refusal::MoreThanLeft { left: 0 }) } else { Ok(()) };
         assert_eq!(granted.map(|_| ()), expected);
@@ -186,7 +191,7 @@ fn staff_cannot_use_up_the_refunds_that_a_cancellation_needs() {
         let refund = goodwill(&bench, payment, 1);
         settle(&bench, payment, refund, RefundStatus::Succeeded);
     }
-    let one_more = RequestRefund { payment, amount: Some(1), reason: String::new() };
+    let one_more = RequestRefund { payment, amount: Some(1), reason: String::new(), is_correction: false };
     assert!(matches!(
         bench.call(&admin(), one_more),
         Err(Refusal::Invalid(InvalidField::TooManyRefunds { .. }))

@@ -232,6 +232,7 @@ fn refunds_that_were_lost_are_not_made_twice() {
             reservation: reservation(1),
             amount: euros(60),
             reason: RefundReason::Cancelled,
+            credit: None,
         };
         let refund = bench.call(&from_reservations(), request).expect("a refund").expect("a refund");
         let listed = BankReport::RefundsFound { refunds: refunds_found.clone(), instead_of: None };
@@ -264,7 +265,7 @@ fn refunds_that_only_the_bank_has_are_entered_again() {
     assert_eq!(are_recorded(&bench, vec![object]), [true]);
     let sent = bench.sent::<Reservations>();
     let mut changed = sent.iter().filter_map(|sent| match sent {
-        reservations::Command::RefundChanged(changed) => Some((changed.refunded, changed.pending)),
+        reservations::Command::RefundChanged(changed) => Some((changed.sums.refunded, changed.sums.pending)),
         _ => None,
     });
     assert_eq!(changed.next_back(), Some((30, 0)));
@@ -288,7 +289,7 @@ fn events_about_lost_payments_are_not_refused() {
     let (answer, amount, reason) = (Err(NotPayable::NotHeld), euros(5), RefundReason::Cancelled);
     assert_eq!(bench.call(&from_reservations(), Quoted { payment: LOST, answer }), Ok(()));
     assert_eq!(bench.call(&from_reservations(), CancelPayment { payment: LOST }), Ok(()));
-    let refund = RefundPayment { payment: LOST, reservation: reservation(1), amount, reason };
+    let refund = RefundPayment { payment: LOST, reservation: reservation(1), amount, reason, credit: None };
     assert_eq!(bench.call(&from_reservations(), refund), Ok(None));
     assert_eq!(bench.call(&guest(), CancelPayment { payment: LOST }), Err(Refusal::NoSuchPayment));
 }
@@ -309,7 +310,8 @@ async fn a_state_without_payments_gets_back_what_the_bank_has() {
     let paid = world.pay(kept, "pm_card_visa").await;
     let orphan = world.pay(lost, "pm_card_visa").await;
     let unconfirmed = world.pay(late, "pm_card_visa").await;
-    let refund = RequestRefund { payment: paid.id, amount: Some(50), reason: "Noise".into() };
+    let refund =
+        RequestRefund { payment: paid.id, amount: Some(50), reason: "Noise".into(), is_correction: false };
     world.services.client().call(&world.call(&admin()), refund).await.expect("a refund");
     world.services.settle().await;
 

@@ -11,7 +11,7 @@ fn a_payment_is_quoted_then_recorded_then_confirmed_then_receipted() {
     let bench = bench();
     let payment = begin(&bench, 1);
     assert_eq!(payment.slot(), reservation(1).slot());
-    let opened = OpenPayment { reservation: reservation(1), payment }.into();
+    let opened = OpenPayment { reservation: reservation(1), payment, amount: None, at_hotel: false }.into();
     assert_eq!(bench.sent::<Reservations>(), [opened]);
     assert!(bench.effects().is_empty(), "nothing is requested from the bank before the amount is known");
 
@@ -103,7 +103,9 @@ fn a_reservation_has_one_payment_that_is_open_or_succeeded() {
     report(&bench, second, BankReport::IntentCreated { intent: "pi_2".into(), mode: BankMode::Sandbox });
     let seen = IntentSnapshot { intent: "pi_2".into(), ..seen(IntentState::Succeeded, 100) };
     report(&bench, second, BankReport::Intent(seen));
-    assert_eq!(again(), Err(Refusal::AlreadyPaid(second)));
+    // Reservations decides whether more is due.
+    let Ok(third) = again() else { panic!() };
+    assert_eq!(again(), Err(Refusal::PaymentOpen(third)));
     begin(&bench, 2);
     assert_invariants(&bench);
 }
@@ -147,7 +149,7 @@ fn a_payment_of_an_unexpected_amount_fails() {
         reservation: reservation(n),
         payment_method: "pm_card_visa".into(),
         return_url: "https://x".into(),
-        expected_amount: Some(euros(100)),
+        amount: Some(euros(100)),
     };
     for (n, amount, code) in [(1, 101, Some("amount_changed")), (2, 100, None)] {
         let Ok(payment) = bench.call(&guest(), command(n)) else { panic!() };

@@ -108,14 +108,14 @@ fn step(bench: &PaymentBench, produced: &mut Produced, rng: &mut Rng) {
                 let (amount, reason) =
                     (Some(1 + i64::try_from(rng.roll(1200)).expect("small")), String::new());
                 // Refused or not: both are fine.
-                let _ = bench.call(&admin(), RequestRefund { payment, amount, reason });
+                let _ = bench.call(&admin(), RequestRefund { payment, amount, reason, is_correction: false });
             }
         }
         7 => {
             if let Some(reservations::Command::PaymentSucceeded(succeeded)) = rng.pick(&produced.received) {
                 let PaymentSucceeded { reservation, payment, amount } = succeeded;
                 let reason = RefundReason::TooLate;
-                let refund = RefundPayment { payment, reservation, amount, reason };
+                let refund = RefundPayment { payment, reservation, amount, reason, credit: None };
                 bench.call(&from_reservations(), refund).expect("never refused");
             }
         }

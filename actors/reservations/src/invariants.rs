@@ -2,23 +2,23 @@
 
 use std::collections::BTreeMap;
 
-use contracts::reservations::{PaymentState, Reservation, Status, TimelineEvent};
+use contracts::reservations::{FolioItem, ReceivedPayment, Reservation, Status, TimelineEvent};
 use domain::{Date, RoomTypeId};
 use group::View;
 
-use crate::changes::Changes;
-use crate::chunk::night_at;
+use crate::inventory::chunk::night_at;
+use crate::inventory::taken;
 use crate::state::{
-    ADMISSIONS, BY_HOTEL, BY_OWNER, CALENDAR, CHANGES, COUNTERS, PAID, RESERVATIONS, ROOMS, rank, short_hash,
+    ADMISSIONS, BY_HOTEL, BY_OWNER, CALENDAR, COUNTERS, PAID, RESERVATIONS, ROOMS, rank, short_hash,
 };
-use crate::{taken, zone};
+use crate::zone;
 
 /// Returns the violation of an invariant of one reservation, if there is one.
-type OfReservation = fn(&Reservation, &Changes) -> Option<String>;
+type OfReservation = fn(&Reservation) -> Option<String>;
 
 const OF_EACH_RESERVATION: [OfReservation; 7] = [
-    confirmed_implies_paid,
-    charges_are_what_was_paid_returned_and_kept,
+    the_folio_has_the_nights_of_the_quote,
+    the_folio_has_the_accepted_payments,
     a_change_waits_for_a_limited_time,
     held_implies_an_expiry_time,
     a_departure_date_and_a_due_refund_fit_the_status,
@@ -33,13 +33,11 @@ type Rooms = BTreeMap<(RoomTypeId, Date), i64>;
 pub fn all(view: &View<'_>) -> Vec<String> {
     let mut violations = never_more_rooms_taken_than_exist(view);
     let mut reserved = Rooms::new();
-    for (id, row) in view.all(&RESERVATIONS) {
-        let reservation = row;
-        let changes = view.get(&CHANGES, &id).unwrap_or_default();
-        violations.extend(OF_EACH_RESERVATION.iter().filter_map(|check| check(&reservation, &changes)));
+    for (_, reservation) in view.all(&RESERVATIONS) {
+        violations.extend(OF_EACH_RESERVATION.iter().filter_map(|check| check(&reservation)));
         violations.extend(a_reservation_is_in_its_indices(view, &reservation));
         if reservation.status.takes_rooms() {
-            for (place, rooms) in taken::of_reservation(&reservation, &changes) {
+            for (place, rooms) in taken::of_reservation(&reservation) {
                 *reserved.entry(place).or_default() += i64::from(rooms);
             }
         }
@@ -107,55 +105,67 @@ fn counters_are_the_sums_of_admissions(view: &View<'_>) -> Vec<String> {
         .collect()
 }
 
-/// A reservation that is confirmed, checked in, checked out or a no-show is paid in full, without a payment if its total is 0,
-/// and perhaps later if it is paid at the hotel; a hold is not paid, and has something to pay. After a change of the stay, a part can
-/// be due at the hotel.
-fn confirmed_implies_paid(found: &Reservation, changes: &Changes) -> Option<String> {
-    let is_paid = matches!(found.payment, PaymentState::Paid { .. });
-    let pays_at_hotel = !is_paid && found.has_event(TimelineEvent::PayAtHotel);
-    let needs_payment = if changes.number > 0 { !changes.charges.is_empty() } else { found.quote.total > 0 };
-    let is_wrong = match found.status {
-        Status::Confirmed | Status::CheckedIn | Status::CheckedOut | Status::NoShow => {
-            !pays_at_hotel
-                && (found.paid() + changes.due_at_hotel != found.quote.total || is_paid != needs_payment)
+/// A hold has no folio, and has something to pay. The nights on the folio of a stay add up to its quote, and a stay that does not
+/// take place has none.
+fn the_folio_has_the_nights_of_the_quote(found: &Reservation) -> Option<String> {
+    let at_hotel = found.folio.sum(FolioItem::is_tax_at_hotel);
+    let nights = found.folio.sum(FolioItem::is_of_night) - at_hotel;
+    let quoted_at_hotel = found.quote.taxes_at_hotel.iter().map(|tax| tax.amount).sum();
+    let is_right = match found.status {
+        Status::Held => found.quote.total > 0 && found.folio.lines.is_empty(),
+        Status::CheckedOut if found.departure() < found.stay().check_out() => {
+            found.price_from(found.departure()) == 0
         }
-        Status::Held => found.quote.total == 0 || is_paid,
-        Status::Expired | Status::Cancelled => false,
+        Status::Confirmed | Status::CheckedIn | Status::CheckedOut => {
+            (nights, at_hotel) == (found.quote.total, quoted_at_hotel)
+        }
+        Status::Expired | Status::Cancelled | Status::NoShow => (nights, at_hotel) == (0, 0),
     };
-    is_wrong.then(|| format!("{} is {} and not paid correctly", found.id, found.status.as_str()))
+    (!is_right).then(|| {
+        format!("{} is {} and has {nights} for nights on its folio", found.id, found.status.as_str())
+    })
 }
 
-/// The charges of a changed reservation equal its paid amount plus the amounts that changes returned and the hotel kept.
-fn charges_are_what_was_paid_returned_and_kept(found: &Reservation, changes: &Changes) -> Option<String> {
-    let charged: i64 = changes.charges.iter().map(|charge| charge.captured).sum();
-    let is_wrong = !changes.charges.is_empty() && charged != found.paid() + changes.returned + changes.kept;
-    is_wrong.then(|| format!("{}: its charges do not add up to what it has paid", found.id))
+/// The folio has each accepted payment with its refunds, and no other. No more than a payment is refunded. A reservation was
+/// confirmed by a payment, unless it cost nothing or is paid at the hotel.
+fn the_folio_has_the_accepted_payments(found: &Reservation) -> Option<String> {
+    let is_posted = |payment: &ReceivedPayment| {
+        let sum = |item: FolioItem| found.folio.sum(|posted| *posted == item);
+        let posted = (-sum(FolioItem::Payment(payment.id)), sum(FolioItem::Refund(payment.id)));
+        let expected = if payment.is_accepted { (payment.captured, payment.refunds.sent()) } else { (0, 0) };
+        posted == expected && payment.promised <= payment.captured
+    };
+    let was_free = found.quote.total == 0 || found.changes.number > 0;
+    let may_be_unpaid = !found.was_confirmed() || was_free || found.has_event(TimelineEvent::PayAtHotel);
+    let is_right = found.payments.iter().all(is_posted) && (found.was_paid() || may_be_unpaid);
+    (!is_right).then(|| format!("{}: its folio and its payments do not agree", found.id))
 }
 
 /// A change that waits for its payment has an expiry time, and its reservation is confirmed.
-fn a_change_waits_for_a_limited_time(found: &Reservation, changes: &Changes) -> Option<String> {
-    let change = &changes.pending.as_ref()?.change;
+fn a_change_waits_for_a_limited_time(found: &Reservation) -> Option<String> {
+    let change = found.pending_change()?;
     let is_wrong = found.status != Status::Confirmed || change.payable <= 0 || change.expires_at.is_none();
     is_wrong.then(|| format!("{}: a change waits that cannot be paid", found.id))
 }
 
 /// A hold has an expiry time, and no other reservation has one.
-fn held_implies_an_expiry_time(found: &Reservation, _: &Changes) -> Option<String> {
+fn held_implies_an_expiry_time(found: &Reservation) -> Option<String> {
     let is_wrong = (found.status == Status::Held) != found.hold_expires_at.is_some();
     is_wrong.then(|| format!("{}: an expiry time is missing or superfluous", found.id))
 }
 
-/// Only a checked-out reservation has a departure date, which is not before check-in. Only a no-show has a due refund.
-fn a_departure_date_and_a_due_refund_fit_the_status(found: &Reservation, _: &Changes) -> Option<String> {
+/// Only a checked-out reservation has a departure date, which is not before check-in. Only a no-show or an early
+/// departure has a due refund.
+fn a_departure_date_and_a_due_refund_fit_the_status(found: &Reservation) -> Option<String> {
     let is_wrong = (found.status == Status::CheckedOut) != found.departed_on.is_some()
         || found.departed_on.is_some_and(|date| date < found.stay().check_in())
-        || (found.refund_due_at.is_some() && found.status != Status::NoShow);
+        || (found.refund_due_at.is_some() && found.undo_from.is_none());
     is_wrong
         .then(|| format!("{}: departure date or due refund do not fit {}", found.id, found.status.as_str()))
 }
 
 /// A timeline is in the order of time, from creation to the last change.
-fn the_timeline_is_ordered(found: &Reservation, _: &Changes) -> Option<String> {
+fn the_timeline_is_ordered(found: &Reservation) -> Option<String> {
     let times: Vec<_> = found.timeline.iter().map(|entry| entry.at).collect();
     let is_wrong = !times.is_sorted()
         || times.first() != Some(&found.created_at)
@@ -164,7 +174,7 @@ fn the_timeline_is_ordered(found: &Reservation, _: &Changes) -> Option<String> {
 }
 
 /// The first link of a reservation has the number 1, and each event that replaced it raised the number.
-fn links_are_numbered_from_one(found: &Reservation, _: &Changes) -> Option<String> {
+fn links_are_numbered_from_one(found: &Reservation) -> Option<String> {
     let replaced = found.events().filter(|event| *event == TimelineEvent::LinkReplaced).count();
     // Long timelines do not contain all events.
     let is_wrong = (found.link as usize) < replaced + 1;
@@ -175,7 +185,7 @@ fn links_are_numbered_from_one(found: &Reservation, _: &Changes) -> Option<Strin
 fn a_reservation_is_in_its_indices(view: &View<'_>, found: &Reservation) -> Option<String> {
     let is_confirmed =
         matches!(found.status, Status::Confirmed | Status::CheckedIn | Status::CheckedOut | Status::NoShow);
-    let is_paid = matches!(found.payment, PaymentState::Paid { .. });
+    let is_paid = found.was_paid();
     let is_missing = !view.has(&BY_OWNER, &(short_hash(&found.owner), rank(found.created_at), found.id))
         || (is_confirmed && !view.has(&BY_HOTEL, &(found.hotel(), found.stay().check_in(), found.id)))
         || (is_paid && !view.has(&PAID, &(found.updated_at, found.id)));

@@ -4,44 +4,39 @@
 //! Invariants (each is a function in [`invariants`]):
 //! - for each room type and night, the rooms held and sold never exceed the inventory;
 //! - the rooms taken in the calendar equal the rooms of live reservations;
-//! - a confirmed reservation has a payment that succeeded, unless its total is 0 or it is paid at the hotel; a hold has an expiry time;
+//! - a folio has the nights of its quote and the payments that were accepted; a hold has no folio, and has an expiry time;
 //! - unpaid holds are counted once for their owner and their address, over all shards;
-//! - the quoted price is charged to the cent; an amount never comes from a client.
+//! - the quoted price is charged to the cent; a client can only choose to pay a part of a folio.
+//!
+//! Subjects, each built on those before it: `inventory`, `hotel`, `folio`, `booking`. `apply.rs` and `query.rs` dispatch to them.
 //!
 //! Deliberately absent: overbooking; removal of calendar rows of past nights (they are small, and are history); the bank;
 //! search.
 
 mod access;
-mod agreement;
 mod apply;
-mod booking_links;
-mod booking_window;
-mod calendar;
-mod cancellation_text;
-mod change_terms;
-mod changes;
-mod chunk;
+mod booking;
 mod clock;
-mod description;
+mod configure;
 pub mod documents;
-mod effects;
-mod ics;
-mod identity;
-pub mod import;
+mod folio;
+mod hotel;
 pub mod invariants;
-mod limits;
-mod payable;
+mod inventory;
+mod mails;
+mod publish;
 mod query;
 pub mod rest;
 mod shards;
 mod state;
-mod taken;
+mod test_clock;
 pub mod zone;
 
-pub use booking_links::BookingLinks;
+pub use documents::booking_links::BookingLinks;
+pub use documents::ics::calendar_file;
 pub use documents::{confirmation_pdf, link_for};
-pub use effects::ReservationEffects;
-pub use ics::calendar_file;
+pub use hotel::import;
+pub use mails::ReservationEffects;
 pub use rest::api;
 pub use state::Timer;
 
@@ -119,17 +114,19 @@ impl Service for Reservations {
 
     fn fire(&self, turn: &mut Turn<'_, Self>, timer: Timer) {
         match timer {
-            Timer::ExpireHold(reservation) => apply::expire(turn, reservation),
-            Timer::ForgetAdmission(key) => apply::forget_admission(turn, key),
-            Timer::ForgetRefusals(key) => apply::forget_refusals(turn, key),
-            Timer::SettleNoShow(reservation) => apply::settle_no_show(turn, reservation),
-            Timer::TestClock(hotel) => apply::wake(turn, hotel),
-            Timer::InviteToReview(reservation) => apply::invite_to_review(turn, reservation),
+            Timer::ExpireHold(reservation) => booking::expire::expire(turn, reservation),
+            Timer::ForgetAdmission(key) => booking::admission::forget_admission(turn, key),
+            Timer::ForgetRefusals(key) => booking::admission::forget_refusals(turn, key),
+            Timer::SendRefund(reservation) => booking::front_desk::send_refund(turn, reservation),
+            Timer::TestClock(hotel) => test_clock::wake(turn, hotel),
+            Timer::InviteToReview(reservation) => {
+                booking::invite_to_review::invite_to_review(turn, reservation);
+            }
         }
     }
 
     fn timer_secs_max(&self, turn: &Turn<'_, Self>, timer: &Timer) -> Option<i64> {
-        apply::timer_secs_max(turn, timer)
+        booking::admission::timer_secs_max(turn, timer)
     }
 
     fn query(&self, view: &View<'_>, caller: &Principal, query: Query) -> Result<Answer, Refusal> {
@@ -158,12 +155,11 @@ impl Service for Reservations {
             | Query::ListTestClocks(_)
             | Query::GetHotelTime(_)
             | Query::PreviewChange(_)
-            | Query::GetChange(_)
             | Query::FindBooking(_)
             | Query::ListNotes(_)
             | Query::ListCalendarChanges(_)
             | Query::AwaitPaymentApplied(_)
-            | Query::GetChangeDue(_) => Cost::Disk,
+            | Query::PreviewCheckOut(_) => Cost::Disk,
         }
     }
 

@@ -6,9 +6,9 @@ use group::Distribution;
 use protocol::Slot;
 
 use crate::state::{
-    ADMISSIONS, BY_HOTEL, BY_NUMBER, BY_OWNER, BY_REFERENCE, CALENDAR, CALENDAR_CHANGES, CHANGES, COUNTERS,
-    HOTEL_TIMERS, HOTELS, LAST_CALENDAR_CHANGE, NOTES, PAID, RECONCILED, RESERVATIONS, ROOMS, SETTINGS,
-    TEST_CLOCKS, Timer,
+    ADMISSIONS, BY_HOTEL, BY_NUMBER, BY_OWNER, BY_REFERENCE, CALENDAR, CALENDAR_CHANGES, COUNTERS,
+    HOTEL_TIMERS, HOTELS, LAST_CALENDAR_CHANGE, PAID, RECONCILED, RESERVATIONS, ROOMS, SETTINGS, TEST_CLOCKS,
+    Timer,
 };
 use crate::{Effect, Reservations};
 
@@ -29,9 +29,7 @@ pub(crate) fn distribution() -> Distribution {
         .in_every_shard(RECONCILED, |one, other| one.common(other))
         .by_slot(TEST_CLOCKS, |hotel| hotel.slot())
         .by_slot(HOTEL_TIMERS, |(hotel, _, _)| hotel.slot())
-        .by_slot(CHANGES, |reservation| reservation.slot())
         .by_slot(BY_NUMBER, |(_, reservation)| reservation.slot())
-        .by_slot(NOTES, |(reservation, _)| reservation.slot())
         .by_slot(CALENDAR_CHANGES, |(hotel, _)| hotel.slot())
         .by_slot(LAST_CALENDAR_CHANGE, |hotel| hotel.slot())
 }
@@ -39,7 +37,7 @@ pub(crate) fn distribution() -> Distribution {
 fn of_timer(timer: &Timer) -> Slot {
     match timer {
         Timer::ExpireHold(reservation)
-        | Timer::SettleNoShow(reservation)
+        | Timer::SendRefund(reservation)
         | Timer::InviteToReview(reservation) => reservation.slot(),
         Timer::TestClock(hotel) => hotel.slot(),
         // With the rows of [`ADMISSIONS`] and [`COUNTERS`].

@@ -4,16 +4,13 @@
 //! reference, if it has one).
 
 use contracts::payments::Reconciled;
-use contracts::reservations::{
-    CalendarChange, ManagedHotel, Nights, Note, RecordedChange, Reservation, Settings,
-};
+use contracts::reservations::{CalendarChange, ManagedHotel, Nights, RecordedChange, Reservation, Settings};
 use domain::{Currency, Date, HotelId, HotelProfile, HotelTimes, RatePlanId, ReservationId, RoomTypeId};
 use group::Tree;
 use protocol::{Timestamp, codec};
 use serde::{Deserialize, Serialize};
 
-use crate::changes::Changes;
-use crate::chunk::Chunk;
+use crate::inventory::chunk::Chunk;
 
 /// Hotels as their staff describes them. They are never removed, only taken off sale.
 pub(crate) const HOTELS: Tree<HotelId, HotelRow> = Tree::new(32, "hotels");
@@ -60,15 +57,8 @@ pub(crate) const TEST_CLOCKS: Tree<HotelId, TestClockRow> = Tree::new(44, "test 
 pub(crate) const HOTEL_TIMERS: Tree<(HotelId, Timestamp, ReservationId), Timer> =
     Tree::new(45, "timers of hotels with a test clock");
 
-/// The effect of stay changes on a reservation's payments, and the change that waits for one. Absent until the first change of a
-/// reservation that is not a hold any more.
-pub(crate) const CHANGES: Tree<ReservationId, Changes> = Tree::new(46, "changes of stays");
-
 /// Booking numbers, from the confirmation on. Two reservations can have the same one.
 pub(crate) const BY_NUMBER: Tree<(u64, ReservationId), ()> = Tree::new(47, "reservations by booking number");
-
-/// Notes of staff: reservation, number from 0.
-pub(crate) const NOTES: Tree<(ReservationId, u32), Note> = Tree::new(48, "notes");
 
 /// The latest changes of a hotel's calendar, by their number.
 pub(crate) const CALENDAR_CHANGES: Tree<(HotelId, u32), CalendarChangeRow> =
@@ -154,11 +144,11 @@ impl RoomFacts {
 /// The timers of the service.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, Serialize, Deserialize)]
 pub enum Timer {
-    /// The expiry time of a hold, or of a change that waits for its payment (by the id under which it is paid). By then it may
-    /// have been paid, cancelled or extended.
+    /// The expiry time of a hold, or of a change that waits for its payment. By then it may have been paid, cancelled or
+    /// extended.
     ExpireHold(ReservationId),
-    /// The end of the day of a no-show. By then the no-show may have been undone, and recorded again.
-    SettleNoShow(ReservationId),
+    /// The end of the day of a no-show or an early departure. By then it may have been undone, and recorded again.
+    SendRefund(ReservationId),
     /// The longest lifetime of an admitted hold is over; the key in the tree of admissions.
     ForgetAdmission(u128),
     /// The refusals of a counter are forgotten, unless there were further ones; its key.

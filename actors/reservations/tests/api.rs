@@ -720,6 +720,7 @@ fn the_openapi_document_has_every_operation() {
         "get /v1/reservations/{reservation_id}",
         "get /v1/reservations/{reservation_id}/calendar.ics",
         "get /v1/reservations/{reservation_id}/confirmation.pdf",
+        "get /v1/reservations/{reservation_id}/folio",
         "get /v1/reservations/{reservation_id}/history",
         "get /v1/reservations/{reservation_id}/review",
         "get /v1/test-clocks",

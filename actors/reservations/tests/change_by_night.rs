@@ -1,13 +1,13 @@
 //! A change prices only the nights that it touches, and no sequence of changes avoids a fee.
 
-use crate::change_stay::{change, change_to, check, difference, offer, pay_change};
+use crate::change_stay::{change, change_to, check, offer, pay_change};
 use crate::common::*;
-use contracts::payments::{Payments, RefundStatus};
+use contracts::payments::{Payments, RefundReason};
 use contracts::reservations::{
-    BookForGuest, CheckIn, CheckOut, DeskAction, DeskPayment, GetOffers, GetPayable, RefundChanged, Refusal,
-    Reservation, Undo,
+    BookForGuest, CheckIn, CheckOut, DeskAction, DeskPayment, GetOffers, GetPayable, Refusal, Reservation,
+    Undo,
 };
-use domain::{HotelProfile, Money, PaymentId, Percent, RefundId, TaxDue, TouristTax};
+use domain::{HotelProfile, Percent, TaxDue, TouristTax};
 
 const DAY: &str = "2026-12-24";
 const DOUBLE_FLEXIBLE: usize = 0;
@@ -46,11 +46,11 @@ fn a_move_to_another_room_leaves_the_nights_that_are_over_as_they_were() {
     let single = offer(&bench, &desk, &stays, nights(DAY, 4), 1, SINGLE_FLEXIBLE).unwrap();
     assert_eq!((&single.nightly[..], single.total), (&[30_000, 30_000, 30_000, 10_000][..], 100_000));
     let moved = change_to(&bench, &desk, &stays, single, None).unwrap();
-    assert_eq!(bench.sent::<Payments>(), [difference(stays.id, stays.id.0, 20_000)]);
+    assert_eq!(refunds_ordered(&bench), [(stays.id.0, 20_000, RefundReason::Changed)]);
     assert_eq!((taken_of(&bench, 0), taken_of(&bench, 1)), (vec![1, 1, 1, 0], vec![1, 0, 0, 1]));
     check(&bench);
 
-    bench.call(&desk, CheckOut { reservation: stays.id }).unwrap();
+    bench.call(&desk, CheckOut { reservation: stays.id, penalty: None, keep_price: false }).unwrap();
     assert_eq!((taken_of(&bench, 0), taken_of(&bench, 1)), (vec![1, 1, 1, 0], vec![1, 0, 0, 0]));
     bench.call(&desk, Undo { reservation: stays.id, expect: None, action: DeskAction::CheckOut }).unwrap();
     check(&bench);
@@ -111,9 +111,10 @@ fn rooms_that_are_given_up_cost_the_fee_although_nights_are_added() {
     assert_eq!(longer.quote.total, held.quote.total);
     // 80 % of two room nights with their tax.
     assert_eq!((longer.penalty, longer.payable), (16_800, 16_800));
-    let payable = bench.call(&ann, GetPayable { reservation: longer.paid_as.unwrap() }).unwrap();
+    let payable =
+        bench.call(&ann, GetPayable { reservation: held.id, amount: None, at_hotel: false }).unwrap();
     assert_eq!(payable.nights.iter().map(|(_, price)| price).sum::<i64>() + payable.fee, 16_800);
-    pay_change(&bench, &longer, 7);
+    pay_change(&bench, held.id, &longer, 7);
     assert_eq!(read(&bench, &ann, held.id).unwrap().stay(), nights(DAY, 4));
     check(&bench);
 }
@@ -126,7 +127,8 @@ fn a_change_at_the_desk_does_not_restore_free_cancellation() {
     change_hotel(&bench, |hotel| hotel.room_types[0].rate_plans[0].cancellation.free_until_hours = Some(0))
         .unwrap();
     let changed = change(&bench, &desk, &paid, nights(DAY, 3), 1).unwrap().reservation;
-    assert_eq!(changed.penalty_at(bench.now()), 25_200);
+    assert_eq!((changed.quote.policy.free_until, changed.quote.penalty()), (None, 25_200));
+    assert_eq!(changed.penalty_at(bench.now()), 21_000, "all that is paid");
 }
 
 #[test]
@@ -151,17 +153,7 @@ fn a_guest_can_at_most_double_a_booking_that_is_not_paid() {
 }
 
 fn refund_by_staff(bench: &ReservationBench, paid: &Reservation, amount: i64) {
-    let changed = RefundChanged {
-        reservation: paid.id,
-        payment: PaymentId(paid.id.0),
-        refund: RefundId(1),
-        amount: Money::new(amount, paid.currency()),
-        status: RefundStatus::Succeeded,
-        refunded: amount,
-        pending: 0,
-        failed: 0,
-    };
-    bench.call(&payments(), changed).unwrap();
+    report_refunds(bench, paid, paid.id.0, refunded(amount));
     bench.sent::<Payments>();
 }
 
@@ -173,10 +165,9 @@ fn after_a_refund_by_staff_shortening_first_gains_nothing_over_cancelling() {
     refund_by_staff(&bench, &paid, 5_000);
     let direct = read(&bench, &ann, paid.id).unwrap().refund_at(bench.now()).amount;
     let shorter = change(&bench, &ann, &paid, nights(DAY, 1), 1).unwrap();
-    assert_eq!((direct, shorter.change.refund), (3_400, 3_400));
-    bench.sent::<Payments>();
-    cancel(&bench, &ann, paid.id).unwrap();
-    assert_eq!(bench.sent::<Payments>(), []);
+    let after = shorter.reservation.refund_at(bench.now()).amount;
+    assert_eq!((direct, shorter.change.refund + after), (3_400, 3_400));
+    assert_eq!(cancel(&bench, &ann, paid.id).unwrap().paid(), 42_000 - 5_000 - 3_400);
     check(&bench);
 }
 
@@ -185,9 +176,11 @@ fn a_change_states_the_refund_that_is_left_after_one_by_staff() {
     let (bench, ann) = (open(), user("ann"));
     let paid = confirmed(&bench, &ann, nights(DAY, 3));
     refund_by_staff(&bench, &paid, 26_500);
-    let shorter = change(&bench, &ann, &paid, nights(DAY, 1), 1).unwrap().change;
-    assert_eq!((shorter.refund, shorter.refunded_before), (5_000, 16_000));
-    assert_eq!(bench.sent::<Payments>(), [difference(paid.id, paid.id.0, 31_500)]);
+    let shorter = change(&bench, &ann, &paid, nights(DAY, 1), 1).unwrap();
+    // The guest has had more back than the two nights cost.
+    assert_eq!((shorter.change.refund, shorter.change.discount), (0, -21_000));
+    assert_eq!((shorter.reservation.paid(), shorter.reservation.totals().balance), (5_000, 0));
+    assert_eq!(refunds_ordered(&bench), []);
     check(&bench);
 }
 

@@ -1,15 +1,13 @@
 //! Changes of a stay: their cost, the rooms that they take and release, and their payments.
 
 use crate::common::*;
-use contracts::payments::{
-    self, CancelPayment, NotPayable, Payments, Quoted, RefundDifference, RefundPayment, RefundReason,
-};
+use contracts::payments::{self, CancelPayment, Payments, Quoted, RefundPayment, RefundReason};
 use contracts::reservations::{
-    AwaitPaymentApplied, ChangeStatus, ChangeStay, ChangedReservation, CheckIn, GetChange, GetChangeDue,
-    GetOffers, GetPayable, PaymentFailed, PaymentState, PaymentSucceeded, PreviewChange, Quote,
-    RefundChanged, Refusal, Reservation, Status, StayChange, TimelineEvent, WithdrawChange,
+    AwaitPaymentApplied, ChangeStatus, ChangeStay, ChangedReservation, CheckIn, GetOffers, GetPayable,
+    PaymentFailed, PaymentSucceeded, PreviewChange, Quote, Refusal, Reservation, Status, StayChange,
+    TimelineEvent, WithdrawChange,
 };
-use domain::{Money, PaymentId, RefundId, ReservationId, RoomTypeId, Stay, TimeOfDay};
+use domain::{Money, PaymentId, ReservationId, RoomTypeId, Stay, TimeOfDay};
 use protocol::Principal;
 use reservations::{Effect, Occasion, zone};
 
@@ -44,7 +42,10 @@ pub fn change_to(
     let is_staff = contracts::manages_hotel(caller, of.hotel());
     let admission = if is_staff { None } else { admit(bench, caller, &quote, HERE)? };
     let penalty = penalty.map(|fee| Money::new(fee, quote.currency));
-    bench.call(caller, ChangeStay { reservation: of.id, expect: None, quote, penalty, admission })
+    bench.call(
+        caller,
+        ChangeStay { reservation: of.id, expect: None, quote, penalty, admission, keep_price: false },
+    )
 }
 
 pub fn change(
@@ -71,20 +72,14 @@ fn money(amount: i64) -> Money {
 }
 
 fn waiting(bench: &ReservationBench, of: ReservationId) -> Option<StayChange> {
-    let found = bench.call(&payments(), GetChange { reservation: of }).unwrap();
-    found.filter(|change| change.status == ChangeStatus::AwaitingPayment)
+    read(bench, &payments(), of).unwrap().pending_change().cloned()
 }
 
 /// Pays for a change that waits.
-pub fn pay_change(bench: &ReservationBench, change: &StayChange, payment: u128) {
-    let reservation = change.paid_as.unwrap();
+pub fn pay_change(bench: &ReservationBench, reservation: ReservationId, change: &StayChange, payment: u128) {
     open_payment(bench, reservation, payment);
     let amount = money(change.payable);
     bench.call(&payments(), PaymentSucceeded { reservation, payment: PaymentId(payment), amount }).unwrap();
-}
-
-pub fn difference(paid_as: ReservationId, payment: u128, amount: i64) -> payments::Command {
-    RefundDifference { payment: PaymentId(payment), reservation: paid_as, amount: money(amount) }.into()
 }
 
 fn has(reservation: &Reservation, event: TimelineEvent) -> bool {
@@ -118,6 +113,7 @@ fn a_hold_takes_the_new_stay_and_total() {
         reservation: held.id,
         amount: money(21_000),
         reason: RefundReason::TooLate,
+        credit: None,
     };
     assert_eq!(bench.sent::<Payments>(), [refund.into()]);
     pay(&bench, &reservation, 8);
@@ -132,7 +128,8 @@ fn a_cheaper_stay_is_refunded_in_full_while_cancellation_is_free() {
     bench.sent::<Payments>();
     bench.effects();
     let quote = offer(&bench, &ann, &paid, nights("2027-01-10", 2), 1, 0).unwrap();
-    let preview = PreviewChange { reservation: paid.id, quote: quote.clone(), penalty: None };
+    let preview =
+        PreviewChange { reservation: paid.id, quote: quote.clone(), penalty: None, keep_price: false };
     let preview = bench.call(&ann, preview).unwrap();
     assert_eq!(preview.status, ChangeStatus::Preview);
     assert_eq!((preview.total_before, preview.refund, preview.penalty), (31_500, 10_500, 0));
@@ -140,8 +137,8 @@ fn a_cheaper_stay_is_refunded_in_full_while_cancellation_is_free() {
     let made = change_to(&bench, &ann, &paid, quote.clone(), None).unwrap();
     let changed = made.reservation;
     assert_eq!(made.change, StayChange { status: ChangeStatus::Done, ..preview });
-    assert_eq!((changed.quote.clone(), changed.paid(), changed.refunded), (quote.clone(), 21_000, 0));
-    assert_eq!(bench.sent::<Payments>(), [difference(paid.id, paid.id.0, 10_500)]);
+    assert_eq!((changed.quote.clone(), changed.paid(), changed.refunded()), (quote.clone(), 21_000, 0));
+    assert_eq!(refunds_ordered(&bench), [(paid.id.0, 10_500, RefundReason::Changed)]);
     assert_eq!((taken_on(&bench, DAY, 3), taken_on(&bench, "2027-01-10", 2)), (vec![0; 3], vec![1; 2]));
     let changed_mails = bench.effects();
     assert_eq!(changed_mails.len(), 2);
@@ -162,9 +159,10 @@ fn a_cheaper_stay_is_refunded_in_full_while_cancellation_is_free() {
         reservation: paid.id,
         amount: money(31_500),
         reason: RefundReason::Cancelled,
+        credit: None,
     };
     assert_eq!(bench.sent::<Payments>(), [all.into()]);
-    assert_eq!((cancelled.penalty, cancelled.refund.unwrap().amount), (0, 31_500));
+    assert_eq!((cancelled.penalty(), cancelled.refund().unwrap().amount), (0, 31_500));
     check(&bench);
 }
 
@@ -180,16 +178,14 @@ fn a_dearer_stay_waits_for_its_payment_and_both_stays_are_held() {
     // The night that both stays have is taken once.
     assert_eq!(taken_on(&bench, DAY, 5), [1, 1, 1, 1, 0]);
     check(&bench);
-    let paid_as = made.change.paid_as.unwrap();
-    assert_ne!(paid_as, paid.id);
-    let payable = bench.call(&ann, GetPayable { reservation: paid_as }).unwrap();
+    let payable =
+        bench.call(&ann, GetPayable { reservation: paid.id, amount: None, at_hotel: false }).unwrap();
     assert_eq!(payable.amount, money(10_500));
     assert_eq!(
         payable.nights,
         [(date(DAY), -10_000), (date("2026-12-26"), 10_000), (date("2026-12-27"), 10_000)]
     );
-    open_payment(&bench, paid_as, 70);
-    open_payment(&bench, paid_as, 71);
+    open_payment(&bench, paid.id, 70);
     let quoted = bench.sent::<Payments>();
     let answers: Vec<_> = quoted
         .into_iter()
@@ -198,31 +194,32 @@ fn a_dearer_stay_waits_for_its_payment_and_both_stays_are_held() {
             other => panic!("{other:?}"),
         })
         .collect();
-    assert_eq!(answers, [Ok(money(10_500)), Err(NotPayable::PaymentOpen)]);
+    assert_eq!(answers, [Ok(money(10_500))]);
     // A declined card: another one can be used.
-    bench.call(&payments(), PaymentFailed { reservation: paid_as, payment: PaymentId(70) }).unwrap();
-    pay_change(&bench, &made.change, 72);
+    bench.call(&payments(), PaymentFailed { reservation: paid.id, payment: PaymentId(70) }).unwrap();
+    pay_change(&bench, paid.id, &made.change, 72);
     let changed = read(&bench, &ann, paid.id).unwrap();
     assert_eq!((changed.stay(), changed.paid()), (nights("2026-12-25", 3), 31_500));
     assert_eq!(taken_on(&bench, DAY, 5), [0, 1, 1, 1, 0]);
     // The event is delivered again.
-    pay_change(&bench, &made.change, 72);
+    pay_sum(&bench, &paid, 72, money(10_500));
     assert_eq!(read(&bench, &ann, paid.id).unwrap(), changed);
     deliver(&bench);
     check(&bench);
     bench.sent::<Payments>();
     // Cancelling refunds both payments.
     cancel(&bench, &ann, paid.id).unwrap();
-    let refund = |paid_as, payment, amount| {
+    let refund = |payment, amount| {
         let (payment, reason) = (PaymentId(payment), RefundReason::Cancelled);
         payments::Command::from(RefundPayment {
             payment,
-            reservation: paid_as,
+            reservation: paid.id,
             amount: money(amount),
             reason,
+            credit: None,
         })
     };
-    assert_eq!(bench.sent::<Payments>(), [refund(paid_as, 72, 10_500), refund(paid.id, paid.id.0, 21_000)]);
+    assert_eq!(bench.sent::<Payments>(), [refund(72, 10_500), refund(paid.id.0, 21_000)]);
     check(&bench);
 }
 
@@ -232,10 +229,9 @@ fn a_change_that_is_not_paid_ends_and_the_old_stay_stands() {
     let paid = confirmed(&bench, &ann, nights(DAY, 2));
     let made = change(&bench, &ann, &paid, nights(DAY, 3), 2).unwrap();
     assert_eq!(taken_on(&bench, DAY, 4), [2, 2, 2, 0]);
-    let paid_as = made.change.paid_as.unwrap();
-    open_payment(&bench, paid_as, 70);
-    accept_payment(&bench, paid_as, 70);
-    accept_payment(&bench, paid_as, 70);
+    open_payment(&bench, paid.id, 70);
+    accept_payment(&bench, paid.id, 70);
+    accept_payment(&bench, paid.id, 70);
     bench.advance_secs(1_499);
     assert!(waiting(&bench, paid.id).is_some(), "the bank accepted the card: ten minutes longer, once");
     bench.sent::<Payments>();
@@ -243,17 +239,22 @@ fn a_change_that_is_not_paid_ends_and_the_old_stay_stands() {
     assert_eq!(waiting(&bench, paid.id), None);
     assert_eq!(bench.sent::<Payments>(), [CancelPayment { payment: PaymentId(70) }.into()]);
     let stands = read(&bench, &ann, paid.id).unwrap();
-    assert_eq!((&stands.quote, &stands.payment), (&paid.quote, &paid.payment));
+    assert_eq!((&stands.quote, &stands.folio), (&paid.quote, &paid.folio));
     assert!(has(&stands, TimelineEvent::ChangeEnded));
     assert_eq!(taken_on(&bench, DAY, 4), [1, 1, 0, 0]);
     // The bank had charged the card: too late.
     let amount = money(made.change.payable);
-    let late = PaymentSucceeded { reservation: paid_as, payment: PaymentId(70), amount };
+    let late = PaymentSucceeded { reservation: paid.id, payment: PaymentId(70), amount };
     bench.call(&payments(), late).unwrap();
-    let refund =
-        RefundPayment { payment: PaymentId(70), reservation: paid_as, amount, reason: RefundReason::TooLate };
+    let refund = RefundPayment {
+        payment: PaymentId(70),
+        reservation: paid.id,
+        amount,
+        reason: RefundReason::TooLate,
+        credit: None,
+    };
     assert_eq!(bench.sent::<Payments>(), [refund.into()]);
-    assert_eq!(read(&bench, &ann, paid.id).unwrap().payment, paid.payment);
+    assert_eq!(read(&bench, &ann, paid.id).unwrap().folio, paid.folio);
     check(&bench);
 }
 
@@ -319,7 +320,7 @@ fn after_free_cancellation_the_dates_are_fixed_and_what_is_given_up_costs_the_fe
     let made = change(&bench, &ann, &paid, nights("2026-12-25", 2), 1).unwrap();
     // 80 % of one night with its tax.
     assert_eq!((made.change.penalty, made.change.refund), (8_400, 2_100));
-    assert_eq!(bench.sent::<Payments>(), [difference(paid.id, paid.id.0, 2_100)]);
+    assert_eq!(refunds_ordered(&bench), [(paid.id.0, 2_100, RefundReason::Changed)]);
     let policy = made.reservation.quote.policy;
     assert_eq!((policy.free_until, policy.penalty_percent), (None, 80), "no way around the fee");
     check(&bench);
@@ -329,6 +330,7 @@ fn after_free_cancellation_the_dates_are_fixed_and_what_is_given_up_costs_the_fe
         reservation: paid.id,
         amount: money(2_100 + 4_200),
         reason: RefundReason::Cancelled,
+        credit: None,
     };
     assert_eq!(bench.sent::<Payments>(), [refund.into()]);
     check(&bench);
@@ -382,37 +384,29 @@ fn the_hotel_extends_and_shortens_a_stay_while_the_guest_is_there() {
     assert!(matches!(too_much, Err(Refusal::Invalid(_))));
     let shorter = change_to(&bench, &desk, &longer.reservation, quote, Some(500)).unwrap();
     assert_eq!((shorter.change.due_at_hotel, shorter.change.refund), (0, 10_000));
-    assert_eq!(bench.sent::<Payments>(), [difference(paid.id, paid.id.0, 10_000)]);
+    assert_eq!(refunds_ordered(&bench), [(paid.id.0, 10_000, RefundReason::Changed)]);
     assert_eq!(taken_on(&bench, DAY, 5), [1, 0, 0, 0, 0]);
     check(&bench);
 }
 
 #[test]
-fn refunds_of_changes_and_of_staff_are_told_apart() {
+fn a_refund_by_staff_counts_towards_that_of_a_change() {
     let (bench, ann) = (open(), user("ann"));
     let paid = confirmed(&bench, &ann, nights(DAY, 3));
-    let report = |refunded: i64, pending: i64| {
-        let changed = RefundChanged {
-            reservation: paid.id,
-            payment: PaymentId(paid.id.0),
-            refund: RefundId(1),
-            amount: money(1),
-            status: payments::RefundStatus::Succeeded,
-            refunded,
-            pending,
-            failed: 0,
-        };
-        bench.call(&payments(), changed).unwrap();
-    };
+    let report = |sum| report_refunds(&bench, &paid, paid.id.0, refunded(sum));
     // Staff refunded 50.00 for the noise; then the stay gets shorter.
-    report(5_000, 0);
+    report(5_000);
     bench.sent::<Payments>();
     change(&bench, &ann, &paid, nights(DAY, 2), 1).unwrap();
-    assert_eq!(bench.sent::<Payments>(), [difference(paid.id, paid.id.0, 15_500)]);
-    report(15_500, 0);
+    assert_eq!(
+        refunds_ordered(&bench),
+        [(paid.id.0, 10_500, RefundReason::Changed)],
+        "it counts towards the night"
+    );
+    report(10_500);
     let found = read(&bench, &ann, paid.id).unwrap();
-    assert_eq!((found.paid(), found.refunded, found.refund.unwrap().amount), (21_000, 5_000, 15_500));
-    assert_eq!(found.refund_at(bench.now()), money(16_000));
+    assert_eq!((found.paid(), found.totals().balance, found.refund().unwrap().amount), (21_000, 0, 10_500));
+    assert_eq!(found.refund_at(bench.now()), money(21_000));
     check(&bench);
     cancel(&bench, &ann, paid.id).unwrap();
     let all = RefundPayment {
@@ -420,6 +414,7 @@ fn refunds_of_changes_and_of_staff_are_told_apart() {
         reservation: paid.id,
         amount: money(31_500),
         reason: RefundReason::Cancelled,
+        credit: None,
     };
     assert_eq!(bench.sent::<Payments>(), [all.into()]);
 }
@@ -433,12 +428,12 @@ fn a_stay_that_was_free_can_become_one_that_is_paid() {
     let quote = offers(&bench, stay, 1, 1).unwrap().remove(1).quote;
     assert_eq!(quote.total, 0);
     let booked = hold(&bench, &ann, quote).unwrap();
-    assert_eq!((booked.status, &booked.payment), (Status::Confirmed, &PaymentState::Unpaid));
+    assert_eq!((booked.status, booked.was_paid()), (Status::Confirmed, false));
     let made = change(&bench, &ann, &booked, stay, 1).unwrap();
     assert_eq!(made.change.payable, 10_500);
-    pay_change(&bench, &made.change, 5);
+    pay_change(&bench, booked.id, &made.change, 5);
     let changed = read(&bench, &ann, booked.id).unwrap();
-    assert_eq!(changed.payment, PaymentState::Paid { payment: PaymentId(5), amount: 10_500 });
+    assert_eq!((changed.first_payment(), changed.paid()), (Some(PaymentId(5)), 10_500));
     deliver(&bench);
     check(&bench);
 }
@@ -462,9 +457,10 @@ fn a_payment_of_a_hold_that_became_free_is_refunded() {
         reservation: held.id,
         amount: held.total(),
         reason: RefundReason::TooLate,
+        credit: None,
     };
     assert_eq!(bench.sent::<Payments>(), [refund.into()]);
-    assert_eq!(read(&bench, &ann, held.id).unwrap().payment, PaymentState::Unpaid);
+    assert!(!read(&bench, &ann, held.id).unwrap().was_paid());
     deliver(&bench);
     check(&bench);
 }
@@ -473,45 +469,38 @@ fn a_payment_of_a_hold_that_became_free_is_refunded() {
 fn what_a_change_by_the_hotel_costs_is_paid_there() {
     let (bench, ann, desk) = (open(), user("ann"), staff(hotel().id));
     let paid = confirmed(&bench, &ann, nights(DAY, 2));
-    let due = || bench.call(&desk, GetChangeDue { reservation: paid.id }).unwrap();
-    assert_eq!(due(), None);
     let longer = change(&bench, &desk, &paid, nights(DAY, 4), 1).unwrap().reservation;
-    assert_eq!((longer.due_at_hotel(), longer.owed_at_hotel()), (0, 21_000));
-    let first = due().unwrap();
-    assert_eq!((first.amount, first.paid_as.reservation()), (money(21_000), paid.id));
+    assert_eq!((paid.totals().due, longer.totals().due), (0, 21_000));
 
     // A payment that ends without success does not block the next one.
     bench.sent::<Payments>();
-    open_payment(&bench, first.paid_as, 8);
+    open_payment(&bench, paid.id, 8);
     let quoted = bench.sent::<Payments>();
     let [payments::Command::Quoted(Quoted { answer: Ok(payable), .. })] = &quoted[..] else {
         panic!("{quoted:?}")
     };
     assert_eq!(payable.amount, money(21_000));
-    let nights_and_taxes: i64 = payable.nights.iter().map(|(_, price)| price).sum::<i64>()
-        + payable.taxes.iter().filter(|tax| !tax.included).map(|tax| tax.amount).sum::<i64>();
-    assert_eq!((payable.nights.len(), nights_and_taxes), (4, 21_000), "the receipt adds up");
-    let reservation = first.paid_as;
-    bench.call(&payments(), PaymentFailed { reservation, payment: PaymentId(8) }).unwrap();
-    let second = due().unwrap();
-    assert_ne!(second.paid_as, first.paid_as);
+    assert_eq!(
+        payable.nights,
+        [(date("2026-12-26"), 10_000), (date("2026-12-27"), 10_000)],
+        "the added nights"
+    );
+    bench.call(&payments(), PaymentFailed { reservation: paid.id, payment: PaymentId(8) }).unwrap();
 
-    open_payment(&bench, second.paid_as, 9);
-    let (reservation, amount) = (second.paid_as, second.amount);
-    let succeeded = PaymentSucceeded { reservation, payment: PaymentId(9), amount };
+    open_payment(&bench, paid.id, 9);
     for _ in 0..2 {
         // The event may be repeated.
         bench.sent::<Payments>();
-        bench.call(&payments(), succeeded.clone()).unwrap();
+        pay_sum(&bench, &paid, 9, money(21_000));
         assert_eq!(bench.sent::<Payments>(), []);
         let now = read(&bench, &desk, paid.id).unwrap();
-        assert_eq!((now.paid(), now.owed_at_hotel(), due()), (42_000, 0, None));
+        assert_eq!((now.paid(), now.totals().due), (42_000, 0));
         assert!(has(&now, TimelineEvent::PaidLater));
         check(&bench);
     }
     // Another payment pays for nothing, and a cancellation refunds both that paid.
-    bench.call(&payments(), PaymentSucceeded { payment: PaymentId(10), ..succeeded }).unwrap();
-    assert!(matches!(&bench.sent::<Payments>()[..], [payments::Command::RefundPayment(_)]));
+    pay_sum(&bench, &paid, 10, money(21_000));
+    assert_eq!(refunds_ordered(&bench), [(10, 21_000, RefundReason::TooLate)]);
     cancel(&bench, &desk, paid.id).unwrap();
     assert_eq!(bench.sent::<Payments>().len(), 2);
     check(&bench);
@@ -521,20 +510,19 @@ fn what_a_change_by_the_hotel_costs_is_paid_there() {
 fn a_payment_is_applied_when_its_success_has_arrived() {
     let (bench, ann, desk) = (open(), user("ann"), staff(hotel().id));
     let held = hold(&bench, &ann, quote(&bench, nights(DAY, 1), 1)).unwrap();
-    let pay_as = |paid_as, number, amount| {
+    let pay = |number, amount| {
         let payment = PaymentId(number);
         let is_applied =
             || bench.call(&payments(), AwaitPaymentApplied { reservation: held.id, payment }).unwrap();
-        open_payment(&bench, paid_as, number);
+        open_payment(&bench, held.id, number);
         assert!(!is_applied());
-        bench.call(&payments(), PaymentSucceeded { reservation: paid_as, payment, amount }).unwrap();
+        bench.call(&payments(), PaymentSucceeded { reservation: held.id, payment, amount }).unwrap();
         assert!(is_applied());
     };
-    pay_as(held.id, 1, held.total());
+    pay(1, held.total());
     let longer = change(&bench, &ann, &held, nights(DAY, 2), 1).unwrap().change;
-    pay_as(longer.paid_as.unwrap(), 2, money(longer.payable));
+    pay(2, money(longer.payable));
     change(&bench, &desk, &held, nights(DAY, 3), 1).unwrap();
-    let due = bench.call(&desk, GetChangeDue { reservation: held.id }).unwrap().unwrap();
-    pay_as(due.paid_as, 3, due.amount);
+    pay(3, money(10_500));
     check(&bench);
 }

@@ -1,12 +1,12 @@
 //! Bookings that staff makes, finding them, who did what, and undoing changes of the calendar.
 
 use crate::common::*;
-use contracts::payments::{Command as PaymentCommand, NotPayable, Payments, Quoted};
+use contracts::payments::{NotPayable, Payments, Quoted};
 use contracts::reservations::{
     AddNote, BookForGuest, BookingNumber, CalendarChange, Cancel, CancelledBy, ChangeStay, CheckIn,
     DeskPayment, FindReservations, GetCalendar, GetManagedHotel, GetOffers, GetPayable, Guest, InvalidField,
-    ListCalendarChanges, ListManagedHotels, ListNotes, Nights, NoShow, PaymentState, Precondition, PutHotel,
-    Refusal, Reservation, SetCalendar, Status, TimelineEvent, UndoCalendarChange,
+    ListCalendarChanges, ListManagedHotels, ListNotes, Nights, NoShow, Precondition, PutHotel, Refusal,
+    Reservation, SetCalendar, Status, TimelineEvent, UndoCalendarChange,
 };
 use contracts::{HotelRole, HotelTask};
 use domain::{HotelId, Money, RatePlanId};
@@ -46,7 +46,7 @@ fn found(bench: &ReservationBench, text: &str) -> Vec<String> {
 fn a_guest_who_pays_at_the_hotel_is_booked_at_once_and_pays_later() {
     let bench = open();
     let booked = book(&bench, DeskPayment::AtHotel, "Ada", "").unwrap();
-    assert_eq!((booked.status, booked.due_at_hotel()), (Status::Confirmed, booked.quote.total));
+    assert_eq!((booked.status, booked.totals().due), (Status::Confirmed, booked.quote.total));
     assert_eq!(booked.owner, hotel().id.to_string(), "it belongs to the hotel");
     assert_eq!(taken(&bench, booked.room_type(), date("2026-11-25")), 1);
     let mail = |to| Effect::Mail { reservation: booked.id, occasion: Occasion::Confirmed, to };
@@ -59,7 +59,10 @@ fn a_guest_who_pays_at_the_hotel_is_booked_at_once_and_pays_later() {
     bench.set_now(at("2026-11-24T14:00:00Z"));
     bench.call(&clerk(), CheckIn { reservation: booked.id }).unwrap();
     assert_eq!(
-        bench.call(&payments(), GetPayable { reservation: booked.id }).unwrap().amount,
+        bench
+            .call(&payments(), GetPayable { reservation: booked.id, amount: None, at_hotel: false })
+            .unwrap()
+            .amount,
         booked.total()
     );
     open_payment(&bench, booked.id, 7);
@@ -68,20 +71,20 @@ fn a_guest_who_pays_at_the_hotel_is_booked_at_once_and_pays_later() {
         matches!(&answers[..], [contracts::payments::Command::Quoted(Quoted { answer: Ok(_), .. })]),
         "{answers:?}"
     );
-    let open = bench.call(&payments(), GetPayable { reservation: booked.id });
+    let open = bench.call(&payments(), GetPayable { reservation: booked.id, amount: None, at_hotel: false });
     assert_eq!(open, Err(Refusal::NotPayable(NotPayable::PaymentOpen)));
     pay(&bench, &booked, 7);
     let paid = read(&bench, &clerk(), booked.id).unwrap();
-    assert_eq!((paid.status, paid.paid(), paid.due_at_hotel()), (Status::CheckedIn, booked.quote.total, 0));
+    assert_eq!((paid.status, paid.paid(), paid.totals().due), (Status::CheckedIn, booked.quote.total, 0));
     assert_eq!(paid.timeline.last().unwrap().event, TimelineEvent::PaidLater);
     // Another payment pays for nothing and is refunded.
     pay(&bench, &booked, 8);
-    assert_eq!(read(&bench, &clerk(), booked.id).unwrap().payment, paid.payment);
+    assert_eq!(read(&bench, &clerk(), booked.id).unwrap().folio, paid.folio);
     assert_eq!(bench.violations(), [] as [String; 0]);
 }
 
 #[test]
-fn a_payment_at_the_hotel_that_a_change_of_the_stay_overtakes_is_paid_back() {
+fn a_payment_at_the_hotel_that_a_change_of_the_stay_overtakes_is_a_part_payment() {
     let bench = open();
     let booked = book(&bench, DeskPayment::AtHotel, "Ada", "").unwrap();
     open_payment(&bench, booked.id, 7);
@@ -90,16 +93,16 @@ fn a_payment_at_the_hotel_that_a_change_of_the_stay_overtakes_is_paid_back() {
     let request =
         GetOffers { children: None, change_of: Some(reservation), hotel, stay, guests: 1, rooms: 1 };
     let quote = bench.call(&clerk(), request).unwrap().offers.remove(0).quote;
-    let request = ChangeStay { reservation, expect: None, quote, penalty: None, admission: None };
+    let request =
+        ChangeStay { reservation, expect: None, quote, penalty: None, admission: None, keep_price: false };
     let longer = bench.call(&clerk(), request).unwrap().reservation;
     bench.sent::<Payments>();
     pay(&bench, &booked, 7);
-    let refund = bench.sent::<Payments>();
-    assert!(matches!(&refund[..], [PaymentCommand::RefundPayment(_)]), "{refund:?}");
+    assert_eq!(bench.sent::<Payments>(), []);
     let now = read(&bench, &clerk(), reservation).unwrap();
-    assert_eq!((now.payment.clone(), now.due_at_hotel()), (PaymentState::Unpaid, longer.quote.total));
-    pay(&bench, &now, 8);
-    assert_eq!(read(&bench, &clerk(), reservation).unwrap().due_at_hotel(), 0);
+    assert_eq!((now.open_payment, now.totals().due), (None, longer.quote.total - booked.quote.total));
+    pay_sum(&bench, &now, 8, Money::new(now.totals().due, now.currency()));
+    assert_eq!(read(&bench, &clerk(), reservation).unwrap().totals().due, 0);
     assert_eq!(bench.violations(), [] as [String; 0]);
 }
 
@@ -112,7 +115,7 @@ fn of_an_unpaid_booking_nothing_can_be_kept() {
     assert_eq!(refused, Err(Refusal::Invalid(InvalidField::FeeRange { paid: 0 })));
     bench.set_now(at("2026-11-24T15:00:00Z"));
     let gone = bench.call(&clerk(), NoShow { reservation: booked.id }).unwrap();
-    assert_eq!((gone.status, gone.penalty, gone.refund_due_at), (Status::NoShow, 0, None));
+    assert_eq!((gone.status, gone.penalty(), gone.refund_due_at), (Status::NoShow, 0, None));
     assert_eq!(bench.violations(), [] as [String; 0]);
 }
 
@@ -120,7 +123,7 @@ fn of_an_unpaid_booking_nothing_can_be_kept() {
 fn a_booking_to_be_paid_by_card_is_a_hold() {
     let bench = open();
     let held = book(&bench, DeskPayment::Card, "Ada", "ada@example.org").unwrap();
-    assert_eq!((held.status, held.due_at_hotel()), (Status::Held, 0));
+    assert_eq!((held.status, held.folio.lines.len()), (Status::Held, 0));
     bench.advance_secs(3600);
     assert_eq!(status(&bench, held.id), Status::Expired);
     assert_eq!(bench.violations(), [] as [String; 0]);

@@ -3,8 +3,7 @@
 use crate::common::*;
 use contracts::payments::{self, NotPayable, Payments, Quoted};
 use contracts::reservations::{
-    CalendarChange, GetPayable, ListBy, ListReservations, Nights, PaymentState, Refusal, SetCalendar, Status,
-    TimelineEvent,
+    CalendarChange, GetPayable, ListBy, ListReservations, Nights, Refusal, SetCalendar, Status, TimelineEvent,
 };
 use domain::{HotelProfile, PaymentId};
 use reservations::{Effect, Occasion, Recipient};
@@ -29,7 +28,7 @@ fn a_stay_for_nothing_is_confirmed_and_mailed_at_once_and_does_not_expire() {
     assert_eq!((offer.total, offer.penalty()), (0, 0));
     let booked = hold(&bench, &user("ann"), offer).unwrap();
     assert_eq!((booked.status, booked.hold_expires_at), (Status::Confirmed, None));
-    assert_eq!(booked.payment, PaymentState::Unpaid);
+    assert_eq!((booked.open_payment, booked.was_paid()), (None, false));
     let events: Vec<_> = booked.events().collect();
     assert_eq!(events, [TimelineEvent::Held, TimelineEvent::Confirmed]);
     assert_eq!(bench.effects(), mails(booked.id, Occasion::Confirmed));
@@ -56,7 +55,7 @@ fn a_stay_for_nothing_is_confirmed_and_mailed_at_once_and_does_not_expire() {
 fn there_is_nothing_to_pay_and_the_reason_is_said() {
     let bench = open_with(free_hotel());
     let booked = hold(&bench, &user("ann"), quote(&bench, nights(DAY, 1), 1)).unwrap();
-    let ask = GetPayable { reservation: booked.id };
+    let ask = GetPayable { reservation: booked.id, amount: None, at_hotel: false };
     assert_eq!(bench.call(&user("ann"), ask), Err(Refusal::NotPayable(NotPayable::NothingDue)));
     open_payment(&bench, booked.id, 7);
     let expected = Quoted { payment: PaymentId(7), answer: Err(NotPayable::NothingDue) };
@@ -71,7 +70,7 @@ fn a_free_stay_is_cancelled_free_of_charge_even_after_the_deadline() {
         let booked = hold(&bench, &user("ann"), quote(&bench, nights(day, 1), 1)).unwrap();
         bench.effects();
         let cancelled = cancel(&bench, &user("ann"), booked.id).unwrap();
-        assert_eq!((cancelled.status, cancelled.penalty, cancelled.refund), (Status::Cancelled, 0, None));
+        assert_eq!((cancelled.status, cancelled.penalty(), cancelled.refund()), (Status::Cancelled, 0, None));
         assert_eq!(bench.effects(), mails(booked.id, Occasion::Cancelled));
         assert_eq!(bench.sent::<Payments>(), [] as [payments::Command; 0]);
         assert_eq!(taken(&bench, booked.room_type(), date(day)), 0);

@@ -58,7 +58,8 @@ fn a_guest_is_checked_in_after_midnight_until_the_hour_of_check_out() {
         // The guest then departs on the next day as booked.
         if allowed {
             bench.set_now(at("2026-11-25T10:30:00Z"));
-            let departed = desk(&bench, CheckOut { reservation: paid.id }).unwrap();
+            let departed =
+                desk(&bench, CheckOut { reservation: paid.id, penalty: None, keep_price: false }).unwrap();
             assert_eq!(departed.departed_on, Some(date("2026-11-25")), "{case}");
             assert!(!events(&departed).contains(&TimelineEvent::DepartedEarly), "{case}");
         }
@@ -106,7 +107,8 @@ fn in_house() -> (ReservationBench, Reservation) {
 fn an_early_departure_releases_the_nights_that_are_left() {
     let (bench, guest) = in_house();
     bench.set_now(at("2026-11-25T08:00:00Z"));
-    let departed = desk(&bench, CheckOut { reservation: guest.id }).unwrap();
+    let departed =
+        desk(&bench, CheckOut { reservation: guest.id, penalty: None, keep_price: false }).unwrap();
     assert_eq!((departed.status, departed.departed_on), (Status::CheckedOut, Some(date(DAYS[1]))));
     assert_eq!(
         events(&departed),
@@ -121,9 +123,10 @@ fn an_early_departure_releases_the_nights_that_are_left() {
         at: bench.now(),
     });
     assert_eq!(bench.sent::<Search>(), [freed]);
-    // The amount charged does not change.
+    // The two nights cost their fee of 80 %, and the rest is refunded when the day ends.
     assert_eq!(bench.sent::<Payments>(), []);
-    assert_eq!((departed.penalty, departed.latest_refund(), departed.paid()), (0, None, guest.paid()));
+    let refund = departed.refund().map(|refund| refund.amount);
+    assert_eq!((departed.penalty(), refund, departed.paid()), (16_800, Some(4_200), guest.paid()));
     let listed = |list, day: &str| {
         let request = GetDayList { hotel: hotel().id, date: date(day), list };
         bench.call(&staff(hotel().id), request).unwrap().items.len()
@@ -139,7 +142,8 @@ fn an_early_departure_releases_the_nights_that_are_left() {
 #[test]
 fn a_departure_on_the_day_of_arrival_releases_all_nights() {
     let (bench, guest) = in_house();
-    let departed = desk(&bench, CheckOut { reservation: guest.id }).unwrap();
+    let departed =
+        desk(&bench, CheckOut { reservation: guest.id, penalty: None, keep_price: false }).unwrap();
     assert_eq!(departed.departed_on, Some(date(DAYS[0])));
     assert_eq!(taken_on(&bench, DAYS), [0, 0, 0]);
     assert_eq!(bench.violations(), [] as [String; 0]);
@@ -184,7 +188,8 @@ fn undoing_is_for_staff_of_the_hotel_for_the_last_action_and_for_the_expected_ve
 fn an_undone_departure_takes_its_nights_again_only_if_they_are_free() {
     let (bench, guest) = in_house();
     bench.set_now(at("2026-11-25T08:00:00Z"));
-    let departed = desk(&bench, CheckOut { reservation: guest.id }).unwrap();
+    let departed =
+        desk(&bench, CheckOut { reservation: guest.id, penalty: None, keep_price: false }).unwrap();
     // Two doubles exist. Others hold both of them on the last night.
     let other = hold(&bench, &user("bob"), quote(&bench, nights(DAYS[2], 1), 2)).unwrap();
     let night = date(DAYS[2]);
@@ -201,7 +206,7 @@ fn an_undone_departure_takes_its_nights_again_only_if_they_are_free() {
     assert_eq!(bench.violations(), [] as [String; 0]);
     // The next departure is the booked one, and is undone without taking a night.
     bench.set_now(at("2026-11-27T08:00:00Z"));
-    desk(&bench, CheckOut { reservation: guest.id }).unwrap();
+    desk(&bench, CheckOut { reservation: guest.id, penalty: None, keep_price: false }).unwrap();
     assert_eq!(undo(&bench, guest.id, DeskAction::CheckOut).unwrap().status, Status::CheckedIn);
     assert_eq!(bench.violations(), [] as [String; 0]);
 }
@@ -221,7 +226,7 @@ fn absent() -> (ReservationBench, Reservation) {
     let paid = confirmed(&bench, &user("ann"), nights(DAYS[0], 3));
     bench.set_now(at("2026-11-24T22:00:00Z"));
     let marked = desk(&bench, NoShow { reservation: paid.id }).unwrap();
-    assert_eq!((marked.penalty, marked.latest_refund().unwrap().amount), (25_200, 6_300));
+    assert_eq!((marked.penalty(), marked.refund().unwrap().amount), (25_200, 6_300));
     assert_eq!(taken_on(&bench, DAYS), [0, 0, 0]);
     assert_eq!(refunds(&bench), [] as [i64; 0], "until the day ends it can be undone");
     (bench, marked)
@@ -235,7 +240,7 @@ fn a_no_show_is_refunded_at_the_end_of_the_day() {
     bench.advance_secs(1);
     assert_eq!(refunds(&bench), [6_300]);
     let settled = read(&bench, &user("ann"), marked.id).unwrap();
-    assert_eq!((settled.refund, settled.penalty), (marked.latest_refund(), 25_200));
+    assert_eq!((settled.refund(), settled.penalty()), (marked.refund(), 25_200));
     let today = date(DAYS[1]);
     assert_eq!(undo(&bench, marked.id, DeskAction::NoShow), Err(Refusal::WrongDay { today }));
     assert_eq!(bench.violations(), [] as [String; 0]);
@@ -254,7 +259,7 @@ fn a_later_end_of_the_day_does_not_reopen_a_no_show_that_was_refunded() {
 fn an_undone_no_show_is_confirmed_again_and_nothing_is_refunded() {
     let (bench, marked) = absent();
     let undone = undo(&bench, marked.id, DeskAction::NoShow).unwrap();
-    assert_eq!((undone.status, undone.penalty, undone.latest_refund()), (Status::Confirmed, 0, None));
+    assert_eq!((undone.status, undone.penalty(), undone.refund()), (Status::Confirmed, 0, None));
     assert_eq!(events(&undone), [TimelineEvent::NoShow, TimelineEvent::NoShowUndone]);
     assert_eq!(taken_on(&bench, DAYS), [1, 1, 1]);
     // Recorded again: the refund is sent once, although two timers fire.

@@ -108,10 +108,8 @@ async fn the_front_desk_undoes_its_last_action() {
     assert_eq!((arrived.status, &arrived.json["status"]), (200, &json!("checked_in")), "{}", arrived.text);
     let departed = post("check-out").await;
     assert_eq!(departed.json["departed_on"], json!(today(&api).to_string()), "{}", departed.text);
-    assert_eq!(
-        (&departed.json["check_out"], &departed.json["refund"]),
-        (&arrived.json["check_out"], &Value::Null)
-    );
+    assert_eq!(departed.json["check_out"], arrived.json["check_out"]);
+    assert_eq!(departed.json["refund"]["amount"]["amount"], 18_000, "the two nights that are not used");
     assert_eq!(departed.json["timeline"].as_array().unwrap().last().unwrap()["what"], "departed_early");
     // Guests and partners cannot undo it, and neither can staff who saw another version.
     assert_eq!(api.send(&partner, "DELETE", &path("check-out"), None, &[]).await.status, 403);
@@ -119,7 +117,7 @@ async fn the_front_desk_undoes_its_last_action() {
     assert_eq!((stale.status, &stale.json["type"]), (412, &json!("/problems/precondition-failed")));
     let undone = undo("check-out", departed.etag.as_deref()).await;
     assert_eq!((undone.status, &undone.json["status"]), (200, &json!("checked_in")), "{}", undone.text);
-    assert_eq!(undone.json["departed_on"], Value::Null);
+    assert_eq!((&undone.json["departed_on"], &undone.json["refund"]), (&Value::Null, &Value::Null));
     assert!(undone.etag > departed.etag);
     // Repeating it changes nothing; what was not done is not undone.
     assert_eq!(undo("check-out", None).await.json, undone.json);

@@ -10,6 +10,7 @@ mod common;
 mod desk;
 mod details;
 mod events;
+mod folio;
 mod free;
 mod front_desk;
 mod front_desk_api;

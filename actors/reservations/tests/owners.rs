@@ -249,7 +249,7 @@ fn the_front_desk_checks_guests_in_and_out_and_marks_no_shows() {
     let early = Err(Refusal::OutsideHours { from: hour("2026-11-24", 15), until: None });
     assert_eq!(step(bench, &clerk, NoShow { reservation: paid.id }), early);
     assert_eq!(
-        step(bench, &clerk, CheckOut { reservation: paid.id }),
+        step(bench, &clerk, CheckOut { reservation: paid.id, penalty: None, keep_price: false }),
         Err(Refusal::WrongStatus { status: Status::Confirmed })
     );
     bench.advance_secs(86_400);
@@ -260,13 +260,16 @@ fn the_front_desk_checks_guests_in_and_out_and_marks_no_shows() {
     assert_eq!(bench.call(&elsewhere, CheckIn { reservation: paid.id }), Err(Refusal::NotYourHotel));
     assert_eq!(step(bench, &clerk, CheckIn { reservation: paid.id }), Ok(Status::CheckedIn));
     assert_eq!(cancel(bench, &user("ann"), paid.id), Err(Refusal::WrongStatus { status: Status::CheckedIn }));
-    assert_eq!(step(bench, &clerk, CheckOut { reservation: paid.id }), Ok(Status::CheckedOut));
+    assert_eq!(
+        step(bench, &clerk, CheckOut { reservation: paid.id, penalty: None, keep_price: false }),
+        Ok(Status::CheckedOut)
+    );
     let absent = confirmed(bench, &user("bob"), nights("2026-11-24", 1));
     bench.advance_secs(3 * 3_600);
     assert_eq!(step(bench, &clerk, NoShow { reservation: absent.id }), Ok(Status::NoShow));
     let marked = read(bench, &clerk, absent.id).unwrap();
     // After the deadline 80 % are kept.
-    assert_eq!((marked.penalty, marked.latest_refund().unwrap().amount), (8_400, 2_100));
+    assert_eq!((marked.penalty(), marked.refund().unwrap().amount), (8_400, 2_100));
     // The other guest departed on the first day.
     assert_eq!(taken(bench, hotel().room_types[0].id, date("2026-11-24")), 0);
     assert_eq!(bench.violations(), [] as [String; 0]);

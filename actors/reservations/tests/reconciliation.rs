@@ -1,10 +1,11 @@
 //! A captured payment and its reservation agree again after one of the groups has lost entries.
 
 use crate::common::*;
-use contracts::payments::{self, CapturedPayment, FindingOutcome, Payments, RefundPayment, RefundReason};
+use contracts::payments::{
+    self, CapturedPayment, FindingOutcome, Payments, RefundPayment, RefundReason, RefundSums,
+};
 use contracts::reservations::{
-    CompareCaptured, GetReceiptDetails, ListPaid, PaymentState, ReconcilePayment, Refusal, Reservation,
-    Status,
+    CompareCaptured, GetReceiptDetails, ListPaid, ReconcilePayment, Refusal, Reservation, Status,
 };
 use domain::{Money, PaymentId, ReservationId};
 use protocol::Timestamp;
@@ -17,9 +18,7 @@ fn captured(reservation: ReservationId, payment: u128) -> CapturedPayment {
         payment: PaymentId(payment),
         reservation,
         captured: Money::new(10_500, hotel().currency),
-        refunded: 0,
-        pending: 0,
-        failed: 0,
+        refunds: RefundSums::default(),
         cancelled: false,
         changed_at: Timestamp(1),
         version: 3,
@@ -63,11 +62,11 @@ fn a_payment_whose_event_was_lost_confirms_its_reservation() {
     let waiting = held(&bench);
     let expired = held(&bench);
     open_payment(&bench, waiting.id, 1);
-    let payment = CapturedPayment { refunded: 500, ..captured(waiting.id, 1) };
+    let payment = CapturedPayment { refunds: refunded(500), ..captured(waiting.id, 1) };
     assert!(differs(&bench, &payment));
     assert_eq!(reconcile(&bench, &payment), (FindingOutcome::Confirmed, None));
     let found = read(&bench, &payments(), waiting.id).unwrap();
-    assert_eq!((found.status, found.refunded), (Status::Confirmed, 500));
+    assert_eq!((found.status, found.refunded()), (Status::Confirmed, 500));
     assert!(!differs(&bench, &payment));
     assert_eq!(reconcile(&bench, &payment), (FindingOutcome::Agreed, None));
     // The rooms of an expired hold are taken again while they are free.
@@ -94,9 +93,12 @@ fn a_payment_that_can_pay_for_nothing_is_refunded_once() {
         assert_eq!(reconcile(&bench, &payment), (FindingOutcome::Refunded, Some((10_500, reason))));
         // Refunds that payments has made or started since are not requested again.
         for refunding in [
-            CapturedPayment { pending: 10_500, ..payment.clone() },
-            CapturedPayment { refunded: 10_500, ..payment.clone() },
-            CapturedPayment { failed: 10_500, ..payment },
+            CapturedPayment {
+                refunds: RefundSums { pending: 10_500, ..RefundSums::default() },
+                ..payment.clone()
+            },
+            CapturedPayment { refunds: refunded(10_500), ..payment.clone() },
+            CapturedPayment { refunds: RefundSums { failed: 10_500, ..RefundSums::default() }, ..payment },
         ] {
             assert_eq!(reconcile(&bench, &refunding).1, None);
             assert!(!differs(&bench, &refunding));
@@ -112,13 +114,19 @@ fn a_cancellation_that_was_lost_is_entered_again() {
     let held = held(&bench);
     bench.effects();
     for (reservation, payment) in [(&paid, paid.id.0), (&held, 2)] {
-        let payment =
-            CapturedPayment { refunded: 2_100, cancelled: true, ..captured(reservation.id, payment) };
+        let payment = CapturedPayment {
+            refunds: refunded(2_100),
+            cancelled: true,
+            ..captured(reservation.id, payment)
+        };
         assert!(differs(&bench, &payment));
         assert_eq!(reconcile(&bench, &payment), (FindingOutcome::Cancelled, None));
         let found = read(&bench, &ann, reservation.id).unwrap();
-        assert_eq!((found.status, found.refunded, found.penalty), (Status::Cancelled, 2_100, 8_400));
-        assert_eq!(found.payment, PaymentState::Paid { payment: payment.payment, amount: 10_500 });
+        assert_eq!((found.status, found.refunded(), found.penalty()), (Status::Cancelled, 2_100, 8_400));
+        assert_eq!(
+            (found.first_payment(), found.paid(), found.totals().balance),
+            (Some(payment.payment), 8_400, 0)
+        );
         assert!(!differs(&bench, &payment));
     }
     assert_eq!(taken(&bench, paid.room_type(), date(DAY)), 0);
@@ -135,7 +143,7 @@ fn a_refund_that_payments_has_lost_is_requested_again() {
     assert!(differs(&bench, &payment));
     let refund = Some((10_500, RefundReason::Cancelled));
     assert_eq!(reconcile(&bench, &payment), (FindingOutcome::Refunded, refund));
-    let refunded = CapturedPayment { refunded: 10_500, cancelled: true, ..payment };
+    let refunded = CapturedPayment { refunds: refunded(10_500), cancelled: true, ..payment };
     assert_eq!(reconcile(&bench, &refunded), (FindingOutcome::Updated, None));
     assert!(!differs(&bench, &refunded));
 }
@@ -184,7 +192,9 @@ fn held_only(bench: &ReservationBench) {
 fn a_receipt_is_possible_whatever_the_status() {
     let bench = open();
     let paid = confirmed(&bench, &user("ann"), nights(DAY, 1));
-    let details = |reservation| bench.call(&payments(), GetReceiptDetails { reservation });
+    let details = |reservation| {
+        bench.call(&payments(), GetReceiptDetails { reservation, payment: PaymentId(1), amount: 10_500 })
+    };
     assert_eq!(details(paid.id).unwrap().amount, paid.total());
     assert_eq!(details(ReservationId(paid.id.0 ^ 1)), Err(Refusal::NoSuchReservation));
 }

@@ -83,10 +83,17 @@ fn the_invitation_follows_the_stay() {
         rooms: 1,
     };
     let quote = bench.call(&desk, request).unwrap().offers.remove(0).quote;
-    let change = ChangeStay { reservation: longer.id, expect: None, quote, penalty: None, admission: None };
+    let change = ChangeStay {
+        reservation: longer.id,
+        expect: None,
+        quote,
+        penalty: None,
+        admission: None,
+        keep_price: false,
+    };
     bench.call(&desk, change).unwrap();
     wait_until(&bench, "2026-11-25T08:00:00Z");
-    bench.call(&desk, CheckOut { reservation: early.id }).unwrap();
+    bench.call(&desk, CheckOut { reservation: early.id, penalty: None, keep_price: false }).unwrap();
     wait_until(&bench, "2026-11-26T10:00:00Z");
     assert_eq!(invited(&bench), [early.id]);
     wait_until(&bench, "2026-11-30T09:59:00Z");

@@ -33,7 +33,9 @@ fn a_guest_reviews_a_stay_once_and_after_it() {
     bench.set_now(at("2026-11-24T18:00:00Z"));
     bench.call(&staff(hotel().id), CheckIn { reservation: paid.id }).unwrap();
     bench.set_now(at("2026-11-25T09:00:00Z"));
-    bench.call(&staff(hotel().id), CheckOut { reservation: paid.id }).unwrap();
+    bench
+        .call(&staff(hotel().id), CheckOut { reservation: paid.id, penalty: None, keep_price: false })
+        .unwrap();
 
     assert_eq!(bench.call(&staff(hotel().id), review(paid.id, 10, "Best")), Err(Refusal::NotTheGuest));
     assert_eq!(bench.call(&user("bob"), review(paid.id, 1, "Bad")), Err(Refusal::NoSuchReservation));

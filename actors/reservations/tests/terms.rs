@@ -38,8 +38,8 @@ fn deadlines_are_counted_from_the_hours_that_the_hotel_stated_when_it_sold_the_s
 
     // At 16:00 at the hotel, one of them is free to cancel, and the other is not.
     bench.set_now(at("2026-12-23T15:00:00Z"));
-    assert!(cancel(&bench, &user("ann"), before.id).unwrap().penalty > 0);
-    assert_eq!(cancel(&bench, &user("ann"), after.id).unwrap().penalty, 0);
+    assert!(cancel(&bench, &user("ann"), before.id).unwrap().penalty() > 0);
+    assert_eq!(cancel(&bench, &user("ann"), after.id).unwrap().penalty(), 0);
 }
 
 #[test]

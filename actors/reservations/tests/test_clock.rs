@@ -115,7 +115,7 @@ fn deadlines_the_front_desk_and_refunds_follow_the_clock() {
     // Free cancellation has ended, and nobody has arrived yet.
     advance(&bench, at("2026-12-24T08:00:00Z"));
     let cancelled = cancel(&bench, &ann, late.id).unwrap();
-    assert_eq!((cancelled.penalty, last(&cancelled).0), (late.quote.penalty(), at("2026-12-24T08:00:00Z")));
+    assert_eq!((cancelled.penalty(), last(&cancelled).0), (late.quote.penalty(), at("2026-12-24T08:00:00Z")));
     assert!(late.quote.penalty() > 0);
     assert!(matches!(
         bench.call(&desk, NoShow { reservation: absent.id }),
@@ -224,7 +224,7 @@ fn a_deleted_clock_leaves_a_sound_hotel_at_the_time_of_the_server() {
     assert_eq!(time_at(&bench, hotel().id), bench.now());
     assert_eq!(status(&bench, open_hold.id), Status::Expired);
     // Later changes keep the order of the timeline.
-    let out = contracts::reservations::CheckOut { reservation: stays.id };
+    let out = contracts::reservations::CheckOut { reservation: stays.id, penalty: None, keep_price: false };
     assert_eq!(bench.call(&desk, out).unwrap().status, Status::CheckedOut);
     let now = hold(&bench, &ann, quote(&bench, nights("2026-12-24", 1), 1)).unwrap();
     bench.advance_secs(15 * 60);

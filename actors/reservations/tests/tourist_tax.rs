@@ -115,7 +115,14 @@ fn a_change_of_the_stay_computes_the_taxes_anew() {
         let stay = nights("2026-12-24", nights_now);
         let quote = party_quote(&bench, &ann, stay, guests, children, Some(&held)).unwrap();
         let admission = admit(&bench, &ann, &quote, HERE).unwrap();
-        let change = ChangeStay { reservation: held.id, expect: None, quote, penalty: None, admission };
+        let change = ChangeStay {
+            reservation: held.id,
+            expect: None,
+            quote,
+            penalty: None,
+            admission,
+            keep_price: false,
+        };
         bench.call(&ann, change).unwrap().change
     };
     // A longer stay waits for its payment, and the ages stay as they are.
@@ -125,10 +132,9 @@ fn a_change_of_the_stay_computes_the_taxes_anew() {
     bench.call(&ann, WithdrawChange { reservation: held.id }).unwrap();
     assert_eq!(stored_party(&bench, &held), (vec![9, 10], 1_800));
     let longer = change(3, 4, None);
-    let paid_as = longer.paid_as.unwrap();
-    open_payment(&bench, paid_as, 10);
+    open_payment(&bench, held.id, 10);
     let amount = domain::Money::new(longer.payable, longer.quote.currency);
-    let (reservation, payment) = (paid_as, domain::PaymentId(10));
+    let (reservation, payment) = (held.id, domain::PaymentId(10));
     let paid = contracts::reservations::PaymentSucceeded { reservation, payment, amount };
     bench.call(&payments(), paid).unwrap();
     assert_eq!(stored_party(&bench, &held), (vec![9, 10], 2_700));

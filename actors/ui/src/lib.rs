@@ -22,6 +22,7 @@ mod context;
 mod credentials;
 mod desk;
 mod error;
+mod folio;
 mod format;
 pub mod illustration;
 mod map;

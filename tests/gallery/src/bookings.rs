@@ -49,7 +49,7 @@ impl Gallery {
                 self.as_administrator(CheckIn { reservation }).await;
                 if status == Status::CheckedOut {
                     self.advance_hotel_clock(hotel, arrival.plus_secs(2 * DAY_SECS + 12 * HOUR_SECS)).await;
-                    self.as_administrator(CheckOut { reservation }).await;
+                    self.as_administrator(CheckOut { reservation, penalty: None, keep_price: false }).await;
                 }
             }
             Status::NoShow => {
@@ -108,7 +108,7 @@ impl Gallery {
             reservation: held.id,
             payment_method: "pm_card_visa".into(),
             return_url: "https://partner.example/paid".into(),
-            expected_amount: Some(held.total()),
+            amount: Some(held.total()),
         };
         self.as_partner(payment).await;
     }

@@ -2,13 +2,13 @@
 
 use contracts::payments::ListCaptured;
 use contracts::reservations::{
-    Admission, AdmissionEnd, AdmissionId, AdmitHold, ChangeStay, CompareCaptured, EndAdmission, GetChange,
-    GetOffers, Refusal, Reservation, TimelineEvent, VisitorAddress, WithdrawChange,
+    Admission, AdmissionEnd, AdmissionId, AdmitHold, ChangeStay, CompareCaptured, EndAdmission, FolioLine,
+    GetOffers, Refusal, Reservation, Status, TimelineEvent, VisitorAddress, WithdrawChange,
 };
-use domain::{Money, ReservationId, Stay};
+use domain::{Money, Stay};
 use payments::Payments;
 use protocol::{Principal, Timestamp};
-use reservations::Reservations;
+use reservations::{Reservations, zone};
 
 use crate::fixtures::administrator;
 use crate::member::Violation;
@@ -51,8 +51,13 @@ impl World {
             Ok(Admission::Later { .. }) | Err(_) => return Ok(()),
         };
         let penalty = (by_hotel && self.rng.chance(30)).then(|| Money::new(100, quote.currency));
-        let request = ChangeStay { reservation, expect: None, quote, penalty, admission };
-        if self.call::<Reservations, _>(&who, request)?.is_err()
+        let keep_price = by_hotel && penalty.is_none() && self.rng.chance(20);
+        let request = ChangeStay { reservation, expect: None, quote, penalty, admission, keep_price };
+        let changed = self.call::<Reservations, _>(&who, request)?;
+        if let Ok(changed) = &changed {
+            nights_that_are_over_stay(&found, &changed.reservation)?;
+        }
+        if changed.is_err()
             && let Some(admission) = admission
         {
             let request = EndAdmission { owner: None, admission, end: AdmissionEnd::Refused };
@@ -61,19 +66,23 @@ impl World {
         }
         Ok(())
     }
+}
 
-    /// The id under which a reservation is paid: that of a change, if there is one.
-    pub fn paid_as(
-        &mut self,
-        reservation: ReservationId,
-        who: &Principal,
-    ) -> Result<ReservationId, Violation> {
-        let change = self.call::<Reservations, _>(who, GetChange { reservation })?;
-        Ok(change.ok().flatten().and_then(|change| change.paid_as).unwrap_or(reservation))
+/// A change in the house reverses no night before the business date, which is at most a day before the date of the change.
+fn nights_that_are_over_stay(before: &Reservation, after: &Reservation) -> Result<(), Violation> {
+    let today = zone::today(&zone::named(&after.quote.time_zone), after.updated_at);
+    let is_over = |line: &&FolioLine| {
+        line.reverses.is_some() && line.date < today.plus_days(-1).min(after.stay().check_out())
+    };
+    match after.folio.lines[before.folio.lines.len()..].iter().find(is_over) {
+        Some(line) if before.status == Status::CheckedIn => {
+            Err(format!("{}: a change has reversed {line:?}", after.id))
+        }
+        Some(_) | None => Ok(()),
     }
 }
 
-/// Whether the stay was changed after it was paid, so that several payments can count.
+/// Whether the stay was ever changed.
 pub fn was_changed(reservation: &Reservation) -> bool {
     let changed = |event| matches!(event, TimelineEvent::ChangeHeld | TimelineEvent::StayChanged);
     reservation.events().any(changed)

@@ -3,7 +3,7 @@
 use contracts::scope;
 use domain::{
     Cancellation, Currency, HotelId, HotelProfile, RatePlanId, RatePlanProfile, RoomTypeId, RoomTypeProfile,
-    Season, TaxRule,
+    Season, TaxDue, TaxRule, TouristTax,
 };
 use protocol::Principal;
 
@@ -87,7 +87,13 @@ pub fn hotel(place: usize, rng: &mut Rng) -> HotelProfile {
         times: domain::HotelTimes::default(),
         phone: None,
         vat_id: None,
-        tourist_taxes: Vec::new(),
+        tourist_taxes: vec![TouristTax {
+            name: "Spa tax".into(),
+            amount: 300,
+            exempt_below_age: None,
+            nights_max: Some(2),
+            due: if place.is_multiple_of(2) { TaxDue::AtHotel } else { TaxDue::Online },
+        }],
     }
 }
 

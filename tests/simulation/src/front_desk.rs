@@ -5,10 +5,10 @@ use std::collections::BTreeMap;
 
 use contracts::payments::{BankMode, HotelMethod, RecordPayment, Refund, RefundStatus, SettleRefund};
 use contracts::reservations::{
-    BookForGuest, CheckIn, CheckOut, DeskAction, DeskPayment, GetCalendar, GetChangeDue, GetManagedHotel,
-    GetOffers, Guest, Nights, NoShow, PaymentState, Refusal, Reservation, Status, TimelineEvent, Undo,
+    BookForGuest, CheckIn, CheckOut, DeskAction, DeskPayment, GetCalendar, GetManagedHotel, GetOffers, Guest,
+    Nights, NoShow, Refusal, Reservation, Status, TimelineEvent, Undo,
 };
-use domain::{Date, ReservationId, Stay};
+use domain::{Date, Money, ReservationId, Stay};
 use payments::Payments;
 use protocol::Principal;
 use reservations::Reservations;
@@ -79,7 +79,7 @@ impl World {
         if walks_in { self.act(booked.id, DeskAction::CheckIn) } else { Ok(()) }
     }
 
-    /// A guest pays what is due in cash or with the hotel's card terminal, for the stay or for a dearer one.
+    /// A guest pays what is due in cash or with the hotel's card terminal, or a part of it.
     fn take_payment(&mut self) -> Result<(), Violation> {
         let Some((reservation, _)) = self.some_reservation() else { return Ok(()) };
         self.record_payment(reservation)
@@ -91,16 +91,9 @@ impl World {
         }
         let reservation = self.reservation(id)?;
         let (hotel, staff) = (reservation.hotel(), receptionist(reservation.hotel()));
-        let (mut paid_as, mut due) = (id, reservation.total());
-        if reservation.due_at_hotel() == 0
-            && let Ok(Some(found)) = self.call::<Reservations, _>(&staff, GetChangeDue { reservation: id })?
-        {
-            (paid_as, due) = (found.paid_as, found.amount);
-        }
         let method = self.rng.pick(&HotelMethod::ALL).copied().unwrap_or(HotelMethod::Cash);
-        let expected_amount = self.rng.chance(80).then_some(due);
-        let request =
-            RecordPayment { hotel, reservation: paid_as, method, expected_amount, mode: BankMode::Sandbox };
+        let amount = self.some_amount(Money::new(reservation.totals().due, reservation.currency()), 80);
+        let request = RecordPayment { hotel, reservation: id, method, amount, mode: BankMode::Sandbox };
         if let Ok(payment) = self.call::<Payments, _>(&staff, request)? {
             self.known.payments.push((payment, id, staff));
             self.known.at_hotel.insert(payment);
@@ -140,7 +133,9 @@ impl World {
         let before = self.reservation(reservation)?;
         let command = match action {
             DeskAction::CheckIn => CheckIn { reservation }.into(),
-            DeskAction::CheckOut => CheckOut { reservation }.into(),
+            DeskAction::CheckOut => {
+                CheckOut { reservation, penalty: None, keep_price: self.rng.chance(20) }.into()
+            }
             DeskAction::NoShow => NoShow { reservation }.into(),
         };
         if self.send::<Reservations>(&receptionist(before.hotel()), command)?.is_ok() {
@@ -211,9 +206,8 @@ fn is_unchanged(before: &Reservation, now: &Reservation) -> Result<(), Violation
 /// happened since, for example a payment, stays.
 fn is_as_before(before: &Reservation, done: &Reservation, now: &Reservation) -> Result<(), Violation> {
     let of_action =
-        |found: &Reservation| (found.status, found.penalty, found.departed_on, found.refund_due_at);
-    let others =
-        |found: &Reservation| (found.quote.clone(), found.payment.clone(), found.refunded, found.refund);
+        |found: &Reservation| (found.status, found.penalty(), found.departed_on, found.refund_due_at);
+    let others = |found: &Reservation| (found.quote.clone(), found.open_payment, found.payments.clone());
     if of_action(before) != of_action(now) {
         return Err(format!("{} was {:?}, and undone it is {:?}", now.id, of_action(before), of_action(now)));
     }
@@ -231,11 +225,6 @@ fn is_unpaid(refund: &Refund) -> bool {
 /// Whether the booking was confirmed without a payment, because the guest pays at the hotel.
 pub fn agreed_at_hotel(reservation: &Reservation) -> bool {
     reservation.has_event(TimelineEvent::PayAtHotel)
-}
-
-/// The same, while the guest has not paid yet.
-pub fn pays_later(reservation: &Reservation) -> bool {
-    agreed_at_hotel(reservation) && !matches!(reservation.payment, PaymentState::Paid { .. })
 }
 
 /// What a hotel took itself is the folio, what it has refunded, and what staff has to pay out.

@@ -163,21 +163,22 @@ impl World {
     /// A guest pays. Like the API, this first queries reservations in the guest's name.
     pub fn pay(&mut self) -> Result<(), Violation> {
         let Some((reservation, who)) = self.some_reservation() else { return Ok(()) };
-        let mut paid_as = reservation;
-        let mut payable = self.call::<Reservations, _>(&who, GetPayable { reservation })?;
-        if payable.is_err() {
-            paid_as = self.paid_as(reservation, &who)?;
-            payable = self.call::<Reservations, _>(&who, GetPayable { reservation: paid_as })?;
-        }
-        let Ok(payable) = payable else { return Ok(()) };
-        let expected_amount = self.rng.chance(30).then_some(payable.amount);
+        let request = GetPayable { reservation, amount: None, at_hotel: false };
+        let Ok(payable) = self.call::<Reservations, _>(&who, request)? else { return Ok(()) };
+        let amount = self.some_amount(payable.amount, 30);
         let payment_method = self.rng.pick(&CARDS).copied().unwrap_or_default().to_owned();
         let return_url = "https://auberge.example/back".to_owned();
-        let request = StartPayment { reservation: paid_as, payment_method, return_url, expected_amount };
+        let request = StartPayment { reservation, payment_method, return_url, amount };
         if let Ok(payment) = self.call::<Payments, _>(&who, request)? {
             self.known.payments.push((payment, reservation, who));
         }
         Ok(())
+    }
+
+    /// The amount that a payer names, in `percent` of the cases: all that is due, or a part of it.
+    pub fn some_amount(&mut self, due: Money, percent: u64) -> Option<Money> {
+        let amount = if self.rng.chance(60) { due.amount } else { self.rng.between(1, due.amount.max(2)) };
+        self.rng.chance(percent).then(|| Money::new(amount, due.currency))
     }
 
     /// A guest cancels a reservation, or the hotel does, with or without a fee.
@@ -228,7 +229,8 @@ impl World {
             return self.call::<Payments, _>(&administrator(), RetryRefund { payment, refund }).map(|_| ());
         }
         let amount = self.rng.chance(80).then(|| self.rng.between(1, 3_000));
-        let request = RequestRefund { payment, amount, reason: "the noise".into() };
+        let request =
+            RequestRefund { payment, amount, reason: "the noise".into(), is_correction: self.rng.chance(15) };
         self.call::<Payments, _>(&administrator(), request).map(|_| ())
     }
 

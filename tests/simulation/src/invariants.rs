@@ -8,7 +8,7 @@ use contracts::payments::{
     ListReservationPayments, Payment, PaymentStatus, Refund, RefundReason, RefundStatus,
 };
 use contracts::reservations::{
-    GetOffers, Offer, PaymentState, RefundStatus as ReservationRefundStatus, Refusal, Reservation, Status,
+    FolioItem, GetOffers, Offer, RefundStatus as ReservationRefundStatus, Refusal, Reservation, Status,
     TimelineEvent,
 };
 use contracts::search::{self as finding, CityName, FindHotels, Sort};
@@ -21,7 +21,7 @@ use search::Search;
 use crate::changes::{payments_agree_with_changed_stays, was_changed};
 use crate::effects::succeeded;
 use crate::fixtures::{PLACES, hotel_id};
-use crate::front_desk::{agreed_at_hotel, payments_at_hotels_are_folio_and_refunds, pays_later};
+use crate::front_desk::{agreed_at_hotel, payments_at_hotels_are_folio_and_refunds};
 use crate::guests::is_sold;
 use crate::member::Violation;
 use crate::world::{MEMBERS, World};
@@ -37,9 +37,9 @@ pub fn check_when_idle(world: &mut World) -> Result<(), Violation> {
     what_search_finds_is_what_reservations_offers(world)?;
     everything_captured_is_folio_and_refunds(world)?;
     payments_at_hotels_are_folio_and_refunds(world)?;
-    reservations_know_what_was_refunded(world)?;
+    the_hotel_keeps_the_charges(world)?;
     payments_agree_with_changed_stays(world)?;
-    sold_means_one_payment_that_counts(world)?;
+    sold_means_paid(world)?;
     no_refund_is_pending_for_ever(world)?;
     nobody_is_charged_twice(world)?;
     receipts_run_without_a_gap(world)?;
@@ -57,7 +57,7 @@ pub fn check_when_idle(world: &mut World) -> Result<(), Violation> {
 pub fn check_money_after_recovery(world: &mut World) -> Result<(), Violation> {
     everything_captured_is_folio_and_refunds(world)?;
     payments_at_hotels_are_folio_and_refunds(world)?;
-    reservations_know_what_was_refunded(world)?;
+    the_hotel_keeps_the_charges(world)?;
     no_refund_is_pending_for_ever(world)?;
     nobody_is_charged_twice(world)?;
     nothing_waits_and_nothing_is_parked(world)?;
@@ -174,7 +174,7 @@ pub fn everything_captured_is_folio_and_refunds(world: &mut World) -> Result<(),
     Ok(())
 }
 
-/// `captured` is the folio, what was refunded or is on its way (`made`), and what staff has to refund.
+/// A payment is on the folio with the refunds that were `made` of it, or all of it is refunded or before staff.
 pub fn refunds_fit_the_folio(
     world: &mut World,
     payment: &Payment,
@@ -182,58 +182,67 @@ pub fn refunds_fit_the_folio(
     made: i64,
 ) -> Result<(), Violation> {
     let id = payment.id;
-    let sum = |wanted: &dyn Fn(&&Refund) -> bool| -> i64 {
-        payment.refunds.iter().filter(wanted).map(|refund| refund.amount.amount).sum()
-    };
-    let failed = |refund: &&Refund| refund.status == RefundStatus::Failed;
-    let unresolved = sum(&|refund| failed(refund) && refund.retried_as.is_none());
-    let (folio, status) = if world.exists(payment.reservation)? {
-        let reservation = world.reservation(payment.reservation)?;
-        // Several payments have paid for it: see `payments_agree_with_changed_stays`.
-        if was_changed(&reservation) {
-            return Ok(());
-        }
-        (folio(&reservation, payment), reservation.status.as_str())
-    } else {
-        (0, "lost")
-    };
-    let promised = (made + unresolved).min(captured);
-    if unresolved > 0 && promised > made && payment.attention.is_empty() {
+    let promised = promised(payment).min(captured);
+    if promised > made && payment.attention.is_empty() {
         return Err(format!("{id}: a refund failed, and staff does not know: {:?}", payment.refunds));
     }
-    // A goodwill refund before a cancellation is part of what is due; one after it comes on top.
-    let goodwill = sum(&|refund| matches!(refund.reason, RefundReason::Requested(_)));
-    let due = captured - folio;
-    let most = (due + goodwill).min(captured);
-    if promised < due || promised > most {
-        return Err(format!(
-            "{id} of {} ({status}): {captured} captured, {folio} of folio, {goodwill} of goodwill, {promised} refunded or promised: {:?}",
-            payment.reservation, payment.refunds
-        ));
+    let reservation =
+        if world.exists(payment.reservation)? { Some(world.reservation(payment.reservation)?) } else { None };
+    let posted =
+        |item: FolioItem| reservation.as_ref().map_or(0, |found| found.folio.sum(|own| *own == item));
+    let posted = (-posted(FolioItem::Payment(id)), posted(FolioItem::Refund(id)));
+    if posted == (captured, made) || (posted == (0, 0) && promised == captured) {
+        return Ok(());
     }
-    Ok(())
+    Err(format!(
+        "{id} of {}: {captured} captured, {made} refunded, {promised} promised, and {posted:?} on the folio: {:?}",
+        payment.reservation, payment.refunds
+    ))
 }
 
-/// A reservation has the same sum of refunds as its payment.
+/// The refunds of a payment that were made, are on their way, or are before staff.
+fn promised(payment: &Payment) -> i64 {
+    payment
+        .refunds
+        .iter()
+        .filter(|refund| refund.retried_as.is_none())
+        .map(|refund| refund.amount.amount)
+        .sum()
+}
+
+/// By the records of payments, the hotel keeps no more than the charges on the folio. It has all of them, unless something has made
+/// a part due again, and its discounts are refunds by staff.
 ///
 /// # Errors
-/// The first reservation that has another.
-pub fn reservations_know_what_was_refunded(world: &mut World) -> Result<(), Violation> {
+/// The first reservation for which this does not hold.
+pub fn the_hotel_keeps_the_charges(world: &mut World) -> Result<(), Violation> {
     for (id, _) in world.known.reservations.clone() {
         let reservation = world.reservation(id)?;
-        let PaymentState::Paid { payment, .. } = reservation.payment else { continue };
-        let is_lost =
-            world.recovered && world.known.at_hotel.contains(&payment) && world.payment(payment).is_err();
-        if was_changed(&reservation) || is_lost {
+        let mut payments = payments_of(world, id)?;
+        payments.retain(|payment| reservation.accepted_payments().any(|accepted| accepted.id == payment.id));
+        let is_lost = world.recovered && payments.len() < reservation.accepted_payments().count();
+        if is_lost || reservation.refund_due_at.is_some() || reservation.status == Status::Held {
             continue;
         }
-        let payment = world.payment(payment)?;
-        let failed =
-            reservation.refund.is_some_and(|refund| refund.status == ReservationRefundStatus::Failed);
-        if reservation.refunded != payment.refunded || failed == payment.attention.is_empty() {
+        let left =
+            |payment: &Payment| (payment.amount.map_or(0, |amount| amount.amount) - promised(payment)).max(0);
+        let (kept, totals) = (payments.iter().map(left).sum::<i64>(), reservation.totals());
+        let refunds = || payments.iter().flat_map(|payment| &payment.refunds);
+        let goodwill = refunds().filter(|refund| matches!(refund.reason, RefundReason::Requested(_)));
+        let goodwill: i64 = goodwill.map(|refund| refund.amount.amount).sum();
+        let was_undone = [TimelineEvent::NoShowUndone, TimelineEvent::CheckOutUndone]
+            .map(|event| reservation.has_event(event));
+        let may_be_due = world.recovered
+            || agreed_at_hotel(&reservation)
+            || was_changed(&reservation)
+            || was_undone.contains(&true)
+            || refunds().any(|refund| refund.reason == RefundReason::Correction);
+        let is_settled = totals.due_for_stay == 0 && reservation.folio.discount() <= goodwill;
+        if kept != totals.paid || kept > totals.charges || !(is_settled || may_be_due) {
             return Err(format!(
-                "{id} has {} refunded and {:?}, {} has {} and {:?}",
-                reservation.refunded, reservation.refund, payment.id, payment.refunded, payment.attention
+                "{id} is {}, and payments keeps {kept}: {totals:?}, {:?}",
+                reservation.status.as_str(),
+                reservation.payments
             ));
         }
     }
@@ -247,51 +256,26 @@ const fn over(status: Status) -> bool {
     }
 }
 
-/// The amount that the guest owes for the reservation of a payment, without goodwill refunds, in minor units.
-fn folio(reservation: &Reservation, payment: &Payment) -> i64 {
-    let counts =
-        matches!(reservation.payment, PaymentState::Paid { payment: paid, .. } if paid == payment.id);
-    match reservation.status {
-        _ if !counts => 0,
-        Status::Confirmed | Status::CheckedIn | Status::CheckedOut => reservation.quote.total,
-        Status::Cancelled | Status::NoShow => reservation.penalty,
-        Status::Held | Status::Expired => 0,
-    }
-}
-
-/// A reservation with a price is sold if and only if exactly one of its payments succeeded and is not refunded as too late.
-/// One with a total of 0 has no payment that succeeded, and neither has one whose guest pays at the hotel and has not done so.
+/// A reservation with a price was confirmed by a payment, unless it is paid at the hotel. One that was not confirmed has none.
 ///
 /// # Errors
 /// The first reservation for which this does not hold.
-pub fn sold_means_one_payment_that_counts(world: &mut World) -> Result<(), Violation> {
+pub fn sold_means_paid(world: &mut World) -> Result<(), Violation> {
     for (id, _) in world.known.reservations.clone() {
         let reservation = world.reservation(id)?;
-        if was_changed(&reservation) {
-            continue;
+        let sold = is_sold(reservation.status) || happened(&reservation, TimelineEvent::Confirmed);
+        let may_be_unpaid =
+            reservation.quote.total == 0 || agreed_at_hotel(&reservation) || was_changed(&reservation);
+        if reservation.was_paid() != sold && !(sold && may_be_unpaid) {
+            return Err(format!(
+                "{id} is {} and has {:?}",
+                reservation.status.as_str(),
+                reservation.payments
+            ));
         }
-        let sold = (is_sold(reservation.status) || happened(&reservation, TimelineEvent::Confirmed))
-            && reservation.quote.total > 0
-            && !pays_later(&reservation);
-        // Staff may have refunded the whole payment before reservations did.
-        let gone = |payment: &Payment| {
-            let late = payment.refunds.iter().any(|refund| refund.reason == RefundReason::TooLate);
-            let mistaken = payment.failure.is_some();
-            late || mistaken || !sold && payment.status == PaymentStatus::Refunded
-        };
-        let counting: Vec<_> = payments_of(world, id)?
-            .into_iter()
-            .filter(|payment| succeeded(payment.status) && !gone(payment))
-            .collect();
-        // A guest who pays at the hotel can have done so after the cancellation, and gets everything back.
-        let is_late = counting.is_empty() && over(reservation.status) && agreed_at_hotel(&reservation);
-        if counting.len() != usize::from(sold) && !is_late {
-            let payments: Vec<_> = counting.iter().map(|payment| (payment.id, payment.status)).collect();
-            return Err(format!("{id} is {} and has {payments:?}", reservation.status.as_str()));
-        }
-        if let (PaymentState::Open(payment), true) = (&reservation.payment, over(reservation.status)) {
-            let status = world.payment(*payment)?.status;
-            if succeeded(status) && world.payment(*payment)?.failure.is_none() {
+        if let Some(payment) = reservation.open_payment.filter(|_| over(reservation.status)) {
+            let found = world.payment(payment)?;
+            if succeeded(found.status) && found.failure.is_none() {
                 return Err(format!("{id} is over and knows nothing of the money of {payment}"));
             }
         }
@@ -305,7 +289,8 @@ pub fn sold_means_one_payment_that_counts(world: &mut World) -> Result<(), Viola
 /// The first reservation with a pending refund that is not pending at payments.
 pub fn no_refund_is_pending_for_ever(world: &mut World) -> Result<(), Violation> {
     for (id, _) in world.known.reservations.clone() {
-        let refund = world.reservation(id)?.refund;
+        let reservation = world.reservation(id)?;
+        let refund = reservation.refund().filter(|_| reservation.refund_due_at.is_none());
         if refund.is_none_or(|refund| refund.status != ReservationRefundStatus::Pending) {
             continue;
         }

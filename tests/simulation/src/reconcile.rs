@@ -98,7 +98,10 @@ impl World {
             if self.is_recorded(object)? {
                 continue;
             }
-            let details = self.call::<Reservations, _>(&own(), GetReceiptDetails { reservation })?;
+            let details = self.call::<Reservations, _>(
+                &own(),
+                GetReceiptDetails { reservation, payment, amount: intent.amount },
+            )?;
             let mode = contracts::payments::BankMode::Sandbox;
             let payable = details.ok();
             self.trace.note(format_args!("{payment} of {reservation} is entered again"));
@@ -139,9 +142,11 @@ impl World {
     fn compare_reservations(&mut self, from: Timestamp, until: Timestamp) -> Result<(), Violation> {
         let paid = self.every_shard::<Reservations, _>(ListPaid { from, until, after: None })?;
         for paid in paid.into_iter().flatten() {
-            let (payment, reservation, hotel) = (paid.payment, paid.reservation, paid.hotel);
-            if !self.is_recorded(Recorded::Payment(payment))? {
-                self.must::<Payments, _>(PaymentMissing { pass: until, payment, reservation, hotel })?;
+            let (reservation, hotel) = (paid.reservation, paid.hotel);
+            for payment in paid.payments {
+                if !self.is_recorded(Recorded::Payment(payment))? {
+                    self.must::<Payments, _>(PaymentMissing { pass: until, payment, reservation, hotel })?;
+                }
             }
         }
         Ok(())

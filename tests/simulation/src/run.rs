@@ -133,16 +133,16 @@ impl World {
         let at = self.rng.below(MEMBERS);
         // The weights add up to 210.
         match self.rng.below(210) {
-            0..4 => self.import(),
-            4..10 => self.change_calendar(),
-            10..25 => self.hold(),
-            25..28 => self.change_stay(),
-            28..41 => self.pay(),
+            0..3 => self.import(),
+            3..7 => self.change_calendar(),
+            7..22 => self.hold(),
+            22..26 => self.change_stay(),
+            26..41 => self.pay(),
             41..45 => self.cancel_reservation(),
             45..46 => self.modify(),
-            46..51 => self.front_desk(),
+            46..51 | 199..209 => self.front_desk(),
             51..52 => self.turn_test_clock(),
-            52..53 => self.goodwill(),
+            52..53 | 184..186 => self.goodwill(),
             53..55 => self.returned(),
             55..63 => {
                 self.bank_moves();
@@ -184,13 +184,11 @@ impl World {
                 self.with_dice(|world, rng| world.member(at).follow(all, rng))
             }
             183..184 => self.member(at).install_snapshot(),
-            184..190 => self.account(),
+            186..190 => self.account(),
             190..195 => self.session(),
             195..197 => self.browse(),
             197..198 => self.template(),
             198..199 => self.forget(),
-            // Beside the five above.
-            199..209 => self.front_desk(),
             _ => self.deliver_everything(),
         }
     }

@@ -1,7 +1,7 @@
 //! Payments that a hotel takes itself. The bank is not involved in them or their refunds.
 
 use contracts::payments::{RecordPayment, RefundReason, RefundStatus, Refusal};
-use domain::{Money, PaymentId, RefundId};
+use domain::{Money, PaymentId, RefundId, TaxAmount};
 
 use super::{T, credit_note, refund, save, start};
 use crate::access;
@@ -9,7 +9,7 @@ use crate::state::{Record, RefundRow, TimelineEvent};
 
 /// The amount comes from reservations, as that of a payment by card does. The payment belongs to the hotel.
 pub(super) fn record_payment(turn: &mut T<'_>, request: RecordPayment) -> Result<PaymentId, Refusal> {
-    let RecordPayment { hotel, reservation, method, expected_amount, mode } = request;
+    let RecordPayment { hotel, reservation, method, amount: expected_amount, mode } = request;
     if !access::may(turn.caller(), Some(hotel)) {
         return Err(Refusal::NoSuchPayment);
     }
@@ -34,9 +34,10 @@ pub(super) fn begin_refund(
     id: RefundId,
     amount: Money,
     reason: RefundReason,
+    taxes: Option<Vec<TaxAmount>>,
 ) {
     let now = turn.now();
-    let is_paid = matches!(reason, RefundReason::Requested(_));
+    let is_paid = matches!(reason, RefundReason::Requested(_) | RefundReason::Correction);
     let status = if is_paid { RefundStatus::Succeeded } else { RefundStatus::Failed };
     record.refunds.push(RefundRow {
         id,
@@ -49,6 +50,7 @@ pub(super) fn begin_refund(
         retried_as: None,
         // The code of the method, which readers word.
         settled_otherwise: is_paid.then(|| record.payment_method.clone()),
+        taxes,
     });
     record.record(now, TimelineEvent::RefundStarted { amount });
     if is_paid {

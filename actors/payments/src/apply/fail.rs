@@ -4,7 +4,7 @@ use contracts::payments::Failure;
 use contracts::reservations::PaymentFailed;
 
 use super::{T, save};
-use crate::state::{CURRENT, Record, Stage, TimelineEvent};
+use crate::state::{OPEN, Record, Stage, TimelineEvent};
 
 pub(super) fn fail(turn: &mut T<'_>, mut record: Record, code: &str) {
     if !record.stage.is_open() {
@@ -16,8 +16,8 @@ pub(super) fn fail(turn: &mut T<'_>, mut record: Record, code: &str) {
     record.failure = Some(Failure { code: code.to_owned() });
     record.record(turn.now(), TimelineEvent::Failed { code: code.to_owned() });
     let (reservation, payment) = (record.reservation, record.id);
-    if turn.get(&CURRENT, &reservation) == Some(payment) {
-        turn.remove(&CURRENT, &reservation);
+    if turn.get(&OPEN, &reservation) == Some(payment) {
+        turn.remove(&OPEN, &reservation);
     }
     save(turn, &record);
     // Also if reservations refused the payment, so that its state has no open payment.

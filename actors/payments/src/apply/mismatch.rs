@@ -6,7 +6,7 @@ use contracts::reservations::PaymentFailed;
 use domain::{Currency, Money, RefundId};
 
 use super::{T, refund};
-use crate::state::{CURRENT, Record, Stage, TimelineEvent};
+use crate::state::{OPEN, Record, Stage, TimelineEvent};
 
 /// `record` has an amount, is open or has failed, and its intent succeeded.
 pub(super) fn refund_all(turn: &mut T<'_>, mut record: Record, expected: Money, intent: &IntentSnapshot) {
@@ -23,14 +23,14 @@ pub(super) fn refund_all(turn: &mut T<'_>, mut record: Record, expected: Money, 
     record.captured = captured.amount;
     record.mismatch = Some(captured);
     record.record(now, TimelineEvent::Mismatched { amount: captured });
-    if turn.get(&CURRENT, &reservation) == Some(payment) {
-        turn.remove(&CURRENT, &reservation);
+    if turn.get(&OPEN, &reservation) == Some(payment) {
+        turn.remove(&OPEN, &reservation);
     }
     if was_open {
         turn.emit(reservation.0, PaymentFailed { reservation, payment });
     }
     let id = RefundId(turn.fresh_id(payment.slot()));
-    refund::begin(turn, record, id, captured.amount, RefundReason::BankMismatch);
+    refund::begin(turn, record, id, captured.amount, RefundReason::BankMismatch, None);
 }
 
 /// `record` lacks an amount, because its reservation does not exist any more, and its intent succeeded: all of it is refunded.
@@ -47,5 +47,5 @@ pub(super) fn refund_without_booking(turn: &mut T<'_>, mut record: Record, inten
     record.mismatch = Some(captured);
     record.record(turn.now(), TimelineEvent::BookingLost { amount: captured });
     let id = RefundId(turn.fresh_id(record.id.slot()));
-    refund::begin(turn, record, id, captured.amount, RefundReason::BookingLost);
+    refund::begin(turn, record, id, captured.amount, RefundReason::BookingLost, None);
 }

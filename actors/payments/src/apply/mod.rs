@@ -21,9 +21,7 @@ mod refunds_found;
 mod start;
 mod succeed;
 
-use contracts::payments::{
-    BankReport, BankReported, Command, RefundDifference, RefundPayment, RefundReason, Refusal, Reply,
-};
+use contracts::payments::{BankReport, BankReported, Command, RefundReason, Refusal, Reply};
 use domain::PaymentId;
 use group::Turn;
 use protocol::codec;
@@ -50,10 +48,6 @@ pub(crate) fn dispatch(turn: &mut T<'_>, command: Command) -> Result<Reply, Refu
         Command::RecordPayment(request) => at_hotel::record_payment(turn, request)?.into(),
         Command::StartReconciliation(_) => pass::start_reconciliation(turn).into(),
         Command::PassAdvanced(request) => pass::pass_advanced(turn, request).into(),
-        Command::RefundDifference(RefundDifference { payment, reservation, amount }) => {
-            let reason = RefundReason::Changed;
-            refund::refund_payment(turn, RefundPayment { payment, reservation, amount, reason })?.into()
-        }
         Command::BeginPass(request) => pass::begin_pass(turn, request).into(),
         Command::MarkReconciled(request) => pass::mark_reconciled(turn, request).into(),
         Command::EnterIntent(request) => enter_intent::enter_intent(turn, request).into(),
@@ -129,7 +123,8 @@ fn within_bounds(reason: &RefundReason) -> bool {
         | RefundReason::TooLate
         | RefundReason::BankMismatch
         | RefundReason::BookingLost
-        | RefundReason::Changed => true,
+        | RefundReason::Changed
+        | RefundReason::Correction => true,
         RefundReason::Requested(words) => words.chars().count() <= crate::limits::REASON_CHARS_MAX,
     }
 }

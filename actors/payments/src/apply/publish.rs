@@ -14,7 +14,7 @@ pub(super) fn publish(turn: &mut T<'_>, record: &Record) {
         let mut known = before.iter().flat_map(|before| &before.refunds);
         known.find(|known| known.id == refund.id).map(|known| known.status)
     };
-    let reservation = record.reservation.reservation();
+    let reservation = record.reservation;
     let payment = payment_event(before.as_ref().map(Record::status), record.status());
     let mut changes: Vec<Change> =
         payment.map(|kind| of_payment(kind, record, reservation)).into_iter().collect();

@@ -48,5 +48,7 @@ fn failure_code(why: &NotPayable) -> &'static str {
         NotPayable::NotHeld => "reservation_not_held",
         NotPayable::PaymentOpen => "reservation_payment_open",
         NotPayable::NothingDue => "reservation_nothing_due",
+        NotPayable::Paid => "reservation_paid",
+        NotPayable::WrongAmount { .. } => "amount_changed",
     }
 }

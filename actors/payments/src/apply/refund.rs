@@ -1,12 +1,12 @@
 //! Refunds: requested by reservations or by staff.
 
 use contracts::payments::{
-    InvalidField, RefundPayment, RefundReason, RefundStatus, Refusal, RequestRefund, RetryRefund,
+    InvalidField, RefundPayment, RefundReason, RefundStatus, RefundSums, Refusal, RequestRefund, RetryRefund,
     SettleRefund,
 };
 use contracts::reservations::RefundChanged;
 use domain::text::is_blank;
-use domain::{Money, PaymentId, RefundId};
+use domain::{Money, PaymentId, RefundId, TaxAmount};
 
 use super::{T, at_hotel, credit_note, refund_key, save, within_bounds};
 use crate::state::{PAYMENTS, Record, RefundRow, Stage, TimelineEvent};
@@ -15,7 +15,7 @@ use crate::{Effect, access, limits};
 /// From reservations: the guest gets back `amount` in total. Refunds that were made before or are pending count towards it.
 /// Refunds that failed are made good by the new one, so that the guest never gets less because of them.
 pub(super) fn refund_payment(turn: &mut T<'_>, request: RefundPayment) -> Result<Option<RefundId>, Refusal> {
-    let RefundPayment { payment, reservation, amount, reason } = request;
+    let RefundPayment { payment, reservation, amount, reason, credit } = request;
     // This group has lost the payment. Once reconciliation has entered it again, reservations requests the amount still due.
     if !turn.has(&PAYMENTS, &payment) {
         return Ok(None);
@@ -31,21 +31,22 @@ pub(super) fn refund_payment(turn: &mut T<'_>, request: RefundPayment) -> Result
         let status = if captured && minor <= 0 { RefundStatus::Succeeded } else { RefundStatus::Failed };
         let failed = if status == RefundStatus::Failed { minor.max(0) } else { 0 };
         let changed = changed(&record, id, Money::zero(amount.currency), status);
-        turn.emit(reservation.0, RefundChanged { failed, ..changed });
+        turn.emit(reservation.0, RefundChanged { sums: RefundSums { failed, ..changed.sums }, ..changed });
         return Ok(None);
     }
     for refund in record.refunds.iter_mut().filter(|refund| refund.status == RefundStatus::Failed) {
         refund.retried_as.get_or_insert(id);
     }
-    begin(turn, record, id, minor, reason);
+    let taxes = credit.filter(|(amount, _)| *amount == minor).map(|(_, taxes)| taxes);
+    begin(turn, record, id, minor, reason, taxes);
     Ok(Some(id))
 }
 
 /// From staff of the hotel or an administrator.
 pub(super) fn request_refund(turn: &mut T<'_>, request: RequestRefund) -> Result<RefundId, Refusal> {
-    let RequestRefund { payment, amount, reason } = request;
+    let RequestRefund { payment, amount, reason, is_correction } = request;
     let record = find_for_staff(turn, payment)?;
-    let reason = RefundReason::Requested(reason);
+    let reason = if is_correction { RefundReason::Correction } else { RefundReason::Requested(reason) };
     if !within_bounds(&reason) {
         return Err(Refusal::Invalid(InvalidField::Reason { chars_max: limits::REASON_CHARS_MAX as u32 }));
     }
@@ -69,7 +70,7 @@ pub(super) fn request_refund(turn: &mut T<'_>, request: RequestRefund) -> Result
     check_count(&record)?;
     // No writes above this line, no refusals below it.
     let id = RefundId(turn.fresh_id(payment.slot()));
-    begin(turn, record, id, minor, reason);
+    begin(turn, record, id, minor, reason, None);
     Ok(id)
 }
 
@@ -92,11 +93,12 @@ pub(super) fn retry_refund(turn: &mut T<'_>, request: &RetryRefund) -> Result<Re
     check_count(&record)?;
     // No writes above this line, no refusals below it.
     let (minor, reason) = (failed.amount.min(left), failed.reason.clone());
+    let taxes = failed.taxes.clone().filter(|_| minor == failed.amount);
     let id = RefundId(turn.fresh_id(payment.slot()));
     if let Some(failed) = record.refunds.iter_mut().find(|row| row.id == refund) {
         failed.retried_as = Some(id);
     }
-    begin(turn, record, id, minor, reason);
+    begin(turn, record, id, minor, reason, taxes);
     Ok(id)
 }
 
@@ -140,11 +142,18 @@ pub(super) fn settle_refund(turn: &mut T<'_>, request: SettleRefund) -> Result<(
 }
 
 /// Records a refund and creates it at the bank. `minor` does not exceed the refundable amount.
-pub(super) fn begin(turn: &mut T<'_>, mut record: Record, id: RefundId, minor: i64, reason: RefundReason) {
+pub(super) fn begin(
+    turn: &mut T<'_>,
+    mut record: Record,
+    id: RefundId,
+    minor: i64,
+    reason: RefundReason,
+    taxes: Option<Vec<TaxAmount>>,
+) {
     let now = turn.now();
     let Some(currency) = record.currency() else { return };
     if record.hotel_method().is_some() {
-        return at_hotel::begin_refund(turn, record, id, Money::new(minor, currency), reason);
+        return at_hotel::begin_refund(turn, record, id, Money::new(minor, currency), reason, taxes);
     }
     record.refunds.push(RefundRow {
         id,
@@ -156,6 +165,7 @@ pub(super) fn begin(turn: &mut T<'_>, mut record: Record, id: RefundId, minor: i
         rechecks: 0,
         retried_as: None,
         settled_otherwise: None,
+        taxes,
     });
     let amount = Money::new(minor, currency);
     record.record(now, TimelineEvent::RefundStarted { amount });
@@ -193,9 +203,7 @@ pub(super) fn changed(
         refund,
         amount,
         status,
-        refunded: record.refunded(),
-        pending: record.pending(),
-        failed: record.unresolved(),
+        sums: record.refund_sums(),
     }
 }
 

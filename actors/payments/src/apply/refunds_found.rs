@@ -54,6 +54,7 @@ pub(super) fn refunds_found(
             rechecks: 0,
             retried_as: None,
             settled_otherwise: None,
+            taxes: None,
         });
         record.record(now, TimelineEvent::RefundStarted { amount: Money::new(found.amount, currency) });
     }
@@ -67,7 +68,7 @@ pub(super) fn refunds_found(
         Some((amount, reason)) if amount.min(record.left()) > 0 => {
             let id = RefundId(turn.fresh_id(payment.slot()));
             let amount = amount.min(record.left());
-            refund::begin(turn, record, id, amount, reason);
+            refund::begin(turn, record, id, amount, reason, None);
         }
         // The sums may have changed although no refund has: reservations gets them without an amount.
         _ => {

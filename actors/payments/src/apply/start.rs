@@ -5,15 +5,17 @@ use contracts::reservations::OpenPayment;
 use domain::{PaymentId, ReservationId};
 
 use super::{T, save};
-use crate::state::{ALL, BY_OWNER, BY_TIME, CURRENT, OF_RESERVATION, PAYMENTS, Record, TimelineEvent};
+use crate::state::{ALL, BY_OWNER, BY_TIME, OF_RESERVATION, OPEN, PAYMENTS, Record, Stage, TimelineEvent};
 use crate::{Timer, limits};
 
 pub(super) fn start_payment(turn: &mut T<'_>, request: StartPayment) -> Result<PaymentId, Refusal> {
-    let StartPayment { reservation, payment_method, return_url, expected_amount } = request;
+    let StartPayment { reservation, payment_method, return_url, amount: expected_amount } = request;
     check_payment_method(&payment_method)?;
     check_return_url(&return_url)?;
     check_no_other(turn, reservation)?;
-    if turn.scan(&OF_RESERVATION, &reservation, limits::ATTEMPTS_MAX).len() == limits::ATTEMPTS_MAX {
+    let earlier = turn.scan(&OF_RESERVATION, &reservation, usize::MAX);
+    let earlier = earlier.into_iter().rev().filter_map(|((_, id), ())| turn.get(&PAYMENTS, &id));
+    if earlier.take_while(|record| record.stage != Stage::Succeeded).count() >= limits::ATTEMPTS_MAX {
         return Err(Refusal::TooManyAttempts { limit: limits::ATTEMPTS_MAX as u32 });
     }
     // No writes above this line, no refusals below it.
@@ -25,11 +27,9 @@ pub(super) fn start_payment(turn: &mut T<'_>, request: StartPayment) -> Result<P
     Ok(id)
 }
 
-/// Refuses a payment if another one of the reservation is open or has succeeded.
+/// Refuses a payment if another one of the reservation is open.
 pub(super) fn check_no_other(turn: &T<'_>, reservation: ReservationId) -> Result<(), Refusal> {
-    let Some(current) = turn.get(&CURRENT, &reservation) else { return Ok(()) };
-    let open = turn.get(&PAYMENTS, &current).is_some_and(|record| record.stage.is_open());
-    Err(if open { Refusal::PaymentOpen(current) } else { Refusal::AlreadyPaid(current) })
+    turn.get(&OPEN, &reservation).map_or(Ok(()), |open| Err(Refusal::PaymentOpen(open)))
 }
 
 /// Writes a new payment, and requests the amount from reservations.
@@ -37,11 +37,12 @@ pub(super) fn start(turn: &mut T<'_>, mut record: Record) {
     let (id, reservation, now) = (record.id, record.reservation, record.created_at);
     record.record(now, TimelineEvent::Started);
     save(turn, &record);
-    turn.put(&CURRENT, &reservation, &id);
+    turn.put(&OPEN, &reservation, &id);
     turn.put(&OF_RESERVATION, &(reservation, id), &());
     turn.put(&BY_TIME, &(ALL, now, id), &());
+    let (amount, at_hotel) = (record.expected_amount, record.hotel_method().is_some());
     turn.put(&BY_OWNER, &(record.owner, now, id), &());
-    turn.emit(reservation.0, OpenPayment { reservation, payment: id });
+    turn.emit(reservation.0, OpenPayment { reservation, payment: id, amount, at_hotel });
     turn.schedule(now.plus_secs(limits::PAY_WITHIN_SECS), Timer::Expire(id));
 }
 

@@ -6,7 +6,7 @@ use domain::{Money, RefundId};
 
 use super::{T, mail_key, refund, save};
 use crate::Effect;
-use crate::state::{CURRENT, LAST_RECEIPT, RECEIPTS, Record, Stage, TimelineEvent};
+use crate::state::{LAST_RECEIPT, OPEN, RECEIPTS, Record, Stage, TimelineEvent};
 
 /// `record` is quoted. It is open, or has failed although its intent succeeded later.
 pub(super) fn succeed(turn: &mut T<'_>, mut record: Record, amount: Money) {
@@ -23,17 +23,16 @@ pub(super) fn succeed(turn: &mut T<'_>, mut record: Record, amount: Money) {
     record.succeeded_at = Some(now);
     record.record(now, TimelineEvent::Succeeded { receipt: number });
     turn.effect(mail_key(payment), &Effect::MailReceipt { payment });
-    let current = turn.get(&CURRENT, &reservation).unwrap_or(payment);
-    if current == payment {
-        turn.put(&CURRENT, &reservation, &payment);
+    if turn.get(&OPEN, &reservation).is_none_or(|open| open == payment) {
+        turn.remove(&OPEN, &reservation);
         save(turn, &record);
-        // Reservations confirms, or requests a refund if the hold has ended.
+        // Reservations accepts it, or requests a refund if it is not due any more.
         turn.emit(reservation.0, PaymentSucceeded { reservation, payment, amount });
     } else {
         // This payment had failed and another has taken its place: this one is refunded.
         record.surplus = true;
         record.record(now, TimelineEvent::Surplus);
         let id = RefundId(turn.fresh_id(payment.slot()));
-        refund::begin(turn, record, id, amount.amount, RefundReason::TooLate);
+        refund::begin(turn, record, id, amount.amount, RefundReason::TooLate, None);
     }
 }

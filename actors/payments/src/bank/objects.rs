@@ -228,6 +228,7 @@ pub(crate) const fn reason_code(reason: &RefundReason) -> &'static str {
         RefundReason::BankMismatch => "bank_mismatch",
         RefundReason::BookingLost => "booking_lost",
         RefundReason::Changed => "changed",
+        RefundReason::Correction => "correction",
         RefundReason::Requested(_) => "requested",
     }
 }
@@ -239,6 +240,7 @@ fn reason_of(code: &str) -> RefundReason {
         "bank_mismatch" => RefundReason::BankMismatch,
         "booking_lost" => RefundReason::BookingLost,
         "changed" => RefundReason::Changed,
+        "correction" => RefundReason::Correction,
         _ => RefundReason::Requested(String::new()),
     }
 }

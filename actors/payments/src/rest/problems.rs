@@ -76,6 +76,10 @@ pub(super) fn payment_failure_problem(failure: &Failure) -> Option<Problem> {
         "reservation_not_held" => Some(not_payable(&NotPayable::NotHeld)),
         "reservation_payment_open" => Some(not_payable(&NotPayable::PaymentOpen)),
         "reservation_nothing_due" => Some(not_payable(&NotPayable::NothingDue)),
+        "reservation_paid" => Some(not_payable(&NotPayable::Paid)),
+        "amount_changed" => Some(
+            Problem::new(&NOT_PAYABLE).detail("This amount is not due any more: read the reservation again."),
+        ),
         _ => None,
     }
 }
@@ -86,9 +90,21 @@ fn not_payable(why: &NotPayable) -> Problem {
             Problem::new(&problem_types::NOT_FOUND).detail("There is no such reservation.")
         }
         NotPayable::NotHeld => {
-            Problem::new(&NOT_PAYABLE).detail("The reservation is no longer held, or is already confirmed.")
+            Problem::new(&NOT_PAYABLE).detail("The reservation is no longer held, or was cancelled.")
         }
         NotPayable::PaymentOpen => Problem::new(&PAYMENT_OPEN),
+        NotPayable::Paid => Problem::new(&ALREADY_PAID),
+        NotPayable::WrongAmount { due, in_full } => {
+            let (amount, currency, increment) = (due.amount, due.currency, due.currency.rounding_increment());
+            let why = match (in_full, increment) {
+                (true, _) => format!("must be {amount} minor units of {currency}: this is paid in full"),
+                (false, 1) => format!("must be from 1 to {amount} minor units of {currency}, the amount due"),
+                (false, _) => format!(
+                    "must be a multiple of {increment} up to {amount} minor units of {currency}, the amount due"
+                ),
+            };
+            Problem::new(&problem_types::UNPROCESSABLE).field("/amount", why)
+        }
         NotPayable::NothingDue => Problem::new(&NOT_PAYABLE)
             .detail("Its total is 0: the reservation was confirmed without a payment."),
     }

@@ -172,7 +172,7 @@ pub struct Payment {
 /// A payment to start.
 #[derive(Debug, Clone, Object)]
 pub struct PaymentCreate {
-    /// The reservation, which determines the amount.
+    /// The reservation.
     #[oai(validator(min_length = 1, max_length = 64))]
     pub reservation_id: String,
     /// The bank's id of a card, `pm_…`. Card numbers are sent to the bank only. For staff also `cash` and `card_terminal`: the
@@ -181,6 +181,9 @@ pub struct PaymentCreate {
     /// Where the guest returns to after 3-D Secure.
     #[oai(validator(min_length = 8, max_length = 2048, pattern = "^https?://[!-~]+$"))]
     pub return_url: Option<String>,
+    /// A part of the balance of a confirmed reservation. By default all that is due; taxes that are paid at the hotel are part of
+    /// that only for `cash` and `card_terminal`. A hold, and a change that waits for its payment, are paid in full.
+    pub amount: Option<PartAmount>,
 }
 
 /// The bank's id of a card, or a method of the hotel. A type of its own, because poem-openapi compiles the expression of `pattern` for
@@ -217,28 +220,32 @@ edge::__string_type!(
 #[derive(Debug, Clone, Object)]
 pub struct RefundCreate {
     /// The amount; by default all that is left.
-    pub amount: Option<RefundAmount>,
+    pub amount: Option<PartAmount>,
     /// The reason, which the guest reads.
     #[oai(validator(max_length = 200))]
     pub reason: Option<String>,
+    /// If true, the amount is due again, and `reason` is not used: the payment was recorded by mistake, or the guest pays in another
+    /// way. Otherwise the folio gets a discount of this amount.
+    #[oai(default)]
+    pub correction: bool,
 }
 
 /// A number of minor units of the payment's currency, or money.
 #[derive(Debug, Clone, PartialEq, Eq)]
-pub struct RefundAmount {
+pub struct PartAmount {
     /// Minor units.
     pub amount: i64,
     /// ISO 4217, where it was said.
     pub currency: Option<String>,
 }
 
-impl Type for RefundAmount {
+impl Type for PartAmount {
     const IS_REQUIRED: bool = true;
     type RawValueType = Self;
     type RawElementValueType = Self;
 
     fn name() -> std::borrow::Cow<'static, str> {
-        "RefundAmount".into()
+        "PartAmount".into()
     }
 
     fn schema_ref() -> MetaSchemaRef {
@@ -262,7 +269,7 @@ impl Type for RefundAmount {
     }
 }
 
-impl ParseFromJSON for RefundAmount {
+impl ParseFromJSON for PartAmount {
     fn parse_from_json(value: Option<serde_json::Value>) -> ParseResult<Self> {
         if let Some(amount) = value.as_ref().and_then(serde_json::Value::as_i64) {
             return Ok(Self { amount, currency: None });
@@ -272,7 +279,7 @@ impl ParseFromJSON for RefundAmount {
     }
 }
 
-impl ToJSON for RefundAmount {
+impl ToJSON for PartAmount {
     fn to_json(&self) -> Option<serde_json::Value> {
         Some(match &self.currency {
             None => self.amount.into(),
@@ -334,6 +341,7 @@ impl Refund {
                 RefundReason::BankMismatch => "bank_mismatch".to_owned(),
                 RefundReason::BookingLost => "booking_lost".to_owned(),
                 RefundReason::Changed => "changed".to_owned(),
+                RefundReason::Correction => "correction".to_owned(),
                 RefundReason::Requested(text) => text,
             },
             created_at: refund.created_at.into(),

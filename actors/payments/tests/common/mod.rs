@@ -88,6 +88,7 @@ pub fn payable(amount: Money) -> Payable {
         check_out: Date(20_802),
         nights: vec![(Date(20_800), amount.amount - 1), (Date(20_801), 1)],
         taxes: vec![TaxAmount {
+            nights: domain::TaxedNights::All,
             name: "VAT".into(),
             amount: 654,
             included: true,
@@ -104,7 +105,7 @@ pub fn start(reservation: ReservationId, payment_method: &str) -> StartPayment {
         reservation,
         payment_method: payment_method.into(),
         return_url: "https://hotel.example/back".into(),
-        expected_amount: None,
+        amount: None,
     }
 }
 
@@ -180,7 +181,7 @@ impl Service for FakeReservations {
         let mut state = self.state();
         state.received.push(command.clone());
         match command {
-            reservations::Command::OpenPayment(OpenPayment { reservation, payment }) => {
+            reservations::Command::OpenPayment(OpenPayment { reservation, payment, .. }) => {
                 let answer =
                     state.held.get(&reservation).map(|amount| payable(*amount)).ok_or(NotPayable::NotHeld);
                 if answer.is_ok() {
@@ -195,7 +196,10 @@ impl Service for FakeReservations {
                     state.confirmed.insert(reservation, payment);
                 } else {
                     let reason = RefundReason::TooLate;
-                    turn.emit(reservation.0, RefundPayment { payment, reservation, amount, reason });
+                    turn.emit(
+                        reservation.0,
+                        RefundPayment { payment, reservation, amount, reason, credit: None },
+                    );
                 }
             }
             reservations::Command::ReconcilePayment(ReconcilePayment { payment: captured }) => {
@@ -208,7 +212,10 @@ impl Service for FakeReservations {
                     FindingOutcome::Agreed
                 } else {
                     let reason = RefundReason::BookingLost;
-                    turn.emit(reservation.0, RefundPayment { payment, reservation, amount, reason });
+                    turn.emit(
+                        reservation.0,
+                        RefundPayment { payment, reservation, amount, reason, credit: None },
+                    );
                     FindingOutcome::Refunded
                 };
                 turn.emit(reservation.0, PaymentReconciled { payment, outcome });
@@ -235,9 +242,13 @@ impl Service for FakeReservations {
             reservations::Query::GetPayable(_) if caller.subject == "usr_stranger" => {
                 Err(reservations::Refusal::NoSuchReservation)
             }
-            reservations::Query::GetPayable(GetPayable { reservation }) => {
-                match self.state().held.get(&reservation) {
+            reservations::Query::GetPayable(GetPayable { reservation, .. }) => {
+                let state = self.state();
+                match state.held.get(&reservation) {
                     Some(amount) => Ok(payable(*amount).into()),
+                    None if state.confirmed.contains_key(&reservation) => {
+                        Err(reservations::Refusal::NotPayable(NotPayable::Paid))
+                    }
                     None => Err(reservations::Refusal::NotPayable(NotPayable::NotHeld)),
                 }
             }
@@ -256,7 +267,6 @@ impl Service for FakeReservations {
                 .into())
             }
             reservations::Query::GetReconciledUntil(_) => Ok(reservations::Answer::ReconciledUntil(None)),
-            reservations::Query::GetChange(_) => Ok(reservations::Answer::LatestChange(None)),
             reservations::Query::CompareCaptured(CompareCaptured { payments, .. }) => {
                 let state = self.state();
                 let differing = payments.iter().filter(|payment| !state.agrees(payment));
@@ -269,12 +279,12 @@ impl Service for FakeReservations {
                 let paid = paid.map(|(reservation, payment)| PaidReservation {
                     reservation,
                     hotel: hotel(),
-                    payment,
+                    payments: vec![payment],
                     changed_at,
                 });
                 Ok(paid.collect::<Vec<_>>().into())
             }
-            reservations::Query::GetReceiptDetails(GetReceiptDetails { reservation }) => {
+            reservations::Query::GetReceiptDetails(GetReceiptDetails { reservation, .. }) => {
                 let total = self.state().totals.get(&reservation).copied();
                 total.map(|total| payable(total).into()).ok_or(reservations::Refusal::NoSuchReservation)
             }

@@ -3,9 +3,9 @@
 use api_types::Money;
 use api_types::details::{InvoiceAddress, arrival_time};
 use contracts::reservations::{
-    Cancel, DetailsChange, FindReservations, GetChange, GetReservation, GetReservationByLink, Guest,
-    GuestDetails, Hold, ListBy, ListReservations, Modify, Position, Quote, Refusal, Reservation, RevokeLinks,
-    SendLink, TimelineEvent, merge_pages,
+    Cancel, DetailsChange, FindReservations, GetReservation, GetReservationByLink, Guest, GuestDetails, Hold,
+    ListBy, ListReservations, Modify, Position, Quote, Refusal, Reservation, RevokeLinks, SendLink,
+    merge_pages,
 };
 use domain::{HotelId, ReservationId};
 use edge::{
@@ -19,9 +19,11 @@ use poem_openapi::{Object, OpenApi};
 use protocol::Timestamp;
 
 use super::congestion::InProgress;
+use super::folio::Folio;
 use super::response::ReservationResponse;
 use super::{ReservationStatus, Shared, Tag, expected_version, now, problem};
-use crate::{documents, ics};
+use crate::documents;
+use crate::documents::ics;
 
 pub(super) struct Api(pub Shared);
 
@@ -216,16 +218,24 @@ impl Api {
         key: Parameter<Option<String>>,
     ) -> Result<WithETag<ReservationResponse>, ApiError> {
         let found = self.find(&caller, &reservation_id, key.0).await?;
-        let (id, version) = (found.id, found.version.into());
-        let was_changed =
-            found.has_event(TimelineEvent::ChangeHeld) || found.has_event(TimelineEvent::StayChanged);
-        let mut response = self.0.response(&caller.call(), found).await;
-        if was_changed {
-            // The caller has shown the key of the link, or may read the reservation.
-            let change = GetChange { reservation: id };
-            response.change = self.0.call(&self.0.service_call().await?, change).await?.map(Into::into);
-        }
-        Ok(WithETag::new(version, response))
+        Ok(WithETag::new(found.version.into(), self.0.response(&caller.call(), found).await))
+    }
+
+    /// Get the folio of a reservation
+    ///
+    /// Its charges, payments and refunds. The folio is empty until the reservation is confirmed. The bearer of the secret link in a
+    /// guest's mail needs no token: the link's `key` is enough.
+    #[oai(path = "/reservations/:reservation_id/folio", method = "get", operation_id = "getFolio")]
+    async fn folio(
+        &self,
+        #[oai(scope = "api_types::scope::RESERVATIONS_READ")] caller: Caller,
+        /// The reservation
+        reservation_id: Path<String>,
+        /// The key of the secret link in the guest's mail, for callers without an access token
+        #[oai(validator(max_length = 64))]
+        key: Parameter<Option<String>>,
+    ) -> Result<Json<Folio>, ApiError> {
+        Ok(Json(self.find(&caller, &reservation_id, key.0).await?.into()))
     }
 
     /// Change guest details or special requests

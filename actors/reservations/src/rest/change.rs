@@ -25,6 +25,10 @@ struct ReservationChange {
     /// The part of the difference that the hotel keeps if the new stay costs less. Only for the hotel, which by default keeps
     /// nothing.
     penalty: Option<Money>,
+    /// Only for the hotel, in place of `penalty`: the guest pays the old price, and a fee or a discount makes up for the
+    /// difference. Tourist taxes follow the new stay.
+    #[oai(default)]
+    keep_price: bool,
     /// If true, nothing changes: the response shows the cost of the change.
     #[oai(default)]
     dry_run: bool,
@@ -70,7 +74,10 @@ pub struct StayChangeResponse {
     /// The part of the difference that the hotel keeps: the fee of the rate plan for the released nights.
     #[oai(skip_serializing_if_is_none)]
     pub penalty: Option<Money>,
-    /// The amount due at the hotel, including earlier changes.
+    /// The discount that keeps the old price.
+    #[oai(skip_serializing_if_is_none)]
+    pub discount: Option<Money>,
+    /// The amount that is still due afterwards, without `taxes_at_hotel`.
     #[oai(skip_serializing_if_is_none)]
     pub due_at_hotel: Option<Money>,
     /// Until when it has to be paid. Then the reservation stays as it was.
@@ -98,6 +105,7 @@ impl From<StayChange> for StayChangeResponse {
             payable: money(change.payable),
             refundable: money(change.refund),
             penalty: unless_zero(change.penalty),
+            discount: unless_zero(change.discount),
             due_at_hotel: unless_zero(change.due_at_hotel),
             hold_expires_at: change.expires_at.map(Into::into),
             room_type_name: quote.room_name,
@@ -130,19 +138,20 @@ impl Api {
         change: Json<ReservationChange>,
     ) -> Result<WithETag<ReservationResponse>, ApiError> {
         let reservation = api_types::id_in_path::<ReservationId>(&reservation_id)?;
-        let ReservationChange { offer, penalty, dry_run } = change.0;
+        let ReservationChange { offer, penalty, keep_price, dry_run } = change.0;
         let quote = self.quote(reservation, &offer)?;
         let penalty = penalty.map(|penalty| penalty.into_contract("/penalty")).transpose()?;
         let expect = expected_version(if_match.0.as_ref())?;
         if dry_run {
             let call = caller.call();
-            let change = self.0.call(&call, PreviewChange { reservation, quote, penalty }).await?;
+            let change =
+                self.0.call(&call, PreviewChange { reservation, quote, penalty, keep_price }).await?;
             let found = self.0.call(&call, GetReservation { reservation }).await?;
             return Ok(self.response(&caller, found, change).await);
         }
         let call = caller.call_with(key.0.as_ref(), "changeReservation", &reservation_id);
         let admission = self.0.admit(&call, ClientAddress::of(request), &quote).await?;
-        let change = ChangeStay { reservation, expect, quote, penalty, admission };
+        let change = ChangeStay { reservation, expect, quote, penalty, admission, keep_price };
         match self.0.client.call(&call, change).await {
             Ok(changed) => Ok(self.response(&caller, changed.reservation, changed.change).await),
             Err(failure) => {

@@ -1,18 +1,33 @@
 //! Operations of the front desk: the lists of a day, check-in, check-out, no-show, and undoing them.
 
 use contracts::reservations::{
-    CheckIn, CheckOut, DayList, DeskAction, GetDayList, NoShow, Reservation, Reservations, Undo,
+    CheckIn, CheckOut, DayList, DeskAction, GetDayList, NoShow, PreviewCheckOut, Reservation, Reservations,
+    Undo,
 };
 use domain::{HotelId, ReservationId};
-use edge::{ApiError, IfMatch, Json, Page, SignedIn, WithETag};
-use poem_openapi::OpenApi;
+use edge::{ApiError, IfMatch, Json, OptionalJson, Page, SignedIn, WithETag};
 use poem_openapi::param::{Header, Path, Query as Parameter};
+use poem_openapi::{Object, OpenApi};
 use protocol::Variant;
 
 use super::response::ReservationResponse;
 use super::{Shared, Tag, expected_version};
 
 pub(super) struct Api(pub Shared);
+
+/// The terms of an early departure.
+#[derive(Debug, Default, Object)]
+#[oai(deny_unknown_fields)]
+struct ReservationCheckOut {
+    /// The fee for the nights that are left, up to their price. 0 waives it. By default that of the cancellation policy.
+    penalty: Option<api_types::Money>,
+    /// In place of `penalty`: the guest pays for all nights, without the tourist taxes of those that are left.
+    #[oai(default)]
+    keep_price: bool,
+    /// If true, nothing changes: the response shows the reservation as it would be.
+    #[oai(default)]
+    dry_run: bool,
+}
 
 #[OpenApi(prefix_path = "/v1", tag = "Tag::Properties")]
 impl Api {
@@ -98,8 +113,9 @@ impl Api {
 
     /// Check a guest out
     ///
-    /// Before the last night it is an early departure: the nights from `departed_on` on are released. The price stays the
-    /// same; refund a part with `POST /v1/payments/{payment_id}/refunds`. After the stay, a confirmed reservation can be checked
+    /// Before the last night it is an early departure: the nights from `departed_on` on are released and taken off the folio,
+    /// with their tourist taxes. They incur the fee of the cancellation policy, unless the body sets another. The rest is refunded
+    /// at the end of the hotel's day. After the stay, a confirmed reservation can be checked
     /// out too: its check-in was not recorded.
     #[oai(path = "/reservations/:reservation_id/check-out", method = "post", operation_id = "checkOut")]
     async fn check_out(
@@ -107,8 +123,17 @@ impl Api {
         #[oai(scope = "api_types::scope::HOTEL_MANAGE")] caller: SignedIn,
         /// The reservation
         reservation_id: Path<String>,
+        departure: OptionalJson<ReservationCheckOut>,
     ) -> Result<WithETag<ReservationResponse>, ApiError> {
-        self.set_status(&caller, &reservation_id, |reservation| CheckOut { reservation }).await
+        let ReservationCheckOut { penalty, keep_price, dry_run } = departure.0.unwrap_or_default();
+        let penalty = penalty.map(|penalty| penalty.into_contract("/penalty")).transpose()?;
+        let check_out = |reservation| CheckOut { reservation, penalty, keep_price };
+        if dry_run {
+            return self
+                .set_status(&caller, &reservation_id, |id| PreviewCheckOut { check_out: check_out(id) })
+                .await;
+        }
+        self.set_status(&caller, &reservation_id, check_out).await
     }
 
     /// Mark a reservation as a no-show

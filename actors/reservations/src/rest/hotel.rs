@@ -8,8 +8,8 @@ use edge::ApiError;
 use poem_openapi::Object;
 use poem_openapi::types::MaybeUndefined;
 
-use crate::identity;
-use crate::import::{
+use crate::hotel::identity;
+use crate::hotel::import::{
     CancellationRule, Fault, PropertyCreate, PropertyRatePlanCreate, PropertyRoomTypeCreate, SeasonFactors,
     validate_details, validate_room_type, validate_room_type_details,
 };

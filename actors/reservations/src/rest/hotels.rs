@@ -16,7 +16,7 @@ use super::hotel::{HotelResponse, PropertyRoomTypeUpdate, PropertyUpdate, invali
 use super::import::{ImportResults, import};
 use super::import_items::ImportItems;
 use super::{Shared, Tag, expected_version};
-use crate::import::{PropertyCreate, PropertyRoomTypeCreate, validate, validate_room_type};
+use crate::hotel::import::{PropertyCreate, PropertyRoomTypeCreate, validate, validate_room_type};
 
 pub(super) struct Api(pub Shared);
 

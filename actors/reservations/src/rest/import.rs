@@ -11,7 +11,7 @@ use poem_openapi::{Enum, Object};
 
 use super::hotel::invalid;
 use super::{Shared, problem};
-use crate::import::{Description, hotel_of_json};
+use crate::hotel::import::{Description, hotel_of_json};
 
 /// The most items of a request.
 pub(super) const ITEMS_MAX: usize = 200;

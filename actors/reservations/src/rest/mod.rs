@@ -8,6 +8,7 @@ pub mod congestion;
 mod desk;
 mod fast_path;
 mod find_booking;
+mod folio;
 mod front_desk;
 mod hotel;
 mod hotels;
@@ -16,6 +17,7 @@ mod import_items;
 mod offers;
 mod response;
 mod review;
+mod stays;
 mod test_clocks;
 
 use std::collections::{BTreeMap, BTreeSet};
@@ -35,7 +37,7 @@ use token::{MacKey, Seal};
 use visitor::attempts::AttemptLimits;
 
 use self::response::ReservationResponse;
-use crate::booking_links::BookingLinks;
+use crate::documents::booking_links::BookingLinks;
 use crate::documents::hotel_time;
 
 pub use fast_path::{LIST_OFFERS, fast_path};
@@ -241,9 +243,7 @@ pub(crate) fn problem(refusal: Refusal) -> Problem {
             }
         }
         Refusal::NotPayable(NotPayable::NoSuchReservation) => of(&problem_types::NOT_FOUND),
-        Refusal::NotPayable(NotPayable::NotHeld | NotPayable::PaymentOpen | NotPayable::NothingDue) => {
-            of(&problems::NOT_PAYABLE)
-        }
+        Refusal::NotPayable(_) => of(&problems::NOT_PAYABLE),
         Refusal::NotYourHotel | Refusal::NotTheGuest => of(&problem_types::FORBIDDEN),
         Refusal::LinkReplaced => of(&problems::LINK_REPLACED),
         Refusal::LinkJustSent { wait_secs } => of(&problem_types::RATE_LIMITED).retry_after(wait_secs),

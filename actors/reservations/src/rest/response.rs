@@ -1,8 +1,10 @@
 //! Offers and reservations in responses.
 
+use std::borrow::Cow;
+
 use api_types::details::InvoiceAddress;
 use api_types::{Money, Nightly, Tax, TaxAtHotel, TimelineEntry};
-use contracts::reservations::{self, BookingNumber, ChangeOffer, Offer, PaymentState, Quote, Reservation};
+use contracts::reservations::{self, BookingNumber, ChangeOffer, Offer, Quote, Reservation};
 use domain::ReservationId;
 use poem_openapi::Object;
 use protocol::Timestamp;
@@ -11,6 +13,8 @@ use token::Seal;
 
 use super::ReservationStatus;
 use super::change::StayChangeResponse;
+use super::folio::Balance;
+use super::stays::{ReservationStay, stays};
 
 /// The cancellation terms.
 #[derive(Debug, Clone, Object, Serialize)]
@@ -219,6 +223,8 @@ pub struct ReservationResponse {
     /// The meals in the price, as they were offered. Absent if the hotel did not state them.
     #[oai(skip_serializing_if_is_none)]
     pub meal_plan: Option<api_types::MealPlan>,
+    /// One for each room.
+    pub stays: Vec<ReservationStay>,
     /// The price of each night for all rooms, in minor units.
     pub nightly: Vec<Nightly>,
     /// Mandatory taxes and fees.
@@ -230,9 +236,12 @@ pub struct ReservationResponse {
     pub taxes_at_hotel: Option<Vec<TaxAtHotel>>,
     /// The cancellation terms as quoted.
     pub cancellation: CancellationTerms,
-    /// The amount paid.
+    /// All payments, less the refunds that were made or ordered.
     pub paid: Money,
-    /// The open payment, or the one that succeeded.
+    /// The sum of the folio, with the taxes that are paid at the hotel; for a hold, its total. A refund counts from when it is on its
+    /// way.
+    pub balance: Balance,
+    /// The open payment, or the first that succeeded.
     #[oai(skip_serializing_if_is_none)]
     pub payment_id: Option<String>,
     /// When the hold ends; only while held.
@@ -243,18 +252,18 @@ pub struct ReservationResponse {
     /// Who cancelled it: `guest`, `hotel` or `partner` (the OAuth client that made it).
     #[oai(skip_serializing_if_is_none)]
     pub cancelled_by: Option<CancelledBy>,
-    /// The cancellation fee that was kept.
+    /// The fee of a cancellation, a no-show or an early departure.
     #[oai(skip_serializing_if_is_none)]
     pub penalty: Option<Money>,
     /// The hotel's local date of check-out; only after check-out. Before the booked date it is an early departure, which
-    /// releases the nights that are left and does not change the price.
+    /// releases the nights that are left: `nightly`, the taxes and `total` are then those of the nights that were slept.
     #[oai(skip_serializing_if_is_none)]
     pub departed_on: Option<edge::Date>,
-    /// The state of the refunds; absent if there are none. The refund of a no-show is sent at the end of the day, because until then the no-show can be
-    /// undone.
+    /// The state of the refunds; absent if there are none. The refund of a no-show or an early departure is sent at the end of
+    /// the hotel's day, because until then these can be undone.
     #[oai(skip_serializing_if_is_none)]
     pub refund: Option<RefundResponse>,
-    /// The change of the stay that waits for its payment, else the latest one. Absent in lists.
+    /// The change of the stay that waits for its payment, else the latest one.
     #[oai(skip_serializing_if_is_none)]
     pub change: Option<StayChangeResponse>,
     /// The history.
@@ -270,14 +279,17 @@ pub struct ReservationResponse {
 impl ReservationResponse {
     pub(super) fn new(reservation: Reservation, now: Timestamp) -> Self {
         let refund_if_cancelled_now = reservation.refund_at(now).into();
-        let paid = reservation.paid();
-        let refund = reservation.latest_refund();
-        let Reservation { id, status, quote, guest, payment, details, .. } = reservation;
-        let money = |amount| Money::new(amount, quote.currency);
-        let payment_id = match payment {
-            PaymentState::Unpaid => None,
-            PaymentState::Open(payment) | PaymentState::Paid { payment, .. } => Some(payment.to_string()),
+        let (totals, penalty, refund) = (reservation.totals(), reservation.penalty(), reservation.refund());
+        let payment_id = reservation.open_payment.or(reservation.first_payment()).map(|id| id.to_string());
+        let (change, cancellation) =
+            (reservation.change().cloned().map(Into::into), (&reservation.quote).into());
+        let cut_short = match reservation.price() {
+            Cow::Borrowed(_) => None,
+            Cow::Owned(quote) => Some(quote),
         };
+        let Reservation { id, status, quote, guest, details, .. } = reservation;
+        let quote = cut_short.unwrap_or(quote);
+        let money = |amount| Money::new(amount, quote.currency);
         let refund = refund.map(|refund| RefundResponse {
             amount: money(refund.amount),
             status: refund.status.as_str().to_owned(),
@@ -303,20 +315,22 @@ impl ReservationResponse {
             arrival_time: details.arrival.map(|time| time.to_string()),
             invoice_address: details.invoice.map(Into::into),
             meal_plan: quote.meal_plan.map(Into::into),
+            stays: stays(&quote, status),
             nightly: nightly(&quote),
             taxes: quote.taxes.iter().cloned().map(Tax::from).collect(),
             total: money(quote.total),
             taxes_at_hotel: taxes_at_hotel(&quote),
-            cancellation: (&quote).into(),
-            paid: money(paid),
+            cancellation,
+            paid: money(totals.paid),
+            balance: Balance::new(totals.balance, quote.currency),
             payment_id,
             hold_expires_at: reservation.hold_expires_at.map(Into::into),
             refund_if_cancelled_now,
             cancelled_by: reservation.cancelled_by.map(Into::into),
-            penalty: Some(money(reservation.penalty)).filter(|penalty| penalty.amount > 0),
+            penalty: Some(money(penalty)).filter(|penalty| penalty.amount > 0),
             departed_on: reservation.departed_on.map(api_types::date),
             refund,
-            change: None,
+            change,
             timeline: reservation
                 .timeline
                 .iter()

@@ -1,10 +1,11 @@
 //! A hotel, callers, and short functions for requests.
 use std::sync::atomic::{AtomicU64, Ordering};
 
+use contracts::payments::{RefundReason, RefundSums};
 use contracts::reservations::{
     Admission, AdmissionId, AdmitHold, Cancel, GetCalendar, GetManagedHotel, GetOffers, GetReservation,
     Guest, Hold, ImportHotels, ManagedHotel, Nights, Offer, OpenPayment, PaymentAccepted, PaymentSucceeded,
-    Precondition, PutHotel, Quote, Refusal, Reservation, Status, VisitorAddress,
+    Precondition, PutHotel, Quote, RefundChanged, Refusal, Reservation, Status, VisitorAddress,
 };
 use contracts::scope;
 use domain::{
@@ -237,7 +238,7 @@ pub fn status(bench: &ReservationBench, id: ReservationId) -> Status {
 
 pub fn open_payment(bench: &ReservationBench, reservation: ReservationId, payment: u128) {
     let payment = PaymentId(payment);
-    bench.call(&payments(), OpenPayment { reservation, payment }).unwrap();
+    bench.call(&payments(), OpenPayment { reservation, payment, amount: None, at_hotel: false }).unwrap();
 }
 
 /// The bank accepts the card of an open payment.
@@ -253,6 +254,29 @@ pub fn pay(bench: &ReservationBench, reservation: &Reservation, payment: u128) {
 pub fn pay_sum(bench: &ReservationBench, reservation: &Reservation, payment: u128, amount: Money) {
     let command = PaymentSucceeded { reservation: reservation.id, payment: PaymentId(payment), amount };
     bench.call(&payments(), command).unwrap();
+}
+
+/// Payments reports the sums of a payment's refunds.
+pub fn report_refunds(bench: &ReservationBench, of: &Reservation, payment: u128, sums: RefundSums) {
+    let (reservation, payment, amount) = (of.id, PaymentId(payment), Money::new(1, of.currency()));
+    let status = contracts::payments::RefundStatus::Succeeded;
+    let changed = RefundChanged { reservation, payment, refund: domain::RefundId(1), amount, status, sums };
+    bench.call(&payments(), changed).unwrap();
+}
+
+pub fn refunded(refunded: i64) -> RefundSums {
+    RefundSums { refunded, ..RefundSums::default() }
+}
+
+/// The refunds that were ordered since the last call: the payment, its total, and the reason.
+pub fn refunds_ordered(bench: &ReservationBench) -> Vec<(u128, i64, RefundReason)> {
+    let order = |command| match command {
+        contracts::payments::Command::RefundPayment(order) => {
+            Some((order.payment.0, order.amount.amount, order.reason))
+        }
+        _ => None,
+    };
+    bench.sent::<contracts::payments::Payments>().into_iter().filter_map(order).collect()
 }
 
 pub fn cancel(

@@ -29,8 +29,7 @@ pub use reconciliation::{
     StartReconciliation, reconcile_from,
 };
 pub use refund::{
-    Refund, RefundDifference, RefundPayment, RefundReason, RefundStatus, RequestRefund, RetryRefund,
-    SettleRefund,
+    Refund, RefundPayment, RefundReason, RefundStatus, RefundSums, RequestRefund, RetryRefund, SettleRefund,
 };
 pub use refusal::Refusal;
 
@@ -66,7 +65,6 @@ protocol::contract! {
         PaymentReconciled,
         ResolveFinding,
         BeginPass,
-        RefundDifference,
         RecordPayment,
     }
 

@@ -8,8 +8,8 @@ mod calendar_history;
 mod change;
 mod desk;
 mod details;
-mod due;
 mod find;
+mod folio;
 mod hold;
 mod hotel;
 mod invalid;
@@ -31,16 +31,16 @@ pub use book_for_guest::{BookForGuest, DeskPayment};
 pub use calendar::{CALENDAR_NIGHTS_MAX, CalendarChange, CalendarNight, GetCalendar, Nights, SetCalendar};
 pub use calendar_history::{CALENDAR_CHANGES_KEPT, ListCalendarChanges, RecordedChange, UndoCalendarChange};
 pub use change::{
-    ChangeOffer, ChangeStatus, ChangeStay, ChangedReservation, GetChange, PreviewChange, StayChange,
-    WithdrawChange,
+    ChangeOffer, ChangeStatus, ChangeStay, ChangedReservation, Changes, PendingChange, PreviewChange,
+    StayChange, WithdrawChange,
 };
-pub use desk::{CheckIn, CheckOut, DeskAction, NoShow, Undo};
+pub use desk::{CheckIn, CheckOut, DeskAction, NoShow, PreviewCheckOut, Undo};
 pub use details::{
     DetailsChange, GuestDetails, INVOICE_ADDRESS_CHARS_MAX, INVOICE_NAME_CHARS_MAX, InvoiceAddress,
     VAT_ID_CHARS_MAX,
 };
-pub use due::{ChangeDue, GetChangeDue};
 pub use find::{AddNote, FindReservations, ListNotes, NOTE_CHARS_MAX, NOTES_MAX, Note};
+pub use folio::{FeeKind, Folio, FolioItem, FolioLine, ReceivedPayment, Totals};
 pub use hold::{Cancel, GetReservation, GetReservationByLink, Hold, Modify};
 pub use hotel::{
     AddRoomType, GetHotel, GetManagedHotel, IMPORT_MAX, ImportHotels, Imported, ListManagedHotels,
@@ -58,8 +58,7 @@ pub use reconciliation::{
 };
 pub use refusal::{CurrencyUse, Refusal};
 pub use reservation::{
-    CancelledBy, Guest, PaymentState, Policy, Refund, RefundStatus, Reservation, Status, TimelineEntry,
-    TimelineEvent,
+    CancelledBy, Guest, Policy, Refund, RefundStatus, Reservation, Status, TimelineEntry, TimelineEvent,
 };
 pub use review::ReviewStay;
 pub use settings::{Configure, Settings};
@@ -157,12 +156,11 @@ protocol::contract! {
         ListTestClocks,
         GetHotelTime,
         PreviewChange,
-        GetChange,
         FindBooking,
         FindReservations,
         ListNotes,
         ListCalendarChanges,
-        GetChangeDue,
+        PreviewCheckOut,
         AwaitPaymentApplied,
     }
 
@@ -187,11 +185,9 @@ protocol::contract! {
         TestClocks(Vec<TestClock>),
         HotelTime(Timestamp),
         StayChange(StayChange),
-        LatestChange(Option<StayChange>),
         FoundBooking(Option<ReservationId>),
         Notes(Vec<Note>),
         CalendarChanges(Vec<RecordedChange>),
-        ChangeDue(Option<ChangeDue>),
         PaymentApplied(bool),
     }
 }

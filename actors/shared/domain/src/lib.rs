@@ -6,7 +6,6 @@
 //!
 //! Deliberately absent: requests between services (see `contracts`), I/O, and REST types (see `api-types`).
 
-mod change_id;
 mod date;
 mod hotel;
 mod id;
@@ -19,7 +18,6 @@ pub mod text;
 mod time_of_day;
 pub mod tourist_tax;
 
-pub use change_id::PAID_CHANGES_MAX;
 pub use date::{Date, Stay, StayError};
 pub use hotel::{Cancellation, HotelProfile, HotelTimes, RatePlanProfile, RoomTypeProfile, Season};
 pub use id::{
@@ -28,6 +26,6 @@ pub use id::{
 };
 pub use meal_plan::{MealPlan, MealPlanError};
 pub use money::{Currency, CurrencyError, Money};
-pub use tax::{Percent, PricePart, TaxAmount, TaxBase, TaxRule};
+pub use tax::{Percent, PricePart, TaxAmount, TaxBase, TaxRule, TaxedNights};
 pub use time_of_day::{TimeOfDay, TimeOfDayError};
 pub use tourist_tax::{TaxDue, TouristTax};

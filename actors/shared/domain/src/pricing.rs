@@ -72,6 +72,26 @@ pub fn round(numerator: i128, denominator: i128, currency: Currency) -> i64 {
     i64::try_from(steps * i128::from(increment)).unwrap_or(i64::MAX)
 }
 
+/// Divides `amount` in proportion to `weights` by largest remainder, so that the parts add up to it. The parts are multiples of
+/// `increment`, as far as `amount` is one. Ties go to the earlier part; weights that are all 0 count as equal.
+pub fn allocate(amount: i64, weights: &[i64], increment: i64) -> Vec<i64> {
+    let sum: i128 = weights.iter().copied().map(i128::from).sum();
+    let whole = if sum == 0 { weights.len() as i128 } else { sum };
+    let steps = i128::from(amount / increment);
+    let exact = weights.iter().map(|weight| steps * if sum == 0 { 1 } else { i128::from(*weight) });
+    let (mut parts, remainders): (Vec<i64>, Vec<i128>) =
+        exact.map(|exact| (exact.div_euclid(whole) as i64 * increment, exact.rem_euclid(whole))).unzip();
+    let mut order: Vec<usize> = (0..parts.len()).collect();
+    order.sort_by_key(|index| std::cmp::Reverse(remainders[*index]));
+    let mut left = amount - parts.iter().sum::<i64>();
+    for index in order {
+        let more = left.min(increment);
+        parts[index] += more;
+        left -= more;
+    }
+    parts
+}
+
 pub(crate) fn half_up(numerator: i128, denominator: i128) -> i128 {
     let (numerator, denominator) = (2 * numerator + denominator, 2 * denominator);
     // Nearly all amounts fit into 64 bits, whose division is many times faster.

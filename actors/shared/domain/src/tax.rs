@@ -95,16 +95,50 @@ pub struct TaxAmount {
     pub base: i64,
     /// Whether it is owed only for nights that were slept. Such a tax is never part of a fee.
     pub is_tourist_tax: bool,
+    pub nights: TaxedNights,
+}
+
+/// The nights of a stay for which a tax is due. Stored: variants are only appended.
+#[derive(Debug, Clone, Copy, Default, PartialEq, Eq, Serialize, Deserialize)]
+pub enum TaxedNights {
+    #[default]
+    All,
+    /// From the first to the last night, both included.
+    Between(Option<Date>, Option<Date>),
+    /// So many nights from check-in on.
+    First(u16),
+}
+
+impl TaxedNights {
+    /// Whether the tax is due for a night of a stay that begins on `check_in`.
+    pub fn contains(self, night: Date, check_in: Date) -> bool {
+        match self {
+            Self::All => true,
+            Self::Between(first, last) => {
+                first.is_none_or(|first| first <= night) && last.is_none_or(|last| night <= last)
+            }
+            Self::First(nights) => night < check_in.plus_days(nights.into()),
+        }
+    }
 }
 
 impl TaxAmount {
+    /// Whether both are amounts of the same tax at the same rate.
+    pub fn is_same_tax(&self, other: &Self) -> bool {
+        (&self.name, self.included, self.rate) == (&other.name, other.included, other.rate)
+    }
+
+    /// Its amount and base times `part` / `whole`, rounded half up to a minor unit. `whole` is positive.
+    #[must_use]
+    pub fn share(&self, part: i64, whole: i64) -> Self {
+        let of = |amount: i64| half_up(i128::from(amount) * i128::from(part), whole.max(1).into()) as i64;
+        Self { amount: of(self.amount), base: of(self.base), ..self.clone() }
+    }
+
     /// Adds it, times `factor`, to the sum of the same tax and rate.
     pub fn add_to(self, sums: &mut Vec<Self>, factor: i64) {
         let (amount, base) = (self.amount * factor, self.base * factor);
-        match sums
-            .iter_mut()
-            .find(|sum| (&sum.name, sum.included, sum.rate) == (&self.name, self.included, self.rate))
-        {
+        match sums.iter_mut().find(|sum| sum.is_same_tax(&self)) {
             Some(sum) => (sum.amount, sum.base) = (sum.amount + amount, sum.base + base),
             None => sums.push(Self { amount, base, ..self }),
         }
@@ -202,6 +236,10 @@ impl Line<'_> {
             rate: Some(self.rule.rate),
             base: narrow(self.base),
             is_tourist_tax: self.rule.is_tourist_tax,
+            nights: match (self.rule.valid_from, self.rule.valid_until) {
+                (None, None) => TaxedNights::All,
+                (first, last) => TaxedNights::Between(first, last),
+            },
         }
     }
 }

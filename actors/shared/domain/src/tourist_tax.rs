@@ -4,7 +4,7 @@
 use serde::{Deserialize, Serialize};
 
 use crate::pricing::round;
-use crate::{Currency, TaxAmount};
+use crate::{Currency, TaxAmount, TaxedNights};
 
 /// The most such taxes of a hotel.
 pub const TOURIST_TAXES_MAX: usize = 5;
@@ -58,6 +58,7 @@ pub fn due(taxes: &[TouristTax], due: TaxDue, stay: Occupancy<'_>, currency: Cur
         name: tax.name.clone(),
         amount: tax.amount_for(stay, currency),
         is_tourist_tax: true,
+        nights: tax.nights_max.map_or(TaxedNights::All, TaxedNights::First),
         ..TaxAmount::default()
     };
     taxes.iter().filter(|tax| tax.due == due).map(amount).filter(|tax| tax.amount > 0).collect()

@@ -92,3 +92,20 @@ proptest! {
         prop_assert!((0..=price).contains(&fee));
     }
 }
+
+proptest::proptest! {
+    #[test]
+    fn allocated_parts_add_up_and_are_within_an_increment_of_their_exact_shares(
+        steps in -1_000_000..1_000_000_i64,
+        weights in proptest::collection::vec(1..1_000_000_i64, 1..20),
+        increment in proptest::sample::select(vec![1_i64, 10, 100]),
+    ) {
+        let (amount, whole) = (steps * increment, weights.iter().sum::<i64>());
+        let parts = domain::pricing::allocate(amount, &weights, increment);
+        proptest::prop_assert_eq!(parts.iter().sum::<i64>(), amount);
+        for (part, weight) in parts.iter().zip(&weights) {
+            proptest::prop_assert!(part % increment == 0);
+            proptest::prop_assert!((part * whole - amount * weight).abs() < increment * whole);
+        }
+    }
+}

@@ -4,7 +4,7 @@ use contracts::HotelTask;
 use contracts::reservations::{
     CheckIn, CheckOut, DeskAction, NoShow, Reservation, Reservations, Status, Undo,
 };
-use domain::ReservationId;
+use domain::{Money, ReservationId};
 use group::Failure;
 use poem::web::Path;
 use poem::{Response, handler};
@@ -30,7 +30,12 @@ pub(super) async fn check_out(
     path: Path<(String, String)>,
     fields: Fields,
 ) -> Result<Response, PageError> {
-    act(context, path, fields, |reservation| CheckOut { reservation }).await
+    // Only the form of an early departure has a fee: `AMOUNT CURRENCY`, as the page showed it.
+    let fee = fields.get("fee").split_once(' ');
+    let penalty =
+        fee.map(|(amount, currency)| Some(Money::new(amount.parse().ok()?, currency.parse().ok()?)));
+    let penalty = penalty.map(|penalty| penalty.ok_or(PageError::BadRequest)).transpose()?;
+    act(context, path, fields, |reservation| CheckOut { reservation, penalty, keep_price: false }).await
 }
 
 #[handler]

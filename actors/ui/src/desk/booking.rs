@@ -1,6 +1,7 @@
 //! One booking for staff: stay, guest, notes, payments, emails and history.
 
 mod changes;
+mod departure;
 mod history;
 mod money;
 
@@ -8,9 +9,9 @@ pub(super) use changes::{add_note, cancel, change_guest, read_guest, send_mail};
 pub(super) use money::{give_refund, record, settle, take_payment};
 
 use contracts::HotelTask;
-use contracts::payments::{ListReservationPayments, Payment};
+use contracts::payments::ListReservationPayments;
 use contracts::reservations::{
-    BookingNumber, GetReservation, GuestDetails, ListNotes, Refusal, Reservation, Status, TimelineEvent,
+    BookingNumber, GetReservation, GuestDetails, Refusal, Reservation, Status, TimelineEvent,
 };
 use domain::ReservationId;
 use group::Failure;
@@ -124,13 +125,9 @@ async fn page(
     let client = context.site.dependencies.client.clone();
     let (href, Opened { desk, reservation }) = (opened.href(), opened);
     let id = reservation.id;
-    // The page is shown without payments or notes while their service is unavailable.
-    let (payments, notes) = futures::join!(
-        client.call(&desk.call, ListReservationPayments { reservation: id }),
-        client.call(&desk.call, ListNotes { reservation: id }),
-    );
-    let (payments, notes): (Option<Vec<Payment>>, _) = (payments.ok(), notes.unwrap_or_default());
-    let names = history::names(context, &desk, &reservation, &notes).await;
+    // The page is shown without payments while their service is unavailable.
+    let payments = client.call(&desk.call, ListReservationPayments { reservation: id }).await.ok();
+    let names = history::names(context, &desk, &reservation, &reservation.notes).await;
     // The desk is in English.
     let (locale, now) = (context.locale.in_english(), context.hotel_now);
     let hotel = HotelView {
@@ -143,7 +140,7 @@ async fn page(
         distance_metres: None,
         found_city: None,
     };
-    let stay = Stay::of(&reservation.quote, &hotel, locale, now);
+    let stay = Stay::of(&reservation.price(), &hotel, locale, now);
     let (word, pill) = words::status(reservation.status);
     let mut row = today::row(context, &desk, &reservation);
     if let (Some((name, label)), Some(actions)) =
@@ -152,6 +149,7 @@ async fn page(
         actions.insert(0, json!({ "href": format!("{href}/{name}"), "label": label, "kind": "quiet" }));
     }
     let is_confirmed = reservation.was_confirmed();
+    let departure = departure::view(context, &desk, &reservation).await;
     let view = json!({
         "done": done, "href": href, "number": id.to_string(), "booking_number": BookingNumber::from(id).to_string(), "word": word, "pill": pill, "stay": stay, "form": form,
         "guest": { "name": reservation.guest.name, "email": reservation.guest.email, "phone": reservation.guest.phone,
@@ -159,14 +157,15 @@ async fn page(
         "details": guest_details(locale, &reservation.details),
         "reference": reservation.reference, "booked": booked(context, &reservation),
         "left_early": (reservation.departure() < reservation.stay().check_out()).then(|| format::day(locale, reservation.departure())),
-        "row": row,
+        "row": row, "folio": crate::folio::view(locale, &reservation, true),
+        "departure": departure,
         "money": money::view(context, &desk, &reservation, payments.as_deref()),
         "can_change": matches!(reservation.status, Status::Held | Status::Confirmed | Status::CheckedIn),
         "cancel": changes::cancel_view(context, &desk, &reservation),
         "mails": history::mails(context, &reservation, payments.as_deref().unwrap_or_default()),
         "can_mail": is_confirmed && !reservation.guest.email.is_empty(),
         "files": is_confirmed.then(|| format!("/bookings/{id}/confirmation.pdf")),
-        "notes": history::notes(context, &desk, &notes, &names),
+        "notes": history::notes(context, &desk, &reservation.notes, &names),
         "timeline": history::timeline(context, &desk, &reservation, &names),
     });
     let title = reservation.guest.name.clone();
@@ -174,7 +173,7 @@ async fn page(
 }
 
 /// Actions that are possible but not in the day's list, so that nobody presses it for a guest who is only late or goes out: a
-/// no-show on the day of arrival, and an early departure.
+/// no-show on the day of arrival, and a check-out before the last night's business day has ended.
 fn rare_action(
     desk: &Desk,
     reservation: &Reservation,
@@ -187,8 +186,9 @@ fn rare_action(
         Status::Confirmed if desk.today == arrival && is_expected => Some(("no-show", "No-show")),
         // The guest arrives for the coming night, before the last one's business day has ended.
         Status::Confirmed if desk.today < arrival && date == arrival => Some(("check-in", "Check in early")),
-        Status::CheckedIn if date < reservation.departure() => Some(("check-out", "Check out early")),
-        Status::CheckedIn if desk.today < reservation.departure() => Some(("check-out", "Check out")),
+        Status::CheckedIn if desk.today < reservation.departure() && date >= reservation.departure() => {
+            Some(("check-out", "Check out"))
+        }
         _ => None,
     }
 }

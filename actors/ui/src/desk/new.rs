@@ -208,8 +208,9 @@ pub(super) async fn book(
         return Ok(context.redirect(&format!("/bookings/{}/pay", booked.id)));
     }
     let mut text = format!("The booking for {} is confirmed.", booked.guest.name);
-    if let Some(method) = HotelMethod::named(fields.get("payment")).filter(|_| booked.due_at_hotel() > 0) {
-        match record(&context, &desk.call, &booked, method, fields.get("once")).await? {
+    let due = domain::Money::new(booked.totals().due, booked.currency());
+    if let Some(method) = HotelMethod::named(fields.get("payment")).filter(|_| due.amount > 0) {
+        match record(&context, &desk.call, &booked, method, due, fields.get("once")).await? {
             Ok(_) => text.push_str(" It is paid, and the receipt is below."),
             Err(why) => {
                 context.flash("heed", format!("{text} {why}"));

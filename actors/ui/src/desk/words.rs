@@ -31,10 +31,7 @@ pub(super) fn rooms(reservation: &Reservation) -> String {
 
 /// The guest's outstanding balance, if any.
 pub(super) fn due(context: &PageContext, reservation: &Reservation) -> Option<String> {
-    let owed = match reservation.status {
-        Status::Held => reservation.quote.total,
-        _ => reservation.owed_at_hotel(),
-    };
+    let owed = reservation.totals().due;
     (owed > 0).then(|| amount(context.locale, owed, reservation.currency()))
 }
 

@@ -1,8 +1,8 @@
 //! A booking: its number, price and terms, next steps, and the cancellation deadline.
 
-use contracts::payments::ListReservationPayments;
+use contracts::payments::{ListReservationPayments, Payment};
 use contracts::reservations::{
-    BookingNumber, CancelledBy, PaymentState, RefundStatus, Reservation, Status, TimelineEntry, TimelineEvent,
+    BookingNumber, CancelledBy, RefundStatus, Reservation, Status, TimelineEntry, TimelineEvent,
 };
 use domain::Money;
 use poem::web::Path;
@@ -38,8 +38,8 @@ pub(super) async fn show(
 ) -> Result<Response, PageError> {
     let key = fields.get("key").to_owned();
     let opened = lookup::booking(&mut context, &id, &key).await?;
-    let credit_notes = credit_notes(&context, &opened).await;
-    let change = change::waiting(&context, &opened.call, &opened.reservation).await?;
+    let payments = payments(&context, &opened).await;
+    let change = opened.reservation.pending_change().cloned();
     let hotel = lookup::hotel(&context, opened.reservation.hotel()).await?;
     let review = review::card(&context, &opened, &hotel).await;
     let (link, visitor, reservation) = (opened.link(), opened.visitor, opened.reservation);
@@ -51,7 +51,7 @@ pub(super) async fn show(
         None => state(&context, &reservation, &hotel),
     };
     let title = state["title"].as_str().unwrap_or_default().to_owned();
-    let stay = Stay::of(&reservation.quote, &hotel, locale, now);
+    let stay = Stay::of(&reservation.price(), &hotel, locale, now);
     let is_held = reservation.status == Status::Held;
     let until = reservation.hold_expires_at.filter(|_| is_held);
     let until = until.or_else(|| change.as_ref()?.expires_at);
@@ -68,10 +68,10 @@ pub(super) async fn show(
         "qr_href": link.filter(|_| reservation.status.takes_rooms() && !is_held)
             .map(|link| format!("/bookings/{}/qr.svg?key={}", reservation.id, context.site.tag(link))),
         "staff": is_staff.then(|| contact(&reservation)),
-        "review": review,
+        "review": review, "folio": crate::folio::view(locale, &reservation, false),
         "links": links::card(locale, &reservation, visitor),
         "change": change::card(&reservation, visitor, change.is_some(), now),
-        "files": files(locale, &reservation, &credit_notes, &key), "cancel": cancel(&reservation, &hotel, &context, &key),
+        "files": files(locale, &reservation, &payments, &key), "cancel": cancel(&reservation, &hotel, &context, &key),
     });
     context.form_page("booking.html", &title, view)
 }
@@ -110,10 +110,11 @@ fn state(context: &PageContext, reservation: &Reservation, hotel: &HotelView) ->
         let label = text!(locale, "booking-find-room");
         Some(json!({ "href": format!("/hotels/{}", reservation.hotel()), "label": label }))
     };
+    let due = reservation.totals().due_for_stay;
     let booked = || text!(locale, "booking-booked", city = city);
     let come_again = || text!(locale, "booking-come-again", city = city);
-    let (tone, icon, title, text, primary) = match (reservation.status, &reservation.payment) {
-        (Status::Held, PaymentState::Open(_)) => {
+    let (tone, icon, title, text, primary) = match (reservation.status, reservation.open_payment) {
+        (Status::Held, Some(_)) => {
             let label = text!(locale, "booking-paying-check");
             let check = json!({ "href": format!("{booking}/paying?back=1"), "label": label });
             let text = text!(locale, "booking-paying-text");
@@ -133,8 +134,8 @@ fn state(context: &PageContext, reservation: &Reservation, hotel: &HotelView) ->
         (Status::Confirmed, _) if is_over(context, reservation, hotel) => {
             ("", "check", text!(locale, "booking-over"), come_again(), search())
         }
-        (Status::Confirmed, _) if reservation.due_at_hotel() > 0 => {
-            let amount = money(locale, reservation.total());
+        (Status::Confirmed, _) if due > 0 => {
+            let amount = money(locale, Money::new(due, reservation.currency()));
             ("", "check", booked(), text!(locale, "booking-booked-due", amount = amount), None)
         }
         (Status::Confirmed, _) => {
@@ -153,7 +154,11 @@ fn state(context: &PageContext, reservation: &Reservation, hotel: &HotelView) ->
         }
         (Status::CheckedOut, _) => ("", "check", text!(locale, "booking-thanks"), come_again(), search()),
         (Status::Expired, _) => {
-            let key = if reservation.paid() > 0 { "booking-paid-late" } else { "booking-hold-expired-text" };
+            let key = if reservation.first_payment().is_some() {
+                "booking-paid-late"
+            } else {
+                "booking-hold-expired-text"
+            };
             ("heed", "clock", text!(locale, "booking-hold-expired"), text!(locale, key), search())
         }
         (Status::Cancelled, _) => {
@@ -177,7 +182,7 @@ fn staff_state(locale: Locale, reservation: &Reservation) -> Value {
     let (word, pill) = status_label(locale, reservation);
     let (tone, icon, key) = match reservation.status {
         Status::Held => ("heed", "clock", "staff-held"),
-        Status::Confirmed if reservation.due_at_hotel() > 0 => ("", "check", "staff-confirmed-due"),
+        Status::Confirmed if reservation.totals().due_for_stay > 0 => ("", "check", "staff-confirmed-due"),
         Status::Confirmed => ("", "check", "staff-confirmed"),
         Status::CheckedIn => ("", "key", "staff-checked-in"),
         Status::CheckedOut => ("", "check", "staff-checked-out"),
@@ -200,10 +205,10 @@ fn cancelled_text(locale: Locale, reservation: &Reservation) -> String {
         Some(CancelledBy::Partner) => Some(text!(locale, "cancelled-by-partner")),
         Some(CancelledBy::Guest) | None => None,
     };
-    let kept = || money(locale, Money::new(reservation.penalty, reservation.currency()));
-    let what = if reservation.paid() == 0 {
+    let kept = || money(locale, Money::new(reservation.penalty(), reservation.currency()));
+    let what = if reservation.first_payment().is_none() {
         text!(locale, "cancelled-not-charged")
-    } else if reservation.penalty == 0 {
+    } else if reservation.penalty() == 0 {
         text!(locale, "cancelled-refunded")
     } else if by_hotel {
         text!(locale, "cancelled-kept-by-hotel", kept = kept())
@@ -214,7 +219,7 @@ fn cancelled_text(locale: Locale, reservation: &Reservation) -> String {
 }
 
 fn refund(locale: Locale, reservation: &Reservation) -> Option<String> {
-    let refund = reservation.latest_refund().filter(|refund| refund.amount > 0)?;
+    let refund = reservation.refund()?;
     let key = match refund.status {
         RefundStatus::Pending => "refund-pending",
         RefundStatus::Succeeded => "refund-done",
@@ -297,34 +302,43 @@ fn event_text(what: TimelineEvent, reservation: &Reservation) -> &'static str {
     }
 }
 
-/// The numbers of the credit notes. The page is shown without them while `payments` is unavailable.
-async fn credit_notes(context: &PageContext, opened: &OpenedBooking) -> Vec<String> {
-    if opened.reservation.paid() == 0 {
+/// The payments, the oldest first. The page is shown without them while `payments` is unavailable.
+async fn payments(context: &PageContext, opened: &OpenedBooking) -> Vec<Payment> {
+    if opened.reservation.payments.is_empty() {
         return Vec::new();
     }
     let request = ListReservationPayments { reservation: opened.reservation.id };
-    let payments = context.site.dependencies.client.call(&opened.call, request).await.unwrap_or_default();
-    let notes = payments.into_iter().flat_map(|payment| payment.credit_notes);
-    let mut numbers: Vec<_> = notes.map(|note| note.number).collect();
-    numbers.sort();
-    numbers
+    let mut payments = context.site.dependencies.client.call(&opened.call, request).await.unwrap_or_default();
+    payments.reverse();
+    payments
 }
 
-fn files(locale: Locale, reservation: &Reservation, credit_notes: &[String], key: &str) -> Vec<Value> {
+fn files(locale: Locale, reservation: &Reservation, payments: &[Payment], key: &str) -> Vec<Value> {
     let key = if key.is_empty() { String::new() } else { format!("?key={}", super::search::escape(key)) };
     let file = |name: &str, icon: &str, label: &str| json!({ "href": format!("/bookings/{}/{name}{key}", reservation.id), "icon": icon, "label": label, "download": name.ends_with("ics") });
     let mut files = Vec::new();
-    if reservation.status == Status::Cancelled && reservation.paid() > 0 {
+    if reservation.status == Status::Cancelled && reservation.was_paid() {
         files.push(file("confirmation.pdf", "paper", &text!(locale, "booking-cancellation-file")));
     }
     if matches!(reservation.status, Status::Confirmed | Status::CheckedIn | Status::CheckedOut) {
         files.push(file("confirmation.pdf", "paper", &text!(locale, "booking-confirmation-file")));
         files.push(file("calendar.ics", "calendar", &text!(locale, "booking-calendar-file")));
     }
-    if reservation.paid() > 0 {
-        let label = text!(locale, "booking-receipt-file");
+    let (first, label) = (reservation.first_payment(), text!(locale, "booking-receipt-file"));
+    if first.is_some() {
         files.insert(files.len().min(1), file("receipt.pdf", "sum", &label));
     }
+    let later = payments.iter().filter(|payment| Some(payment.id) != first);
+    for number in later.filter_map(|payment| payment.receipt_number.as_ref()) {
+        let query = if key.is_empty() { "?" } else { "&" };
+        let href = format!("/bookings/{}/receipt.pdf{key}{query}number={number}", reservation.id);
+        files.push(
+            json!({ "href": href, "icon": "sum", "label": format!("{label} {number}"), "download": false }),
+        );
+    }
+    let mut credit_notes: Vec<_> =
+        payments.iter().flat_map(|payment| &payment.credit_notes).map(|note| &note.number).collect();
+    credit_notes.sort();
     for number in credit_notes {
         let label = text!(locale, "booking-credit-note-file", number = number);
         files.push(file(&format!("credit-notes/{number}.pdf"), "sum", &label));

@@ -63,7 +63,7 @@ fn refund(opened: &OpenedBooking, now: protocol::Timestamp) -> Money {
     let reservation = &opened.reservation;
     match opened.visitor {
         Visitor::Owner | Visitor::Bearer => reservation.refund_at(now),
-        Visitor::Staff => Money::new(reservation.paid() - reservation.refunded, reservation.currency()),
+        Visitor::Staff => Money::new(reservation.refund_with(0), reservation.currency()),
     }
 }
 
@@ -80,7 +80,7 @@ async fn page(context: &mut PageContext, opened: OpenedBooking, form: Form) -> R
     }
     let hotel = lookup::hotel(context, reservation.hotel()).await?;
     let (locale, now) = (context.locale, context.hotel_now);
-    let kept = if by_staff { 0 } else { reservation.penalty_at(now).min(reservation.paid()) };
+    let kept = reservation.paid() - refund.amount;
     let policy = reservation.quote.policy;
     let free_until = if policy.penalty_percent == 0 { Some(policy.guest_until) } else { policy.free_until };
     let explanation = match (reservation.status, free_until) {

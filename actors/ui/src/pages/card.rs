@@ -64,8 +64,6 @@ pub(super) enum Attempt {
     BadCard,
     /// The reservation can no longer be paid.
     TooLate,
-    /// The reservation is paid already.
-    Paid,
     /// Too many cards were tried, by this guest, from this address or for this reservation. Explains the guest's options.
     TooManyCards(String),
 }
@@ -73,21 +71,15 @@ pub(super) enum Attempt {
 /// The subject of a payment: a held booking, or a change of a booking.
 #[derive(Debug, Clone, Copy)]
 pub(super) struct Due {
-    /// The id under which it is paid.
-    pub paid_as: ReservationId,
+    pub reservation: ReservationId,
     /// The total that the guest sees.
     pub amount: Money,
 }
 
 impl Due {
     pub fn of(reservation: &Reservation, change: Option<&StayChange>) -> Self {
-        match change {
-            Some(change) => Self {
-                paid_as: change.paid_as.unwrap_or(reservation.id),
-                amount: Money::new(change.payable, reservation.currency()),
-            },
-            None => Self { paid_as: reservation.id, amount: reservation.total() },
-        }
+        let amount = change.map_or(reservation.quote.total, |change| change.payable);
+        Self { reservation: reservation.id, amount: Money::new(amount, reservation.currency()) }
     }
 }
 
@@ -100,7 +92,8 @@ pub(super) async fn start(
     once: &str,
 ) -> Result<Attempt, PageError> {
     let client = &context.site.dependencies.client;
-    match client.call(call, GetPayable { reservation: due.paid_as }).await {
+    match client.call(call, GetPayable { reservation: due.reservation, amount: None, at_hotel: false }).await
+    {
         Ok(_) => {}
         // Payments decides whether a payment is open: the event that one has failed may be on its way to reservations.
         Err(Failure::Refused(reservations::Refusal::NotPayable(
@@ -128,20 +121,18 @@ pub(super) async fn start(
         Err(failure) => return Err(failure.into()),
     }
     let start = StartPayment {
-        reservation: due.paid_as,
+        reservation: due.reservation,
         payment_method: card.to_owned(),
         return_url: format!(
             "{}/bookings/{}/paying?back=1",
-            context.site.dependencies.public_url,
-            due.paid_as.reservation()
+            context.site.dependencies.public_url, due.reservation
         ),
-        expected_amount: Some(due.amount),
+        amount: Some(due.amount),
     };
-    let call = call.with_key("ui pay", &due.paid_as.to_string(), once);
+    let call = call.with_key("ui pay", &due.reservation.to_string(), once);
     match client.call(&call, start).await {
         Ok(_) => Ok(Attempt::Started),
         Err(Failure::Refused(payments::Refusal::PaymentOpen(_))) => Ok(Attempt::Started),
-        Err(Failure::Refused(payments::Refusal::AlreadyPaid(_))) => Ok(Attempt::Paid),
         Err(Failure::Refused(payments::Refusal::Invalid(_))) => Ok(Attempt::BadCard),
         Err(Failure::Refused(payments::Refusal::TooManyAttempts { .. })) => {
             Ok(Attempt::TooManyCards(text!(context.locale, "pay-many-cards-end")))
@@ -230,7 +221,7 @@ pub(super) fn failure_text(code: &str) -> (&'static str, &'static str) {
         "bank_mismatch" => ("failed-wrong-amount", "failed-wrong-amount-text"),
         "bank_unavailable" => ("failed-bank", "failed-bank-text"),
         "amount_changed" => ("failed-amount", "failed-amount-text"),
-        "reservation_nothing_due" => ("failed-nothing-due", "failed-nothing-due-text"),
+        "reservation_nothing_due" | "reservation_paid" => ("failed-nothing-due", "failed-nothing-due-text"),
         "reservation_not_held" => ("failed-hold", "failed-hold-text"),
         _ => ("failed-other", "failed-other-text"),
     }

@@ -1,8 +1,8 @@
 //! Changing a booking: other dates, rooms, guests or another rate. Each offer shows its price difference from the booking.
 
 use contracts::reservations::{
-    ChangeOffer, ChangeStatus, ChangeStay, GetChange, GetOffers, Offer, PreviewChange, Quote, Refusal,
-    Reservation, Status, StayChange, WithdrawChange,
+    ChangeOffer, ChangeStatus, ChangeStay, GetOffers, Offer, PreviewChange, Quote, Refusal, Reservation,
+    Status, StayChange, WithdrawChange,
 };
 use domain::Money;
 use group::{Call, Failure};
@@ -31,22 +31,6 @@ pub(super) fn can_change(reservation: &Reservation, visitor: Visitor, now: proto
         Status::Confirmed => visitor == Visitor::Staff || now <= reservation.quote.policy.guest_until,
         Status::CheckedIn => visitor == Visitor::Staff,
         Status::CheckedOut | Status::Expired | Status::Cancelled | Status::NoShow => false,
-    }
-}
-
-/// The change that waits for its payment.
-pub(super) async fn waiting(
-    context: &PageContext,
-    call: &Call,
-    reservation: &Reservation,
-) -> Result<Option<StayChange>, PageError> {
-    if reservation.status != Status::Confirmed {
-        return Ok(None);
-    }
-    match context.site.dependencies.client.call(call, GetChange { reservation: reservation.id }).await {
-        Ok(change) => Ok(change.filter(|change| change.status == ChangeStatus::AwaitingPayment)),
-        Err(Failure::Refused(_) | Failure::Forbidden(_)) => Ok(None),
-        Err(failure) => Err(failure.into()),
     }
 }
 
@@ -124,10 +108,10 @@ pub(super) async fn submit(
         let form = failed(context.locale, "change-price-expired", "change-price-expired-text");
         return page(&mut context, opened, &fields, form).await;
     };
-    let preview = PreviewChange { reservation, quote: quote.clone(), penalty: None };
+    let preview = PreviewChange { reservation, quote: quote.clone(), penalty: None, keep_price: false };
     // The booking is changed only if the difference matches the amount shown on the page.
     match client.call(&opened.call, preview).await {
-        Ok(change) if difference(&change).to_string() == fields.get("expected") => {}
+        Ok(change) if change.difference().to_string() == fields.get("expected") => {}
         Ok(_) => {
             let form = failed(context.locale, "change-difference-changed", "change-difference-changed-text");
             return page(&mut context, opened, &fields, form).await;
@@ -146,7 +130,8 @@ pub(super) async fn submit(
         Err(Failure::Refused(refusal)) => return refused(&mut context, opened, &fields, &refusal).await,
         Err(failure) => return Err(failure.into()),
     };
-    let change = ChangeStay { reservation, expect: None, quote, penalty: None, admission };
+    let keep_price = !fields.get("keep_price").is_empty();
+    let change = ChangeStay { reservation, expect: None, quote, penalty: None, admission, keep_price };
     match client.call(&call, change).await {
         Ok(changed) if changed.change.status == ChangeStatus::AwaitingPayment => {
             Ok(context.redirect(&format!("{booking}/pay")))
@@ -184,14 +169,6 @@ async fn refused(
     page(context, opened, fields, failure(&text!(context.locale, "change-failed"), &text)).await
 }
 
-/// The extra charge, or the refund if it is negative. For a hold: the difference in the total.
-fn difference(change: &StayChange) -> i64 {
-    match change.payable - change.refund {
-        0 => change.quote.total - change.total_before + change.penalty + change.refunded_before,
-        paid => paid,
-    }
-}
-
 async fn page(
     context: &mut PageContext,
     opened: OpenedBooking,
@@ -221,7 +198,7 @@ async fn page(
         match context.site.dependencies.client.call(&call, request).await {
             Ok(found) => {
                 for offer in found.offers.into_iter().take(OFFERS_MAX) {
-                    match offer_view(context, &call, &reservation, &hotel, offer).await? {
+                    match offer_view(context, &call, &reservation, &hotel, offer, visitor).await? {
                         Ok(view) => offers.push(view),
                         Err(refusal) => notice = Some(refusal_text(context, &refusal)),
                     }
@@ -254,24 +231,26 @@ async fn offer_view(
     reservation: &Reservation,
     hotel: &HotelView,
     offer: Offer,
+    visitor: Visitor,
 ) -> Result<Result<Value, Refusal>, PageError> {
     let quote: Quote = offer.quote;
-    let preview = PreviewChange { reservation: reservation.id, quote: quote.clone(), penalty: None };
+    let preview =
+        PreviewChange { reservation: reservation.id, quote: quote.clone(), penalty: None, keep_price: false };
     let locale = context.locale;
     let price = |amount| money(locale, Money::new(amount, quote.currency));
     let (note, expected) = match context.site.dependencies.client.call(call, preview).await {
         Ok(change) => {
-            let difference = difference(&change);
+            let difference = change.difference();
             let note = match difference {
                 0 => text!(locale, "change-same"),
                 more if more > 0 && change.due_at_hotel > 0 => {
                     text!(locale, "change-more-at-hotel", amount = price(more))
                 }
                 more if more > 0 => text!(locale, "change-more", amount = price(more)),
-                less if reservation.status == Status::Held => {
+                less if change.refund == 0 => {
                     text!(locale, "change-less", amount = price(-less))
                 }
-                less => text!(locale, "change-refund", amount = price(-less)),
+                _ => text!(locale, "change-refund", amount = price(change.refund)),
             };
             let note = match change.penalty {
                 0 => note,
@@ -283,10 +262,13 @@ async fn offer_view(
         Err(Failure::Refused(refusal)) => return Ok(Err(refusal)),
         Err(failure) => return Err(failure.into()),
     };
+    let can_keep_price = visitor == Visitor::Staff
+        && reservation.status != Status::Held
+        && quote.fee_base() != reservation.quote.fee_base();
     let sealed = ChangeOffer { change_of: reservation.id, new_stay: quote.clone() };
     Ok(Ok(json!({
         "room": quote.room_name, "rate": quote.plan_name, "meals": quote.meal_plan.map(|meals| guest_texts::meals(locale, meals)), "total": price(quote.total), "difference": note,
-        "expected": expected, "offer": context.site.dependencies.offers.seal(&sealed, Some(quote.expires_at)),
+        "can_keep_price": can_keep_price, "expected": expected, "offer": context.site.dependencies.offers.seal(&sealed, Some(quote.expires_at)),
         "terms": terms(quote.policy, quote.penalty(), &quote, hotel, context.locale, context.hotel_now),
         "at_hotel": taxes_at_hotel(locale, &quote.taxes_at_hotel, quote.currency),
         "dates": format!("{} – {}", format::day(context.locale, quote.stay.check_in()), format::day(context.locale, quote.stay.check_out())),

@@ -144,7 +144,7 @@ pub(super) async fn book(mut context: PageContext, fields: Fields) -> Result<Res
             context.flash("failed", format!("{}. {what_to_do}", text!(context.locale, "pay-many-cards")));
             Ok(context.redirect(&booking))
         }
-        Attempt::TooLate | Attempt::Paid => Ok(context.redirect(&booking)),
+        Attempt::TooLate => Ok(context.redirect(&booking)),
     }
 }
 

@@ -2,7 +2,7 @@
 
 use contracts::payments::{GetCreditNote, GetReceipt, ListReservationPayments, Payment};
 use contracts::pdf;
-use contracts::reservations::{GetReservationByLink, PaymentState};
+use contracts::reservations::GetReservationByLink;
 use domain::ReservationId;
 use group::Failure;
 use poem::http::header;
@@ -37,8 +37,7 @@ pub(super) async fn calendar(
     Ok(file(made.ok_or(PageError::NotFound)?, "text/calendar; charset=utf-8", "attachment"))
 }
 
-/// A receipt: `payments` supplies its data, `pdf` renders it. Without a `number`, that of the booking itself; changes of the stay can
-/// have further ones.
+/// A receipt: `payments` supplies its data, `pdf` renders it. Without a `number`, that of the first payment.
 #[handler]
 pub(super) async fn receipt(
     mut context: PageContext,
@@ -47,10 +46,9 @@ pub(super) async fn receipt(
 ) -> Result<Response, PageError> {
     let opened = lookup::booking(&mut context, &id, fields.get("key")).await?;
     let client = &context.site.dependencies.client;
-    let payment = match (fields.get("number"), &opened.reservation.payment) {
-        ("", PaymentState::Paid { payment, .. }) => Some(*payment),
-        ("", _) => None,
-        (number, _) => {
+    let payment = match fields.get("number") {
+        "" => opened.reservation.first_payment(),
+        number => {
             let request = ListReservationPayments { reservation: opened.reservation.id };
             let payments = client.call(&opened.call, request).await?;
             let found = payments.iter().find(|payment| payment.receipt_number.as_deref() == Some(number));

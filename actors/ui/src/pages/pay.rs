@@ -49,11 +49,14 @@ pub(super) async fn pay(
         }
     };
     let booking = format!("/bookings/{}", opened.reservation.id);
-    let change = change::waiting(&context, &opened.call, &opened.reservation).await?;
-    let due = card::Due::of(&opened.reservation, change.as_ref());
+    let change = opened.reservation.pending_change();
+    // A form that is sent again must not pay the balance of the folio.
+    if opened.reservation.was_confirmed() && change.is_none() {
+        return Ok(context.redirect(&booking));
+    }
+    let due = card::Due::of(&opened.reservation, change);
     match card::start(&context, &opened.call, due, card, fields.get("once")).await? {
         Attempt::Started => Ok(context.redirect(&format!("{booking}/paying"))),
-        Attempt::Paid => Ok(context.redirect(&booking)),
         Attempt::BadCard => {
             fail_bad_card(context.locale, &mut form);
             page(&mut context, opened, form).await
@@ -85,7 +88,7 @@ async fn page(
 ) -> Result<Response, PageError> {
     let OpenedBooking { reservation, call, .. } = opened;
     let booking = format!("/bookings/{}", reservation.id);
-    let change = change::waiting(context, &call, &reservation).await?;
+    let change = reservation.pending_change().cloned();
     if reservation.status != Status::Held && change.is_none() {
         return Ok(context.redirect(&booking));
     }

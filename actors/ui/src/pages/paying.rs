@@ -11,7 +11,7 @@ use poem::web::Path;
 use poem::{Response, handler};
 use serde_json::json;
 
-use super::{card, change, lookup};
+use super::{card, lookup};
 use crate::context::{Fields, PageContext};
 use crate::error::PageError;
 use crate::text::text;
@@ -97,7 +97,7 @@ async fn is_still_held(context: &PageContext, call: &Call, id: ReservationId) ->
     for _ in 0..CONFIRMATION_POLLS {
         match context.site.dependencies.client.call(call, GetReservation { reservation: id }).await {
             Ok(reservation) if reservation.status == Status::Held => {}
-            Ok(reservation) if change::waiting(context, call, &reservation).await?.is_some() => {}
+            Ok(reservation) if reservation.pending_change().is_some() => {}
             Ok(_) | Err(Failure::Refused(_)) => return Ok(false),
             Err(failure) => return Err(failure.into()),
         }

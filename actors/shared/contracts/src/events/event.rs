@@ -9,7 +9,7 @@ use protocol::Timestamp;
 use serde::{Deserialize, Serialize};
 
 use crate::payments::{self, PaymentStatus};
-use crate::reservations::{PaymentState, Reservation, Status};
+use crate::reservations::{Reservation, Status};
 
 macro_rules! event_types {
     ($($(#[$doc:meta])* $name:ident = $text:literal,)+) => {
@@ -154,9 +154,9 @@ pub struct ReservationChange {
     pub rooms: u32,
     pub guests: u32,
     pub total: Money,
-    /// Minor units.
+    /// Payments less refunds, in minor units.
     pub paid: i64,
-    /// The open payment, or the one that succeeded.
+    /// The open payment, or the first that succeeded.
     pub payment: Option<PaymentId>,
     /// The user, guest session or OAuth client that made it.
     pub owner: String,
@@ -181,10 +181,7 @@ impl From<&Reservation> for ReservationChange {
             guests: reservation.quote.guests,
             total: reservation.total(),
             paid: reservation.paid(),
-            payment: match reservation.payment {
-                PaymentState::Unpaid => None,
-                PaymentState::Open(payment) | PaymentState::Paid { payment, .. } => Some(payment),
-            },
+            payment: reservation.open_payment.or(reservation.first_payment()),
             owner: reservation.owner.clone(),
             reference: reservation.reference.clone(),
             hold_expires_at: reservation.hold_expires_at,

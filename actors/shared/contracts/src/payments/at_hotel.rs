@@ -39,7 +39,7 @@ impl HotelMethod {
     }
 }
 
-/// Staff have taken the amount due for a reservation. It succeeds without the bank, gets a receipt, and confirms a reservation
+/// Staff have taken money that is due for a reservation. It succeeds without the bank, gets a receipt, and confirms a reservation
 /// that is held. The bank cannot refund it: staff pays the guest, see [`super::SettleRefund`].
 #[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize, Request)]
 #[request(
@@ -52,8 +52,8 @@ pub struct RecordPayment {
     pub hotel: HotelId,
     pub reservation: ReservationId,
     pub method: HotelMethod,
-    /// The total that staff saw. If `reservations` returns another amount, nothing is recorded.
-    pub expected_amount: Option<Money>,
+    /// `None`: all that is due. If `reservations` does not accept the amount, nothing is recorded.
+    pub amount: Option<Money>,
     /// The mode of the store's bank: receipts of a sandbox are marked as tests.
     pub mode: BankMode,
 }

@@ -34,7 +34,7 @@ pub struct Payable {
     pub owner: String,
     /// The VAT id, or another tax number, of the hotel.
     pub hotel_vat_id: Option<String>,
-    /// The part of the amount that is a fee for nights and rooms that a change gives up, in minor units.
+    /// The part of the amount that is for fees, in minor units.
     pub fee: i64,
     /// The rooms of the nights before each date, as [`rooms_text`], if they were others.
     pub earlier_rooms: Vec<(Date, String)>,
@@ -56,12 +56,19 @@ pub fn rooms_text(rooms: u32, name: &str) -> String {
 #[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
 pub enum NotPayable {
     NoSuchReservation,
-    /// It has expired, was cancelled, or is already confirmed.
+    /// It has expired or was cancelled.
     NotHeld,
     /// Another payment is open.
     PaymentOpen,
     /// The total is 0, so it was confirmed without a payment.
     NothingDue,
+    /// Nothing is left to pay.
+    Paid,
+    /// The amount is not in the currency of `due`, cannot be charged in it, is more, or is a part where only `in_full` is accepted.
+    WrongAmount {
+        due: Money,
+        in_full: bool,
+    },
 }
 
 /// The reply of `reservations` to [`crate::reservations::OpenPayment`], sent as an event.

@@ -34,7 +34,7 @@ pub enum PaymentStatus {
 #[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
 pub struct Failure {
     /// A stable code: the bank's decline code (`card_declined`, `insufficient_funds`, `expired_card`, …), or one of this
-    /// service: `reservation_not_found`, `reservation_not_held`, `reservation_payment_open`, `amount_changed`, `cancelled`,
+    /// service: `reservation_not_found`, `reservation_not_held`, `reservation_paid`, `reservation_payment_open`, `amount_changed`, `cancelled`,
     /// `authentication_required`, `authentication_expired`, `bank_unavailable`, `bank_refused`, `bank_mismatch`.
     pub code: String,
 }
@@ -104,8 +104,8 @@ pub enum Attention {
     BankMismatch,
 }
 
-/// Starts a payment. The sender has verified, in the caller's name, that the caller may see the reservation; the amount that
-/// is charged comes from `reservations`.
+/// Starts a payment. The sender has verified, in the caller's name, that the caller may see the reservation; `reservations`
+/// decides which amount is due.
 #[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize, Request)]
 #[request(
     reply = PaymentId,
@@ -118,8 +118,8 @@ pub struct StartPayment {
     pub payment_method: String,
     /// Where the guest returns to after 3-D Secure: `https://…` (or `http://…` on loopback).
     pub return_url: String,
-    /// The total that the payer saw. If `reservations` returns another amount, nothing is charged.
-    pub expected_amount: Option<Money>,
+    /// `None`: all that is due. If `reservations` does not accept the amount, nothing is charged.
+    pub amount: Option<Money>,
 }
 
 /// Counts an attempt to pay by card before it is made, against card testing: by guest and by the guest's address, over all

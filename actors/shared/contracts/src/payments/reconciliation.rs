@@ -8,6 +8,7 @@ use domain::{HotelId, Money, PaymentId, RefundId, ReservationId};
 use protocol::{Access, Request, Route, Slot, Timestamp};
 use serde::{Deserialize, Serialize};
 
+use super::RefundSums;
 use super::{BankMode, IntentSnapshot, Payable, PaymentCursor, RefundReason, RefundStatus};
 use crate::scope;
 
@@ -190,12 +191,7 @@ pub struct CapturedPayment {
     pub payment: PaymentId,
     pub reservation: ReservationId,
     pub captured: Money,
-    /// The sum of the refunds that succeeded.
-    pub refunded: i64,
-    /// The sum of pending refunds.
-    pub pending: i64,
-    /// The sum of failed refunds that staff have to resolve.
-    pub failed: i64,
+    pub refunds: RefundSums,
     /// Whether a refund was made because the reservation was cancelled or the guest did not arrive.
     pub cancelled: bool,
     /// When the payment changed last.
@@ -207,7 +203,7 @@ pub struct CapturedPayment {
 impl CapturedPayment {
     /// The part that the hotel has kept.
     pub const fn left(&self) -> i64 {
-        self.captured.amount - self.refunded - self.pending - self.failed
+        self.captured.amount - self.refunds.sent() - self.refunds.failed
     }
 }
 

@@ -1,6 +1,6 @@
 //! Refunds of payments.
 
-use domain::{Money, PaymentId, RefundId, ReservationId};
+use domain::{Money, PaymentId, RefundId, ReservationId, TaxAmount};
 use protocol::{Access, Request, Route, Timestamp};
 use serde::{Deserialize, Serialize};
 
@@ -13,7 +13,7 @@ pub enum RefundReason {
     Cancelled,
     /// The payment succeeded after the hold had ended.
     TooLate,
-    /// Staff of the hotel or an administrator requested it, with this reason.
+    /// Staff of the hotel or an administrator requested it, with this reason. It is a discount: the amount is not due again.
     Requested(String),
     /// The bank captured another amount, another currency or in another mode than was requested.
     BankMismatch,
@@ -21,6 +21,8 @@ pub enum RefundReason {
     BookingLost,
     /// The stay was changed, and costs less.
     Changed,
+    /// Staff takes back a payment that was recorded by mistake, or that the guest makes in another way. Its amount is due again.
+    Correction,
 }
 
 /// The status of a refund.
@@ -50,6 +52,25 @@ pub struct Refund {
     pub settled_otherwise: Option<String>,
 }
 
+/// The refunds of a payment. Amounts are in minor units.
+#[derive(Debug, Clone, Copy, Default, PartialEq, Eq, Serialize, Deserialize)]
+pub struct RefundSums {
+    /// The refunds that have succeeded.
+    pub refunded: i64,
+    pub pending: i64,
+    /// Refunds that have failed, and that staff has to resolve.
+    pub failed: i64,
+    /// Of all these, the refunds with [`RefundReason::Correction`].
+    pub corrections: i64,
+}
+
+impl RefundSums {
+    /// The refunds that have succeeded or are on their way.
+    pub const fn sent(self) -> i64 {
+        self.refunded + self.pending
+    }
+}
+
 /// From `reservations`: refunds a payment that succeeded. The reply is the refund, or `None` if there was nothing to refund.
 #[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize, Request)]
 #[request(
@@ -65,21 +86,9 @@ pub struct RefundPayment {
     /// matter in which order a cancellation and a refund by staff arrive. Never more than was captured.
     pub amount: Money,
     pub reason: RefundReason,
-}
-
-/// From `reservations`: refunds the difference of a stay that was changed and costs less. Like [`RefundPayment`] otherwise.
-#[derive(Debug, Clone, Copy, PartialEq, Eq, Serialize, Deserialize, Request)]
-#[request(
-    reply = Option<RefundId>,
-    route = Route::Slot(self.payment.slot()),
-    access = Access::services(&["reservations"]),
-)]
-pub struct RefundDifference {
-    pub payment: PaymentId,
-    /// The id under which the payment was made.
-    pub reservation: ReservationId,
-    /// The total that the guest gets back of this payment.
-    pub amount: Money,
+    /// For the credit note: the part of `amount` that is new, in minor units, and the taxes in it. `None`: a share of the taxes on
+    /// the receipt.
+    pub credit: Option<(i64, Vec<TaxAmount>)>,
 }
 
 /// Staff of the hotel or an administrator refunds a payment.
@@ -95,6 +104,8 @@ pub struct RequestRefund {
     pub amount: Option<i64>,
     /// Free text for the guest and for staff.
     pub reason: String,
+    /// In place of `reason`: see [`RefundReason::Correction`].
+    pub is_correction: bool,
 }
 
 /// Staff of the hotel or an administrator makes a refund that failed once more: a new refund with the same amount and reason.

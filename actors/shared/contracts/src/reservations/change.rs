@@ -1,16 +1,11 @@
 //! Changes of a stay: other dates, rooms, guests or another rate, with the difference in price.
-//!
-//! A change that costs a guest more waits for an additional payment. That payment is made under an id of its own, see
-//! [`ReservationId::for_change`]: to `payments` it is a reservation like any other, with at most one payment that is open or has
-//! succeeded.
 
 use domain::{Money, PaymentId, ReservationId};
-use protocol::{Access, Request, Route, Timestamp};
+use protocol::{Request, Route, Timestamp};
 use serde::{Deserialize, Serialize};
 
 use super::hold::OWNER_OR_STAFF;
 use super::{AdmissionId, Quote, Reservation};
-use crate::scope;
 
 /// Changes a stay to that of a quote. One turn releases the rooms of the old stay and takes those of the new one, or does neither.
 ///
@@ -29,6 +24,8 @@ pub struct ChangeStay {
     pub penalty: Option<Money>,
     /// The admission of rooms that are held until they are paid. See [`super::Hold`].
     pub admission: Option<AdmissionId>,
+    /// For the hotel, in place of `penalty`: a fee or a discount makes up for the difference. Tourist taxes follow the new stay.
+    pub keep_price: bool,
 }
 
 /// The content of a sealed offer for a change ([`super::GetOffers::change_of`]). It is valid for this reservation only, because it can have prices of the
@@ -46,25 +43,13 @@ pub struct PreviewChange {
     pub reservation: ReservationId,
     pub quote: Quote,
     pub penalty: Option<Money>,
+    pub keep_price: bool,
 }
 
 /// Gives up a change that waits for its payment: the old stay stands.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, Serialize, Deserialize, Request)]
 #[request(reply = Reservation, route = Route::Slot(self.reservation.slot()), access = OWNER_OR_STAFF)]
 pub struct WithdrawChange {
-    pub reservation: ReservationId,
-}
-
-/// Reads the change that waits for its payment, else the latest one.
-#[derive(Debug, Clone, Copy, PartialEq, Eq, Serialize, Deserialize, Request)]
-#[request(
-    reply = Option<StayChange>,
-    route = Route::Slot(self.reservation.slot()),
-    // Whoever pays has to know under which id.
-    access = Access::scopes(&[scope::RESERVATIONS_READ, scope::HOTEL_MANAGE, scope::PAYMENTS_WRITE])
-        .or_services(&["ui", "payments", "reservations"]),
-)]
-pub struct GetChange {
     pub reservation: ReservationId,
 }
 
@@ -104,16 +89,47 @@ pub struct StayChange {
     pub refund: i64,
     /// The amount due for the change to take effect.
     pub payable: i64,
-    /// The amount due at the hotel, including earlier changes.
+    /// The amount that is still due afterwards, without taxes that are paid at the hotel.
     pub due_at_hotel: i64,
     /// Until when it has to be paid; only while it waits for the payment.
     pub expires_at: Option<Timestamp>,
-    /// The id under which it is paid, if it has to be; also after it was.
-    pub paid_as: Option<ReservationId>,
     /// The payment that is open or has succeeded.
     pub payment: Option<PaymentId>,
-    /// The part of the difference that is not in `refund`, because staff has refunded it before.
-    pub refunded_before: i64,
+    /// The discount that the hotel grants to keep the old price. Negative: the part of an earlier discount that a cheaper stay
+    /// uses up instead of being refunded.
+    pub discount: i64,
+}
+
+impl StayChange {
+    /// The difference that the change makes to the guest's charges, without taxes that are paid at the hotel.
+    pub const fn difference(&self) -> i64 {
+        self.quote.total - self.total_before + self.penalty - self.discount
+    }
+}
+
+/// The changes of a confirmed reservation.
+#[derive(Debug, Clone, Default, PartialEq, Eq, Serialize, Deserialize)]
+pub struct Changes {
+    /// The number of the latest change.
+    pub number: u8,
+    /// The change that waits for its payment.
+    pub pending: Option<Box<PendingChange>>,
+    /// The latest change that took effect.
+    pub latest: Option<Box<StayChange>>,
+    /// The total before the changes that the guest has made since the hotel's last one.
+    pub agreed_total: Option<i64>,
+    /// The latest payment that was started for a change. It pays for nothing else.
+    pub payment: Option<PaymentId>,
+}
+
+/// A change that waits for its payment.
+#[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
+pub struct PendingChange {
+    pub change: StayChange,
+    /// Whether its payment has already extended the time, which happens once.
+    pub extended: bool,
+    /// The owner and the admission of the additional rooms.
+    pub admission: Option<(String, AdmissionId)>,
 }
 
 /// A reservation and its change.

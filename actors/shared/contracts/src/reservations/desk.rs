@@ -1,6 +1,6 @@
 //! The front desk: check-in, check-out, no-show, and undoing them.
 
-use domain::ReservationId;
+use domain::{Money, ReservationId};
 use protocol::{Access, Request, Route};
 use serde::{Deserialize, Serialize};
 
@@ -18,7 +18,7 @@ pub struct CheckIn {
     pub reservation: ReservationId,
 }
 
-/// Front desk: the guest departed.
+/// Front desk: the guest departed. Nights that are left are released and taken off the folio, and incur a fee.
 #[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize, Request)]
 #[request(
     reply = Reservation,
@@ -27,6 +27,21 @@ pub struct CheckIn {
 )]
 pub struct CheckOut {
     pub reservation: ReservationId,
+    /// The fee for the nights that are left. `None`: that of the cancellation policy.
+    pub penalty: Option<Money>,
+    /// In place of `penalty`: the fee is the price of these nights.
+    pub keep_price: bool,
+}
+
+/// Reads a reservation as it would be after this check-out.
+#[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize, Request)]
+#[request(
+    reply = Reservation,
+    route = Route::Slot(self.check_out.reservation.slot()),
+    access = Access::scopes(&[scope::HOTEL_MANAGE]),
+)]
+pub struct PreviewCheckOut {
+    pub check_out: CheckOut,
 }
 
 /// Front desk: the guest did not arrive.

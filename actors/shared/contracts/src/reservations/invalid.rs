@@ -21,6 +21,8 @@ pub enum InvalidField {
     /// Guests and partners pay the fee that the policy sets.
     #[error("only the hotel may set the cancellation fee")]
     FeeNotByHotel,
+    #[error("only the hotel may keep the price, of a confirmed reservation, and not together with `penalty`")]
+    KeepPrice,
     #[error("nothing has been paid yet: a hold is cancelled free of charge")]
     FeeOfHold,
     #[error("the reservation is in {currency}")]
@@ -125,6 +127,7 @@ impl InvalidField {
             | Self::FeeIncrement { .. }
             | Self::FeeRange { .. } => "penalty",
             Self::FeeCurrency { .. } => "penalty/currency",
+            Self::KeepPrice => "keep_price",
             Self::NegativePrice => "prices",
             Self::NightsBackwards | Self::TooManyNights { .. } | Self::NightOutOfRange => "to",
             Self::TooManyHotels { .. } => "hotels",

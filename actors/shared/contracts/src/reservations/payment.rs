@@ -1,9 +1,10 @@
-//! Reports from `payments` about the payment for a reservation.
+//! Reports from `payments` about the payments for a reservation.
 
 use domain::{Money, PaymentId, RefundId, ReservationId};
 use protocol::{Access, Request, Route};
 use serde::{Deserialize, Serialize};
 
+use crate::payments::RefundSums;
 use crate::payments::{Payable, RefundStatus};
 use crate::scope;
 
@@ -13,6 +14,9 @@ use crate::scope;
 pub struct OpenPayment {
     pub reservation: ReservationId,
     pub payment: PaymentId,
+    /// See [`GetPayable`].
+    pub amount: Option<Money>,
+    pub at_hotel: bool,
 }
 
 /// The money was received.
@@ -51,12 +55,8 @@ pub struct RefundChanged {
     /// The amount of this refund; 0 if nothing was left to refund.
     pub amount: Money,
     pub status: RefundStatus,
-    /// The sum of the payment's refunds that have succeeded, in minor units.
-    pub refunded: i64,
-    /// The sum of pending refunds.
-    pub pending: i64,
-    /// The sum of failed refunds that staff have to resolve.
-    pub failed: i64,
+    /// All refunds of the payment.
+    pub sums: RefundSums,
 }
 
 /// Reads the amount that would be due, for callers who may see the reservation.
@@ -68,4 +68,9 @@ pub struct RefundChanged {
 )]
 pub struct GetPayable {
     pub reservation: ReservationId,
+    /// A hold, and a change that waits for its payment, are paid in full; a folio in any parts. `None`: all that is due.
+    pub amount: Option<Money>,
+    /// Whether staff takes the money. Then it is not for a change that waits, and all that is due includes the taxes that are paid
+    /// at the hotel.
+    pub at_hotel: bool,
 }

@@ -63,12 +63,12 @@ pub struct Compared {
     pub in_progress: bool,
 }
 
-/// A reservation and the payment that paid for it.
-#[derive(Debug, Clone, Copy, PartialEq, Eq, Serialize, Deserialize)]
+/// A reservation and its accepted payments.
+#[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
 pub struct PaidReservation {
     pub reservation: ReservationId,
     pub hotel: HotelId,
-    pub payment: PaymentId,
+    pub payments: Vec<PaymentId>,
     /// When the reservation changed last.
     pub changed_at: Timestamp,
 }
@@ -88,4 +88,7 @@ pub struct ListPaid {
 #[request(reply = Payable, route = Route::Slot(self.reservation.slot()), access = BILLING)]
 pub struct GetReceiptDetails {
     pub reservation: ReservationId,
+    pub payment: PaymentId,
+    /// The amount of its intent at the bank, in minor units.
+    pub amount: i64,
 }

@@ -122,9 +122,7 @@ pub enum Refusal {
     InHouse { check_in: Date, earliest: Date },
     #[error("the offer is identical to the booked stay")]
     NothingChanges,
-    #[error(
-        "{limit} changes of this reservation were held for a payment, which is the limit: contact the hotel"
-    )]
+    #[error("this reservation has had too many changes; the limit is {limit}, or fewer for a long stay")]
     TooManyChanges { limit: u8 },
     /// It was never made, or is too old to be kept.
     #[error("no such calendar change")]

@@ -1,13 +1,16 @@
 //! A reservation as it is stored and returned: the quote, the guest and its history.
 
-use domain::{
-    Currency, Date, HotelId, Money, PaymentId, RatePlanId, ReservationId, RoomTypeId, Stay, TaxAmount,
-};
+use std::borrow::Cow;
+
+use domain::{Currency, Date, HotelId, Money, PaymentId, RatePlanId, ReservationId, RoomTypeId, Stay};
 use protocol::Timestamp;
 use serde::{Deserialize, Serialize};
 
 use super::admission::AdmissionId;
+use super::change::{Changes, StayChange};
 use super::details::GuestDetails;
+use super::find::Note;
+use super::folio::{Folio, FolioItem, ReceivedPayment};
 use super::link::BookingLink;
 use super::offer::Quote;
 
@@ -16,14 +19,14 @@ use super::offer::Quote;
 pub enum Status {
     /// Rooms are held for some minutes, unpaid.
     Held,
-    /// Paid.
+    /// Paid, or to be paid at the hotel.
     Confirmed,
     CheckedIn,
     CheckedOut,
     /// The hold ended without payment.
     Expired,
     Cancelled,
-    /// Paid, but the guest did not arrive.
+    /// Confirmed, but the guest did not arrive.
     NoShow,
 }
 
@@ -90,6 +93,13 @@ pub struct Policy {
     pub guest_until: Timestamp,
 }
 
+impl Policy {
+    /// Whether cancellation is free at `now`.
+    pub fn is_free_at(self, now: Timestamp) -> bool {
+        self.penalty_percent == 0 || self.free_until.is_some_and(|until| now <= until)
+    }
+}
+
 /// Who cancelled a reservation.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, Serialize, Deserialize)]
 pub enum CancelledBy {
@@ -112,20 +122,6 @@ impl CancelledBy {
     }
 }
 
-/// The payment of a reservation.
-#[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
-pub enum PaymentState {
-    /// No payment is open.
-    Unpaid,
-    /// A payment is in progress.
-    Open(PaymentId),
-    Paid {
-        payment: PaymentId,
-        /// Minor units.
-        amount: i64,
-    },
-}
-
 /// The status of a reservation's refunds.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, Serialize, Deserialize)]
 pub enum RefundStatus {
@@ -146,7 +142,7 @@ impl RefundStatus {
     }
 }
 
-/// The state of the refunds of a reservation's payment.
+/// The state of a reservation's refunds.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, Serialize, Deserialize)]
 pub struct Refund {
     /// Minor units: the failed amount, else the pending amount, else the refunded total.
@@ -265,18 +261,13 @@ pub struct Reservation {
     pub hold_expires_at: Option<Timestamp>,
     /// Whether a payment has already extended the hold, which happens once.
     pub extended: bool,
-    pub payment: PaymentState,
-    /// The fee of a cancellation or no-show, in minor units.
-    pub penalty: i64,
-    /// The state of the refunds; `None` if there are none.
-    pub refund: Option<Refund>,
-    /// The sum of all refunds that have succeeded, in minor units. A refund that fails later lowers it.
-    pub refunded: i64,
+    /// The payment that is in progress.
+    pub open_payment: Option<PaymentId>,
     /// In the order of time.
     pub timeline: Vec<TimelineEntry>,
     /// The local date of check-out; only while the status is [`Status::CheckedOut`]. The nights from this date on are released.
     pub departed_on: Option<Date>,
-    /// When the refund of a no-show is sent. Until then the no-show can be undone.
+    /// When the refund of a no-show or an early departure is sent. Until then these can be undone.
     pub refund_due_at: Option<Timestamp>,
     /// Only while the status is [`Status::Cancelled`].
     pub cancelled_by: Option<CancelledBy>,
@@ -293,6 +284,14 @@ pub struct Reservation {
     pub review: Option<u128>,
     /// The end of the business day on which the latest no-show was recorded, as the hotel had set it then.
     pub no_show_final_at: Option<Timestamp>,
+    pub folio: Folio,
+    /// Every payment that has succeeded, the oldest first.
+    pub payments: Vec<ReceivedPayment>,
+    /// The length of the folio before the no-show or early departure: undoing it returns to these charges.
+    pub undo_from: Option<u32>,
+    pub changes: Changes,
+    /// Only staff are shown them: see [`super::ListNotes`].
+    pub notes: Vec<Note>,
 }
 
 impl Reservation {
@@ -324,13 +323,14 @@ impl Reservation {
         self.stay().nights().take_while(move |night| takes_rooms && *night < end)
     }
 
-    /// The latest refund. The refund of a no-show is pending until it is sent.
-    pub fn latest_refund(&self) -> Option<Refund> {
-        if self.refund_due_at.is_some() {
-            let amount = (self.paid() - self.refunded - self.penalty).max(0);
-            return Some(Refund { amount, status: RefundStatus::Pending });
-        }
-        self.refund
+    /// The change of the stay that waits for its payment.
+    pub fn pending_change(&self) -> Option<&StayChange> {
+        self.changes.pending.as_ref().map(|pending| &pending.change)
+    }
+
+    /// The change that waits for its payment, else the latest one.
+    pub fn change(&self) -> Option<&StayChange> {
+        self.pending_change().or(self.changes.latest.as_deref())
     }
 
     /// The valid secret link.
@@ -358,40 +358,36 @@ impl Reservation {
         self.has_event(TimelineEvent::Confirmed)
     }
 
-    /// The amount still due for a booking that was confirmed without a payment, to be paid at the hotel; in minor units.
-    pub fn due_at_hotel(&self) -> i64 {
-        let is_live = matches!(self.status, Status::Confirmed | Status::CheckedIn | Status::CheckedOut);
-        let is_paid = matches!(self.payment, PaymentState::Paid { .. });
-        if is_live && !is_paid { self.quote.total } else { 0 }
-    }
-
-    /// The total still due at the hotel: [`Self::due_at_hotel`], or the rest of a stay that the hotel made dearer.
-    pub fn owed_at_hotel(&self) -> i64 {
-        let is_live = matches!(self.status, Status::Confirmed | Status::CheckedIn | Status::CheckedOut);
-        if is_live { (self.quote.total - self.paid()).max(0) } else { 0 }
-    }
-
     /// The currency of all amounts.
     pub const fn currency(&self) -> Currency {
         self.quote.currency
     }
 
-    /// The total price.
-    pub const fn total(&self) -> Money {
-        Money::new(self.quote.total, self.quote.currency)
-    }
-
-    /// All taxes, whether the nightly prices include them or not.
-    pub fn taxes(&self) -> &[TaxAmount] {
-        &self.quote.taxes
-    }
-
-    /// The amount paid, in minor units.
-    pub const fn paid(&self) -> i64 {
-        match self.payment {
-            PaymentState::Paid { amount, .. } => amount,
-            PaymentState::Unpaid | PaymentState::Open(_) => 0,
+    /// The quote. After an early departure it has the prices and taxes of the nights that were slept only.
+    pub fn price(&self) -> Cow<'_, Quote> {
+        let (departure, folio) = (self.departure(), &self.folio);
+        if departure == self.stay().check_out() {
+            return Cow::Borrowed(&self.quote);
         }
+        let in_total = |item: &FolioItem| item.is_of_night() && !item.is_tax_at_hotel();
+        let slept = self.quote.priced_nights().take_while(|(night, _)| *night < departure);
+        Cow::Owned(Quote {
+            nightly: slept.map(|(_, price)| price).collect(),
+            taxes: folio.taxes(in_total),
+            taxes_at_hotel: folio.taxes(FolioItem::is_tax_at_hotel),
+            total: folio.sum(in_total),
+            ..self.quote.clone()
+        })
+    }
+
+    /// The total of [`Self::price`].
+    pub fn total(&self) -> Money {
+        Money::new(self.price().total, self.quote.currency)
+    }
+
+    /// [`Totals::paid`](super::Totals::paid).
+    pub fn paid(&self) -> i64 {
+        self.totals().paid
     }
 
     /// Whether the guest or partner can cancel at `now`. A hold can be released until it ends.
@@ -410,22 +406,20 @@ impl Reservation {
         self.time_of(TimelineEvent::Cancelled)
     }
 
-    /// The fee of a cancellation by the guest at `now`, in minor units: 0 for a hold and until the deadline, then the policy's
-    /// share of the total, as [`Quote::penalty`] computes it.
+    /// The fee of a cancellation by the guest at `now`, in minor units: 0 for a hold and until the deadline, then
+    /// [`Quote::penalty`], as far as it is paid.
     pub fn penalty_at(&self, now: Timestamp) -> i64 {
-        if self.status == Status::Held || self.quote.policy.free_until.is_some_and(|until| now <= until) {
-            return 0;
-        }
-        self.quote.penalty()
+        if self.quote.policy.is_free_at(now) { 0 } else { self.quote.penalty().min(self.totals().fee_max) }
+    }
+
+    /// The refund of a cancellation with this fee, in minor units. Fees of earlier changes stay.
+    pub fn refund_with(&self, fee: i64) -> i64 {
+        (self.paid() - self.folio.sum(|item| matches!(item, FolioItem::Fee(_))) - fee).max(0)
     }
 
     /// The refund of a cancellation by the guest at `now`: 0 if nothing is paid or the guest cannot cancel any more.
     pub fn refund_at(&self, now: Timestamp) -> Money {
-        let amount = if self.status == Status::Confirmed && self.guest_can_cancel_at(now) {
-            (self.paid() - self.refunded - self.penalty_at(now)).max(0)
-        } else {
-            0
-        };
-        Money::new(amount, self.quote.currency)
+        let can_cancel = self.status == Status::Confirmed && self.guest_can_cancel_at(now);
+        Money::new(if can_cancel { self.refund_with(self.penalty_at(now)) } else { 0 }, self.quote.currency)
     }
 }

@@ -12,6 +12,7 @@ reason-too-late = وصل الدفع بعد انتهاء مهلة حفظ الغر
 reason-bank-mismatch = خصم البنك مبلغًا يختلف عن إجمالي الحجز
 reason-booking-lost = تعذّر الاحتفاظ بالحجز
 reason-changed = تغيّرت الإقامة وأصبحت أقل تكلفة
+reason-correction = تم تصحيح الدفعة
 reason-by-hotel = استرداد من الفندق
 method = وسيلة الدفع
 method-card = بطاقة

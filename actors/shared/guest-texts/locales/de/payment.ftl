@@ -12,6 +12,7 @@ reason-too-late = Die Zahlung kam an, als die Reservierung des Zimmers schon abg
 reason-bank-mismatch = Die Bank hat einen anderen Betrag als den Gesamtpreis abgebucht
 reason-booking-lost = Die Buchung konnte nicht gehalten werden
 reason-changed = Der Aufenthalt wurde geändert und kostet weniger
+reason-correction = Die Zahlung wurde berichtigt
 reason-by-hotel = Erstattung durch das Hotel
 method = Zahlungsart
 method-card = Karte

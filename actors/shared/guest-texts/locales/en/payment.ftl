@@ -14,6 +14,7 @@ reason-too-late = The payment arrived after the hold on the room had ended
 reason-bank-mismatch = The bank charged another amount than the total of the booking
 reason-booking-lost = The booking could not be kept
 reason-changed = The stay was changed and costs less
+reason-correction = The payment was corrected
 reason-by-hotel = Refund by the hotel
 method = Method
 method-card = Card

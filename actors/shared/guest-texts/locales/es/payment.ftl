@@ -12,6 +12,7 @@ reason-too-late = El pago llegó cuando el plazo de la habitación ya había ven
 reason-bank-mismatch = El banco cobró un importe distinto del total de la reserva
 reason-booking-lost = No se pudo mantener la reserva
 reason-changed = La estancia se modificó y cuesta menos
+reason-correction = El pago se corrigió
 reason-by-hotel = Devolución del hotel
 method = Medio de pago
 method-card = Tarjeta

@@ -12,6 +12,7 @@ reason-too-late = Le paiement est arrivé après l’expiration du délai de ré
 reason-bank-mismatch = La banque a débité un autre montant que le total de la réservation
 reason-booking-lost = La réservation n’a pas pu être maintenue
 reason-changed = Le séjour a été modifié et coûte moins cher
+reason-correction = Le paiement a été corrigé
 reason-by-hotel = Remboursement par l’hôtel
 method = Moyen de paiement
 method-card = Carte

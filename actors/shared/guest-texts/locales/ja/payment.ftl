@@ -12,6 +12,7 @@ reason-too-late = 客室の確保期限を過ぎてからお支払いが完了�
 reason-bank-mismatch = 予約の合計額と異なる金額が請求されたため
 reason-booking-lost = ご予約を確保できなかったため
 reason-changed = 宿泊内容の変更により料金が下がったため
+reason-correction = お支払いの訂正のため
 reason-by-hotel = ホテルからの返金
 method = お支払い方法
 method-card = カード

@@ -12,6 +12,7 @@ reason-too-late = O pagamento chegou depois do fim do prazo do quarto
 reason-bank-mismatch = O banco cobrou um valor diferente do total da reserva
 reason-booking-lost = Não foi possível manter a reserva
 reason-changed = A estadia foi alterada e custa menos
+reason-correction = O pagamento foi corrigido
 reason-by-hotel = Reembolso pelo hotel
 method = Meio de pagamento
 method-card = Cartão

@@ -97,8 +97,8 @@ pub(super) fn cancel_view(context: &PageContext, desk: &Desk, reservation: &Rese
         _ => false,
     };
     let price = |amount| money(context.locale, Money::new(amount, reservation.currency()));
-    let paid = reservation.paid() - reservation.refunded;
-    let fee = reservation.penalty_at(context.hotel_now).min(paid);
+    let paid = reservation.refund_with(0);
+    let fee = reservation.penalty_at(context.hotel_now);
     is_open.then(|| {
         json!({
             "paid": (paid > 0).then(|| price(paid)), "fee": (fee > 0).then(|| price(fee)), "fee_minor": fee,
@@ -134,7 +134,7 @@ pub(in crate::desk) async fn cancel(
     let cancelled = context.site.dependencies.client.call(&opened.desk.call, request).await;
     let locale = context.locale;
     let text = |cancelled: Reservation| {
-        let back = cancelled.latest_refund().map_or(0, |refund| refund.amount);
+        let back = opened.reservation.refund_with(cancelled.penalty());
         match back {
             0 => "The booking is cancelled.".to_owned(),
             back => {

@@ -6,8 +6,8 @@ use contracts::payments::{
     AwaitPayment, BankMode, HotelMethod, Payment, PaymentStatus, RecordPayment, Refund, RefundStatus,
     Refusal, RequestRefund, SettleRefund,
 };
-use contracts::reservations::{GetChangeDue, GetReservation, Reservation, Status};
-use domain::Money;
+use contracts::reservations::{GetReservation, Reservation, Status};
+use domain::{Money, PaymentId};
 use group::{Call, Failure};
 use poem::web::Path;
 use poem::{Response, handler};
@@ -32,21 +32,21 @@ pub(super) fn view(
 ) -> Value {
     let price = |amount| money(context.locale, Money::new(amount, reservation.currency()));
     let is_held = reservation.status == Status::Held;
-    let due = if is_held { reservation.quote.total } else { reservation.owed_at_hotel() };
+    let due = reservation.totals().due;
     let methods =
         HotelMethod::ALL.map(|method| json!({ "name": method.as_str(), "label": method_label(method) }));
     let paid = payments.unwrap_or_default().iter().filter(|payment| payment.amount.is_some());
-    let refundable = payments.unwrap_or_default().iter().find(|payment| left(payment) > 0);
+    let refundable = payments.unwrap_or_default().iter().filter(|payment| left(payment) > 0);
     json!({
-        "missing": payments.is_none(), "total": price(reservation.quote.total),
+        "missing": payments.is_none(), "due_field": format::amount_field(context.locale, due, reservation.currency()),
         "due": (due > 0).then(|| price(due)), "methods": methods, "once": token::random_secret("once_"),
         "card_href": (due > 0 && is_held).then(|| format!("/bookings/{}/pay", reservation.id)),
         "payments": paid.map(|payment| payment_view(context, desk, payment)).collect::<Vec<_>>(),
         "refundable": refundable.map(|payment| json!({
             "once": token::random_secret("once_"), "payment": payment.id.to_string(), "left": price(left(payment)),
             "amount": format::amount_field(context.locale, left(payment), reservation.currency()),
-            "at_hotel": is_at_hotel(payment),
-        })),
+            "at_hotel": is_at_hotel(payment), "receipt": payment.receipt_number,
+        })).collect::<Vec<_>>(),
     })
 }
 
@@ -112,8 +112,12 @@ pub(in crate::desk) async fn take_payment(
 ) -> Result<Response, PageError> {
     let method = HotelMethod::named(fields.get("method")).ok_or(PageError::BadRequest)?;
     let opened = Opened::of_form(&mut context, path, &fields).await?;
-    match record(&context, &opened.desk.call, &opened.reservation, method, fields.get("once")).await? {
-        Ok(paid) => {
+    let Some(paid) = typed_amount(&context, &fields, &opened.reservation) else {
+        context.flash("failed", "Nothing was recorded. Please type the amount as a number, for example 50.");
+        return Ok(context.redirect(&opened.href()));
+    };
+    match record(&context, &opened.desk.call, &opened.reservation, method, paid, fields.get("once")).await? {
+        Ok(()) => {
             let paid = money(context.locale, paid);
             context.flash("", format!("{paid} recorded as paid. The receipt is below."));
         }
@@ -122,15 +126,23 @@ pub(in crate::desk) async fn take_payment(
     Ok(context.redirect(&opened.href()))
 }
 
-/// Records a payment of all that is due, and waits until it has a receipt. The error says why there is none. `once` is the form's
+/// The positive amount in the field `amount`.
+fn typed_amount(context: &PageContext, fields: &Fields, reservation: &Reservation) -> Option<Money> {
+    let currency = reservation.currency();
+    let typed = parse_amount(context.locale, fields.get("amount"), format::minor_digits(currency))?;
+    (typed.at_least == typed.at_most && typed.at_most > 0).then(|| Money::new(typed.at_most, currency))
+}
+
+/// Records a payment, and waits until it has a receipt. The error says why there is none. `once` is the form's
 /// own: sent twice, it records one payment.
 pub(in crate::desk) async fn record(
     context: &PageContext,
     call: &Call,
     reservation: &Reservation,
     method: HotelMethod,
+    amount: Money,
     once: &str,
-) -> Result<Result<Money, String>, PageError> {
+) -> Result<Result<(), String>, PageError> {
     let bank = &context.site.dependencies.bank;
     let mode = match bank.test {
         false => BankMode::Live,
@@ -138,15 +150,13 @@ pub(in crate::desk) async fn record(
         true => BankMode::Test,
     };
     let client = &context.site.dependencies.client;
-    let (mut paid_as, mut due) = (reservation.id, reservation.total());
-    if reservation.due_at_hotel() == 0 && reservation.owed_at_hotel() > 0 {
-        match client.call(call, GetChangeDue { reservation: reservation.id }).await? {
-            Some(found) => (paid_as, due) = (found.paid_as, found.amount),
-            None => return Ok(Err("There is nothing left to pay for this booking.".to_owned())),
-        }
-    }
-    let (hotel, expected_amount) = (reservation.hotel(), Some(due));
-    let request = RecordPayment { hotel, reservation: paid_as, method, expected_amount, mode };
+    let request = RecordPayment {
+        hotel: reservation.hotel(),
+        reservation: reservation.id,
+        method,
+        amount: Some(amount),
+        mode,
+    };
     let keyed = call.with_key("desk payment", &reservation.id.to_string(), once);
     let payment = match client.call(&keyed, request).await {
         Ok(payment) => payment,
@@ -161,14 +171,14 @@ pub(in crate::desk) async fn record(
     let recorded = client.call(&call, AwaitPayment { payment, refund: None }).await?;
     Ok(match recorded.status {
         PaymentStatus::Failed => {
-            Err("The payment was not recorded: the booking has changed. Please check what is due.".to_owned())
+            Err("The payment was not recorded: this amount is not due. Please check the folio.".to_owned())
         }
         PaymentStatus::Processing => {
             Err("Recording takes longer than usual. Please reload this page in a moment.".to_owned())
         }
         _ => {
-            await_report(context, &call, reservation).await?;
-            Ok(due)
+            await_report(context, &call, reservation, payment).await?;
+            Ok(())
         }
     })
 }
@@ -178,11 +188,12 @@ async fn await_report(
     context: &PageContext,
     call: &Call,
     reservation: &Reservation,
+    payment: PaymentId,
 ) -> Result<(), PageError> {
     let request = GetReservation { reservation: reservation.id };
     while tokio::time::Instant::now() + REPORT_PAUSE < call.deadline {
         let now = context.site.dependencies.client.call(call, request.clone()).await?;
-        if now.status != Status::Held && now.owed_at_hotel() == 0 {
+        if now.payments.iter().any(|received| received.id == payment) {
             break;
         }
         tokio::time::sleep(REPORT_PAUSE).await;
@@ -198,26 +209,21 @@ pub(in crate::desk) async fn give_refund(
     fields: Fields,
 ) -> Result<Response, PageError> {
     let opened = Opened::of_form(&mut context, path, &fields).await?;
-    let currency = opened.reservation.currency();
-    let typed = parse_amount(context.locale, fields.get("amount"), format::minor_digits(currency));
-    let amount = match typed {
-        Some(bounds) if bounds.at_least == bounds.at_most && bounds.at_most > 0 => bounds.at_most,
-        _ => {
-            context
-                .flash("failed", "Nothing was refunded. Please type the amount as a number, for example 50.");
-            return Ok(context.redirect(&opened.href()));
-        }
+    let Some(amount) = typed_amount(&context, &fields, &opened.reservation) else {
+        context.flash("failed", "Nothing was refunded. Please type the amount as a number, for example 50.");
+        return Ok(context.redirect(&opened.href()));
     };
     let call = opened.desk.call.with_key("desk refund", fields.get("payment"), fields.get("once"));
     let payment = fields.get("payment").parse().map_err(|_| PageError::BadRequest)?;
-    let request = RequestRefund { payment, amount: Some(amount), reason: fields.get("reason").to_owned() };
+    let (reason, is_correction) = (fields.get("reason").to_owned(), !fields.get("correction").is_empty());
+    let request = RequestRefund { payment, amount: Some(amount.amount), reason, is_correction };
     let refunded = context.site.dependencies.client.call(&call, request).await;
     if let Err(Failure::KeyReused) = refunded {
         context
             .flash("failed", "This refund was sent before with another amount. Please check the payments.");
         return Ok(context.redirect(&opened.href()));
     }
-    let text = format!("{} refunded.", money(context.locale, Money::new(amount, currency)));
+    let text = format!("{} refunded.", money(context.locale, amount));
     opened.show_result(context, refunded.map(|_| text), "")
 }
 
@@ -245,7 +251,6 @@ impl Explain for Refusal {
                 "A payment by card is in progress for this booking. Please wait until it has succeeded or failed."
                     .to_owned()
             }
-            Self::AlreadyPaid(_) => "This booking is paid already.".to_owned(),
             Self::MoreThanLeft { left: 0 } => "All of this payment has been refunded already.".to_owned(),
             Self::MoreThanLeft { .. } => {
                 "Nothing was refunded: this is more than what is left of the payment.".to_owned()

@@ -1,0 +1,89 @@
+//! The checks around the creation of a payment.
+
+use contracts::payments::{CountCardAttempt, ListReservationPayments, NotPayable};
+use contracts::reservations::{GetPayable, GetReservation, Refusal, Reservation};
+use domain::{Money, ReservationId};
+use edge::{ApiError, Caller, Problem};
+use group::{Call, Failure};
+
+use super::problems::{PAYMENT_OPEN, reservation_problem};
+use super::{Api, PartAmount};
+
+impl Api {
+    pub(super) async fn reservation(
+        &self,
+        call: &Call,
+        reservation: ReservationId,
+    ) -> Result<Reservation, ApiError> {
+        let found = self.client.call(call, GetReservation { reservation }).await;
+        found.map_err(|failure| edge::api_error(failure, reservation_problem))
+    }
+
+    /// The amount of a request. Without a currency, it is in that of the reservation.
+    pub(super) async fn amount(
+        &self,
+        call: &Call,
+        reservation: ReservationId,
+        amount: Option<PartAmount>,
+    ) -> Result<Option<Money>, ApiError> {
+        let Some(PartAmount { amount, currency }) = amount else { return Ok(None) };
+        let currency = match currency {
+            Some(code) => api_types::currency(&code, "/amount/currency")?,
+            None => self.reservation(call, reservation).await?.currency(),
+        };
+        Ok(Some(Money::new(amount, currency)))
+    }
+
+    /// Refuses a payment that the caller may not make, or that is not due. A request with an idempotency key may be the retry of
+    /// one that has paid the amount: then the problem is returned, and applies only if the payment fails.
+    pub(super) async fn check_payable(
+        &self,
+        call: &Call,
+        request: GetPayable,
+        has_key: bool,
+    ) -> Result<Option<Problem>, ApiError> {
+        match self.client.call(call, request).await {
+            // Payments knows by itself whether a payment is open; reservations learns a moment later that one has failed.
+            Ok(_) | Err(Failure::Refused(Refusal::NotPayable(NotPayable::PaymentOpen))) => Ok(None),
+            Err(Failure::Refused(
+                refusal @ Refusal::NotPayable(
+                    NotPayable::NotHeld | NotPayable::Paid | NotPayable::WrongAmount { .. },
+                ),
+            )) if has_key => Ok(Some(reservation_problem(refusal))),
+            Err(failure) => Err(edge::api_error(failure, reservation_problem)),
+        }
+    }
+
+    /// Limits the cards that a guest tries.
+    pub(super) async fn count_card_attempt(
+        &self,
+        caller: &Caller,
+        request: &poem::Request,
+    ) -> Result<(), ApiError> {
+        // `payments` would count nothing for an OAuth client. It verifies the token when the payment is started.
+        if caller.unverified_subject().is_some_and(|subject| !CountCardAttempt::concerns(&subject)) {
+            return Ok(());
+        }
+        let limits = &self.settings.card_limits;
+        let address = limits.hash(edge::ClientAddress::of(request));
+        let (visitor_max, address_max) = (limits.visitor_max, limits.address_max);
+        self.call(&caller.call(), CountCardAttempt { address, visitor_max, address_max }).await
+    }
+
+    /// Adds the id of the reservation's open payment to a problem that says that there is one.
+    pub(super) async fn with_open_payment(
+        &self,
+        call: &Call,
+        reservation: ReservationId,
+        problem: Problem,
+    ) -> Problem {
+        if !std::ptr::eq(problem.kind(), &PAYMENT_OPEN) {
+            return problem;
+        }
+        let found = self.client.call(call, ListReservationPayments { reservation }).await.unwrap_or_default();
+        match found.into_iter().find(|payment| payment.is_open()) {
+            Some(open) => problem.with("payment_id", &open.id.to_string()),
+            None => problem,
+        }
+    }
+}

@@ -1,0 +1,52 @@
+//! Passes each command to its transition.
+
+use contracts::reservations::{Command, Refusal, Reply};
+use group::Turn;
+
+use crate::booking::{
+    admission, book_for_guest, cancel, change, check_out, front_desk, hold, links, modify, notes, payment,
+    reconciliation, review_stay, undo,
+};
+use crate::hotel::put;
+use crate::inventory::{calendar_history, set_calendar};
+use crate::{Reservations, configure, test_clock};
+
+#[allow(clippy::unit_arg, reason = "requests without a result reply with the unit value")]
+pub(crate) fn dispatch(turn: &mut Turn<'_, Reservations>, command: Command) -> Result<Reply, Refusal> {
+    Ok(match command {
+        Command::ImportHotels(request) => put::import(turn, request)?.into(),
+        Command::OpenPayment(request) => payment::open(turn, request).into(),
+        Command::PaymentSucceeded(request) => payment::succeeded(turn, request).into(),
+        Command::PaymentFailed(request) => payment::failed(turn, request).into(),
+        Command::RefundChanged(request) => payment::refund_changed(turn, request).into(),
+        Command::Hold(request) => hold::hold(turn, request)?.into(),
+        Command::Modify(request) => modify::modify(turn, request)?.into(),
+        Command::Cancel(request) => cancel::cancel(turn, request)?.into(),
+        Command::PutHotel(request) => put::put(turn, request)?.into(),
+        Command::SetCalendar(request) => set_calendar::set_calendar(turn, request)?.into(),
+        Command::CheckIn(request) => front_desk::check_in(turn, request)?.into(),
+        Command::CheckOut(request) => check_out::check_out(turn, &request)?.into(),
+        Command::NoShow(request) => front_desk::no_show(turn, request)?.into(),
+        Command::AdmitHold(request) => admission::admit_hold(turn, &request)?.into(),
+        Command::EndAdmission(request) => admission::end_admission(turn, &request)?.into(),
+        Command::Undo(request) => undo::undo(turn, &request)?.into(),
+        Command::Configure(request) => configure::configure(turn, &request).into(),
+        Command::PaymentAccepted(request) => payment::accepted(turn, request).into(),
+        Command::AddRoomType(request) => put::add_room_type(turn, request)?.into(),
+        Command::SendLink(request) => links::send_link(turn, request)?.into(),
+        Command::RevokeLinks(request) => links::revoke_links(turn, request)?.into(),
+        Command::ReconcilePayment(request) => reconciliation::reconcile_payment(turn, request).into(),
+        Command::BeginPass(request) => reconciliation::begin_pass(turn, request).into(),
+        Command::CreateTestClock(request) => test_clock::create(turn, request)?.into(),
+        Command::AdvanceTestClock(request) => test_clock::advance(turn, request)?.into(),
+        Command::DeleteTestClock(request) => test_clock::delete(turn, &request)?.into(),
+        Command::BookForGuest(request) => book_for_guest::book_for_guest(turn, request)?.into(),
+        Command::UndoCalendarChange(request) => calendar_history::undo(turn, &request)?.into(),
+        Command::AddNote(request) => notes::add_note(turn, request)?.into(),
+        Command::MarkReconciled(request) => reconciliation::mark_reconciled(turn, request).into(),
+        Command::ChangeStay(request) => change::change_stay(turn, request)?.into(),
+        Command::MailLink(request) => links::mail_link(turn, request).into(),
+        Command::ReviewStay(request) => review_stay::review_stay(turn, request)?.into(),
+        Command::WithdrawChange(request) => change::withdraw_change(turn, request)?.into(),
+    })
+}

@@ -1,0 +1,28 @@
+//! Staff book for a guest. Such a booking belongs to the hotel, so that it does not depend on who made it. If the guest pays
+//! at the hotel, it is confirmed at once.
+
+use contracts::HotelTask;
+use contracts::reservations::{BookForGuest, DeskPayment, Hold, Refusal, Reservation, Status, TimelineEvent};
+use group::Turn;
+
+use super::{confirm, hold, record, save};
+use crate::{Reservations, access, clock};
+
+pub(crate) fn book_for_guest(
+    turn: &mut Turn<'_, Reservations>,
+    request: BookForGuest,
+) -> Result<Reservation, Refusal> {
+    let BookForGuest { quote, guest, requests, reference, payment, details } = request;
+    access::require(turn.caller(), quote.hotel, HotelTask::Bookings)?;
+    let owner = quote.hotel.to_string();
+    let request = Hold { quote, guest, requests, reference, admission: None, details };
+    let mut reservation = hold::hold_for(turn, request, owner)?;
+    // A stay with a total of 0 is confirmed already.
+    if payment == DeskPayment::Card || reservation.status != Status::Held {
+        return Ok(reservation);
+    }
+    let now = clock::now(turn, reservation.hotel());
+    record(&mut reservation, now, TimelineEvent::PayAtHotel);
+    confirm(turn, &mut reservation, now);
+    Ok(save(turn, reservation, now))
+}

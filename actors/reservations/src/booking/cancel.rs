@@ -1,0 +1,140 @@
+//! Cancels a reservation. A hold is released free of charge. A guest or partner who cancels a paid reservation pays the fee that
+//! its policy sets at this instant, and can cancel until the end of the check-in day. The hotel can cancel until check-out; then
+//! everything is refunded, unless staff sets a fee.
+
+use contracts::reservations::{
+    Cancel, CancelledBy, FeeKind, InvalidField, Refusal, Reservation, Status, TimelineEvent,
+};
+use contracts::{HotelTask, staff_may};
+use domain::Money;
+use group::Turn;
+use protocol::{Principal, Timestamp};
+
+use super::{cancel_open_payment, find_expected, mail, record, release_rooms, save};
+use crate::folio::Posting;
+use crate::folio::refund::refund_overpayment;
+use crate::{Occasion, Reservations, clock, zone};
+
+pub(crate) fn cancel(turn: &mut Turn<'_, Reservations>, request: Cancel) -> Result<Reservation, Refusal> {
+    let mut reservation = find_expected(turn, request.reservation, request.expect)?;
+    let now = clock::now(turn, reservation.hotel());
+    let is_staff = contracts::staff_may(turn.caller(), reservation.hotel(), HotelTask::Bookings);
+    let by = cancelled_by(Caller { principal: turn.caller(), is_staff }, &reservation, request.penalty)?;
+    let (was_confirmed, penalty) = match reservation.status {
+        Status::Held => (false, held_penalty(request.penalty)?),
+        Status::Confirmed => {
+            let until = cancellable_until(turn, &reservation, by);
+            if now > until {
+                return Err(Refusal::TooLateToCancel { until, by });
+            }
+            (true, paid_penalty(&reservation, by, request.penalty, now)?)
+        }
+        // A retry, because the first reply was lost.
+        Status::Cancelled => return Ok(reservation),
+        status @ (Status::CheckedIn | Status::CheckedOut | Status::Expired | Status::NoShow) => {
+            return Err(Refusal::WrongStatus { status });
+        }
+    };
+    // No writes above this line, no refusals below it.
+    release_rooms(turn, &reservation, now);
+    cancel_open_payment(turn, &reservation);
+    reservation.status = Status::Cancelled;
+    reservation.cancelled_by = Some(by);
+    reservation.hold_expires_at = None;
+    record(&mut reservation, now, TimelineEvent::Cancelled);
+    if was_confirmed {
+        Posting::at(turn, &reservation, now).void_stay(&mut reservation, FeeKind::Cancellation, penalty);
+        refund_overpayment(turn, &mut reservation, None);
+        mail(turn, reservation.id, Occasion::Cancelled);
+    }
+    Ok(save(turn, reservation, now))
+}
+
+/// Who asks for a change, and whether this is staff that handles the hotel's bookings.
+#[derive(Clone, Copy)]
+pub(crate) struct Caller<'a> {
+    pub principal: &'a Principal,
+    pub is_staff: bool,
+}
+
+impl<'a> Caller<'a> {
+    /// For queries.
+    pub fn of(principal: &'a Principal, reservation: &Reservation) -> Self {
+        let is_staff = staff_may(principal, reservation.hotel(), HotelTask::Bookings);
+        Self { principal, is_staff }
+    }
+}
+
+/// Who cancels or changes. A person's own booking is cancelled by the guest, even if this person works for the hotel, unless the request
+/// sets the fee.
+pub(crate) fn cancelled_by(
+    Caller { principal: caller, is_staff }: Caller<'_>,
+    reservation: &Reservation,
+    penalty: Option<Money>,
+) -> Result<CancelledBy, Refusal> {
+    let owner = reservation.owner.as_str();
+    let is_person = owner.starts_with("usr_") || owner.starts_with("gst_");
+    let own_booking = is_person && caller.effective_subject() == owner;
+    if is_staff && (!own_booking || penalty.is_some()) {
+        return Ok(CancelledBy::Hotel);
+    }
+    if penalty.is_some() {
+        return Err(Refusal::Invalid(InvalidField::FeeNotByHotel));
+    }
+    // Pages are used by guests, also for bookings that a partner made.
+    let is_guest = is_person || caller.as_service().is_some();
+    Ok(if is_guest { CancelledBy::Guest } else { CancelledBy::Partner })
+}
+
+/// Until when a paid reservation can be cancelled. Afterwards the hotel records a no-show or refunds the payment.
+fn cancellable_until(turn: &Turn<'_, Reservations>, reservation: &Reservation, by: CancelledBy) -> Timestamp {
+    match by {
+        CancelledBy::Guest | CancelledBy::Partner => reservation.quote.policy.guest_until,
+        CancelledBy::Hotel => {
+            let time_zone = zone::in_turn(turn, &reservation.quote.time_zone);
+            let time = crate::booking::front_desk::times(turn, reservation).check_out;
+            time.on(reservation.stay().check_out(), &time_zone)
+        }
+    }
+}
+
+fn held_penalty(requested: Option<Money>) -> Result<i64, Refusal> {
+    match requested {
+        None | Some(Money { amount: 0, .. }) => Ok(0),
+        Some(_) => Err(Refusal::Invalid(InvalidField::FeeOfHold)),
+    }
+}
+
+fn paid_penalty(
+    reservation: &Reservation,
+    by: CancelledBy,
+    requested: Option<Money>,
+    now: Timestamp,
+) -> Result<i64, Refusal> {
+    let paid = reservation.totals().fee_max;
+    match by {
+        CancelledBy::Guest | CancelledBy::Partner => Ok(reservation.penalty_at(now)),
+        CancelledBy::Hotel => checked_fee(reservation, requested, paid, InvalidField::FeeRange { paid }),
+    }
+}
+
+/// The fee that staff has set, in minor units; 0 without one. Above `max` it is refused as `too_high`.
+pub(super) fn checked_fee(
+    reservation: &Reservation,
+    fee: Option<Money>,
+    max: i64,
+    too_high: InvalidField,
+) -> Result<i64, Refusal> {
+    let Some(fee) = fee else { return Ok(0) };
+    let currency = reservation.currency();
+    let increment = currency.rounding_increment();
+    Err(Refusal::Invalid(if fee.currency != currency {
+        InvalidField::FeeCurrency { currency }
+    } else if fee.amount % increment != 0 {
+        InvalidField::FeeIncrement { currency, increment }
+    } else if !(0..=max).contains(&fee.amount) {
+        too_high
+    } else {
+        return Ok(fee.amount);
+    }))
+}

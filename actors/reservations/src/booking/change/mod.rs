@@ -1,0 +1,198 @@
+//! Changes a stay: releases the rooms of the old one and takes those of the new one, or does neither.
+
+pub(crate) mod past_nights;
+pub(crate) mod pending;
+pub(crate) mod terms;
+
+use contracts::HotelTask;
+use contracts::reservations::{
+    AdmissionEnd, ChangeStatus, ChangeStay, ChangedReservation, PreviewChange, Quote, Refusal, Reservation,
+    Status, StayChange, TimelineEvent, WithdrawChange,
+};
+use group::Turn;
+use protocol::Timestamp;
+
+use self::terms::{check_dates, open_for};
+use super::cancel::Caller;
+use super::hold::check_quote;
+use super::{
+    cancel_open_payment, confirm, end_admission, find_expected, find_visible, invite_to_review, mail, record,
+    save,
+};
+use crate::clock::HotelClock;
+use crate::folio::refund::refund_overpayment;
+use crate::folio::{LINES_MAX, Posting};
+use crate::inventory::booking_window::BookingWindow;
+use crate::inventory::calendar::Calendar;
+use crate::inventory::taken::{self, Taken};
+use crate::state::{BY_HOTEL, ROOMS, SETTINGS};
+use crate::{Occasion, Reservations, zone};
+
+/// The most changes of a confirmed reservation.
+const CHANGES_MAX: u8 = 63;
+
+pub(crate) fn change_stay(
+    turn: &mut Turn<'_, Reservations>,
+    request: ChangeStay,
+) -> Result<ChangedReservation, Refusal> {
+    let ChangeStay { reservation: id, expect, quote, penalty, admission, keep_price } = request;
+    let found = find_visible(turn, id)?;
+    // A retry, because the first reply was lost.
+    if let Some(change) = made(&found, &quote) {
+        return Ok(ChangedReservation { reservation: found, change });
+    }
+    let mut reservation = find_expected(turn, id, expect)?;
+    check_quote(&quote, &reservation.owner)?;
+    let clock = HotelClock::of(turn, reservation.hotel());
+    let now = clock.now;
+    let by_staff = contracts::staff_may(turn.caller(), reservation.hotel(), HotelTask::Bookings);
+    let caller = Caller { principal: turn.caller(), is_staff: by_staff };
+    let mut change = terms::terms(
+        caller,
+        &reservation,
+        PreviewChange { reservation: id, quote, penalty, keep_price },
+        now,
+    )?;
+    let waits = change.payable > 0;
+    let is_held = reservation.status == Status::Held;
+    // Callers who manage the hotel could close its nights anyway.
+    if (waits || is_held) && admission.is_none() && !by_staff {
+        return Err(Refusal::NotAdmitted);
+    }
+    if reservation.changes.number >= CHANGES_MAX || reservation.folio.lines.len() >= LINES_MAX {
+        return Err(Refusal::TooManyChanges { limit: CHANGES_MAX });
+    }
+    let before = taken::of_reservation(&reservation);
+    let new = taken::of_quote(&change.quote);
+    check_sold(turn, &reservation, &before, &change.quote, now)?;
+    let after = if waits { taken::of_both(&taken::of_quote(&reservation.quote), &new) } else { new };
+    taken::check(turn, &before, &after, Posting::at(turn, &reservation, now).today)?;
+    // No writes above this line, no refusals below it.
+    taken::exchange(turn, reservation.hotel(), &before, &after, now);
+    if is_held {
+        // The rooms are counted once.
+        if let Some(former) = admission.and_then(|new| reservation.admission.replace(new)) {
+            end_admission(turn, id, reservation.owner.clone(), former, AdmissionEnd::Refused);
+        }
+        change.status = ChangeStatus::Done;
+        change_hold(turn, &mut reservation, change.quote.clone(), now);
+        return Ok(ChangedReservation { reservation: save(turn, reservation, now), change });
+    }
+    pending::give_up(turn, &mut reservation, now);
+    let changes = &mut reservation.changes;
+    changes.number += 1;
+    // What the hotel agrees to is the measure of later changes by the guest.
+    changes.agreed_total =
+        if by_staff { None } else { changes.agreed_total.or(Some(reservation.quote.total)) };
+    let admission = admission.map(|admission| (turn.caller().effective_subject().to_owned(), admission));
+    if waits {
+        pending::begin(turn, &mut reservation, change, admission);
+    } else {
+        // Nothing is held unpaid.
+        if let Some((owner, admission)) = admission {
+            end_admission(turn, id, owner, admission, AdmissionEnd::Refused);
+        }
+        take_effect(turn, &mut reservation, change, now);
+    }
+    let change = reservation.change().expect("a change was just made").clone();
+    Ok(ChangedReservation { reservation: save(turn, reservation, now), change })
+}
+
+pub(crate) fn withdraw_change(
+    turn: &mut Turn<'_, Reservations>,
+    request: WithdrawChange,
+) -> Result<Reservation, Refusal> {
+    let mut reservation = find_visible(turn, request.reservation)?;
+    // Withdrawn before, or ended by itself.
+    if reservation.changes.pending.is_none() {
+        return Ok(reservation);
+    }
+    // No writes above this line, no refusals below it.
+    let now = HotelClock::of(turn, reservation.hotel()).now;
+    pending::end(turn, &mut reservation, now);
+    Ok(save(turn, reservation, now))
+}
+
+/// The change that this very quote has made, or that waits for its payment.
+fn made(reservation: &Reservation, quote: &Quote) -> Option<StayChange> {
+    let made = reservation.change()?;
+    let is_current =
+        made.status == ChangeStatus::AwaitingPayment || terms::is_same(&reservation.quote, &made.quote);
+    (is_current && made.quote.expires_at == quote.expires_at && terms::is_same(&made.quote, quote))
+        .then(|| made.clone())
+}
+
+/// Refuses stays that are not on sale. An offer guarantees the price, not that the hotel still sells these nights.
+fn check_sold(
+    turn: &Turn<'_, Reservations>,
+    reservation: &Reservation,
+    own: &Taken,
+    quote: &Quote,
+    now: Timestamp,
+) -> Result<(), Refusal> {
+    let facts = turn.get(&ROOMS, &quote.room_type).filter(|facts| facts.hotel == quote.hotel);
+    let facts = facts.ok_or(Refusal::NoSuchRoomType)?;
+    if now > quote.expires_at || quote.currency != facts.currency || quote.currency != reservation.currency()
+    {
+        return Err(Refusal::OfferExpired);
+    }
+    // The guest keeps a rate that has gone off sale since.
+    let same_rate = (quote.room_type, quote.rate_plan) == (reservation.room_type(), reservation.rate_plan());
+    if !same_rate && !facts.sells(quote.rate_plan) {
+        return Err(Refusal::Inactive);
+    }
+    let horizon_days = turn.get(&SETTINGS, &0).unwrap_or_default().horizon_days;
+    let (stay, time_zone) = (quote.stay, zone::in_turn(turn, &facts.time_zone));
+    let is_staff = contracts::staff_may(turn.caller(), quote.hotel, HotelTask::Bookings);
+    let today = facts.times.business_date(&time_zone, now);
+    check_dates(reservation, stay, BookingWindow::new(&time_zone, facts.times, now, horizon_days, is_staff))?;
+    let mut calendar = Calendar::of_turn(turn, quote.room_type, stay.check_in(), stay.check_out());
+    open_for(&mut calendar, own, reservation, stay, today);
+    calendar.check_restrictions(stay)
+}
+
+/// Nothing is paid: the hold gets the new stay and total. If the payment that is cancelled here succeeds all the same, it has the
+/// former total and is refunded.
+fn change_hold(
+    turn: &mut Turn<'_, Reservations>,
+    reservation: &mut Reservation,
+    quote: Quote,
+    now: Timestamp,
+) {
+    cancel_open_payment(turn, reservation);
+    reservation.open_payment = None;
+    reservation.quote = quote;
+    record(reservation, now, TimelineEvent::StayChanged);
+    if reservation.quote.total == 0 {
+        confirm(turn, reservation, now);
+    }
+}
+
+/// Gives a reservation that is not a hold its new stay, with the payment of the change if it has one. The rooms are exchanged by the
+/// caller.
+fn take_effect(
+    turn: &mut Turn<'_, Reservations>,
+    reservation: &mut Reservation,
+    change: StayChange,
+    now: Timestamp,
+) {
+    let place =
+        |reservation: &Reservation| (reservation.hotel(), reservation.stay().check_in(), reservation.id);
+    turn.remove(&BY_HOTEL, &place(reservation));
+    let ends_earlier = change.quote.stay.check_out() < reservation.stay().check_out();
+    let (posting, since) = (Posting::at(turn, reservation, now), reservation.folio.lines.len());
+    terms::post(reservation, &change, posting);
+    if let Some(payment) = change.payment {
+        posting.payment(reservation, payment, change.payable);
+    }
+    let refund = refund_overpayment(turn, reservation, Some(since));
+    turn.put(&BY_HOTEL, &place(reservation), &());
+    if ends_earlier {
+        invite_to_review::schedule(turn, reservation);
+    }
+    let (status, due_at_hotel) = (ChangeStatus::Done, reservation.totals().due_for_stay);
+    reservation.changes.latest =
+        Some(Box::new(StayChange { status, expires_at: None, refund, due_at_hotel, ..change }));
+    record(reservation, now, TimelineEvent::StayChanged);
+    mail(turn, reservation.id, Occasion::StayChanged { number: reservation.changes.number });
+}

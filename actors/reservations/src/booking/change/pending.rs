@@ -1,0 +1,76 @@
+//! A change that waits for its payment. The rooms of both stays are held for as long as a hold lasts; then the old stay stands.
+
+use contracts::payments::CancelPayment;
+use contracts::reservations::{
+    AdmissionEnd, AdmissionId, ChangeStatus, PendingChange, Reservation, StayChange, TimelineEvent,
+};
+use domain::{Money, PaymentId};
+use group::Turn;
+use protocol::Timestamp;
+
+use super::take_effect;
+use crate::Reservations;
+use crate::booking::{end_admission, record};
+use crate::clock::HotelClock;
+use crate::inventory::taken;
+use crate::state::{SETTINGS, Timer};
+
+/// Holds a change until it is paid. The caller has taken the rooms.
+pub(super) fn begin(
+    turn: &mut Turn<'_, Reservations>,
+    reservation: &mut Reservation,
+    change: StayChange,
+    admission: Option<(String, AdmissionId)>,
+) {
+    let clock = HotelClock::of(turn, reservation.hotel());
+    let expires_at = clock.now.plus_secs(turn.get(&SETTINGS, &0).unwrap_or_default().hold_secs.into());
+    let change = StayChange { status: ChangeStatus::AwaitingPayment, expires_at: Some(expires_at), ..change };
+    reservation.changes.pending = Some(Box::new(PendingChange { change, extended: false, admission }));
+    record(reservation, clock.now, TimelineEvent::ChangeHeld);
+    clock.schedule(turn, expires_at, reservation.id, Timer::ExpireHold(reservation.id));
+}
+
+/// Ends the change that waits, if there is one, and releases the rooms that only the new stay needs.
+pub(crate) fn end(turn: &mut Turn<'_, Reservations>, reservation: &mut Reservation, now: Timestamp) {
+    let Some(change) = reservation.pending_change() else { return };
+    let old = taken::of_quote(&reservation.quote);
+    let both = taken::of_both(&old, &taken::of_quote(&change.quote));
+    taken::exchange(turn, reservation.hotel(), &both, &old, now);
+    give_up(turn, reservation, now);
+}
+
+/// Ends the change that waits, if there is one. The caller releases its rooms.
+pub(super) fn give_up(turn: &mut Turn<'_, Reservations>, reservation: &mut Reservation, now: Timestamp) {
+    let Some(pending) = reservation.changes.pending.take() else { return };
+    if let Some(payment) = pending.change.payment {
+        turn.emit(reservation.id.0, CancelPayment { payment });
+    }
+    if let Some((owner, admission)) = pending.admission {
+        end_admission(turn, reservation.id, owner, admission, AdmissionEnd::Released);
+    }
+    record(reservation, now, TimelineEvent::ChangeEnded);
+}
+
+/// Changes the stay if this is the payment that it waits for, and returns whether it is.
+pub(crate) fn pay(
+    turn: &mut Turn<'_, Reservations>,
+    reservation: &mut Reservation,
+    payment: PaymentId,
+    amount: Money,
+    now: Timestamp,
+) -> bool {
+    let is_paid = |change: &StayChange| {
+        change.payment == Some(payment) && Money::new(change.payable, change.quote.currency) == amount
+    };
+    let Some(pending) = reservation.changes.pending.take_if(|pending| is_paid(&pending.change)) else {
+        return false;
+    };
+    let new = taken::of_quote(&pending.change.quote);
+    let both = taken::of_both(&taken::of_quote(&reservation.quote), &new);
+    taken::exchange(turn, reservation.hotel(), &both, &new, now);
+    if let Some((owner, admission)) = pending.admission {
+        end_admission(turn, reservation.id, owner, admission, AdmissionEnd::Paid);
+    }
+    take_effect(turn, reservation, pending.change, now);
+    true
+}

@@ -1,0 +1,90 @@
+//! Check-out. Before the last night it is an early departure: the nights that are left are released, and a fee takes their place on
+//! the folio. The rest is refunded when the hotel's day ends, because until then the check-out can be undone.
+
+use contracts::HotelTask;
+use contracts::reservations::{CheckOut, InvalidField, Refusal, Reservation, Status, TimelineEvent};
+use domain::{HotelTimes, Stay};
+use group::{Turn, View};
+use jiff::tz::TimeZone;
+use protocol::{Principal, Timestamp};
+
+use super::cancel::checked_fee;
+use super::front_desk::refund_at;
+use super::{find_visible, invite_to_review, record, release_nights, save};
+use crate::folio::Posting;
+use crate::state::ROOMS;
+use crate::{Reservations, access, clock, zone};
+
+pub(crate) fn check_out(
+    turn: &mut Turn<'_, Reservations>,
+    request: &CheckOut,
+) -> Result<Reservation, Refusal> {
+    let found = find_visible(turn, request.reservation)?;
+    let facts = turn.get(&ROOMS, &found.room_type()).expect("a reservation's room type is never removed");
+    let (zone, now) = (zone::in_turn(turn, &facts.time_zone), clock::now(turn, found.hotel()));
+    let mut reservation = checked_out(turn.caller(), found, request, facts.times, &zone, now)?;
+    // No writes above this line, no refusals below it.
+    if let Ok(unused) = Stay::new(reservation.departure(), reservation.stay().check_out()) {
+        release_nights(turn, &reservation, unused, now);
+        invite_to_review::schedule(turn, &reservation);
+        refund_at(turn, &mut reservation, facts.times.end_of_day(&zone, now));
+    }
+    Ok(save(turn, reservation, now))
+}
+
+/// The reservation as it would be after the check-out.
+pub(crate) fn preview(
+    view: &View<'_>,
+    caller: &Principal,
+    found: Reservation,
+    request: &CheckOut,
+) -> Result<Reservation, Refusal> {
+    let facts = view.get(&ROOMS, &found.room_type()).ok_or(Refusal::NoSuchRoomType)?;
+    let (zone, now) = (zone::named(&facts.time_zone), clock::now_in(view, found.hotel()));
+    let reservation = checked_out(caller, found, request, facts.times, &zone, now)?;
+    Ok(Reservation { refund_due_at: Some(facts.times.end_of_day(&zone, now)), ..reservation })
+}
+
+/// After the stay, it is also allowed for a confirmed reservation, whose check-in was not recorded.
+fn checked_out(
+    caller: &Principal,
+    mut reservation: Reservation,
+    request: &CheckOut,
+    times: HotelTimes,
+    zone: &TimeZone,
+    now: Timestamp,
+) -> Result<Reservation, Refusal> {
+    access::require(caller, reservation.hotel(), HotelTask::Bookings)?;
+    let stay = reservation.stay();
+    let departure = match reservation.status {
+        // The time zone of the hotel may have been corrected since check-in.
+        Status::CheckedIn => zone::today(zone, now).max(stay.check_in()),
+        Status::Confirmed if now >= times.check_out.on(stay.check_out(), zone) => stay.check_out(),
+        status => return Err(Refusal::WrongStatus { status }),
+    };
+    let difference = reservation.price_from(departure);
+    let fee = match (request.penalty, request.keep_price) {
+        (None, false) => reservation.fee_for(difference, now),
+        (None, true) => difference,
+        (Some(_), false) => checked_fee(
+            &reservation,
+            request.penalty,
+            difference,
+            InvalidField::FeeAboveDifference { difference },
+        )?,
+        (Some(_), true) => return Err(Refusal::Invalid(InvalidField::KeepPrice)),
+    };
+    reservation.departed_on = Some(departure);
+    reservation.status = Status::CheckedOut;
+    record(&mut reservation, now, TimelineEvent::CheckedOut);
+    if departure < stay.check_out() {
+        reservation.undo_from = Some(reservation.folio.lines.len() as u32);
+        Posting { now, today: times.business_date(zone, now) }.early_departure(
+            &mut reservation,
+            departure,
+            fee,
+        );
+        record(&mut reservation, now, TimelineEvent::DepartedEarly);
+    }
+    Ok(reservation)
+}

@@ -1,0 +1,131 @@
+//! Holds rooms for every night of a stay, or for none. A stay with a total of 0 has nothing to wait for: it is confirmed.
+
+use contracts::HotelTask;
+use contracts::reservations::{
+    BookingLink, Changes, Folio, Hold, InvalidField, PartyError, Quote, ROOMS_MAX, Refusal, Reservation,
+    Status, TimelineEntry, TimelineEvent, check_children,
+};
+use group::Turn;
+
+use super::{author, confirm};
+use crate::clock::HotelClock;
+use crate::inventory::booking_window::BookingWindow;
+use crate::inventory::calendar::Calendar;
+use crate::state::{BY_OWNER, BY_REFERENCE, RESERVATIONS, ROOMS, SETTINGS, Timer, rank, short_hash};
+use crate::{Reservations, publish, zone};
+
+pub(crate) fn hold(turn: &mut Turn<'_, Reservations>, request: Hold) -> Result<Reservation, Refusal> {
+    let owner = turn.caller().effective_subject().to_owned();
+    hold_for(turn, request, owner)
+}
+
+/// Holds rooms for an owner, who is not the caller if staff books.
+pub(crate) fn hold_for(
+    turn: &mut Turn<'_, Reservations>,
+    request: Hold,
+    owner: String,
+) -> Result<Reservation, Refusal> {
+    let Hold { quote, guest, requests, reference, admission, details } = request;
+    let (stay, rooms, total) = (quote.stay, quote.rooms, quote.total);
+    let clock = HotelClock::of(turn, quote.hotel);
+    let now = clock.now;
+    let settings = turn.get(&SETTINGS, &0).unwrap_or_default();
+    check_quote(&quote, &owner)?;
+    details.check().map_err(Refusal::Invalid)?;
+    let is_staff = contracts::staff_may(turn.caller(), quote.hotel, HotelTask::Bookings);
+    // Callers who manage the hotel could close its nights anyway.
+    if admission.is_none() && !is_staff {
+        return Err(Refusal::NotAdmitted);
+    }
+    let facts = turn.get(&ROOMS, &quote.room_type).filter(|facts| facts.hotel == quote.hotel);
+    let facts = facts.ok_or(Refusal::NoSuchRoomType)?;
+    if now > quote.expires_at || quote.currency != facts.currency {
+        return Err(Refusal::OfferExpired);
+    }
+    if !facts.sells(quote.rate_plan) {
+        return Err(Refusal::Inactive);
+    }
+    let zone = zone::in_turn(turn, &facts.time_zone);
+    BookingWindow::new(&zone, facts.times, now, settings.horizon_days, is_staff).check(stay)?;
+    // An offer promises the price, not that the hotel still sells these nights.
+    let mut calendar = Calendar::of_turn(turn, quote.room_type, stay.check_in(), stay.check_out());
+    calendar.check_restrictions(stay)?;
+    if let Some(night) = stay.nights().find(|night| calendar.free(*night, facts.rooms) < rooms) {
+        return Err(Refusal::SoldOut { night });
+    }
+    // No writes above this line, no refusals below it.
+    let id = domain::ReservationId(turn.fresh_id(quote.hotel.slot()));
+    let expires_at = now.plus_secs(i64::from(settings.hold_secs));
+    calendar.take(stay, i64::from(rooms));
+    calendar.write(turn);
+    calendar.notify_search(turn, quote.hotel, stay);
+    let availability = calendar.availability(quote.hotel, stay.nights(), facts.rooms);
+    let owner_hash = short_hash(&owner);
+    turn.put(&BY_OWNER, &(owner_hash, rank(now), id), &());
+    if let Some(reference) = &reference {
+        turn.put(&BY_REFERENCE, &(owner_hash, short_hash(reference), rank(now), id), &());
+    }
+    // Holds are frequent, and their owner is recorded anyway.
+    let by = if turn.caller().effective_subject() == owner { None } else { author(turn) };
+    let mut reservation = Reservation {
+        id,
+        version: 1,
+        status: Status::Held,
+        owner,
+        quote,
+        guest,
+        requests,
+        reference,
+        created_at: now,
+        updated_at: now,
+        hold_expires_at: Some(expires_at),
+        extended: false,
+        open_payment: None,
+        timeline: vec![TimelineEntry { at: now, event: TimelineEvent::Held, by }],
+        departed_on: None,
+        refund_due_at: None,
+        cancelled_by: None,
+        // No payment ends the admission of a stay for 0: it counts until the longest lifetime of a hold is over.
+        admission: admission.filter(|_| total > 0),
+        link: 1,
+        link_sent_at: None,
+        details,
+        invited_to_review: false,
+        review: None,
+        no_show_final_at: None,
+        folio: Folio::default(),
+        payments: Vec::new(),
+        undo_from: None,
+        changes: Changes::default(),
+        notes: Vec::new(),
+    };
+    // One message for all events, because holds are frequent.
+    let mut changes = vec![publish::of_reservation(None, &reservation), availability];
+    if total == 0 {
+        confirm(turn, &mut reservation, now);
+        changes.push(publish::of_reservation(Some(Status::Held), &reservation));
+    } else {
+        clock.schedule(turn, expires_at, id, Timer::ExpireHold(id));
+    }
+    publish::publish(turn, reservation.hotel(), now, changes);
+    turn.put(&RESERVATIONS, &id, &reservation);
+    Ok(reservation)
+}
+
+/// Refuses quotes that [`super::offers`] cannot have made. A bug in an API must not damage the state.
+pub(crate) fn check_quote(quote: &Quote, owner: &str) -> Result<(), Refusal> {
+    let invalid = |why| Err(Refusal::Invalid(why));
+    if owner.is_empty() || owner.starts_with("svc:") || BookingLink::of_subject(owner).is_some() {
+        return invalid(InvalidField::NoOwner);
+    }
+    if quote.rooms == 0 || quote.rooms > ROOMS_MAX {
+        return invalid(PartyError::Rooms.into());
+    }
+    check_children(quote.guests, &quote.children).map_err(|error| Refusal::Invalid(error.into()))?;
+    let nightly: i128 = quote.nightly.iter().copied().map(i128::from).sum();
+    let added: i128 = quote.taxes.iter().filter(|tax| !tax.included).map(|tax| i128::from(tax.amount)).sum();
+    if quote.nightly.len() != quote.stay.length() as usize || nightly + added != i128::from(quote.total) {
+        return invalid(InvalidField::OfferPrices);
+    }
+    Ok(())
+}

@@ -1,0 +1,203 @@
+//! Reservations from the offer to check-out. Each transition has a file; this one has the steps that they share.
+
+pub(crate) mod admission;
+pub(crate) mod book_for_guest;
+pub(crate) mod cancel;
+pub(crate) mod change;
+pub(crate) mod check_out;
+pub(crate) mod day_list;
+pub(crate) mod expire;
+pub(crate) mod front_desk;
+pub(crate) mod hold;
+pub(crate) mod invite_to_review;
+pub(crate) mod links;
+pub(crate) mod list;
+pub(crate) mod lookup;
+pub(crate) mod modify;
+pub(crate) mod notes;
+pub(crate) mod offers;
+pub(crate) mod payment;
+pub(crate) mod queries;
+pub(crate) mod reconciliation;
+pub(crate) mod review_stay;
+pub(crate) mod undo;
+
+use contracts::payments;
+use contracts::reservations::{
+    AdmissionEnd, AdmissionId, BookingNumber, EndAdmission, Refusal, Reservation, Status, TimelineEntry,
+    TimelineEvent,
+};
+use domain::{ReservationId, Stay};
+use group::Turn;
+use protocol::Timestamp;
+
+use crate::folio::Posting;
+use crate::inventory::taken::{self, Taken};
+use crate::state::{BY_HOTEL, BY_NUMBER, PAID, RESERVATIONS};
+use crate::{Effect, Occasion, Recipient, Reservations, access, publish};
+
+/// The length of a timeline after which only changes of status are recorded, so that failed payments do not grow a row
+/// without bound.
+const TIMELINE_MAX: usize = 60;
+
+pub(crate) fn find(turn: &Turn<'_, Reservations>, id: ReservationId) -> Option<Reservation> {
+    turn.get(&RESERVATIONS, &id)
+}
+
+/// The reservation, if the caller may see and change it.
+fn find_visible(turn: &Turn<'_, Reservations>, id: ReservationId) -> Result<Reservation, Refusal> {
+    let found = find(turn, id).filter(|reservation| access::may_see(turn.caller(), reservation));
+    found.ok_or(Refusal::NoSuchReservation)
+}
+
+/// Like [`find_visible`], if the reservation has the version that the caller expects.
+fn find_expected(
+    turn: &Turn<'_, Reservations>,
+    id: ReservationId,
+    expect: Option<u32>,
+) -> Result<Reservation, Refusal> {
+    let reservation = find_visible(turn, id)?;
+    match expect {
+        Some(version) if version != reservation.version => Err(Refusal::Changed),
+        Some(_) | None => Ok(reservation),
+    }
+}
+
+/// Appends to the timeline. If the group's clock was ahead and was set back, the times before are in the future: the order stays
+/// that of the events.
+fn record(reservation: &mut Reservation, now: Timestamp, event: TimelineEvent) {
+    let at = reservation.timeline.last().map_or(now, |last| now.max(last.at));
+    let changes_status = match event {
+        TimelineEvent::PaymentStarted
+        | TimelineEvent::PaymentFailed
+        | TimelineEvent::Changed
+        | TimelineEvent::StayChanged
+        | TimelineEvent::PaidLater
+        | TimelineEvent::LinkReplaced => false,
+        TimelineEvent::Held
+        | TimelineEvent::HoldExtended
+        | TimelineEvent::Confirmed
+        | TimelineEvent::Expired
+        | TimelineEvent::Cancelled
+        | TimelineEvent::PaidTooLate
+        | TimelineEvent::Refunded
+        | TimelineEvent::RefundFailed
+        | TimelineEvent::CheckedIn
+        | TimelineEvent::CheckedOut
+        | TimelineEvent::NoShow
+        | TimelineEvent::DepartedEarly
+        | TimelineEvent::CheckInUndone
+        | TimelineEvent::CheckOutUndone
+        | TimelineEvent::NoShowUndone
+        | TimelineEvent::RoomsTakenAgain
+        | TimelineEvent::ChangeHeld
+        | TimelineEvent::ChangeEnded
+        | TimelineEvent::PayAtHotel => true,
+    };
+    if changes_status || reservation.timeline.len() < TIMELINE_MAX {
+        reservation.timeline.push(TimelineEntry { at, event, by: None });
+    }
+}
+
+/// Writes a changed reservation as its next version. `now` is the time at the hotel.
+fn save(turn: &mut Turn<'_, Reservations>, mut reservation: Reservation, now: Timestamp) -> Reservation {
+    end_admission_of_former_hold(turn, &mut reservation);
+    // A change that waits for its payment ends with the reservation, and when the guest arrives.
+    if reservation.status != Status::Confirmed {
+        change::pending::end(turn, &mut reservation, now);
+    }
+    // The clock of the group may have been set back.
+    let updated_at = reservation.timeline.last().map_or(now, |last| now.max(last.at));
+    let before = reservation.updated_at;
+    if reservation.was_paid() {
+        turn.remove(&PAID, &(before, reservation.id));
+        turn.put(&PAID, &(updated_at, reservation.id), &());
+    }
+    reservation.version += 1;
+    reservation.updated_at = updated_at;
+    let before = find(turn, reservation.id);
+    let known = before.as_ref().map_or(0, |before| before.timeline.len());
+    for entry in reservation.timeline.iter_mut().skip(known) {
+        entry.by = author(turn);
+    }
+    let before = before.map(|before| before.status);
+    publish::publish(turn, reservation.hotel(), now, vec![publish::of_reservation(before, &reservation)]);
+    turn.put(&RESERVATIONS, &reservation.id, &reservation);
+    reservation
+}
+
+/// The author of the turn's entries in a timeline. Services and timers are no authors.
+fn author(turn: &Turn<'_, Reservations>) -> Option<String> {
+    let subject = turn.caller().effective_subject();
+    (!subject.is_empty() && !subject.starts_with("svc:")).then(|| subject.to_owned())
+}
+
+/// A hold that was paid or has ended does not count as unpaid any more.
+fn end_admission_of_former_hold(turn: &mut Turn<'_, Reservations>, reservation: &mut Reservation) {
+    let end = match reservation.status {
+        Status::Held => return,
+        Status::Confirmed | Status::CheckedIn | Status::CheckedOut | Status::NoShow => AdmissionEnd::Paid,
+        Status::Expired | Status::Cancelled => AdmissionEnd::Released,
+    };
+    if let Some(admission) = reservation.admission.take() {
+        end_admission(turn, reservation.id, reservation.owner.clone(), admission, end);
+    }
+}
+
+fn end_admission(
+    turn: &mut Turn<'_, Reservations>,
+    reservation: ReservationId,
+    owner: String,
+    admission: AdmissionId,
+    end: AdmissionEnd,
+) {
+    turn.emit(reservation.0, EndAdmission { owner: Some(owner), admission, end });
+}
+
+/// Confirms a held reservation, and opens its folio. The caller saves it.
+fn confirm(turn: &mut Turn<'_, Reservations>, reservation: &mut Reservation, now: Timestamp) {
+    reservation.status = Status::Confirmed;
+    reservation.hold_expires_at = None;
+    Posting::at(turn, reservation, now).nights(&mut reservation.folio, &reservation.quote);
+    record(reservation, now, TimelineEvent::Confirmed);
+    turn.put(&BY_HOTEL, &(reservation.hotel(), reservation.stay().check_in(), reservation.id), &());
+    turn.put(&BY_NUMBER, &(BookingNumber::from(reservation.id).0, reservation.id), &());
+    invite_to_review::schedule(turn, reservation);
+    mail(turn, reservation.id, Occasion::Confirmed);
+}
+
+/// Releases the rooms of a reservation and notifies search.
+fn release_rooms(turn: &mut Turn<'_, Reservations>, reservation: &Reservation, now: Timestamp) {
+    release_nights(turn, reservation, reservation.stay(), now);
+}
+
+/// Releases the rooms of a reservation for some of its nights, and notifies search and the feed of events.
+fn release_nights(
+    turn: &mut Turn<'_, Reservations>,
+    reservation: &Reservation,
+    nights: Stay,
+    now: Timestamp,
+) {
+    let released = taken::of_nights(&reservation.quote, nights.nights());
+    taken::exchange(turn, reservation.hotel(), &released, &Taken::new(), now);
+}
+
+/// The hold has ended: its open payment is cancelled at the bank. If that is too late, payments reports the success.
+fn cancel_open_payment(turn: &mut Turn<'_, Reservations>, reservation: &Reservation) {
+    if let Some(payment) = reservation.open_payment {
+        turn.emit(reservation.id.0, payments::CancelPayment { payment });
+    }
+}
+
+/// Sends a mail to the guest only.
+fn mail_guest(turn: &mut Turn<'_, Reservations>, reservation: ReservationId, occasion: Occasion) {
+    turn.effect(reservation.0, &Effect::Mail { reservation, occasion, to: Recipient::Guest });
+}
+
+/// Sends mails to the guest and to the hotel. The two have different ordering keys, so that a hotel's broken mailbox does not
+/// delay the guest's mails.
+fn mail(turn: &mut Turn<'_, Reservations>, reservation: ReservationId, occasion: Occasion) {
+    for (to, salt) in [(Recipient::Guest, 0), (Recipient::Hotel, 1)] {
+        turn.effect(reservation.0 ^ salt, &Effect::Mail { reservation, occasion, to });
+    }
+}

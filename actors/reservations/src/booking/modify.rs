@@ -1,0 +1,51 @@
+//! Changes guest details or special requests, until check-out. A new mail address gets a new secret link, and the one that
+//! was sent to the old address stops working.
+
+use contracts::reservations::{
+    BookingLink, InvalidField, Modify, Refusal, Reservation, Status, TimelineEvent,
+};
+use group::Turn;
+
+use super::links::replace_link;
+use super::{find_expected, mail_guest, record, save};
+use crate::{Occasion, Reservations, clock};
+
+pub(crate) fn modify(turn: &mut Turn<'_, Reservations>, request: Modify) -> Result<Reservation, Refusal> {
+    let mut reservation = find_expected(turn, request.reservation, request.expect)?;
+    match reservation.status {
+        Status::Held | Status::Confirmed | Status::CheckedIn => {}
+        status @ (Status::CheckedOut | Status::Expired | Status::Cancelled | Status::NoShow) => {
+            return Err(Refusal::WrongStatus { status });
+        }
+    }
+    let moves = request.guest.as_ref().is_some_and(|guest| guest.email != reservation.guest.email);
+    // Whoever was given the link could otherwise lock the guest out.
+    if moves && BookingLink::of_caller(turn.caller()).is_some() {
+        return Err(Refusal::Invalid(InvalidField::EmailByLink));
+    }
+    let details = request.details.apply(reservation.details.clone());
+    details.check().map_err(Refusal::Invalid)?;
+    let has_receipt = reservation.open_payment.is_some() || reservation.was_paid();
+    if details.invoice != reservation.details.invoice && has_receipt {
+        return Err(Refusal::Invalid(InvalidField::InvoiceFixed));
+    }
+    // No writes above this line, no refusals below it.
+    let before = reservation.clone();
+    reservation.guest = request.guest.unwrap_or(reservation.guest);
+    reservation.requests = request.requests.unwrap_or(reservation.requests);
+    reservation.details = details;
+    if reservation != before {
+        let now = clock::now(turn, reservation.hotel());
+        record(&mut reservation, now, TimelineEvent::Changed);
+        if moves {
+            replace_link(&mut reservation, now);
+            // A hold has had no mail yet. Its confirmation goes to the new address.
+            if reservation.was_confirmed() {
+                let number = reservation.link;
+                mail_guest(turn, reservation.id, Occasion::LinkReplaced { number });
+            }
+        }
+        reservation = save(turn, reservation, now);
+    }
+    Ok(reservation)
+}

@@ -1,0 +1,189 @@
+//! Offers for a stay: the price of each room type and rate plan that fits and is available.
+
+use contracts::reservations::{
+    CancelledBy, GetOffers, OFFER_SECS, Offer, Offers, Quote, ROOMS_MAX, Refusal, Reservation,
+    check_children, check_party,
+};
+use contracts::{HotelTask, staff_may};
+use domain::TaxAmount;
+use domain::tourist_tax::{Occupancy, TaxDue, due};
+use domain::{Date, HotelId, HotelProfile, RatePlanProfile, ReservationId, RoomTypeProfile, Stay, pricing};
+use group::View;
+use protocol::{Principal, Timestamp};
+
+use super::cancel::{Caller, cancelled_by};
+use super::change::{past_nights, terms};
+use crate::inventory::booking_window::BookingWindow;
+use crate::inventory::calendar::Calendar;
+use crate::inventory::taken;
+use crate::inventory::taken::Taken;
+use crate::state::SETTINGS;
+use crate::{clock, zone};
+
+pub(crate) fn get_offers(
+    view: &View<'_>,
+    caller: &Principal,
+    request: &GetOffers,
+) -> Result<Offers, Refusal> {
+    let GetOffers { hotel, guests, rooms, ref children, change_of, .. } = *request;
+    let own = change_of.map(|id| Own::of(view, caller, id, hotel)).transpose()?;
+    let booked = own.as_ref().map(|own| &own.found.quote).filter(|booked| booked.guests == guests);
+    let children = children.as_ref().or(booked.map(|booked| &booked.children)).map_or(&[][..], Vec::as_slice);
+    check_children(guests, children).map_err(|error| Refusal::Invalid(error.into()))?;
+    check_party(guests, rooms).map_err(|error| Refusal::Invalid(error.into()))?;
+    offers(view, caller, request, &crate::hotel::queries::hotel(view, hotel)?.hotel, own.as_ref(), children)
+}
+
+/// The reservation whose stay changes.
+struct Own {
+    found: Reservation,
+    taken: Taken,
+    by_guest: bool,
+}
+
+impl Own {
+    fn of(view: &View<'_>, caller: &Principal, id: ReservationId, hotel: HotelId) -> Result<Self, Refusal> {
+        let found = super::queries::visible(view, caller, id)?;
+        if found.hotel() != hotel {
+            return Err(Refusal::NoSuchReservation);
+        }
+        Ok(Self { taken: taken::of_reservation(&found), by_guest: is_guest(caller, &found), found })
+    }
+}
+
+fn is_guest(caller: &Principal, reservation: &Reservation) -> bool {
+    cancelled_by(Caller::of(caller, reservation), reservation, None).is_ok_and(|by| by != CancelledBy::Hotel)
+}
+
+fn offers(
+    view: &View<'_>,
+    caller: &Principal,
+    request: &GetOffers,
+    hotel: &HotelProfile,
+    own: Option<&Own>,
+    children: &[u8],
+) -> Result<Offers, Refusal> {
+    let GetOffers { stay, guests, rooms, .. } = *request;
+    if !hotel.active {
+        return Err(Refusal::Inactive);
+    }
+    let horizon_days = view.get(&SETTINGS, &0).unwrap_or_default().horizon_days;
+    let now = clock::now_in(view, hotel.id);
+    let time_zone = zone::named(&hotel.time_zone);
+    let is_staff = staff_may(caller, hotel.id, HotelTask::Bookings);
+    let window = BookingWindow::new(&time_zone, hotel.times, now, horizon_days, is_staff);
+    match own {
+        None => window.check(stay)?,
+        Some(own) => terms::check_dates(&own.found, stay, window)?,
+    }
+    let check_in = zone::CheckIn::new(&time_zone, stay.check_in(), hotel.times.check_in);
+    let people = Occupancy { nights: stay.length(), guests, children };
+    let [taxes_online, taxes_at_hotel] =
+        [TaxDue::Online, TaxDue::AtHotel].map(|when| due(&hotel.tourist_taxes, when, people, hotel.currency));
+    let common = CommonTerms { now, check_in, children, taxes_online, taxes_at_hotel };
+    let today = hotel.times.business_date(&time_zone, now);
+    let booked = own.map(|own| &own.found.quote).filter(|booked| booked.stay.check_in() == stay.check_in());
+    let over = booked.map_or(0, |booked| past_nights::count(booked, today)).min(stay.length() as usize);
+    let mut offers = Vec::new();
+    for room_type in hotel.room_types.iter().filter(|room_type| room_type.active) {
+        // The departure day is not a night of the stay, but can be closed to departure.
+        let mut calendar = Calendar::of_view(view, room_type.id, stay.check_in(), stay.check_out());
+        if let Some(own) = own {
+            terms::open_for(&mut calendar, &own.taken, &own.found, stay, today);
+        }
+        let fits = u32::from(room_type.sleeps).saturating_mul(rooms) >= guests;
+        let Some(rooms_left) =
+            rooms_left(&calendar, room_type, stay, over).filter(|left| fits && *left >= rooms)
+        else {
+            continue;
+        };
+        for plan in room_type.rate_plans.iter().filter(|plan| plan.active) {
+            let mut quote = quote(&common, request, hotel, room_type, plan, &calendar, own);
+            if let Some(own) = own {
+                quote.policy = terms::policy(&own.found, &quote, !own.by_guest, now);
+            }
+            if let Some(booked) = booked.filter(|_| over > 0) {
+                // There is nothing to choose when no night is left.
+                if over == quote.nightly.len() && plan.id != booked.rate_plan {
+                    continue;
+                }
+                past_nights::keep(&mut quote, booked, over, hotel);
+            }
+            offers.push(Offer { quote, sleeps: room_type.sleeps, rooms_left });
+        }
+    }
+    Ok(Offers { time_zone: hotel.time_zone.clone(), offers })
+}
+
+/// The least number of available rooms on any night of the stay after the first `over`; `None` if a restriction forbids the stay.
+fn rooms_left(calendar: &Calendar, room_type: &RoomTypeProfile, stay: Stay, over: usize) -> Option<u32> {
+    calendar.check_restrictions(stay).ok()?;
+    Some(
+        stay.nights()
+            .skip(over)
+            .map(|night| calendar.free(night, room_type.rooms))
+            .min()
+            .unwrap_or(ROOMS_MAX),
+    )
+}
+
+/// The terms that all offers for a stay share.
+struct CommonTerms<'a> {
+    now: Timestamp,
+    check_in: zone::CheckIn,
+    children: &'a [u8],
+    /// Tourist taxes that are part of the total.
+    taxes_online: Vec<TaxAmount>,
+    taxes_at_hotel: Vec<TaxAmount>,
+}
+
+fn quote(
+    common: &CommonTerms<'_>,
+    request: &GetOffers,
+    hotel: &HotelProfile,
+    room_type: &RoomTypeProfile,
+    plan: &RatePlanProfile,
+    calendar: &Calendar,
+    own: Option<&Own>,
+) -> Quote {
+    // Rooms that a reservation keeps in the same room type and rate plan keep their price: their number, and their price.
+    let agreed = |night: Date| {
+        let old = &own?.found.quote;
+        let same = (old.room_type, old.rate_plan, old.currency) == (room_type.id, plan.id, hotel.currency);
+        let same = same && old.earlier_on(night).is_none();
+        let (_, price) = old.priced_nights().find(|(agreed, _)| same && *agreed == night)?;
+        let rooms = old.rooms.min(request.rooms);
+        Some((rooms, pricing::round(i128::from(price) * i128::from(rooms), old.rooms.into(), old.currency)))
+    };
+    let price = |night| {
+        let (kept, agreed) = agreed(night).unwrap_or_default();
+        let (chunk, index) = calendar.at(night);
+        let current =
+            pricing::night_price(plan, &room_type.season, night, chunk.price(plan.id, index), hotel.currency);
+        (night, current.saturating_mul((request.rooms - kept).into()).saturating_add(agreed))
+    };
+    let nights = request.stay.nights().map(price);
+    let meals = plan.meal_amount.saturating_mul(request.guests.into());
+    let price = pricing::price_stay(nights, 1, meals, &hotel.taxes, hotel.currency);
+    Quote {
+        hotel: hotel.id,
+        room_type: room_type.id,
+        rate_plan: plan.id,
+        room_name: room_type.name.clone(),
+        plan_name: plan.name.clone(),
+        time_zone: hotel.time_zone.clone(),
+        stay: request.stay,
+        rooms: request.rooms,
+        guests: request.guests,
+        currency: hotel.currency,
+        nightly: price.nightly.into_iter().map(|(_, amount)| amount).collect(),
+        taxes: price.taxes.into_iter().chain(common.taxes_online.iter().cloned()).collect(),
+        total: common.taxes_online.iter().fold(price.total, |total, tax| total.saturating_add(tax.amount)),
+        policy: common.check_in.policy(plan.cancellation),
+        expires_at: common.now.plus_secs(OFFER_SECS),
+        meal_plan: plan.meal_plan,
+        taxes_at_hotel: common.taxes_at_hotel.clone(),
+        children: common.children.to_vec(),
+        earlier: Vec::new(),
+    }
+}

@@ -1,0 +1,125 @@
+//! Reads one reservation, and what it would cost to pay or change it.
+
+use contracts::HotelTask;
+use contracts::payments::{NotPayable, Payable};
+use contracts::reservations::{
+    AwaitPaymentApplied, BookingLink, FindBooking, GetGuestContact, GetPayable, GetReceiptDetails,
+    GetReservationByLink, GuestContact, ListNotes, Note, PreviewChange, Refusal, Reservation, StayChange,
+};
+use domain::ReservationId;
+use group::View;
+use protocol::Principal;
+
+use super::cancel::Caller;
+use super::change::terms::terms;
+use crate::documents::booking_links;
+use crate::folio::receipt;
+use crate::hotel::queries::hotel;
+use crate::state::{BY_NUMBER, RESERVATIONS};
+use crate::{Reservations, access, clock};
+
+/// How many bookings with one number are compared. Two with the same number are rare.
+const NUMBERS_CHECKED: usize = 20;
+
+/// How many earlier links are recognized as replaced, so that a request costs little.
+const EARLIER_LINKS_CHECKED: u32 = 32;
+
+pub(crate) fn get_reservation_by_link(
+    service: &Reservations,
+    view: &View<'_>,
+    request: &GetReservationByLink,
+) -> Result<Reservation, Refusal> {
+    let found = reservation(view, request.reservation).ok_or(Refusal::NoSuchReservation)?;
+    let is_tag_of = |number| {
+        let link = BookingLink { reservation: found.id, number };
+        booking_links::verify(&service.links, link, &request.tag)
+    };
+    if is_tag_of(found.link) {
+        return Ok(found);
+    }
+    // Only whoever has had a valid link learns that there is a newer one.
+    let earlier = found.link.saturating_sub(EARLIER_LINKS_CHECKED)..found.link;
+    if earlier.rev().any(is_tag_of) { Err(Refusal::LinkReplaced) } else { Err(Refusal::NoSuchReservation) }
+}
+
+/// How to reach the guest. Staff do not get the link: they act in their own name.
+pub(crate) fn get_guest_contact(
+    view: &View<'_>,
+    caller: &Principal,
+    request: &GetGuestContact,
+) -> Result<GuestContact, Refusal> {
+    let found = visible(view, caller, request.reservation)?;
+    if !access::has_guest_rights(caller, &found) && !access::mails_guests(caller) {
+        return Err(Refusal::NotTheGuest);
+    }
+    let link = found.link();
+    Ok(GuestContact { name: found.guest.name, email: found.guest.email, link, details: found.details })
+}
+
+pub(crate) fn list_notes(
+    view: &View<'_>,
+    caller: &Principal,
+    request: &ListNotes,
+) -> Result<Vec<Note>, Refusal> {
+    let found = visible(view, caller, request.reservation)?;
+    access::require(caller, found.hotel(), HotelTask::Bookings)?;
+    Ok(found.notes)
+}
+
+/// The booking with this number and this mail address.
+pub(crate) fn find_booking(view: &View<'_>, request: &FindBooking) -> Option<ReservationId> {
+    let number = (request.number.0,);
+    let ids = view.scan_back(&BY_NUMBER, &number).map(|((_, id), ())| id);
+    let email = request.email.trim();
+    let has_address = |id: &ReservationId| {
+        reservation(view, *id).is_some_and(|found| found.guest.email.eq_ignore_ascii_case(email))
+    };
+    ids.take(NUMBERS_CHECKED).find(has_address)
+}
+
+pub(crate) fn preview_change(
+    view: &View<'_>,
+    caller: &Principal,
+    request: PreviewChange,
+) -> Result<StayChange, Refusal> {
+    let found = visible(view, caller, request.reservation)?;
+    terms(Caller::of(caller, &found), &found, request, clock::now_in(view, found.hotel()))
+}
+
+pub(crate) fn get_payable(
+    view: &View<'_>,
+    caller: &Principal,
+    request: &GetPayable,
+) -> Result<Payable, Refusal> {
+    let found = visible(view, caller, request.reservation)?;
+    let payable =
+        receipt::payable(&found, &hotel(view, found.hotel())?.hotel, request.amount, request.at_hotel);
+    let is_busy = found.open_payment.is_some();
+    payable
+        .and_then(|payable| if is_busy { Err(NotPayable::PaymentOpen) } else { Ok(payable) })
+        .map_err(Refusal::NotPayable)
+}
+
+pub(crate) fn get_receipt_details(view: &View<'_>, request: &GetReceiptDetails) -> Result<Payable, Refusal> {
+    let found = reservation(view, request.reservation).ok_or(Refusal::NoSuchReservation)?;
+    let hotel = hotel(view, found.hotel())?.hotel;
+    Ok(receipt::of_lost_payment(found, request.payment, request.amount, &hotel))
+}
+
+/// A payment is open here from when its amount is quoted, which is before it can succeed, until its outcome is applied.
+pub(crate) fn is_applied(view: &View<'_>, request: AwaitPaymentApplied) -> bool {
+    reservation(view, request.reservation).is_none_or(|found| found.open_payment != Some(request.payment))
+}
+
+pub(super) fn reservation(view: &View<'_>, id: ReservationId) -> Option<Reservation> {
+    view.get(&RESERVATIONS, &id)
+}
+
+/// The reservation, if the caller may see it.
+pub(crate) fn visible(
+    view: &View<'_>,
+    caller: &Principal,
+    id: ReservationId,
+) -> Result<Reservation, Refusal> {
+    reservation(view, id).filter(|found| access::may_see(caller, found)).ok_or(Refusal::NoSuchReservation)
+}

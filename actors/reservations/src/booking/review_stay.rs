@@ -1,0 +1,50 @@
+//! Accepts the guest's review of a stay, and sends it to search.
+
+use contracts::reservations::{Refusal, ReviewStay};
+use contracts::search::{AddReview, ReviewText};
+use group::Turn;
+use protocol::codec;
+
+use super::find_visible;
+use crate::state::{RESERVATIONS, ROOMS};
+use crate::{Reservations, access, clock, zone};
+
+pub(crate) fn review_stay(turn: &mut Turn<'_, Reservations>, request: ReviewStay) -> Result<(), Refusal> {
+    let ReviewStay { reservation: id, content } = request;
+    let mut reservation = find_visible(turn, id)?;
+    // The hotel does not review itself.
+    if !access::has_guest_rights(turn.caller(), &reservation) {
+        return Err(Refusal::NotTheGuest);
+    }
+    content.check().map_err(Refusal::InvalidReview)?;
+    let hash = hash(&content);
+    match reservation.review {
+        // A retry, because the first reply was lost.
+        Some(known) if known == hash => return Ok(()),
+        Some(_) => return Err(Refusal::AlreadyReviewed),
+        None => {}
+    }
+    let now = clock::now(turn, reservation.hotel());
+    let time_zone = turn.get(&ROOMS, &reservation.room_type()).map(|facts| facts.time_zone);
+    let today = zone::today(&zone::in_turn(turn, &time_zone.unwrap_or_default()), now);
+    if !reservation.is_stay_over(today) {
+        return Err(Refusal::StayNotOver { from: reservation.stay().check_out() });
+    }
+    // No writes above this line, no refusals below it.
+    // Not a new version: no response shows it.
+    reservation.review = Some(hash);
+    turn.put(&RESERVATIONS, &id, &reservation);
+    let review = AddReview {
+        reservation: id,
+        hotel: reservation.hotel(),
+        stayed_until: reservation.departure(),
+        content,
+        at: turn.now(),
+    };
+    turn.emit(id.0, review);
+    Ok(())
+}
+
+fn hash(content: &ReviewText) -> u128 {
+    codec::hash128(&[&codec::encode(content)])
+}

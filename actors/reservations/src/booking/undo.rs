@@ -1,0 +1,73 @@
+//! Undoes a check-in, a check-out or a no-show on the same business day.
+
+use contracts::HotelTask;
+use contracts::reservations::{DeskAction, Refusal, Reservation, Status, TimelineEvent, Undo};
+use domain::Stay;
+use group::Turn;
+
+use super::front_desk::set_status;
+use super::{find_expected, find_visible};
+use crate::folio::{LINES_MAX, Posting};
+use crate::inventory::taken;
+use crate::inventory::taken::Taken;
+use crate::state::ROOMS;
+use crate::{Reservations, access, clock, zone};
+
+/// The length of a timeline after which nothing is undone any more, so that undoing and repeating does not grow a row without
+/// bound.
+const TIMELINE_MAX: usize = 200;
+
+pub(crate) fn undo(turn: &mut Turn<'_, Reservations>, request: &Undo) -> Result<Reservation, Refusal> {
+    access::require(turn.caller(), find_visible(turn, request.reservation)?.hotel(), HotelTask::Bookings)?;
+    let mut reservation = find_expected(turn, request.reservation, request.expect)?;
+    let (done, undone, required, before) = match request.action {
+        DeskAction::CheckIn => {
+            (TimelineEvent::CheckedIn, TimelineEvent::CheckInUndone, Status::CheckedIn, Status::Confirmed)
+        }
+        DeskAction::CheckOut => {
+            (TimelineEvent::CheckedOut, TimelineEvent::CheckOutUndone, Status::CheckedOut, Status::CheckedIn)
+        }
+        DeskAction::NoShow => {
+            (TimelineEvent::NoShow, TimelineEvent::NoShowUndone, Status::NoShow, Status::Confirmed)
+        }
+    };
+    // A retry, because the first reply was lost.
+    if reservation.events().next_back() == Some(undone) {
+        return Ok(reservation);
+    }
+    if reservation.status != required {
+        return Err(Refusal::WrongStatus { status: reservation.status });
+    }
+    let facts =
+        turn.get(&ROOMS, &reservation.room_type()).expect("a reservation's room type is never removed");
+    let time_zone = zone::in_turn(turn, &facts.time_zone);
+    let now = clock::now(turn, reservation.hotel());
+    let today = facts.times.business_date(&time_zone, now);
+    let final_at = match request.action {
+        // Its refund is sent then, also if the hotel has moved the end of its day since.
+        DeskAction::NoShow => reservation.no_show_final_at,
+        DeskAction::CheckIn | DeskAction::CheckOut => {
+            reservation.time_of(done).map(|at| facts.times.end_of_day(&time_zone, at))
+        }
+    };
+    let is_full = reservation.timeline.len() >= TIMELINE_MAX || reservation.folio.lines.len() >= LINES_MAX;
+    if final_at.is_none_or(|at| now >= at) || is_full {
+        return Err(Refusal::WrongDay { today });
+    }
+    let released = match request.action {
+        DeskAction::CheckIn => None,
+        DeskAction::CheckOut => Stay::new(reservation.departure(), reservation.stay().check_out()).ok(),
+        DeskAction::NoShow => Some(reservation.stay()),
+    };
+    let released = taken::of_nights(&reservation.quote, released.iter().flat_map(Stay::nights));
+    // By the server's time, because a hotel can come back to it.
+    taken::check(turn, &Taken::new(), &released, facts.times.business_date(&time_zone, turn.now()))?;
+    // No writes above this line, no refusals below it.
+    taken::exchange(turn, reservation.hotel(), &Taken::new(), &released, now);
+    reservation.departed_on = None;
+    reservation.refund_due_at = None;
+    if let Some(length) = reservation.undo_from.take() {
+        Posting { now, today }.restore(&mut reservation.folio, length);
+    }
+    Ok(set_status(turn, reservation, before, undone, now))
+}

@@ -1,0 +1,73 @@
+//! A stay as an iCalendar file (RFC 5545). Times are in UTC, so that the file needs no time zone definitions.
+
+use contracts::payments::rooms_text;
+use contracts::reservations::{Quote, Reservation, Status};
+use domain::{Date, HotelProfile, HotelTimes, TimeOfDay};
+use guest_texts::{Locale, text};
+use icalendar::{Calendar, Component as _, Event, EventLike as _, EventStatus, Property};
+use protocol::Timestamp;
+
+use super::booking_links::BookingLinks;
+use crate::zone;
+
+/// The file, in the guest's language. It contains no secret link, because calendars are shared.
+pub fn calendar_file(links: &BookingLinks, reservation: &Reservation, hotel: &HotelProfile) -> String {
+    let locale = guest_texts::locale(&reservation.details.language);
+    let (quote, stay) = (&reservation.quote, reservation.stay());
+    let title = match links.is_test(hotel) {
+        true => text!(locale, "test-subject", subject = &hotel.name),
+        false => hotel.name.clone(),
+    };
+    let location = [&hotel.name, &hotel.address, &hotel.city, &hotel.country];
+    let location: Vec<_> = location.into_iter().filter(|part| !part.is_empty()).map(String::as_str).collect();
+    let time_zone = zone::named(&hotel.time_zone);
+    let start = hotel.times.check_in.on(stay.check_in(), &time_zone);
+    let end = hotel.times.check_out.on(stay.check_out(), &time_zone);
+    let event = Event::new()
+        .uid(&format!("{}@{}", reservation.id, links.host()))
+        .summary(&title)
+        .description(&description(locale, quote, hotel.times))
+        .location(&location.join(", "))
+        .url(&links.plain_link(reservation.id))
+        .append_property(Property::new("SEQUENCE", (reservation.version - 1).to_string()))
+        .append_property(Property::new("DTSTAMP", utc(reservation.updated_at)))
+        .append_property(Property::new("DTSTART", utc(start)))
+        .append_property(Property::new("DTEND", utc(end)))
+        .append_property(Property::new("GEO", format!("{:.6};{:.6}", hotel.latitude, hotel.longitude)))
+        .status(match reservation.status {
+            Status::Held => EventStatus::Tentative,
+            Status::Confirmed | Status::CheckedIn | Status::CheckedOut => EventStatus::Confirmed,
+            Status::Expired | Status::Cancelled | Status::NoShow => EventStatus::Cancelled,
+        })
+        .done();
+    Calendar::empty()
+        .append_property(Property::new("VERSION", "2.0"))
+        .append_property(Property::new("PRODID", "-//Auberge//Bookings//EN"))
+        .append_property(Property::new("CALSCALE", "GREGORIAN"))
+        .append_property(Property::new("METHOD", "PUBLISH"))
+        .push(event)
+        .to_string()
+}
+
+/// Rooms, rate, and the times of arrival and departure.
+fn description(locale: Locale, quote: &Quote, times: HotelTimes) -> String {
+    let day = |date: Date, time: TimeOfDay| {
+        let date = language::date(locale, date.civil(), language::DateStyle::Full);
+        let (hour, minute) = time.parts();
+        (date, language::time(locale, jiff::civil::time(hour, minute, 0, 0)))
+    };
+    let (arrival, from) = day(quote.stay.check_in(), times.check_in);
+    let (departure, until) = day(quote.stay.check_out(), times.check_out);
+    let arrival = text!(locale, "arrival", date = arrival, time = from);
+    let departure = text!(locale, "departure", date = departure, time = until);
+    [
+        format!("{} ({})", rooms_text(quote.rooms, &quote.room_name), quote.plan_name),
+        text!(locale, "line", label = text!(locale, "check-in"), value = arrival),
+        text!(locale, "line", label = text!(locale, "check-out"), value = departure),
+    ]
+    .join("\n")
+}
+
+fn utc(at: Timestamp) -> String {
+    zone::local(&jiff::tz::TimeZone::UTC, at).strftime("%Y%m%dT%H%M%SZ").to_string()
+}

@@ -1,0 +1,187 @@
+//! The data for templates of mails and PDF documents about a reservation.
+
+pub(crate) mod booking_links;
+mod cancellation_text;
+pub(crate) mod ics;
+
+use contracts::pdf::{self, RenderDocument};
+use contracts::reservations::{
+    BookingNumber, CancelledBy, GetGuestContact, GetHotelTime, Quote, Reservation, StayChange,
+};
+use domain::{HotelId, HotelProfile, Money, ReservationId};
+use group::{Call, Client, Failure, Unavailable};
+use guest_texts::{Locale, text};
+use protocol::Timestamp;
+use serde_json::{Value, json};
+
+use self::booking_links::BookingLinks;
+
+/// The link to a reservation for a reader of its documents: the secret link for whoever has the guest's rights, and
+/// otherwise the link without the secret. `call` is the reader's.
+///
+/// # Errors
+/// When the service is unavailable.
+pub async fn link_for(
+    client: &Client,
+    call: &Call,
+    links: &BookingLinks,
+    reservation: ReservationId,
+) -> Result<String, Unavailable> {
+    match client.call(call, GetGuestContact { reservation }).await {
+        Ok(contact) => Ok(links.secret_link(contact.link)),
+        Err(Failure::Unavailable(unavailable)) => Err(unavailable),
+        Err(
+            Failure::Refused(_) | Failure::Unauthenticated(_) | Failure::Forbidden(_) | Failure::KeyReused,
+        ) => Ok(links.plain_link(reservation)),
+    }
+}
+
+/// The time at a hotel. Only stores with the sandbox bank have test clocks, so others need no query.
+pub(crate) async fn hotel_time(
+    client: &Client,
+    call: &Call,
+    links: &BookingLinks,
+    hotel: HotelId,
+) -> Timestamp {
+    let now = Timestamp::wall_clock();
+    if links.sandbox { client.call(call, GetHotelTime { hotel }).await.unwrap_or(now) } else { now }
+}
+
+/// Renders the confirmation as PDF. `call` is in the name of `reservations`; the caller has verified that the recipient may
+/// see the reservation, and `link` is the result of [`link_for`] for the recipient.
+///
+/// # Errors
+/// Returns the refusal of pdf, or an error if it is unavailable.
+pub async fn confirmation_pdf(
+    client: &Client,
+    call: &Call,
+    links: &BookingLinks,
+    reservation: &Reservation,
+    hotel: &HotelProfile,
+    link: &str,
+) -> Result<Vec<u8>, Failure<pdf::Refusal>> {
+    let now = hotel_time(client, call, links, hotel.id).await;
+    let data = data(links, reservation, hotel, link, now);
+    render_confirmation(client, call, &data).await
+}
+
+pub(crate) async fn render_confirmation(
+    client: &Client,
+    call: &Call,
+    data: &Value,
+) -> Result<Vec<u8>, Failure<pdf::Refusal>> {
+    let request = RenderDocument { template: pdf::CONFIRMATION.to_owned(), data_json: data.to_string() };
+    client.call(call, request).await
+}
+
+/// Everything that a template can use, in the guest's language. `link` is the address of the booking's page.
+pub fn data(
+    links: &BookingLinks,
+    reservation: &Reservation,
+    hotel: &HotelProfile,
+    link: &str,
+    now: Timestamp,
+) -> Value {
+    let (quote, details) = (&*reservation.price(), &reservation.details);
+    let locale = guest_texts::locale(&details.language);
+    let (stay, currency) = (quote.stay, quote.currency.code());
+    let lines: Vec<_> = quote
+        .priced_nights()
+        .map(|(night, amount)| {
+            let room = quote
+                .earlier_on(night)
+                .map(|segment| contracts::payments::rooms_text(segment.rooms, &segment.room_name));
+            json!({"date": night.to_string(), "amount": amount, "room": room})
+        })
+        .collect();
+    let taxes: Vec<_> = quote.taxes.iter().map(guest_texts::tax_data).collect();
+    let taxes_at_hotel: Vec<_> =
+        quote.taxes_at_hotel.iter().map(|tax| json!({"name": tax.name, "amount": tax.amount})).collect();
+    let ages: Vec<_> = quote.children.iter().map(u8::to_string).collect();
+    let refund = reservation.refund().map(
+        |refund| json!({"amount": refund.amount, "currency": currency, "status": refund.status.as_str()}),
+    );
+    json!({
+        "language": locale.tag(),
+        "hotel": {
+            "name": hotel.name, "address": hotel.address, "city": hotel.city, "country": hotel.country,
+            // An empty string rather than null, because stored templates concatenate them.
+            "email": hotel.email.as_deref().unwrap_or_default(),
+            "phone": hotel.phone.as_deref().unwrap_or_default(), "vat_id": hotel.vat_id.as_deref().unwrap_or_default(),
+            "check_in": hotel.times.check_in.to_string(), "check_out": hotel.times.check_out.to_string(),
+        },
+        "booking": {
+            "number": BookingNumber::from(reservation.id).to_string(), "url": link, "status": reservation.status.as_str(),
+            "guest_name": reservation.guest.name,
+            "guest_phone": reservation.guest.phone.as_deref().unwrap_or_default(),
+            "guest_email": reservation.guest.email, "room_type": quote.room_name,
+            "rate_plan": quote.plan_name, "rooms": quote.rooms, "guests": quote.guests,
+            "check_in": stay.check_in().to_string(), "check_out": stay.check_out().to_string(),
+            "nights": stay.length(),
+            "requests": reservation.requests.as_deref().unwrap_or_default(),
+            "reference": reservation.reference.as_deref().unwrap_or_default(),
+            "arrival_time": details.arrival.map(|time| time.to_string()).unwrap_or_default(),
+            "language": language_name(&details.language),
+            "meals": meals(locale, quote), "children": ages.join(", "),
+        },
+        "lines": lines,
+        "taxes": taxes,
+        "taxes_at_hotel": taxes_at_hotel,
+        "total": {"amount": quote.total, "currency": currency},
+        // The amount payable at the hotel; null if nothing is due.
+        "due": Some(reservation.totals().due_for_stay).filter(|due| *due > 0 && reservation.was_confirmed()).map(|due| json!({"amount": due, "currency": currency})),
+        "penalty": {"amount": reservation.penalty(), "currency": currency},
+        "refund": refund,
+        "cancellation": {
+            "text": cancellation_text::text(locale, reservation, hotel, now),
+            "open": reservation.guest_can_cancel_at(now),
+            "by": reservation.cancelled_by.map_or("", CancelledBy::as_str),
+        },
+        "time_zone": hotel.time_zone,
+        "test": links.is_test(hotel),
+        "issued_at": instant(now),
+    })
+}
+
+/// The meals in the price, in words; empty if the hotel did not state them.
+pub(crate) fn meals(locale: Locale, quote: &Quote) -> String {
+    quote.meal_plan.map(|meals| guest_texts::meals(locale, meals)).unwrap_or_default()
+}
+
+/// The language of the guest, for the hotel: its English name, or its tag.
+fn language_name(tag: &str) -> &str {
+    language::Language::of_tag(tag).map_or(tag, |language| language.english_name())
+}
+
+/// The cost of a change of the stay, for mails about it.
+pub(crate) fn change_data(locale: Locale, change: &StayChange) -> Value {
+    let money = |amount: i64| json!({"amount": amount, "currency": change.quote.currency.code()});
+    json!({
+        "paid": money(change.payable), "refund": money(change.refund), "penalty": money(change.penalty),
+        "due_at_hotel": money(change.due_at_hotel), "text": change_text(locale, change),
+    })
+}
+
+/// The cost of a change of the stay, in sentences.
+fn change_text(locale: Locale, change: &StayChange) -> String {
+    let amount = |minor| guest_texts::amount(locale, Money::new(minor, change.quote.currency));
+    let mut sentences = Vec::new();
+    if change.payable > 0 {
+        sentences.push(text!(locale, "change-paid", amount = amount(change.payable)));
+    } else if change.refund > 0 {
+        sentences.push(text!(locale, "cancelled-refund", amount = amount(change.refund)));
+    } else if change.due_at_hotel == 0 {
+        sentences.push(text!(locale, "change-nothing"));
+    }
+    if change.penalty > 0 {
+        sentences.push(text!(locale, "change-fee", amount = amount(change.penalty)));
+    }
+    if change.due_at_hotel > 0 {
+        sentences.push(text!(locale, "change-due", amount = amount(change.due_at_hotel)));
+    }
+    locale.language.join_sentences(&sentences)
+}
+
+fn instant(at: Timestamp) -> String {
+    jiff::Timestamp::from_millisecond(at.millis()).unwrap_or(jiff::Timestamp::UNIX_EPOCH).to_string()
+}

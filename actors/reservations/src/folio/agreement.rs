@@ -1,0 +1,38 @@
+//! Whether a captured payment and its reservation agree. They do not if one of the groups has lost entries.
+
+use contracts::payments::CapturedPayment;
+use contracts::reservations::{Reservation, Status};
+
+/// The action that makes both sides agree.
+#[derive(Debug, Clone, Copy, PartialEq, Eq)]
+pub(crate) enum Difference {
+    /// The reservation has not received the payment. It accepts it if it is due, and refunds it otherwise.
+    Receive,
+    /// The reservation was cancelled, and the payment refunded according to its policy.
+    CancelAgain,
+    /// The guest is owed this total, in minor units, and less is refunded or on its way.
+    RefundDue(i64),
+    /// The reservation has other sums of refunds.
+    Update,
+}
+
+/// `None` if they agree.
+pub(crate) fn difference(found: Option<&Reservation>, payment: &CapturedPayment) -> Option<Difference> {
+    let receive = (payment.left() > 0).then_some(Difference::Receive);
+    let Some(reservation) = found else { return receive };
+    let Some(known) = reservation.payments.iter().find(|known| known.id == payment.payment) else {
+        let was_held = matches!(reservation.status, Status::Held | Status::Expired | Status::Cancelled);
+        return if payment.cancelled && was_held && !reservation.was_paid() {
+            Some(Difference::CancelAgain)
+        } else {
+            receive
+        };
+    };
+    if known.is_accepted && reservation.status == Status::Confirmed && payment.cancelled {
+        return Some(Difference::CancelAgain);
+    }
+    if payment.captured.amount - payment.left() < known.promised {
+        return Some(Difference::RefundDue(known.promised));
+    }
+    (known.refunds != payment.refunds).then_some(Difference::Update)
+}

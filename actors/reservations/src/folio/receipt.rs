@@ -1,0 +1,165 @@
+//! The amount that a payment is for, with the details that payments needs for its receipt.
+
+use std::collections::BTreeMap;
+
+use contracts::payments::{NotPayable, Payable, rooms_text};
+use contracts::reservations::{FolioItem, FolioLine, Quote, Reservation, Status, StayChange};
+use domain::{Date, HotelProfile, Money, PaymentId};
+
+use super::nights::price;
+
+/// The number of payments after which only the whole balance can be paid, so that a row does not grow without bound.
+const PARTS_MAX: usize = 200;
+
+/// The change that a payment is for: one that waits, unless staff takes the money.
+pub(crate) fn change_to_pay(reservation: &Reservation, at_hotel: bool) -> Option<&StayChange> {
+    reservation.pending_change().filter(|_| !at_hotel)
+}
+
+/// The subject of a new payment: see [`GetPayable`](contracts::reservations::GetPayable).
+pub(crate) fn payable(
+    reservation: &Reservation,
+    hotel: &HotelProfile,
+    amount: Option<Money>,
+    at_hotel: bool,
+) -> Result<Payable, NotPayable> {
+    let (totals, currency) = (reservation.totals(), reservation.currency());
+    let whole = match change_to_pay(reservation, at_hotel) {
+        Some(change) => Some(of_change(reservation, change, hotel)),
+        None => {
+            (reservation.status == Status::Held).then(|| of_quote(reservation, &reservation.quote, hotel))
+        }
+    };
+    if let Some(whole) = whole {
+        let is_whole = amount.is_none_or(|amount| amount == whole.amount);
+        return if is_whole {
+            Ok(whole)
+        } else {
+            Err(NotPayable::WrongAmount { due: whole.amount, in_full: true })
+        };
+    }
+    let all = if at_hotel || amount.is_some() { totals.due } else { totals.due_for_stay };
+    if all == 0 {
+        return Err(match reservation.status {
+            _ if reservation.quote.total == 0 => NotPayable::NothingDue,
+            status if status.takes_rooms() => NotPayable::Paid,
+            _ => NotPayable::NotHeld,
+        });
+    }
+    let (due, in_full) = (Money::new(all, currency), reservation.payments.len() >= PARTS_MAX);
+    let amount = amount.unwrap_or(due);
+    let is_part = amount.currency == currency
+        && (1..all).contains(&amount.amount)
+        && amount.amount % currency.rounding_increment() == 0;
+    if amount != due && (in_full || !is_part) {
+        return Err(NotPayable::WrongAmount { due, in_full });
+    }
+    Ok(of_folio(reservation, amount.amount, hotel))
+}
+
+/// The subject of a payment of `amount` that payments has lost.
+pub(crate) fn of_lost_payment(
+    mut reservation: Reservation,
+    payment: PaymentId,
+    amount: i64,
+    hotel: &HotelProfile,
+) -> Payable {
+    if let Some(change) = reservation.pending_change().filter(|change| change.payable == amount) {
+        return of_change(&reservation, change, hotel);
+    }
+    let earlier = reservation.payments.iter().take_while(|earlier| earlier.id != payment).count();
+    let is_whole = !reservation.was_confirmed() || (earlier == 0 && amount == reservation.quote.total);
+    if is_whole {
+        return of_quote(&reservation, &reservation.quote, hotel);
+    }
+    reservation.payments.truncate(earlier);
+    of_folio(&reservation, amount, hotel)
+}
+
+/// A payment of the folio's oldest charges that are unpaid: first those of the stay, then the taxes that are due at the hotel.
+fn of_folio(reservation: &Reservation, amount: i64, hotel: &HotelProfile) -> Payable {
+    let totals = reservation.totals();
+    let (mut nights, mut taxes, mut fee) = (BTreeMap::<Date, i64>::new(), Vec::new(), 0);
+    let mut left = amount;
+    for (at_hotel, due) in [(false, totals.due_for_stay), (true, totals.due - totals.due_for_stay)] {
+        let lines = reservation.folio.standing().map(|(_, line)| line);
+        let lines: Vec<&FolioLine> = lines
+            .filter(|line| line.item.is_charge() && line.item != FolioItem::Discount && line.amount > 0)
+            .filter(|line| line.item.is_tax_at_hotel() == at_hotel)
+            .collect();
+        let mut settled = lines.iter().map(|line| line.amount).sum::<i64>() - due;
+        for line in lines {
+            let part = (line.amount - settled.max(0)).min(left);
+            settled -= line.amount;
+            if part <= 0 {
+                continue;
+            }
+            left -= part;
+            let shares = line.taxes.iter().map(|tax| tax.share(part, line.amount)).collect();
+            let share = FolioLine { amount: part, taxes: shares, ..line.clone() };
+            match line.item {
+                FolioItem::Fee(_) => fee += part,
+                _ => *nights.entry(line.date).or_default() += price(&share),
+            }
+            share.taxes.into_iter().for_each(|tax| tax.add_to(&mut taxes, 1));
+        }
+    }
+    // Only a payment that was lost can be for charges that are gone.
+    *nights.entry(reservation.stay().check_in()).or_default() += left;
+    Payable {
+        amount: Money::new(amount, reservation.currency()),
+        nights: nights.into_iter().filter(|(_, price)| *price != 0).collect(),
+        taxes,
+        fee,
+        ..of_quote(reservation, &reservation.quote, hotel)
+    }
+}
+
+/// The amount that is owed for a change. The receipt has the nights and taxes whose price differs, with the difference.
+fn of_change(reservation: &Reservation, change: &StayChange, hotel: &HotelProfile) -> Payable {
+    let (old, new) = (&reservation.quote, &change.quote);
+    let mut nights: BTreeMap<Date, i64> = new.priced_nights().collect();
+    for (night, price) in old.priced_nights() {
+        *nights.entry(night).or_default() -= price;
+    }
+    let mut taxes = new.taxes.clone();
+    for tax in &old.taxes {
+        tax.clone().add_to(&mut taxes, -1);
+    }
+    Payable {
+        amount: Money::new(change.payable, new.currency),
+        nights: nights.into_iter().filter(|(_, difference)| *difference != 0).collect(),
+        taxes: taxes.into_iter().filter(|tax| tax.amount != 0).collect(),
+        fee: change.penalty,
+        ..of_quote(reservation, new, hotel)
+    }
+}
+
+fn of_quote(reservation: &Reservation, quote: &Quote, hotel: &HotelProfile) -> Payable {
+    Payable {
+        amount: Money::new(quote.total, quote.currency),
+        hotel: hotel.id,
+        hotel_name: hotel.name.clone(),
+        hotel_address: hotel.address.clone(),
+        hotel_city: hotel.city.clone(),
+        hotel_country: hotel.country.clone(),
+        time_zone: hotel.time_zone.clone(),
+        guest_name: reservation.guest.name.clone(),
+        guest_email: reservation.guest.email.clone(),
+        rooms: quote.rooms,
+        room_name: quote.room_name.clone(),
+        plan_name: quote.plan_name.clone(),
+        check_in: quote.stay.check_in(),
+        check_out: quote.stay.check_out(),
+        nights: quote.priced_nights().collect(),
+        taxes: quote.taxes.clone(),
+        owner: reservation.owner.clone(),
+        hotel_vat_id: hotel.vat_id.clone(),
+        fee: 0,
+        earlier_rooms: quote
+            .earlier
+            .iter()
+            .map(|segment| (segment.until, rooms_text(segment.rooms, &segment.room_name)))
+            .collect(),
+    }
+}

@@ -1,0 +1,125 @@
+//! Refunds: orders to payments, and its reports. A refund is on the folio from when payments has sent the money.
+
+use contracts::payments::{RefundPayment, RefundReason, RefundSums};
+use contracts::reservations::{Folio, FolioItem, ReceivedPayment, Reservation};
+use domain::{Money, PaymentId, ReservationId, TaxAmount};
+use group::Turn;
+
+use super::Posting;
+use crate::Reservations;
+
+/// Orders the refund of what the guest has overpaid, from the latest payments first, and returns its amount. `since` is the length
+/// of the folio before a change that causes it, whose taxes the credit note names.
+pub(crate) fn refund_overpayment(
+    turn: &mut Turn<'_, Reservations>,
+    reservation: &mut Reservation,
+    since: Option<usize>,
+) -> i64 {
+    let amount = reservation.totals().refundable;
+    let tax_paid: i64 = reservation.accepted_payments().map(|payment| payment.tax_at_hotel).sum();
+    // Taxes go back the way they came, which is often in cash.
+    let mut tax_left = (tax_paid - reservation.folio.sum(FolioItem::is_tax_at_hotel)).clamp(0, amount);
+    let stay_amount = amount - tax_left;
+    let taxes = since.map(|since| credited_taxes(&reservation.folio, since, stay_amount));
+    let (id, currency, mut stay_left) = (reservation.id, reservation.currency(), stay_amount);
+    let mut payments: Vec<_> =
+        reservation.payments.iter_mut().rev().filter(|payment| payment.is_accepted).collect();
+    let mut parts = Vec::new();
+    for payment in &mut payments {
+        let left = payment.captured - payment.given_back();
+        let tax = tax_left.min(payment.tax_at_hotel).min(left);
+        payment.tax_at_hotel -= tax;
+        let stay = stay_left.min((left - tax - payment.tax_at_hotel).max(0));
+        (tax_left, stay_left) = (tax_left - tax, stay_left - stay);
+        parts.push((tax, stay));
+    }
+    // Staff may have refunded a payment that would have covered it.
+    let mut uncovered = tax_left + stay_left;
+    for (payment, (tax, stay)) in payments.into_iter().zip(parts) {
+        let other = uncovered.min(payment.captured - payment.given_back() - tax - stay);
+        uncovered -= other;
+        if tax + stay + other > 0 {
+            payment.promised = payment.given_back() + tax + stay + other;
+            // The order is for the total, so it includes the refunds that have failed.
+            payment.refunds.failed = 0;
+            let credit = taxes
+                .as_ref()
+                .map(|taxes| (stay, taxes.iter().map(|tax| tax.share(stay, stay_amount)).collect()));
+            let reason = if since.is_some() { RefundReason::Changed } else { RefundReason::Cancelled };
+            let amount = Money::new(payment.promised, currency);
+            turn.emit(id.0, RefundPayment { payment: payment.id, reservation: id, amount, reason, credit });
+        }
+    }
+    amount
+}
+
+/// The taxes in a refund of `amount` for the lines after the first `since`. Tourist taxes come first: they are no part of a fee.
+fn credited_taxes(folio: &Folio, since: usize, amount: i64) -> Vec<TaxAmount> {
+    let posted = Folio { lines: folio.lines[since..].to_vec() };
+    let is_price =
+        |item: &FolioItem| (item.is_of_night() && !item.is_tax_at_hotel()) || *item == FolioItem::Discount;
+    let (given_up, taxes) = (-posted.sum(is_price), posted.taxes(is_price));
+    let tourist = -taxes.iter().filter(|tax| tax.is_tourist_tax).map(|tax| tax.amount).sum::<i64>();
+    let first = amount.min(tourist);
+    let credited = |tax: &TaxAmount| {
+        let (part, whole) =
+            if tax.is_tourist_tax { (first, tourist) } else { (amount - first, given_up - tourist) };
+        // A tax that has grown is set off in full.
+        if whole > 0 { tax.share(-part.min(whole), whole) } else { tax.share(-1, 1) }
+    };
+    taxes.iter().map(credited).collect()
+}
+
+/// Orders a refund, so that `amount` of a payment is refunded in total.
+pub(crate) fn order(
+    turn: &mut Turn<'_, Reservations>,
+    reservation: ReservationId,
+    payment: PaymentId,
+    amount: Money,
+    reason: RefundReason,
+) {
+    turn.emit(reservation.0, RefundPayment { payment, reservation, amount, reason, credit: None });
+}
+
+/// Refunds a payment that is not due in full.
+pub(crate) fn reject(
+    turn: &mut Turn<'_, Reservations>,
+    reservation: &mut Reservation,
+    id: PaymentId,
+    amount: Money,
+) {
+    let (captured, refunds) = (amount.amount, RefundSums::default());
+    reservation.payments.push(ReceivedPayment {
+        id,
+        is_accepted: false,
+        captured,
+        tax_at_hotel: 0,
+        promised: captured,
+        refunds,
+    });
+    order(turn, reservation.id, id, amount, RefundReason::TooLate);
+}
+
+impl Posting {
+    /// Takes over the sums of a payment's refunds. What staff has refunded beyond the guest's due is a discount, unless it corrects
+    /// the payment.
+    pub fn refunds(self, reservation: &mut Reservation, id: PaymentId, sums: RefundSums) {
+        let owed = reservation.totals().refundable;
+        let Some(payment) = reservation.payments.iter_mut().find(|payment| payment.id == id) else { return };
+        let before = *payment;
+        payment.refunds = sums;
+        if !payment.is_accepted {
+            return;
+        }
+        let corrected = (sums.corrections - before.refunds.corrections).max(0);
+        payment.tax_at_hotel = (payment.tax_at_hotel - corrected).max(0);
+        let goodwill = payment.given_back() - before.given_back() - corrected - owed;
+        self.discount(&mut reservation.folio, goodwill.max(0));
+        self.line(
+            &mut reservation.folio,
+            FolioItem::Refund(id),
+            sums.sent() - before.refunds.sent(),
+            Vec::new(),
+        );
+    }
+}

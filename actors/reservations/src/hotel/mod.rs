@@ -1,0 +1,9 @@
+//! Hotels as their staff describes them: profile, taxes, room types and rate plans.
+
+mod currency;
+mod discontinue;
+pub(crate) mod identity;
+pub mod import;
+mod limits;
+pub(crate) mod put;
+pub(crate) mod queries;

@@ -1,0 +1,48 @@
+//! Reads hotels.
+
+use contracts::reservations::{GetHotel, GetManagedHotel, ListManagedHotels, ManagedHotel, Refusal};
+use contracts::{HotelTask, hotels_of, manages_all_hotels};
+use domain::{HotelId, HotelProfile};
+use group::View;
+use protocol::Principal;
+
+use crate::access;
+use crate::state::{HOTELS, HotelRow};
+
+pub(crate) fn hotel(view: &View<'_>, id: HotelId) -> Result<HotelRow, Refusal> {
+    view.get(&HOTELS, &id).ok_or(Refusal::NoSuchHotel)
+}
+
+pub(crate) fn get_hotel(view: &View<'_>, request: &GetHotel) -> Result<HotelProfile, Refusal> {
+    Ok(HotelProfile { email: None, ..hotel(view, request.hotel)?.hotel })
+}
+
+pub(crate) fn get_managed_hotel(
+    view: &View<'_>,
+    caller: &Principal,
+    request: &GetManagedHotel,
+) -> Result<ManagedHotel, Refusal> {
+    let row = hotel(view, request.hotel)?;
+    if caller.as_service() != Some("reservations") {
+        access::require(caller, request.hotel, HotelTask::Read)?;
+    }
+    Ok(row.into())
+}
+
+/// All hotels for callers who manage all of them; for others the hotels that their token names.
+pub(crate) fn list_managed_hotels(
+    view: &View<'_>,
+    caller: &Principal,
+    request: &ListManagedHotels,
+) -> Vec<ManagedHotel> {
+    let limit = request.limit.clamp(1, 101) as usize;
+    if manages_all_hotels(caller) {
+        let after = request.after.unwrap_or(HotelId(0));
+        // The empty tuple is a prefix of every key.
+        let rows = view.scan_after(&HOTELS, &(), &after, false).take(limit);
+        return rows.map(|(_, row)| row.into()).collect();
+    }
+    let own = hotels_of(caller, HotelTask::Read).into_iter();
+    let rest = own.filter(|hotel| request.after.is_none_or(|after| *hotel > after));
+    rest.filter_map(|hotel| view.get(&HOTELS, &hotel)).take(limit).map(HotelRow::into).collect()
+}

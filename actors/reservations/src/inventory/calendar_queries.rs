@@ -1,0 +1,47 @@
+//! The nights of a room type for staff: inventory, restrictions and prices.
+
+use contracts::HotelTask;
+use contracts::reservations::{
+    CALENDAR_CHANGES_KEPT, CalendarNight, GetCalendar, ListCalendarChanges, RecordedChange, Refusal,
+};
+use domain::{Date, pricing};
+use group::View;
+use protocol::Principal;
+
+use super::calendar::{Calendar, check_bounds};
+use crate::access;
+use crate::state::{CALENDAR_CHANGES, HOTELS};
+
+pub(crate) fn get_calendar(
+    view: &View<'_>,
+    caller: &Principal,
+    request: &GetCalendar,
+) -> Result<Vec<CalendarNight>, Refusal> {
+    let GetCalendar { hotel, room_type, nights } = *request;
+    access::require(caller, hotel, HotelTask::Read)?;
+    check_bounds(nights)?;
+    let hotel = view.get(&HOTELS, &hotel).ok_or(Refusal::NoSuchHotel)?.hotel;
+    let room_type =
+        hotel.room_types.iter().find(|room| room.id == room_type).ok_or(Refusal::NoSuchRoomType)?;
+    let calendar = Calendar::of_view(view, room_type.id, nights.from, nights.to);
+    let priced = |night| {
+        let (chunk, index) = calendar.at(night);
+        let price = |plan: &domain::RatePlanProfile| {
+            let set = chunk.price(plan.id, index);
+            (plan.id, pricing::night_price(plan, &room_type.season, night, set, hotel.currency))
+        };
+        (night, chunk.night(index), room_type.rate_plans.iter().map(price).collect())
+    };
+    Ok((nights.from.0..=nights.to.0).map(Date).map(priced).collect())
+}
+
+pub(crate) fn list_changes(
+    view: &View<'_>,
+    caller: &Principal,
+    request: &ListCalendarChanges,
+) -> Result<Vec<RecordedChange>, Refusal> {
+    access::require(caller, request.hotel, HotelTask::Read)?;
+    let prefix = (request.hotel,);
+    let rows = view.scan_back(&CALENDAR_CHANGES, &prefix).map(|(_, row)| row.change);
+    Ok(rows.take(request.limit.min(CALENDAR_CHANGES_KEPT) as usize).collect())
+}

@@ -1,0 +1,102 @@
+//! The rooms that a reservation takes, by room type and night, and how they are exchanged for others in one turn.
+
+use std::collections::BTreeMap;
+
+use contracts::reservations::{Quote, Refusal, Reservation, Status};
+use domain::{Date, HotelId, RoomTypeId, Stay};
+use group::Turn;
+use protocol::Timestamp;
+
+use super::calendar::Calendar;
+use crate::Reservations;
+use crate::state::ROOMS;
+
+/// The number of rooms by room type and night.
+pub(crate) type Taken = BTreeMap<(RoomTypeId, Date), u32>;
+
+/// The rooms of a stay.
+pub(crate) fn of_quote(quote: &Quote) -> Taken {
+    of_nights(quote, quote.stay.nights())
+}
+
+/// The rooms of some nights of a stay.
+pub(crate) fn of_nights(quote: &Quote, nights: impl Iterator<Item = Date>) -> Taken {
+    let place = |night| {
+        let (room_type, rooms) = quote.rooms_on(night);
+        ((room_type, night), rooms)
+    };
+    nights.map(place).collect()
+}
+
+/// The rooms of two stays of which one will be given up: where both need the same rooms, they are taken once.
+pub(crate) fn of_both(one: &Taken, other: &Taken) -> Taken {
+    let mut both = one.clone();
+    for (place, rooms) in other {
+        both.entry(*place).and_modify(|taken| *taken = (*taken).max(*rooms)).or_insert(*rooms);
+    }
+    both
+}
+
+/// All rooms that a reservation takes, including any held for a change.
+pub(crate) fn of_reservation(reservation: &Reservation) -> Taken {
+    let own = of_nights(&reservation.quote, reservation.taken_nights());
+    match reservation.pending_change() {
+        Some(change) if reservation.status == Status::Confirmed => of_both(&own, &of_quote(&change.quote)),
+        Some(_) | None => own,
+    }
+}
+
+/// Refuses `after` if rooms are missing that `before` does not have. Nights before `today` are not sold to others any more.
+pub(crate) fn check(
+    turn: &Turn<'_, Reservations>,
+    before: &Taken,
+    after: &Taken,
+    today: Date,
+) -> Result<(), Refusal> {
+    for (place @ (room_type, night), rooms) in after.iter().filter(|((_, night), _)| *night >= today) {
+        let more = rooms.saturating_sub(before.get(place).copied().unwrap_or(0));
+        let own = turn.get(&ROOMS, room_type).map_or(0, |facts| facts.rooms);
+        if more > 0 && Calendar::of_turn(turn, *room_type, *night, *night).free(*night, own) < more {
+            return Err(Refusal::SoldOut { night: *night });
+        }
+    }
+    Ok(())
+}
+
+/// Releases the rooms of `before` and takes those of `after`, and notifies search and the feed of events of the nights that
+/// changed.
+pub(crate) fn exchange(
+    turn: &mut Turn<'_, Reservations>,
+    hotel: HotelId,
+    before: &Taken,
+    after: &Taken,
+    now: Timestamp,
+) {
+    let mut changed: BTreeMap<RoomTypeId, Vec<(Date, i64)>> = BTreeMap::new();
+    for place in of_both(before, after).into_keys() {
+        let rooms = |taken: &Taken| i64::from(taken.get(&place).copied().unwrap_or(0));
+        let more = rooms(after) - rooms(before);
+        if more != 0 {
+            changed.entry(place.0).or_default().push((place.1, more));
+        }
+    }
+    for (room_type, nights) in changed {
+        let (Some((first, _)), Some((last, _))) = (nights.first(), nights.last()) else { continue };
+        let mut calendar = Calendar::of_turn(turn, room_type, *first, *last);
+        // Consecutive nights with the same difference are part of one stay.
+        let runs = nights.chunk_by(|one, next| one.0.plus_days(1) == next.0 && one.1 == next.1);
+        let runs = runs.filter_map(|run| {
+            let ((from, more), (to, _)) = (run.first()?, run.last()?);
+            Some((Stay::new(*from, to.plus_days(1)).ok()?, *more))
+        });
+        let runs: Vec<_> = runs.collect();
+        for (stay, more) in &runs {
+            calendar.take(*stay, *more);
+        }
+        calendar.write(turn);
+        let own = turn.get(&ROOMS, &room_type).map_or(0, |facts| facts.rooms);
+        for (stay, _) in runs {
+            calendar.notify(turn, hotel, stay, own, now);
+        }
+    }
+}

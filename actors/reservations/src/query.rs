@@ -1,0 +1,54 @@
+//! Passes each query to its subject. Each reads one consistent state.
+
+use contracts::reservations::{Answer, PreviewCheckOut, Query, Refusal};
+use group::View;
+use protocol::Principal;
+
+use crate::booking::{check_out, day_list, list, lookup, offers, queries, reconciliation};
+use crate::inventory::calendar_queries;
+use crate::state::RECONCILED;
+use crate::{Reservations, clock, hotel, test_clock};
+
+pub(crate) fn dispatch(
+    service: &Reservations,
+    view: &View<'_>,
+    caller: &Principal,
+    query: Query,
+) -> Result<Answer, Refusal> {
+    Ok(match query {
+        Query::GetHotel(request) => hotel::queries::get_hotel(view, &request)?.into(),
+        Query::GetManagedHotel(request) => hotel::queries::get_managed_hotel(view, caller, &request)?.into(),
+        Query::ListManagedHotels(request) => {
+            hotel::queries::list_managed_hotels(view, caller, &request).into()
+        }
+        Query::GetOffers(request) => offers::get_offers(view, caller, &request)?.into(),
+        Query::GetReservation(request) => queries::visible(view, caller, request.reservation)?.into(),
+        Query::GetReservationByLink(request) => {
+            queries::get_reservation_by_link(service, view, &request)?.into()
+        }
+        Query::ListReservations(request) => list::list_reservations(view, caller, &request)?.into(),
+        Query::GetPayable(request) => queries::get_payable(view, caller, &request)?.into(),
+        Query::GetCalendar(request) => calendar_queries::get_calendar(view, caller, &request)?.into(),
+        Query::GetDayList(request) => day_list::get_day_list(view, caller, &request)?.into(),
+        Query::GetGuestContact(request) => queries::get_guest_contact(view, caller, &request)?.into(),
+        Query::GetReconciledUntil(_) => view.get(&RECONCILED, &0).and_then(|compared| compared.until).into(),
+        Query::CompareCaptured(request) => reconciliation::compare_captured(view, &request).into(),
+        Query::ListPaid(request) => reconciliation::list_paid(view, &request).into(),
+        Query::GetReceiptDetails(request) => queries::get_receipt_details(view, &request)?.into(),
+        Query::GetTestClock(request) => test_clock::queries::get_test_clock(view, caller, &request)?.into(),
+        Query::ListTestClocks(request) => {
+            test_clock::queries::list_test_clocks(view, caller, &request).into()
+        }
+        Query::GetHotelTime(request) => clock::now_in(view, request.hotel).into(),
+        Query::PreviewChange(request) => queries::preview_change(view, caller, request)?.into(),
+        Query::PreviewCheckOut(PreviewCheckOut { check_out: request }) => {
+            check_out::preview(view, caller, queries::visible(view, caller, request.reservation)?, &request)?
+                .into()
+        }
+        Query::AwaitPaymentApplied(request) => queries::is_applied(view, request).into(),
+        Query::FindBooking(request) => queries::find_booking(view, &request).into(),
+        Query::FindReservations(request) => lookup::find_reservations(view, caller, &request)?.into(),
+        Query::ListCalendarChanges(request) => calendar_queries::list_changes(view, caller, &request)?.into(),
+        Query::ListNotes(request) => queries::list_notes(view, caller, &request)?.into(),
+    })
+}

@@ -1,0 +1,137 @@
+//! Folios in responses.
+
+use api_types::Tax;
+use contracts::payments::rooms_text;
+use contracts::reservations::{self, FeeKind, FolioItem, Reservation};
+use domain::Currency;
+use poem_openapi::{Enum, Object};
+
+/// An amount of money that can be negative.
+#[derive(Debug, Clone, Object)]
+pub struct Balance {
+    /// In minor units of the currency. Positive if the guest owes it, and negative if it is owed to the guest.
+    pub amount: i64,
+    /// The currency code (ISO 4217), such as `EUR`.
+    pub currency: String,
+}
+
+impl Balance {
+    pub(super) fn new(amount: i64, currency: Currency) -> Self {
+        Self { amount, currency: currency.to_string() }
+    }
+}
+
+/// The account of a reservation.
+#[derive(Debug, Clone, Object)]
+pub struct Folio {
+    /// In the order of their posting. Lines are only appended: a correction is a line that `reverses` another.
+    pub lines: Vec<FolioLine>,
+    /// The sum of the lines.
+    pub balance: Balance,
+}
+
+/// The subject of a line.
+#[derive(Debug, Clone, Copy, PartialEq, Eq, Enum)]
+#[oai(rename_all = "snake_case")]
+pub enum FolioLineKind {
+    RoomNight,
+    Tax,
+    Fee,
+    Discount,
+    Payment,
+    Refund,
+}
+
+/// A line of a folio.
+#[derive(Debug, Clone, Object)]
+pub struct FolioLine {
+    /// Counts the lines, from 1.
+    pub number: u32,
+    /// A `room_night` has its taxes; tourist taxes have lines of the kind `tax`.
+    pub kind: FolioLineKind,
+    /// The night that it is for, or else the hotel's business date when it was posted.
+    pub date: edge::Date,
+    /// The name of the room type or the tax, or a text in English.
+    pub description: String,
+    /// In minor units, with all taxes. Charges and refunds are positive; payments and discounts are negative.
+    pub amount: i64,
+    /// `amount` without its taxes.
+    pub net_amount: i64,
+    /// The taxes in `amount`.
+    pub taxes: Vec<FolioTax>,
+    /// Of a tax: whether it is paid at the hotel, outside the reservation's `total`.
+    #[oai(skip_serializing_if_is_none)]
+    pub paid_at_hotel: Option<bool>,
+    /// The payment, of a payment or a refund.
+    #[oai(skip_serializing_if_is_none)]
+    pub payment_id: Option<String>,
+    /// The number of the line that this one reverses.
+    #[oai(skip_serializing_if_is_none)]
+    pub reverses: Option<u32>,
+    /// When it was posted.
+    pub posted_at: edge::Instant,
+}
+
+impl From<Reservation> for Folio {
+    fn from(reservation: Reservation) -> Self {
+        let balance = Balance::new(reservation.folio.balance(), reservation.currency());
+        Self { lines: (1..).zip(reservation.folio.lines).map(FolioLine::new).collect(), balance }
+    }
+}
+
+impl FolioLine {
+    fn new((number, line): (u32, reservations::FolioLine)) -> Self {
+        let (kind, description) = match &line.item {
+            FolioItem::RoomNight { room_name, rooms } => {
+                (FolioLineKind::RoomNight, rooms_text(*rooms, room_name))
+            }
+            FolioItem::Tax { name, .. } => (FolioLineKind::Tax, name.clone()),
+            FolioItem::Fee(FeeKind::Change) => (FolioLineKind::Fee, "Change fee".to_owned()),
+            FolioItem::Fee(FeeKind::Cancellation) => (FolioLineKind::Fee, "Cancellation fee".to_owned()),
+            FolioItem::Fee(FeeKind::NoShow) => (FolioLineKind::Fee, "No-show fee".to_owned()),
+            FolioItem::Fee(FeeKind::EarlyDeparture) => (FolioLineKind::Fee, "Early departure fee".to_owned()),
+            FolioItem::Discount => (FolioLineKind::Discount, "Discount".to_owned()),
+            FolioItem::Payment(_) => (FolioLineKind::Payment, "Payment".to_owned()),
+            FolioItem::Refund(_) if line.amount < 0 => (FolioLineKind::Refund, "Refund failed".to_owned()),
+            FolioItem::Refund(_) => (FolioLineKind::Refund, "Refund".to_owned()),
+        };
+        Self {
+            number,
+            kind,
+            date: api_types::date(line.date),
+            description,
+            amount: line.amount,
+            net_amount: line.amount - line.taxes.iter().map(|tax| tax.amount).sum::<i64>(),
+            paid_at_hotel: (kind == FolioLineKind::Tax).then(|| line.item.is_tax_at_hotel()),
+            payment_id: match line.item {
+                FolioItem::Payment(payment) | FolioItem::Refund(payment) => Some(payment.to_string()),
+                _ => None,
+            },
+            taxes: line.taxes.into_iter().map(FolioTax::from).collect(),
+            reverses: line.reverses,
+            posted_at: line.posted_at.into(),
+        }
+    }
+}
+
+/// A tax in a line of a folio.
+#[derive(Debug, Clone, Object)]
+pub struct FolioTax {
+    /// The name, as shown to guests.
+    pub name: String,
+    /// In minor units, with the sign of the line.
+    pub amount: i64,
+    /// The rate. Absent for a tax with an amount for each person.
+    #[oai(skip_serializing_if_is_none)]
+    pub percent: Option<f64>,
+    /// The amount on which `percent` is due, in minor units.
+    #[oai(skip_serializing_if_is_none)]
+    pub taxable_amount: Option<i64>,
+}
+
+impl From<domain::TaxAmount> for FolioTax {
+    fn from(tax: domain::TaxAmount) -> Self {
+        let Tax { name, amount, percent, taxable_amount, .. } = tax.into();
+        Self { name, amount, percent, taxable_amount }
+    }
+}

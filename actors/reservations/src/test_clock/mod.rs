@@ -1,0 +1,183 @@
+//! Test clocks: creates, advances and deletes them, and fires the timers of their hotels.
+
+pub(crate) mod queries;
+
+use contracts::HotelTask;
+use contracts::reservations::{
+    AdvanceTestClock, CreateTestClock, DeleteTestClock, InvalidField, Refusal, Status, TEST_CLOCK_DAYS_MAX,
+    TestClock,
+};
+use domain::{HotelId, ReservationId};
+use group::Turn;
+use protocol::Timestamp;
+
+use crate::booking::admission::hold_secs_max;
+use crate::booking::expire::expire;
+use crate::booking::front_desk::send_refund;
+use crate::booking::{find, invite_to_review};
+use crate::clock::{HotelClock, plus_millis};
+use crate::state::{
+    BY_HOTEL, HOTEL_TIMERS, HOTELS, RESERVATIONS, SETTINGS, TEST_CLOCKS, TestClockRow, Timer,
+};
+use crate::{Reservations, access, clock, zone};
+
+/// The most timers that one turn fires.
+const FIRED_MAX: usize = 256;
+
+/// The refund of a no-show that was recorded before its hotel got a test clock follows the clock if the stay began at most so many
+/// days ago. Others are sent at the server's time.
+const NO_SHOW_DAYS: i32 = 31;
+
+pub(crate) fn create(
+    turn: &mut Turn<'_, Reservations>,
+    request: CreateTestClock,
+) -> Result<TestClock, Refusal> {
+    let CreateTestClock { hotel, to } = request;
+    access::require(turn.caller(), hotel, HotelTask::Hotel)?;
+    if !turn.has(&HOTELS, &hotel) {
+        return Err(Refusal::NoSuchHotel);
+    }
+    if turn.has(&TEST_CLOCKS, &hotel) {
+        return Err(Refusal::TestClockExists);
+    }
+    let to = to.unwrap_or(turn.now());
+    check_time(turn, hotel, to)?;
+    // No writes above this line, no refusals below it.
+    turn.put(&TEST_CLOCKS, &hotel, &TestClockRow { created_at: turn.now(), ahead_millis: 0 });
+    adopt_timers(turn, hotel);
+    run(turn, hotel, Some(to));
+    arm(turn, hotel);
+    Ok(read(turn, hotel))
+}
+
+pub(crate) fn advance(
+    turn: &mut Turn<'_, Reservations>,
+    request: AdvanceTestClock,
+) -> Result<TestClock, Refusal> {
+    let AdvanceTestClock { hotel, to } = request;
+    check_exists(turn, hotel)?;
+    check_time(turn, hotel, to)?;
+    // No writes above this line, no refusals below it.
+    run(turn, hotel, Some(to));
+    arm(turn, hotel);
+    Ok(read(turn, hotel))
+}
+
+/// Returns whether the clock is deleted. Otherwise more timers have to fire first.
+pub(crate) fn delete(turn: &mut Turn<'_, Reservations>, request: &DeleteTestClock) -> Result<bool, Refusal> {
+    let hotel = request.hotel;
+    check_exists(turn, hotel)?;
+    // No writes above this line, no refusals below it.
+    run(turn, hotel, None);
+    let is_done = turn.scan(&HOTEL_TIMERS, &(hotel,), 1).is_empty();
+    if is_done {
+        turn.remove(&TEST_CLOCKS, &hotel);
+    } else {
+        arm(turn, hotel);
+    }
+    Ok(is_done)
+}
+
+/// A timer of a hotel may be due, although nobody has advanced its clock.
+pub(crate) fn wake(turn: &mut Turn<'_, Reservations>, hotel: HotelId) {
+    // After an advance there are timers of the kernel that are too late: they find nothing, and set no further ones.
+    if turn.has(&TEST_CLOCKS, &hotel) && run(turn, hotel, Some(clock::now(turn, hotel))) > 0 {
+        arm(turn, hotel);
+    }
+}
+
+fn check_exists(turn: &Turn<'_, Reservations>, hotel: HotelId) -> Result<(), Refusal> {
+    access::require(turn.caller(), hotel, HotelTask::Hotel)?;
+    if turn.has(&TEST_CLOCKS, &hotel) { Ok(()) } else { Err(Refusal::NoSuchTestClock) }
+}
+
+fn check_time(turn: &Turn<'_, Reservations>, hotel: HotelId, to: Timestamp) -> Result<(), Refusal> {
+    let now = clock::now(turn, hotel);
+    if to < now {
+        return Err(Refusal::TestClockIsLater { now });
+    }
+    if to > turn.now().plus_secs(i64::from(TEST_CLOCK_DAYS_MAX) * 86_400) {
+        let days_max = TEST_CLOCK_DAYS_MAX;
+        return Err(Refusal::Invalid(InvalidField::TestClockTooFar { days_max }));
+    }
+    Ok(())
+}
+
+fn read(turn: &Turn<'_, Reservations>, hotel: HotelId) -> TestClock {
+    let created_at = turn.get(&TEST_CLOCKS, &hotel).map_or(turn.now(), |row| row.created_at);
+    TestClock { hotel, now: clock::now(turn, hotel), created_at }
+}
+
+/// Fires the hotel's timers that are due until `to`, or all of them, each at its time, and then sets the clock to `to`. Returns how
+/// many have fired. If that are [`FIRED_MAX`], more may be due, and the clock stays at the time of the last one.
+fn run(turn: &mut Turn<'_, Reservations>, hotel: HotelId, to: Option<Timestamp>) -> usize {
+    let timers = turn.scan(&HOTEL_TIMERS, &(hotel,), FIRED_MAX);
+    let due: Vec<_> =
+        timers.into_iter().take_while(|((_, at, _), _)| to.is_none_or(|to| *at <= to)).collect();
+    for (key, timer) in &due {
+        turn.remove(&HOTEL_TIMERS, key);
+        // Without the clock, stays of the next months are still to come.
+        if to.is_none() && matches!(timer, Timer::InviteToReview(_)) {
+            turn.schedule(key.1, *timer);
+            continue;
+        }
+        set_forward(turn, hotel, key.1);
+        match *timer {
+            Timer::ExpireHold(reservation) => expire(turn, reservation),
+            Timer::SendRefund(reservation) => send_refund(turn, reservation),
+            Timer::InviteToReview(reservation) => invite_to_review::invite_to_review(turn, reservation),
+            // Not of a hotel: see `HotelClock::schedule`.
+            Timer::ForgetAdmission(_) | Timer::ForgetRefusals(_) | Timer::TestClock(_) => {}
+        }
+    }
+    if let Some(to) = to.filter(|_| due.len() < FIRED_MAX) {
+        set_forward(turn, hotel, to);
+    }
+    due.len()
+}
+
+/// Sets the clock to `to`, unless it is later already.
+fn set_forward(turn: &mut Turn<'_, Reservations>, hotel: HotelId, to: Timestamp) {
+    let Some(row) = turn.get(&TEST_CLOCKS, &hotel) else { return };
+    let ahead_millis = to.millis() - turn.now().millis();
+    if ahead_millis > row.ahead_millis {
+        turn.put(&TEST_CLOCKS, &hotel, &TestClockRow { ahead_millis, ..row });
+    }
+}
+
+/// Has the kernel wake the hotel when its next timer is due.
+fn arm(turn: &mut Turn<'_, Reservations>, hotel: HotelId) {
+    let ahead_millis = turn.get(&TEST_CLOCKS, &hotel).map_or(0, |row| row.ahead_millis);
+    if let Some(((_, at, _), _)) = turn.scan(&HOTEL_TIMERS, &(hotel,), 1).pop() {
+        turn.schedule(plus_millis(at, -ahead_millis), Timer::TestClock(hotel));
+    }
+}
+
+/// Lets open holds, due refunds and invitations to review from before the creation of the clock follow it. The timers that they have already find
+/// nothing to do if the clock was faster.
+fn adopt_timers(turn: &mut Turn<'_, Reservations>, hotel: HotelId) {
+    let clock = HotelClock::of(turn, hotel);
+    let settings = turn.get(&SETTINGS, &0).unwrap_or_default();
+    // An id begins with the slot and the time of its creation.
+    let oldest = turn.now().plus_secs(-hold_secs_max(&settings)).millis().unsigned_abs();
+    let slot = hotel.slot().number();
+    let oldest = ReservationId(u128::from(slot) << 112 | u128::from(oldest) << 64);
+    let recent = turn.scan_after(&RESERVATIONS, &slot, &oldest, usize::MAX);
+    for (_, reservation) in recent {
+        if let Some(at) = reservation.hold_expires_at.filter(|_| reservation.hotel() == hotel) {
+            clock.schedule(turn, at, reservation.id, Timer::ExpireHold(reservation.id));
+        }
+    }
+    let time_zone = turn.get(&HOTELS, &hotel).map(|row| row.hotel.time_zone).unwrap_or_default();
+    let today = zone::today(&zone::in_turn(turn, &time_zone), turn.now());
+    let first = (hotel, today.plus_days(-NO_SHOW_DAYS), ReservationId(0));
+    for ((_, check_in, id), ()) in turn.scan_after(&BY_HOTEL, &(hotel,), &first, usize::MAX) {
+        let Some(found) = find(turn, id) else { continue };
+        if found.status != Status::NoShow && invite_to_review::due_at(turn, &found) > clock.now {
+            invite_to_review::schedule(turn, &found);
+        }
+        if let Some(at) = found.refund_due_at.filter(|_| check_in <= today) {
+            clock.schedule(turn, at, id, Timer::SendRefund(id));
+        }
+    }
+}

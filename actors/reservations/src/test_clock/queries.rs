@@ -1,0 +1,36 @@
+//! Reads test clocks, for staff.
+
+use contracts::reservations::{GetTestClock, ListTestClocks, Refusal, TestClock};
+use contracts::{HotelTask, manages_hotel};
+use domain::HotelId;
+use group::View;
+use protocol::Principal;
+
+use crate::state::{TEST_CLOCKS, TestClockRow};
+use crate::{access, clock};
+
+pub(crate) fn get_test_clock(
+    view: &View<'_>,
+    caller: &Principal,
+    request: &GetTestClock,
+) -> Result<TestClock, Refusal> {
+    access::require(caller, request.hotel, HotelTask::Hotel)?;
+    let row = view.get(&TEST_CLOCKS, &request.hotel).ok_or(Refusal::NoSuchTestClock)?;
+    Ok(test_clock(view, request.hotel, row))
+}
+
+pub(crate) fn list_test_clocks(
+    view: &View<'_>,
+    caller: &Principal,
+    request: &ListTestClocks,
+) -> Vec<TestClock> {
+    // The empty tuple is a prefix of every key.
+    let after = request.after.unwrap_or(HotelId(0));
+    let rows = view.scan_after(&TEST_CLOCKS, &(), &after, false);
+    let own = rows.filter(|(hotel, _)| manages_hotel(caller, *hotel));
+    own.take(request.limit.clamp(1, 101) as usize).map(|(hotel, row)| test_clock(view, hotel, row)).collect()
+}
+
+fn test_clock(view: &View<'_>, hotel: HotelId, row: TestClockRow) -> TestClock {
+    TestClock { hotel, now: clock::now_in(view, hotel), created_at: row.created_at }
+}

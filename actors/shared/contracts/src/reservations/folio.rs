@@ -1,0 +1,246 @@
+//! The folio: the account of a confirmed reservation. Everything that states an amount reads [`Reservation::totals`].
+
+use domain::{Date, PaymentId, TaxAmount};
+use protocol::Timestamp;
+use serde::{Deserialize, Serialize};
+
+use super::{Refund, RefundStatus, Reservation, Status};
+use crate::payments::RefundSums;
+
+/// Charges and payments, in the order of their posting. Lines are only appended: a correction is a reversing line.
+#[derive(Debug, Clone, Default, PartialEq, Eq, Serialize, Deserialize)]
+pub struct Folio {
+    /// The first has the number 1. Empty until the reservation is confirmed.
+    pub lines: Vec<FolioLine>,
+}
+
+/// A line of a folio.
+#[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
+pub struct FolioLine {
+    pub posted_at: Timestamp,
+    /// The night that it is for, or else the business date of its posting.
+    pub date: Date,
+    pub item: FolioItem,
+    /// In minor units, with all taxes. Positive amounts raise the balance.
+    pub amount: i64,
+    /// The taxes in `amount`.
+    pub taxes: Vec<TaxAmount>,
+    /// The number of the line that this one reverses.
+    pub reverses: Option<u32>,
+}
+
+/// The subject of a line. Stored: variants are only appended.
+#[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
+pub enum FolioItem {
+    /// One night in these rooms, with its taxes other than tourist taxes.
+    RoomNight {
+        room_name: String,
+        rooms: u32,
+    },
+    /// A tourist tax of one night, or the rounding difference of a tax after a change.
+    Tax {
+        name: String,
+        at_hotel: bool,
+    },
+    Fee(FeeKind),
+    /// Negative if it is granted, and positive if a cheaper stay uses it up.
+    Discount,
+    Payment(PaymentId),
+    /// Positive while the money is on its way or has arrived, and negative if it has come back.
+    Refund(PaymentId),
+}
+
+/// The reason for a fee. Stored: variants are only appended.
+#[derive(Debug, Clone, Copy, PartialEq, Eq, Serialize, Deserialize)]
+pub enum FeeKind {
+    Change,
+    Cancellation,
+    NoShow,
+    EarlyDeparture,
+}
+
+/// A payment that has succeeded, with its refunds. Amounts are in minor units.
+#[derive(Debug, Clone, Copy, PartialEq, Eq, Serialize, Deserialize)]
+pub struct ReceivedPayment {
+    pub id: PaymentId,
+    /// `false` if it came too late or was not due. Then it is refunded in full, and is not on the folio.
+    pub is_accepted: bool,
+    pub captured: i64,
+    /// The part that paid taxes which are due at the hotel.
+    pub tax_at_hotel: i64,
+    /// The total of its refunds that the reservation has ordered.
+    pub promised: i64,
+    pub refunds: RefundSums,
+}
+
+/// The money of a reservation, in minor units.
+#[derive(Debug, Clone, Copy, Default, PartialEq, Eq)]
+pub struct Totals {
+    /// Nights, taxes and fees, less discounts. For a hold, its total.
+    pub charges: i64,
+    /// Payments, less the refunds that were made or ordered.
+    pub paid: i64,
+    /// The sum of the folio; for a hold, its total. Negative if the guest is owed money that is not on its way.
+    pub balance: i64,
+    /// The amount that the guest still has to pay.
+    pub due: i64,
+    /// The part of `due` that is not for taxes which are paid at the hotel.
+    pub due_for_stay: i64,
+    /// The overpayment for which no refund is ordered yet.
+    pub refundable: i64,
+    /// The part of `paid` from which a cancellation fee can be kept: neither earlier fees nor taxes paid at the hotel.
+    pub fee_max: i64,
+}
+
+impl FolioItem {
+    /// Whether it is the price or a tax of a night.
+    pub const fn is_of_night(&self) -> bool {
+        matches!(self, Self::RoomNight { .. } | Self::Tax { .. })
+    }
+
+    /// Whether it is neither a payment nor a refund.
+    pub const fn is_charge(&self) -> bool {
+        !matches!(self, Self::Payment(_) | Self::Refund(_))
+    }
+
+    pub const fn is_tax_at_hotel(&self) -> bool {
+        matches!(self, Self::Tax { at_hotel: true, .. })
+    }
+}
+
+impl Folio {
+    /// The sum of the lines whose item is `wanted`.
+    pub fn sum(&self, wanted: impl Fn(&FolioItem) -> bool) -> i64 {
+        self.lines.iter().filter(|line| wanted(&line.item)).map(|line| line.amount).sum()
+    }
+
+    /// The sum of all lines.
+    pub fn balance(&self) -> i64 {
+        self.sum(|_| true)
+    }
+
+    /// The discounts that are left, as a positive amount.
+    pub fn discount(&self) -> i64 {
+        -self.sum(|item| *item == FolioItem::Discount)
+    }
+
+    /// The lines that neither are reversed nor reverse another, with their numbers.
+    pub fn standing(&self) -> impl Iterator<Item = (u32, &FolioLine)> {
+        let reversed: std::collections::BTreeSet<u32> =
+            self.lines.iter().filter_map(|line| line.reverses).collect();
+        (1..)
+            .zip(&self.lines)
+            .filter(move |(number, line)| line.reverses.is_none() && !reversed.contains(number))
+    }
+
+    /// The taxes in the lines whose item is `wanted`, added up by tax and rate.
+    pub fn taxes(&self, wanted: impl Fn(&FolioItem) -> bool) -> Vec<TaxAmount> {
+        let mut sums = Vec::new();
+        for line in self.lines.iter().filter(|line| wanted(&line.item)) {
+            line.taxes.iter().for_each(|tax| tax.clone().add_to(&mut sums, 1));
+        }
+        sums.retain(|tax| (tax.amount, tax.base) != (0, 0));
+        sums
+    }
+}
+
+impl ReceivedPayment {
+    /// The amount that is refunded or is to be. Staff can refund more than was promised.
+    pub fn given_back(&self) -> i64 {
+        self.promised.max(self.refunds.sent() + self.refunds.failed)
+    }
+}
+
+impl Reservation {
+    /// The amounts that are paid, due and refundable.
+    pub fn totals(&self) -> Totals {
+        if self.status == Status::Held {
+            let total = self.quote.total;
+            return Totals {
+                charges: total,
+                balance: total,
+                due: total,
+                due_for_stay: total,
+                ..Totals::default()
+            };
+        }
+        let charges = self.folio.sum(FolioItem::is_charge);
+        let paid = self.accepted_payments().map(|payment| payment.captured - payment.given_back()).sum();
+        let tax = self.folio.sum(FolioItem::is_tax_at_hotel);
+        let tax_paid: i64 = self.accepted_payments().map(|payment| payment.tax_at_hotel).sum();
+        let tax_paid = tax_paid.min(tax).min(paid);
+        let (due, unpaid_stay) = (charges - paid, (charges - tax) - (paid - tax_paid));
+        // Taxes that are due at the hotel are not taken out of a refund, unless the guest has left without paying them.
+        let overpaid = if self.status == Status::CheckedOut { -due } else { -unpaid_stay };
+        Totals {
+            charges,
+            paid,
+            balance: self.folio.balance(),
+            due: due.max(0),
+            due_for_stay: unpaid_stay.min(due).max(0),
+            refundable: overpaid.max(0),
+            fee_max: (paid - tax_paid - self.folio.sum(|item| matches!(item, FolioItem::Fee(_)))).max(0),
+        }
+    }
+
+    /// The payments on the folio, the oldest first.
+    pub fn accepted_payments(&self) -> impl DoubleEndedIterator<Item = &ReceivedPayment> {
+        self.payments.iter().filter(|payment| payment.is_accepted)
+    }
+
+    /// Whether a payment was ever accepted, even if it is refunded by now.
+    pub fn was_paid(&self) -> bool {
+        self.accepted_payments().next().is_some()
+    }
+
+    /// The accepted payments. A reservation that has ended without one shows those that came too late.
+    fn shown_payments(&self) -> impl Iterator<Item = &ReceivedPayment> {
+        let shows_all = !self.was_paid() && !self.status.takes_rooms();
+        self.payments.iter().filter(move |payment| payment.is_accepted || shows_all)
+    }
+
+    /// The first payment that has succeeded.
+    pub fn first_payment(&self) -> Option<PaymentId> {
+        self.shown_payments().next().map(|payment| payment.id)
+    }
+
+    /// The fee of its cancellation, no-show or early departure, in minor units.
+    pub fn penalty(&self) -> i64 {
+        self.folio.sum(|item| matches!(item, FolioItem::Fee(kind) if *kind != FeeKind::Change))
+    }
+
+    /// The sum of the refunds that have succeeded, in minor units. A refund that fails later lowers it.
+    pub fn refunded(&self) -> i64 {
+        self.shown_payments().map(|payment| payment.refunds.refunded).sum()
+    }
+
+    /// The state of the refunds; `None` if there are none. A refund that waits for the end of the hotel's day is pending.
+    pub fn refund(&self) -> Option<Refund> {
+        let (mut failed, mut pending) = (0, self.refund_due_at.map_or(0, |_| self.totals().refundable));
+        for payment in self.shown_payments() {
+            failed += payment.refunds.failed;
+            pending += payment.given_back() - payment.refunds.refunded - payment.refunds.failed;
+        }
+        let states = [
+            (failed, RefundStatus::Failed),
+            (pending, RefundStatus::Pending),
+            (self.refunded(), RefundStatus::Succeeded),
+        ];
+        states.into_iter().find(|(amount, _)| *amount > 0).map(|(amount, status)| Refund { amount, status })
+    }
+
+    /// The price of the nights from `date` on, without tourist taxes: the most that an early departure can cost.
+    pub fn price_from(&self, date: Date) -> i64 {
+        let nights = self.folio.standing().map(|(_, line)| line);
+        let nights =
+            nights.filter(|line| line.date >= date && matches!(line.item, FolioItem::RoomNight { .. }));
+        nights.map(|line| line.amount).sum()
+    }
+
+    /// The fee of the cancellation policy at `now` for giving up nights of this price. There is none on the part that is unpaid.
+    pub fn fee_for(&self, given_up: i64, now: Timestamp) -> i64 {
+        let policy = self.quote.policy;
+        let percent = if policy.is_free_at(now) { 0 } else { policy.penalty_percent };
+        domain::pricing::share((given_up - self.totals().due_for_stay).max(0), percent, self.currency())
+    }
+}

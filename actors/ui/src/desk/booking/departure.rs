@@ -1,0 +1,54 @@
+//! The choices of an early departure, each with the amount that it leaves to pay or to refund.
+
+use contracts::reservations::{CheckOut, PreviewCheckOut, Reservation, Status};
+use domain::Money;
+use serde_json::{Value, json};
+
+use crate::context::PageContext;
+use crate::desk::frame::Desk;
+use crate::format::{self, money};
+
+/// `None` unless the guest is in the house and has nights left.
+pub(super) async fn view(context: &PageContext, desk: &Desk, reservation: &Reservation) -> Option<Value> {
+    let today = format::today_in(context.hotel_now, &desk.hotel.time_zone).max(reservation.stay().check_in());
+    if reservation.status != Status::CheckedIn || today >= reservation.departure() {
+        return None;
+    }
+    let currency = reservation.currency();
+    let price = |amount| money(context.locale, Money::new(amount, currency));
+    let whole = reservation.price_from(today);
+    let by_policy = reservation.fee_for(whole, context.hotel_now);
+    let (mut fees, mut choices) = (Vec::new(), Vec::new());
+    for fee in [by_policy, 0, whole] {
+        if fees.contains(&fee) {
+            continue;
+        }
+        fees.push(fee);
+        let check_out = CheckOut {
+            reservation: reservation.id,
+            penalty: Some(Money::new(fee, currency)),
+            keep_price: false,
+        };
+        let after = context
+            .site
+            .dependencies
+            .client
+            .call(&desk.call, PreviewCheckOut { check_out })
+            .await
+            .ok()?
+            .totals();
+        let terms = match fee {
+            0 => "No fee".to_owned(),
+            _ if fee == whole => "Charge them in full".to_owned(),
+            _ => format!("The rate’s fee of {}", price(fee)),
+        };
+        let outcome = match (after.refundable, after.due) {
+            (0, 0) => "nothing to pay or refund".to_owned(),
+            (0, due) => format!("{} to pay", price(due)),
+            (refund, _) => format!("{} is refunded when the day ends", price(refund)),
+        };
+        choices.push(json!({ "fee": format!("{fee} {currency}"), "text": format!("{terms}: {outcome}") }));
+    }
+    let left = format!("The nights from {} on cost {}", format::day(context.locale, today), price(whole));
+    Some(json!({ "left": left, "choices": choices }))
+}

@@ -1,0 +1,47 @@
+//! A folio on the pages of guests and of the desk.
+
+use contracts::payments::rooms_text;
+use contracts::reservations::{FeeKind, FolioItem, FolioLine, Reservation};
+use domain::Money;
+use serde_json::{Value, json};
+
+use crate::format::{self, Locale, money};
+use crate::text::text;
+
+/// The data of the macro `folio`; `None` if the reservation has no folio. Reversed lines are left out unless `with_reversals`.
+pub(crate) fn view(locale: Locale, reservation: &Reservation, with_reversals: bool) -> Option<Value> {
+    let folio = &reservation.folio;
+    let price = |amount| money(locale, Money::new(amount, reservation.currency()));
+    let standing: Vec<u32> = folio.standing().map(|(number, _)| number).collect();
+    let lines = (1..).zip(&folio.lines).map(|(number, line)| (standing.contains(&number), line));
+    let lines = lines.filter(|(stands, _)| *stands || with_reversals).map(|(stands, line)| {
+        json!({
+            "date": format::day(locale, line.date), "text": description(locale, line), "amount": price(line.amount),
+            "reversed": !stands, "reversal": line.reverses.is_some(),
+        })
+    });
+    let balance = folio.balance();
+    let label = match balance {
+        1.. => "folio-due",
+        0 => "folio-balance",
+        _ => "folio-credit",
+    };
+    (!folio.lines.is_empty())
+        .then(|| json!({ "lines": lines.collect::<Vec<_>>(), "label": text!(locale, label), "balance": price(balance.abs()) }))
+}
+
+fn description(locale: Locale, line: &FolioLine) -> String {
+    let key = match &line.item {
+        FolioItem::RoomNight { room_name, rooms } => return rooms_text(*rooms, room_name),
+        FolioItem::Tax { name, .. } => return name.clone(),
+        FolioItem::Fee(FeeKind::Change) => "folio-change-fee",
+        FolioItem::Fee(FeeKind::Cancellation) => "folio-cancellation-fee",
+        FolioItem::Fee(FeeKind::NoShow) => "folio-no-show-fee",
+        FolioItem::Fee(FeeKind::EarlyDeparture) => "folio-departure-fee",
+        FolioItem::Discount => "folio-discount",
+        FolioItem::Payment(_) => "folio-payment",
+        FolioItem::Refund(_) if line.amount < 0 => "folio-refund-failed",
+        FolioItem::Refund(_) => "folio-refund",
+    };
+    text!(locale, key)
+}
