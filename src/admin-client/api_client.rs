@@ -114,11 +114,12 @@ pub fn problem(status: reqwest::StatusCode, bytes: &[u8]) -> anyhow::Error {
             )
         })
         .collect();
-    let mut line = member("title");
-    for more in [member("detail"), fields.join("; ")] {
-        if !more.is_empty() {
-            line = format!("{line}: {more}");
-        }
+    let mut parts = vec![member("title"), member("detail"), fields.join("; ")];
+    // The detail of a 404 names the resource, and the title would only repeat it.
+    if status.as_u16() == 404 && !parts[1].is_empty() {
+        parts.remove(0);
     }
+    parts.retain(|part| !part.is_empty());
+    let line = parts.join(": ");
     anyhow!("{line} ({})", status.as_u16())
 }

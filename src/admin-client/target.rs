@@ -112,7 +112,7 @@ impl Target {
             reported("`auth` to issue a token", SIGN_IN_MAX, edges::respond(request, &edge.url)).await?;
         if response.status().is_server_error() {
             bail!(
-                "nobody can sign in now, because `auth` does not answer ({}): `auberge cluster status` shows what is lost",
+                "sign-in is unavailable because `auth` is not responding ({}); run `auberge cluster status`",
                 response.status().as_u16()
             );
         }

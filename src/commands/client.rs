@@ -46,16 +46,16 @@ pub enum Arguments {
         /// A new name.
         #[arg(long)]
         name: Option<String>,
-        /// All its scopes, separated by spaces.
+        /// Replace its scopes with these, separated by spaces.
         #[arg(long)]
         scope: Option<String>,
-        /// All hotels (`htl_…`) that it may manage; may be repeated, or separated by commas.
+        /// Replace the hotels (`htl_…`) that it may manage; may be repeated, or separated by commas.
         #[arg(long = "hotel", visible_alias = "hotels", value_name = "ID", value_delimiter = ',')]
         hotels: Option<Vec<String>>,
         /// Allow it to manage all hotels.
         #[arg(long, conflicts_with = "hotels")]
         all_hotels: bool,
-        /// All its redirect URIs; may be repeated.
+        /// Replace its redirect URIs; may be repeated.
         #[arg(long = "redirect-uri", value_name = "URI")]
         redirect_uris: Option<Vec<String>>,
         /// Print JSON.

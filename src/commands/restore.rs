@@ -10,7 +10,7 @@ use admin_client::Target;
 use server::restore;
 
 /// Restore an archive into an empty data directory: of a single node, or of the first node of a new cluster
-/// (`auberge cluster init --restore FILE` restores into a running node). Mails and payments of the restored store are paused
+/// (`auberge cluster init --restore FILE` restores into a running node). Emails and payments of the restored store are paused
 /// until they are released, because they may have been sent after the backup was made. An archive does not contain the
 /// administrator's file: copy it into the data directory.
 ///
@@ -34,7 +34,7 @@ pub struct Arguments {
     /// the number in the settings file, too.
     #[arg(long, value_name = "SERVICE=N", value_delimiter = ',', value_parser = shards_of, conflicts_with = "release_effects")]
     shards: Vec<(String, u16)>,
-    /// Release the mails and payments of a restored store at its next start, or immediately with --running.
+    /// Release the emails and payments of a restored store at its next start, or immediately with --running.
     #[arg(long)]
     release_effects: bool,
     /// Release them on a running server or cluster.
@@ -49,7 +49,7 @@ pub async fn run(arguments: Arguments) -> anyhow::Result<()> {
     if arguments.running {
         let server = arguments.target.sign_in().await?;
         let _: Value = server.post("/v1/cluster/release-effects", &Value::Null).await?;
-        println!("mails and payments are released");
+        println!("emails and payments are released");
         return Ok(());
     }
     if arguments.release_effects {

@@ -23,7 +23,7 @@ pub fn install() {
     describe_histogram!("auberge_bank_request_seconds", "Latency of requests to the bank");
     describe_counter!(
         "auberge_bank_mismatches_total",
-        "Charges that differed from what was requested; refunded"
+        "Charges that differed from the requested amount; refunded"
     );
     describe_counter!("auberge_webhook_deliveries_total", "Events that webhook endpoints accepted");
     describe_counter!("auberge_webhook_failures_total", "Attempts to deliver an event that failed");

@@ -277,7 +277,7 @@ pub fn release(data: &Path) -> anyhow::Result<()> {
             .with_context(|| format!("{}", path.display()))?;
     }
     write_private(&file, &serde_json::to_vec_pretty(&NodeMetadata { effects_held: false, ..metadata })?)?;
-    println!("mails and payments are released; they will be sent after the next start");
+    println!("emails and payments are released; they will be sent after the next start");
     Ok(())
 }
 

@@ -1,5 +1,5 @@
 # What the scripts that take figures share: sourced by them, from the repository's root, once they have set
-# `seconds`, `steps` and `keep`. Wants curl and jq, and for PostgreSQL a Debian with it, or root to install it.
+# `seconds`, `steps` and `keep`. Needs curl and jq, and for PostgreSQL a Debian with it, or root to install it.
 
 here=tests/bench
 # On a disk, which /tmp need not be: what is measured includes writing.

@@ -59,6 +59,7 @@ export async function failover() {
     const ended = page.locator(".entries .pill", { hasText: /^(complete|failed)$/ });
     await ended.waitFor();
     if (await ended.textContent() === "complete") break;
+    assert.match(await page.locator(".entries", { has: page.locator(".pill", { hasText: /^failed$/ }) }).textContent(), /lead|time|too long|does not end|session/);
     await page.locator("button[aria-label^='Delete the backup']").click();
     await ended.waitFor({ state: "detached" });
   }

@@ -1,7 +1,7 @@
 #!/usr/bin/env python3
 """Makes the pictures in docs/images from the screenshots that the browser tests have taken.
 
-    cargo nextest run --workspace -E 'test(/^browser::/)'
+    tests/run only -E 'test(/^browser::/)'
     python3 tests/browser/pictures.py     # needs Pillow: pip install pillow
 """
 

@@ -96,7 +96,7 @@ async fn a_backup_is_restored_to_a_cluster_and_to_a_single_server() {
     let partner = restored.booker("n3").await;
     let offer = partner.offer(&hotel, &Stay::from_day(60, 1), "Flexible").await;
     let after = partner.hold(&offer, "after@guest.example").await;
-    // The status names the option that releases paused mails and payments, until they are released.
+    // The status names the option that releases paused emails and payments, until they are released.
     let effects_paused =
         || restored.operate("n2", &["cluster", "status"]).done().contains("--release-effects");
     assert!(effects_paused(), "{}", restored.operate("n2", &["cluster", "status"]).done());

@@ -63,7 +63,7 @@ async fn nodes_are_killed_and_started_and_keep_their_past() {
     .await;
 }
 
-/// Creates a backup. One fails while a group has no leader, which happens on a busy machine.
+/// Creates a backup. On a busy machine one can time out or find a group without a leader; any other failure fails the test.
 async fn create_backup(admin: &Caller) -> Value {
     eventually("a complete backup", || async {
         let begun = admin.post("/v1/cluster/backups", &json!({})).await;
@@ -73,7 +73,10 @@ async fn create_backup(admin: &Caller) -> Value {
             (found["state"] != "creating").then_some(found)
         });
         let ended = ended.await;
-        println!("{ended}");
+        let is_transient = |problem: &str| {
+            ["lead", "time", "too long", "does not end", "session"].iter().any(|word| problem.contains(word))
+        };
+        assert!(ended["problem"].as_str().is_none_or(is_transient), "{ended}");
         (ended["state"] == "created").then_some(ended)
     })
     .await

@@ -25,7 +25,7 @@
 //! | §2.1, §4.4: the response names the issuer, against mix-ups | `rest::authorization_response` | `errors_are_redirected_only_to_registered_redirect_uris` |
 //! | §2.1.1, O §4.1.1: every client uses PKCE, `plain` is refused, so nothing can be downgraded (§4.8) | `rest::authorization_request` | `errors_are_redirected_only_to_registered_redirect_uris` |
 //! | §2.1.1, §4.5: a code is bound to its client, redirect URI and verifier | `apply::exchange` | `a_code_is_bound_to_its_client_redirect_uri_and_verifier` |
-//! | O §4.1.3: a code is valid for a short time, and used once; reuse ends what it has granted | `apply::exchange` | `a_code_expires_after_60_seconds`, `reuse_of_a_code_ends_its_session` |
+//! | O §4.1.3: a code is valid for a short time, and used once; reuse revokes its tokens | `apply::exchange` | `a_code_expires_after_60_seconds`, `reuse_of_a_code_ends_its_session` |
 //! | §2.1.2, O §10.1: no implicit grant | `rest::authorization_request` | `errors_are_redirected_only_to_registered_redirect_uris` |
 //! | §2.4, O §10.1: no password grant | `rest::token` | `every_error_of_the_token_endpoint` |
 //! | §2.2.2, §4.14, O §4.3.1: refresh tokens rotate, and reuse ends the session | `apply::refresh` | `reuse_within_the_grace_period_is_detected_when_both_tokens_are_used` |

@@ -164,7 +164,7 @@ impl Api {
     /// Once a payment is `succeeded`, every read of its reservation shows it.
     ///
     /// A confirmed reservation can have any number of payments, each up to the amount that is due. Staff of the hotel can record
-    /// what the guest paid there, with the payment method `cash` or `card_terminal`.
+    /// payments made at the hotel, with the payment method `cash` or `card_terminal`.
     #[oai(path = "/payments", method = "post", operation_id = "createPayment")]
     async fn create(
         &self,

@@ -1,6 +1,6 @@
 //! Search for hotels: the cities of the world, and their hotels with available rooms and prices.
 //!
-//! Reservations sends all data, which it owns. Prices are exactly those that reservations quotes, since both use
+//! `reservations` owns the data and sends it here. Prices match its quotes exactly, since both use
 //! `domain::pricing`; availability is current as of `as_of`. Each replica has an index in memory, which it builds from the
 //! store when it is opened and updates after each turn.
 //!

@@ -1,4 +1,4 @@
-//! The Booking UI: server-rendered pages, which work without JavaScript, and a service that stores browser sessions and
+//! The website (the Booking UI in the book): server-rendered pages, which work without JavaScript, and a service that stores browser sessions and
 //! their bookings.
 //!
 //! - [`routes`] returns the pages: handlers that call services through their contracts and render templates;

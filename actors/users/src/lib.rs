@@ -1,4 +1,4 @@
-//! `users`: accounts, their roles, and mails to account holders.
+//! `users`: accounts, their roles, and emails to account holders.
 //!
 //! Invariants:
 //! - an email address has at most one account, regardless of case; closing an account releases its address;

@@ -94,7 +94,7 @@ groups:
         expr: auberge_outbox_held == 1
         for: 1h
         labels: {severity: ticket}
-        annotations: {summary: "mails and payments of {{ $labels.group }} are paused since a restore"}
+        annotations: {summary: "emails and payments of {{ $labels.group }} are paused since a restore"}
 
       - alert: BankUnavailable
         expr: >-

@@ -94,7 +94,7 @@ fn table(rows: &[OutboxRowResponse]) -> String {
         ]
     };
     output::table(
-        &["group", "row", "what", "to", "about", "state", "next attempt (UTC)", "error"],
+        &["group", "row", "kind", "to", "about", "state", "next attempt (UTC)", "error"],
         rows.iter().map(line).collect(),
     )
 }

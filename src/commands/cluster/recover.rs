@@ -91,7 +91,7 @@ async fn recover_all(
     if !arguments.accept_data_loss {
         let all: Vec<String> = all.iter().map(|(group, on)| format!("{group} from {on}")).collect();
         bail!(
-            "this would recover {}, and lose what only the lost replicas have; confirm with --accept-data-loss, or start {}",
+            "this would recover {}, and discard any writes that exist only on the lost replicas; confirm with --accept-data-loss, or start {}",
             all.join(", "),
             lost.missing_nodes.join(" and ")
         );

@@ -104,7 +104,7 @@ fn announce(server: &Server, settings: &Settings, public_url: &str, begun: Insta
     if server.data.metadata().effects_held {
         let _ = writeln!(
             out,
-            "  restored  mails and payments are paused: release them with `auberge restore --release-effects --running --url URL`"
+            "  restored  emails and payments are paused: release them with `auberge restore --release-effects --running --url URL`"
         );
     }
     if let Some(sign_in) = &server.sign_in {

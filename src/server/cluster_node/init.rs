@@ -37,6 +37,6 @@ pub struct InitResponse {
     pub admin: PathBuf,
     /// The administrator's sign-in, if the account was created by this request.
     pub sign_in: Option<AdministratorSignIn>,
-    /// Whether mails and payments are paused, because the cluster was restored.
+    /// Whether emails and payments are paused, because the cluster was restored.
     pub effects_held: bool,
 }

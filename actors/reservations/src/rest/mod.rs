@@ -92,7 +92,7 @@ enum Tag {
     Reservations,
     /// Properties, rates and inventory, for staff
     Properties,
-    /// Test clocks, to see today what happens in weeks
+    /// Test clocks, for simulating the passage of time
     #[oai(rename = "Test clocks")]
     TestClocks,
 }

@@ -1,4 +1,4 @@
-//! The texts of all mails and documents for guests, in seven languages, and the layout that all mails share.
+//! The texts of all emails and documents for guests, in seven languages, and the layout that all emails share.
 //!
 //! It is a separate crate because `reservations`, `payments`, `pdf` and `users` write to the same guests: the same thing has the
 //! same name in a mail and in its attachment. Their templates are with the services.

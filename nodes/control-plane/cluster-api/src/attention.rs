@@ -22,14 +22,15 @@ pub fn sentences(
     found.extend(cluster.groups.iter().filter_map(failed_check));
     if no_directory {
         found.push(
-            "the directory does not answer: this response shows what this node sees, and nothing can be moved now".to_owned(),
+            "the directory is not responding: this is the node's local view, and moves are unavailable"
+                .to_owned(),
         );
     }
     let held: Vec<&str> =
         cluster.groups.iter().filter(|group| group.effects_held).map(|group| group.group.as_str()).collect();
     if !held.is_empty() {
         found.push(format!(
-            "mails and payments of {} are held back since the restore: `auberge restore --release-effects --running` releases them",
+            "emails and payments of {} are held back since the restore: `auberge restore --release-effects --running` releases them",
             held.join(", ")
         ));
     }

@@ -5,8 +5,7 @@ use std::time::Duration;
 
 use cluster_model::{ConfirmedClock, ResetGroup};
 use directory::RecordClockReset;
-use edge::{ApiError, Problem, problem_types};
-use poem::web::Json;
+use edge::{ApiError, Json, Problem, problem_types};
 use poem::{IntoResponse, Response, handler};
 use protocol::clock;
 use replica::Task;

@@ -39,7 +39,7 @@ impl GroupsApi {
 
     /// Get a group
     ///
-    /// Its leader, its replicas, and what needs an operator.
+    /// Its leader, its replicas, and any problems.
     #[oai(path = "/cluster/groups/:service/:shard", method = "get", operation_id = "getGroup")]
     async fn group(
         &self,

@@ -105,9 +105,9 @@ fn describe() {
     describe_gauge!("auberge_group_voters", "Voting replicas; reported by the leader");
     describe_gauge!("auberge_group_voters_up", "Voting replicas on reachable nodes; reported by the leader");
     describe_gauge!("auberge_group_attention", "Conditions in the data that need staff or an operator");
-    describe_gauge!("auberge_outbox_rows", "Messages, mails and payments that are waiting or in progress");
+    describe_gauge!("auberge_outbox_rows", "Messages, emails and payments that are waiting or in progress");
     describe_gauge!("auberge_outbox_parked_rows", "Outbox rows that failed permanently and need an operator");
-    describe_gauge!("auberge_outbox_held", "1 while mails and payments are paused after a restore");
+    describe_gauge!("auberge_outbox_held", "1 while emails and payments are paused after a restore");
     describe_gauge!("auberge_check_violations", "Violated invariants that the last check found");
     describe_gauge!("auberge_check_timestamp_seconds", "When the last check ended, in Unix time");
     describe_gauge!("auberge_store_bytes", "State of the group on this node's disk");

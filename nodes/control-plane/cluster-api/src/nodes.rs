@@ -25,7 +25,7 @@ impl NodesApi {
     /// Get the cluster
     ///
     /// The state of all nodes, groups and active moves, and the conditions that need an operator. Works as long as this node
-    /// does: without the directory, the response shows what this node sees.
+    /// does: without the directory, the response shows the node's local view.
     #[oai(path = "/cluster", method = "get", operation_id = "getCluster")]
     async fn cluster(
         &self,

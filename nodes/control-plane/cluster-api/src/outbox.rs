@@ -23,7 +23,7 @@ pub struct OutboxApi(pub(crate) Guard);
 
 #[OpenApi(prefix_path = "/v1", tag = "Tag::Cluster")]
 impl OutboxApi {
-    /// List what waits or has failed
+    /// List pending and failed outbox rows
     ///
     /// Mails, calls to the bank and messages between services that are not done yet: first the permanent failures, which
     /// `releaseParked` retries or drops. Rows of leaderless groups and unreachable nodes are omitted.

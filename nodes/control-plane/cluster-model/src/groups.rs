@@ -41,7 +41,7 @@ pub struct GroupResponse {
     pub outbox: u64,
     /// Events and effects that failed permanently and need an operator
     pub parked: Vec<ParkedResponse>,
-    /// Whether its mails and payments are held back since a restore, until they are released
+    /// Whether its emails and payments are held back since a restore, until they are released
     pub effects_held: bool,
     /// Why a replica was quarantined, if one was
     #[oai(skip_serializing_if_is_none)]

@@ -51,7 +51,7 @@ pub struct MoveResponse {
     #[oai(skip_serializing_if_is_none)]
     #[serde(skip_serializing_if = "Option::is_none")]
     pub ended_at: Option<Instant>,
-    /// Why it failed or was cancelled, or what it waits for
+    /// The reason for its failure, cancellation or delay
     #[oai(skip_serializing_if_is_none)]
     #[serde(skip_serializing_if = "Option::is_none")]
     pub detail: Option<String>,

@@ -38,7 +38,7 @@ pub struct ServiceResponse {
 #[derive(Debug, Clone, PartialEq, Serialize, Deserialize, Object)]
 #[oai(deny_unknown_fields, rename = "ClusterSettingsUpdate")]
 pub struct Configure {
-    /// Only return what would change
+    /// Return the changes without applying them
     #[serde(default)]
     #[oai(default)]
     pub dry_run: bool,

@@ -17,7 +17,7 @@ const HEADERS: [(&str, u32, &str, &str); 10] = [
         "RateLimit",
         255,
         "\"client\";r=187;t=1",
-        "What is left of the caller's limits: requests (`r`) and seconds until they are renewed (`t`). IETF draft \
+        "The caller's remaining quota: requests (`r`) and seconds until they are renewed (`t`). IETF draft \
          `ratelimit-headers`.",
     ),
     (

@@ -1,4 +1,4 @@
-//! Templates for pages, mails and documents, in one language, with escaping by format. The only crate that uses the
+//! Templates for pages, emails and documents, in one language, with escaping by format. The only crate that uses the
 //! template engine.
 //!
 //! - [`Renderer`] holds the built-in templates: compiled once, may extend and include each other, shared between

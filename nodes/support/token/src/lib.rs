@@ -1,6 +1,6 @@
 //! Tokens and their keys: signing, verification, sealed values. The only crate that uses pasetors, aws-lc-rs and totp-rs.
 //!
-//! | what | created by | form |
+//! | token | created by | form |
 //! |---|---|---|
 //! | access token | [`SigningKey::sign`] | PASETO v4.public, the key id in the footer, [`Claims`] as payload |
 //! | ID token | [`IdTokenKey::sign`] | JSON Web Token, RS256 |

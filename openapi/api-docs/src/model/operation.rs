@@ -144,7 +144,7 @@ impl Access {
             (true, false, false) => format!("Needs an access token with the scope {scopes}."),
             (false, false, true) => "Needs no access token.".to_owned(),
             (false, false, false) => format!(
-                "Needs an access token with the scope {scopes}, or what the description names instead."
+                "Needs an access token with the scope {scopes}, or the alternative that the description names."
             ),
         }
     }

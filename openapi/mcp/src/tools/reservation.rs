@@ -161,7 +161,7 @@ impl Call for GetReservation {
     const NAME: &'static str = "get_reservation";
     const TITLE: &'static str = "Get a reservation";
     const DESCRIPTION: &'static str =
-        "One reservation of the guest: its status, price, and what cancelling would give back now.";
+        "One reservation of the guest: its status, price, and the refund if it were cancelled now.";
     const EFFECT: Effect = Effect::Reads;
     type Reply = Reservation;
 

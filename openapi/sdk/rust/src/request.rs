@@ -136,7 +136,7 @@ impl<T> Request<T> {
         let (body, headers) = settings.send_authorized(request, self.repeatable).await?;
         let id = headers.get("x-request-id").and_then(|id| id.to_str().ok()).unwrap_or_default();
         let value = (self.decode)(body).map_err(|error| {
-            Error::other(format!("the response {id} is not what the API documents: {error}"))
+            Error::other(format!("the response {id} does not match the API's schema: {error}"))
         })?;
         Ok((value, headers))
     }

@@ -87,7 +87,7 @@ fn check_node(
             // Without the name of this machine's node, the folder may be on another machine.
             if here {
                 let why = format!(
-                    "{} does not exist: copy there what `auberge cert node {name}` created",
+                    "{} does not exist: copy the files from `auberge cert node {name}` there",
                     folder.display()
                 );
                 findings.add(&table, "certificates", &why);

@@ -20,7 +20,7 @@ cancelled-refund = We will refund { $amount } to your original payment method.
 
 change-paid = You have paid the difference of { $amount }.
 change-nothing = There is nothing more to pay.
-change-fee = The fee for what you gave up is { $amount }.
+change-fee = The fee for the cancelled part is { $amount }.
 change-due = Please pay { $amount } at the hotel.
 
 manage-booking = View, change or cancel your booking

@@ -253,7 +253,7 @@ impl Explain for Refusal {
             }
             Self::MoreThanLeft { left: 0 } => "All of this payment has been refunded already.".to_owned(),
             Self::MoreThanLeft { .. } => {
-                "Nothing was refunded: this is more than what is left of the payment.".to_owned()
+                "Nothing was refunded: the amount exceeds the refundable balance of the payment.".to_owned()
             }
             Self::RefundNotFailed => "This refund has been dealt with already.".to_owned(),
             refusal => {

@@ -120,7 +120,7 @@ fn without_a_majority_there_is_no_leader_even_if_one_is_reported() {
     assert_eq!(cluster.state, ClusterState::Unavailable);
     assert_eq!(cluster.groups[0].leader, None);
     assert!(cluster.attention[0].starts_with("auth/0 has no leader"), "{:?}", cluster.attention);
-    assert!(cluster.attention.iter().any(|sentence| sentence.starts_with("the directory does not answer")));
+    assert!(cluster.attention.iter().any(|sentence| sentence.starts_with("the directory is not responding")));
 }
 
 #[test]

@@ -183,13 +183,15 @@ impl fmt::Display for AuditAction {
             Self::MoveEnded { group, abort: Some(abort), .. } => write!(f, "{group}: {abort}"),
             Self::Place { node } | Self::ReplicaReturned { node } => write!(f, "on {node}"),
             Self::ReplicaLost { node } => write!(f, "from {node}"),
-            Self::Operation(Operation::NodeKilled) => f.write_str("its process was ended without notice"),
+            Self::Operation(Operation::NodeKilled) => f.write_str("its process was killed"),
             Self::Operation(Operation::NodeStarted) => f.write_str("its process was started"),
             Self::Operation(
                 Operation::BackupCreated | Operation::BackupDownloaded | Operation::BackupDeleted,
             ) => Ok(()),
             Self::ResetClock { secs } => write!(f, "its clock was {secs} s ahead"),
-            Self::Recover { node } => write!(f, "from what {node} had; the others' is given up"),
+            Self::Recover { node } => {
+                write!(f, "from the replica on {node}; the other replicas were discarded")
+            }
         }
     }
 }
