@@ -9,7 +9,7 @@ use crate::conformance::documents::documents;
 use crate::conformance::sample;
 
 /// The operations that need no token, with the reason. Every addition must be deliberate.
-const OPEN: [&str; 29] = [
+const OPEN: [&str; 30] = [
     // Public data.
     "listCities",
     "listHotels",
@@ -45,10 +45,11 @@ const OPEN: [&str; 29] = [
     // Authorized by the secret link in a mail; without it the response is 404 or 401, see below.
     "getReservation",
     "getConfirmation",
+    "getFolio",
     "getReservationCalendar",
 ];
 /// Those of [`OPEN`] that return data of one owner.
-const BY_LINK: [&str; 3] = ["getReservation", "getConfirmation", "getReservationCalendar"];
+const BY_LINK: [&str; 4] = ["getReservation", "getFolio", "getConfirmation", "getReservationCalendar"];
 
 /// The scopes that authorize to read events, beside `reservations:read`.
 const EVENTS: &[&str] = &["payments:read", "profile", "hotel:manage", "cluster:manage"];

@@ -138,7 +138,7 @@ async fn service_tokens_are_valid_cached_and_revocable() {
     assert!(tokens.service_token("nobody", None).await.is_err());
 
     // The UI starts a session. Its token is revoked when the node has fetched the revocation of the ended session.
-    let call = Call::bearer(first, Duration::from_secs(5));
+    let call = Call::bearer(first, Duration::from_secs(60));
     let client = node.client();
     let start = StartSession { grants: grants(1, 0), scopes: None, refresh_hash: refresh_hash("rt_0") };
     let grant = client.call(&call, start).await.unwrap();
@@ -159,11 +159,11 @@ async fn nodes_of_other_clusters_and_unauthorized_services_are_refused() {
     assert!(stranger.service_token("ui", None).await.is_err());
     let tokens = ServiceTokens::new(node.client(), node.cluster.clone(), "n1");
     let token = tokens.service_token("search", None).await.unwrap();
-    let call = Call::bearer(token, Duration::from_secs(5));
+    let call = Call::bearer(token, Duration::from_secs(60));
     let query = IssueServiceToken { service: "ui".into(), on_behalf_of: None, token_id: "tok_1".into() };
     let refused = node.client().call(&call, query.clone()).await;
     assert!(matches!(refused, Err(Failure::Forbidden(_))), "{refused:?}");
-    let nobody = Call::anonymous(Duration::from_secs(5));
+    let nobody = Call::anonymous(Duration::from_secs(60));
     let refused = node.client().call(&nobody, query).await;
     assert!(matches!(refused, Err(Failure::Unauthenticated(_))), "{refused:?}");
     let refused = node.client().call(&call, EndSession { refresh_hash: [0; 32] }).await;

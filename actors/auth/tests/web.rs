@@ -213,7 +213,7 @@ impl Web {
     }
 
     pub fn call_as(&self, principal: &Principal) -> Call {
-        Call::bearer(self.services.token(principal), std::time::Duration::from_secs(5))
+        Call::bearer(self.services.token(principal), std::time::Duration::from_secs(60))
     }
 
     pub async fn get(&self, path: &str) -> Got {

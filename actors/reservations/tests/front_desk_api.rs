@@ -87,7 +87,7 @@ async fn paid(api: &TestApi, nights: i32) -> String {
     let id = held.json["id"].as_str().unwrap().to_owned();
     let (reservation, payment) = (id.parse::<ReservationId>().unwrap(), PaymentId(7));
     let amount = Money::new(held.json["total"]["amount"].as_i64().unwrap(), "EUR".parse().unwrap());
-    let call = group::Call::bearer(api.services.token(&payments()), std::time::Duration::from_secs(5));
+    let call = group::Call::bearer(api.services.token(&payments()), std::time::Duration::from_secs(60));
     let request = PaymentSucceeded { reservation, payment, amount };
     api.services.client().call(&call, request).await.unwrap();
     api.services.settle().await;

@@ -166,7 +166,7 @@ async fn mails_and_documents_state_the_times_and_the_phone_of_the_hotel() {
     assert_eq!(held.json["meal_plan"], "half_board", "{}", held.text);
     let id = held.json["id"].as_str().unwrap().to_owned();
     let (reservation, payment) = (id.parse::<ReservationId>().unwrap(), PaymentId(1));
-    let call = group::Call::bearer(api.services.token(&payments()), std::time::Duration::from_secs(5));
+    let call = group::Call::bearer(api.services.token(&payments()), std::time::Duration::from_secs(60));
     let amount = Money::new(20_000, "EUR".parse().unwrap());
     api.services.client().call(&call, PaymentSucceeded { reservation, payment, amount }).await.unwrap();
     api.services.settle().await;

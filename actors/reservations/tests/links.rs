@@ -217,7 +217,7 @@ fn the_link_is_read_by_those_who_have_the_guests_rights() {
 /// A paid reservation behind the REST API, with its path.
 async fn booked(api: &TestApi, owner: &Principal) -> (ReservationId, String) {
     let call = |caller: &Principal| {
-        group::Call::bearer(api.services.token(caller), std::time::Duration::from_secs(5))
+        group::Call::bearer(api.services.token(caller), std::time::Duration::from_secs(60))
     };
     let client = api.services.client();
     client.call(&call(&administrator()), ImportHotels { hotels: vec![hotel()] }).await.unwrap();

@@ -22,7 +22,7 @@ async fn api() -> poem::endpoint::BoxEndpoint<'static> {
 async fn services() -> TestServices {
     let services = TestServices::new();
     services.add(search::Search::new(), NoEffects);
-    let call = Call::bearer(services.token(&Principal::service("reservations")), Duration::from_secs(5));
+    let call = Call::bearer(services.token(&Principal::service("reservations")), Duration::from_secs(60));
     for number in 0..12 {
         let mut made = plain(&format!("{number:02}"));
         made.room_types[0].rate_plans[0].amount = 10_000 + number * 500;

@@ -535,13 +535,13 @@ func (group *Payments) Cancel(ctx context.Context, paymentID string, options ...
 // card is a payment with the status `failed`, returned with 201. A payment with the status `processing` can be
 // read again later. While a payment of the reservation is open, another one is refused with its id as
 // `payment_id`: complete it, or cancel it to use another card. The cards that a guest or an address tries in an
-// hour are limited (429), and the payments of a reservation (409 `too-many-attempts`). A reservation with a
+// hour are limited (429), and so are failed payments in a row (409 `too-many-attempts`). A reservation with a
 // total of 0 is confirmed without a payment; paying for it is 409 `not-payable`.
 //
 // Once a payment is `succeeded`, every read of its reservation shows it.
 //
-// Staff of the hotel can record what the guest paid there, with the payment method `cash` or `card_terminal`;
-// also what became due because the hotel changed a paid stay.
+// A confirmed reservation can have any number of payments, each up to the amount that is due. Staff of the hotel
+// can record payments made at the hotel, with the payment method `cash` or `card_terminal`.
 //
 // Scope: `payments:write`.
 func (group *Payments) Create(ctx context.Context, body *PaymentCreate, options ...Option) (*Payment, error) {
@@ -555,7 +555,8 @@ func (group *Payments) Create(ctx context.Context, body *PaymentCreate, options 
 
 // CreateRefund: Refund a payment.
 //
-// For staff of the hotel and administrators. Cancellations are refunded automatically.
+// For staff of the hotel and administrators. The folio gets a discount of the same amount, unless it is a
+// `correction`. Cancellations and changes are refunded automatically.
 //
 // Scope: `hotel:manage`.
 func (group *Payments) CreateRefund(ctx context.Context, paymentID string, body *RefundCreate, options ...Option) (*Refund, error) {
@@ -1218,15 +1219,17 @@ func (group *Reservations) CheckIn(ctx context.Context, reservationID string, op
 
 // CheckOut: Check a guest out.
 //
-// Before the last night it is an early departure: the nights from `departed_on` on are released. The price stays
-// the same; refund a part with `POST /v1/payments/{payment_id}/refunds`. After the stay, a confirmed reservation
-// can be checked out too: its check-in was not recorded.
+// Before the last night it is an early departure: the nights from `departed_on` on are released and taken off
+// the folio, with their tourist taxes. They incur the fee of the cancellation policy, unless the body sets
+// another. The rest is refunded at the end of the hotel's day. After the stay, a confirmed reservation can be
+// checked out too: its check-in was not recorded.
 //
 // Scope: `hotel:manage`.
-func (group *Reservations) CheckOut(ctx context.Context, reservationID string, options ...Option) (*Reservation, error) {
+func (group *Reservations) CheckOut(ctx context.Context, reservationID string, body *ReservationCheckOut, options ...Option) (*Reservation, error) {
 	return send[Reservation](ctx, group.client, call{
 		method: http.MethodPost,
 		path:   expand("/v1/reservations/{reservation_id}/check-out", reservationID),
+		body:   optional(body),
 	}, options)
 }
 
@@ -1306,6 +1309,19 @@ func (group *Reservations) GetConfirmation(ctx context.Context, reservationID st
 	return sendForBytes(ctx, group.client, call{
 		method: http.MethodGet,
 		path:   expand("/v1/reservations/{reservation_id}/confirmation.pdf", reservationID),
+	}, options)
+}
+
+// GetFolio: Get the folio of a reservation.
+//
+// Its charges, payments and refunds. The folio is empty until the reservation is confirmed. The bearer of the
+// secret link in a guest's mail needs no token: the link's `key` is enough.
+//
+// Scope: `reservations:read`.
+func (group *Reservations) GetFolio(ctx context.Context, reservationID string, options ...Option) (*Folio, error) {
+	return send[Folio](ctx, group.client, call{
+		method: http.MethodGet,
+		path:   expand("/v1/reservations/{reservation_id}/folio", reservationID),
 	}, options)
 }
 

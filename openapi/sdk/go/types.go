@@ -26,6 +26,14 @@ type AuthorizedAppList struct {
 	Items []AuthorizedApp `json:"items"`
 }
 
+// An amount of money that can be negative.
+type Balance struct {
+	// In minor units of the currency. Positive if the guest owes it, and negative if it is owed to the guest.
+	Amount int64 `json:"amount"`
+	// The currency code (ISO 4217), such as `EUR`.
+	Currency string `json:"currency"`
+}
+
 // A change of a calendar that was made.
 type CalendarChange struct {
 	// When it was made.
@@ -489,6 +497,64 @@ type FindingResolve struct {
 	Note string `json:"note"`
 }
 
+// The account of a reservation.
+type Folio struct {
+	// The sum of the lines.
+	Balance Balance `json:"balance"`
+	// In the order of their posting. Lines are only appended: a correction is a line that `reverses` another.
+	Lines []FolioLine `json:"lines"`
+}
+
+// A line of a folio.
+type FolioLine struct {
+	// In minor units, with all taxes. Charges and refunds are positive; payments and discounts are negative.
+	Amount int64 `json:"amount"`
+	// The night that it is for, or else the hotel's business date when it was posted.
+	Date string `json:"date"`
+	// The name of the room type or the tax, or a text in English.
+	Description string `json:"description"`
+	// A `room_night` has its taxes; tourist taxes have lines of the kind `tax`.
+	Kind FolioLineKind `json:"kind"`
+	// `amount` without its taxes.
+	NetAmount int64 `json:"net_amount"`
+	// Counts the lines, from 1.
+	Number int32 `json:"number"`
+	// Of a tax: whether it is paid at the hotel, outside the reservation's `total`.
+	PaidAtHotel *bool `json:"paid_at_hotel,omitempty"`
+	// The payment, of a payment or a refund.
+	PaymentID string `json:"payment_id,omitempty"`
+	// When it was posted.
+	PostedAt time.Time `json:"posted_at"`
+	// The number of the line that this one reverses.
+	Reverses *int32 `json:"reverses,omitempty"`
+	// The taxes in `amount`.
+	Taxes []FolioTax `json:"taxes"`
+}
+
+// The subject of a line.
+type FolioLineKind string
+
+const (
+	FolioLineKindRoomNight FolioLineKind = "room_night"
+	FolioLineKindTax       FolioLineKind = "tax"
+	FolioLineKindFee       FolioLineKind = "fee"
+	FolioLineKindDiscount  FolioLineKind = "discount"
+	FolioLineKindPayment   FolioLineKind = "payment"
+	FolioLineKindRefund    FolioLineKind = "refund"
+)
+
+// A tax in a line of a folio.
+type FolioTax struct {
+	// In minor units, with the sign of the line.
+	Amount int64 `json:"amount"`
+	// The name, as shown to guests.
+	Name string `json:"name"`
+	// The rate. Absent for a tax with an amount for each person.
+	Percent *float64 `json:"percent,omitempty"`
+	// The amount on which `percent` is due, in minor units.
+	TaxableAmount *int64 `json:"taxable_amount,omitempty"`
+}
+
 // The guest of a reservation.
 type Guest struct {
 	// The email address, to which the confirmation and the receipt are sent. Empty if staff booked for a guest
@@ -947,10 +1013,14 @@ const (
 
 // A payment to start.
 type PaymentCreate struct {
+	// A part of the balance of a confirmed reservation. By default all that is due; taxes that are paid at the hotel
+	// are part of that only for `cash` and `card_terminal`. A hold, and a change that waits for its payment, are
+	// paid in full.
+	Amount *Money `json:"amount,omitempty"`
 	// The bank's id of a card, `pm_…`. Card numbers are sent to the bank only. For staff also `cash` and
 	// `card_terminal`: the guest paid at the hotel.
 	PaymentMethod string `json:"payment_method"`
-	// The reservation, which determines the amount.
+	// The reservation.
 	ReservationID string `json:"reservation_id"`
 	// Where the guest returns to after 3-D Secure.
 	ReturnURL string `json:"return_url,omitempty"`
@@ -1414,6 +1484,9 @@ type Refund struct {
 type RefundCreate struct {
 	// The amount; by default all that is left.
 	Amount *Money `json:"amount,omitempty"`
+	// If true, the amount is due again, and `reason` is not used: the payment was recorded by mistake, or the guest
+	// pays in another way. Otherwise the folio gets a discount of this amount.
+	Correction *bool `json:"correction,omitempty"`
 	// The reason, which the guest reads.
 	Reason string `json:"reason,omitempty"`
 }
@@ -1445,13 +1518,16 @@ type Registration struct {
 type Reservation struct {
 	// When the guest plans to arrive, in the hotel's time. A time before noon is that of the next day.
 	ArrivalTime string `json:"arrival_time,omitempty"`
+	// The sum of the folio, with the taxes that are paid at the hotel; for a hold, its total. A refund counts from
+	// when it is on its way.
+	Balance Balance `json:"balance"`
 	// The booking number that the guest has, short enough to be said over the phone.
 	BookingNumber string `json:"booking_number"`
 	// The cancellation terms as quoted.
 	Cancellation CancellationTerms `json:"cancellation"`
 	// Who cancelled it: `guest`, `hotel` or `partner` (the OAuth client that made it).
 	CancelledBy CancelledBy `json:"cancelled_by,omitempty"`
-	// The change of the stay that waits for its payment, else the latest one. Absent in lists.
+	// The change of the stay that waits for its payment, else the latest one.
 	Change *StayChange `json:"change,omitempty"`
 	// The check-in date.
 	CheckIn string `json:"check_in"`
@@ -1462,7 +1538,8 @@ type Reservation struct {
 	// When it was created.
 	CreatedAt time.Time `json:"created_at"`
 	// The hotel's local date of check-out; only after check-out. Before the booked date it is an early departure,
-	// which releases the nights that are left and does not change the price.
+	// which releases the nights that are left: `nightly`, the taxes and `total` are then those of the nights that
+	// were slept.
 	DepartedOn string `json:"departed_on,omitempty"`
 	// The guest of a reservation.
 	Guest Guest `json:"guest"`
@@ -1480,11 +1557,11 @@ type Reservation struct {
 	MealPlan MealPlan `json:"meal_plan,omitempty"`
 	// The price of each night for all rooms, in minor units.
 	Nightly []Nightly `json:"nightly"`
-	// The amount paid.
+	// All payments, less the refunds that were made or ordered.
 	Paid Money `json:"paid"`
-	// The open payment, or the one that succeeded.
+	// The open payment, or the first that succeeded.
 	PaymentID string `json:"payment_id,omitempty"`
-	// The cancellation fee that was kept.
+	// The fee of a cancellation, a no-show or an early departure.
 	Penalty *Money `json:"penalty,omitempty"`
 	// The rate plan.
 	RatePlanID string `json:"rate_plan_id"`
@@ -1492,8 +1569,8 @@ type Reservation struct {
 	RatePlanName string `json:"rate_plan_name"`
 	// The booker's own reference.
 	Reference string `json:"reference,omitempty"`
-	// The state of the refunds; absent if there are none. The refund of a no-show is sent at the end of the day,
-	// because until then the no-show can be undone.
+	// The state of the refunds; absent if there are none. The refund of a no-show or an early departure is sent at
+	// the end of the hotel's day, because until then these can be undone.
 	Refund *ReservationRefund `json:"refund,omitempty"`
 	// The refund if the guest or partner cancelled it now.
 	RefundIfCancelledNow Money `json:"refund_if_cancelled_now"`
@@ -1507,6 +1584,8 @@ type Reservation struct {
 	Rooms int32 `json:"rooms"`
 	// The status of a reservation in requests and responses.
 	Status ReservationStatus `json:"status"`
+	// One for each room.
+	Stays []ReservationStay `json:"stays"`
 	// Mandatory taxes and fees.
 	Taxes []Tax `json:"taxes"`
 	// The taxes that guests pay at the hotel. They are not part of the total. Omitted if there are none.
@@ -1532,10 +1611,24 @@ type ReservationCancel struct {
 type ReservationChange struct {
 	// If true, nothing changes: the response shows the cost of the change.
 	DryRun *bool `json:"dry_run,omitempty"`
+	// Only for the hotel, in place of `penalty`: the guest pays the old price, and a fee or a discount makes up for
+	// the difference. Tourist taxes follow the new stay.
+	KeepPrice *bool `json:"keep_price,omitempty"`
 	// The sealed offer of the new stay, from `GET /v1/hotels/{hotel_id}/offers` with this `reservation_id`.
 	Offer string `json:"offer"`
 	// The part of the difference that the hotel keeps if the new stay costs less. Only for the hotel, which by
 	// default keeps nothing.
+	Penalty *Money `json:"penalty,omitempty"`
+}
+
+// The terms of an early departure.
+type ReservationCheckOut struct {
+	// If true, nothing changes: the response shows the reservation as it would be.
+	DryRun *bool `json:"dry_run,omitempty"`
+	// In place of `penalty`: the guest pays for all nights, without the tourist taxes of those that are left.
+	KeepPrice *bool `json:"keep_price,omitempty"`
+	// The fee for the nights that are left, up to their price. 0 waives it. By default that of the cancellation
+	// policy.
 	Penalty *Money `json:"penalty,omitempty"`
 }
 
@@ -1591,6 +1684,24 @@ const (
 	ReservationStatusCancelled  ReservationStatus = "cancelled"
 	ReservationStatusNoShow     ReservationStatus = "no_show"
 )
+
+// One room of a reservation.
+type ReservationStay struct {
+	// The number of adults. The reservation's guests are spread evenly over its rooms.
+	Adults int32 `json:"adults"`
+	// The date of its first night.
+	CheckIn string `json:"check_in"`
+	// The day after its last night.
+	CheckOut string `json:"check_out"`
+	// The age of each child.
+	Children []int32 `json:"children"`
+	// Unique within the reservation.
+	ID string `json:"id"`
+	// Its nights; after an early departure, those that were slept.
+	Nights []StayNight `json:"nights"`
+	// That of the reservation; `checked_out` for a room that was given up during the stay.
+	Status ReservationStatus `json:"status"`
+}
 
 // Changes to a reservation. Absent fields are unchanged.
 type ReservationUpdate struct {
@@ -1773,7 +1884,9 @@ type StayChange struct {
 	CheckIn string `json:"check_in"`
 	// The check-out date of the new stay.
 	CheckOut string `json:"check_out"`
-	// The amount due at the hotel, including earlier changes.
+	// The discount that keeps the old price.
+	Discount *Money `json:"discount,omitempty"`
+	// The amount that is still due afterwards, without `taxes_at_hotel`.
 	DueAtHotel *Money `json:"due_at_hotel,omitempty"`
 	// The number of guests.
 	Guests int32 `json:"guests"`
@@ -1809,6 +1922,16 @@ const (
 	StayChangeStatusAwaitingPayment StayChangeStatus = "awaiting_payment"
 	StayChangeStatusDone            StayChangeStatus = "done"
 )
+
+// A night in one room.
+type StayNight struct {
+	// An equal share of the night's price for all rooms, in minor units, without the taxes that are added.
+	Amount int64 `json:"amount"`
+	// The date on which it begins.
+	Date string `json:"date"`
+	// The room type.
+	RoomTypeID string `json:"room_type_id"`
+}
 
 // A tax or fee.
 type Tax struct {

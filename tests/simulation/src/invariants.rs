@@ -1,9 +1,10 @@
 //! Invariants over several services, which hold once all messages are delivered. Each is a function that returns the first
 //! violation. The invariants of a single service are part of the service, and are checked after every step.
 
-use std::collections::BTreeMap;
+use std::collections::{BTreeMap, BTreeSet};
 
 use contracts::auth as keys;
+use contracts::events::{self as feed, EventObject, FollowFeed};
 use contracts::payments::{
     ListReservationPayments, Payment, PaymentStatus, Refund, RefundReason, RefundStatus,
 };
@@ -12,7 +13,7 @@ use contracts::reservations::{
     TimelineEvent,
 };
 use contracts::search::{self as finding, CityName, FindHotels, Sort};
-use domain::{ReservationId, Stay, UserId};
+use domain::{EventId, ReservationId, Stay, UserId};
 use payments::Payments;
 use protocol::Principal;
 use reservations::Reservations;
@@ -44,6 +45,7 @@ pub fn check_when_idle(world: &mut World) -> Result<(), Violation> {
     nobody_is_charged_twice(world)?;
     receipts_run_without_a_gap(world)?;
     every_mail_was_sent_under_one_name(world)?;
+    no_event_is_published_twice(world)?;
     auth_knows_the_epoch_of_every_account(world)?;
     nothing_waits_and_nothing_is_parked(world)?;
     no_finding_is_open(world)
@@ -380,6 +382,29 @@ pub fn every_mail_was_sent_under_one_name(world: &mut World) -> Result<(), Viola
         None => Ok(()),
         Some((row, names)) => Err(format!("the mail of {row:?} went by {names:?}")),
     }
+}
+
+/// The feed has each change of a reservation once, although messages are repeated.
+///
+/// # Errors
+/// The first event that repeats another.
+pub fn no_event_is_published_twice(world: &mut World) -> Result<(), Violation> {
+    let (reader, mut after, mut seen) = (Principal::service("events"), EventId::START, BTreeSet::new());
+    // Refused once events are so old that they were removed.
+    while let Ok(feed::Answer::Followed(page)) =
+        world.query::<events::Events>(&reader, FollowFeed { after, limit: 100 }.into())?
+        && let Some(last) = page.events.last()
+    {
+        after = last.id;
+        for feed::Change { kind, object } in page.events.into_iter().map(|event| event.change) {
+            if let EventObject::Reservation(changed) = object
+                && !seen.insert((changed.id, changed.version, kind))
+            {
+                return Err(format!("{} of {} is in the feed twice", kind.as_str(), changed.id));
+            }
+        }
+    }
+    Ok(())
 }
 
 /// A new password ends all sessions: a session cannot start with the grants of an earlier epoch.

@@ -8,7 +8,7 @@ const STEPS: usize = 300;
 #[test]
 fn what_is_broken_on_purpose_is_found() {
     let table = [
-        // Duplicate messages are applied twice: too much is refunded, or rooms are released twice.
+        // Duplicate messages are applied twice: an event is published twice.
         Sabotage::InboxesForget,
         // Search misses changes of inventory, or a payment stays open.
         Sabotage::EventsVanish,

@@ -114,7 +114,11 @@ impl Posting {
         let corrected = (sums.corrections - before.refunds.corrections).max(0);
         payment.tax_at_hotel = (payment.tax_at_hotel - corrected).max(0);
         let goodwill = payment.given_back() - before.given_back() - corrected - owed;
-        self.discount(&mut reservation.folio, goodwill.max(0));
+        if goodwill > 0 {
+            // If `payments` loses the refund in a recovery, reconciliation orders it again.
+            payment.promised = payment.given_back();
+            self.discount(&mut reservation.folio, goodwill);
+        }
         self.line(
             &mut reservation.folio,
             FolioItem::Refund(id),

@@ -35,6 +35,17 @@ pub struct AuthorizedAppList {
     pub items: Vec<models::AuthorizedApp>,
 }
 
+/// An amount of money that can be negative.
+#[derive(Debug, Clone, Default, PartialEq, Serialize, Deserialize)]
+pub struct Balance {
+    /// In minor units of the currency. Positive if the guest owes it, and negative if it is owed to the guest.
+    #[serde(rename = "amount")]
+    pub amount: i64,
+    /// The currency code (ISO 4217), such as `EUR`.
+    #[serde(rename = "currency")]
+    pub currency: String,
+}
+
 /// A change of a calendar that was made.
 #[derive(Debug, Clone, Default, PartialEq, Serialize, Deserialize)]
 pub struct CalendarChange {
@@ -679,6 +690,84 @@ pub struct FindingResolve {
     /// For example `Second charge refunded at the bank on 24 November`.
     #[serde(rename = "note")]
     pub note: String,
+}
+
+/// The account of a reservation.
+#[derive(Debug, Clone, Default, PartialEq, Serialize, Deserialize)]
+pub struct Folio {
+    /// The sum of the lines.
+    #[serde(rename = "balance")]
+    pub balance: models::Balance,
+    /// In the order of their posting. Lines are only appended: a correction is a line that `reverses` another.
+    #[serde(rename = "lines")]
+    pub lines: Vec<models::FolioLine>,
+}
+
+/// A line of a folio.
+#[derive(Debug, Clone, Default, PartialEq, Serialize, Deserialize)]
+pub struct FolioLine {
+    /// In minor units, with all taxes. Charges and refunds are positive; payments and discounts are negative.
+    #[serde(rename = "amount")]
+    pub amount: i64,
+    /// The night that it is for, or else the hotel's business date when it was posted.
+    #[serde(rename = "date")]
+    pub date: String,
+    /// The name of the room type or the tax, or a text in English.
+    #[serde(rename = "description")]
+    pub description: String,
+    /// A `room_night` has its taxes; tourist taxes have lines of the kind `tax`.
+    #[serde(rename = "kind")]
+    pub kind: models::FolioLineKind,
+    /// `amount` without its taxes.
+    #[serde(rename = "net_amount")]
+    pub net_amount: i64,
+    /// Counts the lines, from 1.
+    #[serde(rename = "number")]
+    pub number: i32,
+    /// Of a tax: whether it is paid at the hotel, outside the reservation's `total`.
+    #[serde(rename = "paid_at_hotel", skip_serializing_if = "Option::is_none")]
+    pub paid_at_hotel: Option<bool>,
+    /// The payment, of a payment or a refund.
+    #[serde(rename = "payment_id", skip_serializing_if = "Option::is_none")]
+    pub payment_id: Option<String>,
+    /// When it was posted.
+    #[serde(rename = "posted_at")]
+    pub posted_at: String,
+    /// The number of the line that this one reverses.
+    #[serde(rename = "reverses", skip_serializing_if = "Option::is_none")]
+    pub reverses: Option<i32>,
+    /// The taxes in `amount`.
+    #[serde(rename = "taxes")]
+    pub taxes: Vec<models::FolioTax>,
+}
+
+crate::values::open_enum! {
+    /// The subject of a line.
+    FolioLineKind {
+        RoomNight = "room_night",
+        Tax = "tax",
+        Fee = "fee",
+        Discount = "discount",
+        Payment = "payment",
+        Refund = "refund",
+    }
+}
+
+/// A tax in a line of a folio.
+#[derive(Debug, Clone, Default, PartialEq, Serialize, Deserialize)]
+pub struct FolioTax {
+    /// In minor units, with the sign of the line.
+    #[serde(rename = "amount")]
+    pub amount: i64,
+    /// The name, as shown to guests.
+    #[serde(rename = "name")]
+    pub name: String,
+    /// The rate. Absent for a tax with an amount for each person.
+    #[serde(rename = "percent", skip_serializing_if = "Option::is_none")]
+    pub percent: Option<f64>,
+    /// The amount on which `percent` is due, in minor units.
+    #[serde(rename = "taxable_amount", skip_serializing_if = "Option::is_none")]
+    pub taxable_amount: Option<i64>,
 }
 
 /// Query parameters.
@@ -1656,11 +1745,16 @@ crate::values::open_enum! {
 /// A payment to start.
 #[derive(Debug, Clone, Default, PartialEq, Serialize, Deserialize)]
 pub struct PaymentCreate {
+    /// A part of the balance of a confirmed reservation. By default all that is due; taxes that are paid at the hotel
+    /// are part of that only for `cash` and `card_terminal`. A hold, and a change that waits for its payment, are
+    /// paid in full.
+    #[serde(rename = "amount", skip_serializing_if = "Option::is_none")]
+    pub amount: Option<models::Money>,
     /// The bank's id of a card, `pm_…`. Card numbers are sent to the bank only. For staff also `cash` and
     /// `card_terminal`: the guest paid at the hotel.
     #[serde(rename = "payment_method")]
     pub payment_method: String,
-    /// The reservation, which determines the amount.
+    /// The reservation.
     #[serde(rename = "reservation_id")]
     pub reservation_id: String,
     /// Where the guest returns to after 3-D Secure.
@@ -2275,6 +2369,10 @@ pub struct RefundCreate {
     /// The amount; by default all that is left.
     #[serde(rename = "amount", skip_serializing_if = "Option::is_none")]
     pub amount: Option<models::Money>,
+    /// If true, the amount is due again, and `reason` is not used: the payment was recorded by mistake, or the guest
+    /// pays in another way. Otherwise the folio gets a discount of this amount.
+    #[serde(rename = "correction", skip_serializing_if = "Option::is_none")]
+    pub correction: Option<bool>,
     /// The reason, which the guest reads.
     #[serde(rename = "reason", skip_serializing_if = "Option::is_none")]
     pub reason: Option<String>,
@@ -2314,6 +2412,10 @@ pub struct Reservation {
     /// When the guest plans to arrive, in the hotel's time. A time before noon is that of the next day.
     #[serde(rename = "arrival_time", skip_serializing_if = "Option::is_none")]
     pub arrival_time: Option<String>,
+    /// The sum of the folio, with the taxes that are paid at the hotel; for a hold, its total. A refund counts from
+    /// when it is on its way.
+    #[serde(rename = "balance")]
+    pub balance: models::Balance,
     /// The booking number that the guest has, short enough to be said over the phone.
     #[serde(rename = "booking_number")]
     pub booking_number: String,
@@ -2323,7 +2425,7 @@ pub struct Reservation {
     /// Who cancelled it: `guest`, `hotel` or `partner` (the OAuth client that made it).
     #[serde(rename = "cancelled_by", skip_serializing_if = "Option::is_none")]
     pub cancelled_by: Option<models::CancelledBy>,
-    /// The change of the stay that waits for its payment, else the latest one. Absent in lists.
+    /// The change of the stay that waits for its payment, else the latest one.
     #[serde(rename = "change", skip_serializing_if = "Option::is_none")]
     pub change: Option<models::StayChange>,
     /// The check-in date.
@@ -2339,7 +2441,8 @@ pub struct Reservation {
     #[serde(rename = "created_at")]
     pub created_at: String,
     /// The hotel's local date of check-out; only after check-out. Before the booked date it is an early departure,
-    /// which releases the nights that are left and does not change the price.
+    /// which releases the nights that are left: `nightly`, the taxes and `total` are then those of the nights that
+    /// were slept.
     #[serde(rename = "departed_on", skip_serializing_if = "Option::is_none")]
     pub departed_on: Option<String>,
     /// The guest of a reservation.
@@ -2366,13 +2469,13 @@ pub struct Reservation {
     /// The price of each night for all rooms, in minor units.
     #[serde(rename = "nightly")]
     pub nightly: Vec<models::Nightly>,
-    /// The amount paid.
+    /// All payments, less the refunds that were made or ordered.
     #[serde(rename = "paid")]
     pub paid: models::Money,
-    /// The open payment, or the one that succeeded.
+    /// The open payment, or the first that succeeded.
     #[serde(rename = "payment_id", skip_serializing_if = "Option::is_none")]
     pub payment_id: Option<String>,
-    /// The cancellation fee that was kept.
+    /// The fee of a cancellation, a no-show or an early departure.
     #[serde(rename = "penalty", skip_serializing_if = "Option::is_none")]
     pub penalty: Option<models::Money>,
     /// The rate plan.
@@ -2384,8 +2487,8 @@ pub struct Reservation {
     /// The booker's own reference.
     #[serde(rename = "reference", skip_serializing_if = "Option::is_none")]
     pub reference: Option<String>,
-    /// The state of the refunds; absent if there are none. The refund of a no-show is sent at the end of the day,
-    /// because until then the no-show can be undone.
+    /// The state of the refunds; absent if there are none. The refund of a no-show or an early departure is sent at
+    /// the end of the hotel's day, because until then these can be undone.
     #[serde(rename = "refund", skip_serializing_if = "Option::is_none")]
     pub refund: Option<models::ReservationRefund>,
     /// The refund if the guest or partner cancelled it now.
@@ -2406,6 +2509,9 @@ pub struct Reservation {
     /// The status of a reservation in requests and responses.
     #[serde(rename = "status")]
     pub status: models::ReservationStatus,
+    /// One for each room.
+    #[serde(rename = "stays")]
+    pub stays: Vec<models::ReservationStay>,
     /// Mandatory taxes and fees.
     #[serde(rename = "taxes")]
     pub taxes: Vec<models::Tax>,
@@ -2441,11 +2547,30 @@ pub struct ReservationChange {
     /// If true, nothing changes: the response shows the cost of the change.
     #[serde(rename = "dry_run", skip_serializing_if = "Option::is_none")]
     pub dry_run: Option<bool>,
+    /// Only for the hotel, in place of `penalty`: the guest pays the old price, and a fee or a discount makes up for
+    /// the difference. Tourist taxes follow the new stay.
+    #[serde(rename = "keep_price", skip_serializing_if = "Option::is_none")]
+    pub keep_price: Option<bool>,
     /// The sealed offer of the new stay, from `GET /v1/hotels/{hotel_id}/offers` with this `reservation_id`.
     #[serde(rename = "offer")]
     pub offer: String,
     /// The part of the difference that the hotel keeps if the new stay costs less. Only for the hotel, which by
     /// default keeps nothing.
+    #[serde(rename = "penalty", skip_serializing_if = "Option::is_none")]
+    pub penalty: Option<models::Money>,
+}
+
+/// The terms of an early departure.
+#[derive(Debug, Clone, Default, PartialEq, Serialize, Deserialize)]
+pub struct ReservationCheckOut {
+    /// If true, nothing changes: the response shows the reservation as it would be.
+    #[serde(rename = "dry_run", skip_serializing_if = "Option::is_none")]
+    pub dry_run: Option<bool>,
+    /// In place of `penalty`: the guest pays for all nights, without the tourist taxes of those that are left.
+    #[serde(rename = "keep_price", skip_serializing_if = "Option::is_none")]
+    pub keep_price: Option<bool>,
+    /// The fee for the nights that are left, up to their price. 0 waives it. By default that of the cancellation
+    /// policy.
     #[serde(rename = "penalty", skip_serializing_if = "Option::is_none")]
     pub penalty: Option<models::Money>,
 }
@@ -2517,6 +2642,32 @@ crate::values::open_enum! {
         Cancelled = "cancelled",
         NoShow = "no_show",
     }
+}
+
+/// One room of a reservation.
+#[derive(Debug, Clone, Default, PartialEq, Serialize, Deserialize)]
+pub struct ReservationStay {
+    /// The number of adults. The reservation's guests are spread evenly over its rooms.
+    #[serde(rename = "adults")]
+    pub adults: i32,
+    /// The date of its first night.
+    #[serde(rename = "check_in")]
+    pub check_in: String,
+    /// The day after its last night.
+    #[serde(rename = "check_out")]
+    pub check_out: String,
+    /// The age of each child.
+    #[serde(rename = "children")]
+    pub children: Vec<i32>,
+    /// Unique within the reservation.
+    #[serde(rename = "id")]
+    pub id: String,
+    /// Its nights; after an early departure, those that were slept.
+    #[serde(rename = "nights")]
+    pub nights: Vec<models::StayNight>,
+    /// That of the reservation; `checked_out` for a room that was given up during the stay.
+    #[serde(rename = "status")]
+    pub status: models::ReservationStatus,
 }
 
 /// Changes to a reservation. Absent fields are unchanged.
@@ -2767,7 +2918,10 @@ pub struct StayChange {
     /// The check-out date of the new stay.
     #[serde(rename = "check_out")]
     pub check_out: String,
-    /// The amount due at the hotel, including earlier changes.
+    /// The discount that keeps the old price.
+    #[serde(rename = "discount", skip_serializing_if = "Option::is_none")]
+    pub discount: Option<models::Money>,
+    /// The amount that is still due afterwards, without `taxes_at_hotel`.
     #[serde(rename = "due_at_hotel", skip_serializing_if = "Option::is_none")]
     pub due_at_hotel: Option<models::Money>,
     /// The number of guests.
@@ -2814,6 +2968,20 @@ crate::values::open_enum! {
         AwaitingPayment = "awaiting_payment",
         Done = "done",
     }
+}
+
+/// A night in one room.
+#[derive(Debug, Clone, Default, PartialEq, Serialize, Deserialize)]
+pub struct StayNight {
+    /// An equal share of the night's price for all rooms, in minor units, without the taxes that are added.
+    #[serde(rename = "amount")]
+    pub amount: i64,
+    /// The date on which it begins.
+    #[serde(rename = "date")]
+    pub date: String,
+    /// The room type.
+    #[serde(rename = "room_type_id")]
+    pub room_type_id: String,
 }
 
 /// A tax or fee.

@@ -302,13 +302,13 @@ impl Payments<'_> {
     /// card is a payment with the status `failed`, returned with 201. A payment with the status `processing` can be
     /// read again later. While a payment of the reservation is open, another one is refused with its id as
     /// `payment_id`: complete it, or cancel it to use another card. The cards that a guest or an address tries in an
-    /// hour are limited (429), and the payments of a reservation (409 `too-many-attempts`). A reservation with a
+    /// hour are limited (429), and so are failed payments in a row (409 `too-many-attempts`). A reservation with a
     /// total of 0 is confirmed without a payment; paying for it is 409 `not-payable`.
     ///
     /// Once a payment is `succeeded`, every read of its reservation shows it.
     ///
-    /// Staff of the hotel can record what the guest paid there, with the payment method `cash` or `card_terminal`;
-    /// also what became due because the hotel changed a paid stay.
+    /// A confirmed reservation can have any number of payments, each up to the amount that is due. Staff of the hotel
+    /// can record payments made at the hotel, with the payment method `cash` or `card_terminal`.
     ///
     /// Scope: `payments:write`.
     pub fn create(&self, body: &PaymentCreate) -> Request<models::Payment> {
@@ -317,7 +317,8 @@ impl Payments<'_> {
 
     /// Refund a payment.
     ///
-    /// For staff of the hotel and administrators. Cancellations are refunded automatically.
+    /// For staff of the hotel and administrators. The folio gets a discount of the same amount, unless it is a
+    /// `correction`. Cancellations and changes are refunded automatically.
     ///
     /// Scope: `hotel:manage`.
     pub fn create_refund(&self, payment_id: &str, body: &RefundCreate) -> Request<models::Refund> {
@@ -880,12 +881,17 @@ impl Reservations<'_> {
 
     /// Check a guest out.
     ///
-    /// Before the last night it is an early departure: the nights from `departed_on` on are released. The price stays
-    /// the same; refund a part with `POST /v1/payments/{payment_id}/refunds`. After the stay, a confirmed reservation
-    /// can be checked out too: its check-in was not recorded.
+    /// Before the last night it is an early departure: the nights from `departed_on` on are released and taken off
+    /// the folio, with their tourist taxes. They incur the fee of the cancellation policy, unless the body sets
+    /// another. The rest is refunded at the end of the hotel's day. After the stay, a confirmed reservation can be
+    /// checked out too: its check-in was not recorded.
     ///
     /// Scope: `hotel:manage`.
-    pub fn check_out(&self, reservation_id: &str) -> Request<models::Reservation> {
+    pub fn check_out(
+        &self,
+        reservation_id: &str,
+        body: Option<&ReservationCheckOut>,
+    ) -> Request<models::Reservation> {
         Request::new(
             self.0,
             Method::POST,
@@ -893,6 +899,7 @@ impl Reservations<'_> {
             &[reservation_id],
             json,
         )
+        .body(body)
     }
 
     /// Create a reservation.
@@ -969,6 +976,16 @@ impl Reservations<'_> {
             &[reservation_id],
             bytes,
         )
+    }
+
+    /// Get the folio of a reservation.
+    ///
+    /// Its charges, payments and refunds. The folio is empty until the reservation is confirmed. The bearer of the
+    /// secret link in a guest's mail needs no token: the link's `key` is enough.
+    ///
+    /// Scope: `reservations:read`.
+    pub fn get_folio(&self, reservation_id: &str) -> Request<models::Folio> {
+        Request::new(self.0, Method::GET, "/v1/reservations/{reservation_id}/folio", &[reservation_id], json)
     }
 
     /// Get the review of a stay.

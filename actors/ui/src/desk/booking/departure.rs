@@ -49,6 +49,7 @@ pub(super) async fn view(context: &PageContext, desk: &Desk, reservation: &Reser
         };
         choices.push(json!({ "fee": format!("{fee} {currency}"), "text": format!("{terms}: {outcome}") }));
     }
-    let left = format!("The nights from {} on cost {}", format::day(context.locale, today), price(whole));
+    let left =
+        format!("The remaining nights, from {}, cost {}", format::day(context.locale, today), price(whole));
     Some(json!({ "left": left, "choices": choices }))
 }

@@ -335,14 +335,14 @@ class Payments(_Resource):
         Waits up to nine seconds for the bank, or as long as `Prefer: wait=SECONDS` allows if that is less. A declined card is
         a payment with the status `failed`, returned with 201. A payment with the status `processing` can be read again later.
         While a payment of the reservation is open, another one is refused with its id as `payment_id`: complete it, or cancel
-        it to use another card. The cards that a guest or an address tries in an hour are limited (429), and the payments of a
-        reservation (409 `too-many-attempts`). A reservation with a total of 0 is confirmed without a payment; paying for it
+        it to use another card. The cards that a guest or an address tries in an hour are limited (429), and so are failed
+        payments in a row (409 `too-many-attempts`). A reservation with a total of 0 is confirmed without a payment; paying for it
         is 409 `not-payable`.
 
         Once a payment is `succeeded`, every read of its reservation shows it.
 
-        Staff of the hotel can record what the guest paid there, with the payment method `cash` or `card_terminal`; also what became
-        due because the hotel changed a paid stay.
+        A confirmed reservation can have any number of payments, each up to the amount that is due. Staff of the hotel can record
+        payments made at the hotel, with the payment method `cash` or `card_terminal`.
 
         Scope: `payments:write`.
         """
@@ -412,7 +412,8 @@ class Payments(_Resource):
     ) -> models.Refund:
         """Refund a payment.
 
-        For staff of the hotel and administrators. Cancellations are refunded automatically.
+        For staff of the hotel and administrators. The folio gets a discount of the same amount, unless it is a `correction`.
+        Cancellations and changes are refunded automatically.
 
         Scope: `hotel:manage`.
         """
@@ -1000,16 +1001,17 @@ class Reservations(_Resource):
         )
         return response.model(models.Reservation)
 
-    def check_out(self, reservation_id: str) -> models.Reservation:
+    def check_out(self, reservation_id: str, body: models.ReservationCheckOut | None = None) -> models.Reservation:
         """Check a guest out.
 
-        Before the last night it is an early departure: the nights from `departed_on` on are released. The price stays the
-        same; refund a part with `POST /v1/payments/{payment_id}/refunds`. After the stay, a confirmed reservation can be checked
+        Before the last night it is an early departure: the nights from `departed_on` on are released and taken off the folio,
+        with their tourist taxes. They incur the fee of the cancellation policy, unless the body sets another. The rest is refunded
+        at the end of the hotel's day. After the stay, a confirmed reservation can be checked
         out too: its check-in was not recorded.
 
         Scope: `hotel:manage`.
         """
-        response = self._transport.send(Call("POST", path("/v1/reservations/{}/check-out", reservation_id)))
+        response = self._transport.send(Call("POST", path("/v1/reservations/{}/check-out", reservation_id), body=body))
         return response.model(models.Reservation)
 
     def get_confirmation(self, reservation_id: str, *, key: str | None = None) -> bytes:
@@ -1026,6 +1028,21 @@ class Reservations(_Resource):
             Call("GET", path("/v1/reservations/{}/confirmation.pdf", reservation_id), query={"key": key})
         )
         return response.content
+
+    def get_folio(self, reservation_id: str, *, key: str | None = None) -> models.Folio:
+        """Get the folio of a reservation.
+
+        Its charges, payments and refunds. The folio is empty until the reservation is confirmed. The bearer of the secret link in a
+        guest's mail needs no token: the link's `key` is enough.
+
+        Scope: `reservations:read`.
+
+        - `key`: The key of the secret link in the guest's mail, for callers without an access token
+        """
+        response = self._transport.send(
+            Call("GET", path("/v1/reservations/{}/folio", reservation_id), query={"key": key})
+        )
+        return response.model(models.Folio)
 
     def list_history(self, reservation_id: str) -> Pages[models.HistoryEntryPage, models.HistoryEntry]:
         """Get the history of a reservation.

@@ -53,6 +53,21 @@ class AuthorizedAppList(Model):
     """
 
 
+class Balance(Model):
+    """
+    An amount of money that can be negative.
+    """
+
+    amount: int
+    """
+    In minor units of the currency. Positive if the guest owes it, and negative if it is owed to the guest.
+    """
+    currency: str
+    """
+    The currency code (ISO 4217), such as `EUR`.
+    """
+
+
 class CalendarChange(Model):
     """
     A change of a calendar that was made.
@@ -330,6 +345,29 @@ class FindingResolve(Model):
     note: str
     """
     For example `Second charge refunded at the bank on 24 November`.
+    """
+
+
+class FolioTax(Model):
+    """
+    A tax in a line of a folio.
+    """
+
+    amount: int
+    """
+    In minor units, with the sign of the line.
+    """
+    name: str
+    """
+    The name, as shown to guests.
+    """
+    percent: float | None = None
+    """
+    The rate. Absent for a tax with an amount for each person.
+    """
+    taxable_amount: int | None = None
+    """
+    The amount on which `percent` is due, in minor units.
     """
 
 
@@ -646,11 +684,15 @@ class PasswordUpdate(Model):
 class PaymentCreate(Model):
     """
     A payment to start.
+
+    - `amount`: A part of the balance of a confirmed reservation. By default all that is due; taxes that are paid at the hotel are part of
+    that only for `cash` and `card_terminal`. A hold, and a change that waits for its payment, are paid in full.
     """
 
     model_config = ConfigDict(
         extra="forbid",
     )
+    amount: Money | None = None
     payment_method: str
     """
     The bank's id of a card, `pm_…`. Card numbers are sent to the bank only. For staff also `cash` and `card_terminal`: the
@@ -658,7 +700,7 @@ class PaymentCreate(Model):
     """
     reservation_id: str
     """
-    The reservation, which determines the amount.
+    The reservation.
     """
     return_url: str | None = None
     """
@@ -867,6 +909,11 @@ class RefundCreate(Model):
         extra="forbid",
     )
     amount: Money | None = None
+    correction: bool = False
+    """
+    If true, the amount is due again, and `reason` is not used: the payment was recorded by mistake, or the guest pays in another
+    way. Otherwise the folio gets a discount of this amount.
+    """
     reason: str | None = None
     """
     The reason, which the guest reads.
@@ -931,9 +978,35 @@ class ReservationChange(Model):
     """
     If true, nothing changes: the response shows the cost of the change.
     """
+    keep_price: bool = False
+    """
+    Only for the hotel, in place of `penalty`: the guest pays the old price, and a fee or a discount makes up for the
+    difference. Tourist taxes follow the new stay.
+    """
     offer: str
     """
     The sealed offer of the new stay, from `GET /v1/hotels/{hotel_id}/offers` with this `reservation_id`.
+    """
+    penalty: Money | None = None
+
+
+class ReservationCheckOut(Model):
+    """
+    The terms of an early departure.
+
+    - `penalty`: The fee for the nights that are left, up to their price. 0 waives it. By default that of the cancellation policy.
+    """
+
+    model_config = ConfigDict(
+        extra="forbid",
+    )
+    dry_run: bool = False
+    """
+    If true, nothing changes: the response shows the reservation as it would be.
+    """
+    keep_price: bool = False
+    """
+    In place of `penalty`: the guest pays for all nights, without the tourist taxes of those that are left.
     """
     penalty: Money | None = None
 
@@ -1196,6 +1269,25 @@ class SessionList(Model):
     items: list[Session]
     """
     All active sessions, the latest first.
+    """
+
+
+class StayNight(Model):
+    """
+    A night in one room.
+    """
+
+    amount: int
+    """
+    An equal share of the night's price for all rooms, in minor units, without the taxes that are added.
+    """
+    date: date_aliased
+    """
+    The date on which it begins.
+    """
+    room_type_id: str
+    """
+    The room type.
     """
 
 
@@ -2110,6 +2202,59 @@ class FindingPage(Model):
     """
 
 
+class FolioLine(Model):
+    """
+    A line of a folio.
+
+    - `kind`: A `room_night` has its taxes; tourist taxes have lines of the kind `tax`.
+    """
+
+    amount: int
+    """
+    In minor units, with all taxes. Charges and refunds are positive; payments and discounts are negative.
+    """
+    date: date_aliased
+    """
+    The night that it is for, or else the hotel's business date when it was posted.
+    """
+    description: str
+    """
+    The name of the room type or the tax, or a text in English.
+    """
+    kind: Literal["room_night", "tax", "fee", "discount", "payment", "refund"] | str
+    """
+    The subject of a line.
+    """
+    net_amount: int
+    """
+    `amount` without its taxes.
+    """
+    number: int
+    """
+    Counts the lines, from 1.
+    """
+    paid_at_hotel: bool | None = None
+    """
+    Of a tax: whether it is paid at the hotel, outside the reservation's `total`.
+    """
+    payment_id: str | None = None
+    """
+    The payment, of a payment or a refund.
+    """
+    posted_at: datetime
+    """
+    When it was posted.
+    """
+    reverses: int | None = None
+    """
+    The number of the line that this one reverses.
+    """
+    taxes: list[FolioTax]
+    """
+    The taxes in `amount`.
+    """
+
+
 class HotelItem(Model):
     """
     A hotel in a list. If the request has dates, it includes the cheapest offer.
@@ -2597,6 +2742,43 @@ class Refund(Model):
     """
 
 
+class ReservationStay(Model):
+    """
+    One room of a reservation.
+
+    - `status`: That of the reservation; `checked_out` for a room that was given up during the stay.
+    """
+
+    adults: int
+    """
+    The number of adults. The reservation's guests are spread evenly over its rooms.
+    """
+    check_in: date_aliased
+    """
+    The date of its first night.
+    """
+    check_out: date_aliased
+    """
+    The day after its last night.
+    """
+    children: list[int]
+    """
+    The age of each child.
+    """
+    id: str
+    """
+    Unique within the reservation.
+    """
+    nights: list[StayNight]
+    """
+    Its nights; after an early departure, those that were slept.
+    """
+    status: Literal["held", "confirmed", "checked_in", "checked_out", "expired", "cancelled", "no_show"] | str
+    """
+    The status of a reservation in requests and responses.
+    """
+
+
 class Review(Model):
     """
     The review of a stay.
@@ -2712,7 +2894,8 @@ class StayChange(Model):
     """
     A change of the stay, and its cost.
 
-    - `due_at_hotel`: The amount due at the hotel, including earlier changes.
+    - `discount`: The discount that keeps the old price.
+    - `due_at_hotel`: The amount that is still due afterwards, without `taxes_at_hotel`.
     - `payable`: The amount due for the change to take effect: `POST /v1/payments` with the reservation. 0 for a hold, of which the new
     total has to be paid.
     - `penalty`: The part of the difference that the hotel keeps: the fee of the rate plan for the released nights.
@@ -2731,6 +2914,7 @@ class StayChange(Model):
     """
     The check-out date of the new stay.
     """
+    discount: Money | None = None
     due_at_hotel: Money | None = None
     guests: int
     """
@@ -2918,6 +3102,20 @@ class EventData(Model):
     """
 
     object: EventObject
+
+
+class Folio(Model):
+    """
+    The account of a reservation.
+
+    - `balance`: The sum of the lines.
+    """
+
+    balance: Balance
+    lines: list[FolioLine]
+    """
+    In the order of their posting. Lines are only appended: a correction is a line that `reverses` another.
+    """
 
 
 class Hotel(Model):
@@ -3415,15 +3613,17 @@ class Reservation(Model):
     """
     A reservation.
 
+    - `balance`: The sum of the folio, with the taxes that are paid at the hotel; for a hold, its total. A refund counts from when it is on its
+    way.
     - `cancellation`: The cancellation terms as quoted.
     - `cancelled_by`: Who cancelled it: `guest`, `hotel` or `partner` (the OAuth client that made it).
-    - `change`: The change of the stay that waits for its payment, else the latest one. Absent in lists.
+    - `change`: The change of the stay that waits for its payment, else the latest one.
     - `invoice_address`: Who receives the invoice.
     - `meal_plan`: The meals in the price, as they were offered. Absent if the hotel did not state them.
-    - `paid`: The amount paid.
-    - `penalty`: The cancellation fee that was kept.
-    - `refund`: The state of the refunds; absent if there are none. The refund of a no-show is sent at the end of the day, because until then the no-show can be
-    undone.
+    - `paid`: All payments, less the refunds that were made or ordered.
+    - `penalty`: The fee of a cancellation, a no-show or an early departure.
+    - `refund`: The state of the refunds; absent if there are none. The refund of a no-show or an early departure is sent at the end of
+    the hotel's day, because until then these can be undone.
     - `refund_if_cancelled_now`: The refund if the guest or partner cancelled it now.
     - `total`: The total price.
     """
@@ -3432,6 +3632,7 @@ class Reservation(Model):
     """
     When the guest plans to arrive, in the hotel's time. A time before noon is that of the next day.
     """
+    balance: Balance
     booking_number: str
     """
     The booking number that the guest has, short enough to be said over the phone.
@@ -3461,7 +3662,7 @@ class Reservation(Model):
     departed_on: date_aliased | None = None
     """
     The hotel's local date of check-out; only after check-out. Before the booked date it is an early departure, which
-    releases the nights that are left and does not change the price.
+    releases the nights that are left: `nightly`, the taxes and `total` are then those of the nights that were slept.
     """
     guest: Guest
     guests: int
@@ -3492,7 +3693,7 @@ class Reservation(Model):
     paid: Money
     payment_id: str | None = None
     """
-    The open payment, or the one that succeeded.
+    The open payment, or the first that succeeded.
     """
     penalty: Money | None = None
     rate_plan_id: str
@@ -3528,6 +3729,10 @@ class Reservation(Model):
     status: Literal["held", "confirmed", "checked_in", "checked_out", "expired", "cancelled", "no_show"] | str
     """
     The status of a reservation in requests and responses.
+    """
+    stays: list[ReservationStay]
+    """
+    One for each room.
     """
     taxes: list[Tax]
     """

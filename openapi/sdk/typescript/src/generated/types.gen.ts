@@ -45,6 +45,20 @@ export type AuthorizedAppList = {
 };
 
 /**
+ * An amount of money that can be negative.
+ */
+export type Balance = {
+    /**
+     * In minor units of the currency. Positive if the guest owes it, and negative if it is owed to the guest.
+     */
+    amount: number;
+    /**
+     * The currency code (ISO 4217), such as `EUR`.
+     */
+    currency: string;
+};
+
+/**
  * A change of a calendar that was made.
  */
 export type CalendarChange = {
@@ -806,6 +820,95 @@ export type FindingResolve = {
      * For example `Second charge refunded at the bank on 24 November`.
      */
     note: string;
+};
+
+/**
+ * The account of a reservation.
+ *
+ * - `balance`: The sum of the lines.
+ */
+export type Folio = {
+    balance: Balance;
+    /**
+     * In the order of their posting. Lines are only appended: a correction is a line that `reverses` another.
+     */
+    lines: Array<FolioLine>;
+};
+
+/**
+ * A line of a folio.
+ *
+ * - `kind`: A `room_night` has its taxes; tourist taxes have lines of the kind `tax`.
+ */
+export type FolioLine = {
+    /**
+     * In minor units, with all taxes. Charges and refunds are positive; payments and discounts are negative.
+     */
+    amount: number;
+    /**
+     * The night that it is for, or else the hotel's business date when it was posted.
+     */
+    date: string;
+    /**
+     * The name of the room type or the tax, or a text in English.
+     */
+    description: string;
+    kind: FolioLineKind;
+    /**
+     * `amount` without its taxes.
+     */
+    net_amount: number;
+    /**
+     * Counts the lines, from 1.
+     */
+    number: number;
+    /**
+     * Of a tax: whether it is paid at the hotel, outside the reservation's `total`.
+     */
+    paid_at_hotel?: boolean;
+    /**
+     * The payment, of a payment or a refund.
+     */
+    payment_id?: string;
+    /**
+     * When it was posted.
+     */
+    posted_at: string;
+    /**
+     * The number of the line that this one reverses.
+     */
+    reverses?: number;
+    /**
+     * The taxes in `amount`.
+     */
+    taxes: Array<FolioTax>;
+};
+
+/**
+ * The subject of a line.
+ */
+export type FolioLineKind = 'room_night' | 'tax' | 'fee' | 'discount' | 'payment' | 'refund';
+
+/**
+ * A tax in a line of a folio.
+ */
+export type FolioTax = {
+    /**
+     * In minor units, with the sign of the line.
+     */
+    amount: number;
+    /**
+     * The name, as shown to guests.
+     */
+    name: string;
+    /**
+     * The rate. Absent for a tax with an amount for each person.
+     */
+    percent?: number;
+    /**
+     * The amount on which `percent` is due, in minor units.
+     */
+    taxable_amount?: number;
 };
 
 /**
@@ -1585,15 +1688,19 @@ export type PaymentAttention = 'refund_failed' | 'bank_mismatch';
 
 /**
  * A payment to start.
+ *
+ * - `amount`: A part of the balance of a confirmed reservation. By default all that is due; taxes that are paid at the hotel are part of
+ * that only for `cash` and `card_terminal`. A hold, and a change that waits for its payment, are paid in full.
  */
 export type PaymentCreate = {
+    amount?: Money;
     /**
      * The bank's id of a card, `pm_…`. Card numbers are sent to the bank only. For staff also `cash` and `card_terminal`: the
      * guest paid at the hotel.
      */
     payment_method: string;
     /**
-     * The reservation, which determines the amount.
+     * The reservation.
      */
     reservation_id: string;
     /**
@@ -2259,6 +2366,11 @@ export type Refund = {
 export type RefundCreate = {
     amount?: Money;
     /**
+     * If true, the amount is due again, and `reason` is not used: the payment was recorded by mistake, or the guest pays in another
+     * way. Otherwise the folio gets a discount of this amount.
+     */
+    correction?: boolean;
+    /**
      * The reason, which the guest reads.
      */
     reason?: string;
@@ -2296,15 +2408,17 @@ export type Registration = {
 /**
  * A reservation.
  *
+ * - `balance`: The sum of the folio, with the taxes that are paid at the hotel; for a hold, its total. A refund counts from when it is on its
+ * way.
  * - `cancellation`: The cancellation terms as quoted.
  * - `cancelled_by`: Who cancelled it: `guest`, `hotel` or `partner` (the OAuth client that made it).
- * - `change`: The change of the stay that waits for its payment, else the latest one. Absent in lists.
+ * - `change`: The change of the stay that waits for its payment, else the latest one.
  * - `invoice_address`: Who receives the invoice.
  * - `meal_plan`: The meals in the price, as they were offered. Absent if the hotel did not state them.
- * - `paid`: The amount paid.
- * - `penalty`: The cancellation fee that was kept.
- * - `refund`: The state of the refunds; absent if there are none. The refund of a no-show is sent at the end of the day, because until then the no-show can be
- * undone.
+ * - `paid`: All payments, less the refunds that were made or ordered.
+ * - `penalty`: The fee of a cancellation, a no-show or an early departure.
+ * - `refund`: The state of the refunds; absent if there are none. The refund of a no-show or an early departure is sent at the end of
+ * the hotel's day, because until then these can be undone.
  * - `refund_if_cancelled_now`: The refund if the guest or partner cancelled it now.
  * - `total`: The total price.
  */
@@ -2313,6 +2427,7 @@ export type Reservation = {
      * When the guest plans to arrive, in the hotel's time. A time before noon is that of the next day.
      */
     arrival_time?: string;
+    balance: Balance;
     /**
      * The booking number that the guest has, short enough to be said over the phone.
      */
@@ -2338,7 +2453,7 @@ export type Reservation = {
     created_at: string;
     /**
      * The hotel's local date of check-out; only after check-out. Before the booked date it is an early departure, which
-     * releases the nights that are left and does not change the price.
+     * releases the nights that are left: `nightly`, the taxes and `total` are then those of the nights that were slept.
      */
     departed_on?: string;
     guest: Guest;
@@ -2366,7 +2481,7 @@ export type Reservation = {
     nightly: Array<Nightly>;
     paid: Money;
     /**
-     * The open payment, or the one that succeeded.
+     * The open payment, or the first that succeeded.
      */
     payment_id?: string;
     penalty?: Money;
@@ -2401,6 +2516,10 @@ export type Reservation = {
      */
     rooms: number;
     status: ReservationStatus;
+    /**
+     * One for each room.
+     */
+    stays: Array<ReservationStay>;
     /**
      * Mandatory taxes and fees.
      */
@@ -2446,9 +2565,31 @@ export type ReservationChange = {
      */
     dry_run?: boolean;
     /**
+     * Only for the hotel, in place of `penalty`: the guest pays the old price, and a fee or a discount makes up for the
+     * difference. Tourist taxes follow the new stay.
+     */
+    keep_price?: boolean;
+    /**
      * The sealed offer of the new stay, from `GET /v1/hotels/{hotel_id}/offers` with this `reservation_id`.
      */
     offer: string;
+    penalty?: Money;
+};
+
+/**
+ * The terms of an early departure.
+ *
+ * - `penalty`: The fee for the nights that are left, up to their price. 0 waives it. By default that of the cancellation policy.
+ */
+export type ReservationCheckOut = {
+    /**
+     * If true, nothing changes: the response shows the reservation as it would be.
+     */
+    dry_run?: boolean;
+    /**
+     * In place of `penalty`: the guest pays for all nights, without the tourist taxes of those that are left.
+     */
+    keep_price?: boolean;
     penalty?: Money;
 };
 
@@ -2523,6 +2664,39 @@ export type ReservationRefund = {
  * The status of a reservation in requests and responses.
  */
 export type ReservationStatus = 'held' | 'confirmed' | 'checked_in' | 'checked_out' | 'expired' | 'cancelled' | 'no_show';
+
+/**
+ * One room of a reservation.
+ *
+ * - `status`: That of the reservation; `checked_out` for a room that was given up during the stay.
+ */
+export type ReservationStay = {
+    /**
+     * The number of adults. The reservation's guests are spread evenly over its rooms.
+     */
+    adults: number;
+    /**
+     * The date of its first night.
+     */
+    check_in: string;
+    /**
+     * The day after its last night.
+     */
+    check_out: string;
+    /**
+     * The age of each child.
+     */
+    children: Array<number>;
+    /**
+     * Unique within the reservation.
+     */
+    id: string;
+    /**
+     * Its nights; after an early departure, those that were slept.
+     */
+    nights: Array<StayNight>;
+    status: ReservationStatus;
+};
 
 /**
  * Changes to a reservation. Absent fields are unchanged.
@@ -2823,7 +2997,8 @@ export type StaffRole = 'manager' | 'receptionist' | 'revenue_manager';
 /**
  * A change of the stay, and its cost.
  *
- * - `due_at_hotel`: The amount due at the hotel, including earlier changes.
+ * - `discount`: The discount that keeps the old price.
+ * - `due_at_hotel`: The amount that is still due afterwards, without `taxes_at_hotel`.
  * - `payable`: The amount due for the change to take effect: `POST /v1/payments` with the reservation. 0 for a hold, of which the new
  * total has to be paid.
  * - `penalty`: The part of the difference that the hotel keeps: the fee of the rate plan for the released nights.
@@ -2842,6 +3017,7 @@ export type StayChange = {
      * The check-out date of the new stay.
      */
     check_out: string;
+    discount?: Money;
     due_at_hotel?: Money;
     /**
      * The number of guests.
@@ -2875,6 +3051,24 @@ export type StayChange = {
  * How far a change is.
  */
 export type StayChangeStatus = 'preview' | 'awaiting_payment' | 'done';
+
+/**
+ * A night in one room.
+ */
+export type StayNight = {
+    /**
+     * An equal share of the night's price for all rooms, in minor units, without the taxes that are added.
+     */
+    amount: number;
+    /**
+     * The date on which it begins.
+     */
+    date: string;
+    /**
+     * The room type.
+     */
+    room_type_id: string;
+};
 
 /**
  * A tax or fee.
@@ -3789,6 +3983,16 @@ export type GetReservationCalendarQuery = {
  * Query parameters of `reservations.getConfirmation`.
  */
 export type GetConfirmationQuery = {
+    /**
+     * The key of the secret link in the guest's mail, for callers without an access token
+     */
+    key?: string;
+};
+
+/**
+ * Query parameters of `reservations.getFolio`.
+ */
+export type GetFolioQuery = {
     /**
      * The key of the secret link in the guest's mail, for callers without an access token
      */

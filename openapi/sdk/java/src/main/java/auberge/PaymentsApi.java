@@ -65,13 +65,13 @@ public final class PaymentsApi {
      * card is a payment with the status {@code failed}, returned with 201. A payment with the status {@code processing} can be
      * read again later. While a payment of the reservation is open, another one is refused with its id as
      * {@code payment_id}: complete it, or cancel it to use another card. The cards that a guest or an address tries in an
-     * hour are limited (429), and the payments of a reservation (409 {@code too-many-attempts}). A reservation with a
+     * hour are limited (429), and so are failed payments in a row (409 {@code too-many-attempts}). A reservation with a
      * total of 0 is confirmed without a payment; paying for it is 409 {@code not-payable}.
      *
      * Once a payment is {@code succeeded}, every read of its reservation shows it.
      *
-     * Staff of the hotel can record what the guest paid there, with the payment method {@code cash} or {@code card_terminal};
-     * also what became due because the hotel changed a paid stay.
+     * A confirmed reservation can have any number of payments, each up to the amount that is due. Staff of the hotel
+     * can record payments made at the hotel, with the payment method {@code cash} or {@code card_terminal}.
      *
      * Scope: {@code payments:write}.
      */
@@ -87,7 +87,8 @@ public final class PaymentsApi {
     /**
      * Refund a payment.
      *
-     * For staff of the hotel and administrators. Cancellations are refunded automatically.
+     * For staff of the hotel and administrators. The folio gets a discount of the same amount, unless it is a
+     * {@code correction}. Cancellations and changes are refunded automatically.
      *
      * Scope: {@code hotel:manage}.
      */

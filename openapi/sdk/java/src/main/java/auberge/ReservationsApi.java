@@ -110,19 +110,25 @@ public final class ReservationsApi {
     /**
      * Check a guest out.
      *
-     * Before the last night it is an early departure: the nights from {@code departed_on} on are released. The price stays
-     * the same; refund a part with `POST /v1/payments/{payment_id}/refunds{@code . After the stay, a confirmed reservation
-     * can be checked out too: its check-in was not recorded.
+     * Before the last night it is an early departure: the nights from {@code departed_on} on are released and taken off
+     * the folio, with their tourist taxes. They incur the fee of the cancellation policy, unless the body sets
+     * another. The rest is refunded at the end of the hotel's day. After the stay, a confirmed reservation can be
+     * checked out too: its check-in was not recorded.
      *
-     * Scope: }hotel:manage`.
+     * Scope: {@code hotel:manage}.
      */
     public Reservation checkOut(String reservationId) {
-        return checkOut(reservationId, RequestOptions.NONE);
+        return checkOut(reservationId, null, RequestOptions.NONE);
+    }
+
+    /** The same with a body. */
+    public Reservation checkOut(String reservationId, ReservationCheckOut body) {
+        return checkOut(reservationId, body, RequestOptions.NONE);
     }
 
     /** The same with options for this request. */
-    public Reservation checkOut(String reservationId, RequestOptions options) {
-        return transport.send(new Call("POST", "/v1/reservations/{reservation_id}/check-out", List.of(reservationId), null, null, false),
+    public Reservation checkOut(String reservationId, ReservationCheckOut body, RequestOptions options) {
+        return transport.send(new Call("POST", "/v1/reservations/{reservation_id}/check-out", List.of(reservationId), null, body, false),
                 options, Reservation.class);
     }
 
@@ -228,6 +234,24 @@ public final class ReservationsApi {
     public byte[] getConfirmation(String reservationId, RequestOptions options) {
         return transport.sendForBytes(
                 new Call("GET", "/v1/reservations/{reservation_id}/confirmation.pdf", List.of(reservationId), null, null, false), options);
+    }
+
+    /**
+     * Get the folio of a reservation.
+     *
+     * Its charges, payments and refunds. The folio is empty until the reservation is confirmed. The bearer of the
+     * secret link in a guest's mail needs no token: the link's {@code key} is enough.
+     *
+     * Scope: {@code reservations:read}.
+     */
+    public Folio getFolio(String reservationId) {
+        return getFolio(reservationId, RequestOptions.NONE);
+    }
+
+    /** The same with options for this request. */
+    public Folio getFolio(String reservationId, RequestOptions options) {
+        return transport.send(new Call("GET", "/v1/reservations/{reservation_id}/folio", List.of(reservationId), null, null, false),
+                options, Folio.class);
     }
 
     /**

@@ -7,11 +7,28 @@ import com.fasterxml.jackson.annotation.JsonProperty;
  * A payment to start.
  */
 public final class PaymentCreate {
+    @JsonProperty("amount") private Money amount;
+
     @JsonProperty("payment_method") private String paymentMethod;
 
     @JsonProperty("reservation_id") private String reservationId;
 
     @JsonProperty("return_url") private String returnUrl;
+
+    /**
+     * A part of the balance of a confirmed reservation. By default all that is due; taxes that are paid at the hotel
+     * are part of that only for {@code cash} and {@code card_terminal}. A hold, and a change that waits for its payment, are
+     * paid in full.
+     */
+    public Money amount() {
+        return amount;
+    }
+
+    /** Sets {@link #amount()}. */
+    public PaymentCreate amount(Money amount) {
+        this.amount = amount;
+        return this;
+    }
 
     /**
      * The bank's id of a card, {@code pm_…}. Card numbers are sent to the bank only. For staff also {@code cash} and
@@ -28,7 +45,7 @@ public final class PaymentCreate {
     }
 
     /**
-     * The reservation, which determines the amount.
+     * The reservation.
      */
     public String reservationId() {
         return reservationId;

@@ -9,6 +9,8 @@ import com.fasterxml.jackson.annotation.JsonProperty;
 public final class RefundCreate {
     @JsonProperty("amount") private Money amount;
 
+    @JsonProperty("correction") private Boolean correction;
+
     @JsonProperty("reason") private String reason;
 
     /**
@@ -21,6 +23,20 @@ public final class RefundCreate {
     /** Sets {@link #amount()}. */
     public RefundCreate amount(Money amount) {
         this.amount = amount;
+        return this;
+    }
+
+    /**
+     * If true, the amount is due again, and {@code reason} is not used: the payment was recorded by mistake, or the guest
+     * pays in another way. Otherwise the folio gets a discount of this amount.
+     */
+    public Boolean correction() {
+        return correction;
+    }
+
+    /** Sets {@link #correction()}. */
+    public RefundCreate correction(boolean correction) {
+        this.correction = correction;
         return this;
     }
 

@@ -12,6 +12,8 @@ import java.util.List;
 public final class Reservation {
     @JsonProperty("arrival_time") private String arrivalTime;
 
+    @JsonProperty("balance") private Balance balance;
+
     @JsonProperty("booking_number") private String bookingNumber;
 
     @JsonProperty("cancellation") private CancellationTerms cancellation;
@@ -72,6 +74,8 @@ public final class Reservation {
 
     @JsonProperty("status") private ReservationStatus status;
 
+    @JsonProperty("stays") private List<ReservationStay> stays;
+
     @JsonProperty("taxes") private List<Tax> taxes;
 
     @JsonProperty("taxes_at_hotel") private List<TaxAtHotel> taxesAtHotel;
@@ -94,6 +98,20 @@ public final class Reservation {
     /** Sets {@link #arrivalTime()}. */
     public Reservation arrivalTime(String arrivalTime) {
         this.arrivalTime = arrivalTime;
+        return this;
+    }
+
+    /**
+     * The sum of the folio, with the taxes that are paid at the hotel; for a hold, its total. A refund counts from
+     * when it is on its way.
+     */
+    public Balance balance() {
+        return balance;
+    }
+
+    /** Sets {@link #balance()}. */
+    public Reservation balance(Balance balance) {
+        this.balance = balance;
         return this;
     }
 
@@ -137,7 +155,7 @@ public final class Reservation {
     }
 
     /**
-     * The change of the stay that waits for its payment, else the latest one. Absent in lists.
+     * The change of the stay that waits for its payment, else the latest one.
      */
     public StayChange change() {
         return change;
@@ -203,7 +221,8 @@ public final class Reservation {
 
     /**
      * The hotel's local date of check-out; only after check-out. Before the booked date it is an early departure,
-     * which releases the nights that are left and does not change the price.
+     * which releases the nights that are left: {@code nightly}, the taxes and {@code total} are then those of the nights that
+     * were slept.
      */
     public LocalDate departedOn() {
         return departedOn;
@@ -320,7 +339,7 @@ public final class Reservation {
     }
 
     /**
-     * The amount paid.
+     * All payments, less the refunds that were made or ordered.
      */
     public Money paid() {
         return paid;
@@ -333,7 +352,7 @@ public final class Reservation {
     }
 
     /**
-     * The open payment, or the one that succeeded.
+     * The open payment, or the first that succeeded.
      */
     public String paymentId() {
         return paymentId;
@@ -346,7 +365,7 @@ public final class Reservation {
     }
 
     /**
-     * The cancellation fee that was kept.
+     * The fee of a cancellation, a no-show or an early departure.
      */
     public Money penalty() {
         return penalty;
@@ -398,8 +417,8 @@ public final class Reservation {
     }
 
     /**
-     * The state of the refunds; absent if there are none. The refund of a no-show is sent at the end of the day,
-     * because until then the no-show can be undone.
+     * The state of the refunds; absent if there are none. The refund of a no-show or an early departure is sent at
+     * the end of the hotel's day, because until then these can be undone.
      */
     public ReservationRefund refund() {
         return refund;
@@ -486,6 +505,19 @@ public final class Reservation {
     /** Sets {@link #status()}. */
     public Reservation status(ReservationStatus status) {
         this.status = status;
+        return this;
+    }
+
+    /**
+     * One for each room.
+     */
+    public List<ReservationStay> stays() {
+        return stays;
+    }
+
+    /** Sets {@link #stays()}. */
+    public Reservation stays(List<ReservationStay> stays) {
+        this.stays = stays;
         return this;
     }
 

@@ -9,6 +9,8 @@ import com.fasterxml.jackson.annotation.JsonProperty;
 public final class ReservationChange {
     @JsonProperty("dry_run") private Boolean dryRun;
 
+    @JsonProperty("keep_price") private Boolean keepPrice;
+
     @JsonProperty("offer") private String offer;
 
     @JsonProperty("penalty") private Money penalty;
@@ -23,6 +25,20 @@ public final class ReservationChange {
     /** Sets {@link #dryRun()}. */
     public ReservationChange dryRun(boolean dryRun) {
         this.dryRun = dryRun;
+        return this;
+    }
+
+    /**
+     * Only for the hotel, in place of {@code penalty}: the guest pays the old price, and a fee or a discount makes up for
+     * the difference. Tourist taxes follow the new stay.
+     */
+    public Boolean keepPrice() {
+        return keepPrice;
+    }
+
+    /** Sets {@link #keepPrice()}. */
+    public ReservationChange keepPrice(boolean keepPrice) {
+        this.keepPrice = keepPrice;
         return this;
     }
 

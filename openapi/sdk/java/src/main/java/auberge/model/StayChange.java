@@ -13,6 +13,8 @@ public final class StayChange {
 
     @JsonProperty("check_out") private LocalDate checkOut;
 
+    @JsonProperty("discount") private Money discount;
+
     @JsonProperty("due_at_hotel") private Money dueAtHotel;
 
     @JsonProperty("guests") private int guests;
@@ -64,7 +66,20 @@ public final class StayChange {
     }
 
     /**
-     * The amount due at the hotel, including earlier changes.
+     * The discount that keeps the old price.
+     */
+    public Money discount() {
+        return discount;
+    }
+
+    /** Sets {@link #discount()}. */
+    public StayChange discount(Money discount) {
+        this.discount = discount;
+        return this;
+    }
+
+    /**
+     * The amount that is still due afterwards, without {@code taxes_at_hotel}.
      */
     public Money dueAtHotel() {
         return dueAtHotel;

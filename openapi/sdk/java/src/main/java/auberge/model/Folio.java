@@ -1,0 +1,40 @@
+// Generated from the OpenAPI document by `make generate`. Do not edit.
+package auberge.model;
+
+import com.fasterxml.jackson.annotation.JsonProperty;
+import java.util.List;
+
+/**
+ * The account of a reservation.
+ */
+public final class Folio {
+    @JsonProperty("balance") private Balance balance;
+
+    @JsonProperty("lines") private List<FolioLine> lines;
+
+    /**
+     * The sum of the lines.
+     */
+    public Balance balance() {
+        return balance;
+    }
+
+    /** Sets {@link #balance()}. */
+    public Folio balance(Balance balance) {
+        this.balance = balance;
+        return this;
+    }
+
+    /**
+     * In the order of their posting. Lines are only appended: a correction is a line that {@code reverses} another.
+     */
+    public List<FolioLine> lines() {
+        return lines;
+    }
+
+    /** Sets {@link #lines()}. */
+    public Folio lines(List<FolioLine> lines) {
+        this.lines = lines;
+        return this;
+    }
+}

@@ -1,0 +1,177 @@
+// Generated from the OpenAPI document by `make generate`. Do not edit.
+package auberge.model;
+
+import com.fasterxml.jackson.annotation.JsonProperty;
+import java.time.Instant;
+import java.time.LocalDate;
+import java.util.List;
+
+/**
+ * A line of a folio.
+ */
+public final class FolioLine {
+    @JsonProperty("amount") private long amount;
+
+    @JsonProperty("date") private LocalDate date;
+
+    @JsonProperty("description") private String description;
+
+    @JsonProperty("kind") private FolioLineKind kind;
+
+    @JsonProperty("net_amount") private long netAmount;
+
+    @JsonProperty("number") private int number;
+
+    @JsonProperty("paid_at_hotel") private Boolean paidAtHotel;
+
+    @JsonProperty("payment_id") private String paymentId;
+
+    @JsonProperty("posted_at") private Instant postedAt;
+
+    @JsonProperty("reverses") private Integer reverses;
+
+    @JsonProperty("taxes") private List<FolioTax> taxes;
+
+    /**
+     * In minor units, with all taxes. Charges and refunds are positive; payments and discounts are negative.
+     */
+    public long amount() {
+        return amount;
+    }
+
+    /** Sets {@link #amount()}. */
+    public FolioLine amount(long amount) {
+        this.amount = amount;
+        return this;
+    }
+
+    /**
+     * The night that it is for, or else the hotel's business date when it was posted.
+     */
+    public LocalDate date() {
+        return date;
+    }
+
+    /** Sets {@link #date()}. */
+    public FolioLine date(LocalDate date) {
+        this.date = date;
+        return this;
+    }
+
+    /**
+     * The name of the room type or the tax, or a text in English.
+     */
+    public String description() {
+        return description;
+    }
+
+    /** Sets {@link #description()}. */
+    public FolioLine description(String description) {
+        this.description = description;
+        return this;
+    }
+
+    /**
+     * A {@code room_night} has its taxes; tourist taxes have lines of the kind {@code tax}.
+     */
+    public FolioLineKind kind() {
+        return kind;
+    }
+
+    /** Sets {@link #kind()}. */
+    public FolioLine kind(FolioLineKind kind) {
+        this.kind = kind;
+        return this;
+    }
+
+    /**
+     * {@code amount} without its taxes.
+     */
+    public long netAmount() {
+        return netAmount;
+    }
+
+    /** Sets {@link #netAmount()}. */
+    public FolioLine netAmount(long netAmount) {
+        this.netAmount = netAmount;
+        return this;
+    }
+
+    /**
+     * Counts the lines, from 1.
+     */
+    public int number() {
+        return number;
+    }
+
+    /** Sets {@link #number()}. */
+    public FolioLine number(int number) {
+        this.number = number;
+        return this;
+    }
+
+    /**
+     * Of a tax: whether it is paid at the hotel, outside the reservation's {@code total}.
+     */
+    public Boolean paidAtHotel() {
+        return paidAtHotel;
+    }
+
+    /** Sets {@link #paidAtHotel()}. */
+    public FolioLine paidAtHotel(boolean paidAtHotel) {
+        this.paidAtHotel = paidAtHotel;
+        return this;
+    }
+
+    /**
+     * The payment, of a payment or a refund.
+     */
+    public String paymentId() {
+        return paymentId;
+    }
+
+    /** Sets {@link #paymentId()}. */
+    public FolioLine paymentId(String paymentId) {
+        this.paymentId = paymentId;
+        return this;
+    }
+
+    /**
+     * When it was posted.
+     */
+    public Instant postedAt() {
+        return postedAt;
+    }
+
+    /** Sets {@link #postedAt()}. */
+    public FolioLine postedAt(Instant postedAt) {
+        this.postedAt = postedAt;
+        return this;
+    }
+
+    /**
+     * The number of the line that this one reverses.
+     */
+    public Integer reverses() {
+        return reverses;
+    }
+
+    /** Sets {@link #reverses()}. */
+    public FolioLine reverses(int reverses) {
+        this.reverses = reverses;
+        return this;
+    }
+
+    /**
+     * The taxes in {@code amount}.
+     */
+    public List<FolioTax> taxes() {
+        return taxes;
+    }
+
+    /** Sets {@link #taxes()}. */
+    public FolioLine taxes(List<FolioTax> taxes) {
+        this.taxes = taxes;
+        return this;
+    }
+}

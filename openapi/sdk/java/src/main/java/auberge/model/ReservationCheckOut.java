@@ -1,0 +1,55 @@
+// Generated from the OpenAPI document by `make generate`. Do not edit.
+package auberge.model;
+
+import com.fasterxml.jackson.annotation.JsonProperty;
+
+/**
+ * The terms of an early departure.
+ */
+public final class ReservationCheckOut {
+    @JsonProperty("dry_run") private Boolean dryRun;
+
+    @JsonProperty("keep_price") private Boolean keepPrice;
+
+    @JsonProperty("penalty") private Money penalty;
+
+    /**
+     * If true, nothing changes: the response shows the reservation as it would be.
+     */
+    public Boolean dryRun() {
+        return dryRun;
+    }
+
+    /** Sets {@link #dryRun()}. */
+    public ReservationCheckOut dryRun(boolean dryRun) {
+        this.dryRun = dryRun;
+        return this;
+    }
+
+    /**
+     * In place of {@code penalty}: the guest pays for all nights, without the tourist taxes of those that are left.
+     */
+    public Boolean keepPrice() {
+        return keepPrice;
+    }
+
+    /** Sets {@link #keepPrice()}. */
+    public ReservationCheckOut keepPrice(boolean keepPrice) {
+        this.keepPrice = keepPrice;
+        return this;
+    }
+
+    /**
+     * The fee for the nights that are left, up to their price. 0 waives it. By default that of the cancellation
+     * policy.
+     */
+    public Money penalty() {
+        return penalty;
+    }
+
+    /** Sets {@link #penalty()}. */
+    public ReservationCheckOut penalty(Money penalty) {
+        this.penalty = penalty;
+        return this;
+    }
+}

@@ -1,0 +1,116 @@
+// Generated from the OpenAPI document by `make generate`. Do not edit.
+package auberge.model;
+
+import com.fasterxml.jackson.annotation.JsonProperty;
+import java.time.LocalDate;
+import java.util.List;
+
+/**
+ * One room of a reservation.
+ */
+public final class ReservationStay {
+    @JsonProperty("adults") private int adults;
+
+    @JsonProperty("check_in") private LocalDate checkIn;
+
+    @JsonProperty("check_out") private LocalDate checkOut;
+
+    @JsonProperty("children") private List<Integer> children;
+
+    @JsonProperty("id") private String id;
+
+    @JsonProperty("nights") private List<StayNight> nights;
+
+    @JsonProperty("status") private ReservationStatus status;
+
+    /**
+     * The number of adults. The reservation's guests are spread evenly over its rooms.
+     */
+    public int adults() {
+        return adults;
+    }
+
+    /** Sets {@link #adults()}. */
+    public ReservationStay adults(int adults) {
+        this.adults = adults;
+        return this;
+    }
+
+    /**
+     * The date of its first night.
+     */
+    public LocalDate checkIn() {
+        return checkIn;
+    }
+
+    /** Sets {@link #checkIn()}. */
+    public ReservationStay checkIn(LocalDate checkIn) {
+        this.checkIn = checkIn;
+        return this;
+    }
+
+    /**
+     * The day after its last night.
+     */
+    public LocalDate checkOut() {
+        return checkOut;
+    }
+
+    /** Sets {@link #checkOut()}. */
+    public ReservationStay checkOut(LocalDate checkOut) {
+        this.checkOut = checkOut;
+        return this;
+    }
+
+    /**
+     * The age of each child.
+     */
+    public List<Integer> children() {
+        return children;
+    }
+
+    /** Sets {@link #children()}. */
+    public ReservationStay children(List<Integer> children) {
+        this.children = children;
+        return this;
+    }
+
+    /**
+     * Unique within the reservation.
+     */
+    public String id() {
+        return id;
+    }
+
+    /** Sets {@link #id()}. */
+    public ReservationStay id(String id) {
+        this.id = id;
+        return this;
+    }
+
+    /**
+     * Its nights; after an early departure, those that were slept.
+     */
+    public List<StayNight> nights() {
+        return nights;
+    }
+
+    /** Sets {@link #nights()}. */
+    public ReservationStay nights(List<StayNight> nights) {
+        this.nights = nights;
+        return this;
+    }
+
+    /**
+     * That of the reservation; {@code checked_out} for a room that was given up during the stay.
+     */
+    public ReservationStatus status() {
+        return status;
+    }
+
+    /** Sets {@link #status()}. */
+    public ReservationStay status(ReservationStatus status) {
+        this.status = status;
+        return this;
+    }
+}

@@ -1,0 +1,55 @@
+// Generated from the OpenAPI document by `make generate`. Do not edit.
+package auberge.model;
+
+import com.fasterxml.jackson.annotation.JsonProperty;
+import java.time.LocalDate;
+
+/**
+ * A night in one room.
+ */
+public final class StayNight {
+    @JsonProperty("amount") private long amount;
+
+    @JsonProperty("date") private LocalDate date;
+
+    @JsonProperty("room_type_id") private String roomTypeId;
+
+    /**
+     * An equal share of the night's price for all rooms, in minor units, without the taxes that are added.
+     */
+    public long amount() {
+        return amount;
+    }
+
+    /** Sets {@link #amount()}. */
+    public StayNight amount(long amount) {
+        this.amount = amount;
+        return this;
+    }
+
+    /**
+     * The date on which it begins.
+     */
+    public LocalDate date() {
+        return date;
+    }
+
+    /** Sets {@link #date()}. */
+    public StayNight date(LocalDate date) {
+        this.date = date;
+        return this;
+    }
+
+    /**
+     * The room type.
+     */
+    public String roomTypeId() {
+        return roomTypeId;
+    }
+
+    /** Sets {@link #roomTypeId()}. */
+    public StayNight roomTypeId(String roomTypeId) {
+        this.roomTypeId = roomTypeId;
+        return this;
+    }
+}
