@@ -141,6 +141,14 @@ impl FakeState {
         self.lost.insert(reservation);
     }
 
+    fn payable(&self, reservation: ReservationId) -> Result<Payable, NotPayable> {
+        match self.held.get(&reservation) {
+            Some(amount) => Ok(payable(*amount)),
+            None if self.confirmed.contains_key(&reservation) => Err(NotPayable::Paid),
+            None => Err(NotPayable::NotHeld),
+        }
+    }
+
     /// Whether the payment has paid for its reservation, or is refunded.
     fn agrees(&self, payment: &CapturedPayment) -> bool {
         payment.left() == 0 || self.confirmed.get(&payment.reservation) == Some(&payment.payment)
@@ -182,8 +190,7 @@ impl Service for FakeReservations {
         state.received.push(command.clone());
         match command {
             reservations::Command::OpenPayment(OpenPayment { reservation, payment, .. }) => {
-                let answer =
-                    state.held.get(&reservation).map(|amount| payable(*amount)).ok_or(NotPayable::NotHeld);
+                let answer = state.payable(reservation);
                 if answer.is_ok() {
                     state.open.insert(reservation, payment);
                 }
@@ -243,14 +250,7 @@ impl Service for FakeReservations {
                 Err(reservations::Refusal::NoSuchReservation)
             }
             reservations::Query::GetPayable(GetPayable { reservation, .. }) => {
-                let state = self.state();
-                match state.held.get(&reservation) {
-                    Some(amount) => Ok(payable(*amount).into()),
-                    None if state.confirmed.contains_key(&reservation) => {
-                        Err(reservations::Refusal::NotPayable(NotPayable::Paid))
-                    }
-                    None => Err(reservations::Refusal::NotPayable(NotPayable::NotHeld)),
-                }
+                self.state().payable(reservation).map(Into::into).map_err(reservations::Refusal::NotPayable)
             }
             reservations::Query::AwaitPaymentApplied(_) => Ok((!self.state().lags).into()),
             // The contract has checked the scope.
