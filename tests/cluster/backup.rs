@@ -1,11 +1,11 @@
 //! Backup of a whole cluster under load, through any node, and restore into another cluster and into a single server.
 
 use std::fs;
-use std::time::Duration;
 
-use serde_json::Value;
-use test_support::{Cluster, Stay, TestServer};
+use test_support::{Cluster, Stay, TestServer, eventually};
+use tokio::runtime::Handle;
 
+use super::load::book_journeys;
 use crate::cluster::text;
 
 const SETTINGS: &str = "[services.reservations]\nshards = 2\n";
@@ -21,26 +21,19 @@ async fn a_backup_is_restored_to_a_cluster_and_to_a_single_server() {
     partner.once(&held, "confirmed").await;
     let archive = cluster.path().join("backup.auberge");
     let name = archive.to_string_lossy().into_owned();
-    let (loaded, made) = tokio::task::block_in_place(|| {
+    let operator = cluster.admin("n2").await;
+    let (report, made) = tokio::task::block_in_place(|| {
         std::thread::scope(|scope| {
-            let load = ["load", "--mix", "journey", "--connections", "4", "--seconds", "8", "--json"];
-            let load = scope.spawn({
-                let cluster = &cluster;
-                move || cluster.operate("n1", &load).done()
-            });
-            std::thread::sleep(Duration::from_secs(5));
+            let load = scope.spawn(|| book_journeys(&cluster, "n1"));
+            Handle::current().block_on(eventually("the load to have made payments", || async {
+                let page = operator.get("/v1/payments?limit=6").await.expect(200).json();
+                page["items"].get(5).map(drop)
+            }));
             let made = cluster.operate("n3", &["backup", "create", &name]);
             (load.join().expect("the load thread panicked"), made)
         })
     });
     made.done();
-    let report: Value = serde_json::from_str(&loaded).expect("the load report is not JSON");
-    assert_eq!(
-        [&report["failed"], &report["refused"]],
-        [0, 0],
-        "requests failed during the backup: {report:#}"
-    );
-    assert!(report["successes"].as_u64() > Some(0), "{report:#}");
     println!("longest gap between responses during a backup: {} ms", report["longest_gap_ms"]);
     cluster.wait_until_outboxes_empty("n2").await;
     cluster.assert_invariants("n2");

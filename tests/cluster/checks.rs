@@ -3,16 +3,14 @@
 use serde_json::Value;
 use test_support::Cluster;
 
+use super::load::book_journeys;
+
 #[tokio::test(flavor = "multi_thread", worker_threads = 4)]
 async fn every_replica_is_compared_while_reservations_are_made() {
     let mut cluster = Cluster::plan(3).open().await;
-    let (loaded, checked) = tokio::task::block_in_place(|| {
+    let (report, checked) = tokio::task::block_in_place(|| {
         std::thread::scope(|scope| {
-            let load = ["load", "--mix", "journey", "--connections", "4", "--seconds", "10", "--json"];
-            let load = scope.spawn({
-                let cluster = &cluster;
-                move || cluster.operate("n1", &load).done()
-            });
+            let load = scope.spawn(|| book_journeys(&cluster, "n1"));
             let mut checked = Vec::new();
             while !load.is_finished() {
                 checked.push(cluster.operate("n3", &["check", "--json"]).done());
@@ -20,13 +18,6 @@ async fn every_replica_is_compared_while_reservations_are_made() {
             (load.join().expect("the load thread panicked"), checked)
         })
     });
-    let report: Value = serde_json::from_str(&loaded).expect("the load report is not JSON");
-    assert_eq!(
-        [&report["failed"], &report["refused"]],
-        [0, 0],
-        "requests failed during the checks: {report:#}"
-    );
-    assert!(report["successes"].as_u64() > Some(0), "{report:#}");
     println!("{} checks, longest gap between responses {} ms", checked.len(), report["longest_gap_ms"]);
     for checked in checked {
         let checked: Value = serde_json::from_str(&checked).expect("the result is not JSON");

@@ -7,9 +7,12 @@ use test_support::{Caller, Cluster, NodePlan, Stay, eventually};
 
 use crate::cluster::text;
 
+/// A request to a lost group takes this long. It must also outlast an election on a busy machine.
+const REQUEST_SECS: u32 = 20;
+
 #[tokio::test(flavor = "multi_thread", worker_threads = 2)]
 async fn groups_are_recovered_from_the_remaining_replica() {
-    let mut cluster = Cluster::plan(3).request_secs(5).open().await;
+    let mut cluster = Cluster::plan(3).request_secs(REQUEST_SECS).open().await;
     let partner = cluster.booker("n1").await;
     let hotel = cluster.hotel("n1").await;
     let offer = partner.offer(&hotel, &Stay::from_day(40, 2), "Flexible").await;
@@ -242,7 +245,8 @@ async fn with_service_apart(service: &str) -> Cluster {
     for other in services.into_iter().filter(|other| *other != service) {
         settings.push_str(&format!("[services.{other}]\nonly_on = [\"rest\"]\nreplicas = 1\n"));
     }
-    let mut plan = Cluster::plan(4).settings(&settings).node("n4", labelled("rest")).request_secs(5);
+    let mut plan =
+        Cluster::plan(4).settings(&settings).node("n4", labelled("rest")).request_secs(REQUEST_SECS);
     for name in ["n1", "n2", "n3"] {
         plan = plan.node(name, labelled("apart"));
     }
@@ -350,7 +354,7 @@ async fn bookings_go_on_after_the_recovery_of_a_lagging_replica() {
     let offer = partner.offer(&hotel, &stay, "Flexible").await;
     for number in 0..3 {
         let held = partner.hold(&offer, &format!("after{number}@guest.example")).await;
-        let paid = partner.pay(&held, "pm_card_visa").await;
+        let paid = partner.settled(partner.pay(&held, "pm_card_visa").await).await;
         assert_eq!(paid["status"], "succeeded", "{paid}");
         partner.once(&held, "confirmed").await;
     }

@@ -15,6 +15,7 @@ mod events;
 mod history;
 mod isolated_service;
 mod linearizability;
+mod load;
 mod login;
 mod lost_quorum;
 mod moves;

@@ -28,6 +28,7 @@ async fn a_rolling_restart_refuses_no_request() {
     let offer = partner.offer(&hotel, &test_support::Stay::from_day(300, 1), "Flexible").await;
     let held = partner.hold(&offer, "whole@guest.example").await;
     let paid = partner.at(cluster.url("n3")).pay(&held, "pm_card_visa").await;
+    let paid = partner.settled(paid).await;
     assert_eq!(text(&paid["status"]), "succeeded", "{paid}");
     partner.at(cluster.url("n1")).once(&held, "confirmed").await;
     history.end(&cluster).await;

@@ -66,6 +66,15 @@ impl Caller {
         self.post("/v1/payments", &body).await.expect(201).json()
     }
 
+    /// Waits until a payment is no longer `processing`, and returns it. The API itself waits only nine seconds for the bank.
+    pub async fn settled(&self, payment: Value) -> Value {
+        let path = format!("/v1/payments/{}", payment["id"].as_str().unwrap_or_default());
+        crate::eventually(&format!("{path} to be settled"), || async {
+            Some(self.get(&path).await.expect(200).json()).filter(|found| found["status"] != "processing")
+        })
+        .await
+    }
+
     /// Reads a reservation.
     pub async fn reservation(&self, reservation: &Value) -> Value {
         let id = reservation["id"].as_str().unwrap_or_default();
