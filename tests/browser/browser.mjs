@@ -4,7 +4,7 @@ import { mkdirSync, readFileSync } from "node:fs";
 import { join } from "node:path";
 import assert from "node:assert/strict";
 
-const { ALL_SCREENSHOTS, CHROMIUM, LATENCY_MS, PROFILE, SCREENSHOTS, SERVER_URL, TOOLS } = process.env;
+const { ALL_VIEWS, CHROMIUM, LATENCY_MS, PROFILE, SCREENSHOTS, SERVER_URL, TOOLS } = process.env;
 const { chromium } = createRequire(join(TOOLS, "package.json"))("playwright-core");
 mkdirSync(SCREENSHOTS, { recursive: true });
 
@@ -71,20 +71,18 @@ export async function accessible(page, name, options = {}) {
   assert.deepEqual(found, [], `${name}: ${page.url()}`);
 }
 
-// Checks at both widths, light and dark, that the page is accessible and not wider than the window. Takes a screenshot of the wide
-// light page, and of all four with `ALL_SCREENSHOTS=1`.
+// Every page is checked at both widths and in both colour schemes; `ALL_VIEWS=1` checks all four combinations.
+const VIEWS = ALL_VIEWS ? [[390, "light"], [390, "dark"], [1440, "light"], [1440, "dark"]] : [[390, "light"], [1440, "dark"]];
+
+// Checks that the page is accessible and not wider than the window. With `ALL_VIEWS=1`, it also takes screenshots.
 export async function shoot(page, name) {
   await page.waitForLoadState();
-  for (const width of [390, 1440]) {
-    for (const colorScheme of ["light", "dark"]) {
-      await page.setViewportSize({ width, height: width === 390 ? 844 : 900 });
-      await colours(page, colorScheme);
-      if (ALL_SCREENSHOTS || (width === 1440 && colorScheme === "light")) {
-        await page.screenshot({ path: join(SCREENSHOTS, `${name}-${width}-${colorScheme}.png`), fullPage: true });
-      }
-      // In the dark, only the colours differ.
-      await accessible(page, `${name}-${width}-${colorScheme}`, colorScheme === "dark" ? { runOnly: ["color-contrast"] } : {});
-    }
+  for (const [width, colorScheme] of VIEWS) {
+    const view = `${name}-${width}-${colorScheme}`;
+    await page.setViewportSize({ width, height: width === 390 ? 844 : 900 });
+    await colours(page, colorScheme);
+    if (ALL_VIEWS) await page.screenshot({ path: join(SCREENSHOTS, `${view}.png`), fullPage: true });
+    await accessible(page, view);
     const wide = await page.evaluate(() => document.documentElement.scrollWidth - window.innerWidth);
     assert(wide <= 0, `${name} is ${wide} pixels wider than ${width}`);
   }

@@ -1,6 +1,6 @@
 //! Browser tests: headless Chromium, controlled by `journeys.mjs` with playwright-core. `tests/run` installs both; without them
-//! these tests are skipped. Screenshots of every page are under `target/screenshots`; `ALL_SCREENSHOTS=1` adds the phone's width and
-//! the dark colours.
+//! these tests are skipped. With `ALL_VIEWS=1`, every page is checked at both widths in both colour schemes, and saved to
+//! `target/screenshots`.
 
 use std::path::PathBuf;
 use std::process::Command;

@@ -1,7 +1,7 @@
 #!/usr/bin/env python3
 """Makes the pictures in docs/images from the screenshots that the browser tests have taken.
 
-    tests/run only -E 'test(/^browser::/)'
+    tests/run all-views
     python3 tests/browser/pictures.py     # needs Pillow: pip install pillow
 """
 
@@ -27,7 +27,7 @@ SOURCES = {
 
 missing = [name for name, _ in SOURCES.values() if not (SCREENSHOTS / f"{name}-1440-light.png").exists()]
 if missing:
-    sys.exit(f"there are no screenshots {', '.join(missing)} in {SCREENSHOTS}: run the browser tests first")
+    sys.exit(f"there are no screenshots {', '.join(missing)} in {SCREENSHOTS}: run tests/run all-views first")
 for name, (source, height) in SOURCES.items():
     page = Image.open(SCREENSHOTS / f"{source}-1440-light.png").convert("RGB")
     page = page.crop((0, 0, page.width, min(height, page.height)))

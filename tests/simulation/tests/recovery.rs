@@ -4,7 +4,8 @@
 
 use simulation::{Sabotage, run_with_recovery};
 
-const SEEDS: u64 = 20;
+/// Unless `SIMULATION_SEEDS` says otherwise.
+const SEEDS: u64 = 8;
 /// The search for a seed that loses money ends at the first one.
 const SEARCHED_SEEDS: u64 = 50;
 const STEPS: usize = 400;

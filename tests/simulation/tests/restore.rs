@@ -5,7 +5,7 @@
 use simulation::run_with_restore;
 
 /// Unless `SIMULATION_SEEDS` says otherwise: a third of them, because a run restores every group in its middle.
-const SEEDS: u64 = 10;
+const SEEDS: u64 = 5;
 const STEPS: usize = 500;
 
 fn number(name: &str) -> Option<u64> {

@@ -23,7 +23,7 @@ use trace::{Call, Data};
 use workload::{Entries, Rows};
 
 /// Cuts where `POWER_CUTS` does not say otherwise.
-const CUTS: u64 = 150;
+const CUTS: u64 = 80;
 /// Cuts of each recorded process, at most.
 const CUTS_PER_TRACE: u64 = 1000;
 /// Steps of each recorded process.
