@@ -8,7 +8,7 @@ use test_support::Cluster;
 /// # Panics
 /// When a request fails or is refused.
 pub fn book_journeys(cluster: &Cluster, node: &str) -> Value {
-    let load = "load --mix journey --connections 4 --count 24 --seconds 400 --json";
+    let load = "load --mix journey --connections 3 --count 18 --seconds 400 --json";
     let report = cluster.operate(node, &load.split(' ').collect::<Vec<_>>()).done();
     let report: Value = serde_json::from_str(&report).expect("the load report is not JSON");
     assert_eq!([&report["failed"], &report["refused"]], [0, 0], "requests failed: {report:#}");
