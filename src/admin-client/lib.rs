@@ -1,4 +1,4 @@
-//! How commands reach a running server: its address, the credentials they act with, the sign-in that `auberge login`
+//! How commands reach a running server: its address, the credentials they use, the sign-in that `auberge login`
 //! stores, and server-sent events.
 
 mod api_client;

@@ -1,4 +1,4 @@
-//! The services: where state machines are registered with nodes, and APIs with the edge. One line per service.
+//! The list of services: registers each state machine with the node, and mounts its API on the edge.
 
 // A build with only some services leaves shared code unused.
 #![cfg_attr(

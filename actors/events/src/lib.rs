@@ -3,8 +3,8 @@
 //! The other services report changes through their outboxes: each change once, and those of one hotel in order. Readers follow
 //! the feed (`GET /v1/events`, as pages or as server-sent events) or have events delivered to webhook endpoints.
 //!
-//! There is one group, although there could be one for each hotel's slot: so the feed has one order, a position in it is the id
-//! of an event, and the endpoints are stored with the events. `search` also receives every change in one group, so the feed adds
+//! The service has a single group, so the feed is totally ordered, an event's id is also its position in the feed, and the
+//! endpoints are stored with the events. `search` also receives every change in one group, so the feed adds
 //! no new bottleneck.
 //!
 //! Invariants (see [`Events`]'s `violations`):
@@ -13,7 +13,7 @@
 //! - a pending delivery is attempted until it succeeds, or for three days; its result stays visible;
 //! - no secret is stored: signing keys are derived from the cluster key.
 //!
-//! Deliberately absent: personal data of guests (readers may read the objects); events older than 30 days.
+//! Deliberately absent: personal data of guests (readers fetch it from the objects); events older than 30 days.
 
 mod apply;
 mod effects;

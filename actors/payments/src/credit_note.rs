@@ -52,7 +52,7 @@ pub(crate) fn credit_note(record: &Record, number: &str, booking_url: &str) -> R
 
 /// The taxes in the credited amount. A change names those of the nights that it gave up. Otherwise they are a share of what earlier
 /// credit notes have left of the receipt, so that the shares of a payment that is refunded in parts add up to the taxes of the
-/// receipt. A cancellation returns tourist taxes first, because they are no part of its fee.
+/// receipt. A cancellation returns tourist taxes first, because they are not part of its fee.
 fn taxes(record: &Record, note: &CreditNoteRow, taxes: &[TaxAmount]) -> Vec<Value> {
     let original = note.reverses.unwrap_or(note.number);
     let notes = || record.credit_notes.iter().filter(|earlier| earlier.number <= original);

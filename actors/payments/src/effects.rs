@@ -43,8 +43,8 @@ impl PaymentEffects {
         Self { bank, mails, clock, reconcile_every: RECONCILE_EVERY }
     }
 
-    /// Sets the pause between two pages of the bank's lists while nothing is to be done. What changed in the last such period is
-    /// not compared yet, because it may be in progress.
+    /// Sets the pause between two pages of the bank's lists while there is no work. Changes in the last such period are
+    /// not compared yet, because they may be in progress.
     #[must_use]
     pub fn reconcile_every(mut self, pause: Duration) -> Self {
         self.reconcile_every = pause;

@@ -5,9 +5,9 @@
 //! webhook only triggers retrieval.
 //!
 //! Invariants (see [`Payments`]'s `violations`):
-//! - at most one payment of a reservation is open or has succeeded;
+//! - at most one payment of a reservation is open;
 //! - refunds never exceed the captured amount;
-//! - a refund that failed is replaced by another one, paid in another way, or in the list for staff;
+//! - a refund that failed is replaced by another one, paid another way, or listed for staff;
 //! - an amount that the bank captured by mistake is refunded in full;
 //! - the receipt numbers of a hotel have no gap: each is assigned in the turn that records the success;
 //! - the credit note numbers of a hotel have no gap, and the credit notes of a payment add up to the refunded amount;

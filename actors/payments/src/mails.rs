@@ -24,8 +24,8 @@ const TEMPLATES: [(&str, &str); 4] = [
     ("refund.html", include_str!("../templates/refund.html")),
 ];
 
-/// Makes the link to a booking when a mail is sent or a receipt is rendered: the secret link, or without one the link for
-/// those who sign in.
+/// Makes the link to a booking when a mail is sent or a receipt is rendered: the secret link if there is one, and
+/// otherwise the link for signed-in users.
 pub type BookingUrl = Arc<dyn Fn(ReservationId, Option<BookingLink>) -> String + Send + Sync>;
 
 /// Renders and sends the mails.

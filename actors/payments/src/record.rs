@@ -48,7 +48,7 @@ impl Record {
         }
     }
 
-    /// What reservations has to know of a payment that succeeded. A mistaken capture pays for nothing.
+    /// The details of a successful payment, for `reservations`. A mistaken capture pays for nothing.
     pub fn to_captured(&self) -> Option<CapturedPayment> {
         let captured = self.amount().filter(|_| self.stage == Stage::Succeeded)?;
         let cancelled = |refund: &RefundRow| refund.reason == RefundReason::Cancelled;

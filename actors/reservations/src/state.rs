@@ -39,7 +39,7 @@ pub(crate) const SETTINGS: Tree<u8, Settings> = Tree::new(39, "settings");
 /// Admitted holds by the hash of owner and admission, until the longest lifetime of a hold is over. Only in the shard of slot 0.
 pub(crate) const ADMISSIONS: Tree<u128, AdmissionRow> = Tree::new(40, "admissions");
 
-/// What admitted holds count against a limit, by the hash of an owner or of an address. Only in the shard of slot 0. An absent
+/// The counters that limit admitted holds, by the hash of an owner or of an address. Only in the shard of slot 0. An absent
 /// row means that nothing is counted.
 pub(crate) const COUNTERS: Tree<u128, CounterRow> = Tree::new(41, "hold counters");
 

@@ -1,5 +1,5 @@
-//! The website (the Booking UI in the book): server-rendered pages, which work without JavaScript, and a service that stores browser sessions and
-//! their bookings.
+//! The website: server-rendered pages, which work without JavaScript, and a service that stores browser sessions and their
+//! bookings.
 //!
 //! - [`routes`] returns the pages: handlers that call services through their contracts and render templates;
 //! - [`Ui`] is the state machine of `contracts::ui`;

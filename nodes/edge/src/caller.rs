@@ -106,7 +106,7 @@ impl Caller {
         self.token.as_ref()
     }
 
-    /// The subject that the token names, unverified: for what only saves work before a call with the same token.
+    /// The subject that the token names, unverified. Use it only to save work before a call that verifies the same token.
     pub fn unverified_subject(&self) -> Option<String> {
         self.token.as_deref().and_then(token::unverified_subject)
     }

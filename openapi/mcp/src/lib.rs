@@ -9,7 +9,7 @@
 //! - operations that need no token over REST need none here. Called without a token, a tool that needs one returns 401
 //!   and the scopes to ask for, from which clients find `/oauth/authorize` by themselves (RFC 9728);
 //! - a page of another site cannot call this server: a foreign `Origin` is refused;
-//! - money is text, such as `129.00 EUR`: assistants forget that 12900 are cents;
+//! - money is text, such as `129.00 EUR`: assistants mistake minor units, such as 12900, for whole euros;
 //! - a tool that costs money or ends a booking requires the amount that was shown to the guest.
 //!
 //! Deliberately absent: card data; tools for staff and operators; resources, prompts and subscriptions.

@@ -3,7 +3,7 @@
 //! mails that the server writes ([`Mail`]).
 //!
 //! Invariants:
-//! - Processes and directories are removed when a test ends, also when it panics.
+//! - Processes and directories are removed when a test ends, even if it panics.
 //! - Functions wait for a condition, never for a fixed time. The limit, [`PATIENCE`], is long enough for a slow machine.
 //! - All connections stay on this machine: loopback, or the network namespaces of a [`Network`].
 //!

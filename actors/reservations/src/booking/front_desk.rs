@@ -45,7 +45,7 @@ pub(crate) fn no_show(turn: &mut Turn<'_, Reservations>, request: NoShow) -> Res
     Ok(set_status(turn, reservation, Status::NoShow, TimelineEvent::NoShow, now))
 }
 
-/// Schedules the refund of what is overpaid, for when its cause cannot be undone any more.
+/// Schedules the refund of an overpayment for the time when its cause can no longer be undone.
 pub(super) fn refund_at(turn: &mut Turn<'_, Reservations>, reservation: &mut Reservation, at: Timestamp) {
     if reservation.totals().refundable > 0 {
         reservation.refund_due_at = Some(at);

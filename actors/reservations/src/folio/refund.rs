@@ -8,7 +8,7 @@ use group::Turn;
 use super::Posting;
 use crate::Reservations;
 
-/// Orders the refund of what the guest has overpaid, from the latest payments first, and returns its amount. `since` is the length
+/// Orders the refund of the guest's overpayment, from the latest payments first, and returns its amount. `since` is the length
 /// of the folio before a change that causes it, whose taxes the credit note names.
 pub(crate) fn refund_overpayment(
     turn: &mut Turn<'_, Reservations>,
@@ -101,8 +101,8 @@ pub(crate) fn reject(
 }
 
 impl Posting {
-    /// Takes over the sums of a payment's refunds. What staff has refunded beyond the guest's due is a discount, unless it corrects
-    /// the payment.
+    /// Records the totals of a payment's refunds. A staff refund beyond the amount owed to the guest is a discount, unless it
+    /// corrects the payment.
     pub fn refunds(self, reservation: &mut Reservation, id: PaymentId, sums: RefundSums) {
         let owed = reservation.totals().refundable;
         let Some(payment) = reservation.payments.iter_mut().find(|payment| payment.id == id) else { return };

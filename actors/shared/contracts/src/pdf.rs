@@ -36,9 +36,9 @@ pub fn owners(built_in: &str) -> &'static [&'static str] {
 /// A template, without its source.
 #[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
 pub struct Summary {
-    /// What documents ask for.
+    /// The name by which documents refer to it.
     pub name: String,
-    /// Another one after each change, never used again for any template; 0 for a built-in one as it came.
+    /// Changes with each edit, and is never reused for any template; 0 for an unmodified built-in template.
     pub version: u64,
     /// Whether there is a built-in template of this name.
     pub built_in: bool,

@@ -1,9 +1,9 @@
 //! The cities of the world with 15,000 inhabitants or more, and their lookup by name, id and position.
 //!
 //! The data is laid out at build time (`build.rs`) and read in place. Opening it is free, and only the memory pages that are
-//! used are loaded. How the results of a lookup are ordered is described in `ranking.rs`.
+//! used are loaded. `ranking.rs` describes the order of the results.
 //!
-//! Deliberately absent: hotels. Callers say how many hotels a city has, since cities with hotels come first.
+//! Deliberately absent: hotels. Callers supply each city's hotel count, since cities with hotels come first.
 
 mod areas;
 mod cities;

@@ -1,4 +1,4 @@
-//! The person at a browser: sign-in, session cookie, choice of language, and attempt limits. The pages and the OAuth endpoints
+//! Website visitors: sign-in, session cookie, choice of language, and attempt limits. The pages and the OAuth endpoints
 //! share these, so that both apply the same rules.
 //!
 //! Deliberately absent: accounts (see `users`) and tokens (see `auth`).

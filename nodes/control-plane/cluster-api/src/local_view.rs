@@ -102,7 +102,7 @@ pub fn replicas_of(node: &ObservedNode) -> &[ReplicaStatus] {
     node.status.as_ref().map(|status| status.replicas.as_slice()).unwrap_or_default()
 }
 
-/// A single node reports to nobody: this is what it would report.
+/// The status of a single node, which has no peers to announce it to.
 fn single_node(node: &Node, name: &str, http_address: &str, data: &Path) -> ObservedNode {
     let mut replicas = node.status();
     // Its groups were created without a node name for their voter.

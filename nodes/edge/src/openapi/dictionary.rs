@@ -12,7 +12,7 @@ use serde_json::{Map, Value};
 /// `examples` has what the examples of a schema or of an operation contain beside the required members; a member `true` is
 /// included with its own example.
 ///
-/// Bounds of what clients send are not taken from here but from the types, which enforce them.
+/// The bounds of request fields come from the types, which enforce them.
 #[derive(Debug, Clone, Default)]
 pub struct DataDictionary(Arc<Value>);
 
@@ -22,7 +22,7 @@ impl DataDictionary {
         Self(Arc::new(content))
     }
 
-    /// Adds to `info` what `info` of the dictionary has. `url` is that of the server.
+    /// Copies the dictionary's `info` into `info`. `url` is the server's URL.
     pub(super) fn describe(&self, info: &mut Value, url: Option<&str>) {
         for (name, value) in self.0["info"].as_object().into_iter().flatten() {
             info[name] = value.clone();

@@ -304,7 +304,7 @@ impl Server {
         Self { ready: Arc::new(move || Box::pin(ready())), ..self }
     }
 
-    /// Sets what `/readyz` says while the server is ready and something needs an operator. Only clients on this machine get it.
+    /// Sets the warning that `/readyz` returns while the server is ready and needs an operator. Only local clients get it.
     #[must_use]
     pub fn notice(self, notice: impl Fn() -> Option<String> + Send + Sync + 'static) -> Self {
         Self { notice: Arc::new(notice), ..self }

@@ -10,8 +10,8 @@
 //! - the state is flushed lazily, and never ahead of the log; the log keeps all entries that are not in the state on
 //!   disk;
 //! - a replica reports itself as leader ([`Role::leader`]) only after it has applied an entry of its own term;
-//! - a read barrier succeeds only after a majority has confirmed the leader, whatever the clocks say;
-//! - a restarted replica helps to elect no leader until a lease that it may have granted has expired;
+//! - a read barrier succeeds only after a majority has confirmed the leader, regardless of clocks;
+//! - a restarted replica does not vote until any lease that it may have granted has expired;
 //! - a state machine that fails or panics, or a disk that fails, stops only this replica, and the reason is
 //!   available.
 //!

@@ -20,7 +20,7 @@
 //! ([`ClusterView`]): calls are routed by it, and the directory plans by it. When the session with a node is lost, the
 //! groups that it led elect leaders immediately. A node that stops transfers its leaderships first.
 //!
-//! Deliberately absent: anything about hotels; the decision which node hosts which replica.
+//! Deliberately absent: anything about hotels; replica placement.
 
 // The shared test support refers to this crate by its name.
 #[cfg(test)]

@@ -32,8 +32,8 @@ pub struct Limits {
     pub reopens_max: usize,
     /// The pause between two steps of the task that verifies stored data. Each reads 128 rows of a state, or 16 of the log.
     pub verify_pause: Duration,
-    /// A state that was not used for so long, up to twice as long, is unloaded from memory. Longer than the period of what runs
-    /// regularly in a service, such as reconciliation: loading a state writes half a megabyte.
+    /// An idle state is unloaded from memory after one to two times this duration. It should exceed the interval of a service's
+    /// periodic work, such as reconciliation: loading a state writes half a megabyte.
     pub unload_after: Duration,
     /// In a cluster: after so many entries, a group's log is truncated up to what its state has on disk.
     pub log_cut_every_entries: u64,

@@ -23,7 +23,7 @@ struct Request {
 }
 
 impl Node {
-    /// Sets what responds to the requests of other nodes. To be called once.
+    /// Sets the handler for requests from other nodes. Call it once.
     pub fn respond_with(&self, respond: Respond) {
         let _ = self.respond.set(respond);
     }

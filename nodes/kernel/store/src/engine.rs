@@ -144,7 +144,7 @@ impl Engine {
         self.note_damage(fault);
     }
 
-    /// Records that stored data is damaged, if this is what `fault` tells.
+    /// Records that stored data is damaged, if `fault` indicates that.
     pub(crate) fn note_damage(&self, fault: &Fault) {
         if matches!(fault, Fault::Corrupt(_)) {
             let _ = self.damage.set(fault.clone());

@@ -105,7 +105,7 @@ pub fn unverified_holder(token: &str) -> Option<u128> {
     Some(codec::hash128(&[subject.as_bytes(), client.as_bytes()]))
 }
 
-/// The subject that an access token acts for, as the token says. Nothing is verified, as with [`unverified_holder`]: for what only saves
+/// The subject that an access token claims to act for. As with [`unverified_holder`], nothing is verified: use it only to save
 /// work before a call that verifies the same token.
 pub fn unverified_subject(token: &str) -> Option<String> {
     unverified(token).map(|holder| holder.subject)

@@ -10,7 +10,7 @@ use crate::random_bytes;
 /// Bytes of a secret (RFC 4226 §4).
 const BYTES: usize = 20;
 
-/// A secret that a server and an authenticator app share. The codes have six digits and change every 30 seconds: what all
+/// A secret that a server and an authenticator app share. The codes have six digits and change every 30 seconds, which all
 /// apps support.
 #[derive(Clone, PartialEq, Eq)]
 pub struct TotpSecret(Zeroizing<[u8; BYTES]>);

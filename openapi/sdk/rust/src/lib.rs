@@ -1,4 +1,4 @@
-//! The client of the API of Auberge, a hotel-booking platform.
+//! The API client for Auberge, a hotel-booking platform.
 //!
 //! A [`Client`] has a group for each part of the API: `client.hotels()`, `client.reservations()`, `client.payments()` and
 //! others. Each operation returns a [`Request`], which is sent when it is awaited:

@@ -81,7 +81,7 @@ pub(crate) fn change_stay(
     pending::give_up(turn, &mut reservation, now);
     let changes = &mut reservation.changes;
     changes.number += 1;
-    // What the hotel agrees to is the measure of later changes by the guest.
+    // The total that the hotel agreed to is the baseline for later changes by the guest.
     changes.agreed_total =
         if by_staff { None } else { changes.agreed_total.or(Some(reservation.quote.total)) };
     let admission = admission.map(|admission| (turn.caller().effective_subject().to_owned(), admission));

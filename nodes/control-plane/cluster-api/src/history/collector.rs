@@ -85,8 +85,8 @@ struct Request {
     after: Option<i64>,
 }
 
-/// What to request: from each node that is up its own latest samples, and from any of them those of nodes whose past is missing
-/// here.
+/// The requests to send: each live node is asked for its latest samples, and any one of them for the history that this node
+/// lacks.
 fn requests(
     view: &ClusterView,
     here: &str,
