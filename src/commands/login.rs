@@ -7,6 +7,7 @@ use std::time::Duration;
 use anyhow::{Context, bail};
 use clap::Args;
 use serde_json::json;
+use tokio::signal::unix::{SignalKind, signal};
 
 use admin_client::sign_in::{self, DeviceAuthorization, SignInStore};
 use admin_client::{default_url, is_plain_http_off_loopback, trimmed};
@@ -58,6 +59,8 @@ pub async fn login(arguments: Login) -> anyhow::Result<()> {
     let store = SignInStore::of_user()?;
     let http = reqwest::Client::builder().timeout(TIMEOUT).build()?;
     let codes = sign_in::begin(&http, &url, &arguments.scope).await?;
+    // Registered before the code is printed, because Ctrl-C may follow at once.
+    let mut interrupt = signal(SignalKind::interrupt())?;
     if arguments.json {
         print_line(&json!({
             "url": url,
@@ -73,7 +76,7 @@ pub async fn login(arguments: Login) -> anyhow::Result<()> {
     let waiting = admin_client::progress::spinner("waiting for your approval; Ctrl-C cancels");
     let granted = tokio::select! {
         granted = sign_in::wait(&http, &url, &codes) => granted,
-        _ = tokio::signal::ctrl_c() => Err(anyhow::anyhow!("interrupted: nobody is signed in; the code will expire unused")),
+        _ = interrupt.recv() => Err(anyhow::anyhow!("interrupted: nobody is signed in; the code will expire unused")),
     };
     waiting.finish_and_clear();
     let granted = granted?;

@@ -30,6 +30,7 @@ use anyhow::{Context, bail};
 use clap::Args;
 use domain::Date;
 use protocol::Timestamp;
+use tokio::signal::unix::{SignalKind, signal};
 use tokio::task::JoinSet;
 
 use self::fixture::Partner;
@@ -277,6 +278,7 @@ struct Used {
 
 /// Waits for the end of the run, shows its progress on a terminal, and measures CPU time. Ctrl-C ends the run early.
 async fn watch(shared: &Shared, pids: &[u32]) -> anyhow::Result<Used> {
+    let mut interrupt = signal(SignalKind::interrupt())?;
     tokio::time::sleep_until(shared.window.from.into()).await;
     let begun = Instant::now();
     if !std::io::stderr().is_terminal() {
@@ -286,15 +288,13 @@ async fn watch(shared: &Shared, pids: &[u32]) -> anyhow::Result<Used> {
     let (own_before, server_before) = usages(pids)?;
     let progress = progress();
     let mut ticks = tokio::time::interval(TICK);
-    let interrupted = tokio::signal::ctrl_c();
-    tokio::pin!(interrupted);
     loop {
         // Wakes at the end of the run as well as at ticks.
         let left = shared.window.to.saturating_duration_since(Instant::now());
         tokio::select! {
             _ = ticks.tick() => {}
             () = tokio::time::sleep(left) => {}
-            _ = &mut interrupted => shared.stop.store(true, Ordering::Relaxed),
+            _ = interrupt.recv() => shared.stop.store(true, Ordering::Relaxed),
         }
         let (now, done) = (Instant::now(), shared.done.load(Ordering::Relaxed));
         if shared.is_over(now) {
