@@ -31,6 +31,7 @@ mod change_notifier;
 mod checks;
 mod clock_report;
 mod cluster;
+mod cluster_snapshot;
 mod delivery_pause;
 mod group_checks;
 #[cfg(test)]
@@ -42,7 +43,6 @@ mod node_requests;
 mod outbox;
 mod pins;
 mod requests;
-mod snapshot;
 mod supervision;
 mod tasks;
 mod traces;
@@ -52,10 +52,10 @@ pub use checks::{
 };
 pub use clock_report::{clock_problem, duration, group_clock_problem};
 pub use cluster::view::{ClusterView, GroupLocation, NodeInfo, NodeStatus, ObservedNode, unconnected};
+pub use cluster_snapshot::{ClusterSnapshot, SnapshotError};
 pub use group::{RaftRole, ReplicaStatus, StartMode};
 pub use limits::Limits;
 pub use node::{HostError, Launcher, Node, NodeOptions, give_up_log};
 pub use node_requests::Respond;
 pub use outbox::{OutboxList, OutboxRow, RowKind, RowPlace};
-pub use snapshot::{ClusterSnapshot, SnapshotError};
 pub use tasks::{Task, TaskError, TaskOutput};

@@ -14,10 +14,10 @@
 //! Deliberately absent: any knowledge of consensus (log records are opaque bytes) and of services; async.
 
 mod archive;
+mod backend;
 mod batch;
 mod compaction;
 mod disk;
-mod engine;
 mod fault;
 mod files;
 mod fs;

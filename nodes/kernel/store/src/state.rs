@@ -3,8 +3,8 @@
 use std::ops::Bound;
 use std::sync::{Arc, Weak};
 
+use crate::backend::Backend;
 use crate::batch::{Batch, Row};
-use crate::engine::Engine;
 use crate::fault::Fault;
 use crate::pin::Pin;
 
@@ -21,7 +21,7 @@ pub(crate) enum Stage {
     Rows(Vec<Row>),
     /// Stored in the other trees of the state.
     Trees {
-        engine: Weak<Engine>,
+        backend: Weak<Backend>,
         number: u64,
         /// Exists as long as the rows may be installed.
         mark: Arc<()>,

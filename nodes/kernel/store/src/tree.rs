@@ -23,8 +23,8 @@ use std::path::{Path, PathBuf};
 use std::sync::Arc;
 use std::sync::atomic::{AtomicI64, Ordering};
 
+use crate::backend::{self, Backend};
 use crate::batch::Row;
-use crate::engine::{self, Engine};
 use crate::fault::Fault;
 use crate::files::{self, Files, Numbered};
 use crate::fs::{io_fault, remove_if_exists};
@@ -41,7 +41,7 @@ const TREES: [[&[u8]; 2]; 2] = [[b"a", b"a.parts"], [b"b", b"b.parts"]];
 /// A state's on-disk layers.
 #[derive(Debug, Clone)]
 pub(crate) struct Current {
-    pub(crate) engine: Arc<Engine>,
+    pub(crate) backend: Arc<Backend>,
     which: usize,
     trees: Rows,
     /// Approximate size of the rows in `trees`.
@@ -53,7 +53,7 @@ pub(crate) struct Current {
 
 #[derive(Debug, Clone)]
 struct Frozen {
-    engine: Arc<Engine>,
+    backend: Arc<Backend>,
     trees: Rows,
 }
 
@@ -122,36 +122,36 @@ type StoredRows<'a> = Box<dyn Iterator<Item = Result<StoredRow, ReadError>> + 'a
 impl Current {
     /// Opens the state in `path`. Removes rows that were staged before a crash.
     pub(crate) fn open(path: &Path, cache_bytes: u64) -> Result<(Self, Flushes), Fault> {
-        let engine = Arc::new(Engine::open(path, cache_bytes)?);
-        let record = Record::read(&engine)?;
-        drop_trees(&engine, 1 - record.which)?;
+        let backend = Arc::new(Backend::open(path, cache_bytes)?);
+        let record = Record::read(&backend)?;
+        drop_trees(&backend, 1 - record.which)?;
         let frozen = record.frozen.map(|number| {
-            let engine = Arc::new(Engine::open_number(path, number, cache_bytes)?);
-            let trees = open_trees(&engine, Record::read(&engine)?.which)?;
-            Ok(Frozen { engine, trees })
+            let backend = Arc::new(Backend::open_number(path, number, cache_bytes)?);
+            let trees = open_trees(&backend, Record::read(&backend)?.which)?;
+            Ok(Frozen { backend, trees })
         });
         let files = Files::open(path, record.base, &record.added)?;
         files.remove_staged()?;
-        let trees = open_trees(&engine, record.which)?;
-        let size = engine.run(|db| db.get(SIZE))?;
+        let trees = open_trees(&backend, record.which)?;
+        let size = backend.run(|db| db.get(SIZE))?;
         let size = match size.and_then(|size| Some(i64::from_le_bytes(size.as_ref().try_into().ok()?))) {
             Some(size) => size,
             // An older program has written it. About a quarter of sled's file are rows.
-            None => engine.run(sled::Db::size_on_disk)? as i64 / 4,
+            None => backend.run(sled::Db::size_on_disk)? as i64 / 4,
         };
         let bytes = Arc::new(AtomicI64::new(size));
         let frozen = frozen.transpose()?;
         let current =
-            Self { engine, which: record.which, trees, bytes, frozen, files, cache: Arc::default() };
+            Self { backend, which: record.which, trees, bytes, frozen, files, cache: Arc::default() };
         Ok((current, record.flushes))
     }
 
     /// The trees that are not in use, for staged rows of this size.
     pub(crate) fn other(&self, bytes: i64) -> Result<Self, Fault> {
-        let (engine, which) = (Arc::clone(&self.engine), 1 - self.which);
-        let (trees, bytes) = (open_trees(&engine, which)?, Arc::new(AtomicI64::new(bytes)));
+        let (backend, which) = (Arc::clone(&self.backend), 1 - self.which);
+        let (trees, bytes) = (open_trees(&backend, which)?, Arc::new(AtomicI64::new(bytes)));
         Ok(Self {
-            engine,
+            backend,
             which,
             trees,
             bytes,
@@ -170,7 +170,7 @@ impl Current {
 
     /// Removes the trees that are not in use.
     pub(crate) fn drop_others(&self) -> Result<(), Fault> {
-        drop_trees(&self.engine, 1 - self.which)
+        drop_trees(&self.backend, 1 - self.which)
     }
 
     /// Approximate size of the rows in the current trees.
@@ -182,36 +182,36 @@ impl Current {
         self.frozen.is_some()
     }
 
-    fn engines(&self) -> impl Iterator<Item = &Arc<Engine>> {
-        std::iter::once(&self.engine).chain(self.frozen.iter().map(|frozen| &frozen.engine))
+    fn backends(&self) -> impl Iterator<Item = &Arc<Backend>> {
+        std::iter::once(&self.backend).chain(self.frozen.iter().map(|frozen| &frozen.backend))
     }
 
     /// Fails with the fault that made it fail, if any.
     pub(crate) fn health(&self) -> Result<(), Fault> {
-        self.engines().try_for_each(|engine| engine.health())
+        self.backends().try_for_each(|backend| backend.health())
     }
 
     pub(crate) fn damage(&self) -> Option<Fault> {
-        self.engines().find_map(|engine| engine.damage())
+        self.backends().find_map(|backend| backend.damage())
     }
 
     /// Size on disk, in bytes.
     pub(crate) fn size(&self) -> Result<u64, Fault> {
-        self.engines()
-            .try_fold(self.files.size(), |size, engine| Ok(size + engine.run(sled::Db::size_on_disk)?))
+        self.backends()
+            .try_fold(self.files.size(), |size, backend| Ok(size + backend.run(sled::Db::size_on_disk)?))
     }
 
     /// Freezes the current trees, and makes those of a new database current. `flush` is the last one.
     pub(crate) fn freeze(&self, flush: u64, cache_bytes: u64) -> Result<Self, Fault> {
         let flushes = Flushes { begun: flush, completed: flush };
-        let record = Record { which: 0, frozen: Some(self.engine.number()), ..self.to_record(flushes) };
+        let record = Record { which: 0, frozen: Some(self.backend.number()), ..self.to_record(flushes) };
         let rows = [(STATE, record.encode()), (SIZE, 0_i64.to_le_bytes().to_vec())];
-        let (engine, trees) = self.engine.create_next(&rows, cache_bytes, |engine| {
-            let trees = open_trees(&engine, 0)?;
-            Ok((Arc::new(engine), trees))
+        let (backend, trees) = self.backend.create_next(&rows, cache_bytes, |backend| {
+            let trees = open_trees(&backend, 0)?;
+            Ok((Arc::new(backend), trees))
         })?;
-        let frozen = Some(Frozen { engine: Arc::clone(&self.engine), trees: self.trees.clone() });
-        Ok(Self { engine, which: 0, trees, bytes: Arc::default(), frozen, ..self.clone() })
+        let frozen = Some(Frozen { backend: Arc::clone(&self.backend), trees: self.trees.clone() });
+        Ok(Self { backend, which: 0, trees, bytes: Arc::default(), frozen, ..self.clone() })
     }
 
     /// With other files, which are not recorded yet.
@@ -227,9 +227,9 @@ impl Current {
     /// Removes the databases and files that are not part of the state. Open ones can still be read. No file may be written
     /// meanwhile.
     pub(crate) fn remove_others(&self) -> Result<(), Fault> {
-        let path = self.engine.path();
+        let path = self.backend.path();
         let files = self.files.iter().map(|file| file.path().to_owned());
-        let kept: Vec<PathBuf> = self.engines().map(|engine| engine.dir()).chain(files).collect();
+        let kept: Vec<PathBuf> = self.backends().map(|backend| backend.dir()).chain(files).collect();
         let remove = || {
             for entry in std::fs::read_dir(path)? {
                 let entry = entry?;
@@ -238,7 +238,7 @@ impl Current {
                 }
                 if Files::is_name(&entry.file_name().to_string_lossy()) {
                     remove_if_exists(&entry.path())?;
-                } else if engine::number_of(&entry.file_name()).is_some() {
+                } else if backend::number_of(&entry.file_name()).is_some() {
                     std::fs::remove_dir_all(entry.path())?;
                 }
             }
@@ -251,7 +251,7 @@ impl Current {
         Record {
             which: self.which,
             flushes,
-            frozen: self.frozen.as_ref().map(|frozen| frozen.engine.number()),
+            frozen: self.frozen.as_ref().map(|frozen| frozen.backend.number()),
             base: self.files.base().map(|(number, _)| *number),
             added: self.files.added().iter().map(|(number, _)| *number).collect(),
         }
@@ -260,7 +260,7 @@ impl Current {
     /// Records these trees and files as current, and the flushes that they contain.
     pub(crate) fn record(&self, flushes: Flushes) -> Result<(), Fault> {
         let record = self.to_record(flushes);
-        self.engine.run(|db| {
+        self.backend.run(|db| {
             db.insert(SIZE, &self.bytes().to_le_bytes())?;
             db.insert(STATE, record.encode()).map(drop)
         })
@@ -295,20 +295,20 @@ impl Current {
             self.set(key, value.as_deref(), repeated)?;
         }
         self.record(Flushes { begun: number, completed: number })?;
-        self.engine.sync()
+        self.backend.sync()
     }
 
     /// Sets or removes a row: see [`Rows::set`].
     pub(crate) fn set(&self, key: &[u8], value: Option<&[u8]>, repeated: bool) -> Result<(), Fault> {
         let is_below = value.is_none() && (self.frozen.is_some() || self.files.may_contain(key));
-        let grown = self.engine.run(|_| self.trees.set(key, value, repeated, is_below))?;
+        let grown = self.backend.run(|_| self.trees.set(key, value, repeated, is_below))?;
         self.bytes.fetch_add(grown, Ordering::Relaxed);
-        self.engine.changed(value.map_or(0, <[u8]>::len))
+        self.backend.changed(value.map_or(0, <[u8]>::len))
     }
 
     /// The value of a row. The caller ensures that no flush writes this row meanwhile.
     pub(crate) fn get(&self, key: &[u8]) -> Result<Option<Vec<u8>>, Fault> {
-        self.engine.health()?;
+        self.backend.health()?;
         self.cache.get_or(key, || self.find(key)?.map(|row| Ok(self.read(row)?.1)).transpose())
     }
 
@@ -324,9 +324,10 @@ impl Current {
 
     /// The row with this key, or the mark of its removal, in the current or else in the frozen trees.
     fn in_trees(&self, key: &[u8]) -> Result<Option<StoredRow>, Fault> {
-        let frozen = self.frozen.iter().map(|frozen| (&frozen.engine, &frozen.trees, true));
-        for (engine, trees, is_frozen) in std::iter::once((&self.engine, &self.trees, false)).chain(frozen) {
-            if let Some(value) = engine.run(|_| trees.rows.get(key))? {
+        let frozen = self.frozen.iter().map(|frozen| (&frozen.backend, &frozen.trees, true));
+        for (backend, trees, is_frozen) in std::iter::once((&self.backend, &self.trees, false)).chain(frozen)
+        {
+            if let Some(value) = backend.run(|_| trees.rows.get(key))? {
                 return Ok(Some(StoredRow::Tree { key: key.into(), value, is_frozen }));
             }
         }
@@ -357,12 +358,12 @@ impl Current {
         from: Bound<&[u8]>,
         bytes_max: usize,
     ) -> Result<(Vec<OwnedChange>, bool), Fault> {
-        let Frozen { engine, trees } = self.frozen.as_ref().expect("a compaction begins by freezing");
+        let Frozen { backend, trees } = self.frozen.as_ref().expect("a compaction begins by freezing");
         let frozen = tree_rows(trees, true, (from, Bound::Unbounded), false);
         let mut rows = Layers::new(frozen, files::rows_of(added, from).map(file_row), false);
         let (mut found, mut bytes) = (Vec::new(), 0);
         while bytes < bytes_max {
-            let (key, value) = match self.reading(engine, || rows.next().transpose())? {
+            let (key, value) = match self.reading(backend, || rows.next().transpose())? {
                 None => return Ok((found, true)),
                 Some(StoredRow::Tree { key, value, .. }) if is_removed(&key, &value) => (key.to_vec(), None),
                 Some(row) => self.read(row).map(|(key, value)| (key, Some(value)))?,
@@ -373,13 +374,13 @@ impl Current {
         Ok((found, false))
     }
 
-    /// Reads from files and from the trees of `engine`, and records a failure of either.
+    /// Reads from files and from the trees of `backend`, and records a failure of either.
     pub(crate) fn reading<T>(
         &self,
-        engine: &Engine,
+        backend: &Backend,
         read: impl FnOnce() -> Result<T, ReadError>,
     ) -> Result<T, Fault> {
-        let read = engine.run(|_| match read() {
+        let read = backend.run(|_| match read() {
             Ok(found) => Ok(Ok(found)),
             Err(ReadError::File(fault)) => Ok(Err(fault)),
             Err(ReadError::Tree(error)) => Err(error),
@@ -392,11 +393,11 @@ impl Current {
         match row {
             StoredRow::File(row) => Ok((row.key().to_vec(), row.value().to_vec())),
             StoredRow::Tree { key, value, is_frozen } => {
-                let (engine, trees) = match &self.frozen {
-                    Some(frozen) if is_frozen => (&frozen.engine, &frozen.trees),
-                    _ => (&self.engine, &self.trees),
+                let (backend, trees) = match &self.frozen {
+                    Some(frozen) if is_frozen => (&frozen.backend, &frozen.trees),
+                    _ => (&self.backend, &self.trees),
                 };
-                Ok((key.to_vec(), value_of(engine, trees, &key, &value)?))
+                Ok((key.to_vec(), value_of(backend, trees, &key, &value)?))
             }
         }
     }
@@ -404,16 +405,16 @@ impl Current {
     /// To be called when a sorted file cannot be read. Other rows can still be used if only a part of it is damaged.
     pub(crate) fn file_failed(&self, fault: &Fault) {
         match fault {
-            Fault::Corrupt(_) => self.engine.note_damage(fault),
-            Fault::Io(_) => self.engine.poison(fault),
+            Fault::Corrupt(_) => self.backend.note_damage(fault),
+            Fault::Io(_) => self.backend.poison(fault),
         }
     }
 }
 
 impl Record {
-    fn read(engine: &Engine) -> Result<Self, Fault> {
-        let Some(bytes) = engine.run(|db| db.get(STATE))? else { return Ok(Self::default()) };
-        Self::decode(&bytes).ok_or_else(|| damaged(engine, "the record of its flushes is damaged"))
+    fn read(backend: &Backend) -> Result<Self, Fault> {
+        let Some(bytes) = backend.run(|db| db.get(STATE))? else { return Ok(Self::default()) };
+        Self::decode(&bytes).ok_or_else(|| damaged(backend, "the record of its flushes is damaged"))
     }
 
     fn decode(bytes: &[u8]) -> Option<Self> {
@@ -445,29 +446,29 @@ impl Record {
 }
 
 /// Decodes and verifies a stored value, and reads its parts if it has any.
-fn value_of(engine: &Engine, trees: &Rows, key: &[u8], stored: &[u8]) -> Result<Vec<u8>, Fault> {
+fn value_of(backend: &Backend, trees: &Rows, key: &[u8], stored: &[u8]) -> Result<Vec<u8>, Fault> {
     let value = match decode(key, stored) {
         Some(Stored::Value(value)) => Some(value.to_vec()),
         Some(Stored::Parts(length, sum)) => {
-            let value = engine.run(|_| trees.join(key, length))?;
+            let value = backend.run(|_| trees.join(key, length))?;
             (value.len() == length && checksum(key, &value) == sum).then_some(value)
         }
         Some(Stored::Removed) | None => None,
     };
     value.ok_or_else(|| {
-        let fault = damaged(engine, "a value does not match its checksum");
-        engine.note_damage(&fault);
+        let fault = damaged(backend, "a value does not match its checksum");
+        backend.note_damage(&fault);
         fault
     })
 }
 
-fn open_trees(engine: &Engine, which: usize) -> Result<Rows, Fault> {
+fn open_trees(backend: &Backend, which: usize) -> Result<Rows, Fault> {
     let [rows, parts] = TREES[which];
-    engine.run(|db| Ok(Rows { rows: db.open_tree(rows)?, parts: db.open_tree(parts)? }))
+    backend.run(|db| Ok(Rows { rows: db.open_tree(rows)?, parts: db.open_tree(parts)? }))
 }
 
-fn drop_trees(engine: &Engine, which: usize) -> Result<(), Fault> {
-    engine.run(|db| TREES[which].iter().try_for_each(|name| db.drop_tree(name).map(drop)))
+fn drop_trees(backend: &Backend, which: usize) -> Result<(), Fault> {
+    backend.run(|db| TREES[which].iter().try_for_each(|name| db.drop_tree(name).map(drop)))
 }
 
 fn tree_rows<'a>(
@@ -488,6 +489,6 @@ fn file_row(row: Result<RowOfBlock, Fault>) -> Result<StoredRow, ReadError> {
     row.map(StoredRow::File).map_err(ReadError::File)
 }
 
-pub(crate) fn damaged(engine: &Engine, what: &str) -> Fault {
-    Fault::Corrupt(format!("{}: {what}", engine.path().display()))
+pub(crate) fn damaged(backend: &Backend, what: &str) -> Fault {
+    Fault::Corrupt(format!("{}: {what}", backend.path().display()))
 }

@@ -134,7 +134,7 @@ impl Disk {
         current.health()?;
         let next = change(&current)?;
         next.record(Flushes { begun: flushed.last, completed: flushed.last })?;
-        next.engine.sync()?;
+        next.backend.sync()?;
         *self.write_database() = Database::Open(next.clone());
         Ok(next)
     }

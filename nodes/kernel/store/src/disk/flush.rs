@@ -39,12 +39,12 @@ impl Disk {
             return Ok(());
         }
         let current = self.copy_current()?;
-        current.engine.health()?;
+        current.backend.health()?;
         let Some(changes) = self.write_overlay().begin_flush() else { return Ok(()) };
         let (number, begun) = (flushed.last + 1, Instant::now());
         // The journal may be partially written. Nothing may be written over it.
         self.write(&current, &flushed.journal, number, &changes)
-            .inspect_err(|fault| current.engine.poison(fault))?;
+            .inspect_err(|fault| current.backend.poison(fault))?;
         self.write_overlay().end_flush();
         flushed.last = number;
         metrics::histogram!("auberge_store_flush_seconds").record(begun.elapsed().as_secs_f64());

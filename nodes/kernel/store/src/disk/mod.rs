@@ -18,9 +18,9 @@ use std::sync::atomic::{AtomicBool, Ordering};
 use std::sync::{Mutex, MutexGuard, PoisonError, RwLock, RwLockReadGuard, RwLockWriteGuard};
 use std::time::Instant;
 
+use crate::backend::Backend;
 use crate::batch::{Batch, Row};
 use crate::compaction::Compaction;
-use crate::engine::Engine;
 use crate::fault::Fault;
 use crate::large::check_keys;
 use crate::overlay::Overlay;
@@ -258,7 +258,7 @@ impl State for Disk {
             return Ok(());
         };
         let written = match &*self.read_database() {
-            Database::Open(current) => current.engine.written(),
+            Database::Open(current) => current.backend.written(),
             Database::Unloaded { .. } | Database::Failed(_) => 0,
         };
         if written < WRITTEN_MAX {
@@ -299,14 +299,14 @@ impl State for Disk {
             return Ok(());
         }
         *lock(&self.damage) = found;
-        let (written, size) = (current.engine.written(), current.size()?);
+        let (written, size) = (current.backend.written(), current.size()?);
         *database = Database::Unloaded { last_flush: flushed.last, size };
         self.unloaded.store(true, Ordering::Release);
         // Rows that were staged and not installed are removed.
         stages.discard();
         if written > 0 {
             // sled then stores its page table. The next opening needs no space on the disk, which may be full then.
-            drop(Engine::open(&self.path, self.cache_bytes)?);
+            drop(Backend::open(&self.path, self.cache_bytes)?);
         }
         Ok(())
     }

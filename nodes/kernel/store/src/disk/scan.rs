@@ -42,7 +42,7 @@ impl Disk {
 
 impl Scan<'_> {
     fn read(&self, overlay: &Overlay, current: &Current) -> Result<Slice, Fault> {
-        current.engine.health()?;
+        current.backend.health()?;
         let (to, reverse, gaps) = (self.to, self.reverse, overlay.gaps());
         let gap_end = |key: &[u8]| if reverse { None } else { gaps.end(key) };
         let (mut rows, mut marks, mut marks_in_a_row) = (Vec::new(), 0, 0);
@@ -55,7 +55,7 @@ impl Scan<'_> {
             }
             let mut layers = overlay.over(current.range(from, to, reverse), (from, to), reverse);
             while after_gap.is_none()
-                && let Some(found) = current.reading(&current.engine, || layers.next().transpose())?
+                && let Some(found) = current.reading(&current.backend, || layers.next().transpose())?
             {
                 let row = match found {
                     Found::Changed((key, Some(value))) => (key.clone(), value.clone()),

@@ -50,10 +50,10 @@ impl Disk {
         // The disk may be full, so an incomplete file is removed.
         stages.has_file =
             self.write_staged(&staged, rows).inspect_err(|_| drop(staged.files.remove_staged()))?;
-        staged.engine.sync()?;
+        staged.backend.sync()?;
         let mark = Arc::new(());
         stages.staged = Some((staged.bytes(), Arc::downgrade(&mark)));
-        Ok(Staged(Stage::Trees { engine: Arc::downgrade(&staged.engine), number: stages.number, mark }))
+        Ok(Staged(Stage::Trees { backend: Arc::downgrade(&staged.backend), number: stages.number, mark }))
     }
 
     /// Returns whether a file was written. It gets the rows that arrive in ascending order, as all of a snapshot do.
@@ -75,7 +75,7 @@ impl Disk {
                 staged.set(&key, Some(&value), false)?;
                 in_trees += (key.len() + value.len()) as u64;
                 if in_trees - synced >= SYNC_BYTES {
-                    staged.engine.sync()?;
+                    staged.backend.sync()?;
                     synced = in_trees;
                 }
             }
@@ -86,7 +86,7 @@ impl Disk {
 
     /// See [`crate::State::install`].
     pub(super) fn install_staged(&self, staged: Staged, more: Vec<Row>) -> Result<(), Fault> {
-        let Stage::Trees { engine, number, mark: _mark } = staged.0 else {
+        let Stage::Trees { backend, number, mark: _mark } = staged.0 else {
             return Err(Fault::Io("the rows were staged by another state".to_owned()));
         };
         let mut compaction = lock(&self.compaction);
@@ -95,7 +95,7 @@ impl Disk {
         let current = self.copy_current()?;
         let bytes = stages.staged.as_ref().map(|(bytes, _)| *bytes);
         let Some(bytes) =
-            bytes.filter(|_| number == stages.number && std::ptr::eq(engine.as_ptr(), &*current.engine))
+            bytes.filter(|_| number == stages.number && std::ptr::eq(backend.as_ptr(), &*current.backend))
         else {
             return Err(Fault::Io("the staged rows were discarded".to_owned()));
         };
@@ -108,11 +108,11 @@ impl Disk {
         for (key, value) in more {
             staged.set(&key, Some(&value), false)?;
         }
-        staged.engine.sync()?;
+        staged.backend.sync()?;
         // A number that the journal does not contain, so that the journal is not applied again.
         let flush = flushed.last + 1;
         staged.record(Flushes { begun: flush, completed: flush })?;
-        staged.engine.sync()?;
+        staged.backend.sync()?;
         flushed.last = flush;
         self.pins.lock().invalidate();
         {

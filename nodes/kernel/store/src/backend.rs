@@ -40,7 +40,7 @@ const LOCK_WAIT: Duration = Duration::from_secs(5);
 
 /// A sled database. After the first failure, all operations fail.
 #[derive(Debug)]
-pub(crate) struct Engine {
+pub(crate) struct Backend {
     db: sled::Db,
     data: File,
     /// Each write is on disk when it returns.
@@ -52,11 +52,11 @@ pub(crate) struct Engine {
     path: PathBuf,
     number: u64,
     broken: OnceLock<Fault>,
-    /// The first damage that was found. Undamaged rows can still be used, unless the engine has failed as well.
+    /// The first damage that was found. Undamaged rows can still be used, unless the backend has failed as well.
     damage: OnceLock<Fault>,
 }
 
-impl Engine {
+impl Backend {
     /// Opens the latest database in `path`, and creates one (mode 0700) if there is none: completely or, after a crash, not at all.
     /// `cache_bytes` limits its memory.
     pub(crate) fn open(path: &Path, cache_bytes: u64) -> Result<Self, Fault> {
@@ -131,14 +131,14 @@ impl Engine {
         self.number
     }
 
-    /// Runs a sled call. Any error or panic in it is a fault and makes the engine fail permanently: after a failed
+    /// Runs a sled call. Any error or panic in it is a fault and makes the backend fail permanently: after a failed
     /// write the content of the disk is unknown.
     pub(crate) fn run<T>(&self, call: impl FnOnce(&sled::Db) -> sled::Result<T>) -> Result<T, Fault> {
         self.health()?;
         catch_panic(&self.path, || call(&self.db)).inspect_err(|fault| self.poison(fault))
     }
 
-    /// Makes the engine fail permanently, because of a fault outside sled.
+    /// Makes the backend fail permanently, because of a fault outside sled.
     pub(crate) fn poison(&self, fault: &Fault) {
         let _ = self.broken.set(fault.clone());
         self.note_damage(fault);
@@ -155,7 +155,7 @@ impl Engine {
         self.damage.get().cloned()
     }
 
-    /// Fails with the fault that made the engine fail, if any.
+    /// Fails with the fault that made the backend fail, if any.
     pub(crate) fn health(&self) -> Result<(), Fault> {
         self.broken.get().map_or(Ok(()), |fault| Err(fault.clone()))
     }
