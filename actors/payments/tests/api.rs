@@ -1,7 +1,7 @@
 //! The REST API over HTTP: bodies, refusals, and webhooks of the bank.
 
 use std::sync::Arc;
-use std::time::Duration;
+use std::time::{Duration, Instant};
 
 use crate::common::*;
 use domain::ReservationId;
@@ -13,6 +13,9 @@ use poem_openapi::OpenApiService;
 use protocol::{Principal, Timestamp};
 use serde_json::{Value, json};
 use sha2::Sha256;
+
+/// How long tests wait for work in the background: a timeout means a hang.
+const PATIENCE: Duration = Duration::from_secs(120);
 
 /// The world, served, with its outboxes worked off all the time.
 struct Served {
@@ -231,10 +234,8 @@ async fn a_payment_is_made_refunded_and_has_a_receipt() {
         mails.into_values().find(|mail| mail.contains("credit-note-CN-000001.pdf"))
     };
     let mut mail = mailed();
-    for _ in 0..200 {
-        if mail.is_some() {
-            break;
-        }
+    let begun = Instant::now();
+    while mail.is_none() && begun.elapsed() < PATIENCE {
         tokio::time::sleep(Duration::from_millis(25)).await;
         mail = mailed();
     }
@@ -329,7 +330,8 @@ async fn webhooks_complete_a_payment_if_their_signature_is_valid() {
     bank.faults().hold_webhooks(false);
     bank.faults().double_webhooks(true);
     let mut status = Value::Null;
-    for _ in 0..200 {
+    let begun = Instant::now();
+    while begun.elapsed() < PATIENCE {
         status = served.send(&guest(), "GET", &path, None, None).await.1["status"].clone();
         if status == "succeeded" {
             break;
@@ -388,7 +390,8 @@ async fn a_refund_that_fails_later_is_listed_retried_and_settled() {
         served.send(&staff(hotel()), "GET", list, None, None).await.1["items"].clone()
     };
     let wait_until_listed = async || {
-        for _ in 0..200 {
+        let begun = Instant::now();
+        while begun.elapsed() < PATIENCE {
             if listed().await.as_array().is_some_and(|items| !items.is_empty()) {
                 return;
             }

@@ -305,10 +305,8 @@ async fn events_are_signed_and_retried_until_accepted() {
     });
     let intent = client.intent("pm_card_visa").await;
     client.confirm(&intent).await;
-    for _ in 0..100 {
-        if received.lock().await.len() >= 2 {
-            break;
-        }
+    let begun = std::time::Instant::now();
+    while received.lock().await.len() < 2 && begun.elapsed() < Duration::from_secs(120) {
         tokio::time::sleep(Duration::from_millis(30)).await;
     }
     receiver.abort();

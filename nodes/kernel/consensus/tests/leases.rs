@@ -58,6 +58,7 @@ async fn a_leader_whose_clock_stood_still_serves_no_stale_read() {
     // By the clock of the first replica, hardly any time passes: its lease lasts a minute, that of the others 3 s.
     let stands_still = Settings { heartbeat_ms: 20_000, ..settings() };
     let others = Settings { heartbeat_ms: 1000, ..settings() };
+    let begun = std::time::Instant::now();
     loop {
         let network = InMemoryNetwork::new();
         let [first, second, third] =
@@ -66,6 +67,7 @@ async fn a_leader_whose_clock_stood_still_serves_no_stale_read() {
         network.isolate(1, true);
         if written.is_err() || !first.replica.is_leader() {
             // The machine was so slow that the others have replaced the first replica already.
+            assert!(begun.elapsed() < 6 * TIMEOUT, "the first replica never keeps the lead: {written:?}");
             continue;
         }
         let other = leader([&second, &third]).await;
