@@ -39,7 +39,7 @@ pub struct Recover {
     /// The node's settings file, which specifies its data directory.
     #[arg(long, value_name = "FILE", conflicts_with = "data")]
     config: Option<PathBuf>,
-    /// The address of the node's edge [default: the one in its data directory, or http://127.0.0.1:8080].
+    /// The node's HTTP address [default: the one in its data directory, or http://127.0.0.1:8080].
     #[arg(long, value_name = "URL")]
     url: Option<String>,
     /// Print JSON.

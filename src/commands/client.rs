@@ -103,7 +103,7 @@ pub async fn run(arguments: Arguments) -> anyhow::Result<()> {
             }
             if hotels.is_empty() && scope.split_ascii_whitespace().any(|scope| scope == "hotel:manage") {
                 eprintln!(
-                    "note: hotel:manage is valid for no hotel: name hotels with --hotel, or use --all-hotels"
+                    "note: hotel:manage does not apply to any hotel yet: name hotels with --hotel, or use --all-hotels"
                 );
             }
             let mut body = json!({"name": name, "scope": scope});

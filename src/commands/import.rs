@@ -108,7 +108,8 @@ pub async fn run(arguments: Arguments) -> anyhow::Result<()> {
         println!("{created} created, {updated} updated, {unchanged} unchanged, {failed} failed");
     }
     if failed > 0 {
-        bail!("{failed} lines were refused; correct them and run the import again");
+        let (lines, them) = if failed == 1 { ("line was", "it") } else { ("lines were", "them") };
+        bail!("{failed} {lines} rejected; correct {them} and run the import again");
     }
     Ok(())
 }

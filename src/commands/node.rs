@@ -22,7 +22,7 @@ pub struct Arguments {
     /// The name of this node in the settings.
     #[arg(long, value_name = "NAME")]
     name: String,
-    /// The data directory, created if it is missing [default: `data` of the node's table, or ./auberge-data].
+    /// The data directory, created if it is missing [default: the node's `data` setting, or ./auberge-data].
     #[arg(long, value_name = "DIR")]
     data: Option<PathBuf>,
     /// Exit at the end of standard input, which means that the parent process has ended.

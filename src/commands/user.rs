@@ -12,7 +12,7 @@ use admin_client::Target;
 pub enum Arguments {
     /// Replace an account's roles. If no role is given, all roles are revoked.
     ///
-    /// The account's address must be verified. Its owner is notified by mail and signs in again.
+    /// The account's address must be verified. Its owner is notified by email and signs in again.
     Grant {
         /// The account's email address.
         email: String,
@@ -36,7 +36,7 @@ pub enum Arguments {
     },
     /// Turn off two-step verification, for a user who has lost their authenticator app and recovery codes.
     ///
-    /// Make sure that the request comes from the account's owner. The owner is notified by mail.
+    /// Make sure that the request comes from the account's owner. The owner is notified by email.
     ResetSecondFactor {
         /// The account's email address.
         email: String,

@@ -161,7 +161,7 @@ if (!only.length || only.some((name) => ["pay", "booking", "changes"].includes(n
   await measure("changes", { state: await state(), open: at(`${way.url()}/change`), use: tap("#check_out, #guests") });
 }
 
-// The front desk and the operators' page, for a member of staff and for the administrator's client.
+// The front desk and the operator console, for a member of staff and for the administrator's client.
 async function staff() {
   const { client_id: id, client_secret: secret } = JSON.parse(readFileSync(ADMIN, "utf8"));
   const api = async (method, path, body, headers = {}) => {

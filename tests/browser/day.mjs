@@ -64,11 +64,11 @@ export async function day() {
   };
   await form({ Name: "Inn by the Water", City: "Nowhere at all", "Price for a night": "120", "Number of rooms": "4" });
   await hanna.page.getByRole("button", { name: "Create the hotel" }).click();
-  await hanna.page.getByText("There is no such city.").waitFor();
+  await hanna.page.getByText("City not found.").waitFor();
   await check(hanna.page, "create");
   await form({ City: city });
   await hanna.page.getByRole("button", { name: "Create the hotel" }).click();
-  await hanna.notice("The hotel is created.");
+  await hanna.notice("The hotel has been created.");
   const desk = hanna.page.url().replace(/\/hotel$/, "");
   await hanna.page.locator("summary", { hasText: "Add a room type" }).click();
   const added = hanna.page.locator("details", { hasText: "Add a room type" });
@@ -204,7 +204,7 @@ export async function day() {
   await hanna.notice("2 nights would change.");
   await check(hanna.page, "rates");
   await hanna.page.getByRole("button", { name: "Save the change" }).click();
-  await hanna.notice("The calendar is changed.");
+  await hanna.notice("The calendar has been updated.");
   await hanna.page.goto(`${desk}/new?check_in=${friday}&check_out=${sunday}`);
   await hanna.page.locator(".choice .total", { hasText: "398" }).first().waitFor();
   await hanna.context.close();

@@ -68,8 +68,9 @@ export async function desk() {
   await page.getByRole("link", { name: "Wanda Walk-in" }).click();
   await page.locator("#cancel summary").click();
   await page.getByRole("button", { name: "Cancel the booking" }).click();
-  await notice(page, "The booking is cancelled.");
-  for (let tries = 0; tries < 100 && !(await page.getByRole("button", { name: "Paid out" }).count()); tries++) await page.reload();
+  await notice(page, "The booking has been cancelled.");
+  const deadline = Date.now() + 120_000;
+  while (Date.now() < deadline && !(await page.getByRole("button", { name: "Paid out" }).count())) await page.reload();
   await page.getByRole("button", { name: "Paid out" }).click();
   await notice(page, "The refund is recorded as paid out.");
 
@@ -79,7 +80,7 @@ export async function desk() {
   await notice(page, "1 night would change. Nothing is saved yet.");
   await check("rates");
   await page.getByRole("button", { name: "Save the change" }).click();
-  await notice(page, "The calendar is changed.");
+  await notice(page, "The calendar has been updated.");
   await page.getByRole("button", { name: /^Undo/ }).first().click();
   await notice(page, "Undone.");
 

@@ -1,10 +1,10 @@
-// Journeys on the operators' page.
+// Journeys in the operator console.
 import { readFileSync } from "node:fs";
 import assert from "node:assert/strict";
 import { accessible, browser, expectComplaints, shoot } from "./browser.mjs";
 import { operate } from "./steps.mjs";
 
-// The operators' page, with the client in the administrator's file.
+// The operator console, with the client in the administrator's file.
 export async function leader() {
   const { context, page } = await browser();
   await operate(page);

@@ -1,4 +1,4 @@
-//! `auberge serve --nodes 3`: what its operators' page does beside changing the cluster. Nodes are killed and started, measured, and
+//! `auberge serve --nodes 3`: what its operator console does beside changing the cluster. Nodes are killed and started, measured, and
 //! make backups.
 
 use serde_json::{Value, json};

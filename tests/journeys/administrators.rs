@@ -47,7 +47,7 @@ async fn a_client_manages_the_hotels_that_it_names() {
         server.operate(&[&create[..], more].concat())
     };
     let silent = create(&[]);
-    assert!(silent.err.contains("hotel:manage is valid for no hotel"), "{}", silent.err);
+    assert!(silent.err.contains("hotel:manage does not apply to any hotel yet"), "{}", silent.err);
     for (created, count) in [(silent, 0), (create(&["--hotels", &river]), 1), (create(&["--all-hotels"]), 2)]
     {
         let created = parsed(&created.done());

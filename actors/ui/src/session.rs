@@ -31,7 +31,7 @@ pub(crate) struct SignedIn {
     pub refresh: String,
     /// When the refresh token was issued.
     pub made: Timestamp,
-    /// Whether the menu has a link to the operators' page. The role may have been taken away since the sign-in.
+    /// Whether the menu has a link to the operator console. The role may have been taken away since the sign-in.
     #[serde(default)]
     pub operates: bool,
 }

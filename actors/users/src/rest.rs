@@ -301,7 +301,7 @@ fn link(token: &str) -> Result<MailLink, ApiError> {
 impl Api {
     /// Create an account
     ///
-    /// The response does not reveal whether the address has an account. If it has one, its owner is notified by mail.
+    /// The response does not reveal whether the address has an account. If it has one, its owner is notified by email.
     #[oai(path = "/users", method = "post", operation_id = "registerUser")]
     async fn register(
         &self,
@@ -518,7 +518,7 @@ impl Api {
     /// Turn off two-step verification
     ///
     /// For a user who has lost the authenticator app and the recovery codes. Make sure that it is the user who asks. The owner
-    /// of the account is notified by mail.
+    /// of the account is notified by email.
     #[oai(path = "/users/second-factor-reset", method = "post", operation_id = "resetSecondFactor")]
     async fn reset_second_factor(
         &self,

@@ -1951,7 +1951,8 @@ func (group *Users) GetMe(ctx context.Context, options ...Option) (*User, error)
 
 // Register: Create an account.
 //
-// The response does not reveal whether the address has an account. If it has one, its owner is notified by mail.
+// The response does not reveal whether the address has an account. If it has one, its owner is notified by
+// email.
 func (group *Users) Register(ctx context.Context, body *UserCreate, options ...Option) (*Registration, error) {
 	return send[Registration](ctx, group.client, call{
 		method: http.MethodPost,

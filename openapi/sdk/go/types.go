@@ -1538,8 +1538,7 @@ type Reservation struct {
 	// When it was created.
 	CreatedAt time.Time `json:"created_at"`
 	// The hotel's local date of check-out; only after check-out. Before the booked date it is an early departure,
-	// which releases the nights that are left: `nightly`, the taxes and `total` are then those of the nights that
-	// were slept.
+	// which releases the nights that are left: `nightly`, the taxes and `total` are then those of the nights stayed.
 	DepartedOn string `json:"departed_on,omitempty"`
 	// The guest of a reservation.
 	Guest Guest `json:"guest"`
@@ -1697,7 +1696,7 @@ type ReservationStay struct {
 	Children []int32 `json:"children"`
 	// Unique within the reservation.
 	ID string `json:"id"`
-	// Its nights; after an early departure, those that were slept.
+	// Its nights; after an early departure, the nights stayed.
 	Nights []StayNight `json:"nights"`
 	// That of the reservation; `checked_out` for a room that was given up during the stay.
 	Status ReservationStatus `json:"status"`
@@ -1977,7 +1976,7 @@ type TaxRule struct {
 	Name string `json:"name"`
 	// Percent, with at most four decimals.
 	Percent float64 `json:"percent"`
-	// Whether it is owed only for nights that were slept, and so is never part of a cancellation fee. Absent: no.
+	// Whether it is owed only for nights stayed, and so is never part of a cancellation fee. Absent: no.
 	TouristTax *bool `json:"tourist_tax,omitempty"`
 	// The first night for which it is due.
 	ValidFrom string `json:"valid_from,omitempty"`

@@ -32,7 +32,7 @@ pub struct Init {
     /// The node's settings file, which specifies its data directory.
     #[arg(long, value_name = "FILE")]
     config: Option<PathBuf>,
-    /// The address of the node's edge [default: the one in its data directory].
+    /// The node's HTTP address [default: the one in its data directory].
     #[arg(long, value_name = "URL")]
     url: Option<String>,
     /// The cluster key, instead of a data directory, for running this command from another machine.

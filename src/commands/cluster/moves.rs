@@ -31,7 +31,7 @@ pub struct Move {
 /// Arguments of commands that start moves.
 #[derive(Debug, Args)]
 pub struct Waiting {
-    /// Return as soon as the moves have started.
+    /// Do not wait for completion.
     #[arg(long)]
     pub no_wait: bool,
     /// Print JSON.
@@ -57,7 +57,7 @@ pub struct List {
 /// Cancel a move.
 #[derive(Debug, Args)]
 pub struct Cancel {
-    /// Its id: `mov_17`.
+    /// The move's id, such as `mov_17`.
     id: String,
     #[command(flatten)]
     waiting: Waiting,

@@ -98,7 +98,7 @@ async fn empty(arguments: Drain, what: &str, reached: impl Fn(NodeState) -> bool
             let now: NodeWork = client.once().post(&format!("{path}?dry_run=true"), &json!({})).await?;
             let why = [stays(&now.stays), risk::lines(&now.at_risk)].concat().join("; ");
             bail!(
-                "{node} is not empty, and nothing moves now: {why}. `auberge cluster uncordon {node}` ends it"
+                "{node} still has replicas, and none can move: {why}. To cancel, run `auberge cluster uncordon {node}`"
             );
         }
     };

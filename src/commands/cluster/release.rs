@@ -6,7 +6,7 @@ use serde_json::Value;
 
 use admin_client::Target;
 
-/// Retry a message, mail or payment that failed permanently, once you have fixed the cause. `auberge cluster status` shows them.
+/// Retry a message, email or payment that failed permanently, once you have fixed the cause. `auberge cluster status` shows them.
 #[derive(Debug, Args)]
 pub struct Release {
     /// The group, such as reservations/0.

@@ -1,5 +1,5 @@
 //! `auberge serve --nodes N`: a cluster of processes of this program on loopback. This process starts the nodes, runs the
-//! sandbox bank, and stops the nodes. A node that ends stays down until it is started again, by hand or on the operators' page.
+//! sandbox bank, and stops the nodes. A node that ends stays down until it is started again, by hand or in the operator console.
 
 use std::collections::BTreeMap;
 use std::io::Write;
@@ -65,7 +65,7 @@ pub async fn run(arguments: &Arguments, settings: Settings, count: u16) -> anyho
     plan.write(&settings, sandbox.as_ref())?;
     let mut requests = node_processes::receive(&plan.dir).unwrap_or_else(|error| {
         println!(
-            "nodes cannot be killed on the operators' page: {}/processes.sock: {error}",
+            "nodes cannot be killed from the operator console: {}/processes.sock: {error}",
             plan.dir.display()
         );
         mpsc::channel(1).1

@@ -27,7 +27,7 @@ pub struct Arguments {
     /// Do not load demo hotels into a new store.
     #[arg(long)]
     no_demo: bool,
-    /// Run a cluster of N processes on this machine, each with an edge on its own port, to try out moves and failures.
+    /// Run a cluster of N processes on this machine, each on its own HTTP port, to try out moves and failures.
     #[arg(long, value_name = "N", value_parser = clap::value_parser!(u16).range(1..=32), conflicts_with = "drop_unsynced")]
     nodes: Option<u16>,
     /// A settings file; `cluster.toml` is the commented sample.

@@ -46,7 +46,7 @@ pub struct Options {
     pub name: String,
     /// The settings, the same on every node.
     pub settings: Settings,
-    /// The data directory; `data` of the node's table by default.
+    /// The data directory; the node's `data` setting by default.
     pub data: Option<PathBuf>,
     /// Hold the log's writes in memory until they are synced. For crash tests.
     pub drop_unsynced: bool,

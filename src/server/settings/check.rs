@@ -127,7 +127,7 @@ mod tests {
             ("[http]\npublic_url = \"https://\"\n".to_owned(), Some((2, "host"))),
             ("[http]\ncors_origins = [\"https://a.example/x\"]\n".to_owned(), Some((2, "scheme://host"))),
             ("[http]\ncertificate = \"x\"\n".to_owned(), Some((2, "must both be set"))),
-            ("[brand]\nname = \" \"\n".to_owned(), Some((2, "must not be empty"))),
+            ("[brand]\nname = \" \"\n".to_owned(), Some((2, "must have 1 to"))),
             (of_map("https://a.example/{z}/{x}/{y}.png", "attribution = \"© A\""), None),
             (of_map("https://a.example/{z}/{x}.png", "attribution = \"© A\""), Some((2, "has no {y}"))),
             (

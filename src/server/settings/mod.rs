@@ -76,7 +76,7 @@ pub struct Site {
 pub struct Http {
     /// The address to listen on.
     pub address: SocketAddr,
-    /// The address that guests use: the prefix of links in mails and QR codes. `http://ADDRESS` by default.
+    /// The address that guests use: the prefix of links in emails and QR codes. `http://ADDRESS` by default.
     pub public_url: Option<String>,
     /// Whether a reverse proxy terminates TLS.
     pub behind_proxy: bool,

@@ -144,7 +144,7 @@ async fn the_operators_page_opens_for_everybody_and_only_operators_get_a_token()
     let site = Site::start().await;
     let mut browser = site.browser();
     let page = browser.get("/operate").await;
-    assert_well_formed(&page, "the operators' page");
+    assert_well_formed(&page, "the operator console");
     assert!(page.has("type=\"module\"") && !page.has("data-csrf"), "{}", page.body);
     let refused = browser.post("/operate/token", &[]).await;
     assert_eq!(refused.status, StatusCode::FORBIDDEN, "without a form token");

@@ -84,7 +84,7 @@ pub struct NewClientBody {
     #[oai(validator(max_items = 10, max_length = 500))]
     pub redirect_uris: Option<Vec<String>>,
     /// Hotels (`htl_…`) that tokens of the client itself may manage with the scope `hotel:manage`, or only `*` for all
-    /// hotels. Without any, the scope is valid for no hotel.
+    /// hotels. Without any, the scope applies to no hotel.
     #[oai(validator(max_items = 100, max_length = 30))]
     pub hotels: Option<Vec<String>>,
 }

@@ -256,7 +256,7 @@ pub struct ReservationResponse {
     #[oai(skip_serializing_if_is_none)]
     pub penalty: Option<Money>,
     /// The hotel's local date of check-out; only after check-out. Before the booked date it is an early departure, which
-    /// releases the nights that are left: `nightly`, the taxes and `total` are then those of the nights that were slept.
+    /// releases the nights that are left: `nightly`, the taxes and `total` are then those of the nights stayed.
     #[oai(skip_serializing_if_is_none)]
     pub departed_on: Option<edge::Date>,
     /// The state of the refunds; absent if there are none. The refund of a no-show or an early departure is sent at the end of

@@ -21,7 +21,7 @@ pub struct ReservationStay {
     pub adults: u32,
     /// The age of each child.
     pub children: Vec<u8>,
-    /// Its nights; after an early departure, those that were slept.
+    /// Its nights; after an early departure, the nights stayed.
     pub nights: Vec<StayNight>,
 }
 

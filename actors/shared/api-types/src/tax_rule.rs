@@ -53,7 +53,7 @@ pub struct TaxRule {
     /// The last night for which it is due.
     #[oai(skip_serializing_if_is_none)]
     pub valid_until: Option<edge::Date>,
-    /// Whether it is owed only for nights that were slept, and so is never part of a cancellation fee. Absent: no.
+    /// Whether it is owed only for nights stayed, and so is never part of a cancellation fee. Absent: no.
     #[oai(skip_serializing_if_is_none)]
     pub tourist_tax: Option<bool>,
 }

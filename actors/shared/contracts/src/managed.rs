@@ -1,4 +1,4 @@
-//! Which hotels a caller works for, and the permissions of that role. The scope `hotel:manage` alone is valid for no hotel: the
+//! Which hotels a caller works for, and the permissions of that role. The scope `hotel:manage` alone applies to no hotel: the
 //! token names each hotel with the role there, or [`ALL_HOTELS`].
 
 use domain::HotelId;

@@ -53,7 +53,7 @@ pub struct TaxRule {
     pub valid_from: Option<Date>,
     /// The last night for which it is due.
     pub valid_until: Option<Date>,
-    /// Whether it is owed only for nights that were slept.
+    /// Whether it is owed only for nights stayed.
     pub is_tourist_tax: bool,
 }
 
@@ -93,7 +93,7 @@ pub struct TaxAmount {
     pub rate: Option<Percent>,
     /// The amount on which `rate` is due, in minor units.
     pub base: i64,
-    /// Whether it is owed only for nights that were slept. Such a tax is never part of a fee.
+    /// Whether it is owed only for nights stayed. Such a tax is never part of a fee.
     pub is_tourist_tax: bool,
     pub nights: TaxedNights,
 }

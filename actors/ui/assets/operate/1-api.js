@@ -1,4 +1,4 @@
-// The operators' page: one module, joined from the files of this folder in the order of their names.
+// The operator console: one module, joined from the files of this folder in the order of their names.
 // It uses the documented REST API only, with a token of the operator.
 
 const page = document.getElementById("operate");

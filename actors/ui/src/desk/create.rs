@@ -63,7 +63,7 @@ pub(super) async fn create(
         city => lookup::cities(&context, GetCity { city: lookup::city_name(city) }).await?.into_iter().next(),
     };
     let Some(city) = found else {
-        form.field_error("city", "There is no such city. A larger one nearby is also possible.");
+        form.field_error("city", "City not found. Try a larger city nearby.");
         return page(&mut context, form);
     };
     let hotel = match description(&context, &fields, &city) {
@@ -80,7 +80,7 @@ pub(super) async fn create(
         Ok(created) => {
             context.flash(
                 "",
-                "The hotel is created. Check its texts and taxes, put it on sale, and invite its staff.",
+                "The hotel has been created. Check its texts and taxes, put it on sale, and invite its staff.",
             );
             let id = created["id"].as_str().unwrap_or_default();
             Ok(context.redirect(&format!("/desk/{id}/hotel")))

@@ -192,7 +192,7 @@ pub(super) async fn save(
             Err(failure) => return Err(failure.into()),
         }
     }
-    context.flash("", "The calendar is changed. You can undo this below.");
+    context.flash("", "The calendar has been updated. You can undo this below.");
     Ok(context.redirect(&back(&desk, &fields)))
 }
 

@@ -51,7 +51,8 @@ pub(super) async fn answer(
     let desk = Desk::open(&mut context, &hotel, HotelTask::Hotel).await?;
     let review = id(&fields)?;
     let text = Some(fields.get("text").trim().replace("\r\n", "\n")).filter(|text| !text.is_empty());
-    let done = if text.is_some() { "The answer is on the hotel’s page." } else { "The answer is removed." };
+    let done =
+        if text.is_some() { "The answer is on the hotel’s page." } else { "The answer has been removed." };
     send(&mut context, &desk.call, AnswerReview { review, text }, done).await?;
     Ok(context.redirect(&desk.href("/reviews")))
 }
@@ -80,10 +81,10 @@ pub(super) async fn decide(mut context: PageContext, fields: Fields) -> Result<R
     let call = staff(&mut context).await?;
     let review = id(&fields)?;
     let (rejected_because, done) = match fields.get("do") {
-        "publish" => (None, "The review is published."),
+        "publish" => (None, "The review has been published."),
         _ => (
             Some(fields.get("reason").trim().to_owned()),
-            "The review is rejected. The guest sees the reason.",
+            "The review has been rejected. The guest sees the reason.",
         ),
     };
     send(&mut context, &call, ModerateReview { review, rejected_because }, done).await?;

@@ -1,4 +1,4 @@
-//! The operators' page. Its script reads and changes the cluster through the REST API of `/v1/cluster`, with the operator's
+//! The operator console. Its script reads and changes the cluster through the REST API of `/v1/cluster`, with the operator's
 //! own token. The page itself calls no service, so that it opens without a quorum.
 
 use contracts::auth::{IssueSessionToken, Refusal, access_token_id};

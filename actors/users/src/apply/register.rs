@@ -10,7 +10,7 @@ use super::{VERIFICATION_SECS, check_hash, check_language, publish, save};
 use crate::service::{Effect, Users};
 use crate::state::{ACCOUNTS, ADDRESSES, AccountRecord, MailKind, MailRequests, address_key};
 
-/// Creates an account. If the address has one, its owner is notified by mail; the reply is the same.
+/// Creates an account. If the address has one, its owner is notified by email; the reply is the same.
 pub(crate) fn register(turn: &mut Turn<'_, Users>, request: Register) -> Result<(), Refusal> {
     let Register { email, name, password_hash, language } = request;
     check_email(&email).map_err(Refusal::Invalid)?;

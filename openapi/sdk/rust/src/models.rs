@@ -2441,8 +2441,7 @@ pub struct Reservation {
     #[serde(rename = "created_at")]
     pub created_at: String,
     /// The hotel's local date of check-out; only after check-out. Before the booked date it is an early departure,
-    /// which releases the nights that are left: `nightly`, the taxes and `total` are then those of the nights that
-    /// were slept.
+    /// which releases the nights that are left: `nightly`, the taxes and `total` are then those of the nights stayed.
     #[serde(rename = "departed_on", skip_serializing_if = "Option::is_none")]
     pub departed_on: Option<String>,
     /// The guest of a reservation.
@@ -2662,7 +2661,7 @@ pub struct ReservationStay {
     /// Unique within the reservation.
     #[serde(rename = "id")]
     pub id: String,
-    /// Its nights; after an early departure, those that were slept.
+    /// Its nights; after an early departure, the nights stayed.
     #[serde(rename = "nights")]
     pub nights: Vec<models::StayNight>,
     /// That of the reservation; `checked_out` for a room that was given up during the stay.
@@ -3043,7 +3042,7 @@ pub struct TaxRule {
     /// Percent, with at most four decimals.
     #[serde(rename = "percent")]
     pub percent: f64,
-    /// Whether it is owed only for nights that were slept, and so is never part of a cancellation fee. Absent: no.
+    /// Whether it is owed only for nights stayed, and so is never part of a cancellation fee. Absent: no.
     #[serde(rename = "tourist_tax", skip_serializing_if = "Option::is_none")]
     pub tourist_tax: Option<bool>,
     /// The first night for which it is due.

@@ -1407,7 +1407,8 @@ impl Users<'_> {
 
     /// Create an account.
     ///
-    /// The response does not reveal whether the address has an account. If it has one, its owner is notified by mail.
+    /// The response does not reveal whether the address has an account. If it has one, its owner is notified by
+    /// email.
     pub fn register(&self, body: &UserCreate) -> Request<models::Registration> {
         Request::new(self.0, Method::POST, "/v1/users", &[], json).body(body)
     }

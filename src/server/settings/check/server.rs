@@ -70,7 +70,7 @@ fn check_http(settings: &Settings, findings: &mut Findings<'_>) {
     let http = &settings.http;
     let brand = settings.brand.name.trim();
     if brand.is_empty() || brand.chars().count() > BRAND_CHARS_MAX {
-        let message = format!("must not be empty, and at most {BRAND_CHARS_MAX} characters long");
+        let message = format!("must have 1 to {BRAND_CHARS_MAX} characters");
         findings.add("brand", "name", &message);
     }
     if let Some(url) = &http.public_url

@@ -192,7 +192,7 @@ impl<'a> Fields<'a> {
         let value = self.map.remove(name).filter(|value| !value.is_null())?;
         let read = serde_json::from_value(value).ok();
         if read.is_none() {
-            self.fault(name, "not a value of the right type, or out of bounds");
+            self.fault(name, "has the wrong type or is out of range");
         }
         read
     }

@@ -93,7 +93,7 @@ pub struct CreateClient {
     pub scopes: Vec<String>,
     pub grant_types: Vec<GrantType>,
     /// Hotels (`htl_…`) that tokens of the client itself may manage, or only [`ALL_HOTELS`](crate::ALL_HOTELS). Without
-    /// any, the scope `hotel:manage` is valid for no hotel.
+    /// any, the scope `hotel:manage` applies to no hotel.
     pub hotels: Vec<String>,
 }
 

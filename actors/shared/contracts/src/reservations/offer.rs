@@ -135,7 +135,7 @@ impl Quote {
         domain::pricing::share(self.fee_base(), self.policy.penalty_percent, self.currency)
     }
 
-    /// The amount of which fees are a share: the total without tourist taxes, which are owed only for nights that were slept.
+    /// The amount of which fees are a share: the total without tourist taxes, which are owed only for nights stayed.
     pub fn fee_base(&self) -> i64 {
         let tourist_taxes = self.taxes.iter().filter(|tax| tax.is_tourist_tax);
         self.total - tourist_taxes.map(|tax| tax.amount).sum::<i64>()

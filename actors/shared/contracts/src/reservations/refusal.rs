@@ -49,7 +49,7 @@ pub enum Refusal {
     #[error("a reservation that is {} does not allow this", status.as_str())]
     WrongStatus { status: Status },
     /// An action of an earlier day. `today` is the hotel's local date.
-    #[error("this can be undone on the same business day only: the hotel's is {today}")]
+    #[error("this can only be undone on the same business day, and it is now {today} at the hotel")]
     WrongDay { today: Date },
     #[error("it cannot be paid now")]
     NotPayable(NotPayable),

@@ -363,7 +363,7 @@ impl Reservation {
         self.quote.currency
     }
 
-    /// The quote. After an early departure it has the prices and taxes of the nights that were slept only.
+    /// The quote. After an early departure it has the prices and taxes of the nights stayed only.
     pub fn price(&self) -> Cow<'_, Quote> {
         let (departure, folio) = (self.departure(), &self.folio);
         if departure == self.stay().check_out() {

@@ -31,7 +31,7 @@ pub(in crate::desk) async fn change_guest(
     let (reservation, guest, requests) = (opened.reservation.id, Some(guest), Some(requests));
     let request = Modify { reservation, expect: None, guest, requests, details: DetailsChange::default() };
     let changed = context.site.dependencies.client.call(&opened.desk.call, request).await;
-    opened.show_result(context, changed.map(|_| "The guest’s details are saved.".to_owned()), "")
+    opened.show_result(context, changed.map(|_| "The guest’s details have been saved.".to_owned()), "")
 }
 
 /// Reads and checks the guest's details. Only the name is required.
@@ -136,10 +136,10 @@ pub(in crate::desk) async fn cancel(
     let text = |cancelled: Reservation| {
         let back = opened.reservation.refund_with(cancelled.penalty());
         match back {
-            0 => "The booking is cancelled.".to_owned(),
+            0 => "The booking has been cancelled.".to_owned(),
             back => {
                 let back = money(locale, Money::new(back, currency));
-                format!("The booking is cancelled. {back} goes back to the guest.")
+                format!("The booking has been cancelled. {back} goes back to the guest.")
             }
         }
     };

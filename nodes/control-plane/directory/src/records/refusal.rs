@@ -36,7 +36,7 @@ pub enum Refusal {
     #[error("node `{node}` was decommissioned")]
     Decommissioned { node: String },
     /// The node takes no replicas: it is draining or drained.
-    #[error("node `{node}` takes nothing: it is {state}; `auberge cluster uncordon {node}` first")]
+    #[error("node `{node}` is {state} and accepts no replicas; run `auberge cluster uncordon {node}` first")]
     Cordoned { node: String, state: Lifecycle },
     /// The node cannot be reached.
     #[error("node `{node}` is down")]

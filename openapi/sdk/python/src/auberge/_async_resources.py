@@ -1368,7 +1368,7 @@ class AsyncUsers(_Resource):
     async def register(self, body: models.UserCreate) -> models.Registration:
         """Create an account.
 
-        The response does not reveal whether the address has an account. If it has one, its owner is notified by mail.
+        The response does not reveal whether the address has an account. If it has one, its owner is notified by email.
         """
         response = await self._transport.send(Call("POST", path("/v1/users"), body=body))
         return response.model(models.Registration)

@@ -1363,7 +1363,7 @@ class TaxRule(Model):
     """
     tourist_tax: bool | None = None
     """
-    Whether it is owed only for nights that were slept, and so is never part of a cancellation fee. Absent: no.
+    Whether it is owed only for nights stayed, and so is never part of a cancellation fee. Absent: no.
     """
     valid_from: date_aliased | None = None
     """
@@ -2771,7 +2771,7 @@ class ReservationStay(Model):
     """
     nights: list[StayNight]
     """
-    Its nights; after an early departure, those that were slept.
+    Its nights; after an early departure, the nights stayed.
     """
     status: Literal["held", "confirmed", "checked_in", "checked_out", "expired", "cancelled", "no_show"] | str
     """
@@ -3662,7 +3662,7 @@ class Reservation(Model):
     departed_on: date_aliased | None = None
     """
     The hotel's local date of check-out; only after check-out. Before the booked date it is an early departure, which
-    releases the nights that are left: `nightly`, the taxes and `total` are then those of the nights that were slept.
+    releases the nights that are left: `nightly`, the taxes and `total` are then those of the nights stayed.
     """
     guest: Guest
     guests: int

@@ -1167,7 +1167,7 @@ export class UsersResource extends Resource {
   /**
    * Create an account.
    *
-   * The response does not reveal whether the address has an account. If it has one, its owner is notified by mail.
+   * The response does not reveal whether the address has an account. If it has one, its owner is notified by email.
    */
   register(body: types.UserCreate, options?: CallOptions): Promise<types.Registration> {
     return this.transport.json({ method: "POST", path: path`/v1/users`, body }, options);

@@ -2453,7 +2453,7 @@ export type Reservation = {
     created_at: string;
     /**
      * The hotel's local date of check-out; only after check-out. Before the booked date it is an early departure, which
-     * releases the nights that are left: `nightly`, the taxes and `total` are then those of the nights that were slept.
+     * releases the nights that are left: `nightly`, the taxes and `total` are then those of the nights stayed.
      */
     departed_on?: string;
     guest: Guest;
@@ -2692,7 +2692,7 @@ export type ReservationStay = {
      */
     id: string;
     /**
-     * Its nights; after an early departure, those that were slept.
+     * Its nights; after an early departure, the nights stayed.
      */
     nights: Array<StayNight>;
     status: ReservationStatus;
@@ -3137,7 +3137,7 @@ export type TaxRule = {
      */
     percent: number;
     /**
-     * Whether it is owed only for nights that were slept, and so is never part of a cancellation fee. Absent: no.
+     * Whether it is owed only for nights stayed, and so is never part of a cancellation fee. Absent: no.
      */
     tourist_tax?: boolean;
     /**

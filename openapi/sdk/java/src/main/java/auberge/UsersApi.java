@@ -79,7 +79,8 @@ public final class UsersApi {
     /**
      * Create an account.
      *
-     * The response does not reveal whether the address has an account. If it has one, its owner is notified by mail.
+     * The response does not reveal whether the address has an account. If it has one, its owner is notified by
+     * email.
      */
     public Registration register(UserCreate body) {
         return register(body, RequestOptions.NONE);

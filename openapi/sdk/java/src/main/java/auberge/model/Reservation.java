@@ -221,8 +221,7 @@ public final class Reservation {
 
     /**
      * The hotel's local date of check-out; only after check-out. Before the booked date it is an early departure,
-     * which releases the nights that are left: {@code nightly}, the taxes and {@code total} are then those of the nights that
-     * were slept.
+     * which releases the nights that are left: {@code nightly}, the taxes and {@code total} are then those of the nights stayed.
      */
     public LocalDate departedOn() {
         return departedOn;

@@ -89,7 +89,7 @@ public final class ReservationStay {
     }
 
     /**
-     * Its nights; after an early departure, those that were slept.
+     * Its nights; after an early departure, the nights stayed.
      */
     public List<StayNight> nights() {
         return nights;

@@ -91,7 +91,7 @@ public final class TaxRule {
     }
 
     /**
-     * Whether it is owed only for nights that were slept, and so is never part of a cancellation fee. Absent: no.
+     * Whether it is owed only for nights stayed, and so is never part of a cancellation fee. Absent: no.
      */
     public Boolean touristTax() {
         return touristTax;
