@@ -66,7 +66,11 @@ impl LocalCluster {
                 dir.display()
             );
         }
-        let mut taken = Vec::new();
+        // Holding the nodes' other ports keeps them from becoming mesh ports. A node reports a port that is in use when it starts.
+        let firsts = [Some(settings.http.address), settings.http.metrics_listen];
+        let others =
+            firsts.into_iter().flatten().flat_map(|first| (0..count).map(move |at| offset(first, at)));
+        let mut taken: Vec<_> = others.filter_map(|address| TcpListener::bind(address.ok()?).ok()).collect();
         let nodes = (0..count).map(|at| {
             let name = format!("n{}", at + 1);
             let http = offset(settings.http.address, at)?;
@@ -192,6 +196,17 @@ fn free_link(before: Option<SocketAddr>, taken: &mut Vec<TcpListener>) -> anyhow
 #[cfg(test)]
 mod tests {
     use super::*;
+
+    #[test]
+    fn a_mesh_port_is_never_an_http_port() {
+        let dir = tempfile::tempdir().unwrap();
+        let mut settings = Settings::default();
+        let first = LocalCluster::plan(dir.path(), &settings, 1).unwrap();
+        first.write(&settings, None).unwrap();
+        settings.http.address = first.nodes[0].link;
+        let again = LocalCluster::plan(dir.path(), &settings, 1).unwrap();
+        assert_ne!(again.nodes[0].link, again.nodes[0].http);
+    }
 
     #[test]
     fn nodes_keep_their_addresses_and_their_settings_file_is_valid() {

@@ -2,13 +2,18 @@
 
 use std::fs::File;
 use std::net::TcpListener;
+use std::ops::Range;
 use std::path::{Path, PathBuf};
 use std::process::{Child, Command, ExitStatus, Stdio};
 use std::sync::Mutex;
 use std::time::{Duration, Instant};
 
-/// Reserves a free port on loopback. No other running test gets the same port. The port is below the range of ephemeral ports, so
-/// that no outgoing connection uses it before the server starts.
+/// Below the ephemeral ports and the mesh ports of `serve --nodes`, so that nothing takes a port before its server starts.
+const PORTS: Range<u16> = 10_000..20_000;
+/// The number of ports in a reservation: the nodes of `serve --nodes` listen on consecutive ports.
+const BLOCK: u16 = 4;
+
+/// Reserves a free port on loopback, and the three after it. No other running test gets any of them.
 ///
 /// # Panics
 /// When all ports are in use.
@@ -16,17 +21,19 @@ pub fn free_port() -> u16 {
     static MINE: Mutex<Vec<File>> = Mutex::new(Vec::new());
     let places = std::env::temp_dir().join("auberge-test-ports");
     std::fs::create_dir_all(&places).expect("cannot create the directory for lock files");
+    let blocks = PORTS.step_by(BLOCK.into());
     // Each test runs in its own process: different process ids start at different ports.
-    let start = u16::try_from(std::process::id().wrapping_mul(37) % 12_000).unwrap_or(0);
-    for port in (0..12_000).map(|at| 18_000 + (start + at) % 12_000) {
+    let start = (std::process::id() as usize).wrapping_mul(37) % blocks.len();
+    for port in blocks.clone().cycle().skip(start).take(blocks.len()) {
         let Ok(lock) = File::create(places.join(port.to_string())) else { continue };
-        if lock.try_lock().is_ok() && TcpListener::bind(("127.0.0.1", port)).is_ok() {
+        let is_free = |port| TcpListener::bind(("127.0.0.1", port)).is_ok();
+        if lock.try_lock().is_ok() && (port..port + BLOCK).all(is_free) {
             // The lock is held until this process exits.
             MINE.lock().expect("the mutex is not poisoned").push(lock);
             return port;
         }
     }
-    panic!("no free port between 18000 and 30000");
+    panic!("no free port in {PORTS:?}");
 }
 
 /// The result of a command that has exited.
