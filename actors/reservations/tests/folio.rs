@@ -2,8 +2,8 @@
 
 use contracts::payments::{self, NotPayable, Payable, Payments, RefundReason, RefundSums};
 use contracts::reservations::{
-    BookForGuest, ChangeStay, CheckIn, CheckOut, DeskAction, DeskPayment, FeeKind, FolioItem, GetPayable,
-    InvalidField, NoShow, PreviewCheckOut, Refusal, Reservation, Undo,
+    BookForGuest, ChangeStatus, ChangeStay, CheckIn, CheckOut, DeskAction, DeskPayment, FeeKind, FolioItem,
+    GetPayable, InvalidField, NoShow, PreviewCheckOut, Refusal, Reservation, Undo,
 };
 use domain::{HotelProfile, Money, Percent, TaxDue, TaxRule, TouristTax};
 use proptest::prelude::*;
@@ -293,7 +293,8 @@ proptest! {
         for (number, (length, rooms)) in (1..).zip(&steps) {
             let before = now(&bench, &paid).folio.lines;
             let Ok(made) = change(&bench, &ann, &paid, nights(DAY, *length), *rooms) else { continue };
-            if made.change.payable > 0 {
+            // A repeated step is a retry: it returns the change that has been paid already.
+            if made.change.status == ChangeStatus::AwaitingPayment {
                 pay_change(&bench, paid.id, &made.change, number);
             }
             deliver(&bench);
