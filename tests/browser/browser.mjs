@@ -71,18 +71,19 @@ export async function accessible(page, name, options = {}) {
   assert.deepEqual(found, [], `${name}: ${page.url()}`);
 }
 
-// Every page is checked at both widths and in both colour schemes; `ALL_VIEWS=1` checks all four combinations.
+// Every page is opened at both widths and in both colour schemes; `ALL_VIEWS=1` opens all four combinations.
 const VIEWS = ALL_VIEWS ? [[390, "light"], [390, "dark"], [1440, "light"], [1440, "dark"]] : [[390, "light"], [1440, "dark"]];
 
-// Checks that the page is accessible and not wider than the window. With `ALL_VIEWS=1`, it also takes screenshots.
+// Checks that the page is not wider than the window, and that it is accessible in one of the views, because axe is slow. With
+// `ALL_VIEWS=1`, it checks every view and takes screenshots.
 export async function shoot(page, name) {
   await page.waitForLoadState();
-  for (const [width, colorScheme] of VIEWS) {
+  for (const [index, [width, colorScheme]] of VIEWS.entries()) {
     const view = `${name}-${width}-${colorScheme}`;
     await page.setViewportSize({ width, height: width === 390 ? 844 : 900 });
     await colours(page, colorScheme);
     if (ALL_VIEWS) await page.screenshot({ path: join(SCREENSHOTS, `${view}.png`), fullPage: true });
-    await accessible(page, view);
+    if (ALL_VIEWS || index === name.length % VIEWS.length) await accessible(page, view);
     const wide = await page.evaluate(() => document.documentElement.scrollWidth - window.innerWidth);
     assert(wide <= 0, `${name} is ${wide} pixels wider than ${width}`);
   }
