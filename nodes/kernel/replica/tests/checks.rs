@@ -6,11 +6,11 @@ use std::sync::atomic::{AtomicBool, Ordering};
 use std::time::Duration;
 
 use crate::support::{
-    GROUP, LONG, Put, TallyContract, TestCluster, TestNode, WAITS_FOR_COMMITS, bootstrap_group, check,
-    leader, until, writer,
+    GROUP, LONG, Put, TallyContract, TestCluster, TestNode, WAITS_FOR_COMMITS, assert_checked,
+    bootstrap_group, check, leader, until, writer,
 };
 use group::Call;
-use replica::{CheckId, CheckProgress, GroupCheck};
+use replica::{CheckId, CheckProgress, GroupCheck, Task};
 use store::{Batch, Disk, State};
 
 #[tokio::test(flavor = "multi_thread", worker_threads = 4)]
@@ -111,6 +111,27 @@ async fn a_replica_that_is_down_is_named_as_not_checked() {
     };
     let (one, other): (GroupCheck, GroupCheck) = (follow(&members[0]).await, follow(&members[1]).await);
     assert_eq!(one, other);
+    for member in members {
+        member.stop().await;
+    }
+}
+
+#[tokio::test(flavor = "multi_thread", worker_threads = 4)]
+async fn a_check_waits_for_a_transfer_of_leadership() {
+    let mut cluster = TestCluster::new();
+    let mut members = cluster.three().await;
+    let ids = bootstrap_group(&members).await;
+    assert_checked(&members).await;
+    // A transfer to a lost node lasts until the next election. The leader refuses entries meanwhile.
+    members.pop().unwrap().kill().await;
+    let node = Arc::clone(&members[0].node);
+    let task = Task::TransferLeadership { group: GROUP.into(), to: ids[2] };
+    let transfer = tokio::spawn(async move { node.task_at_leader(task, LONG).await });
+    while !transfer.is_finished() {
+        let checked = check(&members[0]).await;
+        assert_eq!(checked.not_checked, ["the replica on n3: it cannot be reached"]);
+        assert_eq!(checked.replicas, 2);
+    }
     for member in members {
         member.stop().await;
     }

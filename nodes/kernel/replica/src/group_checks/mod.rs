@@ -6,7 +6,7 @@ use std::sync::Arc;
 use std::time::{Duration, Instant};
 
 use futures::future::join_all;
-use group::LastCheck;
+use group::{LastCheck, Unavailable, Why};
 use protocol::Timestamp;
 use tokio::sync::watch;
 
@@ -15,6 +15,7 @@ use crate::checks::{
     compare, is_incomplete,
 };
 use crate::node::Node;
+use crate::supervision::ReplicaHandle;
 use crate::tasks::{Task, TaskError};
 
 /// How often a check is begun when replicas are interrupted, for example by a snapshot.
@@ -31,6 +32,8 @@ const STALLED_MAX: Duration = Duration::from_secs(30);
 const POLL: (Duration, Duration) = (Duration::from_millis(5), Duration::from_millis(500));
 /// How long it may take to find the leader of a group: long enough for an election that needs several rounds.
 const LEADER_MAX: Duration = Duration::from_secs(5);
+/// The pause between two proposals while the leader changes.
+const LEADER_POLL: Duration = Duration::from_millis(50);
 /// A voter that lacks more entries does not check the invariants.
 const LAG_MAX: u64 = 10_000;
 /// Lines of a result that are stored in the state, and characters of a line.
@@ -139,10 +142,9 @@ impl Check {
         let followers =
             status.voters.iter().filter(|(id, member)| **id != leader.id && self.is_live(&member.node));
         let follower = followers.filter_map(|(id, _)| Some((lag(id)?, *id))).min().map(|(_, id)| id);
-        let id: u128 = rand::random();
-        let proposed = leader.begin_check(id, follower.unwrap_or(leader.id));
+        let proposed = self.begin(&leader, follower.unwrap_or(leader.id));
         let proposed = tokio::time::timeout(PROPOSE_MAX, proposed).await;
-        proposed.map_err(|_| "the group does not accept entries")?.map_err(|why| why.to_string())?;
+        let id = proposed.map_err(|_| "the group does not accept entries")?.map_err(|why| why.to_string())?;
         // Whoever has applied this entry has applied that of the check.
         let applied = leader.applied();
         let own = leader.id;
@@ -154,6 +156,24 @@ impl Check {
             Checked { node, result }
         });
         Ok(join_all(checked).await)
+    }
+
+    /// Commits the entry of a check, and returns its id. A leader refuses entries while it transfers its leadership, so this waits
+    /// until the group has a leader again. If that is another node, [`Node::check_led_group`] sends the caller there.
+    async fn begin(&self, leader: &ReplicaHandle, invariants_on: u64) -> Result<u128, Unavailable> {
+        let has_successor = || matches!(self.node.leading(&self.group), Err(TaskError::NotLeader(Some(_))));
+        loop {
+            // A new id each time: an entry whose outcome is unknown may still be applied.
+            let id = rand::random();
+            match leader.begin_check(id, invariants_on).await {
+                Err(Unavailable { why: Why::Elsewhere(_) | Why::NoLeader | Why::Unknown, .. })
+                    if !has_successor() =>
+                {
+                    tokio::time::sleep(LEADER_POLL).await;
+                }
+                begun => return begun.map(|()| id),
+            }
+        }
     }
 
     fn is_live(&self, node: &str) -> bool {
