@@ -65,11 +65,12 @@ async fn a_group_replicates_and_elects_another_leader_when_the_leader_is_isolate
 #[tokio::test(flavor = "multi_thread")]
 async fn a_quiet_group_accepts_writes_at_any_time() {
     let network = InMemoryNetwork::new();
-    let nodes = three_voters(&network, settings()).await;
+    let settings = Settings { heartbeat_ms: 100, ..settings() };
+    let nodes = three_voters(&network, settings.clone()).await;
     let mut accepted = 0;
     for round in 0..20 {
         // Longer than a lease, and each time at another point between two heartbeats.
-        tokio::time::sleep(settings().config_lease().mul_f64(1.0 + f64::from(round) / 20.0)).await;
+        tokio::time::sleep(settings.config_lease().mul_f64(1.0 + f64::from(round) / 20.0)).await;
         let leader = leader(&nodes).await;
         accepted += u32::from(leader.replica.propose(format!("{round}").into_bytes()).await.is_ok());
     }
@@ -91,7 +92,8 @@ impl Lease for Settings {
 #[tokio::test(flavor = "multi_thread")]
 async fn power_failures_lose_no_acknowledged_entry() {
     let network = InMemoryNetwork::new();
-    let settings = Settings { snapshot_every_entries: 60, keep_entries: 5, ..settings() };
+    // Elections are quick, and any leader will do.
+    let settings = Settings { heartbeat_ms: 50, snapshot_every_entries: 60, keep_entries: 5, ..settings() };
     let mut nodes = three_voters(&network, settings.clone()).await;
     let mut keys = 0;
     for round in 0..6usize {
@@ -206,14 +208,8 @@ async fn a_new_learner_receives_a_snapshot_becomes_a_voter_and_leads() {
 #[tokio::test(flavor = "multi_thread")]
 async fn a_snapshot_sent_during_writes_is_consistent() {
     let network = InMemoryNetwork::new();
-    let settings = Settings {
-        // The writers need the same leader to the end, also on a busy machine.
-        heartbeat_ms: 500,
-        snapshot_every_entries: 200,
-        keep_entries: 0,
-        message_bytes_max: 4000,
-        ..settings()
-    };
+    let settings =
+        Settings { snapshot_every_entries: 200, keep_entries: 0, message_bytes_max: 4000, ..settings() };
     let nodes = three_voters(&network, settings.clone()).await;
     let leading = leader(&nodes).await;
     let stop = std::sync::Arc::new(std::sync::atomic::AtomicBool::new(false));

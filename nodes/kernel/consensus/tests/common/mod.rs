@@ -93,8 +93,9 @@ impl Disks {
     }
 }
 
+/// With a long heartbeat interval: most tests need the same leader to the end, also on a busy machine.
 pub fn settings() -> Settings {
-    Settings { heartbeat_ms: 50, flush_every_ms: 100, ..Settings::default() }
+    Settings { heartbeat_ms: 500, flush_every_ms: 100, ..Settings::default() }
 }
 
 pub fn member(id: u64) -> RaftNode {
