@@ -4,7 +4,7 @@ use std::sync::Arc;
 use std::time::Duration;
 
 use contracts::reservations::{GetHotel, GetReservation, Refusal, Reservation};
-use domain::{HotelProfile, ReservationId};
+use domain::{Hotel, ReservationId};
 use futures::future::BoxFuture;
 use group::{Call, Client, Credentials, Failure, Unavailable, Why};
 use reservations::BookingLinks;
@@ -24,11 +24,11 @@ impl ReservationDocuments {
         &self,
         call: &Call,
         reservation: ReservationId,
-    ) -> Result<Option<(Reservation, HotelProfile)>, Unavailable> {
+    ) -> Result<Option<(Reservation, Hotel)>, Unavailable> {
         let Some(found) = readable(self.client.call(call, GetReservation { reservation }).await)? else {
             return Ok(None);
         };
-        let hotel = readable(self.client.call(call, GetHotel { hotel: found.hotel() }).await)?;
+        let hotel = readable(self.client.call(call, GetHotel { hotel: found.hotel }).await)?;
         Ok(hotel.map(|hotel| (found, hotel)))
     }
 }

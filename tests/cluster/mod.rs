@@ -20,6 +20,7 @@ mod login;
 mod lost_quorum;
 mod moves;
 mod network_partition;
+mod next_release;
 mod node_crash;
 mod one_machine;
 mod rolling_restart;

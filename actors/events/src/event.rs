@@ -65,6 +65,8 @@ pub struct EventObject {
     pub total: Option<Money>,
     /// The amount paid for a reservation.
     pub paid: Option<Money>,
+    /// The balance of a reservation.
+    pub balance: Option<api_types::Balance>,
     /// The amount of a payment or refund.
     pub amount: Option<Money>,
     /// The refunded amount of a payment; absent if nothing was refunded.
@@ -175,6 +177,7 @@ impl From<&ReservationChange> for EventObject {
             guests: Some(reservation.guests),
             total: Some(reservation.total.into()),
             paid: Some(Money::new(reservation.paid, reservation.total.currency)),
+            balance: Some(api_types::Balance::new(reservation.balance, reservation.total.currency)),
             reference: reservation.reference.clone(),
             hold_expires_at: reservation.hold_expires_at.map(Into::into),
             created_at: Some(reservation.created_at.into()),

@@ -36,8 +36,8 @@ pub(crate) fn data(record: &Record, booking_url: &str) -> Option<Value> {
         .nights
         .iter()
         .map(|(night, amount)| {
-            let earlier = payable.earlier_rooms.iter().find(|(until, _)| night < until);
-            let rooms = earlier.map_or(&rooms, |(_, rooms)| rooms);
+            let other = payable.other_rooms.iter().find(|(date, _)| date == night);
+            let rooms = other.map_or(&rooms, |(_, rooms)| rooms);
             let (text, date) = (format!("{night} · {rooms}"), night.to_string());
             json!({"text": text, "date": date, "room": rooms, "quantity": 1, "amount": amount})
         })

@@ -188,7 +188,7 @@ impl Api {
         let request = GetPayable { reservation, amount, at_hotel: method.is_some() };
         let not_payable = self.check_payable(&unkeyed, request, key.0.is_some()).await?;
         let (started, wait) = if let Some(method) = method {
-            let hotel = self.reservation(&unkeyed, reservation).await?.hotel();
+            let hotel = self.reservation(&unkeyed, reservation).await?.hotel;
             let record = RecordPayment { hotel, reservation, method, amount, mode: self.settings.mode };
             (flow::start_and_wait(&self.client, &call, record, flow::WAIT_MAX).await, None)
         } else {

@@ -330,7 +330,7 @@ mod tests {
             payable: Some(Payable {
                 hotel_vat_id: None,
                 fee: 0,
-                earlier_rooms: Vec::new(),
+                other_rooms: Vec::new(),
                 amount: money(100),
                 hotel: HotelId(3),
                 hotel_name: "Grand".into(),

@@ -15,12 +15,12 @@ pub(crate) fn require(caller: &Principal, hotel: HotelId, task: HotelTask) -> Re
 pub(crate) fn may_see(caller: &Principal, reservation: &Reservation) -> bool {
     has_guest_rights(caller, reservation)
         || mails_guests(caller)
-        || staff_may(caller, reservation.hotel(), HotelTask::Bookings)
+        || staff_may(caller, reservation.hotel, HotelTask::Bookings)
 }
 
 /// Whether the caller has the guest's rights: the owner, and the bearer of the valid secret link.
 pub(crate) fn has_guest_rights(caller: &Principal, reservation: &Reservation) -> bool {
-    let owns = !caller.is_anonymous() && caller.effective_subject() == reservation.owner;
+    let owns = !caller.is_anonymous() && reservation.owner.is(caller.effective_subject());
     owns || BookingLink::of_caller(caller) == Some(reservation.link())
 }
 

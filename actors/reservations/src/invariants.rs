@@ -2,7 +2,7 @@
 
 use std::collections::BTreeMap;
 
-use contracts::reservations::{FolioItem, ReceivedPayment, Reservation, Status, TimelineEvent};
+use contracts::reservations::{FolioItem, ReceivedPayment, Reservation, Status, Stay, TimelineEvent};
 use domain::{Date, RoomTypeId};
 use group::View;
 
@@ -16,12 +16,11 @@ use crate::zone;
 /// Returns the violation of an invariant of one reservation, if there is one.
 type OfReservation = fn(&Reservation) -> Option<String>;
 
-const OF_EACH_RESERVATION: [OfReservation; 7] = [
-    the_folio_has_the_nights_of_the_quote,
+const OF_EACH_RESERVATION: [OfReservation; 6] = [
+    stays_have_consecutive_nights,
+    the_folio_has_the_nights_of_the_stays,
     the_folio_has_the_accepted_payments,
     a_change_waits_for_a_limited_time,
-    held_implies_an_expiry_time,
-    a_departure_date_and_a_due_refund_fit_the_status,
     the_timeline_is_ordered,
     links_are_numbered_from_one,
 ];
@@ -36,7 +35,7 @@ pub fn all(view: &View<'_>) -> Vec<String> {
     for (_, reservation) in view.all(&RESERVATIONS) {
         violations.extend(OF_EACH_RESERVATION.iter().filter_map(|check| check(&reservation)));
         violations.extend(a_reservation_is_in_its_indices(view, &reservation));
-        if reservation.status.takes_rooms() {
+        if reservation.status().takes_rooms() {
             for (place, rooms) in taken::of_reservation(&reservation) {
                 *reserved.entry(place).or_default() += i64::from(rooms);
             }
@@ -105,25 +104,45 @@ fn counters_are_the_sums_of_admissions(view: &View<'_>) -> Vec<String> {
         .collect()
 }
 
-/// A hold has no folio, and has something to pay. The nights on the folio of a stay add up to its quote, and a stay that does not
-/// take place has none.
-fn the_folio_has_the_nights_of_the_quote(found: &Reservation) -> Option<String> {
-    let at_hotel = found.folio.sum(FolioItem::is_tax_at_hotel);
-    let nights = found.folio.sum(FolioItem::is_of_night) - at_hotel;
-    let quoted_at_hotel = found.quote.taxes_at_hotel.iter().map(|tax| tax.amount).sum();
-    let is_right = match found.status {
-        Status::Held => found.quote.total > 0 && found.folio.lines.is_empty(),
-        Status::CheckedOut if found.departure() < found.stay().check_out() => {
-            found.price_from(found.departure()) == 0
-        }
-        Status::Confirmed | Status::CheckedIn | Status::CheckedOut => {
-            (nights, at_hotel) == (found.quote.total, quoted_at_hotel)
-        }
-        Status::Expired | Status::Cancelled | Status::NoShow => (nights, at_hotel) == (0, 0),
+/// Each stay has a number of its own and consecutive nights, and some stay has each night from check-in to check-out.
+fn stays_have_consecutive_nights(found: &Reservation) -> Option<String> {
+    let is_whole = |stay: &Stay| {
+        !stay.nights.is_empty() && stay.nights.is_sorted_by(|one, next| one.date.plus_days(1) == next.date)
     };
-    (!is_right).then(|| {
-        format!("{} is {} and has {nights} for nights on its folio", found.id, found.status.as_str())
-    })
+    let is_right = found.stays.iter().all(is_whole)
+        && found.stays.is_sorted_by(|one, next| one.number < next.number)
+        && found.dates().nights().all(|date| found.nights_on(date).next().is_some())
+        && found.departure() >= found.dates().check_in();
+    (!is_right).then(|| format!("{}: its stays have gaps or share a number", found.id))
+}
+
+/// A hold has no folio, and has something to pay. The folio has each night that takes rooms, with their number and price, and no other.
+/// Its taxes are those that were quoted.
+fn the_folio_has_the_nights_of_the_stays(found: &Reservation) -> Option<String> {
+    let mut difference: BTreeMap<Date, (i64, i64)> = BTreeMap::new();
+    let mut add = |date, rooms, price| {
+        let sums = difference.entry(date).or_default();
+        *sums = (sums.0 + rooms, sums.1 + price);
+    };
+    found.taken_nights().for_each(|night| add(night.date, 1, night.price));
+    for (_, line) in found.folio.standing() {
+        if let FolioItem::RoomNight { rooms, .. } = line.item {
+            add(line.date, -i64::from(rooms), -crate::folio::nights::price(line));
+        }
+    }
+    let has_nights = difference.values().all(|sums| *sums == (0, 0));
+    let totals = (found.folio.sum(FolioItem::is_in_total), found.folio.sum(FolioItem::is_tax_at_hotel));
+    let quoted_at_hotel = found.taxes_at_hotel.iter().map(|tax| tax.amount).sum();
+    let is_right = match found.status() {
+        Status::Held => found.booked_total() > 0 && found.folio.lines.is_empty(),
+        Status::CheckedOut if found.departure() < found.dates().check_out() => has_nights,
+        Status::Confirmed | Status::CheckedIn | Status::CheckedOut => {
+            has_nights && totals == (found.booked_total(), quoted_at_hotel)
+        }
+        Status::Expired | Status::Cancelled | Status::NoShow => has_nights && totals == (0, 0),
+    };
+    (!is_right)
+        .then(|| format!("{} is {}, and its folio has other nights", found.id, found.status().as_str()))
 }
 
 /// The folio has each accepted payment with its refunds, and no other. No more than a payment is refunded. A reservation was
@@ -135,7 +154,7 @@ fn the_folio_has_the_accepted_payments(found: &Reservation) -> Option<String> {
         let expected = if payment.is_accepted { (payment.captured, payment.refunds.sent()) } else { (0, 0) };
         posted == expected && payment.promised <= payment.captured
     };
-    let was_free = found.quote.total == 0 || found.changes.number > 0;
+    let was_free = found.booked_total() == 0 || found.changes.number > 0;
     let may_be_unpaid = !found.was_confirmed() || was_free || found.has_event(TimelineEvent::PayAtHotel);
     let is_right = found.payments.iter().all(is_posted) && (found.was_paid() || may_be_unpaid);
     (!is_right).then(|| format!("{}: its folio and its payments do not agree", found.id))
@@ -144,24 +163,8 @@ fn the_folio_has_the_accepted_payments(found: &Reservation) -> Option<String> {
 /// A change that waits for its payment has an expiry time, and its reservation is confirmed.
 fn a_change_waits_for_a_limited_time(found: &Reservation) -> Option<String> {
     let change = found.pending_change()?;
-    let is_wrong = found.status != Status::Confirmed || change.payable <= 0 || change.expires_at.is_none();
+    let is_wrong = found.status() != Status::Confirmed || change.payable <= 0 || change.expires_at.is_none();
     is_wrong.then(|| format!("{}: a change waits that cannot be paid", found.id))
-}
-
-/// A hold has an expiry time, and no other reservation has one.
-fn held_implies_an_expiry_time(found: &Reservation) -> Option<String> {
-    let is_wrong = (found.status == Status::Held) != found.hold_expires_at.is_some();
-    is_wrong.then(|| format!("{}: an expiry time is missing or superfluous", found.id))
-}
-
-/// Only a checked-out reservation has a departure date, which is not before check-in. Only a no-show or an early
-/// departure has a due refund.
-fn a_departure_date_and_a_due_refund_fit_the_status(found: &Reservation) -> Option<String> {
-    let is_wrong = (found.status == Status::CheckedOut) != found.departed_on.is_some()
-        || found.departed_on.is_some_and(|date| date < found.stay().check_in())
-        || (found.refund_due_at.is_some() && found.undo_from.is_none());
-    is_wrong
-        .then(|| format!("{}: departure date or due refund do not fit {}", found.id, found.status.as_str()))
 }
 
 /// A timeline is in the order of time, from creation to the last change.
@@ -184,10 +187,11 @@ fn links_are_numbered_from_one(found: &Reservation) -> Option<String> {
 /// A reservation is in the index of its owner and, once it is confirmed, of its hotel; a paid one in that of paid ones.
 fn a_reservation_is_in_its_indices(view: &View<'_>, found: &Reservation) -> Option<String> {
     let is_confirmed =
-        matches!(found.status, Status::Confirmed | Status::CheckedIn | Status::CheckedOut | Status::NoShow);
+        matches!(found.status(), Status::Confirmed | Status::CheckedIn | Status::CheckedOut | Status::NoShow);
     let is_paid = found.was_paid();
-    let is_missing = !view.has(&BY_OWNER, &(short_hash(&found.owner), rank(found.created_at), found.id))
-        || (is_confirmed && !view.has(&BY_HOTEL, &(found.hotel(), found.stay().check_in(), found.id)))
+    let is_missing = !view
+        .has(&BY_OWNER, &(short_hash(&found.owner.subject()), rank(found.created_at), found.id))
+        || (is_confirmed && !view.has(&BY_HOTEL, &(found.hotel, found.dates().check_in(), found.id)))
         || (is_paid && !view.has(&PAID, &(found.updated_at, found.id)));
     is_missing.then(|| format!("{} is missing in an index", found.id))
 }

@@ -5,7 +5,7 @@ use contracts::events::{
 };
 use contracts::reservations::{Nights, Reservation, Status};
 use domain::pricing::night_price;
-use domain::{Currency, HotelId, RoomTypeProfile};
+use domain::{Currency, HotelId, RoomType};
 use group::Turn;
 use protocol::Timestamp;
 
@@ -26,7 +26,7 @@ pub(crate) fn publish(
 
 /// The event of a reservation that is written. `before` is its stored status.
 pub(crate) fn of_reservation(before: Option<Status>, reservation: &Reservation) -> Change {
-    let kind = match (before, reservation.status) {
+    let kind = match (before, reservation.status()) {
         (None, _) => EventType::ReservationCreated,
         (Some(before), now) if before == now => EventType::ReservationUpdated,
         // Undone at the front desk.
@@ -56,7 +56,7 @@ pub(crate) fn of_hotel(row: &HotelRow) -> Change {
 /// The event with the prices and restrictions of some nights.
 pub(crate) fn of_rates(
     hotel: HotelId,
-    room: &RoomTypeProfile,
+    room: &RoomType,
     currency: Currency,
     calendar: &Calendar,
     nights: Nights,

@@ -5,7 +5,7 @@
 
 use contracts::payments::Reconciled;
 use contracts::reservations::{CalendarChange, ManagedHotel, Nights, RecordedChange, Reservation, Settings};
-use domain::{Currency, Date, HotelId, HotelProfile, HotelTimes, RatePlanId, ReservationId, RoomTypeId};
+use domain::{Currency, Date, Hotel, HotelId, HotelTimes, RatePlanId, ReservationId, RoomTypeId};
 use group::Tree;
 use protocol::{Timestamp, codec};
 use serde::{Deserialize, Serialize};
@@ -110,7 +110,7 @@ pub(crate) struct CounterRow {
 pub(crate) struct HotelRow {
     pub version: u32,
     pub updated_at: Timestamp,
-    pub hotel: HotelProfile,
+    pub hotel: Hotel,
 }
 
 impl From<HotelRow> for ManagedHotel {

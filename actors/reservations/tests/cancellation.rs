@@ -53,7 +53,7 @@ fn guests_and_partners_can_cancel_until_the_check_in_day_ends_at_the_hotel() {
             bench.set_now(at(last));
             assert_eq!(read(&bench, &owner, early.id).unwrap().refund_at(at(last)).amount, 4_200);
             let cancelled = cancel(&bench, &owner, early.id).unwrap();
-            assert_eq!((cancelled.penalty(), cancelled.cancelled_by), (16_800, Some(by)), "{zone}");
+            assert_eq!((cancelled.penalty(), cancelled.cancelled_by()), (16_800, Some(by)), "{zone}");
             bench.sent::<Payments>();
             bench.effects();
             bench.set_now(at(after));
@@ -110,7 +110,7 @@ fn a_guest_whose_check_in_was_not_recorded_is_checked_out_after_the_stay() {
     bench.set_now(at(CHECK_OUT).plus_secs(30 * 86_400));
     let departed =
         bench.call(&clerk, CheckOut { reservation: stayed.id, penalty: None, keep_price: false }).unwrap();
-    assert_eq!((departed.status, departed.departed_on), (Status::CheckedOut, Some(date("2026-12-26"))));
+    assert_eq!((departed.status(), departed.departed_on()), (Status::CheckedOut, Some(date("2026-12-26"))));
     assert_eq!((departed.penalty(), departed.refund()), (0, None));
     assert_eq!(bench.sent::<Payments>(), [], "the stay stays paid");
     assert_eq!(taken(&bench, stayed.room_type(), date(DAY)), 1);
@@ -138,15 +138,15 @@ fn a_hotel_that_cancels_refunds_everything_unless_staff_sets_a_fee() {
         bench.set_now(at("2026-12-25T09:00:00Z"));
         let cancelled = cancel_for(&bench, &canceller, paid.id, fee).unwrap();
         assert_eq!(
-            (cancelled.status, cancelled.penalty()),
+            (cancelled.status(), cancelled.penalty()),
             (Status::Cancelled, kept),
             "{canceller:?} {fee:?}"
         );
-        assert_eq!(cancelled.cancelled_by, Some(CancelledBy::Hotel));
+        assert_eq!(cancelled.cancelled_by(), Some(CancelledBy::Hotel));
         let back = 21_000 - kept;
         let refund = (back > 0).then_some(Refund { amount: back, status: RefundStatus::Pending });
         assert_eq!(cancelled.refund(), refund);
-        let (amount, payment) = (Money::new(back, paid.currency()), PaymentId(paid.id.0));
+        let (amount, payment) = (Money::new(back, paid.currency), PaymentId(paid.id.0));
         let reservation = paid.id;
         let sent =
             RefundPayment { payment, reservation, amount, reason: RefundReason::Cancelled, credit: None }
@@ -167,9 +167,9 @@ fn a_clerk_who_cancels_a_private_booking_is_a_guest_unless_the_clerk_sets_the_fe
     let (own, other) = (paid(&bench, &clerk), paid(&bench, &clerk));
     bench.set_now(at(LAST_MOMENT));
     let cancelled = cancel_for(&bench, &clerk, own.id, None).unwrap();
-    assert_eq!((cancelled.penalty(), cancelled.cancelled_by), (16_800, Some(CancelledBy::Guest)));
+    assert_eq!((cancelled.penalty(), cancelled.cancelled_by()), (16_800, Some(CancelledBy::Guest)));
     let cancelled = cancel_for(&bench, &clerk, other.id, euros(100)).unwrap();
-    assert_eq!((cancelled.penalty(), cancelled.cancelled_by), (100, Some(CancelledBy::Hotel)));
+    assert_eq!((cancelled.penalty(), cancelled.cancelled_by()), (100, Some(CancelledBy::Hotel)));
 }
 
 #[test]
@@ -202,7 +202,7 @@ fn a_fee_is_refused_by_name_if_it_is_not_the_hotels_or_does_not_fit() {
     let refused = cancel_for(&bench, &clerk, held.id, euros(5));
     assert_eq!(refused, Err(Refusal::Invalid(InvalidField::FeeOfHold)));
     let released = cancel_for(&bench, &clerk, held.id, None).unwrap();
-    assert_eq!((released.cancelled_by, released.penalty()), (Some(CancelledBy::Hotel), 0));
+    assert_eq!((released.cancelled_by(), released.penalty()), (Some(CancelledBy::Hotel), 0));
 }
 
 #[test]

@@ -7,15 +7,15 @@ use contracts::reservations::{
     BookForGuest, CheckIn, CheckOut, DeskAction, DeskPayment, GetOffers, GetPayable, Refusal, Reservation,
     Undo,
 };
-use domain::{HotelProfile, Percent, TaxDue, TouristTax};
+use domain::{Hotel, Percent, TaxDue, TouristTax};
 
 const DAY: &str = "2026-12-24";
 const DOUBLE_FLEXIBLE: usize = 0;
 const SINGLE_FLEXIBLE: usize = 2;
 
 /// Doubles for 300, and a single for 100.
-fn dear_doubles() -> HotelProfile {
-    let mut hotel = HotelProfile { taxes: Vec::new(), ..hotel() };
+fn dear_doubles() -> Hotel {
+    let mut hotel = Hotel { taxes: Vec::new(), ..hotel() };
     hotel.room_types[0].rate_plans[0].amount = 30_000;
     hotel.room_types[1].rate_plans[0].amount = 10_000;
     hotel
@@ -70,11 +70,11 @@ fn nights_that_are_over_keep_their_taxes_when_the_hotel_changes_them() {
     change_hotel(&bench, |hotel| hotel.taxes[1].rate = Percent::from_basis_points(2_000)).unwrap();
     // Three nights of 100 with 5 %, and two with 20 %.
     let longer = change(&bench, &desk, &stays, nights(DAY, 5), 1).unwrap().reservation;
-    assert_eq!(longer.quote.total, 31_500 + 24_000);
+    assert_eq!(longer.booked_total(), 31_500 + 24_000);
     bench.set_now(at("2026-12-28T09:00:00Z"));
     change_hotel(&bench, |hotel| hotel.taxes.clear()).unwrap();
     let longest = change(&bench, &desk, &stays, nights(DAY, 6), 1).unwrap().reservation;
-    assert_eq!(longest.quote.total, 31_500 + 12_000 + 20_000);
+    assert_eq!(longest.booked_total(), 31_500 + 12_000 + 20_000);
     check(&bench);
 }
 
@@ -87,7 +87,7 @@ fn a_guest_who_joins_owes_tourist_tax_from_that_night_on() {
         nights_max: Some(3),
         due: TaxDue::AtHotel,
     };
-    let (bench, desk) = (open_with(HotelProfile { tourist_taxes: vec![tax], ..hotel() }), staff(hotel().id));
+    let (bench, desk) = (open_with(Hotel { tourist_taxes: vec![tax], ..hotel() }), staff(hotel().id));
     let stays = in_house(&bench);
     bench.set_now(at("2026-12-26T09:00:00Z"));
     let tax_of = |guests, length| {
@@ -97,7 +97,7 @@ fn a_guest_who_joins_owes_tourist_tax_from_that_night_on() {
         };
         bench.call(&desk, request).unwrap().offers[0].quote.taxes_at_hotel[0].amount / 300
     };
-    let booked = i64::from(stays.quote.guests);
+    let booked = i64::from(stays.guests());
     assert_eq!([tax_of(1, 4), tax_of(2, 4), tax_of(2, 2)], [2 * booked + 1, 2 * booked + 2, 2 * booked]);
 }
 
@@ -108,14 +108,14 @@ fn rooms_that_are_given_up_cost_the_fee_although_nights_are_added() {
     pay(&bench, &held, 5);
     bench.set_now(at("2026-12-23T20:00:00Z"));
     let longer = change(&bench, &ann, &held, nights(DAY, 4), 1).unwrap().change;
-    assert_eq!(longer.quote.total, held.quote.total);
+    assert_eq!(longer.quote.total, held.booked_total());
     // 80 % of two room nights with their tax.
     assert_eq!((longer.penalty, longer.payable), (16_800, 16_800));
     let payable =
         bench.call(&ann, GetPayable { reservation: held.id, amount: None, at_hotel: false }).unwrap();
     assert_eq!(payable.nights.iter().map(|(_, price)| price).sum::<i64>() + payable.fee, 16_800);
     pay_change(&bench, held.id, &longer, 7);
-    assert_eq!(read(&bench, &ann, held.id).unwrap().stay(), nights(DAY, 4));
+    assert_eq!(read(&bench, &ann, held.id).unwrap().dates(), nights(DAY, 4));
     check(&bench);
 }
 
@@ -127,7 +127,7 @@ fn a_change_at_the_desk_does_not_restore_free_cancellation() {
     change_hotel(&bench, |hotel| hotel.room_types[0].rate_plans[0].cancellation.free_until_hours = Some(0))
         .unwrap();
     let changed = change(&bench, &desk, &paid, nights(DAY, 3), 1).unwrap().reservation;
-    assert_eq!((changed.quote.policy.free_until, changed.quote.penalty()), (None, 25_200));
+    assert_eq!((changed.policy.free_until, changed.as_quote().penalty()), (None, 25_200));
     assert_eq!(changed.penalty_at(bench.now()), 21_000, "all that is paid");
 }
 

@@ -7,7 +7,7 @@ use contracts::reservations::{
     PaymentFailed, PaymentSucceeded, PreviewChange, Quote, Refusal, Reservation, Status, StayChange,
     TimelineEvent, WithdrawChange,
 };
-use domain::{Money, PaymentId, ReservationId, RoomTypeId, Stay, TimeOfDay};
+use domain::{Money, PaymentId, ReservationId, RoomTypeId, StayDates, TimeOfDay};
 use protocol::Principal;
 use reservations::{Effect, Occasion, zone};
 
@@ -18,11 +18,11 @@ pub fn offer(
     bench: &ReservationBench,
     caller: &Principal,
     of: &Reservation,
-    stay: Stay,
+    stay: StayDates,
     rooms: u32,
     at: usize,
 ) -> Result<Quote, Refusal> {
-    let (reservation, hotel) = (of.id, of.hotel());
+    let (reservation, hotel) = (of.id, of.hotel);
     let request =
         GetOffers { children: None, change_of: Some(reservation), hotel, stay, guests: rooms, rooms };
     let mut offers = bench.call(caller, request)?.offers;
@@ -39,7 +39,7 @@ pub fn change_to(
     quote: Quote,
     penalty: Option<i64>,
 ) -> Result<ChangedReservation, Refusal> {
-    let is_staff = contracts::manages_hotel(caller, of.hotel());
+    let is_staff = contracts::manages_hotel(caller, of.hotel);
     let admission = if is_staff { None } else { admit(bench, caller, &quote, HERE)? };
     let penalty = penalty.map(|fee| Money::new(fee, quote.currency));
     bench.call(
@@ -52,7 +52,7 @@ pub fn change(
     bench: &ReservationBench,
     caller: &Principal,
     of: &Reservation,
-    stay: Stay,
+    stay: StayDates,
     rooms: u32,
 ) -> Result<ChangedReservation, Refusal> {
     let quote = offer(bench, caller, of, stay, rooms, 0)?;
@@ -99,8 +99,8 @@ fn a_hold_takes_the_new_stay_and_total() {
     bench.sent::<Payments>();
     let ChangedReservation { reservation, change: made } =
         change(&bench, &ann, &held, nights("2026-12-25", 3), 2).unwrap();
-    assert_eq!(reservation.status, Status::Held);
-    assert_eq!((reservation.quote.total, reservation.hold_expires_at), (63_000, held.hold_expires_at));
+    assert_eq!(reservation.status(), Status::Held);
+    assert_eq!((reservation.booked_total(), reservation.hold_expires_at()), (63_000, held.hold_expires_at()));
     assert_eq!((made.total_before, made.refund, made.payable), (21_000, 0, 0));
     assert_eq!(taken_on(&bench, DAY, 5), [0, 2, 2, 2, 0]);
     assert_eq!(bench.sent::<Payments>(), [CancelPayment { payment: PaymentId(7) }.into()]);
@@ -137,7 +137,10 @@ fn a_cheaper_stay_is_refunded_in_full_while_cancellation_is_free() {
     let made = change_to(&bench, &ann, &paid, quote.clone(), None).unwrap();
     let changed = made.reservation;
     assert_eq!(made.change, StayChange { status: ChangeStatus::Done, ..preview });
-    assert_eq!((changed.quote.clone(), changed.paid(), changed.refunded()), (quote.clone(), 21_000, 0));
+    assert_eq!(
+        (Quote { expires_at: quote.expires_at, ..changed.as_quote() }, changed.paid(), changed.refunded()),
+        (quote.clone(), 21_000, 0)
+    );
     assert_eq!(refunds_ordered(&bench), [(paid.id.0, 10_500, RefundReason::Changed)]);
     assert_eq!((taken_on(&bench, DAY, 3), taken_on(&bench, "2027-01-10", 2)), (vec![0; 3], vec![1; 2]));
     let changed_mails = bench.effects();
@@ -173,7 +176,7 @@ fn a_dearer_stay_waits_for_its_payment_and_both_stays_are_held() {
     bench.sent::<Payments>();
     let made = change(&bench, &ann, &paid, nights("2026-12-25", 3), 1).unwrap();
     assert_eq!(made.change.status, ChangeStatus::AwaitingPayment);
-    assert_eq!((made.change.payable, made.reservation.stay()), (10_500, paid.stay()));
+    assert_eq!((made.change.payable, made.reservation.dates()), (10_500, paid.dates()));
     assert_eq!(made.change.expires_at, Some(bench.now().plus_secs(900)));
     // The night that both stays have is taken once.
     assert_eq!(taken_on(&bench, DAY, 5), [1, 1, 1, 1, 0]);
@@ -199,7 +202,7 @@ fn a_dearer_stay_waits_for_its_payment_and_both_stays_are_held() {
     bench.call(&payments(), PaymentFailed { reservation: paid.id, payment: PaymentId(70) }).unwrap();
     pay_change(&bench, paid.id, &made.change, 72);
     let changed = read(&bench, &ann, paid.id).unwrap();
-    assert_eq!((changed.stay(), changed.paid()), (nights("2026-12-25", 3), 31_500));
+    assert_eq!((changed.dates(), changed.paid()), (nights("2026-12-25", 3), 31_500));
     assert_eq!(taken_on(&bench, DAY, 5), [0, 1, 1, 1, 0]);
     // The event is delivered again.
     pay_sum(&bench, &paid, 72, money(10_500));
@@ -239,7 +242,7 @@ fn a_change_that_is_not_paid_ends_and_the_old_stay_stands() {
     assert_eq!(waiting(&bench, paid.id), None);
     assert_eq!(bench.sent::<Payments>(), [CancelPayment { payment: PaymentId(70) }.into()]);
     let stands = read(&bench, &ann, paid.id).unwrap();
-    assert_eq!((&stands.quote, &stands.folio), (&paid.quote, &paid.folio));
+    assert_eq!((&stands.as_quote(), &stands.folio), (&paid.as_quote(), &paid.folio));
     assert!(has(&stands, TimelineEvent::ChangeEnded));
     assert_eq!(taken_on(&bench, DAY, 4), [1, 1, 0, 0]);
     // The bank had charged the card: too late.
@@ -321,7 +324,7 @@ fn after_free_cancellation_the_dates_are_fixed_and_what_is_given_up_costs_the_fe
     // 80 % of one night with its tax.
     assert_eq!((made.change.penalty, made.change.refund), (8_400, 2_100));
     assert_eq!(refunds_ordered(&bench), [(paid.id.0, 2_100, RefundReason::Changed)]);
-    let policy = made.reservation.quote.policy;
+    let policy = made.reservation.policy;
     assert_eq!((policy.free_until, policy.penalty_percent), (None, 80), "no way around the fee");
     check(&bench);
     cancel(&bench, &ann, paid.id).unwrap();
@@ -371,7 +374,7 @@ fn the_hotel_extends_and_shortens_a_stay_while_the_guest_is_there() {
     let longer = change(&bench, &desk, &stays, nights(DAY, 4), 1).unwrap();
     assert_eq!(longer.change.status, ChangeStatus::Done);
     assert_eq!((longer.change.due_at_hotel, longer.reservation.paid()), (21_000, 21_000));
-    assert_eq!((longer.reservation.status, taken_on(&bench, DAY, 5)), (status, vec![1, 1, 1, 1, 0]));
+    assert_eq!((longer.reservation.status(), taken_on(&bench, DAY, 5)), (status, vec![1, 1, 1, 1, 0]));
     assert_eq!(bench.sent::<Payments>(), []);
     check(&bench);
     // The guest arrived: the check-in date stays, and nobody departs in the past.
@@ -428,7 +431,7 @@ fn a_stay_that_was_free_can_become_one_that_is_paid() {
     let quote = offers(&bench, stay, 1, 1).unwrap().remove(1).quote;
     assert_eq!(quote.total, 0);
     let booked = hold(&bench, &ann, quote).unwrap();
-    assert_eq!((booked.status, booked.was_paid()), (Status::Confirmed, false));
+    assert_eq!((booked.status(), booked.was_paid()), (Status::Confirmed, false));
     let made = change(&bench, &ann, &booked, stay, 1).unwrap();
     assert_eq!(made.change.payable, 10_500);
     pay_change(&bench, booked.id, &made.change, 5);
@@ -448,7 +451,7 @@ fn a_payment_of_a_hold_that_became_free_is_refunded() {
     open_payment(&bench, held.id, 7);
     let quote = offer(&bench, &ann, &held, stay, 1, 1).unwrap();
     let changed = change_to(&bench, &ann, &held, quote, None).unwrap().reservation;
-    assert_eq!((changed.status, changed.quote.total), (Status::Confirmed, 0));
+    assert_eq!((changed.status(), changed.booked_total()), (Status::Confirmed, 0));
     bench.sent::<Payments>();
     // The bank had charged the card before the payment was cancelled.
     pay_sum(&bench, &held, 7, held.total());

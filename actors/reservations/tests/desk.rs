@@ -46,8 +46,8 @@ fn found(bench: &ReservationBench, text: &str) -> Vec<String> {
 fn a_guest_who_pays_at_the_hotel_is_booked_at_once_and_pays_later() {
     let bench = open();
     let booked = book(&bench, DeskPayment::AtHotel, "Ada", "").unwrap();
-    assert_eq!((booked.status, booked.totals().due), (Status::Confirmed, booked.quote.total));
-    assert_eq!(booked.owner, hotel().id.to_string(), "it belongs to the hotel");
+    assert_eq!((booked.status(), booked.totals().due), (Status::Confirmed, booked.booked_total()));
+    assert_eq!(booked.owner, contracts::reservations::Owner::Hotel(hotel().id));
     assert_eq!(taken(&bench, booked.room_type(), date("2026-11-25")), 1);
     let mail = |to| Effect::Mail { reservation: booked.id, occasion: Occasion::Confirmed, to };
     assert_eq!(bench.effects(), [mail(Recipient::Guest), mail(Recipient::Hotel)]);
@@ -75,7 +75,10 @@ fn a_guest_who_pays_at_the_hotel_is_booked_at_once_and_pays_later() {
     assert_eq!(open, Err(Refusal::NotPayable(NotPayable::PaymentOpen)));
     pay(&bench, &booked, 7);
     let paid = read(&bench, &clerk(), booked.id).unwrap();
-    assert_eq!((paid.status, paid.paid(), paid.totals().due), (Status::CheckedIn, booked.quote.total, 0));
+    assert_eq!(
+        (paid.status(), paid.paid(), paid.totals().due),
+        (Status::CheckedIn, booked.booked_total(), 0)
+    );
     assert_eq!(paid.timeline.last().unwrap().event, TimelineEvent::PaidLater);
     // Another payment pays for nothing and is refunded.
     pay(&bench, &booked, 8);
@@ -88,7 +91,7 @@ fn a_payment_at_the_hotel_that_a_change_of_the_stay_overtakes_is_a_part_payment(
     let bench = open();
     let booked = book(&bench, DeskPayment::AtHotel, "Ada", "").unwrap();
     open_payment(&bench, booked.id, 7);
-    let (reservation, hotel) = (booked.id, booked.hotel());
+    let (reservation, hotel) = (booked.id, booked.hotel);
     let stay = nights("2026-11-24", 3);
     let request =
         GetOffers { children: None, change_of: Some(reservation), hotel, stay, guests: 1, rooms: 1 };
@@ -100,8 +103,8 @@ fn a_payment_at_the_hotel_that_a_change_of_the_stay_overtakes_is_a_part_payment(
     pay(&bench, &booked, 7);
     assert_eq!(bench.sent::<Payments>(), []);
     let now = read(&bench, &clerk(), reservation).unwrap();
-    assert_eq!((now.open_payment, now.totals().due), (None, longer.quote.total - booked.quote.total));
-    pay_sum(&bench, &now, 8, Money::new(now.totals().due, now.currency()));
+    assert_eq!((now.open_payment, now.totals().due), (None, longer.booked_total() - booked.booked_total()));
+    pay_sum(&bench, &now, 8, Money::new(now.totals().due, now.currency));
     assert_eq!(read(&bench, &clerk(), reservation).unwrap().totals().due, 0);
     assert_eq!(bench.violations(), [] as [String; 0]);
 }
@@ -110,12 +113,12 @@ fn a_payment_at_the_hotel_that_a_change_of_the_stay_overtakes_is_a_part_payment(
 fn of_an_unpaid_booking_nothing_can_be_kept() {
     let bench = open();
     let booked = book(&bench, DeskPayment::AtHotel, "Ada", "ada@example.org").unwrap();
-    let fee = Some(Money::new(1, booked.currency()));
+    let fee = Some(Money::new(1, booked.currency));
     let refused = bench.call(&clerk(), Cancel { reservation: booked.id, expect: None, penalty: fee });
     assert_eq!(refused, Err(Refusal::Invalid(InvalidField::FeeRange { paid: 0 })));
     bench.set_now(at("2026-11-24T15:00:00Z"));
     let gone = bench.call(&clerk(), NoShow { reservation: booked.id }).unwrap();
-    assert_eq!((gone.status, gone.penalty(), gone.refund_due_at), (Status::NoShow, 0, None));
+    assert_eq!((gone.status(), gone.penalty(), gone.refund_due_at()), (Status::NoShow, 0, None));
     assert_eq!(bench.violations(), [] as [String; 0]);
 }
 
@@ -123,7 +126,7 @@ fn of_an_unpaid_booking_nothing_can_be_kept() {
 fn a_booking_to_be_paid_by_card_is_a_hold() {
     let bench = open();
     let held = book(&bench, DeskPayment::Card, "Ada", "ada@example.org").unwrap();
-    assert_eq!((held.status, held.folio.lines.len()), (Status::Held, 0));
+    assert_eq!((held.status(), held.folio.lines.len()), (Status::Held, 0));
     bench.advance_secs(3600);
     assert_eq!(status(&bench, held.id), Status::Expired);
     assert_eq!(bench.violations(), [] as [String; 0]);
@@ -291,5 +294,5 @@ fn each_role_does_its_own_work() {
     }
     let receptionist = with(HotelRole::Receptionist);
     let cancelled = bench.call(&receptionist, Cancel { reservation, expect: None, penalty: None }).unwrap();
-    assert_eq!(cancelled.cancelled_by, Some(CancelledBy::Hotel));
+    assert_eq!(cancelled.cancelled_by(), Some(CancelledBy::Hotel));
 }

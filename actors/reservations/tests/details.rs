@@ -41,7 +41,7 @@ fn change(
     guest: Option<Guest>,
     details: DetailsChange,
 ) -> Result<Reservation, Refusal> {
-    let modify = Modify { reservation: reservation.id, expect: None, guest, requests: None, details };
+    let modify = Modify { guest, details, ..Modify::new(reservation.id) };
     bench.call(&user("ann"), modify)
 }
 
@@ -114,6 +114,6 @@ fn staff_books_with_the_language_of_the_guest() {
     };
     let request = booking;
     let booked = bench.call(&staff(hotel().id), request).unwrap();
-    assert_eq!(booked.status, Status::Confirmed);
+    assert_eq!(booked.status(), Status::Confirmed);
     assert_eq!(read_details(&bench, &staff(hotel().id), &booked), Ok(details()));
 }

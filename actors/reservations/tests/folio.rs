@@ -5,7 +5,7 @@ use contracts::reservations::{
     BookForGuest, ChangeStatus, ChangeStay, CheckIn, CheckOut, DeskAction, DeskPayment, FeeKind, FolioItem,
     GetPayable, InvalidField, NoShow, PreviewCheckOut, Refusal, Reservation, Undo,
 };
-use domain::{HotelProfile, Money, Percent, TaxDue, TaxRule, TouristTax};
+use domain::{Hotel, Money, Percent, TaxDue, TaxRule, TouristTax};
 use proptest::prelude::*;
 
 use crate::change_stay::{change, change_to, check, offer, pay_change};
@@ -19,7 +19,7 @@ fn money(amount: i64) -> Money {
 }
 
 /// Doubles for 100 with 7 % included, and 3 for each guest and night at the hotel.
-fn spa() -> HotelProfile {
+fn spa() -> Hotel {
     let tax = TouristTax {
         name: "Spa tax".into(),
         amount: 300,
@@ -27,7 +27,7 @@ fn spa() -> HotelProfile {
         nights_max: None,
         due: TaxDue::AtHotel,
     };
-    HotelProfile { taxes: hotel().taxes[..1].to_vec(), tourist_taxes: vec![tax], ..hotel() }
+    Hotel { taxes: hotel().taxes[..1].to_vec(), tourist_taxes: vec![tax], ..hotel() }
 }
 
 fn now(bench: &ReservationBench, of: &Reservation) -> Reservation {
@@ -308,6 +308,6 @@ proptest! {
         }
         // Each fee is rounded by itself.
         let kept = cancel(&bench, &ann, paid.id).unwrap().paid();
-        prop_assert!(kept + steps.len() as i64 >= paid.quote.penalty(), "{kept} of {}", paid.quote.penalty());
+        prop_assert!(kept + steps.len() as i64 >= paid.as_quote().penalty(), "{kept} of {}", paid.as_quote().penalty());
     }
 }

@@ -5,13 +5,13 @@ use contracts::payments::{self, NotPayable, Payments, Quoted};
 use contracts::reservations::{
     CalendarChange, GetPayable, ListBy, ListReservations, Nights, Refusal, SetCalendar, Status, TimelineEvent,
 };
-use domain::{HotelProfile, PaymentId};
+use domain::{Hotel, PaymentId};
 use reservations::{Effect, Occasion, Recipient};
 
 const DAY: &str = "2026-12-24";
 
 /// The hotel with free doubles.
-fn free_hotel() -> HotelProfile {
+fn free_hotel() -> Hotel {
     let mut hotel = hotel();
     hotel.room_types[0].rate_plans[0].amount = 0;
     hotel
@@ -27,7 +27,7 @@ fn a_stay_for_nothing_is_confirmed_and_mailed_at_once_and_does_not_expire() {
     let offer = quote(&bench, nights(DAY, 2), 1);
     assert_eq!((offer.total, offer.penalty()), (0, 0));
     let booked = hold(&bench, &user("ann"), offer).unwrap();
-    assert_eq!((booked.status, booked.hold_expires_at), (Status::Confirmed, None));
+    assert_eq!((booked.status(), booked.hold_expires_at()), (Status::Confirmed, None));
     assert_eq!((booked.open_payment, booked.was_paid()), (None, false));
     let events: Vec<_> = booked.events().collect();
     assert_eq!(events, [TimelineEvent::Held, TimelineEvent::Confirmed]);
@@ -70,7 +70,10 @@ fn a_free_stay_is_cancelled_free_of_charge_even_after_the_deadline() {
         let booked = hold(&bench, &user("ann"), quote(&bench, nights(day, 1), 1)).unwrap();
         bench.effects();
         let cancelled = cancel(&bench, &user("ann"), booked.id).unwrap();
-        assert_eq!((cancelled.status, cancelled.penalty(), cancelled.refund()), (Status::Cancelled, 0, None));
+        assert_eq!(
+            (cancelled.status(), cancelled.penalty(), cancelled.refund()),
+            (Status::Cancelled, 0, None)
+        );
         assert_eq!(bench.effects(), mails(booked.id, Occasion::Cancelled));
         assert_eq!(bench.sent::<Payments>(), [] as [payments::Command; 0]);
         assert_eq!(taken(&bench, booked.room_type(), date(day)), 0);
@@ -91,22 +94,22 @@ fn a_calendar_price_of_nothing_is_free_too_and_a_price_on_one_night_is_not() {
     };
     set(DAY);
     let book = |length| hold(&bench, &user("ann"), quote(&bench, nights(DAY, length), 1)).unwrap();
-    assert_eq!(book(1).status, Status::Confirmed);
-    assert_eq!(book(2).status, Status::Held);
+    assert_eq!(book(1).status(), Status::Confirmed);
+    assert_eq!(book(2).status(), Status::Held);
 }
 
 #[test]
 fn free_stays_count_like_unpaid_holds() {
-    let bench = open_with(HotelProfile { room_types: vec![free_room_type(100)], ..free_hotel() });
+    let bench = open_with(Hotel { room_types: vec![free_room_type(100)], ..free_hotel() });
     for _ in 0..5 {
         hold(&bench, &user("ann"), quote(&bench, nights(DAY, 1), 1)).unwrap();
     }
     let sixth = || hold(&bench, &user("ann"), quote(&bench, nights(DAY, 1), 1));
     assert_eq!(sixth(), Err(Refusal::TooManyHolds { limit: 5 }));
     bench.advance_secs(1501);
-    assert_eq!(sixth().unwrap().status, Status::Confirmed);
+    assert_eq!(sixth().unwrap().status(), Status::Confirmed);
 }
 
-fn free_room_type(rooms: u32) -> domain::RoomTypeProfile {
-    domain::RoomTypeProfile { rooms, ..free_hotel().room_types[0].clone() }
+fn free_room_type(rooms: u32) -> domain::RoomType {
+    domain::RoomType { rooms, ..free_hotel().room_types[0].clone() }
 }

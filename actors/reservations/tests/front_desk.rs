@@ -49,7 +49,7 @@ fn a_guest_is_checked_in_after_midnight_until_the_hour_of_check_out() {
         let bench = open();
         let paid = confirmed(&bench, &user("ann"), nights("2026-11-24", 1));
         bench.set_now(at(now));
-        let found = desk(&bench, CheckIn { reservation: paid.id }).map(|found| found.status);
+        let found = desk(&bench, CheckIn { reservation: paid.id }).map(|found| found.status());
         let hour = |day: &str, hour| LocalTime { date: date(day), time: TimeOfDay::hour(hour) };
         let (from, until) = (hour("2026-11-24", 0), Some(hour("2026-11-25", 11)));
         let expected =
@@ -60,7 +60,7 @@ fn a_guest_is_checked_in_after_midnight_until_the_hour_of_check_out() {
             bench.set_now(at("2026-11-25T10:30:00Z"));
             let departed =
                 desk(&bench, CheckOut { reservation: paid.id, penalty: None, keep_price: false }).unwrap();
-            assert_eq!(departed.departed_on, Some(date("2026-11-25")), "{case}");
+            assert_eq!(departed.departed_on(), Some(date("2026-11-25")), "{case}");
             assert!(!events(&departed).contains(&TimelineEvent::DepartedEarly), "{case}");
         }
         assert_eq!(bench.violations(), [] as [String; 0], "{case}");
@@ -81,7 +81,7 @@ fn a_no_show_is_recorded_from_the_hour_of_check_in_on_also_after_the_stay() {
         let bench = open();
         let paid = confirmed(&bench, &user("ann"), nights("2026-11-24", 1));
         bench.set_now(at(now));
-        let found = desk(&bench, NoShow { reservation: paid.id }).map(|found| found.status);
+        let found = desk(&bench, NoShow { reservation: paid.id }).map(|found| found.status());
         let from = LocalTime { date: date("2026-11-24"), time: TimeOfDay::hour(15) };
         let expected =
             if allowed { Ok(Status::NoShow) } else { Err(Refusal::OutsideHours { from, until: None }) };
@@ -109,7 +109,7 @@ fn an_early_departure_releases_the_nights_that_are_left() {
     bench.set_now(at("2026-11-25T08:00:00Z"));
     let departed =
         desk(&bench, CheckOut { reservation: guest.id, penalty: None, keep_price: false }).unwrap();
-    assert_eq!((departed.status, departed.departed_on), (Status::CheckedOut, Some(date(DAYS[1]))));
+    assert_eq!((departed.status(), departed.departed_on()), (Status::CheckedOut, Some(date(DAYS[1]))));
     assert_eq!(
         events(&departed),
         [TimelineEvent::CheckedIn, TimelineEvent::CheckedOut, TimelineEvent::DepartedEarly]
@@ -144,7 +144,7 @@ fn a_departure_on_the_day_of_arrival_releases_all_nights() {
     let (bench, guest) = in_house();
     let departed =
         desk(&bench, CheckOut { reservation: guest.id, penalty: None, keep_price: false }).unwrap();
-    assert_eq!(departed.departed_on, Some(date(DAYS[0])));
+    assert_eq!(departed.departed_on(), Some(date(DAYS[0])));
     assert_eq!(taken_on(&bench, DAYS), [0, 0, 0]);
     assert_eq!(bench.violations(), [] as [String; 0]);
 }
@@ -153,7 +153,7 @@ fn a_departure_on_the_day_of_arrival_releases_all_nights() {
 fn a_check_in_is_undone_on_the_same_day() {
     let (bench, guest) = in_house();
     let undone = undo(&bench, guest.id, DeskAction::CheckIn).unwrap();
-    assert_eq!((undone.status, undone.version), (Status::Confirmed, guest.version + 1));
+    assert_eq!((undone.status(), undone.version), (Status::Confirmed, guest.version + 1));
     assert_eq!(events(&undone), [TimelineEvent::CheckedIn, TimelineEvent::CheckInUndone]);
     // A retry returns the same reservation.
     assert_eq!(undo(&bench, guest.id, DeskAction::CheckIn), Ok(undone));
@@ -199,7 +199,7 @@ fn an_undone_departure_takes_its_nights_again_only_if_they_are_free() {
     cancel(&bench, &user("bob"), other.id).unwrap();
     bench.sent::<Search>();
     let undone = undo(&bench, guest.id, DeskAction::CheckOut).unwrap();
-    assert_eq!((undone.status, undone.departed_on), (Status::CheckedIn, None));
+    assert_eq!((undone.status(), undone.departed_on()), (Status::CheckedIn, None));
     assert_eq!(undone.timeline.last().unwrap().event, TimelineEvent::CheckOutUndone);
     assert_eq!(taken_on(&bench, DAYS), [1, 1, 1]);
     assert_eq!(bench.sent::<Search>().len(), 1);
@@ -207,7 +207,7 @@ fn an_undone_departure_takes_its_nights_again_only_if_they_are_free() {
     // The next departure is the booked one, and is undone without taking a night.
     bench.set_now(at("2026-11-27T08:00:00Z"));
     desk(&bench, CheckOut { reservation: guest.id, penalty: None, keep_price: false }).unwrap();
-    assert_eq!(undo(&bench, guest.id, DeskAction::CheckOut).unwrap().status, Status::CheckedIn);
+    assert_eq!(undo(&bench, guest.id, DeskAction::CheckOut).unwrap().status(), Status::CheckedIn);
     assert_eq!(bench.violations(), [] as [String; 0]);
 }
 
@@ -259,7 +259,7 @@ fn a_later_end_of_the_day_does_not_reopen_a_no_show_that_was_refunded() {
 fn an_undone_no_show_is_confirmed_again_and_nothing_is_refunded() {
     let (bench, marked) = absent();
     let undone = undo(&bench, marked.id, DeskAction::NoShow).unwrap();
-    assert_eq!((undone.status, undone.penalty(), undone.refund()), (Status::Confirmed, 0, None));
+    assert_eq!((undone.status(), undone.penalty(), undone.refund()), (Status::Confirmed, 0, None));
     assert_eq!(events(&undone), [TimelineEvent::NoShow, TimelineEvent::NoShowUndone]);
     assert_eq!(taken_on(&bench, DAYS), [1, 1, 1]);
     // Recorded again: the refund is sent once, although two timers fire.
@@ -291,7 +291,7 @@ fn a_night_that_is_over_is_taken_again_whatever_its_inventory_is_now() {
     bench.set_now(at("2026-11-24T23:30:00Z"));
     desk(&bench, NoShow { reservation: paid.id }).unwrap();
     undo(&bench, paid.id, DeskAction::NoShow).unwrap();
-    assert_eq!(desk(&bench, CheckIn { reservation: paid.id }).unwrap().status, Status::CheckedIn);
+    assert_eq!(desk(&bench, CheckIn { reservation: paid.id }).unwrap().status(), Status::CheckedIn);
     let last: Date = date(DAYS[0]);
     assert_eq!(taken(&bench, double(), last), 1);
     assert_eq!(bench.violations(), [] as [String; 0]);
@@ -306,7 +306,7 @@ fn a_no_show_of_last_evening_is_undone_after_midnight_unless_its_room_was_sold()
     let walk_in = hold(&bench, &desk_clerk(), offers.offers[0].quote.clone()).unwrap();
     assert_eq!(undo(&bench, marked.id, DeskAction::NoShow), Err(Refusal::SoldOut { night: date(DAYS[0]) }));
     cancel(&bench, &clerk, walk_in.id).unwrap();
-    assert_eq!(undo(&bench, marked.id, DeskAction::NoShow).unwrap().status, Status::Confirmed);
+    assert_eq!(undo(&bench, marked.id, DeskAction::NoShow).unwrap().status(), Status::Confirmed);
     assert_eq!(taken_on(&bench, DAYS), [1, 1, 1]);
     assert_eq!(bench.violations(), [] as [String; 0]);
 }
@@ -330,7 +330,7 @@ fn staff_sell_the_running_night_until_the_hotel_s_day_ends() {
     let (payment, details) = (DeskPayment::AtHotel, Default::default());
     let booking = BookForGuest { quote, guest: guest(), requests: None, reference: None, payment, details };
     let booked = bench.call(&desk_clerk(), booking).unwrap();
-    assert_eq!(desk(&bench, CheckIn { reservation: booked.id }).unwrap().status, Status::CheckedIn);
+    assert_eq!(desk(&bench, CheckIn { reservation: booked.id }).unwrap().status(), Status::CheckedIn);
     assert_eq!(taken_on(&bench, DAYS), [1, 0, 0]);
 
     bench.set_now(at("2026-11-25T05:00:00+01:00"));

@@ -2,11 +2,11 @@
 
 use crate::common::*;
 use contracts::reservations::{
-    CalendarChange, Configure, Hold, ImportHotels, InvalidField, Nights, PartyError, Quote, Refusal,
+    CalendarChange, Configure, Hold, ImportHotels, InvalidField, Nights, Owner, PartyError, Quote, Refusal,
     Restriction, SetCalendar, Settings, Status, TimelineEvent,
 };
 use contracts::search::{self, Search};
-use domain::{Date, HotelProfile};
+use domain::{Date, Hotel};
 use protocol::Principal;
 
 const DAY: &str = "2026-12-24";
@@ -16,13 +16,13 @@ fn a_hold_takes_rooms_notifies_search_and_expires_after_fifteen_minutes() {
     let bench = open();
     let double = hotel().room_types[0].id;
     let held = hold(&bench, &user("ann"), quote(&bench, nights(DAY, 3), 2)).unwrap();
-    assert_eq!(held.status, Status::Held);
-    assert_eq!((held.version, held.owner.as_str()), (1, "usr_ann"));
+    assert_eq!(held.status(), Status::Held);
+    assert_eq!((held.version, &held.owner), (1, &Owner::Account("usr_ann".into())));
     // Two rooms, three nights, 100.00 each, and 5 % city tax on top.
-    assert_eq!(held.quote.nightly, [20_000, 20_000, 20_000]);
+    assert_eq!(held.as_quote().nightly, [20_000, 20_000, 20_000]);
     assert_eq!(held.total().amount, 63_000);
-    assert_eq!(held.quote.taxes.iter().map(|tax| tax.amount).collect::<Vec<_>>(), [3_925, 3_000]);
-    assert_eq!(held.hold_expires_at, Some(bench.now().plus_secs(900)));
+    assert_eq!(held.taxes.iter().map(|tax| tax.amount).collect::<Vec<_>>(), [3_925, 3_000]);
+    assert_eq!(held.hold_expires_at(), Some(bench.now().plus_secs(900)));
     assert_eq!(held.id.slot(), hotel().id.slot());
     let rooms_taken = |taken: u32| {
         search::Command::from(search::UpdateTakenRooms {
@@ -51,7 +51,7 @@ fn a_hold_over_two_calendar_rows_takes_each_night_once() {
     let double = hotel().room_types[0].id;
     // 20800 is a multiple of 32.
     let first = Date(20_800);
-    let stay = domain::Stay::new(first.plus_days(-2), first.plus_days(2)).unwrap();
+    let stay = domain::StayDates::new(first.plus_days(-2), first.plus_days(2)).unwrap();
     let held = hold(&bench, &user("ann"), quote(&bench, stay, 1)).unwrap();
     let expected = [(-3, 0), (-2, 1), (-1, 1), (0, 1), (1, 1), (2, 0)];
     for (day, rooms) in expected {
@@ -65,7 +65,7 @@ fn a_hold_over_two_calendar_rows_takes_each_night_once() {
 #[test]
 fn a_refused_hold_has_a_reason_and_changes_nothing() {
     type Prepare = fn(&ReservationBench, &mut Quote);
-    fn reimport(bench: &ReservationBench, change: impl Fn(&mut HotelProfile)) {
+    fn reimport(bench: &ReservationBench, change: impl Fn(&mut Hotel)) {
         let mut changed = hotel();
         change(&mut changed);
         bench.call(&administrator(), ImportHotels { hotels: vec![changed] }).unwrap();
@@ -197,7 +197,7 @@ fn a_service_in_its_own_name_cannot_hold() {
     let refusal = invalid(InvalidField::NoOwner);
     assert_eq!(hold(&bench, &Principal::service("ui"), quote(&bench, nights(DAY, 1), 1)), Err(refusal));
     let held = hold(&bench, &guest_session("gst_1"), quote(&bench, nights(DAY, 1), 1)).unwrap();
-    assert_eq!(held.owner, "gst_1");
+    assert_eq!(held.owner, Owner::Session("gst_1".into()));
 }
 
 #[test]
@@ -224,7 +224,7 @@ fn a_stay_cannot_begin_before_the_hotels_local_date() {
         let id = hotel_in("grand", zone).id;
         let bench = open_with(hotel_in("grand", zone));
         let today = date(first);
-        let stay = |from: Date| domain::Stay::new(from, from.plus_days(1)).unwrap();
+        let stay = |from: Date| domain::StayDates::new(from, from.plus_days(1)).unwrap();
         assert!(!offers_at(&bench, id, stay(today), 1, 1).unwrap().is_empty(), "{zone}");
         assert_eq!(
             offers_at(&bench, id, stay(today.plus_days(-1)), 1, 1),
@@ -354,7 +354,7 @@ fn holds_of_a_clock_that_was_ahead_end_when_it_is_set_back() {
     let later = bench.now();
     let stay = nights("2028-02-01", 1);
     let ahead = hold(&bench, &user("bob"), quote(&bench, stay, 2)).unwrap();
-    assert!(ahead.hold_expires_at > Some(later));
+    assert!(ahead.hold_expires_at() > Some(later));
     bench.set_now(right);
     bench.reset_clock();
     assert_eq!((status(&bench, before.id), status(&bench, ahead.id)), (Status::Expired, Status::Expired));
@@ -362,7 +362,7 @@ fn holds_of_a_clock_that_was_ahead_end_when_it_is_set_back() {
 
     // Holds work, and end in time.
     let held = hold(&bench, &user("ann"), quote(&bench, nights(DAY, 1), 2)).unwrap();
-    assert_eq!(held.hold_expires_at, Some(right.plus_secs(900)));
+    assert_eq!(held.hold_expires_at(), Some(right.plus_secs(900)));
     bench.advance_secs(900);
     assert_eq!(status(&bench, held.id), Status::Expired);
     assert_eq!(bench.violations(), [] as [String; 0]);

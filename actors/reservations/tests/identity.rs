@@ -6,11 +6,11 @@ use contracts::reservations::{
     AddRoomType, CalendarChange, GetManagedHotel, ImportHotels, InvalidField, Nights, Precondition, PutHotel,
     Refusal, SetCalendar,
 };
-use domain::{Currency, HotelProfile, RatePlanId, RatePlanProfile, RoomTypeId, RoomTypeProfile};
+use domain::{Currency, Hotel, RatePlan, RatePlanId, RoomType, RoomTypeId};
 
 const DAY: &str = "2026-12-24";
 
-fn import(bench: &ReservationBench, hotel: HotelProfile) -> Result<HotelProfile, Refusal> {
+fn import(bench: &ReservationBench, hotel: Hotel) -> Result<Hotel, Refusal> {
     let id = hotel.id;
     bench.call(&administrator(), ImportHotels { hotels: vec![hotel] })?;
     assert_eq!(bench.violations(), [] as [String; 0]);
@@ -18,7 +18,7 @@ fn import(bench: &ReservationBench, hotel: HotelProfile) -> Result<HotelProfile,
 }
 
 /// The hotel of an import whose room types and rate plans have references: `double`, `single`, and `flexible`, `saver`.
-fn referenced() -> HotelProfile {
+fn referenced() -> Hotel {
     let mut hotel = hotel();
     for room_type in &mut hotel.room_types {
         room_type.reference = Some(room_type.name.to_lowercase());
@@ -29,7 +29,7 @@ fn referenced() -> HotelProfile {
     hotel
 }
 
-fn renamed(mut hotel: HotelProfile, room_type: &str, plan: &str) -> HotelProfile {
+fn renamed(mut hotel: Hotel, room_type: &str, plan: &str) -> Hotel {
     hotel.room_types[0].name = room_type.into();
     hotel.room_types[0].rate_plans[0].name = plan.into();
     // As an import line would have it: the reader knows no stored ids.
@@ -38,7 +38,7 @@ fn renamed(mut hotel: HotelProfile, room_type: &str, plan: &str) -> HotelProfile
     hotel
 }
 
-fn on_sale(hotel: &HotelProfile) -> Vec<&str> {
+fn on_sale(hotel: &Hotel) -> Vec<&str> {
     let active = hotel.room_types.iter().filter(|room_type| room_type.active);
     active.map(|room_type| room_type.name.as_str()).collect()
 }
@@ -103,14 +103,14 @@ fn references_are_adopted_by_name_and_kept_by_imports_without_them() {
 
 #[test]
 fn swapped_names_are_swapped_back_by_reference_only() {
-    let swap = |mut hotel: HotelProfile| {
+    let swap = |mut hotel: Hotel| {
         hotel.room_types[0].name = "Single".into();
         hotel.room_types[1].name = "Double".into();
         hotel
     };
     let bench = open_with(referenced());
     let after = import(&bench, swap(referenced())).unwrap();
-    let ids = |hotel: &HotelProfile| hotel.room_types.iter().map(|room| room.id).collect::<Vec<_>>();
+    let ids = |hotel: &Hotel| hotel.room_types.iter().map(|room| room.id).collect::<Vec<_>>();
     assert_eq!(ids(&after), ids(&hotel()));
     assert_eq!(after.room_types[0].name, "Single");
 }
@@ -123,7 +123,7 @@ fn a_new_name_that_was_an_old_one_is_another_room_type() {
     bench.call(&administrator(), PutHotel { hotel: by_staff, expect: Precondition::None }).unwrap();
     // Both the renamed room type and a new one under its old name.
     let mut both = hotel();
-    both.room_types.push(RoomTypeProfile { name: "Twin".into(), ..hotel().room_types[0].clone() });
+    both.room_types.push(RoomType { name: "Twin".into(), ..hotel().room_types[0].clone() });
     both.room_types[2].id = RoomTypeId::of_name(both.id, "Twin");
     let after = import(&bench, both).unwrap();
     assert_eq!(on_sale(&after), ["Double", "Single", "Twin"]);
@@ -196,7 +196,7 @@ fn the_number_of_discontinued_room_types_and_rate_plans_is_no_limit_and_does_not
 fn limits_count_what_is_on_sale() {
     let bench = open();
     let add = |name: String, active| {
-        let mut room_type = RoomTypeProfile { active, ..hotel().room_types[0].clone() };
+        let mut room_type = RoomType { active, ..hotel().room_types[0].clone() };
         room_type.id = RoomTypeId::of_name(hotel().id, &name);
         room_type.name = name;
         bench.call(&administrator(), AddRoomType { hotel: hotel().id, room_type, expect: None }).map(|_| ())
@@ -207,8 +207,8 @@ fn limits_count_what_is_on_sale() {
     let too_many = Refusal::Invalid(InvalidField::TooManyRoomTypes { max: 50 });
     assert_eq!(add("One more".into(), true), Err(too_many));
     assert_eq!(add("One more".into(), false), Ok(()));
-    let plans: Vec<RatePlanProfile> = (0..21)
-        .map(|number| RatePlanProfile {
+    let plans: Vec<RatePlan> = (0..21)
+        .map(|number| RatePlan {
             id: RatePlanId(u128::from(hotel().id.slot().number()) << 112 | number),
             name: format!("Plan {number}"),
             ..hotel().room_types[0].rate_plans[0].clone()
@@ -224,7 +224,7 @@ fn limits_count_what_is_on_sale() {
 fn a_room_type_that_is_added_has_a_name_and_a_reference_of_its_own() {
     let bench = open_with(referenced());
     let add = |name: &str, reference: Option<&str>, expect| {
-        let room_type = RoomTypeProfile {
+        let room_type = RoomType {
             name: name.into(),
             reference: reference.map(str::to_owned),
             ..hotel().room_types[0].clone()
@@ -242,7 +242,7 @@ fn a_room_type_that_is_added_has_a_name_and_a_reference_of_its_own() {
     );
     // An import finds it by its reference.
     let mut hotel = referenced();
-    hotel.room_types.push(RoomTypeProfile {
+    hotel.room_types.push(RoomType {
         name: "Royal suite".into(),
         reference: Some("suite".into()),
         id: RoomTypeId::of_reference(hotel.id, "suite"),
@@ -261,7 +261,7 @@ fn the_currency_changes_only_without_prices_and_reservations() {
         hotel.currency = "USD".parse().unwrap();
         hotel
     };
-    let in_use = |result: Result<HotelProfile, Refusal>, used: &str| {
+    let in_use = |result: Result<Hotel, Refusal>, used: &str| {
         let refusal = result.unwrap_err();
         assert!(matches!(refusal, Refusal::CurrencyInUse { currency: Currency::EUR, .. }), "{refusal:?}");
         assert!(refusal.to_string().contains(used), "{refusal}");
@@ -269,7 +269,7 @@ fn the_currency_changes_only_without_prices_and_reservations() {
     in_use(import(&bench, dollars()), "rooms are on sale");
     let offer = quote(&bench, nights(DAY, 1), 1);
     let held = hold(&bench, &user("ann"), quote(&bench, nights("2026-12-20", 1), 1)).unwrap();
-    let off_sale = HotelProfile { active: false, ..hotel() };
+    let off_sale = Hotel { active: false, ..hotel() };
     import(&bench, off_sale.clone()).unwrap();
     in_use(import(&bench, dollars()), "held or sold, first on 2026-12-20");
     cancel(&bench, &user("ann"), held.id).unwrap();

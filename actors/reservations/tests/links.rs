@@ -86,7 +86,7 @@ fn a_link_opens_bookings_of_every_kind_of_owner_and_grants_no_other_rights() {
         // The subject of a link is one only when the pages name it.
         let forged = client(&held.link().subject());
         assert_eq!(read(&fixture.bench, &forged, held.id), Err(Refusal::NoSuchReservation));
-        assert_eq!(cancel(&fixture.bench, &with_link, held.id).unwrap().status, Status::Cancelled);
+        assert_eq!(cancel(&fixture.bench, &with_link, held.id).unwrap().status(), Status::Cancelled);
         cancel(&fixture.bench, &owner, other.id).unwrap();
     }
     assert_eq!(fixture.bench.violations(), [] as [String; 0]);
@@ -161,10 +161,7 @@ fn a_changed_mail_address_gets_a_new_link_and_the_old_mailbox_loses_its_own() {
     let ann = user("ann");
     let change = |caller: &Principal, reservation: ReservationId, email: &str, name: &str| {
         let guest = Some(Guest { name: name.into(), email: email.into(), phone: None });
-        fixture.bench.call(
-            caller,
-            Modify { reservation, expect: None, guest, requests: None, details: Default::default() },
-        )
+        fixture.bench.call(caller, Modify { guest, ..Modify::new(reservation) })
     };
     let booked = fixture.confirmed(&ann);
     let renamed = change(&ann, booked.id, "guest@example.org", "Ann").unwrap();
@@ -357,6 +354,6 @@ fn a_cancelled_booking_keeps_its_link() {
     let fixture = Fixture::new();
     let booked = fixture.confirmed(&user("ann"));
     let request = Cancel { reservation: booked.id, expect: None, penalty: None };
-    assert_eq!(fixture.bench.call(&bearer(booked.id, 1), request).unwrap().status, Status::Cancelled);
+    assert_eq!(fixture.bench.call(&bearer(booked.id, 1), request).unwrap().status(), Status::Cancelled);
     assert_eq!(fixture.open(booked.id, 1), Ok(1));
 }

@@ -26,6 +26,7 @@ mod reconciliation;
 mod review_invitations;
 mod reviews;
 mod services;
+mod stays;
 mod stored;
 mod terms;
 mod test_clock;

@@ -7,7 +7,7 @@ use crate::common::*;
 use contracts::reservations::{
     CalendarChange, Nights, PaymentFailed, Quote, Refusal, Reservation, SetCalendar, Status,
 };
-use domain::{Date, PaymentId, Stay};
+use domain::{Date, PaymentId, StayDates};
 use proptest::prelude::*;
 
 #[derive(Debug, Clone)]
@@ -58,7 +58,7 @@ struct Model {
 impl Model {
     fn taken(&self, room: usize, night: Date) -> u32 {
         let live = self.known.iter().filter(|known| known.room == room && known.status.takes_rooms());
-        live.filter(|known| known.reservation.stay().nights().any(|at| at == night))
+        live.filter(|known| known.reservation.dates().nights().any(|at| at == night))
             .map(|known| known.rooms)
             .sum()
     }
@@ -90,7 +90,7 @@ proptest! {
             match step {
                 Step::Hold { room, day, nights, rooms } => {
                     let first = today.plus_days(day);
-                    let stay = Stay::new(first, first.plus_days(nights)).unwrap();
+                    let stay = StayDates::new(first, first.plus_days(nights)).unwrap();
                     let full = stay.nights().find(|night| model.rooms(room, *night) < model.taken(room, *night) + rooms);
                     let name = &hotel.room_types[room].name;
                     let offer = offers(&bench, stay, rooms, rooms).unwrap().into_iter().find(|offer| offer.quote.room_name == *name);
@@ -132,7 +132,7 @@ proptest! {
                 Step::Pay(index) if !model.known.is_empty() => {
                     let index = index % model.known.len();
                     let known = &model.known[index];
-                    let (room, rooms, stay) = (known.room, known.rooms, known.reservation.stay());
+                    let (room, rooms, stay) = (known.room, known.rooms, known.reservation.dates());
                     let first_payment = !known.paid;
                     let free = stay.nights().all(|night| model.rooms(room, night) >= model.taken(room, night) + rooms);
                     let begun = stay.check_in() < reservations::zone::today(&reservations::zone::named("Europe/Berlin"), bench.now());
@@ -194,13 +194,13 @@ fn pick(known: &mut [Modelled], index: usize) -> Option<&mut Modelled> {
 /// A quote from a time when rooms were left.
 fn earlier_quote(
     bench: &ReservationBench,
-    hotel: &domain::HotelProfile,
+    hotel: &domain::Hotel,
     room: usize,
-    stay: Stay,
+    stay: StayDates,
     rooms: u32,
 ) -> Quote {
     let room_type = &hotel.room_types[room];
-    let far = Stay::new(stay.check_in().plus_days(200), stay.check_out().plus_days(200)).unwrap();
+    let far = StayDates::new(stay.check_in().plus_days(200), stay.check_out().plus_days(200)).unwrap();
     let mut offer = offers(bench, far, 1, 1)
         .unwrap()
         .into_iter()

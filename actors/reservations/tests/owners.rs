@@ -9,7 +9,7 @@ use contracts::reservations::{
 };
 use contracts::scope;
 use contracts::search::{self, Search};
-use domain::{HotelId, HotelProfile, RoomTypeId, TimeOfDay};
+use domain::{Hotel, HotelId, RoomTypeId, TimeOfDay};
 use protocol::{Principal, Variant};
 use reservations::Reservations;
 use token::ClusterKey;
@@ -68,8 +68,7 @@ fn a_change_requires_the_expected_version() {
     let change = |expect, name: &str, requests: Option<&str>| {
         let guest = Some(Guest { name: name.into(), ..guest() });
         let requests = Some(requests.map(str::to_owned));
-        bench
-            .call(&ann, Modify { reservation: held.id, expect, guest, requests, details: Default::default() })
+        bench.call(&ann, Modify { expect, guest, requests, ..Modify::new(held.id) })
     };
     let changed = change(Some(1), "Ann", Some("Quiet, please.")).unwrap();
     assert_eq!((changed.version, changed.guest.name.as_str()), (2, "Ann"));
@@ -122,7 +121,7 @@ fn lists_are_filtered_and_paged() {
         bench.advance_secs(1);
         let quote = quote(&bench, nights(DAY, 1), 1);
         let quote = Quote {
-            stay: domain::Stay::new(date(DAY).plus_days(day), date(DAY).plus_days(day + 1)).unwrap(),
+            stay: domain::StayDates::new(date(DAY).plus_days(day), date(DAY).plus_days(day + 1)).unwrap(),
             ..quote
         };
         let reference = Some(format!("P-{}", day % 3));
@@ -240,7 +239,7 @@ fn the_front_desk_checks_guests_in_and_out_and_marks_no_shows() {
     where
         M: Variant<Contract = Contract, Reply = Reservation>,
     {
-        bench.call(clerk, request).map(|found| found.status)
+        bench.call(clerk, request).map(|found| found.status())
     }
     let hour = |day: &str, hour| LocalTime { date: date(day), time: TimeOfDay::hour(hour) };
     let (from, until) = (hour("2026-11-24", 0), Some(hour("2026-11-26", 11)));
@@ -275,11 +274,7 @@ fn the_front_desk_checks_guests_in_and_out_and_marks_no_shows() {
     assert_eq!(bench.violations(), [] as [String; 0]);
 }
 
-fn import(
-    bench: &ReservationBench,
-    caller: &Principal,
-    hotel: HotelProfile,
-) -> Result<(u32, u32, u32), Refusal> {
+fn import(bench: &ReservationBench, caller: &Principal, hotel: Hotel) -> Result<(u32, u32, u32), Refusal> {
     let imported = bench.call(caller, ImportHotels { hotels: vec![hotel] })?;
     Ok((imported.created, imported.updated, imported.unchanged))
 }
@@ -293,7 +288,7 @@ fn imports_create_update_and_leave_unchanged() {
     assert_eq!(bench.sent::<Search>(), [search::Command::from(update)]);
     assert_eq!(import(&bench, &admin, hotel()), Ok((0, 0, 1)));
     assert_eq!(bench.sent::<Search>(), []);
-    let renamed = HotelProfile { name: "Petit Hotel".into(), ..hotel() };
+    let renamed = Hotel { name: "Petit Hotel".into(), ..hotel() };
     assert_eq!(import(&bench, &staff(hotel().id), renamed.clone()), Ok((0, 1, 0)));
     assert_eq!(bench.sent::<Search>().len(), 1);
     // Missing room types and rate plans go off sale; a second import changes nothing.
@@ -304,12 +299,12 @@ fn imports_create_update_and_leave_unchanged() {
     assert_eq!(import(&bench, &admin, smaller), Ok((0, 0, 1)));
     let found = offers(&bench, nights(DAY, 1), 1, 1).unwrap();
     assert_eq!(found.iter().map(|offer| offer.quote.plan_name.as_str()).collect::<Vec<_>>(), ["Flexible"]);
-    let refused: [(Principal, HotelProfile, Refusal); 5] = [
+    let refused: [(Principal, Hotel, Refusal); 5] = [
         (staff(hotel_in("other", "UTC").id), hotel(), Refusal::NotYourHotel),
         (staff(hotel().id), hotel_in("other", "UTC"), Refusal::NotYourHotel),
         (
             admin.clone(),
-            HotelProfile { reference: "grander".into(), ..hotel() },
+            Hotel { reference: "grander".into(), ..hotel() },
             Refusal::Invalid(InvalidField::HotelId),
         ),
         (admin.clone(), hotel_in("grand", "Europe/Atlantis"), Refusal::Invalid(InvalidField::NoSuchTimeZone)),
@@ -427,10 +422,10 @@ fn the_calendar_sets_prices_and_refuses_invalid_changes() {
 #[test]
 fn a_hotel_is_written_on_the_expected_version() {
     let bench = open();
-    let put = |hotel: HotelProfile, expect| {
+    let put = |hotel: Hotel, expect| {
         bench.call(&administrator(), PutHotel { hotel, expect }).map(|managed| managed.version)
     };
-    let named = |name: &str| HotelProfile { name: name.into(), ..hotel() };
+    let named = |name: &str| Hotel { name: name.into(), ..hotel() };
     assert_eq!(put(named("A"), Precondition::Absent), Err(Refusal::ReferenceTaken));
     assert_eq!(put(named("A"), Precondition::Version(1)), Ok(2));
     assert_eq!(put(named("B"), Precondition::Version(1)), Err(Refusal::Changed));
@@ -449,5 +444,5 @@ fn a_hotel_is_written_on_the_expected_version() {
     assert_eq!(managed(&staff(hotel().id), None, 10), [hotel().id]);
     // Everybody may read a hotel, but not its mail address.
     let found = bench.call(&Principal::anonymous(), GetHotel { hotel: hotel().id }).unwrap();
-    assert_eq!(found, HotelProfile { email: None, ..named("B") });
+    assert_eq!(found, Hotel { email: None, ..named("B") });
 }

@@ -6,7 +6,7 @@ use contracts::reservations::{
     CalendarChange, GetPayable, Nights, PaymentFailed, PaymentSucceeded, Refund, RefundChanged, RefundStatus,
     Refusal, Reservation, SetCalendar, Status, TimelineEvent,
 };
-use domain::{Money, PaymentId, RefundId, Stay};
+use domain::{Money, PaymentId, RefundId, StayDates};
 use protocol::Principal;
 use reservations::{Effect, Occasion, Recipient};
 
@@ -45,13 +45,13 @@ fn a_paid_hold_is_confirmed_and_mailed_once() {
     assert_eq!((payable.hotel_city.as_str(), payable.hotel_country.as_str()), ("München", "DE"));
     // Starting a payment does not extend the hold. A card that the bank accepts extends it by ten minutes, once.
     assert_eq!(
-        read(&bench, &user("ann"), held.id).unwrap().hold_expires_at,
+        read(&bench, &user("ann"), held.id).unwrap().hold_expires_at(),
         Some(held.created_at.plus_secs(900))
     );
     accept_payment(&bench, held.id, 7);
     accept_payment(&bench, held.id, 7);
     assert_eq!(
-        read(&bench, &user("ann"), held.id).unwrap().hold_expires_at,
+        read(&bench, &user("ann"), held.id).unwrap().hold_expires_at(),
         Some(held.created_at.plus_secs(1500))
     );
     bench.advance_secs(1499);
@@ -71,7 +71,7 @@ fn a_paid_hold_is_confirmed_and_mailed_once() {
     assert_eq!(bench.sent::<Payments>(), []);
     let confirmed = read(&bench, &user("ann"), held.id).unwrap();
     assert_eq!((confirmed.first_payment(), confirmed.paid()), (Some(PaymentId(7)), 21_000));
-    assert_eq!(confirmed.hold_expires_at, None);
+    assert_eq!(confirmed.hold_expires_at(), None);
     bench.advance_secs(86_400);
     assert_eq!(status(&bench, held.id), Status::Confirmed);
     assert_eq!(bench.violations(), [] as [String; 0]);
@@ -99,7 +99,7 @@ fn a_payment_is_quoted_or_refused_with_a_reason() {
     assert_eq!(answer(&bench, held.id, 2), Ok(10_500));
     // Declined cards do not extend the hold, however many payments are started.
     assert_eq!(
-        read(&bench, &user("ann"), held.id).unwrap().hold_expires_at,
+        read(&bench, &user("ann"), held.id).unwrap().hold_expires_at(),
         Some(held.created_at.plus_secs(900))
     );
     assert_eq!(
@@ -157,7 +157,7 @@ fn refund_changed(
     status: payments::RefundStatus,
     (refunded, pending, failed): (i64, i64, i64),
 ) -> Reservation {
-    let (id, amount) = (reservation.id, Money::new(1, reservation.currency()));
+    let (id, amount) = (reservation.id, Money::new(1, reservation.currency));
     let (payment, refund) = (PaymentId(payment), RefundId(1));
     let changed = RefundChanged {
         reservation: id,
@@ -202,14 +202,14 @@ fn a_late_payment_is_refunded_in_full() {
         (&wrong, 5, 10_499, Status::Expired, Some(RefundStatus::Pending)),
     ];
     for (reservation, payment, amount, after, refunding) in table {
-        let sum = Money::new(amount, reservation.currency());
+        let sum = Money::new(amount, reservation.currency);
         pay_sum(&bench, reservation, payment, sum);
         assert_eq!(
             bench.sent::<Payments>(),
             [refund(reservation.id, payment, amount, RefundReason::TooLate)]
         );
         let found = read(&bench, &ann, reservation.id).unwrap();
-        assert_eq!(found.status, after);
+        assert_eq!(found.status(), after);
         assert_eq!(found.refund().map(|refund| refund.status), refunding);
         assert_eq!(found.timeline.last().unwrap().event, TimelineEvent::PaidTooLate);
         assert_eq!(bench.effects(), []);
@@ -341,7 +341,7 @@ fn the_cancellation_fee_follows_the_policy_in_the_hotels_time_zone() {
         );
         let cancelled = cancel(&bench, &user("ann"), paid.id).unwrap();
         assert_eq!(
-            (cancelled.status, cancelled.penalty()),
+            (cancelled.status(), cancelled.penalty()),
             (Status::Cancelled, 10_500 - back),
             "{zone} {when}"
         );
@@ -357,7 +357,7 @@ fn daylight_saving_time_does_not_move_a_deadline() {
     // Summer time begins in the night before 28 March 2027 in Berlin: 24 hours before 15:00 CEST is 14:00 CET.
     let bench = open();
     let paid = confirmed(&bench, &user("ann"), nights("2027-03-28", 1));
-    assert_eq!(paid.quote.policy.free_until, Some(at("2027-03-27T13:00:00Z")));
+    assert_eq!(paid.policy.free_until, Some(at("2027-03-27T13:00:00Z")));
     bench.set_now(at("2027-03-27T13:00:01Z"));
     assert_eq!(cancel(&bench, &user("ann"), paid.id).unwrap().penalty(), 8_400);
 }
@@ -444,9 +444,9 @@ fn a_refund_that_fails_before_the_cancellation_is_part_of_what_is_owed() {
 fn a_stay_of_sixty_nights_is_held_and_released() {
     let bench = open();
     let from = date(DAY);
-    let stay = Stay::new(from, from.plus_days(60)).unwrap();
+    let stay = StayDates::new(from, from.plus_days(60)).unwrap();
     let held = hold(&bench, &user("ann"), quote(&bench, stay, 2)).unwrap();
-    assert_eq!(held.quote.nightly.len(), 60);
+    assert_eq!(held.as_quote().nightly.len(), 60);
     cancel(&bench, &user("ann"), held.id).unwrap();
     assert_eq!(bench.violations(), [] as [String; 0]);
 }

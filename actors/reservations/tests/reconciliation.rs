@@ -66,7 +66,7 @@ fn a_payment_whose_event_was_lost_confirms_its_reservation() {
     assert!(differs(&bench, &payment));
     assert_eq!(reconcile(&bench, &payment), (FindingOutcome::Confirmed, None));
     let found = read(&bench, &payments(), waiting.id).unwrap();
-    assert_eq!((found.status, found.refunded()), (Status::Confirmed, 500));
+    assert_eq!((found.status(), found.refunded()), (Status::Confirmed, 500));
     assert!(!differs(&bench, &payment));
     assert_eq!(reconcile(&bench, &payment), (FindingOutcome::Agreed, None));
     // The rooms of an expired hold are taken again while they are free.
@@ -122,7 +122,7 @@ fn a_cancellation_that_was_lost_is_entered_again() {
         assert!(differs(&bench, &payment));
         assert_eq!(reconcile(&bench, &payment), (FindingOutcome::Cancelled, None));
         let found = read(&bench, &ann, reservation.id).unwrap();
-        assert_eq!((found.status, found.refunded(), found.penalty()), (Status::Cancelled, 2_100, 8_400));
+        assert_eq!((found.status(), found.refunded(), found.penalty()), (Status::Cancelled, 2_100, 8_400));
         assert_eq!(
             (found.first_payment(), found.paid(), found.totals().balance),
             (Some(payment.payment), 8_400, 0)

@@ -98,7 +98,7 @@ fn stored_rows_are_read_and_written_unchanged() {
     ] {
         let found = listing(&owner, &old);
         assert_eq!(found, listing(&owner, &today));
-        assert_eq!(found.iter().map(|found| found.status).collect::<Vec<_>>(), [status]);
+        assert_eq!(found.iter().map(|found| found.status()).collect::<Vec<_>>(), [status]);
     }
     assert_eq!(rows(&today), fixture, "the stored form has changed: add a version beside the old one");
 }

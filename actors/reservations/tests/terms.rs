@@ -4,7 +4,7 @@
 use crate::common::*;
 use contracts::reservations::{CheckIn, LocalTime, NoShow, Refusal};
 use contracts::search::{Command, Search};
-use domain::{HotelProfile, MealPlan, TimeOfDay};
+use domain::{Hotel, MealPlan, TimeOfDay};
 
 fn time(text: &str) -> TimeOfDay {
     text.parse().unwrap()
@@ -18,7 +18,7 @@ fn state_hours(bench: &ReservationBench, check_in: &str, check_out: &str) {
 }
 
 /// The versions of the hotel that were sent to search since the last call.
-fn terms(bench: &ReservationBench) -> Vec<HotelProfile> {
+fn terms(bench: &ReservationBench) -> Vec<Hotel> {
     let hotel = |command| if let Command::UpdateHotel(update) = command { Some(update.hotel) } else { None };
     bench.sent::<Search>().into_iter().filter_map(hotel).collect()
 }
@@ -27,14 +27,14 @@ fn terms(bench: &ReservationBench) -> Vec<HotelProfile> {
 fn deadlines_are_counted_from_the_hours_that_the_hotel_stated_when_it_sold_the_stay() {
     let bench = open();
     let before = confirmed(&bench, &user("ann"), nights("2026-12-24", 1));
-    assert_eq!(before.quote.policy.free_until, Some(at("2026-12-23T14:00:00Z")));
+    assert_eq!(before.policy.free_until, Some(at("2026-12-23T14:00:00Z")));
     terms(&bench);
     state_hours(&bench, "16:30", "10:15");
     let sent = terms(&bench);
     assert_eq!(sent.iter().map(|hotel| hotel.times.check_in).collect::<Vec<_>>(), [time("16:30")]);
     let after = confirmed(&bench, &user("ann"), nights("2026-12-24", 1));
-    assert_eq!(after.quote.policy.free_until, Some(at("2026-12-23T15:30:00Z")));
-    assert_eq!(read(&bench, &user("ann"), before.id).unwrap().quote.policy, before.quote.policy);
+    assert_eq!(after.policy.free_until, Some(at("2026-12-23T15:30:00Z")));
+    assert_eq!(read(&bench, &user("ann"), before.id).unwrap().policy, before.policy);
 
     // At 16:00 at the hotel, one of them is free to cancel, and the other is not.
     bench.set_now(at("2026-12-23T15:00:00Z"));
@@ -83,7 +83,8 @@ fn a_stay_keeps_the_meals_with_which_it_was_offered() {
     }
     let held = hold(&bench, &ann, offered).unwrap();
     let later = confirmed(&bench, &ann, nights("2026-12-28", 1));
-    let meals = [unstated.id, held.id, later.id].map(|id| read(&bench, &ann, id).unwrap().quote.meal_plan);
+    let meals =
+        [unstated.id, held.id, later.id].map(|id| read(&bench, &ann, id).unwrap().lead_stay().meal_plan);
     assert_eq!(meals, [None, Some(MealPlan::Breakfast), Some(MealPlan::RoomOnly)]);
     assert_eq!(bench.violations(), [] as [String; 0]);
 }

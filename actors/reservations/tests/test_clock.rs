@@ -9,7 +9,7 @@ use contracts::reservations::{
     InvalidField, ListTestClocks, NoShow, Refusal, Reservation, Status, TEST_CLOCK_DAYS_MAX, TestClock,
     TimelineEvent, Undo,
 };
-use domain::{HotelId, HotelProfile};
+use domain::{Hotel, HotelId};
 use protocol::{Principal, Timestamp};
 
 const DAY_SECS: i64 = 86_400;
@@ -32,7 +32,7 @@ fn last(reservation: &Reservation) -> (Timestamp, TimelineEvent) {
     reservation.timeline.last().map(|last| (last.at, last.event)).unwrap()
 }
 
-fn other() -> HotelProfile {
+fn other() -> Hotel {
     hotel_in("other", "Asia/Tokyo")
 }
 
@@ -54,7 +54,7 @@ fn an_advance_ends_holds_in_order_each_at_its_time() {
     assert_eq!(clock.now, start.plus_secs(30 * DAY_SECS));
     for (held, at) in [(&first, 15 * 60), (&second, 16 * 60)] {
         let expired = read(&bench, &ann, held.id).unwrap();
-        assert_eq!(expired.status, Status::Expired);
+        assert_eq!(expired.status(), Status::Expired);
         assert_eq!(last(&expired), (start.plus_secs(at), TimelineEvent::Expired));
     }
     // The events have these times, too.
@@ -86,7 +86,7 @@ fn a_hotel_with_a_clock_goes_on_at_the_normal_pace() {
     let quote = quote(&bench, nights("2027-03-01", 1), 1);
     assert_eq!(quote.expires_at, at("2027-03-01T10:30:00Z"));
     let held = hold(&bench, &user("ann"), quote).unwrap();
-    assert_eq!(held.hold_expires_at, Some(at("2027-03-01T10:15:00Z")));
+    assert_eq!(held.hold_expires_at(), Some(at("2027-03-01T10:15:00Z")));
     bench.advance_secs(14 * 60);
     assert_eq!(status(&bench, held.id), Status::Held);
     bench.advance_secs(60);
@@ -115,8 +115,11 @@ fn deadlines_the_front_desk_and_refunds_follow_the_clock() {
     // Free cancellation has ended, and nobody has arrived yet.
     advance(&bench, at("2026-12-24T08:00:00Z"));
     let cancelled = cancel(&bench, &ann, late.id).unwrap();
-    assert_eq!((cancelled.penalty(), last(&cancelled).0), (late.quote.penalty(), at("2026-12-24T08:00:00Z")));
-    assert!(late.quote.penalty() > 0);
+    assert_eq!(
+        (cancelled.penalty(), last(&cancelled).0),
+        (late.as_quote().penalty(), at("2026-12-24T08:00:00Z"))
+    );
+    assert!(late.as_quote().penalty() > 0);
     assert!(matches!(
         bench.call(&desk, NoShow { reservation: absent.id }),
         Err(Refusal::OutsideHours { .. })
@@ -225,7 +228,7 @@ fn a_deleted_clock_leaves_a_sound_hotel_at_the_time_of_the_server() {
     assert_eq!(status(&bench, open_hold.id), Status::Expired);
     // Later changes keep the order of the timeline.
     let out = contracts::reservations::CheckOut { reservation: stays.id, penalty: None, keep_price: false };
-    assert_eq!(bench.call(&desk, out).unwrap().status, Status::CheckedOut);
+    assert_eq!(bench.call(&desk, out).unwrap().status(), Status::CheckedOut);
     let now = hold(&bench, &ann, quote(&bench, nights("2026-12-24", 1), 1)).unwrap();
     bench.advance_secs(15 * 60);
     assert_eq!(status(&bench, now.id), Status::Expired);

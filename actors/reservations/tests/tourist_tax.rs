@@ -6,7 +6,7 @@ use contracts::reservations::{
     BookForGuest, ChangeStatus, ChangeStay, DeskPayment, GetOffers, InvalidField, PartyError, Quote, Refusal,
     Reservation, WithdrawChange,
 };
-use domain::{HotelProfile, Stay, TaxDue, TouristTax};
+use domain::{Hotel, StayDates, TaxDue, TouristTax};
 use protocol::Principal;
 use serde_json::{Value, json};
 
@@ -17,14 +17,14 @@ fn tax(name: &str, due: TaxDue) -> TouristTax {
 /// A hotel with a tax that is paid online, and one that is paid at the hotel.
 fn open_taxed() -> ReservationBench {
     let tourist_taxes = vec![tax("City tax", TaxDue::Online), tax("Kurtaxe", TaxDue::AtHotel)];
-    open_with(HotelProfile { tourist_taxes, ..hotel() })
+    open_with(Hotel { tourist_taxes, ..hotel() })
 }
 
 /// The quote of the first offer for two rooms.
 fn party_quote(
     bench: &ReservationBench,
     caller: &Principal,
-    stay: Stay,
+    stay: StayDates,
     guests: u32,
     children: Option<&[u8]>,
     change_of: Option<&Reservation>,
@@ -43,7 +43,7 @@ fn party(quote: &Quote) -> (Vec<u8>, i64) {
 }
 
 fn stored_party(bench: &ReservationBench, reservation: &Reservation) -> (Vec<u8>, i64) {
-    party(&read(bench, &user("ann"), reservation.id).unwrap().quote)
+    party(&read(bench, &user("ann"), reservation.id).unwrap().as_quote())
 }
 
 #[test]
@@ -59,10 +59,10 @@ fn an_offer_has_the_tax_that_is_paid_online_and_the_one_at_the_hotel() {
     assert_eq!(family.penalty(), plain.penalty(), "the tax is not part of a fee");
     assert!(plain.penalty() > 0);
     let held = hold(&bench, &user("ann"), family.clone()).unwrap();
-    assert_eq!(held.quote, family);
+    assert_eq!(Quote { expires_at: family.expires_at, ..held.as_quote() }, family);
     // Without ages, all guests are adults.
     let adults = hold(&bench, &user("ann"), quote(&bench, nights("2027-01-04", 2), 1)).unwrap();
-    assert_eq!(stored_party(&bench, &adults), (vec![], i64::from(adults.quote.guests) * 2 * 300));
+    assert_eq!(stored_party(&bench, &adults), (vec![], i64::from(adults.guests()) * 2 * 300));
     // Bookings keep the taxes that they were made with.
     change_hotel(&bench, |hotel| hotel.tourist_taxes.clear()).unwrap();
     assert_eq!(stored_party(&bench, &held), (vec![9, 10], 1_800));
@@ -100,7 +100,7 @@ fn staff_books_for_a_family() {
     let (payment, details) = (DeskPayment::AtHotel, Default::default());
     let request = BookForGuest { quote, guest: guest(), requests: None, reference: None, payment, details };
     let booked = bench.call(&clerk, request).unwrap();
-    assert_eq!(party(&read(&bench, &clerk, booked.id).unwrap().quote), (vec![2], 600));
+    assert_eq!(party(&read(&bench, &clerk, booked.id).unwrap().as_quote()), (vec![2], 600));
 }
 
 #[test]

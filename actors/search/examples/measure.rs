@@ -3,7 +3,7 @@
 use std::time::{Duration, Instant};
 
 use contracts::search::{CityName, FindHotels, ListHotels, Night, Sort, UpdateHotel, UpdateNights};
-use domain::{Date, HotelId, HotelProfile, RatePlanId, RoomTypeId, Stay};
+use domain::{Date, Hotel, HotelId, RatePlanId, RoomTypeId, StayDates};
 use gazetteer::{Cities, Lookup, Rank};
 use group::testing::Bench;
 use poem_openapi::types::{ParseFromJSON, ToJSON};
@@ -16,7 +16,7 @@ fn main() {
     measure_cities();
     println!("with cities: {} kB resident", resident());
     let start = Instant::now();
-    let demo: Vec<HotelProfile> = demo::hotels().collect();
+    let demo: Vec<Hotel> = demo::hotels().collect();
     println!("{} hotels generated in {:?}", demo.len(), start.elapsed());
     let model =
         demo.iter().find(|hotel| hotel.city == "Berlin" && hotel.room_types.len() >= 3).expect("Berlin");
@@ -54,13 +54,13 @@ fn measure_cities() {
     }
 }
 
-fn apply(bench: &Bench<Search>, hotel: HotelProfile) {
+fn apply(bench: &Bench<Search>, hotel: Hotel) {
     let update = UpdateHotel { hotel, at: Timestamp(1) };
     bench.call(&Principal::service("reservations"), update).expect("updates are not refused");
 }
 
 /// Measures a city with `count` variants of a hotel at different prices, a tenth of whose nights are set.
-fn measure_city(model: &HotelProfile, count: usize) {
+fn measure_city(model: &Hotel, count: usize) {
     let bench = Bench::new(Search::new());
     for number in 0..count {
         let mut hotel = model.clone();
@@ -114,7 +114,7 @@ fn measure_json(bench: &Bench<Search>) {
 }
 
 fn search_berlin(day: i32, sort: Sort) -> FindHotels {
-    let stay = Stay::new(Date(20_800 + day), Date(20_803 + day)).expect("a stay");
+    let stay = StayDates::new(Date(20_800 + day), Date(20_803 + day)).expect("a stay");
     FindHotels {
         city: CityName::Name("Berlin".into()),
         stay: Some(stay),

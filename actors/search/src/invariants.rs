@@ -6,7 +6,7 @@ use contracts::search::ReviewStatus;
 use domain::HotelId;
 use group::View;
 
-use crate::index::{Hotel, Index};
+use crate::index::{Index, IndexedHotel};
 use crate::reviews::{PENDING, PUBLISHED, RATINGS, REVIEWS, StoredReview};
 use crate::state::{AS_OF, HOTELS, NIGHTS, PHOTO_FILES, PHOTOS};
 use gazetteer::{Cities, Rank};
@@ -61,7 +61,7 @@ fn the_index_matches_the_store(
     view: &View<'_>,
     index: &Index,
     cities: &Cities,
-    hotel: &Hotel,
+    hotel: &IndexedHotel,
 ) -> Option<String> {
     if hotel.active && index.city(hotel.city).is_none() {
         return Some(format!("the city of {} has no hotels", hotel.id));
@@ -72,7 +72,7 @@ fn the_index_matches_the_store(
     let mut fresh = Index::default();
     fresh.add_stored(view, cities, hotel.id, &stored);
     // The bits of amenities and the numbers of zones depend on the order in which they were added; the names are compared.
-    let comparable = |hotel: &Hotel| Hotel { amenity_bits: 0, zone: 0, ..hotel.clone() };
+    let comparable = |hotel: &IndexedHotel| IndexedHotel { amenity_bits: 0, zone: 0, ..hotel.clone() };
     (fresh.hotel(hotel.id).map(comparable) != Some(comparable(hotel)))
         .then(|| format!("the index and the store differ in {}", hotel.id))
 }

@@ -25,7 +25,7 @@ mod state;
 use std::sync::{PoisonError, RwLock, RwLockReadGuard, RwLockWriteGuard};
 
 use contracts::search::{Answer, Command, Night, Query, Refusal, Reply};
-use domain::{Date, HotelId, HotelProfile, RoomTypeId};
+use domain::{Date, Hotel, HotelId, RoomTypeId};
 use group::{Cost, Service, Turn, View};
 use protocol::{Principal, Timestamp};
 use serde::{Deserialize, Serialize};
@@ -68,7 +68,7 @@ pub enum Timer {}
 #[derive(Debug)]
 pub enum Note {
     /// A hotel and its calendar.
-    Hotel { profile: Box<HotelProfile>, nights: Vec<(RoomTypeId, Date, Night)> },
+    Hotel { profile: Box<Hotel>, nights: Vec<(RoomTypeId, Date, Night)> },
     /// Some nights of a room type.
     Nights { hotel: HotelId, room_type: RoomTypeId, nights: Vec<(Date, Night)> },
     /// Past nights of a room type were removed.

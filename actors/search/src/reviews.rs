@@ -1,7 +1,7 @@
 //! The stored reviews, and the rating that results from them.
 
 use contracts::search::{RATED_FROM, Review, ReviewAnswer, ReviewStatus, ReviewText};
-use domain::{Date, HotelId, HotelProfile, ReservationId, ReviewId};
+use domain::{Date, Hotel, HotelId, ReservationId, ReviewId};
 use group::Tree;
 use protocol::Timestamp;
 use serde::{Deserialize, Serialize};
@@ -82,9 +82,9 @@ impl Ratings {
 }
 
 /// The profile of a hotel with the rating that is shown: that of its guests, as soon as there are enough reviews.
-pub(crate) fn rated(profile: HotelProfile, ratings: Option<Ratings>) -> HotelProfile {
+pub(crate) fn rated(profile: Hotel, ratings: Option<Ratings>) -> Hotel {
     let rating_tenths = ratings.and_then(Ratings::tenths).unwrap_or(profile.rating_tenths);
-    HotelProfile { rating_tenths, ..profile }
+    Hotel { rating_tenths, ..profile }
 }
 
 #[cfg(test)]

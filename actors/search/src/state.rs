@@ -14,7 +14,7 @@
 //! and the program's table of cities, which a newer version may correct.
 
 use contracts::search::{Night, Photo};
-use domain::{Date, HotelId, HotelProfile, PhotoId, RoomTypeId};
+use domain::{Date, Hotel, HotelId, PhotoId, RoomTypeId};
 use group::Tree;
 use protocol::Timestamp;
 use serde::{Deserialize, Serialize};
@@ -37,7 +37,7 @@ pub(crate) const PAST_DAYS_KEPT: i32 = 40;
 /// A hotel and the time of its last change, by the clock of reservations.
 #[derive(Debug, Clone, PartialEq, Serialize, Deserialize)]
 pub(crate) struct StoredHotel {
-    pub profile: HotelProfile,
+    pub profile: Hotel,
     pub at: Timestamp,
 }
 
@@ -57,9 +57,9 @@ pub(crate) struct StoredNight {
 const SHOWN_WIDTH: u16 = 960;
 
 /// The profile as guests see it: the photos that the hotel has uploaded come before those of other servers.
-pub(crate) fn with_photos(profile: HotelProfile, uploaded: &[Photo]) -> HotelProfile {
+pub(crate) fn with_photos(profile: Hotel, uploaded: &[Photo]) -> Hotel {
     let own = uploaded.iter().map(|photo| photo.path(SHOWN_WIDTH));
-    HotelProfile { photos: own.chain(profile.photos).collect(), ..profile }
+    Hotel { photos: own.chain(profile.photos).collect(), ..profile }
 }
 
 /// How far the clock of reservations may be ahead of this service's, in seconds.

@@ -6,7 +6,7 @@ use contracts::search::{
     SuggestCities, UpdateHotel, UpdateNights, UpdateTakenRooms,
 };
 use domain::pricing;
-use domain::{Cancellation, HotelProfile, Season, TaxRule};
+use domain::{Cancellation, Hotel, Season, TaxRule};
 
 #[test]
 fn totals_equal_the_price_calculation_of_reservations() {
@@ -117,7 +117,7 @@ fn with_dates_only_available_hotels_are_listed() {
 }
 
 /// Five hotels with different attributes.
-fn five() -> Vec<HotelProfile> {
+fn five() -> Vec<Hotel> {
     let table = [
         ("a", 15_000, 3, 90, 0.02, &["pool", "wifi"][..]),
         ("b", 9_000, 2, 70, 0.00, &["wifi"]),
@@ -250,9 +250,8 @@ fn late_and_repeated_updates_change_nothing() {
     let taken = |taken, millis| -> Command {
         UpdateTakenRooms { hotel, room_type, from: day(10), taken: vec![taken], at: at(millis) }.into()
     };
-    let changed = |hotel: &HotelProfile, millis| -> Command {
-        UpdateHotel { hotel: hotel.clone(), at: at(millis) }.into()
-    };
+    let changed =
+        |hotel: &Hotel, millis| -> Command { UpdateHotel { hotel: hotel.clone(), at: at(millis) }.into() };
     // Commands in order of arrival, and the number of rooms left on day 10; `None` if the hotel is not found.
     let table: Vec<(&str, Vec<Command>, Option<u32>)> = vec![
         ("in order", vec![changed(&plain, 1), taken(2, 2)], Some(3)),

@@ -8,7 +8,7 @@ use contracts::search::{
 };
 use domain::tourist_tax::{self, Occupancy};
 use domain::{
-    Currency, Date, HotelId, HotelProfile, RoomTypeId, Season, Stay, TaxDue, TaxRule, TouristTax, pricing,
+    Currency, Date, Hotel, HotelId, RoomTypeId, Season, StayDates, TaxDue, TaxRule, TouristTax, pricing,
 };
 use proptest::prelude::*;
 use protocol::Timestamp;
@@ -16,7 +16,7 @@ use protocol::Timestamp;
 /// A model of search that keeps all updates.
 #[derive(Default)]
 struct Model {
-    hotels: BTreeMap<HotelId, (Timestamp, HotelProfile)>,
+    hotels: BTreeMap<HotelId, (Timestamp, Hotel)>,
     nights: BTreeMap<(HotelId, RoomTypeId, Date), (Timestamp, Timestamp, Night)>,
 }
 
@@ -72,7 +72,7 @@ impl Model {
     }
 
     /// The cheapest total of a hotel, if it can be had; with `free`, of offers whose cancellation is still free.
-    fn total(&self, hotel: &HotelProfile, stay: Stay, guests: u16, rooms: u16, free: bool) -> Option<i64> {
+    fn total(&self, hotel: &Hotel, stay: StayDates, guests: u16, rooms: u16, free: bool) -> Option<i64> {
         let room_types = hotel.room_types.iter().filter(|room| room.active);
         let fitting =
             room_types.filter(|room| u32::from(room.sleeps) * u32::from(rooms) >= u32::from(guests));
@@ -90,7 +90,7 @@ impl Model {
         });
         let totals = available.flat_map(|room| {
             // Free cancellation ends 24 hours before 15:00 on the check-in date, and it is noon.
-            let is_free = |plan: &domain::RatePlanProfile| {
+            let is_free = |plan: &domain::RatePlan| {
                 plan.cancellation.free_until_hours.is_some() && stay.check_in() > TODAY
             };
             let plans = room.rate_plans.iter().filter(move |plan| plan.active && (!free || is_free(plan)));
@@ -114,8 +114,8 @@ impl Model {
         totals.min().map(|total| total + tourist_tax::added(&hotel.tourist_taxes, people, hotel.currency))
     }
 
-    fn find(&self, asked: &FindHotels, stay: Stay, free: bool) -> Vec<(Position, i64)> {
-        let usual = |hotel: &HotelProfile| hotel.currency == self.usual_currency();
+    fn find(&self, asked: &FindHotels, stay: StayDates, free: bool) -> Vec<(Position, i64)> {
+        let usual = |hotel: &Hotel| hotel.currency == self.usual_currency();
         let mut found: Vec<(Position, i64)> = self
             .hotels
             .values()
@@ -156,7 +156,7 @@ fn season() -> impl Strategy<Value = Season> {
     prop_oneof![flat, moving.prop_map(|(months, weekdays)| Season { months, weekdays })]
 }
 
-fn any_hotel() -> impl Strategy<Value = HotelProfile> {
+fn any_hotel() -> impl Strategy<Value = Hotel> {
     let plans = proptest::collection::vec((3_000..20_000i64, prop::bool::weighted(0.9)), 1..4);
     let room_type = (1..5u8, 1..6u32, plans, season(), prop::bool::weighted(0.9));
     let taxes = proptest::collection::vec((0..2_500u16, any::<bool>(), 0..10u8), 0..3);
@@ -170,9 +170,9 @@ fn any_hotel() -> impl Strategy<Value = HotelProfile> {
                     let plans = plans.into_iter().zip(0..).map(|((amount, active), place)| {
                         let mut plan = plan(&format!("plan {place}"), amount);
                         plan.cancellation.free_until_hours = (place % 2 == 0).then_some(24);
-                        domain::RatePlanProfile { active, meal_amount: i64::from(place) * 900, ..plan }
+                        domain::RatePlan { active, meal_amount: i64::from(place) * 900, ..plan }
                     });
-                    domain::RoomTypeProfile {
+                    domain::RoomType {
                         season,
                         active,
                         ..room(&format!("room {place}"), sleeps, rooms, plans.collect())
@@ -247,7 +247,7 @@ fn any_command() -> impl Strategy<Value = Command> {
     );
     let hotel = (any_hotel(), proptest::collection::vec(tax, 0..3), 0..20i64).prop_map(
         |(hotel, tourist_taxes, millis)| UpdateHotel {
-            hotel: HotelProfile { tourist_taxes, ..hotel },
+            hotel: Hotel { tourist_taxes, ..hotel },
             at: at(millis),
         },
     );
@@ -258,7 +258,7 @@ fn any_command() -> impl Strategy<Value = Command> {
     ]
 }
 
-fn any_request() -> impl Strategy<Value = (FindHotels, Stay)> {
+fn any_request() -> impl Strategy<Value = (FindHotels, StayDates)> {
     let dates = prop_oneof![3 => (0..30i32, 1..6i32), 1 => (0..300i32, 1..60i32)];
     let sort = prop_oneof![Just(Sort::Price), Just(Sort::Rating)];
     let bounds = (proptest::option::of(0..60_000i64), proptest::option::of(0..100_000i64));

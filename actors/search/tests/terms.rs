@@ -2,12 +2,12 @@
 
 use crate::common::*;
 use contracts::search::UpdateHotel;
-use domain::{HotelProfile, MealPlan};
+use domain::{Hotel, MealPlan};
 use group::testing::Bench;
 use protocol::Timestamp;
 use search::Search;
 
-fn state(bench: &Bench<Search>, hotel: &HotelProfile, check_in: &str, meals: MealPlan, millis: i64) {
+fn state(bench: &Bench<Search>, hotel: &Hotel, check_in: &str, meals: MealPlan, millis: i64) {
     let mut hotel = hotel.clone();
     hotel.times.check_in = check_in.parse().unwrap();
     hotel.room_types[0].rate_plans[0].meal_plan = Some(meals);

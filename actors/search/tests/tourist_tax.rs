@@ -2,7 +2,7 @@
 
 use crate::common::*;
 use contracts::search::{FindHotels, GetNightPrices, ListHotels, Refusal, UpdateHotel};
-use domain::{HotelProfile, TaxDue, TouristTax};
+use domain::{Hotel, TaxDue, TouristTax};
 use group::testing::Bench;
 use search::Search;
 use serde_json::{Value, json};
@@ -18,15 +18,15 @@ fn taxes() -> Vec<TouristTax> {
     vec![tax("City tax", TaxDue::Online), tax("\"Kurtaxe\"", TaxDue::AtHotel)]
 }
 
-fn set_taxes(bench: &Bench<Search>, hotel: &HotelProfile, tourist_taxes: Vec<TouristTax>, millis: i64) {
-    apply(bench, UpdateHotel { hotel: HotelProfile { tourist_taxes, ..hotel.clone() }, at: at(millis) });
+fn set_taxes(bench: &Bench<Search>, hotel: &Hotel, tourist_taxes: Vec<TouristTax>, millis: i64) {
+    apply(bench, UpdateHotel { hotel: Hotel { tourist_taxes, ..hotel.clone() }, at: at(millis) });
 }
 
 fn with_children(guests: u16, children: &[u8]) -> FindHotels {
     FindHotels { guests, children: children.to_vec(), ..sought(Some(stay(1, 4))) }
 }
 
-fn family_hotel() -> HotelProfile {
+fn family_hotel() -> Hotel {
     let mut made = hotel("a", vec![room("Family", 4, 2, vec![plan("Flexible", 10_000)])]);
     made.taxes = Vec::new();
     made
@@ -62,7 +62,7 @@ fn what_is_due_at_the_hotel_is_listed_beside_the_total() {
     add(&bench, &other);
     set_taxes(&bench, &made, taxes(), 1);
     let found = found(&bench, &with_children(3, &[9])).hotels;
-    let due = |hotel: &HotelProfile| {
+    let due = |hotel: &Hotel| {
         let offer = found.iter().find(|found| found.id == hotel.id).unwrap().offer.as_ref().unwrap();
         offer.taxes_at_hotel.iter().map(|tax| tax.amount).collect::<Vec<_>>()
     };

@@ -11,7 +11,7 @@ use crate::text::text;
 /// The data of the macro `folio`; `None` if the reservation has no folio. Reversed lines are left out unless `with_reversals`.
 pub(crate) fn view(locale: Locale, reservation: &Reservation, with_reversals: bool) -> Option<Value> {
     let folio = &reservation.folio;
-    let price = |amount| money(locale, Money::new(amount, reservation.currency()));
+    let price = |amount| money(locale, Money::new(amount, reservation.currency));
     let standing: Vec<u32> = folio.standing().map(|(number, _)| number).collect();
     let lines = (1..).zip(&folio.lines).map(|(number, line)| (standing.contains(&number), line));
     let lines = lines.filter(|(stands, _)| *stands || with_reversals).map(|(stands, line)| {

@@ -6,7 +6,7 @@ use domain::{Currency, Money, TaxDue, TouristTax};
 
 use crate::format::{Locale, amount, money};
 use crate::text::text;
-use crate::view::{PriceLine, Stay};
+use crate::view::{PriceLine, StaySummary};
 
 /// `Children’s ages: 4, 9`; `None` without children.
 pub(crate) fn ages(locale: Locale, children: &[u8]) -> Option<String> {
@@ -47,7 +47,7 @@ pub(crate) fn policy(locale: Locale, tax: &TouristTax, currency: Currency) -> St
     locale.language.join(parts.iter().map(String::as_str))
 }
 
-impl Stay {
+impl StaySummary {
     /// Adds the ages of children, and the amount payable at the hotel.
     pub fn with_party(mut self, quote: &Quote, locale: Locale) -> Self {
         if let Some(ages) = ages(locale, &quote.children) {

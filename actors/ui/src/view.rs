@@ -4,7 +4,7 @@ use std::collections::BTreeMap;
 
 use contracts::reservations::{Policy, Quote};
 use contracts::search::City;
-use domain::{Date, HotelProfile};
+use domain::{Date, Hotel};
 use protocol::Timestamp;
 use serde::Serialize;
 
@@ -66,7 +66,7 @@ impl Form {
 /// A hotel with data of its city.
 #[derive(Debug, Clone)]
 pub(crate) struct HotelView {
-    pub profile: HotelProfile,
+    pub profile: Hotel,
     pub population: u32,
     pub locale: Locale,
     /// The names of city and country in the visitor's language.
@@ -108,7 +108,7 @@ impl HotelView {
 
 /// A stay with its price, for the checkout and for bookings.
 #[derive(Debug, Clone, Serialize)]
-pub(crate) struct Stay {
+pub(crate) struct StaySummary {
     pub hotel: String,
     pub hotel_href: String,
     pub stars: u8,
@@ -151,7 +151,7 @@ pub(crate) struct PriceLine {
     pub included: bool,
 }
 
-impl Stay {
+impl StaySummary {
     /// The stay of a quote.
     pub fn of(quote: &Quote, hotel: &HotelView, locale: Locale, now: Timestamp) -> Self {
         let rooms = if quote.rooms == 1 { String::new() } else { format!("{} × ", quote.rooms) };

@@ -364,6 +364,8 @@ type EventObject struct {
 	Active *bool `json:"active,omitempty"`
 	// The amount of a payment or refund.
 	Amount *Money `json:"amount,omitempty"`
+	// The balance of a reservation.
+	Balance *Balance `json:"balance,omitempty"`
 	// The check-in date of a reservation.
 	CheckIn string `json:"check_in,omitempty"`
 	// The check-out date of a reservation.
@@ -1686,7 +1688,7 @@ const (
 
 // One room of a reservation.
 type ReservationStay struct {
-	// The number of adults. The reservation's guests are spread evenly over its rooms.
+	// The number of adults. The guests of an offer are spread evenly over its rooms.
 	Adults int32 `json:"adults"`
 	// The date of its first night.
 	CheckIn string `json:"check_in"`
@@ -1694,7 +1696,7 @@ type ReservationStay struct {
 	CheckOut string `json:"check_out"`
 	// The age of each child.
 	Children []int32 `json:"children"`
-	// Unique within the reservation.
+	// Unique within the reservation. A change keeps the ids of the rooms that it keeps.
 	ID string `json:"id"`
 	// Its nights; after an early departure, the nights stayed.
 	Nights []StayNight `json:"nights"`
@@ -1924,10 +1926,12 @@ const (
 
 // A night in one room.
 type StayNight struct {
-	// An equal share of the night's price for all rooms, in minor units, without the taxes that are added.
+	// The price of the room, in minor units, without the taxes that are added.
 	Amount int64 `json:"amount"`
 	// The date on which it begins.
 	Date string `json:"date"`
+	// The rate plan.
+	RatePlanID string `json:"rate_plan_id"`
 	// The room type.
 	RoomTypeID string `json:"room_type_id"`
 }

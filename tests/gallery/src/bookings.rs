@@ -6,7 +6,7 @@ use contracts::reservations::{
     GetOffers, GetReservation, Guest, GuestDetails, Hold, InvoiceAddress, ListTestClocks, NoShow,
     Reservation, Status, VisitorAddress,
 };
-use domain::{Date, HotelId, ReservationId, Stay, TimeOfDay};
+use domain::{Date, HotelId, ReservationId, StayDates, TimeOfDay};
 use protocol::{Principal, Timestamp, codec};
 
 use crate::{EMAIL, Gallery, hotel};
@@ -29,15 +29,15 @@ impl Gallery {
             Status::NoShow => (12, 1),
         };
         let held = self.hold(hotel(index), days_ahead).await;
-        let (reservation, hotel) = (held.id, held.hotel());
-        let arrival = held.quote.policy.guest_until.plus_secs(-2 * HOUR_SECS);
+        let (reservation, hotel) = (held.id, held.hotel);
+        let arrival = held.policy.guest_until.plus_secs(-2 * HOUR_SECS);
         if !matches!(status, Status::Held | Status::Expired) {
             self.pay(&held).await;
         }
         match status {
             Status::Held | Status::Confirmed => {}
             Status::Expired => {
-                self.advance_hotel_clock(hotel, held.hold_expires_at.expect("a hold expires")).await;
+                self.advance_hotel_clock(hotel, held.hold_expires_at().expect("a hold expires")).await;
             }
             Status::Cancelled => {
                 let bearer =
@@ -57,7 +57,7 @@ impl Gallery {
                 self.as_administrator(NoShow { reservation }).await;
             }
         }
-        assert_eq!(self.reservation(reservation).await.status, status);
+        assert_eq!(self.reservation(reservation).await.status(), status);
         reservation
     }
 
@@ -86,7 +86,7 @@ impl Gallery {
     async fn hold(&self, hotel: HotelId, days_ahead: i32) -> Reservation {
         let now = self.as_partner(GetHotelTime { hotel }).await;
         let check_in = Date((now.seconds() / DAY_SECS) as i32).plus_days(days_ahead);
-        let stay = Stay::new(check_in, check_in.plus_days(3)).expect("three nights");
+        let stay = StayDates::new(check_in, check_in.plus_days(3)).expect("three nights");
         let offers = self.as_partner(GetOffers::new(hotel, stay, 2, 1)).await.offers;
         let quote = offers.into_iter().next().expect("a free room").quote;
         let admission = AdmissionId::new(codec::hash128(&[&token::random_bytes()]), hotel, 1);

@@ -3,8 +3,8 @@
 use contracts::reservations::ImportHotels;
 use contracts::search::{AddReview, AnswerReview, ModerateReview, ReviewText};
 use domain::{
-    Cancellation, Date, HotelId, HotelProfile, HotelTimes, MealPlan, RatePlanId, RatePlanProfile,
-    ReservationId, ReviewId, RoomTypeId, RoomTypeProfile, Season, TaxDue, TaxRule, TimeOfDay, TouristTax,
+    Cancellation, Date, Hotel, HotelId, HotelTimes, MealPlan, RatePlan, RatePlanId, ReservationId, ReviewId,
+    RoomType, RoomTypeId, Season, TaxDue, TaxRule, TimeOfDay, TouristTax,
 };
 use protocol::Principal;
 
@@ -26,9 +26,9 @@ const CITIES: [City; 9] = [
 ];
 
 /// Name, index of the city, stars, rating in tenths, address and amenities.
-type Hotel = (&'static str, usize, u8, u8, &'static str, &'static str);
+type Sample = (&'static str, usize, u8, u8, &'static str, &'static str);
 
-const HOTELS: [Hotel; 16] = [
+const HOTELS: [Sample; 16] = [
     ("Hôtel du Passage", 0, 3, 86, "14 rue du Passage", "bar breakfast lift wifi"),
     ("Le Petit Arsenal", 0, 2, 81, "3 rue de l’Arsenal", "breakfast pets wifi"),
     ("Grand Hôtel Mirabeau", 0, 5, 93, "1 place Mirabeau", "bar gym lift pool restaurant spa wifi"),
@@ -85,11 +85,11 @@ impl Gallery {
     }
 }
 
-fn profile(index: usize) -> HotelProfile {
+fn profile(index: usize) -> Hotel {
     let (name, city, stars, rating_tenths, address, amenities) = HOTELS[index];
     let (city, country, latitude, longitude, time_zone, currency, exchange_rate) = CITIES[city];
     let price = (48.0 + 34.0 * f64::from(stars) + index as f64 * 3.7) * 100.0 * exchange_rate;
-    HotelProfile {
+    Hotel {
         id: hotel(index),
         reference: name.to_owned(),
         name: name.to_owned(),
@@ -131,9 +131,9 @@ fn profile(index: usize) -> HotelProfile {
 }
 
 /// A room type of the `index`th hotel. Only hotels with an even index have a rate with free cancellation.
-fn room_type(index: usize, name: &str, sleeps: u8, rooms: u32, price: f64) -> RoomTypeProfile {
+fn room_type(index: usize, name: &str, sleeps: u8, rooms: u32, price: f64) -> RoomType {
     let id = RoomTypeId::of_name(hotel(index), name);
-    let plan = |name: &str, price: f64, free_until_hours, penalty_percent| RatePlanProfile {
+    let plan = |name: &str, price: f64, free_until_hours, penalty_percent| RatePlan {
         id: RatePlanId::of_name(id, name),
         name: name.to_owned(),
         amount: price.round() as i64,
@@ -144,7 +144,7 @@ fn room_type(index: usize, name: &str, sleeps: u8, rooms: u32, price: f64) -> Ro
         meal_amount: 0,
     };
     let flexible = index.is_multiple_of(2).then(|| plan("Flexible", price * 1.14, Some(48), 80));
-    RoomTypeProfile {
+    RoomType {
         id,
         name: name.to_owned(),
         sleeps,

@@ -47,7 +47,7 @@ async fn a_guest_changes_the_dates_after_seeing_the_difference() {
     let form = browser.get(&dearer.location).await;
     let paying = pay(&mut browser, &dearer.location, &form, "pm_card_visa").await;
     assert_eq!(browser.get(&paying.location).await.location, booking);
-    assert_eq!(site.reservation(id).await.stay().length(), 9);
+    assert_eq!(site.reservation(id).await.dates().length(), 9);
     // A shorter one is changed at once.
     let dates = "check_in=2025-04-12&check_out=2025-04-14&guests=2&rooms=1";
     let offers = browser.get(&format!("{booking}/change?{dates}")).await;
@@ -67,7 +67,7 @@ async fn a_booking_cannot_be_cancelled_once_the_check_in_day_is_over() {
     assert!(browser.get(&format!("{booking}{key}")).await.has("Cancel the booking"));
     // The page was opened in time, and is sent too late.
     let form = browser.get(&format!("{booking}/cancel")).await;
-    let quote = site.reservation(id).await.quote;
+    let quote = site.reservation(id).await.as_quote();
     site.advance_hotel_clock(quote.hotel, quote.policy.guest_until.plus_secs(1)).await;
     let fields = [("csrf", form.hidden("csrf")), ("expected", form.hidden("expected"))];
     let fields = fields.each_ref().map(|(name, value)| (*name, value.as_str()));

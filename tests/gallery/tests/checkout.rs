@@ -1,7 +1,7 @@
 //! Booking and paying.
 
 use contracts::reservations::{CalendarChange, Configure, GetHotel, Nights, SetCalendar, Settings};
-use domain::RoomTypeProfile;
+use domain::RoomType;
 use poem::http::{StatusCode, header};
 use protocol::Slot;
 
@@ -212,7 +212,7 @@ async fn a_stay_for_nothing_is_booked_without_a_card() {
 }
 
 /// Changes the calendar of the first hotel's first room type, for the next two months.
-async fn change_first_room_type(site: &Site, change: impl FnOnce(&RoomTypeProfile) -> CalendarChange) {
+async fn change_first_room_type(site: &Site, change: impl FnOnce(&RoomType) -> CalendarChange) {
     let hotel = site.as_administrator(GetHotel { hotel: gallery::hotel(0) }).await;
     let room = &hotel.room_types[0];
     let nights = Nights { from: TODAY, to: TODAY.plus_days(60) };

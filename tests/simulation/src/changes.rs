@@ -3,9 +3,9 @@
 use contracts::payments::ListCaptured;
 use contracts::reservations::{
     Admission, AdmissionEnd, AdmissionId, AdmitHold, ChangeStay, CompareCaptured, EndAdmission, FolioLine,
-    GetOffers, Refusal, Reservation, Status, TimelineEvent, VisitorAddress, WithdrawChange,
+    GetOffers, Night, Refusal, Reservation, Status, TimelineEvent, VisitorAddress, WithdrawChange,
 };
-use domain::{Money, Stay};
+use domain::{Money, StayDates};
 use payments::Payments;
 use protocol::{Principal, Timestamp};
 use reservations::{Reservations, zone};
@@ -24,17 +24,17 @@ impl World {
         let by_hotel = self.rng.chance(30);
         let who = if by_hotel { administrator() } else { guest };
         let found = self.reservation(reservation)?;
-        let old = found.stay();
+        let old = found.dates();
         let moved = if self.rng.chance(50) { self.rng.between(-2, 5) as i32 } else { 0 };
         let check_in = old.check_in().plus_days(moved);
-        let Ok(stay) = Stay::new(check_in, check_in.plus_days(self.rng.between(1, 4) as i32)) else {
+        let Ok(stay) = StayDates::new(check_in, check_in.plus_days(self.rng.between(1, 4) as i32)) else {
             return Ok(());
         };
-        let rooms = if self.rng.chance(20) { 2 } else { 1 };
+        let rooms = if self.rng.chance(30) { self.rng.between(2, 3) as u32 } else { 1 };
         let request = GetOffers {
             children: None,
             change_of: Some(reservation),
-            hotel: found.hotel(),
+            hotel: found.hotel,
             stay,
             guests: rooms,
             rooms,
@@ -70,12 +70,19 @@ impl World {
 
 /// A change in the house reverses no night before the business date, which is at most a day before the date of the change.
 fn nights_that_are_over_stay(before: &Reservation, after: &Reservation) -> Result<(), Violation> {
-    let today = zone::today(&zone::named(&after.quote.time_zone), after.updated_at);
+    let today = zone::today(&zone::named(&after.time_zone), after.updated_at);
     let is_over = |line: &&FolioLine| {
-        line.reverses.is_some() && line.date < today.plus_days(-1).min(after.stay().check_out())
+        line.reverses.is_some() && line.date < today.plus_days(-1).min(after.dates().check_out())
     };
+    let over = |found: &Reservation| -> Vec<Night> {
+        let until = today.plus_days(-1).min(before.dates().check_out()).min(after.dates().check_out());
+        found.nights().filter(|night| night.date < until).copied().collect()
+    };
+    if before.status() == Status::CheckedIn && over(before) != over(after) {
+        return Err(format!("{}: a change has altered {:?}", after.id, over(before)));
+    }
     match after.folio.lines[before.folio.lines.len()..].iter().find(is_over) {
-        Some(line) if before.status == Status::CheckedIn => {
+        Some(line) if before.status() == Status::CheckedIn => {
             Err(format!("{}: a change has reversed {line:?}", after.id))
         }
         Some(_) | None => Ok(()),

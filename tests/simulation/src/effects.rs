@@ -344,7 +344,7 @@ impl World {
         let own = protocol::Principal::service("reservations");
         let found = self.call::<Reservations, _>(&own, GetReservation { reservation })?;
         let hotel = match &found {
-            Ok(found) => self.call::<Reservations, _>(&own, GetManagedHotel { hotel: found.hotel() })?,
+            Ok(found) => self.call::<Reservations, _>(&own, GetManagedHotel { hotel: found.hotel })?,
             Err(refused) => Err(refused.clone()),
         };
         if let Err(refused) = hotel {

@@ -2,8 +2,8 @@
 
 use contracts::scope;
 use domain::{
-    Cancellation, Currency, HotelId, HotelProfile, RatePlanId, RatePlanProfile, RoomTypeId, RoomTypeProfile,
-    Season, TaxDue, TaxRule, TouristTax,
+    Cancellation, Currency, Hotel, HotelId, RatePlan, RatePlanId, RoomType, RoomTypeId, Season, TaxDue,
+    TaxRule, TouristTax,
 };
 use protocol::Principal;
 
@@ -27,12 +27,12 @@ pub fn hotel_id(place: usize) -> HotelId {
 }
 
 /// A random description of a hotel, with few rooms, so that it sells out.
-pub fn hotel(place: usize, rng: &mut Rng) -> HotelProfile {
+pub fn hotel(place: usize, rng: &mut Rng) -> Hotel {
     let (city, country, zone, latitude, longitude, currency) = PLACES[place];
     let id = hotel_id(place);
     let room_type = |name: &str, sleeps, amount: i64, rng: &mut Rng| {
         let room = RoomTypeId::of_name(id, name);
-        let plan = |name: &str, amount, free_until_hours, penalty_percent, active| RatePlanProfile {
+        let plan = |name: &str, amount, free_until_hours, penalty_percent, active| RatePlan {
             id: RatePlanId::of_name(room, name),
             name: name.into(),
             amount,
@@ -42,7 +42,7 @@ pub fn hotel(place: usize, rng: &mut Rng) -> HotelProfile {
             meal_plan: None,
             meal_amount: 0,
         };
-        RoomTypeProfile {
+        RoomType {
             id: room,
             // Found again by its reference.
             name: if rng.chance(30) { format!("{name} room") } else { name.into() },
@@ -60,7 +60,7 @@ pub fn hotel(place: usize, rng: &mut Rng) -> HotelProfile {
         }
     };
     let price = rng.between(50, 200) * 100;
-    HotelProfile {
+    Hotel {
         id,
         reference: reference(place),
         name: format!("Hotel {city}"),

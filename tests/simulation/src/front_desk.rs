@@ -8,7 +8,7 @@ use contracts::reservations::{
     BookForGuest, CheckIn, CheckOut, DeskAction, DeskPayment, GetCalendar, GetManagedHotel, GetOffers, Guest,
     Nights, NoShow, Refusal, Reservation, Status, TimelineEvent, Undo,
 };
-use domain::{Date, Money, ReservationId, Stay};
+use domain::{Date, Money, ReservationId, StayDates};
 use payments::Payments;
 use protocol::Principal;
 use reservations::Reservations;
@@ -45,7 +45,7 @@ impl World {
         let (hotel, walks_in) = (hotel_id(place), self.rng.chance(60));
         let today = self.hotel_date(place)?;
         let check_in = if walks_in { today } else { today.plus_days(self.rng.between(0, 5) as i32) };
-        let Ok(stay) = Stay::new(check_in, check_in.plus_days(self.rng.between(1, 4) as i32)) else {
+        let Ok(stay) = StayDates::new(check_in, check_in.plus_days(self.rng.between(1, 4) as i32)) else {
             return Ok(());
         };
         let request = GetOffers {
@@ -90,9 +90,9 @@ impl World {
             return Ok(());
         }
         let reservation = self.reservation(id)?;
-        let (hotel, staff) = (reservation.hotel(), receptionist(reservation.hotel()));
+        let (hotel, staff) = (reservation.hotel, receptionist(reservation.hotel));
         let method = self.rng.pick(&HotelMethod::ALL).copied().unwrap_or(HotelMethod::Cash);
-        let amount = self.some_amount(Money::new(reservation.totals().due, reservation.currency()), 80);
+        let amount = self.some_amount(Money::new(reservation.totals().due, reservation.currency), 80);
         let request = RecordPayment { hotel, reservation: id, method, amount, mode: BankMode::Sandbox };
         if let Ok(payment) = self.call::<Payments, _>(&staff, request)? {
             self.known.payments.push((payment, id, staff));
@@ -115,7 +115,7 @@ impl World {
     /// A guest arrives, departs or does not come. Now and then staff records what does not fit.
     fn receive_guest(&mut self) -> Result<(), Violation> {
         let Some((reservation, _)) = self.some_reservation() else { return Ok(()) };
-        let action = match self.reservation(reservation)?.status {
+        let action = match self.reservation(reservation)?.status() {
             Status::Confirmed if self.rng.chance(70) => DeskAction::CheckIn,
             Status::Confirmed => DeskAction::NoShow,
             Status::CheckedIn if self.rng.chance(90) => DeskAction::CheckOut,
@@ -138,7 +138,7 @@ impl World {
             }
             DeskAction::NoShow => NoShow { reservation }.into(),
         };
-        if self.send::<Reservations>(&receptionist(before.hotel()), command)?.is_ok() {
+        if self.send::<Reservations>(&receptionist(before.hotel), command)?.is_ok() {
             self.known.before_actions.insert(reservation, (action, before));
         }
         Ok(())
@@ -156,7 +156,7 @@ impl World {
             _ => self.some_action(),
         };
         let done = self.reservation(reservation)?;
-        let staff = receptionist(done.hotel());
+        let staff = receptionist(done.hotel);
         let undone = self.call::<Reservations, _>(&staff, Undo { reservation, expect: None, action })?;
         let now = self.reservation(reservation)?;
         match undone {
@@ -171,7 +171,7 @@ impl World {
             }
             Err(Refusal::SoldOut { night }) => {
                 let free = self.free_rooms(&done, night)?;
-                if free >= done.quote.rooms {
+                if free >= done.rooms() {
                     return Err(format!(
                         "{reservation}: {action:?} stays, and {night} has {free} free rooms"
                     ));
@@ -184,7 +184,7 @@ impl World {
 
     /// The free rooms of a reservation's room type.
     fn free_rooms(&mut self, reservation: &Reservation, night: Date) -> Result<u32, Violation> {
-        let (hotel, room_type) = (reservation.hotel(), reservation.room_type());
+        let (hotel, room_type) = (reservation.hotel, reservation.room_type());
         let staff = receptionist(hotel);
         let request = GetCalendar { hotel, room_type, nights: Nights { from: night, to: night } };
         let calendar = self.call::<Reservations, _>(&staff, request)?;
@@ -206,8 +206,8 @@ fn is_unchanged(before: &Reservation, now: &Reservation) -> Result<(), Violation
 /// happened since, for example a payment, stays.
 fn is_as_before(before: &Reservation, done: &Reservation, now: &Reservation) -> Result<(), Violation> {
     let of_action =
-        |found: &Reservation| (found.status, found.penalty(), found.departed_on, found.refund_due_at);
-    let others = |found: &Reservation| (found.quote.clone(), found.open_payment, found.payments.clone());
+        |found: &Reservation| (found.status(), found.penalty(), found.departed_on(), found.refund_due_at());
+    let others = |found: &Reservation| (found.as_quote(), found.open_payment, found.payments.clone());
     if of_action(before) != of_action(now) {
         return Err(format!("{} was {:?}, and undone it is {:?}", now.id, of_action(before), of_action(now)));
     }

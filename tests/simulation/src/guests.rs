@@ -8,11 +8,11 @@ use contracts::payments::{
 };
 use contracts::reservations::{
     Admission, AdmissionEnd, AdmissionId, AdmitHold, BookingLink, CalendarChange, Cancel, EndAdmission,
-    GetOffers, GetPayable, GetReservation, Guest, Hold, ImportHotels, Modify, Nights, Quote, Refusal,
+    GetOffers, GetPayable, GetReservation, Guest, Hold, ImportHotels, Modify, Nights, Owner, Quote, Refusal,
     Reservation, RevokeLinks, SendLink, SetCalendar, Status, VisitorAddress,
 };
 use contracts::scope;
-use domain::{Date, Money, PaymentId, ReservationId, RoomTypeId, Stay};
+use domain::{Date, Money, PaymentId, ReservationId, RoomTypeId, StayDates};
 use payments::Payments;
 use protocol::{Principal, Timestamp};
 use reservations::{Reservations, zone};
@@ -144,7 +144,7 @@ impl World {
     fn ask_offers(&mut self) -> Result<(), Violation> {
         let Some(place) = self.some_place() else { return Ok(()) };
         let check_in = self.today(place).plus_days(self.rng.between(0, 9) as i32);
-        let stay = Stay::new(check_in, check_in.plus_days(self.rng.between(1, 4) as i32));
+        let stay = StayDates::new(check_in, check_in.plus_days(self.rng.between(1, 4) as i32));
         let (Ok(stay), guests) = (stay, self.rng.between(1, 4) as u32) else { return Ok(()) };
         let rooms = if guests > 1 && self.rng.chance(30) { 2 } else { 1 };
         let request =
@@ -188,7 +188,7 @@ impl World {
         let who = if by_hotel { administrator() } else { guest };
         let fee = (by_hotel && self.rng.chance(50)).then(|| self.rng.between(0, 15_000));
         let penalty = match fee {
-            Some(fee) => Some(Money::new(fee, self.reservation(reservation)?.currency())),
+            Some(fee) => Some(Money::new(fee, self.reservation(reservation)?.currency)),
             None => None,
         };
         self.call::<Reservations, _>(&who, Cancel { reservation, expect: None, penalty }).map(|_| ())
@@ -203,8 +203,7 @@ impl World {
             _ => {
                 let email = format!("guest{}@example.org", self.rng.below(3));
                 let guest = Some(Guest { name: "A guest".to_owned(), email, phone: None });
-                let request =
-                    Modify { reservation, expect: None, guest, requests: None, details: Default::default() };
+                let request = Modify { guest, ..Modify::new(reservation) };
                 self.call::<Reservations, _>(&who, request).map(|_| ())
             }
         }
@@ -214,8 +213,7 @@ impl World {
     pub fn modify(&mut self) -> Result<(), Violation> {
         let Some((reservation, who)) = self.some_reservation() else { return Ok(()) };
         let requests = Some(self.rng.chance(70).then(|| "A quiet room".to_owned()));
-        let request =
-            Modify { reservation, expect: None, guest: None, requests, details: Default::default() };
+        let request = Modify { requests, ..Modify::new(reservation) };
         self.call::<Reservations, _>(&who, request).map(|_| ())
     }
 
@@ -314,7 +312,9 @@ impl World {
         let stranger = crate::fixtures::principal("usr_stranger", &scopes);
         let link = match self.call::<Reservations, _>(&who, GetReservation { reservation })? {
             // A booking that staff made belongs to the hotel.
-            Ok(found) if [who.effective_subject(), &found.hotel().to_string()].contains(&&*found.owner) => {
+            Ok(found)
+                if found.owner.is(who.effective_subject()) || found.owner == Owner::Hotel(found.hotel) =>
+            {
                 found.link()
             }
             other => return Err(format!("the owner of {reservation} sees {other:?}")),

@@ -13,7 +13,7 @@ use contracts::reservations::{
     TimelineEvent,
 };
 use contracts::search::{self as finding, CityName, FindHotels, Sort};
-use domain::{EventId, ReservationId, Stay, UserId};
+use domain::{EventId, ReservationId, StayDates, UserId};
 use payments::Payments;
 use protocol::Principal;
 use reservations::Reservations;
@@ -92,7 +92,8 @@ pub fn what_search_finds_is_what_reservations_offers(world: &mut World) -> Resul
         let (hotel, today) = (hotel_id(place), world.today(place));
         for (day, nights, guests) in (0..NIGHTS).flat_map(|day| [(day, 1, 1), (day, 1, 3), (day, 3, 2)]) {
             let check_in = today.plus_days(day);
-            let stay = Stay::new(check_in, check_in.plus_days(nights)).map_err(|error| error.to_string())?;
+            let stay =
+                StayDates::new(check_in, check_in.plus_days(nights)).map_err(|error| error.to_string())?;
             let request = GetOffers { hotel, stay, guests, rooms: 1, children: None, change_of: None };
             let offers = match world.call::<Reservations, _>(&nobody, request)? {
                 Ok(offers) => offers.offers,
@@ -223,7 +224,7 @@ pub fn the_hotel_keeps_the_charges(world: &mut World) -> Result<(), Violation> {
         let mut payments = payments_of(world, id)?;
         payments.retain(|payment| reservation.accepted_payments().any(|accepted| accepted.id == payment.id));
         let is_lost = world.recovered && payments.len() < reservation.accepted_payments().count();
-        if is_lost || reservation.refund_due_at.is_some() || reservation.status == Status::Held {
+        if is_lost || reservation.refund_due_at().is_some() || reservation.status() == Status::Held {
             continue;
         }
         let left =
@@ -243,7 +244,7 @@ pub fn the_hotel_keeps_the_charges(world: &mut World) -> Result<(), Violation> {
         if kept != totals.paid || kept > totals.charges || !(is_settled || may_be_due) {
             return Err(format!(
                 "{id} is {}, and payments keeps {kept}: {totals:?}, {:?}",
-                reservation.status.as_str(),
+                reservation.status().as_str(),
                 reservation.payments
             ));
         }
@@ -265,17 +266,17 @@ const fn over(status: Status) -> bool {
 pub fn sold_means_paid(world: &mut World) -> Result<(), Violation> {
     for (id, _) in world.known.reservations.clone() {
         let reservation = world.reservation(id)?;
-        let sold = is_sold(reservation.status) || happened(&reservation, TimelineEvent::Confirmed);
+        let sold = is_sold(reservation.status()) || happened(&reservation, TimelineEvent::Confirmed);
         let may_be_unpaid =
-            reservation.quote.total == 0 || agreed_at_hotel(&reservation) || was_changed(&reservation);
+            reservation.booked_total() == 0 || agreed_at_hotel(&reservation) || was_changed(&reservation);
         if reservation.was_paid() != sold && !(sold && may_be_unpaid) {
             return Err(format!(
                 "{id} is {} and has {:?}",
-                reservation.status.as_str(),
+                reservation.status().as_str(),
                 reservation.payments
             ));
         }
-        if let Some(payment) = reservation.open_payment.filter(|_| over(reservation.status)) {
+        if let Some(payment) = reservation.open_payment.filter(|_| over(reservation.status())) {
             let found = world.payment(payment)?;
             if succeeded(found.status) && found.failure.is_none() {
                 return Err(format!("{id} is over and knows nothing of the money of {payment}"));
@@ -292,7 +293,7 @@ pub fn sold_means_paid(world: &mut World) -> Result<(), Violation> {
 pub fn no_refund_is_pending_for_ever(world: &mut World) -> Result<(), Violation> {
     for (id, _) in world.known.reservations.clone() {
         let reservation = world.reservation(id)?;
-        let refund = reservation.refund().filter(|_| reservation.refund_due_at.is_none());
+        let refund = reservation.refund().filter(|_| reservation.refund_due_at().is_none());
         if refund.is_none_or(|refund| refund.status != ReservationRefundStatus::Pending) {
             continue;
         }
@@ -353,7 +354,7 @@ pub fn every_mail_was_sent_under_one_name(world: &mut World) -> Result<(), Viola
         let reservation = world.reservation(id)?;
         if happened(&reservation, TimelineEvent::Confirmed) {
             due.extend(["confirmed", "new-booking"].map(|word| format!("{word} {id}")));
-            if reservation.status == Status::Cancelled {
+            if reservation.status() == Status::Cancelled {
                 due.extend(["cancelled", "cancellation"].map(|word| format!("{word} {id}")));
             }
         }

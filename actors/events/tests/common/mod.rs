@@ -8,7 +8,8 @@ use contracts::payments::PaymentStatus;
 use contracts::reservations::Status;
 use contracts::scope;
 use domain::{
-    Currency, Date, EventId, HotelId, Money, PaymentId, RatePlanId, ReservationId, RoomTypeId, Stay, UserId,
+    Currency, Date, EventId, HotelId, Money, PaymentId, RatePlanId, ReservationId, RoomTypeId, StayDates,
+    UserId,
 };
 use events::Events;
 use group::testing::Bench;
@@ -49,7 +50,7 @@ pub fn owned(kind: EventType, id: u128, owner: &str, hotel: HotelId) -> Change {
         hotel,
         room_type: RoomTypeId(2),
         rate_plan: RatePlanId(3),
-        stay: Stay::new(Date(20_800), Date(20_802)).unwrap(),
+        stay: StayDates::new(Date(20_800), Date(20_802)).unwrap(),
         rooms: 1,
         guests: 2,
         total: Money::new(20_000, Currency::EUR),
@@ -60,6 +61,7 @@ pub fn owned(kind: EventType, id: u128, owner: &str, hotel: HotelId) -> Change {
         hold_expires_at: Some(Timestamp(1)),
         created_at: Timestamp(0),
         updated_at: Timestamp(0),
+        balance: 20_000,
     };
     Change { kind, object: EventObject::Reservation(Box::new(reservation)) }
 }

@@ -29,7 +29,7 @@ impl Api {
         let Some(PartAmount { amount, currency }) = amount else { return Ok(None) };
         let currency = match currency {
             Some(code) => api_types::currency(&code, "/amount/currency")?,
-            None => self.reservation(call, reservation).await?.currency(),
+            None => self.reservation(call, reservation).await?.currency,
         };
         Ok(Some(Money::new(amount, currency)))
     }

@@ -71,7 +71,7 @@ pub fn payable(amount: Money) -> Payable {
     Payable {
         hotel_vat_id: Some("DE111111111".into()),
         fee: 0,
-        earlier_rooms: Vec::new(),
+        other_rooms: Vec::new(),
         amount,
         hotel: hotel(),
         hotel_name: "Hotel Grand".into(),

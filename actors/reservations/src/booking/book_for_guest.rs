@@ -2,7 +2,9 @@
 //! at the hotel, it is confirmed at once.
 
 use contracts::HotelTask;
-use contracts::reservations::{BookForGuest, DeskPayment, Hold, Refusal, Reservation, Status, TimelineEvent};
+use contracts::reservations::{
+    BookForGuest, DeskPayment, Hold, Owner, Refusal, Reservation, Status, TimelineEvent,
+};
 use group::Turn;
 
 use super::{confirm, hold, record, save};
@@ -14,14 +16,14 @@ pub(crate) fn book_for_guest(
 ) -> Result<Reservation, Refusal> {
     let BookForGuest { quote, guest, requests, reference, payment, details } = request;
     access::require(turn.caller(), quote.hotel, HotelTask::Bookings)?;
-    let owner = quote.hotel.to_string();
+    let owner = Owner::Hotel(quote.hotel);
     let request = Hold { quote, guest, requests, reference, admission: None, details };
     let mut reservation = hold::hold_for(turn, request, owner)?;
     // A stay with a total of 0 is confirmed already.
-    if payment == DeskPayment::Card || reservation.status != Status::Held {
+    if payment == DeskPayment::Card || reservation.status() != Status::Held {
         return Ok(reservation);
     }
-    let now = clock::now(turn, reservation.hotel());
+    let now = clock::now(turn, reservation.hotel);
     record(&mut reservation, now, TimelineEvent::PayAtHotel);
     confirm(turn, &mut reservation, now);
     Ok(save(turn, reservation, now))

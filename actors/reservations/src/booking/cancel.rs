@@ -3,24 +3,24 @@
 //! everything is refunded, unless staff sets a fee.
 
 use contracts::reservations::{
-    Cancel, CancelledBy, FeeKind, InvalidField, Refusal, Reservation, Status, TimelineEvent,
+    Cancel, CancelledBy, FeeKind, InvalidField, Refusal, Reservation, State, Status, TimelineEvent,
 };
 use contracts::{HotelTask, staff_may};
 use domain::Money;
 use group::Turn;
 use protocol::{Principal, Timestamp};
 
-use super::{cancel_open_payment, find_expected, mail, record, release_rooms, save};
+use super::{cancel_open_payment, find_expected, mail, record, release_rooms, save, set_state};
 use crate::folio::Posting;
 use crate::folio::refund::refund_overpayment;
 use crate::{Occasion, Reservations, clock, zone};
 
 pub(crate) fn cancel(turn: &mut Turn<'_, Reservations>, request: Cancel) -> Result<Reservation, Refusal> {
     let mut reservation = find_expected(turn, request.reservation, request.expect)?;
-    let now = clock::now(turn, reservation.hotel());
-    let is_staff = contracts::staff_may(turn.caller(), reservation.hotel(), HotelTask::Bookings);
+    let now = clock::now(turn, reservation.hotel);
+    let is_staff = contracts::staff_may(turn.caller(), reservation.hotel, HotelTask::Bookings);
     let by = cancelled_by(Caller { principal: turn.caller(), is_staff }, &reservation, request.penalty)?;
-    let (was_confirmed, penalty) = match reservation.status {
+    let (was_confirmed, penalty) = match reservation.status() {
         Status::Held => (false, held_penalty(request.penalty)?),
         Status::Confirmed => {
             let until = cancellable_until(turn, &reservation, by);
@@ -38,9 +38,7 @@ pub(crate) fn cancel(turn: &mut Turn<'_, Reservations>, request: Cancel) -> Resu
     // No writes above this line, no refusals below it.
     release_rooms(turn, &reservation, now);
     cancel_open_payment(turn, &reservation);
-    reservation.status = Status::Cancelled;
-    reservation.cancelled_by = Some(by);
-    reservation.hold_expires_at = None;
+    set_state(turn, &mut reservation, State::Cancelled { by: Some(by) });
     record(&mut reservation, now, TimelineEvent::Cancelled);
     if was_confirmed {
         Posting::at(turn, &reservation, now).void_stay(&mut reservation, FeeKind::Cancellation, penalty);
@@ -60,7 +58,7 @@ pub(crate) struct Caller<'a> {
 impl<'a> Caller<'a> {
     /// For queries.
     pub fn of(principal: &'a Principal, reservation: &Reservation) -> Self {
-        let is_staff = staff_may(principal, reservation.hotel(), HotelTask::Bookings);
+        let is_staff = staff_may(principal, reservation.hotel, HotelTask::Bookings);
         Self { principal, is_staff }
     }
 }
@@ -72,9 +70,8 @@ pub(crate) fn cancelled_by(
     reservation: &Reservation,
     penalty: Option<Money>,
 ) -> Result<CancelledBy, Refusal> {
-    let owner = reservation.owner.as_str();
-    let is_person = owner.starts_with("usr_") || owner.starts_with("gst_");
-    let own_booking = is_person && caller.effective_subject() == owner;
+    let is_person = reservation.owner.is_guest();
+    let own_booking = is_person && reservation.owner.is(caller.effective_subject());
     if is_staff && (!own_booking || penalty.is_some()) {
         return Ok(CancelledBy::Hotel);
     }
@@ -89,11 +86,11 @@ pub(crate) fn cancelled_by(
 /// Until when a paid reservation can be cancelled. Afterwards the hotel records a no-show or refunds the payment.
 fn cancellable_until(turn: &Turn<'_, Reservations>, reservation: &Reservation, by: CancelledBy) -> Timestamp {
     match by {
-        CancelledBy::Guest | CancelledBy::Partner => reservation.quote.policy.guest_until,
+        CancelledBy::Guest | CancelledBy::Partner => reservation.policy.guest_until,
         CancelledBy::Hotel => {
-            let time_zone = zone::in_turn(turn, &reservation.quote.time_zone);
+            let time_zone = zone::in_turn(turn, &reservation.time_zone);
             let time = crate::booking::front_desk::times(turn, reservation).check_out;
-            time.on(reservation.stay().check_out(), &time_zone)
+            time.on(reservation.dates().check_out(), &time_zone)
         }
     }
 }
@@ -126,7 +123,7 @@ pub(super) fn checked_fee(
     too_high: InvalidField,
 ) -> Result<i64, Refusal> {
     let Some(fee) = fee else { return Ok(0) };
-    let currency = reservation.currency();
+    let currency = reservation.currency;
     let increment = currency.rounding_increment();
     Err(Refusal::Invalid(if fee.currency != currency {
         InvalidField::FeeCurrency { currency }

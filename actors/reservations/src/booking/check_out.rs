@@ -2,15 +2,17 @@
 //! the folio. The rest is refunded when the hotel's day ends, because until then the check-out can be undone.
 
 use contracts::HotelTask;
-use contracts::reservations::{CheckOut, InvalidField, Refusal, Reservation, Status, TimelineEvent};
-use domain::{HotelTimes, Stay};
+use contracts::reservations::{
+    CheckOut, InvalidField, Refusal, Reservation, Settlement, State, Status, TimelineEvent,
+};
+use domain::HotelTimes;
 use group::{Turn, View};
 use jiff::tz::TimeZone;
 use protocol::{Principal, Timestamp};
 
 use super::cancel::checked_fee;
 use super::front_desk::refund_at;
-use super::{find_visible, invite_to_review, record, release_nights, save};
+use super::{find_visible, invite_to_review, record, release_from, save};
 use crate::folio::Posting;
 use crate::state::ROOMS;
 use crate::{Reservations, access, clock, zone};
@@ -21,11 +23,11 @@ pub(crate) fn check_out(
 ) -> Result<Reservation, Refusal> {
     let found = find_visible(turn, request.reservation)?;
     let facts = turn.get(&ROOMS, &found.room_type()).expect("a reservation's room type is never removed");
-    let (zone, now) = (zone::in_turn(turn, &facts.time_zone), clock::now(turn, found.hotel()));
+    let (zone, now) = (zone::in_turn(turn, &facts.time_zone), clock::now(turn, found.hotel));
     let mut reservation = checked_out(turn.caller(), found, request, facts.times, &zone, now)?;
     // No writes above this line, no refusals below it.
-    if let Ok(unused) = Stay::new(reservation.departure(), reservation.stay().check_out()) {
-        release_nights(turn, &reservation, unused, now);
+    if reservation.departure() < reservation.dates().check_out() {
+        release_from(turn, &reservation, reservation.departure(), now);
         invite_to_review::schedule(turn, &reservation);
         refund_at(turn, &mut reservation, facts.times.end_of_day(&zone, now));
     }
@@ -40,9 +42,12 @@ pub(crate) fn preview(
     request: &CheckOut,
 ) -> Result<Reservation, Refusal> {
     let facts = view.get(&ROOMS, &found.room_type()).ok_or(Refusal::NoSuchRoomType)?;
-    let (zone, now) = (zone::named(&facts.time_zone), clock::now_in(view, found.hotel()));
-    let reservation = checked_out(caller, found, request, facts.times, &zone, now)?;
-    Ok(Reservation { refund_due_at: Some(facts.times.end_of_day(&zone, now)), ..reservation })
+    let (zone, now) = (zone::named(&facts.time_zone), clock::now_in(view, found.hotel));
+    let mut reservation = checked_out(caller, found, request, facts.times, &zone, now)?;
+    if let Some(settlement) = reservation.state.settlement_mut() {
+        settlement.refund_due_at = Some(facts.times.end_of_day(&zone, now));
+    }
+    Ok(reservation)
 }
 
 /// After the stay, it is also allowed for a confirmed reservation, whose check-in was not recorded.
@@ -54,9 +59,9 @@ fn checked_out(
     zone: &TimeZone,
     now: Timestamp,
 ) -> Result<Reservation, Refusal> {
-    access::require(caller, reservation.hotel(), HotelTask::Bookings)?;
-    let stay = reservation.stay();
-    let departure = match reservation.status {
+    access::require(caller, reservation.hotel, HotelTask::Bookings)?;
+    let stay = reservation.dates();
+    let departure = match reservation.status() {
         // The time zone of the hotel may have been corrected since check-in.
         Status::CheckedIn => zone::today(zone, now).max(stay.check_in()),
         Status::Confirmed if now >= times.check_out.on(stay.check_out(), zone) => stay.check_out(),
@@ -74,11 +79,10 @@ fn checked_out(
         )?,
         (Some(_), true) => return Err(Refusal::Invalid(InvalidField::KeepPrice)),
     };
-    reservation.departed_on = Some(departure);
-    reservation.status = Status::CheckedOut;
+    let settlement = (departure < stay.check_out()).then(|| Settlement::before(&reservation.folio));
+    reservation.state = State::CheckedOut { departed_on: departure, settlement };
     record(&mut reservation, now, TimelineEvent::CheckedOut);
-    if departure < stay.check_out() {
-        reservation.undo_from = Some(reservation.folio.lines.len() as u32);
+    if settlement.is_some() {
         Posting { now, today: times.business_date(zone, now) }.early_departure(
             &mut reservation,
             departure,

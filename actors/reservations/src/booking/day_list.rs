@@ -2,7 +2,7 @@
 
 use contracts::HotelTask;
 use contracts::reservations::{DayList, GetDayList, Refusal, Reservation, ReservationPage, Status};
-use domain::{Date, ReservationId, Stay};
+use domain::{Date, ReservationId, StayDates};
 use group::View;
 use protocol::Principal;
 
@@ -21,7 +21,7 @@ pub(crate) fn get_day_list(
     // Guests who are in the hotel on a date arrived at most the longest stay before.
     let first = match list {
         DayList::Arrivals => date,
-        DayList::Departures | DayList::InHouse | DayList::Overdue => date.plus_days(-Stay::NIGHTS_MAX),
+        DayList::Departures | DayList::InHouse | DayList::Overdue => date.plus_days(-StayDates::NIGHTS_MAX),
     };
     let after = (hotel, first.plus_days(-1), ReservationId(u128::MAX));
     let prefix = (hotel,);
@@ -29,16 +29,16 @@ pub(crate) fn get_day_list(
         view.scan_after(&BY_HOTEL, &prefix, &after, false).take_while(|((_, day, _), ())| *day <= date);
     let found =
         rows.filter_map(|((_, day, id), ())| Some((position_by_check_in(day, id), reservation(view, id)?)));
-    let items = found.filter(|(_, found)| found.status.takes_rooms() && is_listed(found, date, list));
+    let items = found.filter(|(_, found)| found.status().takes_rooms() && is_listed(found, date, list));
     Ok(ReservationPage { items: items.take(SCANNED_MAX).collect(), scanned_to: None })
 }
 
 fn is_listed(reservation: &Reservation, date: Date, list: DayList) -> bool {
-    let (check_in, departure) = (reservation.stay().check_in(), reservation.departure());
+    let (check_in, departure) = (reservation.dates().check_in(), reservation.departure());
     match list {
         DayList::Arrivals => check_in == date,
         DayList::Departures => departure == date,
         DayList::InHouse => check_in <= date && date < departure,
-        DayList::Overdue => check_in < date && reservation.status == Status::Confirmed,
+        DayList::Overdue => check_in < date && reservation.status() == Status::Confirmed,
     }
 }

@@ -2,7 +2,7 @@
 
 use contracts::HotelTask;
 use contracts::reservations::{
-    CheckIn, FeeKind, LocalTime, NoShow, Refusal, Reservation, Status, TimelineEvent,
+    CheckIn, FeeKind, LocalTime, NoShow, Refusal, Reservation, Settlement, State, Status, TimelineEvent,
 };
 use domain::{HotelTimes, ReservationId, TimeOfDay};
 use group::Turn;
@@ -19,37 +19,42 @@ use crate::{Reservations, access, clock, zone};
 /// Allowed from the beginning of the check-in date to the hotel's time of check-out on the check-out date. So the guests of a night
 /// can also be checked in after midnight.
 pub(crate) fn check_in(turn: &mut Turn<'_, Reservations>, request: CheckIn) -> Result<Reservation, Refusal> {
-    let (reservation, zone, now) = find_for_staff(turn, request.reservation, Status::Confirmed)?;
-    let stay = reservation.stay();
+    let (mut reservation, zone, now) = find_for_staff(turn, request.reservation, Status::Confirmed)?;
+    let stay = reservation.dates();
     let from = LocalTime { date: stay.check_in(), time: TimeOfDay::MIDNIGHT };
     let until = LocalTime { date: stay.check_out(), time: times(turn, &reservation).check_out };
     check_time(now, &zone, from, Some(until))?;
     // No writes above this line, no refusals below it.
-    Ok(set_status(turn, reservation, Status::CheckedIn, TimelineEvent::CheckedIn, now))
+    reservation.state = State::CheckedIn;
+    record(&mut reservation, now, TimelineEvent::CheckedIn);
+    Ok(save(turn, reservation, now))
 }
 
 /// Allowed from the hotel's time of check-in on, without an end: a night audit may be late. Incurs the cancellation fee at that
 /// time, and releases the rooms. The rest is refunded when the hotel's day ends, because until then the no-show can be undone.
 pub(crate) fn no_show(turn: &mut Turn<'_, Reservations>, request: NoShow) -> Result<Reservation, Refusal> {
     let (mut reservation, zone, now) = find_for_staff(turn, request.reservation, Status::Confirmed)?;
-    let from = LocalTime { date: reservation.stay().check_in(), time: times(turn, &reservation).check_in };
+    let from = LocalTime { date: reservation.dates().check_in(), time: times(turn, &reservation).check_in };
     check_time(now, &zone, from, None)?;
     // No writes above this line, no refusals below it.
     release_rooms(turn, &reservation, now);
     let fee = reservation.penalty_at(now);
-    reservation.undo_from = Some(reservation.folio.lines.len() as u32);
-    Posting::at(turn, &reservation, now).void_stay(&mut reservation, FeeKind::NoShow, fee);
     let final_at = times(turn, &reservation).end_of_day(&zone, now);
-    reservation.no_show_final_at = Some(final_at);
+    let settlement = Settlement::before(&reservation.folio);
+    Posting::at(turn, &reservation, now).void_stay(&mut reservation, FeeKind::NoShow, fee);
+    reservation.state = State::NoShow { final_at, settlement };
     refund_at(turn, &mut reservation, final_at);
-    Ok(set_status(turn, reservation, Status::NoShow, TimelineEvent::NoShow, now))
+    record(&mut reservation, now, TimelineEvent::NoShow);
+    Ok(save(turn, reservation, now))
 }
 
 /// Schedules the refund of an overpayment for the time when its cause can no longer be undone.
 pub(super) fn refund_at(turn: &mut Turn<'_, Reservations>, reservation: &mut Reservation, at: Timestamp) {
-    if reservation.totals().refundable > 0 {
-        reservation.refund_due_at = Some(at);
-        HotelClock::of(turn, reservation.hotel()).schedule(
+    if reservation.totals().refundable > 0
+        && let Some(settlement) = reservation.state.settlement_mut()
+    {
+        settlement.refund_due_at = Some(at);
+        HotelClock::of(turn, reservation.hotel).schedule(
             turn,
             at,
             reservation.id,
@@ -62,13 +67,13 @@ pub(super) fn refund_at(turn: &mut Turn<'_, Reservations>, reservation: &mut Res
 pub(crate) fn send_refund(turn: &mut Turn<'_, Reservations>, id: ReservationId) {
     let Some(mut reservation) = find(turn, id) else { return };
     // It may have been undone, and recorded again with a timer of its own.
-    let now = clock::now(turn, reservation.hotel());
-    if reservation.refund_due_at.is_none_or(|due_at| due_at > now) {
+    let now = clock::now(turn, reservation.hotel);
+    let Some(settlement) = reservation.state.settlement_mut() else { return };
+    if settlement.refund_due_at.take_if(|due_at| *due_at <= now).is_none() {
         return;
     }
-    reservation.refund_due_at = None;
-    let since = reservation.undo_from.filter(|_| reservation.status == Status::CheckedOut);
-    refund_overpayment(turn, &mut reservation, since.map(|since| since as usize));
+    let since = Some(settlement.lines_before as usize).filter(|_| reservation.status() == Status::CheckedOut);
+    refund_overpayment(turn, &mut reservation, since);
     save(turn, reservation, now);
 }
 
@@ -98,24 +103,12 @@ pub(crate) fn find_for_staff(
     required: Status,
 ) -> Result<(Reservation, TimeZone, Timestamp), Refusal> {
     let reservation = find_visible(turn, id)?;
-    access::require(turn.caller(), reservation.hotel(), HotelTask::Bookings)?;
-    if reservation.status != required {
-        return Err(Refusal::WrongStatus { status: reservation.status });
+    access::require(turn.caller(), reservation.hotel, HotelTask::Bookings)?;
+    if reservation.status() != required {
+        return Err(Refusal::WrongStatus { status: reservation.status() });
     }
     let facts =
         turn.get(&ROOMS, &reservation.room_type()).expect("a reservation's room type is never removed");
-    let now = clock::now(turn, reservation.hotel());
+    let now = clock::now(turn, reservation.hotel);
     Ok((reservation, zone::in_turn(turn, &facts.time_zone), now))
-}
-
-pub(crate) fn set_status(
-    turn: &mut Turn<'_, Reservations>,
-    mut reservation: Reservation,
-    status: Status,
-    event: TimelineEvent,
-    now: Timestamp,
-) -> Reservation {
-    reservation.status = status;
-    record(&mut reservation, now, event);
-    save(turn, reservation, now)
 }

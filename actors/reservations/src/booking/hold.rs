@@ -2,8 +2,8 @@
 
 use contracts::HotelTask;
 use contracts::reservations::{
-    BookingLink, Changes, Folio, Hold, InvalidField, PartyError, Quote, ROOMS_MAX, Refusal, Reservation,
-    Status, TimelineEntry, TimelineEvent, check_children,
+    Hold, InvalidField, Owner, PartyError, Quote, ROOMS_MAX, Refusal, Reservation, Status, TimelineEntry,
+    TimelineEvent, check_children,
 };
 use group::Turn;
 
@@ -15,22 +15,22 @@ use crate::state::{BY_OWNER, BY_REFERENCE, RESERVATIONS, ROOMS, SETTINGS, Timer,
 use crate::{Reservations, publish, zone};
 
 pub(crate) fn hold(turn: &mut Turn<'_, Reservations>, request: Hold) -> Result<Reservation, Refusal> {
-    let owner = turn.caller().effective_subject().to_owned();
-    hold_for(turn, request, owner)
+    let owner = Owner::of_subject(turn.caller().effective_subject());
+    hold_for(turn, request, owner.ok_or(Refusal::Invalid(InvalidField::NoOwner))?)
 }
 
 /// Holds rooms for an owner, who is not the caller if staff books.
 pub(crate) fn hold_for(
     turn: &mut Turn<'_, Reservations>,
-    request: Hold,
-    owner: String,
+    mut request: Hold,
+    owner: Owner,
 ) -> Result<Reservation, Refusal> {
-    let Hold { quote, guest, requests, reference, admission, details } = request;
+    let Hold { quote, reference, admission, details, .. } = &request;
     let (stay, rooms, total) = (quote.stay, quote.rooms, quote.total);
     let clock = HotelClock::of(turn, quote.hotel);
     let now = clock.now;
     let settings = turn.get(&SETTINGS, &0).unwrap_or_default();
-    check_quote(&quote, &owner)?;
+    check_quote(quote, 0)?;
     details.check().map_err(Refusal::Invalid)?;
     let is_staff = contracts::staff_may(turn.caller(), quote.hotel, HotelTask::Bookings);
     // Callers who manage the hotel could close its nights anyway.
@@ -60,45 +60,17 @@ pub(crate) fn hold_for(
     calendar.write(turn);
     calendar.notify_search(turn, quote.hotel, stay);
     let availability = calendar.availability(quote.hotel, stay.nights(), facts.rooms);
-    let owner_hash = short_hash(&owner);
+    let owner_hash = short_hash(&owner.subject());
     turn.put(&BY_OWNER, &(owner_hash, rank(now), id), &());
-    if let Some(reference) = &reference {
+    if let Some(reference) = reference {
         turn.put(&BY_REFERENCE, &(owner_hash, short_hash(reference), rank(now), id), &());
     }
     // Holds are frequent, and their owner is recorded anyway.
-    let by = if turn.caller().effective_subject() == owner { None } else { author(turn) };
-    let mut reservation = Reservation {
-        id,
-        version: 1,
-        status: Status::Held,
-        owner,
-        quote,
-        guest,
-        requests,
-        reference,
-        created_at: now,
-        updated_at: now,
-        hold_expires_at: Some(expires_at),
-        extended: false,
-        open_payment: None,
-        timeline: vec![TimelineEntry { at: now, event: TimelineEvent::Held, by }],
-        departed_on: None,
-        refund_due_at: None,
-        cancelled_by: None,
-        // No payment ends the admission of a stay for 0: it counts until the longest lifetime of a hold is over.
-        admission: admission.filter(|_| total > 0),
-        link: 1,
-        link_sent_at: None,
-        details,
-        invited_to_review: false,
-        review: None,
-        no_show_final_at: None,
-        folio: Folio::default(),
-        payments: Vec::new(),
-        undo_from: None,
-        changes: Changes::default(),
-        notes: Vec::new(),
-    };
+    let by = if owner.is(turn.caller().effective_subject()) { None } else { author(turn) };
+    // No payment ends the admission of a stay for 0: it counts until the longest lifetime of a hold is over.
+    request.admission.take_if(|_| total == 0);
+    let entry = TimelineEntry { at: now, event: TimelineEvent::Held, by };
+    let mut reservation = Reservation::held(id, owner, request, entry, expires_at);
     // One message for all events, because holds are frequent.
     let mut changes = vec![publish::of_reservation(None, &reservation), availability];
     if total == 0 {
@@ -107,24 +79,25 @@ pub(crate) fn hold_for(
     } else {
         clock.schedule(turn, expires_at, id, Timer::ExpireHold(id));
     }
-    publish::publish(turn, reservation.hotel(), now, changes);
+    publish::publish(turn, reservation.hotel, now, changes);
     turn.put(&RESERVATIONS, &id, &reservation);
     Ok(reservation)
 }
 
 /// Refuses quotes that [`super::offers`] cannot have made. A bug in an API must not damage the state.
-pub(crate) fn check_quote(quote: &Quote, owner: &str) -> Result<(), Refusal> {
+pub(crate) fn check_quote(quote: &Quote, nights_over_max: u32) -> Result<(), Refusal> {
     let invalid = |why| Err(Refusal::Invalid(why));
-    if owner.is_empty() || owner.starts_with("svc:") || BookingLink::of_subject(owner).is_some() {
-        return invalid(InvalidField::NoOwner);
-    }
     if quote.rooms == 0 || quote.rooms > ROOMS_MAX {
         return invalid(PartyError::Rooms.into());
     }
     check_children(quote.guests, &quote.children).map_err(|error| Refusal::Invalid(error.into()))?;
     let nightly: i128 = quote.nightly.iter().copied().map(i128::from).sum();
     let added: i128 = quote.taxes.iter().filter(|tax| !tax.included).map(|tax| i128::from(tax.amount)).sum();
-    if quote.nightly.len() != quote.stay.length() as usize || nightly + added != i128::from(quote.total) {
+    let has_all_nights = quote.nightly.len() == quote.stay.length() as usize;
+    if !has_all_nights
+        || u32::from(quote.nights_over) > nights_over_max
+        || nightly + added != i128::from(quote.total)
+    {
         return invalid(InvalidField::OfferPrices);
     }
     Ok(())

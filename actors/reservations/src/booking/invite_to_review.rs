@@ -13,20 +13,20 @@ use crate::{Occasion, Reservations, zone};
 
 pub(crate) fn schedule(turn: &mut Turn<'_, Reservations>, reservation: &Reservation) {
     let due_at = due_at(turn, reservation);
-    let clock = HotelClock::of(turn, reservation.hotel());
+    let clock = HotelClock::of(turn, reservation.hotel);
     clock.schedule(turn, due_at, reservation.id, Timer::InviteToReview(reservation.id));
 }
 
 /// The hotel's time of check-out, on the day after departure.
 pub(crate) fn due_at(turn: &Turn<'_, Reservations>, reservation: &Reservation) -> Timestamp {
-    let time_zone = zone::in_turn(turn, &reservation.quote.time_zone);
+    let time_zone = zone::in_turn(turn, &reservation.time_zone);
     let time = front_desk::times(turn, reservation).check_out;
     time.on(reservation.departure().plus_days(1), &time_zone)
 }
 
 pub(crate) fn invite_to_review(turn: &mut Turn<'_, Reservations>, id: ReservationId) {
     let Some(mut reservation) = find(turn, id) else { return };
-    let has_stayed = match reservation.status {
+    let has_stayed = match reservation.status() {
         // Not every hotel records check-in and check-out.
         Status::Confirmed | Status::CheckedIn | Status::CheckedOut => true,
         Status::Held | Status::Expired | Status::Cancelled | Status::NoShow => false,
@@ -35,7 +35,7 @@ pub(crate) fn invite_to_review(turn: &mut Turn<'_, Reservations>, id: Reservatio
         return;
     }
     // The stay was made longer, or moved.
-    if HotelClock::of(turn, reservation.hotel()).now < due_at(turn, &reservation) {
+    if HotelClock::of(turn, reservation.hotel).now < due_at(turn, &reservation) {
         return schedule(turn, &reservation);
     }
     // Not a new version: no response shows it.

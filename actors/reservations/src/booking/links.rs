@@ -18,7 +18,7 @@ pub(crate) fn send_link(
     let mut reservation = find_expected(turn, request.reservation, request.expect)?;
     // Before the confirmation the guest has had no mail, and nobody has shown that the address is the guest's.
     if !reservation.was_confirmed() {
-        return Err(Refusal::WrongStatus { status: reservation.status });
+        return Err(Refusal::WrongStatus { status: reservation.status() });
     }
     // Mails are limited by the server's time, whatever time it is at the hotel.
     let server_now = turn.now();
@@ -30,7 +30,7 @@ pub(crate) fn send_link(
         }
     }
     // No writes above this line, no refusals below it.
-    let now = clock::now(turn, reservation.hotel());
+    let now = clock::now(turn, reservation.hotel);
     reservation.link_sent_at = Some(server_now);
     replace_link(&mut reservation, now);
     mail_guest(turn, reservation.id, Occasion::LinkReplaced { number: reservation.link });
@@ -49,7 +49,7 @@ pub(crate) fn mail_link(turn: &mut Turn<'_, Reservations>, request: MailLink) {
     }
     reservation.link_sent_at = Some(server_now);
     mail_guest(turn, reservation.id, Occasion::LinkRequested { at: server_now });
-    let now = clock::now(turn, reservation.hotel());
+    let now = clock::now(turn, reservation.hotel);
     save(turn, reservation, now);
 }
 
@@ -58,7 +58,7 @@ pub(crate) fn revoke_links(
     request: RevokeLinks,
 ) -> Result<Reservation, Refusal> {
     let mut reservation = find_expected(turn, request.reservation, request.expect)?;
-    let now = clock::now(turn, reservation.hotel());
+    let now = clock::now(turn, reservation.hotel);
     replace_link(&mut reservation, now);
     Ok(save(turn, reservation, now))
 }

@@ -34,7 +34,7 @@ fn by_owner(view: &View<'_>, caller: &Principal, request: &ListReservations) -> 
         return ReservationPage { items: Vec::new(), scanned_to: None };
     }
     let owner_hash = short_hash(owner);
-    let is_owned = |reservation: &Reservation| reservation.owner == owner;
+    let is_owned = |reservation: &Reservation| reservation.owner.is(owner);
     let after = request.after.unwrap_or(Position { rank: 0, reservation: ReservationId(0) });
     let position = |rank, reservation| Position { rank, reservation };
     match &request.reference {
@@ -89,8 +89,8 @@ fn page(
 }
 
 fn matches_filters(reservation: &Reservation, request: &ListReservations) -> bool {
-    let check_in = reservation.stay().check_in();
-    request.status.is_none_or(|status| reservation.status == status)
+    let check_in = reservation.dates().check_in();
+    request.status.is_none_or(|status| reservation.status() == status)
         && request.check_in_from.is_none_or(|from| check_in >= from)
         && request.check_in_to.is_none_or(|to| check_in <= to)
         && request.updated_since.is_none_or(|since| reservation.updated_at >= since)

@@ -24,10 +24,10 @@ pub(crate) mod undo;
 
 use contracts::payments;
 use contracts::reservations::{
-    AdmissionEnd, AdmissionId, BookingNumber, EndAdmission, Refusal, Reservation, Status, TimelineEntry,
-    TimelineEvent,
+    AdmissionEnd, AdmissionId, BookingNumber, EndAdmission, Refusal, Reservation, State, Status,
+    TimelineEntry, TimelineEvent,
 };
-use domain::{ReservationId, Stay};
+use domain::{Date, ReservationId};
 use group::Turn;
 use protocol::Timestamp;
 
@@ -101,9 +101,8 @@ fn record(reservation: &mut Reservation, now: Timestamp, event: TimelineEvent) {
 
 /// Writes a changed reservation as its next version. `now` is the time at the hotel.
 fn save(turn: &mut Turn<'_, Reservations>, mut reservation: Reservation, now: Timestamp) -> Reservation {
-    end_admission_of_former_hold(turn, &mut reservation);
     // A change that waits for its payment ends with the reservation, and when the guest arrives.
-    if reservation.status != Status::Confirmed {
+    if reservation.status() != Status::Confirmed {
         change::pending::end(turn, &mut reservation, now);
     }
     // The clock of the group may have been set back.
@@ -120,8 +119,8 @@ fn save(turn: &mut Turn<'_, Reservations>, mut reservation: Reservation, now: Ti
     for entry in reservation.timeline.iter_mut().skip(known) {
         entry.by = author(turn);
     }
-    let before = before.map(|before| before.status);
-    publish::publish(turn, reservation.hotel(), now, vec![publish::of_reservation(before, &reservation)]);
+    let before = before.map(|before| before.status());
+    publish::publish(turn, reservation.hotel, now, vec![publish::of_reservation(before, &reservation)]);
     turn.put(&RESERVATIONS, &reservation.id, &reservation);
     reservation
 }
@@ -132,16 +131,13 @@ fn author(turn: &Turn<'_, Reservations>) -> Option<String> {
     (!subject.is_empty() && !subject.starts_with("svc:")).then(|| subject.to_owned())
 }
 
-/// A hold that was paid or has ended does not count as unpaid any more.
-fn end_admission_of_former_hold(turn: &mut Turn<'_, Reservations>, reservation: &mut Reservation) {
-    let end = match reservation.status {
-        Status::Held => return,
-        Status::Confirmed | Status::CheckedIn | Status::CheckedOut | Status::NoShow => AdmissionEnd::Paid,
-        Status::Expired | Status::Cancelled => AdmissionEnd::Released,
-    };
-    if let Some(admission) = reservation.admission.take() {
-        end_admission(turn, reservation.id, reservation.owner.clone(), admission, end);
+/// Enters a state. A hold that was paid or has ended does not count as unpaid any more.
+fn set_state(turn: &mut Turn<'_, Reservations>, reservation: &mut Reservation, state: State) {
+    if let State::Held { admission: Some(admission), .. } = reservation.state {
+        let end = if state == State::Confirmed { AdmissionEnd::Paid } else { AdmissionEnd::Released };
+        end_admission(turn, reservation.id, reservation.owner.subject().into_owned(), admission, end);
     }
+    reservation.state = state;
 }
 
 fn end_admission(
@@ -156,11 +152,10 @@ fn end_admission(
 
 /// Confirms a held reservation, and opens its folio. The caller saves it.
 fn confirm(turn: &mut Turn<'_, Reservations>, reservation: &mut Reservation, now: Timestamp) {
-    reservation.status = Status::Confirmed;
-    reservation.hold_expires_at = None;
-    Posting::at(turn, reservation, now).nights(&mut reservation.folio, &reservation.quote);
+    set_state(turn, reservation, State::Confirmed);
+    Posting::at(turn, reservation, now).nights(reservation, reservation.dates().check_in());
     record(reservation, now, TimelineEvent::Confirmed);
-    turn.put(&BY_HOTEL, &(reservation.hotel(), reservation.stay().check_in(), reservation.id), &());
+    turn.put(&BY_HOTEL, &(reservation.hotel, reservation.dates().check_in(), reservation.id), &());
     turn.put(&BY_NUMBER, &(BookingNumber::from(reservation.id).0, reservation.id), &());
     invite_to_review::schedule(turn, reservation);
     mail(turn, reservation.id, Occasion::Confirmed);
@@ -168,18 +163,13 @@ fn confirm(turn: &mut Turn<'_, Reservations>, reservation: &mut Reservation, now
 
 /// Releases the rooms of a reservation and notifies search.
 fn release_rooms(turn: &mut Turn<'_, Reservations>, reservation: &Reservation, now: Timestamp) {
-    release_nights(turn, reservation, reservation.stay(), now);
+    release_from(turn, reservation, reservation.dates().check_in(), now);
 }
 
-/// Releases the rooms of a reservation for some of its nights, and notifies search and the feed of events.
-fn release_nights(
-    turn: &mut Turn<'_, Reservations>,
-    reservation: &Reservation,
-    nights: Stay,
-    now: Timestamp,
-) {
-    let released = taken::of_nights(&reservation.quote, nights.nights());
-    taken::exchange(turn, reservation.hotel(), &released, &Taken::new(), now);
+/// Releases the rooms of a reservation from a night on, and notifies search and the feed of events.
+fn release_from(turn: &mut Turn<'_, Reservations>, reservation: &Reservation, from: Date, now: Timestamp) {
+    let released = taken::of_nights(reservation.nights().filter(|night| night.date >= from));
+    taken::exchange(turn, reservation.hotel, &released, &Taken::new(), now);
 }
 
 /// The hold has ended: its open payment is cancelled at the bank. If that is too late, payments reports the success.

@@ -12,7 +12,7 @@ use crate::{Occasion, Reservations, clock};
 
 pub(crate) fn modify(turn: &mut Turn<'_, Reservations>, request: Modify) -> Result<Reservation, Refusal> {
     let mut reservation = find_expected(turn, request.reservation, request.expect)?;
-    match reservation.status {
+    match reservation.status() {
         Status::Held | Status::Confirmed | Status::CheckedIn => {}
         status @ (Status::CheckedOut | Status::Expired | Status::Cancelled | Status::NoShow) => {
             return Err(Refusal::WrongStatus { status });
@@ -35,7 +35,7 @@ pub(crate) fn modify(turn: &mut Turn<'_, Reservations>, request: Modify) -> Resu
     reservation.requests = request.requests.unwrap_or(reservation.requests);
     reservation.details = details;
     if reservation != before {
-        let now = clock::now(turn, reservation.hotel());
+        let now = clock::now(turn, reservation.hotel);
         record(&mut reservation, now, TimelineEvent::Changed);
         if moves {
             replace_link(&mut reservation, now);

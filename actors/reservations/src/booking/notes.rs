@@ -12,7 +12,7 @@ use crate::{Reservations, access, clock};
 pub(crate) fn add_note(turn: &mut Turn<'_, Reservations>, request: AddNote) -> Result<(), Refusal> {
     let AddNote { reservation: id, text } = request;
     let mut reservation = find_visible(turn, id)?;
-    let hotel = reservation.hotel();
+    let hotel = reservation.hotel;
     access::require(turn.caller(), hotel, HotelTask::Bookings)?;
     if is_blank(&text) || text.chars().count() > NOTE_CHARS_MAX {
         return Err(Refusal::Invalid(InvalidField::Note { chars_max: NOTE_CHARS_MAX as u32 }));

@@ -1,13 +1,12 @@
 //! Offers for a stay: the price of each room type and rate plan that fits and is available.
 
 use contracts::reservations::{
-    CancelledBy, GetOffers, OFFER_SECS, Offer, Offers, Quote, ROOMS_MAX, Refusal, Reservation,
-    check_children, check_party,
+    CancelledBy, GetOffers, Night, OFFER_SECS, Offer, Offers, Quote, ROOMS_MAX, Refusal, Reservation, Stay,
+    check_children, check_party, continued_stays,
 };
 use contracts::{HotelTask, staff_may};
-use domain::TaxAmount;
 use domain::tourist_tax::{Occupancy, TaxDue, due};
-use domain::{Date, HotelId, HotelProfile, RatePlanProfile, ReservationId, RoomTypeProfile, Stay, pricing};
+use domain::{Hotel, HotelId, RatePlan, ReservationId, RoomType, StayDates, TaxAmount, pricing};
 use group::View;
 use protocol::{Principal, Timestamp};
 
@@ -27,11 +26,13 @@ pub(crate) fn get_offers(
 ) -> Result<Offers, Refusal> {
     let GetOffers { hotel, guests, rooms, ref children, change_of, .. } = *request;
     let own = change_of.map(|id| Own::of(view, caller, id, hotel)).transpose()?;
-    let booked = own.as_ref().map(|own| &own.found.quote).filter(|booked| booked.guests == guests);
-    let children = children.as_ref().or(booked.map(|booked| &booked.children)).map_or(&[][..], Vec::as_slice);
-    check_children(guests, children).map_err(|error| Refusal::Invalid(error.into()))?;
+    let booked = own.as_ref().map(|own| own.found.as_quote()).filter(|booked| booked.guests == guests);
+    let mut children = children.clone().or(booked.map(|booked| booked.children)).unwrap_or_default();
+    // A party is the same in any order.
+    children.sort_unstable();
+    check_children(guests, &children).map_err(|error| Refusal::Invalid(error.into()))?;
     check_party(guests, rooms).map_err(|error| Refusal::Invalid(error.into()))?;
-    offers(view, caller, request, &crate::hotel::queries::hotel(view, hotel)?.hotel, own.as_ref(), children)
+    offers(view, caller, request, &crate::hotel::queries::hotel(view, hotel)?.hotel, own.as_ref(), &children)
 }
 
 /// The reservation whose stay changes.
@@ -44,7 +45,7 @@ struct Own {
 impl Own {
     fn of(view: &View<'_>, caller: &Principal, id: ReservationId, hotel: HotelId) -> Result<Self, Refusal> {
         let found = super::queries::visible(view, caller, id)?;
-        if found.hotel() != hotel {
+        if found.hotel != hotel {
             return Err(Refusal::NoSuchReservation);
         }
         Ok(Self { taken: taken::of_reservation(&found), by_guest: is_guest(caller, &found), found })
@@ -59,7 +60,7 @@ fn offers(
     view: &View<'_>,
     caller: &Principal,
     request: &GetOffers,
-    hotel: &HotelProfile,
+    hotel: &Hotel,
     own: Option<&Own>,
     children: &[u8],
 ) -> Result<Offers, Refusal> {
@@ -82,8 +83,12 @@ fn offers(
         [TaxDue::Online, TaxDue::AtHotel].map(|when| due(&hotel.tourist_taxes, when, people, hotel.currency));
     let common = CommonTerms { now, check_in, children, taxes_online, taxes_at_hotel };
     let today = hotel.times.business_date(&time_zone, now);
-    let booked = own.map(|own| &own.found.quote).filter(|booked| booked.stay.check_in() == stay.check_in());
-    let over = booked.map_or(0, |booked| past_nights::count(booked, today)).min(stay.length() as usize);
+    let over = own.map_or(0, |own| past_nights::count(&own.found, stay, today));
+    let first_open = stay.check_in().plus_days(over.into());
+    let continued = own
+        .filter(|own| own.found.currency == hotel.currency)
+        .map(|own| continued_stays(&own.found.stays, first_open, rooms))
+        .unwrap_or_default();
     let mut offers = Vec::new();
     for room_type in hotel.room_types.iter().filter(|room_type| room_type.active) {
         // The departure day is not a night of the stay, but can be closed to departure.
@@ -93,21 +98,22 @@ fn offers(
         }
         let fits = u32::from(room_type.sleeps).saturating_mul(rooms) >= guests;
         let Some(rooms_left) =
-            rooms_left(&calendar, room_type, stay, over).filter(|left| fits && *left >= rooms)
+            rooms_left(&calendar, room_type, stay, over.into()).filter(|left| fits && *left >= rooms)
         else {
             continue;
         };
         for plan in room_type.rate_plans.iter().filter(|plan| plan.active) {
-            let mut quote = quote(&common, request, hotel, room_type, plan, &calendar, own);
+            let mut quote = quote(&common, request, hotel, room_type, plan, &calendar, &continued);
             if let Some(own) = own {
                 quote.policy = terms::policy(&own.found, &quote, !own.by_guest, now);
             }
-            if let Some(booked) = booked.filter(|_| over > 0) {
+            if let Some(Own { found, .. }) = own.filter(|_| over > 0) {
                 // There is nothing to choose when no night is left.
-                if over == quote.nightly.len() && plan.id != booked.rate_plan {
+                let is_last = |night: &Night| night.rate_plan == plan.id;
+                if first_open == stay.check_out() && !found.nights_on(first_open.plus_days(-1)).any(is_last) {
                     continue;
                 }
-                past_nights::keep(&mut quote, booked, over, hotel);
+                past_nights::keep(&mut quote, found, over, hotel);
             }
             offers.push(Offer { quote, sleeps: room_type.sleeps, rooms_left });
         }
@@ -116,7 +122,7 @@ fn offers(
 }
 
 /// The least number of available rooms on any night of the stay after the first `over`; `None` if a restriction forbids the stay.
-fn rooms_left(calendar: &Calendar, room_type: &RoomTypeProfile, stay: Stay, over: usize) -> Option<u32> {
+fn rooms_left(calendar: &Calendar, room_type: &RoomType, stay: StayDates, over: usize) -> Option<u32> {
     calendar.check_restrictions(stay).ok()?;
     Some(
         stay.nights()
@@ -140,23 +146,16 @@ struct CommonTerms<'a> {
 fn quote(
     common: &CommonTerms<'_>,
     request: &GetOffers,
-    hotel: &HotelProfile,
-    room_type: &RoomTypeProfile,
-    plan: &RatePlanProfile,
+    hotel: &Hotel,
+    room_type: &RoomType,
+    plan: &RatePlan,
     calendar: &Calendar,
-    own: Option<&Own>,
+    continued: &[&Stay],
 ) -> Quote {
-    // Rooms that a reservation keeps in the same room type and rate plan keep their price: their number, and their price.
-    let agreed = |night: Date| {
-        let old = &own?.found.quote;
-        let same = (old.room_type, old.rate_plan, old.currency) == (room_type.id, plan.id, hotel.currency);
-        let same = same && old.earlier_on(night).is_none();
-        let (_, price) = old.priced_nights().find(|(agreed, _)| same && *agreed == night)?;
-        let rooms = old.rooms.min(request.rooms);
-        Some((rooms, pricing::round(i128::from(price) * i128::from(rooms), old.rooms.into(), old.currency)))
-    };
     let price = |night| {
-        let (kept, agreed) = agreed(night).unwrap_or_default();
+        // Rooms that stay in the same room type and rate plan keep their price.
+        let agreed = continued.iter().filter_map(|stay| stay.agreed_price(night, (room_type.id, plan.id)));
+        let (kept, agreed) = agreed.fold((0, 0), |(rooms, sum), price| (rooms + 1, sum + price));
         let (chunk, index) = calendar.at(night);
         let current =
             pricing::night_price(plan, &room_type.season, night, chunk.price(plan.id, index), hotel.currency);
@@ -184,6 +183,6 @@ fn quote(
         meal_plan: plan.meal_plan,
         taxes_at_hotel: common.taxes_at_hotel.clone(),
         children: common.children.to_vec(),
-        earlier: Vec::new(),
+        nights_over: 0,
     }
 }

@@ -3,7 +3,7 @@
 
 use contracts::payments::{NotPayable, Payable, Quoted, RefundReason, RefundStatus};
 use contracts::reservations::{
-    OpenPayment, PaymentAccepted, PaymentFailed, PaymentSucceeded, RefundChanged, Reservation, Status,
+    OpenPayment, PaymentAccepted, PaymentFailed, PaymentSucceeded, RefundChanged, Reservation, State, Status,
     TimelineEvent,
 };
 use domain::{Money, PaymentId};
@@ -12,11 +12,11 @@ use protocol::Timestamp;
 
 use super::change::pending;
 use super::{confirm, find, record, save};
+use crate::Reservations;
 use crate::clock::{self, HotelClock};
 use crate::folio::{Posting, receipt, refund};
-use crate::inventory::calendar::{Calendar, last_night};
-use crate::state::{HOTELS, ROOMS, SETTINGS, Timer};
-use crate::{Reservations, zone};
+use crate::inventory::taken::{self, Taken};
+use crate::state::{HOTELS, SETTINGS, Timer};
 
 /// A payment was started: sends the amount that it is for. A hold is not extended before the bank has accepted the card.
 pub(crate) fn open(turn: &mut Turn<'_, Reservations>, request: OpenPayment) {
@@ -27,12 +27,11 @@ pub(crate) fn open(turn: &mut Turn<'_, Reservations>, request: OpenPayment) {
 fn quote(turn: &mut Turn<'_, Reservations>, request: &OpenPayment) -> Result<Payable, NotPayable> {
     let OpenPayment { reservation: id, payment, amount, at_hotel } = *request;
     let mut reservation = find(turn, id).ok_or(NotPayable::NoSuchReservation)?;
-    let hotel =
-        turn.get(&HOTELS, &reservation.hotel()).expect("a reservation's hotel is never removed").hotel;
+    let hotel = turn.get(&HOTELS, &reservation.hotel).expect("a reservation's hotel is never removed").hotel;
     let payable = receipt::payable(&reservation, &hotel, amount, at_hotel)?;
     match reservation.open_payment {
         Some(open) if open == payment => return Ok(payable),
-        Some(_) if reservation.status == Status::Held => return Err(NotPayable::PaymentOpen),
+        Some(_) if reservation.status() == Status::Held => return Err(NotPayable::PaymentOpen),
         // Payments opens one at a time. If it has lost the other one, the folio must not stay unpayable.
         Some(_) | None => reservation.open_payment = Some(payment),
     }
@@ -42,7 +41,7 @@ fn quote(turn: &mut Turn<'_, Reservations>, request: &OpenPayment) -> Result<Pay
         pending.change.payment = Some(payment);
         reservation.changes.payment = Some(payment);
     }
-    let now = clock::now(turn, reservation.hotel());
+    let now = clock::now(turn, reservation.hotel);
     record(&mut reservation, now, TimelineEvent::PaymentStarted);
     save(turn, reservation, now);
     Ok(payable)
@@ -52,18 +51,18 @@ fn quote(turn: &mut Turn<'_, Reservations>, request: &OpenPayment) -> Result<Pay
 pub(crate) fn accepted(turn: &mut Turn<'_, Reservations>, request: PaymentAccepted) {
     let found = find(turn, request.reservation).filter(|found| found.open_payment == Some(request.payment));
     let Some(mut reservation) = found else { return };
-    let (extended, expires_at) = match &mut reservation.changes.pending {
-        Some(pending) if pending.change.payment == Some(request.payment) => {
-            let pending = &mut **pending;
-            (&mut pending.extended, &mut pending.change.expires_at)
+    let (extended, expires_at) = match (reservation.changes.pending.as_deref_mut(), &mut reservation.state) {
+        (Some(pending), _) if pending.change.payment == Some(request.payment) => {
+            (&mut pending.extended, pending.change.expires_at.as_mut())
         }
-        Some(_) | None => (&mut reservation.extended, &mut reservation.hold_expires_at),
+        (_, State::Held { extended, expires_at, .. }) => (extended, Some(expires_at)),
+        _ => return,
     };
-    let Some(expires_at) = expires_at.as_mut().filter(|_| !*extended) else { return };
+    let Some(expires_at) = expires_at.filter(|_| !*extended) else { return };
     *expires_at =
         expires_at.plus_secs(turn.get(&SETTINGS, &0).unwrap_or_default().hold_extension_secs.into());
     *extended = true;
-    let (expires_at, clock) = (*expires_at, HotelClock::of(turn, reservation.hotel()));
+    let (expires_at, clock) = (*expires_at, HotelClock::of(turn, reservation.hotel));
     record(&mut reservation, clock.now, TimelineEvent::HoldExtended);
     clock.schedule(turn, expires_at, reservation.id, Timer::ExpireHold(reservation.id));
     save(turn, reservation, clock.now);
@@ -77,7 +76,7 @@ pub(crate) fn failed(turn: &mut Turn<'_, Reservations>, request: PaymentFailed) 
     if let Some(pending) = &mut reservation.changes.pending {
         pending.change.payment = None;
     }
-    let now = clock::now(turn, reservation.hotel());
+    let now = clock::now(turn, reservation.hotel);
     record(&mut reservation, now, TimelineEvent::PaymentFailed);
     save(turn, reservation, now);
 }
@@ -91,7 +90,7 @@ pub(crate) fn succeeded(turn: &mut Turn<'_, Reservations>, request: PaymentSucce
     if reservation.payments.iter().any(|known| known.id == payment) {
         return;
     }
-    let now = clock::now(turn, reservation.hotel());
+    let now = clock::now(turn, reservation.hotel);
     receive(turn, &mut reservation, payment, amount, now);
     save(turn, reservation, now);
 }
@@ -109,11 +108,11 @@ pub(super) fn receive(
         return true;
     }
     let is_total = amount == reservation.total();
-    let is_due = match reservation.status {
+    let is_due = match reservation.status() {
         Status::Held => is_total,
         Status::Expired => is_total && take_rooms_again(turn, reservation),
         Status::Confirmed | Status::CheckedIn | Status::CheckedOut | Status::Cancelled | Status::NoShow => {
-            amount.currency == reservation.currency()
+            amount.currency == reservation.currency
                 && amount.amount <= reservation.totals().due
                 && reservation.changes.payment != Some(payment)
         }
@@ -123,10 +122,10 @@ pub(super) fn receive(
         record(reservation, now, TimelineEvent::PaidTooLate);
         return false;
     }
-    if reservation.status == Status::Expired {
+    if reservation.status() == Status::Expired {
         record(reservation, now, TimelineEvent::RoomsTakenAgain);
     }
-    if matches!(reservation.status, Status::Held | Status::Expired) {
+    if matches!(reservation.status(), Status::Held | Status::Expired) {
         confirm(turn, reservation, now);
     } else {
         record(reservation, now, TimelineEvent::PaidLater);
@@ -138,24 +137,20 @@ pub(super) fn receive(
 /// Takes the rooms of an expired hold again, for all nights or for none. Restrictions do not count: the hotel had promised the
 /// stay when it was held. The stay must not have begun before the business date.
 fn take_rooms_again(turn: &mut Turn<'_, Reservations>, reservation: &Reservation) -> bool {
-    let (room_type, stay, rooms) = (reservation.room_type(), reservation.stay(), reservation.quote.rooms);
-    let Some(facts) = turn.get(&ROOMS, &room_type) else { return false };
-    let mut calendar = Calendar::of_turn(turn, room_type, stay.check_in(), last_night(stay));
-    let now = clock::now(turn, reservation.hotel());
-    let is_free = stay.nights().all(|night| calendar.free(night, facts.rooms) >= rooms);
-    if !is_free || stay.check_in() < facts.times.business_date(&zone::in_turn(turn, &facts.time_zone), now) {
-        return false;
+    let now = clock::now(turn, reservation.hotel);
+    let (today, rooms) = (Posting::at(turn, reservation, now).today, taken::of_nights(reservation.nights()));
+    let is_free =
+        reservation.dates().check_in() >= today && taken::check(turn, &Taken::new(), &rooms, today).is_ok();
+    if is_free {
+        taken::exchange(turn, reservation.hotel, &Taken::new(), &rooms, now);
     }
-    calendar.take(stay, i64::from(rooms));
-    calendar.write(turn);
-    calendar.notify(turn, reservation.hotel(), stay, facts.rooms, now);
-    true
+    is_free
 }
 
 /// A refund was started, succeeded or failed.
 pub(crate) fn refund_changed(turn: &mut Turn<'_, Reservations>, request: RefundChanged) {
     let Some(mut reservation) = find(turn, request.reservation) else { return };
-    let (now, before) = (clock::now(turn, reservation.hotel()), reservation.clone());
+    let (now, before) = (clock::now(turn, reservation.hotel), reservation.clone());
     Posting::at(turn, &reservation, now).refunds(&mut reservation, request.payment, request.sums);
     match request.status {
         _ if request.amount.amount == 0 => {}

@@ -62,7 +62,7 @@ pub(crate) fn list_notes(
     request: &ListNotes,
 ) -> Result<Vec<Note>, Refusal> {
     let found = visible(view, caller, request.reservation)?;
-    access::require(caller, found.hotel(), HotelTask::Bookings)?;
+    access::require(caller, found.hotel, HotelTask::Bookings)?;
     Ok(found.notes)
 }
 
@@ -83,7 +83,7 @@ pub(crate) fn preview_change(
     request: PreviewChange,
 ) -> Result<StayChange, Refusal> {
     let found = visible(view, caller, request.reservation)?;
-    terms(Caller::of(caller, &found), &found, request, clock::now_in(view, found.hotel()))
+    terms(Caller::of(caller, &found), &found, request, clock::now_in(view, found.hotel))
 }
 
 pub(crate) fn get_payable(
@@ -93,7 +93,7 @@ pub(crate) fn get_payable(
 ) -> Result<Payable, Refusal> {
     let found = visible(view, caller, request.reservation)?;
     let payable =
-        receipt::payable(&found, &hotel(view, found.hotel())?.hotel, request.amount, request.at_hotel);
+        receipt::payable(&found, &hotel(view, found.hotel)?.hotel, request.amount, request.at_hotel);
     let is_busy = found.open_payment.is_some();
     payable
         .and_then(|payable| if is_busy { Err(NotPayable::PaymentOpen) } else { Ok(payable) })
@@ -102,7 +102,7 @@ pub(crate) fn get_payable(
 
 pub(crate) fn get_receipt_details(view: &View<'_>, request: &GetReceiptDetails) -> Result<Payable, Refusal> {
     let found = reservation(view, request.reservation).ok_or(Refusal::NoSuchReservation)?;
-    let hotel = hotel(view, found.hotel())?.hotel;
+    let hotel = hotel(view, found.hotel)?.hotel;
     Ok(receipt::of_lost_payment(found, request.payment, request.amount, &hotel))
 }
 

@@ -3,14 +3,14 @@
 use contracts::payments::{CapturedPayment, FindingOutcome, PAGE_MAX, PaymentReconciled, RefundReason};
 use contracts::reservations::{
     BeginPass, CompareCaptured, Compared, FeeKind, ListPaid, MarkReconciled, PaidReservation,
-    ReconcilePayment, Reservation, Status, TimelineEvent,
+    ReconcilePayment, Reservation, State, Status, TimelineEvent,
 };
 use domain::{Money, ReservationId};
 use group::{Turn, View};
 use protocol::Timestamp;
 
 use super::payment::receive;
-use super::{cancel_open_payment, find, record, release_rooms, save};
+use super::{cancel_open_payment, find, record, release_rooms, save, set_state};
 use crate::folio::agreement::{Difference, difference};
 use crate::folio::{Posting, refund};
 use crate::state::{PAID, RECONCILED, RESERVATIONS};
@@ -42,7 +42,7 @@ pub(crate) fn list_paid(view: &View<'_>, request: &ListPaid) -> Vec<PaidReservat
     let paid = rows.filter_map(|((changed_at, id), ())| {
         let found = view.get(&RESERVATIONS, &id)?;
         let payments = found.accepted_payments().map(|payment| payment.id).collect();
-        Some(PaidReservation { reservation: id, hotel: found.hotel(), payments, changed_at })
+        Some(PaidReservation { reservation: id, hotel: found.hotel, payments, changed_at })
     });
     paid.take(PAGE_MAX as usize).collect()
 }
@@ -73,10 +73,10 @@ fn resolve(turn: &mut Turn<'_, Reservations>, payment: &CapturedPayment) -> Find
         refund::order(turn, id, payment.payment, captured, RefundReason::BookingLost);
         return FindingOutcome::Refunded;
     };
-    let now = clock::now(turn, reservation.hotel());
+    let now = clock::now(turn, reservation.hotel);
     let outcome = match difference {
         Difference::RefundDue(due) => {
-            let reason = match reservation.status {
+            let reason = match reservation.status() {
                 _ if reservation.accepted_payments().all(|known| known.id != payment.payment) => {
                     RefundReason::TooLate
                 }
@@ -109,20 +109,19 @@ fn cancel_again(
     payment: &CapturedPayment,
     now: Timestamp,
 ) {
-    if reservation.status.takes_rooms() {
+    if reservation.status().takes_rooms() {
         release_rooms(turn, reservation, now);
     }
     reservation.open_payment.take_if(|open| *open == payment.payment);
     cancel_open_payment(turn, reservation);
-    if reservation.status != Status::Cancelled {
+    if reservation.status() != Status::Cancelled {
         record(reservation, now, TimelineEvent::Cancelled);
     }
     let posting = Posting::at(turn, reservation, now);
     if !reservation.was_paid() {
         posting.payment(reservation, payment.payment, payment.captured.amount);
     }
-    reservation.status = Status::Cancelled;
-    reservation.hold_expires_at = None;
+    set_state(turn, reservation, State::Cancelled { by: reservation.cancelled_by() });
     for known in &mut reservation.payments {
         known.tax_at_hotel = 0;
         if known.id == payment.payment {

@@ -24,11 +24,11 @@ pub(crate) fn review_stay(turn: &mut Turn<'_, Reservations>, request: ReviewStay
         Some(_) => return Err(Refusal::AlreadyReviewed),
         None => {}
     }
-    let now = clock::now(turn, reservation.hotel());
+    let now = clock::now(turn, reservation.hotel);
     let time_zone = turn.get(&ROOMS, &reservation.room_type()).map(|facts| facts.time_zone);
     let today = zone::today(&zone::in_turn(turn, &time_zone.unwrap_or_default()), now);
     if !reservation.is_stay_over(today) {
-        return Err(Refusal::StayNotOver { from: reservation.stay().check_out() });
+        return Err(Refusal::StayNotOver { from: reservation.dates().check_out() });
     }
     // No writes above this line, no refusals below it.
     // Not a new version: no response shows it.
@@ -36,7 +36,7 @@ pub(crate) fn review_stay(turn: &mut Turn<'_, Reservations>, request: ReviewStay
     turn.put(&RESERVATIONS, &id, &reservation);
     let review = AddReview {
         reservation: id,
-        hotel: reservation.hotel(),
+        hotel: reservation.hotel,
         stayed_until: reservation.departure(),
         content,
         at: turn.now(),

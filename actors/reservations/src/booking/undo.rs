@@ -1,12 +1,10 @@
 //! Undoes a check-in, a check-out or a no-show on the same business day.
 
 use contracts::HotelTask;
-use contracts::reservations::{DeskAction, Refusal, Reservation, Status, TimelineEvent, Undo};
-use domain::Stay;
+use contracts::reservations::{DeskAction, Refusal, Reservation, State, Status, TimelineEvent, Undo};
 use group::Turn;
 
-use super::front_desk::set_status;
-use super::{find_expected, find_visible};
+use super::{find_expected, find_visible, record, save};
 use crate::folio::{LINES_MAX, Posting};
 use crate::inventory::taken;
 use crate::inventory::taken::Taken;
@@ -18,56 +16,51 @@ use crate::{Reservations, access, clock, zone};
 const TIMELINE_MAX: usize = 200;
 
 pub(crate) fn undo(turn: &mut Turn<'_, Reservations>, request: &Undo) -> Result<Reservation, Refusal> {
-    access::require(turn.caller(), find_visible(turn, request.reservation)?.hotel(), HotelTask::Bookings)?;
+    access::require(turn.caller(), find_visible(turn, request.reservation)?.hotel, HotelTask::Bookings)?;
     let mut reservation = find_expected(turn, request.reservation, request.expect)?;
     let (done, undone, required, before) = match request.action {
         DeskAction::CheckIn => {
-            (TimelineEvent::CheckedIn, TimelineEvent::CheckInUndone, Status::CheckedIn, Status::Confirmed)
+            (TimelineEvent::CheckedIn, TimelineEvent::CheckInUndone, Status::CheckedIn, State::Confirmed)
         }
         DeskAction::CheckOut => {
-            (TimelineEvent::CheckedOut, TimelineEvent::CheckOutUndone, Status::CheckedOut, Status::CheckedIn)
+            (TimelineEvent::CheckedOut, TimelineEvent::CheckOutUndone, Status::CheckedOut, State::CheckedIn)
         }
         DeskAction::NoShow => {
-            (TimelineEvent::NoShow, TimelineEvent::NoShowUndone, Status::NoShow, Status::Confirmed)
+            (TimelineEvent::NoShow, TimelineEvent::NoShowUndone, Status::NoShow, State::Confirmed)
         }
     };
     // A retry, because the first reply was lost.
     if reservation.events().next_back() == Some(undone) {
         return Ok(reservation);
     }
-    if reservation.status != required {
-        return Err(Refusal::WrongStatus { status: reservation.status });
+    if reservation.status() != required {
+        return Err(Refusal::WrongStatus { status: reservation.status() });
     }
     let facts =
         turn.get(&ROOMS, &reservation.room_type()).expect("a reservation's room type is never removed");
     let time_zone = zone::in_turn(turn, &facts.time_zone);
-    let now = clock::now(turn, reservation.hotel());
+    let now = clock::now(turn, reservation.hotel);
     let today = facts.times.business_date(&time_zone, now);
-    let final_at = match request.action {
+    let final_at = match reservation.state {
         // Its refund is sent then, also if the hotel has moved the end of its day since.
-        DeskAction::NoShow => reservation.no_show_final_at,
-        DeskAction::CheckIn | DeskAction::CheckOut => {
-            reservation.time_of(done).map(|at| facts.times.end_of_day(&time_zone, at))
-        }
+        State::NoShow { final_at, .. } => Some(final_at),
+        _ => reservation.time_of(done).map(|at| facts.times.end_of_day(&time_zone, at)),
     };
     let is_full = reservation.timeline.len() >= TIMELINE_MAX || reservation.folio.lines.len() >= LINES_MAX;
     if final_at.is_none_or(|at| now >= at) || is_full {
         return Err(Refusal::WrongDay { today });
     }
-    let released = match request.action {
-        DeskAction::CheckIn => None,
-        DeskAction::CheckOut => Stay::new(reservation.departure(), reservation.stay().check_out()).ok(),
-        DeskAction::NoShow => Some(reservation.stay()),
-    };
-    let released = taken::of_nights(&reservation.quote, released.iter().flat_map(Stay::nights));
+    let dates = reservation.dates();
+    let from = if request.action == DeskAction::NoShow { dates.check_in() } else { reservation.departure() };
+    let released = taken::of_nights(reservation.nights().filter(|night| night.date >= from));
     // By the server's time, because a hotel can come back to it.
     taken::check(turn, &Taken::new(), &released, facts.times.business_date(&time_zone, turn.now()))?;
     // No writes above this line, no refusals below it.
-    taken::exchange(turn, reservation.hotel(), &Taken::new(), &released, now);
-    reservation.departed_on = None;
-    reservation.refund_due_at = None;
-    if let Some(length) = reservation.undo_from.take() {
-        Posting { now, today }.restore(&mut reservation.folio, length);
+    taken::exchange(turn, reservation.hotel, &Taken::new(), &released, now);
+    if let Some(settlement) = reservation.state.settlement() {
+        Posting { now, today }.restore(&mut reservation.folio, settlement.lines_before);
     }
-    Ok(set_status(turn, reservation, before, undone, now))
+    reservation.state = before;
+    record(&mut reservation, now, undone);
+    Ok(save(turn, reservation, now))
 }

@@ -1,7 +1,7 @@
 //! Links to a guest's booking, and whether documents about it are marked as a test.
 
 use contracts::reservations::{BookingLink, booking_path};
-use domain::{HotelProfile, ReservationId};
+use domain::{Hotel, ReservationId};
 use token::MacKey;
 
 /// Builds the links in mails and documents.
@@ -38,7 +38,7 @@ impl BookingLinks {
     }
 
     /// Whether documents about this hotel are marked TEST.
-    pub fn is_test(&self, hotel: &HotelProfile) -> bool {
+    pub fn is_test(&self, hotel: &Hotel) -> bool {
         self.sandbox || hotel.demo
     }
 

@@ -2,18 +2,13 @@
 //! outcome afterwards.
 
 use contracts::reservations::{CancelledBy, RefundStatus, Reservation, Status};
-use domain::{HotelProfile, Money};
+use domain::{Hotel, Money};
 use guest_texts::{Locale, text};
 use protocol::Timestamp;
 
 /// The text at `now`.
-pub(crate) fn text(
-    locale: Locale,
-    reservation: &Reservation,
-    hotel: &HotelProfile,
-    now: Timestamp,
-) -> String {
-    let sentences = match reservation.status {
+pub(crate) fn text(locale: Locale, reservation: &Reservation, hotel: &Hotel, now: Timestamp) -> String {
+    let sentences = match reservation.status() {
         Status::Held => vec![terms(locale, reservation, hotel)],
         Status::Confirmed if reservation.guest_can_cancel_at(now) => {
             vec![terms(locale, reservation, hotel)]
@@ -32,8 +27,8 @@ pub(crate) fn text(
 }
 
 /// The cancellation policy.
-fn terms(locale: Locale, reservation: &Reservation, hotel: &HotelProfile) -> String {
-    let quote = &reservation.quote;
+fn terms(locale: Locale, reservation: &Reservation, hotel: &Hotel) -> String {
+    let quote = &reservation.as_quote();
     let amount = || amount(locale, reservation, quote.penalty());
     let last = instant(locale, quote.policy.guest_until, hotel);
     match quote.policy.free_until.filter(|until| *until < quote.policy.guest_until) {
@@ -46,10 +41,10 @@ fn terms(locale: Locale, reservation: &Reservation, hotel: &HotelProfile) -> Str
     }
 }
 
-fn cancelled(locale: Locale, reservation: &Reservation, hotel: &HotelProfile) -> Vec<String> {
+fn cancelled(locale: Locale, reservation: &Reservation, hotel: &Hotel) -> Vec<String> {
     let at = reservation.cancelled_at().unwrap_or(reservation.updated_at);
     let at = instant(locale, at, hotel);
-    let mut sentences = vec![match reservation.cancelled_by {
+    let mut sentences = vec![match reservation.cancelled_by() {
         Some(CancelledBy::Hotel) => text!(locale, "was-cancelled-by-hotel", at = at),
         Some(CancelledBy::Partner) => text!(locale, "was-cancelled-by-partner", at = at),
         Some(CancelledBy::Guest) => text!(locale, "was-cancelled-by-guest", at = at),
@@ -80,9 +75,9 @@ fn refund(locale: Locale, reservation: &Reservation) -> Option<String> {
 }
 
 fn amount(locale: Locale, reservation: &Reservation, minor: i64) -> String {
-    guest_texts::amount(locale, Money::new(minor, reservation.currency()))
+    guest_texts::amount(locale, Money::new(minor, reservation.currency))
 }
 
-fn instant(locale: Locale, at: Timestamp, hotel: &HotelProfile) -> String {
+fn instant(locale: Locale, at: Timestamp, hotel: &Hotel) -> String {
     guest_texts::instant(locale, at.millis(), &hotel.time_zone)
 }

@@ -2,7 +2,7 @@
 
 use contracts::payments::rooms_text;
 use contracts::reservations::{Quote, Reservation, Status};
-use domain::{Date, HotelProfile, HotelTimes, TimeOfDay};
+use domain::{Date, Hotel, HotelTimes, TimeOfDay};
 use guest_texts::{Locale, text};
 use icalendar::{Calendar, Component as _, Event, EventLike as _, EventStatus, Property};
 use protocol::Timestamp;
@@ -11,9 +11,9 @@ use super::booking_links::BookingLinks;
 use crate::zone;
 
 /// The file, in the guest's language. It contains no secret link, because calendars are shared.
-pub fn calendar_file(links: &BookingLinks, reservation: &Reservation, hotel: &HotelProfile) -> String {
+pub fn calendar_file(links: &BookingLinks, reservation: &Reservation, hotel: &Hotel) -> String {
     let locale = guest_texts::locale(&reservation.details.language);
-    let (quote, stay) = (&reservation.quote, reservation.stay());
+    let (quote, stay) = (&reservation.as_quote(), reservation.dates());
     let title = match links.is_test(hotel) {
         true => text!(locale, "test-subject", subject = &hotel.name),
         false => hotel.name.clone(),
@@ -34,7 +34,7 @@ pub fn calendar_file(links: &BookingLinks, reservation: &Reservation, hotel: &Ho
         .append_property(Property::new("DTSTART", utc(start)))
         .append_property(Property::new("DTEND", utc(end)))
         .append_property(Property::new("GEO", format!("{:.6};{:.6}", hotel.latitude, hotel.longitude)))
-        .status(match reservation.status {
+        .status(match reservation.status() {
             Status::Held => EventStatus::Tentative,
             Status::Confirmed | Status::CheckedIn | Status::CheckedOut => EventStatus::Confirmed,
             Status::Expired | Status::Cancelled | Status::NoShow => EventStatus::Cancelled,

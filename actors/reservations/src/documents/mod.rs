@@ -8,7 +8,7 @@ use contracts::pdf::{self, RenderDocument};
 use contracts::reservations::{
     BookingNumber, CancelledBy, GetGuestContact, GetHotelTime, Quote, Reservation, StayChange,
 };
-use domain::{HotelId, HotelProfile, Money, ReservationId};
+use domain::{Hotel, HotelId, Money, ReservationId};
 use group::{Call, Client, Failure, Unavailable};
 use guest_texts::{Locale, text};
 use protocol::Timestamp;
@@ -57,7 +57,7 @@ pub async fn confirmation_pdf(
     call: &Call,
     links: &BookingLinks,
     reservation: &Reservation,
-    hotel: &HotelProfile,
+    hotel: &Hotel,
     link: &str,
 ) -> Result<Vec<u8>, Failure<pdf::Refusal>> {
     let now = hotel_time(client, call, links, hotel.id).await;
@@ -78,19 +78,19 @@ pub(crate) async fn render_confirmation(
 pub fn data(
     links: &BookingLinks,
     reservation: &Reservation,
-    hotel: &HotelProfile,
+    hotel: &Hotel,
     link: &str,
     now: Timestamp,
 ) -> Value {
-    let (quote, details) = (&*reservation.price(), &reservation.details);
+    let (quote, details) = (&reservation.price(), &reservation.details);
     let locale = guest_texts::locale(&details.language);
     let (stay, currency) = (quote.stay, quote.currency.code());
     let lines: Vec<_> = quote
         .priced_nights()
         .map(|(night, amount)| {
-            let room = quote
-                .earlier_on(night)
-                .map(|segment| contracts::payments::rooms_text(segment.rooms, &segment.room_name));
+            let room = reservation
+                .other_rooms_on(night)
+                .map(|(rooms, name)| contracts::payments::rooms_text(rooms, name));
             json!({"date": night.to_string(), "amount": amount, "room": room})
         })
         .collect();
@@ -111,7 +111,7 @@ pub fn data(
             "check_in": hotel.times.check_in.to_string(), "check_out": hotel.times.check_out.to_string(),
         },
         "booking": {
-            "number": BookingNumber::from(reservation.id).to_string(), "url": link, "status": reservation.status.as_str(),
+            "number": BookingNumber::from(reservation.id).to_string(), "url": link, "status": reservation.status().as_str(),
             "guest_name": reservation.guest.name,
             "guest_phone": reservation.guest.phone.as_deref().unwrap_or_default(),
             "guest_email": reservation.guest.email, "room_type": quote.room_name,
@@ -135,7 +135,7 @@ pub fn data(
         "cancellation": {
             "text": cancellation_text::text(locale, reservation, hotel, now),
             "open": reservation.guest_can_cancel_at(now),
-            "by": reservation.cancelled_by.map_or("", CancelledBy::as_str),
+            "by": reservation.cancelled_by().map_or("", CancelledBy::as_str),
         },
         "time_zone": hotel.time_zone,
         "test": links.is_test(hotel),

@@ -21,14 +21,14 @@ pub(crate) fn difference(found: Option<&Reservation>, payment: &CapturedPayment)
     let receive = (payment.left() > 0).then_some(Difference::Receive);
     let Some(reservation) = found else { return receive };
     let Some(known) = reservation.payments.iter().find(|known| known.id == payment.payment) else {
-        let was_held = matches!(reservation.status, Status::Held | Status::Expired | Status::Cancelled);
+        let was_held = matches!(reservation.status(), Status::Held | Status::Expired | Status::Cancelled);
         return if payment.cancelled && was_held && !reservation.was_paid() {
             Some(Difference::CancelAgain)
         } else {
             receive
         };
     };
-    if known.is_accepted && reservation.status == Status::Confirmed && payment.cancelled {
+    if known.is_accepted && reservation.status() == Status::Confirmed && payment.cancelled {
         return Some(Difference::CancelAgain);
     }
     if payment.captured.amount - payment.left() < known.promised {

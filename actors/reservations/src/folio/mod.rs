@@ -1,7 +1,7 @@
 //! Postings to folios. [`Reservation::totals`] reads them.
 
 pub(crate) mod agreement;
-mod nights;
+pub(crate) mod nights;
 pub(crate) mod receipt;
 pub(crate) mod refund;
 

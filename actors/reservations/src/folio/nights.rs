@@ -1,46 +1,28 @@
-//! The lines for the nights of a quote. Each tax is rounded once for the stay, and spread over its nights by largest remainder.
+//! The lines for the nights of a reservation. Each tax is rounded once, and spread over the nights by largest remainder.
 
-use std::mem::discriminant;
-
-use contracts::reservations::{Folio, FolioItem, FolioLine, Quote};
+use contracts::reservations::{Folio, FolioItem, FolioLine, Quote, Reservation};
 use domain::pricing::allocate;
-use domain::{Date, TaxAmount};
+use domain::{Currency, Date, TaxAmount};
 
 use super::Posting;
 
 impl Posting {
-    /// Makes the nights on the folio those of `quote`. Nights that stay the same keep their lines.
-    pub fn nights(self, folio: &mut Folio, quote: &Quote) {
-        let (mut kept, mut new) = (Vec::new(), self.lines_of(quote));
-        for (number, line) in folio.standing().filter(|(_, line)| line.item.is_of_night()) {
-            if let Some(index) = new.iter().position(|wanted| self.is_same(line, wanted, quote)) {
+    /// Makes the folio's nights from `from` on those of the reservation's stays. Nights that stay the same keep their lines.
+    pub fn nights(self, reservation: &mut Reservation, from: Date) {
+        let quote = reservation.as_quote();
+        let folio = &mut reservation.folio;
+        let is_open = |line: &FolioLine| line.item.is_of_night() && line.date >= from;
+        let (mut kept, mut new) = (Vec::new(), self.lines_of(&quote, folio, from));
+        for (number, line) in folio.standing().filter(|(_, line)| is_open(line)) {
+            if let Some(index) = new.iter().position(|wanted| is_same(line, wanted, quote.currency)) {
                 new.remove(index);
                 kept.push(number);
             }
         }
-        self.reverse(folio, |number, line| line.item.is_of_night() && !kept.contains(&number));
+        self.reverse(folio, |number, line| is_open(line) && !kept.contains(&number));
         let first_new = folio.lines.len();
         folio.lines.extend(new);
-        self.round_once(folio, quote, first_new);
-    }
-
-    /// Whether a line can stand for the wanted one: its taxes may be rounded differently, and a night that is over stays as it was.
-    fn is_same(self, line: &FolioLine, wanted: &FolioLine, quote: &Quote) -> bool {
-        if line.date != wanted.date || price(line) != price(wanted) {
-            return false;
-        }
-        if line.date < self.today {
-            let is_room = matches!(line.item, FolioItem::RoomNight { .. });
-            return line.item == wanted.item
-                || (is_room && discriminant(&line.item) == discriminant(&wanted.item));
-        }
-        let increment = quote.currency.rounding_increment();
-        let is_close = |(one, other): (&TaxAmount, &TaxAmount)| {
-            one.is_same_tax(other) && (one.amount - other.amount).abs() <= increment
-        };
-        line.item == wanted.item
-            && line.taxes.len() == wanted.taxes.len()
-            && line.taxes.iter().zip(&wanted.taxes).all(is_close)
+        self.round_once(folio, &quote, first_new);
     }
 
     /// Makes each tax add up to that of the quote. The difference goes to the last new line with this tax, or to a line of its own.
@@ -66,46 +48,36 @@ impl Posting {
         }
     }
 
-    /// A line for each night, followed by one for each of its tourist taxes.
-    fn lines_of(self, quote: &Quote) -> Vec<FolioLine> {
-        let room = |(night, amount)| {
-            let (room_name, rooms) = quote
-                .earlier_on(night)
-                .map_or((&quote.room_name, quote.rooms), |segment| (&segment.room_name, segment.rooms));
-            FolioLine {
-                amount,
-                ..self.empty(night, FolioItem::RoomNight { room_name: room_name.clone(), rooms })
-            }
-        };
-        let mut lines: Vec<FolioLine> = quote.priced_nights().map(room).collect();
-        let (mut from, mut rest) =
-            (quote.stay.check_in(), [quote.taxes.clone(), quote.taxes_at_hotel.clone()]);
-        for segment in &quote.earlier {
-            let taxes = [segment.taxes.clone(), segment.taxes_at_hotel.clone()];
-            for (rest, taxes) in rest.iter_mut().zip(&taxes) {
-                taxes.iter().for_each(|tax| tax.clone().add_to(rest, -1));
-            }
-            self.spread(&mut lines, quote, from..segment.until, taxes);
-            from = segment.until;
+    /// A line for each night from `from` on, followed by one for each of its tourist taxes. They share the taxes that the nights before
+    /// do not have on the folio.
+    fn lines_of(self, quote: &Quote, folio: &Folio, from: Date) -> Vec<FolioLine> {
+        let item = FolioItem::RoomNight { room_name: quote.room_name.clone(), rooms: quote.rooms };
+        let room = |(night, amount)| FolioLine { amount, ..self.empty(night, item.clone()) };
+        let mut lines: Vec<FolioLine> =
+            quote.priced_nights().filter(|(night, _)| *night >= from).map(room).collect();
+        for (at_hotel, taxes) in [(false, &quote.taxes), (true, &quote.taxes_at_hotel)] {
+            let mut rest = taxes.clone();
+            let charged =
+                folio.taxes_before(from, |item| item.is_of_night() && item.is_tax_at_hotel() == at_hotel);
+            charged.into_iter().for_each(|tax| tax.add_to(&mut rest, -1));
+            self.spread(&mut lines, quote, from, rest, at_hotel);
         }
-        self.spread(&mut lines, quote, from..quote.stay.check_out(), rest);
         lines.sort_by_key(|line| line.date);
         lines
     }
 
-    /// Adds the taxes of a period to its nights: those in the total, and those that are paid at the hotel.
+    /// Adds taxes to the nights from `from` on.
     fn spread(
         self,
         lines: &mut Vec<FolioLine>,
         quote: &Quote,
-        period: std::ops::Range<Date>,
-        [in_total, at_hotel]: [Vec<TaxAmount>; 2],
+        from: Date,
+        taxes: Vec<TaxAmount>,
+        at_hotel: bool,
     ) {
-        let taxes =
-            in_total.into_iter().map(|tax| (tax, false)).chain(at_hotel.into_iter().map(|tax| (tax, true)));
-        for (tax, at_hotel) in taxes.filter(|(tax, _)| (tax.amount, tax.base) != (0, 0)) {
+        for tax in taxes.into_iter().filter(|tax| (tax.amount, tax.base) != (0, 0)) {
             let is_taxed = |(night, _): &(Date, i64)| {
-                period.contains(night) && tax.nights.contains(*night, quote.stay.check_in())
+                *night >= from && tax.nights.contains(*night, quote.stay.check_in())
             };
             let nights: Vec<_> = quote.priced_nights().filter(is_taxed).collect();
             let weights: Vec<_> =
@@ -133,12 +105,22 @@ impl Posting {
     }
 }
 
+/// Whether a line can stand for the wanted one, whose taxes may be rounded differently.
+fn is_same(line: &FolioLine, wanted: &FolioLine, currency: Currency) -> bool {
+    let is_close = |(one, other): (&TaxAmount, &TaxAmount)| {
+        one.is_same_tax(other) && (one.amount - other.amount).abs() <= currency.rounding_increment()
+    };
+    (line.date, &line.item, price(line), line.taxes.len())
+        == (wanted.date, &wanted.item, price(wanted), wanted.taxes.len())
+        && line.taxes.iter().zip(&wanted.taxes).all(is_close)
+}
+
 fn add(line: &mut FolioLine, tax: TaxAmount) {
     line.amount += if tax.included { 0 } else { tax.amount };
     tax.add_to(&mut line.taxes, 1);
 }
 
 /// The amount of a line as prices are quoted: without the taxes that are added.
-pub(super) fn price(line: &FolioLine) -> i64 {
+pub(crate) fn price(line: &FolioLine) -> i64 {
     line.amount - line.taxes.iter().filter(|tax| !tax.included).map(|tax| tax.amount).sum::<i64>()
 }

@@ -4,7 +4,7 @@ use std::collections::BTreeMap;
 
 use contracts::payments::{NotPayable, Payable, rooms_text};
 use contracts::reservations::{FolioItem, FolioLine, Quote, Reservation, Status, StayChange};
-use domain::{Date, HotelProfile, Money, PaymentId};
+use domain::{Date, Hotel, Money, PaymentId};
 
 use super::nights::price;
 
@@ -19,16 +19,15 @@ pub(crate) fn change_to_pay(reservation: &Reservation, at_hotel: bool) -> Option
 /// The subject of a new payment: see [`GetPayable`](contracts::reservations::GetPayable).
 pub(crate) fn payable(
     reservation: &Reservation,
-    hotel: &HotelProfile,
+    hotel: &Hotel,
     amount: Option<Money>,
     at_hotel: bool,
 ) -> Result<Payable, NotPayable> {
-    let (totals, currency) = (reservation.totals(), reservation.currency());
+    let (totals, currency) = (reservation.totals(), reservation.currency);
     let whole = match change_to_pay(reservation, at_hotel) {
         Some(change) => Some(of_change(reservation, change, hotel)),
-        None => {
-            (reservation.status == Status::Held).then(|| of_quote(reservation, &reservation.quote, hotel))
-        }
+        None => (reservation.status() == Status::Held)
+            .then(|| of_quote(reservation, &reservation.as_quote(), hotel)),
     };
     if let Some(whole) = whole {
         let is_whole = amount.is_none_or(|amount| amount == whole.amount);
@@ -40,8 +39,8 @@ pub(crate) fn payable(
     }
     let all = if at_hotel || amount.is_some() { totals.due } else { totals.due_for_stay };
     if all == 0 {
-        return Err(match reservation.status {
-            _ if reservation.quote.total == 0 => NotPayable::NothingDue,
+        return Err(match reservation.status() {
+            _ if reservation.booked_total() == 0 => NotPayable::NothingDue,
             status if status.takes_rooms() => NotPayable::Paid,
             _ => NotPayable::NotHeld,
         });
@@ -62,22 +61,22 @@ pub(crate) fn of_lost_payment(
     mut reservation: Reservation,
     payment: PaymentId,
     amount: i64,
-    hotel: &HotelProfile,
+    hotel: &Hotel,
 ) -> Payable {
     if let Some(change) = reservation.pending_change().filter(|change| change.payable == amount) {
         return of_change(&reservation, change, hotel);
     }
     let earlier = reservation.payments.iter().take_while(|earlier| earlier.id != payment).count();
-    let is_whole = !reservation.was_confirmed() || (earlier == 0 && amount == reservation.quote.total);
+    let is_whole = !reservation.was_confirmed() || (earlier == 0 && amount == reservation.booked_total());
     if is_whole {
-        return of_quote(&reservation, &reservation.quote, hotel);
+        return of_quote(&reservation, &reservation.as_quote(), hotel);
     }
     reservation.payments.truncate(earlier);
     of_folio(&reservation, amount, hotel)
 }
 
 /// A payment of the folio's oldest charges that are unpaid: first those of the stay, then the taxes that are due at the hotel.
-fn of_folio(reservation: &Reservation, amount: i64, hotel: &HotelProfile) -> Payable {
+fn of_folio(reservation: &Reservation, amount: i64, hotel: &Hotel) -> Payable {
     let totals = reservation.totals();
     let (mut nights, mut taxes, mut fee) = (BTreeMap::<Date, i64>::new(), Vec::new(), 0);
     let mut left = amount;
@@ -105,19 +104,19 @@ fn of_folio(reservation: &Reservation, amount: i64, hotel: &HotelProfile) -> Pay
         }
     }
     // Only a payment that was lost can be for charges that are gone.
-    *nights.entry(reservation.stay().check_in()).or_default() += left;
+    *nights.entry(reservation.dates().check_in()).or_default() += left;
     Payable {
-        amount: Money::new(amount, reservation.currency()),
+        amount: Money::new(amount, reservation.currency),
         nights: nights.into_iter().filter(|(_, price)| *price != 0).collect(),
         taxes,
         fee,
-        ..of_quote(reservation, &reservation.quote, hotel)
+        ..of_quote(reservation, &reservation.as_quote(), hotel)
     }
 }
 
 /// The amount that is owed for a change. The receipt has the nights and taxes whose price differs, with the difference.
-fn of_change(reservation: &Reservation, change: &StayChange, hotel: &HotelProfile) -> Payable {
-    let (old, new) = (&reservation.quote, &change.quote);
+fn of_change(reservation: &Reservation, change: &StayChange, hotel: &Hotel) -> Payable {
+    let (old, new) = (&reservation.as_quote(), &change.quote);
     let mut nights: BTreeMap<Date, i64> = new.priced_nights().collect();
     for (night, price) in old.priced_nights() {
         *nights.entry(night).or_default() -= price;
@@ -135,7 +134,7 @@ fn of_change(reservation: &Reservation, change: &StayChange, hotel: &HotelProfil
     }
 }
 
-fn of_quote(reservation: &Reservation, quote: &Quote, hotel: &HotelProfile) -> Payable {
+fn of_quote(reservation: &Reservation, quote: &Quote, hotel: &Hotel) -> Payable {
     Payable {
         amount: Money::new(quote.total, quote.currency),
         hotel: hotel.id,
@@ -153,13 +152,13 @@ fn of_quote(reservation: &Reservation, quote: &Quote, hotel: &HotelProfile) -> P
         check_out: quote.stay.check_out(),
         nights: quote.priced_nights().collect(),
         taxes: quote.taxes.clone(),
-        owner: reservation.owner.clone(),
+        owner: reservation.owner.subject().into_owned(),
         hotel_vat_id: hotel.vat_id.clone(),
         fee: 0,
-        earlier_rooms: quote
-            .earlier
-            .iter()
-            .map(|segment| (segment.until, rooms_text(segment.rooms, &segment.room_name)))
+        other_rooms: (quote.stay.nights())
+            .filter_map(|night| {
+                reservation.other_rooms_on(night).map(|(rooms, name)| (night, rooms_text(rooms, name)))
+            })
             .collect(),
     }
 }

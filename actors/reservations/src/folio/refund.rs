@@ -21,7 +21,7 @@ pub(crate) fn refund_overpayment(
     let mut tax_left = (tax_paid - reservation.folio.sum(FolioItem::is_tax_at_hotel)).clamp(0, amount);
     let stay_amount = amount - tax_left;
     let taxes = since.map(|since| credited_taxes(&reservation.folio, since, stay_amount));
-    let (id, currency, mut stay_left) = (reservation.id, reservation.currency(), stay_amount);
+    let (id, currency, mut stay_left) = (reservation.id, reservation.currency, stay_amount);
     let mut payments: Vec<_> =
         reservation.payments.iter_mut().rev().filter(|payment| payment.is_accepted).collect();
     let mut parts = Vec::new();
@@ -56,8 +56,7 @@ pub(crate) fn refund_overpayment(
 /// The taxes in a refund of `amount` for the lines after the first `since`. Tourist taxes come first: they are no part of a fee.
 fn credited_taxes(folio: &Folio, since: usize, amount: i64) -> Vec<TaxAmount> {
     let posted = Folio { lines: folio.lines[since..].to_vec() };
-    let is_price =
-        |item: &FolioItem| (item.is_of_night() && !item.is_tax_at_hotel()) || *item == FolioItem::Discount;
+    let is_price = |item: &FolioItem| item.is_in_total() || *item == FolioItem::Discount;
     let (given_up, taxes) = (-posted.sum(is_price), posted.taxes(is_price));
     let tourist = -taxes.iter().filter(|tax| tax.is_tourist_tax).map(|tax| tax.amount).sum::<i64>();
     let first = amount.min(tourist);

@@ -2,7 +2,7 @@
 //! would silently be amounts of the new currency, and staff would see amounts of both.
 
 use contracts::reservations::{CurrencyUse, Refusal};
-use domain::{Date, HotelProfile};
+use domain::{Date, Hotel};
 use group::Turn;
 
 use super::discontinue::first_taken;
@@ -13,8 +13,8 @@ use crate::{Reservations, zone};
 
 pub(crate) fn check_change(
     turn: &Turn<'_, Reservations>,
-    before: &HotelProfile,
-    hotel: &HotelProfile,
+    before: &Hotel,
+    hotel: &Hotel,
 ) -> Result<(), Refusal> {
     if before.currency == hotel.currency {
         return Ok(());
@@ -36,11 +36,7 @@ pub(crate) fn check_change(
 }
 
 /// The first night from today on with a price in the calendar.
-fn first_priced(
-    turn: &Turn<'_, Reservations>,
-    hotel: &HotelProfile,
-    room_type: domain::RoomTypeId,
-) -> Option<Date> {
+fn first_priced(turn: &Turn<'_, Reservations>, hotel: &Hotel, room_type: domain::RoomTypeId) -> Option<Date> {
     let today = zone::today(&zone::in_turn(turn, &hotel.time_zone), turn.now());
     let rows = turn.scan(&CALENDAR, &(room_type,), CALENDAR_ROWS_MAX);
     let nights = rows.iter().flat_map(|((_, chunk), row)| {

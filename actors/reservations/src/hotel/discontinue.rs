@@ -2,7 +2,7 @@
 //! reservations stay valid. Their number is not limited, but only the latest are kept with the hotel, which each offer reads.
 
 use contracts::search::UpdateNights;
-use domain::{HotelId, HotelProfile, RatePlanId, RatePlanProfile, RoomTypeId, RoomTypeProfile};
+use domain::{Hotel, HotelId, RatePlan, RatePlanId, RoomType, RoomTypeId};
 use group::Turn;
 
 use super::limits::{CALENDAR_ROWS_MAX, RATE_PLANS_KEPT, ROOM_TYPES_KEPT};
@@ -13,12 +13,12 @@ use crate::{Reservations, zone};
 /// The entries that are no longer kept with the hotel.
 #[derive(Debug, Default)]
 pub(crate) struct Removed {
-    pub room_types: Vec<RoomTypeProfile>,
+    pub room_types: Vec<RoomType>,
     rate_plans: Vec<(RoomTypeId, RatePlanId)>,
 }
 
 /// Appends the room types and rate plans that are missing in the new description, off sale: the latest first.
-pub(crate) fn discontinue_missing(hotel: &mut HotelProfile, before: &HotelProfile) {
+pub(crate) fn discontinue_missing(hotel: &mut Hotel, before: &Hotel) {
     // Prices in another currency must not come back on sale with their room type.
     let keeps_currency = hotel.currency == before.currency;
     for old in &before.room_types {
@@ -26,12 +26,12 @@ pub(crate) fn discontinue_missing(hotel: &mut HotelProfile, before: &HotelProfil
             Some(room_type) => {
                 for plan in &old.rate_plans {
                     if !room_type.rate_plans.iter().any(|new| new.id == plan.id) {
-                        room_type.rate_plans.push(RatePlanProfile { active: false, ..plan.clone() });
+                        room_type.rate_plans.push(RatePlan { active: false, ..plan.clone() });
                     }
                 }
             }
             None => {
-                let mut discontinued = RoomTypeProfile { active: false, ..old.clone() };
+                let mut discontinued = RoomType { active: false, ..old.clone() };
                 for plan in &mut discontinued.rate_plans {
                     plan.active &= keeps_currency;
                 }
@@ -42,7 +42,7 @@ pub(crate) fn discontinue_missing(hotel: &mut HotelProfile, before: &HotelProfil
 }
 
 /// Removes the entries that have been off sale longest from a hotel that has too many. Room types with rooms held or sold stay.
-pub(crate) fn remove_oldest(turn: &Turn<'_, Reservations>, hotel: &mut HotelProfile) -> Removed {
+pub(crate) fn remove_oldest(turn: &Turn<'_, Reservations>, hotel: &mut Hotel) -> Removed {
     let mut removed = Removed::default();
     for room_type in &mut hotel.room_types {
         while room_type.rate_plans.len() > RATE_PLANS_KEPT
@@ -65,7 +65,7 @@ pub(crate) fn remove_oldest(turn: &Turn<'_, Reservations>, hotel: &mut HotelProf
 /// The first night from yesterday on of which rooms are held or sold. Guests of last night may still be there.
 pub(crate) fn first_taken(
     turn: &Turn<'_, Reservations>,
-    hotel: &HotelProfile,
+    hotel: &Hotel,
     room_type: RoomTypeId,
 ) -> Option<domain::Date> {
     let yesterday = zone::today(&zone::in_turn(turn, &hotel.time_zone), turn.now()).plus_days(-1);

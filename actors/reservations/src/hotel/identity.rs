@@ -11,7 +11,7 @@
 use std::collections::BTreeSet;
 
 use contracts::reservations::{InvalidField, Refusal};
-use domain::{HotelId, RatePlanId, RatePlanProfile, RoomTypeId, RoomTypeProfile};
+use domain::{HotelId, RatePlan, RatePlanId, RoomType, RoomTypeId};
 
 /// The key by which room types and rate plans are matched.
 trait Entry {
@@ -23,7 +23,7 @@ trait Entry {
     fn active(&self) -> bool;
 }
 
-impl Entry for RoomTypeProfile {
+impl Entry for RoomType {
     type Id = RoomTypeId;
 
     fn id(&self) -> RoomTypeId {
@@ -40,7 +40,7 @@ impl Entry for RoomTypeProfile {
     }
 }
 
-impl Entry for RatePlanProfile {
+impl Entry for RatePlan {
     type Id = RatePlanId;
 
     fn id(&self) -> RatePlanId {
@@ -58,7 +58,7 @@ impl Entry for RatePlanProfile {
 }
 
 /// Gives the entries the ids of the stored room types and rate plans that they are about, and all others ids of their own.
-pub(crate) fn adopt_room_types(hotel: HotelId, new: &mut [RoomTypeProfile], stored: &[RoomTypeProfile]) {
+pub(crate) fn adopt_room_types(hotel: HotelId, new: &mut [RoomType], stored: &[RoomType]) {
     let found = matches(new, stored, |name| RoomTypeId::of_name(hotel, name));
     let mut used: BTreeSet<_> = stored.iter().map(|room_type| room_type.id).collect();
     for (room_type, found) in new.iter_mut().zip(found) {
@@ -79,7 +79,7 @@ pub(crate) fn adopt_room_types(hotel: HotelId, new: &mut [RoomTypeProfile], stor
 }
 
 /// Gives the rate plans of a room type the ids of the stored ones that they are about, and all others ids of their own.
-pub(crate) fn adopt_rate_plans(room_type: &mut RoomTypeProfile, stored: &[RatePlanProfile]) {
+pub(crate) fn adopt_rate_plans(room_type: &mut RoomType, stored: &[RatePlan]) {
     let id = room_type.id;
     let found = matches(&room_type.rate_plans, stored, |name| RatePlanId::of_name(id, name));
     let mut used: BTreeSet<_> = stored.iter().map(|plan| plan.id).collect();
@@ -101,8 +101,8 @@ pub(crate) fn adopt_rate_plans(room_type: &mut RoomTypeProfile, stored: &[RatePl
 
 /// Refuses a room type whose reference another one of the hotel has, or whose name another one on sale has.
 pub(crate) fn check_unique<'a>(
-    room_type: &RoomTypeProfile,
-    others: impl Iterator<Item = &'a RoomTypeProfile> + Clone,
+    room_type: &RoomType,
+    others: impl Iterator<Item = &'a RoomType> + Clone,
 ) -> Result<(), Refusal> {
     let others = || others.clone();
     if room_type.reference.is_some() && others().any(|other| other.reference == room_type.reference) {
@@ -117,7 +117,7 @@ pub(crate) fn check_unique<'a>(
 /// The id of a new room type. `used` has the ids of the hotel's room types.
 pub(crate) fn new_room_type_id(
     hotel: HotelId,
-    room_type: &RoomTypeProfile,
+    room_type: &RoomType,
     used: &BTreeSet<RoomTypeId>,
 ) -> RoomTypeId {
     let derived = match &room_type.reference {

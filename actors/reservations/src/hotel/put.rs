@@ -9,7 +9,7 @@ use contracts::reservations::{
 };
 use contracts::search::UpdateHotel;
 use domain::tourist_tax::TOURIST_TAXES_MAX;
-use domain::{HotelId, HotelProfile, RoomTypeProfile};
+use domain::{Hotel, HotelId, RoomType};
 use group::Turn;
 
 use super::discontinue::Removed;
@@ -83,10 +83,7 @@ enum Upserted {
     Unchanged,
 }
 
-fn upsert(
-    turn: &mut Turn<'_, Reservations>,
-    mut hotel: HotelProfile,
-) -> Result<(HotelRow, Upserted), Refusal> {
+fn upsert(turn: &mut Turn<'_, Reservations>, mut hotel: Hotel) -> Result<(HotelRow, Upserted), Refusal> {
     access::require(turn.caller(), hotel.id, HotelTask::Hotel)?;
     check_ids(turn, &hotel)?;
     let found = turn.get(&HOTELS, &hotel.id);
@@ -115,7 +112,7 @@ fn upsert(
 }
 
 /// Writes a new version of a hotel, and notifies search and the feed of events.
-fn write(turn: &mut Turn<'_, Reservations>, hotel: HotelProfile, version: u32) -> HotelRow {
+fn write(turn: &mut Turn<'_, Reservations>, hotel: Hotel, version: u32) -> HotelRow {
     let row = HotelRow { version, updated_at: turn.now(), hotel };
     turn.put(&HOTELS, &row.hotel.id, &row);
     let update = UpdateHotel { hotel: row.hotel.clone(), at: turn.now() };
@@ -124,7 +121,7 @@ fn write(turn: &mut Turn<'_, Reservations>, hotel: HotelProfile, version: u32) -
     row
 }
 
-fn facts(hotel: &HotelProfile, room_type: &RoomTypeProfile) -> RoomFacts {
+fn facts(hotel: &Hotel, room_type: &RoomType) -> RoomFacts {
     RoomFacts {
         hotel: hotel.id,
         active: hotel.active && room_type.active,
@@ -137,7 +134,7 @@ fn facts(hotel: &HotelProfile, room_type: &RoomTypeProfile) -> RoomFacts {
 }
 
 /// Checks the state machine's preconditions. The APIs check the bounds of fields and report them with JSON pointers.
-fn check_ids(turn: &Turn<'_, Reservations>, hotel: &HotelProfile) -> Result<(), Refusal> {
+fn check_ids(turn: &Turn<'_, Reservations>, hotel: &Hotel) -> Result<(), Refusal> {
     if hotel.id != HotelId::of_reference(&hotel.reference) {
         return Err(Refusal::Invalid(InvalidField::HotelId));
     }
@@ -161,7 +158,7 @@ fn check_ids(turn: &Turn<'_, Reservations>, hotel: &HotelProfile) -> Result<(), 
 }
 
 /// Limits the entries on sale, and keeps their names unique. Entries that are off sale are not limited.
-fn check_on_sale(hotel: &HotelProfile) -> Result<(), Refusal> {
+fn check_on_sale(hotel: &Hotel) -> Result<(), Refusal> {
     let on_sale: Vec<_> = hotel.room_types.iter().filter(|room_type| room_type.active).collect();
     if on_sale.len() > ROOM_TYPES_MAX {
         return Err(Refusal::Invalid(InvalidField::TooManyRoomTypes { max: ROOM_TYPES_MAX as u32 }));
@@ -188,7 +185,7 @@ fn check_on_sale(hotel: &HotelProfile) -> Result<(), Refusal> {
     Ok(())
 }
 
-fn check_tourist_taxes(hotel: &HotelProfile) -> Result<(), Refusal> {
+fn check_tourist_taxes(hotel: &Hotel) -> Result<(), Refusal> {
     let taxes = &hotel.tourist_taxes;
     if taxes.len() > TOURIST_TAXES_MAX || taxes.iter().any(|tax| tax.amount <= 0) {
         return Err(Refusal::Invalid(InvalidField::TouristTaxes { max: TOURIST_TAXES_MAX as u32 }));
@@ -205,8 +202,8 @@ fn unique<'a>(mut texts: impl Iterator<Item = &'a String>) -> bool {
 /// deleted comes back to it.
 fn check_inventory(
     turn: &Turn<'_, Reservations>,
-    hotel: &HotelProfile,
-    room_type: &RoomTypeProfile,
+    hotel: &Hotel,
+    room_type: &RoomType,
 ) -> Result<(), Refusal> {
     let Some(before) = turn.get(&ROOMS, &room_type.id) else { return Ok(()) };
     if before.hotel != hotel.id {

@@ -2,7 +2,7 @@
 
 use contracts::reservations::{GetHotel, GetManagedHotel, ListManagedHotels, ManagedHotel, Refusal};
 use contracts::{HotelTask, hotels_of, manages_all_hotels};
-use domain::{HotelId, HotelProfile};
+use domain::{Hotel, HotelId};
 use group::View;
 use protocol::Principal;
 
@@ -13,8 +13,8 @@ pub(crate) fn hotel(view: &View<'_>, id: HotelId) -> Result<HotelRow, Refusal> {
     view.get(&HOTELS, &id).ok_or(Refusal::NoSuchHotel)
 }
 
-pub(crate) fn get_hotel(view: &View<'_>, request: &GetHotel) -> Result<HotelProfile, Refusal> {
-    Ok(HotelProfile { email: None, ..hotel(view, request.hotel)?.hotel })
+pub(crate) fn get_hotel(view: &View<'_>, request: &GetHotel) -> Result<Hotel, Refusal> {
+    Ok(Hotel { email: None, ..hotel(view, request.hotel)?.hotel })
 }
 
 pub(crate) fn get_managed_hotel(

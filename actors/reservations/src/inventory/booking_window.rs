@@ -1,7 +1,7 @@
 //! The dates for which a stay can be booked.
 
 use contracts::reservations::Refusal;
-use domain::{Date, HotelTimes, Stay};
+use domain::{Date, HotelTimes, StayDates};
 use jiff::tz::TimeZone;
 use protocol::Timestamp;
 
@@ -33,7 +33,7 @@ impl BookingWindow {
     }
 
     /// Refuses stays that begin too early or end too late.
-    pub fn check(self, stay: Stay) -> Result<(), Refusal> {
+    pub fn check(self, stay: StayDates) -> Result<(), Refusal> {
         if stay.check_in() < self.first {
             return Err(Refusal::InThePast { today: self.first });
         }
@@ -41,7 +41,7 @@ impl BookingWindow {
     }
 
     /// Refuses stays that end after the last night that is sold.
-    pub fn check_end(self, stay: Stay) -> Result<(), Refusal> {
+    pub fn check_end(self, stay: StayDates) -> Result<(), Refusal> {
         if stay.check_out() > self.last { Err(Refusal::BeyondHorizon { last: self.last }) } else { Ok(()) }
     }
 }

@@ -3,7 +3,7 @@
 use contracts::events::{AvailabilityChange, Change, EventObject, EventType, Publish};
 use contracts::reservations::{CALENDAR_NIGHTS_MAX, InvalidField, Nights, Refusal, Restriction};
 use contracts::search::{Night, UpdateTakenRooms};
-use domain::{Date, HotelId, RoomTypeId, Stay};
+use domain::{Date, HotelId, RoomTypeId, StayDates};
 use group::{Turn, View};
 use protocol::Timestamp;
 
@@ -78,7 +78,7 @@ impl Calendar {
 
     /// Refuses a stay that a restriction forbids. The calendar must contain the check-out date, which is not a night of the
     /// stay but can be closed to departure.
-    pub fn check_restrictions(&self, stay: Stay) -> Result<(), Refusal> {
+    pub fn check_restrictions(&self, stay: StayDates) -> Result<(), Refusal> {
         if let Some(night) = stay.nights().find(|night| self.night(*night).stop_sell) {
             return Err(Refusal::StopSell { night });
         }
@@ -97,7 +97,7 @@ impl Calendar {
     }
 
     /// Takes rooms for all nights of a stay, or releases them if `rooms` is negative.
-    pub fn take(&mut self, stay: Stay, rooms: i64) {
+    pub fn take(&mut self, stay: StayDates, rooms: i64) {
         for night in stay.nights() {
             let (chunk, index) = self.at_mut(night);
             let taken = i64::from(chunk.taken(index)) + rooms;
@@ -127,7 +127,7 @@ impl Calendar {
         &self,
         turn: &mut Turn<'_, Reservations>,
         hotel: HotelId,
-        stay: Stay,
+        stay: StayDates,
         own: u32,
         now: Timestamp,
     ) {
@@ -150,7 +150,7 @@ impl Calendar {
     }
 
     /// Sends search the number of rooms that are taken on these nights.
-    pub fn notify_search(&self, turn: &mut Turn<'_, Reservations>, hotel: HotelId, stay: Stay) {
+    pub fn notify_search(&self, turn: &mut Turn<'_, Reservations>, hotel: HotelId, stay: StayDates) {
         let taken = |night| {
             let (chunk, index) = self.at(night);
             chunk.taken(index)
@@ -164,11 +164,6 @@ impl Calendar {
         };
         turn.emit(hotel.0, update);
     }
-}
-
-/// The last night of a stay.
-pub(crate) const fn last_night(stay: Stay) -> Date {
-    stay.check_out().plus_days(-1)
 }
 
 /// Refuses ranges without a night, with more than [`CALENDAR_NIGHTS_MAX`], or outside 1970-01-01 to 2100-01-01.

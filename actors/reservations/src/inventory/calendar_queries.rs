@@ -26,7 +26,7 @@ pub(crate) fn get_calendar(
     let calendar = Calendar::of_view(view, room_type.id, nights.from, nights.to);
     let priced = |night| {
         let (chunk, index) = calendar.at(night);
-        let price = |plan: &domain::RatePlanProfile| {
+        let price = |plan: &domain::RatePlan| {
             let set = chunk.price(plan.id, index);
             (plan.id, pricing::night_price(plan, &room_type.season, night, set, hotel.currency))
         };

@@ -3,7 +3,7 @@
 use contracts::HotelTask;
 use contracts::reservations::{CalendarChange, InvalidField, Nights, Refusal, SetCalendar};
 use contracts::search::UpdateNights;
-use domain::{Date, HotelId, RoomTypeId, RoomTypeProfile};
+use domain::{Date, HotelId, RoomType, RoomTypeId};
 use group::Turn;
 
 use super::calendar::{Calendar, check_bounds};
@@ -92,11 +92,7 @@ pub(crate) fn each(nights: Nights) -> impl Iterator<Item = Date> {
     (nights.from.0..=nights.to.0).map(Date)
 }
 
-fn room_type_of(
-    turn: &Turn<'_, Reservations>,
-    hotel: HotelId,
-    room_type: RoomTypeId,
-) -> Option<RoomTypeProfile> {
+fn room_type_of(turn: &Turn<'_, Reservations>, hotel: HotelId, room_type: RoomTypeId) -> Option<RoomType> {
     turn.get(&HOTELS, &hotel)?.hotel.room_types.into_iter().find(|room| room.id == room_type)
 }
 

@@ -2,8 +2,8 @@
 
 use std::collections::BTreeMap;
 
-use contracts::reservations::{Quote, Refusal, Reservation, Status};
-use domain::{Date, HotelId, RoomTypeId, Stay};
+use contracts::reservations::{Night, Quote, Refusal, Reservation, Status};
+use domain::{Date, HotelId, RoomTypeId, StayDates};
 use group::Turn;
 use protocol::Timestamp;
 
@@ -14,18 +14,16 @@ use crate::state::ROOMS;
 /// The number of rooms by room type and night.
 pub(crate) type Taken = BTreeMap<(RoomTypeId, Date), u32>;
 
-/// The rooms of a stay.
-pub(crate) fn of_quote(quote: &Quote) -> Taken {
-    of_nights(quote, quote.stay.nights())
+/// The rooms that these nights take.
+pub(crate) fn of_nights<'a>(nights: impl Iterator<Item = &'a Night>) -> Taken {
+    let mut taken = Taken::new();
+    nights.for_each(|night| *taken.entry((night.room_type, night.date)).or_default() += 1);
+    taken
 }
 
-/// The rooms of some nights of a stay.
-pub(crate) fn of_nights(quote: &Quote, nights: impl Iterator<Item = Date>) -> Taken {
-    let place = |night| {
-        let (room_type, rooms) = quote.rooms_on(night);
-        ((room_type, night), rooms)
-    };
-    nights.map(place).collect()
+/// The rooms of a reservation after a change to `quote`.
+pub(crate) fn after_change(reservation: &Reservation, quote: &Quote) -> Taken {
+    of_nights(quote.stays(&reservation.stays).iter().flat_map(|stay| &stay.nights))
 }
 
 /// The rooms of two stays of which one will be given up: where both need the same rooms, they are taken once.
@@ -39,9 +37,11 @@ pub(crate) fn of_both(one: &Taken, other: &Taken) -> Taken {
 
 /// All rooms that a reservation takes, including any held for a change.
 pub(crate) fn of_reservation(reservation: &Reservation) -> Taken {
-    let own = of_nights(&reservation.quote, reservation.taken_nights());
+    let own = of_nights(reservation.taken_nights());
     match reservation.pending_change() {
-        Some(change) if reservation.status == Status::Confirmed => of_both(&own, &of_quote(&change.quote)),
+        Some(change) if reservation.status() == Status::Confirmed => {
+            of_both(&own, &after_change(reservation, &change.quote))
+        }
         Some(_) | None => own,
     }
 }
@@ -87,7 +87,7 @@ pub(crate) fn exchange(
         let runs = nights.chunk_by(|one, next| one.0.plus_days(1) == next.0 && one.1 == next.1);
         let runs = runs.filter_map(|run| {
             let ((from, more), (to, _)) = (run.first()?, run.last()?);
-            Some((Stay::new(*from, to.plus_days(1)).ok()?, *more))
+            Some((StayDates::new(*from, to.plus_days(1)).ok()?, *more))
         });
         let runs: Vec<_> = runs.collect();
         for (stay, more) in &runs {

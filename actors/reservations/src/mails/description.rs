@@ -10,7 +10,7 @@ pub(crate) fn describe(view: &View<'_>, effect: &Effect) -> EffectDescription {
     let reservation = view.get(&RESERVATIONS, id);
     let address = reservation.and_then(|reservation| match to {
         Recipient::Guest => Some(reservation.guest.email),
-        Recipient::Hotel => view.get(&HOTELS, &reservation.hotel())?.hotel.email,
+        Recipient::Hotel => view.get(&HOTELS, &reservation.hotel)?.hotel.email,
     });
     EffectDescription::mail(occasion, address.as_deref()).about(id)
 }

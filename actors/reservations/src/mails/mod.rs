@@ -5,7 +5,7 @@ mod description;
 use std::time::Duration;
 
 use contracts::reservations::{Command, Reservation, Status};
-use domain::HotelProfile;
+use domain::Hotel;
 use group::{EffectContext, EffectDescription, Effects, Failure, Outcome, View};
 use guest_texts::{Locale, MailTemplates, text};
 use mail::{Address, Attachment, Mailer, Message, SendError};
@@ -107,7 +107,7 @@ impl ReservationEffects {
         }
         let found = context.read(|view| {
             let reservation = view.get(&RESERVATIONS, &id)?;
-            let hotel = view.get(&HOTELS, &reservation.hotel())?.hotel;
+            let hotel = view.get(&HOTELS, &reservation.hotel)?.hotel;
             Some(Booking { reservation, hotel })
         });
         let found = found.await.map_err(|unavailable| MailError::Transient(unavailable.to_string()))?;
@@ -162,7 +162,7 @@ impl ReservationEffects {
             Recipient::Hotel => Locale::DEFAULT,
         };
         let mut data = documents::data(&self.links, reservation, hotel, &link, reservation.updated_at);
-        data["booking"]["meals"] = documents::meals(locale, &reservation.quote).into();
+        data["booking"]["meals"] = documents::meals(locale, &reservation.as_quote()).into();
         if let (Occasion::StayChanged { .. }, Some(change)) = (occasion, &reservation.changes.latest) {
             data["change"] = documents::change_data(locale, change);
         }
@@ -242,7 +242,7 @@ impl ReservationEffects {
         &self,
         context: &EffectContext,
         reservation: &Reservation,
-        hotel: &HotelProfile,
+        hotel: &Hotel,
         occasion: Occasion,
         data: &Value,
     ) -> Result<Vec<Attachment>, MailError> {
@@ -252,7 +252,7 @@ impl ReservationEffects {
         }
         // The PDF of an earlier mail contains the earlier link.
         let renews = matches!(occasion, Occasion::LinkReplaced { .. })
-            && matches!(reservation.status, Status::Confirmed | Status::CheckedIn);
+            && matches!(reservation.status(), Status::Confirmed | Status::CheckedIn);
         if matches!(occasion, Occasion::Confirmed | Occasion::StayChanged { .. }) || renews {
             let call = context.call(TIMEOUT).await;
             let call = call.map_err(|unavailable| MailError::Transient(unavailable.to_string()))?;
@@ -277,11 +277,11 @@ impl ReservationEffects {
         &self,
         locale: Locale,
         reservation: &Reservation,
-        hotel: &HotelProfile,
+        hotel: &Hotel,
         occasion: Occasion,
         to: Recipient,
     ) -> String {
-        let (stay, name) = (reservation.stay(), &hotel.name);
+        let (stay, name) = (reservation.dates(), &hotel.name);
         let days = format!("{} to {}", stay.check_in(), stay.check_out());
         let subject = match (occasion, to) {
             (Occasion::LinkReplaced { .. }, _) => text!(locale, "link-title", hotel = name),
@@ -301,7 +301,7 @@ impl ReservationEffects {
 /// The booking data that mails show.
 struct Booking {
     reservation: Reservation,
-    hotel: HotelProfile,
+    hotel: Hotel,
 }
 
 /// The guest's address, if the mail library accepts it.

@@ -329,7 +329,7 @@ impl Api {
             link.map_err(|unavailable| ApiError::unavailable(unavailable.retry_after_secs))?
         };
         let call = self.0.service_call().await?;
-        let hotel = self.0.hotel(&call, found.hotel()).await?;
+        let hotel = self.0.hotel(&call, found.hotel).await?;
         let rendered =
             documents::confirmation_pdf(&self.0.client, &call, &self.0.links, &found, &hotel, &link).await;
         let bytes = rendered.map_err(|failure| {
@@ -360,7 +360,7 @@ impl Api {
     ) -> Result<edge::Calendar, ApiError> {
         let found = self.find(&caller, &reservation_id, key.0).await?;
         let call = self.0.service_call().await?;
-        let hotel = self.0.hotel(&call, found.hotel()).await?;
+        let hotel = self.0.hotel(&call, found.hotel).await?;
         let text = ics::calendar_file(&self.0.links, &found, &hotel);
         Ok(edge::Calendar { name: format!("{}.ics", found.id), bytes: text.into_bytes() })
     }

@@ -1,25 +1,9 @@
 //! Folios in responses.
 
-use api_types::Tax;
+use api_types::{Balance, Tax};
 use contracts::payments::rooms_text;
 use contracts::reservations::{self, FeeKind, FolioItem, Reservation};
-use domain::Currency;
 use poem_openapi::{Enum, Object};
-
-/// An amount of money that can be negative.
-#[derive(Debug, Clone, Object)]
-pub struct Balance {
-    /// In minor units of the currency. Positive if the guest owes it, and negative if it is owed to the guest.
-    pub amount: i64,
-    /// The currency code (ISO 4217), such as `EUR`.
-    pub currency: String,
-}
-
-impl Balance {
-    pub(super) fn new(amount: i64, currency: Currency) -> Self {
-        Self { amount, currency: currency.to_string() }
-    }
-}
 
 /// The account of a reservation.
 #[derive(Debug, Clone, Object)]
@@ -74,7 +58,7 @@ pub struct FolioLine {
 
 impl From<Reservation> for Folio {
     fn from(reservation: Reservation) -> Self {
-        let balance = Balance::new(reservation.folio.balance(), reservation.currency());
+        let balance = Balance::new(reservation.folio.balance(), reservation.currency);
         Self { lines: (1..).zip(reservation.folio.lines).map(FolioLine::new).collect(), balance }
     }
 }

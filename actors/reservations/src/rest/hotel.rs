@@ -3,7 +3,7 @@
 use api_types::TaxRule;
 use api_types::TouristTax;
 use contracts::reservations::ManagedHotel;
-use domain::{HotelProfile, RatePlanProfile, RoomTypeProfile};
+use domain::{Hotel, RatePlan, RoomType};
 use edge::ApiError;
 use poem_openapi::Object;
 use poem_openapi::types::MaybeUndefined;
@@ -231,8 +231,8 @@ impl From<ManagedHotel> for HotelResponse {
     }
 }
 
-impl From<RoomTypeProfile> for RoomTypeResponse {
-    fn from(room_type: RoomTypeProfile) -> Self {
+impl From<RoomType> for RoomTypeResponse {
+    fn from(room_type: RoomType) -> Self {
         Self {
             id: room_type.id.to_string(),
             reference: room_type.reference,
@@ -246,8 +246,8 @@ impl From<RoomTypeProfile> for RoomTypeResponse {
     }
 }
 
-impl From<RatePlanProfile> for RatePlanResponse {
-    fn from(plan: RatePlanProfile) -> Self {
+impl From<RatePlan> for RatePlanResponse {
+    fn from(plan: RatePlan) -> Self {
         Self {
             id: plan.id.to_string(),
             reference: plan.reference,
@@ -279,7 +279,7 @@ pub(super) fn invalid(faults: Vec<Fault>) -> ApiError {
 
 impl PropertyUpdate {
     /// Applies the changes and validates the result like a new hotel. Room types are unchanged, whatever their number.
-    pub fn apply(self, hotel: &HotelProfile) -> Result<HotelProfile, ApiError> {
+    pub fn apply(self, hotel: &Hotel) -> Result<Hotel, ApiError> {
         let old = PropertyCreate::from(hotel);
         let new = PropertyCreate {
             name: self.name.unwrap_or(old.name),
@@ -300,18 +300,14 @@ impl PropertyUpdate {
             ..old
         };
         let validated = validate_details(&new).map_err(invalid)?;
-        Ok(HotelProfile { room_types: hotel.room_types.clone(), demo: hotel.demo, ..validated })
+        Ok(Hotel { room_types: hotel.room_types.clone(), demo: hotel.demo, ..validated })
     }
 }
 
 impl PropertyRoomTypeUpdate {
     /// Applies the changes and validates the result like a new room type. The room type keeps its id, and so do rate plans
     /// that keep their reference or their name.
-    pub fn apply(
-        self,
-        hotel: &HotelProfile,
-        room_type: &RoomTypeProfile,
-    ) -> Result<RoomTypeProfile, ApiError> {
+    pub fn apply(self, hotel: &Hotel, room_type: &RoomType) -> Result<RoomType, ApiError> {
         let old = PropertyRoomTypeCreate::from(room_type);
         let replaces_plans = self.rate_plans.is_some();
         let new = PropertyRoomTypeCreate {
@@ -325,12 +321,12 @@ impl PropertyRoomTypeUpdate {
         };
         let mut changed = if replaces_plans {
             let validated = validate_room_type(hotel.id, &new).map_err(invalid)?;
-            let mut changed = RoomTypeProfile { id: room_type.id, ..validated };
+            let mut changed = RoomType { id: room_type.id, ..validated };
             identity::adopt_rate_plans(&mut changed, &room_type.rate_plans);
             changed
         } else {
             let validated = validate_room_type_details(hotel.id, &new).map_err(invalid)?;
-            RoomTypeProfile { rate_plans: room_type.rate_plans.clone(), ..validated }
+            RoomType { rate_plans: room_type.rate_plans.clone(), ..validated }
         };
         changed.id = room_type.id;
         let others = hotel.room_types.iter().filter(|other| other.id != room_type.id);

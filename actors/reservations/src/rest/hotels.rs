@@ -3,7 +3,7 @@
 use contracts::reservations::{
     AddRoomType, GetManagedHotel, ListManagedHotels, ManagedHotel, Precondition, PutHotel,
 };
-use domain::{HotelId, HotelProfile, RoomTypeId};
+use domain::{Hotel, HotelId, RoomTypeId};
 use edge::{
     ApiError, Created, Cursor, IdempotencyKey, IfMatch, Json, Limit, MergePatch, Page, SignedIn, WithETag,
 };
@@ -193,12 +193,7 @@ impl Api {
         self.0.call(call, GetManagedHotel { hotel: api_types::id_in_path(id)? }).await
     }
 
-    async fn put(
-        &self,
-        call: &Call,
-        hotel: HotelProfile,
-        expect: Precondition,
-    ) -> Result<ManagedHotel, ApiError> {
+    async fn put(&self, call: &Call, hotel: Hotel, expect: Precondition) -> Result<ManagedHotel, ApiError> {
         self.0.call(call, PutHotel { hotel, expect }).await
     }
 }

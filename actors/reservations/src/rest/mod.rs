@@ -26,7 +26,7 @@ use std::time::Duration;
 
 use contracts::payments::NotPayable;
 use contracts::reservations::{CancelledBy, GetManagedHotel, Refusal, Reservation, Restriction, Status};
-use domain::{HotelId, HotelProfile};
+use domain::{Hotel, HotelId};
 use edge::{ApiError, Cursors, IfMatch, Problem, problem_types};
 use futures::future::join_all;
 use group::{Call, Client, Credentials};
@@ -168,19 +168,19 @@ impl Shared {
     /// Reservations in a response.
     async fn responses(&self, call: &Call, reservations: Vec<Reservation>) -> Vec<ReservationResponse> {
         // Only the refund of confirmed ones depends on the time at the hotel.
-        let confirmed = reservations.iter().filter(|found| found.status == Status::Confirmed);
-        let hotels: BTreeSet<_> = confirmed.map(Reservation::hotel).collect();
+        let confirmed = reservations.iter().filter(|found| found.status() == Status::Confirmed);
+        let hotels: BTreeSet<_> = confirmed.map(|reservation| reservation.hotel).collect();
         let read = |hotel| async move { (hotel, hotel_time(&self.client, call, &self.links, hotel).await) };
         let times: BTreeMap<_, _> = join_all(hotels.into_iter().map(read)).await.into_iter().collect();
         let time_at = |hotel| times.get(&hotel).copied().unwrap_or_else(now);
         let response = |found: Reservation| {
-            let now = time_at(found.hotel());
+            let now = time_at(found.hotel);
             ReservationResponse::new(found, now)
         };
         reservations.into_iter().map(response).collect()
     }
 
-    async fn hotel(&self, call: &Call, hotel: HotelId) -> Result<HotelProfile, ApiError> {
+    async fn hotel(&self, call: &Call, hotel: HotelId) -> Result<Hotel, ApiError> {
         Ok(self.call(call, GetManagedHotel { hotel }).await?.hotel)
     }
 }

@@ -1,11 +1,9 @@
 //! Offers and reservations in responses.
 
-use std::borrow::Cow;
-
 use api_types::details::InvoiceAddress;
-use api_types::{Money, Nightly, Tax, TaxAtHotel, TimelineEntry};
+use api_types::{Balance, Money, Nightly, Tax, TaxAtHotel, TimelineEntry};
 use contracts::reservations::{self, BookingNumber, ChangeOffer, Offer, Quote, Reservation};
-use domain::ReservationId;
+use domain::{Date, ReservationId, RoomTypeId};
 use poem_openapi::Object;
 use protocol::Timestamp;
 use serde::Serialize;
@@ -13,7 +11,6 @@ use token::Seal;
 
 use super::ReservationStatus;
 use super::change::StayChangeResponse;
-use super::folio::Balance;
 use super::stays::{ReservationStay, stays};
 
 /// The cancellation terms.
@@ -116,7 +113,7 @@ impl OfferItem {
             rooms: quote.rooms,
             guests: quote.guests,
             children: children(quote),
-            nightly: nightly(quote),
+            nightly: nightly(quote, |_| None),
             taxes: quote.taxes.iter().cloned().map(Tax::from).collect(),
             total: Money::new(quote.total, quote.currency),
             taxes_at_hotel: taxes_at_hotel(quote),
@@ -129,9 +126,9 @@ impl OfferItem {
     }
 }
 
-fn nightly(quote: &Quote) -> Vec<Nightly> {
+fn nightly(quote: &Quote, room_type_on: impl Fn(Date) -> Option<RoomTypeId>) -> Vec<Nightly> {
     let nightly = |(night, amount)| {
-        let other = Some(quote.rooms_on(night).0).filter(|room_type| *room_type != quote.room_type);
+        let other = room_type_on(night).filter(|room_type| *room_type != quote.room_type);
         Nightly { date: api_types::date(night), amount, room_type_id: other.map(|id| id.to_string()) }
     };
     quote.priced_nights().map(nightly).collect()
@@ -281,14 +278,16 @@ impl ReservationResponse {
         let refund_if_cancelled_now = reservation.refund_at(now).into();
         let (totals, penalty, refund) = (reservation.totals(), reservation.penalty(), reservation.refund());
         let payment_id = reservation.open_payment.or(reservation.first_payment()).map(|id| id.to_string());
-        let (change, cancellation) =
-            (reservation.change().cloned().map(Into::into), (&reservation.quote).into());
-        let cut_short = match reservation.price() {
-            Cow::Borrowed(_) => None,
-            Cow::Owned(quote) => Some(quote),
-        };
-        let Reservation { id, status, quote, guest, details, .. } = reservation;
-        let quote = cut_short.unwrap_or(quote);
+        let (change, quote) = (reservation.change().cloned().map(Into::into), reservation.price());
+        let departed_on = reservation.departed_on().map(api_types::date);
+        // The terms are those of all nights that were booked.
+        let cancellation =
+            if departed_on.is_some() { (&reservation.as_quote()).into() } else { (&quote).into() };
+        let hold_expires_at = reservation.hold_expires_at().map(Into::into);
+        let (status, cancelled_by) = (reservation.status(), reservation.cancelled_by().map(Into::into));
+        let stays = stays(&reservation);
+        let nightly = nightly(&quote, |date| Some(reservation.nights_on(date).next()?.room_type));
+        let Reservation { id, guest, details, .. } = reservation;
         let money = |amount| Money::new(amount, quote.currency);
         let refund = refund.map(|refund| RefundResponse {
             amount: money(refund.amount),
@@ -315,8 +314,8 @@ impl ReservationResponse {
             arrival_time: details.arrival.map(|time| time.to_string()),
             invoice_address: details.invoice.map(Into::into),
             meal_plan: quote.meal_plan.map(Into::into),
-            stays: stays(&quote, status),
-            nightly: nightly(&quote),
+            stays,
+            nightly,
             taxes: quote.taxes.iter().cloned().map(Tax::from).collect(),
             total: money(quote.total),
             taxes_at_hotel: taxes_at_hotel(&quote),
@@ -324,11 +323,11 @@ impl ReservationResponse {
             paid: money(totals.paid),
             balance: Balance::new(totals.balance, quote.currency),
             payment_id,
-            hold_expires_at: reservation.hold_expires_at.map(Into::into),
+            hold_expires_at,
             refund_if_cancelled_now,
-            cancelled_by: reservation.cancelled_by.map(Into::into),
+            cancelled_by,
             penalty: Some(money(penalty)).filter(|penalty| penalty.amount > 0),
-            departed_on: reservation.departed_on.map(api_types::date),
+            departed_on,
             refund,
             change,
             timeline: reservation

@@ -1,7 +1,6 @@
 //! The rooms of a reservation in responses, one by one.
 
-use contracts::reservations::{Quote, Status};
-use domain::pricing::allocate;
+use contracts::reservations::{Night, Reservation, Status, Stay};
 use poem_openapi::Object;
 
 use super::ReservationStatus;
@@ -9,7 +8,7 @@ use super::ReservationStatus;
 /// One room of a reservation.
 #[derive(Debug, Clone, Object)]
 pub struct ReservationStay {
-    /// Unique within the reservation.
+    /// Unique within the reservation. A change keeps the ids of the rooms that it keeps.
     pub id: String,
     /// That of the reservation; `checked_out` for a room that was given up during the stay.
     pub status: ReservationStatus,
@@ -17,7 +16,7 @@ pub struct ReservationStay {
     pub check_in: edge::Date,
     /// The day after its last night.
     pub check_out: edge::Date,
-    /// The number of adults. The reservation's guests are spread evenly over its rooms.
+    /// The number of adults. The guests of an offer are spread evenly over its rooms.
     pub adults: u32,
     /// The age of each child.
     pub children: Vec<u8>,
@@ -32,52 +31,29 @@ pub struct StayNight {
     pub date: edge::Date,
     /// The room type.
     pub room_type_id: String,
-    /// An equal share of the night's price for all rooms, in minor units, without the taxes that are added.
+    /// The rate plan.
+    pub rate_plan_id: String,
+    /// The price of the room, in minor units, without the taxes that are added.
     pub amount: i64,
 }
 
-pub(super) fn stays(quote: &Quote, status: Status) -> Vec<ReservationStay> {
-    let mut stays: Vec<ReservationStay> = Vec::new();
-    let empty = |room: usize, date| ReservationStay {
-        id: (room + 1).to_string(),
-        status: status.into(),
-        check_in: api_types::date(date),
-        check_out: api_types::date(date),
-        adults: 0,
-        children: Vec::new(),
-        nights: Vec::new(),
+pub(super) fn stays(reservation: &Reservation) -> Vec<ReservationStay> {
+    let (departure, check_out) = (reservation.departure(), reservation.dates().check_out());
+    let night = |night: &Night| StayNight {
+        date: api_types::date(night.date),
+        room_type_id: night.room_type.to_string(),
+        rate_plan_id: night.rate_plan.to_string(),
+        amount: night.price,
     };
-    // A guest who leaves on the day of arrival has a room, and no night.
-    let slept = quote.nightly.len();
-    for (index, night) in quote.stay.nights().take(slept.max(1)).enumerate() {
-        let (room_type, rooms) = quote.rooms_on(night);
-        let (guests, children) = quote
-            .earlier_on(night)
-            .map_or((quote.guests, &quote.children), |segment| (segment.guests, &segment.children));
-        let equal = vec![1; rooms as usize];
-        let adults = allocate(i64::from(guests) - children.len() as i64, &equal, 1);
-        let prices = quote
-            .nightly
-            .get(index)
-            .map(|price| allocate(*price, &equal, quote.currency.rounding_increment()));
-        for given_up in stays.iter_mut().skip(equal.len()) {
-            given_up.status = Status::CheckedOut.into();
-        }
-        for (room, adults) in adults.into_iter().enumerate() {
-            if room == stays.len() {
-                stays.push(empty(room, night));
-            }
-            let stay = &mut stays[room];
-            (stay.status, stay.adults) = (status.into(), adults as u32);
-            // The last rooms have the fewest adults.
-            stay.children =
-                children.iter().copied().skip(equal.len() - 1 - room).step_by(equal.len()).collect();
-            if let Some(prices) = &prices {
-                stay.check_out = api_types::date(night.plus_days(1));
-                let (date, room_type_id) = (api_types::date(night), room_type.to_string());
-                stay.nights.push(StayNight { date, room_type_id, amount: prices[room] });
-            }
-        }
-    }
-    stays
+    let stay = |stay: &Stay| ReservationStay {
+        id: stay.number.to_string(),
+        status: if stay.check_out() < check_out { Status::CheckedOut } else { reservation.status() }.into(),
+        check_in: api_types::date(stay.check_in()),
+        // A guest who leaves on the day of arrival has a room, and no night.
+        check_out: api_types::date(departure.clamp(stay.check_in(), stay.check_out())),
+        adults: stay.adults,
+        children: stay.children.clone(),
+        nights: stay.nights.iter().filter(|night| night.date < departure).map(night).collect(),
+    };
+    reservation.stays.iter().map(stay).collect()
 }

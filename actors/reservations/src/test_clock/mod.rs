@@ -164,7 +164,7 @@ fn adopt_timers(turn: &mut Turn<'_, Reservations>, hotel: HotelId) {
     let oldest = ReservationId(u128::from(slot) << 112 | u128::from(oldest) << 64);
     let recent = turn.scan_after(&RESERVATIONS, &slot, &oldest, usize::MAX);
     for (_, reservation) in recent {
-        if let Some(at) = reservation.hold_expires_at.filter(|_| reservation.hotel() == hotel) {
+        if let Some(at) = reservation.hold_expires_at().filter(|_| reservation.hotel == hotel) {
             clock.schedule(turn, at, reservation.id, Timer::ExpireHold(reservation.id));
         }
     }
@@ -173,10 +173,10 @@ fn adopt_timers(turn: &mut Turn<'_, Reservations>, hotel: HotelId) {
     let first = (hotel, today.plus_days(-NO_SHOW_DAYS), ReservationId(0));
     for ((_, check_in, id), ()) in turn.scan_after(&BY_HOTEL, &(hotel,), &first, usize::MAX) {
         let Some(found) = find(turn, id) else { continue };
-        if found.status != Status::NoShow && invite_to_review::due_at(turn, &found) > clock.now {
+        if found.status() != Status::NoShow && invite_to_review::due_at(turn, &found) > clock.now {
             invite_to_review::schedule(turn, &found);
         }
-        if let Some(at) = found.refund_due_at.filter(|_| check_in <= today) {
+        if let Some(at) = found.refund_due_at().filter(|_| check_in <= today) {
             clock.schedule(turn, at, id, Timer::SendRefund(id));
         }
     }

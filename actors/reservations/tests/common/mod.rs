@@ -9,8 +9,8 @@ use contracts::reservations::{
 };
 use contracts::scope;
 use domain::{
-    Cancellation, Currency, Date, HotelId, HotelProfile, Money, PaymentId, RatePlanId, RatePlanProfile,
-    ReservationId, RoomTypeId, RoomTypeProfile, Season, Stay, TaxRule,
+    Cancellation, Currency, Date, Hotel, HotelId, Money, PaymentId, RatePlan, RatePlanId, ReservationId,
+    RoomType, RoomTypeId, Season, StayDates, TaxRule,
 };
 use group::testing::Bench;
 use protocol::{Principal, Timestamp};
@@ -56,11 +56,11 @@ pub fn guest() -> Guest {
 }
 
 /// A hotel of two doubles and one single, in a zone.
-pub fn hotel_in(reference: &str, zone: &str) -> HotelProfile {
+pub fn hotel_in(reference: &str, zone: &str) -> Hotel {
     let id = HotelId::of_reference(reference);
     let room = |name: &str, sleeps, rooms, amount| {
         let room = RoomTypeId::of_name(id, name);
-        let plan = |name: &str, amount, cancellation| RatePlanProfile {
+        let plan = |name: &str, amount, cancellation| RatePlan {
             id: RatePlanId::of_name(room, name),
             name: name.into(),
             amount,
@@ -72,7 +72,7 @@ pub fn hotel_in(reference: &str, zone: &str) -> HotelProfile {
         };
         let flexible = Cancellation { free_until_hours: Some(24), penalty_percent: 80 };
         let fixed = Cancellation { free_until_hours: None, penalty_percent: 100 };
-        RoomTypeProfile {
+        RoomType {
             id: room,
             name: name.into(),
             sleeps,
@@ -83,7 +83,7 @@ pub fn hotel_in(reference: &str, zone: &str) -> HotelProfile {
             reference: None,
         }
     };
-    HotelProfile {
+    Hotel {
         id,
         reference: reference.into(),
         name: "Grand Hotel".into(),
@@ -114,7 +114,7 @@ pub fn hotel_in(reference: &str, zone: &str) -> HotelProfile {
     }
 }
 
-pub fn hotel() -> HotelProfile {
+pub fn hotel() -> Hotel {
     hotel_in("grand", "Europe/Berlin")
 }
 
@@ -127,7 +127,7 @@ pub fn open() -> ReservationBench {
     open_with(hotel())
 }
 
-pub fn open_with(hotel: HotelProfile) -> ReservationBench {
+pub fn open_with(hotel: Hotel) -> ReservationBench {
     let bench = ReservationBench::new(Reservations::new(links()));
     bench.call(&administrator(), ImportHotels { hotels: vec![hotel] }).unwrap();
     bench.sent::<contracts::search::Search>();
@@ -137,7 +137,7 @@ pub fn open_with(hotel: HotelProfile) -> ReservationBench {
 /// Changes the description of [`hotel`], as its manager.
 pub fn change_hotel(
     bench: &ReservationBench,
-    change: impl FnOnce(&mut HotelProfile),
+    change: impl FnOnce(&mut Hotel),
 ) -> Result<ManagedHotel, Refusal> {
     let manager = staff(hotel().id);
     let ManagedHotel { mut hotel, version, .. } =
@@ -155,14 +155,14 @@ pub fn at(text: &str) -> Timestamp {
 }
 
 /// Nights from a date on.
-pub fn nights(from: &str, nights: i32) -> Stay {
-    Stay::new(date(from), date(from).plus_days(nights)).unwrap()
+pub fn nights(from: &str, nights: i32) -> StayDates {
+    StayDates::new(date(from), date(from).plus_days(nights)).unwrap()
 }
 
 pub fn offers_at(
     bench: &ReservationBench,
     hotel: HotelId,
-    stay: Stay,
+    stay: StayDates,
     guests: u32,
     rooms: u32,
 ) -> Result<Vec<Offer>, Refusal> {
@@ -174,12 +174,17 @@ pub fn offers_at(
         .offers)
 }
 
-pub fn offers(bench: &ReservationBench, stay: Stay, guests: u32, rooms: u32) -> Result<Vec<Offer>, Refusal> {
+pub fn offers(
+    bench: &ReservationBench,
+    stay: StayDates,
+    guests: u32,
+    rooms: u32,
+) -> Result<Vec<Offer>, Refusal> {
     offers_at(bench, hotel().id, stay, guests, rooms)
 }
 
 /// The quote of the first offer: doubles, flexible.
-pub fn quote(bench: &ReservationBench, stay: Stay, rooms: u32) -> Quote {
+pub fn quote(bench: &ReservationBench, stay: StayDates, rooms: u32) -> Quote {
     offers(bench, stay, rooms * 2, rooms).unwrap().remove(0).quote
 }
 
@@ -233,7 +238,7 @@ pub fn read(bench: &ReservationBench, caller: &Principal, id: ReservationId) -> 
 }
 
 pub fn status(bench: &ReservationBench, id: ReservationId) -> Status {
-    read(bench, &payments(), id).unwrap().status
+    read(bench, &payments(), id).unwrap().status()
 }
 
 pub fn open_payment(bench: &ReservationBench, reservation: ReservationId, payment: u128) {
@@ -258,7 +263,7 @@ pub fn pay_sum(bench: &ReservationBench, reservation: &Reservation, payment: u12
 
 /// Payments reports the sums of a payment's refunds.
 pub fn report_refunds(bench: &ReservationBench, of: &Reservation, payment: u128, sums: RefundSums) {
-    let (reservation, payment, amount) = (of.id, PaymentId(payment), Money::new(1, of.currency()));
+    let (reservation, payment, amount) = (of.id, PaymentId(payment), Money::new(1, of.currency));
     let status = contracts::payments::RefundStatus::Succeeded;
     let changed = RefundChanged { reservation, payment, refund: domain::RefundId(1), amount, status, sums };
     bench.call(&payments(), changed).unwrap();
@@ -288,7 +293,7 @@ pub fn cancel(
 }
 
 /// A paid reservation of one double.
-pub fn confirmed(bench: &ReservationBench, caller: &Principal, stay: Stay) -> Reservation {
+pub fn confirmed(bench: &ReservationBench, caller: &Principal, stay: StayDates) -> Reservation {
     let held = hold(bench, caller, quote(bench, stay, 1)).unwrap();
     open_payment(bench, held.id, held.id.0);
     pay(bench, &held, held.id.0);

@@ -4,7 +4,7 @@ use contracts::search::{
     AddPhoto, PHOTO_BYTES_MAX, PHOTO_TEXT_CHARS_MAX, PHOTOS_MAX, Photo, Refusal, RemovePhoto, UpdatePhoto,
 };
 use contracts::{HotelTask, staff_may};
-use domain::{HotelId, HotelProfile};
+use domain::{Hotel, HotelId};
 use group::Turn;
 
 use super::update_hotel;
@@ -65,7 +65,7 @@ pub(super) fn remove_photo(turn: &mut Turn<'_, Search>, request: RemovePhoto) ->
 }
 
 /// The hotel and its photos, if the caller manages it.
-fn open(turn: &Turn<'_, Search>, hotel: HotelId) -> Result<(HotelProfile, Vec<Photo>), Refusal> {
+fn open(turn: &Turn<'_, Search>, hotel: HotelId) -> Result<(Hotel, Vec<Photo>), Refusal> {
     if !staff_may(turn.caller(), hotel, HotelTask::Hotel) {
         return Err(Refusal::NotYourHotel);
     }
@@ -77,7 +77,7 @@ fn check_text(text: &str) -> Result<(), Refusal> {
     if text.chars().count() > PHOTO_TEXT_CHARS_MAX { Err(Refusal::PhotoTooLarge) } else { Ok(()) }
 }
 
-fn save(turn: &mut Turn<'_, Search>, profile: HotelProfile, photos: &Vec<Photo>) {
+fn save(turn: &mut Turn<'_, Search>, profile: Hotel, photos: &Vec<Photo>) {
     turn.put(&PHOTOS, &profile.id, photos);
     update_hotel::note_hotel(turn, profile);
 }

@@ -1,6 +1,6 @@
 //! Stores a hotel that is new or has changed.
 
-use domain::HotelProfile;
+use domain::Hotel;
 use group::Turn;
 use protocol::Timestamp;
 
@@ -11,7 +11,7 @@ use crate::{Note, Search};
 /// The maximum number of rows of nights of a hotel, far beyond the needs of its room types and the booking horizon.
 const ROWS_MAX: usize = 20_000;
 
-pub(super) fn update_hotel(turn: &mut Turn<'_, Search>, profile: HotelProfile, at: Timestamp) {
+pub(super) fn update_hotel(turn: &mut Turn<'_, Search>, profile: Hotel, at: Timestamp) {
     let id = profile.id;
     if turn.get(&HOTELS, &id).is_some_and(|known| !replaces(at, known.at, turn.now())) {
         return;
@@ -22,7 +22,7 @@ pub(super) fn update_hotel(turn: &mut Turn<'_, Search>, profile: HotelProfile, a
 }
 
 /// Updates the index after a change of the hotel, its photos or its rating.
-pub(super) fn note_hotel(turn: &mut Turn<'_, Search>, profile: HotelProfile) {
+pub(super) fn note_hotel(turn: &mut Turn<'_, Search>, profile: Hotel) {
     let id = profile.id;
     let profile = rated(profile, turn.get(&RATINGS, &id));
     let profile = with_photos(profile, &turn.get(&PHOTOS, &id).unwrap_or_default());

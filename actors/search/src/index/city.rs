@@ -5,7 +5,7 @@ use std::collections::{BTreeMap, BinaryHeap};
 use contracts::search::{Position, Sort};
 use domain::Currency;
 
-use super::hotel::{CheapestOffer, Hotel, SIZES};
+use super::hotel::{CheapestOffer, IndexedHotel, SIZES};
 use super::stay_query::StayQuery;
 
 /// A hotel in a list: its number and position.
@@ -30,7 +30,7 @@ pub(crate) struct CityHotels {
 
 impl CityHotels {
     /// Of these hotels with their numbers. Each order is sorted once: inserting the hotels one by one takes quadratic time.
-    pub(super) fn of(hotels: &[(&Hotel, u32)]) -> Self {
+    pub(super) fn of(hotels: &[(&IndexedHotel, u32)]) -> Self {
         let mut city = Self::default();
         for &(hotel, number) in hotels {
             for sort in FIXED {
@@ -52,7 +52,7 @@ impl CityHotels {
         self.recommended.len() as u32
     }
 
-    pub(super) fn insert(&mut self, hotel: &Hotel, number: u32) {
+    pub(super) fn insert(&mut self, hotel: &IndexedHotel, number: u32) {
         for sort in FIXED {
             let (order, position) = self.order(hotel, sort);
             let entry = (position, number);
@@ -68,7 +68,7 @@ impl CityHotels {
         *self.currencies.entry(hotel.currency).or_default() += 1;
     }
 
-    pub(super) fn remove(&mut self, hotel: &Hotel, number: u32) {
+    pub(super) fn remove(&mut self, hotel: &IndexedHotel, number: u32) {
         for sort in FIXED {
             let (order, position) = self.order(hotel, sort);
             if let Ok(place) = order.binary_search(&(position, number)) {
@@ -92,7 +92,7 @@ impl CityHotels {
     /// size.
     fn floor_entries(
         &mut self,
-        hotel: &Hotel,
+        hotel: &IndexedHotel,
         number: u32,
     ) -> impl Iterator<Item = (&mut Vec<(i64, u32)>, (i64, u32))> {
         let floors = *hotel.floors;
@@ -100,7 +100,7 @@ impl CityHotels {
         orders.filter(|(_, floor)| *floor < i64::MAX).map(move |(order, floor)| (order, (floor, number)))
     }
 
-    fn order(&mut self, hotel: &Hotel, sort: Sort) -> (&mut Vec<(Position, u32)>, Position) {
+    fn order(&mut self, hotel: &IndexedHotel, sort: Sort) -> (&mut Vec<(Position, u32)>, Position) {
         let position = hotel.position(sort).expect("an order that does not depend on dates");
         let order = match sort {
             Sort::Rating => &mut self.rating,
@@ -170,7 +170,7 @@ impl CityHotels {
     }
 
     /// Checks that the orders contain exactly these hotels.
-    pub fn violations(&self, hotels: &[(&Hotel, u32)]) -> Vec<String> {
+    pub fn violations(&self, hotels: &[(&IndexedHotel, u32)]) -> Vec<String> {
         if *self == Self::of(hotels) {
             Vec::new()
         } else {

@@ -8,8 +8,8 @@ use contracts::search::{Night, Position, Sort};
 use domain::TaxAmount;
 use domain::tourist_tax::{Occupancy, TaxDue};
 use domain::{
-    Cancellation, Currency, Date, HotelId, HotelProfile, MealPlan, Percent, RatePlanId, RoomTypeId,
-    RoomTypeProfile, Season, TaxRule, TimeOfDay, TouristTax, pricing, tourist_tax,
+    Cancellation, Currency, Date, Hotel, HotelId, MealPlan, Percent, RatePlanId, RoomType, RoomTypeId,
+    Season, TaxRule, TimeOfDay, TouristTax, pricing, tourist_tax,
 };
 
 use super::amenities::AmenityBits;
@@ -24,7 +24,7 @@ pub(crate) const SIZES: usize = 3;
 
 /// The data that a search reads for each hotel that it considers. It mostly waits for memory, so all other data is stored apart.
 #[derive(Debug, Clone, PartialEq)]
-pub(crate) struct Hotel {
+pub(crate) struct IndexedHotel {
     pub id: HotelId,
     pub active: bool,
     pub city: Rank,
@@ -116,14 +116,9 @@ pub(crate) struct CheapestOffer {
     pub left: u32,
 }
 
-impl Hotel {
+impl IndexedHotel {
     /// A hotel with empty calendars.
-    pub fn new(
-        profile: &HotelProfile,
-        place: &CityRecord,
-        amenities: &mut AmenityBits,
-        zones: &mut Zones,
-    ) -> Self {
+    pub fn new(profile: &Hotel, place: &CityRecord, amenities: &mut AmenityBits, zones: &mut Zones) -> Self {
         let metres = metres_between((place.latitude, place.longitude), (profile.latitude, profile.longitude));
         let distance_metres = metres.round() as u32;
         let has_flat_taxes = profile.taxes.iter().all(|tax| tax.included || tax.is_flat());
@@ -237,7 +232,7 @@ impl Hotel {
         self.room(room_type).is_some_and(|room| room.forget(before))
     }
 
-    /// Computes [`Hotel::floors`].
+    /// Computes [`IndexedHotel::floors`].
     pub fn update_floors(&mut self) {
         // Without tourist taxes and taxes that are not flat, which only make a stay dearer. Rounded down here, while taxes are rounded half up on the sum: see `ROUNDING` in `city`.
         let flat = self.taxes.iter().filter(|tax| !tax.included && tax.is_flat());
@@ -260,7 +255,7 @@ impl Hotel {
 }
 
 impl Room {
-    fn new(profile: &RoomTypeProfile, currency: Currency) -> Option<Self> {
+    fn new(profile: &RoomType, currency: Currency) -> Option<Self> {
         let sold = profile.rate_plans.iter().filter(|plan| plan.active);
         let mut plans: Vec<Plan> = sold
             .map(|plan| Plan {

@@ -4,14 +4,14 @@
 use std::sync::Arc;
 
 use contracts::search::{self, CityName};
-use domain::{Currency, HotelProfile, RatePlanProfile, RoomTypeProfile};
+use domain::{Currency, Hotel, RatePlan, RoomType};
 use gazetteer::CityRecord;
 use serde::Serialize;
 
 use crate::rest::{CheapestOffer, City, HotelItem, kilometres, rating};
 
 /// A hotel up to its first price.
-pub(super) fn hotel(profile: &HotelProfile, place: &CityRecord, distance_metres: u32) -> Arc<str> {
+pub(super) fn hotel(profile: &Hotel, place: &CityRecord, distance_metres: u32) -> Arc<str> {
     let item = HotelItem {
         id: profile.id.to_string(),
         name: profile.name.clone(),
@@ -36,7 +36,7 @@ pub(super) fn hotel(profile: &HotelProfile, place: &CityRecord, distance_metres:
 }
 
 /// An offer up to the number of nights.
-pub(super) fn offer(room_type: &RoomTypeProfile, rate_plan: &RatePlanProfile) -> Arc<str> {
+pub(super) fn offer(room_type: &RoomType, rate_plan: &RatePlan) -> Arc<str> {
     let offer = CheapestOffer {
         room_type_id: room_type.id.to_string(),
         room_type: room_type.name.clone(),

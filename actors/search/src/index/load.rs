@@ -4,7 +4,7 @@ use std::panic::resume_unwind;
 use std::sync::mpsc::sync_channel;
 
 use contracts::search::Night;
-use domain::{Date, HotelId, HotelProfile, RoomTypeId};
+use domain::{Date, Hotel, HotelId, RoomTypeId};
 use gazetteer::Cities;
 use group::View;
 
@@ -19,7 +19,7 @@ const READ_AHEAD: usize = 2;
 
 /// The stored data of a hotel, decoded.
 struct HotelRows {
-    profile: HotelProfile,
+    profile: Hotel,
     nights: Vec<(RoomTypeId, Date, Night)>,
 }
 

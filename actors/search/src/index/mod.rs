@@ -14,7 +14,7 @@ use std::collections::BTreeMap;
 use std::sync::Arc;
 
 use contracts::search::{City, Night};
-use domain::{Date, HotelId, HotelProfile, RoomTypeId};
+use domain::{Date, Hotel, HotelId, RoomTypeId};
 use jiff::tz::TimeZone;
 use protocol::Timestamp;
 
@@ -22,14 +22,14 @@ use gazetteer::{Cities, CityRecord, Rank, country};
 
 pub(crate) use amenities::AmenityBits;
 pub(crate) use city::{CityHotels, ListedHotel};
-pub(crate) use hotel::{CheapestOffer, Hotel, Plan};
+pub(crate) use hotel::{CheapestOffer, IndexedHotel, Plan};
 pub(crate) use stay_query::StayQuery;
 use zones::Zones;
 
 #[derive(Debug)]
 pub(crate) struct Index {
     /// The number of a hotel is its position here. It does not change.
-    hotels: Vec<Hotel>,
+    hotels: Vec<IndexedHotel>,
     numbers: BTreeMap<HotelId, u32>,
     cities: BTreeMap<Rank, CityHotels>,
     /// The cities that have or had hotels, by GeoNames id: only these are searched.
@@ -59,12 +59,12 @@ impl Default for Index {
 
 impl Index {
     /// The hotel with this id.
-    pub fn hotel(&self, id: HotelId) -> Option<&Hotel> {
+    pub fn hotel(&self, id: HotelId) -> Option<&IndexedHotel> {
         self.numbers.get(&id).map(|number| self.numbered(*number))
     }
 
     /// The hotel with this number.
-    pub fn numbered(&self, number: u32) -> &Hotel {
+    pub fn numbered(&self, number: u32) -> &IndexedHotel {
         &self.hotels[number as usize]
     }
 
@@ -137,12 +137,15 @@ impl Index {
     }
 
     /// All hotels with their numbers.
-    pub fn numbers_of_hotels(&self) -> impl Iterator<Item = (&Hotel, u32)> {
+    pub fn numbers_of_hotels(&self) -> impl Iterator<Item = (&IndexedHotel, u32)> {
         self.hotels.iter().zip(0..)
     }
 
     /// The active hotels with their numbers, of the cities that `includes` selects.
-    pub fn active_by_city(&self, includes: impl Fn(Rank) -> bool) -> BTreeMap<Rank, Vec<(&Hotel, u32)>> {
+    pub fn active_by_city(
+        &self,
+        includes: impl Fn(Rank) -> bool,
+    ) -> BTreeMap<Rank, Vec<(&IndexedHotel, u32)>> {
         let mut cities: BTreeMap<_, Vec<_>> = BTreeMap::new();
         for (hotel, number) in
             self.numbers_of_hotels().filter(|(hotel, _)| hotel.active && includes(hotel.city))
@@ -158,17 +161,12 @@ impl Index {
     }
 
     /// The time zone of a hotel.
-    pub fn zone(&self, hotel: &Hotel) -> &TimeZone {
+    pub fn zone(&self, hotel: &IndexedHotel) -> &TimeZone {
         self.zones.numbered(hotel.zone)
     }
 
     /// Sets a hotel and its calendar.
-    pub fn set_hotel(
-        &mut self,
-        cities: &Cities,
-        profile: &HotelProfile,
-        nights: Vec<(RoomTypeId, Date, Night)>,
-    ) {
+    pub fn set_hotel(&mut self, cities: &Cities, profile: &Hotel, nights: Vec<(RoomTypeId, Date, Night)>) {
         let hotel = self.new_hotel(cities, profile, nights);
         let number = match self.numbers.get(&profile.id) {
             Some(&number) => {
@@ -185,16 +183,16 @@ impl Index {
     fn new_hotel(
         &mut self,
         cities: &Cities,
-        profile: &HotelProfile,
+        profile: &Hotel,
         nights: Vec<(RoomTypeId, Date, Night)>,
-    ) -> Hotel {
+    ) -> IndexedHotel {
         let place = cities.of_hotel(&profile.city, &profile.country, profile.latitude, profile.longitude);
         if !self.city_texts.contains_key(&place.rank) {
             let text = json::city(self.describe(cities, &place));
             self.city_texts.insert(place.rank, text);
             self.places.insert(place.id, place);
         }
-        let mut hotel = Hotel::new(profile, &place, &mut self.amenities, &mut self.zones);
+        let mut hotel = IndexedHotel::new(profile, &place, &mut self.amenities, &mut self.zones);
         for (room_type, date, night) in &nights {
             hotel.set_night(*room_type, *date, night);
         }
@@ -203,7 +201,7 @@ impl Index {
     }
 
     /// Gives a new hotel its number. It is in no order of its city yet.
-    fn push(&mut self, hotel: Hotel) -> u32 {
+    fn push(&mut self, hotel: IndexedHotel) -> u32 {
         let number = u32::try_from(self.hotels.len()).expect("fewer than 2³² hotels");
         self.numbers.insert(hotel.id, number);
         self.hotels.push(hotel);

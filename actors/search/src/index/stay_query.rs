@@ -1,7 +1,7 @@
 //! A query for a stay, and seasonal prices of its nights, grouped by month and weekday.
 
 use domain::tourist_tax::Occupancy;
-use domain::{Currency, Season, Stay, pricing};
+use domain::{Currency, Season, StayDates, pricing};
 
 /// A query for rooms for a stay.
 #[derive(Debug)]
@@ -19,7 +19,7 @@ pub(crate) struct StayQuery {
 
 impl StayQuery {
     /// A query for rooms for a stay.
-    pub fn new(stay: Stay, guests: u32, rooms: u32) -> Self {
+    pub fn new(stay: StayDates, guests: u32, rooms: u32) -> Self {
         let mut kinds: Vec<(u8, u8, i64)> = Vec::new();
         for night in stay.nights() {
             let (month, weekday) = (night.month0() as u8, night.weekday0() as u8);
@@ -73,7 +73,7 @@ pub(crate) fn night_price(amount: i64, month: u16, weekday: u16, currency: Curre
 #[cfg(test)]
 mod tests {
     use domain::pricing::night_price;
-    use domain::{Cancellation, Date, RatePlanId, RatePlanProfile};
+    use domain::{Cancellation, Date, RatePlan, RatePlanId};
     use proptest::prelude::*;
 
     use super::*;
@@ -87,8 +87,8 @@ mod tests {
             let currency: Currency = code.parse().unwrap();
             let season = Season { months, weekdays };
             let cancellation = Cancellation { free_until_hours: None, penalty_percent: 0 };
-            let plan = RatePlanProfile { id: RatePlanId(0), name: String::new(), amount, cancellation, active: true, reference: None, meal_plan: None, meal_amount: 0 };
-            let stay = Stay::new(Date(day), Date(day + length)).unwrap();
+            let plan = RatePlan { id: RatePlanId(0), name: String::new(), amount, cancellation, active: true, reference: None, meal_plan: None, meal_amount: 0 };
+            let stay = StayDates::new(Date(day), Date(day + length)).unwrap();
             let theirs = stay.nights().map(|night| night_price(&plan, &season, night, None, currency)).fold(0i64, i64::saturating_add);
             prop_assert_eq!(StayQuery::new(stay, 1, 1).by_season(amount, &season, currency), theirs);
         }

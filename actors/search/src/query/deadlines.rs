@@ -6,7 +6,7 @@ use contracts::search::FindHotels;
 use domain::{Date, TimeOfDay};
 use protocol::Timestamp;
 
-use crate::index::{Hotel, Index, Plan};
+use crate::index::{Index, IndexedHotel, Plan};
 
 /// Computes when free cancellation ends. The last beginning of check-in is cached, since the hotels of a city are usually in one
 /// time zone, and many have the same time.
@@ -24,7 +24,7 @@ impl<'a> Deadlines<'a> {
     }
 
     /// None without a stay, and if cancellation is not free any more.
-    pub fn of(&self, hotel: &Hotel, plan: &Plan) -> Option<Timestamp> {
+    pub fn of(&self, hotel: &IndexedHotel, plan: &Plan) -> Option<Timestamp> {
         let hours = plan.cancellation.free_until_hours?;
         let start = match self.known.get() {
             Some((time, start)) if time == (hotel.zone, hotel.check_in) => start,

@@ -2,14 +2,14 @@
 
 use contracts::reservations::{Settings, check_children, check_party};
 use contracts::search::{FindHotels, Position, Refusal, Sort};
-use domain::{Date, Stay};
+use domain::{Date, StayDates};
 use gazetteer::{Cities, CityRecord};
 use jiff::tz::TimeZone;
 use protocol::Timestamp;
 
 use super::deadlines::Deadlines;
 use super::{LIMIT_MAX, place};
-use crate::index::{CheapestOffer, CityHotels, Hotel, Index, ListedHotel, StayQuery};
+use crate::index::{CheapestOffer, CityHotels, Index, IndexedHotel, ListedHotel, StayQuery};
 
 /// The hotels of a page.
 pub(super) struct Selected {
@@ -69,7 +69,7 @@ pub(super) fn select(
 
 /// Whether the stay ends within the default booking horizon of reservations. If another one is configured, reservations may
 /// refuse a stay that is found here.
-fn is_bookable(stay: Stay, zone: &str, now: Timestamp) -> Result<bool, Refusal> {
+fn is_bookable(stay: StayDates, zone: &str, now: Timestamp) -> Result<bool, Refusal> {
     let ahead = Settings::default().horizon_days;
     let last = |today: Date| today.0.saturating_add_unsigned(ahead);
     // The current date differs by a day at most from that in UTC. Few stays begin or end so near to the limits that the zone
@@ -119,7 +119,7 @@ impl<'a> HotelFilter<'a> {
             hotels,
             request,
             children: &request.children,
-            query: request.stay.map(|stay: Stay| StayQuery {
+            query: request.stay.map(|stay: StayDates| StayQuery {
                 children: request.children.clone(),
                 ..StayQuery::new(stay, guests, rooms)
             }),
@@ -183,14 +183,14 @@ impl<'a> HotelFilter<'a> {
     }
 
     /// Whether a rate plan allows free cancellation, for searches without a stay.
-    fn is_ever_free(&self, hotel: &Hotel) -> bool {
+    fn is_ever_free(&self, hotel: &IndexedHotel) -> bool {
         let (guests, rooms) = party(self.request);
         hotel.has_plan(guests, rooms, |plan| plan.cancellation.free_until_hours.is_some())
     }
 }
 
 /// The lowest price of one night.
-pub(super) fn from(hotel: &Hotel, request: &FindHotels, children: &[u8]) -> Option<i64> {
+pub(super) fn from(hotel: &IndexedHotel, request: &FindHotels, children: &[u8]) -> Option<i64> {
     let (guests, rooms) = party(request);
     hotel.from(guests, rooms, children)
 }

@@ -2,7 +2,6 @@
 
 use api_types::TaxRule;
 use contracts::search::HotelDetails;
-use domain::{RatePlanProfile, RoomTypeProfile};
 use poem_openapi::Object;
 
 use super::list::{kilometres, rating};
@@ -140,8 +139,8 @@ impl From<HotelDetails> for Hotel {
     }
 }
 
-impl From<RoomTypeProfile> for RoomType {
-    fn from(room: RoomTypeProfile) -> Self {
+impl From<domain::RoomType> for RoomType {
+    fn from(room: domain::RoomType) -> Self {
         let sold = room.rate_plans.into_iter().filter(|plan| plan.active);
         Self {
             id: room.id.to_string(),
@@ -152,8 +151,8 @@ impl From<RoomTypeProfile> for RoomType {
     }
 }
 
-impl From<RatePlanProfile> for RatePlan {
-    fn from(plan: RatePlanProfile) -> Self {
+impl From<domain::RatePlan> for RatePlan {
+    fn from(plan: domain::RatePlan) -> Self {
         Self {
             id: plan.id.to_string(),
             name: plan.name,

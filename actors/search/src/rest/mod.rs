@@ -14,7 +14,7 @@ use contracts::reservations::default_guests;
 use contracts::search::{
     CityName, FindHotels, GetHotel, ListHotels, Position, Refusal, Search, Sort, SuggestCities,
 };
-use domain::{HotelId, Stay};
+use domain::{HotelId, StayDates};
 use edge::{
     ApiError, Caller, Cursor, Cursors, ETag, Json, Limit, Page, Problem, SignedIn, WithETag, WrittenJson,
     problem_types,
@@ -306,7 +306,7 @@ const fn one() -> u16 {
 }
 
 /// The stay between two dates. Both dates are required, or neither.
-fn stay(check_in: Option<edge::Date>, check_out: Option<edge::Date>) -> Result<Option<Stay>, ApiError> {
+fn stay(check_in: Option<edge::Date>, check_out: Option<edge::Date>) -> Result<Option<StayDates>, ApiError> {
     match (check_in, check_out) {
         (None, None) => Ok(None),
         (Some(check_in), Some(check_out)) => api_types::stay(check_in, check_out).map(Some),

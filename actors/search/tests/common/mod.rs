@@ -4,8 +4,8 @@ use contracts::search::{
     UpdateTakenRooms,
 };
 use domain::{
-    Cancellation, Currency, Date, HotelId, HotelProfile, RatePlanId, RatePlanProfile, RoomTypeId,
-    RoomTypeProfile, Season, Stay, TaxRule,
+    Cancellation, Currency, Date, Hotel, HotelId, RatePlan, RatePlanId, RoomType, RoomTypeId, Season,
+    StayDates, TaxRule,
 };
 use group::testing::Bench;
 use protocol::{Principal, Timestamp, Variant};
@@ -20,17 +20,17 @@ pub fn day(days: i32) -> Date {
     TODAY.plus_days(days)
 }
 
-pub fn stay(from: i32, to: i32) -> Stay {
-    Stay::new(day(from), day(to)).expect("a stay")
+pub fn stay(from: i32, to: i32) -> StayDates {
+    StayDates::new(day(from), day(to)).expect("a stay")
 }
 
 pub fn at(millis: i64) -> Timestamp {
     Timestamp(1_795_000_000_000 + millis)
 }
 
-pub fn plan(name: &str, amount: i64) -> RatePlanProfile {
+pub fn plan(name: &str, amount: i64) -> RatePlan {
     let cancellation = Cancellation { free_until_hours: Some(24), penalty_percent: 100 };
-    RatePlanProfile {
+    RatePlan {
         id: RatePlanId(0),
         name: name.into(),
         amount,
@@ -42,8 +42,8 @@ pub fn plan(name: &str, amount: i64) -> RatePlanProfile {
     }
 }
 
-pub fn room(name: &str, sleeps: u8, rooms: u32, rate_plans: Vec<RatePlanProfile>) -> RoomTypeProfile {
-    RoomTypeProfile {
+pub fn room(name: &str, sleeps: u8, rooms: u32, rate_plans: Vec<RatePlan>) -> RoomType {
+    RoomType {
         id: RoomTypeId(0),
         name: name.into(),
         sleeps,
@@ -56,8 +56,8 @@ pub fn room(name: &str, sleeps: u8, rooms: u32, rate_plans: Vec<RatePlanProfile>
 }
 
 /// An active hotel in the centre of Munich. All ids are derived from `reference`.
-pub fn hotel(reference: &str, room_types: Vec<RoomTypeProfile>) -> HotelProfile {
-    let mut hotel = HotelProfile {
+pub fn hotel(reference: &str, room_types: Vec<RoomType>) -> Hotel {
+    let mut hotel = Hotel {
         id: HotelId::of_reference(reference),
         reference: reference.into(),
         name: format!("Hotel {reference}"),
@@ -88,7 +88,7 @@ pub fn hotel(reference: &str, room_types: Vec<RoomTypeProfile>) -> HotelProfile 
 }
 
 /// Derives the ids of room types and rate plans from their names.
-pub fn with_ids(hotel: &mut HotelProfile) {
+pub fn with_ids(hotel: &mut Hotel) {
     for room in &mut hotel.room_types {
         room.id = RoomTypeId::of_name(hotel.id, &room.name);
         for plan in &mut room.rate_plans {
@@ -98,7 +98,7 @@ pub fn with_ids(hotel: &mut HotelProfile) {
 }
 
 /// A hotel with five double rooms at 100.00.
-pub fn plain(reference: &str) -> HotelProfile {
+pub fn plain(reference: &str) -> Hotel {
     hotel(reference, vec![room("Double", 2, 5, vec![plan("Flexible", 10_000)])])
 }
 
@@ -110,16 +110,16 @@ pub fn apply(bench: &Bench<Search>, command: impl Into<Command>) {
     bench.command(&Principal::service("reservations"), command.into()).expect("updates are not refused");
 }
 
-pub fn add(bench: &Bench<Search>, hotel: &HotelProfile) {
+pub fn add(bench: &Bench<Search>, hotel: &Hotel) {
     apply(bench, UpdateHotel { hotel: hotel.clone(), at: at(0) });
 }
 
-pub fn set_nights(bench: &Bench<Search>, hotel: &HotelProfile, nights: Vec<(Date, Night)>, millis: i64) {
+pub fn set_nights(bench: &Bench<Search>, hotel: &Hotel, nights: Vec<(Date, Night)>, millis: i64) {
     let room_type = hotel.room_types[0].id;
     apply(bench, UpdateNights { hotel: hotel.id, room_type, nights, at: at(millis) });
 }
 
-pub fn take(bench: &Bench<Search>, hotel: &HotelProfile, from: i32, taken: &[u32], millis: i64) {
+pub fn take(bench: &Bench<Search>, hotel: &Hotel, from: i32, taken: &[u32], millis: i64) {
     let room_type = hotel.room_types[0].id;
     apply(
         bench,
@@ -134,7 +134,7 @@ pub fn take(bench: &Bench<Search>, hotel: &HotelProfile, from: i32, taken: &[u32
 }
 
 /// A request for two guests and one room in Munich.
-pub fn sought(stay: Option<Stay>) -> FindHotels {
+pub fn sought(stay: Option<StayDates>) -> FindHotels {
     FindHotels {
         city: CityName::Id(MUNICH),
         stay,

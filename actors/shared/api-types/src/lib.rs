@@ -26,7 +26,7 @@ mod timeline;
 pub use guest::Guest;
 pub use id::{id_in_body, id_in_path};
 pub use meal_plan::MealPlan;
-pub use money::{Money, currency};
+pub use money::{Balance, Money, currency};
 pub use party::{TaxAtHotel, TouristTax};
 pub use price::{Nightly, Tax};
 pub use review::{Review, ReviewAnswer, ReviewStatus};

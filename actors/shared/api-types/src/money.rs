@@ -16,6 +16,22 @@ pub struct Money {
     pub currency: String,
 }
 
+/// An amount of money that can be negative.
+#[derive(Debug, Clone, Object)]
+pub struct Balance {
+    /// In minor units of the currency. Positive if the guest owes it, and negative if it is owed to the guest.
+    pub amount: i64,
+    /// The currency code (ISO 4217), such as `EUR`.
+    pub currency: String,
+}
+
+impl Balance {
+    /// An amount in minor units of a currency.
+    pub fn new(amount: i64, currency: domain::Currency) -> Self {
+        Self { amount, currency: currency.to_string() }
+    }
+}
+
 impl From<domain::Money> for Money {
     fn from(money: domain::Money) -> Self {
         Self { amount: money.amount, currency: money.currency.to_string() }

@@ -1,6 +1,6 @@
 //! Dates and stays.
 
-use domain::{Stay, StayError};
+use domain::{StayDates, StayError};
 use edge::ApiError;
 
 /// Converts a date for the API.
@@ -17,8 +17,8 @@ pub fn contract_date(date: edge::Date) -> domain::Date {
 ///
 /// # Errors
 /// 422 that names `check_out`.
-pub fn stay(check_in: edge::Date, check_out: edge::Date) -> Result<Stay, ApiError> {
-    Stay::new(contract_date(check_in), contract_date(check_out))
+pub fn stay(check_in: edge::Date, check_out: edge::Date) -> Result<StayDates, ApiError> {
+    StayDates::new(contract_date(check_in), contract_date(check_out))
         .map_err(|error: StayError| ApiError::unprocessable("/check_out", error.to_string()))
 }
 

@@ -17,13 +17,17 @@ mod link;
 mod list;
 mod number;
 mod offer;
+mod owner;
 mod payment;
 mod reconciliation;
 mod refusal;
 mod reservation;
 mod review;
 mod settings;
+mod state;
+mod stay;
 mod test_clock;
+mod timeline;
 
 pub use admission::{Admission, AdmissionEnd, AdmissionId, AdmitHold, EndAdmission, VisitorAddress};
 pub use applied::AwaitPaymentApplied;
@@ -40,7 +44,7 @@ pub use details::{
     VAT_ID_CHARS_MAX,
 };
 pub use find::{AddNote, FindReservations, ListNotes, NOTE_CHARS_MAX, NOTES_MAX, Note};
-pub use folio::{FeeKind, Folio, FolioItem, FolioLine, ReceivedPayment, Totals};
+pub use folio::{FeeKind, Folio, FolioItem, FolioLine, ReceivedPayment, Refund, RefundStatus, Totals};
 pub use hold::{Cancel, GetReservation, GetReservationByLink, Hold, Modify};
 pub use hotel::{
     AddRoomType, GetHotel, GetManagedHotel, IMPORT_MAX, ImportHotels, Imported, ListManagedHotels,
@@ -50,25 +54,27 @@ pub use invalid::InvalidField;
 pub use link::{BookingLink, GetGuestContact, GuestContact, RevokeLinks, SendLink, booking_path};
 pub use list::{DayList, GetDayList, ListBy, ListReservations, Position, ReservationPage, merge_pages};
 pub use number::{BookingNumber, FindBooking, MailLink, NotABookingNumber};
-pub use offer::{GetOffers, LocalTime, OFFER_SECS, Offer, Offers, Quote, Restriction, Segment};
+pub use offer::{GetOffers, LocalTime, OFFER_SECS, Offer, Offers, Policy, Quote, Restriction};
+pub use owner::Owner;
 pub use payment::{GetPayable, OpenPayment, PaymentAccepted, PaymentFailed, PaymentSucceeded, RefundChanged};
 pub use reconciliation::{
     BeginPass, CompareCaptured, Compared, GetReceiptDetails, GetReconciledUntil, ListPaid, MarkReconciled,
     PaidReservation, ReconcilePayment,
 };
 pub use refusal::{CurrencyUse, Refusal};
-pub use reservation::{
-    CancelledBy, Guest, Policy, Refund, RefundStatus, Reservation, Status, TimelineEntry, TimelineEvent,
-};
+pub use reservation::{Guest, Reservation};
 pub use review::ReviewStay;
 pub use settings::{Configure, Settings};
+pub use state::{CancelledBy, Settlement, State, Status};
+pub use stay::{Night, Stay, continued_stays};
 pub use test_clock::{
     AdvanceTestClock, CreateTestClock, DeleteTestClock, GetHotelTime, GetTestClock, ListTestClocks,
     TEST_CLOCK_DAYS_MAX, TestClock,
 };
+pub use timeline::{TimelineEntry, TimelineEvent};
 
 pub use domain::party::{CHILD_AGE_MAX, PartyError, ROOMS_MAX, check_children, check_party, default_guests};
-use domain::{HotelProfile, ReservationId};
+use domain::{Hotel, ReservationId};
 use protocol::Timestamp;
 use serde::{Deserialize, Serialize};
 
@@ -169,7 +175,7 @@ protocol::contract! {
     #[allow(clippy::large_enum_variant)]
     #[derive(Debug, Clone, PartialEq, Serialize, Deserialize)]
     pub enum Answer {
-        Hotel(HotelProfile),
+        Hotel(Hotel),
         ManagedHotel(ManagedHotel),
         ManagedHotels(Vec<ManagedHotel>),
         Offers(Offers),

@@ -22,7 +22,7 @@ pub use site_map::{ListSiteMap, SITE_MAP_HOTELS_MAX, SiteMapPart};
 use std::sync::Arc;
 
 use domain::TaxAmount;
-use domain::{Currency, Date, HotelId, HotelProfile, MealPlan, RatePlanId, RoomTypeId, Stay};
+use domain::{Currency, Date, Hotel, HotelId, MealPlan, RatePlanId, RoomTypeId, StayDates};
 use protocol::{Access, ReadConsistency, Request, Route, Timestamp};
 use serde::{Deserialize, Serialize};
 
@@ -50,7 +50,7 @@ pub struct Night {
 #[derive(Debug, Clone, PartialEq, Serialize, Deserialize, Request)]
 #[request(reply = (), route = Route::SINGLE, access = Access::services(&["reservations"]))]
 pub struct UpdateHotel {
-    pub hotel: HotelProfile,
+    pub hotel: Hotel,
     /// The time of the change, by the clock of `reservations`.
     pub at: Timestamp,
 }
@@ -235,7 +235,7 @@ pub enum Sort {
 pub struct FindHotels {
     pub city: CityName,
     /// With a stay, only hotels with available rooms are found; without, all hotels.
-    pub stay: Option<Stay>,
+    pub stay: Option<StayDates>,
     /// The number of guests in all rooms together; at least 1.
     pub guests: u16,
     /// The number of rooms, all of one type; at least 1.
@@ -428,7 +428,7 @@ pub struct HotelPage {
 /// A hotel and its location.
 #[derive(Debug, Clone, PartialEq, Serialize, Deserialize)]
 pub struct HotelDetails {
-    pub profile: HotelProfile,
+    pub profile: Hotel,
     pub city: City,
     /// The distance from the city's centre, in metres.
     pub distance_metres: u32,

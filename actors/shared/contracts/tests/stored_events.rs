@@ -10,7 +10,7 @@ use contracts::payments::{PaymentStatus, RefundStatus};
 use contracts::reservations::Status;
 use domain::{
     Currency, Date, EndpointId, EventId, HotelId, Money, PaymentId, RatePlanId, RefundId, ReservationId,
-    RoomTypeId, Stay, UserId,
+    RoomTypeId, StayDates, UserId,
 };
 use protocol::{Timestamp, codec};
 
@@ -29,7 +29,7 @@ fn changes() -> Vec<Change> {
             hotel,
             room_type,
             rate_plan: RatePlanId(4),
-            stay: Stay::new(Date(20_000), Date(20_002)).unwrap(),
+            stay: StayDates::new(Date(20_000), Date(20_002)).unwrap(),
             rooms: 1,
             guests: 2,
             total: money(300),
@@ -40,6 +40,7 @@ fn changes() -> Vec<Change> {
             hold_expires_at: Some(Timestamp(8)),
             created_at: Timestamp(9),
             updated_at: Timestamp(10),
+            balance: 0,
         })),
         EventObject::Payment(Box::new(PaymentChange {
             id: payment,

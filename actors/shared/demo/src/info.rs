@@ -1,6 +1,6 @@
 //! The times, phone numbers and VAT ids of demo hotels. The numbers have a realistic format, but belong to nobody.
 
-use domain::{HotelProfile, HotelTimes, TimeOfDay};
+use domain::{Hotel, HotelTimes, TimeOfDay};
 
 use crate::country::Country;
 use crate::random::Random;
@@ -12,7 +12,7 @@ const EUROPEAN_UNION: [&str; 27] = [
 ];
 
 /// Adds them to a hotel, derived from its id.
-pub(crate) fn add_to(hotel: &mut HotelProfile) {
+pub(crate) fn add_to(hotel: &mut Hotel) {
     let mut random = Random::new(hotel.id.0 as u64);
     let check_in = *random.pick(&[14, 14, 15, 15, 15, 15, 16]);
     let check_out = *random.pick(&[10, 11, 11, 11, 11, 12, 12]);

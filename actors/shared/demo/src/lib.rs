@@ -12,7 +12,7 @@ mod tourist_tax;
 
 use std::collections::{BTreeMap, BTreeSet};
 
-use domain::{HotelId, HotelProfile};
+use domain::{Hotel, HotelId};
 
 use self::country::Country;
 use self::random::Random;
@@ -24,7 +24,7 @@ const POPULOUS_CITIES: usize = 230;
 const CITIES_PER_COUNTRY_MAX: usize = 14;
 
 /// The demo hotels, city by city.
-pub fn hotels() -> impl Iterator<Item = HotelProfile> {
+pub fn hotels() -> impl Iterator<Item = Hotel> {
     selected_cities().into_iter().flat_map(|(place, country)| hotels_of(&place, &country))
 }
 
@@ -62,7 +62,7 @@ fn selected_cities() -> Vec<(CityRecord, Country)> {
     selected
 }
 
-fn hotels_of(place: &CityRecord, country: &Country) -> Vec<HotelProfile> {
+fn hotels_of(place: &CityRecord, country: &Country) -> Vec<Hotel> {
     let mut random = Random::new(u64::from(place.id));
     let districts = city::districts(place);
     let count = match place.population {
@@ -82,13 +82,13 @@ fn hotel(
     districts: &[String],
     taken: &mut BTreeSet<String>,
     random: &mut Random,
-) -> HotelProfile {
+) -> Hotel {
     let reference = format!("demo-{}-{number}", place.id);
     let id = HotelId::of_reference(&reference);
     let stars = [1, 2, 2, 3, 3, 3, 3, 4, 4, 4, 5][random.below(11)];
     let district = random.pick(districts);
     let (latitude, longitude) = position_near(place, random);
-    let mut hotel = HotelProfile {
+    let mut hotel = Hotel {
         id,
         reference,
         name: name(place, country, districts, taken, random),
@@ -161,7 +161,7 @@ mod tests {
 
     #[test]
     fn there_are_enough_hotels_cities_and_countries() {
-        let hotels: Vec<HotelProfile> = hotels().collect();
+        let hotels: Vec<Hotel> = hotels().collect();
         let cities: BTreeSet<_> = hotels.iter().map(|hotel| (&hotel.city, &hotel.country)).collect();
         let countries: BTreeSet<_> = hotels.iter().map(|hotel| &hotel.country).collect();
         let ids: BTreeSet<_> = hotels.iter().map(|hotel| hotel.id).collect();
@@ -178,7 +178,7 @@ mod tests {
     /// Clusters store the demo hotels: a change of the generator or its data must not rename existing hotels.
     #[test]
     fn the_generated_hotels_do_not_change() {
-        let hotels: Vec<HotelProfile> = hotels().collect();
+        let hotels: Vec<Hotel> = hotels().collect();
         let digest = protocol::codec::hash128(&[&protocol::codec::encode(&hotels)]);
         assert_eq!(
             (hotels.len(), format!("{digest:032x}").as_str()),

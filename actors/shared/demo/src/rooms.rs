@@ -1,8 +1,6 @@
 //! Room types, rate plans and seasons.
 
-use domain::{
-    Cancellation, HotelId, MealPlan, RatePlanId, RatePlanProfile, RoomTypeId, RoomTypeProfile, Season,
-};
+use domain::{Cancellation, HotelId, MealPlan, RatePlan, RatePlanId, RoomType, RoomTypeId, Season};
 
 use crate::country::Country;
 use crate::random::Random;
@@ -31,7 +29,7 @@ pub(super) fn room_types(
     place: &CityRecord,
     country: &Country,
     random: &mut Random,
-) -> Vec<RoomTypeProfile> {
+) -> Vec<RoomType> {
     let double = country.double_room_dollars
         * STAR_FACTORS[usize::from(stars.clamp(1, 5)) - 1]
         * (0.85 + 0.4 * random.share());
@@ -50,7 +48,7 @@ pub(super) fn room_types(
     let typed = rooms.into_iter().map(|(name, sleeps, share)| {
         let id = RoomTypeId::of_name(hotel, name);
         let few = if share > 1.4 { (2, 6) } else { (4, 28) };
-        RoomTypeProfile {
+        RoomType {
             id,
             name: name.into(),
             sleeps,
@@ -82,14 +80,7 @@ impl RatePlans {
         }
     }
 
-    fn of(
-        &self,
-        room: RoomTypeId,
-        dollars: f64,
-        sleeps: u8,
-        stars: u8,
-        country: &Country,
-    ) -> Vec<RatePlanProfile> {
+    fn of(&self, room: RoomTypeId, dollars: f64, sleeps: u8, stars: u8, country: &Country) -> Vec<RatePlan> {
         let flexible = Cancellation {
             free_until_hours: Some(self.free_until_hours),
             penalty_percent: self.penalty_percent,
@@ -105,7 +96,7 @@ impl RatePlans {
         if self.breakfast {
             plans.push(("Flexible with breakfast", dollars + meal, flexible));
         }
-        let made = plans.into_iter().map(|(name, dollars, cancellation)| RatePlanProfile {
+        let made = plans.into_iter().map(|(name, dollars, cancellation)| RatePlan {
             id: RatePlanId::of_name(room, name),
             name: name.into(),
             amount: country.price(dollars),

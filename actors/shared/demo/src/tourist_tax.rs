@@ -1,6 +1,6 @@
 //! The per-person, per-night city taxes of some destinations, as of 2024.
 
-use domain::{HotelProfile, TaxDue, TouristTax};
+use domain::{Hotel, TaxDue, TouristTax};
 
 /// City, country, name, amounts in cents from one star to five, the age from which the tax is due, the nights at most, and when it
 /// is paid.
@@ -14,7 +14,7 @@ const CITIES: [City; 4] = [
 ];
 
 /// The taxes of a demo hotel; none in most cities, which have a percentage or no such tax.
-pub(crate) fn tourist_taxes(hotel: &HotelProfile) -> Vec<TouristTax> {
+pub(crate) fn tourist_taxes(hotel: &Hotel) -> Vec<TouristTax> {
     let city = CITIES.iter().find(|city| (city.0, city.1) == (hotel.city.as_str(), hotel.country.as_str()));
     let tax = |(_, _, name, amounts, age, nights_max, due): &City| TouristTax {
         name: (*name).to_owned(),

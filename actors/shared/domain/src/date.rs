@@ -71,9 +71,9 @@ impl std::fmt::Debug for Date {
     }
 }
 
-/// The nights from check-in to the one before check-out. At least one, at most [`Stay::NIGHTS_MAX`].
+/// The nights from check-in to the one before check-out. At least one, at most [`StayDates::NIGHTS_MAX`].
 #[derive(Debug, Clone, Copy, PartialEq, Eq, Serialize, Deserialize)]
-pub struct Stay {
+pub struct StayDates {
     check_in: Date,
     check_out: Date,
 }
@@ -84,12 +84,12 @@ pub enum StayError {
     /// Check-out is not after check-in.
     #[error("check-out must be after check-in")]
     Backwards,
-    /// More nights than [`Stay::NIGHTS_MAX`].
-    #[error("a stay is at most {} nights", Stay::NIGHTS_MAX)]
+    /// More nights than [`StayDates::NIGHTS_MAX`].
+    #[error("a stay is at most {} nights", StayDates::NIGHTS_MAX)]
     TooLong,
 }
 
-impl Stay {
+impl StayDates {
     /// The maximum length of a stay, in nights.
     pub const NIGHTS_MAX: i32 = 60;
 
@@ -146,9 +146,9 @@ mod tests {
 
     #[test]
     fn a_stay_has_at_least_one_night_and_at_most_the_maximum() {
-        let stay = Stay::new(Date(10), Date(12)).unwrap();
+        let stay = StayDates::new(Date(10), Date(12)).unwrap();
         assert_eq!(stay.nights().collect::<Vec<_>>(), [Date(10), Date(11)]);
-        assert_eq!(Stay::new(Date(10), Date(10)), Err(StayError::Backwards));
-        assert_eq!(Stay::new(Date(10), Date(71)), Err(StayError::TooLong));
+        assert_eq!(StayDates::new(Date(10), Date(10)), Err(StayError::Backwards));
+        assert_eq!(StayDates::new(Date(10), Date(71)), Err(StayError::TooLong));
     }
 }

@@ -8,7 +8,7 @@ use crate::{Currency, Date, HotelId, MealPlan, RatePlanId, RoomTypeId, TaxRule, 
 
 /// A hotel with its room types and rate plans.
 #[derive(Debug, Clone, PartialEq, Serialize, Deserialize)]
-pub struct HotelProfile {
+pub struct Hotel {
     /// See [`HotelId::of_reference`].
     pub id: HotelId,
     /// The owner's identifier of the hotel, used by imports.
@@ -42,7 +42,7 @@ pub struct HotelProfile {
     pub email: Option<String>,
     /// URLs of photos. Without photos, pages show a generated picture.
     pub photos: Vec<String>,
-    pub room_types: Vec<RoomTypeProfile>,
+    pub room_types: Vec<RoomType>,
     /// Whether the hotel can be booked.
     pub active: bool,
     /// Whether it is a demo hotel.
@@ -90,7 +90,7 @@ impl Default for HotelTimes {
 
 /// A room type.
 #[derive(Debug, Clone, PartialEq, Serialize, Deserialize)]
-pub struct RoomTypeProfile {
+pub struct RoomType {
     /// Derived at creation from the reference or the name. It does not change with them.
     pub id: RoomTypeId,
     pub name: String,
@@ -98,7 +98,7 @@ pub struct RoomTypeProfile {
     pub sleeps: u8,
     /// The number of rooms on nights without a calendar entry.
     pub rooms: u32,
-    pub rate_plans: Vec<RatePlanProfile>,
+    pub rate_plans: Vec<RatePlan>,
     /// Price factors by month and weekday.
     pub season: Season,
     /// Whether it is sold.
@@ -109,7 +109,7 @@ pub struct RoomTypeProfile {
 
 /// A rate plan: price and conditions.
 #[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
-pub struct RatePlanProfile {
+pub struct RatePlan {
     /// Derived at creation from the reference or the name. It does not change with them.
     pub id: RatePlanId,
     pub name: String,

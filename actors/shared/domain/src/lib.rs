@@ -18,8 +18,8 @@ pub mod text;
 mod time_of_day;
 pub mod tourist_tax;
 
-pub use date::{Date, Stay, StayError};
-pub use hotel::{Cancellation, HotelProfile, HotelTimes, RatePlanProfile, RoomTypeProfile, Season};
+pub use date::{Date, StayDates, StayError};
+pub use hotel::{Cancellation, Hotel, HotelTimes, RatePlan, RoomType, Season};
 pub use id::{
     EndpointId, EventId, HotelId, IdError, PaymentId, PhotoId, RatePlanId, RefundId, ReservationId, ReviewId,
     RoomTypeId, UserId,

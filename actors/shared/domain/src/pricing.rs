@@ -7,7 +7,7 @@
 
 use serde::{Deserialize, Serialize};
 
-use crate::{Currency, Date, RatePlanProfile, Season, TaxAmount, TaxRule, tax};
+use crate::{Currency, Date, RatePlan, Season, TaxAmount, TaxRule, tax};
 
 /// The price of a stay, itemized.
 #[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
@@ -23,7 +23,7 @@ pub struct PriceBreakdown {
 /// The price of one room for one night, in minor units: the calendar's price `set` if there is one, otherwise the seasonal
 /// price.
 pub fn night_price(
-    plan: &RatePlanProfile,
+    plan: &RatePlan,
     season: &Season,
     night: Date,
     set: Option<i64>,
@@ -154,7 +154,7 @@ mod tests {
 
     #[test]
     fn what_is_charged_is_a_multiple_of_what_the_bank_accepts() {
-        let plan = RatePlanProfile {
+        let plan = RatePlan {
             id: crate::RatePlanId(0),
             name: String::new(),
             amount: 94_763,

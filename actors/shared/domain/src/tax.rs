@@ -77,7 +77,7 @@ pub enum PricePart {
     All,
     /// The price without the meals.
     Room,
-    /// See [`RatePlanProfile::meal_amount`](crate::RatePlanProfile::meal_amount).
+    /// See [`RatePlan::meal_amount`](crate::RatePlan::meal_amount).
     Meals,
 }
 

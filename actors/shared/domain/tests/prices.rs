@@ -1,7 +1,7 @@
 //! Prices against exact rational arithmetic.
 
 use domain::pricing::{night_price, price_stay, share, total};
-use domain::{Cancellation, Currency, Date, Percent, RatePlanId, RatePlanProfile, Season, TaxRule};
+use domain::{Cancellation, Currency, Date, Percent, RatePlan, RatePlanId, Season, TaxRule};
 use proptest::prelude::*;
 
 /// An exact fraction with a positive denominator.
@@ -80,7 +80,7 @@ proptest! {
         let season = Season { months: [month; 12], weekdays: [weekday; 7] };
         let cancellation = Cancellation { free_until_hours: None, penalty_percent: percent };
         let plan =
-            RatePlanProfile { id: RatePlanId(0), name: String::new(), amount, cancellation, active: true, reference: None, meal_plan: None, meal_amount: 0 };
+            RatePlan { id: RatePlanId(0), name: String::new(), amount, cancellation, active: true, reference: None, meal_plan: None, meal_amount: 0 };
         let increment = currency.rounding_increment();
         let price = night_price(&plan, &season, Date(0), None, currency);
         let exact = Fraction(i128::from(amount) * i128::from(month) * i128::from(weekday), 1_000_000);

@@ -11,7 +11,7 @@ pub(super) use money::{give_refund, record, settle, take_payment};
 use contracts::HotelTask;
 use contracts::payments::ListReservationPayments;
 use contracts::reservations::{
-    BookingNumber, GetReservation, GuestDetails, Refusal, Reservation, Status, TimelineEvent,
+    BookingNumber, GetReservation, GuestDetails, Owner, Refusal, Reservation, Status,
 };
 use domain::ReservationId;
 use group::Failure;
@@ -25,7 +25,7 @@ use crate::context::{Fields, PageContext};
 use crate::error::PageError;
 use crate::format;
 use crate::pages::details::invoice_text;
-use crate::view::{Form, HotelView, Stay};
+use crate::view::{Form, HotelView, StaySummary};
 
 /// The fields of the guest's details.
 const GUEST_FIELDS: [&str; 4] = ["name", "email", "phone", "requests"];
@@ -54,7 +54,7 @@ impl Opened {
         let id: ReservationId = reservation.parse().map_err(|_| PageError::NotFound)?;
         let client = &context.site.dependencies.client;
         match client.call(&desk.call, GetReservation { reservation: id }).await {
-            Ok(reservation) if reservation.hotel() == desk.hotel.id => Ok(Self { desk, reservation }),
+            Ok(reservation) if reservation.hotel == desk.hotel.id => Ok(Self { desk, reservation }),
             Ok(_) | Err(Failure::Refused(_)) => Err(PageError::NotFound),
             Err(failure) => Err(failure.into()),
         }
@@ -140,8 +140,8 @@ async fn page(
         distance_metres: None,
         found_city: None,
     };
-    let stay = Stay::of(&reservation.price(), &hotel, locale, now);
-    let (word, pill) = words::status(reservation.status);
+    let stay = StaySummary::of(&reservation.price(), &hotel, locale, now);
+    let (word, pill) = words::status(reservation.status());
     let mut row = today::row(context, &desk, &reservation);
     if let (Some((name, label)), Some(actions)) =
         (rare_action(&desk, &reservation, now), row["actions"].as_array_mut())
@@ -156,11 +156,11 @@ async fn page(
             "requests": reservation.requests, "dial": reservation.guest.phone.as_deref().map(format::dialled) },
         "details": guest_details(locale, &reservation.details),
         "reference": reservation.reference, "booked": booked(context, &reservation),
-        "left_early": (reservation.departure() < reservation.stay().check_out()).then(|| format::day(locale, reservation.departure())),
+        "left_early": (reservation.departure() < reservation.dates().check_out()).then(|| format::day(locale, reservation.departure())),
         "row": row, "folio": crate::folio::view(locale, &reservation, true),
         "departure": departure,
         "money": money::view(context, &desk, &reservation, payments.as_deref()),
-        "can_change": matches!(reservation.status, Status::Held | Status::Confirmed | Status::CheckedIn),
+        "can_change": matches!(reservation.status(), Status::Held | Status::Confirmed | Status::CheckedIn),
         "cancel": changes::cancel_view(context, &desk, &reservation),
         "mails": history::mails(context, &reservation, payments.as_deref().unwrap_or_default()),
         "can_mail": is_confirmed && !reservation.guest.email.is_empty(),
@@ -180,9 +180,9 @@ fn rare_action(
     now: protocol::Timestamp,
 ) -> Option<(&'static str, &'static str)> {
     let zone = &desk.hotel.time_zone;
-    let (date, arrival) = (format::today_in(now, zone), reservation.stay().check_in());
+    let (date, arrival) = (format::today_in(now, zone), reservation.dates().check_in());
     let is_expected = (date, format::local_time(now, zone)) >= (arrival, desk.hotel.times.check_in.parts());
-    match reservation.status {
+    match reservation.status() {
         Status::Confirmed if desk.today == arrival && is_expected => Some(("no-show", "No-show")),
         // The guest arrives for the coming night, before the last one's business day has ended.
         Status::Confirmed if desk.today < arrival && date == arrival => Some(("check-in", "Check in early")),
@@ -205,12 +205,11 @@ fn guest_details(locale: format::Locale, details: &GuestDetails) -> Vec<String> 
 
 /// When and how it was booked.
 fn booked(context: &PageContext, reservation: &Reservation) -> String {
-    let at = format::instant(context.locale, reservation.created_at, &reservation.quote.time_zone);
-    let by_desk = reservation.has_event(TimelineEvent::PayAtHotel) || reservation.owner.starts_with("htl_");
-    let how = match reservation.owner.get(..4) {
-        _ if by_desk => "at the front desk",
-        Some("usr_" | "gst_") => "online",
-        _ => "through a partner",
+    let at = format::instant(context.locale, reservation.created_at, &reservation.time_zone);
+    let how = match reservation.owner {
+        Owner::Hotel(_) => "at the front desk",
+        Owner::Account(_) | Owner::Session(_) => "online",
+        Owner::Client(_) => "through a partner",
     };
     format!("Booked {how} on {at}")
 }

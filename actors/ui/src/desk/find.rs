@@ -31,7 +31,7 @@ pub(super) async fn find(
     // A number opens the booking, also one that was never confirmed.
     if let Ok(reservation) = text.to_lowercase().parse::<ReservationId>()
         && let Ok(found) = client.call(&desk.call, GetReservation { reservation }).await
-        && found.hotel() == desk.hotel.id
+        && found.hotel == desk.hotel.id
     {
         return Ok(context.redirect(&desk.href(&format!("/bookings/{reservation}"))));
     }
@@ -41,7 +41,7 @@ pub(super) async fn find(
     let more = found.len() == FOUND_MAX as usize;
     // Guests who are here or expected come first.
     let (mut now, past): (Vec<_>, Vec<_>) = found.into_iter().partition(|one| {
-        matches!(one.status, Status::CheckedIn | Status::Confirmed | Status::Held)
+        matches!(one.status(), Status::CheckedIn | Status::Confirmed | Status::Held)
             && one.departure() >= desk.today
     });
     now.reverse();
@@ -54,8 +54,8 @@ pub(super) async fn find(
 }
 
 fn row(context: &PageContext, desk: &Desk, one: &Reservation) -> Value {
-    let (word, pill) = words::status(one.status);
-    let stay = one.stay();
+    let (word, pill) = words::status(one.status());
+    let stay = one.dates();
     json!({
         "href": desk.href(&format!("/bookings/{}", one.id)), "name": one.guest.name, "room": words::rooms(one),
         "contact": one.guest.phone.as_ref().unwrap_or(&one.guest.email),

@@ -5,7 +5,7 @@ use std::cmp::Ordering;
 use contracts::reservations::{GetManagedHotel, ListManagedHotels, ManagedHotel};
 use contracts::users::GetOwnRole;
 use contracts::{HotelRole, HotelTask};
-use domain::{Date, HotelId, HotelProfile};
+use domain::{Date, Hotel, HotelId};
 use group::{Call, Failure};
 use poem::Response;
 use serde::Serialize;
@@ -23,7 +23,7 @@ const MENU_MAX: u32 = 12;
 pub(super) struct Desk {
     /// A call with the user's token.
     pub call: Call,
-    pub hotel: HotelProfile,
+    pub hotel: Hotel,
     /// The entity tag of the hotel.
     pub version: u32,
     /// The business date, which ends on the next morning.

@@ -6,7 +6,7 @@ use contracts::reservations::{
     BookForGuest, DeskPayment, GetOffers, GuestDetails, Offer, Quote, Refusal, Status, check_children,
     check_party,
 };
-use domain::{Date, Stay};
+use domain::{Date, StayDates};
 use group::Failure;
 use language::Language;
 use poem::web::Path;
@@ -36,7 +36,7 @@ const PAYMENTS: [(&str, &str, &str); 4] = [
 
 /// The stay that is wanted.
 struct Wanted {
-    stay: Result<Stay, String>,
+    stay: Result<StayDates, String>,
     check_in: Date,
     check_out: Date,
     guests: u32,
@@ -50,8 +50,9 @@ impl Wanted {
     /// Without dates: tonight.
     fn of(fields: &Fields, today: Date) -> Self {
         let check_in: Date = fields.get("check_in").parse().unwrap_or(today);
-        let nights =
-            |text: &str| text.parse::<i32>().ok().filter(|nights| (1..=Stay::NIGHTS_MAX).contains(nights));
+        let nights = |text: &str| {
+            text.parse::<i32>().ok().filter(|nights| (1..=StayDates::NIGHTS_MAX).contains(nights))
+        };
         let check_out = match nights(fields.get("nights")) {
             Some(nights) => check_in.plus_days(nights),
             None => fields.get("check_out").parse().unwrap_or(check_in.plus_days(1)),
@@ -64,7 +65,7 @@ impl Wanted {
         let parts = ages.split([',', ' ']).filter(|part| !part.is_empty());
         let children: Vec<u8> = parts.map(|part| part.parse().unwrap_or(u8::MAX)).collect();
         let check = || check_party(guests, rooms).and_then(|()| check_children(guests, &children));
-        let stay = match Stay::new(check_in, check_out) {
+        let stay = match StayDates::new(check_in, check_out) {
             Err(why) => Err(words::sentence(&why.to_string())),
             Ok(_) if check_in < today => Err("The arrival is in the past.".to_owned()),
             Ok(stay) => match check() {
@@ -204,11 +205,11 @@ pub(super) async fn book(
         }
     };
     let href = desk.href(&format!("/bookings/{}", booked.id));
-    if payment == DeskPayment::Card && booked.status == Status::Held {
+    if payment == DeskPayment::Card && booked.status() == Status::Held {
         return Ok(context.redirect(&format!("/bookings/{}/pay", booked.id)));
     }
     let mut text = format!("The booking for {} is confirmed.", booked.guest.name);
-    let due = domain::Money::new(booked.totals().due, booked.currency());
+    let due = domain::Money::new(booked.totals().due, booked.currency);
     if let Some(method) = HotelMethod::named(fields.get("payment")).filter(|_| due.amount > 0) {
         match record(&context, &desk.call, &booked, method, due, fields.get("once")).await? {
             Ok(_) => text.push_str(" It is paid, and the receipt is below."),

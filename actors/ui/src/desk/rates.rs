@@ -7,7 +7,7 @@ use contracts::HotelTask;
 use contracts::reservations::{
     CalendarNight, GetCalendar, ListCalendarChanges, Nights, SetCalendar, UndoCalendarChange,
 };
-use domain::{Date, RoomTypeProfile};
+use domain::{Date, RoomType};
 use futures::future::join_all;
 use group::Failure;
 use poem::web::Path;
@@ -87,7 +87,7 @@ fn cell(text: String, title: &str, classes: &[(&str, bool)]) -> Value {
 fn room_view(
     context: &PageContext,
     desk: &Desk,
-    room: &RoomTypeProfile,
+    room: &RoomType,
     calendar: &[CalendarNight],
     edit: &Edit,
 ) -> Value {

@@ -6,7 +6,7 @@ mod taxes;
 mod tourist_taxes;
 
 use contracts::HotelTask;
-use domain::{HotelProfile, RoomTypeProfile};
+use domain::{Hotel, RoomType};
 use edge::{InProcess, Problem, problem_types};
 use poem::web::Path;
 use poem::{Request, Response, handler};
@@ -113,6 +113,6 @@ pub(super) async fn save(
     }
 }
 
-fn room_type<'a>(hotel: &'a HotelProfile, id: &str) -> Option<&'a RoomTypeProfile> {
+fn room_type<'a>(hotel: &'a Hotel, id: &str) -> Option<&'a RoomType> {
     hotel.room_types.iter().find(|room| room.id.to_string() == id)
 }

@@ -5,7 +5,7 @@ use contracts::reservations::{
     CalendarNight, DayList, GetCalendar, GetDayList, GetReservation, ListBy, ListReservations, Nights,
     Reservation, ReservationPage, Status, TimelineEvent,
 };
-use domain::{Date, ReservationId, RoomTypeProfile, Stay};
+use domain::{Date, ReservationId, RoomType, StayDates};
 use futures::future::{join_all, try_join_all};
 use poem::web::Path;
 use poem::{Response, handler};
@@ -41,7 +41,7 @@ pub(super) async fn show(
     let lists = lists?;
     let row = |one: &Reservation| row(&context, &desk, one);
     let rows = |list: &[Reservation]| list.iter().map(row).collect::<Vec<_>>();
-    let waits = |list: &[Reservation], status| list.iter().filter(|one| one.status == status).count();
+    let waits = |list: &[Reservation], status| list.iter().filter(|one| one.status() == status).count();
     let day = |date: Date| json!({ "text": format::day(context.locale, date), "iso": date.to_string() });
     let (arriving, departing) =
         (waits(&lists.arrivals, Status::Confirmed), waits(&lists.departures, Status::CheckedIn));
@@ -87,7 +87,7 @@ impl Lists {
             let request = ListReservations {
                 by: ListBy::Hotel(desk.hotel.id),
                 status: Some(status),
-                check_in_from: Some(date.plus_days(-Stay::NIGHTS_MAX)),
+                check_in_from: Some(date.plus_days(-StayDates::NIGHTS_MAX)),
                 check_in_to: Some(date),
                 reference: None,
                 updated_since: None,
@@ -113,13 +113,13 @@ impl Lists {
         let mut days = days?.into_iter().map(sorted);
         let mut next = || days.next().unwrap_or_default();
         let (arrivals, departures, in_house) = (next(), next(), next());
-        let guests = in_house.iter().map(|one| one.quote.guests).sum();
+        let guests = in_house.iter().map(|one| one.guests()).sum();
         let today_only = |page: ReservationPage| if is_today { sorted(page) } else { Vec::new() };
         let (mut overdue, mut overstayed, mut no_shows) =
             (today_only(overdue?), today_only(checked_in?), today_only(no_shows?));
         overstayed.retain(|one| one.departure() < date);
         no_shows.retain(|one| was_done_today(desk, one, TimelineEvent::NoShow));
-        overdue.retain(|one| one.stay().check_in() < date);
+        overdue.retain(|one| one.dates().check_in() < date);
         let listed: Vec<_> = overdue.iter().chain(&arrivals).map(|one| one.id).collect();
         let others =
             |list: Vec<Reservation>| list.into_iter().filter(|one| !listed.contains(&one.id)).collect();
@@ -142,11 +142,11 @@ fn was_done_today(desk: &Desk, reservation: &Reservation, event: TimelineEvent) 
 
 /// A reservation in a list, with its available actions.
 pub(super) fn row(context: &PageContext, desk: &Desk, one: &Reservation) -> Value {
-    let (word, pill) = words::status(one.status);
+    let (word, pill) = words::status(one.status());
     let path = desk.href(&format!("/bookings/{}", one.id));
     let action = |name: &str, label: &str, kind: &str| json!({ "href": format!("{path}/{name}"), "label": label, "kind": kind });
-    let (stay, today) = (one.stay(), desk.today);
-    let actions = match one.status {
+    let (stay, today) = (one.dates(), desk.today);
+    let actions = match one.status() {
         Status::Confirmed if today > stay.check_out() => {
             vec![action("no-show", "No-show", "quiet"), action("check-out", "Check out", "")]
         }
@@ -159,7 +159,7 @@ pub(super) fn row(context: &PageContext, desk: &Desk, one: &Reservation) -> Valu
     };
     let undo = undo(desk, one);
     json!({
-        "href": path, "name": one.guest.name, "room": words::rooms(one), "people": count(one.quote.guests, "guest"),
+        "href": path, "name": one.guest.name, "room": words::rooms(one), "people": count(one.guests(), "guest"),
         "until": format!("{}, until {}", count(stay.length(), "night"), format::day_month(context.locale, one.departure())),
         "word": word, "pill": pill, "due": words::due(context, one), "requests": one.requests, "actions": actions, "undo": undo,
     })
@@ -167,8 +167,8 @@ pub(super) fn row(context: &PageContext, desk: &Desk, one: &Reservation) -> Valu
 
 /// The form that undoes today's action.
 fn undo(desk: &Desk, one: &Reservation) -> Option<Value> {
-    let action = actions::undoable(one.status)?;
-    let event = match one.status {
+    let action = actions::undoable(one.status())?;
+    let event = match one.status() {
         Status::CheckedIn => TimelineEvent::CheckedIn,
         Status::CheckedOut => TimelineEvent::CheckedOut,
         _ => TimelineEvent::NoShow,
@@ -186,13 +186,13 @@ pub(super) async fn done(context: &PageContext, desk: &Desk, id: &str) -> Option
     let latest = one.events().rfind(|event| *event != TimelineEvent::DepartedEarly)?;
     let text = match latest {
         TimelineEvent::CheckedIn => format!("{name} is checked in."),
-        TimelineEvent::CheckedOut if one.departure() < one.stay().check_out() => {
+        TimelineEvent::CheckedOut if one.departure() < one.dates().check_out() => {
             format!("{name} is checked out early. The remaining nights are on sale again.")
         }
         TimelineEvent::CheckedOut => format!("{name} is checked out."),
         TimelineEvent::NoShow => format!("{name} is recorded as a no-show. The rooms are on sale again."),
         TimelineEvent::CheckInUndone | TimelineEvent::CheckOutUndone | TimelineEvent::NoShowUndone => {
-            format!("Undone. {name} has the status “{}” again.", words::status(one.status).0)
+            format!("Undone. {name} has the status “{}” again.", words::status(one.status()).0)
         }
         _ => return None,
     };
@@ -208,7 +208,7 @@ async fn free_rooms(context: &PageContext, desk: &Desk, date: Date) -> Value {
         Some((room, found))
     });
     let found: Vec<_> = join_all(read).await.into_iter().flatten().collect();
-    let cell = |room: &RoomTypeProfile, (_, night, _): &CalendarNight| {
+    let cell = |room: &RoomType, (_, night, _): &CalendarNight| {
         let rooms = night.rooms.unwrap_or(room.rooms);
         let free = rooms.saturating_sub(night.taken);
         json!({ "free": free, "closed": night.stop_sell, "rooms": rooms })

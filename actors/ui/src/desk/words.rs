@@ -26,13 +26,13 @@ pub(super) fn status(status: Status) -> (&'static str, &'static str) {
 
 /// The rooms of a reservation: `Double room`, `2 × Double room`.
 pub(super) fn rooms(reservation: &Reservation) -> String {
-    contracts::payments::rooms_text(reservation.quote.rooms, &reservation.quote.room_name)
+    contracts::payments::rooms_text(reservation.rooms(), &reservation.lead_stay().room_name)
 }
 
 /// The guest's outstanding balance, if any.
 pub(super) fn due(context: &PageContext, reservation: &Reservation) -> Option<String> {
     let owed = reservation.totals().due;
-    (owed > 0).then(|| amount(context.locale, owed, reservation.currency()))
+    (owed > 0).then(|| amount(context.locale, owed, reservation.currency))
 }
 
 /// Why a service refuses a request from staff, and what to do.

@@ -75,7 +75,7 @@ pub(crate) fn today_in(at: Timestamp, zone: &str) -> Date {
 }
 
 /// The business date of a hotel.
-pub(crate) fn business_date(hotel: &domain::HotelProfile, at: Timestamp) -> Date {
+pub(crate) fn business_date(hotel: &domain::Hotel, at: Timestamp) -> Date {
     hotel.times.business_date(&TimeZone::get(&hotel.time_zone).unwrap_or(TimeZone::UTC), at)
 }
 

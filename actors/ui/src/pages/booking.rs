@@ -17,7 +17,7 @@ use crate::context::{Fields, PageContext};
 use crate::error::PageError;
 use crate::format::{self, Locale, money};
 use crate::text::text;
-use crate::view::{HotelView, Stay, terms};
+use crate::view::{HotelView, StaySummary, terms};
 
 /// A short form of the secret link.
 #[handler]
@@ -40,7 +40,7 @@ pub(super) async fn show(
     let opened = lookup::booking(&mut context, &id, &key).await?;
     let payments = payments(&context, &opened).await;
     let change = opened.reservation.pending_change().cloned();
-    let hotel = lookup::hotel(&context, opened.reservation.hotel()).await?;
+    let hotel = lookup::hotel(&context, opened.reservation.hotel).await?;
     let review = review::card(&context, &opened, &hotel).await;
     let (link, visitor, reservation) = (opened.link(), opened.visitor, opened.reservation);
     let is_staff = visitor == Visitor::Staff;
@@ -51,9 +51,9 @@ pub(super) async fn show(
         None => state(&context, &reservation, &hotel),
     };
     let title = state["title"].as_str().unwrap_or_default().to_owned();
-    let stay = Stay::of(&reservation.price(), &hotel, locale, now);
-    let is_held = reservation.status == Status::Held;
-    let until = reservation.hold_expires_at.filter(|_| is_held);
+    let stay = StaySummary::of(&reservation.price(), &hotel, locale, now);
+    let is_held = reservation.status() == Status::Held;
+    let until = reservation.hold_expires_at().filter(|_| is_held);
     let until = until.or_else(|| change.as_ref()?.expires_at);
     let timeline = reservation.timeline.iter().map(|TimelineEntry { at, event: what, .. }| {
         json!({ "at": format::instant(locale, *at, &hotel.profile.time_zone), "iso": iso(*at), "what": text!(locale, event_text(*what, &reservation)) })
@@ -65,7 +65,7 @@ pub(super) async fn show(
         "hold": until.map(|until| countdown(locale, "hold-room", until, now, "hold-room-expired")),
         "refund": refund(locale, &reservation), "next": if is_staff { Vec::new() } else { next(&context, &reservation, &hotel) },
         "timeline": timeline.collect::<Vec<_>>(),
-        "qr_href": link.filter(|_| reservation.status.takes_rooms() && !is_held)
+        "qr_href": link.filter(|_| reservation.status().takes_rooms() && !is_held)
             .map(|link| format!("/bookings/{}/qr.svg?key={}", reservation.id, context.site.tag(link))),
         "staff": is_staff.then(|| contact(&reservation)),
         "review": review, "folio": crate::folio::view(locale, &reservation, false),
@@ -88,7 +88,7 @@ fn iso(at: Timestamp) -> String {
 
 /// The label of a booking's status, and the CSS class of its pill.
 pub(super) fn status_label(locale: Locale, reservation: &Reservation) -> (String, &'static str) {
-    let (key, pill) = match reservation.status {
+    let (key, pill) = match reservation.status() {
         Status::Held => ("booking-held", "heed"),
         Status::Confirmed => ("booking-confirmed", "good"),
         Status::CheckedIn => ("booking-checked-in", "good"),
@@ -108,12 +108,12 @@ fn state(context: &PageContext, reservation: &Reservation, hotel: &HotelView) ->
     let (city, email) = (&hotel.city, &reservation.guest.email);
     let search = || {
         let label = text!(locale, "booking-find-room");
-        Some(json!({ "href": format!("/hotels/{}", reservation.hotel()), "label": label }))
+        Some(json!({ "href": format!("/hotels/{}", reservation.hotel), "label": label }))
     };
     let due = reservation.totals().due_for_stay;
     let booked = || text!(locale, "booking-booked", city = city);
     let come_again = || text!(locale, "booking-come-again", city = city);
-    let (tone, icon, title, text, primary) = match (reservation.status, reservation.open_payment) {
+    let (tone, icon, title, text, primary) = match (reservation.status(), reservation.open_payment) {
         (Status::Held, Some(_)) => {
             let label = text!(locale, "booking-paying-check");
             let check = json!({ "href": format!("{booking}/paying?back=1"), "label": label });
@@ -135,11 +135,11 @@ fn state(context: &PageContext, reservation: &Reservation, hotel: &HotelView) ->
             ("", "check", text!(locale, "booking-over"), come_again(), search())
         }
         (Status::Confirmed, _) if due > 0 => {
-            let amount = money(locale, Money::new(due, reservation.currency()));
+            let amount = money(locale, Money::new(due, reservation.currency));
             ("", "check", booked(), text!(locale, "booking-booked-due", amount = amount), None)
         }
         (Status::Confirmed, _) => {
-            let is_free = reservation.quote.total == 0;
+            let is_free = reservation.booked_total() == 0;
             let key = if is_free { "booking-booked-free" } else { "booking-booked-paid" };
             ("", "check", booked(), text!(locale, key, email = email), None)
         }
@@ -147,7 +147,7 @@ fn state(context: &PageContext, reservation: &Reservation, hotel: &HotelView) ->
             let title = text!(locale, "booking-welcome", hotel = &hotel.profile.name);
             ("", "key", title, text!(locale, "booking-welcome-text"), None)
         }
-        (Status::CheckedOut, _) if reservation.departure() < reservation.stay().check_out() => {
+        (Status::CheckedOut, _) if reservation.departure() < reservation.dates().check_out() => {
             let date = format::day(locale, reservation.departure());
             let text = text!(locale, "booking-left-early", date = date, city = city);
             ("", "check", text!(locale, "booking-thanks"), text, search())
@@ -174,13 +174,13 @@ fn state(context: &PageContext, reservation: &Reservation, hotel: &HotelView) ->
 
 /// Whether the check-out day has begun at the hotel.
 fn is_over(context: &PageContext, reservation: &Reservation, hotel: &HotelView) -> bool {
-    format::today_in(context.hotel_now, &hotel.profile.time_zone) >= reservation.stay().check_out()
+    format::today_in(context.hotel_now, &hotel.profile.time_zone) >= reservation.dates().check_out()
 }
 
 /// The text that staff see in place of the guest's.
 fn staff_state(locale: Locale, reservation: &Reservation) -> Value {
     let (word, pill) = status_label(locale, reservation);
-    let (tone, icon, key) = match reservation.status {
+    let (tone, icon, key) = match reservation.status() {
         Status::Held => ("heed", "clock", "staff-held"),
         Status::Confirmed if reservation.totals().due_for_stay > 0 => ("", "check", "staff-confirmed-due"),
         Status::Confirmed => ("", "check", "staff-confirmed"),
@@ -192,20 +192,20 @@ fn staff_state(locale: Locale, reservation: &Reservation) -> Value {
     };
     let title = text!(locale, "staff-title", guest = &reservation.guest.name);
     let text = text!(locale, key);
-    let href = format!("/desk/{}/bookings/{}", reservation.hotel(), reservation.id);
+    let href = format!("/desk/{}/bookings/{}", reservation.hotel, reservation.id);
     let desk = json!({ "href": href, "label": text!(locale, "staff-desk") });
     json!({ "tone": tone, "icon": icon, "title": title, "text": text, "primary": desk, "word": word, "pill": pill })
 }
 
 /// Who cancelled, and the fee that the hotel keeps.
 fn cancelled_text(locale: Locale, reservation: &Reservation) -> String {
-    let by_hotel = reservation.cancelled_by == Some(CancelledBy::Hotel);
-    let who = match reservation.cancelled_by {
+    let by_hotel = reservation.cancelled_by() == Some(CancelledBy::Hotel);
+    let who = match reservation.cancelled_by() {
         Some(CancelledBy::Hotel) => Some(text!(locale, "cancelled-by-hotel")),
         Some(CancelledBy::Partner) => Some(text!(locale, "cancelled-by-partner")),
         Some(CancelledBy::Guest) | None => None,
     };
-    let kept = || money(locale, Money::new(reservation.penalty(), reservation.currency()));
+    let kept = || money(locale, Money::new(reservation.penalty(), reservation.currency));
     let what = if reservation.first_payment().is_none() {
         text!(locale, "cancelled-not-charged")
     } else if reservation.penalty() == 0 {
@@ -226,13 +226,13 @@ fn refund(locale: Locale, reservation: &Reservation) -> Option<String> {
         RefundStatus::Failed if pays_at_hotel(reservation) => "refund-owed",
         RefundStatus::Failed => "refund-failed",
     };
-    let amount = money(locale, Money::new(refund.amount, reservation.currency()));
+    let amount = money(locale, Money::new(refund.amount, reservation.currency));
     Some(text!(locale, key, amount = amount))
 }
 
 fn next(context: &PageContext, reservation: &Reservation, hotel: &HotelView) -> Vec<String> {
     let locale = context.locale;
-    match reservation.status {
+    match reservation.status() {
         Status::Confirmed if !is_over(context, reservation, hotel) => {
             let has_requests = reservation.requests.is_some();
             let received = if has_requests { "booking-next-hotel-requests" } else { "booking-next-hotel" };
@@ -265,13 +265,13 @@ fn pays_at_hotel(reservation: &Reservation) -> bool {
 /// The message for a timeline event.
 fn event_text(what: TimelineEvent, reservation: &Reservation) -> &'static str {
     match what {
-        TimelineEvent::Confirmed if reservation.quote.total == 0 || pays_at_hotel(reservation) => {
+        TimelineEvent::Confirmed if reservation.booked_total() == 0 || pays_at_hotel(reservation) => {
             "event-confirmed"
         }
-        TimelineEvent::Cancelled if reservation.cancelled_by == Some(CancelledBy::Hotel) => {
+        TimelineEvent::Cancelled if reservation.cancelled_by() == Some(CancelledBy::Hotel) => {
             "event-cancelled-by-hotel"
         }
-        TimelineEvent::Cancelled if reservation.cancelled_by == Some(CancelledBy::Partner) => {
+        TimelineEvent::Cancelled if reservation.cancelled_by() == Some(CancelledBy::Partner) => {
             "event-cancelled-by-partner"
         }
         TimelineEvent::Held => "event-held",
@@ -317,10 +317,10 @@ fn files(locale: Locale, reservation: &Reservation, payments: &[Payment], key: &
     let key = if key.is_empty() { String::new() } else { format!("?key={}", super::search::escape(key)) };
     let file = |name: &str, icon: &str, label: &str| json!({ "href": format!("/bookings/{}/{name}{key}", reservation.id), "icon": icon, "label": label, "download": name.ends_with("ics") });
     let mut files = Vec::new();
-    if reservation.status == Status::Cancelled && reservation.was_paid() {
+    if reservation.status() == Status::Cancelled && reservation.was_paid() {
         files.push(file("confirmation.pdf", "paper", &text!(locale, "booking-cancellation-file")));
     }
-    if matches!(reservation.status, Status::Confirmed | Status::CheckedIn | Status::CheckedOut) {
+    if matches!(reservation.status(), Status::Confirmed | Status::CheckedIn | Status::CheckedOut) {
         files.push(file("confirmation.pdf", "paper", &text!(locale, "booking-confirmation-file")));
         files.push(file("calendar.ics", "calendar", &text!(locale, "booking-calendar-file")));
     }
@@ -348,12 +348,12 @@ fn files(locale: Locale, reservation: &Reservation, payments: &[Payment], key: &
 
 fn cancel(reservation: &Reservation, hotel: &HotelView, context: &PageContext, key: &str) -> Option<Value> {
     let can = reservation.guest_can_cancel_at(context.hotel_now);
-    if !can && reservation.status == Status::Confirmed && !is_over(context, reservation, hotel) {
+    if !can && reservation.status() == Status::Confirmed && !is_over(context, reservation, hotel) {
         let terms = text!(context.locale, "refused-late-cancellation");
         return Some(json!({ "terms": terms, "href": null }));
     }
-    let quote = &reservation.quote;
-    let terms = match reservation.status {
+    let quote = &reservation.as_quote();
+    let terms = match reservation.status() {
         Status::Held => text!(context.locale, "booking-release-free"),
         _ => terms(quote.policy, quote.penalty(), quote, hotel, context.locale, context.hotel_now),
     };

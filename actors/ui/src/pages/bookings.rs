@@ -40,7 +40,7 @@ pub(super) async fn bookings(mut context: PageContext, fields: Fields) -> Result
             found.entry(one.id).or_insert(one);
         }
     }
-    let hotels = hotels(&context, found.values().map(Reservation::hotel)).await;
+    let hotels = hotels(&context, found.values().map(|reservation| reservation.hotel)).await;
     let today = today_in(context.now, "UTC");
     let mut groups = [
         ("bookings-upcoming", Vec::new()),
@@ -48,12 +48,12 @@ pub(super) async fn bookings(mut context: PageContext, fields: Fields) -> Result
         ("bookings-cancelled", Vec::new()),
     ];
     let mut sorted: Vec<_> = found.into_values().collect();
-    sorted.sort_by_key(|one| (one.stay().check_in(), one.id));
-    let with_hotels = sorted.iter().filter_map(|one| Some((one, hotels.get(&one.hotel())?)));
+    sorted.sort_by_key(|one| (one.dates().check_in(), one.id));
+    let with_hotels = sorted.iter().filter_map(|one| Some((one, hotels.get(&one.hotel)?)));
     let rows = with_hotels.map(async |(one, hotel)| {
         let mut row = row(&context, one, hotel);
         row["review_href"] = json!(review::href(&context, one, hotel).await);
-        (group(one.status, one.stay().check_out(), today), row)
+        (group(one.status(), one.dates().check_out(), today), row)
     });
     for (group, row) in join_all(rows).await {
         groups[group].1.push(row);
@@ -128,7 +128,7 @@ async fn hotels(
 
 fn row(context: &PageContext, one: &Reservation, hotel: &HotelView) -> Value {
     let (word, pill) = booking::status_label(context.locale, one);
-    let (locale, now, stay) = (context.locale, context.now, one.stay());
+    let (locale, now, stay) = (context.locale, context.now, one.dates());
     let dates = text!(
         locale,
         "bookings-dates",

@@ -13,7 +13,7 @@ use crate::context::{Fields, PageContext};
 use crate::error::PageError;
 use crate::format::{self, money};
 use crate::text::text;
-use crate::view::{Form, Stay};
+use crate::view::{Form, StaySummary};
 
 #[handler]
 pub(super) async fn show(
@@ -63,7 +63,7 @@ fn refund(opened: &OpenedBooking, now: protocol::Timestamp) -> Money {
     let reservation = &opened.reservation;
     match opened.visitor {
         Visitor::Owner | Visitor::Bearer => reservation.refund_at(now),
-        Visitor::Staff => Money::new(reservation.refund_with(0), reservation.currency()),
+        Visitor::Staff => Money::new(reservation.refund_with(0), reservation.currency),
     }
 }
 
@@ -73,19 +73,19 @@ async fn page(context: &mut PageContext, opened: OpenedBooking, form: Form) -> R
     let reservation = opened.reservation;
     let booking = format!("/bookings/{}", reservation.id);
     if !reservation.guest_can_cancel_at(context.hotel_now) {
-        if reservation.status == Status::Confirmed {
+        if reservation.status() == Status::Confirmed {
             context.flash("heed", text!(context.locale, "refused-late-cancellation"));
         }
         return Ok(context.redirect(&booking));
     }
-    let hotel = lookup::hotel(context, reservation.hotel()).await?;
+    let hotel = lookup::hotel(context, reservation.hotel).await?;
     let (locale, now) = (context.locale, context.hotel_now);
     let kept = reservation.paid() - refund.amount;
-    let policy = reservation.quote.policy;
+    let policy = reservation.policy;
     let free_until = if policy.penalty_percent == 0 { Some(policy.guest_until) } else { policy.free_until };
-    let explanation = match (reservation.status, free_until) {
+    let explanation = match (reservation.status(), free_until) {
         (Status::Held, _) => text!(locale, "cancel-hold"),
-        _ if reservation.quote.total == 0 => text!(locale, "cancel-free-stay"),
+        _ if reservation.booked_total() == 0 => text!(locale, "cancel-free-stay"),
         _ if by_staff => text!(locale, "cancel-staff-text"),
         (_, Some(until)) => {
             let key = if until > now { "cancel-free-until" } else { "cancel-was-free-until" };
@@ -93,9 +93,9 @@ async fn page(context: &mut PageContext, opened: OpenedBooking, form: Form) -> R
         }
         (_, None) => text!(locale, "cancel-never-free"),
     };
-    let price = |amount| money(locale, Money::new(amount, reservation.currency()));
+    let price = |amount| money(locale, Money::new(amount, reservation.currency));
     let view = json!({
-        "stay": Stay::of(&reservation.quote, &hotel, locale, now), "form": form,
+        "stay": StaySummary::of(&reservation.as_quote(), &hotel, locale, now), "form": form,
         "paid": { "label": text!(locale, if by_staff { "cancel-staff-paid" } else { "cancel-paid" }), "amount": price(reservation.paid()) },
         "kept": (kept > 0).then(|| price(kept)), "refund": money(locale, refund),
         "expected": refund.amount.to_string(), "explanation": explanation,

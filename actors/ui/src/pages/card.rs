@@ -78,8 +78,8 @@ pub(super) struct Due {
 
 impl Due {
     pub fn of(reservation: &Reservation, change: Option<&StayChange>) -> Self {
-        let amount = change.map_or(reservation.quote.total, |change| change.payable);
-        Self { reservation: reservation.id, amount: Money::new(amount, reservation.currency()) }
+        let amount = change.map_or(reservation.booked_total(), |change| change.payable);
+        Self { reservation: reservation.id, amount: Money::new(amount, reservation.currency) }
     }
 }
 

@@ -19,25 +19,25 @@ use crate::error::PageError;
 use crate::format::{self, Locale, money};
 use crate::party::taxes_at_hotel;
 use crate::text::text;
-use crate::view::{Form, HotelView, Price, PriceLine, Stay, terms};
+use crate::view::{Form, HotelView, Price, PriceLine, StaySummary, terms};
 
 /// The most offers on the page.
 const OFFERS_MAX: usize = 30;
 
 /// Whether this visitor can change the stay now.
 pub(super) fn can_change(reservation: &Reservation, visitor: Visitor, now: protocol::Timestamp) -> bool {
-    match reservation.status {
+    match reservation.status() {
         Status::Held => true,
-        Status::Confirmed => visitor == Visitor::Staff || now <= reservation.quote.policy.guest_until,
+        Status::Confirmed => visitor == Visitor::Staff || now <= reservation.policy.guest_until,
         Status::CheckedIn => visitor == Visitor::Staff,
         Status::CheckedOut | Status::Expired | Status::Cancelled | Status::NoShow => false,
     }
 }
 
 /// The new stay, with the difference as its price.
-pub(super) fn stay_to_pay(context: &PageContext, change: &StayChange, hotel: &HotelView) -> Stay {
+pub(super) fn stay_to_pay(context: &PageContext, change: &StayChange, hotel: &HotelView) -> StaySummary {
     let locale = context.locale;
-    let stay = Stay::of(&change.quote, hotel, locale, context.hotel_now);
+    let stay = StaySummary::of(&change.quote, hotel, locale, context.hotel_now);
     let price = |amount| money(locale, Money::new(amount, change.quote.currency));
     let line = |text, amount| PriceLine { text, amount, included: false };
     let lines = vec![
@@ -45,7 +45,10 @@ pub(super) fn stay_to_pay(context: &PageContext, change: &StayChange, hotel: &Ho
         line(text!(locale, "change-total-before"), price(change.total_before)),
     ];
     let (total, total_label) = (price(change.payable), text!(locale, "change-pay-now"));
-    Stay { price: Price { lines, taxes: Vec::new(), total, total_label, at_hotel: Vec::new() }, ..stay }
+    StaySummary {
+        price: Price { lines, taxes: Vec::new(), total, total_label, at_hotel: Vec::new() },
+        ..stay
+    }
 }
 
 /// The notice at the top of the booking's page while a change waits for its payment.
@@ -181,14 +184,14 @@ async fn page(
         context.flash("heed", text!(context.locale, "refused-late-change"));
         return Ok(context.redirect(&booking));
     }
-    let hotel = lookup::hotel(context, reservation.hotel()).await?;
-    let quote = &reservation.quote;
+    let hotel = lookup::hotel(context, reservation.hotel).await?;
+    let quote = &reservation.as_quote();
     let search = SearchForm::of_stay(fields, quote, &quote.children, context.now, context.locale);
     let mut notice = None;
     let mut offers = Vec::new();
     if let Some(stay) = search.stay.filter(|_| search.is_valid()) {
         let request = GetOffers {
-            hotel: reservation.hotel(),
+            hotel: reservation.hotel,
             stay,
             guests: search.guests.into(),
             rooms: search.rooms.into(),
@@ -208,7 +211,7 @@ async fn page(
             Err(failure) => return Err(failure.into()),
         }
     }
-    let is_free = reservation.status == Status::Held
+    let is_free = reservation.status() == Status::Held
         || visitor == Visitor::Staff
         || quote.policy.free_until.is_some_and(|until| context.hotel_now <= until);
     let rule = match (is_free, visitor) {
@@ -217,7 +220,7 @@ async fn page(
         (false, _) => "change-rule-late",
     };
     let view = json!({
-        "stay": Stay::of(quote, &hotel, context.locale, context.hotel_now), "search": search, "form": form,
+        "stay": StaySummary::of(quote, &hotel, context.locale, context.hotel_now), "search": search, "form": form,
         "offers": offers, "notice": notice, "rule": text!(context.locale, rule), "once": token::random_secret("once_"),
         "action": format!("{booking}/change"), "back_href": booking,
     });
@@ -263,8 +266,8 @@ async fn offer_view(
         Err(failure) => return Err(failure.into()),
     };
     let can_keep_price = visitor == Visitor::Staff
-        && reservation.status != Status::Held
-        && quote.fee_base() != reservation.quote.fee_base();
+        && reservation.status() != Status::Held
+        && quote.fee_base() != reservation.as_quote().fee_base();
     let sealed = ChangeOffer { change_of: reservation.id, new_stay: quote.clone() };
     Ok(Ok(json!({
         "room": quote.room_name, "rate": quote.plan_name, "meals": quote.meal_plan.map(|meals| guest_texts::meals(locale, meals)), "total": price(quote.total), "difference": note,

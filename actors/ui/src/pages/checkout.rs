@@ -16,7 +16,7 @@ use crate::error::PageError;
 use crate::format::Locale;
 use crate::party;
 use crate::text::{invalid, text};
-use crate::view::{Form, HotelView, Stay};
+use crate::view::{Form, HotelView, StaySummary};
 
 const FIELDS: [&str; 9] = [
     "name",
@@ -177,7 +177,7 @@ fn page(
     once: &str,
 ) -> Result<Response, PageError> {
     let (locale, now) = (context.locale, context.hotel_now);
-    let stay = Stay::of(quote, hotel, locale, now);
+    let stay = StaySummary::of(quote, hotel, locale, now);
     let view = json!({
         "stay": stay, "free": quote.total == 0,
         "form": form, "details": details::view(locale, hotel.profile.times.check_in, form), "offer": sealed, "once": once, "action": "/checkout/book",

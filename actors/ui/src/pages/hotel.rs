@@ -2,7 +2,7 @@
 
 use contracts::reservations::{GetOffers, InvalidField, Offer, PartyError, Refusal, Restriction};
 use contracts::search::ListPhotos;
-use domain::{Date, HotelId, HotelProfile, Money, PricePart, RoomTypeId, Stay, TaxDue, TaxRule};
+use domain::{Date, Hotel, HotelId, Money, PricePart, RoomTypeId, StayDates, TaxDue, TaxRule};
 use group::Failure;
 use poem::web::Path;
 use poem::{Response, handler};
@@ -88,7 +88,7 @@ pub(super) async fn show(
 }
 
 /// The photos of the hotel, with descriptions for its own uploads.
-async fn photos(context: &PageContext, profile: &HotelProfile) -> Vec<Photo> {
+async fn photos(context: &PageContext, profile: &Hotel) -> Vec<Photo> {
     let own = ListPhotos { hotel: profile.id };
     let own = context.site.dependencies.client.call(&context.anonymous(), own).await.unwrap_or_default();
     let photo = |(index, address): (usize, &String)| {
@@ -105,7 +105,7 @@ async fn photos(context: &PageContext, profile: &HotelProfile) -> Vec<Photo> {
 async fn offers(
     context: &PageContext,
     hotel: HotelId,
-    stay: Stay,
+    stay: StayDates,
     search: &SearchForm,
 ) -> Result<(Vec<Offer>, Option<String>), PageError> {
     let request = GetOffers {

@@ -3,7 +3,7 @@
 use std::collections::BTreeSet;
 
 use contracts::search::{City, CityName, FindHotels, FoundHotels, HotelMap, MapHotels, MappedHotel, Sort};
-use domain::{HotelId, HotelProfile, Money};
+use domain::{Hotel, HotelId, Money};
 use serde_json::{Value, json};
 
 use super::places;
@@ -45,7 +45,7 @@ pub(super) fn of_results(
 pub(super) async fn of_hotel(
     context: &PageContext,
     search: &SearchForm,
-    hotel: &HotelProfile,
+    hotel: &Hotel,
     place: &City,
 ) -> Option<Value> {
     let find = FindHotels {

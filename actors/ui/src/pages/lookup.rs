@@ -134,7 +134,7 @@ pub(super) async fn booking(
     key: &str,
 ) -> Result<OpenedBooking, PageError> {
     let opened = open(context, id, key).await?;
-    set_time(context, opened.reservation.hotel()).await;
+    set_time(context, opened.reservation.hotel).await;
     Ok(opened)
 }
 
@@ -190,7 +190,7 @@ async fn without_link(
     for (call, subject) in calls {
         match client.call(&call, request.clone()).await {
             Ok(reservation) => {
-                let visitor = if reservation.owner == subject { Visitor::Owner } else { Visitor::Staff };
+                let visitor = if reservation.owner.is(&subject) { Visitor::Owner } else { Visitor::Staff };
                 return Ok(Some(OpenedBooking { reservation, call, visitor }));
             }
             Err(Failure::Refused(_) | Failure::Forbidden(_)) => {}
@@ -203,8 +203,8 @@ async fn without_link(
 /// Opens a booking whose valid link was given. The link itself is the credential: calls are made for its bearer, who has
 /// rights to this booking only. The browser's session remembers it, so that further URLs need no secret.
 async fn with_link(context: &mut PageContext, reservation: Reservation) -> Result<OpenedBooking, PageError> {
-    if reservation.owner == context.session.guest {
-        let call = context.on_behalf_of(&reservation.owner).await?;
+    if reservation.owner.is(&context.session.guest) {
+        let call = context.on_behalf_of(&reservation.owner.subject()).await?;
         return Ok(OpenedBooking { reservation, call, visitor: Visitor::Owner });
     }
     let link = reservation.link();
@@ -215,7 +215,7 @@ async fn with_link(context: &mut PageContext, reservation: Reservation) -> Resul
     if context.site.dependencies.client.call(&ours, remember).await.is_ok() {
         context.save_session();
     }
-    let owns = context.session.user.as_ref().is_some_and(|user| user.user == reservation.owner);
+    let owns = context.session.user.as_ref().is_some_and(|user| reservation.owner.is(&user.user));
     let visitor = if owns { Visitor::Owner } else { Visitor::Bearer };
     Ok(OpenedBooking { reservation, call, visitor })
 }

@@ -14,7 +14,7 @@ use crate::context::{Fields, PageContext};
 use crate::error::PageError;
 use crate::format::Locale;
 use crate::text::text;
-use crate::view::{Form, Stay};
+use crate::view::{Form, StaySummary};
 
 const FIELDS: [&str; 1] = ["payment_method"];
 
@@ -89,7 +89,7 @@ async fn page(
     let OpenedBooking { reservation, call, .. } = opened;
     let booking = format!("/bookings/{}", reservation.id);
     let change = reservation.pending_change().cloned();
-    if reservation.status != Status::Held && change.is_none() {
+    if reservation.status() != Status::Held && change.is_none() {
         return Ok(context.redirect(&booking));
     }
     let latest = card::latest(context, &call, reservation.id).await?;
@@ -105,14 +105,14 @@ async fn page(
         let (title, text) = card::failure_text(&failure.code);
         form.fail(&text!(context.locale, title), &text!(context.locale, text));
     }
-    let hotel = lookup::hotel(context, reservation.hotel()).await?;
+    let hotel = lookup::hotel(context, reservation.hotel).await?;
     let (locale, now) = (context.locale, context.hotel_now);
     let stay = match &change {
         Some(change) => change::stay_to_pay(context, change, &hotel),
-        None => Stay::of(&reservation.quote, &hotel, locale, now),
+        None => StaySummary::of(&reservation.as_quote(), &hotel, locale, now),
     };
     let until =
-        change.as_ref().map_or(reservation.hold_expires_at, |change| change.expires_at).unwrap_or(now);
+        change.as_ref().map_or(reservation.hold_expires_at(), |change| change.expires_at).unwrap_or(now);
     let cancel = if change.is_some() { booking.clone() } else { format!("{booking}/cancel") };
     let view = json!({
         "stay": stay,

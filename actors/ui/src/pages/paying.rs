@@ -96,7 +96,7 @@ fn is_processing(payment: &Payment) -> bool {
 async fn is_still_held(context: &PageContext, call: &Call, id: ReservationId) -> Result<bool, PageError> {
     for _ in 0..CONFIRMATION_POLLS {
         match context.site.dependencies.client.call(call, GetReservation { reservation: id }).await {
-            Ok(reservation) if reservation.status == Status::Held => {}
+            Ok(reservation) if reservation.status() == Status::Held => {}
             Ok(reservation) if reservation.pending_change().is_some() => {}
             Ok(_) | Err(Failure::Refused(_)) => return Ok(false),
             Err(failure) => return Err(failure.into()),

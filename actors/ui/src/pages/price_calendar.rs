@@ -4,7 +4,7 @@
 use std::collections::BTreeSet;
 
 use contracts::search::{GetNightPrices, NightPrice, NightPrices, PRICED_NIGHTS_MAX};
-use domain::{Date, HotelId, Money, Stay};
+use domain::{Date, HotelId, Money, StayDates};
 use serde::Serialize;
 
 use super::search::SearchForm;
@@ -103,7 +103,7 @@ fn departures(prices: &NightPrices) -> BTreeSet<Date> {
     let Some(shortest) = nights.first().and_then(|first| first.min_stay) else { return BTreeSet::new() };
     let available = nights.iter().take_while(|night| night.price.is_some()).count();
     let reached = nights.iter().take(available + 1).enumerate().skip(shortest.into());
-    let longest = Stay::NIGHTS_MAX as usize;
+    let longest = StayDates::NIGHTS_MAX as usize;
     reached
         .take_while(|(length, _)| *length <= longest)
         .filter(|(_, night)| night.departure)

@@ -68,7 +68,7 @@ pub(super) async fn send(
 
 async fn page(context: &mut PageContext, opened: &OpenedBooking, form: Form) -> Result<Response, PageError> {
     let reservation = &opened.reservation;
-    let hotel = lookup::hotel(context, reservation.hotel()).await?;
+    let hotel = lookup::hotel(context, reservation.hotel).await?;
     let booking = format!("/bookings/{}", reservation.id);
     if !can_write(context, opened, &hotel) || of_stay(context, reservation.id).await.is_some() {
         return Ok(context.redirect(&booking));

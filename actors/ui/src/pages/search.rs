@@ -3,7 +3,7 @@
 use std::collections::BTreeMap;
 
 use contracts::reservations::{CHILD_AGE_MAX, Quote, check_children, check_party};
-use domain::{Date, Stay};
+use domain::{Date, StayDates};
 use protocol::Timestamp;
 use serde::Serialize;
 
@@ -43,7 +43,7 @@ pub(super) struct SearchForm {
     pub last_day: String,
     pub errors: BTreeMap<&'static str, String>,
     #[serde(skip)]
-    pub stay: Option<Stay>,
+    pub stay: Option<StayDates>,
 }
 
 impl SearchForm {
@@ -119,7 +119,7 @@ impl SearchForm {
         // Of a guest who is in the hotel, the check-in date is in the past.
         if form.check_in == quote.stay.check_in().to_string()
             && let Ok(check_out) = form.check_out.parse::<Date>()
-            && let Ok(stay) = Stay::new(quote.stay.check_in(), check_out)
+            && let Ok(stay) = StayDates::new(quote.stay.check_in(), check_out)
         {
             form.stay = Some(stay);
             form.errors.insert("dates", String::new());
@@ -176,7 +176,7 @@ fn next_friday(from: Date) -> Date {
     from.plus_days(days)
 }
 
-fn stay(check_in: &str, check_out: &str, today: Date, locale: Locale) -> Result<Stay, String> {
+fn stay(check_in: &str, check_out: &str, today: Date, locale: Locale) -> Result<StayDates, String> {
     let date = |text: &str, missing: &str| {
         // jiff also parses dates with times, which are refused here.
         let plain = text.len() == 10 && text.bytes().all(|byte| byte.is_ascii_digit() || byte == b'-');
@@ -191,9 +191,9 @@ fn stay(check_in: &str, check_out: &str, today: Date, locale: Locale) -> Result<
     if to > today.plus_days(HORIZON_DAYS) {
         return Err(text!(locale, "search-horizon"));
     }
-    Stay::new(from, to).map_err(|error| match error {
+    StayDates::new(from, to).map_err(|error| match error {
         domain::StayError::Backwards => text!(locale, "search-order"),
-        domain::StayError::TooLong => text!(locale, "search-too-long", max = Stay::NIGHTS_MAX),
+        domain::StayError::TooLong => text!(locale, "search-too-long", max = StayDates::NIGHTS_MAX),
     })
 }
 

@@ -134,12 +134,8 @@ impl Current {
         files.remove_staged()?;
         let trees = open_trees(&backend, record.which)?;
         let size = backend.run(|db| db.get(SIZE))?;
-        let size = match size.and_then(|size| Some(i64::from_le_bytes(size.as_ref().try_into().ok()?))) {
-            Some(size) => size,
-            // An older program has written it. About a quarter of sled's file are rows.
-            None => backend.run(sled::Db::size_on_disk)? as i64 / 4,
-        };
-        let bytes = Arc::new(AtomicI64::new(size));
+        let size = size.and_then(|size| Some(i64::from_le_bytes(size.as_ref().try_into().ok()?)));
+        let bytes = Arc::new(AtomicI64::new(size.unwrap_or(0)));
         let frozen = frozen.transpose()?;
         let current =
             Self { backend, which: record.which, trees, bytes, frozen, files, cache: Arc::default() };

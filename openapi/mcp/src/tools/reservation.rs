@@ -27,6 +27,7 @@ pub(super) struct Stored {
     pub guest: Guest,
     pub total: Money,
     paid: Money,
+    balance: Money,
     refund_if_cancelled_now: Money,
     cancellation: Cancellation,
     pub hold_expires_at: Option<String>,
@@ -51,7 +52,7 @@ struct Refund {
 pub(super) enum Status {
     /// Reserved and not paid yet.
     Held,
-    /// Paid.
+    /// Paid, or to be paid at the hotel.
     Confirmed,
     CheckedIn,
     CheckedOut,
@@ -88,6 +89,8 @@ pub(super) struct Reservation {
     /// The price, taxes included.
     total: String,
     paid: String,
+    /// The amount that is left to pay, with any taxes that are due at the hotel. Negative if it is owed to the guest.
+    balance: String,
     /// A held room is released at this instant unless it is paid.
     #[serde(skip_serializing_if = "Option::is_none")]
     hold_expires_at: Option<String>,
@@ -143,6 +146,7 @@ impl Stored {
             guest: self.guest.name,
             total: self.total.text(),
             paid: self.paid.text(),
+            balance: self.balance.text(),
             hold_expires_at: self.hold_expires_at,
             refund: self.refund.map(|refund| format!("{} ({})", refund.amount.text(), refund.status)),
         }

@@ -511,6 +511,9 @@ pub struct EventObject {
     /// The amount of a payment or refund.
     #[serde(rename = "amount", skip_serializing_if = "Option::is_none")]
     pub amount: Option<models::Money>,
+    /// The balance of a reservation.
+    #[serde(rename = "balance", skip_serializing_if = "Option::is_none")]
+    pub balance: Option<models::Balance>,
     /// The check-in date of a reservation.
     #[serde(rename = "check_in", skip_serializing_if = "Option::is_none")]
     pub check_in: Option<String>,
@@ -2646,7 +2649,7 @@ crate::values::open_enum! {
 /// One room of a reservation.
 #[derive(Debug, Clone, Default, PartialEq, Serialize, Deserialize)]
 pub struct ReservationStay {
-    /// The number of adults. The reservation's guests are spread evenly over its rooms.
+    /// The number of adults. The guests of an offer are spread evenly over its rooms.
     #[serde(rename = "adults")]
     pub adults: i32,
     /// The date of its first night.
@@ -2658,7 +2661,7 @@ pub struct ReservationStay {
     /// The age of each child.
     #[serde(rename = "children")]
     pub children: Vec<i32>,
-    /// Unique within the reservation.
+    /// Unique within the reservation. A change keeps the ids of the rooms that it keeps.
     #[serde(rename = "id")]
     pub id: String,
     /// Its nights; after an early departure, the nights stayed.
@@ -2972,12 +2975,15 @@ crate::values::open_enum! {
 /// A night in one room.
 #[derive(Debug, Clone, Default, PartialEq, Serialize, Deserialize)]
 pub struct StayNight {
-    /// An equal share of the night's price for all rooms, in minor units, without the taxes that are added.
+    /// The price of the room, in minor units, without the taxes that are added.
     #[serde(rename = "amount")]
     pub amount: i64,
     /// The date on which it begins.
     #[serde(rename = "date")]
     pub date: String,
+    /// The rate plan.
+    #[serde(rename = "rate_plan_id")]
+    pub rate_plan_id: String,
     /// The room type.
     #[serde(rename = "room_type_id")]
     pub room_type_id: String,

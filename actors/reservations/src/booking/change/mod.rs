@@ -7,14 +7,13 @@ pub(crate) mod terms;
 use contracts::HotelTask;
 use contracts::reservations::{
     AdmissionEnd, ChangeStatus, ChangeStay, ChangedReservation, PreviewChange, Quote, Refusal, Reservation,
-    Status, StayChange, TimelineEvent, WithdrawChange,
+    State, Status, StayChange, TimelineEvent, WithdrawChange,
 };
 use group::Turn;
 use protocol::Timestamp;
 
 use self::terms::{check_dates, open_for};
 use super::cancel::Caller;
-use super::hold::check_quote;
 use super::{
     cancel_open_payment, confirm, end_admission, find_expected, find_visible, invite_to_review, mail, record,
     save,
@@ -42,10 +41,9 @@ pub(crate) fn change_stay(
         return Ok(ChangedReservation { reservation: found, change });
     }
     let mut reservation = find_expected(turn, id, expect)?;
-    check_quote(&quote, &reservation.owner)?;
-    let clock = HotelClock::of(turn, reservation.hotel());
+    let clock = HotelClock::of(turn, reservation.hotel);
     let now = clock.now;
-    let by_staff = contracts::staff_may(turn.caller(), reservation.hotel(), HotelTask::Bookings);
+    let by_staff = contracts::staff_may(turn.caller(), reservation.hotel, HotelTask::Bookings);
     let caller = Caller { principal: turn.caller(), is_staff: by_staff };
     let mut change = terms::terms(
         caller,
@@ -54,7 +52,7 @@ pub(crate) fn change_stay(
         now,
     )?;
     let waits = change.payable > 0;
-    let is_held = reservation.status == Status::Held;
+    let is_held = reservation.status() == Status::Held;
     // Callers who manage the hotel could close its nights anyway.
     if (waits || is_held) && admission.is_none() && !by_staff {
         return Err(Refusal::NotAdmitted);
@@ -63,27 +61,34 @@ pub(crate) fn change_stay(
         return Err(Refusal::TooManyChanges { limit: CHANGES_MAX });
     }
     let before = taken::of_reservation(&reservation);
-    let new = taken::of_quote(&change.quote);
+    let new = taken::after_change(&reservation, &change.quote);
     check_sold(turn, &reservation, &before, &change.quote, now)?;
-    let after = if waits { taken::of_both(&taken::of_quote(&reservation.quote), &new) } else { new };
-    taken::check(turn, &before, &after, Posting::at(turn, &reservation, now).today)?;
+    let after = if waits { taken::of_both(&taken::of_nights(reservation.nights()), &new) } else { new };
+    let today = Posting::at(turn, &reservation, now).today;
+    // The hotel's day has ended since the offer was made.
+    if change.quote.nights_over != past_nights::count(&reservation, change.quote.stay, today) {
+        return Err(Refusal::OfferExpired);
+    }
+    taken::check(turn, &before, &after, today)?;
     // No writes above this line, no refusals below it.
-    taken::exchange(turn, reservation.hotel(), &before, &after, now);
+    taken::exchange(turn, reservation.hotel, &before, &after, now);
     if is_held {
         // The rooms are counted once.
-        if let Some(former) = admission.and_then(|new| reservation.admission.replace(new)) {
-            end_admission(turn, id, reservation.owner.clone(), former, AdmissionEnd::Refused);
+        if let State::Held { admission: counted, .. } = &mut reservation.state
+            && let Some(former) = admission.and_then(|new| counted.replace(new))
+        {
+            end_admission(turn, id, reservation.owner.subject().into_owned(), former, AdmissionEnd::Refused);
         }
         change.status = ChangeStatus::Done;
-        change_hold(turn, &mut reservation, change.quote.clone(), now);
+        change_hold(turn, &mut reservation, &change.quote, now);
         return Ok(ChangedReservation { reservation: save(turn, reservation, now), change });
     }
     pending::give_up(turn, &mut reservation, now);
+    let total = reservation.booked_total();
     let changes = &mut reservation.changes;
     changes.number += 1;
     // The total that the hotel agreed to is the baseline for later changes by the guest.
-    changes.agreed_total =
-        if by_staff { None } else { changes.agreed_total.or(Some(reservation.quote.total)) };
+    changes.agreed_total = if by_staff { None } else { changes.agreed_total.or(Some(total)) };
     let admission = admission.map(|admission| (turn.caller().effective_subject().to_owned(), admission));
     if waits {
         pending::begin(turn, &mut reservation, change, admission);
@@ -108,7 +113,7 @@ pub(crate) fn withdraw_change(
         return Ok(reservation);
     }
     // No writes above this line, no refusals below it.
-    let now = HotelClock::of(turn, reservation.hotel()).now;
+    let now = HotelClock::of(turn, reservation.hotel).now;
     pending::end(turn, &mut reservation, now);
     Ok(save(turn, reservation, now))
 }
@@ -116,10 +121,7 @@ pub(crate) fn withdraw_change(
 /// The change that this very quote has made, or that waits for its payment.
 fn made(reservation: &Reservation, quote: &Quote) -> Option<StayChange> {
     let made = reservation.change()?;
-    let is_current =
-        made.status == ChangeStatus::AwaitingPayment || terms::is_same(&reservation.quote, &made.quote);
-    (is_current && made.quote.expires_at == quote.expires_at && terms::is_same(&made.quote, quote))
-        .then(|| made.clone())
+    (made.quote.expires_at == quote.expires_at && terms::is_same(&made.quote, quote)).then(|| made.clone())
 }
 
 /// Refuses stays that are not on sale. An offer guarantees the price, not that the hotel still sells these nights.
@@ -132,8 +134,7 @@ fn check_sold(
 ) -> Result<(), Refusal> {
     let facts = turn.get(&ROOMS, &quote.room_type).filter(|facts| facts.hotel == quote.hotel);
     let facts = facts.ok_or(Refusal::NoSuchRoomType)?;
-    if now > quote.expires_at || quote.currency != facts.currency || quote.currency != reservation.currency()
-    {
+    if now > quote.expires_at || quote.currency != facts.currency || quote.currency != reservation.currency {
         return Err(Refusal::OfferExpired);
     }
     // The guest keeps a rate that has gone off sale since.
@@ -156,14 +157,14 @@ fn check_sold(
 fn change_hold(
     turn: &mut Turn<'_, Reservations>,
     reservation: &mut Reservation,
-    quote: Quote,
+    quote: &Quote,
     now: Timestamp,
 ) {
     cancel_open_payment(turn, reservation);
     reservation.open_payment = None;
-    reservation.quote = quote;
+    reservation.accept(quote);
     record(reservation, now, TimelineEvent::StayChanged);
-    if reservation.quote.total == 0 {
+    if quote.total == 0 {
         confirm(turn, reservation, now);
     }
 }
@@ -177,9 +178,9 @@ fn take_effect(
     now: Timestamp,
 ) {
     let place =
-        |reservation: &Reservation| (reservation.hotel(), reservation.stay().check_in(), reservation.id);
+        |reservation: &Reservation| (reservation.hotel, reservation.dates().check_in(), reservation.id);
     turn.remove(&BY_HOTEL, &place(reservation));
-    let ends_earlier = change.quote.stay.check_out() < reservation.stay().check_out();
+    let ends_earlier = change.quote.stay.check_out() < reservation.dates().check_out();
     let (posting, since) = (Posting::at(turn, reservation, now), reservation.folio.lines.len());
     terms::post(reservation, &change, posting);
     if let Some(payment) = change.payment {

@@ -22,7 +22,7 @@ pub(super) fn begin(
     change: StayChange,
     admission: Option<(String, AdmissionId)>,
 ) {
-    let clock = HotelClock::of(turn, reservation.hotel());
+    let clock = HotelClock::of(turn, reservation.hotel);
     let expires_at = clock.now.plus_secs(turn.get(&SETTINGS, &0).unwrap_or_default().hold_secs.into());
     let change = StayChange { status: ChangeStatus::AwaitingPayment, expires_at: Some(expires_at), ..change };
     reservation.changes.pending = Some(Box::new(PendingChange { change, extended: false, admission }));
@@ -33,9 +33,9 @@ pub(super) fn begin(
 /// Ends the change that waits, if there is one, and releases the rooms that only the new stay needs.
 pub(crate) fn end(turn: &mut Turn<'_, Reservations>, reservation: &mut Reservation, now: Timestamp) {
     let Some(change) = reservation.pending_change() else { return };
-    let old = taken::of_quote(&reservation.quote);
-    let both = taken::of_both(&old, &taken::of_quote(&change.quote));
-    taken::exchange(turn, reservation.hotel(), &both, &old, now);
+    let old = taken::of_nights(reservation.nights());
+    let both = taken::of_both(&old, &taken::after_change(reservation, &change.quote));
+    taken::exchange(turn, reservation.hotel, &both, &old, now);
     give_up(turn, reservation, now);
 }
 
@@ -65,9 +65,9 @@ pub(crate) fn pay(
     let Some(pending) = reservation.changes.pending.take_if(|pending| is_paid(&pending.change)) else {
         return false;
     };
-    let new = taken::of_quote(&pending.change.quote);
-    let both = taken::of_both(&taken::of_quote(&reservation.quote), &new);
-    taken::exchange(turn, reservation.hotel(), &both, &new, now);
+    let new = taken::after_change(reservation, &pending.change.quote);
+    let both = taken::of_both(&taken::of_nights(reservation.nights()), &new);
+    taken::exchange(turn, reservation.hotel, &both, &new, now);
     if let Some((owner, admission)) = pending.admission {
         end_admission(turn, reservation.id, owner, admission, AdmissionEnd::Paid);
     }

@@ -9,10 +9,12 @@ use contracts::reservations::{
     CancelledBy, ChangeStatus, FeeKind, InvalidField, Policy, PreviewChange, Quote, Refusal, Reservation,
     Status, StayChange, TimelineEvent,
 };
-use domain::{Date, Stay};
+use domain::{Date, StayDates};
 use protocol::Timestamp;
 
+use super::past_nights;
 use crate::booking::cancel::{Caller, cancelled_by, checked_fee};
+use crate::booking::hold::check_quote;
 use crate::folio::Posting;
 use crate::inventory::booking_window::BookingWindow;
 use crate::inventory::calendar::Calendar;
@@ -29,14 +31,18 @@ pub(crate) fn terms(
     now: Timestamp,
 ) -> Result<StayChange, Refusal> {
     let PreviewChange { mut quote, penalty, keep_price, .. } = request;
-    if quote.hotel != reservation.hotel() {
+    check_quote(&quote, quote.stay.length())?;
+    if quote.hotel != reservation.hotel {
         return Err(Refusal::Invalid(InvalidField::OfferOfOtherHotel));
     }
-    if keep_price && (!caller.is_staff || penalty.is_some() || reservation.status == Status::Held) {
+    if keep_price && (!caller.is_staff || penalty.is_some() || reservation.status() == Status::Held) {
         return Err(Refusal::Invalid(InvalidField::KeepPrice));
     }
     let by_hotel = keep_price || cancelled_by(caller, reservation, penalty)? == CancelledBy::Hotel;
-    let old = &reservation.quote;
+    let old = &reservation.as_quote();
+    if !past_nights::are_kept(&quote, old) {
+        return Err(Refusal::OfferExpired);
+    }
     if is_same(old, &quote) {
         return Err(Refusal::NothingChanges);
     }
@@ -44,7 +50,7 @@ pub(crate) fn terms(
     let cheaper = old.fee_base() - quote.fee_base();
     let pays_later =
         reservation.has_event(TimelineEvent::PayAtHotel) && reservation.totals().due_for_stay > 0;
-    let fee = match reservation.status {
+    let fee = match reservation.status() {
         Status::Held if penalty.is_some_and(|fee| fee.amount != 0) => {
             return Err(Refusal::Invalid(InvalidField::FeeOfHold));
         }
@@ -89,8 +95,12 @@ pub(crate) fn terms(
 
 /// Gives a reservation the new stay, and its folio the difference.
 pub(super) fn post(reservation: &mut Reservation, change: &StayChange, posting: Posting) {
-    reservation.quote = change.quote.clone();
-    posting.nights(&mut reservation.folio, &change.quote);
+    let from = match change.quote.nights_over {
+        0 => change.quote.stay.check_in().min(reservation.dates().check_in()),
+        _ => change.quote.first_open_night(),
+    };
+    reservation.accept(&change.quote);
+    posting.nights(reservation, from);
     posting.fee(&mut reservation.folio, FeeKind::Change, change.penalty);
     posting.discount(&mut reservation.folio, change.discount);
 }
@@ -101,15 +111,14 @@ fn check_guests_change(
     pays_later: bool,
     now: Timestamp,
 ) -> Result<(), Refusal> {
-    let old = &reservation.quote;
-    let until = old.policy.guest_until;
+    let (dates, until) = (reservation.dates(), reservation.policy.guest_until);
     if now > until {
         return Err(Refusal::TooLateToChange { until });
     }
-    if !old.policy.is_free_at(now) && !contains(old.stay, quote.stay) && !contains(quote.stay, old.stay) {
+    if !reservation.policy.is_free_at(now) && !contains(dates, quote.stay) && !contains(quote.stay, dates) {
         return Err(Refusal::DatesAreFixed);
     }
-    let agreed = reservation.changes.agreed_total.unwrap_or(old.total);
+    let agreed = reservation.changes.agreed_total.unwrap_or(reservation.booked_total());
     if pays_later && quote.total > agreed.saturating_mul(UNPAID_GROWTH_MAX) {
         return Err(Refusal::UnpaidGrowsTooMuch);
     }
@@ -161,29 +170,29 @@ pub(crate) fn is_same(one: &Quote, other: &Quote) -> bool {
 
 /// The policy after a change to `quote` at `now`. Once a fee is due, only the hotel can lift it, by choosing another rate plan.
 pub(crate) fn policy(reservation: &Reservation, quote: &Quote, by_hotel: bool, now: Timestamp) -> Policy {
-    let (old, new) = (&reservation.quote, quote.policy);
-    if reservation.status == Status::Held
-        || old.policy.is_free_at(now)
-        || (by_hotel && quote.rate_plan != old.rate_plan)
+    let (old, new) = (reservation.policy, quote.policy);
+    if reservation.status() == Status::Held
+        || old.is_free_at(now)
+        || (by_hotel && quote.rate_plan != reservation.rate_plan())
     {
         return new;
     }
-    let penalty_percent = new.penalty_percent.max(old.policy.penalty_percent);
+    let penalty_percent = new.penalty_percent.max(old.penalty_percent);
     Policy { free_until: None, penalty_percent, ..new }
 }
 
-fn contains(outer: Stay, inner: Stay) -> bool {
+fn contains(outer: StayDates, inner: StayDates) -> bool {
     outer.check_in() <= inner.check_in() && inner.check_out() <= outer.check_out()
 }
 
 /// Refuses dates that cannot be booked. A check-in date that stays the same may be in the past.
 pub(crate) fn check_dates(
     reservation: &Reservation,
-    stay: Stay,
+    stay: StayDates,
     window: BookingWindow,
 ) -> Result<(), Refusal> {
-    let check_in = reservation.stay().check_in();
-    if stay.check_in() != check_in && reservation.status != Status::CheckedIn {
+    let check_in = reservation.dates().check_in();
+    if stay.check_in() != check_in && reservation.status() != Status::CheckedIn {
         return window.check(stay);
     }
     let earliest = window.today.max(check_in.plus_days(1));
@@ -199,10 +208,10 @@ pub(crate) fn open_for(
     calendar: &mut Calendar,
     own: &Taken,
     reservation: &Reservation,
-    stay: Stay,
+    stay: StayDates,
     today: Date,
 ) {
-    let (old, in_house) = (reservation.stay(), reservation.status == Status::CheckedIn);
+    let (old, in_house) = (reservation.dates(), reservation.status() == Status::CheckedIn);
     for night in stay.nights() {
         // A night that is over stays in the rooms that it had.
         if night < today {

@@ -4,8 +4,8 @@ use std::collections::BTreeSet;
 use std::sync::LazyLock;
 
 use domain::{
-    Cancellation, Currency, HotelId, HotelProfile, HotelTimes, Percent, RatePlanId, RatePlanProfile,
-    RoomTypeId, RoomTypeProfile, Season, TaxRule, TimeOfDay,
+    Cancellation, Currency, Hotel, HotelId, HotelTimes, Percent, RatePlan, RatePlanId, RoomType, RoomTypeId,
+    Season, TaxRule, TimeOfDay,
 };
 
 use super::input::{
@@ -30,7 +30,7 @@ const AMOUNT_MAX: i64 = 1_000_000_000_000;
 ///
 /// # Errors
 /// Every invalid field; a city that is unknown or far from the coordinates.
-pub(crate) fn validate(new: &PropertyCreate) -> Result<HotelProfile, Vec<Fault>> {
+pub(crate) fn validate(new: &PropertyCreate) -> Result<Hotel, Vec<Fault>> {
     let mut check = Check::default();
     let valid_coordinates =
         (-90.0..=90.0).contains(&new.latitude) && (-180.0..=180.0).contains(&new.longitude);
@@ -40,7 +40,7 @@ pub(crate) fn validate(new: &PropertyCreate) -> Result<HotelProfile, Vec<Fault>>
     let details = check.details(new);
     let room_types = check.room_types(HotelId::of_reference(&new.reference), &new.room_types);
     let details = check.result(details)?;
-    Ok(HotelProfile { room_types, ..details })
+    Ok(Hotel { room_types, ..details })
 }
 
 /// Validates the description of a hotel after a change, without its room types. Its location cannot be changed and is not
@@ -48,7 +48,7 @@ pub(crate) fn validate(new: &PropertyCreate) -> Result<HotelProfile, Vec<Fault>>
 ///
 /// # Errors
 /// Every invalid field.
-pub(crate) fn validate_details(new: &PropertyCreate) -> Result<HotelProfile, Vec<Fault>> {
+pub(crate) fn validate_details(new: &PropertyCreate) -> Result<Hotel, Vec<Fault>> {
     let mut check = Check::default();
     let details = check.details(new);
     check.result(details)
@@ -61,7 +61,7 @@ pub(crate) fn validate_details(new: &PropertyCreate) -> Result<HotelProfile, Vec
 pub(crate) fn validate_room_type(
     hotel: HotelId,
     new: &PropertyRoomTypeCreate,
-) -> Result<RoomTypeProfile, Vec<Fault>> {
+) -> Result<RoomType, Vec<Fault>> {
     let mut check = Check::default();
     let room_type = check.room_type("", hotel, new);
     check.result(Some(room_type))
@@ -74,7 +74,7 @@ pub(crate) fn validate_room_type(
 pub(crate) fn validate_room_type_details(
     hotel: HotelId,
     new: &PropertyRoomTypeCreate,
-) -> Result<RoomTypeProfile, Vec<Fault>> {
+) -> Result<RoomType, Vec<Fault>> {
     let mut check = Check::default();
     let room_type = check.room_type_details("", hotel, new);
     check.result(Some(room_type))
@@ -91,7 +91,7 @@ impl Check {
         value.filter(|_| self.faults.is_empty()).ok_or(self.faults)
     }
 
-    fn details(&mut self, new: &PropertyCreate) -> Option<HotelProfile> {
+    fn details(&mut self, new: &PropertyCreate) -> Option<Hotel> {
         let check = self;
         check.text("/reference", &new.reference, 1, 100);
         check.text("/name", &new.name, 1, 120);
@@ -144,7 +144,7 @@ impl Check {
             tourist_taxes::check(new.tourist_taxes.clone().unwrap_or_default(), &mut check.faults);
         let amenities: BTreeSet<_> =
             new.amenities.iter().map(|amenity| amenity.trim().to_lowercase()).collect();
-        Some(HotelProfile {
+        Some(Hotel {
             id: HotelId::of_reference(&new.reference),
             reference: new.reference.clone(),
             name: new.name.trim().to_owned(),
@@ -242,7 +242,7 @@ impl Check {
         rules
     }
 
-    fn room_types(&mut self, hotel: HotelId, room_types: &[PropertyRoomTypeCreate]) -> Vec<RoomTypeProfile> {
+    fn room_types(&mut self, hotel: HotelId, room_types: &[PropertyRoomTypeCreate]) -> Vec<RoomType> {
         self.that("/room_types", (1..=ROOM_TYPES_MAX).contains(&room_types.len()), "1 to 50");
         self.unique_names("/room_types", room_types.iter().map(|room_type| room_type.name.as_str()));
         self.unique_references("/room_types", room_types.iter().map(|room_type| &room_type.reference));
@@ -252,12 +252,7 @@ impl Check {
             .collect()
     }
 
-    fn room_type(
-        &mut self,
-        pointer: &str,
-        hotel: HotelId,
-        room_type: &PropertyRoomTypeCreate,
-    ) -> RoomTypeProfile {
+    fn room_type(&mut self, pointer: &str, hotel: HotelId, room_type: &PropertyRoomTypeCreate) -> RoomType {
         let details = self.room_type_details(pointer, hotel, room_type);
         let plans = &room_type.rate_plans;
         self.that(&format!("{pointer}/rate_plans"), (1..=RATE_PLANS_MAX).contains(&plans.len()), "1 to 20");
@@ -265,7 +260,7 @@ impl Check {
         self.unique_references(&format!("{pointer}/rate_plans"), plans.iter().map(|plan| &plan.reference));
         let numbered = plans.iter().enumerate();
         let plan = |(index, plan)| self.plan(&format!("{pointer}/rate_plans/{index}"), details.id, plan);
-        RoomTypeProfile { rate_plans: numbered.map(plan).collect(), ..details }
+        RoomType { rate_plans: numbered.map(plan).collect(), ..details }
     }
 
     fn room_type_details(
@@ -273,7 +268,7 @@ impl Check {
         pointer: &str,
         hotel: HotelId,
         room_type: &PropertyRoomTypeCreate,
-    ) -> RoomTypeProfile {
+    ) -> RoomType {
         self.text(&format!("{pointer}/name"), &room_type.name, 1, 80);
         self.that(&format!("{pointer}/sleeps"), (1..=20).contains(&room_type.sleeps), "1 to 20");
         self.that(&format!("{pointer}/rooms"), room_type.rooms <= ROOMS_PER_TYPE_MAX, "0 to 100000");
@@ -283,7 +278,7 @@ impl Check {
         }
         let name = room_type.name.trim().to_owned();
         let reference = room_type.reference.as_ref().map(|reference| reference.trim().to_owned());
-        RoomTypeProfile {
+        RoomType {
             id: match &reference {
                 Some(reference) => RoomTypeId::of_reference(hotel, reference),
                 None => RoomTypeId::of_name(hotel, &name),
@@ -312,12 +307,7 @@ impl Check {
         }
     }
 
-    fn plan(
-        &mut self,
-        pointer: &str,
-        room_type: RoomTypeId,
-        plan: &PropertyRatePlanCreate,
-    ) -> RatePlanProfile {
+    fn plan(&mut self, pointer: &str, room_type: RoomTypeId, plan: &PropertyRatePlanCreate) -> RatePlan {
         self.text(&format!("{pointer}/name"), &plan.name, 1, 80);
         if let Some(reference) = &plan.reference {
             self.text(&format!("{pointer}/reference"), reference, 1, 100);
@@ -339,7 +329,7 @@ impl Check {
         self.that(&format!("{pointer}/cancellation/penalty_percent"), penalty_percent <= 100, "0 to 100");
         let name = plan.name.trim().to_owned();
         let reference = plan.reference.as_ref().map(|reference| reference.trim().to_owned());
-        RatePlanProfile {
+        RatePlan {
             id: match &reference {
                 Some(reference) => RatePlanId::of_reference(room_type, reference),
                 None => RatePlanId::of_name(room_type, &name),

@@ -171,8 +171,8 @@ impl From<&domain::Season> for SeasonFactors {
 }
 
 /// The description of a stored hotel, to be changed and validated like a new one.
-impl From<&domain::HotelProfile> for PropertyCreate {
-    fn from(hotel: &domain::HotelProfile) -> Self {
+impl From<&domain::Hotel> for PropertyCreate {
+    fn from(hotel: &domain::Hotel) -> Self {
         Self {
             reference: hotel.reference.clone(),
             name: hotel.name.clone(),
@@ -202,8 +202,8 @@ impl From<&domain::HotelProfile> for PropertyCreate {
     }
 }
 
-impl From<&domain::RoomTypeProfile> for PropertyRoomTypeCreate {
-    fn from(room_type: &domain::RoomTypeProfile) -> Self {
+impl From<&domain::RoomType> for PropertyRoomTypeCreate {
+    fn from(room_type: &domain::RoomType) -> Self {
         Self {
             reference: room_type.reference.clone(),
             name: room_type.name.clone(),
@@ -216,8 +216,8 @@ impl From<&domain::RoomTypeProfile> for PropertyRoomTypeCreate {
     }
 }
 
-impl From<&domain::RatePlanProfile> for PropertyRatePlanCreate {
-    fn from(plan: &domain::RatePlanProfile) -> Self {
+impl From<&domain::RatePlan> for PropertyRatePlanCreate {
+    fn from(plan: &domain::RatePlan) -> Self {
         Self {
             reference: plan.reference.clone(),
             name: plan.name.clone(),

@@ -5,7 +5,7 @@ mod input;
 mod read;
 mod tourist_taxes;
 
-use domain::HotelProfile;
+use domain::Hotel;
 
 pub(crate) use check::{validate, validate_details, validate_room_type, validate_room_type_details};
 pub(crate) use input::{
@@ -30,13 +30,13 @@ pub struct Fault {
 #[derive(Debug, Clone)]
 pub struct Description {
     /// As a new hotel, with defaults for the members that the line lacks.
-    pub hotel: HotelProfile,
+    pub hotel: Hotel,
     line: PropertyCreate,
 }
 
 impl Description {
     /// The stored hotel after the import. Settings that staff usually enter at the desk stay as they are unless the line has them.
-    pub(crate) fn applied_to(&self, stored: &HotelProfile) -> HotelProfile {
+    pub(crate) fn applied_to(&self, stored: &Hotel) -> Hotel {
         let (line, mut hotel) = (&self.line, self.hotel.clone());
         if line.check_in_time.is_none() {
             hotel.times.check_in = stored.times.check_in;
@@ -132,7 +132,7 @@ mod tests {
         let mut line = good();
         (line["check_in_time"], line["phone"], line["vat_id"]) = (json!("15:30"), json!(" "), json!(""));
         let times = domain::HotelTimes { check_in: "15:30".parse().unwrap(), ..stored.times };
-        assert_eq!(imported(line), HotelProfile { times, phone: None, vat_id: None, ..stored.clone() });
+        assert_eq!(imported(line), Hotel { times, phone: None, vat_id: None, ..stored.clone() });
     }
 
     #[test]

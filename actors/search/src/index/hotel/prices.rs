@@ -1,12 +1,12 @@
 //! Prices that few searches need: of rate plans with a condition, with taxes that are not flat, and of single nights.
 
 use contracts::search::NightPrice;
-use domain::{Currency, Date, Stay, pricing, tourist_tax};
+use domain::{Currency, Date, StayDates, pricing, tourist_tax};
 
-use super::{CheapestOffer, Hotel, Plan, Room};
+use super::{CheapestOffer, IndexedHotel, Plan, Room};
 use crate::index::{StayQuery, stay_query};
 
-impl Hotel {
+impl IndexedHotel {
     /// The cheapest available offer for a stay with a rate plan that `suits`.
     pub fn cheapest_with(&self, query: &StayQuery, suits: impl Fn(&Plan) -> bool) -> Option<CheapestOffer> {
         let rooms = self.rooms.iter().enumerate().filter(|(_, room)| room.takes(query.guests, query.rooms));
@@ -53,7 +53,7 @@ impl Hotel {
     /// The lowest price of a night, and the restrictions of its day.
     pub fn night(&self, date: Date, guests: u32, rooms: u32, children: &[u8]) -> NightPrice {
         let mut night = NightPrice { date, price: None, min_stay: None, departure: false };
-        let Ok(stay) = Stay::new(date, date.plus_days(1)) else { return night };
+        let Ok(stay) = StayDates::new(date, date.plus_days(1)) else { return night };
         let query = StayQuery { children: children.to_vec(), ..StayQuery::new(stay, guests, rooms) };
         for room in self.rooms.iter().filter(|room| room.takes(guests, rooms)) {
             let day = room.calendar.day(date.0);

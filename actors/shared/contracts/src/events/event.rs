@@ -3,7 +3,7 @@
 
 use domain::{
     Currency, Date, EndpointId, EventId, HotelId, Money, PaymentId, RatePlanId, RefundId, ReservationId,
-    RoomTypeId, Stay, UserId,
+    RoomTypeId, StayDates, UserId,
 };
 use protocol::Timestamp;
 use serde::{Deserialize, Serialize};
@@ -150,7 +150,7 @@ pub struct ReservationChange {
     pub hotel: HotelId,
     pub room_type: RoomTypeId,
     pub rate_plan: RatePlanId,
-    pub stay: Stay,
+    pub stay: StayDates,
     pub rooms: u32,
     pub guests: u32,
     pub total: Money,
@@ -165,28 +165,32 @@ pub struct ReservationChange {
     pub hold_expires_at: Option<Timestamp>,
     pub created_at: Timestamp,
     pub updated_at: Timestamp,
+    /// [`Totals::balance`](crate::reservations::Totals::balance), in minor units.
+    pub balance: i64,
 }
 
 impl From<&Reservation> for ReservationChange {
     fn from(reservation: &Reservation) -> Self {
+        let totals = reservation.totals();
         Self {
             id: reservation.id,
             version: reservation.version,
-            status: reservation.status,
-            hotel: reservation.hotel(),
+            status: reservation.status(),
+            hotel: reservation.hotel,
             room_type: reservation.room_type(),
             rate_plan: reservation.rate_plan(),
-            stay: reservation.stay(),
-            rooms: reservation.quote.rooms,
-            guests: reservation.quote.guests,
+            stay: reservation.dates(),
+            rooms: reservation.rooms(),
+            guests: reservation.guests(),
             total: reservation.total(),
-            paid: reservation.paid(),
+            paid: totals.paid,
             payment: reservation.open_payment.or(reservation.first_payment()),
-            owner: reservation.owner.clone(),
+            owner: reservation.owner.subject().into_owned(),
             reference: reservation.reference.clone(),
-            hold_expires_at: reservation.hold_expires_at,
+            hold_expires_at: reservation.hold_expires_at(),
             created_at: reservation.created_at,
             updated_at: reservation.updated_at,
+            balance: totals.balance,
         }
     }
 }

@@ -36,8 +36,8 @@ pub struct Payable {
     pub hotel_vat_id: Option<String>,
     /// The part of the amount that is for fees, in minor units.
     pub fee: i64,
-    /// The rooms of the nights before each date, as [`rooms_text`], if they were others.
-    pub earlier_rooms: Vec<(Date, String)>,
+    /// The nights that were spent in other rooms, each with its [`rooms_text`].
+    pub other_rooms: Vec<(Date, String)>,
 }
 
 impl Payable {

@@ -4,7 +4,7 @@ use domain::{Date, PaymentId, TaxAmount};
 use protocol::Timestamp;
 use serde::{Deserialize, Serialize};
 
-use super::{Refund, RefundStatus, Reservation, Status};
+use super::{Reservation, Status};
 use crate::payments::RefundSums;
 
 /// Charges and payments, in the order of their posting. Lines are only appended: a correction is a reversing line.
@@ -73,6 +73,34 @@ pub struct ReceivedPayment {
     pub refunds: RefundSums,
 }
 
+/// The status of a reservation's refunds.
+#[derive(Debug, Clone, Copy, PartialEq, Eq, Serialize, Deserialize)]
+pub enum RefundStatus {
+    Pending,
+    Succeeded,
+    /// The bank could not refund the money, possibly after the refund had succeeded. Staff has to resolve it.
+    Failed,
+}
+
+impl RefundStatus {
+    /// The name in REST responses and on pages.
+    pub const fn as_str(self) -> &'static str {
+        match self {
+            Self::Pending => "pending",
+            Self::Succeeded => "succeeded",
+            Self::Failed => "failed",
+        }
+    }
+}
+
+/// The state of a reservation's refunds.
+#[derive(Debug, Clone, Copy, PartialEq, Eq, Serialize, Deserialize)]
+pub struct Refund {
+    /// Minor units: the failed amount, else the pending amount, else the refunded total.
+    pub amount: i64,
+    pub status: RefundStatus,
+}
+
 /// The money of a reservation, in minor units.
 #[derive(Debug, Clone, Copy, Default, PartialEq, Eq)]
 pub struct Totals {
@@ -101,6 +129,11 @@ impl FolioItem {
     /// Whether it is neither a payment nor a refund.
     pub const fn is_charge(&self) -> bool {
         !matches!(self, Self::Payment(_) | Self::Refund(_))
+    }
+
+    /// Whether it is part of the reservation's total: a night, or a tax that is not paid at the hotel.
+    pub const fn is_in_total(&self) -> bool {
+        self.is_of_night() && !self.is_tax_at_hotel()
     }
 
     pub const fn is_tax_at_hotel(&self) -> bool {
@@ -135,8 +168,13 @@ impl Folio {
 
     /// The taxes in the lines whose item is `wanted`, added up by tax and rate.
     pub fn taxes(&self, wanted: impl Fn(&FolioItem) -> bool) -> Vec<TaxAmount> {
+        self.taxes_before(Date(i32::MAX), wanted)
+    }
+
+    /// [`Self::taxes`] of the lines whose date is before `date`.
+    pub fn taxes_before(&self, date: Date, wanted: impl Fn(&FolioItem) -> bool) -> Vec<TaxAmount> {
         let mut sums = Vec::new();
-        for line in self.lines.iter().filter(|line| wanted(&line.item)) {
+        for line in self.lines.iter().filter(|line| line.date < date && wanted(&line.item)) {
             line.taxes.iter().for_each(|tax| tax.clone().add_to(&mut sums, 1));
         }
         sums.retain(|tax| (tax.amount, tax.base) != (0, 0));
@@ -154,8 +192,8 @@ impl ReceivedPayment {
 impl Reservation {
     /// The amounts that are paid, due and refundable.
     pub fn totals(&self) -> Totals {
-        if self.status == Status::Held {
-            let total = self.quote.total;
+        if self.status() == Status::Held {
+            let total = self.total().amount;
             return Totals {
                 charges: total,
                 balance: total,
@@ -171,7 +209,7 @@ impl Reservation {
         let tax_paid = tax_paid.min(tax).min(paid);
         let (due, unpaid_stay) = (charges - paid, (charges - tax) - (paid - tax_paid));
         // Taxes that are due at the hotel are not taken out of a refund, unless the guest has left without paying them.
-        let overpaid = if self.status == Status::CheckedOut { -due } else { -unpaid_stay };
+        let overpaid = if self.status() == Status::CheckedOut { -due } else { -unpaid_stay };
         Totals {
             charges,
             paid,
@@ -195,7 +233,7 @@ impl Reservation {
 
     /// The accepted payments. A reservation that has ended without one shows those that came too late.
     fn shown_payments(&self) -> impl Iterator<Item = &ReceivedPayment> {
-        let shows_all = !self.was_paid() && !self.status.takes_rooms();
+        let shows_all = !self.was_paid() && !self.status().takes_rooms();
         self.payments.iter().filter(move |payment| payment.is_accepted || shows_all)
     }
 
@@ -216,7 +254,7 @@ impl Reservation {
 
     /// The state of the refunds; `None` if there are none. A refund that waits for the end of the hotel's day is pending.
     pub fn refund(&self) -> Option<Refund> {
-        let (mut failed, mut pending) = (0, self.refund_due_at.map_or(0, |_| self.totals().refundable));
+        let (mut failed, mut pending) = (0, self.refund_due_at().map_or(0, |_| self.totals().refundable));
         for payment in self.shown_payments() {
             failed += payment.refunds.failed;
             pending += payment.given_back() - payment.refunds.refunded - payment.refunds.failed;
@@ -239,8 +277,8 @@ impl Reservation {
 
     /// The fee of the cancellation policy at `now` for giving up nights of this price. There is none on the part that is unpaid.
     pub fn fee_for(&self, given_up: i64, now: Timestamp) -> i64 {
-        let policy = self.quote.policy;
+        let policy = self.policy;
         let percent = if policy.is_free_at(now) { 0 } else { policy.penalty_percent };
-        domain::pricing::share((given_up - self.totals().due_for_stay).max(0), percent, self.currency())
+        domain::pricing::share((given_up - self.totals().due_for_stay).max(0), percent, self.currency)
     }
 }

@@ -40,6 +40,13 @@ pub struct Modify {
     pub details: DetailsChange,
 }
 
+impl Modify {
+    /// Changes nothing.
+    pub fn new(reservation: ReservationId) -> Self {
+        Self { reservation, expect: None, guest: None, requests: None, details: DetailsChange::default() }
+    }
+}
+
 /// Cancels a reservation. A guest or partner pays the fee that the cancellation policy sets; when the hotel cancels, everything
 /// is refunded unless it sets a fee.
 #[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize, Request)]

@@ -1,6 +1,6 @@
 //! Hotels as their staff manages them.
 
-use domain::{HotelId, HotelProfile, RoomTypeProfile};
+use domain::{Hotel, HotelId, RoomType};
 use protocol::{Access, Request, Route, Timestamp};
 use serde::{Deserialize, Serialize};
 
@@ -20,7 +20,7 @@ pub const IMPORT_MAX: usize = 200;
 )]
 pub struct ImportHotels {
     /// At most [`IMPORT_MAX`].
-    pub hotels: Vec<HotelProfile>,
+    pub hotels: Vec<Hotel>,
 }
 
 /// How many hotels an import created, updated and left as they were.
@@ -39,7 +39,7 @@ pub struct Imported {
     access = Access::scopes(&[scope::HOTEL_MANAGE]),
 )]
 pub struct PutHotel {
-    pub hotel: HotelProfile,
+    pub hotel: Hotel,
     /// The value to store now.
     pub expect: Precondition,
 }
@@ -54,7 +54,7 @@ pub struct PutHotel {
 pub struct AddRoomType {
     pub hotel: HotelId,
     /// Its ids are replaced if they are in use under earlier names or references.
-    pub room_type: RoomTypeProfile,
+    pub room_type: RoomType,
     /// The version that the hotel must have.
     pub expect: Option<u32>,
 }
@@ -72,7 +72,7 @@ pub enum Precondition {
 
 /// Reads one hotel as everybody may see it: without its mail address.
 #[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize, Request)]
-#[request(reply = HotelProfile, route = Route::Slot(self.hotel.slot()), access = Access::ANYONE)]
+#[request(reply = Hotel, route = Route::Slot(self.hotel.slot()), access = Access::ANYONE)]
 pub struct GetHotel {
     pub hotel: HotelId,
 }
@@ -105,7 +105,7 @@ pub struct ListManagedHotels {
 /// A hotel and its version, for its staff.
 #[derive(Debug, Clone, PartialEq, Serialize, Deserialize)]
 pub struct ManagedHotel {
-    pub hotel: HotelProfile,
+    pub hotel: Hotel,
     /// Grows with each change: the entity tag.
     pub version: u32,
     pub updated_at: Timestamp,

@@ -104,8 +104,8 @@ pub enum DayList {
     /// Guests who stay for the night.
     InHouse,
     /// Confirmed reservations with a check-in before the date, which are neither checked in nor marked as no-shows: the work of
-    /// the night audit. Those of the [`Stay::NIGHTS_MAX`] days before the date.
+    /// the night audit. Those of the [`StayDates::NIGHTS_MAX`] days before the date.
     ///
-    /// [`Stay::NIGHTS_MAX`]: domain::Stay::NIGHTS_MAX
+    /// [`StayDates::NIGHTS_MAX`]: domain::Stay::NIGHTS_MAX
     Overdue,
 }

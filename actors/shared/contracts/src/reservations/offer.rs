@@ -1,12 +1,10 @@
 //! Offers: quoted prices of a stay, valid for half an hour.
 
 use domain::{
-    Currency, Date, HotelId, MealPlan, RatePlanId, ReservationId, RoomTypeId, Stay, TaxAmount, TimeOfDay,
+    Currency, Date, HotelId, MealPlan, RatePlanId, ReservationId, RoomTypeId, StayDates, TaxAmount, TimeOfDay,
 };
 use protocol::{Access, Request, Route, Timestamp};
 use serde::{Deserialize, Serialize};
-
-use super::Policy;
 
 /// How long a quote is valid, in seconds.
 pub const OFFER_SECS: i64 = 30 * 60;
@@ -56,7 +54,26 @@ impl Restriction {
     }
 }
 
-/// The content of a sealed offer: everything that the guest is promised, to the cent. It becomes part of the reservation. The APIs seal it
+/// The cancellation policy of a quote.
+#[derive(Debug, Clone, Copy, PartialEq, Eq, Serialize, Deserialize)]
+pub struct Policy {
+    /// Cancellation is free until this instant; `None`: it is never free.
+    pub free_until: Option<Timestamp>,
+    /// The cancellation fee after that, in percent of the total, 0 to 100.
+    pub penalty_percent: u8,
+    /// Guests and partners can cancel until this instant: the end of the check-in day at the hotel. After it only the hotel
+    /// can, until check-out.
+    pub guest_until: Timestamp,
+}
+
+impl Policy {
+    /// Whether cancellation is free at `now`.
+    pub fn is_free_at(self, now: Timestamp) -> bool {
+        self.penalty_percent == 0 || self.free_until.is_some_and(|until| now <= until)
+    }
+}
+
+/// The content of a sealed offer: everything that the guest is promised, to the cent, for equal rooms. The APIs seal it
 /// for clients (`ClusterKey::seal("offers")`) and open it again before they send [`super::Hold`].
 #[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
 pub struct Quote {
@@ -69,7 +86,7 @@ pub struct Quote {
     pub plan_name: String,
     /// The hotel's time zone. All dates and deadlines are in it.
     pub time_zone: String,
-    pub stay: Stay,
+    pub stay: StayDates,
     /// 1 to [`super::ROOMS_MAX`].
     pub rooms: u32,
     /// All people, with the children.
@@ -91,38 +108,15 @@ pub struct Quote {
     pub taxes_at_hotel: Vec<TaxAmount>,
     /// The age of each child at the time of the stay.
     pub children: Vec<u8>,
-    /// The first nights of the stay, in order, if they were over when its room, rate plan, guests or taxes changed. The fields above
-    /// then describe the nights after these; prices and taxes are always those of the whole stay.
-    pub earlier: Vec<Segment>,
-}
-
-/// Consecutive nights of a stay in the same rooms, at the same rate plan and with the same guests.
-#[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
-pub struct Segment {
-    /// The day after its last night. It begins with the stay, or where the segment before it ends.
-    pub until: Date,
-    pub room_type: RoomTypeId,
-    pub rate_plan: RatePlanId,
-    pub room_name: String,
-    pub rooms: u32,
-    pub guests: u32,
-    pub children: Vec<u8>,
-    /// Its part of [`Quote::taxes`].
-    pub taxes: Vec<TaxAmount>,
-    /// Its part of [`Quote::taxes_at_hotel`].
-    pub taxes_at_hotel: Vec<TaxAmount>,
+    /// Only in an offer for a change: the number of nights from check-in on that are over, and stay as they were. Rooms, guests and
+    /// rate plan describe the nights after these; prices and taxes are always those of all nights.
+    pub nights_over: u8,
 }
 
 impl Quote {
-    /// The segment of a night that was spent in other rooms, or with other guests, than the last ones of the stay.
-    pub fn earlier_on(&self, night: Date) -> Option<&Segment> {
-        self.earlier.iter().find(|segment| night < segment.until)
-    }
-
-    /// The room type and the number of rooms of a night.
-    pub fn rooms_on(&self, night: Date) -> (RoomTypeId, u32) {
-        self.earlier_on(night)
-            .map_or((self.room_type, self.rooms), |segment| (segment.room_type, segment.rooms))
+    /// The first night that is not over. It is the check-out date if all are.
+    pub fn first_open_night(&self) -> Date {
+        self.stay.check_in().plus_days(self.nights_over.into())
     }
 
     /// The nights with their prices.
@@ -161,7 +155,7 @@ pub struct Offer {
 )]
 pub struct GetOffers {
     pub hotel: HotelId,
-    pub stay: Stay,
+    pub stay: StayDates,
     /// All people, with the children.
     pub guests: u32,
     pub rooms: u32,
@@ -174,7 +168,7 @@ pub struct GetOffers {
 
 impl GetOffers {
     /// For a new booking of adults.
-    pub const fn new(hotel: HotelId, stay: Stay, guests: u32, rooms: u32) -> Self {
+    pub const fn new(hotel: HotelId, stay: StayDates, guests: u32, rooms: u32) -> Self {
         Self { hotel, stay, guests, rooms, children: None, change_of: None }
     }
 }

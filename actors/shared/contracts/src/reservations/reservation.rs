@@ -1,68 +1,15 @@
-//! A reservation as it is stored and returned: the quote, the guest and its history.
+//! A reservation as it is stored and returned: its stays, its guest, its folio and its history.
 
-use std::borrow::Cow;
-
-use domain::{Currency, Date, HotelId, Money, PaymentId, RatePlanId, ReservationId, RoomTypeId, Stay};
+use domain::{
+    Currency, Date, HotelId, Money, PaymentId, RatePlanId, ReservationId, RoomTypeId, StayDates, TaxAmount,
+};
 use protocol::Timestamp;
 use serde::{Deserialize, Serialize};
 
-use super::admission::AdmissionId;
-use super::change::{Changes, StayChange};
-use super::details::GuestDetails;
-use super::find::Note;
-use super::folio::{Folio, FolioItem, ReceivedPayment};
-use super::link::BookingLink;
-use super::offer::Quote;
-
-/// The status of a reservation. The first four take rooms, see [`Status::takes_rooms`].
-#[derive(Debug, Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Serialize, Deserialize)]
-pub enum Status {
-    /// Rooms are held for some minutes, unpaid.
-    Held,
-    /// Paid, or to be paid at the hotel.
-    Confirmed,
-    CheckedIn,
-    CheckedOut,
-    /// The hold ended without payment.
-    Expired,
-    Cancelled,
-    /// Confirmed, but the guest did not arrive.
-    NoShow,
-}
-
-impl Status {
-    /// All statuses.
-    pub const ALL: [Self; 7] = [
-        Self::Held,
-        Self::Confirmed,
-        Self::CheckedIn,
-        Self::CheckedOut,
-        Self::Expired,
-        Self::Cancelled,
-        Self::NoShow,
-    ];
-
-    /// The name in REST responses and on pages.
-    pub const fn as_str(self) -> &'static str {
-        match self {
-            Self::Held => "held",
-            Self::Confirmed => "confirmed",
-            Self::CheckedIn => "checked_in",
-            Self::CheckedOut => "checked_out",
-            Self::Expired => "expired",
-            Self::Cancelled => "cancelled",
-            Self::NoShow => "no_show",
-        }
-    }
-
-    /// Whether a reservation with this status takes rooms.
-    pub const fn takes_rooms(self) -> bool {
-        match self {
-            Self::Held | Self::Confirmed | Self::CheckedIn | Self::CheckedOut => true,
-            Self::Expired | Self::Cancelled | Self::NoShow => false,
-        }
-    }
-}
+use super::{
+    BookingLink, CancelledBy, Changes, Folio, FolioItem, GuestDetails, Hold, Night, Note, Owner, Policy,
+    Quote, ReceivedPayment, State, Status, Stay, StayChange, TimelineEntry, TimelineEvent,
+};
 
 /// The guest who stays.
 #[derive(Clone, PartialEq, Eq, Serialize, Deserialize)]
@@ -81,163 +28,6 @@ impl std::fmt::Debug for Guest {
     }
 }
 
-/// The cancellation policy of a quote.
-#[derive(Debug, Clone, Copy, PartialEq, Eq, Serialize, Deserialize)]
-pub struct Policy {
-    /// Cancellation is free until this instant; `None`: it is never free.
-    pub free_until: Option<Timestamp>,
-    /// The cancellation fee after that, in percent of the total, 0 to 100.
-    pub penalty_percent: u8,
-    /// Guests and partners can cancel until this instant: the end of the check-in day at the hotel. After it only the hotel
-    /// can, until check-out.
-    pub guest_until: Timestamp,
-}
-
-impl Policy {
-    /// Whether cancellation is free at `now`.
-    pub fn is_free_at(self, now: Timestamp) -> bool {
-        self.penalty_percent == 0 || self.free_until.is_some_and(|until| now <= until)
-    }
-}
-
-/// Who cancelled a reservation.
-#[derive(Debug, Clone, Copy, PartialEq, Eq, Serialize, Deserialize)]
-pub enum CancelledBy {
-    /// The guest, signed in or with the secret link.
-    Guest,
-    /// Staff of the hotel or an administrator.
-    Hotel,
-    /// The OAuth client that made the reservation.
-    Partner,
-}
-
-impl CancelledBy {
-    /// The name in REST responses and in the data of templates.
-    pub const fn as_str(self) -> &'static str {
-        match self {
-            Self::Guest => "guest",
-            Self::Hotel => "hotel",
-            Self::Partner => "partner",
-        }
-    }
-}
-
-/// The status of a reservation's refunds.
-#[derive(Debug, Clone, Copy, PartialEq, Eq, Serialize, Deserialize)]
-pub enum RefundStatus {
-    Pending,
-    Succeeded,
-    /// The bank could not refund the money, possibly after the refund had succeeded. Staff has to resolve it.
-    Failed,
-}
-
-impl RefundStatus {
-    /// The name in REST responses and on pages.
-    pub const fn as_str(self) -> &'static str {
-        match self {
-            Self::Pending => "pending",
-            Self::Succeeded => "succeeded",
-            Self::Failed => "failed",
-        }
-    }
-}
-
-/// The state of a reservation's refunds.
-#[derive(Debug, Clone, Copy, PartialEq, Eq, Serialize, Deserialize)]
-pub struct Refund {
-    /// Minor units: the failed amount, else the pending amount, else the refunded total.
-    pub amount: i64,
-    pub status: RefundStatus,
-}
-
-/// An entry of a reservation's timeline.
-#[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
-pub struct TimelineEntry {
-    /// By the hotel's clock.
-    pub at: Timestamp,
-    pub event: TimelineEvent,
-    /// Who caused it: a user, a guest session, a client, or the bearer of the secret link. `None` for services and timers, and
-    /// for the owner's own hold. Only staff are shown it.
-    pub by: Option<String>,
-}
-
-/// Something that happened to a reservation.
-#[derive(Debug, Clone, Copy, PartialEq, Eq, Serialize, Deserialize)]
-pub enum TimelineEvent {
-    Held,
-    /// The bank accepted the card of a payment that takes longer, which extended the hold.
-    HoldExtended,
-    PaymentStarted,
-    PaymentFailed,
-    /// The payment succeeded.
-    Confirmed,
-    /// The hold ended without payment.
-    Expired,
-    Cancelled,
-    /// A payment succeeded after the hold had ended, and the rooms were taken by others or the hold had been cancelled. It is
-    /// refunded.
-    PaidTooLate,
-    Refunded,
-    RefundFailed,
-    /// Guest details or special requests were changed.
-    Changed,
-    CheckedIn,
-    CheckedOut,
-    NoShow,
-    /// Follows [`Self::CheckedOut`] if nights of the stay were left.
-    DepartedEarly,
-    CheckInUndone,
-    CheckOutUndone,
-    NoShowUndone,
-    /// A payment succeeded after the hold had expired, and the rooms were still free: they were taken again.
-    RoomsTakenAgain,
-    /// The secret link was replaced: earlier links open nothing.
-    LinkReplaced,
-    /// A change of the stay waits for its payment. The rooms of both stays are held.
-    ChangeHeld,
-    /// The change was not paid in time, or was given up: the stay is as before.
-    ChangeEnded,
-    /// The reservation has other dates, rooms, guests or another rate.
-    StayChanged,
-    /// Staff booked for the guest, who pays at the hotel. [`Self::Confirmed`] follows.
-    PayAtHotel,
-    /// A payment of a booking that was confirmed before it.
-    PaidLater,
-}
-
-impl TimelineEvent {
-    /// The name in REST responses and on pages.
-    pub const fn as_str(self) -> &'static str {
-        match self {
-            Self::Held => "held",
-            Self::HoldExtended => "hold_extended",
-            Self::PaymentStarted => "payment_started",
-            Self::PaymentFailed => "payment_failed",
-            Self::Confirmed => "confirmed",
-            Self::Expired => "expired",
-            Self::Cancelled => "cancelled",
-            Self::PaidTooLate => "paid_too_late",
-            Self::Refunded => "refunded",
-            Self::RefundFailed => "refund_failed",
-            Self::Changed => "changed",
-            Self::CheckedIn => "checked_in",
-            Self::CheckedOut => "checked_out",
-            Self::NoShow => "no_show",
-            Self::DepartedEarly => "departed_early",
-            Self::CheckInUndone => "check_in_undone",
-            Self::CheckOutUndone => "check_out_undone",
-            Self::NoShowUndone => "no_show_undone",
-            Self::RoomsTakenAgain => "rooms_taken_again",
-            Self::LinkReplaced => "link_replaced",
-            Self::ChangeHeld => "change_held",
-            Self::ChangeEnded => "change_ended",
-            Self::StayChanged => "stay_changed",
-            Self::PayAtHotel => "pay_at_hotel",
-            Self::PaidLater => "paid_later",
-        }
-    }
-}
-
 /// A reservation. It is stored in this form, so new fields are appended.
 #[derive(Debug, Clone, PartialEq, Serialize, Deserialize)]
 pub struct Reservation {
@@ -245,82 +35,190 @@ pub struct Reservation {
     pub id: ReservationId,
     /// Grows with each change: the entity tag.
     pub version: u32,
-    pub status: Status,
-    /// The user (`usr_…`), guest session (`gst_…`) or OAuth client that made it.
-    pub owner: String,
-    /// Hotel, room type, nights, price, taxes and policy as quoted.
-    pub quote: Quote,
+    pub state: State,
+    pub owner: Owner,
+    pub hotel: HotelId,
+    /// The hotel's time zone. All dates and deadlines are in it.
+    pub time_zone: String,
+    /// The currency of all amounts.
+    pub currency: Currency,
+    /// One for each room, by number; at least one.
+    pub stays: Vec<Stay>,
+    /// The taxes of all nights of all stays, each rounded once.
+    pub taxes: Vec<TaxAmount>,
+    /// The taxes that are paid at the hotel. They are not part of the total.
+    pub taxes_at_hotel: Vec<TaxAmount>,
+    pub policy: Policy,
     pub guest: Guest,
+    pub created_at: Timestamp,
+    pub updated_at: Timestamp,
+    /// In the order of time.
+    pub timeline: Vec<TimelineEntry>,
+    /// The number of the valid secret link, from 1. See [`BookingLink`].
+    pub link: u32,
     /// Special requests of the guest.
     pub requests: Option<String>,
     /// The booker's own reference.
     pub reference: Option<String>,
-    pub created_at: Timestamp,
-    pub updated_at: Timestamp,
-    /// When the hold ends; only while the status is [`Status::Held`].
-    pub hold_expires_at: Option<Timestamp>,
-    /// Whether a payment has already extended the hold, which happens once.
-    pub extended: bool,
+    pub details: GuestDetails,
     /// The payment that is in progress.
     pub open_payment: Option<PaymentId>,
-    /// In the order of time.
-    pub timeline: Vec<TimelineEntry>,
-    /// The local date of check-out; only while the status is [`Status::CheckedOut`]. The nights from this date on are released.
-    pub departed_on: Option<Date>,
-    /// When the refund of a no-show or an early departure is sent. Until then these can be undone.
-    pub refund_due_at: Option<Timestamp>,
-    /// Only while the status is [`Status::Cancelled`].
-    pub cancelled_by: Option<CancelledBy>,
-    /// The admission of the hold, until the hold is paid or has ended.
-    pub admission: Option<AdmissionId>,
-    /// The number of the valid secret link, from 1. See [`BookingLink`].
-    pub link: u32,
+    pub folio: Folio,
+    /// Every payment that has succeeded, the oldest first.
+    pub payments: Vec<ReceivedPayment>,
+    pub changes: Changes,
     /// When the guest or the hotel last asked for a new link by mail.
     pub link_sent_at: Option<Timestamp>,
-    pub details: GuestDetails,
     /// Whether the guest was invited to review the stay.
     pub invited_to_review: bool,
     /// The hash of the guest's review. `search` has its text.
     pub review: Option<u128>,
-    /// The end of the business day on which the latest no-show was recorded, as the hotel had set it then.
-    pub no_show_final_at: Option<Timestamp>,
-    pub folio: Folio,
-    /// Every payment that has succeeded, the oldest first.
-    pub payments: Vec<ReceivedPayment>,
-    /// The length of the folio before the no-show or early departure: undoing it returns to these charges.
-    pub undo_from: Option<u32>,
-    pub changes: Changes,
     /// Only staff are shown them: see [`super::ListNotes`].
     pub notes: Vec<Note>,
 }
 
 impl Reservation {
-    pub const fn hotel(&self) -> HotelId {
-        self.quote.hotel
+    /// A new hold. `entry` is the first of its timeline.
+    pub fn held(
+        id: ReservationId,
+        owner: Owner,
+        hold: Hold,
+        entry: TimelineEntry,
+        expires_at: Timestamp,
+    ) -> Self {
+        let Hold { quote, guest, requests, reference, admission, details } = hold;
+        Self {
+            id,
+            version: 1,
+            state: State::Held { expires_at, extended: false, admission },
+            owner,
+            stays: quote.stays(&[]),
+            hotel: quote.hotel,
+            time_zone: quote.time_zone,
+            currency: quote.currency,
+            taxes: quote.taxes,
+            taxes_at_hotel: quote.taxes_at_hotel,
+            policy: quote.policy,
+            guest,
+            created_at: entry.at,
+            updated_at: entry.at,
+            timeline: vec![entry],
+            link: 1,
+            requests,
+            reference,
+            details,
+            open_payment: None,
+            folio: Folio::default(),
+            payments: Vec::new(),
+            changes: Changes::default(),
+            link_sent_at: None,
+            invited_to_review: false,
+            review: None,
+            notes: Vec::new(),
+        }
     }
 
-    pub const fn room_type(&self) -> RoomTypeId {
-        self.quote.room_type
+    /// Takes over the rooms, prices and terms of a quote. The caller exchanges the rooms and posts the difference.
+    pub fn accept(&mut self, quote: &Quote) {
+        self.stays = quote.stays(&self.stays);
+        self.time_zone.clone_from(&quote.time_zone);
+        self.taxes.clone_from(&quote.taxes);
+        self.taxes_at_hotel.clone_from(&quote.taxes_at_hotel);
+        self.policy = quote.policy;
     }
 
-    pub const fn rate_plan(&self) -> RatePlanId {
-        self.quote.rate_plan
+    pub const fn status(&self) -> Status {
+        self.state.status()
     }
 
-    pub const fn stay(&self) -> Stay {
-        self.quote.stay
+    /// When the hold ends; `None` unless it is held.
+    pub const fn hold_expires_at(&self) -> Option<Timestamp> {
+        if let State::Held { expires_at, .. } = self.state { Some(expires_at) } else { None }
+    }
+
+    /// The local date of check-out; `None` before it.
+    pub const fn departed_on(&self) -> Option<Date> {
+        if let State::CheckedOut { departed_on, .. } = self.state { Some(departed_on) } else { None }
+    }
+
+    /// Who cancelled it.
+    pub const fn cancelled_by(&self) -> Option<CancelledBy> {
+        if let State::Cancelled { by } = self.state { by } else { None }
+    }
+
+    /// When the refund of a no-show or an early departure is sent.
+    pub fn refund_due_at(&self) -> Option<Timestamp> {
+        self.state.settlement()?.refund_due_at
+    }
+
+    /// From the first check-in to the last check-out, as booked.
+    pub fn dates(&self) -> StayDates {
+        let check_in = self.stays.iter().map(Stay::check_in).min().expect("a reservation has a stay");
+        StayDates::new(check_in, self.lead_stay().check_out()).expect("stays lie within the dates of a quote")
+    }
+
+    /// The first of the stays that last until check-out. Summaries of the reservation name its room type and rate plan.
+    pub fn lead_stay(&self) -> &Stay {
+        self.stays.iter().rev().max_by_key(|stay| stay.check_out()).expect("a reservation has a stay")
+    }
+
+    /// The stays without those that were given up before check-out.
+    fn current_stays(&self) -> impl Iterator<Item = &Stay> {
+        let check_out = self.lead_stay().check_out();
+        self.stays.iter().filter(move |stay| stay.check_out() == check_out)
+    }
+
+    /// The room type of the last night.
+    pub fn room_type(&self) -> RoomTypeId {
+        self.lead_stay().last_night().room_type
+    }
+
+    /// The rate plan of the last night.
+    pub fn rate_plan(&self) -> RatePlanId {
+        self.lead_stay().last_night().rate_plan
+    }
+
+    /// The number of rooms in the last night.
+    pub fn rooms(&self) -> u32 {
+        self.current_stays().count() as u32
+    }
+
+    /// The number of people in the last night, with the children.
+    pub fn guests(&self) -> u32 {
+        self.current_stays().map(|stay| stay.adults + stay.children.len() as u32).sum()
+    }
+
+    /// Every night of every stay, as booked.
+    pub fn nights(&self) -> impl Iterator<Item = &Night> {
+        self.stays.iter().flat_map(|stay| &stay.nights)
+    }
+
+    /// The night of each room that is booked for this date.
+    pub fn nights_on(&self, date: Date) -> impl Iterator<Item = &Night> {
+        self.stays.iter().filter_map(move |stay| stay.night(date))
     }
 
     /// The date of departure: earlier than booked after an early check-out.
     pub fn departure(&self) -> Date {
-        let booked = self.stay().check_out();
-        self.departed_on.map_or(booked, |departed| departed.min(booked))
+        let booked = self.lead_stay().check_out();
+        self.departed_on().map_or(booked, |departed| departed.min(booked))
     }
 
     /// The nights for which it takes rooms.
-    pub fn taken_nights(&self) -> impl Iterator<Item = Date> + use<> {
-        let (end, takes_rooms) = (self.departure(), self.status.takes_rooms());
-        self.stay().nights().take_while(move |night| takes_rooms && *night < end)
+    pub fn taken_nights(&self) -> impl Iterator<Item = &Night> {
+        let (end, takes_rooms) = (self.departure(), self.status().takes_rooms());
+        self.nights().filter(move |night| takes_rooms && night.date < end)
+    }
+
+    /// The number and the name of the rooms of a night that was spent in other rooms than the last one.
+    pub fn other_rooms_on(&self, date: Date) -> Option<(u32, &str)> {
+        let line = self.folio.lines.iter().rev().find_map(|line| match &line.item {
+            FolioItem::RoomNight { room_name, rooms } if line.date == date => {
+                Some((*rooms, room_name.as_str()))
+            }
+            _ => None,
+        });
+        line.filter(|rooms| *rooms != (self.rooms(), &self.lead_stay().room_name))
     }
 
     /// The change of the stay that waits for its payment.
@@ -358,31 +256,58 @@ impl Reservation {
         self.has_event(TimelineEvent::Confirmed)
     }
 
-    /// The currency of all amounts.
-    pub const fn currency(&self) -> Currency {
-        self.quote.currency
-    }
-
-    /// The quote. After an early departure it has the prices and taxes of the nights stayed only.
-    pub fn price(&self) -> Cow<'_, Quote> {
-        let (departure, folio) = (self.departure(), &self.folio);
-        if departure == self.stay().check_out() {
-            return Cow::Borrowed(&self.quote);
+    /// Its stays as booked, added up in the form of a quote that has expired. Pages and documents show both alike.
+    pub fn as_quote(&self) -> Quote {
+        let (dates, lead) = (self.dates(), self.lead_stay());
+        let mut children: Vec<u8> =
+            self.current_stays().flat_map(|stay| stay.children.iter().copied()).collect();
+        children.sort_unstable();
+        Quote {
+            hotel: self.hotel,
+            room_type: self.room_type(),
+            rate_plan: self.rate_plan(),
+            room_name: lead.room_name.clone(),
+            plan_name: lead.plan_name.clone(),
+            time_zone: self.time_zone.clone(),
+            stay: dates,
+            rooms: self.rooms(),
+            guests: self.guests(),
+            currency: self.currency,
+            nightly: dates.nights().map(|date| self.nights_on(date).map(|night| night.price).sum()).collect(),
+            taxes: self.taxes.clone(),
+            total: self.booked_total(),
+            policy: self.policy,
+            expires_at: Timestamp::default(),
+            meal_plan: lead.meal_plan,
+            taxes_at_hotel: self.taxes_at_hotel.clone(),
+            children,
+            nights_over: 0,
         }
-        let in_total = |item: &FolioItem| item.is_of_night() && !item.is_tax_at_hotel();
-        let slept = self.quote.priced_nights().take_while(|(night, _)| *night < departure);
-        Cow::Owned(Quote {
-            nightly: slept.map(|(_, price)| price).collect(),
-            taxes: folio.taxes(in_total),
-            taxes_at_hotel: folio.taxes(FolioItem::is_tax_at_hotel),
-            total: folio.sum(in_total),
-            ..self.quote.clone()
-        })
     }
 
-    /// The total of [`Self::price`].
+    /// [`Self::as_quote`]. After an early departure it has the prices and taxes of the nights stayed only.
+    pub fn price(&self) -> Quote {
+        let (mut quote, departure) = (self.as_quote(), self.departure());
+        if departure < quote.stay.check_out() {
+            quote.nightly.truncate(departure.0.abs_diff(quote.stay.check_in().0) as usize);
+            quote.taxes = self.folio.taxes(FolioItem::is_in_total);
+            quote.taxes_at_hotel = self.folio.taxes(FolioItem::is_tax_at_hotel);
+            quote.total = self.total().amount;
+        }
+        quote
+    }
+
+    /// The price of all nights that were booked, with the taxes that are added, in minor units.
+    pub fn booked_total(&self) -> i64 {
+        let added = self.taxes.iter().filter(|tax| !tax.included).map(|tax| tax.amount);
+        self.nights().map(|night| night.price).chain(added).sum()
+    }
+
+    /// [`Self::booked_total`]; after an early departure, that of the nights stayed.
     pub fn total(&self) -> Money {
-        Money::new(self.price().total, self.quote.currency)
+        let left_early = self.departure() < self.lead_stay().check_out();
+        let total = if left_early { self.folio.sum(FolioItem::is_in_total) } else { self.booked_total() };
+        Money::new(total, self.currency)
     }
 
     /// [`Totals::paid`](super::Totals::paid).
@@ -392,9 +317,9 @@ impl Reservation {
 
     /// Whether the guest or partner can cancel at `now`. A hold can be released until it ends.
     pub fn guest_can_cancel_at(&self, now: Timestamp) -> bool {
-        match self.status {
+        match self.status() {
             Status::Held => true,
-            Status::Confirmed => now <= self.quote.policy.guest_until,
+            Status::Confirmed => now <= self.policy.guest_until,
             Status::CheckedIn | Status::CheckedOut | Status::Expired | Status::Cancelled | Status::NoShow => {
                 false
             }
@@ -409,7 +334,7 @@ impl Reservation {
     /// The fee of a cancellation by the guest at `now`, in minor units: 0 for a hold and until the deadline, then
     /// [`Quote::penalty`], as far as it is paid.
     pub fn penalty_at(&self, now: Timestamp) -> i64 {
-        if self.quote.policy.is_free_at(now) { 0 } else { self.quote.penalty().min(self.totals().fee_max) }
+        if self.policy.is_free_at(now) { 0 } else { self.as_quote().penalty().min(self.totals().fee_max) }
     }
 
     /// The refund of a cancellation with this fee, in minor units. Fees of earlier changes stay.
@@ -419,7 +344,7 @@ impl Reservation {
 
     /// The refund of a cancellation by the guest at `now`: 0 if nothing is paid or the guest cannot cancel any more.
     pub fn refund_at(&self, now: Timestamp) -> Money {
-        let can_cancel = self.status == Status::Confirmed && self.guest_can_cancel_at(now);
-        Money::new(if can_cancel { self.refund_with(self.penalty_at(now)) } else { 0 }, self.quote.currency)
+        let can_cancel = self.status() == Status::Confirmed && self.guest_can_cancel_at(now);
+        Money::new(if can_cancel { self.refund_with(self.penalty_at(now)) } else { 0 }, self.currency)
     }
 }

@@ -20,9 +20,9 @@ impl Reservation {
     /// Whether the stay is over, so that the guest can review it. Not all hotels check their guests out at the front desk: for them
     /// the stay is over on the check-out date.
     pub fn is_stay_over(&self, today: Date) -> bool {
-        match self.status {
+        match self.status() {
             Status::CheckedOut => true,
-            Status::Confirmed | Status::CheckedIn => today >= self.stay().check_out(),
+            Status::Confirmed | Status::CheckedIn => today >= self.dates().check_out(),
             Status::Held | Status::Expired | Status::Cancelled | Status::NoShow => false,
         }
     }

@@ -1,6 +1,6 @@
 //! Changes by staff: the guest's details, notes, emails, and cancelling.
 
-use contracts::reservations::{AddNote, Cancel, DetailsChange, Guest, Modify, Reservation, SendLink, Status};
+use contracts::reservations::{AddNote, Cancel, Guest, Modify, Reservation, SendLink, Status};
 use contracts::users::{check_email, check_name};
 use domain::Money;
 use poem::web::Path;
@@ -29,7 +29,7 @@ pub(in crate::desk) async fn change_guest(
         return page(&mut context, opened, None, form).await;
     }
     let (reservation, guest, requests) = (opened.reservation.id, Some(guest), Some(requests));
-    let request = Modify { reservation, expect: None, guest, requests, details: DetailsChange::default() };
+    let request = Modify { guest, requests, ..Modify::new(reservation) };
     let changed = context.site.dependencies.client.call(&opened.desk.call, request).await;
     opened.show_result(context, changed.map(|_| "The guest’s details have been saved.".to_owned()), "")
 }
@@ -91,12 +91,12 @@ pub(in crate::desk) async fn send_mail(
 
 /// The cancellation form: the amount paid, and the fee that the policy allows.
 pub(super) fn cancel_view(context: &PageContext, desk: &Desk, reservation: &Reservation) -> Option<Value> {
-    let is_open = match reservation.status {
+    let is_open = match reservation.status() {
         Status::Held => true,
-        Status::Confirmed => desk.today <= reservation.stay().check_out(),
+        Status::Confirmed => desk.today <= reservation.dates().check_out(),
         _ => false,
     };
-    let price = |amount| money(context.locale, Money::new(amount, reservation.currency()));
+    let price = |amount| money(context.locale, Money::new(amount, reservation.currency));
     let paid = reservation.refund_with(0);
     let fee = reservation.penalty_at(context.hotel_now);
     is_open.then(|| {
@@ -114,7 +114,7 @@ pub(in crate::desk) async fn cancel(
     fields: Fields,
 ) -> Result<Response, PageError> {
     let opened = Opened::of_form(&mut context, path, &fields).await?;
-    let currency = opened.reservation.currency();
+    let currency = opened.reservation.currency;
     let kept = match fields.get("keep") {
         "fee" => fields.get("fee").parse().map_err(|_| PageError::BadRequest)?,
         "other" => match parse_amount(context.locale, fields.get("amount"), format::minor_digits(currency)) {

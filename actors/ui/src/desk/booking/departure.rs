@@ -10,11 +10,12 @@ use crate::format::{self, money};
 
 /// `None` unless the guest is in the house and has nights left.
 pub(super) async fn view(context: &PageContext, desk: &Desk, reservation: &Reservation) -> Option<Value> {
-    let today = format::today_in(context.hotel_now, &desk.hotel.time_zone).max(reservation.stay().check_in());
-    if reservation.status != Status::CheckedIn || today >= reservation.departure() {
+    let today =
+        format::today_in(context.hotel_now, &desk.hotel.time_zone).max(reservation.dates().check_in());
+    if reservation.status() != Status::CheckedIn || today >= reservation.departure() {
         return None;
     }
-    let currency = reservation.currency();
+    let currency = reservation.currency;
     let price = |amount| money(context.locale, Money::new(amount, currency));
     let whole = reservation.price_from(today);
     let by_policy = reservation.fee_for(whole, context.hotel_now);

@@ -34,7 +34,7 @@ pub(super) async fn names(
             _ if subject == own => "you".to_owned(),
             _ if known.is_some() => known.map(|(_, name)| name.clone()).unwrap_or_default(),
             "gst_" | "lnk_" => "the guest".to_owned(),
-            "usr_" if subject == reservation.owner => "the guest".to_owned(),
+            "usr_" if reservation.owner.is(subject) => "the guest".to_owned(),
             "usr_" => "a former colleague".to_owned(),
             _ => "an app or a partner".to_owned(),
         }
@@ -73,7 +73,7 @@ fn text(event: TimelineEvent, reservation: &Reservation) -> &'static str {
         TimelineEvent::PaymentFailed => "Payment failed",
         TimelineEvent::Confirmed => "Confirmed",
         TimelineEvent::Expired => "Not paid in time, room released",
-        TimelineEvent::Cancelled if reservation.cancelled_by == Some(CancelledBy::Hotel) => {
+        TimelineEvent::Cancelled if reservation.cancelled_by() == Some(CancelledBy::Hotel) => {
             "Cancelled by the hotel"
         }
         TimelineEvent::Cancelled => "Cancelled",
@@ -123,7 +123,7 @@ pub(super) fn mails(context: &PageContext, reservation: &Reservation, payments: 
     }
     mails.extend(reservation.link_sent_at.map(|when| (when, "Confirmation with a new link".to_owned())));
     mails.sort_by_key(|(when, _)| std::cmp::Reverse(*when));
-    let zone = &reservation.quote.time_zone;
+    let zone = &reservation.time_zone;
     let mail = |(when, what): (protocol::Timestamp, String)| json!({ "what": what, "at": format::deadline(context.locale, when, zone, context.hotel_now) });
     mails.into_iter().map(mail).collect()
 }

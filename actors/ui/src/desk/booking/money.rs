@@ -30,21 +30,21 @@ pub(super) fn view(
     reservation: &Reservation,
     payments: Option<&[Payment]>,
 ) -> Value {
-    let price = |amount| money(context.locale, Money::new(amount, reservation.currency()));
-    let is_held = reservation.status == Status::Held;
+    let price = |amount| money(context.locale, Money::new(amount, reservation.currency));
+    let is_held = reservation.status() == Status::Held;
     let due = reservation.totals().due;
     let methods =
         HotelMethod::ALL.map(|method| json!({ "name": method.as_str(), "label": method_label(method) }));
     let paid = payments.unwrap_or_default().iter().filter(|payment| payment.amount.is_some());
     let refundable = payments.unwrap_or_default().iter().filter(|payment| left(payment) > 0);
     json!({
-        "missing": payments.is_none(), "due_field": format::amount_field(context.locale, due, reservation.currency()),
+        "missing": payments.is_none(), "due_field": format::amount_field(context.locale, due, reservation.currency),
         "due": (due > 0).then(|| price(due)), "methods": methods, "once": token::random_secret("once_"),
         "card_href": (due > 0 && is_held).then(|| format!("/bookings/{}/pay", reservation.id)),
         "payments": paid.map(|payment| payment_view(context, desk, payment)).collect::<Vec<_>>(),
         "refundable": refundable.map(|payment| json!({
             "once": token::random_secret("once_"), "payment": payment.id.to_string(), "left": price(left(payment)),
-            "amount": format::amount_field(context.locale, left(payment), reservation.currency()),
+            "amount": format::amount_field(context.locale, left(payment), reservation.currency),
             "at_hotel": is_at_hotel(payment), "receipt": payment.receipt_number,
         })).collect::<Vec<_>>(),
     })
@@ -128,7 +128,7 @@ pub(in crate::desk) async fn take_payment(
 
 /// The positive amount in the field `amount`.
 fn typed_amount(context: &PageContext, fields: &Fields, reservation: &Reservation) -> Option<Money> {
-    let currency = reservation.currency();
+    let currency = reservation.currency;
     let typed = parse_amount(context.locale, fields.get("amount"), format::minor_digits(currency))?;
     (typed.at_least == typed.at_most && typed.at_most > 0).then(|| Money::new(typed.at_most, currency))
 }
@@ -151,7 +151,7 @@ pub(in crate::desk) async fn record(
     };
     let client = &context.site.dependencies.client;
     let request = RecordPayment {
-        hotel: reservation.hotel(),
+        hotel: reservation.hotel,
         reservation: reservation.id,
         method,
         amount: Some(amount),

@@ -1,7 +1,7 @@
 //! A change of a range of nights, as it is typed.
 
 use contracts::reservations::{CalendarChange, CalendarNight, Nights};
-use domain::{Date, RatePlanId, RoomTypeId, RoomTypeProfile, pricing};
+use domain::{Date, RatePlanId, RoomType, RoomTypeId, pricing};
 use serde_json::{Value, json};
 
 use crate::context::{Fields, PageContext};
@@ -93,13 +93,13 @@ impl Edit {
     }
 
     /// Whether this room type changes.
-    pub fn concerns(&self, room: &RoomTypeProfile) -> bool {
+    pub fn concerns(&self, room: &RoomType) -> bool {
         room.active
             && (self.is_for(room.id) || self.all_rooms && self.change_of(room) != CalendarChange::default())
     }
 
     /// The change of a room type. Prices and the number of rooms are those of one room type only.
-    pub fn change_of(&self, room: &RoomTypeProfile) -> CalendarChange {
+    pub fn change_of(&self, room: &RoomType) -> CalendarChange {
         match self.is_for(room.id) {
             true => self.change.clone(),
             false => CalendarChange { prices: Vec::new(), rooms: None, ..self.change.clone() },
@@ -107,7 +107,7 @@ impl Edit {
     }
 
     /// The night as it would be.
-    pub fn applied(&self, desk: &Desk, room: &RoomTypeProfile, night: &CalendarNight) -> CalendarNight {
+    pub fn applied(&self, desk: &Desk, room: &RoomType, night: &CalendarNight) -> CalendarNight {
         let (date, mut new, mut prices) = night.clone();
         if !self.is_complete() || !self.concerns(room) || date < self.nights.from || date > self.nights.to {
             return (date, new, prices);

@@ -1,6 +1,6 @@
 //! The fields of the forms, and the bodies of requests that they become.
 
-use domain::{HotelProfile, MealPlan, RoomTypeProfile};
+use domain::{Hotel, MealPlan, RoomType};
 use serde_json::{Value, json};
 
 use crate::context::{Fields, PageContext};
@@ -14,7 +14,7 @@ pub(super) fn value(typed: Option<&Fields>, name: &str, stored: impl Into<String
     typed.map_or_else(|| stored.into(), |typed| typed.get(name).to_owned())
 }
 
-pub(super) fn details(hotel: &HotelProfile, typed: Option<&Fields>) -> Value {
+pub(super) fn details(hotel: &Hotel, typed: Option<&Fields>) -> Value {
     let active = typed.map_or(hotel.active, |typed| typed.get("active") == "1");
     json!({
         "name": value(typed, "name", &hotel.name), "address": value(typed, "address", &hotel.address),
@@ -59,13 +59,11 @@ pub(in crate::desk) fn decimal(text: &str) -> Value {
 /// A room type's form; without a room type that of a new one.
 pub(super) fn room_values(
     context: &PageContext,
-    hotel: &HotelProfile,
-    room: Option<&RoomTypeProfile>,
+    hotel: &Hotel,
+    room: Option<&RoomType>,
     typed: Option<&Fields>,
 ) -> Value {
-    let of = |read: fn(&RoomTypeProfile) -> String, otherwise: &str| {
-        room.map_or_else(|| otherwise.to_owned(), read)
-    };
+    let of = |read: fn(&RoomType) -> String, otherwise: &str| room.map_or_else(|| otherwise.to_owned(), read);
     let plans: Vec<_> = room.iter().flat_map(|room| &room.rate_plans).filter(|plan| plan.active).collect();
     let plan = |index: usize| {
         let plan = plans.get(index);
@@ -98,8 +96,8 @@ pub(super) fn meal_plans(context: &PageContext) -> [Value; 5] {
 /// The body that changes or creates a room type. A rate plan keeps its reference at the same line, so that it can be renamed.
 pub(super) fn room_body(
     context: &PageContext,
-    hotel: &HotelProfile,
-    room: Option<&RoomTypeProfile>,
+    hotel: &Hotel,
+    room: Option<&RoomType>,
     fields: &Fields,
 ) -> Value {
     let known: Vec<_> = room.iter().flat_map(|room| &room.rate_plans).filter(|plan| plan.active).collect();

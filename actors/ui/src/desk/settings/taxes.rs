@@ -1,6 +1,6 @@
 //! The form for taxes and service charges that are a percentage of the price.
 
-use domain::{Date, HotelProfile, PricePart, TaxBase, TaxRule};
+use domain::{Date, Hotel, PricePart, TaxBase, TaxRule};
 use serde_json::{Value, json};
 
 use super::fields::{decimal, value};
@@ -9,7 +9,7 @@ use crate::context::Fields;
 const TAXES_MAX: usize = 10;
 
 /// The fields of each tax, and empty ones for another.
-pub(super) fn lines(hotel: &HotelProfile, typed: Option<&Fields>) -> Vec<Value> {
+pub(super) fn lines(hotel: &Hotel, typed: Option<&Fields>) -> Vec<Value> {
     let line = |index: usize| {
         let tax = hotel.taxes.get(index).cloned();
         let percent = tax.as_ref().map(|tax| tax.rate.to_f64().to_string()).unwrap_or_default();

@@ -1,7 +1,7 @@
 //! The form for per-person, per-night taxes.
 
 use domain::tourist_tax::TOURIST_TAXES_MAX;
-use domain::{HotelProfile, TaxDue, TouristTax};
+use domain::{Hotel, TaxDue, TouristTax};
 use serde_json::{Value, json};
 
 use super::fields::{number, value};
@@ -9,7 +9,7 @@ use crate::context::{Fields, PageContext};
 use crate::format::{self, parse_amount};
 
 /// A line for each tax, and an empty one for another.
-pub(super) fn lines(context: &PageContext, hotel: &HotelProfile, typed: Option<&Fields>) -> Vec<Value> {
+pub(super) fn lines(context: &PageContext, hotel: &Hotel, typed: Option<&Fields>) -> Vec<Value> {
     let line = |index: usize| {
         let tax = hotel.tourist_taxes.get(index);
         let field = |name: &str, stored: Option<String>| {
@@ -30,7 +30,7 @@ pub(super) fn lines(context: &PageContext, hotel: &HotelProfile, typed: Option<&
     (0..(hotel.tourist_taxes.len() + 1).min(TOURIST_TAXES_MAX)).map(line).collect()
 }
 
-pub(super) fn body(context: &PageContext, hotel: &HotelProfile, fields: &Fields) -> Value {
+pub(super) fn body(context: &PageContext, hotel: &Hotel, fields: &Fields) -> Value {
     let digits = format::minor_digits(hotel.currency);
     let line = |index: usize| {
         let field = |name: &str| fields.get(&format!("{name}-{index}"));

@@ -254,7 +254,7 @@ async fn send_status(
     let send = |topic, bytes| mesh.call(peer, TrafficClass::Control, topic, bytes, SEND_MAX);
     if let Some(delta) = received.and_then(|received| StatusDelta::between(&received, status)) {
         match send(NODE_STATUS_DELTA, codec::encode(&delta)).await {
-            // The peer lacks the earlier status, or has an older program.
+            // The peer lacks the earlier status.
             Err(MeshError::Refused(_)) => {}
             sent => return sent.map(drop),
         }

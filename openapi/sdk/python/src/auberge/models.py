@@ -1279,11 +1279,15 @@ class StayNight(Model):
 
     amount: int
     """
-    An equal share of the night's price for all rooms, in minor units, without the taxes that are added.
+    The price of the room, in minor units, without the taxes that are added.
     """
     date: date_aliased
     """
     The date on which it begins.
+    """
+    rate_plan_id: str
+    """
+    The rate plan.
     """
     room_type_id: str
     """
@@ -2046,6 +2050,7 @@ class EventObject(Model):
     personal data of guests. Which members are present depends on `object`.
 
     - `amount`: The amount of a payment or refund.
+    - `balance`: The balance of a reservation.
     - `paid`: The amount paid for a reservation.
     - `refunded`: The refunded amount of a payment; absent if nothing was refunded.
     - `total`: The total price of a reservation.
@@ -2056,6 +2061,7 @@ class EventObject(Model):
     Whether a hotel can be booked.
     """
     amount: Money | None = None
+    balance: Balance | None = None
     check_in: date_aliased | None = None
     """
     The check-in date of a reservation.
@@ -2751,7 +2757,7 @@ class ReservationStay(Model):
 
     adults: int
     """
-    The number of adults. The reservation's guests are spread evenly over its rooms.
+    The number of adults. The guests of an offer are spread evenly over its rooms.
     """
     check_in: date_aliased
     """
@@ -2767,7 +2773,7 @@ class ReservationStay(Model):
     """
     id: str
     """
-    Unique within the reservation.
+    Unique within the reservation. A change keeps the ids of the rooms that it keeps.
     """
     nights: list[StayNight]
     """

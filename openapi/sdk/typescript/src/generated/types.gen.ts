@@ -608,6 +608,7 @@ export type EventNight = {
  * personal data of guests. Which members are present depends on `object`.
  *
  * - `amount`: The amount of a payment or refund.
+ * - `balance`: The balance of a reservation.
  * - `paid`: The amount paid for a reservation.
  * - `refunded`: The refunded amount of a payment; absent if nothing was refunded.
  * - `total`: The total price of a reservation.
@@ -618,6 +619,7 @@ export type EventObject = {
      */
     active?: boolean;
     amount?: Money;
+    balance?: Balance;
     /**
      * The check-in date of a reservation.
      */
@@ -2672,7 +2674,7 @@ export type ReservationStatus = 'held' | 'confirmed' | 'checked_in' | 'checked_o
  */
 export type ReservationStay = {
     /**
-     * The number of adults. The reservation's guests are spread evenly over its rooms.
+     * The number of adults. The guests of an offer are spread evenly over its rooms.
      */
     adults: number;
     /**
@@ -2688,7 +2690,7 @@ export type ReservationStay = {
      */
     children: Array<number>;
     /**
-     * Unique within the reservation.
+     * Unique within the reservation. A change keeps the ids of the rooms that it keeps.
      */
     id: string;
     /**
@@ -3057,13 +3059,17 @@ export type StayChangeStatus = 'preview' | 'awaiting_payment' | 'done';
  */
 export type StayNight = {
     /**
-     * An equal share of the night's price for all rooms, in minor units, without the taxes that are added.
+     * The price of the room, in minor units, without the taxes that are added.
      */
     amount: number;
     /**
      * The date on which it begins.
      */
     date: string;
+    /**
+     * The rate plan.
+     */
+    rate_plan_id: string;
     /**
      * The room type.
      */

@@ -15,6 +15,8 @@ public final class EventObject {
 
     @JsonProperty("amount") private Money amount;
 
+    @JsonProperty("balance") private Balance balance;
+
     @JsonProperty("check_in") private LocalDate checkIn;
 
     @JsonProperty("check_out") private LocalDate checkOut;
@@ -84,6 +86,19 @@ public final class EventObject {
     /** Sets {@link #amount()}. */
     public EventObject amount(Money amount) {
         this.amount = amount;
+        return this;
+    }
+
+    /**
+     * The balance of a reservation.
+     */
+    public Balance balance() {
+        return balance;
+    }
+
+    /** Sets {@link #balance()}. */
+    public EventObject balance(Balance balance) {
+        this.balance = balance;
         return this;
     }
 

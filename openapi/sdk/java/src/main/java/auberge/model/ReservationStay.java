@@ -24,7 +24,7 @@ public final class ReservationStay {
     @JsonProperty("status") private ReservationStatus status;
 
     /**
-     * The number of adults. The reservation's guests are spread evenly over its rooms.
+     * The number of adults. The guests of an offer are spread evenly over its rooms.
      */
     public int adults() {
         return adults;
@@ -76,7 +76,7 @@ public final class ReservationStay {
     }
 
     /**
-     * Unique within the reservation.
+     * Unique within the reservation. A change keeps the ids of the rooms that it keeps.
      */
     public String id() {
         return id;

@@ -12,10 +12,12 @@ public final class StayNight {
 
     @JsonProperty("date") private LocalDate date;
 
+    @JsonProperty("rate_plan_id") private String ratePlanId;
+
     @JsonProperty("room_type_id") private String roomTypeId;
 
     /**
-     * An equal share of the night's price for all rooms, in minor units, without the taxes that are added.
+     * The price of the room, in minor units, without the taxes that are added.
      */
     public long amount() {
         return amount;
@@ -37,6 +39,19 @@ public final class StayNight {
     /** Sets {@link #date()}. */
     public StayNight date(LocalDate date) {
         this.date = date;
+        return this;
+    }
+
+    /**
+     * The rate plan.
+     */
+    public String ratePlanId() {
+        return ratePlanId;
+    }
+
+    /** Sets {@link #ratePlanId()}. */
+    public StayNight ratePlanId(String ratePlanId) {
+        this.ratePlanId = ratePlanId;
         return this;
     }
 

@@ -1,0 +1,148 @@
+//! Stays: the rooms of a reservation, one by one and night by night.
+
+use domain::pricing::allocate;
+use domain::{Date, MealPlan, RatePlanId, RoomTypeId};
+use serde::{Deserialize, Serialize};
+
+use super::Quote;
+
+/// One room of a reservation.
+#[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
+pub struct Stay {
+    /// From 1, and unique within the reservation.
+    pub number: u16,
+    pub adults: u32,
+    /// The age of each child.
+    pub children: Vec<u8>,
+    /// The name of the last night's room type, as it was quoted. The folio has those of earlier nights.
+    pub room_name: String,
+    /// The name of the last night's rate plan, as it was quoted.
+    pub plan_name: String,
+    /// The meals in the price, if the hotel stated them.
+    pub meal_plan: Option<MealPlan>,
+    /// Consecutive, and at least one. After an early departure, these are still the nights that were booked.
+    pub nights: Vec<Night>,
+}
+
+/// A night in one room. Its taxes are on the folio.
+#[derive(Debug, Clone, Copy, PartialEq, Eq, Serialize, Deserialize)]
+pub struct Night {
+    /// The date on which it begins.
+    pub date: Date,
+    pub room_type: RoomTypeId,
+    pub rate_plan: RatePlanId,
+    /// In minor units, without the taxes that are added.
+    pub price: i64,
+}
+
+impl Stay {
+    /// The date of its first night.
+    pub fn check_in(&self) -> Date {
+        self.nights[0].date
+    }
+
+    /// The day after its last night.
+    pub fn check_out(&self) -> Date {
+        self.last_night().date.plus_days(1)
+    }
+
+    pub fn last_night(&self) -> &Night {
+        self.nights.last().expect("a stay has a night")
+    }
+
+    /// The night that begins on `date`.
+    pub fn night(&self, date: Date) -> Option<&Night> {
+        self.nights.get(usize::try_from(date.0 - self.check_in().0).ok()?)
+    }
+
+    /// The price that was agreed for this night, if it is in this room type at this rate plan.
+    pub fn agreed_price(&self, date: Date, rate: (RoomTypeId, RatePlanId)) -> Option<i64> {
+        self.night(date).filter(|night| (night.room_type, night.rate_plan) == rate).map(|night| night.price)
+    }
+}
+
+/// The stays that a change to `rooms` rooms continues on `from`, its first night that is not over. Those that were booked last are given up
+/// first, so that adding a room and giving one up leaves the original price.
+pub fn continued_stays(stays: &[Stay], from: Date, rooms: u32) -> Vec<&Stay> {
+    let check_out = stays.iter().map(Stay::check_out).max();
+    // A room that was given up today can be taken again. It then comes after those that are still booked.
+    let booked = stays.iter().filter(|stay| Some(stay.check_out()) == check_out);
+    let given_up =
+        stays.iter().filter(|stay| Some(stay.check_out()) != check_out && stay.check_out() == from);
+    booked.chain(given_up).take(rooms as usize).collect()
+}
+
+impl Quote {
+    /// The stays of a reservation that has `before` and accepts this quote; `before` is empty for a new one. Guests are spread evenly over
+    /// the rooms. Nights that are over stay as they were, and so does the price of a room that keeps its type and rate plan.
+    pub fn stays(&self, before: &[Stay]) -> Vec<Stay> {
+        let from = self.first_open_night();
+        let slept = |stay: &Stay| -> Vec<Night> {
+            let is_over = |night: &&Night| (self.stay.check_in()..from).contains(&night.date);
+            stay.nights.iter().filter(is_over).copied().collect()
+        };
+        let rooms = if from < self.stay.check_out() { self.rooms } else { 0 };
+        let continued = continued_stays(before, from, rooms);
+        let mut stays = self.empty_stays(rooms as usize);
+        let mut new_numbers = before.iter().map(|stay| stay.number).max().unwrap_or(0) + 1..;
+        for (index, stay) in stays.iter_mut().enumerate() {
+            (stay.number, stay.nights) = match continued.get(index) {
+                Some(old) => (old.number, slept(old)),
+                None => (new_numbers.next().unwrap_or_default(), Vec::new()),
+            };
+        }
+        for (date, price) in self.priced_nights().skip(self.nights_over.into()) {
+            for (stay, price) in stays.iter_mut().zip(self.room_prices(date, price, &continued)) {
+                stay.nights.push(Night { date, room_type: self.room_type, rate_plan: self.rate_plan, price });
+            }
+        }
+        let ended = before.iter().filter(|old| continued.iter().all(|kept| kept.number != old.number));
+        stays.extend(ended.map(|old| {
+            let nights = slept(old);
+            // The move to another room may have been for the nights that are now given up.
+            if nights.last().is_some_and(|night| night.rate_plan == self.rate_plan) {
+                let (room_name, plan_name) = (self.room_name.clone(), self.plan_name.clone());
+                return Stay { room_name, plan_name, meal_plan: self.meal_plan, nights, ..old.clone() };
+            }
+            Stay { nights, ..old.clone() }
+        }));
+        stays.retain(|stay| !stay.nights.is_empty());
+        stays.sort_by_key(|stay| stay.number);
+        stays
+    }
+
+    /// A stay for each room, with its guests.
+    fn empty_stays(&self, rooms: usize) -> Vec<Stay> {
+        let adults = self.guests.saturating_sub(self.children.len() as u32) as usize;
+        let stay = |room: usize| Stay {
+            number: 0,
+            adults: (room..adults).step_by(rooms).count() as u32,
+            // Dealt out like cards, after the adults.
+            children: (adults..)
+                .zip(&self.children)
+                .filter(|(guest, _)| guest % rooms == room)
+                .map(|(_, age)| *age)
+                .collect(),
+            room_name: self.room_name.clone(),
+            plan_name: self.plan_name.clone(),
+            meal_plan: self.meal_plan,
+            nights: Vec::new(),
+        };
+        (0..rooms).map(stay).collect()
+    }
+
+    /// Divides the price of a night among the rooms: the agreed price for those that keep one, and equal parts of the rest for the others.
+    fn room_prices(&self, date: Date, price: i64, continued: &[&Stay]) -> Vec<i64> {
+        let agreed = |room: usize| continued.get(room)?.agreed_price(date, (self.room_type, self.rate_plan));
+        let mut agreed: Vec<_> = (0..self.rooms as usize).map(agreed).collect();
+        let mut rest = price - agreed.iter().flatten().sum::<i64>();
+        // The quote was not made for these stays.
+        if rest < 0 || (rest > 0 && agreed.iter().all(Option::is_some)) {
+            agreed.fill(None);
+            rest = price;
+        }
+        let weights: Vec<i64> = agreed.iter().map(|agreed| agreed.is_none().into()).collect();
+        let parts = allocate(rest, &weights, self.currency.rounding_increment());
+        agreed.into_iter().zip(parts).map(|(agreed, part)| agreed.unwrap_or(part)).collect()
+    }
+}

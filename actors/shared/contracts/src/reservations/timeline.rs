@@ -1,0 +1,92 @@
+//! The history of a reservation.
+
+use protocol::Timestamp;
+use serde::{Deserialize, Serialize};
+
+/// An entry of a reservation's timeline.
+#[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
+pub struct TimelineEntry {
+    /// By the hotel's clock.
+    pub at: Timestamp,
+    pub event: TimelineEvent,
+    /// Who caused it: a user, a guest session, a client, or the bearer of the secret link. `None` for services and timers, and
+    /// for the owner's own hold. Only staff are shown it.
+    pub by: Option<String>,
+}
+
+/// Something that happened to a reservation.
+#[derive(Debug, Clone, Copy, PartialEq, Eq, Serialize, Deserialize)]
+pub enum TimelineEvent {
+    Held,
+    /// The bank accepted the card of a payment that takes longer, which extended the hold.
+    HoldExtended,
+    PaymentStarted,
+    PaymentFailed,
+    /// The payment succeeded.
+    Confirmed,
+    /// The hold ended without payment.
+    Expired,
+    Cancelled,
+    /// A payment succeeded after the hold had ended, and the rooms were taken by others or the hold had been cancelled. It is
+    /// refunded.
+    PaidTooLate,
+    Refunded,
+    RefundFailed,
+    /// Guest details or special requests were changed.
+    Changed,
+    CheckedIn,
+    CheckedOut,
+    NoShow,
+    /// Follows [`Self::CheckedOut`] if nights of the stay were left.
+    DepartedEarly,
+    CheckInUndone,
+    CheckOutUndone,
+    NoShowUndone,
+    /// A payment succeeded after the hold had expired, and the rooms were still free: they were taken again.
+    RoomsTakenAgain,
+    /// The secret link was replaced: earlier links open nothing.
+    LinkReplaced,
+    /// A change of the stay waits for its payment. The rooms of both stays are held.
+    ChangeHeld,
+    /// The change was not paid in time, or was given up: the stay is as before.
+    ChangeEnded,
+    /// The reservation has other dates, rooms, guests or another rate.
+    StayChanged,
+    /// Staff booked for the guest, who pays at the hotel. [`Self::Confirmed`] follows.
+    PayAtHotel,
+    /// A payment of a booking that was confirmed before it.
+    PaidLater,
+}
+
+impl TimelineEvent {
+    /// The name in REST responses and on pages.
+    pub const fn as_str(self) -> &'static str {
+        match self {
+            Self::Held => "held",
+            Self::HoldExtended => "hold_extended",
+            Self::PaymentStarted => "payment_started",
+            Self::PaymentFailed => "payment_failed",
+            Self::Confirmed => "confirmed",
+            Self::Expired => "expired",
+            Self::Cancelled => "cancelled",
+            Self::PaidTooLate => "paid_too_late",
+            Self::Refunded => "refunded",
+            Self::RefundFailed => "refund_failed",
+            Self::Changed => "changed",
+            Self::CheckedIn => "checked_in",
+            Self::CheckedOut => "checked_out",
+            Self::NoShow => "no_show",
+            Self::DepartedEarly => "departed_early",
+            Self::CheckInUndone => "check_in_undone",
+            Self::CheckOutUndone => "check_out_undone",
+            Self::NoShowUndone => "no_show_undone",
+            Self::RoomsTakenAgain => "rooms_taken_again",
+            Self::LinkReplaced => "link_replaced",
+            Self::ChangeHeld => "change_held",
+            Self::ChangeEnded => "change_ended",
+            Self::StayChanged => "stay_changed",
+            Self::PayAtHotel => "pay_at_hotel",
+            Self::PaidLater => "paid_later",
+        }
+    }
+}
