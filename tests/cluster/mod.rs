@@ -23,6 +23,7 @@ mod network_partition;
 mod next_release;
 mod node_crash;
 mod one_machine;
+mod read_your_writes;
 mod rolling_restart;
 mod rolling_upgrade;
 mod untrusted_nodes;

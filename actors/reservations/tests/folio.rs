@@ -274,6 +274,31 @@ fn a_guest_who_has_not_paid_and_leaves_early_pays_for_the_nights_slept() {
     assert_eq!(payable(&bench, &stays, None, true).unwrap().amount, money(10_600));
 }
 
+#[test]
+fn an_early_departure_keeps_a_part_payment_up_to_the_fee() {
+    // Of 300, one night is stayed. The fee for the others is 160.
+    for (paid, fee) in [(5_000, 0), (15_000, 5_000), (28_000, 16_000)] {
+        let (bench, desk) = (open_with(spa()), staff(hotel().id));
+        let stays = check_in(&bench, &unpaid(&bench, 3));
+        pay_sum(&bench, &stays, 1, money(paid));
+        bench.set_now(at("2026-12-25T09:00:00Z"));
+        let left = bench.call(&desk, CheckOut { reservation: stays.id, penalty: None, keep_price: false });
+        assert_eq!(left.unwrap().penalty(), fee, "{paid}");
+    }
+}
+
+#[test]
+fn after_a_part_payment_shortening_first_gains_nothing_over_cancelling() {
+    let bench = open_with(spa());
+    let booked = unpaid(&bench, 4);
+    pay_sum(&bench, &booked, 1, money(35_000));
+    bench.set_now(at("2026-12-23T20:00:00Z"));
+    let guest = guest_session(&booked.link().subject());
+    assert_eq!(now(&bench, &booked).penalty_at(bench.now()), 32_000);
+    change(&bench, &guest, &booked, nights(DAY, 2), 1).unwrap();
+    assert_eq!(cancel(&bench, &guest, booked.id).unwrap().paid(), 32_000);
+}
+
 proptest! {
     #![proptest_config(ProptestConfig::with_cases(24))]
 

@@ -1,6 +1,6 @@
 //! The party, in words: the ages of children, and the taxes that are paid at the hotel.
 
-use contracts::reservations::Quote;
+use contracts::reservations::{Quote, Reservation};
 use domain::TaxAmount;
 use domain::{Currency, Money, TaxDue, TouristTax};
 
@@ -48,6 +48,15 @@ pub(crate) fn policy(locale: Locale, tax: &TouristTax, currency: Currency) -> St
 }
 
 impl StaySummary {
+    /// Leaves out the taxes that are due at the hotel once they are paid. The folio still has them.
+    pub fn without_paid_taxes(mut self, reservation: &Reservation) -> Self {
+        let totals = reservation.totals();
+        if reservation.was_confirmed() && totals.due == totals.due_for_stay {
+            self.price.at_hotel.clear();
+        }
+        self
+    }
+
     /// Adds the ages of children, and the amount payable at the hotel.
     pub fn with_party(mut self, quote: &Quote, locale: Locale) -> Self {
         if let Some(ages) = ages(locale, &quote.children) {

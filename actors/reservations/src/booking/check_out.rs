@@ -69,7 +69,7 @@ fn checked_out(
     };
     let difference = reservation.price_from(departure);
     let fee = match (request.penalty, request.keep_price) {
-        (None, false) => reservation.fee_for(difference, now),
+        (None, false) => reservation.departure_fee(difference, now),
         (None, true) => difference,
         (Some(_), false) => checked_fee(
             &reservation,

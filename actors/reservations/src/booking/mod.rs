@@ -153,7 +153,7 @@ fn end_admission(
 /// Confirms a held reservation, and opens its folio. The caller saves it.
 fn confirm(turn: &mut Turn<'_, Reservations>, reservation: &mut Reservation, now: Timestamp) {
     set_state(turn, reservation, State::Confirmed);
-    Posting::at(turn, reservation, now).nights(reservation, reservation.dates().check_in());
+    Posting::at(turn, reservation, now).nights(reservation, &[]);
     record(reservation, now, TimelineEvent::Confirmed);
     turn.put(&BY_HOTEL, &(reservation.hotel, reservation.dates().check_in(), reservation.id), &());
     turn.put(&BY_NUMBER, &(BookingNumber::from(reservation.id).0, reservation.id), &());

@@ -11,7 +11,7 @@ use group::View;
 use protocol::{Principal, Timestamp};
 
 use super::cancel::{Caller, cancelled_by};
-use super::change::{past_nights, terms};
+use super::change::{kept_nights, terms};
 use crate::inventory::booking_window::BookingWindow;
 use crate::inventory::calendar::Calendar;
 use crate::inventory::taken;
@@ -83,7 +83,7 @@ fn offers(
         [TaxDue::Online, TaxDue::AtHotel].map(|when| due(&hotel.tourist_taxes, when, people, hotel.currency));
     let common = CommonTerms { now, check_in, children, taxes_online, taxes_at_hotel };
     let today = hotel.times.business_date(&time_zone, now);
-    let over = own.map_or(0, |own| past_nights::count(&own.found, stay, today));
+    let over = own.map_or(0, |own| kept_nights::count_over(&own.found, stay, today));
     let first_open = stay.check_in().plus_days(over.into());
     let continued = own
         .filter(|own| own.found.currency == hotel.currency)
@@ -107,13 +107,15 @@ fn offers(
             if let Some(own) = own {
                 quote.policy = terms::policy(&own.found, &quote, !own.by_guest, now);
             }
-            if let Some(Own { found, .. }) = own.filter(|_| over > 0) {
+            if let Some(Own { found, .. }) =
+                own.filter(|own| own.found.was_confirmed() && own.found.currency == hotel.currency)
+            {
                 // There is nothing to choose when no night is left.
                 let is_last = |night: &Night| night.rate_plan == plan.id;
                 if first_open == stay.check_out() && !found.nights_on(first_open.plus_days(-1)).any(is_last) {
                     continue;
                 }
-                past_nights::keep(&mut quote, found, over, hotel);
+                kept_nights::keep(&mut quote, found, over, hotel);
             }
             offers.push(Offer { quote, sleeps: room_type.sleeps, rooms_left });
         }
@@ -184,5 +186,6 @@ fn quote(
         taxes_at_hotel: common.taxes_at_hotel.clone(),
         children: common.children.to_vec(),
         nights_over: 0,
+        untouched_nights: Vec::new(),
     }
 }

@@ -85,15 +85,14 @@ pub fn data(
     let (quote, details) = (&reservation.price(), &reservation.details);
     let locale = guest_texts::locale(&details.language);
     let (stay, currency) = (quote.stay, quote.currency.code());
-    let lines: Vec<_> = quote
-        .priced_nights()
-        .map(|(night, amount)| {
-            let room = reservation
-                .other_rooms_on(night)
-                .map(|(rooms, name)| contracts::payments::rooms_text(rooms, name));
-            json!({"date": night.to_string(), "amount": amount, "room": room})
-        })
-        .collect();
+    // After a move, each night names its rooms.
+    let has_moved = stay.nights().any(|night| reservation.other_rooms_on(night).is_some());
+    let line = |(night, amount): (domain::Date, i64)| {
+        let (rooms, name) = reservation.other_rooms_on(night).unwrap_or((quote.rooms, &quote.room_name));
+        let room = has_moved.then(|| contracts::payments::rooms_text(rooms, name));
+        json!({"date": night.to_string(), "amount": amount, "room": room})
+    };
+    let lines: Vec<_> = quote.priced_nights().map(line).collect();
     let taxes: Vec<_> = quote.taxes.iter().map(guest_texts::tax_data).collect();
     let taxes_at_hotel: Vec<_> =
         quote.taxes_at_hotel.iter().map(|tax| json!({"name": tax.name, "amount": tax.amount})).collect();

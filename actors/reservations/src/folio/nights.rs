@@ -7,12 +7,12 @@ use domain::{Currency, Date, TaxAmount};
 use super::Posting;
 
 impl Posting {
-    /// Makes the folio's nights from `from` on those of the reservation's stays. Nights that stay the same keep their lines.
-    pub fn nights(self, reservation: &mut Reservation, from: Date) {
+    /// Makes the folio's nights those of the reservation's stays. The `fixed` nights keep their lines, and so do others that stay the same.
+    pub fn nights(self, reservation: &mut Reservation, fixed: &[Date]) {
         let quote = reservation.as_quote();
         let folio = &mut reservation.folio;
-        let is_open = |line: &FolioLine| line.item.is_of_night() && line.date >= from;
-        let (mut kept, mut new) = (Vec::new(), self.lines_of(&quote, folio, from));
+        let is_open = |line: &FolioLine| line.item.is_of_night() && !fixed.contains(&line.date);
+        let (mut kept, mut new) = (Vec::new(), self.lines_of(&quote, folio, fixed));
         for (number, line) in folio.standing().filter(|(_, line)| is_open(line)) {
             if let Some(index) = new.iter().position(|wanted| is_same(line, wanted, quote.currency)) {
                 new.remove(index);
@@ -48,36 +48,38 @@ impl Posting {
         }
     }
 
-    /// A line for each night from `from` on, followed by one for each of its tourist taxes. They share the taxes that the nights before
+    /// A line for each night that is not fixed, followed by one for each of its tourist taxes. They share the taxes that the fixed nights
     /// do not have on the folio.
-    fn lines_of(self, quote: &Quote, folio: &Folio, from: Date) -> Vec<FolioLine> {
+    fn lines_of(self, quote: &Quote, folio: &Folio, fixed: &[Date]) -> Vec<FolioLine> {
         let item = FolioItem::RoomNight { room_name: quote.room_name.clone(), rooms: quote.rooms };
         let room = |(night, amount)| FolioLine { amount, ..self.empty(night, item.clone()) };
         let mut lines: Vec<FolioLine> =
-            quote.priced_nights().filter(|(night, _)| *night >= from).map(room).collect();
+            quote.priced_nights().filter(|(night, _)| !fixed.contains(night)).map(room).collect();
         for (at_hotel, taxes) in [(false, &quote.taxes), (true, &quote.taxes_at_hotel)] {
             let mut rest = taxes.clone();
-            let charged =
-                folio.taxes_before(from, |item| item.is_of_night() && item.is_tax_at_hotel() == at_hotel);
+            let charged = folio.taxes_on(
+                |date| fixed.contains(&date),
+                |item| item.is_of_night() && item.is_tax_at_hotel() == at_hotel,
+            );
             charged.into_iter().for_each(|tax| tax.add_to(&mut rest, -1));
-            self.spread(&mut lines, quote, from, rest, at_hotel);
+            self.spread(&mut lines, quote, fixed, rest, at_hotel);
         }
         lines.sort_by_key(|line| line.date);
         lines
     }
 
-    /// Adds taxes to the nights from `from` on.
+    /// Adds taxes to the nights that are not fixed.
     fn spread(
         self,
         lines: &mut Vec<FolioLine>,
         quote: &Quote,
-        from: Date,
+        fixed: &[Date],
         taxes: Vec<TaxAmount>,
         at_hotel: bool,
     ) {
         for tax in taxes.into_iter().filter(|tax| (tax.amount, tax.base) != (0, 0)) {
             let is_taxed = |(night, _): &(Date, i64)| {
-                *night >= from && tax.nights.contains(*night, quote.stay.check_in())
+                !fixed.contains(night) && tax.nights.contains(*night, quote.stay.check_in())
             };
             let nights: Vec<_> = quote.priced_nights().filter(is_taxed).collect();
             let weights: Vec<_> =

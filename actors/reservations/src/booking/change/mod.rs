@@ -1,6 +1,6 @@
 //! Changes a stay: releases the rooms of the old one and takes those of the new one, or does neither.
 
-pub(crate) mod past_nights;
+pub(crate) mod kept_nights;
 pub(crate) mod pending;
 pub(crate) mod terms;
 
@@ -66,7 +66,7 @@ pub(crate) fn change_stay(
     let after = if waits { taken::of_both(&taken::of_nights(reservation.nights()), &new) } else { new };
     let today = Posting::at(turn, &reservation, now).today;
     // The hotel's day has ended since the offer was made.
-    if change.quote.nights_over != past_nights::count(&reservation, change.quote.stay, today) {
+    if change.quote.nights_over != kept_nights::count_over(&reservation, change.quote.stay, today) {
         return Err(Refusal::OfferExpired);
     }
     taken::check(turn, &before, &after, today)?;

@@ -12,7 +12,7 @@ use contracts::reservations::{
 use domain::{Date, StayDates};
 use protocol::Timestamp;
 
-use super::past_nights;
+use super::kept_nights;
 use crate::booking::cancel::{Caller, cancelled_by, checked_fee};
 use crate::booking::hold::check_quote;
 use crate::folio::Posting;
@@ -40,7 +40,7 @@ pub(crate) fn terms(
     }
     let by_hotel = keep_price || cancelled_by(caller, reservation, penalty)? == CancelledBy::Hotel;
     let old = &reservation.as_quote();
-    if !past_nights::are_kept(&quote, old) {
+    if !kept_nights::are_kept(&quote, old) {
         return Err(Refusal::OfferExpired);
     }
     if is_same(old, &quote) {
@@ -95,12 +95,18 @@ pub(crate) fn terms(
 
 /// Gives a reservation the new stay, and its folio the difference.
 pub(super) fn post(reservation: &mut Reservation, change: &StayChange, posting: Posting) {
-    let from = match change.quote.nights_over {
-        0 => change.quote.stay.check_in().min(reservation.dates().check_in()),
-        _ => change.quote.first_open_night(),
-    };
-    reservation.accept(&change.quote);
-    posting.nights(reservation, from);
+    let quote = &change.quote;
+    // The stay may have changed since the offer.
+    let before = reservation.as_quote();
+    let is_as_before =
+        |night: &(Date, i64)| before.rooms == quote.rooms && before.priced_nights().any(|old| old == *night);
+    let untouched = quote
+        .priced_nights()
+        .filter(|night| quote.untouched_nights.contains(&night.0) && is_as_before(night));
+    let kept: Vec<Date> =
+        quote.stay.nights().take(quote.nights_over.into()).chain(untouched.map(|(date, _)| date)).collect();
+    reservation.accept(quote);
+    posting.nights(reservation, &kept);
     posting.fee(&mut reservation.folio, FeeKind::Change, change.penalty);
     posting.discount(&mut reservation.folio, change.discount);
 }

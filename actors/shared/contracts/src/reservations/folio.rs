@@ -168,13 +168,17 @@ impl Folio {
 
     /// The taxes in the lines whose item is `wanted`, added up by tax and rate.
     pub fn taxes(&self, wanted: impl Fn(&FolioItem) -> bool) -> Vec<TaxAmount> {
-        self.taxes_before(Date(i32::MAX), wanted)
+        self.taxes_on(|_| true, wanted)
     }
 
-    /// [`Self::taxes`] of the lines whose date is before `date`.
-    pub fn taxes_before(&self, date: Date, wanted: impl Fn(&FolioItem) -> bool) -> Vec<TaxAmount> {
+    /// [`Self::taxes`] of the lines with some `dates`.
+    pub fn taxes_on(
+        &self,
+        dates: impl Fn(Date) -> bool,
+        wanted: impl Fn(&FolioItem) -> bool,
+    ) -> Vec<TaxAmount> {
         let mut sums = Vec::new();
-        for line in self.lines.iter().filter(|line| line.date < date && wanted(&line.item)) {
+        for line in self.lines.iter().filter(|line| dates(line.date) && wanted(&line.item)) {
             line.taxes.iter().for_each(|tax| tax.clone().add_to(&mut sums, 1));
         }
         sums.retain(|tax| (tax.amount, tax.base) != (0, 0));
@@ -275,10 +279,14 @@ impl Reservation {
         nights.map(|line| line.amount).sum()
     }
 
-    /// The fee of the cancellation policy at `now` for giving up nights of this price. There is none on the part that is unpaid.
+    /// The fee of the cancellation policy at `now` for giving up nights of this price, as far as it is paid.
     pub fn fee_for(&self, given_up: i64, now: Timestamp) -> i64 {
-        let policy = self.policy;
-        let percent = if policy.is_free_at(now) { 0 } else { policy.penalty_percent };
-        domain::pricing::share((given_up - self.totals().due_for_stay).max(0), percent, self.currency)
+        let percent = if self.policy.is_free_at(now) { 0 } else { self.policy.penalty_percent };
+        domain::pricing::share(given_up, percent, self.currency).min(self.totals().fee_max)
+    }
+
+    /// [`Self::fee_for`] the nights that are left at an early departure. Payments cover the nights stayed first.
+    pub fn departure_fee(&self, given_up: i64, now: Timestamp) -> i64 {
+        self.fee_for(given_up, now).min((given_up - self.totals().due_for_stay).max(0))
     }
 }

@@ -111,6 +111,8 @@ pub struct Quote {
     /// Only in an offer for a change: the number of nights from check-in on that are over, and stay as they were. Rooms, guests and
     /// rate plan describe the nights after these; prices and taxes are always those of all nights.
     pub nights_over: u8,
+    /// Only in an offer for a change: the later nights that it does not touch. They keep their taxes, even if the hotel has changed these.
+    pub untouched_nights: Vec<Date>,
 }
 
 impl Quote {

@@ -282,6 +282,7 @@ impl Reservation {
             taxes_at_hotel: self.taxes_at_hotel.clone(),
             children,
             nights_over: 0,
+            untouched_nights: Vec::new(),
         }
     }
 

@@ -1,0 +1,124 @@
+//! The nights that a change keeps with their rooms, their price and their taxes: those that are over, and those that it does not touch.
+
+use contracts::reservations::{FolioItem, Quote, Reservation, Status};
+use domain::tourist_tax::{Occupancy, TaxDue, due};
+use domain::{Date, Hotel, StayDates, TaxAmount, pricing};
+
+/// The number of nights that are over on the business date `today`, and that a change to `dates` keeps. Nobody has slept in a
+/// hold, or in a stay whose arrival moves.
+pub(crate) fn count_over(reservation: &Reservation, dates: StayDates, today: Date) -> u8 {
+    let booked = reservation.dates();
+    if reservation.status() == Status::Held || booked.check_in() != dates.check_in() {
+        return 0;
+    }
+    dates.nights().take_while(|night| *night < today.min(booked.check_out())).count() as u8
+}
+
+/// Whether the nights that are over in `quote` are those of `booked`. They are not if the stay has changed since the offer.
+pub(super) fn are_kept(quote: &Quote, booked: &Quote) -> bool {
+    let over = usize::from(quote.nights_over);
+    quote.priced_nights().take(over).eq(booked.priced_nights().take(over))
+}
+
+/// Gives `quote` the reservation's first `over` nights, and the taxes and the total that follow from the nights that are kept.
+pub(crate) fn keep(quote: &mut Quote, reservation: &Reservation, over: u8, hotel: &Hotel) {
+    let booked = reservation.as_quote();
+    quote.nights_over = over;
+    quote.nightly[..over.into()].copy_from_slice(&booked.nightly[..over.into()]);
+    quote.untouched_nights = untouched(quote, reservation, &booked, hotel);
+    let past = quote.stay.check_in()..quote.first_open_night();
+    let is_kept = |night| past.contains(&night) || quote.untouched_nights.contains(&night);
+    let kept = quote.stay.nights().filter(|night| is_kept(*night)).count() as i64;
+    if kept == 0 {
+        return;
+    }
+    // Each night on the folio has a rounded part of each tax.
+    let rounding = (kept + 1) * quote.currency.rounding_increment();
+
+    let charged = [FolioItem::is_in_total, FolioItem::is_tax_at_hotel];
+    let charged = Taxes(charged.map(|wanted| reservation.folio.taxes_on(is_kept, wanted)));
+    let taxes = if charged.is_within(rounding, &Taxes::of(quote, is_kept, hotel)) {
+        // These nights would have the same taxes on the new terms, so each is rounded once for the whole stay.
+        Taxes::of(quote, |_| true, hotel)
+    } else {
+        Taxes::of(quote, |night| !is_kept(night), hotel).plus(&charged, 1)
+    };
+    let unchanged = Taxes([booked.taxes, booked.taxes_at_hotel]);
+    let is_unchanged = quote.nightly == booked.nightly && taxes.is_within(rounding, &unchanged);
+    [quote.taxes, quote.taxes_at_hotel] = if is_unchanged { unchanged.0 } else { taxes.0 };
+    let added = quote.taxes.iter().filter(|tax| !tax.included).map(|tax| tax.amount);
+    quote.total = quote.nightly.iter().copied().chain(added).fold(0, i64::saturating_add);
+}
+
+/// The nights after those that are over for which nothing changes that their taxes depend on.
+fn untouched(quote: &Quote, reservation: &Reservation, booked: &Quote, hotel: &Hotel) -> Vec<Date> {
+    let is_per_person = |tax: &TaxAmount| tax.rate.is_none();
+    let has_tax_per_person = !hotel.tourist_taxes.is_empty()
+        || booked.taxes.iter().chain(&booked.taxes_at_hotel).any(is_per_person);
+    let is_same_party = (quote.guests, &quote.children) == (booked.guests, &booked.children);
+    // A limit of nights counts from check-in.
+    let is_same_arrival = quote.stay.check_in() == booked.stay.check_in();
+    if (has_tax_per_person && !(is_same_party && is_same_arrival))
+        || (meals(quote, hotel) > 0 && !is_same_party)
+    {
+        return Vec::new();
+    }
+    let is_untouched = |(date, price): &(Date, i64)| {
+        let prices = reservation
+            .stays
+            .iter()
+            .filter_map(|stay| stay.agreed_price(*date, (quote.room_type, quote.rate_plan)));
+        (reservation.nights_on(*date).count(), prices.sum::<i64>()) == (quote.rooms as usize, *price)
+    };
+    quote.priced_nights().skip(quote.nights_over.into()).filter(is_untouched).map(|(date, _)| date).collect()
+}
+
+/// The part of a night's price that is for the meals of all guests.
+fn meals(quote: &Quote, hotel: &Hotel) -> i64 {
+    let mut plans = hotel.room_types.iter().flat_map(|room_type| &room_type.rate_plans);
+    plans
+        .find(|plan| plan.id == quote.rate_plan)
+        .map_or(0, |plan| plan.meal_amount.saturating_mul(quote.guests.into()))
+}
+
+/// The taxes of some nights: those in the total, and those that are paid at the hotel.
+struct Taxes([Vec<TaxAmount>; 2]);
+
+impl Taxes {
+    /// By the hotel's current rules, for the quote's own rate plan and guests.
+    fn of(quote: &Quote, nights: impl Fn(Date) -> bool, hotel: &Hotel) -> Self {
+        let priced = quote.priced_nights().filter(|(night, _)| nights(*night));
+        let percentages =
+            pricing::price_stay(priced, 1, meals(quote, hotel), &hotel.taxes, hotel.currency).taxes;
+        let of_first = |nights| {
+            let people = Occupancy { nights, guests: quote.guests, children: &quote.children };
+            Self(
+                [TaxDue::Online, TaxDue::AtHotel]
+                    .map(|when| due(&hotel.tourist_taxes, when, people, hotel.currency)),
+            )
+        };
+        let add_night =
+            |taxes: Self, (before, _)| taxes.plus(&of_first(before + 1), 1).plus(&of_first(before), -1);
+        (0..)
+            .zip(quote.stay.nights())
+            .filter(|(_, night)| nights(*night))
+            .fold(Self([percentages, Vec::new()]), add_night)
+    }
+
+    /// These and `factor` times the others.
+    fn plus(mut self, others: &Self, factor: i64) -> Self {
+        for (sums, others) in self.0.iter_mut().zip(&others.0) {
+            others.iter().for_each(|tax| tax.clone().add_to(sums, factor));
+            sums.retain(|tax| (tax.amount, tax.base) != (0, 0));
+        }
+        self
+    }
+
+    /// Whether no percentage differs by more than `rounding` minor units, and no other tax at all.
+    fn is_within(&self, rounding: i64, other: &Self) -> bool {
+        let difference = Self(self.0.clone()).plus(other, -1);
+        let is_rounding =
+            |tax: &TaxAmount| tax.rate.is_some() && tax.amount.abs().max(tax.base.abs()) <= rounding;
+        difference.0.iter().flatten().all(is_rounding)
+    }
+}
