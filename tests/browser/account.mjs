@@ -66,6 +66,9 @@ export async function security() {
   const account = { email, password, name: "Ada Guest" };
   const made = await page.request.post(`${SERVER_URL}/v1/users`, { data: account });
   assert.equal(made.status(), 201);
+  // Second factors need a verified address.
+  const token = new URL(await mailed(email, "/verify-email?token=")).searchParams.get("token");
+  assert.ok((await page.request.post(`${SERVER_URL}/v1/users/verify-email`, { data: { token } })).ok());
   const signIn = async () => {
     await page.goto(`${SERVER_URL}/sign-in?next=/account`);
     await page.locator("#f-email").fill(email);

@@ -449,7 +449,7 @@ fn a_token_alone_cannot_close_an_account_or_change_its_address() {
 #[test]
 fn a_code_of_the_second_factor_works_once() {
     let fixture = Fixture::new();
-    let id = fixture.registered();
+    let id = fixture.verified();
     let ui = Principal::service("ui");
     let enable = || EnableSecondFactor {
         user: id,
@@ -505,10 +505,21 @@ fn apps_see_what_their_scopes_permit() {
     assert_eq!(fixture.bench.call(&client, GetUserInfo), Err(Refusal::NotAUser));
 }
 
+/// Anybody can register an address. A factor of that stranger would outlast the owner's password reset.
+#[test]
+fn an_account_gets_no_second_factor_before_its_address_is_verified() {
+    let fixture = Fixture::new();
+    let (user, ui) = (fixture.registered(), Principal::service("ui"));
+    let passkey = NewPasskey { credential: vec![1], key: vec![1], algorithm: -7, name: String::new() };
+    assert_eq!(fixture.bench.call(&ui, AddPasskey { user, passkey }), Err(Refusal::Unverified));
+    let enable = EnableSecondFactor { user, secret: "sealed".into(), step: 100, recovery: Vec::new() };
+    assert_eq!(fixture.bench.call(&ui, enable), Err(Refusal::Unverified));
+}
+
 #[test]
 fn a_passkey_signs_each_challenge_once() {
     let fixture = Fixture::new();
-    let id = fixture.registered();
+    let id = fixture.verified();
     let ui = Principal::service("ui");
     let passkey = |credential: u8| NewPasskey {
         credential: vec![credential],

@@ -115,6 +115,9 @@ pub(super) async fn add(
     let add = AddPasskey { user: account.id, passkey };
     match context.site.dependencies.client.call(&ours, add).await {
         Ok(()) => context.flash("", text!(context.locale, "passkey-is-added")),
+        Err(Failure::Refused(Refusal::Unverified)) => {
+            context.flash("failed", text!(context.locale, "account-unverified"));
+        }
         Err(Failure::Refused(Refusal::Invalid(why))) => {
             context.flash("failed", invalid(context.locale, why));
         }

@@ -35,6 +35,8 @@ pub(super) async fn show(mut context: PageContext) -> Result<Response, PageError
     let account = me(&context, &call).await?;
     match factor(&context, &account).await? {
         Some(factor) => off_page(&mut context, &factor, &Form::of(&FIELDS)),
+        // The account page asks the user to verify the address first.
+        None if !account.verified => Ok(context.redirect("/account")),
         None => set_up_page(&mut context, &account, &TotpSecret::generate(), &Form::of(&FIELDS)),
     }
 }
@@ -69,7 +71,7 @@ pub(super) async fn enable(
     let enable = EnableSecondFactor { user: account.id, secret, step, recovery };
     match client.call(&ours, enable).await {
         Ok(()) => {}
-        Err(Failure::Refused(Refusal::SecondFactorExists)) => {
+        Err(Failure::Refused(Refusal::SecondFactorExists | Refusal::Unverified)) => {
             return Ok(context.redirect("/account/two-step"));
         }
         Err(failure) => return Err(failure.into()),

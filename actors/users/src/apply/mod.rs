@@ -69,6 +69,12 @@ fn open_account(turn: &Turn<'_, Users>, user: UserId) -> Result<AccountRecord, R
     turn.get(&ACCOUNTS, &user).filter(|account| !account.closed).ok_or(Refusal::NoSuchUser)
 }
 
+/// An account that may get a second factor. Before verification it may be a stranger's, whose factor would outlast the password reset
+/// of the address's owner.
+fn verified_account(turn: &Turn<'_, Users>, user: UserId) -> Result<AccountRecord, Refusal> {
+    Some(open_account(turn, user)?).filter(|account| account.verified).ok_or(Refusal::Unverified)
+}
+
 fn check_language(language: &str) -> Result<(), Refusal> {
     if is_language_tag(language) { Ok(()) } else { Err(Refusal::Invalid(InvalidField::Language)) }
 }

@@ -7,7 +7,7 @@ use domain::UserId;
 use group::Turn;
 use protocol::Timestamp;
 
-use super::{notify, open_account};
+use super::{notify, open_account, verified_account};
 use crate::service::{Notice, Users};
 use crate::state::{PASSKEYS, PasskeyRecord, USER_PASSKEYS, passkey_key};
 
@@ -18,7 +18,7 @@ const NAME_BYTES_MAX: usize = 200;
 
 pub(crate) fn add(turn: &mut Turn<'_, Users>, request: AddPasskey) -> Result<(), Refusal> {
     let AddPasskey { user, passkey } = request;
-    let account = open_account(turn, user)?;
+    let account = verified_account(turn, user)?;
     let NewPasskey { credential, key, name, .. } = &passkey;
     let is_long =
         credential.len() > CREDENTIAL_BYTES_MAX || key.len() > KEY_BYTES_MAX || name.len() > NAME_BYTES_MAX;

@@ -6,7 +6,7 @@ use contracts::users::{
 };
 use group::Turn;
 
-use super::{notify, open_account, save};
+use super::{notify, open_account, save, verified_account};
 use crate::service::{Notice, Users};
 use crate::state::{ADDRESSES, SecondFactorRecord, address_key};
 
@@ -15,7 +15,7 @@ const BYTES_MAX: usize = 512;
 
 pub(crate) fn enable(turn: &mut Turn<'_, Users>, request: EnableSecondFactor) -> Result<(), Refusal> {
     let EnableSecondFactor { user, secret, step, recovery } = request;
-    let mut account = open_account(turn, user)?;
+    let mut account = verified_account(turn, user)?;
     if account.second_factor.is_some() {
         return Err(Refusal::SecondFactorExists);
     }
