@@ -2,8 +2,8 @@
 
 use contracts::payments::{self, NotPayable, Payable, Payments, RefundReason, RefundSums};
 use contracts::reservations::{
-    BookForGuest, ChangeStatus, ChangeStay, CheckIn, CheckOut, DeskAction, DeskPayment, FeeKind, FolioItem,
-    GetPayable, InvalidField, NoShow, PreviewCheckOut, Refusal, Reservation, Undo,
+    BookForGuest, ChangeStatus, ChangeStay, CheckIn, CheckOut, DeskAction, DeskPayment, DiscountKind,
+    FeeKind, FolioItem, GetPayable, InvalidField, NoShow, PreviewCheckOut, Refusal, Reservation, Undo,
 };
 use domain::{Hotel, Money, Percent, TaxDue, TaxRule, TouristTax};
 use proptest::prelude::*;
@@ -199,16 +199,63 @@ fn an_upgrade_at_the_old_price_cannot_be_cashed_in() {
     check(&bench);
 }
 
+/// Four paid nights of 100, which staff has extended to six at the old price. The deadline has passed.
+fn with_two_free_nights() -> (ReservationBench, Reservation) {
+    let (bench, desk) = (open_with(spa()), staff(hotel().id));
+    let paid = confirmed(&bench, &user("ann"), nights(DAY, 4));
+    let quote = offer(&bench, &desk, &paid, nights(DAY, 6), 1, 0).unwrap();
+    let longer = ChangeStay {
+        reservation: paid.id,
+        expect: None,
+        quote,
+        penalty: None,
+        admission: None,
+        keep_price: true,
+    };
+    let longer = bench.call(&desk, longer).unwrap();
+    assert_eq!((longer.change.quote.penalty(), longer.reservation.as_quote().penalty()), (32_000, 32_000));
+    bench.set_now(at("2026-12-23T20:00:00Z"));
+    (bench, longer.reservation)
+}
+
+#[test]
+fn nights_that_staff_gave_for_free_incur_no_fee() {
+    for shortened_to in [6, 5, 4, 3] {
+        let (bench, booked) = with_two_free_nights();
+        if shortened_to < 6 {
+            let shorter = change(&bench, &user("ann"), &booked, nights(DAY, shortened_to), 1).unwrap().change;
+            let expected = if shortened_to == 3 { (8_000, 2_000) } else { (0, 0) };
+            assert_eq!((shorter.penalty, shorter.refund), expected, "{shortened_to}");
+        }
+        assert_eq!(cancel(&bench, &user("ann"), booked.id).unwrap().paid(), 32_000, "{shortened_to}");
+        check(&bench);
+    }
+
+    let (bench, booked) = with_two_free_nights();
+    check_in(&bench, &booked);
+    bench.set_now(at("2026-12-27T09:00:00Z"));
+    let check_out = CheckOut { reservation: booked.id, penalty: None, keep_price: false };
+    let left = bench.call(&staff(hotel().id), check_out).unwrap();
+    assert_eq!((left.penalty(), left.totals().charges), (8_000, 30_000 + 8_000 + 3 * 300));
+    check(&bench);
+}
+
 #[test]
 fn a_refund_by_staff_is_a_discount_unless_it_corrects_the_payment() {
     let bench = open();
     let paid = confirmed(&bench, &user("ann"), nights(DAY, 2));
     report_refunds(&bench, &paid, paid.id.0, refunded(5_000));
     let found = now(&bench, &paid);
-    assert_eq!((found.paid(), found.folio.discount(), found.totals().due), (16_000, 5_000, 0));
+    assert_eq!(
+        (found.paid(), found.folio.discount(DiscountKind::Goodwill), found.totals().due),
+        (16_000, 5_000, 0)
+    );
     report_refunds(&bench, &paid, paid.id.0, RefundSums { corrections: 6_000, ..refunded(11_000) });
     let found = now(&bench, &paid);
-    assert_eq!((found.paid(), found.folio.discount(), found.totals().due), (10_000, 5_000, 6_000));
+    assert_eq!(
+        (found.paid(), found.folio.discount(DiscountKind::Goodwill), found.totals().due),
+        (10_000, 5_000, 6_000)
+    );
     check(&bench);
 }
 

@@ -38,7 +38,7 @@ fn description(locale: Locale, line: &FolioLine) -> String {
         FolioItem::Fee(FeeKind::Cancellation) => "folio-cancellation-fee",
         FolioItem::Fee(FeeKind::NoShow) => "folio-no-show-fee",
         FolioItem::Fee(FeeKind::EarlyDeparture) => "folio-departure-fee",
-        FolioItem::Discount => "folio-discount",
+        FolioItem::Discount(_) => "folio-discount",
         FolioItem::Payment(_) => "folio-payment",
         FolioItem::Refund(_) if line.amount < 0 => "folio-refund-failed",
         FolioItem::Refund(_) => "folio-refund",

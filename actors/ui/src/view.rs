@@ -2,7 +2,8 @@
 
 use std::collections::BTreeMap;
 
-use contracts::reservations::{Policy, Quote};
+use contracts::payments::rooms_text;
+use contracts::reservations::{Policy, Quote, Reservation};
 use contracts::search::City;
 use domain::{Date, Hotel};
 use protocol::Timestamp;
@@ -177,22 +178,38 @@ impl StaySummary {
             leave: format::near_day(locale, quote.stay.check_out(), now),
             until: text!(locale, "until-time", time = format::time(locale, hotel.profile.times.check_out)),
             nights: text!(locale, "nights", nights = quote.stay.length()),
-            price: Price::of(quote, locale),
+            price: Price::of(quote, |_| None, locale),
             terms: terms(quote.policy, quote.penalty(), quote, hotel, locale, now),
         }
         .with_party(quote, locale)
     }
+
+    /// The stay of a reservation, with the price of the nights stayed. After a move, each line names its rooms.
+    pub fn booked(reservation: &Reservation, hotel: &HotelView, locale: Locale, now: Timestamp) -> Self {
+        let quote = reservation.price();
+        let mut summary = Self::of(&quote, hotel, locale, now);
+        if quote.stay.nights().any(|night| reservation.other_rooms_on(night).is_some()) {
+            let rooms_on = |night| {
+                let (rooms, name) =
+                    reservation.other_rooms_on(night).unwrap_or((quote.rooms, &quote.room_name));
+                Some(rooms_text(rooms, name))
+            };
+            summary.price.lines = Price::of(&quote, rooms_on, locale).lines;
+        }
+        summary
+    }
 }
 
 impl Price {
-    fn of(quote: &Quote, locale: Locale) -> Self {
+    fn of(quote: &Quote, rooms_on: impl Fn(Date) -> Option<String>, locale: Locale) -> Self {
         let line = |text: String, sum: i64, included| PriceLine {
             text,
             amount: amount(locale, sum, quote.currency),
             included,
         };
-        let nights: Vec<_> = quote.priced_nights().collect();
-        let lines = group_nights(&nights).into_iter().map(|(first, last, price)| {
+        let nights: Vec<_> =
+            quote.priced_nights().map(|(night, price)| (night, (price, rooms_on(night)))).collect();
+        let lines = group_nights(&nights).into_iter().map(|(first, last, (price, rooms))| {
             let length = last.0 - first.0 + 1;
             let text = if length == 1 {
                 text!(locale, "price-night", date = format::day_month(locale, first))
@@ -200,6 +217,7 @@ impl Price {
                 let (date, price) = (format::day_month(locale, first), amount(locale, price, quote.currency));
                 text!(locale, "price-nights", nights = length, date = date, price = price)
             };
+            let text = rooms.map_or_else(|| text.clone(), |rooms| format!("{text} · {rooms}"));
             line(text, price.saturating_mul(i64::from(length)), false)
         });
         let tax = |tax: &domain::TaxAmount| {
@@ -209,11 +227,12 @@ impl Price {
         };
         Self {
             lines: lines.collect(),
+            // Included taxes are part of the nights, so they stand under these.
             taxes: quote
                 .taxes
                 .iter()
-                .filter(|tax| !tax.included)
-                .chain(quote.taxes.iter().filter(|tax| tax.included))
+                .filter(|tax| tax.included)
+                .chain(quote.taxes.iter().filter(|tax| !tax.included))
                 .map(tax)
                 .collect(),
             total: amount(locale, quote.total, quote.currency),
@@ -224,12 +243,12 @@ impl Price {
 }
 
 /// Groups consecutive nights with the same price: first night, last night, price.
-fn group_nights(nights: &[(Date, i64)]) -> Vec<(Date, Date, i64)> {
-    let mut groups: Vec<(Date, Date, i64)> = Vec::new();
+fn group_nights<P: Clone + PartialEq>(nights: &[(Date, P)]) -> Vec<(Date, Date, P)> {
+    let mut groups: Vec<(Date, Date, P)> = Vec::new();
     for (night, price) in nights {
         match groups.last_mut() {
             Some((_, last, same)) if same == price => *last = *night,
-            Some(_) | None => groups.push((*night, *night, *price)),
+            Some(_) | None => groups.push((*night, *night, price.clone())),
         }
     }
     groups

@@ -240,7 +240,8 @@ pub fn the_hotel_keeps_the_charges(world: &mut World) -> Result<(), Violation> {
             || was_changed(&reservation)
             || was_undone.contains(&true)
             || refunds().any(|refund| refund.reason == RefundReason::Correction);
-        let is_settled = totals.due_for_stay == 0 && reservation.folio.discount() <= goodwill;
+        let is_settled = totals.due_for_stay == 0
+            && -reservation.folio.sum(contracts::reservations::FolioItem::is_discount) <= goodwill;
         if kept != totals.paid || kept > totals.charges || !(is_settled || may_be_due) {
             return Err(format!(
                 "{id} is {}, and payments keeps {kept}: {totals:?}, {:?}",

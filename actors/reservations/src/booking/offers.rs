@@ -116,6 +116,7 @@ fn offers(
                     continue;
                 }
                 kept_nights::keep(&mut quote, found, over, hotel);
+                quote.discount = terms::discount_left(&found.as_quote(), &quote);
             }
             offers.push(Offer { quote, sleeps: room_type.sleeps, rooms_left });
         }
@@ -187,5 +188,6 @@ fn quote(
         children: common.children.to_vec(),
         nights_over: 0,
         untouched_nights: Vec::new(),
+        discount: 0,
     }
 }

@@ -6,7 +6,9 @@ pub(crate) mod receipt;
 pub(crate) mod refund;
 
 use contracts::payments::RefundSums;
-use contracts::reservations::{FeeKind, Folio, FolioItem, FolioLine, ReceivedPayment, Reservation};
+use contracts::reservations::{
+    DiscountKind, FeeKind, Folio, FolioItem, FolioLine, ReceivedPayment, Reservation,
+};
 use domain::{Date, PaymentId, TaxAmount};
 use group::Turn;
 use protocol::Timestamp;
@@ -70,16 +72,25 @@ impl Posting {
 
     /// Grants a discount, or takes back a part of earlier ones if `amount` is negative. It lowers the taxes of the nights in
     /// proportion.
-    pub fn discount(self, folio: &mut Folio, amount: i64) {
+    pub fn discount(self, folio: &mut Folio, kind: DiscountKind, amount: i64) {
         let is_base = |item: &FolioItem| match item {
             FolioItem::RoomNight { .. } => amount > 0,
-            FolioItem::Discount => amount < 0,
+            FolioItem::Discount(own) => amount < 0 && *own == kind,
             _ => false,
         };
         let whole = folio.sum(is_base).abs();
         let part = -amount.abs().min(whole);
         let taxes = folio.taxes(is_base).iter().map(|tax| tax.share(part, whole)).collect();
-        self.line(folio, FolioItem::Discount, -amount, taxes);
+        self.line(folio, FolioItem::Discount(kind), -amount, taxes);
+    }
+
+    /// Sets the discounts off against the amount that a cheaper stay has `saved`.
+    pub fn use_up_discounts(self, folio: &mut Folio, mut saved: i64) {
+        for kind in [DiscountKind::Price, DiscountKind::Goodwill] {
+            let part = saved.min(folio.discount(kind)).max(0);
+            self.discount(folio, kind, -part);
+            saved -= part;
+        }
     }
 
     /// Enters a payment that is due. It pays for the stay first, and then for the taxes that are due at the hotel.
@@ -99,23 +110,21 @@ impl Posting {
 
     /// The stay does not take place: a fee replaces its nights and its discounts.
     pub fn void_stay(self, reservation: &mut Reservation, kind: FeeKind, fee: i64) {
-        let discount = reservation.folio.discount();
-        self.reverse(&mut reservation.folio, |_, line| {
-            line.item.is_of_night() || line.item == FolioItem::Discount
-        });
+        let goodwill = reservation.folio.discount(DiscountKind::Goodwill);
+        self.reverse(&mut reservation.folio, |_, line| line.item.is_of_night() || line.item.is_discount());
         self.fee(&mut reservation.folio, kind, fee);
         // Staff may have refunded the fee of an earlier change.
-        let waived = reservation.totals().due.min(discount);
-        self.discount(&mut reservation.folio, waived);
+        let waived = reservation.totals().due.min(goodwill);
+        self.discount(&mut reservation.folio, DiscountKind::Goodwill, waived);
     }
 
     /// The guest leaves on `departure`: a fee replaces the nights that are left, and their tourist taxes lapse.
     pub fn early_departure(self, reservation: &mut Reservation, departure: Date, fee: i64) {
-        let saved = reservation.price_from(departure) - fee;
         let folio = &mut reservation.folio;
+        let saved = folio.nights_from(departure) - fee;
         self.reverse(folio, |_, line| line.item.is_of_night() && line.date >= departure);
         self.fee(folio, FeeKind::EarlyDeparture, fee);
-        self.discount(folio, -saved.min(folio.discount()));
+        self.use_up_discounts(folio, saved);
     }
 
     /// Returns to the charges that the first `length` lines had. Payments and refunds stay.

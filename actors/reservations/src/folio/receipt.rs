@@ -83,7 +83,7 @@ fn of_folio(reservation: &Reservation, amount: i64, hotel: &Hotel) -> Payable {
     for (at_hotel, due) in [(false, totals.due_for_stay), (true, totals.due - totals.due_for_stay)] {
         let lines = reservation.folio.standing().map(|(_, line)| line);
         let lines: Vec<&FolioLine> = lines
-            .filter(|line| line.item.is_charge() && line.item != FolioItem::Discount && line.amount > 0)
+            .filter(|line| line.item.is_charge() && !line.item.is_discount() && line.amount > 0)
             .filter(|line| line.item.is_tax_at_hotel() == at_hotel)
             .collect();
         let mut settled = lines.iter().map(|line| line.amount).sum::<i64>() - due;

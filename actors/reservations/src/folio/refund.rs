@@ -1,7 +1,7 @@
 //! Refunds: orders to payments, and its reports. A refund is on the folio from when payments has sent the money.
 
 use contracts::payments::{RefundPayment, RefundReason, RefundSums};
-use contracts::reservations::{Folio, FolioItem, ReceivedPayment, Reservation};
+use contracts::reservations::{DiscountKind, Folio, FolioItem, ReceivedPayment, Reservation};
 use domain::{Money, PaymentId, ReservationId, TaxAmount};
 use group::Turn;
 
@@ -56,7 +56,7 @@ pub(crate) fn refund_overpayment(
 /// The taxes in a refund of `amount` for the lines after the first `since`. Tourist taxes come first: they are no part of a fee.
 fn credited_taxes(folio: &Folio, since: usize, amount: i64) -> Vec<TaxAmount> {
     let posted = Folio { lines: folio.lines[since..].to_vec() };
-    let is_price = |item: &FolioItem| item.is_in_total() || *item == FolioItem::Discount;
+    let is_price = |item: &FolioItem| item.is_in_total() || item.is_discount();
     let (given_up, taxes) = (-posted.sum(is_price), posted.taxes(is_price));
     let tourist = -taxes.iter().filter(|tax| tax.is_tourist_tax).map(|tax| tax.amount).sum::<i64>();
     let first = amount.min(tourist);
@@ -116,7 +116,7 @@ impl Posting {
         if goodwill > 0 {
             // If `payments` loses the refund in a recovery, reconciliation orders it again.
             payment.promised = payment.given_back();
-            self.discount(&mut reservation.folio, goodwill);
+            self.discount(&mut reservation.folio, DiscountKind::Goodwill, goodwill);
         }
         self.line(
             &mut reservation.folio,

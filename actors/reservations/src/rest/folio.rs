@@ -74,7 +74,7 @@ impl FolioLine {
             FolioItem::Fee(FeeKind::Cancellation) => (FolioLineKind::Fee, "Cancellation fee".to_owned()),
             FolioItem::Fee(FeeKind::NoShow) => (FolioLineKind::Fee, "No-show fee".to_owned()),
             FolioItem::Fee(FeeKind::EarlyDeparture) => (FolioLineKind::Fee, "Early departure fee".to_owned()),
-            FolioItem::Discount => (FolioLineKind::Discount, "Discount".to_owned()),
+            FolioItem::Discount(_) => (FolioLineKind::Discount, "Discount".to_owned()),
             FolioItem::Payment(_) => (FolioLineKind::Payment, "Payment".to_owned()),
             FolioItem::Refund(_) if line.amount < 0 => (FolioLineKind::Refund, "Refund failed".to_owned()),
             FolioItem::Refund(_) => (FolioLineKind::Refund, "Refund".to_owned()),

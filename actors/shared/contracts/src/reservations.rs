@@ -44,7 +44,9 @@ pub use details::{
     VAT_ID_CHARS_MAX,
 };
 pub use find::{AddNote, FindReservations, ListNotes, NOTE_CHARS_MAX, NOTES_MAX, Note};
-pub use folio::{FeeKind, Folio, FolioItem, FolioLine, ReceivedPayment, Refund, RefundStatus, Totals};
+pub use folio::{
+    DiscountKind, FeeKind, Folio, FolioItem, FolioLine, ReceivedPayment, Refund, RefundStatus, Totals,
+};
 pub use hold::{Cancel, GetReservation, GetReservationByLink, Hold, Modify};
 pub use hotel::{
     AddRoomType, GetHotel, GetManagedHotel, IMPORT_MAX, ImportHotels, Imported, ListManagedHotels,

@@ -51,7 +51,7 @@ pub(super) async fn show(
         None => state(&context, &reservation, &hotel),
     };
     let title = state["title"].as_str().unwrap_or_default().to_owned();
-    let stay = StaySummary::of(&reservation.price(), &hotel, locale, now).without_paid_taxes(&reservation);
+    let stay = StaySummary::booked(&reservation, &hotel, locale, now).without_paid_taxes(&reservation);
     let is_held = reservation.status() == Status::Held;
     let until = reservation.hold_expires_at().filter(|_| is_held);
     let until = until.or_else(|| change.as_ref()?.expires_at);

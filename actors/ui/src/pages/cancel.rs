@@ -95,7 +95,7 @@ async fn page(context: &mut PageContext, opened: OpenedBooking, form: Form) -> R
     };
     let price = |amount| money(locale, Money::new(amount, reservation.currency));
     let view = json!({
-        "stay": StaySummary::of(&reservation.as_quote(), &hotel, locale, now), "form": form,
+        "stay": StaySummary::booked(&reservation, &hotel, locale, now), "form": form,
         "paid": { "label": text!(locale, if by_staff { "cancel-staff-paid" } else { "cancel-paid" }), "amount": price(reservation.paid()) },
         "kept": (kept > 0).then(|| price(kept)), "refund": money(locale, refund),
         "expected": refund.amount.to_string(), "explanation": explanation,

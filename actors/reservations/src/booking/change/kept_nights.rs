@@ -64,11 +64,9 @@ fn untouched(quote: &Quote, reservation: &Reservation, booked: &Quote, hotel: &H
         return Vec::new();
     }
     let is_untouched = |(date, price): &(Date, i64)| {
-        let prices = reservation
-            .stays
-            .iter()
-            .filter_map(|stay| stay.agreed_price(*date, (quote.room_type, quote.rate_plan)));
-        (reservation.nights_on(*date).count(), prices.sum::<i64>()) == (quote.rooms as usize, *price)
+        let nights = || reservation.nights_on(*date);
+        nights().all(|night| (night.room_type, night.rate_plan) == (quote.room_type, quote.rate_plan))
+            && (nights().count(), nights().map(|night| night.price).sum()) == (quote.rooms as usize, *price)
     };
     quote.priced_nights().skip(quote.nights_over.into()).filter(is_untouched).map(|(date, _)| date).collect()
 }

@@ -6,8 +6,8 @@
 //! fee.
 
 use contracts::reservations::{
-    CancelledBy, ChangeStatus, FeeKind, InvalidField, Policy, PreviewChange, Quote, Refusal, Reservation,
-    Status, StayChange, TimelineEvent,
+    CancelledBy, ChangeStatus, DiscountKind, FeeKind, InvalidField, Policy, PreviewChange, Quote, Refusal,
+    Reservation, Status, StayChange, TimelineEvent,
 };
 use domain::{Date, StayDates};
 use protocol::Timestamp;
@@ -47,7 +47,9 @@ pub(crate) fn terms(
         return Err(Refusal::NothingChanges);
     }
     quote.policy = policy(reservation, &quote, by_hotel, now);
-    let cheaper = old.fee_base() - quote.fee_base();
+    quote.discount = discount_left(old, &quote);
+    let lapsed = old.discount - quote.discount;
+    let cheaper = old.fee_base() - quote.fee_base() - lapsed;
     let pays_later =
         reservation.has_event(TimelineEvent::PayAtHotel) && reservation.totals().due_for_stay > 0;
     let fee = match reservation.status() {
@@ -63,7 +65,7 @@ pub(crate) fn terms(
         }
         Status::Confirmed => {
             check_guests_change(reservation, &quote, pays_later, now)?;
-            reservation.fee_for(given_up(old, &quote), now)
+            reservation.fee_for((given_up(old, &quote) - lapsed).max(0), now)
         }
         status @ (Status::CheckedIn
         | Status::CheckedOut
@@ -73,12 +75,10 @@ pub(crate) fn terms(
             return Err(Refusal::WrongStatus { status });
         }
     };
-    // A discount is never paid out: otherwise a guest could take a free upgrade, and change back for a refund.
-    let discount = if keep_price {
-        (-cheaper).max(0)
-    } else {
-        -(cheaper - fee).clamp(0, reservation.folio.discount().max(0))
-    };
+    let granted = if keep_price { (-cheaper).max(0) } else { 0 };
+    quote.discount += granted;
+    let goodwill = reservation.folio.discount(DiscountKind::Goodwill);
+    let discount = granted - lapsed - (cheaper - fee).clamp(0, goodwill.max(0));
     let mut change = StayChange { penalty: fee, discount, ..preview(old.total, quote) };
     if !by_hotel && !pays_later {
         change.payable = change.difference().max(0);
@@ -91,6 +91,12 @@ pub(crate) fn terms(
         due_at_hotel: (totals.due_for_stay - change.payable).max(0),
         ..change
     })
+}
+
+/// The discount on the price after a change. A cheaper stay uses it up first: otherwise a guest could take a free upgrade, and
+/// change back for a refund.
+pub(crate) fn discount_left(old: &Quote, new: &Quote) -> i64 {
+    (old.discount - (old.fee_base() - new.fee_base()).max(0)).max(0)
 }
 
 /// Gives a reservation the new stay, and its folio the difference.
@@ -108,7 +114,8 @@ pub(super) fn post(reservation: &mut Reservation, change: &StayChange, posting: 
     reservation.accept(quote);
     posting.nights(reservation, &kept);
     posting.fee(&mut reservation.folio, FeeKind::Change, change.penalty);
-    posting.discount(&mut reservation.folio, change.discount);
+    posting.discount(&mut reservation.folio, DiscountKind::Price, change.discount.max(0));
+    posting.use_up_discounts(&mut reservation.folio, -change.discount);
 }
 
 fn check_guests_change(

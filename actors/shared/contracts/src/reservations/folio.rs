@@ -44,7 +44,7 @@ pub enum FolioItem {
     },
     Fee(FeeKind),
     /// Negative if it is granted, and positive if a cheaper stay uses it up.
-    Discount,
+    Discount(DiscountKind),
     Payment(PaymentId),
     /// Positive while the money is on its way or has arrived, and negative if it has come back.
     Refund(PaymentId),
@@ -57,6 +57,15 @@ pub enum FeeKind {
     Cancellation,
     NoShow,
     EarlyDeparture,
+}
+
+/// The reason for a discount. Stored: variants are only appended.
+#[derive(Debug, Clone, Copy, PartialEq, Eq, Serialize, Deserialize)]
+pub enum DiscountKind {
+    /// Staff kept the old price for a dearer stay. Fees are a share of the price that is left.
+    Price,
+    /// Staff refunded money that was not owed. It lowers no fee.
+    Goodwill,
 }
 
 /// A payment that has succeeded, with its refunds. Amounts are in minor units.
@@ -136,6 +145,10 @@ impl FolioItem {
         self.is_of_night() && !self.is_tax_at_hotel()
     }
 
+    pub const fn is_discount(&self) -> bool {
+        matches!(self, Self::Discount(_))
+    }
+
     pub const fn is_tax_at_hotel(&self) -> bool {
         matches!(self, Self::Tax { at_hotel: true, .. })
     }
@@ -152,9 +165,16 @@ impl Folio {
         self.sum(|_| true)
     }
 
-    /// The discounts that are left, as a positive amount.
-    pub fn discount(&self) -> i64 {
-        -self.sum(|item| *item == FolioItem::Discount)
+    /// The discounts of a kind that are left, as a positive amount.
+    pub fn discount(&self, kind: DiscountKind) -> i64 {
+        -self.sum(|item| *item == FolioItem::Discount(kind))
+    }
+
+    /// The sum of the room nights from `date` on.
+    pub fn nights_from(&self, date: Date) -> i64 {
+        let is_wanted =
+            |line: &&FolioLine| line.date >= date && matches!(line.item, FolioItem::RoomNight { .. });
+        self.lines.iter().filter(is_wanted).map(|line| line.amount).sum()
     }
 
     /// The lines that neither are reversed nor reverse another, with their numbers.
@@ -271,12 +291,10 @@ impl Reservation {
         states.into_iter().find(|(amount, _)| *amount > 0).map(|(amount, status)| Refund { amount, status })
     }
 
-    /// The price of the nights from `date` on, without tourist taxes: the most that an early departure can cost.
+    /// The price of the nights from `date` on, without tourist taxes and less the discount on the price: the most that an early
+    /// departure can cost.
     pub fn price_from(&self, date: Date) -> i64 {
-        let nights = self.folio.standing().map(|(_, line)| line);
-        let nights =
-            nights.filter(|line| line.date >= date && matches!(line.item, FolioItem::RoomNight { .. }));
-        nights.map(|line| line.amount).sum()
+        (self.folio.nights_from(date) - self.folio.discount(DiscountKind::Price)).max(0)
     }
 
     /// The fee of the cancellation policy at `now` for giving up nights of this price, as far as it is paid.

@@ -113,6 +113,8 @@ pub struct Quote {
     pub nights_over: u8,
     /// Only in an offer for a change: the later nights that it does not touch. They keep their taxes, even if the hotel has changed these.
     pub untouched_nights: Vec<Date>,
+    /// Only for a reservation and the offers for its change: the part of `total` that staff has waived by keeping an older price.
+    pub discount: i64,
 }
 
 impl Quote {
@@ -128,10 +130,14 @@ impl Quote {
 
     /// The cancellation fee after the deadline, in minor units.
     pub fn penalty(&self) -> i64 {
-        domain::pricing::share(self.fee_base(), self.policy.penalty_percent, self.currency)
+        domain::pricing::share(
+            (self.fee_base() - self.discount).max(0),
+            self.policy.penalty_percent,
+            self.currency,
+        )
     }
 
-    /// The amount of which fees are a share: the total without tourist taxes, which are owed only for nights stayed.
+    /// The amount of which fees are a share, before the discount: the total without tourist taxes, which are owed only for nights stayed.
     pub fn fee_base(&self) -> i64 {
         let tourist_taxes = self.taxes.iter().filter(|tax| tax.is_tourist_tax);
         self.total - tourist_taxes.map(|tax| tax.amount).sum::<i64>()

@@ -7,8 +7,8 @@ use protocol::Timestamp;
 use serde::{Deserialize, Serialize};
 
 use super::{
-    BookingLink, CancelledBy, Changes, Folio, FolioItem, GuestDetails, Hold, Night, Note, Owner, Policy,
-    Quote, ReceivedPayment, State, Status, Stay, StayChange, TimelineEntry, TimelineEvent,
+    BookingLink, CancelledBy, Changes, DiscountKind, Folio, FolioItem, GuestDetails, Hold, Night, Note,
+    Owner, Policy, Quote, ReceivedPayment, State, Status, Stay, StayChange, TimelineEntry, TimelineEvent,
 };
 
 /// The guest who stays.
@@ -283,6 +283,7 @@ impl Reservation {
             children,
             nights_over: 0,
             untouched_nights: Vec::new(),
+            discount: self.folio.discount(DiscountKind::Price),
         }
     }
 
