@@ -77,7 +77,9 @@ async fn create(file: PathBuf, target: Target) -> anyhow::Result<()> {
             Ok(None) => break,
             Err(error) => {
                 let _ = std::fs::remove_file(&partial);
-                return Err(error).context("the archive was cut off");
+                return Err(error).context(
+                    "the archive was cut off; `auberge cluster status` shows whether a group is damaged",
+                );
             }
         };
         archive.write_all(&part).with_context(|| format!("writing {}", partial.display()))?;

@@ -109,6 +109,7 @@ fn check_store(data: &Path) -> anyhow::Result<CheckResult> {
             Err(fault) => found.violations.push(format!("log: {fault}")),
         }
     }
+    found.violations.extend(missing_stores(data)?.iter().map(|name| format!("{name}: the store is missing")));
     let mut groups: Vec<_> = std::fs::read_dir(data.join("groups"))?.collect::<Result<_, _>>()?;
     groups.sort_by_key(std::fs::DirEntry::file_name);
     found.groups_total = groups.len() as u32;
@@ -127,6 +128,16 @@ fn check_store(data: &Path) -> anyhow::Result<CheckResult> {
     found.checking = None;
     found.seconds = begun.elapsed().as_secs_f64();
     Ok(found)
+}
+
+/// The folders in `groups/` that the node needs, and that do not exist.
+fn missing_stores(data: &Path) -> anyhow::Result<Vec<String>> {
+    let groups = match server::data_dir::read(data)? {
+        Some(metadata) if metadata.node.is_none() => server::cluster_node::groups_of(&metadata.shards),
+        Some(_) | None => replica::active_groups(data)?,
+    };
+    let folders = groups.into_iter().map(|group| group.replace('/', "-"));
+    Ok(folders.filter(|folder| !data.join("groups").join(folder).is_dir()).collect())
 }
 
 /// The number of rows, and the violations.

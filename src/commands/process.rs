@@ -11,11 +11,24 @@ use tokio::signal::unix::{Signal, SignalKind, signal};
 #[error("{0}")]
 pub struct Incomplete(pub String);
 
-/// Prints the error as one line on stderr; exit code 1, or 3 for [`Incomplete`].
+/// A status that is not healthy.
+#[derive(Debug, Clone, Copy, thiserror::Error)]
+pub enum Unhealthy {
+    #[error("the cluster is degraded")]
+    Degraded = 3,
+    #[error("the cluster is unavailable")]
+    Unavailable = 4,
+}
+
+/// Prints the error as one line on stderr. The exit code is 1, unless it is [`Incomplete`] or [`Unhealthy`].
 pub fn fail(error: &anyhow::Error) -> ExitCode {
     let message = error.chain().map(ToString::to_string).collect::<Vec<_>>().join(": ");
     let _ = writeln!(std::io::stderr(), "auberge: {}", message.replace('\n', " "));
-    if error.is::<Incomplete>() { ExitCode::from(3) } else { ExitCode::FAILURE }
+    match error.downcast_ref::<Unhealthy>() {
+        Some(state) => ExitCode::from(*state as u8),
+        None if error.is::<Incomplete>() => ExitCode::from(3),
+        None => ExitCode::FAILURE,
+    }
 }
 
 /// Makes all files that this process creates readable by their owner only, including files that libraries create.

@@ -3,6 +3,7 @@
 use std::path::Path;
 
 use anyhow::{Context, bail};
+use protocol::Timestamp;
 
 use crate::settings::{Bank, Settings};
 
@@ -26,11 +27,23 @@ pub async fn open_sandbox(
     settings: &Settings,
     public_url: &str,
 ) -> anyhow::Result<sandbox_bank::Running> {
-    let mut options = sandbox_bank::Options::new(data.join("bank"));
-    if let Some(address) = settings.payments.sandbox_address {
-        options.addr = address;
-    }
-    let bank = sandbox_bank::Sandbox::start(options).await.context("the sandbox bank")?;
+    let dir = data.join("bank");
+    let start = || {
+        let mut options = sandbox_bank::Options::new(dir.clone());
+        options.addr = settings.payments.sandbox_address.unwrap_or(options.addr);
+        sandbox_bank::Sandbox::start(options)
+    };
+    let bank = match start().await {
+        // It has no money, and must not keep the services from starting.
+        Err(sandbox_bank::StartError::Database(fault @ store::Fault::Corrupt(_))) => {
+            let kept = dir.with_extension(format!("damaged-{}", Timestamp::wall_clock().seconds()));
+            std::fs::rename(&dir, &kept).context("setting the damaged sandbox bank aside")?;
+            tracing::error!(%fault, kept = %kept.display(), "the sandbox bank starts empty: earlier payments cannot be refunded");
+            start().await
+        }
+        started => started,
+    };
+    let bank = bank.context("the sandbox bank")?;
     bank.send_webhooks_to(format!("{public_url}/v1/webhooks/stripe"));
     Ok(bank)
 }

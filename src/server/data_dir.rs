@@ -88,6 +88,8 @@ pub struct ClusterNodeMetadata {
 /// The format of directories that this program reads and writes.
 const FORMAT: u16 = 1;
 const NODE_FILE: &str = "node.json";
+/// The settings file in the directory of `auberge serve --nodes`.
+pub const LOCAL_CLUSTER_FILE: &str = "nodes.toml";
 
 impl DataDir {
     /// Opens the directory of a single node, and creates it if it is missing.
@@ -95,6 +97,12 @@ impl DataDir {
     /// # Errors
     /// When another process holds the lock, the directory cannot be written, or the settings contradict the metadata.
     pub fn open(path: &Path, settings: &Settings, bank: Bank) -> anyhow::Result<Self> {
+        if path.join(LOCAL_CLUSTER_FILE).exists() {
+            bail!(
+                "{} has the nodes of a cluster: start them with --nodes, or name another directory with --data",
+                path.display()
+            );
+        }
         let lock = lock(path)?;
         let metadata = read(path)?;
         let key_file = path.join("cluster.key");
@@ -257,7 +265,13 @@ pub fn read(path: &Path) -> anyhow::Result<Option<NodeMetadata>> {
     let file = path.join(NODE_FILE);
     if file.exists() {
         let text = fs::read_to_string(&file).with_context(|| format!("reading {}", file.display()))?;
-        let metadata = serde_json::from_str(&text).with_context(|| format!("reading {}", file.display()))?;
+        let metadata = serde_json::from_str(&text).map_err(|error| {
+            anyhow::anyhow!(
+                "{} is damaged ({error}): correct it, or {}",
+                file.display(),
+                replica::RESTORE_ADVICE
+            )
+        })?;
         check_format(&metadata).with_context(|| path.display().to_string())?;
         return Ok(Some(metadata));
     }

@@ -49,18 +49,19 @@ pub fn http_server(server: &Server) -> anyhow::Result<edge::Server> {
         local: Arc::<DataDir>::clone(&server.data),
     };
     let http = api_docs::mount(cluster_api::mount(http, dependencies))?;
+    let node = Arc::clone(&server.node);
+    let unavailable =
+        move || node.unready_group().map(|(group, why)| format!("{group} is unavailable: {why}"));
     let http = http
-        .notice(replica::clock_problem)
+        .notice(move || unavailable().or_else(replica::clock_problem))
         .refuse_when(reservations::rest::congestion::is_overloaded, NEW_BOOKINGS);
     let (node, data) = (Arc::clone(&server.node), Arc::clone(&server.data));
     Ok(http.ready(move || std::future::ready(readiness(&node, &data))))
 }
 
-/// The readiness of a single node: every group has a leader, and the demo hotels of a first start can be found.
+/// The readiness of a single node: it can serve anything, and the demo hotels of a first start can be found.
 fn readiness(node: &Node, data: &DataDir) -> Result<(), String> {
-    if let Some((group, why)) = node.unready_group() {
-        return Err(format!("{group}: {why}"));
-    }
+    node.readiness()?;
     if let Some(problem) = replica::clock_problem().filter(|_| protocol::clock::is_uncertain()) {
         return Err(problem);
     }
@@ -100,12 +101,19 @@ impl Serving {
     }
 }
 
+/// The files of the edge's certificate, if it has one.
+pub fn tls(settings: &Settings) -> Option<edge::Tls> {
+    Some(edge::Tls {
+        certificate: settings.http.certificate.clone()?,
+        key: settings.http.certificate_key.clone()?,
+    })
+}
+
 fn settings(settings: &Settings, public_url: &str) -> edge::Settings {
-    let tls = settings.http.certificate.clone().zip(settings.http.certificate_key.clone());
     edge::Settings {
         public_url: public_url.to_owned(),
         behind_proxy: settings.http.behind_proxy,
-        tls: tls.map(|(certificate, key)| edge::Tls { certificate, key }),
+        tls: tls(settings),
         scopes: contracts::scope::DESCRIBED,
         dictionary: super::openapi::dictionary(),
         cors_origins: settings.http.cors_origins.clone(),

@@ -14,9 +14,6 @@ const TIMEOUT: Duration = Duration::from_secs(10);
 /// # Errors
 /// When it has some.
 pub async fn check_bank(server: &Server) -> anyhow::Result<()> {
-    if server.quarantined_groups().iter().any(|group| group.starts_with("payments/")) {
-        return Ok(());
-    }
     let token = server.credentials.service_token("payments", None).await?;
     let call = Call::bearer(token, TIMEOUT);
     let mode = server.dependencies.apis.bank.mode();
@@ -59,7 +56,7 @@ pub async fn configure(server: &Server) -> anyhow::Result<()> {
     for shard in 0..shards {
         let mut slots = (0..protocol::SLOTS).map(|slot| protocol::Slot::of(u128::from(slot) << 112));
         let slot = slots.find(|slot| slot.shard(shards) == shard).context("each shard has slots")?;
-        if server.quarantined_groups().contains(&format!("reservations/{shard}")) {
+        if server.stopped_groups().contains(&format!("reservations/{shard}")) {
             continue;
         }
         let settings = server.settings.reservations.clone().into();

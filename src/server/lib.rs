@@ -25,6 +25,7 @@ pub mod demo;
 pub mod edge;
 pub mod files;
 pub mod first_start;
+pub mod health;
 pub mod local_cluster;
 mod local_node;
 pub mod mail;
@@ -146,8 +147,8 @@ impl Server {
             clock::reset_groups(&self.node).await?;
             clock::end_confirmation(&self.data.path)?;
         }
-        first_start::check_bank(self).await?;
-        first_start::configure(self).await?;
+        self.unless_stopped("payments", first_start::check_bank(self).await)?;
+        self.unless_stopped("reservations", first_start::configure(self).await)?;
         if self.data.metadata().sessions_to_end {
             first_start::end_sessions(self).await?;
             self.data.update_metadata(|metadata| metadata.sessions_to_end = false)?;
@@ -232,7 +233,9 @@ impl Server {
             first_start::wait_for_signing_key(self).await?;
         }
         trust::set_up_client(&self.client, &self.data, &dependencies.apis.public_url, Vec::new()).await?;
-        trust::start_fetching_keys(&self.client, &self.data, &self.verifier).await?;
+        self.unless_stopped("auth", trust::fetch_keys(&self.client, &self.data, &self.verifier).await)?;
+        let (client, data) = (self.client.clone(), Arc::clone(&self.data));
+        tokio::spawn(trust::keep_fetching_keys(client, data, Arc::clone(&self.verifier)));
         single_node::host(node, &shards, others).await
     }
 
@@ -276,10 +279,25 @@ impl Server {
         }
     }
 
-    /// Groups that are quarantined because their log cannot be applied. The others serve; `readyz` and `status` name them.
-    fn quarantined_groups(&self) -> Vec<String> {
-        let quarantined = self.node.status().into_iter().filter(|group| group.quarantined.is_some());
-        quarantined.map(|group| group.group).collect()
+    /// Groups that are quarantined, damaged or stopped at an entry. The others serve; `readyz` and `status` name them.
+    fn stopped_groups(&self) -> Vec<String> {
+        let all = self.node.status().into_iter();
+        let stopped = all
+            .filter(|group| group.quarantined.is_some() || group.damaged.is_some() || group.poison.is_some());
+        stopped.map(|group| group.group).collect()
+    }
+
+    /// Ignores the failure of a startup step if its service or `auth` has a stopped group: the other services start without it.
+    fn unless_stopped(&self, service: &str, step: anyhow::Result<()>) -> anyhow::Result<()> {
+        let is_needed =
+            |group: &String| group.split('/').next().is_some_and(|of| of == service || of == "auth");
+        match step {
+            Err(error) if self.stopped_groups().iter().any(is_needed) => {
+                tracing::error!(service, "starting without this service: {error:#}");
+                Ok(())
+            }
+            step => step,
+        }
     }
 
     async fn wait_for_leaders(&self) -> anyhow::Result<()> {
@@ -326,9 +344,9 @@ pub fn log_error(data: &Path, fault: &store::Fault) -> anyhow::Error {
     match fault {
         store::Fault::Io(_) => anyhow::anyhow!("the log: {fault}"),
         store::Fault::Corrupt(_) => anyhow::anyhow!(
-            "the log: {fault}. Acknowledged changes may be lost, and no other machine has a copy: keep {} for examination, and \
-             restore a backup into a new directory with `auberge restore FILE --data DIR`",
-            data.display()
+            "the log: {fault}. Acknowledged changes may be lost, and no other machine has a copy of {}: {}",
+            data.display(),
+            replica::RESTORE_ADVICE
         ),
     }
 }

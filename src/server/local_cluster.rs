@@ -18,6 +18,7 @@ use anyhow::{Context, bail};
 use mesh::certificates::{CertificateAuthority, read_certificate};
 use token::ClusterKey;
 
+use crate::data_dir::LOCAL_CLUSTER_FILE;
 use crate::files::copy_private;
 use crate::files::write_private;
 use crate::settings::{self, Bank, MailTransport, Settings};
@@ -81,7 +82,7 @@ impl LocalCluster {
             anyhow::Ok(LocalNode { name, http, data, link, metrics_listen, certificates })
         });
         let nodes = nodes.collect::<Result<_, _>>()?;
-        Ok(Self { config: dir.join("nodes.toml"), dir, nodes })
+        Ok(Self { config: dir.join(LOCAL_CLUSTER_FILE), dir, nodes })
     }
 
     /// Creates the authority and the certificates, where they are missing.
@@ -166,7 +167,7 @@ fn offset(mut address: SocketAddr, at: u16) -> anyhow::Result<SocketAddr> {
 }
 
 fn previous_settings(dir: &Path) -> anyhow::Result<Settings> {
-    let file = dir.join("nodes.toml");
+    let file = dir.join(LOCAL_CLUSTER_FILE);
     match fs::read_to_string(&file) {
         Ok(text) => toml::from_str(&text).with_context(|| format!("reading {}", file.display())),
         Err(error) if error.kind() == std::io::ErrorKind::NotFound => Ok(Settings::default()),

@@ -21,9 +21,9 @@ pub async fn host(
             let (node, launcher) = (Arc::clone(node), launcher.clone());
             opening.spawn(async move {
                 match node.host(shard, shards, launcher).await {
-                    // The other services can serve without it, but none without `auth`.
-                    Err(HostError::Store { group, fault: fault @ store::Fault::Corrupt(_) }) if service != "auth" => {
-                        tracing::error!(group, %fault, "the store of a group is damaged: the other groups start without it");
+                    Err(HostError::Store { group, fault: fault @ store::Fault::Corrupt(_) }) => {
+                        let advice = replica::RESTORE_ADVICE;
+                        tracing::error!(group, %fault, advice, "the store of a group is damaged: the other groups start without it");
                         Ok(())
                     }
                     hosted => hosted.context(service),

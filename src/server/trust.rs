@@ -41,20 +41,15 @@ pub struct AdministratorSignIn {
     pub password: String,
 }
 
-/// Fetches keys and revocations once, then starts [`keep_fetching_keys`] in the background.
+/// Fetches keys and revocations once.
 ///
 /// # Errors
 /// When `auth` does not start.
-pub async fn start_fetching_keys(
-    client: &Client,
-    data: &Arc<DataDir>,
-    verifier: &Arc<Verifier>,
-) -> anyhow::Result<()> {
+pub async fn fetch_keys(client: &Client, data: &DataDir, verifier: &Verifier) -> anyhow::Result<()> {
     let name = data.node_name();
     until_ready(|| auth::refresh_verifier(client, &data.key, &name, verifier))
         .await
         .context("fetching signing keys")?;
-    tokio::spawn(keep_fetching_keys(client.clone(), Arc::clone(data), Arc::clone(verifier)));
     Ok(())
 }
 

@@ -39,7 +39,11 @@ fn readable<T>(result: Result<T, Failure<Refusal>>) -> Result<Option<T>, Unavail
         Ok(found) => Ok(Some(found)),
         Err(Failure::Unavailable(unavailable)) => Err(unavailable),
         Err(
-            Failure::Refused(_) | Failure::Unauthenticated(_) | Failure::Forbidden(_) | Failure::KeyReused,
+            Failure::Refused(_)
+            | Failure::Unauthenticated(_)
+            | Failure::Forbidden(_)
+            | Failure::KeyReused
+            | Failure::TooLarge(_),
         ) => Ok(None),
     }
 }

@@ -91,8 +91,8 @@ async fn a_backup_is_restored_to_a_cluster_and_to_a_single_server() {
     let after = partner.hold(&offer, "after@guest.example").await;
     // The status names the option that releases paused emails and payments, until they are released.
     let effects_paused =
-        || restored.operate("n2", &["cluster", "status"]).done().contains("--release-effects");
-    assert!(effects_paused(), "{}", restored.operate("n2", &["cluster", "status"]).done());
+        || restored.operate("n2", &["cluster", "status"]).status().contains("--release-effects");
+    assert!(effects_paused(), "{}", restored.operate("n2", &["cluster", "status"]).status());
     restored.operate("n3", &["restore", "--release-effects", "--running"]).done();
     partner.pay(&after, "pm_card_visa").await;
     partner.once(&after, "confirmed").await;

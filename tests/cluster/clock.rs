@@ -123,6 +123,28 @@ async fn a_node_whose_clock_is_wrong_at_its_start_follows_the_others() {
 }
 
 #[tokio::test(flavor = "multi_thread", worker_threads = 2)]
+async fn a_node_whose_clock_is_wrong_is_elected_when_no_other_can_be() {
+    let Some(clock) = WallClock::new() else { return };
+    let mut cluster = open(&clock).await;
+    cluster.lead(GROUP, "n1").await;
+    let partner = cluster.booker("n3").await;
+    let hotel = cluster.hotel("n1").await;
+    let offer = partner.offer(&hotel, &test_support::Stay::from_day(300, 1), "Flexible").await;
+    clock.shift("+60");
+    attention(&cluster, true).await;
+    // n2 misses the hold, so n3 does not vote for it.
+    cluster.kill("n2");
+    let held = partner.hold(&offer, "held@guest.example").await;
+    cluster.kill("n1");
+    cluster.launch("n2");
+    let path = format!("/v1/reservations/{}", text(&held["id"]));
+    eventually("a leader", || async {
+        partner.get(&path).attempt().await.ok().filter(|read| read.status == 200)
+    })
+    .await;
+}
+
+#[tokio::test(flavor = "multi_thread", worker_threads = 2)]
 async fn an_operator_sets_back_groups_that_are_ahead() {
     let Some(clock) = WallClock::new() else { return };
     let node = || NodePlan { variables: clock.variables(), ..NodePlan::default() };

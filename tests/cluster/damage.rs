@@ -2,9 +2,10 @@
 
 use std::fs;
 use std::path::{Path, PathBuf};
+use std::process::Command;
 
 use serde_json::Value;
-use test_support::Cluster;
+use test_support::{Cluster, eventually};
 
 use crate::cluster::history::{History, inn};
 
@@ -35,6 +36,39 @@ async fn replicas_with_damaged_files_are_created_anew_from_the_others() {
         }
         history.wait_for_operations(MEANWHILE).await;
     }
+    history.end(&cluster).await;
+}
+
+#[tokio::test(flavor = "multi_thread", worker_threads = 2)]
+async fn a_node_that_returns_on_an_older_copy_of_its_disk_is_rebuilt() {
+    let mut cluster = Cluster::plan(3).hotels(inn()).open().await;
+    let history = History::begin(&cluster).await;
+    let (data, copy) = (cluster.data("n3").to_owned(), cluster.path().join("copy"));
+    cluster.stop("n3");
+    assert!(Command::new("cp").arg("-a").args([&data, &copy]).status().unwrap().success());
+    cluster.start("n3").await;
+    cluster.wait_until_healthy().await;
+    history.wait_for_operations(MEANWHILE).await;
+    cluster.stop("n3");
+    fs::remove_dir_all(&data).unwrap();
+    fs::rename(&copy, &data).unwrap();
+
+    let before = replicas(&data);
+    cluster.launch("n3");
+    // It has forgotten votes and entries, so none of its replicas may stay a voter.
+    eventually("new replicas", || async {
+        let after = replicas(&data);
+        let is_new =
+            |(group, old): (&String, &Value)| after[group]["id"].as_u64().is_some_and(|id| old["id"] != id);
+        before.as_object().unwrap().iter().all(is_new).then_some(())
+    })
+    .await;
+    cluster.wait_until_healthy().await;
+    assert!(cluster.log("n3").contains("an older copy of its disk"), "{}", cluster.log("n3"));
+    cluster.stop("n1");
+    history.wait_for_operations(MEANWHILE).await;
+    cluster.start("n1").await;
+    cluster.wait_until_healthy().await;
     history.end(&cluster).await;
 }
 

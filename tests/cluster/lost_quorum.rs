@@ -110,7 +110,7 @@ async fn an_operator_sees_what_is_lost_and_recovers_it_without_a_quorum() {
             let shown = run(&cluster, &["cluster", "status"]);
             // It waits for no group: each of them would take the 30 seconds of a request.
             assert!(begun.elapsed().as_secs() < 15, "{:?}", begun.elapsed());
-            (shown.code == Some(0) && shown.out.contains("No service works")).then_some(shown.out)
+            (shown.code == Some(4) && shown.out.contains("No service works")).then_some(shown.out)
         })
         .await;
         for part in [
@@ -123,7 +123,7 @@ async fn an_operator_sees_what_is_lost_and_recovers_it_without_a_quorum() {
     }
 
     // Each command prints the next one.
-    let shown = run(&cluster, &["cluster", "status"]).done();
+    let shown = run(&cluster, &["cluster", "status"]).status();
     let command = |text: &str| {
         let line = text.lines().find(|line| line.contains("auberge cluster recover"))?;
         let words = line.split_once("auberge ")?.1.split(' ');
@@ -139,7 +139,7 @@ async fn an_operator_sees_what_is_lost_and_recovers_it_without_a_quorum() {
     }
     assert_eq!((&recovered[..2], recovered.len()), (&["directory/0".to_owned(), "auth/0".to_owned()][..], 9));
     cluster.ready("n3").await;
-    let shown = run(&cluster, &["cluster", "status"]).done();
+    let shown = run(&cluster, &["cluster", "status"]).status();
     assert!(!shown.contains("no majority"), "{shown}");
     let audit = run(&cluster, &["cluster", "audit"]).done();
     let line = audit.lines().find(|line| line.contains("recover")).unwrap_or_else(|| panic!("{audit}"));

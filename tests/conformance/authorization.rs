@@ -148,7 +148,7 @@ fn filled(path: &str) -> String {
         "{key_id}" => "k4.pid.nothing".to_owned(),
         "{session_id}" => "ses_nothing".to_owned(),
         "{service}" => "auth".to_owned(),
-        "{shard}" | "{row}" => "0".to_owned(),
+        "{shard}" | "{row}" | "{index}" => "0".to_owned(),
         "{name}" => "invoice".to_owned(),
         "{node}" => "n1".to_owned(),
         "{move_id}" => "mov_1".to_owned(),

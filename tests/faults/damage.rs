@@ -95,10 +95,10 @@ async fn a_server_serves_all_groups_but_the_damaged_one() {
     let found = anyone.get(&format!("/v1/hotels?city=Krak%C3%B3w&{stay}")).await.expect(200).json();
     let hotel = found["items"][0]["id"].as_str().unwrap();
     anyone.get(&format!("/v1/hotels/{hotel}/offers?{stay}")).await.problem(503, "unavailable");
-    anyone.get("/readyz").await.expect(503);
-    let status = server.operate(&["cluster", "status"]);
-    assert!(status.out.contains("reservations/0"), "{}{}", status.out, status.err);
-    assert!(server.log().contains("the store of a group is damaged"), "{}", server.log());
+    assert!(anyone.get("/readyz").await.expect(200).text().contains("reservations/0"));
+    assert_restore_is_advised(&server, "reservations/0");
+    let refused = server.operate(&["backup", "create", "damaged.backup"]).refused();
+    assert!(refused.contains("auberge restore"), "{refused}");
     server.stop();
 
     // Nothing was written to the damaged store.
@@ -107,10 +107,53 @@ async fn a_server_serves_all_groups_but_the_damaged_one() {
     server.assert_invariants().await;
     server.stop();
 
-    // Without `auth`, no call can be verified.
+    // Without `auth` nobody can sign in, but guests can search, and operators can read the status.
     spoil(store_of("auth"));
-    let why = server.try_start().await.expect_err("it serves without `auth`");
-    assert!(why.contains("auth") && !why.contains("panicked"), "{why}");
+    server.start().await;
+    anyone.get(&format!("/v1/hotels/{hotel}/offers?{stay}")).await.expect(200);
+    assert_restore_is_advised(&server, "auth/0");
+}
+
+#[track_caller]
+fn assert_restore_is_advised(server: &TestServer, group: &str) {
+    let status = server.operate(&["cluster", "status"]);
+    assert_eq!(status.code, Some(4), "{}{}", status.out, status.err);
+    for text in [status.out, server.log()] {
+        assert!(text.contains(group) && text.contains("auberge restore FILE"), "{text}");
+    }
+}
+
+#[tokio::test]
+async fn a_missing_store_is_damage() {
+    let mut server = lived_in().await;
+    fs::remove_dir_all(server.data.join("groups/reservations-0")).unwrap();
+    let checked = server.auberge(&["check", "--data", &server.data.to_string_lossy()]);
+    assert_eq!(checked.code, Some(1), "{}{}", checked.out, checked.err);
+    assert!(checked.out.contains("reservations-0"), "{}", checked.out);
+    server.start().await;
+    assert_restore_is_advised(&server, "reservations/0");
+}
+
+#[tokio::test]
+async fn a_server_starts_without_its_damaged_sandbox_bank() {
+    let mut server = lived_in().await;
+    spoil(&server.data.join("bank/tree/db"));
+    server.start().await;
+    let hotel = server.hotel_id("river").await;
+    server.booker().await.offer(&hotel, &Stay::from_day(30, 2), "Flexible").await;
+}
+
+#[test]
+fn a_single_node_leaves_the_directory_of_a_local_cluster_alone() {
+    let data = tempfile::tempdir().unwrap();
+    fs::write(data.path().join("nodes.toml"), "").unwrap();
+    // The address is in use, so that the command ends in any case.
+    let taken = std::net::TcpListener::bind("127.0.0.1:0").unwrap();
+    let mut serve = std::process::Command::new(env!("CARGO_BIN_EXE_auberge"));
+    serve.args(["serve", "--http", &taken.local_addr().unwrap().to_string(), "--data"]).arg(data.path());
+    let refused = String::from_utf8(serve.output().unwrap().stderr).unwrap();
+    assert!(refused.contains("--nodes"), "{refused}");
+    assert_eq!(files(data.path()), [data.path().join("nodes.toml")]);
 }
 
 #[test]

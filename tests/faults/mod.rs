@@ -4,6 +4,7 @@ mod backup;
 mod crash;
 mod damage;
 mod disk;
+pub mod health;
 mod ledger;
 mod load;
 mod shards;

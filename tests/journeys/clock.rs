@@ -49,7 +49,7 @@ async fn a_clock_that_is_a_year_ahead_for_a_while_changes_nothing() {
     book(&server, &partner, 20).await;
     book(&server, &server.booker().await, 21).await;
     assert_eq!(partner.reservation(&before).await["status"], "held", "no timer fired early");
-    let status = server.operate(&["cluster", "status"]).done();
+    let status = server.operate(&["cluster", "status"]).status();
     assert!(status.contains("days ahead"), "{status}");
     server.assert_invariants().await;
     clock.shift("+0");

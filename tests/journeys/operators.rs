@@ -136,7 +136,7 @@ async fn an_operator_signs_in_at_the_node_for_reading_and_recovering_only() {
 #[tokio::test]
 async fn commands_print_tables_and_json() {
     let server = TestServer::plan().hotels(vec![]).open().await;
-    let status = server.operate(&["cluster", "status"]).done();
+    let status = server.operate(&["cluster", "status"]).status();
     assert!(status.contains("healthy") && status.contains("reservations/0"), "{status}");
     for command in ["status", "nodes", "groups", "moves"] {
         server.operate(&["cluster", command]).done();

@@ -253,7 +253,9 @@ fn failed<R: std::fmt::Display>(failure: Failure<R>) -> MailError {
     match failure {
         Failure::Refused(refusal) => MailError::Permanent(refusal.to_string()),
         Failure::Unauthenticated(why) => MailError::Transient(why),
-        Failure::Forbidden(_) | Failure::KeyReused => MailError::Permanent("not allowed".to_owned()),
+        Failure::Forbidden(_) | Failure::KeyReused | Failure::TooLarge(_) => {
+            MailError::Permanent("not allowed".to_owned())
+        }
         Failure::Unavailable(why) => MailError::Transient(why.to_string()),
     }
 }

@@ -65,6 +65,7 @@ impl<R: std::fmt::Debug> From<Failure<R>> for PageError {
             Failure::Unauthenticated(_) => Self::SignInRequired(String::new()),
             Failure::Forbidden(_) => Self::NotFound,
             Failure::KeyReused => Self::InvalidForm,
+            Failure::TooLarge(_) => Self::BadRequest,
             Failure::Unavailable(unavailable) => Self::Unavailable(unavailable),
         }
     }

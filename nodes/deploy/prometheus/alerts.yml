@@ -16,6 +16,11 @@ groups:
         labels: {severity: page}
         annotations: {summary: "{{ $labels.group }} has no leader, so its service does not answer"}
 
+      - alert: HealthCheckFails
+        expr: auberge_health_check_failing == 1
+        labels: {severity: page}
+        annotations: {summary: "the health check `{{ $labels.check }}` fails on {{ $labels.instance }}"}
+
       - alert: GroupAtRisk
         expr: auberge_group_voters_up < auberge_group_voters
         for: 10m

@@ -21,6 +21,7 @@ tests:
       - {series: 'auberge_disk_free_bytes', values: '50x300'}
       - {series: 'auberge_disk_size_bytes', values: '100x300'}
       - {series: 'auberge_log_failed', values: '0x300'}
+      - {series: 'auberge_health_check_failing{check="bank"}', values: '0x300'}
       - {series: 'auberge_log_write_seconds_sum', values: '0+1x300'}
       - {series: 'auberge_log_write_seconds_count', values: '0+1000x300'}
       - {series: 'auberge_outbox_rows{group="payments/0"}', values: '10x300'}
@@ -62,6 +63,7 @@ tests:
       - {series: 'auberge_disk_free_bytes', values: '10x300'}
       - {series: 'auberge_disk_size_bytes', values: '100x300'}
       - {series: 'auberge_log_failed', values: '1x300'}
+      - {series: 'auberge_health_check_failing{check="bank"}', values: '1x300'}
       - {series: 'auberge_log_write_seconds_sum', values: '0+60x300'}
       - {series: 'auberge_log_write_seconds_count', values: '0+1000x300'}
       - {series: 'auberge_outbox_rows{group="payments/0"}', values: '2000x300'}
@@ -96,6 +98,7 @@ tests:
           - {labels: '{alertname="Overloaded"}', value: 1}
           - {labels: '{alertname="DiskFull"}', value: 1}
           - {labels: '{alertname="LogFailed"}', value: 1}
+          - {labels: '{alertname="HealthCheckFails"}', value: 1}
           - {labels: '{alertname="LogSlow"}', value: 1}
           - {labels: '{alertname="OutboxGrows"}', value: 1}
           - {labels: '{alertname="RowsParked"}', value: 1}

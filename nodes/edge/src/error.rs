@@ -120,6 +120,9 @@ pub fn api_error<R>(failure: Failure<R>, refused: impl FnOnce(R) -> Problem) -> 
                 }
             }
         }
+        Failure::TooLarge(limit) => Problem::new(&problem_types::UNPROCESSABLE)
+            .detail(format!("Nothing was changed: {limit}."))
+            .into(),
         Failure::KeyReused => ApiError::new(&problem_types::KEY_REUSED),
         Failure::Unavailable(unavailable) => {
             let detail = match unavailable.why {

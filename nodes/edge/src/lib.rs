@@ -75,7 +75,7 @@ pub use problem::{FieldError, Problem, ProblemJson, ProblemType, problem_table, 
 pub use response::{Accepted, Calendar, Created, NoContent, NoStore, Pdf, WithETag};
 pub use scope::Scope;
 pub use server::{
-    BindError, BoundServer, ConnectionLimits, FastAnswer, FastPath, InProcess, OwnErrorFormat, PlainRequest,
-    Server, Settings, ShutdownSignal, Tls, policy_with_form_actions, set_once,
+    BindError, BoundServer, CertificateError, ConnectionLimits, FastAnswer, FastPath, InProcess,
+    OwnErrorFormat, PlainRequest, Server, Settings, ShutdownSignal, Tls, policy_with_form_actions, set_once,
 };
 pub use versions::{ApiVersion, Deprecation};

@@ -15,15 +15,17 @@ mod rebalance;
 mod recover;
 mod release;
 mod risk;
+mod skip;
 mod tables;
 mod watch;
 
 use clap::{Args, Subcommand};
-use cluster_model::{ClusterResponse, Groups, Nodes};
+use cluster_model::{ClusterResponse, ClusterState, Groups, Nodes};
 use serde::Serialize;
 use serde::de::DeserializeOwned;
 
 use crate::commands::output;
+use crate::commands::process::Unhealthy;
 use admin_client::OperatorAccess;
 
 /// Commands for a cluster.
@@ -32,7 +34,7 @@ pub enum Arguments {
     /// Initialise a new cluster. Run this once, on one node, after starting the nodes.
     Init(init::Init),
     /// Show nodes, groups, moves in progress, and problems that need your attention. Also works without a quorum, and then
-    /// explains the outage and how to recover.
+    /// explains the outage and how to recover. Exits with 3 if the cluster is degraded, or 4 if it is unavailable.
     Status(ReadArguments),
     /// Show the nodes.
     Nodes(ReadArguments),
@@ -62,6 +64,7 @@ pub enum Arguments {
     Recover(recover::Recover),
     Outbox(outbox::Outbox),
     Release(release::Release),
+    Skip(skip::Skip),
     ConfirmClock(confirm_clock::ConfirmClock),
 }
 
@@ -82,7 +85,12 @@ pub async fn run(arguments: Arguments) -> anyhow::Result<()> {
         Arguments::Status(reading) => {
             let found: ClusterResponse = reading.get("/v1/cluster").await?;
             let options = reading.access.options();
-            show(&found, reading.json, |cluster| print!("{}", tables::cluster(cluster, &options)))
+            show(&found, reading.json, |cluster| print!("{}", tables::cluster(cluster, &options)))?;
+            match found.state {
+                ClusterState::Healthy => Ok(()),
+                ClusterState::Degraded => Err(Unhealthy::Degraded.into()),
+                ClusterState::Unavailable => Err(Unhealthy::Unavailable.into()),
+            }
         }
         Arguments::Nodes(reading) => {
             let found: Nodes = reading.get("/v1/cluster/nodes").await?;
@@ -105,6 +113,7 @@ pub async fn run(arguments: Arguments) -> anyhow::Result<()> {
         Arguments::Recover(arguments) => recover::run(arguments).await,
         Arguments::Outbox(arguments) => outbox::run(arguments).await,
         Arguments::Release(arguments) => release::run(arguments).await,
+        Arguments::Skip(arguments) => skip::run(arguments).await,
         Arguments::ConfirmClock(arguments) => confirm_clock::run(arguments).await,
     }
 }

@@ -23,7 +23,7 @@ pub fn text(outage: &OutageResponse, options: &str) -> String {
         }
     };
     let _ = match outage.any_of.as_slice() {
-        [] if missing.is_empty() => writeln!(text, "1. See below why, and start their nodes again."),
+        [] if missing.is_empty() => writeln!(text, "1. See below for the cause and its remedy."),
         [] => writeln!(text, "1. Start {missing} on their disks: then nothing is lost."),
         [one] => writeln!(text, "1. Start {one} on its disk: then nothing is lost."),
         some => writeln!(

@@ -12,6 +12,7 @@ use clap::Args;
 
 use super::output::administrator;
 use super::process::Stop;
+use server::health::HealthChecks;
 use server::settings::{self, Settings};
 use server::{Options, Server, demo, edge, mail};
 
@@ -70,6 +71,7 @@ async fn single_node(arguments: Arguments, settings: Settings) -> anyhow::Result
     .with_context(|| format!("starting on {}", arguments.data.display()))?;
     let serving = edge::serve(edge::http_server(&server)?, settings.http.address).await?;
     let stop = Stop::listen()?;
+    let health_checks = HealthChecks::start(&server, None)?;
     if !server.data.metadata().demo_settled {
         if !arguments.no_demo {
             demo::load(&server.client, &*server.credentials).await.context("loading demo hotels")?;
@@ -81,6 +83,7 @@ async fn single_node(arguments: Arguments, settings: Settings) -> anyhow::Result
         () = stop.wait() => None,
         why = server.log_lost() => Some(why),
     };
+    drop(health_checks);
     let served = serving.stop().await;
     server.stop().await;
     served.context("serving")?;

@@ -25,6 +25,7 @@ use tokio_util::sync::CancellationToken;
 
 use super::bank::PaymentSettings;
 use super::data_dir::DataDir;
+use super::health::HealthChecks;
 use super::{Server, ServerParts, edge, operators, trust};
 use crate::settings::Settings;
 pub use bootstrap::{cluster_settings, groups_of};
@@ -59,6 +60,7 @@ pub struct RunningNode {
     tasks: [JoinHandle<()>; 2],
     keys: JoinHandle<()>,
     stopping: CancellationToken,
+    health_checks: HealthChecks,
 }
 
 impl RunningNode {
@@ -83,7 +85,13 @@ impl RunningNode {
         server.start_reconciliation();
         let (client, verifier) = (server.client.clone(), Arc::clone(&server.verifier));
         let keys = tokio::spawn(trust::keep_fetching_keys(client, Arc::clone(&server.data), verifier));
-        Ok(Self { node, serving, tasks, keys, stopping })
+        let certificate = node
+            .identity
+            .tls
+            .clone()
+            .map(|files| ::edge::Tls { certificate: files.certificate, key: files.key });
+        let health_checks = HealthChecks::start(server, certificate)?;
+        Ok(Self { node, serving, tasks, keys, stopping, health_checks })
     }
 
     /// Transfers leaderships to other nodes, finishes accepted requests and closes everything.
@@ -91,7 +99,8 @@ impl RunningNode {
     /// # Errors
     /// When the edge's socket has failed.
     pub async fn stop(self) -> anyhow::Result<()> {
-        let Self { node, serving, tasks, keys, stopping } = self;
+        let Self { node, serving, tasks, keys, stopping, health_checks } = self;
+        drop(health_checks);
         // First, while this node still answers the requests that it has accepted.
         node.server.node.transfer_leadership().await;
         let served = serving.stop().await;
@@ -230,9 +239,7 @@ pub fn not_ready_because(node: &ClusterNode) -> Option<String> {
             Some("no signing keys yet".to_owned())
         }
         (Membership::Joined, None) if protocol::clock::is_uncertain() => replica::clock_problem(),
-        (Membership::Joined, None) => {
-            node.server.node.unready_group().map(|(group, why)| format!("{group}: {why}"))
-        }
+        (Membership::Joined, None) => node.server.node.readiness().err(),
     }
 }
 

@@ -166,12 +166,16 @@ pub fn everything_captured_is_folio_and_refunds(world: &mut World) -> Result<(),
         }
         for (refund, amount, status) in &intent.refunds {
             let told = payment.refunds.iter().find(|told| told.id == *refund);
-            if told.is_none_or(|told| told.amount.amount != *amount || told.status != *status) {
+            // Staff settles only refunds that the bank could not make.
+            let at_bank =
+                |told: &Refund| told.settled_otherwise.as_ref().map_or(told.status, |_| RefundStatus::Failed);
+            if told.is_none_or(|told| told.amount.amount != *amount || at_bank(told) != *status) {
                 return Err(format!("{refund} of {id} is {status:?} at the bank: payments says {told:?}"));
             }
         }
-        let made = intent.refunds.iter().filter(|found| found.2 != RefundStatus::Failed);
-        let made = made.map(|found| found.1).sum();
+        let made = intent.refunds.iter().filter(|found| found.2 != RefundStatus::Failed).map(|found| found.1);
+        let settled = payment.refunds.iter().filter(|refund| refund.settled_otherwise.is_some());
+        let made = made.chain(settled.map(|refund| refund.amount.amount)).sum();
         refunds_fit_the_folio(world, &payment, intent.received(), made)?;
     }
     Ok(())

@@ -14,6 +14,7 @@ mod accounts;
 pub mod bank;
 mod changes;
 mod effects;
+mod extremes;
 mod fixtures;
 mod front_desk;
 mod guests;
@@ -29,6 +30,7 @@ mod test_clocks;
 mod trace;
 mod world;
 
+pub use extremes::{Findings, run_with_extremes};
 pub use recovery::run_with_recovery;
 pub use restore::run_with_restore;
 pub use run::{Failed, Tally, run, run_broken};

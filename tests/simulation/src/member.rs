@@ -228,6 +228,16 @@ impl<S: Service> Group<S> {
         self.propose(&Entry::Command(CommandHead { id, digest, caller: caller.clone(), stamp }, command))
     }
 
+    /// The entries of the log.
+    pub fn entries(&self) -> impl Iterator<Item = Entry<Command<S>>> {
+        self.log.iter().map(|logged| codec::decode(&logged.entry).expect("this program wrote it"))
+    }
+
+    /// Makes another state machine of the service.
+    pub fn service(&self) -> S {
+        (self.make)()
+    }
+
     /// Executes a query on the leader.
     ///
     /// # Errors

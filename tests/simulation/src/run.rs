@@ -91,7 +91,8 @@ pub fn run_play(
     })
 }
 
-fn play(world: &mut World, steps: usize) -> Result<(), Violation> {
+/// Takes `steps` random steps, and then runs without faults until the cluster is idle.
+pub fn play(world: &mut World, steps: usize) -> Result<(), Violation> {
     world.import()?;
     world.start_reconciliation()?;
     take_steps(world, 0..steps)?;

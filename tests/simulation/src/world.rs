@@ -328,9 +328,11 @@ fn response<S: Service>(result: Applied<S>) -> Result<Response<S>, Violation> {
         EntryResult::Reply(reply) => Ok(Ok(reply)),
         EntryResult::Refused(refusal) => Ok(Err(refusal)),
         EntryResult::Repeated(result) => Ok(result),
-        EntryResult::KeyReused | EntryResult::Delivered(_) | EntryResult::More(_) | EntryResult::Done => {
-            Err(format!("the result of a command is {result:?}"))
-        }
+        EntryResult::KeyReused
+        | EntryResult::Dropped(_)
+        | EntryResult::Delivered(_)
+        | EntryResult::More(_)
+        | EntryResult::Done => Err(format!("the result of a command is {result:?}")),
     }
 }
 

@@ -1,5 +1,6 @@
 //! Integration tests of `simulation`.
 
+mod extremes;
 mod faults;
 mod recovery;
 mod restore;

@@ -390,7 +390,13 @@ impl Cluster {
     pub async fn ready(&self, name: &str) {
         let anyone = Caller::new(self.url(name));
         eventually(&format!("{name} to be ready"), || async {
-            anyone.get("/readyz").attempt().await.ok().filter(|answer| answer.status == 200).map(drop)
+            anyone
+                .get("/readyz")
+                .attempt()
+                .await
+                .ok()
+                .filter(|answer| answer.status == 200 && !answer.text().contains("is unavailable"))
+                .map(drop)
         })
         .await;
     }

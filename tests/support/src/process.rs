@@ -65,6 +65,16 @@ impl Ran {
         self.out
     }
 
+    /// The standard output of `auberge cluster status`, whatever the state of the cluster is.
+    ///
+    /// # Panics
+    /// When the command failed.
+    #[track_caller]
+    pub fn status(self) -> String {
+        assert!(matches!(self.code, Some(0 | 3 | 4)), "{}{}", self.out, self.err);
+        self.out
+    }
+
     /// The error line of a command that failed: the line on standard error that starts with `auberge: `.
     ///
     /// # Panics

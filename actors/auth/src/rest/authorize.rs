@@ -245,7 +245,8 @@ impl Authorize {
                 Failure::Unavailable(_)
                 | Failure::Unauthenticated(_)
                 | Failure::Forbidden(_)
-                | Failure::KeyReused,
+                | Failure::KeyReused
+                | Failure::TooLarge(_),
             ) => return self.busy(http, &response, after_form),
         };
         self.error(http, &response, error, description, after_form)
@@ -268,7 +269,8 @@ impl Authorize {
                 Failure::Unavailable(_)
                 | Failure::Unauthenticated(_)
                 | Failure::Forbidden(_)
-                | Failure::KeyReused,
+                | Failure::KeyReused
+                | Failure::TooLarge(_),
             ) => Err(self.unavailable(request)),
         }
     }

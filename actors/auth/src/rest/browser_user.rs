@@ -72,7 +72,11 @@ fn available<T, R>(reply: Result<T, Failure<R>>) -> Result<Option<T>, Unavailabl
         Ok(found) => Ok(Some(found)),
         Err(Failure::Unavailable(unavailable)) => Err(unavailable),
         Err(
-            Failure::Refused(_) | Failure::Unauthenticated(_) | Failure::Forbidden(_) | Failure::KeyReused,
+            Failure::Refused(_)
+            | Failure::Unauthenticated(_)
+            | Failure::Forbidden(_)
+            | Failure::KeyReused
+            | Failure::TooLarge(_),
         ) => Ok(None),
     }
 }

@@ -126,7 +126,8 @@ impl Device {
                 Failure::Unavailable(_)
                 | Failure::Unauthenticated(_)
                 | Failure::Forbidden(_)
-                | Failure::KeyReused,
+                | Failure::KeyReused
+                | Failure::TooLarge(_),
             ) => self.unavailable(request),
         }
     }
@@ -183,7 +184,8 @@ impl Device {
                 Failure::Unavailable(_)
                 | Failure::Unauthenticated(_)
                 | Failure::Forbidden(_)
-                | Failure::KeyReused,
+                | Failure::KeyReused
+                | Failure::TooLarge(_),
             ) => self.unavailable(request),
         }
     }

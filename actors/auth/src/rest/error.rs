@@ -122,7 +122,10 @@ impl From<Failure<Refusal>> for OAuthError {
             Failure::Refused(refusal) => refusal.into(),
             Failure::Unavailable(unavailable) => Self::unavailable(unavailable.retry_after_secs),
             // The service token of `auth` was rejected, for example because its key was just withdrawn. Retryable.
-            Failure::Unauthenticated(_) | Failure::Forbidden(_) | Failure::KeyReused => Self::unavailable(2),
+            Failure::Unauthenticated(_)
+            | Failure::Forbidden(_)
+            | Failure::KeyReused
+            | Failure::TooLarge(_) => Self::unavailable(2),
         }
     }
 }

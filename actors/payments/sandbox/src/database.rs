@@ -5,6 +5,7 @@
 
 use std::collections::BTreeMap;
 use std::ops::Bound;
+use std::sync::atomic::{AtomicU64, Ordering};
 use std::sync::{Arc, Mutex, PoisonError};
 use std::time::{SystemTime, UNIX_EPOCH};
 
@@ -15,6 +16,8 @@ use store::{Batch, Fault, State};
 pub(crate) struct Database {
     state: Arc<dyn State>,
     transaction: Mutex<()>,
+    /// How often the state was opened again after a failure.
+    reopened: AtomicU64,
 }
 
 /// The reads and writes of one request.
@@ -25,7 +28,7 @@ pub(crate) struct Transaction<'a> {
 
 impl Database {
     pub fn new(state: Arc<dyn State>) -> Self {
-        Self { state, transaction: Mutex::default() }
+        Self { state, transaction: Mutex::default(), reopened: AtomicU64::new(0) }
     }
 
     /// Runs a transaction, and returns once everything that it has written or read is on disk. After an error nothing is written.
@@ -33,15 +36,24 @@ impl Database {
         &self,
         run: impl FnOnce(&mut Transaction<'_>) -> Result<T, Fault>,
     ) -> Result<T, Fault> {
-        let result = {
+        let (result, reopened) = {
             let _one_at_a_time = self.transaction.lock().unwrap_or_else(PoisonError::into_inner);
+            // After a full disk. Transactions that were not flushed are lost, and have failed.
+            if self.state.health().is_err() {
+                self.reopened.fetch_add(1, Ordering::SeqCst);
+                self.state.reopen()?;
+            }
+            let reopened = self.reopened.load(Ordering::SeqCst);
             let mut tx = Transaction { database: self, writes: BTreeMap::new() };
             let result = run(&mut tx)?;
             tx.commit()?;
-            result
+            (result, reopened)
         };
         // One flush writes the changes of all transactions that have ended before it. The others find nothing left to write.
         self.state.flush()?;
+        if self.reopened.load(Ordering::SeqCst) != reopened {
+            return Err(Fault::Io("the store was opened again during the request".to_owned()));
+        }
         Ok(result)
     }
 }

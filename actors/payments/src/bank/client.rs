@@ -149,6 +149,16 @@ impl Bank {
         self.settings.mode()
     }
 
+    /// Checks that the bank responds and accepts the secret key, by listing one intent.
+    ///
+    /// # Errors
+    /// The reason.
+    pub async fn check(&self) -> Result<(), String> {
+        let listed =
+            self.get::<serde::de::IgnoredAny>("/v1/payment_intents", vec![("limit", "1".to_owned())]).await;
+        listed.map(drop).map_err(|error| error.to_string())
+    }
+
     /// Creates an unconfirmed intent. Another request with the same idempotency `key` returns the same intent.
     pub(crate) async fn create(
         &self,

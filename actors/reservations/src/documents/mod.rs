@@ -31,7 +31,11 @@ pub async fn link_for(
         Ok(contact) => Ok(links.secret_link(contact.link)),
         Err(Failure::Unavailable(unavailable)) => Err(unavailable),
         Err(
-            Failure::Refused(_) | Failure::Unauthenticated(_) | Failure::Forbidden(_) | Failure::KeyReused,
+            Failure::Refused(_)
+            | Failure::Unauthenticated(_)
+            | Failure::Forbidden(_)
+            | Failure::KeyReused
+            | Failure::TooLarge(_),
         ) => Ok(links.plain_link(reservation)),
     }
 }

@@ -100,7 +100,7 @@ impl StayDates {
     pub const fn new(check_in: Date, check_out: Date) -> Result<Self, StayError> {
         if check_out.0 <= check_in.0 {
             Err(StayError::Backwards)
-        } else if check_out.0 - check_in.0 > Self::NIGHTS_MAX {
+        } else if check_out.0.abs_diff(check_in.0) > Self::NIGHTS_MAX as u32 {
             Err(StayError::TooLong)
         } else {
             Ok(Self { check_in, check_out })
@@ -124,7 +124,7 @@ impl StayDates {
 
     /// The number of nights.
     pub const fn length(&self) -> u32 {
-        (self.check_out.0 - self.check_in.0).unsigned_abs()
+        self.check_out.0.abs_diff(self.check_in.0)
     }
 }
 

@@ -4,6 +4,7 @@ use serde::{Deserialize, Serialize};
 
 /// An ISO 4217 code of three capital letters. APIs check that the currency exists.
 #[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Hash, Serialize, Deserialize)]
+#[serde(try_from = "Letters")]
 pub struct Currency([u8; 3]);
 
 /// The text is not a currency code.
@@ -34,11 +35,21 @@ impl Currency {
     }
 }
 
+/// A [`Currency`] as it is stored, before it is checked.
+#[derive(Deserialize)]
+struct Letters([u8; 3]);
+
+impl TryFrom<Letters> for Currency {
+    type Error = CurrencyError;
+    fn try_from(Letters(code): Letters) -> Result<Self, CurrencyError> {
+        if code.iter().all(u8::is_ascii_uppercase) { Ok(Self(code)) } else { Err(CurrencyError) }
+    }
+}
+
 impl std::str::FromStr for Currency {
     type Err = CurrencyError;
     fn from_str(text: &str) -> Result<Self, CurrencyError> {
-        let code: [u8; 3] = text.as_bytes().try_into().map_err(|_| CurrencyError)?;
-        if code.iter().all(u8::is_ascii_uppercase) { Ok(Self(code)) } else { Err(CurrencyError) }
+        Letters(text.as_bytes().try_into().map_err(|_| CurrencyError)?).try_into()
     }
 }
 

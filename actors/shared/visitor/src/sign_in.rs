@@ -117,12 +117,13 @@ impl From<Failure<Refusal>> for SignInError {
             Failure::Refused(_) => Self::Expired,
             Failure::Unavailable(unavailable) => Self::Unavailable(unavailable),
             // The service token was rejected, for example because its key was just withdrawn. Retryable.
-            Failure::Unauthenticated(_) | Failure::Forbidden(_) | Failure::KeyReused => {
-                Self::Unavailable(Unavailable {
-                    why: group::Why::NoService("users".to_owned()),
-                    retry_after_secs: 2,
-                })
-            }
+            Failure::Unauthenticated(_)
+            | Failure::Forbidden(_)
+            | Failure::KeyReused
+            | Failure::TooLarge(_) => Self::Unavailable(Unavailable {
+                why: group::Why::NoService("users".to_owned()),
+                retry_after_secs: 2,
+            }),
         }
     }
 }

@@ -77,6 +77,30 @@ pub fn sentences(
     found
 }
 
+/// The failing health checks of all nodes that can be reached. Nodes with the same failure share a sentence.
+pub fn failing_checks(view: &LocalView) -> Vec<String> {
+    let mut nodes: BTreeMap<_, Vec<&str>> = BTreeMap::new();
+    for (name, node) in view.nodes.iter().filter(|(_, node)| node.live) {
+        for failure in node.status.iter().flat_map(|status| &status.failing) {
+            nodes.entry(failure).or_default().push(name);
+        }
+    }
+    nodes.into_iter().map(|((_, why), nodes)| format!("{}: {why}", nodes.join(", "))).collect()
+}
+
+/// The remedy for a group that does not recover by itself.
+pub fn remedy(view: &LocalView, group: &str, single_node: bool) -> Option<String> {
+    if let Some(poison) = view.replicas(group).find_map(|(_, replica)| replica.poison) {
+        let index = poison.index;
+        return Some(format!(
+            "entry {index} of {group} causes a panic: install a version with the fix, or skip it with `auberge cluster skip {group} {index}`"
+        ));
+    }
+    let is_lost = single_node && view.replicas(group).any(|(_, replica)| replica.damaged.is_some());
+    is_lost
+        .then(|| format!("{group} is damaged, and no other machine has a copy: {}", replica::RESTORE_ADVICE))
+}
+
 /// Wrong clocks of machines and of groups.
 pub fn clocks(view: &LocalView) -> Vec<String> {
     let of_node = |(name, node): (&String, &replica::ObservedNode)| {

@@ -10,6 +10,7 @@ use poem::{Body, Response, handler};
 use replica::{SnapshotError, Task};
 
 use crate::MANAGE;
+use crate::attention;
 use crate::context::{Context, allows};
 
 /// How long the leader of a group may take to release its effects.
@@ -22,6 +23,7 @@ const BUFFER_BYTES: usize = 256 << 10;
 pub async fn stream(request: &poem::Request, context: poem::web::Data<&Context>) -> poem::Result<Response> {
     let caller = edge::Caller::of(request)?;
     let by = allows(&context.verifier, caller.token(), MANAGE)?;
+    context.check_groups_are_whole()?;
     let snapshot =
         context.node.take_snapshot(context.local.groups()).await.map_err(|error| unavailable(&error))?;
     tracing::warn!(by = by.subject, "audit: backup started");
@@ -63,6 +65,17 @@ pub async fn release_effects(
 }
 
 impl Context {
+    /// Refuses a backup that cannot succeed until an operator acts.
+    pub(crate) fn check_groups_are_whole(&self) -> Result<(), ApiError> {
+        let view = self.local_view();
+        let remedy = view.groups().find_map(|group| attention::remedy(&view, group, self.is_single_node()));
+        remedy.map_or(Ok(()), |remedy| {
+            Err(Problem::new(&problem_types::CONFLICT)
+                .detail(format!("No backup was made: {remedy}."))
+                .into())
+        })
+    }
+
     async fn release_effects(&self, group: &str) -> Result<(), String> {
         if self.is_single_node() {
             return self.node.release_effects(group).await.map_err(|error| error.to_string());

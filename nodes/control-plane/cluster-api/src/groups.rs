@@ -1,9 +1,9 @@
-//! `/v1/cluster/groups`: groups, their parked rows, and recovery from a lost majority.
+//! `/v1/cluster/groups`: groups, their parked rows and poison entries, and recovery from a lost majority.
 
 use std::time::{Duration, Instant};
 
 use cluster_model::{GroupResponse, Groups, Recovery, Release, ReleaseAction};
-use directory::{RecordRecovery, State};
+use directory::{Operation, RecordRecovery, State};
 use edge::{ApiError, Json, NoContent, Problem, SignedIn, problem_types};
 use poem_openapi::OpenApi;
 use poem_openapi::param::Path;
@@ -85,6 +85,47 @@ impl GroupsApi {
         let again = release.0.action == ReleaseAction::Retry;
         context.release(&group, row.0, again).await?;
         tracing::warn!(group, row = row.0, again, by = by.subject, "audit: parked row released");
+        Ok(NoContent)
+    }
+
+    /// Skip a log entry
+    ///
+    /// For a group that has stopped because an entry causes a panic: all replicas skip the failing turn, and go on. A skipped
+    /// command has no effect, a skipped timer does not fire, and a skipped message or result of an effect is parked. 404 unless a
+    /// replica has stopped at this entry; 409 if another replica has applied it.
+    #[oai(
+        path = "/cluster/groups/:service/:shard/entries/:index/skip",
+        method = "post",
+        operation_id = "skipEntry"
+    )]
+    async fn skip(
+        &self,
+        #[oai(scope = "edge::scope::CLUSTER_MANAGE")] caller: SignedIn,
+        /// The service's name
+        service: Path<String>,
+        /// The shard's number
+        shard: Path<u16>,
+        /// The entry's index in the group's log
+        index: Path<u64>,
+    ) -> Result<NoContent, ApiError> {
+        let (context, by) = self.0.authorize(&caller, RECOVER)?;
+        let (group, index, view) = (format!("{}/{}", service.0, shard.0), index.0, context.local_view());
+        let mut stopped_at = view.replicas(&group).filter_map(|(_, replica)| replica.poison);
+        let poison = stopped_at.find(|poison| poison.index == index);
+        let poison = poison
+            .ok_or_else(|| ApiError::not_found("No replica of this group has stopped at this entry."))?;
+        if let Some((node, _)) = view.replicas(&group).find(|(_, replica)| replica.applied >= index) {
+            let detail =
+                format!("The replica on {node} has applied this entry: run its version on the other nodes.");
+            return Err(Problem::new(&problem_types::CONFLICT).detail(detail).into());
+        }
+        context.node.skip_turn(&group, poison.turn).await.map_err(|error| {
+            Problem::new(&problem_types::UNAVAILABLE)
+                .detail(format!("The decision cannot be stored: {error}."))
+                .retry_after(5)
+        })?;
+        tracing::warn!(group, index, by = by.subject, "audit: log entry skipped");
+        context.record(&caller, &group, Operation::EntrySkipped { index });
         Ok(NoContent)
     }
 

@@ -155,10 +155,7 @@ pub fn mount(server: edge::Server, dependencies: Dependencies) -> edge::Server {
             edge::post(poem::EndpointExt::data(backup::release_effects, context.clone())),
         )
         .route("/v1/cluster/confirm-clock", edge::post(poem::EndpointExt::data(clock::confirm, context)))
-        .ready(move || {
-            let waiting = node.unready_group();
-            async move { waiting.map_or(Ok(()), |(group, why)| Err(format!("{group}: {why}"))) }
-        })
+        .ready(move || std::future::ready(node.readiness()))
         .metrics(move || metrics::record(&observed))
         .authorize_metrics(move |caller| {
             let allowed = allows(&verifier, caller.token(), READ).is_ok();

@@ -116,15 +116,12 @@ fn single_node(node: &Node, name: &str, http_address: &str, data: &Path) -> Obse
     };
     let status = NodeStatus {
         node: name.to_owned(),
-        node_id: 0,
-        incarnation: 0,
-        sequence: 0,
         info,
         disk_free_bytes: free_bytes(data).unwrap_or_default(),
-        leaving: false,
         clock_problem: replica::clock_problem(),
         replicas,
-        unconnected: Vec::new(),
+        failing: node.failing_checks(),
+        ..NodeStatus::default()
     };
     ObservedNode { status: Some(Arc::new(status)), live: true, since: SystemTime::now(), rtt: None }
 }

@@ -3,7 +3,7 @@
 //! Each node reports its own values, and only a group's leader reports group-wide values, so sums over all nodes are correct.
 
 use metrics::{counter, describe_counter, describe_gauge, gauge};
-use replica::{ObservedNode, ReplicaStatus};
+use replica::{HealthCheck, ObservedNode, ReplicaStatus};
 
 use crate::context::Context;
 use crate::local_view::{LocalView, replicas_of};
@@ -23,6 +23,11 @@ pub(crate) fn record(context: &Context) {
     gauge!("auberge_store_loaded_states").set(context.node.loaded_states() as f64);
     gauge!("auberge_replicas_hibernating").set(context.node.hibernating_replicas() as f64);
     record_log(&context.node);
+    let failing = context.node.failing_checks();
+    for check in HealthCheck::ALL {
+        gauge!("auberge_health_check_failing", "check" => check.as_str())
+            .set(flag(failing.contains_key(&check)));
+    }
     if let Ok(disk) = rustix::fs::statvfs(&context.data_dir) {
         gauge!("auberge_disk_free_bytes").set(disk.f_bavail.saturating_mul(disk.f_frsize) as f64);
         gauge!("auberge_disk_size_bytes").set(disk.f_blocks.saturating_mul(disk.f_frsize) as f64);
@@ -90,6 +95,7 @@ fn flag(value: bool) -> f64 {
 
 fn describe() {
     describe_gauge!("auberge_build_info", "1, with the version of the program");
+    describe_gauge!("auberge_health_check_failing", "1 while the check fails on this node");
     describe_gauge!("auberge_replica_leader", "1 if this node leads the group");
     describe_gauge!("auberge_replica_reaches_leader", "1 if this node reaches a leader of the group");
     describe_gauge!("auberge_replica_quarantined", "1 if the replica is closed until an operator acts");

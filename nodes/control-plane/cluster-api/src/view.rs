@@ -37,8 +37,9 @@ pub fn cluster(identity: &ClusterIdentity, records: Option<&State>, view: &Local
     });
     // The loss of one more node, or of the one between two others, may stop a group.
     let impaired = nodes.iter().any(|node| node.state == NodeState::Down || !node.unconnected.is_empty());
-    let clocks = attention::clocks(view);
-    let impaired = impaired || !clocks.is_empty();
+    let mut failing = attention::failing_checks(view);
+    failing.extend(attention::clocks(view));
+    let impaired = impaired || !failing.is_empty() || groups.iter().any(|group| group.effects_held);
     let state = if impaired && state == ClusterState::Healthy { ClusterState::Degraded } else { state };
     let version =
         view.nodes.get(&view.here).and_then(|node| Some(node.status.as_ref()?.info.version.clone()));
@@ -58,7 +59,10 @@ pub fn cluster(identity: &ClusterIdentity, records: Option<&State>, view: &Local
     let replace_after = records.map(|records| records.cluster.settings.replace_after_secs);
     let mut attention =
         attention::sentences(&cluster, records.is_none() && !identity.single_node, replace_after);
-    attention.splice(..0, clocks);
+    attention.splice(..0, failing);
+    attention.extend(
+        cluster.groups.iter().filter_map(|group| attention::remedy(view, &group.group, identity.single_node)),
+    );
     attention.extend(records.and_then(attention::placement_violations));
     // Conditions that the services report about their states.
     for GroupResponse { group, .. } in &cluster.groups {
@@ -172,7 +176,9 @@ fn replica(
         if leader.id == id { 0 } else { leader.lag_of(id).unwrap_or(applied) }
     });
     ReplicaResponse {
-        up: view.is_up(&node) && seen.is_some_and(|seen| seen.quarantined.is_none()),
+        up: view.is_up(&node)
+            && seen.is_some_and(|seen| seen.quarantined.is_none())
+            && !leader.is_some_and(|leader| leader.stalled.contains(&id)),
         node,
         role,
         lag: lag.unwrap_or_default(),

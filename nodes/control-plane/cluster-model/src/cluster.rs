@@ -45,9 +45,9 @@ pub struct ClusterResponse {
 #[oai(rename_all = "snake_case")]
 #[serde(rename_all = "snake_case")]
 pub enum ClusterState {
-    /// Every group serves and has all its replicas
+    /// Guests can book, pay and get their mail, and every group has all its replicas
     Healthy,
-    /// Every group serves, but a node or replica is missing
+    /// Every group serves, but a node or replica is missing, a health check fails, or emails and payments are held back
     Degraded,
     /// At least one group does not serve
     Unavailable,

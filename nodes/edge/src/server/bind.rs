@@ -1,42 +1,32 @@
-//! Listening, TLS, and graceful shutdown.
+//! Listening, and graceful shutdown.
 
 use std::future::Future;
 use std::io;
 use std::net::SocketAddr;
 use std::path::PathBuf;
 use std::sync::Arc;
-use std::time::{Duration, SystemTime};
+use std::time::Duration;
 
 use futures::future::BoxFuture;
-use futures::{FutureExt, Stream, StreamExt, stream};
+use futures::{FutureExt, StreamExt};
 use poem::endpoint::BoxEndpoint;
-use poem::listener::{AcceptorExt, IntoTlsConfigStream, RustlsCertificate, RustlsConfig, TcpAcceptor};
+use poem::listener::{AcceptorExt, TcpAcceptor};
 use poem::{EndpointExt, Response};
 
 use super::connections::{ConnectionLimits, Connections};
 use super::request_limits::RequestLimits;
 use super::serve::Serving;
 use super::shutdown::ShutdownSender;
+use super::tls::{CertificateError, Pair, Tls};
 use super::{Server, Settings, ShutdownSignal, builtin};
 use crate::metrics::Metrics;
 
-/// The interval at which certificate files are checked for changes.
-const RENEWAL_POLL: Duration = Duration::from_secs(30);
 /// The interval of metrics upkeep.
 const UPKEEP_INTERVAL: Duration = Duration::from_secs(5);
 /// Idle addresses are removed from the rate limiter every so many upkeep intervals.
 const FORGET_IDLE_EVERY: u32 = 12;
 /// The maximum number of connections to the address for metrics.
 const METRICS_CONNECTIONS_MAX: usize = 32;
-
-/// A certificate and its key, as PEM files. They are reloaded when they change.
-#[derive(Debug, Clone)]
-pub struct Tls {
-    /// The certificate chain.
-    pub certificate: PathBuf,
-    /// The private key.
-    pub key: PathBuf,
-}
 
 /// Why a server cannot listen.
 #[derive(Debug, thiserror::Error)]
@@ -50,14 +40,15 @@ pub enum BindError {
     #[error("cannot listen on {address}")]
     Listen { address: String, source: io::Error },
     /// The certificate or its key cannot be used.
-    #[error("cannot use the certificate {} with its key", path.display())]
-    Certificate { path: PathBuf, source: io::Error },
+    #[error("the certificate {} {why}", path.display())]
+    Certificate { path: PathBuf, why: CertificateError },
 }
 
 /// A server that listens on a socket.
 pub struct BoundServer {
     address: SocketAddr,
     socket: TcpAcceptor,
+    certificate: Option<Pair>,
     endpoint: BoxEndpoint<'static, Response>,
     settings: Settings,
     metrics_socket: Option<TcpAcceptor>,
@@ -98,11 +89,11 @@ impl Server {
         let (shutdown_sender, shutdown_signal) = ShutdownSignal::new();
         let endpoint =
             self.endpoint_with(Arc::clone(&requests), metrics.clone(), shutdown_signal.clone()).boxed();
-        if let Some(tls) = &settings.tls {
-            let refused = |source| BindError::Certificate { path: tls.certificate.clone(), source };
-            // Checks the certificate. Poem ignores an invalid one after a later change.
-            let _checked = read(tls).and_then(IntoTlsConfigStream::into_stream).map_err(refused)?;
-        }
+        let read = |tls: &Tls| {
+            tls.read().map_err(|why| BindError::Certificate { path: tls.certificate.clone(), why })
+        };
+        // An expired one is used all the same: the health check reports it.
+        let certificate = settings.tls.as_ref().map(read).transpose()?;
         let socket = TcpAcceptor::from_tokio(socket).map_err(listen)?;
         let metrics_socket = match settings.metrics_listen {
             Some(address) => Some(bind_metrics(address).await?),
@@ -111,6 +102,7 @@ impl Server {
         Ok(BoundServer {
             address: bound,
             socket,
+            certificate,
             endpoint,
             settings,
             metrics_socket,
@@ -179,9 +171,11 @@ impl BoundServer {
                 tokio::spawn(serving.run(socket, stopping.clone()));
             }
             let serving = serving(self.endpoint, settings.connections.clone());
-            let serve = match settings.tls.clone() {
+            let serve = match settings.tls.clone().zip(self.certificate) {
                 None => serving.run(self.socket, stopping).boxed(),
-                Some(tls) => serving.run(self.socket.rustls(certificates(tls).boxed()), stopping).boxed(),
+                Some((tls, first)) => {
+                    serving.run(self.socket.rustls(tls.renewals(first).boxed()), stopping).boxed()
+                }
             };
             let stop = async {
                 shutdown.await;
@@ -191,29 +185,4 @@ impl BoundServer {
             housekeeping.abort();
         })
     }
-}
-
-fn read(tls: &Tls) -> io::Result<RustlsConfig> {
-    let certificate =
-        RustlsCertificate::new().cert(std::fs::read(&tls.certificate)?).key(std::fs::read(&tls.key)?);
-    Ok(RustlsConfig::new().fallback(certificate))
-}
-
-/// The certificate, and the new one each time that its file changes.
-fn certificates(tls: Tls) -> impl Stream<Item = RustlsConfig> + Send {
-    let changed = |tls: &Tls| std::fs::metadata(&tls.certificate).and_then(|file| file.modified()).ok();
-    stream::unfold((tls, None::<SystemTime>), move |(tls, seen)| async move {
-        loop {
-            let now = changed(&tls);
-            if now != seen
-                && let Ok(config) = read(&tls)
-            {
-                if seen.is_some() {
-                    tracing::info!("reloaded the TLS certificate");
-                }
-                return Some((config, (tls, now)));
-            }
-            tokio::time::sleep(RENEWAL_POLL).await;
-        }
-    })
 }

@@ -20,15 +20,17 @@ mod routes;
 mod serve;
 mod shutdown;
 mod socket;
+mod tls;
 mod weights;
 
-pub use bind::{BindError, BoundServer, Tls};
+pub use bind::{BindError, BoundServer};
 pub use connections::ConnectionLimits;
 pub use error_response::OwnErrorFormat;
 pub use fast_path::{FastAnswer, FastPath, PlainRequest, set_once};
 pub use headers::policy_with_form_actions;
 pub use in_process::InProcess;
 pub use shutdown::ShutdownSignal;
+pub use tls::{CertificateError, Tls};
 
 use std::collections::{BTreeMap, HashMap};
 use std::future::Future;

@@ -5,6 +5,7 @@
 //! openraft's own ticks are enabled only while the leader is missing, because they drive elections.
 //! Quiet groups have no heartbeats: see [`crate::hibernation`].
 
+use std::sync::atomic::Ordering;
 use std::sync::{Arc, LazyLock};
 use std::time::{Duration, Instant};
 
@@ -12,6 +13,7 @@ use futures::future::join_all;
 use openraft::async_runtime::WatchReceiver;
 use openraft::{Raft, ServerState};
 
+use crate::error::StopReason;
 use crate::format::Settled;
 use crate::last_contact::LastContact;
 use crate::network::PeerFactory;
@@ -26,6 +28,10 @@ static START: LazyLock<Instant> = LazyLock::new(Instant::now);
 const MISSED_HEARTBEATS: u32 = 2;
 /// A group hibernates after this many heartbeat intervals without a call.
 const QUIET_HEARTBEATS: u32 = 25;
+/// A replica that elects late waits for so many more heartbeat intervals without a leader: several election timeouts.
+const LATE_HEARTBEATS: u32 = 15;
+/// A leader stops when one write to its log takes this long, so that another replica leads within 10 s.
+const STALL_MAX: Duration = Duration::from_secs(5);
 
 /// Sends heartbeats until the replica has stopped. No election starts before `elections_from`.
 pub(crate) async fn run(
@@ -37,7 +43,7 @@ pub(crate) async fn run(
 ) {
     let mut server = raft.server_metrics();
     let (hibernation, heartbeat) = (&peers.shared.hibernation, settings.heartbeat());
-    let mut quiet_heartbeats = 0;
+    let (mut quiet_heartbeats, mut leaderless_heartbeats) = (0, 0_u32);
     loop {
         let now = Instant::now();
         elections_from = elections_from.filter(|from| *from > now);
@@ -52,16 +58,25 @@ pub(crate) async fn run(
         } else {
             tokio::time::sleep_until(wake.into()).await;
         }
-        let (is_leader, is_single, has_leader) = {
+        let (is_leader, is_single, has_successor, has_leader) = {
             let server = server.borrow_and_update();
             let members = server.membership_config.nodes().count();
-            (server.state == ServerState::Leader, members <= 1, server.current_leader.is_some())
+            let voters = server.membership_config.voter_ids().count();
+            (server.state == ServerState::Leader, members <= 1, voters > 2, server.current_leader.is_some())
         };
         let in_contact = last_contact.within(heartbeat * MISSED_HEARTBEATS)
             || hibernation.had_contact_within(settings.lease());
         let healthy = is_leader || (has_leader && in_contact);
-        let may_elect = elections_from.is_none_or(|from| wake >= from);
+        leaderless_heartbeats = if healthy { 0 } else { leaderless_heartbeats.saturating_add(1) };
+        let waits =
+            peers.shared.elects_late.load(Ordering::Relaxed) && leaderless_heartbeats < LATE_HEARTBEATS;
+        let may_elect = elections_from.is_none_or(|from| wake >= from) && !waits;
         raft.runtime_config().tick(!healthy && may_elect);
+        if is_leader && has_successor && peers.shared.log.stalled_for() > STALL_MAX {
+            // A transfer of leadership would wait for the same disk.
+            let why = format!("a write to the log has taken more than {} s", STALL_MAX.as_secs());
+            return peers.shared.stop(StopReason::Store(why));
+        }
         if is_leader && is_single {
             // Nobody waits for heartbeats, and no leader can be missing, until the members change.
             if server.changed().await.is_err() {

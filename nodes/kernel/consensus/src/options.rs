@@ -106,6 +106,8 @@ impl Settings {
             // A restarted leader would continue in its old term. Having applied an entry of that term would then not
             // imply that all acknowledged entries are applied. In a new term it does.
             enable_leader_restore: Some(false),
+            // A follower on an older copy of its disk must not stop the leader. It catches up until it is replaced.
+            allow_log_reversion: Some(true),
             backoff: "20ms 50ms 100ms ...200ms".to_owned(),
             ..Config::default()
         }

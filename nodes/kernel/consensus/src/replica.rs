@@ -265,14 +265,15 @@ impl Replica {
         self.inner.raft.trigger().elect(true).await.map_err(|_| self.stopped())
     }
 
-    /// Disables elections by this replica, which is about to be closed or should not lead.
+    /// Disables elections by this replica, which is about to be closed.
     pub fn disable_elections(&self) {
         self.inner.raft.runtime_config().elect(false);
     }
 
-    /// Enables elections by this replica again.
-    pub fn enable_elections(&self) {
-        self.inner.raft.runtime_config().elect(true);
+    /// Makes this replica wait before it stands for election, so that any other that can win does. It still stands in the end:
+    /// it may be the only one with all entries.
+    pub fn delay_elections(&self, late: bool) {
+        self.inner.shared.elects_late.store(late, Ordering::Relaxed);
     }
 
     /// Whether this replica is the leader: [`Role::leader`].

@@ -43,6 +43,8 @@ pub(crate) struct Shared {
     pub started: AtomicBool,
     /// Reads wait for a round of heartbeats.
     pub confirms_reads: AtomicBool,
+    /// See [`crate::Replica::delay_elections`].
+    pub elects_late: AtomicBool,
     pub hibernation: Hibernation,
     /// Snapshots that are being sent to peers.
     pub outgoing: Arc<OutgoingSnapshots>,
@@ -70,6 +72,7 @@ impl Shared {
             applied_next: AtomicU64::new(applied.map_or(0, |applied| applied.index + 1)),
             started: AtomicBool::new(false),
             confirms_reads: AtomicBool::new(false),
+            elects_late: AtomicBool::new(false),
             hibernation: Hibernation::default(),
             outgoing: Arc::default(),
             full: Notify::new(),

@@ -4,10 +4,12 @@
 use std::fmt;
 use std::io::{self, Read};
 use std::sync::Arc;
+use std::time::Duration;
 
 use openraft::RaftSnapshotBuilder;
 use openraft::type_config::alias::SnapshotOf;
 use store::{Fault, PartWriter, Pin, RowReader, Staged, State, export_pinned};
+use tokio::runtime::Handle;
 use tokio::sync::mpsc;
 use tokio::task::JoinHandle;
 
@@ -97,10 +99,13 @@ pub(crate) struct IncomingSnapshot {
 }
 
 impl IncomingSnapshot {
-    pub(crate) fn new(transfer: u64, state: Arc<dyn State>) -> Self {
+    /// Staging ends when no part arrives for `idle_max`: the sender may be gone, and the state cannot be opened again meanwhile.
+    pub(crate) fn new(transfer: u64, state: Arc<dyn State>, idle_max: Duration) -> Self {
         let (parts, incoming) = mpsc::channel(AHEAD);
+        let reader =
+            PartReader { parts: incoming, part: io::Cursor::default(), idle_max, runtime: Handle::current() };
         let staging = tokio::task::spawn_blocking(move || {
-            let mut rows = RowReader::new(PartReader { parts: incoming, part: io::Cursor::default() });
+            let mut rows = RowReader::new(reader);
             state.stage(&mut rows)
         });
         Self { transfer, next: 0, parts, staging }
@@ -132,6 +137,8 @@ impl IncomingSnapshot {
 struct PartReader {
     parts: mpsc::Receiver<Vec<u8>>,
     part: io::Cursor<Vec<u8>>,
+    idle_max: Duration,
+    runtime: Handle,
 }
 
 impl Read for PartReader {
@@ -141,10 +148,24 @@ impl Read for PartReader {
             if read > 0 || buffer.is_empty() {
                 return Ok(read);
             }
-            match self.parts.blocking_recv() {
+            let next = async { tokio::time::timeout(self.idle_max, self.parts.recv()).await };
+            match self.runtime.block_on(next).map_err(|_| io::Error::other("the transfer was abandoned"))? {
                 Some(part) => self.part = io::Cursor::new(part),
                 None => return Ok(0),
             }
         }
+    }
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    #[tokio::test(flavor = "multi_thread")]
+    async fn an_abandoned_transfer_ends() {
+        let mut incoming =
+            IncomingSnapshot::new(1, Arc::new(store::Memory::new()), Duration::from_millis(10));
+        let fault = (&mut incoming.staging).await.unwrap().map(drop).unwrap_err();
+        assert!(fault.to_string().contains("abandoned"), "{fault}");
     }
 }

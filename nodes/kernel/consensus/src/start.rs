@@ -153,6 +153,7 @@ impl Replica {
             last_contact,
             vote_pause,
             lease: settings.lease(),
+            snapshot_timeout: settings.snapshot_timeout(),
             reported: AtomicBool::new(false),
         };
         let (reads, waiting) = mpsc::unbounded_channel();

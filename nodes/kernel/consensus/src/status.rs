@@ -36,6 +36,8 @@ pub struct Status {
     pub joint: bool,
     /// On a leader: the last log index that each replica is known to have.
     pub matched: BTreeMap<u64, Option<u64>>,
+    /// On a leader: the replicas that are receiving a snapshot, or have just received one.
+    pub receiving: BTreeSet<u64>,
     /// Why the replica stopped, if it did.
     pub stopped: Option<StopReason>,
 }
@@ -80,6 +82,7 @@ impl Replica {
             learners,
             joint: members.get_joint_config().len() > 1,
             matched: matched.into_iter().map(|(id, log_id)| (id, index(log_id))).collect(),
+            receiving: self.inner.shared.outgoing.indexes().into_keys().collect(),
             stopped: self.inner.shared.stop_reason(),
         }
     }

@@ -29,6 +29,8 @@ pub(crate) struct RpcHandler {
     pub last_contact: Arc<LastContact>,
     pub vote_pause: VotePause,
     pub lease: Duration,
+    /// The longest time between two parts of a snapshot.
+    pub snapshot_timeout: Duration,
     /// Whether a message of a newer format was reported.
     pub reported: AtomicBool,
 }
@@ -128,12 +130,16 @@ impl RpcHandler {
     ) -> Result<Option<SnapshotData>, String> {
         let mut current = self.incoming.lock().await;
         if number == 0 {
-            *current = Some(IncomingSnapshot::new(transfer, Arc::clone(&self.shared.state)));
+            *current =
+                Some(IncomingSnapshot::new(transfer, Arc::clone(&self.shared.state), self.snapshot_timeout));
         }
         let expected =
             current.as_mut().filter(|incoming| incoming.transfer == transfer && incoming.next == number);
         let incoming = expected.ok_or_else(|| "a part is out of order".to_owned())?;
-        incoming.add_part(part).await?;
+        if let Err(why) = incoming.add_part(part).await {
+            *current = None;
+            return Err(why);
+        }
         match current.take_if(|_| last) {
             Some(incoming) => incoming.finish().await.map(Some),
             None => Ok(None),

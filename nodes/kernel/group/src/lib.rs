@@ -18,6 +18,7 @@ pub mod engine;
 mod replica;
 mod row_bytes;
 mod service;
+mod store_limit;
 pub mod testing;
 mod tree;
 mod turn;
@@ -30,10 +31,11 @@ pub use client::{
 };
 pub use description::{EffectDescription, EffectKind};
 pub use distribution::Distribution;
-pub use replica::{LastCheck, RaftRole, ReplicaStatus, StartMode};
+pub use replica::{LastCheck, PoisonEntry, RaftRole, ReplicaStatus, StartMode};
 pub use service::{
     Answer, Command, Cost, Effects, IsFinal, NoEffects, Outcome, Query, Refusal, Reply, Service,
 };
+pub use store_limit::StoreLimit;
 pub use tree::{FIRST_PREFIX, Key, RowKey, Tree, Value};
 pub use turn::{Outgoing, Turn};
 pub use view::View;

@@ -1,7 +1,7 @@
 //! The status that a node reports for a replica, and how a replica starts. The runtime fills in the status; routing, the
 //! directory and the cluster API read it.
 
-use std::collections::BTreeMap;
+use std::collections::{BTreeMap, BTreeSet};
 
 use protocol::Timestamp;
 use serde::{Deserialize, Serialize};
@@ -63,6 +63,18 @@ pub struct ReplicaStatus {
     pub damaged: Option<String>,
     /// The result of the group's last check, if there was one.
     pub last_check: Option<LastCheck>,
+    /// The entry at which the replica has stopped because a turn panics.
+    pub poison: Option<PoisonEntry>,
+    /// On the leader: the replicas that can be reached, but have not advanced for a while although they lack entries.
+    pub stalled: BTreeSet<u64>,
+}
+
+/// A log entry with a turn that panics.
+#[derive(Debug, Clone, Copy, PartialEq, Eq, Serialize, Deserialize)]
+pub struct PoisonEntry {
+    pub index: u64,
+    /// The id for [`Engine::skip_turns`](crate::engine::Engine::skip_turns).
+    pub turn: u64,
 }
 
 /// The result of a group's last check. Stored in the group's state.

@@ -44,6 +44,13 @@ impl Outgoing {
         }
     }
 
+    /// The encoded command or effect.
+    pub fn content(&self) -> &[u8] {
+        match self {
+            Self::Event { command: content, .. } | Self::Effect { effect: content, .. } => content,
+        }
+    }
+
     /// Whether the two rows are processed in order: the later one waits for the earlier one.
     pub fn is_ordered_with(&self, other: &Self) -> bool {
         match (self, other) {

@@ -34,6 +34,7 @@ mod cluster;
 mod cluster_snapshot;
 mod delivery_pause;
 mod group_checks;
+mod health;
 #[cfg(test)]
 #[path = "../tests/support/keys.rs"]
 mod keys;
@@ -54,8 +55,9 @@ pub use clock_report::{clock_problem, duration, group_clock_problem};
 pub use cluster::view::{ClusterView, GroupLocation, NodeInfo, NodeStatus, ObservedNode, unconnected};
 pub use cluster_snapshot::{ClusterSnapshot, SnapshotError};
 pub use group::{RaftRole, ReplicaStatus, StartMode};
+pub use health::{FailingChecks, HealthCheck, RESTORE_ADVICE};
 pub use limits::Limits;
-pub use node::{HostError, Launcher, Node, NodeOptions, give_up_log};
+pub use node::{HostError, Launcher, Node, NodeOptions, active_groups, give_up_log};
 pub use node_requests::Respond;
 pub use outbox::{OutboxList, OutboxRow, RowKind, RowPlace};
 pub use tasks::{Task, TaskError, TaskOutput};

@@ -41,6 +41,8 @@ pub struct Limits {
     pub log_kept_entries: u64,
     /// How often a group is checked by itself.
     pub check_every: Duration,
+    /// A replica or a write that makes no progress for this long fails a health check.
+    pub stall_max: Duration,
     /// In a cluster: the interval between a leader's heartbeats. Election timeouts are multiples of it.
     pub heartbeat: Duration,
 }
@@ -65,6 +67,7 @@ impl Default for Limits {
             log_cut_every_entries: 20_000,
             log_kept_entries: 5_000,
             check_every: Duration::from_secs(24 * 60 * 60),
+            stall_max: Duration::from_secs(20),
             heartbeat: Duration::from_millis(consensus::Settings::default().heartbeat_ms),
         }
     }

@@ -433,3 +433,18 @@ async fn a_group_can_start_with_restored_rows() {
         member.stop().await;
     }
 }
+
+#[tokio::test(flavor = "multi_thread", worker_threads = 4)]
+async fn calls_to_a_group_without_a_majority_fail_before_their_deadline() {
+    let mut cluster = TestCluster::new();
+    let mut members = cluster.three().await;
+    bootstrap_group(&members).await;
+    for member in members.split_off(1) {
+        member.kill().await;
+    }
+    let (left, call) = (&members[0], Call::anonymous(LONG));
+    let read = left.client.query::<TallyContract>(&call, Get::All).await;
+    assert!(matches!(read, Err(Failure::Unavailable(_))), "{read:?}");
+    assert!(tokio::time::Instant::now() < call.deadline);
+    members.remove(0).stop().await;
+}

@@ -7,10 +7,10 @@ use std::time::Duration;
 
 use crate::support::{
     GROUP, Keys, LONG, Put, Tally, TallyContract, TestCluster, TestNode, bootstrap_group, change_voters,
-    until,
+    leader, until,
 };
 use group::NoEffects;
-use replica::{Limits, StartMode, Task};
+use replica::{HealthCheck, Limits, StartMode, Task};
 use store::{LogSettings, MemoryLogStorage, NodeLog};
 
 fn limits() -> Limits {
@@ -121,6 +121,57 @@ async fn a_replica_with_a_damaged_state_is_announced() {
     for member in members {
         member.stop().await;
     }
+}
+
+#[tokio::test(flavor = "multi_thread", worker_threads = 4)]
+async fn a_leader_whose_disk_hangs_is_replaced() {
+    let mut cluster = TestCluster::new();
+    cluster.limits.stall_max = Duration::from_secs(1);
+    let members = cluster.three().await;
+    bootstrap_group(&members).await;
+    let hanging = leader(&members).unwrap();
+    hanging.disk.hang(true);
+    // The first command makes the leader write. It may be applied, or not.
+    let _ = hanging.put(&cluster.call(Duration::from_secs(1)), 0).await;
+    let others = || members.iter().filter(|member| member.name != hanging.name);
+    until("another leader", || leader(others()).is_some()).await;
+    for (member, number) in members.iter().zip(1..) {
+        assert_eq!(member.put(&cluster.call(LONG), number).await, Ok(1), "through {}", member.name);
+    }
+    let fails = |member: &TestNode, check| member.node.failing_checks().contains_key(&check);
+    until("the report of the disk", || fails(hanging, HealthCheck::Disk)).await;
+    let stalled = [hanging.status().id].into();
+    until("the report of the replica", || {
+        leader(others())
+            .is_some_and(|new| new.status().stalled == stalled && fails(new, HealthCheck::Replication))
+    })
+    .await;
+
+    hanging.disk.hang(false);
+    until("all entries", || members.iter().all(|member| member.status().applied == hanging.status().applied))
+        .await;
+    until("no reports", || members.iter().all(|member| member.node.failing_checks().is_empty())).await;
+    for member in members {
+        member.stop().await;
+    }
+}
+
+#[tokio::test(flavor = "multi_thread", worker_threads = 2)]
+async fn a_single_node_reports_that_it_does_not_commit() {
+    let mut cluster = TestCluster::new();
+    cluster.limits.stall_max = Duration::from_millis(200);
+    let only = cluster.start("n1", None).await;
+    only.task("n1", Task::OpenReplica { group: GROUP.into(), start: StartMode::Bootstrap }).await;
+    only.put(&cluster.call(LONG), 1).await.unwrap();
+    only.disk.hang(true);
+    let call = cluster.call(LONG);
+    let reported = async {
+        let report = || only.node.failing_checks().remove(&HealthCheck::Replication).unwrap_or_default();
+        until("the report", || report().contains("does not commit")).await;
+        only.disk.hang(false);
+    };
+    assert_eq!(tokio::join!(only.put(&call, 2), reported).0, Ok(1));
+    only.stop().await;
 }
 
 fn reported_as_damaged(at: &TestNode, node: &str, id: u64) -> bool {

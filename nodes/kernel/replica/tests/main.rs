@@ -8,5 +8,6 @@ mod disk_faults;
 mod fenced_replicas;
 mod hibernation;
 mod one_node;
+mod poison;
 mod support;
 mod upgrade;

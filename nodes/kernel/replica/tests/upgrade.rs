@@ -18,6 +18,8 @@ struct NextContract;
 enum NextPut {
     One(u64),
     Ballast(u64, u32),
+    Key(u32),
+    Panic,
     /// Removes a number.
     Remove(u64),
 }
@@ -47,7 +49,7 @@ impl Contract for NextContract {
     }
     fn command_since(command: &NextPut) -> u32 {
         match command {
-            NextPut::One(_) | NextPut::Ballast(..) => 1,
+            NextPut::One(_) | NextPut::Ballast(..) | NextPut::Key(_) | NextPut::Panic => 1,
             NextPut::Remove(_) => 2,
         }
     }
@@ -74,7 +76,7 @@ impl Service for NextTally {
                 turn.put(&COUNTS, &number, &count);
                 Ok(count)
             }
-            NextPut::Ballast(..) => Ok(0),
+            NextPut::Ballast(..) | NextPut::Key(_) | NextPut::Panic => Ok(0),
             NextPut::Remove(number) => {
                 turn.remove(&COUNTS, &number);
                 Ok(0)

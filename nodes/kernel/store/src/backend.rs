@@ -20,7 +20,7 @@ use std::time::{Duration, Instant};
 use rustix::fs::{FlockOperation, IFlags};
 
 use crate::fault::Fault;
-use crate::fs::{io_fault, private_dir, sync_dir};
+use crate::fs::{io_fault, private_dir, rewrite, sync_dir};
 
 /// Directory of the first database, within that of the state. Those of later ones have a number: `tree.1`.
 const TREE_DIR: &str = "tree";
@@ -30,6 +30,8 @@ const NEW_DIR: &str = "tree.new";
 const DATA_FILE: &str = "db";
 /// sled's settings. Not synced by sled.
 const SETTINGS_FILE: &str = "conf";
+/// An empty file that exists after a write or sync of the data file has failed. Not synced: it concerns the page cache only.
+const DIRTY_FILE: &str = "dirty";
 /// Without synchronous updates, the file is synced after so many bytes of rows. sled uses a part of its file again when it
 /// has written three others, of half a MiB each.
 const UNSYNCED_BYTES_MAX: usize = 128 << 10;
@@ -41,7 +43,7 @@ const LOCK_WAIT: Duration = Duration::from_secs(5);
 /// A sled database. After the first failure, all operations fail.
 #[derive(Debug)]
 pub(crate) struct Backend {
-    db: sled::Db,
+    db: Database,
     data: File,
     /// Each write is on disk when it returns.
     synchronous: bool,
@@ -54,6 +56,29 @@ pub(crate) struct Backend {
     broken: OnceLock<Fault>,
     /// The first damage that was found. Undamaged rows can still be used, unless the backend has failed as well.
     damage: OnceLock<Fault>,
+}
+
+/// sled syncs when its last handle is dropped, and panics if that fails. So its trees must be dropped before this.
+#[derive(Debug)]
+struct Database {
+    db: Option<sled::Db>,
+    dir: PathBuf,
+}
+
+impl std::ops::Deref for Database {
+    type Target = sled::Db;
+
+    fn deref(&self) -> &sled::Db {
+        self.db.as_ref().expect("it is taken only when it is dropped")
+    }
+}
+
+impl Drop for Database {
+    fn drop(&mut self) {
+        if catch_unwind(AssertUnwindSafe(|| self.db.take().map(drop))).is_err() {
+            mark_dirty(&self.dir, &Fault::Io("the last sync has failed".to_owned()));
+        }
+    }
 }
 
 impl Backend {
@@ -140,7 +165,9 @@ impl Backend {
 
     /// Makes the backend fail permanently, because of a fault outside sled.
     pub(crate) fn poison(&self, fault: &Fault) {
-        let _ = self.broken.set(fault.clone());
+        if self.broken.set(fault.clone()).is_ok() {
+            mark_dirty(&self.dir(), fault);
+        }
         self.note_damage(fault);
     }
 
@@ -213,8 +240,11 @@ fn create(path: &Path, tree: &Path, rows: &[(&[u8], Vec<u8>)]) -> Result<(), Fau
         db.flush()
     })?;
     drop(db);
-    let synced =
-        [DATA_FILE, SETTINGS_FILE].iter().try_for_each(|name| File::open(new.join(name))?.sync_all());
+    // sled has synced the data file, and may have failed to.
+    let synced = [DATA_FILE, SETTINGS_FILE].iter().try_for_each(|name| {
+        let file = File::options().read(true).write(true).open(new.join(name))?;
+        rewrite(&file, 0..file.metadata()?.len())
+    });
     synced.and_then(|()| sync_dir(&new)).map_err(failed)?;
     std::fs::rename(&new, tree).and_then(|()| sync_dir(path)).map_err(failed)
 }
@@ -222,14 +252,21 @@ fn create(path: &Path, tree: &Path, rows: &[(&[u8], Vec<u8>)]) -> Result<(), Fau
 /// Prepares the files of a database that was not closed. Does nothing while another process has it open.
 ///
 /// sled stores a snapshot of its page table when it opens a database. The data that the snapshot refers to must be on disk first:
-/// the data may still be in the page cache, as a killed process has left it. And an unfinished snapshot, because the disk was
+/// a killed process or a failed sync may have left it in the page cache only. And an unfinished snapshot, because the disk was
 /// full or the process was killed, would be taken for a damaged one.
 fn prepare(tree: &Path) -> std::io::Result<()> {
     // It does not exist in a new database.
-    let Ok(database) = File::open(tree.join(DATA_FILE)) else { return Ok(()) };
+    let Ok(database) = File::options().read(true).write(true).open(tree.join(DATA_FILE)) else {
+        return Ok(());
+    };
     // The lock that sled takes. It is released when the file is closed.
     if rustix::fs::flock(&database, FlockOperation::NonBlockingLockExclusive).is_err() {
         return Ok(());
+    }
+    let dirty = tree.join(DIRTY_FILE);
+    if dirty.exists() {
+        rewrite(&database, 0..database.metadata()?.len())?;
+        std::fs::remove_file(dirty)?;
     }
     database.sync_data()?;
     for entry in std::fs::read_dir(tree)? {
@@ -239,6 +276,15 @@ fn prepare(tree: &Path) -> std::io::Result<()> {
         }
     }
     Ok(())
+}
+
+/// Has the data file written again when it is opened next, also by another process. A full disk is no reason: the writes have
+/// failed before they reached the page cache, and filling the holes of the file would need more space.
+fn mark_dirty(tree: &Path, fault: &Fault) {
+    if matches!(fault, Fault::Io(_)) && !fault.is_disk_full() {
+        // A disk that takes no empty file has been remounted read-only, which empties the page cache before the next write.
+        let _ = File::create(tree.join(DIRTY_FILE));
+    }
 }
 
 /// Marks a file for synchronous updates. Returns whether the file system supports it.
@@ -252,18 +298,21 @@ fn make_synchronous(file: &File) -> bool {
     marked.is_ok_and(|flags| flags.contains(IFlags::SYNC))
 }
 
-fn open_with_retry(config: &sled::Config, path: &Path) -> Result<sled::Db, Fault> {
+fn open_with_retry(config: &sled::Config, path: &Path) -> Result<Database, Fault> {
     let until = Instant::now() + LOCK_WAIT;
     loop {
-        prepare(&config.get_path()).map_err(|error| io_fault(path, &error))?;
-        match catch_panic(path, || config.open()) {
+        let prepared = prepare(&config.get_path()).map_err(|error| io_fault(path, &error));
+        match prepared.and_then(|()| catch_panic(path, || config.open())) {
             Err(Fault::Io(text)) if text.contains("could not acquire lock") => {
                 if Instant::now() >= until {
                     return Err(Fault::Io(format!("{} is open in another process", path.display())));
                 }
                 std::thread::sleep(Duration::from_millis(1));
             }
-            other => return other,
+            opened => {
+                let opened = opened.inspect_err(|fault| mark_dirty(&config.get_path(), fault));
+                return opened.map(|db| Database { db: Some(db), dir: config.get_path() });
+            }
         }
     }
 }

@@ -1,5 +1,8 @@
 //! Rows, and batches of changes to them.
 
+/// The longest key, in bytes: sled's inner pages have up to 320 keys.
+pub const KEY_BYTES_MAX: usize = 384;
+
 /// A key and its value.
 pub type Row = (Vec<u8>, Vec<u8>);
 

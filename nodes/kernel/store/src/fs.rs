@@ -2,7 +2,8 @@
 
 use std::fs::{DirBuilder, File};
 use std::io;
-use std::os::unix::fs::DirBuilderExt;
+use std::ops::Range;
+use std::os::unix::fs::{DirBuilderExt, FileExt};
 use std::path::Path;
 
 use crate::fault::Fault;
@@ -32,6 +33,18 @@ pub(crate) fn private_dir(path: &Path) -> Result<(), Fault> {
 /// Returns once all files that were created, renamed or removed in `dir` before are so on disk.
 pub(crate) fn sync_dir(dir: &Path) -> io::Result<()> {
     File::open(dir)?.sync_all()
+}
+
+/// Writes a part of a file over itself, and syncs it. After a failed sync, Linux keeps the pages readable but marks them as clean:
+/// data that was read from the page cache is on disk only after it was written again.
+pub(crate) fn rewrite(file: &File, part: Range<u64>) -> io::Result<()> {
+    const STEP_BYTES: u64 = 1 << 20;
+    for at in part.clone().step_by(STEP_BYTES as usize) {
+        let mut bytes = vec![0; (part.end - at).min(STEP_BYTES) as usize];
+        file.read_exact_at(&mut bytes, at)?;
+        file.write_all_at(&bytes, at)?;
+    }
+    file.sync_data()
 }
 
 pub(crate) fn remove_if_exists(path: &Path) -> io::Result<()> {

@@ -15,7 +15,7 @@ use std::os::unix::fs::FileExt;
 use std::path::{Path, PathBuf};
 
 use crate::fault::Fault;
-use crate::fs::{io_fault, sync_dir};
+use crate::fs::{io_fault, rewrite, sync_dir};
 use crate::overlay::{Change, Changes};
 
 const JOURNAL_FILE: &str = "journal";
@@ -94,14 +94,14 @@ impl Journal {
         self.file.write_all_at(&end, BLOCK_BYTES as u64).map_err(|error| io_fault(&self.path, &error))
     }
 
-    /// Reads the last flush. The data read is on disk: a killed process may have left it in the page cache only.
+    /// Reads the last flush. Its changes are on disk then: a killed process or a failed sync may have left them in the page
+    /// cache only.
     pub(crate) fn read(&self) -> Result<Content, Fault> {
         let failed = |error| io_fault(&self.path, &error);
         let file_length = self.file.metadata().map_err(failed)?.len();
         if file_length == 0 {
             return Ok(Content::Nothing);
         }
-        self.file.sync_data().map_err(failed)?;
         if file_length < ROWS_AT as u64 {
             return Ok(Content::Unreadable(None));
         }
@@ -129,6 +129,7 @@ impl Journal {
         if crc32fast::hash(&rows).to_le_bytes() != head[28..] {
             return unreadable;
         }
+        rewrite(&self.file, 0..ROWS_AT as u64 + length).map_err(failed)?;
         Ok(decode(&rows, has_file)
             .map_or(Content::Unreadable(Some(number)), |flush| Content::Flush(number, flush)))
     }

@@ -10,12 +10,11 @@
 //! - `parts` of large values. Key: length of the row's key (2 bytes), the row's key, number of the part (4 bytes), both
 //!   big-endian. Value: up to [`PART_BYTES`] of the value.
 
+use crate::batch::KEY_BYTES_MAX;
 use crate::fault::Fault;
 
 /// Longest part of a value, in bytes. 20 of them are below sled's limit.
 pub(crate) const PART_BYTES: usize = 4096;
-/// Longest key in bytes: sled's inner pages have up to 320 keys.
-pub(crate) const KEY_BYTES_MAX: usize = 384;
 const CHECKSUM_BYTES: usize = 4;
 const SMALL: u8 = 0;
 const LARGE: u8 = 1;

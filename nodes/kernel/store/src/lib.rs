@@ -37,7 +37,7 @@ mod state;
 mod tree;
 
 pub use archive::{PartWriter, RowReader, export, export_pinned};
-pub use batch::{Batch, Row};
+pub use batch::{Batch, KEY_BYTES_MAX, Row};
 pub use disk::Disk;
 pub use fault::Fault;
 pub use lock::{DirLock, lock};

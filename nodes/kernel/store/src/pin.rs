@@ -18,7 +18,7 @@ use crate::memory::is_empty;
 use crate::state::Slice;
 
 /// The memory that the previous values of one pin may take, in bytes, unless [`Pin::limit`] sets another limit.
-const PRESERVED_BYTES_MAX: usize = 256 << 20;
+pub(crate) const PRESERVED_BYTES_MAX: usize = 256 << 20;
 /// Approximate memory overhead per preserved row, in bytes.
 const ROW_OVERHEAD_BYTES: usize = 96;
 

@@ -41,7 +41,6 @@ const TREES: [[&[u8]; 2]; 2] = [[b"a", b"a.parts"], [b"b", b"b.parts"]];
 /// A state's on-disk layers.
 #[derive(Debug, Clone)]
 pub(crate) struct Current {
-    pub(crate) backend: Arc<Backend>,
     which: usize,
     trees: Rows,
     /// Approximate size of the rows in `trees`.
@@ -49,12 +48,14 @@ pub(crate) struct Current {
     frozen: Option<Frozen>,
     pub(crate) files: Files,
     cache: Arc<RowCache>,
+    /// Last, so that it is dropped after its trees.
+    pub(crate) backend: Arc<Backend>,
 }
 
 #[derive(Debug, Clone)]
 struct Frozen {
-    backend: Arc<Backend>,
     trees: Rows,
+    backend: Arc<Backend>,
 }
 
 /// The flushes of a state.

@@ -42,6 +42,15 @@ pub(crate) struct Connection {
 
 impl Connection {
     pub async fn open(server: &Server) -> Result<Self, Failure> {
+        let mut connection = Self::greet(server).await?;
+        if let Some(credentials) = &server.credentials {
+            within(server.timeout, connection.smtp.auth(DEFAULT_MECHANISMS, credentials)).await?;
+        }
+        Ok(connection)
+    }
+
+    /// Connects without signing in.
+    pub async fn greet(server: &Server) -> Result<Self, Failure> {
         let (name, timeout) = (&server.hello_name, server.timeout);
         let tls = server.implicit_tls.clone();
         // With a timeout of its own for each address of the host, so that the next one is tried.
@@ -54,10 +63,11 @@ impl Connection {
         // Asked again: lettre keeps only the extensions that it uses itself.
         let extensions = within(timeout, smtp.command(Ehlo::new(name.clone()))).await?;
         let has_pipelining = extensions.message().any(|line| line.trim().eq_ignore_ascii_case("PIPELINING"));
-        if let Some(credentials) = &server.credentials {
-            within(timeout, smtp.auth(DEFAULT_MECHANISMS, credentials)).await?;
-        }
         Ok(Self { smtp, has_pipelining, timeout })
+    }
+
+    pub async fn close(mut self) {
+        let _ = within(self.timeout, self.smtp.quit()).await;
     }
 
     pub async fn send(&mut self, envelope: &Envelope, content: &[u8]) -> Result<(), Failure> {

@@ -11,6 +11,15 @@ pub enum SendError {
     Transient(String),
 }
 
+impl SendError {
+    /// The reason.
+    pub fn reason(&self) -> &str {
+        match self {
+            Self::Permanent(reason) | Self::Transient(reason) => reason,
+        }
+    }
+}
+
 /// Why a mailer cannot be created.
 #[derive(Debug, Clone, PartialEq, Eq, thiserror::Error)]
 pub enum SettingsError {

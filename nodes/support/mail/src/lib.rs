@@ -15,6 +15,7 @@ mod address;
 mod connection;
 mod directory;
 mod error;
+mod health;
 mod id;
 mod mailer;
 mod message;

@@ -1,10 +1,11 @@
 //! Sends mails.
 
-use std::sync::Arc;
+use std::sync::{Arc, Mutex, MutexGuard, PoisonError};
 use std::time::Instant;
 
 use crate::directory::Directory;
 use crate::error::{SendError, SettingsError};
+use crate::health::Health;
 use crate::message::Message;
 use crate::settings::Settings;
 use crate::smtp;
@@ -14,6 +15,7 @@ use futures::future::BoxFuture;
 #[derive(Clone)]
 pub struct Mailer {
     backend: Arc<Backend>,
+    health: Arc<Mutex<Health>>,
 }
 
 enum Backend {
@@ -44,7 +46,7 @@ impl Mailer {
                 Backend::Directory(Arc::new(directory))
             }
         };
-        Ok(Self { backend: Arc::new(backend) })
+        Ok(Self { backend: Arc::new(backend), health: Arc::default() })
     }
 
     /// Sends one mail. Safe to retry: the Message-ID stays the same, and a file is overwritten.
@@ -57,6 +59,7 @@ impl Mailer {
         Box::pin(async move {
             let begun = Instant::now();
             let sent = self.attempt(message).await;
+            self.health().sent(sent.as_ref().copied().map_err(SendError::reason));
             let result = match &sent {
                 Ok(()) => "sent",
                 Err(SendError::Transient(_)) => "failed",
@@ -66,6 +69,28 @@ impl Mailer {
             metrics::histogram!("auberge_mail_seconds").record(begun.elapsed().as_secs_f64());
             sent
         })
+    }
+
+    /// Checks that mail can be sent, without sending any: the server responds and accepts the credentials, and the last mails have
+    /// not all failed.
+    ///
+    /// # Errors
+    /// The reason.
+    #[inline(never)]
+    pub fn check(&self) -> BoxFuture<'_, Result<(), String>> {
+        Box::pin(async move {
+            if let Backend::Smtp(transport) = &*self.backend {
+                let signs_in = self.health().needs_sign_in();
+                let probed = transport.probe(signs_in).await;
+                self.health().probed(signs_in, probed.is_ok());
+                probed.map_err(|error| error.reason().to_owned())?;
+            }
+            self.health().of_mails()
+        })
+    }
+
+    fn health(&self) -> MutexGuard<'_, Health> {
+        self.health.lock().unwrap_or_else(PoisonError::into_inner)
     }
 
     async fn attempt(&self, message: &Message) -> Result<(), SendError> {

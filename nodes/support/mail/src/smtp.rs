@@ -31,11 +31,19 @@ impl Transport {
     /// Sends one mail.
     pub async fn send(&self, message: &Message) -> Result<(), SendError> {
         let _permit = self.permits.acquire().await;
-        let connection = self.deliver(message).await.map_err(|failure| match failure {
-            Failure::Timeout => SendError::Transient(TIMED_OUT.to_owned()),
-            Failure::Closed(error) | Failure::Other(error) => classify(&error),
-        })?;
+        let connection = self.deliver(message).await?;
         self.idle().push((connection, Instant::now()));
+        Ok(())
+    }
+
+    /// Connects, signs in if `signs_in`, and sends nothing.
+    pub async fn probe(&self, signs_in: bool) -> Result<(), SendError> {
+        let connection = if signs_in {
+            Connection::open(&self.server).await
+        } else {
+            Connection::greet(&self.server).await
+        };
+        connection?.close().await;
         Ok(())
     }
 
@@ -60,6 +68,15 @@ impl Transport {
 
     fn idle(&self) -> MutexGuard<'_, Vec<(Connection, Instant)>> {
         self.idle.lock().unwrap_or_else(PoisonError::into_inner)
+    }
+}
+
+impl From<Failure> for SendError {
+    fn from(failure: Failure) -> Self {
+        match failure {
+            Failure::Timeout => Self::Transient(TIMED_OUT.to_owned()),
+            Failure::Closed(error) | Failure::Other(error) => classify(&error),
+        }
     }
 }
 

@@ -203,7 +203,7 @@ pub struct CapturedPayment {
 impl CapturedPayment {
     /// The part that the hotel has kept.
     pub const fn left(&self) -> i64 {
-        self.captured.amount - self.refunds.sent() - self.refunds.failed
+        self.captured.amount.saturating_sub(self.refunds.sent()).saturating_sub(self.refunds.failed)
     }
 }
 

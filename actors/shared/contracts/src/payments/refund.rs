@@ -67,7 +67,7 @@ pub struct RefundSums {
 impl RefundSums {
     /// The refunds that have succeeded or are on their way.
     pub const fn sent(self) -> i64 {
-        self.refunded + self.pending
+        self.refunded.saturating_add(self.pending)
     }
 }
 

@@ -161,6 +161,9 @@ impl BackupsApi {
 /// Writes a backup on this node.
 async fn write(context: Context, id: String) {
     let files = Arc::clone(&context.backups);
+    if let Err(refused) = context.check_groups_are_whole() {
+        return files.fail(&id, refused.problem().detail_text().unwrap_or_default().to_owned());
+    }
     let snapshot = match context.node.take_snapshot(context.local.groups()).await {
         Ok(snapshot) => snapshot,
         Err(error) => return files.fail(&id, error.to_string()),

@@ -44,6 +44,7 @@ pub(crate) fn observed(name: &str, live: bool, replica: ReplicaStatus) -> Observ
         clock_problem: None,
         replicas: vec![replica],
         unconnected: Vec::new(),
+        ..NodeStatus::default()
     };
     ObservedNode { status: Some(Arc::new(status)), live, since: SystemTime::UNIX_EPOCH, rtt: None }
 }

@@ -109,6 +109,10 @@ pub enum Operation {
     BackupCreated,
     BackupDownloaded,
     BackupDeleted,
+    /// A turn of this entry of a group's log panicked, and was skipped.
+    EntrySkipped {
+        index: u64,
+    },
 }
 
 impl AuditAction {
@@ -139,6 +143,7 @@ impl AuditAction {
             Self::Operation(Operation::BackupCreated) => "backup",
             Self::Operation(Operation::BackupDownloaded) => "download",
             Self::Operation(Operation::BackupDeleted) => "delete",
+            Self::Operation(Operation::EntrySkipped { .. }) => "skip",
         }
     }
 }
@@ -188,6 +193,7 @@ impl fmt::Display for AuditAction {
             Self::Operation(
                 Operation::BackupCreated | Operation::BackupDownloaded | Operation::BackupDeleted,
             ) => Ok(()),
+            Self::Operation(Operation::EntrySkipped { index }) => write!(f, "entry {index} of its log"),
             Self::ResetClock { secs } => write!(f, "its clock was {secs} s ahead"),
             Self::Recover { node } => {
                 write!(f, "from the replica on {node}; the other replicas were discarded")

@@ -2,6 +2,8 @@
 
 use protocol::{Access, Principal};
 
+use crate::store_limit::StoreLimit;
+
 /// Why a call has no reply or answer.
 #[derive(Debug, Clone, PartialEq, Eq, thiserror::Error, serde::Serialize, serde::Deserialize)]
 pub enum Failure<R> {
@@ -20,6 +22,9 @@ pub enum Failure<R> {
     /// The call can be repeated later.
     #[error(transparent)]
     Unavailable(Unavailable),
+    /// The store cannot take the changes of the command. Nothing was applied.
+    #[error("{0}")]
+    TooLarge(StoreLimit),
 }
 
 /// The service cannot answer now.
@@ -88,6 +93,7 @@ impl<R> Failure<R> {
             Self::Unauthenticated(why) => Failure::Unauthenticated(why),
             Self::Forbidden(scopes) => Failure::Forbidden(scopes),
             Self::KeyReused => Failure::KeyReused,
+            Self::TooLarge(limit) => Failure::TooLarge(limit),
             Self::Unavailable(unavailable) => Failure::Unavailable(unavailable),
         })
     }

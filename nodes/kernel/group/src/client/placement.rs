@@ -144,6 +144,12 @@ pub trait Placement: Send + Sync + 'static {
         Err(Unavailable::new(Why::NoLeader))
     }
 
+    /// Whether a majority of the group's voters has been away for longer than a restart takes, so that waiting for a leader is
+    /// useless.
+    fn lacks_majority(&self, _service: &str, _shard: u16) -> bool {
+        false
+    }
+
     /// Whether the group has no other replica than the one on this node: no other replica can do what fails here.
     fn is_only_replica(&self, _service: &str, _shard: u16) -> bool {
         true

@@ -126,9 +126,15 @@ impl<'a> RetryPolicy<'a> {
 
     fn usual_target(&self) -> Result<Target, Unavailable> {
         match self.consistency {
+            // A leader that is cut off would keep the call until its deadline.
+            ReadConsistency::Leader if self.lacks_majority() => Err(Unavailable::new(Why::NoLeader)),
             ReadConsistency::Leader => self.placement.leader(self.service, self.shard),
             ReadConsistency::BoundedStaleness => self.placement.nearby(self.service, self.shard, self.nth),
         }
+    }
+
+    fn lacks_majority(&self) -> bool {
+        self.placement.lacks_majority(self.service, self.shard)
     }
 
     /// Called after a failed attempt; returns when it is time for another.
@@ -143,6 +149,10 @@ impl<'a> RetryPolicy<'a> {
         let changed = self.placement.changed();
         if self.has_other_target(hint) && Instant::now() < self.deadline {
             return Ok(());
+        }
+        // Calls that waited for such a group would take the places of calls to others.
+        if self.lacks_majority() {
+            return Err(self.for_caller(failure));
         }
         (self.hops, self.nth) = (0, 0);
         let pause = PAUSE_MIN.saturating_mul(1 << self.pauses.min(8)).min(PAUSE_MAX);
@@ -183,7 +193,8 @@ impl<'a> RetryPolicy<'a> {
             Failure::Refused(_)
             | Failure::Unauthenticated(_)
             | Failure::Forbidden(_)
-            | Failure::KeyReused => return Decision::Fail,
+            | Failure::KeyReused
+            | Failure::TooLarge(_) => return Decision::Fail,
             Failure::Unavailable(unavailable) => &unavailable.why,
         };
         match why {

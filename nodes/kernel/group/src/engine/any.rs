@@ -37,6 +37,8 @@ pub trait AnyEngine: Any + Send + Sync {
     /// # Errors
     /// When the state cannot be read.
     fn reopen(&self) -> Result<(), Halt>;
+    /// As [`Engine::skip_turns`].
+    fn skip_turns(&self, ids: Vec<u64>);
     /// The state of the service.
     fn state(&self) -> &Arc<dyn State>;
     /// As [`Engine::read`].
@@ -154,7 +156,8 @@ impl<S: Service> AnyEngine for Engine<S> {
                     command @ (EntryResult::Reply(_)
                     | EntryResult::Refused(_)
                     | EntryResult::Repeated(_)
-                    | EntryResult::KeyReused) => Box::new(command) as Box<dyn Any + Send + Sync>,
+                    | EntryResult::KeyReused
+                    | EntryResult::Dropped(_)) => Box::new(command) as Box<dyn Any + Send + Sync>,
                     EntryResult::Delivered(results) => Box::new(KernelResult::Delivered(results)),
                     EntryResult::More(more) => Box::new(KernelResult::More(more)),
                     EntryResult::Done => Box::new(KernelResult::Done),
@@ -169,6 +172,10 @@ impl<S: Service> AnyEngine for Engine<S> {
 
     fn reopen(&self) -> Result<(), Halt> {
         Self::reopen(self)
+    }
+
+    fn skip_turns(&self, ids: Vec<u64>) {
+        Self::skip_turns(self, ids);
     }
 
     fn state(&self) -> &Arc<dyn State> {

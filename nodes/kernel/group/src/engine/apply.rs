@@ -7,11 +7,13 @@ use store::{Batch, Row};
 use super::batch::PendingBatch;
 use super::recent::{is_recent, may_be_recent};
 use super::rows::{EFFECTS_HELD, LAST_CHECK, META, ParkReason, RECENT_REPLIES, REPLIES, StoredReply, TIMERS};
+use super::skip::Turns;
 use super::{
-    CommandHead, Engine, Entry, EntryResult, Halt, LogEntry, ReportHead, Stamp, check_supported, guarded,
-    lock, service_name,
+    CommandHead, Dropped, Engine, Entry, EntryResult, Halt, LogEntry, ReportHead, Stamp, check_supported,
+    guarded, lock, service_name,
 };
 use crate::service::{Command, Refusal, Reply, Service};
+use crate::store_limit::StoreLimit;
 use crate::turn::{Turn, TurnContext};
 
 /// Timers that one entry fires, at most.
@@ -31,9 +33,14 @@ impl<S: Service> Engine<S> {
         let mut batch = PendingBatch::new(*meta);
         let mut results = Vec::with_capacity(entries.len());
         for entry in entries {
-            results.push(guarded(entry.index, || self.apply_one(&mut batch, entry))??);
+            batch.turns = Turns::of(entry, self.skipped());
+            let mut applied = guarded(entry.index, || self.apply_one(&mut batch, entry));
+            if let Err(Halt::Poison { turn, .. }) = &mut applied {
+                *turn = batch.turns.interrupted(entry);
+            }
+            results.push(applied??);
         }
-        let PendingBatch { mut overlay, meta: changed, notes, committed, cause: _ } = batch;
+        let PendingBatch { mut overlay, meta: changed, notes, committed, .. } = batch;
         if changed != *meta {
             overlay.insert(META.key(&0), Some(codec::encode(&changed)));
         }
@@ -81,12 +88,15 @@ impl<S: Service> Engine<S> {
                 if batch.has_row(state, row) {
                     let caller = Principal::service(service_name::<S>());
                     batch.cause = entry.awaited.then_some(row.into());
-                    let refused =
-                        self.turn(batch, caller, stamp, |turn, service| service.apply(turn, command)).err();
+                    let applied =
+                        self.turn(batch, caller, stamp, |turn, service| service.apply(turn, command));
                     batch.cause = None;
-                    let parked =
-                        refused.map(|refusal| (row, ParkReason::Refused(codecs.refusal.encode(&refusal))));
-                    batch.settle(state, &[row], parked.into_iter().collect());
+                    let parked = match applied {
+                        Ok(Ok(_)) => Vec::new(),
+                        Ok(Err(refusal)) => vec![(row, ParkReason::Refused(codecs.refusal.encode(&refusal)))],
+                        Err(dropped) => vec![(row, ParkReason::Dropped(dropped))],
+                    };
+                    batch.settle(state, &[row], parked);
                 }
                 EntryResult::Done
             }
@@ -157,6 +167,10 @@ impl<S: Service> Engine<S> {
         batch.cause = awaited.then_some(id);
         let result = self.turn(batch, caller, stamp, |turn, service| service.apply(turn, command));
         batch.cause = None;
+        let result = match result {
+            Ok(result) => result,
+            Err(dropped) => return awaited.then_some(EntryResult::Dropped(dropped)),
+        };
         let stored = StoredReply::<S::Contract> { digest, result };
         let bytes = Some(stored.encode());
         match recent.filter(|_| is_recent(id, digest, sent_at)) {
@@ -172,20 +186,29 @@ impl<S: Service> Engine<S> {
         })
     }
 
-    /// Runs one turn on top of the earlier ones of the batch. A refused turn leaves nothing.
+    /// Runs one turn on top of the earlier ones of the batch. A turn that is refused or dropped leaves nothing.
     pub(super) fn turn<T, E>(
         &self,
         batch: &mut PendingBatch<S>,
         caller: Principal,
         stamp: Stamp,
         run: impl FnOnce(&mut Turn<'_, S>, &S) -> Result<T, E>,
-    ) -> Result<T, E> {
+    ) -> Result<Result<T, E>, Dropped> {
+        if !batch.turns.begin(self.skipped()) {
+            return Err(Dropped::Skipped);
+        }
         let now = batch.meta.clock.max(stamp.now);
         let context = self.context(batch, caller, now, stamp.entropy);
         let mut turn = Turn::new(&**self.state(), &batch.overlay, context);
-        let result = run(&mut turn, self.service())?;
+        let result = run(&mut turn, self.service());
         let Turn { writes, output, .. } = turn;
-        batch.add(now, writes, output);
+        batch.turns.end();
+        if result.is_ok() {
+            let rows = writes.iter().map(|(key, value)| (key.len(), value.as_ref().map_or(0, Vec::len)));
+            let outgoing = output.outgoing.iter().map(|outgoing| (0, outgoing.content().len()));
+            StoreLimit::check(rows.chain(outgoing)).map_err(Dropped::TooLarge)?;
+            batch.add(now, writes, output);
+        }
         Ok(result)
     }
 
@@ -211,11 +234,13 @@ impl<S: Service> Engine<S> {
     ) {
         batch.overlay.insert(TIMERS.key(&key), None);
         let caller = Principal::service(service_name::<S>());
-        let fired: Result<(), std::convert::Infallible> = self.turn(batch, caller, stamp, |turn, service| {
+        let fired = self.turn(batch, caller, stamp, |turn, service| {
             service.fire(turn, timer);
-            Ok(())
+            Ok::<_, std::convert::Infallible>(())
         });
-        let Ok(()) = fired;
+        if let Err(why) = fired {
+            tracing::error!(service = service_name::<S>(), %why, "a timer was dropped");
+        }
     }
 
     /// Fires the timers that are due. Returns whether there are more.

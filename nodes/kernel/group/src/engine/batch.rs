@@ -7,6 +7,7 @@ use super::Committed;
 use super::rows::{
     BUCKETS, Meta, OPEN_BUCKET, OUTBOX, PARKED, ParkReason, REPLIES, SERVICES, StoredParked, TIMERS,
 };
+use super::skip::Turns;
 use super::version::Version;
 use crate::service::Service;
 use crate::turn::{Outgoing, Overlay, Turn, TurnContext, TurnOutput};
@@ -22,6 +23,7 @@ pub(super) struct PendingBatch<S: Service> {
     pub committed: Committed,
     /// The id of the awaited command that is being applied.
     pub cause: Option<u128>,
+    pub turns: Turns,
 }
 
 impl<S: Service> PendingBatch<S> {
@@ -32,6 +34,7 @@ impl<S: Service> PendingBatch<S> {
             notes: Vec::new(),
             committed: Committed::default(),
             cause: None,
+            turns: Turns::default(),
         }
     }
 

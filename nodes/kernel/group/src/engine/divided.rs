@@ -32,8 +32,8 @@ pub struct Contents {
     shards: BTreeMap<String, u16>,
     /// Receiver and source → the rows that the receiver has got.
     received: BTreeMap<(String, String), Seen>,
-    /// The numbers of each group's parked rows, in ascending order.
-    parked: BTreeMap<String, Vec<u64>>,
+    /// Each group's parked rows, by number.
+    parked: BTreeMap<String, BTreeMap<u64, Outgoing>>,
 }
 
 impl Contents {
@@ -54,7 +54,8 @@ impl Contents {
                 self.received.insert((group.to_owned(), source.to_owned()), seen);
             }
         } else if is_of(key, &PARKED) {
-            self.parked.entry(group.to_owned()).or_default().push(PARKED.decode_key(key)?);
+            let (row, parked) = (PARKED.decode_key(key)?, PARKED.decode_value(value)?);
+            self.parked.entry(group.to_owned()).or_default().insert(row, parked.outgoing);
         }
         Ok(())
     }
@@ -74,6 +75,11 @@ impl Contents {
     fn is_delivered(&self, source: &str, row: u64, outgoing: &Outgoing) -> bool {
         let Outgoing::Event { service, slot, .. } = outgoing else { return false };
         let Some(shards) = self.shards.get(service) else { return false };
+        // The sender's floor passes rows that wait behind a parked one, although they were never sent.
+        let mut parked_before = self.parked.get(source).into_iter().flat_map(|parked| parked.range(..row));
+        if parked_before.any(|(_, parked)| parked.is_ordered_with(outgoing)) {
+            return false;
+        }
         let receiver = format!("{service}/{}", slot_of_number(*slot).shard(*shards));
         self.received.get(&(receiver, source.to_owned())).is_some_and(|seen| seen.accepted(row))
     }
@@ -248,8 +254,8 @@ impl<'a> Division<'a> {
     /// Gives new numbers to the parked rows before `row`, so that what waits behind one still comes after it.
     fn number_parked(&mut self, of: u16, row: u64) {
         let contents = self.contents;
-        let parked = contents.parked.get(&format!("{}/{of}", self.service)).map_or(&[][..], Vec::as_slice);
-        for old in &parked[self.parked.len()..] {
+        let parked = contents.parked.get(&format!("{}/{of}", self.service));
+        for old in parked.into_iter().flat_map(BTreeMap::keys).skip(self.parked.len()) {
             if *old >= row {
                 break;
             }
@@ -313,7 +319,8 @@ mod tests {
         let shards = BTreeMap::from([("adder".to_owned(), 2), (TILL.to_owned(), 1)]);
         let mut contents = Contents::new(shards, 3);
         // As `Seen` is stored: the number of its fields, the floor, the rows above it, and the refused ones. Row 3 was refused, and is sent again.
-        let seen = codec::encode(&(3u8, 2u64, vec![2u64, 3], vec![(3u64, 0u32)]));
+        // The floor has passed row 5, which waits behind the parked row.
+        let seen = codec::encode(&(3u8, 6u64, vec![2u64, 3], vec![(3u64, 0u32)]));
         for (source, seen) in [("3/adder/1", &seen), ("2/adder/0", &codec::encode(&(1u8, 9u64)))] {
             contents.read("till/0", &(INBOX.key(&source.to_owned()), seen.clone())).unwrap();
         }

@@ -4,7 +4,9 @@ use protocol::{Principal, Timestamp, codec};
 use serde::{Deserialize, Serialize};
 
 use super::version::Version;
+use crate::client::{Failure, Unavailable, Why};
 use crate::replica::LastCheck;
+use crate::store_limit::StoreLimit;
 
 /// The proposer's time and randomness, which every replica uses in place of its own.
 #[derive(Debug, Clone, Copy, Serialize, Deserialize)]
@@ -134,6 +136,24 @@ impl Entry<()> {
     }
 }
 
+/// Why the kernel dropped a turn. Stored: variants are only appended.
+#[derive(Debug, Clone, Copy, PartialEq, Eq, Serialize, Deserialize, thiserror::Error)]
+pub enum Dropped {
+    #[error("{0}")]
+    TooLarge(StoreLimit),
+    #[error("its turn panicked, and an operator skipped it")]
+    Skipped,
+}
+
+impl<R> From<Dropped> for Failure<R> {
+    fn from(dropped: Dropped) -> Self {
+        match dropped {
+            Dropped::TooLarge(limit) => Self::TooLarge(limit),
+            Dropped::Skipped => Unavailable::new(Why::Quarantined).into(),
+        }
+    }
+}
+
 /// The result of applying an entry, for its proposer.
 #[derive(Debug, Clone, Serialize)]
 pub enum EntryResult<R, F> {
@@ -148,6 +168,8 @@ pub enum EntryResult<R, F> {
     /// Whether the same entry has to be proposed again for the rest of the work.
     More(bool),
     Done,
+    /// The command's turn left nothing, and no reply is stored.
+    Dropped(Dropped),
 }
 
 #[cfg(test)]

@@ -6,7 +6,7 @@ use serde::{Deserialize, Serialize};
 
 use super::batch::PendingBatch;
 use super::rows::INBOX;
-use super::{Engine, Stamp};
+use super::{Dropped, Engine, Stamp};
 use crate::service::Service;
 
 /// The rows of one source that were applied: all below the floor, and some above it.
@@ -25,6 +25,7 @@ enum RowRefusal {
     Forbidden,
     /// The encoded refusal of the service.
     Refused(Vec<u8>),
+    Dropped(Dropped),
 }
 
 impl RowRefusal {
@@ -33,6 +34,7 @@ impl RowRefusal {
         match self {
             Self::Forbidden => format!("{} may not send this command", sender.subject),
             Self::Refused(refusal) => refusal_text::<S>(refusal),
+            Self::Dropped(why) => why.to_string(),
         }
     }
 }
@@ -119,8 +121,10 @@ impl<S: Service> Engine<S> {
             return Ok(Err(RowRefusal::Forbidden));
         }
         let applied = self.turn(batch, caller.clone(), stamp, |turn, service| service.apply(turn, command));
-        Ok(applied
-            .map(drop)
-            .map_err(|refusal| RowRefusal::Refused(S::Contract::codecs().refusal.encode(&refusal))))
+        Ok(match applied {
+            Ok(Ok(_)) => Ok(()),
+            Ok(Err(refusal)) => Err(RowRefusal::Refused(S::Contract::codecs().refusal.encode(&refusal))),
+            Err(dropped) => Err(RowRefusal::Dropped(dropped)),
+        })
     }
 }

@@ -15,12 +15,13 @@ mod poll;
 mod recent;
 mod restored;
 mod rows;
+mod skip;
 mod time_zones;
 mod version;
 
 use std::panic::{AssertUnwindSafe, catch_unwind};
 use std::sync::atomic::{AtomicBool, AtomicI64, AtomicU64, Ordering};
-use std::sync::{Arc, Mutex, MutexGuard, PoisonError};
+use std::sync::{Arc, Mutex, MutexGuard, OnceLock, PoisonError};
 
 use parking_lot::RwLockReadGuard;
 use protocol::{Principal, Timestamp};
@@ -32,7 +33,7 @@ pub use apply::Applied;
 pub use checkpoint::Checkpoint;
 pub use clock::AHEAD_MAX_MILLIS;
 pub use divided::{Contents, Division};
-pub use entry::{CommandHead, Entry, EntryResult, ReportHead, Stamp};
+pub use entry::{CommandHead, Dropped, Entry, EntryResult, ReportHead, Stamp};
 pub use poll::poll;
 pub use restored::{begin_epoch, release_effects};
 pub use rows::{Meta, Parked};
@@ -92,7 +93,12 @@ pub enum Halt {
     Store(#[from] Fault),
     /// A turn panicked. Turns are deterministic: it panics on every replica.
     #[error("entry {index} cannot be applied: {why}")]
-    Poison { index: u64, why: String },
+    Poison {
+        index: u64,
+        /// The id for [`Engine::skip_turns`]. `None` if the panic was outside a turn.
+        turn: Option<u64>,
+        why: String,
+    },
     /// A snapshot is replacing the state; it cannot be read meanwhile.
     #[error("the state is being replaced")]
     Replacing,
@@ -120,6 +126,8 @@ pub struct Engine<S: Service> {
     batches: watch::Sender<u64>,
     awaited_rows: AwaitedRows,
     listener: Listener,
+    /// See [`Engine::skip_turns`].
+    skipped: OnceLock<Vec<u64>>,
 }
 
 impl<S: Service> Engine<S> {
@@ -140,6 +148,7 @@ impl<S: Service> Engine<S> {
             batches: watch::Sender::new(0),
             awaited_rows: AwaitedRows::default(),
             listener,
+            skipped: OnceLock::new(),
         };
         engine.reopen()?;
         Ok(engine)
@@ -208,6 +217,16 @@ impl<S: Service> Engine<S> {
             None if self.replacing.load(Ordering::Acquire) => Err(Halt::Replacing),
             None => Ok(self.commits.read()),
         }
+    }
+
+    /// Sets the turns that are not run, by their ids from [`Halt::Poison`]. To be called once, before the first entry is applied,
+    /// and with the same ids on all replicas.
+    pub fn skip_turns(&self, ids: Vec<u64>) {
+        let _ = self.skipped.set(ids);
+    }
+
+    fn skipped(&self) -> &[u64] {
+        self.skipped.get().map_or(&[], Vec::as_slice)
     }
 
     /// The service.
@@ -317,6 +336,7 @@ impl<S: Service> Engine<S> {
                     ParkReason::Refused(refusal) => {
                         format!("report refused: {}", refusal_text::<S>(&refusal))
                     }
+                    ParkReason::Dropped(why) => format!("report dropped: {why}"),
                 };
                 (row, Parked { outgoing: stored.outgoing, why })
             });
@@ -372,6 +392,6 @@ fn guarded<T>(index: u64, run: impl FnOnce() -> T) -> Result<T, Halt> {
         }
         let why = panic.downcast_ref::<String>().cloned();
         let why = why.or_else(|| panic.downcast_ref::<&str>().map(|why| (*why).to_owned()));
-        Halt::Poison { index, why: why.unwrap_or_else(|| "a panic without a message".to_owned()) }
+        Halt::Poison { index, turn: None, why: why.unwrap_or_else(|| "a panic without a message".to_owned()) }
     })
 }

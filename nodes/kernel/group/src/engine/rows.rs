@@ -3,6 +3,7 @@
 use protocol::{Contract, Timestamp, codec};
 use serde::{Deserialize, Serialize};
 
+use super::entry::Dropped;
 use super::version::Version;
 use crate::replica::LastCheck;
 use crate::tree::Tree;
@@ -116,6 +117,8 @@ pub(super) enum ParkReason {
     Reported(String),
     /// The service refused its own report; the encoded refusal.
     Refused(Vec<u8>),
+    /// The kernel dropped the turn of the report.
+    Dropped(Dropped),
 }
 
 /// An outbox row that failed permanently, with the reason.

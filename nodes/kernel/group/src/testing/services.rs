@@ -268,6 +268,7 @@ impl<S: Service, E: Effects<S>> GroupHandle<S::Contract> for Group<S, E> {
                     result.map_err(Failure::Refused)
                 }
                 EntryResult::KeyReused => Err(Failure::KeyReused),
+                EntryResult::Dropped(why) => Err(why.into()),
                 EntryResult::Delivered(_) | EntryResult::More(_) | EntryResult::Done => {
                     unreachable!("not the result of a command")
                 }

@@ -242,6 +242,7 @@ impl World {
                 result.map_err(Failure::Refused)
             }
             EntryResult::KeyReused => Err(Failure::KeyReused),
+            EntryResult::Dropped(why) => Err(why.into()),
             result => panic!("{result:?}"),
         };
         Self::respond(node, fault, answer)

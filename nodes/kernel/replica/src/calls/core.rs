@@ -1,11 +1,11 @@
 //! An open replica: the engine on its state, and the consensus that orders its entries.
 
-use std::sync::Arc;
+use std::sync::{Arc, Mutex, PoisonError};
 
 use consensus::{ApplyResult, ProposeError, StateError, StateMachine};
 use futures::future::BoxFuture;
 use group::engine::{AnyEngine, Engine, Entry, Halt, KernelResult, LogEntry, Stamp};
-use group::{Service, StateReader, Unavailable, View, Why};
+use group::{PoisonEntry, Service, StateReader, Unavailable, View, Why};
 use protocol::{Timestamp, codec};
 use store::{Fault, Row};
 
@@ -129,7 +129,13 @@ pub(crate) fn unavailable(error: ProposeError) -> Unavailable {
 }
 
 /// The engine as the state machine of consensus.
-pub(crate) struct EngineStateMachine(pub Arc<dyn AnyEngine>);
+pub(crate) struct EngineStateMachine {
+    pub engine: Arc<dyn AnyEngine>,
+    pub poison: Arc<LastPoison>,
+}
+
+/// The last entry of a replica with a turn that panicked. Kept while the replica is opened again.
+pub(crate) type LastPoison = Mutex<Option<PoisonEntry>>;
 
 impl StateMachine for EngineStateMachine {
     fn apply(
@@ -141,15 +147,19 @@ impl StateMachine for EngineStateMachine {
             .iter()
             .map(|entry| LogEntry { index: entry.index, payload: &entry.payload, awaited: entry.awaited })
             .collect();
-        self.0.apply(&entries, metadata).map_err(state_error)
+        let applied = self.engine.apply(&entries, metadata);
+        if let Err(Halt::Poison { index, turn: Some(turn), .. }) = applied {
+            *self.poison.lock().unwrap_or_else(PoisonError::into_inner) = Some(PoisonEntry { index, turn });
+        }
+        applied.map_err(state_error)
     }
 
     fn replace(&self, replace: &mut dyn FnMut() -> Result<(), Fault>) -> Result<(), StateError> {
-        self.0.replace(replace).map_err(state_error)
+        self.engine.replace(replace).map_err(state_error)
     }
 
     fn replaced(&self) {
-        if let Err(halt) = self.0.reopen() {
+        if let Err(halt) = self.engine.reopen() {
             std::panic::panic_any(halt.to_string());
         }
     }

@@ -16,7 +16,7 @@ use protocol::{Access, Contract, Principal, Timestamp, codec};
 use token::{Rejected, Verifier};
 use tokio::sync::{OwnedSemaphorePermit, Semaphore, oneshot};
 
-use super::core::{Core, Gate, downcast, unavailable};
+use super::core::{Core, Gate, LastPoison, downcast, unavailable};
 use super::key_counts::KeyCounts;
 use super::measure;
 use super::proposer::{Proposal, Proposals};
@@ -47,6 +47,7 @@ pub(crate) struct ReplicaEndpoint {
     pub changes: Arc<ChangeNotifier>,
     /// See [`Gate`].
     pub gate: Arc<Gate>,
+    pub poison: Arc<LastPoison>,
     /// Calls since this was created.
     calls: AtomicU64,
     /// Failures of the replica since this was created.
@@ -84,6 +85,7 @@ impl ReplicaEndpoint {
             limits,
             changes,
             gate: Arc::default(),
+            poison: Arc::default(),
             calls: AtomicU64::new(0),
             restarts: AtomicU32::new(0),
             state: RwLock::new(ReplicaState::Opening),
@@ -297,6 +299,7 @@ impl<S: Service> GroupHandle<S::Contract> for TypedEndpoint<S> {
                     result.map_err(Failure::Refused)
                 }
                 EntryResult::KeyReused => Err(Failure::KeyReused),
+                EntryResult::Dropped(why) => Err(why.into()),
                 EntryResult::Delivered(_) | EntryResult::More(_) | EntryResult::Done => Err(wrong_result()),
             }
         };
@@ -363,6 +366,7 @@ impl Inbox for ReplicaEndpoint {
                 | KernelResult::Refused(())
                 | KernelResult::Repeated(_)
                 | KernelResult::KeyReused
+                | KernelResult::Dropped(_)
                 | KernelResult::More(_)
                 | KernelResult::Done => Err(wrong_result()),
             }

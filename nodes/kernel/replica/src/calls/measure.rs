@@ -97,7 +97,7 @@ fn calls(service: &'static str, request: &'static str, result: &'static str) -> 
 fn name_of<T, R>(result: &Result<T, Failure<R>>) -> &'static str {
     match result {
         Ok(_) => "ok",
-        Err(Failure::Refused(_) | Failure::KeyReused) => "refused",
+        Err(Failure::Refused(_) | Failure::KeyReused | Failure::TooLarge(_)) => "refused",
         Err(Failure::Unauthenticated(_) | Failure::Forbidden(_)) => "denied",
         Err(Failure::Unavailable(Unavailable { why, .. })) => match why {
             Why::Overloaded | Why::Busy | Why::TooManyKeys => "overloaded",

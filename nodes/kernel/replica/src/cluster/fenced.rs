@@ -12,12 +12,16 @@ use super::Cluster;
 /// The raft ids of fenced replicas, by group.
 pub(crate) type FencedReplicas = BTreeMap<String, BTreeSet<u64>>;
 
-/// All fenced replicas stored on the sender.
+/// The ids of the turns that operators have skipped, by group.
+pub(crate) type SkippedTurns = BTreeMap<String, BTreeSet<u64>>;
+
+/// All fenced replicas and skipped turns stored on the sender: the decisions that cannot go through the log of a group.
 #[derive(Serialize, Deserialize)]
 pub(crate) struct FencedMessage {
     /// The sender's credential: a session between nodes does not authorize the message by itself.
     pub credential: String,
     pub fenced: FencedReplicas,
+    pub skipped: SkippedTurns,
 }
 
 /// The known fenced replicas, and the peers with which they were exchanged.
@@ -40,8 +44,12 @@ impl FencementSync {
 
 impl Cluster {
     /// The encoded [`FencedMessage`] of this node.
-    pub fn fenced_message(&self) -> Vec<u8> {
+    pub fn fenced_message(&self, skipped: SkippedTurns) -> Vec<u8> {
         let credential = self.key.node_credential(&self.name, Timestamp::wall_clock());
-        codec::encode(&FencedMessage { credential, fenced: (**self.fencing_sync.fenced.borrow()).clone() })
+        codec::encode(&FencedMessage {
+            credential,
+            fenced: (**self.fencing_sync.fenced.borrow()).clone(),
+            skipped,
+        })
     }
 }

@@ -28,6 +28,8 @@ impl StatusDelta {
             info: later.info.clone(),
             clock_problem: later.clock_problem.clone(),
             unconnected: later.unconnected.clone(),
+            failing: later.failing.clone(),
+            rolled_back: later.rolled_back.clone(),
             ..*later
         };
         Some(Self { base: earlier.sequence, changed })

@@ -10,6 +10,7 @@ use group::engine::Version;
 use serde::{Deserialize, Serialize};
 
 use super::fenced::FencedReplicas;
+use crate::health::FailingChecks;
 
 /// A node's properties, which stay the same while its process runs.
 #[derive(Debug, Clone, PartialEq, Eq, Default, Serialize, Deserialize)]
@@ -34,7 +35,7 @@ pub struct NodeInfo {
 }
 
 /// A node's announcement: its properties, and the status of all its replicas.
-#[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
+#[derive(Debug, Clone, PartialEq, Eq, Default, Serialize, Deserialize)]
 pub struct NodeStatus {
     /// The node's name.
     pub node: String,
@@ -56,6 +57,14 @@ pub struct NodeStatus {
     pub replicas: Vec<ReplicaStatus>,
     /// Nodes that it does not reach directly: they are down, or reached through another node.
     pub unconnected: Vec<String>,
+    /// The health checks that fail on the node.
+    pub failing: FailingChecks,
+    /// The position of the node's log when its process started.
+    pub log_opened_at: u64,
+    /// The position up to which its log is on disk.
+    pub log_position: u64,
+    /// The peers that have returned on an older copy of their disk, each with the incarnation that did.
+    pub rolled_back: BTreeMap<String, u64>,
 }
 
 impl NodeStatus {
@@ -101,6 +110,9 @@ pub struct ObservedNode {
 /// A connection between two nodes is missing for at least this long before it is reported: a node that starts connects to
 /// the others one after the other.
 const SETTLED: Duration = Duration::from_secs(1);
+
+/// Calls wait this long for a node that a group needs for its majority: it may be restarting.
+const RESTART: Duration = Duration::from_secs(5);
 
 /// The live nodes that `node` and its peers do not reach directly from each other, by what both sides announced.
 pub fn unconnected(nodes: &BTreeMap<String, ObservedNode>, node: &str) -> Vec<String> {
@@ -157,6 +169,32 @@ impl ClusterView {
             all.filter(move |replica| replica.group == group)
                 .map(move |replica| (node.as_str(), observed.live, replica))
         })
+    }
+
+    /// Whether a majority of a group's voters is quarantined, or on nodes that have been away for longer than a restart takes.
+    pub(crate) fn lacks_majority(&self, group: &str) -> bool {
+        // Each call of a client asks, and this is the usual case.
+        if self.locations.get(group).is_some_and(|location| location.leader.is_some())
+            && self.nodes.values().all(|node| node.live)
+        {
+            return false;
+        }
+        let replica_on = |node: &str| {
+            let replicas = &self.nodes.get(node)?.status.as_ref()?.replicas;
+            replicas.get(replicas.binary_search_by(|replica| replica.group.as_str().cmp(group)).ok()?)
+        };
+        let is_out = |name: &str| match self.nodes.get(name) {
+            Some(node) if node.live => replica_on(name).is_some_and(|replica| replica.quarantined.is_some()),
+            Some(node) => node.since.elapsed().is_ok_and(|away| away > RESTART),
+            None => false,
+        };
+        // Replicas may disagree about the voters: one that sees a majority is enough.
+        let is_in_minority = |replica: &ReplicaStatus| {
+            let out = replica.voters.values().filter(|node| is_out(node)).count();
+            !replica.joint && out > 0 && out * 2 >= replica.voters.len()
+        };
+        let mut replicas = self.nodes.keys().filter_map(|node| Some((node, replica_on(node)?))).peekable();
+        replicas.peek().is_some() && replicas.all(|(node, replica)| is_out(node) || is_in_minority(replica))
     }
 
     /// Whether a node can be reached.
@@ -245,12 +283,8 @@ pub(super) mod tests {
             node_id: 1,
             incarnation: 1,
             sequence,
-            info: NodeInfo::default(),
-            disk_free_bytes: 0,
-            leaving: false,
-            clock_problem: None,
             replicas: replicas.collect(),
-            unconnected: Vec::new(),
+            ..NodeStatus::default()
         }
     }
 

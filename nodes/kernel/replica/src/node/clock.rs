@@ -34,7 +34,7 @@ impl Node {
     }
 }
 
-/// Transfers leaderships away while the clock is wrong, and takes part in elections again when it is right.
+/// While the clock is wrong, transfers leaderships away and stands for election late.
 pub(super) async fn watch_clock(node: Arc<Node>) {
     let mut withdrawn = false;
     loop {
@@ -42,14 +42,13 @@ pub(super) async fn watch_clock(node: Arc<Node>) {
         if node.cluster.get().is_none_or(crate::cluster::Cluster::is_leaving) {
             return;
         }
-        if node.should_not_lead() {
-            withdrawn = true;
+        let was_withdrawn = std::mem::replace(&mut withdrawn, node.should_not_lead());
+        if withdrawn || was_withdrawn {
+            let replicas = node.handles().into_values().filter_map(|handle| handle.consensus());
+            replicas.for_each(|replica| replica.delay_elections(withdrawn));
+        }
+        if withdrawn {
             node.hand_over_groups().await;
-        } else if withdrawn {
-            withdrawn = false;
-            for handle in node.handles().values() {
-                handle.consensus().iter().for_each(consensus::Replica::enable_elections);
-            }
         }
     }
 }

@@ -104,6 +104,7 @@ impl Node {
         }
         let groups: Vec<String> = message.fenced.keys().cloned().collect();
         self.add_fenced(message.fenced).await.map_err(|error| error.to_string())?;
+        self.add_skipped(message.skipped).await.map_err(|error| error.to_string())?;
         for group in groups {
             self.close_if_fenced(&group).await.map_err(|error| error.to_string())?;
         }
@@ -119,7 +120,7 @@ impl Node {
     ) -> Result<Vec<u8>, String> {
         self.apply_fenced(&from.node, bytes).await?;
         let cluster = self.cluster.get().ok_or(SINGLE_NODE)?;
-        Ok(cluster.fenced_message())
+        Ok(cluster.fenced_message(self.stored.skipped().unwrap_or_default()))
     }
 
     /// All raft ids of a group that this node has observed, and `own`.
@@ -168,7 +169,7 @@ pub(super) async fn exchange_fenced(node: Arc<Node>, peer: String) {
     let mut fenced = cluster.fencing_sync.fenced.subscribe();
     loop {
         fenced.mark_unchanged();
-        let message = cluster.fenced_message();
+        let message = cluster.fenced_message(node.stored.skipped().unwrap_or_default());
         let response =
             cluster.mesh.call(&peer, TrafficClass::Control, FENCED_REPLICAS, message, EXCHANGE_MAX).await;
         let applied = match response {

@@ -34,12 +34,8 @@ impl Node {
     /// When the list of replicas cannot be read.
     pub async fn reopen_all(self: &Arc<Self>) -> Result<Vec<HostError>, HostError> {
         let all = self.stored.all().map_err(|error| HostError::io("replicas.json", &error))?;
-        let opening = all.iter().map(|(group, stored)| {
-            let stored = *stored;
-            self.change_replica(
-                group,
-                move |node, group| async move { node.reopen_locked(&group, stored).await },
-            )
+        let opening = all.keys().map(|group| {
+            self.change_replica(group, |node, group| async move { node.reopen_locked(&group).await })
         });
         let opened = futures::future::join_all(opening).await;
         Ok(opened.into_iter().filter_map(Result::err).collect())
@@ -110,10 +106,12 @@ impl Node {
         self.start_stored(group, stored).await
     }
 
-    async fn reopen_locked(self: &Arc<Self>, group: &str, stored: StoredReplica) -> Result<(), HostError> {
+    async fn reopen_locked(self: &Arc<Self>, group: &str) -> Result<(), HostError> {
         if self.handle(group).is_some() {
             return Ok(());
         }
+        // Read under the group's lock: a peer may have had it closed meanwhile.
+        let Some(stored) = self.stored_replica(group)? else { return Ok(()) };
         match stored.lifecycle {
             Lifecycle::Deleting => self.delete_files(group).await,
             Lifecycle::Creating | Lifecycle::Active | Lifecycle::Recovering(_) | Lifecycle::LogLost => {

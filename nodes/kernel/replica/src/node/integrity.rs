@@ -19,6 +19,7 @@ use store::Fault;
 
 use super::stored::{Lifecycle, StoredReplica, StoredReplicas};
 use super::{HostError, Node};
+use crate::health::RESTORE_ADVICE;
 
 /// Rows of a state that are verified at a time.
 const STATE_ROWS: usize = 128;
@@ -39,6 +40,15 @@ pub fn give_up_log(data: &Path, log: &Path) -> Result<PathBuf, Fault> {
     store::set_log_aside(log)
 }
 
+/// The groups of which a stopped node of a cluster has a replica in use.
+///
+/// # Errors
+/// When `replicas.json` cannot be read.
+pub fn active_groups(data: &Path) -> std::io::Result<Vec<String>> {
+    let all = StoredReplicas::new(data).all()?.into_iter();
+    Ok(all.filter(|(_, stored)| stored.lifecycle == Lifecycle::Active).map(|(group, _)| group).collect())
+}
+
 impl Node {
     /// Starts verifying this node's stored data, unless that is already running.
     pub(super) fn start_verifying(self: &Arc<Self>) {
@@ -56,17 +66,23 @@ impl Node {
             return Ok(());
         }
         tracing::error!(%fault, "the log is damaged: it is set aside, and all replicas of this node are to be replaced");
+        self.lose_all_logs().await?;
+        let log = Arc::clone(log);
+        let set_aside = tokio::task::spawn_blocking(move || log.set_aside()).await;
+        let set_aside =
+            set_aside.unwrap_or_else(|_| Err(Fault::Io("setting the log aside panicked".to_owned())));
+        set_aside.map_err(|fault| HostError::store("the log", fault))
+    }
+
+    /// Closes all replicas for good, because the log is incomplete.
+    pub(super) async fn lose_all_logs(self: &Arc<Self>) -> Result<(), HostError> {
         let stored = self.stored.all().map_err(|error| HostError::io("replicas.json", &error))?;
         let hosted = self.handles();
         let groups: BTreeSet<&String> = stored.keys().chain(hosted.keys()).collect();
         for group in groups {
             self.change_replica(group, |node, group| async move { node.lose_log(&group).await }).await?;
         }
-        let log = Arc::clone(log);
-        let set_aside = tokio::task::spawn_blocking(move || log.set_aside()).await;
-        let set_aside =
-            set_aside.unwrap_or_else(|_| Err(Fault::Io("setting the log aside panicked".to_owned())));
-        set_aside.map_err(|fault| HostError::store("the log", fault))
+        Ok(())
     }
 
     async fn lose_log(self: &Arc<Self>, group: &str) -> Result<(), HostError> {
@@ -125,8 +141,9 @@ async fn verify_state(node: &Weak<Node>, group: &str) -> bool {
             Ok(Ok(Some(next))) => from = Bound::Excluded(next),
             Ok(Ok(None)) => return true,
             Ok(Err(fault)) => {
-                tracing::error!(group, %fault, "the state of a replica is damaged");
                 if let Some(node) = node.upgrade() {
+                    let advice = node.cluster.get().is_none().then_some(RESTORE_ADVICE);
+                    tracing::error!(group, %fault, advice, "the state of a replica is damaged");
                     node.changes.notify();
                 }
                 return true;

@@ -75,6 +75,10 @@ impl LaunchOptions {
         let mut options = consensus::Options::new(group, 1);
         options.settings.heartbeat_ms = 2000;
         let bootstrap = Some([(1, consensus::RaftNode::default())].into());
+        if node.options.log.contains_group(group) && !node.path_of(group).exists() {
+            let missing = format!("{} is missing", node.path_of(group).display());
+            return Err(HostError::store(group, store::Fault::Corrupt(missing)));
+        }
         let state = node.open_state(group).await?;
         Ok(Self { options, state, network: Arc::clone(&node.options.network), bootstrap })
     }
@@ -110,6 +114,10 @@ async fn launch(node: Arc<Node>, launcher: &Launcher, options: LaunchOptions) ->
         epoch: node.epoch(),
         checks: Arc::clone(&checks),
         outbox: Arc::clone(&outbox),
+        skipped_turns: {
+            let (stored, group) = (Arc::clone(&node.stored), group.clone());
+            Box::new(move || Ok(stored.skipped()?.remove(&group).into_iter().flatten().collect()))
+        },
     };
     let supervisor = Actor::spawn(None, Supervisor, plan).await;
     let (supervisor, _) = supervisor.map_err(|error| failed(error.to_string()))?;
@@ -130,6 +138,7 @@ async fn launch(node: Arc<Node>, launcher: &Launcher, options: LaunchOptions) ->
     tracing::debug!(group, id, service, "a replica is open");
     node.insert(&group, handle);
     node.start_verifying();
+    node.watch_progress();
     node.schedule_checks();
     node.follow_active_services();
     node.unload_unused_states();

@@ -68,8 +68,9 @@ impl Node {
     }
 
     /// Receives a peer's announcement.
-    pub(crate) fn receive_status(&self, status: NodeStatus) {
+    pub(crate) fn receive_status(self: &Arc<Self>, status: NodeStatus) {
         let Some(cluster) = self.cluster.get() else { return };
+        self.check_for_rollback(cluster, &status);
         self.update_view(cluster, |view| view.update_status(status, false));
     }
 }
@@ -125,6 +126,10 @@ async fn announce(node: Arc<Node>) {
             clock_problem: crate::clock_problem(),
             replicas,
             unconnected: unconnected(&cluster.mesh),
+            failing: node.failing_checks(),
+            rolled_back: node.rollbacks.of_peers(),
+            log_opened_at: node.log_opened_at,
+            log_position: node.options.log.position(),
         };
         let known = announced.as_ref().filter(|(at, _)| at.elapsed() < ANNOUNCE_EVERY);
         if known.is_some_and(|(_, known)| !status.is_news_after(known)) {

@@ -1,7 +1,8 @@
 //! A node: the replicas that it hosts, and the routes to all groups.
 //!
 //! [`Node`] and its parts: creating and opening replicas (`hosting`, `launch`, `files`, `stored`), routes to groups
-//! (`routing`), the exchange with other nodes (`membership`, `fenced`), and changes of leaders (`succession`, `clock`).
+//! (`routing`), the exchange with other nodes (`membership`, `fenced`, `skipped`), changes of leaders (`succession`, `clock`), and
+//! checks (`integrity`, `rollback`, `progress`, `readiness`).
 
 mod clock;
 mod fenced;
@@ -13,7 +14,11 @@ mod launch;
 mod membership;
 mod outbox_rows;
 mod programs;
+mod progress;
+mod readiness;
+mod rollback;
 mod routing;
+mod skipped;
 mod stored;
 mod succession;
 mod unused;
@@ -22,6 +27,7 @@ use std::collections::BTreeMap;
 use std::path::PathBuf;
 use std::sync::atomic::{AtomicBool, AtomicU64, Ordering};
 use std::sync::{Arc, Mutex, MutexGuard, OnceLock, PoisonError, RwLock};
+use std::time::Instant;
 
 use group::{Client, Credentials, ReplicaStatus, Unavailable, Why};
 use tokio::sync::{Semaphore, watch};
@@ -31,12 +37,13 @@ use crate::checks::{GroupChecks, ReadPermit};
 use crate::cluster::Cluster;
 use crate::cluster::view::ClusterView;
 use crate::delivery_pause::DeliveryPause;
+use crate::health::FailingChecks;
 use crate::limits::Limits;
 use crate::node_requests::Respond;
 use crate::pins::Pins;
 use crate::supervision::ReplicaHandle;
 use crate::supervision::activation::ActiveServices;
-pub use integrity::give_up_log;
+pub use integrity::{active_groups, give_up_log};
 use launch::LaunchOptions;
 pub use launch::Launcher;
 use stored::StoredReplicas;
@@ -101,6 +108,15 @@ pub struct Node {
     follows_active_services: OnceLock<()>,
     /// Set once the task that unloads unused states runs.
     unloads_states: OnceLock<()>,
+    /// Set once the task that checks the progress of replicas runs.
+    watches_progress: OnceLock<()>,
+    failing: Mutex<FailingChecks>,
+    created_at: Instant,
+    /// All groups have had a leader, or the node has stopped waiting for them.
+    has_started: AtomicBool,
+    /// The position of the log when the node was created.
+    log_opened_at: u64,
+    rollbacks: rollback::Rollbacks,
 }
 
 /// A replica that could not be opened.
@@ -147,6 +163,7 @@ impl Node {
         let stored = Arc::new(StoredReplicas::new(&options.data));
         Arc::new(Self {
             epoch: AtomicU64::new(options.epoch),
+            log_opened_at: options.log.position(),
             options,
             heavy: Arc::new(Semaphore::new(cores)),
             groups: RwLock::default(),
@@ -169,6 +186,11 @@ impl Node {
             active_services: watch::Sender::new(ActiveServices::default()),
             follows_active_services: OnceLock::new(),
             unloads_states: OnceLock::new(),
+            watches_progress: OnceLock::new(),
+            failing: Mutex::default(),
+            rollbacks: rollback::Rollbacks::default(),
+            created_at: Instant::now(),
+            has_started: AtomicBool::new(false),
         })
     }
 
@@ -266,48 +288,6 @@ impl Node {
     fn notify(&self) {
         self.changes.notify();
         self.route_changes.notify();
-    }
-
-    /// Whether each group of this node has a leader that can be reached.
-    pub fn ready(&self) -> bool {
-        self.unready_group().is_none()
-    }
-
-    /// The first group of this node that has no leader that can be reached, and the reason.
-    pub fn unready_group(&self) -> Option<(String, String)> {
-        let handles = self.handles();
-        let all = handles.iter().map(|(group, handle)| (group, handle.status()));
-        let mut unready =
-            all.filter_map(|(group, status)| Some((group.clone(), self.unready_reason(&status)?)));
-        unready.next().or_else(|| {
-            self.failed().iter().next().map(|(group, failed)| (group.clone(), failed.why.clone()))
-        })
-    }
-
-    /// Why the group of this node's replica cannot be called, if that is so.
-    pub(crate) fn unready_reason(&self, status: &ReplicaStatus) -> Option<String> {
-        if let Some(why) = &status.quarantined {
-            return Some(format!("quarantined: {why}"));
-        }
-        let Some(cluster) = self.cluster.get() else {
-            return (!status.leader).then(|| "no leader".to_owned());
-        };
-        // A replica that does not vote is joining or leaving its group: the node is ready without it.
-        if !status.voters.values().any(|node| node == &*cluster.name) {
-            return None;
-        }
-        let reachable = |node: &str| node == &*cluster.name || cluster.view().is_live(node);
-        if status.leader {
-            let voters = status.voters.values().filter(|node| reachable(node)).count();
-            return (voters * 2 <= status.voters.len()).then(|| "no majority can be reached".to_owned());
-        }
-        match &status.led_by {
-            Some((id, node)) if *id != status.id && reachable(node) => None,
-            Some((id, node)) if *id != status.id => {
-                Some(format!("no leader: {node} cannot be reached, directly or through another node"))
-            }
-            Some(_) | None => Some("no leader".to_owned()),
-        }
     }
 
     /// Statistics of the log that all groups of this node share.

@@ -115,6 +115,12 @@ impl Placement for Node {
         }
     }
 
+    fn lacks_majority(&self, service: &str, shard: u16) -> bool {
+        self.cluster
+            .get()
+            .is_some_and(|cluster| cluster.view.borrow().lacks_majority(&format!("{service}/{shard}")))
+    }
+
     fn is_only_replica(&self, service: &str, shard: u16) -> bool {
         let Some(cluster) = self.cluster.get() else { return true };
         let group = format!("{service}/{shard}");

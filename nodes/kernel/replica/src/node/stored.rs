@@ -4,7 +4,8 @@
 //! {"format": 1, "replicas": {"reservations/3": {"id": 5082, "start": "join", "lifecycle": "active"}},
 //!  "fenced": {"auth/0": [77, 9024]}}
 //! ```
-//! `fenced` lists the raft ids of fenced replicas, of this node or any other (see [`super::fenced`]).
+//! `fenced` lists the raft ids of fenced replicas, of this node or any other (see [`super::fenced`]), and `skipped` the turns
+//! that operators have skipped (see [`super::skipped`]).
 //!
 //! The file is written as a whole, synced and renamed: before a replica is created, and after it is deleted. Hence a
 //! store on the disk is either listed here, or was not created by this node.
@@ -19,7 +20,7 @@ use std::sync::{Mutex, MutexGuard, PoisonError};
 use group::StartMode;
 use serde::{Deserialize, Serialize};
 
-use crate::cluster::fenced::FencedReplicas;
+use crate::cluster::fenced::{FencedReplicas, SkippedTurns};
 
 const FORMAT: u16 = 1;
 const FILE: &str = "replicas.json";
@@ -55,6 +56,8 @@ struct StoredFile {
     replicas: BTreeMap<String, StoredReplica>,
     #[serde(default, skip_serializing_if = "FencedReplicas::is_empty")]
     fenced: FencedReplicas,
+    #[serde(default, skip_serializing_if = "SkippedTurns::is_empty")]
+    skipped: SkippedTurns,
 }
 
 /// The file, and its content once it was read.
@@ -97,6 +100,27 @@ impl StoredReplicas {
         let fenced = changed.fenced.clone();
         *content = Some(changed);
         Ok(Some(fenced))
+    }
+
+    pub fn skipped(&self) -> io::Result<SkippedTurns> {
+        let mut content = self.lock();
+        Ok(self.loaded(&mut content)?.skipped.clone())
+    }
+
+    /// Adds skipped turns. Returns whether any was new. They are on disk when this returns.
+    pub fn add_skipped(&self, more: &SkippedTurns) -> io::Result<bool> {
+        let mut content = self.lock();
+        let before = self.loaded(&mut content)?;
+        let mut changed = before.clone();
+        for (group, ids) in more {
+            changed.skipped.entry(group.clone()).or_default().extend(ids);
+        }
+        let added = changed.skipped != before.skipped;
+        if added {
+            self.write(&changed)?;
+            *content = Some(changed);
+        }
+        Ok(added)
     }
 
     /// The replica of `group`.

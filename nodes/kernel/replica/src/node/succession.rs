@@ -59,8 +59,7 @@ impl Node {
         self.hand_over_groups().await;
     }
 
-    /// As [`Node::transfer_leadership`], while this node stays. Where another node can lead, this one takes part in no election
-    /// until that is enabled again.
+    /// As [`Node::transfer_leadership`], while this node stays.
     pub(super) async fn hand_over_groups(&self) {
         let Some(cluster) = self.cluster.get() else { return };
         let view = cluster.view();
@@ -87,7 +86,7 @@ impl Node {
             let next = candidates
                 .min_by_key(|(id, member)| (lag(id), cut(&member.node), priority(&group, **id)))
                 .map(|(id, _)| *id);
-            if next.is_some() || cluster.is_leaving() {
+            if cluster.is_leaving() {
                 consensus.disable_elections();
             }
             if let Some(next) = next.filter(|_| consensus.is_leader()) {

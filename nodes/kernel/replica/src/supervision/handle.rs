@@ -1,6 +1,7 @@
 //! The handle by which a node uses a replica that it hosts, whatever the service.
 
 use std::any::Any;
+use std::collections::BTreeSet;
 use std::ops::{Bound, Deref};
 use std::sync::{Arc, Mutex, MutexGuard, PoisonError, Weak};
 use std::time::{Duration, Instant};
@@ -112,6 +113,11 @@ impl ReplicaHandle {
         }
     }
 
+    /// Opens the replica at once if it is quarantined.
+    pub fn retry_now(&self) {
+        let _ = self.supervisor.cast(SupervisorMessage::Open);
+    }
+
     /// Makes the outbox send rows that waited: they were released, or a delivery pause has ended.
     pub fn resume_outbox(&self) {
         let _ = self.supervisor.cast(SupervisorMessage::Released);
@@ -149,6 +155,7 @@ struct Measured {
     effects_held: bool,
     last_check: Option<LastCheck>,
     attention: Vec<String>,
+    stalled: BTreeSet<u64>,
     calls_per_second: u32,
     /// When calls were counted last, and how many there had been.
     counted: Option<(Instant, u64)>,
@@ -176,6 +183,7 @@ impl Operations {
             restarts,
             quarantined: self.endpoint.quarantined(),
             damaged: self.state.upgrade().and_then(|state| state.damage()).map(|fault| fault.to_string()),
+            poison: *self.endpoint.poison.lock().unwrap_or_else(PoisonError::into_inner),
             ..ReplicaStatus::default()
         };
         {
@@ -187,6 +195,7 @@ impl Operations {
             found.last_check.clone_from(&measured.last_check);
             found.attention.clone_from(&measured.attention);
             found.calls_per_second = measured.calls_per_second;
+            found.stalled.clone_from(&measured.stalled);
         }
         let Ok(open) = self.endpoint.open_replica() else { return found };
         (found.version, found.supported) = (open.core.engine.version(), open.core.engine.supported());
@@ -207,9 +216,15 @@ impl Operations {
         found.learners = status.learners.into_iter().map(location).collect();
         found.joint = status.joint;
         found.applied = status.applied.unwrap_or_default();
+        found.poison = found.poison.filter(|poison| found.applied < poison.index);
         found.last_log = status.last_log.unwrap_or_default();
         found.matched = status.matched.into_iter().filter(|(id, _)| *id != self.id).collect();
         found
+    }
+
+    /// Sets [`ReplicaStatus::stalled`].
+    pub fn set_stalled(&self, ids: BTreeSet<u64>) {
+        self.measured().stalled = ids;
     }
 
     /// Measures the costly parts of the status. May block.

@@ -54,6 +54,8 @@ pub(crate) struct Plan {
     pub epoch: u64,
     pub checks: Arc<ReplicaChecks>,
     pub outbox: Arc<OpenOutbox>,
+    /// The turns that operators have skipped in this group.
+    pub skipped_turns: Box<dyn Fn() -> std::io::Result<Vec<u64>> + Send + Sync>,
 }
 
 #[derive(Debug)]
@@ -199,7 +201,9 @@ impl SupervisorState {
         let permit = plan.opening.acquire().await;
         let engine = tokio::task::spawn_blocking(move || open_engine(state, listener)).await??;
         drop(permit);
-        let machine = Arc::new(EngineStateMachine(Arc::clone(&engine)));
+        engine.skip_turns((plan.skipped_turns)()?);
+        let poison = Arc::clone(&plan.endpoint.poison);
+        let machine = Arc::new(EngineStateMachine { engine: Arc::clone(&engine), poison });
         let checking =
             check_queued(checkpoints, Arc::clone(&engine), plan.options.id, Arc::clone(&plan.checks));
         let elect_at_once = self.failures.back().is_none_or(|failure| failure.elapsed() > FAILURE_WINDOW);

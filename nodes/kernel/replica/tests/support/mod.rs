@@ -1,5 +1,6 @@
 //! Several nodes in one process, connected over loopback, with a small service that detects lost and repeated commands.
 
+mod hanging_disk;
 mod keys;
 mod tally;
 pub mod till;
@@ -18,6 +19,7 @@ use replica::{
 };
 use tempfile::TempDir;
 
+pub use hanging_disk::HangingDisk;
 pub use keys::Keys;
 pub use tally::{COUNTS, Get, Never, Put, Tally, TallyContract, WAITS_FOR_COMMITS};
 
@@ -33,6 +35,8 @@ pub struct TestNode {
     pub client: Client,
     /// While set, the node rejects the steps of cluster snapshots.
     pub unresponsive: Arc<AtomicBool>,
+    /// The disk of its log.
+    pub disk: Arc<HangingDisk>,
     log: Arc<store::NodeLog>,
 }
 
@@ -81,7 +85,9 @@ impl TestCluster {
         register: impl Fn(&Node),
     ) -> TestNode {
         let data = data.unwrap_or_else(|| tempfile::tempdir().unwrap());
-        let (node, log) = self.keys.node(data.path(), self.limits.clone());
+        let disk = Arc::new(HangingDisk::open(&data.path().join("log")));
+        let log = store::NodeLog::with_storage(disk.clone(), store::LogSettings::default()).unwrap();
+        let node = self.keys.node_with(data.path(), Arc::clone(&log), self.limits.clone());
         register(&node);
         let known = self.seeds.iter().find(|seed| seed.name.as_deref() == Some(name));
         let listen = known.map_or_else(|| ([127, 0, 0, 1], 0).into(), |seed| seed.address.parse().unwrap());
@@ -108,7 +114,7 @@ impl TestCluster {
             NodeInfo { zone: name.to_owned(), ..NodeInfo::default() },
             self.keys.cluster.clone(),
         );
-        TestNode { name: name.to_owned(), data, client: node.client(), node, mesh, unresponsive, log }
+        TestNode { name: name.to_owned(), data, client: node.client(), node, mesh, unresponsive, disk, log }
     }
 
     /// Three nodes that are connected with each other.

@@ -14,6 +14,10 @@ pub enum Put {
     One(u64),
     /// Adds a row of this many bytes to the state.
     Ballast(u64, u32),
+    /// Counts 0, and adds a row whose key has this many bytes.
+    Key(u32),
+    /// Counts 0, and panics.
+    Panic,
 }
 
 #[derive(Debug, Clone, Serialize, Deserialize)]
@@ -61,6 +65,7 @@ pub const WAITS_FOR_COMMITS: u64 = u64::MAX;
 /// How many numbers that are.
 const COMMITS_AWAITED: u64 = 20;
 const BALLAST: Tree<u64, Vec<u8>> = Tree::new(33, "ballast");
+const KEYS: Tree<String, ()> = Tree::new(34, "keys");
 
 /// Keeps the total in memory as well, which detects a snapshot that did not refresh it.
 #[derive(Default)]
@@ -85,6 +90,14 @@ impl Service for Tally {
             Put::Ballast(number, bytes) => {
                 turn.put(&BALLAST, &number, &vec![number as u8; bytes as usize]);
                 Ok(0)
+            }
+            Put::Key(bytes) => {
+                turn.put(&KEYS, &"k".repeat(bytes as usize), &());
+                self.apply(turn, Put::One(0))
+            }
+            Put::Panic => {
+                self.apply(turn, Put::One(0))?;
+                panic!("a bug in the service");
             }
         }
     }

@@ -24,7 +24,7 @@ use crate::compaction::Compaction;
 use crate::fault::Fault;
 use crate::large::check_keys;
 use crate::overlay::Overlay;
-use crate::pin::{Pin, Pins};
+use crate::pin::{PRESERVED_BYTES_MAX, Pin, Pins};
 use crate::state::{Slice, Staged, State};
 use crate::tree::{Current, Flushes};
 use compact::COMPACTION_BYTES;
@@ -361,7 +361,9 @@ impl State for Disk {
     }
 
     fn pin(&self, from: Bound<&[u8]>) -> Option<Pin> {
-        Some(self.pins.pin(from))
+        // A large state takes long to read, and more of it changes meanwhile: a fixed limit would end every attempt.
+        let size = usize::try_from(self.size()).unwrap_or(usize::MAX);
+        Some(self.pins.pin(from).limit(PRESERVED_BYTES_MAX.max(size)))
     }
 
     fn pinned(&self, pin: &Pin, limit: usize) -> Result<Option<Vec<Row>>, Fault> {

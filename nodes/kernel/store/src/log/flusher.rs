@@ -29,7 +29,7 @@ struct Candidate {
 /// Writes the log until it is closed. After a panic nothing more is acknowledged, until the log is reopened.
 pub(crate) fn run(shared: &Shared) {
     while catch_unwind(AssertUnwindSafe(|| write_rows(shared))).is_err() {
-        shared.lock().writing = false;
+        shared.lock().writing = None;
         shared.fail(&panicked());
     }
 }
@@ -71,7 +71,7 @@ fn write_rows(shared: &Shared) {
         // Reversed, because they are called from the end.
         let callbacks = Callbacks(jobs.iter_mut().rev().filter_map(|job| job.done.take()).collect());
         state.awaited = 0;
-        state.writing = true;
+        state.writing = Some(Instant::now());
         // The queue is taken and the index is read under one lock, so the records that are live now are those that
         // are live after replaying all rows and the queue.
         let relocated: Vec<(Candidate, Current)> = candidates
@@ -89,7 +89,7 @@ fn write_rows(shared: &Shared) {
         let records = match written {
             Ok(settled) => {
                 let mut state = shared.lock();
-                state.writing = false;
+                state.writing = None;
                 if let Some((placed, bytes)) = settled {
                     state.failing = None;
                     state.index.add_row(row, bytes);
@@ -107,7 +107,7 @@ fn write_rows(shared: &Shared) {
                 tracing::error!(%fault, "cannot write the log; all further writes fail");
                 // First, so that a caller that learns of the failure can reopen the log.
                 shared.fail(&fault);
-                shared.lock().writing = false;
+                shared.lock().writing = None;
                 callbacks.call(&Err(fault));
                 continue;
             }

@@ -132,8 +132,8 @@ pub(crate) struct LogState {
     /// When a row could not be written, and why, until one is written again.
     pub(crate) failing: Option<(Instant, Fault)>,
     pub(crate) closing: bool,
-    /// A row is being written.
-    pub(crate) writing: bool,
+    /// Since when a row is being written.
+    pub(crate) writing: Option<Instant>,
     /// How often the log was reopened after a failure.
     reopened: u64,
     /// `reopened`, when a group was attached last. 0 for the others.
@@ -357,7 +357,7 @@ impl NodeLog {
         if self.health().is_ok() {
             return Ok(());
         }
-        while self.shared.lock().writing {
+        while self.shared.lock().writing.is_some() {
             std::thread::sleep(Duration::from_millis(1));
         }
         // Nothing is submitted meanwhile, so the index equals the rows.
@@ -415,6 +415,16 @@ impl NodeLog {
     /// Since when no row could be written, and the first fault. Reopening the log alone does not end this.
     pub fn failing_since(&self) -> Option<(Instant, Fault)> {
         self.shared.lock().failing.clone()
+    }
+
+    /// How long the write in progress has taken so far. Zero without one.
+    pub fn stalled_for(&self) -> Duration {
+        self.shared.lock().writing.map_or(Duration::ZERO, |since| since.elapsed())
+    }
+
+    /// The number of rows that have reached the disk since the log was created.
+    pub fn position(&self) -> u64 {
+        self.shared.lock().index.next_row()
     }
 
     /// Statistics of the log.

@@ -6,7 +6,7 @@ use std::sync::Arc;
 
 use super::frame::{BLOCK_BYTES, FRAME_BYTES, Frame, framed_length};
 use crate::fault::Fault;
-use crate::fs::io_fault;
+use crate::fs::{io_fault, rewrite};
 
 /// Size of the rows in a segment. A longer row has a segment of its own.
 pub(super) const SEGMENT_BYTES: u64 = 4 << 20;
@@ -68,6 +68,18 @@ impl Segment {
         }
         segment.content = bytes;
         Ok(segment)
+    }
+
+    /// Returns once the last row is on disk. Without a synced mark behind it, it may be in the page cache only: the process was
+    /// killed while it wrote the row, or the sync failed.
+    pub(super) fn secure_last_row(&self) -> Result<(), Fault> {
+        let Some((start, _)) = self.rows.last() else { return Ok(()) };
+        let behind = self.content.get(self.end as usize..).and_then(Frame::read);
+        if matches!(behind, Some((Frame::Synced { number }, _)) if number + 1 == self.next()) {
+            return Ok(());
+        }
+        rewrite(&self.file, start - FRAME_BYTES as u64..self.end)
+            .map_err(|error| io_fault(&self.path, &error))
     }
 
     /// Adds a row that was written at the end.

@@ -180,10 +180,9 @@ impl Segments {
         {
             return Err(damaged(dir, *first));
         }
-        // The last row may be in the page cache only, if the process was killed while it wrote the row.
-        if let Some(newest) = live.back() {
-            newest.file.sync_all().map_err(|error| io_fault(&newest.path, &error))?;
-        }
+        live.back().map_or(Ok(()), Segment::secure_last_row)?;
+        // The same applies to the name of the newest segment.
+        sync_dir(dir).map_err(|error| io_fault(dir, &error))?;
         let id = id.unwrap_or_else(|| RandomState::new().hash_one(std::process::id()));
         let newest = newest.map(|(_, path)| path);
         Ok(Self { id, live, synced: true, newest, ..Self::default() })

@@ -28,6 +28,8 @@ const CUTS: u64 = 80;
 const CUTS_PER_TRACE: u64 = 1000;
 /// Steps of each recorded process.
 const STEPS: u64 = 160;
+/// Under seeds with this bit, some syncs fail and others hang.
+const SYNC_FAULTS: u64 = 1 << 33;
 /// An image that does not open within this time counts as hanging.
 const OPEN_MAX: Duration = Duration::from_secs(120);
 
@@ -53,12 +55,17 @@ fn nothing_acknowledged_is_lost_in_a_power_cut() {
     cut_power_often(Path::new(env!("CARGO_TARGET_TMPDIR")), 0);
 }
 
+#[test]
+fn nothing_acknowledged_is_lost_after_syncs_that_fail_or_hang() {
+    cut_power_often(Path::new(env!("CARGO_TARGET_TMPDIR")), SYNC_FAULTS);
+}
+
 /// Such as a file system in memory, which has no attribute for synchronous updates of a file.
 #[test]
 fn nothing_acknowledged_is_lost_where_the_file_system_lacks_synchronous_updates() {
     let memory = Path::new("/dev/shm");
     if prerequisites::require("/dev/shm", "mount a tmpfs there", memory.is_dir().then_some(())).is_some() {
-        cut_power_often(memory, 1 << 32);
+        cut_power_often(memory, 1 << 32 | SYNC_FAULTS);
     }
 }
 
@@ -103,11 +110,14 @@ fn cut(scratch: &Path, recorder: &Path, seed: u64, count: u64, only: Option<u64>
         .env("RECORD_ROOT", &root)
         .env("RECORD_FILE", &file)
         .env("SEED", seed.to_string())
+        .envs((seed & SYNC_FAULTS != 0).then(|| ("SYNC_FAULT_SEED", seed.to_string())))
         .output()
         .unwrap();
     assert!(recorded.status.success(), "{}", String::from_utf8_lossy(&recorded.stderr));
     let trace = std::fs::read(&file).unwrap();
     let calls = trace::calls(&trace);
+    let has_faults = calls.iter().any(|call| matches!(call, Call::FailedSync { .. }));
+    assert_eq!(has_faults, seed & SYNC_FAULTS != 0);
     println!("seed {seed}: {} calls, {} MB", calls.len(), trace.len() >> 20);
     // Memory, where there is enough of it: nothing here needs to survive.
     let shared = Path::new("/dev/shm");
@@ -165,7 +175,7 @@ fn images_of(
     let mut entries = [Entries::default(), Entries::default()];
     let mut rows = [Rows::default(), Rows::default()];
     entries[1].step(seed, None);
-    rows[1].step(seed, None);
+    rows[1].step(seed, None).unwrap();
     let mut places = places.into_iter().peekable();
     for (place, call) in calls.iter().enumerate() {
         while let Some((_, cut)) = places.next_if(|(at, _)| *at == place as u64) {
@@ -192,8 +202,8 @@ fn images_of(
                     entries[1].step(seed, None);
                 }
                 Data::Bytes(b"S") => {
-                    rows[0].step(seed, None);
-                    rows[1].step(seed, None);
+                    rows[0].step(seed, None).unwrap();
+                    rows[1].step(seed, None).unwrap();
                 }
                 other => panic!("{other:?} was acknowledged"),
             },

@@ -4,6 +4,8 @@
  * Each call is one record: `operation u8 | flags u8 | length of the name u16 | length of the data u32 | inode u64 |
  * offset u64`, the name, the data. Little-endian. Data of zeroes only is left out (flag ZEROES). One call at a time, so
  * that the order of the records is that of their effects.
+ *
+ * With $SYNC_FAULT_SEED, some syncs of files fail and others hang for a while.
  */
 #define _GNU_SOURCE
 #include <dlfcn.h>
@@ -20,7 +22,8 @@
 #include <sys/stat.h>
 #include <unistd.h>
 
-enum { CREATE = 1, WRITE, TRUNCATE, SYNC, RENAME, UNLINK, MKDIR };
+enum { CREATE = 1, WRITE, TRUNCATE, SYNC, RENAME, UNLINK, MKDIR, FAILED_SYNC };
+enum { FAILS = 0, HANGS = 1, FAULT_ODDS = 16, HANG_MICROS = 20000, DESCRIPTORS = 256 };
 enum { ZEROES = 1, SYNCHRONOUS = 2 };
 
 struct __attribute__((packed)) head {
@@ -33,6 +36,9 @@ struct __attribute__((packed)) head {
 static pthread_mutex_t mutex = PTHREAD_RECURSIVE_MUTEX_INITIALIZER_NP;
 static const char *root;
 static int out = -1;
+static unsigned fault_seed;
+/* For each descriptor, the inode with a failure that its next sync reports. */
+static ino64_t unreported[DESCRIPTORS];
 
 #define REAL(name) ((__typeof__(name) *)dlsym(RTLD_NEXT, #name))
 
@@ -40,6 +46,8 @@ __attribute__((constructor)) static void start(void) {
     root = getenv("RECORD_ROOT");
     const char *file = getenv("RECORD_FILE");
     if (root && file) out = REAL(open64)(file, O_WRONLY | O_CREAT | O_TRUNC | O_CLOEXEC, 0600);
+    const char *seed = getenv("SYNC_FAULT_SEED");
+    if (seed) fault_seed = (unsigned)strtoull(seed, NULL, 10) + 1;
     unsetenv("LD_PRELOAD");
 }
 
@@ -148,17 +156,34 @@ ssize_t write(int fd, const void *data, size_t length) {
 TRUNCATE_FILE(ftruncate, off_t)
 TRUNCATE_FILE(ftruncate64, off64_t)
 
-#define SYNC_FILE(name)                                                          \
-    int name(int fd) {                                                           \
-        char buffer[4096];                                                       \
-        pthread_mutex_lock(&mutex);                                              \
-        /* The disk need not write: the recorded order is what counts. */        \
-        if (path_of(fd, buffer)) record(SYNC, 0, inode_of(fd), 0, NULL, NULL, 0); \
-        pthread_mutex_unlock(&mutex);                                            \
-        return 0;                                                                \
-    }
-SYNC_FILE(fsync)
-SYNC_FILE(fdatasync)
+/* Linux reports a failure once to each descriptor that has the file open. */
+static void report_to_others(int fd, ino64_t inode) {
+    struct stat64 found;
+    for (int other = 0; other < DESCRIPTORS; other++)
+        if (other != fd && fstat64(other, &found) == 0 && found.st_ino == inode) unreported[other] = inode;
+}
+
+/* The disk need not write: the recorded order is what counts. A journaling file system survives no failed sync of a directory. */
+static int sync_file(int fd) {
+    char buffer[4096];
+    struct stat64 found;
+    if (!path_of(fd, buffer) || fstat64(fd, &found) != 0) return 0;
+    pthread_mutex_lock(&mutex);
+    int fault = fault_seed && S_ISREG(found.st_mode) ? rand_r(&fault_seed) % FAULT_ODDS : -1;
+    pthread_mutex_unlock(&mutex);
+    if (fault == HANGS) usleep(HANG_MICROS);
+    pthread_mutex_lock(&mutex);
+    record(fault == FAILS ? FAILED_SYNC : SYNC, 0, found.st_ino, 0, NULL, NULL, 0);
+    if (fault == FAILS) report_to_others(fd, found.st_ino);
+    if (fd < DESCRIPTORS && unreported[fd] == found.st_ino) unreported[fd] = 0, fault = FAILS;
+    pthread_mutex_unlock(&mutex);
+    if (fault != FAILS) return 0;
+    errno = EIO;
+    return -1;
+}
+
+int fsync(int fd) { return sync_file(fd); }
+int fdatasync(int fd) { return sync_file(fd); }
 
 int sync_file_range(int fd, off64_t offset, off64_t length, unsigned flags) {
     (void)fd, (void)offset, (void)length, (void)flags;

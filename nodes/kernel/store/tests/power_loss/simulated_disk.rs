@@ -3,6 +3,8 @@
 //! Synced data is there. Of what was written since the last sync of a file, any sectors may be there, whatever the order in
 //! which they were written; the file may have its new length without the data. Of the files that were created, renamed and
 //! removed since the last sync of a directory, the first ones are there, as on file systems with a journal.
+//!
+//! A failed sync loses the writes before it, as on Linux: their pages stay readable but count as clean, so no later sync writes them.
 
 use std::collections::{BTreeMap, HashMap};
 use std::fs::File;
@@ -93,6 +95,10 @@ impl<'a> SimulatedDisk<'a> {
                     }
                 }
             }
+            Call::FailedSync { inode } => self.unsynced(inode).retain(|change| match change {
+                Change::Write { synchronous, .. } => *synchronous,
+                Change::Truncate { .. } => true,
+            }),
             Call::Rename { from, to } => {
                 assert_eq!(from.parent(), to.parent(), "renamed into another directory");
                 self.change(from, Entry::Rename(name(from), name(to)));

@@ -36,6 +36,9 @@ pub enum Call<'a> {
     Sync {
         inode: u64,
     },
+    FailedSync {
+        inode: u64,
+    },
     Rename {
         from: &'a Path,
         to: &'a Path,
@@ -81,6 +84,7 @@ pub fn calls(trace: &[u8]) -> Vec<Call<'_>> {
             5 => Call::Rename { from: path, to: Path::new(OsStr::from_bytes(data)) },
             6 => Call::Remove { path },
             7 => Call::CreateDirectory { path, inode },
+            8 => Call::FailedSync { inode },
             other => panic!("an unknown call: {other}"),
         });
     }

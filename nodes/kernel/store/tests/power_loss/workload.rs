@@ -26,23 +26,50 @@ pub const ACKNOWLEDGED: &str = "acknowledged";
 /// Carries out `steps` in `root`.
 pub fn run(root: &Path, seed: u64, steps: u64) {
     let mut acknowledged = File::create(root.join(ACKNOWLEDGED)).unwrap();
-    let log = open_log(root).unwrap();
-    let mut disk = open_disk(root).unwrap();
+    let log = retry(|| open_log(root));
+    let mut disk = retry(|| open_disk(root));
     let (mut entries, mut rows) = (Entries::default(), Rows::default());
     for step in 1..=steps {
         for _ in 0..LOG_STEPS {
+            let before = entries.clone();
             entries.step(seed, Some(&log));
-            log.sync().unwrap();
+            while log.sync().is_err() {
+                retry(|| log.reopen());
+                GROUPS.iter().for_each(|group| log.attach(&(*group).into()));
+                // As Raft does: entries that are in the log after it was opened count as stored.
+                if !entries.matches(&log) {
+                    before.clone().step(seed, Some(&log));
+                }
+            }
             acknowledged.write_all(b"L").unwrap();
         }
-        rows.step(seed, Some(&disk));
+        let before = rows.clone();
+        let mut flushed = rows.step(seed, Some(&disk));
+        while flushed.is_err() {
+            retry(|| disk.reopen());
+            let is_stored = rows.difference(&disk).unwrap().is_none();
+            flushed = if is_stored { Ok(()) } else { before.clone().step(seed, Some(&disk)) };
+        }
         acknowledged.write_all(b"S").unwrap();
         // Compactions take several steps, between which the state changes and is opened again.
-        disk.compact().unwrap();
+        if disk.compact().is_err() {
+            retry(|| disk.reopen());
+        }
         // As `State::shorten_opening` does: sled then replaces the stored page table.
         if step % REOPENED_EVERY == 0 {
             drop(disk);
-            disk = open_disk(root).unwrap();
+            disk = retry(|| open_disk(root));
+        }
+    }
+}
+
+/// Repeats an operation while syncs fail.
+fn retry<T>(mut attempt: impl FnMut() -> Result<T, Fault>) -> T {
+    loop {
+        match attempt() {
+            Ok(done) => return done,
+            Err(Fault::Io(why)) if why.contains("Input/output error") => {}
+            Err(fault) => panic!("{fault}"),
         }
     }
 }
@@ -148,7 +175,7 @@ pub struct Rows {
 
 impl Rows {
     /// Carries out the next step, also on `disk` if it is given: it is flushed then.
-    pub fn step(&mut self, seed: u64, disk: Option<&Disk>) {
+    pub fn step(&mut self, seed: u64, disk: Option<&Disk>) -> Result<(), Fault> {
         self.step += 1;
         let random = &mut Random::new(seed, 2 * self.step + 1);
         let replaces = self.step.is_multiple_of(50);
@@ -184,13 +211,10 @@ impl Rows {
         match disk {
             Some(disk) if replaces => {
                 let mut rows = self.rows.iter().map(|(key, value)| Ok((key.clone(), value.to_vec())));
-                disk.replace(&mut rows).unwrap();
+                disk.replace(&mut rows)
             }
-            Some(disk) => {
-                disk.commit(batch).unwrap();
-                disk.flush().unwrap();
-            }
-            None => {}
+            Some(disk) => disk.commit(batch).and_then(|()| disk.flush()),
+            None => Ok(()),
         }
     }
 

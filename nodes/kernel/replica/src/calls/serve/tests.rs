@@ -56,7 +56,8 @@ async fn open(
     let state: Arc<dyn store::State> = Arc::new(store::Memory::new());
     let engine = Arc::new(Engine::open(Sum, Arc::clone(&state), Box::new(|_| {})).unwrap());
     let options = Options::new("adder/0", id);
-    let machine = Arc::new(EngineStateMachine(Arc::<Engine<Sum>>::clone(&engine)));
+    let machine =
+        Arc::new(EngineStateMachine { engine: Arc::<Engine<Sum>>::clone(&engine), poison: Arc::default() });
     let consensus =
         consensus::Replica::start(options, log, state, machine, network.endpoint(id)).await.unwrap();
     network.join("adder/0", id, consensus.clone());

@@ -1,0 +1,89 @@
+//! The health checks of everything outside the process: the bank, the mail server, and the files of certificates.
+
+use std::sync::Arc;
+use std::time::Duration;
+
+use edge::Tls;
+use protocol::Timestamp;
+use replica::{HealthCheck, Node};
+use tokio::task::JoinSet;
+
+use crate::Server;
+
+/// The interval of checks over the network. With two attempts, a failure shows within a minute.
+const PROBE_EVERY: Duration = Duration::from_secs(30);
+const PROBE_MAX: Duration = Duration::from_secs(10);
+/// The pause before the second attempt: one lost connection is no outage.
+const RETRY: Duration = Duration::from_secs(2);
+/// The interval of checks of files.
+const READ_EVERY: Duration = Duration::from_secs(5);
+/// A certificate fails its check this long before it expires, in days. Automatic renewals happen earlier.
+const EXPIRY_DAYS: i64 = 14;
+
+/// Runs the checks until it is dropped.
+pub struct HealthChecks {
+    _tasks: JoinSet<()>,
+}
+
+impl HealthChecks {
+    /// `node_certificate` is the node's certificate in its cluster.
+    ///
+    /// # Errors
+    /// When the settings of the bank are not valid.
+    pub fn start(server: &Server, node_certificate: Option<Tls>) -> anyhow::Result<Self> {
+        let mut tasks = JoinSet::new();
+        let bank = payments::Bank::new(server.dependencies.apis.bank.clone()).map_err(anyhow::Error::msg)?;
+        let mailer = server.dependencies.mailer.clone();
+        let node = Arc::clone(&server.node);
+        tasks.spawn(async move {
+            loop {
+                let (bank, mail) = tokio::join!(probe(|| bank.check()), probe(|| mailer.check()));
+                let advice = "check the bank's status, and `base_url` and `secret_key` in [payments]";
+                node.report_health(
+                    HealthCheck::Bank,
+                    bank.map_err(|why| format!("guests cannot pay ({why}): {advice}")),
+                );
+                let advice = "check the mail server, and [mail] in the settings";
+                node.report_health(
+                    HealthCheck::Mail,
+                    mail.map_err(|why| format!("mail cannot be sent ({why}): {advice}")),
+                );
+                tokio::time::sleep(PROBE_EVERY).await;
+            }
+        });
+        let certificates = [
+            (HealthCheck::Certificate, crate::edge::tls(&server.settings)),
+            (HealthCheck::NodeCertificate, node_certificate),
+        ];
+        for (check, files) in certificates {
+            let (node, Some(files)) = (Arc::clone(&server.node), files) else { continue };
+            tasks.spawn(watch_certificate(node, check, files));
+        }
+        Ok(Self { _tasks: tasks })
+    }
+}
+
+async fn probe<F: Future<Output = Result<(), String>>>(attempt: impl Fn() -> F) -> Result<(), String> {
+    let timely = || tokio::time::timeout(PROBE_MAX, attempt());
+    if timely().await == Ok(Ok(())) {
+        return Ok(());
+    }
+    tokio::time::sleep(RETRY).await;
+    timely().await.unwrap_or_else(|_| Err("no response in time".to_owned()))
+}
+
+async fn watch_certificate(node: Arc<Node>, check: HealthCheck, files: Tls) {
+    let path = files.certificate.display();
+    loop {
+        let soon = Timestamp::wall_clock().seconds() + EXPIRY_DAYS * 86_400;
+        let result = match files.check() {
+            Ok(expiry) if expiry.as_second() > soon => Ok(()),
+            Ok(expiry) => {
+                Err(format!("the certificate {path} expires on {}: renew it", expiry.strftime("%Y-%m-%d")))
+            }
+            Err(why) => Err(format!("the certificate {path} {why}: replace the files; no restart is needed")),
+        };
+        node.report_health(check, result);
+        tokio::time::sleep(READ_EVERY).await;
+    }
+}
