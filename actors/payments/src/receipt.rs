@@ -2,6 +2,7 @@
 
 use contracts::payments::{BankMode, HotelMethod, Payable, Receipt, RefundReason, Refusal};
 use contracts::reservations::BookingNumber;
+use domain::Adjustment;
 use guest_texts::Locale;
 use protocol::Timestamp;
 use serde_json::{Value, json};
@@ -42,6 +43,8 @@ pub(crate) fn data(record: &Record, booking_url: &str) -> Option<Value> {
             json!({"text": text, "date": date, "room": rooms, "quantity": 1, "amount": amount})
         })
         .collect();
+    let adjustment = |&(kind, amount): &(Adjustment, i64)| json!({"key": guest_texts::folio_key(&kind.into(), amount), "amount": amount});
+    let adjustments: Vec<Value> = payable.adjustments.iter().map(adjustment).collect();
     let taxes: Vec<Value> = payable.taxes.iter().map(guest_texts::tax_data).collect();
     Some(json!({
         "number": record.receipt.map(receipt_number),
@@ -55,7 +58,7 @@ pub(crate) fn data(record: &Record, booking_url: &str) -> Option<Value> {
             "check_out": payable.check_out.to_string(),
         },
         "lines": lines,
-        "fee": payable.fee,
+        "adjustments": adjustments,
         "taxes": taxes,
         "total": {"amount": payable.amount.amount, "currency": currency},
         "paid": {

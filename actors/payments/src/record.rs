@@ -135,6 +135,7 @@ impl Record {
             refunded: self.refunded(),
             pending: self.pending(),
             failed: self.unresolved(),
+            at_hotel: self.hotel_method().map_or(0, |_| self.unresolved()),
             corrections: self.refunds.iter().filter(is_correction).map(|refund| refund.amount).sum(),
         }
     }

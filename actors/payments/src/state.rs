@@ -329,7 +329,7 @@ mod tests {
             expected_amount: Some(money(100)),
             payable: Some(Payable {
                 hotel_vat_id: None,
-                fee: 0,
+                adjustments: Vec::new(),
                 other_rooms: Vec::new(),
                 amount: money(100),
                 hotel: HotelId(3),

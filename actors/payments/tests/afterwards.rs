@@ -128,7 +128,7 @@ fn a_cancelled_reservation_is_refunded_and_notified() {
             refund,
             amount,
             status,
-            sums: RefundSums { refunded, pending, failed, corrections: 0 },
+            sums: RefundSums { refunded, pending, failed, ..RefundSums::default() },
         }
         .into()
     };

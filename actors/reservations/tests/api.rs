@@ -359,7 +359,7 @@ async fn a_paid_booking_is_mailed_rendered_and_cancelled() {
     );
     assert_eq!(
         cancelled.json["refund"],
-        json!({"amount": {"amount": 21000, "currency": "EUR"}, "status": "pending"})
+        json!({"amount": {"amount": 21000, "currency": "EUR"}, "status": "pending", "total": {"amount": 21000, "currency": "EUR"}})
     );
     assert_eq!(
         (&cancelled.json["cancelled_by"], &cancelled.json["penalty"]),

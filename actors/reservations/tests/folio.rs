@@ -199,6 +199,84 @@ fn an_upgrade_at_the_old_price_cannot_be_cashed_in() {
     check(&bench);
 }
 
+/// Four paid nights in a double for 105, which staff has changed to a single for 73.50 at the old price.
+fn in_a_single_at_the_old_price() -> (ReservationBench, Reservation) {
+    let (bench, desk) = (open(), staff(hotel().id));
+    let paid = confirmed(&bench, &user("ann"), nights(DAY, 4));
+    let quote = offer(&bench, &desk, &paid, nights(DAY, 4), 1, SINGLE_FLEXIBLE).unwrap();
+    let request = ChangeStay {
+        reservation: paid.id,
+        expect: None,
+        quote,
+        penalty: None,
+        admission: None,
+        keep_price: true,
+    };
+    let changed = bench.call(&desk, request).unwrap();
+    assert_eq!((changed.change.penalty, changed.reservation.total().amount), (0, 42_000));
+    (bench, changed.reservation)
+}
+
+#[test]
+fn a_cheaper_room_at_the_old_price_is_refunded_like_the_old_room() {
+    let ann = user("ann");
+    let (bench, booked) = in_a_single_at_the_old_price();
+    assert_eq!(cancel(&bench, &ann, booked.id).unwrap().paid(), 0);
+
+    let (bench, booked) = in_a_single_at_the_old_price();
+    let shorter = offer(&bench, &ann, &booked, nights(DAY, 3), 1, SINGLE_FLEXIBLE).unwrap();
+    assert_eq!(change_to(&bench, &ann, &booked, shorter, None).unwrap().change.refund, 10_500);
+    let double = offer(&bench, &ann, &booked, nights(DAY, 4), 1, 0).unwrap();
+    let back = change_to(&bench, &ann, &booked, double, None).unwrap().change;
+    assert_eq!(back.payable, 10_500);
+    let receipt = payable(&bench, &booked, None, false).unwrap();
+    let added = receipt.taxes.iter().filter(|tax| !tax.included).map(|tax| tax.amount);
+    assert_eq!(added.sum::<i64>(), 500);
+    check(&bench);
+
+    let (bench, booked) = in_a_single_at_the_old_price();
+    check_in(&bench, &booked);
+    bench.set_now(at("2026-12-27T09:00:00Z"));
+    let check_out = CheckOut { reservation: booked.id, penalty: None, keep_price: false };
+    let left = bench.call(&staff(hotel().id), check_out).unwrap();
+    assert_eq!((left.penalty(), left.totals().charges), (8_400, 31_500 + 8_400));
+    check(&bench);
+}
+
+#[test]
+fn a_tax_on_another_charge_follows_that_charge_night_by_night() {
+    let rule = |name, points| TaxRule::new(name, Percent::from_basis_points(points), false);
+    let taxes = vec![
+        TaxRule { valid_until: Some(date(DAY)), ..rule("Service", 1_000) },
+        TaxRule { base: domain::TaxBase::Compound, ..rule("GST", 900) },
+    ];
+    let booked = unpaid(&open_with(Hotel { taxes, ..hotel() }), 2);
+    assert_eq!(lines(&booked, 0), [(24, 11_990), (25, 10_900)]);
+}
+
+#[test]
+fn a_fee_keeps_its_share_of_the_taxes() {
+    let (bench, ann) = (open(), user("ann"));
+    let paid = confirmed(&bench, &ann, nights(DAY, 2));
+    bench.set_now(at("2026-12-23T20:00:00Z"));
+    let folio = cancel(&bench, &ann, paid.id).unwrap().folio;
+    let kept: Vec<_> = folio.taxes(FolioItem::is_charge).iter().map(|tax| tax.amount).collect();
+    assert_eq!(kept, [1_046, 800], "80 % of 13.08 and 10.00");
+}
+
+#[test]
+fn the_receipts_of_part_payments_add_up_to_the_taxes_of_the_folio() {
+    let bench = open_with(spa());
+    let booked = unpaid(&bench, 1);
+    let mut vat = 0;
+    for (number, amount) in (1..).zip([1_000; 10]) {
+        let taxes = payable(&bench, &booked, Some(amount), true).unwrap().taxes;
+        vat += taxes.iter().map(|tax| tax.base).sum::<i64>();
+        pay_sum(&bench, &booked, number, money(amount));
+    }
+    assert_eq!(vat, booked.taxes[0].base);
+}
+
 /// Four paid nights of 100, which staff has extended to six at the old price. The deadline has passed.
 fn with_two_free_nights() -> (ReservationBench, Reservation) {
     let (bench, desk) = (open_with(spa()), staff(hotel().id));

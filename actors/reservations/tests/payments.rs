@@ -165,7 +165,7 @@ fn refund_changed(
         refund,
         amount,
         status,
-        sums: RefundSums { refunded, pending, failed, corrections: 0 },
+        sums: RefundSums { refunded, pending, failed, ..RefundSums::default() },
     };
     bench.call(&payments(), changed).unwrap();
     read(bench, &payments(), id).unwrap()

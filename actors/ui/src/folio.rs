@@ -1,7 +1,6 @@
 //! A folio on the pages of guests and of the desk.
 
-use contracts::payments::rooms_text;
-use contracts::reservations::{FeeKind, FolioItem, FolioLine, Reservation};
+use contracts::reservations::Reservation;
 use domain::Money;
 use serde_json::{Value, json};
 
@@ -16,7 +15,7 @@ pub(crate) fn view(locale: Locale, reservation: &Reservation, with_reversals: bo
     let lines = (1..).zip(&folio.lines).map(|(number, line)| (standing.contains(&number), line));
     let lines = lines.filter(|(stands, _)| *stands || with_reversals).map(|(stands, line)| {
         json!({
-            "date": format::day(locale, line.date), "text": description(locale, line), "amount": price(line.amount),
+            "date": format::day(locale, line.date), "text": guest_texts::folio_text(locale, &line.item, line.amount), "amount": price(line.amount),
             "reversed": !stands, "reversal": line.reverses.is_some(),
         })
     });
@@ -28,20 +27,4 @@ pub(crate) fn view(locale: Locale, reservation: &Reservation, with_reversals: bo
     };
     (!folio.lines.is_empty())
         .then(|| json!({ "lines": lines.collect::<Vec<_>>(), "label": text!(locale, label), "balance": price(balance.abs()) }))
-}
-
-fn description(locale: Locale, line: &FolioLine) -> String {
-    let key = match &line.item {
-        FolioItem::RoomNight { room_name, rooms } => return rooms_text(*rooms, room_name),
-        FolioItem::Tax { name, .. } => return name.clone(),
-        FolioItem::Fee(FeeKind::Change) => "folio-change-fee",
-        FolioItem::Fee(FeeKind::Cancellation) => "folio-cancellation-fee",
-        FolioItem::Fee(FeeKind::NoShow) => "folio-no-show-fee",
-        FolioItem::Fee(FeeKind::EarlyDeparture) => "folio-departure-fee",
-        FolioItem::Discount(_) => "folio-discount",
-        FolioItem::Payment(_) => "folio-payment",
-        FolioItem::Refund(_) if line.amount < 0 => "folio-refund-failed",
-        FolioItem::Refund(_) => "folio-refund",
-    };
-    text!(locale, key)
 }

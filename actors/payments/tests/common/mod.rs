@@ -70,7 +70,7 @@ pub fn euros(minor: i64) -> Money {
 pub fn payable(amount: Money) -> Payable {
     Payable {
         hotel_vat_id: Some("DE111111111".into()),
-        fee: 0,
+        adjustments: Vec::new(),
         other_rooms: Vec::new(),
         amount,
         hotel: hotel(),
@@ -88,13 +88,12 @@ pub fn payable(amount: Money) -> Payable {
         check_out: Date(20_802),
         nights: vec![(Date(20_800), amount.amount - 1), (Date(20_801), 1)],
         taxes: vec![TaxAmount {
-            nights: domain::TaxedNights::All,
             name: "VAT".into(),
             amount: 654,
             included: true,
             rate: Some(domain::Percent::from_basis_points(700)),
             base: 9_346,
-            is_tourist_tax: false,
+            ..TaxAmount::default()
         }],
         owner: "cli_partner".into(),
     }

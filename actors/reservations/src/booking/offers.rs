@@ -116,7 +116,7 @@ fn offers(
                     continue;
                 }
                 kept_nights::keep(&mut quote, found, over, hotel);
-                quote.discount = terms::discount_left(&found.as_quote(), &quote);
+                quote.discount = found.as_quote().discount_left(quote.fee_base());
             }
             offers.push(Offer { quote, sleeps: room_type.sleeps, rooms_left });
         }
@@ -184,6 +184,7 @@ fn quote(
         policy: common.check_in.policy(plan.cancellation),
         expires_at: common.now.plus_secs(OFFER_SECS),
         meal_plan: plan.meal_plan,
+        meal_amount: plan.meal_amount,
         taxes_at_hotel: common.taxes_at_hotel.clone(),
         children: common.children.to_vec(),
         nights_over: 0,

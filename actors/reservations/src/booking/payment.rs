@@ -156,6 +156,7 @@ pub(crate) fn refund_changed(turn: &mut Turn<'_, Reservations>, request: RefundC
         _ if request.amount.amount == 0 => {}
         RefundStatus::Pending => {}
         RefundStatus::Succeeded => record(&mut reservation, now, TimelineEvent::Refunded),
+        RefundStatus::Failed if request.sums.at_hotel > 0 => {}
         RefundStatus::Failed => record(&mut reservation, now, TimelineEvent::RefundFailed),
     }
     if reservation != before {

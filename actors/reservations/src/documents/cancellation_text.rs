@@ -19,7 +19,7 @@ pub(crate) fn text(locale: Locale, reservation: &Reservation, hotel: &Hotel, now
         Status::Cancelled => cancelled(locale, reservation, hotel),
         Status::NoShow => {
             let mut sentences = vec![text!(locale, "was-no-show"), fee(locale, reservation)];
-            sentences.extend(refund(locale, reservation));
+            sentences.extend(refunds(locale, reservation));
             sentences
         }
     };
@@ -52,7 +52,7 @@ fn cancelled(locale: Locale, reservation: &Reservation, hotel: &Hotel) -> Vec<St
     }];
     if reservation.was_paid() {
         sentences.push(fee(locale, reservation));
-        sentences.extend(refund(locale, reservation));
+        sentences.extend(refunds(locale, reservation));
     }
     sentences
 }
@@ -64,13 +64,15 @@ fn fee(locale: Locale, reservation: &Reservation) -> String {
     }
 }
 
-fn refund(locale: Locale, reservation: &Reservation) -> Option<String> {
-    let refund = reservation.refund()?;
-    let amount = amount(locale, reservation, refund.amount);
-    Some(match refund.status {
-        RefundStatus::Pending => text!(locale, "refund-pending", amount = amount),
-        RefundStatus::Succeeded => text!(locale, "refund-done", amount = amount),
-        RefundStatus::Failed => text!(locale, "refund-failed", amount = amount),
+fn refunds(locale: Locale, reservation: &Reservation) -> impl Iterator<Item = String> {
+    reservation.refunds().map(move |refund| {
+        let amount = amount(locale, reservation, refund.amount);
+        match refund.status {
+            RefundStatus::Pending => text!(locale, "refund-pending", amount = amount),
+            RefundStatus::Succeeded => text!(locale, "refund-done", amount = amount),
+            RefundStatus::Failed => text!(locale, "refund-failed", amount = amount),
+            RefundStatus::DueAtHotel => text!(locale, "refund-owed", amount = amount),
+        }
     })
 }
 

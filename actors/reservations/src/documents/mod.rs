@@ -98,12 +98,14 @@ pub fn data(
     };
     let lines: Vec<_> = quote.priced_nights().map(line).collect();
     let taxes: Vec<_> = quote.taxes.iter().map(guest_texts::tax_data).collect();
+    let taxes_at_hotel = quote.taxes_at_hotel.iter().filter(|_| reservation.status().takes_rooms());
     let taxes_at_hotel: Vec<_> =
-        quote.taxes_at_hotel.iter().map(|tax| json!({"name": tax.name, "amount": tax.amount})).collect();
+        taxes_at_hotel.map(|tax| json!({"name": tax.name, "amount": tax.amount})).collect();
     let ages: Vec<_> = quote.children.iter().map(u8::to_string).collect();
-    let refund = reservation.refund().map(
-        |refund| json!({"amount": refund.amount, "currency": currency, "status": refund.status.as_str()}),
-    );
+    let refunded: i64 = reservation.refunds().map(|refund| refund.amount).sum();
+    let refund = reservation
+        .refund()
+        .map(|refund| json!({"amount": refunded, "currency": currency, "status": refund.status.as_str()}));
     json!({
         "language": locale.tag(),
         "hotel": {
@@ -128,6 +130,7 @@ pub fn data(
             "meals": meals(locale, quote), "children": ages.join(", "),
         },
         "lines": lines,
+        "adjustment": quote.adjustment(),
         "taxes": taxes,
         "taxes_at_hotel": taxes_at_hotel,
         "total": {"amount": quote.total, "currency": currency},
@@ -156,8 +159,9 @@ fn language_name(tag: &str) -> &str {
     language::Language::of_tag(tag).map_or(tag, |language| language.english_name())
 }
 
-/// The cost of a change of the stay, for mails about it.
-pub(crate) fn change_data(locale: Locale, change: &StayChange) -> Value {
+/// The cost of a change of the stay, for mails about it. The amount due at the hotel includes the taxes that are paid there.
+pub(crate) fn change_data(locale: Locale, reservation: &Reservation, change: &StayChange) -> Value {
+    let change = &StayChange { due_at_hotel: reservation.totals().due, ..change.clone() };
     let money = |amount: i64| json!({"amount": amount, "currency": change.quote.currency.code()});
     json!({
         "paid": money(change.payable), "refund": money(change.refund), "penalty": money(change.penalty),

@@ -74,16 +74,20 @@ impl Posting {
         lines: &mut Vec<FolioLine>,
         quote: &Quote,
         fixed: &[Date],
-        taxes: Vec<TaxAmount>,
+        mut taxes: Vec<TaxAmount>,
         at_hotel: bool,
     ) {
-        for tax in taxes.into_iter().filter(|tax| (tax.amount, tax.base) != (0, 0)) {
+        taxes.retain(|tax| (tax.amount, tax.base) != (0, 0));
+        for tax in &taxes {
             let is_taxed = |(night, _): &(Date, i64)| {
                 !fixed.contains(night) && tax.nights.contains(*night, quote.stay.check_in())
             };
             let nights: Vec<_> = quote.priced_nights().filter(is_taxed).collect();
-            let weights: Vec<_> =
-                nights.iter().map(|(_, price)| if tax.rate.is_some() { *price } else { 1 }).collect();
+            let weight = |night: &(Date, i64)| match tax.rate {
+                Some(_) => tax.base_of_night(&taxes, *night, quote.meals(), quote.currency),
+                None => 1,
+            };
+            let weights: Vec<_> = nights.iter().map(weight).collect();
             let increment = if tax.included { 1 } else { quote.currency.rounding_increment() };
             let parts =
                 allocate(tax.amount, &weights, increment).into_iter().zip(allocate(tax.base, &weights, 1));

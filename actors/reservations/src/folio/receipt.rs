@@ -3,9 +3,10 @@
 use std::collections::BTreeMap;
 
 use contracts::payments::{NotPayable, Payable, rooms_text};
-use contracts::reservations::{FolioItem, FolioLine, Quote, Reservation, Status, StayChange};
-use domain::{Date, Hotel, Money, PaymentId};
+use contracts::reservations::{DiscountKind, FolioItem, FolioLine, Quote, Reservation, Status, StayChange};
+use domain::{Adjustment, Date, Hotel, Money, PaymentId};
 
+use super::Posting;
 use super::nights::price;
 
 /// The number of payments after which only the whole balance can be paid, so that a row does not grow without bound.
@@ -77,60 +78,72 @@ pub(crate) fn of_lost_payment(
 
 /// A payment of the folio's oldest charges that are unpaid: first those of the stay, then the taxes that are due at the hotel.
 fn of_folio(reservation: &Reservation, amount: i64, hotel: &Hotel) -> Payable {
-    let totals = reservation.totals();
-    let (mut nights, mut taxes, mut fee) = (BTreeMap::<Date, i64>::new(), Vec::new(), 0);
-    let mut left = amount;
+    let (folio, totals) = (&reservation.folio, reservation.totals());
+    let charges = folio.standing().map(|(_, line)| line.clone());
+    let charges = charges.filter(|line| line.item.is_charge() && !line.item.is_discount());
+    // Discounts count as paid, but a surcharge has to be paid.
+    let is_adjustment = |item: &FolioItem| *item == FolioItem::Discount(DiscountKind::Price);
+    let surcharge = folio.lines.iter().find(|line| is_adjustment(&line.item)).map(|line| FolioLine {
+        amount: folio.sum(is_adjustment),
+        taxes: folio.taxes(is_adjustment),
+        ..line.clone()
+    });
+    let charges: Vec<_> = charges.chain(surcharge).filter(|line| line.amount > 0).collect();
+    let (mut shares, mut left) = (Vec::new(), amount);
     for (at_hotel, due) in [(false, totals.due_for_stay), (true, totals.due - totals.due_for_stay)] {
-        let lines = reservation.folio.standing().map(|(_, line)| line);
-        let lines: Vec<&FolioLine> = lines
-            .filter(|line| line.item.is_charge() && !line.item.is_discount() && line.amount > 0)
-            .filter(|line| line.item.is_tax_at_hotel() == at_hotel)
-            .collect();
-        let mut settled = lines.iter().map(|line| line.amount).sum::<i64>() - due;
+        let lines = charges.iter().filter(|line| line.item.is_tax_at_hotel() == at_hotel);
+        let mut settled = lines.clone().map(|line| line.amount).sum::<i64>() - due;
         for line in lines {
-            let part = (line.amount - settled.max(0)).min(left);
+            let before = settled.max(0);
+            let part = (line.amount - before).min(left);
             settled -= line.amount;
             if part <= 0 {
                 continue;
             }
             left -= part;
-            let shares = line.taxes.iter().map(|tax| tax.share(part, line.amount)).collect();
-            let share = FolioLine { amount: part, taxes: shares, ..line.clone() };
-            match line.item {
-                FolioItem::Fee(_) => fee += part,
-                _ => *nights.entry(line.date).or_default() += price(&share),
+            // The parts of a line add up to its taxes.
+            let mut taxes = Vec::new();
+            for tax in &line.taxes {
+                tax.share(before + part, line.amount).add_to(&mut taxes, 1);
+                tax.share(before, line.amount).add_to(&mut taxes, -1);
             }
-            share.taxes.into_iter().for_each(|tax| tax.add_to(&mut taxes, 1));
+            shares.push(FolioLine { amount: part, taxes, ..line.clone() });
         }
     }
+    itemize(reservation, &shares, amount, hotel)
+}
+
+/// The amount that is owed for a change. The receipt has the difference that it makes to the folio.
+fn of_change(reservation: &Reservation, change: &StayChange, hotel: &Hotel) -> Payable {
+    let mut changed = reservation.clone();
+    let posting = Posting { now: reservation.updated_at, today: reservation.dates().check_in() };
+    posting.change(&mut changed, change);
+    let mut lines = changed.folio.lines[reservation.folio.lines.len()..].to_vec();
+    lines.retain(|line| !line.item.is_tax_at_hotel());
+    itemize(&changed, &lines, change.payable, hotel)
+}
+
+/// A payment of `amount` for these lines.
+fn itemize(reservation: &Reservation, lines: &[FolioLine], amount: i64, hotel: &Hotel) -> Payable {
+    let (mut nights, mut taxes, mut adjustments) = (BTreeMap::<Date, i64>::new(), Vec::new(), Vec::new());
+    for line in lines {
+        match line.item {
+            FolioItem::Fee(kind) => adjustments.push((Adjustment::Fee(kind), price(line))),
+            FolioItem::Discount(kind) => adjustments.push((Adjustment::Discount(kind), price(line))),
+            _ => *nights.entry(line.date).or_default() += price(line),
+        }
+        line.taxes.iter().for_each(|tax| tax.clone().add_to(&mut taxes, 1));
+    }
     // Only a payment that was lost can be for charges that are gone.
-    *nights.entry(reservation.dates().check_in()).or_default() += left;
+    *nights.entry(reservation.dates().check_in()).or_default() +=
+        amount - lines.iter().map(|line| line.amount).sum::<i64>();
+    taxes.retain(|tax| (tax.amount, tax.base) != (0, 0));
     Payable {
         amount: Money::new(amount, reservation.currency),
         nights: nights.into_iter().filter(|(_, price)| *price != 0).collect(),
         taxes,
-        fee,
+        adjustments,
         ..of_quote(reservation, &reservation.as_quote(), hotel)
-    }
-}
-
-/// The amount that is owed for a change. The receipt has the nights and taxes whose price differs, with the difference.
-fn of_change(reservation: &Reservation, change: &StayChange, hotel: &Hotel) -> Payable {
-    let (old, new) = (&reservation.as_quote(), &change.quote);
-    let mut nights: BTreeMap<Date, i64> = new.priced_nights().collect();
-    for (night, price) in old.priced_nights() {
-        *nights.entry(night).or_default() -= price;
-    }
-    let mut taxes = new.taxes.clone();
-    for tax in &old.taxes {
-        tax.clone().add_to(&mut taxes, -1);
-    }
-    Payable {
-        amount: Money::new(change.payable, new.currency),
-        nights: nights.into_iter().filter(|(_, difference)| *difference != 0).collect(),
-        taxes: taxes.into_iter().filter(|tax| tax.amount != 0).collect(),
-        fee: change.penalty,
-        ..of_quote(reservation, new, hotel)
     }
 }
 
@@ -154,7 +167,7 @@ fn of_quote(reservation: &Reservation, quote: &Quote, hotel: &Hotel) -> Payable 
         taxes: quote.taxes.clone(),
         owner: reservation.owner.subject().into_owned(),
         hotel_vat_id: hotel.vat_id.clone(),
-        fee: 0,
+        adjustments: Vec::new(),
         other_rooms: (quote.stay.nights())
             .filter_map(|night| {
                 reservation.other_rooms_on(night).map(|(rooms, name)| (night, rooms_text(rooms, name)))

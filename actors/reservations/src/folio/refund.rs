@@ -56,7 +56,7 @@ pub(crate) fn refund_overpayment(
 /// The taxes in a refund of `amount` for the lines after the first `since`. Tourist taxes come first: they are no part of a fee.
 fn credited_taxes(folio: &Folio, since: usize, amount: i64) -> Vec<TaxAmount> {
     let posted = Folio { lines: folio.lines[since..].to_vec() };
-    let is_price = |item: &FolioItem| item.is_in_total() || item.is_discount();
+    let is_price = |item: &FolioItem| item.is_charge() && !item.is_tax_at_hotel();
     let (given_up, taxes) = (-posted.sum(is_price), posted.taxes(is_price));
     let tourist = -taxes.iter().filter(|tax| tax.is_tourist_tax).map(|tax| tax.amount).sum::<i64>();
     let first = amount.min(tourist);

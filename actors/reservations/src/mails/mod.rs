@@ -164,7 +164,7 @@ impl ReservationEffects {
         let mut data = documents::data(&self.links, reservation, hotel, &link, reservation.updated_at);
         data["booking"]["meals"] = documents::meals(locale, &reservation.as_quote()).into();
         if let (Occasion::StayChanged { .. }, Some(change)) = (occasion, &reservation.changes.latest) {
-            data["change"] = documents::change_data(locale, change);
+            data["change"] = documents::change_data(locale, reservation, change);
         }
         let parts = self.templates.of_mail(locale, &data);
         let render = |name: &str| parts.render(name).map_err(|error| MailError::Permanent(error.to_string()));

@@ -1,8 +1,8 @@
 //! Folios in responses.
 
 use api_types::{Balance, Tax};
-use contracts::payments::rooms_text;
-use contracts::reservations::{self, FeeKind, FolioItem, Reservation};
+use contracts::reservations::{self, FolioItem, Reservation};
+use guest_texts::Locale;
 use poem_openapi::{Enum, Object};
 
 /// The account of a reservation.
@@ -65,25 +65,19 @@ impl From<Reservation> for Folio {
 
 impl FolioLine {
     fn new((number, line): (u32, reservations::FolioLine)) -> Self {
-        let (kind, description) = match &line.item {
-            FolioItem::RoomNight { room_name, rooms } => {
-                (FolioLineKind::RoomNight, rooms_text(*rooms, room_name))
-            }
-            FolioItem::Tax { name, .. } => (FolioLineKind::Tax, name.clone()),
-            FolioItem::Fee(FeeKind::Change) => (FolioLineKind::Fee, "Change fee".to_owned()),
-            FolioItem::Fee(FeeKind::Cancellation) => (FolioLineKind::Fee, "Cancellation fee".to_owned()),
-            FolioItem::Fee(FeeKind::NoShow) => (FolioLineKind::Fee, "No-show fee".to_owned()),
-            FolioItem::Fee(FeeKind::EarlyDeparture) => (FolioLineKind::Fee, "Early departure fee".to_owned()),
-            FolioItem::Discount(_) => (FolioLineKind::Discount, "Discount".to_owned()),
-            FolioItem::Payment(_) => (FolioLineKind::Payment, "Payment".to_owned()),
-            FolioItem::Refund(_) if line.amount < 0 => (FolioLineKind::Refund, "Refund failed".to_owned()),
-            FolioItem::Refund(_) => (FolioLineKind::Refund, "Refund".to_owned()),
+        let kind = match &line.item {
+            FolioItem::RoomNight { .. } => FolioLineKind::RoomNight,
+            FolioItem::Tax { .. } => FolioLineKind::Tax,
+            FolioItem::Fee(_) => FolioLineKind::Fee,
+            FolioItem::Discount(_) => FolioLineKind::Discount,
+            FolioItem::Payment(_) => FolioLineKind::Payment,
+            FolioItem::Refund(_) => FolioLineKind::Refund,
         };
         Self {
             number,
             kind,
             date: api_types::date(line.date),
-            description,
+            description: guest_texts::folio_text(Locale::DEFAULT, &line.item, line.amount),
             amount: line.amount,
             net_amount: line.amount - line.taxes.iter().map(|tax| tax.amount).sum::<i64>(),
             paid_at_hotel: (kind == FolioLineKind::Tax).then(|| line.item.is_tax_at_hotel()),

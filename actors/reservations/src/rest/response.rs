@@ -147,10 +147,13 @@ fn taxes_at_hotel(quote: &Quote) -> Option<Vec<TaxAtHotel>> {
 #[derive(Debug, Clone, Object)]
 #[oai(rename = "ReservationRefund")]
 pub struct RefundResponse {
-    /// The amount that failed, else the amount that is pending, else all that was refunded.
+    /// The sum of the refunds with this `status`.
     pub amount: Money,
-    /// `pending`, `succeeded` or `failed`. After a failure, staff has to act: see `attention` of the payment.
+    /// The first of `failed`, `due_at_hotel`, `pending` and `succeeded` that a refund has. The hotel pays out refunds of payments
+    /// that it has taken itself. For these and after a failure, staff has to act: see `attention` of the payment.
     pub status: String,
+    /// The sum of all refunds, whatever their status is.
+    pub total: Money,
 }
 
 /// Who cancelled a reservation.
@@ -226,6 +229,9 @@ pub struct ReservationResponse {
     pub nightly: Vec<Nightly>,
     /// Mandatory taxes and fees.
     pub taxes: Vec<Tax>,
+    /// The amount by which staff has adjusted the price of the nights to keep an older one. Negative for a discount.
+    #[oai(skip_serializing_if_is_none)]
+    pub price_adjustment: Option<Balance>,
     /// The total price.
     pub total: Money,
     /// The taxes that guests pay at the hotel. They are not part of the total. Omitted if there are none.
@@ -286,12 +292,14 @@ impl ReservationResponse {
         let hold_expires_at = reservation.hold_expires_at().map(Into::into);
         let (status, cancelled_by) = (reservation.status(), reservation.cancelled_by().map(Into::into));
         let stays = stays(&reservation);
+        let refund_total = reservation.refunds().map(|refund| refund.amount).sum();
         let nightly = nightly(&quote, |date| Some(reservation.nights_on(date).next()?.room_type));
         let Reservation { id, guest, details, .. } = reservation;
         let money = |amount| Money::new(amount, quote.currency);
         let refund = refund.map(|refund| RefundResponse {
             amount: money(refund.amount),
             status: refund.status.as_str().to_owned(),
+            total: money(refund_total),
         });
         Self {
             id: id.to_string(),
@@ -317,6 +325,8 @@ impl ReservationResponse {
             stays,
             nightly,
             taxes: quote.taxes.iter().cloned().map(Tax::from).collect(),
+            price_adjustment: (quote.adjustment() != 0)
+                .then(|| Balance::new(quote.adjustment(), quote.currency)),
             total: money(quote.total),
             taxes_at_hotel: taxes_at_hotel(&quote),
             cancellation,

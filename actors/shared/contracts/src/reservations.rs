@@ -43,10 +43,9 @@ pub use details::{
     DetailsChange, GuestDetails, INVOICE_ADDRESS_CHARS_MAX, INVOICE_NAME_CHARS_MAX, InvoiceAddress,
     VAT_ID_CHARS_MAX,
 };
+pub use domain::{DiscountKind, FeeKind};
 pub use find::{AddNote, FindReservations, ListNotes, NOTE_CHARS_MAX, NOTES_MAX, Note};
-pub use folio::{
-    DiscountKind, FeeKind, Folio, FolioItem, FolioLine, ReceivedPayment, Refund, RefundStatus, Totals,
-};
+pub use folio::{Folio, FolioItem, FolioLine, ReceivedPayment, Refund, RefundStatus, Totals};
 pub use hold::{Cancel, GetReservation, GetReservationByLink, Hold, Modify};
 pub use hotel::{
     AddRoomType, GetHotel, GetManagedHotel, IMPORT_MAX, ImportHotels, Imported, ListManagedHotels,

@@ -6,6 +6,7 @@
 //!
 //! Deliberately absent: requests between services (see `contracts`), I/O, and REST types (see `api-types`).
 
+mod adjustment;
 mod date;
 mod hotel;
 mod id;
@@ -18,6 +19,7 @@ pub mod text;
 mod time_of_day;
 pub mod tourist_tax;
 
+pub use adjustment::{Adjustment, DiscountKind, FeeKind};
 pub use date::{Date, StayDates, StayError};
 pub use hotel::{Cancellation, Hotel, HotelTimes, RatePlan, RoomType, Season};
 pub use id::{

@@ -96,6 +96,9 @@ pub struct TaxAmount {
     /// Whether it is owed only for nights stayed. Such a tax is never part of a fee.
     pub is_tourist_tax: bool,
     pub nights: TaxedNights,
+    /// [`TaxRule::base`].
+    pub due_on: TaxBase,
+    pub applies_to: PricePart,
 }
 
 /// The nights of a stay for which a tax is due. Stored: variants are only appended.
@@ -133,6 +136,27 @@ impl TaxAmount {
     pub fn share(&self, part: i64, whole: i64) -> Self {
         let of = |amount: i64| half_up(i128::from(amount) * i128::from(part), whole.max(1).into()) as i64;
         Self { amount: of(self.amount), base: of(self.base), ..self.clone() }
+    }
+
+    /// The amount on which it is due for one night, in minor units. `all` has the taxes of the stay in their order, and `meals` is
+    /// the part of the night's price that is for meals.
+    pub fn base_of_night(&self, all: &[Self], night: (Date, i64), meals: i64, currency: Currency) -> i64 {
+        let rules: Vec<_> = all.iter().filter_map(Self::rule).collect();
+        if rules.iter().all(TaxRule::is_flat) {
+            return night.1;
+        }
+        let is_own = |tax: &TaxAmount| tax.is_same_tax(self) && tax.applies_to == self.applies_to;
+        taxes(&rules, &[night], meals, currency).into_iter().find(is_own).map_or(0, |tax| tax.base)
+    }
+
+    /// The rule that it was calculated with; `None` for a tax with an amount for each person.
+    fn rule(&self) -> Option<TaxRule> {
+        let (valid_from, valid_until) = match self.nights {
+            TaxedNights::Between(first, last) => (first, last),
+            TaxedNights::All | TaxedNights::First(_) => (None, None),
+        };
+        let rule = TaxRule::new(&self.name, self.rate?, self.included);
+        Some(TaxRule { base: self.due_on, applies_to: self.applies_to, valid_from, valid_until, ..rule })
     }
 
     /// Adds it, times `factor`, to the sum of the same tax and rate.
@@ -240,6 +264,8 @@ impl Line<'_> {
                 (None, None) => TaxedNights::All,
                 (first, last) => TaxedNights::Between(first, last),
             },
+            due_on: self.rule.base,
+            applies_to: self.rule.applies_to,
         }
     }
 }

@@ -10,12 +10,14 @@
 //! Deliberately absent: mails to hotels, which are in English; the texts of pages, which belong to `ui`.
 
 mod details;
+mod folio;
 mod format;
 mod mails;
 mod taxes;
 mod texts;
 
 pub use details::{add_details, with_details};
+pub use folio::{folio_key, folio_text};
 pub use format::{amount, instant};
 pub use language::{Locale, Value};
 pub use mails::{MailParts, MailTemplates};

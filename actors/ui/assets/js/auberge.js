@@ -88,8 +88,9 @@
   if (hotels.length) for (const type of ["pointerover", "pointerleave", "focusin", "focusout"]) document.documentElement.addEventListener(type, highlight);
 
   // Countdown in minutes, and in seconds during the last two minutes.
-  for (const box of all("[data-until]")) {
-    const until = Number(box.dataset.until), label = box.querySelector("span"), running = box.dataset.running;
+  for (const box of all("[data-left]")) {
+    // The browser's clock may be wrong, and so it only measures the time since the page was loaded.
+    const until = Date.now() + Number(box.dataset.left), label = box.querySelector("span"), running = box.dataset.running;
     // `12 minutes` in the language of the page, with the digits of its other numbers.
     const time = (number, unit) => new Intl.NumberFormat(language, { style: "unit", unit, unitDisplay: "long", numberingSystem: "latn" }).format(number).replace(language === "ja" ? " " : "", "");
     const tick = () => {

@@ -48,7 +48,7 @@ pub(crate) fn parse_amount(locale: Locale, text: &str, digits: u32) -> Option<Bo
         .collect();
     let symbol = |letter: char| !letter.is_ascii_digit() && !"+-−.,".contains(letter);
     let number = compact.trim_matches(symbol);
-    let (whole, decimals) = match decimal_separator(locale, number) {
+    let (whole, decimals) = match decimal_separator(locale, number, digits) {
         Some(at) => (&number[..at], &number[at + 1..]),
         None => (number, ""),
     };
@@ -56,6 +56,10 @@ pub(crate) fn parse_amount(locale: Locale, text: &str, digits: u32) -> Option<Bo
     let digits_only = |text: &str| text.bytes().all(|byte| byte.is_ascii_digit());
     let is_empty = whole.is_empty() && decimals.is_empty();
     if is_empty || !digits_only(decimals) || whole.len() + decimals.len() > DIGITS_MAX {
+        return None;
+    }
+    // Probably thousands in another language, so it is not read as 1.20.
+    if digits == 2 && decimals.ends_with('0') && looks_grouped(number) {
         return None;
     }
     let kept = decimals.len().min(digits as usize);
@@ -75,21 +79,24 @@ fn ascii_digit(letter: char) -> char {
 }
 
 /// Where the decimals of a number begin.
-fn decimal_separator(locale: Locale, number: &str) -> Option<usize> {
+fn decimal_separator(locale: Locale, number: &str, digits: u32) -> Option<usize> {
     let last = number.rfind(['.', ','])?;
     let separator = number[last..].chars().next()?;
     let count = number.matches(['.', ',']).count();
     let same = number.matches(separator).count();
     let point = language::decimal_separator(locale);
     let is_decimal = match (count, same) {
-        (1, _) => {
-            let grouped = number.len() - last == 4 && (1..=3).contains(&last) && !number.starts_with('0');
-            separator == point || !grouped
-        }
+        (1, _) => (separator == point && digits > 0) || !looks_grouped(number),
         // `1,200.50`: the last separator occurs once. `1.200.000`: it groups.
         (_, same) => same == 1,
     };
     is_decimal.then_some(last)
+}
+
+/// Whether a number has one separator, which could be that of thousands.
+fn looks_grouped(number: &str) -> bool {
+    let groups: Vec<_> = number.split(['.', ',']).map(str::len).collect();
+    matches!(groups[..], [1..=3, 3]) && !number.starts_with('0')
 }
 
 /// The digits of a whole number, with or without separators between groups of three.
@@ -173,11 +180,14 @@ mod tests {
             ("de", "1.200", 2, Some(120_000)),
             ("de", "94,760", 3, Some(94_760)),
             ("de", "0.500", 2, Some(50)),
+            // Unless the currency has no decimals. With two, `1.200` is more likely a mistake than 1.20.
+            ("en", "100.000", 0, Some(100_000)),
+            ("en", "1.200", 2, None),
             ("en", "10000", 0, Some(10_000)),
             ("ja", "１５０００", 0, Some(15_000)),
             ("ar", "٢٠٠", 2, Some(20_000)),
             ("en", "200.00", 0, Some(200)),
-            ("en", "200.500", 2, Some(20_050)),
+            ("en", "1200.500", 2, Some(120_050)),
             ("en", "", 2, None),
             ("en", "€", 2, None),
             ("en", ".", 2, None),

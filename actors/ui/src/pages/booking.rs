@@ -218,16 +218,17 @@ fn cancelled_text(locale: Locale, reservation: &Reservation) -> String {
     who.into_iter().chain([what]).collect::<Vec<_>>().join(" ")
 }
 
-fn refund(locale: Locale, reservation: &Reservation) -> Option<String> {
-    let refund = reservation.refund()?;
-    let key = match refund.status {
-        RefundStatus::Pending => "refund-pending",
-        RefundStatus::Succeeded => "refund-done",
-        RefundStatus::Failed if pays_at_hotel(reservation) => "refund-owed",
-        RefundStatus::Failed => "refund-failed",
-    };
-    let amount = money(locale, Money::new(refund.amount, reservation.currency));
-    Some(text!(locale, key, amount = amount))
+fn refund(locale: Locale, reservation: &Reservation) -> String {
+    let sentences = reservation.refunds().map(|refund| {
+        let key = match refund.status {
+            RefundStatus::Pending => "refund-pending",
+            RefundStatus::Succeeded => "refund-done",
+            RefundStatus::DueAtHotel => "refund-owed",
+            RefundStatus::Failed => "refund-failed",
+        };
+        text!(locale, key, amount = money(locale, Money::new(refund.amount, reservation.currency)))
+    });
+    locale.language.join_sentences(&sentences.collect::<Vec<_>>())
 }
 
 fn next(context: &PageContext, reservation: &Reservation, hotel: &HotelView) -> Vec<String> {

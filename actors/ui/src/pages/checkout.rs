@@ -202,7 +202,7 @@ pub(super) fn countdown(
         "text": text!(locale, running, time = time),
         // The script replaces the braces and their content.
         "running": text!(locale, running, time = "{time}"),
-        "until": until.millis(), "expired": text!(locale, expired),
+        "left": until.millis() - now.millis(), "expired": text!(locale, expired),
     })
 }
 

@@ -42,7 +42,7 @@ pub(super) struct Guest {
 
 #[derive(Debug, Deserialize)]
 struct Refund {
-    amount: Money,
+    total: Money,
     status: String,
 }
 
@@ -148,7 +148,7 @@ impl Stored {
             paid: self.paid.text(),
             balance: self.balance.text(),
             hold_expires_at: self.hold_expires_at,
-            refund: self.refund.map(|refund| format!("{} ({})", refund.amount.text(), refund.status)),
+            refund: self.refund.map(|refund| format!("{} ({})", refund.total.text(), refund.status)),
         }
     }
 }

@@ -58,9 +58,7 @@ fn untouched(quote: &Quote, reservation: &Reservation, booked: &Quote, hotel: &H
     let is_same_party = (quote.guests, &quote.children) == (booked.guests, &booked.children);
     // A limit of nights counts from check-in.
     let is_same_arrival = quote.stay.check_in() == booked.stay.check_in();
-    if (has_tax_per_person && !(is_same_party && is_same_arrival))
-        || (meals(quote, hotel) > 0 && !is_same_party)
-    {
+    if (has_tax_per_person && !(is_same_party && is_same_arrival)) || (quote.meals() > 0 && !is_same_party) {
         return Vec::new();
     }
     let is_untouched = |(date, price): &(Date, i64)| {
@@ -71,14 +69,6 @@ fn untouched(quote: &Quote, reservation: &Reservation, booked: &Quote, hotel: &H
     quote.priced_nights().skip(quote.nights_over.into()).filter(is_untouched).map(|(date, _)| date).collect()
 }
 
-/// The part of a night's price that is for the meals of all guests.
-fn meals(quote: &Quote, hotel: &Hotel) -> i64 {
-    let mut plans = hotel.room_types.iter().flat_map(|room_type| &room_type.rate_plans);
-    plans
-        .find(|plan| plan.id == quote.rate_plan)
-        .map_or(0, |plan| plan.meal_amount.saturating_mul(quote.guests.into()))
-}
-
 /// The taxes of some nights: those in the total, and those that are paid at the hotel.
 struct Taxes([Vec<TaxAmount>; 2]);
 
@@ -86,8 +76,7 @@ impl Taxes {
     /// By the hotel's current rules, for the quote's own rate plan and guests.
     fn of(quote: &Quote, nights: impl Fn(Date) -> bool, hotel: &Hotel) -> Self {
         let priced = quote.priced_nights().filter(|(night, _)| nights(*night));
-        let percentages =
-            pricing::price_stay(priced, 1, meals(quote, hotel), &hotel.taxes, hotel.currency).taxes;
+        let percentages = pricing::price_stay(priced, 1, quote.meals(), &hotel.taxes, hotel.currency).taxes;
         let of_first = |nights| {
             let people = Occupancy { nights, guests: quote.guests, children: &quote.children };
             Self(

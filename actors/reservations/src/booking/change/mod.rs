@@ -182,7 +182,7 @@ fn take_effect(
     turn.remove(&BY_HOTEL, &place(reservation));
     let ends_earlier = change.quote.stay.check_out() < reservation.dates().check_out();
     let (posting, since) = (Posting::at(turn, reservation, now), reservation.folio.lines.len());
-    terms::post(reservation, &change, posting);
+    posting.change(reservation, &change);
     if let Some(payment) = change.payment {
         posting.payment(reservation, payment, change.payable);
     }

@@ -6,7 +6,7 @@
 //! fee.
 
 use contracts::reservations::{
-    CancelledBy, ChangeStatus, DiscountKind, FeeKind, InvalidField, Policy, PreviewChange, Quote, Refusal,
+    CancelledBy, ChangeStatus, DiscountKind, InvalidField, Policy, PreviewChange, Quote, Refusal,
     Reservation, Status, StayChange, TimelineEvent,
 };
 use domain::{Date, StayDates};
@@ -47,7 +47,7 @@ pub(crate) fn terms(
         return Err(Refusal::NothingChanges);
     }
     quote.policy = policy(reservation, &quote, by_hotel, now);
-    quote.discount = discount_left(old, &quote);
+    quote.discount = old.discount_left(quote.fee_base());
     let lapsed = old.discount - quote.discount;
     let cheaper = old.fee_base() - quote.fee_base() - lapsed;
     let pays_later =
@@ -58,13 +58,15 @@ pub(crate) fn terms(
         }
         // Nothing is paid yet: the new total is.
         Status::Held => return Ok(preview(old.total, quote)),
-        Status::Confirmed | Status::CheckedIn if keep_price => cheaper.max(0),
+        Status::Confirmed | Status::CheckedIn if keep_price => 0,
         Status::Confirmed | Status::CheckedIn if by_hotel => {
             let difference = cheaper.max(0);
             checked_fee(reservation, penalty, difference, InvalidField::FeeAboveDifference { difference })?
         }
         Status::Confirmed => {
             check_guests_change(reservation, &quote, pays_later, now)?;
+            // A surcharge that a dearer stay uses up is not given up.
+            let lapsed = if quote.fee_base() < old.fee_base() { lapsed } else { 0 };
             reservation.fee_for((given_up(old, &quote) - lapsed).max(0), now)
         }
         status @ (Status::CheckedIn
@@ -75,47 +77,22 @@ pub(crate) fn terms(
             return Err(Refusal::WrongStatus { status });
         }
     };
-    let granted = if keep_price { (-cheaper).max(0) } else { 0 };
+    let granted = if keep_price { -cheaper } else { 0 };
     quote.discount += granted;
     let goodwill = reservation.folio.discount(DiscountKind::Goodwill);
-    let discount = granted - lapsed - (cheaper - fee).clamp(0, goodwill.max(0));
+    let discount = granted - lapsed - (cheaper + granted - fee).clamp(0, goodwill.max(0));
     let mut change = StayChange { penalty: fee, discount, ..preview(old.total, quote) };
     if !by_hotel && !pays_later {
         change.payable = change.difference().max(0);
     }
     let mut changed = reservation.clone();
-    post(&mut changed, &change, Posting { now, today: old.stay.check_in() });
+    Posting { now, today: old.stay.check_in() }.change(&mut changed, &change);
     let totals = changed.totals();
     Ok(StayChange {
         refund: totals.refundable,
         due_at_hotel: (totals.due_for_stay - change.payable).max(0),
         ..change
     })
-}
-
-/// The discount on the price after a change. A cheaper stay uses it up first: otherwise a guest could take a free upgrade, and
-/// change back for a refund.
-pub(crate) fn discount_left(old: &Quote, new: &Quote) -> i64 {
-    (old.discount - (old.fee_base() - new.fee_base()).max(0)).max(0)
-}
-
-/// Gives a reservation the new stay, and its folio the difference.
-pub(super) fn post(reservation: &mut Reservation, change: &StayChange, posting: Posting) {
-    let quote = &change.quote;
-    // The stay may have changed since the offer.
-    let before = reservation.as_quote();
-    let is_as_before =
-        |night: &(Date, i64)| before.rooms == quote.rooms && before.priced_nights().any(|old| old == *night);
-    let untouched = quote
-        .priced_nights()
-        .filter(|night| quote.untouched_nights.contains(&night.0) && is_as_before(night));
-    let kept: Vec<Date> =
-        quote.stay.nights().take(quote.nights_over.into()).chain(untouched.map(|(date, _)| date)).collect();
-    reservation.accept(quote);
-    posting.nights(reservation, &kept);
-    posting.fee(&mut reservation.folio, FeeKind::Change, change.penalty);
-    posting.discount(&mut reservation.folio, DiscountKind::Price, change.discount.max(0));
-    posting.use_up_discounts(&mut reservation.folio, -change.discount);
 }
 
 fn check_guests_change(

@@ -1,6 +1,6 @@
 //! The amount due for a reservation.
 
-use domain::{Date, HotelId, Money, PaymentId};
+use domain::{Adjustment, Date, HotelId, Money, PaymentId};
 use protocol::{Access, Request, Route};
 use serde::{Deserialize, Serialize};
 
@@ -34,8 +34,8 @@ pub struct Payable {
     pub owner: String,
     /// The VAT id, or another tax number, of the hotel.
     pub hotel_vat_id: Option<String>,
-    /// The part of the amount that is for fees, in minor units.
-    pub fee: i64,
+    /// The fees and discounts in the amount, in minor units and without the taxes that are added.
+    pub adjustments: Vec<(Adjustment, i64)>,
     /// The nights that were spent in other rooms, each with its [`rooms_text`].
     pub other_rooms: Vec<(Date, String)>,
 }

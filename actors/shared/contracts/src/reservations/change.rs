@@ -24,7 +24,7 @@ pub struct ChangeStay {
     pub penalty: Option<Money>,
     /// The admission of rooms that are held until they are paid. See [`super::Hold`].
     pub admission: Option<AdmissionId>,
-    /// For the hotel, in place of `penalty`: a fee or a discount makes up for the difference. Tourist taxes follow the new stay.
+    /// For the hotel, in place of `penalty`: a price adjustment makes up for the difference. Tourist taxes follow the new stay.
     pub keep_price: bool,
 }
 
@@ -95,8 +95,8 @@ pub struct StayChange {
     pub expires_at: Option<Timestamp>,
     /// The payment that is open or has succeeded.
     pub payment: Option<PaymentId>,
-    /// The discount that the hotel grants to keep the old price. Negative: the part of an earlier discount that a cheaper stay
-    /// uses up instead of being refunded.
+    /// The discount that the hotel grants to keep the old price. Negative: a surcharge that keeps it, or the part of an earlier
+    /// discount that a cheaper stay uses up instead of being refunded.
     pub discount: i64,
 }
 

@@ -1,6 +1,6 @@
 //! The folio: the account of a confirmed reservation. Everything that states an amount reads [`Reservation::totals`].
 
-use domain::{Date, PaymentId, TaxAmount};
+use domain::{Adjustment, Date, DiscountKind, FeeKind, PaymentId, TaxAmount};
 use protocol::Timestamp;
 use serde::{Deserialize, Serialize};
 
@@ -42,30 +42,13 @@ pub enum FolioItem {
         name: String,
         at_hotel: bool,
     },
+    /// It has its share of the taxes of the nights that it replaces.
     Fee(FeeKind),
-    /// Negative if it is granted, and positive if a cheaper stay uses it up.
+    /// Negative if it is granted. Positive if a cheaper stay uses it up, or keeps its old price.
     Discount(DiscountKind),
     Payment(PaymentId),
     /// Positive while the money is on its way or has arrived, and negative if it has come back.
     Refund(PaymentId),
-}
-
-/// The reason for a fee. Stored: variants are only appended.
-#[derive(Debug, Clone, Copy, PartialEq, Eq, Serialize, Deserialize)]
-pub enum FeeKind {
-    Change,
-    Cancellation,
-    NoShow,
-    EarlyDeparture,
-}
-
-/// The reason for a discount. Stored: variants are only appended.
-#[derive(Debug, Clone, Copy, PartialEq, Eq, Serialize, Deserialize)]
-pub enum DiscountKind {
-    /// Staff kept the old price for a dearer stay. Fees are a share of the price that is left.
-    Price,
-    /// Staff refunded money that was not owed. It lowers no fee.
-    Goodwill,
 }
 
 /// A payment that has succeeded, with its refunds. Amounts are in minor units.
@@ -89,6 +72,8 @@ pub enum RefundStatus {
     Succeeded,
     /// The bank could not refund the money, possibly after the refund had succeeded. Staff has to resolve it.
     Failed,
+    /// The hotel has taken the payment itself, and has not paid the refund out yet.
+    DueAtHotel,
 }
 
 impl RefundStatus {
@@ -98,14 +83,15 @@ impl RefundStatus {
             Self::Pending => "pending",
             Self::Succeeded => "succeeded",
             Self::Failed => "failed",
+            Self::DueAtHotel => "due_at_hotel",
         }
     }
 }
 
-/// The state of a reservation's refunds.
+/// The refunds of a reservation that have one status.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, Serialize, Deserialize)]
 pub struct Refund {
-    /// Minor units: the failed amount, else the pending amount, else the refunded total.
+    /// In minor units.
     pub amount: i64,
     pub status: RefundStatus,
 }
@@ -129,6 +115,15 @@ pub struct Totals {
     pub fee_max: i64,
 }
 
+impl From<Adjustment> for FolioItem {
+    fn from(adjustment: Adjustment) -> Self {
+        match adjustment {
+            Adjustment::Fee(kind) => Self::Fee(kind),
+            Adjustment::Discount(kind) => Self::Discount(kind),
+        }
+    }
+}
+
 impl FolioItem {
     /// Whether it is the price or a tax of a night.
     pub const fn is_of_night(&self) -> bool {
@@ -143,6 +138,11 @@ impl FolioItem {
     /// Whether it is part of the reservation's total: a night, or a tax that is not paid at the hotel.
     pub const fn is_in_total(&self) -> bool {
         self.is_of_night() && !self.is_tax_at_hotel()
+    }
+
+    /// Whether it is part of the total, or adjusts it.
+    pub const fn is_in_price(&self) -> bool {
+        self.is_in_total() || matches!(self, Self::Discount(DiscountKind::Price))
     }
 
     pub const fn is_discount(&self) -> bool {
@@ -165,7 +165,7 @@ impl Folio {
         self.sum(|_| true)
     }
 
-    /// The discounts of a kind that are left, as a positive amount.
+    /// The discounts of a kind that are left, as a positive amount. A surcharge is negative.
     pub fn discount(&self, kind: DiscountKind) -> i64 {
         -self.sum(|item| *item == FolioItem::Discount(kind))
     }
@@ -276,25 +276,34 @@ impl Reservation {
         self.shown_payments().map(|payment| payment.refunds.refunded).sum()
     }
 
-    /// The state of the refunds; `None` if there are none. A refund that waits for the end of the hotel's day is pending.
-    pub fn refund(&self) -> Option<Refund> {
-        let (mut failed, mut pending) = (0, self.refund_due_at().map_or(0, |_| self.totals().refundable));
+    /// The refunds by status, the most urgent first. A refund that waits for the end of the hotel's day is pending.
+    pub fn refunds(&self) -> impl Iterator<Item = Refund> {
+        let (mut failed, mut at_hotel) = (0, 0);
+        let mut pending = self.refund_due_at().map_or(0, |_| self.totals().refundable);
         for payment in self.shown_payments() {
-            failed += payment.refunds.failed;
+            *(if payment.refunds.at_hotel > 0 { &mut at_hotel } else { &mut failed }) +=
+                payment.refunds.failed;
             pending += payment.given_back() - payment.refunds.refunded - payment.refunds.failed;
         }
         let states = [
             (failed, RefundStatus::Failed),
+            (at_hotel, RefundStatus::DueAtHotel),
             (pending, RefundStatus::Pending),
             (self.refunded(), RefundStatus::Succeeded),
         ];
-        states.into_iter().find(|(amount, _)| *amount > 0).map(|(amount, status)| Refund { amount, status })
+        states.into_iter().filter(|(amount, _)| *amount > 0).map(|(amount, status)| Refund { amount, status })
     }
 
-    /// The price of the nights from `date` on, without tourist taxes and less the discount on the price: the most that an early
-    /// departure can cost.
+    /// The first of [`Self::refunds`].
+    pub fn refund(&self) -> Option<Refund> {
+        self.refunds().next()
+    }
+
+    /// The price of the nights from `date` on, without tourist taxes and less the discount that lapses with them: the most that an
+    /// early departure can cost.
     pub fn price_from(&self, date: Date) -> i64 {
-        (self.folio.nights_from(date) - self.folio.discount(DiscountKind::Price)).max(0)
+        let (nights, booked) = (self.folio.nights_from(date), self.as_quote());
+        nights - booked.discount + booked.discount_left(booked.fee_base() - nights)
     }
 
     /// The fee of the cancellation policy at `now` for giving up nights of this price, as far as it is paid.

@@ -104,6 +104,8 @@ pub struct Quote {
     pub expires_at: Timestamp,
     /// The meals in the price, if the hotel states them.
     pub meal_plan: Option<MealPlan>,
+    /// The part of a night's price that is for the meals of one guest, in minor units.
+    pub meal_amount: i64,
     /// Taxes that are paid at the hotel. They are not part of the total.
     pub taxes_at_hotel: Vec<TaxAmount>,
     /// The age of each child at the time of the stay.
@@ -114,6 +116,7 @@ pub struct Quote {
     /// Only in an offer for a change: the later nights that it does not touch. They keep their taxes, even if the hotel has changed these.
     pub untouched_nights: Vec<Date>,
     /// Only for a reservation and the offers for its change: the part of `total` that staff has waived by keeping an older price.
+    /// Negative if that price was higher.
     pub discount: i64,
 }
 
@@ -126,6 +129,31 @@ impl Quote {
     /// The nights with their prices.
     pub fn priced_nights(&self) -> impl Iterator<Item = (Date, i64)> {
         self.stay.nights().zip(self.nightly.iter().copied())
+    }
+
+    /// The part of a night's price that is for the meals of all guests, in minor units.
+    pub fn meals(&self) -> i64 {
+        self.meal_amount.saturating_mul(self.guests.into())
+    }
+
+    /// The part of the total that is neither for nights nor for taxes. Only [`Reservation::price`](super::Reservation::price) has one.
+    pub fn adjustment(&self) -> i64 {
+        let added = self.taxes.iter().filter(|tax| !tax.included).map(|tax| tax.amount);
+        self.total - self.nightly.iter().copied().chain(added).sum::<i64>()
+    }
+
+    /// The discount after a change to a stay with this [`Self::fee_base`]. A change in its direction uses it up first: otherwise a
+    /// guest could take a free upgrade, and change back for a refund. A surcharge shrinks with the stay.
+    pub fn discount_left(&self, fee_base: i64) -> i64 {
+        let saved = self.fee_base() - fee_base.max(0);
+        match (self.discount, saved) {
+            (0.., _) => (self.discount - saved.max(0)).max(0),
+            (_, ..=0) => (self.discount - saved).min(0),
+            _ => {
+                let scaled = i128::from(self.discount) * i128::from(fee_base.max(0));
+                domain::pricing::round(scaled, self.fee_base().into(), self.currency)
+            }
+        }
     }
 
     /// The cancellation fee after the deadline, in minor units.

@@ -279,6 +279,7 @@ impl Reservation {
             policy: self.policy,
             expires_at: Timestamp::default(),
             meal_plan: lead.meal_plan,
+            meal_amount: lead.meal_amount,
             taxes_at_hotel: self.taxes_at_hotel.clone(),
             children,
             nights_over: 0,
@@ -287,14 +288,15 @@ impl Reservation {
         }
     }
 
-    /// [`Self::as_quote`]. After an early departure it has the prices and taxes of the nights stayed only.
+    /// [`Self::as_quote`] with the taxes and the total that the guest pays: after the discount, and after an early departure for the
+    /// nights stayed only.
     pub fn price(&self) -> Quote {
         let (mut quote, departure) = (self.as_quote(), self.departure());
-        if departure < quote.stay.check_out() {
+        if departure < quote.stay.check_out() || quote.discount != 0 {
             quote.nightly.truncate(departure.0.abs_diff(quote.stay.check_in().0) as usize);
-            quote.taxes = self.folio.taxes(FolioItem::is_in_total);
+            quote.taxes = self.folio.taxes(FolioItem::is_in_price);
             quote.taxes_at_hotel = self.folio.taxes(FolioItem::is_tax_at_hotel);
-            quote.total = self.total().amount;
+            (quote.total, quote.discount) = (self.total().amount, 0);
         }
         quote
     }
@@ -305,11 +307,11 @@ impl Reservation {
         self.nights().map(|night| night.price).chain(added).sum()
     }
 
-    /// [`Self::booked_total`]; after an early departure, that of the nights stayed.
+    /// [`Self::booked_total`], or after an early departure that of the nights stayed, less the discount on the price.
     pub fn total(&self) -> Money {
         let left_early = self.departure() < self.lead_stay().check_out();
         let total = if left_early { self.folio.sum(FolioItem::is_in_total) } else { self.booked_total() };
-        Money::new(total, self.currency)
+        Money::new(total - self.folio.discount(DiscountKind::Price), self.currency)
     }
 
     /// [`Totals::paid`](super::Totals::paid).

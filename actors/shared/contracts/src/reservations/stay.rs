@@ -20,6 +20,8 @@ pub struct Stay {
     pub plan_name: String,
     /// The meals in the price, if the hotel stated them.
     pub meal_plan: Option<MealPlan>,
+    /// [`Quote::meal_amount`].
+    pub meal_amount: i64,
     /// Consecutive, and at least one. After an early departure, these are still the nights that were booked.
     pub nights: Vec<Night>,
 }
@@ -102,7 +104,8 @@ impl Quote {
             // The move to another room may have been for the nights that are now given up.
             if nights.last().is_some_and(|night| night.rate_plan == self.rate_plan) {
                 let (room_name, plan_name) = (self.room_name.clone(), self.plan_name.clone());
-                return Stay { room_name, plan_name, meal_plan: self.meal_plan, nights, ..old.clone() };
+                let Self { meal_plan, meal_amount, .. } = *self;
+                return Stay { room_name, plan_name, meal_plan, meal_amount, nights, ..old.clone() };
             }
             Stay { nights, ..old.clone() }
         }));
@@ -126,6 +129,7 @@ impl Quote {
             room_name: self.room_name.clone(),
             plan_name: self.plan_name.clone(),
             meal_plan: self.meal_plan,
+            meal_amount: self.meal_amount,
             nights: Vec::new(),
         };
         (0..rooms).map(stay).collect()

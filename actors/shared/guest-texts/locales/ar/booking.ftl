@@ -47,6 +47,7 @@ fee-kept = رسوم الإلغاء هي { $amount }.
 refund-pending = جارٍ استرداد { $amount } إلى وسيلة الدفع المستخدمة.
 refund-done = أُعيد { $amount } إلى وسيلة الدفع المستخدمة.
 refund-failed = لم يكتمل بعد استرداد { $amount }.
+refund-owed = على الفندق أن يعيد إليك { $amount }، وسيتواصل معك بهذا الشأن.
 
 confirmation = تأكيد الحجز
 confirmation-cancelled = حجز ملغى

@@ -53,3 +53,13 @@ booking-online = حجزك عبر الإنترنت
 page-of = صفحة { $page } من { $pages }
 test-subject = تجريبي: { $subject }
 test-mail = تجريبي: هذا ليس حجزًا حقيقيًا، ولم يُحوَّل أي مبلغ.
+
+folio-change-fee = رسوم التعديل
+folio-cancellation-fee = رسوم الإلغاء
+folio-no-show-fee = رسوم عدم الحضور
+folio-departure-fee = رسوم المغادرة المبكرة
+folio-discount = خصم
+folio-payment = دفعة
+folio-refund = استرداد
+folio-refund-failed = تعذّر الاسترداد
+folio-adjustment = تعديل السعر

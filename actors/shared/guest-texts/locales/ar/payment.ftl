@@ -36,6 +36,5 @@ refund = المبلغ المسترد
 reversed-amount = المبلغ الملغى
 refund-returned = أعاد البنك المبلغ المسترد
 included-in-credit = يشمل: { $tax } { $amount }
-receipt-fee = رسوم الجزء الملغى
 reduces-receipt = يخفّض هذا الإشعار الإيصال { $number } بمبلغ { $amount }.
 reversal-text = تعذّر صرف المبلغ المسترد في الإشعار { $number }، ولذلك لم يعد الإشعار صالحًا. ستتلقى إشعارًا جديدًا مع المبلغ المسترد.

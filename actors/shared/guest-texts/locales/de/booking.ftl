@@ -47,6 +47,7 @@ fee-kept = Die Stornogebühr beträgt { $amount }.
 refund-pending = Die Erstattung von { $amount } auf das verwendete Zahlungsmittel ist unterwegs.
 refund-done = { $amount } wurden auf das verwendete Zahlungsmittel erstattet.
 refund-failed = Die Erstattung von { $amount } ist noch nicht angekommen.
+refund-owed = Das Hotel schuldet Ihnen eine Erstattung von { $amount } und meldet sich deswegen bei Ihnen.
 
 confirmation = Buchungsbestätigung
 confirmation-cancelled = Stornierte Buchung

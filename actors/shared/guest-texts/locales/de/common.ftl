@@ -44,3 +44,13 @@ booking-online = Ihre Buchung online
 page-of = Seite { $page } von { $pages }
 test-subject = TEST: { $subject }
 test-mail = TEST: Dies ist keine echte Buchung, und es ist kein Geld geflossen.
+
+folio-change-fee = Änderungsgebühr
+folio-cancellation-fee = Stornogebühr
+folio-no-show-fee = Gebühr für Nichtanreise
+folio-departure-fee = Gebühr für vorzeitige Abreise
+folio-discount = Nachlass
+folio-payment = Zahlung
+folio-refund = Erstattung
+folio-refund-failed = Erstattung fehlgeschlagen
+folio-adjustment = Preisanpassung

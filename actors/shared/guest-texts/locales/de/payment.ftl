@@ -36,6 +36,5 @@ refund = Erstattung
 reversed-amount = Stornierter Betrag
 refund-returned = Die Bank hat die Erstattung zurückgegeben
 included-in-credit = Darin enthalten: { $tax } { $amount }
-receipt-fee = Gebühr für den stornierten Teil
 reduces-receipt = Diese Gutschrift mindert den Zahlungsbeleg { $number } um { $amount }.
 reversal-text = Die Erstattung zur Gutschrift { $number } konnte nicht ausgezahlt werden; diese Gutschrift ist deshalb ungültig. Mit Ihrer Erstattung erhalten Sie eine neue.

@@ -50,6 +50,7 @@ fee-kept = The cancellation fee is { $amount }.
 refund-pending = A refund of { $amount } to the original payment method is in progress.
 refund-done = { $amount } has been refunded to the original payment method.
 refund-failed = The refund of { $amount } has not gone through yet.
+refund-owed = The hotel owes you a refund of { $amount }, and will contact you about it.
 
 confirmation = Booking confirmation
 confirmation-cancelled = Cancelled booking

@@ -51,3 +51,13 @@ booking-online = Your booking online
 page-of = Page { $page } of { $pages }
 test-subject = TEST: { $subject }
 test-mail = TEST: this is not a real booking, and no money has moved.
+
+folio-change-fee = Change fee
+folio-cancellation-fee = Cancellation fee
+folio-no-show-fee = No-show fee
+folio-departure-fee = Early departure fee
+folio-discount = Discount
+folio-payment = Payment
+folio-refund = Refund
+folio-refund-failed = Refund failed
+folio-adjustment = Price adjustment

@@ -38,6 +38,5 @@ refund = Refund
 reversed-amount = Reversed amount
 refund-returned = The bank returned the refund
 included-in-credit = Included: { $tax } { $amount }
-receipt-fee = Partial cancellation fee
 reduces-receipt = This credit note reduces receipt { $number } by { $amount }.
 reversal-text = The refund that credit note { $number } documents could not be paid out. Credit note { $number } is void. You will receive a new credit note with your refund.

@@ -47,6 +47,7 @@ fee-kept = Los gastos de cancelación son de { $amount }.
 refund-pending = La devolución de { $amount } al medio de pago utilizado está en curso.
 refund-done = Se han devuelto { $amount } al medio de pago utilizado.
 refund-failed = La devolución de { $amount } aún no se ha completado.
+refund-owed = El hotel le debe un reembolso de { $amount } y se pondrá en contacto con usted.
 
 confirmation = Confirmación de la reserva
 confirmation-cancelled = Reserva cancelada

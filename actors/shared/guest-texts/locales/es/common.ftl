@@ -47,3 +47,13 @@ booking-online = Su reserva en línea
 page-of = Página { $page } de { $pages }
 test-subject = PRUEBA: { $subject }
 test-mail = PRUEBA: esta reserva no es real y no se ha movido dinero.
+
+folio-change-fee = Cargo por modificación
+folio-cancellation-fee = Cargo por cancelación
+folio-no-show-fee = Cargo por no presentarse
+folio-departure-fee = Cargo por salida anticipada
+folio-discount = Descuento
+folio-payment = Pago
+folio-refund = Reembolso
+folio-refund-failed = Reembolso fallido
+folio-adjustment = Ajuste de precio

@@ -36,6 +36,5 @@ refund = Devolución
 reversed-amount = Importe anulado
 refund-returned = El banco ha rechazado la devolución
 included-in-credit = Incluido: { $tax } { $amount }
-receipt-fee = Gastos por la parte cancelada
 reduces-receipt = Esta nota de crédito reduce el recibo { $number } en { $amount }.
 reversal-text = La devolución de la nota de crédito { $number } no se pudo abonar, por lo que esa nota queda anulada. Recibirá una nueva con su devolución.

@@ -47,6 +47,7 @@ fee-kept = Les frais d’annulation sont de { $amount }.
 refund-pending = Un remboursement de { $amount } sur le moyen de paiement utilisé est en cours.
 refund-done = { $amount } ont été remboursés sur le moyen de paiement utilisé.
 refund-failed = Le remboursement de { $amount } n’a pas encore abouti.
+refund-owed = L’hôtel vous doit un remboursement de { $amount } et vous contactera à ce sujet.
 
 confirmation = Confirmation de réservation
 confirmation-cancelled = Réservation annulée

@@ -47,3 +47,13 @@ booking-online = Votre réservation en ligne
 page-of = Page { $page } sur { $pages }
 test-subject = TEST : { $subject }
 test-mail = TEST : ceci n’est pas une vraie réservation, et aucun paiement n’a eu lieu.
+
+folio-change-fee = Frais de modification
+folio-cancellation-fee = Frais d’annulation
+folio-no-show-fee = Frais de non-présentation
+folio-departure-fee = Frais de départ anticipé
+folio-discount = Remise
+folio-payment = Paiement
+folio-refund = Remboursement
+folio-refund-failed = Échec du remboursement
+folio-adjustment = Ajustement du prix

@@ -36,6 +36,5 @@ refund = Remboursement
 reversed-amount = Montant annulé
 refund-returned = La banque a retourné le remboursement
 included-in-credit = Dont { $tax } { $amount }
-receipt-fee = Frais pour la partie annulée
 reduces-receipt = Cet avoir réduit le reçu { $number } de { $amount }.
 reversal-text = Le remboursement de l’avoir { $number } n’a pas pu être versé ; cet avoir est donc nul. Vous en recevrez un nouveau avec votre remboursement.

@@ -47,6 +47,7 @@ fee-kept = キャンセル料は{ $amount }です。
 refund-pending = ご利用のお支払い方法への{ $amount }の返金を手続き中です。
 refund-done = ご利用のお支払い方法へ{ $amount }を返金しました。
 refund-failed = { $amount }の返金はまだ完了していません。
+refund-owed = ホテルから{ $amount }を返金いたします。ホテルよりご連絡します。
 
 confirmation = 予約確認書
 confirmation-cancelled = キャンセル済みの予約

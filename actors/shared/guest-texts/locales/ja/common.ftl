@@ -38,3 +38,13 @@ booking-online = オンラインで予約を確認
 page-of = { $page } / { $pages } ページ
 test-subject = 【テスト】{ $subject }
 test-mail = テスト：実際の予約ではありません。請求も発生していません。
+
+folio-change-fee = 変更手数料
+folio-cancellation-fee = キャンセル料
+folio-no-show-fee = 不泊料
+folio-departure-fee = 早期出発手数料
+folio-discount = 割引
+folio-payment = お支払い
+folio-refund = 返金
+folio-refund-failed = 返金失敗
+folio-adjustment = 料金調整

@@ -36,6 +36,5 @@ refund = 返金
 reversed-amount = 取り消し額
 refund-returned = 銀行が返金を受け付けませんでした
 included-in-credit = うち{ $tax } { $amount }
-receipt-fee = 取り消し分のキャンセル料
 reduces-receipt = この明細書により、領収書 { $number } の金額は{ $amount }減額されます。
 reversal-text = 返金明細書 { $number } の返金をお支払いできなかったため、この明細書は無効です。返金の際に新しい明細書をお送りします。

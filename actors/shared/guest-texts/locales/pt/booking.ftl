@@ -47,6 +47,7 @@ fee-kept = A taxa de cancelamento é de { $amount }.
 refund-pending = O reembolso de { $amount } ao meio de pagamento usado está em andamento.
 refund-done = { $amount } foram devolvidos ao meio de pagamento usado.
 refund-failed = O reembolso de { $amount } ainda não foi concluído.
+refund-owed = O hotel deve a você um reembolso de { $amount } e vai entrar em contato.
 
 confirmation = Confirmação da reserva
 confirmation-cancelled = Reserva cancelada

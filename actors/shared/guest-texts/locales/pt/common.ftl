@@ -47,3 +47,13 @@ booking-online = Sua reserva on-line
 page-of = Página { $page } de { $pages }
 test-subject = TESTE: { $subject }
 test-mail = TESTE: esta reserva não é real, e nenhum valor foi movimentado.
+
+folio-change-fee = Taxa de alteração
+folio-cancellation-fee = Taxa de cancelamento
+folio-no-show-fee = Taxa de não comparecimento
+folio-departure-fee = Taxa de saída antecipada
+folio-discount = Desconto
+folio-payment = Pagamento
+folio-refund = Reembolso
+folio-refund-failed = Falha no reembolso
+folio-adjustment = Ajuste de preço

@@ -36,6 +36,5 @@ refund = Reembolso
 reversed-amount = Valor anulado
 refund-returned = O banco devolveu o reembolso
 included-in-credit = Incluído: { $tax } { $amount }
-receipt-fee = Taxa pela parte cancelada
 reduces-receipt = Esta nota de crédito reduz o recibo { $number } em { $amount }.
 reversal-text = O reembolso da nota de crédito { $number } não pôde ser pago; por isso, essa nota foi anulada. Você receberá uma nova com o seu reembolso.

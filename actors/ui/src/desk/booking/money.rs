@@ -116,6 +116,15 @@ pub(in crate::desk) async fn take_payment(
         context.flash("failed", "Nothing was recorded. Please type the amount as a number, for example 50.");
         return Ok(context.redirect(&opened.href()));
     };
+    let step = Money::new(paid.currency.rounding_increment(), paid.currency);
+    if paid.amount % step.amount != 0 && paid.amount != opened.reservation.totals().due {
+        let step = money(context.locale, step);
+        context.flash(
+            "failed",
+            format!("Nothing was recorded. Amounts in this currency are multiples of {step}."),
+        );
+        return Ok(context.redirect(&opened.href()));
+    }
     match record(&context, &opened.desk.call, &opened.reservation, method, paid, fields.get("once")).await? {
         Ok(()) => {
             let paid = money(context.locale, paid);

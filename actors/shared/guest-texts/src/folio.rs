@@ -1,0 +1,32 @@
+//! The lines of a folio, worded alike on pages, in documents and in the API.
+
+use contracts::payments::rooms_text;
+use contracts::reservations::{DiscountKind, FeeKind, FolioItem};
+use language::Locale;
+
+use crate::message;
+
+/// The description of a line with this item and amount.
+pub fn folio_text(locale: Locale, item: &FolioItem, amount: i64) -> String {
+    match item {
+        FolioItem::RoomNight { room_name, rooms } => rooms_text(*rooms, room_name),
+        FolioItem::Tax { name, .. } => name.clone(),
+        _ => folio_key(item, amount).map(|key| message(locale, key, &[])).unwrap_or_default(),
+    }
+}
+
+/// The key of the message in [`folio_text`]; `None` for rooms and taxes, which the hotel names.
+pub const fn folio_key(item: &FolioItem, amount: i64) -> Option<&'static str> {
+    Some(match item {
+        FolioItem::RoomNight { .. } | FolioItem::Tax { .. } => return None,
+        FolioItem::Fee(FeeKind::Change) => "folio-change-fee",
+        FolioItem::Fee(FeeKind::Cancellation) => "folio-cancellation-fee",
+        FolioItem::Fee(FeeKind::NoShow) => "folio-no-show-fee",
+        FolioItem::Fee(FeeKind::EarlyDeparture) => "folio-departure-fee",
+        FolioItem::Discount(DiscountKind::Price) => "folio-adjustment",
+        FolioItem::Discount(DiscountKind::Goodwill) => "folio-discount",
+        FolioItem::Payment(_) => "folio-payment",
+        FolioItem::Refund(_) if amount < 0 => "folio-refund-failed",
+        FolioItem::Refund(_) => "folio-refund",
+    })
+}
