@@ -101,7 +101,7 @@ pub fn administrator(sign_in: &AdministratorSignIn, public_url: &str) -> String 
     if std::io::stdout().is_terminal() {
         format!("{} with the password {} (shown once)", sign_in.email, sign_in.password)
     } else {
-        format!("{}: set a password at {public_url}/password-reset (the link is emailed)", sign_in.email)
+        format!("register at {public_url}/sign-up, then run `auberge user grant EMAIL --administrator`")
     }
 }
 

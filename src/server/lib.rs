@@ -154,8 +154,7 @@ impl Server {
             self.data.update_metadata(|metadata| metadata.sessions_to_end = false)?;
         }
         if !self.data.metadata().set_up {
-            let host = mail::host_of(&self.dependencies.apis.public_url);
-            self.sign_in = trust::set_up_account(&self.client, &*self.credentials, host).await?;
+            self.sign_in = trust::set_up_account(&self.client, &*self.credentials).await?;
             self.data.update_metadata(|metadata| metadata.set_up = true)?;
         }
         self.start_reconciliation();

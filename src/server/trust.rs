@@ -118,9 +118,9 @@ pub async fn set_up_client(
 pub async fn set_up_account(
     client: &Client,
     credentials: &dyn Credentials,
-    host: &str,
 ) -> anyhow::Result<Option<AdministratorSignIn>> {
-    let email = format!("admin@{host}");
+    // No mail reaches this domain (RFC 2606), so nobody can take the account over by resetting its password.
+    let email = "admin@auberge.invalid".to_owned();
     let password = token::random_secret("");
     let password_hash = hash_password(password.clone()).await?;
     let request =

@@ -43,6 +43,7 @@ fn readable<T>(result: Result<T, Failure<Refusal>>) -> Result<Option<T>, Unavail
             | Failure::Unauthenticated(_)
             | Failure::Forbidden(_)
             | Failure::KeyReused
+            | Failure::StaleSignIn
             | Failure::TooLarge(_),
         ) => Ok(None),
     }

@@ -337,7 +337,6 @@ pub fn mount_apis(
         credentials: credentials(),
         webhook_secret: apis.webhook_secret.clone(),
         public_url: apis.public_url.clone(),
-        booking_url: apis.booking_url(),
         cursors: cursors(),
         card_limits: apis.card_limits(),
         mode: apis.bank.mode(),

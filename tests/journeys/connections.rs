@@ -95,3 +95,28 @@ async fn an_incomplete_head_has_a_deadline_and_metrics_an_address() {
     let guest = server.partner("reservations:read").await;
     guest.get("/metrics").header("X-Forwarded-For", "192.0.2.1").await.problem(403, "insufficient-scope");
 }
+
+#[tokio::test]
+async fn hostile_uploads_take_a_bounded_amount_of_memory() {
+    raise_descriptor_limit();
+    let server = TestServer::open().await;
+    let (partner, hotel) = (server.booker().await, server.hotel_id("river").await);
+    let before = server.peak_memory_mb();
+    // Each body lacks its last byte.
+    let upload = |path: &str, kind: &str, bytes: usize| {
+        let head =
+            format!("POST {path} HTTP/1.1\r\nHost: inn\r\nAuthorization: Bearer x\r\nContent-Type: {kind}");
+        format!("{head}\r\nContent-Length: {}\r\n\r\n{}", bytes + 1, " ".repeat(bytes))
+    };
+    let (json, form) = ("application/json", "multipart/form-data; boundary=x");
+    let held = [
+        open(&server, 20, &upload(&format!("/desk/{hotel}/photos"), form, 8 << 20)).await,
+        open(&server, 20, &upload(&format!("/v1/properties/{hotel}/photos"), json, 8 << 20)).await,
+        open(&server, 460, &upload("/v1/users", json, 1_000_000)).await,
+    ];
+    let offer = partner.offer(&hotel, &Stay::from_day(20, 1), "Flexible").await;
+    partner.hold(&offer, "held@guest.example").await;
+    let grown = server.peak_memory_mb() - before;
+    assert!(grown < 200, "{grown} MB");
+    drop(held);
+}

@@ -20,6 +20,7 @@ mod outbox;
 mod owners;
 mod prices;
 mod refusals;
+mod rights;
 mod settings;
 mod sign_in;
 mod staff;

@@ -223,3 +223,46 @@ async fn tokens_are_introspected_and_revoked() {
     .await;
     assert_eq!(with("/oauth/introspect", &token).await.expect(200).json(), json!({"active": false}));
 }
+
+#[tokio::test]
+async fn changes_of_roles_and_backups_need_a_recent_sign_in() {
+    let Some(clock) = test_support::WallClock::new() else { return };
+    let plan = clock
+        .variables()
+        .into_iter()
+        .fold(TestServer::plan(), |plan, (name, value)| plan.variable(&name, value));
+    let mut server = plan.open().await;
+    let person = Person::new("owner@inn.example", "a long sentence");
+    let account = json!({"email": person.email, "password": person.password, "name": "Owner"});
+    server.anyone().post("/v1/users", &account).await.expect(201);
+    let link = server
+        .mail(&person.email, "confirm your address")
+        .await
+        .link(&format!("{}/verify-email", server.url));
+    let token = json!({"token": link.unwrap().split_once("token=").unwrap().1});
+    server.anyone().post("/v1/users/verify-email", &token).await.expect(204);
+    server.operate(&["user", "grant", &person.email, "--administrator"]).done();
+    let client = public_client(&server, "cluster:manage").await;
+    let code = person.code(&server, &client, "cluster:manage").await.unwrap();
+    let issued = exchange(&server, &client, &code).await.expect(200).json();
+
+    server.stop();
+    clock.shift("+11m");
+    server.start().await;
+    let form = [
+        ("grant_type", "refresh_token"),
+        ("client_id", &client),
+        ("refresh_token", text(&issued["refresh_token"])),
+    ];
+    let refreshed = server.anyone().form("/oauth/token", &form).await.expect(200).json();
+    let stale = server.anyone().with_token(text(&refreshed["access_token"]));
+    stale.get("/v1/users").await.expect(200);
+    let grant = json!({"email": person.email, "administrator": true});
+    for refused in
+        [stale.put("/v1/users/roles", &grant).await, stale.post("/v1/cluster/backups", &json!({})).await]
+    {
+        assert_eq!((refused.status, &refused.json()["type"]), (403, &json!("/problems/stale-sign-in")));
+    }
+    person.signed_in(&server, "cluster:manage").await.put("/v1/users/roles", &grant).await.expect(200);
+    server.admin().await.put("/v1/users/roles", &grant).await.expect(200);
+}

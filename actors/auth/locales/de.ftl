@@ -63,6 +63,7 @@ malformed = Das Formular ist fehlerhaft.
 not-our-form = Dieses Formular kam nicht von unserer Seite, oder Cookies sind in Ihrem Browser ausgeschaltet.
 expired = Diese Seite ist abgelaufen. Bitte gehen Sie zurück zur Anwendung und beginnen Sie von vorn.
 not-registered = Die Anwendung, von der Sie kommen, ist nicht registriert.
+invalid-request = Die Anwendung, die Sie hierher geschickt hat, hat eine ungültige Anfrage gestellt.
 no-longer-registered = Die Anwendung, von der Sie kommen, ist nicht mehr registriert.
 no-redirect-uri = Der Anfrage fehlt die Redirect-URI.
 unknown-redirect-uri = Die Redirect-URI der Anfrage ist für die Anwendung nicht registriert.

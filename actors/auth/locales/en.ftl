@@ -68,6 +68,7 @@ malformed = The form is malformed.
 not-our-form = This form was not sent from our page, or cookies are disabled in your browser.
 expired = This page has expired. Please go back to the application and start again.
 not-registered = The application that sent you here is not registered.
+invalid-request = The application that sent you here made an invalid request.
 no-longer-registered = The application that sent you here is no longer registered.
 no-redirect-uri = The request does not contain a redirect URI.
 unknown-redirect-uri = The redirect URI of the request is not registered for the application.

@@ -63,6 +63,7 @@ malformed = El formulario no es correcto.
 not-our-form = Este formulario no se envió desde nuestra página, o las cookies están desactivadas en su navegador.
 expired = Esta página ha caducado. Vuelva a la aplicación y empiece de nuevo.
 not-registered = La aplicación que le ha enviado aquí no está registrada.
+invalid-request = La aplicación que le ha enviado aquí ha hecho una solicitud no válida.
 no-longer-registered = La aplicación que le ha enviado aquí ya no está registrada.
 no-redirect-uri = La solicitud no contiene ningún URI de redirección.
 unknown-redirect-uri = El URI de redirección de la solicitud no está registrado para la aplicación.

@@ -63,6 +63,7 @@ malformed = Le formulaire est incorrect.
 not-our-form = Ce formulaire ne vient pas de notre page, ou les cookies sont désactivés dans votre navigateur.
 expired = Cette page a expiré. Revenez à l’application et recommencez.
 not-registered = L’application qui vous a envoyé ici n’est pas enregistrée.
+invalid-request = L’application qui vous a envoyé ici a fait une demande non valide.
 no-longer-registered = L’application qui vous a envoyé ici n’est plus enregistrée.
 no-redirect-uri = La demande ne contient pas d’URI de redirection.
 unknown-redirect-uri = L’URI de redirection de la demande n’est pas enregistrée pour l’application.

@@ -57,6 +57,7 @@ malformed = フォームの内容が正しくありません。
 not-our-form = このフォームは当サイトのページから送信されていないか、ブラウザーのCookieが無効になっています。
 expired = このページの有効期限が切れています。アプリに戻って、最初からやり直してください。
 not-registered = 移動元のアプリは登録されていません。
+invalid-request = このページに案内したアプリケーションのリクエストが無効です。
 no-longer-registered = 移動元のアプリの登録は取り消されています。
 no-redirect-uri = リクエストにリダイレクトURIがありません。
 unknown-redirect-uri = リクエストのリダイレクトURIは、このアプリに登録されていません。

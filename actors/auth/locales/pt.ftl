@@ -63,6 +63,7 @@ malformed = O formulário está incorreto.
 not-our-form = Este formulário não foi enviado da nossa página, ou os cookies estão desativados no seu navegador.
 expired = Esta página expirou. Volte para o aplicativo e comece novamente.
 not-registered = O aplicativo que trouxe você até aqui não está registrado.
+invalid-request = O aplicativo que enviou você para cá fez uma solicitação inválida.
 no-longer-registered = O aplicativo que trouxe você até aqui não está mais registrado.
 no-redirect-uri = A solicitação não contém um URI de redirecionamento.
 unknown-redirect-uri = O URI de redirecionamento da solicitação não está registrado para o aplicativo.

@@ -72,7 +72,7 @@ pub async fn bootstrap(
         redirect_uris: Vec::new(),
         scopes: scope::ALL.map(str::to_owned).into(),
         grant_types: vec![GrantType::DeviceCode, GrantType::RefreshToken],
-        hotels: Vec::new(),
+        hotels: vec![ALL_HOTELS.to_owned()],
     };
     client.call(&call(), login).await?;
     Ok(Bootstrap::Initialized)

@@ -27,6 +27,9 @@ pub(crate) const REFRESH_IDLE_SECS: i64 = 14 * 86_400;
 /// A session ends after 90 days (in seconds), even when it is in use.
 pub(crate) const SESSION_SECS_MAX: i64 = 90 * 86_400;
 
+/// A session with the permissions of staff or operators ends after 12 hours (in seconds): one shift.
+pub(crate) const STAFF_SESSION_SECS_MAX: i64 = 12 * 3600;
+
 /// Sessions of one user. A new session beyond this limit ends the oldest.
 pub(crate) const SESSIONS_PER_USER_MAX: usize = 50;
 

@@ -92,6 +92,8 @@ pub(crate) struct Client {
     pub revoked_at: Option<Timestamp>,
     /// The secret before the last rotation, while it is valid.
     pub previous_secret: Option<PreviousSecret>,
+    /// Grows when it loses scopes or hotels, which revokes its access tokens.
+    pub epoch: u32,
 }
 
 /// A secret that was replaced.

@@ -14,4 +14,5 @@ mod requirements;
 mod revocation;
 mod secrets;
 mod signing;
+mod staff;
 mod web;

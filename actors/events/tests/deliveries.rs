@@ -101,12 +101,14 @@ fn only_oauth_clients_have_endpoints_and_each_sees_its_own() {
     bench.call(&partner(), DeleteEndpoint { endpoint: id, expect: Some(2) }).unwrap();
     assert_eq!(bench.call(&partner(), GetEndpoint { endpoint: id }), unknown);
 
-    bench.call(&Principal::service("auth"), EndAccess { client_id: "cli_other".into() }).unwrap();
+    bench.call(&Principal::service("auth"), EndAccess { client_id: "cli_other".into(), left: None }).unwrap();
     assert_eq!(
         bench.call(&partner(), ListEndpoints { after: None, limit: 100 }).unwrap().len(),
         own.len() - 1
     );
-    bench.call(&Principal::service("auth"), EndAccess { client_id: crate::common::PARTNER.into() }).unwrap();
+    bench
+        .call(&Principal::service("auth"), EndAccess { client_id: crate::common::PARTNER.into(), left: None })
+        .unwrap();
     assert_eq!(bench.call(&partner(), ListEndpoints { after: None, limit: 100 }).unwrap(), []);
     assert_eq!(bench.violations(), Vec::<String>::new());
 }

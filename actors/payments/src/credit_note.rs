@@ -9,7 +9,7 @@ use crate::receipt::{hotel, instant, method_key, reason_key, reason_text};
 use crate::state::{CreditNoteRow, Record, credit_note_number, receipt_number};
 
 /// The credit note with this number.
-pub(crate) fn credit_note(record: &Record, number: &str, booking_url: &str) -> Result<Receipt, Refusal> {
+pub(crate) fn credit_note(record: &Record, number: &str) -> Result<Receipt, Refusal> {
     let note = record.credit_notes.iter().find(|note| credit_note_number(note.number) == number);
     let note = note.ok_or(Refusal::NoSuchCreditNote)?;
     let (Some(receipt), Some(paid_at), Some(payable)) =
@@ -27,7 +27,6 @@ pub(crate) fn credit_note(record: &Record, number: &str, booking_url: &str) -> R
         "guest_name": payable.guest_name,
         "booking": {
             "number": BookingNumber::from(record.reservation).to_string(),
-            "url": booking_url,
             "room": format!("{}, {}", payable.rooms_text(), payable.plan_name),
             "check_in": payable.check_in.to_string(),
             "check_out": payable.check_out.to_string(),

@@ -24,7 +24,7 @@ const TEMPLATES: [(&str, &str); 4] = [
     ("refund.html", include_str!("../templates/refund.html")),
 ];
 
-/// Makes the link to a booking when a mail is sent or a receipt is rendered: the secret link if there is one, and
+/// Makes the link to a booking when a mail is sent: the secret link if there is one, and
 /// otherwise the link for signed-in users.
 pub type BookingUrl = Arc<dyn Fn(ReservationId, Option<BookingLink>) -> String + Send + Sync>;
 
@@ -78,9 +78,10 @@ impl Mails {
         let record = record(context, payment).await?;
         let Some(contact) = contact(context, &record).await? else { return Ok(()) };
         let locale = contact.locale();
-        let (number, mut data) = self.receipt_data(&record, &contact)?;
+        let (number, mut data) = Self::receipt_data(&record, &contact)?;
         let document = document(context, pdf::RECEIPT, data.to_string()).await?;
         for_mail(locale, &contact, &mut data);
+        data["booking"]["url"] = (self.booking_url)(record.reservation, contact.link).into();
         let hotel = data["hotel"]["name"].as_str().unwrap_or_default();
         let subject = text!(locale, "receipt-title", number = &number, hotel = hotel);
         let parts = self.templates.of_mail(locale, &data);
@@ -108,8 +109,7 @@ impl Mails {
             return Ok(());
         }
         let Some(contact) = contact(context, &record).await? else { return Ok(()) };
-        let booking_url = (self.booking_url)(record.reservation, contact.link);
-        let data = receipt::data(&record, &booking_url);
+        let data = receipt::data(&record);
         let mut data = data.ok_or_else(|| MailError::Permanent(format!("{payment} is not captured")))?;
         let (mut credit_note, mut attachments) = (None, Vec::new());
         // A mistaken capture has no receipt, and its refund no credit note.
@@ -117,7 +117,7 @@ impl Mails {
             // Reversed or not yet issued again: the refund is being retried, and another mail follows its success.
             let Some(note) = record.valid_credit_note(id) else { return Ok(()) };
             let number = state::credit_note_number(note.number);
-            let note = credit_note::credit_note(&record, &number, &booking_url);
+            let note = credit_note::credit_note(&record, &number);
             let note = note.map_err(|refusal| MailError::Permanent(refusal.to_string()))?;
             let data_json = with_details(&note.data_json, &contact.details);
             let document = document(context, pdf::CREDIT_NOTE, data_json).await?;
@@ -126,6 +126,7 @@ impl Mails {
         }
         let locale = contact.locale();
         for_mail(locale, &contact, &mut data);
+        data["booking"]["url"] = (self.booking_url)(record.reservation, contact.link).into();
         data["refund"] = json!({
             "amount": refund.amount.amount,
             "credit_note": credit_note,
@@ -148,9 +149,8 @@ impl Mails {
     }
 
     /// The number and the data of the receipt.
-    fn receipt_data(&self, record: &Record, contact: &Contact) -> Result<(String, Value), MailError> {
-        let url = (self.booking_url)(record.reservation, contact.link);
-        let (Some(number), Some(mut data)) = (record.receipt, receipt::data(record, &url)) else {
+    fn receipt_data(record: &Record, contact: &Contact) -> Result<(String, Value), MailError> {
+        let (Some(number), Some(mut data)) = (record.receipt, receipt::data(record)) else {
             return Err(MailError::Permanent(Refusal::NoReceipt.to_string()));
         };
         add_details(&mut data, &contact.details);
@@ -253,7 +253,7 @@ fn failed<R: std::fmt::Display>(failure: Failure<R>) -> MailError {
     match failure {
         Failure::Refused(refusal) => MailError::Permanent(refusal.to_string()),
         Failure::Unauthenticated(why) => MailError::Transient(why),
-        Failure::Forbidden(_) | Failure::KeyReused | Failure::TooLarge(_) => {
+        Failure::Forbidden(_) | Failure::KeyReused | Failure::StaleSignIn | Failure::TooLarge(_) => {
             MailError::Permanent("not allowed".to_owned())
         }
         Failure::Unavailable(why) => MailError::Transient(why.to_string()),

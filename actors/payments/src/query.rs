@@ -56,12 +56,12 @@ fn list_reservation_payments(
 
 fn get_receipt(view: &View<'_>, caller: &Principal, request: &GetReceipt) -> Result<Receipt, Refusal> {
     let record = visible(view, caller, request.payment)?;
-    receipt::receipt(&record, &request.booking_url)
+    receipt::receipt(&record)
 }
 
 fn get_credit_note(view: &View<'_>, caller: &Principal, request: &GetCreditNote) -> Result<Receipt, Refusal> {
     let record = visible(view, caller, request.payment)?;
-    credit_note::credit_note(&record, &request.number, &request.booking_url)
+    credit_note::credit_note(&record, &request.number)
 }
 
 /// The payment, if the caller may see it.

@@ -10,10 +10,8 @@ use serde_json::{Value, json};
 use crate::state::{Record, receipt_number};
 
 /// The receipt of a payment that succeeded. Nothing that happens later changes it: refunds have credit notes.
-pub(crate) fn receipt(record: &Record, booking_url: &str) -> Result<Receipt, Refusal> {
-    let (Some(number), Some(payable), Some(data)) =
-        (record.receipt, &record.payable, data(record, booking_url))
-    else {
+pub(crate) fn receipt(record: &Record) -> Result<Receipt, Refusal> {
+    let (Some(number), Some(payable), Some(data)) = (record.receipt, &record.payable, data(record)) else {
         return Err(Refusal::NoReceipt);
     };
     Ok(Receipt {
@@ -25,8 +23,8 @@ pub(crate) fn receipt(record: &Record, booking_url: &str) -> Result<Receipt, Ref
 }
 
 /// The data of a payment for documents and mails; `None` if the bank has captured nothing. A mistaken capture
-/// has no receipt number.
-pub(crate) fn data(record: &Record, booking_url: &str) -> Option<Value> {
+/// has no receipt number. Receipts are passed on, so the data lacks the link to the booking, which can cancel it.
+pub(crate) fn data(record: &Record) -> Option<Value> {
     let payable = record.payable.as_ref().filter(|_| record.captured > 0)?;
     let paid_at = record.succeeded_at.unwrap_or(record.created_at);
     let paid_in = record.currency()?;
@@ -52,7 +50,6 @@ pub(crate) fn data(record: &Record, booking_url: &str) -> Option<Value> {
         "guest_name": payable.guest_name,
         "booking": {
             "number": BookingNumber::from(record.reservation).to_string(),
-            "url": booking_url,
             "room": format!("{rooms}, {}", payable.plan_name),
             "check_in": payable.check_in.to_string(),
             "check_out": payable.check_out.to_string(),

@@ -15,7 +15,7 @@ use contracts::payments::{
     RequestRefund, RetryRefund, SettleRefund, StartPayment,
 };
 use contracts::pdf::{self, RenderDocument};
-use contracts::reservations::{BookingLink, GetGuestContact, GetPayable};
+use contracts::reservations::{GetGuestContact, GetPayable};
 use domain::{PaymentId, ReservationId};
 use edge::{
     ApiError, Caller, Created, Cursor, Cursors, IdempotencyKey, Json, Limit, Page, Prefer, PreferenceApplied,
@@ -28,10 +28,9 @@ use protocol::{Timestamp, Variant};
 
 use crate::bank::{Event, Signature, WebhookSecret};
 use crate::flow;
-use crate::mails::BookingUrl;
 pub use findings::{Finding, FindingKind, FindingOutcome, FindingResolve, FindingsApi};
 pub use problems::ALL;
-use problems::{payment_failure_problem, payment_problem, reservation_problem};
+use problems::{payment_failure_problem, payment_problem};
 pub use types::{
     Attention, CreditNote, NextAction, PartAmount, Payment, PaymentCreate, PaymentFailure, PaymentMethod,
     PaymentStatus, Refund, RefundCreate, RefundSettle, RefundStatus,
@@ -49,8 +48,6 @@ pub struct ApiSettings {
     pub webhook_secret: Option<WebhookSecret>,
     /// The default return URL after 3-D Secure: `https://hotel.example`, without a slash.
     pub public_url: String,
-    /// Makes the link to a booking on receipts.
-    pub booking_url: BookingUrl,
     /// Seals the cursors of lists.
     pub cursors: Cursors,
     /// Limits of the cards that guests try.
@@ -325,8 +322,6 @@ impl Api {
     }
 
     /// Get the receipt as PDF
-    ///
-    /// It contains the guest's secret link only for the owner of the reservation with the scope `reservations:write`.
     #[oai(path = "/payments/:payment_id/receipt.pdf", method = "get", operation_id = "getReceipt")]
     async fn receipt(
         &self,
@@ -336,8 +331,7 @@ impl Api {
     ) -> Result<edge::Pdf, ApiError> {
         let (id, call) = (api_types::id_in_path(&payment_id)?, caller.call());
         let reservation = self.call(&call, GetPayment { payment: id }).await?.reservation;
-        let booking_url = (self.settings.booking_url)(reservation, self.link(&call, reservation).await?);
-        let receipt = self.call(&call, GetReceipt { payment: id, booking_url }).await?;
+        let receipt = self.call(&call, GetReceipt { payment: id }).await?;
         let bytes = self.rendered(call, reservation, pdf::RECEIPT, &receipt.data_json).await?;
         Ok(edge::Pdf { name: format!("receipt-{}.pdf", receipt.number), bytes })
     }
@@ -377,8 +371,7 @@ impl Api {
     ) -> Result<edge::Pdf, ApiError> {
         let (payment, call) = (api_types::id_in_path(&payment_id)?, caller.call());
         let reservation = self.call(&call, GetPayment { payment }).await?.reservation;
-        let booking_url = (self.settings.booking_url)(reservation, self.link(&call, reservation).await?);
-        let note = self.call(&call, GetCreditNote { payment, number: number.0, booking_url }).await?;
+        let note = self.call(&call, GetCreditNote { payment, number: number.0 }).await?;
         let bytes = self.rendered(call, reservation, pdf::CREDIT_NOTE, &note.data_json).await?;
         Ok(edge::Pdf { name: format!("credit-note-{}.pdf", note.number), bytes })
     }
@@ -448,15 +441,6 @@ impl Api {
                 Problem::new(&edge::problem_types::INTERNAL)
             })
         })
-    }
-
-    /// The secret link, for callers who have the guest's rights.
-    async fn link(&self, call: &Call, reservation: ReservationId) -> Result<Option<BookingLink>, ApiError> {
-        match self.client.call(call, GetGuestContact { reservation }).await {
-            Ok(contact) => Ok(Some(contact.link)),
-            Err(Failure::Refused(_) | Failure::Forbidden(_)) => Ok(None),
-            Err(failure) => Err(edge::api_error(failure, reservation_problem)),
-        }
     }
 
     async fn own_token(&self) -> Result<Arc<str>, ApiError> {

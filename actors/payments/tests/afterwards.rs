@@ -275,7 +275,7 @@ fn a_receipt_is_never_changed_and_a_refund_has_a_credit_note() {
     let bench = bench();
     let payment = succeeded(&bench, 1, 1000);
     let open = confirming(&bench, 2, 100);
-    let receipt = |payment| bench.call(&guest(), GetReceipt { payment, booking_url: "https://x/r/1".into() });
+    let receipt = |payment| bench.call(&guest(), GetReceipt { payment });
     assert_eq!(receipt(open), Err(Refusal::NoReceipt));
     assert_eq!(receipt(PaymentId(4)), Err(Refusal::NoSuchPayment));
     let before = receipt(payment);
@@ -301,7 +301,7 @@ fn a_receipt_is_never_changed_and_a_refund_has_a_credit_note() {
         (&"2026-12-13 · 2 × Double".into(), &true.into())
     );
     let note = |who: &protocol::Principal, payment, number: &str| {
-        let request = GetCreditNote { payment, number: number.into(), booking_url: "https://x/r/1".into() };
+        let request = GetCreditNote { payment, number: number.into() };
         bench.call(who, request)
     };
     assert_eq!(note(&guest(), payment, "CN-000002"), Err(Refusal::NoSuchCreditNote));
@@ -353,7 +353,7 @@ fn credit_notes_are_numbered_without_a_gap_and_add_up_to_what_was_refunded() {
     assert_eq!(numbers(two), [numbered("CN-000002", 500, None)]);
     // The taxes of the parts add up to those of the receipt.
     let taxes = |number: &str| {
-        let request = GetCreditNote { payment: one, number: number.into(), booking_url: String::new() };
+        let request = GetCreditNote { payment: one, number: number.into() };
         let note = bench.call(&guest(), request).expect("a credit note");
         let data: serde_json::Value = serde_json::from_str(&note.data_json).expect("JSON");
         data["taxes"][0]["amount"].as_i64().expect("an amount")

@@ -38,7 +38,6 @@ impl Served {
             credentials: Arc::new(world.services.clone()),
             webhook_secret: Some(WebhookSecret::new(world.bank().webhook_secret.clone())),
             public_url: "https://auberge.example".into(),
-            booking_url: Arc::new(booking_url),
             cursors: edge::Cursors::random(),
             card_limits: edge::rate_limit::CardLimits {
                 addresses: token::ClusterKey::random().mac("card-attempts"),

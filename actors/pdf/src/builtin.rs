@@ -17,6 +17,7 @@
 //!                                                         "confirmed", "cancelled", …; rooms, guests, nights: integers
 //! lines        [ { date, amount, room? } ]                one a night, for all rooms; room: if the guest has moved since
 //! taxes        [ { name, amount, included: bool, percent?, taxable_amount? } ]   percent: a number, due on taxable_amount
+//! adjustment?  an amount                                  by which staff has adjusted the price
 //! total        { amount, currency }
 //! taxes_at_hotel? [ { name, amount } ]                    paid at the hotel beside the total
 //! cancellation { text, open?: bool, by? }                 text: the policy or what happened, in words, in the hotel's time; open:
@@ -33,9 +34,9 @@
 //! number       of the receipt
 //! hotel        as above
 //! guest_name
-//! booking      { number, url, check_in, check_out }
+//! booking      { number, check_in, check_out }
 //! lines        [ { text, quantity, amount, date?, room? } ]   amount: of the whole line; date and room replace text
-//! fee?         an amount                                  for what a change of the stay gives up
+//! adjustments? [ { key, amount } ]                        fees and discounts; key: the message with its name
 //! taxes        as above
 //! total        { amount, currency }
 //! paid         { amount, currency, method, method_key?, at }  method in words: "Visa …4242"; method_key: its message, if it has one
@@ -52,7 +53,7 @@
 //! reverses?    number of the credit note that this one reverses; empty for the credit note of a refund
 //! hotel        as above
 //! guest_name
-//! booking      { number, url, room, check_in, check_out }
+//! booking      { number, room, check_in, check_out }
 //! reason       of the refund, in words; reason_key?: its message, if it has one
 //! credit       { amount, currency }                       positive
 //! taxes        as above                                   the taxes in the credited amount; positive
@@ -69,6 +70,16 @@ pub const TEMPLATES: [(&str, &str); 3] = [
     (CREDIT_NOTE, include_str!("../templates/credit-note.md")),
     (RECEIPT, include_str!("../templates/receipt.md")),
 ];
+
+/// Sample data for the built-in template called `name`, as JSON.
+pub fn sample(name: &str) -> Option<&'static str> {
+    match name {
+        CONFIRMATION => Some(include_str!("../samples/confirmation.json")),
+        CREDIT_NOTE => Some(include_str!("../samples/credit-note.json")),
+        RECEIPT => Some(include_str!("../samples/receipt.json")),
+        _ => None,
+    }
+}
 
 /// The source of the built-in template called `name`.
 pub fn source(name: &str) -> Option<&'static str> {

@@ -55,12 +55,17 @@ pub fn document(source: &str, data_json: &str, purpose: Purpose) -> Result<Vec<u
     })
 }
 
-/// Whether a template can be used.
+/// Whether a template can be used. One that replaces a built-in template has to render its sample data.
 ///
 /// # Errors
 /// The error and its location.
-pub(crate) fn check(source: &str) -> Result<(), Refusal> {
-    check_untrusted(source, LIMITS).map_err(refusal)
+pub(crate) fn check(name: &str, source: &str) -> Result<(), Refusal> {
+    check_untrusted(source, LIMITS).map_err(refusal)?;
+    let Some(sample) = crate::builtin::sample(name) else { return Ok(()) };
+    document(source, sample, Purpose::Preview).map(drop).map_err(|refusal| match refusal {
+        Refusal::DataMismatch { line, reason } => Refusal::BadTemplate { line, reason },
+        other => other,
+    })
 }
 
 fn refusal(error: RenderError) -> Refusal {

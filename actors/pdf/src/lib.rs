@@ -66,7 +66,9 @@ impl Service for Pdf {
                 let purpose = purpose(caller, &template)?;
                 document(&query::get(view, &template)?.source, &data_json, purpose).map(Answer::from)
             }
-            Query::CheckTemplate(CheckTemplate { source }) => document::check(&source).map(Answer::from),
+            Query::CheckTemplate(CheckTemplate { name, source }) => {
+                document::check(&name, &source).map(Answer::from)
+            }
         }
     }
 

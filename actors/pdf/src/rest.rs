@@ -139,7 +139,8 @@ impl Api {
 
     /// Store a template
     ///
-    /// Creates or replaces the template. A built-in template is overridden until the stored one is deleted.
+    /// Creates or replaces the template. A built-in template is overridden until the stored one is deleted. Its replacement
+    /// is rendered with sample data first, and refused if that fails.
     #[oai(path = "/templates/:name", method = "put", operation_id = "putTemplate")]
     async fn put(
         &self,
@@ -152,7 +153,7 @@ impl Api {
     ) -> Result<WithETag<Template>, ApiError> {
         let expected_version = edge::expected_version(if_match.0.as_ref())?;
         let source = template.0.source;
-        self.call(&caller, CheckTemplate { source: source.clone() }).await?;
+        self.call(&caller, CheckTemplate { name: name.0.clone(), source: source.clone() }).await?;
         let request = PutTemplate { name: name.0, source: source.clone(), expected_version };
         // The next version, in tests of upgrades: uses its new command as soon as the group accepts it.
         #[cfg(debug_assertions)]

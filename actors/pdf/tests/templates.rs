@@ -117,7 +117,8 @@ fn refused_changes_write_nothing() {
 #[test]
 fn templates_are_checked_before_a_turn_stores_them() {
     let bench = Bench::new(Pdf);
-    let check = |source: &str| bench.call(&manager(), CheckTemplate { source: source.into() });
+    let check =
+        |source: &str| bench.call(&manager(), CheckTemplate { name: "letter".into(), source: source.into() });
     assert_eq!(check("Hello {{ name }}"), Ok(()));
     for (source, expect) in [
         ("\n\n{{ x ~ y }}", "BadTemplate { line: Some(3)"),

@@ -86,6 +86,22 @@ pub enum Occasion {
     },
     /// The stay has been over for a day, and has no review.
     ReviewInvited,
+    /// The guest's address was replaced. The mail goes to the former address with this index.
+    EmailReplaced {
+        index: u8,
+    },
+}
+
+impl Occasion {
+    /// The guest's address for this mail; empty if there is none.
+    pub(crate) fn guest_email(self, reservation: &contracts::reservations::Reservation) -> &str {
+        match self {
+            Self::EmailReplaced { index } => {
+                reservation.former_emails.get(usize::from(index)).map_or("", String::as_str)
+            }
+            _ => &reservation.guest.email,
+        }
+    }
 }
 
 /// Who receives a mail. Each recipient has an effect of its own, so that a hotel's broken mailbox does not delay guests.

@@ -135,9 +135,9 @@ fn rooms_that_are_given_up_cost_the_fee_although_nights_are_added() {
     assert_eq!((longer.penalty, longer.payable), (16_800, 16_800));
     let payable =
         bench.call(&ann, GetPayable { reservation: held.id, amount: None, at_hotel: false }).unwrap();
-    let nights = payable.nights.iter().map(|(_, price)| price).sum::<i64>();
+    let rooms = payable.nights.iter().map(|(_, price)| price).sum::<i64>();
     let added = payable.taxes.iter().filter(|tax| !tax.included).map(|tax| tax.amount).sum::<i64>();
-    assert_eq!(nights + payable.adjustments[0].1 + added, 16_800);
+    assert_eq!(rooms + payable.adjustments[0].1 + added, 16_800);
     pay_change(&bench, held.id, &longer, 7);
     assert_eq!(read(&bench, &ann, held.id).unwrap().dates(), nights(DAY, 4));
     check(&bench);

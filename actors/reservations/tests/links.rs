@@ -168,20 +168,19 @@ fn a_changed_mail_address_gets_a_new_link_and_the_old_mailbox_loses_its_own() {
     assert_eq!((renamed.link, fixture.bench.effects()), (1, vec![]), "the mailbox is the same");
     let moved = change(&ann, booked.id, "ann@example.org", "Ann").unwrap();
     assert_eq!(moved.link, 2);
-    assert_eq!(
-        fixture.bench.effects(),
-        [Effect::Mail {
-            reservation: booked.id,
-            occasion: Occasion::LinkReplaced { number: 2 },
-            to: Recipient::Guest
-        }]
-    );
+    let mail = |occasion| Effect::Mail { reservation: booked.id, occasion, to: Recipient::Guest };
+    let occasions = [Occasion::LinkReplaced { number: 2 }, Occasion::EmailReplaced { index: 0 }];
+    assert_eq!(fixture.bench.effects(), occasions.map(mail));
     assert_eq!(fixture.open(booked.id, 1), Err(Refusal::LinkReplaced));
     // Whoever has the link changes details, but cannot take the booking away from the guest.
     let with_link = bearer(booked.id, 2);
     let refused = change(&with_link, booked.id, "thief@example.org", "Ann");
     assert_eq!(refused, Err(Refusal::Invalid(InvalidField::EmailByLink)));
     assert_eq!(change(&with_link, booked.id, "ann@example.org", "Ann B.").unwrap().guest.name, "Ann B.");
+    let accepted =
+        (1..9).filter(|number| change(&ann, booked.id, &format!("{number}@example.org"), "Ann").is_ok());
+    assert_eq!(accepted.count(), 2, "three addresses after the first");
+    fixture.bench.effects();
     // A hold has had no mail: the new address gets the confirmation.
     let held = hold(&fixture.bench, &ann, quote(&fixture.bench, nights("2027-01-10", 1), 1)).unwrap();
     assert_eq!(change(&ann, held.id, "ann@example.org", "Ann").unwrap().link, 2);

@@ -127,6 +127,7 @@ impl Service for Search {
             | Query::ListPendingReviews(_)
             | Query::GetReviewOfStay(_)
             | Query::ListPhotos(_)
+            | Query::CheckUpload(_)
             | Query::GetPhotoFile(_) => Cost::Disk,
             Query::ListSiteMap(_) => Cost::Heavy,
             Query::FindHotels(_)

@@ -16,7 +16,9 @@ const SIDE_MIN: u32 = 480;
 /// The most pixels: those of a camera with 50 megapixels.
 const PIXELS_MAX: u64 = 50_000_000;
 /// The most memory for reading a file.
-const MEMORY_BYTES_MAX: u64 = 400 << 20;
+const MEMORY_BYTES_MAX: u64 = 200 << 20;
+/// Larger photos are reduced to this shorter side at once, in pixels: each later step copies them.
+const SIDE_MAX: u32 = 2000;
 /// A photo is at most this many times as high as wide, or as wide as high.
 const RATIO_MAX: u32 = 3;
 /// The qualities that are tried until a file is small enough.
@@ -97,8 +99,15 @@ fn read(file: &[u8]) -> Result<DynamicImage, PhotoError> {
     let mut decoder = reader.into_decoder().map_err(|_| PhotoError::Damaged)?;
     let (width, height) = decoder.dimensions();
     check_size(width, height)?;
+    if decoder.total_bytes() > MEMORY_BYTES_MAX {
+        return Err(PhotoError::TooManyDetails);
+    }
     let orientation = decoder.orientation().map_err(|_| PhotoError::Damaged)?;
     let mut image = DynamicImage::from_decoder(decoder).map_err(|_| PhotoError::Damaged)?;
+    if width.min(height) > SIDE_MAX {
+        let scaled = |side: u32| side * SIDE_MAX / width.min(height);
+        image = image.thumbnail_exact(scaled(width), scaled(height));
+    }
     image.apply_orientation(orientation);
     if image.color().has_alpha() {
         let mut white = RgbaImage::from_pixel(image.width(), image.height(), Rgba([255; 4]));

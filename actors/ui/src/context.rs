@@ -36,6 +36,8 @@ pub(crate) struct PageContext {
     pub hotel_now: Timestamp,
     caller: Caller,
     uri: Uri,
+    /// The address of the page that led here.
+    referrer: Option<Uri>,
     /// The page can be opened again in another language. A page that answers a form cannot.
     is_link: bool,
     /// The language was selected with this request, so the response sets its cookie.
@@ -95,6 +97,7 @@ impl PageContext {
             hotel_now: now,
             caller: Caller::with_token(request, None),
             uri: request.uri().clone(),
+            referrer: text(header::REFERER).and_then(|address| address.parse().ok()),
             is_link: request.method() == Method::GET,
             new_language: Some(choice).filter(|choice| choice.is_new),
             cross_site: edge::csrf::is_cross_site(request, &site.dependencies.public_url),
@@ -120,6 +123,11 @@ impl PageContext {
     /// The path of the request.
     pub fn path(&self) -> &str {
         self.uri.path()
+    }
+
+    /// The path to return to after signing in: this page, or the one whose form it answers.
+    pub fn way_back(&self) -> &str {
+        if self.is_link { self.path() } else { self.referrer.as_ref().map_or("", Uri::path) }
     }
 
     /// A call without a token.

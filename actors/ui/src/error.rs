@@ -22,6 +22,9 @@ pub(crate) enum PageError {
     /// The visitor must sign in, and then returns to this path.
     #[error("sign-in required")]
     SignInRequired(String),
+    /// The user's sign-in is too old for this, or was without the account's second factor.
+    #[error("a new sign-in is required")]
+    SignInAgain { with_factor: bool },
     /// The visitor's role at a hotel does not include the page. They continue at `path`.
     #[error("the role does not include this page")]
     OtherRole { path: String, explained: bool },
@@ -45,7 +48,9 @@ impl PageError {
             Self::NoSuchBooking(_) => (404, "error-no-booking", "error-no-booking-text"),
             Self::LinkReplaced => (410, "error-link-replaced", "error-link-replaced-text"),
             Self::InvalidForm => (403, "error-form", "error-form-text"),
-            Self::SignInRequired(_) => (401, "error-sign-in", "error-sign-in-text"),
+            Self::SignInRequired(_) | Self::SignInAgain { .. } => {
+                (401, "error-sign-in", "error-sign-in-text")
+            }
             // Never shown: the visitor is sent to another page.
             Self::OtherRole { .. } => (403, "error-not-found", "error-not-found-text"),
             Self::Unavailable(_) => (503, "error-unavailable", "error-unavailable-text"),
@@ -64,6 +69,7 @@ impl<R: std::fmt::Debug> From<Failure<R>> for PageError {
             // The session was ended elsewhere, for example by a new password.
             Failure::Unauthenticated(_) => Self::SignInRequired(String::new()),
             Failure::Forbidden(_) => Self::NotFound,
+            Failure::StaleSignIn => Self::SignInAgain { with_factor: false },
             Failure::KeyReused => Self::InvalidForm,
             Failure::TooLarge(_) => Self::BadRequest,
             Failure::Unavailable(unavailable) => Self::Unavailable(unavailable),

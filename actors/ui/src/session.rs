@@ -34,6 +34,8 @@ pub(crate) struct SignedIn {
     /// Whether the menu has a link to the operator console. The role may have been taken away since the sign-in.
     #[serde(default)]
     pub operates: bool,
+    /// When the user presented a code or a passkey.
+    pub factor_at: Option<Timestamp>,
 }
 
 /// A message that is shown once.

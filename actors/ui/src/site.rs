@@ -2,7 +2,7 @@
 
 use std::sync::Arc;
 
-use contracts::reservations::{BookingLink, booking_path};
+use contracts::reservations::BookingLink;
 use domain::ReservationId;
 use edge::csrf::Csrf;
 use edge::rate_limit::CardLimits;
@@ -157,10 +157,5 @@ impl Site {
     /// A booking's secret link.
     pub(crate) fn secret_link(&self, link: BookingLink) -> String {
         format!("{}{}", self.dependencies.public_url, link.path(&self.tag(link)))
-    }
-
-    /// The link to a booking for visitors who sign in.
-    pub(crate) fn plain_link(&self, reservation: ReservationId) -> String {
-        format!("{}{}", self.dependencies.public_url, booking_path(reservation))
     }
 }

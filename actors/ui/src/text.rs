@@ -48,6 +48,7 @@ pub(crate) fn invalid(locale: Locale, why: InvalidField) -> String {
             text!(locale, "invalid-password-long", max = chars_max)
         }
         InvalidField::PasswordIsEmail => text!(locale, "invalid-password-email"),
+        InvalidField::PasswordIsCommon => text!(locale, "invalid-password-common"),
         InvalidField::PasswordRepeats => text!(locale, "invalid-password-repeats"),
         InvalidField::Passkey => text!(locale, "invalid-passkey"),
         InvalidField::PasswordNotHashed

@@ -412,6 +412,7 @@ impl Api {
         if let Some(EmailUpdate { password, new }) = email {
             contract::check_email(&new).map_err(|why| invalid("/email/new", why))?;
             self.check_current(&account, password, "/email/password", address).await?;
+            self.check_no_factor(account.id).await?;
             let request = ChangeEmail { user: account.id, email: new, expected_version };
             account = self.client.call(&self.own_call().await?, request).await.map_err(email_failed)?;
             expected_version = expected_version.map(|_| account.version);
@@ -583,6 +584,20 @@ impl Api {
     }
 
     /// A call as `svc:users`.
+    /// A token does not tell whether its user has presented a second factor.
+    async fn check_no_factor(&self, user: domain::UserId) -> Result<(), ApiError> {
+        let call = self.own_call().await?;
+        let has_app =
+            self.client.call(&call, contract::GetSecondFactor { user }).await.map_err(failed)?.is_some();
+        let passkeys = self.client.call(&call, contract::ListPasskeys { user }).await.map_err(failed)?;
+        if has_app || !passkeys.is_empty() {
+            return Err(ApiError::forbidden(
+                "This account has a second factor: change its address on the account page.",
+            ));
+        }
+        Ok(())
+    }
+
     async fn own_call(&self) -> Result<group::Call, ApiError> {
         let token = self.credentials.service_token("users", None).await;
         let token = token.map_err(|unavailable| failed(Failure::Unavailable(unavailable)))?;

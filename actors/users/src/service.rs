@@ -1,7 +1,7 @@
 //! The state machine.
 
-use contracts::role_at;
 use contracts::users::{Answer, Command, Query, Refusal, Reply};
+use contracts::{manages_hotel, role_at};
 use domain::UserId;
 use group::{Cost, Service, Turn, View};
 use protocol::{Principal, Timestamp};
@@ -131,6 +131,13 @@ impl Service for Users {
             Command::AcceptInvitations(_) => apply::staff::accept(turn).map(Reply::from),
             Command::RemoveStaff(request) => apply::staff::remove(turn, &request).map(Reply::from),
             Command::SetStaffRole(request) => apply::staff::set_role(turn, &request).map(Reply::from),
+            Command::WithdrawInvitations(request) => {
+                let inviter = &request.inviter;
+                apply::staff::withdraw_invitations(turn, &inviter.subject, |hotel| {
+                    manages_hotel(inviter, hotel)
+                });
+                Ok(Reply::Done(()))
+            }
             Command::RevokeInvitation(request) => {
                 apply::staff::revoke_invitation(turn, &request).map(Reply::from)
             }

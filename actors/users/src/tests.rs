@@ -207,7 +207,7 @@ fn a_reset_works_once_and_ends_all_sessions() {
         Err(Refusal::BadLink),
         "a link of another kind"
     );
-    assert_eq!(reset(&link), Ok(()));
+    assert!(reset(&link).is_ok());
     let changed = UserChanged { user: link.user, epoch: 2 }.into();
     assert_eq!(fixture.bench.sent::<contracts::auth::Auth>(), [changed], "all sessions are ended");
     assert_eq!(reset(&link), Err(Refusal::BadLink), "once");
@@ -514,6 +514,57 @@ fn an_account_gets_no_second_factor_before_its_address_is_verified() {
     assert_eq!(fixture.bench.call(&ui, AddPasskey { user, passkey }), Err(Refusal::Unverified));
     let enable = EnableSecondFactor { user, secret: "sealed".into(), step: 100, recovery: Vec::new() };
     assert_eq!(fixture.bench.call(&ui, enable), Err(Refusal::Unverified));
+}
+
+#[test]
+fn a_new_factor_ends_all_sessions_and_a_reset_removes_passkeys() {
+    let fixture = Fixture::new();
+    let (id, ui) = (fixture.verified(), Principal::service("ui"));
+    let epoch = || fixture.bench.call(&ui, GetGrants { user: id }).unwrap().epoch;
+    let passkeys = || fixture.bench.call(&ui, ListPasskeys { user: id }).unwrap().len();
+    let passkey = NewPasskey { credential: vec![1], key: vec![1], algorithm: -7, name: String::new() };
+    let add = || fixture.bench.call(&ui, AddPasskey { user: id, passkey: passkey.clone() }).unwrap();
+    let reset_password = || {
+        fixture.bench.advance_secs(3600);
+        fixture.anonymous(RequestPasswordReset { email: EMAIL.into() }).unwrap();
+        let password_hash = password::hash("another horse", [1; 16]);
+        fixture.anonymous(ResetPassword { link: fixture.reset_link(), password_hash }).unwrap();
+    };
+    add();
+    let enable = EnableSecondFactor { user: id, secret: "sealed".into(), step: 100, recovery: Vec::new() };
+    fixture.bench.call(&ui, enable).unwrap();
+    assert_eq!(epoch(), 3);
+    reset_password();
+    assert_eq!(passkeys(), 0);
+
+    // Only an operator removes the passkeys of staff.
+    let operator = user(UserId(1), &[scope::CLUSTER_MANAGE]);
+    let roles = Roles { all_hotels: true, ..Roles::default() };
+    fixture.bench.call(&operator, SetRoles { email: EMAIL.into(), roles, keep_hotel_roles: false }).unwrap();
+    add();
+    reset_password();
+    assert_eq!(passkeys(), 1);
+    fixture.bench.call(&operator, ResetSecondFactor { email: EMAIL.into() }).unwrap();
+    assert_eq!(passkeys(), 0);
+}
+
+#[test]
+fn invitations_end_with_the_role_of_their_sender() {
+    let fixture = Fixture::new();
+    let (id, hotel) = (fixture.verified(), HotelId::of_reference("inn"));
+    let operator = user(UserId(1), &[scope::CLUSTER_MANAGE, scope::HOTEL_MANAGE]);
+    let roles = Roles { hotels: [(hotel, HotelRole::Manager)].into(), ..Roles::default() };
+    fixture.bench.call(&operator, SetRoles { email: EMAIL.into(), roles, keep_hotel_roles: false }).unwrap();
+    let manager = Principal { resources: vec![hotel.to_string()], ..user(id, &[scope::HOTEL_MANAGE]) };
+    for (sender, email) in [(&manager, "friend@inn.example"), (&operator, "colleague@inn.example")] {
+        fixture
+            .bench
+            .call(sender, InviteStaff { hotel, email: email.into(), role: HotelRole::Manager })
+            .unwrap();
+    }
+    fixture.bench.call(&operator, SetStaffRole { hotel, user: id, role: HotelRole::Receptionist }).unwrap();
+    let left = fixture.bench.call(&operator, ListStaff { hotel }).unwrap().invitations;
+    assert_eq!(left.iter().map(|left| left.email.as_str()).collect::<Vec<_>>(), ["colleague@inn.example"]);
 }
 
 #[test]

@@ -59,6 +59,12 @@ impl ApiError {
         Problem::new(&problem_types::FORBIDDEN).detail(detail).into()
     }
 
+    /// 403: the user of the access token has not signed in recently.
+    pub fn stale_sign_in() -> Self {
+        let detail = "This needs a sign-in within the last ten minutes. On the command line, run `auberge login` again.";
+        Problem::new(&problem_types::STALE_SIGN_IN).detail(detail).into()
+    }
+
     /// 404: the resource does not exist, or this caller must not see it.
     pub fn not_found(detail: impl Into<Cow<'static, str>>) -> Self {
         Problem::new(&problem_types::NOT_FOUND).detail(detail).into()
@@ -123,6 +129,7 @@ pub fn api_error<R>(failure: Failure<R>, refused: impl FnOnce(R) -> Problem) -> 
         Failure::TooLarge(limit) => Problem::new(&problem_types::UNPROCESSABLE)
             .detail(format!("Nothing was changed: {limit}."))
             .into(),
+        Failure::StaleSignIn => ApiError::stale_sign_in(),
         Failure::KeyReused => ApiError::new(&problem_types::KEY_REUSED),
         Failure::Unavailable(unavailable) => {
             let detail = match unavailable.why {

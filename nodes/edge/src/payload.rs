@@ -158,6 +158,46 @@ impl<'a, T: ParseFromJSON> ApiExtractor<'a> for Json<T> {
     }
 }
 
+/// A JSON body that is read only when the operation asks for it, after it has authorised the sender. For paths with a
+/// [`Server::body_limit`](crate::Server::body_limit).
+#[derive(Debug)]
+pub struct Unread<T>(poem::Body, PhantomData<fn() -> T>);
+
+impl<T: ParseFromJSON> Unread<T> {
+    /// Reads and parses the body.
+    ///
+    /// # Errors
+    /// 400 when it is incomplete or invalid.
+    pub async fn read(self) -> Result<T, ApiError> {
+        let bytes =
+            self.0.into_bytes().await.map_err(|_| ApiError::bad_request("The body is incomplete."))?;
+        parse(&bytes, Nulls::Absent)
+    }
+}
+
+impl<'a, T: ParseFromJSON> ApiExtractor<'a> for Unread<T> {
+    const TYPES: &'static [ApiExtractorType] = &[ApiExtractorType::RequestObject];
+    type ParamType = ();
+    type ParamRawType = ();
+
+    fn register(registry: &mut Registry) {
+        T::register(registry);
+    }
+
+    fn request_meta() -> Option<MetaRequest> {
+        Some(request_meta(JSON, T::schema_ref()))
+    }
+
+    async fn from_request(
+        request: &'a Request,
+        body: &mut RequestBody,
+        _options: ExtractParamOptions<()>,
+    ) -> poem::Result<Self> {
+        check_content_type(request)?;
+        Ok(Self(body.take()?, PhantomData))
+    }
+}
+
 pub(crate) fn check_content_type(request: &Request) -> Result<(), ContentTypeError> {
     match request.content_type() {
         Some(content_type) if is_json(content_type) => Ok(()),

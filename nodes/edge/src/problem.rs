@@ -51,6 +51,7 @@ pub mod problem_types {
         UNAUTHENTICATED = "unauthenticated", "A valid access token is required", 401;
         FORBIDDEN = "forbidden", "The operation is not allowed", 403;
         INSUFFICIENT_SCOPE = "insufficient-scope", "The access token lacks a scope", 403;
+        STALE_SIGN_IN = "stale-sign-in", "The user has to sign in again", 403;
         NOT_FOUND = "not-found", "The resource does not exist", 404;
         METHOD_NOT_ALLOWED = "method-not-allowed", "The method is not allowed for this path", 405;
         NOT_ACCEPTABLE = "not-acceptable", "No acceptable representation exists", 406;

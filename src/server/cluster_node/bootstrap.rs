@@ -20,7 +20,7 @@ use super::follow;
 use super::init::{InitRequest, InitResponse, PATH};
 use super::membership::ClusterNode;
 use crate::settings::Settings;
-use crate::{demo, first_start, mail, restore, trust};
+use crate::{demo, first_start, restore, trust};
 
 /// Maximum time to wait for the nodes of `wait_for`.
 const WANTED_MAX: Duration = Duration::from_secs(20);
@@ -157,8 +157,7 @@ async fn initialise(node: &Arc<ClusterNode>, request: InitRequest) -> anyhow::Re
         first_start::end_sessions(server).await?;
         server.data.update_metadata(|metadata| metadata.sessions_to_end = false)?;
     }
-    let host = mail::host_of(&server.dependencies.apis.public_url);
-    let sign_in = trust::set_up_account(&server.client, &*server.credentials, host).await?;
+    let sign_in = trust::set_up_account(&server.client, &*server.credentials).await?;
     if request.demo {
         demo::load(&server.client, &*server.credentials).await.context("loading demo hotels")?;
     }

@@ -90,6 +90,11 @@ impl Gallery {
         self.call(&Principal { resources: vec![ALL_HOTELS.to_owned()], ..administrator }, request).await
     }
 
+    /// Sends a request as the service `ui`.
+    pub async fn as_ui<M: Variant>(&self, request: M) -> M::Reply {
+        self.call(&Principal::service("ui"), request).await
+    }
+
     /// Sends a request as the partner that makes the sample bookings.
     pub async fn as_partner<M: Variant>(&self, request: M) -> M::Reply {
         let scopes = [scope::RESERVATIONS_READ, scope::RESERVATIONS_WRITE, scope::PAYMENTS_WRITE];

@@ -1,6 +1,7 @@
 //! Registering, signing in and out, and the account page.
 
 use contracts::reservations::Status;
+use contracts::users::{AddPasskey, ListAccounts, NewPasskey};
 use gallery::{EMAIL, PASSWORD};
 use poem::http::StatusCode;
 
@@ -150,5 +151,29 @@ async fn signing_out_forgets_the_bookings_of_the_browser() {
         let mut copy = Browser { cookie: before, ..site.browser() };
         let stale = copy.get(&format!("/bookings/{opened}")).await;
         assert_eq!(stale.status, StatusCode::NOT_FOUND, "{way_out}");
+    }
+}
+
+#[tokio::test]
+async fn the_password_alone_does_not_change_the_ways_into_an_account_with_a_passkey() {
+    let site = Site::start().await;
+    let accounts = site.as_administrator(ListAccounts { after: None, limit: 100 }).await;
+    let manager = accounts.into_iter().find(|account| account.email == gallery::STAFF_EMAIL).unwrap();
+    let passkey = NewPasskey { credential: vec![1], key: vec![1], algorithm: -7, name: String::new() };
+    site.as_ui(AddPasskey { user: manager.id, passkey }).await;
+    let mut browser = site.browser();
+    sign_in(&mut browser, &manager.email, "/account").await;
+    let csrf = browser.get("/account").await.hidden("csrf");
+    let fields = [
+        ("csrf", &*csrf),
+        ("new-email", "thief@inn.example"),
+        ("email-password", PASSWORD),
+        ("passkey-password", PASSWORD),
+        ("credential", "AQ"),
+    ];
+    for path in ["/account/passkeys", "/account/passkeys/remove", "/account/email", "/account/two-step"] {
+        let location = browser.post(path, &fields).await.location;
+        assert!(location.starts_with("/sign-in?again=1"), "{path}: {location}");
+        assert!(browser.get(&location).await.has("sign in again with your passkey"));
     }
 }

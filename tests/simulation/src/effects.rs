@@ -360,6 +360,7 @@ impl World {
             (Occasion::StayChanged { number }, Recipient::Guest) => format!("changed-{number}"),
             (Occasion::StayChanged { number }, Recipient::Hotel) => format!("changed-booking-{number}"),
             (Occasion::LinkRequested { at }, _) => format!("found-{}", at.seconds()),
+            (Occasion::EmailReplaced { index }, _) => format!("email-{index}"),
             (Occasion::ReviewInvited, _) => "review".to_owned(),
             (Occasion::Confirmed, Recipient::Guest) => "confirmed".to_owned(),
             (Occasion::Cancelled, Recipient::Guest) => "cancelled".to_owned(),

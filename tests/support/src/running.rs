@@ -204,6 +204,17 @@ impl TestServer {
         self.process.as_ref().map(BackgroundProcess::log).unwrap_or_default()
     }
 
+    /// The most resident memory that the process has had, in megabytes.
+    ///
+    /// # Panics
+    /// When it does not run.
+    pub fn peak_memory_mb(&self) -> u64 {
+        let process = self.process.as_ref().expect("a running server").id();
+        let status = std::fs::read_to_string(format!("/proc/{process}/status")).expect("its status");
+        let peak = status.lines().find_map(|line| line.strip_prefix("VmHWM:")).expect("its peak");
+        peak.trim().trim_end_matches(" kB").parse::<u64>().expect("a number") / 1000
+    }
+
     /// Sets the environment variables from the next start.
     pub fn set_variables(&mut self, variables: &[(&str, &str)]) {
         self.variables =

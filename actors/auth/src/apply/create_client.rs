@@ -24,6 +24,7 @@ pub(crate) fn create_client(turn: &mut Turn<'_, Auth>, new: CreateClient) -> Res
         created_at: turn.now(),
         revoked_at: None,
         previous_secret: None,
+        epoch: 0,
     };
     client.grant_types.sort_unstable();
     client.grant_types.dedup();

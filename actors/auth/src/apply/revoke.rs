@@ -4,15 +4,16 @@ use contracts::auth::{
     ClientProfile, EndSession, InvalidGrant, Refusal, RevokeAccessToken, RevokeClient, RevokeRefreshToken,
     UI_CLIENT, UserChanged,
 };
-use contracts::events::EndAccess;
+use contracts::events::{EndAccess, Viewer};
+use contracts::users::WithdrawInvitations;
 use group::Turn;
-use protocol::codec;
+use protocol::{Principal, codec};
 
 use super::{authenticated_client, is_last_operator, revoke, session};
 use crate::limits::{REVOCATION_SECS, SESSIONS_PER_USER_MAX};
 use crate::service::Auth;
 use crate::state::{
-    CLIENTS, EPOCHS, REFRESH_TOKENS, SESSIONS, SESSIONS_REVOKED_UNTIL, USER_SESSIONS, revoked,
+    CLIENTS, Client, EPOCHS, REFRESH_TOKENS, SESSIONS, SESSIONS_REVOKED_UNTIL, USER_SESSIONS, revoked,
 };
 
 /// Ends a session of the Booking UI. The reply does not reveal whether there was one.
@@ -59,9 +60,31 @@ pub(crate) fn client(turn: &mut Turn<'_, Auth>, request: RevokeClient) -> Result
         turn.put(&CLIENTS, &id, &client);
         let until = turn.now().plus_secs(REVOCATION_SECS);
         revoke(turn, revoked::CLIENT, id.clone(), 0, until);
-        turn.emit(codec::hash128(&[id.as_bytes()]), EndAccess { client_id: id.clone() });
+        announce_rights(turn, &id, None);
     }
     Ok(client.profile(&id, turn.now()))
+}
+
+/// A client has lost scopes or hotels: revokes its access tokens, and has the services restrict what it has set up.
+pub(super) fn withdraw_rights(turn: &mut Turn<'_, Auth>, id: &str, client: &Client) {
+    let until = turn.now().plus_secs(REVOCATION_SECS);
+    revoke(turn, revoked::USER, id.to_owned(), client.epoch, until);
+    let (scopes, resources) = (client.scopes.clone(), client.hotels.clone());
+    announce_rights(
+        turn,
+        id,
+        Some(Principal { subject: id.to_owned(), scopes, resources, ..Principal::default() }),
+    );
+}
+
+/// `left` are the rights that a client keeps; `None` if it is revoked.
+fn announce_rights(turn: &mut Turn<'_, Auth>, id: &str, left: Option<Principal>) {
+    let key = codec::hash128(&[id.as_bytes()]);
+    turn.emit(key, EndAccess { client_id: id.to_owned(), left: left.as_ref().map(Viewer::of) });
+    turn.emit(
+        key,
+        WithdrawInvitations { inviter: Principal { subject: id.to_owned(), ..left.unwrap_or_default() } },
+    );
 }
 
 /// Ends a user's sessions of earlier epochs and revokes their access tokens. Repeated and late messages have no effect.

@@ -8,7 +8,9 @@ use group::Turn;
 use protocol::Slot;
 
 use super::{check_epoch, revoke};
-use crate::limits::{REFRESH_IDLE_SECS, REVOCATION_SECS, SESSION_SECS_MAX, SESSIONS_PER_USER_MAX};
+use crate::limits::{
+    REFRESH_IDLE_SECS, REVOCATION_SECS, SESSION_SECS_MAX, SESSIONS_PER_USER_MAX, STAFF_SESSION_SECS_MAX,
+};
 use crate::scopes;
 use crate::service::{Auth, Timer};
 use crate::state::{
@@ -74,6 +76,8 @@ pub(crate) fn start(
     }
     let now = turn.now();
     let id = turn.fresh_id(Slot::default());
+    let is_of_staff = scopes.iter().any(|scope| contracts::scope::is_of_staff(scope));
+    let ends_at = now.plus_secs(if is_of_staff { STAFF_SESSION_SECS_MAX } else { SESSION_SECS_MAX });
     let session = Session {
         user,
         client_id,
@@ -81,8 +85,8 @@ pub(crate) fn start(
         hotels,
         epoch,
         started_at: now,
-        refresh_expires_at: now.plus_secs(REFRESH_IDLE_SECS),
-        ends_at: now.plus_secs(SESSION_SECS_MAX),
+        refresh_expires_at: now.plus_secs(REFRESH_IDLE_SECS).min(ends_at),
+        ends_at,
         unused: vec![refresh_hash],
         used: Vec::new(),
     };

@@ -5,6 +5,7 @@ use group::Turn;
 
 use super::create_client::check;
 use super::is_last_operator;
+use super::revoke::withdraw_rights;
 use crate::scopes;
 use crate::service::Auth;
 use crate::state::{CLIENTS, Client};
@@ -36,7 +37,7 @@ pub(crate) fn update_client(
     let mut grant_types = whole.grant_types;
     grant_types.sort_unstable();
     grant_types.dedup();
-    let changed = Client {
+    let mut changed = Client {
         name: whole.name,
         redirect_uris: whole.redirect_uris,
         scopes: scopes::sorted(whole.scopes),
@@ -46,6 +47,11 @@ pub(crate) fn update_client(
     };
     if client.operates_cluster() && !changed.operates_cluster() && is_last_operator(turn, &id) {
         return Err(Refusal::LastOperator);
+    }
+    let keeps_scopes = client.scopes.iter().all(|scope| changed.scopes.contains(scope));
+    if !keeps_scopes || contracts::common_hotels(client.hotels.clone(), &changed.hotels) != client.hotels {
+        changed.epoch += 1;
+        withdraw_rights(turn, &id, &changed);
     }
     turn.put(&CLIENTS, &id, &changed);
     Ok(changed.profile(&id, turn.now()))

@@ -59,4 +59,5 @@ fn is_revoked(view: &View<'_>, claims: &Claims) -> bool {
         || claims.family.as_ref().is_some_and(ended)
         || row(revoked::CLIENT, &claims.client_id).is_some()
         || row(revoked::USER, &claims.subject).is_some_and(|row| claims.epoch < row.epoch)
+        || row(revoked::USER, &claims.client_id).is_some_and(|row| claims.client_epoch < row.epoch)
 }

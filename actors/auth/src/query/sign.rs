@@ -46,8 +46,15 @@ pub(super) fn client_token(
         return Err(Refusal::InvalidScope);
     }
     let id = authentication.client_id;
-    let identity =
-        Identity { client_id: id.clone(), subject: id, hotels: client.hotels, ..Identity::default() };
+    let Client { hotels, epoch, .. } = client;
+    let identity = Identity {
+        client_id: id.clone(),
+        subject: id,
+        hotels,
+        epoch,
+        client_epoch: epoch,
+        ..Identity::default()
+    };
     sign(auth, view, identity, scopes, token_id)
 }
 
@@ -68,11 +75,13 @@ pub(super) fn session_token(
         None => session.scopes.clone(),
         Some(requested) => scopes::granted(&requested, &[&session.scopes]),
     };
-    // The client may have lost scopes since the user consented.
+    let (mut hotels, mut client_epoch) = (session.hotels, 0);
+    // The client may have lost scopes or hotels since the user consented.
     if session.client_id != UI_CLIENT {
         let client = view.get(&CLIENTS, &session.client_id).filter(|client| client.revoked_at.is_none());
-        let allowed = client.ok_or(Refusal::NoSuchSession)?.scopes;
-        scopes.retain(|scope| allowed.contains(scope));
+        let client = client.ok_or(Refusal::NoSuchSession)?;
+        scopes.retain(|scope| client.scopes.contains(scope));
+        (hotels, client_epoch) = (contracts::common_hotels(hotels, &client.hotels), client.epoch);
     }
     if scopes.is_empty() {
         return Err(Refusal::InvalidScope);
@@ -81,7 +90,9 @@ pub(super) fn session_token(
         subject: session.user.to_string(),
         client_id: session.client_id,
         on_behalf_of: None,
-        hotels: session.hotels,
+        hotels,
+        client_epoch,
+        auth_time: Some(session.started_at.seconds()),
         epoch: session.epoch,
         family: Some(session_name(id)),
     };
@@ -97,6 +108,8 @@ struct Identity {
     hotels: Vec<String>,
     epoch: u32,
     family: Option<String>,
+    client_epoch: u32,
+    auth_time: Option<i64>,
 }
 
 fn sign(
@@ -123,6 +136,8 @@ fn sign(
         resources: identity.hotels,
         epoch: identity.epoch,
         family: identity.family,
+        client_epoch: identity.client_epoch,
+        auth_time: identity.auth_time,
     };
     Ok(IssuedToken { token: BearerToken(key.sign(&claims)), expires_at, scopes })
 }

@@ -77,7 +77,17 @@ impl Authorize {
             Ok(client) => client,
             Err(page) => return page,
         };
+        // Anybody can register an address. Users go there only from a page that names it (RFC 9700 §4.11.2).
+        let is_unvetted = |response: &ResponseTarget| {
+            registration::is_registered_by_itself(&client.id) && response.uri.starts_with("https:")
+        };
         match validate(&parameters, &client, &self.context.public_url) {
+            Ok(valid) if valid.prompt.none && is_unvetted(&valid.response) => {
+                self.error_page(request, "invalid-request")
+            }
+            Err(InvalidRequest::Client { response, .. }) if is_unvetted(&response) => {
+                self.error_page(request, "invalid-request")
+            }
             Ok(valid) => self.begin(request, &call, &client, valid).await,
             Err(InvalidRequest::Page(why)) => self.error_page(request, why),
             Err(InvalidRequest::Client { response, error, description }) => {
@@ -246,6 +256,7 @@ impl Authorize {
                 | Failure::Unauthenticated(_)
                 | Failure::Forbidden(_)
                 | Failure::KeyReused
+                | Failure::StaleSignIn
                 | Failure::TooLarge(_),
             ) => return self.busy(http, &response, after_form),
         };
@@ -270,6 +281,7 @@ impl Authorize {
                 | Failure::Unauthenticated(_)
                 | Failure::Forbidden(_)
                 | Failure::KeyReused
+                | Failure::StaleSignIn
                 | Failure::TooLarge(_),
             ) => Err(self.unavailable(request)),
         }

@@ -37,6 +37,11 @@ impl Context {
         let found = available(self.client.call(call, GetBrowserSession { session }).await)?;
         let Some(session) = found.flatten() else { return Ok(None) };
         let BrowserSession { grants, signed_in_at } = session;
+        // The session of an app counts as a new sign-in, so staff must not get one from a screen that was left unlocked.
+        let is_staff = grants.scopes.iter().any(|scope| contracts::scope::is_of_staff(scope));
+        if is_staff && signed_in_at.plus_secs(token::RECENT_SIGN_IN_SECS) < now {
+            return Ok(None);
+        }
         let own_call = self.on_behalf_of(call, grants.user).await?;
         let account = available(self.client.call(&own_call, GetOwnAccount).await)?;
         Ok(account.map(|account| BrowserUser { grants, email: account.email, signed_in_at }))
@@ -76,6 +81,7 @@ fn available<T, R>(reply: Result<T, Failure<R>>) -> Result<Option<T>, Unavailabl
             | Failure::Unauthenticated(_)
             | Failure::Forbidden(_)
             | Failure::KeyReused
+            | Failure::StaleSignIn
             | Failure::TooLarge(_),
         ) => Ok(None),
     }

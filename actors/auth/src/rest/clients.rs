@@ -246,8 +246,8 @@ impl Clients {
 
     /// Change a client
     ///
-    /// Users need not consent again. Sessions lose the scopes that you remove; access tokens that were issued before keep
-    /// them until they expire, for at most 10 minutes.
+    /// Users need not consent again. If the client loses scopes or hotels, its access tokens are revoked, and its sessions, webhooks
+    /// and invitations lose them too.
     #[oai(path = "/clients/:client_id", method = "patch", operation_id = "updateClient")]
     async fn update(
         &self,

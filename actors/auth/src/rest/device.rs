@@ -127,6 +127,7 @@ impl Device {
                 | Failure::Unauthenticated(_)
                 | Failure::Forbidden(_)
                 | Failure::KeyReused
+                | Failure::StaleSignIn
                 | Failure::TooLarge(_),
             ) => self.unavailable(request),
         }
@@ -185,6 +186,7 @@ impl Device {
                 | Failure::Unauthenticated(_)
                 | Failure::Forbidden(_)
                 | Failure::KeyReused
+                | Failure::StaleSignIn
                 | Failure::TooLarge(_),
             ) => self.unavailable(request),
         }

@@ -125,6 +125,7 @@ impl From<Failure<Refusal>> for OAuthError {
             Failure::Unauthenticated(_)
             | Failure::Forbidden(_)
             | Failure::KeyReused
+            | Failure::StaleSignIn
             | Failure::TooLarge(_) => Self::unavailable(2),
         }
     }

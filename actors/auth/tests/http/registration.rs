@@ -121,3 +121,20 @@ async fn tokens_for_another_server_are_refused() {
     let own = web.get(&ask_with(&[("resource", Some("https://inn.example/mcp"))])).await;
     assert_eq!(own.status, StatusCode::OK, "{}", own.body);
 }
+
+#[tokio::test]
+async fn errors_are_not_redirected_to_a_site_that_has_registered_itself() {
+    let (web, site) = (Web::new().await, "https://evil.example/");
+    let id = register(&web, &format!(r#"{{"client_name":"Bank","redirect_uris":["{site}"]}}"#))
+        .await
+        .text("client_id");
+    for wrong in [("response_type", Some("token")), ("prompt", Some("none"))] {
+        let own = [
+            ("client_id", Some(&*id)),
+            ("redirect_uri", Some(site)),
+            ("scope", Some("reservations:read")),
+            wrong,
+        ];
+        assert_eq!(web.get(&ask_with(&own)).await.status, StatusCode::BAD_REQUEST, "{wrong:?}");
+    }
+}

@@ -1,4 +1,4 @@
-//! An OAuth client was revoked: deletes its webhook endpoints.
+//! An OAuth client has lost rights: restricts or deletes its webhook endpoints.
 
 use contracts::events::{EndAccess, Viewer};
 
@@ -7,6 +7,9 @@ use super::{T, endpoint};
 pub(super) fn end_access(turn: &mut T<'_>, request: &EndAccess) {
     let of_client = Viewer { subject: request.client_id.clone(), ..Viewer::default() };
     for row in endpoint::owned(turn, &of_client) {
-        endpoint::remove(turn, &row);
+        match &request.left {
+            Some(left) => endpoint::restrict(turn, row, left),
+            None => endpoint::remove(turn, &row),
+        }
     }
 }

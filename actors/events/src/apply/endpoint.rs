@@ -121,6 +121,19 @@ pub(super) fn remove(turn: &mut T<'_>, row: &EndpointRow) {
     remove_old::remove_deleted(turn, id);
 }
 
+/// Takes the events away from an endpoint that `left` may not see.
+pub(super) fn restrict(turn: &mut T<'_>, mut row: EndpointRow, left: &Viewer) {
+    let id = row.endpoint.id;
+    for audience in row.viewer.audiences() {
+        turn.remove(&AUDIENCES, &(audience, id));
+    }
+    row.viewer = row.viewer.within(left);
+    for audience in row.viewer.audiences() {
+        turn.put(&AUDIENCES, &(audience, id), &());
+    }
+    turn.put(&ENDPOINTS, &id, &row);
+}
+
 /// The endpoints of an owner.
 pub(super) fn owned(turn: &T<'_>, viewer: &Viewer) -> Vec<EndpointRow> {
     let Some(audience) = viewer.audiences().into_iter().next() else { return Vec::new() };
@@ -145,7 +158,7 @@ fn find_expected(turn: &T<'_>, id: EndpointId, expect: Option<u32>) -> Result<En
     }
 }
 
-/// Whether the caller is an OAuth client in its own name. A client's access does not change, unlike a user's roles.
+/// Whether the caller is an OAuth client in its own name. Only its rights are reported when they change.
 fn is_client(caller: &Principal) -> bool {
     caller.on_behalf_of.is_none() && caller.as_service().is_none() && caller.subject == caller.client_id
 }

@@ -1,5 +1,5 @@
 //! Changes guest details or special requests, until check-out. A new mail address gets a new secret link, and the one that
-//! was sent to the old address stops working.
+//! was sent to the old address stops working. That address is told so.
 
 use contracts::reservations::{
     BookingLink, InvalidField, Modify, Refusal, Reservation, Status, TimelineEvent,
@@ -9,6 +9,9 @@ use group::Turn;
 use super::links::replace_link;
 use super::{find_expected, mail_guest, record, save};
 use crate::{Occasion, Reservations, clock};
+
+/// The most changes of a confirmed reservation's address: enough for typing errors, and too few to send spam with.
+const EMAIL_CHANGES_MAX: u32 = 3;
 
 pub(crate) fn modify(turn: &mut Turn<'_, Reservations>, request: Modify) -> Result<Reservation, Refusal> {
     let mut reservation = find_expected(turn, request.reservation, request.expect)?;
@@ -22,6 +25,9 @@ pub(crate) fn modify(turn: &mut Turn<'_, Reservations>, request: Modify) -> Resu
     // Whoever was given the link could otherwise lock the guest out.
     if moves && BookingLink::of_caller(turn.caller()).is_some() {
         return Err(Refusal::Invalid(InvalidField::EmailByLink));
+    }
+    if moves && reservation.former_emails.len() >= EMAIL_CHANGES_MAX as usize {
+        return Err(Refusal::Invalid(InvalidField::TooManyEmails { max: EMAIL_CHANGES_MAX }));
     }
     let details = request.details.apply(reservation.details.clone());
     details.check().map_err(Refusal::Invalid)?;
@@ -43,6 +49,9 @@ pub(crate) fn modify(turn: &mut Turn<'_, Reservations>, request: Modify) -> Resu
             if reservation.was_confirmed() {
                 let number = reservation.link;
                 mail_guest(turn, reservation.id, Occasion::LinkReplaced { number });
+                let index = reservation.former_emails.len() as u8;
+                mail_guest(turn, reservation.id, Occasion::EmailReplaced { index });
+                reservation.former_emails.push(before.guest.email);
             }
         }
         reservation = save(turn, reservation, now);

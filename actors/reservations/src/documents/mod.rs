@@ -35,6 +35,7 @@ pub async fn link_for(
             | Failure::Unauthenticated(_)
             | Failure::Forbidden(_)
             | Failure::KeyReused
+            | Failure::StaleSignIn
             | Failure::TooLarge(_),
         ) => Ok(links.plain_link(reservation)),
     }

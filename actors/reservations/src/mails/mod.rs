@@ -38,6 +38,7 @@ const TEMPLATES: &[(&str, &str)] = &[
     ("changed.txt", include_str!("../../templates/changed.txt")),
     ("confirmed.html", include_str!("../../templates/confirmed.html")),
     ("confirmed.txt", include_str!("../../templates/confirmed.txt")),
+    ("email.txt", include_str!("../../templates/email.txt")),
     ("found.html", include_str!("../../templates/found.html")),
     ("found.txt", include_str!("../../templates/found.txt")),
     ("hotel_booking.txt", include_str!("../../templates/hotel_booking.txt")),
@@ -140,14 +141,18 @@ impl ReservationEffects {
         {
             return Ok(None);
         }
+        // These go to an address that nobody has verified, or to another person, so they contain nothing that a user has typed.
+        let is_anonymous = matches!(occasion, Occasion::LinkReplaced { .. } | Occasion::EmailReplaced { .. });
+        let guest =
+            (if is_anonymous { "" } else { &reservation.guest.name }, occasion.guest_email(reservation));
         let (name, email) = match (to, &hotel.email) {
             // Staff can book for guests who have no mail address.
-            (Recipient::Guest, _) if reservation.guest.email.is_empty() => return Ok(None),
-            (Recipient::Guest, _) => (&reservation.guest.name, &reservation.guest.email),
-            (Recipient::Hotel, Some(email)) => (&hotel.name, email),
+            (Recipient::Guest, _) if guest.1.is_empty() => return Ok(None),
+            (Recipient::Guest, _) => guest,
+            (Recipient::Hotel, Some(email)) => (hotel.name.as_str(), email.as_str()),
             (Recipient::Hotel, None) => return Ok(None),
         };
-        let address = Address::new(name.clone(), email.clone())
+        let address = Address::new(name.to_owned(), email.to_owned())
             .map_err(|_| MailError::Permanent("the recipient's mail address is invalid".to_owned()))?;
         let link = match to {
             Recipient::Guest if occasion == Occasion::ReviewInvited => {
@@ -172,6 +177,7 @@ impl ReservationEffects {
             (Occasion::LinkReplaced { .. }, Recipient::Guest) => {
                 ("link", render("link.html")?, render("link.txt")?)
             }
+            (Occasion::EmailReplaced { .. }, _) => ("email", String::new(), render("email.txt")?),
             (Occasion::LinkRequested { .. }, Recipient::Guest) => {
                 ("found", render("found.html")?, render("found.txt")?)
             }
@@ -227,7 +233,7 @@ impl ReservationEffects {
                 Occasion::LinkRequested { at } => {
                     format!("{kind}-{}.{}@{}", at.seconds(), reservation.id, self.links.host())
                 }
-                Occasion::StayChanged { number } => {
+                Occasion::StayChanged { number } | Occasion::EmailReplaced { index: number } => {
                     format!("{kind}-{number}.{}@{}", reservation.id, self.links.host())
                 }
                 Occasion::Confirmed | Occasion::Cancelled | Occasion::ReviewInvited => {
@@ -247,11 +253,12 @@ impl ReservationEffects {
         data: &Value,
     ) -> Result<Vec<Attachment>, MailError> {
         let mut attachments = Vec::new();
-        if occasion == Occasion::ReviewInvited {
+        if matches!(occasion, Occasion::ReviewInvited | Occasion::EmailReplaced { .. }) {
             return Ok(attachments);
         }
-        // The PDF of an earlier mail contains the earlier link.
+        // The PDF of an earlier mail contains the earlier link. A new address does not get the guest's texts.
         let renews = matches!(occasion, Occasion::LinkReplaced { .. })
+            && reservation.former_emails.is_empty()
             && matches!(reservation.status(), Status::Confirmed | Status::CheckedIn);
         if matches!(occasion, Occasion::Confirmed | Occasion::StayChanged { .. }) || renews {
             let call = context.call(TIMEOUT).await;
@@ -286,6 +293,7 @@ impl ReservationEffects {
         let subject = match (occasion, to) {
             (Occasion::LinkReplaced { .. }, _) => text!(locale, "link-title", hotel = name),
             (Occasion::LinkRequested { .. }, _) => text!(locale, "found-title", hotel = name),
+            (Occasion::EmailReplaced { .. }, _) => text!(locale, "email-replaced-title", hotel = name),
             (Occasion::ReviewInvited, _) => text!(locale, "review-title", hotel = name),
             (Occasion::Confirmed, Recipient::Guest) => text!(locale, "confirmed-title", hotel = name),
             (Occasion::StayChanged { .. }, Recipient::Guest) => text!(locale, "changed-title", hotel = name),

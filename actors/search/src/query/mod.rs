@@ -68,6 +68,7 @@ pub(crate) fn query(
             let place = place(index, cities, &request.city, &[])?;
             Ok(Answer::Cities(vec![index.describe(cities, &place)]))
         }
+        Query::CheckUpload(request) => photos::check_upload(view, caller, &request).map(Answer::from),
         Query::ListPhotos(request) => Ok(photos::list(view, &request).into()),
         Query::GetPhotoFile(request) => photos::file(view, &request).map(Answer::from),
         Query::ListSiteMap(request) => Ok(site_map::part(&search.read(), request).into()),

@@ -1,7 +1,9 @@
 //! The photos of a hotel, and their files.
 
-use contracts::search::{GetPhotoFile, ListPhotos, Photo, PhotoFile, Refusal};
+use contracts::manages_hotel;
+use contracts::search::{CheckUpload, GetPhotoFile, ListPhotos, Photo, PhotoFile, Refusal};
 use group::View;
+use protocol::Principal;
 
 use crate::state::{PHOTO_FILES, PHOTOS};
 
@@ -21,4 +23,17 @@ pub(super) fn file(view: &View<'_>, request: &GetPhotoFile) -> Result<PhotoFile,
     let found = wide_enough.or_else(|| view.scan_back(&PHOTO_FILES, &photo).next());
     let ((_, width), jpeg) = found.ok_or(Refusal::NoSuchPhoto)?;
     Ok(PhotoFile { width, jpeg })
+}
+
+pub(super) fn check_upload(
+    view: &View<'_>,
+    caller: &Principal,
+    request: &CheckUpload,
+) -> Result<Vec<Photo>, Refusal> {
+    let hotel = request.hotel;
+    if manages_hotel(caller, hotel) {
+        Ok(list(view, &ListPhotos { hotel }))
+    } else {
+        Err(Refusal::NotYourHotel)
+    }
 }

@@ -1,12 +1,12 @@
 //! Operations on the photos of properties, for their staff.
 
-use std::sync::LazyLock;
-
 use contracts::reservations::{self, GetManagedHotel};
-use contracts::search::{AddPhoto, ListPhotos, Photo, Refusal, RemovePhoto, Search, UpdatePhoto};
+use contracts::search::{
+    AddPhoto, CheckUpload, ListPhotos, Photo, Refusal, RemovePhoto, Search, UpdatePhoto,
+};
 use domain::HotelId;
 use edge::{
-    ApiError, Created, IdempotencyKey, IfMatch, Json, MergePatch, NoContent, Page, SignedIn, WithETag,
+    ApiError, Created, IdempotencyKey, IfMatch, Json, MergePatch, NoContent, Page, SignedIn, Unread, WithETag,
 };
 use poem_openapi::param::{Header, Path};
 use poem_openapi::{Object, OpenApi};
@@ -21,8 +21,8 @@ pub const UPLOAD_PATH: &str = "/v1/properties/:property_id/photos";
 /// The largest body of an upload, in bytes: the file in base 64, and the description.
 pub const UPLOAD_BYTES_MAX: usize = FILE_BYTES_MAX / 3 * 4 + 4096;
 
-/// How many photos are prepared at the same time: each takes a processor, and up to some hundred megabytes.
-static PREPARING: LazyLock<Semaphore> = LazyLock::new(|| Semaphore::new(2));
+/// One photo is prepared at a time: it takes a processor, and up to 300 MB.
+static PREPARING: Semaphore = Semaphore::const_new(1);
 
 /// The operations.
 #[derive(Debug)]
@@ -135,18 +135,23 @@ impl PhotosApi {
         #[oai(name = "Idempotency-Key")] key: Header<Option<IdempotencyKey>>,
         /// The property
         property_id: Path<String>,
-        new: Json<PropertyPhotoCreate>,
+        new: Unread<PropertyPhotoCreate>,
     ) -> Result<Created<PropertyPhoto>, ApiError> {
         let hotel: HotelId = api_types::id_in_path(&property_id)?;
         self.authorize(&caller, hotel).await?;
-        let PropertyPhotoCreate { image, alt_text } = new.0;
+        self.call(&caller.call(), CheckUpload { hotel }).await?;
+        let PropertyPhotoCreate { image, alt_text } = new.read().await?;
         let file = data_encoding::BASE64
             .decode(image.as_bytes())
             .map_err(|_| ApiError::invalid("/image", "must be a base64-encoded file"))?;
         // Closed only if the process ends.
         let place = PREPARING.acquire().await.map_err(|_| ApiError::unavailable(1))?;
-        let prepared = tokio::task::spawn_blocking(move || photo::prepare(hotel, &file, alt_text)).await;
-        drop(place);
+        let preparing = tokio::task::spawn_blocking(move || {
+            // The work goes on if the client disconnects, so its place stays taken.
+            let _place = place;
+            photo::prepare(hotel, &file, alt_text)
+        });
+        let prepared = preparing.await;
         let prepared = prepared.map_err(|error| {
             tracing::error!(%error, "preparing a photo failed");
             ApiError::invalid("/image", "cannot be read: save it as JPEG and try again")

@@ -19,6 +19,6 @@ pub mod ui;
 pub mod users;
 
 pub use managed::{
-    ALL_HOTELS, HotelRole, HotelTask, hotels_of, managed_hotels, manages_all_hotels, manages_hotel, role_at,
-    staff_may,
+    ALL_HOTELS, HotelRole, HotelTask, common_hotels, hotels_of, managed_hotels, manages_all_hotels,
+    manages_hotel, role_at, staff_may,
 };

@@ -59,8 +59,7 @@ impl HotelRole {
         }
     }
 
-    /// The role at a hotel in a token. That of a manager is the hotel's id. Programs that do not know roles take the others for no
-    /// hotel.
+    /// The role at a hotel in a token. That of a manager is the hotel's id.
     pub fn in_token(self, hotel: HotelId) -> String {
         match self {
             Self::Manager => hotel.to_string(),
@@ -116,6 +115,19 @@ pub fn hotels_of(caller: &Principal, task: HotelTask) -> Vec<HotelId> {
 /// The hotels that the caller manages, like [`hotels_of`].
 pub fn managed_hotels(caller: &Principal) -> Vec<HotelId> {
     hotels_of(caller, HotelTask::Hotel)
+}
+
+/// The roles of a user, as in a token, at the hotels that are among those of a client.
+pub fn common_hotels(mut of_user: Vec<String>, of_client: &[String]) -> Vec<String> {
+    if of_user == [ALL_HOTELS] {
+        return of_client.to_vec();
+    }
+    if of_client != [ALL_HOTELS] {
+        of_user.retain(|role| {
+            HotelRole::of_token(role).is_some_and(|(hotel, _)| of_client.contains(&hotel.to_string()))
+        });
+    }
+    of_user
 }
 
 fn staff_roles(caller: &Principal) -> impl Iterator<Item = (HotelId, HotelRole)> + '_ {

@@ -225,6 +225,7 @@ pub struct GetTemplate {
 #[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize, Request)]
 #[request(reply = (), route = Route::SINGLE, access = Access::scopes(&[scope::TEMPLATES_MANAGE]))]
 pub struct CheckTemplate {
+    pub name: String,
     /// As in [`PutTemplate`].
     pub source: String,
 }

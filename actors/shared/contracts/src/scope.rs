@@ -32,3 +32,8 @@ scopes! {
     CLUSTER_READ = scope::CLUSTER_READ, "See the cluster's state";
     CLUSTER_MANAGE = scope::CLUSTER_MANAGE, "Move, drain and rebalance";
 }
+
+/// Whether a scope is for staff or operators.
+pub fn is_of_staff(scope: &str) -> bool {
+    [HOTEL_MANAGE, TEMPLATES_MANAGE, CLUSTER_READ, CLUSTER_MANAGE].contains(&scope)
+}

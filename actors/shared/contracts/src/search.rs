@@ -8,8 +8,8 @@ mod site_map;
 
 pub use map::{HotelMap, MAP_HOTELS_MAX, MapHotels, MappedHotel};
 pub use photo::{
-    AddPhoto, GetPhotoFile, ListPhotos, PHOTO_BYTES_MAX, PHOTO_TEXT_CHARS_MAX, PHOTO_WIDTHS, PHOTOS_MAX,
-    Photo, PhotoFile, RemovePhoto, UpdatePhoto,
+    AddPhoto, CheckUpload, GetPhotoFile, ListPhotos, PHOTO_BYTES_MAX, PHOTO_TEXT_CHARS_MAX, PHOTO_WIDTHS,
+    PHOTOS_MAX, Photo, PhotoFile, RemovePhoto, UpdatePhoto,
 };
 pub use prices::{GetNightPrices, NightPrice, NightPrices, PRICED_NIGHTS_MAX};
 pub use review::{
@@ -478,6 +478,7 @@ protocol::contract! {
         ListPhotos,
         GetPhotoFile,
         ListSiteMap,
+        CheckUpload,
     }
 
     /// Replies to queries.

@@ -16,6 +16,7 @@ pub use second_factor::{
 pub use staff::{
     AcceptInvitations, GetOwnRole, GetStaffNames, INVITATION_DAYS, INVITATIONS_MAX, Invitation, InviteStaff,
     ListStaff, NAMES_MAX, RemoveStaff, RevokeInvitation, SetStaffRole, Staff, StaffMember,
+    WithdrawInvitations,
 };
 
 use std::collections::BTreeMap;
@@ -148,7 +149,7 @@ pub struct RequestPasswordReset {
 
 /// Sets a new password with a link from a mail and ends all sessions of the account.
 #[derive(Debug, Clone, PartialEq, Serialize, Deserialize, Request)]
-#[request(reply = (), route = Route::SINGLE, access = Access::ANYONE)]
+#[request(reply = Account, route = Route::SINGLE, access = Access::ANYONE)]
 pub struct ResetPassword {
     pub link: MailLink,
     /// argon2id, as a PHC string.
@@ -199,7 +200,7 @@ pub struct ChangeEmail {
 /// Sets all roles of an account. An account whose address is not verified can have none, because anyone can register an
 /// address.
 #[derive(Debug, Clone, PartialEq, Serialize, Deserialize, Request)]
-#[request(reply = Account, route = Route::SINGLE, access = Access::scopes(&[scope::CLUSTER_MANAGE]))]
+#[request(reply = Account, route = Route::SINGLE, access = Access::scopes(&[scope::CLUSTER_MANAGE]).with_recent_sign_in())]
 pub struct SetRoles {
     pub email: String,
     pub roles: Roles,
@@ -378,6 +379,7 @@ protocol::contract! {
         RevokeInvitation,
         AcceptInvitations,
         SetStaffRole,
+        WithdrawInvitations,
     }
 
     /// Replies to commands, stored by position.

@@ -129,7 +129,7 @@ fn commands() -> Vec<Command> {
             events: vec![delivered],
         }
         .into(),
-        EndAccess { client_id: "cli_1".into() }.into(),
+        EndAccess { client_id: "cli_1".into(), left: None }.into(),
     ]
 }
 

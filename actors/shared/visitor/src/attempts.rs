@@ -2,7 +2,7 @@
 //! The counters are in `auth`, so that all edges of a cluster count together.
 //!
 //! Limits must not be usable against others. Therefore failed sign-ins are counted by account *and* client address, counters
-//! of an address delay only users who have not signed in from there before, and delays are short.
+//! of an address or an account delay only users who have not signed in from there before, and delays are short.
 
 mod memory;
 mod rules;
@@ -85,9 +85,23 @@ impl AttemptLimits {
     /// # Errors
     /// When it must be made later, whether or not the account exists.
     pub async fn sign_in(&self, account: &str, address: ClientAddress) -> Result<Attempt, AttemptRefused> {
-        let account = account.trim().to_lowercase();
-        let own = self.counter(&["sign-in", &account, &of_client(address)], rules::SIGN_IN);
-        self.count(own, self.shared("sign-in", address, rules::SIGN_IN_ADDRESS, rules::SIGN_IN_NETWORK)).await
+        let mut shared = self.shared("sign-in", address, rules::SIGN_IN_ADDRESS, rules::SIGN_IN_NETWORK);
+        if !address.local {
+            shared.push(
+                self.counter(&["sign-in", "account", &account.trim().to_lowercase()], rules::SIGN_IN_ACCOUNT),
+            );
+        }
+        self.count(self.of_sign_in(account, address), shared).await
+    }
+
+    /// Treats an address as one that the account has signed in from: its owner has opened a link to set a password there. This is the
+    /// way in from a new place while others are guessing.
+    pub async fn trust(&self, account: &str, address: ClientAddress) {
+        self.succeeded(Attempt { own: self.of_sign_in(account, address), shared: Vec::new() }).await;
+    }
+
+    fn of_sign_in(&self, account: &str, address: ClientAddress) -> AttemptCounter {
+        self.counter(&["sign-in", &account.trim().to_lowercase(), &of_client(address)], rules::SIGN_IN)
     }
 
     /// Counts an attempt to enter the code of an authenticator app, before it is checked. Only callers who know the password get

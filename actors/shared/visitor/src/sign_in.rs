@@ -1,7 +1,7 @@
 //! Sign-in with a password and, for users who have two-step verification, a code. The Booking UI and the pages for apps and
 //! devices share it, so that neither is a way around the other.
 
-use contracts::scope;
+use contracts::scope::is_of_staff;
 use contracts::users::{
     GetGrants, GetPasskey, GetSecondFactor, Grants, NewPasskey, Refusal, SecondFactor, SecondFactorProof,
     UsePasskey, UseSecondFactor, VerifyPassword,
@@ -65,6 +65,8 @@ pub struct SignedIn {
     pub grants: Grants,
     /// The grants lack staff and operator permissions, because the user has to set up two-step verification first.
     pub limited: bool,
+    /// Whether the user has presented a code or a passkey.
+    pub with_factor: bool,
 }
 
 impl SignedIn {
@@ -74,10 +76,8 @@ impl SignedIn {
     }
 }
 
-/// Whether a scope is for staff or operators.
-fn is_of_staff(scope: &str) -> bool {
-    [scope::HOTEL_MANAGE, scope::TEMPLATES_MANAGE, scope::CLUSTER_READ, scope::CLUSTER_MANAGE]
-        .contains(&scope)
+fn browser_tag(browser: &str) -> u64 {
+    protocol::codec::hash128(&[browser.as_bytes()]) as u64
 }
 
 /// Why a sign-in failed.
@@ -120,6 +120,7 @@ impl From<Failure<Refusal>> for SignInError {
             Failure::Unauthenticated(_)
             | Failure::Forbidden(_)
             | Failure::KeyReused
+            | Failure::StaleSignIn
             | Failure::TooLarge(_) => Self::Unavailable(Unavailable {
                 why: group::Why::NoService("users".to_owned()),
                 retry_after_secs: 2,
@@ -193,7 +194,7 @@ impl SignIns {
             return Err(SignInError::Expired);
         }
         self.attempts.succeeded(attempt).await;
-        Ok(SignedIn { grants, limited: false })
+        Ok(SignedIn { grants, limited: false, with_factor: true })
     }
 
     /// Accepts a code once.
@@ -239,21 +240,23 @@ impl SignIns {
         self.cluster.unwrap_totp_secret(wrapped)
     }
 
-    /// The host for which passkeys are valid, and a new challenge. `None` where browsers have no passkeys.
-    pub fn passkey_challenge(&self) -> Option<(&str, String)> {
+    /// The host for which passkeys are valid, and a new challenge. `None` where browsers have no passkeys. `browser` names the visit, in
+    /// which alone the challenge can be answered.
+    pub fn passkey_challenge(&self, browser: &str) -> Option<(&str, String)> {
         let now = Timestamp::wall_clock();
-        let challenge = self.challenges.seal(&now, Some(now.plus_secs(CHALLENGE_SECS)));
+        let challenge =
+            self.challenges.seal(&(now, browser_tag(browser)), Some(now.plus_secs(CHALLENGE_SECS)));
         Some((self.site.as_ref()?.id(), challenge))
     }
 
     /// The id of a new passkey, if the browser's response is right.
     pub fn new_passkey(
         &self,
-        challenge: &str,
+        (challenge, browser): (&str, &str),
         response: &PasskeyResponse,
         key: &PasskeyPublicKey,
     ) -> Option<Vec<u8>> {
-        self.challenges.open::<Timestamp>(challenge, Timestamp::wall_clock()).ok()?;
+        self.challenged_at(challenge, browser)?;
         self.site.as_ref()?.registered(challenge, response, key)
     }
 
@@ -264,13 +267,12 @@ impl SignIns {
     pub async fn passkey(
         &self,
         call: &Call,
-        challenge: &str,
+        (challenge, browser): (&str, &str),
         credential: Vec<u8>,
         response: &PasskeyResponse,
         signature: &[u8],
     ) -> Result<SignedIn, SignInError> {
-        let challenged_at: Timestamp =
-            self.challenges.open(challenge, Timestamp::wall_clock()).map_err(|_| SignInError::Expired)?;
+        let challenged_at = self.challenged_at(challenge, browser).ok_or(SignInError::Expired)?;
         let request = GetPasskey { credential: credential.clone() };
         let found = self.client.call(call, request).await?.ok_or(SignInError::WrongCode)?;
         let NewPasskey { key, algorithm, .. } = found.passkey;
@@ -281,7 +283,13 @@ impl SignIns {
         }
         self.client.call(call, UsePasskey { credential, challenged_at }).await?;
         let grants = self.client.call(call, GetGrants { user: found.user }).await?;
-        Ok(SignedIn { grants, limited: false })
+        Ok(SignedIn { grants, limited: false, with_factor: true })
+    }
+
+    /// When a challenge was made, if it is still valid and for this browser.
+    fn challenged_at(&self, challenge: &str, browser: &str) -> Option<Timestamp> {
+        let (at, tag): (Timestamp, u64) = self.challenges.open(challenge, Timestamp::wall_clock()).ok()?;
+        (tag == browser_tag(browser)).then_some(at)
     }
 
     fn recovery_tag(&self, user: UserId, letters: &str) -> String {
@@ -292,9 +300,9 @@ impl SignIns {
     fn without_code(&self, grants: Grants) -> SignedIn {
         let limited = self.staff_needs_codes && grants.scopes.iter().any(|scope| is_of_staff(scope));
         if !limited {
-            return SignedIn { grants, limited };
+            return SignedIn { grants, limited, with_factor: false };
         }
         let scopes = grants.scopes.into_iter().filter(|scope| !is_of_staff(scope)).collect();
-        SignedIn { grants: Grants { scopes, hotels: Vec::new(), ..grants }, limited }
+        SignedIn { grants: Grants { scopes, hotels: Vec::new(), ..grants }, limited, with_factor: false }
     }
 }

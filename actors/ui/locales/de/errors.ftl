@@ -18,6 +18,8 @@ error-internal = Da ist etwas schiefgegangen
 error-internal-text = Es tut uns leid: Der Fehler liegt bei uns und ist erfasst. Es wurde nichts doppelt abgebucht. Bitte prüfen Sie Ihre Buchungen, bevor Sie es noch einmal versuchen.
 error-request-id = Falls Sie sich deshalb an uns wenden, nennen Sie bitte diese Nummer:
 error-signed-out = Sie wurden abgemeldet. Bitte melden Sie sich erneut an.
+error-sign-in-again = Bitte melden Sie sich zu Ihrer Sicherheit erneut an. Es wurde noch nichts geändert.
+error-sign-in-with-factor = Bitte melden Sie sich zu Ihrer Sicherheit erneut mit Ihrem Passkey oder Ihrer Authenticator-App an. Es wurde noch nichts geändert.
 
 invalid-email = Das ist keine gültige E-Mail-Adresse.
 invalid-email-long = Die E-Mail-Adresse darf höchstens { $max } Zeichen lang sein.
@@ -29,5 +31,6 @@ invalid-password-short = Das Passwort muss mindestens { $min } Zeichen lang sein
 invalid-password-long = Das Passwort darf höchstens { $max } Zeichen lang sein.
 invalid-password-email = Das Passwort darf nicht die E-Mail-Adresse sein.
 invalid-password-repeats = Das Passwort darf nicht aus einem einzigen wiederholten Zeichen bestehen.
+invalid-password-common = Dieses Passwort ist zu verbreitet. Bitte wählen Sie ein anderes.
 invalid-passkey = Dieser Passkey kann nicht hinzugefügt werden: Er ist bereits bekannt, oder es sind zu viele.
 invalid-other = Dieser Wert wird nicht angenommen.

@@ -20,6 +20,8 @@ error-internal = Something went wrong
 error-internal-text = We are sorry: this is our mistake, and it has been recorded. Nothing was charged twice. Please check your bookings before you try again.
 error-request-id = If you contact us about this, please mention this number:
 error-signed-out = You have been signed out. Please sign in again.
+error-sign-in-again = For your security, please sign in again. Nothing has been changed yet.
+error-sign-in-with-factor = For your security, please sign in again with your passkey or your authenticator app. Nothing has been changed yet.
 
 # Why a field of a form is invalid
 invalid-email = This is not a valid email address.
@@ -32,5 +34,6 @@ invalid-password-short = The password must be at least { $min } characters long.
 invalid-password-long = The password must be at most { $max } characters long.
 invalid-password-email = The password must not be the email address.
 invalid-password-repeats = The password must not be a single repeated character.
+invalid-password-common = This password is too common. Please choose another one.
 invalid-passkey = This passkey cannot be added: it is known already, or there are too many.
 invalid-other = This value is not accepted.

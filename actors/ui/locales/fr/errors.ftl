@@ -18,6 +18,8 @@ error-internal = Une erreur s’est produite
 error-internal-text = Nous sommes désolés : l’erreur vient de nous et elle a été enregistrée. Rien n’a été débité deux fois. Vérifiez vos réservations avant de réessayer.
 error-request-id = Si vous nous contactez à ce sujet, indiquez ce numéro :
 error-signed-out = Vous avez été déconnecté. Connectez-vous de nouveau.
+error-sign-in-again = Pour votre sécurité, veuillez vous reconnecter. Rien n’a encore été modifié.
+error-sign-in-with-factor = Pour votre sécurité, veuillez vous reconnecter avec votre clé d’accès ou votre application d’authentification. Rien n’a encore été modifié.
 
 invalid-email = Cette adresse e-mail n’est pas valide.
 invalid-email-long = L’adresse e-mail peut compter au maximum { $max } caractères.
@@ -29,5 +31,6 @@ invalid-password-short = Le mot de passe doit compter au moins { $min } caractè
 invalid-password-long = Le mot de passe peut compter au maximum { $max } caractères.
 invalid-password-email = Le mot de passe ne doit pas être l’adresse e-mail.
 invalid-password-repeats = Le mot de passe ne doit pas répéter un seul caractère.
+invalid-password-common = Ce mot de passe est trop courant. Veuillez en choisir un autre.
 invalid-passkey = Cette clé d’accès ne peut pas être ajoutée : elle est déjà connue, ou il y en a trop.
 invalid-other = Cette valeur n’est pas acceptée.

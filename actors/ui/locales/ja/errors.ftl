@@ -18,6 +18,8 @@ error-internal = エラーが発生しました
 error-internal-text = 申し訳ございません。当サイト側の不具合で、記録済みです。二重の請求は発生していません。もう一度お試しになる前に、予約一覧をご確認ください。
 error-request-id = お問い合わせの際は、次の番号をお知らせください：
 error-signed-out = ログアウトされました。もう一度ログインしてください。
+error-sign-in-again = セキュリティのため、もう一度ログインしてください。まだ何も変更されていません。
+error-sign-in-with-factor = セキュリティのため、パスキーまたは認証アプリでもう一度ログインしてください。まだ何も変更されていません。
 
 invalid-email = メールアドレスが正しくありません。
 invalid-email-long = メールアドレスは{ $max }文字以内で入力してください。
@@ -29,5 +31,6 @@ invalid-password-short = パスワードは{ $min }文字以上で入力して�
 invalid-password-long = パスワードは{ $max }文字以内で入力してください。
 invalid-password-email = メールアドレスはパスワードに使えません。
 invalid-password-repeats = 同じ文字だけのパスワードは使えません。
+invalid-password-common = このパスワードはよく使われているため使えません。別のものを選んでください。
 invalid-passkey = このパスキーは追加できません。登録済みか、登録数が上限に達しています。
 invalid-other = この値は使えません。

@@ -18,6 +18,8 @@ error-internal = Algo deu errado
 error-internal-text = Sentimos muito: o erro é nosso e foi registrado. Nada foi cobrado duas vezes. Confira suas reservas antes de tentar novamente.
 error-request-id = Se falar conosco sobre isso, informe este número:
 error-signed-out = Você saiu da conta. Entre novamente.
+error-sign-in-again = Para sua segurança, entre novamente. Nada foi alterado ainda.
+error-sign-in-with-factor = Para sua segurança, entre novamente com sua chave de acesso ou seu aplicativo autenticador. Nada foi alterado ainda.
 
 invalid-email = Este e-mail não é válido.
 invalid-email-long = O e-mail pode ter no máximo { $max } caracteres.
@@ -29,5 +31,6 @@ invalid-password-short = A senha deve ter pelo menos { $min } caracteres.
 invalid-password-long = A senha pode ter no máximo { $max } caracteres.
 invalid-password-email = A senha não pode ser o e-mail.
 invalid-password-repeats = A senha não pode repetir um único caractere.
+invalid-password-common = Esta senha é muito comum. Escolha outra.
 invalid-passkey = Esta chave de acesso não pode ser adicionada: ela já existe, ou há chaves demais.
 invalid-other = Este valor não é aceito.

@@ -48,6 +48,8 @@ pub(super) async fn add(
     Path(hotel): Path<String>,
     mut form: Multipart,
 ) -> Result<Response, PageError> {
+    // Before the body is read.
+    Desk::open(&mut context, &hotel, HotelTask::Hotel).await?;
     let mut fields = Fields::default();
     let mut files = Vec::new();
     while let Some(field) = form.next_field().await.map_err(|_| PageError::BadRequest)? {

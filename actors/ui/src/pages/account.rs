@@ -82,6 +82,7 @@ pub(super) async fn change_email(mut context: PageContext, fields: Fields) -> Re
     context.check_form(&fields)?;
     let call = signed_in(&mut context).await?;
     let account = me(&context, &call).await?;
+    sign_in::require_factor(&context, account.id).await?;
     let mut form = Form::typed(&EMAIL_FIELDS, &fields);
     let email = fields.get("new-email");
     if let Err(why) = users::check_email(email) {

@@ -35,6 +35,11 @@ pub(super) async fn page(mut context: PageContext, error: poem::Error) -> Respon
     if let PageError::SignInRequired(path) = page_error {
         return context.redirect(&format!("/sign-in?next={}", escape(path)));
     }
+    if let PageError::SignInAgain { with_factor } = page_error {
+        let key = if *with_factor { "error-sign-in-with-factor" } else { "error-sign-in-again" };
+        context.flash("heed", text!(context.locale, key));
+        return context.redirect(&format!("/sign-in?again=1&next={}", escape(context.way_back())));
+    }
     if let PageError::OtherRole { path, explained } = page_error {
         if *explained {
             context.flash(

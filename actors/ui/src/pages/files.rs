@@ -56,8 +56,7 @@ pub(super) async fn receipt(
         }
     };
     let payment = payment.ok_or(PageError::NotFound)?;
-    let booking_url = opened.url(&context.site);
-    let receipt = match client.call(&opened.call, GetReceipt { payment, booking_url }).await {
+    let receipt = match client.call(&opened.call, GetReceipt { payment }).await {
         Ok(receipt) => receipt,
         Err(Failure::Refused(_)) => return Err(PageError::NotFound),
         Err(failure) => return Err(failure.into()),
@@ -80,8 +79,7 @@ pub(super) async fn credit_note(
     let payments = client.call(&opened.call, ListReservationPayments { reservation }).await?;
     let has_note = |payment: &&Payment| payment.credit_notes.iter().any(|note| note.number == number);
     let payment = payments.iter().find(has_note).ok_or(PageError::NotFound)?.id;
-    let request =
-        GetCreditNote { payment, number: number.to_owned(), booking_url: opened.url(&context.site) };
+    let request = GetCreditNote { payment, number: number.to_owned() };
     let note = client.call(&opened.call, request).await?;
     let bytes = rendered(&context, &opened, pdf::CREDIT_NOTE, &note.data_json).await?;
     Ok(file(File { name: format!("credit-note-{number}.pdf"), bytes }, "application/pdf", "inline"))

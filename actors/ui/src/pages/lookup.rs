@@ -12,7 +12,6 @@ use protocol::Variant;
 use super::places;
 use crate::context::PageContext;
 use crate::error::PageError;
-use crate::site::Site;
 use crate::view::HotelView;
 
 /// A hotel by its id. `search` also returns its city. When `search` has no entry yet or is unavailable, the hotel comes
@@ -111,11 +110,6 @@ impl OpenedBooking {
             Visitor::Owner | Visitor::Bearer => Some(self.reservation.link()),
             Visitor::Staff => None,
         }
-    }
-
-    /// The link to the booking in documents for this visitor.
-    pub fn url(&self, site: &Site) -> String {
-        self.link().map_or_else(|| site.plain_link(self.reservation.id), |link| site.secret_link(link))
     }
 }
 

@@ -10,7 +10,7 @@ use token::{PasskeyPublicKey, PasskeyResponse};
 use visitor::sign_in::SignInError;
 
 use super::account::{me, signed_in};
-use super::sign_in::{FIELDS, explain, finish, page};
+use super::sign_in::{FIELDS, after_new_factor, explain, finish, page, require_factor};
 use crate::context::{Fields, PageContext};
 use crate::error::PageError;
 use crate::format::{day, today_in};
@@ -29,7 +29,7 @@ pub(super) struct Challenge {
 
 /// A new challenge. `None` where browsers have no passkeys.
 pub(super) fn challenge(context: &PageContext) -> Option<Challenge> {
-    let (site, value) = context.site.dependencies.sign_ins.passkey_challenge()?;
+    let (site, value) = context.site.dependencies.sign_ins.passkey_challenge(&context.session.guest)?;
     Some(Challenge { site: site.to_owned(), value })
 }
 
@@ -96,6 +96,7 @@ pub(super) async fn add(
     context.check_form(&fields)?;
     let call = signed_in(&mut context).await?;
     let account = me(&context, &call).await?;
+    require_factor(&context, account.id).await?;
     let sign_ins = context.site.dependencies.sign_ins.clone();
     let ours = context.as_ui().await?;
     // Whoever adds a passkey can sign in from then on, so an unlocked screen is not enough.
@@ -106,7 +107,9 @@ pub(super) async fn add(
     }
     let algorithm = fields.get("algorithm").parse().map_err(|_| PageError::BadRequest)?;
     let key = PasskeyPublicKey { algorithm, der: bytes(&fields, "public_key")? };
-    let Some(credential) = sign_ins.new_passkey(fields.get("challenge"), &response(&fields)?, &key) else {
+    let Some(credential) =
+        sign_ins.new_passkey((fields.get("challenge"), &context.session.guest), &response(&fields)?, &key)
+    else {
         context.flash("failed", text!(context.locale, "passkey-not-added"));
         return Ok(context.redirect("/account"));
     };
@@ -114,7 +117,10 @@ pub(super) async fn add(
     let passkey = NewPasskey { credential, key: key.der, algorithm, name };
     let add = AddPasskey { user: account.id, passkey };
     match context.site.dependencies.client.call(&ours, add).await {
-        Ok(()) => context.flash("", text!(context.locale, "passkey-is-added")),
+        Ok(()) => {
+            after_new_factor(&mut context, request, account.id).await?;
+            context.flash("", text!(context.locale, "passkey-is-added"));
+        }
         Err(Failure::Refused(Refusal::Unverified)) => {
             context.flash("failed", text!(context.locale, "account-unverified"));
         }
@@ -131,6 +137,7 @@ pub(super) async fn remove(mut context: PageContext, fields: Fields) -> Result<R
     context.check_form(&fields)?;
     let call = signed_in(&mut context).await?;
     let account = me(&context, &call).await?;
+    require_factor(&context, account.id).await?;
     let ours = context.as_ui().await?;
     let request = RemovePasskey { user: account.id, credential: bytes(&fields, "credential")? };
     context.site.dependencies.client.call(&ours, request).await?;
@@ -149,7 +156,9 @@ pub(super) async fn sign_in(
     let ours = context.as_ui().await?;
     let (credential, signature) = (bytes(&fields, "credential")?, bytes(&fields, "signature")?);
     let response = response(&fields)?;
-    let signed_in = sign_ins.passkey(&ours, fields.get("challenge"), credential, &response, &signature).await;
+    let signed_in = sign_ins
+        .passkey(&ours, (fields.get("challenge"), &context.session.guest), credential, &response, &signature)
+        .await;
     let locale = context.locale;
     let (title, text) = match signed_in {
         Ok(signed_in) => return finish(&mut context, request, signed_in, fields.get("next")).await,

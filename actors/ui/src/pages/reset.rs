@@ -60,7 +60,8 @@ pub(super) async fn reset(mut context: PageContext, fields: Fields) -> Result<Re
     let password_hash = hash(&context, password).await?;
     let request = ResetPassword { link, password_hash };
     match context.site.dependencies.client.call(&context.anonymous(), request).await {
-        Ok(_) => {
+        Ok(account) => {
+            context.site.dependencies.attempts.trust(&account.email, context.address).await;
             // The reset has ended all sessions of the account, also the one in this browser.
             context.end_visit().await;
             context.flash("", text!(context.locale, "reset-done"));

@@ -2,7 +2,8 @@
 
 use contracts::ALL_HOTELS;
 use contracts::auth::{EndSession, StartBrowserSession, StartSession, refresh_hash};
-use contracts::users::Grants;
+use contracts::users::{GetGrants, GetSecondFactor, Grants, ListPasskeys};
+use domain::UserId;
 use poem::http::header;
 use poem::{Request, Response, handler};
 use serde_json::{Value, json};
@@ -24,6 +25,7 @@ pub(super) async fn show(mut context: PageContext, fields: Fields) -> Result<Res
     let next = fields.get("next").to_owned();
     // Staff who are signed in follow the link in a mail straight to the booking.
     if let Some(next) = local_path(&next)
+        && fields.get("again").is_empty()
         && context.as_user().await?.is_some()
     {
         return Ok(context.redirect(next));
@@ -103,11 +105,10 @@ pub(super) async fn finish(
     signed_in: SignedInUser,
     next: &str,
 ) -> Result<Response, PageError> {
-    let browser = request.header(header::USER_AGENT).map(user_agent::describe).unwrap_or_default();
     // Staff of single hotels begin the day at the front desk; administrators have other work too.
     let works_at_hotel = signed_in.grants.hotels.iter().any(|hotel| hotel != ALL_HOTELS);
     let home = if works_at_hotel { "/desk" } else { "/bookings" };
-    start(context, signed_in.grants, browser).await?;
+    start(context, request, signed_in.grants, signed_in.with_factor).await?;
     if signed_in.limited {
         context.flash("heed", text!(context.locale, "sign-in-second-step-needed"));
         return Ok(context.redirect("/account/two-step"));
@@ -115,12 +116,38 @@ pub(super) async fn finish(
     Ok(context.redirect(local_path(next).unwrap_or(home)))
 }
 
-/// Starts a session with these grants in this browser. One that it has ends.
-pub(super) async fn start(
+/// Starts a session in this browser after a new factor has ended all others. Staff who had to add one first can do everything from
+/// now on.
+pub(super) async fn after_new_factor(
     context: &mut PageContext,
-    grants: Grants,
-    browser: String,
+    request: &Request,
+    user: UserId,
 ) -> Result<(), PageError> {
+    let grants = context.site.dependencies.client.call(&context.as_ui().await?, GetGrants { user }).await?;
+    start(context, request, grants, true).await
+}
+
+/// Refuses to change the ways into an account that has a factor, unless the user has just signed in with one. Otherwise the password
+/// alone would be enough to add another.
+pub(super) async fn require_factor(context: &PageContext, user: UserId) -> Result<(), PageError> {
+    let presented = context.session.user.as_ref().and_then(|user| user.factor_at);
+    if presented.is_some_and(|at| context.now <= at.plus_secs(token::RECENT_SIGN_IN_SECS)) {
+        return Ok(());
+    }
+    let (client, ours) = (&context.site.dependencies.client, context.as_ui().await?);
+    let has_factor = client.call(&ours, GetSecondFactor { user }).await?.is_some()
+        || !client.call(&ours, ListPasskeys { user }).await?.is_empty();
+    if has_factor { Err(PageError::SignInAgain { with_factor: true }) } else { Ok(()) }
+}
+
+/// Starts a session with these grants in this browser. One that it has ends.
+async fn start(
+    context: &mut PageContext,
+    request: &Request,
+    grants: Grants,
+    with_factor: bool,
+) -> Result<(), PageError> {
+    let browser = request.header(header::USER_AGENT).map(user_agent::describe).unwrap_or_default();
     let ours = context.as_ui().await?;
     let client = context.site.dependencies.client.clone();
     if let Some(earlier) = context.session.user.take() {
@@ -131,7 +158,8 @@ pub(super) async fn start(
     let operates = grants.scopes.iter().any(|scope| scope == contracts::scope::CLUSTER_READ);
     let session = StartSession { grants, scopes: None, refresh_hash: refresh_hash(&refresh) };
     let session = client.call(&ours, StartBrowserSession { session, browser }).await?.session;
-    context.session.user = Some(SignedIn { user, session, refresh, made: context.now, operates });
+    let (made, factor_at) = (context.now, with_factor.then_some(context.now));
+    context.session.user = Some(SignedIn { user, session, refresh, made, operates, factor_at });
     context.save_session();
     Ok(())
 }

@@ -1,24 +1,22 @@
 //! Two-step verification: setting it up with an authenticator app, and turning it off.
 
 use contracts::users::{
-    Account, DisableSecondFactor, EnableSecondFactor, GetGrants, GetSecondFactor, Refusal, SecondFactor,
+    Account, DisableSecondFactor, EnableSecondFactor, GetSecondFactor, Refusal, SecondFactor,
 };
 use data_encoding::BASE64;
 use group::Failure;
-use poem::http::header;
 use poem::{Request, Response, handler};
 use serde_json::json;
 use token::TotpSecret;
 use visitor::sign_in::PasswordStep;
 
 use super::account::{me, signed_in};
-use super::sign_in::{explain, start};
+use super::sign_in::{after_new_factor, explain, require_factor};
 use crate::context::{Fields, PageContext};
 use crate::error::PageError;
 use crate::format::{day, today_in};
 use crate::qr::svg;
 use crate::text::text;
-use crate::user_agent;
 use crate::view::Form;
 
 const FIELDS: [&str; 2] = ["code", "password"];
@@ -37,7 +35,10 @@ pub(super) async fn show(mut context: PageContext) -> Result<Response, PageError
         Some(factor) => off_page(&mut context, &factor, &Form::of(&FIELDS)),
         // The account page asks the user to verify the address first.
         None if !account.verified => Ok(context.redirect("/account")),
-        None => set_up_page(&mut context, &account, &TotpSecret::generate(), &Form::of(&FIELDS)),
+        None => {
+            require_factor(&context, account.id).await?;
+            set_up_page(&mut context, &account, &TotpSecret::generate(), &Form::of(&FIELDS))
+        }
     }
 }
 
@@ -52,6 +53,7 @@ pub(super) async fn enable(
     let call = signed_in(&mut context).await?;
     let account = me(&context, &call).await?;
     let sign_ins = context.site.dependencies.sign_ins.clone();
+    require_factor(&context, account.id).await?;
     let secret = sign_ins.unwrap(fields.get("secret")).ok_or(PageError::BadRequest)?;
     let mut form = Form::of(&FIELDS);
     let typed: String = fields.get("code").split_whitespace().collect();
@@ -76,10 +78,7 @@ pub(super) async fn enable(
         }
         Err(failure) => return Err(failure.into()),
     }
-    // Staff who had to set it up first can do everything from now on.
-    let grants = client.call(&ours, GetGrants { user: account.id }).await?;
-    let browser = request.header(header::USER_AGENT).map(user_agent::describe).unwrap_or_default();
-    start(&mut context, grants, browser).await?;
+    after_new_factor(&mut context, request, account.id).await?;
     let title = text!(context.locale, "two-step-on");
     context.form_page("recovery-codes.html", &title, json!({ "codes": codes }))
 }

@@ -1,5 +1,6 @@
 //! Changes to an existing account.
 
+use contracts::HotelRole;
 use contracts::events::EventType;
 use contracts::users::{
     Account, ChangePassword, CloseAccount, InvalidField, Refusal, Roles, SetRoles, UpdateProfile, check_name,
@@ -7,6 +8,7 @@ use contracts::users::{
 use domain::UserId;
 use group::Turn;
 
+use super::staff::withdraw_invitations;
 use super::{
     check_hash, check_language, check_version, notify, open_account, own_account, passkey, publish,
     revoke_sessions, save,
@@ -57,6 +59,7 @@ pub(crate) fn close(turn: &mut Turn<'_, Users>, request: &CloseAccount) -> Resul
     notify(turn, user, &account.email, Notice::AccountClosed);
     turn.remove(&ADDRESSES, &address_key(&account.email));
     passkey::remove_all(turn, user);
+    withdraw_invitations(turn, &user.to_string(), |_| false);
     account.email.clear();
     account.pending_email = None;
     account.name.clear();
@@ -103,6 +106,8 @@ pub(super) fn roles_changed(turn: &mut Turn<'_, Users>, user: UserId, account: &
     save(turn, user, account);
     publish(turn, user, EventType::UserUpdated);
     let Roles { administrator, all_hotels, hotels } = &account.roles;
+    let manages = |hotel| *administrator || *all_hotels || hotels.get(&hotel) == Some(&HotelRole::Manager);
+    withdraw_invitations(turn, &user.to_string(), manages);
     let hotels = u16::try_from(hotels.len()).unwrap_or(u16::MAX);
     let notice = Notice::RolesChanged { administrator: *administrator, hotels, all_hotels: *all_hotels };
     notify(turn, user, &account.email, notice);

@@ -7,7 +7,7 @@ use domain::UserId;
 use group::Turn;
 use protocol::Timestamp;
 
-use super::{notify, open_account, verified_account};
+use super::{notify, open_account, revoke_sessions, save, verified_account};
 use crate::service::{Notice, Users};
 use crate::state::{PASSKEYS, PasskeyRecord, USER_PASSKEYS, passkey_key};
 
@@ -18,7 +18,7 @@ const NAME_BYTES_MAX: usize = 200;
 
 pub(crate) fn add(turn: &mut Turn<'_, Users>, request: AddPasskey) -> Result<(), Refusal> {
     let AddPasskey { user, passkey } = request;
-    let account = verified_account(turn, user)?;
+    let mut account = verified_account(turn, user)?;
     let NewPasskey { credential, key, name, .. } = &passkey;
     let is_long =
         credential.len() > CREDENTIAL_BYTES_MAX || key.len() > KEY_BYTES_MAX || name.len() > NAME_BYTES_MAX;
@@ -30,6 +30,8 @@ pub(crate) fn add(turn: &mut Turn<'_, Users>, request: AddPasskey) -> Result<(),
     let passkey = Passkey { user, passkey, created_at: turn.now(), used_at: None };
     turn.put(&PASSKEYS, &id, &PasskeyRecord { passkey, challenged_at: Timestamp(0) });
     turn.put(&USER_PASSKEYS, &(user, id), &());
+    revoke_sessions(turn, user, &mut account);
+    save(turn, user, &account);
     notify(turn, user, &account.email, Notice::PasskeyAdded);
     Ok(())
 }
@@ -57,10 +59,12 @@ pub(crate) fn use_passkey(turn: &mut Turn<'_, Users>, request: &UsePasskey) -> R
     Ok(())
 }
 
-/// Removes all passkeys of an account that is closed.
-pub(super) fn remove_all(turn: &mut Turn<'_, Users>, user: UserId) {
-    for (key, ()) in turn.scan(&USER_PASSKEYS, &user, PASSKEYS_MAX) {
+/// Removes all passkeys of an account, and returns whether it had any.
+pub(super) fn remove_all(turn: &mut Turn<'_, Users>, user: UserId) -> bool {
+    let found = turn.scan(&USER_PASSKEYS, &user, PASSKEYS_MAX);
+    for (key, ()) in &found {
         turn.remove(&PASSKEYS, &key.1);
-        turn.remove(&USER_PASSKEYS, &key);
+        turn.remove(&USER_PASSKEYS, key);
     }
+    !found.is_empty()
 }

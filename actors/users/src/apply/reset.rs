@@ -1,10 +1,10 @@
 //! Password reset by mail.
 
-use contracts::users::{MailLink, Refusal, RequestPasswordReset, ResetPassword};
+use contracts::users::{Account, MailLink, Refusal, RequestPasswordReset, ResetPassword, Roles};
 use group::Turn;
 use token::MacKey;
 
-use super::{RESET_SECS, check_hash, notify, open_account, revoke_sessions, save};
+use super::{RESET_SECS, check_hash, notify, open_account, passkey, revoke_sessions, save};
 use crate::links::{reset_parts, tag};
 use crate::service::{Effect, Notice, Users};
 use crate::state::{ADDRESSES, MailKind, address_key};
@@ -31,7 +31,7 @@ pub(crate) fn reset_password(
     turn: &mut Turn<'_, Users>,
     links: &MacKey,
     request: ResetPassword,
-) -> Result<(), Refusal> {
+) -> Result<Account, Refusal> {
     let ResetPassword { link, password_hash } = request;
     check_hash(&password_hash)?;
     let mut account = open_account(turn, link.user).map_err(|_| Refusal::BadLink)?;
@@ -45,5 +45,9 @@ pub(crate) fn reset_password(
     revoke_sessions(turn, link.user, &mut account);
     save(turn, link.user, &account);
     notify(turn, link.user, &account.email, Notice::PasswordChanged);
-    Ok(())
+    // Whoever knew the old password may have added one. Staff keep theirs, so that a mailbox alone does not open the desk.
+    if account.roles == Roles::default() && passkey::remove_all(turn, link.user) {
+        notify(turn, link.user, &account.email, Notice::PasskeyRemoved);
+    }
+    Ok(account.account(link.user))
 }

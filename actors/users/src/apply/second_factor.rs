@@ -6,7 +6,7 @@ use contracts::users::{
 };
 use group::Turn;
 
-use super::{notify, open_account, save, verified_account};
+use super::{notify, open_account, passkey, revoke_sessions, save, verified_account};
 use crate::service::{Notice, Users};
 use crate::state::{ADDRESSES, SecondFactorRecord, address_key};
 
@@ -25,6 +25,7 @@ pub(crate) fn enable(turn: &mut Turn<'_, Users>, request: EnableSecondFactor) ->
     }
     account.second_factor =
         Some(SecondFactorRecord { secret, enabled_at: turn.now(), last_step: step, recovery });
+    revoke_sessions(turn, user, &mut account);
     save(turn, user, &account);
     notify(turn, user, &account.email, Notice::SecondFactorEnabled);
     Ok(())
@@ -41,8 +42,15 @@ pub(crate) fn disable(turn: &mut Turn<'_, Users>, request: &DisableSecondFactor)
     Ok(())
 }
 
+/// An operator removes all factors. The device that had one may be in other hands, so all sessions end.
 pub(crate) fn reset(turn: &mut Turn<'_, Users>, request: &ResetSecondFactor) -> Result<(), Refusal> {
     let user = turn.get(&ADDRESSES, &address_key(&request.email)).ok_or(Refusal::NoSuchUser)?;
+    let mut account = open_account(turn, user)?;
+    revoke_sessions(turn, user, &mut account);
+    save(turn, user, &account);
+    if passkey::remove_all(turn, user) {
+        notify(turn, user, &account.email, Notice::PasskeyRemoved);
+    }
     disable(turn, &DisableSecondFactor { user })
 }
 

@@ -37,8 +37,9 @@ pub(crate) fn invite(turn: &mut Turn<'_, Users>, request: &InviteStaff) -> Resul
         return Err(Refusal::TooManyInvitations);
     }
     // No writes above this line, no refusals below it.
-    let invitation =
-        Invitation { email: email.to_owned(), expires_at: now.plus_secs(lifetime_secs), role: request.role };
+    let (expires_at, invited_by) =
+        (now.plus_secs(lifetime_secs), turn.caller().effective_subject().to_owned());
+    let invitation = Invitation { email: email.to_owned(), expires_at, role: request.role, invited_by };
     turn.put(&INVITATIONS, &(key, hotel), &invitation);
     notify(turn, UserId(hotel.0), email, Notice::Invited);
     Ok(())
@@ -84,6 +85,19 @@ pub(crate) fn revoke_invitation(
     let key = (address_key(&request.email), request.hotel);
     turn.remove(&INVITATIONS, &key);
     Ok(())
+}
+
+/// Removes the invitations by a user or client to the hotels that they no longer manage.
+pub(crate) fn withdraw_invitations(
+    turn: &mut Turn<'_, Users>,
+    inviter: &str,
+    manages: impl Fn(HotelId) -> bool,
+) {
+    for (key, invitation) in turn.first(&INVITATIONS, usize::MAX) {
+        if invitation.invited_by == inviter && !manages(key.1) {
+            turn.remove(&INVITATIONS, &key);
+        }
+    }
 }
 
 /// The caller's account gets the roles to which its address was invited. Whoever is staff already keeps the role.

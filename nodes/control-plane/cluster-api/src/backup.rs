@@ -22,7 +22,7 @@ const BUFFER_BYTES: usize = 256 << 10;
 #[handler]
 pub async fn stream(request: &poem::Request, context: poem::web::Data<&Context>) -> poem::Result<Response> {
     let caller = edge::Caller::of(request)?;
-    let by = allows(&context.verifier, caller.token(), MANAGE)?;
+    let by = allows(&context.verifier, caller.token(), MANAGE.with_recent_sign_in())?;
     context.check_groups_are_whole()?;
     let snapshot =
         context.node.take_snapshot(context.local.groups()).await.map_err(|error| unavailable(&error))?;

@@ -61,6 +61,7 @@ pub(crate) struct Middleware<E> {
     cors: Cors,
     error_page: Option<ErrorPage>,
     requests: Arc<RequestLimits>,
+    bodies: Arc<body::Budget>,
     in_flight: InFlight,
     shutdown: ShutdownSignal,
 }
@@ -79,6 +80,7 @@ impl<E: Endpoint<Output = Response>> Middleware<E> {
             special,
             https: settings.tls.is_some() || settings.public_url.starts_with("https:"),
             cors: Cors::new(&settings.cors_origins),
+            bodies: body::Budget::new(settings.body_bytes_max),
             settings,
             error_page,
             requests,
@@ -171,16 +173,26 @@ impl<E: Endpoint<Output = Response>> Middleware<E> {
             self.settings.deadline
         };
         let timeout = deadline + Settings::GRACE;
-        match tokio::time::timeout(timeout, body::take(&mut request, bytes_max)).await {
-            Ok(Ok(())) => {}
-            Ok(Err(refused)) => return refused.into_response(),
-            Err(_) => return ApiError::new(&problem_types::TIMED_OUT).into_response(),
+        let share = match body::limit(&mut request, bytes_max, &self.bodies) {
+            Ok(share) => share,
+            Err(refused) => return refused.into_response(),
+        };
+        // A body with a limit of its own is left to the operation, which authorises the sender first.
+        if let Some(share) = share.as_ref().filter(|_| own_limit.is_none()) {
+            match tokio::time::timeout(timeout, body::read(&mut request, share)).await {
+                Ok(Ok(())) => {}
+                Ok(Err(refused)) => return refused.into_response(),
+                Err(_) => return ApiError::new(&problem_types::TIMED_OUT).into_response(),
+            }
         }
         request.set_data(Deadline(tokio::time::Instant::now() + deadline));
         request.set_data(self.shutdown.clone());
         let sent = request.uri().clone();
         let answer =
             AssertUnwindSafe(tokio::time::timeout(timeout, self.inner.call(request))).catch_unwind().await;
+        if let Some(refused) = share.and_then(|share| share.refusal()) {
+            return refused.into_response();
+        }
         match answer {
             Ok(Ok(Ok(response))) => response,
             Ok(Ok(Err(error))) => error_response::from_error(error, &sent, ""),

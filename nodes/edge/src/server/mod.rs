@@ -246,7 +246,7 @@ impl Server {
     }
 
     /// Sets the maximum size of request bodies at a path, in bytes, and multiplies the deadline by ten. Segments such as `:id` match
-    /// any segment.
+    /// any segment. The body is not read in advance: the operation authorises its sender first (see [`Unread`](crate::Unread)).
     #[must_use]
     pub fn body_limit(mut self, path: &str, bytes_max: usize) -> Self {
         self.body_limits.insert(path.to_owned(), bytes_max);

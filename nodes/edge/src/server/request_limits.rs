@@ -173,6 +173,8 @@ mod tests {
             resources: Vec::new(),
             epoch: 0,
             family: None,
+            client_epoch: 0,
+            auth_time: None,
         })
     }
 

@@ -15,6 +15,9 @@ pub struct Principal {
     pub on_behalf_of: Option<String>,
     /// Ids of the resources that the token names. Services decide which scopes need them, and what `*` means.
     pub resources: Vec<String>,
+    /// Whether it is a person whose sign-in is not recent. Checked before a command is proposed, so the log does not contain it.
+    #[serde(skip)]
+    pub is_stale: bool,
 }
 
 impl Principal {
@@ -73,25 +76,32 @@ pub struct Access {
     pub scopes: &'static [&'static str],
     /// These services may send it, whatever their scopes.
     pub services: &'static [&'static str],
+    /// People must have signed in recently. Clients in their own name have no sign-in.
+    pub needs_recent_sign_in: bool,
 }
 
 impl Access {
     /// Everybody, without an access token.
-    pub const ANYONE: Self = Self { anyone: true, scopes: &[], services: &[] };
+    pub const ANYONE: Self = Self { anyone: true, scopes: &[], services: &[], needs_recent_sign_in: false };
 
     /// Callers with any of these scopes.
     pub const fn scopes(scopes: &'static [&'static str]) -> Self {
-        Self { anyone: false, scopes, services: &[] }
+        Self { anyone: false, scopes, ..Self::ANYONE }
     }
 
     /// These services only.
     pub const fn services(services: &'static [&'static str]) -> Self {
-        Self { anyone: false, scopes: &[], services }
+        Self { anyone: false, services, ..Self::ANYONE }
     }
 
     /// Also these services.
     pub const fn or_services(self, services: &'static [&'static str]) -> Self {
         Self { services, ..self }
+    }
+
+    /// See [`Self::needs_recent_sign_in`].
+    pub const fn with_recent_sign_in(self) -> Self {
+        Self { needs_recent_sign_in: true, ..self }
     }
 
     /// Whether `caller` may send the message.

@@ -8,6 +8,9 @@ use crate::paseto;
 /// Audience of all access tokens: every service of the cluster.
 pub const AUDIENCE: &str = "auberge";
 
+/// How long a sign-in counts as recent for the tokens that are issued, in seconds.
+pub const RECENT_SIGN_IN_SECS: i64 = 600;
+
 /// Claims of an access token. Timestamps are milliseconds in memory and RFC 3339 in the token.
 #[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
 pub struct Claims {
@@ -48,6 +51,12 @@ pub struct Claims {
     /// Refresh-token family (session) of the token. Revoking the family revokes the token.
     #[serde(rename = "sid", default, skip_serializing_if = "Option::is_none")]
     pub family: Option<String>,
+    /// Epoch of the client at the time of issue. It grows when the client loses rights.
+    #[serde(default)]
+    pub client_epoch: u32,
+    /// When the user signed in, in seconds since 1970 (RFC 9068 §2.2.1).
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    pub auth_time: Option<i64>,
 }
 
 impl Claims {
@@ -67,6 +76,7 @@ impl Claims {
             scopes: self.scopes(),
             on_behalf_of: self.on_behalf_of.clone(),
             resources: self.resources.clone(),
+            is_stale: self.auth_time.is_some_and(|at| self.issued_at.seconds() - at > RECENT_SIGN_IN_SECS),
         }
     }
 }

@@ -35,7 +35,7 @@ mod seal;
 mod totp;
 mod verifier;
 
-pub use claims::{AUDIENCE, Claims};
+pub use claims::{AUDIENCE, Claims, RECENT_SIGN_IN_SECS};
 pub use cluster::{ClusterKey, KeyFileError, NODE_CREDENTIAL_SECS};
 pub use id_token::{IdTokenKey, IdTokenPublicKey};
 pub use keys::{PublicKey, PublicKeys, SigningKey, unverified_holder, unverified_subject};

@@ -13,7 +13,7 @@ pub struct Revocations {
     pub families: BTreeSet<String>,
     /// Revoked clients: all tokens with this `client_id`.
     pub clients: BTreeSet<String>,
-    /// Revoked subjects: all tokens with an `epoch` below this.
+    /// Subjects and clients whose rights have changed: all tokens with an `epoch` or a `client_epoch` below this.
     pub epochs: BTreeMap<String, u32>,
 }
 
@@ -24,5 +24,6 @@ impl Revocations {
             || claims.family.as_ref().is_some_and(|family| self.families.contains(family))
             || self.clients.contains(&claims.client_id)
             || self.epochs.get(&claims.subject).is_some_and(|epoch| claims.epoch < *epoch)
+            || self.epochs.get(&claims.client_id).is_some_and(|epoch| claims.client_epoch < *epoch)
     }
 }

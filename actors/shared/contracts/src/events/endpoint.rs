@@ -110,11 +110,13 @@ pub struct RotateSecret {
     pub endpoint: EndpointId,
 }
 
-/// From `auth`: an OAuth client was revoked. Its endpoints are deleted.
+/// From `auth`: an OAuth client has lost rights. Its endpoints receive only the events that it may still see.
 #[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize, Request)]
 #[request(reply = (), route = Route::SINGLE, access = Access::services(&["auth"]))]
 pub struct EndAccess {
     pub client_id: String,
+    /// `None` if the client was revoked: its endpoints are deleted.
+    pub left: Option<super::Viewer>,
 }
 
 /// Reads one of the caller's endpoints.

@@ -36,6 +36,21 @@ impl Viewer {
         }
     }
 
+    /// The view of what both may see.
+    #[must_use]
+    pub fn within(&self, other: &Self) -> Self {
+        let mut hotels = if self.all_hotels { other.hotels.clone() } else { self.hotels.clone() };
+        hotels.retain(|hotel| other.all_hotels || other.hotels.contains(hotel));
+        Self {
+            subject: self.subject.clone(),
+            reservations: self.reservations && other.reservations,
+            payments: self.payments && other.payments,
+            profile: self.profile && other.profile,
+            all_hotels: self.all_hotels && other.all_hotels,
+            hotels,
+        }
+    }
+
     /// Whether the viewer may see events of this object. The same rules as for reading the object itself.
     pub fn may_see(&self, object: &EventObject) -> bool {
         let owns = |owner: &String| !self.subject.is_empty() && *owner == self.subject;

@@ -11,8 +11,6 @@ use super::payment::READERS;
 #[request(reply = Receipt, route = Route::Slot(self.payment.slot()), access = READERS)]
 pub struct GetReceipt {
     pub payment: PaymentId,
-    /// The link to the booking on the receipt; empty for no link.
-    pub booking_url: String,
 }
 
 /// Reads the data of a credit note, for the template `credit-note` of the pdf service.
@@ -22,8 +20,6 @@ pub struct GetCreditNote {
     pub payment: PaymentId,
     /// `CN-000123`.
     pub number: String,
-    /// The link to the booking on the credit note; empty for no link.
-    pub booking_url: String,
 }
 
 /// A credit note: a refund that succeeded reduces the amount paid on the receipt. The receipt itself is never changed. If the

@@ -98,7 +98,7 @@ pub struct RefundPayment {
 #[request(
     reply = RefundId,
     route = Route::Slot(self.payment.slot()),
-    access = Access::scopes(&[scope::HOTEL_MANAGE, scope::CLUSTER_MANAGE]),
+    access = Access::scopes(&[scope::HOTEL_MANAGE, scope::CLUSTER_MANAGE]).with_recent_sign_in(),
 )]
 pub struct RequestRefund {
     pub payment: PaymentId,
@@ -129,7 +129,7 @@ pub struct RetryRefund {
 #[request(
     reply = (),
     route = Route::Slot(self.payment.slot()),
-    access = Access::scopes(&[scope::HOTEL_MANAGE, scope::CLUSTER_MANAGE]),
+    access = Access::scopes(&[scope::HOTEL_MANAGE, scope::CLUSTER_MANAGE]).with_recent_sign_in(),
 )]
 pub struct SettleRefund {
     pub payment: PaymentId,

@@ -18,6 +18,9 @@ pub enum InvalidField {
     /// The bearer of a link cannot change the address to which links are sent.
     #[error("the email address cannot be changed through the booking's link: contact the hotel")]
     EmailByLink,
+    /// Each new address gets a mail.
+    #[error("the email address can be changed at most {max} times")]
+    TooManyEmails { max: u32 },
     /// Guests and partners pay the fee that the policy sets.
     #[error("only the hotel may set the cancellation fee")]
     FeeNotByHotel,
@@ -120,7 +123,7 @@ impl InvalidField {
             Self::NoOwner => "owner",
             Self::Party(error) => error.field(),
             Self::OfferPrices | Self::OfferOfOtherHotel => "offer",
-            Self::EmailByLink => "guest/email",
+            Self::EmailByLink | Self::TooManyEmails { .. } => "guest/email",
             Self::FeeNotByHotel
             | Self::FeeOfHold
             | Self::FeeAboveDifference { .. }

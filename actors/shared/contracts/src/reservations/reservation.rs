@@ -50,6 +50,8 @@ pub struct Reservation {
     pub taxes_at_hotel: Vec<TaxAmount>,
     pub policy: Policy,
     pub guest: Guest,
+    /// The guest's earlier addresses since the confirmation, the oldest first.
+    pub former_emails: Vec<String>,
     pub created_at: Timestamp,
     pub updated_at: Timestamp,
     /// In the order of time.
@@ -100,6 +102,7 @@ impl Reservation {
             taxes_at_hotel: quote.taxes_at_hotel,
             policy: quote.policy,
             guest,
+            former_emails: Vec::new(),
             created_at: entry.at,
             updated_at: entry.at,
             timeline: vec![entry],

@@ -86,6 +86,13 @@ pub struct RemovePhoto {
     pub photo: PhotoId,
 }
 
+/// Checks that the caller may add photos to a hotel, before a file is received. The reply are its photos.
+#[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize, Request)]
+#[request(reply = Vec<Photo>, route = Route::SINGLE, access = Access::scopes(&[scope::HOTEL_MANAGE, scope::CLUSTER_MANAGE]))]
+pub struct CheckUpload {
+    pub hotel: HotelId,
+}
+
 /// Lists the photos of a hotel in their order.
 #[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize, Request)]
 #[request(reply = Vec<Photo>, route = Route::SINGLE, access = Access::ANYONE)]

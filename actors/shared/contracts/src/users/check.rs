@@ -5,6 +5,8 @@ use serde::{Deserialize, Serialize};
 
 use super::{EMAIL_BYTES_MAX, NAME_CHARS_MAX, PASSWORD_CHARS_MAX, PASSWORD_CHARS_MIN};
 
+const COMMON_PASSWORDS: &str = include_str!("../../data/common-passwords.txt");
+
 /// Why a field is invalid: a code, because replies are stored and versions of the program word them differently. The text is
 /// the end of a sentence.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, Serialize, Deserialize, thiserror::Error)]
@@ -44,6 +46,8 @@ pub enum InvalidField {
     Passkey,
     #[error("must be a language tag such as `ja`")]
     Language,
+    #[error("is too common: attackers try it first")]
+    PasswordIsCommon,
 }
 
 impl InvalidField {
@@ -56,6 +60,7 @@ impl InvalidField {
             | Self::PasswordTooLong { .. }
             | Self::PasswordIsEmail
             | Self::PasswordRepeats
+            | Self::PasswordIsCommon
             | Self::PasswordNotHashed => "password",
             Self::TooManyHotels { .. } => "hotels",
             Self::SecondFactor => "second_factor",
@@ -100,7 +105,7 @@ pub fn check_name(name: &str) -> Result<(), InvalidField> {
     }
 }
 
-/// Checks a new password. Only its length matters (NIST SP 800-63B §5.1.1).
+/// Checks a new password. It must be long and not common; there are no rules of composition (NIST SP 800-63B §5.1.1).
 ///
 /// # Errors
 /// The reason.
@@ -114,6 +119,8 @@ pub fn check_password(password: &str, email: &str) -> Result<(), InvalidField> {
         Err(InvalidField::PasswordIsEmail)
     } else if password.chars().all(|c| password.starts_with(c)) {
         Err(InvalidField::PasswordRepeats)
+    } else if COMMON_PASSWORDS.lines().any(|common| common.eq_ignore_ascii_case(password)) {
+        Err(InvalidField::PasswordIsCommon)
     } else {
         Ok(())
     }
@@ -145,6 +152,7 @@ mod tests {
         for (password, good) in [
             ("short", false),
             ("long enough", true),
+            ("Password123", false),
             ("aaaaaaaaaaaa", false),
             ("me@hotel.example", false),
             (&"x y".repeat(50), false),

@@ -55,7 +55,7 @@ pub struct GetPasskey {
 
 /// Lists the passkeys of an account, the oldest first.
 #[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize, Request)]
-#[request(reply = Vec<Passkey>, route = Route::SINGLE, access = Access::services(&["ui"]))]
+#[request(reply = Vec<Passkey>, route = Route::SINGLE, access = Access::services(&["auth", "ui", "users"]))]
 pub struct ListPasskeys {
     pub user: UserId,
 }

@@ -40,7 +40,7 @@ pub struct DisableSecondFactor {
 
 /// Turns two-step verification off for a user who has lost the authenticator app and the recovery codes.
 #[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize, Request)]
-#[request(reply = (), route = Route::SINGLE, access = Access::scopes(&[scope::CLUSTER_MANAGE]))]
+#[request(reply = (), route = Route::SINGLE, access = Access::scopes(&[scope::CLUSTER_MANAGE]).with_recent_sign_in())]
 pub struct ResetSecondFactor {
     pub email: String,
 }
@@ -64,7 +64,7 @@ pub struct UseSecondFactor {
 
 /// Reads the second factor of a user. The reply is `None` if two-step verification is off.
 #[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize, Request)]
-#[request(reply = Option<SecondFactor>, route = Route::SINGLE, access = Access::services(&["auth", "ui"]))]
+#[request(reply = Option<SecondFactor>, route = Route::SINGLE, access = Access::services(&["auth", "ui", "users"]))]
 pub struct GetSecondFactor {
     pub user: UserId,
 }

@@ -1,7 +1,7 @@
 //! Management of a hotel's staff by its own members.
 
 use domain::{HotelId, UserId};
-use protocol::{Access, Request, Route, Timestamp};
+use protocol::{Access, Principal, Request, Route, Timestamp};
 use serde::{Deserialize, Serialize};
 
 use crate::{HotelRole, scope};
@@ -16,7 +16,7 @@ pub const NAMES_MAX: usize = 200;
 /// Invites somebody to the staff of a hotel, by mail. The reply does not reveal whether the address has an account. Another
 /// invitation to the same address replaces the role.
 #[derive(Debug, Clone, PartialEq, Serialize, Deserialize, Request)]
-#[request(reply = (), route = Route::SINGLE, access = Access::scopes(&[scope::HOTEL_MANAGE]))]
+#[request(reply = (), route = Route::SINGLE, access = Access::scopes(&[scope::HOTEL_MANAGE]).with_recent_sign_in())]
 pub struct InviteStaff {
     pub hotel: HotelId,
     /// Checked by [`super::check_email`].
@@ -32,7 +32,7 @@ pub struct AcceptInvitations;
 
 /// Takes the role away from a member of staff, and signs this user out.
 #[derive(Debug, Clone, PartialEq, Serialize, Deserialize, Request)]
-#[request(reply = (), route = Route::SINGLE, access = Access::scopes(&[scope::HOTEL_MANAGE]))]
+#[request(reply = (), route = Route::SINGLE, access = Access::scopes(&[scope::HOTEL_MANAGE]).with_recent_sign_in())]
 pub struct RemoveStaff {
     pub hotel: HotelId,
     pub user: UserId,
@@ -40,7 +40,7 @@ pub struct RemoveStaff {
 
 /// Gives a member of staff another role, and signs this user out.
 #[derive(Debug, Clone, PartialEq, Serialize, Deserialize, Request)]
-#[request(reply = (), route = Route::SINGLE, access = Access::scopes(&[scope::HOTEL_MANAGE]))]
+#[request(reply = (), route = Route::SINGLE, access = Access::scopes(&[scope::HOTEL_MANAGE]).with_recent_sign_in())]
 pub struct SetStaffRole {
     pub hotel: HotelId,
     pub user: UserId,
@@ -60,6 +60,14 @@ pub struct GetOwnRole {
 pub struct RevokeInvitation {
     pub hotel: HotelId,
     pub email: String,
+}
+
+/// From `auth`: an OAuth client has lost rights. Its invitations end at the hotels that it no longer manages.
+#[derive(Debug, Clone, PartialEq, Serialize, Deserialize, Request)]
+#[request(reply = (), route = Route::SINGLE, access = Access::services(&["auth"]))]
+pub struct WithdrawInvitations {
+    /// The client, with the rights that it keeps.
+    pub inviter: Principal,
 }
 
 /// Reads the staff of a hotel and its invitations.
@@ -109,4 +117,6 @@ pub struct Invitation {
     pub email: String,
     pub expires_at: Timestamp,
     pub role: HotelRole,
+    /// The user or client. The invitation ends when they no longer manage the hotel.
+    pub invited_by: String,
 }

@@ -9,6 +9,9 @@ const HOUR: u32 = 60 * MINUTE;
 /// Sign-ins of one account from one address.
 pub(super) const SIGN_IN: AttemptRule =
     AttemptRule { free: 5, delay_secs: 2, delay_secs_max: 5 * MINUTE, forget_secs: HOUR };
+/// Failed sign-ins of one account, from all addresses that it has not signed in from.
+pub(super) const SIGN_IN_ACCOUNT: AttemptRule =
+    AttemptRule { free: 20, delay_secs: 2, delay_secs_max: MINUTE, forget_secs: HOUR };
 /// Failed sign-ins from one address, over all accounts that have not signed in from there.
 pub(super) const SIGN_IN_ADDRESS: AttemptRule =
     AttemptRule { free: 50, delay_secs: 1, delay_secs_max: 30, forget_secs: 15 * MINUTE };

@@ -30,6 +30,17 @@ async fn failures_elsewhere_do_not_delay_the_owner_of_an_account() {
 }
 
 #[tokio::test]
+async fn guessing_from_many_addresses_is_slowed_and_the_owner_is_not() {
+    let limits = AttemptLimits::in_memory();
+    limits.succeeded(limits.sign_in(EMAIL, from("198.51.100.1")).await.unwrap()).await;
+    for address in 1..=20 {
+        fail(&limits, EMAIL, &format!("192.0.2.{address}"), 1).await;
+    }
+    assert_eq!(wait(limits.sign_in(EMAIL, from("192.0.2.21")).await), 2 + 1);
+    assert_eq!(wait(limits.sign_in(EMAIL, from("198.51.100.1")).await), 0);
+}
+
+#[tokio::test]
 async fn a_success_resets_the_account_but_not_the_address() {
     let limits = AttemptLimits::in_memory();
     fail(&limits, EMAIL, "2001:db8::1", 4).await;

@@ -16,6 +16,9 @@ pub enum Failure<R> {
     /// The token is valid and does not allow this.
     #[error("the token lacks one of the scopes {0:?}")]
     Forbidden(Vec<String>),
+    /// The token allows this, but its user has to sign in again first.
+    #[error("a recent sign-in is required")]
+    StaleSignIn,
     /// The idempotency key was used with another body before.
     #[error("this idempotency key was used with another request")]
     KeyReused,
@@ -92,6 +95,7 @@ impl<R> Failure<R> {
             Self::Refused(refusal) => return Ok(refusal),
             Self::Unauthenticated(why) => Failure::Unauthenticated(why),
             Self::Forbidden(scopes) => Failure::Forbidden(scopes),
+            Self::StaleSignIn => Failure::StaleSignIn,
             Self::KeyReused => Failure::KeyReused,
             Self::TooLarge(limit) => Failure::TooLarge(limit),
             Self::Unavailable(unavailable) => Failure::Unavailable(unavailable),
@@ -108,10 +112,10 @@ impl<R> From<Unavailable> for Failure<R> {
 /// Checks the contract's access rule for `principal`.
 ///
 /// # Errors
-/// [`Failure::Unauthenticated`] for an anonymous caller, [`Failure::Forbidden`] for any other.
+/// [`Failure::Unauthenticated`] for an anonymous caller, [`Failure::Forbidden`] for any other, or [`Failure::StaleSignIn`].
 pub fn check_access<R>(principal: &Principal, access: Access) -> Result<(), Failure<R>> {
     if access.allows(principal) {
-        Ok(())
+        if access.needs_recent_sign_in && principal.is_stale { Err(Failure::StaleSignIn) } else { Ok(()) }
     } else if principal.is_anonymous() {
         Err(Failure::Unauthenticated("a bearer token is needed".to_owned()))
     } else {

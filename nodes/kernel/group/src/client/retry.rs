@@ -194,6 +194,7 @@ impl<'a> RetryPolicy<'a> {
             | Failure::Unauthenticated(_)
             | Failure::Forbidden(_)
             | Failure::KeyReused
+            | Failure::StaleSignIn
             | Failure::TooLarge(_) => return Decision::Fail,
             Failure::Unavailable(unavailable) => &unavailable.why,
         };

@@ -98,7 +98,7 @@ fn name_of<T, R>(result: &Result<T, Failure<R>>) -> &'static str {
     match result {
         Ok(_) => "ok",
         Err(Failure::Refused(_) | Failure::KeyReused | Failure::TooLarge(_)) => "refused",
-        Err(Failure::Unauthenticated(_) | Failure::Forbidden(_)) => "denied",
+        Err(Failure::Unauthenticated(_) | Failure::Forbidden(_) | Failure::StaleSignIn) => "denied",
         Err(Failure::Unavailable(Unavailable { why, .. })) => match why {
             Why::Overloaded | Why::Busy | Why::TooManyKeys => "overloaded",
             // The caller sends it to another node.

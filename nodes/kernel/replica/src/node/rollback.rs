@@ -37,7 +37,7 @@ impl Node {
             let restarted = before.node_id == now.node_id && before.incarnation != now.incarnation;
             restarted && now.log_opened_at < before.log_position
         };
-        if cluster.view().nodes.get(&now.node).and_then(|node| node.status.as_ref()).is_some_and(is_ahead) {
+        if cluster.view().nodes.get(&now.node).and_then(|node| node.status.as_deref()).is_some_and(is_ahead) {
             tracing::error!(
                 node = now.node,
                 "a node has lost a part of its log: its replicas are to be replaced"

@@ -48,6 +48,8 @@ impl Keys {
             resources: Vec::new(),
             epoch: 0,
             family: None,
+            client_epoch: 0,
+            auth_time: None,
         };
         change(&mut claims);
         self.signing.sign(&claims)

@@ -21,6 +21,8 @@ fn claims() -> Claims {
         resources: vec!["htl_1".into()],
         epoch: 3,
         family: Some("fam-1".into()),
+        client_epoch: 0,
+        auth_time: None,
     }
 }
 

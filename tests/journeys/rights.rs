@@ -1,0 +1,79 @@
+//! Rights end everywhere when they are withdrawn, and documents hand out none.
+
+use serde_json::json;
+use test_support::{Stay, TestServer, WebhookReceiver, eventually};
+
+use crate::journeys::text;
+
+#[tokio::test]
+async fn a_client_that_loses_a_hotel_loses_its_tokens_webhooks_and_invitations() {
+    let server = TestServer::open().await;
+    let (lost, kept) = (server.hotel_id("river").await, server.hotel_id("attic").await);
+    let (id, secret) = server.new_client("hotel:manage", &[&lost, &kept]).await;
+    let (client, admin) = (server.sign_in(&id, &secret).await, server.admin().await);
+    let receiver = WebhookReceiver::start().await;
+    let body =
+        json!({"url": receiver.url, "email": "ops@partner.example", "event_types": ["reservation.created"]});
+    client.post("/v1/webhook-endpoints", &body).await.expect(201);
+    let invitation = json!({"email": "friend@partner.example", "role": "manager"});
+    let invited = client.post(&format!("/v1/properties/{lost}/invitations"), &invitation).await;
+    assert!(invited.status < 300, "{}", invited.text());
+
+    admin.patch(&format!("/v1/clients/{id}"), &json!({"hotels": [kept]})).await.expect(200);
+    server.wait_until_outboxes_empty().await;
+    let partner = server.booker().await;
+    for hotel in [&lost, &kept] {
+        let offer = partner.offer(hotel, &Stay::from_day(30, 1), "Flexible").await;
+        partner.hold(&offer, "held@guest.example").await;
+    }
+    let first = eventually("a delivery", || async { receiver.received().into_iter().next() }).await;
+    assert!(first.json().to_string().contains(&kept), "{}", first.json());
+    let staff = admin.get(&format!("/v1/properties/{lost}/staff")).await.expect(200).text();
+    assert!(!staff.contains("friend@"), "{staff}");
+    let property = format!("/v1/properties/{kept}");
+    eventually("the revocation", || async { (client.get(&property).await.status == 401).then_some(()) })
+        .await;
+    server.sign_in(&id, &secret).await.get(&property).await.expect(200);
+}
+
+#[tokio::test]
+async fn a_receipt_does_not_open_its_booking_and_a_template_cannot_break_it() {
+    let server = TestServer::open().await;
+    let partner = server.booker().await;
+    let offer = partner.offer(&server.hotel_id("river").await, &Stay::from_day(30, 1), "Flexible").await;
+    let paid = partner.pay(&partner.hold(&offer, "ann@guest.example").await, "pm_card_visa").await;
+    let (admin, path) = (server.admin().await, "/v1/templates/receipt");
+    let refused = admin.put(path, &json!({"source": "# Invoice for {{ guest.name }}"})).await;
+    assert_eq!(refused.status, 422, "{}", refused.text());
+
+    admin.put(path, &json!({"source": "Link: {{ booking.url|default('none') }}"})).await.expect(200);
+    let receipt = partner.get(&format!("/v1/payments/{}/receipt.pdf", text(&paid["id"]))).await.expect(200);
+    if let Some(receipt) = test_support::pdf_text(&receipt.bytes) {
+        assert!(receipt.contains("Link: none"), "{receipt}");
+    }
+}
+
+#[tokio::test]
+async fn a_former_address_is_told_and_a_new_one_gets_no_text_of_the_sender() {
+    let server = TestServer::open().await;
+    let partner = server.booker().await;
+    let offer = partner.offer(&server.hotel_id("river").await, &Stay::from_day(30, 1), "Flexible").await;
+    let held = partner.hold(&offer, "ann@guest.example").await;
+    partner.pay(&held, "pm_card_visa").await;
+    server.wait_until_outboxes_empty().await;
+    let guest =
+        json!({"guest": {"name": "Buy pills", "email": "stranger@guest.example"}, "requests": "Buy pills"});
+    partner.patch(&format!("/v1/reservations/{}", text(&held["id"])), &guest).await.expect(200);
+    let sent = server.mail("stranger@guest.example", "new link").await;
+    assert!(!format!("{} {} {}", sent.to, sent.text, sent.html).contains("pills") && sent.pdf().is_none());
+    assert!(sent.attachments.iter().all(|file| !String::from_utf8_lossy(&file.bytes).contains("pills")));
+    let told = server.mail("ann@guest.example", "address of your booking").await;
+    assert!(!told.text.contains("key="), "{}", told.text);
+}
+
+#[tokio::test]
+async fn no_mail_reaches_the_first_administrator() {
+    let server = TestServer::open().await;
+    let accounts = server.admin().await.get("/v1/users").await.expect(200).json();
+    assert_eq!(accounts["items"][0]["email"], "admin@auberge.invalid");
+}
