@@ -51,7 +51,8 @@ pub(crate) fn credit_note(record: &Record, number: &str) -> Result<Receipt, Refu
 
 /// The taxes in the credited amount. A change names those of the nights that it gave up. Otherwise they are a share of what earlier
 /// credit notes have left of the receipt, so that the shares of a payment that is refunded in parts add up to the taxes of the
-/// receipt. A cancellation returns tourist taxes first, because they are not part of its fee.
+/// receipt. A cancellation returns tourist taxes first, because they are not part of its fee. So does a correction,
+/// because they are paid last.
 fn taxes(record: &Record, note: &CreditNoteRow, taxes: &[TaxAmount]) -> Vec<Value> {
     let original = note.reverses.unwrap_or(note.number);
     let notes = || record.credit_notes.iter().filter(|earlier| earlier.number <= original);
@@ -67,8 +68,9 @@ fn taxes(record: &Record, note: &CreditNoteRow, taxes: &[TaxAmount]) -> Vec<Valu
             left_total -= note.amount;
             continue;
         }
-        let is_cancellation = refund.is_some_and(|refund| refund.reason == RefundReason::Cancelled);
-        let goes_first = |tax: &TaxAmount| is_cancellation && tax.is_tourist_tax;
+        let reason = refund.map(|refund| &refund.reason);
+        let has_order = matches!(reason, Some(RefundReason::Cancelled | RefundReason::Correction));
+        let goes_first = |tax: &TaxAmount| has_order && tax.is_tourist_tax;
         let first_left: i64 =
             left.iter().filter(|tax| goes_first(tax)).map(|tax| tax.amount).sum::<i64>().max(0);
         let first = note.amount.min(first_left);

@@ -17,7 +17,6 @@
 //!                                                         "confirmed", "cancelled", …; rooms, guests, nights: integers
 //! lines        [ { date, amount, room? } ]                one a night, for all rooms; room: if the guest has moved since
 //! taxes        [ { name, amount, included: bool, percent?, taxable_amount? } ]   percent: a number, due on taxable_amount
-//! adjustment?  an amount                                  by which staff has adjusted the price
 //! total        { amount, currency }
 //! taxes_at_hotel? [ { name, amount } ]                    paid at the hotel beside the total
 //! cancellation { text, open?: bool, by? }                 text: the policy or what happened, in words, in the hotel's time; open:

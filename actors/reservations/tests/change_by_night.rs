@@ -202,7 +202,7 @@ fn a_change_states_the_refund_that_is_left_after_one_by_staff() {
     refund_by_staff(&bench, &paid, 26_500);
     let shorter = change(&bench, &ann, &paid, nights(DAY, 1), 1).unwrap();
     // The guest has had more back than the two nights cost.
-    assert_eq!((shorter.change.refund, shorter.change.discount), (0, -21_000));
+    assert_eq!((shorter.change.refund, shorter.change.discount_used), (0, 21_000));
     assert_eq!((shorter.reservation.paid(), shorter.reservation.totals().balance), (5_000, 0));
     assert_eq!(refunds_ordered(&bench), []);
     check(&bench);

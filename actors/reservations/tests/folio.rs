@@ -2,7 +2,7 @@
 
 use contracts::payments::{self, NotPayable, Payable, Payments, RefundReason, RefundSums};
 use contracts::reservations::{
-    BookForGuest, ChangeStatus, ChangeStay, CheckIn, CheckOut, DeskAction, DeskPayment, DiscountKind,
+    BookForGuest, ChangeStatus, ChangeStay, CheckIn, CheckOut, DeskAction, DeskPayment,
     FeeKind, FolioItem, GetPayable, InvalidField, NoShow, PreviewCheckOut, Refusal, Reservation, Undo,
 };
 use domain::{Hotel, Money, Percent, TaxDue, TaxRule, TouristTax};
@@ -189,7 +189,7 @@ fn an_upgrade_at_the_old_price_cannot_be_cashed_in() {
     };
     assert_eq!(bench.call(&ann, upgrade.clone()), Err(Refusal::Invalid(InvalidField::KeepPrice)));
     let upgraded = bench.call(&desk, upgrade).unwrap();
-    assert_eq!((upgraded.change.discount, upgraded.reservation.totals().balance), (6_300, 0));
+    assert_eq!((upgraded.reservation.total().amount, upgraded.reservation.totals().balance), (14_700, 0));
     let single = offer(&bench, &ann, &held, nights(DAY, 2), 1, SINGLE_FLEXIBLE).unwrap();
     let back = change_to(&bench, &ann, &held, single, None).unwrap();
     assert_eq!(
@@ -241,6 +241,39 @@ fn a_cheaper_room_at_the_old_price_is_refunded_like_the_old_room() {
     let left = bench.call(&staff(hotel().id), check_out).unwrap();
     assert_eq!((left.penalty(), left.totals().charges), (8_400, 31_500 + 8_400));
     check(&bench);
+}
+
+#[test]
+fn adding_a_night_and_giving_it_up_leaves_a_kept_price_as_it_was() {
+    let ann = user("ann");
+    for (booked_rate, new_rate) in [(0, SINGLE_FLEXIBLE), (SINGLE_FLEXIBLE, 0)] {
+        let (bench, desk) = (open(), staff(hotel().id));
+        let held = hold(&bench, &ann, offers(&bench, nights(DAY, 2), 1, 1).unwrap().remove(booked_rate).quote).unwrap();
+        pay(&bench, &held, 1);
+        let quote = offer(&bench, &desk, &held, nights(DAY, 2), 1, new_rate).unwrap();
+        let request = ChangeStay { reservation: held.id, expect: None, quote, penalty: None, admission: None, keep_price: true };
+        let kept = bench.call(&desk, request.clone()).unwrap();
+        assert_eq!(bench.call(&desk, request), Ok(kept), "a retry");
+        let longer = offer(&bench, &ann, &held, nights(DAY, 3), 1, new_rate).unwrap();
+        let longer = change_to(&bench, &ann, &held, longer, None).unwrap().change;
+        pay_change(&bench, held.id, &longer, 2);
+        let back = offer(&bench, &ann, &held, nights(DAY, 2), 1, new_rate).unwrap();
+        let back = change_to(&bench, &ann, &held, back, None).unwrap();
+        assert_eq!((back.change.refund, back.reservation.total()), (longer.payable, held.total()));
+        check(&bench);
+    }
+}
+
+#[test]
+fn a_credit_note_charges_the_tourist_tax_that_is_kept_from_its_refund() {
+    let (bench, desk) = (open_with(spa()), staff(hotel().id));
+    let stays = check_in(&bench, &confirmed(&bench, &user("ann"), nights(DAY, 4)));
+    bench.set_now(at("2026-12-26T09:00:00Z"));
+    bench.call(&desk, CheckOut { reservation: stays.id, penalty: Some(money(10_000)), keep_price: false }).unwrap();
+    bench.advance_secs(24 * 3600);
+    let [payments::Command::RefundPayment(order)] = &bench.sent::<Payments>()[..] else { panic!("one refund") };
+    let (amount, taxes) = order.credit.clone().unwrap();
+    assert_eq!((amount, taxes.iter().map(|tax| tax.amount).collect::<Vec<_>>()), (8_800, vec![654, -1_200]));
 }
 
 #[test]
@@ -325,13 +358,13 @@ fn a_refund_by_staff_is_a_discount_unless_it_corrects_the_payment() {
     report_refunds(&bench, &paid, paid.id.0, refunded(5_000));
     let found = now(&bench, &paid);
     assert_eq!(
-        (found.paid(), found.folio.discount(DiscountKind::Goodwill), found.totals().due),
+        (found.paid(), found.folio.discount(), found.totals().due),
         (16_000, 5_000, 0)
     );
     report_refunds(&bench, &paid, paid.id.0, RefundSums { corrections: 6_000, ..refunded(11_000) });
     let found = now(&bench, &paid);
     assert_eq!(
-        (found.paid(), found.folio.discount(DiscountKind::Goodwill), found.totals().due),
+        (found.paid(), found.folio.discount(), found.totals().due),
         (10_000, 5_000, 6_000)
     );
     check(&bench);

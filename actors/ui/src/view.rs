@@ -3,7 +3,7 @@
 use std::collections::BTreeMap;
 
 use contracts::payments::rooms_text;
-use contracts::reservations::{DiscountKind, FolioItem, Policy, Quote, Reservation};
+use contracts::reservations::{Policy, Quote, Reservation};
 use contracts::search::City;
 use domain::{Date, Hotel};
 use protocol::Timestamp;
@@ -195,15 +195,6 @@ impl StaySummary {
                 Some(rooms_text(rooms, name))
             };
             summary.price.lines = Price::of(&quote, rooms_on, locale).lines;
-        }
-        if quote.adjustment() != 0 {
-            let text = guest_texts::folio_text(
-                locale,
-                &FolioItem::Discount(DiscountKind::Price),
-                quote.adjustment(),
-            );
-            let amount = amount(locale, quote.adjustment(), quote.currency);
-            summary.price.lines.push(PriceLine { text, amount, included: false });
         }
         summary.leave = format::near_day(locale, reservation.departure(), now);
         summary.nights = text!(locale, "nights", nights = quote.nightly.len() as u32);

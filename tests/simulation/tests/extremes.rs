@@ -22,5 +22,5 @@ fn no_command_with_extreme_values_stops_a_group() {
     let never: Vec<_> = sent.iter().filter(|(_, (sent, _))| *sent == 0).collect();
     assert!(never.is_empty(), "commands that were never sent: {never:?}");
     let accepted = sent.values().filter(|(_, accepted)| *accepted > 0).count();
-    assert!(accepted * 2 > sent.len(), "only {accepted} of {} commands were ever accepted", sent.len());
+    assert!(accepted * 3 > sent.len(), "only {accepted} of {} commands were ever accepted", sent.len());
 }

@@ -40,9 +40,16 @@ impl Api {
         &self,
         call: &Call,
         request: GetPayable,
-        has_key: bool,
+        mut has_key: bool,
     ) -> Result<Option<Problem>, ApiError> {
-        match self.client.call(call, request).await {
+        let GetPayable { reservation, amount, .. } = request;
+        let payable = self.client.call(call, request).await;
+        // A wrong amount that was never paid is no retry, and must not leave a failed payment behind.
+        if let (Err(Failure::Refused(Refusal::NotPayable(NotPayable::WrongAmount { .. }))), Some(amount)) = (&payable, amount) {
+            let paid = self.reservation(call, reservation).await?.payments;
+            has_key &= paid.iter().any(|payment| payment.captured == amount.amount);
+        }
+        match payable {
             // Payments knows by itself whether a payment is open; reservations learns a moment later that one has failed.
             Ok(_) | Err(Failure::Refused(Refusal::NotPayable(NotPayable::PaymentOpen))) => Ok(None),
             Err(Failure::Refused(

@@ -38,11 +38,12 @@ pub(crate) fn cancel(turn: &mut Turn<'_, Reservations>, request: Cancel) -> Resu
     // No writes above this line, no refusals below it.
     release_rooms(turn, &reservation, now);
     cancel_open_payment(turn, &reservation);
-    set_state(turn, &mut reservation, State::Cancelled { by: Some(by) });
+    set_state(turn, &mut reservation, State::Cancelled { by: Some(by), refund: 0 });
     record(&mut reservation, now, TimelineEvent::Cancelled);
     if was_confirmed {
         Posting::at(turn, &reservation, now).void_stay(&mut reservation, FeeKind::Cancellation, penalty);
-        refund_overpayment(turn, &mut reservation, None);
+        let refund = refund_overpayment(turn, &mut reservation, None);
+        reservation.state = State::Cancelled { by: Some(by), refund };
         mail(turn, reservation.id, Occasion::Cancelled);
     }
     Ok(save(turn, reservation, now))

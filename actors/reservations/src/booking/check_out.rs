@@ -67,7 +67,7 @@ fn checked_out(
         Status::Confirmed if now >= times.check_out.on(stay.check_out(), zone) => stay.check_out(),
         status => return Err(Refusal::WrongStatus { status }),
     };
-    let difference = reservation.price_from(departure);
+    let difference = reservation.folio.nights_from(departure);
     let fee = match (request.penalty, request.keep_price) {
         (None, false) => reservation.departure_fee(difference, now),
         (None, true) => difference,

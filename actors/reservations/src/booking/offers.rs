@@ -116,7 +116,6 @@ fn offers(
                     continue;
                 }
                 kept_nights::keep(&mut quote, found, over, hotel);
-                quote.discount = found.as_quote().discount_left(quote.fee_base());
             }
             offers.push(Offer { quote, sleeps: room_type.sleeps, rooms_left });
         }
@@ -189,6 +188,5 @@ fn quote(
         children: common.children.to_vec(),
         nights_over: 0,
         untouched_nights: Vec::new(),
-        discount: 0,
     }
 }

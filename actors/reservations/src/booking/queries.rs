@@ -83,7 +83,8 @@ pub(crate) fn preview_change(
     request: PreviewChange,
 ) -> Result<StayChange, Refusal> {
     let found = visible(view, caller, request.reservation)?;
-    terms(Caller::of(caller, &found), &found, request, clock::now_in(view, found.hotel))
+    let hotel = view.get(&HOTELS, &found.hotel).ok_or(Refusal::NoSuchHotel)?.hotel;
+    terms(Caller::of(caller, &found), &found, &hotel, request, clock::now_in(view, found.hotel))
 }
 
 pub(crate) fn get_payable(

@@ -6,7 +6,7 @@ pub(crate) mod ics;
 
 use contracts::pdf::{self, RenderDocument};
 use contracts::reservations::{
-    BookingNumber, CancelledBy, GetGuestContact, GetHotelTime, Quote, Reservation, StayChange,
+    BookingNumber, CancelledBy, GetGuestContact, GetHotelTime, Quote, Reservation, State, StayChange,
 };
 use domain::{Hotel, HotelId, Money, ReservationId};
 use group::{Call, Client, Failure, Unavailable};
@@ -99,14 +99,15 @@ pub fn data(
     };
     let lines: Vec<_> = quote.priced_nights().map(line).collect();
     let taxes: Vec<_> = quote.taxes.iter().map(guest_texts::tax_data).collect();
-    let taxes_at_hotel = quote.taxes_at_hotel.iter().filter(|_| reservation.status().takes_rooms());
+    let totals = reservation.totals();
+    let are_due = !reservation.was_confirmed() || totals.due > totals.due_for_stay;
+    let taxes_at_hotel = quote.taxes_at_hotel.iter().filter(|_| are_due);
     let taxes_at_hotel: Vec<_> =
         taxes_at_hotel.map(|tax| json!({"name": tax.name, "amount": tax.amount})).collect();
     let ages: Vec<_> = quote.children.iter().map(u8::to_string).collect();
-    let refunded: i64 = reservation.refunds().map(|refund| refund.amount).sum();
-    let refund = reservation
-        .refund()
-        .map(|refund| json!({"amount": refunded, "currency": currency, "status": refund.status.as_str()}));
+    // Mails have announced any earlier refunds.
+    let ordered = if let State::Cancelled { refund, .. } = reservation.state { refund } else { 0 };
+    let refund = (ordered > 0).then(|| json!({"amount": ordered, "currency": currency}));
     json!({
         "language": locale.tag(),
         "hotel": {
@@ -122,8 +123,8 @@ pub fn data(
             "guest_phone": reservation.guest.phone.as_deref().unwrap_or_default(),
             "guest_email": reservation.guest.email, "room_type": quote.room_name,
             "rate_plan": quote.plan_name, "rooms": quote.rooms, "guests": quote.guests,
-            "check_in": stay.check_in().to_string(), "check_out": stay.check_out().to_string(),
-            "nights": stay.length(),
+            "check_in": stay.check_in().to_string(), "check_out": reservation.departure().to_string(),
+            "nights": quote.nightly.len(),
             "requests": reservation.requests.as_deref().unwrap_or_default(),
             "reference": reservation.reference.as_deref().unwrap_or_default(),
             "arrival_time": details.arrival.map(|time| time.to_string()).unwrap_or_default(),
@@ -131,12 +132,11 @@ pub fn data(
             "meals": meals(locale, quote), "children": ages.join(", "),
         },
         "lines": lines,
-        "adjustment": quote.adjustment(),
         "taxes": taxes,
         "taxes_at_hotel": taxes_at_hotel,
         "total": {"amount": quote.total, "currency": currency},
         // The amount payable at the hotel; null if nothing is due.
-        "due": Some(reservation.totals().due_for_stay).filter(|due| *due > 0 && reservation.was_confirmed()).map(|due| json!({"amount": due, "currency": currency})),
+        "due": Some(totals.due_for_stay).filter(|due| *due > 0 && reservation.was_confirmed()).map(|due| json!({"amount": due, "currency": currency})),
         "penalty": {"amount": reservation.penalty(), "currency": currency},
         "refund": refund,
         "cancellation": {

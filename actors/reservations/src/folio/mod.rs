@@ -7,7 +7,7 @@ pub(crate) mod refund;
 
 use contracts::payments::RefundSums;
 use contracts::reservations::{
-    DiscountKind, FeeKind, Folio, FolioItem, FolioLine, ReceivedPayment, Reservation, StayChange,
+    FeeKind, Folio, FolioItem, FolioLine, ReceivedPayment, Reservation, StayChange,
 };
 use domain::{Date, PaymentId, TaxAmount};
 use group::Turn;
@@ -84,28 +84,21 @@ impl Posting {
         self.line(folio, FolioItem::Fee(kind), amount, kept);
     }
 
-    /// Grants a discount, or a surcharge if `amount` is negative. As far as it takes back earlier ones, it has their taxes, and beyond
-    /// that a share of those of the nights and fees.
-    pub fn discount(self, folio: &mut Folio, kind: DiscountKind, amount: i64) {
-        let earlier = folio.discount(kind);
-        let taken_back = amount.clamp((-earlier).min(0), (-earlier).max(0));
-        let is_base = |item: &FolioItem| matches!(item, FolioItem::RoomNight { .. } | FolioItem::Fee(_));
-        let base = folio.sum(is_base);
-        let mut taxes = Vec::new();
-        for tax in folio.taxes(|item| *item == FolioItem::Discount(kind)) {
-            tax.share(taken_back.abs(), earlier.abs()).add_to(&mut taxes, -1);
-        }
-        for tax in folio.taxes(is_base) {
-            tax.share((amount - taken_back).min(base), base).add_to(&mut taxes, -1);
-        }
-        taxes.retain(|tax| (tax.amount, tax.base) != (0, 0));
-        self.line(folio, FolioItem::Discount(kind), -amount, taxes);
+    /// Grants a discount. It lowers the taxes of the nights and fees in proportion.
+    pub fn discount(self, folio: &mut Folio, amount: i64) {
+        self.discount_line(folio, amount, |item| matches!(item, FolioItem::RoomNight { .. } | FolioItem::Fee(_)));
     }
 
-    /// Sets refunds by staff off against the amount that a cheaper stay has `saved`.
-    pub fn use_up_goodwill(self, folio: &mut Folio, saved: i64) {
-        let part = saved.min(folio.discount(DiscountKind::Goodwill)).max(0);
-        self.discount(folio, DiscountKind::Goodwill, -part);
+    /// Sets the discounts off against the amount that a cheaper stay has `saved`.
+    fn use_up_discount(self, folio: &mut Folio, saved: i64) {
+        self.discount_line(folio, -saved.min(folio.discount()).max(0), FolioItem::is_discount);
+    }
+
+    /// A line that takes `amount` off the lines of which it is a part, with its share of their taxes.
+    fn discount_line(self, folio: &mut Folio, amount: i64, is_base: fn(&FolioItem) -> bool) {
+        let whole = folio.sum(is_base).abs();
+        let taxes = folio.taxes(is_base).iter().map(|tax| tax.share(-amount.abs().min(whole), whole)).collect();
+        self.line(folio, FolioItem::Discount, -amount, taxes);
     }
 
     /// Enters a payment that is due. It pays for the stay first, and then for the taxes that are due at the hotel.
@@ -140,34 +133,31 @@ impl Posting {
             .take(quote.nights_over.into())
             .chain(untouched.map(|(date, _)| date))
             .collect();
-        let (since, adjustment) = (reservation.folio.lines.len(), quote.discount - before.discount);
+        let since = reservation.folio.lines.len();
         reservation.accept(quote);
         self.nights(reservation, &kept);
         self.fee(&mut reservation.folio, FeeKind::Change, change.penalty, since);
-        self.discount(&mut reservation.folio, DiscountKind::Price, adjustment);
-        self.use_up_goodwill(&mut reservation.folio, adjustment - change.discount);
+        self.use_up_discount(&mut reservation.folio, change.discount_used);
     }
 
     /// The stay does not take place: a fee replaces its nights and its discounts.
     pub fn void_stay(self, reservation: &mut Reservation, kind: FeeKind, fee: i64) {
         let (goodwill, since) =
-            (reservation.folio.discount(DiscountKind::Goodwill), reservation.folio.lines.len());
+            (reservation.folio.discount(), reservation.folio.lines.len());
         self.reverse(&mut reservation.folio, |_, line| line.item.is_of_night() || line.item.is_discount());
         self.fee(&mut reservation.folio, kind, fee, since);
         // Staff may have refunded the fee of an earlier change.
         let waived = reservation.totals().due.min(goodwill);
-        self.discount(&mut reservation.folio, DiscountKind::Goodwill, waived);
+        self.discount(&mut reservation.folio, waived);
     }
 
     /// The guest leaves on `departure`: a fee replaces the nights that are left, and their tourist taxes lapse.
     pub fn early_departure(self, reservation: &mut Reservation, departure: Date, fee: i64) {
-        let price = reservation.price_from(departure);
         let folio = &mut reservation.folio;
-        let (lapsed, since) = (folio.nights_from(departure) - price, folio.lines.len());
+        let (price, since) = (folio.nights_from(departure), folio.lines.len());
         self.reverse(folio, |_, line| line.item.is_of_night() && line.date >= departure);
         self.fee(folio, FeeKind::EarlyDeparture, fee, since);
-        self.discount(folio, DiscountKind::Price, -lapsed);
-        self.use_up_goodwill(folio, price - fee);
+        self.use_up_discount(folio, price - fee);
     }
 
     /// Returns to the charges that the first `length` lines had. Payments and refunds stay.

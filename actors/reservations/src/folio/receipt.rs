@@ -3,7 +3,7 @@
 use std::collections::BTreeMap;
 
 use contracts::payments::{NotPayable, Payable, rooms_text};
-use contracts::reservations::{DiscountKind, FolioItem, FolioLine, Quote, Reservation, Status, StayChange};
+use contracts::reservations::{FolioItem, FolioLine, Quote, Reservation, Status, StayChange};
 use domain::{Adjustment, Date, Hotel, Money, PaymentId};
 
 use super::Posting;
@@ -79,19 +79,12 @@ pub(crate) fn of_lost_payment(
 /// A payment of the folio's oldest charges that are unpaid: first those of the stay, then the taxes that are due at the hotel.
 fn of_folio(reservation: &Reservation, amount: i64, hotel: &Hotel) -> Payable {
     let (folio, totals) = (&reservation.folio, reservation.totals());
-    let charges = folio.standing().map(|(_, line)| line.clone());
-    let charges = charges.filter(|line| line.item.is_charge() && !line.item.is_discount());
-    // Discounts count as paid, but a surcharge has to be paid.
-    let is_adjustment = |item: &FolioItem| *item == FolioItem::Discount(DiscountKind::Price);
-    let surcharge = folio.lines.iter().find(|line| is_adjustment(&line.item)).map(|line| FolioLine {
-        amount: folio.sum(is_adjustment),
-        taxes: folio.taxes(is_adjustment),
-        ..line.clone()
-    });
-    let charges: Vec<_> = charges.chain(surcharge).filter(|line| line.amount > 0).collect();
+    // Discounts count as paid.
+    let lines = folio.standing().map(|(_, line)| line);
+    let charges: Vec<_> = lines.filter(|line| line.item.is_charge() && !line.item.is_discount() && line.amount > 0).collect();
     let (mut shares, mut left) = (Vec::new(), amount);
     for (at_hotel, due) in [(false, totals.due_for_stay), (true, totals.due - totals.due_for_stay)] {
-        let lines = charges.iter().filter(|line| line.item.is_tax_at_hotel() == at_hotel);
+        let lines = charges.iter().copied().filter(|line| line.item.is_tax_at_hotel() == at_hotel);
         let mut settled = lines.clone().map(|line| line.amount).sum::<i64>() - due;
         for line in lines {
             let before = settled.max(0);
@@ -129,7 +122,7 @@ fn itemize(reservation: &Reservation, lines: &[FolioLine], amount: i64, hotel: &
     for line in lines {
         match line.item {
             FolioItem::Fee(kind) => adjustments.push((Adjustment::Fee(kind), price(line))),
-            FolioItem::Discount(kind) => adjustments.push((Adjustment::Discount(kind), price(line))),
+            FolioItem::Discount => adjustments.push((Adjustment::Discount, price(line))),
             _ => *nights.entry(line.date).or_default() += price(line),
         }
         line.taxes.iter().for_each(|tax| tax.clone().add_to(&mut taxes, 1));

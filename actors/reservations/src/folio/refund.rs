@@ -1,7 +1,7 @@
 //! Refunds: orders to payments, and its reports. A refund is on the folio from when payments has sent the money.
 
 use contracts::payments::{RefundPayment, RefundReason, RefundSums};
-use contracts::reservations::{DiscountKind, Folio, FolioItem, ReceivedPayment, Reservation};
+use contracts::reservations::{Folio, FolioItem, ReceivedPayment, Reservation, Status};
 use domain::{Money, PaymentId, ReservationId, TaxAmount};
 use group::Turn;
 
@@ -20,7 +20,7 @@ pub(crate) fn refund_overpayment(
     // Taxes go back the way they came, which is often in cash.
     let mut tax_left = (tax_paid - reservation.folio.sum(FolioItem::is_tax_at_hotel)).clamp(0, amount);
     let stay_amount = amount - tax_left;
-    let taxes = since.map(|since| credited_taxes(&reservation.folio, since, stay_amount));
+    let taxes = since.map(|since| taxes_of_refund(reservation, since, stay_amount));
     let (id, currency, mut stay_left) = (reservation.id, reservation.currency, stay_amount);
     let mut payments: Vec<_> =
         reservation.payments.iter_mut().rev().filter(|payment| payment.is_accepted).collect();
@@ -51,6 +51,20 @@ pub(crate) fn refund_overpayment(
         }
     }
     amount
+}
+
+/// The taxes for the credit note. If the guest has left without paying the taxes that are due at the hotel, these are kept from the
+/// refund, and the note charges them.
+fn taxes_of_refund(reservation: &Reservation, since: usize, amount: i64) -> Vec<TaxAmount> {
+    let folio = &reservation.folio;
+    let owed = folio.sum(FolioItem::is_tax_at_hotel);
+    let paid: i64 = reservation.accepted_payments().map(|payment| payment.tax_at_hotel).sum();
+    let kept = if reservation.status() == Status::CheckedOut { (owed - paid).max(0) } else { 0 };
+    let mut taxes = credited_taxes(folio, since, amount + kept);
+    if kept > 0 {
+        taxes.extend(folio.taxes(FolioItem::is_tax_at_hotel).iter().map(|tax| tax.share(-kept, owed)));
+    }
+    taxes
 }
 
 /// The taxes in a refund of `amount` for the lines after the first `since`. Tourist taxes come first: they are no part of a fee.
@@ -116,7 +130,7 @@ impl Posting {
         if goodwill > 0 {
             // If `payments` loses the refund in a recovery, reconciliation orders it again.
             payment.promised = payment.given_back();
-            self.discount(&mut reservation.folio, DiscountKind::Goodwill, goodwill);
+            self.discount(&mut reservation.folio, goodwill);
         }
         self.line(
             &mut reservation.folio,

@@ -1,6 +1,6 @@
 //! Changes of a stay: other dates, rooms, guests or another rate.
 
-use api_types::{Balance, Money};
+use api_types::{Money};
 use contracts::reservations::{
     self, ChangeOffer, ChangeStay, GetReservation, PreviewChange, Quote, StayChange, WithdrawChange,
 };
@@ -74,9 +74,9 @@ pub struct StayChangeResponse {
     /// The part of the difference that the hotel keeps: the fee of the rate plan for the released nights.
     #[oai(skip_serializing_if_is_none)]
     pub penalty: Option<Money>,
-    /// The adjustment that keeps the old price, or takes back an earlier one. Negative for a discount.
+    /// The part of earlier refunds by staff that is deducted from the refund.
     #[oai(skip_serializing_if_is_none)]
-    pub price_adjustment: Option<Balance>,
+    pub discount_used: Option<Money>,
     /// The amount that is still due afterwards, without `taxes_at_hotel`.
     #[oai(skip_serializing_if_is_none)]
     pub due_at_hotel: Option<Money>,
@@ -105,7 +105,7 @@ impl From<StayChange> for StayChangeResponse {
             payable: money(change.payable),
             refundable: money(change.refund),
             penalty: unless_zero(change.penalty),
-            price_adjustment: (change.discount != 0).then(|| Balance::new(-change.discount, quote.currency)),
+            discount_used: unless_zero(change.discount_used),
             due_at_hotel: unless_zero(change.due_at_hotel),
             hold_expires_at: change.expires_at.map(Into::into),
             room_type_name: quote.room_name,

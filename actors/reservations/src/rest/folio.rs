@@ -69,7 +69,7 @@ impl FolioLine {
             FolioItem::RoomNight { .. } => FolioLineKind::RoomNight,
             FolioItem::Tax { .. } => FolioLineKind::Tax,
             FolioItem::Fee(_) => FolioLineKind::Fee,
-            FolioItem::Discount(_) => FolioLineKind::Discount,
+            FolioItem::Discount => FolioLineKind::Discount,
             FolioItem::Payment(_) => FolioLineKind::Payment,
             FolioItem::Refund(_) => FolioLineKind::Refund,
         };

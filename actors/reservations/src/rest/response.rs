@@ -229,9 +229,6 @@ pub struct ReservationResponse {
     pub nightly: Vec<Nightly>,
     /// Mandatory taxes and fees.
     pub taxes: Vec<Tax>,
-    /// The amount by which staff has adjusted the price of the nights to keep an older one. Negative for a discount.
-    #[oai(skip_serializing_if_is_none)]
-    pub price_adjustment: Option<Balance>,
     /// The total price.
     pub total: Money,
     /// The taxes that guests pay at the hotel. They are not part of the total. Omitted if there are none.
@@ -325,8 +322,6 @@ impl ReservationResponse {
             stays,
             nightly,
             taxes: quote.taxes.iter().cloned().map(Tax::from).collect(),
-            price_adjustment: (quote.adjustment() != 0)
-                .then(|| Balance::new(quote.adjustment(), quote.currency)),
             total: money(quote.total),
             taxes_at_hotel: taxes_at_hotel(&quote),
             cancellation,

@@ -43,7 +43,7 @@ pub use details::{
     DetailsChange, GuestDetails, INVOICE_ADDRESS_CHARS_MAX, INVOICE_NAME_CHARS_MAX, InvoiceAddress,
     VAT_ID_CHARS_MAX,
 };
-pub use domain::{DiscountKind, FeeKind};
+pub use domain::FeeKind;
 pub use find::{AddNote, FindReservations, ListNotes, NOTE_CHARS_MAX, NOTES_MAX, Note};
 pub use folio::{Folio, FolioItem, FolioLine, ReceivedPayment, Refund, RefundStatus, Totals};
 pub use hold::{Cancel, GetReservation, GetReservationByLink, Hold, Modify};

@@ -6,7 +6,7 @@ use serde::{Deserialize, Serialize};
 #[derive(Debug, Clone, Copy, PartialEq, Eq, Serialize, Deserialize)]
 pub enum Adjustment {
     Fee(FeeKind),
-    Discount(DiscountKind),
+    Discount,
 }
 
 /// The reason for a fee. Stored: variants are only appended.
@@ -16,13 +16,4 @@ pub enum FeeKind {
     Cancellation,
     NoShow,
     EarlyDeparture,
-}
-
-/// The reason for a discount. Stored: variants are only appended.
-#[derive(Debug, Clone, Copy, PartialEq, Eq, Serialize, Deserialize)]
-pub enum DiscountKind {
-    /// Staff kept the old price for another stay. Fees are a share of the adjusted price.
-    Price,
-    /// Staff refunded money that was not owed. It lowers no fee.
-    Goodwill,
 }

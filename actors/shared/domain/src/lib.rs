@@ -19,7 +19,7 @@ pub mod text;
 mod time_of_day;
 pub mod tourist_tax;
 
-pub use adjustment::{Adjustment, DiscountKind, FeeKind};
+pub use adjustment::{Adjustment, FeeKind};
 pub use date::{Date, StayDates, StayError};
 pub use hotel::{Cancellation, Hotel, HotelTimes, RatePlan, RoomType, Season};
 pub use id::{

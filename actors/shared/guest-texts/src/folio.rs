@@ -1,7 +1,7 @@
 //! The lines of a folio, worded alike on pages, in documents and in the API.
 
 use contracts::payments::rooms_text;
-use contracts::reservations::{DiscountKind, FeeKind, FolioItem};
+use contracts::reservations::{FeeKind, FolioItem};
 use language::Locale;
 
 use crate::message;
@@ -23,8 +23,7 @@ pub const fn folio_key(item: &FolioItem, amount: i64) -> Option<&'static str> {
         FolioItem::Fee(FeeKind::Cancellation) => "folio-cancellation-fee",
         FolioItem::Fee(FeeKind::NoShow) => "folio-no-show-fee",
         FolioItem::Fee(FeeKind::EarlyDeparture) => "folio-departure-fee",
-        FolioItem::Discount(DiscountKind::Price) => "folio-adjustment",
-        FolioItem::Discount(DiscountKind::Goodwill) => "folio-discount",
+        FolioItem::Discount => "folio-discount",
         FolioItem::Payment(_) => "folio-payment",
         FolioItem::Refund(_) if amount < 0 => "folio-refund-failed",
         FolioItem::Refund(_) => "folio-refund",

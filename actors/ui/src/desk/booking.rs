@@ -140,7 +140,7 @@ async fn page(
         distance_metres: None,
         found_city: None,
     };
-    let stay = StaySummary::booked(&reservation, &hotel, locale, now);
+    let stay = StaySummary::booked(&reservation, &hotel, locale, now).without_paid_taxes(&reservation);
     let (word, pill) = words::status(reservation.status());
     let mut row = today::row(context, &desk, &reservation);
     if let (Some((name, label)), Some(actions)) =

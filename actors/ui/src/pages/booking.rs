@@ -205,10 +205,10 @@ fn cancelled_text(locale: Locale, reservation: &Reservation) -> String {
         Some(CancelledBy::Partner) => Some(text!(locale, "cancelled-by-partner")),
         Some(CancelledBy::Guest) | None => None,
     };
-    let kept = || money(locale, Money::new(reservation.penalty(), reservation.currency));
+    let kept = || money(locale, Money::new(reservation.paid(), reservation.currency));
     let what = if reservation.first_payment().is_none() {
         text!(locale, "cancelled-not-charged")
-    } else if reservation.penalty() == 0 {
+    } else if reservation.paid() == 0 {
         text!(locale, "cancelled-refunded")
     } else if by_hotel {
         text!(locale, "cancelled-kept-by-hotel", kept = kept())

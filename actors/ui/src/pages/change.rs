@@ -40,10 +40,9 @@ pub(super) fn stay_to_pay(context: &PageContext, change: &StayChange, hotel: &Ho
     let stay = StaySummary::of(&change.quote, hotel, locale, context.hotel_now);
     let price = |amount| money(locale, Money::new(amount, change.quote.currency));
     let line = |text, amount| PriceLine { text, amount, included: false };
-    let new = change.quote.total - change.quote.discount;
     let mut lines = vec![
-        line(text!(locale, "change-total"), price(new)),
-        line(text!(locale, "change-total-before"), price(new + change.penalty - change.payable)),
+        line(text!(locale, "change-total"), price(change.quote.total)),
+        line(text!(locale, "change-total-before"), price(change.total_before)),
     ];
     if change.penalty > 0 {
         let fee = guest_texts::folio_text(
@@ -279,7 +278,7 @@ async fn offer_view(
         && quote.fee_base() != reservation.as_quote().fee_base();
     let sealed = ChangeOffer { change_of: reservation.id, new_stay: quote.clone() };
     Ok(Ok(json!({
-        "room": quote.room_name, "rate": quote.plan_name, "meals": quote.meal_plan.map(|meals| guest_texts::meals(locale, meals)), "total": price(quote.total - quote.discount), "difference": note,
+        "room": quote.room_name, "rate": quote.plan_name, "meals": quote.meal_plan.map(|meals| guest_texts::meals(locale, meals)), "total": price(quote.total), "difference": note,
         "can_keep_price": can_keep_price, "expected": expected, "offer": context.site.dependencies.offers.seal(&sealed, Some(quote.expires_at)),
         "terms": terms(quote.policy, quote.penalty(), &quote, hotel, context.locale, context.hotel_now),
         "at_hotel": taxes_at_hotel(locale, &quote.taxes_at_hotel, quote.currency),

@@ -1,5 +1,7 @@
 //! The nights that a change keeps with their rooms, their price and their taxes: those that are over, and those that it does not touch.
 
+use std::collections::BTreeMap;
+
 use contracts::reservations::{FolioItem, Quote, Reservation, Status};
 use domain::tourist_tax::{Occupancy, TaxDue, due};
 use domain::{Date, Hotel, StayDates, TaxAmount, pricing};
@@ -45,7 +47,29 @@ pub(crate) fn keep(quote: &mut Quote, reservation: &Reservation, over: u8, hotel
     };
     let unchanged = Taxes([booked.taxes, booked.taxes_at_hotel]);
     let is_unchanged = quote.nightly == booked.nightly && taxes.is_within(rounding, &unchanged);
-    [quote.taxes, quote.taxes_at_hotel] = if is_unchanged { unchanged.0 } else { taxes.0 };
+    set_taxes(quote, if is_unchanged { unchanged } else { taxes });
+}
+
+/// Makes the nights of `quote` cost as much together as the reservation's. Each night that was booked keeps its price. That of the
+/// nights that are given up goes to those that are added, or else to those that are left. From then on, these are the agreed prices.
+pub(super) fn keep_price(quote: &mut Quote, reservation: &Reservation, hotel: &Hotel) {
+    let mut booked: BTreeMap<Date, i64> = reservation.as_quote().priced_nights().collect();
+    let nights: Vec<_> = quote.priced_nights().map(|(date, price)| (booked.remove(&date), price)).collect();
+    let over = usize::from(quote.nights_over);
+    let open = &nights[over..];
+    let adds_nights = open.iter().any(|(old, _)| old.is_none());
+    let weight = |(old, price): &(Option<i64>, i64)| if adds_nights && old.is_some() { 0 } else { (*price).max(1) };
+    let weights: Vec<_> = open.iter().map(weight).collect();
+    let parts = pricing::allocate(booked.values().sum(), &weights, quote.currency.rounding_increment());
+    for ((price, (old, _)), part) in quote.nightly[over..].iter_mut().zip(open).zip(parts) {
+        *price = old.unwrap_or(0) + part;
+    }
+    set_taxes(quote, Taxes::of(quote, |_| true, hotel));
+    keep(quote, reservation, quote.nights_over, hotel);
+}
+
+fn set_taxes(quote: &mut Quote, taxes: Taxes) {
+    [quote.taxes, quote.taxes_at_hotel] = taxes.0;
     let added = quote.taxes.iter().filter(|tax| !tax.included).map(|tax| tax.amount);
     quote.total = quote.nightly.iter().copied().chain(added).fold(0, i64::saturating_add);
 }

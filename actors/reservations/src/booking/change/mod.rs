@@ -24,7 +24,7 @@ use crate::folio::{LINES_MAX, Posting};
 use crate::inventory::booking_window::BookingWindow;
 use crate::inventory::calendar::Calendar;
 use crate::inventory::taken::{self, Taken};
-use crate::state::{BY_HOTEL, ROOMS, SETTINGS};
+use crate::state::{BY_HOTEL, HOTELS, ROOMS, SETTINGS};
 use crate::{Occasion, Reservations, zone};
 
 /// The most changes of a confirmed reservation.
@@ -37,7 +37,7 @@ pub(crate) fn change_stay(
     let ChangeStay { reservation: id, expect, quote, penalty, admission, keep_price } = request;
     let found = find_visible(turn, id)?;
     // A retry, because the first reply was lost.
-    if let Some(change) = made(&found, &quote) {
+    if let Some(change) = made(&found, &quote, keep_price) {
         return Ok(ChangedReservation { reservation: found, change });
     }
     let mut reservation = find_expected(turn, id, expect)?;
@@ -48,6 +48,7 @@ pub(crate) fn change_stay(
     let mut change = terms::terms(
         caller,
         &reservation,
+        &turn.get(&HOTELS, &reservation.hotel).ok_or(Refusal::NoSuchHotel)?.hotel,
         PreviewChange { reservation: id, quote, penalty, keep_price },
         now,
     )?;
@@ -119,8 +120,9 @@ pub(crate) fn withdraw_change(
 }
 
 /// The change that this very quote has made, or that waits for its payment.
-fn made(reservation: &Reservation, quote: &Quote) -> Option<StayChange> {
+fn made(reservation: &Reservation, quote: &Quote, keep_price: bool) -> Option<StayChange> {
     let made = reservation.change()?;
+    let quote = &Quote { total: if keep_price { made.quote.total } else { quote.total }, ..quote.clone() };
     (made.quote.expires_at == quote.expires_at && terms::is_same(&made.quote, quote)).then(|| made.clone())
 }
 

@@ -6,10 +6,10 @@
 //! fee.
 
 use contracts::reservations::{
-    CancelledBy, ChangeStatus, DiscountKind, InvalidField, Policy, PreviewChange, Quote, Refusal,
+    CancelledBy, ChangeStatus, InvalidField, Policy, PreviewChange, Quote, Refusal,
     Reservation, Status, StayChange, TimelineEvent,
 };
-use domain::{Date, StayDates};
+use domain::{Date, Hotel, StayDates};
 use protocol::Timestamp;
 
 use super::kept_nights;
@@ -27,6 +27,7 @@ const UNPAID_GROWTH_MAX: i64 = 2;
 pub(crate) fn terms(
     caller: Caller<'_>,
     reservation: &Reservation,
+    hotel: &Hotel,
     request: PreviewChange,
     now: Timestamp,
 ) -> Result<StayChange, Refusal> {
@@ -47,9 +48,11 @@ pub(crate) fn terms(
         return Err(Refusal::NothingChanges);
     }
     quote.policy = policy(reservation, &quote, by_hotel, now);
-    quote.discount = old.discount_left(quote.fee_base());
-    let lapsed = old.discount - quote.discount;
-    let cheaper = old.fee_base() - quote.fee_base() - lapsed;
+    if keep_price {
+        kept_nights::keep_price(&mut quote, reservation, hotel);
+    }
+    let cheaper = old.fee_base() - quote.fee_base();
+    let has_open_night = quote.first_open_night() < quote.stay.check_out();
     let pays_later =
         reservation.has_event(TimelineEvent::PayAtHotel) && reservation.totals().due_for_stay > 0;
     let fee = match reservation.status() {
@@ -58,16 +61,16 @@ pub(crate) fn terms(
         }
         // Nothing is paid yet: the new total is.
         Status::Held => return Ok(preview(old.total, quote)),
-        Status::Confirmed | Status::CheckedIn if keep_price => 0,
+        Status::Confirmed | Status::CheckedIn if keep_price && has_open_night => 0,
+        // No night is left that could take the price.
+        Status::Confirmed | Status::CheckedIn if keep_price => cheaper.max(0),
         Status::Confirmed | Status::CheckedIn if by_hotel => {
             let difference = cheaper.max(0);
             checked_fee(reservation, penalty, difference, InvalidField::FeeAboveDifference { difference })?
         }
         Status::Confirmed => {
             check_guests_change(reservation, &quote, pays_later, now)?;
-            // A surcharge that a dearer stay uses up is not given up.
-            let lapsed = if quote.fee_base() < old.fee_base() { lapsed } else { 0 };
-            reservation.fee_for((given_up(old, &quote) - lapsed).max(0), now)
+            reservation.fee_for(given_up(old, &quote), now)
         }
         status @ (Status::CheckedIn
         | Status::CheckedOut
@@ -77,11 +80,8 @@ pub(crate) fn terms(
             return Err(Refusal::WrongStatus { status });
         }
     };
-    let granted = if keep_price { -cheaper } else { 0 };
-    quote.discount += granted;
-    let goodwill = reservation.folio.discount(DiscountKind::Goodwill);
-    let discount = granted - lapsed - (cheaper + granted - fee).clamp(0, goodwill.max(0));
-    let mut change = StayChange { penalty: fee, discount, ..preview(old.total, quote) };
+    let discount_used = (cheaper - fee).clamp(0, reservation.folio.discount().max(0));
+    let mut change = StayChange { penalty: fee, discount_used, ..preview(old.total, quote) };
     if !by_hotel && !pays_later {
         change.payable = change.difference().max(0);
     }
@@ -145,7 +145,7 @@ fn preview(total_before: i64, quote: Quote) -> StayChange {
         due_at_hotel: 0,
         expires_at: None,
         payment: None,
-        discount: 0,
+        discount_used: 0,
     }
 }
 

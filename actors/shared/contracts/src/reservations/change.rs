@@ -24,7 +24,7 @@ pub struct ChangeStay {
     pub penalty: Option<Money>,
     /// The admission of rooms that are held until they are paid. See [`super::Hold`].
     pub admission: Option<AdmissionId>,
-    /// For the hotel, in place of `penalty`: a price adjustment makes up for the difference. Tourist taxes follow the new stay.
+    /// For the hotel, in place of `penalty`: the nights cost as much together as they did. Taxes follow the new stay.
     pub keep_price: bool,
 }
 
@@ -95,15 +95,14 @@ pub struct StayChange {
     pub expires_at: Option<Timestamp>,
     /// The payment that is open or has succeeded.
     pub payment: Option<PaymentId>,
-    /// The discount that the hotel grants to keep the old price. Negative: a surcharge that keeps it, or the part of an earlier
-    /// discount that a cheaper stay uses up instead of being refunded.
-    pub discount: i64,
+    /// The part of earlier discounts that a cheaper stay uses up instead of being refunded.
+    pub discount_used: i64,
 }
 
 impl StayChange {
     /// The difference that the change makes to the guest's charges, without taxes that are paid at the hotel.
     pub const fn difference(&self) -> i64 {
-        self.quote.total - self.total_before + self.penalty - self.discount
+        self.quote.total - self.total_before + self.penalty + self.discount_used
     }
 }
 

@@ -1,6 +1,6 @@
 //! The folio: the account of a confirmed reservation. Everything that states an amount reads [`Reservation::totals`].
 
-use domain::{Adjustment, Date, DiscountKind, FeeKind, PaymentId, TaxAmount};
+use domain::{Adjustment, Date, FeeKind, PaymentId, TaxAmount};
 use protocol::Timestamp;
 use serde::{Deserialize, Serialize};
 
@@ -44,8 +44,8 @@ pub enum FolioItem {
     },
     /// It has its share of the taxes of the nights that it replaces.
     Fee(FeeKind),
-    /// Negative if it is granted. Positive if a cheaper stay uses it up, or keeps its old price.
-    Discount(DiscountKind),
+    /// Staff has refunded money that was not owed. Negative if it is granted, and positive if a cheaper stay uses it up. It lowers no fee.
+    Discount,
     Payment(PaymentId),
     /// Positive while the money is on its way or has arrived, and negative if it has come back.
     Refund(PaymentId),
@@ -119,7 +119,7 @@ impl From<Adjustment> for FolioItem {
     fn from(adjustment: Adjustment) -> Self {
         match adjustment {
             Adjustment::Fee(kind) => Self::Fee(kind),
-            Adjustment::Discount(kind) => Self::Discount(kind),
+            Adjustment::Discount => Self::Discount,
         }
     }
 }
@@ -140,13 +140,8 @@ impl FolioItem {
         self.is_of_night() && !self.is_tax_at_hotel()
     }
 
-    /// Whether it is part of the total, or adjusts it.
-    pub const fn is_in_price(&self) -> bool {
-        self.is_in_total() || matches!(self, Self::Discount(DiscountKind::Price))
-    }
-
     pub const fn is_discount(&self) -> bool {
-        matches!(self, Self::Discount(_))
+        matches!(self, Self::Discount)
     }
 
     pub const fn is_tax_at_hotel(&self) -> bool {
@@ -165,12 +160,12 @@ impl Folio {
         self.sum(|_| true)
     }
 
-    /// The discounts of a kind that are left, as a positive amount. A surcharge is negative.
-    pub fn discount(&self, kind: DiscountKind) -> i64 {
-        -self.sum(|item| *item == FolioItem::Discount(kind))
+    /// The discounts that are left, as a positive amount.
+    pub fn discount(&self) -> i64 {
+        -self.sum(FolioItem::is_discount)
     }
 
-    /// The sum of the room nights from `date` on.
+    /// The sum of the room nights from `date` on: the most that an early departure can cost.
     pub fn nights_from(&self, date: Date) -> i64 {
         let is_wanted =
             |line: &&FolioLine| line.date >= date && matches!(line.item, FolioItem::RoomNight { .. });
@@ -297,13 +292,6 @@ impl Reservation {
     /// The first of [`Self::refunds`].
     pub fn refund(&self) -> Option<Refund> {
         self.refunds().next()
-    }
-
-    /// The price of the nights from `date` on, without tourist taxes and less the discount that lapses with them: the most that an
-    /// early departure can cost.
-    pub fn price_from(&self, date: Date) -> i64 {
-        let (nights, booked) = (self.folio.nights_from(date), self.as_quote());
-        nights - booked.discount + booked.discount_left(booked.fee_base() - nights)
     }
 
     /// The fee of the cancellation policy at `now` for giving up nights of this price, as far as it is paid.

@@ -115,9 +115,6 @@ pub struct Quote {
     pub nights_over: u8,
     /// Only in an offer for a change: the later nights that it does not touch. They keep their taxes, even if the hotel has changed these.
     pub untouched_nights: Vec<Date>,
-    /// Only for a reservation and the offers for its change: the part of `total` that staff has waived by keeping an older price.
-    /// Negative if that price was higher.
-    pub discount: i64,
 }
 
 impl Quote {
@@ -136,36 +133,15 @@ impl Quote {
         self.meal_amount.saturating_mul(self.guests.into())
     }
 
-    /// The part of the total that is neither for nights nor for taxes. Only [`Reservation::price`](super::Reservation::price) has one.
-    pub fn adjustment(&self) -> i64 {
-        let added = self.taxes.iter().filter(|tax| !tax.included).map(|tax| tax.amount);
-        self.total - self.nightly.iter().copied().chain(added).sum::<i64>()
-    }
-
-    /// The discount after a change to a stay with this [`Self::fee_base`]. A change in its direction uses it up first: otherwise a
-    /// guest could take a free upgrade, and change back for a refund. A surcharge shrinks with the stay.
-    pub fn discount_left(&self, fee_base: i64) -> i64 {
-        let saved = self.fee_base() - fee_base.max(0);
-        match (self.discount, saved) {
-            (0.., _) => (self.discount - saved.max(0)).max(0),
-            (_, ..=0) => (self.discount - saved).min(0),
-            _ => {
-                let scaled = i128::from(self.discount) * i128::from(fee_base.max(0));
-                domain::pricing::round(scaled, self.fee_base().into(), self.currency)
-            }
-        }
-    }
-
     /// The cancellation fee after the deadline, in minor units.
     pub fn penalty(&self) -> i64 {
-        domain::pricing::share(
-            (self.fee_base() - self.discount).max(0),
+        domain::pricing::share(self.fee_base(),
             self.policy.penalty_percent,
             self.currency,
         )
     }
 
-    /// The amount of which fees are a share, before the discount: the total without tourist taxes, which are owed only for nights stayed.
+    /// The amount of which fees are a share: the total without tourist taxes, which are owed only for nights stayed.
     pub fn fee_base(&self) -> i64 {
         let tourist_taxes = self.taxes.iter().filter(|tax| tax.is_tourist_tax);
         self.total - tourist_taxes.map(|tax| tax.amount).sum::<i64>()

@@ -7,7 +7,7 @@ use protocol::Timestamp;
 use serde::{Deserialize, Serialize};
 
 use super::{
-    BookingLink, CancelledBy, Changes, DiscountKind, Folio, FolioItem, GuestDetails, Hold, Night, Note,
+    BookingLink, CancelledBy, Changes, Folio, FolioItem, GuestDetails, Hold, Night, Note,
     Owner, Policy, Quote, ReceivedPayment, State, Status, Stay, StayChange, TimelineEntry, TimelineEvent,
 };
 
@@ -146,7 +146,7 @@ impl Reservation {
 
     /// Who cancelled it.
     pub const fn cancelled_by(&self) -> Option<CancelledBy> {
-        if let State::Cancelled { by } = self.state { by } else { None }
+        if let State::Cancelled { by, .. } = self.state { by } else { None }
     }
 
     /// When the refund of a no-show or an early departure is sent.
@@ -287,19 +287,17 @@ impl Reservation {
             children,
             nights_over: 0,
             untouched_nights: Vec::new(),
-            discount: self.folio.discount(DiscountKind::Price),
         }
     }
 
-    /// [`Self::as_quote`] with the taxes and the total that the guest pays: after the discount, and after an early departure for the
-    /// nights stayed only.
+    /// [`Self::as_quote`]. After an early departure it has the prices and taxes of the nights stayed only.
     pub fn price(&self) -> Quote {
         let (mut quote, departure) = (self.as_quote(), self.departure());
-        if departure < quote.stay.check_out() || quote.discount != 0 {
+        if departure < quote.stay.check_out() {
             quote.nightly.truncate(departure.0.abs_diff(quote.stay.check_in().0) as usize);
-            quote.taxes = self.folio.taxes(FolioItem::is_in_price);
+            quote.taxes = self.folio.taxes(FolioItem::is_in_total);
             quote.taxes_at_hotel = self.folio.taxes(FolioItem::is_tax_at_hotel);
-            (quote.total, quote.discount) = (self.total().amount, 0);
+            quote.total = self.total().amount;
         }
         quote
     }
@@ -310,11 +308,11 @@ impl Reservation {
         self.nights().map(|night| night.price).chain(added).sum()
     }
 
-    /// [`Self::booked_total`], or after an early departure that of the nights stayed, less the discount on the price.
+    /// [`Self::booked_total`]; after an early departure, that of the nights stayed.
     pub fn total(&self) -> Money {
         let left_early = self.departure() < self.lead_stay().check_out();
         let total = if left_early { self.folio.sum(FolioItem::is_in_total) } else { self.booked_total() };
-        Money::new(total - self.folio.discount(DiscountKind::Price), self.currency)
+        Money::new(total, self.currency)
     }
 
     /// [`Totals::paid`](super::Totals::paid).

@@ -28,6 +28,8 @@ pub enum State {
     Cancelled {
         /// `None` if reconciliation has restored a cancellation that was lost.
         by: Option<CancelledBy>,
+        /// The refund that the cancellation has ordered, in minor units.
+        refund: i64,
     },
     NoShow {
         /// The end of the business day on which it was recorded, as the hotel had set it then.

@@ -62,4 +62,3 @@ folio-discount = خصم
 folio-payment = دفعة
 folio-refund = استرداد
 folio-refund-failed = تعذّر الاسترداد
-folio-adjustment = تعديل السعر

@@ -53,4 +53,3 @@ folio-discount = Nachlass
 folio-payment = Zahlung
 folio-refund = Erstattung
 folio-refund-failed = Erstattung fehlgeschlagen
-folio-adjustment = Preisanpassung

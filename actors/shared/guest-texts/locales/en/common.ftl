@@ -60,4 +60,3 @@ folio-discount = Discount
 folio-payment = Payment
 folio-refund = Refund
 folio-refund-failed = Refund failed
-folio-adjustment = Price adjustment

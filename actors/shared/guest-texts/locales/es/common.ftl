@@ -56,4 +56,3 @@ folio-discount = Descuento
 folio-payment = Pago
 folio-refund = Reembolso
 folio-refund-failed = Reembolso fallido
-folio-adjustment = Ajuste de precio

@@ -56,4 +56,3 @@ folio-discount = Remise
 folio-payment = Paiement
 folio-refund = Remboursement
 folio-refund-failed = Échec du remboursement
-folio-adjustment = Ajustement du prix

@@ -47,4 +47,3 @@ folio-discount = 割引
 folio-payment = お支払い
 folio-refund = 返金
 folio-refund-failed = 返金失敗
-folio-adjustment = 料金調整

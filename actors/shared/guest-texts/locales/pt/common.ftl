@@ -56,4 +56,3 @@ folio-discount = Desconto
 folio-payment = Pagamento
 folio-refund = Reembolso
 folio-refund-failed = Falha no reembolso
-folio-adjustment = Ajuste de preço
