@@ -105,7 +105,9 @@ impl Backend {
         let config =
             sled::Config::new().path(&tree).flush_every_ms(None).cache_capacity(cache_bytes.max(1 << 20));
         let db = open_with_retry(&config, path)?;
-        let data = File::open(tree.join(DATA_FILE)).map_err(|error| io_fault(path, &error))?;
+        // sled has replaced its snapshot. After a crash, the old one would not fit the parts of the file that sled reuses from now on.
+        let data = sync_dir(&tree).and_then(|()| File::open(tree.join(DATA_FILE)));
+        let data = data.map_err(|error| io_fault(path, &error))?;
         let synchronous = make_synchronous(&data);
         Ok(Self {
             db,
