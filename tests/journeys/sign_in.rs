@@ -77,7 +77,7 @@ fn authorize(client: &str, scope: &str) -> String {
 }
 
 async fn public_client(server: &TestServer, scope: &str) -> String {
-    let body = json!({"name": "An app", "scope": scope, "kind": "public", "redirect_uris": [BACK],
+    let body = json!({"name": "An app", "scope": scope, "kind": "public", "redirect_uris": [BACK], "hotels": ["*"],
         "grant_types": ["authorization_code", "refresh_token", "urn:ietf:params:oauth:grant-type:device_code"]});
     let made = server.admin().await.post("/v1/clients", &body).await.expect(200).json();
     text(&made["client_id"]).to_owned()

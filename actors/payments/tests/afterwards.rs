@@ -294,7 +294,7 @@ fn a_receipt_is_never_changed_and_a_refund_has_a_credit_note() {
     assert_eq!(data["paid"]["at"], "2026-11-23T12:00:00Z");
     assert_eq!(data["paid"]["amount"], 1000);
     assert_eq!(data["issued_at"], data["paid"]["at"]);
-    assert_eq!((&data["test"], &data["booking"]["url"]), (&true.into(), &"https://x/r/1".into()));
+    assert_eq!((&data["test"], &data["booking"]["url"]), (&true.into(), &serde_json::Value::Null));
     assert_eq!(data["booking"]["room"], "2 × Double, Flexible");
     assert_eq!(
         (&data["lines"][0]["text"], &data["taxes"][0]["included"]),

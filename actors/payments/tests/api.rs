@@ -171,15 +171,7 @@ async fn a_payment_is_made_refunded_and_has_a_receipt() {
         status == 200 && receipt.starts_with("%PDF receipt") && receipt.contains("R-000001"),
         "{receipt}"
     );
-    // A token that may only read gets the link for signed-in users.
-    assert!(receipt.contains(&format!("https://auberge.example/r/{reservation}\"")), "{receipt}");
-    let mut owner = guest();
-    owner.scopes.push("reservations:write".to_owned());
-    for (who, has_secret) in [(owner, true), (staff(hotel()), false), (admin(), false)] {
-        let (_, receipt) = served.send(&who, "GET", &format!("{path}/receipt.pdf"), None, None).await;
-        let receipt = receipt.as_str().expect("a file");
-        assert_eq!(receipt.contains("key=secret-1"), has_secret, "{}: {receipt}", who.subject);
-    }
+    assert!(!receipt.contains("auberge.example/r/"), "{receipt}");
 
     let refunds = format!("{path}/refunds");
     assert_eq!(served.send(&guest(), "POST", &refunds, None, Some(json!({}))).await.0, 403);

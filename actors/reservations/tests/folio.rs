@@ -2,8 +2,8 @@
 
 use contracts::payments::{self, NotPayable, Payable, Payments, RefundReason, RefundSums};
 use contracts::reservations::{
-    BookForGuest, ChangeStatus, ChangeStay, CheckIn, CheckOut, DeskAction, DeskPayment,
-    FeeKind, FolioItem, GetPayable, InvalidField, NoShow, PreviewCheckOut, Refusal, Reservation, Undo,
+    BookForGuest, ChangeStatus, ChangeStay, CheckIn, CheckOut, DeskAction, DeskPayment, FeeKind, FolioItem,
+    GetPayable, InvalidField, NoShow, PreviewCheckOut, Refusal, Reservation, Undo,
 };
 use domain::{Hotel, Money, Percent, TaxDue, TaxRule, TouristTax};
 use proptest::prelude::*;
@@ -248,10 +248,19 @@ fn adding_a_night_and_giving_it_up_leaves_a_kept_price_as_it_was() {
     let ann = user("ann");
     for (booked_rate, new_rate) in [(0, SINGLE_FLEXIBLE), (SINGLE_FLEXIBLE, 0)] {
         let (bench, desk) = (open(), staff(hotel().id));
-        let held = hold(&bench, &ann, offers(&bench, nights(DAY, 2), 1, 1).unwrap().remove(booked_rate).quote).unwrap();
+        let held =
+            hold(&bench, &ann, offers(&bench, nights(DAY, 2), 1, 1).unwrap().remove(booked_rate).quote)
+                .unwrap();
         pay(&bench, &held, 1);
         let quote = offer(&bench, &desk, &held, nights(DAY, 2), 1, new_rate).unwrap();
-        let request = ChangeStay { reservation: held.id, expect: None, quote, penalty: None, admission: None, keep_price: true };
+        let request = ChangeStay {
+            reservation: held.id,
+            expect: None,
+            quote,
+            penalty: None,
+            admission: None,
+            keep_price: true,
+        };
         let kept = bench.call(&desk, request.clone()).unwrap();
         assert_eq!(bench.call(&desk, request), Ok(kept), "a retry");
         let longer = offer(&bench, &ann, &held, nights(DAY, 3), 1, new_rate).unwrap();
@@ -269,9 +278,13 @@ fn a_credit_note_charges_the_tourist_tax_that_is_kept_from_its_refund() {
     let (bench, desk) = (open_with(spa()), staff(hotel().id));
     let stays = check_in(&bench, &confirmed(&bench, &user("ann"), nights(DAY, 4)));
     bench.set_now(at("2026-12-26T09:00:00Z"));
-    bench.call(&desk, CheckOut { reservation: stays.id, penalty: Some(money(10_000)), keep_price: false }).unwrap();
+    bench
+        .call(&desk, CheckOut { reservation: stays.id, penalty: Some(money(10_000)), keep_price: false })
+        .unwrap();
     bench.advance_secs(24 * 3600);
-    let [payments::Command::RefundPayment(order)] = &bench.sent::<Payments>()[..] else { panic!("one refund") };
+    let [payments::Command::RefundPayment(order)] = &bench.sent::<Payments>()[..] else {
+        panic!("one refund")
+    };
     let (amount, taxes) = order.credit.clone().unwrap();
     assert_eq!((amount, taxes.iter().map(|tax| tax.amount).collect::<Vec<_>>()), (8_800, vec![654, -1_200]));
 }
@@ -357,16 +370,10 @@ fn a_refund_by_staff_is_a_discount_unless_it_corrects_the_payment() {
     let paid = confirmed(&bench, &user("ann"), nights(DAY, 2));
     report_refunds(&bench, &paid, paid.id.0, refunded(5_000));
     let found = now(&bench, &paid);
-    assert_eq!(
-        (found.paid(), found.folio.discount(), found.totals().due),
-        (16_000, 5_000, 0)
-    );
+    assert_eq!((found.paid(), found.folio.discount(), found.totals().due), (16_000, 5_000, 0));
     report_refunds(&bench, &paid, paid.id.0, RefundSums { corrections: 6_000, ..refunded(11_000) });
     let found = now(&bench, &paid);
-    assert_eq!(
-        (found.paid(), found.folio.discount(), found.totals().due),
-        (10_000, 5_000, 6_000)
-    );
+    assert_eq!((found.paid(), found.folio.discount(), found.totals().due), (10_000, 5_000, 6_000));
     check(&bench);
 }
 

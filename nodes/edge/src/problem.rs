@@ -352,6 +352,7 @@ mod tests {
         401 unauthenticated: A valid access token is required
         403 forbidden: The operation is not allowed
         403 insufficient-scope: The access token lacks a scope
+        403 stale-sign-in: The user has to sign in again
         404 not-found: The resource does not exist
         405 method-not-allowed: The method is not allowed for this path
         406 not-acceptable: No acceptable representation exists

@@ -594,8 +594,6 @@ func (group *Payments) GetCreditNote(ctx context.Context, paymentID string, numb
 
 // GetReceipt: Get the receipt as PDF.
 //
-// It contains the guest's secret link only for the owner of the reservation with the scope `reservations:write`.
-//
 // Scope: `payments:read`.
 func (group *Payments) GetReceipt(ctx context.Context, paymentID string, options ...Option) ([]byte, error) {
 	return sendForBytes(ctx, group.client, call{
@@ -1778,7 +1776,8 @@ func (group *Templates) ListAll(ctx context.Context, params *ListTemplatesParams
 
 // Put: Store a template.
 //
-// Creates or replaces the template. A built-in template is overridden until the stored one is deleted.
+// Creates or replaces the template. A built-in template is overridden until the stored one is deleted. Its
+// replacement is rendered with sample data first, and refused if that fails.
 //
 // Scope: `templates:manage`.
 func (group *Templates) Put(ctx context.Context, name string, body *TemplateCreate, options ...Option) (*Template, error) {

@@ -1136,6 +1136,7 @@ const (
 	ProblemCodeRequestTimeout          ProblemCode = "request-timeout"
 	ProblemCodeSandboxOnly             ProblemCode = "sandbox-only"
 	ProblemCodeSoldOut                 ProblemCode = "sold-out"
+	ProblemCodeStaleSignIn             ProblemCode = "stale-sign-in"
 	ProblemCodeStaleSignature          ProblemCode = "stale-signature"
 	ProblemCodeStayInThePast           ProblemCode = "stay-in-the-past"
 	ProblemCodeStayRestricted          ProblemCode = "stay-restricted"
@@ -1667,10 +1668,14 @@ type ReservationPage struct {
 
 // The state of the refunds.
 type ReservationRefund struct {
-	// The amount that failed, else the amount that is pending, else all that was refunded.
+	// The sum of the refunds with this `status`.
 	Amount Money `json:"amount"`
-	// `pending`, `succeeded` or `failed`. After a failure, staff has to act: see `attention` of the payment.
+	// The first of `failed`, `due_at_hotel`, `pending` and `succeeded` that a refund has. The hotel pays out refunds
+	// of payments that it has taken itself. For these and after a failure, staff has to act: see `attention` of the
+	// payment.
 	Status string `json:"status"`
+	// The sum of all refunds, whatever their status is.
+	Total Money `json:"total"`
 }
 
 // The status of a reservation in requests and responses.
@@ -1885,8 +1890,8 @@ type StayChange struct {
 	CheckIn string `json:"check_in"`
 	// The check-out date of the new stay.
 	CheckOut string `json:"check_out"`
-	// The discount that keeps the old price.
-	Discount *Money `json:"discount,omitempty"`
+	// The part of earlier refunds by staff that is deducted from the refund.
+	DiscountUsed *Money `json:"discount_used,omitempty"`
 	// The amount that is still due afterwards, without `taxes_at_hotel`.
 	DueAtHotel *Money `json:"due_at_hotel,omitempty"`
 	// The number of guests.

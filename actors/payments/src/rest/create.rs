@@ -45,7 +45,9 @@ impl Api {
         let GetPayable { reservation, amount, .. } = request;
         let payable = self.client.call(call, request).await;
         // A wrong amount that was never paid is no retry, and must not leave a failed payment behind.
-        if let (Err(Failure::Refused(Refusal::NotPayable(NotPayable::WrongAmount { .. }))), Some(amount)) = (&payable, amount) {
+        if let (Err(Failure::Refused(Refusal::NotPayable(NotPayable::WrongAmount { .. }))), Some(amount)) =
+            (&payable, amount)
+        {
             let paid = self.reservation(call, reservation).await?.payments;
             has_key &= paid.iter().any(|payment| payment.captured == amount.amount);
         }

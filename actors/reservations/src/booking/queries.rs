@@ -15,7 +15,7 @@ use super::change::terms::terms;
 use crate::documents::booking_links;
 use crate::folio::receipt;
 use crate::hotel::queries::hotel;
-use crate::state::{BY_NUMBER, RESERVATIONS};
+use crate::state::{BY_NUMBER, HOTELS, RESERVATIONS};
 use crate::{Reservations, access, clock};
 
 /// How many bookings with one number are compared. Two with the same number are rare.

@@ -121,7 +121,11 @@ fn cancel_again(
     if !reservation.was_paid() {
         posting.payment(reservation, payment.payment, payment.captured.amount);
     }
-    set_state(turn, reservation, State::Cancelled { by: reservation.cancelled_by(), refund: payment.captured.amount - payment.left() });
+    set_state(
+        turn,
+        reservation,
+        State::Cancelled { by: reservation.cancelled_by(), refund: payment.captured.amount - payment.left() },
+    );
     for known in &mut reservation.payments {
         known.tax_at_hotel = 0;
         if known.id == payment.payment {

@@ -86,7 +86,9 @@ impl Posting {
 
     /// Grants a discount. It lowers the taxes of the nights and fees in proportion.
     pub fn discount(self, folio: &mut Folio, amount: i64) {
-        self.discount_line(folio, amount, |item| matches!(item, FolioItem::RoomNight { .. } | FolioItem::Fee(_)));
+        self.discount_line(folio, amount, |item| {
+            matches!(item, FolioItem::RoomNight { .. } | FolioItem::Fee(_))
+        });
     }
 
     /// Sets the discounts off against the amount that a cheaper stay has `saved`.
@@ -97,7 +99,8 @@ impl Posting {
     /// A line that takes `amount` off the lines of which it is a part, with its share of their taxes.
     fn discount_line(self, folio: &mut Folio, amount: i64, is_base: fn(&FolioItem) -> bool) {
         let whole = folio.sum(is_base).abs();
-        let taxes = folio.taxes(is_base).iter().map(|tax| tax.share(-amount.abs().min(whole), whole)).collect();
+        let taxes =
+            folio.taxes(is_base).iter().map(|tax| tax.share(-amount.abs().min(whole), whole)).collect();
         self.line(folio, FolioItem::Discount, -amount, taxes);
     }
 
@@ -142,8 +145,7 @@ impl Posting {
 
     /// The stay does not take place: a fee replaces its nights and its discounts.
     pub fn void_stay(self, reservation: &mut Reservation, kind: FeeKind, fee: i64) {
-        let (goodwill, since) =
-            (reservation.folio.discount(), reservation.folio.lines.len());
+        let (goodwill, since) = (reservation.folio.discount(), reservation.folio.lines.len());
         self.reverse(&mut reservation.folio, |_, line| line.item.is_of_night() || line.item.is_discount());
         self.fee(&mut reservation.folio, kind, fee, since);
         // Staff may have refunded the fee of an earlier change.

@@ -81,7 +81,8 @@ fn of_folio(reservation: &Reservation, amount: i64, hotel: &Hotel) -> Payable {
     let (folio, totals) = (&reservation.folio, reservation.totals());
     // Discounts count as paid.
     let lines = folio.standing().map(|(_, line)| line);
-    let charges: Vec<_> = lines.filter(|line| line.item.is_charge() && !line.item.is_discount() && line.amount > 0).collect();
+    let charges: Vec<_> =
+        lines.filter(|line| line.item.is_charge() && !line.item.is_discount() && line.amount > 0).collect();
     let (mut shares, mut left) = (Vec::new(), amount);
     for (at_hotel, due) in [(false, totals.due_for_stay), (true, totals.due - totals.due_for_stay)] {
         let lines = charges.iter().copied().filter(|line| line.item.is_tax_at_hotel() == at_hotel);

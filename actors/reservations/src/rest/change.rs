@@ -1,6 +1,6 @@
 //! Changes of a stay: other dates, rooms, guests or another rate.
 
-use api_types::{Money};
+use api_types::Money;
 use contracts::reservations::{
     self, ChangeOffer, ChangeStay, GetReservation, PreviewChange, Quote, StayChange, WithdrawChange,
 };

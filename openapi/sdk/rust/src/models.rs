@@ -1877,6 +1877,7 @@ crate::values::open_enum! {
         RequestTimeout = "request-timeout",
         SandboxOnly = "sandbox-only",
         SoldOut = "sold-out",
+        StaleSignIn = "stale-sign-in",
         StaleSignature = "stale-signature",
         StayInThePast = "stay-in-the-past",
         StayRestricted = "stay-restricted",
@@ -2625,12 +2626,17 @@ pub struct ReservationPage {
 /// The state of the refunds.
 #[derive(Debug, Clone, Default, PartialEq, Serialize, Deserialize)]
 pub struct ReservationRefund {
-    /// The amount that failed, else the amount that is pending, else all that was refunded.
+    /// The sum of the refunds with this `status`.
     #[serde(rename = "amount")]
     pub amount: models::Money,
-    /// `pending`, `succeeded` or `failed`. After a failure, staff has to act: see `attention` of the payment.
+    /// The first of `failed`, `due_at_hotel`, `pending` and `succeeded` that a refund has. The hotel pays out refunds
+    /// of payments that it has taken itself. For these and after a failure, staff has to act: see `attention` of the
+    /// payment.
     #[serde(rename = "status")]
     pub status: String,
+    /// The sum of all refunds, whatever their status is.
+    #[serde(rename = "total")]
+    pub total: models::Money,
 }
 
 crate::values::open_enum! {
@@ -2920,9 +2926,9 @@ pub struct StayChange {
     /// The check-out date of the new stay.
     #[serde(rename = "check_out")]
     pub check_out: String,
-    /// The discount that keeps the old price.
-    #[serde(rename = "discount", skip_serializing_if = "Option::is_none")]
-    pub discount: Option<models::Money>,
+    /// The part of earlier refunds by staff that is deducted from the refund.
+    #[serde(rename = "discount_used", skip_serializing_if = "Option::is_none")]
+    pub discount_used: Option<models::Money>,
     /// The amount that is still due afterwards, without `taxes_at_hotel`.
     #[serde(rename = "due_at_hotel", skip_serializing_if = "Option::is_none")]
     pub due_at_hotel: Option<models::Money>,

@@ -353,8 +353,6 @@ impl Payments<'_> {
 
     /// Get the receipt as PDF.
     ///
-    /// It contains the guest's secret link only for the owner of the reservation with the scope `reservations:write`.
-    ///
     /// Scope: `payments:read`.
     pub fn get_receipt(&self, payment_id: &str) -> Request<Vec<u8>> {
         Request::new(self.0, Method::GET, "/v1/payments/{payment_id}/receipt.pdf", &[payment_id], bytes)
@@ -1294,7 +1292,8 @@ impl Templates<'_> {
 
     /// Store a template.
     ///
-    /// Creates or replaces the template. A built-in template is overridden until the stored one is deleted.
+    /// Creates or replaces the template. A built-in template is overridden until the stored one is deleted. Its
+    /// replacement is rendered with sample data first, and refused if that fails.
     ///
     /// Scope: `templates:manage`.
     pub fn put(&self, name: &str, body: &TemplateCreate) -> Request<models::Template> {

@@ -58,7 +58,8 @@ pub(super) fn keep_price(quote: &mut Quote, reservation: &Reservation, hotel: &H
     let over = usize::from(quote.nights_over);
     let open = &nights[over..];
     let adds_nights = open.iter().any(|(old, _)| old.is_none());
-    let weight = |(old, price): &(Option<i64>, i64)| if adds_nights && old.is_some() { 0 } else { (*price).max(1) };
+    let weight =
+        |(old, price): &(Option<i64>, i64)| if adds_nights && old.is_some() { 0 } else { (*price).max(1) };
     let weights: Vec<_> = open.iter().map(weight).collect();
     let parts = pricing::allocate(booked.values().sum(), &weights, quote.currency.rounding_increment());
     for ((price, (old, _)), part) in quote.nightly[over..].iter_mut().zip(open).zip(parts) {

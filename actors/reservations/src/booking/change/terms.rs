@@ -6,8 +6,8 @@
 //! fee.
 
 use contracts::reservations::{
-    CancelledBy, ChangeStatus, InvalidField, Policy, PreviewChange, Quote, Refusal,
-    Reservation, Status, StayChange, TimelineEvent,
+    CancelledBy, ChangeStatus, InvalidField, Policy, PreviewChange, Quote, Refusal, Reservation, Status,
+    StayChange, TimelineEvent,
 };
 use domain::{Date, Hotel, StayDates};
 use protocol::Timestamp;

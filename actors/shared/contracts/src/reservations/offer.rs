@@ -135,10 +135,7 @@ impl Quote {
 
     /// The cancellation fee after the deadline, in minor units.
     pub fn penalty(&self) -> i64 {
-        domain::pricing::share(self.fee_base(),
-            self.policy.penalty_percent,
-            self.currency,
-        )
+        domain::pricing::share(self.fee_base(), self.policy.penalty_percent, self.currency)
     }
 
     /// The amount of which fees are a share: the total without tourist taxes, which are owed only for nights stayed.

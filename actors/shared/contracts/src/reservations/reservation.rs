@@ -7,8 +7,8 @@ use protocol::Timestamp;
 use serde::{Deserialize, Serialize};
 
 use super::{
-    BookingLink, CancelledBy, Changes, Folio, FolioItem, GuestDetails, Hold, Night, Note,
-    Owner, Policy, Quote, ReceivedPayment, State, Status, Stay, StayChange, TimelineEntry, TimelineEvent,
+    BookingLink, CancelledBy, Changes, Folio, FolioItem, GuestDetails, Hold, Night, Note, Owner, Policy,
+    Quote, ReceivedPayment, State, Status, Stay, StayChange, TimelineEntry, TimelineEvent,
 };
 
 /// The guest who stays.

@@ -402,8 +402,6 @@ class AsyncPayments(_Resource):
     async def get_receipt(self, payment_id: str) -> bytes:
         """Get the receipt as PDF.
 
-        It contains the guest's secret link only for the owner of the reservation with the scope `reservations:write`.
-
         Scope: `payments:read`.
         """
         response = await self._transport.send(Call("GET", path("/v1/payments/{}/receipt.pdf", payment_id)))
@@ -1284,7 +1282,8 @@ class AsyncTemplates(_Resource):
     async def put(self, name: str, body: models.TemplateCreate, *, if_match: str | None = None) -> models.Template:
         """Store a template.
 
-        Creates or replaces the template. A built-in template is overridden until the stored one is deleted.
+        Creates or replaces the template. A built-in template is overridden until the stored one is deleted. Its replacement
+        is rendered with sample data first, and refused if that fails.
 
         Scope: `templates:manage`.
         """

@@ -1063,14 +1063,17 @@ class ReservationRefund(Model):
     """
     The state of the refunds.
 
-    - `amount`: The amount that failed, else the amount that is pending, else all that was refunded.
+    - `amount`: The sum of the refunds with this `status`.
+    - `total`: The sum of all refunds, whatever their status is.
     """
 
     amount: Money
     status: str
     """
-    `pending`, `succeeded` or `failed`. After a failure, staff has to act: see `attention` of the payment.
+    The first of `failed`, `due_at_hotel`, `pending` and `succeeded` that a refund has. The hotel pays out refunds of payments
+    that it has taken itself. For these and after a failure, staff has to act: see `attention` of the payment.
     """
+    total: Money
 
 
 class ReservationUpdate(Model):
@@ -2900,7 +2903,7 @@ class StayChange(Model):
     """
     A change of the stay, and its cost.
 
-    - `discount`: The discount that keeps the old price.
+    - `discount_used`: The part of earlier refunds by staff that is deducted from the refund.
     - `due_at_hotel`: The amount that is still due afterwards, without `taxes_at_hotel`.
     - `payable`: The amount due for the change to take effect: `POST /v1/payments` with the reservation. 0 for a hold, of which the new
     total has to be paid.
@@ -2920,7 +2923,7 @@ class StayChange(Model):
     """
     The check-out date of the new stay.
     """
-    discount: Money | None = None
+    discount_used: Money | None = None
     due_at_hotel: Money | None = None
     guests: int
     """

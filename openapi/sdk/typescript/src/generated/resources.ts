@@ -79,6 +79,7 @@ export type ProblemCode =
   | "request-timeout"
   | "sandbox-only"
   | "sold-out"
+  | "stale-sign-in"
   | "stale-signature"
   | "stay-in-the-past"
   | "stay-restricted"
@@ -345,8 +346,6 @@ export class PaymentsResource extends Resource {
 
   /**
    * Get the receipt as PDF.
-   *
-   * It contains the guest's secret link only for the owner of the reservation with the scope `reservations:write`.
    *
    * Scope: `payments:read`.
    */
@@ -1091,7 +1090,8 @@ export class TemplatesResource extends Resource {
   /**
    * Store a template.
    *
-   * Creates or replaces the template. A built-in template is overridden until the stored one is deleted.
+   * Creates or replaces the template. A built-in template is overridden until the stored one is deleted. Its replacement
+   * is rendered with sample data first, and refused if that fails.
    *
    * Scope: `templates:manage`.
    */

@@ -2652,14 +2652,17 @@ export type ReservationPage = {
 /**
  * The state of the refunds.
  *
- * - `amount`: The amount that failed, else the amount that is pending, else all that was refunded.
+ * - `amount`: The sum of the refunds with this `status`.
+ * - `total`: The sum of all refunds, whatever their status is.
  */
 export type ReservationRefund = {
     amount: Money;
     /**
-     * `pending`, `succeeded` or `failed`. After a failure, staff has to act: see `attention` of the payment.
+     * The first of `failed`, `due_at_hotel`, `pending` and `succeeded` that a refund has. The hotel pays out refunds of payments
+     * that it has taken itself. For these and after a failure, staff has to act: see `attention` of the payment.
      */
     status: string;
+    total: Money;
 };
 
 /**
@@ -2999,7 +3002,7 @@ export type StaffRole = 'manager' | 'receptionist' | 'revenue_manager';
 /**
  * A change of the stay, and its cost.
  *
- * - `discount`: The discount that keeps the old price.
+ * - `discount_used`: The part of earlier refunds by staff that is deducted from the refund.
  * - `due_at_hotel`: The amount that is still due afterwards, without `taxes_at_hotel`.
  * - `payable`: The amount due for the change to take effect: `POST /v1/payments` with the reservation. 0 for a hold, of which the new
  * total has to be paid.
@@ -3019,7 +3022,7 @@ export type StayChange = {
      * The check-out date of the new stay.
      */
     check_out: string;
-    discount?: Money;
+    discount_used?: Money;
     due_at_hotel?: Money;
     /**
      * The number of guests.

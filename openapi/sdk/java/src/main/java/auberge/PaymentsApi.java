@@ -139,8 +139,6 @@ public final class PaymentsApi {
     /**
      * Get the receipt as PDF.
      *
-     * It contains the guest's secret link only for the owner of the reservation with the scope {@code reservations:write}.
-     *
      * Scope: {@code payments:read}.
      */
     public byte[] getReceipt(String paymentId) {

@@ -73,7 +73,8 @@ public final class TemplatesApi {
     /**
      * Store a template.
      *
-     * Creates or replaces the template. A built-in template is overridden until the stored one is deleted.
+     * Creates or replaces the template. A built-in template is overridden until the stored one is deleted. Its
+     * replacement is rendered with sample data first, and refused if that fails.
      *
      * Scope: {@code templates:manage}.
      */

@@ -77,6 +77,7 @@ public enum ProblemCode {
     REQUEST_TIMEOUT("request-timeout"),
     SANDBOX_ONLY("sandbox-only"),
     SOLD_OUT("sold-out"),
+    STALE_SIGN_IN("stale-sign-in"),
     STALE_SIGNATURE("stale-signature"),
     STAY_IN_THE_PAST("stay-in-the-past"),
     STAY_RESTRICTED("stay-restricted"),

@@ -11,8 +11,10 @@ public final class ReservationRefund {
 
     @JsonProperty("status") private String status;
 
+    @JsonProperty("total") private Money total;
+
     /**
-     * The amount that failed, else the amount that is pending, else all that was refunded.
+     * The sum of the refunds with this {@code status}.
      */
     public Money amount() {
         return amount;
@@ -25,7 +27,8 @@ public final class ReservationRefund {
     }
 
     /**
-     * {@code pending}, {@code succeeded} or {@code failed}. After a failure, staff has to act: see {@code attention} of the payment.
+     * The first of {@code failed}, {@code due_at_hotel}, {@code pending} and {@code succeeded} that a refund has. The hotel pays out
+     * refunds of payments that it has taken itself. For these and after a failure, staff has to act: see {@code attention} of the payment.
      */
     public String status() {
         return status;
@@ -34,6 +37,19 @@ public final class ReservationRefund {
     /** Sets {@link #status()}. */
     public ReservationRefund status(String status) {
         this.status = status;
+        return this;
+    }
+
+    /**
+     * The sum of all refunds, whatever their status is.
+     */
+    public Money total() {
+        return total;
+    }
+
+    /** Sets {@link #total()}. */
+    public ReservationRefund total(Money total) {
+        this.total = total;
         return this;
     }
 }

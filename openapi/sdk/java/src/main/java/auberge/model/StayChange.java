@@ -13,7 +13,7 @@ public final class StayChange {
 
     @JsonProperty("check_out") private LocalDate checkOut;
 
-    @JsonProperty("discount") private Money discount;
+    @JsonProperty("discount_used") private Money discountUsed;
 
     @JsonProperty("due_at_hotel") private Money dueAtHotel;
 
@@ -66,15 +66,15 @@ public final class StayChange {
     }
 
     /**
-     * The discount that keeps the old price.
+     * The part of earlier refunds by staff that is deducted from the refund.
      */
-    public Money discount() {
-        return discount;
+    public Money discountUsed() {
+        return discountUsed;
     }
 
-    /** Sets {@link #discount()}. */
-    public StayChange discount(Money discount) {
-        this.discount = discount;
+    /** Sets {@link #discountUsed()}. */
+    public StayChange discountUsed(Money discountUsed) {
+        this.discountUsed = discountUsed;
         return this;
     }
 
