@@ -13,6 +13,8 @@ use token::ClusterKey;
 use admin_client::Target;
 use server::{archive, restore};
 
+use super::check;
+
 /// Timeout of the download, which may be large and slow.
 const TIMEOUT: Duration = Duration::from_secs(24 * 60 * 60);
 
@@ -34,6 +36,10 @@ pub enum Arguments {
         /// The cluster key of the server that the archive was made from: a copy of `DATA/cluster.key`.
         #[arg(long, value_name = "FILE")]
         key: PathBuf,
+        /// Also restore it into a temporary directory, and check every invariant there. No server is started, so this has no effect
+        /// on the bank or on guests.
+        #[arg(long)]
+        drill: bool,
     },
 }
 
@@ -41,7 +47,11 @@ pub enum Arguments {
 pub async fn run(arguments: Arguments) -> anyhow::Result<()> {
     match arguments {
         Arguments::Create { file, target } => create(file, target).await,
-        Arguments::Verify { file, key } => tokio::task::block_in_place(|| verify(&file, &key)),
+        Arguments::Verify { file, key, drill: true } => tokio::task::block_in_place(|| {
+            verify(&file, &key)?;
+            check::report(&restore::drill(&file, &key, check::check_store)?, false)
+        }),
+        Arguments::Verify { file, key, drill: false } => tokio::task::block_in_place(|| verify(&file, &key)),
     }
 }
 

@@ -38,9 +38,14 @@ pub async fn run(arguments: Arguments) -> anyhow::Result<()> {
         Some(data) => tokio::task::block_in_place(|| check_store(data))?,
         None => check_server(&arguments.target).await?,
     };
-    let summary = summary(&found);
-    if arguments.json {
-        output::print_json(&found)?;
+    report(&found, arguments.json)
+}
+
+/// Prints the result of a check. Fails like the command.
+pub(super) fn report(found: &CheckResult, json: bool) -> anyhow::Result<()> {
+    let summary = summary(found);
+    if json {
+        output::print_json(found)?;
     } else {
         for violation in &found.violations {
             println!("{violation}");
@@ -94,7 +99,7 @@ fn in_progress(found: &CheckResult) -> String {
     format!("checking {group}: {groups} of {groups_total} groups done, {rows} rows read")
 }
 
-fn check_store(data: &Path) -> anyhow::Result<CheckResult> {
+pub(super) fn check_store(data: &Path) -> anyhow::Result<CheckResult> {
     if !data.join("groups").is_dir() {
         bail!("{} is not a data directory", data.display());
     }

@@ -2,12 +2,12 @@
 
 use std::path::PathBuf;
 
-use anyhow::bail;
 use clap::Args;
 use serde_json::Value;
 
 use admin_client::Target;
 use server::restore;
+use server::take_over::{self, WARNING};
 
 /// Restore an archive into an empty data directory: of a single node, or of the first node of a new cluster
 /// (`auberge cluster init --restore FILE` restores into a running node). Emails and payments of the restored store are paused
@@ -19,26 +19,27 @@ use server::restore;
 #[derive(Debug, Args)]
 pub struct Arguments {
     /// The archive.
-    #[arg(required_unless_present = "release_effects")]
+    #[arg(required_unless_present = "take_over", requires = "key")]
     file: Option<PathBuf>,
     /// The data directory to create.
     #[arg(long, value_name = "DIR", default_value = "./auberge-data")]
     data: PathBuf,
     /// The cluster key of the server that the archive was made from.
-    #[arg(long, value_name = "FILE", required_unless_present = "release_effects")]
+    #[arg(long, value_name = "FILE", required_unless_present = "take_over")]
     key: Option<PathBuf>,
     /// Create a directory for `auberge serve --nodes N`.
-    #[arg(long, conflicts_with = "release_effects")]
+    #[arg(long, conflicts_with = "take_over")]
     nodes: bool,
     /// Restore a service (payments, reservations or ui) with a different number of shards, up to 1024; may be repeated. Change
     /// the number in the settings file, too.
-    #[arg(long, value_name = "SERVICE=N", value_delimiter = ',', value_parser = shards_of, conflicts_with = "release_effects")]
+    #[arg(long, value_name = "SERVICE=N", value_delimiter = ',', value_parser = shards_of, requires = "file")]
     shards: Vec<(String, u16)>,
-    /// Release the emails and payments of a restored store at its next start, or immediately with --running.
+    /// Let this store send emails and act on the bank in place of the original, which you must have stopped. Without FILE, this
+    /// applies to a store that was restored or copied before.
     #[arg(long)]
-    release_effects: bool,
-    /// Release them on a running server or cluster.
-    #[arg(long, requires = "release_effects")]
+    take_over: bool,
+    /// Take over with a running server or cluster.
+    #[arg(long, requires = "take_over", conflicts_with = "file")]
     running: bool,
     #[command(flatten)]
     target: Target,
@@ -52,17 +53,24 @@ pub async fn run(arguments: Arguments) -> anyhow::Result<()> {
         println!("emails and payments are released");
         return Ok(());
     }
-    if arguments.release_effects {
-        return tokio::task::block_in_place(|| restore::release(&arguments.data));
-    }
-    let (Some(file), Some(key)) = (&arguments.file, &arguments.key) else {
-        bail!("FILE and --key are required")
-    };
-    let (shards, progress) =
-        (arguments.shards.into_iter().collect(), admin_client::progress::bar(0, "bytes"));
-    tokio::task::block_in_place(|| match arguments.nodes {
-        true => restore::restore_nodes(file, key, &arguments.data, &shards, &progress),
-        false => restore::restore(file, key, &arguments.data, &shards, &progress),
+    let (data, shards) = (&arguments.data, arguments.shards.into_iter().collect());
+    tokio::task::block_in_place(|| {
+        if let (Some(file), Some(key)) = (&arguments.file, &arguments.key) {
+            let progress = admin_client::progress::bar(0, "bytes");
+            if arguments.nodes {
+                return restore::restore_nodes(file, key, data, &shards, &progress);
+            }
+            println!("{}", restore::restore(file, key, data, &shards, &progress)?);
+        }
+        if arguments.take_over {
+            take_over::take_over(data)?;
+            println!("emails and payments are released, and resume at the next start; {WARNING}");
+        } else {
+            println!(
+                "Mails and payments are paused until you start it with `auberge serve --take-over`; {WARNING}"
+            );
+        }
+        Ok(())
     })
 }
 

@@ -77,7 +77,7 @@ pub async fn run(arguments: Arguments) -> anyhow::Result<()> {
             let server = target.sign_in().await?;
             let request = server.request(reqwest::Method::POST, "/v1/users/second-factor-reset");
             admin_client::send::<Value>(request.json(&json!({"email": email}))).await?;
-            println!("{email}: two-step verification is off");
+            println!("{email}: two-step verification is off, and all passkeys are removed");
             return Ok(());
         }
     };

@@ -56,8 +56,11 @@ pub struct NodeMetadata {
     pub set_up: bool,
     /// Whether the demo hotels were loaded, or declined with `--no-demo`.
     pub demo_settled: bool,
-    /// Whether outbox effects of a restored store are paused until an operator releases them.
+    /// Whether the effects of a restored or copied store are paused until an operator takes over.
     pub effects_held: bool,
+    /// Where a single node last ran: see [`crate::take_over`].
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    pub location: Option<String>,
     /// Whether the sessions of a restored store are still to be ended.
     pub sessions_to_end: bool,
     pub made_at: Timestamp,
@@ -87,7 +90,7 @@ pub struct ClusterNodeMetadata {
 
 /// The format of directories that this program reads and writes.
 const FORMAT: u16 = 1;
-const NODE_FILE: &str = "node.json";
+pub(crate) const NODE_FILE: &str = "node.json";
 /// The settings file in the directory of `auberge serve --nodes`.
 pub const LOCAL_CLUSTER_FILE: &str = "nodes.toml";
 
@@ -210,6 +213,7 @@ impl NodeMetadata {
             set_up: false,
             demo_settled: false,
             effects_held: false,
+            location: None,
             sessions_to_end: false,
             made_at: Timestamp::wall_clock(),
             restored: false,

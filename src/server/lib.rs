@@ -38,6 +38,7 @@ pub mod reconciliation;
 pub mod restore;
 pub mod settings;
 mod single_node;
+pub mod take_over;
 mod traces;
 pub mod trust;
 
@@ -108,6 +109,7 @@ impl Server {
         let Options { data, settings, public_url, drop_unsynced } = options;
         let kind = settings.payments.bank.unwrap_or(Bank::Sandbox);
         let data = Arc::new(DataDir::open(data, &settings, kind)?);
+        take_over::hold_if_moved(&data)?;
         clock::start(&data.path, &settings);
         let log = open_log(&data.path, drop_unsynced).map_err(|fault| log_error(&data.path, &fault))?;
         let verifier = Arc::new(Verifier::new(public_url.clone(), &data.key));

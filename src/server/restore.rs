@@ -53,7 +53,7 @@ pub fn restore(
     data: &Path,
     shards: &Shards,
     progress: &ProgressBar,
-) -> anyhow::Result<()> {
+) -> anyhow::Result<String> {
     if ["groups", "log", "node.json"].iter().any(|name| data.join(name).exists()) {
         bail!("{} already has a store; specify an empty directory with --data", data.display());
     }
@@ -69,16 +69,28 @@ pub fn restore(
     let mut metadata = NodeMetadata { node: None, ..head.metadata.clone() };
     set_restored(&mut metadata, &head);
     write_private(&data.join("node.json"), &serde_json::to_vec_pretty(&metadata)?)?;
-    println!(
-        "restored {} groups into {} (epoch {}){}. Mails and payments are paused: check the store, then release them with \
-         `auberge restore --release-effects --data {}`, or with --running while it serves",
-        std::fs::read_dir(data.join("groups"))?.count(),
+    let groups = std::fs::read_dir(data.join("groups"))?.count();
+    Ok(format!(
+        "restored {groups} groups into {} (epoch {}){}",
         data.display(),
         metadata.epoch,
-        of_shards(shards),
-        data.display()
-    );
-    Ok(())
+        of_shards(shards)
+    ))
+}
+
+/// Restores an archive into a temporary directory, and has `check` examine it. Nothing is started, so nothing has any effect. Blocks.
+///
+/// # Errors
+/// When the archive cannot be restored, or the error of `check`.
+pub fn drill<T>(
+    file: &Path,
+    key_file: &Path,
+    check: impl FnOnce(&Path) -> anyhow::Result<T>,
+) -> anyhow::Result<T> {
+    let scratch = tempfile::tempdir().context("creating a temporary directory; TMPDIR selects its place")?;
+    let data = scratch.path().join("data");
+    restore(file, key_file, &data, &Shards::new(), &ProgressBar::hidden())?;
+    check(&data)
 }
 
 /// Restores an archive into the data directory of a running node that has not joined a cluster. Blocks.
@@ -126,6 +138,7 @@ fn set_restored(metadata: &mut NodeMetadata, head: &Head) {
     metadata.set_up = head.metadata.set_up;
     metadata.demo_settled = head.metadata.demo_settled;
     metadata.effects_held = true;
+    metadata.location = None;
     metadata.sessions_to_end = true;
     metadata.restored = true;
 }
@@ -252,33 +265,6 @@ fn read_head(from: &mut impl Read) -> anyhow::Result<Head> {
     let mut head = vec![0; length as usize];
     from.read_exact(&mut head).context("reading the archive's head")?;
     serde_json::from_slice(&head).context("reading the archive's head")
-}
-
-/// Releases the paused effects of a restored store that is not running.
-///
-/// # Errors
-/// When a process uses the directory, it belongs to a cluster's node, or no effects are paused.
-pub fn release(data: &Path) -> anyhow::Result<()> {
-    let _lock = store::lock(data).map_err(|fault| anyhow::anyhow!("{fault} (stop the server first)"))?;
-    let file = data.join("node.json");
-    let text = std::fs::read(&file).with_context(|| format!("reading {}", file.display()))?;
-    let metadata: NodeMetadata =
-        serde_json::from_slice(&text).with_context(|| format!("reading {}", file.display()))?;
-    if let Some(node) = &metadata.node {
-        bail!("{} belongs to the cluster {}: use --running while it serves", data.display(), node.cluster);
-    }
-    if !metadata.effects_held {
-        bail!("no effects are paused in {}", data.display());
-    }
-    for entry in std::fs::read_dir(data.join("groups"))? {
-        let path = entry?.path();
-        let disk = store::Disk::open(&path, CACHE_BYTES);
-        disk.and_then(|disk| group::engine::release_effects(&disk))
-            .with_context(|| format!("{}", path.display()))?;
-    }
-    write_private(&file, &serde_json::to_vec_pretty(&NodeMetadata { effects_held: false, ..metadata })?)?;
-    println!("emails and payments are released; they will be sent after the next start");
-    Ok(())
 }
 
 #[cfg(test)]

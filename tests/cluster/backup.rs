@@ -73,7 +73,7 @@ async fn a_backup_is_restored_to_a_cluster_and_to_a_single_server() {
     server.assert_invariants().await;
     // The administrator file still has the cluster's URL, so pass the URL of this server.
     let url = server.url.clone();
-    server.operate(&["restore", "--release-effects", "--running", "--url", &url]).done();
+    server.operate(&["restore", "--take-over", "--running", "--url", &url]).done();
     server.wait_until_outboxes_empty().await;
     server.assert_invariants().await;
     server.stop();
@@ -90,10 +90,9 @@ async fn a_backup_is_restored_to_a_cluster_and_to_a_single_server() {
     let offer = partner.offer(&hotel, &Stay::from_day(60, 1), "Flexible").await;
     let after = partner.hold(&offer, "after@guest.example").await;
     // The status names the option that releases paused emails and payments, until they are released.
-    let effects_paused =
-        || restored.operate("n2", &["cluster", "status"]).status().contains("--release-effects");
+    let effects_paused = || restored.operate("n2", &["cluster", "status"]).status().contains("--take-over");
     assert!(effects_paused(), "{}", restored.operate("n2", &["cluster", "status"]).status());
-    restored.operate("n3", &["restore", "--release-effects", "--running"]).done();
+    restored.operate("n3", &["restore", "--take-over", "--running"]).done();
     partner.pay(&after, "pm_card_visa").await;
     partner.once(&after, "confirmed").await;
     restored.wait_until_outboxes_empty("n1").await;

@@ -94,7 +94,7 @@ async fn a_backup_made_under_load_comes_back_whole() {
     let offer = partner.offer(&hotel, &Stay::from_day(41, 1), "Flexible").await;
     partner.hold(&offer, email).await;
     second.stop();
-    server.auberge(&["restore", "--release-effects", "--data", &to]).done();
+    server.auberge(&["restore", "--take-over", "--data", &to]).done();
     second.start().await;
     second.wait_until_outboxes_empty().await;
     second.assert_invariants().await;

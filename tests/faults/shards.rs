@@ -29,7 +29,7 @@ async fn divided(server: &mut TestServer, name: &str, shards: &str) -> TestServe
     std::fs::copy(server.data.join("admin.json"), Path::new(&to).join("admin.json")).unwrap();
     let restored = TestServer::plan().data(to.clone().into()).hotels(Vec::new()).open().await;
     let url = restored.url.clone();
-    restored.operate(&["restore", "--release-effects", "--running", "--url", &url]).done();
+    restored.operate(&["restore", "--take-over", "--running", "--url", &url]).done();
     restored
 }
 

@@ -31,6 +31,9 @@ pub struct Arguments {
     /// Run a cluster of N processes on this machine, each on its own HTTP port, to try out moves and failures.
     #[arg(long, value_name = "N", value_parser = clap::value_parser!(u16).range(1..=32), conflicts_with = "drop_unsynced")]
     nodes: Option<u16>,
+    /// Let a restored, copied or moved store send emails and act on the bank in place of the original, which you must have stopped.
+    #[arg(long, conflicts_with = "nodes")]
+    take_over: bool,
     /// A settings file; `cluster.toml` is the commented sample.
     #[arg(long, value_name = "FILE")]
     config: Option<PathBuf>,
@@ -61,6 +64,9 @@ pub async fn run(arguments: Arguments) -> anyhow::Result<()> {
 async fn single_node(arguments: Arguments, settings: Settings) -> anyhow::Result<()> {
     let begun = Instant::now();
     let public_url = settings.public_url();
+    if arguments.take_over {
+        tokio::task::block_in_place(|| server::take_over::take_over(&arguments.data))?;
+    }
     let server = Server::start(Options {
         data: &arguments.data,
         settings: settings.clone(),
@@ -107,7 +113,8 @@ fn announce(server: &Server, settings: &Settings, public_url: &str, begun: Insta
     if server.data.metadata().effects_held {
         let _ = writeln!(
             out,
-            "  restored  emails and payments are paused: release them with `auberge restore --release-effects --running --url URL`"
+            "  paused    emails and payments of this restored or copied store: restart it with --take-over;\n            {}",
+            server::take_over::WARNING
         );
     }
     if let Some(sign_in) = &server.sign_in {

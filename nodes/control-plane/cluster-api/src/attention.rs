@@ -30,7 +30,7 @@ pub fn sentences(
         cluster.groups.iter().filter(|group| group.effects_held).map(|group| group.group.as_str()).collect();
     if !held.is_empty() {
         found.push(format!(
-            "emails and payments of {} are held back since the restore: `auberge restore --release-effects --running` releases them",
+            "emails and payments of {} are held back, because the store is restored or copied: stop the original, then run `auberge restore --take-over --running`",
             held.join(", ")
         ));
     }

@@ -74,7 +74,7 @@ fn effects_held_since_a_restore_need_attention() {
     let cluster = super::cluster(&identity(true), None, &held);
     assert!(cluster.groups[0].effects_held);
     assert!(
-        cluster.attention[0].contains("auth/0") && cluster.attention[0].contains("--release-effects"),
+        cluster.attention[0].contains("auth/0") && cluster.attention[0].contains("--take-over"),
         "{cluster:?}"
     );
 }

@@ -35,7 +35,7 @@ pub use clock::AHEAD_MAX_MILLIS;
 pub use divided::{Contents, Division};
 pub use entry::{CommandHead, Dropped, Entry, EntryResult, ReportHead, Stamp};
 pub use poll::poll;
-pub use restored::{begin_epoch, release_effects};
+pub use restored::{begin_epoch, hold_effects, release_effects};
 pub use rows::{Meta, Parked};
 pub(crate) use rows::{SERVICES, StoredReply, TIME_ZONES};
 pub(crate) use time_zones::TimeZoneCache;

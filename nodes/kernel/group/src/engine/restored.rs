@@ -32,6 +32,17 @@ pub fn begin_epoch(state: &dyn State, before: u64, after: u64) -> Result<(), Fau
     state.commit(batch)
 }
 
+/// Holds the effects of a state that is not open, and that has no other replica.
+///
+/// # Errors
+/// When the state cannot be written.
+pub fn hold_effects(state: &dyn State) -> Result<(), Fault> {
+    let mut batch = Batch::default();
+    batch.put(EFFECTS_HELD.key(&0), codec::encode(&()));
+    state.commit(batch)?;
+    state.flush()
+}
+
 /// Releases the effects of a state that is not open.
 ///
 /// # Errors

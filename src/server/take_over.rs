@@ -1,0 +1,76 @@
+//! Keeps a copy of a store from acting beside the original. To a copy, each later charge at the bank is unknown, and it would send
+//! the same mails again. So the effects of a store that is restored, or found in another place, wait until an operator takes over.
+//!
+//! Deliberately absent: copies of a cluster's nodes, whose stores can only change through their logs; and clones of a whole machine
+//! with its id, which nothing on the machine tells apart.
+
+use std::path::Path;
+
+use anyhow::{Context, bail};
+use protocol::codec;
+use store::{Fault, State};
+
+use crate::data_dir::{self, DataDir, NodeMetadata};
+use crate::files::write_private;
+
+/// What an operator has to know before taking over.
+pub const WARNING: &str = "first stop the original, if it still runs: it cannot notice that it was replaced";
+/// sled's cache for a store in which one row changes.
+const CACHE_BYTES: u64 = 1 << 20;
+
+/// Holds the effects of a single node's store that last ran in another place.
+///
+/// # Errors
+/// When the directory cannot be written.
+pub(crate) fn hold_if_moved(data: &DataDir) -> anyhow::Result<()> {
+    let here = location(&data.path).context("examining the data directory")?;
+    let has_moved = data.metadata().location.is_some_and(|before| before != here);
+    if has_moved {
+        tracing::warn!("this store is a copy, or was moved: emails and payments are paused");
+        change_stores(&data.path, group::engine::hold_effects)?;
+    }
+    data.update_metadata(|metadata| {
+        metadata.effects_held |= has_moved;
+        metadata.location = Some(here);
+    })
+}
+
+/// Releases the effects of a store that is not running, in the place where it is.
+///
+/// # Errors
+/// When a process uses the directory, or it belongs to a cluster's node.
+pub fn take_over(data: &Path) -> anyhow::Result<()> {
+    let Some(metadata) = data_dir::read(data)? else {
+        bail!("{} has no store to take over with", data.display())
+    };
+    let _lock =
+        store::lock(data).map_err(|fault| anyhow::anyhow!("{fault} (use --running while it serves)"))?;
+    if let Some(node) = &metadata.node {
+        bail!("{} belongs to the cluster {}: use --running while it serves", data.display(), node.cluster);
+    }
+    change_stores(data, group::engine::release_effects)?;
+    let metadata = NodeMetadata { effects_held: false, location: Some(location(data)?), ..metadata };
+    write_private(&data.join(data_dir::NODE_FILE), &serde_json::to_vec_pretty(&metadata)?)
+}
+
+/// A hash of the machine's id, the directory's path, and the time of its creation, which no copy keeps.
+fn location(data: &Path) -> std::io::Result<String> {
+    // Containers usually have none, and so they can be replaced freely.
+    let machine = std::fs::read("/etc/machine-id").unwrap_or_default();
+    let created =
+        std::fs::metadata(data)?.created().ok().and_then(|at| at.duration_since(std::time::UNIX_EPOCH).ok());
+    let (path, created) = (data.canonicalize()?, created.unwrap_or_default().as_nanos().to_be_bytes());
+    Ok(format!("{:032x}", codec::hash128(&[&machine, path.as_os_str().as_encoded_bytes(), &created])))
+}
+
+fn change_stores(data: &Path, change: fn(&dyn State) -> Result<(), Fault>) -> anyhow::Result<()> {
+    for entry in std::fs::read_dir(data.join("groups")).into_iter().flatten() {
+        let path = entry?.path();
+        match store::Disk::open(&path, CACHE_BYTES).and_then(|disk| change(&disk)) {
+            // A damaged store performs no effects, and must not keep the others from starting.
+            Ok(()) | Err(Fault::Corrupt(_)) => {}
+            Err(fault) => bail!("{}: {fault}", path.display()),
+        }
+    }
+    Ok(())
+}
