@@ -343,6 +343,13 @@ fn with_two_free_nights() -> (ReservationBench, Reservation) {
 }
 
 #[test]
+fn a_guest_cannot_keep_only_the_free_nights() {
+    let (bench, booked) = with_two_free_nights();
+    let last = offer(&bench, &user("ann"), &booked, nights("2026-12-28", 2), 1, 0).unwrap();
+    assert_eq!(last.nightly, [10_000, 10_000]);
+}
+
+#[test]
 fn nights_that_staff_gave_for_free_incur_no_fee() {
     for shortened_to in [6, 5, 4, 3] {
         let (bench, booked) = with_two_free_nights();

@@ -44,9 +44,11 @@ impl Api {
     ) -> Result<Option<Problem>, ApiError> {
         let GetPayable { reservation, amount, .. } = request;
         let payable = self.client.call(call, request).await;
-        // A wrong amount that was never paid is no retry, and must not leave a failed payment behind.
-        if let (Err(Failure::Refused(Refusal::NotPayable(NotPayable::WrongAmount { .. }))), Some(amount)) =
-            (&payable, amount)
+        // An amount that is not due and was never paid is no retry, and must not leave a failed payment behind.
+        if let (
+            Err(Failure::Refused(Refusal::NotPayable(NotPayable::WrongAmount { .. } | NotPayable::Paid))),
+            Some(amount),
+        ) = (&payable, amount)
         {
             let paid = self.reservation(call, reservation).await?.payments;
             has_key &= paid.iter().any(|payment| payment.captured == amount.amount);

@@ -154,6 +154,11 @@ fn quote(
     calendar: &Calendar,
     continued: &[&Stay],
 ) -> Quote {
+    // Nights that staff has added for free take over the price of those that are given up, or a guest could keep only the free ones.
+    let is_given_up =
+        |night: &&Night| !(request.stay.check_in()..request.stay.check_out()).contains(&night.date);
+    let mut given_up: i64 =
+        continued.iter().flat_map(|stay| &stay.nights).filter(is_given_up).map(|night| night.price).sum();
     let price = |night| {
         // Rooms that stay in the same room type and rate plan keep their price.
         let agreed = continued.iter().filter_map(|stay| stay.agreed_price(night, (room_type.id, plan.id)));
@@ -161,7 +166,9 @@ fn quote(
         let (chunk, index) = calendar.at(night);
         let current =
             pricing::night_price(plan, &room_type.season, night, chunk.price(plan.id, index), hotel.currency);
-        (night, current.saturating_mul((request.rooms - kept).into()).saturating_add(agreed))
+        let taken_over = if agreed == 0 { given_up.min(current.saturating_mul(kept.into())) } else { 0 };
+        given_up -= taken_over;
+        (night, current.saturating_mul((request.rooms - kept).into()).saturating_add(agreed + taken_over))
     };
     let nights = request.stay.nights().map(price);
     let meals = plan.meal_amount.saturating_mul(request.guests.into());

@@ -1,7 +1,7 @@
 //! The cancellation of a reservation in sentences, for mails and PDF documents: the terms while the guest can cancel, and the
 //! outcome afterwards.
 
-use contracts::reservations::{CancelledBy, RefundStatus, Reservation, Status};
+use contracts::reservations::{CancelledBy, FeeKind, FolioItem, RefundStatus, Reservation, Status};
 use domain::{Hotel, Money};
 use guest_texts::{Locale, text};
 use protocol::Timestamp;
@@ -23,7 +23,14 @@ pub(crate) fn text(locale: Locale, reservation: &Reservation, hotel: &Hotel, now
             sentences
         }
     };
-    locale.language.join_sentences(&sentences)
+    let is_other_fee =
+        |item: &FolioItem| matches!(item, FolioItem::Fee(FeeKind::Change | FeeKind::EarlyDeparture));
+    // While the booking lasts, the mail about each change states its fee.
+    let has_ended = matches!(reservation.status(), Status::Cancelled | Status::NoShow | Status::CheckedOut);
+    let other_fees = Some(reservation.folio.sum(is_other_fee)).filter(|fees| has_ended && *fees > 0);
+    let other_fees =
+        other_fees.map(|fees| text!(locale, "change-fee", amount = amount(locale, reservation, fees)));
+    locale.language.join_sentences(&sentences.into_iter().chain(other_fees).collect::<Vec<_>>())
 }
 
 /// The cancellation policy.
