@@ -11,6 +11,7 @@ use tokio::task::JoinHandle;
 
 use super::Server;
 use super::data_dir::DataDir;
+use crate::security_log::SecurityLog;
 use crate::settings::{Limits, Settings};
 
 /// Maximum time that a shutdown waits for accepted requests.
@@ -47,6 +48,10 @@ pub fn http_server(server: &Server) -> anyhow::Result<edge::Server> {
         http_address: server.settings.http.address.to_string(),
         data_dir: server.data.path.clone(),
         local: Arc::<DataDir>::clone(&server.data),
+        security_log: Arc::new(SecurityLog {
+            client: server.client.clone(),
+            credentials: Arc::clone(&server.credentials),
+        }),
     };
     let http = api_docs::mount(cluster_api::mount(http, dependencies))?;
     let node = Arc::clone(&server.node);

@@ -36,6 +36,7 @@ pub mod operator_texts;
 mod operators;
 pub mod reconciliation;
 pub mod restore;
+mod security_log;
 pub mod settings;
 mod single_node;
 pub mod take_over;

@@ -75,6 +75,15 @@ export async function failover() {
   for (const entry of [/^drain n3$/, /^uncordon n3$/, /^kill n1$/, /^start n1$/, /^backup bak_/, /^download bak_/]) {
     await page.locator("td", { hasText: entry }).first().waitFor();
   }
+  const security = page.locator("details", { has: page.locator("summary", { hasText: "Security log" }) });
+  await security.locator("summary").click();
+  await security.locator("td", { hasText: "Backup downloaded" }).waitFor();
+  await security.getByLabel("Action").selectOption("refund.created");
+  await security.locator("button", { hasText: "Filter" }).click();
+  await security.getByText("No entry matches.").waitFor();
+  await security.getByLabel("Action").selectOption("role.granted");
+  await security.locator("button", { hasText: "Filter" }).click();
+  await security.locator("td", { hasText: "admin@auberge.invalid" }).waitFor();
   await page.locator("summary", { hasText: "Failed refunds" }).click();
   await page.getByText("No refund has failed.").waitFor();
   await page.locator("summary", { hasText: "Settings" }).click();

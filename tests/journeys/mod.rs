@@ -21,6 +21,7 @@ mod owners;
 mod prices;
 mod refusals;
 mod rights;
+mod security_log;
 mod settings;
 mod sign_in;
 mod staff;

@@ -5,6 +5,7 @@ use std::collections::{BTreeMap, BTreeSet};
 use contracts::events::{DeliveryStatus, EndpointStatus};
 use group::View;
 
+use crate::security_log;
 use crate::state::{AUDIENCES, DELIVERIES, DUE, ENDPOINTS, EVENTS, FEED, PENDING, READERS, ReaderState};
 
 pub(crate) fn violations(view: &View<'_>) -> Vec<String> {
@@ -12,6 +13,7 @@ pub(crate) fn violations(view: &View<'_>) -> Vec<String> {
     found.extend(every_endpoint_has_a_position_and_its_audiences(view));
     found.extend(pending_deliveries_are_listed(view));
     found.extend(endpoints_with_pending_deliveries_wait_for_a_timer_or_a_round(view));
+    found.extend(security_log::entries_are_indexed_and_counted(view));
     found
 }
 

@@ -1,4 +1,4 @@
-//! The event feed, and the delivery of events to webhook endpoints.
+//! The event feed, the delivery of events to webhook endpoints, and the security log.
 //!
 //! The other services report changes through their outboxes: each change once, and those of one hotel in order. Readers follow
 //! the feed (`GET /v1/events`, as pages or as server-sent events) or have events delivered to webhook endpoints.
@@ -11,7 +11,8 @@
 //! - event ids only increase, even after a restore or a recovery: a reader who continues from an id misses no later event;
 //! - an endpoint gets each event that it subscribes to at least once, and the events of one object in order;
 //! - a pending delivery is attempted until it succeeds, or for three days; its result stays visible;
-//! - no secret is stored: signing keys are derived from the cluster key.
+//! - no secret is stored: signing keys are derived from the cluster key;
+//! - the security log holds ids only, and entries of one kind never displace those of another.
 //!
 //! Deliberately absent: personal data of guests (readers fetch it from the objects); events older than 30 days.
 
@@ -21,6 +22,7 @@ mod event;
 mod invariants;
 mod query;
 pub mod rest;
+mod security_log;
 mod state;
 mod webhook;
 
@@ -56,6 +58,8 @@ pub enum Timer {
     Retry(EndpointId),
     /// The endpoint was deleted, and has more deliveries than one turn removes.
     RemoveDeliveries(EndpointId),
+    /// The oldest entries of the security log may be due for removal.
+    RemoveOldSecurityEntries,
 }
 
 impl Service for Events {
@@ -73,6 +77,7 @@ impl Service for Events {
             Timer::RemoveOld => apply::remove_old(turn),
             Timer::Retry(endpoint) => apply::retry(turn, endpoint),
             Timer::RemoveDeliveries(endpoint) => apply::remove_deleted(turn, endpoint),
+            Timer::RemoveOldSecurityEntries => security_log::remove_old(turn),
         }
     }
 
@@ -81,6 +86,7 @@ impl Service for Events {
             Timer::RemoveOld => limits::EVENT_SECS,
             Timer::Retry(_) => limits::RETRY_SECS_MAX,
             Timer::RemoveDeliveries(_) => 0,
+            Timer::RemoveOldSecurityEntries => limits::SECURITY_ENTRY_SECS,
         })
     }
 
@@ -91,7 +97,7 @@ impl Service for Events {
     fn cost(query: &Query) -> Cost {
         match query {
             // A filter may exclude thousands of events.
-            Query::ListEvents(_) | Query::ListDeliveries(_) => Cost::Heavy,
+            Query::ListEvents(_) | Query::ListDeliveries(_) | Query::ListSecurityEntries(_) => Cost::Heavy,
             Query::OpenFeed(_) | Query::FollowFeed(_) | Query::GetEndpoint(_) | Query::ListEndpoints(_) => {
                 Cost::Disk
             }
@@ -107,7 +113,8 @@ impl Service for Events {
             | Query::OpenFeed(_)
             | Query::GetEndpoint(_)
             | Query::ListEndpoints(_)
-            | Query::ListDeliveries(_) => None,
+            | Query::ListDeliveries(_)
+            | Query::ListSecurityEntries(_) => None,
         }
     }
 

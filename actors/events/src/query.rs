@@ -8,6 +8,7 @@ use domain::{EndpointId, EventId};
 use group::View;
 use protocol::Principal;
 
+use crate::security_log;
 use crate::state::{AUDIENCES, DELIVERIES, ENDPOINTS, EVENTS, EndpointRow, FEED, limits};
 
 pub(crate) fn dispatch(view: &View<'_>, caller: &Principal, query: Query) -> Result<Answer, Refusal> {
@@ -25,6 +26,7 @@ pub(crate) fn dispatch(view: &View<'_>, caller: &Principal, query: Query) -> Res
         Query::GetEndpoint(request) => Box::new(find_own(view, &viewer, request.endpoint)?.endpoint).into(),
         Query::ListEndpoints(request) => list_endpoints(view, &viewer, &request).into(),
         Query::ListDeliveries(request) => list_deliveries(view, &viewer, &request)?.into(),
+        Query::ListSecurityEntries(request) => security_log::list(view, &request).into(),
     })
 }
 

@@ -1,7 +1,7 @@
 //! The trees of the store: key, value and meaning.
 
-use contracts::events::{Delivery, Endpoint, Event, Viewer};
-use domain::{EndpointId, EventId};
+use contracts::events::{Delivery, Endpoint, Event, SecurityEntry, Viewer};
+use domain::{EndpointId, EventId, SecurityEntryId, UserId};
 use group::Tree;
 use protocol::Timestamp;
 use serde::{Deserialize, Serialize};
@@ -28,6 +28,25 @@ pub(crate) const PENDING: Tree<(EndpointId, u128, EventId), ()> = Tree::new(38, 
 
 /// The pending deliveries with a time for the next attempt: the first of each object.
 pub(crate) const DUE: Tree<(EndpointId, Timestamp, EventId), ()> = Tree::new(39, "deliveries by time");
+
+/// The security log.
+pub(crate) const SECURITY_ENTRIES: Tree<SecurityEntryId, SecurityEntry> = Tree::new(48, "security entries");
+
+/// Under key 0: the id of the latest entry of the security log.
+pub(crate) const LATEST_SECURITY_ENTRY: Tree<u8, SecurityEntryId> = Tree::new(49, "latest security entry");
+
+/// Entries by the position of their kind.
+pub(crate) const ENTRIES_BY_KIND: Tree<(u8, SecurityEntryId), ()> = Tree::new(50, "security entries by kind");
+
+/// The number of entries of each kind that has any.
+pub(crate) const ENTRY_COUNTS: Tree<u8, u32> = Tree::new(51, "security entries, counted");
+
+/// Entries by the hash of their actor's id, and by the hash of their account's id.
+pub(crate) const ENTRIES_BY_PARTY: Tree<(u128, SecurityEntryId), ()> =
+    Tree::new(52, "security entries by party");
+
+/// The latest entry about failures, by kind and account. Addresses without an account share the id 0.
+pub(crate) const LATEST_FAILURES: Tree<(u8, UserId), SecurityEntryId> = Tree::new(53, "latest failures");
 
 /// See [`FEED`].
 #[derive(Debug, Clone, Copy, PartialEq, Eq, Serialize, Deserialize)]
@@ -133,4 +152,10 @@ pub mod limits {
     pub const ROUND_OBJECT_MAX: usize = 20;
     /// The most rows of the feed that are read for a round.
     pub const ROUND_ROWS_MAX: usize = 500;
+    /// How long entries of the security log are kept, in seconds.
+    pub const SECURITY_ENTRY_SECS: i64 = 365 * 86_400;
+    /// The most entries of one kind in the security log. Unit tests reach a smaller limit.
+    pub const SECURITY_ENTRIES_MAX: u32 = if cfg!(test) { 20 } else { 100_000 };
+    /// For how long further failed sign-ins of an account are counted in the entry of the first, in seconds.
+    pub const SHARED_FAILURE_SECS: i64 = 600;
 }

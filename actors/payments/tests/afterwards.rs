@@ -379,6 +379,7 @@ fn payments_and_refunds_report_each_change_once() {
     let published = || {
         let changes = bench.sent::<Events>().into_iter().flat_map(|command| match command {
             Command::Publish(publish) => publish.changes,
+            Command::RecordSecurityEntry(_) => Vec::new(),
             other => panic!("{other:?}"),
         });
         changes.map(|change| change.kind).collect::<Vec<_>>()

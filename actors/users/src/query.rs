@@ -47,6 +47,14 @@ pub(crate) fn grants(view: &View<'_>, user: UserId) -> Result<Grants, Refusal> {
     open_account(view, user).map(|account| grants_of(user, &account))
 }
 
+pub(crate) fn find_user(view: &View<'_>, email: &str) -> Option<UserId> {
+    view.get(&ADDRESSES, &address_key(email))
+}
+
+pub(crate) fn account(view: &View<'_>, user: UserId) -> Result<Account, Refusal> {
+    open_account(view, user).map(|account| account.account(user))
+}
+
 pub(crate) fn own_account(view: &View<'_>, caller: &Principal) -> Result<Account, Refusal> {
     let user = user_of(caller)?;
     open_account(view, user).map(|account| account.account(user))

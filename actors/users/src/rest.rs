@@ -1,5 +1,6 @@
 //! The REST API: `/v1/users`, and the staff of properties.
 
+mod lookup;
 mod staff;
 
 use std::sync::Arc;
@@ -74,10 +75,10 @@ impl Api {
         Self { client, credentials, cursors, hashing, attempts }
     }
 
-    /// With the operations on the staff of properties.
-    pub fn with_staff(self) -> (Self, staff::StaffApi) {
+    /// With the operations on the staff of properties, and on the accounts of others.
+    pub fn with_staff(self) -> (Self, staff::StaffApi, lookup::LookupApi) {
         let client = self.client.clone();
-        (self, staff::StaffApi { client })
+        (self, staff::StaffApi { client: client.clone() }, lookup::LookupApi { client })
     }
 }
 
@@ -575,8 +576,10 @@ impl Api {
         // Counted before the password is verified, so that concurrent attempts cannot exceed the limit.
         let attempt = self.attempts.sign_in(&account.email, address).await?;
         let request = VerifyPassword { email: account.email.clone(), password };
-        let verified = self.client.call(&self.own_call().await?, request).await.map_err(failed)?;
+        let call = self.own_call().await?;
+        let verified = self.client.call(&call, request).await.map_err(failed)?;
         if verified.is_none_or(|grants| grants.user != account.id) {
+            visitor::failures::wrong_password(&self.client, &call, Some(account.id)).await;
             return Err(Problem::new(&WRONG_PASSWORD).field(pointer, "is wrong").into());
         }
         self.attempts.succeeded(attempt).await;

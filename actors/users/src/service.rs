@@ -127,6 +127,10 @@ impl Service for Users {
             Command::AddPasskey(request) => apply::passkey::add(turn, request).map(Reply::from),
             Command::RemovePasskey(request) => apply::passkey::remove(turn, &request).map(Reply::from),
             Command::UsePasskey(request) => apply::passkey::use_passkey(turn, &request).map(Reply::from),
+            Command::RecordFailedSignIn(request) => {
+                apply::security_log::failed_sign_in(turn, &request);
+                Ok(Reply::Done(()))
+            }
             Command::InviteStaff(request) => apply::staff::invite(turn, &request).map(Reply::from),
             Command::AcceptInvitations(_) => apply::staff::accept(turn).map(Reply::from),
             Command::RemoveStaff(request) => apply::staff::remove(turn, &request).map(Reply::from),
@@ -155,6 +159,8 @@ impl Service for Users {
             Query::GetOwnAccount(_) => query::own_account(view, caller).map(Answer::from),
             Query::HashPassword(request) => query::hash_password(&request).map(Answer::from),
             Query::ListAccounts(request) => Ok(query::list_accounts(view, request).into()),
+            Query::GetAccount(request) => query::account(view, request.user).map(Answer::from),
+            Query::FindUser(request) => Ok(query::find_user(view, &request.email).into()),
             Query::GetUserInfo(_) => query::user_info(view, caller).map(Answer::from),
             Query::GetSecondFactor(request) => Ok(query::second_factor(view, request.user).into()),
             Query::GetPasskey(request) => Ok(query::passkey(view, &request).into()),
@@ -171,6 +177,8 @@ impl Service for Users {
             Query::GetGrants(_)
             | Query::GetOwnAccount(_)
             | Query::ListAccounts(_)
+            | Query::GetAccount(_)
+            | Query::FindUser(_)
             | Query::GetUserInfo(_)
             | Query::GetSecondFactor(_)
             | Query::GetPasskey(_)

@@ -1,9 +1,10 @@
 //! Issues an authorization code after a user has consented.
 
 use contracts::auth::{GrantType, InvalidGrant, IssueAuthorizationCode, Refusal};
+use contracts::events::SecurityKind;
 use group::Turn;
 
-use super::check_epoch;
+use super::{check_epoch, record_user};
 use crate::limits::{CODE_RETENTION_SECS, CODE_SECS};
 use crate::service::{Auth, Timer};
 use crate::state::{AuthorizationCode, CLIENTS, CODES};
@@ -28,6 +29,7 @@ pub(crate) fn issue_code(turn: &mut Turn<'_, Auth>, request: IssueAuthorizationC
         return Err(Refusal::InvalidGrant(InvalidGrant::CodeNotNew));
     }
     // No writes above this line, no refusals below it.
+    record_user(turn, SecurityKind::ConsentGranted, grants.user, &client_id);
     let expires_at = turn.now().plus_secs(CODE_SECS);
     let code =
         AuthorizationCode { client_id, redirect_uri, challenge, scopes, grants, expires_at, used: None };

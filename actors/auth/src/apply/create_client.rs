@@ -1,11 +1,13 @@
 //! Creates an OAuth client.
 
 use contracts::auth::{ClientKind, ClientProfile, CreateClient, GrantType, InvalidField, Refusal, UI_CLIENT};
+use contracts::events::SecurityKind;
 use contracts::{ALL_HOTELS, scope};
 use domain::HotelId;
 use domain::text::is_blank;
 use group::Turn;
 
+use super::record_client;
 use crate::limits::{HOTELS_MAX, NAME_CHARS_MAX, REDIRECTS_MAX};
 use crate::service::Auth;
 use crate::state::{CLIENTS, Client};
@@ -42,6 +44,7 @@ pub(crate) fn create_client(turn: &mut Turn<'_, Auth>, new: CreateClient) -> Res
     let random = turn.fresh_random();
     let id = new.id.unwrap_or_else(|| format!("cli_{random:032x}"));
     turn.put(&CLIENTS, &id, &client);
+    record_client(turn, SecurityKind::ClientCreated, &id);
     Ok(client.profile(&id, turn.now()))
 }
 

@@ -4,11 +4,12 @@ use contracts::auth::{
     AuthorizationPending, DecideDeviceAuthorization, DevicePollReply, GrantType, InvalidGrant,
     PollDeviceAuthorization, Refusal, StartDeviceAuthorization, StartedDeviceAuthorization,
 };
+use contracts::events::SecurityKind;
 use group::Turn;
 use protocol::Timestamp;
 
 use super::session::{self, NewSession};
-use super::{authenticated_client, check_epoch};
+use super::{authenticated_client, check_epoch, record_user};
 use crate::limits::{DEVICE_INTERVAL_SECS, DEVICE_SECS, DEVICES_MAX};
 use crate::scopes;
 use crate::service::{Auth, Timer};
@@ -64,6 +65,7 @@ pub(crate) fn decide(turn: &mut Turn<'_, Auth>, request: DecideDeviceAuthorizati
             if scopes.is_empty() {
                 return Err(Refusal::InvalidScope);
             }
+            record_user(turn, SecurityKind::ConsentGranted, grants.user, &device.client_id);
             Decision::Approved(grants, scopes)
         }
     };

@@ -15,7 +15,9 @@ pub(crate) mod timers;
 pub(crate) mod update_client;
 
 use contracts::auth::{ClientAuthentication, InvalidGrant, Refusal, UI_CLIENT};
+use contracts::events::{RecordSecurityEntry, SecurityKind};
 use contracts::users::Grants;
+use domain::UserId;
 use group::Turn;
 use protocol::Timestamp;
 
@@ -58,4 +60,19 @@ fn check_epoch(turn: &Turn<'_, Auth>, grants: &Grants) -> Result<(), Refusal> {
 fn revoke(turn: &mut Turn<'_, Auth>, kind: u8, id: String, epoch: u32, until: Timestamp) {
     turn.put(&REVOKED, &(kind, id.clone()), &Revoked { until, epoch });
     turn.schedule(until, Timer::ForgetRevoked(kind, id));
+}
+
+/// Adds the caller's change of a client to the security log.
+fn record_client(turn: &mut Turn<'_, Auth>, kind: SecurityKind, client_id: &str) {
+    record(turn, RecordSecurityEntry::new(kind, turn.caller(), turn.now()), client_id);
+}
+
+/// Adds an action of a user at a client to the security log.
+fn record_user(turn: &mut Turn<'_, Auth>, kind: SecurityKind, user: UserId, client_id: &str) {
+    record(turn, RecordSecurityEntry::by_user(kind, user, turn.now()), client_id);
+}
+
+fn record(turn: &mut Turn<'_, Auth>, entry: RecordSecurityEntry, client_id: &str) {
+    let entry = RecordSecurityEntry { client_id: Some(client_id.to_owned()), ..entry };
+    turn.emit(entry.key(), entry);
 }

@@ -1,10 +1,11 @@
 //! Ends sessions at their user's request: on one device, everywhere, or for an app that had access.
 
 use contracts::auth::{EndOwnSessions, OwnSessions, Refusal};
+use contracts::events::SecurityKind;
 use domain::UserId;
 use group::Turn;
 
-use super::session;
+use super::{record_user, session};
 use crate::limits::SESSIONS_PER_USER_MAX;
 use crate::service::Auth;
 use crate::state::{SESSIONS, USER_SESSIONS, session_id};
@@ -26,6 +27,9 @@ pub(crate) fn end(turn: &mut Turn<'_, Auth>, request: &EndOwnSessions) -> Result
     };
     if ended.is_empty() && !matches!(request.which, OwnSessions::Except(_)) {
         return Err(Refusal::NoSuchSession);
+    }
+    if let OwnSessions::OfClient(client) = &request.which {
+        record_user(turn, SecurityKind::ConsentWithdrawn, user, client);
     }
     for id in ended {
         session::end(turn, id);

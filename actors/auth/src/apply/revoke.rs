@@ -4,12 +4,12 @@ use contracts::auth::{
     ClientProfile, EndSession, InvalidGrant, Refusal, RevokeAccessToken, RevokeClient, RevokeRefreshToken,
     UI_CLIENT, UserChanged,
 };
-use contracts::events::{EndAccess, Viewer};
+use contracts::events::{EndAccess, SecurityKind, Viewer};
 use contracts::users::WithdrawInvitations;
 use group::Turn;
 use protocol::{Principal, codec};
 
-use super::{authenticated_client, is_last_operator, revoke, session};
+use super::{authenticated_client, is_last_operator, record_client, revoke, session};
 use crate::limits::{REVOCATION_SECS, SESSIONS_PER_USER_MAX};
 use crate::service::Auth;
 use crate::state::{
@@ -61,6 +61,7 @@ pub(crate) fn client(turn: &mut Turn<'_, Auth>, request: RevokeClient) -> Result
         let until = turn.now().plus_secs(REVOCATION_SECS);
         revoke(turn, revoked::CLIENT, id.clone(), 0, until);
         announce_rights(turn, &id, None);
+        record_client(turn, SecurityKind::ClientRevoked, &id);
     }
     Ok(client.profile(&id, turn.now()))
 }

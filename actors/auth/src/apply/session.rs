@@ -3,11 +3,12 @@
 use contracts::auth::{
     BROWSER_CHARS_MAX, InvalidGrant, Refusal, SessionGrant, StartBrowserSession, StartSession, UI_CLIENT,
 };
+use contracts::events::SecurityKind;
 use domain::UserId;
 use group::Turn;
 use protocol::Slot;
 
-use super::{check_epoch, revoke};
+use super::{check_epoch, record_user, revoke};
 use crate::limits::{
     REFRESH_IDLE_SECS, REVOCATION_SECS, SESSION_SECS_MAX, SESSIONS_PER_USER_MAX, STAFF_SESSION_SECS_MAX,
 };
@@ -95,6 +96,7 @@ pub(crate) fn start(
     turn.put(&USER_SESSIONS, &(user, id), &());
     turn.put(&REFRESH_TOKENS, &refresh_hash, &RefreshToken::new(id, now));
     turn.schedule(session.refresh_expires_at, Timer::ExpireSession(id));
+    record_user(turn, SecurityKind::SignedIn, user, &session.client_id);
     Ok((id, grant))
 }
 

@@ -1,11 +1,12 @@
 //! Changes the registration of a client.
 
 use contracts::auth::{ClientProfile, CreateClient, Refusal, UpdateClient};
+use contracts::events::SecurityKind;
 use group::Turn;
 
 use super::create_client::check;
-use super::is_last_operator;
 use super::revoke::withdraw_rights;
+use super::{is_last_operator, record_client};
 use crate::scopes;
 use crate::service::Auth;
 use crate::state::{CLIENTS, Client};
@@ -54,5 +55,8 @@ pub(crate) fn update_client(
         withdraw_rights(turn, &id, &changed);
     }
     turn.put(&CLIENTS, &id, &changed);
+    if changed != client {
+        record_client(turn, SecurityKind::ClientUpdated, &id);
+    }
     Ok(changed.profile(&id, turn.now()))
 }

@@ -15,8 +15,8 @@ use contracts::events::{Command, Refusal, Reply};
 use domain::EndpointId;
 use group::Turn;
 
-use crate::Events;
 use crate::state::{ENDPOINTS, EndpointRow};
+use crate::{Events, security_log};
 
 type T<'a> = Turn<'a, Events>;
 
@@ -32,6 +32,7 @@ pub(crate) fn dispatch(turn: &mut T<'_>, command: Command) -> Result<Reply, Refu
         Command::Redeliver(request) => redeliver::redeliver(turn, &request)?.into(),
         Command::Delivered(request) => delivered::delivered(turn, request).into(),
         Command::EndAccess(request) => access::end_access(turn, &request).into(),
+        Command::RecordSecurityEntry(request) => security_log::record(turn, request).into(),
     })
 }
 

@@ -1,8 +1,9 @@
-//! The REST API: the feed of events, and webhook endpoints.
+//! The REST API: the feed of events, webhook endpoints, and the security log.
 
 mod endpoints;
 mod feed;
 mod follower;
+mod security_log;
 mod stream;
 mod webhook_types;
 
@@ -53,7 +54,8 @@ pub fn api(
 ) -> impl OpenApi + 'static {
     let follower = Follower::new(client.clone(), credentials);
     let shared = Shared { client, cursors };
-    (feed::Api::new(shared.clone(), follower), endpoints::Api { shared, keys, rule })
+    let security_log = security_log::Api { shared: shared.clone() };
+    (feed::Api::new(shared.clone(), follower), endpoints::Api { shared, keys, rule }, security_log)
 }
 
 impl Shared {

@@ -1,6 +1,8 @@
-//! Reports changes of payments and refunds to the feed of events.
+//! Reports changes of payments and refunds to the feed of events, and new refunds to the security log.
 
-use contracts::events::{Change, EventObject, EventType, PaymentChange, Publish, RefundChange};
+use contracts::events::{
+    Change, EventObject, EventType, PaymentChange, Publish, RecordSecurityEntry, RefundChange, SecurityKind,
+};
 use contracts::payments::{PaymentStatus, RefundStatus};
 use domain::ReservationId;
 
@@ -19,6 +21,11 @@ pub(super) fn publish(turn: &mut T<'_>, record: &Record) {
     let mut changes: Vec<Change> =
         payment.map(|kind| of_payment(kind, record, reservation)).into_iter().collect();
     for refund in &record.refunds {
+        if refund_before(refund).is_none() {
+            let entry = RecordSecurityEntry::new(SecurityKind::RefundCreated, turn.caller(), turn.now());
+            let ids = Some((record.id, refund.id));
+            turn.emit(record.id.0, RecordSecurityEntry { refund: ids, hotel: record.hotel(), ..entry });
+        }
         let kinds = refund_events(refund_before(refund), refund.status);
         changes.extend(
             kinds.into_iter().flatten().filter_map(|kind| of_refund(kind, record, refund, reservation)),

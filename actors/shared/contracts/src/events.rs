@@ -1,11 +1,12 @@
-//! The contract of `events`: reports from the other services, the event feed that integrators read, and their webhook
-//! endpoints.
+//! The contract of `events`: reports from the other services, the event feed that integrators read, their webhook endpoints,
+//! and the security log.
 //!
 //! There is one group, as in `search`: the feed has one order, and a position in it is the id of an event.
 
 mod delivery;
 mod endpoint;
 mod event;
+mod security;
 mod viewer;
 
 use domain::{EventId, HotelId};
@@ -23,6 +24,10 @@ pub use endpoint::{
 pub use event::{
     AvailabilityChange, Change, Event, EventObject, EventType, PaymentChange, RatesChange, RatesNight,
     RefundChange, ReservationChange,
+};
+pub use security::{
+    ListSecurityEntries, LoggedRole, RecordSecurityEntry, SecurityEntry, SecurityFilter, SecurityKind,
+    SecurityPage,
 };
 pub use viewer::{Viewer, audiences};
 
@@ -179,6 +184,7 @@ protocol::contract! {
         Redeliver,
         Delivered,
         EndAccess,
+        RecordSecurityEntry,
     }
 
     /// Replies to commands, stored by position.
@@ -187,7 +193,15 @@ protocol::contract! {
 
     /// Queries.
     #[derive(Debug, Clone, PartialEq, Serialize, Deserialize)]
-    pub enum Query { ListEvents, OpenFeed, FollowFeed, GetEndpoint, ListEndpoints, ListDeliveries }
+    pub enum Query {
+        ListEvents,
+        OpenFeed,
+        FollowFeed,
+        GetEndpoint,
+        ListEndpoints,
+        ListDeliveries,
+        ListSecurityEntries,
+    }
 
     /// Replies to queries.
     #[derive(Debug, Clone, PartialEq, Serialize, Deserialize)]
@@ -198,5 +212,6 @@ protocol::contract! {
         Endpoint(Box<Endpoint>),
         Endpoints(Vec<Endpoint>),
         Deliveries(Vec<Delivery>),
+        SecurityEntries(SecurityPage),
     }
 }

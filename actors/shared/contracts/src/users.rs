@@ -3,6 +3,7 @@
 mod check;
 mod passkey;
 mod second_factor;
+mod security_log;
 mod staff;
 
 pub use check::{InvalidField, check_email, check_name, check_password};
@@ -13,6 +14,7 @@ pub use second_factor::{
     DisableSecondFactor, EnableSecondFactor, GetSecondFactor, RECOVERY_CODES, ResetSecondFactor,
     SecondFactor, SecondFactorProof, UseSecondFactor,
 };
+pub use security_log::{FailedSignIn, FindUser, GetAccount, RecordFailedSignIn};
 pub use staff::{
     AcceptInvitations, GetOwnRole, GetStaffNames, INVITATION_DAYS, INVITATIONS_MAX, Invitation, InviteStaff,
     ListStaff, NAMES_MAX, RemoveStaff, RevokeInvitation, SetStaffRole, Staff, StaffMember,
@@ -374,6 +376,7 @@ protocol::contract! {
         AddPasskey,
         RemovePasskey,
         UsePasskey,
+        RecordFailedSignIn,
         InviteStaff,
         RemoveStaff,
         RevokeInvitation,
@@ -394,6 +397,8 @@ protocol::contract! {
         GetOwnAccount,
         HashPassword,
         ListAccounts,
+        GetAccount,
+        FindUser,
         GetUserInfo,
         GetSecondFactor,
         GetPasskey,
@@ -411,6 +416,7 @@ protocol::contract! {
         Account(Account),
         PasswordHash(String),
         Accounts(Vec<Account>),
+        User(Option<UserId>),
         UserInfo(UserInfo),
         SecondFactor(Option<SecondFactor>),
         Passkey(Option<Passkey>),
@@ -450,6 +456,7 @@ impl VariantOf<Answer> for Option<Grants> {
             Answer::Account(_)
             | Answer::PasswordHash(_)
             | Answer::Accounts(_)
+            | Answer::User(_)
             | Answer::UserInfo(_)
             | Answer::SecondFactor(_)
             | Answer::Passkey(_)

@@ -89,6 +89,8 @@ ids! {
     ReviewId "rev_";
     /// A photo of a hotel.
     PhotoId "pho_";
+    /// An entry of the security log. Ids grow with time, like those of events.
+    SecurityEntryId "log_";
 }
 
 const SLOT_BITS: u128 = 0xffff << 112;

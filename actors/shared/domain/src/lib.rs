@@ -24,7 +24,7 @@ pub use date::{Date, StayDates, StayError};
 pub use hotel::{Cancellation, Hotel, HotelTimes, RatePlan, RoomType, Season};
 pub use id::{
     EndpointId, EventId, HotelId, IdError, PaymentId, PhotoId, RatePlanId, RefundId, ReservationId, ReviewId,
-    RoomTypeId, UserId,
+    RoomTypeId, SecurityEntryId, UserId,
 };
 pub use meal_plan::{MealPlan, MealPlanError};
 pub use money::{Currency, CurrencyError, Money};

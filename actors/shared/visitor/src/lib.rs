@@ -5,5 +5,6 @@
 
 pub mod attempts;
 pub mod browser_session;
+pub mod failures;
 pub mod language_choice;
 pub mod sign_in;

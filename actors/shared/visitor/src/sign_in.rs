@@ -3,8 +3,8 @@
 
 use contracts::scope::is_of_staff;
 use contracts::users::{
-    GetGrants, GetPasskey, GetSecondFactor, Grants, NewPasskey, Refusal, SecondFactor, SecondFactorProof,
-    UsePasskey, UseSecondFactor, VerifyPassword,
+    FindUser, GetGrants, GetPasskey, GetSecondFactor, Grants, NewPasskey, Refusal, SecondFactor,
+    SecondFactorProof, UsePasskey, UseSecondFactor, VerifyPassword,
 };
 use domain::UserId;
 use edge::ClientAddress;
@@ -14,6 +14,7 @@ use serde::{Deserialize, Serialize};
 use token::{ClusterKey, MacKey, PasskeyPublicKey, PasskeyResponse, RelyingParty, Seal, TotpSecret};
 
 use crate::attempts::{AttemptLimits, AttemptRefused};
+use crate::failures;
 
 /// How long a user has to type the code after the password, in seconds.
 const PROOF_SECS: i64 = 300;
@@ -167,7 +168,11 @@ impl SignIns {
         // Counted before the password is verified, so that concurrent attempts cannot exceed the limit.
         let attempt = self.attempts.sign_in(email, address).await?;
         let request = VerifyPassword { email: email.trim().to_owned(), password: password.to_owned() };
-        let grants = self.client.call(call, request).await?.ok_or(SignInError::WrongPassword)?;
+        let Some(grants) = self.client.call(call, request).await? else {
+            let user = self.client.call(call, FindUser { email: email.trim().to_owned() }).await;
+            failures::wrong_password(&self.client, call, user.ok().flatten()).await;
+            return Err(SignInError::WrongPassword);
+        };
         self.attempts.succeeded(attempt).await;
         let user = grants.user;
         if self.client.call(call, GetSecondFactor { user }).await?.is_some() {
@@ -188,7 +193,11 @@ impl SignIns {
         let user = proof.user;
         let attempt = self.attempts.second_factor(&user.to_string()).await?;
         let found = self.client.call(call, GetSecondFactor { user }).await?.ok_or(SignInError::Expired)?;
-        self.use_code(call, user, &found, code).await?;
+        let used = self.use_code(call, user, &found, code).await;
+        if matches!(used, Err(SignInError::WrongCode)) {
+            failures::wrong_code(&self.client, call, user).await;
+        }
+        used?;
         let grants = self.client.call(call, GetGrants { user }).await?;
         if grants.epoch != proof.epoch {
             return Err(SignInError::Expired);
@@ -279,6 +288,7 @@ impl SignIns {
         let key = PasskeyPublicKey { algorithm, der: key };
         let site = self.site.as_ref().ok_or(SignInError::WrongCode)?;
         if !site.authenticated(challenge, response, signature, &key) {
+            failures::wrong_password(&self.client, call, Some(found.user)).await;
             return Err(SignInError::WrongCode);
         }
         self.client.call(call, UsePasskey { credential, challenged_at }).await?;

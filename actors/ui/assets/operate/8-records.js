@@ -1,21 +1,22 @@
 // Lists that are read when they are opened: failed refunds, findings, audit log, clients.
 
-/** A section that reads its pages from the API. `entry` makes a row of cells for an item. */
-function list(title, path, headings, entry, empty) {
+/** A section that reads its pages from the API. `entry` makes a row of cells for an item. `filter` is a form with parameters. */
+function list(title, path, headings, entry, empty, filter) {
   const body = h("tbody");
   const more = button("Show more", doing(() => load(next)), "second");
   const status = h("p", { className: "soft", role: "status" });
   let next = null;
+  let filtered = "";
   more.hidden = true;
   async function load(cursor) {
     status.textContent = "Reading …";
     try {
-      const found = await call("GET", `${path}${path.includes("?") ? "&" : "?"}limit=25${cursor ? `&cursor=${encodeURIComponent(cursor)}` : ""}`);
+      const found = await call("GET", `${path}${path.includes("?") ? "&" : "?"}limit=25${filtered}${cursor ? `&cursor=${encodeURIComponent(cursor)}` : ""}`);
       if (!cursor) body.replaceChildren();
       body.append(...found.items.map((item) => h("tr", {}, entry(item, () => load(null)).map((content) => h("td", {}, ...[content].flat())))));
       next = found.next_cursor ?? null;
       more.hidden = !next;
-      status.textContent = body.children.length ? "" : empty;
+      status.textContent = body.children.length ? "" : !filtered ? empty : next ? "No entry matches so far." : "No entry matches.";
     } catch (error) {
       status.textContent = error.message;
     }
@@ -23,8 +24,16 @@ function list(title, path, headings, entry, empty) {
   }
   const table = h("table", {}, h("caption", { className: "unseen" }, title), h("thead", {}, h("tr", {}, headings.map((heading) => h("th", { scope: "col" }, heading)))), body);
   table.hidden = true;
-  const details = h("details", { className: "list" }, h("summary", {}, h("h2", {}, title)), h("div", { className: "table", tabIndex: 0, role: "region", ariaLabel: title }, table), status, more);
+  const details = h("details", { className: "list" }, h("summary", {}, h("h2", {}, title)), filter, h("div", { className: "table", tabIndex: 0, role: "region", ariaLabel: title }, table), status, more);
   details.addEventListener("toggle", () => details.open && load(null));
+  filter?.addEventListener("submit", (event) => {
+    event.preventDefault();
+    const given = [...new FormData(filter)].filter(([, value]) => value.trim());
+    filtered = given.map(([name, value]) => `&${name}=${encodeURIComponent(value.trim())}`).join("");
+    body.replaceChildren();
+    more.hidden = true;
+    load(null);
+  });
   return details;
 }
 
@@ -79,6 +88,6 @@ const accounts = () => list("Accounts", "users", ["Name", "Email", "Role", "Admi
     await again();
   };
   const text = user.administrator ? "Take away" : "Give";
-  return [user.name, user.email, user.administrator ? "administrator" : hotels,
+  return [[user.name, h("small", { className: "soft code" }, user.id)], user.email, user.administrator ? "administrator" : hotels,
     mayManage() ? h("button", { type: "button", className: `button compact ${user.administrator ? "danger" : "second"}`, ariaLabel: `${text} the administrator's role: ${user.email}`, onclick: doing(change) }, text) : ""];
 }, "Nobody has an account yet.");

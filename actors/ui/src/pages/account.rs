@@ -155,10 +155,13 @@ async fn is_password(context: &PageContext, account: &Account, password: &str) -
     let dependencies = &context.site.dependencies;
     let attempt = dependencies.attempts.sign_in(&account.email, context.address).await?;
     let request = VerifyPassword { email: account.email.clone(), password: password.to_owned() };
-    let verified = dependencies.client.call(&context.as_ui().await?, request).await?;
+    let ours = context.as_ui().await?;
+    let verified = dependencies.client.call(&ours, request).await?;
     let is_right = verified.is_some_and(|grants| grants.user == account.id);
     if is_right {
         dependencies.attempts.succeeded(attempt).await;
+    } else {
+        visitor::failures::wrong_password(&dependencies.client, &ours, Some(account.id)).await;
     }
     Ok(is_right)
 }

@@ -1,20 +1,21 @@
 //! Changes to an existing account.
 
 use contracts::HotelRole;
-use contracts::events::EventType;
+use contracts::events::{EventType, SecurityKind};
 use contracts::users::{
     Account, ChangePassword, CloseAccount, InvalidField, Refusal, Roles, SetRoles, UpdateProfile, check_name,
 };
 use domain::UserId;
 use group::Turn;
 
+use super::security_log::{record_own, record_roles};
 use super::staff::withdraw_invitations;
 use super::{
     check_hash, check_language, check_version, notify, open_account, own_account, passkey, publish,
     revoke_sessions, save,
 };
 use crate::service::{Notice, Users};
-use crate::state::{ADDRESSES, AccountRecord, address_key};
+use crate::state::{ACCOUNTS, ADDRESSES, AccountRecord, address_key};
 
 /// Hotels of one staff member.
 const HOTELS_MAX: usize = 200;
@@ -48,6 +49,7 @@ pub(crate) fn change_password(
     save(turn, user, &account);
     publish(turn, user, EventType::UserUpdated);
     notify(turn, user, &account.email, Notice::PasswordChanged);
+    record_own(turn, SecurityKind::PasswordChanged, user);
     Ok(account.account(user))
 }
 
@@ -57,6 +59,7 @@ pub(crate) fn close(turn: &mut Turn<'_, Users>, request: &CloseAccount) -> Resul
     let mut account = open_account(turn, user)?;
     check_version(&account, request.expected_version)?;
     notify(turn, user, &account.email, Notice::AccountClosed);
+    record_own(turn, SecurityKind::AccountClosed, user);
     turn.remove(&ADDRESSES, &address_key(&account.email));
     passkey::remove_all(turn, user);
     withdraw_invitations(turn, &user.to_string(), |_| false);
@@ -101,6 +104,8 @@ pub(crate) fn set_roles(turn: &mut Turn<'_, Users>, request: SetRoles) -> Result
 
 /// Saves an account with new roles, signs the user out, and notifies them.
 pub(super) fn roles_changed(turn: &mut Turn<'_, Users>, user: UserId, account: &mut AccountRecord) {
+    let before = turn.get(&ACCOUNTS, &user).map(|stored| stored.roles).unwrap_or_default();
+    record_roles(turn, user, &before, &account.roles);
     account.next_version(turn.now());
     revoke_sessions(turn, user, account);
     save(turn, user, account);

@@ -1,13 +1,15 @@
 //! Replaces the email address of an account. The account keeps its address, and with it its roles, until the owner of the new
 //! mailbox opens a link.
 
-use contracts::events::EventType;
+use contracts::events::{EventType, SecurityKind};
 use contracts::users::{Account, ChangeEmail, InvalidField, Refusal, check_email};
 use domain::UserId;
 use group::Turn;
 
 use super::register::mail_already_registered;
-use super::{VERIFICATION_SECS, check_version, notify, open_account, publish, revoke_sessions, save};
+use super::{
+    VERIFICATION_SECS, check_version, notify, open_account, publish, record_own, revoke_sessions, save,
+};
 use crate::service::{Effect, Notice, Users};
 use crate::state::{ADDRESSES, AccountRecord, MailKind, address_key};
 
@@ -34,6 +36,7 @@ pub(crate) fn change_email(turn: &mut Turn<'_, Users>, request: ChangeEmail) -> 
         }
     }
     notify(turn, user, &account.email, Notice::EmailChangeRequested);
+    record_own(turn, SecurityKind::EmailChangeRequested, user);
     Ok(account.account(user))
 }
 
@@ -57,5 +60,6 @@ pub(super) fn replace(
     save(turn, user, &account);
     publish(turn, user, EventType::UserUpdated);
     notify(turn, user, &old, Notice::EmailChanged);
+    record_own(turn, SecurityKind::EmailChanged, user);
     Ok(())
 }

@@ -7,6 +7,7 @@ pub(crate) mod passkey;
 mod register;
 mod reset;
 pub(crate) mod second_factor;
+pub(crate) mod security_log;
 pub(crate) mod staff;
 mod verify;
 
@@ -16,6 +17,8 @@ pub(crate) use email::change_email;
 pub(crate) use register::register;
 pub(crate) use reset::{request_reset, reset_password};
 pub(crate) use verify::{resend_verification, verify_email};
+
+use security_log::{record, record_own};
 
 use contracts::auth::{UserChanged, user_key};
 use contracts::events::{Change, EventObject, EventType, Publish};

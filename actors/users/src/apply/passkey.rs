@@ -1,5 +1,6 @@
 //! Passkeys: added, used and removed.
 
+use contracts::events::SecurityKind;
 use contracts::users::{
     AddPasskey, InvalidField, NewPasskey, PASSKEYS_MAX, Passkey, Refusal, RemovePasskey, UsePasskey,
 };
@@ -7,7 +8,7 @@ use domain::UserId;
 use group::Turn;
 use protocol::Timestamp;
 
-use super::{notify, open_account, revoke_sessions, save, verified_account};
+use super::{notify, open_account, record_own, revoke_sessions, save, verified_account};
 use crate::service::{Notice, Users};
 use crate::state::{PASSKEYS, PasskeyRecord, USER_PASSKEYS, passkey_key};
 
@@ -33,6 +34,7 @@ pub(crate) fn add(turn: &mut Turn<'_, Users>, request: AddPasskey) -> Result<(),
     revoke_sessions(turn, user, &mut account);
     save(turn, user, &account);
     notify(turn, user, &account.email, Notice::PasskeyAdded);
+    record_own(turn, SecurityKind::PasskeyAdded, user);
     Ok(())
 }
 
@@ -43,6 +45,7 @@ pub(crate) fn remove(turn: &mut Turn<'_, Users>, request: &RemovePasskey) -> Res
         turn.remove(&USER_PASSKEYS, &(user, id));
         turn.remove(&PASSKEYS, &id);
         notify(turn, user, &account.email, Notice::PasskeyRemoved);
+        record_own(turn, SecurityKind::PasskeyRemoved, user);
     }
     Ok(())
 }

@@ -1,10 +1,11 @@
 //! Password reset by mail.
 
+use contracts::events::SecurityKind;
 use contracts::users::{Account, MailLink, Refusal, RequestPasswordReset, ResetPassword, Roles};
 use group::Turn;
 use token::MacKey;
 
-use super::{RESET_SECS, check_hash, notify, open_account, passkey, revoke_sessions, save};
+use super::{RESET_SECS, check_hash, notify, open_account, passkey, record_own, revoke_sessions, save};
 use crate::links::{reset_parts, tag};
 use crate::service::{Effect, Notice, Users};
 use crate::state::{ADDRESSES, MailKind, address_key};
@@ -45,9 +46,11 @@ pub(crate) fn reset_password(
     revoke_sessions(turn, link.user, &mut account);
     save(turn, link.user, &account);
     notify(turn, link.user, &account.email, Notice::PasswordChanged);
+    record_own(turn, SecurityKind::PasswordReset, link.user);
     // Whoever knew the old password may have added one. Staff keep theirs, so that a mailbox alone does not open the desk.
     if account.roles == Roles::default() && passkey::remove_all(turn, link.user) {
         notify(turn, link.user, &account.email, Notice::PasskeyRemoved);
+        record_own(turn, SecurityKind::PasskeyRemoved, link.user);
     }
     Ok(account.account(link.user))
 }

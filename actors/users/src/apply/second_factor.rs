@@ -1,12 +1,13 @@
 //! Two-step verification: on, off, and the use of a code.
 
+use contracts::events::SecurityKind;
 use contracts::users::{
     DisableSecondFactor, EnableSecondFactor, InvalidField, RECOVERY_CODES, Refusal, ResetSecondFactor,
     SecondFactorProof, UseSecondFactor,
 };
 use group::Turn;
 
-use super::{notify, open_account, passkey, revoke_sessions, save, verified_account};
+use super::{notify, open_account, passkey, record, record_own, revoke_sessions, save, verified_account};
 use crate::service::{Notice, Users};
 use crate::state::{ADDRESSES, SecondFactorRecord, address_key};
 
@@ -28,6 +29,7 @@ pub(crate) fn enable(turn: &mut Turn<'_, Users>, request: EnableSecondFactor) ->
     revoke_sessions(turn, user, &mut account);
     save(turn, user, &account);
     notify(turn, user, &account.email, Notice::SecondFactorEnabled);
+    record_own(turn, SecurityKind::SecondFactorAdded, user);
     Ok(())
 }
 
@@ -38,6 +40,7 @@ pub(crate) fn disable(turn: &mut Turn<'_, Users>, request: &DisableSecondFactor)
     if account.second_factor.take().is_some() {
         save(turn, user, &account);
         notify(turn, user, &account.email, Notice::SecondFactorDisabled);
+        record_own(turn, SecurityKind::SecondFactorRemoved, user);
     }
     Ok(())
 }
@@ -46,12 +49,18 @@ pub(crate) fn disable(turn: &mut Turn<'_, Users>, request: &DisableSecondFactor)
 pub(crate) fn reset(turn: &mut Turn<'_, Users>, request: &ResetSecondFactor) -> Result<(), Refusal> {
     let user = turn.get(&ADDRESSES, &address_key(&request.email)).ok_or(Refusal::NoSuchUser)?;
     let mut account = open_account(turn, user)?;
+    let had_app = account.second_factor.take().is_some();
     revoke_sessions(turn, user, &mut account);
     save(turn, user, &account);
     if passkey::remove_all(turn, user) {
         notify(turn, user, &account.email, Notice::PasskeyRemoved);
+        record(turn, SecurityKind::PasskeyRemoved, Some(user));
     }
-    disable(turn, &DisableSecondFactor { user })
+    if had_app {
+        notify(turn, user, &account.email, Notice::SecondFactorDisabled);
+        record(turn, SecurityKind::SecondFactorRemoved, Some(user));
+    }
+    Ok(())
 }
 
 /// Accepts each code once (RFC 6238 §5.2). Steps only grow, so a code that somebody has watched is useless afterwards.
@@ -65,6 +74,7 @@ pub(crate) fn use_code(turn: &mut Turn<'_, Users>, request: UseSecondFactor) -> 
         SecondFactorProof::Recovery(tag) => {
             let at = record.recovery.iter().position(|known| *known == tag).ok_or(Refusal::WrongCode)?;
             record.recovery.remove(at);
+            record_own(turn, SecurityKind::RecoveryCodeUsed, user);
         }
     }
     save(turn, user, &account);

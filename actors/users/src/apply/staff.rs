@@ -1,6 +1,7 @@
 //! The staff of a hotel, and invitations to it. Nobody gets a role without accepting it, and no reply says whether an address has an
 //! account.
 
+use contracts::events::{LoggedRole, SecurityKind};
 use contracts::manages_hotel;
 use contracts::users::{
     INVITATION_DAYS, INVITATIONS_MAX, Invitation, InviteStaff, Refusal, RemoveStaff, RevokeInvitation,
@@ -10,6 +11,7 @@ use domain::{HotelId, UserId};
 use group::Turn;
 
 use super::account::roles_changed;
+use super::security_log::record_role;
 use super::{notify, open_account, own_account, set_roles};
 use crate::service::{Notice, Users};
 use crate::state::{INVITATIONS, address_key, user_of};
@@ -42,6 +44,8 @@ pub(crate) fn invite(turn: &mut Turn<'_, Users>, request: &InviteStaff) -> Resul
     let invitation = Invitation { email: email.to_owned(), expires_at, role: request.role, invited_by };
     turn.put(&INVITATIONS, &(key, hotel), &invitation);
     notify(turn, UserId(hotel.0), email, Notice::Invited);
+    // The log names no account, because the address may have none. Whoever accepts gets an entry for the role.
+    record_role(turn, SecurityKind::InvitationCreated, None, (LoggedRole::Staff(request.role), Some(hotel)));
     Ok(())
 }
 
@@ -83,7 +87,9 @@ pub(crate) fn revoke_invitation(
     require_manager(turn, request.hotel)?;
     check_email(&request.email).map_err(Refusal::Invalid)?;
     let key = (address_key(&request.email), request.hotel);
-    turn.remove(&INVITATIONS, &key);
+    if let Some(invitation) = turn.get(&INVITATIONS, &key) {
+        revoke(turn, &key, &invitation);
+    }
     Ok(())
 }
 
@@ -95,7 +101,7 @@ pub(crate) fn withdraw_invitations(
 ) {
     for (key, invitation) in turn.first(&INVITATIONS, usize::MAX) {
         if invitation.invited_by == inviter && !manages(key.1) {
-            turn.remove(&INVITATIONS, &key);
+            revoke(turn, &key, &invitation);
         }
     }
 }
@@ -119,6 +125,16 @@ pub(crate) fn accept(turn: &mut Turn<'_, Users>) -> Result<(), Refusal> {
         turn.remove(&INVITATIONS, &(key.clone(), *hotel));
     }
     Ok(())
+}
+
+fn revoke(turn: &mut Turn<'_, Users>, key: &(String, HotelId), invitation: &Invitation) {
+    turn.remove(&INVITATIONS, key);
+    record_role(
+        turn,
+        SecurityKind::InvitationRevoked,
+        None,
+        (LoggedRole::Staff(invitation.role), Some(key.1)),
+    );
 }
 
 fn require_manager(turn: &Turn<'_, Users>, hotel: HotelId) -> Result<(), Refusal> {

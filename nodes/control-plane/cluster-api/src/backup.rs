@@ -7,11 +7,12 @@ use std::time::Duration;
 use edge::{ApiError, Problem, problem_types};
 use poem::http::StatusCode;
 use poem::{Body, Response, handler};
+use protocol::Principal;
 use replica::{SnapshotError, Task};
 
-use crate::MANAGE;
 use crate::attention;
 use crate::context::{Context, allows};
+use crate::{Export, MANAGE};
 
 /// How long the leader of a group may take to release its effects.
 const RELEASE_MAX: Duration = Duration::from_secs(10);
@@ -26,6 +27,7 @@ pub async fn stream(request: &poem::Request, context: poem::web::Data<&Context>)
     context.check_groups_are_whole()?;
     let snapshot =
         context.node.take_snapshot(context.local.groups()).await.map_err(|error| unavailable(&error))?;
+    context.record_export(&by, Export::Downloaded, None).await?;
     tracing::warn!(by = by.subject, "audit: backup started");
     let local = Arc::clone(&context.local);
     let (writer, reader) = tokio::io::duplex(BUFFER_BYTES);
@@ -73,6 +75,19 @@ impl Context {
             Err(Problem::new(&problem_types::CONFLICT)
                 .detail(format!("No backup was made: {remedy}."))
                 .into())
+        })
+    }
+
+    /// Adds an export to the security log. No archive is written or sent without its entry.
+    pub(crate) async fn record_export(
+        &self,
+        by: &Principal,
+        export: Export,
+        backup: Option<&str>,
+    ) -> Result<(), ApiError> {
+        self.security_log.record(by, export, backup).await.map_err(|why| {
+            let detail = format!("The backup cannot be recorded in the security log: {why}. Retry later.");
+            Problem::new(&problem_types::UNAVAILABLE).detail(detail).retry_after(10).into()
         })
     }
 

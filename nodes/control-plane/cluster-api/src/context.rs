@@ -17,7 +17,7 @@ use crate::backups::BackupFiles;
 use crate::history::History;
 use crate::local_view::LocalView;
 use crate::view::{self, ClusterIdentity};
-use crate::{Dependencies, Guard, LocalNode, problems};
+use crate::{Dependencies, Guard, LocalNode, SecurityLog, problems};
 
 /// Timeout for reading the directory's state.
 const STATE_MAX: Duration = Duration::from_secs(2);
@@ -50,13 +50,36 @@ pub struct Context {
     pub history: History,
     /// The backups on this node's disk.
     pub backups: Arc<BackupFiles>,
+    /// Records exports.
+    pub security_log: Arc<dyn SecurityLog>,
 }
 
 impl Context {
     pub fn new(dependencies: Dependencies, history: History, backups: Arc<BackupFiles>) -> Self {
-        let Dependencies { node, client, verifier, secret_hash, cursors, http_address, data_dir, local } =
-            dependencies;
-        Self { node, verifier, secret_hash, local, cursors, client, http_address, data_dir, history, backups }
+        let Dependencies {
+            node,
+            client,
+            verifier,
+            secret_hash,
+            cursors,
+            http_address,
+            data_dir,
+            local,
+            security_log,
+        } = dependencies;
+        Self {
+            node,
+            verifier,
+            secret_hash,
+            local,
+            cursors,
+            client,
+            http_address,
+            data_dir,
+            history,
+            backups,
+            security_log,
+        }
     }
 
     /// Whether this is a single node, without a directory and without moves.

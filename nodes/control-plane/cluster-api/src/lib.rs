@@ -85,6 +85,29 @@ pub struct Dependencies {
     pub data_dir: PathBuf,
     /// This process.
     pub local: Arc<dyn LocalNode>,
+    /// Records exports.
+    pub security_log: Arc<dyn SecurityLog>,
+}
+
+/// The security log, which a service keeps.
+pub trait SecurityLog: Send + Sync {
+    /// Records that `by` creates or downloads a backup. `backup` is its id, unless the archive is only streamed.
+    ///
+    /// # Errors
+    /// The reason why the entry may be missing.
+    fn record<'a>(
+        &'a self,
+        by: &'a protocol::Principal,
+        export: Export,
+        backup: Option<&'a str>,
+    ) -> BoxFuture<'a, Result<(), String>>;
+}
+
+/// An action with a backup.
+#[derive(Debug, Clone, Copy, PartialEq, Eq)]
+pub enum Export {
+    Created,
+    Downloaded,
 }
 
 /// The process that serves the API, as far as the API needs it.

@@ -14,12 +14,12 @@ use edge::{Accepted, ApiError, Json, NoContent, Problem, SignedIn, problem_types
 use futures::future::join_all;
 use poem_openapi::OpenApi;
 use poem_openapi::param::Path;
-use protocol::{Timestamp, codec};
+use protocol::{Principal, Timestamp, codec};
 use serde::de::DeserializeOwned;
 
 use crate::context::Context;
 use crate::peers::PeerRequest;
-use crate::{Guard, MANAGE, READ, Tag, problems};
+use crate::{Export, Guard, MANAGE, READ, Tag, problems};
 use archive::Archive;
 
 pub use files::BackupFiles;
@@ -70,7 +70,7 @@ impl BackupsApi {
         }
         tracing::warn!(by = by.subject, id, "audit: backup started");
         context.record(&caller, &id, Operation::BackupCreated);
-        tokio::spawn(write(context.clone(), id.clone()));
+        tokio::spawn(write(context.clone(), Principal::clone(&by), id.clone()));
         context.backups.get(&id).map(accepted).ok_or_else(|| ApiError::unavailable(1))
     }
 
@@ -152,6 +152,7 @@ impl BackupsApi {
     ) -> Result<Archive, ApiError> {
         let (context, by) = self.0.authorize(&caller, MANAGE.with_recent_sign_in())?;
         let found = context.complete_backup(&backup_id.0).await?;
+        context.record_export(&by, Export::Downloaded, Some(&found.id)).await?;
         tracing::warn!(by = by.subject, id = found.id, "audit: backup downloaded");
         context.record(&caller, &found.id, Operation::BackupDownloaded);
         Ok(Archive::new(context.clone(), found.id, found.bytes))
@@ -159,7 +160,7 @@ impl BackupsApi {
 }
 
 /// Writes a backup on this node.
-async fn write(context: Context, id: String) {
+async fn write(context: Context, by: Principal, id: String) {
     let files = Arc::clone(&context.backups);
     if let Err(refused) = context.check_groups_are_whole() {
         return files.fail(&id, refused.problem().detail_text().unwrap_or_default().to_owned());
@@ -168,6 +169,9 @@ async fn write(context: Context, id: String) {
         Ok(snapshot) => snapshot,
         Err(error) => return files.fail(&id, error.to_string()),
     };
+    if let Err(refused) = context.record_export(&by, Export::Created, Some(&id)).await {
+        return files.fail(&id, refused.problem().detail_text().unwrap_or_default().to_owned());
+    }
     let writing = {
         let (files, id) = (Arc::clone(&files), id.clone());
         tokio::task::spawn_blocking(move || files.write(&id, &snapshot))

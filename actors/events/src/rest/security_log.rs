@@ -1,0 +1,111 @@
+//! `GET /v1/security-log`.
+
+use contracts::events::{self as contract, ListSecurityEntries, LoggedRole, SecurityFilter, SecurityKind};
+use edge::{ApiError, Cursor, Instant, Json, Limit, Page, SignedIn};
+use poem_openapi::param::Query;
+use poem_openapi::{Object, OpenApi};
+
+use super::{Shared, Tag};
+
+/// The operation.
+pub(super) struct Api {
+    pub shared: Shared,
+}
+
+/// An entry of the security log. It has ids only, and no names or addresses.
+#[derive(Debug, Clone, Object)]
+#[oai(skip_serializing_if_is_none)]
+struct SecurityEntry {
+    /// `log_…`. Ids grow with time.
+    id: String,
+    /// The action, such as `sign_in.failed`. More kinds will be added.
+    kind: String,
+    /// When it happened
+    created_at: Instant,
+    /// The id of the user or OAuth client who acted, or `svc:…` for a service. Absent for failed sign-ins.
+    actor: Option<String>,
+    /// How often it happened: failed sign-ins of one account within ten minutes share an entry.
+    occurrences: u32,
+    /// The account that it concerns
+    user_id: Option<String>,
+    /// The OAuth client that it concerns; for a sign-in, the app or the website
+    client_id: Option<String>,
+    /// The hotel of a role, an invitation or a refund
+    hotel_id: Option<String>,
+    /// The role that was granted, revoked or offered
+    role: Option<String>,
+    /// The payment of a refund
+    payment_id: Option<String>,
+    /// The refund
+    refund_id: Option<String>,
+    /// The backup, if a node keeps it
+    backup_id: Option<String>,
+}
+
+impl From<contract::SecurityEntry> for SecurityEntry {
+    fn from(contract::SecurityEntry { id, action, count }: contract::SecurityEntry) -> Self {
+        let role = action.role.map(|role| match role {
+            LoggedRole::Administrator => "administrator",
+            LoggedRole::AllHotels => "all_hotels",
+            LoggedRole::Staff(role) => role.as_str(),
+        });
+        Self {
+            id: id.to_string(),
+            kind: action.kind.as_str().to_owned(),
+            created_at: action.at.into(),
+            actor: action.actor,
+            occurrences: count,
+            user_id: action.user.map(|user| user.to_string()),
+            client_id: action.client_id,
+            hotel_id: action.hotel.map(|hotel| hotel.to_string()),
+            role: role.map(str::to_owned),
+            payment_id: action.refund.map(|(payment, _)| payment.to_string()),
+            refund_id: action.refund.map(|(_, refund)| refund.to_string()),
+            backup_id: action.backup,
+        }
+    }
+}
+
+#[OpenApi(prefix_path = "/v1", tag = "Tag::Events")]
+impl Api {
+    /// Get the security log
+    ///
+    /// Sign-ins and their failures, changes of credentials, roles and clients, consents, exports, erasures and refunds, newest
+    /// first. Entries are kept for a year, and at most 100,000 of each kind. With filters, a page may have few items, or none, and
+    /// still have a next page.
+    #[oai(path = "/security-log", method = "get", operation_id = "listSecurityEntries")]
+    async fn list(
+        &self,
+        #[oai(scope = "api_types::scope::CLUSTER_MANAGE")] caller: SignedIn,
+        /// Only entries of this kind
+        #[oai(validator(max_length = 64))]
+        kind: Query<Option<String>>,
+        /// Only actions of this user, OAuth client or service
+        #[oai(validator(max_length = 68))]
+        actor: Query<Option<String>>,
+        /// Only entries about this account
+        #[oai(validator(max_length = 64))]
+        user_id: Query<Option<String>>,
+        limit: Query<Limit>,
+        cursor: Query<Option<Cursor>>,
+    ) -> Result<Json<Page<SecurityEntry>>, ApiError> {
+        let filter = SecurityFilter {
+            kind: kind.0.as_deref().map(parse_kind).transpose()?,
+            actor: actor.0,
+            user: user_id.0.as_deref().map(|id| api_types::id_in_body(id, "/user_id")).transpose()?,
+        };
+        let (list, cursors) = (("listSecurityEntries", &filter), self.shared.cursors.of(&caller));
+        let before = cursors.decode(&list, cursor.0)?;
+        let request = ListSecurityEntries { before, limit: limit.0.get() as u16, filter: filter.clone() };
+        let found = self.shared.call(&caller.call(), request).await?;
+        Ok(Json(Page {
+            items: found.entries.into_iter().map(SecurityEntry::from).collect(),
+            next_cursor: found.next.map(|next| cursors.encode(&list, &next)),
+        }))
+    }
+}
+
+fn parse_kind(name: &str) -> Result<SecurityKind, ApiError> {
+    let found = SecurityKind::ALL.iter().copied().find(|kind| kind.as_str() == name);
+    found.ok_or_else(|| ApiError::invalid("/kind", "not a kind of entry, such as sign_in.failed"))
+}

@@ -1,0 +1,266 @@
+//! The security log: appending, reading and removing entries.
+//!
+//! Anybody can cause failed sign-ins. Each kind therefore has its own limit, and repeated failures of an account share an entry.
+
+use std::collections::{BTreeMap, BTreeSet};
+
+use contracts::events::{
+    ListSecurityEntries, RecordSecurityEntry, SecurityEntry, SecurityKind, SecurityPage,
+};
+use domain::{EventId, SecurityEntryId, UserId};
+use group::{Turn, View};
+use protocol::codec;
+
+use crate::state::{
+    ENTRIES_BY_KIND, ENTRIES_BY_PARTY, ENTRY_COUNTS, LATEST_FAILURES, LATEST_SECURITY_ENTRY,
+    SECURITY_ENTRIES, limits,
+};
+use crate::{Events, Timer};
+
+pub(crate) fn record(turn: &mut Turn<'_, Events>, action: RecordSecurityEntry) {
+    let failures = failure_key(&action);
+    let latest = failures.and_then(|key| turn.get(&SECURITY_ENTRIES, &turn.get(&LATEST_FAILURES, &key)?));
+    if let Some(mut entry) = latest
+        && action.at.0.abs_diff(entry.action.at.0) / 1000 < limits::SHARED_FAILURE_SECS.unsigned_abs()
+    {
+        entry.count = entry.count.saturating_add(1);
+        return turn.put(&SECURITY_ENTRIES, &entry.id, &entry);
+    }
+    // While the log has entries, each timer sets the next.
+    if !SecurityKind::ALL.iter().any(|kind| turn.has(&ENTRY_COUNTS, &(*kind as u8))) {
+        turn.schedule(turn.now().plus_secs(limits::SECURITY_ENTRY_SECS), Timer::RemoveOldSecurityEntries);
+    }
+    let kind = action.kind as u8;
+    if turn.get(&ENTRY_COUNTS, &kind).is_some_and(|count| count >= limits::SECURITY_ENTRIES_MAX)
+        && let Some(((_, oldest), ())) = turn.scan(&ENTRIES_BY_KIND, &(kind,), 1).pop()
+        && let Some(oldest) = turn.get(&SECURITY_ENTRIES, &oldest)
+    {
+        remove(turn, &oldest);
+    }
+    let next = turn.get(&LATEST_SECURITY_ENTRY, &0).map_or(0, |latest| latest.0 + 1);
+    let id = SecurityEntryId(next.max(EventId::first_at(turn.now()).0));
+    turn.put(&LATEST_SECURITY_ENTRY, &0, &id);
+    turn.put(&ENTRIES_BY_KIND, &(kind, id), &());
+    let count = turn.get(&ENTRY_COUNTS, &kind).unwrap_or_default();
+    turn.put(&ENTRY_COUNTS, &kind, &(count + 1));
+    for party in parties(&action) {
+        turn.put(&ENTRIES_BY_PARTY, &(party, id), &());
+    }
+    if let Some(key) = failures {
+        turn.put(&LATEST_FAILURES, &key, &id);
+    }
+    turn.put(&SECURITY_ENTRIES, &id, &SecurityEntry { id, action, count: 1 });
+}
+
+/// Removes the entries that are older than a year.
+pub(crate) fn remove_old(turn: &mut Turn<'_, Events>) {
+    let now = turn.now();
+    let due_at = |id: SecurityEntryId| EventId(id.0).time().plus_secs(limits::SECURITY_ENTRY_SECS);
+    for (id, entry) in turn.first(&SECURITY_ENTRIES, limits::REMOVED_MAX) {
+        if due_at(id) <= now {
+            remove(turn, &entry);
+        }
+    }
+    if let Some((oldest, _)) = turn.first(&SECURITY_ENTRIES, 1).pop() {
+        let due = due_at(oldest);
+        let next = if due <= now { now } else { due.max(now.plus_secs(limits::REMOVE_PAUSE_SECS)) };
+        turn.schedule(next, Timer::RemoveOldSecurityEntries);
+    }
+}
+
+pub(crate) fn list(view: &View<'_>, request: &ListSecurityEntries) -> SecurityPage {
+    let before = request.before.unwrap_or(SecurityEntryId(u128::MAX));
+    let filter = &request.filter;
+    if let Some(id) = filter.user.map(|user| user.to_string()).or_else(|| filter.actor.clone()) {
+        let party = party_key(&id);
+        let (prefix, start) = ((party,), (party, before));
+        let ids = view.scan_after(&ENTRIES_BY_PARTY, &prefix, &start, true).map(|((_, id), ())| id);
+        page(view, request, ids)
+    } else if let Some(kind) = filter.kind {
+        let (prefix, start) = ((kind as u8,), (kind as u8, before));
+        page(view, request, view.scan_after(&ENTRIES_BY_KIND, &prefix, &start, true).map(|((_, id), ())| id))
+    } else {
+        page(view, request, view.scan_after(&SECURITY_ENTRIES, &(), &before, true).map(|(id, _)| id))
+    }
+}
+
+pub(crate) fn entries_are_indexed_and_counted(view: &View<'_>) -> Vec<String> {
+    let (mut by_kind, mut by_party, mut counts) = (BTreeSet::new(), BTreeSet::new(), BTreeMap::new());
+    for (id, SecurityEntry { action, .. }) in view.all(&SECURITY_ENTRIES) {
+        by_kind.insert((action.kind as u8, id));
+        by_party.extend(parties(&action).map(|party| (party, id)));
+        *counts.entry(action.kind as u8).or_insert(0) += 1;
+    }
+    let is_right = view.all(&ENTRIES_BY_KIND).map(|(key, ())| key).eq(by_kind)
+        && view.all(&ENTRIES_BY_PARTY).map(|(key, ())| key).eq(by_party)
+        && view.all(&ENTRY_COUNTS).eq(counts)
+        && view.all(&LATEST_FAILURES).all(|(_, id)| view.has(&SECURITY_ENTRIES, &id));
+    if is_right {
+        Vec::new()
+    } else {
+        vec!["the indexes of the security log do not match its entries".to_owned()]
+    }
+}
+
+/// The first entries among `ids` that pass the filter.
+fn page(
+    view: &View<'_>,
+    request: &ListSecurityEntries,
+    ids: impl Iterator<Item = SecurityEntryId>,
+) -> SecurityPage {
+    let filter = &request.filter;
+    let matches = |SecurityEntry { action, .. }: &SecurityEntry| {
+        filter.kind.is_none_or(|kind| action.kind == kind)
+            && filter.user.is_none_or(|user| action.user == Some(user))
+            && (filter.actor.is_none() || action.actor == filter.actor)
+    };
+    let (mut entries, mut last) = (Vec::new(), None);
+    for (scanned, id) in ids.enumerate() {
+        let entry = view.get(&SECURITY_ENTRIES, &id).filter(matches);
+        let is_full = entry.is_some() && entries.len() == usize::from(request.limit);
+        if is_full || scanned == limits::ROWS_SCANNED_MAX {
+            return SecurityPage { entries, next: last };
+        }
+        entries.extend(entry);
+        last = Some(id);
+    }
+    SecurityPage { entries, next: None }
+}
+
+fn remove(turn: &mut Turn<'_, Events>, entry: &SecurityEntry) {
+    let (id, kind) = (entry.id, entry.action.kind as u8);
+    turn.remove(&SECURITY_ENTRIES, &id);
+    turn.remove(&ENTRIES_BY_KIND, &(kind, id));
+    match turn.get(&ENTRY_COUNTS, &kind) {
+        Some(count @ 2..) => turn.put(&ENTRY_COUNTS, &kind, &(count - 1)),
+        Some(_) | None => turn.remove(&ENTRY_COUNTS, &kind),
+    }
+    for party in parties(&entry.action) {
+        turn.remove(&ENTRIES_BY_PARTY, &(party, id));
+    }
+    if let Some(key) = failure_key(&entry.action)
+        && turn.get(&LATEST_FAILURES, &key) == Some(id)
+    {
+        turn.remove(&LATEST_FAILURES, &key);
+    }
+}
+
+/// The key in [`LATEST_FAILURES`], if the action is a failure.
+fn failure_key(action: &RecordSecurityEntry) -> Option<(u8, UserId)> {
+    let is_failure = matches!(action.kind, SecurityKind::SignInFailed | SecurityKind::SecondFactorFailed);
+    is_failure.then(|| (action.kind as u8, action.user.unwrap_or(UserId(0))))
+}
+
+/// The keys in [`ENTRIES_BY_PARTY`].
+fn parties(action: &RecordSecurityEntry) -> impl Iterator<Item = u128> {
+    let user = action.user.map(|user| party_key(&user.to_string()));
+    action.actor.as_deref().map(party_key).into_iter().chain(user)
+}
+
+fn party_key(id: &str) -> u128 {
+    codec::hash128(&[b"party", id.as_bytes()])
+}
+
+#[cfg(test)]
+mod tests {
+    use contracts::events::SecurityFilter;
+    use contracts::scope;
+    use group::testing::Bench;
+    use protocol::Principal;
+
+    use super::*;
+
+    const ANN: UserId = UserId(1);
+
+    fn by_user(bench: &Bench<Events>, kind: SecurityKind, user: UserId) {
+        let entry = RecordSecurityEntry::by_user(kind, user, bench.now());
+        bench.call(&Principal::service("users"), entry).unwrap();
+    }
+
+    fn fail(bench: &Bench<Events>, user: Option<UserId>) {
+        let entry =
+            RecordSecurityEntry::new(SecurityKind::SignInFailed, &Principal::anonymous(), bench.now());
+        bench.call(&Principal::service("users"), entry.about(user)).unwrap();
+    }
+
+    /// Kind, account and count of all entries, read in pages of two.
+    fn read(bench: &Bench<Events>, filter: &SecurityFilter) -> Vec<(SecurityKind, Option<UserId>, u32)> {
+        assert_eq!(bench.violations(), Vec::<String>::new());
+        let reader = Principal { scopes: vec![scope::CLUSTER_MANAGE.to_owned()], ..Principal::default() };
+        let (mut found, mut before) = (Vec::new(), None);
+        loop {
+            let page = bench
+                .call(&reader, ListSecurityEntries { before, limit: 2, filter: filter.clone() })
+                .unwrap();
+            found
+                .extend(page.entries.iter().map(|entry| (entry.action.kind, entry.action.user, entry.count)));
+            before = page.next;
+            if before.is_none() {
+                return found;
+            }
+        }
+    }
+
+    #[test]
+    fn security_entries_are_listed_newest_first_and_filtered() {
+        use SecurityKind::{PasskeyAdded, SignInFailed, SignedIn};
+        let (bench, bob) = (Bench::new(Events), UserId(2));
+        fail(&bench, Some(ANN));
+        by_user(&bench, SignedIn, ANN);
+        by_user(&bench, SignedIn, bob);
+        by_user(&bench, PasskeyAdded, ANN);
+        let all = [(PasskeyAdded, ANN), (SignedIn, bob), (SignedIn, ANN), (SignInFailed, ANN)];
+        let table: [(_, _, _, &[usize]); 6] = [
+            (None, None, None, &[0, 1, 2, 3]),
+            (Some(SignedIn), None, None, &[1, 2]),
+            (None, Some(ANN), None, &[0, 2]),
+            (None, None, Some(ANN), &[0, 2, 3]),
+            (Some(SignedIn), Some(ANN), None, &[2]),
+            (None, Some(bob), Some(ANN), &[]),
+        ];
+        for (kind, actor, user, expected) in table {
+            let filter = SecurityFilter { kind, actor: actor.map(|actor| actor.to_string()), user };
+            let expected: Vec<_> = expected.iter().map(|at| (all[*at].0, Some(all[*at].1), 1)).collect();
+            assert_eq!(read(&bench, &filter), expected, "{filter:?}");
+        }
+    }
+
+    #[test]
+    fn a_flood_of_failed_sign_ins_is_bounded_and_displaces_no_other_kind() {
+        let (bench, all) = (Bench::new(Events), SecurityFilter::default());
+        by_user(&bench, SecurityKind::PasswordChanged, ANN);
+        let changed = (SecurityKind::PasswordChanged, Some(ANN), 1);
+        for _ in 0..50 {
+            fail(&bench, Some(ANN));
+            fail(&bench, None);
+        }
+        bench.advance_secs(limits::SHARED_FAILURE_SECS);
+        fail(&bench, Some(ANN));
+        let failed = |user, count| (SecurityKind::SignInFailed, user, count);
+        assert_eq!(
+            read(&bench, &all),
+            [failed(Some(ANN), 1), failed(None, 50), failed(Some(ANN), 50), changed]
+        );
+
+        (100..150).for_each(|user| fail(&bench, Some(UserId(user))));
+        let found = read(&bench, &all);
+        assert_eq!(found.len(), limits::SECURITY_ENTRIES_MAX as usize + 1);
+        assert_eq!((found[0], found.last()), (failed(Some(UserId(149)), 1), Some(&changed)));
+    }
+
+    #[test]
+    fn security_entries_are_removed_after_a_year() {
+        let (bench, all) = (Bench::new(Events), SecurityFilter::default());
+        // Twice, because the timer stops while the log is empty.
+        for _ in 0..2 {
+            fail(&bench, Some(ANN));
+            bench.advance_secs(limits::SECURITY_ENTRY_SECS - 1);
+            by_user(&bench, SecurityKind::SignedIn, ANN);
+            assert_eq!(read(&bench, &all).len(), 2);
+            bench.advance_secs(1);
+            assert_eq!(read(&bench, &all), [(SecurityKind::SignedIn, Some(ANN), 1)]);
+            bench.advance_secs(limits::SECURITY_ENTRY_SECS);
+            assert_eq!(read(&bench, &all), []);
+        }
+    }
+}

@@ -1,0 +1,171 @@
+//! The security log: who did what, and when. Entries hold ids only, so that an erasure never has to change one.
+
+use domain::{HotelId, PaymentId, RefundId, SecurityEntryId, UserId};
+use protocol::{Access, Principal, Request, Route, Timestamp, codec};
+use serde::{Deserialize, Serialize};
+
+use crate::{HotelRole, scope};
+
+macro_rules! kinds {
+    ($($(#[$doc:meta])* $name:ident = $text:literal,)+) => {
+        /// The kind of an entry. Stored by position: kinds are only appended.
+        #[derive(Debug, Clone, Copy, PartialEq, Eq, Serialize, Deserialize)]
+        pub enum SecurityKind {
+            $($(#[$doc])* $name,)+
+        }
+
+        impl SecurityKind {
+            /// All kinds.
+            pub const ALL: &[Self] = &[$(Self::$name),+];
+
+            /// The name in the REST API.
+            pub const fn as_str(self) -> &'static str {
+                match self {
+                    $(Self::$name => $text,)+
+                }
+            }
+        }
+    };
+}
+
+kinds! {
+    /// A session began, on the website or in an app.
+    SignedIn = "sign_in.succeeded",
+    /// A wrong password or passkey, or an address without an account.
+    SignInFailed = "sign_in.failed",
+    /// The password was right, and the code was wrong.
+    SecondFactorFailed = "second_factor.failed",
+    SecondFactorAdded = "second_factor.added",
+    SecondFactorRemoved = "second_factor.removed",
+    RecoveryCodeUsed = "recovery_code.used",
+    PasskeyAdded = "passkey.added",
+    PasskeyRemoved = "passkey.removed",
+    PasswordChanged = "password.changed",
+    /// With the link in a mail.
+    PasswordReset = "password.reset",
+    EmailChangeRequested = "email.change_requested",
+    EmailChanged = "email.changed",
+    AccountClosed = "account.closed",
+    RoleGranted = "role.granted",
+    RoleRevoked = "role.revoked",
+    InvitationCreated = "invitation.created",
+    InvitationRevoked = "invitation.revoked",
+    /// A user gave an app or a device access.
+    ConsentGranted = "consent.granted",
+    ConsentWithdrawn = "consent.withdrawn",
+    ClientCreated = "client.created",
+    ClientUpdated = "client.updated",
+    ClientSecretRotated = "client.secret_rotated",
+    ClientRevoked = "client.revoked",
+    BackupCreated = "backup.created",
+    BackupDownloaded = "backup.downloaded",
+    PersonalDataExported = "personal_data.exported",
+    PersonalDataErased = "personal_data.erased",
+    RefundCreated = "refund.created",
+}
+
+/// The role in an entry about a role or an invitation.
+#[derive(Debug, Clone, Copy, PartialEq, Eq, Serialize, Deserialize)]
+pub enum LoggedRole {
+    Administrator,
+    /// Staff of all hotels.
+    AllHotels,
+    /// At the hotel of the entry.
+    Staff(HotelRole),
+}
+
+/// Appends an entry to the security log. Services emit it from the turn that makes the change.
+#[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize, Request)]
+#[request(
+    reply = (),
+    route = Route::SINGLE,
+    access = Access::services(&["auth", "cluster", "payments", "users"]),
+)]
+pub struct RecordSecurityEntry {
+    pub kind: SecurityKind,
+    /// By the clock of the sender.
+    pub at: Timestamp,
+    /// The id of a user or an OAuth client, or `svc:NAME`. `None` if nobody has signed in.
+    pub actor: Option<String>,
+    /// The account that it concerns.
+    pub user: Option<UserId>,
+    /// The OAuth client that it concerns.
+    pub client_id: Option<String>,
+    pub hotel: Option<HotelId>,
+    pub role: Option<LoggedRole>,
+    pub refund: Option<(PaymentId, RefundId)>,
+    /// The id of a backup that a node keeps.
+    pub backup: Option<String>,
+}
+
+impl RecordSecurityEntry {
+    /// An action of `caller`, or of the person for whom it acts.
+    pub fn new(kind: SecurityKind, caller: &Principal, at: Timestamp) -> Self {
+        let actor = (!caller.is_anonymous()).then(|| caller.effective_subject().to_owned());
+        Self {
+            kind,
+            at,
+            actor,
+            user: None,
+            client_id: None,
+            hotel: None,
+            role: None,
+            refund: None,
+            backup: None,
+        }
+    }
+
+    /// An action of a user on their own account. The caller is then a service that has verified a password, a session or a link.
+    pub fn by_user(kind: SecurityKind, user: UserId, at: Timestamp) -> Self {
+        Self { actor: Some(user.to_string()), ..Self::new(kind, &Principal::anonymous(), at) }
+            .about(Some(user))
+    }
+
+    /// Names the account that it concerns.
+    #[must_use]
+    pub fn about(self, user: Option<UserId>) -> Self {
+        Self { user, ..self }
+    }
+
+    /// Its key in an outbox, which keeps the entries about one account, client or hotel in order.
+    pub fn key(&self) -> u128 {
+        let client = || self.client_id.as_ref().map(|id| codec::hash128(&[id.as_bytes()]));
+        self.user.map(|user| user.0).or_else(client).or(self.hotel.map(|hotel| hotel.0)).unwrap_or_default()
+    }
+}
+
+/// An entry of the log.
+#[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
+pub struct SecurityEntry {
+    pub id: SecurityEntryId,
+    pub action: RecordSecurityEntry,
+    /// Failures of one account that follow each other closely share an entry. 1 for all other kinds.
+    pub count: u32,
+}
+
+/// Lists entries, newest first.
+#[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize, Request)]
+#[request(reply = SecurityPage, route = Route::SINGLE, access = Access::scopes(&[scope::CLUSTER_MANAGE]))]
+pub struct ListSecurityEntries {
+    /// Only entries before this one; `None`: from the newest.
+    pub before: Option<SecurityEntryId>,
+    /// The most entries.
+    pub limit: u16,
+    pub filter: SecurityFilter,
+}
+
+/// An entry passes if it has all values that are given.
+#[derive(Debug, Clone, PartialEq, Eq, Default, Serialize, Deserialize)]
+pub struct SecurityFilter {
+    pub kind: Option<SecurityKind>,
+    pub actor: Option<String>,
+    pub user: Option<UserId>,
+}
+
+/// The reply to [`ListSecurityEntries`].
+#[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
+pub struct SecurityPage {
+    pub entries: Vec<SecurityEntry>,
+    /// The `before` of the next page, if there is one.
+    pub next: Option<SecurityEntryId>,
+}

@@ -1,0 +1,48 @@
+// The security log. Its entries have ids only, so the addresses of accounts are looked up for display.
+
+const securityKinds = {
+  "sign_in.succeeded": "Sign-in", "sign_in.failed": "Failed sign-in", "second_factor.failed": "Wrong code",
+  "second_factor.added": "Authenticator app added", "second_factor.removed": "Authenticator app removed", "recovery_code.used": "Recovery code used",
+  "passkey.added": "Passkey added", "passkey.removed": "Passkey removed", "password.changed": "Password changed",
+  "password.reset": "Password reset", "email.change_requested": "Email change requested", "email.changed": "Email changed",
+  "account.closed": "Account closed", "role.granted": "Role granted", "role.revoked": "Role revoked",
+  "invitation.created": "Invitation created", "invitation.revoked": "Invitation revoked", "consent.granted": "App access granted",
+  "consent.withdrawn": "App access withdrawn", "client.created": "Client created", "client.updated": "Client updated",
+  "client.secret_rotated": "Client secret rotated", "client.revoked": "Client revoked", "backup.created": "Backup created",
+  "backup.downloaded": "Backup downloaded", "personal_data.exported": "Personal data exported", "personal_data.erased": "Personal data erased",
+  "refund.created": "Refund",
+};
+
+/** The email address of each account that was shown, as a promise. A closed account has none. */
+const addressesOfAccounts = new Map();
+
+/** The id of a user, client or service, and above it the address of a user. */
+function party(id) {
+  if (!id) return "";
+  const place = h("div", {}, h("small", { className: "code" }, id));
+  if (!id.startsWith("usr_")) return place;
+  if (!addressesOfAccounts.has(id)) addressesOfAccounts.set(id, call("GET", `users/${id}`).then((user) => user.email, () => null));
+  addressesOfAccounts.get(id).then((email) => email && place.prepend(h("div", {}, h("bdi", {}, email))));
+  return place;
+}
+
+function securityEntry(entry) {
+  const { kind, occurrences, role } = entry;
+  const name = securityKinds[kind] ?? kind;
+  const ids = [entry.client_id, entry.hotel_id, entry.payment_id, entry.refund_id, entry.backup_id].filter(Boolean);
+  return [time(entry.created_at), party(entry.actor),
+    [kind.endsWith(".failed") ? pill(name, "bad") : h("b", {}, name), occurrences > 1 ? h("small", {}, count(occurrences, "attempt")) : ""],
+    kind === "sign_in.failed" && !entry.user_id ? "Unknown address" : party(entry.user_id),
+    [role ? h("div", {}, words(role)) : "", ...ids.map((id) => h("small", { className: "code" }, id))]];
+}
+
+function securityLog() {
+  const field = (label, input) => h("div", { className: "field" }, h("label", { htmlFor: input.id }, label), input);
+  const kinds = Object.entries(securityKinds).map(([value, name]) => h("option", { value }, name));
+  const filter = h("form", { className: "log-filter", role: "search", ariaLabel: "Filter the security log" },
+    field("Action", h("select", { id: "security-kind", name: "kind" }, h("option", { value: "" }, "All actions"), kinds)),
+    field("Actor id", h("input", { id: "security-actor", name: "actor", maxLength: 68, placeholder: "usr_… or cli_…" })),
+    field("Account id", h("input", { id: "security-user", name: "user_id", pattern: "\\s*usr_[0-9a-z]{26}\\s*", title: "usr_ and 26 characters", placeholder: "usr_…" })),
+    h("button", { className: "button compact second" }, "Filter"));
+  return list("Security log", "security-log", ["When", "Actor", "Action", "Account", "Details"], securityEntry, "The security log is empty.", filter);
+}

@@ -1,0 +1,32 @@
+//! `GET /v1/users/{user_id}`.
+
+use contracts::users::GetAccount;
+use edge::{ApiError, Json, SignedIn};
+use group::Client;
+use poem_openapi::OpenApi;
+use poem_openapi::param::Path;
+
+use super::{Tag, User, failed};
+
+/// The operation.
+pub struct LookupApi {
+    pub(super) client: Client,
+}
+
+#[OpenApi(prefix_path = "/v1", tag = "Tag::Users")]
+impl LookupApi {
+    /// Get an account
+    ///
+    /// For operators, who find its id in the security log. A closed account is not found.
+    #[oai(path = "/users/:user_id", method = "get", operation_id = "getUser")]
+    async fn get(
+        &self,
+        #[oai(scope = "api_types::scope::CLUSTER_READ")] caller: SignedIn,
+        /// The account's id
+        user_id: Path<String>,
+    ) -> Result<Json<User>, ApiError> {
+        let user = user_id.0.parse().map_err(|_| ApiError::not_found("There is no account with this id."))?;
+        let account = self.client.call(&caller.call(), GetAccount { user }).await.map_err(failed)?;
+        Ok(Json(User::from(account)))
+    }
+}
