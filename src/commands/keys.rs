@@ -1,4 +1,4 @@
-//! `auberge keys list|rotate|withdraw`.
+//! `auberge keys list|rotate|withdraw|cluster`.
 
 use clap::Subcommand;
 use reqwest::Method;
@@ -6,7 +6,7 @@ use serde::{Deserialize, Serialize};
 use serde_json::{Value, json};
 
 use crate::commands::cluster::moves::segment;
-use crate::commands::output;
+use crate::commands::{cluster_key, output};
 use admin_client::Target;
 
 /// Commands for the keys that sign access tokens and ID tokens.
@@ -38,6 +38,9 @@ pub enum Arguments {
         #[command(flatten)]
         target: Target,
     },
+    /// Rotate the cluster key, which protects links, sessions, stored secrets and backups.
+    #[command(subcommand)]
+    Cluster(cluster_key::Arguments),
 }
 
 #[derive(Serialize, Deserialize)]
@@ -65,6 +68,7 @@ pub async fn run(arguments: Arguments) -> anyhow::Result<()> {
         Arguments::Rotate { json, target } => {
             show(&target.sign_in().await?.post("/v1/keys", &json!({})).await?, json)
         }
+        Arguments::Cluster(arguments) => cluster_key::run(arguments),
         Arguments::Withdraw { key, target } => {
             let server = target.sign_in().await?;
             let path = format!("/v1/keys/{}", segment(&key)?);

@@ -8,6 +8,7 @@ mod cert;
 mod check;
 mod client;
 mod cluster;
+mod cluster_key;
 mod config;
 mod health;
 mod import;
@@ -47,7 +48,7 @@ pub enum Command {
     /// Manage OAuth clients for partners and SDKs.
     #[command(subcommand)]
     Client(client::Arguments),
-    /// Manage the keys that sign access tokens.
+    /// Manage the keys that sign access tokens, and the cluster key.
     #[command(subcommand)]
     Keys(keys::Arguments),
     /// Recover administrator access. Run this on a node's machine.

@@ -3,7 +3,7 @@
 //! ```text
 //! DATA/lock            held by the process that uses the directory
 //! DATA/pid             the id of that process, while it runs
-//! DATA/cluster.key     the secret that all other keys are derived from (0600); in no backup
+//! DATA/cluster.key     the secrets that all other keys are derived from (0600); in no backup
 //! DATA/node.json       the metadata ([`NodeMetadata`])
 //! DATA/admin.json      the administrator's client (0600)
 //! DATA/operators       hashes of the secrets of clients that may operate the cluster, sealed (0600); in no backup
@@ -67,7 +67,7 @@ pub struct NodeMetadata {
     /// Whether the stores were restored from an archive and have not been started yet. There is no log then.
     #[serde(default)]
     pub restored: bool,
-    /// The fingerprint of the cluster key that the stores were written with.
+    /// The fingerprint of the newest secret of the cluster key that the stores may have been written with.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub key_fingerprint: Option<String>,
     /// The node's place in its cluster; `None` for a single node.
@@ -161,7 +161,8 @@ impl DataDir {
 
     fn create(path: &Path, key: ClusterKey, metadata: NodeMetadata, lock: DirLock) -> anyhow::Result<Self> {
         metadata.check_key(&key).with_context(|| format!("the cluster key of {}", path.display()))?;
-        let metadata = NodeMetadata { key_fingerprint: Some(key.fingerprint()), ..metadata };
+        let key_fingerprint = key.fingerprints().pop().map(|(fingerprint, _)| fingerprint);
+        let metadata = NodeMetadata { key_fingerprint, ..metadata };
         let dir = Self { path: path.to_owned(), key, metadata: Mutex::new(metadata), _lock: lock };
         dir.update_metadata(|_| ())?;
         write_private(&path.join("pid"), format!("{}\n", std::process::id()).as_bytes())?;
@@ -228,11 +229,13 @@ impl NodeMetadata {
     /// When they were written with another one.
     pub fn check_key(&self, key: &ClusterKey) -> anyhow::Result<()> {
         match &self.key_fingerprint {
-            Some(expected) if *expected != key.fingerprint() => bail!(
-                "this is not the cluster key that the data was written with (its fingerprint is {}, not {expected}): put the \
-                 right `cluster.key` back",
-                key.fingerprint()
-            ),
+            Some(expected) if !key.fingerprints().iter().any(|(fingerprint, _)| fingerprint == expected) => {
+                bail!(
+                    "this is not the cluster key that the data was written with (its fingerprint is {}, not {expected}): put the \
+                 right `cluster.key` back, as it was after the last rotation",
+                    key.fingerprint()
+                )
+            }
             Some(_) | None => Ok(()),
         }
     }

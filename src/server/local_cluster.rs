@@ -100,7 +100,7 @@ impl LocalCluster {
             bail!("{} belongs to the cluster {}, not to {cluster}", self.dir.display(), authority.cluster());
         }
         let key = home.join("cluster.key");
-        ClusterKey::load_or_create(&key).context("the cluster key")?;
+        let cluster_key = ClusterKey::load_or_create(&key).context("the cluster key")?;
         let soon = protocol::Timestamp::wall_clock().seconds() + RENEW_SECS;
         for node in &self.nodes {
             let certificate = node.certificates.join("node.pem");
@@ -109,8 +109,12 @@ impl LocalCluster {
             } else if read_certificate(&certificate)?.expires_at_secs < soon {
                 authority.renew(&home, &node.name, &[])?;
             }
-            if !node.certificates.join("cluster.key").exists() {
-                copy_private(&key, &node.certificates.join("cluster.key"))?;
+            let copy = node.certificates.join("cluster.key");
+            if copy.exists() {
+                // It may have been rotated.
+                cluster_key.replace(&copy)?;
+            } else {
+                copy_private(&key, &copy)?;
             }
         }
         Ok(())

@@ -123,6 +123,7 @@ mod purpose {
     pub const OFFERS: &str = "offers";
     pub const BOOKING_LINKS: &str = "booking-link";
     pub const ACCOUNT_LINKS: &str = "account-link";
+    pub const ACCOUNT_LINK_SIGNATURES: &str = "account-link-signature";
     pub const SESSIONS: &str = "ui-session";
     pub const FORMS: &str = "ui-forms";
     pub const ADDRESSES: &str = "client-address";
@@ -155,8 +156,8 @@ pub fn register_all(
 ) -> anyhow::Result<()> {
     let ServiceDependencies { apis, mailer, from, brand_name, reconcile_every, review_invitations } =
         dependencies;
-    let booking_links = apis.key.mac(purpose::BOOKING_LINKS);
-    let account_links = apis.key.mac(purpose::ACCOUNT_LINKS);
+    let booking_links = apis.key.booking_link_mac(purpose::BOOKING_LINKS);
+    let account_links = apis.key.fixed_mac(purpose::ACCOUNT_LINKS);
 
     #[cfg(feature = "auth")]
     {
@@ -188,6 +189,7 @@ pub fn register_all(
         let effects = Arc::new(users::UserEffects::new(
             mailer.clone(),
             account_links.clone(),
+            apis.key.mac(purpose::ACCOUNT_LINK_SIGNATURES),
             from.clone(),
             brand_name.clone(),
             apis.public_url.clone(),
@@ -205,7 +207,7 @@ pub fn register_all(
     #[cfg(feature = "payments")]
     {
         let bank = payments::Bank::new(apis.bank.clone()).map_err(anyhow::Error::msg).context("the bank")?;
-        let bank = bank.of_installation(&apis.key.mac(purpose::INSTALLATION).tag(&[]));
+        let bank = bank.of_installation(&apis.key.fixed_mac(purpose::INSTALLATION).tag(&[]));
         let receipts = payments::Mails::new(mailer.clone(), from.clone(), apis.booking_url());
         let effects = payments::PaymentEffects::new(bank, receipts).reconcile_every(*reconcile_every);
         registry.register(|| payments::Payments, Arc::new(effects));
@@ -281,7 +283,8 @@ pub fn site(
         credentials: Arc::clone(credentials),
         sessions: apis.key.seal(purpose::SESSIONS),
         offers: apis.key.seal(purpose::OFFERS),
-        links: apis.key.mac(purpose::BOOKING_LINKS),
+        links: apis.key.booking_link_mac(purpose::BOOKING_LINKS),
+        account_links: apis.key.mac(purpose::ACCOUNT_LINK_SIGNATURES),
         forms: apis.key.mac(purpose::FORMS),
         addresses: apis.key.mac(purpose::ADDRESSES),
         public_url: apis.public_url.clone(),
@@ -365,7 +368,14 @@ pub fn mount_apis(
         .service(
             "users",
             "Auberge users",
-            users::Api::new(client(), credentials(), cursors(), limits.clone()).with_staff(),
+            users::Api::new(
+                client(),
+                credentials(),
+                cursors(),
+                limits.clone(),
+                apis.key.mac(purpose::ACCOUNT_LINK_SIGNATURES),
+            )
+            .with_staff(),
         )
         .problems(users::PROBLEMS);
     #[cfg(feature = "search")]
@@ -462,7 +472,7 @@ impl ApiDependencies {
     pub fn booking_links(&self) -> BookingLinks {
         BookingLinks {
             public_url: self.public_url.clone(),
-            key: self.key.mac(purpose::BOOKING_LINKS),
+            key: self.key.booking_link_mac(purpose::BOOKING_LINKS),
             sandbox: self.is_test_mode(),
         }
     }
@@ -482,7 +492,7 @@ impl ApiDependencies {
 
     #[cfg(feature = "events")]
     fn webhook_keys(&self) -> events::Keys {
-        events::Keys::new(self.key.mac(purpose::WEBHOOK_SECRETS))
+        events::Keys::new(self.key.clone(), purpose::WEBHOOK_SECRETS)
     }
 
     #[cfg(feature = "events")]

@@ -14,6 +14,7 @@ mod disk;
 mod events;
 mod history;
 mod isolated_service;
+mod key_rotation;
 mod linearizability;
 mod load;
 mod login;

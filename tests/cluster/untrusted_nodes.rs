@@ -68,7 +68,7 @@ async fn untrusted_nodes_are_rejected() {
 
     // The right certificate, and the key of another cluster: the node says so, and serves nothing.
     copy(&kept, &own);
-    std::fs::write(own.join("cluster.key"), [7; 32]).unwrap();
+    std::fs::write(own.join("cluster.key"), format!("current {}\n", "A".repeat(43))).unwrap();
     let _ = std::fs::remove_dir_all(&data);
     let found = cluster.auberge(&["config", "check", &config.to_string_lossy()]);
     assert!(found.code == Some(1) && found.out.contains("a different cluster key from n1"), "{found:?}");

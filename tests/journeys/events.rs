@@ -124,7 +124,7 @@ async fn a_stream_continues_after_the_last_event_that_the_client_got() {
 }
 
 /// Whether the signature of a request is valid under a secret, by the rules of Stripe.
-fn is_signed(received: &Received, secret: &Value) -> bool {
+pub fn is_signed(received: &Received, secret: &Value) -> bool {
     let (secret, header) = (WebhookSecret::new(text(secret)), &received.headers["auberge-signature"]);
     Signature::check(&secret, header, &received.body, Timestamp::wall_clock()) == Signature::Good
 }

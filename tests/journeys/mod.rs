@@ -6,6 +6,7 @@ mod assistants;
 mod cards;
 mod changes;
 mod clock;
+mod cluster_key;
 mod connections;
 mod documentation;
 mod events;

@@ -94,9 +94,7 @@ async fn a_store_is_not_opened_without_its_cluster_key() {
     assert!(!key.exists(), "no new key may be created beside existing data");
 
     std::fs::copy(&kept, &key).unwrap();
-    let mut bytes = std::fs::read(&key).unwrap();
-    bytes[0] ^= 1;
-    std::fs::write(&key, bytes).unwrap();
+    std::fs::write(&key, format!("current {}\n", "A".repeat(43))).unwrap();
     let why = server.try_start().await.unwrap_err();
     assert!(why.contains("not the cluster key that the data was written with"), "{why}");
     let empty = server.path().join("empty.toml");

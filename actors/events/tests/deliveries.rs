@@ -17,7 +17,9 @@ use protocol::Principal;
 fn create(bench: &Bench<Events>, types: &[EventType]) -> Endpoint {
     let filter = Filter { types: types.to_vec(), hotel: None };
     let (url, email) = ("https://partner.example/hooks".to_owned(), "ops@partner.example".to_owned());
-    *bench.call(&partner(), CreateEndpoint { url, email, description: None, filter }).unwrap()
+    *bench
+        .call(&partner(), CreateEndpoint { url, email, description: None, filter, key_generation: 0 })
+        .unwrap()
 }
 
 /// All events of the feed.
@@ -68,6 +70,7 @@ fn only_oauth_clients_have_endpoints_and_each_sees_its_own() {
         email: "a@b.example".to_owned(),
         description: None,
         filter: Filter::default(),
+        key_generation: 0,
     };
     let guest = Principal { client_id: "ui".into(), ..client("usr_1", &[scope::RESERVATIONS_READ], &[]) };
     assert_eq!(bench.call(&guest, request()), Err(Refusal::NotAClient));
@@ -82,7 +85,7 @@ fn only_oauth_clients_have_endpoints_and_each_sees_its_own() {
     let id = endpoint.id;
     let unknown = Err(Refusal::NoSuchEndpoint);
     assert_eq!(bench.call(&other, GetEndpoint { endpoint: id }), unknown);
-    assert_eq!(bench.call(&other, RotateSecret { endpoint: id }), unknown);
+    assert_eq!(bench.call(&other, RotateSecret { endpoint: id, key_generation: 1 }), unknown);
     assert_eq!(
         bench.call(&other, DeleteEndpoint { endpoint: id, expect: None }),
         Err(Refusal::NoSuchEndpoint)
@@ -93,7 +96,8 @@ fn only_oauth_clients_have_endpoints_and_each_sees_its_own() {
     let rest = bench.call(&partner(), ListEndpoints { after: Some(own[2].id), limit: 2 }).unwrap();
     assert_eq!(rest, own[3..5]);
 
-    let rotated = bench.call(&partner(), RotateSecret { endpoint: id }).unwrap();
+    let rotated = bench.call(&partner(), RotateSecret { endpoint: id, key_generation: 1 }).unwrap();
+    assert_eq!((rotated.key_generation, rotated.previous_key_generation), (1, 0));
     assert_eq!((rotated.key, rotated.version), (2, 2));
     assert_eq!(rotated.previous_key_until, Some(bench.now().plus_secs(limits::PREVIOUS_KEY_SECS)));
     let stale = DeleteEndpoint { endpoint: id, expect: Some(1) };

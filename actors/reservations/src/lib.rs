@@ -53,7 +53,7 @@ pub struct Reservations {
 }
 
 impl Reservations {
-    /// Takes the key of the secret links in guests' mails: `cluster_key.mac("booking-link")`. Only queries use it, so that
+    /// Takes the key of the secret links in guests' mails: `cluster_key.booking_link_mac("booking-link")`. Only queries use it, so that
     /// turns are the same on each replica.
     pub fn new(links: MacKey) -> Self {
         Self { links }

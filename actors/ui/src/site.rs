@@ -30,9 +30,11 @@ pub struct Dependencies {
     pub sessions: token::Seal,
     /// Seals offers, the same as the REST API of reservations: `cluster_key.seal("offers")`.
     pub offers: token::Seal,
-    /// Tags the secret links of bookings, as in the mails: `cluster_key.mac("booking-link")`.
+    /// Tags the secret links of bookings, as in the mails: `cluster_key.booking_link_mac("booking-link")`.
     pub links: token::MacKey,
-    /// Derives the key of form tokens: `cluster_key.mac("ui-forms")`.
+    /// Verifies the links in mails about accounts. See [`visitor::mail_link`].
+    pub account_links: token::MacKey,
+    /// Tags form tokens: `cluster_key.mac("ui-forms")`.
     pub forms: token::MacKey,
     /// Hashes the addresses of visitors, as the REST API of reservations does: `cluster_key.mac("client-address")`.
     pub addresses: token::MacKey,
@@ -128,7 +130,7 @@ impl Site {
             Ok(renderer.with_messages(messages(), language.into()))
         };
         let renderers = Language::ALL.into_iter().map(renderer).collect::<Result<_, RenderError>>()?;
-        let csrf = Csrf::new(dependencies.forms.tag(&["form tokens"]).as_bytes());
+        let csrf = Csrf::new(dependencies.forms.clone());
         Ok(Self { dependencies, csrf, renderers, tokens: Cache::new(TOKENS_MAX), assets })
     }
 

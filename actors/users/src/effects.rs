@@ -28,6 +28,8 @@ pub struct UserEffects {
     mailer: Mailer,
     templates: MailTemplates,
     links: MacKey,
+    /// See [`visitor::mail_link`].
+    signatures: MacKey,
     from: Address,
     brand: String,
     public_url: String,
@@ -41,26 +43,39 @@ impl UserEffects {
     pub fn new(
         mailer: Mailer,
         links: MacKey,
+        signatures: MacKey,
         from: Address,
         brand: String,
         public_url: String,
     ) -> Result<Self, render::RenderError> {
-        Ok(Self { mailer, templates: MailTemplates::new(TEMPLATES)?, links, from, brand, public_url })
+        Ok(Self {
+            mailer,
+            templates: MailTemplates::new(TEMPLATES)?,
+            links,
+            signatures,
+            from,
+            brand,
+            public_url,
+        })
     }
 
     fn verification_link(&self, user: UserId, email: &str, until: Timestamp) -> String {
         let tag = tag(&self.links, &verification_parts(user, until, email));
-        format!("{}/verify-email?token={}", self.public_url, MailLink::token(user, until, &tag))
+        format!("{}/verify-email?token={}", self.public_url, self.token(user, until, &tag))
     }
 
     fn reset_link(&self, user: UserId, until: Timestamp, epoch: u32) -> String {
         let tag = tag(&self.links, &reset_parts(user, until, epoch));
-        format!("{}/reset-password?token={}", self.public_url, MailLink::token(user, until, &tag))
+        format!("{}/reset-password?token={}", self.public_url, self.token(user, until, &tag))
     }
 
     fn email_change_link(&self, user: UserId, email: &str, until: Timestamp, epoch: u32) -> String {
         let tag = tag(&self.links, &email_change_parts(user, until, epoch, email));
-        format!("{}/verify-email?token={}", self.public_url, MailLink::token(user, until, &tag))
+        format!("{}/verify-email?token={}", self.public_url, self.token(user, until, &tag))
+    }
+
+    fn token(&self, user: UserId, until: Timestamp, tag: &str) -> String {
+        visitor::mail_link::sign(&self.signatures, &MailLink::token(user, until, tag))
     }
 
     /// Sends a mail with one link. `name` identifies it, so that a mail that is sent again is the same one.

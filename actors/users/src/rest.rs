@@ -60,6 +60,8 @@ pub struct Api {
     hashing: Arc<Semaphore>,
     /// Limits password guesses with a stolen access token, and mails.
     attempts: AttemptLimits,
+    /// See [`visitor::mail_link`].
+    link_signatures: token::MacKey,
 }
 
 impl Api {
@@ -69,10 +71,11 @@ impl Api {
         credentials: Arc<dyn Credentials>,
         cursors: Cursors,
         attempts: AttemptLimits,
+        link_signatures: token::MacKey,
     ) -> Self {
         let cores = std::thread::available_parallelism().map_or(2, std::num::NonZero::get);
         let hashing = Arc::new(Semaphore::new(cores));
-        Self { client, credentials, cursors, hashing, attempts }
+        Self { client, credentials, cursors, hashing, attempts, link_signatures }
     }
 
     /// With the operations on the staff of properties, and on the accounts of others.
@@ -294,8 +297,8 @@ fn invalid(pointer: &str, why: InvalidField) -> ApiError {
     ApiError::invalid(pointer, why.to_string())
 }
 
-fn link(token: &str) -> Result<MailLink, ApiError> {
-    MailLink::of_token(token).ok_or_else(|| problem(Refusal::BadLink).into())
+fn link(signatures: &token::MacKey, token: &str) -> Result<MailLink, ApiError> {
+    visitor::mail_link::open(signatures, token).ok_or_else(|| problem(Refusal::BadLink).into())
 }
 
 #[OpenApi(prefix_path = "/v1", tag = "Tag::Users")]
@@ -332,7 +335,7 @@ impl Api {
         caller: edge::Caller,
         link_token: Json<EmailVerify>,
     ) -> Result<NoContent, ApiError> {
-        let request = VerifyEmail { link: link(&link_token.0.token)? };
+        let request = VerifyEmail { link: link(&self.link_signatures, &link_token.0.token)? };
         self.client.call(&caller.call(), request).await.map_err(failed)?;
         Ok(NoContent)
     }
@@ -363,7 +366,7 @@ impl Api {
         caller: edge::Caller,
         reset: Json<PasswordResetConfirm>,
     ) -> Result<NoContent, ApiError> {
-        let link = link(&reset.0.token)?;
+        let link = link(&self.link_signatures, &reset.0.token)?;
         check_password(&reset.0.password, "").map_err(|why| invalid("/password", why))?;
         let request = ResetPassword { link, password_hash: self.hash(reset.0.password).await? };
         self.client.call(&caller.call(), request).await.map_err(failed)?;
@@ -621,7 +624,8 @@ mod tests {
         let services = TestServices::new();
         services.add(crate::Users::new(token::ClusterKey::random().mac("users")), NoEffects);
         let limits = AttemptLimits::in_memory();
-        let api = Api::new(services.client(), Arc::new(services.clone()), Cursors::random(), limits);
+        let key = token::ClusterKey::random().mac("signatures");
+        let api = Api::new(services.client(), Arc::new(services.clone()), Cursors::random(), limits, key);
         let (email, right) = ("ann@example.org", "correct horse battery");
         let register = Register {
             email: email.into(),

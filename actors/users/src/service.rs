@@ -17,7 +17,7 @@ pub struct Users {
 }
 
 impl Users {
-    /// `links` tags the links in mails.
+    /// `links` tags the links in mails. Turns check these tags, so it must be a key that no rotation changes.
     pub fn new(links: MacKey) -> Self {
         Self { links }
     }

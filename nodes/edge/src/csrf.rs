@@ -6,14 +6,14 @@
 use data_encoding::BASE64URL_NOPAD;
 use poem::Request;
 use poem::http::header;
+use token::MacKey;
 
 const NONCE_BYTES: usize = 16;
-const MAC_BYTES: usize = 16;
 
 /// Creates and verifies form tokens.
 #[derive(Clone)]
 pub struct Csrf {
-    key: [u8; 32],
+    key: MacKey,
 }
 
 impl std::fmt::Debug for Csrf {
@@ -23,33 +23,21 @@ impl std::fmt::Debug for Csrf {
 }
 
 impl Csrf {
-    /// Uses a secret that all edges of the cluster share.
-    pub fn new(secret: &[u8]) -> Self {
-        Self { key: blake3::derive_key("auberge edge csrf v1", secret) }
+    /// Uses a key that all edges of the cluster share.
+    pub fn new(key: MacKey) -> Self {
+        Self { key }
     }
 
     /// A token for a form on a page of `session`, the value of the session's cookie.
     pub fn token(&self, session: &str) -> String {
-        let nonce: [u8; NONCE_BYTES] = rand::random();
-        let mut bytes = nonce.to_vec();
-        bytes.extend(self.mac(&nonce, session));
-        BASE64URL_NOPAD.encode(&bytes)
+        let nonce = BASE64URL_NOPAD.encode(&rand::random::<[u8; NONCE_BYTES]>());
+        format!("{nonce}{}", self.key.tag(&[&nonce, session]))
     }
 
     /// Whether a form's token was created for `session`.
     pub fn verify(&self, session: &str, token: &str) -> bool {
-        let Ok(bytes) = BASE64URL_NOPAD.decode(token.as_bytes()) else { return false };
-        let Some((nonce, mac)) = bytes.split_at_checked(NONCE_BYTES) else { return false };
-        // Hashes are compared, so that the duration of the comparison reveals nothing about the MAC.
-        blake3::hash(mac) == blake3::hash(&self.mac(nonce, session))
-    }
-
-    fn mac(&self, nonce: &[u8], session: &str) -> [u8; MAC_BYTES] {
-        let mut hasher = blake3::Hasher::new_keyed(&self.key);
-        hasher.update(nonce).update(session.as_bytes());
-        let mut mac = [0; MAC_BYTES];
-        mac.copy_from_slice(&hasher.finalize().as_bytes()[..MAC_BYTES]);
-        mac
+        let parts = token.split_at_checked(BASE64URL_NOPAD.encode_len(NONCE_BYTES));
+        parts.is_some_and(|(nonce, tag)| self.key.verify(&[nonce, session], tag))
     }
 }
 
@@ -80,12 +68,12 @@ mod tests {
 
     #[test]
     fn a_token_is_valid_for_its_session_only() {
-        let csrf = Csrf::new(b"secret");
+        let csrf = Csrf::new(token::ClusterKey::random().mac("forms"));
         let token = csrf.token("session");
         assert!(csrf.verify("session", &token));
         assert_ne!(token, csrf.token("session"), "each token is different");
         assert!(!csrf.verify("another", &token));
-        assert!(!Csrf::new(b"other").verify("session", &token));
+        assert!(!Csrf::new(token::ClusterKey::random().mac("forms")).verify("session", &token));
         for forged in ["", "x", &token[1..], &token.replace(|_: char| true, "A")] {
             assert!(!csrf.verify("session", forged), "{forged}");
         }

@@ -1,6 +1,6 @@
 //! The encrypted stream of an archive.
 //!
-//! `auberge backup 1\n`, nonce, then chunks of `length u32 | sealed bytes`; the last has the tag `Finish`. The
+//! `auberge backup 1\n`, the key's fingerprint, nonce, then chunks of `length u32 | sealed bytes`; the last has the tag `Finish`. The
 //! plain text `end\n` follows it, so that a truncated download is detected without the key.
 
 use std::io::{self, Read, Write};
@@ -13,9 +13,16 @@ use token::ClusterKey;
 const MAGIC: &[u8] = b"auberge backup 1\n";
 const END: &[u8] = b"end\n";
 const CHUNK_BYTES: usize = 256 << 10;
+const FINGERPRINT_BYTES: usize = 16;
 
-fn key_of(key: &ClusterKey) -> anyhow::Result<SecretKey> {
-    SecretKey::try_from(key.derive_bytes("backup").as_slice()).context("the backup key")
+fn key_of(key: &ClusterKey, fingerprint: &str) -> anyhow::Result<SecretKey> {
+    let Some(bytes) = key.derive_bytes(fingerprint, "backup") else {
+        bail!(
+            "the archive was made with the key {fingerprint:?}, which is not in this key file: the file is another cluster's key, \
+             or a copy from before a rotation"
+        );
+    };
+    SecretKey::try_from(bytes.as_slice()).context("the backup key")
 }
 
 /// Updates `tail` to the last bytes of a stream, given its next part.
@@ -38,8 +45,10 @@ pub(crate) struct Sealer<'a> {
 
 impl<'a> Sealer<'a> {
     pub fn begin(key: &ClusterKey, to: &'a mut dyn Write) -> anyhow::Result<Self> {
-        let (sealer, nonce) = StreamSealer::new(&key_of(key)?).context("a nonce")?;
+        let fingerprint = key.fingerprint();
+        let (sealer, nonce) = StreamSealer::new(&key_of(key, &fingerprint)?).context("a nonce")?;
         to.write_all(MAGIC)?;
+        to.write_all(fingerprint.as_bytes())?;
         to.write_all(nonce.as_ref())?;
         Ok(Self { to, sealer, chunk: Vec::with_capacity(CHUNK_BYTES) })
     }
@@ -92,17 +101,20 @@ pub struct Opened<R> {
 /// Opens an archive.
 ///
 /// # Errors
-/// When it is not an archive. A key of another cluster is detected at the first read.
+/// When it is not an archive, or `key` lacks the secret that it was made with.
 pub fn open<R: Read>(key: &ClusterKey, mut from: R) -> anyhow::Result<Opened<R>> {
     let mut magic = [0; MAGIC.len()];
     from.read_exact(&mut magic).context("this is not an Auberge archive")?;
     if magic != MAGIC {
         bail!("this is not an Auberge archive");
     }
+    let mut fingerprint = [0; FINGERPRINT_BYTES];
+    from.read_exact(&mut fingerprint).context("the archive ends early")?;
+    let key = key_of(key, &String::from_utf8_lossy(&fingerprint))?;
     let mut nonce = [0; 24];
     from.read_exact(&mut nonce).context("the archive ends early")?;
     let nonce = Nonce::try_from(&nonce[..]).context("the archive's nonce")?;
-    let opener = StreamOpener::new(&key_of(key)?, &nonce).context("the backup key")?;
+    let opener = StreamOpener::new(&key, &nonce).context("the backup key")?;
     Ok(Opened { from, opener, chunk: Vec::new(), at: 0, finished: false })
 }
 
@@ -118,9 +130,7 @@ impl<R: Read> Opened<R> {
         let mut sealed = vec![0; length];
         self.from.read_exact(&mut sealed).map_err(early)?;
         let opened = self.opener.open_chunk(&sealed);
-        let (chunk, tag) = opened.map_err(|_| {
-            io::Error::other("the archive is damaged, or was made with another cluster's key")
-        })?;
+        let (chunk, tag) = opened.map_err(|_| io::Error::other("the archive is damaged"))?;
         self.finished = tag == StreamTag::Finish;
         self.chunk = chunk;
         self.at = 0;
@@ -170,6 +180,9 @@ mod tests {
         assert!(is_complete(&archive[archive.len() - 4..]));
         assert_eq!(read(&key, &archive).unwrap(), text);
         assert!(read(&ClusterKey::random(), &archive).unwrap_err().contains("another cluster's key"));
+        let rotated = key.rotated().unwrap().retired(false).unwrap();
+        assert_eq!(read(&rotated, &archive).unwrap(), text);
+        assert!(read(&key, &sealed(&rotated, b"new")).unwrap_err().contains("before a rotation"));
         for at in [0, 30, 50, 300_000, archive.len() - 20] {
             let mut damaged = archive.clone();
             damaged[at] ^= 1;

@@ -75,10 +75,10 @@ impl Identity {
         })
     }
 
-    /// Copies the cluster key from the certificate's folder to the data directory, if it is missing there.
+    /// Copies the cluster key from the certificate's folder to the data directory, if it is missing there or was rotated.
     ///
     /// # Errors
-    /// When there is no key, or the two keys differ.
+    /// When there is no key, or the copy would lose a secret.
     pub fn place_key(&self, data: &Path) -> anyhow::Result<()> {
         std::fs::create_dir_all(data).with_context(|| format!("making {}", data.display()))?;
         let stored = data.join("cluster.key");
@@ -93,13 +93,14 @@ impl Identity {
         match (source, stored.exists()) {
             (Some(source), false) => copy_private(&source, &stored),
             (Some(source), true) => {
-                let same =
-                    ClusterKey::load(&source)?.fingerprint() == ClusterKey::load(&stored)?.fingerprint();
-                if same {
+                let (given, known) = (ClusterKey::load(&source)?, ClusterKey::load(&stored)?);
+                if given.fingerprints() == known.fingerprints() {
                     Ok(())
+                } else if given.continues(&known) {
+                    Ok(given.replace(&stored)?)
                 } else {
                     bail!(
-                        "{} is not the cluster key of {}: one of them is another cluster's",
+                        "{} is not the cluster key of {}: it is another cluster's, or a copy from before a rotation",
                         source.display(),
                         data.display()
                     )
@@ -197,12 +198,19 @@ mod tests {
             let why = Identity::of(&settings(cluster, configured), name, &data).map(|_| ()).unwrap_err();
             assert!(why.to_string().contains(message), "{why}");
         }
-        // The key is copied from the certificate's folder once. A different key is refused later.
+        // The key is copied from the certificate's folder, and again after a rotation. Any other key is refused.
         let why = found.place_key(&data).unwrap_err().to_string();
         assert!(why.contains("there is no cluster key"), "{why}");
         ClusterKey::load_or_create(&authority.join("n1/cluster.key")).unwrap();
         found.place_key(&data).unwrap();
         found.place_key(&data).unwrap();
+        let source = authority.join("n1/cluster.key");
+        let first = ClusterKey::load(&source).unwrap();
+        first.rotated().unwrap().replace(&source).unwrap();
+        found.place_key(&data).unwrap();
+        assert_eq!(ClusterKey::load(&data.join("cluster.key")).unwrap().generation(), 1);
+        first.replace(&source).unwrap();
+        assert!(found.place_key(&data).unwrap_err().to_string().contains("before a rotation"));
         std::fs::remove_file(authority.join("n1/cluster.key")).unwrap();
         ClusterKey::load_or_create(&authority.join("n1/cluster.key")).unwrap();
         let why = found.place_key(&data).unwrap_err().to_string();

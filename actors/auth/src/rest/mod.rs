@@ -95,9 +95,10 @@ pub fn api(dependencies: Dependencies) -> impl OpenApi + use<> {
         credentials,
         public_url: public_url.trim_end_matches('/').to_owned(),
         sessions,
-        csrf: Csrf::new(cluster.derive_bytes("auth forms").as_slice()),
+        csrf: Csrf::new(cluster.mac("auth forms")),
         requests: cluster.seal("authorization request"),
-        user_codes: cluster.mac("device user code"),
+        // The store finds a code by its tag, so all nodes must compute the same one during a rotation.
+        user_codes: cluster.fixed_mac("device user code"),
         attempts,
         sign_ins,
         pages: pages::Pages::new(),

@@ -16,7 +16,7 @@ pub(super) fn create(turn: &mut T<'_>, request: CreateEndpoint) -> Result<Box<En
     if !is_client(turn.caller()) {
         return Err(Refusal::NotAClient);
     }
-    let CreateEndpoint { url, email, description, filter } = request;
+    let CreateEndpoint { url, email, description, filter, key_generation } = request;
     check(Some(&url), Some(&email), description.as_deref())?;
     if owned(turn, &viewer).len() >= limits::ENDPOINTS_MAX {
         return Err(Refusal::TooManyEndpoints { max: limits::ENDPOINTS_MAX as u32 });
@@ -35,6 +35,8 @@ pub(super) fn create(turn: &mut T<'_>, request: CreateEndpoint) -> Result<Box<En
         previous_key_until: None,
         created_at: now,
         updated_at: now,
+        key_generation,
+        previous_key_generation: key_generation,
     };
     for audience in viewer.audiences() {
         turn.put(&AUDIENCES, &(audience, id), &());
@@ -99,6 +101,8 @@ pub(super) fn rotate_secret(turn: &mut T<'_>, request: &RotateSecret) -> Result<
     let mut row = find_own(turn, request.endpoint)?;
     // No writes above this line, no refusals below it.
     row.endpoint.key += 1;
+    row.endpoint.previous_key_generation = row.endpoint.key_generation;
+    row.endpoint.key_generation = request.key_generation;
     row.endpoint.previous_key_until = Some(turn.now().plus_secs(limits::PREVIOUS_KEY_SECS));
     Ok(save(turn, row))
 }

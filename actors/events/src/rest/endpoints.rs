@@ -53,6 +53,7 @@ impl Api {
                 types: types(new.event_types.unwrap_or_default())?,
                 hotel: new.hotel_id.map(|id| api_types::id_in_body(&id, "/hotel_id")).transpose()?,
             },
+            key_generation: self.keys.generation(),
         };
         let call = caller.call_with(key.0.as_ref(), "createWebhookEndpoint", "me");
         let created = self.shared.call(&call, request).await?;
@@ -165,7 +166,10 @@ impl Api {
     ) -> Result<NoStore<WebhookEndpoint>, ApiError> {
         let endpoint = api_types::id_in_path(&endpoint_id.0)?;
         let call = caller.call_with(key.0.as_ref(), "rotateWebhookEndpointSecret", &endpoint_id.0);
-        let rotated = self.shared.call(&call, RotateSecret { endpoint }).await?;
+        let rotated = self
+            .shared
+            .call(&call, RotateSecret { endpoint, key_generation: self.keys.generation() })
+            .await?;
         Ok(NoStore(self.with_secret(*rotated)))
     }
 
@@ -256,7 +260,7 @@ impl Api {
 
     /// The secret is derived, so a repeated request gets it again.
     fn with_secret(&self, endpoint: Endpoint) -> WebhookEndpoint {
-        let secret = self.keys.secret(endpoint.id, endpoint.key);
+        let secret = self.keys.secret(endpoint.id, endpoint.key, endpoint.key_generation);
         WebhookEndpoint { secret: Some(secret), ..endpoint.into() }
     }
 }

@@ -9,7 +9,7 @@ use token::MacKey;
 pub struct BookingLinks {
     /// The configured public address, such as `https://auberge.example`. It never comes from a request.
     pub public_url: String,
-    /// `cluster_key.mac("booking-link")`.
+    /// `cluster_key.booking_link_mac("booking-link")`.
     pub key: MacKey,
     /// Whether the bank is the sandbox bank. If so, every page, mail and document is marked TEST.
     pub sandbox: bool,

@@ -115,11 +115,12 @@ fn commands() -> Vec<Command> {
             email: "a@b.example".into(),
             description: Some("A".into()),
             filter,
+            key_generation: 0,
         }
         .into(),
         UpdateEndpoint { endpoint: ENDPOINT, expect: Some(18), change }.into(),
         DeleteEndpoint { endpoint: ENDPOINT, expect: Some(18) }.into(),
-        RotateSecret { endpoint: ENDPOINT }.into(),
+        RotateSecret { endpoint: ENDPOINT, key_generation: 0 }.into(),
         SendTest { endpoint: ENDPOINT }.into(),
         Redeliver { endpoint: ENDPOINT, event: EventId(15) }.into(),
         Delivered {

@@ -7,4 +7,5 @@ pub mod attempts;
 pub mod browser_session;
 pub mod failures;
 pub mod language_choice;
+pub mod mail_link;
 pub mod sign_in;

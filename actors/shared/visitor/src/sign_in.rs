@@ -143,7 +143,7 @@ impl SignIns {
             client,
             attempts,
             proofs: cluster.seal("password proof"),
-            recovery: cluster.mac("recovery code"),
+            recovery: cluster.stored_mac("recovery code"),
             site: RelyingParty::of_url(public_url),
             challenges: cluster.seal("passkey challenge"),
             cluster: cluster.clone(),
@@ -216,14 +216,25 @@ impl SignIns {
     ) -> Result<(), SignInError> {
         let plain: String = code.chars().filter(char::is_ascii_alphanumeric).take(64).collect();
         let secret = self.cluster.unwrap_totp_secret(&factor.secret).ok_or(SignInError::WrongCode)?;
-        let proof = match plain.len() {
-            RECOVERY_LETTERS => SecondFactorProof::Recovery(self.recovery_tag(user, &plain)),
-            _ => {
-                let step = secret.check(&plain, Timestamp::wall_clock());
-                SecondFactorProof::Step(step.ok_or(SignInError::WrongCode)?)
+        if plain.len() != RECOVERY_LETTERS {
+            let step = secret.check(&plain, Timestamp::wall_clock()).ok_or(SignInError::WrongCode)?;
+            return Ok(self
+                .client
+                .call(call, UseSecondFactor { user, proof: SecondFactorProof::Step(step) })
+                .await?);
+        }
+        // The stored tags are under the secret that was current when the codes were made.
+        for tag in self.recovery.tags(&[&user.to_string(), &plain.to_ascii_lowercase()]) {
+            match self
+                .client
+                .call(call, UseSecondFactor { user, proof: SecondFactorProof::Recovery(tag) })
+                .await
+            {
+                Err(Failure::Refused(Refusal::WrongCode)) => {}
+                used => return Ok(used?),
             }
-        };
-        Ok(self.client.call(call, UseSecondFactor { user, proof }).await?)
+        }
+        Err(SignInError::WrongCode)
     }
 
     /// New recovery codes of a user, and their tags for the store.

@@ -1,9 +1,10 @@
 //! Password reset by email. The response does not reveal whether the address has an account.
 
-use contracts::users::{self, MailLink, PASSWORD_CHARS_MIN, RequestPasswordReset, ResetPassword};
+use contracts::users::{self, PASSWORD_CHARS_MIN, RequestPasswordReset, ResetPassword};
 use group::Failure;
 use poem::{Response, handler};
 use serde_json::json;
+use visitor::mail_link;
 
 use super::sign_in::{field, hinted};
 use super::sign_up::{check_your_email, hash};
@@ -38,7 +39,7 @@ pub(super) async fn send_link(mut context: PageContext, fields: Fields) -> Resul
 #[handler]
 pub(super) async fn choose(mut context: PageContext, fields: Fields) -> Result<Response, PageError> {
     let mut form = Form::of(&["password"]);
-    if MailLink::of_token(fields.get("token")).is_none() {
+    if mail_link::open(&context.site.dependencies.account_links, fields.get("token")).is_none() {
         fail_incomplete_link(context.locale, &mut form);
     }
     password_page(&mut context, fields.get("token"), &form)
@@ -49,7 +50,7 @@ pub(super) async fn reset(mut context: PageContext, fields: Fields) -> Result<Re
     context.check_form(&fields)?;
     let (text, password) = (fields.get("token").to_owned(), fields.raw("password"));
     let mut form = Form::of(&["password"]);
-    let Some(link) = MailLink::of_token(&text) else {
+    let Some(link) = mail_link::open(&context.site.dependencies.account_links, &text) else {
         fail_incomplete_link(context.locale, &mut form);
         return password_page(&mut context, &text, &form);
     };

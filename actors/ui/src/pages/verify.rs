@@ -1,9 +1,10 @@
 //! Verifying an email address. The link in the mail opens a page with a button, because mail scanners open links too.
 
-use contracts::users::{MailLink, Refusal, ResendVerification, VerifyEmail};
+use contracts::users::{Refusal, ResendVerification, VerifyEmail};
 use group::Failure;
 use poem::{Response, handler};
 use serde_json::json;
+use visitor::mail_link;
 
 use crate::context::{Fields, PageContext};
 use crate::error::PageError;
@@ -19,7 +20,7 @@ pub(super) fn fail_incomplete_link(locale: Locale, form: &mut Form) {
 #[handler]
 pub(super) async fn show(mut context: PageContext, fields: Fields) -> Result<Response, PageError> {
     let mut form = Form::of(&[]);
-    if MailLink::of_token(fields.get("token")).is_none() {
+    if mail_link::open(&context.site.dependencies.account_links, fields.get("token")).is_none() {
         fail_incomplete_link(context.locale, &mut form);
     }
     page(&mut context, fields.get("token"), &form)
@@ -29,7 +30,7 @@ pub(super) async fn show(mut context: PageContext, fields: Fields) -> Result<Res
 pub(super) async fn verify(mut context: PageContext, fields: Fields) -> Result<Response, PageError> {
     context.check_form(&fields)?;
     let mut form = Form::of(&[]);
-    let Some(link) = MailLink::of_token(fields.get("token")) else {
+    let Some(link) = mail_link::open(&context.site.dependencies.account_links, fields.get("token")) else {
         fail_incomplete_link(context.locale, &mut form);
         return page(&mut context, fields.get("token"), &form);
     };

@@ -1,16 +1,17 @@
-//! The cluster key: a secret of 32 bytes outside every store and backup, from which all other keys are derived.
+//! The cluster key: secrets of 32 bytes outside every store and backup, from which all other keys are derived.
+//!
+//! Each rotation appends a secret, and none is ever removed. The current one seals and signs. The [`KeyState`] of the others
+//! decides what they still open and verify.
 
-use std::fs::{self, File, OpenOptions};
-use std::io::{ErrorKind, Read, Write};
-use std::path::{Path, PathBuf};
 use std::sync::Arc;
 
 use data_encoding::BASE64URL_NOPAD;
-use pasetors::keys::{Generate, SymmetricKey};
+use pasetors::keys::SymmetricKey;
 use pasetors::version4::V4;
 use protocol::Timestamp;
 use zeroize::Zeroizing;
 
+use crate::rotation::{KeyState, Secret};
 use crate::{IdTokenKey, MacKey, Rejected, Seal, SealError, SigningKey, TotpSecret};
 
 /// Validity of a node credential, in seconds.
@@ -19,126 +20,69 @@ pub const NODE_CREDENTIAL_SECS: i64 = 60;
 /// Root of all derived keys. Cheap to clone. Its bytes are never printed.
 #[derive(Clone)]
 pub struct ClusterKey {
-    bytes: Arc<Zeroizing<[u8; 32]>>,
-}
-
-/// Why the cluster key cannot be loaded or created.
-#[derive(Debug, thiserror::Error)]
-pub enum KeyFileError {
-    /// The file cannot be read or written.
-    #[error("cannot read or write the cluster key {path}")]
-    Io {
-        /// The file.
-        path: PathBuf,
-        /// The cause.
-        source: std::io::Error,
-    },
-    /// The file does not contain exactly 32 bytes.
-    #[error("{0} is not a cluster key: it must contain exactly 32 bytes")]
-    Length(PathBuf),
-    /// The file is accessible to other users.
-    #[error(
-        "the cluster key {0} is accessible to other users: chmod 600 it, and replace it if it may have leaked"
-    )]
-    Exposed(PathBuf),
+    /// Oldest first. Exactly one is current.
+    pub(crate) secrets: Arc<[Secret]>,
 }
 
 impl ClusterKey {
     /// Generates a key in memory: for tests, and for writing a key file.
     pub fn random() -> Self {
-        let key = SymmetricKey::<V4>::generate().expect("the operating system has randomness");
-        let mut bytes = Zeroizing::new([0; 32]);
-        bytes.copy_from_slice(key.as_bytes());
-        Self { bytes: Arc::new(bytes) }
+        Self { secrets: [Secret::random(KeyState::Current)].into() }
     }
 
-    /// Loads the key from the file at `path`, and creates the file (mode 0600, synced, atomically) if it does not
-    /// exist. If two processes do so at the same time, both get the same key.
-    ///
-    /// # Errors
-    /// See [`KeyFileError`].
-    pub fn load_or_create(path: &Path) -> Result<Self, KeyFileError> {
-        match Self::load(path) {
-            Err(KeyFileError::Io { source, .. }) if source.kind() == ErrorKind::NotFound => {
-                Self::random()
-                    .write(path)
-                    .map_err(|source| KeyFileError::Io { path: path.into(), source })?;
-                Self::load(path)
-            }
-            loaded => loaded,
-        }
-    }
-
-    /// Loads the key from the file at `path`.
-    ///
-    /// # Errors
-    /// See [`KeyFileError`].
-    pub fn load(path: &Path) -> Result<Self, KeyFileError> {
-        let failed = |source| KeyFileError::Io { path: path.into(), source };
-        let file = File::open(path).map_err(failed)?;
-        if is_exposed(&file).map_err(failed)? {
-            return Err(KeyFileError::Exposed(path.into()));
-        }
-        let mut read = Zeroizing::new(Vec::with_capacity(33));
-        file.take(33).read_to_end(&mut read).map_err(failed)?;
-        let bytes: [u8; 32] = read.as_slice().try_into().map_err(|_| KeyFileError::Length(path.into()))?;
-        Ok(Self { bytes: Arc::new(Zeroizing::new(bytes)) })
-    }
-
-    fn write(&self, path: &Path) -> std::io::Result<()> {
-        let directory =
-            path.parent().filter(|directory| !directory.as_os_str().is_empty()).unwrap_or(Path::new("."));
-        let draft = directory.join(format!(".cluster-key-{:032x}", rand::random::<u128>()));
-        let written = (|| {
-            let mut options = OpenOptions::new();
-            options.write(true).create_new(true);
-            #[cfg(unix)]
-            std::os::unix::fs::OpenOptionsExt::mode(&mut options, 0o600);
-            let mut file = options.open(&draft)?;
-            file.write_all(self.bytes.as_slice())?;
-            file.sync_all()?;
-            // `hard_link`, unlike `rename`, never replaces a key that another process has just created.
-            match fs::hard_link(&draft, path) {
-                Err(error) if error.kind() == ErrorKind::AlreadyExists => Ok(()),
-                linked => linked,
-            }
-        })();
-        // The draft contains the key, so it is removed in any case.
-        let removed = fs::remove_file(&draft);
-        written?;
-        removed?;
-        File::open(directory)?.sync_all()
-    }
-
-    /// A short public name of the key, to compare keys without showing them: 16 hexadecimal digits.
-    pub fn fingerprint(&self) -> String {
-        data_encoding::HEXLOWER.encode(&self.derive("fingerprint", "")[..8])
-    }
-
-    /// Derives the seal for a purpose.
+    /// Derives the seal for values that clients and nodes present.
     pub fn seal(&self, purpose: &str) -> Seal {
-        Seal::new(self.symmetric("seal", purpose), purpose)
+        Seal::new(self.symmetric("seal", purpose, KeyState::is_trusted), purpose)
     }
 
-    /// Derives the key for one kind of link.
+    /// Derives the key for tags that clients present.
     pub fn mac(&self, purpose: &str) -> MacKey {
-        MacKey::new(self.derive("links", purpose), purpose)
+        self.mac_with(purpose, KeyState::is_trusted)
     }
 
-    /// Derives 32 bytes for a purpose that the other methods do not cover, such as encrypting a backup.
-    pub fn derive_bytes(&self, purpose: &str) -> Zeroizing<[u8; 32]> {
-        self.derive("bytes", purpose)
+    /// Derives the key of booking links, which guests keep for months. Secrets in the state [`KeyState::BookingLinks`] verify them too.
+    pub fn booking_link_mac(&self, purpose: &str) -> MacKey {
+        self.mac_with(purpose, |state| state != KeyState::Retired)
+    }
+
+    /// Derives the key for tags in a store. All secrets verify them, because no client can put a forged tag there.
+    pub fn stored_mac(&self, purpose: &str) -> MacKey {
+        self.mac_with(purpose, |_| true)
+    }
+
+    /// Derives a key that no rotation changes: for names, and for turns, which must agree on all replicas while nodes have
+    /// different key files. Its tags must not be enough to grant access.
+    pub fn fixed_mac(&self, purpose: &str) -> MacKey {
+        self.mac_of_generation(0, purpose)
+    }
+
+    /// The position of the current secret, from 0.
+    pub fn generation(&self) -> u32 {
+        self.secrets.iter().take_while(|secret| secret.state != KeyState::Current).count() as u32
+    }
+
+    /// Derives a key from the secret of a [`ClusterKey::generation`], or from the current one if this node lacks that secret.
+    pub fn mac_of_generation(&self, generation: u32, purpose: &str) -> MacKey {
+        let secret = self.secrets.get(generation as usize).unwrap_or_else(|| self.current());
+        MacKey::new([secret.derive("links", purpose)].into(), purpose)
+    }
+
+    /// Derives 32 bytes for a purpose that the other methods do not cover, such as encrypting a backup. `None` if no secret has
+    /// this fingerprint.
+    pub fn derive_bytes(&self, fingerprint: &str, purpose: &str) -> Option<Zeroizing<[u8; 32]>> {
+        let secret = self.secrets.iter().find(|secret| secret.fingerprint() == fingerprint)?;
+        Some(secret.derive("bytes", purpose))
     }
 
     /// Encrypts secret bytes that are stored in a replicated store. The result is bound to `purpose`.
     pub fn wrap(&self, purpose: &str, secret: &[u8]) -> String {
         let text = Zeroizing::new(BASE64URL_NOPAD.encode(secret));
-        Seal::new(self.symmetric("wrap", purpose), &format!("wrap:{purpose}")).seal(text.as_str(), None)
+        self.wrapping(purpose).seal(text.as_str(), None)
     }
 
-    /// Decrypts what [`ClusterKey::wrap`] encrypted for the same purpose. `None` for anything else.
+    /// Decrypts what [`ClusterKey::wrap`] encrypted for the same purpose, with any secret. `None` for anything else.
     pub fn unwrap(&self, purpose: &str, wrapped: &str) -> Option<Zeroizing<Vec<u8>>> {
-        let seal = Seal::new(self.symmetric("wrap", purpose), &format!("wrap:{purpose}"));
+        let seal = self.wrapping(purpose);
         let text: Zeroizing<String> = Zeroizing::new(seal.open(wrapped, Timestamp(0)).ok()?);
         BASE64URL_NOPAD.decode(text.as_bytes()).ok().map(Zeroizing::new)
     }
@@ -192,30 +136,32 @@ impl ClusterKey {
         }
     }
 
-    fn symmetric(&self, kind: &str, purpose: &str) -> SymmetricKey<V4> {
-        SymmetricKey::from(self.derive(kind, purpose).as_slice()).expect("32 bytes are a key")
+    pub(crate) fn current(&self) -> &Secret {
+        &self.secrets[self.generation() as usize]
     }
 
-    fn derive(&self, kind: &str, purpose: &str) -> Zeroizing<[u8; 32]> {
-        let mut hasher = blake3::Hasher::new_derive_key("auberge 2026-11-23 keys of a cluster v1");
-        hasher.update(self.bytes.as_slice());
-        for part in [kind, purpose] {
-            hasher.update(&(part.len() as u64).to_le_bytes());
-            hasher.update(part.as_bytes());
-        }
-        Zeroizing::new(*hasher.finalize().as_bytes())
+    fn wrapping(&self, purpose: &str) -> Seal {
+        Seal::new(self.symmetric("wrap", purpose, |_| true), &format!("wrap:{purpose}"))
     }
-}
 
-#[cfg(unix)]
-fn is_exposed(file: &File) -> std::io::Result<bool> {
-    use std::os::unix::fs::PermissionsExt;
-    Ok(file.metadata()?.permissions().mode() & 0o077 != 0)
-}
+    fn mac_with(&self, purpose: &str, accepts: fn(KeyState) -> bool) -> MacKey {
+        MacKey::new(self.accepted(accepts).map(|secret| secret.derive("links", purpose)).collect(), purpose)
+    }
 
-#[cfg(not(unix))]
-fn is_exposed(_: &File) -> std::io::Result<bool> {
-    Ok(false)
+    fn symmetric(&self, kind: &str, purpose: &str, accepts: fn(KeyState) -> bool) -> Arc<[SymmetricKey<V4>]> {
+        let key = |secret: &Secret| SymmetricKey::from(secret.derive(kind, purpose).as_slice());
+        self.accepted(accepts).map(|secret| key(secret).expect("32 bytes are a key")).collect()
+    }
+
+    /// The current secret, and then the accepted others, newest first.
+    fn accepted(&self, accepts: fn(KeyState) -> bool) -> impl Iterator<Item = &Secret> {
+        let others = self
+            .secrets
+            .iter()
+            .rev()
+            .filter(move |secret| secret.state != KeyState::Current && accepts(secret.state));
+        std::iter::once(self.current()).chain(others)
+    }
 }
 
 impl std::fmt::Debug for ClusterKey {
@@ -227,45 +173,6 @@ impl std::fmt::Debug for ClusterKey {
 #[cfg(test)]
 mod tests {
     use super::*;
-
-    #[test]
-    fn the_key_file_is_created_once_and_readable_by_its_owner_only() {
-        let directory = tempfile::tempdir().unwrap();
-        let path = directory.path().join("cluster.key");
-        let created = ClusterKey::load_or_create(&path).unwrap();
-        let found = ClusterKey::load_or_create(&path).unwrap();
-        assert_eq!(created.bytes, found.bytes);
-        assert_eq!(fs::read_dir(directory.path()).unwrap().count(), 1, "the draft is removed");
-        #[cfg(unix)]
-        {
-            use std::os::unix::fs::PermissionsExt;
-            assert_eq!(fs::metadata(&path).unwrap().permissions().mode() & 0o777, 0o600);
-            fs::set_permissions(&path, fs::Permissions::from_mode(0o640)).unwrap();
-            assert!(matches!(ClusterKey::load(&path), Err(KeyFileError::Exposed(_))));
-            fs::set_permissions(&path, fs::Permissions::from_mode(0o600)).unwrap();
-        }
-        for damaged in [&[1u8; 31][..], &[1; 33], &[]] {
-            fs::write(&path, damaged).unwrap();
-            assert!(matches!(ClusterKey::load_or_create(&path), Err(KeyFileError::Length(_))));
-        }
-        assert!(matches!(ClusterKey::load(&directory.path().join("none")), Err(KeyFileError::Io { .. })));
-        assert!(matches!(
-            ClusterKey::load_or_create(&directory.path().join("no/directory")),
-            Err(KeyFileError::Io { .. })
-        ));
-    }
-
-    #[test]
-    fn concurrent_creators_all_get_the_same_key() {
-        let directory = tempfile::tempdir().unwrap();
-        let path = directory.path().join("cluster.key");
-        let keys: Vec<_> = std::thread::scope(|scope| {
-            let racing: Vec<_> =
-                (0..8).map(|_| scope.spawn(|| ClusterKey::load_or_create(&path).unwrap())).collect();
-            racing.into_iter().map(|thread| thread.join().unwrap()).collect()
-        });
-        assert!(keys.iter().all(|key| key.bytes == keys[0].bytes));
-    }
 
     #[test]
     fn wrapped_bytes_unwrap_only_for_the_same_purpose_and_cluster() {
@@ -290,9 +197,9 @@ mod tests {
         let keys =
             [("seal", "a"), ("seal", "b"), ("links", "a"), ("wrap", "a"), ("bytes", "a"), ("sea", "la")];
         let keys: std::collections::BTreeSet<_> =
-            keys.map(|(kind, purpose)| *cluster.derive(kind, purpose)).into();
+            keys.map(|(kind, purpose)| *cluster.current().derive(kind, purpose)).into();
         assert_eq!(keys.len(), 6);
-        assert_ne!(*cluster.derive_bytes("backup"), **cluster.bytes);
+        assert_ne!(cluster.derive_bytes(&cluster.fingerprint(), "backup").unwrap(), cluster.current().bytes);
         assert_eq!(format!("{cluster:?}"), "ClusterKey");
     }
 

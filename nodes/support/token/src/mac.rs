@@ -12,34 +12,46 @@ const TAG_BYTES: usize = 20;
 /// A MAC key for one kind of link. Cheap to clone.
 #[derive(Clone)]
 pub struct MacKey {
-    key: Arc<Zeroizing<[u8; 32]>>,
+    /// The first one tags, and any of them verifies.
+    keys: Arc<[Zeroizing<[u8; 32]>]>,
     purpose: Arc<str>,
 }
 
 impl MacKey {
-    pub(crate) fn new(key: Zeroizing<[u8; 32]>, purpose: &str) -> Self {
-        Self { key: Arc::new(key), purpose: purpose.into() }
+    pub(crate) fn new(keys: Arc<[Zeroizing<[u8; 32]>]>, purpose: &str) -> Self {
+        Self { keys, purpose: purpose.into() }
     }
 
     /// The tag of these parts: 32 characters of `a-z2-7`, deterministic. To let a link expire, include its expiry in
     /// the parts and check the expiry too.
     pub fn tag(&self, parts: &[&str]) -> String {
-        let mut mac = blake3::Hasher::new_keyed(&self.key);
-        for part in parts {
-            // Lengths are included, so that `ab, c` and `a, bc` have different tags.
-            mac.update(&(part.len() as u64).to_le_bytes());
-            mac.update(part.as_bytes());
-        }
-        let mut tag = BASE32_NOPAD.encode(&mac.finalize().as_bytes()[..TAG_BYTES]);
-        tag.make_ascii_lowercase();
-        tag
+        tag_with(&self.keys[0], parts)
+    }
+
+    /// The tags of these parts that are accepted: [`MacKey::tag`], and those under other secrets of a rotated cluster key.
+    pub fn tags(&self, parts: &[&str]) -> Vec<String> {
+        self.keys.iter().map(|key| tag_with(key, parts)).collect()
     }
 
     /// Whether `tag` is the tag of these parts, compared in constant time.
     pub fn verify(&self, parts: &[&str], tag: &str) -> bool {
         // Comparison of blake3 hashes takes constant time.
-        blake3::hash(self.tag(parts).as_bytes()) == blake3::hash(tag.as_bytes())
+        self.keys
+            .iter()
+            .any(|key| blake3::hash(tag_with(key, parts).as_bytes()) == blake3::hash(tag.as_bytes()))
     }
+}
+
+fn tag_with(key: &[u8; 32], parts: &[&str]) -> String {
+    let mut mac = blake3::Hasher::new_keyed(key);
+    for part in parts {
+        // Lengths are included, so that `ab, c` and `a, bc` have different tags.
+        mac.update(&(part.len() as u64).to_le_bytes());
+        mac.update(part.as_bytes());
+    }
+    let mut tag = BASE32_NOPAD.encode(&mac.finalize().as_bytes()[..TAG_BYTES]);
+    tag.make_ascii_lowercase();
+    tag
 }
 
 impl std::fmt::Debug for MacKey {

@@ -12,7 +12,8 @@ use crate::paseto;
 /// Seals and opens values for one purpose. Cheap to clone.
 #[derive(Clone)]
 pub struct Seal {
-    key: Arc<SymmetricKey<V4>>,
+    /// The first one seals, and any of them opens.
+    keys: Arc<[SymmetricKey<V4>]>,
     purpose: Arc<str>,
 }
 
@@ -49,8 +50,8 @@ struct Opened<T> {
 }
 
 impl Seal {
-    pub(crate) fn new(key: SymmetricKey<V4>, purpose: &str) -> Self {
-        Self { key: Arc::new(key), purpose: purpose.into() }
+    pub(crate) fn new(keys: Arc<[SymmetricKey<V4>]>, purpose: &str) -> Self {
+        Self { keys, purpose: purpose.into() }
     }
 
     /// Seals `value` until `expires`, or without expiry. The value is encoded as JSON, so that a later version of its
@@ -62,7 +63,7 @@ impl Seal {
     pub fn seal<T: Serialize + ?Sized>(&self, value: &T, expires: Option<Timestamp>) -> String {
         let json =
             serde_json::to_vec(&Sealed { exp: expires, val: value }).expect("a value that JSON can hold");
-        paseto::encrypt(&self.key, &self.purpose, &json)
+        paseto::encrypt(&self.keys[0], &self.purpose, &json)
     }
 
     /// Opens what [`Seal::seal`] sealed.
@@ -70,7 +71,8 @@ impl Seal {
     /// # Errors
     /// See [`SealError`]. The value is expired from the given millisecond on.
     pub fn open<T: DeserializeOwned>(&self, sealed: &str, now: Timestamp) -> Result<T, SealError<T>> {
-        let json = paseto::decrypt(&self.key, &self.purpose, sealed).ok_or(SealError::Invalid)?;
+        let json = self.keys.iter().find_map(|key| paseto::decrypt(key, &self.purpose, sealed));
+        let json = json.ok_or(SealError::Invalid)?;
         let opened: Opened<T> = serde_json::from_str(&json).map_err(|_| SealError::Invalid)?;
         match opened.exp {
             Some(expires) if expires <= now => Err(SealError::Expired(opened.val)),

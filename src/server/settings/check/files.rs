@@ -54,7 +54,7 @@ pub fn check(settings: &Settings, text: &str, place: Place<'_>) -> Vec<Finding> 
         let Some(key) = check_node(settings, name, node, data, here, &mut findings) else { continue };
         match &first {
             None => first = Some((name.clone(), key)),
-            Some((other, known)) if known.fingerprint() != key.fingerprint() => {
+            Some((other, known)) if !known.continues(&key) && !key.continues(known) => {
                 let message =
                     format!("has a different cluster key from {other}: copy one `cluster.key` to all nodes");
                 findings.add_table(&format!("nodes.{name}"), &message);
@@ -120,9 +120,9 @@ fn check_node(
         (source, stored) => (source.as_deref().map(&mut load), stored.as_deref().map(&mut load)),
     };
     if let (Some(Some(source)), Some(Some(stored))) = (&source, &stored)
-        && source.fingerprint() != stored.fingerprint()
+        && !source.continues(stored)
     {
-        let message = "has one cluster key in `certificates` and another in its data directory: one of them is another cluster's";
+        let message = "has one cluster key in `certificates` and another in its data directory: the first is another cluster's, or a copy from before a rotation";
         findings.add_table(&table, message);
         return None;
     }

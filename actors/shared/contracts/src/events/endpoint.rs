@@ -24,6 +24,10 @@ pub struct Endpoint {
     pub previous_key_until: Option<Timestamp>,
     pub created_at: Timestamp,
     pub updated_at: Timestamp,
+    /// The generation of the cluster key from which its key is derived. A rotation of the cluster key does not change it.
+    pub key_generation: u32,
+    /// The same for the previous key.
+    pub previous_key_generation: u32,
 }
 
 impl std::fmt::Debug for Endpoint {
@@ -57,6 +61,8 @@ pub struct CreateEndpoint {
     pub email: String,
     pub description: Option<String>,
     pub filter: Filter,
+    /// See [`Endpoint::key_generation`].
+    pub key_generation: u32,
 }
 
 impl std::fmt::Debug for CreateEndpoint {
@@ -108,6 +114,8 @@ pub struct DeleteEndpoint {
 #[request(reply = Box<Endpoint>, route = Route::SINGLE, access = READERS)]
 pub struct RotateSecret {
     pub endpoint: EndpointId,
+    /// See [`Endpoint::key_generation`].
+    pub key_generation: u32,
 }
 
 /// From `auth`: an OAuth client has lost rights. Its endpoints receive only the events that it may still see.
