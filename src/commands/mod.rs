@@ -10,6 +10,7 @@ mod client;
 mod cluster;
 mod cluster_key;
 mod config;
+mod findings;
 mod health;
 mod import;
 mod keys;
@@ -70,6 +71,9 @@ pub enum Command {
     Backup(backup::Arguments),
     /// Restore an archive into an empty data directory, for a single node or a new cluster's first node.
     Restore(restore::Arguments),
+    /// List the payments and guests that a recovery or restore has affected, and act on them.
+    #[command(subcommand)]
+    Findings(findings::Arguments),
     /// Manage the cluster's certificate authority and its nodes' certificates.
     #[command(subcommand)]
     Cert(cert::Arguments),
@@ -108,6 +112,7 @@ impl Command {
             Self::Openapi(arguments) => openapi::run(&arguments),
             Self::Backup(arguments) => backup::run(arguments).await,
             Self::Restore(arguments) => restore::run(arguments).await,
+            Self::Findings(arguments) => findings::run(arguments).await,
             Self::Cert(arguments) => cert::run(arguments),
             Self::Config(arguments) => config::run(&arguments),
         }

@@ -7,7 +7,7 @@ use serde_json::Value;
 
 use admin_client::Target;
 use server::restore;
-use server::take_over::{self, WARNING};
+use server::take_over;
 
 /// Restore an archive into an empty data directory: of a single node, or of the first node of a new cluster
 /// (`auberge cluster init --restore FILE` restores into a running node). Emails and payments of the restored store are paused
@@ -50,7 +50,10 @@ pub async fn run(arguments: Arguments) -> anyhow::Result<()> {
     if arguments.running {
         let server = arguments.target.sign_in().await?;
         let _: Value = server.post("/v1/cluster/release-effects", &Value::Null).await?;
-        println!("emails and payments are released");
+        println!(
+            "emails and payments are released. An original with the same account at the bank pauses its own within 30 s; any other \
+             cannot notice that it was replaced: stop it"
+        );
         return Ok(());
     }
     let (data, shards) = (&arguments.data, arguments.shards.into_iter().collect());
@@ -62,12 +65,13 @@ pub async fn run(arguments: Arguments) -> anyhow::Result<()> {
             }
             println!("{}", restore::restore(file, key, data, &shards, &progress)?);
         }
+        let warning = take_over::warning(data);
         if arguments.take_over {
             take_over::take_over(data)?;
-            println!("emails and payments are released, and resume at the next start; {WARNING}");
+            println!("emails and payments are released, and resume at the next start; {warning}");
         } else {
             println!(
-                "Mails and payments are paused until you start it with `auberge serve --take-over`; {WARNING}"
+                "Mails and payments are paused until you start it with `auberge serve --take-over`; {warning}"
             );
         }
         Ok(())

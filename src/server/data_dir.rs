@@ -27,6 +27,7 @@ use store::DirLock;
 use token::ClusterKey;
 
 use crate::files::write_private;
+use crate::instance::InstanceMetadata;
 use crate::settings::{Bank, Settings};
 
 /// The node name of a single node.
@@ -58,9 +59,11 @@ pub struct NodeMetadata {
     pub demo_settled: bool,
     /// Whether the effects of a restored or copied store are paused until an operator takes over.
     pub effects_held: bool,
-    /// Where a single node last ran: see [`crate::take_over`].
+    /// Where the node last ran: see [`crate::take_over`].
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub location: Option<String>,
+    #[serde(default)]
+    pub instance: InstanceMetadata,
     /// Whether the sessions of a restored store are still to be ended.
     pub sessions_to_end: bool,
     pub made_at: Timestamp,
@@ -215,6 +218,7 @@ impl NodeMetadata {
             demo_settled: false,
             effects_held: false,
             location: None,
+            instance: InstanceMetadata::default(),
             sessions_to_end: false,
             made_at: Timestamp::wall_clock(),
             restored: false,

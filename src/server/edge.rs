@@ -39,6 +39,7 @@ pub fn http_server(server: &Server) -> anyhow::Result<edge::Server> {
     let http = services::mount(http, &server.client, &server.credentials, apis)?;
     #[cfg(feature = "mcp")]
     let http = mount_assistants(http, server);
+    let instance = Arc::clone(&server.instance);
     let dependencies = cluster_api::Dependencies {
         node: Arc::clone(&server.node),
         client: server.client.clone(),
@@ -51,6 +52,10 @@ pub fn http_server(server: &Server) -> anyhow::Result<edge::Server> {
         security_log: Arc::new(SecurityLog {
             client: server.client.clone(),
             credentials: Arc::clone(&server.credentials),
+        }),
+        take_over: Arc::new(move || {
+            let instance = Arc::clone(&instance);
+            Box::pin(async move { instance.take_over().await.map_err(|error| format!("{error:#}")) })
         }),
     };
     let http = api_docs::mount(cluster_api::mount(http, dependencies))?;

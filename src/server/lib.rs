@@ -26,6 +26,7 @@ pub mod edge;
 pub mod files;
 pub mod first_start;
 pub mod health;
+pub mod instance;
 pub mod local_cluster;
 mod local_node;
 pub mod mail;
@@ -57,6 +58,7 @@ use tokio::task::JoinHandle;
 use crate::settings::{Bank, Settings};
 use bank::PaymentSettings;
 use data_dir::DataDir;
+use instance::Instance;
 use services::{ApiDependencies, ServiceDependencies};
 use trust::AdministratorSignIn;
 
@@ -87,7 +89,8 @@ pub struct Server {
     pub sign_in: Option<AdministratorSignIn>,
     log: Arc<NodeLog>,
     sandbox: Mutex<Option<sandbox_bank::Running>>,
-    /// Keeps the reconciliation of payments started.
+    instance: Arc<Instance>,
+    /// Compares this store with the bank: its payments, and its epoch.
     reconciliation: Mutex<Option<JoinHandle<()>>>,
     _clock: clock::Watch,
 }
@@ -150,6 +153,7 @@ impl Server {
             clock::reset_groups(&self.node).await?;
             clock::end_confirmation(&self.data.path)?;
         }
+        take_over::begin_generation(&self.node, &self.data).await?;
         self.unless_stopped("payments", first_start::check_bank(self).await)?;
         self.unless_stopped("reservations", first_start::configure(self).await)?;
         if self.data.metadata().sessions_to_end {
@@ -199,6 +203,8 @@ impl Server {
             #[cfg(feature = "ui")]
             map_tiles: settings.map.tiles(),
         };
+        let bank = apis.bank_client()?;
+        let instance = Instance::new(Arc::clone(&node), Arc::clone(&credentials), Arc::clone(&data), bank);
         let mailer = mail::mailer(&settings, &data.path)?;
         let from = mail::address(&settings.mail.from)?;
         let brand_name = settings.brand.name.clone();
@@ -219,6 +225,7 @@ impl Server {
             sign_in: None,
             log,
             sandbox: Mutex::new(sandbox),
+            instance: Arc::new(instance),
             reconciliation: Mutex::default(),
         })
     }
@@ -241,10 +248,14 @@ impl Server {
         single_node::host(node, &shards, others).await
     }
 
-    /// Has payments compared with the bank and with reservations from now on, until the server stops.
+    /// Has payments compared with the bank and with reservations from now on, until the server stops. Effects begin once the epoch at
+    /// the bank was checked.
     pub fn start_reconciliation(&self) {
         let (client, credentials) = (self.client.clone(), Arc::clone(&self.credentials));
-        let task = tokio::spawn(reconciliation::keep_started(client, credentials));
+        let epoch = Arc::clone(&self.instance).watch(self.dependencies.reconcile_every);
+        let task = tokio::spawn(async move {
+            tokio::join!(reconciliation::keep_started(client, credentials), epoch);
+        });
         *self.reconciliation.lock().unwrap_or_else(PoisonError::into_inner) = Some(task);
     }
 

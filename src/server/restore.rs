@@ -15,6 +15,7 @@ use token::ClusterKey;
 use super::archive::{self, Head};
 use super::data_dir::{self, DataDir, NodeMetadata};
 use crate::files::write_private;
+use crate::instance::InstanceMetadata;
 use crate::settings::Settings;
 
 /// Maximum size of the head, in bytes.
@@ -139,6 +140,7 @@ fn set_restored(metadata: &mut NodeMetadata, head: &Head) {
     metadata.demo_settled = head.metadata.demo_settled;
     metadata.effects_held = true;
     metadata.location = None;
+    metadata.instance = InstanceMetadata::default();
     metadata.sessions_to_end = true;
     metadata.restored = true;
 }

@@ -1,22 +1,36 @@
 //! Keeps a copy of a store from acting beside the original. To a copy, each later charge at the bank is unknown, and it would send
 //! the same mails again. So the effects of a store that is restored, or found in another place, wait until an operator takes over.
 //!
-//! Deliberately absent: copies of a cluster's nodes, whose stores can only change through their logs; and clones of a whole machine
-//! with its id, which nothing on the machine tells apart.
+//! [`crate::instance`] then stops the original.
+//!
+//! Deliberately absent: clones of a whole machine with its id, which nothing on the machine tells apart.
 
 use std::path::Path;
 
 use anyhow::{Context, bail};
-use protocol::codec;
+use protocol::{Timestamp, codec};
+use replica::Node;
 use store::{Fault, State};
 
 use crate::data_dir::{self, DataDir, NodeMetadata};
 use crate::files::write_private;
+use crate::instance::InstanceMetadata;
+use crate::settings::Bank;
 
-/// What an operator has to know before taking over.
-pub const WARNING: &str = "first stop the original, if it still runs: it cannot notice that it was replaced";
 /// sled's cache for a store in which one row changes.
 const CACHE_BYTES: u64 = 1 << 20;
+
+/// The advice for an operator who takes over with the store in `data`.
+pub fn warning(data: &Path) -> &'static str {
+    match data_dir::read(data).ok().flatten().map(|metadata| metadata.bank) {
+        Some(Bank::Stripe) => {
+            "the original pauses its own within 30 s of the take-over, if it uses the same account at the bank"
+        }
+        Some(Bank::Sandbox) | None => {
+            "first stop the original, if it still runs: without a shared bank it cannot notice that it was replaced"
+        }
+    }
+}
 
 /// Holds the effects of a single node's store that last ran in another place.
 ///
@@ -31,11 +45,43 @@ pub(crate) fn hold_if_moved(data: &DataDir) -> anyhow::Result<()> {
     }
     data.update_metadata(|metadata| {
         metadata.effects_held |= has_moved;
+        metadata.instance.begins_generation |= has_moved;
         metadata.location = Some(here);
     })
 }
 
-/// Releases the effects of a store that is not running, in the place where it is.
+/// Notes that a cluster's node last ran in another place. Its stores can only change through their logs, so the node itself pauses
+/// its effects.
+///
+/// # Errors
+/// When the directory cannot be written.
+pub(crate) fn note_if_moved(data: &DataDir) -> anyhow::Result<()> {
+    let here = location(&data.path).context("examining the data directory")?;
+    data.update_metadata(|metadata| {
+        let has_joined = metadata.node.as_ref().is_some_and(|node| node.joined);
+        if has_joined && metadata.location.as_ref().is_some_and(|before| *before != here) {
+            metadata.instance.moved_at = Some(Timestamp::wall_clock());
+        }
+        metadata.location = Some(here);
+    })
+}
+
+/// Begins a generation in each group of a copied single node, so that it issues no numbers that the original does. This is an entry
+/// of the log: earlier entries that are applied again must have their first results.
+///
+/// # Errors
+/// When a group is not available.
+pub(crate) async fn begin_generation(node: &Node, data: &DataDir) -> anyhow::Result<()> {
+    if !data.metadata().instance.begins_generation {
+        return Ok(());
+    }
+    for group in node.status().into_iter().filter(|group| group.leader && group.poison.is_none()) {
+        node.begin_generation(&group.group).await.map_err(|why| anyhow::anyhow!("{}: {why}", group.group))?;
+    }
+    data.update_metadata(|metadata| metadata.instance.begins_generation = false)
+}
+
+/// Releases the effects of a store that is not running, in the place where it is. Its next start writes a new epoch at the bank.
 ///
 /// # Errors
 /// When a process uses the directory, or it belongs to a cluster's node.
@@ -49,7 +95,9 @@ pub fn take_over(data: &Path) -> anyhow::Result<()> {
         bail!("{} belongs to the cluster {}: use --running while it serves", data.display(), node.cluster);
     }
     change_stores(data, group::engine::release_effects)?;
-    let metadata = NodeMetadata { effects_held: false, location: Some(location(data)?), ..metadata };
+    let instance = InstanceMetadata { takes_over: true, begins_generation: true, ..metadata.instance };
+    let metadata =
+        NodeMetadata { effects_held: false, location: Some(location(data)?), instance, ..metadata };
     write_private(&data.join(data_dir::NODE_FILE), &serde_json::to_vec_pretty(&metadata)?)
 }
 

@@ -132,6 +132,8 @@ mod purpose {
     pub const ATTEMPTS: &str = "attempts";
     /// The secrets of webhook endpoints.
     pub const WEBHOOK_SECRETS: &str = "webhook-secret";
+    /// The guest's name and address in the metadata of the bank's payments.
+    pub const GUESTS_AT_BANK: &str = "guest-at-bank";
     /// Names this store in the metadata of the bank's payments.
     pub const INSTALLATION: &str = "installation";
 }
@@ -206,8 +208,7 @@ pub fn register_all(
     }
     #[cfg(feature = "payments")]
     {
-        let bank = payments::Bank::new(apis.bank.clone()).map_err(anyhow::Error::msg).context("the bank")?;
-        let bank = bank.of_installation(&apis.key.fixed_mac(purpose::INSTALLATION).tag(&[]));
+        let bank = apis.bank_client()?;
         let receipts = payments::Mails::new(mailer.clone(), from.clone(), apis.booking_url());
         let effects = payments::PaymentEffects::new(bank, receipts).reconcile_every(*reconcile_every);
         registry.register(|| payments::Payments, Arc::new(effects));
@@ -343,6 +344,7 @@ pub fn mount_apis(
         cursors: cursors(),
         card_limits: apis.card_limits(),
         mode: apis.bank.mode(),
+        bank: apis.bank_client().ok(),
     };
     let offers = || apis.key.seal(purpose::OFFERS);
     let addresses = apis.key.mac(purpose::ADDRESSES);
@@ -466,6 +468,16 @@ impl ApiDependencies {
             #[cfg(feature = "ui")]
             map_tiles: None,
         }
+    }
+
+    /// A client of the bank that acts for this store.
+    ///
+    /// # Errors
+    /// When the settings of the bank are not valid.
+    pub fn bank_client(&self) -> anyhow::Result<payments::Bank> {
+        let bank = payments::Bank::new(self.bank.clone()).map_err(anyhow::Error::msg).context("the bank")?;
+        let name = self.key.fixed_mac(purpose::INSTALLATION).tag(&[]);
+        Ok(bank.of_installation(&name, self.key.seal(purpose::GUESTS_AT_BANK)))
     }
 
     /// The links through which guests find their bookings.

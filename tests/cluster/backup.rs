@@ -2,6 +2,7 @@
 
 use std::fs;
 
+use serde_json::{Value, json};
 use test_support::{Cluster, Stay, TestServer, eventually};
 use tokio::runtime::Handle;
 
@@ -79,7 +80,7 @@ async fn a_backup_is_restored_to_a_cluster_and_to_a_single_server() {
     server.stop();
 
     // Restore into another cluster.
-    let restored = Cluster::plan(3).settings(SETTINGS).restored(&archive, &key, &admin).open().await;
+    let mut restored = Cluster::plan(3).settings(SETTINGS).restored(&archive, &key, &admin).open().await;
     for name in restored.names() {
         let owner = restored.admin(&name).await;
         assert_eq!(owner.reservation(&held).await["status"], "confirmed", "at {name}");
@@ -101,4 +102,41 @@ async fn a_backup_is_restored_to_a_cluster_and_to_a_single_server() {
     })
     .await;
     restored.assert_invariants("n1");
+
+    // A node that was moved within its cluster continues. A copy of the whole cluster waits until it takes over.
+    restart_elsewhere(&mut restored, &["n1"]).await;
+    restored.wait_until_healthy().await;
+    restart_elsewhere(&mut restored, &["n1", "n2", "n3"]).await;
+    let admin = restored.admin("n1").await;
+    let account = json!({"email": "ann@guest.example", "password": "a long sentence", "name": "Ann"});
+    admin.signed_out().post("/v1/users", &account).await.expect(201);
+    let status = restored.operate("n2", &["cluster", "status"]).status();
+    assert!(status.contains("copied or moved"), "{status}");
+    let is_mailed = || {
+        let mails = fs::read_dir(restored.path().join("outbox")).into_iter().flatten().flatten();
+        mails
+            .filter_map(|mail| fs::read_to_string(mail.path()).ok())
+            .any(|mail| mail.contains("ann@guest.example"))
+    };
+    assert!(!is_mailed());
+    restored.operate("n3", &["restore", "--take-over", "--running"]).done();
+    restored.wait_until_healthy().await;
+    eventually("the mail", || async { is_mailed().then_some(()) }).await;
+}
+
+/// Restarts nodes as if their data directories had last run in another place.
+async fn restart_elsewhere(cluster: &mut Cluster, names: &[&str]) {
+    for name in names {
+        cluster.kill(name);
+        let file = cluster.data(name).join("node.json");
+        let mut metadata: Value = serde_json::from_slice(&fs::read(&file).unwrap()).unwrap();
+        metadata["location"] = "elsewhere".into();
+        fs::write(file, metadata.to_string()).unwrap();
+    }
+    for name in names {
+        cluster.launch(name);
+    }
+    for name in names {
+        cluster.ready(name).await;
+    }
 }

@@ -322,8 +322,8 @@ async fn books_become_equal(cluster: &Cluster) {
 }
 
 /// The replica that remains lacks entries whose events other services have received. The events of the recovered group have
-/// numbers that no receiver has seen: otherwise the next bookings could not be paid, and search would not learn of them. The money
-/// of the bookings that are lost is refunded.
+/// numbers that no receiver has seen: otherwise the next bookings could not be paid, and search would not learn of them. The guests
+/// of the bookings that are lost are listed, and staff refunds them.
 #[tokio::test(flavor = "multi_thread", worker_threads = 2)]
 async fn bookings_go_on_after_the_recovery_of_a_lagging_replica() {
     let mut cluster = with_service_apart("reservations").await;
@@ -360,12 +360,17 @@ async fn bookings_go_on_after_the_recovery_of_a_lagging_replica() {
     }
     assert_ne!(rooms_left().await, before);
     let admin = cluster.admin("n4").await;
-    for orphan in &orphans {
-        eventually("the payment of a lost booking to be refunded", || async {
-            let path = format!("/v1/payments/{}", text(&orphan["id"]));
-            (admin.get(&path).await.expect(200).json()["status"] == "refunded").then_some(())
-        })
-        .await;
+    let affected = eventually("the lost bookings to be listed", || async {
+        let page = admin.get("/v1/findings?guest_affected=true&limit=100").await.expect(200).json();
+        page["items"].as_array().filter(|items| items.len() == orphans.len()).cloned()
+    })
+    .await;
+    for (number, orphan) in orphans.iter().enumerate() {
+        let finding = affected.iter().find(|finding| finding["payment_id"] == orphan["id"]).unwrap();
+        assert_eq!(finding["guest_email"], format!("lost{number}@guest.example"));
+        assert_eq!((text(&finding["kind"]), text(&finding["check_in"])), ("booking_lost", &*stay.check_in));
+        assert!(finding["refunded"].is_null(), "{finding}");
+        admin.post(&format!("/v1/payments/{}/refunds", text(&orphan["id"])), &json!({})).await.expect(201);
     }
     books_become_equal(&cluster).await;
     cluster.wait_until_outboxes_empty("n4").await;
@@ -408,6 +413,11 @@ async fn payments_that_a_recovery_has_lost_are_entered_again() {
         assert_eq!(partner.reservation(held).await["status"], expect);
     }
     books_become_equal(&cluster).await;
+    // The guests have receipts with the numbers that the recovered group would give next.
+    for (_, paid) in &booked {
+        let again = partner.get(&format!("/v1/payments/{}", text(&paid["id"]))).await.expect(200).json();
+        assert!(booked.iter().all(|(_, paid)| paid["receipt_number"] != again["receipt_number"]), "{again}");
+    }
     // It can be refunded like any other.
     partner.post(&cancel(&booked[1].0), &json!({})).await.expect(200);
     eventually("the payment to be refunded", || async {

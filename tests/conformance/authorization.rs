@@ -58,9 +58,11 @@ const EVENTS: &[&str] = &["payments:read", "profile", "hotel:manage", "cluster:m
 fn also_open(operation: &str, scope: &str) -> &'static [&'static str] {
     match (operation, scope) {
         // Refunds: staff of the hotel, and administrators.
-        ("createRefund" | "retryRefund" | "settleRefund" | "listFindings" | "resolveFinding", _) => {
-            &["cluster:manage"]
-        }
+        (
+            "createRefund" | "retryRefund" | "settleRefund" | "listFindings" | "getFinding"
+            | "mailFindingGuest" | "resolveFinding",
+            _,
+        ) => &["cluster:manage"],
         // Reviews: staff, and operators.
         (
             "listPendingReviews" | "publishReview" | "rejectReview" | "answerReview" | "removeReviewAnswer",

@@ -1,8 +1,8 @@
 //! The shard data that reconciliation reads, and the differences that it has found.
 
 use contracts::payments::{
-    AreRecorded, CapturedPayment, Finding, FindingKind, ListCaptured, ListFindings, PAGE_MAX, Recorded,
-    RefundStatus,
+    AreRecorded, CapturedPayment, Finding, FindingDetails, FindingKind, GetFinding, ListCaptured,
+    ListFindings, PAGE_MAX, Recorded, RefundStatus, Refusal,
 };
 use domain::PaymentId;
 use group::View;
@@ -65,6 +65,22 @@ pub(crate) fn list_findings(view: &View<'_>, caller: &Principal, request: &ListF
     findings.take(request.limit.min(PAGE_MAX + 1) as usize).collect()
 }
 
+/// A finding that the caller may see, with its payment.
+pub(crate) fn get_finding(
+    view: &View<'_>,
+    caller: &Principal,
+    request: GetFinding,
+) -> Result<FindingDetails, Refusal> {
+    let may =
+        |finding: &Finding| caller.as_service() == Some("payments") || access::may(caller, finding.hotel);
+    let finding = view.get(&FINDINGS, &request.payment).filter(may).ok_or(Refusal::NoSuchFinding)?;
+    let record = view.get(&PAYMENTS, &request.payment);
+    let captured = record.as_ref().and_then(Record::captured_amount);
+    let refunded = record.as_ref().map_or(0, Record::refunds_total);
+    let (payable, intent) = record.map(|record| (record.payable, record.intent)).unwrap_or_default();
+    Ok(FindingDetails { finding, captured, refunded, payable, intent })
+}
+
 /// The differences that cannot be mended without staff: violations of the invariants over all services.
 pub(crate) fn waiting_for_staff(view: &View<'_>) -> Vec<String> {
     let findings = view.all(&OPEN_FINDINGS).filter_map(|((_, payment), ())| view.get(&FINDINGS, &payment));
@@ -93,6 +109,9 @@ fn sentence(finding: &Finding) -> String {
         }
         FindingKind::PaymentMissing => format!(
             "{reservation} is paid by {payment}, which neither payments nor the bank has: staff has to resolve it"
+        ),
+        FindingKind::BookingLost => format!(
+            "{payment} of {reservation} was charged and pays for no booking: refund it or resolve the finding (`auberge findings list`)"
         ),
         FindingKind::ChargedTwice => format!(
             "the bank has charged {payment} of {reservation} twice: refund the second charge at the bank, and resolve the finding"

@@ -19,7 +19,7 @@ pub(crate) fn describe(view: &View<'_>, effect: &Effect) -> EffectDescription {
         | Effect::Cancel { payment, .. } => bank().about(payment),
         Effect::Refund { refund, .. } | Effect::RefundAll { refund, .. } => bank().about(refund),
         Effect::Reconcile { .. } => bank(),
-        Effect::MailReceipt { payment } => mail(payment).about(payment),
+        Effect::MailReceipt { payment } | Effect::MailLoss { payment, .. } => mail(payment).about(payment),
         Effect::MailRefund { payment, refund } => mail(payment).about(refund),
     }
 }

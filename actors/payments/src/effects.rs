@@ -8,7 +8,7 @@ use domain::{Money, PaymentId, RefundId, ReservationId};
 use group::{EffectContext, EffectDescription, Effects, Outcome, View};
 use protocol::Timestamp;
 
-use crate::bank::{Bank, BankError, Intent};
+use crate::bank::{Bank, BankError, Booking, Intent};
 use crate::mails::Mails;
 use crate::reconcile::Reconciliation;
 use crate::state::PAYMENTS;
@@ -67,7 +67,13 @@ impl Effects<Payments> for PaymentEffects {
 
     fn is_background(&self, effect: &Effect) -> bool {
         // Guests wait for the bank.
-        matches!(effect, Effect::MailReceipt { .. } | Effect::MailRefund { .. } | Effect::Reconcile { .. })
+        matches!(
+            effect,
+            Effect::MailReceipt { .. }
+                | Effect::MailRefund { .. }
+                | Effect::MailLoss { .. }
+                | Effect::Reconcile { .. }
+        )
     }
 
     fn describe(&self, view: &View<'_>, effect: &Effect) -> EffectDescription {
@@ -80,7 +86,7 @@ impl PaymentEffects {
         let key_number = context.attempt / ATTEMPTS_PER_KEY;
         match effect {
             Effect::CreateIntent { payment, reservation, amount, payment_method } => {
-                self.create(payment, reservation, amount, &payment_method, key_number).await
+                self.create(context, payment, reservation, amount, &payment_method).await
             }
             Effect::Confirm { payment, intent, return_url, not_after } => {
                 // Abandoned since this effect was stored, for example while the bank was unavailable: nothing is charged.
@@ -116,31 +122,38 @@ impl PaymentEffects {
             }
             Effect::MailReceipt { payment } => self.mails.receipt(context, payment).await,
             Effect::MailRefund { payment, refund } => self.mails.refund(context, payment, refund).await,
+            Effect::MailLoss { payment, refund } => {
+                self.mails.loss(context, &self.bank, payment, refund).await
+            }
         }
     }
 
     /// Creating a second intent charges nothing, because an intent that is not recorded is never confirmed.
     async fn create(
         &self,
+        context: &EffectContext,
         payment: PaymentId,
         reservation: ReservationId,
         amount: Money,
         payment_method: &str,
-        key_number: u32,
     ) -> Outcome<Command> {
-        let key = format!("{payment}-create-{key_number}");
-        let report = match self.bank.create(payment, reservation, amount, payment_method, &key).await {
-            Ok(intent) => BankReport::IntentCreated { intent: intent.id, mode: self.bank.mode() },
-            Err(BankError::Unavailable(why)) => return Outcome::Retry(why),
-            Err(BankError::Declined { code, .. }) => BankReport::NoIntent { code },
-            Err(BankError::Refused { status, code, message: _ }) => {
-                tracing::warn!(%payment, status, %code, "the bank refused to create an intent");
-                // The bank does not know the payment method.
-                let unknown = code == "resource_missing" || status == 404;
-                let code = if unknown { "invalid_payment_method" } else { "bank_refused" };
-                BankReport::NoIntent { code: code.to_owned() }
-            }
+        let booking = match context.read(|view| view.get(&PAYMENTS, &payment)?.payable).await {
+            Ok(payable) => payable.map(Booking::from),
+            Err(unavailable) => return Outcome::Retry(unavailable.to_string()),
         };
+        let report =
+            match self.bank.create(payment, reservation, amount, payment_method, booking.as_ref()).await {
+                Ok(intent) => BankReport::IntentCreated { intent: intent.id, mode: self.bank.mode() },
+                Err(BankError::Unavailable(why)) => return Outcome::Retry(why),
+                Err(BankError::Declined { code, .. }) => BankReport::NoIntent { code },
+                Err(BankError::Refused { status, code, message: _ }) => {
+                    tracing::warn!(%payment, status, %code, "the bank refused to create an intent");
+                    // The bank does not know the payment method.
+                    let unknown = code == "resource_missing" || status == 404;
+                    let code = if unknown { "invalid_payment_method" } else { "bank_refused" };
+                    BankReport::NoIntent { code: code.to_owned() }
+                }
+            };
         Outcome::Report(BankReported { payment, report }.into())
     }
 

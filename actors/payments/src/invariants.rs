@@ -3,13 +3,13 @@
 use std::collections::BTreeMap;
 
 use contracts::payments::RefundStatus;
-use domain::{HotelId, PaymentId, ReservationId};
+use domain::{PaymentId, ReservationId};
 use group::View;
 
-use crate::comparison;
 use crate::state::{
     ALL, ATTENTION, CREDIT_NOTES, LAST_CREDIT_NOTE, LAST_RECEIPT, OPEN, PAYMENTS, RECEIPTS, Record, Stage,
 };
+use crate::{comparison, numbers};
 
 /// The violations of all invariants.
 pub(crate) fn violations(view: &View<'_>) -> Vec<String> {
@@ -86,7 +86,7 @@ fn each_refund_that_succeeded_has_a_credit_note(id: PaymentId, record: &Record) 
 /// All that was captured by mistake is refunded, on its way, or before staff.
 fn a_mismatch_is_refunded_in_full(id: PaymentId, record: &Record) -> Option<String> {
     let promised = record.refunds_total() + record.unresolved();
-    let short = record.stage == Stage::Mismatched && promised != record.captured;
+    let short = record.stage == Stage::Mismatched && !record.unmatched && promised != record.captured;
     short.then(|| format!("{id}: {promised} of {} captured by mistake are refunded", record.captured))
 }
 
@@ -114,42 +114,14 @@ fn the_index_equals_the_open_payments(
 }
 
 fn receipt_numbers_have_no_gap(view: &View<'_>) -> Vec<String> {
-    let mut found = Vec::new();
-    let mut last: BTreeMap<HotelId, u64> = BTreeMap::new();
-    for ((hotel, number), payment) in view.all(&RECEIPTS) {
-        let before = last.insert(hotel, number).unwrap_or_default();
-        if number != before + 1 {
-            found.push(format!("{hotel}: receipt {number} follows receipt {before}"));
-        }
-        if view.get(&PAYMENTS, &payment).and_then(|record| record.receipt) != Some(number) {
-            found.push(format!("{hotel}: receipt {number} is not that of {payment}"));
-        }
-    }
-    for (hotel, number) in view.all(&LAST_RECEIPT) {
-        if last.get(&hotel) != Some(&number) {
-            found.push(format!("{hotel}: the last receipt should be {number}"));
-        }
-    }
-    found
+    numbers::have_no_gap(view, (&RECEIPTS, &LAST_RECEIPT), "receipt", |payment, number| {
+        view.get(&PAYMENTS, &payment).and_then(|record| record.receipt) == Some(number)
+    })
 }
 
 fn credit_note_numbers_have_no_gap(view: &View<'_>) -> Vec<String> {
-    let mut found = Vec::new();
-    let mut last: BTreeMap<HotelId, u64> = BTreeMap::new();
-    for ((hotel, number), payment) in view.all(&CREDIT_NOTES) {
-        let before = last.insert(hotel, number).unwrap_or_default();
-        if number != before + 1 {
-            found.push(format!("{hotel}: credit note {number} follows credit note {before}"));
-        }
+    numbers::have_no_gap(view, (&CREDIT_NOTES, &LAST_CREDIT_NOTE), "credit note", |payment, number| {
         let record = view.get(&PAYMENTS, &payment);
-        if !record.is_some_and(|record| record.credit_notes.iter().any(|note| note.number == number)) {
-            found.push(format!("{hotel}: credit note {number} is not one of {payment}"));
-        }
-    }
-    for (hotel, number) in view.all(&LAST_CREDIT_NOTE) {
-        if last.get(&hotel) != Some(&number) {
-            found.push(format!("{hotel}: the last credit note should be {number}"));
-        }
-    }
-    found
+        record.is_some_and(|record| record.credit_notes.iter().any(|note| note.number == number))
+    })
 }

@@ -9,8 +9,9 @@
 //! - refunds never exceed the captured amount;
 //! - a refund that failed is replaced by another one, paid another way, or listed for staff;
 //! - an amount that the bank captured by mistake is refunded in full;
-//! - the receipt numbers of a hotel have no gap: each is assigned in the turn that records the success;
-//! - the credit note numbers of a hotel have no gap, and the credit notes of a payment add up to the refunded amount;
+//! - a charge whose booking was lost is only refunded by staff;
+//! - the receipt numbers of a series have no gap: each is assigned in the turn that records the success;
+//! - the credit note numbers of a series have no gap, and the credit notes of a payment add up to the refunded amount;
 //! - every payment that succeeded has a receipt and an intent, unless the hotel took it itself;
 //! - a store never changes its kind of bank.
 //!
@@ -18,6 +19,7 @@
 //! own with the same API); disputes, and refunds made in the bank's dashboard.
 
 mod access;
+mod affected;
 mod apply;
 mod bank;
 mod comparison;
@@ -27,6 +29,7 @@ mod effects;
 pub mod flow;
 mod invariants;
 mod mails;
+mod numbers;
 mod query;
 mod receipt;
 mod reconcile;
@@ -106,6 +109,12 @@ pub enum Effect {
     },
     /// Compares one page of the records of the bank, this service and reservations. `None`: a new pass begins.
     Reconcile { pass: Option<Pass> },
+    /// Mails the guest that their booking or payment was lost.
+    MailLoss {
+        payment: PaymentId,
+        /// The refund that is the occasion, in place of [`Effect::MailRefund`], which needs the booking.
+        refund: Option<(RefundId, Money)>,
+    },
 }
 
 /// The timers of the service. Stored: variants are only appended.
@@ -177,6 +186,8 @@ impl Service for Payments {
             | Query::GetReconciledUntil(_)
             | Query::AreRecorded(_)
             | Query::ListCaptured(_)
+            | Query::GetFinding(_)
+            | Query::GetEpoch(_)
             | Query::ListFindings(_) => None,
         }
     }

@@ -1,4 +1,6 @@
-//! Mails to guests: receipts and notices of refunds.
+//! Mails to guests: receipts, and notices of refunds and of lost bookings.
+
+mod loss;
 
 use std::sync::Arc;
 use std::time::Duration;
@@ -17,7 +19,9 @@ use crate::{credit_note, receipt};
 
 /// The deadline for rendering a receipt.
 const TIMEOUT: Duration = Duration::from_secs(15);
-const TEMPLATES: [(&str, &str); 4] = [
+const TEMPLATES: [(&str, &str); 6] = [
+    ("loss.txt", include_str!("../templates/loss.txt")),
+    ("loss.html", include_str!("../templates/loss.html")),
     ("receipt.txt", include_str!("../templates/receipt.txt")),
     ("receipt.html", include_str!("../templates/receipt.html")),
     ("refund.txt", include_str!("../templates/refund.txt")),

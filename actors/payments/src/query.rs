@@ -15,7 +15,7 @@ use crate::credit_note;
 use crate::limits;
 use crate::receipt;
 use crate::state::{
-    ALL, ATTENTION, BANK, BY_HOTEL, BY_OWNER, BY_TIME, OF_RESERVATION, PAYMENTS, RECONCILED, Record,
+    ALL, ATTENTION, BANK, BY_HOTEL, BY_OWNER, BY_TIME, EPOCH, OF_RESERVATION, PAYMENTS, RECONCILED, Record,
 };
 
 /// The most payments on one page, including the one that shows whether there is another page.
@@ -36,6 +36,8 @@ pub(crate) fn dispatch(view: &View<'_>, caller: &Principal, query: Query) -> Res
         Query::AreRecorded(request) => comparison::are_recorded(view, &request).into(),
         Query::ListCaptured(request) => comparison::list_captured(view, &request).into(),
         Query::ListFindings(request) => comparison::list_findings(view, caller, &request).into(),
+        Query::GetFinding(request) => comparison::get_finding(view, caller, request)?.into(),
+        Query::GetEpoch(_) => view.get(&EPOCH, &0).into(),
         Query::AwaitPayment(request) => visible(view, caller, request.payment)?.to_payment().into(),
     })
 }

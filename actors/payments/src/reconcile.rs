@@ -171,13 +171,15 @@ impl Reconciliation<'_> {
         for (object, (reservation, created)) in self.not_recorded(own.collect()).await? {
             let Recorded::Intent { payment, intent, .. } = object else { continue };
             // As it is now, not as it was in the list.
-            let intent = self.bank.retrieve(&intent).await.map_err(away)?.snapshot();
+            let intent = self.bank.retrieve(&intent).await.map_err(away)?;
+            let (hotel, intent) =
+                (self.bank.booking_of(&intent).map(|booking| booking.hotel), intent.snapshot());
             let details = GetReceiptDetails { reservation, payment, amount: intent.amount };
             let payable = self.receipt_details(details).await?;
             tracing::warn!(%payment, %reservation, "the bank has a payment that is missing here: it is entered again");
             let created_at = Timestamp(created.saturating_mul(1000));
             let mode = self.bank.mode();
-            self.call(EnterIntent { payment, reservation, intent, mode, payable, created_at }).await?;
+            self.call(EnterIntent { payment, reservation, intent, mode, payable, created_at, hotel }).await?;
         }
         Ok(in_progress)
     }

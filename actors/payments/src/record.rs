@@ -45,12 +45,14 @@ impl Record {
             cancelling: None,
             mismatch: None,
             changed_at: created_at,
+            unmatched: false,
+            hotel_at_bank: None,
         }
     }
 
-    /// The details of a successful payment, for `reservations`. A mistaken capture pays for nothing.
+    /// The details of a successful payment, for `reservations`. A mistaken capture pays for nothing, nor does an unmatched one.
     pub fn to_captured(&self) -> Option<CapturedPayment> {
-        let captured = self.amount().filter(|_| self.stage == Stage::Succeeded)?;
+        let captured = self.amount().filter(|_| self.stage == Stage::Succeeded && !self.unmatched)?;
         let cancelled = |refund: &RefundRow| refund.reason == RefundReason::Cancelled;
         Some(CapturedPayment {
             payment: self.id,
@@ -74,11 +76,16 @@ impl Record {
     }
 
     pub fn hotel(&self) -> Option<HotelId> {
-        self.payable.as_ref().map(|payable| payable.hotel)
+        self.payable.as_ref().map(|payable| payable.hotel).or(self.hotel_at_bank)
     }
 
     pub fn amount(&self) -> Option<Money> {
         self.payable.as_ref().map(|payable| payable.amount)
+    }
+
+    /// `None` until money was captured.
+    pub fn captured_amount(&self) -> Option<Money> {
+        self.currency().filter(|_| self.captured > 0).map(|currency| Money::new(self.captured, currency))
     }
 
     /// The currency of the captured amount and of its refunds.
@@ -143,8 +150,8 @@ impl Record {
     /// Why staff has to act.
     pub fn attention(&self) -> Vec<Attention> {
         let failed = (self.unresolved() > 0).then_some(Attention::RefundFailed);
-        // Without a reservation there is nothing to compare the amount with: only a refund that fails needs staff.
-        let differs = self.mismatch.is_some() && self.payable.is_some() && self.refunded() < self.captured;
+        // An unmatched payment has a finding.
+        let differs = self.mismatch.is_some() && !self.unmatched && self.refunded() < self.captured;
         failed.into_iter().chain(differs.then_some(Attention::BankMismatch)).collect()
     }
 
@@ -158,9 +165,9 @@ impl Record {
             Stage::Action => PaymentStatus::RequiresAction,
             Stage::Mismatched if self.refunded() >= self.captured => PaymentStatus::Refunded,
             // Waiting for the refund.
-            Stage::Mismatched => PaymentStatus::Processing,
+            Stage::Mismatched if !self.unmatched => PaymentStatus::Processing,
             Stage::Failed => PaymentStatus::Failed,
-            Stage::Succeeded => match self.refunded() {
+            Stage::Succeeded | Stage::Mismatched => match self.refunded() {
                 0 => PaymentStatus::Succeeded,
                 refunded if refunded < self.captured => PaymentStatus::PartiallyRefunded,
                 _ => PaymentStatus::Refunded,
@@ -183,7 +190,7 @@ impl Record {
             reservation: self.reservation,
             hotel: self.hotel(),
             status: self.status(),
-            amount: self.amount(),
+            amount: if self.unmatched { self.captured_amount() } else { self.amount() },
             refunded: self.refunded(),
             failure: self.failure.clone(),
             redirect_url: self.redirect_url.clone().filter(|_| self.cancelling.is_none()),

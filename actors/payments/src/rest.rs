@@ -26,7 +26,7 @@ use poem_openapi::param::{Header, Path, Query};
 use poem_openapi::{Object, OpenApi, Tags};
 use protocol::{Timestamp, Variant};
 
-use crate::bank::{Event, Signature, WebhookSecret};
+use crate::bank::{Bank, Event, Signature, WebhookSecret};
 use crate::flow;
 pub use findings::{Finding, FindingKind, FindingOutcome, FindingResolve, FindingsApi};
 pub use problems::ALL;
@@ -54,6 +54,8 @@ pub struct ApiSettings {
     pub card_limits: edge::rate_limit::CardLimits,
     /// The mode of the bank, for payments that hotels take themselves.
     pub mode: payments::BankMode,
+    /// Has the guests of lost bookings. `None` where the API is only described.
+    pub bank: Option<Bank>,
 }
 
 /// The operations.
@@ -64,7 +66,7 @@ pub struct Api {
 
 /// The API of payments.
 pub fn api(client: Client, settings: ApiSettings) -> (Api, FindingsApi) {
-    let findings = FindingsApi { client: client.clone(), cursors: settings.cursors.clone() };
+    let findings = FindingsApi { client: client.clone(), settings: settings.clone() };
     (Api { client, settings }, findings)
 }
 

@@ -6,7 +6,7 @@ use group::Distribution;
 use protocol::{Slot, codec};
 
 use crate::state::{
-    ATTEMPTS, ATTENTION, BANK, BY_HOTEL, BY_OWNER, BY_TIME, CAPTURED, CREDIT_NOTES, FINDINGS,
+    ATTEMPTS, ATTENTION, BANK, BY_HOTEL, BY_OWNER, BY_TIME, CAPTURED, CREDIT_NOTES, EPOCH, FINDINGS,
     FINDINGS_BY_TIME, LAST_CREDIT_NOTE, LAST_RECEIPT, OF_RESERVATION, OPEN, OPEN_FINDINGS, PARKED,
     PARKED_COUNT, PAYMENTS, RECEIPTS, RECONCILED, RECONCILIATION,
 };
@@ -21,9 +21,9 @@ pub(crate) fn distribution() -> Distribution {
         .by_slot(BY_TIME, |(_, _, payment)| payment.slot())
         .by_slot(BY_OWNER, |(_, _, payment)| payment.slot())
         .by_slot(BY_HOTEL, |(hotel, _, _)| hotel.slot())
-        .by_slot(RECEIPTS, |(hotel, _)| hotel.slot())
+        .by_slot(RECEIPTS, |(hotel, _, _)| hotel.slot())
         .by_slot(LAST_RECEIPT, |hotel| hotel.slot())
-        .by_slot(CREDIT_NOTES, |(hotel, _)| hotel.slot())
+        .by_slot(CREDIT_NOTES, |(hotel, _, _)| hotel.slot())
         .by_slot(LAST_CREDIT_NOTE, |hotel| hotel.slot())
         .in_every_shard(BANK, |mode, _| mode)
         // Any shard will do, because the payment is unknown.
@@ -33,6 +33,7 @@ pub(crate) fn distribution() -> Distribution {
         .in_first_shard(ATTEMPTS)
         .by_slot(CAPTURED, |(_, payment)| payment.slot())
         .in_first_shard(RECONCILIATION)
+        .in_first_shard(EPOCH)
         .in_every_shard(RECONCILED, |one, other| one.common(other))
         .by_slot(FINDINGS, |payment| payment.slot())
         .by_slot(FINDINGS_BY_TIME, |(_, payment)| payment.slot())
@@ -60,6 +61,7 @@ fn of_effect(effect: &Effect) -> Slot {
         | Effect::Refund { payment, .. }
         | Effect::MailReceipt { payment }
         | Effect::MailRefund { payment, .. }
+        | Effect::MailLoss { payment, .. }
         | Effect::RefundAll { payment, .. } => payment.slot(),
         Effect::Reconcile { .. } => Slot::default(),
     }
@@ -70,6 +72,6 @@ fn of_reply(reply: &Reply) -> Option<Slot> {
         Reply::Started(payment) => Some(payment.slot()),
         Reply::RefundStarted(refund) => Some(refund.slot()),
         Reply::Finding(finding) => Some(finding.payment.slot()),
-        Reply::Done(()) | Reply::Parked(_) => None,
+        Reply::Done(()) | Reply::Parked(_) | Reply::Epoch(_) => None,
     }
 }

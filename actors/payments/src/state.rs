@@ -8,6 +8,8 @@ use group::Tree;
 use protocol::Timestamp;
 use serde::{Deserialize, Serialize};
 
+use crate::numbers::{Documents, LastNumber, Number};
+
 /// All payments.
 pub(crate) const PAYMENTS: Tree<PaymentId, Record> = Tree::new(32, "payments");
 /// The payments of a reservation, in the order of their creation.
@@ -24,13 +26,13 @@ pub(crate) const BY_OWNER: Tree<(String, Timestamp, PaymentId), ()> = Tree::new(
 /// The payments to a hotel, by creation time, once reservations has returned the amount.
 pub(crate) const BY_HOTEL: Tree<(HotelId, Timestamp, PaymentId), ()> = Tree::new(37, "payments by hotel");
 /// The payment of a receipt number.
-pub(crate) const RECEIPTS: Tree<(HotelId, u64), PaymentId> = Tree::new(38, "receipts");
+pub(crate) const RECEIPTS: Documents = Tree::new(38, "receipts");
 /// The last receipt number of a hotel.
-pub(crate) const LAST_RECEIPT: Tree<HotelId, u64> = Tree::new(39, "last receipt of a hotel");
+pub(crate) const LAST_RECEIPT: Tree<HotelId, LastNumber> = Tree::new(39, "last receipt of a hotel");
 /// The payment of a credit note's number.
-pub(crate) const CREDIT_NOTES: Tree<(HotelId, u64), PaymentId> = Tree::new(48, "credit notes");
+pub(crate) const CREDIT_NOTES: Documents = Tree::new(48, "credit notes");
 /// The last credit note's number of a hotel.
-pub(crate) const LAST_CREDIT_NOTE: Tree<HotelId, u64> = Tree::new(49, "last credit note of a hotel");
+pub(crate) const LAST_CREDIT_NOTE: Tree<HotelId, LastNumber> = Tree::new(49, "last credit note of a hotel");
 /// Under key 0: the kind of bank of this store, set with the first intent and never changed.
 pub(crate) const BANK: Tree<u8, BankMode> = Tree::new(40, "bank");
 /// Bank events about unknown intents, for operators: time, the bank's id of the event. Bounded by [`limits::PARKED_MAX`].
@@ -50,6 +52,8 @@ pub(crate) const CAPTURED: Tree<(Timestamp, PaymentId), ()> = Tree::new(52, "cap
 pub(crate) const RECONCILIATION: Tree<u8, Progress> = Tree::new(53, "reconciliation");
 /// Under key 0: how far this shard was compared.
 pub(crate) const RECONCILED: Tree<u8, Reconciled> = Tree::new(54, "reconciled");
+/// Under key 0: when this instance of the store took over; only in the shard of [`protocol::Route::SINGLE`].
+pub(crate) const EPOCH: Tree<u8, Timestamp> = Tree::new(47, "epoch");
 /// Differences between the bank, this service and reservations, at most one of each payment.
 pub(crate) const FINDINGS: Tree<PaymentId, Finding> = Tree::new(55, "findings");
 /// All [`FINDINGS`], by the time at which they were found.
@@ -138,7 +142,7 @@ pub(crate) struct Record {
     pub method: Option<String>,
     /// The captured amount in minor units; 0 until the bank has captured it.
     pub captured: i64,
-    pub receipt: Option<u64>,
+    pub receipt: Option<Number>,
     pub refunds: Vec<RefundRow>,
     /// Whether the payment succeeded after it had failed, while another one was open. It is refunded in full.
     pub surplus: bool,
@@ -161,6 +165,10 @@ pub(crate) struct Record {
     pub mismatch: Option<Money>,
     /// When it changed last.
     pub changed_at: Timestamp,
+    /// Whether it was captured and pays for no booking, after a loss of data. Only staff refunds it.
+    pub unmatched: bool,
+    /// The hotel according to the bank, for a payment that was entered again.
+    pub hotel_at_bank: Option<HotelId>,
 }
 
 /// The stage of a payment; more detailed than its status.
@@ -178,8 +186,8 @@ pub(crate) enum Stage {
     Waiting,
     Succeeded,
     Failed,
-    /// The bank captured another amount, another currency, or in another mode than was requested, or for a reservation that does
-    /// not exist any more. All of it is refunded, and another payment is allowed.
+    /// The bank captured another amount, another currency, or in another mode than was requested: all of it is refunded, and
+    /// another payment is allowed. Or it is [`Record::unmatched`], and a receipt cannot be made.
     Mismatched,
 }
 
@@ -216,13 +224,13 @@ pub(crate) struct RefundRow {
 /// A credit note as it is stored. It is never changed.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, Serialize, Deserialize)]
 pub(crate) struct CreditNoteRow {
-    pub number: u64,
+    pub number: Number,
     pub refund: RefundId,
     /// Minor units of the payment's currency.
     pub amount: i64,
     pub issued_at: Timestamp,
     /// The number of the credit note that this one reverses.
-    pub reverses: Option<u64>,
+    pub reverses: Option<Number>,
 }
 
 /// An entry of a payment's timeline.
@@ -234,7 +242,7 @@ pub(crate) enum TimelineEvent {
     ActionRequired,
     BankProcessing,
     Succeeded {
-        receipt: u64,
+        receipt: Number,
     },
     Failed {
         code: String,
@@ -262,7 +270,7 @@ pub(crate) enum TimelineEvent {
     },
     /// The bank had the intent of this payment, and this service did not.
     EnteredAgain,
-    /// The bank captured the payment, and its reservation does not exist any more.
+    /// The bank captured the payment, and it pays for no booking.
     BookingLost {
         amount: Money,
     },
@@ -299,13 +307,13 @@ impl std::fmt::Display for TimelineEvent {
 }
 
 /// The receipt number in its printed form.
-pub(crate) fn receipt_number(number: u64) -> String {
-    format!("R-{number:06}")
+pub(crate) fn receipt_number(number: Number) -> String {
+    format!("R-{number}")
 }
 
 /// The number of a credit note in its printed form.
-pub(crate) fn credit_note_number(number: u64) -> String {
-    format!("CN-{number:06}")
+pub(crate) fn credit_note_number(number: Number) -> String {
+    format!("CN-{number}")
 }
 
 #[cfg(test)]
@@ -320,6 +328,7 @@ mod tests {
     /// A payment with something in every field.
     fn sample() -> Record {
         let money = |amount| Money::new(amount, Currency::EUR);
+        let number = |position| Number { series: 9, position };
         Record {
             id: PaymentId(1),
             reservation: ReservationId(2),
@@ -340,6 +349,7 @@ mod tests {
                 time_zone: "Europe/Berlin".into(),
                 guest_name: "A".into(),
                 guest_email: "a@b.example".into(),
+                guest_language: "de".into(),
                 rooms: 1,
                 room_name: "Double".into(),
                 plan_name: "Flexible".into(),
@@ -361,7 +371,7 @@ mod tests {
             failure: Some(Failure { code: "card_declined".into() }),
             method: Some("Visa •••• 4242".into()),
             captured: 100,
-            receipt: Some(1),
+            receipt: Some(number(1)),
             refunds: vec![RefundRow {
                 taxes: None,
                 id: RefundId(4),
@@ -381,20 +391,22 @@ mod tests {
             created_at: Timestamp(3),
             succeeded_at: Some(Timestamp(4)),
             timeline: vec![
-                (Timestamp(5), TimelineEvent::Succeeded { receipt: 1 }),
+                (Timestamp(5), TimelineEvent::Succeeded { receipt: number(1) }),
                 (Timestamp(6), TimelineEvent::Surplus),
             ],
             version: 7,
             credit_notes: vec![CreditNoteRow {
-                number: 1,
+                number: number(1),
                 refund: RefundId(4),
                 amount: 5,
                 issued_at: Timestamp(2),
-                reverses: Some(8),
+                reverses: Some(number(8)),
             }],
             cancelling: Some("cancelled".into()),
             mismatch: Some(money(99)),
             changed_at: Timestamp(8),
+            unmatched: true,
+            hotel_at_bank: Some(HotelId(3)),
         }
     }
 

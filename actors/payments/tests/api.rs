@@ -45,6 +45,7 @@ impl Served {
                 address_max: 60,
             },
             mode: contracts::payments::BankMode::Sandbox,
+            bank: None,
         };
         let api = OpenApiService::new(api(world.services.client(), settings), "Payments", "1");
         let acceptor = TcpListener::bind("127.0.0.1:0").into_acceptor().await.expect("a port");

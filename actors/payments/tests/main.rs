@@ -8,6 +8,7 @@ mod cancel;
 mod card_testing;
 mod common;
 mod failed_refunds;
+mod lost_bookings;
 mod mismatch;
 mod reconciliation;
 mod tables;

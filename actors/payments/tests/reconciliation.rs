@@ -8,9 +8,9 @@ use domain::{PaymentId, RefundId};
 use payments::{Effect, limits};
 use protocol::Timestamp;
 
-const LOST: PaymentId = PaymentId(77);
+pub const LOST: PaymentId = PaymentId(77);
 
-fn lost(n: u64, state: IntentState, payable: Option<Payable>) -> EnterIntent {
+pub fn lost(n: u64, state: IntentState, payable: Option<Payable>) -> EnterIntent {
     EnterIntent {
         payment: LOST,
         reservation: reservation(n),
@@ -18,15 +18,16 @@ fn lost(n: u64, state: IntentState, payable: Option<Payable>) -> EnterIntent {
         mode: BankMode::Sandbox,
         payable,
         created_at: Timestamp(1_795_000_000_000),
+        hotel: Some(hotel()),
     }
 }
 
-fn findings(bench: &PaymentBench, open: bool) -> Vec<(PaymentId, FindingKind, Option<FindingOutcome>)> {
+pub fn findings(bench: &PaymentBench, open: bool) -> Vec<(PaymentId, FindingKind, Option<FindingOutcome>)> {
     let found = bench.call(&admin(), ListFindings { open, after: None, limit: 10 }).expect("findings");
     found.into_iter().map(|finding| (finding.payment, finding.kind, finding.outcome)).collect()
 }
 
-fn reconciled(bench: &PaymentBench, payment: PaymentId, outcome: FindingOutcome) {
+pub fn reconciled(bench: &PaymentBench, payment: PaymentId, outcome: FindingOutcome) {
     assert_eq!(bench.call(&from_reservations(), PaymentReconciled { payment, outcome }), Ok(()));
 }
 
@@ -54,35 +55,12 @@ fn a_charged_payment_that_was_lost_is_entered_again() {
     }
     assert_eq!(are_recorded(&bench, vec![intent(LOST, "pi_1", true), Recorded::Payment(LOST)]), [true, true]);
     let sent = bench.sent::<Reservations>();
-    let [reservations::Command::PaymentSucceeded(_), reservations::Command::ReconcilePayment(sent)] =
-        sent.as_slice()
-    else {
-        panic!("{sent:?}")
-    };
+    let [reservations::Command::ReconcilePayment(sent)] = sent.as_slice() else { panic!("{sent:?}") };
     assert_eq!((sent.payment.payment, sent.payment.left()), (LOST, 100));
     assert_eq!(bench.effects(), [Effect::MailReceipt { payment: LOST }]);
     assert_eq!(findings(&bench, true), [(LOST, FindingKind::PaymentLost, None)]);
     reconciled(&bench, LOST, FindingOutcome::Agreed);
     assert_eq!(findings(&bench, true), []);
-    assert_invariants(&bench);
-}
-
-#[test]
-fn a_charge_without_a_booking_is_refunded_in_full_and_once() {
-    let bench = bench();
-    let request = lost(1, IntentState::Succeeded, None);
-    for _ in 0..3 {
-        assert_eq!(bench.call(&own(), request.clone()), Ok(()));
-    }
-    let effects = bench.effects();
-    let [Effect::RefundAll { payment: LOST, refund, .. }] = effects.as_slice() else { panic!("{effects:?}") };
-    let outcome = Some(FindingOutcome::Refunded);
-    assert_eq!(findings(&bench, false), [(LOST, FindingKind::PaymentLost, outcome)]);
-    assert_invariants(&bench);
-    report(&bench, LOST, BankReport::Refund { refund: *refund, status: RefundStatus::Succeeded });
-    let found = bench.call(&admin(), GetPayment { payment: LOST }).expect("the payment");
-    assert_eq!((found.status, found.refunds[0].amount), (PaymentStatus::Refunded, euros(100)));
-    assert_eq!((found.refunds[0].reason.clone(), found.attention), (RefundReason::BookingLost, Vec::new()));
     assert_invariants(&bench);
 }
 
@@ -329,14 +307,35 @@ async fn a_state_without_payments_gets_back_what_the_bank_has() {
         let found = world.payment(paid.id).await;
         assert_eq!((found.status, found.refunded), (PaymentStatus::PartiallyRefunded, 50));
         assert_eq!((found.amount, found.method), (paid.amount, paid.method.clone()));
-        assert_eq!(world.payment(orphan.id).await.status, PaymentStatus::Refunded);
+        assert_eq!(world.payment(orphan.id).await.status, PaymentStatus::Succeeded);
         assert_eq!(world.payment(unconfirmed.id).await.status, PaymentStatus::Succeeded);
         assert_eq!(world.reservations.state().confirmed.get(&late), Some(&unconfirmed.id));
         let refunds = world.at_bank("/v1/refunds").await;
-        assert_eq!(refunds["data"].as_array().map(Vec::len), Some(2), "{refunds}");
+        assert_eq!(refunds["data"].as_array().map(Vec::len), Some(1), "{refunds}");
         assert_eq!(world.charged().await, 3);
-        assert_eq!(world.services.violations(), [] as [String; 0]);
+        assert_eq!(world.services.violations().len(), 1, "the lost booking waits for staff");
     }
+    // Only the bank has the address and the language of the guest whose booking was lost.
+    let at_bank = world.at_bank("/v1/payment_intents").await.to_string();
+    assert!(at_bank.contains("Hotel Grand") && !at_bank.contains("guest@example.org"), "{at_bank}");
+    let (client, staff) = (world.services.client(), world.call(&staff(hotel())));
+    let before = world.mails();
+    for payment in [orphan.id, paid.id, orphan.id] {
+        client.call(&staff, MailAffectedGuest { payment }).await.expect("a mail");
+    }
+    let refund =
+        RequestRefund { payment: orphan.id, amount: None, reason: String::new(), is_correction: false };
+    client.call(&staff, refund).await.expect("a refund");
+    world.services.settle().await;
+    assert_eq!(world.payment(orphan.id).await.status, PaymentStatus::Refunded);
+    let mut mails = world.mails();
+    mails.retain(|name, _| !before.contains_key(name));
+    assert_eq!(mails.len(), 3, "{mails:?}");
+    assert!(
+        mails.values().all(|mail| mail.contains("guest@example.org") && mail.contains("Wichtig")),
+        "{mails:?}"
+    );
+    assert_eq!(world.services.violations(), [] as [String; 0]);
     let request = ListFindings { open: true, after: None, limit: 10 };
     let open =
         world.services.client().call_every_shard(&world.call(&admin()), request).await.expect("a list");

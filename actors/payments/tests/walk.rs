@@ -73,7 +73,10 @@ fn report(effect: Effect, rng: &mut Rng) -> Option<BankReported> {
             ]);
             (payment, BankReport::Refund { refund, status: status? })
         }
-        Effect::MailReceipt { .. } | Effect::MailRefund { .. } | Effect::Reconcile { .. } => return None,
+        Effect::MailReceipt { .. }
+        | Effect::MailRefund { .. }
+        | Effect::MailLoss { .. }
+        | Effect::Reconcile { .. } => return None,
     };
     Some(BankReported { payment, report })
 }

@@ -219,13 +219,13 @@ fn a_late_payment_is_refunded_in_full() {
         assert_eq!(bench.violations(), [] as [String; 0]);
     }
     assert_eq!(status(&bench, other.id), Status::Confirmed);
-    // Also for an unknown reservation.
+    // Staff decides about the payment of a reservation that was lost.
     let unknown = domain::ReservationId(late.id.0 ^ 1);
     let amount = Money::new(5, hotel().currency);
     bench
         .call(&payments(), PaymentSucceeded { reservation: unknown, payment: PaymentId(5), amount })
         .unwrap();
-    assert_eq!(bench.sent::<Payments>(), [refund(unknown, 5, 5, RefundReason::TooLate)]);
+    assert_eq!(bench.sent::<Payments>(), [payments::PaymentUnmatched { payment: PaymentId(5) }.into()]);
 }
 
 #[test]

@@ -76,22 +76,23 @@ fn a_payment_whose_event_was_lost_confirms_its_reservation() {
 }
 
 #[test]
-fn a_payment_that_can_pay_for_nothing_is_refunded_once() {
+fn a_payment_that_can_pay_for_nothing_is_left_to_staff() {
     let bench = open();
     let ann = user("ann");
     let paid = confirmed(&bench, &ann, nights(DAY, 1));
     let missing = ReservationId(paid.id.0 ^ 1);
     let cancelled = held(&bench);
     cancel(&bench, &ann, cancelled.id).unwrap();
-    for (reservation, reason) in [
-        (missing, RefundReason::BookingLost),
-        (paid.id, RefundReason::TooLate),
-        (cancelled.id, RefundReason::TooLate),
-    ] {
+    for reservation in [missing, paid.id, cancelled.id] {
         let payment = captured(reservation, 8);
         assert!(differs(&bench, &payment));
-        assert_eq!(reconcile(&bench, &payment), (FindingOutcome::Refunded, Some((10_500, reason))));
-        // Refunds that payments has made or started since are not requested again.
+        bench.sent::<Payments>();
+        bench.call(&payments(), ReconcilePayment { payment: payment.clone() }).unwrap();
+        assert_eq!(
+            bench.sent::<Payments>(),
+            [payments::PaymentUnmatched { payment: payment.payment }.into()]
+        );
+        // Nothing differs once it is refunded.
         for refunding in [
             CapturedPayment {
                 refunds: RefundSums { pending: 10_500, ..RefundSums::default() },

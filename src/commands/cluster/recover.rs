@@ -132,7 +132,8 @@ fn what_next(cluster: &ClusterResponse, options: &str) -> String {
     let Some(lost) = &cluster.outage else {
         return format!(
             "Every group has a majority again. Erase the disks of nodes that were given up before you start them, and check the \
-             data: auberge check{options}"
+             data: auberge check{options}\nIn a few minutes, `auberge findings list --affected` lists the guests whose booking or \
+             payment was lost."
         );
     };
     match outage::next(lost, options) {

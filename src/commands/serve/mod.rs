@@ -66,6 +66,10 @@ async fn single_node(arguments: Arguments, settings: Settings) -> anyhow::Result
     let public_url = settings.public_url();
     if arguments.take_over {
         tokio::task::block_in_place(|| server::take_over::take_over(&arguments.data))?;
+        println!(
+            "This store takes over emails and payments; {}",
+            server::take_over::warning(&arguments.data)
+        );
     }
     let server = Server::start(Options {
         data: &arguments.data,
@@ -114,7 +118,7 @@ fn announce(server: &Server, settings: &Settings, public_url: &str, begun: Insta
         let _ = writeln!(
             out,
             "  paused    emails and payments of this restored or copied store: restart it with --take-over;\n            {}",
-            server::take_over::WARNING
+            server::take_over::warning(&server.data.path)
         );
     }
     if let Some(sign_in) = &server.sign_in {

@@ -136,6 +136,7 @@ pub async fn start(options: Options) -> anyhow::Result<Arc<ClusterNode>> {
     let payment_settings = PaymentSettings::of_settings(&settings, kind)?;
     identity.place_key(&path)?;
     let data = Arc::new(DataDir::open_node(&path, &settings, kind, identity.metadata(&settings))?);
+    super::take_over::note_if_moved(&data)?;
     super::clock::start(&data.path, &settings);
     super::clock::end_confirmation(&data.path)?;
     let log = open_log(&data.path, settings.nodes.len() > 1, drop_unsynced)?;

@@ -185,7 +185,7 @@ impl World {
         let paid = |payment, report| Outcome::Paid(Box::new(BankReported { payment, report }.into()));
         Ok(match effect {
             Effect::CreateIntent { payment, reservation, amount, payment_method } => {
-                let key = format!("{payment}-create-{tried}");
+                let key = format!("{payment}-create-{attempt}");
                 let of = (payment, reservation);
                 match self.bank.create(of, amount, &payment_method, &key, &mut self.rng) {
                     Ok(intent) => {
@@ -226,6 +226,11 @@ impl World {
                     return Err(format!("{payment}: a receipt is mailed and there is none"));
                 }
                 self.mail(at, row, format!("{payment}.receipt@auberge.example"), format!("receipt {payment}"))
+            }
+            Effect::MailLoss { payment, refund } => {
+                let about =
+                    refund.map_or(format!("{payment}.loss"), |(refund, _)| format!("{refund}.refund"));
+                self.mail(at, row, format!("{about}@auberge.example"), about)
             }
             Effect::MailRefund { payment, refund } => {
                 let found = self.payment(payment)?;

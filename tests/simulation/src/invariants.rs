@@ -152,16 +152,14 @@ pub fn everything_captured_is_folio_and_refunds(world: &mut World) -> Result<(),
     for intent in intents {
         let id = intent.payment;
         let payment = world.payment(id)?;
-        // Only a recovery loses reservations. Their money is refunded.
-        let lost = !world.exists(payment.reservation)?;
+        // Only a recovery loses reservations. Staff decides about their money, whichever amount the bank has captured.
+        let lost = payment.timeline.iter().any(|(_, event)| event == "booking_lost");
         let matches = intent.received() == intent.amount.amount;
         let counted = if matches { succeeded(payment.status) } else { payment.failure.is_some() };
-        let counted = counted || (lost && payment.failure.is_some());
-        // The stay of a hold was changed after a recovery had lost the payment: it does not pay the new total, and is refunded.
         let is_mismatch = payment.failure.as_ref().is_some_and(|failure| failure.code == "bank_mismatch");
+        // The stay of a hold was changed after a recovery had lost the payment: it does not pay the new total, and is refunded.
         let of_former_stay = is_mismatch && !payment.refunds.is_empty();
-        let unknown = lost && payment.amount.is_none();
-        if !counted || (payment.amount != Some(intent.amount) && !unknown && !of_former_stay) {
+        if !lost && (!counted || (payment.amount != Some(intent.amount) && !of_former_stay)) {
             return Err(format!("{id}: the bank took {}, payments says {payment:?}", intent.received()));
         }
         for (refund, amount, status) in &intent.refunds {
@@ -327,7 +325,7 @@ pub fn nobody_is_charged_twice(world: &mut World) -> Result<(), Violation> {
     }
 }
 
-/// The receipt numbers of a hotel are consecutive from 1.
+/// The receipt numbers of each series of a hotel are consecutive from 1.
 ///
 /// # Errors
 /// The first hotel with a gap.
@@ -336,12 +334,13 @@ pub fn receipts_run_without_a_gap(world: &mut World) -> Result<(), Violation> {
     for (payment, ..) in world.known.payments.clone() {
         let payment = world.payment(payment)?;
         if let (Some(hotel), Some(number)) = (payment.hotel, payment.receipt_number) {
-            numbers.entry(hotel).or_default().push(number);
+            let (series, position) = number.rsplit_once('-').unwrap_or_default();
+            numbers.entry(format!("{hotel} {series}")).or_default().push(position.to_owned());
         }
     }
     for (hotel, mut numbers) in numbers {
         numbers.sort();
-        let expected: Vec<_> = (1..=numbers.len()).map(|number| format!("R-{number:06}")).collect();
+        let expected: Vec<_> = (1..=numbers.len()).map(|number| format!("{number:06}")).collect();
         if numbers != expected {
             return Err(format!("{hotel} has receipts {numbers:?}"));
         }

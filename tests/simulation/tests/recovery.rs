@@ -1,4 +1,4 @@
-//! After a recovery from a replica that lagged, every captured payment is a booking or refunded.
+//! After a recovery from a replica that lagged, every captured payment is a booking, refunded, or listed for staff.
 //!
 //! `SIMULATION_SEED=7` runs one seed, with `SIMULATION_TRACE=5000` lines of its trace.
 
@@ -15,7 +15,7 @@ fn number(name: &str) -> Option<u64> {
 }
 
 #[test]
-fn everything_captured_is_a_booking_or_refunded_after_a_recovery() {
+fn everything_captured_is_a_booking_or_refunded_or_listed_for_staff_after_a_recovery() {
     let seeds = number("SIMULATION_SEED")
         .map_or(0..number("SIMULATION_SEEDS").unwrap_or(SEEDS), |seed| seed..seed + 1);
     let lines = number("SIMULATION_TRACE").unwrap_or(150) as usize;

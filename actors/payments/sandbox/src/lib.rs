@@ -2,7 +2,7 @@
 //! without a real bank, but with the failure modes of one.
 //!
 //! PaymentIntents (create, confirm, retrieve, cancel, list), Refunds (create, retrieve, list), Charges (retrieve, list),
-//! PaymentMethods (create, retrieve), idempotency keys, signed webhooks that are retried until they are accepted, a
+//! Customers (create, list by address), PaymentMethods (create, retrieve), idempotency keys, signed webhooks that are retried until they are accepted, a
 //! page for 3-D Secure, and the documented test cards and `pm_card_…` tokens
 //! (<https://docs.stripe.com/testing>).
 //!
@@ -11,12 +11,13 @@
 //! - an intent is charged at most once;
 //! - card numbers are never stored: only brand, last four digits and behaviour are.
 //!
-//! Deliberately absent: real money, customers, manual capture, disputes, TLS (it listens on loopback only).
+//! Deliberately absent: real money, saved cards, manual capture, disputes, TLS (it listens on loopback only).
 
 mod cards;
 mod charges;
 mod control;
 mod currencies;
+mod customers;
 mod database;
 mod faults;
 mod form;

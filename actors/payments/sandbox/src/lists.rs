@@ -39,6 +39,16 @@ pub(crate) fn page<T: Listed>(
     form: &Form,
     to_json: impl Fn(&T) -> Value,
 ) -> Result<ApiResponse, Fault> {
+    page_of_matching(tx, form, |_| true, to_json)
+}
+
+/// One page of the objects that `matches` accepts.
+pub(crate) fn page_of_matching<T: Listed>(
+    tx: &Transaction<'_>,
+    form: &Form,
+    matches: impl Fn(&T) -> bool,
+    to_json: impl Fn(&T) -> Value,
+) -> Result<ApiResponse, Fault> {
     let limit = match form.integer("limit") {
         None => 10,
         Some(Ok(limit @ 1..=100)) => limit as usize,
@@ -70,7 +80,7 @@ pub(crate) fn page<T: Listed>(
             if !newer && object.created() < created.from {
                 break 'chunks;
             }
-            if (created.from..=created.to).contains(&object.created()) {
+            if (created.from..=created.to).contains(&object.created()) && matches(&object) {
                 found.push(object);
             }
         }

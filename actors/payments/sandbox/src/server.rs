@@ -15,7 +15,7 @@ use crate::faults::{Fault, Faults, Operation};
 use crate::form::Form;
 use crate::response::{ApiResponse, Body, invalid, not_found, server_error, unauthorized};
 use crate::webhooks::WebhookTarget;
-use crate::{charges, control, idempotency, intents, methods, page, refunds};
+use crate::{charges, control, customers, idempotency, intents, methods, page, refunds};
 
 /// The longest request body, in bytes.
 const BODY_BYTES_MAX: usize = 64 * 1024;
@@ -160,6 +160,8 @@ impl Bank {
             ("GET", ["v1", "refunds", id]) => refunds::retrieve(tx, id)?,
             ("GET", ["v1", "charges"]) => charges::list(tx, &form)?,
             ("GET", ["v1", "charges", id]) => charges::retrieve(tx, id)?,
+            ("POST", ["v1", "customers"]) => customers::create(tx, &form)?,
+            ("GET", ["v1", "customers"]) => customers::list(tx, &form)?,
             ("POST", ["v1", "payment_methods"]) => cors(methods::create(tx, &form)?),
             ("GET", ["v1", "payment_methods", id]) => methods::retrieve(tx, id)?,
             _ => not_found(404, "resource", "url"),

@@ -6,6 +6,7 @@ use contracts::payments::RefundStatus;
 use domain::RefundId;
 
 use super::T;
+use crate::numbers;
 use crate::state::{CREDIT_NOTES, CreditNoteRow, LAST_CREDIT_NOTE, Record};
 
 /// Issues the credit note that the status of this refund requires, if it is missing. Called after each change of a status, before
@@ -20,8 +21,6 @@ pub(super) fn issue_if_due(turn: &mut T<'_>, record: &mut Record, id: RefundId) 
         (RefundStatus::Pending | RefundStatus::Failed, Some((number, amount))) => (amount, Some(number)),
         (RefundStatus::Succeeded, Some(_)) | (RefundStatus::Pending | RefundStatus::Failed, None) => return,
     };
-    let number = turn.get(&LAST_CREDIT_NOTE, &hotel).unwrap_or_default() + 1;
-    turn.put(&LAST_CREDIT_NOTE, &hotel, &number);
-    turn.put(&CREDIT_NOTES, &(hotel, number), &record.id);
+    let number = numbers::issue(turn, (&CREDIT_NOTES, &LAST_CREDIT_NOTE), hotel, record.id);
     record.credit_notes.push(CreditNoteRow { number, refund: id, amount, issued_at: turn.now(), reverses });
 }

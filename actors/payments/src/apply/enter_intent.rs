@@ -1,17 +1,16 @@
 //! The bank has an intent that this service lacks, because its group lost entries: the payment is entered again.
 
-use contracts::payments::{EnterIntent, Failure, FindingKind, FindingOutcome, IntentState};
+use contracts::payments::{EnterIntent, Failure, FindingKind, IntentState};
 use contracts::reservations::PaymentFailed;
-use domain::PaymentId;
 
-use super::{T, check, finding, intent_reported, save};
+use super::{T, check, finding, intent_reported, save, succeed, unmatched};
 use crate::Effect;
 use crate::state::{
     ALL, BANK, BY_HOTEL, BY_OWNER, BY_TIME, OF_RESERVATION, PAYMENTS, Record, Stage, TimelineEvent,
 };
 
 pub(super) fn enter_intent(turn: &mut T<'_>, request: EnterIntent) {
-    let EnterIntent { payment, reservation, intent, mode, payable, created_at } = request;
+    let EnterIntent { payment, reservation, intent, mode, payable, created_at, hotel } = request;
     // A store never changes its bank.
     if turn.get(&BANK, &0).is_some_and(|bank| bank != mode) {
         return;
@@ -41,6 +40,7 @@ pub(super) fn enter_intent(turn: &mut T<'_>, request: EnterIntent) {
     record.intent = Some(id.clone());
     record.mode = Some(mode);
     record.payable = record.payable.or(payable);
+    record.hotel_at_bank = hotel;
     // Until the bank reports its outcome; this also applies to a payment that has failed.
     record.stage = Stage::Failed;
     record.failure = Some(Failure { code: "bank_unavailable".to_owned() });
@@ -48,9 +48,15 @@ pub(super) fn enter_intent(turn: &mut T<'_>, request: EnterIntent) {
     turn.put(&BANK, &0, &mode);
     write_indices(turn, &record);
     if is_charged {
+        let amount =
+            record.amount().filter(|amount| intent_reported::matches_payment(&record, *amount, &intent));
+        let Some(amount) = amount else { return unmatched::captured(turn, record, &intent) };
+        record.method = intent.method.or(record.method);
+        succeed::issue_receipt(turn, &mut record, amount);
+        save(turn, &record);
         finding::found(turn, &record, FindingKind::PaymentLost);
-        intent_reported::intent_retrieved(turn, record, intent);
-        agree_with_reservations(turn, payment);
+        // In place of the event of a success, to which reservations replies with a refund if the payment is not due.
+        finding::send(turn, &record);
     } else {
         // Nobody waits for it any more: the guest may use another card.
         save(turn, &record);
@@ -64,17 +70,10 @@ fn write_indices(turn: &mut T<'_>, record: &Record) {
     turn.put(&OF_RESERVATION, &(record.reservation, id), &());
     turn.put(&BY_TIME, &(ALL, at, id), &());
     turn.put(&BY_OWNER, &(record.owner.clone(), at, id), &());
-    if let Some(payable) = &record.payable {
-        turn.put(&BY_HOTEL, &(payable.hotel, at, id), &());
-        turn.put(&BY_OWNER, &(payable.owner.clone(), at, id), &());
+    if let Some(hotel) = record.hotel() {
+        turn.put(&BY_HOTEL, &(hotel, at, id), &());
     }
-}
-
-/// The reservation may have been cancelled, or may lack the refund. A payment that is refunded at once pays for none.
-fn agree_with_reservations(turn: &mut T<'_>, payment: PaymentId) {
-    let record = turn.get(&PAYMENTS, &payment).filter(|record| record.refunds.is_empty());
-    match record {
-        Some(record) => finding::send(turn, &record),
-        None => finding::end(turn, payment, FindingOutcome::Refunded, None),
+    if let Some(payable) = &record.payable {
+        turn.put(&BY_OWNER, &(payable.owner.clone(), at, id), &());
     }
 }

@@ -2,22 +2,24 @@
 //! the payment; the others wait for staff.
 
 use contracts::payments::{
-    Finding, FindingKind, FindingOutcome, PaymentDiffers, PaymentMissing, PaymentReconciled, Refusal,
-    ResolveFinding,
+    Finding, FindingKind, FindingOutcome, MailAffectedGuest, PaymentDiffers, PaymentMissing,
+    PaymentReconciled, Refusal, ResolveFinding,
 };
 use contracts::reservations::ReconcilePayment;
-use domain::PaymentId;
+use domain::{HotelId, PaymentId, ReservationId};
 
-use super::T;
 use super::refund::check_note;
+use super::{T, mail_key, save};
 use crate::state::{FINDINGS, FINDINGS_BY_TIME, OPEN_FINDINGS, PAYMENTS, RECONCILED, Record};
-use crate::{Timer, access, limits};
+use crate::{Effect, Timer, access, limits};
 
 const DAY_SECS: i64 = 24 * 3600;
 
 /// A captured payment and its reservation differ.
 pub(super) fn payment_differs(turn: &mut T<'_>, request: PaymentDiffers) {
-    let record = turn.get(&PAYMENTS, &request.payment).filter(|record| record.version == request.version);
+    let record = turn
+        .get(&PAYMENTS, &request.payment)
+        .filter(|record| record.version == request.version && !record.unmatched);
     // While a difference is being mended, the timer sends it again.
     let is_open = turn.get(&FINDINGS, &request.payment).is_some_and(|finding| finding.outcome.is_none());
     if let Some(record) = record.filter(|_| !is_open) {
@@ -31,16 +33,23 @@ pub(super) fn payment_missing(turn: &mut T<'_>, request: PaymentMissing) {
     let PaymentMissing { pass, payment, reservation, hotel } = request;
     let compared = turn.get(&RECONCILED, &0).unwrap_or_default();
     if compared.pass == Some(pass) && !turn.has(&PAYMENTS, &payment) {
-        let (kind, found_at) = (FindingKind::PaymentMissing, turn.now());
-        let (outcome, ended_at, note) = (None, None, None);
-        let hotel = Some(hotel);
-        put(turn, Finding { payment, reservation, hotel, kind, found_at, outcome, ended_at, note });
+        put(turn, payment, reservation, Some(hotel), FindingKind::PaymentMissing);
     }
 }
 
 /// Reservations has compared the payment, and has repaired the differences.
 pub(super) fn payment_reconciled(turn: &mut T<'_>, request: PaymentReconciled) {
-    end(turn, request.payment, request.outcome, None);
+    let PaymentReconciled { payment, outcome } = request;
+    if let Some(record) = turn.get(&PAYMENTS, &payment).filter(|record| record.unmatched) {
+        // The reply to a repetition. It only counts if the reservation has accepted the payment after all.
+        if outcome != FindingOutcome::Confirmed || record.receipt.is_none() {
+            return;
+        }
+        let record = Record { unmatched: false, ..record };
+        save(turn, &record);
+        put(turn, payment, record.reservation, record.hotel(), FindingKind::ReservationDiffers);
+    }
+    end(turn, payment, outcome, None);
 }
 
 /// From staff.
@@ -57,22 +66,33 @@ pub(super) fn resolve_finding(turn: &mut T<'_>, request: ResolveFinding) -> Resu
     turn.get(&FINDINGS, &payment).ok_or(Refusal::NoSuchFinding)
 }
 
+/// From staff.
+pub(super) fn mail_affected_guest(turn: &mut T<'_>, request: MailAffectedGuest) -> Result<Finding, Refusal> {
+    let payment = request.payment;
+    let finding = turn.get(&FINDINGS, &payment).filter(|finding| access::may(turn.caller(), finding.hotel));
+    let mut finding = finding.ok_or(Refusal::NoSuchFinding)?;
+    if finding.mailed_at.is_some() {
+        return Ok(finding);
+    }
+    // The mail would be wrong while it is unknown whether the booking stands, and after staff has settled the matter.
+    let is_due =
+        finding.outcome.map_or(finding.kind.needs_staff(), |outcome| outcome != FindingOutcome::Resolved);
+    if !finding.guest_affected || !is_due {
+        return Err(Refusal::NothingToMail);
+    }
+    // No writes above this line, no refusals below it.
+    finding.mailed_at = Some(turn.now());
+    turn.put(&FINDINGS, &payment, &finding);
+    turn.effect(mail_key(payment), &Effect::MailLoss { payment, refund: None });
+    Ok(finding)
+}
+
 /// Records a difference of a payment that this service has.
 pub(super) fn found(turn: &mut T<'_>, record: &Record, kind: FindingKind) {
-    let finding = Finding {
-        payment: record.id,
-        reservation: record.reservation,
-        hotel: record.hotel(),
-        kind,
-        found_at: turn.now(),
-        outcome: None,
-        ended_at: None,
-        note: None,
-    };
     if !kind.needs_staff() {
         schedule(turn, record.id);
     }
-    put(turn, finding);
+    put(turn, record.id, record.reservation, record.hotel(), kind);
 }
 
 /// Sends reservations the current state of a captured payment. It answers with [`PaymentReconciled`].
@@ -123,13 +143,35 @@ fn schedule(turn: &mut T<'_>, payment: PaymentId) {
 }
 
 /// Writes an open finding in place of an earlier one of the same payment.
-fn put(turn: &mut T<'_>, finding: Finding) {
-    let payment = finding.payment;
+fn put(
+    turn: &mut T<'_>,
+    payment: PaymentId,
+    reservation: ReservationId,
+    hotel: Option<HotelId>,
+    kind: FindingKind,
+) {
+    let (found_at, mut guest_affected, mut mailed_at) = (turn.now(), kind.affects_guest(), None);
     if let Some(before) = turn.get(&FINDINGS, &payment) {
         turn.remove(&FINDINGS_BY_TIME, &(before.found_at, payment));
         turn.remove(&OPEN_FINDINGS, &(before.found_at, payment));
+        guest_affected |= before.guest_affected;
+        // An earlier mail has said that the booking stands.
+        mailed_at = before.mailed_at.filter(|_| kind != FindingKind::BookingLost);
     }
-    turn.put(&FINDINGS_BY_TIME, &(finding.found_at, payment), &());
-    turn.put(&OPEN_FINDINGS, &(finding.found_at, payment), &());
+    let (outcome, ended_at, note) = (None, None, None);
+    let finding = Finding {
+        payment,
+        reservation,
+        hotel,
+        kind,
+        found_at,
+        outcome,
+        ended_at,
+        note,
+        guest_affected,
+        mailed_at,
+    };
+    turn.put(&FINDINGS_BY_TIME, &(found_at, payment), &());
+    turn.put(&OPEN_FINDINGS, &(found_at, payment), &());
     turn.put(&FINDINGS, &payment, &finding);
 }

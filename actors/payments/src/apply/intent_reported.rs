@@ -4,7 +4,7 @@ use contracts::payments::{BankMode, IntentSnapshot, IntentState};
 use contracts::reservations::PaymentAccepted;
 use domain::Money;
 
-use super::{T, check, fail, mismatch, save, succeed};
+use super::{T, check, fail, mismatch, save, succeed, unmatched};
 use crate::Effect;
 use crate::limits;
 use crate::state::{BANK, Record, Stage, TimelineEvent};
@@ -53,7 +53,7 @@ pub(super) fn intent_retrieved(turn: &mut T<'_>, mut record: Record, intent: Int
     }
     let Some(amount) = record.amount() else {
         if intent.state == IntentState::Succeeded {
-            return mismatch::refund_without_booking(turn, record, &intent);
+            return unmatched::captured(turn, record, &intent);
         }
         return save(turn, &record);
     };
@@ -131,7 +131,7 @@ fn accepted(turn: &mut T<'_>, record: &Record) {
 }
 
 /// Whether amount, currency and live mode of the intent are those of the payment, and a success received the full amount.
-fn matches_payment(record: &Record, amount: Money, intent: &IntentSnapshot) -> bool {
+pub(super) fn matches_payment(record: &Record, amount: Money, intent: &IntentSnapshot) -> bool {
     let live = record.mode == Some(BankMode::Live);
     let received = intent.state != IntentState::Succeeded || intent.received == amount.amount;
     intent.amount == amount.amount

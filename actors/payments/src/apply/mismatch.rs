@@ -3,7 +3,7 @@
 
 use contracts::payments::{Failure, IntentSnapshot, RefundReason};
 use contracts::reservations::PaymentFailed;
-use domain::{Currency, Money, RefundId};
+use domain::{Money, RefundId};
 
 use super::{T, refund};
 use crate::state::{OPEN, Record, Stage, TimelineEvent};
@@ -31,21 +31,4 @@ pub(super) fn refund_all(turn: &mut T<'_>, mut record: Record, expected: Money, 
     }
     let id = RefundId(turn.fresh_id(payment.slot()));
     refund::begin(turn, record, id, captured.amount, RefundReason::BankMismatch, None);
-}
-
-/// `record` lacks an amount, because its reservation does not exist any more, and its intent succeeded: all of it is refunded.
-/// Without a reservation, only the bank knows the amount.
-pub(super) fn refund_without_booking(turn: &mut T<'_>, mut record: Record, intent: &IntentSnapshot) {
-    let Some(currency) = intent.currency.parse::<Currency>().ok().filter(|_| intent.received > 0) else {
-        return super::save(turn, &record);
-    };
-    let captured = Money::new(intent.received, currency);
-    record.stage = Stage::Mismatched;
-    record.failure = Some(Failure { code: "reservation_not_found".to_owned() });
-    record.method = intent.method.clone().or(record.method);
-    record.captured = captured.amount;
-    record.mismatch = Some(captured);
-    record.record(turn.now(), TimelineEvent::BookingLost { amount: captured });
-    let id = RefundId(turn.fresh_id(record.id.slot()));
-    refund::begin(turn, record, id, captured.amount, RefundReason::BookingLost, None);
 }

@@ -20,6 +20,7 @@ mod refund_reported;
 mod refunds_found;
 mod start;
 mod succeed;
+mod unmatched;
 
 use contracts::payments::{BankReport, BankReported, Command, RefundReason, Refusal, Reply};
 use domain::PaymentId;
@@ -55,6 +56,9 @@ pub(crate) fn dispatch(turn: &mut T<'_>, command: Command) -> Result<Reply, Refu
         Command::PaymentMissing(request) => finding::payment_missing(turn, request).into(),
         Command::PaymentReconciled(request) => finding::payment_reconciled(turn, request).into(),
         Command::ResolveFinding(request) => finding::resolve_finding(turn, request)?.into(),
+        Command::PaymentUnmatched(request) => unmatched::payment_unmatched(turn, request).into(),
+        Command::MailAffectedGuest(request) => finding::mail_affected_guest(turn, request)?.into(),
+        Command::RecordEpoch(request) => pass::record_epoch(turn, request).into(),
     })
 }
 
@@ -92,6 +96,7 @@ pub(crate) fn fire(turn: &mut T<'_>, timer: Timer) {
 fn save(turn: &mut T<'_>, record: &Record) {
     let now = turn.now();
     publish::publish(turn, record);
+    unmatched::end_if_refunded(turn, record);
     turn.put(&PAYMENTS, &record.id, &Record { changed_at: now, ..record.clone() });
     // Only captured money needs attention, or is compared with reservations.
     if record.captured > 0 {

@@ -1,11 +1,11 @@
 //! The schedule of the reconciliation: one effect at a time compares one page, reports its progress, and a timer starts the
-//! next one.
+//! next one. Also the epoch, with which each node compares that of the bank.
 
-use contracts::payments::{BeginPass, MarkReconciled, Pass, PassAdvanced};
-use protocol::codec;
+use contracts::payments::{BeginPass, MarkReconciled, Pass, PassAdvanced, RecordEpoch};
+use protocol::{Timestamp, codec};
 
 use super::T;
-use crate::state::{Progress, RECONCILED, RECONCILIATION};
+use crate::state::{EPOCH, Progress, RECONCILED, RECONCILIATION};
 use crate::{Effect, Timer, limits};
 
 /// Begins the first pass, unless there was one.
@@ -44,6 +44,12 @@ pub(super) fn mark_reconciled(turn: &mut T<'_>, request: MarkReconciled) {
     let mut compared = turn.get(&RECONCILED, &0).unwrap_or_default();
     compared.complete(request.until);
     turn.put(&RECONCILED, &0, &compared);
+}
+
+pub(super) fn record_epoch(turn: &mut T<'_>, request: RecordEpoch) -> Option<Timestamp> {
+    let epoch = request.epoch.max(turn.get(&EPOCH, &0).unwrap_or_default());
+    turn.put(&EPOCH, &0, &epoch);
+    Some(epoch)
 }
 
 fn advance(turn: &mut T<'_>, pass: Option<Pass>) {

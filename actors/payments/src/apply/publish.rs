@@ -70,7 +70,7 @@ fn of_payment(kind: EventType, record: &Record, reservation: ReservationId) -> C
         status: record.status(),
         reservation,
         hotel: record.hotel(),
-        amount: record.amount(),
+        amount: if record.unmatched { record.captured_amount() } else { record.amount() },
         refunded: record.refunded(),
         failure: record.failure.as_ref().map(|failure| failure.code.clone()),
         owners: owners(record),

@@ -50,9 +50,12 @@ pub(super) fn request_refund(turn: &mut T<'_>, request: RequestRefund) -> Result
     if !within_bounds(&reason) {
         return Err(Refusal::Invalid(InvalidField::Reason { chars_max: limits::REASON_CHARS_MAX as u32 }));
     }
-    if record.stage != Stage::Succeeded {
+    if record.stage != Stage::Succeeded && !record.unmatched {
         return Err(Refusal::NotRefundable);
     }
+    // The hotel pays out a requested refund of its own payments at once.
+    let is_of_lost_booking = record.unmatched && record.hotel_method().is_none();
+    let reason = if is_of_lost_booking { RefundReason::BookingLost } else { reason };
     let left = record.left();
     let minor = amount.unwrap_or(left);
     if amount.is_some_and(|amount| amount <= 0) {
@@ -61,7 +64,7 @@ pub(super) fn request_refund(turn: &mut T<'_>, request: RequestRefund) -> Result
     if minor > left || left == 0 {
         return Err(Refusal::MoreThanLeft { left });
     }
-    if let Some(paid) = record.amount()
+    if let Some(paid) = record.captured_amount()
         && minor % paid.currency.rounding_increment() != 0
     {
         let (increment, currency) = (paid.currency.rounding_increment(), paid.currency);
@@ -182,7 +185,7 @@ pub(super) fn request_at_bank(turn: &mut T<'_>, record: &Record, id: RefundId) {
         return;
     };
     let payment = record.id;
-    let effect = if record.mismatch.is_some() {
+    let effect = if record.mismatch.is_some() && !record.unmatched {
         Effect::RefundAll { payment, refund: id, intent }
     } else {
         Effect::Refund { payment, refund: id, intent, amount: Money::new(refund.amount, currency) }

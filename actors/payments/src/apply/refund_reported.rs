@@ -1,7 +1,7 @@
 //! The bank reported the status of a refund. A pending refund is retrieved again later, and so is one that succeeded: it can
 //! fail days later, when the guest's bank returns the money.
 
-use contracts::payments::RefundStatus;
+use contracts::payments::{RefundReason, RefundStatus};
 use domain::{Money, PaymentId, RefundId};
 
 use super::{T, credit_note, mail_key, refund, save};
@@ -35,8 +35,13 @@ pub(super) fn refund_reported(turn: &mut T<'_>, mut record: Record, id: RefundId
         RefundStatus::Succeeded => {
             refund.status = status;
             refund.settled_at = Some(now);
+            let mail = if refund.reason == RefundReason::BookingLost && record.payable.is_none() {
+                Effect::MailLoss { payment, refund: Some((id, amount)) }
+            } else {
+                Effect::MailRefund { payment, refund: id }
+            };
             record.record(now, TimelineEvent::RefundSucceeded { amount });
-            turn.effect(mail_key(payment), &Effect::MailRefund { payment, refund: id });
+            turn.effect(mail_key(payment), &mail);
             for days in limits::REFUND_RECHECK_DAYS {
                 turn.schedule(now.plus_secs(days * DAY_SECS), Timer::RecheckRefund(payment, id));
             }

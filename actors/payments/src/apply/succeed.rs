@@ -5,24 +5,13 @@ use contracts::reservations::PaymentSucceeded;
 use domain::{Money, RefundId};
 
 use super::{T, mail_key, refund, save};
-use crate::Effect;
 use crate::state::{LAST_RECEIPT, OPEN, RECEIPTS, Record, Stage, TimelineEvent};
+use crate::{Effect, numbers};
 
 /// `record` is quoted. It is open, or has failed although its intent succeeded later.
 pub(super) fn succeed(turn: &mut T<'_>, mut record: Record, amount: Money) {
-    let Some(hotel) = record.hotel() else { return };
     let (reservation, payment, now) = (record.reservation, record.id, turn.now());
-    let number = turn.get(&LAST_RECEIPT, &hotel).unwrap_or_default() + 1;
-    turn.put(&LAST_RECEIPT, &hotel, &number);
-    turn.put(&RECEIPTS, &(hotel, number), &payment);
-    record.stage = Stage::Succeeded;
-    record.redirect_url = None;
-    record.failure = None;
-    record.captured = amount.amount;
-    record.receipt = Some(number);
-    record.succeeded_at = Some(now);
-    record.record(now, TimelineEvent::Succeeded { receipt: number });
-    turn.effect(mail_key(payment), &Effect::MailReceipt { payment });
+    issue_receipt(turn, &mut record, amount);
     if turn.get(&OPEN, &reservation).is_none_or(|open| open == payment) {
         turn.remove(&OPEN, &reservation);
         save(turn, &record);
@@ -35,4 +24,19 @@ pub(super) fn succeed(turn: &mut T<'_>, mut record: Record, amount: Money) {
         let id = RefundId(turn.fresh_id(payment.slot()));
         refund::begin(turn, record, id, amount.amount, RefundReason::TooLate, None);
     }
+}
+
+/// Records the success of a quoted payment, and has its receipt mailed. The caller saves it.
+pub(super) fn issue_receipt(turn: &mut T<'_>, record: &mut Record, amount: Money) {
+    let Some(hotel) = record.hotel() else { return };
+    let (payment, now) = (record.id, turn.now());
+    let number = numbers::issue(turn, (&RECEIPTS, &LAST_RECEIPT), hotel, payment);
+    record.stage = Stage::Succeeded;
+    record.redirect_url = None;
+    record.failure = None;
+    record.captured = amount.amount;
+    record.receipt = Some(number);
+    record.succeeded_at = Some(now);
+    record.record(now, TimelineEvent::Succeeded { receipt: number });
+    turn.effect(mail_key(payment), &Effect::MailReceipt { payment });
 }

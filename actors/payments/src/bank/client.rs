@@ -9,11 +9,12 @@ use domain::{Money, PaymentId, RefundId, ReservationId};
 use group::{OpenSpan, SpanKind, TraceContext};
 use protocol::Timestamp;
 use serde::de::DeserializeOwned;
+use token::Seal;
 
+use super::booking::Booking;
+use super::error::{BankError, error_of};
 use super::minor::to_bank;
-use super::objects::{
-    BankRefund, ErrorBody, ErrorObject, Intent, List, Listed, decline_code_of, reason_code,
-};
+use super::objects::{BankRefund, ErrorBody, Intent, List, Listed, reason_code};
 
 /// The deadline of a request. After it, the outcome is retrieved again.
 const TIMEOUT: Duration = Duration::from_secs(25);
@@ -60,6 +61,8 @@ pub struct Bank {
     settings: BankSettings,
     /// Names this store in the metadata of its intents: several may share one account.
     installation: Arc<str>,
+    /// Seals guests' names and addresses in the metadata. Without it they are left out.
+    guests: Option<Seal>,
     /// Whether the bank has refused to list objects by the time of their creation.
     lists_all: Arc<AtomicBool>,
     /// The trace that requests belong to.
@@ -80,30 +83,7 @@ impl std::fmt::Debug for Bank {
     }
 }
 
-/// Why a request to the bank failed.
-#[derive(Debug, Clone, thiserror::Error)]
-pub(crate) enum BankError {
-    /// No response, or a temporary error. Whether the request was executed is unknown.
-    #[error("the bank is unavailable: {0}")]
-    Unavailable(String),
-    /// The card was declined.
-    #[error("declined: {code}")]
-    Declined {
-        code: String,
-        /// The current intent, if the response contains it.
-        intent: Option<Box<Intent>>,
-    },
-    /// The request is invalid, and retrying it is useless.
-    #[error("refused with {status}: {code}")]
-    Refused {
-        status: u16,
-        code: String,
-        /// The bank's message; never shown to guests.
-        message: String,
-    },
-}
-
-type Form = Vec<(&'static str, String)>;
+pub(super) type Form = Vec<(&'static str, String)>;
 
 impl Bank {
     /// Creates a client.
@@ -123,13 +103,22 @@ impl Bank {
             .redirect(reqwest::redirect::Policy::none());
         let builder = if local { builder.no_proxy() } else { builder };
         let http = builder.build().map_err(|error| format!("the bank's client: {error}"))?;
-        Ok(Self { http, settings, installation: Arc::default(), lists_all: Arc::default(), trace: None })
+        Ok(Self {
+            http,
+            settings,
+            installation: Arc::default(),
+            guests: None,
+            lists_all: Arc::default(),
+            trace: None,
+        })
     }
 
-    /// Names this store in the metadata of its intents. The reconciliation ignores the intents of others.
+    /// Names this store in the metadata of its intents. The reconciliation ignores the intents of others. Only a store with
+    /// the seal `guests` can read who has paid.
     #[must_use]
-    pub fn of_installation(mut self, name: &str) -> Self {
+    pub fn of_installation(mut self, name: &str, guests: Seal) -> Self {
         self.installation = name.into();
+        self.guests = Some(guests);
         self
     }
 
@@ -149,26 +138,28 @@ impl Bank {
         self.settings.mode()
     }
 
-    /// Checks that the bank responds and accepts the secret key, by listing one intent.
+    /// Checks that the bank responds and accepts the secret key, by listing one intent and reading the epoch.
     ///
     /// # Errors
     /// The reason.
     pub async fn check(&self) -> Result<(), String> {
         let listed =
             self.get::<serde::de::IgnoredAny>("/v1/payment_intents", vec![("limit", "1".to_owned())]).await;
-        listed.map(drop).map_err(|error| error.to_string())
+        listed.map_err(|error| error.to_string())?;
+        self.epoch().await.map(drop).map_err(|why| format!("listing customers: {why}"))
     }
 
-    /// Creates an unconfirmed intent. Another request with the same idempotency `key` returns the same intent.
+    /// Creates an unconfirmed intent. It has no idempotency key, because the sealed metadata differs each time and the bank would
+    /// refuse the repetition.
     pub(crate) async fn create(
         &self,
         payment: PaymentId,
         reservation: ReservationId,
         amount: Money,
         payment_method: &str,
-        key: &str,
+        booking: Option<&Booking>,
     ) -> Result<Intent, BankError> {
-        let form = vec![
+        let mut form = vec![
             ("amount", minor_units(amount)?.to_string()),
             ("currency", amount.currency.code().to_ascii_lowercase()),
             ("payment_method", payment_method.to_owned()),
@@ -177,7 +168,13 @@ impl Bank {
             ("metadata[reservation]", reservation.to_string()),
             ("metadata[installation]", self.installation.to_string()),
         ];
-        self.post("/v1/payment_intents", form, Some(key)).await
+        form.extend(booking.map(|booking| booking.to_metadata(self.guests.as_ref())).unwrap_or_default());
+        self.post("/v1/payment_intents", form, None).await
+    }
+
+    /// The booking in the metadata of an intent.
+    pub(crate) fn booking_of(&self, intent: &Intent) -> Option<Booking> {
+        Booking::from_metadata(intent.metadata.as_ref()?, self.guests.as_ref())
     }
 
     /// Confirms an intent: this charges the card or requires authentication.
@@ -286,13 +283,13 @@ impl Bank {
         self.post("/v1/refunds", form, Some(key)).await
     }
 
-    async fn get<T: DeserializeOwned>(&self, path: &str, query: Form) -> Result<T, BankError> {
+    pub(super) async fn get<T: DeserializeOwned>(&self, path: &str, query: Form) -> Result<T, BankError> {
         let mut url = self.url(path)?;
         url.query_pairs_mut().extend_pairs(query);
         self.send(self.http.get(url)).await
     }
 
-    async fn post<T: DeserializeOwned>(
+    pub(super) async fn post<T: DeserializeOwned>(
         &self,
         path: &str,
         form: Form,
@@ -355,30 +352,6 @@ impl Bank {
         }
         let error = serde_json::from_slice::<ErrorBody>(&body).map(|body| body.error).unwrap_or_default();
         Err(error_of(status.as_u16(), error))
-    }
-}
-
-/// Converts an error response.
-fn error_of(status: u16, error: ErrorObject) -> BankError {
-    match status {
-        // An operator has to correct a wrong key (401, 403). A concurrent request with the same idempotency key, rate limits
-        // and server errors are temporary.
-        401 | 403 | 409 | 429 | 500.. => BankError::Unavailable(format!("it responded with {status}")),
-        402 => {
-            let code = decline_code_of(error.code.as_deref(), error.decline_code.as_deref());
-            BankError::Declined { code, intent: error.payment_intent }
-        }
-        _ if error.kind.as_deref() == Some("card_error") => {
-            let code = decline_code_of(error.code.as_deref(), error.decline_code.as_deref());
-            BankError::Declined { code, intent: error.payment_intent }
-        }
-        _ if error.code.as_deref() == Some("lock_timeout") => {
-            BankError::Unavailable("the intent is busy".into())
-        }
-        _ => {
-            let code = error.code.unwrap_or_else(|| "bank_refused".to_owned());
-            BankError::Refused { status, code, message: error.message.unwrap_or_default() }
-        }
     }
 }
 

@@ -1,14 +1,18 @@
 //! The client of the bank: the parts of Stripe's PaymentIntents API that payments need.
 //!
-//! Sources: <https://docs.stripe.com/api/payment_intents>, `/api/refunds`, `/api/errors`, `/webhooks/signature`.
+//! Sources: <https://docs.stripe.com/api/payment_intents>, `/api/refunds`, `/api/customers`, `/api/errors`, `/webhooks/signature`.
 
+mod booking;
 mod client;
+mod epoch;
+mod error;
 mod minor;
 mod objects;
 mod webhook;
 
-pub(crate) use client::BankError;
+pub(crate) use booking::Booking;
 pub use client::{Bank, BankSettings};
+pub(crate) use error::BankError;
 pub(crate) use objects::{BankRefund, Intent};
 pub(crate) use webhook::Event;
 pub use webhook::{Signature, WebhookSecret};

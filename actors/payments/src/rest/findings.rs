@@ -1,13 +1,29 @@
 //! Differences that the reconciliation has found, for staff and operators.
 
-use contracts::payments::{self, ListFindings, PAGE_MAX, PaymentCursor, ResolveFinding};
-use edge::{ApiError, Cursor, Cursors, Json, Limit, Page, SignedIn};
-use group::Client;
+use std::time::Duration;
+
+use api_types::Money;
+use contracts::payments::{
+    self, FindingDetails, GetFinding, ListFindings, MailAffectedGuest, PAGE_MAX, PaymentCursor,
+    ResolveFinding,
+};
+use contracts::reservations::BookingNumber;
+use domain::PaymentId;
+use edge::{ApiError, Cursor, Json, Limit, Page, Problem, SignedIn, problem_types};
+use group::{Call, Client};
 use poem_openapi::param::{Path, Query};
 use poem_openapi::{Enum, Object, OpenApi};
 use protocol::Timestamp;
+use tokio::time::{Instant, timeout_at};
 
-use super::{Tag, failed};
+use super::{ApiSettings, Tag, failed};
+use crate::affected;
+use crate::bank::Booking;
+
+/// How long a response waits for the stays and guests of its findings.
+const FETCH_MAX: Duration = Duration::from_secs(6);
+/// How many of them are fetched at the same time. The bank limits the rate of requests.
+const FETCHES_MAX: usize = 8;
 
 /// The kind of difference.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, Enum)]
@@ -21,6 +37,9 @@ pub enum FindingKind {
     PaymentMissing,
     /// The bank has charged a payment twice. Staff has to resolve it.
     ChargedTwice,
+    /// A captured payment pays for no booking: the booking or a change of it was lost, or its rooms are gone. Staff refunds the
+    /// payment, or resolves the finding.
+    BookingLost,
 }
 
 /// How a difference ended.
@@ -42,7 +61,7 @@ pub enum FindingOutcome {
 }
 
 /// A difference between the bank, payments and reservations.
-#[derive(Debug, Clone, PartialEq, Eq, Object)]
+#[derive(Clone, PartialEq, Eq, Object)]
 pub struct Finding {
     /// The payment. There is at most one finding of each.
     pub payment_id: String,
@@ -66,6 +85,41 @@ pub struct Finding {
     /// The action that staff took.
     #[oai(skip_serializing_if_is_none)]
     pub note: Option<String>,
+    /// The number by which the guest knows the booking.
+    pub booking_number: String,
+    /// Whether the guest's paid booking or payment was lost.
+    pub guest_affected: bool,
+    /// When the email about that was queued.
+    #[oai(skip_serializing_if_is_none)]
+    pub mailed_at: Option<edge::Instant>,
+    /// The captured amount, if the payment is known.
+    #[oai(skip_serializing_if_is_none)]
+    pub amount: Option<Money>,
+    /// The part of it that is refunded, or being refunded.
+    #[oai(skip_serializing_if_is_none)]
+    pub refunded: Option<Money>,
+    /// The name of the hotel. Like the dates and the guest, it is absent while its source, which may be the bank, is unavailable.
+    #[oai(skip_serializing_if_is_none)]
+    pub hotel_name: Option<String>,
+    /// The day of arrival.
+    #[oai(skip_serializing_if_is_none)]
+    pub check_in: Option<edge::Date>,
+    /// The day of departure.
+    #[oai(skip_serializing_if_is_none)]
+    pub check_out: Option<edge::Date>,
+    /// The name of the guest.
+    #[oai(skip_serializing_if_is_none)]
+    pub guest_name: Option<String>,
+    /// The email address of the guest.
+    #[oai(skip_serializing_if_is_none)]
+    pub guest_email: Option<String>,
+}
+
+impl std::fmt::Debug for Finding {
+    // Personal data is never logged.
+    fn fmt(&self, f: &mut std::fmt::Formatter<'_>) -> std::fmt::Result {
+        f.debug_struct("Finding").field("payment_id", &self.payment_id).finish_non_exhaustive()
+    }
 }
 
 /// The action that staff took to resolve a difference.
@@ -79,7 +133,7 @@ pub struct FindingResolve {
 /// The operations on findings.
 pub struct FindingsApi {
     pub(super) client: Client,
-    pub(super) cursors: Cursors,
+    pub(super) settings: ApiSettings,
 }
 
 #[OpenApi(prefix_path = "/v1", tag = "Tag::Payments")]
@@ -94,15 +148,18 @@ impl FindingsApi {
         #[oai(scope = "api_types::scope::HOTEL_MANAGE")] caller: SignedIn,
         /// Only findings that have not ended
         open: Query<Option<bool>>,
-        /// Only if found or ended at or after this instant
+        /// Only findings of guests whose paid booking or payment was lost
+        guest_affected: Query<Option<bool>>,
+        /// Only if found, ended or mailed at or after this instant
         updated_since: Query<Option<edge::Instant>>,
         limit: Query<Limit>,
         cursor: Query<Option<Cursor>>,
     ) -> Result<Json<Page<Finding>>, ApiError> {
         let open = open.0.unwrap_or_default();
         let updated_since = updated_since.0.map(Timestamp::from);
-        let filters = ("listFindings", open, updated_since);
-        let cursors = self.cursors.of(&caller);
+        let affected = guest_affected.0.unwrap_or_default();
+        let filters = ("listFindings", open, affected, updated_since);
+        let cursors = self.settings.cursors.of(&caller);
         let after: Option<PaymentCursor> = cursors.decode(&filters, cursor.0)?;
         let call = &caller.call();
         let read = |after: Option<PaymentCursor>| async move {
@@ -114,18 +171,63 @@ impl FindingsApi {
             found.truncate(PAGE_MAX as usize);
             Ok::<_, ApiError>((found, more))
         };
-        let changed_at =
-            |finding: &payments::Finding| finding.found_at.max(finding.ended_at.unwrap_or_default());
-        let matches =
-            |finding: &payments::Finding| updated_since.is_none_or(|since| changed_at(finding) >= since);
+        let changed_at = |finding: &payments::Finding| {
+            finding.found_at.max(finding.ended_at.max(finding.mailed_at).unwrap_or_default())
+        };
+        let matches = |finding: &payments::Finding| {
+            updated_since.is_none_or(|since| changed_at(finding) >= since)
+                && (finding.guest_affected || !affected)
+        };
         let (found, next) = edge::read_matching(limit.0.get(), after, position, matches, read).await?;
         let next_cursor = next.map(|next| cursors.encode(&filters, &next));
-        Ok(Json(Page { items: found.into_iter().map(Finding::from).collect(), next_cursor }))
+        let (mut items, deadline) = (Vec::new(), Instant::now() + FETCH_MAX);
+        for some in found.chunks(FETCHES_MAX) {
+            let reads: Vec<_> =
+                some.iter().map(|finding| self.read(call, finding.payment, deadline)).collect();
+            items.extend(futures::future::try_join_all(reads).await?);
+        }
+        Ok(Json(Page { items, next_cursor }))
+    }
+
+    /// Get a finding
+    ///
+    /// With the stay and the guest. If the booking was lost, they are read from the bank.
+    #[oai(path = "/findings/:payment_id", method = "get", operation_id = "getFinding")]
+    async fn get(
+        &self,
+        #[oai(scope = "api_types::scope::HOTEL_MANAGE")] caller: SignedIn,
+        /// The payment of the finding
+        payment_id: Path<String>,
+    ) -> Result<Json<Finding>, ApiError> {
+        let payment = api_types::id_in_path(&payment_id)?;
+        Ok(Json(self.read(&caller.call(), payment, Instant::now() + FETCH_MAX).await?))
+    }
+
+    /// Email the guest of a finding
+    ///
+    /// Tells a guest that their booking or payment was lost, in their language. Repeating it sends no second email.
+    #[oai(path = "/findings/:payment_id/mail", method = "post", operation_id = "mailFindingGuest")]
+    async fn mail(
+        &self,
+        #[oai(scope = "api_types::scope::HOTEL_MANAGE")] caller: SignedIn,
+        /// The payment of the finding
+        payment_id: Path<String>,
+    ) -> Result<Json<Finding>, ApiError> {
+        let (payment, call) = (api_types::id_in_path(&payment_id)?, caller.call());
+        let details = self.client.call(&call, GetFinding { payment }).await.map_err(failed)?;
+        let booking = self.booking(&details, Instant::now() + FETCH_MAX).await?;
+        if booking.as_ref().is_none_or(|booking| booking.guest_email.is_empty()) {
+            let detail = "No email was sent: the guest's address is not known.";
+            return Err(Problem::new(&problem_types::CONFLICT).detail(detail).into());
+        }
+        let finding = self.client.call(&call, MailAffectedGuest { payment }).await.map_err(failed)?;
+        Ok(Json(Finding::new(FindingDetails { finding, ..details }, booking)))
     }
 
     /// Resolve a finding
     ///
-    /// Records how staff resolved a finding that `needs_staff`. Repeating it changes nothing.
+    /// Records how staff resolved a finding that `needs_staff`. No money moves: to refund a lost booking, create a refund of its
+    /// payment instead, which ends the finding. Repeating it changes nothing.
     #[oai(path = "/findings/:payment_id/resolve", method = "post", operation_id = "resolveFinding")]
     async fn resolve(
         &self,
@@ -136,8 +238,31 @@ impl FindingsApi {
     ) -> Result<Json<Finding>, ApiError> {
         let payment = api_types::id_in_path(&payment_id)?;
         let request = ResolveFinding { payment, note: resolution.0.note };
-        let finding = self.client.call(&caller.call(), request).await.map_err(failed)?;
-        Ok(Json(finding.into()))
+        let call = caller.call();
+        self.client.call(&call, request).await.map_err(failed)?;
+        Ok(Json(self.read(&call, payment, Instant::now() + FETCH_MAX).await?))
+    }
+}
+
+impl FindingsApi {
+    /// A finding is of use without its stay and guest, so their sources may fail.
+    async fn read(&self, call: &Call, payment: PaymentId, deadline: Instant) -> Result<Finding, ApiError> {
+        let details = self.client.call(call, GetFinding { payment }).await.map_err(failed)?;
+        let booking = self.booking(&details, deadline).await.ok().flatten();
+        Ok(Finding::new(details, booking))
+    }
+
+    async fn booking(
+        &self,
+        details: &FindingDetails,
+        deadline: Instant,
+    ) -> Result<Option<Booking>, ApiError> {
+        let fetch = async {
+            let token = self.settings.credentials.service_token("payments", None).await.ok()?;
+            let own = Call::bearer(token, FETCH_MAX);
+            affected::booking(&self.client, &own, self.settings.bank.as_ref(), details).await.ok()
+        };
+        timeout_at(deadline, fetch).await.ok().flatten().ok_or_else(|| ApiError::unavailable(5))
     }
 }
 
@@ -145,8 +270,11 @@ const fn position(finding: &payments::Finding) -> PaymentCursor {
     PaymentCursor { created_at: finding.found_at, payment: finding.payment }
 }
 
-impl From<payments::Finding> for Finding {
-    fn from(finding: payments::Finding) -> Self {
+impl Finding {
+    fn new(details: FindingDetails, booking: Option<Booking>) -> Self {
+        let FindingDetails { finding, captured, refunded, .. } = details;
+        let booking = booking.as_ref();
+        let known = |text: &String| Some(text.clone()).filter(|text| !text.is_empty());
         Self {
             payment_id: finding.payment.to_string(),
             reservation_id: finding.reservation.to_string(),
@@ -156,6 +284,7 @@ impl From<payments::Finding> for Finding {
                 payments::FindingKind::ReservationDiffers => FindingKind::ReservationDiffers,
                 payments::FindingKind::PaymentMissing => FindingKind::PaymentMissing,
                 payments::FindingKind::ChargedTwice => FindingKind::ChargedTwice,
+                payments::FindingKind::BookingLost => FindingKind::BookingLost,
             },
             needs_staff: finding.kind.needs_staff(),
             found_at: finding.found_at.into(),
@@ -169,6 +298,18 @@ impl From<payments::Finding> for Finding {
             }),
             ended_at: finding.ended_at.map(Into::into),
             note: finding.note,
+            booking_number: BookingNumber::from(finding.reservation).to_string(),
+            guest_affected: finding.guest_affected,
+            mailed_at: finding.mailed_at.map(Into::into),
+            amount: captured.map(Into::into),
+            refunded: captured
+                .filter(|_| refunded > 0)
+                .map(|captured| Money::new(refunded, captured.currency)),
+            hotel_name: booking.and_then(|booking| known(&booking.hotel_name)),
+            check_in: booking.map(|booking| api_types::date(booking.check_in)),
+            check_out: booking.map(|booking| api_types::date(booking.check_out)),
+            guest_name: booking.and_then(|booking| known(&booking.guest_name)),
+            guest_email: booking.and_then(|booking| known(&booking.guest_email)),
         }
     }
 }

@@ -53,7 +53,10 @@ pub(super) fn payment_problem(refusal: Refusal) -> Problem {
             .detail(format!("{limit} payments have failed. Cancel this reservation, and make another one.")),
         Refusal::NoSuchRefund => Problem::new(&problem_types::NOT_FOUND).detail("There is no such refund."),
         Refusal::NoSuchFinding => Problem::new(&problem_types::NOT_FOUND)
-            .detail("This payment has no finding that staff has to resolve."),
+            .detail("This payment has no finding, or none that staff can resolve."),
+        Refusal::NothingToMail => Problem::new(&problem_types::CONFLICT).detail(
+            "No email was sent: the guest is not affected, the finding is still being repaired, or staff has resolved it.",
+        ),
         Refusal::RefundNotFailed => Problem::new(&REFUND_NOT_FAILED)
             .detail("Only a refund that failed, and that no other refund replaces, can be retried or settled."),
     }

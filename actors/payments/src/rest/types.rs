@@ -96,7 +96,7 @@ pub struct RefundSettle {
 /// A credit note: it reduces the amount paid on the receipt. Receipts are never changed.
 #[derive(Debug, Clone, PartialEq, Eq, Object)]
 pub struct CreditNote {
-    /// `CN-000123`, consecutive for each hotel.
+    /// `CN-000123`, consecutive for each hotel. After a restore or recovery a new series begins: `CN-20270601093000-000001`.
     pub number: String,
     /// The refund that it documents.
     pub refund_id: String,
@@ -148,7 +148,8 @@ pub struct Payment {
     /// The masked card: `Visa •••• 4242`.
     #[oai(skip_serializing_if_is_none)]
     pub method: Option<String>,
-    /// `R-000123`, consecutive for each hotel; present once succeeded.
+    /// `R-000123`, consecutive for each hotel; present once succeeded, unless the booking was lost. After a restore or recovery a
+    /// new series begins: `R-20270601093000-000001`.
     #[oai(skip_serializing_if_is_none)]
     pub receipt_number: Option<String>,
     /// In the order of their creation.

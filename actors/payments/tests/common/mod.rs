@@ -7,8 +7,8 @@ use std::sync::{Arc, Mutex, MutexGuard};
 use std::time::Duration;
 
 use contracts::payments::{
-    CapturedPayment, FindingOutcome, GetPayment, NotPayable, Payable, Payment, PaymentReconciled, Quoted,
-    RefundPayment, RefundReason, StartPayment,
+    CapturedPayment, FindingOutcome, GetPayment, NotPayable, Payable, Payment, PaymentReconciled,
+    PaymentUnmatched, Quoted, RefundPayment, RefundReason, StartPayment,
 };
 use contracts::reservations::{
     self, BookingLink, CompareCaptured, Compared, GetGuestContact, GetPayable, GetReceiptDetails,
@@ -81,6 +81,7 @@ pub fn payable(amount: Money) -> Payable {
         time_zone: "Europe/Berlin".into(),
         guest_name: "Łukasz <Żółć>".into(),
         guest_email: "guest@example.org".into(),
+        guest_language: "de".into(),
         rooms: 2,
         room_name: "Double".into(),
         plan_name: "Flexible".into(),
@@ -209,20 +210,15 @@ impl Service for FakeReservations {
                 }
             }
             reservations::Command::ReconcilePayment(ReconcilePayment { payment: captured }) => {
-                let (payment, reservation, amount) =
-                    (captured.payment, captured.reservation, captured.captured);
+                let (payment, reservation) = (captured.payment, captured.reservation);
                 let outcome = if !state.agrees(&captured) && state.held.remove(&reservation).is_some() {
                     state.confirmed.insert(reservation, payment);
                     FindingOutcome::Confirmed
                 } else if state.agrees(&captured) {
                     FindingOutcome::Agreed
                 } else {
-                    let reason = RefundReason::BookingLost;
-                    turn.emit(
-                        reservation.0,
-                        RefundPayment { payment, reservation, amount, reason, credit: None },
-                    );
-                    FindingOutcome::Refunded
+                    turn.emit(reservation.0, PaymentUnmatched { payment });
+                    return Ok(().into());
                 };
                 turn.emit(reservation.0, PaymentReconciled { payment, outcome });
             }
@@ -363,6 +359,7 @@ pub struct World {
     pub bank: Option<Running>,
     dir: tempfile::TempDir,
     settings: BankSettings,
+    key: token::ClusterKey,
 }
 
 impl World {
@@ -385,7 +382,8 @@ impl World {
         services.add(reservations.clone(), NoEffects);
         services.add(FakePdf, NoEffects);
         services.add(FakeEvents, NoEffects);
-        let world = Self { services, reservations, bank: None, dir, settings };
+        let world =
+            Self { services, reservations, bank: None, dir, settings, key: token::ClusterKey::random() };
         world.open_payments();
         world
     }
@@ -397,7 +395,9 @@ impl World {
         let from = Address::new("Auberge", "no-reply@auberge.example").expect("an address");
         let mails = Mails::new(mailer, from, Arc::new(booking_url));
         let clock = self.services.clone();
-        let bank = Bank::new(self.settings.clone()).expect("a client").of_installation("test");
+        let bank = Bank::new(self.settings.clone())
+            .expect("a client")
+            .of_installation("test", self.key.seal("guests"));
         let effects = PaymentEffects::new(bank, mails);
         self.services.add(Payments, effects.with_clock(Arc::new(move || clock.now())));
     }

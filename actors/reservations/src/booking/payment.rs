@@ -1,7 +1,7 @@
 //! The reports of payments. A payment that succeeds confirms a hold, makes a change take effect, or pays a part of the folio. One that
-//! does none of these is refunded in full.
+//! does none of these is refunded in full, unless its reservation was lost: then staff decides.
 
-use contracts::payments::{NotPayable, Payable, Quoted, RefundReason, RefundStatus};
+use contracts::payments::{NotPayable, Payable, PaymentUnmatched, Quoted, RefundStatus};
 use contracts::reservations::{
     OpenPayment, PaymentAccepted, PaymentFailed, PaymentSucceeded, RefundChanged, Reservation, State, Status,
     TimelineEvent,
@@ -84,18 +84,21 @@ pub(crate) fn failed(turn: &mut Turn<'_, Reservations>, request: PaymentFailed) 
 pub(crate) fn succeeded(turn: &mut Turn<'_, Reservations>, request: PaymentSucceeded) {
     let PaymentSucceeded { reservation: id, payment, amount } = request;
     let Some(mut reservation) = find(turn, id) else {
-        return refund::order(turn, id, payment, amount, RefundReason::TooLate);
+        return turn.emit(id.0, PaymentUnmatched { payment });
     };
     // A repeated event.
     if reservation.payments.iter().any(|known| known.id == payment) {
         return;
     }
     let now = clock::now(turn, reservation.hotel);
-    receive(turn, &mut reservation, payment, amount, now);
+    if !receive(turn, &mut reservation, payment, amount, now) {
+        refund::reject(turn, &mut reservation, payment, amount);
+        record(&mut reservation, now, TimelineEvent::PaidTooLate);
+    }
     save(turn, reservation, now);
 }
 
-/// Accepts a payment or refunds it, and returns whether it is accepted. The caller saves the reservation.
+/// Accepts a payment if it is due, and returns whether it was. The caller saves the reservation.
 pub(super) fn receive(
     turn: &mut Turn<'_, Reservations>,
     reservation: &mut Reservation,
@@ -118,8 +121,6 @@ pub(super) fn receive(
         }
     };
     if !is_due {
-        refund::reject(turn, reservation, payment, amount);
-        record(reservation, now, TimelineEvent::PaidTooLate);
         return false;
     }
     if reservation.status() == Status::Expired {

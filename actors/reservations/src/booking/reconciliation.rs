@@ -1,6 +1,8 @@
 //! A captured payment, as payments has it now, and its reservation differ, because one of the groups has lost entries.
 
-use contracts::payments::{CapturedPayment, FindingOutcome, PAGE_MAX, PaymentReconciled, RefundReason};
+use contracts::payments::{
+    CapturedPayment, FindingOutcome, PAGE_MAX, PaymentReconciled, PaymentUnmatched, RefundReason,
+};
 use contracts::reservations::{
     BeginPass, CompareCaptured, Compared, FeeKind, ListPaid, MarkReconciled, PaidReservation,
     ReconcilePayment, Reservation, State, Status, TimelineEvent,
@@ -48,9 +50,11 @@ pub(crate) fn list_paid(view: &View<'_>, request: &ListPaid) -> Vec<PaidReservat
 }
 
 pub(crate) fn reconcile_payment(turn: &mut Turn<'_, Reservations>, request: ReconcilePayment) {
-    let payment = request.payment;
-    let outcome = resolve(turn, &payment);
-    turn.emit(payment.reservation.0, PaymentReconciled { payment: payment.payment, outcome });
+    let (key, payment) = (request.payment.reservation.0, request.payment.payment);
+    match resolve(turn, &request.payment) {
+        Some(outcome) => turn.emit(key, PaymentReconciled { payment, outcome }),
+        None => turn.emit(key, PaymentUnmatched { payment }),
+    }
 }
 
 pub(crate) fn begin_pass(turn: &mut Turn<'_, Reservations>, request: BeginPass) {
@@ -65,14 +69,12 @@ pub(crate) fn mark_reconciled(turn: &mut Turn<'_, Reservations>, request: MarkRe
     turn.put(&RECONCILED, &0, &compared);
 }
 
-fn resolve(turn: &mut Turn<'_, Reservations>, payment: &CapturedPayment) -> FindingOutcome {
+/// `None` if the payment pays for nothing. The guest may have a confirmation, so it is not refunded without staff.
+fn resolve(turn: &mut Turn<'_, Reservations>, payment: &CapturedPayment) -> Option<FindingOutcome> {
     let (id, captured) = (payment.reservation, payment.captured);
     let found = find(turn, id);
-    let Some(difference) = difference(found.as_ref(), payment) else { return FindingOutcome::Agreed };
-    let Some(mut reservation) = found else {
-        refund::order(turn, id, payment.payment, captured, RefundReason::BookingLost);
-        return FindingOutcome::Refunded;
-    };
+    let Some(difference) = difference(found.as_ref(), payment) else { return Some(FindingOutcome::Agreed) };
+    let mut reservation = found?;
     let now = clock::now(turn, reservation.hotel);
     let outcome = match difference {
         Difference::RefundDue(due) => {
@@ -84,13 +86,17 @@ fn resolve(turn: &mut Turn<'_, Reservations>, payment: &CapturedPayment) -> Find
                 _ => RefundReason::Cancelled,
             };
             refund::order(turn, id, payment.payment, Money::new(due, captured.currency), reason);
-            return FindingOutcome::Refunded;
+            return Some(FindingOutcome::Refunded);
         }
         // As the event that was lost would have.
         Difference::Receive if receive(turn, &mut reservation, payment.payment, captured, now) => {
             FindingOutcome::Confirmed
         }
-        Difference::Receive => FindingOutcome::Refunded,
+        Difference::Receive => {
+            // The payment is no longer open.
+            save(turn, reservation, now);
+            return None;
+        }
         Difference::CancelAgain => {
             cancel_again(turn, &mut reservation, payment, now);
             FindingOutcome::Cancelled
@@ -99,7 +105,7 @@ fn resolve(turn: &mut Turn<'_, Reservations>, payment: &CapturedPayment) -> Find
     };
     Posting::at(turn, &reservation, now).refunds(&mut reservation, payment.payment, payment.refunds);
     save(turn, reservation, now);
-    outcome
+    Some(outcome)
 }
 
 /// The refund shows that the reservation was cancelled, and the amount kept is the fee. The guest was already notified.

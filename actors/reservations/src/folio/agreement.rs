@@ -6,7 +6,7 @@ use contracts::reservations::{Reservation, Status};
 /// The action that makes both sides agree.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
 pub(crate) enum Difference {
-    /// The reservation has not received the payment. It accepts it if it is due, and refunds it otherwise.
+    /// The reservation has not received the payment. It accepts it if it is due, and leaves it to staff otherwise.
     Receive,
     /// The reservation was cancelled, and the payment refunded according to its policy.
     CancelAgain,

@@ -152,6 +152,7 @@ fn of_quote(reservation: &Reservation, quote: &Quote, hotel: &Hotel) -> Payable 
         time_zone: hotel.time_zone.clone(),
         guest_name: reservation.guest.name.clone(),
         guest_email: reservation.guest.email.clone(),
+        guest_language: reservation.details.language.clone(),
         rooms: quote.rooms,
         room_name: quote.room_name.clone(),
         plan_name: quote.plan_name.clone(),

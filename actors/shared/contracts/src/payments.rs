@@ -2,6 +2,7 @@
 
 mod at_hotel;
 mod bank;
+mod finding;
 mod invalid;
 mod payable;
 mod payment;
@@ -14,6 +15,10 @@ pub use at_hotel::{HotelMethod, RecordPayment};
 pub use bank::{
     BankEvent, BankEventReply, BankMode, BankReport, BankReported, GetBankMode, IntentSnapshot, IntentState,
 };
+pub use finding::{
+    Finding, FindingDetails, FindingKind, FindingOutcome, GetFinding, ListFindings, MailAffectedGuest,
+    ResolveFinding,
+};
 pub use invalid::InvalidField;
 pub use payable::{NotPayable, Payable, Quoted, rooms_text};
 pub use payment::{
@@ -23,10 +28,10 @@ pub use payment::{
 };
 pub use receipt::{CreditNote, GetCreditNote, GetReceipt, Receipt};
 pub use reconciliation::{
-    AreRecorded, BeginPass, CapturedPayment, EnterIntent, Finding, FindingKind, FindingOutcome, FoundRefund,
-    GetReconciledUntil, ListCaptured, ListFindings, MarkReconciled, PAGE_MAX, Pass, PassAdvanced, PassStep,
-    PaymentDiffers, PaymentMissing, PaymentReconciled, Reconciled, Recorded, ResolveFinding,
-    StartReconciliation, reconcile_from,
+    AreRecorded, BeginPass, CapturedPayment, EnterIntent, FoundRefund, GetEpoch, GetReconciledUntil,
+    ListCaptured, MarkReconciled, PAGE_MAX, Pass, PassAdvanced, PassStep, PaymentDiffers, PaymentMissing,
+    PaymentReconciled, PaymentUnmatched, Reconciled, RecordEpoch, Recorded, StartReconciliation,
+    reconcile_from,
 };
 pub use refund::{
     Refund, RefundPayment, RefundReason, RefundStatus, RefundSums, RequestRefund, RetryRefund, SettleRefund,
@@ -64,6 +69,9 @@ protocol::contract! {
         PaymentMissing,
         PaymentReconciled,
         ResolveFinding,
+        PaymentUnmatched,
+        MailAffectedGuest,
+        RecordEpoch,
         BeginPass,
         RecordPayment,
     }
@@ -78,6 +86,7 @@ protocol::contract! {
         RefundStarted(RefundId),
         Parked(Parked),
         Finding(Finding),
+        Epoch(Option<Timestamp>),
     }
 
     /// Queries.
@@ -94,6 +103,8 @@ protocol::contract! {
         AreRecorded,
         ListCaptured,
         ListFindings,
+        GetFinding,
+        GetEpoch,
         ListChangedPayments,
     }
 
@@ -106,10 +117,11 @@ protocol::contract! {
         Payments(Vec<Payment>),
         Receipt(Receipt),
         BankMode(Option<BankMode>),
-        ReconciledUntil(Option<Timestamp>),
+        Instant(Option<Timestamp>),
         Recorded(Vec<bool>),
         Captured(Vec<CapturedPayment>),
         Findings(Vec<Finding>),
+        Finding(FindingDetails),
         Page(PaymentPage),
     }
 }
@@ -134,7 +146,7 @@ impl VariantOf<Reply> for BankEventReply {
         match message {
             Reply::Done(()) => Some(Self::Accepted),
             Reply::Parked(Parked) => Some(Self::Parked),
-            Reply::Started(_) | Reply::RefundStarted(_) | Reply::Finding(_) => None,
+            Reply::Started(_) | Reply::RefundStarted(_) | Reply::Finding(_) | Reply::Epoch(_) => None,
         }
     }
 }
@@ -150,7 +162,7 @@ impl VariantOf<Reply> for Option<RefundId> {
         match message {
             Reply::Done(()) => Some(None),
             Reply::RefundStarted(refund) => Some(Some(refund)),
-            Reply::Started(_) | Reply::Parked(_) | Reply::Finding(_) => None,
+            Reply::Started(_) | Reply::Parked(_) | Reply::Finding(_) | Reply::Epoch(_) => None,
         }
     }
 }

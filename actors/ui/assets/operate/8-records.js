@@ -37,12 +37,33 @@ function list(title, path, headings, entry, empty, filter) {
   return details;
 }
 
-const findings = () => list("Differences to the bank", "findings?open=true", ["Found", "Payment", "Difference", "What is done"], (finding, again) => {
-  const note = h("input", { required: true, maxLength: 200, ariaLabel: `What was done about ${finding.payment_id}`, placeholder: "What was done" });
-  const resolve = doing(async () => { await call("POST", `findings/${finding.payment_id}/resolve`, { note: note.value }); await again(); });
-  return [time(finding.found_at), h("span", { className: "code" }, finding.payment_id), words(finding.kind),
-    finding.needs_staff ? h("form", { className: "row", onsubmit: (event) => { event.preventDefault(); resolve(); } }, note, h("button", { className: "button compact" }, "Resolve")) : "resolved without staff"];
-}, "The bank, payments and reservations agree.");
+function findingRow(finding, again) {
+  const id = finding.payment_id;
+  const act = (path, body) => doing(async () => { await call("POST", path, body); await again(); });
+  const note = h("input", { required: true, maxLength: 200, ariaLabel: `What was done about ${id}`, placeholder: "What was done" });
+  const resolve = (event) => { event.preventDefault(); act(`findings/${id}/resolve`, { note: note.value })(); };
+  const refund = doing(async () => {
+    if (!window.confirm(`Refund the payment of booking ${finding.booking_number}? This cannot be undone.`)) return;
+    const made = await call("POST", `payments/${id}/refunds`, {});
+    notify(made.status === "failed" ? "The bank has refused the refund. It is listed under Failed refunds." : "The refund is sent.", made.status === "failed" ? "failed" : "");
+    await again();
+  });
+  const action = (text, onclick) => h("button", { type: "button", className: "button compact second", ariaLabel: `${text}: ${id}`, onclick }, text);
+  const lines = (...texts) => texts.filter(Boolean).map((text) => h("div", {}, text));
+  const waits = finding.needs_staff && !finding.outcome;
+  const mayMail = finding.guest_affected && finding.guest_email && !finding.mailed_at && (waits || (finding.outcome && finding.outcome !== "resolved"));
+  return [time(finding.found_at),
+    lines(h("span", { className: "code" }, id), finding.amount && amount(finding.amount), finding.refunded && `${amount(finding.refunded)} refunded`),
+    lines(finding.hotel_name ?? finding.hotel_id, finding.check_in && `${finding.check_in} to ${finding.check_out}`, finding.booking_number),
+    lines(finding.guest_name, finding.guest_email, finding.mailed_at && "Emailed", mayMail && action("Email guest", act(`findings/${id}/mail`))),
+    words(finding.kind),
+    waits ? lines(h("form", { className: "row", onsubmit: resolve }, note, h("button", { className: "button compact" }, "Resolve")), finding.kind === "booking_lost" && action("Refund", refund))
+      : finding.note ?? finding.outcome ?? "being repaired"];
+}
+
+const findingHeadings = ["Found", "Payment", "Stay", "Guest", "Difference", "What is done"];
+const findings = () => list("Differences to the bank", "findings?open=true", findingHeadings, findingRow, "The bank, payments and reservations agree.");
+const affectedGuests = () => list("Guests affected by data loss", "findings?guest_affected=true", findingHeadings, findingRow, "No paid booking or payment was lost.");
 
 /** An amount in minor units. */
 function amount({ amount: number, currency }) {

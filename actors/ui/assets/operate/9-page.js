@@ -110,7 +110,7 @@ function start() {
   // The parts appear together, so that none moves another.
   const parts = h("div", { className: "wrap page loading" },
     h("div", { className: "row between" }, h("h1", {}, "Operate"), h("span", { className: "soft small" }, live)),
-    notices, overview, reviewsToCheck(), attention, map, moves, parked, hours(), backupList(), settings(), mails(), bankCalls(), refunds(), findings(), audit(), securityLog(), clients(), accounts());
+    notices, overview, reviewsToCheck(), attention, map, moves, parked, hours(), backupList(), settings(), mails(), bankCalls(), refunds(), findings(), affectedGuests(), audit(), securityLog(), clients(), accounts());
   page.replaceChildren(parts, panel);
   watch();
   Promise.race([Promise.all([firstDrawn, keepReading()]), pause(3000)]).then(() => parts.classList.remove("loading"));

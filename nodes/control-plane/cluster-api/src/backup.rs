@@ -47,7 +47,7 @@ fn unavailable(error: &SnapshotError) -> ApiError {
     Problem::new(&problem_types::UNAVAILABLE).detail(detail).retry_after(10).into()
 }
 
-/// Releases the effects that a restore holds back, in every group.
+/// Takes over from other instances of the store, and releases the effects that a restore holds back, in every group.
 #[handler]
 pub async fn release_effects(
     request: &poem::Request,
@@ -56,11 +56,13 @@ pub async fn release_effects(
     let caller = edge::Caller::of(request)?;
     let by = allows(&context.verifier, caller.token(), MANAGE)?;
     tracing::warn!(by = by.subject, "audit: effects of a restored store released");
+    let failed = |why: String| {
+        let detail = format!("{why}. Safe to retry: effects that were released stay released.");
+        ApiError::from(Problem::new(&problem_types::UNAVAILABLE).detail(detail).retry_after(5))
+    };
+    (context.take_over)().await.map_err(failed)?;
     for group in context.local.groups() {
-        context.release_effects(&group).await.map_err(|why| {
-            let detail = format!("{group}: {why}. Safe to retry: effects that were released stay released.");
-            ApiError::from(Problem::new(&problem_types::UNAVAILABLE).detail(detail).retry_after(5))
-        })?;
+        context.release_effects(&group).await.map_err(|why| failed(format!("{group}: {why}")))?;
     }
     context.local.effects_released().map_err(|_| ApiError::unavailable(1))?;
     Ok(StatusCode::NO_CONTENT.into())

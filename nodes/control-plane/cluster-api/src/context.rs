@@ -17,7 +17,7 @@ use crate::backups::BackupFiles;
 use crate::history::History;
 use crate::local_view::LocalView;
 use crate::view::{self, ClusterIdentity};
-use crate::{Dependencies, Guard, LocalNode, SecurityLog, problems};
+use crate::{Dependencies, Guard, LocalNode, SecurityLog, TakeOver, problems};
 
 /// Timeout for reading the directory's state.
 const STATE_MAX: Duration = Duration::from_secs(2);
@@ -40,6 +40,8 @@ pub struct Context {
     pub secret_hash: fn(&str) -> [u8; 32],
     /// The process that serves the API.
     pub local: Arc<dyn LocalNode>,
+    /// Replaces other instances of the store.
+    pub take_over: TakeOver,
     /// Encodes and decodes the cursors of lists.
     pub cursors: Cursors,
     client: Client,
@@ -66,12 +68,14 @@ impl Context {
             data_dir,
             local,
             security_log,
+            take_over,
         } = dependencies;
         Self {
             node,
             verifier,
             secret_hash,
             local,
+            take_over,
             cursors,
             client,
             http_address,

@@ -85,6 +85,8 @@ pub struct Dependencies {
     pub data_dir: PathBuf,
     /// This process.
     pub local: Arc<dyn LocalNode>,
+    /// Called before the effects of a restored or copied store are released.
+    pub take_over: TakeOver,
     /// Records exports.
     pub security_log: Arc<dyn SecurityLog>,
 }
@@ -109,6 +111,9 @@ pub enum Export {
     Created,
     Downloaded,
 }
+
+/// Makes this instance of the store the one that acts on the bank and sends mail, or returns why it could not.
+pub type TakeOver = Arc<dyn Fn() -> BoxFuture<'static, Result<(), String>> + Send + Sync>;
 
 /// The process that serves the API, as far as the API needs it.
 pub trait LocalNode: Send + Sync {

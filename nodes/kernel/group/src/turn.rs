@@ -86,6 +86,7 @@ pub(crate) struct TurnContext<'a> {
     pub entropy: u128,
     /// The service's active version.
     pub version: u32,
+    pub generation: u32,
     pub time_zones: Option<&'a TimeZoneCache>,
 }
 
@@ -119,6 +120,12 @@ impl<'a, S: Service> Turn<'a, S> {
     /// different programs during an upgrade: `if turn.version() >= 3 { … } else { … }`.
     pub fn version(&self) -> u32 {
         self.context.version
+    }
+
+    /// 0 at first. It grows when the state is restored, recovered or copied, or takes over: turns that this state lacks may then have
+    /// issued the next values of its counters. Two states with a common past can have the same generation.
+    pub fn generation(&self) -> u32 {
+        self.context.generation
     }
 
     /// Whether all groups of the receiving service accept `request`, as far as this group knows. An event that they do not accept yet

@@ -2,6 +2,8 @@
 //!
 //! A pause has a lease, so that deliveries resume even if its owner is lost. A pause that has ended cannot be started
 //! again: requests of its owner that arrive late have no effect.
+//!
+//! The effects of some services can also be paused without a lease, while another instance of the store performs them.
 
 use std::collections::VecDeque;
 use std::sync::{Arc, Mutex, MutexGuard, PoisonError};
@@ -27,6 +29,8 @@ struct PauseState {
     ended: VecDeque<u128>,
     deliveries: usize,
     effects: usize,
+    /// The services whose effects are paused.
+    services: Vec<&'static str>,
 }
 
 #[derive(Debug, Clone, Copy)]
@@ -104,6 +108,15 @@ impl DeliveryPause {
         }
         state.current = Some(Pause { owner, until: Instant::now() + lease });
         Ok(())
+    }
+
+    /// Sets the services whose effects are paused. Returns whether they have changed: the outboxes must be resumed then.
+    pub fn pause_effects_of(&self, services: &[&'static str]) -> bool {
+        std::mem::replace(&mut self.state().services, services.to_vec()) != services
+    }
+
+    pub fn pauses_effects_of(&self, service: &'static str) -> bool {
+        self.state().services.contains(&service)
     }
 
     /// Whether the pause of `owner` is in force.

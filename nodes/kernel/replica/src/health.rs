@@ -21,6 +21,8 @@ pub enum HealthCheck {
     Certificate,
     /// The same for the node's certificate in its cluster.
     NodeCertificate,
+    /// This instance of the store is the one that acts on the bank and sends mail.
+    Instance,
 }
 
 /// The failing checks of a node, each with its cause and remedy in one sentence.
@@ -28,8 +30,15 @@ pub type FailingChecks = BTreeMap<HealthCheck, String>;
 
 impl HealthCheck {
     /// All checks.
-    pub const ALL: [Self; 6] =
-        [Self::Disk, Self::Replication, Self::Bank, Self::Mail, Self::Certificate, Self::NodeCertificate];
+    pub const ALL: [Self; 7] = [
+        Self::Disk,
+        Self::Replication,
+        Self::Bank,
+        Self::Mail,
+        Self::Certificate,
+        Self::NodeCertificate,
+        Self::Instance,
+    ];
 
     /// The name in metrics and in the log.
     pub const fn as_str(self) -> &'static str {
@@ -40,6 +49,7 @@ impl HealthCheck {
             Self::Mail => "mail",
             Self::Certificate => "certificate",
             Self::NodeCertificate => "node_certificate",
+            Self::Instance => "instance",
         }
     }
 }

@@ -20,6 +20,8 @@ pub struct Payable {
     pub guest_name: String,
     /// Receives the receipt.
     pub guest_email: String,
+    /// The language of mails, as a tag of BCP 47; empty if it is not known.
+    pub guest_language: String,
     pub rooms: u32,
     /// The name of the room type.
     pub room_name: String,

@@ -57,7 +57,7 @@ pub struct Payment {
     pub redirect_url: Option<String>,
     /// The masked card: `Visa •••• 4242`.
     pub method: Option<String>,
-    /// `R-000123`, consecutive for each hotel; present once the payment has succeeded.
+    /// `R-000123`, or `R-20270601093000-000001` in a later series, consecutive for each hotel; present once the payment has succeeded.
     pub receipt_number: Option<String>,
     /// In the order of their creation.
     pub refunds: Vec<Refund>,

@@ -9,8 +9,7 @@ use protocol::{Access, Request, Route, Slot, Timestamp};
 use serde::{Deserialize, Serialize};
 
 use super::RefundSums;
-use super::{BankMode, IntentSnapshot, Payable, PaymentCursor, RefundReason, RefundStatus};
-use crate::scope;
+use super::{BankMode, FindingOutcome, IntentSnapshot, Payable, PaymentCursor, RefundReason, RefundStatus};
 
 /// The most objects that one page of a comparison has.
 pub const PAGE_MAX: u32 = 100;
@@ -55,8 +54,6 @@ impl Reconciled {
 
 /// Only the effects of this service send it.
 const OWN: Access = Access::services(&["payments"]);
-/// Staff sees the findings of its hotels, administrators all of them.
-const STAFF: Access = Access::scopes(&[scope::HOTEL_MANAGE, scope::CLUSTER_MANAGE]);
 
 /// A pass over everything that changed in a period, on each of the three sides.
 #[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
@@ -171,6 +168,8 @@ pub struct EnterIntent {
     pub payable: Option<Payable>,
     /// When the bank created the intent.
     pub created_at: Timestamp,
+    /// The hotel in the intent's metadata.
+    pub hotel: Option<HotelId>,
 }
 
 /// A refund that the bank has and this service lacks.
@@ -246,78 +245,22 @@ pub struct PaymentReconciled {
     pub outcome: FindingOutcome,
 }
 
-/// A difference between the bank, `payments` and `reservations`. There is at most one of each payment.
-#[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
-pub struct Finding {
+/// From `reservations`: a captured payment pays for nothing, because its reservation or its change of a stay was lost, or the rooms
+/// are gone. Only staff can tell whether the guest still wants to stay.
+#[derive(Debug, Clone, Copy, PartialEq, Eq, Serialize, Deserialize, Request)]
+#[request(reply = (), route = Route::Slot(self.payment.slot()), access = Access::services(&["reservations"]))]
+pub struct PaymentUnmatched {
     pub payment: PaymentId,
-    pub reservation: ReservationId,
-    pub hotel: Option<HotelId>,
-    pub kind: FindingKind,
-    pub found_at: Timestamp,
-    /// `None` while it is being mended, or waits for staff: see [`FindingKind::needs_staff`].
-    pub outcome: Option<FindingOutcome>,
-    pub ended_at: Option<Timestamp>,
-    /// The action that staff took.
-    pub note: Option<String>,
 }
 
-/// The kind of difference.
-#[derive(Debug, Clone, Copy, PartialEq, Eq, Serialize, Deserialize)]
-pub enum FindingKind {
-    /// The bank had charged a payment that this service lacked, or had recorded as failed. It was entered again.
-    PaymentLost,
-    /// The reservation of a captured payment does not exist, is not paid by it, or has other refunds.
-    ReservationDiffers,
-    /// A reservation is paid by a payment that neither this service nor the bank has.
-    PaymentMissing,
-    /// The bank has charged two intents of one payment.
-    ChargedTwice,
+/// This instance of the store takes over from all with an earlier epoch. The reply is its epoch, which never decreases.
+#[derive(Debug, Clone, Copy, PartialEq, Eq, Serialize, Deserialize, Request)]
+#[request(reply = Option<Timestamp>, route = Route::SINGLE, access = OWN)]
+pub struct RecordEpoch {
+    pub epoch: Timestamp,
 }
 
-impl FindingKind {
-    /// Whether it cannot be mended without staff.
-    pub const fn needs_staff(self) -> bool {
-        match self {
-            Self::PaymentLost | Self::ReservationDiffers => false,
-            Self::PaymentMissing | Self::ChargedTwice => true,
-        }
-    }
-}
-
-/// How a difference ended.
-#[derive(Debug, Clone, Copy, PartialEq, Eq, Serialize, Deserialize)]
-pub enum FindingOutcome {
-    /// The reservation is confirmed.
-    Confirmed,
-    /// The reservation was entered as cancelled again.
-    Cancelled,
-    /// The payment is refunded, because there is no reservation that it could pay.
-    Refunded,
-    /// The reservation has the payment's refunds again.
-    Updated,
-    /// Both sides agreed meanwhile.
-    Agreed,
-    /// Staff has resolved it.
-    Resolved,
-}
-
-/// Reads the differences that were found, newest first. Every shard returns one page; the caller merges them.
-#[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize, Request)]
-#[request(reply = Vec<Finding>, route = Route::AllShards, access = STAFF)]
-pub struct ListFindings {
-    /// Unresolved ones only.
-    pub open: bool,
-    /// Only findings before this one, by `found_at`.
-    pub after: Option<PaymentCursor>,
-    /// At most 101.
-    pub limit: u32,
-}
-
-/// Staff has resolved a difference that could not be mended.
-#[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize, Request)]
-#[request(reply = Finding, route = Route::Slot(self.payment.slot()), access = STAFF)]
-pub struct ResolveFinding {
-    pub payment: PaymentId,
-    /// The action taken.
-    pub note: String,
-}
+/// Reads the epoch of this instance of the store; `None` if it has never taken over.
+#[derive(Debug, Clone, Copy, PartialEq, Eq, Serialize, Deserialize, Request)]
+#[request(reply = Option<Timestamp>, route = Route::SINGLE, access = OWN)]
+pub struct GetEpoch;

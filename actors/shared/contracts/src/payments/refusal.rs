@@ -41,7 +41,10 @@ pub enum Refusal {
     /// Too many payments of this reservation have failed.
     #[error("this reservation has reached the limit of {limit} failed payments")]
     TooManyAttempts { limit: u32 },
-    /// The payment has no difference, or one that is mended without staff.
-    #[error("there is nothing to resolve")]
+    /// The payment has no finding, or one that is mended without staff and cannot be resolved.
+    #[error("no such finding")]
     NoSuchFinding,
+    /// The finding does not affect the guest, is still being mended, or was resolved by staff.
+    #[error("there is nothing to mail about this finding")]
+    NothingToMail,
 }

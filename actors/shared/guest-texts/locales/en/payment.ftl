@@ -6,6 +6,10 @@ refund-title = Refund from { $hotel }
 refund-text = We have refunded { $amount } to your original payment method. Banks usually take 5 to 10 days to show it.
 refund-part-text = We have refunded { $amount } of the { $paid } that you paid, to your original payment method. Banks usually take 5 to 10 days to show it.
 credit-note-attached = Your credit note { $number } is attached.
+loss-title = Important: your booking at { $hotel }
+loss-booking-text = We are sorry: after a technical failure, your booking, or your last change to it, is no longer in our system.
+loss-next-text = We have received your payment. Please contact the hotel, which will book your stay again or refund you.
+loss-payment-text = We are sorry: a technical failure affected our record of your payment. Your booking has not changed, and you do not need to pay again. If you receive a second receipt for this payment, it replaces the first.
 
 paid = Paid
 reason = Reason

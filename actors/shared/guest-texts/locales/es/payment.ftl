@@ -4,6 +4,10 @@ refund-title = Devolución: { $hotel }
 refund-text = Hemos devuelto { $amount } al medio de pago que utilizó. Los bancos suelen tardar entre 5 y 10 días en mostrarlo.
 refund-part-text = De los { $paid } que pagó, hemos devuelto { $amount } al mismo medio de pago. Los bancos suelen tardar entre 5 y 10 días en mostrarlo.
 credit-note-attached = Adjuntamos la nota de crédito { $number }.
+loss-title = Importante: su reserva en { $hotel }
+loss-booking-text = Lo sentimos: tras un fallo técnico, su reserva, o su última modificación, ya no figura en nuestro sistema.
+loss-next-text = Hemos recibido su pago. Póngase en contacto con el hotel, que volverá a reservar su estancia o le devolverá el importe.
+loss-payment-text = Lo sentimos: un fallo técnico ha afectado al registro de su pago. Su reserva no ha cambiado y no tiene que volver a pagar. Si recibe un segundo recibo de este pago, sustituye al primero.
 
 paid = Pagado
 reason = Motivo

@@ -4,6 +4,10 @@ refund-title = Reembolso: { $hotel }
 refund-text = Devolvemos { $amount } ao meio de pagamento que você usou. Os bancos costumam levar de 5 a 10 dias para mostrar.
 refund-part-text = Dos { $paid } que você pagou, devolvemos { $amount } ao mesmo meio de pagamento. Os bancos costumam levar de 5 a 10 dias para mostrar.
 credit-note-attached = A nota de crédito { $number } está em anexo.
+loss-title = Importante: sua reserva em { $hotel }
+loss-booking-text = Lamentamos: após uma falha técnica, sua reserva, ou a última alteração dela, não consta mais em nosso sistema.
+loss-next-text = Recebemos o seu pagamento. Entre em contato com o hotel, que fará a reserva novamente ou devolverá o valor.
+loss-payment-text = Lamentamos: uma falha técnica afetou o registro do seu pagamento. Sua reserva não mudou, e você não precisa pagar de novo. Se receber um segundo recibo deste pagamento, ele substitui o primeiro.
 
 paid = Pago
 reason = Motivo

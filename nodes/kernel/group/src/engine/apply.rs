@@ -110,6 +110,7 @@ impl<S: Service> Engine<S> {
             }
             Entry::ReleaseEffects => {
                 batch.overlay.insert(EFFECTS_HELD.key(&0), None);
+                batch.meta.generation += 1;
                 EntryResult::Done
             }
             Entry::SkipRows => {
@@ -220,8 +221,8 @@ impl<S: Service> Engine<S> {
         now: Timestamp,
         entropy: u128,
     ) -> TurnContext<'_> {
-        let version = batch.meta.version.service;
-        TurnContext { caller, now, entropy, version, time_zones: Some(&self.time_zones) }
+        let (version, generation) = (batch.meta.version.service, batch.meta.generation);
+        TurnContext { caller, now, entropy, version, generation, time_zones: Some(&self.time_zones) }
     }
 
     /// Fires one timer.

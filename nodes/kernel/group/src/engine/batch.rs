@@ -159,6 +159,7 @@ impl<S: Service> PendingBatch<S> {
             now: self.meta.clock,
             entropy: 0,
             version: self.meta.version.service,
+            generation: self.meta.generation,
             time_zones: None,
         };
         Turn::new(state, &self.overlay, context)

@@ -106,6 +106,7 @@ pub struct Division<'a> {
 struct Last {
     clock: Timestamp,
     version: Version,
+    generation: u32,
     /// Rows that are combined from those of several shards.
     combined: BTreeMap<Vec<u8>, Vec<u8>>,
     /// Prefix of a tree → its number of rows.
@@ -158,6 +159,7 @@ impl<'a> Division<'a> {
                 let last = &mut self.last[usize::from(heir)];
                 last.clock = last.clock.max(meta.clock);
                 last.version = last.version.latest(meta.version);
+                last.generation = last.generation.max(meta.generation);
             }
         } else if is_of(&key, &REPLIES) || is_of(&key, &RECENT_REPLIES) {
             match self.distribution.reply(&value) {
@@ -230,7 +232,8 @@ impl<'a> Division<'a> {
     /// The rows that complete a shard, for the time after all others were read. Its effects wait for an operator.
     pub fn complete(&self, shard: u16) -> Vec<Row> {
         let last = &self.last[usize::from(shard)];
-        let meta = Meta { clock: last.clock, next_row: self.last_row, version: last.version };
+        let (clock, version, generation) = (last.clock, last.version, last.generation + 1);
+        let meta = Meta { clock, next_row: self.last_row, version, generation };
         let mut rows = vec![(META.key(&0), codec::encode(&meta)), (EFFECTS_HELD.key(&0), codec::encode(&()))];
         rows.extend(last.combined.clone());
         for (count, of) in self.distribution.counted() {
@@ -356,7 +359,7 @@ mod tests {
         assert!(rows.contains_key(&PARKED.key(&3)));
         let last: BTreeMap<_, _> = division.complete(0).into_iter().collect();
         let meta = META.decode_value(&last[&META.key(&0)]).unwrap();
-        assert_eq!((meta.clock, meta.last_row()), (Timestamp(8), 4));
+        assert_eq!((meta.clock, meta.last_row(), meta.generation), (Timestamp(8), 4, 1));
         assert!(last.contains_key(&EFFECTS_HELD.key(&0)));
     }
 

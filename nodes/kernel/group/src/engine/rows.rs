@@ -51,14 +51,17 @@ pub struct Meta {
     pub(super) next_row: u64,
     /// The active version.
     pub(super) version: Version,
+    /// See [`crate::Turn::generation`].
+    pub(super) generation: u32,
 }
 
 /// A state that may lack entries skips this many row numbers, so that numbers issued by the missing entries are not reused.
 pub(super) const SKIPPED_ROWS: u64 = 1 << 40;
 
 impl Meta {
-    /// Continues the row numbers beyond all that were given in the present block of [`SKIPPED_ROWS`].
+    /// Continues the row numbers beyond all that were given in the present block of [`SKIPPED_ROWS`], and begins a generation.
     pub(super) fn skip_rows(&mut self) {
+        self.generation += 1;
         self.next_row = (self.next_row / SKIPPED_ROWS + 1) * SKIPPED_ROWS;
     }
 

@@ -182,6 +182,11 @@ impl<S: Service> Bench<S> {
         self.apply(&Entry::ResetClock { stamp: self.stamp() });
     }
 
+    /// Begins a generation, as a recovery does.
+    pub fn begin_generation(&self) {
+        self.apply(&Entry::SkipRows);
+    }
+
     /// The oldest hour since 1970 of which idempotency keys are stored.
     ///
     /// # Panics

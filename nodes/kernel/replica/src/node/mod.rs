@@ -5,6 +5,7 @@
 //! checks (`integrity`, `rollback`, `progress`, `readiness`).
 
 mod clock;
+mod copies;
 mod fenced;
 mod files;
 mod hibernation;

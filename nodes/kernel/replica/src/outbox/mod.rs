@@ -352,7 +352,7 @@ impl OutboxState {
                 ));
             }
         }
-        if self.effects_held {
+        if self.effects_held || delivery_pause.pauses_effects_of(self.context.core.service) {
             return;
         }
         loop {

@@ -334,6 +334,12 @@ impl Operations {
         Ok(())
     }
 
+    /// Begins a generation, as a recovery does.
+    pub async fn begin_generation(&self) -> Result<(), Unavailable> {
+        self.endpoint.open_replica()?.core.propose(&Entry::SkipRows).await?;
+        Ok(())
+    }
+
     /// Sets the group's clock back, if it is ahead. Returns how far it was ahead, in seconds.
     pub async fn reset_clock(&self) -> Result<u64, Unavailable> {
         let open = self.endpoint.open_replica()?;

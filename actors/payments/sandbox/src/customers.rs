@@ -1,0 +1,70 @@
+//! Customers: an address with a description and metadata. As at Stripe, several can have the same address.
+
+use std::collections::BTreeMap;
+
+use serde::{Deserialize, Serialize};
+use serde_json::{Value, json};
+use store::Fault;
+
+use crate::database::{Transaction, now_secs, random_id};
+use crate::form::Form;
+use crate::lists::{self, Listed};
+use crate::response::ApiResponse;
+
+#[derive(Debug, Clone, Serialize, Deserialize)]
+struct Customer {
+    id: String,
+    email: Option<String>,
+    description: Option<String>,
+    metadata: BTreeMap<String, String>,
+    created: u64,
+    /// The number of its creation.
+    sequence: u64,
+}
+
+impl Listed for Customer {
+    const KIND: &str = "customer";
+    const URL: &str = "/v1/customers";
+
+    fn sequence(&self) -> u64 {
+        self.sequence
+    }
+
+    fn created(&self) -> u64 {
+        self.created
+    }
+}
+
+/// `POST /v1/customers`.
+pub(crate) fn create(tx: &mut Transaction<'_>, form: &Form) -> Result<ApiResponse, Fault> {
+    let customer = Customer {
+        id: random_id("cus_"),
+        email: form.get("email").map(str::to_owned),
+        description: form.get("description").map(str::to_owned),
+        metadata: form.map("metadata"),
+        created: now_secs(),
+        sequence: tx.next()?,
+    };
+    lists::append(tx, &customer.id, &customer);
+    tx.put(&format!("{}/{}", Customer::KIND, customer.id), &customer);
+    Ok(ApiResponse::ok(to_json(&customer)))
+}
+
+/// `GET /v1/customers`: newest first. The filter `email` is case-sensitive.
+pub(crate) fn list(tx: &Transaction<'_>, form: &Form) -> Result<ApiResponse, Fault> {
+    let email = form.get("email");
+    let matches = |customer: &Customer| email.is_none() || customer.email.as_deref() == email;
+    lists::page_of_matching(tx, form, matches, to_json)
+}
+
+fn to_json(customer: &Customer) -> Value {
+    json!({
+        "id": customer.id,
+        "object": "customer",
+        "created": customer.created,
+        "description": customer.description,
+        "email": customer.email,
+        "livemode": false,
+        "metadata": customer.metadata,
+    })
+}

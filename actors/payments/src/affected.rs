@@ -1,0 +1,36 @@
+//! Fetches the stay and the guest of a finding, which stores neither.
+
+use contracts::payments::FindingDetails;
+use contracts::reservations::{GetReceiptDetails, Refusal};
+use group::{Call, Client, Failure};
+
+use crate::bank::{Bank, BankError, Booking};
+
+/// The booking from the most recent source that has it: the reservation, the payment, or the bank. `own` is a call of this service.
+///
+/// # Errors
+/// Why a source is not available now.
+pub(crate) async fn booking(
+    client: &Client,
+    own: &Call,
+    bank: Option<&Bank>,
+    details: &FindingDetails,
+) -> Result<Option<Booking>, String> {
+    let (reservation, payment) = (details.finding.reservation, details.finding.payment);
+    let amount = details.captured.map_or(0, |captured| captured.amount);
+    match client.call(own, GetReceiptDetails { reservation, payment, amount }).await {
+        Ok(payable) => return Ok(Some(payable.into())),
+        Err(Failure::Refused(Refusal::NoSuchReservation)) => {}
+        Err(failure) => return Err(failure.to_string()),
+    }
+    // Even without an address: after an erasure, it must not come back from the bank.
+    if let Some(payable) = &details.payable {
+        return Ok(Some(payable.clone().into()));
+    }
+    let (Some(bank), Some(intent)) = (bank, &details.intent) else { return Ok(None) };
+    match bank.retrieve(intent).await {
+        Ok(intent) => Ok(bank.booking_of(&intent)),
+        Err(unavailable @ BankError::Unavailable(_)) => Err(unavailable.to_string()),
+        Err(BankError::Declined { .. } | BankError::Refused { .. }) => Ok(None),
+    }
+}

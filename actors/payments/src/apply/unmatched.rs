@@ -1,0 +1,52 @@
+//! A captured payment pays for no booking, because data was lost. The guest may have a confirmation and plan to arrive, so staff
+//! decides: it refunds the payment, or books the stay again and resolves the finding.
+
+use contracts::payments::{FindingKind, FindingOutcome, IntentSnapshot, PaymentUnmatched};
+use contracts::reservations::PaymentFailed;
+use domain::{Currency, Money};
+
+use super::{T, finding, save};
+use crate::state::{FINDINGS, PAYMENTS, Record, Stage, TimelineEvent};
+
+/// From reservations.
+pub(super) fn payment_unmatched(turn: &mut T<'_>, request: PaymentUnmatched) {
+    // Once only: staff may have resolved it since.
+    if let Some(record) =
+        turn.get(&PAYMENTS, &request.payment).filter(|record| record.to_captured().is_some())
+    {
+        leave_to_staff(turn, record);
+    }
+}
+
+/// The intent of `record` succeeded, and no reservation expects its amount. Without the details of a stay there is no receipt.
+pub(super) fn captured(turn: &mut T<'_>, mut record: Record, intent: &IntentSnapshot) {
+    let Some(currency) = intent.currency.parse::<Currency>().ok().filter(|_| intent.received > 0) else {
+        return save(turn, &record);
+    };
+    record.stage = Stage::Mismatched;
+    record.failure = None;
+    record.method = intent.method.clone().or(record.method);
+    record.captured = intent.received;
+    record.mismatch = Some(Money::new(intent.received, currency));
+    // A reservation that still waits for it can be paid again.
+    turn.emit(record.reservation.0, PaymentFailed { reservation: record.reservation, payment: record.id });
+    leave_to_staff(turn, record);
+}
+
+/// Ends the finding of an unmatched payment once all of it is being refunded. A refund that fails is listed for staff by itself.
+pub(super) fn end_if_refunded(turn: &mut T<'_>, record: &Record) {
+    if record.unmatched
+        && record.left() <= record.unresolved()
+        && turn.get(&FINDINGS, &record.id).is_some_and(|finding| finding.kind == FindingKind::BookingLost)
+    {
+        finding::end(turn, record.id, FindingOutcome::Refunded, None);
+    }
+}
+
+fn leave_to_staff(turn: &mut T<'_>, mut record: Record) {
+    let Some(amount) = record.captured_amount() else { return };
+    record.unmatched = true;
+    record.record(turn.now(), TimelineEvent::BookingLost { amount });
+    finding::found(turn, &record, FindingKind::BookingLost);
+    save(turn, &record);
+}

@@ -1,0 +1,50 @@
+//! The epoch at the bank: when the last instance of this store took over.
+//!
+//! Each take-over creates a customer whose address is derived from the store's name. Customers can be listed by their address, and
+//! lists show a new object at once, which the search API does not. Nothing is ever updated, so concurrent writers lose nothing.
+
+use std::collections::BTreeMap;
+
+use protocol::Timestamp;
+use serde::Deserialize;
+
+use super::client::Bank;
+use super::objects::List;
+
+#[derive(Deserialize)]
+struct Customer {
+    #[serde(default)]
+    metadata: Option<BTreeMap<String, String>>,
+}
+
+impl Bank {
+    /// The newest epoch; `None` if no instance has ever taken over.
+    ///
+    /// # Errors
+    /// Why it could not be read.
+    pub async fn epoch(&self) -> Result<Option<Timestamp>, String> {
+        let query = vec![("email", self.epoch_address()), ("limit", "100".to_owned())];
+        let list: List<Customer> =
+            self.get("/v1/customers", query).await.map_err(|error| error.to_string())?;
+        let epoch = |customer: Customer| customer.metadata?.get("epoch")?.parse().ok();
+        Ok(list.data.into_iter().filter_map(epoch).max().map(Timestamp))
+    }
+
+    /// Adds an epoch. Safe to repeat.
+    ///
+    /// # Errors
+    /// Why it could not be written.
+    pub async fn write_epoch(&self, epoch: Timestamp) -> Result<(), String> {
+        let form = vec![
+            ("email", self.epoch_address()),
+            ("description", "Auberge: a restored or copied server took over. Do not delete.".to_owned()),
+            ("metadata[epoch]", epoch.millis().to_string()),
+        ];
+        self.post::<Customer>("/v1/customers", form, None).await.map(drop).map_err(|error| error.to_string())
+    }
+
+    /// The domain is reserved, so nothing is delivered there.
+    fn epoch_address(&self) -> String {
+        format!("auberge-{}@example.com", self.installation())
+    }
+}

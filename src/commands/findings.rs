@@ -1,0 +1,174 @@
+//! `auberge findings list|mail|refund|resolve`.
+
+use anyhow::bail;
+use clap::Subcommand;
+use serde_json::{Value, json};
+
+use crate::commands::cluster::moves::segment;
+use crate::commands::output;
+use admin_client::{ApiClient, Target};
+
+/// Small enough for the server to fetch the guests of a page from the bank in time.
+const PAGE: u32 = 25;
+
+/// Commands for the differences between the bank, payments and reservations.
+#[derive(Debug, Subcommand)]
+pub enum Arguments {
+    /// List findings with their hotel, dates and guest, newest first.
+    List {
+        /// Only those of guests whose paid booking or payment was lost.
+        #[arg(long)]
+        affected: bool,
+        /// Only those that have not ended.
+        #[arg(long)]
+        open: bool,
+        /// Print JSON.
+        #[arg(long)]
+        json: bool,
+        #[command(flatten)]
+        target: Target,
+    },
+    /// Email guests that their booking or payment was lost, in their language. Each payment is mailed about only once.
+    Mail {
+        /// The payment of one finding.
+        #[arg(required_unless_present = "all")]
+        payment: Option<String>,
+        /// All affected guests, except those whose finding staff has resolved.
+        #[arg(long, conflicts_with = "payment")]
+        all: bool,
+        #[command(flatten)]
+        target: Target,
+    },
+    /// Refund a payment whose booking was lost. This ends its finding.
+    Refund {
+        /// The payment of the finding.
+        payment: String,
+        #[command(flatten)]
+        target: Target,
+    },
+    /// Mark a finding as settled without a refund, for example after you have booked the guest again.
+    Resolve {
+        /// The payment of the finding.
+        payment: String,
+        /// The action that you took.
+        #[arg(long, value_name = "TEXT")]
+        note: String,
+        #[command(flatten)]
+        target: Target,
+    },
+}
+
+/// Runs the command.
+///
+/// # Errors
+/// When the server cannot be reached, or refuses.
+pub async fn run(arguments: Arguments) -> anyhow::Result<()> {
+    match arguments {
+        Arguments::List { affected, open, json, target } => {
+            let findings = list(&target.sign_in().await?, affected, open).await?;
+            if json {
+                return output::print_json(&findings);
+            }
+            let columns = ["payment", "kind", "state", "amount", "hotel", "stay", "guest", "email", "mailed"];
+            output::print_table(&columns, findings.iter().map(row).collect());
+        }
+        Arguments::Mail { payment: Some(payment), target, .. } => {
+            mail(&target.sign_in().await?, &payment).await?;
+        }
+        Arguments::Mail { payment: None, target, .. } => mail_all(&target.sign_in().await?).await?,
+        Arguments::Refund { payment, target } => {
+            let (server, id) = (target.sign_in().await?, segment(&payment)?);
+            let finding: Value = server.get(&format!("/v1/findings/{id}")).await?;
+            if finding["kind"] != "booking_lost" {
+                bail!("the finding of {payment} is not about a lost booking: nothing was refunded");
+            }
+            let refund: Value = server.post(&format!("/v1/payments/{id}/refunds"), &json!({})).await?;
+            if refund["status"] == "failed" {
+                bail!(
+                    "the bank refused the refund of {payment}: retry it at /operate, or pay the guest in another way"
+                );
+            }
+            println!("{} of {payment} is being refunded", money(&refund["amount"]));
+        }
+        Arguments::Resolve { payment, note, target } => {
+            let path = format!("/v1/findings/{}/resolve", segment(&payment)?);
+            let finding: Value = target.sign_in().await?.post(&path, &json!({ "note": note })).await?;
+            println!("the finding of {payment} is {}", text(&finding["outcome"]));
+        }
+    }
+    Ok(())
+}
+
+async fn list(server: &ApiClient, affected: bool, open: bool) -> anyhow::Result<Vec<Value>> {
+    let (mut findings, mut from) = (Vec::new(), String::new());
+    loop {
+        let path = format!("/v1/findings?guest_affected={affected}&open={open}&limit={PAGE}{from}");
+        let page: Value = server.get(&path).await?;
+        findings.extend(page["items"].as_array().into_iter().flatten().cloned());
+        let Some(cursor) = page["next_cursor"].as_str() else { return Ok(findings) };
+        from = format!("&cursor={cursor}");
+    }
+}
+
+async fn mail(server: &ApiClient, payment: &str) -> anyhow::Result<()> {
+    let path = format!("/v1/findings/{}/mail", segment(payment)?);
+    let finding: Value = admin_client::send(server.request(reqwest::Method::POST, &path)).await?;
+    println!("{payment}: the email was queued at {}", text(&finding["mailed_at"]));
+    Ok(())
+}
+
+async fn mail_all(server: &ApiClient) -> anyhow::Result<()> {
+    let mut due = list(server, true, false).await?;
+    due.retain(|finding| finding["mailed_at"].is_null() && finding["outcome"] != "resolved");
+    let mut failed = 0;
+    for payment in due.iter().map(|finding| text(&finding["payment_id"])) {
+        if let Err(error) = mail(server, payment).await {
+            eprintln!("{payment}: {error:#}");
+            failed += 1;
+        }
+    }
+    if failed > 0 {
+        bail!("{failed} of {} guests were not mailed; it is safe to repeat this command", due.len());
+    }
+    println!("emails queued: {}", due.len());
+    Ok(())
+}
+
+fn row(finding: &Value) -> Vec<String> {
+    // Guests choose their names, which must not control the terminal.
+    let field = |name: &str| text(&finding[name]).replace(char::is_control, " ");
+    let waiting = if finding["needs_staff"] == true { "needs staff" } else { "being repaired" };
+    let hotel = if finding["hotel_name"].is_string() { "hotel_name" } else { "hotel_id" };
+    vec![
+        field("payment_id"),
+        field("kind").replace('_', " "),
+        finding["outcome"].as_str().unwrap_or(waiting).to_owned(),
+        money(&finding["amount"]),
+        field(hotel),
+        finding["check_in"]
+            .as_str()
+            .map(|from| format!("{from} to {}", field("check_out")))
+            .unwrap_or_default(),
+        field("guest_name"),
+        field("guest_email"),
+        if finding["mailed_at"].is_string() { "yes" } else { "no" }.to_owned(),
+    ]
+}
+
+/// `129.00 EUR`; empty without an amount.
+fn money(money: &Value) -> String {
+    let (Some(amount), currency) = (money["amount"].as_u64(), text(&money["currency"])) else {
+        return String::new();
+    };
+    match render::minor_digits(currency).unwrap_or(0) {
+        0 => format!("{amount} {currency}"),
+        digits => {
+            let (unit, width) = (10u64.pow(digits), digits as usize);
+            format!("{}.{:0width$} {currency}", amount / unit, amount % unit)
+        }
+    }
+}
+
+fn text(value: &Value) -> &str {
+    value.as_str().unwrap_or_default()
+}
