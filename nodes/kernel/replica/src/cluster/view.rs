@@ -181,7 +181,9 @@ impl ClusterView {
         }
         let replica_on = |node: &str| {
             let replicas = &self.nodes.get(node)?.status.as_ref()?.replicas;
-            replicas.get(replicas.binary_search_by(|replica| replica.group.as_str().cmp(group)).ok()?)
+            let found = replicas.binary_search_by(|replica| replica.group.as_str().cmp(group)).ok()?;
+            // Fenced replicas are no members: the recovered one may not be announced yet.
+            replicas.get(found).filter(|replica| !self.is_fenced(replica))
         };
         let is_out = |name: &str| match self.nodes.get(name) {
             Some(node) if node.live => replica_on(name).is_some_and(|replica| replica.quarantined.is_some()),
@@ -195,6 +197,10 @@ impl ClusterView {
         };
         let mut replicas = self.nodes.keys().filter_map(|node| Some((node, replica_on(node)?))).peekable();
         replicas.peek().is_some() && replicas.all(|(node, replica)| is_out(node) || is_in_minority(replica))
+    }
+
+    fn is_fenced(&self, replica: &ReplicaStatus) -> bool {
+        self.fenced.get(&replica.group).is_some_and(|ids| ids.contains(&replica.id))
     }
 
     /// Whether a node can be reached.
@@ -250,8 +256,7 @@ impl ClusterView {
             let name: Arc<str> = name.as_str().into();
             for replica in observed.status.iter().flat_map(|status| &status.replicas) {
                 let location = locations.entry(replica.group.clone()).or_default();
-                let fenced = self.fenced.get(&replica.group).is_some_and(|ids| ids.contains(&replica.id));
-                if replica.quarantined.is_some() || fenced {
+                if replica.quarantined.is_some() || self.is_fenced(replica) {
                     continue;
                 }
                 location.replicas.push(Arc::clone(&name));
@@ -324,6 +329,17 @@ pub(super) mod tests {
         view.fenced = Arc::new([("till/0".to_owned(), [0].into())].into());
         assert!(view.update_locations("n1"));
         assert_eq!((leader(&view), view.location("till/0").unwrap().replicas.len()), (None, 0));
+    }
+
+    #[test]
+    fn calls_wait_for_a_recovered_replica_that_is_not_announced_yet() {
+        let mut view = ClusterView::default();
+        let mut old = status("n1", 1, &[("till/0", 9, false)]);
+        old.replicas[0].quarantined = Some("stopped".to_owned());
+        view.update_status(old, true);
+        assert!(view.lacks_majority("till/0"));
+        view.fenced = Arc::new([("till/0".to_owned(), [0].into())].into());
+        assert!(!view.lacks_majority("till/0"));
     }
 
     #[test]
