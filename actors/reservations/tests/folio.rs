@@ -385,6 +385,19 @@ fn a_refund_by_staff_is_a_discount_unless_it_corrects_the_payment() {
 }
 
 #[test]
+fn a_tourist_tax_that_staff_has_refunded_is_not_owed_again_after_a_change() {
+    let mut prepaid = spa();
+    prepaid.tourist_taxes[0].due = TaxDue::Online;
+    let (bench, ann) = (open_with(prepaid), user("ann"));
+    let paid = confirmed(&bench, &ann, nights(DAY, 3));
+    report_refunds(&bench, &paid, paid.id.0, refunded(paid.paid()));
+    let shorter = offer(&bench, &ann, &paid, nights(DAY, 2), 1, 0).unwrap();
+    let totals = change_to(&bench, &ann, &now(&bench, &paid), shorter, None).unwrap().reservation.totals();
+    assert_eq!((totals.charges, totals.balance, totals.refundable), (0, 0, 0));
+    check(&bench);
+}
+
+#[test]
 fn a_no_show_that_is_refunded_and_undone_has_to_be_paid_again() {
     let (bench, desk) = (open(), staff(hotel().id));
     let paid = confirmed(&bench, &user("ann"), nights(DAY, 2));

@@ -91,9 +91,11 @@ impl Posting {
         });
     }
 
-    /// Sets the discounts off against the amount that a cheaper stay has `saved`.
+    /// Sets the discounts off against the amount that a cheaper stay has `saved`. Tourist taxes are no part of that amount, but a
+    /// discount may have refunded them too: it never exceeds the charges.
     fn use_up_discount(self, folio: &mut Folio, saved: i64) {
-        self.discount_line(folio, -saved.min(folio.discount()).max(0), FolioItem::is_discount);
+        let excess = -folio.sum(|item| item.is_charge() && !item.is_tax_at_hotel());
+        self.discount_line(folio, -saved.max(excess).min(folio.discount()).max(0), FolioItem::is_discount);
     }
 
     /// A line that takes `amount` off the lines of which it is a part, with its share of their taxes.
