@@ -19,6 +19,7 @@ mod login;
 mod node;
 mod openapi;
 mod output;
+mod privacy;
 pub mod process;
 mod restore;
 mod serve;
@@ -58,6 +59,9 @@ pub enum Command {
     /// Manage accounts and their roles.
     #[command(subcommand)]
     User(user::Arguments),
+    /// Export or erase a guest's personal data.
+    #[command(subcommand)]
+    Privacy(privacy::Arguments),
     /// Generate load on a server and measure it.
     Load(load::Arguments),
     /// Check every invariant of a store or of a running server.
@@ -106,6 +110,7 @@ impl Command {
             Self::Keys(arguments) => keys::run(arguments).await,
             Self::Admin(arguments) => admin::run(arguments).await,
             Self::User(arguments) => user::run(arguments).await,
+            Self::Privacy(arguments) => privacy::run(arguments).await,
             Self::Load(arguments) => load::run(arguments).await,
             Self::Check(arguments) => check::run(arguments).await,
             Self::Health(arguments) => health::run(arguments).await,

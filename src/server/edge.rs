@@ -39,8 +39,10 @@ pub fn http_server(server: &Server) -> anyhow::Result<edge::Server> {
     let http = services::mount(http, &server.client, &server.credentials, apis)?;
     #[cfg(feature = "mcp")]
     let http = mount_assistants(http, server);
+    let mail_files = crate::retention::MailFiles::of(server);
     let instance = Arc::clone(&server.instance);
     let dependencies = cluster_api::Dependencies {
+        remove_erased_files: Arc::new(move || Box::pin(mail_files.clone().remove_unwanted())),
         node: Arc::clone(&server.node),
         client: server.client.clone(),
         verifier: Arc::clone(&server.verifier),

@@ -37,6 +37,7 @@ pub mod operator_texts;
 mod operators;
 pub mod reconciliation;
 pub mod restore;
+mod retention;
 mod security_log;
 pub mod settings;
 mod single_node;
@@ -198,6 +199,7 @@ impl Server {
             card_attempts_max: settings.limits.card_attempts_max,
             address_card_attempts_max: settings.limits.address_card_attempts_max,
             staff_needs_second_factor: settings.accounts.staff_needs_second_factor,
+            retention: settings.retention.periods(),
             #[cfg(feature = "ui")]
             texts: operator_texts::load(&settings.site)?,
             #[cfg(feature = "ui")]
@@ -253,8 +255,9 @@ impl Server {
     pub fn start_reconciliation(&self) {
         let (client, credentials) = (self.client.clone(), Arc::clone(&self.credentials));
         let epoch = Arc::clone(&self.instance).watch(self.dependencies.reconcile_every);
+        let retention = retention::run(self);
         let task = tokio::spawn(async move {
-            tokio::join!(reconciliation::keep_started(client, credentials), epoch);
+            tokio::join!(reconciliation::keep_started(client, credentials), epoch, retention);
         });
         *self.reconciliation.lock().unwrap_or_else(PoisonError::into_inner) = Some(task);
     }

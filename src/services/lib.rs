@@ -110,6 +110,7 @@ pub struct ApiDependencies {
     pub private_webhooks: bool,
     /// Staff and operators sign in as guests until they have turned on two-step verification.
     pub staff_needs_second_factor: bool,
+    pub retention: contracts::privacy::Retention,
     /// The operator's texts, for pages.
     #[cfg(feature = "ui")]
     pub texts: ui::OperatorTexts,
@@ -309,6 +310,7 @@ pub fn site(
         sign_ins: sign_ins(client, credentials, apis),
         card_limits: apis.card_limits(),
         texts: apis.texts.clone(),
+        retention: apis.retention,
         map_tiles: apis.map_tiles.clone(),
     })?)
 }
@@ -377,7 +379,7 @@ pub fn mount_apis(
                 limits.clone(),
                 apis.key.mac(purpose::ACCOUNT_LINK_SIGNATURES),
             )
-            .with_staff(),
+            .complete(apis.retention),
         )
         .problems(users::PROBLEMS);
     #[cfg(feature = "search")]
@@ -463,6 +465,7 @@ impl ApiDependencies {
             address_card_attempts_max: 60,
             private_webhooks: false,
             staff_needs_second_factor: false,
+            retention: contracts::privacy::Retention::default(),
             #[cfg(feature = "ui")]
             texts: ui::OperatorTexts::default(),
             #[cfg(feature = "ui")]
@@ -477,7 +480,7 @@ impl ApiDependencies {
     pub fn bank_client(&self) -> anyhow::Result<payments::Bank> {
         let bank = payments::Bank::new(self.bank.clone()).map_err(anyhow::Error::msg).context("the bank")?;
         let name = self.key.fixed_mac(purpose::INSTALLATION).tag(&[]);
-        Ok(bank.of_installation(&name, self.key.seal(purpose::GUESTS_AT_BANK)))
+        Ok(bank.of_installation(&name, self.key.stored_seal(purpose::GUESTS_AT_BANK)))
     }
 
     /// The links through which guests find their bookings.

@@ -1,5 +1,6 @@
 // Journeys of guests with an account.
 import { createHmac } from "node:crypto";
+import { readFileSync } from "node:fs";
 import { join } from "node:path";
 import assert from "node:assert/strict";
 import { arrive, browser, notice, shoot } from "./browser.mjs";
@@ -26,18 +27,17 @@ export async function account() {
   await page.locator("#f-password").fill("correct horse battery staple");
   await page.locator("form.card button.full").click();
   const link = await mailed("ada@guest.example", "/verify-email?token=");
+  // Only the account's own user can confirm its address.
   await page.goto(link);
+  await arrive(page, /\/sign-in$/);
+  await shoot(page, "sign-in");
+  await page.locator("#f-email").fill("ada@guest.example");
+  await page.locator("#f-password").fill("correct horse battery staple");
+  await page.locator("form.card button.full").click();
+  await arrive(page, /\/verify-email$/);
   await shoot(page, "verify");
   await page.locator("main form button").first().click();
-  await page.goto(`${SERVER_URL}/sign-in`);
-  if (await page.locator("#f-password").count()) {
-    await shoot(page, "sign-in");
-    await page.locator("#f-email").fill("ada@guest.example");
-    await page.locator("#f-password").fill("correct horse battery staple");
-    await page.locator("form.card button.full").click();
-    await page.waitForURL((url) => !url.pathname.startsWith("/sign-in"));
-  }
-  await page.goto(`${SERVER_URL}/account`);
+  await notice(page, "Your email address is confirmed.");
   await shoot(page, "account");
   await search(page, "Kyoto", 50);
   await checkout(page);
@@ -141,5 +141,15 @@ export async function security() {
   assert.equal(await page.locator("#sessions li", { hasText: "command line" }).count(), 0);
   await page.locator("#passkeys li button").click();
   await notice(page, "The passkey is removed");
+
+  // A copy of the data, and its erasure.
+  const [copy] = await Promise.all([page.waitForEvent("download"), page.getByRole("button", { name: "Download my data" }).click()]);
+  assert.equal(JSON.parse(readFileSync(await copy.path(), "utf8")).account.email, email);
+  await page.getByRole("link", { name: "Erase my data" }).click();
+  await arrive(page, /\/account\/erase$/);
+  await shoot(page, "erase");
+  await page.locator("#f-password").fill(password);
+  await page.getByRole("button", { name: "Erase my data" }).click();
+  await notice(page, "Your data has been erased");
   await context.close();
 }

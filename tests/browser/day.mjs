@@ -31,8 +31,8 @@ export async function day() {
     await page.locator("#f-email").fill(email);
     await page.locator("#f-password").fill(password);
     await page.locator("form.card button.full").click();
-    await page.goto(await mailed(email, "/verify-email?token="));
-    await page.locator("main form button").first().click();
+    const token = new URL(await mailed(email, "/verify-email?token=")).searchParams.get("token");
+    await page.request.post(`${SERVER_URL}/v1/users/verify-email`, { data: { token } });
   };
   const signIn = async (page, email, next) => {
     await page.goto(`${SERVER_URL}${next}`);

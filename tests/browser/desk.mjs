@@ -108,5 +108,19 @@ export async function desk() {
   await notice(page, "We have sent an invitation to colleague@desk.example.");
   await check("staff");
   await mailed("colleague@desk.example", "/desk/join");
+
+  const { items: [offer] } = await api("GET", `/v1/hotels/${hotel.id}/offers?check_in=${inDays(40)}&check_out=${inDays(41)}`);
+  const held = await api("POST", "/v1/reservations", { offer: offer.offer, guest: { name: "Erin Erased", email: "erin@guest.example" } });
+  await api("POST", `/v1/reservations/${held.id}/cancel`, {});
+  await page.getByRole("link", { name: "Privacy" }).click();
+  await page.getByLabel("Guest’s email").fill("erin@guest.example");
+  await page.getByRole("button", { name: "Find the data" }).click();
+  await page.getByRole("button", { name: "Erase the data" }).click();
+  await notice(page, "Nothing was erased.");
+  await check("privacy");
+  await page.getByLabel("I understand").check();
+  await page.getByRole("button", { name: "Erase the data" }).click();
+  await page.getByText("The data is erased").waitFor();
+  assert.equal((await api("GET", `/v1/reservations/${held.id}`)).guest.email, "");
   await context.close();
 }

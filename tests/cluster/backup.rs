@@ -105,13 +105,12 @@ async fn a_backup_is_restored_to_a_cluster_and_to_a_single_server() {
 
     // A node that was moved within its cluster continues. A copy of the whole cluster waits until it takes over.
     restart_elsewhere(&mut restored, &["n1"]).await;
-    restored.wait_until_healthy().await;
+    wait_for_pause(&restored, false).await;
     restart_elsewhere(&mut restored, &["n1", "n2", "n3"]).await;
     let admin = restored.admin("n1").await;
     let account = json!({"email": "ann@guest.example", "password": "a long sentence", "name": "Ann"});
     admin.signed_out().post("/v1/users", &account).await.expect(201);
-    let status = restored.operate("n2", &["cluster", "status"]).status();
-    assert!(status.contains("copied or moved"), "{status}");
+    wait_for_pause(&restored, true).await;
     let is_mailed = || {
         let mails = fs::read_dir(restored.path().join("outbox")).into_iter().flatten().flatten();
         mails
@@ -120,8 +119,18 @@ async fn a_backup_is_restored_to_a_cluster_and_to_a_single_server() {
     };
     assert!(!is_mailed());
     restored.operate("n3", &["restore", "--take-over", "--running"]).done();
-    restored.wait_until_healthy().await;
+    wait_for_pause(&restored, false).await;
     eventually("the mail", || async { is_mailed().then_some(()) }).await;
+}
+
+/// Waits until the status at n1 does or does not report a copied node.
+async fn wait_for_pause(cluster: &Cluster, is_paused: bool) {
+    let admin = cluster.admin("n1").await;
+    eventually(&format!("the pause of a copy to be {is_paused}"), || async {
+        let status = cluster.status(&admin).await?.to_string();
+        (status.contains("copied or moved") == is_paused).then_some(())
+    })
+    .await;
 }
 
 /// Restarts nodes as if their data directories had last run in another place.

@@ -11,6 +11,7 @@ mod configure;
 mod cut_link;
 mod damage;
 mod disk;
+mod erasure;
 mod events;
 mod history;
 mod isolated_service;

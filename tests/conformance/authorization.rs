@@ -63,6 +63,7 @@ fn also_open(operation: &str, scope: &str) -> &'static [&'static str] {
             | "mailFindingGuest" | "resolveFinding",
             _,
         ) => &["cluster:manage"],
+        ("exportPersonalData" | "erasePersonalData", _) => &["cluster:manage"],
         // Reviews: staff, and operators.
         (
             "listPendingReviews" | "publishReview" | "rejectReview" | "answerReview" | "removeReviewAnswer",

@@ -141,7 +141,12 @@ async fn a_restored_store_replaces_the_original_and_leaves_lost_bookings_to_staf
     assert!(mail.text.contains("Please contact the hotel"), "{}", mail.text);
     operate(&["findings", "refund", text(&kept["id"])]).refused();
     operate(&["findings", "refund", text(&refunded["id"])]).done();
+    let erase = || operate(&["privacy", "erase", "settled@guest.example"]);
+    assert!(erase().refused().contains("staff must settle"));
     operate(&["findings", "resolve", text(&settled["id"]), "--note", "Booked again"]).done();
+    assert!(erase().done().contains("Erased: 1 payment."));
+    let listed = operate(&["findings", "list", "--affected"]).done();
+    assert!(listed.contains("refunded@") && !listed.contains("settled@"), "{listed}");
     let later = book(&restored.sign_in(&id, &secret).await, &hotel, "later@guest.example", "en").await;
     assert_eq!(later["status"], "succeeded");
     assert!(

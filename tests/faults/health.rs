@@ -16,7 +16,7 @@ pub async fn failing(server: &TestServer, check: &str) -> String {
     })
     .await;
     assert!(server.log().contains("a health check fails"), "{}", server.log());
-    let status = server.operate(&["cluster", "status"]);
+    let status = server.operate(&["cluster", "status", "--url", &server.url]);
     assert_eq!(status.code, Some(3), "{}{}", status.out, status.err);
     status.out
 }

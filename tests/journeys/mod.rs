@@ -20,6 +20,7 @@ mod operators;
 mod outbox;
 mod owners;
 mod prices;
+pub mod privacy;
 mod refusals;
 mod rights;
 mod security_log;

@@ -69,6 +69,26 @@ impl Service for FakeUsers {
     }
 }
 
+/// A test double that accepts the entries of the security log.
+struct FakeEvents;
+
+impl Service for FakeEvents {
+    type Contract = contracts::events::Events;
+    type Effect = ();
+    type Timer = ();
+    type Note = ();
+
+    fn apply(&self, _: &mut Turn<'_, Self>, _: group::Command<Self>) -> Result<Reply<Self>, Refusal<Self>> {
+        Ok(().into())
+    }
+
+    fn fire(&self, _: &mut Turn<'_, Self>, (): ()) {}
+
+    fn query(&self, _: &View<'_>, _: &Principal, query: Query<Self>) -> Result<Answer<Self>, Refusal<Self>> {
+        panic!("unexpected: {query:?}")
+    }
+}
+
 fn account() -> users::Account {
     users::Account {
         language: String::new(),
@@ -155,6 +175,7 @@ impl Web {
         let services = TestServices::new();
         services.add(Auth::new(cluster.clone(), ISSUER), AuthEffects::new(cluster.clone()));
         services.add(users, NoEffects);
+        services.add(FakeEvents, NoEffects);
         let web = Self::edge_of(services, cluster.clone());
         let call = web.call_as(&Principal::service("node"));
         let key = auth::new_sealed_key(&cluster);

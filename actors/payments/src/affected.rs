@@ -29,6 +29,11 @@ pub(crate) async fn booking(
     }
     let (Some(bank), Some(intent)) = (bank, &details.intent) else { return Ok(None) };
     match bank.retrieve(intent).await {
+        Ok(intent) if details.is_erased => Ok(bank.booking_of(&intent).map(|booking| Booking {
+            guest_name: String::new(),
+            guest_email: String::new(),
+            ..booking
+        })),
         Ok(intent) => Ok(bank.booking_of(&intent)),
         Err(unavailable @ BankError::Unavailable(_)) => Err(unavailable.to_string()),
         Err(BankError::Declined { .. } | BankError::Refused { .. }) => Ok(None),

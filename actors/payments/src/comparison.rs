@@ -77,14 +77,17 @@ pub(crate) fn get_finding(
     let record = view.get(&PAYMENTS, &request.payment);
     let captured = record.as_ref().and_then(Record::captured_amount);
     let refunded = record.as_ref().map_or(0, Record::refunds_total);
+    let is_erased = record.as_ref().is_some_and(|record| record.is_erased);
     let (payable, intent) = record.map(|record| (record.payable, record.intent)).unwrap_or_default();
-    Ok(FindingDetails { finding, captured, refunded, payable, intent })
+    Ok(FindingDetails { finding, captured, refunded, payable, intent, is_erased })
 }
 
-/// The differences that cannot be mended without staff: violations of the invariants over all services.
+/// The differences that cannot be mended without staff: violations of the invariants over all services. A lost booking is
+/// none, because its money is accounted for.
 pub(crate) fn waiting_for_staff(view: &View<'_>) -> Vec<String> {
     let findings = view.all(&OPEN_FINDINGS).filter_map(|((_, payment), ())| view.get(&FINDINGS, &payment));
-    findings.filter(|finding| finding.kind.needs_staff()).map(|finding| sentence(&finding)).collect()
+    let violates = |finding: &Finding| finding.kind.needs_staff() && finding.kind != FindingKind::BookingLost;
+    findings.filter(violates).map(|finding| sentence(&finding)).collect()
 }
 
 /// One line for each difference that has not ended, the oldest first.

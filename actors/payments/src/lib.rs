@@ -170,6 +170,10 @@ impl Service for Payments {
         query::dispatch(view, caller, query)
     }
 
+    fn cost(query: &Query) -> group::Cost {
+        if matches!(query, Query::FindGuestPayments(_)) { group::Cost::Heavy } else { group::Cost::Disk }
+    }
+
     fn long_poll(query: &Query) -> Option<IsFinal<Self>> {
         match query {
             Query::AwaitPayment(_) => Some(|query, answer| match (query, answer) {
@@ -181,6 +185,8 @@ impl Service for Payments {
             | Query::ListPayments(_)
             | Query::ListChangedPayments(_)
             | Query::GetReceipt(_)
+            | Query::FindGuestPayments(_)
+            | Query::ListGuestPayments(_)
             | Query::GetCreditNote(_)
             | Query::GetBankMode(_)
             | Query::GetReconciledUntil(_)

@@ -212,6 +212,9 @@ async fn contact(context: &EffectContext, record: &Record) -> Result<Option<Cont
         Ok(GuestContact { name, email, link, details }) => {
             Ok(Some(Contact { name, email, link: Some(link), details }))
         }
+        Err(Failure::Refused(reservations::Refusal::NoSuchReservation)) if payable.guest_email.is_empty() => {
+            Ok(None)
+        }
         Err(Failure::Refused(reservations::Refusal::NoSuchReservation)) => {
             let (name, email) = (payable.guest_name.clone(), payable.guest_email.clone());
             Ok(Some(Contact { name, email, link: None, details: GuestDetails::default() }))

@@ -1,9 +1,11 @@
 //! The queries: payments, lists of payments, receipts.
 
+use contracts::payments::GuestPayment;
 use contracts::payments::{
     Answer, GetCreditNote, GetPayment, GetReceipt, ListPayments, ListReservationPayments, Payment,
     PaymentCursor, PaymentPage, Query, Receipt, Refusal,
 };
+use contracts::privacy::Scanned;
 use contracts::{HotelTask, hotels_of, manages_all_hotels};
 use domain::{HotelId, PaymentId};
 use group::{Tree, View};
@@ -30,6 +32,19 @@ pub(crate) fn dispatch(view: &View<'_>, caller: &Principal, query: Query) -> Res
             list_payments(view, caller, &request.list, Some(request.updated_since)).into()
         }
         Query::GetReceipt(request) => get_receipt(view, caller, &request)?.into(),
+        Query::FindGuestPayments(request) => {
+            let after = PaymentId(request.after.unwrap_or_default());
+            let rows = view.all_after(&PAYMENTS, &after);
+            let select =
+                |record: Record| record.has_address(request.address).then(|| with_guest(view, &record));
+            Scanned::of(rows.map(|(id, record)| (id.0, record)), select).into()
+        }
+        Query::ListGuestPayments(request) => {
+            let records = view
+                .scan(&OF_RESERVATION, &request.reservation)
+                .filter_map(|((_, id), ())| view.get(&PAYMENTS, &id));
+            records.map(|record| with_guest(view, &record)).collect::<Vec<_>>().into()
+        }
         Query::GetBankMode(_) => view.get(&BANK, &0).into(),
         Query::GetCreditNote(request) => get_credit_note(view, caller, &request)?.into(),
         Query::GetReconciledUntil(_) => view.get(&RECONCILED, &0).and_then(|compared| compared.until).into(),
@@ -40,6 +55,21 @@ pub(crate) fn dispatch(view: &View<'_>, caller: &Principal, query: Query) -> Res
         Query::GetEpoch(_) => view.get(&EPOCH, &0).into(),
         Query::AwaitPayment(request) => visible(view, caller, request.payment)?.to_payment().into(),
     })
+}
+
+fn with_guest(view: &View<'_>, record: &Record) -> GuestPayment {
+    let guest =
+        record.payable.as_ref().map(|payable| (payable.guest_name.clone(), payable.guest_email.clone()));
+    let (name, email) = guest.unwrap_or_default();
+    let finding = view.get(&crate::state::FINDINGS, &record.id);
+    let awaits_staff = finding.is_some_and(|finding| finding.outcome.is_none() && finding.kind.needs_staff());
+    GuestPayment {
+        payment: record.to_payment(),
+        name,
+        email,
+        is_at_hotel: record.hotel_method().is_some(),
+        awaits_staff,
+    }
 }
 
 fn get_payment(view: &View<'_>, caller: &Principal, request: &GetPayment) -> Result<Payment, Refusal> {

@@ -172,14 +172,25 @@ impl Reconciliation<'_> {
             let Recorded::Intent { payment, intent, .. } = object else { continue };
             // As it is now, not as it was in the list.
             let intent = self.bank.retrieve(&intent).await.map_err(away)?;
-            let (hotel, intent) =
-                (self.bank.booking_of(&intent).map(|booking| booking.hotel), intent.snapshot());
+            let (booking, intent) = (self.bank.booking_of(&intent), intent.snapshot());
+            let hotel = booking.as_ref().map(|booking| booking.hotel);
+            let address = booking.map(|booking| contracts::privacy::AddressHash::of(&booking.guest_email));
             let details = GetReceiptDetails { reservation, payment, amount: intent.amount };
             let payable = self.receipt_details(details).await?;
             tracing::warn!(%payment, %reservation, "the bank has a payment that is missing here: it is entered again");
             let created_at = Timestamp(created.saturating_mul(1000));
             let mode = self.bank.mode();
-            self.call(EnterIntent { payment, reservation, intent, mode, payable, created_at, hotel }).await?;
+            self.call(EnterIntent {
+                payment,
+                reservation,
+                intent,
+                mode,
+                payable,
+                created_at,
+                hotel,
+                address,
+            })
+            .await?;
         }
         Ok(in_progress)
     }

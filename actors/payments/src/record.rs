@@ -47,6 +47,8 @@ impl Record {
             changed_at: created_at,
             unmatched: false,
             hotel_at_bank: None,
+            address_at_bank: None,
+            is_erased: false,
         }
     }
 
@@ -77,6 +79,12 @@ impl Record {
 
     pub fn hotel(&self) -> Option<HotelId> {
         self.payable.as_ref().map(|payable| payable.hotel).or(self.hotel_at_bank)
+    }
+
+    /// Whether it was made under this address.
+    pub fn has_address(&self, address: contracts::privacy::AddressHash) -> bool {
+        self.address_at_bank == Some(address)
+            || self.payable.as_ref().is_some_and(|payable| address.matches(&payable.guest_email))
     }
 
     pub fn amount(&self) -> Option<Money> {

@@ -169,6 +169,10 @@ pub(crate) struct Record {
     pub unmatched: bool,
     /// The hotel according to the bank, for a payment that was entered again.
     pub hotel_at_bank: Option<HotelId>,
+    /// The guest's address according to the bank, by which an erasure finds such a payment.
+    pub address_at_bank: Option<contracts::privacy::AddressHash>,
+    /// Whether its guest and its documents were anonymised.
+    pub is_erased: bool,
 }
 
 /// The stage of a payment; more detailed than its status.
@@ -407,6 +411,8 @@ mod tests {
             changed_at: Timestamp(8),
             unmatched: true,
             hotel_at_bank: Some(HotelId(3)),
+            address_at_bank: Some(contracts::privacy::AddressHash(9)),
+            is_erased: true,
         }
     }
 

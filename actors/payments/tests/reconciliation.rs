@@ -19,6 +19,7 @@ pub fn lost(n: u64, state: IntentState, payable: Option<Payable>) -> EnterIntent
         payable,
         created_at: Timestamp(1_795_000_000_000),
         hotel: Some(hotel()),
+        address: None,
     }
 }
 
@@ -313,7 +314,7 @@ async fn a_state_without_payments_gets_back_what_the_bank_has() {
         let refunds = world.at_bank("/v1/refunds").await;
         assert_eq!(refunds["data"].as_array().map(Vec::len), Some(1), "{refunds}");
         assert_eq!(world.charged().await, 3);
-        assert_eq!(world.services.violations().len(), 1, "the lost booking waits for staff");
+        assert_eq!(world.services.violations(), [] as [String; 0]);
     }
     // Only the bank has the address and the language of the guest whose booking was lost.
     let at_bank = world.at_bank("/v1/payment_intents").await.to_string();

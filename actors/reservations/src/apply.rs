@@ -4,8 +4,8 @@ use contracts::reservations::{Command, Refusal, Reply};
 use group::Turn;
 
 use crate::booking::{
-    admission, book_for_guest, cancel, change, check_out, front_desk, hold, links, modify, notes, payment,
-    reconciliation, review_stay, undo,
+    admission, book_for_guest, cancel, change, check_out, erase, front_desk, hold, links, modify, notes,
+    payment, reconciliation, review_stay, undo,
 };
 use crate::hotel::put;
 use crate::inventory::{calendar_history, set_calendar};
@@ -47,6 +47,8 @@ pub(crate) fn dispatch(turn: &mut Turn<'_, Reservations>, command: Command) -> R
         Command::ChangeStay(request) => change::change_stay(turn, request)?.into(),
         Command::MailLink(request) => links::mail_link(turn, request).into(),
         Command::ReviewStay(request) => review_stay::review_stay(turn, request)?.into(),
+        Command::EraseGuest(request) => erase::erase_guest(turn, &request).into(),
+        Command::RequestVacuum(_) => turn.request_vacuum().into(),
         Command::WithdrawChange(request) => change::withdraw_change(turn, request)?.into(),
     })
 }

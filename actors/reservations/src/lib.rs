@@ -145,6 +145,10 @@ impl Service for Reservations {
         booking::admission::timer_secs_max(turn, timer)
     }
 
+    fn redact(&self, turn: &Turn<'_, Self>, reply: &mut Reply) {
+        booking::erase::redact(turn, reply);
+    }
+
     fn query(&self, view: &View<'_>, caller: &Principal, query: Query) -> Result<Answer, Refusal> {
         query::dispatch(self, view, caller, query)
     }
@@ -152,7 +156,10 @@ impl Service for Reservations {
     /// The list of a day is found among all reservations of some months, which may be many thousands.
     fn cost(query: &Query) -> Cost {
         match query {
-            Query::GetDayList(_) | Query::FindReservations(_) => Cost::Heavy,
+            Query::GetDayList(_)
+            | Query::FindReservations(_)
+            | Query::FindGuestReservations(_)
+            | Query::ListPastRetention(_) => Cost::Heavy,
             Query::GetHotel(_)
             | Query::GetManagedHotel(_)
             | Query::ListManagedHotels(_)

@@ -4,7 +4,7 @@ use contracts::reservations::{Answer, PreviewCheckOut, Query, Refusal};
 use group::View;
 use protocol::Principal;
 
-use crate::booking::{check_out, day_list, list, lookup, offers, queries, reconciliation};
+use crate::booking::{check_out, day_list, erase, list, lookup, offers, queries, reconciliation};
 use crate::inventory::calendar_queries;
 use crate::state::RECONCILED;
 use crate::{Reservations, clock, hotel, test_clock};
@@ -49,6 +49,8 @@ pub(crate) fn dispatch(
         Query::FindBooking(request) => queries::find_booking(view, &request).into(),
         Query::FindReservations(request) => lookup::find_reservations(view, caller, &request)?.into(),
         Query::ListCalendarChanges(request) => calendar_queries::list_changes(view, caller, &request)?.into(),
+        Query::FindGuestReservations(request) => erase::find_reservations(view, &request).into(),
+        Query::ListPastRetention(request) => erase::list_past_retention(view, &request).into(),
         Query::ListNotes(request) => queries::list_notes(view, caller, &request)?.into(),
     })
 }

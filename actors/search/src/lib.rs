@@ -96,6 +96,14 @@ impl Service for Search {
         match timer {}
     }
 
+    fn redact(&self, turn: &Turn<'_, Self>, reply: &mut Reply) {
+        if let Reply::Review(review) = reply
+            && !turn.has(&reviews::REVIEWS, &review.id)
+        {
+            review.erase();
+        }
+    }
+
     fn query(&self, view: &View<'_>, caller: &Principal, query: Query) -> Result<Answer, Refusal> {
         query::query(view, self, caller, query)
     }

@@ -52,6 +52,7 @@ impl Model {
             | Command::UpdatePhoto(_)
             | Command::RemovePhoto(_)
             | Command::AddReview(_)
+            | Command::EraseReview(_)
             | Command::ModerateReview(_)
             | Command::AnswerReview(_) => {}
         }

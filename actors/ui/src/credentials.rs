@@ -25,6 +25,14 @@ impl PageContext {
         Ok(self.with_token(self.site.dependencies.credentials.service_token("ui", None).await?))
     }
 
+    /// Reaches the personal data in all services, as `svc:ui`.
+    pub fn personal_data(&self) -> personal_data::PersonalData {
+        let dependencies = &self.site.dependencies;
+        let (client, credentials) =
+            (dependencies.client.clone(), std::sync::Arc::clone(&dependencies.credentials));
+        personal_data::PersonalData::new(client, credentials, "ui", dependencies.retention)
+    }
+
     /// A call as `svc:ui` on behalf of a guest session, or of the bearer of a booking's secret link.
     pub async fn on_behalf_of(&self, actor: &str) -> Result<Call, PageError> {
         Ok(self.with_token(self.site.dependencies.credentials.service_token("ui", Some(actor)).await?))

@@ -21,6 +21,7 @@ mod choice;
 mod context;
 mod credentials;
 mod desk;
+mod download;
 mod error;
 mod folio;
 mod format;

@@ -52,6 +52,8 @@ pub struct Dependencies {
     pub card_limits: CardLimits,
     /// The operator's terms, privacy policy and contact details.
     pub texts: OperatorTexts,
+    /// How long personal data is kept.
+    pub retention: contracts::privacy::Retention,
     /// The server of map tiles, if the operator has one.
     pub map_tiles: Option<MapTiles>,
 }

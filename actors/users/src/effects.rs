@@ -181,16 +181,9 @@ impl Effects<Users> for UserEffects {
     }
 
     fn describe(&self, _view: &View<'_>, effect: &Effect) -> EffectDescription {
-        let (email, notice) = match effect {
-            Effect::MailVerification { email, .. }
-            | Effect::MailReset { email, .. }
-            | Effect::MailEmailChange { email, .. }
-            | Effect::MailAlreadyRegistered { email } => (email, None),
-            Effect::MailNotice { email, notice, .. } => (email, Some(notice)),
-        };
-        match notice {
-            Some(notice) => EffectDescription::mail(notice, Some(email)),
-            None => EffectDescription::mail(effect, Some(email)),
+        match effect {
+            Effect::MailNotice { email, notice, .. } => EffectDescription::mail(notice, Some(email)),
+            _ => EffectDescription::mail(effect, Some(effect.email())),
         }
     }
 }

@@ -14,6 +14,7 @@ mod effects;
 mod invariants;
 mod links;
 pub mod password;
+mod privacy;
 mod query;
 mod rest;
 mod service;

@@ -1,11 +1,13 @@
 //! The REST API: `/v1/users`, and the staff of properties.
 
 mod lookup;
+mod privacy;
 mod staff;
 
 use std::sync::Arc;
 
 use contracts::ALL_HOTELS;
+use contracts::privacy::Retention;
 use contracts::users::{
     self as contract, Account, ChangeEmail, ChangePassword, CloseAccount, GetOwnAccount, InvalidField,
     ListAccounts, MailLink, Refusal, Register, RequestPasswordReset, ResendVerification, ResetPassword,
@@ -16,6 +18,7 @@ use edge::{
     ProblemType, SignedIn, WithETag, problem_types,
 };
 use group::{Client, Credentials, Failure};
+use personal_data::PersonalData;
 use poem::Request;
 use poem_openapi::param::{Header, Query as Parameter};
 use poem_openapi::{Object, OpenApi, Tags};
@@ -40,6 +43,8 @@ edge::problems! {
     OWN_ROLE = "own-role", "Only another member of staff can revoke your role", 409;
     /// A hotel has at most 50 open invitations.
     TOO_MANY_INVITATIONS = "too-many-invitations", "The hotel has too many open invitations", 409;
+    /// A stay is still to come, a payment or a refund is open, or the account has a role. The detail names each reason.
+    STILL_NEEDED = "data-still-needed", "The data is still needed", 409;
 }
 
 /// The problem types of this API.
@@ -78,10 +83,16 @@ impl Api {
         Self { client, credentials, cursors, hashing, attempts, link_signatures }
     }
 
-    /// With the operations on the staff of properties, and on the accounts of others.
-    pub fn with_staff(self) -> (Self, staff::StaffApi, lookup::LookupApi) {
+    /// With the operations on the staff of properties, on the accounts of others, and on personal data.
+    pub fn complete(
+        self,
+        retention: Retention,
+    ) -> (Self, staff::StaffApi, lookup::LookupApi, privacy::PrivacyApi) {
         let client = self.client.clone();
-        (self, staff::StaffApi { client: client.clone() }, lookup::LookupApi { client })
+        let personal_data =
+            PersonalData::new(client.clone(), Arc::clone(&self.credentials), "users", retention);
+        let staff = staff::StaffApi { client: client.clone() };
+        (self, staff, lookup::LookupApi { client }, privacy::PrivacyApi { personal_data })
     }
 }
 
@@ -255,6 +266,8 @@ impl From<Account> for User {
 fn problem(refusal: Refusal) -> Problem {
     match refusal {
         Refusal::NotYourHotel => Problem::new(&problem_types::FORBIDDEN).detail("This is not one of your hotels."),
+        Refusal::PartialAccess => Problem::new(&problem_types::INSUFFICIENT_SCOPE)
+            .detail("All of these scopes are required: profile, reservations:read, payments:read."),
         Refusal::OwnRole => Problem::new(&OWN_ROLE),
         Refusal::NotInvited => Problem::new(&problem_types::NOT_FOUND).detail("There is no invitation to this address."),
         Refusal::TooManyInvitations => Problem::new(&TOO_MANY_INVITATIONS),
@@ -435,7 +448,8 @@ impl Api {
     /// Close your account
     ///
     /// Needs the current password, so that nobody can do it with a token alone; without one, set a password with a link by
-    /// mail first. All personal data is removed from the account. Bookings remain valid.
+    /// mail first. All personal data is removed from the account. Bookings remain valid and keep their guest: `erasePersonalData`
+    /// anonymises them.
     #[oai(path = "/users/me", method = "delete", operation_id = "closeMe")]
     async fn close(
         &self,

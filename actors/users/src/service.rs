@@ -8,7 +8,8 @@ use protocol::{Principal, Timestamp};
 use serde::{Deserialize, Serialize};
 use token::MacKey;
 
-use crate::{apply, invariants, query, staff};
+use crate::state::ERASURES;
+use crate::{apply, invariants, privacy, query, staff};
 
 /// The service.
 #[derive(Debug, Clone)]
@@ -56,6 +57,19 @@ pub enum Effect {
     },
     /// Notify the owner of an account about a change, in the language that the account had then.
     MailNotice { email: String, notice: Notice, language: String },
+}
+
+impl Effect {
+    /// The address to which the mail goes.
+    pub(crate) fn email(&self) -> &str {
+        match self {
+            Self::MailVerification { email, .. }
+            | Self::MailReset { email, .. }
+            | Self::MailEmailChange { email, .. }
+            | Self::MailAlreadyRegistered { email }
+            | Self::MailNotice { email, .. } => email,
+        }
+    }
 }
 
 /// The changes about which the owner of an account is notified. Persisted in the outbox: append variants only.
@@ -142,6 +156,15 @@ impl Service for Users {
                 });
                 Ok(Reply::Done(()))
             }
+            Command::RecordExport(request) => {
+                apply::erase::record_export(turn, &request);
+                Ok(Reply::Done(()))
+            }
+            Command::Erase(request) => apply::erase::erase(turn, request).map(Reply::from),
+            Command::ApplyRetention(request) => {
+                apply::erase::apply_retention(turn, &request);
+                Ok(Reply::Done(()))
+            }
             Command::RevokeInvitation(request) => {
                 apply::staff::revoke_invitation(turn, &request).map(Reply::from)
             }
@@ -150,6 +173,14 @@ impl Service for Users {
 
     fn fire(&self, _: &mut Turn<'_, Self>, timer: Timer) {
         match timer {}
+    }
+
+    fn redact(&self, turn: &Turn<'_, Self>, reply: &mut Reply) {
+        privacy::redact(turn, reply);
+    }
+
+    fn is_erased(&self, turn: &Turn<'_, Self>, effect: &Effect) -> bool {
+        privacy::is_erased(turn, effect.email())
     }
 
     fn query(&self, view: &View<'_>, caller: &Principal, query: Query) -> Result<Answer, Refusal> {
@@ -167,13 +198,24 @@ impl Service for Users {
             Query::ListPasskeys(request) => Ok(query::passkeys(view, request.user).into()),
             Query::ListStaff(request) => staff::list(view, caller, &request).map(Answer::from),
             Query::GetStaffNames(request) => staff::names(view, caller, &request).map(Answer::from),
+            Query::FindDataSubject(request) => {
+                Ok(Box::new(privacy::find_subject(view, caller, &request)?).into())
+            }
+            Query::ListErasures(_) => {
+                Ok(view.all(&ERASURES).map(|(_, erasure)| erasure).collect::<Vec<_>>().into())
+            }
+            Query::ListUnverified(request) => Ok(privacy::list_unverified(view, &request).into()),
             Query::GetOwnRole(request) => Ok(role_at(caller, request.hotel).into()),
         }
     }
 
     fn cost(query: &Query) -> Cost {
         match query {
-            Query::VerifyPassword(_) | Query::HashPassword(_) | Query::ListStaff(_) => Cost::Heavy,
+            Query::VerifyPassword(_)
+            | Query::HashPassword(_)
+            | Query::ListStaff(_)
+            | Query::ListErasures(_)
+            | Query::ListUnverified(_) => Cost::Heavy,
             Query::GetGrants(_)
             | Query::GetOwnAccount(_)
             | Query::ListAccounts(_)
@@ -184,6 +226,7 @@ impl Service for Users {
             | Query::GetPasskey(_)
             | Query::ListPasskeys(_)
             | Query::GetStaffNames(_)
+            | Query::FindDataSubject(_)
             | Query::GetOwnRole(_) => Cost::Disk,
         }
     }

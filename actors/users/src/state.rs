@@ -7,8 +7,10 @@
 //! | passkeys | hash of the passkey's id | [`PasskeyRecord`] |
 //! | passkeys of users | user and hash | nothing |
 //! | invitations | email address in lower case and hotel | [`Invitation`] |
+//! | erasures | id that grows with time | [`Erasure`] |
 
-use contracts::users::{Account, Invitation, Passkey, Refusal, Roles};
+use contracts::privacy::Retention;
+use contracts::users::{Account, Erasure, Invitation, Passkey, Refusal, Roles};
 use domain::{HotelId, UserId, text};
 use group::Tree;
 use protocol::{Principal, Timestamp, codec};
@@ -26,6 +28,8 @@ pub(crate) const USER_PASSKEYS: Tree<(UserId, u128), ()> = Tree::new(35, "passke
 
 /// Invitations to the staff of hotels, by [`address_key`] and hotel.
 pub(crate) const INVITATIONS: Tree<(String, HotelId), Invitation> = Tree::new(36, "invitations");
+/// Recent erasures, by an id that grows with time.
+pub(crate) const ERASURES: Tree<u128, Erasure> = Tree::new(37, "erasures");
 
 /// The key of a passkey: ids have different lengths.
 pub(crate) fn passkey_key(credential: &[u8]) -> u128 {
@@ -125,6 +129,13 @@ impl MailRequests {
 }
 
 impl AccountRecord {
+    /// Whether it was never verified, and its retention period is over.
+    pub fn is_abandoned(&self, retention: Retention, now: Timestamp) -> bool {
+        !self.closed
+            && !self.verified
+            && Retention::is_over(retention.unverified_account_days, self.updated_at, now)
+    }
+
     /// Counts a request for a mail. If the last one was too recent, the error is the number of seconds to wait.
     pub fn request_mail(&mut self, kind: MailKind, now: Timestamp) -> Result<(), u32> {
         let requests = &mut self.mails[kind as usize];

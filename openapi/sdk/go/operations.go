@@ -20,6 +20,7 @@ type groups struct {
 	Findings         *Findings
 	Hotels           *Hotels
 	Payments         *Payments
+	Privacy          *Privacy
 	Properties       *Properties
 	Reservations     *Reservations
 	Reviews          *Reviews
@@ -39,6 +40,7 @@ func newGroups(client *Client) groups {
 		Findings:         &Findings{client},
 		Hotels:           &Hotels{client},
 		Payments:         &Payments{client},
+		Privacy:          &Privacy{client},
 		Properties:       &Properties{client},
 		Reservations:     &Reservations{client},
 		Reviews:          &Reviews{client},
@@ -202,11 +204,25 @@ func (group *Events) ListAll(ctx context.Context, params *ListEventsParams, opti
 // Findings has the operations of this group.
 type Findings struct{ client *Client }
 
+// Get: Get a finding.
+//
+// With the stay and the guest. If the booking was lost, they are read from the bank.
+//
+// Scope: `hotel:manage`.
+func (group *Findings) Get(ctx context.Context, paymentID string, options ...Option) (*Finding, error) {
+	return send[Finding](ctx, group.client, call{
+		method: http.MethodGet,
+		path:   expand("/v1/findings/{payment_id}", paymentID),
+	}, options)
+}
+
 // ListFindingsParams are the parameters of Findings.List.
 type ListFindingsParams struct {
 	// Only findings that have not ended
 	Open *bool
-	// Only if found or ended at or after this instant
+	// Only findings of guests whose paid booking or payment was lost
+	GuestAffected *bool
+	// Only if found, ended or mailed at or after this instant
 	UpdatedSince time.Time
 	// The maximum number of items of the page.
 	Limit int32
@@ -218,6 +234,7 @@ func (params *ListFindingsParams) query() url.Values {
 	query := url.Values{}
 	if params != nil {
 		set(query, "open", params.Open)
+		set(query, "guest_affected", params.GuestAffected)
 		set(query, "updated_since", params.UpdatedSince)
 		set(query, "limit", params.Limit)
 		set(query, "cursor", params.Cursor)
@@ -258,9 +275,22 @@ func (group *Findings) ListAll(ctx context.Context, params *ListFindingsParams, 
 	}}
 }
 
+// MailGuest: Email the guest of a finding.
+//
+// Tells a guest that their booking or payment was lost, in their language. Repeating it sends no second email.
+//
+// Scope: `hotel:manage`.
+func (group *Findings) MailGuest(ctx context.Context, paymentID string, options ...Option) (*Finding, error) {
+	return send[Finding](ctx, group.client, call{
+		method: http.MethodPost,
+		path:   expand("/v1/findings/{payment_id}/mail", paymentID),
+	}, options)
+}
+
 // Resolve: Resolve a finding.
 //
-// Records how staff resolved a finding that `needs_staff`. Repeating it changes nothing.
+// Records how staff resolved a finding that `needs_staff`. No money moves: to refund a lost booking, create a
+// refund of its payment instead, which ends the finding. Repeating it changes nothing.
 //
 // Scope: `hotel:manage`.
 func (group *Findings) Resolve(ctx context.Context, paymentID string, body *FindingResolve, options ...Option) (*Finding, error) {
@@ -701,6 +731,39 @@ func (group *Payments) SettleRefund(ctx context.Context, paymentID string, refun
 	return send[Payment](ctx, group.client, call{
 		method: http.MethodPost,
 		path:   expand("/v1/payments/{payment_id}/refunds/{refund_id}/settle", paymentID, refundID),
+		body:   optional(body),
+	}, options)
+}
+
+// Privacy has the operations of this group.
+type Privacy struct{ client *Client }
+
+// ErasePersonalData: Erase a person's data.
+//
+// Anonymises everything that the caller's export of this address has, receipts included, and removes the
+// reviews. This cannot be undone. Amounts, dates and documents with a buyer's address stay. Refused while a stay
+// is still to come. The old bytes leave the disks within 24 hours, or with `vacuumCluster`. Safe to retry.
+//
+// Scope: `hotel:manage`.
+func (group *Privacy) ErasePersonalData(ctx context.Context, body *PrivacyRequest, options ...Option) (*PrivacyErasure, error) {
+	return send[PrivacyErasure](ctx, group.client, call{
+		method: http.MethodPost,
+		path:   expand("/v1/privacy/erasures"),
+		body:   optional(body),
+	}, options)
+}
+
+// ExportPersonalData: Export a person's data.
+//
+// Managers get the reservations of their properties with this address, and their payments and reviews.
+// Administrators get those of all properties, and the account. People need a recent sign-in. An unknown address
+// has an empty export.
+//
+// Scope: `hotel:manage`.
+func (group *Privacy) ExportPersonalData(ctx context.Context, body *PrivacyRequest, options ...Option) (*PrivacyExport, error) {
+	return send[PrivacyExport](ctx, group.client, call{
+		method: http.MethodPost,
+		path:   expand("/v1/privacy/exports"),
 		body:   optional(body),
 	}, options)
 }
@@ -1914,7 +1977,8 @@ func (group *Users) AcceptInvitations(ctx context.Context, options ...Option) er
 // CloseMe: Close your account.
 //
 // Needs the current password, so that nobody can do it with a token alone; without one, set a password with a
-// link by mail first. All personal data is removed from the account. Bookings remain valid.
+// link by mail first. All personal data is removed from the account. Bookings remain valid and keep their guest:
+// `erasePersonalData` anonymises them.
 //
 // Scope: `profile`.
 func (group *Users) CloseMe(ctx context.Context, body *UserClose, options ...Option) error {
@@ -1933,6 +1997,20 @@ func (group *Users) ConfirmPasswordReset(ctx context.Context, body *PasswordRese
 		method: http.MethodPost,
 		path:   expand("/v1/users/password-reset/confirm"),
 		body:   optional(body),
+	}, options)
+}
+
+// ExportMe: Export your data.
+//
+// Your account, the reservations that you have made, and their payments and reviews. Once your address is
+// verified, also all other reservations with that address. Needs the scopes `reservations:read` and
+// `payments:read` as well, and a recent sign-in.
+//
+// Scope: `profile`.
+func (group *Users) ExportMe(ctx context.Context, options ...Option) (*PrivacyExport, error) {
+	return send[PrivacyExport](ctx, group.client, call{
+		method: http.MethodGet,
+		path:   expand("/v1/users/me/export"),
 	}, options)
 }
 

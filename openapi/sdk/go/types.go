@@ -250,7 +250,8 @@ type CreditNote struct {
 	Amount Money `json:"amount"`
 	// When it was issued.
 	IssuedAt time.Time `json:"issued_at"`
-	// `CN-000123`, consecutive for each hotel.
+	// `CN-000123`, consecutive for each hotel. After a restore or recovery a new series begins:
+	// `CN-20270601093000-000001`.
 	Number string `json:"number"`
 	// The refund that it documents.
 	RefundID string `json:"refund_id"`
@@ -433,6 +434,92 @@ type EventPrice struct {
 	RatePlanID string `json:"rate_plan_id"`
 }
 
+// An account in an export.
+type ExportedAccount struct {
+	// When it was created
+	CreatedAt time.Time `json:"created_at"`
+	// The email address
+	Email string `json:"email"`
+	// `usr_…`
+	ID string `json:"id"`
+	// The language of mails; empty if it is not known
+	Language string `json:"language"`
+	// The user's name
+	Name string `json:"name"`
+	// The names of its passkeys
+	Passkeys []string `json:"passkeys"`
+	// The address that is to replace it
+	PendingEmail string `json:"pending_email,omitempty"`
+	// Whether two-step verification is on
+	TwoStep bool `json:"two_step"`
+}
+
+// A payment in an export.
+type ExportedPayment struct {
+	// An amount of money.
+	Amount *Money `json:"amount,omitempty"`
+	// When it was started
+	CreatedAt time.Time `json:"created_at"`
+	// The guest's address at the time
+	Email string `json:"email"`
+	// `pay_…`
+	ID string `json:"id"`
+	// The masked card, or the method at the hotel
+	Method string `json:"method,omitempty"`
+	// The guest's name on the receipt
+	Name string `json:"name"`
+	// The words of staff about its refunds
+	Notes []string `json:"notes"`
+	// Present if the payment has succeeded
+	ReceiptNumber string `json:"receipt_number,omitempty"`
+	// The amounts of its refunds
+	Refunds []Money `json:"refunds"`
+	// `rsv_…`
+	ReservationID string `json:"reservation_id"`
+}
+
+// A reservation in an export.
+type ExportedReservation struct {
+	// The planned time of arrival
+	ArrivalTime string `json:"arrival_time,omitempty"`
+	// The booking number
+	BookingNumber string `json:"booking_number"`
+	// The date of arrival
+	CheckIn string `json:"check_in"`
+	// The date of departure
+	CheckOut string `json:"check_out"`
+	// The ages of the children
+	Children []int32 `json:"children"`
+	// When it was made
+	CreatedAt time.Time `json:"created_at"`
+	// The guest's earlier addresses
+	FormerEmails []string `json:"former_emails"`
+	// The guest of a reservation.
+	Guest Guest `json:"guest"`
+	// The number of people, with the children
+	Guests int32 `json:"guests"`
+	// The hotel's name
+	HotelName string `json:"hotel_name"`
+	// `rsv_…`
+	ID string `json:"id"`
+	// The buyer on receipts
+	InvoiceAddress *InvoiceAddress `json:"invoice_address,omitempty"`
+	// Notes of the hotel's staff
+	Notes []string `json:"notes"`
+	// The booker's own reference
+	Reference string `json:"reference,omitempty"`
+	// Special requests
+	Requests string `json:"requests,omitempty"`
+	// The name of the room type
+	RoomTypeName string `json:"room_type_name"`
+	// The number of rooms
+	Rooms int32 `json:"rooms"`
+	// As that of a reservation
+	Status string `json:"status"`
+	// The price of the stay
+	Total Money `json:"total"`
+}
+
 // An invalid field.
 type FieldProblem struct {
 	// Why the field is invalid.
@@ -443,14 +530,33 @@ type FieldProblem struct {
 
 // A difference between the bank, payments and reservations.
 type Finding struct {
+	// The captured amount, if the payment is known.
+	Amount *Money `json:"amount,omitempty"`
+	// The number by which the guest knows the booking.
+	BookingNumber string `json:"booking_number"`
+	// The day of arrival.
+	CheckIn string `json:"check_in,omitempty"`
+	// The day of departure.
+	CheckOut string `json:"check_out,omitempty"`
 	// When it ended. It is listed for another 30 days.
 	EndedAt *time.Time `json:"ended_at,omitempty"`
 	// When it was found.
 	FoundAt time.Time `json:"found_at"`
+	// Whether the guest's paid booking or payment was lost.
+	GuestAffected bool `json:"guest_affected"`
+	// The email address of the guest.
+	GuestEmail string `json:"guest_email,omitempty"`
+	// The name of the guest.
+	GuestName string `json:"guest_name,omitempty"`
 	// The hotel, if it is known.
 	HotelID string `json:"hotel_id,omitempty"`
+	// The name of the hotel. Like the dates and the guest, it is absent while its source, which may be the bank, is
+	// unavailable.
+	HotelName string `json:"hotel_name,omitempty"`
 	// The kind of difference.
 	Kind FindingKind `json:"kind"`
+	// When the email about that was queued.
+	MailedAt *time.Time `json:"mailed_at,omitempty"`
 	// Whether staff has to resolve it. All others are resolved without staff.
 	NeedsStaff bool `json:"needs_staff"`
 	// The action that staff took.
@@ -459,6 +565,8 @@ type Finding struct {
 	Outcome FindingOutcome `json:"outcome,omitempty"`
 	// The payment. There is at most one finding of each.
 	PaymentID string `json:"payment_id"`
+	// The part of it that is refunded, or being refunded.
+	Refunded *Money `json:"refunded,omitempty"`
 	// The reservation that it is for.
 	ReservationID string `json:"reservation_id"`
 }
@@ -471,6 +579,7 @@ const (
 	FindingKindReservationDiffers FindingKind = "reservation_differs"
 	FindingKindPaymentMissing     FindingKind = "payment_missing"
 	FindingKindChargedTwice       FindingKind = "charged_twice"
+	FindingKindBookingLost        FindingKind = "booking_lost"
 )
 
 // How a difference ended.
@@ -987,7 +1096,8 @@ type Payment struct {
 	Method string `json:"method,omitempty"`
 	// The action that the guest has to take, while `requires_action`.
 	NextAction *NextAction `json:"next_action,omitempty"`
-	// `R-000123`, consecutive for each hotel; present once succeeded.
+	// `R-000123`, consecutive for each hotel; present once succeeded, unless the booking was lost. After a restore
+	// or recovery a new series begins: `R-20270601093000-000001`.
 	ReceiptNumber string `json:"receipt_number,omitempty"`
 	// The refunded amount; absent if nothing was refunded.
 	Refunded *Money `json:"refunded,omitempty"`
@@ -1063,6 +1173,52 @@ const (
 	PricePartMeals PricePart = "meals"
 )
 
+// The result of an erasure.
+type PrivacyErasure struct {
+	// Whether an account was closed
+	Account bool `json:"account"`
+	// The data that stays
+	Kept []PrivacyKept `json:"kept"`
+	// The number of payments that were anonymised
+	Payments int64 `json:"payments"`
+	// The number of reservations that were anonymised
+	Reservations int64 `json:"reservations"`
+	// The number of reviews that were removed
+	Reviews int64 `json:"reviews"`
+}
+
+// The personal data of one person.
+type PrivacyExport struct {
+	// The account with this address. Absent for the managers of hotels
+	Account *ExportedAccount `json:"account,omitempty"`
+	// The reservations in which another address has replaced this one
+	FormerReservationIds []string `json:"former_reservation_ids"`
+	// The properties to whose staff the address is invited
+	InvitedTo []string `json:"invited_to"`
+	// The payments of the reservations, and all others that were made under this address
+	Payments []ExportedPayment `json:"payments"`
+	// The reservations with this address, and those that the account has made, the oldest first
+	Reservations []ExportedReservation `json:"reservations"`
+	// The reviews of the stays
+	Reviews []Review `json:"reviews"`
+}
+
+// Data that an erasure leaves.
+type PrivacyKept struct {
+	// The data, and why it stays
+	Description string `json:"description"`
+	// The reservation, for documents with a buyer's address
+	ReservationID string `json:"reservation_id,omitempty"`
+	// The last day on which it is kept. Absent if there is none
+	Until string `json:"until,omitempty"`
+}
+
+// The person whose data is meant.
+type PrivacyRequest struct {
+	// The email address, regardless of case
+	Email string `json:"email"`
+}
+
 // What went wrong: the last part of the type of a problem.
 type ProblemCode string
 
@@ -1084,6 +1240,7 @@ const (
 	ProblemCodeConflict                ProblemCode = "conflict"
 	ProblemCodeCurrencyInUse           ProblemCode = "currency-in-use"
 	ProblemCodeDataMismatch            ProblemCode = "data-mismatch"
+	ProblemCodeDataStillNeeded         ProblemCode = "data-still-needed"
 	ProblemCodeDiskTooFull             ProblemCode = "disk-too-full"
 	ProblemCodeDocumentTooLarge        ProblemCode = "document-too-large"
 	ProblemCodeEventsRemoved           ProblemCode = "events-removed"

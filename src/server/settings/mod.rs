@@ -5,12 +5,14 @@ mod cluster;
 mod duration;
 mod load;
 mod map;
+mod retention;
 
 pub use check::{Place, Scope, check_files};
 pub use cluster::{Cluster, Node, Seed};
 pub use duration::Duration;
 pub use load::{load, load_cluster, settings_of};
 pub use map::Map;
+pub use retention::Retention;
 
 use std::collections::BTreeMap;
 use std::net::SocketAddr;
@@ -35,6 +37,7 @@ pub struct Settings {
     pub webhooks: Webhooks,
     pub traces: Traces,
     pub accounts: Accounts,
+    pub retention: Retention,
     pub limits: Limits,
     /// The services, by name.
     pub services: BTreeMap<String, ServiceSettings>,

@@ -25,8 +25,7 @@ pub type BeforeActions = BTreeMap<ReservationId, (DeskAction, Reservation)>;
 impl World {
     /// Whether a finding is about a payment at a hotel that a recovery has lost: no bank knows of it.
     pub fn is_for_staff(&self, finding: &str) -> bool {
-        let is_at_hotel = || self.known.at_hotel.iter().any(|id| finding.contains(&id.to_string()));
-        self.recovered && (finding.contains("pays for no booking") || is_at_hotel())
+        self.recovered && self.known.at_hotel.iter().any(|id| finding.contains(&id.to_string()))
     }
 
     /// Staff does something at the front desk.

@@ -261,6 +261,7 @@ impl<S: Service> Group<S> {
             Entry::Command(CommandHead { stamp, .. }, _)
             | Entry::Deliver { stamp, .. }
             | Entry::Fire { stamp }
+            | Entry::Vacuum { stamp }
             | Entry::Report(ReportHead { stamp, .. }, _)
             | Entry::ResetClock { stamp } => stamp.now.0 += self.skew_millis,
             Entry::Settle { .. }

@@ -105,8 +105,16 @@ impl World {
             let mode = contracts::payments::BankMode::Sandbox;
             let payable = details.ok();
             self.trace.note(format_args!("{payment} of {reservation} is entered again"));
-            let request =
-                EnterIntent { payment, reservation, intent, mode, payable, created_at, hotel: None };
+            let request = EnterIntent {
+                payment,
+                reservation,
+                intent,
+                mode,
+                payable,
+                created_at,
+                hotel: None,
+                address: None,
+            };
             self.must::<Payments, _>(request)?;
         }
         Ok(in_progress)

@@ -135,8 +135,7 @@ async fn invalid_requests_are_rejected() {
     ] {
         assert_eq!(client.post("/v1/payment_intents", None, &form).await.0, status, "{form:?}");
     }
-    for path in
-        ["/v1/payment_intents/pi_nobody", "/v1/refunds/re_x", "/v1/charges/ch_x", "/v1/customers", "/"]
+    for path in ["/v1/payment_intents/pi_nobody", "/v1/refunds/re_x", "/v1/charges/ch_x", "/v1/invoices", "/"]
     {
         assert_eq!(client.get(path).await.0, 404, "{path}");
     }

@@ -10,7 +10,7 @@ use crate::state::{
 };
 
 pub(super) fn enter_intent(turn: &mut T<'_>, request: EnterIntent) {
-    let EnterIntent { payment, reservation, intent, mode, payable, created_at, hotel } = request;
+    let EnterIntent { payment, reservation, intent, mode, payable, created_at, hotel, address } = request;
     // A store never changes its bank.
     if turn.get(&BANK, &0).is_some_and(|bank| bank != mode) {
         return;
@@ -41,6 +41,7 @@ pub(super) fn enter_intent(turn: &mut T<'_>, request: EnterIntent) {
     record.mode = Some(mode);
     record.payable = record.payable.or(payable);
     record.hotel_at_bank = hotel;
+    record.address_at_bank = address;
     // Until the bank reports its outcome; this also applies to a payment that has failed.
     record.stage = Stage::Failed;
     record.failure = Some(Failure { code: "bank_unavailable".to_owned() });

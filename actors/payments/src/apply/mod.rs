@@ -7,6 +7,7 @@ mod check;
 mod count_card_attempt;
 mod credit_note;
 mod enter_intent;
+mod erase;
 mod expire;
 mod fail;
 mod finding;
@@ -43,6 +44,7 @@ pub(crate) fn dispatch(turn: &mut T<'_>, command: Command) -> Result<Reply, Refu
         Command::BankReported(request) => bank_reported(turn, request)?.into(),
         Command::GuestReturned(request) => check::guest_returned(turn, &request)?.into(),
         Command::CancelPayment(request) => cancel::cancel_payment(turn, &request)?.into(),
+        Command::ErasePayer(request) => erase::erase_payer(turn, &request).into(),
         Command::RetryRefund(request) => refund::retry_refund(turn, &request)?.into(),
         Command::CountCardAttempt(request) => count_card_attempt::count_card_attempt(turn, &request)?.into(),
         Command::SettleRefund(request) => refund::settle_refund(turn, request)?.into(),
@@ -97,7 +99,13 @@ fn save(turn: &mut T<'_>, record: &Record) {
     let now = turn.now();
     publish::publish(turn, record);
     unmatched::end_if_refunded(turn, record);
-    turn.put(&PAYMENTS, &record.id, &Record { changed_at: now, ..record.clone() });
+    let mut stored = Record { changed_at: now, ..record.clone() };
+    if stored.is_erased {
+        // Nothing would find the words of staff about a later refund.
+        erase::anonymise(&mut stored, false);
+        turn.request_vacuum();
+    }
+    turn.put(&PAYMENTS, &record.id, &stored);
     // Only captured money needs attention, or is compared with reservations.
     if record.captured > 0 {
         turn.remove(&CAPTURED, &(record.changed_at, record.id));

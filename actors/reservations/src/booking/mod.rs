@@ -6,6 +6,7 @@ pub(crate) mod cancel;
 pub(crate) mod change;
 pub(crate) mod check_out;
 pub(crate) mod day_list;
+pub(crate) mod erase;
 pub(crate) mod expire;
 pub(crate) mod front_desk;
 pub(crate) mod hold;

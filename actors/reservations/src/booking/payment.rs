@@ -113,7 +113,7 @@ pub(super) fn receive(
     let is_total = amount == reservation.total();
     let is_due = match reservation.status() {
         Status::Held => is_total,
-        Status::Expired => is_total && take_rooms_again(turn, reservation),
+        Status::Expired => is_total && reservation.erased_at.is_none() && take_rooms_again(turn, reservation),
         Status::Confirmed | Status::CheckedIn | Status::CheckedOut | Status::Cancelled | Status::NoShow => {
             amount.currency == reservation.currency
                 && amount.amount <= reservation.totals().due

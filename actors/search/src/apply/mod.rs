@@ -6,6 +6,7 @@ mod update_hotel;
 mod update_nights;
 
 use contracts::search::{Command, Refusal, Reply, UpdateHotel, UpdateNights, UpdateTakenRooms};
+use domain::ReviewId;
 use group::Turn;
 use protocol::Timestamp;
 
@@ -29,6 +30,10 @@ pub(crate) fn apply(turn: &mut Turn<'_, Search>, command: Command) -> Result<Rep
         }
         Command::AddReview(request) => {
             review::add_review(turn, request);
+            return Ok(Reply::Done(()));
+        }
+        Command::EraseReview(request) => {
+            review::erase_review(turn, ReviewId::of_stay(request.reservation));
             return Ok(Reply::Done(()));
         }
         Command::ModerateReview(request) => return review::moderate_review(turn, request).map(Reply::from),

@@ -33,6 +33,16 @@ pub(super) fn add_review(turn: &mut Turn<'_, Search>, request: AddReview) {
     turn.put(&PENDING, &(at, id), &());
 }
 
+pub(super) fn erase_review(turn: &mut Turn<'_, Search>, id: ReviewId) {
+    let Ok(review) = find(turn, id) else { return };
+    turn.remove(&REVIEWS, &id);
+    turn.remove(&PENDING, &(review.written_at, id));
+    if review.status == ReviewStatus::Published {
+        count(turn, id, &review, false);
+    }
+    turn.request_vacuum();
+}
+
 pub(super) fn moderate_review(
     turn: &mut Turn<'_, Search>,
     request: ModerateReview,

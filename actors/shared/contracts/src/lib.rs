@@ -12,6 +12,7 @@ pub mod events;
 mod managed;
 pub mod payments;
 pub mod pdf;
+pub mod privacy;
 pub mod reservations;
 pub mod scope;
 pub mod search;

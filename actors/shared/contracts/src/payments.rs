@@ -6,6 +6,7 @@ mod finding;
 mod invalid;
 mod payable;
 mod payment;
+mod privacy;
 mod receipt;
 mod reconciliation;
 mod refund;
@@ -26,6 +27,7 @@ pub use payment::{
     ListChangedPayments, ListPayments, ListReservationPayments, Payment, PaymentCursor, PaymentPage,
     PaymentStatus, StartPayment,
 };
+pub use privacy::{ErasePayer, FindGuestPayments, GuestPayment, ListGuestPayments};
 pub use receipt::{CreditNote, GetCreditNote, GetReceipt, Receipt};
 pub use reconciliation::{
     AreRecorded, BeginPass, CapturedPayment, EnterIntent, FoundRefund, GetEpoch, GetReconciledUntil,
@@ -58,6 +60,7 @@ protocol::contract! {
         BankReported,
         GuestReturned,
         CancelPayment,
+        ErasePayer,
         RetryRefund,
         SettleRefund,
         CountCardAttempt,
@@ -96,6 +99,8 @@ protocol::contract! {
         ListReservationPayments,
         ListPayments,
         GetReceipt,
+        FindGuestPayments,
+        ListGuestPayments,
         GetBankMode,
         AwaitPayment,
         GetCreditNote,
@@ -116,6 +121,8 @@ protocol::contract! {
         Payment(Payment),
         Payments(Vec<Payment>),
         Receipt(Receipt),
+        FoundGuestPayments(crate::privacy::Scanned<GuestPayment>),
+        GuestPayments(Vec<GuestPayment>),
         BankMode(Option<BankMode>),
         Instant(Option<Timestamp>),
         Recorded(Vec<bool>),

@@ -19,6 +19,7 @@ mod number;
 mod offer;
 mod owner;
 mod payment;
+mod privacy;
 mod reconciliation;
 mod refusal;
 mod reservation;
@@ -58,6 +59,10 @@ pub use number::{BookingNumber, FindBooking, MailLink, NotABookingNumber};
 pub use offer::{GetOffers, LocalTime, OFFER_SECS, Offer, Offers, Policy, Quote, Restriction};
 pub use owner::Owner;
 pub use payment::{GetPayable, OpenPayment, PaymentAccepted, PaymentFailed, PaymentSucceeded, RefundChanged};
+pub use privacy::{
+    EraseGuest, ErasureCause, ErasureObstacle, FindGuestReservations, GuestReservation, ListPastRetention,
+    RequestVacuum,
+};
 pub use reconciliation::{
     BeginPass, CompareCaptured, Compared, GetReceiptDetails, GetReconciledUntil, ListPaid, MarkReconciled,
     PaidReservation, ReconcilePayment,
@@ -78,6 +83,8 @@ pub use domain::party::{CHILD_AGE_MAX, PartyError, ROOMS_MAX, check_children, ch
 use domain::{Hotel, ReservationId};
 use protocol::Timestamp;
 use serde::{Deserialize, Serialize};
+
+use crate::privacy::Scanned;
 
 use crate::payments::Payable;
 
@@ -125,6 +132,8 @@ protocol::contract! {
         AddNote,
         UndoCalendarChange,
         ReviewStay,
+        EraseGuest,
+        RequestVacuum,
     }
 
     /// The replies to commands.
@@ -169,6 +178,8 @@ protocol::contract! {
         ListCalendarChanges,
         PreviewCheckOut,
         AwaitPaymentApplied,
+        FindGuestReservations,
+        ListPastRetention,
     }
 
     /// The replies to queries.
@@ -196,5 +207,7 @@ protocol::contract! {
         Notes(Vec<Note>),
         CalendarChanges(Vec<RecordedChange>),
         PaymentApplied(bool),
+        GuestReservations(Scanned<GuestReservation>),
+        PastRetention(Scanned<ReservationId>),
     }
 }

@@ -13,9 +13,10 @@ pub use photo::{
 };
 pub use prices::{GetNightPrices, NightPrice, NightPrices, PRICED_NIGHTS_MAX};
 pub use review::{
-    AddReview, AnswerReview, GetReviewOfStay, InvalidReview, ListPendingReviews, ListReviews, ModerateReview,
-    RATED_FROM, RATING_MAX, REVIEW_ANSWER_CHARS_MAX, REVIEW_AUTHOR_CHARS_MAX, REVIEW_TEXT_CHARS_MAX,
-    REVIEW_TITLE_CHARS_MAX, Review, ReviewAnswer, ReviewPage, ReviewPosition, ReviewStatus, ReviewText,
+    AddReview, AnswerReview, EraseReview, GetReviewOfStay, InvalidReview, ListPendingReviews, ListReviews,
+    ModerateReview, RATED_FROM, RATING_MAX, REVIEW_ANSWER_CHARS_MAX, REVIEW_AUTHOR_CHARS_MAX,
+    REVIEW_TEXT_CHARS_MAX, REVIEW_TITLE_CHARS_MAX, Review, ReviewAnswer, ReviewPage, ReviewPosition,
+    ReviewStatus, ReviewText,
 };
 pub use site_map::{ListSiteMap, SITE_MAP_HOTELS_MAX, SiteMapPart};
 
@@ -454,6 +455,7 @@ protocol::contract! {
         AddPhoto,
         UpdatePhoto,
         RemovePhoto,
+        EraseReview,
     }
 
     /// Replies to commands, stored by position.

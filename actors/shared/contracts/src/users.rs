@@ -2,6 +2,7 @@
 
 mod check;
 mod passkey;
+mod privacy;
 mod second_factor;
 mod security_log;
 mod staff;
@@ -9,6 +10,9 @@ mod staff;
 pub use check::{InvalidField, check_email, check_name, check_password};
 pub use passkey::{
     AddPasskey, GetPasskey, ListPasskeys, NewPasskey, PASSKEYS_MAX, Passkey, RemovePasskey, UsePasskey,
+};
+pub use privacy::{
+    ApplyRetention, DataSubject, Erase, Erasure, FindDataSubject, ListErasures, ListUnverified, RecordExport,
 };
 pub use second_factor::{
     DisableSecondFactor, EnableSecondFactor, GetSecondFactor, RECOVERY_CODES, ResetSecondFactor,
@@ -348,6 +352,9 @@ pub enum Refusal {
     /// There is no valid invitation to the caller's address.
     #[error("there is no invitation to this address")]
     NotInvited,
+    /// The token lacks one of the scopes that an export of the user's data needs.
+    #[error("an export needs the scopes profile, reservations:read and payments:read")]
+    PartialAccess,
 }
 
 protocol::contract! {
@@ -383,6 +390,9 @@ protocol::contract! {
         AcceptInvitations,
         SetStaffRole,
         WithdrawInvitations,
+        RecordExport,
+        Erase,
+        ApplyRetention,
     }
 
     /// Replies to commands, stored by position.
@@ -406,6 +416,9 @@ protocol::contract! {
         ListStaff,
         GetStaffNames,
         GetOwnRole,
+        FindDataSubject,
+        ListErasures,
+        ListUnverified,
     }
 
     /// Replies to queries.
@@ -424,6 +437,9 @@ protocol::contract! {
         Staff(Staff),
         StaffNames(Vec<(UserId, String)>),
         OwnRole(Option<HotelRole>),
+        DataSubject(Box<DataSubject>),
+        Erasures(Vec<Erasure>),
+        Unverified(crate::privacy::Scanned<UserId>),
     }
 }
 
@@ -463,7 +479,10 @@ impl VariantOf<Answer> for Option<Grants> {
             | Answer::Passkeys(_)
             | Answer::Staff(_)
             | Answer::StaffNames(_)
-            | Answer::OwnRole(_) => None,
+            | Answer::OwnRole(_)
+            | Answer::DataSubject(_)
+            | Answer::Erasures(_)
+            | Answer::Unverified(_) => None,
         }
     }
 }

@@ -102,3 +102,17 @@ account-close-button = Konto schließen
 account-still-open = Das ist nicht Ihr Passwort. Ihr Konto besteht weiterhin.
 account-closed = Ihr Konto ist geschlossen. Die Links in unseren E-Mails öffnen Ihre Buchungen weiterhin.
 account-not-closed = Ihr Konto konnte nicht geschlossen werden. Bitte versuchen Sie es noch einmal.
+
+account-data = Ihre Daten
+account-data-text = Laden Sie eine Kopie von Konto, Buchungen, Zahlungen und Bewertungen herunter, oder lassen Sie sie löschen.
+account-export = Meine Daten herunterladen
+erase-title = Meine Daten löschen
+erase-text = Wir schließen Ihr Konto, entfernen Namen und Kontaktdaten aus Ihren Buchungen und Belegen und löschen Ihre Bewertungen. Die Links in unseren E-Mails funktionieren danach nicht mehr. Das lässt sich nicht rückgängig machen. Speichern Sie deshalb vorher die Belege, die Sie brauchen.
+erase-kept = Reisedaten und Beträge Ihrer Buchungen behalten wir, ohne Ihren Namen.
+erase-invoice = Die Rechnung zur Buchung { $number } müssen wir aus steuerlichen Gründen mit Namen und Anschrift aufbewahren.
+erase-invoice-until = Die Rechnung zur Buchung { $number } müssen wir aus steuerlichen Gründen mit Namen und Anschrift bis Ende { $year } aufbewahren.
+erase-not-yet = Wir können Ihre Daten noch nicht löschen
+erase-has-stay = Ihr Aufenthalt zur Buchung { $number } ist noch nicht vorbei. Stornieren Sie ihn, oder kommen Sie nach der Abreise wieder.
+erase-has-payment = Zur Buchung { $number } ist noch eine Zahlung oder Erstattung offen.
+erase-has-roles = Ihr Konto hat eine Mitarbeiterrolle. Bitten Sie die Hotelleitung, sie zuerst zu entziehen.
+erase-done = Ihre Daten sind gelöscht, und Ihr Konto ist geschlossen.

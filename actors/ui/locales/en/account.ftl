@@ -104,3 +104,17 @@ account-close-button = Close account
 account-still-open = This is not your password. Your account is still open.
 account-closed = Your account is closed. The links in our emails still open your bookings.
 account-not-closed = Your account could not be closed. Please try again.
+
+account-data = Your data
+account-data-text = Download a copy of your account, bookings, payments and reviews, or have them erased.
+account-export = Download my data
+erase-title = Erase my data
+erase-text = We close your account, remove your name and contact details from your bookings and receipts, and delete your reviews. The links in our emails stop working. This cannot be undone, so save any receipts that you need first.
+erase-kept = We keep the dates and amounts of your bookings, without your name.
+erase-invoice = Tax law requires us to keep the invoice for booking { $number }, with its name and address.
+erase-invoice-until = Tax law requires us to keep the invoice for booking { $number }, with its name and address, until the end of { $year }.
+erase-not-yet = We cannot erase your data yet
+erase-has-stay = Your stay with booking { $number } is not over. Cancel it, or come back after check-out.
+erase-has-payment = A payment or refund for booking { $number } is still open.
+erase-has-roles = Your account has a staff role. Ask a manager to revoke it first.
+erase-done = Your data has been erased and your account is closed.

@@ -102,3 +102,17 @@ account-close-button = Cerrar cuenta
 account-still-open = Esta no es su contraseña. Su cuenta sigue abierta.
 account-closed = Su cuenta está cerrada. Los enlaces de nuestros correos siguen abriendo sus reservas.
 account-not-closed = No se ha podido cerrar su cuenta. Vuelva a intentarlo.
+
+account-data = Sus datos
+account-data-text = Descargue una copia de su cuenta, reservas, pagos y opiniones, o pida que se borren.
+account-export = Descargar mis datos
+erase-title = Borrar mis datos
+erase-text = Cerramos su cuenta, quitamos su nombre y sus datos de contacto de sus reservas y recibos, y eliminamos sus opiniones. Los enlaces de nuestros correos dejan de funcionar. No se puede deshacer, así que guarde antes los recibos que necesite.
+erase-kept = Conservamos las fechas y los importes de sus reservas, sin su nombre.
+erase-invoice = La normativa fiscal nos obliga a conservar la factura de la reserva { $number }, con el nombre y la dirección.
+erase-invoice-until = La normativa fiscal nos obliga a conservar la factura de la reserva { $number }, con el nombre y la dirección, hasta finales de { $year }.
+erase-not-yet = Todavía no podemos borrar sus datos
+erase-has-stay = La estancia de la reserva { $number } no ha terminado. Cancélela o vuelva después de la salida.
+erase-has-payment = La reserva { $number } tiene un pago o un reembolso pendiente.
+erase-has-roles = Su cuenta tiene un rol de personal. Pida antes a un responsable que lo retire.
+erase-done = Sus datos se han borrado y su cuenta está cerrada.

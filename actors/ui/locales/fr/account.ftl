@@ -102,3 +102,17 @@ account-close-button = Fermer le compte
 account-still-open = Ce n’est pas votre mot de passe. Votre compte est toujours ouvert.
 account-closed = Votre compte est fermé. Les liens de nos e-mails ouvrent toujours vos réservations.
 account-not-closed = Votre compte n’a pas pu être fermé. Réessayez.
+
+account-data = Vos données
+account-data-text = Téléchargez une copie de votre compte, de vos réservations, de vos paiements et de vos avis, ou faites-les effacer.
+account-export = Télécharger mes données
+erase-title = Effacer mes données
+erase-text = Nous fermons votre compte, retirons votre nom et vos coordonnées de vos réservations et de vos reçus, et supprimons vos avis. Les liens de nos e-mails cessent de fonctionner. Cette action est définitive : enregistrez d’abord les reçus dont vous avez besoin.
+erase-kept = Nous conservons les dates et les montants de vos réservations, sans votre nom.
+erase-invoice = La loi fiscale nous oblige à conserver la facture de la réservation { $number }, avec son nom et son adresse.
+erase-invoice-until = La loi fiscale nous oblige à conserver la facture de la réservation { $number }, avec son nom et son adresse, jusqu’à fin { $year }.
+erase-not-yet = Nous ne pouvons pas encore effacer vos données
+erase-has-stay = Le séjour de la réservation { $number } n’est pas terminé. Annulez-le, ou revenez après votre départ.
+erase-has-payment = Un paiement ou un remboursement de la réservation { $number } est encore en cours.
+erase-has-roles = Votre compte a un rôle de personnel. Demandez d’abord à un responsable de le retirer.
+erase-done = Vos données ont été effacées et votre compte est fermé.

@@ -96,3 +96,17 @@ account-close-button = アカウントを削除する
 account-still-open = パスワードが違います。アカウントは削除されていません。
 account-closed = アカウントを削除しました。ご予約は、メールのリンクから引き続き開けます。
 account-not-closed = アカウントを削除できませんでした。もう一度お試しください。
+
+account-data = お客様のデータ
+account-data-text = アカウント、予約、お支払い、クチコミのコピーをダウンロードしたり、消去したりできます。
+account-export = データをダウンロード
+erase-title = データを消去
+erase-text = アカウントを閉鎖し、予約と領収書からお名前と連絡先を取り除き、クチコミを削除します。メール内のリンクは使えなくなります。この操作は元に戻せません。必要な領収書は先に保存してください。
+erase-kept = 予約の日付と金額は、お名前を除いて保管します。
+erase-invoice = 税法により、予約{ $number }の請求書は宛名と住所とともに保管します。
+erase-invoice-until = 税法により、予約{ $number }の請求書は宛名と住所とともに{ $year }年末まで保管します。
+erase-not-yet = データはまだ消去できません
+erase-has-stay = 予約{ $number }のご滞在が終わっていません。キャンセルするか、チェックアウト後にお試しください。
+erase-has-payment = 予約{ $number }のお支払いまたは返金が完了していません。
+erase-has-roles = このアカウントにはスタッフの権限があります。先に管理者に解除を依頼してください。
+erase-done = データを消去し、アカウントを閉鎖しました。

@@ -102,3 +102,17 @@ account-close-button = Encerrar conta
 account-still-open = Esta não é a sua senha. Sua conta continua aberta.
 account-closed = Sua conta foi encerrada. Os links dos nossos e-mails continuam abrindo suas reservas.
 account-not-closed = Não foi possível encerrar sua conta. Tente novamente.
+
+account-data = Seus dados
+account-data-text = Baixe uma cópia da sua conta, reservas, pagamentos e avaliações, ou peça que sejam apagados.
+account-export = Baixar meus dados
+erase-title = Apagar meus dados
+erase-text = Encerramos sua conta, removemos seu nome e seus contatos das suas reservas e recibos e excluímos suas avaliações. Os links dos nossos e-mails deixam de funcionar. Não é possível desfazer, por isso salve antes os recibos de que precisar.
+erase-kept = Mantemos as datas e os valores das suas reservas, sem o seu nome.
+erase-invoice = A legislação fiscal nos obriga a guardar a fatura da reserva { $number }, com nome e endereço.
+erase-invoice-until = A legislação fiscal nos obriga a guardar a fatura da reserva { $number }, com nome e endereço, até o fim de { $year }.
+erase-not-yet = Ainda não podemos apagar seus dados
+erase-has-stay = A estadia da reserva { $number } ainda não terminou. Cancele-a ou volte depois do check-out.
+erase-has-payment = A reserva { $number } ainda tem um pagamento ou reembolso em aberto.
+erase-has-roles = Sua conta tem uma função na equipe. Peça antes a um gerente que a remova.
+erase-done = Seus dados foram apagados e sua conta foi encerrada.

@@ -44,6 +44,7 @@ pub(super) enum Section {
     Hotel,
     Reviews,
     Staff,
+    Privacy,
     /// A page that is not in the navigation.
     Other,
 }

@@ -10,6 +10,7 @@ mod find;
 mod frame;
 mod new;
 mod photos;
+mod privacy;
 mod rates;
 mod reviews;
 mod settings;
@@ -37,6 +38,7 @@ pub(crate) fn add_to(routes: Route) -> Route {
         .at("/desk/:hotel/reviews", get(reviews::show).post(reviews::answer))
         .at("/desk/:hotel/photos", get(photos::show).post(photos::add))
         .at("/desk/:hotel/photos/change", post(photos::change))
+        .at("/desk/:hotel/privacy", get(privacy::show).post(privacy::act))
         .at("/desk/:hotel/staff", get(staff::show).post(staff::invite))
         .at("/desk/:hotel/staff/remove", post(staff::remove))
         .at("/desk/:hotel/staff/role", post(staff::change_role))

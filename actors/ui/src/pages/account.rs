@@ -148,7 +148,11 @@ pub(super) async fn close(mut context: PageContext, fields: Fields) -> Result<Re
 }
 
 /// Whether this is the password of the account. Wrong ones count like failed sign-ins.
-async fn is_password(context: &PageContext, account: &Account, password: &str) -> Result<bool, PageError> {
+pub(super) async fn is_password(
+    context: &PageContext,
+    account: &Account,
+    password: &str,
+) -> Result<bool, PageError> {
     if password.is_empty() {
         return Ok(false);
     }

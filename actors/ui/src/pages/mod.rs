@@ -22,6 +22,7 @@ mod operate;
 mod passkeys;
 mod pay;
 mod paying;
+mod personal_data;
 mod photos;
 mod pictures;
 mod places;
@@ -90,6 +91,8 @@ pub(crate) fn routes(site: Arc<Site>, add: impl FnOnce(Route) -> Route) -> BoxEn
         .at("/account", get(account::show).post(account::save))
         .at("/account/email", post(account::change_email))
         .at("/account/close", post(account::close))
+        .at("/account/export", post(personal_data::export))
+        .at("/account/erase", get(personal_data::show).post(personal_data::erase))
         .at("/account/sessions", post(sessions::end))
         .at("/account/passkeys", post(passkeys::add))
         .at("/account/passkeys/remove", post(passkeys::remove))

@@ -56,10 +56,16 @@ pub(crate) fn change_password(
 /// Removes all personal data from the account and releases its address.
 pub(crate) fn close(turn: &mut Turn<'_, Users>, request: &CloseAccount) -> Result<(), Refusal> {
     let user = request.user;
-    let mut account = open_account(turn, user)?;
+    let account = open_account(turn, user)?;
     check_version(&account, request.expected_version)?;
     notify(turn, user, &account.email, Notice::AccountClosed);
     record_own(turn, SecurityKind::AccountClosed, user);
+    empty(turn, user, account);
+    Ok(())
+}
+
+/// Closes an account without a mail.
+pub(super) fn empty(turn: &mut Turn<'_, Users>, user: UserId, mut account: AccountRecord) {
     turn.remove(&ADDRESSES, &address_key(&account.email));
     passkey::remove_all(turn, user);
     withdraw_invitations(turn, &user.to_string(), |_| false);
@@ -75,7 +81,7 @@ pub(crate) fn close(turn: &mut Turn<'_, Users>, request: &CloseAccount) -> Resul
     revoke_sessions(turn, user, &mut account);
     save(turn, user, &account);
     publish(turn, user, EventType::UserDeleted);
-    Ok(())
+    turn.request_vacuum();
 }
 
 /// Sets the roles and ends the user's sessions, so that new tokens contain the new roles.

@@ -3,6 +3,7 @@
 mod account;
 mod administrator;
 mod email;
+pub(crate) mod erase;
 pub(crate) mod passkey;
 mod register;
 mod reset;

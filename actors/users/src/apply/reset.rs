@@ -47,7 +47,8 @@ pub(crate) fn reset_password(
     save(turn, link.user, &account);
     notify(turn, link.user, &account.email, Notice::PasswordChanged);
     record_own(turn, SecurityKind::PasswordReset, link.user);
-    // Whoever knew the old password may have added one. Staff keep theirs, so that a mailbox alone does not open the desk.
+    // Whoever knew the old password may have added one. Staff keep theirs: with `staff_needs_second_factor`, a mailbox alone then does not
+    // open the desk.
     if account.roles == Roles::default() && passkey::remove_all(turn, link.user) {
         notify(turn, link.user, &account.email, Notice::PasskeyRemoved);
         record_own(turn, SecurityKind::PasskeyRemoved, link.user);

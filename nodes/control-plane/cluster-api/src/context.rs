@@ -52,6 +52,7 @@ pub struct Context {
     pub history: History,
     /// The backups on this node's disk.
     pub backups: Arc<BackupFiles>,
+    pub remove_erased_files: crate::RemoveErasedFiles,
     /// Records exports.
     pub security_log: Arc<dyn SecurityLog>,
 }
@@ -67,6 +68,7 @@ impl Context {
             http_address,
             data_dir,
             local,
+            remove_erased_files,
             security_log,
             take_over,
         } = dependencies;
@@ -82,6 +84,7 @@ impl Context {
             data_dir,
             history,
             backups,
+            remove_erased_files,
             security_log,
         }
     }

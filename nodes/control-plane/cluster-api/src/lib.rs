@@ -34,6 +34,7 @@ mod rebalance;
 mod settings;
 mod tasks;
 mod tokens;
+mod vacuum;
 mod view;
 
 use std::io;
@@ -50,6 +51,7 @@ use token::Verifier;
 
 use backups::BackupFiles;
 use context::{Context, allows};
+pub use vacuum::RemoveErasedFiles;
 
 const NAME: &str = "cluster";
 const TITLE: &str = "Auberge cluster";
@@ -85,6 +87,7 @@ pub struct Dependencies {
     pub data_dir: PathBuf,
     /// This process.
     pub local: Arc<dyn LocalNode>,
+    pub remove_erased_files: RemoveErasedFiles,
     /// Called before the effects of a restored or copied store are released.
     pub take_over: TakeOver,
     /// Records exports.
@@ -171,7 +174,7 @@ pub enum ProcessChange {
 pub fn mount(server: edge::Server, dependencies: Dependencies) -> edge::Server {
     let history = history::start(&dependencies.node, dependencies.local.name(), &dependencies.data_dir);
     let backups = BackupFiles::new(&dependencies.data_dir, Arc::clone(&dependencies.local));
-    peers::respond(&dependencies.node, &history, &backups);
+    peers::respond(&dependencies.node, &history, &backups, &dependencies.remove_erased_files);
     let context = Context::new(dependencies, history, backups);
     let observed = context.clone();
     let node = Arc::clone(&context.node);
@@ -204,6 +207,7 @@ fn apis(server: edge::Server, context: Option<&Context>) -> edge::Server {
         moves::MovesApi(guard()),
         rebalance::RebalanceApi(guard()),
         check::CheckApi(guard()),
+        vacuum::VacuumApi(guard()),
         (
             events::EventsApi(guard(), events::StreamLimit::default()),
             audit::AuditApi(guard()),

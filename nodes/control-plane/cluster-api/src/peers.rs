@@ -8,6 +8,7 @@ use serde::{Deserialize, Serialize};
 
 use crate::backups::BackupFiles;
 use crate::history::History;
+use crate::vacuum::{RemoveErasedFiles, vacuum_now};
 
 /// A request to another node. Variants are only appended.
 #[derive(Debug, Serialize, Deserialize)]
@@ -24,16 +25,20 @@ pub enum PeerRequest {
     DeleteBackup { id: String },
     /// Rows of the outboxes that the node processes, as [`replica::OutboxRow`]s.
     OutboxRows(OutboxList),
+    /// Begin the requested vacuums. Returns [`replica::NodeVacuums`].
+    Vacuum,
 }
 
 /// Responds to the requests of other nodes from now on.
-pub fn respond(node: &Arc<Node>, history: &History, backups: &Arc<BackupFiles>) {
+pub fn respond(node: &Arc<Node>, history: &History, backups: &Arc<BackupFiles>, files: &RemoveErasedFiles) {
+    let files = Arc::clone(files);
     let (history, backups, own) = (history.clone(), Arc::clone(backups), Arc::downgrade(node));
     let respond: Respond = Arc::new(move |bytes| {
         let (history, backups, own) = (history.clone(), Arc::clone(&backups), Weak::clone(&own));
+        let files = Arc::clone(&files);
         Box::pin(async move {
             let request = codec::decode(&bytes).map_err(|unreadable| unreadable.to_string())?;
-            let responding = move || response(request, &own, &history, &backups);
+            let responding = move || response(request, &own, &history, &backups, &files);
             tokio::task::spawn_blocking(responding).await.map_err(|panicked| panicked.to_string())?
         })
     });
@@ -46,6 +51,7 @@ fn response(
     node: &Weak<Node>,
     history: &History,
     backups: &Arc<BackupFiles>,
+    files: &RemoveErasedFiles,
 ) -> Result<Vec<u8>, String> {
     Ok(match request {
         PeerRequest::Samples { of, after } => codec::encode(&history.after(&of, after)),
@@ -57,6 +63,9 @@ fn response(
         PeerRequest::VerifyBackup { id } => codec::encode(&backups.verify(&id).is_some()),
         PeerRequest::DeleteBackup { id } => {
             codec::encode(&backups.delete(&id).map_err(|error| error.to_string())?)
+        }
+        PeerRequest::Vacuum => {
+            codec::encode(&vacuum_now(&*node.upgrade().ok_or("this node is shut down")?, files))
         }
         PeerRequest::OutboxRows(list) => {
             let node = node.upgrade().ok_or("this node is shut down")?;

@@ -21,6 +21,7 @@ mod outage;
 mod outbox;
 mod rebalance;
 mod settings;
+mod vacuum;
 
 pub use directory::{MovePhase, NodeState};
 
@@ -46,3 +47,4 @@ pub use settings::{
     ChangeResponse, Configure, ConfigureService, Configured, PlacementViolationResponse, ServiceResponse,
     SettingsResponse,
 };
+pub use vacuum::VacuumProgress;

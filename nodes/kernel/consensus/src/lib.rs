@@ -41,6 +41,7 @@ mod state_machine;
 mod status;
 pub mod testing;
 mod types;
+mod vacuum;
 mod vote_pause;
 mod wire;
 mod write_permit;

@@ -189,10 +189,10 @@ impl Shared {
             .unwrap_or_else(|_| Err(Fault::Io("loading the state panicked".to_owned())))
     }
 
-    async fn write<T: Send + 'static>(
+    pub(crate) async fn write<T: Send + 'static>(
         &self,
         permit: WritePermit,
-        call: fn(&dyn State) -> Result<T, Fault>,
+        call: impl FnOnce(&dyn State) -> Result<T, Fault> + Send + 'static,
     ) -> Result<T, Fault> {
         let state = Arc::clone(&self.state);
         permit

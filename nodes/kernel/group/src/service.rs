@@ -67,6 +67,14 @@ pub trait Service: Send + Sync + Sized + 'static {
         None
     }
 
+    /// During a vacuum: removes from a stored reply the data that has been erased since.
+    fn redact(&self, _turn: &Turn<'_, Self>, _reply: &mut Reply<Self>) {}
+
+    /// During a vacuum: whether an effect in the outbox contains data that has been erased since. It is dropped then.
+    fn is_erased(&self, _turn: &Turn<'_, Self>, _effect: &Self::Effect) -> bool {
+        false
+    }
+
     /// Answers a query from one consistent version of the state. Runs on a thread that may block; keep it bounded.
     ///
     /// # Errors

@@ -9,7 +9,7 @@ use protocol::{Contract, Principal, RequestMessage, Slot, Timestamp, Variant, co
 use serde::{Deserialize, Serialize};
 use store::State;
 
-use crate::engine::{SERVICES, TIME_ZONES, TimeZoneCache};
+use crate::engine::{SERVICES, TIME_ZONES, TimeZoneCache, VACUUM};
 use crate::service::Service;
 use crate::tree::{Key, Tree, Value};
 use crate::view::{Rows, sound};
@@ -222,6 +222,18 @@ impl<'a, S: Service> Turn<'a, S> {
         self.merged(tree.whole(), None, limit, |key, _| Some(tree.read_key(key)))
     }
 
+    /// At most `limit` rows of a tree after a key, with their values as they are stored.
+    pub(crate) fn encoded_after<K: Key, V: Value>(
+        &self,
+        tree: &Tree<K, V>,
+        after: Option<&K>,
+        limit: usize,
+    ) -> Vec<(K, Vec<u8>)> {
+        self.merged(tree.whole(), after.map(|after| tree.key(after)), limit, |key, value| {
+            Some((tree.read_key(key), value.to_vec()))
+        })
+    }
+
     /// The rows of a tree that `matches` accepts, in key order, including this turn's writes. Others are not kept in memory.
     pub(crate) fn matching<K: Key, V: Value>(
         &self,
@@ -261,6 +273,13 @@ impl<'a, S: Service> Turn<'a, S> {
     /// Sets a timer that fires at `at` or soon after.
     pub fn schedule(&mut self, at: Timestamp, timer: S::Timer) {
         self.output.timers.push((at, timer));
+    }
+
+    /// Has the earlier versions of all rows removed from every replica's files and log, within a day. For turns that erase personal
+    /// data. See [`Service::redact`] and [`Service::is_erased`].
+    pub fn request_vacuum(&mut self) {
+        let vacuum = self.get(&VACUUM, &0).unwrap_or_default().requested(self.now());
+        self.put(&VACUUM, &0, &vacuum);
     }
 
     /// Passes a note to [`Service::committed`] once this turn is committed.

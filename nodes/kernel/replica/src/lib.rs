@@ -57,7 +57,9 @@ pub use cluster_snapshot::{ClusterSnapshot, SnapshotError};
 pub use group::{RaftRole, ReplicaStatus, StartMode};
 pub use health::{FailingChecks, HealthCheck, RESTORE_ADVICE};
 pub use limits::Limits;
-pub use node::{HostError, Launcher, Node, NodeOptions, active_groups, give_up_log};
+pub use node::{
+    HostError, Launcher, Node, NodeOptions, NodeVacuums, ReplicaVacuum, active_groups, give_up_log,
+};
 pub use node_requests::Respond;
 pub use outbox::{OutboxList, OutboxRow, RowKind, RowPlace};
 pub use tasks::{Task, TaskError, TaskOutput};

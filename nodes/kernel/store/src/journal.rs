@@ -94,6 +94,19 @@ impl Journal {
         self.file.write_all_at(&end, BLOCK_BYTES as u64).map_err(|error| io_fault(&self.path, &error))
     }
 
+    /// Removes the rows. The last flush must be completed.
+    pub(crate) fn remove_rows(&self) -> Result<(), Fault> {
+        let removed = (|| {
+            if self.file.metadata()?.len() > ROWS_AT as u64 {
+                // The end reaches the disk first: it says that the rows are not needed.
+                self.file.sync_data()?;
+                self.file.set_len(ROWS_AT as u64)?;
+            }
+            self.file.sync_all()
+        })();
+        removed.map_err(|error| io_fault(&self.path, &error))
+    }
+
     /// Reads the last flush. Its changes are on disk then: a killed process or a failed sync may have left them in the page
     /// cache only.
     pub(crate) fn read(&self) -> Result<Content, Fault> {

@@ -138,6 +138,17 @@ pub trait State: Send + Sync + 'static {
         Ok(false)
     }
 
+    /// Carries out a step of rewriting the state, so that its files keep no bytes of rows whose change or removal was flushed before
+    /// the first step. That step gets `None`, and each later one the result of the previous one. Returns `None` at the end. Operations continue
+    /// meanwhile.
+    ///
+    /// # Errors
+    /// As [`State::compact`], or while a snapshot is being received.
+    fn vacuum(&self, progress: Option<u64>) -> Result<Option<u64>, Fault> {
+        let _ = progress;
+        Ok(None)
+    }
+
     /// Frees the memory that the state takes, if it was not used since the last call and all commits are flushed. The next use
     /// loads it again, which takes some milliseconds.
     ///

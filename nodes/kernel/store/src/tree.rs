@@ -179,6 +179,11 @@ impl Current {
         self.frozen.is_some()
     }
 
+    /// The number of the frozen database, or else of the current one.
+    pub(crate) fn oldest_database(&self) -> u64 {
+        self.frozen.as_ref().map_or(&self.backend, |frozen| &frozen.backend).number()
+    }
+
     fn backends(&self) -> impl Iterator<Item = &Arc<Backend>> {
         std::iter::once(&self.backend).chain(self.frozen.iter().map(|frozen| &frozen.backend))
     }

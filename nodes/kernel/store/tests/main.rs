@@ -6,3 +6,4 @@ mod disk;
 mod point_in_time;
 mod power_loss;
 mod removed_rows;
+mod vacuum;

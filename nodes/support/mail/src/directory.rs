@@ -58,6 +58,66 @@ impl Directory {
     }
 }
 
+/// A mail in a directory, or the remainder of one whose writing was interrupted.
+#[derive(Debug)]
+pub struct MailFile {
+    path: PathBuf,
+    /// The Message-ID with `_` for `@`, and a hash of it.
+    pub name: String,
+    /// Milliseconds since 1970.
+    pub written_at_millis: i64,
+}
+
+/// The mails in a directory.
+///
+/// # Errors
+/// If the directory cannot be read.
+pub fn files_in(path: &Path) -> io::Result<Vec<MailFile>> {
+    let mut files = Vec::new();
+    for entry in path.read_dir()? {
+        let entry = entry?;
+        let name = entry.file_name().to_string_lossy().into_owned();
+        // It may have been renamed or removed meanwhile.
+        let Ok(written_at) = entry.metadata().and_then(|metadata| metadata.modified()) else { continue };
+        if name.ends_with(".eml") || (name.starts_with('.') && name.ends_with(".tmp")) {
+            let since = written_at.duration_since(std::time::UNIX_EPOCH).unwrap_or_default();
+            let written_at_millis = i64::try_from(since.as_millis()).unwrap_or(i64::MAX);
+            files.push(MailFile { path: entry.path(), name, written_at_millis });
+        }
+    }
+    Ok(files)
+}
+
+impl MailFile {
+    /// The address in the header `To`. Empty if there is none, or the file is gone.
+    ///
+    /// # Errors
+    /// If the file cannot be read.
+    pub fn recipient(&self) -> io::Result<String> {
+        let file = match File::open(&self.path) {
+            Err(error) if error.kind() == io::ErrorKind::NotFound => return Ok(String::new()),
+            file => file?,
+        };
+        let lines = io::BufRead::lines(io::BufReader::new(file)).map_while(Result::ok);
+        let mut header =
+            lines.take_while(|line| !line.is_empty()).skip_while(|line| !line.starts_with("To:"));
+        let first = header.next().unwrap_or_default();
+        let to: String =
+            std::iter::once(first).chain(header.take_while(|line| line.starts_with([' ', '\t']))).collect();
+        let address = to.trim_start_matches("To:").rsplit('<').next().unwrap_or_default();
+        Ok(address.trim().trim_end_matches('>').to_owned())
+    }
+
+    /// Deletes the file, unless it is gone.
+    ///
+    /// # Errors
+    /// If the file system refuses.
+    pub fn remove(self) -> io::Result<()> {
+        fs::remove_file(&self.path)
+            .or_else(|error| if error.kind() == io::ErrorKind::NotFound { Ok(()) } else { Err(error) })
+    }
+}
+
 fn create(path: &Path) -> io::Result<()> {
     let mut builder = DirBuilder::new();
     builder.recursive(true);

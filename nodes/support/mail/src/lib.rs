@@ -23,6 +23,7 @@ mod settings;
 mod smtp;
 
 pub use address::{Address, AddressError};
+pub use directory::{MailFile, files_in};
 pub use error::{SendError, SettingsError};
 pub use id::message_id;
 pub use mailer::Mailer;

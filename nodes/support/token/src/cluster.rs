@@ -35,6 +35,11 @@ impl ClusterKey {
         Seal::new(self.symmetric("seal", purpose, KeyState::is_trusted), purpose)
     }
 
+    /// Derives the seal for values that are kept where no client can write, such as at the bank. All secrets open them.
+    pub fn stored_seal(&self, purpose: &str) -> Seal {
+        Seal::new(self.symmetric("seal", purpose, |_| true), purpose)
+    }
+
     /// Derives the key for tags that clients present.
     pub fn mac(&self, purpose: &str) -> MacKey {
         self.mac_with(purpose, KeyState::is_trusted)

@@ -347,7 +347,8 @@ pub struct CreditNote {
     /// When it was issued.
     #[serde(rename = "issued_at")]
     pub issued_at: String,
-    /// `CN-000123`, consecutive for each hotel.
+    /// `CN-000123`, consecutive for each hotel. After a restore or recovery a new series begins:
+    /// `CN-20270601093000-000001`.
     #[serde(rename = "number")]
     pub number: String,
     /// The refund that it documents.
@@ -611,6 +612,132 @@ pub struct EventPrice {
     pub rate_plan_id: String,
 }
 
+/// An account in an export.
+#[derive(Debug, Clone, Default, PartialEq, Serialize, Deserialize)]
+pub struct ExportedAccount {
+    /// When it was created
+    #[serde(rename = "created_at")]
+    pub created_at: String,
+    /// The email address
+    #[serde(rename = "email")]
+    pub email: String,
+    /// `usr_…`
+    #[serde(rename = "id")]
+    pub id: String,
+    /// The language of mails; empty if it is not known
+    #[serde(rename = "language")]
+    pub language: String,
+    /// The user's name
+    #[serde(rename = "name")]
+    pub name: String,
+    /// The names of its passkeys
+    #[serde(rename = "passkeys")]
+    pub passkeys: Vec<String>,
+    /// The address that is to replace it
+    #[serde(rename = "pending_email", skip_serializing_if = "Option::is_none")]
+    pub pending_email: Option<String>,
+    /// Whether two-step verification is on
+    #[serde(rename = "two_step")]
+    pub two_step: bool,
+}
+
+/// A payment in an export.
+#[derive(Debug, Clone, Default, PartialEq, Serialize, Deserialize)]
+pub struct ExportedPayment {
+    /// An amount of money.
+    #[serde(rename = "amount", skip_serializing_if = "Option::is_none")]
+    pub amount: Option<models::Money>,
+    /// When it was started
+    #[serde(rename = "created_at")]
+    pub created_at: String,
+    /// The guest's address at the time
+    #[serde(rename = "email")]
+    pub email: String,
+    /// `pay_…`
+    #[serde(rename = "id")]
+    pub id: String,
+    /// The masked card, or the method at the hotel
+    #[serde(rename = "method", skip_serializing_if = "Option::is_none")]
+    pub method: Option<String>,
+    /// The guest's name on the receipt
+    #[serde(rename = "name")]
+    pub name: String,
+    /// The words of staff about its refunds
+    #[serde(rename = "notes")]
+    pub notes: Vec<String>,
+    /// Present if the payment has succeeded
+    #[serde(rename = "receipt_number", skip_serializing_if = "Option::is_none")]
+    pub receipt_number: Option<String>,
+    /// The amounts of its refunds
+    #[serde(rename = "refunds")]
+    pub refunds: Vec<models::Money>,
+    /// `rsv_…`
+    #[serde(rename = "reservation_id")]
+    pub reservation_id: String,
+}
+
+/// A reservation in an export.
+#[derive(Debug, Clone, Default, PartialEq, Serialize, Deserialize)]
+pub struct ExportedReservation {
+    /// The planned time of arrival
+    #[serde(rename = "arrival_time", skip_serializing_if = "Option::is_none")]
+    pub arrival_time: Option<String>,
+    /// The booking number
+    #[serde(rename = "booking_number")]
+    pub booking_number: String,
+    /// The date of arrival
+    #[serde(rename = "check_in")]
+    pub check_in: String,
+    /// The date of departure
+    #[serde(rename = "check_out")]
+    pub check_out: String,
+    /// The ages of the children
+    #[serde(rename = "children")]
+    pub children: Vec<i32>,
+    /// When it was made
+    #[serde(rename = "created_at")]
+    pub created_at: String,
+    /// The guest's earlier addresses
+    #[serde(rename = "former_emails")]
+    pub former_emails: Vec<String>,
+    /// The guest of a reservation.
+    #[serde(rename = "guest")]
+    pub guest: models::Guest,
+    /// The number of people, with the children
+    #[serde(rename = "guests")]
+    pub guests: i32,
+    /// The hotel's name
+    #[serde(rename = "hotel_name")]
+    pub hotel_name: String,
+    /// `rsv_…`
+    #[serde(rename = "id")]
+    pub id: String,
+    /// The buyer on receipts
+    #[serde(rename = "invoice_address", skip_serializing_if = "Option::is_none")]
+    pub invoice_address: Option<models::InvoiceAddress>,
+    /// Notes of the hotel's staff
+    #[serde(rename = "notes")]
+    pub notes: Vec<String>,
+    /// The booker's own reference
+    #[serde(rename = "reference", skip_serializing_if = "Option::is_none")]
+    pub reference: Option<String>,
+    /// Special requests
+    #[serde(rename = "requests", skip_serializing_if = "Option::is_none")]
+    pub requests: Option<String>,
+    /// The name of the room type
+    #[serde(rename = "room_type_name")]
+    pub room_type_name: String,
+    /// The number of rooms
+    #[serde(rename = "rooms")]
+    pub rooms: i32,
+    /// As that of a reservation
+    #[serde(rename = "status")]
+    pub status: String,
+    /// The price of the stay
+    #[serde(rename = "total")]
+    pub total: models::Money,
+}
+
 /// An invalid field.
 #[derive(Debug, Clone, Default, PartialEq, Serialize, Deserialize)]
 pub struct FieldProblem {
@@ -625,18 +752,46 @@ pub struct FieldProblem {
 /// A difference between the bank, payments and reservations.
 #[derive(Debug, Clone, Default, PartialEq, Serialize, Deserialize)]
 pub struct Finding {
+    /// The captured amount, if the payment is known.
+    #[serde(rename = "amount", skip_serializing_if = "Option::is_none")]
+    pub amount: Option<models::Money>,
+    /// The number by which the guest knows the booking.
+    #[serde(rename = "booking_number")]
+    pub booking_number: String,
+    /// The day of arrival.
+    #[serde(rename = "check_in", skip_serializing_if = "Option::is_none")]
+    pub check_in: Option<String>,
+    /// The day of departure.
+    #[serde(rename = "check_out", skip_serializing_if = "Option::is_none")]
+    pub check_out: Option<String>,
     /// When it ended. It is listed for another 30 days.
     #[serde(rename = "ended_at", skip_serializing_if = "Option::is_none")]
     pub ended_at: Option<String>,
     /// When it was found.
     #[serde(rename = "found_at")]
     pub found_at: String,
+    /// Whether the guest's paid booking or payment was lost.
+    #[serde(rename = "guest_affected")]
+    pub guest_affected: bool,
+    /// The email address of the guest.
+    #[serde(rename = "guest_email", skip_serializing_if = "Option::is_none")]
+    pub guest_email: Option<String>,
+    /// The name of the guest.
+    #[serde(rename = "guest_name", skip_serializing_if = "Option::is_none")]
+    pub guest_name: Option<String>,
     /// The hotel, if it is known.
     #[serde(rename = "hotel_id", skip_serializing_if = "Option::is_none")]
     pub hotel_id: Option<String>,
+    /// The name of the hotel. Like the dates and the guest, it is absent while its source, which may be the bank, is
+    /// unavailable.
+    #[serde(rename = "hotel_name", skip_serializing_if = "Option::is_none")]
+    pub hotel_name: Option<String>,
     /// The kind of difference.
     #[serde(rename = "kind")]
     pub kind: models::FindingKind,
+    /// When the email about that was queued.
+    #[serde(rename = "mailed_at", skip_serializing_if = "Option::is_none")]
+    pub mailed_at: Option<String>,
     /// Whether staff has to resolve it. All others are resolved without staff.
     #[serde(rename = "needs_staff")]
     pub needs_staff: bool,
@@ -649,6 +804,9 @@ pub struct Finding {
     /// The payment. There is at most one finding of each.
     #[serde(rename = "payment_id")]
     pub payment_id: String,
+    /// The part of it that is refunded, or being refunded.
+    #[serde(rename = "refunded", skip_serializing_if = "Option::is_none")]
+    pub refunded: Option<models::Money>,
     /// The reservation that it is for.
     #[serde(rename = "reservation_id")]
     pub reservation_id: String,
@@ -661,6 +819,7 @@ crate::values::open_enum! {
         ReservationDiffers = "reservation_differs",
         PaymentMissing = "payment_missing",
         ChargedTwice = "charged_twice",
+        BookingLost = "booking_lost",
     }
 }
 
@@ -1223,7 +1382,10 @@ pub struct ListFindingsParams {
     /// Only findings that have not ended
     #[serde(rename = "open", skip_serializing_if = "Option::is_none")]
     pub open: Option<bool>,
-    /// Only if found or ended at or after this instant
+    /// Only findings of guests whose paid booking or payment was lost
+    #[serde(rename = "guest_affected", skip_serializing_if = "Option::is_none")]
+    pub guest_affected: Option<bool>,
+    /// Only if found, ended or mailed at or after this instant
     #[serde(rename = "updated_since", skip_serializing_if = "Option::is_none")]
     pub updated_since: Option<String>,
     /// The maximum number of items of the page.
@@ -1711,7 +1873,8 @@ pub struct Payment {
     /// The action that the guest has to take, while `requires_action`.
     #[serde(rename = "next_action", skip_serializing_if = "Option::is_none")]
     pub next_action: Option<models::NextAction>,
-    /// `R-000123`, consecutive for each hotel; present once succeeded.
+    /// `R-000123`, consecutive for each hotel; present once succeeded, unless the booking was lost. After a restore
+    /// or recovery a new series begins: `R-20270601093000-000001`.
     #[serde(rename = "receipt_number", skip_serializing_if = "Option::is_none")]
     pub receipt_number: Option<String>,
     /// The refunded amount; absent if nothing was refunded.
@@ -1805,6 +1968,71 @@ crate::values::open_enum! {
     }
 }
 
+/// The result of an erasure.
+#[derive(Debug, Clone, Default, PartialEq, Serialize, Deserialize)]
+pub struct PrivacyErasure {
+    /// Whether an account was closed
+    #[serde(rename = "account")]
+    pub account: bool,
+    /// The data that stays
+    #[serde(rename = "kept")]
+    pub kept: Vec<models::PrivacyKept>,
+    /// The number of payments that were anonymised
+    #[serde(rename = "payments")]
+    pub payments: i64,
+    /// The number of reservations that were anonymised
+    #[serde(rename = "reservations")]
+    pub reservations: i64,
+    /// The number of reviews that were removed
+    #[serde(rename = "reviews")]
+    pub reviews: i64,
+}
+
+/// The personal data of one person.
+#[derive(Debug, Clone, Default, PartialEq, Serialize, Deserialize)]
+pub struct PrivacyExport {
+    /// The account with this address. Absent for the managers of hotels
+    #[serde(rename = "account", skip_serializing_if = "Option::is_none")]
+    pub account: Option<models::ExportedAccount>,
+    /// The reservations in which another address has replaced this one
+    #[serde(rename = "former_reservation_ids")]
+    pub former_reservation_ids: Vec<String>,
+    /// The properties to whose staff the address is invited
+    #[serde(rename = "invited_to")]
+    pub invited_to: Vec<String>,
+    /// The payments of the reservations, and all others that were made under this address
+    #[serde(rename = "payments")]
+    pub payments: Vec<models::ExportedPayment>,
+    /// The reservations with this address, and those that the account has made, the oldest first
+    #[serde(rename = "reservations")]
+    pub reservations: Vec<models::ExportedReservation>,
+    /// The reviews of the stays
+    #[serde(rename = "reviews")]
+    pub reviews: Vec<models::Review>,
+}
+
+/// Data that an erasure leaves.
+#[derive(Debug, Clone, Default, PartialEq, Serialize, Deserialize)]
+pub struct PrivacyKept {
+    /// The data, and why it stays
+    #[serde(rename = "description")]
+    pub description: String,
+    /// The reservation, for documents with a buyer's address
+    #[serde(rename = "reservation_id", skip_serializing_if = "Option::is_none")]
+    pub reservation_id: Option<String>,
+    /// The last day on which it is kept. Absent if there is none
+    #[serde(rename = "until", skip_serializing_if = "Option::is_none")]
+    pub until: Option<String>,
+}
+
+/// The person whose data is meant.
+#[derive(Debug, Clone, Default, PartialEq, Serialize, Deserialize)]
+pub struct PrivacyRequest {
+    /// The email address, regardless of case
+    #[serde(rename = "email")]
+    pub email: String,
+}
+
 crate::values::open_enum! {
     /// What went wrong: the last part of the type of a problem.
     ProblemCode {
@@ -1825,6 +2053,7 @@ crate::values::open_enum! {
         Conflict = "conflict",
         CurrencyInUse = "currency-in-use",
         DataMismatch = "data-mismatch",
+        DataStillNeeded = "data-still-needed",
         DiskTooFull = "disk-too-full",
         DocumentTooLarge = "document-too-large",
         EventsRemoved = "events-removed",

@@ -45,6 +45,11 @@ impl Client {
         Payments(self)
     }
 
+    /// The operations of the group Privacy.
+    pub fn privacy(&self) -> Privacy<'_> {
+        Privacy(self)
+    }
+
     /// The operations of the group Properties.
     pub fn properties(&self) -> Properties<'_> {
         Properties(self)
@@ -177,6 +182,15 @@ impl Events<'_> {
 pub struct Findings<'c>(&'c Client);
 
 impl Findings<'_> {
+    /// Get a finding.
+    ///
+    /// With the stay and the guest. If the booking was lost, they are read from the bank.
+    ///
+    /// Scope: `hotel:manage`.
+    pub fn get(&self, payment_id: &str) -> Request<models::Finding> {
+        Request::new(self.0, Method::GET, "/v1/findings/{payment_id}", &[payment_id], json)
+    }
+
     /// List findings.
     ///
     /// The bank, payments and reservations are compared all the time. They differ after data was lost: a group was
@@ -193,9 +207,19 @@ impl Findings<'_> {
         Pages::new(Request::new(self.0, Method::GET, "/v1/findings", &[], json).query(params))
     }
 
+    /// Email the guest of a finding.
+    ///
+    /// Tells a guest that their booking or payment was lost, in their language. Repeating it sends no second email.
+    ///
+    /// Scope: `hotel:manage`.
+    pub fn mail_guest(&self, payment_id: &str) -> Request<models::Finding> {
+        Request::new(self.0, Method::POST, "/v1/findings/{payment_id}/mail", &[payment_id], json)
+    }
+
     /// Resolve a finding.
     ///
-    /// Records how staff resolved a finding that `needs_staff`. Repeating it changes nothing.
+    /// Records how staff resolved a finding that `needs_staff`. No money moves: to refund a lost booking, create a
+    /// refund of its payment instead, which ends the finding. Repeating it changes nothing.
     ///
     /// Scope: `hotel:manage`.
     pub fn resolve(&self, payment_id: &str, body: &FindingResolve) -> Request<models::Finding> {
@@ -418,6 +442,34 @@ impl Payments<'_> {
             json,
         )
         .body(body)
+    }
+}
+
+/// The operations of the group Privacy.
+#[derive(Debug, Clone, Copy)]
+pub struct Privacy<'c>(&'c Client);
+
+impl Privacy<'_> {
+    /// Erase a person's data.
+    ///
+    /// Anonymises everything that the caller's export of this address has, receipts included, and removes the
+    /// reviews. This cannot be undone. Amounts, dates and documents with a buyer's address stay. Refused while a stay
+    /// is still to come. The old bytes leave the disks within 24 hours, or with `vacuumCluster`. Safe to retry.
+    ///
+    /// Scope: `hotel:manage`.
+    pub fn erase_personal_data(&self, body: &PrivacyRequest) -> Request<models::PrivacyErasure> {
+        Request::new(self.0, Method::POST, "/v1/privacy/erasures", &[], json).body(body)
+    }
+
+    /// Export a person's data.
+    ///
+    /// Managers get the reservations of their properties with this address, and their payments and reviews.
+    /// Administrators get those of all properties, and the account. People need a recent sign-in. An unknown address
+    /// has an empty export.
+    ///
+    /// Scope: `hotel:manage`.
+    pub fn export_personal_data(&self, body: &PrivacyRequest) -> Request<models::PrivacyExport> {
+        Request::new(self.0, Method::POST, "/v1/privacy/exports", &[], json).body(body)
     }
 }
 
@@ -1381,7 +1433,8 @@ impl Users<'_> {
     /// Close your account.
     ///
     /// Needs the current password, so that nobody can do it with a token alone; without one, set a password with a
-    /// link by mail first. All personal data is removed from the account. Bookings remain valid.
+    /// link by mail first. All personal data is removed from the account. Bookings remain valid and keep their guest:
+    /// `erasePersonalData` anonymises them.
     ///
     /// Scope: `profile`.
     pub fn close_me(&self, body: &UserClose) -> Request<()> {
@@ -1393,6 +1446,17 @@ impl Users<'_> {
     /// Requires the token of a link from a mail. It works once.
     pub fn confirm_password_reset(&self, body: &PasswordResetConfirm) -> Request<()> {
         Request::new(self.0, Method::POST, "/v1/users/password-reset/confirm", &[], nothing).body(body)
+    }
+
+    /// Export your data.
+    ///
+    /// Your account, the reservations that you have made, and their payments and reviews. Once your address is
+    /// verified, also all other reservations with that address. Needs the scopes `reservations:read` and
+    /// `payments:read` as well, and a recent sign-in.
+    ///
+    /// Scope: `profile`.
+    pub fn export_me(&self) -> Request<models::PrivacyExport> {
+        Request::new(self.0, Method::GET, "/v1/users/me/export", &[], json)
     }
 
     /// Get your account.

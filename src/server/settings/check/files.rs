@@ -222,7 +222,7 @@ mod tests {
 
         crate::files::write_private(&second, b"short").unwrap();
         let short = texts(&settings, Place::default());
-        assert!(short.len() == 1 && short[0].contains("exactly 32 bytes"), "{short:?}");
+        assert!(short.len() == 1 && short[0].contains("is not a cluster key"), "{short:?}");
         assert_eq!(texts(&settings, Place { node: Some("n1"), data: None }), Vec::<String>::new());
 
         // Another cluster's certificate, and a node that the settings do not have.

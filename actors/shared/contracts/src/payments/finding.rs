@@ -117,6 +117,8 @@ pub struct FindingDetails {
     pub payable: Option<Payable>,
     /// The bank's id.
     pub intent: Option<String>,
+    /// The guest's data was erased, so that the bank's copy must not be used.
+    pub is_erased: bool,
 }
 
 /// Mails a guest that their booking or payment was lost, unless that was done before.

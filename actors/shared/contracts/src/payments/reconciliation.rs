@@ -170,6 +170,8 @@ pub struct EnterIntent {
     pub created_at: Timestamp,
     /// The hotel in the intent's metadata.
     pub hotel: Option<HotelId>,
+    /// The guest's address there.
+    pub address: Option<crate::privacy::AddressHash>,
 }
 
 /// A refund that the bank has and this service lacks.

@@ -50,7 +50,7 @@ pub struct Reservation {
     pub taxes_at_hotel: Vec<TaxAmount>,
     pub policy: Policy,
     pub guest: Guest,
-    /// The guest's earlier addresses since the confirmation, the oldest first.
+    /// The guest's earlier addresses since the confirmation, the oldest first. One that was erased is empty.
     pub former_emails: Vec<String>,
     pub created_at: Timestamp,
     pub updated_at: Timestamp,
@@ -77,6 +77,8 @@ pub struct Reservation {
     pub review: Option<u128>,
     /// Only staff are shown them: see [`super::ListNotes`].
     pub notes: Vec<Note>,
+    /// When the guest's personal data was erased.
+    pub erased_at: Option<Timestamp>,
 }
 
 impl Reservation {
@@ -118,6 +120,7 @@ impl Reservation {
             invited_to_review: false,
             review: None,
             notes: Vec::new(),
+            erased_at: None,
         }
     }
 

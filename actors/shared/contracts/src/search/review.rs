@@ -101,6 +101,18 @@ pub struct Review {
     pub answer: Option<ReviewAnswer>,
 }
 
+impl Review {
+    /// Removes all texts.
+    pub fn erase(&mut self) {
+        self.content =
+            ReviewText { title: String::new(), text: String::new(), author: String::new(), ..self.content };
+        self.answer = None;
+        if let ReviewStatus::Rejected { reason } = &mut self.status {
+            reason.clear();
+        }
+    }
+}
+
 /// Whether a review is published.
 #[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
 pub enum ReviewStatus {
@@ -130,6 +142,13 @@ pub struct AddReview {
     pub content: ReviewText,
     /// The time of the review, by the clock of `reservations`.
     pub at: Timestamp,
+}
+
+/// Removes the review of a stay whose guest is erased, if there is one.
+#[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize, Request)]
+#[request(reply = (), route = Route::SINGLE, access = Access::services(&["reservations", "ui", "users"]))]
+pub struct EraseReview {
+    pub reservation: ReservationId,
 }
 
 /// Publishes or rejects a review, also one that was decided before. For managers of all hotels.
@@ -201,7 +220,7 @@ pub struct ReviewPage {
 
 /// Reads the review of a stay, for services that have checked that the caller may see the reservation.
 #[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize, Request)]
-#[request(reply = Option<Review>, route = Route::SINGLE, access = Access::services(&["reservations", "ui"]))]
+#[request(reply = Option<Review>, route = Route::SINGLE, access = Access::services(&["reservations", "ui", "users"]))]
 pub struct GetReviewOfStay {
     pub reservation: ReservationId,
 }

@@ -108,6 +108,7 @@ impl<S: Service> Engine<S> {
             Entry::ForgetRecent { before, rows_max } => {
                 EntryResult::More(batch.forget_recent(state, before, rows_max))
             }
+            Entry::Vacuum { stamp } => EntryResult::More(self.vacuum(batch, stamp)),
             Entry::ReleaseEffects => {
                 batch.overlay.insert(EFFECTS_HELD.key(&0), None);
                 batch.meta.generation += 1;

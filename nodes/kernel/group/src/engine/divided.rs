@@ -16,7 +16,7 @@ use store::{Fault, Row};
 use super::inbox::Seen;
 use super::rows::{
     BUCKETS, EFFECTS_HELD, INBOX, LAST_CHECK, META, Meta, OPEN_BUCKET, OUTBOX, PARKED, RECENT_REPLIES,
-    REPLIES, SERVICES, TIME_ZONE_RELEASE, TIME_ZONES, TIMERS,
+    REPLIES, SERVICES, TIME_ZONE_RELEASE, TIME_ZONES, TIMERS, VACUUM,
 };
 use super::version::Version;
 use crate::distribution::{Distribution, Rule};
@@ -165,6 +165,13 @@ impl<'a> Division<'a> {
             match self.distribution.reply(&value) {
                 Some(slot) => put(slot.shard(self.shards), (key, value))?,
                 None => to_each(&heirs, &key, &value, put)?,
+            }
+        } else if is_of(&key, &VACUUM) {
+            // The new shards have no old bytes, but their stored replies may lack a redaction.
+            if VACUUM.decode_value(&value)?.is_pending() {
+                let requested =
+                    protocol::codec::encode(&super::Vacuum::default().requested(Default::default()));
+                to_each(&heirs, &key, &requested, put)?;
             }
         } else if is_of(&key, &BUCKETS) {
             let (hour, _) = BUCKETS.decode_key(&key)?;

@@ -86,6 +86,8 @@ pub enum Entry<C> {
     Checked(LastCheck),
     /// Removes the stored replies to commands without an idempotency key whose ids are of before this time.
     ForgetRecent { before: Timestamp, rows_max: u16 },
+    /// A step of a vacuum: see [`Vacuum`](super::Vacuum).
+    Vacuum { stamp: Stamp },
 }
 
 /// [`Entry`] with borrowed fields: the same bytes without a clone of them.

@@ -17,6 +17,7 @@ mod restored;
 mod rows;
 mod skip;
 mod time_zones;
+mod vacuum;
 mod version;
 
 use std::panic::{AssertUnwindSafe, catch_unwind};
@@ -37,8 +38,9 @@ pub use entry::{CommandHead, Dropped, Entry, EntryResult, ReportHead, Stamp};
 pub use poll::poll;
 pub use restored::{begin_epoch, hold_effects, release_effects};
 pub use rows::{Meta, Parked};
-pub(crate) use rows::{SERVICES, StoredReply, TIME_ZONES};
+pub(crate) use rows::{SERVICES, StoredReply, TIME_ZONES, VACUUM};
 pub(crate) use time_zones::TimeZoneCache;
+pub use vacuum::Vacuum;
 pub use version::Version;
 
 use crate::service::{Answer, Query, Refusal, Service};

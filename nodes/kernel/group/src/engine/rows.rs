@@ -43,6 +43,8 @@ pub(super) const LAST_CHECK: Tree<u8, LastCheck> = Tree::kernel(13, "last check"
 
 /// Id of a command without an idempotency key → its [`StoredReply`], for some minutes: see [`super::recent`].
 pub(super) const RECENT_REPLIES: Tree<u128, ()> = Tree::kernel(14, "recent replies");
+/// `0` → the group's vacuums. Absent until a turn has asked for one.
+pub(crate) const VACUUM: Tree<u8, super::Vacuum> = Tree::kernel(15, "vacuum");
 
 /// The engine's metadata about the group.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, Serialize, Deserialize, Default)]

@@ -142,6 +142,7 @@ async fn launch(node: Arc<Node>, launcher: &Launcher, options: LaunchOptions) ->
     node.schedule_checks();
     node.follow_active_services();
     node.unload_unused_states();
+    node.start_vacuums();
     Ok(())
 }
 

@@ -1,8 +1,8 @@
 //! A node: the replicas that it hosts, and the routes to all groups.
 //!
 //! [`Node`] and its parts: creating and opening replicas (`hosting`, `launch`, `files`, `stored`), routes to groups
-//! (`routing`), the exchange with other nodes (`membership`, `fenced`, `skipped`), changes of leaders (`succession`, `clock`), and
-//! checks (`integrity`, `rollback`, `progress`, `readiness`).
+//! (`routing`), the exchange with other nodes (`membership`, `fenced`, `skipped`), changes of leaders (`succession`, `clock`),
+//! checks (`integrity`, `rollback`, `progress`, `readiness`), and upkeep (`unused`, `vacuum`).
 
 mod clock;
 mod copies;
@@ -23,6 +23,7 @@ mod skipped;
 mod stored;
 mod succession;
 mod unused;
+mod vacuum;
 
 use std::collections::BTreeMap;
 use std::path::PathBuf;
@@ -48,6 +49,7 @@ pub use integrity::{active_groups, give_up_log};
 use launch::LaunchOptions;
 pub use launch::Launcher;
 use stored::StoredReplicas;
+pub use vacuum::{NodeVacuums, ReplicaVacuum};
 
 /// So many states are opened at the same time. Each takes a thread, whose memory the allocator keeps for a while.
 const OPENED_AT_ONCE: usize = 16;
@@ -118,6 +120,7 @@ pub struct Node {
     /// The position of the log when the node was created.
     log_opened_at: u64,
     rollbacks: rollback::Rollbacks,
+    vacuums: vacuum::Vacuums,
 }
 
 /// A replica that could not be opened.
@@ -190,6 +193,7 @@ impl Node {
             watches_progress: OnceLock::new(),
             failing: Mutex::default(),
             rollbacks: rollback::Rollbacks::default(),
+            vacuums: vacuum::Vacuums::default(),
             created_at: Instant::now(),
             has_started: AtomicBool::new(false),
         })

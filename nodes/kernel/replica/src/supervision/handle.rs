@@ -6,7 +6,7 @@ use std::ops::{Bound, Deref};
 use std::sync::{Arc, Mutex, MutexGuard, PoisonError, Weak};
 use std::time::{Duration, Instant};
 
-use group::engine::{AHEAD_MAX_MILLIS, Entry, Version};
+use group::engine::{AHEAD_MAX_MILLIS, Entry, KernelResult, Vacuum, Version};
 use group::{GroupHandle, Inbox, LastCheck, RaftRole, ReplicaStatus, Service, Unavailable};
 use protocol::Timestamp;
 use ractor::ActorRef;
@@ -348,6 +348,26 @@ impl Operations {
             open.core.propose(&Entry::ResetClock { stamp: open.core.stamp() }).await?;
         }
         Ok(ahead)
+    }
+
+    /// The group's vacuums, as far as this replica has applied them. `None` unless it is open. May block.
+    pub fn vacuum(&self) -> Option<Vacuum> {
+        let mut vacuum = None;
+        self.core()
+            .ok()?
+            .engine
+            .read(Timestamp::default(), &mut |view| vacuum = Some(Vacuum::of(view)))
+            .ok()?;
+        vacuum
+    }
+
+    /// Carries out the replicated part of a vacuum, if one is pending.
+    pub async fn propose_vacuum(&self) -> Result<(), Unavailable> {
+        let core = Arc::clone(&self.endpoint.open_replica()?.core);
+        while matches!(core.propose(&Entry::Vacuum { stamp: core.stamp() }).await?, KernelResult::More(true))
+        {
+        }
+        Ok(())
     }
 
     /// The lock that each proposal holds for reading.

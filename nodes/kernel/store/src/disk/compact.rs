@@ -16,7 +16,7 @@ use crate::tree::{Current, Flushes};
 /// again about five times while its state grows.
 pub(super) const COMPACTION_BYTES: u64 = 16 << 20;
 const COMPACTION_SHARE: u64 = 4;
-/// Or when a file is so old and a row was changed: removed data, personal data for example, does not stay in it for longer.
+/// Or when a file is so old and a row was changed, so that removed rows do not stay in it for ever.
 const COMPACTION_AGE: Duration = Duration::from_secs(14 * 24 * 3600);
 /// Each scan reads all files. With so many added ones, flushes write to the trees only.
 pub(super) const ADDED_FILES_MAX: usize = 32;
@@ -24,8 +24,29 @@ pub(super) const ADDED_FILES_MAX: usize = 32;
 const SMALL_FILES: usize = 8;
 
 impl Disk {
-    /// See [`State::compact`].
-    pub(super) fn compact_step(&self) -> Result<bool, Fault> {
+    /// See [`State::vacuum`]. The progress is the number of the last database with old bytes. Merging it also rewrites all files.
+    pub(super) fn vacuum_step(&self, progress: Option<u64>) -> Result<Option<u64>, Fault> {
+        let Some(old) = progress else {
+            return self.with_current(|current| Ok(Some(current.backend.number())));
+        };
+        let has_old_bytes = || self.with_current(|current| Ok(current.oldest_database() <= old));
+        if !has_old_bytes()? {
+            return self.empty_journal().map(|()| None);
+        }
+        let is_merging = self.compact_step(Some(old))?;
+        if !is_merging
+            && self.with_current(|current| Ok(current.backend.number() <= old && !current.is_frozen()))?
+        {
+            // Either an earlier merge has just ended, or staged rows are in the way.
+            if self.stages.try_lock().map_or(true, |stages| stages.are_awaited()) {
+                return Err(Fault::Io("a snapshot is being received".to_owned()));
+            }
+        }
+        Ok(progress)
+    }
+
+    /// See [`State::compact`]. The database with the number `forced` is merged even if that is not due.
+    pub(super) fn compact_step(&self, forced: Option<u64>) -> Result<bool, Fault> {
         self.is_compacted.store(true, Ordering::Relaxed);
         let mut compaction = lock(&self.compaction);
         if self.is_unloaded() {
@@ -34,7 +55,7 @@ impl Disk {
         if self.merge_small_files(compaction.as_ref().map_or(&[], |merging| &merging.added))? {
             return Ok(true);
         }
-        if !self.freeze()? {
+        if !self.freeze(forced)? {
             return Ok(false);
         }
         let current = self.copy_current()?;
@@ -88,9 +109,10 @@ impl Disk {
     }
 
     /// Freezes the current trees if a compaction is due. Returns whether there are frozen trees.
-    fn freeze(&self) -> Result<bool, Fault> {
-        let (is_frozen, is_due) =
-            self.with_current(|current| Ok((current.is_frozen(), self.is_due(current))))?;
+    fn freeze(&self, forced: Option<u64>) -> Result<bool, Fault> {
+        let (is_frozen, is_due) = self.with_current(|current| {
+            Ok((current.is_frozen(), self.is_due(current) || forced == Some(current.backend.number())))
+        })?;
         if is_frozen || !is_due {
             return Ok(is_frozen);
         }

@@ -51,6 +51,14 @@ impl Disk {
         Ok(())
     }
 
+    /// Removes the rows of earlier flushes from the journal.
+    pub(super) fn empty_journal(&self) -> Result<(), Fault> {
+        let flushed = lock(&self.flushes);
+        // A flush that failed is completed from the journal.
+        self.copy_current()?.health()?;
+        flushed.journal.remove_rows()
+    }
+
     fn write(
         &self,
         current: &Current,

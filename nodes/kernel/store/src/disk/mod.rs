@@ -349,7 +349,11 @@ impl State for Disk {
     }
 
     fn compact(&self) -> Result<bool, Fault> {
-        self.compact_step()
+        self.compact_step(None)
+    }
+
+    fn vacuum(&self, progress: Option<u64>) -> Result<Option<u64>, Fault> {
+        self.vacuum_step(progress)
     }
 
     fn size(&self) -> u64 {

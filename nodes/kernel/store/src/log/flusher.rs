@@ -83,9 +83,10 @@ fn write_rows(shared: &Shared) {
         let row = state.index.next_row();
         let moving: Vec<LiveRecord> = relocated.iter().map(|(candidate, _)| candidate.live.clone()).collect();
         let tail = state.index.tail_without(&moving);
+        let is_vacuuming = state.index.row_range().0 < state.relocated_before;
         drop(state);
 
-        let written = write(shared, row, tail, jobs, relocated);
+        let written = write(shared, row, tail, jobs, relocated, is_vacuuming);
         let records = match written {
             Ok(settled) => {
                 let mut state = shared.lock();
@@ -101,6 +102,7 @@ fn write_rows(shared: &Shared) {
                 state.index.compaction_candidates(
                     shared.settings.compaction_floor_bytes,
                     shared.settings.compaction_step_bytes,
+                    state.relocated_before,
                 )
             }
             Err(fault) => {
@@ -160,6 +162,7 @@ fn write(
     tail: u64,
     jobs: Vec<Job>,
     relocated: Vec<(Candidate, Current)>,
+    is_vacuuming: bool,
 ) -> Written {
     let mut writer = RowWriter::new(row);
     let mut placed = Vec::with_capacity(jobs.len() + relocated.len());
@@ -184,7 +187,7 @@ fn write(
         let span = writer.push(&group, &record);
         placed.push(Placed { group, key: RecordKey::Committed, sequence, span });
     }
-    if writer.records() == 0 {
+    if writer.records() == 0 && !is_vacuuming {
         // Only barriers: everything is already written.
         return Ok(None);
     }

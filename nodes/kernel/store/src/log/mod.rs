@@ -27,6 +27,7 @@ mod storage;
 
 #[cfg(test)]
 mod tests;
+mod vacuum;
 
 use std::collections::BTreeMap;
 use std::path::Path;
@@ -101,7 +102,7 @@ pub struct Chunk {
 pub struct NodeLog {
     shared: Arc<Shared>,
     flusher: Mutex<Option<JoinHandle<()>>>,
-    /// Serializes reopening.
+    /// Serializes reopening and vacuuming.
     reopening: Mutex<()>,
 }
 
@@ -132,6 +133,8 @@ pub(crate) struct LogState {
     /// When a row could not be written, and why, until one is written again.
     pub(crate) failing: Option<(Instant, Fault)>,
     pub(crate) closing: bool,
+    /// During [`NodeLog::vacuum`]: the live records of all rows before this one are relocated.
+    pub(crate) relocated_before: u64,
     /// Since when a row is being written.
     pub(crate) writing: Option<Instant>,
     /// How often the log was reopened after a failure.

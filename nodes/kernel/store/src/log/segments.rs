@@ -49,6 +49,10 @@ struct Segments {
     newest: Option<PathBuf>,
     spares: Vec<PathBuf>,
     spares_made: u64,
+    /// The next row that can begins a new segment.
+    is_sealed: bool,
+    /// The files of segments that begin before this row are deleted, not reused.
+    reused_from: u64,
 }
 
 impl SegmentLogStorage {
@@ -126,9 +130,12 @@ impl SegmentLogStorage {
                     let what = format!("row {row} does not follow the last row");
                     return Err(Fault::Corrupt(format!("{}: {what}", newest.path.display())));
                 }
-                if newest.rows.is_empty() || newest.end + framed <= SEGMENT_BYTES {
+                if newest.rows.is_empty() || (!state.is_sealed && newest.end + framed <= SEGMENT_BYTES) {
                     return Ok((Arc::clone(&newest.file), newest.end));
                 }
+            }
+            if take(&mut state.is_sealed) {
+                state.reused_from = row;
             }
             state.spares.pop()
         };
@@ -292,8 +299,9 @@ impl LogStorage for SegmentLogStorage {
         let mut state = self.lock();
         state.tail = state.tail.max(tail);
         while state.live.len() > 1 && state.live[0].next() <= tail {
-            let Some(Segment { path, end, .. }) = state.live.pop_front() else { break };
-            let done = if state.spares.len() < SPARES_MAX && end <= SEGMENT_BYTES {
+            let Some(Segment { first, path, end, .. }) = state.live.pop_front() else { break };
+            let is_reusable = !state.is_sealed && first >= state.reused_from && end <= SEGMENT_BYTES;
+            let done = if is_reusable && state.spares.len() < SPARES_MAX {
                 state.spares_made += 1;
                 let spare = self.dir.join(format!("spare-{}", state.spares_made));
                 let renamed = std::fs::rename(&path, &spare);
@@ -304,6 +312,13 @@ impl LogStorage for SegmentLogStorage {
             done.map_err(|error| io_fault(&path, &error))?;
         }
         Ok(())
+    }
+
+    fn seal(&self) -> Result<(), Fault> {
+        let mut state = self.lock();
+        state.is_sealed = true;
+        let remove = |spare: &PathBuf| std::fs::remove_file(spare).map_err(|error| io_fault(spare, &error));
+        take(&mut state.spares).iter().try_for_each(remove)
     }
 
     fn reopen(&self) -> Result<(), Fault> {

@@ -62,6 +62,14 @@ pub trait LogStorage: Send + Sync + 'static {
     /// If the disk fails.
     fn remove_before(&self, tail: u64) -> Result<(), Fault>;
 
+    /// Separates the rows written so far, and the next one, from later rows: once they are removed, none of their bytes stay.
+    ///
+    /// # Errors
+    /// If the disk fails.
+    fn seal(&self) -> Result<(), Fault> {
+        Ok(())
+    }
+
     /// Reads the rows from the disk again, after a failure. Rows that were not synced may be missing then.
     ///
     /// # Errors
@@ -249,6 +257,10 @@ impl LogStorage for UnsyncedLogStorage {
     /// All rows are in the inner storage when a log is opened.
     fn read_from(&self, first: u64, read: &mut ReadRow<'_>) -> Result<(), Fault> {
         self.inner.read_from(first, read)
+    }
+
+    fn seal(&self) -> Result<(), Fault> {
+        self.inner.seal()
     }
 
     fn last(&self) -> Result<Option<u64>, Fault> {

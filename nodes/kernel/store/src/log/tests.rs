@@ -31,6 +31,7 @@ enum Step {
     Committed { group: usize },
     Drop { group: usize },
     Sync,
+    Vacuum,
     Reopen,
     Crash,
 }
@@ -46,6 +47,7 @@ fn step() -> impl Strategy<Value = Step> {
         3 => group.clone().prop_map(|group| Step::Committed { group }),
         1 => group.prop_map(|group| Step::Drop { group }),
         6 => Just(Step::Sync),
+        1 => Just(Step::Vacuum),
         1 => Just(Step::Reopen),
         2 => Just(Step::Crash),
     ]
@@ -158,7 +160,7 @@ fn submit(log: &NodeLog, models: &mut Models, step: &Step, counter: &mut u64) {
             models.insert(GROUPS[group], Model::default());
             (group, Record::Drop)
         }
-        Step::Sync | Step::Reopen | Step::Crash => unreachable!("not a record"),
+        Step::Sync | Step::Vacuum | Step::Reopen | Step::Crash => unreachable!("not a record"),
     };
     log.submit(&Arc::from(GROUPS[group]), record, None);
 }
@@ -180,6 +182,10 @@ proptest! {
             match step {
                 Step::Sync => {
                     log.sync().unwrap();
+                    since = vec![models.clone()];
+                }
+                Step::Vacuum => {
+                    log.vacuum().unwrap();
                     since = vec![models.clone()];
                 }
                 Step::Reopen => {

@@ -114,7 +114,12 @@ class AsyncFindings(_Resource):
     """Operations on `findings`."""
 
     def list(
-        self, *, open: bool | None = None, updated_since: datetime | None = None, limit: int | None = None
+        self,
+        *,
+        open: bool | None = None,
+        guest_affected: bool | None = None,
+        updated_since: datetime | None = None,
+        limit: int | None = None,
     ) -> AsyncPages[models.FindingPage, models.Finding]:
         """List findings.
 
@@ -124,16 +129,42 @@ class AsyncFindings(_Resource):
         Scope: `hotel:manage`.
 
         - `open`: Only findings that have not ended
-        - `updated_since`: Only if found or ended at or after this instant
+        - `guest_affected`: Only findings of guests whose paid booking or payment was lost
+        - `updated_since`: Only if found, ended or mailed at or after this instant
         - `limit`: The maximum number of items of the page.
         """
-        call = Call("GET", path("/v1/findings"), query={"open": open, "updated_since": updated_since, "limit": limit})
+        call = Call(
+            "GET",
+            path("/v1/findings"),
+            query={"open": open, "guest_affected": guest_affected, "updated_since": updated_since, "limit": limit},
+        )
         return AsyncPages(self._transport, call, models.FindingPage)
+
+    async def get(self, payment_id: str) -> models.Finding:
+        """Get a finding.
+
+        With the stay and the guest. If the booking was lost, they are read from the bank.
+
+        Scope: `hotel:manage`.
+        """
+        response = await self._transport.send(Call("GET", path("/v1/findings/{}", payment_id)))
+        return response.model(models.Finding)
+
+    async def mail_guest(self, payment_id: str) -> models.Finding:
+        """Email the guest of a finding.
+
+        Tells a guest that their booking or payment was lost, in their language. Repeating it sends no second email.
+
+        Scope: `hotel:manage`.
+        """
+        response = await self._transport.send(Call("POST", path("/v1/findings/{}/mail", payment_id)))
+        return response.model(models.Finding)
 
     async def resolve(self, payment_id: str, body: models.FindingResolve) -> models.Finding:
         """Resolve a finding.
 
-        Records how staff resolved a finding that `needs_staff`. Repeating it changes nothing.
+        Records how staff resolved a finding that `needs_staff`. No money moves: to refund a lost booking, create a refund of its
+        payment instead, which ends the finding. Repeating it changes nothing.
 
         Scope: `hotel:manage`.
         """
@@ -452,6 +483,33 @@ class AsyncPayments(_Resource):
             Call("POST", path("/v1/payments/{}/refunds/{}/settle", payment_id, refund_id), body=body)
         )
         return response.model(models.Payment)
+
+
+class AsyncPrivacy(_Resource):
+    """Operations on `privacy`."""
+
+    async def erase_personal_data(self, body: models.PrivacyRequest) -> models.PrivacyErasure:
+        """Erase a person's data.
+
+        Anonymises everything that the caller's export of this address has, receipts included, and removes the reviews. This cannot be
+        undone. Amounts, dates and documents with a buyer's address stay. Refused while a stay is still to come. The old bytes leave the
+        disks within 24 hours, or with `vacuumCluster`. Safe to retry.
+
+        Scope: `hotel:manage`.
+        """
+        response = await self._transport.send(Call("POST", path("/v1/privacy/erasures"), body=body))
+        return response.model(models.PrivacyErasure)
+
+    async def export_personal_data(self, body: models.PrivacyRequest) -> models.PrivacyExport:
+        """Export a person's data.
+
+        Managers get the reservations of their properties with this address, and their payments and reviews. Administrators get those of
+        all properties, and the account. People need a recent sign-in. An unknown address has an empty export.
+
+        Scope: `hotel:manage`.
+        """
+        response = await self._transport.send(Call("POST", path("/v1/privacy/exports"), body=body))
+        return response.model(models.PrivacyExport)
 
 
 class AsyncProperties(_Resource):
@@ -1376,7 +1434,8 @@ class AsyncUsers(_Resource):
         """Close your account.
 
         Needs the current password, so that nobody can do it with a token alone; without one, set a password with a link by
-        mail first. All personal data is removed from the account. Bookings remain valid.
+        mail first. All personal data is removed from the account. Bookings remain valid and keep their guest: `erasePersonalData`
+        anonymises them.
 
         Scope: `profile`.
         """
@@ -1402,6 +1461,17 @@ class AsyncUsers(_Resource):
         """
         response = await self._transport.send(Call("PATCH", path("/v1/users/me"), body=body, if_match=if_match))
         return response.model(models.User)
+
+    async def export_me(self) -> models.PrivacyExport:
+        """Export your data.
+
+        Your account, the reservations that you have made, and their payments and reviews. Once your address is verified, also all other
+        reservations with that address. Needs the scopes `reservations:read` and `payments:read` as well, and a recent sign-in.
+
+        Scope: `profile`.
+        """
+        response = await self._transport.send(Call("GET", path("/v1/users/me/export")))
+        return response.model(models.PrivacyExport)
 
     async def accept_invitations(self) -> None:
         """Accept invitations.
@@ -1594,6 +1664,7 @@ class AsyncResources:
         self.findings = AsyncFindings(transport)
         self.hotels = AsyncHotels(transport)
         self.payments = AsyncPayments(transport)
+        self.privacy = AsyncPrivacy(transport)
         self.properties = AsyncProperties(transport)
         self.reservations = AsyncReservations(transport)
         self.reviews = AsyncReviews(transport)

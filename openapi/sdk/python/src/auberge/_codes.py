@@ -24,6 +24,7 @@ class ProblemCode:
     CONFLICT = "conflict"
     CURRENCY_IN_USE = "currency-in-use"
     DATA_MISMATCH = "data-mismatch"
+    DATA_STILL_NEEDED = "data-still-needed"
     DISK_TOO_FULL = "disk-too-full"
     DOCUMENT_TOO_LARGE = "document-too-large"
     EVENTS_REMOVED = "events-removed"

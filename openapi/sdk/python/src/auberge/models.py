@@ -319,6 +319,45 @@ class EventPrice(Model):
     """
 
 
+class ExportedAccount(Model):
+    """
+    An account in an export.
+    """
+
+    created_at: datetime
+    """
+    When it was created
+    """
+    email: str
+    """
+    The email address
+    """
+    id: str
+    """
+    `usr_…`
+    """
+    language: str
+    """
+    The language of mails; empty if it is not known
+    """
+    name: str
+    """
+    The user's name
+    """
+    passkeys: list[str]
+    """
+    The names of its passkeys
+    """
+    pending_email: str | None = None
+    """
+    The address that is to replace it
+    """
+    two_step: bool
+    """
+    Whether two-step verification is on
+    """
+
+
 class FieldProblem(Model):
     """
     An invalid field.
@@ -716,6 +755,39 @@ class PaymentFailure(Model):
     code: str
     """
     A stable code: `card_declined`, `insufficient_funds`, `expired_card`, `authentication_expired`, `cancelled`, …
+    """
+
+
+class PrivacyKept(Model):
+    """
+    Data that an erasure leaves.
+    """
+
+    description: str
+    """
+    The data, and why it stays
+    """
+    reservation_id: str | None = None
+    """
+    The reservation, for documents with a buyer's address
+    """
+    until: date_aliased | None = None
+    """
+    The last day on which it is kept. Absent if there is none
+    """
+
+
+class PrivacyRequest(Model):
+    """
+    The person whose data is meant.
+    """
+
+    model_config = ConfigDict(
+        extra="forbid",
+    )
+    email: str
+    """
+    The email address, regardless of case
     """
 
 
@@ -1989,7 +2061,7 @@ class CreditNote(Model):
     """
     number: str
     """
-    `CN-000123`, consecutive for each hotel.
+    `CN-000123`, consecutive for each hotel. After a restore or recovery a new series begins: `CN-20270601093000-000001`.
     """
     refund_id: str
     """
@@ -2150,14 +2222,150 @@ class EventObject(Model):
     """
 
 
+class ExportedPayment(Model):
+    """
+    A payment in an export.
+    """
+
+    amount: Money | None = None
+    created_at: datetime
+    """
+    When it was started
+    """
+    email: str
+    """
+    The guest's address at the time
+    """
+    id: str
+    """
+    `pay_…`
+    """
+    method: str | None = None
+    """
+    The masked card, or the method at the hotel
+    """
+    name: str
+    """
+    The guest's name on the receipt
+    """
+    notes: list[str]
+    """
+    The words of staff about its refunds
+    """
+    receipt_number: str | None = None
+    """
+    Present if the payment has succeeded
+    """
+    refunds: list[Money]
+    """
+    The amounts of its refunds
+    """
+    reservation_id: str
+    """
+    `rsv_…`
+    """
+
+
+class ExportedReservation(Model):
+    """
+    A reservation in an export.
+
+    - `invoice_address`: The buyer on receipts
+    - `total`: The price of the stay
+    """
+
+    arrival_time: str | None = None
+    """
+    The planned time of arrival
+    """
+    booking_number: str
+    """
+    The booking number
+    """
+    check_in: date_aliased
+    """
+    The date of arrival
+    """
+    check_out: date_aliased
+    """
+    The date of departure
+    """
+    children: list[int]
+    """
+    The ages of the children
+    """
+    created_at: datetime
+    """
+    When it was made
+    """
+    former_emails: list[str]
+    """
+    The guest's earlier addresses
+    """
+    guest: Guest
+    guests: int
+    """
+    The number of people, with the children
+    """
+    hotel_name: str
+    """
+    The hotel's name
+    """
+    id: str
+    """
+    `rsv_…`
+    """
+    invoice_address: InvoiceAddress | None = None
+    notes: list[str]
+    """
+    Notes of the hotel's staff
+    """
+    reference: str | None = None
+    """
+    The booker's own reference
+    """
+    requests: str | None = None
+    """
+    Special requests
+    """
+    room_type_name: str
+    """
+    The name of the room type
+    """
+    rooms: int
+    """
+    The number of rooms
+    """
+    status: str
+    """
+    As that of a reservation
+    """
+    total: Money
+
+
 class Finding(Model):
     """
     A difference between the bank, payments and reservations.
 
+    - `amount`: The captured amount, if the payment is known.
     - `kind`: The kind of difference.
     - `outcome`: How it ended; absent while it is open.
+    - `refunded`: The part of it that is refunded, or being refunded.
     """
 
+    amount: Money | None = None
+    booking_number: str
+    """
+    The number by which the guest knows the booking.
+    """
+    check_in: date_aliased | None = None
+    """
+    The day of arrival.
+    """
+    check_out: date_aliased | None = None
+    """
+    The day of departure.
+    """
     ended_at: datetime | None = None
     """
     When it ended. It is listed for another 30 days.
@@ -2166,13 +2374,33 @@ class Finding(Model):
     """
     When it was found.
     """
+    guest_affected: bool
+    """
+    Whether the guest's paid booking or payment was lost.
+    """
+    guest_email: str | None = None
+    """
+    The email address of the guest.
+    """
+    guest_name: str | None = None
+    """
+    The name of the guest.
+    """
     hotel_id: str | None = None
     """
     The hotel, if it is known.
     """
-    kind: Literal["payment_lost", "reservation_differs", "payment_missing", "charged_twice"] | str
+    hotel_name: str | None = None
+    """
+    The name of the hotel. Like the dates and the guest, it is absent while its source, which may be the bank, is unavailable.
+    """
+    kind: Literal["payment_lost", "reservation_differs", "payment_missing", "charged_twice", "booking_lost"] | str
     """
     The kind of difference.
+    """
+    mailed_at: datetime | None = None
+    """
+    When the email about that was queued.
     """
     needs_staff: bool
     """
@@ -2190,6 +2418,7 @@ class Finding(Model):
     """
     The payment. There is at most one finding of each.
     """
+    refunded: Money | None = None
     reservation_id: str
     """
     The reservation that it is for.
@@ -2596,6 +2825,33 @@ class OfferPage(Model):
     next_cursor: str | None = Field(...)
     """
     The cursor of the next page; null after the last page.
+    """
+
+
+class PrivacyErasure(Model):
+    """
+    The result of an erasure.
+    """
+
+    account: bool
+    """
+    Whether an account was closed
+    """
+    kept: list[PrivacyKept]
+    """
+    The data that stays
+    """
+    payments: int
+    """
+    The number of payments that were anonymised
+    """
+    reservations: int
+    """
+    The number of reservations that were anonymised
+    """
+    reviews: int
+    """
+    The number of reviews that were removed
     """
 
 
@@ -3273,7 +3529,8 @@ class Payment(Model):
     next_action: NextAction | None = None
     receipt_number: str | None = None
     """
-    `R-000123`, consecutive for each hotel; present once succeeded.
+    `R-000123`, consecutive for each hotel; present once succeeded, unless the booking was lost. After a restore or recovery a
+    new series begins: `R-20270601093000-000001`.
     """
     refunded: Money | None = None
     refunds: list[Refund]
@@ -3314,6 +3571,36 @@ class PaymentPage(Model):
     next_cursor: str | None = Field(...)
     """
     The cursor of the next page; null after the last page.
+    """
+
+
+class PrivacyExport(Model):
+    """
+    The personal data of one person.
+
+    - `account`: The account with this address. Absent for the managers of hotels
+    """
+
+    account: ExportedAccount | None = None
+    former_reservation_ids: list[str]
+    """
+    The reservations in which another address has replaced this one
+    """
+    invited_to: list[str]
+    """
+    The properties to whose staff the address is invited
+    """
+    payments: list[ExportedPayment]
+    """
+    The payments of the reservations, and all others that were made under this address
+    """
+    reservations: list[ExportedReservation]
+    """
+    The reservations with this address, and those that the account has made, the oldest first
+    """
+    reviews: list[Review]
+    """
+    The reviews of the stays
     """
 
 

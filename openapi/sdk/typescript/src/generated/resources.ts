@@ -27,6 +27,7 @@ export type ProblemCode =
   | "conflict"
   | "currency-in-use"
   | "data-mismatch"
+  | "data-still-needed"
   | "disk-too-full"
   | "document-too-large"
   | "events-removed"
@@ -198,9 +199,32 @@ export class FindingsResource extends Resource {
   }
 
   /**
+   * Get a finding.
+   *
+   * With the stay and the guest. If the booking was lost, they are read from the bank.
+   *
+   * Scope: `hotel:manage`.
+   */
+  get(paymentId: string, options?: CallOptions): Promise<types.Finding> {
+    return this.transport.json({ method: "GET", path: path`/v1/findings/${paymentId}` }, options);
+  }
+
+  /**
+   * Email the guest of a finding.
+   *
+   * Tells a guest that their booking or payment was lost, in their language. Repeating it sends no second email.
+   *
+   * Scope: `hotel:manage`.
+   */
+  mailGuest(paymentId: string, options?: CallOptions): Promise<types.Finding> {
+    return this.transport.json({ method: "POST", path: path`/v1/findings/${paymentId}/mail` }, options);
+  }
+
+  /**
    * Resolve a finding.
    *
-   * Records how staff resolved a finding that `needs_staff`. Repeating it changes nothing.
+   * Records how staff resolved a finding that `needs_staff`. No money moves: to refund a lost booking, create a refund of its
+   * payment instead, which ends the finding. Repeating it changes nothing.
    *
    * Scope: `hotel:manage`.
    */
@@ -387,6 +411,34 @@ export class PaymentsResource extends Resource {
    */
   settleRefund(paymentId: string, refundId: string, body: types.RefundSettle, options?: CallOptions): Promise<types.Payment> {
     return this.transport.json({ method: "POST", path: path`/v1/payments/${paymentId}/refunds/${refundId}/settle`, body }, options);
+  }
+}
+
+/** Operations on `privacy`. */
+export class PrivacyResource extends Resource {
+  /**
+   * Erase a person's data.
+   *
+   * Anonymises everything that the caller's export of this address has, receipts included, and removes the reviews. This cannot be
+   * undone. Amounts, dates and documents with a buyer's address stay. Refused while a stay is still to come. The old bytes leave the
+   * disks within 24 hours, or with `vacuumCluster`. Safe to retry.
+   *
+   * Scope: `hotel:manage`.
+   */
+  erasePersonalData(body: types.PrivacyRequest, options?: CallOptions): Promise<types.PrivacyErasure> {
+    return this.transport.json({ method: "POST", path: path`/v1/privacy/erasures`, body }, options);
+  }
+
+  /**
+   * Export a person's data.
+   *
+   * Managers get the reservations of their properties with this address, and their payments and reviews. Administrators get those of
+   * all properties, and the account. People need a recent sign-in. An unknown address has an empty export.
+   *
+   * Scope: `hotel:manage`.
+   */
+  exportPersonalData(body: types.PrivacyRequest, options?: CallOptions): Promise<types.PrivacyExport> {
+    return this.transport.json({ method: "POST", path: path`/v1/privacy/exports`, body }, options);
   }
 }
 
@@ -1177,7 +1229,8 @@ export class UsersResource extends Resource {
    * Close your account.
    *
    * Needs the current password, so that nobody can do it with a token alone; without one, set a password with a link by
-   * mail first. All personal data is removed from the account. Bookings remain valid.
+   * mail first. All personal data is removed from the account. Bookings remain valid and keep their guest: `erasePersonalData`
+   * anonymises them.
    *
    * Scope: `profile`.
    */
@@ -1206,6 +1259,18 @@ export class UsersResource extends Resource {
    */
   updateMe(body: types.UserUpdate, options?: CallOptions & MatchOption): Promise<types.User> {
     return this.transport.json({ method: "PATCH", path: path`/v1/users/me`, body }, options);
+  }
+
+  /**
+   * Export your data.
+   *
+   * Your account, the reservations that you have made, and their payments and reviews. Once your address is verified, also all other
+   * reservations with that address. Needs the scopes `reservations:read` and `payments:read` as well, and a recent sign-in.
+   *
+   * Scope: `profile`.
+   */
+  exportMe(options?: CallOptions): Promise<types.PrivacyExport> {
+    return this.transport.json({ method: "GET", path: path`/v1/users/me/export` }, options);
   }
 
   /**
@@ -1377,6 +1442,7 @@ export class Resources {
   readonly findings: FindingsResource;
   readonly hotels: HotelsResource;
   readonly payments: PaymentsResource;
+  readonly privacy: PrivacyResource;
   readonly properties: PropertiesResource;
   readonly reservations: ReservationsResource;
   readonly reviews: ReviewsResource;
@@ -1394,6 +1460,7 @@ export class Resources {
     this.findings = new FindingsResource(transport);
     this.hotels = new HotelsResource(transport);
     this.payments = new PaymentsResource(transport);
+    this.privacy = new PrivacyResource(transport);
     this.properties = new PropertiesResource(transport);
     this.reservations = new ReservationsResource(transport);
     this.reviews = new ReviewsResource(transport);

@@ -427,7 +427,7 @@ export type CreditNote = {
      */
     issued_at: string;
     /**
-     * `CN-000123`, consecutive for each hotel.
+     * `CN-000123`, consecutive for each hotel. After a restore or recovery a new series begins: `CN-20270601093000-000001`.
      */
     number: string;
     /**
@@ -738,6 +738,163 @@ export type EventPrice = {
 };
 
 /**
+ * An account in an export.
+ */
+export type ExportedAccount = {
+    /**
+     * When it was created
+     */
+    created_at: string;
+    /**
+     * The email address
+     */
+    email: string;
+    /**
+     * `usr_…`
+     */
+    id: string;
+    /**
+     * The language of mails; empty if it is not known
+     */
+    language: string;
+    /**
+     * The user's name
+     */
+    name: string;
+    /**
+     * The names of its passkeys
+     */
+    passkeys: Array<string>;
+    /**
+     * The address that is to replace it
+     */
+    pending_email?: string;
+    /**
+     * Whether two-step verification is on
+     */
+    two_step: boolean;
+};
+
+/**
+ * A payment in an export.
+ */
+export type ExportedPayment = {
+    amount?: Money;
+    /**
+     * When it was started
+     */
+    created_at: string;
+    /**
+     * The guest's address at the time
+     */
+    email: string;
+    /**
+     * `pay_…`
+     */
+    id: string;
+    /**
+     * The masked card, or the method at the hotel
+     */
+    method?: string;
+    /**
+     * The guest's name on the receipt
+     */
+    name: string;
+    /**
+     * The words of staff about its refunds
+     */
+    notes: Array<string>;
+    /**
+     * Present if the payment has succeeded
+     */
+    receipt_number?: string;
+    /**
+     * The amounts of its refunds
+     */
+    refunds: Array<Money>;
+    /**
+     * `rsv_…`
+     */
+    reservation_id: string;
+};
+
+/**
+ * A reservation in an export.
+ *
+ * - `invoice_address`: The buyer on receipts
+ * - `total`: The price of the stay
+ */
+export type ExportedReservation = {
+    /**
+     * The planned time of arrival
+     */
+    arrival_time?: string;
+    /**
+     * The booking number
+     */
+    booking_number: string;
+    /**
+     * The date of arrival
+     */
+    check_in: string;
+    /**
+     * The date of departure
+     */
+    check_out: string;
+    /**
+     * The ages of the children
+     */
+    children: Array<number>;
+    /**
+     * When it was made
+     */
+    created_at: string;
+    /**
+     * The guest's earlier addresses
+     */
+    former_emails: Array<string>;
+    guest: Guest;
+    /**
+     * The number of people, with the children
+     */
+    guests: number;
+    /**
+     * The hotel's name
+     */
+    hotel_name: string;
+    /**
+     * `rsv_…`
+     */
+    id: string;
+    invoice_address?: InvoiceAddress;
+    /**
+     * Notes of the hotel's staff
+     */
+    notes: Array<string>;
+    /**
+     * The booker's own reference
+     */
+    reference?: string;
+    /**
+     * Special requests
+     */
+    requests?: string;
+    /**
+     * The name of the room type
+     */
+    room_type_name: string;
+    /**
+     * The number of rooms
+     */
+    rooms: number;
+    /**
+     * As that of a reservation
+     */
+    status: string;
+    total: Money;
+};
+
+/**
  * An invalid field.
  */
 export type FieldProblem = {
@@ -754,10 +911,25 @@ export type FieldProblem = {
 /**
  * A difference between the bank, payments and reservations.
  *
+ * - `amount`: The captured amount, if the payment is known.
  * - `kind`: The kind of difference.
  * - `outcome`: How it ended; absent while it is open.
+ * - `refunded`: The part of it that is refunded, or being refunded.
  */
 export type Finding = {
+    amount?: Money;
+    /**
+     * The number by which the guest knows the booking.
+     */
+    booking_number: string;
+    /**
+     * The day of arrival.
+     */
+    check_in?: string;
+    /**
+     * The day of departure.
+     */
+    check_out?: string;
     /**
      * When it ended. It is listed for another 30 days.
      */
@@ -767,10 +939,30 @@ export type Finding = {
      */
     found_at: string;
     /**
+     * Whether the guest's paid booking or payment was lost.
+     */
+    guest_affected: boolean;
+    /**
+     * The email address of the guest.
+     */
+    guest_email?: string;
+    /**
+     * The name of the guest.
+     */
+    guest_name?: string;
+    /**
      * The hotel, if it is known.
      */
     hotel_id?: string;
+    /**
+     * The name of the hotel. Like the dates and the guest, it is absent while its source, which may be the bank, is unavailable.
+     */
+    hotel_name?: string;
     kind: FindingKind;
+    /**
+     * When the email about that was queued.
+     */
+    mailed_at?: string;
     /**
      * Whether staff has to resolve it. All others are resolved without staff.
      */
@@ -784,6 +976,7 @@ export type Finding = {
      * The payment. There is at most one finding of each.
      */
     payment_id: string;
+    refunded?: Money;
     /**
      * The reservation that it is for.
      */
@@ -793,7 +986,7 @@ export type Finding = {
 /**
  * The kind of difference.
  */
-export type FindingKind = 'payment_lost' | 'reservation_differs' | 'payment_missing' | 'charged_twice';
+export type FindingKind = 'payment_lost' | 'reservation_differs' | 'payment_missing' | 'charged_twice' | 'booking_lost';
 
 /**
  * How a difference ended.
@@ -1656,7 +1849,8 @@ export type Payment = {
     method?: string;
     next_action?: NextAction;
     /**
-     * `R-000123`, consecutive for each hotel; present once succeeded.
+     * `R-000123`, consecutive for each hotel; present once succeeded, unless the booking was lost. After a restore or recovery a
+     * new series begins: `R-20270601093000-000001`.
      */
     receipt_number?: string;
     refunded?: Money;
@@ -1744,6 +1938,89 @@ export type PaymentStatus = 'processing' | 'requires_action' | 'succeeded' | 'fa
  * A part of the price of a night.
  */
 export type PricePart = 'all' | 'room' | 'meals';
+
+/**
+ * The result of an erasure.
+ */
+export type PrivacyErasure = {
+    /**
+     * Whether an account was closed
+     */
+    account: boolean;
+    /**
+     * The data that stays
+     */
+    kept: Array<PrivacyKept>;
+    /**
+     * The number of payments that were anonymised
+     */
+    payments: number;
+    /**
+     * The number of reservations that were anonymised
+     */
+    reservations: number;
+    /**
+     * The number of reviews that were removed
+     */
+    reviews: number;
+};
+
+/**
+ * The personal data of one person.
+ *
+ * - `account`: The account with this address. Absent for the managers of hotels
+ */
+export type PrivacyExport = {
+    account?: ExportedAccount;
+    /**
+     * The reservations in which another address has replaced this one
+     */
+    former_reservation_ids: Array<string>;
+    /**
+     * The properties to whose staff the address is invited
+     */
+    invited_to: Array<string>;
+    /**
+     * The payments of the reservations, and all others that were made under this address
+     */
+    payments: Array<ExportedPayment>;
+    /**
+     * The reservations with this address, and those that the account has made, the oldest first
+     */
+    reservations: Array<ExportedReservation>;
+    /**
+     * The reviews of the stays
+     */
+    reviews: Array<Review>;
+};
+
+/**
+ * Data that an erasure leaves.
+ */
+export type PrivacyKept = {
+    /**
+     * The data, and why it stays
+     */
+    description: string;
+    /**
+     * The reservation, for documents with a buyer's address
+     */
+    reservation_id?: string;
+    /**
+     * The last day on which it is kept. Absent if there is none
+     */
+    until?: string;
+};
+
+/**
+ * The person whose data is meant.
+ */
+export type PrivacyRequest = {
+    /**
+     * The email address, regardless of case
+     */
+    email: string;
+};
 
 /**
  * Problem details (RFC 9457). Some problem types have additional members.
@@ -3670,7 +3947,11 @@ export type ListFindingsQuery = {
      */
     open?: boolean;
     /**
-     * Only if found or ended at or after this instant
+     * Only findings of guests whose paid booking or payment was lost
+     */
+    guest_affected?: boolean;
+    /**
+     * Only if found, ended or mailed at or after this instant
      */
     updated_since?: string;
     /**

@@ -44,11 +44,11 @@ impl Index {
     }
 
     /// Live records of the oldest rows, of about `step` bytes, if dead records outweigh live ones so far that
-    /// relocation pays off: it then increases the bytes written by a third at most.
-    pub(crate) fn compaction_candidates(&self, floor: u64, step: u64) -> Vec<LiveRecord> {
+    /// relocation pays off: it then increases the bytes written by a third at most. Rows before `forced` are relocated in any case.
+    pub(crate) fn compaction_candidates(&self, floor: u64, step: u64, forced: u64) -> Vec<LiveRecord> {
         let (rows, bytes, live) = self.totals();
         let mut candidates = Vec::new();
-        if bytes + rows * ROW_COST < floor + 4 * live {
+        if bytes + rows * ROW_COST < floor + 4 * live && self.row_range().0 >= forced {
             return candidates;
         }
         let mut sum = 0;

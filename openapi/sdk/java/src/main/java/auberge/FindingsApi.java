@@ -41,9 +41,43 @@ public final class FindingsApi {
     }
 
     /**
+     * Get a finding.
+     *
+     * With the stay and the guest. If the booking was lost, they are read from the bank.
+     *
+     * Scope: {@code hotel:manage}.
+     */
+    public Finding get(String paymentId) {
+        return get(paymentId, RequestOptions.NONE);
+    }
+
+    /** The same with options for this request. */
+    public Finding get(String paymentId, RequestOptions options) {
+        return transport.send(new Call("GET", "/v1/findings/{payment_id}", List.of(paymentId), null, null, false), options, Finding.class);
+    }
+
+    /**
+     * Email the guest of a finding.
+     *
+     * Tells a guest that their booking or payment was lost, in their language. Repeating it sends no second email.
+     *
+     * Scope: {@code hotel:manage}.
+     */
+    public Finding mailGuest(String paymentId) {
+        return mailGuest(paymentId, RequestOptions.NONE);
+    }
+
+    /** The same with options for this request. */
+    public Finding mailGuest(String paymentId, RequestOptions options) {
+        return transport.send(
+                new Call("POST", "/v1/findings/{payment_id}/mail", List.of(paymentId), null, null, false), options, Finding.class);
+    }
+
+    /**
      * Resolve a finding.
      *
-     * Records how staff resolved a finding that {@code needs_staff}. Repeating it changes nothing.
+     * Records how staff resolved a finding that {@code needs_staff}. No money moves: to refund a lost booking, create a
+     * refund of its payment instead, which ends the finding. Repeating it changes nothing.
      *
      * Scope: {@code hotel:manage}.
      */

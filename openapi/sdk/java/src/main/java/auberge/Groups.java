@@ -48,6 +48,11 @@ abstract class Groups {
     }
 
     /** The operations of this resource. */
+    public PrivacyApi privacy() {
+        return new PrivacyApi(transport);
+    }
+
+    /** The operations of this resource. */
     public PropertiesApi properties() {
         return new PropertiesApi(transport);
     }

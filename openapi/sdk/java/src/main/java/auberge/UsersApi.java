@@ -33,7 +33,8 @@ public final class UsersApi {
      * Close your account.
      *
      * Needs the current password, so that nobody can do it with a token alone; without one, set a password with a
-     * link by mail first. All personal data is removed from the account. Bookings remain valid.
+     * link by mail first. All personal data is removed from the account. Bookings remain valid and keep their guest:
+     * {@code erasePersonalData} anonymises them.
      *
      * Scope: {@code profile}.
      */
@@ -58,6 +59,24 @@ public final class UsersApi {
     /** The same with options for this request. */
     public void confirmPasswordReset(PasswordResetConfirm body, RequestOptions options) {
         transport.sendForBytes(new Call("POST", "/v1/users/password-reset/confirm", List.of(), null, body, false), options);
+    }
+
+    /**
+     * Export your data.
+     *
+     * Your account, the reservations that you have made, and their payments and reviews. Once your address is
+     * verified, also all other reservations with that address. Needs the scopes {@code reservations:read} and
+     * {@code payments:read} as well, and a recent sign-in.
+     *
+     * Scope: {@code profile}.
+     */
+    public PrivacyExport exportMe() {
+        return exportMe(RequestOptions.NONE);
+    }
+
+    /** The same with options for this request. */
+    public PrivacyExport exportMe(RequestOptions options) {
+        return transport.send(new Call("GET", "/v1/users/me/export", List.of(), null, null, false), options, PrivacyExport.class);
     }
 
     /**

@@ -45,7 +45,8 @@ public final class CreditNote {
     }
 
     /**
-     * {@code CN-000123}, consecutive for each hotel.
+     * {@code CN-000123}, consecutive for each hotel. After a restore or recovery a new series begins:
+     * {@code CN-20270601093000-000001}.
      */
     public String number() {
         return number;

@@ -3,18 +3,37 @@ package auberge.model;
 
 import com.fasterxml.jackson.annotation.JsonProperty;
 import java.time.Instant;
+import java.time.LocalDate;
 
 /**
  * A difference between the bank, payments and reservations.
  */
 public final class Finding {
+    @JsonProperty("amount") private Money amount;
+
+    @JsonProperty("booking_number") private String bookingNumber;
+
+    @JsonProperty("check_in") private LocalDate checkIn;
+
+    @JsonProperty("check_out") private LocalDate checkOut;
+
     @JsonProperty("ended_at") private Instant endedAt;
 
     @JsonProperty("found_at") private Instant foundAt;
 
+    @JsonProperty("guest_affected") private boolean guestAffected;
+
+    @JsonProperty("guest_email") private String guestEmail;
+
+    @JsonProperty("guest_name") private String guestName;
+
     @JsonProperty("hotel_id") private String hotelId;
 
+    @JsonProperty("hotel_name") private String hotelName;
+
     @JsonProperty("kind") private FindingKind kind;
+
+    @JsonProperty("mailed_at") private Instant mailedAt;
 
     @JsonProperty("needs_staff") private boolean needsStaff;
 
@@ -24,7 +43,61 @@ public final class Finding {
 
     @JsonProperty("payment_id") private String paymentId;
 
+    @JsonProperty("refunded") private Money refunded;
+
     @JsonProperty("reservation_id") private String reservationId;
+
+    /**
+     * The captured amount, if the payment is known.
+     */
+    public Money amount() {
+        return amount;
+    }
+
+    /** Sets {@link #amount()}. */
+    public Finding amount(Money amount) {
+        this.amount = amount;
+        return this;
+    }
+
+    /**
+     * The number by which the guest knows the booking.
+     */
+    public String bookingNumber() {
+        return bookingNumber;
+    }
+
+    /** Sets {@link #bookingNumber()}. */
+    public Finding bookingNumber(String bookingNumber) {
+        this.bookingNumber = bookingNumber;
+        return this;
+    }
+
+    /**
+     * The day of arrival.
+     */
+    public LocalDate checkIn() {
+        return checkIn;
+    }
+
+    /** Sets {@link #checkIn()}. */
+    public Finding checkIn(LocalDate checkIn) {
+        this.checkIn = checkIn;
+        return this;
+    }
+
+    /**
+     * The day of departure.
+     */
+    public LocalDate checkOut() {
+        return checkOut;
+    }
+
+    /** Sets {@link #checkOut()}. */
+    public Finding checkOut(LocalDate checkOut) {
+        this.checkOut = checkOut;
+        return this;
+    }
 
     /**
      * When it ended. It is listed for another 30 days.
@@ -53,6 +126,45 @@ public final class Finding {
     }
 
     /**
+     * Whether the guest's paid booking or payment was lost.
+     */
+    public boolean guestAffected() {
+        return guestAffected;
+    }
+
+    /** Sets {@link #guestAffected()}. */
+    public Finding guestAffected(boolean guestAffected) {
+        this.guestAffected = guestAffected;
+        return this;
+    }
+
+    /**
+     * The email address of the guest.
+     */
+    public String guestEmail() {
+        return guestEmail;
+    }
+
+    /** Sets {@link #guestEmail()}. */
+    public Finding guestEmail(String guestEmail) {
+        this.guestEmail = guestEmail;
+        return this;
+    }
+
+    /**
+     * The name of the guest.
+     */
+    public String guestName() {
+        return guestName;
+    }
+
+    /** Sets {@link #guestName()}. */
+    public Finding guestName(String guestName) {
+        this.guestName = guestName;
+        return this;
+    }
+
+    /**
      * The hotel, if it is known.
      */
     public String hotelId() {
@@ -66,6 +178,20 @@ public final class Finding {
     }
 
     /**
+     * The name of the hotel. Like the dates and the guest, it is absent while its source, which may be the bank, is
+     * unavailable.
+     */
+    public String hotelName() {
+        return hotelName;
+    }
+
+    /** Sets {@link #hotelName()}. */
+    public Finding hotelName(String hotelName) {
+        this.hotelName = hotelName;
+        return this;
+    }
+
+    /**
      * The kind of difference.
      */
     public FindingKind kind() {
@@ -75,6 +201,19 @@ public final class Finding {
     /** Sets {@link #kind()}. */
     public Finding kind(FindingKind kind) {
         this.kind = kind;
+        return this;
+    }
+
+    /**
+     * When the email about that was queued.
+     */
+    public Instant mailedAt() {
+        return mailedAt;
+    }
+
+    /** Sets {@link #mailedAt()}. */
+    public Finding mailedAt(Instant mailedAt) {
+        this.mailedAt = mailedAt;
         return this;
     }
 
@@ -127,6 +266,19 @@ public final class Finding {
     /** Sets {@link #paymentId()}. */
     public Finding paymentId(String paymentId) {
         this.paymentId = paymentId;
+        return this;
+    }
+
+    /**
+     * The part of it that is refunded, or being refunded.
+     */
+    public Money refunded() {
+        return refunded;
+    }
+
+    /** Sets {@link #refunded()}. */
+    public Finding refunded(Money refunded) {
+        this.refunded = refunded;
         return this;
     }
 

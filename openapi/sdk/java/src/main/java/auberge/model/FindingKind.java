@@ -12,6 +12,7 @@ public enum FindingKind {
     RESERVATION_DIFFERS("reservation_differs"),
     PAYMENT_MISSING("payment_missing"),
     CHARGED_TWICE("charged_twice"),
+    BOOKING_LOST("booking_lost"),
     /** A value that this version of the package does not know. */
     @JsonEnumDefaultValue UNKNOWN("unknown");
 

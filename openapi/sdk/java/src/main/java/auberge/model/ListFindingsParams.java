@@ -10,6 +10,8 @@ import java.time.Instant;
 public final class ListFindingsParams {
     @JsonProperty("open") private Boolean open;
 
+    @JsonProperty("guest_affected") private Boolean guestAffected;
+
     @JsonProperty("updated_since") private Instant updatedSince;
 
     @JsonProperty("limit") private Integer limit;
@@ -30,7 +32,20 @@ public final class ListFindingsParams {
     }
 
     /**
-     * Only if found or ended at or after this instant
+     * Only findings of guests whose paid booking or payment was lost
+     */
+    public Boolean guestAffected() {
+        return guestAffected;
+    }
+
+    /** Sets {@link #guestAffected()}. */
+    public ListFindingsParams guestAffected(boolean guestAffected) {
+        this.guestAffected = guestAffected;
+        return this;
+    }
+
+    /**
+     * Only if found, ended or mailed at or after this instant
      */
     public Instant updatedSince() {
         return updatedSince;

@@ -1,0 +1,53 @@
+//! Export and erasure of the guest's data in payments.
+
+use domain::{HotelId, ReservationId};
+use protocol::{Access, Request, Route, Slot};
+use serde::{Deserialize, Serialize};
+
+use super::Payment;
+use crate::privacy::{AddressHash, COLLECTORS, Scanned};
+
+/// Finds the payments of a shard that were made under an address. Their reservations may have another address by now, or be lost.
+#[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize, Request)]
+#[request(reply = Scanned<GuestPayment>, route = Route::Slot(self.slot), access = COLLECTORS)]
+pub struct FindGuestPayments {
+    /// Any slot of the shard.
+    pub slot: Slot,
+    pub address: AddressHash,
+    pub after: Option<u128>,
+}
+
+/// Reads all payments of a reservation.
+#[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize, Request)]
+#[request(reply = Vec<GuestPayment>, route = Route::Slot(self.reservation.slot()), access = COLLECTORS)]
+pub struct ListGuestPayments {
+    pub reservation: ReservationId,
+}
+
+/// A payment with the guest's details on its receipt.
+#[derive(Debug, Clone, PartialEq, Serialize, Deserialize)]
+pub struct GuestPayment {
+    pub payment: Payment,
+    pub name: String,
+    pub email: String,
+    /// The hotel has taken it, and pays its refunds itself.
+    pub is_at_hotel: bool,
+    /// It has a finding about which staff has to decide.
+    pub awaits_staff: bool,
+}
+
+/// Anonymises the payments of a reservation, and their receipts and credit notes. Numbers, amounts and dates stay.
+#[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize, Request)]
+#[request(
+    reply = (),
+    route = Route::Slot(self.reservation.slot()),
+    access = Access::services(&["reservations", "ui", "users"]),
+)]
+pub struct ErasePayer {
+    pub reservation: ReservationId,
+    pub hotel: HotelId,
+    /// Only the payments that were made under this address.
+    pub address: Option<AddressHash>,
+    /// The documents stay as they were issued.
+    pub keeps_documents: bool,
+}

@@ -1,0 +1,98 @@
+//! Export, erasure and retention of personal data. `users` decides who may ask, and makes an erasure durable.
+
+use domain::{HotelId, ReservationId, UserId};
+use protocol::{Access, Request, Route, Slot, Timestamp};
+use serde::{Deserialize, Serialize};
+
+use super::{Account, Invitation};
+use crate::payments::ErasePayer;
+use crate::privacy::{AddressHash, COLLECTORS, Retention, Scanned};
+use crate::scope;
+
+const REQUESTERS: Access = Access::scopes(&[scope::PROFILE, scope::HOTEL_MANAGE, scope::CLUSTER_MANAGE]);
+
+/// Determines whose data a request concerns, and how much of it the caller may see. Managers reach the bookings of their hotels, and
+/// administrators everything.
+#[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize, Request)]
+#[request(reply = Box<DataSubject>, route = Route::SINGLE, access = REQUESTERS)]
+pub struct FindDataSubject {
+    /// `None`: the caller.
+    pub email: Option<String>,
+}
+
+/// The person whose data is exported or erased.
+#[derive(Debug, Clone, PartialEq, Serialize, Deserialize)]
+pub struct DataSubject {
+    /// `None` for a user who has not shown that the address is theirs.
+    pub address: Option<AddressHash>,
+    /// The request is limited to the bookings of these hotels.
+    pub hotels: Option<Vec<HotelId>>,
+    pub account: Option<Account>,
+    pub has_second_factor: bool,
+    /// The names of the account's passkeys.
+    pub passkeys: Vec<String>,
+    pub invitations: Vec<(HotelId, Invitation)>,
+}
+
+/// Writes an export to the security log, before its data is read.
+#[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize, Request)]
+#[request(reply = (), route = Route::SINGLE, access = REQUESTERS.with_recent_sign_in())]
+pub struct RecordExport {
+    pub account: Option<UserId>,
+}
+
+/// Erases an account, and sends the commands that erase the rest through the outbox, so that a crash loses none of them. The pages send
+/// it in their own name for a user whose password they have verified.
+#[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize, Request)]
+#[request(
+    reply = (),
+    route = Route::SINGLE,
+    access = Access::scopes(&[scope::HOTEL_MANAGE, scope::CLUSTER_MANAGE]).or_services(&["ui"]).with_recent_sign_in(),
+)]
+pub struct Erase {
+    pub address: Option<AddressHash>,
+    pub account: Option<UserId>,
+    pub reservations: Vec<(HotelId, ReservationId)>,
+    /// The payments that erasing those reservations does not reach.
+    pub payments: Vec<ErasePayer>,
+    /// See [`Erasure::objects`].
+    pub objects: Vec<String>,
+    /// A slot of each shard of `reservations`.
+    pub shards: Vec<Slot>,
+}
+
+/// Lists the erasures of the last [`Erasure::KEPT_DAYS`], by which each node deletes its mail files.
+#[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize, Request)]
+#[request(reply = Vec<Erasure>, route = Route::SINGLE, access = COLLECTORS)]
+pub struct ListErasures;
+
+/// An erasure that has happened.
+#[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
+pub struct Erasure {
+    pub at: Timestamp,
+    /// Earlier mails to these addresses are deleted. Empty if only the bookings of some hotels were erased.
+    pub addresses: Vec<AddressHash>,
+    /// The ids of the account, and of reservations, payments and refunds. The Message-ID of each mail about one contains its id.
+    pub objects: Vec<String>,
+}
+
+impl Erasure {
+    /// How long the record of an erasure is kept, for nodes that are down.
+    pub const KEPT_DAYS: u16 = 30;
+}
+
+/// Lists the unverified accounts whose retention period is over.
+#[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize, Request)]
+#[request(reply = Scanned<UserId>, route = Route::SINGLE, access = COLLECTORS)]
+pub struct ListUnverified {
+    pub retention: Retention,
+    pub after: Option<u128>,
+}
+
+/// Closes those of the accounts whose retention period is over, and removes expired invitations and old records of erasures.
+#[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize, Request)]
+#[request(reply = (), route = Route::SINGLE, access = COLLECTORS)]
+pub struct ApplyRetention {
+    pub retention: Retention,
+    pub accounts: Vec<UserId>,
+}

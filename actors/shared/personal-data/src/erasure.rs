@@ -1,0 +1,222 @@
+//! Erases the records of one person, and reports what stays.
+
+use contracts::payments::{ErasePayer, GuestPayment};
+use contracts::reservations::{
+    BookingNumber, EraseGuest, ErasureCause, ErasureObstacle, RefundStatus, RequestVacuum,
+};
+use contracts::search::EraseReview;
+use contracts::users::{Erase, Roles};
+use domain::ReservationId;
+use group::Call;
+use poem_openapi::Object;
+
+use crate::{PersonalData, Records, Result};
+
+/// Why a person's data cannot be erased yet.
+#[derive(Debug, Clone, Copy, PartialEq, Eq)]
+pub enum Obstacle {
+    Booking(ReservationId, ErasureObstacle),
+    /// The account is of staff or of an administrator.
+    Roles,
+}
+
+impl std::fmt::Display for Obstacle {
+    fn fmt(&self, f: &mut std::fmt::Formatter<'_>) -> std::fmt::Result {
+        let Self::Booking(id, obstacle) = *self else {
+            return f.write_str("The account has a staff or administrator role. Revoke it first.");
+        };
+        let number = BookingNumber::from(id);
+        match obstacle {
+            ErasureObstacle::Stay { check_out } => {
+                write!(
+                    f,
+                    "Booking {number} has a stay until {check_out}. Cancel it, or wait until it is over."
+                )
+            }
+            ErasureObstacle::PaymentInProgress => {
+                write!(f, "Booking {number} has a payment in progress. Try again in half an hour.")
+            }
+            ErasureObstacle::RefundOwed => {
+                write!(f, "Booking {number} has a refund or a charge that staff must settle first.")
+            }
+        }
+    }
+}
+
+/// The result of an erasure.
+#[derive(Debug, Clone, Object)]
+#[oai(rename = "PrivacyErasure")]
+pub struct Erased {
+    /// Whether an account was closed
+    pub account: bool,
+    /// The number of reservations that were anonymised
+    pub reservations: u32,
+    /// The number of payments that were anonymised
+    pub payments: u32,
+    /// The number of reviews that were removed
+    pub reviews: u32,
+    /// The data that stays
+    pub kept: Vec<Kept>,
+}
+
+/// Data that an erasure leaves.
+#[derive(Debug, Clone, Object)]
+#[oai(rename = "PrivacyKept", skip_serializing_if_is_none)]
+pub struct Kept {
+    /// The data, and why it stays
+    pub description: String,
+    /// The reservation, for documents with a buyer's address
+    pub reservation_id: Option<String>,
+    /// The last day on which it is kept. Absent if there is none
+    pub until: Option<edge::Date>,
+}
+
+impl Records {
+    /// The reasons for which an erasure is refused.
+    pub fn obstacles(&self) -> Vec<Obstacle> {
+        let has_roles =
+            self.subject.account.as_ref().is_some_and(|account| account.roles != Roles::default());
+        let bookings = self
+            .reservations()
+            .filter_map(|found| Some(Obstacle::Booking(found.reservation.id, found.obstacle?)));
+        let mut obstacles: Vec<_> = bookings.collect();
+        for found in self.payments.iter().chain(&self.stray_payments).filter(|found| self.needs_guest(found))
+        {
+            let obstacle = Obstacle::Booking(found.payment.reservation, ErasureObstacle::RefundOwed);
+            if !obstacles.contains(&obstacle) {
+                obstacles.push(obstacle);
+            }
+        }
+        obstacles.extend(has_roles.then_some(Obstacle::Roles));
+        obstacles
+    }
+
+    /// Whether staff has to reach the guest about a payment. For a moment, a refund that the hotel has to pay is only pending.
+    fn needs_guest(&self, found: &GuestPayment) -> bool {
+        let booking = self.reservations().find(|booking| booking.reservation.id == found.payment.reservation);
+        let is_pending = booking.is_some_and(|booking| {
+            booking.reservation.refunds().any(|refund| refund.status == RefundStatus::Pending)
+        });
+        found.awaits_staff || (found.is_at_hotel && is_pending)
+    }
+
+    /// The commands for payments that [`EraseGuest`] does not reach.
+    fn stray_erasures(&self) -> Vec<ErasePayer> {
+        let erasure = |GuestPayment { payment, .. }: &GuestPayment| {
+            let booking = self.reservations.iter().find(|found| found.reservation.id == payment.reservation);
+            let keeps_documents = booking.is_some_and(|found| found.reservation.has_invoice());
+            let address = self.subject.address;
+            Some(ErasePayer {
+                reservation: payment.reservation,
+                hotel: payment.hotel?,
+                address,
+                keeps_documents,
+            })
+        };
+        self.stray_payments.iter().filter_map(erasure).collect()
+    }
+
+    /// The ids of the account, and of all reservations, payments and refunds.
+    fn objects(&self) -> Vec<String> {
+        let mut objects: Vec<_> =
+            self.reservations.iter().map(|found| found.reservation.id.to_string()).collect();
+        for GuestPayment { payment, .. } in self.payments.iter().chain(&self.stray_payments) {
+            objects.push(payment.id.to_string());
+            objects.extend(payment.refunds.iter().map(|refund| refund.id.to_string()));
+        }
+        objects.extend(self.user().map(|user| user.to_string()));
+        objects
+    }
+}
+
+impl PersonalData {
+    /// Erases the records, unless there are [obstacles](Records::obstacles). `caller` is staff, or `ui` for a user whose password it has
+    /// verified.
+    ///
+    /// # Errors
+    /// If the caller may not do it, or a service is unavailable. The erasure may complete by itself then. Safe to retry.
+    pub async fn erase(
+        &self,
+        caller: &Call,
+        records: &Records,
+    ) -> Result<std::result::Result<Erased, Vec<Obstacle>>> {
+        let obstacles = records.obstacles();
+        if !obstacles.is_empty() {
+            return Ok(Err(obstacles));
+        }
+        let erase = Erase {
+            address: records.subject.address,
+            account: records.user(),
+            reservations: records
+                .reservations
+                .iter()
+                .map(|found| (found.reservation.hotel, found.reservation.id))
+                .collect(),
+            payments: records.stray_erasures(),
+            objects: records.objects(),
+            shards: self.shards("reservations")?,
+        };
+        // Collecting the records may have used up the caller's time.
+        let caller = Call { deadline: Call::anonymous(crate::TIMEOUT).deadline, ..caller.clone() };
+        self.client.call(&caller, erase.clone()).await?;
+        self.complete(records, erase).await?;
+        Ok(Ok(self.result(records)))
+    }
+
+    /// Sends the commands that the outboxes deliver anyway, so that the data is gone when the response arrives.
+    async fn complete(&self, records: &Records, erase: Erase) -> Result<()> {
+        let Erase { address, account, reservations, payments, shards, .. } = erase;
+        for (hotel, reservation) in reservations {
+            self.call(EraseGuest { reservation, cause: ErasureCause::Request { hotel, address, account } })
+                .await?;
+        }
+        for found in records.reservations().map(|found| &found.reservation) {
+            let (reservation, hotel, keeps_documents) = (found.id, found.hotel, found.has_invoice());
+            self.call(ErasePayer { reservation, hotel, address: None, keeps_documents }).await?;
+            if found.review.is_some() {
+                self.call(EraseReview { reservation }).await?;
+            }
+        }
+        for payment in payments {
+            self.call(payment).await?;
+        }
+        for slot in shards {
+            self.call(RequestVacuum { slot }).await?;
+        }
+        Ok(())
+    }
+
+    fn result(&self, records: &Records) -> Erased {
+        let general = |description: &str| Kept {
+            description: description.to_owned(),
+            reservation_id: None,
+            until: None,
+        };
+        let invoices =
+            records.reservations.iter().map(|found| &found.reservation).filter(|found| found.has_invoice());
+        let mut kept: Vec<_> = invoices
+            .map(|found| Kept {
+                description: format!(
+                    "The receipts and credit notes of booking {}, with the guest's name and the buyer's address, as tax law requires",
+                    BookingNumber::from(found.id)
+                ),
+                reservation_id: Some(found.id.to_string()),
+                until: self.retention.invoice_kept_until(found.last_document_date()).map(api_types::date),
+            })
+            .collect();
+        let payments = records.payments.len() + records.stray_payments.len();
+        if payments + records.reservations.len() > 0 {
+            kept.push(general("Dates, rooms, amounts and document numbers, without the guest"));
+        }
+        if !records.is_empty() {
+            kept.push(general("Copies in earlier backups, until these are deleted"));
+        }
+        Erased {
+            account: records.has_account(),
+            reservations: records.reservations.len() as u32,
+            payments: payments as u32,
+            reviews: records.reviews.len() as u32,
+            kept,
+        }
+    }
+}

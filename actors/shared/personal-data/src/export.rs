@@ -1,0 +1,208 @@
+//! The document with a person's data (GDPR, articles 15 and 20).
+
+use api_types::details::InvoiceAddress;
+use api_types::{Guest, Money, Review, date};
+use contracts::payments::{GuestPayment, RefundReason};
+use contracts::reservations::{BookingNumber, GuestReservation};
+use contracts::users::{DataSubject, RecordExport};
+use edge::{Date, Instant};
+use group::Call;
+use poem_openapi::Object;
+
+use crate::{PersonalData, Records, Result};
+
+/// The personal data of one person.
+#[derive(Object)]
+#[oai(rename = "PrivacyExport", skip_serializing_if_is_none)]
+pub struct Export {
+    /// The account with this address. Absent for the managers of hotels
+    account: Option<ExportedAccount>,
+    /// The properties to whose staff the address is invited
+    invited_to: Vec<String>,
+    /// The reservations with this address, and those that the account has made, the oldest first
+    reservations: Vec<ExportedReservation>,
+    /// The reservations in which another address has replaced this one
+    former_reservation_ids: Vec<String>,
+    /// The payments of the reservations, and all others that were made under this address
+    payments: Vec<ExportedPayment>,
+    /// The reviews of the stays
+    reviews: Vec<Review>,
+}
+
+/// An account in an export.
+#[derive(Object)]
+#[oai(skip_serializing_if_is_none)]
+struct ExportedAccount {
+    /// `usr_…`
+    id: String,
+    /// The email address
+    email: String,
+    /// The address that is to replace it
+    pending_email: Option<String>,
+    /// The user's name
+    name: String,
+    /// The language of mails; empty if it is not known
+    language: String,
+    /// Whether two-step verification is on
+    two_step: bool,
+    /// The names of its passkeys
+    passkeys: Vec<String>,
+    /// When it was created
+    created_at: Instant,
+}
+
+/// A reservation in an export.
+#[derive(Object)]
+#[oai(skip_serializing_if_is_none)]
+struct ExportedReservation {
+    /// `rsv_…`
+    id: String,
+    /// The booking number
+    booking_number: String,
+    /// The hotel's name
+    hotel_name: String,
+    /// As that of a reservation
+    status: String,
+    /// The date of arrival
+    check_in: Date,
+    /// The date of departure
+    check_out: Date,
+    /// The name of the room type
+    room_type_name: String,
+    /// The number of rooms
+    rooms: u32,
+    /// The number of people, with the children
+    guests: u32,
+    /// The ages of the children
+    children: Vec<u32>,
+    /// The price of the stay
+    total: Money,
+    /// The guest
+    guest: Guest,
+    /// The guest's earlier addresses
+    former_emails: Vec<String>,
+    /// Special requests
+    requests: Option<String>,
+    /// The planned time of arrival
+    arrival_time: Option<String>,
+    /// The buyer on receipts
+    invoice_address: Option<InvoiceAddress>,
+    /// The booker's own reference
+    reference: Option<String>,
+    /// Notes of the hotel's staff
+    notes: Vec<String>,
+    /// When it was made
+    created_at: Instant,
+}
+
+/// A payment in an export.
+#[derive(Object)]
+#[oai(skip_serializing_if_is_none)]
+struct ExportedPayment {
+    /// `pay_…`
+    id: String,
+    /// `rsv_…`
+    reservation_id: String,
+    /// The guest's name on the receipt
+    name: String,
+    /// The guest's address at the time
+    email: String,
+    /// The amount
+    amount: Option<Money>,
+    /// The masked card, or the method at the hotel
+    method: Option<String>,
+    /// Present if the payment has succeeded
+    receipt_number: Option<String>,
+    /// The amounts of its refunds
+    refunds: Vec<Money>,
+    /// The words of staff about its refunds
+    notes: Vec<String>,
+    /// When it was started
+    created_at: Instant,
+}
+
+impl PersonalData {
+    /// The document with the records. The security log gets an entry first.
+    ///
+    /// # Errors
+    /// If the caller's sign-in is not recent, or `users` is unavailable.
+    pub async fn export(&self, caller: &Call, records: Records) -> Result<Export> {
+        let caller = Call { deadline: Call::anonymous(crate::TIMEOUT).deadline, ..caller.clone() };
+        self.client.call(&caller, RecordExport { account: records.user() }).await?;
+        let Records { subject, reservations, payments, stray_payments, reviews } = records;
+        let DataSubject { account, has_second_factor, passkeys, invitations, .. } = subject;
+        let (former, own): (Vec<_>, Vec<_>) = reservations.into_iter().partition(|found| found.is_former);
+        Ok(Export {
+            account: account.map(|account| ExportedAccount {
+                id: account.id.to_string(),
+                email: account.email,
+                pending_email: account.pending_email,
+                name: account.name,
+                language: account.language,
+                two_step: has_second_factor,
+                passkeys,
+                created_at: account.created_at.into(),
+            }),
+            invited_to: invitations.iter().map(|(hotel, _)| hotel.to_string()).collect(),
+            reservations: own.into_iter().map(reservation).collect(),
+            former_reservation_ids: former.iter().map(|found| found.reservation.id.to_string()).collect(),
+            payments: payments.into_iter().chain(stray_payments).map(payment).collect(),
+            reviews: reviews.into_iter().map(Review::from).collect(),
+        })
+    }
+}
+
+impl Export {
+    /// The document as a file.
+    pub fn to_json_file(&self) -> String {
+        format!("{:#}\n", poem_openapi::types::ToJSON::to_json(self).unwrap_or_default())
+    }
+}
+
+fn money(money: domain::Money) -> Money {
+    Money::new(money.amount, money.currency)
+}
+
+fn reservation(GuestReservation { reservation, hotel_name, .. }: GuestReservation) -> ExportedReservation {
+    let language = Some(reservation.details.language.clone()).filter(|tag| !tag.is_empty());
+    ExportedReservation {
+        id: reservation.id.to_string(),
+        booking_number: BookingNumber::from(reservation.id).to_string(),
+        hotel_name,
+        status: reservation.status().as_str().to_owned(),
+        check_in: date(reservation.dates().check_in()),
+        check_out: date(reservation.departure()),
+        room_type_name: reservation.lead_stay().room_name.clone(),
+        rooms: reservation.rooms(),
+        guests: reservation.guests(),
+        children: reservation.as_quote().children.into_iter().map(u32::from).collect(),
+        total: money(reservation.total()),
+        guest: Guest { language, ..reservation.guest.into() },
+        former_emails: reservation.former_emails.into_iter().filter(|email| !email.is_empty()).collect(),
+        requests: reservation.requests,
+        arrival_time: reservation.details.arrival.map(|time| time.to_string()),
+        invoice_address: reservation.details.invoice.map(Into::into),
+        reference: reservation.reference,
+        notes: reservation.notes.into_iter().map(|note| note.text).collect(),
+        created_at: reservation.created_at.into(),
+    }
+}
+
+fn payment(GuestPayment { payment, name, email, .. }: GuestPayment) -> ExportedPayment {
+    let notes = payment.refunds.iter().flat_map(|refund| {
+        let reason = if let RefundReason::Requested(words) = &refund.reason { Some(words) } else { None };
+        reason.into_iter().chain(&refund.settled_otherwise)
+    });
+    ExportedPayment {
+        id: payment.id.to_string(),
+        reservation_id: payment.reservation.to_string(),
+        name,
+        email,
+        amount: payment.amount.map(money),
+        refunds: payment.refunds.iter().map(|refund| money(refund.amount)).collect(),
+        notes: notes.filter(|words| !words.is_empty()).cloned().collect(),
+        method: payment.method,
+        receipt_number: payment.receipt_number,
+        created_at: payment.created_at.into(),
+    }
+}

@@ -1,0 +1,73 @@
+//! Export, erasure and retention of a guest's data across all services. The REST API, the pages and the server share these steps.
+//!
+//! Invariants:
+//! - `users` authorises each request with the caller's own token before any data is read;
+//! - an erasure is one command in `users`, whose outbox completes it after a crash;
+//! - no command of an erasure contains the name or the address.
+//!
+//! Deliberately absent: the rules for each record (its service has them), and the removal of old bytes from the disks (the kernel's
+//! vacuum).
+
+mod erasure;
+mod export;
+mod records;
+mod retention;
+
+use std::fmt::Display;
+use std::sync::Arc;
+use std::time::Duration;
+
+use contracts::privacy::Retention;
+use contracts::users::Refusal;
+use group::{Call, Client, Credentials, Failure, Unavailable, Why};
+use protocol::{SLOTS, Slot, Variant};
+
+pub use erasure::{Erased, Kept, Obstacle};
+pub use export::Export;
+pub use records::Records;
+
+const TIMEOUT: Duration = Duration::from_secs(20);
+
+/// The errors are those of `users`, which authorises the requests.
+pub type Result<T> = std::result::Result<T, Failure<Refusal>>;
+
+/// Reaches the personal data in all services. Cheap to clone.
+#[derive(Clone)]
+pub struct PersonalData {
+    client: Client,
+    credentials: Arc<dyn Credentials>,
+    service: &'static str,
+    retention: Retention,
+}
+
+impl PersonalData {
+    /// `service` is the one in whose name the other services are called: `ui` or `users`.
+    pub fn new(
+        client: Client,
+        credentials: Arc<dyn Credentials>,
+        service: &'static str,
+        retention: Retention,
+    ) -> Self {
+        Self { client, credentials, service, retention }
+    }
+
+    /// Sends a request that services never refuse, in the service's own name.
+    async fn call<M: Variant>(&self, request: M) -> Result<M::Reply>
+    where
+        <M::Contract as protocol::Contract>::Refusal: Display,
+    {
+        let call = Call::bearer(self.credentials.service_token(self.service, None).await?, TIMEOUT);
+        self.client.call(&call, request).await.map_err(|failure| match failure {
+            Failure::Unavailable(unavailable) => unavailable.into(),
+            other => Unavailable::new(Why::Store(other.to_string())).into(),
+        })
+    }
+
+    /// A slot of each shard of a service.
+    fn shards(&self, service: &str) -> Result<Vec<Slot>> {
+        let missing = || Unavailable::new(Why::NoService(service.to_owned()));
+        let shards = self.client.shards_of(service).ok_or_else(missing)?;
+        let slots = || (0..SLOTS).map(|slot| Slot::of(u128::from(slot) << 112));
+        Ok((0..shards).filter_map(|shard| slots().find(|slot| slot.shard(shards) == shard)).collect())
+    }
+}

@@ -1,0 +1,14 @@
+//! `POST /v1/cluster/vacuum`.
+
+use poem_openapi::Object;
+use serde::{Deserialize, Serialize};
+
+/// The progress of removing erased data from the disks
+#[derive(Debug, Clone, PartialEq, Eq, Default, Serialize, Deserialize, Object)]
+#[oai(rename = "ClusterVacuum")]
+pub struct VacuumProgress {
+    /// Nodes that are at work. Repeat the request until there are none
+    pub pending: Vec<String>,
+    /// Nodes and replicas that cannot do it now, with the reason, one line each. They catch up by themselves
+    pub postponed: Vec<String>,
+}

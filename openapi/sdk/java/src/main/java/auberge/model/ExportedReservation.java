@@ -1,0 +1,297 @@
+// Generated from the OpenAPI document by `make generate`. Do not edit.
+package auberge.model;
+
+import com.fasterxml.jackson.annotation.JsonProperty;
+import java.time.Instant;
+import java.time.LocalDate;
+import java.util.List;
+
+/**
+ * A reservation in an export.
+ */
+public final class ExportedReservation {
+    @JsonProperty("arrival_time") private String arrivalTime;
+
+    @JsonProperty("booking_number") private String bookingNumber;
+
+    @JsonProperty("check_in") private LocalDate checkIn;
+
+    @JsonProperty("check_out") private LocalDate checkOut;
+
+    @JsonProperty("children") private List<Integer> children;
+
+    @JsonProperty("created_at") private Instant createdAt;
+
+    @JsonProperty("former_emails") private List<String> formerEmails;
+
+    @JsonProperty("guest") private Guest guest;
+
+    @JsonProperty("guests") private int guests;
+
+    @JsonProperty("hotel_name") private String hotelName;
+
+    @JsonProperty("id") private String id;
+
+    @JsonProperty("invoice_address") private InvoiceAddress invoiceAddress;
+
+    @JsonProperty("notes") private List<String> notes;
+
+    @JsonProperty("reference") private String reference;
+
+    @JsonProperty("requests") private String requests;
+
+    @JsonProperty("room_type_name") private String roomTypeName;
+
+    @JsonProperty("rooms") private int rooms;
+
+    @JsonProperty("status") private String status;
+
+    @JsonProperty("total") private Money total;
+
+    /**
+     * The planned time of arrival
+     */
+    public String arrivalTime() {
+        return arrivalTime;
+    }
+
+    /** Sets {@link #arrivalTime()}. */
+    public ExportedReservation arrivalTime(String arrivalTime) {
+        this.arrivalTime = arrivalTime;
+        return this;
+    }
+
+    /**
+     * The booking number
+     */
+    public String bookingNumber() {
+        return bookingNumber;
+    }
+
+    /** Sets {@link #bookingNumber()}. */
+    public ExportedReservation bookingNumber(String bookingNumber) {
+        this.bookingNumber = bookingNumber;
+        return this;
+    }
+
+    /**
+     * The date of arrival
+     */
+    public LocalDate checkIn() {
+        return checkIn;
+    }
+
+    /** Sets {@link #checkIn()}. */
+    public ExportedReservation checkIn(LocalDate checkIn) {
+        this.checkIn = checkIn;
+        return this;
+    }
+
+    /**
+     * The date of departure
+     */
+    public LocalDate checkOut() {
+        return checkOut;
+    }
+
+    /** Sets {@link #checkOut()}. */
+    public ExportedReservation checkOut(LocalDate checkOut) {
+        this.checkOut = checkOut;
+        return this;
+    }
+
+    /**
+     * The ages of the children
+     */
+    public List<Integer> children() {
+        return children;
+    }
+
+    /** Sets {@link #children()}. */
+    public ExportedReservation children(List<Integer> children) {
+        this.children = children;
+        return this;
+    }
+
+    /**
+     * When it was made
+     */
+    public Instant createdAt() {
+        return createdAt;
+    }
+
+    /** Sets {@link #createdAt()}. */
+    public ExportedReservation createdAt(Instant createdAt) {
+        this.createdAt = createdAt;
+        return this;
+    }
+
+    /**
+     * The guest's earlier addresses
+     */
+    public List<String> formerEmails() {
+        return formerEmails;
+    }
+
+    /** Sets {@link #formerEmails()}. */
+    public ExportedReservation formerEmails(List<String> formerEmails) {
+        this.formerEmails = formerEmails;
+        return this;
+    }
+
+    /**
+     * The guest of a reservation.
+     */
+    public Guest guest() {
+        return guest;
+    }
+
+    /** Sets {@link #guest()}. */
+    public ExportedReservation guest(Guest guest) {
+        this.guest = guest;
+        return this;
+    }
+
+    /**
+     * The number of people, with the children
+     */
+    public int guests() {
+        return guests;
+    }
+
+    /** Sets {@link #guests()}. */
+    public ExportedReservation guests(int guests) {
+        this.guests = guests;
+        return this;
+    }
+
+    /**
+     * The hotel's name
+     */
+    public String hotelName() {
+        return hotelName;
+    }
+
+    /** Sets {@link #hotelName()}. */
+    public ExportedReservation hotelName(String hotelName) {
+        this.hotelName = hotelName;
+        return this;
+    }
+
+    /**
+     * {@code rsv_…}
+     */
+    public String id() {
+        return id;
+    }
+
+    /** Sets {@link #id()}. */
+    public ExportedReservation id(String id) {
+        this.id = id;
+        return this;
+    }
+
+    /**
+     * The buyer on receipts
+     */
+    public InvoiceAddress invoiceAddress() {
+        return invoiceAddress;
+    }
+
+    /** Sets {@link #invoiceAddress()}. */
+    public ExportedReservation invoiceAddress(InvoiceAddress invoiceAddress) {
+        this.invoiceAddress = invoiceAddress;
+        return this;
+    }
+
+    /**
+     * Notes of the hotel's staff
+     */
+    public List<String> notes() {
+        return notes;
+    }
+
+    /** Sets {@link #notes()}. */
+    public ExportedReservation notes(List<String> notes) {
+        this.notes = notes;
+        return this;
+    }
+
+    /**
+     * The booker's own reference
+     */
+    public String reference() {
+        return reference;
+    }
+
+    /** Sets {@link #reference()}. */
+    public ExportedReservation reference(String reference) {
+        this.reference = reference;
+        return this;
+    }
+
+    /**
+     * Special requests
+     */
+    public String requests() {
+        return requests;
+    }
+
+    /** Sets {@link #requests()}. */
+    public ExportedReservation requests(String requests) {
+        this.requests = requests;
+        return this;
+    }
+
+    /**
+     * The name of the room type
+     */
+    public String roomTypeName() {
+        return roomTypeName;
+    }
+
+    /** Sets {@link #roomTypeName()}. */
+    public ExportedReservation roomTypeName(String roomTypeName) {
+        this.roomTypeName = roomTypeName;
+        return this;
+    }
+
+    /**
+     * The number of rooms
+     */
+    public int rooms() {
+        return rooms;
+    }
+
+    /** Sets {@link #rooms()}. */
+    public ExportedReservation rooms(int rooms) {
+        this.rooms = rooms;
+        return this;
+    }
+
+    /**
+     * As that of a reservation
+     */
+    public String status() {
+        return status;
+    }
+
+    /** Sets {@link #status()}. */
+    public ExportedReservation status(String status) {
+        this.status = status;
+        return this;
+    }
+
+    /**
+     * The price of the stay
+     */
+    public Money total() {
+        return total;
+    }
+
+    /** Sets {@link #total()}. */
+    public ExportedReservation total(Money total) {
+        this.total = total;
+        return this;
+    }
+}

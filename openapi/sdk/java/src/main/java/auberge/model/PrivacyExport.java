@@ -1,0 +1,100 @@
+// Generated from the OpenAPI document by `make generate`. Do not edit.
+package auberge.model;
+
+import com.fasterxml.jackson.annotation.JsonProperty;
+import java.util.List;
+
+/**
+ * The personal data of one person.
+ */
+public final class PrivacyExport {
+    @JsonProperty("account") private ExportedAccount account;
+
+    @JsonProperty("former_reservation_ids") private List<String> formerReservationIds;
+
+    @JsonProperty("invited_to") private List<String> invitedTo;
+
+    @JsonProperty("payments") private List<ExportedPayment> payments;
+
+    @JsonProperty("reservations") private List<ExportedReservation> reservations;
+
+    @JsonProperty("reviews") private List<Review> reviews;
+
+    /**
+     * The account with this address. Absent for the managers of hotels
+     */
+    public ExportedAccount account() {
+        return account;
+    }
+
+    /** Sets {@link #account()}. */
+    public PrivacyExport account(ExportedAccount account) {
+        this.account = account;
+        return this;
+    }
+
+    /**
+     * The reservations in which another address has replaced this one
+     */
+    public List<String> formerReservationIds() {
+        return formerReservationIds;
+    }
+
+    /** Sets {@link #formerReservationIds()}. */
+    public PrivacyExport formerReservationIds(List<String> formerReservationIds) {
+        this.formerReservationIds = formerReservationIds;
+        return this;
+    }
+
+    /**
+     * The properties to whose staff the address is invited
+     */
+    public List<String> invitedTo() {
+        return invitedTo;
+    }
+
+    /** Sets {@link #invitedTo()}. */
+    public PrivacyExport invitedTo(List<String> invitedTo) {
+        this.invitedTo = invitedTo;
+        return this;
+    }
+
+    /**
+     * The payments of the reservations, and all others that were made under this address
+     */
+    public List<ExportedPayment> payments() {
+        return payments;
+    }
+
+    /** Sets {@link #payments()}. */
+    public PrivacyExport payments(List<ExportedPayment> payments) {
+        this.payments = payments;
+        return this;
+    }
+
+    /**
+     * The reservations with this address, and those that the account has made, the oldest first
+     */
+    public List<ExportedReservation> reservations() {
+        return reservations;
+    }
+
+    /** Sets {@link #reservations()}. */
+    public PrivacyExport reservations(List<ExportedReservation> reservations) {
+        this.reservations = reservations;
+        return this;
+    }
+
+    /**
+     * The reviews of the stays
+     */
+    public List<Review> reviews() {
+        return reviews;
+    }
+
+    /** Sets {@link #reviews()}. */
+    public PrivacyExport reviews(List<Review> reviews) {
+        this.reviews = reviews;
+        return this;
+    }
+}

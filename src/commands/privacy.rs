@@ -1,0 +1,120 @@
+//! `auberge privacy export|erase`.
+
+use std::time::{Duration, Instant};
+
+use admin_client::{RetryingClient, Target};
+use clap::Subcommand;
+use cluster_model::VacuumProgress;
+use serde_json::{Value, json};
+
+use crate::commands::output;
+use crate::commands::process::Incomplete;
+
+const POLL: Duration = Duration::from_millis(500);
+const VACUUM_MAX: Duration = Duration::from_secs(3600);
+
+/// Commands for personal data.
+#[derive(Debug, Subcommand)]
+pub enum Arguments {
+    /// Print, as JSON, the account, reservations, payments and reviews of an email address.
+    Export {
+        /// The guest's email address.
+        email: String,
+        /// Print JSON, which is also the default.
+        #[arg(long)]
+        json: bool,
+        #[command(flatten)]
+        target: Target,
+    },
+    /// Close the account of an email address, and anonymise its reservations and receipts. This cannot be undone.
+    ///
+    /// Refused while a stay is still to come. Amounts, dates and documents with a buyer's address stay.
+    Erase {
+        /// The guest's email address.
+        email: String,
+        /// Remove the old bytes from all disks now instead of within 24 hours, and wait for it. Exits with 3 if a node cannot do it now.
+        #[arg(long)]
+        now: bool,
+        /// Print JSON.
+        #[arg(long)]
+        json: bool,
+        #[command(flatten)]
+        target: Target,
+    },
+}
+
+/// Runs the command.
+pub async fn run(arguments: Arguments) -> anyhow::Result<()> {
+    match arguments {
+        Arguments::Export { email, target, .. } => {
+            let server = target.sign_in().await?;
+            output::print_json(&server.post::<Value>("/v1/privacy/exports", &json!({"email": email})).await?)
+        }
+        Arguments::Erase { email, now, json, target } => erase(&email, now, json, &target).await,
+    }
+}
+
+async fn erase(email: &str, now: bool, json: bool, target: &Target) -> anyhow::Result<()> {
+    let mut server = RetryingClient::sign_in(target).await?;
+    let erased: Value = server.post_idempotent("/v1/privacy/erasures", &json!({"email": email})).await?;
+    if json {
+        output::print_json(&erased)?;
+    } else {
+        print!("{}", summary(&erased));
+    }
+    let postponed = if now { vacuum(&mut server).await? } else { Vec::new() };
+    if !postponed.is_empty() {
+        let nodes = postponed.join("; ");
+        return Err(Incomplete(format!(
+            "the data is erased, but these remove its old bytes later, by themselves: {nodes}"
+        ))
+        .into());
+    }
+    match (json, now) {
+        (true, _) => {}
+        (false, true) => println!("The old bytes have left all disks."),
+        (false, false) => {
+            println!("The old bytes leave the disks within 24 hours; --now removes them at once.");
+        }
+    }
+    Ok(())
+}
+
+/// Waits until the nodes have rewritten their files. Returns those that cannot, with the reason.
+async fn vacuum(server: &mut RetryingClient<'_>) -> anyhow::Result<Vec<String>> {
+    let (spinner, begun) = (admin_client::progress::spinner("rewriting the stores"), Instant::now());
+    loop {
+        let VacuumProgress { pending, mut postponed } =
+            server.post_idempotent("/v1/cluster/vacuum", &json!({})).await?;
+        if pending.is_empty() || begun.elapsed() > VACUUM_MAX {
+            spinner.finish_and_clear();
+            postponed.extend(pending.iter().map(|node| format!("{node}: still at work")));
+            return Ok(postponed);
+        }
+        spinner.set_message(format!("rewriting the stores of {}", pending.join(", ")));
+        tokio::time::sleep(POLL).await;
+    }
+}
+
+fn summary(erased: &Value) -> String {
+    let count = |name: &str| match erased[format!("{name}s")].as_u64().unwrap_or_default() {
+        0 => None,
+        1 => Some(format!("1 {name}")),
+        many => Some(format!("{many} {name}s")),
+    };
+    let account = (erased["account"] == true).then(|| "the account".to_owned());
+    let parts: Vec<_> = account
+        .into_iter()
+        .chain(["reservation", "payment", "review"].into_iter().filter_map(count))
+        .collect();
+    let mut text = match parts.is_empty() {
+        true if erased["kept"] != json!([]) => "Erased: the invitations to this address.\n".to_owned(),
+        true => "No account, reservation or payment has this address.\n".to_owned(),
+        false => format!("Erased: {}.\n", parts.join(", ")),
+    };
+    for kept in erased["kept"].as_array().into_iter().flatten() {
+        let until = kept["until"].as_str().map(|date| format!(" until {date}")).unwrap_or_default();
+        text += &format!("Kept{until}: {}.\n", kept["description"].as_str().unwrap_or_default());
+    }
+    text
+}
