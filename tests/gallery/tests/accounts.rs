@@ -33,13 +33,18 @@ async fn registration_and_reset_do_not_reveal_accounts() {
         )
         .await;
     assert!(seen.has("Check your email"));
-    let dead = browser
-        .post(
-            "/verify-email",
-            &[("csrf", &csrf), ("token", &format!("{}.1795435200.abc", domain::UserId(7)))],
-        )
-        .await;
-    assert!(dead.has("This link is no longer valid"));
+}
+
+#[tokio::test]
+async fn only_the_user_of_an_account_verifies_its_address() {
+    let site = Site::start().await;
+    let mut browser = site.browser();
+    let token = format!("{}.1795435200.abc.def", domain::UserId(7));
+    let opened = browser.get(&format!("/verify-email?token={token}")).await;
+    assert_eq!(opened.status, StatusCode::SEE_OTHER);
+    let csrf = browser.get("/sign-in").await.hidden("csrf");
+    let pressed = browser.post("/verify-email", &[("csrf", &csrf), ("token", &token)]).await;
+    assert!(pressed.has("This link is for another account"));
 }
 
 #[tokio::test]

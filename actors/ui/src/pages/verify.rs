@@ -1,4 +1,5 @@
-//! Verifying an email address. The link in the mail opens a page with a button, because mail scanners open links too.
+//! Verifying an email address. The link in the mail opens a page with a button, because mail scanners open links too. The button
+//! works for the account's own user only: otherwise the owner of an address could be led to verify a stranger's account.
 
 use contracts::users::{Refusal, ResendVerification, VerifyEmail};
 use group::Failure;
@@ -6,6 +7,7 @@ use poem::{Response, handler};
 use serde_json::json;
 use visitor::mail_link;
 
+use super::search::escape;
 use crate::context::{Fields, PageContext};
 use crate::error::PageError;
 use crate::format::Locale;
@@ -22,6 +24,10 @@ pub(super) async fn show(mut context: PageContext, fields: Fields) -> Result<Res
     let mut form = Form::of(&[]);
     if mail_link::open(&context.site.dependencies.account_links, fields.get("token")).is_none() {
         fail_incomplete_link(context.locale, &mut form);
+    } else if context.as_user().await?.is_none() {
+        context.flash("", text!(context.locale, "verify-sign-in"));
+        let back = format!("/verify-email?token={}", fields.get("token"));
+        return Ok(context.redirect(&format!("/sign-in?next={}", escape(&back))));
     }
     page(&mut context, fields.get("token"), &form)
 }
@@ -34,11 +40,15 @@ pub(super) async fn verify(mut context: PageContext, fields: Fields) -> Result<R
         fail_incomplete_link(context.locale, &mut form);
         return page(&mut context, fields.get("token"), &form);
     };
+    let is_signed_in = context.as_user().await?.is_some();
+    if !is_signed_in || context.session.user.as_ref().is_none_or(|user| user.user != link.user.to_string()) {
+        form.fail(&text!(context.locale, "verify-other-account"), &text!(context.locale, "verify-sign-in"));
+        return page(&mut context, fields.get("token"), &form);
+    }
     match context.site.dependencies.client.call(&context.anonymous(), VerifyEmail { link }).await {
         Ok(_) => {
             context.flash("", text!(context.locale, "verify-done"));
-            let next = if context.session.user.is_some() { "/account" } else { "/sign-in" };
-            Ok(context.redirect(next))
+            Ok(context.redirect("/account"))
         }
         Err(Failure::Refused(Refusal::AddressTaken)) => {
             let locale = context.locale;
