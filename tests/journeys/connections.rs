@@ -120,3 +120,33 @@ async fn hostile_uploads_take_a_bounded_amount_of_memory() {
     assert!(grown < 200, "{grown} MB");
     drop(held);
 }
+
+#[tokio::test]
+async fn clients_that_do_not_read_take_a_bounded_amount_of_memory() {
+    raise_descriptor_limit();
+    let server = TestServer::open().await;
+    let anyone = server.anyone();
+    let document = anyone.get("/openapi.json").await.expect(200).bytes;
+    let before = server.peak_memory_mb();
+    let held = open(&server, 500, &"GET /openapi.json HTTP/1.1\r\nHost: inn\r\n\r\n".repeat(10)).await;
+    // The server answers until the buffers of all sockets are full.
+    let mut answered = String::new();
+    loop {
+        tokio::time::sleep(Duration::from_millis(500)).await;
+        let metrics = anyone.get("/metrics").await.expect(200).text();
+        let now: String = metrics
+            .lines()
+            .filter(|line| line.contains("requests_total") && line.contains("/openapi.json"))
+            .collect();
+        if std::mem::replace(&mut answered, now.clone()) == now {
+            break;
+        }
+    }
+    let grown = server.peak_memory_mb() - before;
+    assert!(grown < 200, "{grown} MB");
+    assert!(anyone.get("/openapi.json").await.expect(200).bytes == document);
+    // A known length shows that no encoder waits for the reader.
+    let packed = anyone.get("/openapi.json").header("accept-encoding", "zstd").await.expect(200);
+    assert_eq!(packed.header("content-length"), packed.bytes.len().to_string());
+    drop(held);
+}

@@ -4,6 +4,7 @@ use std::borrow::Cow;
 use std::collections::BTreeMap;
 use std::sync::{Arc, OnceLock};
 
+use hyper::body::Bytes;
 use poem::http::{Method, StatusCode, header};
 use poem::{Endpoint, IntoResponse, Request, Response};
 
@@ -16,18 +17,18 @@ const COMPRESSION_LEVEL: i32 = 19;
 #[derive(Debug)]
 pub(crate) struct Asset {
     media_type: Cow<'static, str>,
-    bytes: Cow<'static, [u8]>,
+    bytes: Bytes,
     etag: ETag,
     address: String,
     /// Compressed with zstd, since the first request that accepts it.
-    compressed: OnceLock<Option<Vec<u8>>>,
+    compressed: OnceLock<Option<Bytes>>,
 }
 
 impl Asset {
     /// The file compressed with zstd: a fifth smaller than with per-response compression.
-    pub(crate) fn compressed(&self) -> Option<&[u8]> {
-        let compress = || zstd::bulk::compress(&self.bytes, COMPRESSION_LEVEL).ok();
-        self.compressed.get_or_init(compress).as_deref()
+    pub(crate) fn compressed(&self) -> Option<Bytes> {
+        let compress = || zstd::bulk::compress(&self.bytes, COMPRESSION_LEVEL).ok().map(Bytes::from);
+        self.compressed.get_or_init(compress).clone()
     }
 }
 
@@ -48,7 +49,10 @@ impl Assets {
     /// Adds a file by its path below the prefix: `fonts/inter.woff2`.
     #[must_use]
     pub fn file(mut self, name: &str, bytes: impl Into<Cow<'static, [u8]>>) -> Self {
-        let bytes = bytes.into();
+        let bytes = match bytes.into() {
+            Cow::Borrowed(bytes) => Bytes::from_static(bytes),
+            Cow::Owned(bytes) => Bytes::from(bytes),
+        };
         let etag = ETag::of_bytes(&bytes);
         let hash = etag.as_str().trim_matches('"');
         let address = match name.rsplit_once('.') {
@@ -97,7 +101,7 @@ impl Assets {
             .content_type(&asset.media_type)
             .header(header::ETAG, asset.etag.as_str())
             .header(header::CACHE_CONTROL, caching)
-            .body(asset.bytes.to_vec());
+            .body(asset.bytes.clone());
         // For the content coding, which is chosen later.
         response.set_data(Arc::clone(asset));
         response

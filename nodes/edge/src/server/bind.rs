@@ -157,6 +157,7 @@ impl BoundServer {
             let serving = |endpoint, connections: ConnectionLimits| Serving {
                 endpoint: Arc::new(endpoint),
                 connections: Connections::new(connections),
+                unsent: Arc::default(),
                 head: settings.head_limits(),
                 behind_proxy: settings.behind_proxy,
                 shutdown: settings.shutdown,

@@ -2,6 +2,7 @@
 
 use std::sync::{Arc, OnceLock};
 
+use hyper::body::Bytes;
 use poem::endpoint::BoxEndpoint;
 use poem::http::{StatusCode, header};
 use poem::{EndpointExt, IntoResponse, Request, Response};
@@ -82,7 +83,7 @@ fn file(
     media_type: &'static str,
     make: impl Fn() -> Vec<u8> + Send + Sync + 'static,
 ) -> BoxEndpoint<'static> {
-    let made: Arc<OnceLock<(crate::ETag, Vec<u8>)>> = Arc::default();
+    let made: Arc<OnceLock<(crate::ETag, Bytes)>> = Arc::default();
     let make = Arc::new(make);
     let respond = move |_: Request| {
         let (made, make) = (Arc::clone(&made), Arc::clone(&make));
@@ -90,7 +91,7 @@ fn file(
             let made = tokio::task::spawn_blocking(move || {
                 let made = made.get_or_init(|| {
                     let bytes = make();
-                    (crate::ETag::of_bytes(&bytes), bytes)
+                    (crate::ETag::of_bytes(&bytes), Bytes::from(bytes))
                 });
                 made.clone()
             });

@@ -209,7 +209,13 @@ impl Connection {
         self.0.shared.requests.load(Ordering::SeqCst) == 0
     }
 
-    /// Resolves when the connection has lost its place to a new one.
+    /// Closes the connection, with its requests in progress.
+    pub(crate) fn evict(&self) {
+        self.0.shared.evicted.notify_one();
+        metrics::counter!("auberge_http_connections_evicted_total").increment(1);
+    }
+
+    /// Resolves when the connection has lost its place to a new one, or to a newer response.
     pub(crate) async fn evicted(&self) {
         self.0.shared.evicted.notified().await;
     }

@@ -21,6 +21,7 @@ mod serve;
 mod shutdown;
 mod socket;
 mod tls;
+mod unsent;
 mod weights;
 
 pub use bind::{BindError, BoundServer};

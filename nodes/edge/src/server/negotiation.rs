@@ -125,13 +125,21 @@ pub(crate) async fn encode(mut response: Response, request: &Negotiation) -> Res
         return response;
     }
     let asset = response.data::<Arc<Asset>>().filter(|_| matches!(algorithm, CompressionAlgo::ZSTD));
-    if let Some(compressed) = asset.and_then(|asset| asset.compressed()).map(<[u8]>::to_vec) {
+    if let Some(compressed) = asset.and_then(|asset| asset.compressed()) {
         response.headers_mut().insert(header::CONTENT_ENCODING, HeaderValue::from_static("zstd"));
         response.headers_mut().remove(header::CONTENT_LENGTH);
         response.set_body(compressed);
         return response;
     }
-    Compress::new(response, algorithm).into_response()
+    let mut response = Compress::new(response, algorithm).into_response();
+    // At once: an encoder takes megabytes, which a client that does not read would keep in use.
+    if length.is_some() {
+        match response.take_body().into_bytes().await {
+            Ok(compressed) => response.set_body(compressed),
+            Err(_) => return StatusCode::INTERNAL_SERVER_ERROR.into_response(),
+        }
+    }
+    response
 }
 
 #[cfg(test)]

@@ -1,6 +1,5 @@
 //! Serves HTTP/1 and HTTP/2 on accepted connections. Poem's own loop has no timeout for heads and no limits of connections.
 
-use std::convert::Infallible;
 use std::io;
 use std::sync::Arc;
 use std::time::Duration;
@@ -20,6 +19,7 @@ use super::connections::{Connection, Connections};
 use super::head::{HeadLimits, URI_BYTES_MAX};
 use super::shutdown::ShutdownSignal;
 use super::socket::Socket;
+use super::unsent::Unsent;
 
 /// The time between attempts to accept after the process has run out of file descriptors or memory.
 const ACCEPT_RETRY: Duration = Duration::from_millis(100);
@@ -34,6 +34,7 @@ const STREAMS_MAX: u32 = 100;
 pub(crate) struct Serving {
     pub endpoint: Arc<BoxEndpoint<'static, Response>>,
     pub connections: Arc<Connections>,
+    pub unsent: Arc<Unsent>,
     pub head: HeadLimits,
     /// Connections come from a proxy: the number of those from one address has no limit.
     pub behind_proxy: bool,
@@ -97,22 +98,23 @@ impl Serving {
     ) where
         T: tokio::io::AsyncRead + tokio::io::AsyncWrite + Send + Unpin + 'static,
     {
-        let endpoint = Arc::clone(&self.endpoint);
+        let (endpoint, unsent) = (Arc::clone(&self.endpoint), Arc::clone(&self.unsent));
         let requests = connection.clone();
         let service = hyper::service::service_fn(move |request: hyper::Request<Incoming>| {
             let guard = requests.begin_request();
             let (local, remote, scheme) = addresses.clone();
-            let endpoint = Arc::clone(&endpoint);
+            let (endpoint, unsent, connection) =
+                (Arc::clone(&endpoint), Arc::clone(&unsent), requests.clone());
             async move {
                 let response = endpoint.get_response((request, local, remote, scheme).into()).await;
                 let response: hyper::Response<http_body_util::combinators::BoxBody<_, _>> = response.into();
+                let (head, body) = response.into_parts();
                 // The body owns the guard: the request is in progress until its response has been sent.
-                Ok::<_, Infallible>(response.map(|body| {
-                    body.map_err(move |error| {
-                        let _in_progress = &guard;
-                        error
-                    })
-                }))
+                let body = unsent.count(body, connection).await?.map_err(move |error| {
+                    let _in_progress = &guard;
+                    error
+                });
+                Ok::<_, io::Error>(hyper::Response::from_parts(head, body))
             }
         });
         let write_timeout = self.connections.limits().idle_timeout;
@@ -129,6 +131,7 @@ impl Serving {
         served.as_mut().graceful_shutdown();
         tokio::select! {
             _ = &mut served => {}
+            () = connection.evicted() => {}
             () = quiet_for(&connection, FLUSH) => {}
         }
     }
