@@ -1,8 +1,8 @@
 //! Queries.
 
 use contracts::events::{
-    Answer, Delivery, Endpoint, EventList, Filter, FollowedFeed, ListDeliveries, ListEndpoints, ListEvents,
-    OpenedFeed, Query, Refusal, Viewer,
+    Answer, Delivery, Endpoint, EventList, EventObject, Filter, FollowedFeed, ListDeliveries, ListEndpoints,
+    ListEvents, OpenedFeed, Query, Refusal, Viewer,
 };
 use domain::{EndpointId, EventId};
 use group::View;
@@ -84,4 +84,10 @@ fn list_deliveries(
 pub(crate) fn wants(row: &EndpointRow, event: &contracts::events::Event) -> bool {
     let filter: &Filter = &row.endpoint.filter;
     row.viewer.may_see(&event.change.object) && filter.matches(&event.change)
+}
+
+/// Whether an event may be delivered to an endpoint: its client may see it now, or it is the endpoint's test.
+pub(crate) fn may_get(row: &EndpointRow, event: &contracts::events::Event) -> bool {
+    let object = &event.change.object;
+    row.viewer.may_see(object) || *object == EventObject::Endpoint(row.endpoint.id)
 }

@@ -7,23 +7,36 @@ use contracts::events::{
 };
 use domain::{EndpointId, EventId};
 
+use super::remove_old::remove_delivery;
 use super::{T, endpoint, round};
 use crate::Effect;
-use crate::state::{DELIVERIES, DUE, DeliveryRow, ENDPOINTS, FEED, PENDING, READERS, ReaderState, limits};
+use crate::query::may_get;
+use crate::state::{
+    DELIVERIES, DUE, DeliveryRow, ENDPOINTS, EVENTS, FEED, PENDING, READERS, ReaderState, limits,
+};
 
 pub(super) fn delivered(turn: &mut T<'_>, request: Delivered) {
     let Delivered { endpoint: id, until, mut progress, events } = request;
     // Deleted meanwhile.
-    let Some(mut reader) = turn.get(&READERS, &id) else { return };
+    let Some((mut reader, row)) = turn.get(&READERS, &id).zip(turn.get(&ENDPOINTS, &id)) else { return };
     let removed = turn.get(&FEED, &0).unwrap_or_default().removed;
     let mut objects = BTreeSet::new();
     let (mut succeeded, mut failed, mut ended) = (false, false, false);
     for event in events.iter().filter(|event| event.event > removed) {
+        objects.insert(event.object);
+        let is_sent = event.attempt.is_some_and(|attempt| attempt.error.is_none());
+        // The client has lost its right to the event while the delivery was pending.
+        if !is_sent && turn.get(&EVENTS, &event.event).is_some_and(|event| !may_get(&row, &event)) {
+            if let Some(delivery) = turn.get(&DELIVERIES, &(id, event.event)) {
+                remove_delivery(turn, id, event.event, &delivery);
+            }
+            ended = true;
+            continue;
+        }
         let status = record(turn, id, event);
         ended |= status != DeliveryStatus::Pending;
         succeeded |= status == DeliveryStatus::Succeeded;
         failed |= event.attempt.is_some_and(|attempt| attempt.error.is_some());
-        objects.insert(event.object);
     }
     for object in objects {
         schedule_first(turn, id, object);

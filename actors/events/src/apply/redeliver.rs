@@ -8,6 +8,7 @@ use domain::{EndpointId, EventId};
 
 use super::delivered::{first_pending, schedule_first};
 use super::{T, find_own, round};
+use crate::query::may_get;
 use crate::state::{DELIVERIES, DUE, DeliveryRow, EVENTS, FEED, PENDING, READERS, ReaderState};
 
 pub(super) fn send_test(turn: &mut T<'_>, request: &SendTest) -> Result<Delivery, Refusal> {
@@ -26,10 +27,7 @@ pub(super) fn send_test(turn: &mut T<'_>, request: &SendTest) -> Result<Delivery
 
 pub(super) fn redeliver(turn: &mut T<'_>, request: &Redeliver) -> Result<Delivery, Refusal> {
     let row = find_own(turn, request.endpoint)?;
-    let event = turn.get(&EVENTS, &request.event).filter(|event| {
-        let object = &event.change.object;
-        row.viewer.may_see(object) || *object == EventObject::Endpoint(request.endpoint)
-    });
+    let event = turn.get(&EVENTS, &request.event).filter(|event| may_get(&row, event));
     let event = event.ok_or(Refusal::NoSuchEvent)?;
     if row.endpoint.status != EndpointStatus::Enabled {
         return Err(Refusal::Disabled);

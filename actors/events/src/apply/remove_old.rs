@@ -7,7 +7,7 @@ use domain::{EndpointId, EventId};
 use super::T;
 use super::delivered::schedule_first;
 use crate::Timer;
-use crate::state::{DELIVERIES, DUE, ENDPOINTS, EVENTS, FEED, PENDING, limits};
+use crate::state::{DELIVERIES, DUE, DeliveryRow, ENDPOINTS, EVENTS, FEED, PENDING, limits};
 
 pub(crate) fn remove_old(turn: &mut T<'_>) {
     let mut feed = turn.get(&FEED, &0).unwrap_or_default();
@@ -59,15 +59,20 @@ fn remove_some(turn: &mut T<'_>, endpoint: EndpointId, last: EventId, rows_max: 
     let mut old = turn.scan(&DELIVERIES, &(endpoint,), rows_max);
     old.retain(|((_, event), _)| *event <= last);
     for ((_, event), row) in &old {
-        turn.remove(&DELIVERIES, &(endpoint, *event));
-        turn.remove(&PENDING, &(endpoint, row.object, *event));
-        if let Some(at) = row.delivery.next_attempt_at {
-            turn.remove(&DUE, &(endpoint, at, *event));
-        }
+        remove_delivery(turn, endpoint, *event, row);
     }
     // Later events of the same objects have waited for these.
     for object in old.iter().map(|(_, row)| row.object).collect::<BTreeSet<_>>() {
         schedule_first(turn, endpoint, object);
     }
     old.len()
+}
+
+/// Removes a delivery. The caller schedules the next one of its object.
+pub(super) fn remove_delivery(turn: &mut T<'_>, endpoint: EndpointId, event: EventId, row: &DeliveryRow) {
+    turn.remove(&DELIVERIES, &(endpoint, event));
+    turn.remove(&PENDING, &(endpoint, row.object, event));
+    if let Some(at) = row.delivery.next_attempt_at {
+        turn.remove(&DUE, &(endpoint, at, event));
+    }
 }

@@ -6,7 +6,7 @@ use contracts::events::{DeliveredEvent, Endpoint, EndpointStatus, Event, Progres
 use domain::{EndpointId, EventId};
 use group::View;
 
-use crate::query::wants;
+use crate::query::{may_get, wants};
 use crate::state::{DELIVERIES, DUE, ENDPOINTS, EVENTS, PENDING, READERS, limits};
 
 /// The work of a round.
@@ -15,7 +15,7 @@ pub(crate) struct Round {
     pub endpoint: Endpoint,
     /// The events of one object each, in the order of the feed: an event is sent when the one before it was accepted.
     pub objects: Vec<Vec<Event>>,
-    /// New events that wait for a pending one of their object.
+    /// Events that are not sent: new ones behind a pending one of their object, and pending ones that the client may no longer see.
     pub waiting: Vec<DeliveredEvent>,
     /// The position after this round.
     pub until: EventId,
@@ -40,7 +40,10 @@ pub(crate) fn plan(view: &View<'_>, id: EndpointId) -> Option<Round> {
         let Some(object) = view.get(&DELIVERIES, &(id, *event)).map(|row| row.object) else { continue };
         let prefix = (id, object);
         let pending = view.scan(&PENDING, &prefix).take(limits::ROUND_OBJECT_MAX);
-        round.objects.push(pending.filter_map(|((_, _, event), ())| view.get(&EVENTS, &event)).collect());
+        let events = pending.filter_map(|((_, _, event), ())| view.get(&EVENTS, &event));
+        let (allowed, withdrawn): (Vec<_>, Vec<_>) = events.partition(|event| may_get(&row, event));
+        round.objects.push(allowed);
+        round.waiting.extend(withdrawn.iter().map(|event| result(event, None)));
     }
     let pending = view.scan(&PENDING, &(id,)).take(limits::PENDING_MAX).count();
     if due.len() == limits::FAILING_MAX || pending == limits::PENDING_MAX {
