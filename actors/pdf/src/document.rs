@@ -55,6 +55,29 @@ pub fn document(source: &str, data_json: &str, purpose: Purpose) -> Result<Vec<u
     })
 }
 
+/// Like [`document`], but with the built-in template if its override fails: no sample data covers all bookings, and a guest must get
+/// the receipt. A preview shows the error.
+pub(crate) fn with_fallback(
+    name: &str,
+    source: &str,
+    data_json: &str,
+    purpose: Purpose,
+) -> Result<Vec<u8>, Refusal> {
+    document(source, data_json, purpose).or_else(|refusal| {
+        let built_in = crate::builtin::source(name)
+            .filter(|built_in| *built_in != source && purpose == Purpose::Document);
+        let Some(built_in) = built_in else { return Err(refusal) };
+        let file = document(built_in, data_json, purpose)?;
+        // Not the reason: it could repeat the data.
+        let line = match refusal {
+            Refusal::BadTemplate { line, .. } | Refusal::DataMismatch { line, .. } => line,
+            _ => None,
+        };
+        tracing::warn!(template = name, line, "a stored template failed; the built-in one was used");
+        Ok(file)
+    })
+}
+
 /// Whether a template can be used. One that replaces a built-in template has to render its sample data.
 ///
 /// # Errors

@@ -9,7 +9,8 @@
 //! - documents of a built-in template are made only by the service whose data they show: others get a marked preview or a
 //!   refusal, so that nobody forges a receipt;
 //! - template size, data size, rendering work and page count are limited, and a refusal names the limit;
-//! - a built-in template can be overridden and reset, never lost; a version number is never reused.
+//! - a built-in template can be overridden and reset, never lost; a version number is never reused;
+//! - an override that fails with the data of a document never prevents that document.
 //!
 //! Deliberately absent: stored documents (each request renders again), images, includes, and characters that none of the fonts has:
 //! emoji, rare Chinese characters, and some scripts (`fonts/subset.py` says which). They are drawn as boxes and can be copied.
@@ -64,7 +65,8 @@ impl Service for Pdf {
             Query::GetTemplate(request) => query::get(view, &request.name).map(Answer::from),
             Query::RenderDocument(RenderDocument { template, data_json }) => {
                 let purpose = purpose(caller, &template)?;
-                document(&query::get(view, &template)?.source, &data_json, purpose).map(Answer::from)
+                let source = query::get(view, &template)?.source;
+                document::with_fallback(&template, &source, &data_json, purpose).map(Answer::from)
             }
             Query::CheckTemplate(CheckTemplate { name, source }) => {
                 document::check(&name, &source).map(Answer::from)

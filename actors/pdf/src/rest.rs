@@ -64,7 +64,7 @@ pub struct Template {
 #[derive(Debug, Clone, Object)]
 #[oai(deny_unknown_fields)]
 pub struct TemplateCreate {
-    /// Markdown with Jinja values: `{{ guest.name }}`, `{% for … %}`, `{{ total|money }}`; at most 64 KiB.
+    /// Markdown with Jinja values: `{{ hotel.name }}`, `{% for … %}`, `{{ total|money }}`; at most 64 KiB.
     #[oai(validator(min_length = 1, max_length = 65536))]
     source: String,
 }
@@ -140,7 +140,8 @@ impl Api {
     /// Store a template
     ///
     /// Creates or replaces the template. A built-in template is overridden until the stored one is deleted. Its replacement
-    /// is rendered with sample data first, and refused if that fails.
+    /// is rendered with sample data first, and refused if that fails. If it fails later with the data of a booking, that document
+    /// is made with the built-in template, and the server logs a warning.
     #[oai(path = "/templates/:name", method = "put", operation_id = "putTemplate")]
     async fn put(
         &self,
