@@ -3,7 +3,7 @@
 use serde_json::{Value, json};
 use test_support::{Answer, Caller, TestServer};
 
-use crate::journeys::{escaped, text};
+use crate::journeys::{escaped, privacy, text};
 
 /// A user who signs in through a public OAuth client.
 pub struct Person {
@@ -92,6 +92,28 @@ async fn exchange(server: &TestServer, client: &str, code: &str) -> Answer {
         ("code_verifier", VERIFIER),
     ];
     server.anyone().form("/oauth/token", &form).await
+}
+
+/// Opens a page and submits its form to `action`, as a browser with this cookie. Returns the target of the redirect.
+pub async fn submit(
+    server: &TestServer,
+    cookie: &mut String,
+    [page, action]: [&str; 2],
+    fields: &[(&str, &str)],
+) -> String {
+    let keep = |cookie: &mut String, answer: &test_support::Answer| {
+        if let Some((set, _)) = answer.header("set-cookie").split_once(';') {
+            set.clone_into(cookie);
+        }
+    };
+    let page = server.anyone().get(page).header("cookie", cookie).await.expect(200);
+    keep(cookie, &page);
+    let csrf = field(&page.text(), "csrf");
+    let form = [fields, &[("csrf", csrf.as_str())]].concat();
+    let sent = server.anyone().form(action, &form).header("origin", &server.url).header("cookie", cookie);
+    let sent = sent.await.expect(303);
+    keep(cookie, &sent);
+    sent.header("location").to_owned()
 }
 
 fn field(html: &str, name: &str) -> String {
@@ -225,7 +247,7 @@ async fn tokens_are_introspected_and_revoked() {
 }
 
 #[tokio::test]
-async fn changes_of_roles_and_backups_need_a_recent_sign_in() {
+async fn changes_of_roles_backups_and_refunds_need_a_recent_sign_in() {
     let Some(clock) = test_support::WallClock::new() else { return };
     let plan = clock
         .variables()
@@ -242,9 +264,17 @@ async fn changes_of_roles_and_backups_need_a_recent_sign_in() {
     let token = json!({"token": link.unwrap().split_once("token=").unwrap().1});
     server.anyone().post("/v1/users/verify-email", &token).await.expect(204);
     server.operate(&["user", "grant", &person.email, "--administrator"]).done();
-    let client = public_client(&server, "cluster:manage").await;
-    let code = person.code(&server, &client, "cluster:manage").await.unwrap();
+    let scope = "cluster:manage hotel:manage reservations:write";
+    let client = public_client(&server, scope).await;
+    let code = person.code(&server, &client, scope).await.unwrap();
     let issued = exchange(&server, &client, &code).await.expect(200).json();
+    let (partner, river) = (server.booker().await, server.hotel_id("river").await);
+    let (paid, _) = privacy::book(&partner, &river, 30, json!({})).await;
+    let (unpaid, cancel) =
+        (privacy::hold(&partner, &river, 40, json!({})).await, privacy::path(&paid, "/cancel"));
+    let (mut cookie, credentials) =
+        (String::new(), [("email", &*person.email), ("password", &person.password)]);
+    submit(&server, &mut cookie, ["/sign-in"; 2], &credentials).await;
 
     server.stop();
     clock.shift("+11m");
@@ -258,11 +288,19 @@ async fn changes_of_roles_and_backups_need_a_recent_sign_in() {
     let stale = server.anyone().with_token(text(&refreshed["access_token"]));
     stale.get("/v1/users").await.expect(200);
     let grant = json!({"email": person.email, "administrator": true});
-    for refused in
-        [stale.put("/v1/users/roles", &grant).await, stale.post("/v1/cluster/backups", &json!({})).await]
-    {
+    for refused in [
+        stale.put("/v1/users/roles", &grant).await,
+        stale.post("/v1/cluster/backups", &json!({})).await,
+        stale.post(&cancel, &json!({})).await,
+    ] {
         assert_eq!((refused.status, &refused.json()["type"]), (403, &json!("/problems/stale-sign-in")));
     }
-    person.signed_in(&server, "cluster:manage").await.put("/v1/users/roles", &grant).await.expect(200);
+    let at_desk = format!("/desk/{river}/bookings/{}", text(&paid["id"]));
+    let next = submit(&server, &mut cookie, [&at_desk, &format!("{at_desk}/cancel")], &[]).await;
+    assert!(next.starts_with("/sign-in?again=1"), "{next}");
+    stale.post(&privacy::path(&unpaid, "/cancel"), &json!({})).await.expect(200);
+    let recent = person.signed_in(&server, scope).await;
+    recent.post(&cancel, &json!({})).await.expect(200);
+    recent.put("/v1/users/roles", &grant).await.expect(200);
     server.admin().await.put("/v1/users/roles", &grant).await.expect(200);
 }

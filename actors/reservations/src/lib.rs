@@ -182,6 +182,7 @@ impl Service for Reservations {
             | Query::ListNotes(_)
             | Query::ListCalendarChanges(_)
             | Query::AwaitPaymentApplied(_)
+            | Query::CheckSignIn(_)
             | Query::PreviewCheckOut(_) => Cost::Disk,
         }
     }

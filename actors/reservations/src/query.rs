@@ -4,7 +4,7 @@ use contracts::reservations::{Answer, PreviewCheckOut, Query, Refusal};
 use group::View;
 use protocol::Principal;
 
-use crate::booking::{check_out, day_list, erase, list, lookup, offers, queries, reconciliation};
+use crate::booking::{check_out, day_list, erase, list, lookup, offers, queries, reconciliation, sign_in};
 use crate::inventory::calendar_queries;
 use crate::state::RECONCILED;
 use crate::{Reservations, clock, hotel, test_clock};
@@ -45,6 +45,7 @@ pub(crate) fn dispatch(
             check_out::preview(view, caller, queries::visible(view, caller, request.reservation)?, &request)?
                 .into()
         }
+        Query::CheckSignIn(request) => sign_in::check_sign_in(view, caller, request).into(),
         Query::AwaitPaymentApplied(request) => queries::is_applied(view, request).into(),
         Query::FindBooking(request) => queries::find_booking(view, &request).into(),
         Query::FindReservations(request) => lookup::find_reservations(view, caller, &request)?.into(),

@@ -33,6 +33,7 @@ mod party;
 mod picture;
 mod qr;
 mod query;
+mod recent_sign_in;
 mod service;
 mod session;
 mod site;

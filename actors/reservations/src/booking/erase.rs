@@ -4,7 +4,7 @@ use contracts::payments::ErasePayer;
 use contracts::privacy::{AddressHash, ERASED_NAME, Retention, Scanned};
 use contracts::reservations::{
     EraseGuest, ErasureCause, ErasureObstacle, FindGuestReservations, Guest, GuestDetails, GuestReservation,
-    ListPastRetention, Owner, RefundStatus, Reply, Reservation, Status,
+    ListPastRetention, Owner, RefundStatus, Refusal, Reply, Reservation, Status,
 };
 use contracts::search::EraseReview;
 use domain::{Date, ReservationId, UserId};
@@ -91,10 +91,7 @@ fn past_retention(reservation: &Reservation, retention: Retention, now: Timestam
     } else {
         Retention::is_over(retention.hold_days, reservation.updated_at, now)
     };
-    // Staff can write on a reservation after its erasure.
-    let has_texts =
-        reservation.guest != anonymous() || reservation.requests.is_some() || !reservation.notes.is_empty();
-    if reservation.erased_at.is_none() || has_texts {
+    if reservation.erased_at.is_none() {
         return (is_over && obstacle(reservation, today).is_none()).then_some(Extent::Guest);
     }
     let kept_until = retention.invoice_kept_until(reservation.last_document_date());
@@ -134,12 +131,14 @@ pub(crate) fn erase_guest(turn: &mut Turn<'_, Reservations>, request: &EraseGues
     turn.request_vacuum();
 }
 
-fn anonymous() -> Guest {
-    Guest { name: ERASED_NAME.to_owned(), email: String::new(), phone: None }
+/// Refuses a transition that stores personal data or resumes the stay. An erased reservation has no address by which another erasure
+/// could find it.
+pub(super) fn require_guest(reservation: &Reservation) -> Result<(), Refusal> {
+    if reservation.erased_at.is_some() { Err(Refusal::GuestErased) } else { Ok(()) }
 }
 
 fn anonymise(reservation: &mut Reservation, keeps_invoice: bool, now: Timestamp) {
-    reservation.guest = anonymous();
+    reservation.guest = Guest { name: ERASED_NAME.to_owned(), email: String::new(), phone: None };
     reservation.former_emails.clear();
     reservation.requests = None;
     reservation.notes.clear();

@@ -21,6 +21,7 @@ pub(crate) mod payment;
 pub(crate) mod queries;
 pub(crate) mod reconciliation;
 pub(crate) mod review_stay;
+pub(crate) mod sign_in;
 pub(crate) mod undo;
 
 use contracts::payments;

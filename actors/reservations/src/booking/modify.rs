@@ -6,6 +6,7 @@ use contracts::reservations::{
 };
 use group::Turn;
 
+use super::erase::require_guest;
 use super::links::replace_link;
 use super::{find_expected, mail_guest, record, save};
 use crate::{Occasion, Reservations, clock};
@@ -15,6 +16,7 @@ const EMAIL_CHANGES_MAX: u32 = 3;
 
 pub(crate) fn modify(turn: &mut Turn<'_, Reservations>, request: Modify) -> Result<Reservation, Refusal> {
     let mut reservation = find_expected(turn, request.reservation, request.expect)?;
+    require_guest(&reservation)?;
     match reservation.status() {
         Status::Held | Status::Confirmed | Status::CheckedIn => {}
         status @ (Status::CheckedOut | Status::Expired | Status::Cancelled | Status::NoShow) => {

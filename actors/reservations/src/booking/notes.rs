@@ -5,6 +5,7 @@ use contracts::reservations::{AddNote, InvalidField, NOTE_CHARS_MAX, NOTES_MAX, 
 use domain::text::is_blank;
 use group::Turn;
 
+use super::erase::require_guest;
 use super::find_visible;
 use crate::state::RESERVATIONS;
 use crate::{Reservations, access, clock};
@@ -14,6 +15,7 @@ pub(crate) fn add_note(turn: &mut Turn<'_, Reservations>, request: AddNote) -> R
     let mut reservation = find_visible(turn, id)?;
     let hotel = reservation.hotel;
     access::require(turn.caller(), hotel, HotelTask::Bookings)?;
+    require_guest(&reservation)?;
     if is_blank(&text) || text.chars().count() > NOTE_CHARS_MAX {
         return Err(Refusal::Invalid(InvalidField::Note { chars_max: NOTE_CHARS_MAX as u32 }));
     }

@@ -5,6 +5,7 @@ use contracts::search::{AddReview, ReviewText};
 use group::Turn;
 use protocol::codec;
 
+use super::erase::require_guest;
 use super::find_visible;
 use crate::state::{RESERVATIONS, ROOMS};
 use crate::{Reservations, access, clock, zone};
@@ -16,6 +17,7 @@ pub(crate) fn review_stay(turn: &mut Turn<'_, Reservations>, request: ReviewStay
     if !access::has_guest_rights(turn.caller(), &reservation) {
         return Err(Refusal::NotTheGuest);
     }
+    require_guest(&reservation)?;
     content.check().map_err(Refusal::InvalidReview)?;
     let hash = hash(&content);
     match reservation.review {

@@ -4,6 +4,7 @@ use contracts::HotelTask;
 use contracts::reservations::{DeskAction, Refusal, Reservation, State, Status, TimelineEvent, Undo};
 use group::Turn;
 
+use super::erase::require_guest;
 use super::{find_expected, find_visible, record, save};
 use crate::folio::{LINES_MAX, Posting};
 use crate::inventory::taken;
@@ -18,6 +19,7 @@ const TIMELINE_MAX: usize = 200;
 pub(crate) fn undo(turn: &mut Turn<'_, Reservations>, request: &Undo) -> Result<Reservation, Refusal> {
     access::require(turn.caller(), find_visible(turn, request.reservation)?.hotel, HotelTask::Bookings)?;
     let mut reservation = find_expected(turn, request.reservation, request.expect)?;
+    require_guest(&reservation)?;
     let (done, undone, required, before) = match request.action {
         DeskAction::CheckIn => {
             (TimelineEvent::CheckedIn, TimelineEvent::CheckInUndone, Status::CheckedIn, State::Confirmed)

@@ -4,8 +4,8 @@ use api_types::Money;
 use api_types::details::{InvoiceAddress, arrival_time};
 use contracts::reservations::{
     Cancel, DetailsChange, FindReservations, GetReservation, GetReservationByLink, Guest, GuestDetails, Hold,
-    ListBy, ListReservations, Modify, Position, Quote, Refusal, Reservation, RevokeLinks, SendLink,
-    merge_pages,
+    ListBy, ListReservations, Modify, Position, Quote, RefundingAction, Refusal, Reservation, RevokeLinks,
+    SendLink, merge_pages,
 };
 use domain::{HotelId, ReservationId};
 use edge::{
@@ -282,7 +282,8 @@ impl Api {
     /// A hold is released free of charge. A guest or partner who cancels a confirmed reservation gets
     /// `refund_if_cancelled_now` back, until `cancellation.cancellable_until`. When the hotel cancels, with `hotel:manage`,
     /// everything is refunded unless it sets a `penalty`; it can cancel until check-out. 409 `cancellation-closed` afterwards,
-    /// `wrong-status` after check-in or a no-show. Cancelling again returns the same reservation.
+    /// `wrong-status` after check-in or a no-show. Cancelling again returns the same reservation. Staff who sign in as
+    /// people need a recent sign-in if money is refunded.
     #[oai(path = "/reservations/:reservation_id/cancel", method = "post", operation_id = "cancelReservation")]
     async fn cancel(
         &self,
@@ -298,6 +299,7 @@ impl Api {
         let expect = expected_version(if_match.0.as_ref())?;
         let penalty = cancellation.0.and_then(|cancellation| cancellation.penalty);
         let penalty = penalty.map(|penalty| penalty.into_contract("/penalty")).transpose()?;
+        self.0.check_sign_in(&caller.call(), reservation, RefundingAction::Cancel { penalty }).await?;
         let cancelled = self.0.call(&call, Cancel { reservation, expect, penalty }).await?;
         Ok(WithETag::new(cancelled.version.into(), self.0.response(&caller.call(), cancelled).await))
     }

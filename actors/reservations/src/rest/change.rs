@@ -2,7 +2,8 @@
 
 use api_types::Money;
 use contracts::reservations::{
-    self, ChangeOffer, ChangeStay, GetReservation, PreviewChange, Quote, StayChange, WithdrawChange,
+    self, ChangeOffer, ChangeStay, GetReservation, PreviewChange, Quote, RefundingAction, StayChange,
+    WithdrawChange,
 };
 use domain::ReservationId;
 use edge::{ApiError, ClientAddress, IdempotencyKey, IfMatch, Json, SignedIn, WithETag};
@@ -149,6 +150,8 @@ impl Api {
             let found = self.0.call(&call, GetReservation { reservation }).await?;
             return Ok(self.response(&caller, found, change).await);
         }
+        let preview = Box::new(PreviewChange { reservation, quote: quote.clone(), penalty, keep_price });
+        self.0.check_sign_in(&caller.call(), reservation, RefundingAction::ChangeStay(preview)).await?;
         let call = caller.call_with(key.0.as_ref(), "changeReservation", &reservation_id);
         let admission = self.0.admit(&call, ClientAddress::of(request), &quote).await?;
         let change = ChangeStay { reservation, expect, quote, penalty, admission, keep_price };

@@ -1,8 +1,8 @@
 //! Operations of the front desk: the lists of a day, check-in, check-out, no-show, and undoing them.
 
 use contracts::reservations::{
-    CheckIn, CheckOut, DayList, DeskAction, GetDayList, NoShow, PreviewCheckOut, Reservation, Reservations,
-    Undo,
+    CheckIn, CheckOut, DayList, DeskAction, GetDayList, NoShow, PreviewCheckOut, RefundingAction,
+    Reservation, Reservations, Undo,
 };
 use domain::{HotelId, ReservationId};
 use edge::{ApiError, IfMatch, Json, OptionalJson, Page, SignedIn, WithETag};
@@ -132,6 +132,10 @@ impl Api {
             return self
                 .set_status(&caller, &reservation_id, |id| PreviewCheckOut { check_out: check_out(id) })
                 .await;
+        }
+        if penalty.is_some() {
+            let id = api_types::id_in_path::<ReservationId>(&reservation_id)?;
+            self.0.check_sign_in(&caller.call(), id, RefundingAction::CheckOut(check_out(id))).await?;
         }
         self.set_status(&caller, &reservation_id, check_out).await
     }

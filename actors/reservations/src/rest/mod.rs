@@ -25,8 +25,11 @@ use std::sync::Arc;
 use std::time::Duration;
 
 use contracts::payments::NotPayable;
-use contracts::reservations::{CancelledBy, GetManagedHotel, Refusal, Reservation, Restriction, Status};
-use domain::{Hotel, HotelId};
+use contracts::reservations::{
+    CancelledBy, CheckSignIn, GetManagedHotel, RefundingAction, Refusal, Reservation, Restriction,
+    SignInStatus, Status,
+};
+use domain::{Hotel, HotelId, ReservationId};
 use edge::{ApiError, Cursors, IfMatch, Problem, problem_types};
 use futures::future::join_all;
 use group::{Call, Client, Credentials};
@@ -83,6 +86,8 @@ mod problems {
         CHANGED_LATER = "changed-later", "A later change affects the same nights", 409;
         /// A stay has one review, which cannot be changed.
         ALREADY_REVIEWED = "already-reviewed", "The stay already has a different review", 409;
+        /// An anonymised reservation takes no new personal data.
+        GUEST_ERASED = "guest-erased", "The guest's data has been erased", 409;
     }
 }
 
@@ -151,6 +156,19 @@ impl Shared {
         M: Variant<Contract = contracts::reservations::Reservations>,
     {
         self.client.call_every_shard(call, request).await.map_err(|failure| edge::api_error(failure, problem))
+    }
+
+    /// Refuses an action that refunds money if the sign-in of staff is not recent.
+    async fn check_sign_in(
+        &self,
+        call: &Call,
+        reservation: ReservationId,
+        action: RefundingAction,
+    ) -> Result<(), ApiError> {
+        match self.call(call, CheckSignIn { reservation, action }).await? {
+            SignInStatus::Sufficient => Ok(()),
+            SignInStatus::Stale => Err(ApiError::stale_sign_in()),
+        }
     }
 
     /// A call in the name of this service, for data that a guest's token cannot access: documents, and a hotel's mail address.
@@ -266,6 +284,7 @@ pub(crate) fn problem(refusal: Refusal) -> Problem {
         Refusal::ChangedLater { number } => of(&problems::CHANGED_LATER).with("change", &number),
         Refusal::StayNotOver { from } => of(&problems::WRONG_DAY).with("from", &from.to_string()),
         Refusal::AlreadyReviewed => of(&problems::ALREADY_REVIEWED),
+        Refusal::GuestErased => of(&problems::GUEST_ERASED),
         Refusal::InvalidReview(why) => {
             Problem::new(&problem_types::UNPROCESSABLE).field(format!("/{}", why.field()), why.to_string())
         }

@@ -25,6 +25,7 @@ mod refusal;
 mod reservation;
 mod review;
 mod settings;
+mod sign_in;
 mod state;
 mod stay;
 mod test_clock;
@@ -71,6 +72,7 @@ pub use refusal::{CurrencyUse, Refusal};
 pub use reservation::{Guest, Reservation};
 pub use review::ReviewStay;
 pub use settings::{Configure, Settings};
+pub use sign_in::{CheckSignIn, RefundingAction, SignInStatus};
 pub use state::{CancelledBy, Settlement, State, Status};
 pub use stay::{Night, Stay, continued_stays};
 pub use test_clock::{
@@ -180,6 +182,7 @@ protocol::contract! {
         AwaitPaymentApplied,
         FindGuestReservations,
         ListPastRetention,
+        CheckSignIn,
     }
 
     /// The replies to queries.
@@ -209,5 +212,6 @@ protocol::contract! {
         PaymentApplied(bool),
         GuestReservations(Scanned<GuestReservation>),
         PastRetention(Scanned<ReservationId>),
+        SignIn(SignInStatus),
     }
 }

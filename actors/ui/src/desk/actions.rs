@@ -2,7 +2,7 @@
 
 use contracts::HotelTask;
 use contracts::reservations::{
-    CheckIn, CheckOut, DeskAction, NoShow, Reservation, Reservations, Status, Undo,
+    CheckIn, CheckOut, DeskAction, NoShow, RefundingAction, Reservation, Reservations, Status, Undo,
 };
 use domain::{Money, ReservationId};
 use group::Failure;
@@ -14,6 +14,7 @@ use super::frame::{Desk, staff};
 use super::words;
 use crate::context::{Fields, PageContext};
 use crate::error::PageError;
+use crate::recent_sign_in;
 
 #[handler]
 pub(super) async fn check_in(
@@ -26,7 +27,7 @@ pub(super) async fn check_in(
 
 #[handler]
 pub(super) async fn check_out(
-    context: PageContext,
+    mut context: PageContext,
     path: Path<(String, String)>,
     fields: Fields,
 ) -> Result<Response, PageError> {
@@ -35,7 +36,14 @@ pub(super) async fn check_out(
     let penalty =
         fee.map(|(amount, currency)| Some(Money::new(amount.parse().ok()?, currency.parse().ok()?)));
     let penalty = penalty.map(|penalty| penalty.ok_or(PageError::BadRequest)).transpose()?;
-    act(context, path, fields, |reservation| CheckOut { reservation, penalty, keep_price: false }).await
+    let departure = |reservation| CheckOut { reservation, penalty, keep_price: false };
+    if penalty.is_some() {
+        context.check_form(&fields)?;
+        let id = path.1.parse().map_err(|_| PageError::NotFound)?;
+        let call = staff(&mut context).await?;
+        recent_sign_in::require(&context, &call, id, RefundingAction::CheckOut(departure(id))).await?;
+    }
+    act(context, path, fields, departure).await
 }
 
 #[handler]

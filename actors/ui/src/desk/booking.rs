@@ -161,7 +161,9 @@ async fn page(
         "row": row, "folio": crate::folio::view(locale, &reservation, true),
         "departure": departure,
         "money": money::view(context, &desk, &reservation, payments.as_deref()),
-        "can_change": matches!(reservation.status(), Status::Held | Status::Confirmed | Status::CheckedIn),
+        "can_change": reservation.erased_at.is_none()
+            && matches!(reservation.status(), Status::Held | Status::Confirmed | Status::CheckedIn),
+        "is_erased": reservation.erased_at.is_some(),
         "cancel": changes::cancel_view(context, &desk, &reservation),
         "mails": history::mails(context, &reservation, payments.as_deref().unwrap_or_default()),
         "can_mail": is_confirmed && !reservation.guest.email.is_empty(),

@@ -111,6 +111,7 @@ pub(super) fn refusal(context: &PageContext, refusal: &Refusal) -> String {
         | Refusal::TooManyChanges { .. }
         | Refusal::StayNotOver { .. }
         | Refusal::AlreadyReviewed
+        | Refusal::GuestErased
         | Refusal::InvalidReview(_)
         | Refusal::NoSuchChange => sentence(&refusal.to_string()),
     }

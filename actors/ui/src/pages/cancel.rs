@@ -1,6 +1,6 @@
 //! Cancelling a booking. The refund is shown first.
 
-use contracts::reservations::{Cancel, Refusal, Status};
+use contracts::reservations::{Cancel, RefundingAction, Refusal, Status};
 use domain::Money;
 use group::Failure;
 use poem::web::Path;
@@ -12,6 +12,7 @@ use super::lookup::{self, OpenedBooking, Visitor};
 use crate::context::{Fields, PageContext};
 use crate::error::PageError;
 use crate::format::{self, money};
+use crate::recent_sign_in;
 use crate::text::text;
 use crate::view::{Form, StaySummary};
 
@@ -41,6 +42,13 @@ pub(super) async fn cancel(
         form.fail(&text!(locale, "cancel-refund-changed"), &text!(locale, "cancel-refund-changed-text"));
         return page(&mut context, opened, form).await;
     }
+    recent_sign_in::require(
+        &context,
+        &opened.call,
+        reservation.id,
+        RefundingAction::Cancel { penalty: None },
+    )
+    .await?;
     let cancel = Cancel { reservation: reservation.id, expect: Some(reservation.version), penalty: None };
     let booking = format!("/bookings/{}", reservation.id);
     match context.site.dependencies.client.call(&opened.call, cancel).await {

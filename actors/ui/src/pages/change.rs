@@ -1,8 +1,8 @@
 //! Changing a booking: other dates, rooms, guests or another rate. Each offer shows its price difference from the booking.
 
 use contracts::reservations::{
-    ChangeOffer, ChangeStatus, ChangeStay, GetOffers, Offer, PreviewChange, Quote, Refusal, Reservation,
-    Status, StayChange, WithdrawChange,
+    ChangeOffer, ChangeStatus, ChangeStay, GetOffers, Offer, PreviewChange, Quote, RefundingAction, Refusal,
+    Reservation, Status, StayChange, WithdrawChange,
 };
 use domain::Money;
 use group::{Call, Failure};
@@ -18,6 +18,7 @@ use crate::context::{Fields, PageContext};
 use crate::error::PageError;
 use crate::format::{self, Locale, money};
 use crate::party::taxes_at_hotel;
+use crate::recent_sign_in;
 use crate::text::text;
 use crate::view::{Form, HotelView, Price, PriceLine, StaySummary, terms};
 
@@ -130,6 +131,9 @@ pub(super) async fn submit(
         Err(Failure::Refused(refusal)) => return refused(&mut context, opened, &fields, &refusal).await,
         Err(failure) => return Err(failure.into()),
     }
+    let keep_price = !fields.get("keep_price").is_empty();
+    let change = Box::new(PreviewChange { reservation, quote: quote.clone(), penalty: None, keep_price });
+    recent_sign_in::require(&context, &opened.call, reservation, RefundingAction::ChangeStay(change)).await?;
     let call = opened.call.with_key("ui change", &reservation.to_string(), fields.get("once"));
     let admission = match admit(&context, &call, &quote).await {
         Ok(Admitted::Yes(admission)) => admission,
@@ -141,7 +145,6 @@ pub(super) async fn submit(
         Err(Failure::Refused(refusal)) => return refused(&mut context, opened, &fields, &refusal).await,
         Err(failure) => return Err(failure.into()),
     };
-    let keep_price = !fields.get("keep_price").is_empty();
     let change = ChangeStay { reservation, expect: None, quote, penalty: None, admission, keep_price };
     match client.call(&call, change).await {
         Ok(changed) if changed.change.status == ChangeStatus::AwaitingPayment => {

@@ -185,6 +185,7 @@ pub(super) fn refusal_text(context: &PageContext, refusal: &Refusal) -> String {
         | Refusal::ChangedLater { .. }
         | Refusal::StayNotOver { .. }
         | Refusal::AlreadyReviewed
+        | Refusal::GuestErased
         | Refusal::InvalidReview(_) => text!(locale, "refused-other"),
     }
 }

@@ -134,6 +134,9 @@ pub enum Refusal {
     StayNotOver { from: Date },
     #[error("this stay already has a review, and reviews cannot be changed")]
     AlreadyReviewed,
+    /// No later erasure could find a text that is written now.
+    #[error("the guest's data has been erased, so the reservation does not allow this")]
+    GuestErased,
     #[error("{}: {_0}", _0.field())]
     InvalidReview(InvalidReview),
     /// The front desk may do this only between two times at the hotel; without `until` at any time after `from`.

@@ -1,6 +1,8 @@
 //! Changes by staff: the guest's details, notes, emails, and cancelling.
 
-use contracts::reservations::{AddNote, Cancel, Guest, Modify, Reservation, SendLink, Status};
+use contracts::reservations::{
+    AddNote, Cancel, Guest, Modify, RefundingAction, Reservation, SendLink, Status,
+};
 use contracts::users::{check_email, check_name};
 use domain::Money;
 use poem::web::Path;
@@ -12,6 +14,7 @@ use crate::context::{Fields, PageContext};
 use crate::desk::frame::Desk;
 use crate::error::PageError;
 use crate::format::{self, money, parse_amount};
+use crate::recent_sign_in;
 use crate::view::Form;
 
 /// The longest special requests, in characters.
@@ -131,6 +134,8 @@ pub(in crate::desk) async fn cancel(
         expect: fields.get("version").parse().ok(),
         penalty: Some(Money::new(kept, currency)),
     };
+    let action = RefundingAction::Cancel { penalty: request.penalty };
+    recent_sign_in::require(&context, &opened.desk.call, request.reservation, action).await?;
     let cancelled = context.site.dependencies.client.call(&opened.desk.call, request).await;
     let locale = context.locale;
     let text = |cancelled: Reservation| {

@@ -1,0 +1,32 @@
+//! Erasure of a guest's data.
+
+use contracts::privacy::AddressHash;
+use contracts::reservations::{
+    AddNote, CheckOut, DeskAction, EraseGuest, ErasureCause, Modify, Refusal, ReviewStay, Undo,
+};
+use contracts::search::ReviewText;
+use protocol::Principal;
+
+use crate::common::*;
+
+#[test]
+fn an_erased_reservation_takes_no_personal_data_and_is_not_resumed() {
+    let bench = open();
+    let (partner, clerk) = (client("cli_agency"), staff(hotel().id));
+    let reservation = confirmed(&bench, &partner, nights("2026-11-24", 1)).id;
+    bench.set_now(at("2026-11-26T12:00:00Z"));
+    let address = Some(AddressHash::of(&guest().email));
+    let cause = ErasureCause::Request { hotel: hotel().id, address, account: None };
+    bench.call(&Principal::service("users"), EraseGuest { reservation, cause }).unwrap();
+
+    let erased = Err(Refusal::GuestErased);
+    assert_eq!(bench.call(&clerk, AddNote { reservation, text: "Ann has left her coat".into() }), erased);
+    let modify = Modify { guest: Some(guest()), ..Modify::new(reservation) };
+    assert_eq!(bench.call(&clerk, modify).map(drop), erased);
+    let content = ReviewText { rating: 9, title: String::new(), text: "Calm".into(), author: "Ann".into() };
+    assert_eq!(bench.call(&partner, ReviewStay { reservation, content }), erased);
+    bench.call(&clerk, CheckOut { reservation, penalty: None, keep_price: false }).unwrap();
+    let undo = Undo { reservation, expect: None, action: DeskAction::CheckOut };
+    assert_eq!(bench.call(&clerk, undo).map(drop), erased);
+    assert_eq!(bench.violations(), [] as [String; 0]);
+}
