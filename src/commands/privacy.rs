@@ -108,7 +108,9 @@ fn summary(erased: &Value) -> String {
         .chain(["reservation", "payment", "review"].into_iter().filter_map(count))
         .collect();
     let mut text = match parts.is_empty() {
-        true if erased["kept"] != json!([]) => "Erased: the invitations to this address.\n".to_owned(),
+        true if erased["kept"] != json!([]) => {
+            "Erased: the address, from invitations and pending changes of accounts.\n".to_owned()
+        }
         true => "No account, reservation or payment has this address.\n".to_owned(),
         false => format!("Erased: {}.\n", parts.join(", ")),
     };

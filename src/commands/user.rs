@@ -19,15 +19,21 @@ pub enum Arguments {
         /// Grant the administrator role.
         #[arg(long)]
         administrator: bool,
-        /// Grant the staff role at this hotel (`htl_…`); may be repeated, or separated by commas.
-        #[arg(long = "hotel", visible_alias = "hotels", value_name = "ID", value_delimiter = ',')]
+        /// Grant `--role` at this hotel (`htl_…`); may be repeated, or separated by commas.
+        #[arg(
+            long = "hotel",
+            visible_alias = "hotels",
+            value_name = "ID",
+            value_delimiter = ',',
+            requires = "role"
+        )]
         hotels: Vec<String>,
-        /// Grant the staff role at all hotels, including future ones.
+        /// Grant the manager role at all hotels, including future ones.
         #[arg(long, conflicts_with = "hotels")]
         all_hotels: bool,
         /// The role at the hotels of `--hotel`, including for existing staff.
-        #[arg(long, value_enum, default_value_t, requires = "hotels")]
-        role: Role,
+        #[arg(long, value_enum, requires = "hotels", conflicts_with = "all_hotels")]
+        role: Option<Role>,
         /// Print JSON.
         #[arg(long)]
         json: bool,
@@ -46,10 +52,9 @@ pub enum Arguments {
 }
 
 /// A staff role at a hotel.
-#[derive(Debug, Clone, Copy, PartialEq, Eq, Default, ValueEnum)]
+#[derive(Debug, Clone, Copy, PartialEq, Eq, ValueEnum)]
 pub enum Role {
     /// Everything, including the hotel's description and its staff.
-    #[default]
     Manager,
     /// Guests, bookings and payments.
     Receptionist,
@@ -71,7 +76,7 @@ impl From<Role> for HotelRole {
 pub async fn run(arguments: Arguments) -> anyhow::Result<()> {
     let (email, administrator, mut hotels, all_hotels, role, json, target) = match arguments {
         Arguments::Grant { email, administrator, hotels, all_hotels, role, json, target } => {
-            (email, administrator, hotels, all_hotels, HotelRole::from(role), json, target)
+            (email, administrator, hotels, all_hotels, role.map(HotelRole::from), json, target)
         }
         Arguments::ResetSecondFactor { email, target } => {
             let server = target.sign_in().await?;
@@ -86,7 +91,7 @@ pub async fn run(arguments: Arguments) -> anyhow::Result<()> {
     }
     let server = target.sign_in().await?;
     let mut body = json!({"email": email, "administrator": administrator, "hotels": hotels});
-    if !hotels.is_empty() && !all_hotels {
+    if let Some(role) = role {
         body["role"] = json!(role.as_str());
     }
     let request = server.request(reqwest::Method::PUT, "/v1/users/roles").json(&body);
@@ -94,7 +99,7 @@ pub async fn run(arguments: Arguments) -> anyhow::Result<()> {
     if json {
         return output::print_json(&user);
     }
-    let at_hotel = role.as_str().replace('_', " ");
+    let at_hotel = role.map_or("staff", HotelRole::as_str).replace('_', " ");
     let role = match (administrator, all_hotels, user["hotels"].as_array().map_or(0, Vec::len)) {
         (true, ..) => "administrator".to_owned(),
         (false, true, _) => "staff of all hotels".to_owned(),

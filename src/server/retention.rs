@@ -65,7 +65,7 @@ fn remove(folder: &Path, kept_days: u16, erasures: &[Erasure]) -> std::io::Resul
         let mut addresses = erasures
             .iter()
             .filter(|erasure| written_at <= erasure.at)
-            .flat_map(|erasure| &erasure.addresses)
+            .filter_map(|erasure| erasure.address)
             .peekable();
         let is_to_erased = addresses.peek().is_some() && {
             let recipient = file.recipient()?;

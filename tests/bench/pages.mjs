@@ -176,7 +176,7 @@ async function staff() {
   const basic = { Authorization: `Basic ${btoa(`${id}:${secret}`)}`, "Content-Type": "application/x-www-form-urlencoded" };
   const { access_token: token } = await api("POST", "/oauth/token", "grant_type=client_credentials", basic);
   const property = new URL(hotel).pathname.split("/").pop();
-  await api("PUT", "/v1/users/roles", { email, administrator: false, hotels: [property] }, { Authorization: `Bearer ${token}` });
+  await api("PUT", "/v1/users/roles", { email, administrator: false, hotels: [property], role: "manager" }, { Authorization: `Bearer ${token}` });
 
   const context = await browser.newContext();
   const page = await context.newPage();

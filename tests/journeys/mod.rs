@@ -9,6 +9,7 @@ mod clock;
 mod cluster_key;
 mod connections;
 mod documentation;
+mod erased_addresses;
 mod events;
 mod guest;
 mod guides;

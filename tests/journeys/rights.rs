@@ -75,5 +75,75 @@ async fn a_former_address_is_told_and_a_new_one_gets_no_text_of_the_sender() {
 async fn no_mail_reaches_the_first_administrator() {
     let server = TestServer::open().await;
     let accounts = server.admin().await.get("/v1/users").await.expect(200).json();
-    assert_eq!(accounts["items"][0]["email"], "admin@auberge.invalid");
+    let email = "admin@auberge.invalid";
+    assert_eq!(accounts["items"][0]["email"], email);
+    let asked = server.anyone().post("/v1/users/password-reset", &json!({"email": email})).await;
+    assert!(asked.status < 300, "{}", asked.text());
+    server.wait_until_outboxes_empty().await;
+    assert!(server.mails().iter().all(|mail| !mail.to.contains(email)));
+}
+
+#[tokio::test]
+async fn pending_webhook_deliveries_of_a_lost_hotel_are_dropped() {
+    let server = TestServer::open().await;
+    let (lost, kept) = (server.hotel_id("river").await, server.hotel_id("attic").await);
+    let (id, secret) = server.new_client("hotel:manage", &[&lost, &kept]).await;
+    let (receiver, partner) = (WebhookReceiver::start().await, server.booker().await);
+    let body =
+        json!({"url": receiver.url, "email": "ops@partner.example", "event_types": ["reservation.created"]});
+    let endpoint =
+        server.sign_in(&id, &secret).await.post("/v1/webhook-endpoints", &body).await.expect(201).json();
+    let (admin, endpoint) =
+        (server.admin().await, format!("/v1/webhook-endpoints/{}", text(&endpoint["id"])));
+    receiver.respond(&[500]);
+    let offer = partner.offer(&lost, &Stay::from_day(30, 1), "Flexible").await;
+    partner.hold(&offer, "held@guest.example").await;
+    eventually("an attempt", || async { receiver.received().pop() }).await;
+    admin.patch(&format!("/v1/clients/{id}"), &json!({"hotels": [kept]})).await.expect(200);
+    server.wait_until_outboxes_empty().await;
+    let before = receiver.received().len();
+
+    eventually("the delivery to end", || async {
+        let client = server.sign_in(&id, &secret).await;
+        let pending = client.get(&format!("{endpoint}/deliveries?status=pending")).await;
+        tokio::time::sleep(std::time::Duration::from_millis(500)).await;
+        (pending.status == 200 && pending.json()["items"] == json!([])).then_some(())
+    })
+    .await;
+    assert_eq!(receiver.received().len(), before);
+    server.assert_invariants().await;
+}
+
+#[tokio::test]
+async fn an_omitted_role_grants_nothing() {
+    let server = TestServer::open().await;
+    let (admin, river) = (server.admin().await, server.hotel_id("river").await);
+    let email = "admin@auberge.invalid";
+    let invitations = format!("/v1/properties/{river}/invitations");
+    admin.post(&invitations, &json!({"email": email})).await.complains_of(400, "invalid-request", "/role");
+    let (new, everywhere) = (
+        json!({"email": email, "hotels": [river]}),
+        json!({"email": email, "hotels": ["*"], "role": "receptionist"}),
+    );
+    for grant in [&new, &everywhere] {
+        admin.put("/v1/users/roles", grant).await.complains_of(400, "invalid-request", "/role");
+    }
+    assert_eq!(server.operate(&["user", "grant", email, "--hotel", &river]).code, Some(2));
+    server.operate(&["user", "grant", email, "--hotel", &river, "--role", "receptionist"]).done();
+    admin.put("/v1/users/roles", &new).await.expect(200);
+    let staff = admin.get(&format!("/v1/properties/{river}/staff")).await.expect(200).json();
+    assert_eq!(staff["members"][0]["role"], "receptionist");
+}
+
+#[tokio::test]
+async fn a_template_that_fails_with_a_booking_gives_way_to_the_built_in_one() {
+    let server = TestServer::open().await;
+    let partner = server.booker().await;
+    let source = json!({"source": "# {{ lines[1].amount }}"});
+    server.admin().await.put("/v1/templates/receipt", &source).await.expect(200);
+    let offer = partner.offer(&server.hotel_id("river").await, &Stay::from_day(30, 1), "Flexible").await;
+    let paid = partner.pay(&partner.hold(&offer, "ann@guest.example").await, "pm_card_visa").await;
+    partner.get(&format!("/v1/payments/{}/receipt.pdf", text(&paid["id"]))).await.expect(200);
+    assert!(server.mail("ann@guest.example", "eceipt").await.pdf().is_some());
+    assert!(server.log().contains("a stored template failed"), "{}", server.log());
 }

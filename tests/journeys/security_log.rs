@@ -50,7 +50,10 @@ async fn the_security_log_shows_who_did_what_with_ids_only() {
     let user = me.patch("/v1/users/me", &change).await.expect(200).json();
     let user = text(&user["id"]);
     admin
-        .put("/v1/users/roles", &json!({"email": ada.email, "administrator": false, "hotels": [river]}))
+        .put(
+            "/v1/users/roles",
+            &json!({"email": ada.email, "administrator": false, "hotels": [river], "role": "manager"}),
+        )
         .await
         .expect(200);
 

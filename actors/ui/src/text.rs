@@ -53,6 +53,7 @@ pub(crate) fn invalid(locale: Locale, why: InvalidField) -> String {
         InvalidField::Passkey => text!(locale, "invalid-passkey"),
         InvalidField::PasswordNotHashed
         | InvalidField::TooManyHotels { .. }
+        | InvalidField::NoRole
         | InvalidField::SecondFactor
         | InvalidField::Language => {
             text!(locale, "invalid-other")

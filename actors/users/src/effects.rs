@@ -14,7 +14,7 @@ use token::MacKey;
 
 use crate::links::{email_change_parts, reset_parts, tag, verification_parts};
 use crate::service::{Effect, Users};
-use crate::state::{ACCOUNTS, ADDRESSES, address_key};
+use crate::state::ACCOUNTS;
 
 /// The template of all mails, as text and as HTML.
 const TEMPLATES: &[(&str, &str)] = &[
@@ -137,9 +137,8 @@ impl UserEffects {
                 let link = self.reset_link(user, until, epoch);
                 self.send(&name, &email, locale, texts::reset(locale), link).await
             }
-            Effect::MailAlreadyRegistered { email } => {
-                let (name, locale) =
-                    (format!("{}.registered", context.id), of_address(context, &email).await?);
+            Effect::MailAlreadyRegistered { user, email } => {
+                let (name, locale) = (format!("{user}.{}.registered", context.id), of(context, user).await?);
                 let link = format!("{}/sign-in", self.public_url);
                 self.send(&name, &email, locale, texts::registered(locale), link).await
             }
@@ -149,10 +148,12 @@ impl UserEffects {
                 let link = self.email_change_link(user, &email, until, epoch);
                 self.send(&name, &email, locale, texts::new_email(locale), link).await
             }
-            Effect::MailNotice { email, notice, language } => {
+            Effect::MailNotice { user, email, notice, language } => {
                 let locale = guest_texts::locale(&language);
                 let (texts, path) = texts::notice(locale, &notice);
-                let (name, link) = (format!("{}.notice", context.id), format!("{}{path}", self.public_url));
+                let user = user.map(|user| format!("{user}.")).unwrap_or_default();
+                let (name, link) =
+                    (format!("{user}{}.notice", context.id), format!("{}{path}", self.public_url));
                 self.send(&name, &email, locale, texts, link).await
             }
         })
@@ -162,15 +163,6 @@ impl UserEffects {
 /// The locale of an account.
 async fn of(context: &EffectContext, user: UserId) -> Result<Locale, Unavailable> {
     let language = context.read(move |view| Some(view.get(&ACCOUNTS, &user)?.language)).await?;
-    Ok(guest_texts::locale(&language.unwrap_or_default()))
-}
-
-/// The locale of the account with an address.
-async fn of_address(context: &EffectContext, email: &str) -> Result<Locale, Unavailable> {
-    let address = address_key(email);
-    let language = context
-        .read(move |view| Some(view.get(&ACCOUNTS, &view.get(&ADDRESSES, &address)?)?.language))
-        .await?;
     Ok(guest_texts::locale(&language.unwrap_or_default()))
 }
 

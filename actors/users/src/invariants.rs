@@ -1,14 +1,17 @@
 //! Invariants: pure checks over a view, with one line for each violation.
 
+use std::collections::BTreeSet;
+
 use contracts::users::Roles;
 use domain::UserId;
 use group::View;
 
-use crate::state::{ACCOUNTS, ADDRESSES, PASSKEYS, USER_PASSKEYS, address_key};
+use crate::state::{ACCOUNTS, ADDRESSES, PASSKEYS, PENDING_ADDRESSES, USER_PASSKEYS, address_key};
 
 pub(crate) fn violations(view: &View<'_>) -> Vec<String> {
     let mut violations = every_address_belongs_to_its_account(view);
     violations.extend(every_open_account_has_its_address(view));
+    violations.extend(every_pending_address_is_listed(view));
     violations.extend(every_account_with_roles_is_verified(view));
     violations.extend(every_second_factor_belongs_to_an_open_account(view));
     violations.extend(every_passkey_belongs_to_an_open_account(view));
@@ -28,6 +31,15 @@ fn every_open_account_has_its_address(view: &View<'_>) -> Vec<String> {
         !account.closed && view.get(&ADDRESSES, &address_key(&account.email)) != Some(*user)
     });
     missing.map(|(user, _)| format!("the address of {user} is not stored")).collect()
+}
+
+fn every_pending_address_is_listed(view: &View<'_>) -> Vec<String> {
+    let pending =
+        view.all(&ACCOUNTS).filter_map(|(user, account)| Some((account.pending_address()?.0, user)));
+    let pending: BTreeSet<_> = pending.collect();
+    let listed: BTreeSet<_> = view.all(&PENDING_ADDRESSES).map(|(key, ())| key).collect();
+    let wrong = pending.symmetric_difference(&listed);
+    wrong.map(|(_, user)| format!("the pending address of {user} is not the listed one")).collect()
 }
 
 /// Anyone can register an address, so a role must not go to an account whose address is not verified.

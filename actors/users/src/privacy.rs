@@ -8,8 +8,8 @@ use group::{Turn, View};
 use protocol::Principal;
 
 use crate::query;
-use crate::service::Users;
-use crate::state::{ACCOUNTS, ADDRESSES, ERASURES, INVITATIONS, address_key, user_of};
+use crate::service::{Effect, Users};
+use crate::state::{ACCOUNTS, ADDRESSES, ERASURES, INVITATIONS, PENDING_ADDRESSES, address_key, user_of};
 
 /// An app gets a user's export only if it could read each part of it.
 const OWN_SCOPES: [&str; 3] = [scope::PROFILE, scope::RESERVATIONS_READ, scope::PAYMENTS_READ];
@@ -55,6 +55,9 @@ fn subject(view: &View<'_>, email: Option<&str>, user: Option<UserId>) -> DataSu
             .map(|stored| stored.passkey.name)
             .collect(),
         invitations: invitations.map(|((_, hotel), invitation)| (hotel, invitation)).collect(),
+        is_pending_address: email.is_some_and(|email| {
+            view.scan(&PENDING_ADDRESSES, &(AddressHash::of(email).0,)).next().is_some()
+        }),
     }
 }
 
@@ -66,27 +69,41 @@ pub(crate) fn list_unverified(view: &View<'_>, request: &ListUnverified) -> Scan
     })
 }
 
-/// Replaces a closed account in a stored reply by its empty record.
+/// Replaces the account in a stored reply by the present one, if it is closed or the reply has an erased address.
 pub(crate) fn redact(turn: &Turn<'_, Users>, reply: &mut Reply) {
-    if let Reply::Account(account) = reply
-        && let Some(closed) = turn.get(&ACCOUNTS, &account.id).filter(|record| record.closed)
-    {
-        *account = closed.account(account.id);
+    let Reply::Account(stored) = reply else { return };
+    let Some(present) = turn.get(&ACCOUNTS, &stored.id) else { return };
+    let has_erased_address = || {
+        let mut addresses = std::iter::once(&stored.email).chain(&stored.pending_email);
+        addresses.any(|email| *email != present.email && was_erased(turn, email))
+    };
+    if present.closed || has_erased_address() {
+        *stored = present.account(stored.id);
     }
 }
 
-/// Whether an address was erased, and has not come back since.
-pub(crate) fn is_erased(turn: &Turn<'_, Users>, email: &str) -> bool {
-    let (key, address) = (address_key(email), AddressHash::of(email));
+/// Whether a mail is of a closed account, or goes to an address that was erased and has not come back since.
+pub(crate) fn is_erased(turn: &Turn<'_, Users>, effect: &Effect) -> bool {
+    if effect.user().and_then(|user| turn.get(&ACCOUNTS, &user)).is_some_and(|account| account.closed) {
+        return true;
+    }
+    let (email, key) = (effect.email(), address_key(effect.email()));
     !turn.has(&ADDRESSES, &key)
         && turn.scan(&INVITATIONS, &(key,), 1).is_empty()
-        && turn.first(&ERASURES, usize::MAX).iter().any(|(_, erasure)| erasure.addresses.contains(&address))
+        && turn.scan(&PENDING_ADDRESSES, &(AddressHash::of(email).0,), 1).is_empty()
+        && was_erased(turn, email)
+}
+
+fn was_erased(turn: &Turn<'_, Users>, email: &str) -> bool {
+    let address = Some(AddressHash::of(email));
+    turn.first(&ERASURES, usize::MAX).iter().any(|(_, erasure)| erasure.address == address)
 }
 
 #[cfg(test)]
 mod tests {
+    use contracts::privacy::Retention;
     use contracts::reservations::{self, Reservations};
-    use contracts::users::{Erase, Register};
+    use contracts::users::{ApplyRetention, ChangeEmail, Erase, ListErasures, Register};
     use domain::{HotelId, ReservationId};
     use group::engine::{Engine, Entry, LogEntry, Stamp};
     use group::testing::Bench;
@@ -171,5 +188,32 @@ mod tests {
             bench.effects().iter().map(|effect| effect.email()).collect::<Vec<_>>(),
             ["stays@guest.example"]
         );
+    }
+
+    #[test]
+    fn retention_removes_an_expired_pending_address_and_no_mail_to_an_unverified_one() {
+        let (bench, service) = (Bench::new(users()), Principal::service("users"));
+        let register = Register {
+            email: "victim@guest.example".into(),
+            name: "A".into(),
+            password_hash: "$argon2id$v=19$m=8,t=1,p=1$c2FsdA$aGFzaA".into(),
+            language: String::new(),
+        };
+        bench.call(&Principal::anonymous(), register).unwrap();
+        let user = bench.effects()[0].user().unwrap();
+        let email = "new@guest.example".to_owned();
+        bench.call(&service, ChangeEmail { user, email: email.clone(), expected_version: None }).unwrap();
+        let is_pending_after = |days: i64| {
+            bench.advance_secs(days * 86_400);
+            bench
+                .call(&service, ApplyRetention { retention: Retention::default(), accounts: vec![user] })
+                .unwrap();
+            assert_eq!(bench.violations(), [] as [String; 0]);
+            let request = FindDataSubject { email: Some(email.clone()) };
+            bench.call(&staff(scope::CLUSTER_MANAGE, HotelId(1)), request).unwrap().is_pending_address
+        };
+        assert_eq!([1, 2, 91].map(is_pending_after), [true, false, false]);
+        let erasures = bench.call(&service, ListErasures).unwrap();
+        assert_eq!((erasures[0].address, &erasures[0].objects), (None, &vec![user.to_string()]));
     }
 }

@@ -4,15 +4,16 @@ mod lookup;
 mod privacy;
 mod staff;
 
+use std::collections::BTreeMap;
 use std::sync::Arc;
 
-use contracts::ALL_HOTELS;
 use contracts::privacy::Retention;
 use contracts::users::{
     self as contract, Account, ChangeEmail, ChangePassword, CloseAccount, GetOwnAccount, InvalidField,
     ListAccounts, MailLink, Refusal, Register, RequestPasswordReset, ResendVerification, ResetPassword,
     ResetSecondFactor, Roles, SetRoles, UpdateProfile, VerifyEmail, VerifyPassword, check_password,
 };
+use contracts::{ALL_HOTELS, HotelRole};
 use edge::{
     ApiError, ClientAddress, Created, Cursors, IfMatch, Json, Limit, MergePatch, NoContent, Page, Problem,
     ProblemType, SignedIn, WithETag, problem_types,
@@ -237,10 +238,10 @@ struct UserRolesUpdate {
     /// Whether the user is an administrator
     #[oai(default)]
     administrator: bool,
-    /// All hotels (`htl_…`) of which the user is staff, or only `*` for all hotels
+    /// All hotels (`htl_…`) of which the user is staff, or only `*` for a manager of all hotels
     #[oai(default, validator(max_items = 200, max_length = 30))]
     hotels: Vec<String>,
-    /// The role at these hotels. Without it, the user keeps the present role at each, and is a manager of new ones.
+    /// The role at these hotels. Without it, the user keeps the present role at each, and a new hotel is refused.
     role: Option<staff::StaffRole>,
 }
 
@@ -526,10 +527,15 @@ impl Api {
             true => Vec::new(),
             false => hotels.iter().enumerate().map(parse).collect::<Result<Vec<_>, _>>()?,
         };
-        let keep_hotel_roles = role.is_none();
-        let hotels = hotels.into_iter().map(|hotel| (hotel, role.unwrap_or_default().into())).collect();
-        let request =
-            SetRoles { email, roles: Roles { administrator, hotels, all_hotels }, keep_hotel_roles };
+        let role = role.map(HotelRole::from);
+        if all_hotels && role.is_some_and(|role| role != HotelRole::Manager) {
+            return Err(ApiError::invalid("/role", "must be `manager` for all hotels"));
+        }
+        let (hotels, kept_hotels) = match role {
+            Some(role) => (hotels.into_iter().map(|hotel| (hotel, role)).collect(), Vec::new()),
+            None => (BTreeMap::new(), hotels),
+        };
+        let request = SetRoles { email, roles: Roles { administrator, hotels, all_hotels }, kept_hotels };
         let account = self.client.call(&caller.call(), request).await.map_err(failed)?;
         Ok(WithETag::new(account.version, account.into()))
     }

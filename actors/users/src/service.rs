@@ -44,7 +44,7 @@ pub enum Effect {
         epoch: u32,
     },
     /// Send a mail that an account with this address exists.
-    MailAlreadyRegistered { email: String },
+    MailAlreadyRegistered { user: UserId, email: String },
     /// Send a mail with a link that makes this address the address of the account.
     MailEmailChange {
         user: UserId,
@@ -56,7 +56,13 @@ pub enum Effect {
         epoch: u32,
     },
     /// Notify the owner of an account about a change, in the language that the account had then.
-    MailNotice { email: String, notice: Notice, language: String },
+    MailNotice {
+        /// See [`Effect::user`].
+        user: Option<UserId>,
+        email: String,
+        notice: Notice,
+        language: String,
+    },
 }
 
 impl Effect {
@@ -66,8 +72,19 @@ impl Effect {
             Self::MailVerification { email, .. }
             | Self::MailReset { email, .. }
             | Self::MailEmailChange { email, .. }
-            | Self::MailAlreadyRegistered { email }
+            | Self::MailAlreadyRegistered { email, .. }
             | Self::MailNotice { email, .. } => email,
+        }
+    }
+
+    /// The account with which the mail is erased, whichever address it goes to. The Message-ID contains this id.
+    pub(crate) fn user(&self) -> Option<UserId> {
+        match self {
+            Self::MailVerification { user, .. }
+            | Self::MailReset { user, .. }
+            | Self::MailEmailChange { user, .. }
+            | Self::MailAlreadyRegistered { user, .. } => Some(*user),
+            Self::MailNotice { user, .. } => *user,
         }
     }
 }
@@ -95,6 +112,8 @@ pub enum Notice {
     PasskeyRemoved,
     /// Somebody is invited to the staff of a hotel.
     Invited,
+    /// A password reset has left the passkeys of an account with a role.
+    PasskeysKept,
 }
 
 /// This service has no timers.
@@ -180,7 +199,7 @@ impl Service for Users {
     }
 
     fn is_erased(&self, turn: &Turn<'_, Self>, effect: &Effect) -> bool {
-        privacy::is_erased(turn, effect.email())
+        privacy::is_erased(turn, effect)
     }
 
     fn query(&self, view: &View<'_>, caller: &Principal, query: Query) -> Result<Answer, Refusal> {

@@ -8,8 +8,9 @@
 //! | passkeys of users | user and hash | nothing |
 //! | invitations | email address in lower case and hotel | [`Invitation`] |
 //! | erasures | id that grows with time | [`Erasure`] |
+//! | pending addresses | hash of a requested new address, and user | nothing |
 
-use contracts::privacy::Retention;
+use contracts::privacy::{AddressHash, Retention};
 use contracts::users::{Account, Erasure, Invitation, Passkey, Refusal, Roles};
 use domain::{HotelId, UserId, text};
 use group::Tree;
@@ -30,6 +31,8 @@ pub(crate) const USER_PASSKEYS: Tree<(UserId, u128), ()> = Tree::new(35, "passke
 pub(crate) const INVITATIONS: Tree<(String, HotelId), Invitation> = Tree::new(36, "invitations");
 /// Recent erasures, by an id that grows with time.
 pub(crate) const ERASURES: Tree<u128, Erasure> = Tree::new(37, "erasures");
+/// Accounts by the [`AddressHash`] of the address that is to replace theirs.
+pub(crate) const PENDING_ADDRESSES: Tree<(u128, UserId), ()> = Tree::new(38, "pending addresses");
 
 /// The key of a passkey: ids have different lengths.
 pub(crate) fn passkey_key(credential: &[u8]) -> u128 {
@@ -134,6 +137,11 @@ impl AccountRecord {
         !self.closed
             && !self.verified
             && Retention::is_over(retention.unverified_account_days, self.updated_at, now)
+    }
+
+    /// The hash of `pending_email`.
+    pub fn pending_address(&self) -> Option<AddressHash> {
+        self.pending_email.as_deref().map(AddressHash::of)
     }
 
     /// Counts a request for a mail. If the last one was too recent, the error is the number of seconds to wait.

@@ -117,8 +117,8 @@ fn profile(id: UserId) -> Principal {
     user(id, &[scope::PROFILE])
 }
 
-fn notice(email: &str, notice: Notice) -> Effect {
-    Effect::MailNotice { email: email.into(), notice, language: String::new() }
+fn notice(user: Option<UserId>, email: &str, notice: Notice) -> Effect {
+    Effect::MailNotice { user, email: email.into(), notice, language: String::new() }
 }
 
 #[test]
@@ -126,7 +126,7 @@ fn an_address_has_one_account_and_registration_does_not_reveal_it() {
     let fixture = Fixture::new();
     let id = fixture.registered();
     assert_eq!(fixture.register("łucja@INN.example", "another password"), Ok(()), "the same reply");
-    let notice = Effect::MailAlreadyRegistered { email: EMAIL.into() };
+    let notice = Effect::MailAlreadyRegistered { user: id, email: EMAIL.into() };
     assert_eq!(fixture.bench.effects(), std::slice::from_ref(&notice), "also right after the first mail");
     assert_eq!(fixture.register("łucja@INN.example", "another password"), Ok(()));
     assert_eq!(fixture.bench.effects(), [], "one of each kind within a minute");
@@ -235,7 +235,7 @@ fn a_profile_is_changed_by_its_owner_only() {
     let api = Principal::service("users");
     assert_eq!(fixture.bench.call(&api, close(1)), Err(Refusal::Stale(2)));
     assert_eq!(fixture.bench.call(&api, close(2)), Ok(()));
-    assert_eq!(fixture.bench.effects(), [notice(EMAIL, Notice::AccountClosed)]);
+    assert_eq!(fixture.bench.effects(), [notice(None, EMAIL, Notice::AccountClosed)]);
     assert_eq!(fixture.bench.call(&me, GetOwnAccount), Err(Refusal::NoSuchUser));
     assert_eq!(fixture.verify(EMAIL, "correct horse"), None);
     assert_ne!(fixture.registered(), id, "the address is released");
@@ -252,7 +252,7 @@ fn roles_determine_scopes() {
         |fixture: &Fixture| fixture.bench.call(&Principal::service("auth"), GetGrants { user: id }).unwrap();
     assert!(!grants(&fixture).scopes.contains(&scope::HOTEL_MANAGE.to_owned()));
     let set = |email: &str, roles| {
-        fixture.bench.call(&admin, SetRoles { email: email.into(), roles, keep_hotel_roles: true })
+        fixture.bench.call(&admin, SetRoles { email: email.into(), roles, kept_hotels: Vec::new() })
     };
     assert_eq!(set("nobody@inn.example", Roles::default()), Err(Refusal::NoSuchUser));
     set(EMAIL, Roles { hotels: [(hotel, HotelRole::Manager)].into(), ..Roles::default() }).unwrap();
@@ -264,7 +264,7 @@ fn roles_determine_scopes() {
     set(EMAIL, administrator()).unwrap();
     assert_eq!(fixture.bench.sent::<contracts::auth::Auth>().len(), 2, "the third changed nothing");
     let changed = |administrator, hotels, all_hotels| {
-        notice(EMAIL, Notice::RolesChanged { administrator, hotels, all_hotels })
+        notice(Some(id), EMAIL, Notice::RolesChanged { administrator, hotels, all_hotels })
     };
     assert_eq!(fixture.bench.effects(), [changed(false, 1, false), changed(true, 1, false)]);
     assert_eq!(grants(&fixture).scopes.len(), scope::ALL.len());
@@ -281,15 +281,12 @@ fn a_grant_changes_the_role_of_somebody_who_works_there() {
     let id = fixture.verified();
     let admin = user(UserId(1), &[scope::CLUSTER_MANAGE]);
     let hotel = HotelId::of_reference("inn");
-    let roles = SetRoles {
-        email: EMAIL.into(),
-        roles: Roles { hotels: [(hotel, HotelRole::Manager)].into(), ..Roles::default() },
-        keep_hotel_roles: true,
-    };
+    let roles = SetRoles { email: EMAIL.into(), roles: Roles::default(), kept_hotels: vec![hotel] };
+    assert_eq!(fixture.bench.call(&admin, roles.clone()), Err(Refusal::Invalid(InvalidField::NoRole)));
     let hotels = || fixture.bench.call(&Principal::service("auth"), GetGrants { user: id }).unwrap().hotels;
     let grant = |role| {
         let roles = Roles { hotels: [(hotel, role)].into(), ..Roles::default() };
-        fixture.bench.call(&admin, SetRoles { email: EMAIL.into(), roles, keep_hotel_roles: false }).unwrap();
+        fixture.bench.call(&admin, SetRoles { email: EMAIL.into(), roles, kept_hotels: Vec::new() }).unwrap();
         (hotels(), fixture.bench.effects().len())
     };
     let at = |role: HotelRole| vec![role.in_token(hotel)];
@@ -325,7 +322,7 @@ fn roles_go_to_verified_accounts_only() {
     let id = fixture.registered();
     let admin = user(UserId(1), &[scope::CLUSTER_MANAGE]);
     let set =
-        |roles| fixture.bench.call(&admin, SetRoles { email: EMAIL.into(), roles, keep_hotel_roles: true });
+        |roles| fixture.bench.call(&admin, SetRoles { email: EMAIL.into(), roles, kept_hotels: Vec::new() });
     for roles in [
         Roles { administrator: true, ..Roles::default() },
         Roles { all_hotels: true, ..Roles::default() },
@@ -347,7 +344,7 @@ fn an_address_changes_when_its_new_mailbox_confirms_it() {
     let roles = Roles { administrator: true, ..Roles::default() };
     fixture
         .bench
-        .call(&admin, SetRoles { email: EMAIL.into(), roles: roles.clone(), keep_hotel_roles: true })
+        .call(&admin, SetRoles { email: EMAIL.into(), roles: roles.clone(), kept_hotels: Vec::new() })
         .unwrap();
     fixture.anonymous(RequestPasswordReset { email: EMAIL.into() }).unwrap();
     let reset = fixture.reset_link();
@@ -358,7 +355,7 @@ fn an_address_changes_when_its_new_mailbox_confirms_it() {
     assert!(changed.verified && changed.roles == roles, "until then, nothing changes");
     let sent = fixture.bench.effects();
     assert!(matches!(&sent[0], Effect::MailEmailChange { email, .. } if email == new), "{sent:?}");
-    assert_eq!(sent[1..], [notice(EMAIL, Notice::EmailChangeRequested)]);
+    assert_eq!(sent[1..], [notice(Some(id), EMAIL, Notice::EmailChangeRequested)]);
     let Effect::MailEmailChange { user, email, until, epoch } = &sent[0] else { panic!("{sent:?}") };
     let parts = email_change_parts(*user, *until, *epoch, email);
     let token = MailLink::token(*user, *until, &tag(&fixture.bench.service().links, &parts));
@@ -374,7 +371,11 @@ fn an_address_changes_when_its_new_mailbox_confirms_it() {
     let account = fixture.own(id);
     assert_eq!((account.email.as_str(), account.pending_email), (new, None));
     assert!(account.verified && account.roles == roles, "the address is confirmed, so the roles stay");
-    assert_eq!(fixture.bench.effects(), [notice(EMAIL, Notice::EmailChanged)], "to the old address");
+    assert_eq!(
+        fixture.bench.effects(),
+        [notice(Some(id), EMAIL, Notice::EmailChanged)],
+        "to the old address"
+    );
     let password_hash = password::hash("battery staple", [2; 16]);
     assert_eq!(
         fixture.anonymous(ResetPassword { link: reset, password_hash }),
@@ -396,7 +397,9 @@ fn a_change_of_address_does_not_reveal_accounts_and_ends_with_a_new_password() {
     let _ = fixture.bench.effects();
     let taken = fixture.change_email(id, "Bob@inn.example").unwrap();
     assert_eq!(taken.pending_email.as_deref(), Some("Bob@inn.example"), "as for an unknown address");
-    assert_eq!(fixture.bench.effects()[0], Effect::MailAlreadyRegistered { email: "bob@inn.example".into() });
+    assert!(
+        matches!(&fixture.bench.effects()[0], Effect::MailAlreadyRegistered { email, .. } if email == "bob@inn.example")
+    );
     assert!(matches!(fixture.change_email(id, "x@home.example"), Err(Refusal::TooManyMails(60))));
     assert!(matches!(
         fixture.change_email(id, &EMAIL.to_uppercase()),
@@ -408,7 +411,7 @@ fn a_change_of_address_does_not_reveal_accounts_and_ends_with_a_new_password() {
     // The owner of the old mailbox, who is notified, sets a new password: the change can no longer be confirmed.
     let password_hash = password::hash("battery staple", [2; 16]);
     fixture.bench.call(&Principal::service("users"), ChangePassword { user: id, password_hash }).unwrap();
-    assert_eq!(fixture.bench.effects(), [notice(EMAIL, Notice::PasswordChanged)]);
+    assert_eq!(fixture.bench.effects(), [notice(Some(id), EMAIL, Notice::PasswordChanged)]);
     assert_eq!(fixture.anonymous(VerifyEmail { link }), Err(Refusal::BadLink));
     // The address was registered by somebody else in the meantime.
     fixture.bench.advance_secs(3600);
@@ -474,7 +477,10 @@ fn a_code_of_the_second_factor_works_once() {
     assert_eq!((left.secret.as_str(), left.recovery_codes), ("sealed", 0));
     assert_eq!(fixture.bench.call(&ui, DisableSecondFactor { user: id }), Ok(()));
     assert_eq!(fixture.bench.call(&ui, GetSecondFactor { user: id }), Ok(None));
-    let notices = [notice(EMAIL, Notice::SecondFactorEnabled), notice(EMAIL, Notice::SecondFactorDisabled)];
+    let notices = [
+        notice(Some(id), EMAIL, Notice::SecondFactorEnabled),
+        notice(Some(id), EMAIL, Notice::SecondFactorDisabled),
+    ];
     assert_eq!(fixture.bench.effects(), notices);
 
     // An operator turns it off for those who cannot, and it ends with the account.
@@ -540,10 +546,11 @@ fn a_new_factor_ends_all_sessions_and_a_reset_removes_passkeys() {
     // Only an operator removes the passkeys of staff.
     let operator = user(UserId(1), &[scope::CLUSTER_MANAGE]);
     let roles = Roles { all_hotels: true, ..Roles::default() };
-    fixture.bench.call(&operator, SetRoles { email: EMAIL.into(), roles, keep_hotel_roles: false }).unwrap();
+    fixture.bench.call(&operator, SetRoles { email: EMAIL.into(), roles, kept_hotels: Vec::new() }).unwrap();
     add();
     reset_password();
     assert_eq!(passkeys(), 1);
+    assert!(fixture.bench.effects().contains(&notice(Some(id), EMAIL, Notice::PasskeysKept)));
     fixture.bench.call(&operator, ResetSecondFactor { email: EMAIL.into() }).unwrap();
     assert_eq!(passkeys(), 0);
 }
@@ -554,7 +561,7 @@ fn invitations_end_with_the_role_of_their_sender() {
     let (id, hotel) = (fixture.verified(), HotelId::of_reference("inn"));
     let operator = user(UserId(1), &[scope::CLUSTER_MANAGE, scope::HOTEL_MANAGE]);
     let roles = Roles { hotels: [(hotel, HotelRole::Manager)].into(), ..Roles::default() };
-    fixture.bench.call(&operator, SetRoles { email: EMAIL.into(), roles, keep_hotel_roles: false }).unwrap();
+    fixture.bench.call(&operator, SetRoles { email: EMAIL.into(), roles, kept_hotels: Vec::new() }).unwrap();
     let manager = Principal { resources: vec![hotel.to_string()], ..user(id, &[scope::HOTEL_MANAGE]) };
     for (sender, email) in [(&manager, "friend@inn.example"), (&operator, "colleague@inn.example")] {
         fixture
@@ -620,7 +627,7 @@ fn staff_invites_and_removes_colleagues() {
     let id = fixture.registered();
     for email in [EMAIL, "nobody@inn.example"] {
         invite(inn, email).unwrap();
-        assert_eq!(fixture.bench.effects(), [notice(email, Notice::Invited)]);
+        assert_eq!(fixture.bench.effects(), [notice(None, email, Notice::Invited)]);
         assert!(matches!(invite(inn, email), Err(Refusal::TooManyMails(_))));
     }
     assert_eq!((list().members.len(), list().invitations.len()), (0, 2));
@@ -734,8 +741,12 @@ fn an_account_keeps_the_language_of_its_mails_until_it_is_closed() {
     assert_eq!(language(), "fr-CA");
     let close = CloseAccount { user, expected_version: None };
     fixture.bench.call(&Principal::service("users"), close).unwrap();
-    let notice =
-        Effect::MailNotice { email: EMAIL.into(), notice: Notice::AccountClosed, language: "fr-CA".into() };
+    let notice = Effect::MailNotice {
+        user: None,
+        email: EMAIL.into(),
+        notice: Notice::AccountClosed,
+        language: "fr-CA".into(),
+    };
     assert!(fixture.bench.effects().contains(&notice));
     assert!(fixture.bench.call(&profile(user), GetOwnAccount).is_err());
 }

@@ -210,8 +210,8 @@ pub struct ChangeEmail {
 pub struct SetRoles {
     pub email: String,
     pub roles: Roles,
-    /// Whether the user keeps the present role at those of the hotels that are not new.
-    pub keep_hotel_roles: bool,
+    /// Further hotels, at which the user keeps the present role. Refused if there is none.
+    pub kept_hotels: Vec<HotelId>,
 }
 
 /// Creates the administrator's account. The reply is `None` if the address has an account, which does not change.

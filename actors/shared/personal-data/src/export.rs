@@ -19,6 +19,8 @@ pub struct Export {
     account: Option<ExportedAccount>,
     /// The properties to whose staff the address is invited
     invited_to: Vec<String>,
+    /// Whether an account has requested the address as its new one
+    is_pending_address: bool,
     /// The reservations with this address, and those that the account has made, the oldest first
     reservations: Vec<ExportedReservation>,
     /// The reservations in which another address has replaced this one
@@ -130,7 +132,8 @@ impl PersonalData {
         let caller = Call { deadline: Call::anonymous(crate::TIMEOUT).deadline, ..caller.clone() };
         self.client.call(&caller, RecordExport { account: records.user() }).await?;
         let Records { subject, reservations, payments, stray_payments, reviews } = records;
-        let DataSubject { account, has_second_factor, passkeys, invitations, .. } = subject;
+        let DataSubject { account, has_second_factor, passkeys, invitations, is_pending_address, .. } =
+            subject;
         let (former, own): (Vec<_>, Vec<_>) = reservations.into_iter().partition(|found| found.is_former);
         Ok(Export {
             account: account.map(|account| ExportedAccount {
@@ -144,6 +147,7 @@ impl PersonalData {
                 created_at: account.created_at.into(),
             }),
             invited_to: invitations.iter().map(|(hotel, _)| hotel.to_string()).collect(),
+            is_pending_address,
             reservations: own.into_iter().map(reservation).collect(),
             former_reservation_ids: former.iter().map(|found| found.reservation.id.to_string()).collect(),
             payments: payments.into_iter().chain(stray_payments).map(payment).collect(),

@@ -40,7 +40,8 @@ impl Records {
     /// Whether nothing is stored about the person.
     pub fn is_empty(&self) -> bool {
         let has_bookings = !self.reservations.is_empty() || !self.stray_payments.is_empty();
-        !has_bookings && !self.has_account() && self.subject.invitations.is_empty()
+        let is_named = !self.subject.invitations.is_empty() || self.subject.is_pending_address;
+        !has_bookings && !self.has_account() && !is_named
     }
 
     pub(crate) fn user(&self) -> Option<UserId> {

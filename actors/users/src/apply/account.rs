@@ -8,6 +8,7 @@ use contracts::users::{
 use domain::UserId;
 use group::Turn;
 
+use super::erase::remember;
 use super::security_log::{record_own, record_roles};
 use super::staff::withdraw_invitations;
 use super::{
@@ -61,6 +62,8 @@ pub(crate) fn close(turn: &mut Turn<'_, Users>, request: &CloseAccount) -> Resul
     notify(turn, user, &account.email, Notice::AccountClosed);
     record_own(turn, SecurityKind::AccountClosed, user);
     empty(turn, user, account);
+    // No later erasure could find the mails to its former and pending addresses.
+    remember(turn, None, vec![user.to_string()]);
     Ok(())
 }
 
@@ -86,9 +89,13 @@ pub(super) fn empty(turn: &mut Turn<'_, Users>, user: UserId, mut account: Accou
 
 /// Sets the roles and ends the user's sessions, so that new tokens contain the new roles.
 pub(crate) fn set_roles(turn: &mut Turn<'_, Users>, request: SetRoles) -> Result<Account, Refusal> {
-    let SetRoles { email, mut roles, keep_hotel_roles } = request;
+    let SetRoles { email, mut roles, kept_hotels } = request;
     let user = turn.get(&ADDRESSES, &address_key(&email)).ok_or(Refusal::NoSuchUser)?;
     let mut account = open_account(turn, user)?;
+    for hotel in kept_hotels {
+        let present = account.roles.hotels.get(&hotel).ok_or(Refusal::Invalid(InvalidField::NoRole))?;
+        roles.hotels.insert(hotel, *present);
+    }
     if roles.hotels.len() > HOTELS_MAX {
         return Err(Refusal::Invalid(InvalidField::TooManyHotels { max: HOTELS_MAX as u32 }));
     }
@@ -96,11 +103,6 @@ pub(crate) fn set_roles(turn: &mut Turn<'_, Users>, request: SetRoles) -> Result
         return Err(Refusal::Unverified);
     }
     // No writes above this line, no refusals below it.
-    if keep_hotel_roles {
-        for (hotel, role) in &mut roles.hotels {
-            *role = account.roles.hotels.get(hotel).copied().unwrap_or(*role);
-        }
-    }
     if account.roles != roles {
         account.roles = roles;
         roles_changed(turn, user, &mut account);

@@ -1,6 +1,6 @@
 //! Erases personal data: on request, and when its retention period is over.
 
-use contracts::events::{RecordSecurityEntry, SecurityKind};
+use contracts::events::{EventType, RecordSecurityEntry, SecurityKind};
 use contracts::privacy::{AddressHash, Retention};
 use contracts::reservations::{EraseGuest, ErasureCause, RequestVacuum};
 use contracts::users::{ApplyRetention, Erase, Erasure, RecordExport, Refusal};
@@ -10,9 +10,12 @@ use group::Turn;
 use protocol::Slot;
 
 use super::account::empty;
-use super::open_account;
+use super::{VERIFICATION_SECS, open_account, publish, save};
 use crate::service::Users;
-use crate::state::{ERASURES, INVITATIONS};
+use crate::state::{ERASURES, INVITATIONS, MailKind, PENDING_ADDRESSES};
+
+/// The most expired requests for a new address that one turn removes.
+const EXPIRED_MAX: usize = 1000;
 
 pub(crate) fn record_export(turn: &mut Turn<'_, Users>, request: &RecordExport) {
     let entry = RecordSecurityEntry::new(SecurityKind::PersonalDataExported, turn.caller(), turn.now());
@@ -48,27 +51,46 @@ pub(crate) fn erase(turn: &mut Turn<'_, Users>, request: Erase) -> Result<(), Re
     for slot in shards {
         turn.emit(0, RequestVacuum { slot });
     }
-    let mut addresses: Vec<_> = account.into_iter().flat_map(|user| close(turn, user)).collect();
-    if let Some(address) = address.filter(|_| is_everywhere) {
-        addresses.push(address);
+    if let Some(user) = account
+        && let Ok(record) = open_account(turn, user)
+    {
+        empty(turn, user, record);
+    }
+    // Never the address of the account as such: until it is verified, it may be another person's.
+    let address = address.filter(|_| is_everywhere);
+    if let Some(address) = address {
+        for ((_, user), ()) in turn.scan(&PENDING_ADDRESSES, &(address.0,), usize::MAX) {
+            remove_pending_address(turn, user);
+        }
         for (key, _) in turn.first(&INVITATIONS, usize::MAX) {
             if address.matches(&key.0) {
                 turn.remove(&INVITATIONS, &key);
             }
         }
     }
-    remember(turn, addresses, objects);
+    remember(turn, address, objects);
     Ok(())
 }
 
 pub(crate) fn apply_retention(turn: &mut Turn<'_, Users>, request: &ApplyRetention) {
     let now = turn.now();
-    let (mut addresses, mut objects) = (Vec::new(), Vec::new());
+    let mut closed = Vec::new();
     for &user in &request.accounts {
-        if open_account(turn, user).is_ok_and(|account| account.is_abandoned(request.retention, now)) {
-            addresses.extend(close(turn, user));
-            objects.push(user.to_string());
+        if let Ok(account) = open_account(turn, user)
+            && account.is_abandoned(request.retention, now)
+        {
+            empty(turn, user, account);
+            closed.push(user.to_string());
         }
+    }
+    let has_expired = |user: &UserId| {
+        let requested =
+            open_account(turn, *user).map(|account| account.mails[MailKind::EmailChange as usize]);
+        requested.is_ok_and(|requested| requested.at.plus_secs(VERIFICATION_SECS) < now)
+    };
+    let pending = turn.first(&PENDING_ADDRESSES, usize::MAX).into_iter().map(|((_, user), ())| user);
+    for user in pending.filter(has_expired).take(EXPIRED_MAX).collect::<Vec<_>>() {
+        remove_pending_address(turn, user);
     }
     for (key, invitation) in turn.first(&INVITATIONS, usize::MAX) {
         if invitation.expires_at < now {
@@ -82,21 +104,24 @@ pub(crate) fn apply_retention(turn: &mut Turn<'_, Users>, request: &ApplyRetenti
             turn.request_vacuum();
         }
     }
-    if !addresses.is_empty() {
-        remember(turn, addresses, objects);
+    if !closed.is_empty() {
+        remember(turn, None, closed);
     }
 }
 
-/// Closes an account, unless it is closed. Returns its address.
-fn close(turn: &mut Turn<'_, Users>, user: UserId) -> Option<AddressHash> {
-    let account = open_account(turn, user).ok()?;
-    let address = AddressHash::of(&account.email);
-    empty(turn, user, account);
-    Some(address)
+/// Withdraws an account's request for a new address.
+fn remove_pending_address(turn: &mut Turn<'_, Users>, user: UserId) {
+    let Ok(mut account) = open_account(turn, user) else { return };
+    account.pending_email = None;
+    account.next_version(turn.now());
+    save(turn, user, &account);
+    publish(turn, user, EventType::UserUpdated);
+    turn.request_vacuum();
 }
 
-fn remember(turn: &mut Turn<'_, Users>, addresses: Vec<AddressHash>, objects: Vec<String>) {
+/// Records an erasure, by which each node deletes its mail files.
+pub(super) fn remember(turn: &mut Turn<'_, Users>, address: Option<AddressHash>, objects: Vec<String>) {
     let id = turn.fresh_id(Slot::default());
-    turn.put(&ERASURES, &id, &Erasure { at: turn.now(), addresses, objects });
+    turn.put(&ERASURES, &id, &Erasure { at: turn.now(), address, objects });
     turn.request_vacuum();
 }

@@ -29,7 +29,7 @@ use domain::text::is_language_tag;
 use group::Turn;
 
 use crate::service::{Effect, Notice, Users};
-use crate::state::{ACCOUNTS, ADDRESSES, AccountRecord, address_key, user_of};
+use crate::state::{ACCOUNTS, ADDRESSES, AccountRecord, PENDING_ADDRESSES, address_key, user_of};
 
 /// Lifetime of a verification link, in seconds.
 const VERIFICATION_SECS: i64 = 48 * 3600;
@@ -43,6 +43,16 @@ fn own_account(turn: &Turn<'_, Users>) -> Result<(UserId, AccountRecord), Refusa
 }
 
 fn save(turn: &mut Turn<'_, Users>, user: UserId, account: &AccountRecord) {
+    let before = turn.get(&ACCOUNTS, &user).and_then(|stored| stored.pending_address());
+    let after = account.pending_address();
+    if before != after {
+        if let Some(address) = before {
+            turn.remove(&PENDING_ADDRESSES, &(address.0, user));
+        }
+        if let Some(address) = after {
+            turn.put(&PENDING_ADDRESSES, &(address.0, user), &());
+        }
+    }
     turn.put(&ACCOUNTS, &user, account);
 }
 
@@ -63,9 +73,16 @@ fn notify(turn: &mut Turn<'_, Users>, user: UserId, email: &str, notice: Notice)
     // An invitation is for an address, which may have an account.
     let by_address = || turn.get(&ACCOUNTS, &turn.get(&ADDRESSES, &address_key(email))?);
     let language = turn.get(&ACCOUNTS, &user).or_else(by_address).map(|account| account.language);
+    // These two belong to their address: the first must outlast the account, and the second needs none.
+    let account = Some(user).filter(|_| !matches!(notice, Notice::AccountClosed | Notice::Invited));
     turn.effect(
         user.0,
-        &Effect::MailNotice { email: email.to_owned(), notice, language: language.unwrap_or_default() },
+        &Effect::MailNotice {
+            user: account,
+            email: email.to_owned(),
+            notice,
+            language: language.unwrap_or_default(),
+        },
     );
 }
 

@@ -42,7 +42,7 @@ pub(super) fn mail_already_registered(turn: &mut Turn<'_, Users>, user: UserId) 
         return;
     }
     save(turn, user, &account);
-    turn.effect(user.0, &Effect::MailAlreadyRegistered { email: account.email });
+    turn.effect(user.0, &Effect::MailAlreadyRegistered { user, email: account.email });
 }
 
 /// An unverified account without roles.

@@ -8,7 +8,7 @@ use token::MacKey;
 use super::{RESET_SECS, check_hash, notify, open_account, passkey, record_own, revoke_sessions, save};
 use crate::links::{reset_parts, tag};
 use crate::service::{Effect, Notice, Users};
-use crate::state::{ADDRESSES, MailKind, address_key};
+use crate::state::{ADDRESSES, MailKind, USER_PASSKEYS, address_key};
 
 /// Sends a link if the account exists and no mail was sent recently. The reply does not reveal this.
 pub(crate) fn request_reset(
@@ -17,6 +17,10 @@ pub(crate) fn request_reset(
 ) -> Result<(), Refusal> {
     let Some(user) = turn.get(&ADDRESSES, &address_key(&request.email)) else { return Ok(()) };
     let Ok(mut account) = open_account(turn, user) else { return Ok(()) };
+    // No mailbox has such an address (RFC 2606). The link would only reach the readers of the mail folder or of a catch-all relay.
+    if address_key(&account.email).ends_with(".invalid") {
+        return Ok(());
+    }
     let now = turn.now();
     if account.request_mail(MailKind::Reset, now).is_ok() {
         save(turn, user, &account);
@@ -52,6 +56,8 @@ pub(crate) fn reset_password(
     if account.roles == Roles::default() && passkey::remove_all(turn, link.user) {
         notify(turn, link.user, &account.email, Notice::PasskeyRemoved);
         record_own(turn, SecurityKind::PasskeyRemoved, link.user);
+    } else if !turn.scan(&USER_PASSKEYS, &(link.user,), 1).is_empty() {
+        notify(turn, link.user, &account.email, Notice::PasskeysKept);
     }
     Ok(account.account(link.user))
 }

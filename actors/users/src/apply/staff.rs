@@ -119,8 +119,10 @@ pub(crate) fn accept(turn: &mut Turn<'_, Users>) -> Result<(), Refusal> {
         return Err(Refusal::NotInvited);
     }
     let mut roles = account.roles;
-    roles.hotels.extend(valid.map(|((_, hotel), invitation)| (*hotel, invitation.role)));
-    set_roles(turn, SetRoles { email: account.email, roles, keep_hotel_roles: true })?;
+    for ((_, hotel), invitation) in valid {
+        roles.hotels.entry(*hotel).or_insert(invitation.role);
+    }
+    set_roles(turn, SetRoles { email: account.email, roles, kept_hotels: Vec::new() })?;
     for ((_, hotel), _) in &found {
         turn.remove(&INVITATIONS, &(key.clone(), *hotel));
     }

@@ -87,6 +87,10 @@ pub(super) fn notice(locale: Locale, notice: &Notice) -> (Texts, &'static str) {
         Notice::SecondFactorDisabled => by_owner("two-step-off-title", "two-step-off-text"),
         Notice::PasskeyAdded => by_owner("passkey-added-title", "passkey-added-text"),
         Notice::PasskeyRemoved => by_owner("passkey-removed-title", "passkey-removed-text"),
+        Notice::PasskeysKept => (
+            texts("passkeys-kept-title", "passkeys-kept-text", "sign-in", "advice-passkeys-kept"),
+            "/account",
+        ),
         Notice::Invited => {
             (texts("invited-title", "invited-text", "invited-label", "advice-invited"), "/desk/join")
         }

@@ -18,11 +18,10 @@ pub struct StaffApi {
 }
 
 /// The role of a member of staff at a property.
-#[derive(Debug, Clone, Copy, Default, Enum)]
+#[derive(Debug, Clone, Copy, Enum)]
 #[oai(rename_all = "snake_case")]
 pub(super) enum StaffRole {
     /// Everything
-    #[default]
     Manager,
     /// Guests, bookings and payments
     Receptionist,
@@ -56,8 +55,8 @@ struct InvitationCreate {
     /// The email address
     #[oai(validator(min_length = 3, max_length = 254))]
     email: String,
-    /// The role; without it, that of a manager
-    role: Option<StaffRole>,
+    /// The role that it gives
+    role: StaffRole,
 }
 
 /// The new role of a member of staff.
@@ -147,8 +146,7 @@ impl StaffApi {
     ) -> Result<NoContent, ApiError> {
         let hotel = api_types::id_in_path::<HotelId>(&property_id)?;
         let InvitationCreate { email, role } = new.0;
-        let request =
-            InviteStaff { hotel, email: email.trim().to_owned(), role: role.unwrap_or_default().into() };
+        let request = InviteStaff { hotel, email: email.trim().to_owned(), role: role.into() };
         self.client.call(&caller.call(), request).await.map_err(failed)?;
         Ok(NoContent)
     }

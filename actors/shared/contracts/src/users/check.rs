@@ -6,6 +6,7 @@ use serde::{Deserialize, Serialize};
 use super::{EMAIL_BYTES_MAX, NAME_CHARS_MAX, PASSWORD_CHARS_MAX, PASSWORD_CHARS_MIN};
 
 const COMMON_PASSWORDS: &str = include_str!("../../data/common-passwords.txt");
+const ROWS: [&str; 3] = ["1234567890", "abcdefghijklmnopqrstuvwxyz", "qwertyuiopasdfghjklzxcvbnm"];
 
 /// Why a field is invalid: a code, because replies are stored and versions of the program word them differently. The text is
 /// the end of a sentence.
@@ -48,6 +49,8 @@ pub enum InvalidField {
     Language,
     #[error("is too common: attackers try it first")]
     PasswordIsCommon,
+    #[error("is required for a hotel at which the user has no role yet")]
+    NoRole,
 }
 
 impl InvalidField {
@@ -66,6 +69,7 @@ impl InvalidField {
             Self::SecondFactor => "second_factor",
             Self::Passkey => "passkey",
             Self::Language => "language",
+            Self::NoRole => "role",
         }
     }
 }
@@ -119,11 +123,25 @@ pub fn check_password(password: &str, email: &str) -> Result<(), InvalidField> {
         Err(InvalidField::PasswordIsEmail)
     } else if password.chars().all(|c| password.starts_with(c)) {
         Err(InvalidField::PasswordRepeats)
-    } else if COMMON_PASSWORDS.lines().any(|common| common.eq_ignore_ascii_case(password)) {
+    } else if is_common(password) {
         Err(InvalidField::PasswordIsCommon)
     } else {
         Ok(())
     }
+}
+
+/// Whether a password is on the list or follows a row of keys, also with punctuation at its end.
+fn is_common(password: &str) -> bool {
+    let password = password.to_ascii_lowercase();
+    let stem = password.trim_end_matches(|c: char| c.is_ascii_punctuation());
+    let follows = |row: &str| {
+        let cycle = row.repeat(stem.len() / row.len() + 2);
+        cycle.contains(stem) || cycle.chars().rev().collect::<String>().contains(stem)
+    };
+    COMMON_PASSWORDS
+        .lines()
+        .any(|common| common.eq_ignore_ascii_case(&password) || common.eq_ignore_ascii_case(stem))
+        || (!stem.is_empty() && ROWS.into_iter().any(follows))
 }
 
 #[cfg(test)]
@@ -153,6 +171,9 @@ mod tests {
             ("short", false),
             ("long enough", true),
             ("Password123", false),
+            ("Password123!", false),
+            ("123456789012", false),
+            ("Zyxwvutsrqp.", false),
             ("aaaaaaaaaaaa", false),
             ("me@hotel.example", false),
             (&"x y".repeat(50), false),

@@ -32,6 +32,8 @@ pub struct DataSubject {
     /// The names of the account's passkeys.
     pub passkeys: Vec<String>,
     pub invitations: Vec<(HotelId, Invitation)>,
+    /// Whether an account has requested the address as its new one.
+    pub is_pending_address: bool,
 }
 
 /// Writes an export to the security log, before its data is read.
@@ -70,8 +72,8 @@ pub struct ListErasures;
 #[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
 pub struct Erasure {
     pub at: Timestamp,
-    /// Earlier mails to these addresses are deleted. Empty if only the bookings of some hotels were erased.
-    pub addresses: Vec<AddressHash>,
+    /// Earlier mails to this address are deleted. `None` if only an account or the bookings of some hotels were erased.
+    pub address: Option<AddressHash>,
     /// The ids of the account, and of reservations, payments and refunds. The Message-ID of each mail about one contains its id.
     pub objects: Vec<String>,
 }
@@ -89,7 +91,8 @@ pub struct ListUnverified {
     pub after: Option<u128>,
 }
 
-/// Closes those of the accounts whose retention period is over, and removes expired invitations and old records of erasures.
+/// Closes those of the accounts whose retention period is over, and removes expired invitations, expired requests for a new address
+/// and old records of erasures.
 #[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize, Request)]
 #[request(reply = (), route = Route::SINGLE, access = COLLECTORS)]
 pub struct ApplyRetention {
