@@ -53,9 +53,7 @@ pub async fn end_sessions(server: &Server) -> anyhow::Result<()> {
 pub async fn configure(server: &Server) -> anyhow::Result<()> {
     let token = server.credentials.service_token("setup", None).await?;
     let shards = server.data.metadata().shards["reservations"];
-    for shard in 0..shards {
-        let mut slots = (0..protocol::SLOTS).map(|slot| protocol::Slot::of(u128::from(slot) << 112));
-        let slot = slots.find(|slot| slot.shard(shards) == shard).context("each shard has slots")?;
+    for (shard, slot) in protocol::Slot::of_each_shard(shards).enumerate() {
         if server.stopped_groups().contains(&format!("reservations/{shard}")) {
             continue;
         }

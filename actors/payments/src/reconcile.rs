@@ -14,7 +14,7 @@ use contracts::payments::{
 use contracts::reservations::{self, CompareCaptured, GetReceiptDetails, ListPaid, Reservations};
 use domain::{PaymentId, ReservationId};
 use group::{EffectContext, Failure, Outcome};
-use protocol::{Contract, SLOTS, Slot, Timestamp, Variant};
+use protocol::{Contract, Slot, Timestamp, Variant};
 
 use crate::bank::{Bank, BankError, BankRefund, Intent};
 
@@ -308,9 +308,7 @@ impl Reconciliation<'_> {
 
     fn slot_of_each_shard<C: Contract>(&self) -> Vec<Slot> {
         let shards = self.context.client.shards_of(C::SERVICE).unwrap_or(1);
-        let mut slots: Vec<_> = (0..SLOTS).map(|slot| Slot::of(u128::from(slot) << 112)).collect();
-        slots.dedup_by_key(|slot| slot.shard(shards));
-        slots
+        Slot::of_each_shard(shards).collect()
     }
 }
 

@@ -193,6 +193,5 @@ impl World {
 
 /// The first slot of a shard.
 fn slot_of(shard: u16) -> Slot {
-    let mut slots = (0..protocol::SLOTS).map(|slot| Slot::of(u128::from(slot) << 112));
-    slots.find(|slot| slot.shard(SHARDS) == shard).expect("each shard has slots")
+    Slot::of_each_shard(SHARDS).nth(shard.into()).expect("each shard has slots")
 }

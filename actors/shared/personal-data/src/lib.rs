@@ -20,7 +20,7 @@ use std::time::Duration;
 use contracts::privacy::Retention;
 use contracts::users::Refusal;
 use group::{Call, Client, Credentials, Failure, Unavailable, Why};
-use protocol::{SLOTS, Slot, Variant};
+use protocol::{Slot, Variant};
 
 pub use erasure::{Erased, Kept, Obstacle};
 pub use export::Export;
@@ -67,7 +67,6 @@ impl PersonalData {
     fn shards(&self, service: &str) -> Result<Vec<Slot>> {
         let missing = || Unavailable::new(Why::NoService(service.to_owned()));
         let shards = self.client.shards_of(service).ok_or_else(missing)?;
-        let slots = || (0..SLOTS).map(|slot| Slot::of(u128::from(slot) << 112));
-        Ok((0..shards).filter_map(|shard| slots().find(|slot| slot.shard(shards) == shard)).collect())
+        Ok(Slot::of_each_shard(shards).collect())
     }
 }

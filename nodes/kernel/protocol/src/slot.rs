@@ -25,6 +25,12 @@ impl Slot {
     pub const fn shard(self, shards: u16) -> u16 {
         (self.0 as u32 * shards as u32 / SLOTS as u32) as u16
     }
+
+    /// The first slot of each of `shards` shards, for requests that go to all of them one by one.
+    pub fn of_each_shard(shards: u16) -> impl Iterator<Item = Self> {
+        let shards = u32::from(shards);
+        (0..shards).map(move |shard| Self((shard * u32::from(SLOTS)).div_ceil(shards) as u16))
+    }
 }
 
 /// The shard or shards of a service that a message is sent to.
@@ -63,6 +69,7 @@ mod tests {
             }
             let (least, most) = (count.iter().min().unwrap(), count.iter().max().unwrap());
             assert!(most - least <= 1, "{shards}: {least}..{most}");
+            assert!(Slot::of_each_shard(shards).map(|slot| slot.shard(shards)).eq(0..shards), "{shards}");
         }
     }
 }
