@@ -106,7 +106,6 @@ impl Api {
         #[oai(name = "Idempotency-Key")] key: Header<Option<IdempotencyKey>>,
         new: Json<ReservationCreate>,
     ) -> Result<Created<ReservationResponse>, ApiError> {
-        let _in_progress = InProgress::begin();
         let new = new.0;
         let guest = new.guest.checked("/guest")?;
         let details = GuestDetails {
@@ -124,9 +123,13 @@ impl Api {
         let requests = prose(new.requests, "/requests")?;
         let reference = line(new.reference, "/reference")?;
         let call = caller.call_with(key.0.as_ref(), "createReservation", &quote.hotel.to_string());
+        let shards = self.0.client.shards_of("reservations").unwrap_or(1);
+        let mut in_progress = InProgress::begin(quote.hotel.slot(), shards);
         let admission = self.0.admit(&call, ClientAddress::of(request), &quote).await?;
         let hold = Hold { quote: quote.clone(), guest, requests, reference, admission, details };
-        let held = match self.0.client.call(&call, hold).await {
+        let held = self.0.client.call(&call, hold).await;
+        in_progress.is_answered = !matches!(held, Err(Failure::Unavailable(_)));
+        let held = match held {
             Ok(held) => held,
             Err(failure) => {
                 if matches!(failure, Failure::Refused(_)) {

@@ -3,10 +3,16 @@
 //! A booking waits for a CPU several times: to be read, proposed, written, applied and answered. When more are asked for than
 //! can be made, these waits grow until every client times out, and refusing a booking that was read costs nearly half as much as
 //! making it. The edge therefore asks [`is_overloaded`] before it reads one.
+//!
+//! Bookings that wait for a shard without a leader use no CPU. They do not count, or they would stop the bookings of all other shards.
 
+use std::collections::BTreeMap;
+use std::collections::btree_map::Entry;
 use std::sync::atomic::{AtomicU64, Ordering};
 use std::sync::{LazyLock, Mutex, MutexGuard, PoisonError};
 use std::time::{Duration, Instant};
+
+use protocol::Slot;
 
 /// So many bookings in progress are never too many.
 const IN_PROGRESS_MIN: u64 = 256;
@@ -15,28 +21,36 @@ const IN_PROGRESS_MIN: u64 = 256;
 const WAIT_MAX: Duration = Duration::from_millis(500);
 /// The shortest time over which bookings are counted. Commands are applied in batches, so that many bookings end at once.
 const INTERVAL: Duration = Duration::from_millis(250);
+/// A shard is stalled when it has bookings in progress, and has answered none for this long.
+const STALL: Duration = Duration::from_secs(1);
 
 /// Those of the whole process, since they share its processors.
 static BOOKINGS: LazyLock<Congestion> = LazyLock::new(Congestion::default);
 
 /// Whether new bookings should be refused until some of those in progress have ended.
 pub fn is_overloaded() -> bool {
-    BOOKINGS.is_overloaded()
+    BOOKINGS.is_overloaded(Instant::now())
 }
 
 /// A booking that is being made, until this is dropped.
-pub(super) struct InProgress(());
+pub(super) struct InProgress {
+    shard: Option<u16>,
+    /// Whether the shard has accepted or refused it.
+    pub is_answered: bool,
+}
 
 impl InProgress {
-    pub fn begin() -> Self {
-        BOOKINGS.begin(Instant::now());
-        Self(())
+    /// `shards` is the number of shards. If the only one stalls, there are no other bookings to protect.
+    pub fn begin(slot: Slot, shards: u16) -> Self {
+        let shard = (shards > 1).then(|| slot.shard(shards));
+        BOOKINGS.begin(Instant::now(), shard);
+        Self { shard, is_answered: false }
     }
 }
 
 impl Drop for InProgress {
     fn drop(&mut self) {
-        BOOKINGS.end(Instant::now());
+        BOOKINGS.end(Instant::now(), self.shard, self.is_answered);
     }
 }
 
@@ -45,6 +59,14 @@ struct Congestion {
     in_progress: AtomicU64,
     allowed: AtomicU64,
     interval: Mutex<Interval>,
+    /// The shards with bookings in progress.
+    shards: Mutex<BTreeMap<u16, Shard>>,
+}
+
+struct Shard {
+    in_progress: u64,
+    /// The time of its last answer, or else of its first booking.
+    waits_since: Instant,
 }
 
 /// The bookings that have ended since a moment.
@@ -59,16 +81,27 @@ impl Default for Congestion {
             in_progress: AtomicU64::new(0),
             allowed: AtomicU64::new(u64::MAX),
             interval: Mutex::new(Interval { since: Instant::now(), ended: 0 }),
+            shards: Mutex::default(),
         }
     }
 }
 
 impl Congestion {
-    fn is_overloaded(&self) -> bool {
-        self.in_progress.load(Ordering::Relaxed) >= self.allowed.load(Ordering::Relaxed)
+    fn is_overloaded(&self, now: Instant) -> bool {
+        let (all, allowed) = (self.in_progress.load(Ordering::Relaxed), self.allowed.load(Ordering::Relaxed));
+        all >= allowed && all.saturating_sub(self.stalled(now)) >= allowed
     }
 
-    fn begin(&self, now: Instant) {
+    /// The number of bookings that wait for a stalled shard.
+    fn stalled(&self, now: Instant) -> u64 {
+        let is_stalled = |shard: &&Shard| now.saturating_duration_since(shard.waits_since) > STALL;
+        self.shards().values().filter(is_stalled).map(|shard| shard.in_progress).sum()
+    }
+
+    fn begin(&self, now: Instant, shard: Option<u16>) {
+        if let Some(shard) = shard {
+            self.shards().entry(shard).or_insert(Shard { in_progress: 0, waits_since: now }).in_progress += 1;
+        }
         if self.in_progress.fetch_add(1, Ordering::Relaxed) == 0 {
             // The time without bookings says nothing about how many can be made.
             *self.interval() = Interval { since: now, ended: 0 };
@@ -76,7 +109,17 @@ impl Congestion {
         }
     }
 
-    fn end(&self, now: Instant) {
+    fn end(&self, now: Instant, shard: Option<u16>, is_answered: bool) {
+        if let Some(number) = shard
+            && let Entry::Occupied(mut shard) = self.shards().entry(number)
+        {
+            shard.get_mut().in_progress -= 1;
+            if shard.get().in_progress == 0 {
+                shard.remove();
+            } else if is_answered {
+                shard.get_mut().waits_since = now;
+            }
+        }
         let left = self.in_progress.fetch_sub(1, Ordering::Relaxed) - 1;
         let mut interval = self.interval();
         interval.ended += 1;
@@ -92,6 +135,10 @@ impl Congestion {
         };
         self.allowed.store(allowed, Ordering::Relaxed);
         *interval = Interval { since: now, ended: 0 };
+    }
+
+    fn shards(&self) -> MutexGuard<'_, BTreeMap<u16, Shard>> {
+        self.shards.lock().unwrap_or_else(PoisonError::into_inner)
     }
 
     fn interval(&self) -> MutexGuard<'_, Interval> {
@@ -113,16 +160,16 @@ mod tests {
         for milli in 0..3_000 {
             let now = start + Duration::from_millis(milli);
             for _ in 0..per_milli {
-                if bookings.is_overloaded() {
+                if bookings.is_overloaded(now) {
                     refused += 1;
                 } else {
-                    bookings.begin(now);
+                    bookings.begin(now, Some(0));
                     queue.push_back(now);
                 }
             }
             let batch = if milli % 100 == 99 { queue.len().min(300) } else { 0 };
             for begun in queue.drain(..batch) {
-                bookings.end(now);
+                bookings.end(now, Some(0), true);
                 if milli >= 2_000 {
                     longest = longest.max(now - begun);
                 }
@@ -144,11 +191,36 @@ mod tests {
     #[test]
     fn few_bookings_are_never_too_many_however_slow_they_are() {
         let (bookings, start) = (Congestion::default(), Instant::now());
-        (0..IN_PROGRESS_MIN).for_each(|_| bookings.begin(start));
+        (0..IN_PROGRESS_MIN).for_each(|_| bookings.begin(start, None));
         for second in 1..=5 {
-            bookings.end(start + Duration::from_secs(second));
-            assert!(!bookings.is_overloaded());
-            bookings.begin(start + Duration::from_secs(second));
+            let now = start + Duration::from_secs(second);
+            bookings.end(now, None, true);
+            assert!(!bookings.is_overloaded(now));
+            bookings.begin(now, None);
         }
+    }
+
+    #[test]
+    fn a_shard_without_a_leader_does_not_stop_the_bookings_of_the_others() {
+        let (bookings, start) = (Congestion::default(), Instant::now());
+        let mut refused = 0;
+        // Shard 0 answers at once. Shard 1 never does, and its clients give up after two seconds.
+        let mut waiting = VecDeque::new();
+        for milli in 0..5_000 {
+            let now = start + Duration::from_millis(milli);
+            if waiting.front().is_some_and(|begun| now - *begun > Duration::from_secs(2)) {
+                waiting.pop_front();
+                bookings.end(now, Some(1), false);
+            }
+            if bookings.is_overloaded(now) {
+                refused += u32::from(now - start > STALL);
+                continue;
+            }
+            bookings.begin(now, Some(1));
+            waiting.push_back(now);
+            bookings.begin(now, Some(0));
+            bookings.end(now, Some(0), true);
+        }
+        assert_eq!(refused, 0, "bookings of shard 0 were refused");
     }
 }
