@@ -176,9 +176,58 @@ async fn the_password_alone_does_not_change_the_ways_into_an_account_with_a_pass
         ("passkey-password", PASSWORD),
         ("credential", "AQ"),
     ];
-    for path in ["/account/passkeys", "/account/passkeys/remove", "/account/email", "/account/two-step"] {
-        let location = browser.post(path, &fields).await.location;
+    for form in ["passkeys", "passkeys/remove", "email", "password", "two-step"] {
+        let path = format!("/account/{form}");
+        let location = browser.post(&path, &fields).await.location;
         assert!(location.starts_with("/sign-in?again=1"), "{path}: {location}");
         assert!(browser.get(&location).await.has("sign in again with your passkey"));
     }
+}
+
+#[tokio::test]
+async fn a_passkey_challenge_is_valid_only_in_the_browser_that_got_it() {
+    let site = Site::start().await;
+    let (mut victim, mut thief) = (site.browser(), site.browser());
+    let challenge = victim.get("/sign-in").await.hidden("challenge");
+    let answer = async |browser: &mut Browser| {
+        let csrf = browser.get("/sign-in").await.hidden("csrf");
+        let fields = [("csrf", &*csrf), ("challenge", &challenge), ("credential", "AQ")];
+        browser.post("/sign-in/passkey", &fields).await
+    };
+    // The passkey is looked up only after the challenge was accepted.
+    assert!(answer(&mut victim).await.has("We do not know this passkey"));
+    assert!(
+        answer(&mut thief).await.has("We could not sign you in"),
+        "another browser's challenge was accepted"
+    );
+}
+
+#[tokio::test]
+async fn a_user_changes_the_password_with_the_current_one_and_is_signed_out_everywhere() {
+    const NEW: &str = "another long sentence";
+    let site = Site::start().await;
+    let (mut browser, mut other) = (site.browser(), site.browser());
+    sign_in(&mut browser, EMAIL, "/account").await;
+    sign_in(&mut other, EMAIL, "/account").await;
+    let csrf = browser.get("/account").await.hidden("csrf");
+    let mut change = async |current: &str, new: &str| {
+        let fields = [("csrf", &*csrf), ("current-password", current), ("new-password", new)];
+        browser.post("/account/password", &fields).await
+    };
+    for (current, new, error) in [
+        ("wrong", NEW, "This is not your password."),
+        (PASSWORD, "short", "The password must"),
+        (PASSWORD, EMAIL, "The password must"),
+    ] {
+        let refused = change(current, new).await;
+        assert!(refused.has(error) && refused.has("aria-invalid"), "{new}: {}", refused.status);
+        assert_well_formed(&refused, "/account/password");
+    }
+    assert_eq!(change(PASSWORD, NEW).await.location, "/sign-in?next=%2Faccount");
+    let page = browser.get("/sign-in").await;
+    assert!(page.has("Your password has been changed."));
+    assert!(other.get("/account").await.location.starts_with("/sign-in"));
+    assert!(sign_in(&mut site.browser(), EMAIL, "").await.has("password is incorrect"));
+    let fields = [("csrf", &*page.hidden("csrf")), ("email", EMAIL), ("password", NEW), ("next", "/account")];
+    assert_eq!(browser.post("/sign-in", &fields).await.location, "/account");
 }

@@ -173,9 +173,9 @@ pub struct UpdateProfile {
     pub language: Option<String>,
 }
 
-/// Changes the password and ends all sessions of the account. The API of `users` has verified the current password.
+/// Changes the password and ends all sessions of the account. The sender has verified the current password.
 #[derive(Debug, Clone, PartialEq, Serialize, Deserialize, Request)]
-#[request(reply = Account, route = Route::SINGLE, access = Access::services(&["users"]))]
+#[request(reply = Account, route = Route::SINGLE, access = Access::services(&["ui", "users"]))]
 pub struct ChangePassword {
     pub user: UserId,
     /// argon2id, as a PHC string.

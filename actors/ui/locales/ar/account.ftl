@@ -22,7 +22,8 @@ account-mail-just-sent = أرسلنا إليك رسالة قبل قليل
 account-mail-wait = يمكنك طلب رسالة أخرى بعد { minutes }.
 account-email-unchanged = تعذّر تغيير عنوانك
 
-account-password-text = سنرسل إليك رسالة فيها رابط لتعيين كلمة مرور جديدة.
+account-password-text = عند تغيير كلمة المرور يُسجَّل خروجك من كل الأجهزة.
+account-current-password = كلمة المرور الحالية
 account-change-password = تغيير كلمة المرور
 
 two-step = التحقق بخطوتين

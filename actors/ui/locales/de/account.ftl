@@ -22,7 +22,8 @@ account-mail-just-sent = Wir haben Ihnen gerade erst eine E-Mail gesendet
 account-mail-wait = In { minutes } können Sie eine weitere anfordern.
 account-email-unchanged = Ihre Adresse konnte nicht geändert werden
 
-account-password-text = Wir senden Ihnen eine E-Mail mit einem Link, mit dem Sie ein neues Passwort festlegen.
+account-password-text = Wenn Sie Ihr Passwort ändern, werden Sie auf allen Geräten abgemeldet.
+account-current-password = Aktuelles Passwort
 account-change-password = Passwort ändern
 
 two-step = Bestätigung in zwei Schritten

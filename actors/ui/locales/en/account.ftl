@@ -22,7 +22,8 @@ account-mail-just-sent = We have just sent you an email
 account-mail-wait = You can request another one in { minutes }.
 account-email-unchanged = Your address could not be changed
 
-account-password-text = We will send you an email with a link to set a new password.
+account-password-text = Changing your password signs you out on all devices.
+account-current-password = Current password
 account-change-password = Change password
 
 two-step = Two-step verification

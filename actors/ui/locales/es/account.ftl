@@ -22,7 +22,8 @@ account-mail-just-sent = Acabamos de enviarle un correo
 account-mail-wait = Podrá pedir otro en { minutes }.
 account-email-unchanged = No se ha podido cambiar su dirección
 
-account-password-text = Le enviaremos un correo con un enlace para elegir una contraseña nueva.
+account-password-text = Al cambiar la contraseña, se cerrará su sesión en todos los dispositivos.
+account-current-password = Contraseña actual
 account-change-password = Cambiar la contraseña
 
 two-step = Verificación en dos pasos

@@ -22,7 +22,8 @@ account-mail-just-sent = Nous venons de vous envoyer un e-mail
 account-mail-wait = Vous pourrez en demander un autre dans { minutes }.
 account-email-unchanged = Votre adresse n’a pas pu être modifiée
 
-account-password-text = Nous vous enverrons un e-mail avec un lien pour définir un nouveau mot de passe.
+account-password-text = Si vous changez de mot de passe, vous serez déconnecté de tous vos appareils.
+account-current-password = Mot de passe actuel
 account-change-password = Changer de mot de passe
 
 two-step = Validation en deux étapes

@@ -22,7 +22,8 @@ account-mail-just-sent = 先ほどメールをお送りしました
 account-mail-wait = { minutes }後に再送できます。
 account-email-unchanged = アドレスを変更できませんでした
 
-account-password-text = 新しいパスワードを設定するためのリンクをメールでお送りします。
+account-password-text = パスワードを変更すると、すべての端末からログアウトします。
+account-current-password = 現在のパスワード
 account-change-password = パスワードを変更
 
 two-step = 2段階認証

@@ -22,7 +22,8 @@ account-mail-just-sent = Acabamos de enviar um e-mail para você
 account-mail-wait = Você pode pedir outro em { minutes }.
 account-email-unchanged = Não foi possível alterar seu endereço
 
-account-password-text = Enviaremos um e-mail com um link para você definir uma nova senha.
+account-password-text = Ao alterar a senha, você sai da sua conta em todos os dispositivos.
+account-current-password = Senha atual
 account-change-password = Alterar senha
 
 two-step = Verificação em duas etapas

@@ -1,7 +1,8 @@
 //! The account of the signed-in user.
 
 use contracts::users::{
-    self, Account, ChangeEmail, CloseAccount, GetOwnAccount, UpdateProfile, VerifyPassword,
+    self, Account, ChangeEmail, ChangePassword, CloseAccount, GetOwnAccount, PASSWORD_CHARS_MIN,
+    UpdateProfile, VerifyPassword,
 };
 use group::{Call, Failure};
 use language::Language;
@@ -10,13 +11,14 @@ use serde_json::json;
 
 use super::passkeys::PasskeysView;
 use super::sessions::SessionsView;
-use super::{sign_in, two_step};
+use super::{sign_in, sign_up, two_step};
 use crate::context::{Fields, PageContext};
 use crate::error::PageError;
 use crate::text::{invalid, text};
 use crate::view::Form;
 
 const EMAIL_FIELDS: [&str; 2] = ["new-email", "email-password"];
+const PASSWORD_FIELDS: [&str; 2] = ["current-password", "new-password"];
 const CLOSE_FIELDS: [&str; 1] = ["close-password"];
 
 #[handler]
@@ -30,6 +32,7 @@ pub(super) async fn show(mut context: PageContext) -> Result<Response, PageError
 struct Forms {
     profile: Form,
     email: Form,
+    password: Form,
     closing: Form,
 }
 
@@ -37,7 +40,12 @@ impl Forms {
     fn of(account: &Account) -> Self {
         let mut profile = Form::of(&["name"]);
         profile.values.insert("name", account.name.clone());
-        Self { profile, email: Form::of(&EMAIL_FIELDS), closing: Form::of(&CLOSE_FIELDS) }
+        Self {
+            profile,
+            email: Form::of(&EMAIL_FIELDS),
+            password: Form::of(&PASSWORD_FIELDS),
+            closing: Form::of(&CLOSE_FIELDS),
+        }
     }
 }
 
@@ -119,6 +127,30 @@ pub(super) async fn change_email(mut context: PageContext, fields: Fields) -> Re
     }
 }
 
+/// Changes the password. That ends all sessions of the account, also the one in this browser.
+#[handler]
+pub(super) async fn change_password(mut context: PageContext, fields: Fields) -> Result<Response, PageError> {
+    context.check_form(&fields)?;
+    let call = signed_in(&mut context).await?;
+    let account = me(&context, &call).await?;
+    sign_in::require_factor(&context, account.id).await?;
+    let (mut form, new) = (Form::of(&PASSWORD_FIELDS), fields.raw("new-password"));
+    if let Err(why) = users::check_password(new, &account.email) {
+        form.field_error("new-password", invalid(context.locale, why));
+    } else if !is_password(&context, &account, fields.raw("current-password")).await? {
+        form.field_error("current-password", text!(context.locale, "sign-in-not-your-password"));
+    }
+    if !form.is_valid() {
+        return page(&mut context, &account, Forms { password: form, ..Forms::of(&account) }).await;
+    }
+    let request = ChangePassword { user: account.id, password_hash: sign_up::hash(&context, new).await? };
+    let ours = context.as_ui().await?;
+    context.site.dependencies.client.call(&ours, request).await?;
+    context.end_visit().await;
+    context.flash("", text!(context.locale, "reset-done"));
+    Ok(context.redirect("/sign-in?next=%2Faccount"))
+}
+
 /// Closes the account. The password confirms that it is the owner who does it, and not somebody at an unlocked screen.
 #[handler]
 pub(super) async fn close(mut context: PageContext, fields: Fields) -> Result<Response, PageError> {
@@ -196,12 +228,13 @@ async fn page(context: &mut PageContext, account: &Account, forms: Forms) -> Res
     let sessions = SessionsView::of(context, &call).await?;
     let two_step = two_step::status(context, account).await?;
     let passkeys = PasskeysView::of(context, account).await?;
-    let Forms { profile, email, closing } = forms;
+    let Forms { profile, email, password, closing } = forms;
     let language = guest_texts::locale(&account.language).language;
     let languages = Language::ALL
         .map(|one| json!({ "code": one.code(), "name": one.name(), "selected": one == language }));
     let view = json!({
         "form": profile, "email_form": email, "close_form": closing, "email": account.email,
+        "password_form": password, "password_hint": text!(context.locale, "password-hint", min = PASSWORD_CHARS_MIN),
         "pending_email": account.pending_email, "unverified": !account.verified,
         "languages": languages, "version": account.version.to_string(), "sessions": sessions, "two_step": two_step, "passkeys": passkeys,
     });

@@ -90,6 +90,7 @@ pub(crate) fn routes(site: Arc<Site>, add: impl FnOnce(Route) -> Route) -> BoxEn
         .at("/reset-password", get(reset::choose).post(reset::reset))
         .at("/account", get(account::show).post(account::save))
         .at("/account/email", post(account::change_email))
+        .at("/account/password", post(account::change_password))
         .at("/account/close", post(account::close))
         .at("/account/export", post(personal_data::export))
         .at("/account/erase", get(personal_data::show).post(personal_data::erase))
