@@ -41,9 +41,13 @@ pub fn run(arguments: &Arguments) -> anyhow::Result<()> {
     let place = Place { node: name.as_deref(), data: data.as_deref() };
     findings.extend(settings::check_files(&settings, &text, place));
     findings.sort_by_key(|finding| finding.line.unwrap_or(usize::MAX));
+    let warnings = settings::warnings(&settings, &text);
     if *json {
-        output::print_json(&serde_json::json!({ "file": file, "errors": findings }))?;
+        output::print_json(&serde_json::json!({ "file": file, "errors": findings, "warnings": warnings }))?;
     } else {
+        for warning in &warnings {
+            println!("{}: warning: {warning}", file.display());
+        }
         for finding in &findings {
             println!("{}: {finding}", file.display());
         }

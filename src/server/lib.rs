@@ -181,6 +181,9 @@ impl Server {
         sandbox: Option<sandbox_bank::Running>,
     ) -> anyhow::Result<Self> {
         metrics::install();
+        for warning in settings::warnings(&settings, "") {
+            tracing::warn!("{warning}");
+        }
         let ServerParts { data, log, verifier, node } = parts;
         let client = node.client();
         let name = data.node_name();

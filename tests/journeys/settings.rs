@@ -125,3 +125,22 @@ async fn maps_have_the_tiles_of_the_operators_server() {
         assert_eq!(policy.contains("http://tiles.inn.example:8090;"), has_tiles, "{policy}");
     }
 }
+
+#[tokio::test]
+async fn a_public_url_with_plain_http_off_loopback_is_warned_about() {
+    let server = TestServer::plan().hotels(vec![]).open().await;
+    assert!(!server.log().contains("`public_url`"), "{}", server.log());
+    let file = server.path().join("proxy.toml");
+    for (url, is_unsafe) in [
+        ("http://localhost.inn.example", true),
+        ("https://inn.example", false),
+        ("http://localhost:8080", false),
+    ] {
+        std::fs::write(&file, format!("[http]\nbehind_proxy = true\npublic_url = \"{url}\"\n")).unwrap();
+        let found = server.auberge(&["config", "check", &file.to_string_lossy()]).done();
+        assert_eq!(found.contains("warning: line 3: `public_url`"), is_unsafe, "{url}: {found}");
+    }
+    let plan = TestServer::plan().hotels(vec![]).variable("AUBERGE_HTTP__PUBLIC_URL", "http://inn.example");
+    let server = plan.open().await;
+    assert!(server.log().contains("`public_url` is http://inn.example, so passwords"), "{}", server.log());
+}

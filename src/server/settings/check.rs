@@ -77,6 +77,19 @@ pub fn check(settings: &Settings, text: &str, scope: Scope) -> Vec<Finding> {
     findings.found
 }
 
+/// The settings that are valid, but unsafe for real guests.
+pub fn warnings(settings: &Settings, text: &str) -> Vec<Finding> {
+    let mut findings = Findings { text, found: Vec::new() };
+    let url = settings.public_url();
+    if url.starts_with("http://") && !super::is_on_loopback(&url) {
+        let message = format!(
+            "is {url}, so passwords, cookies and the links in emails are not encrypted: set an https:// address"
+        );
+        findings.add("http", "public_url", &message);
+    }
+    findings.found
+}
+
 fn line_of(text: &str, offset: usize) -> usize {
     text.get(..offset).map_or(1, |before| before.matches('\n').count() + 1)
 }

@@ -7,7 +7,7 @@ mod load;
 mod map;
 mod retention;
 
-pub use check::{Place, Scope, check_files};
+pub use check::{Place, Scope, check_files, warnings};
 pub use cluster::{Cluster, Node, Seed};
 pub use duration::Duration;
 pub use load::{load, load_cluster, settings_of};
@@ -285,12 +285,15 @@ pub struct Webhooks {
 impl Webhooks {
     /// See [`Webhooks::allow_private`].
     pub fn allows_private(&self, public_url: &str) -> bool {
-        let host = public_url.split_once("://").map_or(public_url, |(_, rest)| rest);
-        let on_loopback = ["127.0.0.1", "localhost", "[::1]"].iter().any(|loopback| {
-            host.strip_prefix(loopback).is_some_and(|rest| rest.is_empty() || rest.starts_with([':', '/']))
-        });
-        self.allow_private.unwrap_or(on_loopback)
+        self.allow_private.unwrap_or_else(|| is_on_loopback(public_url))
     }
+}
+
+fn is_on_loopback(url: &str) -> bool {
+    let host = url.split_once("://").map_or(url, |(_, rest)| rest);
+    ["127.0.0.1", "localhost", "[::1]"].iter().any(|loopback| {
+        host.strip_prefix(loopback).is_some_and(|rest| rest.is_empty() || rest.starts_with([':', '/']))
+    })
 }
 
 /// `[traces]`: spans for a collector.
