@@ -121,10 +121,13 @@ impl Records {
         let mut objects: Vec<_> =
             self.reservations.iter().map(|found| found.reservation.id.to_string()).collect();
         for GuestPayment { payment, .. } in self.payments.iter().chain(&self.stray_payments) {
-            objects.push(payment.id.to_string());
+            // A recovery may have lost the reservation, but not the mails about it.
+            objects.extend([payment.id.to_string(), payment.reservation.to_string()]);
             objects.extend(payment.refunds.iter().map(|refund| refund.id.to_string()));
         }
         objects.extend(self.user().map(|user| user.to_string()));
+        objects.sort_unstable();
+        objects.dedup();
         objects
     }
 }
