@@ -125,13 +125,19 @@ async fn a_node_whose_clock_is_wrong_at_its_start_follows_the_others() {
 #[tokio::test(flavor = "multi_thread", worker_threads = 2)]
 async fn a_node_whose_clock_is_wrong_is_elected_when_no_other_can_be() {
     let Some(clock) = WallClock::new() else { return };
-    let mut cluster = open(&clock).await;
-    cluster.lead(GROUP, "n1").await;
+    // n4 has no replica of the group. Its right clock is a reason for n3 not to lead, also while n1 and n2 are down.
+    let member = |variables| NodePlan { labels: vec!["member".to_owned()], variables, ..NodePlan::default() };
+    let plan = Cluster::plan(4).settings("[services.reservations]\nonly_on = [\"member\"]\n");
+    let plan = plan.node("n1", member(Vec::new())).node("n2", member(Vec::new()));
+    let mut cluster = plan.node("n3", member(clock.variables())).hotels(inn()).open().await;
+    cluster.lead(GROUP, "n3").await;
     let partner = cluster.booker("n3").await;
     let hotel = cluster.hotel("n1").await;
     let offer = partner.offer(&hotel, &test_support::Stay::from_day(300, 1), "Flexible").await;
     clock.shift("+60");
-    attention(&cluster, true).await;
+    eventually("n3 to step down", || async { (cluster.leader("n1", GROUP).await != "n3").then_some(()) })
+        .await;
+    cluster.lead(GROUP, "n1").await;
     // n2 misses the hold, so n3 does not vote for it.
     cluster.kill("n2");
     let held = partner.hold(&offer, "held@guest.example").await;

@@ -3,9 +3,10 @@
 use std::process::Command;
 
 use serde_json::{Value, json};
-use test_support::{BackgroundProcess, Caller, Plan, Stay, TestServer, eventually};
+use test_support::{Caller, Stay, TestServer, eventually};
 
 use crate::faults::health::failing;
+use crate::faults::shared_bank::SharedBank;
 use crate::faults::text;
 
 #[tokio::test]
@@ -50,51 +51,50 @@ async fn a_copy_of_a_data_directory_has_no_effects_until_it_takes_over() {
     assert_eq!(paid["status"], "succeeded");
 }
 
-/// A bank in a process of its own, which several servers can share.
-struct SharedBank {
-    process: BackgroundProcess,
-    _directory: tempfile::TempDir,
-}
-
-impl SharedBank {
-    async fn open() -> Self {
-        let directory = tempfile::tempdir().unwrap();
-        let mut command = Command::new(env!("CARGO_BIN_EXE_auberge"));
-        command.args(["bank", "--url", "http://127.0.0.1:9", "--data"]).arg(directory.path().join("data"));
-        let mut process = BackgroundProcess::start(&mut command, &directory.path().join("bank.log"));
-        process.wait_for_log("webhook_secret").await.unwrap();
-        Self { process, _directory: directory }
-    }
-
-    fn setting(&self, name: &str) -> String {
-        let printed = self.process.log();
-        let value = printed.lines().find_map(|line| line.strip_prefix(name)?.strip_prefix(" = "));
-        value.unwrap().trim_matches('"').to_owned()
-    }
-
-    fn server(&self) -> Plan {
-        let plan = TestServer::plan()
-            .variable("AUBERGE_PAYMENTS__BANK", "stripe")
-            .variable("AUBERGE_PAYMENTS__RECONCILE_EVERY", "1s");
-        ["base_url", "secret_key", "publishable_key", "webhook_secret"].into_iter().fold(
-            plan,
-            |plan, name| {
-                plan.variable(&format!("AUBERGE_PAYMENTS__{}", name.to_uppercase()), self.setting(name))
-            },
-        )
-    }
-
-    async fn count(&self, objects: &str) -> usize {
-        let bank = Caller::new(self.setting("base_url")).with_token(self.setting("secret_key"));
-        bank.get(&format!("/v1/{objects}?limit=100")).await.json()["data"].as_array().unwrap().len()
-    }
-}
-
 async fn book(partner: &Caller, hotel: &str, email: &str, language: &str) -> Value {
     let offer = partner.offer(hotel, &Stay::from_day(30, 2), "Flexible").await;
     let body = json!({"offer": offer, "guest": {"name": "Ann Guest", "email": email, "language": language}});
     let held = partner.post("/v1/reservations", &body).await.expect(201).json();
     partner.settled(partner.pay(&held, "pm_card_visa").await).await
+}
+
+#[tokio::test]
+async fn neither_a_copy_nor_a_restored_store_charges_or_refunds_beside_the_original() {
+    let bank = SharedBank::open().await;
+    let mut original = bank.server().open().await;
+    let (id, secret) =
+        original.new_client("reservations:read reservations:write payments:read payments:write", &[]).await;
+    let hotel = original.hotel_id("river").await;
+    let live = book(&original.sign_in(&id, &secret).await, &hotel, "live@guest.example", "en").await;
+    original.wait_until_outboxes_empty().await;
+    let path = |name: &str| original.path().join(name).display().to_string();
+    let (archive, copied, restored) = (path("backup"), path("copied"), path("restored"));
+    let key = original.data.join("cluster.key").display().to_string();
+    original.operate(&["backup", "create", &archive]).done();
+    original.auberge(&["restore", &archive, "--key", &key, "--data", &restored]).done();
+    std::fs::copy(original.data.join("admin.json"), format!("{restored}/admin.json")).unwrap();
+    original.stop();
+    assert!(Command::new("cp").arg("-a").arg(&original.data).arg(&copied).status().unwrap().success());
+    original.start().await;
+
+    for data in [copied, restored] {
+        let drill = bank.server().data(data.clone().into()).hotels(Vec::new()).open().await;
+        let partner = drill.sign_in(&id, &secret).await;
+        let cancel = format!("/v1/reservations/{}/cancel", text(&live["reservation_id"]));
+        partner.post(&cancel, &json!({})).await.expect(200);
+        let offer = partner.offer(&hotel, &Stay::from_day(50, 1), "Flexible").await;
+        let held = partner.hold(&offer, "drill@guest.example").await;
+        let payment = json!({"reservation_id": held["id"], "payment_method": "pm_card_visa"});
+        partner.post("/v1/payments", &payment).header("prefer", "wait=2").await;
+        let at_bank = || async { (bank.count("payment_intents").await, bank.count("refunds").await) };
+        assert_eq!(at_bank().await, (1, 0), "charges and refunds beside {data}");
+        if data.ends_with("restored") {
+            // Nothing but the pause has kept them from the bank.
+            drill.operate(&["restore", "--take-over", "--running", "--url", &drill.url]).done();
+            eventually("the charge and the refund", || async { (at_bank().await == (2, 1)).then_some(()) })
+                .await;
+        }
+    }
 }
 
 #[tokio::test]
@@ -141,10 +141,15 @@ async fn a_restored_store_replaces_the_original_and_leaves_lost_bookings_to_staf
     assert!(mail.text.contains("Please contact the hotel"), "{}", mail.text);
     operate(&["findings", "refund", text(&kept["id"])]).refused();
     operate(&["findings", "refund", text(&refunded["id"])]).done();
-    let erase = || operate(&["privacy", "erase", "settled@guest.example"]);
+    // As on a node that returns after a recovery with the mails about a lost booking.
+    let outboxes = [original.data.join("outbox/."), restored.data.join("outbox")];
+    assert!(Command::new("cp").arg("-a").args(outboxes).status().unwrap().success());
+    let erase = || operate(&["privacy", "erase", "settled@guest.example", "--now"]);
     assert!(erase().refused().contains("staff must settle"));
     operate(&["findings", "resolve", text(&settled["id"]), "--note", "Booked again"]).done();
     assert!(erase().done().contains("Erased: 1 payment."));
+    let left: Vec<_> = restored.mails().into_iter().filter(|mail| mail.text.contains("settled@")).collect();
+    assert!(left.is_empty(), "{}", left[0].text);
     let listed = operate(&["findings", "list", "--affected"]).done();
     assert!(listed.contains("refunded@") && !listed.contains("settled@"), "{listed}");
     let later = book(&restored.sign_in(&id, &secret).await, &hotel, "later@guest.example", "en").await;

@@ -7,6 +7,7 @@ use serde_json::json;
 use test_support::{ReadOnly, SmallDisk, Stay, TestServer};
 
 use crate::faults::ledger::{Keyed, Marks, Shared};
+use crate::faults::shared_bank::SharedBank;
 use crate::faults::text;
 
 #[tokio::test]
@@ -102,6 +103,28 @@ async fn a_disk_that_was_full_is_used_again_without_a_restart() {
     })
     .await;
     server.assert_invariants().await;
+}
+
+#[tokio::test]
+async fn the_sandbox_bank_works_again_after_a_full_disk() {
+    let Some(disk) = SmallDisk::mount(192) else { return };
+    let bank = SharedBank::open_in(&disk.place.join("bank")).await;
+    let (caller, description) = (bank.caller(), "x".repeat(400));
+    let fields = [("amount", "1000"), ("currency", "eur"), ("description", &description)];
+    let create = || async {
+        let created = caller.form("/v1/payment_intents", &fields).await;
+        (created.status == 200).then(|| text(&created.json()["id"]).to_owned())
+    };
+    let mut intents = vec![create().await.unwrap()];
+    let ballast = disk.fill();
+    while let Some(intent) = create().await {
+        intents.push(intent);
+    }
+    std::fs::remove_file(&ballast).unwrap();
+    test_support::eventually("a payment after space was freed", create).await;
+    for intent in intents {
+        assert_eq!(caller.get(&format!("/v1/payment_intents/{intent}")).await.status, 200);
+    }
 }
 
 #[tokio::test]

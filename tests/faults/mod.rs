@@ -5,10 +5,12 @@ mod copies;
 mod crash;
 mod damage;
 mod disk;
+mod erasure;
 pub mod health;
 mod ledger;
 mod load;
 mod shards;
+mod shared_bank;
 
 use serde_json::Value;
 

@@ -14,7 +14,7 @@ pub const EMAIL: &str = "zebulon.quaxley@guest.example";
 pub const NAME: &str = "Zebulon Quaxley";
 /// Each text that the guest gives has this, in one case or the other.
 const TRACE: &[u8] = b"uaxley";
-const PASSWORD: &str = "a long sentence";
+pub const PASSWORD: &str = "a long sentence";
 const SCOPES: &str = "profile reservations:read reservations:write payments:read payments:write";
 
 fn has_trace(bytes: &[u8]) -> bool {
@@ -66,12 +66,12 @@ pub fn path(reservation: &Value, rest: &str) -> String {
     format!("/v1/reservations/{}{rest}", text(&reservation["id"]))
 }
 
-async fn advance(admin: &Caller, hotel: &str, days: i64) {
+pub async fn advance(admin: &Caller, hotel: &str, days: i64) {
     let now = json!({"property_id": hotel, "now": format!("{}T12:00:00Z", day(days))});
     admin.post("/v1/test-clocks", &now).await.expect(201);
 }
 
-async fn register(server: &TestServer) -> String {
+pub async fn register(server: &TestServer) -> String {
     let account = json!({"email": EMAIL, "password": PASSWORD, "name": NAME});
     server.anyone().post("/v1/users", &account).await.expect(201);
     let link = server.mail(EMAIL, "confirm your address").await.link(&server.url).unwrap();

@@ -226,4 +226,12 @@ mod tests {
         }
         assert_eq!(check_size(10_000, 5_001), Err(PhotoError::TooManyPixels));
     }
+
+    #[test]
+    fn a_photo_that_needs_too_much_memory_is_refused_before_it_is_decoded() {
+        // The header of a PNG of 7,000 × 7,000 pixels with four channels of 16 bits: 392 MB.
+        let header = b"\x89PNG\r\n\x1a\n\0\0\0\x0dIHDR\0\0\x1b\x58\0\0\x1b\x58\x10\x06\0\0\0\xc9\x0b\x67\xcc";
+        let file = [&header[..], b"\0\0\0\x02IDAT\x78\x9c"].concat();
+        assert_eq!(read(&file).err(), Some(PhotoError::TooManyDetails));
+    }
 }

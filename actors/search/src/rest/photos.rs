@@ -100,6 +100,21 @@ impl PhotosApi {
     }
 }
 
+/// Prepares a photo on a thread of its own, when no other one is being prepared.
+async fn in_turn<T: Send + 'static>(prepare: impl FnOnce() -> T + Send + 'static) -> Result<T, ApiError> {
+    // Closed only if the process ends.
+    let place = PREPARING.acquire().await.map_err(|_| ApiError::unavailable(1))?;
+    let preparing = tokio::task::spawn_blocking(move || {
+        // The work goes on if the client disconnects, so its place stays taken.
+        let _place = place;
+        prepare()
+    });
+    preparing.await.map_err(|error| {
+        tracing::error!(%error, "preparing a photo failed");
+        ApiError::invalid("/image", "cannot be read: save it as JPEG and try again")
+    })
+}
+
 /// One of the photos, as it is stored now.
 fn found(photos: Vec<Photo>, id: domain::PhotoId) -> Result<Photo, ApiError> {
     let photo = photos.into_iter().find(|photo| photo.id == id);
@@ -144,18 +159,7 @@ impl PhotosApi {
         let file = data_encoding::BASE64
             .decode(image.as_bytes())
             .map_err(|_| ApiError::invalid("/image", "must be a base64-encoded file"))?;
-        // Closed only if the process ends.
-        let place = PREPARING.acquire().await.map_err(|_| ApiError::unavailable(1))?;
-        let preparing = tokio::task::spawn_blocking(move || {
-            // The work goes on if the client disconnects, so its place stays taken.
-            let _place = place;
-            photo::prepare(hotel, &file, alt_text)
-        });
-        let prepared = preparing.await;
-        let prepared = prepared.map_err(|error| {
-            tracing::error!(%error, "preparing a photo failed");
-            ApiError::invalid("/image", "cannot be read: save it as JPEG and try again")
-        })?;
+        let prepared = in_turn(move || photo::prepare(hotel, &file, alt_text)).await?;
         let (photo, files) =
             prepared.map_err(|error| ApiError::unprocessable("/image", error.to_string()))?;
         let id = photo.id;
@@ -214,5 +218,27 @@ impl PhotosApi {
         let photo = api_types::id_in_path(&photo_id)?;
         self.call(&caller.call(), RemovePhoto { hotel, photo }).await?;
         Ok(NoContent)
+    }
+}
+
+#[cfg(test)]
+mod tests {
+    use tokio::sync::oneshot;
+
+    use super::*;
+
+    #[tokio::test]
+    async fn a_disconnect_does_not_let_a_second_photo_be_decoded() {
+        let ((begin, begun), (end, ended)) = (oneshot::channel(), oneshot::channel::<()>());
+        let upload = tokio::spawn(in_turn(move || {
+            begin.send(()).unwrap();
+            ended.blocking_recv().is_ok()
+        }));
+        begun.await.unwrap();
+        upload.abort();
+        assert!(upload.await.is_err());
+        assert_eq!(PREPARING.available_permits(), 0, "another photo can be decoded beside the first");
+        drop(end);
+        assert!(in_turn(|| ()).await.is_ok());
     }
 }

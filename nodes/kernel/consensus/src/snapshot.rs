@@ -165,7 +165,8 @@ mod tests {
     async fn an_abandoned_transfer_ends() {
         let mut incoming =
             IncomingSnapshot::new(1, Arc::new(store::Memory::new()), Duration::from_millis(10));
-        let fault = (&mut incoming.staging).await.unwrap().map(drop).unwrap_err();
+        let ended = tokio::time::timeout(Duration::from_secs(60), &mut incoming.staging).await;
+        let fault = ended.expect("the transfer still holds the state").unwrap().map(drop).unwrap_err();
         assert!(fault.to_string().contains("abandoned"), "{fault}");
     }
 }

@@ -1,7 +1,7 @@
 //! Commands that the store cannot take, and turns that panic.
 
 use std::collections::BTreeMap;
-use std::time::Duration;
+use std::time::{Duration, Instant};
 
 use group::{Failure, StoreLimit};
 
@@ -39,7 +39,9 @@ async fn a_skipped_turn_is_skipped_on_all_replicas_and_after_restarts() {
     sending.abort();
 
     // The client may have sent it again, which made another entry.
+    let begun = Instant::now();
     while members[1].put(&cluster.call(Duration::from_secs(1)), 2).await.is_err() {
+        assert!(begun.elapsed() < LONG, "the group stays stopped: {:?}", poison());
         if let Some(poison) = poison() {
             members[1].node.skip_turn(GROUP, poison.turn).await.unwrap();
         }

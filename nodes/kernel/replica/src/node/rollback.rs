@@ -4,8 +4,8 @@
 //! its peers remember the last one. If the node starts again before that position, they announce this. It then gives up its replicas,
 //! and the directory replaces these like any others whose log is lost.
 //!
-//! Deliberately absent: detection when all peers were restarted as well. They have elected leaders without the node, and it catches
-//! up like any follower.
+//! Deliberately absent: detection when all peers were restarted as well. If they have elected leaders without the node, it catches
+//! up like any follower. If it forms a majority with a peer that is behind, acknowledged entries are lost.
 
 use std::collections::BTreeMap;
 use std::sync::atomic::{AtomicBool, Ordering};
