@@ -188,6 +188,10 @@ impl Server {
         let client = node.client();
         let name = data.node_name();
         traces::export(&settings.traces, &name)?;
+        #[cfg(feature = "pdf")]
+        if let Some(folder) = &settings.documents.fonts {
+            services::use_fonts(folder).map_err(|why| anyhow::anyhow!("[documents] `fonts` {why}"))?;
+        }
         let credentials: Arc<dyn Credentials> =
             Arc::new(auth::ServiceTokens::new(client.clone(), data.key.clone(), &name));
         node.set_credentials(Arc::clone(&credentials));

@@ -19,6 +19,9 @@
 mod documents;
 mod stored;
 
+#[cfg(feature = "pdf")]
+pub use pdf::use_fonts;
+
 use std::collections::BTreeMap;
 use std::sync::Arc;
 use std::time::Duration;

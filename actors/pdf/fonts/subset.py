@@ -1,12 +1,14 @@
 #!/usr/bin/env python3
-"""Makes the fonts of this folder for scripts that Noto Sans lacks, from Debian's packages of Noto.
+"""Makes the fonts of this folder from Debian's packages of Noto.
 
-    apt-get download fonts-noto-core fonts-noto-cjk
+    apt-get download fonts-noto-core fonts-noto-mono fonts-noto-cjk
     for package in fonts-noto-*.deb; do dpkg-deb -x "$package" noto; done
     pip install fonttools
     ./subset.py noto
 
 NotoSans-Regular.ttf and NotoSans-Bold.ttf are complete: Latin, Greek, Cyrillic, Vietnamese, Devanagari.
+
+The fonts in latin/ have the characters of Windows-1252, one for each style. They are small enough to be embedded whole.
 
 Arabic, Hebrew and Thai have what names and addresses in these scripts need, in two weights. Left out are Arabic letters
 of African languages, Quranic signs, and the forms of letters that old encodings have.
@@ -58,7 +60,7 @@ def make(source, target, wanted, features, number=-1):
     subsetter = subset.Subsetter(options)
     subsetter.populate(unicodes=wanted)
     subsetter.subset(font)
-    if "glyf" in font:
+    if "glyf" in font and 0x200C in wanted:
         # Some fonts show a bar for it; `embed.rs` needs a glyph that draws nothing and has no width.
         joiner = font.getBestCmap()[0x200C]
         font["glyf"][joiner] = Glyph()
@@ -70,10 +72,27 @@ def make(source, target, wanted, features, number=-1):
     print(f"{target.name}: {len(font.getGlyphOrder())} glyphs, {target.stat().st_size} bytes")
 
 
+def latin(fonts):
+    wanted = set(map(ord, bytes(range(0x20, 0x100)).decode("cp1252", "ignore"))) - {0x7F}
+    (HERE / "latin").mkdir(exist_ok=True)
+    for name in ("Sans-Regular", "Sans-Bold", "Sans-Italic", "Sans-BoldItalic", "Serif-Regular", "SansMono-Regular"):
+        make(fonts / f"truetype/noto/Noto{name}.ttf", HERE / f"latin/Noto{name}.ttf", wanted, [])
+
+
+def for_tests(fonts):
+    """A few letters of two scripts that no bundled font has."""
+    folder = HERE.parent / "tests/fonts"
+    folder.mkdir(exist_ok=True)
+    for name, text in (("Bengali-Regular", "রবীন্দ্রনাথ ঠাকুর"), ("Georgian-Regular", "ნინო ბერიძე"), ("Georgian-Bold", "ნინო ბერიძე")):
+        make(fonts / f"truetype/noto/NotoSans{name}.ttf", folder / f"NotoSans{name}.ttf", set(map(ord, text)), ["*"])
+
+
 def main():
     if len(sys.argv) != 2:
         sys.exit(__doc__)
     fonts = pathlib.Path(sys.argv[1]) / "usr/share/fonts"
+    latin(fonts)
+    for_tests(fonts)
     scripts = {
         "Arabic": set(range(0x600, 0x700)) - set(range(0x6D6, 0x6EE)) | set(range(0x750, 0x780)) | {0xFDF2},
         "Hebrew": set(range(0x590, 0x600)),

@@ -4,7 +4,8 @@
 //! Rendering escapes the data for Markdown; `draw` lays out the Markdown and draws the pages.
 //!
 //! Invariants:
-//! - the same template and data give the same bytes on every machine: no clock, no randomness, no system fonts;
+//! - the same template, data and folder of fonts give the same bytes on every machine: no clock, no randomness, no system fonts;
+//! - all fonts are embedded;
 //! - user-supplied text cannot become Markdown syntax or PDF structure, and nothing is fetched;
 //! - documents of a built-in template are made only by the service whose data they show: others get a marked preview or a
 //!   refusal, so that nobody forges a receipt;
@@ -13,7 +14,8 @@
 //! - an override that fails with the data of a document never prevents that document.
 //!
 //! Deliberately absent: stored documents (each request renders again), images, includes, and characters that none of the fonts has:
-//! emoji, rare Chinese characters, and some scripts (`fonts/subset.py` says which). They are drawn as boxes and can be copied.
+//! emoji, rare Chinese characters, and some scripts (`fonts/subset.py` says which). They are drawn as boxes and can be copied,
+//! unless [`use_fonts`] has added a font for them.
 
 mod apply;
 pub mod builtin;
@@ -24,6 +26,7 @@ mod rest;
 mod state;
 
 pub use document::{Purpose, document};
+pub use draw::{FontError, use_fonts};
 pub use rest::{ALL as PROBLEMS, api};
 
 use contracts::pdf::{Answer, CheckTemplate, Command, Query, Refusal, RenderDocument, Reply, owners};

@@ -108,7 +108,7 @@ fn documents_are_small() {
         let mut data = crate::tools::example(name);
         data["guest_name"] = guest.into();
         let bytes = built_in(name, &data).len();
-        assert!(bytes < 25_000, "{name} for {guest}: {bytes} bytes");
+        assert!(bytes < 55_000, "{name} for {guest}: {bytes} bytes");
     }
 }
 
@@ -149,7 +149,7 @@ fn what_may_be_missing_may_be_missing() {
     let document = built_in("confirmation", &data);
     if let Some(words) = crate::tools::words(&document) {
         assert!(
-            !words.contains("TEST") && !words.contains("Your wishes") && !words.contains("none"),
+            !words.contains("TEST") && !words.contains("Special requests") && !words.contains("none"),
             "{words}"
         );
     }

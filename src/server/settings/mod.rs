@@ -30,6 +30,7 @@ pub struct Settings {
     pub brand: Brand,
     pub site: Site,
     pub map: Map,
+    pub documents: Documents,
     pub http: Http,
     pub mail: Mail,
     pub payments: Payments,
@@ -71,6 +72,14 @@ pub struct Site {
     pub privacy: Option<String>,
     /// How guests reach the operator, at `/contact`.
     pub contact: Option<String>,
+}
+
+/// `[documents]`: confirmations, receipts and other PDF files.
+#[derive(Debug, Clone, Default, Serialize, Deserialize)]
+#[serde(deny_unknown_fields, default)]
+pub struct Documents {
+    /// A folder with fonts for characters that the built-in fonts lack. It is read when the server starts.
+    pub fonts: Option<PathBuf>,
 }
 
 /// `[http]`: the HTTP server.

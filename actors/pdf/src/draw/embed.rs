@@ -53,7 +53,7 @@ impl Fonts {
                 for character in text[first..].chars().rev() {
                     let blank = face.blank();
                     let code = subset.code(face, blank.id, character.encode_utf8(&mut [0; 4]));
-                    row.glyph(code, &blank, 0.0);
+                    row.glyph(code, &blank, face.advance(blank.id));
                 }
                 let (last, marks) = cluster.split_last().expect("clusters have a glyph");
                 if !marks.is_empty() {
@@ -78,7 +78,7 @@ impl Fonts {
 
 /// The name of a font in page contents. The library's names begin with `F`.
 fn resource(face: Face) -> String {
-    format!("N{}", face as usize)
+    format!("N{}", face.number())
 }
 
 impl Subset {
@@ -112,12 +112,11 @@ impl Subset {
         if let Some(program) = PROGRAMS.get(&key) {
             return Ok(program);
         }
-        let part = subsetter::subset(face.file(), 0, &self.glyphs)
-            .map_err(|_| "a font that comes along cannot be divided")?;
+        let part = subsetter::subset(face.file(), 0, &self.glyphs).map_err(|_| "a font cannot be subset")?;
         // PostScript outlines are embedded without the tables around them.
         let part = if face.is_postscript() {
             let table = RawFace::parse(&part, 0).ok().and_then(|file| file.table(Tag::from_bytes(b"CFF ")));
-            table.ok_or("a font that comes along has no outlines")?
+            table.ok_or("a font has no outlines")?
         } else {
             &part
         };

@@ -1,6 +1,6 @@
-//! Fonts bundled with the program, for text that the standard fonts lack.
+//! Fonts for text that the standard fonts lack.
 //!
-//! All are members of Noto Sans. `fonts/subset.py` makes them and says which characters they have.
+//! The bundled ones are members of Noto Sans. `fonts/subset.py` makes them and says which characters they have.
 
 use std::io::Read;
 use std::sync::{Arc, LazyLock, OnceLock};
@@ -10,7 +10,9 @@ use quick_cache::sync::Cache;
 use rustybuzz::ttf_parser::GlyphId;
 use rustybuzz::{BufferClusterLevel, Direction, Face as Shaper, Script, ShapePlan, UnicodeBuffer};
 
-/// A font that comes with the program.
+use super::folder;
+
+/// A font that comes with the program, or one of the operator's.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Hash)]
 pub(super) enum Face {
     /// Latin, Greek, Cyrillic, Devanagari.
@@ -24,11 +26,33 @@ pub(super) enum Face {
     ThaiBold,
     /// Chinese, Japanese, Korean. It has one weight.
     Cjk,
+    /// The position in [`folder::fonts`].
+    Folder(usize),
 }
 
 impl Face {
+    /// A number that no other font has.
+    pub(super) const fn number(self) -> usize {
+        match self {
+            Self::Sans => 0,
+            Self::SansBold => 1,
+            Self::Arabic => 2,
+            Self::ArabicBold => 3,
+            Self::Hebrew => 4,
+            Self::HebrewBold => 5,
+            Self::Thai => 6,
+            Self::ThaiBold => 7,
+            Self::Cjk => 8,
+            Self::Folder(place) => 9 + place,
+        }
+    }
+
+    pub(super) fn has(self, character: char) -> bool {
+        self.shaper().glyph_index(character).is_some()
+    }
+
     /// Its PostScript name.
-    pub(super) const fn name(self) -> &'static str {
+    pub(super) fn name(self) -> &'static str {
         match self {
             Self::Sans => "NotoSans-Regular",
             Self::SansBold => "NotoSans-Bold",
@@ -39,6 +63,7 @@ impl Face {
             Self::Thai => "NotoSansThai-Regular",
             Self::ThaiBold => "NotoSansThai-Bold",
             Self::Cjk => "NotoSansCJKjp-Regular",
+            Self::Folder(place) => &folder::fonts()[place].name,
         }
     }
 
@@ -64,18 +89,22 @@ impl Face {
                 });
                 &CJK
             }
+            Self::Folder(place) => folder::fonts()[place].file,
         }
     }
 
     /// Whether its outlines are PostScript, not TrueType.
     pub(super) fn is_postscript(self) -> bool {
-        self == Self::Cjk
+        self.shaper().tables().glyf.is_none()
     }
 
     /// Parsed when it is needed for the first time.
     pub(super) fn shaper(self) -> &'static Shaper<'static> {
         static SHAPERS: [OnceLock<Shaper<'static>>; 9] = [const { OnceLock::new() }; 9];
-        SHAPERS[self as usize]
+        if let Self::Folder(place) = self {
+            return &folder::fonts()[place].shaper;
+        }
+        SHAPERS[self.number()]
             .get_or_init(|| Shaper::from_slice(self.file(), 0).expect("the fonts that come along are sound"))
     }
 
@@ -139,9 +168,10 @@ impl Face {
         glyphs.collect()
     }
 
-    /// A glyph without width that draws nothing.
+    /// A glyph that draws nothing, placed without width.
     pub(super) fn blank(self) -> Glyph {
-        let id = self.shaper().glyph_index('\u{200c}').unwrap_or_default().0;
+        let blank = if matches!(self, Self::Folder(_)) { ' ' } else { '\u{200c}' };
+        let id = self.shaper().glyph_index(blank).unwrap_or_default().0;
         Glyph { id, cluster: 0, advance: 0.0, right: 0.0, up: 0.0 }
     }
 

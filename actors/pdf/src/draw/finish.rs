@@ -28,11 +28,11 @@ pub(super) fn file(pages: &[Page], head: &Head) -> Result<Vec<u8>, String> {
         )));
     }
     let mut names = String::new();
-    for (place, font) in standard::FONTS.into_iter().enumerate() {
-        let name = font.name();
-        names.push_str(&format!(
-            "/F{place} << /Type /Font /Subtype /Type1 /BaseFont /{name} /Encoding /WinAnsiEncoding >> "
-        ));
+    for font in standard::FONTS {
+        let uses = |mark: &Mark| matches!(mark, Mark::Text { font: used, face: None, .. } if *used == font);
+        if pages.iter().flatten().any(uses) {
+            names.push_str(&format!("/F{} {} 0 R ", font as usize, font.write(&mut file)));
+        }
     }
     for (name, number) in fonts.write(&mut file)? {
         names.push_str(&format!("/{name} {number} 0 R "));

@@ -29,7 +29,7 @@ pub(super) struct Run {
     pub font: Font,
     pub size: f32,
     pub ink: Ink,
-    /// The embedded font that replaces `font`, if that lacks the text.
+    /// The font that replaces `font`, if that lacks the text.
     pub face: Option<Face>,
     /// Odd if it runs from right to left.
     pub level: Level,
@@ -130,7 +130,7 @@ pub(super) fn plain(text: &str, look: Look, width: f32, most: usize) -> Vec<Line
 /// Ends a line with an ellipsis, within `width`.
 fn cut(line: &mut Line, width: f32) {
     let Some(last) = line.runs.last() else { return };
-    // Embedded fonts may lack the ellipsis; the standard fonts have it.
+    // Other fonts may lack the ellipsis; the standard fonts have it.
     let mut end = Run { text: "…".to_owned(), face: None, ..last.clone() };
     end.width = end.measure(&end.text);
     while let Some(run) = line.runs.last_mut() {

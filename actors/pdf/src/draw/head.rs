@@ -38,7 +38,8 @@ const VALUE_CHARS_MAX: usize = 400;
 pub(super) fn split(document: &str) -> Result<(Head, &str), DrawError> {
     let mut head = Head::default();
     let document = document.trim_start_matches(['\n', '\r', ' ', '\u{feff}']);
-    let Some(mut rest) = document.strip_prefix("---\n") else { return Ok((head, document)) };
+    let rest = document.strip_prefix("---\n").or_else(|| document.strip_prefix("---\r\n"));
+    let Some(mut rest) = rest else { return Ok((head, document)) };
     let mut line = 1;
     loop {
         line += 1;
@@ -104,6 +105,7 @@ mod tests {
     fn heads_are_read() {
         let (head, body) = split("---\ntitle: A\\-1\n\nnumber: x: y\n---\n# Text").expect("a head");
         assert_eq!((head.title.as_str(), head.number.as_str(), body), ("A-1", "x: y", "# Text"));
+        assert_eq!(split("\u{feff}---\r\ntitle: A\r\n---\r\nText").expect("a head").0.title, "A");
         assert_eq!(split("# No head\n---\n").expect("none").1, "# No head\n---\n");
         for (document, expect) in
             [("---\nfoo: 1\n---\n", 2), ("---\ntitle: x\nplain\n---\n", 3), ("---\ntitle: x\n", 3)]

@@ -46,7 +46,7 @@ fn letterhead(sheet: &mut Sheet, head: &Head) {
     }
     let left = WIDTH * 0.62;
     let mut y = sheet.y;
-    let name = Look { size: 21.0, ink: Ink::Dark, font: Font::Serif };
+    let name = Look { size: 18.0, ink: Ink::Dark, font: Font::Serif };
     for line in flow::plain(&head.letterhead, name, left, 3) {
         y += 23.0;
         sheet.line(&line, MARGIN, y);
@@ -154,7 +154,7 @@ fn text(sheet: &mut Sheet, inlines: &[Inline], look: Look, x: f32) -> Result<(),
 
 fn heading(sheet: &mut Sheet, level: u8, inlines: &[Inline], x: f32) -> Result<(), DrawError> {
     let (look, before, after) = match level {
-        1 => (Look { size: 19.0, ink: Ink::Dark, font: Font::Serif }, 10.0, 8.0),
+        1 => (Look { size: 17.0, ink: Ink::Dark, font: Font::Serif }, 10.0, 8.0),
         2 => (Look { size: 11.0, ink: Ink::Green, font: Font::Bold }, 14.0, 4.0),
         _ => (Look { size: BODY, ink: Ink::Dark, font: Font::Bold }, 8.0, 2.0),
     };

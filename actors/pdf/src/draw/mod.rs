@@ -3,8 +3,8 @@
 //! Pure: the same Markdown gives the same bytes on every machine. The only user of pdf-canvas, the Markdown parser,
 //! fonts and QR codes.
 //!
-//! Latin text is drawn with the standard fonts of PDF readers. All other text is divided by script and direction (`script`) and drawn
-//! with embedded parts of the bundled fonts (`faces`, `embed`).
+//! All fonts are embedded. Latin text is drawn with small fonts for Windows-1252 (`standard`). All other text is divided by script and
+//! direction (`script`), and drawn with parts of the bundled fonts (`faces`, `embed`) or of the operator's (`folder`).
 //!
 //! The dialect: CommonMark with tables, and
 //! - a head of `key: value` lines between two lines of `---` (see [`head`]);
@@ -21,6 +21,7 @@ mod faces;
 mod file;
 mod finish;
 mod flow;
+mod folder;
 mod head;
 mod layout;
 mod operators;
@@ -32,6 +33,8 @@ mod sheet;
 mod standard;
 mod style;
 mod table;
+
+pub use folder::{FontError, use_fonts};
 
 /// Why a document cannot be drawn.
 #[derive(Debug, Clone, PartialEq, Eq, thiserror::Error)]

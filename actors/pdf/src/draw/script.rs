@@ -7,14 +7,14 @@ use unicode_normalization::char::is_combining_mark;
 
 use super::blocks::Inline;
 use super::faces::Face;
-use super::standard;
 use super::style::Font;
+use super::{folder, standard};
 
 /// Text in one direction, script and font.
 #[derive(Debug, Clone, PartialEq)]
 pub(super) struct Piece<'a> {
     pub text: &'a str,
-    /// The embedded font, unless a standard font draws it.
+    /// The font, unless a standard font draws it.
     pub face: Option<Face>,
     /// Odd if it runs from right to left.
     pub level: Level,
@@ -53,10 +53,12 @@ impl Directions {
             return vec![Piece { text, face: None, level: Level::ltr() }];
         }
         let level = |at: usize| levels.get(at).copied().unwrap_or(Level::ltr());
+        let bold = matches!(font, Font::Bold | Font::BoldItalic);
         let mut kinds: Vec<(Range<usize>, Script, Level)> = Vec::new();
         for (at, character) in text.char_indices() {
             let before = kinds.last().map(|(_, script, _)| *script);
-            let (end, script, level) = (at + character.len_utf8(), Script::of(character, before), level(at));
+            let (end, script, level) =
+                (at + character.len_utf8(), Script::of(character, before, bold), level(at));
             match kinds.last_mut() {
                 Some((range, same, direction)) if (*same, *direction) == (script, level) => range.end = end,
                 _ => kinds.push((at..end, script, level)),
@@ -67,7 +69,7 @@ impl Directions {
             .iter()
             .all(|(range, script, _)| *script != Script::Latin || standard::has(&text[range.clone()]));
         let pieces = kinds.into_iter().map(|(range, script, level)| {
-            let face = script.face(matches!(font, Font::Bold | Font::BoldItalic));
+            let face = script.face(bold);
             // Brackets are mirrored between letters that run from right to left, which the standard fonts cannot do.
             let standard = script == Script::Latin && latin && level.is_ltr();
             Piece { text: &text[range], face: (!standard).then_some(face), level }
@@ -92,12 +94,33 @@ enum Script {
     Hebrew,
     Thai,
     Cjk,
+    /// Characters of one of the operator's fonts.
+    Folder(usize),
     /// Characters that are drawn as boxes.
     None,
 }
 
 impl Script {
-    fn of(character: char, before: Option<Self>) -> Self {
+    /// The operator's fonts begin where the bundled ones end.
+    fn of(character: char, before: Option<Self>, bold: bool) -> Self {
+        // Marks and joiners are shaped with their letter.
+        let joins = is_combining_mark(character) || matches!(character, '\u{200c}' | '\u{200d}');
+        let of_folder = before.filter(|before| matches!(before, Self::Folder(_)));
+        let continued = of_folder.filter(|before| before.face(bold).has(character));
+        if let Some(before) = if joins { of_folder } else { continued.filter(|_| character == ' ') } {
+            return before;
+        }
+        let bundled = Self::bundled(character, before.filter(|_| of_folder.is_none()));
+        if character.is_ascii()
+            || matches!(character, '\u{a0}' | '\u{200c}' | '\u{200d}')
+            || bundled.face(bold).has(character)
+        {
+            return bundled;
+        }
+        continued.or_else(|| folder::find(character, bold).map(Self::Folder)).unwrap_or(bundled)
+    }
+
+    fn bundled(character: char, before: Option<Self>) -> Self {
         match character {
             // White space and joiners are in every font.
             ' ' | '\u{a0}' | '\u{200c}' | '\u{200d}' => before.unwrap_or(Self::Latin),
@@ -138,6 +161,7 @@ impl Script {
             (Self::Thai, false) => Face::Thai,
             (Self::Thai, true) => Face::ThaiBold,
             (Self::Cjk, _) => Face::Cjk,
+            (Self::Folder(place), _) => Face::Folder(place),
         }
     }
 }

@@ -1,22 +1,91 @@
-//! The standard fonts, which every PDF reader has: their characters and widths.
+//! The standard fonts, for text in Windows-1252: their characters and widths. Each is small, and embedded whole, so that most
+//! documents need no shaping and no subsetting.
 
-use std::sync::LazyLock;
+use std::io::Read;
+use std::sync::OnceLock;
 
+use flate2::Compression;
+use flate2::read::ZlibEncoder;
 use pdf_canvas::{BuiltinFont, FontSource};
+use rustybuzz::ttf_parser::Face;
 
+use super::file::{File, array};
 use super::style::Font;
 
 /// In the order of the enum.
 pub(super) const FONTS: [Font; 6] =
     [Font::Regular, Font::Bold, Font::Italic, Font::BoldItalic, Font::Serif, Font::Mono];
 
+/// A standard font, prepared for all documents.
+struct Prepared {
+    /// By code, in thousandths of the size.
+    widths: [u16; 256],
+    deflated: Vec<u8>,
+    /// The entries of the font's dictionary and of its descriptor.
+    entries: String,
+    descriptor: String,
+}
+
 impl Font {
-    /// Its name in PDF files.
-    pub(super) fn name(self) -> String {
-        self.builtin().pdf_name()
+    /// Its PostScript name and its file.
+    fn file(self) -> (&'static str, &'static [u8]) {
+        macro_rules! latin {
+            ($name:literal) => {
+                ($name, include_bytes!(concat!("../../fonts/latin/", $name, ".ttf")))
+            };
+        }
+        match self {
+            Self::Regular => latin!("NotoSans-Regular"),
+            Self::Bold => latin!("NotoSans-Bold"),
+            Self::Italic => latin!("NotoSans-Italic"),
+            Self::BoldItalic => latin!("NotoSans-BoldItalic"),
+            Self::Serif => latin!("NotoSerif-Regular"),
+            Self::Mono => latin!("NotoSansMono-Regular"),
+        }
     }
 
-    /// Which one of the library's it is.
+    fn prepared(self) -> &'static Prepared {
+        static PREPARED: [OnceLock<Prepared>; 6] = [const { OnceLock::new() }; 6];
+        PREPARED[self as usize].get_or_init(|| self.prepare())
+    }
+
+    fn prepare(self) -> Prepared {
+        let (name, file) = self.file();
+        // All have 1,000 units to the em, as PDF has.
+        let face = Face::parse(file, 0).expect("the bundled fonts are valid");
+        let mut widths = [0; 256];
+        for character in (' '..='\u{2dc}').chain('\u{2013}'..='\u{2122}') {
+            if let (Some(code), Some(glyph)) = (code(character), face.glyph_index(character)) {
+                widths[usize::from(code)] = face.glyph_hor_advance(glyph).unwrap_or_default();
+            }
+        }
+        let mut deflated = Vec::new();
+        ZlibEncoder::new(file, Compression::best()).read_to_end(&mut deflated).expect("memory can be read");
+        let (bounds, is_italic) =
+            (face.global_bounding_box(), matches!(self, Self::Italic | Self::BoldItalic));
+        // The prefix marks a subset. The flags are "nonsymbolic" and "italic".
+        let entries = format!(
+            "/Type /Font /Subtype /TrueType /BaseFont /WINANS+{name} /Encoding /WinAnsiEncoding /FirstChar 32 /LastChar 255 /Widths {}",
+            array(&widths[32..])
+        );
+        let (flags, angle) = if is_italic { (96, -12) } else { (32, 0) };
+        let descriptor = format!(
+            "/Type /FontDescriptor /FontName /WINANS+{name} /Flags {flags} /FontBBox {} /ItalicAngle {angle} /Ascent 766 \
+             /Descent -240 /CapHeight 714 /StemV 80",
+            array([bounds.x_min, bounds.y_min, bounds.x_max, bounds.y_max])
+        );
+        Prepared { widths, deflated, entries, descriptor }
+    }
+
+    /// Embeds the font. Returns the number of its object.
+    pub(super) fn write(self, file: &mut File) -> usize {
+        let Prepared { deflated, entries, descriptor, .. } = self.prepared();
+        let program = file.deflated(&format!("/Length1 {}", self.file().1.len()), deflated);
+        let descriptor = file.object(&format!("<< {descriptor} /FontFile2 {program} 0 R >>"));
+        file.object(&format!("<< {entries} /FontDescriptor {descriptor} 0 R >>"))
+    }
+
+    /// The library's font that stands for it in page contents. Only its resource name and its encoding are used.
     pub(super) const fn builtin(self) -> BuiltinFont {
         match self {
             Self::Regular => BuiltinFont::Helvetica,
@@ -46,16 +115,7 @@ fn code(character: char) -> Option<u8> {
 
 /// The width of `text` in points.
 pub(super) fn width(font: Font, size: f32, text: &str) -> f32 {
-    /// By font and code, in thousandths of the size.
-    static WIDTHS: LazyLock<[[u16; 256]; 6]> = LazyLock::new(|| {
-        FONTS.map(|font| {
-            let metrics = font.builtin().get_metrics();
-            std::array::from_fn(|code| {
-                u8::try_from(code).ok().and_then(|code| metrics.get_width(code)).unwrap_or(556)
-            })
-        })
-    });
-    let widths = &WIDTHS[font as usize];
+    let widths = &font.prepared().widths;
     let thousandths: u32 =
         text.chars().map(|c| u32::from(widths[usize::from(code(c).unwrap_or(b'?'))])).sum();
     thousandths as f32 * size / 1000.0
@@ -80,7 +140,7 @@ mod tests {
     use super::*;
 
     #[test]
-    fn readers_have_latin_letters() {
+    fn standard_fonts_have_latin_letters() {
         for text in ["Hotel Löwe – €5 “x”", "naïve", "a\u{a0}b"] {
             assert!(has(text), "{text}");
         }
@@ -100,11 +160,15 @@ mod tests {
 
     #[test]
     fn widths_are_those_of_the_fonts() {
-        assert!((width(Font::Regular, 1000.0, "é") - 556.0).abs() < 0.1);
-        assert!((width(Font::Regular, 1000.0, "i") - 222.0).abs() < 0.1);
+        assert!((width(Font::Regular, 1000.0, "é") - 564.0).abs() < 0.1);
+        assert!((width(Font::Regular, 1000.0, "i") - 258.0).abs() < 0.1);
         assert!((width(Font::Mono, 1000.0, "im") - 1200.0).abs() < 0.1);
         for (place, font) in FONTS.into_iter().enumerate() {
             assert_eq!(font as usize, place);
+            let lacks = |character: &char| {
+                code(*character).is_some() && width(font, 1.0, &character.to_string()) == 0.0
+            };
+            assert_eq!((' '..='\u{2200}').filter(lacks).collect::<String>(), "", "{font:?}");
         }
     }
 

@@ -18,7 +18,7 @@ pub(super) const BOTTOM: f32 = PAGE_HEIGHT - 76.0;
 pub(super) const FOOT: f32 = PAGE_HEIGHT - 40.0;
 
 /// Body text.
-pub(super) const BODY: f32 = 9.6;
+pub(super) const BODY: f32 = 9.2;
 /// Labels, footers.
 pub(super) const SMALL: f32 = 7.8;
 /// The line height as a multiple of the size.
@@ -60,19 +60,15 @@ impl Ink {
     }
 }
 
-/// Fonts that all PDF readers have. An embedded font replaces them for text that they lack.
+/// The styles of text, each with a standard font. Another font replaces that for text that it lacks.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Hash)]
 pub(super) enum Font {
-    /// Helvetica.
     Regular,
-    /// Helvetica Bold.
     Bold,
-    /// Helvetica Oblique.
     Italic,
-    /// Helvetica Bold Oblique.
     BoldItalic,
-    /// Times, for names and titles.
+    /// For names and titles.
     Serif,
-    /// Courier, for code.
+    /// For code.
     Mono,
 }

@@ -31,6 +31,16 @@ pub fn check(document: &[u8]) {
     }
 }
 
+/// The names of a document's fonts, and whether each is embedded.
+pub fn fonts(document: &[u8]) -> Option<Vec<(String, bool)>> {
+    let (_, table) = run("pdffonts", &[], document, &[])?;
+    let font = |line: &str| {
+        let columns: Vec<&str> = line.split_whitespace().collect();
+        (columns[0].rsplit('+').next().unwrap_or_default().to_owned(), columns[columns.len() - 5] == "yes")
+    };
+    Some(table.lines().skip(2).map(font).collect())
+}
+
 /// The text of a document in its layout on the page.
 pub fn text(document: &[u8]) -> Option<String> {
     run("pdftotext", &["-layout", "-enc", "UTF-8"], document, &["-"]).map(|(done, text)| {

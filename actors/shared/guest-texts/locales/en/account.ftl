@@ -32,17 +32,14 @@ role-hotels = { $hotels ->
    *[other] You are now a member of staff of { $hotels } hotels.
 }
 two-step-on-title = Two-step verification is on
-two-step-on-text = From now on, signing in to your account takes a code of your authenticator app in addition to the password.
+two-step-on-text = From now on, signing in to your account requires a code from your authenticator app as well as your password.
 two-step-off-title = Two-step verification is off
 two-step-off-text = From now on, the password is enough to sign in to your account. You can turn two-step verification on again on your account page.
 passkey-added-title = A passkey was added
-passkey-added-text = A passkey was added to your account. Whoever has the device it is on, and can unlock it, can sign in.
+passkey-added-text = A passkey was added to your account. Anyone who can unlock the device that stores it can sign in.
 passkey-removed-title = A passkey was removed
 passkey-removed-text = A passkey was removed from your account. It no longer signs you in.
-passkeys-kept-title = Your passkeys still work
-passkeys-kept-text = Your password was reset. Because your account has a staff role, its passkeys were kept and still sign you in.
-advice-passkeys-kept = Please check them on your account page, and remove any that you do not recognise.
-invited-title = You are invited to the front desk of a hotel
+invited-title = You have been invited to join a hotel’s front desk
 invited-text = A hotel has invited you to work at its front desk. To accept, please open this page within two weeks, and sign in with this email address. If you have no account yet, create one with this address first.
 invited-label = Accept the invitation
 closed-title = Your account is closed
