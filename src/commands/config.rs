@@ -36,7 +36,7 @@ pub enum Arguments {
 /// When the file cannot be read, or there are errors in it.
 pub fn run(arguments: &Arguments) -> anyhow::Result<()> {
     let Arguments::Check { file, name, data, json } = arguments;
-    let text = std::fs::read_to_string(file).with_context(|| format!("reading {}", file.display()))?;
+    let text = edge::text_file::read(file).with_context(|| format!("reading {}", file.display()))?;
     let (settings, mut findings) = settings::settings_of(&text, Scope::All);
     let place = Place { node: name.as_deref(), data: data.as_deref() };
     findings.extend(settings::check_files(&settings, &text, place));

@@ -75,6 +75,7 @@ pub async fn run(arguments: Arguments) -> anyhow::Result<()> {
         let opened = std::fs::File::open(&file).with_context(|| format!("reading {}", file.display()))?;
         Box::new(BufReader::new(opened))
     };
+    let input = edge::text_file::reader(input).with_context(|| format!("reading {}", file.display()))?;
     let server = target.sign_in().await?;
     let progress = admin_client::progress::bar(bytes, "bytes");
     let mut tally = Tally::default();
@@ -82,7 +83,9 @@ pub async fn run(arguments: Arguments) -> anyhow::Result<()> {
     let mut next_mark = 1000;
     for (at, line) in input.lines().enumerate() {
         let number = at as u64 + 1;
-        let line = line.with_context(|| format!("line {number} of {} is not UTF-8 text", file.display()))?;
+        let line = line.with_context(|| {
+            format!("line {number} of {} is not UTF-8 text: save the file as UTF-8", file.display())
+        })?;
         progress.inc(line.len() as u64 + 1);
         if line.trim().is_empty() {
             continue;

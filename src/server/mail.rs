@@ -18,7 +18,7 @@ pub fn mailer(settings: &Settings, data: &Path) -> anyhow::Result<Mailer> {
         MailTransport::Smtp => {
             let host = mail.host.clone().context("mail.host is needed with transport = \"smtp\"")?;
             let read = |path: &std::path::PathBuf| {
-                std::fs::read_to_string(path).with_context(|| format!("reading {}", path.display()))
+                edge::text_file::read(path).with_context(|| format!("reading {}", path.display()))
             };
             mail::Settings::Smtp(mail::Smtp {
                 port: mail.port,

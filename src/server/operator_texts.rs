@@ -39,7 +39,7 @@ fn read(path: &Path) -> Result<String, String> {
     if std::fs::metadata(path).map_err(failed)?.len() > BYTES_MAX {
         return Err(format!("has more than {} KiB: {}", BYTES_MAX >> 10, path.display()));
     }
-    std::fs::read_to_string(path).map_err(failed)
+    edge::text_file::read(path).map_err(failed)
 }
 
 /// `terms.de.md` for `terms.md`.

@@ -14,6 +14,7 @@ mod events;
 mod guest;
 mod guides;
 mod http;
+mod input;
 mod languages;
 mod lists;
 mod metrics;

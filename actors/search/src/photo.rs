@@ -1,5 +1,5 @@
-//! Prepares uploaded photos: reads the file, turns it upright, and writes it as JPEG in a few widths. Camera metadata,
-//! such as the place where a photo was taken, is not written.
+//! Prepares uploaded photos: reads the file, turns it upright, converts it to sRGB, and writes it as JPEG in a few widths. Camera
+//! metadata, such as the place where a photo was taken, is not written.
 
 use std::io::Cursor;
 
@@ -7,7 +7,11 @@ use contracts::search::{PHOTO_WIDTHS, Photo, PhotoFile};
 use domain::{HotelId, PhotoId};
 use image::codecs::jpeg::JpegEncoder;
 use image::imageops::{self, FilterType};
-use image::{DynamicImage, ImageDecoder as _, ImageFormat, ImageReader, Limits, Rgba, RgbaImage};
+use image::{DynamicImage, ImageDecoder as _, ImageFormat, ImageReader, Limits, RgbImage, Rgba, RgbaImage};
+use moxcms::{ColorProfile, DataColorSpace, Layout, TransformOptions};
+use zune_jpeg::zune_core::bytestream::ZCursor;
+use zune_jpeg::zune_core::colorspace::ColorSpace;
+use zune_jpeg::zune_core::options::DecoderOptions;
 
 /// The largest file, in bytes.
 pub const FILE_BYTES_MAX: usize = 10 << 20;
@@ -33,7 +37,7 @@ pub(crate) enum PhotoError {
     FileTooLarge,
     #[error("must be a JPEG, PNG or WebP file")]
     Format,
-    #[error("cannot be read: save it as JPEG and try again")]
+    #[error("is damaged or incomplete: save it again as JPEG")]
     Damaged,
     #[error("must be at least {SIDE_MIN} pixels wide and high")]
     TooSmall,
@@ -93,6 +97,7 @@ fn read(file: &[u8]) -> Result<DynamicImage, PhotoError> {
         Some(ImageFormat::Jpeg | ImageFormat::Png | ImageFormat::WebP) => {}
         _ => return Err(PhotoError::Format),
     }
+    let is_jpeg = reader.format() == Some(ImageFormat::Jpeg);
     let mut limits = Limits::default();
     limits.max_alloc = Some(MEMORY_BYTES_MAX);
     reader.limits(limits);
@@ -103,7 +108,10 @@ fn read(file: &[u8]) -> Result<DynamicImage, PhotoError> {
         return Err(PhotoError::TooManyDetails);
     }
     let orientation = decoder.orientation().map_err(|_| PhotoError::Damaged)?;
-    let mut image = DynamicImage::from_decoder(decoder).map_err(|_| PhotoError::Damaged)?;
+    let profile = decoder.icc_profile().ok().flatten();
+    let image =
+        if is_jpeg { decode_jpeg(file, width, height) } else { DynamicImage::from_decoder(decoder).ok() };
+    let mut image = image.ok_or(PhotoError::Damaged)?;
     if width.min(height) > SIDE_MAX {
         let scaled = |side: u32| side * SIDE_MAX / width.min(height);
         image = image.thumbnail_exact(scaled(width), scaled(height));
@@ -114,7 +122,33 @@ fn read(file: &[u8]) -> Result<DynamicImage, PhotoError> {
         imageops::overlay(&mut white, &image.to_rgba8(), 0, 0);
         image = white.into();
     }
-    Ok(image.into_rgb8().into())
+    let image = image.into_rgb8();
+    Ok(profile.and_then(|profile| in_srgb(&image, &profile)).unwrap_or(image).into())
+}
+
+/// `None` for a damaged file. The decoder of `image` would fill the missing part with grey.
+fn decode_jpeg(file: &[u8], width: u32, height: u32) -> Option<DynamicImage> {
+    let options = DecoderOptions::default().jpeg_set_out_colorspace(ColorSpace::RGB);
+    let options = options.set_max_width(width as usize).set_max_height(height as usize);
+    // Headers are read leniently: some cameras leave stray bytes between them.
+    let mut decoder =
+        zune_jpeg::JpegDecoder::new_with_options(ZCursor::new(file), options.set_strict_mode(false));
+    decoder.decode_headers().ok()?;
+    decoder.set_options(decoder.options().set_strict_mode(true));
+    RgbImage::from_raw(width, height, decoder.decode().ok()?).map(Into::into)
+}
+
+/// The photo in the colours that browsers assume for files without a profile. Phones use Display P3 and cameras Adobe RGB, which
+/// would look pale. `None` if the profile is invalid or not for RGB.
+fn in_srgb(image: &RgbImage, profile: &[u8]) -> Option<RgbImage> {
+    let profile = ColorProfile::new_from_slice(profile)
+        .ok()
+        .filter(|profile| profile.color_space == DataColorSpace::Rgb)?;
+    let (srgb, options) = (ColorProfile::new_srgb(), TransformOptions::default());
+    let transform = profile.create_transform_8bit(Layout::Rgb, &srgb, Layout::Rgb, options).ok()?;
+    let mut converted = RgbImage::new(image.width(), image.height());
+    transform.transform(image, &mut converted).ok()?;
+    Some(converted)
 }
 
 fn check_size(width: u32, height: u32) -> Result<(), PhotoError> {
@@ -155,7 +189,7 @@ mod tests {
 
     /// A picture with shapes and some noise.
     fn picture(width: u32, height: u32) -> DynamicImage {
-        image::RgbImage::from_fn(width, height, |x, y| {
+        RgbImage::from_fn(width, height, |x, y| {
             let noise = (x.wrapping_mul(2_654_435_761) ^ y.wrapping_mul(40_503)) >> 27;
             image::Rgb([(x * 255 / width) as u8, (y * 255 / height) as u8, (noise * 3) as u8])
         })
@@ -203,6 +237,34 @@ mod tests {
     }
 
     #[test]
+    fn colours_are_converted_from_the_profile_of_the_file() {
+        let with_profile = |profile: Vec<u8>| {
+            let mut file = Vec::new();
+            let mut encoder = JpegEncoder::new_with_quality(&mut file, 100);
+            image::ImageEncoder::set_icc_profile(&mut encoder, profile).unwrap();
+            RgbImage::from_pixel(480, 480, image::Rgb([200, 100, 50])).write_with_encoder(encoder).unwrap();
+            read(&file).unwrap().to_rgb8().get_pixel(9, 9).0
+        };
+        let display_p3 = ColorProfile::new_display_p3().encode().unwrap();
+        for (profile, expected) in [(display_p3, [215, 93, 31]), (vec![7; 200], [200, 100, 50])] {
+            let found = with_profile(profile);
+            assert!(found.iter().zip(expected).all(|(one, other)| one.abs_diff(other) <= 4), "{found:?}");
+        }
+    }
+
+    #[test]
+    fn unusual_but_complete_jpeg_files_are_read() {
+        let photo = encoded(&picture(480, 480), ImageFormat::Jpeg);
+        let grey = encoded(&picture(480, 480).into_luma8().into(), ImageFormat::Jpeg);
+        // Phones append a video, and the first header ends after 20 bytes.
+        let with_video = [&photo, b"ftypmp42".as_slice()].concat();
+        let with_stray_bytes = [&photo[..20], &[1; 8], &photo[20..]].concat();
+        for (index, file) in [grey, with_video, with_stray_bytes].iter().enumerate() {
+            assert_eq!(read(file).map(|image| image.width()), Ok(480), "{index}");
+        }
+    }
+
+    #[test]
     fn transparency_becomes_white() {
         let clear = RgbaImage::from_pixel(500, 500, Rgba([0, 0, 0, 0]));
         let read = read(&encoded(&clear.into(), ImageFormat::Png)).unwrap();
@@ -217,6 +279,8 @@ mod tests {
             (b"<svg></svg>".to_vec(), PhotoError::Format),
             (Vec::new(), PhotoError::Format),
             (photo[..200].to_vec(), PhotoError::Damaged),
+            (photo[..photo.len() / 2].to_vec(), PhotoError::Damaged),
+            ([&photo[..photo.len() / 2], &[0xff, 0xd9]].concat(), PhotoError::Damaged),
             (encoded(&picture(600, 300), ImageFormat::Png), PhotoError::TooSmall),
             (encoded(&picture(1600, 500), ImageFormat::Png), PhotoError::Ratio),
             (vec![0; FILE_BYTES_MAX + 1], PhotoError::FileTooLarge),

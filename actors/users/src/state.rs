@@ -12,7 +12,7 @@
 
 use contracts::privacy::{AddressHash, Retention};
 use contracts::users::{Account, Erasure, Invitation, Passkey, Refusal, Roles};
-use domain::{HotelId, UserId, text};
+use domain::{HotelId, UserId};
 use group::Tree;
 use protocol::{Principal, Timestamp, codec};
 use serde::{Deserialize, Serialize};
@@ -184,7 +184,7 @@ impl AccountRecord {
 
 /// The key of an address in [`ADDRESSES`].
 pub(crate) fn address_key(email: &str) -> String {
-    text::lower_case(email.trim_matches(text::is_space))
+    domain::email::key(email)
 }
 
 /// The user who calls, or on whose behalf a service calls.

@@ -50,6 +50,7 @@ mod response;
 pub mod scope;
 mod server;
 mod string_type;
+pub mod text_file;
 pub mod tutorial;
 mod validate;
 mod versions;

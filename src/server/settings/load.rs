@@ -34,8 +34,7 @@ pub fn load_cluster(file: &Path) -> anyhow::Result<Settings> {
 fn load_checked(file: Option<&Path>, scope: Scope) -> anyhow::Result<Settings> {
     let (text, name) = match file {
         Some(file) => {
-            let text =
-                std::fs::read_to_string(file).with_context(|| format!("reading {}", file.display()))?;
+            let text = edge::text_file::read(file).with_context(|| format!("reading {}", file.display()))?;
             (text, file.display().to_string())
         }
         None => (String::new(), "settings".to_owned()),
@@ -70,7 +69,7 @@ pub fn settings_of(text: &str, scope: Scope) -> (Settings, Vec<Finding>) {
         }
     }
     for (name, key, path) in secrets_in_files() {
-        match std::fs::read_to_string(&path) {
+        match edge::text_file::read(&path) {
             Ok(value) => {
                 let with = layers.clone().merge((key, value.trim_end().to_owned()));
                 match with.extract::<Settings>() {

@@ -1,4 +1,4 @@
-//! The bank's minor units by currency (<https://docs.stripe.com/currencies>).
+//! The bank's minor units and limits by currency (<https://docs.stripe.com/currencies>).
 
 /// Amounts are in whole units.
 const ZERO_DECIMALS: [&str; 15] =
@@ -7,6 +7,27 @@ const ZERO_DECIMALS: [&str; 15] =
 const THREE_DECIMALS: [&str; 5] = ["bhd", "jod", "kwd", "omr", "tnd"];
 /// Amounts are in hundredths, but only whole units are charged.
 const WHOLE_HUNDREDTHS: [&str; 2] = ["isk", "ugx"];
+
+/// The largest card payment in minor units of any currency: twelve digits, and nine with American Express.
+pub(crate) const AMOUNT_MAX: i64 = 999_999_999_999;
+pub(crate) const AMEX_AMOUNT_MAX: i64 = 999_999_999;
+
+/// The smallest payment in minor units. For other currencies, the bank's limit depends on the exchange rate, which the sandbox lacks.
+pub(crate) fn amount_min(currency: &str) -> i64 {
+    match currency {
+        "gbp" => 30,
+        "ars" | "aud" | "brl" | "cad" | "chf" | "cop" | "eur" | "idr" | "ils" | "inr" | "jpy" | "krw"
+        | "nzd" | "php" | "rub" | "sgd" | "usd" | "zar" => 50,
+        "aed" | "myr" | "pln" | "ron" => 200,
+        "dkk" => 250,
+        "nok" | "sek" => 300,
+        "hkd" => 400,
+        "mxn" | "thb" => 1_000,
+        "czk" => 1_500,
+        "huf" => 17_500,
+        _ => 1,
+    }
+}
 
 /// The number that amounts of a currency (in small letters) have to be a multiple of.
 pub(crate) fn increment(currency: &str) -> i64 {

@@ -16,9 +16,6 @@ use crate::methods::{self, Method};
 use crate::response::{ApiResponse, invalid, invalid_param, not_found};
 use crate::webhooks;
 
-/// The bank's largest amount: eight digits.
-const AMOUNT_MAX: i64 = 99_999_999;
-
 #[derive(Debug, Clone, Copy, PartialEq, Eq, Serialize, Deserialize)]
 #[serde(rename_all = "snake_case")]
 pub(crate) enum Status {
@@ -95,14 +92,12 @@ pub(crate) fn create(tx: &mut Transaction<'_>, form: &Form, base: &str) -> Resul
     let Some(Ok(amount)) = form.integer("amount") else {
         return Ok(invalid_param("amount", "Missing required param, or not an integer: amount."));
     };
-    if !(1..=AMOUNT_MAX).contains(&amount) {
-        return Ok(invalid_param("amount", "This amount is too small or too large."));
-    }
     let currency = form.get("currency").unwrap_or_default().to_ascii_lowercase();
     if currency.len() != 3 || !currency.bytes().all(|byte| byte.is_ascii_lowercase()) {
         return Ok(invalid_param("currency", "Invalid currency."));
     }
-    if let Some(refused) = indivisible(amount, &currency) {
+    let beyond = beyond_limits(amount, &currency, currencies::AMOUNT_MAX);
+    if let Some(refused) = beyond.or_else(|| indivisible(amount, &currency)) {
         return Ok(refused);
     }
     if form.get("capture_method").is_some_and(|method| !method.starts_with("automatic")) {
@@ -140,6 +135,22 @@ pub(crate) fn create(tx: &mut Transaction<'_>, form: &Form, base: &str) -> Resul
     }
     save(tx, &intent);
     response(tx, &intent, form, base)
+}
+
+/// The error for an amount that is too small or too large.
+fn beyond_limits(amount: i64, currency: &str, max: i64) -> Option<ApiResponse> {
+    let min = currencies::amount_min(currency);
+    let (code, message) = if amount < min {
+        ("amount_too_small", format!("Amount must be at least {}.", currencies::format(min, currency)))
+    } else if amount > max {
+        ("amount_too_large", format!("Amount must be no more than {}.", currencies::format(max, currency)))
+    } else {
+        return None;
+    };
+    Some(ApiResponse::error(
+        400,
+        json!({"type": "invalid_request_error", "code": code, "param": "amount", "message": message}),
+    ))
 }
 
 /// The error for an amount that is not charged or refunded in this currency.
@@ -263,6 +274,11 @@ fn confirm_now(
     let Some(method) = method else {
         return Ok(invalid("You cannot confirm this PaymentIntent: it has no payment method."));
     };
+    if method.card.brand == "amex"
+        && let Some(refused) = beyond_limits(intent.amount, &intent.currency, currencies::AMEX_AMOUNT_MAX)
+    {
+        return Ok(refused);
+    }
     if let Some(url) = form.get("return_url") {
         intent.return_url = Some(url.to_owned());
     }

@@ -25,7 +25,7 @@ pub(crate) fn confirmation_form(intent: &Intent) -> ApiResponse {
         200,
         "Confirm your payment",
         &format!(
-            "<h1>Confirm your payment</h1><p>Your bank asks whether it is you who pays.</p><p class=\"sum\">{sum}</p>\
+            "<h1>Confirm your payment</h1><p>Your bank needs you to approve this payment.</p><p class=\"sum\">{sum}</p>\
              <form method=\"post\"><button name=\"outcome\" value=\"complete\">Complete</button>\
              <button class=\"no\" name=\"outcome\" value=\"fail\">Fail</button></form>"
         ),
@@ -37,7 +37,7 @@ pub(crate) fn nothing_to_confirm() -> ApiResponse {
     html(
         404,
         "Nothing to confirm",
-        "<h1>Nothing to confirm</h1><p>This payment was confirmed, refused or given up.</p>",
+        "<h1>Nothing to confirm</h1><p>This payment has already been completed, declined or cancelled.</p>",
     )
 }
 

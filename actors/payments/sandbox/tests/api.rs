@@ -80,11 +80,24 @@ async fn amounts_follow_the_rules_of_their_currency() {
         ("150", "isk", 400),
         ("100", "isk", 200),
         ("5", "mga", 200),
+        ("250000000", "idr", 200),
+        ("999999999999", "idr", 200),
+        ("1000000000000", "idr", 400),
+        ("49", "eur", 400),
+        ("30", "gbp", 200),
+        ("0", "kwd", 400),
     ] {
         let (found, body) = pay(amount, currency).await;
         assert_eq!(found, status, "{amount} {currency}: {body}");
         assert_eq!(status == 400, body["error"]["param"] == "amount", "{body}");
     }
+    let amex = [
+        ("amount", "1000000000"),
+        ("currency", "idr"),
+        ("payment_method", "pm_card_amex"),
+        ("confirm", "true"),
+    ];
+    assert_eq!(client.post("/v1/payment_intents", None, &amex).await.1["error"]["code"], "amount_too_large");
     let (_, intent) = pay("94760", "kwd").await;
     let (_, intent) = client.confirm(intent["id"].as_str().expect("an id")).await;
     let page = intent["next_action"]["redirect_to_url"]["url"].as_str().expect("a page");
@@ -128,7 +141,7 @@ async fn invalid_requests_are_rejected() {
         (vec![("currency", "eur")], 400),
         (vec![("amount", "x"), ("currency", "eur")], 400),
         (vec![("amount", "0"), ("currency", "eur")], 400),
-        (vec![("amount", "100000000"), ("currency", "eur")], 400),
+        (vec![("amount", "1000000000000"), ("currency", "eur")], 400),
         (vec![("amount", "1"), ("currency", "euro")], 400),
         (vec![("amount", "1"), ("currency", "eur"), ("payment_method", "pm_nobody")], 400),
         (vec![("amount", "1"), ("currency", "eur"), ("capture_method", "manual")], 400),

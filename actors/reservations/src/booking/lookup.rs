@@ -4,8 +4,8 @@ use contracts::HotelTask;
 use contracts::reservations::{
     BookingNumber, FindReservations, Position, Refusal, Reservation, ReservationPage,
 };
-use domain::text::lower_case;
 use group::View;
+use language::folded;
 use protocol::Principal;
 
 use super::queries::reservation;
@@ -48,30 +48,34 @@ struct Wanted {
     whole: String,
     /// The digits, if the text can be a phone number. A leading 0 is left out: with a country code there is none.
     phone: Option<String>,
+    /// The key of the text, if it can be a part of an email address.
+    email: Option<String>,
     number: Option<BookingNumber>,
 }
 
 impl Wanted {
     fn of(text: &str) -> Self {
         let whole = folded(text.trim());
-        let digits: String = text.chars().filter(char::is_ascii_digit).collect();
-        let is_phone = text.chars().all(|letter| letter.is_ascii_digit() || "+ ()-./".contains(letter));
-        let digits = digits.trim_start_matches('0').to_owned();
-        let phone = (is_phone && digits.len() >= PHONE_DIGITS_MIN).then_some(digits);
+        let digits =
+            domain::phone::parse(text).map(|phone| digits_of(&phone).trim_start_matches('0').to_owned());
+        let phone = digits.filter(|digits| digits.len() >= PHONE_DIGITS_MIN);
+        let email = text.contains('@').then(|| domain::email::key(text));
         let number = text.parse().ok();
-        Self { number, words: whole.split_whitespace().map(str::to_owned).collect(), whole, phone }
+        Self { number, words: whole.split_whitespace().map(str::to_owned).collect(), whole, phone, email }
     }
 
     /// Each word begins a part of the guest's name, or the text is in another detail.
     fn matches(&self, reservation: &Reservation) -> bool {
         let guest = &reservation.guest;
         let name = folded(&guest.name);
-        let begins =
-            |word: &String| name.split([' ', '-', '\'', '’']).any(|part| part.starts_with(word.as_str()));
+        let begins = |word: &String| name.split([' ', '-', '\'']).any(|part| part.starts_with(word.as_str()));
         let phone = || {
-            let digits = guest.phone.iter().flat_map(|phone| phone.chars()).filter(char::is_ascii_digit);
-            let digits: String = digits.collect();
-            self.phone.as_ref().is_some_and(|wanted| digits.contains(wanted.as_str()))
+            let both = self.phone.as_ref().zip(guest.phone.as_ref());
+            both.is_some_and(|(wanted, phone)| digits_of(phone).contains(wanted.as_str()))
+        };
+        let email = |wanted: &String| {
+            domain::email::key(&guest.email).contains(wanted.as_str())
+                || folded(&guest.email).contains(&self.whole)
         };
         let reference = || {
             let reference = reservation.reference.as_deref().map(folded);
@@ -79,7 +83,7 @@ impl Wanted {
         };
         self.words.iter().all(begins)
             || name.contains(&self.whole)
-            || (self.whole.contains('@') && folded(&guest.email).contains(&self.whole))
+            || self.email.as_ref().is_some_and(email)
             || phone()
             || self.number == Some(BookingNumber::from(reservation.id))
             || reservation.id.to_string() == self.whole
@@ -87,33 +91,6 @@ impl Wanted {
     }
 }
 
-/// The text in lower case and without the accents of Latin letters, so that `Zolc` finds `Żółć`.
-fn folded(text: &str) -> String {
-    let mut plain = String::with_capacity(text.len());
-    for letter in lower_case(text).chars() {
-        match letter {
-            'à'..='å' | 'ā' | 'ă' | 'ą' => plain.push('a'),
-            'ç' | 'ć' | 'ĉ' | 'ċ' | 'č' => plain.push('c'),
-            'ď' | 'đ' | 'ð' => plain.push('d'),
-            'è'..='ë' | 'ē' | 'ĕ' | 'ė' | 'ę' | 'ě' => plain.push('e'),
-            'ĝ' | 'ğ' | 'ġ' | 'ģ' => plain.push('g'),
-            'ì'..='ï' | 'ĩ' | 'ī' | 'ĭ' | 'į' | 'ı' => plain.push('i'),
-            'ĺ' | 'ļ' | 'ľ' | 'ł' => plain.push('l'),
-            'ñ' | 'ń' | 'ņ' | 'ň' => plain.push('n'),
-            'ò'..='ö' | 'ø' | 'ō' | 'ŏ' | 'ő' => plain.push('o'),
-            'ŕ' | 'ř' => plain.push('r'),
-            'ś' | 'ŝ' | 'ş' | 'š' | 'ș' => plain.push('s'),
-            'ţ' | 'ť' | 'ț' => plain.push('t'),
-            'ù'..='ü' | 'ũ' | 'ū' | 'ŭ' | 'ů' | 'ű' | 'ų' => plain.push('u'),
-            'ý' | 'ÿ' => plain.push('y'),
-            'ź' | 'ż' | 'ž' => plain.push('z'),
-            'ß' => plain.push_str("ss"),
-            'æ' => plain.push_str("ae"),
-            'œ' => plain.push_str("oe"),
-            // Combining accents.
-            '\u{300}'..='\u{36f}' => {}
-            _ => plain.push(letter),
-        }
-    }
-    plain
+fn digits_of(phone: &str) -> String {
+    domain::phone::dialled(phone).chars().filter(char::is_ascii_digit).collect()
 }

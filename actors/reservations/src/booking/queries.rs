@@ -70,9 +70,9 @@ pub(crate) fn list_notes(
 pub(crate) fn find_booking(view: &View<'_>, request: &FindBooking) -> Option<ReservationId> {
     let number = (request.number.0,);
     let ids = view.scan_back(&BY_NUMBER, &number).map(|((_, id), ())| id);
-    let email = request.email.trim();
+    let email = domain::email::key(&request.email);
     let has_address = |id: &ReservationId| {
-        reservation(view, *id).is_some_and(|found| found.guest.email.eq_ignore_ascii_case(email))
+        reservation(view, *id).is_some_and(|found| domain::email::key(&found.guest.email) == email)
     };
     ids.take(NUMBERS_CHECKED).find(has_address)
 }

@@ -46,7 +46,7 @@ impl<'a> ApiExtractor<'a> for ImportItems {
         let large = |_| {
             ApiError::from(Problem::new(&problem_types::TOO_LARGE).detail("A request takes at most 1 MiB."))
         };
-        let text = String::from_utf8(bytes.map_err(large)?.into());
+        let text = edge::text_file::decode(&bytes.map_err(large)?);
         let text = text.map_err(|_| ApiError::bad_request("The body is not UTF-8."))?;
         let items = match text.trim_start().strip_prefix('[') {
             Some(rest) => array_items(rest).ok_or_else(|| {

@@ -12,7 +12,7 @@ pub struct Guest {
     /// The email address, to which the confirmation and the receipt are sent. Empty if staff booked for a guest without one.
     #[oai(validator(max_length = 254))]
     pub email: String,
-    /// The phone number for the hotel, with country code.
+    /// The phone number for the hotel, with country code. It may have an extension: `+1 555 0100 ext. 12`.
     #[oai(skip_serializing_if_is_none, validator(max_length = 32))]
     pub phone: Option<String>,
     /// The language of mails and documents, a tag of BCP 47 such as `ja` or `en-US`. English without one, and for languages that have
@@ -63,37 +63,14 @@ impl Guest {
         if guest.name.chars().any(char::is_control) {
             return wrong("name", "contains control characters");
         }
-        if !is_email(&guest.email) {
+        if contracts::users::check_email(&guest.email).is_err() {
             return wrong("email", "not a valid email address");
         }
-        let is_phone_character = |letter: char| letter.is_ascii_digit() || "+ ()-./".contains(letter);
-        match &guest.phone {
-            Some(phone)
-                if !phone.chars().all(is_phone_character)
-                    || !phone.chars().any(|letter| letter.is_ascii_digit()) =>
-            {
-                wrong("phone", "not a valid phone number")
-            }
-            _ => Ok(guest),
+        match guest.phone.as_deref().map(domain::phone::parse) {
+            Some(None) => wrong("phone", "not a valid phone number"),
+            phone => Ok(Self { phone: phone.flatten(), ..guest }),
         }
     }
-}
-
-/// Whether the text is a valid email address: `local@domain` in ASCII, without spaces, control characters or quotes.
-fn is_email(text: &str) -> bool {
-    let Some((local, domain)) = text.rsplit_once('@') else { return false };
-    let is_local_valid = (1..=64).contains(&local.len())
-        && local.bytes().all(|byte| byte.is_ascii_alphanumeric() || b"!#$%&'*+/=?^_`{|}~-.".contains(&byte))
-        && !local.starts_with('.')
-        && !local.ends_with('.')
-        && !local.contains("..");
-    let is_label_valid = |label: &str| {
-        (1..=63).contains(&label.len())
-            && label.bytes().all(|byte| byte.is_ascii_alphanumeric() || byte == b'-')
-            && !label.starts_with('-')
-            && !label.ends_with('-')
-    };
-    is_local_valid && domain.len() <= 253 && domain.contains('.') && domain.split('.').all(is_label_valid)
 }
 
 #[cfg(test)]

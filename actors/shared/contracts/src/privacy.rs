@@ -1,6 +1,6 @@
 //! The types that the services share for export, erasure and retention of personal data.
 
-use domain::{Date, text};
+use domain::Date;
 use protocol::{Access, Timestamp, codec};
 use serde::{Deserialize, Serialize};
 
@@ -12,13 +12,13 @@ pub(crate) const COLLECTORS: Access = Access::services(&["ui", "users"]);
 /// The most rows that one query of a search for personal data reads.
 pub const ROWS_SCANNED_MAX: usize = 20_000;
 
-/// An email address, regardless of case. Commands contain this instead of the address that they erase.
+/// An email address, in any spelling. Commands contain this instead of the address that they erase.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, Serialize, Deserialize)]
 pub struct AddressHash(pub u128);
 
 impl AddressHash {
     pub fn of(email: &str) -> Self {
-        Self(codec::hash128(&[b"address", text::lower_case(email.trim_matches(text::is_space)).as_bytes()]))
+        Self(codec::hash128(&[b"address", domain::email::key(email).as_bytes()]))
     }
 
     /// Whether this is the hash of `email`. An empty one is nobody's address.

@@ -8,11 +8,13 @@
 
 mod adjustment;
 mod date;
+pub mod email;
 mod hotel;
 mod id;
 mod meal_plan;
 mod money;
 pub mod party;
+pub mod phone;
 pub mod pricing;
 mod tax;
 pub mod text;

@@ -38,10 +38,12 @@ pub fn is_language_tag(text: &str) -> bool {
         && language.bytes().all(|byte| byte.is_ascii_alphabetic())
 }
 
+/// The end of the blocks of Latin, Greek and Cyrillic letters, which are complete.
+pub(crate) const CYRILLIC_LAST: char = '\u{52f}';
+
 /// The text with Latin, Greek and Cyrillic letters in lower case, to compare it. Blocks of Unicode after these can still get new
 /// pairs of letters, so their letters stay as they are.
 pub fn lower_case(text: &str) -> String {
-    const CYRILLIC_LAST: char = '\u{52f}';
     let mut lower = String::with_capacity(text.len());
     for letter in text.chars() {
         match letter {

@@ -88,7 +88,7 @@ impl AttemptLimits {
         let mut shared = self.shared("sign-in", address, rules::SIGN_IN_ADDRESS, rules::SIGN_IN_NETWORK);
         if !address.local {
             shared.push(
-                self.counter(&["sign-in", "account", &account.trim().to_lowercase()], rules::SIGN_IN_ACCOUNT),
+                self.counter(&["sign-in", "account", &domain::email::key(account)], rules::SIGN_IN_ACCOUNT),
             );
         }
         self.count(self.of_sign_in(account, address), shared).await
@@ -101,7 +101,7 @@ impl AttemptLimits {
     }
 
     fn of_sign_in(&self, account: &str, address: ClientAddress) -> AttemptCounter {
-        self.counter(&["sign-in", &account.trim().to_lowercase(), &of_client(address)], rules::SIGN_IN)
+        self.counter(&["sign-in", &domain::email::key(account), &of_client(address)], rules::SIGN_IN)
     }
 
     /// Counts an attempt to enter the code of an authenticator app, before it is checked. Only callers who know the password get

@@ -14,12 +14,14 @@
 
 mod catalogue;
 mod dates;
+mod fold;
 mod locale;
 mod months;
 mod numbers;
 
 pub use catalogue::{Catalogue, CatalogueError, Value};
 pub use dates::{DateStyle, date, date_time, time};
+pub use fold::folded;
 pub use locale::{Language, Locale};
 pub use months::{first_weekday, month, weekdays};
 pub use numbers::{country, decimal_separator, money, number, percentage};

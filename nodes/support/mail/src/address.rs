@@ -49,7 +49,14 @@ impl Address {
         {
             return Err(AddressError);
         }
-        let email = self.email.parse().map_err(|_| AddressError)?;
+        let (local, domain) = self.email.rsplit_once('@').ok_or(AddressError)?;
+        // In ASCII, an international domain needs no SMTPUTF8, which many servers lack.
+        let email = if domain.is_ascii() {
+            lettre::Address::new(local, domain)
+        } else {
+            lettre::Address::new(local, idna::domain_to_ascii(domain).map_err(|_| AddressError)?)
+        };
+        let email = email.map_err(|_| AddressError)?;
         let name = one_line(&self.name, NAME_CHARS_MAX);
         Ok(Mailbox::new(if name.is_empty() { None } else { Some(name) }, email))
     }

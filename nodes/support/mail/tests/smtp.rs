@@ -106,6 +106,17 @@ async fn a_mail_is_delivered_and_the_connection_is_reused() {
 }
 
 #[tokio::test]
+async fn an_international_domain_is_sent_in_ascii() {
+    let (port, received) = server(NO_ERRORS).await;
+    let to = Address::new("Anna", "anna@Müller.example").expect("an address");
+    mailer(port).send(&Message { to, ..message() }).await.expect("sent without SMTPUTF8");
+    let received = received.lock().expect("unpoisoned").clone();
+    for part in ["RCPT TO:<anna@xn--mller-kva.example>", "To: Anna <anna@xn--mller-kva.example>"] {
+        assert!(received.contains(part), "{part}\n{received}");
+    }
+}
+
+#[tokio::test]
 async fn failures_are_classified_and_contain_no_address() {
     let permanent = true;
     for (command, response, is_permanent, words) in [

@@ -100,7 +100,7 @@ impl ReserveRoom {
                 == (&offer.hotel_id, &offer.room_type_id, &offer.rate_plan_id)
                 && (held.check_out.as_str(), held.guests, held.rooms)
                     == (&offer.check_out, offer.guests, offer.rooms)
-                && held.guest.email.eq_ignore_ascii_case(self.guest.email.trim())
+                && contracts::privacy::AddressHash::of(&self.guest.email).matches(&held.guest.email)
         }))
     }
 }

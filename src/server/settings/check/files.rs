@@ -33,6 +33,15 @@ pub fn check(settings: &Settings, text: &str, place: Place<'_>) -> Vec<Finding> 
             findings.add(table, key, &why);
         }
     }
+    if let Some(folder) = &settings.documents.fonts
+        && let Err(error) = std::fs::read_dir(folder)
+    {
+        findings.add(
+            "documents",
+            "fonts",
+            &format!("must be a folder that can be read: {}: {error}", folder.display()),
+        );
+    }
     for (key, value) in operator_texts::all(&settings.site) {
         if let Err(why) = operator_texts::check(value) {
             findings.add("site", key, &why);
@@ -163,7 +172,7 @@ fn certificate_errors(settings: &Settings, name: &str, folder: &Path) -> Vec<Str
 }
 
 fn check_pem(path: &Path, label: &str) -> Result<(), String> {
-    let text = std::fs::read_to_string(path)
+    let text = edge::text_file::read(path)
         .map_err(|error| format!("cannot be read: {}: {error}", path.display()))?;
     let is_label =
         |line: &str| line.starts_with("-----BEGIN ") && line.trim_end().ends_with(&format!("{label}-----"));

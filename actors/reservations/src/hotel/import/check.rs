@@ -20,7 +20,6 @@ static CITIES: LazyLock<gazetteer::Cities> = LazyLock::new(gazetteer::Cities::ne
 const TAXES_MAX: usize = 10;
 const AMENITIES_MAX: usize = 60;
 const PHOTOS_MAX: usize = 20;
-const PHONE_CHARS_MAX: usize = 32;
 const VAT_ID_CHARS_MAX: usize = 30;
 const ROOMS_PER_TYPE_MAX: u32 = 100_000;
 /// The highest price of a rate plan, in minor units.
@@ -137,7 +136,8 @@ impl Check {
         );
         let (phone, vat_id) = (unless_blank(new.phone.as_deref()), unless_blank(new.vat_id.as_deref()));
         let why = "a phone number with country code, such as +33 4 50 12 34 56";
-        check.that("/phone", phone.is_none_or(is_phone), why);
+        let phone = phone.map(domain::phone::parse);
+        check.that("/phone", phone != Some(None), why);
         let why = "at most 30 letters, digits, spaces and - . /, such as FR12345678901";
         check.that("/vat_id", vat_id.is_none_or(is_vat_id), why);
         let tourist_taxes =
@@ -166,7 +166,7 @@ impl Check {
             active: new.active,
             demo: false,
             times,
-            phone: phone.map(str::to_owned),
+            phone: phone.flatten(),
             vat_id: vat_id.map(str::to_owned),
             tourist_taxes,
         })
@@ -347,12 +347,6 @@ impl Check {
 
 fn unless_blank(text: Option<&str>) -> Option<&str> {
     text.map(str::trim).filter(|text| !text.is_empty())
-}
-
-fn is_phone(text: &str) -> bool {
-    let digits = text.bytes().filter(u8::is_ascii_digit).count();
-    let known = |letter: char| letter.is_ascii_digit() || "+ ()-./".contains(letter);
-    text.len() <= PHONE_CHARS_MAX && digits >= 3 && text.chars().all(known)
 }
 
 fn is_vat_id(text: &str) -> bool {

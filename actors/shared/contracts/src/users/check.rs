@@ -1,6 +1,7 @@
 //! The rules for email addresses, names and passwords.
 
-use domain::text::{is_blank, is_space, lower_case};
+use domain::email::{LABEL_BYTES_MAX, key};
+use domain::text::{is_blank, is_space};
 use serde::{Deserialize, Serialize};
 
 use super::{EMAIL_BYTES_MAX, NAME_CHARS_MAX, PASSWORD_CHARS_MAX, PASSWORD_CHARS_MIN};
@@ -79,18 +80,27 @@ impl InvalidField {
 /// # Errors
 /// The reason.
 pub fn check_email(email: &str) -> Result<(), InvalidField> {
-    let plausible = |email: &str| {
-        let (local, domain) = email.rsplit_once('@')?;
-        let dotted = domain.contains('.') && !domain.starts_with('.') && !domain.ends_with('.');
-        let plain = |c: char| !c.is_control() && !is_space(c) && !"<>()[],;:\\\"".contains(c);
-        (!local.is_empty() && local.len() <= 64 && dotted && email.chars().all(plain)).then_some(())
-    };
-    // Addresses are keys in lower case, in which some letters take more bytes.
-    if email.len() > EMAIL_BYTES_MAX || lower_case(email).len() > EMAIL_BYTES_MAX {
-        Err(InvalidField::EmailTooLong { bytes_max: EMAIL_BYTES_MAX as u32 })
-    } else {
-        plausible(email).ok_or(InvalidField::Email)
+    // The key has the domain as mail servers see it, which can take more bytes.
+    let key = if email.len() > EMAIL_BYTES_MAX { email.to_owned() } else { key(email) };
+    if key.len() > EMAIL_BYTES_MAX {
+        return Err(InvalidField::EmailTooLong { bytes_max: EMAIL_BYTES_MAX as u32 });
     }
+    let (local, domain) = key.split_once('@').ok_or(InvalidField::Email)?;
+    let is_label = |label: &str| {
+        (1..=LABEL_BYTES_MAX).contains(&label.len())
+            && label.bytes().all(|byte| byte.is_ascii_alphanumeric() || byte == b'-')
+            && !label.starts_with('-')
+            && !label.ends_with('-')
+    };
+    let is_hidden =
+        |c: char| matches!(c, '\u{200b}' | '\u{200e}' | '\u{200f}' | '\u{202a}'..='\u{202e}' | '\u{feff}');
+    let plain = |c: char| !c.is_control() && !is_space(c) && !is_hidden(c) && !"<>()[],;:\\\"".contains(c);
+    let is_valid = email.chars().all(plain)
+        && local.len() <= 64
+        && local.split('.').all(|part| !part.is_empty())
+        && domain.contains('.')
+        && domain.split('.').all(is_label);
+    if is_valid { Ok(()) } else { Err(InvalidField::Email) }
 }
 
 /// Checks a name.
@@ -162,6 +172,10 @@ mod tests {
             "a@b.c\r\nBcc: x@y.z",
             "<a@b.c>",
             "a@.c",
+            "a..b@c.d",
+            "a@b@c.d",
+            "a@-b.c",
+            "a@b\u{200b}.c",
             &format!("{}@b.c", "x".repeat(65)),
             &format!("a@{}.c", "x".repeat(254)),
         ] {
