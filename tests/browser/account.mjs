@@ -111,7 +111,7 @@ export async function security() {
   });
   await page.locator("#f-passkey-password").fill(password);
   await page.locator("form[data-passkey] button").click();
-  await notice(page, "Your passkey is added");
+  await notice(page, "Your passkey has been added");
   await shoot(page, "account-protected");
   await signOut();
   await page.goto(`${SERVER_URL}/sign-in?next=/account`);
@@ -140,7 +140,7 @@ export async function security() {
   await notice(page, "no longer has access");
   assert.equal(await page.locator("#sessions li", { hasText: "command line" }).count(), 0);
   await page.locator("#passkeys li button").click();
-  await notice(page, "The passkey is removed");
+  await notice(page, "The passkey has been removed");
 
   // A copy of the data, and its erasure.
   const [copy] = await Promise.all([page.waitForEvent("download"), page.getByRole("button", { name: "Download my data" }).click()]);

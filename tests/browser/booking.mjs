@@ -1,6 +1,6 @@
 // Journeys of guests who search, book and pay.
 import assert from "node:assert/strict";
-import { arrive, browser, expectComplaints, shoot } from "./browser.mjs";
+import { arrive, browser, cutOptions, expectComplaints, shoot } from "./browser.mjs";
 import { cancel, card, change, checkout, confirmed, download, mailed, search, who } from "./steps.mjs";
 
 const { BANK_KEY, BANK_URL, SERVER_URL } = process.env;
@@ -118,6 +118,7 @@ export async function languages() {
     });
     assert.deepEqual([lang, dir], [code, code === "ar" ? "rtl" : "ltr"], page.url());
     assert(wide <= 0, `${page.url()} in ${code} is ${wide} pixels wider than 320`);
+    assert.deepEqual(await page.evaluate(cutOptions, "options"), [], `${page.url()} in ${code}`);
   };
   await page.goto(`${SERVER_URL}/`);
   const codes = await page.locator(".languages a").evaluateAll((links) => links.map((link) => link.lang));
@@ -130,6 +131,7 @@ export async function languages() {
     await arrive(page, /\/search/);
     await check(code);
     // The name of the place, as it is shown, finds the place again.
+    await page.locator(".search-fold summary").click();
     await page.locator(".seek button").click();
     await page.locator(".hotel-card h2 a").first().click();
     await arrive(page, /\/hotels\//);
@@ -180,7 +182,7 @@ export async function choosing() {
   await page.locator(".hotel-card h2 a").first().click();
   await page.getByText("Compare prices by date").click();
   await page.getByRole("link", { name: /^Check in on / }).last().click();
-  await page.waitForURL(/arrival=/);
+  await page.getByText("Now select your check-out date").waitFor();
   await shoot(page, "price-calendar");
   await page.getByRole("link", { name: /^Check out on / }).first().click();
   await page.waitForURL(/check_out=[^#]*#rooms/);

@@ -71,6 +71,17 @@ export async function accessible(page, name, options = {}) {
   assert.deepEqual(found, [], `${name}: ${page.url()}`);
 }
 
+// The `options` or `selectedOptions` that are wider than their list. Runs in the page.
+export function cutOptions(which) {
+  const pen = document.createElement("canvas").getContext("2d");
+  return [...document.querySelectorAll("select")].filter((select) => select.checkVisibility()).flatMap((select) => {
+    const { fontWeight, fontSize, fontFamily, paddingLeft, paddingRight } = getComputedStyle(select);
+    pen.font = `${fontWeight} ${fontSize} ${fontFamily}`;
+    const room = select.clientWidth - parseFloat(paddingLeft) - parseFloat(paddingRight);
+    return [...select[which]].map((option) => option.text).filter((text) => pen.measureText(text).width > room + 1);
+  });
+}
+
 // Every page is opened at both widths and in both colour schemes; `ALL_VIEWS=1` opens all four combinations.
 const VIEWS = ALL_VIEWS ? [[390, "light"], [390, "dark"], [1440, "light"], [1440, "dark"]] : [[390, "light"], [1440, "dark"]];
 
@@ -86,6 +97,7 @@ export async function shoot(page, name) {
     if (ALL_VIEWS || index === name.length % VIEWS.length) await accessible(page, view);
     const wide = await page.evaluate(() => document.documentElement.scrollWidth - window.innerWidth);
     assert(wide <= 0, `${name} is ${wide} pixels wider than ${width}`);
+    for (const text of await page.evaluate(cutOptions, "selectedOptions")) complaints.push(`${view}: “${text}” is cut off`);
   }
   await colours(page, "light");
   const heading = await page.locator("h1").count();

@@ -52,8 +52,8 @@ export async function day() {
   const operator = await person("operator");
   await operate(operator.page);
   await operator.page.locator("summary", { hasText: "Accounts" }).click();
-  await operator.page.getByRole("button", { name: "Give the administrator's role: hanna@inn.example" }).click();
-  await operator.page.getByRole("button", { name: "Take away the administrator's role: hanna@inn.example" }).waitFor();
+  await operator.page.getByRole("button", { name: "Grant the administrator role: hanna@inn.example" }).click();
+  await operator.page.getByRole("button", { name: "Revoke the administrator role: hanna@inn.example" }).waitFor();
   await operator.context.close();
 
   step(`she creates a hotel in ${city}, with two room types, and puts it on sale`);
@@ -62,7 +62,7 @@ export async function day() {
   const form = async (fields) => {
     for (const [label, value] of Object.entries(fields)) await hanna.page.getByLabel(label, { exact: true }).fill(value);
   };
-  await form({ Name: "Inn by the Water", City: "Nowhere at all", "Price for a night": "120", "Number of rooms": "4" });
+  await form({ Name: "Inn by the Water", City: "Nowhere at all", "Price per night": "120", "Number of rooms": "4" });
   await hanna.page.getByRole("button", { name: "Create the hotel" }).click();
   await hanna.page.getByText("City not found.").waitFor();
   await check(hanna.page, "create");

@@ -120,7 +120,7 @@ export async function desk() {
   await check("privacy");
   await page.getByLabel("I understand").check();
   await page.getByRole("button", { name: "Erase the data" }).click();
-  await page.getByText("The data is erased").waitFor();
+  await page.getByText("The data has been erased").waitFor();
   assert.equal((await api("GET", `/v1/reservations/${held.id}`)).guest.email, "");
   await context.close();
 }

@@ -4,14 +4,16 @@ import assert from "node:assert/strict";
 import { complaints, pages } from "./browser.mjs";
 import * as account from "./account.mjs";
 import * as booking from "./booking.mjs";
+import * as history from "./history.mjs";
 import * as operator from "./operator.mjs";
 import { day } from "./day.mjs";
 import { desk } from "./desk.mjs";
 import { goldens } from "./goldens.mjs";
+import { phone } from "./phone.mjs";
 import { reference } from "./reference.mjs";
 
 const { SCREENSHOTS } = process.env;
-const journeys = { ...account, ...booking, ...operator, day, desk, goldens, reference };
+const journeys = { ...account, ...booking, ...history, ...operator, day, desk, goldens, phone, reference };
 
 const [, , name] = process.argv;
 try {

@@ -76,6 +76,21 @@ async fn a_guest_without_an_account_books_pays_and_cancels() {
 }
 
 #[tokio::test(flavor = "multi_thread", worker_threads = 2)]
+async fn back_and_reload_neither_fail_nor_book_twice() {
+    play("back").await;
+}
+
+#[tokio::test(flavor = "multi_thread", worker_threads = 2)]
+async fn a_change_is_released_and_forms_can_be_opened_again() {
+    play("again").await;
+}
+
+#[tokio::test(flavor = "multi_thread", worker_threads = 2)]
+async fn a_guest_chooses_on_a_phone() {
+    play("phone").await;
+}
+
+#[tokio::test(flavor = "multi_thread", worker_threads = 2)]
 async fn a_guest_chooses_a_hotel_and_dates() {
     play("choosing").await;
 }

@@ -36,12 +36,12 @@ export async function failover() {
   await page.locator(".entries li", { hasText: "search/0" }).locator(".pill", { hasText: "done" }).first().waitFor();
   await page.locator('button[aria-label="Drain n3"]').click();
   await page.locator(".panel", { hasText: "Safe to stop" }).waitFor();
-  const risk = page.getByLabel("Do it nevertheless");
+  const risk = page.getByLabel("Continue anyway");
   if (await risk.count()) await risk.check();
   await page.locator(".panel button", { hasText: /^Drain$/ }).click();
   await page.locator('th[data-node="n3"] .pill', { hasText: /drain/ }).waitFor();
   await page.waitForFunction(() => !document.querySelector(".map tbody td:nth-child(4) .leads"));
-  await page.locator('button[aria-label="Use n3 again"], button[aria-label="Use again n3"]').click();
+  await page.locator('button[aria-label="Uncordon n3"]').click();
   await page.locator('th[data-node="n3"] .pill', { hasText: "up" }).waitFor();
   await page.locator('button[aria-label="Kill n1"]').click();
   await page.locator(".panel button", { hasText: /^Kill$/ }).click();
@@ -85,10 +85,10 @@ export async function failover() {
   await security.locator("button", { hasText: "Filter" }).click();
   await security.locator("td", { hasText: "admin@auberge.invalid" }).waitFor();
   await page.locator("summary", { hasText: "Failed refunds" }).click();
-  await page.getByText("No refund has failed.").waitFor();
+  await page.getByText("No failed refunds.").waitFor();
   await page.locator("summary", { hasText: "Settings" }).click();
   await page.getByLabel("pdf: replicas").selectOption("1");
-  await page.locator("button", { hasText: "Show what changes" }).click();
+  await page.locator("button", { hasText: "Preview changes" }).click();
   await page.locator(".panel", { hasText: "services.pdf.replicas" }).waitFor();
   for (const colorScheme of ["light", "dark"]) {
     // Without motion: colours on the way to others have no contrast.

@@ -5,7 +5,7 @@ title-sign-in = Sign in
 title-device = Sign in on your device
 requests = { $app } requests permission to:
 registered-itself = This app has registered itself, and nobody has checked its name. Only continue if you want to connect it, and if you know { $destination }.
-returns = You then return to { $destination }. You can remove the access on your account page at any time.
+returns = You then return to { $destination }. You can remove its access on your account page at any time.
 application-here = an application on this device
 app-here = the app { $app } on this device
 signed-in-as = You are signed in as { $account }.
@@ -16,14 +16,14 @@ other-account = Use another account
 continue = Continue
 email = Email
 password = Password
-code = Code of your authenticator app
+code = Code from your authenticator app
 code-hint = Six digits, or one of your recovery codes
 device-code = The code on your device
 device-code-hint = Eight letters, for example BCDF-GHJK
 device-check = Only continue if you have started this sign-in yourself, and your device shows the code { $code }.
 
 # What the user permits
-permission-openid = Know that it is you who signs in
+permission-openid = Confirm your identity
 permission-email = See your email address
 permission-reservations-read = See your reservations
 permission-reservations-write = Make, change and cancel reservations for you
@@ -33,7 +33,7 @@ permission-profile = See and change your account
 permission-documents = Create documents for you
 permission-templates-manage = Change document templates
 permission-hotel-manage = Manage your hotels, their prices, rooms and guests
-permission-cluster-read = See the state of the system
+permission-cluster-read = See the system status
 permission-cluster-manage = Operate the system
 permission-unknown = An unknown permission
 
@@ -46,7 +46,7 @@ returning-text = You are returning to the application.
 
 # Errors
 wrong-password = The email address and password do not match.
-wrong-code = This code is wrong, or was used before. Please type the current one.
+wrong-code = This code is wrong or has already been used. Please enter the current one.
 password-again = Please type your password again.
 too-many-attempts = Too many failed attempts. Please try again in { $time }.
 too-many-codes = Too many wrong codes. Please try again in { $time }.
@@ -62,7 +62,7 @@ signed-out = You are no longer signed in. Please sign in again.
 try-again = Please try again
 unavailable = Sign-in is temporarily unavailable. Please try again in a moment.
 second-factor = Two-step verification is needed
-second-factor-text = Your account may manage hotels or the system. Please turn on two-step verification on your account page, and start again.
+second-factor-text = Your account has staff access. Please turn on two-step verification on your account page, and start again.
 not-signed-in = We cannot sign you in
 malformed = The form is malformed.
 not-our-form = This form was not sent from our page, or cookies are disabled in your browser.

@@ -22,6 +22,9 @@ use crate::site::Site;
 /// How long a page waits for a service.
 const CALL_TIMEOUT: Duration = Duration::from_secs(8);
 
+/// The longest target of a redirect, in bytes. The address of a checkout contains its offer.
+const PATH_BYTES_MAX: usize = 8_000;
+
 /// The context of one request.
 #[derive(Clone)]
 pub(crate) struct PageContext {
@@ -205,7 +208,7 @@ impl PageContext {
                 "page".to_owned(),
                 json!({
                     "title": title, "lang": locale.language.code(), "direction": locale.language.direction(),
-                    "languages": self.other_languages(), "here": here, "csrf": csrf, "flash": flash,
+                    "languages": self.other_languages(), "here": here, "posted": !self.is_link, "csrf": csrf, "flash": flash,
                     "operates": self.session.user.as_ref().is_some_and(|user| user.operates),
                     "signed_in": self.session.user.is_some(), "test": self.site.dependencies.bank.test,
                     "indexed": indexed, "url": url, "canonical": canonical, "texts": texts::links(texts),
@@ -295,7 +298,8 @@ fn origin(url: &str) -> &str {
 /// The path, if it is local: it starts with exactly one slash and contains nothing that browsers parse as a host.
 pub(crate) fn local_path(path: &str) -> Option<&str> {
     let plain = path.bytes().all(|byte| byte.is_ascii_graphic() && byte != b'\\');
-    (plain && path.starts_with('/') && !path.starts_with("//") && path.len() <= 2_000).then_some(path)
+    (plain && path.starts_with('/') && !path.starts_with("//") && path.len() <= PATH_BYTES_MAX)
+        .then_some(path)
 }
 
 impl<'a> FromRequest<'a> for PageContext {
@@ -315,7 +319,8 @@ impl<'a> FromRequest<'a> for Fields {
         } else {
             request.params::<Vec<(String, String)>>().map_err(|_| PageError::BadRequest)
         };
-        Ok(Self(form?))
+        // Browsers send line breaks as CR LF.
+        Ok(Self(form?.into_iter().map(|(name, value)| (name, value.replace("\r\n", "\n"))).collect()))
     }
 }
 

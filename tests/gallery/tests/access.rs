@@ -30,14 +30,14 @@ async fn the_secret_link_opens_a_booking_and_the_session_remembers_it() {
         );
     }
     // The sample bookings were made by an OAuth client.
-    assert!(browser.get(&format!("/bookings/{id}?key={tag}")).await.has("Paris is booked"));
+    assert!(browser.get(&format!("/bookings/{id}?key={tag}")).await.has("Your stay in Paris is confirmed"));
     for file in ["confirmation.pdf", "receipt.pdf", "calendar.ics"] {
         let mut scanner = site.browser();
         let seen = scanner.get(&format!("/bookings/{id}/{file}?key={tag}")).await;
         assert_eq!(seen.status, StatusCode::OK, "{file}");
     }
     assert!(
-        browser.get(&format!("/bookings/{id}")).await.has("Paris is booked"),
+        browser.get(&format!("/bookings/{id}")).await.has("Your stay in Paris is confirmed"),
         "the session remembers the booking"
     );
     assert!(browser.get("/bookings").await.has("Grand Hôtel Mirabeau"));
@@ -72,15 +72,16 @@ async fn a_new_link_closes_the_booking_for_those_who_have_an_earlier_one() {
     let (mut guest, mut other) = (site.browser(), site.browser());
     let page = guest.get(&format!("/bookings/{id}?key={first}")).await;
     assert_well_formed(&page, "booking");
-    assert!(page.has("Send a new link") && !page.has("Turn off old links"), "{}", page.body);
+    assert!(page.has("Send a new link") && !page.has("Deactivate old links"), "{}", page.body);
     assert_eq!(other.get(&format!("/bookings/{id}?key={first}")).await.status, StatusCode::OK);
     let links = format!("/bookings/{id}/links");
     let send = [("csrf", &*page.hidden("csrf")), ("do", "send")];
     assert_eq!(guest.post(&links, &[("do", "send")]).await.status, StatusCode::FORBIDDEN);
     assert_eq!(guest.post(&links, &[send[0], ("do", "x")]).await.status, StatusCode::BAD_REQUEST);
     let sent = guest.post(&links, &send).await;
+    let sent = guest.follow(&sent).await;
     assert_well_formed(&sent, "link sent");
-    assert!(sent.has("We have sent a new link to ada@analytical.example"), "{}", sent.body);
+    assert!(sent.has("We have emailed you a new link"), "{}", sent.body);
     assert_ne!(site.tag(id).await, first);
     for browser in [&mut guest, &mut other] {
         for path in [format!("/bookings/{id}"), format!("/bookings/{id}?key={first}")] {
@@ -93,11 +94,15 @@ async fn a_new_link_closes_the_booking_for_those_who_have_an_earlier_one() {
         assert!(browser.get("/bookings").await.has("No bookings yet"));
     }
     let page = guest.get(&format!("/bookings/{id}?key={}", site.tag(id).await)).await;
-    assert!(page.has("Paris is booked"));
+    assert!(page.has("Your stay in Paris is confirmed"));
     // A second one within a minute: the page says so, and the link stays.
     let again = guest.post(&links, &[("csrf", &*page.hidden("csrf")), ("do", "send")]).await;
     let page = guest.get(&again.location).await;
-    assert!(page.has("less than a minute ago") && page.has("Paris is booked"), "{}", page.body);
+    assert!(
+        page.has("less than a minute ago") && page.has("Your stay in Paris is confirmed"),
+        "{}",
+        page.body
+    );
 }
 
 #[tokio::test]
@@ -125,7 +130,7 @@ async fn staff_signs_in_to_the_booking_and_never_gets_the_guests_link() {
     }
     let cancel = browser.get(&format!("{booking}/cancel")).await;
     assert_well_formed(&cancel, "cancelling by staff");
-    assert!(cancel.has("the guest gets everything back"), "{}", cancel.body);
+    assert!(cancel.has("the guest gets a full refund"), "{}", cancel.body);
     let before = site.tag(id).await;
     let off =
         browser.post(&format!("{booking}/links"), &[("csrf", &*page.hidden("csrf")), ("do", "revoke")]).await;
@@ -212,7 +217,7 @@ async fn forms_of_other_sites_and_sessions_are_refused() {
         .await;
     assert_eq!(seen.status, StatusCode::FORBIDDEN);
     assert_eq!(site.bookings_made().await, 0);
-    for forged in ["v4.local.AAAA", "", "nonsense"] {
-        assert_eq!(browser.post("/checkout", &[("offer", forged)]).await.status, StatusCode::BAD_REQUEST);
+    for forged in ["v4.local.AAAA", "nonsense"] {
+        assert_eq!(browser.get(&format!("/checkout?offer={forged}")).await.status, StatusCode::BAD_REQUEST);
     }
 }

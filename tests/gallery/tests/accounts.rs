@@ -18,12 +18,11 @@ async fn registration_and_reset_do_not_reveal_accounts() {
     let bad = browser
         .post("/sign-up", &[("csrf", &csrf), ("name", ""), ("email", "x"), ("password", "short")])
         .await;
-    assert!(bad.has("The name is required.") && bad.has("at least 10 characters"));
+    assert!(bad.has("Please enter a name.") && bad.has("at least 10 characters"));
     let mut bodies = Vec::new();
     for email in [EMAIL, "unknown@analytical.example"] {
         let seen = browser.post("/password-reset", &[("csrf", &csrf), ("email", email)]).await;
-        assert_eq!(seen.status, StatusCode::OK);
-        bodies.push(seen.body);
+        bodies.push(browser.follow(&seen).await.body);
     }
     assert_eq!(bodies[0], bodies[1]);
     let seen = browser
@@ -32,7 +31,7 @@ async fn registration_and_reset_do_not_reveal_accounts() {
             &[("csrf", &csrf), ("name", "Ada"), ("email", EMAIL), ("password", "a long sentence")],
         )
         .await;
-    assert!(seen.has("Check your email"));
+    assert!(browser.follow(&seen).await.has("Check your email"));
 }
 
 #[tokio::test]
@@ -99,14 +98,14 @@ async fn the_account_page_requires_sign_in() {
         assert!(account.has(text), "{text}: {}", account.body);
     }
     let empty = browser.post("/account", &[("csrf", &account.hidden("csrf")), ("name", " ")]).await;
-    assert!(empty.has("The name is required."));
+    assert!(empty.has("Please enter a name."));
     let csrf = account.hidden("csrf");
     let close = async |browser: &mut Browser, password: &str| {
         browser.post("/account/close", &[("csrf", &*csrf), ("close-password", password)]).await
     };
     for password in ["", "wrong"] {
         let open = close(&mut browser, password).await;
-        assert!(open.has("This is not your password. Your account is still open."), "{password}");
+        assert!(open.has("Incorrect password. Your account has not been closed."), "{password}");
         assert_well_formed(&open, "/account/close");
     }
     let change = async |browser: &mut Browser, email: &str, password: &str| {
@@ -114,7 +113,7 @@ async fn the_account_page_requires_sign_in() {
         browser.post("/account/email", &fields).await
     };
     let wrong = change(&mut browser, "ada@new.example", "wrong").await;
-    assert!(wrong.has("This is not your password.") && wrong.has("ada@new.example"));
+    assert!(wrong.has("Incorrect password.") && wrong.has("ada@new.example"));
     assert!(change(&mut browser, "ada", PASSWORD).await.has("This is not a valid email address."));
     let asked = change(&mut browser, "ada@new.example", PASSWORD).await;
     assert_eq!((asked.status, asked.location.as_str()), (StatusCode::SEE_OTHER, "/account"));

@@ -86,9 +86,9 @@ async fn a_language_is_selected_with_a_link_and_kept() {
     assert!(results.has("search?city=Paris&amp;guests=1&amp;lang=ja"), "{}", results.body);
     let arabic = browser.get("/?lang=ar").await;
     assert!(arabic.has("dir=\"rtl\"") && arabic.has("مدن رائجة"), "{}", arabic.body);
-    // A page that answers a form cannot be opened again, so it has no such links.
+    // The checkout has an address, so its language can be changed too.
     let checkout = to_checkout(&mut browser).await;
-    assert!(checkout.has("lang=\"ar\"") && !checkout.has("lang=ja"), "{}", checkout.body);
+    assert!(checkout.has("lang=\"ar\"") && checkout.has("lang=ja"), "{}", checkout.body);
 }
 
 #[tokio::test]

@@ -40,6 +40,7 @@ async fn a_guest_changes_the_dates_after_seeing_the_difference() {
     let good = hidden.each_ref().map(|(name, value)| (*name, value.as_str()));
     let stale = good.map(|(name, value)| (name, if name == "expected" { "1" } else { value }));
     let refused = browser.post(&format!("{booking}/change"), &stale).await;
+    let refused = browser.follow(&refused).await;
     assert!(refused.has("The difference has changed"), "{}", refused.body);
     // A longer stay is changed once the difference is paid.
     let dearer = browser.post(&format!("{booking}/change"), &good).await;
@@ -74,7 +75,11 @@ async fn a_booking_cannot_be_cancelled_once_the_check_in_day_is_over() {
     let late = browser.post(&format!("{booking}/cancel"), &fields).await;
     assert_eq!((late.status, late.location.as_str()), (StatusCode::SEE_OTHER, booking.as_str()));
     let shown = browser.get(&booking).await;
-    assert!(shown.has("can no longer be cancelled online") && shown.has("Paris is booked"), "{}", shown.body);
+    assert!(
+        shown.has("can no longer be cancelled online") && shown.has("Your stay in Paris is confirmed"),
+        "{}",
+        shown.body
+    );
     assert!(!shown.has("Cancel the booking") && !shown.has("This booking is cancelled"), "{}", shown.body);
     assert_eq!(browser.get(&format!("{booking}/cancel")).await.status, StatusCode::SEE_OTHER);
     assert!(browser.get(&booking).await.has("Please contact the hotel."), "the redirect says why");
@@ -82,7 +87,8 @@ async fn a_booking_cannot_be_cancelled_once_the_check_in_day_is_over() {
     site.advance_hotel_clock(quote.hotel, quote.policy.guest_until.plus_secs(4 * 86_400)).await;
     let over = browser.get(&booking).await;
     assert!(over.has("Your stay is over"), "{}", over.body);
-    for absent in ["Check in from", "is booked", "can no longer be cancelled", "Cancel the booking"] {
+    for absent in ["Check in from", "Paris is confirmed", "can no longer be cancelled", "Cancel the booking"]
+    {
         assert!(!over.has(absent), "{absent}");
     }
 }
@@ -118,11 +124,11 @@ async fn a_cancelled_booking_says_who_cancelled_and_has_credit_notes() {
     let penalty = Some(Money::new(1_000, Currency::EUR));
     site.as_administrator(Cancel { reservation, expect: None, penalty }).await;
     let shown = browser.get(&format!("/bookings/{reservation}?key={}", site.tag(reservation).await)).await;
-    for text in ["The hotel cancelled this booking.", "It keeps", "Cancelled by the hotel"] {
+    for text in ["The hotel cancelled this booking.", "The cancellation fee is", "Cancelled by the hotel"] {
         assert!(shown.has(text), "{text}: {}", shown.body);
     }
     let reservation = site.book(Status::Confirmed).await;
     site.as_partner(Cancel { reservation, expect: None, penalty: None }).await;
     let shown = browser.get(&format!("/bookings/{reservation}?key={}", site.tag(reservation).await)).await;
-    assert!(shown.has("The partner with whom you booked cancelled this booking."));
+    assert!(shown.has("The partner you booked with cancelled this booking."));
 }

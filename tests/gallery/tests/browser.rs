@@ -53,6 +53,12 @@ impl Browser {
         self.send(Request::builder().method(poem::http::Method::GET).uri_str(path), String::new()).await
     }
 
+    /// The page that a redirect leads to.
+    pub async fn follow(&mut self, seen: &Seen) -> Seen {
+        assert_eq!(seen.status, StatusCode::SEE_OTHER, "{}", seen.body);
+        self.get(&seen.location).await
+    }
+
     pub async fn post(&mut self, path: &str, fields: &[(&str, &str)]) -> Seen {
         let body = fields
             .iter()
@@ -121,9 +127,9 @@ pub fn assert_well_formed(seen: &Seen, path: &str) {
     for label in body.split("<label for=\"").skip(1).filter_map(|rest| rest.split('"').next()) {
         assert!(ids.contains(&label), "a label without input ({label}) on {path}");
     }
-    // A form that changes state contains a token. The checkout of an offer has no side effects.
+    // A form that changes state contains a token.
     for form in body.split("<form ").skip(1).map(|form| form.split("</form>").next().unwrap()) {
-        let changes_state = form.contains("method=\"post\"") && !form.contains("action=\"/checkout\" ");
+        let changes_state = form.contains("method=\"post\"");
         assert!(
             !changes_state
                 || form.contains("name=\"csrf\" value=\"") && !form.contains("name=\"csrf\" value=\"\""),

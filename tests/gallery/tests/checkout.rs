@@ -23,7 +23,7 @@ async fn a_guest_books_pays_and_cancels_without_an_account() {
     let booking = browser.get(&done.location).await;
     assert_well_formed(&booking, &done.location);
     for text in [
-        "Paris is booked",
+        "Your stay in Paris is confirmed",
         "Confirmation (PDF)",
         "Receipt (PDF)",
         "Calendar file",
@@ -50,7 +50,7 @@ async fn a_guest_books_pays_and_cancels_without_an_account() {
         .post(&format!("{}/cancel", done.location), &[("csrf", &cancel.hidden("csrf")), ("expected", "1")])
         .await;
     assert!(
-        stale.has("The refund has changed"),
+        browser.follow(&stale).await.has("The refund has changed"),
         "the booking is not cancelled for another refund than shown"
     );
     let gone = browser
@@ -79,6 +79,8 @@ async fn submitted_values_are_kept_and_errors_are_shown_with_their_fields() {
     let mut browser = site.browser();
     let checkout = to_checkout(&mut browser).await;
     let again = book(&mut browser, &checkout, "<b>Ada</b> \"L\"", "nonsense", "4242424242424242").await;
+    assert!(!site.browser().follow(&again).await.has("nonsense"), "other browsers get an empty form");
+    let again = browser.follow(&again).await;
     assert_eq!(again.status, StatusCode::OK);
     assert_well_formed(&again, "checkout with errors");
     assert!(
@@ -106,8 +108,7 @@ async fn a_visitor_whose_network_holds_too_many_rooms_waits_and_keeps_what_was_t
     let unpaid = neighbour.get(&unpaid.location).await.location;
     let checkout = to_checkout(&mut browser).await;
     let refused = book(&mut browser, &checkout, "Ada Lovelace", "ada@guest.example", "pm_card_visa").await;
-    assert_eq!(refused.status, StatusCode::TOO_MANY_REQUESTS);
-    assert_eq!(refused.headers["retry-after"], "60");
+    let refused = browser.follow(&refused).await;
     assert_well_formed(&refused, "checkout of a visitor who waits");
     assert!(refused.has("Too many unpaid rooms are held from your network") && refused.has("in 1 minute."));
     assert!(refused.has("Ada Lovelace") && refused.has("ada@guest.example"));
@@ -159,7 +160,7 @@ async fn declined_cards_sold_out_rooms_and_3d_secure_are_handled() {
     confirm_at_bank(&browser.get(&again.location).await).await;
     let returned = browser.get(&format!("{}?back=1", asked.location)).await;
     let booking = browser.get(&returned.location).await;
-    assert!(booking.has("Paris is booked"));
+    assert!(booking.has("Your stay in Paris is confirmed"));
 }
 
 #[tokio::test]
@@ -175,7 +176,7 @@ async fn a_family_sees_what_it_pays_at_the_hotel_until_it_books() {
     let path = format!("/hotels/{}?guests=3&children=4", gallery::hotel(0));
     let hotel = browser.get(&path).await;
     assert!(hotel.has(at_hotel) && hotel.has("free for children under 18"), "{}", hotel.body);
-    let checkout = browser.post("/checkout", &[("offer", &hotel.hidden("offer"))]).await;
+    let checkout = browser.get(&format!("/checkout?offer={}", hotel.hidden("offer"))).await;
     assert_well_formed(&checkout, "/checkout");
     assert!(checkout.has("City tax, to pay at the hotel") && checkout.has("12.40"), "{}", checkout.body);
     assert!(checkout.has("Child’s age: 4"), "{}", checkout.body);

@@ -151,5 +151,5 @@ async fn a_guest_reviews_a_past_stay() {
     browser.get(&format!("/bookings/{id}?key={}", site.tag(id).await)).await;
     assert_eq!(browser.get(&format!("/bookings/{id}/review")).await.status, StatusCode::SEE_OTHER);
     let hotel = browser.get(&format!("/hotels/{}", gallery::hotel(0))).await;
-    assert!(hotel.has("2 reviews") && hotel.has("Answer from") && hotel.has("Quiet nights"));
+    assert!(hotel.has("2 reviews") && hotel.has("Reply from") && hotel.has("Quiet nights"));
 }

@@ -9,3 +9,4 @@ mod checkout;
 mod choosing;
 mod site;
 mod steps;
+mod tabs;

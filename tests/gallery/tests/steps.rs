@@ -10,7 +10,7 @@ pub async fn to_checkout(browser: &mut Browser) -> Seen {
     let hotel = browser.get(&format!("/hotels/{}", gallery::hotel(0))).await;
     assert_eq!(hotel.status, StatusCode::OK);
     let offer = hotel.hidden("offer");
-    let checkout = browser.post("/checkout", &[("offer", &offer)]).await;
+    let checkout = browser.get(&format!("/checkout?offer={offer}")).await;
     assert_eq!(checkout.status, StatusCode::OK, "{}", checkout.body);
     assert_well_formed(&checkout, "/checkout");
     checkout
@@ -23,6 +23,7 @@ pub async fn book(browser: &mut Browser, checkout: &Seen, name: &str, email: &st
         ("csrf", csrf.as_str()),
         ("offer", &offer),
         ("once", &once),
+        ("booked", &checkout.hidden("booked")),
         ("name", name),
         ("email", email),
         ("payment_method", card),
@@ -32,7 +33,8 @@ pub async fn book(browser: &mut Browser, checkout: &Seen, name: &str, email: &st
 
 /// Submits the payment form of `page` to `path`.
 pub async fn pay(browser: &mut Browser, path: &str, page: &Seen, card: &str) -> Seen {
-    let fields = [("csrf", &*page.hidden("csrf")), ("once", &page.hidden("once")), ("payment_method", card)];
+    let [csrf, once, expected] = ["csrf", "once", "expected"].map(|name| page.hidden(name));
+    let fields = [("csrf", &*csrf), ("once", &once), ("expected", &expected), ("payment_method", card)];
     browser.post(path, &fields).await
 }
 

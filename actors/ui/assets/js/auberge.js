@@ -5,6 +5,14 @@
   const all = (selector, root = document) => [...root.querySelectorAll(selector)];
   const language = document.documentElement.lang;
 
+  // Back and reload would send a form again, or fail. This makes its answer a page that is opened with GET.
+  if ("posted" in document.body.dataset) {
+    const from = document.referrer.startsWith(location.origin) && new URL(document.referrer);
+    history.replaceState(null, "", from && from.pathname === location.pathname ? from : location.href);
+  }
+  // A payment form that the browser restores from memory may have been paid since.
+  if (document.querySelector("form[data-pay]")) addEventListener("pageshow", (event) => event.persisted && location.reload());
+
   // Addresses of searches have no empty ages of children.
   for (const form of all("form:has(.ages)")) {
     form.addEventListener("formdata", ({ formData }) => {
@@ -72,13 +80,101 @@
     });
   }
 
-  // Filters are applied on change. On small screens they are initially closed.
+  // Pointers pick dates as a range in a calendar, which `open` shows. Keyboards type them into the fields.
+  const onDateFields = (form, open) => {
+    for (const field of [form.elements.check_in, form.elements.check_out]) {
+      field.addEventListener("pointerdown", (event) => event.pointerType === "mouse" || event.preventDefault());
+      field.addEventListener("click", (event) => { event.preventDefault(); open(field); });
+    }
+  };
+  // Marks the days between the check-in date and the pointer.
+  const previewRange = (calendar) => calendar.addEventListener("pointerover", ({ target }) => {
+    const days = all("td:has(*)", calendar), selected = days.filter((day) => day.matches(".selected"));
+    const from = days.indexOf(selected[0]), to = days.indexOf(target.closest("a, button:enabled")?.parentElement);
+    days.forEach((day, at) => day.classList.toggle("within", selected.length === 1 && at > from && at <= to));
+  });
+
+  // A hotel's calendar has prices. Its links work without this script, which only spares the guest a new page for each step.
+  const prices = document.querySelector("#calendar");
+  if (prices) {
+    onDateFields(document.querySelector("#check_in").form, () => { prices.open = true; prices.scrollIntoView({ block: "nearest" }); });
+    previewRange(prices);
+    prices.addEventListener("click", async (event) => {
+      const link = event.target.closest("a[href$='#calendar']");
+      if (!link) return;
+      event.preventDefault();
+      prices.setAttribute("aria-busy", "true");
+      try {
+        const next = new DOMParser().parseFromString(await (await fetch(link.href)).text(), "text/html");
+        prices.replaceChildren(...next.querySelector("#calendar").children);
+        Object.assign(prices.querySelector("[role=status]"), { tabIndex: -1 }).focus({ preventScroll: true });
+      } catch { location.assign(link.href); }
+      prices.removeAttribute("aria-busy");
+    });
+  }
+
+  // Before a hotel is chosen, the calendar has no prices.
+  for (const { dataset: texts, parentElement: form } of all("[data-range]")) {
+    const { check_in: arrive, check_out: leave } = form.elements;
+    const make = (tag, properties, ...children) => { const element = Object.assign(document.createElement(tag), properties); element.append(...children); return element; };
+    const words = (date, options) => date.toLocaleDateString(language, { timeZone: "UTC", numberingSystem: "latn", ...options });
+    const iso = (date) => date.toISOString().slice(0, 10);
+    const dialog = make("dialog", { className: "calendar", onclick: ({ target, offsetX: x, offsetY: y }) => {
+      if (target === dialog && (x < 0 || y < 0 || x > dialog.offsetWidth || y > dialog.offsetHeight)) dialog.close();
+    } });
+    let year, month, from;
+    const day = (number, later = 0) => new Date(Date.UTC(year, month + later, number));
+    const pick = (date) => {
+      if (!from || date <= from) { from = date; return draw(`[value="${date}"]`); }
+      [arrive.value, leave.value, leave.min] = [from, date, from];
+      dialog.close();
+    };
+    const cell = (date) => {
+      const value = iso(date), isSelected = from ? value === from : value >= arrive.value && value <= leave.value;
+      const button = make("button", { value, disabled: value < arrive.min || value > arrive.max, ariaLabel: words(date, { dateStyle: "full" }), onclick: () => pick(value) }, date.getUTCDate());
+      return make("td", { className: isSelected ? "selected" : "" }, button);
+    };
+    const table = (later) => {
+      const blanks = (day(1, later).getUTCDay() + 7 - (new Intl.Locale(navigator.language).getWeekInfo?.().firstDay ?? 1)) % 7;
+      const week = (row, show) => make("tr", {}, ...Array.from({ length: 7 }, (_, at) => show(day(row * 7 + at + 1 - blanks, later))));
+      const weeks = Array.from({ length: Math.ceil((blanks + day(0, later + 1).getUTCDate()) / 7) },
+        (_, row) => week(row, (date) => (date.getUTCMonth() === day(1, later).getUTCMonth() ? cell(date) : make("td", {}))));
+      return make("table", {}, make("caption", {}, words(day(1, later), { month: "long", year: "numeric" })),
+        week(0, (date) => make("th", { scope: "col" }, words(date, { weekday: language === "ar" ? "narrow" : "short" }))), ...weeks);
+    };
+    const draw = (focused) => {
+      const turn = (name, by, disabled) => make("button", { name, className: "button second compact", disabled, onclick: () => { month += by; draw(`[name=${name}]`); } }, texts[name]);
+      dialog.ariaLabel = (from ? leave : arrive).labels[0].textContent;
+      dialog.replaceChildren(
+        make("div", { className: "pages" }, make("h2", { className: "third" }, dialog.ariaLabel), make("button", { className: "linklike", onclick: () => dialog.close() }, texts.close)),
+        make("div", { className: "pages" }, turn("earlier", -1, iso(day(1)) <= arrive.min), turn("later", 1, iso(day(1, 2)) > arrive.max)),
+        make("div", { className: "months" }, table(0), table(1)));
+      if (focused) dialog.querySelector(focused)?.focus();
+    };
+    previewRange(dialog);
+    onDateFields(form, (field) => {
+      const shown = new Date(arrive.value || arrive.min);
+      [year, month, from] = [shown.getUTCFullYear(), shown.getUTCMonth(), field === leave && arrive.value];
+      draw();
+      document.body.append(dialog);
+      dialog.showModal();
+    });
+  }
+
+  // The bar that leads to the rooms would cover them.
+  const bar = document.querySelector(".book-bar");
+  if (bar) {
+    const observer = new IntersectionObserver((entries) => bar.classList.toggle("is-away", entries.at(-1).isIntersecting), { rootMargin: "0px 0px -35%" });
+    observer.observe(document.querySelector(bar.querySelector("a").hash));
+  }
+
+  // Filters are applied on change.
   for (const form of all("form[data-auto]")) {
     form.addEventListener("change", () => form.requestSubmit());
     // Leaves empty fields out of the URL.
     form.addEventListener("formdata", ({ formData }) => { for (const [name, value] of [...formData]) if (value === "") formData.delete(name); });
   }
-  if (matchMedia("(max-width: 62rem)").matches) all("details[data-open-wide]").forEach((details) => { details.open = false; });
+  if (!matchMedia("(max-width: 62rem)").matches) all("details[data-open-wide]").forEach((details) => { details.open = true; });
 
   // A hotel is highlighted in the list and on the map together.
   const hotels = all("[data-hotel]"), highlight = (event) => {
@@ -95,6 +191,8 @@
     const time = (number, unit) => new Intl.NumberFormat(language, { style: "unit", unit, unitDisplay: "long", numberingSystem: "latn" }).format(number).replace(language === "ja" ? " " : "", "");
     const tick = () => {
       const left = Math.floor((until - Date.now()) / 1000);
+      // Another tab may have paid for a hold, so only the server knows how it has ended.
+      if (left <= 0 && box.dataset.left > 2000 && !document.querySelector("[name=offer]")) return setTimeout(() => location.reload(), 2000);
       if (left <= 0) { label.textContent = box.dataset.expired; return; }
       const rest = left >= 120 ? time(Math.ceil(left / 60), "minute") : time(left, "second");
       label.textContent = running.replace("{time}", rest);

@@ -25,7 +25,7 @@ async function ask(path, options = {}, seconds = 15) {
   try {
     response = await fetch(path, { ...options, signal: AbortSignal.timeout(seconds * 1000) });
   } catch {
-    throw new Refused(0, { detail: "This node does not answer." });
+    throw new Refused(0, { detail: "This node is not responding." });
   }
   const text = await response.text();
   let body = null;

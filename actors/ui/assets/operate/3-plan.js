@@ -43,7 +43,7 @@ function propose(title, { text, steps, risks = [], verb, danger = false, more = 
     risks.length > 0 && h("div", { className: "notice heed" },
       h("p", {}, "These groups would be one failure away from an outage, or stop:"),
       h("ul", {}, risks.map((risk) => h("li", {}, `${risk.group}: ${risk.live} of ${count(risk.voters, "voter")} left, ${risk.needed} needed`))),
-      h("label", { className: "check" }, accept, "Do it nevertheless")),
+      h("label", { className: "check" }, accept, "Continue anyway")),
     why, h("div", { className: "row" }, confirm));
 }
 
@@ -83,8 +83,8 @@ async function planRebalance() {
 function planMove(group, from, to, leaderOnly) {
   const steps = [{ group: group.group, leave: [from], take: [to], leader_only: leaderOnly }];
   const text = leaderOnly
-    ? `${to} becomes the leader. Requests wait for some milliseconds.`
-    : `${to} gets a copy of ${bytes(group.bytes)}, then ${from} deletes its own. The group serves all the time.`;
+    ? `${to} becomes the leader. Requests wait for a few milliseconds.`
+    : `${to} gets a copy of ${bytes(group.bytes)}, then ${from} deletes its own. The group stays available.`;
   propose(`Move ${group.group}`, { text, steps, verb: "Start" }, () =>
     call("POST", "cluster/moves", { group: group.group, to, from: leaderOnly ? undefined : from, leader_only: leaderOnly }));
 }

@@ -71,7 +71,7 @@ function nodeActions(node) {
   // A node is also started in an outage, with the token of a single node.
   const start = cluster.can_kill_nodes && node.state === "down" && (mayManage() || may("cluster:recover")) && action("Start", async () => {
     await call("POST", `cluster/nodes/${node.name}/start`);
-    notify(`${node.name} is starting. It takes part again in some seconds.`);
+    notify(`${node.name} is starting. It will rejoin in a few seconds.`);
   });
   if (!mayManage()) return start ? [start] : [];
   return [
@@ -79,7 +79,7 @@ function nodeActions(node) {
     // The last one that is up has this page.
     cluster.can_kill_nodes && node.state !== "down" && cluster.nodes.some((other) => other !== node && other.state !== "down") && action("Kill", () => planKill(node)),
     drained
-      ? action("Use again", async () => { await call("POST", `cluster/nodes/${node.name}/uncordon`); notify(`${node.name} takes replicas again.`); })
+      ? action("Uncordon", async () => { await call("POST", `cluster/nodes/${node.name}/uncordon`); notify(`${node.name} accepts replicas again.`); })
       : node.state === "up" && action("Drain", () => planNode(node.name, "drain", "Drain")),
     action("Remove", () => planNode(node.name, "decommission", "Remove")),
   ].filter(Boolean);

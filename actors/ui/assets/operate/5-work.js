@@ -28,7 +28,7 @@ function drawParked() {
   parked.hidden = !rows.length;
   fill(parked, JSON.stringify([rows, mayManage()]), () => [
     h("h2", {}, "Parked events and effects"),
-    h("p", { className: "soft" }, "They failed permanently: mails, calls to the bank, or events for other services. Retry them when the cause is mended."),
+    h("p", { className: "soft" }, "They failed permanently: mails, calls to the bank, or events for other services. Retry them once the cause is fixed."),
     h("ul", { className: "entries plain" }, rows.map(({ group, row, why }) => h("li", {},
       h("div", {}, h("b", {}, group), ` row ${row}`, h("small", {}, why)),
       mayManage() && h("span", { className: "row" }, release(group, row, "retry", "Try again"), release(group, row, "skip", "Drop"))))),
@@ -37,9 +37,9 @@ function drawParked() {
 
 function release(group, row, action, text, then = refresh) {
   const run = async () => {
-    if (action === "skip" && !window.confirm(`Drop row ${row} of ${group}? What it would have done is never done.`)) return;
+    if (action === "skip" && !window.confirm(`Drop row ${row} of ${group}? It will never be processed.`)) return;
     await call("POST", `cluster/groups/${group}/parked/${row}`, { action });
-    notify(action === "retry" ? `Row ${row} of ${group} is tried again.` : `Row ${row} of ${group} is dropped.`);
+    notify(action === "retry" ? `Row ${row} of ${group} will be retried.` : `Row ${row} of ${group} is dropped.`);
     await then();
   };
   return h("button", { type: "button", className: `button compact ${action === "skip" ? "danger" : ""}`, ariaLabel: `${text} row ${row} of ${group}`, onclick: doing(run) }, text);
@@ -49,7 +49,7 @@ function release(group, row, action, text, then = refresh) {
 function outage({ groups, missing_nodes: missing, any_of: enough, working, not_working: stopped }) {
   const next = groups.find((group) => group.recover_on);
   const recover = () => propose(`Recover ${next.group}`, {
-    text: `The replica on ${next.recover_on} becomes the only one, and the group grows again from there. What the other replicas have and this one lacks is lost for good. Only do this if the missing nodes will never start again with their disks.`,
+    text: `The replica on ${next.recover_on} becomes the only one, and the group grows again from there. Data that only the other replicas have is lost permanently. Only do this if the missing nodes will never start again with their disks.`,
     steps: [], verb: "Recover and accept the loss", danger: true,
   }, async () => {
     await call("POST", `cluster/groups/${next.group}/recover`, { on: next.recover_on, accept_data_loss: true });

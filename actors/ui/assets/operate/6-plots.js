@@ -6,10 +6,10 @@ const whole = (number) => Math.round(number).toLocaleString("en");
 const FIGURES = [
   ["Requests", "requests_per_second", rate],
   ["Server errors", "errors_per_second", rate],
-  ["Response time, median", "latency_p50_seconds", duration],
+  ["Latency (p50)", "latency_p50_seconds", duration],
   ["Latency (p99)", "latency_p99_seconds", duration],
   ["Calls in progress", "calls_in_flight", whole],
-  ["Waiting mails, payments and events", "outbox_rows", whole],
+  ["Queued emails, payments and events", "outbox_rows", whole],
   ["Log write latency (p99)", "log_write_p99_seconds", duration],
   ["Free disk", "disk_free_bytes", bytes],
   ["Stored data", "stored_bytes", bytes],
@@ -119,7 +119,7 @@ function plot([title, key, text]) {
 const plots = FIGURES.map(plot);
 const plotted = h("div", { className: "plots", hidden: true });
 plotted.append(...plots.map((one) => one.element));
-const nothingYet = h("p", { className: "soft", role: "status" }, "The first figures are there after some seconds.");
+const nothingYet = h("p", { className: "soft", role: "status" }, "The first data appears in a few seconds.");
 
 async function readHistory() {
   const [seconds, each] = SPANS[span];
@@ -155,7 +155,7 @@ function showSpan(next) {
 }
 
 const hours = () => h("section", {},
-  h("div", { className: "row between" }, h("h2", {}, "The last hours"),
-    h("fieldset", { className: "row choice" }, h("legend", { className: "unseen" }, "Time that is shown"), Object.keys(SPANS).map((name) =>
+  h("div", { className: "row between" }, h("h2", {}, "Recent activity"),
+    h("fieldset", { className: "row choice" }, h("legend", { className: "unseen" }, "Time range"), Object.keys(SPANS).map((name) =>
       h("label", {}, h("input", { type: "radio", name: "span", value: name, checked: name === span, onchange: () => showSpan(name) }), name)))),
   nothingYet, plotted);

@@ -50,7 +50,7 @@ async function download({ id, bytes: total }) {
       progress.value = archive.size;
     }
   } catch {
-    throw new Refused(0, { detail: "The download was cut off. Try it again." });
+    throw new Refused(0, { detail: "The download was interrupted. Please try again." });
   }
   const link = h("a", { href: URL.createObjectURL(archive), download: `${id}.backup` });
   link.click();

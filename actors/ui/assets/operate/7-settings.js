@@ -32,12 +32,12 @@ function settingsForm({ bank, replace_after_seconds: replaceAfter, services }, a
     return update;
   };
   return h("form", { className: "stack settings", onsubmit: (event) => { event.preventDefault(); doing(() => planSettings(changes(), again))({ currentTarget: event.submitter }); } },
-    h("div", { className: "table", tabIndex: 0, role: "region", ariaLabel: "Settings of the services" }, h("table", {},
+    h("div", { className: "table", tabIndex: 0, role: "region", ariaLabel: "Service settings" }, h("table", {},
       h("thead", {}, h("tr", {}, ["Service", "Shards", "Replicas", "Only on nodes labelled", "Never beside"].map((heading) => h("th", { scope: "col" }, heading)))),
       h("tbody", {}, rows.map(({ one, replicas, onlyOn, neverWith }) => h("tr", {}, h("th", { scope: "row" }, one.service), [String(one.shards), replicas, onlyOn, neverWith].map((content) => h("td", {}, content))))))),
     h("p", {}, h("label", { htmlFor: "replace-after" }, "Replace the replicas of a node that is down after "), minutes, " minutes"),
     h("p", { className: "soft small" }, `The bank (${bank}) and the number of shards were fixed when the cluster was created.`),
-    !fixed && h("button", { className: "button compact" }, "Show what changes"));
+    !fixed && h("button", { className: "button compact" }, "Preview changes"));
 }
 
 async function planSettings(update, again) {
@@ -46,13 +46,13 @@ async function planSettings(update, again) {
   const broken = plan.violates_placement;
   propose("Change the settings", {
     steps: plan.plan, risks: plan.at_risk, verb: "Change",
-    text: plan.plan.length ? "These moves follow, and the groups serve all the time." : "No replica moves.",
+    text: plan.plan.length ? "These moves follow, and the groups stay available." : "No replica moves.",
     more: h("div", { className: "stack" },
       h("ul", { className: "plain" }, plan.changes.map(({ setting, from, to }) => h("li", {}, h("b", {}, setting), h("span", { className: "route" }, ` ${from} → ${to}`)))),
       broken.length > 0 && h("p", { className: "notice heed" }, `No other node may take ${count(broken.length, "replica")}, which will be against the rules where they are: ${broken.map((one) => `${one.group} on ${one.node}`).join(", ")}.`)),
   }, async (force) => {
     await call("POST", "cluster/configure", { ...update, force });
-    notify("The settings are changed.");
+    notify("The settings have been changed.");
     await again();
   });
 }

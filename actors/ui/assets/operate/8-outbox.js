@@ -15,15 +15,15 @@ function outboxEntry(row, again) {
   ];
 }
 
-const mails = () => list("Mails", "cluster/outbox?kind=mail", ["Mail", "To", "About", "State", "Last error", "What is done"], outboxEntry, "No mail waits, and none has failed.");
-const bankCalls = () => list("Refunds and other calls to the bank", "cluster/outbox?kind=bank", ["Call", "About", "State", "Last error", "What is done"], outboxEntry, "No call to the bank waits, and none has failed.");
+const mails = () => list("Mails", "cluster/outbox?kind=mail", ["Mail", "To", "About", "State", "Last error", "Actions"], outboxEntry, "No queued or failed emails.");
+const bankCalls = () => list("Refunds and other calls to the bank", "cluster/outbox?kind=bank", ["Call", "About", "State", "Last error", "Actions"], outboxEntry, "No queued or failed bank calls.");
 
 /** A link to the reviews that wait for a decision, for those who may decide. The page behind it needs an account. */
 function reviewsToCheck() {
   const place = h("p", { hidden: true });
   if (!page.dataset.csrf) return place;
   call("GET", "reviews/pending?limit=100").then(({ items, next_cursor: more }) => {
-    const number = more ? "More than 100 reviews wait" : items.length ? `${count(items.length, "review")} ${items.length === 1 ? "waits" : "wait"}` : "No review waits";
+    const number = more ? "More than 100 reviews are waiting" : items.length ? `${count(items.length, "review")} ${items.length === 1 ? "is waiting" : "are waiting"}` : "No reviews are waiting";
     place.append(h("a", { href: "/desk/reviews" }, `${number} for a decision`));
     place.hidden = false;
   }).catch(() => { /* The account decides on no reviews, or they cannot be read now. */ });

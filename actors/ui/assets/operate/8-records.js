@@ -9,7 +9,7 @@ function list(title, path, headings, entry, empty, filter) {
   let filtered = "";
   more.hidden = true;
   async function load(cursor) {
-    status.textContent = "Reading …";
+    status.textContent = "Loading …";
     try {
       const found = await call("GET", `${path}${path.includes("?") ? "&" : "?"}limit=25${filtered}${cursor ? `&cursor=${encodeURIComponent(cursor)}` : ""}`);
       if (!cursor) body.replaceChildren();
@@ -61,8 +61,8 @@ function findingRow(finding, again) {
       : finding.note ?? finding.outcome ?? "being repaired"];
 }
 
-const findingHeadings = ["Found", "Payment", "Stay", "Guest", "Difference", "What is done"];
-const findings = () => list("Differences to the bank", "findings?open=true", findingHeadings, findingRow, "The bank, payments and reservations agree.");
+const findingHeadings = ["Found", "Payment", "Stay", "Guest", "Difference", "Actions"];
+const findings = () => list("Discrepancies with the bank", "findings?open=true", findingHeadings, findingRow, "The bank, payments and reservations agree.");
 const affectedGuests = () => list("Guests affected by data loss", "findings?guest_affected=true", findingHeadings, findingRow, "No paid booking or payment was lost.");
 
 /** An amount in minor units. */
@@ -71,7 +71,7 @@ function amount({ amount: number, currency }) {
   return format.format(number / 10 ** format.resolvedOptions().maximumFractionDigits);
 }
 
-const refunds = () => list("Failed refunds", "payments?needs_attention=true", ["Paid", "Payment", "Refund", "What is done"], (payment, again) => {
+const refunds = () => list("Failed refunds", "payments?needs_attention=true", ["Paid", "Payment", "Refund", "Actions"], (payment, again) => {
   const failed = payment.refunds.filter((refund) => refund.status === "failed" && !refund.retried_as);
   // The hotel took this money itself, and pays it back itself.
   const byHotel = ["Cash", "Card, at the hotel"].includes(payment.method);
@@ -84,7 +84,7 @@ const refunds = () => list("Failed refunds", "payments?needs_attention=true", ["
     failed.length ? failed.map((refund) => h("div", {}, amount(refund.amount))) : words(payment.attention.join(", ")),
     failed.map((refund) => byHotel ? h("div", {}, "The front desk pays it out.")
       : h("button", { type: "button", className: "button compact", ariaLabel: `Retry the refund of ${amount(refund.amount)}`, onclick: retry(refund) }, "Retry"))];
-}, "No refund has failed.");
+}, "No failed refunds.");
 
 const audit = () => list("Audit log", "cluster/audit", ["When", "Who", "What", "Details"],
   (entry) => [time(entry.at), h("span", { className: "code" }, entry.by), [h("b", {}, entry.verb), ` ${entry.subject}`], entry.detail],
@@ -103,12 +103,12 @@ const clients = () => list("Clients", "clients", ["Name", "Client id", "Scopes",
 const accounts = () => list("Accounts", "users", ["Name", "Email", "Role", "Administrator"], (user, again) => {
   const hotels = user.hotels.includes("*") ? "staff of all hotels" : user.hotels.length ? `staff of ${count(user.hotels.length, "hotel")}` : "guest";
   const change = async () => {
-    const question = user.administrator ? `Take the role of an administrator from ${user.email}?` : `Make ${user.email} an administrator? They may then operate the whole system.`;
+    const question = user.administrator ? `Revoke the administrator role of ${user.email}?` : `Make ${user.email} an administrator? They may then operate the whole system.`;
     if (!window.confirm(question)) return;
     await call("PUT", "users/roles", { email: user.email, administrator: !user.administrator, hotels: user.hotels });
     await again();
   };
-  const text = user.administrator ? "Take away" : "Give";
+  const text = user.administrator ? "Revoke" : "Grant";
   return [[user.name, h("small", { className: "soft code" }, user.id)], user.email, user.administrator ? "administrator" : hotels,
-    mayManage() ? h("button", { type: "button", className: `button compact ${user.administrator ? "danger" : "second"}`, ariaLabel: `${text} the administrator's role: ${user.email}`, onclick: doing(change) }, text) : ""];
+    mayManage() ? h("button", { type: "button", className: `button compact ${user.administrator ? "danger" : "second"}`, ariaLabel: `${text} the administrator role: ${user.email}`, onclick: doing(change) }, text) : ""];
 }, "Nobody has an account yet.");

@@ -96,7 +96,7 @@ function askToSignIn(error) {
   const forbidden = error?.status === 403;
   const why = forbidden ? "Your account may not operate the system. An administrator can give it the role, and operators need two-step verification."
     : !error || error.status === 401 ? "Operators sign in with their account and two-step verification."
-      : "Accounts cannot be checked at the moment. The client in an administrator's file is accepted nevertheless.";
+      : "Accounts cannot be checked at the moment. The client in an administrator's file still works.";
   page.replaceChildren(h("div", { className: "wrap narrow page stack" },
     h("h1", {}, "Operate"), h("p", {}, why),
     h("p", {}, h("a", { className: "button full", href: forbidden ? "/account/two-step" : "/sign-in?next=/operate" }, forbidden ? "Two-step verification" : "Sign in")),

@@ -20,6 +20,7 @@ change-unpaid = لم تدفع ثمن التغيير بعد
 change-unpaid-text = نحفظ لك غرف الإقامة الجديدة من { $from } إلى { $to }. إذا لم تدفع الفرق، يبقى حجزك كما هو.
 change-withdrawn = بقي حجزك كما كان. لم يُخصم أي مبلغ.
 change-done = تم تغيير حجزك.
+change-ended = لم يعد هذا التعديل معلّقًا، ولذلك لم يُنفَّذ.
 change-price-expired = انتهت مدة هذا السعر
 change-price-expired-text = يُرجى مراجعة السعر الحالي والاختيار من جديد.
 change-difference-changed = تغيّر الفرق

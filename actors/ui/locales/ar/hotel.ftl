@@ -12,6 +12,8 @@ hotel-room = الغرفة
 hotel-sleeps = السعة
 hotel-conditions = الشروط
 hotel-book = احجز
+hotel-from = ابتداءً من { $price }
+hotel-choose-room = احجز غرفة
 hotel-book-rate = احجز { $room }، { $rate }
 hotel-left = { $rooms ->
     [one] بقيت غرفة واحدة

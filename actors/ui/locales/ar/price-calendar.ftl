@@ -6,6 +6,7 @@ calendar-again = تغيير تاريخ الوصول
 calendar-months = الأشهر
 calendar-previous = الأشهر السابقة
 calendar-next = الأشهر التالية
+calendar-close = إغلاق
 calendar-note = أقل سعر لليلة واحدة بعملة { $currency } لـ { party }، شاملًا الضرائب والرسوم.
 
 # What the links of days do, for screen readers.

@@ -20,6 +20,7 @@ change-unpaid = Ihre Änderung ist noch nicht bezahlt
 change-unpaid-text = Wir halten die Zimmer für Ihren neuen Aufenthalt vom { $from } bis zum { $to } frei. Wenn Sie die Differenz nicht bezahlen, bleibt Ihre Buchung, wie sie ist.
 change-withdrawn = Ihre Buchung bleibt, wie sie war. Es wurde nichts abgebucht.
 change-done = Ihre Buchung wurde geändert.
+change-ended = Diese Änderung ist nicht mehr vorgemerkt und wurde daher nicht vorgenommen.
 change-price-expired = Dieser Preis ist abgelaufen
 change-price-expired-text = Bitte prüfen Sie den aktuellen Preis, und wählen Sie erneut.
 change-difference-changed = Die Differenz hat sich geändert

@@ -12,6 +12,8 @@ hotel-room = Zimmer
 hotel-sleeps = Personen
 hotel-conditions = Bedingungen
 hotel-book = Buchen
+hotel-from = Ab { $price }
+hotel-choose-room = Zimmer buchen
 hotel-book-rate = { $room }, { $rate } buchen
 hotel-left = { $rooms ->
     [one] Noch { $rooms } Zimmer frei

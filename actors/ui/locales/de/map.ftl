@@ -1,4 +1,5 @@
 map-metres = { $distance } m
 map-kilometres = { $distance } km
 map-location = Lage
+map-show = Karte
 map-open = In OpenStreetMap öffnen

@@ -6,6 +6,7 @@ calendar-again = Anreisetag ändern
 calendar-months = Monate
 calendar-previous = Früher
 calendar-next = Später
+calendar-close = Schließen
 calendar-note = Günstigster Preis für eine Nacht in { $currency } für { party }, inklusive Steuern und Gebühren.
 
 # What the links of days do, for screen readers.

@@ -5,12 +5,12 @@ cancel-refund = Your refund
 cancel-back = Keep the booking
 cancel-hold = Nothing has been charged, and cancelling is free.
 cancel-free-stay = Nothing was charged, so there is nothing to refund.
-cancel-free-until = You can cancel free of charge until { $until } (local time). We refund the card that was used right away; it can take your bank up to ten days to show it.
-cancel-was-free-until = You could cancel free of charge until { $until } (local time).
+cancel-free-until = You can cancel free of charge until { $until } (local time). We refund your card right away; it can take up to ten days to appear on your statement.
+cancel-was-free-until = Free cancellation ended on { $until } (local time).
 cancel-never-free = This rate cannot be cancelled free of charge.
 cancel-refund-changed = The refund has changed
 cancel-refund-changed-text = A deadline has passed or the booking has changed. Please check the amount again.
 cancel-changed = The booking has changed in the meantime. Please check it, and cancel again if you still want to.
 # What staff of the hotel sees
 cancel-staff-paid = The guest paid
-cancel-staff-text = You cancel for the hotel, so the guest gets everything back.
+cancel-staff-text = You are cancelling on behalf of the hotel, so the guest gets a full refund.

@@ -2,7 +2,7 @@
 
 card-test-sandbox = This is a sandbox bank: no real payments are made.
 card-test-bank = The bank is in test mode: no real payments are made.
-card-test-number = Any future date and any three digits go with this card number:
+card-test-number = Use this card number with any future date and any three digits:
 card-number = Card number
 card-expiry = Expiry date
 card-expiry-hint = Month and year: MM/YY
@@ -10,7 +10,7 @@ card-code = Security code
 card-code-hint = On the back of the card
 card-privacy = Your card details are sent directly to the bank. They never reach our servers.
 card-details = Card details
-card-element-privacy = This field belongs to the bank. Your card details never reach our servers.
+card-element-privacy = This field is provided by the bank. Your card details never reach our servers.
 card-test = Test card
 card-script-needed = This page needs JavaScript to send your card details directly to the bank. Please enable it and reload the page.
 
@@ -19,7 +19,7 @@ card-expiry-wrong = Please enter the expiry date as month and year, for example 
 card-code-wrong = Please enter the three or four digits of the security code.
 card-refused = The bank does not accept this card.
 card-unavailable = The bank is currently unavailable. Nothing was charged: please try again.
-card-not-loaded = The card form of the bank could not be loaded. Please allow scripts of the bank and reload the page.
+card-not-loaded = The bank’s card form could not be loaded. Please allow its scripts and reload the page.
 card-missing = Please enter your card details.
 card-unchecked = Your card could not be checked with the bank. Please try again.
 
@@ -43,12 +43,14 @@ failed-unconfirmed = The payment was not confirmed with your bank
 failed-unconfirmed-text = Nothing was charged. Please try again and confirm the payment when your bank asks you to.
 failed-cancelled = Please choose another card
 failed-cancelled-text = The payment was cancelled, and nothing was charged. We are still holding your room.
-failed-wrong-amount = The bank charged a wrong amount
-failed-wrong-amount-text = We refund all of it right away. Please pay again, or contact the hotel.
+failed-wrong-amount = The bank charged the wrong amount
+failed-wrong-amount-text = We are refunding it in full. Please pay again, or contact the hotel.
 failed-bank = The bank is currently unavailable
 failed-bank-text = Nothing was charged. Please try again in a minute.
 failed-amount = The amount has changed
 failed-amount-text = Nothing was charged. Please check the total and pay again.
+failed-limit = The bank cannot charge this amount to your card
+failed-limit-text = Nothing was charged. The amount is outside the limits for card payments. Please contact the hotel.
 failed-nothing-due = There is nothing to pay
 failed-nothing-due-text = Nothing was charged. Your booking is confirmed without a payment.
 failed-hold = The hold has expired

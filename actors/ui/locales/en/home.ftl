@@ -5,6 +5,6 @@ home-cities = Popular cities
 home-price = The full price from the start
 home-price-text = Every price is the total for your stay, taxes and fees included. If the hotel collects a city tax itself, you see it beside the price.
 home-cancellation = Flexible cancellation
-home-cancellation-text = Every rate shows until when you can cancel free of charge, in the hotel’s local time. You can cancel online, and you see your refund before you do.
+home-cancellation-text = Every rate shows its free cancellation deadline in the hotel’s local time. You can cancel online and see your refund before you confirm.
 home-account = No account needed
 home-account-text = Book with your name and email address. The link in your confirmation email opens your booking on any device.

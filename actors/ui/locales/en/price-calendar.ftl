@@ -1,11 +1,12 @@
 calendar-open = Compare prices by date
 calendar-choose-check-in = Select your check-in date.
 calendar-choose-check-out = Check-in on { $date }. Now select your check-out date.
-calendar-no-check-out = No stay can begin on { $date }. Please select another date.
+calendar-no-check-out = Check-in is not available on { $date }. Please select another date.
 calendar-again = Change the check-in date
 calendar-months = Months
 calendar-previous = Earlier
 calendar-next = Later
+calendar-close = Close
 calendar-note = Lowest price for one night in { $currency } for { party }, including taxes and fees.
 
 # What the links of days do, for screen readers.

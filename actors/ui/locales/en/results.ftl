@@ -21,7 +21,7 @@ results-price-wrong = Please enter prices as numbers, for example { $example }.
 
 # Filters
 filters = Filters
-filters-active = Filters · { $count } on
+filters-active = Filters ({ $count })
 filters-total = Total for the stay
 filters-from = From
 filters-to = Up to

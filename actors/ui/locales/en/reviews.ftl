@@ -5,7 +5,7 @@ reviews-count = { $count ->
 }
 reviews-rule = Only guests who have stayed here can write a review.
 reviews-stayed = Stayed in { $month }
-reviews-answer = Answer from { $hotel }
+reviews-answer = Reply from { $hotel }
 reviews-more = Earlier reviews
 reviews-latest = Latest reviews
 
@@ -19,14 +19,14 @@ review-rating-hint = 10 is outstanding, 1 is poor.
 review-heading = Title
 review-text = What did you like, and what could be better?
 review-author = Name shown with your review
-review-note = We check each review before we publish it, and the hotel can answer it. You cannot change it once it is sent.
+review-note = We check each review before we publish it, and the hotel can reply. You cannot edit it after submitting.
 review-back = Back to the booking
-review-send = Send the review
+review-send = Submit review
 review-pending = Thank you for your review. It appears on the hotel’s page as soon as we have checked it.
 review-published = Thank you for your review. It is on the hotel’s page.
 review-rejected = We have not published your review: { $reason }
 review-already = You have already reviewed this stay.
-review-too-early = You can review your stay from { $date } on.
+review-too-early = You can review your stay from { $date }.
 review-rating-missing = Please choose a rating from 1 to 10.
 review-author-wrong = Please enter a name of up to { $max } characters.
 review-too-long = Please shorten this to { $max } characters.

@@ -10,19 +10,19 @@ sign-in-wrong = The email address or password is incorrect
 sign-in-wrong-text = Please check both and try again.
 sign-in-failed = We could not sign you in
 sign-in-restart = Please start again
-sign-in-restart-text = The code was typed too late, or your account has changed.
-sign-in-not-your-password = This is not your password.
-sign-in-wrong-code = This code is wrong, or was used before. Please type the current one.
-sign-in-second-step-needed = Your account may manage more than your own bookings. For that, please turn on two-step verification first.
+sign-in-restart-text = The sign-in has timed out, or your account has changed.
+sign-in-not-your-password = Incorrect password.
+sign-in-wrong-code = This code is incorrect or has already been used. Please enter the current one.
+sign-in-second-step-needed = Your account has staff access. To use it, please turn on two-step verification.
 sign-in-signed-out = You have signed out. This browser no longer shows your bookings; the links in our emails still open them.
 sign-in-code = Code
-sign-in-code-intro = Type the code that your authenticator app shows.
+sign-in-code-intro = Enter the code from your authenticator app.
 sign-in-code-hint = Six digits, or a recovery code if you have lost your phone
 sign-in-other-account = Not your account?
 sign-in-start-again = Start again
 sign-in-passkey = Sign in with a passkey
 sign-in-passkey-failed = No passkey was used. Please try again, or use your password.
-sign-in-passkey-unknown = We do not know this passkey
+sign-in-passkey-unknown = Passkey not recognised
 sign-in-passkey-unknown-text = It may have been removed from your account. Please use your password.
 
 # Creating an account
@@ -33,7 +33,7 @@ sign-up-button = Create account
 sign-up-known = Already have an account?
 sign-up-failed = Your account could not be created
 password-hint = At least { $min } characters. A sentence is easy to remember.
-sign-up-done = If this is your address, you will receive an email that says how to continue. You can book in the meantime.
+sign-up-done = If this is your address, you will receive an email with the next steps. You can book in the meantime.
 check-email = Check your email
 
 # Resetting the password
@@ -60,10 +60,10 @@ mail-link-invalid-verify = It has been used before or has expired. Sign in and r
 verify-title = Verify your email address
 verify-intro = Please confirm that this email address belongs to you.
 verify-button = Yes, this is my address
-verify-sign-in = Sign in to the account that this email is about, to confirm its address. If you did not create it, ignore the email.
+verify-sign-in = To confirm this email address, sign in to the account it belongs to. If you did not create that account, ignore the email.
 verify-other-account = This link is for another account
 verify-done = Your email address is confirmed.
-verify-taken = This address has an account already
+verify-taken = This address already has an account
 verify-taken-text = Sign in with this address, or choose another one for your first account.
 verify-sent = The email with the link is on its way. We send at most one a minute.
 verify-already = Your email address is already verified.

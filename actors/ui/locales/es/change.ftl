@@ -20,6 +20,7 @@ change-unpaid = Su cambio aún no está pagado
 change-unpaid-text = Guardamos las habitaciones para su nueva estancia del { $from } al { $to }. Si no paga la diferencia, su reserva sigue igual.
 change-withdrawn = Su reserva sigue como estaba. No se ha cobrado nada.
 change-done = Su reserva se ha modificado.
+change-ended = Este cambio ya no está pendiente, por lo que no se ha realizado.
 change-price-expired = Este precio ha caducado
 change-price-expired-text = Compruebe el precio actual y elija de nuevo.
 change-difference-changed = La diferencia ha cambiado

@@ -12,6 +12,8 @@ hotel-room = Habitación
 hotel-sleeps = Personas
 hotel-conditions = Condiciones
 hotel-book = Reservar
+hotel-from = Desde { $price }
+hotel-choose-room = Reservar
 hotel-book-rate = Reservar { $room }, { $rate }
 hotel-left = { $rooms ->
     [one] Queda { $rooms } habitación

@@ -1,4 +1,5 @@
 map-metres = { $distance } m
 map-kilometres = { $distance } km
 map-location = Ubicación
+map-show = Mapa
 map-open = Abrir en OpenStreetMap

@@ -6,6 +6,7 @@ calendar-again = Cambiar la fecha de entrada
 calendar-months = Meses
 calendar-previous = Meses anteriores
 calendar-next = Meses siguientes
+calendar-close = Cerrar
 calendar-note = Precio más bajo por una noche en { $currency } para { party }, impuestos y tasas incluidos.
 
 # What the links of days do, for screen readers.

@@ -20,6 +20,7 @@ change-unpaid = Votre modification n’est pas encore payée
 change-unpaid-text = Nous gardons les chambres pour votre nouveau séjour du { $from } au { $to }. Si vous ne réglez pas la différence, votre réservation reste inchangée.
 change-withdrawn = Votre réservation reste inchangée. Rien n’a été débité.
 change-done = Votre réservation a été modifiée.
+change-ended = Cette modification n’est plus en attente : elle n’a donc pas été effectuée.
 change-price-expired = Ce prix a expiré
 change-price-expired-text = Veuillez vérifier le prix actuel et choisir à nouveau.
 change-difference-changed = La différence a changé

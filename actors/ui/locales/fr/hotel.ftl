@@ -12,6 +12,8 @@ hotel-room = Chambre
 hotel-sleeps = Personnes
 hotel-conditions = Conditions
 hotel-book = Réserver
+hotel-from = À partir de { $price }
+hotel-choose-room = Réserver
 hotel-book-rate = Réserver { $room }, { $rate }
 hotel-left = { $rooms ->
     [one] Plus que { $rooms } chambre

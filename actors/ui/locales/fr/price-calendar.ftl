@@ -6,6 +6,7 @@ calendar-again = Modifier la date d’arrivée
 calendar-months = Mois
 calendar-previous = Mois précédents
 calendar-next = Mois suivants
+calendar-close = Fermer
 calendar-note = Prix le plus bas pour une nuit en { $currency } pour { party }, taxes et frais compris.
 
 # What the links of days do, for screen readers.

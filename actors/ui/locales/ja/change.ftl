@@ -20,6 +20,7 @@ change-unpaid = 変更分のお支払いがまだです
 change-unpaid-text = { $from }から{ $to }までの新しいご滞在の客室を確保しています。差額のお支払いがない場合、ご予約は元のままです。
 change-withdrawn = ご予約は元のままです。請求は発生していません。
 change-done = ご予約を変更しました。
+change-ended = この変更の仮押さえは終了したため、変更は行われていません。
 change-price-expired = この料金の有効期限が切れました
 change-price-expired-text = 現在の料金をご確認のうえ、もう一度お選びください。
 change-difference-changed = 差額が変わりました

@@ -6,6 +6,7 @@ calendar-again = チェックイン日を変更
 calendar-months = 月
 calendar-previous = 前の月
 calendar-next = 次の月
+calendar-close = 閉じる
 calendar-note = { party }、1泊あたりの最安料金（{ $currency }、税・サービス料込み）。
 
 # What the links of days do, for screen readers.

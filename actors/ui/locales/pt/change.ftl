@@ -20,6 +20,7 @@ change-unpaid = Sua alteração ainda não foi paga
 change-unpaid-text = Estamos guardando os quartos para sua nova estadia de { $from } a { $to }. Se você não pagar a diferença, sua reserva continua como está.
 change-withdrawn = Sua reserva continua como estava. Nada foi cobrado.
 change-done = Sua reserva foi alterada.
+change-ended = Esta alteração não está mais pendente e, por isso, não foi feita.
 change-price-expired = Este preço expirou
 change-price-expired-text = Confira o preço atual e escolha novamente.
 change-difference-changed = A diferença mudou

@@ -12,6 +12,8 @@ hotel-room = Quarto
 hotel-sleeps = Pessoas
 hotel-conditions = Condições
 hotel-book = Reservar
+hotel-from = A partir de { $price }
+hotel-choose-room = Reservar
 hotel-book-rate = Reservar { $room }, { $rate }
 hotel-left = { $rooms ->
     [one] Resta { $rooms } quarto

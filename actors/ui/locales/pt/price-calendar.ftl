@@ -6,6 +6,7 @@ calendar-again = Alterar a data de check-in
 calendar-months = Meses
 calendar-previous = Meses anteriores
 calendar-next = Próximos meses
+calendar-close = Fechar
 calendar-note = Menor preço por uma noite em { $currency } para { party }, com impostos e taxas incluídos.
 
 # What the links of days do, for screen readers.

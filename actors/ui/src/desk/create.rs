@@ -80,13 +80,13 @@ pub(super) async fn create(
         Ok(created) => {
             context.flash(
                 "",
-                "The hotel has been created. Check its texts and taxes, put it on sale, and invite its staff.",
+                "The hotel has been created. Check its details and taxes, put it on sale, and invite its staff.",
             );
             let id = created["id"].as_str().unwrap_or_default();
             Ok(context.redirect(&format!("/desk/{id}/hotel")))
         }
         Err(problem) if problem.kind().slug == "reference-taken" => {
-            form.field_error("name", format!("There is a hotel with this name in {} already.", city.name));
+            form.field_error("name", format!("There is already a hotel with this name in {}.", city.name));
             page(&mut context, form)
         }
         Err(problem) if problem.status().is_server_error() => {
@@ -113,14 +113,14 @@ fn description(context: &PageContext, fields: &Fields, city: &City) -> Result<Va
     };
     let parsed = currency
         .parse::<domain::Currency>()
-        .map_err(|_| ("currency", "Please type the code of a currency, such as EUR.".to_owned()))?;
+        .map_err(|_| ("currency", "Please enter the code of a currency, such as EUR.".to_owned()))?;
     let price = parse_amount(context.locale, fields.get("amount"), format::minor_digits(parsed))
         .filter(|price| price.at_least == price.at_most)
-        .ok_or_else(|| ("amount", "Please type an amount, such as 120.".to_owned()))?;
+        .ok_or_else(|| ("amount", "Please enter an amount, such as 120.".to_owned()))?;
     let (latitude, longitude) = match fields.get("location") {
         "" => (city.latitude, city.longitude),
         typed => location(typed)
-            .ok_or_else(|| ("location", "Please type two numbers, such as 45.899, 6.128.".to_owned()))?,
+            .ok_or_else(|| ("location", "Please enter two numbers, such as 45.899, 6.128.".to_owned()))?,
     };
     let mut cancellation = json!({ "penalty_percent": number(fields.get("fee")) });
     if !fields.get("free").is_empty() {

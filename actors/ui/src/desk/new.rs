@@ -31,7 +31,7 @@ const PAYMENTS: [(&str, &str, &str); 4] = [
     ("later", "Later, at the hotel", "The booking is confirmed now."),
     ("cash", "Now, in cash", "With a receipt."),
     ("card_terminal", "Now, with the card terminal", "With a receipt."),
-    ("card", "Now, by card over the phone", "You type the card’s details on the next page."),
+    ("card", "Now, by card over the phone", "Enter the card details on the next page."),
 ];
 
 /// The stay that is wanted.

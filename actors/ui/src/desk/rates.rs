@@ -98,7 +98,7 @@ fn room_view(
         let left = rooms.saturating_sub(new.taken);
         let is_new = old.rooms != new.rooms || old.stop_sell != new.stop_sell;
         let text = if new.stop_sell { "closed".to_owned() } else { format!("{left}/{rooms}") };
-        let title = if new.stop_sell { "Closed for sale" } else { "Free rooms of all rooms" };
+        let title = if new.stop_sell { "Closed for sale" } else { "Available / total rooms" };
         cell(
             text,
             title,
@@ -154,7 +154,7 @@ async fn preview(context: &PageContext, desk: &Desk, edit: &Edit) -> Result<Valu
         rooms += u32::from(changed > 0);
     }
     let text = match (nights, rooms) {
-        (0, _) => "All of these nights have these values already.".to_owned(),
+        (0, _) => "These nights already have these values.".to_owned(),
         (_, 1) => format!("{} would change.", count(nights, "night")),
         (_, _) => format!("{} of {rooms} room types would change.", count(nights, "night")),
     };
@@ -207,7 +207,7 @@ pub(super) async fn undo(
     let number = fields.get("number").parse().map_err(|_| PageError::BadRequest)?;
     let request = UndoCalendarChange { hotel: desk.hotel.id, number };
     match context.site.dependencies.client.call(&desk.call, request).await {
-        Ok(()) => context.flash("", "Undone. The nights have their earlier values again."),
+        Ok(()) => context.flash("", "Undone. The previous values have been restored."),
         Err(Failure::Refused(refusal)) => {
             let why = words::refusal(&context, &refusal);
             context.flash("failed", why);

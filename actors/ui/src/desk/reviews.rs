@@ -50,9 +50,9 @@ pub(super) async fn answer(
     context.check_form(&fields)?;
     let desk = Desk::open(&mut context, &hotel, HotelTask::Hotel).await?;
     let review = id(&fields)?;
-    let text = Some(fields.get("text").trim().replace("\r\n", "\n")).filter(|text| !text.is_empty());
+    let text = Some(fields.get("text").to_owned()).filter(|text| !text.is_empty());
     let done =
-        if text.is_some() { "The answer is on the hotel’s page." } else { "The answer has been removed." };
+        if text.is_some() { "The reply is on the hotel’s page." } else { "The reply has been removed." };
     send(&mut context, &desk.call, AnswerReview { review, text }, done).await?;
     Ok(context.redirect(&desk.href("/reviews")))
 }
@@ -113,7 +113,7 @@ where
 fn explain(refusal: &Refusal) -> String {
     match refusal {
         Refusal::InvalidReview(why) => words::sentence(&format!("please enter {why}")),
-        Refusal::NoSuchReview => "This review is not published any more.".to_owned(),
+        Refusal::NoSuchReview => "This review is no longer published.".to_owned(),
         refusal => words::sentence(&refusal.to_string()),
     }
 }

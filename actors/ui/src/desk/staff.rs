@@ -21,7 +21,7 @@ const FIELDS: [&str; 2] = ["email", "role"];
 
 /// The roles, with their permissions.
 const ROLES: [(HotelRole, &str, &str); 3] = [
-    (HotelRole::Manager, "Manager", "Everything, also the hotel’s texts and its staff"),
+    (HotelRole::Manager, "Manager", "Everything, including hotel details and staff"),
     (HotelRole::Receptionist, "Receptionist", "Guests, bookings and payments"),
     (HotelRole::RevenueManager, "Revenue manager", "Prices and rooms on sale"),
 ];
@@ -185,7 +185,7 @@ fn explain(refusal: &Refusal) -> String {
                 count(secs.div_ceil(60), "minute")
             )
         }
-        Refusal::OwnRole => "You cannot take away your own role. Please ask another manager.".to_owned(),
+        Refusal::OwnRole => "You cannot revoke your own role. Please ask another manager.".to_owned(),
         refusal => words::sentence(&refusal.to_string()),
     }
 }

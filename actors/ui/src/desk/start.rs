@@ -54,11 +54,11 @@ async fn hotels(
     call: &Call,
     wanted: &str,
 ) -> Result<Vec<(HotelId, String)>, Failure<contracts::reservations::Refusal>> {
-    let wanted = wanted.to_lowercase();
+    let wanted = language::folded(wanted);
     let is_wanted = |managed: &ManagedHotel| {
         let hotel = &managed.hotel;
         wanted.is_empty()
-            || [&hotel.name, &hotel.city].iter().any(|text| text.to_lowercase().contains(&wanted))
+            || [&hotel.name, &hotel.city].iter().any(|text| language::folded(text).contains(&wanted))
     };
     let (mut found, mut read, mut after) = (Vec::new(), 0, None);
     while found.len() <= SHOWN_MAX && read < READ_MAX {

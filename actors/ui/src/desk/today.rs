@@ -54,12 +54,12 @@ pub(super) async fn show(
             { "label": "Guests tonight", "number": lists.guests, "of": null, "href": "#in-house" },
         ],
         "lists": [
-            { "id": "overdue", "title": "Not arrived on earlier days", "rows": rows(&lists.overdue), "empty": null,
+            { "id": "overdue", "title": "Overdue arrivals", "rows": rows(&lists.overdue), "empty": null,
               "hint": "Check these guests in, or record a no-show, so that their rooms are free again." },
             { "id": "arrivals", "title": "Arrivals", "rows": rows(&lists.arrivals), "empty": "No arrivals on this day.", "hint": null },
-            { "id": "overstayed", "title": "Should have departed", "rows": rows(&lists.overstayed), "empty": null, "hint": "These guests have not been checked out." },
+            { "id": "overstayed", "title": "Overdue departures", "rows": rows(&lists.overstayed), "empty": null, "hint": "These guests have not been checked out." },
             { "id": "departures", "title": "Departures", "rows": rows(&lists.departures), "empty": "No departures on this day.", "hint": null },
-            { "id": "in-house", "title": "Staying on", "rows": rows(&lists.in_house), "empty": "Nobody else stays this night.", "hint": null },
+            { "id": "in-house", "title": "Staying on", "rows": rows(&lists.in_house), "empty": "No other guests are staying tonight.", "hint": null },
             { "id": "no-shows", "title": "No-shows recorded today", "rows": rows(&lists.no_shows), "empty": null, "hint": null },
         ],
     });
@@ -107,7 +107,7 @@ impl Lists {
         );
         let sorted = |page: ReservationPage| {
             let mut found: Vec<_> = page.items.into_iter().map(|(_, one)| one).collect();
-            found.sort_by_key(|one| (one.guest.name.to_lowercase(), one.id));
+            found.sort_by_key(|one| (language::folded(&one.guest.name), one.id));
             found
         };
         let mut days = days?.into_iter().map(sorted);

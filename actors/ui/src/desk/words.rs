@@ -51,7 +51,7 @@ pub(super) fn refusal(context: &PageContext, refusal: &Refusal) -> String {
         Refusal::OutsideHours { from, until: Some(until) } => {
             format!("This is possible from {} until {}.", time(*from), time(*until))
         }
-        Refusal::OutsideHours { from, until: None } => format!("This is possible from {} on.", time(*from)),
+        Refusal::OutsideHours { from, until: None } => format!("This is possible from {}.", time(*from)),
         Refusal::SoldOut { night } => {
             format!("The rooms have been sold to others: none are left for the night of {}.", day(*night))
         }

@@ -7,13 +7,9 @@ pub(crate) use date::{
     business_date, day, day_month, deadline, instant, local_hour, local_time, month, near_day, time,
     today_in, weekday,
 };
+pub(crate) use domain::phone::dialled;
 pub(crate) use language::Locale;
 pub(crate) use money::{
     Bounds, amount, amount_example, amount_field, amount_rounded, amount_short, minor_digits, money,
     money_rounded, parse_amount,
 };
-
-/// A phone number as it is dialled.
-pub(crate) fn dialled(phone: &str) -> String {
-    phone.chars().filter(|letter| letter.is_ascii_digit() || *letter == '+').collect()
-}

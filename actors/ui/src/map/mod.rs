@@ -44,6 +44,8 @@ pub(crate) struct MapCity {
 #[derive(Debug, Clone, Serialize)]
 pub(crate) struct Drawing<'a> {
     sheets: Vec<Sheet>,
+    /// Without tiles, and without other hotels to compare with, a map is an empty box. Pages leave it out.
+    is_empty: bool,
     /// The server of the tiles, which has to be named.
     tiles: Option<&'a MapTiles>,
 }
@@ -139,7 +141,7 @@ pub(crate) fn draw<'a>(
         let tiles = tiles.map(|tiles| tiles::covering(tiles, &projection)).unwrap_or_default();
         Sheet { tiles, ..sheet }
     });
-    Drawing { sheets: sheets.collect(), tiles }
+    Drawing { sheets: sheets.collect(), is_empty: tiles.is_none() && hotels.len() < 2, tiles }
 }
 
 fn sheet(

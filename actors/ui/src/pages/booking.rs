@@ -79,7 +79,7 @@ pub(super) async fn show(
 /// How staff reaches the guest.
 fn contact(reservation: &Reservation) -> Value {
     let guest = &reservation.guest;
-    json!({ "name": guest.name, "email": guest.email, "phone": guest.phone, "reference": reservation.reference })
+    json!({ "name": guest.name, "email": guest.email, "phone": guest.phone, "dial": guest.phone.as_deref().map(format::dialled), "reference": reservation.reference })
 }
 
 fn iso(at: Timestamp) -> String {

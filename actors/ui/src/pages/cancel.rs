@@ -9,6 +9,7 @@ use serde_json::json;
 
 use super::hotel::refusal_text;
 use super::lookup::{self, OpenedBooking, Visitor};
+use super::retry;
 use crate::context::{Fields, PageContext};
 use crate::error::PageError;
 use crate::format::{self, money};
@@ -23,7 +24,8 @@ pub(super) async fn show(
     fields: Fields,
 ) -> Result<Response, PageError> {
     let opened = lookup::booking(&mut context, &id, fields.get("key")).await?;
-    page(&mut context, opened, Form::of(&[])).await
+    let form = retry::form(&context, &fields, &[]);
+    page(&mut context, opened, form).await
 }
 
 #[handler]
@@ -35,12 +37,15 @@ pub(super) async fn cancel(
     context.check_form(&fields)?;
     let opened = lookup::booking(&mut context, &id, "").await?;
     let reservation = &opened.reservation;
-    // The booking is cancelled only if the refund matches the amount shown on the page.
-    if fields.get("expected") != refund(&opened, context.hotel_now).amount.to_string() {
-        let mut form = Form::of(&[]);
+    let booking = format!("/bookings/{}", reservation.id);
+    if !reservation.guest_can_cancel_at(context.hotel_now) {
+        return page(&mut context, opened, Form::of(&[])).await;
+    }
+    if fields.get("expected") != expected(&opened, context.hotel_now) {
         let locale = context.locale;
-        form.fail(&text!(locale, "cancel-refund-changed"), &text!(locale, "cancel-refund-changed-text"));
-        return page(&mut context, opened, form).await;
+        let (title, text) =
+            (text!(locale, "cancel-refund-changed"), text!(locale, "cancel-refund-changed-text"));
+        return Ok(retry::fail(&mut context, &format!("{booking}/cancel"), &title, &text));
     }
     recent_sign_in::require(
         &context,
@@ -50,7 +55,6 @@ pub(super) async fn cancel(
     )
     .await?;
     let cancel = Cancel { reservation: reservation.id, expect: Some(reservation.version), penalty: None };
-    let booking = format!("/bookings/{}", reservation.id);
     match context.site.dependencies.client.call(&opened.call, cancel).await {
         Ok(_) => Ok(context.redirect(&booking)),
         Err(Failure::Refused(Refusal::Changed)) => {
@@ -66,6 +70,12 @@ pub(super) async fn cancel(
     }
 }
 
+/// The amounts on the page: the booking is cancelled only if they still apply. The refund alone would not do, because it is 0 both
+/// for a hold and for a non-refundable booking that another tab has paid.
+fn expected(opened: &OpenedBooking, now: protocol::Timestamp) -> String {
+    format!("{}_{}", opened.reservation.paid(), refund(opened, now).amount)
+}
+
 /// The refund if this visitor cancels. When the hotel cancels, it keeps nothing.
 fn refund(opened: &OpenedBooking, now: protocol::Timestamp) -> Money {
     let reservation = &opened.reservation;
@@ -78,6 +88,7 @@ fn refund(opened: &OpenedBooking, now: protocol::Timestamp) -> Money {
 async fn page(context: &mut PageContext, opened: OpenedBooking, form: Form) -> Result<Response, PageError> {
     let by_staff = opened.visitor == Visitor::Staff;
     let refund = refund(&opened, context.hotel_now);
+    let expected = expected(&opened, context.hotel_now);
     let reservation = opened.reservation;
     let booking = format!("/bookings/{}", reservation.id);
     if !reservation.guest_can_cancel_at(context.hotel_now) {
@@ -106,7 +117,7 @@ async fn page(context: &mut PageContext, opened: OpenedBooking, form: Form) -> R
         "stay": StaySummary::booked(&reservation, &hotel, locale, now), "form": form,
         "paid": { "label": text!(locale, if by_staff { "cancel-staff-paid" } else { "cancel-paid" }), "amount": price(reservation.paid()) },
         "kept": (kept > 0).then(|| price(kept)), "refund": money(locale, refund),
-        "expected": refund.amount.to_string(), "explanation": explanation,
+        "expected": expected, "explanation": explanation,
         "action": format!("{booking}/cancel"), "back_href": booking,
     });
     context.form_page("cancel.html", &text!(locale, "cancel-title"), view)

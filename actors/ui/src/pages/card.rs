@@ -68,6 +68,15 @@ pub(super) enum Attempt {
     TooManyCards(String),
 }
 
+/// Redirects to the payment page at `address`, which asks for another card.
+pub(super) fn refused(context: &mut PageContext, address: &str) -> poem::Response {
+    let locale = context.locale;
+    super::retry::fail(context, address, &text!(locale, "pay-bad-card"), &text!(locale, "pay-bad-card-text"))
+}
+
+/// The beginning of [`Due::expected`] for a change.
+pub(super) const EXPECTED_CHANGE: &str = "change";
+
 /// The subject of a payment: a held booking, or a change of a booking.
 #[derive(Debug, Clone, Copy)]
 pub(super) struct Due {
@@ -80,6 +89,19 @@ impl Due {
     pub fn of(reservation: &Reservation, change: Option<&StayChange>) -> Self {
         let amount = change.map_or(reservation.booked_total(), |change| change.payable);
         Self { reservation: reservation.id, amount: Money::new(amount, reservation.currency) }
+    }
+
+    /// Names the stay and the amount in a form. Another tab may change either before the form is sent.
+    pub fn expected(reservation: &Reservation) -> String {
+        let change = reservation.pending_change();
+        let stay = change.map_or(reservation.dates(), |change| change.quote.stay);
+        let subject = if change.is_some() { EXPECTED_CHANGE } else { "stay" };
+        format!(
+            "{subject}_{}_{}_{}",
+            stay.check_in(),
+            stay.check_out(),
+            Self::of(reservation, change).amount.amount
+        )
     }
 }
 
@@ -221,6 +243,7 @@ pub(super) fn failure_text(code: &str) -> (&'static str, &'static str) {
         "bank_mismatch" => ("failed-wrong-amount", "failed-wrong-amount-text"),
         "bank_unavailable" => ("failed-bank", "failed-bank-text"),
         "amount_changed" => ("failed-amount", "failed-amount-text"),
+        "amount_too_small" | "amount_too_large" => ("failed-limit", "failed-limit-text"),
         "reservation_nothing_due" | "reservation_paid" => ("failed-nothing-due", "failed-nothing-due-text"),
         "reservation_not_held" => ("failed-hold", "failed-hold-text"),
         _ => ("failed-other", "failed-other-text"),

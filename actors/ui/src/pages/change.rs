@@ -1,8 +1,8 @@
 //! Changing a booking: other dates, rooms, guests or another rate. Each offer shows its price difference from the booking.
 
 use contracts::reservations::{
-    ChangeOffer, ChangeStatus, ChangeStay, GetOffers, Offer, PreviewChange, Quote, RefundingAction, Refusal,
-    Reservation, Status, StayChange, WithdrawChange,
+    ChangeOffer, ChangeStatus, ChangeStay, GetOffers, Offer, PreviewChange, Quote, Refusal, Reservation,
+    Status, StayChange, TimelineEvent, WithdrawChange,
 };
 use domain::Money;
 use group::{Call, Failure};
@@ -13,7 +13,8 @@ use serde_json::{Value, json};
 use super::admission::{self, Admitted, admit};
 use super::hotel::refusal_text;
 use super::lookup::{self, OpenedBooking, Visitor};
-use super::search::SearchForm;
+use super::retry;
+use super::search::{SearchForm, escape};
 use crate::context::{Fields, PageContext};
 use crate::error::PageError;
 use crate::format::{self, Locale, money};
@@ -33,6 +34,13 @@ pub(super) fn can_change(reservation: &Reservation, visitor: Visitor, now: proto
         Status::CheckedIn => visitor == Visitor::Staff,
         Status::CheckedOut | Status::Expired | Status::Cancelled | Status::NoShow => false,
     }
+}
+
+/// Whether the latest change took effect, and did not end unpaid.
+pub(super) fn was_made(reservation: &Reservation) -> bool {
+    let mut events = reservation.timeline.iter().rev().map(|entry| entry.event);
+    events.find(|event| matches!(event, TimelineEvent::StayChanged | TimelineEvent::ChangeEnded))
+        == Some(TimelineEvent::StayChanged)
 }
 
 /// The new stay, with the difference as its price.
@@ -90,7 +98,8 @@ pub(super) async fn show(
     fields: Fields,
 ) -> Result<Response, PageError> {
     let opened = lookup::booking(&mut context, &id, fields.get("key")).await?;
-    page(&mut context, opened, &fields, Form::of(&[])).await
+    let form = retry::form(&context, &fields, &[]);
+    page(&mut context, opened, &fields, form).await
 }
 
 /// Changes the booking to the offer of the button, or gives up a change that is not paid.
@@ -107,28 +116,39 @@ pub(super) async fn submit(
     let client = context.site.dependencies.client.clone();
     if fields.get("do") == "withdraw" {
         return match client.call(&opened.call, WithdrawChange { reservation }).await {
-            Ok(_) => {
-                context.flash("", text!(context.locale, "change-withdrawn"));
+            Ok(left) if !left.status().takes_rooms() => Ok(context.redirect(&booking)),
+            Ok(left) => {
+                // Another tab may have paid for it.
+                let key = if was_made(&left) { "change-done" } else { "change-withdrawn" };
+                context.flash("", text!(context.locale, key));
                 Ok(context.redirect(&booking))
             }
             Err(failure) => Err(failure.into()),
         };
     }
+    let stay = ["check_in", "check_out", "guests", "rooms", "children"]
+        .map(|name| format!("{name}={}", escape(fields.get(name))));
+    let address = format!("{booking}/change?{}", stay.join("&"));
     let sealed = context.site.dependencies.offers.open::<ChangeOffer>(fields.get("offer"), context.hotel_now);
     let offer = sealed.ok().filter(|offer| offer.change_of == reservation);
     let Some(ChangeOffer { new_stay: quote, .. }) = offer else {
-        let form = failed(context.locale, "change-price-expired", "change-price-expired-text");
-        return page(&mut context, opened, &fields, form).await;
+        return Ok(failed(&mut context, &address, "change-price-expired", "change-price-expired-text"));
     };
     let preview = PreviewChange { reservation, quote: quote.clone(), penalty: None, keep_price: false };
     // The booking is changed only if the difference matches the amount shown on the page.
     match client.call(&opened.call, preview).await {
         Ok(change) if change.difference().to_string() == fields.get("expected") => {}
         Ok(_) => {
-            let form = failed(context.locale, "change-difference-changed", "change-difference-changed-text");
-            return page(&mut context, opened, &fields, form).await;
+            return Ok(failed(
+                &mut context,
+                &address,
+                "change-difference-changed",
+                "change-difference-changed-text",
+            ));
         }
-        Err(Failure::Refused(refusal)) => return refused(&mut context, opened, &fields, &refusal).await,
+        // Another tab, or the first of two clicks, has made this change.
+        Err(Failure::Refused(Refusal::NothingChanges)) => return Ok(context.redirect(&booking)),
+        Err(Failure::Refused(refusal)) => return Ok(refused(&mut context, &address, &refusal)),
         Err(failure) => return Err(failure.into()),
     }
     let keep_price = !fields.get("keep_price").is_empty();
@@ -139,10 +159,10 @@ pub(super) async fn submit(
         Ok(Admitted::Yes(admission)) => admission,
         Ok(Admitted::Later(seconds)) => {
             let text = admission::later_text(context.locale, seconds, context.session.user.is_some());
-            let form = failure(&text!(context.locale, "checkout-busy-network"), &text);
-            return page(&mut context, opened, &fields, form).await;
+            let title = text!(context.locale, "checkout-busy-network");
+            return Ok(retry::fail(&mut context, &address, &title, &text));
         }
-        Err(Failure::Refused(refusal)) => return refused(&mut context, opened, &fields, &refusal).await,
+        Err(Failure::Refused(refusal)) => return Ok(refused(&mut context, &address, &refusal)),
         Err(failure) => return Err(failure.into()),
     };
     let change = ChangeStay { reservation, expect: None, quote, penalty: None, admission, keep_price };
@@ -157,30 +177,20 @@ pub(super) async fn submit(
         Err(Failure::KeyReused) => Ok(context.redirect(&booking)),
         Err(Failure::Refused(refusal)) => {
             admission::give_back(&context, &call, admission).await;
-            refused(&mut context, opened, &fields, &refusal).await
+            Ok(refused(&mut context, &address, &refusal))
         }
         Err(failure) => Err(failure.into()),
     }
 }
 
-fn failed(locale: Locale, title: &str, text: &str) -> Form {
-    failure(&text!(locale, title), &text!(locale, text))
+fn failed(context: &mut PageContext, address: &str, title: &str, text: &str) -> Response {
+    let locale = context.locale;
+    retry::fail(context, address, &text!(locale, title), &text!(locale, text))
 }
 
-fn failure(title: &str, text: &str) -> Form {
-    let mut form = Form::of(&[]);
-    form.fail(title, text);
-    form
-}
-
-async fn refused(
-    context: &mut PageContext,
-    opened: OpenedBooking,
-    fields: &Fields,
-    refusal: &Refusal,
-) -> Result<Response, PageError> {
-    let text = refusal_text(context, refusal);
-    page(context, opened, fields, failure(&text!(context.locale, "change-failed"), &text)).await
+fn refused(context: &mut PageContext, address: &str, refusal: &Refusal) -> Response {
+    let (title, text) = (text!(context.locale, "change-failed"), refusal_text(context, refusal));
+    retry::fail(context, address, &title, &text)
 }
 
 async fn page(

@@ -1,16 +1,18 @@
 //! Checkout: the price breakdown of an offer, the guest's details and, unless the total is 0, the card. One button books and
 //! pays.
+//!
+//! Its address contains the sealed offer, and `booked`: the number of the guest's [`Earlier`] bookings that the guest has seen.
 
-use contracts::reservations::{Guest, GuestDetails, Hold, Quote, Refusal};
+use contracts::reservations::{Guest, GuestDetails, Hold, Quote, Refusal, Reservation, Status};
 use group::Failure;
-use poem::http::{StatusCode, header};
 use poem::{Response, handler};
 use protocol::Timestamp;
 use serde_json::json;
 
 use super::admission::{self, Admitted};
 use super::card::{self, Attempt};
-use super::{details, hotel, lookup};
+use super::earlier::Earlier;
+use super::{details, hotel, lookup, retry};
 use crate::context::{Fields, PageContext};
 use crate::error::PageError;
 use crate::format::Locale;
@@ -33,56 +35,94 @@ const FIELDS: [&str; 9] = [
 /// The longest special requests, in characters.
 const REQUESTS_MAX: usize = 1_000;
 
-/// A GET of the checkout, for example after a reload: there is no offer.
-#[handler]
-pub(super) async fn without_offer(mut context: PageContext) -> Result<Response, PageError> {
-    context.flash("heed", text!(context.locale, "checkout-room-first"));
-    Ok(context.redirect("/"))
+/// The address of the checkout of a sealed offer.
+pub(super) fn address(sealed: &str, booked: usize) -> String {
+    let booked = if booked == 0 { String::new() } else { format!("&booked={booked}") };
+    format!("/checkout?offer={sealed}{booked}")
 }
 
-/// Shows the checkout of an offer. A POST without side effects, because an offer is too long for a URL.
+/// A checkout without an offer.
+#[handler]
+pub(super) async fn without_offer(mut context: PageContext) -> Response {
+    room_first(&mut context)
+}
+
+fn room_first(context: &mut PageContext) -> Response {
+    context.flash("heed", text!(context.locale, "checkout-room-first"));
+    context.redirect("/")
+}
+
+/// The offer of a request, and what its page needs.
+struct Checkout<'a> {
+    sealed: &'a str,
+    quote: Quote,
+    is_expired: bool,
+    hotel: HotelView,
+    earlier: Earlier,
+}
+
+impl<'a> Checkout<'a> {
+    async fn open(context: &mut PageContext, fields: &'a Fields) -> Result<Self, PageError> {
+        let sealed = fields.get("offer");
+        let (quote, is_expired) = match context.site.dependencies.offers.open::<Quote>(sealed, context.now) {
+            Ok(quote) => (quote, false),
+            Err(token::SealError::Expired(quote)) => (quote, true),
+            Err(token::SealError::Invalid) => return Err(PageError::BadRequest),
+        };
+        let hotel = lookup::hotel(context, quote.hotel).await?;
+        lookup::set_time(context, quote.hotel).await;
+        let earlier = Earlier::of(context, &quote).await?;
+        Ok(Self { sealed, quote, is_expired, hotel, earlier })
+    }
+
+    /// Shows the form again with its errors.
+    fn retry(&self, context: &mut PageContext, mut form: Form) -> Result<Response, PageError> {
+        // A card number that was typed in place of a token is kept nowhere.
+        if !form.errors["payment_method"].is_empty() {
+            form.values.insert("payment_method", String::new());
+        }
+        match retry::redirect(context, &address(self.sealed, self.earlier.count()), &form) {
+            Some(response) => Ok(response),
+            None => page(context, self, &form),
+        }
+    }
+}
+
 #[handler]
 pub(super) async fn show(mut context: PageContext, fields: Fields) -> Result<Response, PageError> {
-    match context.site.dependencies.offers.open::<Quote>(fields.get("offer"), context.now) {
-        Ok(offer) => {
-            let id = offer.hotel;
-            let hotel = lookup::hotel(&context, id).await?;
-            lookup::set_time(&mut context, id).await;
-            let mut form = Form::of(&FIELDS);
-            if let Ok(Some((name, email))) = account_details(&mut context).await {
-                form.values.insert("name", name);
-                form.values.insert("email", email);
-            }
-            page(&mut context, &offer, &hotel, fields.get("offer"), &form, &token::random_secret("once_"))
-        }
-        Err(token::SealError::Expired(offer)) => {
-            back_to_hotel(&mut context, &offer, &Refusal::OfferExpired).await
-        }
-        Err(token::SealError::Invalid) => Err(PageError::BadRequest),
+    if fields.get("offer").is_empty() {
+        return Ok(room_first(&mut context));
     }
+    let checkout = Checkout::open(&mut context, &fields).await?;
+    if checkout.earlier.are_news(fields.get("booked")) {
+        let another = address(checkout.sealed, checkout.earlier.count());
+        return checkout.earlier.page(&mut context, &checkout.hotel, &another);
+    }
+    if checkout.is_expired {
+        return back_to_hotel(&mut context, &checkout.quote, &Refusal::OfferExpired).await;
+    }
+    let mut form = retry::form(&context, &fields, &FIELDS);
+    if form.is_valid()
+        && let Ok(Some((name, email))) = account_details(&mut context).await
+    {
+        form.values.insert("name", name);
+        form.values.insert("email", email);
+    }
+    page(&mut context, &checkout, &form)
 }
 
 /// Holds the room and starts the payment.
 #[handler]
 pub(super) async fn book(mut context: PageContext, fields: Fields) -> Result<Response, PageError> {
     context.check_form(&fields)?;
-    let sealed = fields.get("offer");
-    let offer = match context.site.dependencies.offers.open::<Quote>(sealed, context.now) {
-        Ok(offer) => offer,
-        Err(token::SealError::Expired(offer)) => {
-            return back_to_hotel(&mut context, &offer, &Refusal::OfferExpired).await;
-        }
-        Err(token::SealError::Invalid) => return Err(PageError::BadRequest),
-    };
-    let quote = &offer;
-    let (mut form, guest, requests, details) = read(context.locale, &fields);
+    let checkout = Checkout::open(&mut context, &fields).await?;
+    let (quote, locale) = (&checkout.quote, context.locale);
+    let (mut form, guest, requests, details) = read(locale, &fields);
     let once = fields.get("once");
     if once.len() < 20 {
         return Err(PageError::BadRequest);
     }
-    let hotel = lookup::hotel(&context, quote.hotel).await?;
-    lookup::set_time(&mut context, quote.hotel).await;
-    let card = match card::token(context.locale, fields.get("payment_method")) {
+    let card = match card::token(locale, fields.get("payment_method")) {
         // Nothing is charged, so no card is asked for.
         _ if quote.total == 0 => None,
         Ok(card) => Some(card),
@@ -91,22 +131,28 @@ pub(super) async fn book(mut context: PageContext, fields: Fields) -> Result<Res
             None
         }
     };
-    if !form.is_valid() {
-        return page(&mut context, &offer, &hotel, sealed, &form, once);
+    if checkout.earlier.are_news(fields.get("booked")) {
+        return match checkout.earlier.same(quote, &guest) {
+            // A double click, whose first request may have ended before the payment.
+            Some(same) => pay(&mut context, same, card, once).await,
+            None => Ok(context.redirect(&address(checkout.sealed, 0))),
+        };
     }
-    let call = context.as_visitor().await?;
-    let keyed = call.with_key("ui book", &context.session.form_subject(), once);
+    if checkout.is_expired {
+        return back_to_hotel(&mut context, quote, &Refusal::OfferExpired).await;
+    }
+    if !form.is_valid() {
+        return checkout.retry(&mut context, form);
+    }
+    let keyed = context.as_visitor().await?.with_key("ui book", &context.session.form_subject(), once);
     let admission = match admission::admit(&context, &keyed, quote).await {
         Ok(Admitted::Yes(admission)) => admission,
         Ok(Admitted::Later(seconds)) => {
-            let text = admission::later_text(context.locale, seconds, context.session.user.is_some());
-            form.fail(&text!(context.locale, "checkout-busy-network"), &text);
-            let mut response = page(&mut context, &offer, &hotel, sealed, &form, once)?;
-            response.set_status(StatusCode::TOO_MANY_REQUESTS);
-            response.headers_mut().insert(header::RETRY_AFTER, seconds.into());
-            return Ok(response);
+            let text = admission::later_text(locale, seconds, context.session.user.is_some());
+            form.fail(&text!(locale, "checkout-busy-network"), &text);
+            return checkout.retry(&mut context, form);
         }
-        Err(Failure::Refused(refusal)) => return back_to_hotel(&mut context, &offer, &refusal).await,
+        Err(Failure::Refused(refusal)) => return back_to_hotel(&mut context, quote, &refusal).await,
         Err(failure) => return Err(failure.into()),
     };
     let hold = Hold { quote: quote.clone(), guest, requests, reference: None, admission, details };
@@ -114,32 +160,43 @@ pub(super) async fn book(mut context: PageContext, fields: Fields) -> Result<Res
     if matches!(held, Err(Failure::Refused(_))) {
         admission::give_back(&context, &keyed, admission).await;
     }
-    let held = match held {
-        Ok(held) => held,
-        // The same page was submitted again with other content, so it needs a new idempotency key.
+    match held {
+        Ok(held) => pay(&mut context, &held, card, once).await,
+        // The same page was submitted before with other content. If that made a booking, the checkout shows it.
         Err(Failure::KeyReused) => {
-            let locale = context.locale;
             form.fail(&text!(locale, "checkout-again"), &text!(locale, "checkout-again-text"));
-            return page(&mut context, &offer, &hotel, sealed, &form, &token::random_secret("once_"));
+            checkout.retry(&mut context, form)
         }
         Err(Failure::Refused(Refusal::Invalid(why))) => {
             let field = FIELDS.into_iter().find(|known| why.field().rsplit('/').next() == Some(known));
             let text = hotel::refusal_text(&context, &Refusal::Invalid(why));
             match field {
                 Some(field) => form.field_error(field, text),
-                None => form.fail(&text!(context.locale, "checkout-details"), &text),
+                None => form.fail(&text!(locale, "checkout-details"), &text),
             }
-            return page(&mut context, &offer, &hotel, sealed, &form, &token::random_secret("once_"));
+            checkout.retry(&mut context, form)
         }
-        Err(Failure::Refused(refusal)) => return back_to_hotel(&mut context, &offer, &refusal).await,
-        Err(failure) => return Err(failure.into()),
-    };
+        Err(Failure::Refused(refusal)) => back_to_hotel(&mut context, quote, &refusal).await,
+        Err(failure) => Err(failure.into()),
+    }
+}
+
+/// Starts the payment of a booking, if it needs one, and redirects to its result.
+async fn pay(
+    context: &mut PageContext,
+    held: &Reservation,
+    card: Option<&str>,
+    once: &str,
+) -> Result<Response, PageError> {
     context.save_session();
     let booking = format!("/bookings/{}", held.id);
-    let Some(card) = card else { return Ok(context.redirect(&booking)) };
-    match card::start(&context, &call, card::Due::of(&held, None), card, once).await? {
+    let Some(card) = card.filter(|_| held.status() == Status::Held) else {
+        return Ok(context.redirect(&booking));
+    };
+    let call = context.as_visitor().await?;
+    match card::start(context, &call, card::Due::of(held, None), card, once).await? {
         Attempt::Started => Ok(context.redirect(&format!("{booking}/paying"))),
-        Attempt::BadCard => Ok(context.redirect(&format!("{booking}/pay?card=refused"))),
+        Attempt::BadCard => Ok(card::refused(context, &format!("{booking}/pay"))),
         Attempt::TooManyCards(what_to_do) => {
             context.flash("failed", format!("{}. {what_to_do}", text!(context.locale, "pay-many-cards")));
             Ok(context.redirect(&booking))
@@ -168,19 +225,20 @@ async fn back_to_hotel(
     )))
 }
 
-fn page(
-    context: &mut PageContext,
-    quote: &Quote,
-    hotel: &HotelView,
-    sealed: &str,
-    form: &Form,
-    once: &str,
-) -> Result<Response, PageError> {
+fn page(context: &mut PageContext, checkout: &Checkout<'_>, form: &Form) -> Result<Response, PageError> {
+    let Checkout { sealed, quote, hotel, earlier, .. } = checkout;
+    // All tabs with this checkout have one idempotency key, so they book once even at the same moment. After an error, the key
+    // may have a stored refusal.
+    let once = if form.is_valid() {
+        format!("once_{:032x}_{}", protocol::codec::hash128(&[sealed.as_bytes()]), earlier.count())
+    } else {
+        token::random_secret("once_")
+    };
     let (locale, now) = (context.locale, context.hotel_now);
     let stay = StaySummary::of(quote, hotel, locale, now);
     let view = json!({
         "stay": stay, "free": quote.total == 0,
-        "form": form, "details": details::view(locale, hotel.profile.times.check_in, form), "offer": sealed, "once": once, "action": "/checkout/book",
+        "form": form, "details": details::view(locale, hotel.profile.times.check_in, form), "offer": sealed, "once": once, "booked": earlier.count(), "action": "/checkout/book",
         "bank": card::form(locale, &context.site.dependencies.bank),
         "hold": countdown(locale, "hold-price", quote.expires_at, now, "hold-price-expired"),
     });
@@ -226,22 +284,16 @@ fn read(locale: Locale, fields: &Fields) -> (Form, Guest, Option<String>, GuestD
     } else if let Err(why) = contracts::users::check_email(email) {
         form.field_error("email", invalid(locale, why));
     }
-    let dialled = phone.chars().all(|c| c.is_ascii_digit() || "+-() ./".contains(c)) && phone.len() <= 32;
-    if !phone.is_empty() && (!dialled || phone.chars().filter(char::is_ascii_digit).count() < 5) {
+    let number = domain::phone::parse(phone);
+    if !phone.is_empty() && number.is_none() {
         form.field_error("phone", text!(locale, "checkout-phone-wrong"));
     }
     if requests.chars().count() > REQUESTS_MAX {
         form.field_error("requests", text!(locale, "checkout-requests-long", max = REQUESTS_MAX));
     }
-    // Browsers send line breaks as CR LF.
-    let requests = requests.replace("\r\n", "\n");
-    let guest = Guest {
-        name: name.to_owned(),
-        email: email.to_owned(),
-        phone: (!phone.is_empty()).then(|| phone.to_owned()),
-    };
+    let guest = Guest { name: name.to_owned(), email: domain::email::readable(email), phone: number };
     let details = details::read(locale, fields, &mut form);
-    (form, guest, (!requests.is_empty()).then_some(requests), details)
+    (form, guest, (!requests.is_empty()).then(|| requests.to_owned()), details)
 }
 
 #[cfg(test)]

@@ -107,7 +107,7 @@ pub fn error_page(site: &Site, problem: &Problem, request_id: &str) -> String {
     let title = text!(locale, title);
     let mut view = view(locale, text, (status >= 500).then_some(request_id), status == 404);
     view["page"] = json!({
-        "title": title, "lang": "en", "direction": "ltr", "languages": [], "here": "", "csrf": "", "flash": null, "signed_in": false,
+        "title": title, "lang": "en", "direction": "ltr", "languages": [], "here": "", "posted": false, "csrf": "", "flash": null, "signed_in": false,
         "test": site.dependencies.bank.test, "indexed": false,
     });
     site.renderer(locale).render("message.html", &view).unwrap_or(title)

@@ -6,7 +6,6 @@ use poem::{Response, handler};
 use serde_json::json;
 
 use super::sign_in::{field, hinted};
-use super::sign_up::check_your_email;
 use crate::context::{Fields, PageContext};
 use crate::error::PageError;
 use crate::text::{invalid, text};
@@ -38,7 +37,7 @@ pub(super) async fn find(mut context: PageContext, fields: Fields) -> Result<Res
     context.site.dependencies.attempts.mail(context.address).await?;
     let client = context.site.dependencies.client.clone();
     api_types::find_booking::mail_link(client, context.as_ui().await?, number, email.to_owned());
-    check_your_email(&mut context, "find-sent")
+    Ok(context.redirect("/check-email/booking"))
 }
 
 fn page(context: &mut PageContext, form: &Form) -> Result<Response, PageError> {

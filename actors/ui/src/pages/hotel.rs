@@ -80,6 +80,8 @@ pub(super) async fn show(
         ),
         "rooms": rooms(&context, &hotel, &offers, nights),
         "summary": summary, "notice": notice,
+        "lowest": offers.iter().map(|offer| &offer.quote).min_by_key(|quote| quote.total)
+            .map(|quote| money(locale, Money::new(quote.total, quote.currency))),
         "price_note": text!(locale, "hotel-price-note", nights = nights, guests = guests, rooms = rooms_wanted),
         "price_extra": offers.iter().any(|offer| !offer.quote.taxes_at_hotel.is_empty()).then(|| text!(locale, "hotel-price-extra")),
         "empty": no_rooms_text(locale, &hotel, &search),

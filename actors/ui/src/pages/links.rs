@@ -10,7 +10,6 @@ use super::lookup::{self, Visitor};
 use crate::context::{Fields, PageContext};
 use crate::error::PageError;
 use crate::format::Locale;
-use crate::picture;
 use crate::text::text;
 
 /// The data of the card on the booking's page. `None` before the first mail with a link.
@@ -54,13 +53,7 @@ pub(super) async fn change(
     };
     let (tone, text) = match result {
         // The link with which the visitor came has stopped working too.
-        Ok(_) if opened.visitor == Visitor::Bearer => {
-            let view = json!({
-                "text": text, "links": [{ "href": "/", "label": text!(locale, "find-hotel") }], "request_id": null,
-                "picture": picture::of_city(77, 44.0, 50_000),
-            });
-            return context.page("message.html", &text!(locale, "check-email"), view);
-        }
+        Ok(_) if opened.visitor == Visitor::Bearer => return Ok(context.redirect("/check-email/link")),
         Ok(_) => ("", text),
         Err(Failure::Refused(Refusal::LinkJustSent { .. })) => {
             ("heed", text!(locale, "link-just-sent", email = &email))

@@ -9,6 +9,7 @@ mod card;
 mod change;
 mod checkout;
 pub(crate) mod details;
+mod earlier;
 mod error_page;
 mod files;
 mod find_booking;
@@ -29,6 +30,7 @@ mod places;
 mod price_calendar;
 mod reset;
 mod results;
+mod retry;
 mod review;
 mod search;
 mod sessions;
@@ -44,6 +46,7 @@ use std::sync::Arc;
 
 use edge::{get, post};
 use poem::endpoint::BoxEndpoint;
+use poem::http::{Method, StatusCode};
 use poem::middleware::AddData;
 use poem::{Endpoint, EndpointExt, IntoResponse, Request, Response, Route};
 
@@ -61,7 +64,7 @@ pub(crate) fn routes(site: Arc<Site>, add: impl FnOnce(Route) -> Route) -> BoxEn
         .at("/complete", get(home::complete))
         .at("/search", get(results::results))
         .at("/hotels/:hotel", get(hotel::show))
-        .at("/checkout", get(checkout::without_offer).post(checkout::show))
+        .at("/checkout", get(checkout::show))
         .at("/checkout/book", get(checkout::without_offer).post(checkout::book))
         .at("/bookings", get(bookings::bookings))
         .at("/find-booking", get(find_booking::show).post(find_booking::find))
@@ -83,6 +86,7 @@ pub(crate) fn routes(site: Arc<Site>, add: impl FnOnce(Route) -> Route) -> BoxEn
         .at("/sign-in/code", post(sign_in::code))
         .at("/sign-in/passkey", post(passkeys::sign_in))
         .at("/sign-out", post(sign_in::sign_out))
+        .at("/check-email/:about", get(sign_up::check_email))
         .at("/sign-up", get(sign_up::show).post(sign_up::sign_up))
         .at("/verify-email", get(verify::show).post(verify::verify))
         .at("/verify-email/resend", post(verify::resend))
@@ -117,9 +121,15 @@ pub(crate) fn routes(site: Arc<Site>, add: impl FnOnce(Route) -> Route) -> BoxEn
     let with_error_pages = route.around(move |route, request: Request| {
         let site = Arc::clone(&site);
         async move {
-            let context = PageContext::of(&site, &request);
-            match route.call(request).await {
-                Ok(response) => Ok::<_, poem::Error>(response.into_response()),
+            let mut context = PageContext::of(&site, &request);
+            let is_get = request.method() == Method::GET;
+            match route.call(request).await.map(IntoResponse::into_response) {
+                // The address of a form's action, from the history or a restored tab: the form is on the page above it.
+                Ok(response) if is_get && response.status() == StatusCode::METHOD_NOT_ALLOWED => {
+                    let above = context.path().rsplit_once('/').unwrap_or_default().0.to_owned();
+                    Ok(context.redirect(&above))
+                }
+                Ok(response) => Ok::<_, poem::Error>(response),
                 Err(error) => Ok(error_page::page(context, error).await),
             }
         }

@@ -10,9 +10,9 @@ use super::card::{self, Attempt};
 use super::change;
 use super::checkout::countdown;
 use super::lookup::{self, OpenedBooking};
+use super::retry;
 use crate::context::{Fields, PageContext};
 use crate::error::PageError;
-use crate::format::Locale;
 use crate::text::text;
 use crate::view::{Form, StaySummary};
 
@@ -25,10 +25,7 @@ pub(super) async fn show(
     fields: Fields,
 ) -> Result<Response, PageError> {
     let opened = lookup::booking(&mut context, &id, fields.get("key")).await?;
-    let mut form = Form::of(&FIELDS);
-    if fields.get("card") == "refused" {
-        fail_bad_card(context.locale, &mut form);
-    }
+    let form = retry::form(&context, &fields, &FIELDS);
     page(&mut context, opened, form).await
 }
 
@@ -40,40 +37,38 @@ pub(super) async fn pay(
 ) -> Result<Response, PageError> {
     context.check_form(&fields)?;
     let opened = lookup::booking(&mut context, &id, "").await?;
-    let mut form = Form::typed(&FIELDS, &fields);
-    let card = match card::token(context.locale, fields.get("payment_method")) {
-        Ok(card) => card,
-        Err(why) => {
-            form.field_error("payment_method", why);
-            return page(&mut context, opened, form).await;
+    let (reservation, locale) = (&opened.reservation, context.locale);
+    let booking = format!("/bookings/{}", reservation.id);
+    let address = format!("{booking}/pay");
+    let change = reservation.pending_change();
+    // A form that is sent again must not pay the balance of the folio. The booking's page says what has happened meanwhile.
+    if reservation.status() != Status::Held && change.is_none() {
+        if fields.get("expected").starts_with(card::EXPECTED_CHANGE) && !change::was_made(reservation) {
+            context.flash("heed", text!(locale, "change-ended"));
         }
-    };
-    let booking = format!("/bookings/{}", opened.reservation.id);
-    let change = opened.reservation.pending_change();
-    // A form that is sent again must not pay the balance of the folio.
-    if opened.reservation.was_confirmed() && change.is_none() {
         return Ok(context.redirect(&booking));
     }
-    let due = card::Due::of(&opened.reservation, change);
-    match card::start(&context, &opened.call, due, card, fields.get("once")).await? {
-        Attempt::Started => Ok(context.redirect(&format!("{booking}/paying"))),
-        Attempt::BadCard => {
-            fail_bad_card(context.locale, &mut form);
-            page(&mut context, opened, form).await
-        }
-        Attempt::TooManyCards(what_to_do) => {
-            form.fail(&text!(context.locale, "pay-many-cards"), &what_to_do);
-            page(&mut context, opened, form).await
-        }
-        Attempt::TooLate => {
-            context.flash("heed", text!(context.locale, "hold-room-expired-unpaid"));
-            Ok(context.redirect(&booking))
-        }
+    if fields.get("expected") != card::Due::expected(reservation) {
+        return Ok(retry::fail(
+            &mut context,
+            &address,
+            &text!(locale, "pay-changed"),
+            &text!(locale, "pay-changed-text"),
+        ));
     }
-}
-
-fn fail_bad_card(locale: Locale, form: &mut Form) {
-    form.fail(&text!(locale, "pay-bad-card"), &text!(locale, "pay-bad-card-text"));
+    let card = match card::token(locale, fields.get("payment_method")) {
+        Ok(card) => card,
+        Err(why) => return Ok(retry::fail(&mut context, &address, &why, "")),
+    };
+    let due = card::Due::of(reservation, change);
+    Ok(match card::start(&context, &opened.call, due, card, fields.get("once")).await? {
+        Attempt::Started => context.redirect(&format!("{booking}/paying")),
+        Attempt::BadCard => card::refused(&mut context, &address),
+        Attempt::TooManyCards(what_to_do) => {
+            retry::fail(&mut context, &address, &text!(locale, "pay-many-cards"), &what_to_do)
+        }
+        Attempt::TooLate => context.redirect(&booking),
+    })
 }
 
 /// Whether a payment was started since the change was requested. An earlier one that failed does not concern it.
@@ -113,12 +108,13 @@ async fn page(
     };
     let until =
         change.as_ref().map_or(reservation.hold_expires_at(), |change| change.expires_at).unwrap_or(now);
-    let cancel = if change.is_some() { booking.clone() } else { format!("{booking}/cancel") };
     let view = json!({
         "stay": stay,
         "guest": { "name": reservation.guest.name, "email": reservation.guest.email },
         "form": form, "once": token::random_secret("once_"), "action": format!("{booking}/pay"),
-        "cancel_href": cancel, "bank": card::form(locale, &context.site.dependencies.bank),
+        "expected": card::Due::expected(&reservation), "cancel_href": format!("{booking}/cancel"),
+        "withdraw_action": change.is_some().then(|| format!("{booking}/change")),
+        "bank": card::form(locale, &context.site.dependencies.bank),
         "hold": countdown(locale, "hold-room", until, now, "hold-room-expired-unpaid"),
     });
     context.form_page("pay.html", &text!(locale, "pay-title"), view)

@@ -7,7 +7,7 @@ use serde_json::json;
 use visitor::mail_link;
 
 use super::sign_in::{field, hinted};
-use super::sign_up::{check_your_email, hash};
+use super::sign_up::hash;
 use super::verify::fail_incomplete_link;
 use crate::context::{Fields, PageContext};
 use crate::error::PageError;
@@ -31,7 +31,7 @@ pub(super) async fn send_link(mut context: PageContext, fields: Fields) -> Resul
     context.site.dependencies.attempts.mail(context.address).await?;
     let request = RequestPasswordReset { email: email.to_owned() };
     match context.site.dependencies.client.call(&context.anonymous(), request).await {
-        Ok(_) | Err(Failure::Refused(_)) => check_your_email(&mut context, "reset-sent"),
+        Ok(_) | Err(Failure::Refused(_)) => Ok(context.redirect("/check-email/password")),
         Err(failure) => Err(failure.into()),
     }
 }

@@ -43,7 +43,7 @@ pub(super) async fn send(
     let content = ReviewText {
         rating: fields.get("rating").parse().unwrap_or(0),
         title: fields.get("title").trim().to_owned(),
-        text: fields.get("text").trim().replace("\r\n", "\n"),
+        text: fields.get("text").to_owned(),
         author: fields.get("author").trim().to_owned(),
     };
     let booking = format!("/bookings/{}", opened.reservation.id);

@@ -2,6 +2,7 @@
 
 use contracts::users::{self, HashPassword, PASSWORD_CHARS_MIN, Register};
 use group::Failure;
+use poem::web::Path;
 use poem::{Response, handler};
 use serde_json::json;
 
@@ -41,7 +42,7 @@ pub(super) async fn sign_up(mut context: PageContext, fields: Fields) -> Result<
     let language = context.locale.tag().to_owned();
     let request = Register { email: email.to_owned(), name: name.to_owned(), password_hash, language };
     match context.site.dependencies.client.call(&context.anonymous(), request).await {
-        Ok(()) => check_your_email(&mut context, "sign-up-done"),
+        Ok(()) => Ok(context.redirect("/check-email/account")),
         Err(Failure::Refused(users::Refusal::Invalid(why))) => {
             match FIELDS.into_iter().find(|known| *known == why.field()) {
                 Some(field) => form.field_error(field, invalid(context.locale, why)),
@@ -76,8 +77,19 @@ pub(super) async fn hash(context: &PageContext, password: &str) -> Result<String
     Ok(context.site.dependencies.client.call(&context.as_ui().await?, request).await?)
 }
 
-/// The page after a registration or a password reset request, with this message. It does not reveal whether an email was sent.
-pub(super) fn check_your_email(context: &mut PageContext, key: &str) -> Result<Response, PageError> {
+/// The page after a form that sends an email. It does not reveal whether one was sent, and reloading it sends none.
+#[handler]
+pub(super) async fn check_email(
+    mut context: PageContext,
+    Path(about): Path<String>,
+) -> Result<Response, PageError> {
+    let key = match about.as_str() {
+        "account" => "sign-up-done",
+        "password" => "reset-sent",
+        "booking" => "find-sent",
+        "link" => "link-sent-again",
+        _ => return Err(PageError::NotFound),
+    };
     let locale = context.locale;
     let view = json!({
         "text": text!(locale, key),

@@ -49,19 +49,15 @@ pub(in crate::desk) fn read_guest(fields: &Fields) -> (Form, Guest, Option<Strin
     {
         form.field_error("email", format!("This {why}."));
     }
-    let is_phone = phone.chars().all(|letter| letter.is_ascii_digit() || "+-() ./".contains(letter));
-    if !phone.is_empty()
-        && (!is_phone || phone.len() > 32 || !phone.contains(|letter: char| letter.is_ascii_digit()))
-    {
+    let number = domain::phone::parse(phone);
+    if !phone.is_empty() && number.is_none() {
         form.field_error("phone", "This is not a phone number.");
     }
-    // Browsers send line breaks as CR LF.
-    let requests = fields.get("requests").replace("\r\n", "\n");
+    let requests = fields.get("requests").to_owned();
     if requests.chars().count() > REQUESTS_MAX {
         form.field_error("requests", format!("Please use at most {REQUESTS_MAX} characters."));
     }
-    let phone = Some(phone.to_owned()).filter(|phone| !phone.is_empty());
-    let guest = Guest { name: name.to_owned(), email: email.to_owned(), phone };
+    let guest = Guest { name: name.to_owned(), email: domain::email::readable(email), phone: number };
     (form, guest, Some(requests).filter(|requests| !requests.is_empty()))
 }
 
@@ -72,7 +68,7 @@ pub(in crate::desk) async fn add_note(
     fields: Fields,
 ) -> Result<Response, PageError> {
     let opened = Opened::of_form(&mut context, path, &fields).await?;
-    let text = fields.get("note").replace("\r\n", "\n");
+    let text = fields.get("note").to_owned();
     let request = AddNote { reservation: opened.reservation.id, text };
     let added = context.site.dependencies.client.call(&opened.desk.call, request).await;
     opened.show_result(context, added.map(|()| String::new()), "#notes")
@@ -123,7 +119,7 @@ pub(in crate::desk) async fn cancel(
         "other" => match parse_amount(context.locale, fields.get("amount"), format::minor_digits(currency)) {
             Some(bounds) if bounds.at_least == bounds.at_most => bounds.at_most,
             _ => {
-                context.flash("failed", "The booking is not cancelled yet. Please type the amount that the hotel keeps as a number.");
+                context.flash("failed", "The booking is not cancelled yet. Please enter the amount that the hotel keeps as a number.");
                 return Ok(context.redirect(&format!("{}#cancel", opened.href())));
             }
         },
@@ -144,7 +140,7 @@ pub(in crate::desk) async fn cancel(
             0 => "The booking has been cancelled.".to_owned(),
             back => {
                 let back = money(locale, Money::new(back, currency));
-                format!("The booking has been cancelled. {back} goes back to the guest.")
+                format!("The booking has been cancelled. {back} will be refunded to the guest.")
             }
         }
     };

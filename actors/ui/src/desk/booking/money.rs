@@ -73,7 +73,7 @@ fn is_at_hotel(payment: &Payment) -> bool {
 fn payment_view(context: &PageContext, desk: &Desk, payment: &Payment) -> Value {
     let (word, pill) = match payment.status {
         PaymentStatus::Processing => ("In progress", "heed"),
-        PaymentStatus::RequiresAction => ("Waits for the guest’s bank", "heed"),
+        PaymentStatus::RequiresAction => ("Waiting for the guest’s bank", "heed"),
         PaymentStatus::Succeeded => ("Paid", "good"),
         PaymentStatus::Failed => ("Failed", ""),
         PaymentStatus::PartiallyRefunded => ("Partly refunded", ""),
@@ -113,7 +113,7 @@ pub(in crate::desk) async fn take_payment(
     let method = HotelMethod::named(fields.get("method")).ok_or(PageError::BadRequest)?;
     let opened = Opened::of_form(&mut context, path, &fields).await?;
     let Some(paid) = typed_amount(&context, &fields, &opened.reservation) else {
-        context.flash("failed", "Nothing was recorded. Please type the amount as a number, for example 50.");
+        context.flash("failed", "Nothing was recorded. Please enter the amount as a number, for example 50.");
         return Ok(context.redirect(&opened.href()));
     };
     let step = Money::new(paid.currency.rounding_increment(), paid.currency);
@@ -183,7 +183,7 @@ pub(in crate::desk) async fn record(
             Err("The payment was not recorded: this amount is not due. Please check the folio.".to_owned())
         }
         PaymentStatus::Processing => {
-            Err("Recording takes longer than usual. Please reload this page in a moment.".to_owned())
+            Err("This is taking longer than usual. Please reload this page in a moment.".to_owned())
         }
         _ => {
             await_report(context, &call, reservation, payment).await?;
@@ -219,7 +219,7 @@ pub(in crate::desk) async fn give_refund(
 ) -> Result<Response, PageError> {
     let opened = Opened::of_form(&mut context, path, &fields).await?;
     let Some(amount) = typed_amount(&context, &fields, &opened.reservation) else {
-        context.flash("failed", "Nothing was refunded. Please type the amount as a number, for example 50.");
+        context.flash("failed", "Nothing was refunded. Please enter the amount as a number, for example 50.");
         return Ok(context.redirect(&opened.href()));
     };
     let call = opened.desk.call.with_key("desk refund", fields.get("payment"), fields.get("once"));
@@ -264,7 +264,7 @@ impl Explain for Refusal {
             Self::MoreThanLeft { .. } => {
                 "Nothing was refunded: the amount exceeds the refundable balance of the payment.".to_owned()
             }
-            Self::RefundNotFailed => "This refund has been dealt with already.".to_owned(),
+            Self::RefundNotFailed => "This refund has already been handled.".to_owned(),
             refusal => {
                 tracing::debug!(request_id = context.request_id(), %refusal, "payments refused");
                 format!("This was not possible: {refusal}.")

@@ -48,7 +48,7 @@ impl Edit {
                     Some(price) if price.at_least == price.at_most => {
                         change.prices.push((plan.id, Some(price.at_most)));
                     }
-                    _ => error(&name, "Please type an amount, for example 120, or “standard”."),
+                    _ => error(&name, "Please enter an amount, for example 120, or “standard”."),
                 },
             }
         }
@@ -57,7 +57,7 @@ impl Edit {
             text => match text.parse::<u32>() {
                 Ok(number) if number <= max => Some(number),
                 _ => {
-                    error(name, &format!("Please type a number from 0 to {max}."));
+                    error(name, &format!("Please enter a number from 0 to {max}."));
                     None
                 }
             },

@@ -38,7 +38,7 @@ pub(super) fn details_body(fields: &Fields) -> Value {
     let or_null = |name: &str| Some(fields.get(name)).filter(|text| !text.is_empty());
     json!({
         "name": fields.get("name"), "address": fields.get("address"), "stars": number(fields.get("stars")), "email": or_null("email"),
-        "description": fields.get("description").replace("\r\n", "\n"), "amenities": list("amenities", &[',', '\n']),
+        "description": fields.get("description"), "amenities": list("amenities", &[',', '\n']),
         "photos": list("photos", &['\n']), "active": fields.get("active") == "1",
         "check_in_time": fields.get("check_in_time"), "check_out_time": fields.get("check_out_time"),
         "day_end_time": fields.get("day_end_time"),
@@ -162,10 +162,10 @@ pub(in crate::desk) fn explain(pointer: &str, detail: &str) -> String {
         "valid_from" => "First night",
         "valid_until" => "Last night",
         "meal_amount" => "Meals per guest",
-        "exempt_below_age" => "Free below the age",
-        "max_nights" => "Nights at most",
+        "exempt_below_age" => "Exempt under age",
+        "max_nights" => "Maximum nights",
         "tourist_taxes" => "Tourist taxes",
-        "sleeps" => "Guests in a room",
+        "sleeps" => "Guests per room",
         "rooms" => "Number of rooms",
         "amount" => "Price",
         "meal_plan" => "Meals",

@@ -1,0 +1,40 @@
+// Choosing dates, a hotel and a room with a finger.
+import assert from "node:assert/strict";
+import { accessible, arrive, browser } from "./browser.mjs";
+
+const { SERVER_URL } = process.env;
+// The part of a phone's screen that its browser leaves to the page.
+const viewport = { width: 390, height: 664 };
+
+export async function phone() {
+  const { context, page } = await browser({ viewport, hasTouch: true, reducedMotion: "reduce" });
+  const inView = async (selector) => {
+    const { y, height } = await page.locator(selector).first().boundingBox();
+    assert(y >= 0 && y + height <= viewport.height, `${selector} is at ${y}`);
+  };
+  await page.goto(`${SERVER_URL}/`);
+  await page.locator("#where").fill("Lisbon");
+  await page.locator("#where").blur();
+  await page.locator("#check_in").tap();
+  await page.getByRole("button", { name: "Later" }).tap();
+  await accessible(page, "range");
+  const days = page.locator("dialog td button");
+  const [from, to] = [await days.nth(9).getAttribute("value"), await days.nth(12).getAttribute("value")];
+  await days.nth(9).tap();
+  await days.nth(12).tap();
+  await page.locator(".seek .button").tap();
+  await page.waitForURL(new RegExp(`check_in=${from}&check_out=${to}`));
+  await inView(".hotel-card h2");
+  assert(await page.locator(".hotel-map").isHidden());
+  await page.locator(".map-fold summary").tap();
+  await page.locator(".hotel-map").waitFor();
+  await page.locator(".hotel-card h2 a").first().tap();
+  await arrive(page, /\/hotels\//);
+  await inView(".book-bar .button");
+  await page.locator(".book-bar .button").tap();
+  await page.locator(".book-bar").waitFor({ state: "hidden" });
+  await inView("form[action='/checkout'] button");
+  await page.locator("#check_in").tap();
+  await page.getByRole("link", { name: /^Check in on .*, from €/ }).last().waitFor();
+  await context.close();
+}
