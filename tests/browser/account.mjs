@@ -93,7 +93,7 @@ export async function security() {
   await signIn();
   await page.locator("#f-code").fill(totp(key, now));
   await page.locator("main form button").first().click();
-  await page.locator(".wrong:visible", { hasText: "used before" }).waitFor();
+  await page.locator(".wrong:visible", { hasText: "already been used" }).waitFor();
   await shoot(page, "sign-in-code");
   await page.locator("#f-code").fill(recovery);
   await page.locator("main form button").first().click();
