@@ -43,6 +43,15 @@ struct LineResult {
     status: String,
     #[serde(skip_serializing_if = "Option::is_none")]
     problem: Option<serde_json::Value>,
+    #[serde(default, skip_serializing_if = "Vec::is_empty")]
+    warnings: Vec<Warning>,
+}
+
+/// A value that was accepted, but is probably wrong.
+#[derive(Debug, Clone, Serialize, Deserialize)]
+struct Warning {
+    pointer: String,
+    detail: String,
 }
 
 #[derive(Deserialize)]
@@ -146,6 +155,10 @@ async fn send(server: &ApiClient, batch: Batch, json: bool, tally: &mut Tally) -
         }
         if json {
             println!("{}", serde_json::to_string(&result)?);
+        } else {
+            for Warning { pointer, detail } in &result.warnings {
+                eprintln!("line {}: warning: {pointer}: {detail}", result.line);
+            }
         }
     }
     Ok(())

@@ -64,7 +64,7 @@ export async function day() {
   };
   await form({ Name: "Inn by the Water", City: "Nowhere at all", "Price per night": "120", "Number of rooms": "4" });
   await hanna.page.getByRole("button", { name: "Create the hotel" }).click();
-  await hanna.page.getByText("City not found.").waitFor();
+  await hanna.page.getByText("Please type the coordinates").waitFor();
   await check(hanna.page, "create");
   await form({ City: city });
   await hanna.page.getByRole("button", { name: "Create the hotel" }).click();

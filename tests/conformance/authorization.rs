@@ -9,9 +9,10 @@ use crate::conformance::documents::documents;
 use crate::conformance::sample;
 
 /// The operations that need no token, with the reason. Every addition must be deliberate.
-const OPEN: [&str; 30] = [
+const OPEN: [&str; 31] = [
     // Public data.
     "listCities",
+    "listDestinations",
     "listHotels",
     "getHotel",
     "listOffers",

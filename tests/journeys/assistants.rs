@@ -52,6 +52,19 @@ async fn searching_needs_no_token_and_booking_says_where_to_get_one() {
     assert_eq!(opened.header("mcp-session-id"), "", "there are no sessions");
     let found = done(&anyone, "search_hotels", json!({ "city": "Kraków" })).await;
     assert_eq!(found["hotels"].as_array().unwrap().len(), 2, "{found}");
+    let named = done(&anyone, "search_destinations", json!({ "query": "pokoj na strychu" })).await;
+    assert_eq!(named["destinations"][0]["kind"], "hotel", "{named}");
+    let around = done(&anyone, "search_hotels", json!({ "near": "50.06,19.94", "max_price": 999 })).await;
+    assert_eq!(around["hotels"][1]["city"], found["hotels"][0]["city"], "{around}");
+    let elsewhere = done(&anyone, "search_hotels", json!({ "city": "Katowice" })).await;
+    assert!(
+        elsewhere["hotels"] == json!([]) && elsewhere["nearby"][0]["distance_km"].is_number(),
+        "{elsewhere}"
+    );
+    assert_eq!(
+        failed(&anyone, "search_hotels", json!({ "city": "Vail" })).await["type"],
+        "/problems/no-such-city"
+    );
 
     let refused = call(&anyone, "list_reservations", json!({})).await;
     refused.problem(401, "unauthenticated");

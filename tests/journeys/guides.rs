@@ -21,7 +21,7 @@ async fn the_introduction_books_a_room() {
     let server = TestServer::plan().demo().open().await;
     // The later guides use the variables of the introduction.
     let mut script = "set -euo pipefail\n".to_owned();
-    for guide in ["introduction", "authentication", "lists", "changelog"] {
+    for guide in ["introduction", "authentication", "lists", "destinations", "changelog"] {
         script.push_str(&commands(&server, guide).await);
     }
     let directory = server.path().join("reader");

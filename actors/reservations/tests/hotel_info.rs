@@ -68,6 +68,27 @@ async fn an_import_changes_what_it_states() {
 }
 
 #[tokio::test]
+async fn a_location_that_does_not_fit_is_pointed_out_and_can_be_corrected() {
+    let api = test_api(false);
+    let mut village = line();
+    (village["city"], village["postcode"]) = (json!("Talloires"), json!("74290"));
+    village["time_zone"] = json!("Europe/London");
+    let imported = import(&api, &village).await;
+    assert_eq!(
+        (&imported["status"], &imported["warnings"][0]["pointer"]),
+        (&json!("created"), &json!("/time_zone"))
+    );
+    let clerk = staff(HotelId::of_reference("inn"));
+    assert_eq!(api.get(&clerk, &path()).await.json["warnings"], imported["warnings"]);
+
+    let change =
+        json!({"time_zone": "Europe/Paris", "latitude": 45.84, "region": "Lake Annecy", "postcode": null});
+    let changed = api.send(&clerk, "PATCH", &path(), Some(change.to_string()), &[]).await;
+    let members = ["city", "postcode", "region", "latitude", "warnings"].map(|name| &changed.json[name]);
+    assert_eq!(json!(members), json!(["Talloires", null, "Lake Annecy", 45.84, null]), "{}", changed.text);
+}
+
+#[tokio::test]
 async fn a_change_is_a_new_version_of_the_property() {
     let api = test_api(false);
     let created = api.post(&administrator(), "/v1/properties", line()).await;

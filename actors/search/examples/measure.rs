@@ -1,8 +1,12 @@
 //! Measures the latency and the memory of search: `cargo run --release -p search --example measure`.
+//!
+//! With the argument `names`, it measures only the suggestions.
 
 use std::time::{Duration, Instant};
 
-use contracts::search::{CityName, FindHotels, ListHotels, Night, Sort, UpdateHotel, UpdateNights};
+use contracts::search::{
+    CityName, FindHotels, ListHotels, Night, Sort, SuggestDestinations, UpdateHotel, UpdateNights,
+};
 use domain::{Date, Hotel, HotelId, RatePlanId, RoomTypeId, StayDates};
 use gazetteer::{Cities, Lookup, Rank};
 use group::testing::Bench;
@@ -12,6 +16,9 @@ use search::Search;
 use search::rest::HotelList;
 
 fn main() {
+    if std::env::args().nth(1).as_deref() == Some("names") {
+        return measure_names();
+    }
     println!("idle: {} kB resident", resident());
     measure_cities();
     println!("with cities: {} kB resident", resident());
@@ -29,6 +36,7 @@ fn main() {
     let start = Instant::now();
     let again = Bench::on(Search::new(), bench.memory());
     println!("index rebuilt in {:?}, violations {:?}", start.elapsed(), again.violations());
+    measure_names();
 }
 
 fn measure_cities() {
@@ -52,6 +60,47 @@ fn measure_cities() {
         let (took, found) = each(500, || cities.find(&lookup, 10).len());
         println!("cities {typed:?}: {took:?} ({found} found)");
     }
+}
+
+/// Measures the suggestions for every keystroke of some names, among 200,000 hotels. The target is 5 ms at p99.
+fn measure_names() {
+    const HOTELS: usize = 200_000;
+    let (demo, bench) = (demo::hotels().collect::<Vec<_>>(), Bench::new(Search::new()));
+    let places: Vec<_> = Cities::new().all().collect();
+    let mut typed = Vec::new();
+    for number in 0..HOTELS {
+        // The words of demo names are frequent ones, and the names of places are rare ones.
+        let (model, place) = (&demo[number % demo.len()], &places[number * 7_919 % places.len()]);
+        let hotel = Hotel {
+            id: HotelId::of_reference(&number.to_string()),
+            name: format!("{} {}", model.name, places[number * 31 % places.len()].name),
+            // Every fourth hotel is in a town that the gazetteer lacks.
+            city: if number % 4 == 0 { format!("{} Village", place.name) } else { place.name.to_owned() },
+            country: place.country.to_owned(),
+            latitude: place.latitude,
+            longitude: place.longitude,
+            description: String::new(),
+            room_types: Vec::new(),
+            ..model.clone()
+        };
+        if number % 1_001 == 0 {
+            let reversed = hotel.name.rsplit(' ').collect::<Vec<_>>().join(" ");
+            typed.extend([format!("{}, {}", hotel.name, hotel.city), reversed]);
+        }
+        apply(&bench, hotel);
+    }
+    let keystrokes =
+        typed.iter().flat_map(|text| (2..=text.chars().count()).map(|end| text.chars().take(end).collect()));
+    let suggest = |text: String| {
+        let request = SuggestDestinations { text, limit: 7, languages: vec!["de".to_owned()] };
+        let start = Instant::now();
+        bench.call(&Principal::anonymous(), request).expect("a list");
+        start.elapsed()
+    };
+    let mut times: Vec<Duration> = keystrokes.map(suggest).collect();
+    times.sort_unstable();
+    let [p50, p99, max] = [50, 99, 100].map(|percent| times[(times.len() - 1) * percent / 100]);
+    println!("{} suggestions among {HOTELS} hotels: p50 {p50:?}, p99 {p99:?}, max {max:?}", times.len());
 }
 
 fn apply(bench: &Bench<Search>, hotel: Hotel) {

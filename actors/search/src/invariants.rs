@@ -7,9 +7,10 @@ use domain::HotelId;
 use group::View;
 
 use crate::index::{Index, IndexedHotel};
+use crate::places::{CityKey, Listing};
 use crate::reviews::{PENDING, PUBLISHED, RATINGS, REVIEWS, StoredReview};
 use crate::state::{AS_OF, HOTELS, NIGHTS, PHOTO_FILES, PHOTOS};
-use gazetteer::{Cities, Rank};
+use gazetteer::Cities;
 
 /// Hotels that are compared with the store in one part of [`index_violations`].
 const HOTELS_PER_PART: usize = 8;
@@ -37,14 +38,14 @@ pub(crate) fn index_violations(
 ) -> Option<Vec<String>> {
     let hotels: Vec<_> =
         index.numbers_of_hotels().skip(part * HOTELS_PER_PART).take(HOTELS_PER_PART).collect();
-    let ranks: Vec<Rank> =
-        index.cities().map(|(rank, _)| rank).skip(part * CITIES_PER_PART).take(CITIES_PER_PART).collect();
-    if part > 0 && hotels.is_empty() && ranks.is_empty() {
+    let keys: Vec<CityKey> =
+        index.cities().map(|(key, _)| key).skip(part * CITIES_PER_PART).take(CITIES_PER_PART).collect();
+    if part > 0 && hotels.is_empty() && keys.is_empty() {
         return None;
     }
     let mut violations: Vec<String> = hotels
         .iter()
-        .flat_map(|(hotel, _)| the_index_matches_the_store(view, index, cities, hotel))
+        .flat_map(|(hotel, number)| the_index_matches_the_store(view, index, cities, hotel, *number))
         .collect();
     if part == 0 {
         let stored = view.get(&AS_OF, &0).unwrap_or_default();
@@ -52,7 +53,7 @@ pub(crate) fn index_violations(
             violations.push(format!("the index reflects {:?}, the store {stored:?}", index.as_of));
         }
     }
-    violations.extend(every_active_hotel_is_in_each_order_of_its_city_once(index, &ranks));
+    violations.extend(every_active_hotel_is_in_each_order_of_its_city_once(index, &keys));
     Some(violations)
 }
 
@@ -62,6 +63,7 @@ fn the_index_matches_the_store(
     index: &Index,
     cities: &Cities,
     hotel: &IndexedHotel,
+    number: u32,
 ) -> Option<String> {
     if hotel.active && index.city(hotel.city).is_none() {
         return Some(format!("the city of {} has no hotels", hotel.id));
@@ -73,21 +75,30 @@ fn the_index_matches_the_store(
     fresh.add_stored(view, cities, hotel.id, &stored);
     // The bits of amenities and the numbers of zones depend on the order in which they were added; the names are compared.
     let comparable = |hotel: &IndexedHotel| IndexedHotel { amenity_bits: 0, zone: 0, ..hotel.clone() };
-    (fresh.hotel(hotel.id).map(comparable) != Some(comparable(hotel)))
-        .then(|| format!("the index and the store differ in {}", hotel.id))
+    let mut expected = comparable(fresh.numbered(0));
+    // A town depends on its other hotels too.
+    let namesakes = fresh.places.listing(0).and_then(Listing::namesakes);
+    let mut towns = namesakes.into_iter().flat_map(|namesakes| index.places.towns_of(namesakes));
+    if let Some(town) = towns.find(|town| town.hotels.contains(&number)) {
+        expected.move_to(town.location());
+    }
+    if expected != comparable(hotel) || fresh.places.listing(0) != index.places.listing(number) {
+        return Some(format!("the index and the store differ in {}", hotel.id));
+    }
+    index.places.violation(cities, number)
 }
 
 /// Every active hotel of these cities is in its city's orders, once in each, and no other hotel is.
-fn every_active_hotel_is_in_each_order_of_its_city_once(index: &Index, ranks: &[Rank]) -> Vec<String> {
-    if ranks.is_empty() {
+fn every_active_hotel_is_in_each_order_of_its_city_once(index: &Index, keys: &[CityKey]) -> Vec<String> {
+    if keys.is_empty() {
         return Vec::new();
     }
-    let cities = index.active_by_city(|city| ranks.binary_search(&city).is_ok());
+    let cities = index.active_by_city(|city| keys.binary_search(&city).is_ok());
     let mut violations = Vec::new();
-    for rank in ranks {
-        match (cities.get(rank), index.city(*rank)) {
+    for key in keys {
+        match (cities.get(key), index.city(*key)) {
             (Some(hotels), Some(city)) => violations.extend(city.violations(hotels)),
-            (None, _) | (_, None) => violations.push(format!("city {rank:?} has orders and no hotels")),
+            (None, _) | (_, None) => violations.push(format!("city {key:?} has orders and no hotels")),
         }
     }
     violations

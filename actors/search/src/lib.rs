@@ -1,4 +1,4 @@
-//! Search for hotels: the cities of the world, and their hotels with available rooms and prices.
+//! Search for hotels: the places of the world, and their hotels with available rooms and prices.
 //!
 //! `reservations` owns the data and sends it here. Prices match its quotes exactly, since both use
 //! `domain::pricing`; availability is current as of `as_of`. Each replica has an index in memory, which it builds from the
@@ -7,16 +7,18 @@
 //! Invariants (see [`Search`]'s `violations` and `memory_violations`):
 //! - the index matches the store exactly;
 //! - every hotel belongs to one city, and every active hotel appears once in each sort order of its city;
+//! - the towns that the gazetteer lacks are exactly those that active hotels name;
 //! - an update never overwrites a later one, in whatever order they arrive;
 //! - the rating of a hotel is computed from exactly its published reviews;
 //! - each photo has its files.
 //!
-//! Deliberately absent: full-text search; exchange rates (prices are compared within a currency); editing hotels.
+//! Deliberately absent: search in descriptions; exchange rates (prices are compared within a currency); editing hotels.
 
 mod apply;
 mod index;
 mod invariants;
 mod photo;
+mod places;
 mod query;
 pub mod rest;
 mod reviews;
@@ -141,6 +143,7 @@ impl Service for Search {
             Query::FindHotels(_)
             | Query::ListHotels(_)
             | Query::SuggestCities(_)
+            | Query::SuggestDestinations(_)
             | Query::GetCity(_)
             | Query::ListTopCities(_)
             | Query::MapHotels(_)

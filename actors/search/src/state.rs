@@ -11,7 +11,7 @@
 //! The trees of reviews are in [`reviews`](crate::reviews).
 //!
 //! Nights may be stored before their hotel or room type. The city of a hotel is not stored: it is derived from the profile
-//! and the program's table of cities, which a newer version may correct.
+//! and the program's table of cities, which a newer version may correct. Nor are towns and regions: see [`places`](crate::places).
 
 use contracts::search::{Night, Photo};
 use domain::{Date, Hotel, HotelId, PhotoId, RoomTypeId};

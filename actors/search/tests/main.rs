@@ -6,6 +6,7 @@ mod finding;
 mod naive;
 mod page;
 mod photos;
+mod places;
 mod prices;
 mod rest;
 mod reviews;

@@ -112,6 +112,27 @@ async fn a_city_is_told_by_which_name_it_matched_and_a_misspelled_name_selects_n
 }
 
 #[tokio::test]
+async fn hotels_are_found_by_name_by_region_around_a_point_and_near_a_city_without_hotels() {
+    let api = api().await;
+    let (_, found) = get(&api, "/v1/destinations?q=hotel%2007").await;
+    let hotel = &found["items"][0];
+    assert_eq!((&hotel["kind"], &hotel["full_name"]), (&json!("hotel"), &json!("Hotel 07, Munich, Germany")));
+    let (_, found) = get(&api, "/v1/destinations?q=Bayern").await;
+    let region = &found["items"][0];
+    assert_eq!((&region["kind"], &region["hotels"]), (&json!("region"), &json!(12)), "{found}");
+    let (_, list) = get(&api, &format!("/v1/hotels?city={}", region["id"].as_str().unwrap())).await;
+    assert_eq!((&list["region"], list.get("city")), (region, None));
+    assert_eq!(list["items"].as_array().unwrap().len(), 12);
+
+    let (_, list) = get(&api, "/v1/hotels?near=48.227,11.575&radius_km=10.5&count=true").await;
+    assert_eq!((&list["count"], &list["items"][0]["distance_km"]), (&json!(12), &json!(10.01)), "{list}");
+    let (_, list) = get(&api, "/v1/hotels?city=Augsburg&limit=2").await;
+    assert_eq!((&list["items"], &list["city"]["name"]), (&json!([]), &json!("Augsburg")));
+    assert_eq!(list["nearby"][1]["city"], "Munich");
+    assert_eq!(list["nearby"][1]["distance_km"].as_f64().map(f64::round), Some(56.0));
+}
+
+#[tokio::test]
 async fn invalid_requests_are_answered_with_problems() {
     let api = api().await;
     let dates = "check_in=2026-12-24&check_out=2026-12-27";
@@ -120,6 +141,16 @@ async fn invalid_requests_are_answered_with_problems() {
         ("/v1/hotels?city=", 400),
         ("/v1/hotels?city=xqzzw", 404),
         ("/v1/hotels?city=cty_7", 404),
+        ("/v1/hotels?city=rgn_7", 404),
+        ("/v1/hotels?city=Vail", 404),
+        ("/v1/hotels?near=48.1", 400),
+        ("/v1/hotels?near=91,11", 400),
+        ("/v1/hotels?near=NaN,11", 400),
+        ("/v1/hotels?near=48.1,11.5&radius_km=0", 400),
+        ("/v1/hotels?near=48.1,11.5&radius_km=501", 400),
+        ("/v1/hotels?near=48.1,11.5&city=Munich", 422),
+        ("/v1/hotels?city=Munich&radius_km=5", 422),
+        ("/v1/hotels?near=90,180", 200),
         ("/v1/hotels?city=Munich&check_in=2026-12-24", 422),
         ("/v1/hotels?city=Munich&check_out=2026-12-24", 422),
         ("/v1/hotels?city=Munich&check_in=2026-12-24&check_out=2026-12-24", 422),

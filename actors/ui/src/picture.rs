@@ -83,7 +83,7 @@ pub(crate) fn of_hotel(source: &PictureSource<'_>, now: Timestamp, wide: bool) -
 }
 
 /// The generated picture of a city.
-pub(crate) fn of_city(id: u32, latitude: f64, population: u32) -> Picture {
+pub(crate) fn of_city(id: u64, latitude: f64, population: u32) -> Picture {
     let size = population.checked_ilog10().unwrap_or(0);
     let address = |hour: u8| {
         format!("/pictures/cities/{id}.svg?latitude={latitude:.0}&size={size}&hour={hour}&v={STYLE}")

@@ -100,9 +100,11 @@ impl HotelView {
         if self.profile.demo { "en" } else { "" }
     }
 
-    /// Street, city and country.
+    /// Street, city, region and country.
     pub fn place(&self) -> String {
-        let parts = [self.profile.address.as_str(), &self.city, &self.country];
+        let town = self.profile.with_postcode(&self.city);
+        let region = self.profile.region.as_deref().filter(|region| *region != self.city).unwrap_or_default();
+        let parts = [self.profile.address.as_str(), &town, region, &self.country];
         self.locale.language.join(parts.into_iter().filter(|part| !part.is_empty()))
     }
 }

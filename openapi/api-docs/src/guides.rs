@@ -10,12 +10,13 @@ use crate::markdown::{Heading, Text, convert};
 struct Files;
 
 /// The order in which guides are read. Others follow by name.
-const ORDER: [&str; 11] = [
+const ORDER: [&str; 12] = [
     "introduction",
     "authentication",
     "errors",
     "idempotency",
     "lists",
+    "destinations",
     "events",
     "testing",
     "test-clocks",

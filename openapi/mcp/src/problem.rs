@@ -58,7 +58,9 @@ fn what_to_do(slug: &str) -> Option<&'static str> {
         "invalid-request" | "unprocessable" | "stay-in-the-past" => {
             "Correct the arguments that `errors` names, and call the tool again."
         }
-        "no-such-city" => "Call search_cities, and pass the `id` of the right city.",
+        "no-such-city" => {
+            "Call search_destinations, and pass the `id` of the right place. If it is not listed, pass its coordinates as `near`."
+        }
         "not-found" => {
             "Copy the id from the result of another tool. A reservation can only be read by whoever made it."
         }

@@ -94,6 +94,8 @@ fn profile(index: usize) -> Hotel {
         reference: name.to_owned(),
         name: name.to_owned(),
         city: city.to_owned(),
+        postcode: None,
+        region: None,
         country: country.to_owned(),
         address: address.to_owned(),
         latitude: latitude + (index % 8) as f64 * 0.004,

@@ -42,6 +42,36 @@ async fn other_places_are_proposed_and_a_misspelled_one_is_not_guessed() {
 }
 
 #[tokio::test]
+async fn regions_hotels_and_points_are_destinations() {
+    let site = Site::start().await;
+    let mut browser = site.browser();
+    let hotel = format!("/hotels/{}", gallery::hotel(0));
+    let page = browser.get(&hotel).await.body;
+    let name = page.split("<title>").nth(1).unwrap();
+    let name = name.split(['·', '<', '|', '–']).next().unwrap().trim();
+    let typed: String = name.bytes().map(|byte| format!("%{byte:02X}")).collect();
+    let options = browser.get(&format!("/complete?q={typed}")).await;
+    assert!(options.has(&format!("data-id=\"{}\"", gallery::hotel(0))), "{name}: {}", options.body);
+    for text in [typed, gallery::hotel(0).to_string()] {
+        let sent = browser.get(&format!("/search?city={text}&guests=1")).await;
+        assert!(sent.location.starts_with(&hotel) && sent.location.contains("guests=1"), "{}", sent.body);
+    }
+    assert!(browser.get("/complete?q=Tirol").await.has("Region · "));
+    for (query, parts) in [
+        ("city=Tirol", ["Hotels in Tyrol", "Innsbruck"]),
+        ("city=Versailles", ["These are the nearest ones.", "km from the centre of Versailles"]),
+        ("near=48.8,2.3&radius_km=30", ["Hotels near 48.8, 2.3", "name=\"radius_km\" value=\"30\""]),
+        ("city=Vail", ["Which place do you mean?", "value=\"Vail\""]),
+        // The field shows the name of an id, although no search was run.
+        ("city=cty_2988507&guests=1&rooms=2", ["value=\"Paris, France\"", "data-id=\"cty_2988507\""]),
+    ] {
+        let page = browser.get(&format!("/search?{query}")).await;
+        assert_well_formed(&page, query);
+        assert!(parts.iter().all(|part| page.has(part)), "{query}: {}", page.body);
+    }
+}
+
+#[tokio::test]
 async fn results_have_a_map_and_their_number_and_can_be_cancelled_free_of_charge() {
     let site = Site::start().await;
     let mut browser = site.browser();

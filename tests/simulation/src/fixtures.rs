@@ -65,6 +65,8 @@ pub fn hotel(place: usize, rng: &mut Rng) -> Hotel {
         reference: reference(place),
         name: format!("Hotel {city}"),
         city: city.into(),
+        postcode: None,
+        region: None,
         country: country.into(),
         address: "Main Street 1".into(),
         latitude,

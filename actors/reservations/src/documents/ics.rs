@@ -18,7 +18,8 @@ pub fn calendar_file(links: &BookingLinks, reservation: &Reservation, hotel: &Ho
         true => text!(locale, "test-subject", subject = &hotel.name),
         false => hotel.name.clone(),
     };
-    let location = [&hotel.name, &hotel.address, &hotel.city, &hotel.country];
+    let town = hotel.with_postcode(&hotel.city);
+    let location = [&hotel.name, &hotel.address, &town, &hotel.country];
     let location: Vec<_> = location.into_iter().filter(|part| !part.is_empty()).map(String::as_str).collect();
     let time_zone = zone::named(&hotel.time_zone);
     let start = hotel.times.check_in.on(stay.check_in(), &time_zone);

@@ -147,7 +147,7 @@ fn of_quote(reservation: &Reservation, quote: &Quote, hotel: &Hotel) -> Payable 
         hotel: hotel.id,
         hotel_name: hotel.name.clone(),
         hotel_address: hotel.address.clone(),
-        hotel_city: hotel.city.clone(),
+        hotel_city: hotel.with_postcode(&hotel.city),
         hotel_country: hotel.country.clone(),
         time_zone: hotel.time_zone.clone(),
         guest_name: reservation.guest.name.clone(),

@@ -8,6 +8,7 @@ use edge::ApiError;
 use poem_openapi::Object;
 use poem_openapi::types::MaybeUndefined;
 
+use super::warnings::{self, PropertyWarning};
 use crate::hotel::identity;
 use crate::hotel::import::{
     CancellationRule, Fault, PropertyCreate, PropertyRatePlanCreate, PropertyRoomTypeCreate, SeasonFactors,
@@ -48,6 +49,27 @@ pub(super) struct PropertyUpdate {
     /// Street and number.
     #[oai(validator(max_length = 200))]
     pub address: Option<String>,
+    /// The name of the city, town or village.
+    #[oai(validator(min_length = 1, max_length = 120))]
+    pub city: Option<String>,
+    /// The postcode; null removes it.
+    #[oai(nullable, validator(max_length = 20))]
+    pub postcode: MaybeUndefined<String>,
+    /// The region or island; null removes it.
+    #[oai(nullable, validator(max_length = 120))]
+    pub region: MaybeUndefined<String>,
+    /// ISO 3166-1 alpha-2.
+    #[oai(validator(pattern = "^[A-Z]{2}$", max_length = 2))]
+    pub country: Option<String>,
+    /// Degrees north.
+    #[oai(validator(minimum(value = "-90"), maximum(value = "90")))]
+    pub latitude: Option<f64>,
+    /// Degrees east.
+    #[oai(validator(minimum(value = "-180"), maximum(value = "180")))]
+    pub longitude: Option<f64>,
+    /// IANA name. Existing reservations keep their cancellation deadlines.
+    #[oai(validator(max_length = 64))]
+    pub time_zone: Option<String>,
     /// 0 (none) to 5.
     #[oai(validator(maximum(value = "5")))]
     pub stars: Option<u8>,
@@ -146,8 +168,14 @@ pub(super) struct HotelResponse {
     pub reference: String,
     /// The name that guests see.
     pub name: String,
-    /// The name of the city.
+    /// The name of the city, town or village.
     pub city: String,
+    /// The postcode.
+    #[oai(skip_serializing_if_is_none)]
+    pub postcode: Option<String>,
+    /// The region or island.
+    #[oai(skip_serializing_if_is_none)]
+    pub region: Option<String>,
     /// The country code (ISO 3166-1 alpha-2), such as `PL`.
     pub country: String,
     /// The street and number, if known.
@@ -195,16 +223,22 @@ pub(super) struct HotelResponse {
     pub active: bool,
     /// When it was last changed.
     pub updated_at: edge::Instant,
+    /// Values of the location that do not fit the coordinates. Omitted if there are none.
+    #[oai(skip_serializing_if_is_none)]
+    pub warnings: Option<Vec<PropertyWarning>>,
 }
 
 impl From<ManagedHotel> for HotelResponse {
     fn from(managed: ManagedHotel) -> Self {
         let hotel = managed.hotel;
         Self {
+            warnings: warnings::of(&hotel),
             id: hotel.id.to_string(),
             reference: hotel.reference,
             name: hotel.name,
             city: hotel.city,
+            postcode: hotel.postcode,
+            region: hotel.region,
             country: hotel.country,
             address: hotel.address,
             latitude: hotel.latitude,
@@ -284,6 +318,13 @@ impl PropertyUpdate {
         let new = PropertyCreate {
             name: self.name.unwrap_or(old.name),
             address: self.address.unwrap_or(old.address),
+            city: self.city.unwrap_or(old.city),
+            postcode: changed(self.postcode, old.postcode),
+            region: changed(self.region, old.region),
+            country: self.country.unwrap_or(old.country),
+            latitude: self.latitude.unwrap_or(old.latitude),
+            longitude: self.longitude.unwrap_or(old.longitude),
+            time_zone: self.time_zone.unwrap_or(old.time_zone),
             stars: self.stars.unwrap_or(old.stars),
             description: self.description.unwrap_or(old.description),
             amenities: self.amenities.unwrap_or(old.amenities),

@@ -10,6 +10,7 @@ use group::{Call, Failure};
 use poem_openapi::{Enum, Object};
 
 use super::hotel::invalid;
+use super::warnings::{self, PropertyWarning};
 use super::{Shared, problem};
 use crate::hotel::import::{Description, hotel_of_json};
 
@@ -49,6 +50,9 @@ pub struct ImportResult {
     /// Why it failed.
     #[oai(skip_serializing_if_is_none)]
     pub problem: Option<ImportProblem>,
+    /// Values of the location that do not fit the coordinates. They do not make the item fail. Omitted if there are none.
+    #[oai(skip_serializing_if_is_none)]
+    pub warnings: Option<Vec<PropertyWarning>>,
 }
 
 /// Why an item failed: the problem that a request for it alone would have returned.
@@ -151,6 +155,7 @@ async fn write(
     described: Result<Box<Description>, ApiError>,
 ) -> ImportResult {
     let failed = |error: ApiError| (ImportStatus::Failed, Some(ImportProblem::from(Problem::from(error))));
+    let warnings = described.as_ref().ok().and_then(|described| warnings::of(&described.hotel));
     let (reference, property_id, (status, problem)) = match described {
         Err(error) => (None, None, failed(error)),
         Ok(described) => {
@@ -159,7 +164,7 @@ async fn write(
             (Some(reference), Some(id.to_string()), result)
         }
     };
-    ImportResult { line, reference, property_id, status, problem }
+    ImportResult { line, reference, property_id, status, problem, warnings }
 }
 
 /// Creates or updates a hotel with one command. A line keeps some stored settings, so it is written only over the version that

@@ -19,6 +19,7 @@ mod response;
 mod review;
 mod stays;
 mod test_clocks;
+mod warnings;
 
 use std::collections::{BTreeMap, BTreeSet};
 use std::sync::Arc;

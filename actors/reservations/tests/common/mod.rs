@@ -88,6 +88,8 @@ pub fn hotel_in(reference: &str, zone: &str) -> Hotel {
         reference: reference.into(),
         name: "Grand Hotel".into(),
         city: "München".into(),
+        postcode: None,
+        region: None,
         country: "DE".into(),
         address: "Am Fluss 1".into(),
         latitude: 48.1,

@@ -17,7 +17,8 @@ use super::calendar::{Calendar, Column};
 use super::json;
 use super::stay_query::{self, StayQuery};
 use super::zones::Zones;
-use gazetteer::{CityRecord, Rank, metres_between};
+use crate::places::{CityKey, Location};
+use gazetteer::metres_between;
 
 /// The number of room sizes for price floors: rooms for one, two, and three or more guests.
 pub(crate) const SIZES: usize = 3;
@@ -27,7 +28,7 @@ pub(crate) const SIZES: usize = 3;
 pub(crate) struct IndexedHotel {
     pub id: HotelId,
     pub active: bool,
-    pub city: Rank,
+    pub city: CityKey,
     pub stars: u8,
     pub rating_tenths: u8,
     pub distance_metres: u32,
@@ -57,6 +58,7 @@ pub(crate) struct IndexedHotel {
 /// The hotel data that pages show.
 #[derive(Debug, Clone, PartialEq)]
 pub(crate) struct Description {
+    pub location: Location,
     pub latitude: f64,
     pub longitude: f64,
     pub name: Arc<str>,
@@ -118,14 +120,14 @@ pub(crate) struct CheapestOffer {
 
 impl IndexedHotel {
     /// A hotel with empty calendars.
-    pub fn new(profile: &Hotel, place: &CityRecord, amenities: &mut AmenityBits, zones: &mut Zones) -> Self {
-        let metres = metres_between((place.latitude, place.longitude), (profile.latitude, profile.longitude));
+    pub fn new(profile: &Hotel, place: &Location, amenities: &mut AmenityBits, zones: &mut Zones) -> Self {
+        let metres = metres_between(place.centre, (profile.latitude, profile.longitude));
         let distance_metres = metres.round() as u32;
         let has_flat_taxes = profile.taxes.iter().all(|tax| tax.included || tax.is_flat());
         let mut hotel = Self {
             id: profile.id,
             active: profile.active,
-            city: place.rank,
+            city: place.key,
             stars: profile.stars,
             rating_tenths: profile.rating_tenths,
             distance_metres,
@@ -140,6 +142,7 @@ impl IndexedHotel {
             rooms: profile.room_types.iter().filter_map(|room| Room::new(room, profile.currency)).collect(),
             floors: Box::new([[0; 12]; SIZES]),
             description: Box::new(Description {
+                location: place.clone(),
                 latitude: profile.latitude,
                 longitude: profile.longitude,
                 name: profile.name.as_str().into(),

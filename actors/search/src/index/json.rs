@@ -5,21 +5,21 @@ use std::sync::Arc;
 
 use contracts::search::{self, CityName};
 use domain::{Currency, Hotel, RatePlan, RoomType};
-use gazetteer::CityRecord;
 use serde::Serialize;
 
+use crate::places::Location;
 use crate::rest::{CheapestOffer, City, HotelItem, kilometres, rating};
 
 /// A hotel up to its first price.
-pub(super) fn hotel(profile: &Hotel, place: &CityRecord, distance_metres: u32) -> Arc<str> {
+pub(super) fn hotel(profile: &Hotel, place: &Location, distance_metres: u32) -> Arc<str> {
     let item = HotelItem {
         id: profile.id.to_string(),
         name: profile.name.clone(),
         stars: profile.stars,
         rating: rating(profile.rating_tenths),
-        city: place.name.to_owned(),
+        city: place.name.to_string(),
         city_id: format!("{}{}", CityName::PREFIX, place.id),
-        country: place.country.to_owned(),
+        country: profile.country.clone(),
         address: profile.address.clone(),
         distance_km: kilometres(distance_metres),
         latitude: profile.latitude,
@@ -33,6 +33,24 @@ pub(super) fn hotel(profile: &Hotel, place: &CityRecord, distance_metres: u32) -
         offer: None,
     };
     up_to(r#""from":"#, &item)
+}
+
+/// The text of a hotel in another town.
+pub(super) fn with_location(hotel: &str, place: &Location) -> String {
+    let hotel = with_value(hotel, ("city", "city_id"), &&*place.name);
+    with_value(&hotel, ("city_id", "country"), &format!("{}{}", CityName::PREFIX, place.id))
+}
+
+/// The text of a hotel with another distance.
+pub(super) fn with_distance(hotel: &str, metres: u32) -> String {
+    with_value(hotel, ("distance_km", "latitude"), &kilometres(metres))
+}
+
+/// Replaces the value of `member`, which `next` follows.
+fn with_value(json: &str, (member, next): (&str, &str), value: &impl Serialize) -> String {
+    let find = |name: &str| json.find(&format!(",\"{name}\":")).expect("the member is always written");
+    let value = serde_json::to_string(value).expect("values serialise");
+    format!("{},\"{member}\":{value}{}", &json[..find(member)], &json[find(next)..])
 }
 
 /// An offer up to the number of nights.

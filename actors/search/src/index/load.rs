@@ -1,5 +1,6 @@
 //! Building the index from the store.
 
+use std::collections::BTreeSet;
 use std::panic::resume_unwind;
 use std::sync::mpsc::sync_channel;
 
@@ -9,6 +10,7 @@ use gazetteer::Cities;
 use group::View;
 
 use super::{CityHotels, Index};
+use crate::places::Listing;
 use crate::reviews::{RATINGS, rated};
 use crate::state::{AS_OF, HOTELS, NIGHTS, PHOTOS, StoredHotel, date_of, with_photos};
 
@@ -38,6 +40,7 @@ impl Index {
     /// Builds the index from the store. Reading the rows takes as long as indexing them, so each has a thread.
     pub fn of_store(view: &View<'_>, cities: &Cities) -> Self {
         let mut index = Self { as_of: view.get(&AS_OF, &0).unwrap_or_default(), ..Self::default() };
+        let mut namesakes = BTreeSet::new();
         std::thread::scope(|scope| {
             let (sender, batches) = sync_channel(READ_AHEAD);
             let reader = scope.spawn(move || {
@@ -51,12 +54,19 @@ impl Index {
                 }
             });
             for HotelRows { profile, nights } in batches.into_iter().flatten() {
-                let hotel = index.new_hotel(cities, &profile, nights);
-                index.push(hotel);
+                let listing = Listing::of(cities, &profile);
+                let hotel = index.new_hotel(cities, &profile, &listing, nights);
+                let number = index.push(hotel);
+                namesakes.extend(index.places.set(number, profile.active.then_some(listing)));
             }
             // With the fault that it found, if the store failed.
             reader.join().unwrap_or_else(|panic| resume_unwind(panic));
         });
+        for namesakes in namesakes {
+            for (number, location) in index.places.form_towns(cities, namesakes) {
+                index.hotels[number as usize].move_to(location);
+            }
+        }
         let listed = index.active_by_city(|_| true).into_iter();
         index.cities = listed.map(|(city, hotels)| (city, CityHotels::of(&hotels))).collect();
         index

@@ -6,19 +6,20 @@ mod city;
 mod hotel;
 mod json;
 mod load;
+mod location;
 mod stay_query;
 mod zones;
 
-use std::borrow::Cow;
 use std::collections::BTreeMap;
 use std::sync::Arc;
 
-use contracts::search::{City, Night};
+use contracts::search::Night;
 use domain::{Date, Hotel, HotelId, RoomTypeId};
 use jiff::tz::TimeZone;
 use protocol::Timestamp;
 
-use gazetteer::{Cities, CityRecord, Rank, country};
+use crate::places::{CityKey, Listing, Places};
+use gazetteer::{Cities, CityRecord, Rank};
 
 pub(crate) use amenities::AmenityBits;
 pub(crate) use city::{CityHotels, ListedHotel};
@@ -31,9 +32,10 @@ pub(crate) struct Index {
     /// The number of a hotel is its position here. It does not change.
     hotels: Vec<IndexedHotel>,
     numbers: BTreeMap<HotelId, u32>,
-    cities: BTreeMap<Rank, CityHotels>,
+    cities: BTreeMap<CityKey, CityHotels>,
+    pub places: Places,
     /// The cities that have or had hotels, by GeoNames id: only these are searched.
-    places: BTreeMap<u32, CityRecord>,
+    records: BTreeMap<u32, CityRecord>,
     /// The JSON of each of them, up to the number of its hotels.
     city_texts: BTreeMap<Rank, Arc<str>>,
     amenities: AmenityBits,
@@ -48,7 +50,8 @@ impl Default for Index {
             hotels: Vec::new(),
             numbers: BTreeMap::new(),
             cities: BTreeMap::new(),
-            places: BTreeMap::new(),
+            places: Places::default(),
+            records: BTreeMap::new(),
             city_texts: BTreeMap::new(),
             amenities: AmenityBits::default(),
             zones: Zones::default(),
@@ -91,49 +94,18 @@ impl Index {
     }
 
     /// The hotels of a city; none if none is active.
-    pub fn city(&self, rank: Rank) -> Option<&CityHotels> {
-        self.cities.get(&rank)
+    pub fn city(&self, key: CityKey) -> Option<&CityHotels> {
+        self.cities.get(&key)
     }
 
     /// The number of active hotels of a city.
     pub fn hotels_of(&self, rank: Rank) -> u32 {
-        self.city(rank).map_or(0, CityHotels::count)
-    }
-
-    /// A city with the number of its hotels.
-    pub fn describe(&self, cities: &Cities, place: &CityRecord) -> City {
-        City {
-            id: place.id,
-            name: Arc::from(place.name),
-            country: Arc::from(place.country),
-            country_name: Arc::from(country(place.country).map_or(place.country, |country| country.name)),
-            population: place.population,
-            latitude: place.latitude,
-            longitude: place.longitude,
-            time_zone: Arc::from(place.time_zone),
-            hotels: self.hotels_of(place.rank),
-            region: Arc::from(cities.region(place).unwrap_or_default()),
-            full_name: Arc::from(cities.full_name(place)),
-        }
-    }
-
-    /// The city with this GeoNames id.
-    pub fn place(&self, cities: &Cities, id: u32) -> Option<CityRecord> {
-        self.places.get(&id).copied().or_else(|| cities.by_id(id))
-    }
-
-    /// The JSON of a city up to the number of its hotels, and that number.
-    pub fn city_text(&self, cities: &Cities, place: &CityRecord) -> (Cow<'_, str>, u32) {
-        let text = match self.city_texts.get(&place.rank) {
-            Some(known) => Cow::Borrowed(&**known),
-            None => Cow::Owned(json::city(self.describe(cities, place)).to_string()),
-        };
-        (text, self.hotels_of(place.rank))
+        self.city(CityKey::City(rank)).map_or(0, CityHotels::count)
     }
 
     /// Cities that have active hotels.
-    pub fn cities(&self) -> impl Iterator<Item = (Rank, &CityHotels)> {
-        self.cities.iter().map(|(rank, city)| (*rank, city))
+    pub fn cities(&self) -> impl Iterator<Item = (CityKey, &CityHotels)> {
+        self.cities.iter().map(|(key, city)| (*key, city))
     }
 
     /// All hotels with their numbers.
@@ -144,8 +116,8 @@ impl Index {
     /// The active hotels with their numbers, of the cities that `includes` selects.
     pub fn active_by_city(
         &self,
-        includes: impl Fn(Rank) -> bool,
-    ) -> BTreeMap<Rank, Vec<(&IndexedHotel, u32)>> {
+        includes: impl Fn(CityKey) -> bool,
+    ) -> BTreeMap<CityKey, Vec<(&IndexedHotel, u32)>> {
         let mut cities: BTreeMap<_, Vec<_>> = BTreeMap::new();
         for (hotel, number) in
             self.numbers_of_hotels().filter(|(hotel, _)| hotel.active && includes(hotel.city))
@@ -167,7 +139,8 @@ impl Index {
 
     /// Sets a hotel and its calendar.
     pub fn set_hotel(&mut self, cities: &Cities, profile: &Hotel, nights: Vec<(RoomTypeId, Date, Night)>) {
-        let hotel = self.new_hotel(cities, profile, nights);
+        let listing = Listing::of(cities, profile);
+        let hotel = self.new_hotel(cities, profile, &listing, nights);
         let number = match self.numbers.get(&profile.id) {
             Some(&number) => {
                 self.unlist(number);
@@ -177,6 +150,9 @@ impl Index {
             None => self.push(hotel),
         };
         self.list(number);
+        for namesakes in self.places.set(number, profile.active.then_some(listing)) {
+            self.form_towns(cities, namesakes);
+        }
     }
 
     /// Makes a hotel, and records its city, amenities and time zone.
@@ -184,14 +160,10 @@ impl Index {
         &mut self,
         cities: &Cities,
         profile: &Hotel,
+        listing: &Listing,
         nights: Vec<(RoomTypeId, Date, Night)>,
     ) -> IndexedHotel {
-        let place = cities.of_hotel(&profile.city, &profile.country, profile.latitude, profile.longitude);
-        if !self.city_texts.contains_key(&place.rank) {
-            let text = json::city(self.describe(cities, &place));
-            self.city_texts.insert(place.rank, text);
-            self.places.insert(place.id, place);
-        }
+        let place = self.locate(cities, listing);
         let mut hotel = IndexedHotel::new(profile, &place, &mut self.amenities, &mut self.zones);
         for (room_type, date, night) in &nights {
             hotel.set_night(*room_type, *date, night);

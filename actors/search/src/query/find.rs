@@ -7,8 +7,10 @@ use protocol::Timestamp;
 
 use super::deadlines::Deadlines;
 use super::page::{Page, PageHotel, PageOffer};
+use super::place::Place;
 use super::select::{from, select};
 use crate::index::{Index, ListedHotel};
+use crate::rest::Destination;
 
 /// The hotels of a page.
 pub(super) fn find(
@@ -43,7 +45,8 @@ pub(super) fn find(
             address: shown.address.clone(),
             stars: hotel.stars,
             rating_tenths: hotel.rating_tenths,
-            distance_metres: hotel.distance_metres,
+            city: (shown.location.id, shown.location.name.clone()),
+            distance_metres: selected.origin.map_or(hotel.distance_metres, |point| hotel.metres_from(point)),
             latitude: shown.latitude,
             longitude: shown.longitude,
             time_zone: shown.time_zone.clone(),
@@ -56,8 +59,9 @@ pub(super) fn find(
         }
     };
     Ok(FoundHotels {
-        city: index.describe(cities, &selected.place),
+        city: selected.place.describe(index, cities),
         hotels: selected.hotels.iter().map(found).collect(),
+        nearby: selected.nearby.iter().map(found).collect(),
         next: selected.next,
         as_of: index.as_of,
     })
@@ -87,17 +91,24 @@ pub(super) fn page<'a>(
             }
         });
         PageHotel {
-            text: &hotel.text,
+            text: hotel.text_from(selected.origin),
             currency: hotel.currency,
             from: from(hotel, request, &request.children).unwrap_or_default(),
             offer,
         }
     };
+    let (city, region) = match &selected.place {
+        Place::City(city) => (Some(index.city_text(cities, city)), None),
+        Place::Town(town) => (Some(Index::text_of(town.clone())), None),
+        Place::Area(area, _) => (None, area.kind.is_region().then(|| Destination::from(area))),
+    };
     Ok(Page {
         hotels: selected.hotels.iter().map(listed).collect(),
+        nearby: selected.nearby.iter().map(listed).collect(),
         next: selected.next,
         as_of: index.as_of,
-        city: index.city_text(cities, &selected.place),
+        city,
+        region,
         count: count.then(|| selected.count(now, index, request)),
         nights: request.stay.map_or(0, |stay| stay.length()),
     })

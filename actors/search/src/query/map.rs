@@ -14,7 +14,7 @@ pub(super) fn map(
     request: &FindHotels,
 ) -> Result<HotelMap, Refusal> {
     let selected = select(now, index, cities, request)?;
-    let found: Vec<ListedHotel> = all(now, index, request, &selected).into_iter().flatten().collect();
+    let found = all(now, index, request, &selected);
     let mapped = |listed: &ListedHotel| {
         let hotel = index.numbered(listed.number);
         MappedHotel {

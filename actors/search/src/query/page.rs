@@ -7,17 +7,22 @@ use domain::Currency;
 use domain::TaxAmount;
 use protocol::Timestamp;
 
+use crate::rest::Destination;
+
 /// The length of the output for each hotel other than the texts of the index, in bytes.
 const WRITTEN_BYTES: usize = 320;
 
 /// The contents of a page.
 pub(super) struct Page<'a> {
     pub hotels: Vec<PageHotel<'a>>,
+    /// The nearest hotels, if the place has none.
+    pub nearby: Vec<PageHotel<'a>>,
     /// The position of the last hotel, if more follow.
     pub next: Option<Position>,
     pub as_of: Timestamp,
     /// The city up to the number of its hotels, and that number.
-    pub city: (Cow<'a, str>, u32),
+    pub city: Option<(Cow<'a, str>, u32)>,
+    pub region: Option<Destination>,
     /// The length of the stay.
     pub nights: u32,
     /// The number of all hotels that match, if it was requested.
@@ -27,7 +32,7 @@ pub(super) struct Page<'a> {
 /// A hotel in a page.
 pub(super) struct PageHotel<'a> {
     /// The hotel up to its first price.
-    pub text: &'a str,
+    pub text: Cow<'a, str>,
     pub currency: Currency,
     pub from: i64,
     /// The cheapest offer; none without a stay.
@@ -51,21 +56,31 @@ impl Page<'_> {
         let texts = self.hotels.iter().map(|hotel| {
             hotel.text.len() + hotel.offer.as_ref().map_or(0, |offer| offer.text.len()) + WRITTEN_BYTES
         });
-        let mut json = Json(String::with_capacity(texts.sum::<usize>() + self.city.0.len() + WRITTEN_BYTES));
+        let city = self.city.as_ref().map_or(0, |(text, _)| text.len());
+        let mut json = Json(String::with_capacity(texts.sum::<usize>() + city + WRITTEN_BYTES));
         let mut instants = Instants::default();
         json.text("{\"items\":[");
-        for (nth, hotel) in self.hotels.iter().enumerate() {
-            json.text(if nth == 0 { "" } else { "," });
-            json.hotel(hotel, self.nights, &mut instants);
-        }
+        json.hotels(&self.hotels, self.nights, &mut instants);
         json.text("],\"next_cursor\":");
         let cursor_at = json.0.len() as u32;
         json.text("null,\"as_of\":\"");
         json.text(instants.text(self.as_of));
-        json.text("\",\"city\":");
-        json.text(&self.city.0);
-        json.number(self.city.1);
-        json.text("}");
+        json.text("\"");
+        if let Some((text, hotels)) = &self.city {
+            json.text(",\"city\":");
+            json.text(text);
+            json.number(*hotels);
+            json.text("}");
+        }
+        if let Some(region) = &self.region {
+            json.text(",\"region\":");
+            json.text(&serde_json::to_string(region).expect("names and numbers serialise"));
+        }
+        if !self.nearby.is_empty() {
+            json.text(",\"nearby\":[");
+            json.hotels(&self.nearby, self.nights, &mut instants);
+            json.text("]");
+        }
         if let Some(count) = self.count {
             json.text(",\"count\":");
             json.number(count);
@@ -94,8 +109,15 @@ impl Json {
         self.text("\"}");
     }
 
+    fn hotels(&mut self, hotels: &[PageHotel<'_>], nights: u32, instants: &mut Instants) {
+        for (nth, hotel) in hotels.iter().enumerate() {
+            self.text(if nth == 0 { "" } else { "," });
+            self.hotel(hotel, nights, instants);
+        }
+    }
+
     fn hotel(&mut self, hotel: &PageHotel<'_>, nights: u32, instants: &mut Instants) {
-        self.text(hotel.text);
+        self.text(&hotel.text);
         self.money(hotel.from, hotel.currency);
         if let Some(offer) = &hotel.offer {
             self.text(",\"total\":");

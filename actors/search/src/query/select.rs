@@ -1,20 +1,25 @@
-//! Selects the hotels of a page: those of a city that match a request, in its order.
+//! Selects the hotels of a page: those of a place that match a request, in its order.
 
 use contracts::reservations::{Settings, check_children, check_party};
 use contracts::search::{FindHotels, Position, Refusal, Sort};
 use domain::{Date, StayDates};
-use gazetteer::{Cities, CityRecord};
+use gazetteer::Cities;
 use jiff::tz::TimeZone;
 use protocol::Timestamp;
 
 use super::deadlines::Deadlines;
-use super::{LIMIT_MAX, place};
+use super::place::Place;
+use super::{LIMIT_MAX, area};
 use crate::index::{CheapestOffer, CityHotels, Index, IndexedHotel, ListedHotel, StayQuery};
 
 /// The hotels of a page.
 pub(super) struct Selected {
-    pub place: CityRecord,
+    pub place: Place,
     pub hotels: Vec<ListedHotel>,
+    /// The nearest hotels, if the place has none.
+    pub nearby: Vec<ListedHotel>,
+    /// The point from which distances are measured, unless it is the centre of each hotel's city.
+    pub origin: Option<(f64, f64)>,
     /// The position of the last one, if more follow.
     pub next: Option<Position>,
     /// Whether the stay can be booked at all.
@@ -24,23 +29,33 @@ pub(super) struct Selected {
 impl Selected {
     /// The number of all hotels that match.
     pub fn count(&self, now: Timestamp, index: &Index, request: &FindHotels) -> u32 {
-        all(now, index, request, self).map_or(0, |hotels| hotels.count() as u32)
+        all(now, index, request, self).len() as u32
     }
 }
 
 /// All hotels that match, in the recommended order.
-pub(super) fn all<'a>(
+pub(super) fn all(
     now: Timestamp,
-    index: &'a Index,
-    request: &'a FindHotels,
+    index: &Index,
+    request: &FindHotels,
     selected: &Selected,
-) -> Option<impl Iterator<Item = ListedHotel> + 'a> {
-    let hotels = index.city(selected.place.rank).filter(|_| selected.is_bookable)?;
-    let filter = HotelFilter::new(now, index, hotels, request);
-    Some(hotels.walk(Sort::Recommended, None).filter_map(move |(position, number)| {
-        let (_, offer) = filter.pass(number)?;
-        Some(ListedHotel { position, number, offer })
-    }))
+) -> Vec<ListedHotel> {
+    let of_city: Vec<u32>;
+    let numbers = match &selected.place {
+        _ if !selected.is_bookable => return Vec::new(),
+        Place::Area(_, numbers) => numbers,
+        place @ (Place::City(_) | Place::Town(_)) => {
+            let hotels = place.key().and_then(|key| index.city(key)).into_iter();
+            of_city = hotels
+                .flat_map(|hotels| hotels.walk(Sort::Recommended, None))
+                .map(|(_, number)| number)
+                .collect();
+            &of_city
+        }
+    };
+    let filter = HotelFilter::new(now, index, request);
+    let pass = |number| filter.pass(number);
+    area::matching(index, numbers, &pass).collect()
 }
 
 pub(super) fn select(
@@ -51,20 +66,30 @@ pub(super) fn select(
 ) -> Result<Selected, Refusal> {
     check_party(u32::from(request.guests), u32::from(request.rooms))?;
     check_children(request.guests.into(), &request.children)?;
-    let place = place(index, cities, &request.city, &request.languages)?;
+    let place = Place::of(index, cities, &request.city, &request.languages)?;
     let bookable = match request.stay {
-        Some(stay) => is_bookable(stay, place.time_zone, now)?,
+        Some(stay) => is_bookable(stay, place.time_zone(), now)?,
         None => true,
     };
-    let Some(hotels) = index.city(place.rank).filter(|_| bookable) else {
-        return Ok(Selected { place, hotels: Vec::new(), next: None, is_bookable: bookable });
-    };
     let limit = usize::from(request.limit.clamp(1, LIMIT_MAX));
-    let mut listed = HotelFilter::new(now, index, hotels, request).page(limit + 1);
+    let filter = HotelFilter::new(now, index, request);
+    let pass = |number| filter.pass(number);
+    let of_city = place.key().and_then(|key| index.city(key));
+    let origin = place.centre().filter(|_| of_city.is_none());
+    let (mut listed, nearby) = match (of_city, &place) {
+        _ if !bookable => (Vec::new(), Vec::new()),
+        (Some(hotels), _) => (filter.page(hotels, limit + 1), Vec::new()),
+        (None, Place::Area(_, numbers)) if !numbers.is_empty() => {
+            (area::page(index, numbers, origin, request, limit + 1, &pass), Vec::new())
+        }
+        (None, _) => {
+            (Vec::new(), origin.map_or_else(Vec::new, |point| area::nearest(index, point, limit, &pass)))
+        }
+    };
     let more = listed.len() > limit;
     listed.truncate(limit);
     let next = listed.last().filter(|_| more).map(|last| last.position);
-    Ok(Selected { place, hotels: listed, next, is_bookable: true })
+    Ok(Selected { place, hotels: listed, nearby, origin, next, is_bookable: bookable })
 }
 
 /// Whether the stay ends within the default booking horizon of reservations. If another one is configured, reservations may
@@ -96,7 +121,6 @@ pub(super) fn today(zone: &str, now: Timestamp) -> Date {
 /// The conditions for a hotel to be listed.
 struct HotelFilter<'a> {
     index: &'a Index,
-    hotels: &'a CityHotels,
     request: &'a FindHotels,
     /// The age of each child among the guests.
     children: &'a [u8],
@@ -110,13 +134,12 @@ struct HotelFilter<'a> {
 }
 
 impl<'a> HotelFilter<'a> {
-    fn new(now: Timestamp, index: &'a Index, hotels: &'a CityHotels, request: &'a FindHotels) -> Self {
+    fn new(now: Timestamp, index: &'a Index, request: &'a FindHotels) -> Self {
         let amenities = index.amenities().filter(&request.amenities);
         let stars = request.stars.iter().filter(|stars| **stars < 8).fold(0, |bits, stars| bits | 1 << stars);
         let (guests, rooms) = party(request);
         Self {
             index,
-            hotels,
             request,
             children: &request.children,
             query: request.stay.map(|stay: StayDates| StayQuery {
@@ -131,24 +154,24 @@ impl<'a> HotelFilter<'a> {
     }
 
     /// The first `count` hotels after the requested position.
-    fn page(&self, count: usize) -> Vec<ListedHotel> {
+    fn page(&self, hotels: &CityHotels, count: usize) -> Vec<ListedHotel> {
         let after = self.request.after;
         match self.request.sort {
             Sort::Price => {
                 let by_price = |number| {
                     let (price, offer) = self.pass(number)?;
                     let hotel = self.index.numbered(number);
-                    let group = self.hotels.group_of(hotel.currency);
+                    let group = hotels.group_of(hotel.currency);
                     Some(ListedHotel {
                         position: Position { group, key: price, hotel: hotel.id },
                         number,
                         offer,
                     })
                 };
-                self.hotels.cheapest(self.query.as_ref(), count, after, self.request.price_max, by_price)
+                hotels.cheapest(self.query.as_ref(), count, after, self.request.price_max, by_price)
             }
             Sort::Recommended | Sort::Rating | Sort::Distance => {
-                let hotels = self.hotels.walk(self.request.sort, after);
+                let hotels = hotels.walk(self.request.sort, after);
                 self.index.read_ahead(hotels.clone().map(|(_, number)| number).take(count));
                 let passing = hotels.filter_map(|(position, number)| {
                     let (_, offer) = self.pass(number)?;

@@ -4,10 +4,10 @@ use contracts::search as found;
 use poem_openapi::{Enum, Object};
 use serde::Serialize;
 
-/// A city of 15,000 inhabitants or more. City data: GeoNames (CC BY 4.0).
+/// A city of 15,000 inhabitants or more, or a smaller town that a hotel names. City data: GeoNames (CC BY 4.0).
 #[derive(Debug, Clone, PartialEq, Object, Serialize)]
 pub struct City {
-    /// The id: `cty_` and the GeoNames id.
+    /// The id: `cty_` and a number. For a city it is the GeoNames id.
     pub id: String,
     /// The name.
     pub name: String,
@@ -21,9 +21,9 @@ pub struct City {
     pub region: Option<String>,
     /// A name that selects this city and no other, such as `Paris, Texas, United States`.
     pub full_name: String,
-    /// The number of inhabitants.
+    /// The number of inhabitants; 0 for a town that only hotels name.
     pub population: u32,
-    /// The latitude of the centre, in degrees north.
+    /// The latitude of the centre, in degrees north. The centre of a town that only hotels name is the middle of its hotels.
     pub latitude: f64,
     /// The longitude of the centre, in degrees east.
     pub longitude: f64,
@@ -65,7 +65,7 @@ pub enum CityMatchKind {
     Code,
     /// The text is the name of a region or a country that contains the city, or its beginning.
     Area,
-    /// The text resembles a name of the city. Such a text selects no city in `GET /v1/hotels`.
+    /// The text resembles a name of the city.
     Spelling,
 }
 

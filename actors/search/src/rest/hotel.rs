@@ -22,6 +22,12 @@ pub struct Hotel {
     pub city: String,
     /// The id of the city.
     pub city_id: String,
+    /// The postcode.
+    #[oai(skip_serializing_if_is_none)]
+    pub postcode: Option<String>,
+    /// The region or island that the hotel names.
+    #[oai(skip_serializing_if_is_none)]
+    pub region: Option<String>,
     /// The country code (ISO 3166-1 alpha-2).
     pub country: String,
     /// The street and number.
@@ -111,6 +117,8 @@ impl From<HotelDetails> for Hotel {
             rating: rating(profile.rating_tenths),
             city_id: details.city.api_id(),
             city: (*details.city.name).to_owned(),
+            postcode: profile.postcode,
+            region: profile.region,
             country: profile.country,
             address: profile.address,
             distance_km: kilometres(details.distance_metres),

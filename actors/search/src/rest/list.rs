@@ -8,7 +8,7 @@ use poem_openapi::registry::{MetaSchema, MetaSchemaRef};
 use poem_openapi::types::{ParseError, ParseFromJSON, ParseResult, ToJSON, Type};
 use serde::Serialize;
 
-use super::City;
+use super::{City, Destination};
 
 /// A page of hotels.
 #[derive(Debug, Clone, Object)]
@@ -19,8 +19,15 @@ pub struct HotelList {
     pub next_cursor: Next,
     /// The time of the newest change of availability, prices or hotels that this list includes.
     pub as_of: edge::Instant,
-    /// The city.
-    pub city: City,
+    /// The city that was searched. Omitted for a region and for `near`.
+    #[oai(skip_serializing_if_is_none)]
+    pub city: Option<City>,
+    /// The region that was searched, if `city` named one.
+    #[oai(skip_serializing_if_is_none)]
+    pub region: Option<Destination>,
+    /// If the city or the radius has no hotels at all: the nearest ones that match, up to 500 km away. Otherwise omitted.
+    #[oai(skip_serializing_if_is_none)]
+    pub nearby: Option<Vec<HotelItem>>,
     /// The number of hotels on all pages. Omitted if the request has no `count=true`.
     #[oai(skip_serializing_if_is_none)]
     pub count: Option<u32>,
@@ -47,7 +54,7 @@ pub struct HotelItem {
     pub country: String,
     /// The street and number.
     pub address: String,
-    /// The distance from the centre of the city, in kilometres.
+    /// The distance from the centre of its city, in kilometres. With `near` and in `nearby`, from the place that was searched.
     pub distance_km: f64,
     /// The latitude, in degrees north.
     pub latitude: f64,

@@ -1,6 +1,7 @@
 //! The REST API of search. It is public and optimized for frequent requests.
 
 mod city;
+mod destination;
 mod fast_path;
 mod hotel;
 mod list;
@@ -12,7 +13,7 @@ use std::collections::BTreeSet;
 
 use contracts::reservations::default_guests;
 use contracts::search::{
-    CityName, FindHotels, GetHotel, ListHotels, Position, Refusal, Search, Sort, SuggestCities,
+    FindHotels, GetHotel, ListHotels, Position, Refusal, Search, Sort, SuggestCities, SuggestDestinations,
 };
 use domain::{HotelId, StayDates};
 use edge::{
@@ -25,6 +26,7 @@ use poem_openapi::{OpenApi, Tags};
 use protocol::Variant;
 
 pub use city::{City, CityMatch, CityMatchKind};
+pub use destination::{Destination, DestinationKind};
 pub use fast_path::{LIST_HOTELS, fast_path};
 pub use hotel::Hotel;
 pub(crate) use list::{CheapestOffer, kilometres, rating};
@@ -104,22 +106,18 @@ fn problem(refusal: Refusal) -> Problem {
         Refusal::PhotoChanged => Problem::new(&problem_types::PRECONDITION_FAILED)
             .detail("It has changed in the meantime: read it again."),
         Refusal::NoSuchCity => Problem::new(&NO_SUCH_CITY)
-            .detail("No city has this id or name.")
-            .field("/city", "not a known city"),
+            .detail("No city or region has this id or name.")
+            .field("/city", "not a known place"),
         Refusal::UncertainCity { candidates } => {
             let names: Vec<&str> = candidates.iter().map(|one| one.full_name.as_str()).collect();
-            let detail = format!("No city has this name. Did you mean {}?", names.join("; "));
             let listed: Vec<_> = candidates
                 .iter()
-                .map(|one| {
-                    let id = format!("{}{}", CityName::PREFIX, one.id);
-                    serde_json::json!({ "id": id, "full_name": one.full_name })
-                })
+                .map(|one| serde_json::json!({ "id": one.kind.api_id(one.id), "full_name": one.full_name }))
                 .collect();
             Problem::new(&NO_SUCH_CITY)
-                .detail(detail)
+                .detail(format!("No city or region has this name. Did you mean {}?", names.join("; ")))
                 .with("candidates", &listed)
-                .field("/city", "not a known city; see `candidates`")
+                .field("/city", "not a known place; see `candidates`")
         }
         Refusal::StayInThePast { today } => Problem::new(&STAY_IN_THE_PAST)
             .detail(format!("The check-in date is before today, {today} in the city."))
@@ -184,7 +182,7 @@ impl Api {
     /// Returns the cities that a text can mean: whole names and beginnings of names in any language or script, regions, and
     /// codes of airports. Names in English, in the local language, and in the languages of `Accept-Language` come before
     /// names in other languages, and cities with hotels before others. Names with typing errors are found if nothing else
-    /// matches. The first city is the one that the text selects in `GET /v1/hotels`. There is only one page.
+    /// matches. Smaller towns are listed while a hotel names them. There is only one page.
     #[oai(path = "/cities", method = "get", operation_id = "listCities")]
     async fn cities(
         &self,
@@ -205,20 +203,49 @@ impl Api {
         Ok(Json(Page::single(cities.into_iter().map(CityMatch::from).collect())))
     }
 
-    /// List hotels of a city
+    /// List destinations
+    ///
+    /// Returns the cities, regions and hotels that a text can mean, the most likely one first: the suggestions of a search box.
+    /// Case and accents are ignored. The words of a hotel's name may be in any order, and may be followed by its town. There is
+    /// only one page.
+    #[oai(path = "/destinations", method = "get", operation_id = "listDestinations")]
+    async fn destinations(
+        &self,
+        caller: Caller,
+        /// A name or the beginning of one. If omitted, large cities are returned.
+        #[oai(validator(max_length = 250))]
+        q: Query<Option<String>>,
+        limit: Query<Limit>,
+        /// The languages of the caller
+        #[oai(name = "Accept-Language", validator(max_length = 8192))]
+        accept_language: Header<Option<String>>,
+    ) -> Result<Json<Page<Destination>>, ApiError> {
+        let (limit, languages) = (limit.0.get() as u8, languages(&accept_language));
+        let request = SuggestDestinations { text: q.0.unwrap_or_default(), limit, languages };
+        let found = self.0.call(&caller, request).await?;
+        Ok(Json(Page::single(found.into_iter().map(Destination::from).collect())))
+    }
+
+    /// List hotels of a place
     ///
     /// With dates, returns the hotels that have available rooms, each with its cheapest offer. The total includes all
     /// mandatory taxes except `taxes_at_hotel`, and equals the total of the offer. Without dates, returns all hotels with their lowest price of a
-    /// night.
+    /// night. In a region or around a point, at most 5,000 hotels are considered: the best rated or the nearest ones.
     #[oai(path = "/hotels", method = "get", operation_id = "listHotels")]
     #[allow(clippy::too_many_arguments)] // One argument for each query parameter.
     async fn hotels(
         &self,
         caller: Caller,
-        /// The id of a city (`cty_…`), or a text that selects the first city of `GET /v1/cities`. A name with typing errors selects
-        /// none; the problem has the likely cities as `candidates`.
+        /// The id of a city (`cty_…`) or a region (`rgn_…`), or a whole name: the most likely place of that name. Any other text
+        /// selects none; the problem has the likely places as `candidates`. Either `city` or `near` is required.
         #[oai(validator(min_length = 1, max_length = 120))]
-        city: Query<String>,
+        city: Query<Option<String>>,
+        /// A point to search around, as latitude and longitude: `46.02,7.75`. The nearest hotels are recommended.
+        #[oai(validator(max_length = 60))]
+        near: Query<Option<String>>,
+        /// The radius around `near`, in kilometres. The default is 25.
+        #[oai(validator(minimum(value = "0.1"), maximum(value = "500")))]
+        radius_km: Query<Option<f64>>,
         /// The check-in date. Requires `check_out`.
         check_in: Query<Option<edge::Date>>,
         /// The check-out date, at most 60 nights after `check_in`.
@@ -262,7 +289,7 @@ impl Api {
     ) -> Result<WrittenJson<HotelList>, ApiError> {
         let children = api_types::party::children(children.0.as_deref())?.unwrap_or_default();
         let search = FindHotels {
-            city: CityName::parse(city.0.trim()),
+            city: destination::place(city.0, near.0, radius_km.0)?,
             stay: stay(check_in.0, check_out.0)?,
             guests: guests.0.unwrap_or_else(|| default_guests(rooms.0.into()) as u16 + children.len() as u16),
             rooms: rooms.0,
@@ -379,7 +406,13 @@ mod tests {
             )>("search", "Search");
         let document = documents.of("search").expect("added above");
         assert_eq!(edge::lint_document(&document), Vec::<String>::new());
-        for path in ["/v1/cities", "/v1/hotels", "/v1/hotels/{hotel_id}", "/v1/hotels/{hotel_id}/prices"] {
+        for path in [
+            "/v1/cities",
+            "/v1/destinations",
+            "/v1/hotels",
+            "/v1/hotels/{hotel_id}",
+            "/v1/hotels/{hotel_id}/prices",
+        ] {
             assert!(document["paths"][path]["get"]["operationId"].is_string(), "{path}");
         }
     }

@@ -12,7 +12,7 @@ use protocol::{Principal, Timestamp, Variant};
 use search::Search;
 
 /// The GeoNames id of Munich.
-pub const MUNICH: u32 = 2_867_714;
+pub const MUNICH: u64 = 2_867_714;
 /// The bench's clock: 2026-11-23, noon in London.
 pub const TODAY: Date = Date(20_780);
 
@@ -62,6 +62,8 @@ pub fn hotel(reference: &str, room_types: Vec<RoomType>) -> Hotel {
         reference: reference.into(),
         name: format!("Hotel {reference}"),
         city: "München".into(),
+        postcode: None,
+        region: None,
         country: "DE".into(),
         address: "Sendlinger Straße 1".into(),
         latitude: 48.137,

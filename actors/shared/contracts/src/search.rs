@@ -1,11 +1,13 @@
 //! The contract of `search`: updates of hotels and their calendars by `reservations`, and queries for hotels and cities.
 
+mod destination;
 mod map;
 mod photo;
 mod prices;
 mod review;
 mod site_map;
 
+pub use destination::{Circle, Destination, HotelMatch, PlaceKind, SuggestDestinations};
 pub use map::{HotelMap, MAP_HOTELS_MAX, MapHotels, MappedHotel};
 pub use photo::{
     AddPhoto, CheckUpload, GetPhotoFile, ListPhotos, PHOTO_BYTES_MAX, PHOTO_TEXT_CHARS_MAX, PHOTO_WIDTHS,
@@ -98,7 +100,7 @@ pub enum Refusal {
     /// The numbers of guests and rooms do not fit: the rule of offers.
     #[error(transparent)]
     Party(#[from] domain::party::PartyError),
-    /// No city has this name, but some have a similar one.
+    /// No place has this name, but some have a similar one, or one that begins with it.
     #[error("no city has this name; similar names: {}", full_names(candidates))]
     UncertainCity {
         /// The most likely ones first.
@@ -125,8 +127,8 @@ pub enum Refusal {
 /// A city that may be meant.
 #[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
 pub struct CityCandidate {
-    /// The GeoNames id.
-    pub id: u32,
+    pub id: u64,
+    pub kind: PlaceKind,
     /// See [`City::full_name`].
     pub full_name: String,
 }
@@ -148,7 +150,7 @@ pub struct GetHotel {
     pub hotel: HotelId,
 }
 
-/// Suggests cities for a name or the beginning of one, the most likely one first: the city that [`CityName::Name`] selects.
+/// Suggests cities for a name or the beginning of one, the most likely one first. Towns that only hotels name are included.
 #[derive(Debug, Clone, PartialEq, Serialize, Deserialize, Request)]
 #[request(
     reply = Vec<CityMatch>,
@@ -165,7 +167,7 @@ pub struct SuggestCities {
     pub languages: Vec<String>,
 }
 
-/// Finds one city. The reply contains exactly one.
+/// Finds one place. The reply contains exactly one.
 #[derive(Debug, Clone, PartialEq, Serialize, Deserialize, Request)]
 #[request(
     reply = Vec<City>,
@@ -190,22 +192,31 @@ pub struct ListTopCities {
     pub limit: u8,
 }
 
-/// How a client names a city.
+/// How a client names the place of a search.
 #[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
 pub enum CityName {
-    /// The GeoNames id.
-    Id(u32),
-    /// A name in any language, the name of a region, or the code of an airport, optionally followed by a region or a country: the
-    /// most likely city.
+    /// The id of a city or a town.
+    Id(u64),
+    /// The whole name of a city, a town or a region in any language, or the code of an airport, optionally followed by a region
+    /// or a country: the most likely place of this name.
     Name(String),
+    /// The id of a region.
+    Region(u64),
+    /// The surroundings of a point.
+    Near(Circle),
 }
 
 impl CityName {
-    /// The prefix of a city's id in the API, before the GeoNames id.
+    /// The prefix of a city's id in the API.
     pub const PREFIX: &'static str = "cty_";
+    /// The same for a region.
+    pub const REGION_PREFIX: &'static str = "rgn_";
 
-    /// Parses a city: an id ([`City::api_id`] or a GeoNames id), else a name.
+    /// Parses a place: an id ([`City::api_id`] or a GeoNames id), else a name.
     pub fn parse(text: &str) -> Self {
+        if let Some(Ok(id)) = text.strip_prefix(Self::REGION_PREFIX).map(str::parse) {
+            return Self::Region(id);
+        }
         let number = text.strip_prefix(Self::PREFIX).unwrap_or(text);
         number.parse().map_or_else(|_| Self::Name(text.to_owned()), Self::Id)
     }
@@ -221,11 +232,11 @@ pub enum Sort {
     Price,
     /// By rating, the best first.
     Rating,
-    /// By distance from the city's centre, the nearest first.
+    /// By distance from the city's centre or the searched point, the nearest first.
     Distance,
 }
 
-/// Finds hotels in a city, page by page.
+/// Finds hotels in a place, page by page.
 #[derive(Debug, Clone, PartialEq, Serialize, Deserialize, Request)]
 #[request(
     reply = FoundHotels,
@@ -288,18 +299,18 @@ pub struct Position {
     pub hotel: HotelId,
 }
 
-/// A city.
+/// A city, or another place that has hotels or is searched: see [`PlaceKind`].
 #[derive(Debug, Clone, PartialEq, Serialize, Deserialize)]
 pub struct City {
-    /// The GeoNames id.
-    pub id: u32,
-    /// The name in GeoNames.
+    /// Of a city, the GeoNames id. The ids of towns and regions are derived from their names.
+    pub id: u64,
+    pub kind: PlaceKind,
     pub name: Arc<str>,
     /// ISO 3166-1 alpha-2.
     pub country: Arc<str>,
     /// The country's name in English.
     pub country_name: Arc<str>,
-    /// Inhabitants.
+    /// Inhabitants; 0 if their number is not known.
     pub population: u32,
     /// Degrees north.
     pub latitude: f64,
@@ -342,9 +353,9 @@ pub enum CityMatchKind {
 }
 
 impl City {
-    /// The id in the API: `cty_2867714`.
+    /// The id in the API: `cty_2867714`, or `rgn_…` for a region.
     pub fn api_id(&self) -> String {
-        format!("{}{}", CityName::PREFIX, self.id)
+        self.kind.api_id(self.id)
     }
 }
 
@@ -359,7 +370,9 @@ pub struct FoundHotel {
     pub stars: u8,
     /// In tenths, 0 to 100; 0 without a rating.
     pub rating_tenths: u8,
-    /// The distance from the city's centre, in metres.
+    /// The id and the name of its own city or town.
+    pub city: (u64, Arc<str>),
+    /// The distance from the centre of its city, in metres. Around a point and in [`FoundHotels::nearby`], from the searched place.
     pub distance_metres: u32,
     /// Degrees north.
     pub latitude: f64,
@@ -405,10 +418,12 @@ pub struct FoundOffer {
 /// Hotels of a city.
 #[derive(Debug, Clone, PartialEq, Serialize, Deserialize)]
 pub struct FoundHotels {
-    /// The city that was found.
+    /// The place that was found.
     pub city: City,
     /// In the requested order.
     pub hotels: Vec<FoundHotel>,
+    /// If the place has no hotels at all, the nearest ones that match.
+    pub nearby: Vec<FoundHotel>,
     /// The position of the last one, if more hotels follow.
     pub next: Option<Position>,
     /// The time up to which changes in `reservations` are reflected.
@@ -469,6 +484,7 @@ protocol::contract! {
         GetHotel,
         FindHotels,
         SuggestCities,
+        SuggestDestinations,
         GetCity,
         ListTopCities,
         ListHotels,
@@ -490,6 +506,7 @@ protocol::contract! {
         Hotels(FoundHotels),
         Cities(Vec<City>),
         CityMatches(Vec<CityMatch>),
+        Destinations(Vec<Destination>),
         HotelPage(HotelPage),
         HotelMap(HotelMap),
         NightPrices(NightPrices),

@@ -93,6 +93,8 @@ fn hotel(
         reference,
         name: name(place, country, districts, taken, random),
         city: place.name.into(),
+        postcode: None,
+        region: None,
         country: place.country.into(),
         address: country.culture.address(random),
         latitude,

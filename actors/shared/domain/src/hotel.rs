@@ -14,8 +14,11 @@ pub struct Hotel {
     /// The owner's identifier of the hotel, used by imports.
     pub reference: String,
     pub name: String,
-    /// The city's name as imported. Search resolves it to a city.
+    /// The name of the city, town or village, as the hotel writes it. Search resolves it to a place.
     pub city: String,
+    pub postcode: Option<String>,
+    /// The region or island, as the hotel writes it.
+    pub region: Option<String>,
     /// ISO 3166-1 alpha-2.
     pub country: String,
     /// Street and number, as far as known.
@@ -54,6 +57,21 @@ pub struct Hotel {
     pub vat_id: Option<String>,
     /// Taxes with an amount for each person and night.
     pub tourist_taxes: Vec<TouristTax>,
+}
+
+impl Hotel {
+    /// A name of the hotel's town with the postcode, in the order of its country: `3920 Zermatt`, `Oban PA34 4LS`.
+    pub fn with_postcode(&self, town: &str) -> String {
+        const POSTCODE_LAST: [&str; 18] = [
+            "AU", "BD", "CA", "GB", "GG", "ID", "IE", "IM", "IN", "JE", "JP", "KR", "MT", "NZ", "SG", "TH",
+            "US", "ZA",
+        ];
+        match &self.postcode {
+            None => town.to_owned(),
+            Some(postcode) if POSTCODE_LAST.contains(&self.country.as_str()) => format!("{town} {postcode}"),
+            Some(postcode) => format!("{postcode} {town}"),
+        }
+    }
 }
 
 /// The local times of a hotel's day.

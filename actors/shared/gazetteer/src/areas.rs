@@ -14,6 +14,9 @@ const MEMBER_BYTES: usize = 8;
 
 /// A region of the first level of a country.
 pub(crate) struct Region {
+    pub country: &'static str,
+    /// The code of GeoNames, unique in the country.
+    pub code: &'static str,
     /// The letters of ISO 3166-2; may be empty.
     pub abbreviation: &'static str,
     /// The English name.
@@ -22,11 +25,11 @@ pub(crate) struct Region {
     others: &'static str,
 }
 
-static REGIONS: LazyLock<Vec<Region>> = LazyLock::new(|| {
+pub(crate) static REGIONS: LazyLock<Vec<Region>> = LazyLock::new(|| {
     let read = |line: &'static str| {
         let fields: Vec<&str> = line.split('\t').collect();
-        let [_, _, abbreviation, name, others] = fields[..] else { panic!("5 fields in `{line}`") };
-        Region { abbreviation, name, others }
+        let [country, code, abbreviation, name, others] = fields[..] else { panic!("5 fields in `{line}`") };
+        Region { country, code, abbreviation, name, others }
     };
     include_str!("../data/regions.tsv").lines().map(read).collect()
 });
@@ -59,7 +62,7 @@ static CITIES: LazyLock<CitiesByArea> = LazyLock::new(|| {
 });
 
 /// An area.
-#[derive(Debug, Clone, Copy, PartialEq, Eq)]
+#[derive(Debug, Clone, Copy, PartialEq, Eq, PartialOrd, Ord)]
 pub(crate) enum Area {
     /// The two letters of the country.
     Country(&'static str),
@@ -113,26 +116,20 @@ impl Areas {
         match area {
             Area::Country(code) => city.country == code,
             Area::Region(number) => city.region == Some(number),
-            Area::Other(line) => self.members(line).any(|rank| rank == city.rank),
+            Area::Other(line) => members(line).any(|rank| rank == city.rank),
         }
     }
 
     /// The cities of an area, most populous first; those of a line of `areas.tsv` in the order of the line.
     pub fn cities(&self, area: Area) -> Vec<Rank> {
         match area {
-            Area::Other(line) => self.members(line).collect(),
+            Area::Other(line) => members(line).collect(),
             Area::Region(number) => CITIES.regions[usize::from(number)].iter().copied().map(Rank).collect(),
             Area::Country(code) => {
                 let at = countries().binary_search_by(|country| country.code.cmp(code));
                 at.map_or_else(|_| Vec::new(), |at| CITIES.by_country[at].iter().copied().map(Rank).collect())
             }
         }
-    }
-
-    fn members(&self, line: usize) -> impl Iterator<Item = Rank> + use<> {
-        let bytes = &MEMBERS[line * MEMBER_BYTES..(line + 1) * MEMBER_BYTES];
-        let ranks = bytes.chunks_exact(2).map(|bytes| u16::from_le_bytes([bytes[0], bytes[1]]));
-        ranks.filter(|rank| *rank != u16::MAX).map(Rank)
     }
 
     /// The countries and regions that a text names after a city: `Texas`, `TX`, `France`, `FR`, `USA`.
@@ -158,4 +155,11 @@ impl Areas {
         }
         areas
     }
+}
+
+/// The cities of a line of `areas.tsv`, in its order.
+pub(crate) fn members(line: usize) -> impl Iterator<Item = Rank> {
+    let bytes = &MEMBERS[line * MEMBER_BYTES..(line + 1) * MEMBER_BYTES];
+    let ranks = bytes.chunks_exact(2).map(|bytes| u16::from_le_bytes([bytes[0], bytes[1]]));
+    ranks.filter(|rank| *rank != u16::MAX).map(Rank)
 }

@@ -4,7 +4,7 @@
 use std::collections::BTreeMap;
 use std::sync::LazyLock;
 
-static NAMES: LazyLock<BTreeMap<(&'static str, u32), &'static str>> = LazyLock::new(|| {
+static NAMES: LazyLock<BTreeMap<(&'static str, u64), &'static str>> = LazyLock::new(|| {
     let mut names = BTreeMap::new();
     let by_hand = include_str!("../data/names-by-hand.tsv").lines();
     for line in by_hand.chain(include_str!("../data/languages.tsv").lines()) {
@@ -19,7 +19,7 @@ static NAMES: LazyLock<BTreeMap<(&'static str, u32), &'static str>> = LazyLock::
 });
 
 /// The name of a city in a language (ISO 639-1), by its GeoNames id. `None` if it is that of GeoNames or not known.
-pub fn local_name(language: &'static str, id: u32) -> Option<&'static str> {
+pub fn local_name(language: &'static str, id: u64) -> Option<&'static str> {
     NAMES.get(&(language, id)).copied()
 }
 

@@ -10,105 +10,56 @@ const CITY_METRES_MAX: f64 = 50_000.0;
 /// The same for a hotel to which no other city is nearer.
 const REMOTE_METRES_MAX: f64 = 500_000.0;
 
-/// Why the location of a hotel cannot be right.
-#[derive(Debug, Clone, PartialEq)]
-pub enum LocationError {
-    /// No city of the country has this name.
-    UnknownCity { country: String, nearest: Option<CityRecord>, metres: f64 },
-    /// The city is too far from the position.
-    TooFar { metres: f64, nearest: Option<CityRecord> },
+/// The name of a town without the region that may follow it: `Vail, Colorado`, `Tobermory (Scotland)`.
+pub fn town_name(written: &str) -> &str {
+    let name = written.split([',', '(', '،', '、', '，', '（']).next().unwrap_or_default().trim();
+    if name.contains(char::is_alphanumeric) { name } else { written }
 }
-
-impl std::fmt::Display for LocationError {
-    fn fmt(&self, f: &mut std::fmt::Formatter<'_>) -> std::fmt::Result {
-        let km = |metres: &f64| (metres / 1_000.0).round();
-        match self {
-            Self::UnknownCity { country, nearest: Some(nearest), metres } => write!(
-                f,
-                "not a known city of {country}; the nearest city to the coordinates is {} ({}), {} km away",
-                nearest.name,
-                nearest.country,
-                km(metres)
-            ),
-            Self::UnknownCity { country, nearest: None, .. } => write!(f, "not a known city of {country}"),
-            Self::TooFar { metres, nearest } => {
-                write!(f, "{} km from the coordinates", km(metres))?;
-                match nearest {
-                    Some(nearest) => {
-                        write!(f, "; the nearest city is {} ({})", nearest.name, nearest.country)
-                    }
-                    None => Ok(()),
-                }
-            }
-        }
-    }
-}
-
-impl std::error::Error for LocationError {}
 
 impl Cities {
     /// The city of a hotel: the most populous city with that name in the country within 50 km (a borough may share the name of
-    /// its city); otherwise the nearest city with that name in the country; otherwise the nearest city.
-    pub fn of_hotel(&self, city: &str, country: &str, latitude: f64, longitude: f64) -> CityRecord {
-        let here = (finite(latitude), finite(longitude));
+    /// its city), or a farther one if no other city is nearer. `None` if the hotel is in a town that the gazetteer lacks.
+    pub fn of_hotel(&self, city: &str, country: &str, latitude: f64, longitude: f64) -> Option<CityRecord> {
+        let here = (latitude, longitude);
         let named = self.of_country(city, country);
-        let near = named.iter().find(|record| distance(here, record) <= CITY_METRES_MAX).copied();
-        near.or_else(|| named.into_iter().min_by(|a, b| distance(here, a).total_cmp(&distance(here, b))))
-            .or_else(|| self.nearest(here.0, here.1, CITY_METRES_MAX))
-            .or_else(|| self.nearest(here.0, here.1, f64::from(u32::MAX)))
-            .unwrap_or_else(|| records::city(Rank(0)))
+        if let Some(near) = named.iter().find(|record| distance(here, record) <= CITY_METRES_MAX) {
+            return Some(*near);
+        }
+        named.iter().find(|record| distance(here, record) <= REMOTE_METRES_MAX)?;
+        let (nearest, _) = nearest_where(here, |_| true)?;
+        named.into_iter().find(|record| record.rank == nearest.rank)
     }
 
-    /// Checks that a city of the country has this name and is at most 50 km from the position, or farther if no other city is
-    /// nearer.
-    ///
-    /// # Errors
-    /// The nearest city of the index, as a suggestion.
-    pub fn check_location(
-        &self,
-        city: &str,
-        country: &str,
-        latitude: f64,
-        longitude: f64,
-    ) -> Result<(), LocationError> {
-        let here = (finite(latitude), finite(longitude));
-        let named = self.of_country(city, country);
-        let nearest = || self.nearest(here.0, here.1, f64::from(u32::MAX));
-        match named.into_iter().min_by(|a, b| distance(here, a).total_cmp(&distance(here, b))) {
-            Some(city) if distance(here, &city) <= CITY_METRES_MAX => Ok(()),
-            Some(city) => {
-                let (metres, nearest) = (distance(here, &city), nearest());
-                let is_nearest = nearest.is_some_and(|other| other.rank == city.rank);
-                if is_nearest && metres <= REMOTE_METRES_MAX {
-                    return Ok(());
-                }
-                Err(LocationError::TooFar { metres, nearest })
-            }
-            None => {
-                let nearest = nearest();
-                let metres = nearest.as_ref().map_or(f64::MAX, |city| distance(here, city));
-                Err(LocationError::UnknownCity { country: country.to_owned(), nearest, metres })
-            }
-        }
+    /// The nearest city of a country, and its distance in metres.
+    pub fn nearest_in(&self, country: &str, position: (f64, f64)) -> Option<(CityRecord, f64)> {
+        nearest_where(position, |rank| records::country(rank) == country.as_bytes())
+    }
+
+    /// Whether a text is a usual name of a city: the English or a local one.
+    pub fn is_usual_name(&self, city: &CityRecord, name: &str) -> bool {
+        self.main.named(&normalize(name)).contains(&city.rank.0)
     }
 
     /// The cities with a name in a country, most populous first. The name may be followed by the region or the country.
-    fn of_country(&self, name: &str, country: &str) -> Vec<CityRecord> {
+    pub fn of_country(&self, name: &str, country: &str) -> Vec<CityRecord> {
         let own = |name: &str| -> Vec<CityRecord> {
             self.named(name).into_iter().filter(|record| record.country == country).collect()
         };
         let named = own(name);
-        match name.split_once(',') {
-            Some((name, _)) if named.is_empty() && !normalize(name).is_empty() => own(name),
-            _ => named,
-        }
+        if named.is_empty() && town_name(name) != name { own(town_name(name)) } else { named }
     }
 }
 
-fn finite(degrees: f64) -> f64 {
-    if degrees.is_finite() { degrees } else { 0.0 }
+/// The nearest of some cities, and its distance in metres.
+pub(crate) fn nearest_where(here: (f64, f64), admits: impl Fn(Rank) -> bool) -> Option<(CityRecord, f64)> {
+    // The cost grows with the radius, and most places have a city nearby.
+    let (rank, metres) = [50_000.0, 500_000.0, 21_000_000.0].into_iter().find_map(|metres| {
+        let near = records::within(here.0, here.1, metres).filter(|(rank, _)| admits(*rank));
+        near.min_by(|a, b| a.1.total_cmp(&b.1))
+    })?;
+    Some((records::city(rank), metres))
 }
 
-fn distance(here: (f64, f64), city: &CityRecord) -> f64 {
+pub(crate) fn distance(here: (f64, f64), city: &CityRecord) -> f64 {
     metres_between(here, (city.latitude, city.longitude))
 }

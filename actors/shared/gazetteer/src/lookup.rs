@@ -17,6 +17,10 @@ const AREA_CITIES_MAX: usize = 8;
 /// The same for an area without hotels.
 const AREA_CITIES_WITHOUT_HOTELS_MAX: usize = 3;
 
+/// The smallest city that a name in a foreign language selects. Further names of smaller ones are mostly former names, which
+/// other towns have today: Ennis in Texas was once Sonoma.
+const OTHER_NAME_POPULATION_MIN: u32 = 100_000;
+
 /// Endings of the names of cities and prefectures in Chinese and Japanese, which are often left out.
 const HAN_SUFFIXES: [char; 7] = ['市', '都', '府', '县', '縣', '県', '시'];
 
@@ -62,15 +66,30 @@ impl Cities {
         candidates.iter().map(|candidate| self.found(&name, candidate)).collect()
     }
 
-    /// The city of the first result of [`Cities::find`], and how it matched. The name that matched is not looked for: a large city has
-    /// dozens of names.
+    /// The city that a text selects: the first result of [`Cities::find`] of which the text is a whole name, or the code in
+    /// capital letters. The beginning of a name selects none, because it may be the name of a town that the gazetteer lacks.
+    /// The kind is [`MatchKind::Name`], [`MatchKind::OtherName`] or [`MatchKind::Code`].
     pub fn first(&self, lookup: &Lookup<'_>) -> Option<(CityRecord, MatchKind)> {
-        let text = truncated(lookup.text);
-        if text.trim().is_empty() {
-            return None;
+        let text = truncated(lookup.text).trim();
+        let (name, candidates) = self.candidates(lookup, text, 1);
+        if let Some(first) = candidates.first().filter(|first| first.kind == MatchKind::Name) {
+            return Some((records::city(first.rank), MatchKind::Name));
         }
-        let (_, candidates) = self.candidates(lookup, text, 1);
-        candidates.first().map(|candidate| (records::city(candidate.rank), candidate.kind))
+        let others = [self.others.named(&name), self.transliterations.named(&name)].concat();
+        let is_capital = text.bytes().all(|byte| byte.is_ascii_uppercase());
+        let codes = if is_capital { self.codes.named(&name) } else { Vec::new() };
+        candidates.iter().find_map(|Candidate { rank, kind, .. }| {
+            let kind = if *kind == MatchKind::Name {
+                MatchKind::Name
+            } else if codes.contains(&rank.0) {
+                MatchKind::Code
+            } else if others.contains(&rank.0) && records::population(*rank) >= OTHER_NAME_POPULATION_MIN {
+                MatchKind::OtherName
+            } else {
+                return None;
+            };
+            Some((records::city(*rank), kind))
+        })
     }
 
     /// The normalized name that was looked up, and its candidates in order.

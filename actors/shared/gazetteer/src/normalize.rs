@@ -10,7 +10,7 @@ const ABBREVIATIONS: [(&str, &str); 5] =
 /// Converts to lower case, removes accents, apostrophes and punctuation, and separates words by one space. Latin letters become ASCII
 /// (`Łódź` → `lodz`, `Großenhain` → `grossenhain`); other scripts are kept (`Мюнхен` → `мюнхен`). Abbreviations that another
 /// word follows are written out (`St. Louis` → `saint louis`).
-pub(crate) fn normalize(text: &str) -> String {
+pub fn normalize(text: &str) -> String {
     let mut normalized = String::with_capacity(text.len());
     let mut gap = false;
     for letter in text.nfkd() {

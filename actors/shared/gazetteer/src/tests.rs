@@ -1,6 +1,6 @@
 //! Lookups of real names.
 
-use super::{Cities, CityRecord, Lookup, Rank};
+use super::{Cities, CityRecord, Lookup, Rank, Region};
 
 /// Lookups as if the 400 most populous cities had hotels.
 fn complete(typed: &str, limit: usize) -> Vec<CityRecord> {
@@ -148,21 +148,45 @@ fn every_city_is_found_by_id_name_and_position() {
 fn the_city_of_a_hotel_is_selected_by_name_and_position() {
     let table = [
         // The name matches in this country.
-        ("München", "DE", 48.1, 11.6, 2_867_714),
+        ("München", "DE", 48.1, 11.6, Some(2_867_714)),
+        ("Muenchen, Bayern", "DE", 48.1, 11.6, Some(2_867_714)),
+        ("Birmingham (England)", "GB", 52.48, -1.9, Some(2_655_603)),
         // Two cities of the country have the name: the nearer one.
-        ("Frankfurt", "DE", 50.1, 8.7, 2_925_533),
+        ("Frankfurt", "DE", 50.1, 8.7, Some(2_925_533)),
         // A borough of the same name is nearer, but less populous.
-        ("Hong Kong", "HK", 22.27, 114.17, 1_819_729),
-        // No city has the name: the nearest city within 50 km.
-        ("Schwabing-West bei der Au", "DE", 48.1374, 11.5755, 2_867_714),
-        // The name matches only in another country: the nearest city.
-        ("Paris", "DE", 48.1374, 11.5755, 2_867_714),
-        // No city is within 50 km: the nearest city, so that every hotel has one.
-        ("Bouvet", "NO", -54.42, 3.38, 3_367_804),
+        ("Hong Kong", "HK", 22.27, 114.17, Some(1_819_729)),
+        // No other city is nearer.
+        ("Longyearbyen", "SJ", 78.92, 11.93, Some(2_729_907)),
+        // No city has the name, or only one of another country, or one that is far away.
+        ("Zermatt", "CH", 46.02, 7.75, None),
+        ("Paris", "DE", 48.1374, 11.5755, None),
+        ("Newcastle", "GB", 54.22, -5.89, None),
+        ("", "", f64::NAN, f64::INFINITY, None),
     ];
     for (city, country, latitude, longitude, id) in table {
         let record = Cities::new().of_hotel(city, country, latitude, longitude);
-        assert_eq!(record.id, id, "{city}: {record:?}");
+        assert_eq!(record.map(|record| record.id), id, "{city}: {record:?}");
     }
-    Cities::new().of_hotel("", "", f64::NAN, f64::INFINITY);
+}
+
+#[test]
+fn a_text_that_is_no_whole_name_selects_no_city() {
+    // The beginning of a name, a later word, a former name, an airport's code in small letters, a region, a typing error.
+    for text in ["Vail", "Amster", "Francisco", "Sonoma", "Lhr", "Bavaria", "Munihc", "", " "] {
+        assert_eq!(meant(text), None, "{text}");
+    }
+}
+
+#[test]
+fn every_region_has_its_own_key() {
+    let keys: std::collections::BTreeSet<_> =
+        Region::all().map(|region| (region.country(), region.key())).collect();
+    assert_eq!(keys.len(), Region::all().count());
+    let cities = Cities::new();
+    for (name, expected) in
+        [("toskana", "Tuscany"), ("scotland", "Scotland"), ("majorca", "Mallorca"), ("usa", "United States")]
+    {
+        let names: Vec<&str> = cities.regions_named(name).iter().map(|(region, _)| region.name()).collect();
+        assert_eq!(names, [expected]);
+    }
 }

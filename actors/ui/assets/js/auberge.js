@@ -37,7 +37,10 @@
       options().forEach((option, at) => option.setAttribute("aria-selected", String(at === index)));
       if (options()[index]) { input.setAttribute("aria-activedescendant", options()[index].id); options()[index].scrollIntoView({ block: "nearest" }); }
     };
-    const choose = (option) => { input.value = option.dataset.value; requested = input.value; close(); };
+    // Names can be ambiguous, so the id of the chosen destination is submitted while its text is unchanged.
+    let chosen = { value: input.defaultValue, id: input.dataset.id };
+    input.form.addEventListener("formdata", ({ formData }) => { if (chosen.id && chosen.value === input.value) formData.set(input.name, chosen.id); });
+    const choose = (option) => { chosen = { ...option.dataset }; input.value = chosen.value; requested = input.value; close(); };
     const complete = async () => {
       const text = input.value.trim();
       if (text === requested) return;

@@ -1,7 +1,7 @@
 search-label = البحث عن فندق
 search-where = الوجهة
-search-where-example = مدينة أو بلدة
-search-cities = المدن
+search-where-example = مدينة أو منطقة أو فندق
+search-cities = الوجهات
 search-adults = البالغون
 search-children = الأطفال
 search-no-child = لا يوجد

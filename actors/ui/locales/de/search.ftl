@@ -1,7 +1,7 @@
 search-label = Hotel suchen
 search-where = Reiseziel
-search-where-example = Stadt oder Ort
-search-cities = Orte
+search-where-example = Ort, Region oder Hotel
+search-cities = Reiseziele
 search-adults = Erwachsene
 search-children = Kinder
 search-no-child = Keine

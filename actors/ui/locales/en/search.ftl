@@ -2,8 +2,8 @@
 
 search-label = Find a hotel
 search-where = Where
-search-where-example = City or town
-search-cities = Cities
+search-where-example = Town, region or hotel
+search-cities = Destinations
 search-adults = Adults
 search-children = Children
 search-no-child = None

@@ -1,7 +1,7 @@
 search-label = Buscar hotel
 search-where = Destino
-search-where-example = Ciudad o pueblo
-search-cities = Ciudades
+search-where-example = Ciudad, región u hotel
+search-cities = Destinos
 search-adults = Adultos
 search-children = Niños
 search-no-child = Ninguno

@@ -1,7 +1,7 @@
 search-label = Trouver un hôtel
 search-where = Destination
-search-where-example = Ville ou village
-search-cities = Villes
+search-where-example = Ville, région ou hôtel
+search-cities = Destinations
 search-adults = Adultes
 search-children = Enfants
 search-no-child = Aucun

@@ -1,7 +1,7 @@
 search-label = ホテルを探す
 search-where = 宿泊先
-search-where-example = 都市・地名
-search-cities = 都市
+search-where-example = 都市・地域・ホテル名
+search-cities = 目的地
 search-adults = 大人
 search-children = お子様
 search-no-child = なし

@@ -1,7 +1,7 @@
 search-label = Buscar hotel
 search-where = Destino
-search-where-example = Cidade
-search-cities = Cidades
+search-where-example = Cidade, região ou hotel
+search-cities = Destinos
 search-adults = Adultos
 search-children = Crianças
 search-no-child = Nenhuma

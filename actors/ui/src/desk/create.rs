@@ -1,7 +1,6 @@
 //! A new hotel with its first room type and rate. Administrators and the staff of all hotels create it, and then invite its manager.
 //! It goes on sale later, on its own page, when its texts and taxes are complete.
 
-use contracts::search::{City, GetCity};
 use contracts::users::GetOwnAccount;
 use edge::{InProcess, Problem};
 use group::Call;
@@ -9,16 +8,32 @@ use poem::{Request, Response, handler};
 use serde_json::{Value, json};
 
 use super::frame::staff;
-use super::settings::fields::{decimal, explain, number};
+use super::location::Location;
+use super::settings::fields::{explain, number};
 use crate::context::{Fields, PageContext};
 use crate::error::PageError;
 use crate::format::{self, parse_amount};
-use crate::pages::lookup;
 use crate::view::Form;
 
-const FIELDS: [&str; 14] = [
-    "name", "address", "city", "location", "currency", "email", "room", "sleeps", "rooms", "plan", "amount",
-    "free", "fee", "stars",
+const FIELDS: [&str; 18] = [
+    "name",
+    "address",
+    "city",
+    "location",
+    "currency",
+    "email",
+    "room",
+    "sleeps",
+    "rooms",
+    "plan",
+    "amount",
+    "free",
+    "fee",
+    "stars",
+    "postcode",
+    "region",
+    "country",
+    "time_zone",
 ];
 
 #[handler]
@@ -58,15 +73,14 @@ pub(super) async fn create(
     let call = staff(&mut context).await?;
     require_creator(&context, &call).await?;
     let mut form = Form::typed(&FIELDS, &fields);
-    let found = match fields.get("city") {
-        "" => None,
-        city => lookup::cities(&context, GetCity { city: lookup::city_name(city) }).await?.into_iter().next(),
+    let location = match Location::of(&fields) {
+        Ok(location) => location,
+        Err((field, why)) => {
+            form.field_error(field, why);
+            return page(&mut context, form);
+        }
     };
-    let Some(city) = found else {
-        form.field_error("city", "City not found. Try a larger city nearby.");
-        return page(&mut context, form);
-    };
-    let hotel = match description(&context, &fields, &city) {
+    let hotel = match description(&context, &fields, &location) {
         Ok(hotel) => hotel,
         Err((field, why)) => {
             form.field_error(field, why);
@@ -86,7 +100,10 @@ pub(super) async fn create(
             Ok(context.redirect(&format!("/desk/{id}/hotel")))
         }
         Err(problem) if problem.kind().slug == "reference-taken" => {
-            form.field_error("name", format!("There is already a hotel with this name in {}.", city.name));
+            form.field_error(
+                "name",
+                format!("There is a hotel with this name in {} already.", location.city),
+            );
             page(&mut context, form)
         }
         Err(problem) if problem.status().is_server_error() => {
@@ -106,9 +123,13 @@ pub(super) async fn create(
 }
 
 /// The hotel as the operation reads it, or the field that cannot be read and why.
-fn description(context: &PageContext, fields: &Fields, city: &City) -> Result<Value, (&'static str, String)> {
+fn description(
+    context: &PageContext,
+    fields: &Fields,
+    location: &Location,
+) -> Result<Value, (&'static str, String)> {
     let currency = match fields.get("currency") {
-        "" => gazetteer::country(&city.country).map_or("", |country| country.currency).to_owned(),
+        "" => gazetteer::country(location.country).map_or("", |country| country.currency).to_owned(),
         typed => typed.to_uppercase(),
     };
     let parsed = currency
@@ -116,33 +137,23 @@ fn description(context: &PageContext, fields: &Fields, city: &City) -> Result<Va
         .map_err(|_| ("currency", "Please enter the code of a currency, such as EUR.".to_owned()))?;
     let price = parse_amount(context.locale, fields.get("amount"), format::minor_digits(parsed))
         .filter(|price| price.at_least == price.at_most)
-        .ok_or_else(|| ("amount", "Please enter an amount, such as 120.".to_owned()))?;
-    let (latitude, longitude) = match fields.get("location") {
-        "" => (city.latitude, city.longitude),
-        typed => location(typed)
-            .ok_or_else(|| ("location", "Please enter two numbers, such as 45.899, 6.128.".to_owned()))?,
-    };
+        .ok_or_else(|| ("amount", "Please type an amount, such as 120.".to_owned()))?;
     let mut cancellation = json!({ "penalty_percent": number(fields.get("fee")) });
     if !fields.get("free").is_empty() {
         cancellation["free_until_hours"] = number(fields.get("free"));
     }
     let email = Some(fields.get("email")).filter(|email| !email.is_empty());
-    Ok(json!({
-        "reference": reference(fields.get("name"), &city.name), "name": fields.get("name"),
-        "address": fields.get("address"), "city": &*city.name, "country": &*city.country,
-        "latitude": latitude, "longitude": longitude, "time_zone": &*city.time_zone,
+    let mut body = json!({
+        "reference": reference(fields.get("name"), &location.city), "name": fields.get("name"),
+        "address": fields.get("address"),
         "stars": number(fields.get("stars")), "currency": currency, "email": email, "active": false,
         "room_types": [{
             "name": fields.get("room"), "sleeps": number(fields.get("sleeps")), "rooms": number(fields.get("rooms")),
             "rate_plans": [{ "name": fields.get("plan"), "amount": price.at_most, "cancellation": cancellation }],
         }],
-    }))
-}
-
-/// Latitude and longitude, as maps show them.
-fn location(typed: &str) -> Option<(f64, f64)> {
-    let (latitude, longitude) = typed.split_once([',', ';'])?;
-    Some((decimal(latitude.trim()).as_f64()?, decimal(longitude.trim()).as_f64()?))
+    });
+    location.add_to(&mut body, fields);
+    Ok(body)
 }
 
 /// The hotel's own reference: the same for the same name and city, so that a form that is sent twice creates one hotel.
@@ -161,14 +172,5 @@ mod tests {
         assert_eq!(reference("Inn by the Lake", "Annecy"), "inn-by-the-lake-annecy");
         assert_eq!(reference("  L’Étoile ★ ", "Saint-Malo"), "l-étoile-saint-malo");
         assert_eq!(reference(&"long ".repeat(60), "Bath").chars().count(), 100);
-    }
-
-    #[test]
-    fn a_location_is_read_as_maps_show_it() {
-        assert_eq!(location("45.899, 6.128"), Some((45.899, 6.128)));
-        assert_eq!(location("-33.9;151.2"), Some((-33.9, 151.2)));
-        for wrong in ["", "45.899", "north, east"] {
-            assert_eq!(location(wrong), None, "{wrong}");
-        }
     }
 }

@@ -8,6 +8,7 @@ mod booking;
 mod create;
 mod find;
 mod frame;
+mod location;
 mod new;
 mod photos;
 mod privacy;

@@ -13,6 +13,7 @@ use poem::{Request, Response, handler};
 use serde_json::{Value, json};
 
 use super::frame::{Desk, Section};
+use super::location::{self, Location};
 use crate::context::{Fields, PageContext};
 use crate::error::PageError;
 
@@ -59,13 +60,13 @@ async fn page(
         "tourist_taxes": tourist_taxes::lines(context, hotel, typed("tourist-taxes")), "rooms": rooms, "refused": faults,
         "meal_plans": fields::meal_plans(context),
         "new_room": fields::room_values(context, hotel, None, typed("new")), "adding": typed("new").is_some(),
-        "place": format!("{}, {}", hotel.city, hotel.country), "time_zone": hotel.time_zone,
+        "location": location::values(hotel, typed("location")), "warnings": location::warnings(hotel),
         "currency": hotel.currency.to_string(), "id": hotel.id.to_string(), "reference": hotel.reference,
     });
     desk.page(context, "desk/settings.html", Section::Hotel, "Hotel", view)
 }
 
-/// Saves one of the forms: `details`, `taxes`, `tourist-taxes`, the id of a room type, or `new` for another room type.
+/// Saves one of the forms: `details`, `location`, `taxes`, `tourist-taxes`, the id of a room type, or `new` for another room type.
 #[handler]
 pub(super) async fn save(
     request: &Request,
@@ -83,6 +84,14 @@ pub(super) async fn save(
     let path = ["v1", "properties", property.as_str()];
     let saved: Result<Value, Problem> = match form.as_str() {
         "details" => api.patch(&path, &fields::details_body(&fields), version).await,
+        "location" => match Location::of(&fields) {
+            Ok(location) => {
+                let mut body = json!({});
+                location.add_to(&mut body, &fields);
+                api.patch(&path, &body, version).await
+            }
+            Err((_, why)) => Err(Problem::new(&problem_types::INVALID).detail(why)),
+        },
         "taxes" => api.patch(&path, &taxes::body(&fields), version).await,
         "tourist-taxes" => {
             api.patch(&path, &tourist_taxes::body(&context, &desk.hotel, &fields), version).await

@@ -33,8 +33,7 @@ pub(crate) struct MapHotel {
 /// The city of a map.
 #[derive(Debug, Clone)]
 pub(crate) struct MapCity {
-    /// The GeoNames id.
-    pub id: u32,
+    pub id: u64,
     pub name: String,
     pub latitude: f64,
     pub longitude: f64,
@@ -196,11 +195,11 @@ fn sheet(
 /// The most populous other places on the map, with their positions.
 fn places(locale: Locale, city: &MapCity, projection: &Projection) -> Vec<(Point, String)> {
     let around = Cities::new().within(city.latitude, city.longitude, projection.metres_max());
-    let others = around.into_iter().filter(|place| place.id != city.id);
+    let others = around.into_iter().filter(|place| u64::from(place.id) != city.id);
     let located = others.map(|place| (projection.point((place.latitude, place.longitude)), place));
     let visible = located.filter(|(at, _)| projection.contains(*at)).take(PLACES);
     let name = |id, name: &'static str| gazetteer::local_name(locale.language.code(), id).unwrap_or(name);
-    visible.map(|(at, place)| (at, name(place.id, place.name).to_owned())).collect()
+    visible.map(|(at, place)| (at, name(place.id.into(), place.name).to_owned())).collect()
 }
 
 fn kilometres(locale: Locale, metres: u32) -> String {

@@ -29,7 +29,9 @@ impl Projection {
     /// The largest scale at which all positions (degrees north and east) are on the map.
     pub fn of(positions: impl Iterator<Item = (f64, f64)>, width: i32, height: i32) -> Self {
         let (mut south, mut west, mut north, mut east) = (f64::MAX, f64::MAX, f64::MIN, f64::MIN);
+        let mut first = None;
         for (latitude, longitude) in positions {
+            let longitude = beside(*first.get_or_insert(longitude), longitude);
             (south, north) = (south.min(latitude), north.max(latitude));
             (west, east) = (west.min(longitude), east.max(longitude));
         }
@@ -43,7 +45,9 @@ impl Projection {
     }
 
     pub fn point(&self, (latitude, longitude): (f64, f64)) -> Point {
-        let east = (longitude - self.middle.1) * METRES_PER_DEGREE * self.middle.0.to_radians().cos();
+        let east = (beside(self.middle.1, longitude) - self.middle.1)
+            * METRES_PER_DEGREE
+            * self.middle.0.to_radians().cos();
         let north = (latitude - self.middle.0) * METRES_PER_DEGREE;
         Point {
             x: (f64::from(self.width) / 2.0 + east * self.pixels_per_metre).round() as i32,
@@ -75,6 +79,11 @@ impl Projection {
     pub fn metres_max(&self) -> f64 {
         f64::from(self.width + self.height) / self.pixels_per_metre
     }
+}
+
+/// A longitude as the number that is nearest to another one: a map may span the date line.
+fn beside(other: f64, longitude: f64) -> f64 {
+    longitude - 360.0 * ((longitude - other) / 360.0).round()
 }
 
 #[cfg(test)]

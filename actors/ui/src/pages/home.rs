@@ -1,7 +1,6 @@
-//! The home page with the search form and popular cities, and the completion of city names.
+//! The home page with the search form and popular cities.
 
 use contracts::search::ListTopCities;
-use poem::http::header;
 use poem::{Response, handler};
 use serde_json::json;
 
@@ -14,9 +13,6 @@ use crate::text::text;
 
 /// Popular cities on the home page.
 const CITIES: u8 = 8;
-
-/// Suggestions for a city's name.
-const OPTIONS: u8 = 7;
 
 #[handler]
 pub(super) async fn home(mut context: PageContext, fields: Fields) -> Result<Response, PageError> {
@@ -39,28 +35,4 @@ pub(super) async fn home(mut context: PageContext, fields: Fields) -> Result<Res
     let description = text!(locale, "home-description");
     let view = json!({ "search": search, "cities": cities, "meta_description": description });
     context.page("home.html", &title, view)
-}
-
-/// Suggestions for a city's name, as list items.
-#[handler]
-pub(super) async fn complete(context: PageContext, fields: Fields) -> Result<Response, PageError> {
-    let text: String = fields.get("q").chars().take(80).collect();
-    let cities = if text.is_empty() { Vec::new() } else { lookup::suggest(&context, text, OPTIONS).await? };
-    let locale = context.locale;
-    let options: Vec<_> = cities
-        .iter()
-        .map(|found| {
-            let city = &found.city;
-            let note = match city.hotels {
-                0 => text!(locale, "search-no-hotels"),
-                hotels => text!(locale, "hotels", hotels = hotels),
-            };
-            let name = places::full_name(locale, city);
-            json!({ "value": name, "name": name, "matched": lookup::matched_name(found, &name), "note": note })
-        })
-        .collect();
-    let html = context.site.renderer(locale).render("options.html", &json!({ "cities": options }))?;
-    let response = Response::builder().content_type("text/html; charset=utf-8");
-    let response = response.header(header::VARY, "accept-language, cookie");
-    Ok(response.header(header::CACHE_CONTROL, "public, max-age=60").body(html))
 }

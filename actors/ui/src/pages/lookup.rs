@@ -3,7 +3,7 @@
 use contracts::reservations::{
     BookingLink, GetHotel, GetHotelTime, GetReservation, GetReservationByLink, Refusal, Reservation,
 };
-use contracts::search::{self, City, CityMatch, CityMatchKind, CityName, Search, SuggestCities};
+use contracts::search::{self, City, PlaceKind, Search};
 use contracts::ui::{GetOpenedBooking, RememberBooking};
 use domain::{HotelId, ReservationId};
 use group::{Call, Failure};
@@ -19,13 +19,20 @@ use crate::view::HotelView;
 pub(super) async fn hotel(context: &PageContext, id: HotelId) -> Result<HotelView, PageError> {
     let client = &context.site.dependencies.client;
     if let Ok(details) = client.call(&context.anonymous(), search::GetHotel { hotel: id }).await {
+        let is_town = details.city.kind == PlaceKind::Town;
         return Ok(HotelView {
             locale: context.locale,
             city: places::city(context.locale, &details.city),
             country: places::country(context.locale, &details.city),
-            city_search: details.city.id.to_string(),
+            city_search: if is_town && details.city.hotels == 0 {
+                // The town has no id while none of its hotels is on sale.
+                format!("{},{}", details.city.latitude, details.city.longitude)
+            } else {
+                details.city.id.to_string()
+            },
             population: details.city.population,
-            distance_metres: Some(details.distance_metres),
+            // The centre of a town that only hotels name is not known.
+            distance_metres: (!is_town).then_some(details.distance_metres),
             found_city: Some(details.city),
             profile: details.profile,
         });
@@ -49,7 +56,7 @@ pub(super) async fn hotel(context: &PageContext, id: HotelId) -> Result<HotelVie
 }
 
 /// Cities that match a query; empty when there is no such city.
-pub(crate) async fn cities(
+pub(super) async fn cities(
     context: &PageContext,
     request: impl Variant<Contract = Search, Reply = Vec<City>>,
 ) -> Result<Vec<City>, PageError> {
@@ -58,31 +65,6 @@ pub(crate) async fn cities(
         Err(Failure::Refused(_)) => Ok(Vec::new()),
         Err(failure) => Err(failure.into()),
     }
-}
-
-/// A city from a URL or an input field: digits are a GeoNames id, other text is a name.
-pub(crate) fn city_name(text: &str) -> CityName {
-    text.parse().map_or_else(|_| CityName::Name(text.to_owned()), CityName::Id)
-}
-
-/// The cities that a text can mean, the most likely one first.
-pub(super) async fn suggest(
-    context: &PageContext,
-    text: String,
-    limit: u8,
-) -> Result<Vec<CityMatch>, PageError> {
-    let request = SuggestCities { text, limit, languages: context.languages.clone() };
-    match context.site.dependencies.client.call(&context.anonymous(), request).await {
-        Ok(found) => Ok(found),
-        Err(Failure::Refused(_)) => Ok(Vec::new()),
-        Err(failure) => Err(failure.into()),
-    }
-}
-
-/// The name that matched, if it is not the one that is shown: `Monaco di Baviera` for Munich.
-pub(super) fn matched_name<'a>(found: &'a CityMatch, shown: &str) -> Option<&'a str> {
-    let is_shown = found.city.name.starts_with(&*found.name) || shown.contains(&*found.name);
-    (found.kind != CityMatchKind::Spelling && !is_shown).then_some(&*found.name)
 }
 
 /// A visitor's relationship to a booking.

@@ -8,6 +8,7 @@ mod cancel;
 mod card;
 mod change;
 mod checkout;
+mod destinations;
 pub(crate) mod details;
 mod earlier;
 mod error_page;
@@ -61,7 +62,7 @@ pub(crate) fn routes(site: Arc<Site>, add: impl FnOnce(Route) -> Route) -> BoxEn
     let assets = site.assets.clone().endpoint();
     let route = Route::new()
         .at("/", get(home::home))
-        .at("/complete", get(home::complete))
+        .at("/complete", get(destinations::complete))
         .at("/search", get(results::results))
         .at("/hotels/:hotel", get(hotel::show))
         .at("/checkout", get(checkout::show))

@@ -45,9 +45,9 @@ pub(super) async fn hotel(Path(name): Path<String>, fields: Fields) -> Result<Re
 
 #[handler]
 pub(super) async fn city(Path(name): Path<String>, fields: Fields) -> Result<Response, PageError> {
-    let id: u32 = name.strip_suffix(".svg").and_then(|id| id.parse().ok()).ok_or(PageError::NotFound)?;
+    let id: u64 = name.strip_suffix(".svg").and_then(|id| id.parse().ok()).ok_or(PageError::NotFound)?;
     let size = population(number(&fields, "size")?);
-    Ok(svg(illustration::vignette(id.into(), latitude(&fields)?, size, hour(&fields)?)))
+    Ok(svg(illustration::vignette(id, latitude(&fields)?, size, hour(&fields)?)))
 }
 
 #[handler]

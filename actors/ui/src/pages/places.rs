@@ -1,13 +1,19 @@
 //! Names of cities and countries in the visitor's language.
 
-use contracts::search::City;
+use contracts::search::{City, PlaceKind};
 use language::Language;
 
 use crate::format::Locale;
 
-/// The name of a city.
+/// The name of a place.
 pub(super) fn city(locale: Locale, city: &City) -> String {
-    gazetteer::local_name(locale.language.code(), city.id).unwrap_or(&city.name).to_owned()
+    match city.kind {
+        PlaceKind::City => {
+            gazetteer::local_name(locale.language.code(), city.id).unwrap_or(&city.name).to_owned()
+        }
+        PlaceKind::Country => country(locale, city),
+        PlaceKind::Town | PlaceKind::Region | PlaceKind::Point => city.name.to_string(),
+    }
 }
 
 /// The name of a city's country.
@@ -20,16 +26,20 @@ pub(super) fn country(locale: Locale, city: &City) -> String {
 
 /// City and country, with the region if the country has several cities of this name. A search for it finds the city.
 pub(super) fn full_name(locale: Locale, found: &City) -> String {
-    if locale.language == Language::English {
+    if locale.language == Language::English || found.kind == PlaceKind::Point {
         return found.full_name.to_string();
     }
     let (city, country) = (city(locale, found), country(locale, found));
     // Without isolation, since it is the text of an input field.
     let separator = locale.language.separator();
-    if found.region.is_empty() || found.full_name.matches(", ").count() < 2 {
-        format!("{city}{separator}{country}")
-    } else {
-        format!("{city}{separator}{}{separator}{country}", found.region)
+    let qualifier = found
+        .full_name
+        .strip_prefix(&*found.name)
+        .and_then(|rest| rest.strip_prefix(", ")?.strip_suffix(&*found.country_name)?.strip_suffix(", "));
+    match qualifier {
+        _ if found.kind == PlaceKind::Country => country,
+        Some(qualifier) => format!("{city}{separator}{qualifier}{separator}{country}"),
+        None => format!("{city}{separator}{country}"),
     }
 }
 
@@ -41,7 +51,8 @@ mod tests {
 
     fn city_of(cities: &Cities, record: &CityRecord) -> City {
         City {
-            id: record.id,
+            id: record.id.into(),
+            kind: PlaceKind::City,
             name: record.name.into(),
             country: record.country.into(),
             country_name: gazetteer::country(record.country).map_or("", |country| country.name).into(),
@@ -61,7 +72,7 @@ mod tests {
         let (mut checked, mut wrong) = (0, Vec::new());
         for record in cities.all() {
             for language in Language::ALL {
-                if gazetteer::local_name(language.code(), record.id).is_none() {
+                if gazetteer::local_name(language.code(), record.id.into()).is_none() {
                     continue;
                 }
                 let text = full_name(language.into(), &city_of(&cities, &record));

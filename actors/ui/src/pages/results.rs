@@ -1,7 +1,7 @@
 //! Search results: filters and hotel cards. The URL contains the whole search.
 
 use contracts::search::{
-    self, City, CityMatch, CityMatchKind, FindHotels, FoundHotel, FoundHotels, HotelMap, Position, Sort,
+    self, City, CityName, FindHotels, FoundHotel, FoundHotels, HotelMap, Position, Sort,
 };
 use domain::{Currency, Money};
 use group::Failure;
@@ -9,17 +9,13 @@ use poem::{Response, handler};
 use serde_json::{Value, json};
 
 use super::search::{SearchForm, escape};
-use super::{hotel_map, lookup, places};
+use super::{destinations, hotel_map, places};
 use crate::context::{Fields, PageContext};
 use crate::error::PageError;
 use crate::format::{self, Bounds, Locale, money, parse_amount};
 use crate::party::taxes_at_hotel;
 use crate::picture::{self, PictureSource};
 use crate::text::text;
-
-/// The number of cities to look up for a text, and to suggest besides the chosen one.
-const SUGGESTIONS: u8 = 7;
-const RUNNERS_UP: usize = 4;
 
 /// Hotels on a page.
 const PAGE: u8 = 20;
@@ -154,25 +150,33 @@ pub(super) async fn results(mut context: PageContext, fields: Fields) -> Result<
     let locale = context.locale;
     let mut search = SearchForm::of(&fields, context.now, locale);
     let (mut filters, city_text) = (Filters::of(&fields), search.place.clone());
+    if let Ok(hotel) = city_text.parse() {
+        return Ok(context.redirect(&destinations::hotel_href(hotel, &search)));
+    }
+    let place = destinations::place(&city_text, &fields);
     if city_text.is_empty() {
         search.errors.insert("city", text!(locale, "results-where"));
     }
     if filters.has_prices() && filters.currency.is_none() && search.is_valid() {
-        filters.currency = usual_currency(&context, &city_text).await;
+        filters.currency = usual_currency(&context, &place).await;
     }
     // Without its prices the filter shows more hotels rather than none, and the error.
     let (prices, price_error) = match filters.prices(context.locale) {
         Ok(prices) => (prices, None),
         Err(why) => ((None, None), Some(why)),
     };
-    let base = format!("/search?city={}&{}", escape(&city_text), search.query());
+    let radius = destinations::radius(&place);
+    let mut base = format!("/search?city={}&{}", escape(&city_text), search.query());
+    if !radius.is_empty() {
+        base.push_str(&format!("&radius_km={radius}"));
+    }
     let filtered = format!("{base}{}", filters.query(filters.sort));
     let after = read_cursor(&context, fields.get("cursor"), &filtered);
     let (mut found, mut all) = (None, None);
-    let mut is_uncertain = false;
+    let mut is_unknown = false;
     if search.is_valid() {
         let query = FindHotels {
-            city: lookup::city_name(&city_text),
+            city: place.clone(),
             stay: search.stay,
             guests: search.guests,
             rooms: search.rooms,
@@ -192,17 +196,16 @@ pub(super) async fn results(mut context: PageContext, fields: Fields) -> Result<
         let (hotels, mapped) = futures::join!(find, hotel_map::all(&context, query));
         all = mapped;
         match hotels {
-            Ok(hotels) => found = Some(hotels),
+            Ok(mut hotels) => {
+                hotels.hotels.append(&mut hotels.nearby);
+                found = Some(hotels);
+            }
             Err(Failure::Refused(search::Refusal::StayInThePast { today })) => {
                 let today = format::day(locale, today);
                 search.errors.insert("dates", text!(locale, "results-past", today = today));
             }
-            Err(Failure::Refused(search::Refusal::UncertainCity { .. })) => {
-                is_uncertain = true;
-                search.errors.insert("city", text!(locale, "results-uncertain", place = &city_text));
-            }
-            Err(Failure::Refused(search::Refusal::NoSuchCity | search::Refusal::NoSuchHotel)) => {
-                search.errors.insert("city", text!(locale, "results-unknown", place = &city_text));
+            Err(Failure::Refused(search::Refusal::UncertainCity { .. } | search::Refusal::NoSuchCity)) => {
+                is_unknown = true;
             }
             Err(Failure::Refused(search::Refusal::Party(_))) => {
                 search.errors.insert("guests", text!(locale, "search-guests-below-rooms"));
@@ -210,23 +213,39 @@ pub(super) async fn results(mut context: PageContext, fields: Fields) -> Result<
             Err(failure) => return Err(failure.into()),
         }
     }
-    if let Some(found) = &found {
-        search.place = places::full_name(locale, &found.city);
-    }
-    // If `search` is unavailable, the page is shown without other cities.
-    let listed = match (&found, is_uncertain) {
-        (None, false) => Vec::new(),
-        _ => lookup::suggest(&context, city_text.clone(), SUGGESTIONS).await.unwrap_or_default(),
+    let chosen = match &found {
+        Some(found) => Some(found.city.clone()),
+        None => destinations::of_id(&context, &place).await,
     };
-    let chosen = found.as_ref().map(|found| found.city.id);
-    let matched = listed.iter().find(|one| Some(one.city.id) == chosen);
-    let matched = matched.and_then(|one| lookup::matched_name(one, &search.place)).zip(found.as_ref());
-    let matched = matched.map(|(name, found)| {
-        text!(locale, "results-matched", name = name, city = places::city(locale, &found.city))
-    });
-    let also = runners_up(locale, &listed, chosen, &search);
+    if let Some(chosen) = &chosen {
+        (search.place, search.place_id) =
+            (places::full_name(locale, chosen), destinations::parameter(chosen));
+    }
+    // If `search` is unavailable, the page is shown without other destinations.
+    let listed = match place {
+        CityName::Name(_) if found.is_some() || is_unknown => {
+            destinations::suggest(&context, &city_text).await.unwrap_or_default()
+        }
+        _ => Vec::new(),
+    };
+    let is_uncertain = is_unknown && !listed.is_empty();
+    if let Some(hotel) = destinations::only_hotel(&listed).filter(|_| is_unknown) {
+        return Ok(context.redirect(&destinations::hotel_href(hotel, &search)));
+    } else if is_uncertain {
+        search.errors.insert("city", text!(locale, "results-uncertain", place = &city_text));
+    } else if is_unknown {
+        search.errors.insert("city", text!(locale, "results-unknown", place = &city_text));
+    }
+    let matched = match &found {
+        Some(found) if found.city.hotels == 0 && !found.hotels.is_empty() => {
+            Some(text!(locale, "place-nearest"))
+        }
+        Some(found) => destinations::matched(locale, &listed, &found.city),
+        None => None,
+    };
+    let also = destinations::runners_up(locale, &listed, chosen.as_ref(), &search);
     let is_first = after.is_none();
-    let links = Links { base, filtered, is_first, price_error, matched, is_uncertain };
+    let links = Links { base, filtered, radius, is_first, price_error, matched, is_uncertain };
     show(&mut context, &search, &filters, (found, all), also, links)
 }
 
@@ -235,9 +254,11 @@ struct Links {
     base: String,
     /// With the filters and sort order, too.
     filtered: String,
+    /// Of a search around a point; otherwise empty.
+    radius: String,
     is_first: bool,
     price_error: Option<String>,
-    /// `Monaco di Baviera → Munich`, if another name of the city was typed.
+    /// `Monaco di Baviera → Munich`, if another name of the city was typed; or that the hotels are only the nearest ones.
     matched: Option<String>,
     /// Whether the text only resembles names of cities.
     is_uncertain: bool,
@@ -264,7 +285,7 @@ fn show(
         .map(|place| format!("{}&cursor={}", links.filtered, write_cursor(context, place, &links.filtered)));
     let heading = found
         .as_ref()
-        .map(|found| text!(locale, "results-heading", city = places::city(locale, &found.city)))
+        .map(|found| destinations::heading(locale, &found.city, !found.hotels.is_empty()))
         .unwrap_or_else(|| text!(locale, "find-hotel"));
     let summary = match search.stay {
         Some(stay) => text!(
@@ -278,7 +299,8 @@ fn show(
         None => String::new(),
     };
     let keep = [
-        ("city", search.place.clone()),
+        ("city", if search.place_id.is_empty() { &search.place } else { &search.place_id }.clone()),
+        ("radius_km", links.radius.clone()),
         ("check_in", search.check_in.clone()),
         ("check_out", search.check_out.clone()),
         ("guests", search.guests.to_string()),
@@ -309,12 +331,14 @@ fn show(
     let all = all.filter(|all| all.count > 0);
     let map = found
         .as_ref()
+        // A map shows distances from a centre, and a region has none.
+        .filter(|found| !found.city.kind.is_region())
         .zip(all.as_ref())
         .map(|(found, all)| hotel_map::of_results(context, search, found, all));
     let view = json!({
         "search": search, "heading": heading, "summary": summary, "cards": cards, "map": map,
         "count": all.map(|all| text!(locale, "hotels", hotels = all.count)), "also": also, "matched": links.matched,
-        "sorts": sorts,
+        "sorts": found.as_ref().is_some_and(|found| found.city.hotels > 0).then_some(sorts),
         "filters": {
             "active": filters.active(), "keep": keep, "clear_href": links.base,
             "min_price": filters.min_price, "max_price": filters.max_price,
@@ -340,7 +364,8 @@ fn card(context: &PageContext, search: &SearchForm, city: &City, hotel: &FoundHo
         name: &hotel.name,
         stars: hotel.stars,
         latitude: hotel.latitude,
-        population: city.population,
+        // As on the hotel's own page, wherever it is listed.
+        population: destinations::population(city, hotel),
         time_zone: &hotel.time_zone,
         photos: &hotel.photos,
     };
@@ -357,7 +382,7 @@ fn card(context: &PageContext, search: &SearchForm, city: &City, hotel: &FoundHo
     json!({
         "key": hotel.id.to_string(), "href": format!("/hotels/{}?{}", hotel.id, search.query()),
         "name": hotel.name, "stars": hotel.stars, "rating": rating(locale, hotel.rating_tenths),
-        "distance": distance(locale, hotel.distance_metres, &places::city(locale, city)), "facts": facts,
+        "distance": destinations::whereabouts(locale, city, hotel), "facts": facts,
         "total": price(total),
         "nights": text!(locale, "nights-and-guests", nights = nights, guests = search.guests),
         "per_night": (nights > 1).then(|| text!(locale, "per-night", price = price(per_night(total, nights)))),
@@ -471,9 +496,9 @@ fn no_results_text(
 }
 
 /// The currency of most hotels in a city, in which prices are entered.
-async fn usual_currency(context: &PageContext, city: &str) -> Option<Currency> {
+async fn usual_currency(context: &PageContext, place: &CityName) -> Option<Currency> {
     let cheapest = FindHotels {
-        city: lookup::city_name(city),
+        city: place.clone(),
         stay: None,
         guests: 1,
         rooms: 1,
@@ -490,21 +515,7 @@ async fn usual_currency(context: &PageContext, city: &str) -> Option<Currency> {
         children: Vec::new(),
     };
     let found = context.site.dependencies.client.call(&context.anonymous(), cheapest).await.ok()?;
-    found.hotels.first().map(|hotel| hotel.currency)
-}
-
-/// Links to the other cities that the text can mean. If it is the name of the chosen city, names that only begin with it are left
-/// out.
-fn runners_up(locale: Locale, listed: &[CityMatch], chosen: Option<u32>, search: &SearchForm) -> Vec<Value> {
-    let is_name =
-        |kind: CityMatchKind| matches!(kind, CityMatchKind::Name | CityMatchKind::Area | CityMatchKind::Code);
-    let by_name = listed.iter().any(|one| Some(one.city.id) == chosen && is_name(one.kind));
-    let others = listed.iter().filter(|one| Some(one.city.id) != chosen && (!by_name || is_name(one.kind)));
-    let link = |one: &CityMatch| {
-        let href = format!("/search?city={}&{}", one.city.id, search.query());
-        json!({ "name": places::full_name(locale, &one.city), "href": href })
-    };
-    others.take(RUNNERS_UP).map(link).collect()
+    found.hotels.first().or(found.nearby.first()).map(|hotel| hotel.currency)
 }
 
 fn write_cursor(context: &PageContext, position: Position, search_url: &str) -> String {

@@ -27,6 +27,8 @@ const HORIZON_DAYS: i32 = 548;
 pub(super) struct SearchForm {
     #[serde(rename = "where")]
     pub place: String,
+    /// The id of that place, if it was found. The script submits it while the text is unchanged, since names can be ambiguous.
+    pub place_id: String,
     pub check_in: String,
     pub check_out: String,
     /// All people, with the children.
@@ -83,13 +85,15 @@ impl SearchForm {
         let children: Vec<u8> = children.into_iter().filter(|age| *age <= CHILD_AGE_MAX).collect();
         let mut age_fields: Vec<_> = children.iter().copied().map(Some).collect();
         age_fields.resize(AGE_FIELDS.max(children.len() + 1), None);
+        let place = [fields.get("city"), fields.get("near")].into_iter().find(|text| !text.is_empty());
         let ages = (0..=CHILD_AGE_MAX).map(|age| text!(locale, "search-age", age = age));
         Self {
             adults: guests.saturating_sub(children.len() as u16).max(1),
             children,
             age_fields,
             ages: ages.collect(),
-            place: fields.get("city").chars().take(120).collect(),
+            place: place.unwrap_or_default().chars().take(120).collect(),
+            place_id: String::new(),
             check_in,
             check_out,
             guests,

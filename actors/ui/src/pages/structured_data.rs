@@ -28,7 +28,7 @@ pub(super) fn hotel(site: &Site, hotel: &HotelView) -> Value {
         "image": images,
         "address": {
             "@type": "PostalAddress", "streetAddress": profile.address, "addressLocality": profile.city,
-            "addressCountry": profile.country,
+            "postalCode": profile.postcode, "addressRegion": profile.region, "addressCountry": profile.country,
         },
         "geo": { "@type": "GeoCoordinates", "latitude": profile.latitude, "longitude": profile.longitude },
         "telephone": profile.phone,

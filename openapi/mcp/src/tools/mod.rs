@@ -57,6 +57,7 @@ pub(crate) struct Entry {
 pub(crate) fn all(settings: &Settings) -> Vec<Entry> {
     vec![
         entry::<search::SearchCities>(),
+        entry::<search::SearchDestinations>(),
         entry::<search::SearchHotels>(),
         entry::<hotel::GetHotel>(),
         entry::<hotel::ListOffers>(),

@@ -55,13 +55,63 @@ impl Call for SearchCities {
     }
 }
 
+/// Arguments of `search_destinations`.
+#[derive(Debug, Deserialize, JsonSchema)]
+#[serde(deny_unknown_fields)]
+pub(super) struct SearchDestinations {
+    /// The name of a hotel, optionally followed by its town; or of a town, a region or an island; or the beginning of a name.
+    #[schemars(length(max = 250), example = &"Tuscany")]
+    query: String,
+}
+
+#[derive(Debug, Serialize, JsonSchema)]
+pub(super) struct Destinations {
+    /// The most likely destination first.
+    destinations: Vec<Destination>,
+}
+
+#[derive(Debug, Deserialize, Serialize, JsonSchema)]
+struct Destination {
+    /// `city`, `region` or `hotel`.
+    kind: String,
+    /// Of a city or a region, for the `city` of search_hotels. Of a hotel, for get_hotel and list_offers.
+    id: String,
+    /// The name with the place that contains it.
+    #[serde(rename(deserialize = "full_name"))]
+    name: String,
+    /// How many hotels can be booked in a city or a region.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    hotels: Option<u32>,
+}
+
+impl Call for SearchDestinations {
+    const NAME: &'static str = "search_destinations";
+    const TITLE: &'static str = "Search destinations";
+    const DESCRIPTION: &'static str = "Finds hotels, towns, regions and islands by name. The results include similar names: \
+        check that one is what the guest means.";
+    const EFFECT: Effect = Effect::Reads;
+    type Reply = Destinations;
+
+    async fn call(self, visit: &Visit) -> Result<Destinations, Failed> {
+        let query = [("q", self.query), ("limit", "8".to_owned())];
+        let found: Page<Destination> = visit.api.get(&["v1", "destinations"], &query).await?;
+        Ok(Destinations { destinations: found.items })
+    }
+}
+
 /// Arguments of `search_hotels`.
 #[derive(Debug, Deserialize, JsonSchema)]
 #[serde(deny_unknown_fields)]
 pub(super) struct SearchHotels {
-    /// The name of a city, or its id (`cty_…`).
+    /// The whole name of a city, a town or a region, or its id (`cty_…`, `rgn_…`). Either `city` or `near` is required.
     #[schemars(length(min = 1, max = 120), example = &"Munich")]
-    city: String,
+    city: Option<String>,
+    /// A point to search around, as latitude and longitude: `46.02,7.75`.
+    #[schemars(length(max = 60))]
+    near: Option<String>,
+    /// The radius around `near`, in kilometres. 25 by default.
+    #[schemars(range(min = 0.1, max = 500))]
+    radius_km: Option<f64>,
     /// The check-in date, `YYYY-MM-DD`. Without dates, hotels are listed whether or not they have rooms.
     #[schemars(extend("format" = "date"))]
     check_in: Option<String>,
@@ -105,9 +155,13 @@ enum Sort {
 
 #[derive(Debug, Serialize, JsonSchema)]
 pub(super) struct Hotels {
-    /// The city that was searched.
-    city: String,
+    /// The city or region that was searched. Absent with `near`.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    city: Option<String>,
     hotels: Vec<HotelFound>,
+    /// If the place has no hotels, the nearest ones. Tell the guest that they are elsewhere.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    nearby: Option<Vec<HotelFound>>,
     /// For the next call, if there are more hotels.
     #[serde(skip_serializing_if = "Option::is_none")]
     next_cursor: Option<String>,
@@ -123,7 +177,9 @@ struct HotelFound {
     /// The guests' rating, up to 10.
     #[serde(skip_serializing_if = "Option::is_none")]
     rating: Option<f64>,
-    /// From the centre of the city.
+    /// The hotel's own city or town.
+    city: String,
+    /// From the centre of its city. With `near` and in `nearby`, from the place that was searched.
     distance_km: f64,
     amenities: Vec<String>,
     /// With dates: the cheapest total for the stay and all rooms, taxes included, such as `258.00 EUR`.
@@ -142,8 +198,10 @@ struct HotelFound {
 
 #[derive(Deserialize)]
 struct HotelList {
-    city: City,
+    city: Option<City>,
+    region: Option<City>,
     items: Vec<HotelItem>,
+    nearby: Option<Vec<HotelItem>>,
     next_cursor: Option<String>,
 }
 
@@ -153,6 +211,7 @@ struct HotelItem {
     name: String,
     stars: u8,
     rating: Option<f64>,
+    city: String,
     distance_km: f64,
     amenities: Vec<String>,
     from: Money,
@@ -169,7 +228,7 @@ struct CheapestOffer {
 impl Call for SearchHotels {
     const NAME: &'static str = "search_hotels";
     const TITLE: &'static str = "Search hotels";
-    const DESCRIPTION: &'static str = "Finds hotels of a city. With dates, only those with free rooms, each with its cheapest total \
+    const DESCRIPTION: &'static str = "Finds hotels of a city or a region, or around a point. With dates, only those with free rooms, each with its cheapest total \
         for the stay. Continue with list_offers to see all rooms of a hotel.";
     const EFFECT: Effect = Effect::Reads;
     type Reply = Hotels;
@@ -178,16 +237,18 @@ impl Call for SearchHotels {
         let mut query = self.query();
         if let Some(max_price) = self.max_price {
             // Prices are compared in minor units of the hotels' currency, which their city decides.
-            let mut any = vec![("city", self.city.clone()), ("limit", "1".to_owned())];
-            any.extend(query.iter().filter(|(name, _)| name.starts_with("check_")).cloned());
+            let mut any = vec![("limit", "1".to_owned())];
+            let kept = ["city", "near", "radius_km", "check_in", "check_out"];
+            any.extend(query.iter().filter(|(name, _)| kept.contains(name)).cloned());
             let first: HotelList = visit.api.get(&["v1", "hotels"], &any).await?;
-            if let Some(hotel) = first.items.first() {
+            if let Some(hotel) = first.items.iter().chain(first.nearby.iter().flatten()).next() {
                 query.push(("max_price", minor_units(max_price, &hotel.from.currency).to_string()));
             }
         }
         let found: HotelList = visit.api.get(&["v1", "hotels"], &query).await?;
         Ok(Hotels {
-            city: found.city.name,
+            city: found.city.or(found.region).map(|place| place.name),
+            nearby: found.nearby.map(|items| items.into_iter().map(HotelFound::from).collect()),
             hotels: found.items.into_iter().map(HotelFound::from).collect(),
             next_cursor: found.next_cursor,
         })
@@ -205,7 +266,9 @@ impl SearchHotels {
             Sort::Distance => "distance",
         });
         let parameters = [
-            ("city", Some(self.city.clone())),
+            ("city", self.city.clone()),
+            ("near", self.near.clone()),
+            ("radius_km", self.radius_km.map(|radius| radius.to_string())),
             ("check_in", self.check_in.clone()),
             ("check_out", self.check_out.clone()),
             ("guests", self.guests.map(|guests| guests.to_string())),
@@ -230,6 +293,7 @@ impl From<HotelItem> for HotelFound {
             name: item.name,
             stars: item.stars,
             rating: item.rating,
+            city: item.city,
             distance_km: item.distance_km,
             amenities: item.amenities,
             total: item.total.map(|total| total.text()),

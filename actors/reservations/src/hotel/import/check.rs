@@ -1,7 +1,6 @@
 //! Validation of a hotel's description: every invalid field is reported with a JSON pointer.
 
 use std::collections::BTreeSet;
-use std::sync::LazyLock;
 
 use domain::{
     Cancellation, Currency, Hotel, HotelId, HotelTimes, Percent, RatePlan, RatePlanId, RoomType, RoomTypeId,
@@ -15,8 +14,6 @@ use super::{Fault, tourist_taxes};
 use crate::hotel::limits::{RATE_PLANS_MAX, ROOM_TYPES_MAX};
 use crate::zone;
 
-static CITIES: LazyLock<gazetteer::Cities> = LazyLock::new(gazetteer::Cities::new);
-
 const TAXES_MAX: usize = 10;
 const AMENITIES_MAX: usize = 60;
 const PHOTOS_MAX: usize = 20;
@@ -28,22 +25,16 @@ const AMOUNT_MAX: i64 = 1_000_000_000_000;
 /// Validates the description of a new or imported hotel.
 ///
 /// # Errors
-/// Every invalid field; a city that is unknown or far from the coordinates.
+/// Every invalid field.
 pub(crate) fn validate(new: &PropertyCreate) -> Result<Hotel, Vec<Fault>> {
     let mut check = Check::default();
-    let valid_coordinates =
-        (-90.0..=90.0).contains(&new.latitude) && (-180.0..=180.0).contains(&new.longitude);
-    if is_country(&new.country) && valid_coordinates && !new.city.trim().is_empty() {
-        check.location(new);
-    }
     let details = check.details(new);
     let room_types = check.room_types(HotelId::of_reference(&new.reference), &new.room_types);
     let details = check.result(details)?;
     Ok(Hotel { room_types, ..details })
 }
 
-/// Validates the description of a hotel after a change, without its room types. Its location cannot be changed and is not
-/// checked again.
+/// Validates the description of a hotel after a change, without its room types.
 ///
 /// # Errors
 /// Every invalid field.
@@ -95,7 +86,12 @@ impl Check {
         check.text("/reference", &new.reference, 1, 100);
         check.text("/name", &new.name, 1, 120);
         check.text("/city", &new.city, 1, 120);
-        check.that("/country", is_country(&new.country), "two capital letters, such as DE");
+        let is_named = new.city.trim().is_empty() || !gazetteer::normalize(&new.city).is_empty();
+        check.that("/city", is_named, "the name of a city, town or village");
+        check.text("/postcode", new.postcode.as_deref().unwrap_or_default(), 0, 20);
+        check.text("/region", new.region.as_deref().unwrap_or_default(), 0, 120);
+        let is_country = gazetteer::country(&new.country).is_some();
+        check.that("/country", is_country, "a country code of ISO 3166-1 in capital letters, such as DE");
         check.text("/address", &new.address, 0, 200);
         check.that("/latitude", (-90.0..=90.0).contains(&new.latitude), "-90 to 90");
         check.that("/longitude", (-180.0..=180.0).contains(&new.longitude), "-180 to 180");
@@ -149,6 +145,8 @@ impl Check {
             reference: new.reference.clone(),
             name: new.name.trim().to_owned(),
             city: new.city.trim().to_owned(),
+            postcode: unless_blank(new.postcode.as_deref()).map(str::to_owned),
+            region: unless_blank(new.region.as_deref()).map(str::to_owned),
             country: new.country.clone(),
             address: new.address.trim().to_owned(),
             latitude: new.latitude,
@@ -170,13 +168,6 @@ impl Check {
             vat_id: vat_id.map(str::to_owned),
             tourist_taxes,
         })
-    }
-
-    fn location(&mut self, new: &PropertyCreate) {
-        let checked = CITIES.check_location(&new.city, &new.country, new.latitude, new.longitude);
-        if let Err(error) = checked {
-            self.that("/city", false, &error.to_string());
-        }
     }
 
     fn that(&mut self, pointer: &str, valid: bool, why: &str) {
@@ -352,10 +343,6 @@ fn unless_blank(text: Option<&str>) -> Option<&str> {
 fn is_vat_id(text: &str) -> bool {
     let known = |letter: char| letter.is_alphanumeric() || " -./".contains(letter);
     text.chars().count() <= VAT_ID_CHARS_MAX && text.chars().all(known)
-}
-
-fn is_country(text: &str) -> bool {
-    text.len() == 2 && text.bytes().all(|byte| byte.is_ascii_uppercase())
 }
 
 /// Exactly one `@`, text on both sides, and no characters that could inject mail headers. The mail server checks the rest.

@@ -83,9 +83,16 @@ pub(crate) struct PropertyCreate {
     /// The name that guests see.
     #[oai(validator(min_length = 1, max_length = 120))]
     pub name: String,
-    /// The name of the city.
+    /// The name of the city, town or village. Any place is accepted.
     #[oai(validator(min_length = 1, max_length = 120))]
     pub city: String,
+    /// The postcode. An import keeps the stored value if it is absent and the city is the same, and removes it if it is empty.
+    #[oai(validator(max_length = 20))]
+    pub postcode: Option<String>,
+    /// The region or island, by which guests can search. An import keeps the stored value if it is absent and the city is the
+    /// same, and removes it if it is empty.
+    #[oai(validator(max_length = 120))]
+    pub region: Option<String>,
     /// ISO 3166-1 alpha-2.
     #[oai(validator(pattern = "^[A-Z]{2}$", max_length = 2))]
     pub country: String,
@@ -177,6 +184,8 @@ impl From<&domain::Hotel> for PropertyCreate {
             reference: hotel.reference.clone(),
             name: hotel.name.clone(),
             city: hotel.city.clone(),
+            postcode: hotel.postcode.clone(),
+            region: hotel.region.clone(),
             country: hotel.country.clone(),
             address: hotel.address.clone(),
             latitude: hotel.latitude,

@@ -47,6 +47,12 @@ impl Description {
         if line.day_end_time.is_none() {
             hotel.times.day_end = stored.times.day_end;
         }
+        if line.postcode.is_none() && hotel.city == stored.city {
+            hotel.postcode.clone_from(&stored.postcode);
+        }
+        if line.region.is_none() && hotel.city == stored.city {
+            hotel.region.clone_from(&stored.region);
+        }
         if line.phone.is_none() {
             hotel.phone.clone_from(&stored.phone);
         }
@@ -165,6 +171,10 @@ mod tests {
             ("/name", json!("x".repeat(121)), "/name"),
             ("/name", json!("a\nb"), "/name"),
             ("/country", json!("de"), "/country"),
+            ("/country", json!("UK"), "/country"),
+            ("/city", json!("?"), "/city"),
+            ("/postcode", json!("1".repeat(21)), "/postcode"),
+            ("/region", json!("a\nb"), "/region"),
             ("/latitude", json!(90.5), "/latitude"),
             ("/longitude", json!(-181), "/longitude"),
             ("/time_zone", json!("Europe/Atlantis"), "/time_zone"),
@@ -241,59 +251,17 @@ mod tests {
     }
 
     #[test]
-    fn a_city_that_is_unknown_or_far_away_is_refused_with_the_nearest_one() {
-        let table = [
-            // The coordinates are those of Munich.
-            ("München", "DE", 48.1, 11.6, None),
-            ("munich", "DE", 48.1, 11.6, None),
-            ("Muenchen, Bayern", "DE", 48.1, 11.6, None),
-            // The airport is 29 km from the centre.
-            ("Munich", "DE", 48.354, 11.786, None),
-            (
-                "Münchenn",
-                "DE",
-                48.1,
-                11.6,
-                Some(
-                    "not a known city of DE; the nearest city to the coordinates is Unterhaching (DE), 4 km away",
-                ),
-            ),
-            (
-                "Paris",
-                "DE",
-                48.1,
-                11.6,
-                Some(
-                    "not a known city of DE; the nearest city to the coordinates is Unterhaching (DE), 4 km away",
-                ),
-            ),
-            (
-                "Berlin",
-                "DE",
-                48.1,
-                11.6,
-                Some("508 km from the coordinates; the nearest city is Unterhaching (DE)"),
-            ),
-            // Latitude and longitude are exchanged.
-            (
-                "München",
-                "DE",
-                11.6,
-                48.1,
-                Some("5286 km from the coordinates; the nearest city is Bosaso (SO)"),
-            ),
-            // A remote hotel: no other city is nearer.
-            ("Longyearbyen", "SJ", 78.92, 11.93, None),
-        ];
-        for (city, country, latitude, longitude, expected) in table {
+    fn any_town_is_accepted_and_keeps_its_postcode_and_region_until_it_changes() {
+        let mut line = good();
+        (line["city"], line["postcode"], line["region"]) =
+            (json!("Ettal"), json!(" 82488"), json!("Ammertal"));
+        let stored = hotel_of_json(&line.to_string()).unwrap().hotel;
+        assert_eq!(stored.with_postcode(&stored.city), "82488 Ettal");
+        for (city, region) in [("Ettal", Some("Ammertal")), ("Oberau", None)] {
             let mut line = good();
-            (line["city"], line["country"]) = (json!(city), json!(country));
-            (line["latitude"], line["longitude"]) = (json!(latitude), json!(longitude));
-            let faults = hotel_of_json(&line.to_string()).err().unwrap_or_default();
-            let found: Vec<_> =
-                faults.iter().map(|fault| (fault.pointer.as_str(), fault.why.as_str())).collect();
-            let expected: Vec<_> = expected.map(|why| ("/city", why)).into_iter().collect();
-            assert_eq!(found, expected, "{city} {country}");
+            line["city"] = json!(city);
+            let hotel = hotel_of_json(&line.to_string()).unwrap().applied_to(&stored);
+            assert_eq!((hotel.region.as_deref(), hotel.postcode.is_some()), (region, region.is_some()));
         }
     }
 

@@ -26,6 +26,8 @@ pub(super) fn line(value: Value) -> Result<PropertyCreate, Vec<Fault>> {
             reference: fields.required("reference"),
             name: fields.required("name"),
             city: fields.required("city"),
+            postcode: fields.optional("postcode"),
+            region: fields.optional("region"),
             country: fields.required("country"),
             address: fields.or_default("address"),
             latitude: fields.required("latitude"),

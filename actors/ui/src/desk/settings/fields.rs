@@ -52,7 +52,7 @@ pub(in crate::desk) fn number(text: &str) -> Value {
 }
 
 /// A decimal number, typed with a point or a comma.
-pub(in crate::desk) fn decimal(text: &str) -> Value {
+pub(super) fn decimal(text: &str) -> Value {
     text.replace(',', ".").parse::<f64>().map_or_else(|_| json!(text), |number| json!(number))
 }
 
@@ -148,6 +148,10 @@ pub(in crate::desk) fn explain(pointer: &str, detail: &str) -> String {
     let label = match name {
         "name" => "Name",
         "address" => "Address",
+        "city" => "City",
+        "postcode" => "Postcode",
+        "region" => "Region or island",
+        "time_zone" => "Time zone",
         "stars" => "Stars",
         "email" => "Email",
         "description" => "Description",

@@ -1,0 +1,102 @@
+//! Destinations in requests and responses.
+
+use contracts::search::{self as found, Circle, CityName};
+use edge::ApiError;
+use poem_openapi::{Enum, Object};
+use serde::Serialize;
+
+/// The kind of a destination.
+#[derive(Debug, Clone, Copy, PartialEq, Eq, Enum, Serialize)]
+#[oai(rename_all = "snake_case")]
+#[serde(rename_all = "snake_case")]
+pub enum DestinationKind {
+    /// A city, a town or a village.
+    City,
+    /// A region, an island or a country.
+    Region,
+    /// A hotel.
+    Hotel,
+}
+
+/// A city, a region or a hotel.
+#[derive(Debug, Clone, PartialEq, Object, Serialize)]
+pub struct Destination {
+    /// The kind.
+    pub kind: DestinationKind,
+    /// The id. Pass that of a city or a region as `city` to `GET /v1/hotels`.
+    pub id: String,
+    /// The name.
+    pub name: String,
+    /// The name with the place that contains it, such as `Zermatt, Switzerland`.
+    pub full_name: String,
+    /// The country code (ISO 3166-1 alpha-2).
+    pub country: String,
+    /// The latitude, in degrees north. Omitted for a region.
+    #[oai(skip_serializing_if_is_none)]
+    #[serde(skip_serializing_if = "Option::is_none")]
+    pub latitude: Option<f64>,
+    /// The longitude, in degrees east. Omitted for a region.
+    #[oai(skip_serializing_if_is_none)]
+    #[serde(skip_serializing_if = "Option::is_none")]
+    pub longitude: Option<f64>,
+    /// The number of hotels that can be booked there. Omitted for a hotel.
+    #[oai(skip_serializing_if_is_none)]
+    #[serde(skip_serializing_if = "Option::is_none")]
+    pub hotels: Option<u32>,
+}
+
+impl From<&found::City> for Destination {
+    fn from(place: &found::City) -> Self {
+        let is_region = place.kind.is_region();
+        Self {
+            kind: if is_region { DestinationKind::Region } else { DestinationKind::City },
+            id: place.api_id(),
+            name: place.name.to_string(),
+            full_name: place.full_name.to_string(),
+            country: place.country.to_string(),
+            latitude: (!is_region).then_some(place.latitude),
+            longitude: (!is_region).then_some(place.longitude),
+            hotels: Some(place.hotels),
+        }
+    }
+}
+
+impl From<found::Destination> for Destination {
+    fn from(found: found::Destination) -> Self {
+        match found {
+            found::Destination::Place(place) => Self::from(&place.city),
+            found::Destination::Hotel(hotel) => Self {
+                kind: DestinationKind::Hotel,
+                id: hotel.id.to_string(),
+                name: hotel.name.to_string(),
+                full_name: format!("{}, {}", hotel.name, hotel.city.full_name),
+                country: hotel.city.country.to_string(),
+                latitude: Some(hotel.position.0),
+                longitude: Some(hotel.position.1),
+                hotels: None,
+            },
+        }
+    }
+}
+
+/// The place of a search, from its parameters.
+pub(super) fn place(
+    city: Option<String>,
+    near: Option<String>,
+    radius_km: Option<f64>,
+) -> Result<CityName, ApiError> {
+    match (city, near) {
+        (None, None) => Err(ApiError::invalid("/city", "required, unless `near` is given")),
+        (Some(_), Some(_)) => Err(ApiError::unprocessable("/near", "not together with `city`")),
+        (Some(_), None) if radius_km.is_some() => {
+            Err(ApiError::unprocessable("/radius_km", "only with `near`"))
+        }
+        (Some(city), None) => Ok(CityName::parse(city.trim())),
+        (None, Some(near)) => Circle::parse(&near, radius_km).map(CityName::Near).ok_or_else(|| {
+            ApiError::invalid(
+                "/near",
+                "a latitude from -90 to 90 and a longitude from -180 to 180, such as 46.02,7.75",
+            )
+        }),
+    }
+}
