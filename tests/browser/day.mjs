@@ -157,7 +157,7 @@ export async function day() {
   await rico.notice("Walter Walk-in is checked in.");
   await rico.page.getByRole("link", { name: "Change the stay" }).click();
   await rico.page.locator("#check_out").fill(plusDays(today, 3));
-  await rico.page.getByRole("button", { name: "Show prices" }).click();
+  await rico.page.getByRole("button", { name: "Show prices" }).first().click();
   await rico.page.locator("#offers button").first().click();
   await rico.page.waitForURL((url) => !url.pathname.endsWith("/change"));
   await rico.page.goto(walkIn);

@@ -64,6 +64,7 @@ export async function desk() {
   // The bank has no part in the refund of cash: staff pays it out.
   await page.getByLabel("Find a booking").fill("wanda");
   await page.keyboard.press("Enter");
+  await page.waitForURL(/\/find/);
   await check("find");
   await page.getByRole("link", { name: "Wanda Walk-in" }).click();
   await page.locator("#cancel summary").click();

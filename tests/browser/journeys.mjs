@@ -11,9 +11,10 @@ import { desk } from "./desk.mjs";
 import { goldens } from "./goldens.mjs";
 import { phone } from "./phone.mjs";
 import { reference } from "./reference.mjs";
+import { selling } from "./selling.mjs";
 
 const { SCREENSHOTS } = process.env;
-const journeys = { ...account, ...booking, ...history, ...operator, day, desk, goldens, phone, reference };
+const journeys = { ...account, ...booking, ...history, ...operator, day, desk, goldens, phone, reference, selling };
 
 const [, , name] = process.argv;
 try {

@@ -127,6 +127,11 @@ async fn a_hotel_is_set_up_and_has_its_first_day() {
 }
 
 #[tokio::test(flavor = "multi_thread", worker_threads = 2)]
+async fn a_family_books_the_prices_and_extras_that_a_manager_has_set_up() {
+    play_in(TestServer::plan().hotels(vec![]), "selling", "").await;
+}
+
+#[tokio::test(flavor = "multi_thread", worker_threads = 2)]
 async fn developers_read_the_reference() {
     play("reference").await;
 }

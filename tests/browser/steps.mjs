@@ -74,7 +74,7 @@ export async function change(page, days) {
   await page.locator("a", { hasText: "Change the booking" }).click();
   await arrive(page, /\/change/);
   await page.locator("#check_out").fill(inDays(days));
-  await page.locator("button", { hasText: "Show prices" }).click();
+  await page.locator("button", { hasText: "Show prices" }).first().click();
   await page.waitForURL(/check_out=/);
   await shoot(page, "change");
   await page.locator("#offers button", { hasText: "Change to this stay" }).first().click();

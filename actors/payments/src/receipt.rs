@@ -2,7 +2,7 @@
 
 use contracts::payments::{BankMode, HotelMethod, Payable, Receipt, RefundReason, Refusal};
 use contracts::reservations::BookingNumber;
-use domain::Adjustment;
+use domain::{Adjustment, Date};
 use guest_texts::Locale;
 use protocol::Timestamp;
 use serde_json::{Value, json};
@@ -31,16 +31,13 @@ pub(crate) fn data(record: &Record) -> Option<Value> {
     let paid_in = paid_in.code();
     let currency = payable.amount.currency.code();
     let rooms = payable.rooms_text();
-    let lines: Vec<Value> = payable
-        .nights
-        .iter()
-        .map(|(night, amount)| {
-            let other = payable.other_rooms.iter().find(|(date, _)| date == night);
-            let rooms = other.map_or(&rooms, |(_, rooms)| rooms);
-            let (text, date) = (format!("{night} · {rooms}"), night.to_string());
-            json!({"text": text, "date": date, "room": rooms, "quantity": 1, "amount": amount})
-        })
-        .collect();
+    let line = |date: &Date, item: &str, amount: &i64| json!({"text": format!("{date} · {item}"), "date": date.to_string(), "room": item, "quantity": 1, "amount": amount});
+    let nights = payable.nights.iter().map(|(night, amount)| {
+        let other = payable.other_rooms.iter().find(|(date, _)| date == night);
+        line(night, other.map_or(&rooms, |(_, rooms)| rooms), amount)
+    });
+    let extras = payable.extras.iter().map(|(date, item, amount)| line(date, item, amount));
+    let lines: Vec<Value> = nights.chain(extras).collect();
     let adjustment = |&(kind, amount): &(Adjustment, i64)| json!({"key": guest_texts::folio_key(&kind.into(), amount), "amount": amount});
     let adjustments: Vec<Value> = payable.adjustments.iter().map(adjustment).collect();
     let taxes: Vec<Value> = payable.taxes.iter().map(guest_texts::tax_data).collect();

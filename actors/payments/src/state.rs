@@ -367,6 +367,7 @@ mod tests {
                     ..TaxAmount::default()
                 }],
                 owner: "cli_partner".into(),
+                extras: Vec::new(),
             }),
             stage: Stage::Succeeded,
             intent: Some("pi_1".into()),

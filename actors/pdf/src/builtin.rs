@@ -13,9 +13,10 @@
 //! times?       { check_in, check_out }                    "15:00": from when guests arrive, and until when they depart
 //! hotel        { name, address, city, country, phone?, email? }
 //! booking      { number, url, status, guest_name, room_type, rate_plan, rooms, guests, check_in, check_out, nights,
-//!                requests?, arrival_time?, meals?, children? }     meals: in words; children: their ages, "4, 9"; status as in the API: "held",
+//!                requests?, arrival_time?, meals?, children?, promo_code? }     meals: in words; children: their ages, "4, 9"; status as in the API: "held",
 //!                                                         "confirmed", "cancelled", …; rooms, guests, nights: integers
 //! lines        [ { date, amount, room? } ]                one a night, for all rooms; room: if the guest has moved since
+//! extras?      [ { text, amount } ]                       without a tax that is added
 //! taxes        [ { name, amount, included: bool, percent?, taxable_amount? } ]   percent: a number, due on taxable_amount
 //! total        { amount, currency }
 //! taxes_at_hotel? [ { name, amount } ]                    paid at the hotel beside the total

@@ -117,7 +117,7 @@ fn stays_have_consecutive_nights(found: &Reservation) -> Option<String> {
 }
 
 /// A hold has no folio, and has something to pay. The folio has each night that takes rooms, with their number and price, and no other.
-/// Its taxes are those that were quoted.
+/// Its extras and taxes are those that were quoted.
 fn the_folio_has_the_nights_of_the_stays(found: &Reservation) -> Option<String> {
     let mut difference: BTreeMap<Date, (i64, i64)> = BTreeMap::new();
     let mut add = |date, rooms, price| {
@@ -130,7 +130,14 @@ fn the_folio_has_the_nights_of_the_stays(found: &Reservation) -> Option<String> 
             add(line.date, -i64::from(rooms), -crate::folio::nights::price(line));
         }
     }
-    let has_nights = difference.values().all(|sums| *sums == (0, 0));
+    let extras = found
+        .extras
+        .iter()
+        .filter(|_| found.status().takes_rooms())
+        .filter_map(|one| one.before(found.departure()));
+    let has_extras =
+        extras.map(|one| one.total(found.currency)).sum::<i64>() == found.folio.sum(FolioItem::is_extra);
+    let has_nights = has_extras && difference.values().all(|sums| *sums == (0, 0));
     let totals = (found.folio.sum(FolioItem::is_in_total), found.folio.sum(FolioItem::is_tax_at_hotel));
     let quoted_at_hotel = found.taxes_at_hotel.iter().map(|tax| tax.amount).sum();
     let is_right = match found.status() {

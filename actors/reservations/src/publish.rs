@@ -4,7 +4,6 @@ use contracts::events::{
     Change, EventObject, EventType, Publish, RatesChange, RatesNight, ReservationChange,
 };
 use contracts::reservations::{Nights, Reservation, Status};
-use domain::pricing::night_price;
 use domain::{Currency, HotelId, RoomType};
 use group::Turn;
 use protocol::Timestamp;
@@ -62,13 +61,8 @@ pub(crate) fn of_rates(
     nights: Nights,
 ) -> Change {
     let plans = room.rate_plans.iter().filter(|plan| plan.active);
-    let prices = plans.map(|plan| {
-        let price = |night| {
-            let (chunk, index) = calendar.at(night);
-            night_price(plan, &room.season, night, chunk.price(plan.id, index), currency)
-        };
-        (plan.id, each(nights).map(price).collect())
-    });
+    let rates = calendar.rates(room, currency);
+    let prices = plans.map(|plan| (plan.id, each(nights).map(|night| rates.standard(plan, night)).collect()));
     let restrictions = |night| {
         let (chunk, index) = calendar.at(night);
         RatesNight {

@@ -23,8 +23,16 @@ pub fn offer(
     at: usize,
 ) -> Result<Quote, Refusal> {
     let (reservation, hotel) = (of.id, of.hotel);
-    let request =
-        GetOffers { children: None, change_of: Some(reservation), hotel, stay, guests: rooms, rooms };
+    let request = GetOffers {
+        children: None,
+        change_of: Some(reservation),
+        hotel,
+        stay,
+        guests: rooms,
+        rooms,
+        promo_code: None,
+        extras: None,
+    };
     let mut offers = bench.call(caller, request)?.offers;
     if offers.len() <= at {
         return Err(Refusal::SoldOut { night: stay.check_in() });

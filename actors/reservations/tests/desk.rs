@@ -93,8 +93,16 @@ fn a_payment_at_the_hotel_that_a_change_of_the_stay_overtakes_is_a_part_payment(
     open_payment(&bench, booked.id, 7);
     let (reservation, hotel) = (booked.id, booked.hotel);
     let stay = nights("2026-11-24", 3);
-    let request =
-        GetOffers { children: None, change_of: Some(reservation), hotel, stay, guests: 1, rooms: 1 };
+    let request = GetOffers {
+        children: None,
+        change_of: Some(reservation),
+        hotel,
+        stay,
+        guests: 1,
+        rooms: 1,
+        promo_code: None,
+        extras: None,
+    };
     let quote = bench.call(&clerk(), request).unwrap().offers.remove(0).quote;
     let request =
         ChangeStay { reservation, expect: None, quote, penalty: None, admission: None, keep_price: false };

@@ -225,6 +225,8 @@ async fn booked(api: &TestApi, owner: &Principal) -> (ReservationId, String) {
         rooms: 1,
         children: None,
         change_of: None,
+        promo_code: None,
+        extras: None,
     };
     let quote = client.call(&call(owner), offers).await.unwrap().offers.remove(0).quote;
     let guest = Guest { phone: Some("+48 12 345 67 89".into()), ..guest() };

@@ -81,6 +81,8 @@ fn the_invitation_follows_the_stay() {
         stay,
         guests: 2,
         rooms: 1,
+        promo_code: None,
+        extras: None,
     };
     let quote = bench.call(&desk, request).unwrap().offers.remove(0).quote;
     let change = ChangeStay {

@@ -36,7 +36,7 @@ fn a_party_is_spread_over_its_rooms() {
     let quote = bench.call(&ann, request).unwrap().offers.remove(0).quote;
     let held = hold(&bench, &ann, quote).unwrap();
     let parties: Vec<_> = held.stays.iter().map(|stay| (stay.adults, stay.children.clone())).collect();
-    assert_eq!(parties, [(1, vec![4]), (1, vec![9])]);
+    assert_eq!(parties, [(1, vec![9]), (1, vec![4])]);
     assert_eq!(prices(&held), [(1, 0, vec![10_000; 2]), (2, 0, vec![10_000; 2])]);
 }
 

@@ -47,7 +47,7 @@ fn totals_equal_the_price_calculation_of_reservations() {
         let plan = &room.rate_plans[plan];
         let nights = stay.nights().map(|night| {
             let set = (night == own.0 && plan.id == saver).then_some(5_555);
-            (night, pricing::night_price(plan, &room.season, night, set, grand.currency))
+            (night, set.unwrap_or(pricing::seasonal(plan.amount, room.season.factor(night), grand.currency)))
         });
         let quote = pricing::price_stay(nights, u32::from(rooms), 0, &grand.taxes, grand.currency);
         let nightly: i64 = quote.nightly.iter().map(|(_, amount)| amount).sum();

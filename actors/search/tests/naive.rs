@@ -6,9 +6,11 @@ use crate::common::*;
 use contracts::search::{
     Command, FindHotels, MapHotels, Night, Position, Sort, UpdateHotel, UpdateNights, UpdateTakenRooms,
 };
+use domain::party::distribute;
 use domain::tourist_tax::{self, Occupancy};
 use domain::{
-    Currency, Date, Hotel, HotelId, RoomTypeId, Season, StayDates, TaxDue, TaxRule, TouristTax, pricing,
+    Currency, Date, Days, Derivation, Hotel, HotelId, Percent, PriceChange, PriceRules, Rates, RoomTypeId,
+    RoomUse, Season, SeasonalAmount, StayDates, TaxDue, TaxRule, TouristTax, pricing,
 };
 use proptest::prelude::*;
 use protocol::Timestamp;
@@ -95,20 +97,30 @@ impl Model {
                 plan.cancellation.free_until_hours.is_some() && stay.check_in() > TODAY
             };
             let plans = room.rate_plans.iter().filter(move |plan| plan.active && (!free || is_free(plan)));
-            plans.map(|plan| {
-                let nights = stay.nights().map(|date| {
-                    let prices = self.night_at(hotel.id, room.id, date).prices;
-                    let set = prices.iter().find(|(id, _)| *id == plan.id).map(|(_, price)| *price);
-                    (date, pricing::night_price(plan, &room.season, date, set, hotel.currency))
-                });
-                pricing::price_stay(
-                    nights,
-                    u32::from(rooms),
-                    plan.meal_amount * i64::from(guests),
-                    &hotel.taxes,
-                    hotel.currency,
+            let plans = plans.filter(move |plan| plan.rules.obstacles(stay, TODAY).next().is_none());
+            let calendar = |plan, date| {
+                let prices = self.night_at(hotel.id, room.id, date).prices;
+                prices.iter().find(|(id, _)| *id == plan).map(|(_, price)| *price)
+            };
+            let rates = Rates { room_type: room, currency: hotel.currency, calendar };
+            plans.filter_map(move |plan| {
+                let price = |date, party: &_| {
+                    rates.price(plan, date, RoomUse { party, nights: stay.length(), promotion: None })
+                };
+                let parties = distribute(guests.into(), &[], rooms.into());
+                let night =
+                    |date| Some((date, parties.iter().map(|party| price(date, party)).sum::<Option<i64>>()?));
+                let nights = stay.nights().map(night).collect::<Option<Vec<_>>>()?;
+                Some(
+                    pricing::price_stay(
+                        nights,
+                        1,
+                        plan.meal_amount * i64::from(guests),
+                        &hotel.taxes,
+                        hotel.currency,
+                    )
+                    .total,
                 )
-                .total
             })
         });
         let people = Occupancy { nights: stay.length(), guests: guests.into(), children: &[] };
@@ -157,8 +169,35 @@ fn season() -> impl Strategy<Value = Season> {
     prop_oneof![flat, moving.prop_map(|(months, weekdays)| Season { months, weekdays })]
 }
 
+/// Rules that can take a price below the rate plan's amount. A derivation gets its base in [`any_hotel`].
+fn any_rules() -> impl Strategy<Value = PriceRules> {
+    let percent = || (0..6_000u16).prop_map(Percent::from_basis_points);
+    let change = prop_oneof![
+        percent().prop_map(PriceChange::PercentOff),
+        percent().prop_map(PriceChange::PercentMore),
+        (-3_000..3_000i64).prop_map(PriceChange::PerRoom),
+        (-1_500..1_500i64).prop_map(PriceChange::PerPerson),
+    ];
+    let seasonal = proptest::option::of((1..128u8, 1_000..30_000i64));
+    let rules =
+        (1_000..20_000i64, seasonal, proptest::option::of(change), percent(), 0..4u16).prop_map(
+            |(single, seasonal, change, discount, advance_days_min)| PriceRules {
+                adult_amounts: vec![(1, single)],
+                seasonal_amounts: Vec::from_iter(seasonal.map(|(weekdays, amount)| SeasonalAmount {
+                    nights: Days { weekdays, ..Days::ALL },
+                    amount,
+                })),
+                derived_from: change.map(|change| Derivation { base: domain::RatePlanId(0), change }),
+                stay_discounts: vec![(3, discount)],
+                advance_days_min,
+                ..PriceRules::default()
+            },
+        );
+    prop_oneof![2 => Just(PriceRules::default()), 1 => rules]
+}
+
 fn any_hotel() -> impl Strategy<Value = Hotel> {
-    let plans = proptest::collection::vec((3_000..20_000i64, prop::bool::weighted(0.9)), 1..4);
+    let plans = proptest::collection::vec((3_000..20_000i64, prop::bool::weighted(0.9), any_rules()), 1..4);
     let room_type = (1..5u8, 1..6u32, plans, season(), prop::bool::weighted(0.9));
     let taxes = proptest::collection::vec((0..2_500u16, any::<bool>(), 0..10u8), 0..3);
     let facts = (0..12u8, 0..6u8, 0..100u8, prop::bool::weighted(0.9), prop::bool::weighted(0.95));
@@ -168,10 +207,10 @@ fn any_hotel() -> impl Strategy<Value = Hotel> {
             let (number, stars, rating, active, euro) = facts;
             let room_types =
                 rooms.into_iter().zip(0..).map(|((sleeps, rooms, plans, season, active), place)| {
-                    let plans = plans.into_iter().zip(0..).map(|((amount, active), place)| {
+                    let plans = plans.into_iter().zip(0..).map(|((amount, active, rules), place)| {
                         let mut plan = plan(&format!("plan {place}"), amount);
                         plan.cancellation.free_until_hours = (place % 2 == 0).then_some(24);
-                        domain::RatePlan { active, meal_amount: i64::from(place) * 900, ..plan }
+                        domain::RatePlan { active, rules, meal_amount: i64::from(place) * 900, ..plan }
                     });
                     domain::RoomType {
                         season,
@@ -180,11 +219,22 @@ fn any_hotel() -> impl Strategy<Value = Hotel> {
                     }
                 });
             let mut made = hotel(&number.to_string(), room_types.collect());
+            for room in &mut made.room_types {
+                let mut base = None;
+                for plan in &mut room.rate_plans {
+                    plan.rules.derived_from = plan
+                        .rules
+                        .derived_from
+                        .zip(base)
+                        .map(|(derivation, base)| Derivation { base, ..derivation });
+                    base = Some(plan.id);
+                }
+            }
             (made.stars, made.rating_tenths, made.active) = (stars, rating, active);
             made.currency = if euro { Currency::EUR } else { "CHF".parse().unwrap() };
             made.amenities = words.into_iter().map(String::from).collect();
             let tax = |(basis_points, included, kind)| {
-                let flat = TaxRule::new("tax", domain::Percent::from_basis_points(basis_points), included);
+                let flat = TaxRule::new("tax", Percent::from_basis_points(basis_points), included);
                 match kind {
                     0 => TaxRule { base: domain::TaxBase::Net, ..flat },
                     1 => TaxRule { base: domain::TaxBase::Compound, ..flat },

@@ -23,6 +23,7 @@ mod credentials;
 mod desk;
 mod download;
 mod error;
+mod extras;
 mod folio;
 mod format;
 pub mod illustration;

@@ -224,19 +224,21 @@ impl Price {
             let text = rooms.map_or_else(|| text.clone(), |rooms| format!("{text} · {rooms}"));
             line(text, price.saturating_mul(i64::from(length)), false)
         });
+        let extra =
+            |booked| line(guest_texts::extra_text(locale, booked), booked.price(quote.currency), false);
+        let taxes = quote.all_taxes();
         let tax = |tax: &domain::TaxAmount| {
             let label = guest_texts::tax_label(locale, tax, quote.currency);
             let text = if tax.included { text!(locale, "price-of-which", tax = label) } else { label };
             line(text, tax.amount, tax.included)
         };
         Self {
-            lines: lines.collect(),
+            lines: lines.chain(quote.extras.iter().map(extra)).collect(),
             // Included taxes are part of the nights, so they stand under these.
-            taxes: quote
-                .taxes
+            taxes: taxes
                 .iter()
                 .filter(|tax| tax.included)
-                .chain(quote.taxes.iter().filter(|tax| !tax.included))
+                .chain(taxes.iter().filter(|tax| !tax.included))
                 .map(tax)
                 .collect(),
             total: amount(locale, quote.total, quote.currency),
@@ -244,6 +246,14 @@ impl Price {
             at_hotel: Vec::new(),
         }
     }
+}
+
+/// `You save €21.00 · Promotion code SPRING`; `None` if the quote has no discount.
+pub(crate) fn savings(locale: Locale, quote: &Quote) -> Option<String> {
+    let saved = text!(locale, "rate-savings", amount = amount(locale, quote.savings, quote.currency));
+    let code =
+        quote.promo_code.as_ref().map(|code| format!(" · {}", text!(locale, "promo-code-used", code = code)));
+    (quote.savings > 0).then(|| saved + &code.unwrap_or_default())
 }
 
 /// Groups consecutive nights with the same price: first night, last night, price.

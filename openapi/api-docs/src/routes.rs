@@ -57,7 +57,8 @@ struct Reference {
 /// A rendered page.
 struct Made {
     media_type: &'static str,
-    text: String,
+    /// Shared by all responses: a client that does not read keeps its response in memory.
+    text: edge::Bytes,
     etag: ETag,
 }
 
@@ -104,7 +105,7 @@ impl Reference {
             return Ok(Arc::clone(made));
         }
         let (media_type, text) = self.render(path)?;
-        let page = Arc::new(Made { media_type, etag: ETag::of_bytes(text.as_bytes()), text });
+        let page = Arc::new(Made { media_type, etag: ETag::of_bytes(text.as_bytes()), text: text.into() });
         made().insert(path.to_owned(), Arc::clone(&page));
         Ok(page)
     }
@@ -121,7 +122,7 @@ impl Reference {
     }
 }
 
-fn answer(media_type: &'static str, text: String) -> Response {
+fn answer(media_type: &'static str, text: impl Into<poem::Body>) -> Response {
     let response = Response::builder().content_type(media_type);
     response.header(header::CACHE_CONTROL, "public, no-cache").body(text)
 }

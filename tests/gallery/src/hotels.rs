@@ -129,6 +129,8 @@ fn profile(index: usize) -> Hotel {
             nights_max: None,
             due: TaxDue::AtHotel,
         }],
+        extras: Vec::new(),
+        promotions: Vec::new(),
     }
 }
 
@@ -144,6 +146,7 @@ fn room_type(index: usize, name: &str, sleeps: u8, rooms: u32, price: f64) -> Ro
         reference: None,
         meal_plan: Some(MealPlan::Breakfast),
         meal_amount: 0,
+        rules: Default::default(),
     };
     let flexible = index.is_multiple_of(2).then(|| plan("Flexible", price * 1.14, Some(48), 80));
     RoomType {
@@ -155,5 +158,6 @@ fn room_type(index: usize, name: &str, sleeps: u8, rooms: u32, price: f64) -> Ro
         season: Season { weekdays: [1000, 1000, 1000, 1000, 1150, 1150, 1150], ..Season::FLAT },
         active: true,
         reference: None,
+        cots: 0,
     }
 }

@@ -194,7 +194,7 @@ async fn a_passkey_challenge_is_valid_only_in_the_browser_that_got_it() {
         browser.post("/sign-in/passkey", &fields).await
     };
     // The passkey is looked up only after the challenge was accepted.
-    assert!(answer(&mut victim).await.has("We do not know this passkey"));
+    assert!(answer(&mut victim).await.has("Passkey not recognised"));
     assert!(
         answer(&mut thief).await.has("We could not sign you in"),
         "another browser's challenge was accepted"
@@ -214,7 +214,7 @@ async fn a_user_changes_the_password_with_the_current_one_and_is_signed_out_ever
         browser.post("/account/password", &fields).await
     };
     for (current, new, error) in [
-        ("wrong", NEW, "This is not your password."),
+        ("wrong", NEW, "Incorrect password."),
         (PASSWORD, "short", "The password must"),
         (PASSWORD, EMAIL, "The password must"),
     ] {

@@ -38,6 +38,8 @@ impl World {
             stay,
             guests: rooms,
             rooms,
+            promo_code: None,
+            extras: crate::fixtures::choose_extras(found.hotel, &mut self.rng),
         };
         let Ok(offers) = self.call::<Reservations, _>(&who, request)? else { return Ok(()) };
         let Some(offer) = self.rng.pick(&offers.offers) else { return Ok(()) };

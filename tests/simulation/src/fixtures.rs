@@ -1,9 +1,10 @@
 //! Test data: hotels and callers.
 
+use contracts::reservations::ExtraChoice;
 use contracts::scope;
 use domain::{
-    Cancellation, Currency, Hotel, HotelId, RatePlan, RatePlanId, RoomType, RoomTypeId, Season, TaxDue,
-    TaxRule, TouristTax,
+    Cancellation, Currency, Derivation, Extra, ExtraId, ExtraTax, ExtraUnit, Hotel, HotelId, Percent,
+    PriceChange, PriceRules, RatePlan, RatePlanId, RoomType, RoomTypeId, Season, TaxDue, TaxRule, TouristTax,
 };
 use protocol::Principal;
 
@@ -41,7 +42,19 @@ pub fn hotel(place: usize, rng: &mut Rng) -> Hotel {
             reference: None,
             meal_plan: None,
             meal_amount: 0,
+            rules: Default::default(),
         };
+        let ten = Percent::from_basis_points(1_000);
+        let flexible = PriceRules {
+            adult_amounts: vec![(1, amount * 8 / 10)],
+            stay_discounts: vec![(3, ten)],
+            ..PriceRules::default()
+        };
+        let derivation =
+            Derivation { base: RatePlanId::of_name(room, "Flexible"), change: PriceChange::PercentOff(ten) };
+        let saver = PriceRules { derived_from: Some(derivation), ..PriceRules::default() };
+        // Search has two ways to calculate.
+        let [flexible, saver] = if sleeps > 2 { Default::default() } else { [flexible, saver] };
         RoomType {
             id: room,
             // Found again by its reference.
@@ -49,14 +62,15 @@ pub fn hotel(place: usize, rng: &mut Rng) -> Hotel {
             sleeps,
             rooms: rng.between(2, 4) as u32,
             rate_plans: vec![
-                plan("Flexible", amount, Some(24), 80, true),
-                plan("Saver", amount * 9 / 10, None, 100, rng.chance(80)),
+                RatePlan { rules: flexible, ..plan("Flexible", amount, Some(24), 80, true) },
+                RatePlan { rules: saver, ..plan("Saver", amount * 9 / 10, None, 100, rng.chance(80)) },
                 // Confirmed without a payment.
                 plan("Guest of the house", 0, Some(24), 80, rng.chance(15)),
             ],
             season: Season::FLAT,
             active: rng.chance(95),
             reference: Some(name.to_lowercase()),
+            cots: 0,
         }
     };
     let price = rng.between(50, 200) * 100;
@@ -78,8 +92,8 @@ pub fn hotel(place: usize, rng: &mut Rng) -> Hotel {
         amenities: vec!["wifi".into()],
         currency: currency.parse().unwrap_or(Currency::EUR),
         taxes: vec![
-            TaxRule::new("VAT", domain::Percent::from_basis_points(700), true),
-            TaxRule::new("City tax", domain::Percent::from_basis_points(500), false),
+            TaxRule::new("VAT", Percent::from_basis_points(700), true),
+            TaxRule::new("City tax", Percent::from_basis_points(500), false),
         ],
         email: Some("desk@hotel.example".into()),
         photos: Vec::new(),
@@ -96,7 +110,28 @@ pub fn hotel(place: usize, rng: &mut Rng) -> Hotel {
             nights_max: Some(2),
             due: if place.is_multiple_of(2) { TaxDue::AtHotel } else { TaxDue::Online },
         }],
+        extras: extras(id),
+        promotions: Vec::new(),
     }
+}
+
+fn extras(hotel: HotelId) -> Vec<Extra> {
+    let extra = |name: &str, amount, per, included| Extra {
+        id: ExtraId::of_name(hotel, name),
+        name: name.into(),
+        amount,
+        per,
+        quantity_max: None,
+        tax: Some(ExtraTax { name: "VAT".into(), rate: Percent::from_basis_points(1_900), included }),
+    };
+    vec![extra("Breakfast", 1_250, ExtraUnit::PersonNight, true), extra("Dog", 2_005, ExtraUnit::Stay, false)]
+}
+
+/// Some of a hotel's extras, or no choice.
+pub fn choose_extras(hotel: HotelId, rng: &mut Rng) -> Option<Vec<ExtraChoice>> {
+    let chooses = rng.chance(30);
+    let chosen = extras(hotel).into_iter().filter(|_| rng.chance(60));
+    chooses.then(|| chosen.map(|extra| ExtraChoice { extra: extra.id, quantity: None }).collect())
 }
 
 /// A caller with these scopes.

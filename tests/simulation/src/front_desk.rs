@@ -55,6 +55,8 @@ impl World {
             rooms: 1,
             children: None,
             change_of: None,
+            promo_code: None,
+            extras: None,
         };
         let Ok(found) = self.call::<Reservations, _>(&Principal::anonymous(), request)? else {
             return Ok(());

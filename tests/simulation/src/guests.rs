@@ -147,8 +147,16 @@ impl World {
         let stay = StayDates::new(check_in, check_in.plus_days(self.rng.between(1, 4) as i32));
         let (Ok(stay), guests) = (stay, self.rng.between(1, 4) as u32) else { return Ok(()) };
         let rooms = if guests > 1 && self.rng.chance(30) { 2 } else { 1 };
-        let request =
-            GetOffers { hotel: hotel_id(place), stay, guests, rooms, children: None, change_of: None };
+        let request = GetOffers {
+            hotel: hotel_id(place),
+            stay,
+            guests,
+            rooms,
+            children: None,
+            change_of: None,
+            promo_code: None,
+            extras: crate::fixtures::choose_extras(hotel_id(place), &mut self.rng),
+        };
         if let Ok(found) = self.call::<Reservations, _>(&Principal::anonymous(), request)?
             && let Some(offer) = self.rng.pick(&found.offers)
         {

@@ -94,7 +94,16 @@ pub fn what_search_finds_is_what_reservations_offers(world: &mut World) -> Resul
             let check_in = today.plus_days(day);
             let stay =
                 StayDates::new(check_in, check_in.plus_days(nights)).map_err(|error| error.to_string())?;
-            let request = GetOffers { hotel, stay, guests, rooms: 1, children: None, change_of: None };
+            let request = GetOffers {
+                hotel,
+                stay,
+                guests,
+                rooms: 1,
+                children: None,
+                change_of: None,
+                promo_code: None,
+                extras: None,
+            };
             let offers = match world.call::<Reservations, _>(&nobody, request)? {
                 Ok(offers) => offers.offers,
                 Err(Refusal::Inactive) => Vec::new(),

@@ -2,6 +2,7 @@
 
 mod extremes;
 mod faults;
+mod prices;
 mod recovery;
 mod restore;
 mod run;

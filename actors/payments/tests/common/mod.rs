@@ -97,6 +97,7 @@ pub fn payable(amount: Money) -> Payable {
             ..TaxAmount::default()
         }],
         owner: "cli_partner".into(),
+        extras: Vec::new(),
     }
 }
 

@@ -41,8 +41,9 @@ pub(crate) fn cancel(turn: &mut Turn<'_, Reservations>, request: Cancel) -> Resu
     set_state(turn, &mut reservation, State::Cancelled { by: Some(by), refund: 0 });
     record(&mut reservation, now, TimelineEvent::Cancelled);
     if was_confirmed {
+        let since = reservation.folio.lines.len();
         Posting::at(turn, &reservation, now).void_stay(&mut reservation, FeeKind::Cancellation, penalty);
-        let refund = refund_overpayment(turn, &mut reservation, None);
+        let refund = refund_overpayment(turn, &mut reservation, since);
         reservation.state = State::Cancelled { by: Some(by), refund };
         mail(turn, reservation.id, Occasion::Cancelled);
     }

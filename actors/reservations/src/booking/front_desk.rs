@@ -72,7 +72,7 @@ pub(crate) fn send_refund(turn: &mut Turn<'_, Reservations>, id: ReservationId) 
     if settlement.refund_due_at.take_if(|due_at| *due_at <= now).is_none() {
         return;
     }
-    let since = Some(settlement.lines_before as usize).filter(|_| reservation.status() == Status::CheckedOut);
+    let since = settlement.lines_before as usize;
     refund_overpayment(turn, &mut reservation, since);
     save(turn, reservation, now);
 }

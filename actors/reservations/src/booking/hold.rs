@@ -2,13 +2,15 @@
 
 use contracts::HotelTask;
 use contracts::reservations::{
-    Hold, InvalidField, Owner, PartyError, Quote, ROOMS_MAX, Refusal, Reservation, Status, TimelineEntry,
-    TimelineEvent, check_children,
+    Hold, InvalidField, Owner, PartyError, Quote, ROOMS_MAX, Refusal, Reservation, RoomPrices, Status,
+    TimelineEntry, TimelineEvent, check_children,
 };
+use domain::BookedExtra;
 use group::Turn;
 
 use super::{author, confirm};
 use crate::clock::HotelClock;
+use crate::hotel::limits::{AMOUNT_MAX, QUANTITY_MAX};
 use crate::inventory::booking_window::BookingWindow;
 use crate::inventory::calendar::Calendar;
 use crate::state::{BY_OWNER, BY_REFERENCE, RESERVATIONS, ROOMS, SETTINGS, Timer, rank, short_hash};
@@ -94,11 +96,24 @@ pub(crate) fn check_quote(quote: &Quote, nights_over_max: u32) -> Result<(), Ref
     let nightly: i128 = quote.nightly.iter().copied().map(i128::from).sum();
     let added: i128 = quote.taxes.iter().filter(|tax| !tax.included).map(|tax| i128::from(tax.amount)).sum();
     let has_all_nights = quote.nightly.len() == quote.stay.length() as usize;
+    let is_of_stay = |prices: &RoomPrices| prices.nightly.len() == quote.nightly.len();
+    let priced_rooms: u64 = quote.room_prices.iter().map(|prices| u64::from(prices.rooms)).sum();
+    let has_all_rooms = quote.room_prices.is_empty()
+        || (priced_rooms == u64::from(quote.rooms) && quote.room_prices.iter().all(is_of_stay));
     if !has_all_nights
+        || !has_all_rooms
+        || !quote.extras.iter().all(|booked| is_extra_of(quote, booked))
         || u32::from(quote.nights_over) > nights_over_max
-        || nightly + added != i128::from(quote.total)
+        || nightly + added + i128::from(quote.extras_total()) != i128::from(quote.total)
     {
         return invalid(InvalidField::OfferPrices);
     }
     Ok(())
+}
+
+fn is_extra_of(quote: &Quote, booked: &BookedExtra) -> bool {
+    (0..=AMOUNT_MAX).contains(&booked.extra.amount)
+        && (1..=QUANTITY_MAX).contains(&booked.quantity)
+        && (quote.stay.check_in()..booked.end()).contains(&booked.from)
+        && booked.end() <= quote.stay.check_out()
 }

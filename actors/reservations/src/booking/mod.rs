@@ -15,6 +15,7 @@ pub(crate) mod links;
 pub(crate) mod list;
 pub(crate) mod lookup;
 pub(crate) mod modify;
+mod nightly;
 pub(crate) mod notes;
 pub(crate) mod offers;
 pub(crate) mod payment;

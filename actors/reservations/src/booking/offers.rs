@@ -1,17 +1,21 @@
 //! Offers for a stay: the price of each room type and rate plan that fits and is available.
 
 use contracts::reservations::{
-    CancelledBy, GetOffers, Night, OFFER_SECS, Offer, Offers, Quote, ROOMS_MAX, Refusal, Reservation, Stay,
-    check_children, check_party, continued_stays,
+    CancelledBy, GetOffers, InvalidField, Night, OFFER_SECS, Offer, Offers, Quote, ROOMS_MAX, Refusal,
+    Reservation, check_children, check_party, continued_stays,
 };
 use contracts::{HotelTask, staff_may};
+use domain::party::distribute;
 use domain::tourist_tax::{Occupancy, TaxDue, due};
-use domain::{Hotel, HotelId, RatePlan, ReservationId, RoomType, StayDates, TaxAmount, pricing};
+use domain::{
+    Date, Hotel, HotelId, Promotion, RatePlan, ReservationId, RoomType, StayDates, TaxAmount, pricing,
+};
 use group::View;
 use protocol::{Principal, Timestamp};
 
 use super::cancel::{Caller, cancelled_by};
 use super::change::{kept_nights, terms};
+use super::nightly::{Priced, Wanted};
 use crate::inventory::booking_window::BookingWindow;
 use crate::inventory::calendar::Calendar;
 use crate::inventory::taken;
@@ -81,6 +85,14 @@ fn offers(
     let people = Occupancy { nights: stay.length(), guests, children };
     let [taxes_online, taxes_at_hotel] =
         [TaxDue::Online, TaxDue::AtHotel].map(|when| due(&hotel.tourist_taxes, when, people, hotel.currency));
+    let booked_promotion = own.and_then(|own| {
+        Promotion::find(
+            &hotel.promotions,
+            own.found.promo_code.as_deref()?,
+            zone::today(&time_zone, own.found.created_at),
+        )
+    });
+    let (promotion, promo_code) = promotion(hotel, request, own, booked_promotion, window.today)?;
     let common = CommonTerms { now, check_in, children, taxes_online, taxes_at_hotel };
     let today = hotel.times.business_date(&time_zone, now);
     let over = own.map_or(0, |own| kept_nights::count_over(&own.found, stay, today));
@@ -89,6 +101,19 @@ fn offers(
         .filter(|own| own.found.currency == hotel.currency)
         .map(|own| continued_stays(&own.found.stays, first_open, rooms))
         .unwrap_or_default();
+    let booked = own.map(|own| own.found.as_quote());
+    let before = booked.as_ref().map_or((0, None), |booked| {
+        (booked.stay.length(), booked_promotion.filter(|one| one.applies_to(booked.stay)))
+    });
+    // Once a cancellation fee applies, it takes the place of a lost discount, and would take back one that is earned.
+    let has_fee = own.is_some_and(|own| own.found.was_confirmed() && !own.found.policy.is_free_at(now));
+    let wanted = Wanted {
+        stay,
+        parties: distribute(guests, children, rooms),
+        promotion: promotion.filter(|one| one.book_until.is_none_or(|last| window.today <= last)),
+        continued,
+        agreed: [before, if has_fee { before } else { (stay.length(), promotion) }],
+    };
     let mut offers = Vec::new();
     for room_type in hotel.room_types.iter().filter(|room_type| room_type.active) {
         // The departure day is not a night of the stay, but can be closed to departure.
@@ -96,14 +121,26 @@ fn offers(
         if let Some(own) = own {
             terms::open_for(&mut calendar, &own.taken, &own.found, stay, today);
         }
-        let fits = u32::from(room_type.sleeps).saturating_mul(rooms) >= guests;
+        let fits = room_type.fits(guests, children, rooms);
         let Some(rooms_left) =
             rooms_left(&calendar, room_type, stay, over.into()).filter(|left| fits && *left >= rooms)
         else {
             continue;
         };
         for plan in room_type.rate_plans.iter().filter(|plan| plan.active) {
-            let mut quote = quote(&common, request, hotel, room_type, plan, &calendar, &continued);
+            let is_waived = |obstacle| {
+                own.is_some_and(|own| terms::is_waived(obstacle, &own.found, plan.id, request, own.by_guest))
+            };
+            if !plan.rules.obstacles(stay, window.today).all(is_waived) {
+                continue;
+            }
+            let Some(priced) = wanted.price(&calendar.rates(room_type, hotel.currency), plan) else {
+                continue;
+            };
+            let has_code =
+                !plan.rules.excludes_promotions && (priced.has_agreed || wanted.promotion.is_some());
+            let mut quote = quote(&common, request, hotel, room_type, plan, priced);
+            quote.promo_code = promo_code.clone().filter(|_| has_code);
             if let Some(own) = own {
                 quote.policy = terms::policy(&own.found, &quote, !own.by_guest, now);
             }
@@ -117,10 +154,43 @@ fn offers(
                 }
                 kept_nights::keep(&mut quote, found, over, hotel);
             }
+            let chosen = request.extras.as_deref();
+            match booked.as_ref().filter(|booked| booked.currency == hotel.currency) {
+                Some(booked) => quote.change_extras(booked, &hotel.extras, chosen),
+                None => quote.choose_extras(&hotel.extras, chosen.unwrap_or_default()),
+            }
+            .map_err(Refusal::Invalid)?;
             offers.push(Offer { quote, sleeps: room_type.sleeps, rooms_left });
         }
     }
     Ok(Offers { time_zone: hotel.time_zone.clone(), offers })
+}
+
+/// The promotion that applies to the stay, and its code. A change without a code keeps the `booked` one while the stay meets its
+/// conditions. If that has expired or was withdrawn, only the agreed prices have its discount.
+fn promotion<'a>(
+    hotel: &'a Hotel,
+    request: &GetOffers,
+    own: Option<&Own>,
+    booked: Option<&'a Promotion>,
+    today: Date,
+) -> Result<(Option<&'a Promotion>, Option<String>), Refusal> {
+    let booked_code = own.and_then(|own| own.found.promo_code.clone());
+    let typed =
+        request.promo_code.as_ref().map(|code| code.trim().to_uppercase()).filter(|code| !code.is_empty());
+    let found = match typed.filter(|code| Some(code) != booked_code.as_ref()) {
+        Some(code) => {
+            let found = Promotion::find(&hotel.promotions, &code, today)
+                .ok_or(Refusal::Invalid(InvalidField::UnknownPromoCode))?;
+            if !found.applies_to(request.stay) {
+                return Err(Refusal::Invalid(InvalidField::PromoCodeForOtherStays));
+            }
+            Some(found)
+        }
+        None if booked.is_none() => return Ok((None, booked_code)),
+        None => booked.filter(|booked| booked.applies_to(request.stay)),
+    };
+    Ok((found, found.map(|found| found.code.clone())))
 }
 
 /// The least number of available rooms on any night of the stay after the first `over`; `None` if a restriction forbids the stay.
@@ -151,26 +221,9 @@ fn quote(
     hotel: &Hotel,
     room_type: &RoomType,
     plan: &RatePlan,
-    calendar: &Calendar,
-    continued: &[&Stay],
+    priced: Priced,
 ) -> Quote {
-    // Nights that staff has added for free take over the price of those that are given up, or a guest could keep only the free ones.
-    let is_given_up =
-        |night: &&Night| !(request.stay.check_in()..request.stay.check_out()).contains(&night.date);
-    let mut given_up: i64 =
-        continued.iter().flat_map(|stay| &stay.nights).filter(is_given_up).map(|night| night.price).sum();
-    let price = |night| {
-        // Rooms that stay in the same room type and rate plan keep their price.
-        let agreed = continued.iter().filter_map(|stay| stay.agreed_price(night, (room_type.id, plan.id)));
-        let (kept, agreed) = agreed.fold((0, 0), |(rooms, sum), price| (rooms + 1, sum + price));
-        let (chunk, index) = calendar.at(night);
-        let current =
-            pricing::night_price(plan, &room_type.season, night, chunk.price(plan.id, index), hotel.currency);
-        let taken_over = if agreed == 0 { given_up.min(current.saturating_mul(kept.into())) } else { 0 };
-        given_up -= taken_over;
-        (night, current.saturating_mul((request.rooms - kept).into()).saturating_add(agreed + taken_over))
-    };
-    let nights = request.stay.nights().map(price);
+    let nights = request.stay.nights().zip(priced.nightly.iter().copied());
     let meals = plan.meal_amount.saturating_mul(request.guests.into());
     let price = pricing::price_stay(nights, 1, meals, &hotel.taxes, hotel.currency);
     Quote {
@@ -184,7 +237,7 @@ fn quote(
         rooms: request.rooms,
         guests: request.guests,
         currency: hotel.currency,
-        nightly: price.nightly.into_iter().map(|(_, amount)| amount).collect(),
+        nightly: priced.nightly,
         taxes: price.taxes.into_iter().chain(common.taxes_online.iter().cloned()).collect(),
         total: common.taxes_online.iter().fold(price.total, |total, tax| total.saturating_add(tax.amount)),
         policy: common.check_in.policy(plan.cancellation),
@@ -195,5 +248,9 @@ fn quote(
         children: common.children.to_vec(),
         nights_over: 0,
         untouched_nights: Vec::new(),
+        room_prices: priced.room_prices,
+        extras: Vec::new(),
+        promo_code: None,
+        savings: priced.savings,
     }
 }

@@ -98,7 +98,9 @@ pub fn data(
         json!({"date": night.to_string(), "amount": amount, "room": room})
     };
     let lines: Vec<_> = quote.priced_nights().map(line).collect();
-    let taxes: Vec<_> = quote.taxes.iter().map(guest_texts::tax_data).collect();
+    let extra = |booked| json!({"text": guest_texts::extra_text(locale, booked), "amount": booked.price(quote.currency)});
+    let extras: Vec<_> = quote.extras.iter().map(extra).collect();
+    let taxes: Vec<_> = quote.all_taxes().iter().map(guest_texts::tax_data).collect();
     let totals = reservation.totals();
     let are_due = !reservation.was_confirmed() || totals.due > totals.due_for_stay;
     let taxes_at_hotel = quote.taxes_at_hotel.iter().filter(|_| are_due);
@@ -130,8 +132,10 @@ pub fn data(
             "arrival_time": details.arrival.map(|time| time.to_string()).unwrap_or_default(),
             "language": language_name(&details.language),
             "meals": meals(locale, quote), "children": ages.join(", "),
+            "promo_code": quote.promo_code.as_deref().unwrap_or_default(),
         },
         "lines": lines,
+        "extras": extras,
         "taxes": taxes,
         "taxes_at_hotel": taxes_at_hotel,
         "total": {"amount": quote.total, "currency": currency},

@@ -1,6 +1,7 @@
 //! Postings to folios. [`Reservation::totals`] reads them.
 
 pub(crate) mod agreement;
+mod extras;
 pub(crate) mod nights;
 pub(crate) mod receipt;
 pub(crate) mod refund;
@@ -84,10 +85,10 @@ impl Posting {
         self.line(folio, FolioItem::Fee(kind), amount, kept);
     }
 
-    /// Grants a discount. It lowers the taxes of the nights and fees in proportion.
+    /// Grants a discount. It lowers the taxes of the nights, extras and fees in proportion.
     pub fn discount(self, folio: &mut Folio, amount: i64) {
         self.discount_line(folio, amount, |item| {
-            matches!(item, FolioItem::RoomNight { .. } | FolioItem::Fee(_))
+            matches!(item, FolioItem::RoomNight { .. } | FolioItem::Extra { .. } | FolioItem::Fee(_))
         });
     }
 
@@ -145,21 +146,21 @@ impl Posting {
         self.use_up_discount(&mut reservation.folio, change.discount_used);
     }
 
-    /// The stay does not take place: a fee replaces its nights and its discounts.
+    /// The stay does not take place: a fee replaces its nights, extras and discounts.
     pub fn void_stay(self, reservation: &mut Reservation, kind: FeeKind, fee: i64) {
         let (goodwill, since) = (reservation.folio.discount(), reservation.folio.lines.len());
-        self.reverse(&mut reservation.folio, |_, line| line.item.is_of_night() || line.item.is_discount());
+        self.reverse(&mut reservation.folio, |_, line| line.item.is_of_stay() || line.item.is_discount());
         self.fee(&mut reservation.folio, kind, fee, since);
         // Staff may have refunded the fee of an earlier change.
         let waived = reservation.totals().due.min(goodwill);
         self.discount(&mut reservation.folio, waived);
     }
 
-    /// The guest leaves on `departure`: a fee replaces the nights that are left, and their tourist taxes lapse.
+    /// The guest leaves on `departure`: a fee replaces the nights that are left, and their tourist taxes and extras lapse.
     pub fn early_departure(self, reservation: &mut Reservation, departure: Date, fee: i64) {
         let folio = &mut reservation.folio;
         let (price, since) = (folio.nights_from(departure), folio.lines.len());
-        self.reverse(folio, |_, line| line.item.is_of_night() && line.date >= departure);
+        self.reverse(folio, |_, line| line.item.is_of_stay() && line.date >= departure);
         self.fee(folio, FeeKind::EarlyDeparture, fee, since);
         self.use_up_discount(folio, price - fee);
     }

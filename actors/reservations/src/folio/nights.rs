@@ -7,7 +7,7 @@ use domain::{Currency, Date, TaxAmount};
 use super::Posting;
 
 impl Posting {
-    /// Makes the folio's nights those of the reservation's stays. The `fixed` nights keep their lines, and so do others that stay the same.
+    /// Makes the folio's nights and extras those of the reservation. The `fixed` nights keep their lines, and so do others that stay the same.
     pub fn nights(self, reservation: &mut Reservation, fixed: &[Date]) {
         let quote = reservation.as_quote();
         let folio = &mut reservation.folio;
@@ -23,6 +23,7 @@ impl Posting {
         let first_new = folio.lines.len();
         folio.lines.extend(new);
         self.round_once(folio, &quote, first_new);
+        self.extras(reservation);
     }
 
     /// Makes each tax add up to that of the quote. The difference goes to the last new line with this tax, or to a line of its own.

@@ -122,6 +122,7 @@ fn itemize(reservation: &Reservation, lines: &[FolioLine], amount: i64, hotel: &
     let (mut nights, mut taxes, mut adjustments) = (BTreeMap::<Date, i64>::new(), Vec::new(), Vec::new());
     for line in lines {
         match line.item {
+            FolioItem::Extra { .. } => {}
             FolioItem::Fee(kind) => adjustments.push((Adjustment::Fee(kind), price(line))),
             FolioItem::Discount => adjustments.push((Adjustment::Discount, price(line))),
             _ => *nights.entry(line.date).or_default() += price(line),
@@ -137,6 +138,7 @@ fn itemize(reservation: &Reservation, lines: &[FolioLine], amount: i64, hotel: &
         nights: nights.into_iter().filter(|(_, price)| *price != 0).collect(),
         taxes,
         adjustments,
+        extras: extras(lines),
         ..of_quote(reservation, &reservation.as_quote(), hotel)
     }
 }
@@ -159,14 +161,31 @@ fn of_quote(reservation: &Reservation, quote: &Quote, hotel: &Hotel) -> Payable 
         check_in: quote.stay.check_in(),
         check_out: quote.stay.check_out(),
         nights: quote.priced_nights().collect(),
-        taxes: quote.taxes.clone(),
+        taxes: quote.all_taxes(),
         owner: reservation.owner.subject().into_owned(),
         hotel_vat_id: hotel.vat_id.clone(),
         adjustments: Vec::new(),
+        extras: extras(
+            &Posting { now: reservation.updated_at, today: quote.stay.check_in() }.extra_lines(reservation),
+        ),
         other_rooms: (quote.stay.nights())
             .filter_map(|night| {
                 reservation.other_rooms_on(night).map(|(rooms, name)| (night, rooms_text(rooms, name)))
             })
             .collect(),
     }
+}
+
+/// [`Payable::extras`] of these lines.
+fn extras(lines: &[FolioLine]) -> Vec<(Date, String, i64)> {
+    let mut sums = BTreeMap::<_, i64>::new();
+    for line in lines {
+        if let FolioItem::Extra { name, quantity } = &line.item {
+            *sums.entry((line.date, rooms_text(*quantity, name))).or_default() += price(line);
+        }
+    }
+    sums.into_iter()
+        .filter(|(_, price)| *price != 0)
+        .map(|((date, text), price)| (date, text, price))
+        .collect()
 }

@@ -9,18 +9,22 @@ use super::Posting;
 use crate::Reservations;
 
 /// Orders the refund of the guest's overpayment, from the latest payments first, and returns its amount. `since` is the length
-/// of the folio before a change that causes it, whose taxes the credit note names.
+/// of the folio before the postings that cause it.
 pub(crate) fn refund_overpayment(
     turn: &mut Turn<'_, Reservations>,
     reservation: &mut Reservation,
-    since: Option<usize>,
+    since: usize,
 ) -> i64 {
     let amount = reservation.totals().refundable;
     let tax_paid: i64 = reservation.accepted_payments().map(|payment| payment.tax_at_hotel).sum();
     // Taxes go back the way they came, which is often in cash.
     let mut tax_left = (tax_paid - reservation.folio.sum(FolioItem::is_tax_at_hotel)).clamp(0, amount);
     let stay_amount = amount - tax_left;
-    let taxes = since.map(|since| taxes_of_refund(reservation, since, stay_amount));
+    let has_ended = matches!(reservation.status(), Status::Cancelled | Status::NoShow);
+    let reason = if has_ended { RefundReason::Cancelled } else { RefundReason::Changed };
+    // The credit note of a cancellation has a share of the receipt's taxes, unless extras are refunded, which are no part of the fee.
+    let names_taxes = !has_ended || !reservation.extras.is_empty();
+    let taxes = names_taxes.then(|| taxes_of_refund(reservation, since, stay_amount));
     let (id, currency, mut stay_left) = (reservation.id, reservation.currency, stay_amount);
     let mut payments: Vec<_> =
         reservation.payments.iter_mut().rev().filter(|payment| payment.is_accepted).collect();
@@ -45,7 +49,7 @@ pub(crate) fn refund_overpayment(
             let credit = taxes
                 .as_ref()
                 .map(|taxes| (stay, taxes.iter().map(|tax| tax.share(stay, stay_amount)).collect()));
-            let reason = if since.is_some() { RefundReason::Changed } else { RefundReason::Cancelled };
+            let reason = reason.clone();
             let amount = Money::new(payment.promised, currency);
             turn.emit(id.0, RefundPayment { payment: payment.id, reservation: id, amount, reason, credit });
         }

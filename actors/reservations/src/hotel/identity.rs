@@ -83,6 +83,9 @@ pub(crate) fn adopt_rate_plans(room_type: &mut RoomType, stored: &[RatePlan]) {
     let id = room_type.id;
     let found = matches(&room_type.rate_plans, stored, |name| RatePlanId::of_name(id, name));
     let mut used: BTreeSet<_> = stored.iter().map(|plan| plan.id).collect();
+    let position = |id| room_type.rate_plans.iter().position(|plan| plan.id == id);
+    let bases: Vec<_> =
+        room_type.rate_plans.iter().map(|plan| position(plan.rules.derived_from?.base)).collect();
     for (plan, found) in room_type.rate_plans.iter_mut().zip(found) {
         if let Some(stored) = found {
             plan.id = stored.id;
@@ -95,6 +98,12 @@ pub(crate) fn adopt_rate_plans(room_type: &mut RoomType, stored: &[RatePlan]) {
             };
             plan.id = unused(derived, &used, RatePlanId::another);
             used.insert(plan.id);
+        }
+    }
+    let ids: Vec<_> = room_type.rate_plans.iter().map(|plan| plan.id).collect();
+    for (plan, base) in room_type.rate_plans.iter_mut().zip(bases) {
+        if let Some((derivation, base)) = plan.rules.derived_from.as_mut().zip(base) {
+            derivation.base = ids[base];
         }
     }
 }

@@ -4,6 +4,6 @@ mod currency;
 mod discontinue;
 pub(crate) mod identity;
 pub mod import;
-mod limits;
+pub(crate) mod limits;
 pub(crate) mod put;
 pub(crate) mod queries;

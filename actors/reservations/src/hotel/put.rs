@@ -115,7 +115,7 @@ fn upsert(turn: &mut Turn<'_, Reservations>, mut hotel: Hotel) -> Result<(HotelR
 fn write(turn: &mut Turn<'_, Reservations>, hotel: Hotel, version: u32) -> HotelRow {
     let row = HotelRow { version, updated_at: turn.now(), hotel };
     turn.put(&HOTELS, &row.hotel.id, &row);
-    let update = UpdateHotel { hotel: row.hotel.clone(), at: turn.now() };
+    let update = UpdateHotel { hotel: Hotel { promotions: Vec::new(), ..row.hotel.clone() }, at: turn.now() };
     turn.emit(row.hotel.id.0, update);
     publish::publish(turn, row.hotel.id, clock::now(turn, row.hotel.id), vec![publish::of_hotel(&row)]);
     row

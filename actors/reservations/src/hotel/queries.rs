@@ -14,7 +14,7 @@ pub(crate) fn hotel(view: &View<'_>, id: HotelId) -> Result<HotelRow, Refusal> {
 }
 
 pub(crate) fn get_hotel(view: &View<'_>, request: &GetHotel) -> Result<Hotel, Refusal> {
-    Ok(Hotel { email: None, ..hotel(view, request.hotel)?.hotel })
+    Ok(Hotel { email: None, promotions: Vec::new(), ..hotel(view, request.hotel)?.hotel })
 }
 
 pub(crate) fn get_managed_hotel(

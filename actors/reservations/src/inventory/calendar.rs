@@ -3,7 +3,7 @@
 use contracts::events::{AvailabilityChange, Change, EventObject, EventType, Publish};
 use contracts::reservations::{CALENDAR_NIGHTS_MAX, InvalidField, Nights, Refusal, Restriction};
 use contracts::search::{Night, UpdateTakenRooms};
-use domain::{Date, HotelId, RoomTypeId, StayDates};
+use domain::{Currency, Date, HotelId, RatePlanId, Rates, RoomType, RoomTypeId, StayDates};
 use group::{Turn, View};
 use protocol::Timestamp;
 
@@ -68,6 +68,19 @@ impl Calendar {
     pub fn free(&self, night: Date, own: u32) -> u32 {
         let (chunk, index) = self.at(night);
         chunk.rooms(index).unwrap_or(own).saturating_sub(chunk.taken(index))
+    }
+
+    /// The prices of its nights.
+    pub fn rates<'a>(
+        &'a self,
+        room_type: &'a RoomType,
+        currency: Currency,
+    ) -> Rates<'a, impl Fn(RatePlanId, Date) -> Option<i64>> {
+        let calendar = move |plan, night| {
+            let (chunk, index) = self.at(night);
+            chunk.price(plan, index)
+        };
+        Rates { room_type, currency, calendar }
     }
 
     /// A night in the form that search uses.

@@ -4,7 +4,7 @@ use contracts::HotelTask;
 use contracts::reservations::{
     CALENDAR_CHANGES_KEPT, CalendarNight, GetCalendar, ListCalendarChanges, RecordedChange, Refusal,
 };
-use domain::{Date, pricing};
+use domain::Date;
 use group::View;
 use protocol::Principal;
 
@@ -24,13 +24,10 @@ pub(crate) fn get_calendar(
     let room_type =
         hotel.room_types.iter().find(|room| room.id == room_type).ok_or(Refusal::NoSuchRoomType)?;
     let calendar = Calendar::of_view(view, room_type.id, nights.from, nights.to);
+    let rates = calendar.rates(room_type, hotel.currency);
     let priced = |night| {
-        let (chunk, index) = calendar.at(night);
-        let price = |plan: &domain::RatePlan| {
-            let set = chunk.price(plan.id, index);
-            (plan.id, pricing::night_price(plan, &room_type.season, night, set, hotel.currency))
-        };
-        (night, chunk.night(index), room_type.rate_plans.iter().map(price).collect())
+        let prices = room_type.rate_plans.iter().map(|plan| (plan.id, rates.standard(plan, night)));
+        (night, calendar.night(night), prices.collect())
     };
     Ok((nights.from.0..=nights.to.0).map(Date).map(priced).collect())
 }

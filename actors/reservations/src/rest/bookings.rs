@@ -33,6 +33,9 @@ struct ReservationCreate {
     /// The sealed offer.
     #[oai(validator(min_length = 10, max_length = 20000))]
     offer: String,
+    /// Extras to book, in place of those in the offer. They are added to its total at the hotel's current prices.
+    #[oai(validator(max_items = 20))]
+    extras: Option<Vec<api_types::ExtraChoice>>,
     /// The guest.
     guest: api_types::Guest,
     /// Special requests of the guest.
@@ -120,6 +123,7 @@ impl Api {
             .offers
             .open::<Quote>(&new.offer, now())
             .map_err(|_| ApiError::invalid("/offer", "not a valid offer"))?;
+        let quote = self.0.with_extras(&caller.call(), quote, new.extras).await?;
         let requests = prose(new.requests, "/requests")?;
         let reference = line(new.reference, "/reference")?;
         let call = caller.call_with(key.0.as_ref(), "createReservation", &quote.hotel.to_string());

@@ -119,7 +119,7 @@ impl From<StayChange> for StayChangeResponse {
 impl Api {
     /// Change the stay
     ///
-    /// To other dates, rooms, guests or another rate of the same hotel. `change` in the response shows the cost; with `dry_run`
+    /// To other dates, rooms, guests, extras or another rate of the same hotel. `change` in the response shows the cost; with `dry_run`
     /// nothing else happens. A hold gets the new stay and total. If a paid stay gets cheaper, the difference is refunded. If it
     /// gets dearer, guests and partners pay the difference first: the rooms of both stays are held for 15 minutes, and without the
     /// payment the reservation stays as it was. When the hotel changes the stay, the difference is due at the hotel; it can also

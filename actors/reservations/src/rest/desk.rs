@@ -49,6 +49,9 @@ struct DeskReservationCreate {
     /// The sealed offer.
     #[oai(validator(min_length = 10, max_length = 20000))]
     offer: String,
+    /// Extras to book, in place of those in the offer. They are added to its total at the hotel's current prices.
+    #[oai(validator(max_items = 20))]
+    extras: Option<Vec<api_types::ExtraChoice>>,
     /// The guest.
     guest: DeskGuest,
     /// Special requests of the guest.
@@ -141,7 +144,7 @@ impl Api {
         let language = new.guest.language.clone().unwrap_or_default();
         let details = GuestDetails { language, ..GuestDetails::default() };
         let request = BookForGuest {
-            quote: offer,
+            quote: self.0.with_extras(&caller.call(), offer, new.extras).await?,
             guest: checked(new.guest)?,
             requests: prose(new.requests, "/requests")?,
             reference: line(new.reference, "/reference")?,

@@ -51,7 +51,7 @@ fn number(text: &str, most: u32) -> Option<u32> {
 
 #[cfg(test)]
 mod tests {
-    use api_types::{MealPlan, Money, Nightly, Tax, TaxAtHotel};
+    use api_types::{BookedExtra, MealPlan, Money, Nightly, Tax, TaxAtHotel};
     use poem_openapi::types::ToJSON;
 
     use crate::rest::response::{CancellationTerms, OfferItem};
@@ -80,6 +80,12 @@ mod tests {
                     amount: 20_000,
                     room_type_id: optional.then(|| "rt_1".into()),
                 }],
+                savings: optional.then(|| money.clone()),
+                promo_code: optional.then(|| "SPRING".into()),
+                extras: optional.then(|| {
+                    let (extra_id, name) = ("ext_1".into(), "Parking".into());
+                    vec![BookedExtra { extra_id, name, quantity: 1, date, nights: Some(2), amount: 1_800 }]
+                }),
                 taxes: vec![Tax {
                     name: "VAT".into(),
                     amount: 1_000,

@@ -19,6 +19,7 @@ pub struct Folio {
 #[oai(rename_all = "snake_case")]
 pub enum FolioLineKind {
     RoomNight,
+    Extra,
     Tax,
     Fee,
     Discount,
@@ -35,7 +36,7 @@ pub struct FolioLine {
     pub kind: FolioLineKind,
     /// The night that it is for, or else the hotel's business date when it was posted.
     pub date: edge::Date,
-    /// The name of the room type or the tax, or a text in English.
+    /// The name of the room type, the extra or the tax, or a text in English.
     pub description: String,
     /// In minor units, with all taxes. Charges and refunds are positive; payments and discounts are negative.
     pub amount: i64,
@@ -67,6 +68,7 @@ impl FolioLine {
     fn new((number, line): (u32, reservations::FolioLine)) -> Self {
         let kind = match &line.item {
             FolioItem::RoomNight { .. } => FolioLineKind::RoomNight,
+            FolioItem::Extra { .. } => FolioLineKind::Extra,
             FolioItem::Tax { .. } => FolioLineKind::Tax,
             FolioItem::Fee(_) => FolioLineKind::Fee,
             FolioItem::Discount => FolioLineKind::Discount,

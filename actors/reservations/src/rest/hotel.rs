@@ -11,8 +11,8 @@ use poem_openapi::types::MaybeUndefined;
 use super::warnings::{self, PropertyWarning};
 use crate::hotel::identity;
 use crate::hotel::import::{
-    CancellationRule, Fault, PropertyCreate, PropertyRatePlanCreate, PropertyRoomTypeCreate, SeasonFactors,
-    validate_details, validate_room_type, validate_room_type_details,
+    CancellationRule, ExtraCreate, Fault, PriceRules, Promotion, PropertyCreate, PropertyRatePlanCreate,
+    PropertyRoomTypeCreate, SeasonFactors, validate_details, validate_room_type, validate_room_type_details,
 };
 
 /// Changes to a room type. Absent fields are unchanged.
@@ -27,6 +27,9 @@ pub(super) struct PropertyRoomTypeUpdate {
     /// The most guests in one room.
     #[oai(validator(minimum(value = "1"), maximum(value = "20")))]
     pub sleeps: Option<u8>,
+    /// So many children under 2 in a room do not count towards `sleeps`.
+    #[oai(validator(maximum(value = "4")))]
+    pub cots: Option<u8>,
     /// The number of rooms.
     #[oai(validator(maximum(value = "100000")))]
     pub rooms: Option<u32>,
@@ -106,6 +109,12 @@ pub(super) struct PropertyUpdate {
     /// HTTPS URLs of photos.
     #[oai(validator(max_items = 20, max_length = 500))]
     pub photos: Option<Vec<String>>,
+    /// All services that guests can add to a stay. Reservations keep those that they have.
+    #[oai(validator(max_items = 20))]
+    pub extras: Option<Vec<ExtraCreate>>,
+    /// All promotion codes.
+    #[oai(validator(max_items = 100))]
+    pub promotions: Option<Vec<Promotion>>,
     /// Whether it can be booked.
     pub active: Option<bool>,
 }
@@ -121,8 +130,10 @@ pub(super) struct RatePlanResponse {
     pub reference: Option<String>,
     /// The name that guests see.
     pub name: String,
-    /// The price of a room for a night, in minor units.
+    /// The price of a room for a night, in minor units. That of a derived rate plan follows from its base.
     pub amount: i64,
+    #[oai(flatten)]
+    pub rules: PriceRules,
     /// The cancellation terms.
     pub cancellation: CancellationRule,
     /// The meals in the price, if the hotel states them.
@@ -148,6 +159,8 @@ pub(super) struct RoomTypeResponse {
     pub name: String,
     /// The most guests in one room.
     pub sleeps: u32,
+    /// So many children under 2 in a room do not count towards `sleeps`.
+    pub cots: u32,
     /// The number of rooms.
     pub rooms: u32,
     /// The rate plans.
@@ -217,6 +230,10 @@ pub(super) struct HotelResponse {
     pub vat_id: Option<String>,
     /// HTTPS URLs of photos.
     pub photos: Vec<String>,
+    /// The services that guests can add to a stay.
+    pub extras: Vec<api_types::Extra>,
+    /// The promotion codes.
+    pub promotions: Vec<Promotion>,
     /// The room types.
     pub room_types: Vec<RoomTypeResponse>,
     /// Whether it can be booked.
@@ -258,6 +275,8 @@ impl From<ManagedHotel> for HotelResponse {
             phone: hotel.phone,
             vat_id: hotel.vat_id,
             photos: hotel.photos,
+            extras: hotel.extras.into_iter().map(Into::into).collect(),
+            promotions: hotel.promotions.iter().map(Into::into).collect(),
             room_types: hotel.room_types.into_iter().map(Into::into).collect(),
             active: hotel.active,
             updated_at: managed.updated_at.into(),
@@ -267,26 +286,30 @@ impl From<ManagedHotel> for HotelResponse {
 
 impl From<RoomType> for RoomTypeResponse {
     fn from(room_type: RoomType) -> Self {
+        let rate_plans =
+            room_type.rate_plans.iter().map(|plan| RatePlanResponse::of(plan.clone(), &room_type)).collect();
         Self {
             id: room_type.id.to_string(),
             reference: room_type.reference,
             name: room_type.name,
             sleeps: room_type.sleeps.into(),
             rooms: room_type.rooms,
-            rate_plans: room_type.rate_plans.into_iter().map(Into::into).collect(),
+            cots: room_type.cots.into(),
+            rate_plans,
             season: (&room_type.season).into(),
             active: room_type.active,
         }
     }
 }
 
-impl From<RatePlan> for RatePlanResponse {
-    fn from(plan: RatePlan) -> Self {
+impl RatePlanResponse {
+    fn of(plan: RatePlan, room_type: &RoomType) -> Self {
         Self {
             id: plan.id.to_string(),
             reference: plan.reference,
             name: plan.name,
             amount: plan.amount,
+            rules: PriceRules::of(&plan.rules, room_type),
             cancellation: plan.cancellation.into(),
             meal_plan: plan.meal_plan.map(Into::into),
             meal_amount: Some(plan.meal_amount).filter(|amount| *amount > 0),
@@ -337,6 +360,8 @@ impl PropertyUpdate {
             phone: changed(self.phone, old.phone),
             vat_id: changed(self.vat_id, old.vat_id),
             photos: self.photos.unwrap_or(old.photos),
+            extras: self.extras.or(old.extras),
+            promotions: self.promotions.or(old.promotions),
             active: self.active.unwrap_or(old.active),
             ..old
         };
@@ -355,6 +380,7 @@ impl PropertyRoomTypeUpdate {
             reference: changed(self.reference, old.reference),
             name: self.name.unwrap_or(old.name),
             sleeps: self.sleeps.unwrap_or(old.sleeps),
+            cots: self.cots.or(old.cots),
             rooms: self.rooms.unwrap_or(old.rooms),
             rate_plans: self.rate_plans.unwrap_or(old.rate_plans),
             season: changed(self.season, old.season),
@@ -366,8 +392,7 @@ impl PropertyRoomTypeUpdate {
             identity::adopt_rate_plans(&mut changed, &room_type.rate_plans);
             changed
         } else {
-            let validated = validate_room_type_details(hotel.id, &new).map_err(invalid)?;
-            RoomType { rate_plans: room_type.rate_plans.clone(), ..validated }
+            validate_room_type_details(hotel.id, &new, room_type.rate_plans.clone()).map_err(invalid)?
         };
         changed.id = room_type.id;
         let others = hotel.room_types.iter().filter(|other| other.id != room_type.id);

@@ -1,9 +1,9 @@
 //! Offers: the prices of a stay.
 
-use contracts::reservations::{GetOffers, Quote, default_guests};
+use contracts::reservations::{GetHotel, GetOffers, Quote, Refusal, default_guests};
 use domain::{HotelId, ReservationId};
 use edge::{ApiError, Caller, Json, Page};
-use group::{Call, Client};
+use group::{Call, Client, Failure};
 use poem_openapi::OpenApi;
 use poem_openapi::param::{Path, Query as Parameter};
 use token::Seal;
@@ -37,7 +37,7 @@ impl Api {
         /// there are more rooms.
         #[oai(validator(minimum(value = "1"), maximum(value = "1000")))]
         guests: Parameter<Option<u32>>,
-        /// The age of each child among the guests, separated by commas: `4,9`. Tourist taxes can depend on it. If omitted with
+        /// The age of each child among the guests, separated by commas: `4,9`. Prices and tourist taxes can depend on it. If omitted with
         /// `reservation_id`, the ages stay as they are if the number of guests does.
         #[oai(validator(max_length = 200))]
         children: Parameter<Option<String>>,
@@ -48,6 +48,14 @@ impl Api {
         /// keeps in the same room type and rate plan keep their price. Needs an access token.
         #[oai(validator(max_length = 64))]
         reservation_id: Parameter<Option<String>>,
+        /// A promotion code of the hotel; 422 if it is not valid for this stay. With `reservation_id`, the reservation's own code
+        /// applies if this is omitted.
+        #[oai(validator(max_length = 30))]
+        promo_code: Parameter<Option<String>>,
+        /// Extras to include in each offer: ids from the hotel's `extras` separated by commas, each with an optional quantity after
+        /// a colon. With `reservation_id`, they replace the reservation's extras, and `none` removes these.
+        #[oai(validator(max_length = 800))]
+        extras: Parameter<Option<String>>,
     ) -> Result<Json<Page<OfferItem>>, ApiError> {
         let hotel = api_types::id_in_path::<HotelId>(&hotel_id)?;
         let stay = api_types::stay(check_in.0, check_out.0)?;
@@ -58,7 +66,9 @@ impl Api {
         let id = reservation_id.0.as_deref();
         let change_of =
             id.map(|id| api_types::id_in_body::<ReservationId>(id, "/reservation_id")).transpose()?;
-        let request = GetOffers { hotel, stay, guests, rooms, children, change_of };
+        let extras = extras.0.as_deref().map(api_types::ExtraChoice::of_parameter).transpose()?;
+        let request =
+            GetOffers { hotel, stay, guests, rooms, children, change_of, promo_code: promo_code.0, extras };
         list(&self.0.client, &self.0.offers, &caller.call(), request).await.map(Json)
     }
 }
@@ -76,12 +86,32 @@ pub(super) async fn list(
 }
 
 impl Shared {
+    /// Replaces the extras of an opened offer with the member `extras` of a request, at the hotel's current prices.
+    pub(super) async fn with_extras(
+        &self,
+        call: &Call,
+        mut quote: Quote,
+        chosen: Option<Vec<api_types::ExtraChoice>>,
+    ) -> Result<Quote, ApiError> {
+        let Some(chosen) = chosen.map(api_types::ExtraChoice::into_contract).transpose()? else {
+            return Ok(quote);
+        };
+        let hotel = self.call(call, GetHotel { hotel: quote.hotel }).await?;
+        quote.choose_extras(&hotel.extras, &chosen).map_err(|why| problem(Refusal::Invalid(why)))?;
+        Ok(quote)
+    }
+
     /// The current offers for the stay of a quote that is not available any more; empty if they cannot be read.
     pub(super) async fn alternatives(&self, call: &Call, quote: &Quote) -> Vec<OfferItem> {
-        let Quote { hotel, stay, guests, rooms, .. } = *quote;
-        let children = Some(quote.children.clone());
-        let request = GetOffers { hotel, stay, guests, rooms, children, change_of: None };
-        let found = self.client.call(call, request).await.map(|found| found.offers).unwrap_or_default();
+        let request = GetOffers::like(quote);
+        let found = match self.client.call(call, request.clone()).await {
+            // The hotel has withdrawn the code or an extra since.
+            Err(Failure::Refused(Refusal::Invalid(_))) => {
+                self.client.call(call, GetOffers { promo_code: None, extras: None, ..request }).await
+            }
+            found => found,
+        };
+        let found = found.map(|found| found.offers).unwrap_or_default();
         found.iter().take(ALTERNATIVES_MAX).map(|offer| OfferItem::seal(offer, &self.offers, None)).collect()
     }
 }

@@ -1,7 +1,7 @@
 //! Offers and reservations in responses.
 
 use api_types::details::InvoiceAddress;
-use api_types::{Balance, Money, Nightly, Tax, TaxAtHotel, TimelineEntry};
+use api_types::{Balance, BookedExtra, Money, Nightly, Tax, TaxAtHotel, TimelineEntry};
 use contracts::reservations::{self, BookingNumber, ChangeOffer, Offer, Quote, Reservation};
 use domain::{Date, ReservationId, RoomTypeId};
 use poem_openapi::Object;
@@ -68,7 +68,19 @@ pub struct OfferItem {
     pub children: Option<Vec<u8>>,
     /// The price of each night for all rooms, in minor units.
     pub nightly: Vec<Nightly>,
-    /// Mandatory taxes and fees.
+    /// The discounts for the length of the stay and the promotion code, which `nightly` is without. Omitted if there are none.
+    #[oai(skip_serializing_if_is_none)]
+    #[serde(skip_serializing_if = "Option::is_none")]
+    pub savings: Option<Money>,
+    /// The promotion code. Omitted if there is none, or if the rate plan excludes it.
+    #[oai(skip_serializing_if_is_none)]
+    #[serde(skip_serializing_if = "Option::is_none")]
+    pub promo_code: Option<String>,
+    /// The extras in the total. Omitted if there are none.
+    #[oai(skip_serializing_if_is_none)]
+    #[serde(skip_serializing_if = "Option::is_none")]
+    pub extras: Option<Vec<BookedExtra>>,
+    /// Mandatory taxes and fees, of the nights and the extras.
     pub taxes: Vec<Tax>,
     /// The total price, with all taxes and fees except `taxes_at_hotel`.
     pub total: Money,
@@ -114,7 +126,10 @@ impl OfferItem {
             guests: quote.guests,
             children: children(quote),
             nightly: nightly(quote, |_| None),
-            taxes: quote.taxes.iter().cloned().map(Tax::from).collect(),
+            savings: (quote.savings > 0).then(|| Money::new(quote.savings, quote.currency)),
+            promo_code: quote.promo_code.clone(),
+            extras: BookedExtra::of(quote),
+            taxes: quote.all_taxes().into_iter().map(Tax::from).collect(),
             total: Money::new(quote.total, quote.currency),
             taxes_at_hotel: taxes_at_hotel(quote),
             cancellation: quote.into(),
@@ -227,7 +242,13 @@ pub struct ReservationResponse {
     pub stays: Vec<ReservationStay>,
     /// The price of each night for all rooms, in minor units.
     pub nightly: Vec<Nightly>,
-    /// Mandatory taxes and fees.
+    /// The promotion code whose discount the prices have.
+    #[oai(skip_serializing_if_is_none)]
+    pub promo_code: Option<String>,
+    /// The extras in the total. Omitted if there are none.
+    #[oai(skip_serializing_if_is_none)]
+    pub extras: Option<Vec<BookedExtra>>,
+    /// Mandatory taxes and fees, of the nights and the extras.
     pub taxes: Vec<Tax>,
     /// The total price.
     pub total: Money,
@@ -321,7 +342,9 @@ impl ReservationResponse {
             meal_plan: quote.meal_plan.map(Into::into),
             stays,
             nightly,
-            taxes: quote.taxes.iter().cloned().map(Tax::from).collect(),
+            promo_code: quote.promo_code.clone(),
+            extras: BookedExtra::of(&quote),
+            taxes: quote.all_taxes().into_iter().map(Tax::from).collect(),
             total: money(quote.total),
             taxes_at_hotel: taxes_at_hotel(&quote),
             cancellation,

@@ -69,6 +69,7 @@ pub fn hotel_in(reference: &str, zone: &str) -> Hotel {
             reference: None,
             meal_plan: None,
             meal_amount: 0,
+            rules: Default::default(),
         };
         let flexible = Cancellation { free_until_hours: Some(24), penalty_percent: 80 };
         let fixed = Cancellation { free_until_hours: None, penalty_percent: 100 };
@@ -81,6 +82,7 @@ pub fn hotel_in(reference: &str, zone: &str) -> Hotel {
             season: Season::FLAT,
             active: true,
             reference: None,
+            cots: 0,
         }
     };
     Hotel {
@@ -113,6 +115,8 @@ pub fn hotel_in(reference: &str, zone: &str) -> Hotel {
         phone: None,
         vat_id: None,
         tourist_taxes: Vec::new(),
+        extras: Vec::new(),
+        promotions: Vec::new(),
     }
 }
 
@@ -171,7 +175,16 @@ pub fn offers_at(
     Ok(bench
         .call(
             &Principal::anonymous(),
-            GetOffers { hotel, stay, guests, rooms, children: None, change_of: None },
+            GetOffers {
+                hotel,
+                stay,
+                guests,
+                rooms,
+                children: None,
+                change_of: None,
+                promo_code: None,
+                extras: None,
+            },
         )?
         .offers)
 }

@@ -1,17 +1,20 @@
 //! A hotel with the data that queries and lists need. The rest is in the store.
 
 mod prices;
+mod rules;
 
 use std::sync::Arc;
 
 use contracts::search::{Night, Position, Sort};
 use domain::TaxAmount;
+use domain::party::beds_needed;
 use domain::tourist_tax::{Occupancy, TaxDue};
 use domain::{
     Cancellation, Currency, Date, Hotel, HotelId, MealPlan, Percent, RatePlanId, RoomType, RoomTypeId,
     Season, TaxRule, TimeOfDay, TouristTax, pricing, tourist_tax,
 };
 
+use self::rules::RuledRoom;
 use super::amenities::AmenityBits;
 use super::calendar::{Calendar, Column};
 use super::json;
@@ -80,8 +83,11 @@ pub(crate) struct Room {
     /// The price of a night on the cheapest weekday of the cheapest month.
     pub from: i64,
     pub season: Season,
-    /// Whether no night has a calendar entry.
+    /// Whether no night has a calendar entry, and no rate plan has rules.
     is_plain: bool,
+    cots: u8,
+    /// If a rate plan has rules, all prices come from here.
+    rules: Option<Box<RuledRoom>>,
     /// The rate plans that are sold, at least one, by price and then in the owner's order. The season applies to all alike.
     pub plans: Box<[Plan]>,
     calendar: Calendar,
@@ -98,6 +104,8 @@ pub(crate) struct Plan {
     pub cancellation: Cancellation,
     /// The meals in the price, if the hotel states them.
     pub meals: Option<MealPlan>,
+    /// Its position among all rate plans of the room type.
+    position: usize,
     /// The price of the meals of each guest.
     meal_amount: i64,
     /// The JSON of an offer of it up to the number of nights.
@@ -139,7 +147,7 @@ impl IndexedHotel {
             check_in: profile.times.check_in,
             amenity_bits: amenities.add(&profile.amenities),
             text: json::hotel(profile, place, distance_metres),
-            rooms: profile.room_types.iter().filter_map(|room| Room::new(room, profile.currency)).collect(),
+            rooms: profile.room_types.iter().filter_map(|room| Room::new(room, profile)).collect(),
             floors: Box::new([[0; 12]; SIZES]),
             description: Box::new(Description {
                 location: place.clone(),
@@ -213,14 +221,18 @@ impl IndexedHotel {
 
     /// The lowest seasonal price of rooms for these guests for one night; none if no room type fits.
     pub fn from(&self, guests: u32, rooms: u32, children: &[u8]) -> Option<i64> {
-        let fitting = self.rooms.iter().filter(|room| room.takes(guests, rooms));
-        let from = fitting.map(|room| room.from).min()?;
+        let fitting = self.rooms.iter().filter(|room| room.takes(guests, children, rooms));
+        let lowest = |room: &Room| match &room.rules {
+            Some(rules) => rules.lowest(guests, children, rooms),
+            None => Some(room.from.saturating_mul(rooms.into())),
+        };
+        let from = fitting.filter_map(lowest).min()?;
         let stay = Occupancy { nights: 1, guests, children };
         if self.has_flat_taxes {
-            return Some(self.total(from.saturating_mul(i64::from(rooms)), stay));
+            return Some(self.total(from, stay));
         }
         // Without a date, the taxes count that have no end.
-        let price = pricing::price_stay([(Date(i32::MAX), from)], rooms, 0, &self.taxes, self.currency);
+        let price = pricing::price_stay([(Date(i32::MAX), from)], 1, 0, &self.taxes, self.currency);
         Some(price.total.saturating_add(tourist_tax::added(&self.tourist_taxes, stay, self.currency)))
     }
 
@@ -245,7 +257,7 @@ impl IndexedHotel {
         };
         for (floors, sleeps) in self.floors.iter_mut().zip(1..) {
             *floors = [i64::MAX; 12];
-            for room in self.rooms.iter().filter(|room| room.sleeps >= sleeps) {
+            for room in self.rooms.iter().filter(|room| room.sleeps + u32::from(room.cots) >= sleeps) {
                 room.lower(floors, self.currency);
             }
             *floors = floors.map(taxed);
@@ -258,10 +270,11 @@ impl IndexedHotel {
 }
 
 impl Room {
-    fn new(profile: &RoomType, currency: Currency) -> Option<Self> {
-        let sold = profile.rate_plans.iter().filter(|plan| plan.active);
+    fn new(profile: &RoomType, hotel: &Hotel) -> Option<Self> {
+        let sold = profile.rate_plans.iter().enumerate().filter(|(_, plan)| plan.active);
         let mut plans: Vec<Plan> = sold
-            .map(|plan| Plan {
+            .map(|(position, plan)| Plan {
+                position,
                 id: plan.id,
                 name: plan.name.as_str().into(),
                 amount: plan.amount,
@@ -273,14 +286,9 @@ impl Room {
             })
             .collect();
         plans.sort_by_key(|plan| plan.amount);
-        let least = |factors: &[u16]| factors.iter().min().copied().unwrap_or(0);
         let amount = plans.first()?.amount;
-        let from = stay_query::night_price(
-            amount,
-            least(&profile.season.months),
-            least(&profile.season.weekdays),
-            currency,
-        );
+        let from = pricing::seasonal(amount, profile.season.lowest_factor(), hotel.currency);
+        let rules = RuledRoom::new(profile, hotel.currency, &hotel.time_zone);
         profile.active.then(|| Self {
             id: profile.id,
             name: profile.name.as_str().into(),
@@ -290,13 +298,18 @@ impl Room {
             amount,
             plans: plans.into(),
             from,
-            is_plain: true,
+            is_plain: rules.is_none(),
+            cots: profile.cots,
+            rules,
             calendar: Calendar::new(profile.rooms),
         })
     }
 
     /// Lowers the floor of each month to the lowest price of this room.
     fn lower(&self, floors: &mut [i64; 12], currency: Currency) {
+        if let Some(rules) = &self.rules {
+            return rules.lower(floors);
+        }
         let weekday = self.season.weekdays.iter().min().copied().unwrap_or(0);
         for (floor, month) in floors.iter_mut().zip(self.season.months) {
             *floor = (*floor).min(stay_query::night_price(self.plans[0].amount, month, weekday, currency));
@@ -310,6 +323,9 @@ impl Room {
     /// Sets a night. Returns whether its prices have changed.
     fn set_night(&mut self, date: Date, night: &Night, currency: Currency) -> bool {
         self.calendar.set(date, night);
+        if let Some(rules) = &mut self.rules {
+            return rules.set_night(date, night);
+        }
         let changed = self.plans.iter_mut().fold(false, |changed, plan| {
             let price = night.prices.iter().find(|(id, _)| *id == plan.id);
             let price = price.map(|(_, price)| pricing::round((*price).into(), 1, currency));
@@ -322,6 +338,9 @@ impl Room {
     /// Removes past nights. Returns whether prices have changed.
     fn forget(&mut self, before: Date) -> bool {
         self.calendar.forget(before);
+        if let Some(rules) = &mut self.rules {
+            return rules.forget(before);
+        }
         let mut changed = false;
         for plan in &mut self.plans {
             changed |= plan.prices.forget(before.0);
@@ -334,14 +353,14 @@ impl Room {
         self.is_plain = self.calendar.is_empty() && self.plans.iter().all(|plan| plan.prices.is_empty());
     }
 
-    fn takes(&self, guests: u32, rooms: u32) -> bool {
-        self.sleeps * rooms >= guests
+    fn takes(&self, guests: u32, children: &[u8], rooms: u32) -> bool {
+        self.sleeps * rooms >= beds_needed(guests, children, self.cots, rooms)
     }
 
     /// The price for all nights and rooms, the index of the cheapest rate plan, and the number of rooms left; none if the room
     /// type is not available.
     fn cheapest(&self, query: &StayQuery, currency: Currency) -> Option<(i64, usize, u32)> {
-        if !self.takes(query.guests, query.rooms) {
+        if !self.takes(query.guests, &query.children, query.rooms) {
             return None;
         }
         let rooms = i64::from(query.rooms);
@@ -354,6 +373,12 @@ impl Room {
         if left < query.rooms {
             return None;
         }
+        if self.rules.is_some() {
+            let sold = self.plans.iter().zip(0..).filter(|(plan, _)| self.sells(query, plan));
+            let (sum, plan) =
+                sold.filter_map(|(plan, place)| Some((self.sum(query, plan, currency)?, place))).min()?;
+            return Some((sum, plan, left));
+        }
         if self.plans.iter().all(|plan| plan.prices.is_empty()) {
             return Some((by_season(), 0, left));
         }
@@ -362,7 +387,7 @@ impl Room {
         Some((sum.saturating_mul(rooms), plan, left))
     }
 
-    /// The price of all nights under a rate plan.
+    /// The price of one room for all nights under a rate plan without rules.
     fn price(&self, query: &StayQuery, plan: &Plan, currency: Currency) -> i64 {
         let own = plan.prices.between(query.check_in, query.check_out - 1);
         let set: i128 = own.iter().map(|(_, price)| i128::from(*price)).sum();

@@ -1,11 +1,14 @@
 //! A query for a stay, and seasonal prices of its nights, grouped by month and weekday.
 
+use domain::party::{RoomParty, distribute};
 use domain::tourist_tax::Occupancy;
 use domain::{Currency, Season, StayDates, pricing};
+use protocol::Timestamp;
 
 /// A query for rooms for a stay.
 #[derive(Debug)]
 pub(crate) struct StayQuery {
+    pub stay: StayDates,
     pub check_in: i32,
     pub check_out: i32,
     pub nights: u32,
@@ -13,13 +16,17 @@ pub(crate) struct StayQuery {
     pub rooms: u32,
     /// The age of each child among the guests.
     pub children: Vec<u8>,
+    /// The guests of a room, and the number of such rooms.
+    pub parties: Vec<(RoomParty, i64)>,
+    /// The time of the query, for advance-purchase windows.
+    pub now: Timestamp,
     /// The number of nights by month and weekday: at most 21 combinations.
     pub kinds: Vec<(u8, u8, i64)>,
 }
 
 impl StayQuery {
     /// A query for rooms for a stay.
-    pub fn new(stay: StayDates, guests: u32, rooms: u32) -> Self {
+    pub fn new(stay: StayDates, guests: u32, children: &[u8], rooms: u32, now: Timestamp) -> Self {
         let mut kinds: Vec<(u8, u8, i64)> = Vec::new();
         for night in stay.nights() {
             let (month, weekday) = (night.month0() as u8, night.weekday0() as u8);
@@ -29,8 +36,11 @@ impl StayQuery {
             }
         }
         let (check_in, check_out) = (stay.check_in().0, stay.check_out().0);
-        let children = Vec::new();
-        Self { check_in, check_out, nights: stay.length(), guests, rooms, children, kinds }
+        let parties = distribute(guests, children, rooms);
+        let parties =
+            parties.chunk_by(|one, next| one == next).map(|run| (run[0].clone(), run.len() as i64)).collect();
+        let (nights, children) = (stay.length(), children.to_vec());
+        Self { stay, check_in, check_out, nights, guests, rooms, children, parties, now, kinds }
     }
 
     /// Who stays for how long.
@@ -61,36 +71,30 @@ impl StayQuery {
     }
 }
 
-/// `domain::pricing::night_price` for a night without a calendar price: the same result, in 64 bits if they suffice.
+/// An amount times the season factors of a month and a weekday.
 pub(crate) fn night_price(amount: i64, month: u16, weekday: u16, currency: Currency) -> i64 {
-    let factor = u64::from(month) * u64::from(weekday);
-    if (0..1 << 31).contains(&amount) && currency.rounding_increment() == 1 {
-        return ((amount.unsigned_abs() * factor + 500_000) / 1_000_000) as i64;
-    }
-    pricing::round(i128::from(amount) * i128::from(factor), 1_000_000, currency)
+    pricing::seasonal(amount, u64::from(month) * u64::from(weekday), currency)
 }
 
 #[cfg(test)]
 mod tests {
-    use domain::pricing::night_price;
-    use domain::{Cancellation, Date, RatePlan, RatePlanId};
+    use domain::Date;
     use proptest::prelude::*;
 
     use super::*;
 
     proptest! {
         #[test]
-        fn prices_are_those_of_contracts_pricing(
+        fn the_price_by_season_is_the_sum_of_the_exact_prices_of_the_nights(
             amount in prop_oneof![0..100_000i64, 0..i64::MAX], months: [u16; 12], weekdays: [u16; 7], day in 10_000..30_000i32,
             length in 1..=60i32, code in prop_oneof!["EUR", "KWD", "MGA"],
         ) {
             let currency: Currency = code.parse().unwrap();
             let season = Season { months, weekdays };
-            let cancellation = Cancellation { free_until_hours: None, penalty_percent: 0 };
-            let plan = RatePlan { id: RatePlanId(0), name: String::new(), amount, cancellation, active: true, reference: None, meal_plan: None, meal_amount: 0 };
             let stay = StayDates::new(Date(day), Date(day + length)).unwrap();
-            let theirs = stay.nights().map(|night| night_price(&plan, &season, night, None, currency)).fold(0i64, i64::saturating_add);
-            prop_assert_eq!(StayQuery::new(stay, 1, 1).by_season(amount, &season, currency), theirs);
+            let exact = |night| pricing::round(i128::from(amount) * i128::from(season.factor(night)), 1_000_000, currency);
+            let query = StayQuery::new(stay, 1, &[], 1, Timestamp(0));
+            prop_assert_eq!(query.by_season(amount, &season, currency), stay.nights().map(exact).fold(0i64, i64::saturating_add));
         }
     }
 }

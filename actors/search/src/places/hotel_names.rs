@@ -21,6 +21,9 @@ const BY_WORD_MAX: usize = 1_500;
 /// The most words of a text that are compared.
 const WORDS_MAX: usize = 12;
 
+/// The most letters of a word without spaces at which a match can begin. Each stores the rest of the word.
+const UNSPACED_LETTERS_MAX: usize = 40;
+
 /// Words that people add to a name, or write as `&`.
 const OPTIONAL_WORDS: [&str; 3] = ["hotel", "the", "and"];
 
@@ -172,7 +175,7 @@ fn words(text: &str) -> impl Iterator<Item = &str> {
     // Thai, Lao, Burmese, Khmer, Japanese and Chinese.
     let is_unspaced = |letter: char| matches!(letter, '\u{e00}'..='\u{eff}' | '\u{1000}'..='\u{109f}' | '\u{1780}'..='\u{17ff}' | '\u{3040}'..='\u{9fff}');
     text.split(' ').flat_map(move |word| {
-        let letters = if word.is_ascii() { 1 } else { usize::MAX };
+        let letters = if word.is_ascii() { 1 } else { UNSPACED_LETTERS_MAX };
         let starts =
             word.char_indices().take(letters).filter(move |(at, letter)| *at == 0 || is_unspaced(*letter));
         starts.map(move |(at, _)| &word[at..])

@@ -13,6 +13,9 @@ use super::regions;
 const BEGINNINGS_MAX: usize = 100;
 const SIMILAR_MAX: usize = 2_000;
 
+/// The most later words by which a name is found. Each stores the rest of the name, so memory would grow with its square.
+const LATER_WORDS_MAX: usize = 12;
+
 /// The places that have a name.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, PartialOrd, Ord)]
 pub(crate) enum Named {
@@ -83,7 +86,7 @@ fn keys(listing: &Listing) -> Vec<Key> {
     let mut keys = Vec::new();
     let mut add = |name: &str, named: Named, with_parts: bool| {
         for spelling in spellings(name) {
-            let parts = spelling.match_indices(' ').filter(|_| with_parts);
+            let parts = spelling.match_indices(' ').take(if with_parts { LATER_WORDS_MAX } else { 0 });
             keys.extend(parts.map(|(at, _)| (spelling[at + 1..].to_owned(), true, named)));
             keys.push((spelling, false, named));
         }

@@ -25,7 +25,7 @@ pub(super) fn night_prices(
         if !hotel.active || date < today || date.0 > last {
             return closed;
         }
-        let night = hotel.night(date, guests, rooms, &request.children);
+        let night = hotel.night(date, guests, rooms, &request.children, now);
         // Guests can leave on the last day, and not stay its night.
         if date.0 == last { NightPrice { departure: night.departure, ..closed } } else { night }
     });

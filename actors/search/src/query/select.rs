@@ -142,10 +142,7 @@ impl<'a> HotelFilter<'a> {
             index,
             request,
             children: &request.children,
-            query: request.stay.map(|stay: StayDates| StayQuery {
-                children: request.children.clone(),
-                ..StayQuery::new(stay, guests, rooms)
-            }),
+            query: request.stay.map(|stay| StayQuery::new(stay, guests, &request.children, rooms, now)),
             stars: if request.stars.is_empty() { u8::MAX } else { stars },
             amenity_bits: amenities.bits,
             other_amenities: amenities.others,
@@ -208,7 +205,7 @@ impl<'a> HotelFilter<'a> {
     /// Whether a rate plan allows free cancellation, for searches without a stay.
     fn is_ever_free(&self, hotel: &IndexedHotel) -> bool {
         let (guests, rooms) = party(self.request);
-        hotel.has_plan(guests, rooms, |plan| plan.cancellation.free_until_hours.is_some())
+        hotel.has_plan(guests, rooms, self.children, |plan| plan.cancellation.free_until_hours.is_some())
     }
 }
 

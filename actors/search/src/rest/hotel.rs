@@ -64,6 +64,8 @@ pub struct Hotel {
     pub tourist_taxes: Vec<api_types::TouristTax>,
     /// The room types that can be booked.
     pub room_types: Vec<RoomType>,
+    /// The services that guests can add to a stay.
+    pub extras: Vec<api_types::Extra>,
     /// Whether the hotel can be booked.
     pub active: bool,
     /// Whether this is a fictional hotel for demonstrations.
@@ -79,6 +81,8 @@ pub struct RoomType {
     pub name: String,
     /// The greatest number of guests in one room.
     pub sleeps: u8,
+    /// So many children under 2 in a room do not count towards `sleeps`.
+    pub cots: u8,
     /// The rate plans that can be booked.
     pub rate_plans: Vec<RatePlan>,
 }
@@ -141,6 +145,7 @@ impl From<HotelDetails> for Hotel {
                 .filter(|room| room.active)
                 .map(RoomType::from)
                 .collect(),
+            extras: profile.extras.into_iter().map(Into::into).collect(),
             active: profile.active,
             demo: profile.demo,
         }
@@ -154,6 +159,7 @@ impl From<domain::RoomType> for RoomType {
             id: room.id.to_string(),
             name: room.name,
             sleeps: room.sleeps,
+            cots: room.cots,
             rate_plans: sold.map(RatePlan::from).collect(),
         }
     }

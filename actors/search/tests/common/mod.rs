@@ -39,6 +39,7 @@ pub fn plan(name: &str, amount: i64) -> RatePlan {
         reference: None,
         meal_plan: None,
         meal_amount: 0,
+        rules: Default::default(),
     }
 }
 
@@ -52,6 +53,7 @@ pub fn room(name: &str, sleeps: u8, rooms: u32, rate_plans: Vec<RatePlan>) -> Ro
         season: Season::FLAT,
         active: true,
         reference: None,
+        cots: 0,
     }
 }
 
@@ -84,6 +86,8 @@ pub fn hotel(reference: &str, room_types: Vec<RoomType>) -> Hotel {
         phone: None,
         vat_id: None,
         tourist_taxes: Vec::new(),
+        extras: Vec::new(),
+        promotions: Vec::new(),
     };
     with_ids(&mut hotel);
     hotel

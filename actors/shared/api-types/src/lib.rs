@@ -10,6 +10,7 @@
 //! Deliberately absent: types of a single API; business rules.
 
 pub mod details;
+mod extra;
 pub mod find_booking;
 mod guest;
 mod id;
@@ -23,6 +24,7 @@ mod stay;
 mod tax_rule;
 mod timeline;
 
+pub use extra::{BookedExtra, Extra, ExtraChoice, ExtraTax, ExtraUnit};
 pub use guest::Guest;
 pub use id::{id_in_body, id_in_path};
 pub use meal_plan::MealPlan;

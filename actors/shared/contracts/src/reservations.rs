@@ -8,6 +8,7 @@ mod calendar_history;
 mod change;
 mod desk;
 mod details;
+mod extras;
 mod find;
 mod folio;
 mod hold;
@@ -46,6 +47,7 @@ pub use details::{
     VAT_ID_CHARS_MAX,
 };
 pub use domain::FeeKind;
+pub use extras::ExtraChoice;
 pub use find::{AddNote, FindReservations, ListNotes, NOTE_CHARS_MAX, NOTES_MAX, Note};
 pub use folio::{Folio, FolioItem, FolioLine, ReceivedPayment, Refund, RefundStatus, Totals};
 pub use hold::{Cancel, GetReservation, GetReservationByLink, Hold, Modify};
@@ -57,7 +59,7 @@ pub use invalid::InvalidField;
 pub use link::{BookingLink, GetGuestContact, GuestContact, RevokeLinks, SendLink, booking_path};
 pub use list::{DayList, GetDayList, ListBy, ListReservations, Position, ReservationPage, merge_pages};
 pub use number::{BookingNumber, FindBooking, MailLink, NotABookingNumber};
-pub use offer::{GetOffers, LocalTime, OFFER_SECS, Offer, Offers, Policy, Quote, Restriction};
+pub use offer::{GetOffers, LocalTime, OFFER_SECS, Offer, Offers, Policy, Quote, Restriction, RoomPrices};
 pub use owner::Owner;
 pub use payment::{GetPayable, OpenPayment, PaymentAccepted, PaymentFailed, PaymentSucceeded, RefundChanged};
 pub use privacy::{

@@ -7,6 +7,7 @@ mod culture;
 mod info;
 mod random;
 mod rooms;
+mod selling;
 mod text;
 mod tourist_tax;
 
@@ -115,6 +116,8 @@ fn hotel(
         phone: None,
         vat_id: None,
         tourist_taxes: Vec::new(),
+        extras: Vec::new(),
+        promotions: Vec::new(),
     };
     info::add_to(&mut hotel);
     hotel.tourist_taxes = tourist_tax::tourist_taxes(&hotel);
@@ -122,6 +125,7 @@ fn hotel(
         // The percentage of the country stands for city taxes.
         hotel.taxes.retain(|tax| tax.included);
     }
+    selling::add_to(&mut hotel, country);
     hotel
 }
 
@@ -184,7 +188,7 @@ mod tests {
         let digest = protocol::codec::hash128(&[&protocol::codec::encode(&hotels)]);
         assert_eq!(
             (hotels.len(), format!("{digest:032x}").as_str()),
-            (3350, "a47eeb2618a5b72146424a4c00d2a1dd")
+            (3350, "614b1428156d99e2d1214319b8930b72")
         );
     }
 
@@ -219,7 +223,9 @@ mod tests {
             );
             assert!(jiff::tz::TimeZone::get(&hotel.time_zone).is_ok(), "{}", hotel.time_zone);
             assert!(hotel.amenities.is_sorted() && !hotel.taxes.is_empty(), "{reference}");
-            let place = cities.of_hotel(&hotel.city, &hotel.country, hotel.latitude, hotel.longitude);
+            let place = cities
+                .of_hotel(&hotel.city, &hotel.country, hotel.latitude, hotel.longitude)
+                .expect("a city of the gazetteer");
             assert_eq!(
                 (place.name, place.country),
                 (hotel.city.as_str(), hotel.country.as_str()),

@@ -57,6 +57,7 @@ pub(super) fn room_types(
             season: season.clone(),
             active: true,
             reference: None,
+            cots: 0,
         }
     });
     typed.collect()
@@ -109,6 +110,7 @@ impl RatePlans {
             } else {
                 MealPlan::RoomOnly
             }),
+            rules: Default::default(),
         });
         made.collect()
     }

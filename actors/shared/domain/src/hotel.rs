@@ -4,7 +4,11 @@ use jiff::tz::TimeZone;
 use protocol::Timestamp;
 use serde::{Deserialize, Serialize};
 
-use crate::{Currency, Date, HotelId, MealPlan, RatePlanId, RoomTypeId, TaxRule, TimeOfDay, TouristTax};
+use crate::party::beds_needed;
+use crate::{
+    Currency, Date, Extra, HotelId, MealPlan, PriceRules, Promotion, RatePlanId, RoomTypeId, TaxRule,
+    TimeOfDay, TouristTax,
+};
 
 /// A hotel with its room types and rate plans.
 #[derive(Debug, Clone, PartialEq, Serialize, Deserialize)]
@@ -57,6 +61,10 @@ pub struct Hotel {
     pub vat_id: Option<String>,
     /// Taxes with an amount for each person and night.
     pub tourist_taxes: Vec<TouristTax>,
+    /// The services that guests can add to a stay.
+    pub extras: Vec<Extra>,
+    /// Secret: only staff can read them.
+    pub promotions: Vec<Promotion>,
 }
 
 impl Hotel {
@@ -123,6 +131,25 @@ pub struct RoomType {
     pub active: bool,
     /// The owner's identifier of the room type, unique in the hotel. Imports find it by its reference, else by its name.
     pub reference: Option<String>,
+    /// So many infants in a room do not count towards `sleeps`.
+    pub cots: u8,
+}
+
+impl RoomType {
+    /// Whether so many rooms have beds and cots for a party. `guests` includes the children.
+    pub fn fits(&self, guests: u32, children: &[u8], rooms: u32) -> bool {
+        beds_needed(guests, children, self.cots, rooms) <= u32::from(self.sleeps).saturating_mul(rooms)
+    }
+
+    /// The number of guests that a standard price is for.
+    pub fn usual_persons(&self) -> u32 {
+        self.sleeps.min(2).into()
+    }
+
+    /// One of its rate plans, on sale or not.
+    pub fn rate_plan(&self, id: RatePlanId) -> Option<&RatePlan> {
+        self.rate_plans.iter().find(|plan| plan.id == id)
+    }
 }
 
 /// A rate plan: price and conditions.
@@ -131,7 +158,7 @@ pub struct RatePlan {
     /// Derived at creation from the reference or the name. It does not change with them.
     pub id: RatePlanId,
     pub name: String,
-    /// The price of a room for a night before [`Season`], in minor units.
+    /// The price of a room for a night before [`Season`] and `rules`, in minor units. A derived rate plan does not use it.
     pub amount: i64,
     /// The cancellation policy.
     pub cancellation: Cancellation,
@@ -143,6 +170,7 @@ pub struct RatePlan {
     pub meal_plan: Option<MealPlan>,
     /// The part of a night's price that is for the meals of each guest, in minor units. Only taxes depend on it.
     pub meal_amount: i64,
+    pub rules: PriceRules,
 }
 
 /// A cancellation policy: free until some hours before [`HotelTimes::check_in`], then a share of the total.
@@ -167,6 +195,17 @@ pub struct Season {
 impl Season {
     /// The same price for all nights.
     pub const FLAT: Self = Self { months: [1000; 12], weekdays: [1000; 7] };
+
+    /// The factor of a night, in millionths.
+    pub fn factor(&self, night: Date) -> u64 {
+        u64::from(self.months[night.month0()]) * u64::from(self.weekdays[night.weekday0()])
+    }
+
+    /// The factor of the cheapest weekday in the cheapest month, in millionths.
+    pub fn lowest_factor(&self) -> u64 {
+        let least = |factors: &[u16]| u64::from(factors.iter().min().copied().unwrap_or(0));
+        least(&self.months) * least(&self.weekdays)
+    }
 }
 
 impl Default for Season {

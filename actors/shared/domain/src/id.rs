@@ -91,6 +91,8 @@ ids! {
     PhotoId "pho_";
     /// An entry of the security log. Ids grow with time, like those of events.
     SecurityEntryId "log_";
+    /// An extra of a hotel.
+    ExtraId "ext_";
 }
 
 const SLOT_BITS: u128 = 0xffff << 112;
@@ -123,6 +125,13 @@ impl PhotoId {
     /// The id of a photo that a hotel uploads. The same file has the same id, so that a repeated upload adds nothing.
     pub fn of_file(hotel: HotelId, file: &[u8]) -> Self {
         Self(within(hotel.0, codec::hash128(&[b"photo", &hotel.0.to_be_bytes(), file])))
+    }
+}
+
+impl ExtraId {
+    /// The id of a hotel's extra with this name.
+    pub fn of_name(hotel: HotelId, name: &str) -> Self {
+        Self(within(hotel.0, codec::hash128(&[b"extra", &hotel.0.to_be_bytes(), name.as_bytes()])))
     }
 }
 

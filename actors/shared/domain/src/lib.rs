@@ -2,20 +2,23 @@
 //!
 //! Invariants:
 //! - these types are stored and logged: enum variants and fields are only appended;
-//! - there is one price calculation ([`pricing`]), so search shows exactly the price that reservations quotes.
+//! - there is one price calculation ([`Rates`] and [`pricing`]), so search shows exactly the price that reservations quotes.
 //!
 //! Deliberately absent: requests between services (see `contracts`), I/O, and REST types (see `api-types`).
 
 mod adjustment;
 mod date;
 pub mod email;
+mod extra;
 mod hotel;
 mod id;
 mod meal_plan;
 mod money;
 pub mod party;
 pub mod phone;
+mod price_rules;
 pub mod pricing;
+mod rates;
 mod tax;
 pub mod text;
 mod time_of_day;
@@ -23,13 +26,19 @@ pub mod tourist_tax;
 
 pub use adjustment::{Adjustment, FeeKind};
 pub use date::{Date, StayDates, StayError};
+pub use extra::{BookedExtra, Extra, ExtraTax, ExtraUnit};
 pub use hotel::{Cancellation, Hotel, HotelTimes, RatePlan, RoomType, Season};
 pub use id::{
-    EndpointId, EventId, HotelId, IdError, PaymentId, PhotoId, RatePlanId, RefundId, ReservationId, ReviewId,
-    RoomTypeId, SecurityEntryId, UserId,
+    EndpointId, EventId, ExtraId, HotelId, IdError, PaymentId, PhotoId, RatePlanId, RefundId, ReservationId,
+    ReviewId, RoomTypeId, SecurityEntryId, UserId,
 };
 pub use meal_plan::{MealPlan, MealPlanError};
 pub use money::{Currency, CurrencyError, Money};
+pub use price_rules::{
+    ChildAmount, Days, Derivation, Obstacle, PriceChange, PriceRules, Promotion, SeasonalAmount,
+    StayRestriction,
+};
+pub use rates::{DERIVATIONS_MAX, Rates, RoomUse};
 pub use tax::{Percent, PricePart, TaxAmount, TaxBase, TaxRule, TaxedNights};
 pub use time_of_day::{TimeOfDay, TimeOfDayError};
 pub use tourist_tax::{TaxDue, TouristTax};

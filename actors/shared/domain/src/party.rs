@@ -8,6 +8,51 @@ pub const ROOMS_MAX: u32 = 50;
 /// The greatest age of a child, in years.
 pub const CHILD_AGE_MAX: u8 = 17;
 
+/// Children below this age are infants, who can sleep in a cot.
+pub const INFANT_BELOW_AGE: u8 = 2;
+
+/// The guests of one room.
+#[derive(Debug, Clone, PartialEq, Eq)]
+pub struct RoomParty {
+    pub adults: u32,
+    /// The age of each child, ascending.
+    pub children: Vec<u8>,
+}
+
+impl RoomParty {
+    /// The number of guests who are not infants.
+    pub fn persons(&self) -> u32 {
+        persons(self.adults.saturating_add(self.children.len() as u32), &self.children)
+    }
+}
+
+/// Spreads a party evenly over its rooms. `guests` includes the children.
+pub fn distribute(guests: u32, children: &[u8], rooms: u32) -> Vec<RoomParty> {
+    let adults = guests.saturating_sub(children.len() as u32);
+    let with_adults =
+        |room| RoomParty { adults: adults / rooms + u32::from(room < adults % rooms), children: Vec::new() };
+    let mut parties: Vec<_> = (0..rooms).map(with_adults).collect();
+    let mut ages = children.to_vec();
+    ages.sort_unstable();
+    // Dealt out like cards, with the infants last, so that both beds and cots are spread evenly.
+    for (room, age) in
+        (0..parties.len()).cycle().skip((adults % rooms.max(1)) as usize).zip(ages.into_iter().rev())
+    {
+        parties[room].children.insert(0, age);
+    }
+    parties
+}
+
+/// The number of guests who are not infants. `guests` includes the children.
+pub fn persons(guests: u32, children: &[u8]) -> u32 {
+    guests.saturating_sub(children.iter().filter(|age| **age < INFANT_BELOW_AGE).count() as u32)
+}
+
+/// The number of guests who need a bed if each room has so many cots. `guests` includes the children.
+pub fn beds_needed(guests: u32, children: &[u8], cots: u8, rooms: u32) -> u32 {
+    persons(guests, children).max(guests.saturating_sub(u32::from(cots).saturating_mul(rooms)))
+}
+
 /// Why no rooms are offered for a number of guests and rooms.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, Serialize, Deserialize, thiserror::Error)]
 pub enum PartyError {

@@ -7,7 +7,7 @@
 
 use serde::{Deserialize, Serialize};
 
-use crate::{Currency, Date, RatePlan, Season, TaxAmount, TaxRule, tax};
+use crate::{Currency, Date, TaxAmount, TaxRule, tax};
 
 /// The price of a stay, itemized.
 #[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
@@ -20,20 +20,13 @@ pub struct PriceBreakdown {
     pub total: i64,
 }
 
-/// The price of one room for one night, in minor units: the calendar's price `set` if there is one, otherwise the seasonal
-/// price.
-pub fn night_price(
-    plan: &RatePlan,
-    season: &Season,
-    night: Date,
-    set: Option<i64>,
-    currency: Currency,
-) -> i64 {
-    if let Some(price) = set {
-        return round(price.into(), 1, currency);
+/// An amount in minor units times a [season factor](crate::Season::factor) in millionths.
+pub fn seasonal(amount: i64, factor: u64, currency: Currency) -> i64 {
+    // Search does this for every night of every hotel, and 64 bits nearly always suffice.
+    if (0..1 << 31).contains(&amount) && factor < 1 << 32 && currency.rounding_increment() == 1 {
+        return ((amount.unsigned_abs() * factor + 500_000) / 1_000_000) as i64;
     }
-    let factor = i128::from(season.months[night.month0()]) * i128::from(season.weekdays[night.weekday0()]);
-    round(i128::from(plan.amount) * factor, 1_000_000, currency)
+    round(i128::from(amount) * i128::from(factor), 1_000_000, currency)
 }
 
 /// The price of a stay. `nights` has the price of one room for each night, and `meals` is the part of a night's price for all
@@ -69,7 +62,7 @@ pub fn total(sum_of_nights: i64, taxes: &[TaxRule], currency: Currency) -> i64 {
 pub fn round(numerator: i128, denominator: i128, currency: Currency) -> i64 {
     let increment = currency.rounding_increment();
     let steps = half_up(numerator, denominator * i128::from(increment));
-    i64::try_from(steps * i128::from(increment)).unwrap_or(i64::MAX)
+    i64::try_from(steps * i128::from(increment)).unwrap_or(if steps < 0 { i64::MIN } else { i64::MAX })
 }
 
 /// Divides `amount` in proportion to `weights` by largest remainder, so that the parts add up to it. The parts are multiples of
@@ -154,16 +147,6 @@ mod tests {
 
     #[test]
     fn what_is_charged_is_a_multiple_of_what_the_bank_accepts() {
-        let plan = RatePlan {
-            id: crate::RatePlanId(0),
-            name: String::new(),
-            amount: 94_763,
-            cancellation: crate::Cancellation { free_until_hours: None, penalty_percent: 33 },
-            active: true,
-            reference: None,
-            meal_plan: None,
-            meal_amount: 0,
-        };
         for (code, set, night, tax, fee) in [
             ("KWD", None, 94_760, 7_110, 33_620),
             ("KWD", Some(94_765), 94_770, 7_110, 33_620),
@@ -172,7 +155,7 @@ mod tests {
             ("ISK", Some(94_765), 94_765, 7_107, 33_618),
         ] {
             let currency = currency(code);
-            let price = night_price(&plan, &Season::FLAT, Date(0), set, currency);
+            let price = seasonal(set.unwrap_or(94_763), 1_000_000, currency);
             let priced = price_stay([(Date(0), price)], 1, 0, &[rule(750, false)], currency);
             let found = (price, priced.taxes[0].amount, share(priced.total, 33, currency));
             assert_eq!(found, (night, tax, fee), "{code}");

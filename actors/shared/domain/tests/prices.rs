@@ -1,7 +1,7 @@
 //! Prices against exact rational arithmetic.
 
-use domain::pricing::{night_price, price_stay, share, total};
-use domain::{Cancellation, Currency, Date, Percent, RatePlan, RatePlanId, Season, TaxRule};
+use domain::pricing::{price_stay, seasonal, share, total};
+use domain::{Currency, Date, Percent, Season, TaxRule};
 use proptest::prelude::*;
 
 /// An exact fraction with a positive denominator.
@@ -78,15 +78,10 @@ proptest! {
         currency in currency(),
     ) {
         let season = Season { months: [month; 12], weekdays: [weekday; 7] };
-        let cancellation = Cancellation { free_until_hours: None, penalty_percent: percent };
-        let plan =
-            RatePlan { id: RatePlanId(0), name: String::new(), amount, cancellation, active: true, reference: None, meal_plan: None, meal_amount: 0 };
         let increment = currency.rounding_increment();
-        let price = night_price(&plan, &season, Date(0), None, currency);
+        let price = seasonal(amount, season.factor(Date(0)), currency);
         let exact = Fraction(i128::from(amount) * i128::from(month) * i128::from(weekday), 1_000_000);
         prop_assert!(exact.rounds_to(price, increment), "{price}");
-        let set = night_price(&plan, &season, Date(0), Some(amount), currency);
-        prop_assert!(Fraction(amount.into(), 1).rounds_to(set, increment), "{set}");
         let fee = share(price, percent, currency);
         prop_assert!(Fraction(i128::from(price) * i128::from(percent), 100).rounds_to(fee, increment), "{fee}");
         prop_assert!((0..=price).contains(&fee));

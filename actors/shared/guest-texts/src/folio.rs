@@ -2,23 +2,25 @@
 
 use contracts::payments::rooms_text;
 use contracts::reservations::{FeeKind, FolioItem};
+use domain::BookedExtra;
 use language::Locale;
 
-use crate::message;
+use crate::{message, text};
 
 /// The description of a line with this item and amount.
 pub fn folio_text(locale: Locale, item: &FolioItem, amount: i64) -> String {
     match item {
         FolioItem::RoomNight { room_name, rooms } => rooms_text(*rooms, room_name),
+        FolioItem::Extra { name, quantity } => rooms_text(*quantity, name),
         FolioItem::Tax { name, .. } => name.clone(),
         _ => folio_key(item, amount).map(|key| message(locale, key, &[])).unwrap_or_default(),
     }
 }
 
-/// The key of the message in [`folio_text`]; `None` for rooms and taxes, which the hotel names.
+/// The key of the message in [`folio_text`]; `None` for rooms, extras and taxes, which the hotel names.
 pub const fn folio_key(item: &FolioItem, amount: i64) -> Option<&'static str> {
     Some(match item {
-        FolioItem::RoomNight { .. } | FolioItem::Tax { .. } => return None,
+        FolioItem::RoomNight { .. } | FolioItem::Extra { .. } | FolioItem::Tax { .. } => return None,
         FolioItem::Fee(FeeKind::Change) => "folio-change-fee",
         FolioItem::Fee(FeeKind::Cancellation) => "folio-cancellation-fee",
         FolioItem::Fee(FeeKind::NoShow) => "folio-no-show-fee",
@@ -28,4 +30,13 @@ pub const fn folio_key(item: &FolioItem, amount: i64) -> Option<&'static str> {
         FolioItem::Refund(_) if amount < 0 => "folio-refund-failed",
         FolioItem::Refund(_) => "folio-refund",
     })
+}
+
+/// `2 × Breakfast · 3 nights`
+pub fn extra_text(locale: Locale, booked: &BookedExtra) -> String {
+    let items = rooms_text(booked.quantity, &booked.extra.name);
+    match booked.extra.per.is_nightly() {
+        true => format!("{items} · {}", text!(locale, "nights", nights = u32::from(booked.charges))),
+        false => items,
+    }
 }

@@ -17,7 +17,7 @@ mod taxes;
 mod texts;
 
 pub use details::{add_details, with_details};
-pub use folio::{folio_key, folio_text};
+pub use folio::{extra_text, folio_key, folio_text};
 pub use format::{amount, instant};
 pub use language::{Locale, Value};
 pub use mails::{MailParts, MailTemplates};

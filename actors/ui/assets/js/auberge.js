@@ -308,6 +308,26 @@
     });
   }
 
+  // Other extras are another offer, with its own page. Its prices replace these, so that what was typed stays.
+  for (const extras of all("[data-extras]")) {
+    let request;
+    extras.addEventListener("change", async () => {
+      request?.abort();
+      request = new AbortController();
+      const own = extras.form.elements, fields = [own.offer, own.booked, ...extras.elements];
+      try {
+        const response = await fetch("/checkout?" + new URLSearchParams(fields.map((field) => [field.name, field.value])), { signal: request.signal });
+        const page = new DOMParser().parseFromString(await response.text(), "text/html"), other = page.querySelector("[data-extras]")?.form;
+        if (!response.ok) return;
+        if (!other || !other.querySelector(".cardbox") !== !extras.form.querySelector(".cardbox")) return location.replace(response.url);
+        for (const name of ["offer", "once"]) own[name].value = other.elements[name].value;
+        const prices = all("[data-price]", page);
+        all("[data-price]").forEach((price, at) => price.replaceChildren(...prices[at].childNodes));
+        history.replaceState(null, "", response.url);
+      } catch { /* Aborted or offline: the server shows the new total before it charges. */ }
+    });
+  }
+
   for (const button of all("[data-print]")) button.addEventListener("click", () => print());
   document.querySelector("[role=alert]")?.focus();
 })();

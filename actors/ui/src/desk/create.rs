@@ -102,7 +102,7 @@ pub(super) async fn create(
         Err(problem) if problem.kind().slug == "reference-taken" => {
             form.field_error(
                 "name",
-                format!("There is a hotel with this name in {} already.", location.city),
+                format!("There is already a hotel with this name in {}.", location.city),
             );
             page(&mut context, form)
         }
@@ -137,7 +137,7 @@ fn description(
         .map_err(|_| ("currency", "Please enter the code of a currency, such as EUR.".to_owned()))?;
     let price = parse_amount(context.locale, fields.get("amount"), format::minor_digits(parsed))
         .filter(|price| price.at_least == price.at_most)
-        .ok_or_else(|| ("amount", "Please type an amount, such as 120.".to_owned()))?;
+        .ok_or_else(|| ("amount", "Please enter an amount, such as 120.".to_owned()))?;
     let mut cancellation = json!({ "penalty_percent": number(fields.get("fee")) });
     if !fields.get("free").is_empty() {
         cancellation["free_until_hours"] = number(fields.get("free"));

@@ -19,6 +19,7 @@ use super::words;
 use crate::context::{Fields, PageContext};
 use crate::desk::words::count;
 use crate::error::PageError;
+use crate::extras;
 use crate::format::{self, amount};
 use crate::party::taxes_at_hotel;
 use crate::view::Form;
@@ -94,6 +95,7 @@ async fn page(
     mut form: Form,
 ) -> Result<Response, PageError> {
     let wanted = Wanted::of(fields, desk.today);
+    let extras = extras::chosen(fields, &desk.hotel.extras, &[], wanted.guests);
     let offers = match &wanted.stay {
         Ok(stay) => {
             let request = GetOffers {
@@ -103,6 +105,8 @@ async fn page(
                 rooms: wanted.rooms,
                 children: Some(wanted.children.clone()),
                 change_of: None,
+                promo_code: Some(fields.get("promo_code").to_owned()),
+                extras: extras.clone(),
             };
             match context.site.dependencies.client.call(&desk.call, request).await {
                 Ok(found) => found.offers,
@@ -133,7 +137,8 @@ async fn page(
     let view = json!({
         "form": form, "languages": languages, "offers": offers, "payments": payments, "any_chosen": offers.iter().any(|offer| offer["checked"] == true),
         "check_in": wanted.check_in.to_string(), "check_out": wanted.check_out.to_string(), "first_day": desk.today.to_string(),
-        "guests": wanted.guests, "rooms": wanted.rooms, "children": wanted.ages,
+        "guests": wanted.guests, "rooms": wanted.rooms, "children": wanted.ages, "promo_code": fields.get("promo_code"),
+        "extras": extras::fields(context.locale, (&desk.hotel.extras, desk.hotel.currency), &[], extras.as_deref(), wanted.guests),
         "at_hotel": taxes_at_hotel(context.locale.in_english(), &taxes, desk.hotel.currency), "once": token::random_secret("once_"),
         "stay": wanted.stay.ok().map(|stay| format!(
             "{} to {}, {}", format::day(context.locale, stay.check_in()), format::day(context.locale, stay.check_out()), count(stay.length(), "night")

@@ -2,6 +2,8 @@
 //! both have the same rules.
 
 pub(super) mod fields;
+pub(super) mod selling;
+mod table;
 mod taxes;
 mod tourist_taxes;
 
@@ -58,7 +60,7 @@ async fn page(
         "version": desk.version, "details": fields::details(hotel, typed("details")),
         "taxes": taxes::lines(hotel, typed("taxes")),
         "tourist_taxes": tourist_taxes::lines(context, hotel, typed("tourist-taxes")), "rooms": rooms, "refused": faults,
-        "meal_plans": fields::meal_plans(context),
+        "meal_plans": fields::meal_plans(context), "extras": hotel.extras.len(), "promotions": hotel.promotions.len(),
         "new_room": fields::room_values(context, hotel, None, typed("new")), "adding": typed("new").is_some(),
         "location": location::values(hotel, typed("location")), "warnings": location::warnings(hotel),
         "currency": hotel.currency.to_string(), "id": hotel.id.to_string(), "reference": hotel.reference,
@@ -76,50 +78,91 @@ pub(super) async fn save(
 ) -> Result<Response, PageError> {
     context.check_form(&fields)?;
     let desk = Desk::open(&mut context, &hotel, HotelTask::Hotel).await?;
-    let api = InProcess::of(request).ok_or_else(|| PageError::Internal("no operations".into()))?;
-    let api = api.with_token(desk.call.token.as_deref().unwrap_or_default());
-    let version = fields.get("version").parse().map_err(|_| PageError::BadRequest)?;
+    let property = Property::read(request, &desk).await?;
     let form = fields.get("form").to_owned();
-    let property = desk.hotel.id.to_string();
-    let path = ["v1", "properties", property.as_str()];
-    let saved: Result<Value, Problem> = match form.as_str() {
-        "details" => api.patch(&path, &fields::details_body(&fields), version).await,
+    let saved = match form.as_str() {
+        "details" => property.patch(&[], &fields::details_body(&fields), &fields).await?,
         "location" => match Location::of(&fields) {
             Ok(location) => {
                 let mut body = json!({});
                 location.add_to(&mut body, &fields);
-                api.patch(&path, &body, version).await
+                property.patch(&[], &body, &fields).await?
             }
             Err((_, why)) => Err(Problem::new(&problem_types::INVALID).detail(why)),
         },
-        "taxes" => api.patch(&path, &taxes::body(&fields), version).await,
+        "taxes" => property.patch(&[], &taxes::body(&fields), &fields).await?,
         "tourist-taxes" => {
-            api.patch(&path, &tourist_taxes::body(&context, &desk.hotel, &fields), version).await
+            property.patch(&[], &tourist_taxes::body(&context, &desk.hotel, &fields), &fields).await?
         }
         "new" => {
-            let body = fields::room_body(&context, &desk.hotel, None, &fields);
-            api.post(&[path[0], path[1], path[2], "room-types"], &body).await
+            let body = fields::room_body(&context, &desk.hotel, &[], &fields);
+            property.api.post(&["v1", "properties", &property.id, "room-types"], &body).await
         }
         id => {
             let room = room_type(&desk.hotel, id).ok_or(PageError::BadRequest)?;
-            let body = fields::room_body(&context, &desk.hotel, Some(room), &fields);
-            api.patch(&[path[0], path[1], path[2], "room-types", id], &body, version).await
+            let body = fields::room_body(&context, &desk.hotel, property.rate_plans(room), &fields);
+            property.patch(&["room-types", id], &body, &fields).await?
         }
     };
-    match saved {
-        Ok(_) => {
-            context.flash("", "Saved. Guests see the change within seconds.");
-            Ok(context.redirect(&desk.href("/hotel")))
-        }
-        Err(problem) if problem.kind().slug == problem_types::PRECONDITION_FAILED.slug => {
-            context.flash("heed", "Nothing was saved, because someone else has changed the hotel in the meantime. Please check it and try again.");
-            Ok(context.redirect(&desk.href("/hotel")))
-        }
-        Err(problem) if problem.status().is_server_error() => {
-            Err(PageError::Unavailable(group::Unavailable::new(group::Why::Overloaded)))
-        }
+    match outcome(&mut context, &desk, saved, "/hotel")? {
+        Ok(response) => Ok(response),
         Err(problem) => page(&mut context, &desk, Some(Refused { form, typed: &fields, problem })).await,
     }
+}
+
+/// The hotel in the REST API, as the signed-in user sees it.
+struct Property {
+    api: InProcess,
+    id: String,
+    json: Value,
+}
+
+impl Property {
+    async fn read(request: &Request, desk: &Desk) -> Result<Self, PageError> {
+        let api = InProcess::of(request).ok_or_else(|| PageError::Internal("no operations".into()))?;
+        let (api, id) =
+            (api.with_token(desk.call.token.as_deref().unwrap_or_default()), desk.hotel.id.to_string());
+        let json = api.get(&["v1", "properties", &id], &[]).await.map_err(|_| unavailable())?;
+        Ok(Self { api, id, json })
+    }
+
+    fn rate_plans(&self, room: &RoomType) -> &[Value] {
+        let found = self.json["room_types"]
+            .as_array()
+            .and_then(|rooms| rooms.iter().find(|one| one["id"] == room.id.to_string()));
+        found.and_then(|room| room["rate_plans"].as_array()).map_or(&[], Vec::as_slice)
+    }
+
+    /// Changes the resource at `path` below the property, if that still has the version in the form.
+    async fn patch(
+        &self,
+        path: &[&str],
+        body: &Value,
+        form: &Fields,
+    ) -> Result<Result<Value, Problem>, PageError> {
+        let version = form.get("version").parse().map_err(|_| PageError::BadRequest)?;
+        Ok(self.api.patch(&[&["v1", "properties", &self.id], path].concat(), body, version).await)
+    }
+}
+
+/// The redirect to the desk's page `back` after a save, or the problem to show in the form.
+fn outcome(
+    context: &mut PageContext,
+    desk: &Desk,
+    saved: Result<Value, Problem>,
+    back: &str,
+) -> Result<Result<Response, Problem>, PageError> {
+    match saved {
+        Ok(_) => context.flash("", "Saved. Guests see the change within seconds."),
+        Err(problem) if problem.kind().slug == problem_types::PRECONDITION_FAILED.slug => context.flash("heed", "Nothing was saved, because someone else has changed the hotel in the meantime. Please check it and try again."),
+        Err(problem) if problem.status().is_server_error() => return Err(unavailable()),
+        Err(problem) => return Ok(Err(problem)),
+    }
+    Ok(Ok(context.redirect(&desk.href(back))))
+}
+
+fn unavailable() -> PageError {
+    PageError::Unavailable(group::Unavailable::new(group::Why::Overloaded))
 }
 
 fn room_type<'a>(hotel: &'a Hotel, id: &str) -> Option<&'a RoomType> {

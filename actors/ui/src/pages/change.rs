@@ -1,8 +1,8 @@
-//! Changing a booking: other dates, rooms, guests or another rate. Each offer shows its price difference from the booking.
+//! Changing a booking: other dates, rooms, guests, extras or another rate. Each offer shows its price difference from the booking.
 
 use contracts::reservations::{
-    ChangeOffer, ChangeStatus, ChangeStay, GetOffers, Offer, PreviewChange, Quote, Refusal, Reservation,
-    Status, StayChange, TimelineEvent, WithdrawChange,
+    ChangeOffer, ChangeStatus, ChangeStay, GetOffers, Offer, PreviewChange, Quote, RefundingAction, Refusal,
+    Reservation, Status, StayChange, TimelineEvent, WithdrawChange,
 };
 use domain::Money;
 use group::{Call, Failure};
@@ -17,6 +17,7 @@ use super::retry;
 use super::search::{SearchForm, escape};
 use crate::context::{Fields, PageContext};
 use crate::error::PageError;
+use crate::extras;
 use crate::format::{self, Locale, money};
 use crate::party::taxes_at_hotel;
 use crate::recent_sign_in;
@@ -208,6 +209,17 @@ async fn page(
     let hotel = lookup::hotel(context, reservation.hotel).await?;
     let quote = &reservation.as_quote();
     let search = SearchForm::of_stay(fields, quote, &quote.children, context.now, context.locale);
+    let (price_list, booked, guests) = (&hotel.profile.extras, quote.current_extras(), search.guests.into());
+    // Extras that the guest has not touched follow the party.
+    let chosen = extras::chosen(fields, price_list, &booked, guests)
+        .filter(|_| !extras::are_as_booked(fields, price_list, &booked));
+    let extras = extras::fields(
+        context.locale,
+        (price_list, quote.currency),
+        &booked,
+        chosen.as_deref(),
+        guests.max(quote.guests),
+    );
     let mut notice = None;
     let mut offers = Vec::new();
     if let Some(stay) = search.stay.filter(|_| search.is_valid()) {
@@ -218,6 +230,8 @@ async fn page(
             rooms: search.rooms.into(),
             children: Some(search.children.clone()),
             change_of: Some(reservation.id),
+            promo_code: None,
+            extras: chosen,
         };
         match context.site.dependencies.client.call(&call, request).await {
             Ok(found) => {
@@ -242,7 +256,7 @@ async fn page(
     };
     let view = json!({
         "stay": StaySummary::of(quote, &hotel, context.locale, context.hotel_now), "search": search, "form": form,
-        "offers": offers, "notice": notice, "rule": text!(context.locale, rule), "once": token::random_secret("once_"),
+        "offers": offers, "extras": extras, "notice": notice, "rule": text!(context.locale, rule), "once": token::random_secret("once_"),
         "action": format!("{booking}/change"), "back_href": booking,
     });
     context.form_page("change.html", &text!(context.locale, "change-title"), view)
@@ -292,6 +306,7 @@ async fn offer_view(
     let sealed = ChangeOffer { change_of: reservation.id, new_stay: quote.clone() };
     Ok(Ok(json!({
         "room": quote.room_name, "rate": quote.plan_name, "meals": quote.meal_plan.map(|meals| guest_texts::meals(locale, meals)), "total": price(quote.total), "difference": note,
+        "extras": quote.extras.iter().map(|booked| guest_texts::extra_text(locale, booked)).collect::<Vec<_>>(),
         "can_keep_price": can_keep_price, "expected": expected, "offer": context.site.dependencies.offers.seal(&sealed, Some(quote.expires_at)),
         "terms": terms(quote.policy, quote.penalty(), &quote, hotel, context.locale, context.hotel_now),
         "at_hotel": taxes_at_hotel(locale, &quote.taxes_at_hotel, quote.currency),

@@ -12,13 +12,13 @@ use serde_json::json;
 use super::admission::{self, Admitted};
 use super::card::{self, Attempt};
 use super::earlier::Earlier;
-use super::{details, hotel, lookup, retry};
+use super::{details, hotel, lookup, retry, search};
 use crate::context::{Fields, PageContext};
 use crate::error::PageError;
 use crate::format::Locale;
-use crate::party;
 use crate::text::{invalid, text};
 use crate::view::{Form, HotelView, StaySummary};
+use crate::{extras, party};
 
 const FIELDS: [&str; 9] = [
     "name",
@@ -75,6 +75,24 @@ impl<'a> Checkout<'a> {
         Ok(Self { sealed, quote, is_expired, hotel, earlier })
     }
 
+    /// The address and the total of the same offer with the extras in the form; `None` if it has these already.
+    fn with_extras(&self, context: &PageContext, fields: &Fields) -> Option<(String, i64)> {
+        let (price_list, current) = (&self.hotel.profile.extras, self.quote.current_extras());
+        if self.is_expired || extras::are_as_booked(fields, price_list, &current) {
+            return None;
+        }
+        let mut quote = self.quote.clone();
+        quote
+            .change_extras(
+                &self.quote,
+                price_list,
+                extras::chosen(fields, price_list, &current, quote.guests).as_deref(),
+            )
+            .ok()?;
+        let sealed = context.site.dependencies.offers.seal(&quote, Some(quote.expires_at));
+        Some((address(&sealed, self.earlier.count()), quote.total))
+    }
+
     /// Shows the form again with its errors.
     fn retry(&self, context: &mut PageContext, mut form: Form) -> Result<Response, PageError> {
         // A card number that was typed in place of a token is kept nowhere.
@@ -100,6 +118,9 @@ pub(super) async fn show(mut context: PageContext, fields: Fields) -> Result<Res
     }
     if checkout.is_expired {
         return back_to_hotel(&mut context, &checkout.quote, &Refusal::OfferExpired).await;
+    }
+    if let Some((address, _)) = checkout.with_extras(&context, &fields) {
+        return Ok(context.redirect(&address));
     }
     let mut form = retry::form(&context, &fields, &FIELDS);
     if form.is_valid()
@@ -140,6 +161,16 @@ pub(super) async fn book(mut context: PageContext, fields: Fields) -> Result<Res
     }
     if checkout.is_expired {
         return back_to_hotel(&mut context, quote, &Refusal::OfferExpired).await;
+    }
+    // Nobody is charged a total that they have not seen.
+    if let Some((address, total)) = checkout.with_extras(&context, &fields) {
+        let total = crate::format::amount(locale, total, quote.currency);
+        form.fail(&text!(locale, "extras-changed", total = total), &text!(locale, "extras-changed-text"));
+        form.errors.insert("payment_method", String::new());
+        form.values.insert("payment_method", card.unwrap_or_default().to_owned());
+        return Ok(
+            retry::redirect(&mut context, &address, &form).unwrap_or_else(|| context.redirect(&address))
+        );
     }
     if !form.is_valid() {
         return checkout.retry(&mut context, form);
@@ -215,13 +246,14 @@ async fn back_to_hotel(
     context.flash("heed", text!(context.locale, "refused-rooms-now", reason = why));
     let stay = quote.stay;
     Ok(context.redirect(&format!(
-        "/hotels/{}?check_in={}&check_out={}&guests={}&rooms={}{}#rooms",
+        "/hotels/{}?check_in={}&check_out={}&guests={}&rooms={}{}{}#rooms",
         quote.hotel,
         stay.check_in(),
         stay.check_out(),
         quote.guests,
         quote.rooms,
-        party::parameter(&quote.children)
+        party::parameter(&quote.children),
+        search::promo_parameter(quote.promo_code.as_deref().unwrap_or_default())
     )))
 }
 
@@ -237,7 +269,8 @@ fn page(context: &mut PageContext, checkout: &Checkout<'_>, form: &Form) -> Resu
     let (locale, now) = (context.locale, context.hotel_now);
     let stay = StaySummary::of(quote, hotel, locale, now);
     let view = json!({
-        "stay": stay, "free": quote.total == 0,
+        "stay": stay, "free": quote.total == 0, "savings": crate::view::savings(locale, quote),
+        "extras": extras::fields(locale, (&hotel.profile.extras, quote.currency), &quote.current_extras(), None, quote.guests),
         "form": form, "details": details::view(locale, hotel.profile.times.check_in, form), "offer": sealed, "once": once, "booked": earlier.count(), "action": "/checkout/book",
         "bank": card::form(locale, &context.site.dependencies.bank),
         "hold": countdown(locale, "hold-price", quote.expires_at, now, "hold-price-expired"),

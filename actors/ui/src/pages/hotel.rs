@@ -117,9 +117,19 @@ async fn offers(
         rooms: search.rooms.into(),
         children: Some(search.children.clone()),
         change_of: None,
+        promo_code: Some(search.promo_code.clone()),
+        extras: None,
     };
-    match context.site.dependencies.client.call(&context.anonymous(), request).await {
-        Ok(found) => Ok((found.offers, None)),
+    let (client, call) = (&context.site.dependencies.client, context.anonymous());
+    let (found, notice) = match client.call(&call, request.clone()).await {
+        Err(Failure::Refused(refusal @ Refusal::Invalid(why))) if why.field() == "promo_code" => (
+            client.call(&call, GetOffers { promo_code: None, ..request }).await,
+            Some(refusal_text(context, &refusal)),
+        ),
+        found => (found, None),
+    };
+    match found {
+        Ok(found) => Ok((found.offers, notice)),
         Err(Failure::Refused(Refusal::NoSuchHotel)) => Err(PageError::NotFound),
         Err(Failure::Refused(refusal)) => Ok((Vec::new(), Some(refusal_text(context, &refusal)))),
         Err(failure) => Err(failure.into()),
@@ -152,6 +162,8 @@ pub(super) fn refusal_text(context: &PageContext, refusal: &Refusal) -> String {
         Refusal::TooManyRooms { limit } => text!(locale, "refused-many-rooms", rooms = *limit),
         Refusal::Invalid(InvalidField::Party(PartyError::Children)) => text!(locale, "search-children-wrong"),
         Refusal::Invalid(InvalidField::Party(_)) => text!(locale, "search-guests-below-rooms"),
+        Refusal::Invalid(InvalidField::UnknownPromoCode) => text!(locale, "promo-code-unknown"),
+        Refusal::Invalid(InvalidField::PromoCodeForOtherStays) => text!(locale, "promo-code-other-stays"),
         Refusal::TooLateToCancel { .. } => text!(locale, "refused-late-cancellation"),
         Refusal::TooLateToChange { .. } | Refusal::TooManyChanges { .. } => {
             text!(locale, "refused-late-change")
@@ -208,6 +220,7 @@ fn rooms(context: &PageContext, hotel: &HotelView, offers: &[Offer], nights: u32
             "terms": terms(quote.policy, quote.penalty(), quote, hotel, context.locale, context.hotel_now),
             "free": quote.policy.free_until.is_some_and(|until| until > context.hotel_now),
             "total": price(quote.total),
+            "savings": crate::view::savings(context.locale, quote),
             "per_night": if nights > 1 { text!(context.locale, "per-night", price = price(per_night(quote.total, nights))) } else { String::new() },
             "at_hotel": taxes_at_hotel(context.locale, &quote.taxes_at_hotel, quote.currency),
             "offer": context.site.dependencies.offers.seal(quote, Some(quote.expires_at)),
@@ -217,7 +230,10 @@ fn rooms(context: &PageContext, hotel: &HotelView, offers: &[Offer], nights: u32
             None => {
                 let left = (offer.rooms_left <= FEW)
                     .then(|| text!(context.locale, "hotel-left", rooms = offer.rooms_left));
-                let room = json!({ "name": quote.room_name, "sleeps": offer.sleeps, "left": left });
+                let has_cot =
+                    hotel.profile.room_types.iter().any(|room| room.id == quote.room_type && room.cots > 0);
+                let room =
+                    json!({ "name": quote.room_name, "sleeps": offer.sleeps, "cot": has_cot, "left": left });
                 rooms.push((quote.room_type, room, vec![rate]));
             }
         }
@@ -271,6 +287,13 @@ fn policies(locale: Locale, hotel: &HotelView, now: protocol::Timestamp) -> Vec<
     if !taxes.is_empty() {
         policies.push(policy("policy-taxes", taxes.join(" · ")));
     }
+    let extra = |extra: &domain::Extra| {
+        format!("{}: {}", extra.name, crate::extras::price(locale, extra, profile.currency))
+    };
+    if !profile.extras.is_empty() {
+        policies
+            .push(policy("extras-title", profile.extras.iter().map(extra).collect::<Vec<_>>().join(" · ")));
+    }
     if let Some(phone) = &hotel.profile.phone {
         let mut phone_number = policy("policy-phone", phone.clone());
         phone_number["dial"] = json!(format::dialled(phone));
@@ -283,18 +306,12 @@ fn policies(locale: Locale, hotel: &HotelView, now: protocol::Timestamp) -> Vec<
 }
 
 fn no_rooms_text(locale: Locale, hotel: &HotelView, search: &SearchForm) -> Value {
-    let sleeps = hotel
-        .profile
-        .room_types
-        .iter()
-        .filter(|room| room.active)
-        .map(|room| u32::from(room.sleeps))
-        .max()
-        .unwrap_or(0);
-    let needed = u32::from(search.guests).div_ceil(u32::from(search.rooms.max(1)));
+    let on_sale = || hotel.profile.room_types.iter().filter(|room| room.active);
+    let sleeps = on_sale().map(|room| u32::from(room.sleeps)).max().unwrap_or(0);
+    let fits = on_sale().any(|room| room.fits(search.guests.into(), &search.children, search.rooms.into()));
     if !hotel.profile.active {
         json!({ "title": text!(locale, "hotel-inactive"), "text": text!(locale, "hotel-inactive-text") })
-    } else if sleeps > 0 && needed > sleeps {
+    } else if sleeps > 0 && !fits {
         json!({
             "title": text!(locale, "hotel-too-small"),
             "text": text!(locale, "hotel-too-small-text", sleeps = sleeps),

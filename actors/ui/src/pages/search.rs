@@ -41,6 +41,8 @@ pub(super) struct SearchForm {
     /// The words for the ages from 0 on.
     pub ages: Vec<String>,
     pub rooms: u16,
+    /// As typed, or from the link of a campaign. Only a hotel's own page applies it.
+    pub promo_code: String,
     pub first_day: String,
     pub last_day: String,
     pub errors: BTreeMap<&'static str, String>,
@@ -98,6 +100,7 @@ impl SearchForm {
             check_out,
             guests,
             rooms: rooms.clamp(1, ROOMS_MAX),
+            promo_code: fields.get("promo_code").chars().take(30).collect(),
             first_day: today.to_string(),
             last_day: today.plus_days(HORIZON_DAYS).to_string(),
             errors,
@@ -142,10 +145,21 @@ impl SearchForm {
         format!("check_in={}&check_out={}&{}", escape(&self.check_in), escape(&self.check_out), self.party())
     }
 
-    /// Guests, rooms and the ages of children as URL parameters.
+    /// Guests, rooms, the ages of children and the promotion code as URL parameters.
     pub fn party(&self) -> String {
-        format!("guests={}&rooms={}{}", self.guests, self.rooms, parameter(&self.children))
+        format!(
+            "guests={}&rooms={}{}{}",
+            self.guests,
+            self.rooms,
+            parameter(&self.children),
+            promo_parameter(&self.promo_code)
+        )
     }
+}
+
+/// A promotion code as a URL parameter; empty without one.
+pub(super) fn promo_parameter(code: &str) -> String {
+    if code.is_empty() { String::new() } else { format!("&promo_code={}", escape(code)) }
 }
 
 /// The number of all guests and the ages of children. The form has a number of adults and a field for each age, links have the

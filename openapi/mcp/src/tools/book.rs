@@ -62,7 +62,9 @@ impl Call for ReserveRoom {
             return Ok(held.shown(visit).await);
         }
         let OfferId { hotel_id, check_in, check_out, guests, rooms, .. } = offer.clone();
-        let found = hotel::offers(visit, &hotel_id, check_in, check_out, Some(guests), Some(rooms)).await?;
+        let found =
+            hotel::offers(visit, &hotel_id, check_in, check_out, Some(guests), Some(rooms), &offer.options)
+                .await?;
         let same = |item: &hotel::OfferItem| {
             item.room_type_id == offer.room_type_id && item.rate_plan_id == offer.rate_plan_id
         };
@@ -101,6 +103,7 @@ impl ReserveRoom {
                 && (held.check_out.as_str(), held.guests, held.rooms)
                     == (&offer.check_out, offer.guests, offer.rooms)
                 && contracts::privacy::AddressHash::of(&self.guest.email).matches(&held.guest.email)
+                && held.total.text() == self.total.trim()
         }))
     }
 }

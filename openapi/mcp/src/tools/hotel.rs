@@ -3,7 +3,7 @@
 use rmcp::schemars::{self, JsonSchema};
 use serde::{Deserialize, Serialize};
 
-use super::offer_id::OfferId;
+use super::offer_id::{OfferId, Options};
 use super::{Call, Effect};
 use crate::endpoint::Visit;
 use crate::money::Money;
@@ -32,6 +32,10 @@ pub(super) struct Hotel {
     description: String,
     amenities: Vec<String>,
     room_types: Vec<RoomType>,
+    /// ISO 4217.
+    currency: String,
+    /// The services that guests can add to a stay, for list_offers.
+    extras: Vec<Extra>,
 }
 
 #[derive(Debug, Deserialize, Serialize, JsonSchema)]
@@ -41,11 +45,20 @@ struct RoomType {
     sleeps: u16,
 }
 
+#[derive(Debug, Deserialize, Serialize, JsonSchema)]
+struct Extra {
+    id: String,
+    name: String,
+    /// The price of one unit, in minor units of the hotel's currency, such as cents.
+    amount: i64,
+    /// The unit: `stay`, `night`, `person` or `person_night`.
+    per: String,
+}
+
 impl Call for GetHotel {
     const NAME: &'static str = "get_hotel";
     const TITLE: &'static str = "Get a hotel";
-    const DESCRIPTION: &'static str =
-        "The address, description, amenities and room types of a hotel. Prices are in list_offers.";
+    const DESCRIPTION: &'static str = "The address, description, amenities, room types and extras of a hotel. The prices of rooms are in list_offers.";
     const EFFECT: Effect = Effect::Reads;
     type Reply = Hotel;
 
@@ -66,12 +79,32 @@ pub(super) struct ListOffers {
     /// The check-out date, `YYYY-MM-DD`, at most 60 nights later.
     #[schemars(extend("format" = "date"))]
     check_out: String,
-    /// The number of guests in all rooms together. Two by default.
+    /// The number of guests in all rooms together, with the children. Two adults by default.
     #[schemars(range(min = 1, max = 1000))]
     guests: Option<u16>,
     /// The number of rooms, all of one type. One by default.
     #[schemars(range(min = 1, max = 50))]
     rooms: Option<u16>,
+    /// The age of each child at the time of the stay, from 0 to 17. Prices depend on it.
+    #[serde(default)]
+    children: Vec<u8>,
+    /// A promotion code that the guest has.
+    #[schemars(length(max = 30))]
+    promo_code: Option<String>,
+    /// Extras to include in each offer.
+    #[serde(default)]
+    extras: Vec<ExtraChoice>,
+}
+
+/// An extra that the guest wants.
+#[derive(Debug, Deserialize, JsonSchema)]
+#[serde(deny_unknown_fields)]
+#[schemars(inline)]
+struct ExtraChoice {
+    /// From get_hotel: `ext_…`.
+    extra_id: String,
+    /// The number of items or persons. By default one item, or all guests aged 2 and over.
+    quantity: Option<u16>,
 }
 
 #[derive(Debug, Serialize, JsonSchema)]
@@ -92,7 +125,7 @@ struct Offer {
     /// The most guests in one room.
     sleeps: u16,
     rooms_left: u32,
-    /// The price of the stay for all rooms, taxes included, such as `258.00 EUR`.
+    /// The price of the stay for all rooms, with extras and taxes, such as `258.00 EUR`.
     total: String,
     /// Taxes that are not part of the total: guests pay them at the hotel. Such as `City tax 12.40 EUR`.
     #[serde(skip_serializing_if = "Vec::is_empty")]
@@ -151,10 +184,18 @@ impl Call for ListOffers {
     type Reply = Offers;
 
     async fn call(self, visit: &Visit) -> Result<Offers, Failed> {
-        let Self { hotel_id, check_in, check_out, guests, rooms } = self;
-        let found = offers(visit, &hotel_id, check_in, check_out, guests, rooms).await?;
+        let Self { hotel_id, check_in, check_out, guests, rooms, children, promo_code, extras } = self;
+        let extra = |ExtraChoice { extra_id, quantity }| {
+            quantity.map_or_else(|| extra_id.clone(), |quantity| format!("{extra_id}:{quantity}"))
+        };
+        let options = Options {
+            children: children.iter().map(u8::to_string).collect::<Vec<_>>().join(","),
+            promo_code: promo_code.unwrap_or_default().trim().to_owned(),
+            extras: extras.into_iter().map(extra).collect::<Vec<_>>().join(","),
+        };
+        let found = offers(visit, &hotel_id, check_in, check_out, guests, rooms, &options).await?;
         let time_zone = found.items.first().map(|item| item.time_zone.clone());
-        let offers = found.items.into_iter().map(|item| item.shown(&hotel_id)).collect();
+        let offers = found.items.into_iter().map(|item| item.shown(&hotel_id, &options)).collect();
         Ok(Offers { offers, time_zone })
     }
 }
@@ -166,15 +207,19 @@ pub(super) async fn offers(
     check_out: String,
     guests: Option<u16>,
     rooms: Option<u16>,
+    options: &Options,
 ) -> Result<OfferPage, Failed> {
     let mut query = vec![("check_in", check_in), ("check_out", check_out)];
     query.extend(guests.map(|guests| ("guests", guests.to_string())));
     query.extend(rooms.map(|rooms| ("rooms", rooms.to_string())));
+    let Options { children, promo_code, extras } = options.clone();
+    let optional = [("children", children), ("promo_code", promo_code), ("extras", extras)];
+    query.extend(optional.into_iter().filter(|(_, value)| !value.is_empty()));
     Ok(visit.api.get(&["v1", "hotels", hotel_id, "offers"], &query).await?)
 }
 
 impl OfferItem {
-    fn shown(self, hotel_id: &str) -> Offer {
+    fn shown(self, hotel_id: &str, options: &Options) -> Offer {
         let id = OfferId {
             hotel_id: hotel_id.to_owned(),
             room_type_id: self.room_type_id,
@@ -183,6 +228,7 @@ impl OfferItem {
             check_out: self.check_out,
             guests: self.guests,
             rooms: self.rooms,
+            options: options.clone(),
         };
         let at_hotel = |tax: &TaxAtHotel| {
             let amount = Money { amount: tax.amount, ..self.total.clone() };

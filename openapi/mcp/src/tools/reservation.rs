@@ -42,7 +42,7 @@ pub(super) struct Guest {
 
 #[derive(Debug, Deserialize)]
 struct Refund {
-    total: Money,
+    pub total: Money,
     status: String,
 }
 

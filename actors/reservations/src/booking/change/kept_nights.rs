@@ -19,7 +19,9 @@ pub(crate) fn count_over(reservation: &Reservation, dates: StayDates, today: Dat
 /// Whether the nights that are over in `quote` are those of `booked`. They are not if the stay has changed since the offer.
 pub(super) fn are_kept(quote: &Quote, booked: &Quote) -> bool {
     let over = usize::from(quote.nights_over);
+    let extras = |of: &Quote| of.extras_before(quote.first_open_night());
     quote.priced_nights().take(over).eq(booked.priced_nights().take(over))
+        && (over == 0 || extras(quote) == extras(booked))
 }
 
 /// Gives `quote` the reservation's first `over` nights, and the taxes and the total that follow from the nights that are kept.
@@ -37,7 +39,7 @@ pub(crate) fn keep(quote: &mut Quote, reservation: &Reservation, over: u8, hotel
     // Each night on the folio has a rounded part of each tax.
     let rounding = (kept + 1) * quote.currency.rounding_increment();
 
-    let charged = [FolioItem::is_in_total, FolioItem::is_tax_at_hotel];
+    let charged = [FolioItem::is_in_room_price, FolioItem::is_tax_at_hotel];
     let charged = Taxes(charged.map(|wanted| reservation.folio.taxes_on(is_kept, wanted)));
     let taxes = if charged.is_within(rounding, &Taxes::of(quote, is_kept, hotel)) {
         // These nights would have the same taxes on the new terms, so each is rounded once for the whole stay.
@@ -55,6 +57,7 @@ pub(crate) fn keep(quote: &mut Quote, reservation: &Reservation, over: u8, hotel
 pub(super) fn keep_price(quote: &mut Quote, reservation: &Reservation, hotel: &Hotel) {
     let mut booked: BTreeMap<Date, i64> = reservation.as_quote().priced_nights().collect();
     let nights: Vec<_> = quote.priced_nights().map(|(date, price)| (booked.remove(&date), price)).collect();
+    quote.room_prices.clear();
     let over = usize::from(quote.nights_over);
     let open = &nights[over..];
     let adds_nights = open.iter().any(|(old, _)| old.is_none());
@@ -72,7 +75,7 @@ pub(super) fn keep_price(quote: &mut Quote, reservation: &Reservation, hotel: &H
 fn set_taxes(quote: &mut Quote, taxes: Taxes) {
     [quote.taxes, quote.taxes_at_hotel] = taxes.0;
     let added = quote.taxes.iter().filter(|tax| !tax.included).map(|tax| tax.amount);
-    quote.total = quote.nightly.iter().copied().chain(added).fold(0, i64::saturating_add);
+    quote.total = quote.nightly.iter().copied().chain(added).fold(quote.extras_total(), i64::saturating_add);
 }
 
 /// The nights after those that are over for which nothing changes that their taxes depend on.

@@ -188,7 +188,7 @@ fn take_effect(
     if let Some(payment) = change.payment {
         posting.payment(reservation, payment, change.payable);
     }
-    let refund = refund_overpayment(turn, reservation, Some(since));
+    let refund = refund_overpayment(turn, reservation, since);
     turn.put(&BY_HOTEL, &place(reservation), &());
     if ends_earlier {
         invite_to_review::schedule(turn, reservation);

@@ -6,10 +6,10 @@
 //! fee.
 
 use contracts::reservations::{
-    CancelledBy, ChangeStatus, InvalidField, Policy, PreviewChange, Quote, Refusal, Reservation, Status,
-    StayChange, TimelineEvent,
+    CancelledBy, ChangeStatus, GetOffers, InvalidField, Policy, PreviewChange, Quote, Refusal, Reservation,
+    Status, StayChange, TimelineEvent,
 };
-use domain::{Date, Hotel, StayDates};
+use domain::{Date, Hotel, Obstacle, RatePlanId, StayDates};
 use protocol::Timestamp;
 
 use super::kept_nights;
@@ -155,7 +155,7 @@ pub(crate) fn is_same(one: &Quote, other: &Quote) -> bool {
         let Quote { room_type, rate_plan, stay, rooms, guests, total, .. } = *quote;
         (room_type, rate_plan, stay, rooms, guests, total)
     };
-    of(one) == of(other) && one.children == other.children
+    of(one) == of(other) && one.children == other.children && one.extras == other.extras
 }
 
 /// The policy after a change to `quote` at `now`. Once a fee is due, only the hotel can lift it, by choosing another rate plan.
@@ -190,6 +190,27 @@ pub(crate) fn check_dates(
         return Err(Refusal::InHouse { check_in, earliest });
     }
     window.check_end(stay)
+}
+
+/// Whether a change is offered although a restriction of the rate plan forbids such a stay: the reservation has this rate
+/// plan, and the change does not make the restriction's case worse.
+pub(crate) fn is_waived(
+    obstacle: Obstacle,
+    reservation: &Reservation,
+    plan: RatePlanId,
+    request: &GetOffers,
+    by_guest: bool,
+) -> bool {
+    let (old, stay) = (reservation.dates(), request.stay);
+    let is_as_booked = match obstacle {
+        // Or one early night would open the rate for any number of rooms and nights.
+        Obstacle::Window if by_guest => contains(old, stay) && request.rooms <= reservation.rooms(),
+        Obstacle::Window | Obstacle::Arrival => stay.check_in() == old.check_in(),
+        Obstacle::Departure => stay.check_out() == old.check_out(),
+        Obstacle::TooShort => stay.check_in() == old.check_in() && stay.length() >= old.length(),
+        Obstacle::TooLong => stay.check_in() == old.check_in() && stay.length() <= old.length(),
+    };
+    plan == reservation.rate_plan() && (is_as_booked || reservation.status() == Status::CheckedIn)
 }
 
 /// Shows a calendar as it is for the guest of a reservation: its own rooms are free, and restrictions that its stay already has

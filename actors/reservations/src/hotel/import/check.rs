@@ -19,8 +19,6 @@ const AMENITIES_MAX: usize = 60;
 const PHOTOS_MAX: usize = 20;
 const VAT_ID_CHARS_MAX: usize = 30;
 const ROOMS_PER_TYPE_MAX: u32 = 100_000;
-/// The highest price of a rate plan, in minor units.
-const AMOUNT_MAX: i64 = 1_000_000_000_000;
 
 /// Validates the description of a new or imported hotel.
 ///
@@ -57,21 +55,23 @@ pub(crate) fn validate_room_type(
     check.result(Some(room_type))
 }
 
-/// Validates the description of a room type without its rate plans.
+/// Validates the description of a room type that keeps its stored `rate_plans`.
 ///
 /// # Errors
 /// Every invalid field.
 pub(crate) fn validate_room_type_details(
     hotel: HotelId,
     new: &PropertyRoomTypeCreate,
+    rate_plans: Vec<RatePlan>,
 ) -> Result<RoomType, Vec<Fault>> {
     let mut check = Check::default();
-    let room_type = check.room_type_details("", hotel, new);
+    let room_type = RoomType { rate_plans, ..check.room_type_details("", hotel, new) };
+    check.no_negative_prices("", &room_type);
     check.result(Some(room_type))
 }
 
 #[derive(Default)]
-struct Check {
+pub(super) struct Check {
     faults: Vec<Fault>,
 }
 
@@ -138,6 +138,8 @@ impl Check {
         check.that("/vat_id", vat_id.is_none_or(is_vat_id), why);
         let tourist_taxes =
             tourist_taxes::check(new.tourist_taxes.clone().unwrap_or_default(), &mut check.faults);
+        let extras = check.extras(HotelId::of_reference(&new.reference), &new.extras);
+        let promotions = check.promotions(&new.promotions);
         let amenities: BTreeSet<_> =
             new.amenities.iter().map(|amenity| amenity.trim().to_lowercase()).collect();
         Some(Hotel {
@@ -167,16 +169,18 @@ impl Check {
             phone: phone.flatten(),
             vat_id: vat_id.map(str::to_owned),
             tourist_taxes,
+            extras,
+            promotions,
         })
     }
 
-    fn that(&mut self, pointer: &str, valid: bool, why: &str) {
+    pub fn that(&mut self, pointer: &str, valid: bool, why: &str) {
         if !valid {
             self.faults.push(Fault { pointer: pointer.to_owned(), why: why.to_owned() });
         }
     }
 
-    fn text(&mut self, pointer: &str, text: &str, least: usize, most: usize) {
+    pub fn text(&mut self, pointer: &str, text: &str, least: usize, most: usize) {
         let length = text.trim().chars().count();
         self.that(pointer, (least..=most).contains(&length), &format!("{least} to {most} characters"));
         self.that(pointer, !text.contains(char::is_control), "no control characters");
@@ -195,7 +199,7 @@ impl Check {
         self.that(pointer, !text.contains(control), "no control characters except line breaks");
     }
 
-    fn unique_names<'a>(&mut self, pointer: &str, names: impl Iterator<Item = &'a str>) {
+    pub fn unique_names<'a>(&mut self, pointer: &str, names: impl Iterator<Item = &'a str>) {
         let mut seen = BTreeSet::new();
         for (index, name) in names.enumerate() {
             self.that(
@@ -251,7 +255,13 @@ impl Check {
         self.unique_references(&format!("{pointer}/rate_plans"), plans.iter().map(|plan| &plan.reference));
         let numbered = plans.iter().enumerate();
         let plan = |(index, plan)| self.plan(&format!("{pointer}/rate_plans/{index}"), details.id, plan);
-        RoomType { rate_plans: numbered.map(plan).collect(), ..details }
+        let mut checked = RoomType { rate_plans: numbered.map(plan).collect(), ..details };
+        self.derivations(pointer, &mut checked, plans);
+        // Prices cannot be calculated from rules that are invalid.
+        if self.faults.is_empty() {
+            self.no_negative_prices(pointer, &checked);
+        }
+        checked
     }
 
     fn room_type_details(
@@ -263,6 +273,8 @@ impl Check {
         self.text(&format!("{pointer}/name"), &room_type.name, 1, 80);
         self.that(&format!("{pointer}/sleeps"), (1..=20).contains(&room_type.sleeps), "1 to 20");
         self.that(&format!("{pointer}/rooms"), room_type.rooms <= ROOMS_PER_TYPE_MAX, "0 to 100000");
+        let cots = room_type.cots.unwrap_or_default();
+        self.that(&format!("{pointer}/cots"), cots <= 4, "0 to 4");
         let season = self.season(&format!("{pointer}/season"), room_type.season.as_ref());
         if let Some(reference) = &room_type.reference {
             self.text(&format!("{pointer}/reference"), reference, 1, 100);
@@ -281,6 +293,7 @@ impl Check {
             season,
             active: room_type.active,
             reference,
+            cots,
         }
     }
 
@@ -303,17 +316,12 @@ impl Check {
         if let Some(reference) = &plan.reference {
             self.text(&format!("{pointer}/reference"), reference, 1, 100);
         }
-        self.that(
-            &format!("{pointer}/amount"),
-            (0..=AMOUNT_MAX).contains(&plan.amount),
-            "0 to 1000000000000 minor units",
-        );
-        let meal_amount = plan.meal_amount.unwrap_or_default();
-        self.that(
-            &format!("{pointer}/meal_amount"),
-            (0..=AMOUNT_MAX).contains(&meal_amount),
-            "0 to 1000000000000 minor units",
-        );
+        let has_price = plan.amount.is_some() || plan.rules.derived_from.is_some();
+        self.that(&format!("{pointer}/amount"), has_price, "missing");
+        let amount = self.amount(&format!("{pointer}/amount"), plan.amount.unwrap_or_default());
+        let meal_amount =
+            self.amount(&format!("{pointer}/meal_amount"), plan.meal_amount.unwrap_or_default());
+        let rules = self.price_rules(pointer, &plan.rules);
         let CancellationRule { free_until_hours, penalty_percent } = plan.cancellation;
         let hours = free_until_hours.is_none_or(|hours| hours <= 24 * 365);
         self.that(&format!("{pointer}/cancellation/free_until_hours"), hours, "0 to 8760, or null");
@@ -326,12 +334,13 @@ impl Check {
                 None => RatePlanId::of_name(room_type, &name),
             },
             name,
-            amount: plan.amount,
+            amount,
             cancellation: Cancellation { free_until_hours, penalty_percent },
             active: plan.active,
             reference,
             meal_plan: plan.meal_plan.map(Into::into),
             meal_amount,
+            rules,
         }
     }
 }

@@ -3,6 +3,8 @@
 use api_types::TaxRule;
 use poem_openapi::Object;
 
+use super::price_input::{ExtraCreate, PriceRules, Promotion};
+
 /// The cancellation terms of a rate plan.
 #[derive(Debug, Clone, Object)]
 pub(crate) struct CancellationRule {
@@ -34,9 +36,11 @@ pub(crate) struct PropertyRatePlanCreate {
     /// The name that guests see; unique within the room type.
     #[oai(validator(min_length = 1, max_length = 80))]
     pub name: String,
-    /// The price of a room for a night, in minor units.
+    /// The price of a room for a night, in minor units. Required without `derived_from`, and ignored with it.
     #[oai(validator(minimum(value = "0"), maximum(value = "1000000000000")))]
-    pub amount: i64,
+    pub amount: Option<i64>,
+    #[oai(flatten)]
+    pub rules: PriceRules,
     /// The cancellation terms.
     pub cancellation: CancellationRule,
     /// The meals in the price. If it is absent, the stored value is kept.
@@ -61,13 +65,16 @@ pub(crate) struct PropertyRoomTypeCreate {
     /// The most guests in one room.
     #[oai(validator(minimum(value = "1"), maximum(value = "20")))]
     pub sleeps: u8,
+    /// So many children under 2 in a room do not count towards `sleeps`. Without it, 0; an import keeps the stored value.
+    #[oai(validator(maximum(value = "4")))]
+    pub cots: Option<u8>,
     /// The number of rooms.
     #[oai(validator(maximum(value = "100000")))]
     pub rooms: u32,
     /// The rate plans.
     #[oai(validator(min_items = 1, max_items = 20))]
     pub rate_plans: Vec<PropertyRatePlanCreate>,
-    /// Seasonal price factors; absent: none.
+    /// Seasonal price factors. Without them there are none; an import keeps the stored ones.
     pub season: Option<SeasonFactors>,
     /// Whether it is on sale.
     #[oai(default = "yes")]
@@ -153,6 +160,12 @@ pub(crate) struct PropertyCreate {
     /// HTTPS URLs of photos.
     #[oai(default, validator(max_items = 20, max_length = 500))]
     pub photos: Vec<String>,
+    /// The services that guests can add to a stay. If absent, an import keeps the stored ones.
+    #[oai(validator(max_items = 20))]
+    pub extras: Option<Vec<ExtraCreate>>,
+    /// The promotion codes. If absent, an import keeps the stored ones.
+    #[oai(validator(max_items = 100))]
+    pub promotions: Option<Vec<Promotion>>,
     /// The room types.
     #[oai(validator(min_items = 1, max_items = 50))]
     pub room_types: Vec<PropertyRoomTypeCreate>,
@@ -205,6 +218,8 @@ impl From<&domain::Hotel> for PropertyCreate {
             vat_id: hotel.vat_id.clone(),
             tourist_taxes: Some(hotel.tourist_taxes.iter().cloned().map(Into::into).collect()),
             photos: hotel.photos.clone(),
+            extras: Some(hotel.extras.iter().map(Into::into).collect()),
+            promotions: Some(hotel.promotions.iter().map(Into::into).collect()),
             room_types: hotel.room_types.iter().map(PropertyRoomTypeCreate::from).collect(),
             active: hotel.active,
         }
@@ -217,20 +232,26 @@ impl From<&domain::RoomType> for PropertyRoomTypeCreate {
             reference: room_type.reference.clone(),
             name: room_type.name.clone(),
             sleeps: room_type.sleeps,
+            cots: Some(room_type.cots),
             rooms: room_type.rooms,
-            rate_plans: room_type.rate_plans.iter().map(PropertyRatePlanCreate::from).collect(),
+            rate_plans: room_type
+                .rate_plans
+                .iter()
+                .map(|plan| PropertyRatePlanCreate::of(plan, room_type))
+                .collect(),
             season: Some((&room_type.season).into()),
             active: room_type.active,
         }
     }
 }
 
-impl From<&domain::RatePlan> for PropertyRatePlanCreate {
-    fn from(plan: &domain::RatePlan) -> Self {
+impl PropertyRatePlanCreate {
+    fn of(plan: &domain::RatePlan, room_type: &domain::RoomType) -> Self {
         Self {
             reference: plan.reference.clone(),
             name: plan.name.clone(),
-            amount: plan.amount,
+            amount: Some(plan.amount),
+            rules: PriceRules::of(&plan.rules, room_type),
             cancellation: plan.cancellation.into(),
             meal_plan: plan.meal_plan.map(Into::into),
             meal_amount: Some(plan.meal_amount),

@@ -2,6 +2,9 @@
 
 mod check;
 mod input;
+mod price_check;
+mod price_input;
+mod price_read;
 mod read;
 mod tourist_taxes;
 
@@ -11,6 +14,7 @@ pub(crate) use check::{validate, validate_details, validate_room_type, validate_
 pub(crate) use input::{
     CancellationRule, PropertyCreate, PropertyRatePlanCreate, PropertyRoomTypeCreate, SeasonFactors,
 };
+pub(crate) use price_input::{ExtraCreate, PriceRules, Promotion};
 
 use crate::hotel::identity;
 
@@ -59,11 +63,49 @@ impl Description {
         if line.vat_id.is_none() {
             hotel.vat_id.clone_from(&stored.vat_id);
         }
-        if line.tourist_taxes.is_none() {
-            hotel.tourist_taxes.clone_from(&stored.tourist_taxes);
-        }
         identity::adopt_room_types(hotel.id, &mut hotel.room_types, &stored.room_types);
+        // Amounts mean nothing in another currency.
+        if hotel.currency != stored.currency {
+            return hotel;
+        }
+        keep(&line.tourist_taxes, &mut hotel.tourist_taxes, &stored.tourist_taxes);
+        keep(&line.extras, &mut hotel.extras, &stored.extras);
+        keep(&line.promotions, &mut hotel.promotions, &stored.promotions);
+        for (room_type, line) in hotel.room_types.iter_mut().zip(&line.room_types) {
+            let Some(stored) = stored.room_types.iter().find(|stored| stored.id == room_type.id) else {
+                continue;
+            };
+            keep(&line.cots, &mut room_type.cots, &stored.cots);
+            keep(&line.season, &mut room_type.season, &stored.season);
+            for (plan, line) in room_type.rate_plans.iter_mut().zip(&line.rate_plans) {
+                if let Some(stored) = stored.rate_plan(plan.id) {
+                    keep_rules(&line.rules, &mut plan.rules, &stored.rules);
+                }
+            }
+        }
         hotel
+    }
+}
+
+/// Keeps the stored value of a member that a line does not have.
+fn keep<M, T: Clone>(member: &Option<M>, new: &mut T, stored: &T) {
+    if member.is_none() {
+        new.clone_from(stored);
+    }
+}
+
+/// A derivation is never kept: a line without one states the rate plan's own `amount`.
+fn keep_rules(line: &PriceRules, new: &mut domain::PriceRules, stored: &domain::PriceRules) {
+    if line.derived_from.is_none() {
+        keep(&line.adult_amounts, &mut new.adult_amounts, &stored.adult_amounts);
+        keep(&line.child_amounts, &mut new.child_amounts, &stored.child_amounts);
+        keep(&line.seasonal_amounts, &mut new.seasonal_amounts, &stored.seasonal_amounts);
+    }
+    keep(&line.stay_discounts, &mut new.stay_discounts, &stored.stay_discounts);
+    keep(&line.restrictions, &mut new.restrictions, &stored.restrictions);
+    keep(&line.excludes_promotions, &mut new.excludes_promotions, &stored.excludes_promotions);
+    if line.min_advance_days.or(line.max_advance_days).is_none() {
+        (new.advance_days_min, new.advance_days_max) = (stored.advance_days_min, stored.advance_days_max);
     }
 }
 

@@ -6,10 +6,10 @@ use domain::MealPlan;
 use serde::de::DeserializeOwned;
 use serde_json::{Map, Value};
 
-use super::Fault;
 use super::input::{
     CancellationRule, PropertyCreate, PropertyRatePlanCreate, PropertyRoomTypeCreate, SeasonFactors,
 };
+use super::{Fault, price_read};
 
 /// Reads an import line.
 ///
@@ -47,6 +47,8 @@ pub(super) fn line(value: Value) -> Result<PropertyCreate, Vec<Fault>> {
             phone: fields.optional("phone"),
             vat_id: fields.optional("vat_id"),
             photos: fields.or_default("photos"),
+            extras: fields.optional_list("extras", price_read::extra),
+            promotions: fields.optional_list("promotions", price_read::promotion),
             room_types,
             active: fields.optional("active").unwrap_or(true),
         };
@@ -74,7 +76,7 @@ fn tax(mut fields: Fields<'_>) -> TaxRule {
     tax
 }
 
-fn date(fields: &mut Fields<'_>, name: &str) -> Option<edge::Date> {
+pub(super) fn date(fields: &mut Fields<'_>, name: &str) -> Option<edge::Date> {
     let date = fields.optional::<String>(name)?.parse().ok();
     if date.is_none() {
         fields.fault(name, "a date such as 2027-01-01");
@@ -118,6 +120,7 @@ fn room_type(mut fields: Fields<'_>) -> PropertyRoomTypeCreate {
         reference: fields.optional("reference"),
         name: fields.required("name"),
         sleeps: fields.required("sleeps"),
+        cots: fields.optional("cots"),
         rooms: fields.required("rooms"),
         rate_plans,
         season,
@@ -149,7 +152,8 @@ fn rate_plan(mut fields: Fields<'_>) -> PropertyRatePlanCreate {
     let plan = PropertyRatePlanCreate {
         reference: fields.optional("reference"),
         name: fields.required("name"),
-        amount: fields.required("amount"),
+        amount: fields.optional("amount"),
+        rules: price_read::price_rules(&mut fields),
         cancellation: cancellation.unwrap_or(CancellationRule { free_until_hours: None, penalty_percent: 0 }),
         meal_plan: meal_plan.map(Into::into),
         meal_amount: fields.optional("meal_amount"),
@@ -160,7 +164,7 @@ fn rate_plan(mut fields: Fields<'_>) -> PropertyRatePlanCreate {
 }
 
 /// The fields of an object that have not been read yet.
-struct Fields<'a> {
+pub(super) struct Fields<'a> {
     map: Map<String, Value>,
     /// The JSON pointer of the object.
     pointer: String,
@@ -190,7 +194,7 @@ impl<'a> Fields<'a> {
     }
 
     /// `None` if the field is absent or null, or of the wrong type, which is a fault.
-    fn optional<T: DeserializeOwned>(&mut self, name: &str) -> Option<T> {
+    pub fn optional<T: DeserializeOwned>(&mut self, name: &str) -> Option<T> {
         let value = self.map.remove(name).filter(|value| !value.is_null())?;
         let read = serde_json::from_value(value).ok();
         if read.is_none() {
@@ -199,12 +203,12 @@ impl<'a> Fields<'a> {
         read
     }
 
-    fn or_default<T: DeserializeOwned + Default>(&mut self, name: &str) -> T {
+    pub fn or_default<T: DeserializeOwned + Default>(&mut self, name: &str) -> T {
         self.optional(name).unwrap_or_default()
     }
 
     /// A default if the field is missing, so that the rest is read too; the fault rejects the line.
-    fn required<T: DeserializeOwned + Default>(&mut self, name: &str) -> T {
+    pub fn required<T: DeserializeOwned + Default>(&mut self, name: &str) -> T {
         if self.map.get(name).is_none_or(Value::is_null) {
             self.map.remove(name);
             self.fault(name, "missing");
@@ -213,7 +217,7 @@ impl<'a> Fields<'a> {
         self.or_default(name)
     }
 
-    fn object<T>(&mut self, name: &str, read: impl FnOnce(Fields<'_>) -> T) -> Option<T> {
+    pub fn object<T>(&mut self, name: &str, read: impl FnOnce(Fields<'_>) -> T) -> Option<T> {
         let value = self.map.remove(name).filter(|value| !value.is_null())?;
         Fields::of(value, &format!("{}/{name}", self.pointer), self.faults).map(read)
     }
@@ -235,6 +239,19 @@ impl<'a> Fields<'a> {
         let numbered = items.into_iter().take(200).enumerate();
         let at = |index: usize| format!("{}/{name}/{index}", self.pointer);
         numbered.filter_map(|(index, item)| Fields::of(item, &at(index), self.faults).map(&read)).collect()
+    }
+
+    /// A list of objects; `None` if the field is absent or null.
+    pub fn optional_list<T>(&mut self, name: &str, read: impl Fn(&mut Fields<'_>) -> T) -> Option<Vec<T>> {
+        let is_there = self.has(name);
+        Some(self.list(name, false, |fields| fields.whole(&read))).filter(|_| is_there)
+    }
+
+    /// Reads all fields of the object.
+    pub fn whole<T>(mut self, read: impl FnOnce(&mut Self) -> T) -> T {
+        let value = read(&mut self);
+        self.end();
+        value
     }
 
     /// Reports the fields that are left: an unknown field is more likely a typing error than meant to be ignored.

@@ -2,80 +2,118 @@
 
 use contracts::search::NightPrice;
 use domain::{Currency, Date, StayDates, pricing, tourist_tax};
+use protocol::Timestamp;
 
+use super::rules::RuledRoom;
 use super::{CheapestOffer, IndexedHotel, Plan, Room};
-use crate::index::{StayQuery, stay_query};
+use crate::index::StayQuery;
 
 impl IndexedHotel {
     /// The cheapest available offer for a stay with a rate plan that `suits`.
     pub fn cheapest_with(&self, query: &StayQuery, suits: impl Fn(&Plan) -> bool) -> Option<CheapestOffer> {
-        let rooms = self.rooms.iter().enumerate().filter(|(_, room)| room.takes(query.guests, query.rooms));
+        let rooms = self
+            .rooms
+            .iter()
+            .enumerate()
+            .filter(|(_, room)| room.takes(query.guests, &query.children, query.rooms));
         let suits = &suits;
         let offers = rooms.flat_map(|(place, room)| {
             let left = room.calendar.available(query.check_in, query.check_out);
-            let plans =
-                room.plans.iter().enumerate().filter(move |(_, plan)| left >= query.rooms && suits(plan));
-            plans.map(move |(index, plan)| {
-                let (nightly, total) = self.price(query, room, plan);
-                CheapestOffer { room: place, plan: index, nightly, total, left }
+            let plans = room
+                .plans
+                .iter()
+                .enumerate()
+                .filter(move |(_, plan)| left >= query.rooms && room.sells(query, plan) && suits(plan));
+            plans.filter_map(move |(index, plan)| {
+                let (nightly, total) = self.price(query, room, plan)?;
+                Some(CheapestOffer { room: place, plan: index, nightly, total, left })
             })
         });
         offers.min_by_key(|offer| offer.total)
     }
 
-    /// The sum of the nights for all rooms, and the total.
-    fn price(&self, query: &StayQuery, room: &Room, plan: &Plan) -> (i64, i64) {
-        let nightly = room.price(query, plan, self.currency).saturating_mul(query.rooms.into());
+    /// The sum of the nights for all rooms, and the total; `None` if a night has no price.
+    fn price(&self, query: &StayQuery, room: &Room, plan: &Plan) -> Option<(i64, i64)> {
+        let nightly = room.sum(query, plan, self.currency)?;
         if self.has_flat_taxes {
-            return (nightly, self.total(nightly, query.occupancy()));
+            return Some((nightly, self.total(nightly, query.occupancy())));
         }
-        let nights = (query.check_in..query.check_out)
-            .map(Date)
-            .map(|night| (night, room.night_price(plan, night, self.currency)));
+        let nights = query
+            .stay
+            .nights()
+            .filter_map(|night| Some((night, room.night_price(query, plan, night, self.currency)?)));
         let meals = plan.meal_amount.saturating_mul(query.guests.into());
-        let price = pricing::price_stay(nights, query.rooms, meals, &self.taxes, self.currency);
-        (
-            nightly,
-            price.total.saturating_add(tourist_tax::added(
-                &self.tourist_taxes,
-                query.occupancy(),
-                self.currency,
-            )),
-        )
+        let price = pricing::price_stay(nights, 1, meals, &self.taxes, self.currency);
+        let tourist_taxes = tourist_tax::added(&self.tourist_taxes, query.occupancy(), self.currency);
+        Some((nightly, price.total.saturating_add(tourist_taxes)))
     }
 
     /// Whether a room type for these guests has a rate plan that `suits`.
-    pub fn has_plan(&self, guests: u32, rooms: u32, suits: impl Fn(&Plan) -> bool) -> bool {
-        let fitting = self.rooms.iter().filter(|room| room.takes(guests, rooms));
+    pub fn has_plan(&self, guests: u32, rooms: u32, children: &[u8], suits: impl Fn(&Plan) -> bool) -> bool {
+        let fitting = self.rooms.iter().filter(|room| room.takes(guests, children, rooms));
         fitting.flat_map(|room| room.plans.iter()).any(suits)
     }
 
     /// The lowest price of a night, and the restrictions of its day.
-    pub fn night(&self, date: Date, guests: u32, rooms: u32, children: &[u8]) -> NightPrice {
+    pub fn night(&self, date: Date, guests: u32, rooms: u32, children: &[u8], now: Timestamp) -> NightPrice {
         let mut night = NightPrice { date, price: None, min_stay: None, departure: false };
         let Ok(stay) = StayDates::new(date, date.plus_days(1)) else { return night };
-        let query = StayQuery { children: children.to_vec(), ..StayQuery::new(stay, guests, rooms) };
-        for room in self.rooms.iter().filter(|room| room.takes(guests, rooms)) {
+        let query = StayQuery::new(stay, guests, children, rooms, now);
+        for room in self.rooms.iter().filter(|room| room.takes(guests, children, rooms)) {
             let day = room.calendar.day(date.0);
             // Room types that never have enough rooms do not count.
             let sold = room.rooms >= rooms || day.left >= rooms;
-            night.departure |= sold && !day.closed_to_departure;
-            if day.left < rooms {
-                continue;
+            for plan in &room.plans {
+                let rules = room.rules.as_ref().map(|rules| (rules.of_plan(plan.position), rules.today(now)));
+                night.departure |= sold
+                    && !day.closed_to_departure
+                    && rules.is_none_or(|(rules, _)| rules.allows_departure(date));
+                // A rate plan that is outside its advance-purchase window has no price to show.
+                let is_in_window = rules.is_none_or(|(rules, today)| rules.is_in_window(date, today));
+                let Some((_, total)) =
+                    self.price(&query, room, plan).filter(|_| day.left >= rooms && is_in_window)
+                else {
+                    continue;
+                };
+                night.price = night.price.into_iter().chain([total]).min();
+                let min_stay = day.min_stay().and_then(|least| match rules {
+                    Some((rules, _)) => rules.allows_arrival(date).then(|| least.max(rules.min_stay(date))),
+                    None => Some(least),
+                });
+                night.min_stay = night.min_stay.into_iter().chain(min_stay).min();
             }
-            let totals = room.plans.iter().map(|plan| self.price(&query, room, plan).1);
-            night.price = night.price.into_iter().chain(totals).min();
-            night.min_stay = night.min_stay.into_iter().chain(day.min_stay()).min();
         }
         night
     }
 }
 
 impl Room {
-    /// The price of one room for a night.
-    fn night_price(&self, plan: &Plan, night: Date, currency: Currency) -> i64 {
-        let (month, weekday) = (self.season.months[night.month0()], self.season.weekdays[night.weekday0()]);
+    /// Whether the restrictions of a rate plan allow the stay.
+    pub(super) fn sells(&self, query: &StayQuery, plan: &Plan) -> bool {
+        let obstacle = |rules: &RuledRoom| {
+            rules.of_plan(plan.position).obstacles(query.stay, rules.today(query.now)).next()
+        };
+        self.rules.as_deref().and_then(obstacle).is_none()
+    }
+
+    /// The price of all nights and rooms; `None` if a night has none.
+    pub(super) fn sum(&self, query: &StayQuery, plan: &Plan, currency: Currency) -> Option<i64> {
+        if self.rules.is_none() {
+            return Some(self.price(query, plan, currency).saturating_mul(query.rooms.into()));
+        }
+        query.stay.nights().try_fold(0i64, |sum, night| {
+            Some(sum.saturating_add(self.night_price(query, plan, night, currency)?))
+        })
+    }
+
+    /// The price of all rooms for a night.
+    fn night_price(&self, query: &StayQuery, plan: &Plan, night: Date, currency: Currency) -> Option<i64> {
+        if let Some(rules) = &self.rules {
+            return rules.night_price(query, plan.position, night);
+        }
         let set = plan.prices.between(night.0, night.0).first().map(|(_, price)| *price);
-        set.unwrap_or_else(|| stay_query::night_price(plan.amount, month, weekday, currency))
+        let price =
+            set.unwrap_or_else(|| pricing::seasonal(plan.amount, self.season.factor(night), currency));
+        Some(price.saturating_mul(query.rooms.into()))
     }
 }

@@ -40,6 +40,8 @@ pub struct Payable {
     pub adjustments: Vec<(Adjustment, i64)>,
     /// The nights that were spent in other rooms, each with its [`rooms_text`].
     pub other_rooms: Vec<(Date, String)>,
+    /// The charges for extras in the amount: date, [`rooms_text`] of the extra, and minor units without a tax that is added.
+    pub extras: Vec<(Date, String, i64)>,
 }
 
 impl Payable {

@@ -49,6 +49,11 @@ pub enum FolioItem {
     Payment(PaymentId),
     /// Positive while the money is on its way or has arrived, and negative if it has come back.
     Refund(PaymentId),
+    /// One charge of an extra, with its tax.
+    Extra {
+        name: String,
+        quantity: u32,
+    },
 }
 
 /// A payment that has succeeded, with its refunds. Amounts are in minor units.
@@ -99,7 +104,7 @@ pub struct Refund {
 /// The money of a reservation, in minor units.
 #[derive(Debug, Clone, Copy, Default, PartialEq, Eq)]
 pub struct Totals {
-    /// Nights, taxes and fees, less discounts. For a hold, its total.
+    /// Nights, extras, taxes and fees, less discounts. For a hold, its total.
     pub charges: i64,
     /// Payments, less the refunds that were made or ordered.
     pub paid: i64,
@@ -135,9 +140,23 @@ impl FolioItem {
         !matches!(self, Self::Payment(_) | Self::Refund(_))
     }
 
-    /// Whether it is part of the reservation's total: a night, or a tax that is not paid at the hotel.
-    pub const fn is_in_total(&self) -> bool {
+    pub const fn is_extra(&self) -> bool {
+        matches!(self, Self::Extra { .. })
+    }
+
+    /// Whether it is owed only if the guests stay: a night, a tax or an extra.
+    pub const fn is_of_stay(&self) -> bool {
+        self.is_of_night() || self.is_extra()
+    }
+
+    /// Whether it is a night, or a tax that is not paid at the hotel.
+    pub const fn is_in_room_price(&self) -> bool {
         self.is_of_night() && !self.is_tax_at_hotel()
+    }
+
+    /// Whether it is part of the reservation's total.
+    pub const fn is_in_total(&self) -> bool {
+        self.is_in_room_price() || self.is_extra()
     }
 
     pub const fn is_discount(&self) -> bool {

@@ -70,7 +70,7 @@ pub enum Precondition {
     Version(u32),
 }
 
-/// Reads one hotel as everybody may see it: without its mail address.
+/// Reads one hotel as everybody may see it: without its mail address and its promotion codes.
 #[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize, Request)]
 #[request(reply = Hotel, route = Route::Slot(self.hotel.slot()), access = Access::ANYONE)]
 pub struct GetHotel {

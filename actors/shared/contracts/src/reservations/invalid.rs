@@ -114,6 +114,15 @@ pub enum InvalidField {
     /// Of a hotel.
     #[error("at most {max}, each with an amount above 0")]
     TouristTaxes { max: u32 },
+    /// The hotel has no such code, or it has expired.
+    #[error("not a valid promotion code at this hotel")]
+    UnknownPromoCode,
+    #[error("the promotion code is not valid for these dates or this length of stay")]
+    PromoCodeForOtherStays,
+    #[error("an extra is listed twice, or is not sold by this hotel")]
+    UnknownExtra,
+    #[error("at most {max} of this extra")]
+    ExtraQuantity { max: u32 },
 }
 
 impl InvalidField {
@@ -156,6 +165,8 @@ impl InvalidField {
             Self::VatId { .. } => "invoice_address/vat_id",
             Self::InvoiceFixed => "invoice_address",
             Self::TouristTaxes { .. } => "tourist_taxes",
+            Self::UnknownPromoCode | Self::PromoCodeForOtherStays => "promo_code",
+            Self::UnknownExtra | Self::ExtraQuantity { .. } => "extras",
         }
     }
 }

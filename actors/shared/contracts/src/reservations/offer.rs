@@ -1,10 +1,13 @@
 //! Offers: quoted prices of a stay, valid for half an hour.
 
 use domain::{
-    Currency, Date, HotelId, MealPlan, RatePlanId, ReservationId, RoomTypeId, StayDates, TaxAmount, TimeOfDay,
+    BookedExtra, Currency, Date, HotelId, MealPlan, RatePlanId, ReservationId, RoomTypeId, StayDates,
+    TaxAmount, TimeOfDay,
 };
 use protocol::{Access, Request, Route, Timestamp};
 use serde::{Deserialize, Serialize};
+
+use super::ExtraChoice;
 
 /// How long a quote is valid, in seconds.
 pub const OFFER_SECS: i64 = 30 * 60;
@@ -95,9 +98,9 @@ pub struct Quote {
     pub currency: Currency,
     /// Each night's price for all rooms together in minor units, in the order of the nights.
     pub nightly: Vec<i64>,
-    /// Each tax, rounded once.
+    /// Each tax on the nights, rounded once. See [`Self::all_taxes`].
     pub taxes: Vec<TaxAmount>,
-    /// Σ nightly + taxes that are not included, in minor units.
+    /// Σ nightly + taxes that are not included + [`Self::extras_total`], in minor units.
     pub total: i64,
     pub policy: Policy,
     /// The quote is valid until this instant.
@@ -115,6 +118,22 @@ pub struct Quote {
     pub nights_over: u8,
     /// Only in an offer for a change: the later nights that it does not touch. They keep their taxes, even if the hotel has changed these.
     pub untouched_nights: Vec<Date>,
+    /// The parts of `nightly`, in the order of the rooms. Empty for one room, and for new rooms that all cost the same.
+    pub room_prices: Vec<RoomPrices>,
+    pub extras: Vec<BookedExtra>,
+    /// The promotion code whose discount the prices have.
+    pub promo_code: Option<String>,
+    /// Only in an offer for a new reservation: the discounts for the length of the stay and the code, which `nightly` is without,
+    /// in minor units.
+    pub savings: i64,
+}
+
+/// The prices of consecutive rooms of a quote that cost the same.
+#[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
+pub struct RoomPrices {
+    pub rooms: u32,
+    /// For one room, in minor units, in the order of the nights.
+    pub nightly: Vec<i64>,
 }
 
 impl Quote {
@@ -138,10 +157,10 @@ impl Quote {
         domain::pricing::share(self.fee_base(), self.policy.penalty_percent, self.currency)
     }
 
-    /// The amount of which fees are a share: the total without tourist taxes, which are owed only for nights stayed.
+    /// The amount of which fees are a share: the total without tourist taxes and extras, which are owed only for nights stayed.
     pub fn fee_base(&self) -> i64 {
         let tourist_taxes = self.taxes.iter().filter(|tax| tax.is_tourist_tax);
-        self.total - tourist_taxes.map(|tax| tax.amount).sum::<i64>()
+        self.total - self.extras_total() - tourist_taxes.map(|tax| tax.amount).sum::<i64>()
     }
 }
 
@@ -173,12 +192,30 @@ pub struct GetOffers {
     /// The reservation whose stay is to change. Its own rooms count as free, and nights that it keeps in the same room type and
     /// rate plan keep their price, for the rooms that were booked. Nights that are over stay as they were.
     pub change_of: Option<ReservationId>,
+    /// As the guest has typed it. `None`: there is none, or for a change, the reservation keeps its code.
+    pub promo_code: Option<String>,
+    /// `None`: there are none, or for a change, the reservation keeps its extras.
+    pub extras: Option<Vec<ExtraChoice>>,
 }
 
 impl GetOffers {
     /// For a new booking of adults.
     pub const fn new(hotel: HotelId, stay: StayDates, guests: u32, rooms: u32) -> Self {
-        Self { hotel, stay, guests, rooms, children: None, change_of: None }
+        Self { hotel, stay, guests, rooms, children: None, change_of: None, promo_code: None, extras: None }
+    }
+
+    /// For a new booking with the stay, the party, the code and the extras of a quote.
+    pub fn like(quote: &Quote) -> Self {
+        let choice = |(extra, quantity): (&domain::Extra, u32)| ExtraChoice {
+            extra: extra.id,
+            quantity: Some(quantity),
+        };
+        Self {
+            children: Some(quote.children.clone()),
+            promo_code: quote.promo_code.clone(),
+            extras: Some(quote.current_extras().into_iter().map(choice).collect()),
+            ..Self::new(quote.hotel, quote.stay, quote.guests, quote.rooms)
+        }
     }
 }
 

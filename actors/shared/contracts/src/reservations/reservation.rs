@@ -1,7 +1,8 @@
 //! A reservation as it is stored and returned: its stays, its guest, its folio and its history.
 
 use domain::{
-    Currency, Date, HotelId, Money, PaymentId, RatePlanId, ReservationId, RoomTypeId, StayDates, TaxAmount,
+    BookedExtra, Currency, Date, HotelId, Money, PaymentId, RatePlanId, ReservationId, RoomTypeId, StayDates,
+    TaxAmount,
 };
 use protocol::Timestamp;
 use serde::{Deserialize, Serialize};
@@ -79,6 +80,10 @@ pub struct Reservation {
     pub notes: Vec<Note>,
     /// When the guest's personal data was erased.
     pub erased_at: Option<Timestamp>,
+    /// After an early departure, these are still the charges that were booked.
+    pub extras: Vec<BookedExtra>,
+    /// The promotion code whose discount the prices have.
+    pub promo_code: Option<String>,
 }
 
 impl Reservation {
@@ -121,6 +126,8 @@ impl Reservation {
             review: None,
             notes: Vec::new(),
             erased_at: None,
+            extras: quote.extras,
+            promo_code: quote.promo_code,
         }
     }
 
@@ -131,6 +138,8 @@ impl Reservation {
         self.taxes.clone_from(&quote.taxes);
         self.taxes_at_hotel.clone_from(&quote.taxes_at_hotel);
         self.policy = quote.policy;
+        self.extras.clone_from(&quote.extras);
+        self.promo_code.clone_from(&quote.promo_code);
     }
 
     pub const fn status(&self) -> Status {
@@ -290,6 +299,10 @@ impl Reservation {
             children,
             nights_over: 0,
             untouched_nights: Vec::new(),
+            room_prices: Vec::new(),
+            extras: self.extras.clone(),
+            promo_code: self.promo_code.clone(),
+            savings: 0,
         }
     }
 
@@ -298,17 +311,19 @@ impl Reservation {
         let (mut quote, departure) = (self.as_quote(), self.departure());
         if departure < quote.stay.check_out() {
             quote.nightly.truncate(departure.0.abs_diff(quote.stay.check_in().0) as usize);
-            quote.taxes = self.folio.taxes(FolioItem::is_in_total);
+            quote.taxes = self.folio.taxes(FolioItem::is_in_room_price);
+            quote.extras = quote.extras_before(departure);
             quote.taxes_at_hotel = self.folio.taxes(FolioItem::is_tax_at_hotel);
             quote.total = self.total().amount;
         }
         quote
     }
 
-    /// The price of all nights that were booked, with the taxes that are added, in minor units.
+    /// The price of all nights and extras that were booked, with the taxes that are added, in minor units.
     pub fn booked_total(&self) -> i64 {
         let added = self.taxes.iter().filter(|tax| !tax.included).map(|tax| tax.amount);
-        self.nights().map(|night| night.price).chain(added).sum()
+        let extras = self.extras.iter().map(|extra| extra.total(self.currency));
+        self.nights().map(|night| night.price).chain(added).chain(extras).sum()
     }
 
     /// [`Self::booked_total`]; after an early departure, that of the nights stayed.

@@ -1,10 +1,11 @@
 //! Stays: the rooms of a reservation, one by one and night by night.
 
+use domain::party::{RoomParty, distribute};
 use domain::pricing::allocate;
 use domain::{Date, MealPlan, RatePlanId, RoomTypeId};
 use serde::{Deserialize, Serialize};
 
-use super::Quote;
+use super::{Quote, RoomPrices};
 
 /// One room of a reservation.
 #[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
@@ -52,6 +53,10 @@ impl Stay {
         self.nights.last().expect("a stay has a night")
     }
 
+    pub fn party(&self) -> RoomParty {
+        RoomParty { adults: self.adults, children: self.children.clone() }
+    }
+
     /// The night that begins on `date`.
     pub fn night(&self, date: Date) -> Option<&Night> {
         self.nights.get(usize::try_from(date.0 - self.check_in().0).ok()?)
@@ -85,7 +90,7 @@ impl Quote {
         };
         let rooms = if from < self.stay.check_out() { self.rooms } else { 0 };
         let continued = continued_stays(before, from, rooms);
-        let mut stays = self.empty_stays(rooms as usize);
+        let mut stays = self.empty_stays(rooms);
         let mut new_numbers = before.iter().map(|stay| stay.number).max().unwrap_or(0) + 1..;
         for (index, stay) in stays.iter_mut().enumerate() {
             (stay.number, stay.nights) = match continued.get(index) {
@@ -94,7 +99,7 @@ impl Quote {
             };
         }
         for (date, price) in self.priced_nights().skip(self.nights_over.into()) {
-            for (stay, price) in stays.iter_mut().zip(self.room_prices(date, price, &continued)) {
+            for (stay, price) in stays.iter_mut().zip(self.divide(date, price, &continued)) {
                 stay.nights.push(Night { date, room_type: self.room_type, rate_plan: self.rate_plan, price });
             }
         }
@@ -115,28 +120,30 @@ impl Quote {
     }
 
     /// A stay for each room, with its guests.
-    fn empty_stays(&self, rooms: usize) -> Vec<Stay> {
-        let adults = self.guests.saturating_sub(self.children.len() as u32) as usize;
-        let stay = |room: usize| Stay {
+    fn empty_stays(&self, rooms: u32) -> Vec<Stay> {
+        let stay = |RoomParty { adults, children }| Stay {
             number: 0,
-            adults: (room..adults).step_by(rooms).count() as u32,
-            // Dealt out like cards, after the adults.
-            children: (adults..)
-                .zip(&self.children)
-                .filter(|(guest, _)| guest % rooms == room)
-                .map(|(_, age)| *age)
-                .collect(),
+            adults,
+            children,
             room_name: self.room_name.clone(),
             plan_name: self.plan_name.clone(),
             meal_plan: self.meal_plan,
             meal_amount: self.meal_amount,
             nights: Vec::new(),
         };
-        (0..rooms).map(stay).collect()
+        distribute(self.guests, &self.children, rooms).into_iter().map(stay).collect()
     }
 
-    /// Divides the price of a night among the rooms: the agreed price for those that keep one, and equal parts of the rest for the others.
-    fn room_prices(&self, date: Date, price: i64, continued: &[&Stay]) -> Vec<i64> {
+    /// Divides the price of a night among the rooms as it was quoted. Where staff has set another price, the rooms that have an agreed
+    /// price keep it, and the others get equal parts of the rest.
+    fn divide(&self, date: Date, price: i64, continued: &[&Stay]) -> Vec<i64> {
+        let night = date.0.abs_diff(self.stay.check_in().0) as usize;
+        let of_rooms =
+            |prices: &RoomPrices| std::iter::repeat_n(prices.nightly[night], prices.rooms as usize);
+        let quoted: Vec<i64> = self.room_prices.iter().flat_map(of_rooms).collect();
+        if !quoted.is_empty() && quoted.iter().copied().map(i128::from).sum::<i128>() == i128::from(price) {
+            return quoted;
+        }
         let agreed = |room: usize| continued.get(room)?.agreed_price(date, (self.room_type, self.rate_plan));
         let mut agreed: Vec<_> = (0..self.rooms as usize).map(agreed).collect();
         let mut rest = price - agreed.iter().flatten().sum::<i64>();

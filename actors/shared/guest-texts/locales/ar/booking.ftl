@@ -68,3 +68,6 @@ night-of = ليلة
 due-at-hotel = يُدفع في الفندق
 cancellation = الإلغاء
 open-online = افتح هذا العنوان أو امسح الرمز أعلاه:
+
+extra = خدمة إضافية
+promo-code = الرمز الترويجي

@@ -68,3 +68,6 @@ night-of = Nacht vom
 due-at-hotel = Im Hotel zu zahlen
 cancellation = Stornierung
 open-online = Öffnen Sie diese Adresse, oder scannen Sie den Code oben:
+
+extra = Zusatzleistung
+promo-code = Aktionscode

@@ -71,3 +71,6 @@ night-of = Night of
 due-at-hotel = To pay at the hotel
 cancellation = Cancellation
 open-online = Open this address, or scan the code above:
+
+extra = Extra
+promo-code = Promotion code

@@ -68,3 +68,6 @@ night-of = Noche del
 due-at-hotel = A pagar en el hotel
 cancellation = Cancelación
 open-online = Abra esta dirección o escanee el código de arriba:
+
+extra = Extra
+promo-code = Código promocional

@@ -68,3 +68,6 @@ night-of = Nuit du
 due-at-hotel = À payer à l’hôtel
 cancellation = Annulation
 open-online = Ouvrez cette adresse ou scannez le code ci-dessus :
+
+extra = Supplément
+promo-code = Code promo

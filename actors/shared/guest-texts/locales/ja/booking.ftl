@@ -68,3 +68,6 @@ night-of = 宿泊日
 due-at-hotel = ホテルでのお支払い
 cancellation = キャンセル
 open-online = 次のアドレスを開くか、上のコードを読み取ってください。
+
+extra = オプション
+promo-code = プロモーションコード

@@ -68,3 +68,6 @@ night-of = Noite de
 due-at-hotel = A pagar no hotel
 cancellation = Cancelamento
 open-online = Abra este endereço ou escaneie o código acima:
+
+extra = Adicional
+promo-code = Código promocional

@@ -1,7 +1,7 @@
 //! A change of a range of nights, as it is typed.
 
 use contracts::reservations::{CalendarChange, CalendarNight, Nights};
-use domain::{Date, RatePlanId, RoomType, RoomTypeId, pricing};
+use domain::{Date, RatePlanId, Rates, RoomType, RoomTypeId};
 use serde_json::{Value, json};
 
 use crate::context::{Fields, PageContext};
@@ -108,7 +108,7 @@ impl Edit {
 
     /// The night as it would be.
     pub fn applied(&self, desk: &Desk, room: &RoomType, night: &CalendarNight) -> CalendarNight {
-        let (date, mut new, mut prices) = night.clone();
+        let (date, mut new, prices) = night.clone();
         if !self.is_complete() || !self.concerns(room) || date < self.nights.from || date > self.nights.to {
             return (date, new, prices);
         }
@@ -118,13 +118,13 @@ impl Edit {
         new.min_stay = change.min_stay.unwrap_or(new.min_stay);
         new.closed_to_arrival = change.closed_to_arrival.unwrap_or(new.closed_to_arrival);
         new.closed_to_departure = change.closed_to_departure.unwrap_or(new.closed_to_departure);
-        for (plan, price) in &mut prices {
-            let set = change.prices.iter().find(|(changed, _)| changed == plan);
-            let profile = room.rate_plans.iter().find(|profile| profile.id == *plan);
-            if let (Some((_, set)), Some(profile)) = (set, profile) {
-                *price = pricing::night_price(profile, &room.season, date, *set, desk.hotel.currency);
-            }
+        for (plan, price) in &change.prices {
+            new.prices.retain(|(set, _)| set != plan);
+            new.prices.extend(price.map(|price| (*plan, price)));
         }
+        let calendar = |plan, _| new.prices.iter().find(|(set, _)| *set == plan).map(|(_, price)| *price);
+        let rates = Rates { room_type: room, currency: desk.hotel.currency, calendar };
+        let prices = room.rate_plans.iter().map(|plan| (plan.id, rates.standard(plan, date))).collect();
         (date, new, prices)
     }
 

@@ -8,6 +8,10 @@ use crate::format::{self, parse_amount};
 
 /// Empty lines for further rates.
 const SPARE: usize = 1;
+/// The names of the fields for season factors.
+const MONTHS: [&str; 12] =
+    ["Jan", "Feb", "Mar", "Apr", "May", "Jun", "Jul", "Aug", "Sep", "Oct", "Nov", "Dec"];
+const WEEKDAYS: [&str; 7] = ["Mon", "Tue", "Wed", "Thu", "Fri", "Sat", "Sun"];
 
 /// The values of a form: as typed, otherwise as stored.
 pub(super) fn value(typed: Option<&Fields>, name: &str, stored: impl Into<String>) -> String {
@@ -76,10 +80,18 @@ pub(super) fn room_values(
             "free": field("free", plan.and_then(|plan| plan.cancellation.free_until_hours).map(|hours| hours.to_string())),
             "fee": field("fee", plan.map(|plan| plan.cancellation.penalty_percent.to_string())),
             "meal_amount": field("meal-amount", plan.map(|plan| plan.meal_amount).filter(|amount| *amount > 0).map(amount)),
+            "id": plan.map(|plan| plan.id.to_string()), "is_derived": plan.is_some_and(|plan| plan.rules.derived_from.is_some()),
             "meals": field("meals", plan.and_then(|plan| plan.meal_plan).map(|meals| meals.as_str().to_owned())),
         })
     };
+    let season = room.map(|room| room.season.clone()).unwrap_or_default();
+    let factors = |names: &[&str], factors: &[u16]| -> Vec<Value> {
+        let field = |(name, factor): (&&str, &u16)| json!({ "name": name, "value": value(typed, name, (f64::from(*factor) / 10.0).to_string()) });
+        names.iter().zip(factors).map(field).collect()
+    };
     json!({
+        "factors": [factors(&MONTHS, &season.months), factors(&WEEKDAYS, &season.weekdays)],
+        "cots": value(typed, "cots", of(|room| room.cots.to_string(), "0")),
         "name": value(typed, "name", of(|room| room.name.clone(), "")), "sleeps": value(typed, "sleeps", of(|room| room.sleeps.to_string(), "2")),
         "rooms": value(typed, "rooms", of(|room| room.rooms.to_string(), "1")),
         "active": typed.map_or(room.is_none_or(|room| room.active), |typed| typed.get("active") == "1"),
@@ -93,14 +105,13 @@ pub(super) fn meal_plans(context: &PageContext) -> [Value; 5] {
     MealPlan::ALL.map(|plan| json!({ "name": plan.as_str(), "label": guest_texts::meals(locale, plan) }))
 }
 
-/// The body that changes or creates a room type. A rate plan keeps its reference at the same line, so that it can be renamed.
-pub(super) fn room_body(
-    context: &PageContext,
-    hotel: &Hotel,
-    room: Option<&RoomType>,
-    fields: &Fields,
-) -> Value {
-    let known: Vec<_> = room.iter().flat_map(|room| &room.rate_plans).filter(|plan| plan.active).collect();
+/// The body that changes or creates a room type. `stored` has its rate plans in the REST API. A line keeps the
+/// reference and the rules of its rate plan, also under a new name.
+pub(super) fn room_body(context: &PageContext, hotel: &Hotel, stored: &[Value], fields: &Fields) -> Value {
+    // The form has a line for each rate plan on sale, in their order.
+    let mut stored = stored.to_vec();
+    stored.sort_by_key(|plan| plan["active"] != true);
+    let lines = stored.iter().filter(|plan| plan["active"] == true).count();
     let digits = format::minor_digits(hotel.currency);
     let plan = |index: usize| {
         let field = |name: &str| fields.get(&format!("{name}-{index}"));
@@ -116,24 +127,63 @@ pub(super) fn room_body(
         if !field("free").is_empty() {
             cancellation["free_until_hours"] = number(field("free"));
         }
-        let mut plan = json!({
-            "name": field("plan"), "amount": amount("amount"), "cancellation": cancellation,
-        });
-        if !field("meal-amount").is_empty() {
-            plan["meal_amount"] = amount("meal-amount");
-        }
+        let mut plan = stored[..lines].get(index).cloned().unwrap_or_else(|| json!({ "active": true }));
+        (plan["name"], plan["amount"], plan["cancellation"]) =
+            (json!(field("plan")), amount("amount"), cancellation);
+        plan["meal_amount"] = if field("meal-amount").is_empty() { json!(0) } else { amount("meal-amount") };
         if !field("meals").is_empty() {
             plan["meal_plan"] = json!(field("meals"));
         }
-        if let Some(reference) = known.get(index).and_then(|plan| plan.reference.as_ref()) {
-            plan["reference"] = json!(reference);
-        }
         Some(plan)
     };
-    json!({
+    let typed: Vec<_> = (0..20).map(plan).collect();
+    let new_name = |old: &Value| {
+        Some(
+            typed.get(stored[..lines].iter().position(|plan| plan["name"] == *old)?)?.as_ref()?["name"]
+                .clone(),
+        )
+    };
+    let cleared = stored
+        .iter()
+        .enumerate()
+        .filter(|(index, _)| *index >= lines || typed.get(*index).is_none_or(Option::is_none));
+    let mut plans: Vec<_> = typed.iter().flatten().chain(cleared.map(|(_, plan)| plan)).cloned().collect();
+    let on_sale = typed.iter().flatten().count();
+    for (index, plan) in plans.iter_mut().enumerate() {
+        plan["active"] = json!(index < on_sale);
+        if let Some(name) = new_name(&plan["derived_from"]["rate_plan"]) {
+            plan["derived_from"]["rate_plan"] = name;
+        }
+    }
+    let mut body = json!({
         "name": fields.get("name"), "sleeps": number(fields.get("sleeps")), "rooms": number(fields.get("rooms")),
-        "active": fields.get("active") == "1", "rate_plans": (0..20).filter_map(plan).collect::<Vec<_>>(),
-    })
+        "active": fields.get("active") == "1", "rate_plans": rate_plan_bodies(&plans),
+    });
+    if !fields.get("cots").is_empty() {
+        body["cots"] = number(fields.get("cots"));
+    }
+    if MONTHS.iter().any(|name| !fields.get(name).is_empty()) {
+        let factor = |name: &str| match decimal(fields.get(name)).as_f64() {
+            Some(percent) => json!((percent * 10.0).round() as i64),
+            None => json!(fields.get(name)),
+        };
+        body["season"] = json!({ "months": MONTHS.map(factor), "weekdays": WEEKDAYS.map(factor) });
+    }
+    body
+}
+
+/// The member `rate_plans` of a request, from rate plans as the API returns them: those on sale, and those that these are derived from.
+pub(super) fn rate_plan_bodies(plans: &[Value]) -> Vec<Value> {
+    let mut bodies: Vec<Value> = plans.iter().filter(|plan| plan["active"] == true).cloned().collect();
+    let is_missing = |bodies: &[Value], name: &Value| {
+        bodies.iter().any(|plan| plan["derived_from"]["rate_plan"] == *name)
+            && bodies.iter().all(|plan| plan["name"] != *name)
+    };
+    while let Some(base) = plans.iter().find(|plan| is_missing(&bodies, &plan["name"])) {
+        bodies.push(base.clone());
+    }
+    bodies.iter_mut().filter_map(Value::as_object_mut).for_each(|members| drop(members.remove("id")));
+    bodies
 }
 
 /// An invalid field in the words of the form. `pointer` is that of the request's body.
@@ -144,6 +194,9 @@ pub(in crate::desk) fn explain(pointer: &str, detail: &str) -> String {
         .find_map(|part| part.parse::<usize>().ok())
         .map(|index| format!(" in line {}", index + 1));
     let name = parts.iter().rfind(|part| part.parse::<usize>().is_err()).copied().unwrap_or_default();
+    if parts.first() == Some(&"season") {
+        return "Season and weekday factors: enter percentages from 10 to 1000.".to_owned();
+    }
     let detail = if name.ends_with("amount") { "please type an amount, such as 120" } else { detail };
     let label = match name {
         "name" => "Name",
@@ -169,6 +222,8 @@ pub(in crate::desk) fn explain(pointer: &str, detail: &str) -> String {
         "exempt_below_age" => "Exempt under age",
         "max_nights" => "Maximum nights",
         "tourist_taxes" => "Tourist taxes",
+        "cots" => "Cots",
+        "derived_from" | "seasonal_amounts" => "Price rules",
         "sleeps" => "Guests per room",
         "rooms" => "Number of rooms",
         "amount" => "Price",

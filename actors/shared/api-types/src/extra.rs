@@ -1,0 +1,164 @@
+//! Extras in requests and responses.
+
+use contracts::reservations;
+use edge::ApiError;
+use poem_openapi::{Enum, Object};
+use serde::{Deserialize, Serialize};
+
+/// The unit that the price of an extra is for.
+#[derive(Debug, Clone, Copy, Default, PartialEq, Eq, Enum, Deserialize)]
+#[oai(rename_all = "snake_case")]
+#[serde(rename_all = "snake_case")]
+pub enum ExtraUnit {
+    /// One item for the whole stay, such as a transfer.
+    #[default]
+    Stay,
+    /// One item for one night, such as a parking space.
+    Night,
+    /// One guest for the whole stay.
+    Person,
+    /// One guest for one night, such as breakfast.
+    PersonNight,
+}
+
+impl From<ExtraUnit> for domain::ExtraUnit {
+    fn from(unit: ExtraUnit) -> Self {
+        match unit {
+            ExtraUnit::Stay => Self::Stay,
+            ExtraUnit::Night => Self::Night,
+            ExtraUnit::Person => Self::Person,
+            ExtraUnit::PersonNight => Self::PersonNight,
+        }
+    }
+}
+
+impl From<domain::ExtraUnit> for ExtraUnit {
+    fn from(unit: domain::ExtraUnit) -> Self {
+        match unit {
+            domain::ExtraUnit::Stay => Self::Stay,
+            domain::ExtraUnit::Night => Self::Night,
+            domain::ExtraUnit::Person => Self::Person,
+            domain::ExtraUnit::PersonNight => Self::PersonNight,
+        }
+    }
+}
+
+/// The tax on an extra.
+#[derive(Debug, Clone, PartialEq, Object)]
+pub struct ExtraTax {
+    /// The name on receipts.
+    #[oai(validator(min_length = 1, max_length = 60))]
+    pub name: String,
+    /// Percent, with at most four decimals.
+    #[oai(validator(minimum(value = "0"), maximum(value = "100")))]
+    pub percent: f64,
+    /// Whether the price includes it.
+    #[oai(default)]
+    pub included: bool,
+}
+
+/// A service that guests can add to a stay, such as breakfast or parking.
+#[derive(Debug, Clone, PartialEq, Object)]
+pub struct Extra {
+    /// Its id. It changes with the name.
+    pub id: String,
+    /// The name.
+    pub name: String,
+    /// The price of one unit, in minor units.
+    pub amount: i64,
+    /// The unit.
+    pub per: ExtraUnit,
+    /// The most items or persons in one reservation. Absent: 9 items, or all guests.
+    #[oai(skip_serializing_if_is_none)]
+    pub max_quantity: Option<u32>,
+    /// Its tax. The hotel's taxes on rooms do not apply.
+    #[oai(skip_serializing_if_is_none)]
+    pub tax: Option<ExtraTax>,
+}
+
+impl From<domain::Extra> for Extra {
+    fn from(extra: domain::Extra) -> Self {
+        let tax = extra.tax.map(|tax| ExtraTax {
+            name: tax.name,
+            percent: tax.rate.to_f64(),
+            included: tax.included,
+        });
+        let (id, per) = (extra.id.to_string(), extra.per.into());
+        Self { id, name: extra.name, amount: extra.amount, per, max_quantity: extra.quantity_max, tax }
+    }
+}
+
+/// An extra to book.
+#[derive(Debug, Clone, Object)]
+pub struct ExtraChoice {
+    /// One of the hotel's `extras`.
+    #[oai(validator(max_length = 64))]
+    pub extra_id: String,
+    /// The number of items or persons. Absent: one item, or all guests aged 2 and over.
+    #[oai(validator(maximum(value = "1000")))]
+    pub quantity: Option<u32>,
+}
+
+impl ExtraChoice {
+    /// Converts the member `extras` of a request.
+    ///
+    /// # Errors
+    /// 400 that names a malformed id.
+    pub fn into_contract(chosen: Vec<Self>) -> Result<Vec<reservations::ExtraChoice>, ApiError> {
+        let convert = |(index, choice): (usize, Self)| {
+            let extra = crate::id_in_body(&choice.extra_id, &format!("/extras/{index}/extra_id"))?;
+            Ok(reservations::ExtraChoice { extra, quantity: choice.quantity })
+        };
+        chosen.into_iter().enumerate().map(convert).collect()
+    }
+
+    /// Reads the query parameter `extras`: ids between commas, each with an optional quantity after a colon, or `none`.
+    ///
+    /// # Errors
+    /// 400 if it contains anything else.
+    pub fn of_parameter(text: &str) -> Result<Vec<reservations::ExtraChoice>, ApiError> {
+        let choice = |part: &str| {
+            let (id, quantity) = part.split_once(':').map_or((part, None), |(id, number)| (id, Some(number)));
+            let quantity = quantity.map(str::parse).transpose().ok()?;
+            Some(reservations::ExtraChoice { extra: id.parse().ok()?, quantity })
+        };
+        let parts = text.split(',').map(str::trim).filter(|part| !["", "none"].contains(part));
+        let why =
+            "ids of extras separated by commas, each with an optional quantity, such as `ext_…:2`; or `none`";
+        parts.map(choice).collect::<Option<_>>().ok_or_else(|| ApiError::invalid("/extras", why))
+    }
+}
+
+/// An extra of an offer or a reservation. One whose quantity has changed during the stay is listed once for each period.
+#[derive(Debug, Clone, Object, Serialize)]
+pub struct BookedExtra {
+    /// The extra.
+    pub extra_id: String,
+    /// Its name at the time of booking.
+    pub name: String,
+    /// The number of items or persons.
+    pub quantity: u32,
+    /// The date of its first charge.
+    pub date: edge::Date,
+    /// The number of nights. Absent if it is charged once.
+    #[oai(skip_serializing_if_is_none)]
+    #[serde(skip_serializing_if = "Option::is_none")]
+    pub nights: Option<u32>,
+    /// Its price for all of these, in minor units, without a tax that is added.
+    pub amount: i64,
+}
+
+impl BookedExtra {
+    /// The extras of a quote; `None` if it has none.
+    pub fn of(quote: &reservations::Quote) -> Option<Vec<Self>> {
+        let convert = |booked: &domain::BookedExtra| Self {
+            extra_id: booked.extra.id.to_string(),
+            name: booked.extra.name.clone(),
+            quantity: booked.quantity,
+            date: crate::date(booked.from),
+            nights: booked.extra.per.is_nightly().then_some(booked.charges.into()),
+            amount: booked.price(quote.currency),
+        };
+        (!quote.extras.is_empty()).then(|| quote.extras.iter().map(convert).collect())
+    }
+}

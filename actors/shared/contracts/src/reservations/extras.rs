@@ -1,0 +1,206 @@
+//! The extras of a quote: how guests choose them, and how they follow a change of the stay.
+
+use domain::party::persons;
+use domain::{BookedExtra, Date, Extra, ExtraId, TaxAmount};
+use serde::{Deserialize, Serialize};
+
+use super::{InvalidField, Quote};
+
+/// An extra that a guest wants.
+#[derive(Debug, Clone, Copy, PartialEq, Eq, Serialize, Deserialize)]
+pub struct ExtraChoice {
+    pub extra: ExtraId,
+    /// The number of items or persons; 0 is none. `None`: one item, or all guests who are not infants.
+    pub quantity: Option<u32>,
+}
+
+impl Quote {
+    /// Replaces the extras of a quote for a new reservation, and updates its total. `price_list` has those of the hotel.
+    ///
+    /// # Errors
+    /// If an extra is unknown or chosen twice, or its quantity is too large. Then nothing changes.
+    pub fn choose_extras(
+        &mut self,
+        price_list: &[Extra],
+        chosen: &[ExtraChoice],
+    ) -> Result<(), InvalidField> {
+        let wanted = self.resolve(price_list, chosen, &[])?;
+        self.set_extras(&[], wanted);
+        Ok(())
+    }
+
+    /// Gives an offer for a change the extras of the `booked` stay, or the `chosen` ones. The items that were booked keep their
+    /// price on their nights, and charges for nights that are over stay. Further items and nights have the current price.
+    ///
+    /// # Errors
+    /// See [`Self::choose_extras`].
+    pub fn change_extras(
+        &mut self,
+        booked: &Self,
+        price_list: &[Extra],
+        chosen: Option<&[ExtraChoice]>,
+    ) -> Result<(), InvalidField> {
+        let current = booked.current_extras();
+        let wanted = match chosen {
+            Some(chosen) => self.resolve(price_list, chosen, &current)?,
+            None => {
+                let follow_party = |(extra, quantity): (&Extra, u32)| {
+                    let quantity = match extra.per.is_per_person() {
+                        true if quantity == booked.persons() => {
+                            self.persons().min(extra.most_for(self.guests))
+                        }
+                        true => quantity.min(self.guests),
+                        false => quantity,
+                    };
+                    (current_terms(price_list, extra).unwrap_or(extra).clone(), quantity)
+                };
+                current.into_iter().map(follow_party).collect()
+            }
+        };
+        self.set_extras(&booked.extras, wanted);
+        Ok(())
+    }
+
+    /// The extras that the guests have until check-out, each once with its quantity.
+    pub fn current_extras(&self) -> Vec<(&Extra, u32)> {
+        let lasts = |one: &&BookedExtra| !one.extra.per.is_nightly() || one.end() == self.stay.check_out();
+        let mut current: Vec<(&Extra, u32)> = Vec::new();
+        for one in self.extras.iter().filter(lasts) {
+            match current.iter_mut().find(|(extra, _)| extra.id == one.extra.id) {
+                Some((_, quantity)) => *quantity += one.quantity,
+                None => current.push((&one.extra, one.quantity)),
+            }
+        }
+        current
+    }
+
+    /// The charges of its extras before a date.
+    pub fn extras_before(&self, date: Date) -> Vec<BookedExtra> {
+        self.extras.iter().filter_map(|one| one.before(date)).collect()
+    }
+
+    /// The price of its extras with their taxes, in minor units.
+    pub fn extras_total(&self) -> i64 {
+        self.extras.iter().map(|one| one.total(self.currency)).fold(0, i64::saturating_add)
+    }
+
+    /// The taxes of its nights and its extras, added up by tax and rate.
+    pub fn all_taxes(&self) -> Vec<TaxAmount> {
+        let mut taxes = self.taxes.clone();
+        self.extras.iter().filter_map(|one| one.tax(self.currency)).for_each(|tax| tax.add_to(&mut taxes, 1));
+        taxes
+    }
+
+    /// The number of guests who are not infants.
+    pub fn persons(&self) -> u32 {
+        persons(self.guests, &self.children)
+    }
+
+    /// The terms and the quantity of each choice. Extras that are `booked` can stay as they are, whatever the price list has now.
+    fn resolve(
+        &self,
+        price_list: &[Extra],
+        chosen: &[ExtraChoice],
+        booked: &[(&Extra, u32)],
+    ) -> Result<Vec<(Extra, u32)>, InvalidField> {
+        let mut wanted: Vec<(Extra, u32)> = Vec::new();
+        for choice in chosen {
+            let (extra, max) = match booked.iter().find(|(extra, _)| extra.id == choice.extra) {
+                Some((agreed, quantity)) => match current_terms(price_list, agreed) {
+                    Some(listed) => (
+                        listed,
+                        listed.most_for(self.guests).max(agreed.most_for(self.guests).min(*quantity)),
+                    ),
+                    None => (*agreed, *quantity),
+                },
+                None => {
+                    let listed = price_list
+                        .iter()
+                        .find(|extra| extra.id == choice.extra)
+                        .ok_or(InvalidField::UnknownExtra)?;
+                    (listed, listed.most_for(self.guests))
+                }
+            };
+            if wanted.iter().any(|(known, _)| known.id == extra.id) {
+                return Err(InvalidField::UnknownExtra);
+            }
+            let quantity = choice.quantity.unwrap_or(if extra.per.is_per_person() {
+                self.persons().min(max)
+            } else {
+                1
+            });
+            if quantity > max {
+                return Err(InvalidField::ExtraQuantity { max });
+            }
+            wanted.push((extra.clone(), quantity));
+        }
+        Ok(wanted)
+    }
+
+    fn set_extras(&mut self, booked: &[BookedExtra], wanted: Vec<(Extra, u32)>) {
+        let (from, check_out) = (self.first_open_night(), self.stay.check_out());
+        let is_any_over = self.nights_over > 0;
+        let mut extras: Vec<_> =
+            booked.iter().filter(|_| is_any_over).filter_map(|one| one.before(from)).collect();
+        for (extra, mut quantity) in wanted.into_iter().filter(|_| from < check_out) {
+            let is_nightly = extra.per.is_nightly();
+            if !is_nightly {
+                let charged = extras.iter().filter(|one| one.extra.id == extra.id).map(|one| one.quantity);
+                quantity = quantity.saturating_sub(charged.sum());
+            }
+            for date in (from.0..if is_nightly { check_out.0 } else { from.0 + 1 }).map(Date) {
+                let is_agreed = |one: &&BookedExtra| {
+                    one.extra.id == extra.id
+                        && if is_nightly {
+                            (one.from..one.end()).contains(&date)
+                        } else {
+                            !is_any_over || one.from >= from
+                        }
+                };
+                for (terms, quantity) in by_price(booked.iter().filter(is_agreed), &extra, quantity) {
+                    let continues = |one: &&mut BookedExtra| {
+                        is_nightly && (&one.extra, one.quantity, one.end()) == (terms, quantity, date)
+                    };
+                    match extras.iter_mut().find(continues) {
+                        Some(one) => one.charges += 1,
+                        None => extras.push(BookedExtra {
+                            extra: terms.clone(),
+                            quantity,
+                            from: date,
+                            charges: 1,
+                        }),
+                    }
+                }
+            }
+        }
+        // The same choices in another order are no change.
+        extras.sort_by(|one, other| (one.from, &one.extra.name).cmp(&(other.from, &other.extra.name)));
+        let without = self.total.saturating_sub(self.extras_total());
+        self.extras = extras;
+        self.total = without.saturating_add(self.extras_total());
+    }
+}
+
+/// A booked extra as it is on the price list now, unless it was withdrawn or has another unit.
+fn current_terms<'a>(price_list: &'a [Extra], booked: &Extra) -> Option<&'a Extra> {
+    price_list.iter().find(|listed| (listed.id, listed.per) == (booked.id, booked.per))
+}
+
+/// Divides a quantity among its terms: those of the `agreed` items as far as these go, and the `current` ones for the rest.
+fn by_price<'a>(
+    agreed: impl Iterator<Item = &'a BookedExtra>,
+    current: &'a Extra,
+    mut left: u32,
+) -> Vec<(&'a Extra, u32)> {
+    let mut parts: Vec<(&Extra, u32)> = Vec::new();
+    for (terms, most) in agreed.map(|one| (&one.extra, one.quantity)).chain([(current, u32::MAX)]) {
+        let quantity = left.min(most);
+        left -= quantity;
+        match parts.iter_mut().find(|(known, _)| *known == terms) {
+            Some((_, sum)) => *sum += quantity,
+            None if quantity > 0 => parts.push((terms, quantity)),
+            None => {}
+        }
+    }
+    parts
+}

@@ -1,0 +1,15 @@
+extras-title = خدمات إضافية
+extras-none = بدون
+extras-no-script = إذا غيّرت الخدمات الإضافية فسترى المجموع الجديد قبل الدفع.
+extras-changed = المجموع الجديد { $total }
+extras-changed-text = لم يُخصم أي مبلغ بعد. راجع السعر ثم احجز.
+extra-per-stay = { $price } للإقامة
+extra-per-night = { $price } لليلة
+extra-per-person = { $price } للشخص
+extra-per-person-night = { $price } للشخص في الليلة
+promo-code = الرمز الترويجي
+promo-code-used = الرمز الترويجي { $code }
+promo-code-unknown = هذا الرمز الترويجي غير صالح في هذا الفندق. الأسعار أدناه من دونه.
+promo-code-other-stays = هذا الرمز الترويجي غير صالح لهذه التواريخ أو لمدة الإقامة هذه. الأسعار أدناه من دونه.
+rate-savings = توفّر { $amount }
+room-cots = سرير للرضّع دون السنتين

@@ -1,0 +1,15 @@
+extras-title = Zusatzleistungen
+extras-none = Keine
+extras-no-script = Wenn Sie die Zusatzleistungen ändern, sehen Sie vor dem Bezahlen den neuen Gesamtpreis.
+extras-changed = Ihr neuer Gesamtpreis: { $total }
+extras-changed-text = Es wurde noch nichts abgebucht. Bitte prüfen Sie den Preis und buchen Sie dann.
+extra-per-stay = { $price } pro Aufenthalt
+extra-per-night = { $price } pro Nacht
+extra-per-person = { $price } pro Person
+extra-per-person-night = { $price } pro Person und Nacht
+promo-code = Aktionscode
+promo-code-used = Aktionscode { $code }
+promo-code-unknown = Dieser Aktionscode gilt in diesem Hotel nicht. Die Preise unten gelten ohne ihn.
+promo-code-other-stays = Dieser Aktionscode gilt nicht für diese Reisedaten oder diese Aufenthaltsdauer. Die Preise unten gelten ohne ihn.
+rate-savings = Sie sparen { $amount }
+room-cots = Babybett für Kinder unter 2

@@ -1,0 +1,15 @@
+extras-title = Suppléments
+extras-none = Aucun
+extras-no-script = Si vous modifiez les suppléments, le nouveau total s’affichera avant le paiement.
+extras-changed = Votre nouveau total est de { $total }
+extras-changed-text = Rien n’a encore été débité. Vérifiez le prix, puis réservez.
+extra-per-stay = { $price } par séjour
+extra-per-night = { $price } par nuit
+extra-per-person = { $price } par personne
+extra-per-person-night = { $price } par personne et par nuit
+promo-code = Code promo
+promo-code-used = Code promo { $code }
+promo-code-unknown = Ce code promo n’est pas valable dans cet hôtel. Les prix ci-dessous n’en tiennent pas compte.
+promo-code-other-stays = Ce code promo n’est pas valable pour ces dates ou cette durée de séjour. Les prix ci-dessous n’en tiennent pas compte.
+rate-savings = Vous économisez { $amount }
+room-cots = Lit bébé pour les moins de 2 ans

@@ -1,0 +1,15 @@
+extras-title = オプション
+extras-none = なし
+extras-no-script = オプションを変更すると、お支払いの前に新しい合計金額が表示されます。
+extras-changed = 新しい合計金額は{ $total }です
+extras-changed-text = まだ請求は発生していません。料金をご確認のうえ、ご予約ください。
+extra-per-stay = 1滞在につき{ $price }
+extra-per-night = 1泊につき{ $price }
+extra-per-person = 1名につき{ $price }
+extra-per-person-night = 1名1泊につき{ $price }
+promo-code = プロモーションコード
+promo-code-used = プロモーションコード { $code }
+promo-code-unknown = このプロモーションコードは当ホテルではご利用いただけません。以下はコードを適用していない料金です。
+promo-code-other-stays = このプロモーションコードはご指定の日程または泊数ではご利用いただけません。以下はコードを適用していない料金です。
+rate-savings = { $amount }お得
+room-cots = 2歳未満用ベビーベッド

@@ -1,0 +1,143 @@
+// A manager sets up prices, extras and a code at the desk, and a family books them on a phone.
+import { readFileSync } from "node:fs";
+import assert from "node:assert/strict";
+import { arrive, browser, notice, shoot } from "./browser.mjs";
+import { card, confirmed, download, inDays, mailed, who } from "./steps.mjs";
+
+const { ADMIN, PROFILE, SERVER_URL } = process.env;
+
+// A hotel with one rate of 100 and another of 90, and a signed-in page of its manager.
+async function manager(page) {
+  const { client_id, client_secret } = JSON.parse(readFileSync(ADMIN, "utf8"));
+  const form = { grant_type: "client_credentials", client_id, client_secret };
+  const { access_token } = await (await page.request.post(`${SERVER_URL}/oauth/token`, { form })).json();
+  const api = async (method, path, body, headers = { Authorization: `Bearer ${access_token}` }) => {
+    const answer = await fetch(SERVER_URL + path, { method, body: JSON.stringify(body), headers: { ...headers, "Content-Type": "application/json" } });
+    assert(answer.ok, `${method} ${path}: ${answer.status}`);
+    return answer.json().catch(() => null);
+  };
+  const plan = (name, amount) => ({ name, amount, cancellation: { free_until_hours: 24, penalty_percent: 100 } });
+  const { id } = await api("POST", "/v1/properties", {
+    reference: "lake", name: "Inn by the Lake", city: "Annecy", country: "FR", latitude: 45.899, longitude: 6.128, time_zone: "Europe/Paris",
+    currency: "EUR", taxes: [{ name: "VAT", percent: 10, included: true }],
+    room_types: [{ name: "Triple", sleeps: 3, rooms: 4, rate_plans: [plan("Flexible", 10000), plan("Early bird", 9000)] }],
+  });
+  const [email, password] = ["manager@lake.example", "the lake in the morning"];
+  await api("POST", "/v1/users", { email, password, name: "Mia Manager" }, {});
+  await api("POST", "/v1/users/verify-email", { token: new URL(await mailed(email, "/verify-email?token=")).searchParams.get("token") }, {});
+  await api("PUT", "/v1/users/roles", { email, administrator: false, hotels: [id], role: "manager" });
+  await page.goto(`${SERVER_URL}/sign-in`);
+  await page.getByLabel("Email").fill(email);
+  await page.getByLabel("Password").fill(password);
+  await page.getByRole("button", { name: "Sign in", exact: true }).click();
+  await arrive(page, /^\/desk\//);
+  return id;
+}
+
+async function setUp(page, hotel) {
+  const fill = async (fields) => {
+    for (const [name, value] of Object.entries(fields)) {
+      const field = page.locator(`[name="${name}"]:visible`).first();
+      if (value === true) await field.check();
+      else if (await field.evaluate((element) => element.tagName === "SELECT")) await field.selectOption(value);
+      else await field.fill(value);
+    }
+    const saved = page.waitForEvent("load");
+    await page.locator(`form:has([name="${Object.keys(fields)[0]}"]:visible)`).getByRole("button", { name: "Save" }).click();
+    await saved;
+  };
+  const roomType = async () => {
+    await page.goto(`${SERVER_URL}/desk/${hotel}/hotel`);
+    await page.locator(".room-type > summary", { hasText: "Triple" }).click();
+  };
+  const rules = async (rate) => {
+    await roomType();
+    await page.getByRole("link", { name: `Price rules and restrictions of ${rate}` }).click();
+    await arrive(page, /\/rates\/rpl_/);
+  };
+  await rules("Flexible");
+  await fill({
+    "adult_amounts-0-adults": "1", "adult_amounts-0-amount": "80", "adult_amounts-1-adults": "3", "adult_amounts-1-amount": "130",
+    "child_amounts-0-below_age": "12", "child_amounts-0-amount": "20", "child_amounts-1-below_age": "2", "child_amounts-1-amount": "0",
+    "restrictions-0-weekdays": true, "restrictions-0-max_stay": "14",
+  });
+  await notice(page, "Prices for children, row 2, Under the age of: the ages overlap");
+  await fill({ "child_amounts-0-below_age": "2", "child_amounts-0-amount": "0", "child_amounts-1-below_age": "12", "child_amounts-1-amount": "20" });
+  await notice(page, "Saved.");
+  await shoot(page, "desk-rules");
+  await rules("Early bird");
+  await fill({ "derived_from-0-rate_plan": "Flexible", "derived_from-0-percent": "-10", "availability-0-min_advance_days": "14" });
+  await notice(page, "Saved.");
+
+  // The rules stay with a rate that gets another name.
+  await roomType();
+  await fill({ "plan-0": "Best rate", cots: "1" });
+  await notice(page, "Saved.");
+  await page.getByRole("link", { name: "Edit extras and codes" }).click();
+  await arrive(page, /\/extras$/);
+  await fill({
+    "extras-0-name": "Breakfast", "extras-0-amount": "12.50", "extras-0-per": "person_night",
+    "extras-0-tax-name": "VAT", "extras-0-tax-percent": "5.5", "extras-0-tax-included": true,
+    "extras-1-name": "Dog", "extras-1-amount": "30", "extras-1-per": "stay",
+    "promotions-0-code": "lake", "promotions-0-percent": "20",
+  });
+  await notice(page, "Saved.");
+  await shoot(page, "desk-extras");
+  await roomType();
+  await shoot(page, "desk-room-type");
+}
+
+export async function selling() {
+  const desk = await browser();
+  const hotel = await manager(desk.page);
+  await setUp(desk.page, hotel);
+  await desk.context.close();
+
+  // Two adults, a baby in the cot, and a teenager who pays as an adult.
+  const { context, page } = await browser({ viewport: { width: 390, height: 844 } }, `${PROFILE}-guest`);
+  const rooms = `${SERVER_URL}/hotels/${hotel}?check_in=${inDays(30)}&check_out=${inDays(32)}&guests=4&children=0,14`;
+  const prices = () => page.locator(".rooms .price").allInnerTexts();
+  await page.goto(`${rooms}&promo_code=sea`);
+  await notice(page, "This promotion code is not valid at this hotel.");
+  assert.deepEqual(await prices(), ["€260.00", "€234.00"]);
+  await page.getByLabel("Promotion code").fill("Lake");
+  await page.getByLabel("Promotion code").press("Enter");
+  await page.waitForURL(/promo_code=Lake/);
+  assert.deepEqual(await prices(), ["€208.00", "€187.20"]);
+  await shoot(page, "selling-hotel");
+  await page.locator("form[action='/checkout'] button").last().click();
+  await arrive(page, /\/checkout/);
+  await who(page, "family@guest.example");
+  await page.getByLabel("Breakfast").selectOption("3");
+  await page.locator(".pay-line .button", { hasText: "€262.20" }).waitFor();
+  await shoot(page, "selling-checkout");
+  await card(page, "4242 4242 4242 4242");
+  await confirmed(page);
+
+  await page.locator("a", { hasText: "Change the booking" }).click();
+  await arrive(page, /\/change/);
+  await page.getByLabel("Dog").selectOption("1");
+  await page.locator("button[form=stay]").click();
+  await page.waitForURL(/ext_/);
+  await shoot(page, "selling-change");
+  await page.locator("#offers form", { hasText: "€30.00 more" }).getByRole("button").click();
+  await arrive(page, /\/pay$/);
+  await card(page, "4242 4242 4242 4242");
+  await confirmed(page);
+  assert.equal(await page.locator(".sum dd.total").innerText(), "€292.20");
+  await shoot(page, "selling-booking");
+  await download(page, "Confirmation");
+  await context.close();
+
+  // Without JavaScript, the guest sees the new total before paying.
+  const plain = await browser({ javaScriptEnabled: false }, `${PROFILE}-plain`);
+  await plain.page.goto(rooms);
+  await plain.page.locator("form[action='/checkout'] button").first().click();
+  await who(plain.page, "plain@guest.example");
+  await plain.page.getByLabel("Dog").selectOption("2");
+  await plain.page.locator(".pay-line .button", { hasText: "€260.00" }).click();
+  await notice(plain.page, "Your new total is €320.00");
+  await plain.page.locator(".pay-line .button", { hasText: "€320.00" }).click();
+  await confirmed(plain.page);
+  await plain.context.close();
+}
