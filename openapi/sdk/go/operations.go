@@ -15,6 +15,7 @@ const apiVersion = "2026-12-19"
 type groups struct {
 	AuthorizedApps   *AuthorizedApps
 	Cities           *Cities
+	Destinations     *Destinations
 	Documents        *Documents
 	Events           *Events
 	Findings         *Findings
@@ -35,6 +36,7 @@ func newGroups(client *Client) groups {
 	return groups{
 		AuthorizedApps:   &AuthorizedApps{client},
 		Cities:           &Cities{client},
+		Destinations:     &Destinations{client},
 		Documents:        &Documents{client},
 		Events:           &Events{client},
 		Findings:         &Findings{client},
@@ -105,12 +107,45 @@ func (params *ListCitiesParams) query() url.Values {
 // Returns the cities that a text can mean: whole names and beginnings of names in any language or script,
 // regions, and codes of airports. Names in English, in the local language, and in the languages of
 // `Accept-Language` come before names in other languages, and cities with hotels before others. Names with
-// typing errors are found if nothing else matches. The first city is the one that the text selects in `GET
-// /v1/hotels`. There is only one page.
+// typing errors are found if nothing else matches. Smaller towns are listed while a hotel names them. There is
+// only one page.
 func (group *Cities) List(ctx context.Context, params *ListCitiesParams, options ...Option) (*CityMatchPage, error) {
 	return send[CityMatchPage](ctx, group.client, call{
 		method: http.MethodGet,
 		path:   expand("/v1/cities"),
+		query:  params.query(),
+	}, options)
+}
+
+// Destinations has the operations of this group.
+type Destinations struct{ client *Client }
+
+// ListDestinationsParams are the parameters of Destinations.List.
+type ListDestinationsParams struct {
+	// A name or the beginning of one. If omitted, large cities are returned.
+	Q string
+	// The maximum number of items of the page.
+	Limit int32
+}
+
+func (params *ListDestinationsParams) query() url.Values {
+	query := url.Values{}
+	if params != nil {
+		set(query, "q", params.Q)
+		set(query, "limit", params.Limit)
+	}
+	return query
+}
+
+// List: List destinations.
+//
+// Returns the cities, regions and hotels that a text can mean, the most likely one first: the suggestions of a
+// search box. Case and accents are ignored. The words of a hotel's name may be in any order, and may be followed
+// by its town. There is only one page.
+func (group *Destinations) List(ctx context.Context, params *ListDestinationsParams, options ...Option) (*DestinationPage, error) {
+	return send[DestinationPage](ctx, group.client, call{
+		method: http.MethodGet,
+		path:   expand("/v1/destinations"),
 		query:  params.query(),
 	}, options)
 }
@@ -316,10 +351,14 @@ func (group *Hotels) Get(ctx context.Context, hotelID string, options ...Option)
 
 // ListHotelsParams are the parameters of Hotels.List.
 type ListHotelsParams struct {
-	// The id of a city (`cty_…`), or a text that selects the first city of `GET /v1/cities`. A name with typing
-	// errors selects none; the problem has the likely cities as `candidates`.
-	// Required.
+	// The id of a city (`cty_…`) or a region (`rgn_…`), or a whole name: the most likely place of that name. Any
+	// other text selects none; the problem has the likely places as `candidates`. Either `city` or `near` is
+	// required.
 	City string
+	// A point to search around, as latitude and longitude: `46.02,7.75`. The nearest hotels are recommended.
+	Near string
+	// The radius around `near`, in kilometres. The default is 25.
+	RadiusKm float64
 	// The check-in date. Requires `check_out`.
 	CheckIn string
 	// The check-out date, at most 60 nights after `check_in`.
@@ -358,6 +397,8 @@ func (params *ListHotelsParams) query() url.Values {
 	query := url.Values{}
 	if params != nil {
 		set(query, "city", params.City)
+		set(query, "near", params.Near)
+		set(query, "radius_km", params.RadiusKm)
 		set(query, "check_in", params.CheckIn)
 		set(query, "check_out", params.CheckOut)
 		set(query, "guests", params.Guests)
@@ -376,11 +417,12 @@ func (params *ListHotelsParams) query() url.Values {
 	return query
 }
 
-// List: List hotels of a city.
+// List: List hotels of a place.
 //
 // With dates, returns the hotels that have available rooms, each with its cheapest offer. The total includes all
 // mandatory taxes except `taxes_at_hotel`, and equals the total of the offer. Without dates, returns all hotels
-// with their lowest price of a night.
+// with their lowest price of a night. In a region or around a point, at most 5,000 hotels are considered: the
+// best rated or the nearest ones.
 func (group *Hotels) List(ctx context.Context, params *ListHotelsParams, options ...Option) (*HotelList, error) {
 	return send[HotelList](ctx, group.client, call{
 		method: http.MethodGet,
@@ -459,14 +501,21 @@ type ListOffersParams struct {
 	// The number of guests in all rooms together, at least one for each room. If omitted, two, or one for each room
 	// if there are more rooms.
 	Guests int32
-	// The age of each child among the guests, separated by commas: `4,9`. Tourist taxes can depend on it. If omitted
-	// with `reservation_id`, the ages stay as they are if the number of guests does.
+	// The age of each child among the guests, separated by commas: `4,9`. Prices and tourist taxes can depend on it.
+	// If omitted with `reservation_id`, the ages stay as they are if the number of guests does.
 	Children string
 	// The number of rooms
 	Rooms int32
 	// A reservation of yours at this hotel whose stay you want to change. Its own rooms count as available, and
 	// nights that it keeps in the same room type and rate plan keep their price. Needs an access token.
 	ReservationID string
+	// A promotion code of the hotel; 422 if it is not valid for this stay. With `reservation_id`, the reservation's
+	// own code applies if this is omitted.
+	PromoCode string
+	// Extras to include in each offer: ids from the hotel's `extras` separated by commas, each with an optional
+	// quantity after a colon. With `reservation_id`, they replace the reservation's extras, and `none` removes
+	// these.
+	Extras string
 }
 
 func (params *ListOffersParams) query() url.Values {
@@ -478,6 +527,8 @@ func (params *ListOffersParams) query() url.Values {
 		set(query, "children", params.Children)
 		set(query, "rooms", params.Rooms)
 		set(query, "reservation_id", params.ReservationID)
+		set(query, "promo_code", params.PromoCode)
+		set(query, "extras", params.Extras)
 	}
 	return query
 }
@@ -1232,7 +1283,7 @@ type Reservations struct{ client *Client }
 // `refund_if_cancelled_now` back, until `cancellation.cancellable_until`. When the hotel cancels, with
 // `hotel:manage`, everything is refunded unless it sets a `penalty`; it can cancel until check-out. 409
 // `cancellation-closed` afterwards, `wrong-status` after check-in or a no-show. Cancelling again returns the
-// same reservation.
+// same reservation. Staff who sign in as people need a recent sign-in if money is refunded.
 //
 // Scope: `reservations:write`.
 func (group *Reservations) Cancel(ctx context.Context, reservationID string, body *ReservationCancel, options ...Option) (*Reservation, error) {
@@ -1246,9 +1297,9 @@ func (group *Reservations) Cancel(ctx context.Context, reservationID string, bod
 
 // Change: Change the stay.
 //
-// To other dates, rooms, guests or another rate of the same hotel. `change` in the response shows the cost; with
-// `dry_run` nothing else happens. A hold gets the new stay and total. If a paid stay gets cheaper, the
-// difference is refunded. If it gets dearer, guests and partners pay the difference first: the rooms of both
+// To other dates, rooms, guests, extras or another rate of the same hotel. `change` in the response shows the
+// cost; with `dry_run` nothing else happens. A hold gets the new stay and total. If a paid stay gets cheaper,
+// the difference is refunded. If it gets dearer, guests and partners pay the difference first: the rooms of both
 // stays are held for 15 minutes, and without the payment the reservation stays as it was. When the hotel changes
 // the stay, the difference is due at the hotel; it can also change the stay of a guest who is there. Guests and
 // partners change anything while cancellation is free. After that they can make the stay longer or shorter, and
@@ -1840,7 +1891,8 @@ func (group *Templates) ListAll(ctx context.Context, params *ListTemplatesParams
 // Put: Store a template.
 //
 // Creates or replaces the template. A built-in template is overridden until the stored one is deleted. Its
-// replacement is rendered with sample data first, and refused if that fails.
+// replacement is rendered with sample data first, and refused if that fails. If it fails later with the data of
+// a booking, that document is made with the built-in template, and the server logs a warning.
 //
 // Scope: `templates:manage`.
 func (group *Templates) Put(ctx context.Context, name string, body *TemplateCreate, options ...Option) (*Template, error) {

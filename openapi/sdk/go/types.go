@@ -34,6 +34,23 @@ type Balance struct {
 	Currency string `json:"currency"`
 }
 
+// An extra of an offer or a reservation. One whose quantity has changed during the stay is listed once for each
+// period.
+type BookedExtra struct {
+	// Its price for all of these, in minor units, without a tax that is added.
+	Amount int64 `json:"amount"`
+	// The date of its first charge.
+	Date string `json:"date"`
+	// The extra.
+	ExtraID string `json:"extra_id"`
+	// Its name at the time of booking.
+	Name string `json:"name"`
+	// The number of nights. Absent if it is charged once.
+	Nights *int32 `json:"nights,omitempty"`
+	// The number of items or persons.
+	Quantity int32 `json:"quantity"`
+}
+
 // A change of a calendar that was made.
 type CalendarChange struct {
 	// When it was made.
@@ -168,7 +185,15 @@ type CheapestOffer struct {
 	TaxesAtHotel []TaxAtHotel `json:"taxes_at_hotel,omitempty"`
 }
 
-// A city of 15,000 inhabitants or more. City data: GeoNames (CC BY 4.0).
+// The price of a child for a night, in addition to the room.
+type ChildAmount struct {
+	// In minor units.
+	Amount int64 `json:"amount"`
+	// It is for children below this age who are too old for the previous one.
+	BelowAge int32 `json:"below_age"`
+}
+
+// A city of 15,000 inhabitants or more, or a smaller town that a hotel names. City data: GeoNames (CC BY 4.0).
 type City struct {
 	// The country code (ISO 3166-1 alpha-2).
 	Country string `json:"country"`
@@ -178,15 +203,16 @@ type City struct {
 	FullName string `json:"full_name"`
 	// The number of hotels that can be booked in this city.
 	Hotels int32 `json:"hotels"`
-	// The id: `cty_` and the GeoNames id.
+	// The id: `cty_` and a number. For a city it is the GeoNames id.
 	ID string `json:"id"`
-	// The latitude of the centre, in degrees north.
+	// The latitude of the centre, in degrees north. The centre of a town that only hotels name is the middle of its
+	// hotels.
 	Latitude float64 `json:"latitude"`
 	// The longitude of the centre, in degrees east.
 	Longitude float64 `json:"longitude"`
 	// The name.
 	Name string `json:"name"`
-	// The number of inhabitants.
+	// The number of inhabitants; 0 for a town that only hotels name.
 	Population int32 `json:"population"`
 	// The English name of the region, such as `Texas`. Omitted if it is not known.
 	Region string `json:"region,omitempty"`
@@ -204,9 +230,10 @@ type CityMatch struct {
 	FullName string `json:"full_name"`
 	// The number of hotels that can be booked in this city.
 	Hotels int32 `json:"hotels"`
-	// The id: `cty_` and the GeoNames id.
+	// The id: `cty_` and a number. For a city it is the GeoNames id.
 	ID string `json:"id"`
-	// The latitude of the centre, in degrees north.
+	// The latitude of the centre, in degrees north. The centre of a town that only hotels name is the middle of its
+	// hotels.
 	Latitude float64 `json:"latitude"`
 	// The longitude of the centre, in degrees east.
 	Longitude float64 `json:"longitude"`
@@ -216,7 +243,7 @@ type CityMatch struct {
 	MatchedName string `json:"matched_name"`
 	// The name.
 	Name string `json:"name"`
-	// The number of inhabitants.
+	// The number of inhabitants; 0 for a town that only hotels name.
 	Population int32 `json:"population"`
 	// The English name of the region, such as `Texas`. Omitted if it is not known.
 	Region string `json:"region,omitempty"`
@@ -267,6 +294,19 @@ type CreditNotePage struct {
 	NextCursor *string `json:"next_cursor"`
 }
 
+// The difference of a rate plan's prices from those of another one. It has exactly one of `percent`, `amount`
+// and `amount_per_person`.
+type Derivation struct {
+	// Signed minor units for each room and night.
+	Amount *int64 `json:"amount,omitempty"`
+	// Signed minor units for each night and each guest aged 2 and over.
+	AmountPerPerson *int64 `json:"amount_per_person,omitempty"`
+	// `-10` for 10 % less.
+	Percent *float64 `json:"percent,omitempty"`
+	// The reference or the name of a rate plan of the same room type. It may be off sale.
+	RatePlan string `json:"rate_plan"`
+}
+
 // A guest for whom staff books.
 type DeskGuest struct {
 	// The email address; without one, no mails are sent.
@@ -289,6 +329,8 @@ const (
 
 // A reservation that staff makes for a guest.
 type DeskReservationCreate struct {
+	// Extras to book, in place of those in the offer. They are added to its total at the hotel's current prices.
+	Extras []ExtraChoice `json:"extras,omitempty"`
 	// A guest for whom staff books.
 	Guest DeskGuest `json:"guest"`
 	// The sealed offer.
@@ -299,6 +341,43 @@ type DeskReservationCreate struct {
 	Reference string `json:"reference,omitempty"`
 	// Special requests of the guest.
 	Requests string `json:"requests,omitempty"`
+}
+
+// A city, a region or a hotel.
+type Destination struct {
+	// The country code (ISO 3166-1 alpha-2).
+	Country string `json:"country"`
+	// The name with the place that contains it, such as `Zermatt, Switzerland`.
+	FullName string `json:"full_name"`
+	// The number of hotels that can be booked there. Omitted for a hotel.
+	Hotels *int32 `json:"hotels,omitempty"`
+	// The id. Pass that of a city or a region as `city` to `GET /v1/hotels`.
+	ID string `json:"id"`
+	// The kind of a destination.
+	Kind DestinationKind `json:"kind"`
+	// The latitude, in degrees north. Omitted for a region.
+	Latitude *float64 `json:"latitude,omitempty"`
+	// The longitude, in degrees east. Omitted for a region.
+	Longitude *float64 `json:"longitude,omitempty"`
+	// The name.
+	Name string `json:"name"`
+}
+
+// The kind of a destination.
+type DestinationKind string
+
+const (
+	DestinationKindCity   DestinationKind = "city"
+	DestinationKindRegion DestinationKind = "region"
+	DestinationKindHotel  DestinationKind = "hotel"
+)
+
+// One page of a list.
+type DestinationPage struct {
+	// The items of this page.
+	Items []Destination `json:"items"`
+	// The cursor of the next page; null after the last page.
+	NextCursor *string `json:"next_cursor"`
 }
 
 // A document to render.
@@ -520,6 +599,64 @@ type ExportedReservation struct {
 	Total Money `json:"total"`
 }
 
+// A service that guests can add to a stay, such as breakfast or parking.
+type Extra struct {
+	// The price of one unit, in minor units.
+	Amount int64 `json:"amount"`
+	// Its id. It changes with the name.
+	ID string `json:"id"`
+	// The most items or persons in one reservation. Absent: 9 items, or all guests.
+	MaxQuantity *int32 `json:"max_quantity,omitempty"`
+	// The name.
+	Name string `json:"name"`
+	// The unit.
+	Per ExtraUnit `json:"per"`
+	// Its tax. The hotel's taxes on rooms do not apply.
+	Tax *ExtraTax `json:"tax,omitempty"`
+}
+
+// An extra to book.
+type ExtraChoice struct {
+	// One of the hotel's `extras`.
+	ExtraID string `json:"extra_id"`
+	// The number of items or persons. Absent: one item, or all guests aged 2 and over.
+	Quantity *int32 `json:"quantity,omitempty"`
+}
+
+// A service that guests can add to a stay, such as breakfast or parking.
+type ExtraCreate struct {
+	// The price of one unit, in minor units.
+	Amount int64 `json:"amount"`
+	// The most items or persons in one reservation. Absent: 9 items, or all guests.
+	MaxQuantity *int32 `json:"max_quantity,omitempty"`
+	// The name that guests see; unique within the property.
+	Name string `json:"name"`
+	// The unit.
+	Per ExtraUnit `json:"per"`
+	// Its tax. The property's taxes on rooms do not apply.
+	Tax *ExtraTax `json:"tax,omitempty"`
+}
+
+// The tax on an extra.
+type ExtraTax struct {
+	// Whether the price includes it.
+	Included *bool `json:"included,omitempty"`
+	// The name on receipts.
+	Name string `json:"name"`
+	// Percent, with at most four decimals.
+	Percent float64 `json:"percent"`
+}
+
+// The unit that the price of an extra is for.
+type ExtraUnit string
+
+const (
+	ExtraUnitStay        ExtraUnit = "stay"
+	ExtraUnitNight       ExtraUnit = "night"
+	ExtraUnitPerson      ExtraUnit = "person"
+	ExtraUnitPersonNight ExtraUnit = "person_night"
+)
+
 // An invalid field.
 type FieldProblem struct {
 	// Why the field is invalid.
@@ -622,7 +759,7 @@ type FolioLine struct {
 	Amount int64 `json:"amount"`
 	// The night that it is for, or else the hotel's business date when it was posted.
 	Date string `json:"date"`
-	// The name of the room type or the tax, or a text in English.
+	// The name of the room type, the extra or the tax, or a text in English.
 	Description string `json:"description"`
 	// A `room_night` has its taxes; tourist taxes have lines of the kind `tax`.
 	Kind FolioLineKind `json:"kind"`
@@ -647,6 +784,7 @@ type FolioLineKind string
 
 const (
 	FolioLineKindRoomNight FolioLineKind = "room_night"
+	FolioLineKindExtra     FolioLineKind = "extra"
 	FolioLineKindTax       FolioLineKind = "tax"
 	FolioLineKindFee       FolioLineKind = "fee"
 	FolioLineKindDiscount  FolioLineKind = "discount"
@@ -676,7 +814,7 @@ type Guest struct {
 	Language string `json:"language,omitempty"`
 	// The full name, as on the passport.
 	Name string `json:"name"`
-	// The phone number for the hotel, with country code.
+	// The phone number for the hotel, with country code. It may have an extension: `+1 555 0100 ext. 12`.
 	Phone string `json:"phone,omitempty"`
 }
 
@@ -739,6 +877,8 @@ type Hotel struct {
 	Description string `json:"description"`
 	// The distance from the centre of the city, in kilometres.
 	DistanceKm float64 `json:"distance_km"`
+	// The services that guests can add to a stay.
+	Extras []Extra `json:"extras"`
 	// The id.
 	ID string `json:"id"`
 	// The latitude, in degrees north.
@@ -752,8 +892,12 @@ type Hotel struct {
 	// The photos: paths on this server, and URLs of other servers. In place of its width, a path can have another
 	// one.
 	Photos []string `json:"photos"`
+	// The postcode.
+	Postcode string `json:"postcode,omitempty"`
 	// The guests' rating, from 0.1 to 10. Omitted if there is none.
 	Rating *float64 `json:"rating,omitempty"`
+	// The region or island that the hotel names.
+	Region string `json:"region,omitempty"`
 	// The room types that can be booked.
 	RoomTypes []RoomType `json:"room_types"`
 	// The number of stars, from 0 (unrated) to 5.
@@ -782,7 +926,8 @@ type HotelItem struct {
 	Country string `json:"country"`
 	// Whether this is a fictional hotel for demonstrations.
 	Demo bool `json:"demo"`
-	// The distance from the centre of the city, in kilometres.
+	// The distance from the centre of its city, in kilometres. With `near` and in `nearby`, from the place that was
+	// searched.
 	DistanceKm float64 `json:"distance_km"`
 	// The lowest price of a night for the requested rooms in the cheapest season, including mandatory taxes.
 	From Money `json:"from"`
@@ -813,14 +958,19 @@ type HotelItem struct {
 type HotelList struct {
 	// The time of the newest change of availability, prices or hotels that this list includes.
 	AsOf time.Time `json:"as_of"`
-	// A city of 15,000 inhabitants or more. City data: GeoNames (CC BY 4.0).
-	City City `json:"city"`
+	// The city that was searched. Omitted for a region and for `near`.
+	City *City `json:"city,omitempty"`
 	// The number of hotels on all pages. Omitted if the request has no `count=true`.
 	Count *int32 `json:"count,omitempty"`
 	// The hotels of this page.
 	Items []HotelItem `json:"items"`
+	// If the city or the radius has no hotels at all: the nearest ones that match, up to 500 km away. Otherwise
+	// omitted.
+	Nearby []HotelItem `json:"nearby,omitempty"`
 	// The cursor of the next page. Null on the last page.
 	NextCursor *string `json:"next_cursor"`
+	// The region that was searched, if `city` named one.
+	Region *Destination `json:"region,omitempty"`
 }
 
 // A night at a hotel with its lowest price.
@@ -888,6 +1038,9 @@ type ImportResult struct {
 	Reference string `json:"reference,omitempty"`
 	// The outcome.
 	Status ImportStatus `json:"status"`
+	// Values of the location that do not fit the coordinates. They do not make the item fail. Omitted if there are
+	// none.
+	Warnings []PropertyWarning `json:"warnings,omitempty"`
 }
 
 // The results of all items.
@@ -928,8 +1081,8 @@ type Invitation struct {
 type InvitationCreate struct {
 	// The email address
 	Email string `json:"email"`
-	// The role; without it, that of a manager
-	Role StaffRole `json:"role,omitempty"`
+	// The role that it gives
+	Role StaffRole `json:"role"`
 }
 
 // Who receives the invoice. Receipts and credit notes show it.
@@ -1010,6 +1163,8 @@ type Offer struct {
 	CheckOut string `json:"check_out"`
 	// The age of each child. Omitted if there are none.
 	Children []int32 `json:"children,omitempty"`
+	// The extras in the total. Omitted if there are none.
+	Extras []BookedExtra `json:"extras,omitempty"`
 	// The number of guests, with the children.
 	Guests int32 `json:"guests"`
 	// The meals in the price, if the hotel states them.
@@ -1022,6 +1177,8 @@ type Offer struct {
 	Offer string `json:"offer"`
 	// The quote is valid until this instant.
 	OfferExpiresAt time.Time `json:"offer_expires_at"`
+	// The promotion code. Omitted if there is none, or if the rate plan excludes it.
+	PromoCode string `json:"promo_code,omitempty"`
 	// The rate plan.
 	RatePlanID string `json:"rate_plan_id"`
 	// The name of the rate plan.
@@ -1034,9 +1191,12 @@ type Offer struct {
 	Rooms int32 `json:"rooms"`
 	// The least number of available rooms on any night of the stay.
 	RoomsLeft int32 `json:"rooms_left"`
+	// The discounts for the length of the stay and the promotion code, which `nightly` is without. Omitted if there
+	// are none.
+	Savings *Money `json:"savings,omitempty"`
 	// The most guests in one room.
 	Sleeps int32 `json:"sleeps"`
-	// Mandatory taxes and fees.
+	// Mandatory taxes and fees, of the nights and the extras.
 	Taxes []Tax `json:"taxes"`
 	// The taxes that guests pay at the hotel. They are not part of the total. Omitted if there are none.
 	TaxesAtHotel []TaxAtHotel `json:"taxes_at_hotel,omitempty"`
@@ -1195,6 +1355,8 @@ type PrivacyExport struct {
 	FormerReservationIds []string `json:"former_reservation_ids"`
 	// The properties to whose staff the address is invited
 	InvitedTo []string `json:"invited_to"`
+	// Whether an account has requested the address as its new one
+	IsPendingAddress bool `json:"is_pending_address"`
 	// The payments of the reservations, and all others that were made under this address
 	Payments []ExportedPayment `json:"payments"`
 	// The reservations with this address, and those that the account has made, the oldest first
@@ -1249,6 +1411,7 @@ const (
 	ProblemCodeForbidden               ProblemCode = "forbidden"
 	ProblemCodeGone                    ProblemCode = "gone"
 	ProblemCodeGroupNotFounded         ProblemCode = "group-not-founded"
+	ProblemCodeGuestErased             ProblemCode = "guest-erased"
 	ProblemCodeHeadersTooLarge         ProblemCode = "headers-too-large"
 	ProblemCodeIdempotencyKeyReused    ProblemCode = "idempotency-key-reused"
 	ProblemCodeInactive                ProblemCode = "inactive"
@@ -1319,6 +1482,26 @@ const (
 	ProblemCodeWrongStatus             ProblemCode = "wrong-status"
 )
 
+// A discount on rooms for guests who know its code. It has either `percent` or `amount`.
+type Promotion struct {
+	// The discount for each room and night, in minor units.
+	Amount *int64 `json:"amount,omitempty"`
+	// The last day on which the code can be used, local to the hotel.
+	BookUntil string `json:"book_until,omitempty"`
+	// Letters, digits, `-` and `_`. Case does not matter.
+	Code string `json:"code"`
+	// The fewest nights of the stay.
+	MinStay *int32 `json:"min_stay,omitempty"`
+	// The discount in percent.
+	Percent *float64 `json:"percent,omitempty"`
+	// The first night that is discounted.
+	ValidFrom string `json:"valid_from,omitempty"`
+	// The last night that is discounted.
+	ValidUntil string `json:"valid_until,omitempty"`
+	// Only the nights that begin on these days. Absent: all.
+	Weekdays []Weekday `json:"weekdays,omitempty"`
+}
+
 // A property.
 type Property struct {
 	// Whether it can be booked.
@@ -1331,7 +1514,7 @@ type Property struct {
 	CheckInTime string `json:"check_in_time"`
 	// When check-out ends, in local time.
 	CheckOutTime string `json:"check_out_time"`
-	// The name of the city.
+	// The name of the city, town or village.
 	City string `json:"city"`
 	// The country code (ISO 3166-1 alpha-2), such as `PL`.
 	Country string `json:"country"`
@@ -1344,6 +1527,8 @@ type Property struct {
 	Description string `json:"description"`
 	// The mail address of the hotel.
 	Email string `json:"email,omitempty"`
+	// The services that guests can add to a stay.
+	Extras []Extra `json:"extras"`
 	// Its id.
 	ID string `json:"id"`
 	// The latitude, in degrees north.
@@ -1356,10 +1541,16 @@ type Property struct {
 	Phone string `json:"phone,omitempty"`
 	// HTTPS URLs of photos.
 	Photos []string `json:"photos"`
+	// The postcode.
+	Postcode string `json:"postcode,omitempty"`
+	// The promotion codes.
+	Promotions []Promotion `json:"promotions"`
 	// The rating by guests, 0 to 10.
 	Rating float64 `json:"rating"`
 	// Your own reference.
 	Reference string `json:"reference"`
+	// The region or island.
+	Region string `json:"region,omitempty"`
 	// The room types.
 	RoomTypes []PropertyRoomType `json:"room_types"`
 	// 0 (none) to 5.
@@ -1374,6 +1565,8 @@ type Property struct {
 	UpdatedAt time.Time `json:"updated_at"`
 	// The VAT id, or another tax number, for receipts.
 	VatID string `json:"vat_id,omitempty"`
+	// Values of the location that do not fit the coordinates. Omitted if there are none.
+	Warnings []PropertyWarning `json:"warnings,omitempty"`
 }
 
 // A property to create: the fields of an import line.
@@ -1388,7 +1581,7 @@ type PropertyCreate struct {
 	CheckInTime string `json:"check_in_time,omitempty"`
 	// When check-out ends, in local time. Without it, `11:00`; an import keeps the stored value.
 	CheckOutTime string `json:"check_out_time,omitempty"`
-	// The name of the city.
+	// The name of the city, town or village. Any place is accepted.
 	City string `json:"city"`
 	// ISO 3166-1 alpha-2.
 	Country string `json:"country"`
@@ -1401,6 +1594,8 @@ type PropertyCreate struct {
 	Description string `json:"description,omitempty"`
 	// The mail address of the hotel.
 	Email string `json:"email,omitempty"`
+	// The services that guests can add to a stay. If absent, an import keeps the stored ones.
+	Extras []ExtraCreate `json:"extras,omitempty"`
 	// Degrees north.
 	Latitude float64 `json:"latitude"`
 	// Degrees east.
@@ -1412,8 +1607,16 @@ type PropertyCreate struct {
 	Phone string `json:"phone,omitempty"`
 	// HTTPS URLs of photos.
 	Photos []string `json:"photos,omitempty"`
+	// The postcode. An import keeps the stored value if it is absent and the city is the same, and removes it if it
+	// is empty.
+	Postcode string `json:"postcode,omitempty"`
+	// The promotion codes. If absent, an import keeps the stored ones.
+	Promotions []Promotion `json:"promotions,omitempty"`
 	// Your own reference of the property. It cannot be changed.
 	Reference string `json:"reference"`
+	// The region or island, by which guests can search. An import keeps the stored value if it is absent and the
+	// city is the same, and removes it if it is empty.
+	Region string `json:"region,omitempty"`
 	// The room types.
 	RoomTypes []PropertyRoomTypeCreate `json:"room_types"`
 	// 0 (none) to 5.
@@ -1481,45 +1684,87 @@ type PropertyPhotoUpdate struct {
 type PropertyRatePlan struct {
 	// Whether it is on sale.
 	Active bool `json:"active"`
-	// The price of a room for a night, in minor units.
+	// The price of a room for a night by the number of adults, in minor units: `{"1": 8000, "3": 13000}`. Other
+	// numbers pay `amount`, but never less than fewer adults.
+	AdultAmounts map[string]int64 `json:"adult_amounts,omitempty"`
+	// The price of a room for a night, in minor units. That of a derived rate plan follows from its base.
 	Amount int64 `json:"amount"`
 	// The cancellation terms.
 	Cancellation CancellationRule `json:"cancellation"`
+	// The prices of children, the youngest first. Older children pay as adults. Children under 2 are free unless one
+	// applies.
+	ChildAmounts []ChildAmount `json:"child_amounts,omitempty"`
+	// Another rate plan from which this one takes all its prices, in place of `amount` and the three members above.
+	DerivedFrom *Derivation `json:"derived_from,omitempty"`
+	// Whether promotion codes do not lower its prices. Absent: they do.
+	ExcludesPromotions *bool `json:"excludes_promotions,omitempty"`
 	// Its id.
 	ID string `json:"id"`
+	// It is sold from so many days before arrival on.
+	MaxAdvanceDays *int32 `json:"max_advance_days,omitempty"`
 	// The part of a night's price that is for the meals of each guest, in minor units. Absent: 0.
 	MealAmount *int64 `json:"meal_amount,omitempty"`
 	// The meals in the price, if the hotel states them.
 	MealPlan MealPlan `json:"meal_plan,omitempty"`
+	// It is sold until so many days before arrival.
+	MinAdvanceDays *int32 `json:"min_advance_days,omitempty"`
 	// The name that guests see.
 	Name string `json:"name"`
 	// Your own reference.
 	Reference string `json:"reference,omitempty"`
+	// All of them apply, in addition to those of the calendar.
+	Restrictions []StayRestriction `json:"restrictions,omitempty"`
+	// Prices for seasons and weekdays. The last one that contains a night applies.
+	SeasonalAmounts []SeasonalAmount `json:"seasonal_amounts,omitempty"`
+	// Discounts for the length of the stay. That of the longest minimum which a stay reaches applies.
+	StayDiscounts []StayDiscount `json:"stay_discounts,omitempty"`
 }
 
 // A rate plan to create, or to update by its reference, else by its name.
 type PropertyRatePlanCreate struct {
 	// Whether it is on sale.
 	Active *bool `json:"active,omitempty"`
-	// The price of a room for a night, in minor units.
-	Amount int64 `json:"amount"`
+	// The price of a room for a night by the number of adults, in minor units: `{"1": 8000, "3": 13000}`. Other
+	// numbers pay `amount`, but never less than fewer adults.
+	AdultAmounts map[string]int64 `json:"adult_amounts,omitempty"`
+	// The price of a room for a night, in minor units. Required without `derived_from`, and ignored with it.
+	Amount *int64 `json:"amount,omitempty"`
 	// The cancellation terms.
 	Cancellation CancellationRule `json:"cancellation"`
+	// The prices of children, the youngest first. Older children pay as adults. Children under 2 are free unless one
+	// applies.
+	ChildAmounts []ChildAmount `json:"child_amounts,omitempty"`
+	// Another rate plan from which this one takes all its prices, in place of `amount` and the three members above.
+	DerivedFrom *Derivation `json:"derived_from,omitempty"`
+	// Whether promotion codes do not lower its prices. Absent: they do.
+	ExcludesPromotions *bool `json:"excludes_promotions,omitempty"`
+	// It is sold from so many days before arrival on.
+	MaxAdvanceDays *int32 `json:"max_advance_days,omitempty"`
 	// The part of a night's price that is for the meals of each guest, in minor units. Only taxes depend on it.
 	// Absent: 0.
 	MealAmount *int64 `json:"meal_amount,omitempty"`
 	// The meals in the price. If it is absent, the stored value is kept.
 	MealPlan MealPlan `json:"meal_plan,omitempty"`
+	// It is sold until so many days before arrival.
+	MinAdvanceDays *int32 `json:"min_advance_days,omitempty"`
 	// The name that guests see; unique within the room type.
 	Name string `json:"name"`
 	// Your own reference, unique within the room type. With it, the rate plan can be renamed.
 	Reference string `json:"reference,omitempty"`
+	// All of them apply, in addition to those of the calendar.
+	Restrictions []StayRestriction `json:"restrictions,omitempty"`
+	// Prices for seasons and weekdays. The last one that contains a night applies.
+	SeasonalAmounts []SeasonalAmount `json:"seasonal_amounts,omitempty"`
+	// Discounts for the length of the stay. That of the longest minimum which a stay reaches applies.
+	StayDiscounts []StayDiscount `json:"stay_discounts,omitempty"`
 }
 
 // A room type.
 type PropertyRoomType struct {
 	// Whether it is on sale.
 	Active bool `json:"active"`
+	// So many children under 2 in a room do not count towards `sleeps`.
+	Cots int32 `json:"cots"`
 	// Its id.
 	ID string `json:"id"`
 	// The name that guests see.
@@ -1540,6 +1785,9 @@ type PropertyRoomType struct {
 type PropertyRoomTypeCreate struct {
 	// Whether it is on sale.
 	Active *bool `json:"active,omitempty"`
+	// So many children under 2 in a room do not count towards `sleeps`. Without it, 0; an import keeps the stored
+	// value.
+	Cots *int32 `json:"cots,omitempty"`
 	// The name that guests see; unique within the property.
 	Name string `json:"name"`
 	// The rate plans.
@@ -1548,7 +1796,7 @@ type PropertyRoomTypeCreate struct {
 	Reference string `json:"reference,omitempty"`
 	// The number of rooms.
 	Rooms int32 `json:"rooms"`
-	// Seasonal price factors; absent: none.
+	// Seasonal price factors. Without them there are none; an import keeps the stored ones.
 	Season *SeasonFactors `json:"season,omitempty"`
 	// The most guests in one room.
 	Sleeps int32 `json:"sleeps"`
@@ -1558,6 +1806,8 @@ type PropertyRoomTypeCreate struct {
 type PropertyRoomTypeUpdate struct {
 	// Whether it is on sale.
 	Active *bool `json:"active,omitempty"`
+	// So many children under 2 in a room do not count towards `sleeps`.
+	Cots *int32 `json:"cots,omitempty"`
 	// The name that guests see.
 	Name *string `json:"name,omitempty"`
 	// All rate plans on sale, by reference, else by name; any that are missing go off sale.
@@ -1584,26 +1834,52 @@ type PropertyUpdate struct {
 	CheckInTime *string `json:"check_in_time,omitempty"`
 	// When check-out ends, in local time, such as `11:00`.
 	CheckOutTime *string `json:"check_out_time,omitempty"`
+	// The name of the city, town or village.
+	City *string `json:"city,omitempty"`
+	// ISO 3166-1 alpha-2.
+	Country *string `json:"country,omitempty"`
 	// When the business day ends, in local time, before noon, such as `05:00`.
 	DayEndTime *string `json:"day_end_time,omitempty"`
 	// Plain text.
 	Description *string `json:"description,omitempty"`
 	// The mail address of the hotel; null removes it.
 	Email *Nullable[string] `json:"email,omitempty"`
+	// All services that guests can add to a stay. Reservations keep those that they have.
+	Extras *[]ExtraCreate `json:"extras,omitempty"`
+	// Degrees north.
+	Latitude *float64 `json:"latitude,omitempty"`
+	// Degrees east.
+	Longitude *float64 `json:"longitude,omitempty"`
 	// The name that guests see.
 	Name *string `json:"name,omitempty"`
 	// The phone number for guests, with country code; null removes it.
 	Phone *Nullable[string] `json:"phone,omitempty"`
 	// HTTPS URLs of photos.
 	Photos *[]string `json:"photos,omitempty"`
+	// The postcode; null removes it.
+	Postcode *Nullable[string] `json:"postcode,omitempty"`
+	// All promotion codes.
+	Promotions *[]Promotion `json:"promotions,omitempty"`
+	// The region or island; null removes it.
+	Region *Nullable[string] `json:"region,omitempty"`
 	// 0 (none) to 5.
 	Stars *int32 `json:"stars,omitempty"`
 	// Mandatory taxes and fees.
 	Taxes *[]TaxRule `json:"taxes,omitempty"`
+	// IANA name. Existing reservations keep their cancellation deadlines.
+	TimeZone *string `json:"time_zone,omitempty"`
 	// All taxes with an amount for each person and night.
 	TouristTaxes *[]TouristTax `json:"tourist_taxes,omitempty"`
 	// The VAT id, or another tax number, for receipts; null removes it.
 	VatID *Nullable[string] `json:"vat_id,omitempty"`
+}
+
+// A value that was accepted, but is probably wrong.
+type PropertyWarning struct {
+	// Why the value is doubtful.
+	Detail string `json:"detail"`
+	// A JSON pointer to the member: `/city`, `/country` or `/time_zone`.
+	Pointer string `json:"pointer"`
 }
 
 // A rate plan: the conditions of a stay.
@@ -1700,6 +1976,8 @@ type Reservation struct {
 	// The hotel's local date of check-out; only after check-out. Before the booked date it is an early departure,
 	// which releases the nights that are left: `nightly`, the taxes and `total` are then those of the nights stayed.
 	DepartedOn string `json:"departed_on,omitempty"`
+	// The extras in the total. Omitted if there are none.
+	Extras []BookedExtra `json:"extras,omitempty"`
 	// The guest of a reservation.
 	Guest Guest `json:"guest"`
 	// The number of guests, with the children.
@@ -1722,6 +2000,8 @@ type Reservation struct {
 	PaymentID string `json:"payment_id,omitempty"`
 	// The fee of a cancellation, a no-show or an early departure.
 	Penalty *Money `json:"penalty,omitempty"`
+	// The promotion code whose discount the prices have.
+	PromoCode string `json:"promo_code,omitempty"`
 	// The rate plan.
 	RatePlanID string `json:"rate_plan_id"`
 	// The name of the rate plan at the time of booking.
@@ -1745,7 +2025,7 @@ type Reservation struct {
 	Status ReservationStatus `json:"status"`
 	// One for each room.
 	Stays []ReservationStay `json:"stays"`
-	// Mandatory taxes and fees.
+	// Mandatory taxes and fees, of the nights and the extras.
 	Taxes []Tax `json:"taxes"`
 	// The taxes that guests pay at the hotel. They are not part of the total. Omitted if there are none.
 	TaxesAtHotel []TaxAtHotel `json:"taxes_at_hotel,omitempty"`
@@ -1795,6 +2075,8 @@ type ReservationCheckOut struct {
 type ReservationCreate struct {
 	// When the guest plans to arrive, in the hotel's time: `22:30`. A time before noon is that of the next day.
 	ArrivalTime string `json:"arrival_time,omitempty"`
+	// Extras to book, in place of those in the offer. They are added to its total at the hotel's current prices.
+	Extras []ExtraChoice `json:"extras,omitempty"`
 	// The guest of a reservation.
 	Guest Guest `json:"guest"`
 	// Who receives the invoice.
@@ -1958,6 +2240,8 @@ const (
 
 // A room type: rooms that are sold as equal.
 type RoomType struct {
+	// So many children under 2 in a room do not count towards `sleeps`.
+	Cots int32 `json:"cots"`
 	// The id.
 	ID string `json:"id"`
 	// The name.
@@ -1974,6 +2258,18 @@ type SeasonFactors struct {
 	Months []int32 `json:"months"`
 	// Seven, Monday first.
 	Weekdays []int32 `json:"weekdays"`
+}
+
+// The price of some nights, in place of the rate plan's `amount` and the room type's `season`.
+type SeasonalAmount struct {
+	// The price of a room for a night, in minor units.
+	Amount int64 `json:"amount"`
+	// The first night.
+	ValidFrom string `json:"valid_from,omitempty"`
+	// The last night.
+	ValidUntil string `json:"valid_until,omitempty"`
+	// Only the nights that begin on these days. Absent: all.
+	Weekdays []Weekday `json:"weekdays,omitempty"`
 }
 
 // A session: a browser that is signed in, or an app that has access.
@@ -2086,6 +2382,14 @@ const (
 	StayChangeStatusDone            StayChangeStatus = "done"
 )
 
+// A discount on all nights of a long stay.
+type StayDiscount struct {
+	// The fewest nights.
+	MinStay int32 `json:"min_stay"`
+	// The discount.
+	Percent float64 `json:"percent"`
+}
+
 // A night in one room.
 type StayNight struct {
 	// The price of the room, in minor units, without the taxes that are added.
@@ -2096,6 +2400,24 @@ type StayNight struct {
 	RatePlanID string `json:"rate_plan_id"`
 	// The room type.
 	RoomTypeID string `json:"room_type_id"`
+}
+
+// Limits on the stays of a rate plan that begin on some days, or for `closed_to_departure`, end on them.
+type StayRestriction struct {
+	// Whether no stay can begin on these days.
+	ClosedToArrival *bool `json:"closed_to_arrival,omitempty"`
+	// Whether no stay can end on these days.
+	ClosedToDeparture *bool `json:"closed_to_departure,omitempty"`
+	// The most nights.
+	MaxStay *int32 `json:"max_stay,omitempty"`
+	// The fewest nights.
+	MinStay *int32 `json:"min_stay,omitempty"`
+	// The first day.
+	ValidFrom string `json:"valid_from,omitempty"`
+	// The last day.
+	ValidUntil string `json:"valid_until,omitempty"`
+	// Only these days of the week. Absent: all.
+	Weekdays []Weekday `json:"weekdays,omitempty"`
 }
 
 // A tax or fee.
@@ -2166,7 +2488,7 @@ type Template struct {
 
 // A template to store.
 type TemplateCreate struct {
-	// Markdown with Jinja values: `{{ guest.name }}`, `{% for … %}`, `{{ total|money }}`; at most 64 KiB.
+	// Markdown with Jinja values: `{{ hotel.name }}`, `{% for … %}`, `{{ total|money }}`; at most 64 KiB.
 	Source string `json:"source"`
 }
 
@@ -2424,3 +2746,16 @@ type WebhookEndpointUpdate struct {
 	// The URL that events are posted to: `https`, at a public address.
 	URL *string `json:"url,omitempty"`
 }
+
+// A day of the week.
+type Weekday string
+
+const (
+	WeekdayMonday    Weekday = "monday"
+	WeekdayTuesday   Weekday = "tuesday"
+	WeekdayWednesday Weekday = "wednesday"
+	WeekdayThursday  Weekday = "thursday"
+	WeekdayFriday    Weekday = "friday"
+	WeekdaySaturday  Weekday = "saturday"
+	WeekdaySunday    Weekday = "sunday"
+)

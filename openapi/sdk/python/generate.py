@@ -34,7 +34,7 @@ def type_of(document: dict, schema: dict) -> str:
         return f"Sequence[{type_of(document, schema['items'])}]"
     if schema["type"] == "string":
         return {"date": "date", "date-time": "datetime"}.get(schema.get("format", ""), "str")
-    return {"integer": "int", "boolean": "bool"}[schema["type"]]
+    return {"integer": "int", "number": "float", "boolean": "bool"}[schema["type"]]
 
 
 def docstring(operation: api.Operation) -> str:

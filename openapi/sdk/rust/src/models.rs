@@ -46,6 +46,30 @@ pub struct Balance {
     pub currency: String,
 }
 
+/// An extra of an offer or a reservation. One whose quantity has changed during the stay is listed once for each
+/// period.
+#[derive(Debug, Clone, Default, PartialEq, Serialize, Deserialize)]
+pub struct BookedExtra {
+    /// Its price for all of these, in minor units, without a tax that is added.
+    #[serde(rename = "amount")]
+    pub amount: i64,
+    /// The date of its first charge.
+    #[serde(rename = "date")]
+    pub date: String,
+    /// The extra.
+    #[serde(rename = "extra_id")]
+    pub extra_id: String,
+    /// Its name at the time of booking.
+    #[serde(rename = "name")]
+    pub name: String,
+    /// The number of nights. Absent if it is charged once.
+    #[serde(rename = "nights", skip_serializing_if = "Option::is_none")]
+    pub nights: Option<i32>,
+    /// The number of items or persons.
+    #[serde(rename = "quantity")]
+    pub quantity: i32,
+}
+
 /// A change of a calendar that was made.
 #[derive(Debug, Clone, Default, PartialEq, Serialize, Deserialize)]
 pub struct CalendarChange {
@@ -233,7 +257,18 @@ pub struct CheapestOffer {
     pub taxes_at_hotel: Option<Vec<models::TaxAtHotel>>,
 }
 
-/// A city of 15,000 inhabitants or more. City data: GeoNames (CC BY 4.0).
+/// The price of a child for a night, in addition to the room.
+#[derive(Debug, Clone, Default, PartialEq, Serialize, Deserialize)]
+pub struct ChildAmount {
+    /// In minor units.
+    #[serde(rename = "amount")]
+    pub amount: i64,
+    /// It is for children below this age who are too old for the previous one.
+    #[serde(rename = "below_age")]
+    pub below_age: i32,
+}
+
+/// A city of 15,000 inhabitants or more, or a smaller town that a hotel names. City data: GeoNames (CC BY 4.0).
 #[derive(Debug, Clone, Default, PartialEq, Serialize, Deserialize)]
 pub struct City {
     /// The country code (ISO 3166-1 alpha-2).
@@ -248,10 +283,11 @@ pub struct City {
     /// The number of hotels that can be booked in this city.
     #[serde(rename = "hotels")]
     pub hotels: i32,
-    /// The id: `cty_` and the GeoNames id.
+    /// The id: `cty_` and a number. For a city it is the GeoNames id.
     #[serde(rename = "id")]
     pub id: String,
-    /// The latitude of the centre, in degrees north.
+    /// The latitude of the centre, in degrees north. The centre of a town that only hotels name is the middle of its
+    /// hotels.
     #[serde(rename = "latitude")]
     pub latitude: f64,
     /// The longitude of the centre, in degrees east.
@@ -260,7 +296,7 @@ pub struct City {
     /// The name.
     #[serde(rename = "name")]
     pub name: String,
-    /// The number of inhabitants.
+    /// The number of inhabitants; 0 for a town that only hotels name.
     #[serde(rename = "population")]
     pub population: i32,
     /// The English name of the region, such as `Texas`. Omitted if it is not known.
@@ -286,10 +322,11 @@ pub struct CityMatch {
     /// The number of hotels that can be booked in this city.
     #[serde(rename = "hotels")]
     pub hotels: i32,
-    /// The id: `cty_` and the GeoNames id.
+    /// The id: `cty_` and a number. For a city it is the GeoNames id.
     #[serde(rename = "id")]
     pub id: String,
-    /// The latitude of the centre, in degrees north.
+    /// The latitude of the centre, in degrees north. The centre of a town that only hotels name is the middle of its
+    /// hotels.
     #[serde(rename = "latitude")]
     pub latitude: f64,
     /// The longitude of the centre, in degrees east.
@@ -304,7 +341,7 @@ pub struct CityMatch {
     /// The name.
     #[serde(rename = "name")]
     pub name: String,
-    /// The number of inhabitants.
+    /// The number of inhabitants; 0 for a town that only hotels name.
     #[serde(rename = "population")]
     pub population: i32,
     /// The English name of the region, such as `Texas`. Omitted if it is not known.
@@ -370,6 +407,24 @@ pub struct CreditNotePage {
     pub next_cursor: Option<String>,
 }
 
+/// The difference of a rate plan's prices from those of another one. It has exactly one of `percent`, `amount`
+/// and `amount_per_person`.
+#[derive(Debug, Clone, Default, PartialEq, Serialize, Deserialize)]
+pub struct Derivation {
+    /// Signed minor units for each room and night.
+    #[serde(rename = "amount", skip_serializing_if = "Option::is_none")]
+    pub amount: Option<i64>,
+    /// Signed minor units for each night and each guest aged 2 and over.
+    #[serde(rename = "amount_per_person", skip_serializing_if = "Option::is_none")]
+    pub amount_per_person: Option<i64>,
+    /// `-10` for 10 % less.
+    #[serde(rename = "percent", skip_serializing_if = "Option::is_none")]
+    pub percent: Option<f64>,
+    /// The reference or the name of a rate plan of the same room type. It may be off sale.
+    #[serde(rename = "rate_plan")]
+    pub rate_plan: String,
+}
+
 /// A guest for whom staff books.
 #[derive(Debug, Clone, Default, PartialEq, Serialize, Deserialize)]
 pub struct DeskGuest {
@@ -398,6 +453,9 @@ crate::values::open_enum! {
 /// A reservation that staff makes for a guest.
 #[derive(Debug, Clone, Default, PartialEq, Serialize, Deserialize)]
 pub struct DeskReservationCreate {
+    /// Extras to book, in place of those in the offer. They are added to its total at the hotel's current prices.
+    #[serde(rename = "extras", skip_serializing_if = "Option::is_none")]
+    pub extras: Option<Vec<models::ExtraChoice>>,
     /// A guest for whom staff books.
     #[serde(rename = "guest")]
     pub guest: models::DeskGuest,
@@ -413,6 +471,55 @@ pub struct DeskReservationCreate {
     /// Special requests of the guest.
     #[serde(rename = "requests", skip_serializing_if = "Option::is_none")]
     pub requests: Option<String>,
+}
+
+/// A city, a region or a hotel.
+#[derive(Debug, Clone, Default, PartialEq, Serialize, Deserialize)]
+pub struct Destination {
+    /// The country code (ISO 3166-1 alpha-2).
+    #[serde(rename = "country")]
+    pub country: String,
+    /// The name with the place that contains it, such as `Zermatt, Switzerland`.
+    #[serde(rename = "full_name")]
+    pub full_name: String,
+    /// The number of hotels that can be booked there. Omitted for a hotel.
+    #[serde(rename = "hotels", skip_serializing_if = "Option::is_none")]
+    pub hotels: Option<i32>,
+    /// The id. Pass that of a city or a region as `city` to `GET /v1/hotels`.
+    #[serde(rename = "id")]
+    pub id: String,
+    /// The kind of a destination.
+    #[serde(rename = "kind")]
+    pub kind: models::DestinationKind,
+    /// The latitude, in degrees north. Omitted for a region.
+    #[serde(rename = "latitude", skip_serializing_if = "Option::is_none")]
+    pub latitude: Option<f64>,
+    /// The longitude, in degrees east. Omitted for a region.
+    #[serde(rename = "longitude", skip_serializing_if = "Option::is_none")]
+    pub longitude: Option<f64>,
+    /// The name.
+    #[serde(rename = "name")]
+    pub name: String,
+}
+
+crate::values::open_enum! {
+    /// The kind of a destination.
+    DestinationKind {
+        City = "city",
+        Region = "region",
+        Hotel = "hotel",
+    }
+}
+
+/// One page of a list.
+#[derive(Debug, Clone, Default, PartialEq, Serialize, Deserialize)]
+pub struct DestinationPage {
+    /// The items of this page.
+    #[serde(rename = "items")]
+    pub items: Vec<models::Destination>,
+    /// The cursor of the next page; null after the last page.
+    #[serde(rename = "next_cursor")]
+    pub next_cursor: Option<String>,
 }
 
 /// A document to render.
@@ -738,6 +845,84 @@ pub struct ExportedReservation {
     pub total: models::Money,
 }
 
+/// A service that guests can add to a stay, such as breakfast or parking.
+#[derive(Debug, Clone, Default, PartialEq, Serialize, Deserialize)]
+pub struct Extra {
+    /// The price of one unit, in minor units.
+    #[serde(rename = "amount")]
+    pub amount: i64,
+    /// Its id. It changes with the name.
+    #[serde(rename = "id")]
+    pub id: String,
+    /// The most items or persons in one reservation. Absent: 9 items, or all guests.
+    #[serde(rename = "max_quantity", skip_serializing_if = "Option::is_none")]
+    pub max_quantity: Option<i32>,
+    /// The name.
+    #[serde(rename = "name")]
+    pub name: String,
+    /// The unit.
+    #[serde(rename = "per")]
+    pub per: models::ExtraUnit,
+    /// Its tax. The hotel's taxes on rooms do not apply.
+    #[serde(rename = "tax", skip_serializing_if = "Option::is_none")]
+    pub tax: Option<models::ExtraTax>,
+}
+
+/// An extra to book.
+#[derive(Debug, Clone, Default, PartialEq, Serialize, Deserialize)]
+pub struct ExtraChoice {
+    /// One of the hotel's `extras`.
+    #[serde(rename = "extra_id")]
+    pub extra_id: String,
+    /// The number of items or persons. Absent: one item, or all guests aged 2 and over.
+    #[serde(rename = "quantity", skip_serializing_if = "Option::is_none")]
+    pub quantity: Option<i32>,
+}
+
+/// A service that guests can add to a stay, such as breakfast or parking.
+#[derive(Debug, Clone, Default, PartialEq, Serialize, Deserialize)]
+pub struct ExtraCreate {
+    /// The price of one unit, in minor units.
+    #[serde(rename = "amount")]
+    pub amount: i64,
+    /// The most items or persons in one reservation. Absent: 9 items, or all guests.
+    #[serde(rename = "max_quantity", skip_serializing_if = "Option::is_none")]
+    pub max_quantity: Option<i32>,
+    /// The name that guests see; unique within the property.
+    #[serde(rename = "name")]
+    pub name: String,
+    /// The unit.
+    #[serde(rename = "per")]
+    pub per: models::ExtraUnit,
+    /// Its tax. The property's taxes on rooms do not apply.
+    #[serde(rename = "tax", skip_serializing_if = "Option::is_none")]
+    pub tax: Option<models::ExtraTax>,
+}
+
+/// The tax on an extra.
+#[derive(Debug, Clone, Default, PartialEq, Serialize, Deserialize)]
+pub struct ExtraTax {
+    /// Whether the price includes it.
+    #[serde(rename = "included", skip_serializing_if = "Option::is_none")]
+    pub included: Option<bool>,
+    /// The name on receipts.
+    #[serde(rename = "name")]
+    pub name: String,
+    /// Percent, with at most four decimals.
+    #[serde(rename = "percent")]
+    pub percent: f64,
+}
+
+crate::values::open_enum! {
+    /// The unit that the price of an extra is for.
+    ExtraUnit {
+        Stay = "stay",
+        Night = "night",
+        Person = "person",
+        PersonNight = "person_night",
+    }
+}
+
 /// An invalid field.
 #[derive(Debug, Clone, Default, PartialEq, Serialize, Deserialize)]
 pub struct FieldProblem {
@@ -874,7 +1059,7 @@ pub struct FolioLine {
     /// The night that it is for, or else the hotel's business date when it was posted.
     #[serde(rename = "date")]
     pub date: String,
-    /// The name of the room type or the tax, or a text in English.
+    /// The name of the room type, the extra or the tax, or a text in English.
     #[serde(rename = "description")]
     pub description: String,
     /// A `room_night` has its taxes; tourist taxes have lines of the kind `tax`.
@@ -907,6 +1092,7 @@ crate::values::open_enum! {
     /// The subject of a line.
     FolioLineKind {
         RoomNight = "room_night",
+        Extra = "extra",
         Tax = "tax",
         Fee = "fee",
         Discount = "discount",
@@ -957,7 +1143,7 @@ pub struct Guest {
     /// The full name, as on the passport.
     #[serde(rename = "name")]
     pub name: String,
-    /// The phone number for the hotel, with country code.
+    /// The phone number for the hotel, with country code. It may have an extension: `+1 555 0100 ext. 12`.
     #[serde(rename = "phone", skip_serializing_if = "Option::is_none")]
     pub phone: Option<String>,
 }
@@ -1047,6 +1233,9 @@ pub struct Hotel {
     /// The distance from the centre of the city, in kilometres.
     #[serde(rename = "distance_km")]
     pub distance_km: f64,
+    /// The services that guests can add to a stay.
+    #[serde(rename = "extras")]
+    pub extras: Vec<models::Extra>,
     /// The id.
     #[serde(rename = "id")]
     pub id: String,
@@ -1066,9 +1255,15 @@ pub struct Hotel {
     /// one.
     #[serde(rename = "photos")]
     pub photos: Vec<String>,
+    /// The postcode.
+    #[serde(rename = "postcode", skip_serializing_if = "Option::is_none")]
+    pub postcode: Option<String>,
     /// The guests' rating, from 0.1 to 10. Omitted if there is none.
     #[serde(rename = "rating", skip_serializing_if = "Option::is_none")]
     pub rating: Option<f64>,
+    /// The region or island that the hotel names.
+    #[serde(rename = "region", skip_serializing_if = "Option::is_none")]
+    pub region: Option<String>,
     /// The room types that can be booked.
     #[serde(rename = "room_types")]
     pub room_types: Vec<models::RoomType>,
@@ -1110,7 +1305,8 @@ pub struct HotelItem {
     /// Whether this is a fictional hotel for demonstrations.
     #[serde(rename = "demo")]
     pub demo: bool,
-    /// The distance from the centre of the city, in kilometres.
+    /// The distance from the centre of its city, in kilometres. With `near` and in `nearby`, from the place that was
+    /// searched.
     #[serde(rename = "distance_km")]
     pub distance_km: f64,
     /// The lowest price of a night for the requested rooms in the cheapest season, including mandatory taxes.
@@ -1155,18 +1351,25 @@ pub struct HotelList {
     /// The time of the newest change of availability, prices or hotels that this list includes.
     #[serde(rename = "as_of")]
     pub as_of: String,
-    /// A city of 15,000 inhabitants or more. City data: GeoNames (CC BY 4.0).
-    #[serde(rename = "city")]
-    pub city: models::City,
+    /// The city that was searched. Omitted for a region and for `near`.
+    #[serde(rename = "city", skip_serializing_if = "Option::is_none")]
+    pub city: Option<models::City>,
     /// The number of hotels on all pages. Omitted if the request has no `count=true`.
     #[serde(rename = "count", skip_serializing_if = "Option::is_none")]
     pub count: Option<i32>,
     /// The hotels of this page.
     #[serde(rename = "items")]
     pub items: Vec<models::HotelItem>,
+    /// If the city or the radius has no hotels at all: the nearest ones that match, up to 500 km away. Otherwise
+    /// omitted.
+    #[serde(rename = "nearby", skip_serializing_if = "Option::is_none")]
+    pub nearby: Option<Vec<models::HotelItem>>,
     /// The cursor of the next page. Null on the last page.
     #[serde(rename = "next_cursor")]
     pub next_cursor: Option<String>,
+    /// The region that was searched, if `city` named one.
+    #[serde(rename = "region", skip_serializing_if = "Option::is_none")]
+    pub region: Option<models::Destination>,
 }
 
 /// A night at a hotel with its lowest price.
@@ -1257,6 +1460,10 @@ pub struct ImportResult {
     /// The outcome.
     #[serde(rename = "status")]
     pub status: models::ImportStatus,
+    /// Values of the location that do not fit the coordinates. They do not make the item fail. Omitted if there are
+    /// none.
+    #[serde(rename = "warnings", skip_serializing_if = "Option::is_none")]
+    pub warnings: Option<Vec<models::PropertyWarning>>,
 }
 
 /// The results of all items.
@@ -1309,9 +1516,9 @@ pub struct InvitationCreate {
     /// The email address
     #[serde(rename = "email")]
     pub email: String,
-    /// The role; without it, that of a manager
-    #[serde(rename = "role", skip_serializing_if = "Option::is_none")]
-    pub role: Option<models::StaffRole>,
+    /// The role that it gives
+    #[serde(rename = "role")]
+    pub role: models::StaffRole,
 }
 
 /// Who receives the invoice. Receipts and credit notes show it.
@@ -1358,6 +1565,17 @@ pub struct ListDeparturesParams {
 
 /// Query parameters.
 #[derive(Debug, Clone, Default, PartialEq, Serialize, Deserialize)]
+pub struct ListDestinationsParams {
+    /// A name or the beginning of one. If omitted, large cities are returned.
+    #[serde(rename = "q", skip_serializing_if = "Option::is_none")]
+    pub q: Option<String>,
+    /// The maximum number of items of the page.
+    #[serde(rename = "limit", skip_serializing_if = "Option::is_none")]
+    pub limit: Option<i32>,
+}
+
+/// Query parameters.
+#[derive(Debug, Clone, Default, PartialEq, Serialize, Deserialize)]
 pub struct ListEventsParams {
     /// Only events of these types, separated by commas, such as `reservation.confirmed,reservation.cancelled`
     #[serde(rename = "types", skip_serializing_if = "Option::is_none")]
@@ -1399,10 +1617,17 @@ pub struct ListFindingsParams {
 /// Query parameters.
 #[derive(Debug, Clone, Default, PartialEq, Serialize, Deserialize)]
 pub struct ListHotelsParams {
-    /// The id of a city (`cty_…`), or a text that selects the first city of `GET /v1/cities`. A name with typing
-    /// errors selects none; the problem has the likely cities as `candidates`.
-    #[serde(rename = "city")]
-    pub city: String,
+    /// The id of a city (`cty_…`) or a region (`rgn_…`), or a whole name: the most likely place of that name. Any
+    /// other text selects none; the problem has the likely places as `candidates`. Either `city` or `near` is
+    /// required.
+    #[serde(rename = "city", skip_serializing_if = "Option::is_none")]
+    pub city: Option<String>,
+    /// A point to search around, as latitude and longitude: `46.02,7.75`. The nearest hotels are recommended.
+    #[serde(rename = "near", skip_serializing_if = "Option::is_none")]
+    pub near: Option<String>,
+    /// The radius around `near`, in kilometres. The default is 25.
+    #[serde(rename = "radius_km", skip_serializing_if = "Option::is_none")]
+    pub radius_km: Option<f64>,
     /// The check-in date. Requires `check_out`.
     #[serde(rename = "check_in", skip_serializing_if = "Option::is_none")]
     pub check_in: Option<String>,
@@ -1493,8 +1718,8 @@ pub struct ListOffersParams {
     /// if there are more rooms.
     #[serde(rename = "guests", skip_serializing_if = "Option::is_none")]
     pub guests: Option<i32>,
-    /// The age of each child among the guests, separated by commas: `4,9`. Tourist taxes can depend on it. If omitted
-    /// with `reservation_id`, the ages stay as they are if the number of guests does.
+    /// The age of each child among the guests, separated by commas: `4,9`. Prices and tourist taxes can depend on it.
+    /// If omitted with `reservation_id`, the ages stay as they are if the number of guests does.
     #[serde(rename = "children", skip_serializing_if = "Option::is_none")]
     pub children: Option<String>,
     /// The number of rooms
@@ -1504,6 +1729,15 @@ pub struct ListOffersParams {
     /// nights that it keeps in the same room type and rate plan keep their price. Needs an access token.
     #[serde(rename = "reservation_id", skip_serializing_if = "Option::is_none")]
     pub reservation_id: Option<String>,
+    /// A promotion code of the hotel; 422 if it is not valid for this stay. With `reservation_id`, the reservation's
+    /// own code applies if this is omitted.
+    #[serde(rename = "promo_code", skip_serializing_if = "Option::is_none")]
+    pub promo_code: Option<String>,
+    /// Extras to include in each offer: ids from the hotel's `extras` separated by commas, each with an optional
+    /// quantity after a colon. With `reservation_id`, they replace the reservation's extras, and `none` removes
+    /// these.
+    #[serde(rename = "extras", skip_serializing_if = "Option::is_none")]
+    pub extras: Option<String>,
 }
 
 /// Query parameters.
@@ -1749,6 +1983,9 @@ pub struct Offer {
     /// The age of each child. Omitted if there are none.
     #[serde(rename = "children", skip_serializing_if = "Option::is_none")]
     pub children: Option<Vec<i32>>,
+    /// The extras in the total. Omitted if there are none.
+    #[serde(rename = "extras", skip_serializing_if = "Option::is_none")]
+    pub extras: Option<Vec<models::BookedExtra>>,
     /// The number of guests, with the children.
     #[serde(rename = "guests")]
     pub guests: i32,
@@ -1767,6 +2004,9 @@ pub struct Offer {
     /// The quote is valid until this instant.
     #[serde(rename = "offer_expires_at")]
     pub offer_expires_at: String,
+    /// The promotion code. Omitted if there is none, or if the rate plan excludes it.
+    #[serde(rename = "promo_code", skip_serializing_if = "Option::is_none")]
+    pub promo_code: Option<String>,
     /// The rate plan.
     #[serde(rename = "rate_plan_id")]
     pub rate_plan_id: String,
@@ -1785,10 +2025,14 @@ pub struct Offer {
     /// The least number of available rooms on any night of the stay.
     #[serde(rename = "rooms_left")]
     pub rooms_left: i32,
+    /// The discounts for the length of the stay and the promotion code, which `nightly` is without. Omitted if there
+    /// are none.
+    #[serde(rename = "savings", skip_serializing_if = "Option::is_none")]
+    pub savings: Option<models::Money>,
     /// The most guests in one room.
     #[serde(rename = "sleeps")]
     pub sleeps: i32,
-    /// Mandatory taxes and fees.
+    /// Mandatory taxes and fees, of the nights and the extras.
     #[serde(rename = "taxes")]
     pub taxes: Vec<models::Tax>,
     /// The taxes that guests pay at the hotel. They are not part of the total. Omitted if there are none.
@@ -2000,6 +2244,9 @@ pub struct PrivacyExport {
     /// The properties to whose staff the address is invited
     #[serde(rename = "invited_to")]
     pub invited_to: Vec<String>,
+    /// Whether an account has requested the address as its new one
+    #[serde(rename = "is_pending_address")]
+    pub is_pending_address: bool,
     /// The payments of the reservations, and all others that were made under this address
     #[serde(rename = "payments")]
     pub payments: Vec<models::ExportedPayment>,
@@ -2062,6 +2309,7 @@ crate::values::open_enum! {
         Forbidden = "forbidden",
         Gone = "gone",
         GroupNotFounded = "group-not-founded",
+        GuestErased = "guest-erased",
         HeadersTooLarge = "headers-too-large",
         IdempotencyKeyReused = "idempotency-key-reused",
         Inactive = "inactive",
@@ -2133,6 +2381,35 @@ crate::values::open_enum! {
     }
 }
 
+/// A discount on rooms for guests who know its code. It has either `percent` or `amount`.
+#[derive(Debug, Clone, Default, PartialEq, Serialize, Deserialize)]
+pub struct Promotion {
+    /// The discount for each room and night, in minor units.
+    #[serde(rename = "amount", skip_serializing_if = "Option::is_none")]
+    pub amount: Option<i64>,
+    /// The last day on which the code can be used, local to the hotel.
+    #[serde(rename = "book_until", skip_serializing_if = "Option::is_none")]
+    pub book_until: Option<String>,
+    /// Letters, digits, `-` and `_`. Case does not matter.
+    #[serde(rename = "code")]
+    pub code: String,
+    /// The fewest nights of the stay.
+    #[serde(rename = "min_stay", skip_serializing_if = "Option::is_none")]
+    pub min_stay: Option<i32>,
+    /// The discount in percent.
+    #[serde(rename = "percent", skip_serializing_if = "Option::is_none")]
+    pub percent: Option<f64>,
+    /// The first night that is discounted.
+    #[serde(rename = "valid_from", skip_serializing_if = "Option::is_none")]
+    pub valid_from: Option<String>,
+    /// The last night that is discounted.
+    #[serde(rename = "valid_until", skip_serializing_if = "Option::is_none")]
+    pub valid_until: Option<String>,
+    /// Only the nights that begin on these days. Absent: all.
+    #[serde(rename = "weekdays", skip_serializing_if = "Option::is_none")]
+    pub weekdays: Option<Vec<models::Weekday>>,
+}
+
 /// A property.
 #[derive(Debug, Clone, Default, PartialEq, Serialize, Deserialize)]
 pub struct Property {
@@ -2151,7 +2428,7 @@ pub struct Property {
     /// When check-out ends, in local time.
     #[serde(rename = "check_out_time")]
     pub check_out_time: String,
-    /// The name of the city.
+    /// The name of the city, town or village.
     #[serde(rename = "city")]
     pub city: String,
     /// The country code (ISO 3166-1 alpha-2), such as `PL`.
@@ -2170,6 +2447,9 @@ pub struct Property {
     /// The mail address of the hotel.
     #[serde(rename = "email", skip_serializing_if = "Option::is_none")]
     pub email: Option<String>,
+    /// The services that guests can add to a stay.
+    #[serde(rename = "extras")]
+    pub extras: Vec<models::Extra>,
     /// Its id.
     #[serde(rename = "id")]
     pub id: String,
@@ -2188,12 +2468,21 @@ pub struct Property {
     /// HTTPS URLs of photos.
     #[serde(rename = "photos")]
     pub photos: Vec<String>,
+    /// The postcode.
+    #[serde(rename = "postcode", skip_serializing_if = "Option::is_none")]
+    pub postcode: Option<String>,
+    /// The promotion codes.
+    #[serde(rename = "promotions")]
+    pub promotions: Vec<models::Promotion>,
     /// The rating by guests, 0 to 10.
     #[serde(rename = "rating")]
     pub rating: f64,
     /// Your own reference.
     #[serde(rename = "reference")]
     pub reference: String,
+    /// The region or island.
+    #[serde(rename = "region", skip_serializing_if = "Option::is_none")]
+    pub region: Option<String>,
     /// The room types.
     #[serde(rename = "room_types")]
     pub room_types: Vec<models::PropertyRoomType>,
@@ -2215,6 +2504,9 @@ pub struct Property {
     /// The VAT id, or another tax number, for receipts.
     #[serde(rename = "vat_id", skip_serializing_if = "Option::is_none")]
     pub vat_id: Option<String>,
+    /// Values of the location that do not fit the coordinates. Omitted if there are none.
+    #[serde(rename = "warnings", skip_serializing_if = "Option::is_none")]
+    pub warnings: Option<Vec<models::PropertyWarning>>,
 }
 
 /// A property to create: the fields of an import line.
@@ -2235,7 +2527,7 @@ pub struct PropertyCreate {
     /// When check-out ends, in local time. Without it, `11:00`; an import keeps the stored value.
     #[serde(rename = "check_out_time", skip_serializing_if = "Option::is_none")]
     pub check_out_time: Option<String>,
-    /// The name of the city.
+    /// The name of the city, town or village. Any place is accepted.
     #[serde(rename = "city")]
     pub city: String,
     /// ISO 3166-1 alpha-2.
@@ -2254,6 +2546,9 @@ pub struct PropertyCreate {
     /// The mail address of the hotel.
     #[serde(rename = "email", skip_serializing_if = "Option::is_none")]
     pub email: Option<String>,
+    /// The services that guests can add to a stay. If absent, an import keeps the stored ones.
+    #[serde(rename = "extras", skip_serializing_if = "Option::is_none")]
+    pub extras: Option<Vec<models::ExtraCreate>>,
     /// Degrees north.
     #[serde(rename = "latitude")]
     pub latitude: f64,
@@ -2270,9 +2565,20 @@ pub struct PropertyCreate {
     /// HTTPS URLs of photos.
     #[serde(rename = "photos", skip_serializing_if = "Option::is_none")]
     pub photos: Option<Vec<String>>,
+    /// The postcode. An import keeps the stored value if it is absent and the city is the same, and removes it if it
+    /// is empty.
+    #[serde(rename = "postcode", skip_serializing_if = "Option::is_none")]
+    pub postcode: Option<String>,
+    /// The promotion codes. If absent, an import keeps the stored ones.
+    #[serde(rename = "promotions", skip_serializing_if = "Option::is_none")]
+    pub promotions: Option<Vec<models::Promotion>>,
     /// Your own reference of the property. It cannot be changed.
     #[serde(rename = "reference")]
     pub reference: String,
+    /// The region or island, by which guests can search. An import keeps the stored value if it is absent and the
+    /// city is the same, and removes it if it is empty.
+    #[serde(rename = "region", skip_serializing_if = "Option::is_none")]
+    pub region: Option<String>,
     /// The room types.
     #[serde(rename = "room_types")]
     pub room_types: Vec<models::PropertyRoomTypeCreate>,
@@ -2366,27 +2672,56 @@ pub struct PropertyRatePlan {
     /// Whether it is on sale.
     #[serde(rename = "active")]
     pub active: bool,
-    /// The price of a room for a night, in minor units.
+    /// The price of a room for a night by the number of adults, in minor units: `{"1": 8000, "3": 13000}`. Other
+    /// numbers pay `amount`, but never less than fewer adults.
+    #[serde(rename = "adult_amounts", skip_serializing_if = "Option::is_none")]
+    pub adult_amounts: Option<std::collections::HashMap<String, i64>>,
+    /// The price of a room for a night, in minor units. That of a derived rate plan follows from its base.
     #[serde(rename = "amount")]
     pub amount: i64,
     /// The cancellation terms.
     #[serde(rename = "cancellation")]
     pub cancellation: models::CancellationRule,
+    /// The prices of children, the youngest first. Older children pay as adults. Children under 2 are free unless one
+    /// applies.
+    #[serde(rename = "child_amounts", skip_serializing_if = "Option::is_none")]
+    pub child_amounts: Option<Vec<models::ChildAmount>>,
+    /// Another rate plan from which this one takes all its prices, in place of `amount` and the three members above.
+    #[serde(rename = "derived_from", skip_serializing_if = "Option::is_none")]
+    pub derived_from: Option<models::Derivation>,
+    /// Whether promotion codes do not lower its prices. Absent: they do.
+    #[serde(rename = "excludes_promotions", skip_serializing_if = "Option::is_none")]
+    pub excludes_promotions: Option<bool>,
     /// Its id.
     #[serde(rename = "id")]
     pub id: String,
+    /// It is sold from so many days before arrival on.
+    #[serde(rename = "max_advance_days", skip_serializing_if = "Option::is_none")]
+    pub max_advance_days: Option<i32>,
     /// The part of a night's price that is for the meals of each guest, in minor units. Absent: 0.
     #[serde(rename = "meal_amount", skip_serializing_if = "Option::is_none")]
     pub meal_amount: Option<i64>,
     /// The meals in the price, if the hotel states them.
     #[serde(rename = "meal_plan", skip_serializing_if = "Option::is_none")]
     pub meal_plan: Option<models::MealPlan>,
+    /// It is sold until so many days before arrival.
+    #[serde(rename = "min_advance_days", skip_serializing_if = "Option::is_none")]
+    pub min_advance_days: Option<i32>,
     /// The name that guests see.
     #[serde(rename = "name")]
     pub name: String,
     /// Your own reference.
     #[serde(rename = "reference", skip_serializing_if = "Option::is_none")]
     pub reference: Option<String>,
+    /// All of them apply, in addition to those of the calendar.
+    #[serde(rename = "restrictions", skip_serializing_if = "Option::is_none")]
+    pub restrictions: Option<Vec<models::StayRestriction>>,
+    /// Prices for seasons and weekdays. The last one that contains a night applies.
+    #[serde(rename = "seasonal_amounts", skip_serializing_if = "Option::is_none")]
+    pub seasonal_amounts: Option<Vec<models::SeasonalAmount>>,
+    /// Discounts for the length of the stay. That of the longest minimum which a stay reaches applies.
+    #[serde(rename = "stay_discounts", skip_serializing_if = "Option::is_none")]
+    pub stay_discounts: Option<Vec<models::StayDiscount>>,
 }
 
 /// A rate plan to create, or to update by its reference, else by its name.
@@ -2395,12 +2730,29 @@ pub struct PropertyRatePlanCreate {
     /// Whether it is on sale.
     #[serde(rename = "active", skip_serializing_if = "Option::is_none")]
     pub active: Option<bool>,
-    /// The price of a room for a night, in minor units.
-    #[serde(rename = "amount")]
-    pub amount: i64,
+    /// The price of a room for a night by the number of adults, in minor units: `{"1": 8000, "3": 13000}`. Other
+    /// numbers pay `amount`, but never less than fewer adults.
+    #[serde(rename = "adult_amounts", skip_serializing_if = "Option::is_none")]
+    pub adult_amounts: Option<std::collections::HashMap<String, i64>>,
+    /// The price of a room for a night, in minor units. Required without `derived_from`, and ignored with it.
+    #[serde(rename = "amount", skip_serializing_if = "Option::is_none")]
+    pub amount: Option<i64>,
     /// The cancellation terms.
     #[serde(rename = "cancellation")]
     pub cancellation: models::CancellationRule,
+    /// The prices of children, the youngest first. Older children pay as adults. Children under 2 are free unless one
+    /// applies.
+    #[serde(rename = "child_amounts", skip_serializing_if = "Option::is_none")]
+    pub child_amounts: Option<Vec<models::ChildAmount>>,
+    /// Another rate plan from which this one takes all its prices, in place of `amount` and the three members above.
+    #[serde(rename = "derived_from", skip_serializing_if = "Option::is_none")]
+    pub derived_from: Option<models::Derivation>,
+    /// Whether promotion codes do not lower its prices. Absent: they do.
+    #[serde(rename = "excludes_promotions", skip_serializing_if = "Option::is_none")]
+    pub excludes_promotions: Option<bool>,
+    /// It is sold from so many days before arrival on.
+    #[serde(rename = "max_advance_days", skip_serializing_if = "Option::is_none")]
+    pub max_advance_days: Option<i32>,
     /// The part of a night's price that is for the meals of each guest, in minor units. Only taxes depend on it.
     /// Absent: 0.
     #[serde(rename = "meal_amount", skip_serializing_if = "Option::is_none")]
@@ -2408,12 +2760,24 @@ pub struct PropertyRatePlanCreate {
     /// The meals in the price. If it is absent, the stored value is kept.
     #[serde(rename = "meal_plan", skip_serializing_if = "Option::is_none")]
     pub meal_plan: Option<models::MealPlan>,
+    /// It is sold until so many days before arrival.
+    #[serde(rename = "min_advance_days", skip_serializing_if = "Option::is_none")]
+    pub min_advance_days: Option<i32>,
     /// The name that guests see; unique within the room type.
     #[serde(rename = "name")]
     pub name: String,
     /// Your own reference, unique within the room type. With it, the rate plan can be renamed.
     #[serde(rename = "reference", skip_serializing_if = "Option::is_none")]
     pub reference: Option<String>,
+    /// All of them apply, in addition to those of the calendar.
+    #[serde(rename = "restrictions", skip_serializing_if = "Option::is_none")]
+    pub restrictions: Option<Vec<models::StayRestriction>>,
+    /// Prices for seasons and weekdays. The last one that contains a night applies.
+    #[serde(rename = "seasonal_amounts", skip_serializing_if = "Option::is_none")]
+    pub seasonal_amounts: Option<Vec<models::SeasonalAmount>>,
+    /// Discounts for the length of the stay. That of the longest minimum which a stay reaches applies.
+    #[serde(rename = "stay_discounts", skip_serializing_if = "Option::is_none")]
+    pub stay_discounts: Option<Vec<models::StayDiscount>>,
 }
 
 /// A room type.
@@ -2422,6 +2786,9 @@ pub struct PropertyRoomType {
     /// Whether it is on sale.
     #[serde(rename = "active")]
     pub active: bool,
+    /// So many children under 2 in a room do not count towards `sleeps`.
+    #[serde(rename = "cots")]
+    pub cots: i32,
     /// Its id.
     #[serde(rename = "id")]
     pub id: String,
@@ -2451,6 +2818,10 @@ pub struct PropertyRoomTypeCreate {
     /// Whether it is on sale.
     #[serde(rename = "active", skip_serializing_if = "Option::is_none")]
     pub active: Option<bool>,
+    /// So many children under 2 in a room do not count towards `sleeps`. Without it, 0; an import keeps the stored
+    /// value.
+    #[serde(rename = "cots", skip_serializing_if = "Option::is_none")]
+    pub cots: Option<i32>,
     /// The name that guests see; unique within the property.
     #[serde(rename = "name")]
     pub name: String,
@@ -2463,7 +2834,7 @@ pub struct PropertyRoomTypeCreate {
     /// The number of rooms.
     #[serde(rename = "rooms")]
     pub rooms: i32,
-    /// Seasonal price factors; absent: none.
+    /// Seasonal price factors. Without them there are none; an import keeps the stored ones.
     #[serde(rename = "season", skip_serializing_if = "Option::is_none")]
     pub season: Option<models::SeasonFactors>,
     /// The most guests in one room.
@@ -2477,6 +2848,9 @@ pub struct PropertyRoomTypeUpdate {
     /// Whether it is on sale.
     #[serde(rename = "active", skip_serializing_if = "Option::is_none")]
     pub active: Option<bool>,
+    /// So many children under 2 in a room do not count towards `sleeps`.
+    #[serde(rename = "cots", skip_serializing_if = "Option::is_none")]
+    pub cots: Option<i32>,
     /// The name that guests see.
     #[serde(rename = "name", skip_serializing_if = "Option::is_none")]
     pub name: Option<String>,
@@ -2515,6 +2889,12 @@ pub struct PropertyUpdate {
     /// When check-out ends, in local time, such as `11:00`.
     #[serde(rename = "check_out_time", skip_serializing_if = "Option::is_none")]
     pub check_out_time: Option<String>,
+    /// The name of the city, town or village.
+    #[serde(rename = "city", skip_serializing_if = "Option::is_none")]
+    pub city: Option<String>,
+    /// ISO 3166-1 alpha-2.
+    #[serde(rename = "country", skip_serializing_if = "Option::is_none")]
+    pub country: Option<String>,
     /// When the business day ends, in local time, before noon, such as `05:00`.
     #[serde(rename = "day_end_time", skip_serializing_if = "Option::is_none")]
     pub day_end_time: Option<String>,
@@ -2524,6 +2904,15 @@ pub struct PropertyUpdate {
     /// The mail address of the hotel; null removes it.
     #[serde(rename = "email", skip_serializing_if = "Option::is_none")]
     pub email: Option<Option<String>>,
+    /// All services that guests can add to a stay. Reservations keep those that they have.
+    #[serde(rename = "extras", skip_serializing_if = "Option::is_none")]
+    pub extras: Option<Vec<models::ExtraCreate>>,
+    /// Degrees north.
+    #[serde(rename = "latitude", skip_serializing_if = "Option::is_none")]
+    pub latitude: Option<f64>,
+    /// Degrees east.
+    #[serde(rename = "longitude", skip_serializing_if = "Option::is_none")]
+    pub longitude: Option<f64>,
     /// The name that guests see.
     #[serde(rename = "name", skip_serializing_if = "Option::is_none")]
     pub name: Option<String>,
@@ -2533,18 +2922,41 @@ pub struct PropertyUpdate {
     /// HTTPS URLs of photos.
     #[serde(rename = "photos", skip_serializing_if = "Option::is_none")]
     pub photos: Option<Vec<String>>,
+    /// The postcode; null removes it.
+    #[serde(rename = "postcode", skip_serializing_if = "Option::is_none")]
+    pub postcode: Option<Option<String>>,
+    /// All promotion codes.
+    #[serde(rename = "promotions", skip_serializing_if = "Option::is_none")]
+    pub promotions: Option<Vec<models::Promotion>>,
+    /// The region or island; null removes it.
+    #[serde(rename = "region", skip_serializing_if = "Option::is_none")]
+    pub region: Option<Option<String>>,
     /// 0 (none) to 5.
     #[serde(rename = "stars", skip_serializing_if = "Option::is_none")]
     pub stars: Option<i32>,
     /// Mandatory taxes and fees.
     #[serde(rename = "taxes", skip_serializing_if = "Option::is_none")]
     pub taxes: Option<Vec<models::TaxRule>>,
+    /// IANA name. Existing reservations keep their cancellation deadlines.
+    #[serde(rename = "time_zone", skip_serializing_if = "Option::is_none")]
+    pub time_zone: Option<String>,
     /// All taxes with an amount for each person and night.
     #[serde(rename = "tourist_taxes", skip_serializing_if = "Option::is_none")]
     pub tourist_taxes: Option<Vec<models::TouristTax>>,
     /// The VAT id, or another tax number, for receipts; null removes it.
     #[serde(rename = "vat_id", skip_serializing_if = "Option::is_none")]
     pub vat_id: Option<Option<String>>,
+}
+
+/// A value that was accepted, but is probably wrong.
+#[derive(Debug, Clone, Default, PartialEq, Serialize, Deserialize)]
+pub struct PropertyWarning {
+    /// Why the value is doubtful.
+    #[serde(rename = "detail")]
+    pub detail: String,
+    /// A JSON pointer to the member: `/city`, `/country` or `/time_zone`.
+    #[serde(rename = "pointer")]
+    pub pointer: String,
 }
 
 /// A rate plan: the conditions of a stay.
@@ -2677,6 +3089,9 @@ pub struct Reservation {
     /// which releases the nights that are left: `nightly`, the taxes and `total` are then those of the nights stayed.
     #[serde(rename = "departed_on", skip_serializing_if = "Option::is_none")]
     pub departed_on: Option<String>,
+    /// The extras in the total. Omitted if there are none.
+    #[serde(rename = "extras", skip_serializing_if = "Option::is_none")]
+    pub extras: Option<Vec<models::BookedExtra>>,
     /// The guest of a reservation.
     #[serde(rename = "guest")]
     pub guest: models::Guest,
@@ -2710,6 +3125,9 @@ pub struct Reservation {
     /// The fee of a cancellation, a no-show or an early departure.
     #[serde(rename = "penalty", skip_serializing_if = "Option::is_none")]
     pub penalty: Option<models::Money>,
+    /// The promotion code whose discount the prices have.
+    #[serde(rename = "promo_code", skip_serializing_if = "Option::is_none")]
+    pub promo_code: Option<String>,
     /// The rate plan.
     #[serde(rename = "rate_plan_id")]
     pub rate_plan_id: String,
@@ -2744,7 +3162,7 @@ pub struct Reservation {
     /// One for each room.
     #[serde(rename = "stays")]
     pub stays: Vec<models::ReservationStay>,
-    /// Mandatory taxes and fees.
+    /// Mandatory taxes and fees, of the nights and the extras.
     #[serde(rename = "taxes")]
     pub taxes: Vec<models::Tax>,
     /// The taxes that guests pay at the hotel. They are not part of the total. Omitted if there are none.
@@ -2813,6 +3231,9 @@ pub struct ReservationCreate {
     /// When the guest plans to arrive, in the hotel's time: `22:30`. A time before noon is that of the next day.
     #[serde(rename = "arrival_time", skip_serializing_if = "Option::is_none")]
     pub arrival_time: Option<String>,
+    /// Extras to book, in place of those in the offer. They are added to its total at the hotel's current prices.
+    #[serde(rename = "extras", skip_serializing_if = "Option::is_none")]
+    pub extras: Option<Vec<models::ExtraChoice>>,
     /// The guest of a reservation.
     #[serde(rename = "guest")]
     pub guest: models::Guest,
@@ -3033,6 +3454,9 @@ crate::values::open_enum! {
 /// A room type: rooms that are sold as equal.
 #[derive(Debug, Clone, Default, PartialEq, Serialize, Deserialize)]
 pub struct RoomType {
+    /// So many children under 2 in a room do not count towards `sleeps`.
+    #[serde(rename = "cots")]
+    pub cots: i32,
     /// The id.
     #[serde(rename = "id")]
     pub id: String,
@@ -3056,6 +3480,23 @@ pub struct SeasonFactors {
     /// Seven, Monday first.
     #[serde(rename = "weekdays")]
     pub weekdays: Vec<i32>,
+}
+
+/// The price of some nights, in place of the rate plan's `amount` and the room type's `season`.
+#[derive(Debug, Clone, Default, PartialEq, Serialize, Deserialize)]
+pub struct SeasonalAmount {
+    /// The price of a room for a night, in minor units.
+    #[serde(rename = "amount")]
+    pub amount: i64,
+    /// The first night.
+    #[serde(rename = "valid_from", skip_serializing_if = "Option::is_none")]
+    pub valid_from: Option<String>,
+    /// The last night.
+    #[serde(rename = "valid_until", skip_serializing_if = "Option::is_none")]
+    pub valid_until: Option<String>,
+    /// Only the nights that begin on these days. Absent: all.
+    #[serde(rename = "weekdays", skip_serializing_if = "Option::is_none")]
+    pub weekdays: Option<Vec<models::Weekday>>,
 }
 
 /// A session: a browser that is signed in, or an app that has access.
@@ -3207,6 +3648,17 @@ crate::values::open_enum! {
     }
 }
 
+/// A discount on all nights of a long stay.
+#[derive(Debug, Clone, Default, PartialEq, Serialize, Deserialize)]
+pub struct StayDiscount {
+    /// The fewest nights.
+    #[serde(rename = "min_stay")]
+    pub min_stay: i32,
+    /// The discount.
+    #[serde(rename = "percent")]
+    pub percent: f64,
+}
+
 /// A night in one room.
 #[derive(Debug, Clone, Default, PartialEq, Serialize, Deserialize)]
 pub struct StayNight {
@@ -3222,6 +3674,32 @@ pub struct StayNight {
     /// The room type.
     #[serde(rename = "room_type_id")]
     pub room_type_id: String,
+}
+
+/// Limits on the stays of a rate plan that begin on some days, or for `closed_to_departure`, end on them.
+#[derive(Debug, Clone, Default, PartialEq, Serialize, Deserialize)]
+pub struct StayRestriction {
+    /// Whether no stay can begin on these days.
+    #[serde(rename = "closed_to_arrival", skip_serializing_if = "Option::is_none")]
+    pub closed_to_arrival: Option<bool>,
+    /// Whether no stay can end on these days.
+    #[serde(rename = "closed_to_departure", skip_serializing_if = "Option::is_none")]
+    pub closed_to_departure: Option<bool>,
+    /// The most nights.
+    #[serde(rename = "max_stay", skip_serializing_if = "Option::is_none")]
+    pub max_stay: Option<i32>,
+    /// The fewest nights.
+    #[serde(rename = "min_stay", skip_serializing_if = "Option::is_none")]
+    pub min_stay: Option<i32>,
+    /// The first day.
+    #[serde(rename = "valid_from", skip_serializing_if = "Option::is_none")]
+    pub valid_from: Option<String>,
+    /// The last day.
+    #[serde(rename = "valid_until", skip_serializing_if = "Option::is_none")]
+    pub valid_until: Option<String>,
+    /// Only these days of the week. Absent: all.
+    #[serde(rename = "weekdays", skip_serializing_if = "Option::is_none")]
+    pub weekdays: Option<Vec<models::Weekday>>,
 }
 
 /// A tax or fee.
@@ -3317,7 +3795,7 @@ pub struct Template {
 /// A template to store.
 #[derive(Debug, Clone, Default, PartialEq, Serialize, Deserialize)]
 pub struct TemplateCreate {
-    /// Markdown with Jinja values: `{{ guest.name }}`, `{% for … %}`, `{{ total|money }}`; at most 64 KiB.
+    /// Markdown with Jinja values: `{{ hotel.name }}`, `{% for … %}`, `{{ total|money }}`; at most 64 KiB.
     #[serde(rename = "source")]
     pub source: String,
 }
@@ -3670,4 +4148,17 @@ pub struct WebhookEndpointUpdate {
     /// The URL that events are posted to: `https`, at a public address.
     #[serde(rename = "url", skip_serializing_if = "Option::is_none")]
     pub url: Option<String>,
+}
+
+crate::values::open_enum! {
+    /// A day of the week.
+    Weekday {
+        Monday = "monday",
+        Tuesday = "tuesday",
+        Wednesday = "wednesday",
+        Thursday = "thursday",
+        Friday = "friday",
+        Saturday = "saturday",
+        Sunday = "sunday",
+    }
 }

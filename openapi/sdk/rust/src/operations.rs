@@ -20,6 +20,11 @@ impl Client {
         Cities(self)
     }
 
+    /// The operations of the group Destinations.
+    pub fn destinations(&self) -> Destinations<'_> {
+        Destinations(self)
+    }
+
     /// The operations of the group Documents.
     pub fn documents(&self) -> Documents<'_> {
         Documents(self)
@@ -125,10 +130,25 @@ impl Cities<'_> {
     /// Returns the cities that a text can mean: whole names and beginnings of names in any language or script,
     /// regions, and codes of airports. Names in English, in the local language, and in the languages of
     /// `Accept-Language` come before names in other languages, and cities with hotels before others. Names with
-    /// typing errors are found if nothing else matches. The first city is the one that the text selects in `GET
-    /// /v1/hotels`. There is only one page.
+    /// typing errors are found if nothing else matches. Smaller towns are listed while a hotel names them. There is
+    /// only one page.
     pub fn list(&self, params: &models::ListCitiesParams) -> Request<models::CityMatchPage> {
         Request::new(self.0, Method::GET, "/v1/cities", &[], json).query(params)
+    }
+}
+
+/// The operations of the group Destinations.
+#[derive(Debug, Clone, Copy)]
+pub struct Destinations<'c>(&'c Client);
+
+impl Destinations<'_> {
+    /// List destinations.
+    ///
+    /// Returns the cities, regions and hotels that a text can mean, the most likely one first: the suggestions of a
+    /// search box. Case and accents are ignored. The words of a hotel's name may be in any order, and may be followed
+    /// by its town. There is only one page.
+    pub fn list(&self, params: &models::ListDestinationsParams) -> Request<models::DestinationPage> {
+        Request::new(self.0, Method::GET, "/v1/destinations", &[], json).query(params)
     }
 }
 
@@ -240,11 +260,12 @@ impl Hotels<'_> {
         Request::new(self.0, Method::GET, "/v1/hotels/{hotel_id}", &[hotel_id], json)
     }
 
-    /// List hotels of a city.
+    /// List hotels of a place.
     ///
     /// With dates, returns the hotels that have available rooms, each with its cheapest offer. The total includes all
     /// mandatory taxes except `taxes_at_hotel`, and equals the total of the offer. Without dates, returns all hotels
-    /// with their lowest price of a night.
+    /// with their lowest price of a night. In a region or around a point, at most 5,000 hotels are considered: the
+    /// best rated or the nearest ones.
     pub fn list(&self, params: &models::ListHotelsParams) -> Request<models::HotelList> {
         Request::new(self.0, Method::GET, "/v1/hotels", &[], json).query(params)
     }
@@ -870,7 +891,7 @@ impl Reservations<'_> {
     /// `refund_if_cancelled_now` back, until `cancellation.cancellable_until`. When the hotel cancels, with
     /// `hotel:manage`, everything is refunded unless it sets a `penalty`; it can cancel until check-out. 409
     /// `cancellation-closed` afterwards, `wrong-status` after check-in or a no-show. Cancelling again returns the
-    /// same reservation.
+    /// same reservation. Staff who sign in as people need a recent sign-in if money is refunded.
     ///
     /// Scope: `reservations:write`.
     pub fn cancel(
@@ -891,9 +912,9 @@ impl Reservations<'_> {
 
     /// Change the stay.
     ///
-    /// To other dates, rooms, guests or another rate of the same hotel. `change` in the response shows the cost; with
-    /// `dry_run` nothing else happens. A hold gets the new stay and total. If a paid stay gets cheaper, the
-    /// difference is refunded. If it gets dearer, guests and partners pay the difference first: the rooms of both
+    /// To other dates, rooms, guests, extras or another rate of the same hotel. `change` in the response shows the
+    /// cost; with `dry_run` nothing else happens. A hold gets the new stay and total. If a paid stay gets cheaper,
+    /// the difference is refunded. If it gets dearer, guests and partners pay the difference first: the rooms of both
     /// stays are held for 15 minutes, and without the payment the reservation stays as it was. When the hotel changes
     /// the stay, the difference is due at the hotel; it can also change the stay of a guest who is there. Guests and
     /// partners change anything while cancellation is free. After that they can make the stay longer or shorter, and
@@ -1345,7 +1366,8 @@ impl Templates<'_> {
     /// Store a template.
     ///
     /// Creates or replaces the template. A built-in template is overridden until the stored one is deleted. Its
-    /// replacement is rendered with sample data first, and refused if that fails.
+    /// replacement is rendered with sample data first, and refused if that fails. If it fails later with the data of
+    /// a booking, that document is made with the built-in template, and the server logs a warning.
     ///
     /// Scope: `templates:manage`.
     pub fn put(&self, name: &str, body: &TemplateCreate) -> Request<models::Template> {

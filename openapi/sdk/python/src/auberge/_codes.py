@@ -33,6 +33,7 @@ class ProblemCode:
     FORBIDDEN = "forbidden"
     GONE = "gone"
     GROUP_NOT_FOUNDED = "group-not-founded"
+    GUEST_ERASED = "guest-erased"
     HEADERS_TOO_LARGE = "headers-too-large"
     IDEMPOTENCY_KEY_REUSED = "idempotency-key-reused"
     INACTIVE = "inactive"

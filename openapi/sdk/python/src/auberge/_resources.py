@@ -47,13 +47,32 @@ class Cities(_Resource):
         Returns the cities that a text can mean: whole names and beginnings of names in any language or script, regions, and
         codes of airports. Names in English, in the local language, and in the languages of `Accept-Language` come before
         names in other languages, and cities with hotels before others. Names with typing errors are found if nothing else
-        matches. The first city is the one that the text selects in `GET /v1/hotels`. There is only one page.
+        matches. Smaller towns are listed while a hotel names them. There is only one page.
 
         - `q`: A name or the beginning of one, optionally followed by a region or a country, such as `Paris, Texas`. If omitted, the most populous cities are returned.
         - `limit`: The maximum number of items of the page.
         """
         call = Call("GET", path("/v1/cities"), query={"q": q, "limit": limit})
         return Pages(self._transport, call, models.CityMatchPage)
+
+
+class Destinations(_Resource):
+    """Operations on `destinations`."""
+
+    def list(
+        self, *, q: str | None = None, limit: int | None = None
+    ) -> Pages[models.DestinationPage, models.Destination]:
+        """List destinations.
+
+        Returns the cities, regions and hotels that a text can mean, the most likely one first: the suggestions of a search box.
+        Case and accents are ignored. The words of a hotel's name may be in any order, and may be followed by its town. There is
+        only one page.
+
+        - `q`: A name or the beginning of one. If omitted, large cities are returned.
+        - `limit`: The maximum number of items of the page.
+        """
+        call = Call("GET", path("/v1/destinations"), query={"q": q, "limit": limit})
+        return Pages(self._transport, call, models.DestinationPage)
 
 
 class Documents(_Resource):
@@ -176,7 +195,9 @@ class Hotels(_Resource):
     def list(
         self,
         *,
-        city: str,
+        city: str | None = None,
+        near: str | None = None,
+        radius_km: float | None = None,
         check_in: date | None = None,
         check_out: date | None = None,
         guests: int | None = None,
@@ -191,13 +212,15 @@ class Hotels(_Resource):
         sort: Literal["recommended", "price", "rating", "distance"] | None = None,
         limit: int | None = None,
     ) -> Pages[models.HotelList, models.HotelItem]:
-        """List hotels of a city.
+        """List hotels of a place.
 
         With dates, returns the hotels that have available rooms, each with its cheapest offer. The total includes all
         mandatory taxes except `taxes_at_hotel`, and equals the total of the offer. Without dates, returns all hotels with their lowest price of a
-        night.
+        night. In a region or around a point, at most 5,000 hotels are considered: the best rated or the nearest ones.
 
-        - `city`: The id of a city (`cty_…`), or a text that selects the first city of `GET /v1/cities`. A name with typing errors selects none; the problem has the likely cities as `candidates`.
+        - `city`: The id of a city (`cty_…`) or a region (`rgn_…`), or a whole name: the most likely place of that name. Any other text selects none; the problem has the likely places as `candidates`. Either `city` or `near` is required.
+        - `near`: A point to search around, as latitude and longitude: `46.02,7.75`. The nearest hotels are recommended.
+        - `radius_km`: The radius around `near`, in kilometres. The default is 25.
         - `check_in`: The check-in date. Requires `check_out`.
         - `check_out`: The check-out date, at most 60 nights after `check_in`.
         - `guests`: The number of guests in all rooms together, at least one for each room. If omitted, two, or one for each room if there are more rooms.
@@ -217,6 +240,8 @@ class Hotels(_Resource):
             path("/v1/hotels"),
             query={
                 "city": city,
+                "near": near,
+                "radius_km": radius_km,
                 "check_in": check_in,
                 "check_out": check_out,
                 "guests": guests,
@@ -252,6 +277,8 @@ class Hotels(_Resource):
         children: str | None = None,
         rooms: int | None = None,
         reservation_id: str | None = None,
+        promo_code: str | None = None,
+        extras: str | None = None,
     ) -> Pages[models.OfferPage, models.Offer]:
         """List the offers of a hotel for a stay.
 
@@ -261,9 +288,11 @@ class Hotels(_Resource):
         - `check_in`: The check-in date, local to the hotel
         - `check_out`: The check-out date
         - `guests`: The number of guests in all rooms together, at least one for each room. If omitted, two, or one for each room if there are more rooms.
-        - `children`: The age of each child among the guests, separated by commas: `4,9`. Tourist taxes can depend on it. If omitted with `reservation_id`, the ages stay as they are if the number of guests does.
+        - `children`: The age of each child among the guests, separated by commas: `4,9`. Prices and tourist taxes can depend on it. If omitted with `reservation_id`, the ages stay as they are if the number of guests does.
         - `rooms`: The number of rooms
         - `reservation_id`: A reservation of yours at this hotel whose stay you want to change. Its own rooms count as available, and nights that it keeps in the same room type and rate plan keep their price. Needs an access token.
+        - `promo_code`: A promotion code of the hotel; 422 if it is not valid for this stay. With `reservation_id`, the reservation's own code applies if this is omitted.
+        - `extras`: Extras to include in each offer: ids from the hotel's `extras` separated by commas, each with an optional quantity after a colon. With `reservation_id`, they replace the reservation's extras, and `none` removes these.
         """
         call = Call(
             "GET",
@@ -275,6 +304,8 @@ class Hotels(_Resource):
                 "children": children,
                 "rooms": rooms,
                 "reservation_id": reservation_id,
+                "promo_code": promo_code,
+                "extras": extras,
             },
         )
         return Pages(self._transport, call, models.OfferPage)
@@ -964,7 +995,8 @@ class Reservations(_Resource):
         A hold is released free of charge. A guest or partner who cancels a confirmed reservation gets
         `refund_if_cancelled_now` back, until `cancellation.cancellable_until`. When the hotel cancels, with `hotel:manage`,
         everything is refunded unless it sets a `penalty`; it can cancel until check-out. 409 `cancellation-closed` afterwards,
-        `wrong-status` after check-in or a no-show. Cancelling again returns the same reservation.
+        `wrong-status` after check-in or a no-show. Cancelling again returns the same reservation. Staff who sign in as
+        people need a recent sign-in if money is refunded.
 
         Scope: `reservations:write`.
         """
@@ -999,7 +1031,7 @@ class Reservations(_Resource):
     ) -> models.Reservation:
         """Change the stay.
 
-        To other dates, rooms, guests or another rate of the same hotel. `change` in the response shows the cost; with `dry_run`
+        To other dates, rooms, guests, extras or another rate of the same hotel. `change` in the response shows the cost; with `dry_run`
         nothing else happens. A hold gets the new stay and total. If a paid stay gets cheaper, the difference is refunded. If it
         gets dearer, guests and partners pay the difference first: the rooms of both stays are held for 15 minutes, and without the
         payment the reservation stays as it was. When the hotel changes the stay, the difference is due at the hotel; it can also
@@ -1325,7 +1357,8 @@ class Templates(_Resource):
         """Store a template.
 
         Creates or replaces the template. A built-in template is overridden until the stored one is deleted. Its replacement
-        is rendered with sample data first, and refused if that fails.
+        is rendered with sample data first, and refused if that fails. If it fails later with the data of a booking, that document
+        is made with the built-in template, and the server logs a warning.
 
         Scope: `templates:manage`.
         """
@@ -1643,6 +1676,7 @@ class Resources:
     def __init__(self, transport: Transport) -> None:
         self.authorized_apps = AuthorizedApps(transport)
         self.cities = Cities(transport)
+        self.destinations = Destinations(transport)
         self.documents = Documents(transport)
         self.events = Events(transport)
         self.findings = Findings(transport)

@@ -68,6 +68,37 @@ class Balance(Model):
     """
 
 
+class BookedExtra(Model):
+    """
+    An extra of an offer or a reservation. One whose quantity has changed during the stay is listed once for each period.
+    """
+
+    amount: int
+    """
+    Its price for all of these, in minor units, without a tax that is added.
+    """
+    date: date_aliased
+    """
+    The date of its first charge.
+    """
+    extra_id: str
+    """
+    The extra.
+    """
+    name: str
+    """
+    Its name at the time of booking.
+    """
+    nights: int | None = None
+    """
+    The number of nights. Absent if it is charged once.
+    """
+    quantity: int
+    """
+    The number of items or persons.
+    """
+
+
 class CalendarChange(Model):
     """
     A change of a calendar that was made.
@@ -148,9 +179,24 @@ class CancellationRule(Model):
     """
 
 
+class ChildAmount(Model):
+    """
+    The price of a child for a night, in addition to the room.
+    """
+
+    amount: int
+    """
+    In minor units.
+    """
+    below_age: int
+    """
+    It is for children below this age who are too old for the previous one.
+    """
+
+
 class City(Model):
     """
-    A city of 15,000 inhabitants or more. City data: GeoNames (CC BY 4.0).
+    A city of 15,000 inhabitants or more, or a smaller town that a hotel names. City data: GeoNames (CC BY 4.0).
     """
 
     country: str
@@ -171,11 +217,11 @@ class City(Model):
     """
     id: str
     """
-    The id: `cty_` and the GeoNames id.
+    The id: `cty_` and a number. For a city it is the GeoNames id.
     """
     latitude: float
     """
-    The latitude of the centre, in degrees north.
+    The latitude of the centre, in degrees north. The centre of a town that only hotels name is the middle of its hotels.
     """
     longitude: float
     """
@@ -187,7 +233,7 @@ class City(Model):
     """
     population: int
     """
-    The number of inhabitants.
+    The number of inhabitants; 0 for a town that only hotels name.
     """
     region: str | None = None
     """
@@ -196,6 +242,30 @@ class City(Model):
     time_zone: str
     """
     The time zone (IANA name).
+    """
+
+
+class Derivation(Model):
+    """
+    The difference of a rate plan's prices from those of another one. It has exactly one of `percent`, `amount` and
+    `amount_per_person`.
+    """
+
+    amount: int | None = None
+    """
+    Signed minor units for each room and night.
+    """
+    amount_per_person: int | None = None
+    """
+    Signed minor units for each night and each guest aged 2 and over.
+    """
+    percent: float | None = None
+    """
+    `-10` for 10 % less.
+    """
+    rate_plan: str
+    """
+    The reference or the name of a rate plan of the same room type. It may be off sale.
     """
 
 
@@ -222,35 +292,6 @@ class DeskGuest(Model):
     phone: str | None = None
     """
     The phone number, with country code.
-    """
-
-
-class DeskReservationCreate(Model):
-    """
-    A reservation that staff makes for a guest.
-
-    - `payment`: How the guest pays.
-    """
-
-    model_config = ConfigDict(
-        extra="forbid",
-    )
-    guest: DeskGuest
-    offer: str
-    """
-    The sealed offer.
-    """
-    payment: Literal["card", "at_hotel"] | str
-    """
-    How a guest for whom staff books pays.
-    """
-    reference: str | None = None
-    """
-    The hotel's own reference.
-    """
-    requests: str | None = None
-    """
-    Special requests of the guest.
     """
 
 
@@ -358,6 +399,43 @@ class ExportedAccount(Model):
     """
 
 
+class ExtraChoice(Model):
+    """
+    An extra to book.
+    """
+
+    model_config = ConfigDict(
+        extra="forbid",
+    )
+    extra_id: str
+    """
+    One of the hotel's `extras`.
+    """
+    quantity: int | None = None
+    """
+    The number of items or persons. Absent: one item, or all guests aged 2 and over.
+    """
+
+
+class ExtraTax(Model):
+    """
+    The tax on an extra.
+    """
+
+    included: bool = False
+    """
+    Whether the price includes it.
+    """
+    name: str
+    """
+    The name on receipts.
+    """
+    percent: float
+    """
+    Percent, with at most four decimals.
+    """
+
+
 class FieldProblem(Model):
     """
     An invalid field.
@@ -430,7 +508,7 @@ class Guest(Model):
     """
     phone: str | None = None
     """
-    The phone number for the hotel, with country code.
+    The phone number for the hotel, with country code. It may have an extension: `+1 555 0100 ext. 12`.
     """
 
 
@@ -870,80 +948,18 @@ class PropertyPhotoUpdate(Model):
     """
 
 
-class PropertyRatePlan(Model):
+class PropertyWarning(Model):
     """
-    A rate plan.
-
-    - `cancellation`: The cancellation terms.
-    - `meal_plan`: The meals in the price, if the hotel states them.
+    A value that was accepted, but is probably wrong.
     """
 
-    active: bool
+    detail: str
     """
-    Whether it is on sale.
+    Why the value is doubtful.
     """
-    amount: int
+    pointer: str
     """
-    The price of a room for a night, in minor units.
-    """
-    cancellation: CancellationRule
-    id: str
-    """
-    Its id.
-    """
-    meal_amount: int | None = None
-    """
-    The part of a night's price that is for the meals of each guest, in minor units. Absent: 0.
-    """
-    meal_plan: Literal["room_only", "breakfast", "half_board", "full_board", "all_inclusive"] | str | None = None
-    """
-    The meals that a rate plan includes: none, breakfast, breakfast and dinner, all three, or also snacks and drinks.
-    """
-    name: str
-    """
-    The name that guests see.
-    """
-    reference: str | None = None
-    """
-    Your own reference.
-    """
-
-
-class PropertyRatePlanCreate(Model):
-    """
-    A rate plan to create, or to update by its reference, else by its name.
-
-    - `cancellation`: The cancellation terms.
-    - `meal_plan`: The meals in the price. If it is absent, the stored value is kept.
-    """
-
-    model_config = ConfigDict(
-        extra="forbid",
-    )
-    active: bool = True
-    """
-    Whether it is on sale.
-    """
-    amount: int
-    """
-    The price of a room for a night, in minor units.
-    """
-    cancellation: CancellationRule
-    meal_amount: int | None = None
-    """
-    The part of a night's price that is for the meals of each guest, in minor units. Only taxes depend on it. Absent: 0.
-    """
-    meal_plan: Literal["room_only", "breakfast", "half_board", "full_board", "all_inclusive"] | str | None = None
-    """
-    The meals that a rate plan includes: none, breakfast, breakfast and dinner, all three, or also snacks and drinks.
-    """
-    name: str
-    """
-    The name that guests see; unique within the room type.
-    """
-    reference: str | None = None
-    """
-    Your own reference, unique within the room type. With it, the rate plan can be renamed.
+    A JSON pointer to the member: `/city`, `/country` or `/time_zone`.
     """
 
 
@@ -1097,6 +1113,10 @@ class ReservationCreate(Model):
     """
     When the guest plans to arrive, in the hotel's time: `22:30`. A time before noon is that of the next day.
     """
+    extras: list[ExtraChoice] | None = None
+    """
+    Extras to book, in place of those in the offer. They are added to its total at the hotel's current prices.
+    """
     guest: Guest
     invoice_address: InvoiceAddress | None = None
     offer: str
@@ -1245,6 +1265,10 @@ class RoomType(Model):
     A room type: rooms that are sold as equal.
     """
 
+    cots: int
+    """
+    So many children under 2 in a room do not count towards `sleeps`.
+    """
     id: str
     """
     The id.
@@ -1344,6 +1368,21 @@ class SessionList(Model):
     items: list[Session]
     """
     All active sessions, the latest first.
+    """
+
+
+class StayDiscount(Model):
+    """
+    A discount on all nights of a long stay.
+    """
+
+    min_stay: int
+    """
+    The fewest nights.
+    """
+    percent: float
+    """
+    The discount.
     """
 
 
@@ -1491,7 +1530,7 @@ class TemplateCreate(Model):
     )
     source: str
     """
-    Markdown with Jinja values: `{{ guest.name }}`, `{% for … %}`, `{{ total|money }}`; at most 64 KiB.
+    Markdown with Jinja values: `{{ hotel.name }}`, `{% for … %}`, `{{ total|money }}`; at most 64 KiB.
     """
 
 
@@ -1996,11 +2035,11 @@ class CityMatch(Model):
     """
     id: str
     """
-    The id: `cty_` and the GeoNames id.
+    The id: `cty_` and a number. For a city it is the GeoNames id.
     """
     latitude: float
     """
-    The latitude of the centre, in degrees north.
+    The latitude of the centre, in degrees north. The centre of a town that only hotels name is the middle of its hotels.
     """
     longitude: float
     """
@@ -2020,7 +2059,7 @@ class CityMatch(Model):
     """
     population: int
     """
-    The number of inhabitants.
+    The number of inhabitants; 0 for a town that only hotels name.
     """
     region: str | None = None
     """
@@ -2079,6 +2118,93 @@ class CreditNotePage(Model):
     """
 
     items: list[CreditNote]
+    """
+    The items of this page.
+    """
+    next_cursor: str | None = Field(...)
+    """
+    The cursor of the next page; null after the last page.
+    """
+
+
+class DeskReservationCreate(Model):
+    """
+    A reservation that staff makes for a guest.
+
+    - `payment`: How the guest pays.
+    """
+
+    model_config = ConfigDict(
+        extra="forbid",
+    )
+    extras: list[ExtraChoice] | None = None
+    """
+    Extras to book, in place of those in the offer. They are added to its total at the hotel's current prices.
+    """
+    guest: DeskGuest
+    offer: str
+    """
+    The sealed offer.
+    """
+    payment: Literal["card", "at_hotel"] | str
+    """
+    How a guest for whom staff books pays.
+    """
+    reference: str | None = None
+    """
+    The hotel's own reference.
+    """
+    requests: str | None = None
+    """
+    Special requests of the guest.
+    """
+
+
+class Destination(Model):
+    """
+    A city, a region or a hotel.
+    """
+
+    country: str
+    """
+    The country code (ISO 3166-1 alpha-2).
+    """
+    full_name: str
+    """
+    The name with the place that contains it, such as `Zermatt, Switzerland`.
+    """
+    hotels: int | None = None
+    """
+    The number of hotels that can be booked there. Omitted for a hotel.
+    """
+    id: str
+    """
+    The id. Pass that of a city or a region as `city` to `GET /v1/hotels`.
+    """
+    kind: Literal["city", "region", "hotel"] | str
+    """
+    The kind of a destination.
+    """
+    latitude: float | None = None
+    """
+    The latitude, in degrees north. Omitted for a region.
+    """
+    longitude: float | None = None
+    """
+    The longitude, in degrees east. Omitted for a region.
+    """
+    name: str
+    """
+    The name.
+    """
+
+
+class DestinationPage(Model):
+    """
+    One page of a list.
+    """
+
+    items: list[Destination]
     """
     The items of this page.
     """
@@ -2343,6 +2469,67 @@ class ExportedReservation(Model):
     total: Money
 
 
+class Extra(Model):
+    """
+    A service that guests can add to a stay, such as breakfast or parking.
+
+    - `per`: The unit.
+    - `tax`: Its tax. The hotel's taxes on rooms do not apply.
+    """
+
+    amount: int
+    """
+    The price of one unit, in minor units.
+    """
+    id: str
+    """
+    Its id. It changes with the name.
+    """
+    max_quantity: int | None = None
+    """
+    The most items or persons in one reservation. Absent: 9 items, or all guests.
+    """
+    name: str
+    """
+    The name.
+    """
+    per: Literal["stay", "night", "person", "person_night"] | str
+    """
+    The unit that the price of an extra is for.
+    """
+    tax: ExtraTax | None = None
+
+
+class ExtraCreate(Model):
+    """
+    A service that guests can add to a stay, such as breakfast or parking.
+
+    - `per`: The unit.
+    - `tax`: Its tax. The property's taxes on rooms do not apply.
+    """
+
+    model_config = ConfigDict(
+        extra="forbid",
+    )
+    amount: int
+    """
+    The price of one unit, in minor units.
+    """
+    max_quantity: int | None = None
+    """
+    The most items or persons in one reservation. Absent: 9 items, or all guests.
+    """
+    name: str
+    """
+    The name that guests see; unique within the property.
+    """
+    per: Literal["stay", "night", "person", "person_night"] | str
+    """
+    The unit that the price of an extra is for.
+    """
+    tax: ExtraTax | None = None
+
+
 class Finding(Model):
     """
     A difference between the bank, payments and reservations.
@@ -2457,9 +2644,9 @@ class FolioLine(Model):
     """
     description: str
     """
-    The name of the room type or the tax, or a text in English.
+    The name of the room type, the extra or the tax, or a text in English.
     """
-    kind: Literal["room_night", "tax", "fee", "discount", "payment", "refund"] | str
+    kind: Literal["room_night", "extra", "tax", "fee", "discount", "payment", "refund"] | str
     """
     The subject of a line.
     """
@@ -2528,7 +2715,7 @@ class HotelItem(Model):
     """
     distance_km: float
     """
-    The distance from the centre of the city, in kilometres.
+    The distance from the centre of its city, in kilometres. With `near` and in `nearby`, from the place that was searched.
     """
     from_: Money
     id: str
@@ -2570,13 +2757,16 @@ class HotelItem(Model):
 class HotelList(Model):
     """
     A page of hotels.
+
+    - `city`: The city that was searched. Omitted for a region and for `near`.
+    - `region`: The region that was searched, if `city` named one.
     """
 
     as_of: datetime
     """
     The time of the newest change of availability, prices or hotels that this list includes.
     """
-    city: City
+    city: City | None = None
     count: int | None = None
     """
     The number of hotels on all pages. Omitted if the request has no `count=true`.
@@ -2585,10 +2775,15 @@ class HotelList(Model):
     """
     The hotels of this page.
     """
+    nearby: list[HotelItem] | None = None
+    """
+    If the city or the radius has no hotels at all: the nearest ones that match, up to 500 km away. Otherwise omitted.
+    """
     next_cursor: str | None = Field(...)
     """
     The cursor of the next page. Null on the last page.
     """
+    region: Destination | None = None
 
 
 class HotelNight(Model):
@@ -2654,6 +2849,10 @@ class ImportResult(Model):
     """
     The outcome of an item.
     """
+    warnings: list[PropertyWarning] | None = None
+    """
+    Values of the location that do not fit the coordinates. They do not make the item fail. Omitted if there are none.
+    """
 
 
 class ImportResults(Model):
@@ -2708,7 +2907,7 @@ class InvitationCreate(Model):
     """
     An invitation to send.
 
-    - `role`: The role; without it, that of a manager
+    - `role`: The role that it gives
     """
 
     model_config = ConfigDict(
@@ -2718,7 +2917,7 @@ class InvitationCreate(Model):
     """
     The email address
     """
-    role: Literal["manager", "receptionist", "revenue_manager"] | str | None = None
+    role: Literal["manager", "receptionist", "revenue_manager"] | str
     """
     The role of a member of staff at a property.
     """
@@ -2730,6 +2929,7 @@ class Offer(Model):
 
     - `cancellation`: The cancellation terms.
     - `meal_plan`: The meals in the price, if the hotel states them.
+    - `savings`: The discounts for the length of the stay and the promotion code, which `nightly` is without. Omitted if there are none.
     - `total`: The total price, with all taxes and fees except `taxes_at_hotel`.
     """
 
@@ -2745,6 +2945,10 @@ class Offer(Model):
     children: list[int] | None = None
     """
     The age of each child. Omitted if there are none.
+    """
+    extras: list[BookedExtra] | None = None
+    """
+    The extras in the total. Omitted if there are none.
     """
     guests: int
     """
@@ -2770,6 +2974,10 @@ class Offer(Model):
     """
     The quote is valid until this instant.
     """
+    promo_code: str | None = None
+    """
+    The promotion code. Omitted if there is none, or if the rate plan excludes it.
+    """
     rate_plan_id: str
     """
     The rate plan.
@@ -2794,13 +3002,14 @@ class Offer(Model):
     """
     The least number of available rooms on any night of the stay.
     """
+    savings: Money | None = None
     sleeps: int
     """
     The most guests in one room.
     """
     taxes: list[Tax]
     """
-    Mandatory taxes and fees.
+    Mandatory taxes and fees, of the nights and the extras.
     """
     taxes_at_hotel: list[TaxAtHotel] | None = None
     """
@@ -2855,115 +3064,44 @@ class PrivacyErasure(Model):
     """
 
 
-class PropertyRoomType(Model):
+class Promotion(Model):
     """
-    A room type.
-
-    - `season`: Seasonal price factors.
+    A discount on rooms for guests who know its code. It has either `percent` or `amount`.
     """
 
-    active: bool
+    amount: int | None = None
     """
-    Whether it is on sale.
+    The discount for each room and night, in minor units.
     """
-    id: str
+    book_until: date_aliased | None = None
     """
-    Its id.
+    The last day on which the code can be used, local to the hotel.
     """
-    name: str
+    code: str
     """
-    The name that guests see.
+    Letters, digits, `-` and `_`. Case does not matter.
     """
-    rate_plans: list[PropertyRatePlan]
+    min_stay: int | None = None
     """
-    The rate plans.
+    The fewest nights of the stay.
     """
-    reference: str | None = None
+    percent: float | None = None
     """
-    Your own reference.
+    The discount in percent.
     """
-    rooms: int
+    valid_from: date_aliased | None = None
     """
-    The number of rooms.
+    The first night that is discounted.
     """
-    season: SeasonFactors
-    sleeps: int
+    valid_until: date_aliased | None = None
     """
-    The most guests in one room.
+    The last night that is discounted.
     """
-
-
-class PropertyRoomTypeCreate(Model):
+    weekdays: (
+        list[Literal["monday", "tuesday", "wednesday", "thursday", "friday", "saturday", "sunday"] | str] | None
+    ) = None
     """
-    A room type to create, or for an import, to update by its reference, else by its name.
-
-    - `season`: Seasonal price factors; absent: none.
-    """
-
-    model_config = ConfigDict(
-        extra="forbid",
-    )
-    active: bool = True
-    """
-    Whether it is on sale.
-    """
-    name: str
-    """
-    The name that guests see; unique within the property.
-    """
-    rate_plans: list[PropertyRatePlanCreate]
-    """
-    The rate plans.
-    """
-    reference: str | None = None
-    """
-    Your own reference, unique within the property. With it, imports can rename the room type.
-    """
-    rooms: int
-    """
-    The number of rooms.
-    """
-    season: SeasonFactors | None = None
-    sleeps: int
-    """
-    The most guests in one room.
-    """
-
-
-class PropertyRoomTypeUpdate(Model):
-    """
-    Changes to a room type. Absent fields are unchanged.
-
-    - `season`: Seasonal price factors; null removes them.
-    """
-
-    model_config = ConfigDict(
-        extra="forbid",
-    )
-    active: bool | None = None
-    """
-    Whether it is on sale.
-    """
-    name: str | None = None
-    """
-    The name that guests see.
-    """
-    rate_plans: list[PropertyRatePlanCreate] | None = None
-    """
-    All rate plans on sale, by reference, else by name; any that are missing go off sale.
-    """
-    reference: str | None = None
-    """
-    Your own reference, unique within the property. Imports find the room type by it. Null removes it.
-    """
-    rooms: int | None = None
-    """
-    The number of rooms.
-    """
-    season: SeasonFactorsOrNull | None = None
-    sleeps: int | None = None
-    """
-    The most guests in one room.
+    Only the nights that begin on these days. Absent: all.
     """
 
 
@@ -3114,6 +3252,31 @@ class ReviewPage(Model):
     """
 
 
+class SeasonalAmount(Model):
+    """
+    The price of some nights, in place of the rate plan's `amount` and the room type's `season`.
+    """
+
+    amount: int
+    """
+    The price of a room for a night, in minor units.
+    """
+    valid_from: date_aliased | None = None
+    """
+    The first night.
+    """
+    valid_until: date_aliased | None = None
+    """
+    The last night.
+    """
+    weekdays: (
+        list[Literal["monday", "tuesday", "wednesday", "thursday", "friday", "saturday", "sunday"] | str] | None
+    ) = None
+    """
+    Only the nights that begin on these days. Absent: all.
+    """
+
+
 class StaffMember(Model):
     """
     A member of staff.
@@ -3210,6 +3373,43 @@ class StayChange(Model):
     """
     total: Money
     total_before: Money
+
+
+class StayRestriction(Model):
+    """
+    Limits on the stays of a rate plan that begin on some days, or for `closed_to_departure`, end on them.
+    """
+
+    closed_to_arrival: bool = False
+    """
+    Whether no stay can begin on these days.
+    """
+    closed_to_departure: bool = False
+    """
+    Whether no stay can end on these days.
+    """
+    max_stay: int | None = None
+    """
+    The most nights.
+    """
+    min_stay: int | None = None
+    """
+    The fewest nights.
+    """
+    valid_from: date_aliased | None = None
+    """
+    The first day.
+    """
+    valid_until: date_aliased | None = None
+    """
+    The last day.
+    """
+    weekdays: (
+        list[Literal["monday", "tuesday", "wednesday", "thursday", "friday", "saturday", "sunday"] | str] | None
+    ) = None
+    """
+    Only these days of the week. Absent: all.
+    """
 
 
 class TouristTax(Model):
@@ -3436,6 +3636,10 @@ class Hotel(Model):
     """
     The distance from the centre of the city, in kilometres.
     """
+    extras: list[Extra]
+    """
+    The services that guests can add to a stay.
+    """
     id: str
     """
     The id.
@@ -3460,9 +3664,17 @@ class Hotel(Model):
     """
     The photos: paths on this server, and URLs of other servers. In place of its width, a path can have another one.
     """
+    postcode: str | None = None
+    """
+    The postcode.
+    """
     rating: float | None = None
     """
     The guests' rating, from 0.1 to 10. Omitted if there is none.
+    """
+    region: str | None = None
+    """
+    The region or island that the hotel names.
     """
     room_types: list[RoomType]
     """
@@ -3590,6 +3802,10 @@ class PrivacyExport(Model):
     """
     The properties to whose staff the address is invited
     """
+    is_pending_address: bool
+    """
+    Whether an account has requested the address as its new one
+    """
     payments: list[ExportedPayment]
     """
     The payments of the reservations, and all others that were made under this address
@@ -3604,120 +3820,87 @@ class PrivacyExport(Model):
     """
 
 
-class Property(Model):
+class PropertyRatePlan(Model):
     """
-    A property.
+    A rate plan.
+
+    - `cancellation`: The cancellation terms.
+    - `derived_from`: Another rate plan from which this one takes all its prices, in place of `amount` and the three members above.
+    - `meal_plan`: The meals in the price, if the hotel states them.
     """
 
     active: bool
     """
-    Whether it can be booked.
+    Whether it is on sale.
     """
-    address: str
+    adult_amounts: dict[str, int] | None = Field(None, max_length=20)
     """
-    The street and number, if known.
+    The price of a room for a night by the number of adults, in minor units: `{"1": 8000, "3": 13000}`. Other numbers pay
+    `amount`, but never less than fewer adults.
     """
-    amenities: list[str]
+    amount: int
     """
-    Short names, such as `wifi`.
+    The price of a room for a night, in minor units. That of a derived rate plan follows from its base.
     """
-    check_in_time: str
+    cancellation: CancellationRule
+    child_amounts: list[ChildAmount] | None = None
     """
-    When check-in begins, in local time.
+    The prices of children, the youngest first. Older children pay as adults. Children under 2 are free unless one applies.
     """
-    check_out_time: str
+    derived_from: Derivation | None = None
+    excludes_promotions: bool | None = None
     """
-    When check-out ends, in local time.
-    """
-    city: str
-    """
-    The name of the city.
-    """
-    country: str
-    """
-    The country code (ISO 3166-1 alpha-2), such as `PL`.
-    """
-    currency: str
-    """
-    ISO 4217.
-    """
-    day_end_time: str
-    """
-    When the business day ends, in local time. Until then staff can sell the running night, and undo the day's actions.
-    """
-    description: str
-    """
-    Plain text.
-    """
-    email: str | None = None
-    """
-    The mail address of the hotel.
+    Whether promotion codes do not lower its prices. Absent: they do.
     """
     id: str
     """
     Its id.
     """
-    latitude: float
+    max_advance_days: int | None = None
     """
-    The latitude, in degrees north.
+    It is sold from so many days before arrival on.
     """
-    longitude: float
+    meal_amount: int | None = None
     """
-    The longitude, in degrees east.
+    The part of a night's price that is for the meals of each guest, in minor units. Absent: 0.
+    """
+    meal_plan: Literal["room_only", "breakfast", "half_board", "full_board", "all_inclusive"] | str | None = None
+    """
+    The meals that a rate plan includes: none, breakfast, breakfast and dinner, all three, or also snacks and drinks.
+    """
+    min_advance_days: int | None = None
+    """
+    It is sold until so many days before arrival.
     """
     name: str
     """
     The name that guests see.
     """
-    phone: str | None = None
-    """
-    The phone number for guests.
-    """
-    photos: list[str]
-    """
-    HTTPS URLs of photos.
-    """
-    rating: float
-    """
-    The rating by guests, 0 to 10.
-    """
-    reference: str
+    reference: str | None = None
     """
     Your own reference.
     """
-    room_types: list[PropertyRoomType]
+    restrictions: list[StayRestriction] | None = None
     """
-    The room types.
+    All of them apply, in addition to those of the calendar.
     """
-    stars: int
+    seasonal_amounts: list[SeasonalAmount] | None = None
     """
-    0 (none) to 5.
+    Prices for seasons and weekdays. The last one that contains a night applies.
     """
-    taxes: list[TaxRule]
+    stay_discounts: list[StayDiscount] | None = None
     """
-    Mandatory taxes and fees.
-    """
-    time_zone: str
-    """
-    IANA name.
-    """
-    tourist_taxes: list[TouristTax]
-    """
-    Taxes with an amount for each person and night.
-    """
-    updated_at: datetime
-    """
-    When it was last changed.
-    """
-    vat_id: str | None = None
-    """
-    The VAT id, or another tax number, for receipts.
+    Discounts for the length of the stay. That of the longest minimum which a stay reaches applies.
     """
 
 
-class PropertyCreate(Model):
+class PropertyRatePlanCreate(Model):
     """
-    A property to create: the fields of an import line.
+    A rate plan to create, or to update by its reference, else by its name.
+
+    - `cancellation`: The cancellation terms.
+    - `derived_from`: Another rate plan from which this one takes all its prices, in place of `amount` and the three members above.
+    - `meal_plan`: The meals in the price. If it is absent, the stored value is kept.
     """
 
     model_config = ConfigDict(
@@ -3725,113 +3908,186 @@ class PropertyCreate(Model):
     )
     active: bool = True
     """
-    Whether it can be booked.
+    Whether it is on sale.
     """
-    address: str = ""
+    adult_amounts: dict[str, int] | None = Field(None, max_length=20)
     """
-    Street and number.
+    The price of a room for a night by the number of adults, in minor units: `{"1": 8000, "3": 13000}`. Other numbers pay
+    `amount`, but never less than fewer adults.
     """
-    amenities: list[str] = []
+    amount: int | None = None
     """
-    Short names, such as `wifi`.
+    The price of a room for a night, in minor units. Required without `derived_from`, and ignored with it.
     """
-    check_in_time: str | None = None
+    cancellation: CancellationRule
+    child_amounts: list[ChildAmount] | None = None
     """
-    When check-in begins, in local time. Without it, `15:00`; an import keeps the stored value.
+    The prices of children, the youngest first. Older children pay as adults. Children under 2 are free unless one applies.
     """
-    check_out_time: str | None = None
+    derived_from: Derivation | None = None
+    excludes_promotions: bool | None = None
     """
-    When check-out ends, in local time. Without it, `11:00`; an import keeps the stored value.
+    Whether promotion codes do not lower its prices. Absent: they do.
     """
-    city: str
+    max_advance_days: int | None = None
     """
-    The name of the city.
+    It is sold from so many days before arrival on.
     """
-    country: str
+    meal_amount: int | None = None
     """
-    ISO 3166-1 alpha-2.
+    The part of a night's price that is for the meals of each guest, in minor units. Only taxes depend on it. Absent: 0.
     """
-    currency: str
+    meal_plan: Literal["room_only", "breakfast", "half_board", "full_board", "all_inclusive"] | str | None = None
     """
-    ISO 4217.
+    The meals that a rate plan includes: none, breakfast, breakfast and dinner, all three, or also snacks and drinks.
     """
-    day_end_time: str | None = None
+    min_advance_days: int | None = None
     """
-    When the business day ends, in local time, before noon. Until then staff can sell the running night, and undo the day's
-    check-ins, check-outs and no-shows. Without it, `05:00`; an import keeps the stored value.
+    It is sold until so many days before arrival.
     """
-    description: str = ""
+    name: str
     """
-    Plain text.
+    The name that guests see; unique within the room type.
     """
-    email: str | None = None
+    reference: str | None = None
     """
-    The mail address of the hotel.
+    Your own reference, unique within the room type. With it, the rate plan can be renamed.
     """
-    latitude: float
+    restrictions: list[StayRestriction] | None = None
     """
-    Degrees north.
+    All of them apply, in addition to those of the calendar.
     """
-    longitude: float
+    seasonal_amounts: list[SeasonalAmount] | None = None
     """
-    Degrees east.
+    Prices for seasons and weekdays. The last one that contains a night applies.
+    """
+    stay_discounts: list[StayDiscount] | None = None
+    """
+    Discounts for the length of the stay. That of the longest minimum which a stay reaches applies.
+    """
+
+
+class PropertyRoomType(Model):
+    """
+    A room type.
+
+    - `season`: Seasonal price factors.
+    """
+
+    active: bool
+    """
+    Whether it is on sale.
+    """
+    cots: int
+    """
+    So many children under 2 in a room do not count towards `sleeps`.
+    """
+    id: str
+    """
+    Its id.
     """
     name: str
     """
     The name that guests see.
     """
-    phone: str | None = None
+    rate_plans: list[PropertyRatePlan]
     """
-    The phone number for guests, with country code. An import keeps the stored value if it is absent, and removes it if it is
-    empty.
+    The rate plans.
     """
-    photos: list[str] = []
+    reference: str | None = None
     """
-    HTTPS URLs of photos.
+    Your own reference.
     """
-    reference: str
+    rooms: int
     """
-    Your own reference of the property. It cannot be changed.
+    The number of rooms.
     """
-    room_types: list[PropertyRoomTypeCreate]
+    season: SeasonFactors
+    sleeps: int
     """
-    The room types.
-    """
-    stars: int = 0
-    """
-    0 (none) to 5.
-    """
-    taxes: list[TaxRule] = Field([], validate_default=True)
-    """
-    Mandatory taxes and fees.
-    """
-    time_zone: str
-    """
-    IANA name.
-    """
-    tourist_taxes: list[TouristTax] | None = None
-    """
-    Per-person, per-night taxes. If absent, an import keeps the stored taxes.
-    """
-    vat_id: str | None = None
-    """
-    The VAT id, or another tax number, for receipts. An import keeps the stored value if it is absent, and removes it if it is
-    empty.
+    The most guests in one room.
     """
 
 
-class PropertyPage(Model):
+class PropertyRoomTypeCreate(Model):
     """
-    One page of a list.
+    A room type to create, or for an import, to update by its reference, else by its name.
+
+    - `season`: Seasonal price factors. Without them there are none; an import keeps the stored ones.
     """
 
-    items: list[Property]
+    model_config = ConfigDict(
+        extra="forbid",
+    )
+    active: bool = True
     """
-    The items of this page.
+    Whether it is on sale.
     """
-    next_cursor: str | None = Field(...)
+    cots: int | None = None
     """
-    The cursor of the next page; null after the last page.
+    So many children under 2 in a room do not count towards `sleeps`. Without it, 0; an import keeps the stored value.
+    """
+    name: str
+    """
+    The name that guests see; unique within the property.
+    """
+    rate_plans: list[PropertyRatePlanCreate]
+    """
+    The rate plans.
+    """
+    reference: str | None = None
+    """
+    Your own reference, unique within the property. With it, imports can rename the room type.
+    """
+    rooms: int
+    """
+    The number of rooms.
+    """
+    season: SeasonFactors | None = None
+    sleeps: int
+    """
+    The most guests in one room.
+    """
+
+
+class PropertyRoomTypeUpdate(Model):
+    """
+    Changes to a room type. Absent fields are unchanged.
+
+    - `season`: Seasonal price factors; null removes them.
+    """
+
+    model_config = ConfigDict(
+        extra="forbid",
+    )
+    active: bool | None = None
+    """
+    Whether it is on sale.
+    """
+    cots: int | None = None
+    """
+    So many children under 2 in a room do not count towards `sleeps`.
+    """
+    name: str | None = None
+    """
+    The name that guests see.
+    """
+    rate_plans: list[PropertyRatePlanCreate] | None = None
+    """
+    All rate plans on sale, by reference, else by name; any that are missing go off sale.
+    """
+    reference: str | None = None
+    """
+    Your own reference, unique within the property. Imports find the room type by it. Null removes it.
+    """
+    rooms: int | None = None
+    """
+    The number of rooms.
+    """
+    season: SeasonFactorsOrNull | None = None
+    sleeps: int | None = None
+    """
+    The most guests in one room.
     """
 
 
@@ -3863,6 +4119,14 @@ class PropertyUpdate(Model):
     """
     When check-out ends, in local time, such as `11:00`.
     """
+    city: str | None = None
+    """
+    The name of the city, town or village.
+    """
+    country: str | None = None
+    """
+    ISO 3166-1 alpha-2.
+    """
     day_end_time: str | None = None
     """
     When the business day ends, in local time, before noon, such as `05:00`.
@@ -3874,6 +4138,18 @@ class PropertyUpdate(Model):
     email: str | None = None
     """
     The mail address of the hotel; null removes it.
+    """
+    extras: list[ExtraCreate] | None = None
+    """
+    All services that guests can add to a stay. Reservations keep those that they have.
+    """
+    latitude: float | None = None
+    """
+    Degrees north.
+    """
+    longitude: float | None = None
+    """
+    Degrees east.
     """
     name: str | None = None
     """
@@ -3887,6 +4163,18 @@ class PropertyUpdate(Model):
     """
     HTTPS URLs of photos.
     """
+    postcode: str | None = None
+    """
+    The postcode; null removes it.
+    """
+    promotions: list[Promotion] | None = None
+    """
+    All promotion codes.
+    """
+    region: str | None = None
+    """
+    The region or island; null removes it.
+    """
     stars: int | None = None
     """
     0 (none) to 5.
@@ -3894,6 +4182,10 @@ class PropertyUpdate(Model):
     taxes: list[TaxRule] | None = None
     """
     Mandatory taxes and fees.
+    """
+    time_zone: str | None = None
+    """
+    IANA name. Existing reservations keep their cancellation deadlines.
     """
     tourist_taxes: list[TouristTax] | None = None
     """
@@ -3960,6 +4252,10 @@ class Reservation(Model):
     The hotel's local date of check-out; only after check-out. Before the booked date it is an early departure, which
     releases the nights that are left: `nightly`, the taxes and `total` are then those of the nights stayed.
     """
+    extras: list[BookedExtra] | None = None
+    """
+    The extras in the total. Omitted if there are none.
+    """
     guest: Guest
     guests: int
     """
@@ -3992,6 +4288,10 @@ class Reservation(Model):
     The open payment, or the first that succeeded.
     """
     penalty: Money | None = None
+    promo_code: str | None = None
+    """
+    The promotion code whose discount the prices have.
+    """
     rate_plan_id: str
     """
     The rate plan.
@@ -4032,7 +4332,7 @@ class Reservation(Model):
     """
     taxes: list[Tax]
     """
-    Mandatory taxes and fees.
+    Mandatory taxes and fees, of the nights and the extras.
     """
     taxes_at_hotel: list[TaxAtHotel] | None = None
     """
@@ -4117,6 +4417,274 @@ class EventPage(Model):
     last_event_id: str
     """
     Everything up to this event was considered. Pass it as `after` to continue later.
+    """
+    next_cursor: str | None = Field(...)
+    """
+    The cursor of the next page; null after the last page.
+    """
+
+
+class Property(Model):
+    """
+    A property.
+    """
+
+    active: bool
+    """
+    Whether it can be booked.
+    """
+    address: str
+    """
+    The street and number, if known.
+    """
+    amenities: list[str]
+    """
+    Short names, such as `wifi`.
+    """
+    check_in_time: str
+    """
+    When check-in begins, in local time.
+    """
+    check_out_time: str
+    """
+    When check-out ends, in local time.
+    """
+    city: str
+    """
+    The name of the city, town or village.
+    """
+    country: str
+    """
+    The country code (ISO 3166-1 alpha-2), such as `PL`.
+    """
+    currency: str
+    """
+    ISO 4217.
+    """
+    day_end_time: str
+    """
+    When the business day ends, in local time. Until then staff can sell the running night, and undo the day's actions.
+    """
+    description: str
+    """
+    Plain text.
+    """
+    email: str | None = None
+    """
+    The mail address of the hotel.
+    """
+    extras: list[Extra]
+    """
+    The services that guests can add to a stay.
+    """
+    id: str
+    """
+    Its id.
+    """
+    latitude: float
+    """
+    The latitude, in degrees north.
+    """
+    longitude: float
+    """
+    The longitude, in degrees east.
+    """
+    name: str
+    """
+    The name that guests see.
+    """
+    phone: str | None = None
+    """
+    The phone number for guests.
+    """
+    photos: list[str]
+    """
+    HTTPS URLs of photos.
+    """
+    postcode: str | None = None
+    """
+    The postcode.
+    """
+    promotions: list[Promotion]
+    """
+    The promotion codes.
+    """
+    rating: float
+    """
+    The rating by guests, 0 to 10.
+    """
+    reference: str
+    """
+    Your own reference.
+    """
+    region: str | None = None
+    """
+    The region or island.
+    """
+    room_types: list[PropertyRoomType]
+    """
+    The room types.
+    """
+    stars: int
+    """
+    0 (none) to 5.
+    """
+    taxes: list[TaxRule]
+    """
+    Mandatory taxes and fees.
+    """
+    time_zone: str
+    """
+    IANA name.
+    """
+    tourist_taxes: list[TouristTax]
+    """
+    Taxes with an amount for each person and night.
+    """
+    updated_at: datetime
+    """
+    When it was last changed.
+    """
+    vat_id: str | None = None
+    """
+    The VAT id, or another tax number, for receipts.
+    """
+    warnings: list[PropertyWarning] | None = None
+    """
+    Values of the location that do not fit the coordinates. Omitted if there are none.
+    """
+
+
+class PropertyCreate(Model):
+    """
+    A property to create: the fields of an import line.
+    """
+
+    model_config = ConfigDict(
+        extra="forbid",
+    )
+    active: bool = True
+    """
+    Whether it can be booked.
+    """
+    address: str = ""
+    """
+    Street and number.
+    """
+    amenities: list[str] = []
+    """
+    Short names, such as `wifi`.
+    """
+    check_in_time: str | None = None
+    """
+    When check-in begins, in local time. Without it, `15:00`; an import keeps the stored value.
+    """
+    check_out_time: str | None = None
+    """
+    When check-out ends, in local time. Without it, `11:00`; an import keeps the stored value.
+    """
+    city: str
+    """
+    The name of the city, town or village. Any place is accepted.
+    """
+    country: str
+    """
+    ISO 3166-1 alpha-2.
+    """
+    currency: str
+    """
+    ISO 4217.
+    """
+    day_end_time: str | None = None
+    """
+    When the business day ends, in local time, before noon. Until then staff can sell the running night, and undo the day's
+    check-ins, check-outs and no-shows. Without it, `05:00`; an import keeps the stored value.
+    """
+    description: str = ""
+    """
+    Plain text.
+    """
+    email: str | None = None
+    """
+    The mail address of the hotel.
+    """
+    extras: list[ExtraCreate] | None = None
+    """
+    The services that guests can add to a stay. If absent, an import keeps the stored ones.
+    """
+    latitude: float
+    """
+    Degrees north.
+    """
+    longitude: float
+    """
+    Degrees east.
+    """
+    name: str
+    """
+    The name that guests see.
+    """
+    phone: str | None = None
+    """
+    The phone number for guests, with country code. An import keeps the stored value if it is absent, and removes it if it is
+    empty.
+    """
+    photos: list[str] = []
+    """
+    HTTPS URLs of photos.
+    """
+    postcode: str | None = None
+    """
+    The postcode. An import keeps the stored value if it is absent and the city is the same, and removes it if it is empty.
+    """
+    promotions: list[Promotion] | None = None
+    """
+    The promotion codes. If absent, an import keeps the stored ones.
+    """
+    reference: str
+    """
+    Your own reference of the property. It cannot be changed.
+    """
+    region: str | None = None
+    """
+    The region or island, by which guests can search. An import keeps the stored value if it is absent and the city is the
+    same, and removes it if it is empty.
+    """
+    room_types: list[PropertyRoomTypeCreate]
+    """
+    The room types.
+    """
+    stars: int = 0
+    """
+    0 (none) to 5.
+    """
+    taxes: list[TaxRule] = Field([], validate_default=True)
+    """
+    Mandatory taxes and fees.
+    """
+    time_zone: str
+    """
+    IANA name.
+    """
+    tourist_taxes: list[TouristTax] | None = None
+    """
+    Per-person, per-night taxes. If absent, an import keeps the stored taxes.
+    """
+    vat_id: str | None = None
+    """
+    The VAT id, or another tax number, for receipts. An import keeps the stored value if it is absent, and removes it if it is
+    empty.
+    """
+
+
+class PropertyPage(Model):
+    """
+    One page of a list.
+    """
+
+    items: list[Property]
+    """
+    The items of this page.
     """
     next_cursor: str | None = Field(...)
     """

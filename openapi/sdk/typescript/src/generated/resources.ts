@@ -36,6 +36,7 @@ export type ProblemCode =
   | "forbidden"
   | "gone"
   | "group-not-founded"
+  | "guest-erased"
   | "headers-too-large"
   | "idempotency-key-reused"
   | "inactive"
@@ -139,10 +140,24 @@ export class CitiesResource extends Resource {
    * Returns the cities that a text can mean: whole names and beginnings of names in any language or script, regions, and
    * codes of airports. Names in English, in the local language, and in the languages of `Accept-Language` come before
    * names in other languages, and cities with hotels before others. Names with typing errors are found if nothing else
-   * matches. The first city is the one that the text selects in `GET /v1/hotels`. There is only one page.
+   * matches. Smaller towns are listed while a hotel names them. There is only one page.
    */
   list(query?: types.ListCitiesQuery, options?: CallOptions): Pages<types.CityMatchPage> {
     return this.transport.pages({ method: "GET", path: path`/v1/cities`, query }, options);
+  }
+}
+
+/** Operations on `destinations`. */
+export class DestinationsResource extends Resource {
+  /**
+   * List destinations.
+   *
+   * Returns the cities, regions and hotels that a text can mean, the most likely one first: the suggestions of a search box.
+   * Case and accents are ignored. The words of a hotel's name may be in any order, and may be followed by its town. There is
+   * only one page.
+   */
+  list(query?: types.ListDestinationsQuery, options?: CallOptions): Pages<types.DestinationPage> {
+    return this.transport.pages({ method: "GET", path: path`/v1/destinations`, query }, options);
   }
 }
 
@@ -236,13 +251,13 @@ export class FindingsResource extends Resource {
 /** Operations on `hotels`. */
 export class HotelsResource extends Resource {
   /**
-   * List hotels of a city.
+   * List hotels of a place.
    *
    * With dates, returns the hotels that have available rooms, each with its cheapest offer. The total includes all
    * mandatory taxes except `taxes_at_hotel`, and equals the total of the offer. Without dates, returns all hotels with their lowest price of a
-   * night.
+   * night. In a region or around a point, at most 5,000 hotels are considered: the best rated or the nearest ones.
    */
-  list(query: types.ListHotelsQuery, options?: CallOptions): Pages<types.HotelList> {
+  list(query?: types.ListHotelsQuery, options?: CallOptions): Pages<types.HotelList> {
     return this.transport.pages({ method: "GET", path: path`/v1/hotels`, query }, options);
   }
 
@@ -806,7 +821,8 @@ export class ReservationsResource extends Resource {
    * A hold is released free of charge. A guest or partner who cancels a confirmed reservation gets
    * `refund_if_cancelled_now` back, until `cancellation.cancellable_until`. When the hotel cancels, with `hotel:manage`,
    * everything is refunded unless it sets a `penalty`; it can cancel until check-out. 409 `cancellation-closed` afterwards,
-   * `wrong-status` after check-in or a no-show. Cancelling again returns the same reservation.
+   * `wrong-status` after check-in or a no-show. Cancelling again returns the same reservation. Staff who sign in as
+   * people need a recent sign-in if money is refunded.
    *
    * Scope: `reservations:write`.
    */
@@ -828,7 +844,7 @@ export class ReservationsResource extends Resource {
   /**
    * Change the stay.
    *
-   * To other dates, rooms, guests or another rate of the same hotel. `change` in the response shows the cost; with `dry_run`
+   * To other dates, rooms, guests, extras or another rate of the same hotel. `change` in the response shows the cost; with `dry_run`
    * nothing else happens. A hold gets the new stay and total. If a paid stay gets cheaper, the difference is refunded. If it
    * gets dearer, guests and partners pay the difference first: the rooms of both stays are held for 15 minutes, and without the
    * payment the reservation stays as it was. When the hotel changes the stay, the difference is due at the hotel; it can also
@@ -1143,7 +1159,8 @@ export class TemplatesResource extends Resource {
    * Store a template.
    *
    * Creates or replaces the template. A built-in template is overridden until the stored one is deleted. Its replacement
-   * is rendered with sample data first, and refused if that fails.
+   * is rendered with sample data first, and refused if that fails. If it fails later with the data of a booking, that document
+   * is made with the built-in template, and the server logs a warning.
    *
    * Scope: `templates:manage`.
    */
@@ -1437,6 +1454,7 @@ export class WebhookEndpointsResource extends Resource {
 export class Resources {
   readonly authorizedApps: AuthorizedAppsResource;
   readonly cities: CitiesResource;
+  readonly destinations: DestinationsResource;
   readonly documents: DocumentsResource;
   readonly events: EventsResource;
   readonly findings: FindingsResource;
@@ -1455,6 +1473,7 @@ export class Resources {
   constructor(transport: Transport) {
     this.authorizedApps = new AuthorizedAppsResource(transport);
     this.cities = new CitiesResource(transport);
+    this.destinations = new DestinationsResource(transport);
     this.documents = new DocumentsResource(transport);
     this.events = new EventsResource(transport);
     this.findings = new FindingsResource(transport);

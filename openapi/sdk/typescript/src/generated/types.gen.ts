@@ -59,6 +59,36 @@ export type Balance = {
 };
 
 /**
+ * An extra of an offer or a reservation. One whose quantity has changed during the stay is listed once for each period.
+ */
+export type BookedExtra = {
+    /**
+     * Its price for all of these, in minor units, without a tax that is added.
+     */
+    amount: number;
+    /**
+     * The date of its first charge.
+     */
+    date: string;
+    /**
+     * The extra.
+     */
+    extra_id: string;
+    /**
+     * Its name at the time of booking.
+     */
+    name: string;
+    /**
+     * The number of nights. Absent if it is charged once.
+     */
+    nights?: number;
+    /**
+     * The number of items or persons.
+     */
+    quantity: number;
+};
+
+/**
  * A change of a calendar that was made.
  */
 export type CalendarChange = {
@@ -290,7 +320,21 @@ export type CheapestOffer = {
 };
 
 /**
- * A city of 15,000 inhabitants or more. City data: GeoNames (CC BY 4.0).
+ * The price of a child for a night, in addition to the room.
+ */
+export type ChildAmount = {
+    /**
+     * In minor units.
+     */
+    amount: number;
+    /**
+     * It is for children below this age who are too old for the previous one.
+     */
+    below_age: number;
+};
+
+/**
+ * A city of 15,000 inhabitants or more, or a smaller town that a hotel names. City data: GeoNames (CC BY 4.0).
  */
 export type City = {
     /**
@@ -310,11 +354,11 @@ export type City = {
      */
     hotels: number;
     /**
-     * The id: `cty_` and the GeoNames id.
+     * The id: `cty_` and a number. For a city it is the GeoNames id.
      */
     id: string;
     /**
-     * The latitude of the centre, in degrees north.
+     * The latitude of the centre, in degrees north. The centre of a town that only hotels name is the middle of its hotels.
      */
     latitude: number;
     /**
@@ -326,7 +370,7 @@ export type City = {
      */
     name: string;
     /**
-     * The number of inhabitants.
+     * The number of inhabitants; 0 for a town that only hotels name.
      */
     population: number;
     /**
@@ -362,11 +406,11 @@ export type CityMatch = {
      */
     hotels: number;
     /**
-     * The id: `cty_` and the GeoNames id.
+     * The id: `cty_` and a number. For a city it is the GeoNames id.
      */
     id: string;
     /**
-     * The latitude of the centre, in degrees north.
+     * The latitude of the centre, in degrees north. The centre of a town that only hotels name is the middle of its hotels.
      */
     latitude: number;
     /**
@@ -383,7 +427,7 @@ export type CityMatch = {
      */
     name: string;
     /**
-     * The number of inhabitants.
+     * The number of inhabitants; 0 for a town that only hotels name.
      */
     population: number;
     /**
@@ -455,6 +499,29 @@ export type CreditNotePage = {
 };
 
 /**
+ * The difference of a rate plan's prices from those of another one. It has exactly one of `percent`, `amount` and
+ * `amount_per_person`.
+ */
+export type Derivation = {
+    /**
+     * Signed minor units for each room and night.
+     */
+    amount?: number;
+    /**
+     * Signed minor units for each night and each guest aged 2 and over.
+     */
+    amount_per_person?: number;
+    /**
+     * `-10` for 10 % less.
+     */
+    percent?: number;
+    /**
+     * The reference or the name of a rate plan of the same room type. It may be off sale.
+     */
+    rate_plan: string;
+};
+
+/**
  * A guest for whom staff books.
  */
 export type DeskGuest = {
@@ -487,6 +554,10 @@ export type DeskPaymentPlace = 'card' | 'at_hotel';
  * - `payment`: How the guest pays.
  */
 export type DeskReservationCreate = {
+    /**
+     * Extras to book, in place of those in the offer. They are added to its total at the hotel's current prices.
+     */
+    extras?: Array<ExtraChoice>;
     guest: DeskGuest;
     /**
      * The sealed offer.
@@ -501,6 +572,60 @@ export type DeskReservationCreate = {
      * Special requests of the guest.
      */
     requests?: string;
+};
+
+/**
+ * A city, a region or a hotel.
+ */
+export type Destination = {
+    /**
+     * The country code (ISO 3166-1 alpha-2).
+     */
+    country: string;
+    /**
+     * The name with the place that contains it, such as `Zermatt, Switzerland`.
+     */
+    full_name: string;
+    /**
+     * The number of hotels that can be booked there. Omitted for a hotel.
+     */
+    hotels?: number;
+    /**
+     * The id. Pass that of a city or a region as `city` to `GET /v1/hotels`.
+     */
+    id: string;
+    kind: DestinationKind;
+    /**
+     * The latitude, in degrees north. Omitted for a region.
+     */
+    latitude?: number;
+    /**
+     * The longitude, in degrees east. Omitted for a region.
+     */
+    longitude?: number;
+    /**
+     * The name.
+     */
+    name: string;
+};
+
+/**
+ * The kind of a destination.
+ */
+export type DestinationKind = 'city' | 'region' | 'hotel';
+
+/**
+ * One page of a list.
+ */
+export type DestinationPage = {
+    /**
+     * The items of this page.
+     */
+    items: Array<Destination>;
+    /**
+     * The cursor of the next page; null after the last page.
+     */
+    next_cursor: string | null;
 };
 
 /**
@@ -895,6 +1020,93 @@ export type ExportedReservation = {
 };
 
 /**
+ * A service that guests can add to a stay, such as breakfast or parking.
+ *
+ * - `per`: The unit.
+ * - `tax`: Its tax. The hotel's taxes on rooms do not apply.
+ */
+export type Extra = {
+    /**
+     * The price of one unit, in minor units.
+     */
+    amount: number;
+    /**
+     * Its id. It changes with the name.
+     */
+    id: string;
+    /**
+     * The most items or persons in one reservation. Absent: 9 items, or all guests.
+     */
+    max_quantity?: number;
+    /**
+     * The name.
+     */
+    name: string;
+    per: ExtraUnit;
+    tax?: ExtraTax;
+};
+
+/**
+ * An extra to book.
+ */
+export type ExtraChoice = {
+    /**
+     * One of the hotel's `extras`.
+     */
+    extra_id: string;
+    /**
+     * The number of items or persons. Absent: one item, or all guests aged 2 and over.
+     */
+    quantity?: number;
+};
+
+/**
+ * A service that guests can add to a stay, such as breakfast or parking.
+ *
+ * - `per`: The unit.
+ * - `tax`: Its tax. The property's taxes on rooms do not apply.
+ */
+export type ExtraCreate = {
+    /**
+     * The price of one unit, in minor units.
+     */
+    amount: number;
+    /**
+     * The most items or persons in one reservation. Absent: 9 items, or all guests.
+     */
+    max_quantity?: number;
+    /**
+     * The name that guests see; unique within the property.
+     */
+    name: string;
+    per: ExtraUnit;
+    tax?: ExtraTax;
+};
+
+/**
+ * The tax on an extra.
+ */
+export type ExtraTax = {
+    /**
+     * Whether the price includes it.
+     */
+    included?: boolean;
+    /**
+     * The name on receipts.
+     */
+    name: string;
+    /**
+     * Percent, with at most four decimals.
+     */
+    percent: number;
+};
+
+/**
+ * The unit that the price of an extra is for.
+ */
+export type ExtraUnit = 'stay' | 'night' | 'person' | 'person_night';
+
+/**
  * An invalid field.
  */
 export type FieldProblem = {
@@ -1045,7 +1257,7 @@ export type FolioLine = {
      */
     date: string;
     /**
-     * The name of the room type or the tax, or a text in English.
+     * The name of the room type, the extra or the tax, or a text in English.
      */
     description: string;
     kind: FolioLineKind;
@@ -1082,7 +1294,7 @@ export type FolioLine = {
 /**
  * The subject of a line.
  */
-export type FolioLineKind = 'room_night' | 'tax' | 'fee' | 'discount' | 'payment' | 'refund';
+export type FolioLineKind = 'room_night' | 'extra' | 'tax' | 'fee' | 'discount' | 'payment' | 'refund';
 
 /**
  * A tax in a line of a folio.
@@ -1124,7 +1336,7 @@ export type Guest = {
      */
     name: string;
     /**
-     * The phone number for the hotel, with country code.
+     * The phone number for the hotel, with country code. It may have an extension: `+1 555 0100 ext. 12`.
      */
     phone?: string;
 };
@@ -1240,6 +1452,10 @@ export type Hotel = {
      */
     distance_km: number;
     /**
+     * The services that guests can add to a stay.
+     */
+    extras: Array<Extra>;
+    /**
      * The id.
      */
     id: string;
@@ -1264,9 +1480,17 @@ export type Hotel = {
      */
     photos: Array<string>;
     /**
+     * The postcode.
+     */
+    postcode?: string;
+    /**
      * The guests' rating, from 0.1 to 10. Omitted if there is none.
      */
     rating?: number;
+    /**
+     * The region or island that the hotel names.
+     */
+    region?: string;
     /**
      * The room types that can be booked.
      */
@@ -1326,7 +1550,7 @@ export type HotelItem = {
      */
     demo: boolean;
     /**
-     * The distance from the centre of the city, in kilometres.
+     * The distance from the centre of its city, in kilometres. With `near` and in `nearby`, from the place that was searched.
      */
     distance_km: number;
     from: Money;
@@ -1368,13 +1592,16 @@ export type HotelItem = {
 
 /**
  * A page of hotels.
+ *
+ * - `city`: The city that was searched. Omitted for a region and for `near`.
+ * - `region`: The region that was searched, if `city` named one.
  */
 export type HotelList = {
     /**
      * The time of the newest change of availability, prices or hotels that this list includes.
      */
     as_of: string;
-    city: City;
+    city?: City;
     /**
      * The number of hotels on all pages. Omitted if the request has no `count=true`.
      */
@@ -1384,9 +1611,14 @@ export type HotelList = {
      */
     items: Array<HotelItem>;
     /**
+     * If the city or the radius has no hotels at all: the nearest ones that match, up to 500 km away. Otherwise omitted.
+     */
+    nearby?: Array<HotelItem>;
+    /**
      * The cursor of the next page. Null on the last page.
      */
     next_cursor: string | null;
+    region?: Destination;
 };
 
 /**
@@ -1491,6 +1723,10 @@ export type ImportResult = {
      */
     reference?: string;
     status: ImportStatus;
+    /**
+     * Values of the location that do not fit the coordinates. They do not make the item fail. Omitted if there are none.
+     */
+    warnings?: Array<PropertyWarning>;
 };
 
 /**
@@ -1544,14 +1780,14 @@ export type Invitation = {
 /**
  * An invitation to send.
  *
- * - `role`: The role; without it, that of a manager
+ * - `role`: The role that it gives
  */
 export type InvitationCreate = {
     /**
      * The email address
      */
     email: string;
-    role?: StaffRole;
+    role: StaffRole;
 };
 
 /**
@@ -1680,6 +1916,7 @@ export type NoteCreate = {
  *
  * - `cancellation`: The cancellation terms.
  * - `meal_plan`: The meals in the price, if the hotel states them.
+ * - `savings`: The discounts for the length of the stay and the promotion code, which `nightly` is without. Omitted if there are none.
  * - `total`: The total price, with all taxes and fees except `taxes_at_hotel`.
  */
 export type Offer = {
@@ -1696,6 +1933,10 @@ export type Offer = {
      * The age of each child. Omitted if there are none.
      */
     children?: Array<number>;
+    /**
+     * The extras in the total. Omitted if there are none.
+     */
+    extras?: Array<BookedExtra>;
     /**
      * The number of guests, with the children.
      */
@@ -1717,6 +1958,10 @@ export type Offer = {
      * The quote is valid until this instant.
      */
     offer_expires_at: string;
+    /**
+     * The promotion code. Omitted if there is none, or if the rate plan excludes it.
+     */
+    promo_code?: string;
     /**
      * The rate plan.
      */
@@ -1741,12 +1986,13 @@ export type Offer = {
      * The least number of available rooms on any night of the stay.
      */
     rooms_left: number;
+    savings?: Money;
     /**
      * The most guests in one room.
      */
     sleeps: number;
     /**
-     * Mandatory taxes and fees.
+     * Mandatory taxes and fees, of the nights and the extras.
      */
     taxes: Array<Tax>;
     /**
@@ -1981,6 +2227,10 @@ export type PrivacyExport = {
      */
     invited_to: Array<string>;
     /**
+     * Whether an account has requested the address as its new one
+     */
+    is_pending_address: boolean;
+    /**
      * The payments of the reservations, and all others that were made under this address
      */
     payments: Array<ExportedPayment>;
@@ -2054,6 +2304,44 @@ export type Problem = {
 };
 
 /**
+ * A discount on rooms for guests who know its code. It has either `percent` or `amount`.
+ */
+export type Promotion = {
+    /**
+     * The discount for each room and night, in minor units.
+     */
+    amount?: number;
+    /**
+     * The last day on which the code can be used, local to the hotel.
+     */
+    book_until?: string;
+    /**
+     * Letters, digits, `-` and `_`. Case does not matter.
+     */
+    code: string;
+    /**
+     * The fewest nights of the stay.
+     */
+    min_stay?: number;
+    /**
+     * The discount in percent.
+     */
+    percent?: number;
+    /**
+     * The first night that is discounted.
+     */
+    valid_from?: string;
+    /**
+     * The last night that is discounted.
+     */
+    valid_until?: string;
+    /**
+     * Only the nights that begin on these days. Absent: all.
+     */
+    weekdays?: Array<Weekday>;
+};
+
+/**
  * A property.
  */
 export type Property = {
@@ -2078,7 +2366,7 @@ export type Property = {
      */
     check_out_time: string;
     /**
-     * The name of the city.
+     * The name of the city, town or village.
      */
     city: string;
     /**
@@ -2101,6 +2389,10 @@ export type Property = {
      * The mail address of the hotel.
      */
     email?: string;
+    /**
+     * The services that guests can add to a stay.
+     */
+    extras: Array<Extra>;
     /**
      * Its id.
      */
@@ -2126,6 +2418,14 @@ export type Property = {
      */
     photos: Array<string>;
     /**
+     * The postcode.
+     */
+    postcode?: string;
+    /**
+     * The promotion codes.
+     */
+    promotions: Array<Promotion>;
+    /**
      * The rating by guests, 0 to 10.
      */
     rating: number;
@@ -2133,6 +2433,10 @@ export type Property = {
      * Your own reference.
      */
     reference: string;
+    /**
+     * The region or island.
+     */
+    region?: string;
     /**
      * The room types.
      */
@@ -2161,6 +2465,10 @@ export type Property = {
      * The VAT id, or another tax number, for receipts.
      */
     vat_id?: string;
+    /**
+     * Values of the location that do not fit the coordinates. Omitted if there are none.
+     */
+    warnings?: Array<PropertyWarning>;
 };
 
 /**
@@ -2188,7 +2496,7 @@ export type PropertyCreate = {
      */
     check_out_time?: string;
     /**
-     * The name of the city.
+     * The name of the city, town or village. Any place is accepted.
      */
     city: string;
     /**
@@ -2213,6 +2521,10 @@ export type PropertyCreate = {
      */
     email?: string;
     /**
+     * The services that guests can add to a stay. If absent, an import keeps the stored ones.
+     */
+    extras?: Array<ExtraCreate>;
+    /**
      * Degrees north.
      */
     latitude: number;
@@ -2234,9 +2546,22 @@ export type PropertyCreate = {
      */
     photos?: Array<string>;
     /**
+     * The postcode. An import keeps the stored value if it is absent and the city is the same, and removes it if it is empty.
+     */
+    postcode?: string;
+    /**
+     * The promotion codes. If absent, an import keeps the stored ones.
+     */
+    promotions?: Array<Promotion>;
+    /**
      * Your own reference of the property. It cannot be changed.
      */
     reference: string;
+    /**
+     * The region or island, by which guests can search. An import keeps the stored value if it is absent and the city is the
+     * same, and removes it if it is empty.
+     */
+    region?: string;
     /**
      * The room types.
      */
@@ -2351,6 +2676,7 @@ export type PropertyPhotoUpdate = {
  * A rate plan.
  *
  * - `cancellation`: The cancellation terms.
+ * - `derived_from`: Another rate plan from which this one takes all its prices, in place of `amount` and the three members above.
  * - `meal_plan`: The meals in the price, if the hotel states them.
  */
 export type PropertyRatePlan = {
@@ -2359,19 +2685,43 @@ export type PropertyRatePlan = {
      */
     active: boolean;
     /**
-     * The price of a room for a night, in minor units.
+     * The price of a room for a night by the number of adults, in minor units: `{"1": 8000, "3": 13000}`. Other numbers pay
+     * `amount`, but never less than fewer adults.
+     */
+    adult_amounts?: {
+        [key: string]: number;
+    };
+    /**
+     * The price of a room for a night, in minor units. That of a derived rate plan follows from its base.
      */
     amount: number;
     cancellation: CancellationRule;
+    /**
+     * The prices of children, the youngest first. Older children pay as adults. Children under 2 are free unless one applies.
+     */
+    child_amounts?: Array<ChildAmount>;
+    derived_from?: Derivation;
+    /**
+     * Whether promotion codes do not lower its prices. Absent: they do.
+     */
+    excludes_promotions?: boolean;
     /**
      * Its id.
      */
     id: string;
     /**
+     * It is sold from so many days before arrival on.
+     */
+    max_advance_days?: number;
+    /**
      * The part of a night's price that is for the meals of each guest, in minor units. Absent: 0.
      */
     meal_amount?: number;
     meal_plan?: MealPlan;
+    /**
+     * It is sold until so many days before arrival.
+     */
+    min_advance_days?: number;
     /**
      * The name that guests see.
      */
@@ -2380,12 +2730,25 @@ export type PropertyRatePlan = {
      * Your own reference.
      */
     reference?: string;
+    /**
+     * All of them apply, in addition to those of the calendar.
+     */
+    restrictions?: Array<StayRestriction>;
+    /**
+     * Prices for seasons and weekdays. The last one that contains a night applies.
+     */
+    seasonal_amounts?: Array<SeasonalAmount>;
+    /**
+     * Discounts for the length of the stay. That of the longest minimum which a stay reaches applies.
+     */
+    stay_discounts?: Array<StayDiscount>;
 };
 
 /**
  * A rate plan to create, or to update by its reference, else by its name.
  *
  * - `cancellation`: The cancellation terms.
+ * - `derived_from`: Another rate plan from which this one takes all its prices, in place of `amount` and the three members above.
  * - `meal_plan`: The meals in the price. If it is absent, the stored value is kept.
  */
 export type PropertyRatePlanCreate = {
@@ -2394,15 +2757,39 @@ export type PropertyRatePlanCreate = {
      */
     active?: boolean;
     /**
-     * The price of a room for a night, in minor units.
+     * The price of a room for a night by the number of adults, in minor units: `{"1": 8000, "3": 13000}`. Other numbers pay
+     * `amount`, but never less than fewer adults.
      */
-    amount: number;
+    adult_amounts?: {
+        [key: string]: number;
+    };
+    /**
+     * The price of a room for a night, in minor units. Required without `derived_from`, and ignored with it.
+     */
+    amount?: number;
     cancellation: CancellationRule;
+    /**
+     * The prices of children, the youngest first. Older children pay as adults. Children under 2 are free unless one applies.
+     */
+    child_amounts?: Array<ChildAmount>;
+    derived_from?: Derivation;
+    /**
+     * Whether promotion codes do not lower its prices. Absent: they do.
+     */
+    excludes_promotions?: boolean;
+    /**
+     * It is sold from so many days before arrival on.
+     */
+    max_advance_days?: number;
     /**
      * The part of a night's price that is for the meals of each guest, in minor units. Only taxes depend on it. Absent: 0.
      */
     meal_amount?: number;
     meal_plan?: MealPlan;
+    /**
+     * It is sold until so many days before arrival.
+     */
+    min_advance_days?: number;
     /**
      * The name that guests see; unique within the room type.
      */
@@ -2411,6 +2798,18 @@ export type PropertyRatePlanCreate = {
      * Your own reference, unique within the room type. With it, the rate plan can be renamed.
      */
     reference?: string;
+    /**
+     * All of them apply, in addition to those of the calendar.
+     */
+    restrictions?: Array<StayRestriction>;
+    /**
+     * Prices for seasons and weekdays. The last one that contains a night applies.
+     */
+    seasonal_amounts?: Array<SeasonalAmount>;
+    /**
+     * Discounts for the length of the stay. That of the longest minimum which a stay reaches applies.
+     */
+    stay_discounts?: Array<StayDiscount>;
 };
 
 /**
@@ -2423,6 +2822,10 @@ export type PropertyRoomType = {
      * Whether it is on sale.
      */
     active: boolean;
+    /**
+     * So many children under 2 in a room do not count towards `sleeps`.
+     */
+    cots: number;
     /**
      * Its id.
      */
@@ -2453,13 +2856,17 @@ export type PropertyRoomType = {
 /**
  * A room type to create, or for an import, to update by its reference, else by its name.
  *
- * - `season`: Seasonal price factors; absent: none.
+ * - `season`: Seasonal price factors. Without them there are none; an import keeps the stored ones.
  */
 export type PropertyRoomTypeCreate = {
     /**
      * Whether it is on sale.
      */
     active?: boolean;
+    /**
+     * So many children under 2 in a room do not count towards `sleeps`. Without it, 0; an import keeps the stored value.
+     */
+    cots?: number;
     /**
      * The name that guests see; unique within the property.
      */
@@ -2493,6 +2900,10 @@ export type PropertyRoomTypeUpdate = {
      * Whether it is on sale.
      */
     active?: boolean;
+    /**
+     * So many children under 2 in a room do not count towards `sleeps`.
+     */
+    cots?: number;
     /**
      * The name that guests see.
      */
@@ -2541,6 +2952,14 @@ export type PropertyUpdate = {
      */
     check_out_time?: string;
     /**
+     * The name of the city, town or village.
+     */
+    city?: string;
+    /**
+     * ISO 3166-1 alpha-2.
+     */
+    country?: string;
+    /**
      * When the business day ends, in local time, before noon, such as `05:00`.
      */
     day_end_time?: string;
@@ -2552,6 +2971,18 @@ export type PropertyUpdate = {
      * The mail address of the hotel; null removes it.
      */
     email?: string | null;
+    /**
+     * All services that guests can add to a stay. Reservations keep those that they have.
+     */
+    extras?: Array<ExtraCreate>;
+    /**
+     * Degrees north.
+     */
+    latitude?: number;
+    /**
+     * Degrees east.
+     */
+    longitude?: number;
     /**
      * The name that guests see.
      */
@@ -2565,6 +2996,18 @@ export type PropertyUpdate = {
      */
     photos?: Array<string>;
     /**
+     * The postcode; null removes it.
+     */
+    postcode?: string | null;
+    /**
+     * All promotion codes.
+     */
+    promotions?: Array<Promotion>;
+    /**
+     * The region or island; null removes it.
+     */
+    region?: string | null;
+    /**
      * 0 (none) to 5.
      */
     stars?: number;
@@ -2573,6 +3016,10 @@ export type PropertyUpdate = {
      */
     taxes?: Array<TaxRule>;
     /**
+     * IANA name. Existing reservations keep their cancellation deadlines.
+     */
+    time_zone?: string;
+    /**
      * All taxes with an amount for each person and night.
      */
     tourist_taxes?: Array<TouristTax>;
@@ -2580,6 +3027,20 @@ export type PropertyUpdate = {
      * The VAT id, or another tax number, for receipts; null removes it.
      */
     vat_id?: string | null;
+};
+
+/**
+ * A value that was accepted, but is probably wrong.
+ */
+export type PropertyWarning = {
+    /**
+     * Why the value is doubtful.
+     */
+    detail: string;
+    /**
+     * A JSON pointer to the member: `/city`, `/country` or `/time_zone`.
+     */
+    pointer: string;
 };
 
 /**
@@ -2735,6 +3196,10 @@ export type Reservation = {
      * releases the nights that are left: `nightly`, the taxes and `total` are then those of the nights stayed.
      */
     departed_on?: string;
+    /**
+     * The extras in the total. Omitted if there are none.
+     */
+    extras?: Array<BookedExtra>;
     guest: Guest;
     /**
      * The number of guests, with the children.
@@ -2764,6 +3229,10 @@ export type Reservation = {
      */
     payment_id?: string;
     penalty?: Money;
+    /**
+     * The promotion code whose discount the prices have.
+     */
+    promo_code?: string;
     /**
      * The rate plan.
      */
@@ -2800,7 +3269,7 @@ export type Reservation = {
      */
     stays: Array<ReservationStay>;
     /**
-     * Mandatory taxes and fees.
+     * Mandatory taxes and fees, of the nights and the extras.
      */
     taxes: Array<Tax>;
     /**
@@ -2882,6 +3351,10 @@ export type ReservationCreate = {
      * When the guest plans to arrive, in the hotel's time: `22:30`. A time before noon is that of the next day.
      */
     arrival_time?: string;
+    /**
+     * Extras to book, in place of those in the offer. They are added to its total at the hotel's current prices.
+     */
+    extras?: Array<ExtraChoice>;
     guest: Guest;
     invoice_address?: InvoiceAddress;
     /**
@@ -3130,6 +3603,10 @@ export type ReviewStatus = 'pending' | 'published' | 'rejected';
  */
 export type RoomType = {
     /**
+     * So many children under 2 in a room do not count towards `sleeps`.
+     */
+    cots: number;
+    /**
      * The id.
      */
     id: string;
@@ -3174,6 +3651,28 @@ export type SeasonFactorsOrNull = {
      */
     weekdays: Array<number>;
 } | null;
+
+/**
+ * The price of some nights, in place of the rate plan's `amount` and the room type's `season`.
+ */
+export type SeasonalAmount = {
+    /**
+     * The price of a room for a night, in minor units.
+     */
+    amount: number;
+    /**
+     * The first night.
+     */
+    valid_from?: string;
+    /**
+     * The last night.
+     */
+    valid_until?: string;
+    /**
+     * Only the nights that begin on these days. Absent: all.
+     */
+    weekdays?: Array<Weekday>;
+};
 
 /**
  * A session: a browser that is signed in, or an app that has access.
@@ -3335,6 +3834,20 @@ export type StayChange = {
 export type StayChangeStatus = 'preview' | 'awaiting_payment' | 'done';
 
 /**
+ * A discount on all nights of a long stay.
+ */
+export type StayDiscount = {
+    /**
+     * The fewest nights.
+     */
+    min_stay: number;
+    /**
+     * The discount.
+     */
+    percent: number;
+};
+
+/**
  * A night in one room.
  */
 export type StayNight = {
@@ -3354,6 +3867,40 @@ export type StayNight = {
      * The room type.
      */
     room_type_id: string;
+};
+
+/**
+ * Limits on the stays of a rate plan that begin on some days, or for `closed_to_departure`, end on them.
+ */
+export type StayRestriction = {
+    /**
+     * Whether no stay can begin on these days.
+     */
+    closed_to_arrival?: boolean;
+    /**
+     * Whether no stay can end on these days.
+     */
+    closed_to_departure?: boolean;
+    /**
+     * The most nights.
+     */
+    max_stay?: number;
+    /**
+     * The fewest nights.
+     */
+    min_stay?: number;
+    /**
+     * The first day.
+     */
+    valid_from?: string;
+    /**
+     * The last day.
+     */
+    valid_until?: string;
+    /**
+     * Only these days of the week. Absent: all.
+     */
+    weekdays?: Array<Weekday>;
 };
 
 /**
@@ -3467,7 +4014,7 @@ export type Template = {
  */
 export type TemplateCreate = {
     /**
-     * Markdown with Jinja values: `{{ guest.name }}`, `{% for … %}`, `{{ total|money }}`; at most 64 KiB.
+     * Markdown with Jinja values: `{{ hotel.name }}`, `{% for … %}`, `{{ total|money }}`; at most 64 KiB.
      */
     source: string;
 };
@@ -3898,12 +4445,31 @@ export type WebhookEndpointUpdate = {
 };
 
 /**
+ * A day of the week.
+ */
+export type Weekday = 'monday' | 'tuesday' | 'wednesday' | 'thursday' | 'friday' | 'saturday' | 'sunday';
+
+/**
  * Query parameters of `cities.list`.
  */
 export type ListCitiesQuery = {
     /**
      * A name or the beginning of one, optionally followed by a region or a country, such as `Paris, Texas`. If omitted,
      * the most populous cities are returned.
+     */
+    q?: string;
+    /**
+     * The maximum number of items of the page.
+     */
+    limit?: number;
+};
+
+/**
+ * Query parameters of `destinations.list`.
+ */
+export type ListDestinationsQuery = {
+    /**
+     * A name or the beginning of one. If omitted, large cities are returned.
      */
     q?: string;
     /**
@@ -3969,10 +4535,18 @@ export type ListFindingsQuery = {
  */
 export type ListHotelsQuery = {
     /**
-     * The id of a city (`cty_…`), or a text that selects the first city of `GET /v1/cities`. A name with typing errors selects
-     * none; the problem has the likely cities as `candidates`.
+     * The id of a city (`cty_…`) or a region (`rgn_…`), or a whole name: the most likely place of that name. Any other text
+     * selects none; the problem has the likely places as `candidates`. Either `city` or `near` is required.
      */
-    city: string;
+    city?: string;
+    /**
+     * A point to search around, as latitude and longitude: `46.02,7.75`. The nearest hotels are recommended.
+     */
+    near?: string;
+    /**
+     * The radius around `near`, in kilometres. The default is 25.
+     */
+    radius_km?: number;
     /**
      * The check-in date. Requires `check_out`.
      */
@@ -4050,7 +4624,7 @@ export type ListOffersQuery = {
      */
     guests?: number;
     /**
-     * The age of each child among the guests, separated by commas: `4,9`. Tourist taxes can depend on it. If omitted with
+     * The age of each child among the guests, separated by commas: `4,9`. Prices and tourist taxes can depend on it. If omitted with
      * `reservation_id`, the ages stay as they are if the number of guests does.
      */
     children?: string;
@@ -4063,6 +4637,16 @@ export type ListOffersQuery = {
      * keeps in the same room type and rate plan keep their price. Needs an access token.
      */
     reservation_id?: string;
+    /**
+     * A promotion code of the hotel; 422 if it is not valid for this stay. With `reservation_id`, the reservation's own code
+     * applies if this is omitted.
+     */
+    promo_code?: string;
+    /**
+     * Extras to include in each offer: ids from the hotel's `extras` separated by commas, each with an optional quantity after
+     * a colon. With `reservation_id`, they replace the reservation's extras, and `none` removes these.
+     */
+    extras?: string;
 };
 
 /**

@@ -18,8 +18,8 @@ public final class CitiesApi {
      * Returns the cities that a text can mean: whole names and beginnings of names in any language or script,
      * regions, and codes of airports. Names in English, in the local language, and in the languages of
      * {@code Accept-Language} come before names in other languages, and cities with hotels before others. Names with
-     * typing errors are found if nothing else matches. The first city is the one that the text selects in {@code GET
-     * /v1/hotels}. There is only one page.
+     * typing errors are found if nothing else matches. Smaller towns are listed while a hotel names them. There is
+     * only one page.
      */
     public CityMatchPage list() {
         return list(null, RequestOptions.NONE);

@@ -23,6 +23,11 @@ abstract class Groups {
     }
 
     /** The operations of this resource. */
+    public DestinationsApi destinations() {
+        return new DestinationsApi(transport);
+    }
+
+    /** The operations of this resource. */
     public DocumentsApi documents() {
         return new DocumentsApi(transport);
     }

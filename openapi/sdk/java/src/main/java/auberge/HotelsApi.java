@@ -13,12 +13,18 @@ public final class HotelsApi {
     }
 
     /**
-     * List hotels of a city.
+     * List hotels of a place.
      *
      * With dates, returns the hotels that have available rooms, each with its cheapest offer. The total includes all
      * mandatory taxes except {@code taxes_at_hotel}, and equals the total of the offer. Without dates, returns all hotels
-     * with their lowest price of a night.
+     * with their lowest price of a night. In a region or around a point, at most 5,000 hotels are considered: the
+     * best rated or the nearest ones.
      */
+    public HotelList list() {
+        return list(null, RequestOptions.NONE);
+    }
+
+    /** The same with parameters. */
     public HotelList list(ListHotelsParams params) {
         return list(params, RequestOptions.NONE);
     }

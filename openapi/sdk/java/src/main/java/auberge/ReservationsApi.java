@@ -46,7 +46,7 @@ public final class ReservationsApi {
      * {@code refund_if_cancelled_now} back, until {@code cancellation.cancellable_until}. When the hotel cancels, with
      * {@code hotel:manage}, everything is refunded unless it sets a {@code penalty}; it can cancel until check-out. 409
      * {@code cancellation-closed} afterwards, {@code wrong-status} after check-in or a no-show. Cancelling again returns the
-     * same reservation.
+     * same reservation. Staff who sign in as people need a recent sign-in if money is refunded.
      *
      * Scope: {@code reservations:write}.
      */
@@ -68,9 +68,9 @@ public final class ReservationsApi {
     /**
      * Change the stay.
      *
-     * To other dates, rooms, guests or another rate of the same hotel. {@code change} in the response shows the cost; with
-     * {@code dry_run} nothing else happens. A hold gets the new stay and total. If a paid stay gets cheaper, the
-     * difference is refunded. If it gets dearer, guests and partners pay the difference first: the rooms of both
+     * To other dates, rooms, guests, extras or another rate of the same hotel. {@code change} in the response shows the
+     * cost; with {@code dry_run} nothing else happens. A hold gets the new stay and total. If a paid stay gets cheaper,
+     * the difference is refunded. If it gets dearer, guests and partners pay the difference first: the rooms of both
      * stays are held for 15 minutes, and without the payment the reservation stays as it was. When the hotel changes
      * the stay, the difference is due at the hotel; it can also change the stay of a guest who is there. Guests and
      * partners change anything while cancellation is free. After that they can make the stay longer or shorter, and

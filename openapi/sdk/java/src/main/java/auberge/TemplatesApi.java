@@ -74,7 +74,8 @@ public final class TemplatesApi {
      * Store a template.
      *
      * Creates or replaces the template. A built-in template is overridden until the stored one is deleted. Its
-     * replacement is rendered with sample data first, and refused if that fails.
+     * replacement is rendered with sample data first, and refused if that fails. If it fails later with the data of
+     * a booking, that document is made with the built-in template, and the server logs a warning.
      *
      * Scope: {@code templates:manage}.
      */

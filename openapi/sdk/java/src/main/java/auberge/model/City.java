@@ -4,7 +4,7 @@ package auberge.model;
 import com.fasterxml.jackson.annotation.JsonProperty;
 
 /**
- * A city of 15,000 inhabitants or more. City data: GeoNames (CC BY 4.0).
+ * A city of 15,000 inhabitants or more, or a smaller town that a hotel names. City data: GeoNames (CC BY 4.0).
  */
 public final class City {
     @JsonProperty("country") private String country;
@@ -82,7 +82,7 @@ public final class City {
     }
 
     /**
-     * The id: {@code cty_} and the GeoNames id.
+     * The id: {@code cty_} and a number. For a city it is the GeoNames id.
      */
     public String id() {
         return id;
@@ -95,7 +95,8 @@ public final class City {
     }
 
     /**
-     * The latitude of the centre, in degrees north.
+     * The latitude of the centre, in degrees north. The centre of a town that only hotels name is the middle of its
+     * hotels.
      */
     public double latitude() {
         return latitude;
@@ -134,7 +135,7 @@ public final class City {
     }
 
     /**
-     * The number of inhabitants.
+     * The number of inhabitants; 0 for a town that only hotels name.
      */
     public int population() {
         return population;

@@ -86,7 +86,7 @@ public final class CityMatch {
     }
 
     /**
-     * The id: {@code cty_} and the GeoNames id.
+     * The id: {@code cty_} and a number. For a city it is the GeoNames id.
      */
     public String id() {
         return id;
@@ -99,7 +99,8 @@ public final class CityMatch {
     }
 
     /**
-     * The latitude of the centre, in degrees north.
+     * The latitude of the centre, in degrees north. The centre of a town that only hotels name is the middle of its
+     * hotels.
      */
     public double latitude() {
         return latitude;
@@ -164,7 +165,7 @@ public final class CityMatch {
     }
 
     /**
-     * The number of inhabitants.
+     * The number of inhabitants; 0 for a town that only hotels name.
      */
     public int population() {
         return population;

@@ -2,11 +2,14 @@
 package auberge.model;
 
 import com.fasterxml.jackson.annotation.JsonProperty;
+import java.util.List;
 
 /**
  * A reservation that staff makes for a guest.
  */
 public final class DeskReservationCreate {
+    @JsonProperty("extras") private List<ExtraChoice> extras;
+
     @JsonProperty("guest") private DeskGuest guest;
 
     @JsonProperty("offer") private String offer;
@@ -16,6 +19,19 @@ public final class DeskReservationCreate {
     @JsonProperty("reference") private String reference;
 
     @JsonProperty("requests") private String requests;
+
+    /**
+     * Extras to book, in place of those in the offer. They are added to its total at the hotel's current prices.
+     */
+    public List<ExtraChoice> extras() {
+        return extras;
+    }
+
+    /** Sets {@link #extras()}. */
+    public DeskReservationCreate extras(List<ExtraChoice> extras) {
+        this.extras = extras;
+        return this;
+    }
 
     /**
      * A guest for whom staff books.

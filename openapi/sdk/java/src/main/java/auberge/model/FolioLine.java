@@ -59,7 +59,7 @@ public final class FolioLine {
     }
 
     /**
-     * The name of the room type or the tax, or a text in English.
+     * The name of the room type, the extra or the tax, or a text in English.
      */
     public String description() {
         return description;

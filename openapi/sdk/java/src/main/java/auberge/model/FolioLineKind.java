@@ -9,6 +9,7 @@ import com.fasterxml.jackson.annotation.JsonValue;
  */
 public enum FolioLineKind {
     ROOM_NIGHT("room_night"),
+    EXTRA("extra"),
     TAX("tax"),
     FEE("fee"),
     DISCOUNT("discount"),

@@ -57,7 +57,7 @@ public final class Guest {
     }
 
     /**
-     * The phone number for the hotel, with country code.
+     * The phone number for the hotel, with country code. It may have an extension: {@code +1 555 0100 ext. 12}.
      */
     public String phone() {
         return phone;

@@ -32,6 +32,8 @@ public final class Hotel {
 
     @JsonProperty("distance_km") private double distanceKm;
 
+    @JsonProperty("extras") private List<Extra> extras;
+
     @JsonProperty("id") private String id;
 
     @JsonProperty("latitude") private double latitude;
@@ -44,7 +46,11 @@ public final class Hotel {
 
     @JsonProperty("photos") private List<String> photos;
 
+    @JsonProperty("postcode") private String postcode;
+
     @JsonProperty("rating") private Double rating;
+
+    @JsonProperty("region") private String region;
 
     @JsonProperty("room_types") private List<RoomType> roomTypes;
 
@@ -215,6 +221,19 @@ public final class Hotel {
     }
 
     /**
+     * The services that guests can add to a stay.
+     */
+    public List<Extra> extras() {
+        return extras;
+    }
+
+    /** Sets {@link #extras()}. */
+    public Hotel extras(List<Extra> extras) {
+        this.extras = extras;
+        return this;
+    }
+
+    /**
      * The id.
      */
     public String id() {
@@ -294,6 +313,19 @@ public final class Hotel {
     }
 
     /**
+     * The postcode.
+     */
+    public String postcode() {
+        return postcode;
+    }
+
+    /** Sets {@link #postcode()}. */
+    public Hotel postcode(String postcode) {
+        this.postcode = postcode;
+        return this;
+    }
+
+    /**
      * The guests' rating, from 0.1 to 10. Omitted if there is none.
      */
     public Double rating() {
@@ -303,6 +335,19 @@ public final class Hotel {
     /** Sets {@link #rating()}. */
     public Hotel rating(double rating) {
         this.rating = rating;
+        return this;
+    }
+
+    /**
+     * The region or island that the hotel names.
+     */
+    public String region() {
+        return region;
+    }
+
+    /** Sets {@link #region()}. */
+    public Hotel region(String region) {
+        this.region = region;
         return this;
     }
 

@@ -123,7 +123,8 @@ public final class HotelItem {
     }
 
     /**
-     * The distance from the centre of the city, in kilometres.
+     * The distance from the centre of its city, in kilometres. With {@code near} and in {@code nearby}, from the place that was
+     * searched.
      */
     public double distanceKm() {
         return distanceKm;

@@ -17,7 +17,11 @@ public final class HotelList {
 
     @JsonProperty("items") private List<HotelItem> items;
 
+    @JsonProperty("nearby") private List<HotelItem> nearby;
+
     @JsonProperty("next_cursor") private String nextCursor;
+
+    @JsonProperty("region") private Destination region;
 
     /**
      * The time of the newest change of availability, prices or hotels that this list includes.
@@ -33,7 +37,7 @@ public final class HotelList {
     }
 
     /**
-     * A city of 15,000 inhabitants or more. City data: GeoNames (CC BY 4.0).
+     * The city that was searched. Omitted for a region and for {@code near}.
      */
     public City city() {
         return city;
@@ -72,6 +76,20 @@ public final class HotelList {
     }
 
     /**
+     * If the city or the radius has no hotels at all: the nearest ones that match, up to 500 km away. Otherwise
+     * omitted.
+     */
+    public List<HotelItem> nearby() {
+        return nearby;
+    }
+
+    /** Sets {@link #nearby()}. */
+    public HotelList nearby(List<HotelItem> nearby) {
+        this.nearby = nearby;
+        return this;
+    }
+
+    /**
      * The cursor of the next page. Null on the last page.
      */
     public String nextCursor() {
@@ -81,6 +99,19 @@ public final class HotelList {
     /** Sets {@link #nextCursor()}. */
     public HotelList nextCursor(String nextCursor) {
         this.nextCursor = nextCursor;
+        return this;
+    }
+
+    /**
+     * The region that was searched, if {@code city} named one.
+     */
+    public Destination region() {
+        return region;
+    }
+
+    /** Sets {@link #region()}. */
+    public HotelList region(Destination region) {
+        this.region = region;
         return this;
     }
 }

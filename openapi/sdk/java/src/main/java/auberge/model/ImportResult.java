@@ -2,6 +2,7 @@
 package auberge.model;
 
 import com.fasterxml.jackson.annotation.JsonProperty;
+import java.util.List;
 
 /**
  * The result of an item.
@@ -16,6 +17,8 @@ public final class ImportResult {
     @JsonProperty("reference") private String reference;
 
     @JsonProperty("status") private ImportStatus status;
+
+    @JsonProperty("warnings") private List<PropertyWarning> warnings;
 
     /**
      * The number of the item, from 1: its position in the array, or its line.
@@ -79,6 +82,20 @@ public final class ImportResult {
     /** Sets {@link #status()}. */
     public ImportResult status(ImportStatus status) {
         this.status = status;
+        return this;
+    }
+
+    /**
+     * Values of the location that do not fit the coordinates. They do not make the item fail. Omitted if there are
+     * none.
+     */
+    public List<PropertyWarning> warnings() {
+        return warnings;
+    }
+
+    /** Sets {@link #warnings()}. */
+    public ImportResult warnings(List<PropertyWarning> warnings) {
+        this.warnings = warnings;
         return this;
     }
 }

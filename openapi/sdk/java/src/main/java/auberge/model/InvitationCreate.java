@@ -25,7 +25,7 @@ public final class InvitationCreate {
     }
 
     /**
-     * The role; without it, that of a manager
+     * The role that it gives
      */
     public StaffRole role() {
         return role;

@@ -10,6 +10,10 @@ import java.time.LocalDate;
 public final class ListHotelsParams {
     @JsonProperty("city") private String city;
 
+    @JsonProperty("near") private String near;
+
+    @JsonProperty("radius_km") private Double radiusKm;
+
     @JsonProperty("check_in") private LocalDate checkIn;
 
     @JsonProperty("check_out") private LocalDate checkOut;
@@ -39,8 +43,9 @@ public final class ListHotelsParams {
     @JsonProperty("cursor") private String cursor;
 
     /**
-     * The id of a city ({@code cty_…}), or a text that selects the first city of {@code GET /v1/cities}. A name with typing
-     * errors selects none; the problem has the likely cities as {@code candidates}.
+     * The id of a city ({@code cty_…}) or a region ({@code rgn_…}), or a whole name: the most likely place of that name. Any
+     * other text selects none; the problem has the likely places as {@code candidates}. Either {@code city} or {@code near} is
+     * required.
      */
     public String city() {
         return city;
@@ -49,6 +54,32 @@ public final class ListHotelsParams {
     /** Sets {@link #city()}. */
     public ListHotelsParams city(String city) {
         this.city = city;
+        return this;
+    }
+
+    /**
+     * A point to search around, as latitude and longitude: {@code 46.02,7.75}. The nearest hotels are recommended.
+     */
+    public String near() {
+        return near;
+    }
+
+    /** Sets {@link #near()}. */
+    public ListHotelsParams near(String near) {
+        this.near = near;
+        return this;
+    }
+
+    /**
+     * The radius around {@code near}, in kilometres. The default is 25.
+     */
+    public Double radiusKm() {
+        return radiusKm;
+    }
+
+    /** Sets {@link #radiusKm()}. */
+    public ListHotelsParams radiusKm(double radiusKm) {
+        this.radiusKm = radiusKm;
         return this;
     }
 

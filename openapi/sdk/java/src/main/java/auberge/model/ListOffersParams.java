@@ -20,6 +20,10 @@ public final class ListOffersParams {
 
     @JsonProperty("reservation_id") private String reservationId;
 
+    @JsonProperty("promo_code") private String promoCode;
+
+    @JsonProperty("extras") private String extras;
+
     /**
      * The check-in date, local to the hotel
      */
@@ -61,8 +65,8 @@ public final class ListOffersParams {
     }
 
     /**
-     * The age of each child among the guests, separated by commas: {@code 4,9}. Tourist taxes can depend on it. If omitted
-     * with {@code reservation_id}, the ages stay as they are if the number of guests does.
+     * The age of each child among the guests, separated by commas: {@code 4,9}. Prices and tourist taxes can depend on it.
+     * If omitted with {@code reservation_id}, the ages stay as they are if the number of guests does.
      */
     public String children() {
         return children;
@@ -98,6 +102,35 @@ public final class ListOffersParams {
     /** Sets {@link #reservationId()}. */
     public ListOffersParams reservationId(String reservationId) {
         this.reservationId = reservationId;
+        return this;
+    }
+
+    /**
+     * A promotion code of the hotel; 422 if it is not valid for this stay. With {@code reservation_id}, the reservation's
+     * own code applies if this is omitted.
+     */
+    public String promoCode() {
+        return promoCode;
+    }
+
+    /** Sets {@link #promoCode()}. */
+    public ListOffersParams promoCode(String promoCode) {
+        this.promoCode = promoCode;
+        return this;
+    }
+
+    /**
+     * Extras to include in each offer: ids from the hotel's {@code extras} separated by commas, each with an optional
+     * quantity after a colon. With {@code reservation_id}, they replace the reservation's extras, and {@code none} removes
+     * these.
+     */
+    public String extras() {
+        return extras;
+    }
+
+    /** Sets {@link #extras()}. */
+    public ListOffersParams extras(String extras) {
+        this.extras = extras;
         return this;
     }
 }

@@ -18,6 +18,8 @@ public final class Offer {
 
     @JsonProperty("children") private List<Integer> children;
 
+    @JsonProperty("extras") private List<BookedExtra> extras;
+
     @JsonProperty("guests") private int guests;
 
     @JsonProperty("meal_plan") private MealPlan mealPlan;
@@ -30,6 +32,8 @@ public final class Offer {
 
     @JsonProperty("offer_expires_at") private Instant offerExpiresAt;
 
+    @JsonProperty("promo_code") private String promoCode;
+
     @JsonProperty("rate_plan_id") private String ratePlanId;
 
     @JsonProperty("rate_plan_name") private String ratePlanName;
@@ -41,6 +45,8 @@ public final class Offer {
     @JsonProperty("rooms") private int rooms;
 
     @JsonProperty("rooms_left") private int roomsLeft;
+
+    @JsonProperty("savings") private Money savings;
 
     @JsonProperty("sleeps") private int sleeps;
 
@@ -101,6 +107,19 @@ public final class Offer {
     /** Sets {@link #children()}. */
     public Offer children(List<Integer> children) {
         this.children = children;
+        return this;
+    }
+
+    /**
+     * The extras in the total. Omitted if there are none.
+     */
+    public List<BookedExtra> extras() {
+        return extras;
+    }
+
+    /** Sets {@link #extras()}. */
+    public Offer extras(List<BookedExtra> extras) {
+        this.extras = extras;
         return this;
     }
 
@@ -183,6 +202,19 @@ public final class Offer {
     }
 
     /**
+     * The promotion code. Omitted if there is none, or if the rate plan excludes it.
+     */
+    public String promoCode() {
+        return promoCode;
+    }
+
+    /** Sets {@link #promoCode()}. */
+    public Offer promoCode(String promoCode) {
+        this.promoCode = promoCode;
+        return this;
+    }
+
+    /**
      * The rate plan.
      */
     public String ratePlanId() {
@@ -261,6 +293,20 @@ public final class Offer {
     }
 
     /**
+     * The discounts for the length of the stay and the promotion code, which {@code nightly} is without. Omitted if there
+     * are none.
+     */
+    public Money savings() {
+        return savings;
+    }
+
+    /** Sets {@link #savings()}. */
+    public Offer savings(Money savings) {
+        this.savings = savings;
+        return this;
+    }
+
+    /**
      * The most guests in one room.
      */
     public int sleeps() {
@@ -274,7 +320,7 @@ public final class Offer {
     }
 
     /**
-     * Mandatory taxes and fees.
+     * Mandatory taxes and fees, of the nights and the extras.
      */
     public List<Tax> taxes() {
         return taxes;

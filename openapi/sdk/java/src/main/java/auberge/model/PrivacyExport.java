@@ -14,6 +14,8 @@ public final class PrivacyExport {
 
     @JsonProperty("invited_to") private List<String> invitedTo;
 
+    @JsonProperty("is_pending_address") private boolean isPendingAddress;
+
     @JsonProperty("payments") private List<ExportedPayment> payments;
 
     @JsonProperty("reservations") private List<ExportedReservation> reservations;
@@ -56,6 +58,19 @@ public final class PrivacyExport {
     /** Sets {@link #invitedTo()}. */
     public PrivacyExport invitedTo(List<String> invitedTo) {
         this.invitedTo = invitedTo;
+        return this;
+    }
+
+    /**
+     * Whether an account has requested the address as its new one
+     */
+    public boolean isPendingAddress() {
+        return isPendingAddress;
+    }
+
+    /** Sets {@link #isPendingAddress()}. */
+    public PrivacyExport isPendingAddress(boolean isPendingAddress) {
+        this.isPendingAddress = isPendingAddress;
         return this;
     }
 

@@ -31,6 +31,8 @@ public final class Property {
 
     @JsonProperty("email") private String email;
 
+    @JsonProperty("extras") private List<Extra> extras;
+
     @JsonProperty("id") private String id;
 
     @JsonProperty("latitude") private double latitude;
@@ -43,9 +45,15 @@ public final class Property {
 
     @JsonProperty("photos") private List<String> photos;
 
+    @JsonProperty("postcode") private String postcode;
+
+    @JsonProperty("promotions") private List<Promotion> promotions;
+
     @JsonProperty("rating") private double rating;
 
     @JsonProperty("reference") private String reference;
+
+    @JsonProperty("region") private String region;
 
     @JsonProperty("room_types") private List<PropertyRoomType> roomTypes;
 
@@ -60,6 +68,8 @@ public final class Property {
     @JsonProperty("updated_at") private Instant updatedAt;
 
     @JsonProperty("vat_id") private String vatId;
+
+    @JsonProperty("warnings") private List<PropertyWarning> warnings;
 
     /**
      * Whether it can be booked.
@@ -127,7 +137,7 @@ public final class Property {
     }
 
     /**
-     * The name of the city.
+     * The name of the city, town or village.
      */
     public String city() {
         return city;
@@ -202,6 +212,19 @@ public final class Property {
     /** Sets {@link #email()}. */
     public Property email(String email) {
         this.email = email;
+        return this;
+    }
+
+    /**
+     * The services that guests can add to a stay.
+     */
+    public List<Extra> extras() {
+        return extras;
+    }
+
+    /** Sets {@link #extras()}. */
+    public Property extras(List<Extra> extras) {
+        this.extras = extras;
         return this;
     }
 
@@ -284,6 +307,32 @@ public final class Property {
     }
 
     /**
+     * The postcode.
+     */
+    public String postcode() {
+        return postcode;
+    }
+
+    /** Sets {@link #postcode()}. */
+    public Property postcode(String postcode) {
+        this.postcode = postcode;
+        return this;
+    }
+
+    /**
+     * The promotion codes.
+     */
+    public List<Promotion> promotions() {
+        return promotions;
+    }
+
+    /** Sets {@link #promotions()}. */
+    public Property promotions(List<Promotion> promotions) {
+        this.promotions = promotions;
+        return this;
+    }
+
+    /**
      * The rating by guests, 0 to 10.
      */
     public double rating() {
@@ -306,6 +355,19 @@ public final class Property {
     /** Sets {@link #reference()}. */
     public Property reference(String reference) {
         this.reference = reference;
+        return this;
+    }
+
+    /**
+     * The region or island.
+     */
+    public String region() {
+        return region;
+    }
+
+    /** Sets {@link #region()}. */
+    public Property region(String region) {
+        this.region = region;
         return this;
     }
 
@@ -397,6 +459,19 @@ public final class Property {
     /** Sets {@link #vatId()}. */
     public Property vatId(String vatId) {
         this.vatId = vatId;
+        return this;
+    }
+
+    /**
+     * Values of the location that do not fit the coordinates. Omitted if there are none.
+     */
+    public List<PropertyWarning> warnings() {
+        return warnings;
+    }
+
+    /** Sets {@link #warnings()}. */
+    public Property warnings(List<PropertyWarning> warnings) {
+        this.warnings = warnings;
         return this;
     }
 }

@@ -30,6 +30,8 @@ public final class PropertyCreate {
 
     @JsonProperty("email") private String email;
 
+    @JsonProperty("extras") private List<ExtraCreate> extras;
+
     @JsonProperty("latitude") private double latitude;
 
     @JsonProperty("longitude") private double longitude;
@@ -40,7 +42,13 @@ public final class PropertyCreate {
 
     @JsonProperty("photos") private List<String> photos;
 
+    @JsonProperty("postcode") private String postcode;
+
+    @JsonProperty("promotions") private List<Promotion> promotions;
+
     @JsonProperty("reference") private String reference;
+
+    @JsonProperty("region") private String region;
 
     @JsonProperty("room_types") private List<PropertyRoomTypeCreate> roomTypes;
 
@@ -120,7 +128,7 @@ public final class PropertyCreate {
     }
 
     /**
-     * The name of the city.
+     * The name of the city, town or village. Any place is accepted.
      */
     public String city() {
         return city;
@@ -199,6 +207,19 @@ public final class PropertyCreate {
     }
 
     /**
+     * The services that guests can add to a stay. If absent, an import keeps the stored ones.
+     */
+    public List<ExtraCreate> extras() {
+        return extras;
+    }
+
+    /** Sets {@link #extras()}. */
+    public PropertyCreate extras(List<ExtraCreate> extras) {
+        this.extras = extras;
+        return this;
+    }
+
+    /**
      * Degrees north.
      */
     public double latitude() {
@@ -265,6 +286,33 @@ public final class PropertyCreate {
     }
 
     /**
+     * The postcode. An import keeps the stored value if it is absent and the city is the same, and removes it if it
+     * is empty.
+     */
+    public String postcode() {
+        return postcode;
+    }
+
+    /** Sets {@link #postcode()}. */
+    public PropertyCreate postcode(String postcode) {
+        this.postcode = postcode;
+        return this;
+    }
+
+    /**
+     * The promotion codes. If absent, an import keeps the stored ones.
+     */
+    public List<Promotion> promotions() {
+        return promotions;
+    }
+
+    /** Sets {@link #promotions()}. */
+    public PropertyCreate promotions(List<Promotion> promotions) {
+        this.promotions = promotions;
+        return this;
+    }
+
+    /**
      * Your own reference of the property. It cannot be changed.
      */
     public String reference() {
@@ -274,6 +322,20 @@ public final class PropertyCreate {
     /** Sets {@link #reference()}. */
     public PropertyCreate reference(String reference) {
         this.reference = reference;
+        return this;
+    }
+
+    /**
+     * The region or island, by which guests can search. An import keeps the stored value if it is absent and the
+     * city is the same, and removes it if it is empty.
+     */
+    public String region() {
+        return region;
+    }
+
+    /** Sets {@link #region()}. */
+    public PropertyCreate region(String region) {
+        this.region = region;
         return this;
     }
 

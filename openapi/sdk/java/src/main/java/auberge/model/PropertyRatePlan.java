@@ -2,6 +2,8 @@
 package auberge.model;
 
 import com.fasterxml.jackson.annotation.JsonProperty;
+import java.util.List;
+import java.util.Map;
 
 /**
  * A rate plan.
@@ -9,19 +11,37 @@ import com.fasterxml.jackson.annotation.JsonProperty;
 public final class PropertyRatePlan {
     @JsonProperty("active") private boolean active;
 
+    @JsonProperty("adult_amounts") private Map<String, Long> adultAmounts;
+
     @JsonProperty("amount") private long amount;
 
     @JsonProperty("cancellation") private CancellationRule cancellation;
 
+    @JsonProperty("child_amounts") private List<ChildAmount> childAmounts;
+
+    @JsonProperty("derived_from") private Derivation derivedFrom;
+
+    @JsonProperty("excludes_promotions") private Boolean excludesPromotions;
+
     @JsonProperty("id") private String id;
+
+    @JsonProperty("max_advance_days") private Integer maxAdvanceDays;
 
     @JsonProperty("meal_amount") private Long mealAmount;
 
     @JsonProperty("meal_plan") private MealPlan mealPlan;
 
+    @JsonProperty("min_advance_days") private Integer minAdvanceDays;
+
     @JsonProperty("name") private String name;
 
     @JsonProperty("reference") private String reference;
+
+    @JsonProperty("restrictions") private List<StayRestriction> restrictions;
+
+    @JsonProperty("seasonal_amounts") private List<SeasonalAmount> seasonalAmounts;
+
+    @JsonProperty("stay_discounts") private List<StayDiscount> stayDiscounts;
 
     /**
      * Whether it is on sale.
@@ -37,7 +57,21 @@ public final class PropertyRatePlan {
     }
 
     /**
-     * The price of a room for a night, in minor units.
+     * The price of a room for a night by the number of adults, in minor units: `{"1": 8000, "3": 13000}{@code . Other
+     * numbers pay }amount`, but never less than fewer adults.
+     */
+    public Map<String, Long> adultAmounts() {
+        return adultAmounts;
+    }
+
+    /** Sets {@link #adultAmounts()}. */
+    public PropertyRatePlan adultAmounts(Map<String, Long> adultAmounts) {
+        this.adultAmounts = adultAmounts;
+        return this;
+    }
+
+    /**
+     * The price of a room for a night, in minor units. That of a derived rate plan follows from its base.
      */
     public long amount() {
         return amount;
@@ -63,6 +97,46 @@ public final class PropertyRatePlan {
     }
 
     /**
+     * The prices of children, the youngest first. Older children pay as adults. Children under 2 are free unless one
+     * applies.
+     */
+    public List<ChildAmount> childAmounts() {
+        return childAmounts;
+    }
+
+    /** Sets {@link #childAmounts()}. */
+    public PropertyRatePlan childAmounts(List<ChildAmount> childAmounts) {
+        this.childAmounts = childAmounts;
+        return this;
+    }
+
+    /**
+     * Another rate plan from which this one takes all its prices, in place of {@code amount} and the three members above.
+     */
+    public Derivation derivedFrom() {
+        return derivedFrom;
+    }
+
+    /** Sets {@link #derivedFrom()}. */
+    public PropertyRatePlan derivedFrom(Derivation derivedFrom) {
+        this.derivedFrom = derivedFrom;
+        return this;
+    }
+
+    /**
+     * Whether promotion codes do not lower its prices. Absent: they do.
+     */
+    public Boolean excludesPromotions() {
+        return excludesPromotions;
+    }
+
+    /** Sets {@link #excludesPromotions()}. */
+    public PropertyRatePlan excludesPromotions(boolean excludesPromotions) {
+        this.excludesPromotions = excludesPromotions;
+        return this;
+    }
+
+    /**
      * Its id.
      */
     public String id() {
@@ -72,6 +146,19 @@ public final class PropertyRatePlan {
     /** Sets {@link #id()}. */
     public PropertyRatePlan id(String id) {
         this.id = id;
+        return this;
+    }
+
+    /**
+     * It is sold from so many days before arrival on.
+     */
+    public Integer maxAdvanceDays() {
+        return maxAdvanceDays;
+    }
+
+    /** Sets {@link #maxAdvanceDays()}. */
+    public PropertyRatePlan maxAdvanceDays(int maxAdvanceDays) {
+        this.maxAdvanceDays = maxAdvanceDays;
         return this;
     }
 
@@ -102,6 +189,19 @@ public final class PropertyRatePlan {
     }
 
     /**
+     * It is sold until so many days before arrival.
+     */
+    public Integer minAdvanceDays() {
+        return minAdvanceDays;
+    }
+
+    /** Sets {@link #minAdvanceDays()}. */
+    public PropertyRatePlan minAdvanceDays(int minAdvanceDays) {
+        this.minAdvanceDays = minAdvanceDays;
+        return this;
+    }
+
+    /**
      * The name that guests see.
      */
     public String name() {
@@ -124,6 +224,45 @@ public final class PropertyRatePlan {
     /** Sets {@link #reference()}. */
     public PropertyRatePlan reference(String reference) {
         this.reference = reference;
+        return this;
+    }
+
+    /**
+     * All of them apply, in addition to those of the calendar.
+     */
+    public List<StayRestriction> restrictions() {
+        return restrictions;
+    }
+
+    /** Sets {@link #restrictions()}. */
+    public PropertyRatePlan restrictions(List<StayRestriction> restrictions) {
+        this.restrictions = restrictions;
+        return this;
+    }
+
+    /**
+     * Prices for seasons and weekdays. The last one that contains a night applies.
+     */
+    public List<SeasonalAmount> seasonalAmounts() {
+        return seasonalAmounts;
+    }
+
+    /** Sets {@link #seasonalAmounts()}. */
+    public PropertyRatePlan seasonalAmounts(List<SeasonalAmount> seasonalAmounts) {
+        this.seasonalAmounts = seasonalAmounts;
+        return this;
+    }
+
+    /**
+     * Discounts for the length of the stay. That of the longest minimum which a stay reaches applies.
+     */
+    public List<StayDiscount> stayDiscounts() {
+        return stayDiscounts;
+    }
+
+    /** Sets {@link #stayDiscounts()}. */
+    public PropertyRatePlan stayDiscounts(List<StayDiscount> stayDiscounts) {
+        this.stayDiscounts = stayDiscounts;
         return this;
     }
 }

@@ -2,6 +2,8 @@
 package auberge.model;
 
 import com.fasterxml.jackson.annotation.JsonProperty;
+import java.util.List;
+import java.util.Map;
 
 /**
  * A rate plan to create, or to update by its reference, else by its name.
@@ -9,17 +11,35 @@ import com.fasterxml.jackson.annotation.JsonProperty;
 public final class PropertyRatePlanCreate {
     @JsonProperty("active") private Boolean active;
 
-    @JsonProperty("amount") private long amount;
+    @JsonProperty("adult_amounts") private Map<String, Long> adultAmounts;
+
+    @JsonProperty("amount") private Long amount;
 
     @JsonProperty("cancellation") private CancellationRule cancellation;
+
+    @JsonProperty("child_amounts") private List<ChildAmount> childAmounts;
+
+    @JsonProperty("derived_from") private Derivation derivedFrom;
+
+    @JsonProperty("excludes_promotions") private Boolean excludesPromotions;
+
+    @JsonProperty("max_advance_days") private Integer maxAdvanceDays;
 
     @JsonProperty("meal_amount") private Long mealAmount;
 
     @JsonProperty("meal_plan") private MealPlan mealPlan;
 
+    @JsonProperty("min_advance_days") private Integer minAdvanceDays;
+
     @JsonProperty("name") private String name;
 
     @JsonProperty("reference") private String reference;
+
+    @JsonProperty("restrictions") private List<StayRestriction> restrictions;
+
+    @JsonProperty("seasonal_amounts") private List<SeasonalAmount> seasonalAmounts;
+
+    @JsonProperty("stay_discounts") private List<StayDiscount> stayDiscounts;
 
     /**
      * Whether it is on sale.
@@ -35,9 +55,23 @@ public final class PropertyRatePlanCreate {
     }
 
     /**
-     * The price of a room for a night, in minor units.
+     * The price of a room for a night by the number of adults, in minor units: `{"1": 8000, "3": 13000}{@code . Other
+     * numbers pay }amount`, but never less than fewer adults.
      */
-    public long amount() {
+    public Map<String, Long> adultAmounts() {
+        return adultAmounts;
+    }
+
+    /** Sets {@link #adultAmounts()}. */
+    public PropertyRatePlanCreate adultAmounts(Map<String, Long> adultAmounts) {
+        this.adultAmounts = adultAmounts;
+        return this;
+    }
+
+    /**
+     * The price of a room for a night, in minor units. Required without {@code derived_from}, and ignored with it.
+     */
+    public Long amount() {
         return amount;
     }
 
@@ -57,6 +91,59 @@ public final class PropertyRatePlanCreate {
     /** Sets {@link #cancellation()}. */
     public PropertyRatePlanCreate cancellation(CancellationRule cancellation) {
         this.cancellation = cancellation;
+        return this;
+    }
+
+    /**
+     * The prices of children, the youngest first. Older children pay as adults. Children under 2 are free unless one
+     * applies.
+     */
+    public List<ChildAmount> childAmounts() {
+        return childAmounts;
+    }
+
+    /** Sets {@link #childAmounts()}. */
+    public PropertyRatePlanCreate childAmounts(List<ChildAmount> childAmounts) {
+        this.childAmounts = childAmounts;
+        return this;
+    }
+
+    /**
+     * Another rate plan from which this one takes all its prices, in place of {@code amount} and the three members above.
+     */
+    public Derivation derivedFrom() {
+        return derivedFrom;
+    }
+
+    /** Sets {@link #derivedFrom()}. */
+    public PropertyRatePlanCreate derivedFrom(Derivation derivedFrom) {
+        this.derivedFrom = derivedFrom;
+        return this;
+    }
+
+    /**
+     * Whether promotion codes do not lower its prices. Absent: they do.
+     */
+    public Boolean excludesPromotions() {
+        return excludesPromotions;
+    }
+
+    /** Sets {@link #excludesPromotions()}. */
+    public PropertyRatePlanCreate excludesPromotions(boolean excludesPromotions) {
+        this.excludesPromotions = excludesPromotions;
+        return this;
+    }
+
+    /**
+     * It is sold from so many days before arrival on.
+     */
+    public Integer maxAdvanceDays() {
+        return maxAdvanceDays;
+    }
+
+    /** Sets {@link #maxAdvanceDays()}. */
+    public PropertyRatePlanCreate maxAdvanceDays(int maxAdvanceDays) {
+        this.maxAdvanceDays = maxAdvanceDays;
         return this;
     }
 
@@ -88,6 +175,19 @@ public final class PropertyRatePlanCreate {
     }
 
     /**
+     * It is sold until so many days before arrival.
+     */
+    public Integer minAdvanceDays() {
+        return minAdvanceDays;
+    }
+
+    /** Sets {@link #minAdvanceDays()}. */
+    public PropertyRatePlanCreate minAdvanceDays(int minAdvanceDays) {
+        this.minAdvanceDays = minAdvanceDays;
+        return this;
+    }
+
+    /**
      * The name that guests see; unique within the room type.
      */
     public String name() {
@@ -110,6 +210,45 @@ public final class PropertyRatePlanCreate {
     /** Sets {@link #reference()}. */
     public PropertyRatePlanCreate reference(String reference) {
         this.reference = reference;
+        return this;
+    }
+
+    /**
+     * All of them apply, in addition to those of the calendar.
+     */
+    public List<StayRestriction> restrictions() {
+        return restrictions;
+    }
+
+    /** Sets {@link #restrictions()}. */
+    public PropertyRatePlanCreate restrictions(List<StayRestriction> restrictions) {
+        this.restrictions = restrictions;
+        return this;
+    }
+
+    /**
+     * Prices for seasons and weekdays. The last one that contains a night applies.
+     */
+    public List<SeasonalAmount> seasonalAmounts() {
+        return seasonalAmounts;
+    }
+
+    /** Sets {@link #seasonalAmounts()}. */
+    public PropertyRatePlanCreate seasonalAmounts(List<SeasonalAmount> seasonalAmounts) {
+        this.seasonalAmounts = seasonalAmounts;
+        return this;
+    }
+
+    /**
+     * Discounts for the length of the stay. That of the longest minimum which a stay reaches applies.
+     */
+    public List<StayDiscount> stayDiscounts() {
+        return stayDiscounts;
+    }
+
+    /** Sets {@link #stayDiscounts()}. */
+    public PropertyRatePlanCreate stayDiscounts(List<StayDiscount> stayDiscounts) {
+        this.stayDiscounts = stayDiscounts;
         return this;
     }
 }

@@ -10,6 +10,8 @@ import java.util.List;
 public final class PropertyRoomType {
     @JsonProperty("active") private boolean active;
 
+    @JsonProperty("cots") private int cots;
+
     @JsonProperty("id") private String id;
 
     @JsonProperty("name") private String name;
@@ -34,6 +36,19 @@ public final class PropertyRoomType {
     /** Sets {@link #active()}. */
     public PropertyRoomType active(boolean active) {
         this.active = active;
+        return this;
+    }
+
+    /**
+     * So many children under 2 in a room do not count towards {@code sleeps}.
+     */
+    public int cots() {
+        return cots;
+    }
+
+    /** Sets {@link #cots()}. */
+    public PropertyRoomType cots(int cots) {
+        this.cots = cots;
         return this;
     }
 

@@ -10,6 +10,8 @@ import java.util.List;
 public final class PropertyRoomTypeCreate {
     @JsonProperty("active") private Boolean active;
 
+    @JsonProperty("cots") private Integer cots;
+
     @JsonProperty("name") private String name;
 
     @JsonProperty("rate_plans") private List<PropertyRatePlanCreate> ratePlans;
@@ -32,6 +34,20 @@ public final class PropertyRoomTypeCreate {
     /** Sets {@link #active()}. */
     public PropertyRoomTypeCreate active(boolean active) {
         this.active = active;
+        return this;
+    }
+
+    /**
+     * So many children under 2 in a room do not count towards {@code sleeps}. Without it, 0; an import keeps the stored
+     * value.
+     */
+    public Integer cots() {
+        return cots;
+    }
+
+    /** Sets {@link #cots()}. */
+    public PropertyRoomTypeCreate cots(int cots) {
+        this.cots = cots;
         return this;
     }
 
@@ -88,7 +104,7 @@ public final class PropertyRoomTypeCreate {
     }
 
     /**
-     * Seasonal price factors; absent: none.
+     * Seasonal price factors. Without them there are none; an import keeps the stored ones.
      */
     public SeasonFactors season() {
         return season;

@@ -11,6 +11,8 @@ import java.util.Optional;
 public final class PropertyRoomTypeUpdate {
     @JsonProperty("active") private Boolean active;
 
+    @JsonProperty("cots") private Integer cots;
+
     @JsonProperty("name") private String name;
 
     @JsonProperty("rate_plans") private List<PropertyRatePlanCreate> ratePlans;
@@ -28,6 +30,14 @@ public final class PropertyRoomTypeUpdate {
      */
     public PropertyRoomTypeUpdate active(boolean active) {
         this.active = active;
+        return this;
+    }
+
+    /**
+     * So many children under 2 in a room do not count towards {@code sleeps}.
+     */
+    public PropertyRoomTypeUpdate cots(int cots) {
+        this.cots = cots;
         return this;
     }
 

@@ -19,11 +19,21 @@ public final class PropertyUpdate {
 
     @JsonProperty("check_out_time") private String checkOutTime;
 
+    @JsonProperty("city") private String city;
+
+    @JsonProperty("country") private String country;
+
     @JsonProperty("day_end_time") private String dayEndTime;
 
     @JsonProperty("description") private String description;
 
     @JsonProperty("email") private Optional<String> email;
+
+    @JsonProperty("extras") private List<ExtraCreate> extras;
+
+    @JsonProperty("latitude") private Double latitude;
+
+    @JsonProperty("longitude") private Double longitude;
 
     @JsonProperty("name") private String name;
 
@@ -31,9 +41,17 @@ public final class PropertyUpdate {
 
     @JsonProperty("photos") private List<String> photos;
 
+    @JsonProperty("postcode") private Optional<String> postcode;
+
+    @JsonProperty("promotions") private List<Promotion> promotions;
+
+    @JsonProperty("region") private Optional<String> region;
+
     @JsonProperty("stars") private Integer stars;
 
     @JsonProperty("taxes") private List<TaxRule> taxes;
+
+    @JsonProperty("time_zone") private String timeZone;
 
     @JsonProperty("tourist_taxes") private List<TouristTax> touristTaxes;
 
@@ -80,6 +98,22 @@ public final class PropertyUpdate {
     }
 
     /**
+     * The name of the city, town or village.
+     */
+    public PropertyUpdate city(String city) {
+        this.city = city;
+        return this;
+    }
+
+    /**
+     * ISO 3166-1 alpha-2.
+     */
+    public PropertyUpdate country(String country) {
+        this.country = country;
+        return this;
+    }
+
+    /**
      * When the business day ends, in local time, before noon, such as {@code 05:00}.
      */
     public PropertyUpdate dayEndTime(String dayEndTime) {
@@ -100,6 +134,30 @@ public final class PropertyUpdate {
      */
     public PropertyUpdate email(String email) {
         this.email = Optional.ofNullable(email);
+        return this;
+    }
+
+    /**
+     * All services that guests can add to a stay. Reservations keep those that they have.
+     */
+    public PropertyUpdate extras(List<ExtraCreate> extras) {
+        this.extras = extras;
+        return this;
+    }
+
+    /**
+     * Degrees north.
+     */
+    public PropertyUpdate latitude(double latitude) {
+        this.latitude = latitude;
+        return this;
+    }
+
+    /**
+     * Degrees east.
+     */
+    public PropertyUpdate longitude(double longitude) {
+        this.longitude = longitude;
         return this;
     }
 
@@ -128,6 +186,30 @@ public final class PropertyUpdate {
     }
 
     /**
+     * The postcode; null removes it.
+     */
+    public PropertyUpdate postcode(String postcode) {
+        this.postcode = Optional.ofNullable(postcode);
+        return this;
+    }
+
+    /**
+     * All promotion codes.
+     */
+    public PropertyUpdate promotions(List<Promotion> promotions) {
+        this.promotions = promotions;
+        return this;
+    }
+
+    /**
+     * The region or island; null removes it.
+     */
+    public PropertyUpdate region(String region) {
+        this.region = Optional.ofNullable(region);
+        return this;
+    }
+
+    /**
      * 0 (none) to 5.
      */
     public PropertyUpdate stars(int stars) {
@@ -140,6 +222,14 @@ public final class PropertyUpdate {
      */
     public PropertyUpdate taxes(List<TaxRule> taxes) {
         this.taxes = taxes;
+        return this;
+    }
+
+    /**
+     * IANA name. Existing reservations keep their cancellation deadlines.
+     */
+    public PropertyUpdate timeZone(String timeZone) {
+        this.timeZone = timeZone;
         return this;
     }
 

@@ -32,6 +32,8 @@ public final class Reservation {
 
     @JsonProperty("departed_on") private LocalDate departedOn;
 
+    @JsonProperty("extras") private List<BookedExtra> extras;
+
     @JsonProperty("guest") private Guest guest;
 
     @JsonProperty("guests") private int guests;
@@ -53,6 +55,8 @@ public final class Reservation {
     @JsonProperty("payment_id") private String paymentId;
 
     @JsonProperty("penalty") private Money penalty;
+
+    @JsonProperty("promo_code") private String promoCode;
 
     @JsonProperty("rate_plan_id") private String ratePlanId;
 
@@ -234,6 +238,19 @@ public final class Reservation {
     }
 
     /**
+     * The extras in the total. Omitted if there are none.
+     */
+    public List<BookedExtra> extras() {
+        return extras;
+    }
+
+    /** Sets {@link #extras()}. */
+    public Reservation extras(List<BookedExtra> extras) {
+        this.extras = extras;
+        return this;
+    }
+
+    /**
      * The guest of a reservation.
      */
     public Guest guest() {
@@ -373,6 +390,19 @@ public final class Reservation {
     /** Sets {@link #penalty()}. */
     public Reservation penalty(Money penalty) {
         this.penalty = penalty;
+        return this;
+    }
+
+    /**
+     * The promotion code whose discount the prices have.
+     */
+    public String promoCode() {
+        return promoCode;
+    }
+
+    /** Sets {@link #promoCode()}. */
+    public Reservation promoCode(String promoCode) {
+        this.promoCode = promoCode;
         return this;
     }
 
@@ -521,7 +551,7 @@ public final class Reservation {
     }
 
     /**
-     * Mandatory taxes and fees.
+     * Mandatory taxes and fees, of the nights and the extras.
      */
     public List<Tax> taxes() {
         return taxes;

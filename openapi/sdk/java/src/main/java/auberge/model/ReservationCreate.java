@@ -2,12 +2,15 @@
 package auberge.model;
 
 import com.fasterxml.jackson.annotation.JsonProperty;
+import java.util.List;
 
 /**
  * A reservation to create.
  */
 public final class ReservationCreate {
     @JsonProperty("arrival_time") private String arrivalTime;
+
+    @JsonProperty("extras") private List<ExtraChoice> extras;
 
     @JsonProperty("guest") private Guest guest;
 
@@ -29,6 +32,19 @@ public final class ReservationCreate {
     /** Sets {@link #arrivalTime()}. */
     public ReservationCreate arrivalTime(String arrivalTime) {
         this.arrivalTime = arrivalTime;
+        return this;
+    }
+
+    /**
+     * Extras to book, in place of those in the offer. They are added to its total at the hotel's current prices.
+     */
+    public List<ExtraChoice> extras() {
+        return extras;
+    }
+
+    /** Sets {@link #extras()}. */
+    public ReservationCreate extras(List<ExtraChoice> extras) {
+        this.extras = extras;
         return this;
     }
 

@@ -8,6 +8,8 @@ import java.util.List;
  * A room type: rooms that are sold as equal.
  */
 public final class RoomType {
+    @JsonProperty("cots") private int cots;
+
     @JsonProperty("id") private String id;
 
     @JsonProperty("name") private String name;
@@ -15,6 +17,19 @@ public final class RoomType {
     @JsonProperty("rate_plans") private List<RatePlan> ratePlans;
 
     @JsonProperty("sleeps") private int sleeps;
+
+    /**
+     * So many children under 2 in a room do not count towards {@code sleeps}.
+     */
+    public int cots() {
+        return cots;
+    }
+
+    /** Sets {@link #cots()}. */
+    public RoomType cots(int cots) {
+        this.cots = cots;
+        return this;
+    }
 
     /**
      * The id.

@@ -10,7 +10,7 @@ public final class TemplateCreate {
     @JsonProperty("source") private String source;
 
     /**
-     * Markdown with Jinja values: `{{ guest.name }}{@code , }{% for … %}{@code , }{{ total|money }}`; at most 64 KiB.
+     * Markdown with Jinja values: `{{ hotel.name }}{@code , }{% for … %}{@code , }{{ total|money }}`; at most 64 KiB.
      */
     public String source() {
         return source;

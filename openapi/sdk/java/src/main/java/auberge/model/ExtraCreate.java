@@ -1,0 +1,84 @@
+// Generated from the OpenAPI document by `make generate`. Do not edit.
+package auberge.model;
+
+import com.fasterxml.jackson.annotation.JsonProperty;
+
+/**
+ * A service that guests can add to a stay, such as breakfast or parking.
+ */
+public final class ExtraCreate {
+    @JsonProperty("amount") private long amount;
+
+    @JsonProperty("max_quantity") private Integer maxQuantity;
+
+    @JsonProperty("name") private String name;
+
+    @JsonProperty("per") private ExtraUnit per;
+
+    @JsonProperty("tax") private ExtraTax tax;
+
+    /**
+     * The price of one unit, in minor units.
+     */
+    public long amount() {
+        return amount;
+    }
+
+    /** Sets {@link #amount()}. */
+    public ExtraCreate amount(long amount) {
+        this.amount = amount;
+        return this;
+    }
+
+    /**
+     * The most items or persons in one reservation. Absent: 9 items, or all guests.
+     */
+    public Integer maxQuantity() {
+        return maxQuantity;
+    }
+
+    /** Sets {@link #maxQuantity()}. */
+    public ExtraCreate maxQuantity(int maxQuantity) {
+        this.maxQuantity = maxQuantity;
+        return this;
+    }
+
+    /**
+     * The name that guests see; unique within the property.
+     */
+    public String name() {
+        return name;
+    }
+
+    /** Sets {@link #name()}. */
+    public ExtraCreate name(String name) {
+        this.name = name;
+        return this;
+    }
+
+    /**
+     * The unit.
+     */
+    public ExtraUnit per() {
+        return per;
+    }
+
+    /** Sets {@link #per()}. */
+    public ExtraCreate per(ExtraUnit per) {
+        this.per = per;
+        return this;
+    }
+
+    /**
+     * Its tax. The property's taxes on rooms do not apply.
+     */
+    public ExtraTax tax() {
+        return tax;
+    }
+
+    /** Sets {@link #tax()}. */
+    public ExtraCreate tax(ExtraTax tax) {
+        this.tax = tax;
+        return this;
+    }
+}
