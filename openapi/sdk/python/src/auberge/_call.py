@@ -14,7 +14,7 @@ from pydantic import ValidationError
 from auberge._model import Model
 from auberge.errors import AubergeError
 
-QueryValue = str | int | bool | date | datetime | None
+QueryValue = str | int | float | bool | date | datetime | None
 ModelT = TypeVar("ModelT", bound=Model)
 
 
