@@ -213,7 +213,12 @@ pub fn register_all(
     #[cfg(feature = "payments")]
     {
         let bank = apis.bank_client()?;
-        let receipts = payments::Mails::new(mailer.clone(), from.clone(), apis.booking_url());
+        let receipts = payments::Mails::new(
+            mailer.clone(),
+            from.clone(),
+            apis.booking_url(),
+            &apis.booking_links().public_url,
+        );
         let effects = payments::PaymentEffects::new(bank, receipts).reconcile_every(*reconcile_every);
         registry.register(|| payments::Payments, Arc::new(effects));
     }

@@ -125,12 +125,10 @@ export async function day() {
   const arrival = plusDays(today, 30);
   await yuki.page.goto(`${SERVER_URL}/`);
   assert.equal(await yuki.page.locator("html").getAttribute("lang"), "ja");
-  await yuki.page.locator("#where").fill(city);
   await yuki.page.locator("#check_in").fill(arrival);
   await yuki.page.locator("#check_out").fill(plusDays(arrival, 2));
-  await yuki.page.locator("#where").press("Escape");
   await yuki.page.locator(".seek button:not([type=button])").first().click();
-  await yuki.page.getByRole("link", { name: "Inn by the Water" }).first().click();
+  await yuki.page.waitForURL(/check_in=/);
   await yuki.page.locator("form[action='/checkout'] button").first().click();
   await arrive(yuki.page, /\/checkout/);
   await yuki.page.locator("#f-name").fill("山田 由紀");

@@ -12,9 +12,10 @@ import { goldens } from "./goldens.mjs";
 import { phone } from "./phone.mjs";
 import { reference } from "./reference.mjs";
 import { selling } from "./selling.mjs";
+import { site } from "./site.mjs";
 
 const { SCREENSHOTS } = process.env;
-const journeys = { ...account, ...booking, ...history, ...operator, day, desk, goldens, phone, reference, selling };
+const journeys = { ...account, ...booking, ...history, ...operator, day, desk, goldens, phone, reference, selling, site };
 
 const [, , name] = process.argv;
 try {

@@ -7,7 +7,7 @@ import { card, confirmed, download, inDays, mailed, who } from "./steps.mjs";
 const { ADMIN, PROFILE, SERVER_URL } = process.env;
 
 // A hotel with one rate of 100 and another of 90, and a signed-in page of its manager.
-async function manager(page) {
+export async function manager(page) {
   const { client_id, client_secret } = JSON.parse(readFileSync(ADMIN, "utf8"));
   const form = { grant_type: "client_credentials", client_id, client_secret };
   const { access_token } = await (await page.request.post(`${SERVER_URL}/oauth/token`, { form })).json();

@@ -101,8 +101,9 @@ export async function mailed(to, beginning) {
       const raw = readFileSync(join(OUTBOX, file), "latin1");
       if (!raw.includes(`To: ${to}`) && !raw.includes(`<${to}>`)) continue;
       const text = raw.replace(/=\r?\n/g, "").replace(/=([0-9A-F]{2})/g, (_, hex) => String.fromCharCode(parseInt(hex, 16)));
-      const at = text.indexOf(SERVER_URL + beginning);
-      if (at >= 0) return text.slice(at).split(/[\s"'<>]/)[0];
+      const plain = text.replaceAll("&#x2f;", "/");
+      const at = plain.indexOf(SERVER_URL + beginning);
+      if (at >= 0) return plain.slice(at).split(/[\s"'<>]/)[0];
     }
     await new Promise((resolve) => setTimeout(resolve, 100));
   }

@@ -127,3 +127,12 @@ fn every_version_of_the_api_is_in_its_changelog() {
         );
     }
 }
+
+#[test]
+fn the_guide_lists_all_event_types() {
+    let guide = include_str!("../../openapi/guides/events.md");
+    let table: String = guide.lines().filter(|line| line.starts_with("| `")).collect();
+    for kind in contracts::events::EventType::ALL {
+        assert!(table.contains(&format!("`{}`", kind.as_str())), "{}", kind.as_str());
+    }
+}

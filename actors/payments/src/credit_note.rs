@@ -46,6 +46,7 @@ pub(crate) fn credit_note(record: &Record, number: &str) -> Result<Receipt, Refu
         data_json: data.to_string(),
         guest_name: payable.guest_name.clone(),
         guest_email: payable.guest_email.clone(),
+        hotel: payable.hotel,
     })
 }
 

@@ -37,6 +37,7 @@ pub struct Mails {
     mailer: Mailer,
     from: Address,
     booking_url: BookingUrl,
+    public_url: String,
     templates: MailTemplates,
     /// The domain of message ids.
     domain: String,
@@ -51,16 +52,23 @@ enum MailError {
 }
 
 impl Mails {
-    /// `from` is the sender; `booking_url` makes the secret link to a booking.
+    /// `from` is the sender; `booking_url` makes the secret link to a booking. Mails load logos from `public_url`.
     ///
     /// # Panics
     /// If a built-in template does not compile, which the tests rule out.
-    pub fn new(mailer: Mailer, from: Address, booking_url: BookingUrl) -> Self {
+    pub fn new(mailer: Mailer, from: Address, booking_url: BookingUrl, public_url: &str) -> Self {
         let templates = MailTemplates::new(&TEMPLATES).unwrap_or_else(|error| panic!("{error}"));
         let domain = from.email.rsplit_once('@').map_or("", |(_, domain)| domain);
         let plain = |byte: u8| byte.is_ascii_alphanumeric() || byte == b'.' || byte == b'-';
         let domain = if !domain.is_empty() && domain.bytes().all(plain) { domain } else { "localhost" };
-        Self { mailer, domain: domain.to_owned(), from, booking_url, templates }
+        Self {
+            mailer,
+            domain: domain.to_owned(),
+            from,
+            booking_url,
+            public_url: public_url.trim_end_matches('/').to_owned(),
+            templates,
+        }
     }
 
     /// Sends the receipt with its PDF.
@@ -83,6 +91,7 @@ impl Mails {
         let Some(contact) = contact(context, &record).await? else { return Ok(()) };
         let locale = contact.locale();
         let (number, mut data) = Self::receipt_data(&record, &contact)?;
+        self.add_brand(context, &record, &mut data).await?;
         let document = document(context, pdf::RECEIPT, data.to_string()).await?;
         for_mail(locale, &contact, &mut data);
         data["booking"]["url"] = (self.booking_url)(record.reservation, contact.link).into();
@@ -115,6 +124,7 @@ impl Mails {
         let Some(contact) = contact(context, &record).await? else { return Ok(()) };
         let data = receipt::data(&record);
         let mut data = data.ok_or_else(|| MailError::Permanent(format!("{payment} is not captured")))?;
+        self.add_brand(context, &record, &mut data).await?;
         let (mut credit_note, mut attachments) = (None, Vec::new());
         // A mistaken capture has no receipt, and its refund no credit note.
         if record.receipt.is_some() {
@@ -123,7 +133,10 @@ impl Mails {
             let number = state::credit_note_number(note.number);
             let note = credit_note::credit_note(&record, &number);
             let note = note.map_err(|refusal| MailError::Permanent(refusal.to_string()))?;
-            let data_json = with_details(&note.data_json, &contact.details);
+            let data_json = guest_texts::with_brand(
+                &with_details(&note.data_json, &contact.details),
+                data["brand"].clone(),
+            );
             let document = document(context, pdf::CREDIT_NOTE, data_json).await?;
             attachments.push(attachment(format!("credit-note-{number}.pdf"), document));
             credit_note = Some(number);
@@ -150,6 +163,20 @@ impl Mails {
             ..self.message(&contact, format!("{id}.refund@{}", self.domain))?
         };
         self.mailer.send(&message).await.map_err(not_sent)
+    }
+
+    async fn add_brand(
+        &self,
+        context: &EffectContext,
+        record: &Record,
+        data: &mut Value,
+    ) -> Result<(), MailError> {
+        let Some(payable) = &record.payable else { return Ok(()) };
+        let call = context.call(TIMEOUT).await;
+        let call = call.map_err(|unavailable| MailError::Transient(unavailable.to_string()))?;
+        data["brand"] = guest_texts::brand(&context.client, &call, payable.hotel).await;
+        data["public_url"] = self.public_url.as_str().into();
+        Ok(())
     }
 
     /// The number and the data of the receipt.

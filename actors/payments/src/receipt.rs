@@ -19,6 +19,7 @@ pub(crate) fn receipt(record: &Record) -> Result<Receipt, Refusal> {
         data_json: data.to_string(),
         guest_name: payable.guest_name.clone(),
         guest_email: payable.guest_email.clone(),
+        hotel: payable.hotel,
     })
 }
 

@@ -334,7 +334,7 @@ impl Api {
         let (id, call) = (api_types::id_in_path(&payment_id)?, caller.call());
         let reservation = self.call(&call, GetPayment { payment: id }).await?.reservation;
         let receipt = self.call(&call, GetReceipt { payment: id }).await?;
-        let bytes = self.rendered(call, reservation, pdf::RECEIPT, &receipt.data_json).await?;
+        let bytes = self.rendered(call, reservation, pdf::RECEIPT, &receipt).await?;
         Ok(edge::Pdf { name: format!("receipt-{}.pdf", receipt.number), bytes })
     }
 
@@ -374,7 +374,7 @@ impl Api {
         let (payment, call) = (api_types::id_in_path(&payment_id)?, caller.call());
         let reservation = self.call(&call, GetPayment { payment }).await?.reservation;
         let note = self.call(&call, GetCreditNote { payment, number: number.0 }).await?;
-        let bytes = self.rendered(call, reservation, pdf::CREDIT_NOTE, &note.data_json).await?;
+        let bytes = self.rendered(call, reservation, pdf::CREDIT_NOTE, &note).await?;
         Ok(edge::Pdf { name: format!("credit-note-{}.pdf", note.number), bytes })
     }
 
@@ -425,7 +425,7 @@ impl Api {
         call: Call,
         reservation: ReservationId,
         template: &str,
-        data_json: &str,
+        document: &payments::Receipt,
     ) -> Result<Vec<u8>, ApiError> {
         let own = Call { token: Some(self.own_token().await?), ..call };
         let details = match self.client.call(&own, GetGuestContact { reservation }).await {
@@ -435,7 +435,9 @@ impl Api {
             // The reservation may have been lost in a restore.
             found => found.map(|contact| contact.details).unwrap_or_default(),
         };
-        let data_json = guest_texts::with_details(data_json, &details);
+        let data_json = guest_texts::with_details(&document.data_json, &details);
+        let data_json =
+            guest_texts::with_brand(&data_json, guest_texts::brand(&self.client, &own, document.hotel).await);
         let request = RenderDocument { template: template.to_owned(), data_json };
         self.client.call(&own, request).await.map_err(|failure| {
             edge::api_error(failure, |refusal| {

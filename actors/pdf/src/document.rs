@@ -44,15 +44,17 @@ pub fn document(source: &str, data_json: &str, purpose: Purpose) -> Result<Vec<u
     let markdown =
         render_untrusted_with(Format::Markdown, source, &data, LIMITS, messages).map_err(refusal)?;
     let banner = (purpose == Purpose::Preview).then_some(PREVIEW_BANNER);
-    draw::document(&markdown, banner, PAGES_MAX).map_err(|error| match error {
-        DrawError::TooManyPages(max) => Refusal::TooLarge(Excess::Pages { max: max as u32 }),
-        DrawError::TooDeep => Refusal::TooLarge(Excess::Nesting),
-        DrawError::TooManyColumns(max) => Refusal::TooLarge(Excess::Columns { max: max as u32 }),
-        DrawError::Machine(_) => Refusal::TooLarge(Excess::Drawing),
-        DrawError::Qr | DrawError::Head { .. } => {
-            Refusal::BadTemplate { line: None, reason: error.to_string() }
-        }
-    })
+    draw::document(&markdown, banner, &draw::Brand::of(&data["brand"]), PAGES_MAX).map_err(
+        |error| match error {
+            DrawError::TooManyPages(max) => Refusal::TooLarge(Excess::Pages { max: max as u32 }),
+            DrawError::TooDeep => Refusal::TooLarge(Excess::Nesting),
+            DrawError::TooManyColumns(max) => Refusal::TooLarge(Excess::Columns { max: max as u32 }),
+            DrawError::Machine(_) => Refusal::TooLarge(Excess::Drawing),
+            DrawError::Qr | DrawError::Head { .. } => {
+                Refusal::BadTemplate { line: None, reason: error.to_string() }
+            }
+        },
+    )
 }
 
 /// Like [`document`], but with the built-in template if its override fails: no sample data covers all bookings, and a guest must get

@@ -138,6 +138,8 @@ impl Service for Search {
             | Query::GetReviewOfStay(_)
             | Query::ListPhotos(_)
             | Query::CheckUpload(_)
+            | Query::GetBrand(_)
+            | Query::ListFewHotels(_)
             | Query::GetPhotoFile(_) => Cost::Disk,
             Query::ListSiteMap(_) => Cost::Heavy,
             Query::FindHotels(_)

@@ -3,7 +3,7 @@
 
 use std::io::Cursor;
 
-use contracts::search::{PHOTO_WIDTHS, Photo, PhotoFile};
+use contracts::search::{PHOTO_WIDTHS, Photo, PhotoFile, PhotoSubject};
 use domain::{HotelId, PhotoId};
 use image::codecs::jpeg::JpegEncoder;
 use image::imageops::{self, FilterType};
@@ -25,6 +25,12 @@ const MEMORY_BYTES_MAX: u64 = 200 << 20;
 const SIDE_MAX: u32 = 2000;
 /// A photo is at most this many times as high as wide, or as wide as high.
 const RATIO_MAX: u32 = 3;
+/// A logo is reduced to fit this width and height, in pixels: three times its size on a page.
+const LOGO_SIZE: (u32, u32) = (480, 144);
+/// The smallest width and height of a logo, in pixels.
+const LOGO_SIDE_MIN: u32 = 32;
+/// Sharp edges need more than photos do.
+const LOGO_QUALITY: u8 = 92;
 /// The qualities that are tried until a file is small enough.
 const QUALITIES: [u8; 6] = [82, 74, 64, 52, 38, 22];
 /// The most bytes of a file, by the position of its width. Their sum is within [`contracts::search::PHOTO_BYTES_MAX`].
@@ -41,6 +47,8 @@ pub(crate) enum PhotoError {
     Damaged,
     #[error("must be at least {SIDE_MIN} pixels wide and high")]
     TooSmall,
+    #[error("must be at least {LOGO_SIDE_MIN} pixels wide and high")]
+    LogoTooSmall,
     #[error("must have at most {} megapixels", PIXELS_MAX / 1_000_000)]
     TooManyPixels,
     #[error("must be at most {RATIO_MAX} times as wide as high, or as high as wide")]
@@ -55,7 +63,7 @@ pub(crate) fn prepare(
     file: &[u8],
     alt_text: String,
 ) -> Result<(Photo, Vec<PhotoFile>), PhotoError> {
-    let upright = read(file)?;
+    let upright = read(file, check_size)?;
     let widths = widths(upright.width());
     let mut files = Vec::new();
     let mut height = 0;
@@ -68,12 +76,32 @@ pub(crate) fn prepare(
             image = image.resize_exact((*width).into(), scaled, FilterType::CatmullRom);
         }
         height = height.max(scaled);
-        files.push(PhotoFile { width: *width, jpeg: jpeg(&image, bytes_max)? });
+        files.push(PhotoFile { width: *width, jpeg: jpeg(&image, bytes_max, QUALITIES)? });
     }
     files.reverse();
     let id = PhotoId::of_file(hotel, file);
     let height = u16::try_from(height).map_err(|_| PhotoError::Ratio)?;
-    Ok((Photo { id, alt_text, widths, height, version: 1 }, files))
+    Ok((Photo { id, alt_text, widths, height, version: 1, subject: PhotoSubject::Hotel }, files))
+}
+
+/// Like [`prepare`], for a logo: it can be small and of any shape, and has one file. Transparent parts become white.
+pub(crate) fn prepare_logo(
+    hotel: HotelId,
+    file: &[u8],
+    alt_text: String,
+) -> Result<(Photo, Vec<PhotoFile>), PhotoError> {
+    let mut image = read(file, |width, height| {
+        (width.min(height) >= LOGO_SIDE_MIN).then_some(()).ok_or(PhotoError::LogoTooSmall)
+    })?;
+    if image.width() > LOGO_SIZE.0 || image.height() > LOGO_SIZE.1 {
+        image = image.resize(LOGO_SIZE.0, LOGO_SIZE.1, FilterType::CatmullRom);
+    }
+    let jpeg = jpeg(&image, FILE_BYTES[0], [LOGO_QUALITY].into_iter().chain(QUALITIES))?;
+    let (width, height) = (image.width() as u16, image.height() as u16);
+    // The same file as a photo has another id.
+    let id = PhotoId::of_file(hotel, &jpeg);
+    let logo = Photo { id, alt_text, widths: vec![width], height, version: 1, subject: PhotoSubject::Logo };
+    Ok((logo, vec![PhotoFile { width, jpeg }]))
 }
 
 /// The widths in which a photo is stored.
@@ -87,7 +115,7 @@ fn widths(own: u32) -> Vec<u16> {
 }
 
 /// Reads a file and turns the photo upright, without transparency.
-fn read(file: &[u8]) -> Result<DynamicImage, PhotoError> {
+fn read(file: &[u8], check_size: fn(u32, u32) -> Result<(), PhotoError>) -> Result<DynamicImage, PhotoError> {
     if file.len() > FILE_BYTES_MAX {
         return Err(PhotoError::FileTooLarge);
     }
@@ -103,6 +131,7 @@ fn read(file: &[u8]) -> Result<DynamicImage, PhotoError> {
     reader.limits(limits);
     let mut decoder = reader.into_decoder().map_err(|_| PhotoError::Damaged)?;
     let (width, height) = decoder.dimensions();
+    check_pixels(width, height)?;
     check_size(width, height)?;
     if decoder.total_bytes() > MEMORY_BYTES_MAX {
         return Err(PhotoError::TooManyDetails);
@@ -151,12 +180,14 @@ fn in_srgb(image: &RgbImage, profile: &[u8]) -> Option<RgbImage> {
     Some(converted)
 }
 
+fn check_pixels(width: u32, height: u32) -> Result<(), PhotoError> {
+    if u64::from(width) * u64::from(height) > PIXELS_MAX { Err(PhotoError::TooManyPixels) } else { Ok(()) }
+}
+
 fn check_size(width: u32, height: u32) -> Result<(), PhotoError> {
     if width.min(height) < SIDE_MIN {
         Err(PhotoError::TooSmall)
-    } else if u64::from(width) * u64::from(height) > PIXELS_MAX {
-        Err(PhotoError::TooManyPixels)
-    } else if width.max(height) > width.min(height) * RATIO_MAX {
+    } else if width.max(height) > width.min(height).saturating_mul(RATIO_MAX) {
         Err(PhotoError::Ratio)
     } else {
         Ok(())
@@ -164,8 +195,12 @@ fn check_size(width: u32, height: u32) -> Result<(), PhotoError> {
 }
 
 /// The JPEG with the best quality that is small enough.
-fn jpeg(image: &DynamicImage, bytes_max: usize) -> Result<Vec<u8>, PhotoError> {
-    for quality in QUALITIES {
+fn jpeg(
+    image: &DynamicImage,
+    bytes_max: usize,
+    qualities: impl IntoIterator<Item = u8>,
+) -> Result<Vec<u8>, PhotoError> {
+    for quality in qualities {
         let mut bytes = Vec::new();
         image
             .write_with_encoder(JpegEncoder::new_with_quality(&mut bytes, quality))
@@ -243,7 +278,7 @@ mod tests {
             let mut encoder = JpegEncoder::new_with_quality(&mut file, 100);
             image::ImageEncoder::set_icc_profile(&mut encoder, profile).unwrap();
             RgbImage::from_pixel(480, 480, image::Rgb([200, 100, 50])).write_with_encoder(encoder).unwrap();
-            read(&file).unwrap().to_rgb8().get_pixel(9, 9).0
+            read(&file, check_size).unwrap().to_rgb8().get_pixel(9, 9).0
         };
         let display_p3 = ColorProfile::new_display_p3().encode().unwrap();
         for (profile, expected) in [(display_p3, [215, 93, 31]), (vec![7; 200], [200, 100, 50])] {
@@ -260,14 +295,14 @@ mod tests {
         let with_video = [&photo, b"ftypmp42".as_slice()].concat();
         let with_stray_bytes = [&photo[..20], &[1; 8], &photo[20..]].concat();
         for (index, file) in [grey, with_video, with_stray_bytes].iter().enumerate() {
-            assert_eq!(read(file).map(|image| image.width()), Ok(480), "{index}");
+            assert_eq!(read(file, check_size).map(|image| image.width()), Ok(480), "{index}");
         }
     }
 
     #[test]
     fn transparency_becomes_white() {
         let clear = RgbaImage::from_pixel(500, 500, Rgba([0, 0, 0, 0]));
-        let read = read(&encoded(&clear.into(), ImageFormat::Png)).unwrap();
+        let read = read(&encoded(&clear.into(), ImageFormat::Png), check_size).unwrap();
         assert_eq!(read.to_rgb8().get_pixel(250, 250), &image::Rgb([255; 3]));
     }
 
@@ -286,9 +321,9 @@ mod tests {
             (vec![0; FILE_BYTES_MAX + 1], PhotoError::FileTooLarge),
         ];
         for (file, expected) in table {
-            assert_eq!(read(&file).err(), Some(expected));
+            assert_eq!(read(&file, check_size).err(), Some(expected));
         }
-        assert_eq!(check_size(10_000, 5_001), Err(PhotoError::TooManyPixels));
+        assert_eq!(check_pixels(10_000, 5_001), Err(PhotoError::TooManyPixels));
     }
 
     #[test]
@@ -296,6 +331,6 @@ mod tests {
         // The header of a PNG of 7,000 × 7,000 pixels with four channels of 16 bits: 392 MB.
         let header = b"\x89PNG\r\n\x1a\n\0\0\0\x0dIHDR\0\0\x1b\x58\0\0\x1b\x58\x10\x06\0\0\0\xc9\x0b\x67\xcc";
         let file = [&header[..], b"\0\0\0\x02IDAT\x78\x9c"].concat();
-        assert_eq!(read(&file).err(), Some(PhotoError::TooManyDetails));
+        assert_eq!(read(&file, check_size).err(), Some(PhotoError::TooManyDetails));
     }
 }

@@ -13,7 +13,7 @@
 //! Nights may be stored before their hotel or room type. The city of a hotel is not stored: it is derived from the profile
 //! and the program's table of cities, which a newer version may correct. Nor are towns and regions: see [`places`](crate::places).
 
-use contracts::search::{Night, Photo};
+use contracts::search::{Night, Photo, PhotoSubject};
 use domain::{Date, Hotel, HotelId, PhotoId, RoomTypeId};
 use group::Tree;
 use protocol::Timestamp;
@@ -55,11 +55,21 @@ pub(crate) struct StoredNight {
 
 /// The width of photos in lists and in the profile, in pixels.
 const SHOWN_WIDTH: u16 = 960;
+/// The most photos that are shown of a hotel, and of a room type.
+const SHOWN_MAX: usize = 12;
 
 /// The profile as guests see it: the photos that the hotel has uploaded come before those of other servers.
-pub(crate) fn with_photos(profile: Hotel, uploaded: &[Photo]) -> Hotel {
-    let own = uploaded.iter().map(|photo| photo.path(SHOWN_WIDTH));
-    Hotel { photos: own.chain(profile.photos).collect(), ..profile }
+pub(crate) fn with_photos(mut profile: Hotel, uploaded: &[Photo]) -> Hotel {
+    let add = |subject: PhotoSubject, photos: &mut Vec<String>| {
+        let own =
+            uploaded.iter().filter(|photo| photo.subject == subject).map(|photo| photo.path(SHOWN_WIDTH));
+        *photos = own.chain(std::mem::take(photos)).take(SHOWN_MAX).collect();
+    };
+    add(PhotoSubject::Hotel, &mut profile.photos);
+    for room_type in &mut profile.room_types {
+        add(PhotoSubject::RoomType(room_type.id), &mut room_type.details.photos);
+    }
+    profile
 }
 
 /// How far the clock of reservations may be ahead of this service's, in seconds.

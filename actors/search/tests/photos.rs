@@ -3,8 +3,9 @@
 use crate::common::*;
 use contracts::scope;
 use contracts::search::{
-    AddPhoto, FindHotels, GetHotel, GetPhotoFile, ListPhotos, ListSiteMap, PHOTO_BYTES_MAX, PHOTOS_MAX,
-    Photo, PhotoFile, Refusal, RemovePhoto, SiteMapPart, Sort, UpdatePhoto,
+    AddPhoto, FindHotels, GetBrand, GetHotel, GetPhotoFile, ListFewHotels, ListPhotos, ListSiteMap,
+    PHOTO_BYTES_MAX, PHOTOS_MAX, Photo, PhotoFile, PhotoSubject, Refusal, RemovePhoto, SiteMapPart, Sort,
+    UpdatePhoto,
 };
 use domain::{HotelId, PhotoId};
 use group::testing::Bench;
@@ -25,7 +26,18 @@ fn photo(hotel: HotelId, name: &str) -> AddPhoto {
     let files = widths.iter().map(|width| PhotoFile { width: *width, jpeg: vec![7; usize::from(*width)] });
     let files = files.collect();
     let id = PhotoId::of_file(hotel, name.as_bytes());
-    AddPhoto { hotel, photo: Photo { id, alt_text: name.into(), widths, height: 900, version: 1 }, files }
+    AddPhoto {
+        hotel,
+        photo: Photo {
+            id,
+            alt_text: name.into(),
+            widths,
+            height: 900,
+            version: 1,
+            subject: PhotoSubject::Hotel,
+        },
+        files,
+    }
 }
 
 fn names(photos: &[Photo]) -> Vec<&str> {
@@ -59,6 +71,7 @@ fn photos_are_added_sorted_described_and_removed() {
         alt_text: alt_text.map(str::to_owned),
         position,
         expect,
+        subject: None,
     };
     let photos = call(&bench, hotel, change(lake, Some("The lake at dawn"), Some(1), Some(1))).unwrap();
     assert_eq!(names(&photos), ["The lake at dawn", "terrace", "room"]);
@@ -137,4 +150,56 @@ fn each_hotel_is_in_one_part_of_the_sitemap() {
     let mut parts: Vec<_> = parts.collect();
     parts.sort_unstable();
     assert_eq!(parts, expected);
+}
+
+#[test]
+fn room_photos_and_the_logo_are_not_photos_of_the_hotel() {
+    let bench = bench();
+    let inn = plain("inn");
+    add(&bench, &inn);
+    let (hotel, room) = (inn.id, PhotoSubject::RoomType(inn.room_types[0].id));
+    let upload = |name, subject| {
+        let mut request = photo(hotel, name);
+        request.photo.subject = subject;
+        call(&bench, hotel, request)
+    };
+    assert_eq!(upload("other", PhotoSubject::RoomType(domain::RoomTypeId(1))), Err(Refusal::NoSuchRoomType));
+    upload("bed", room).unwrap();
+    let old = upload("old logo", PhotoSubject::Logo).unwrap()[1].id;
+    let photos = upload("logo", PhotoSubject::Logo).unwrap();
+    assert_eq!(names(&photos), ["bed", "logo"]);
+    assert_eq!(ask(&bench, GetPhotoFile { photo: old, width: 480 }), Err(Refusal::NoSuchPhoto));
+    assert_eq!(ask(&bench, GetBrand { hotel }).unwrap().logo.unwrap().0, photos[1]);
+    let shown = || {
+        let profile = ask(&bench, GetHotel { hotel }).unwrap().profile;
+        (profile.photos.len() - inn.photos.len(), profile.room_types[0].details.photos.len())
+    };
+    assert_eq!(shown(), (0, 1));
+    let change = |photo, subject| {
+        call(
+            &bench,
+            hotel,
+            UpdatePhoto {
+                hotel,
+                photo,
+                alt_text: None,
+                position: None,
+                expect: None,
+                subject: Some(subject),
+            },
+        )
+    };
+    assert_eq!(change(photos[1].id, room), Err(Refusal::LogoIsNoPhoto));
+    change(photos[0].id, PhotoSubject::Hotel).unwrap();
+    assert_eq!(shown(), (1, 0));
+    assert_valid(&bench);
+}
+
+#[test]
+fn hotels_are_listed_only_if_they_are_few() {
+    let bench = bench();
+    let mut hotels = ["a", "b", "closed"].map(plain);
+    hotels[2].active = false;
+    hotels.iter().for_each(|hotel| add(&bench, hotel));
+    assert_eq!([1, 2, 12].map(|limit| ask(&bench, ListFewHotels { limit }).unwrap().len()), [0, 2, 2]);
 }

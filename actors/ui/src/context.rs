@@ -3,6 +3,8 @@
 use std::sync::Arc;
 use std::time::Duration;
 
+use contracts::search::{ListFewHotels, Photo};
+use domain::{Hotel, HotelId};
 use edge::{Caller, ClientAddress};
 use group::Call;
 use language::Language;
@@ -12,6 +14,7 @@ use protocol::Timestamp;
 use serde::Serialize;
 use serde_json::{Value, json};
 
+use crate::brand::Brand;
 use crate::choice::{self, Choice};
 use crate::error::PageError;
 use crate::format::Locale;
@@ -21,6 +24,8 @@ use crate::site::Site;
 
 /// How long a page waits for a service.
 const CALL_TIMEOUT: Duration = Duration::from_secs(8);
+/// How long it waits for the brand of the server.
+const BRAND_TIMEOUT: Duration = Duration::from_millis(300);
 
 /// The longest target of a redirect, in bytes. The address of a checkout contains its offer.
 const PATH_BYTES_MAX: usize = 8_000;
@@ -37,6 +42,8 @@ pub(crate) struct PageContext {
     pub now: Timestamp,
     /// The time at the hotel that the page is about. It differs from `now` if the hotel has a test clock.
     pub hotel_now: Timestamp,
+    /// The brand of the hotel that the page is about.
+    brand: Option<Brand>,
     caller: Caller,
     uri: Uri,
     /// The address of the page that led here.
@@ -98,6 +105,7 @@ impl PageContext {
             address: ClientAddress::of(request),
             now,
             hotel_now: now,
+            brand: None,
             caller: Caller::with_token(request, None),
             uri: request.uri().clone(),
             referrer: text(header::REFERER).and_then(|address| address.parse().ok()),
@@ -116,6 +124,30 @@ impl PageContext {
     pub fn flash(&mut self, tone: &str, text: impl Into<String>) {
         self.session.flash = Some(Flash { tone: tone.to_owned(), text: text.into() });
         self.save_session();
+    }
+
+    /// Renews the cached brand of the server if it is due. While `search` is unavailable, the last one stays.
+    pub async fn renew_brand(&self) {
+        if self.site.brand.begin_renewal(self.now) {
+            let call = Call { deadline: tokio::time::Instant::now() + BRAND_TIMEOUT, ..self.anonymous() };
+            if let Ok(hotels) = self.site.dependencies.client.call(&call, ListFewHotels { limit: 1 }).await {
+                self.site.brand.set(&hotels);
+            }
+        }
+    }
+
+    /// Whether the server has no other hotel than this one.
+    pub fn is_only_hotel(&self, hotel: HotelId) -> bool {
+        self.site.brand.get().is_some_and(|brand| brand.hotel == hotel)
+    }
+
+    /// Gives the page the brand of the hotel that it is about.
+    pub fn set_brand(&mut self, hotel: &Hotel, logo: Option<&Photo>) {
+        if logo.is_some() || hotel.colour.is_some() {
+            let href =
+                if self.is_only_hotel(hotel.id) { "/".to_owned() } else { format!("/hotels/{}", hotel.id) };
+            self.brand = Some(Brand::new(hotel, logo, href));
+        }
     }
 
     /// The id of the request.
@@ -212,6 +244,7 @@ impl PageContext {
                     "operates": self.session.user.as_ref().is_some_and(|user| user.operates),
                     "signed_in": self.session.user.is_some(), "test": self.site.dependencies.bank.test,
                     "indexed": indexed, "url": url, "canonical": canonical, "texts": texts::links(texts),
+                    "brand": self.brand.clone().or_else(|| self.site.brand.get()),
                 }),
             );
         }
@@ -305,7 +338,9 @@ pub(crate) fn local_path(path: &str) -> Option<&str> {
 impl<'a> FromRequest<'a> for PageContext {
     async fn from_request(request: &'a Request, _body: &mut RequestBody) -> poem::Result<Self> {
         let site = request.data::<Arc<Site>>().ok_or_else(|| PageError::Internal("no site".into()))?;
-        Ok(Self::of(site, request))
+        let context = Self::of(site, request);
+        context.renew_brand().await;
+        Ok(context)
     }
 }
 

@@ -17,6 +17,7 @@
 
 mod apply;
 mod assets;
+mod brand;
 mod choice;
 mod context;
 mod credentials;

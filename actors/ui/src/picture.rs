@@ -47,6 +47,18 @@ impl Photo {
         let srcset = own.map(|id| PHOTO_WIDTHS.map(|width| size(id, width)).join(", "));
         Self { src, srcset: srcset.unwrap_or_default(), sizes, alt }
     }
+
+    /// Like [`Self::of`], with the hotel's description if the photo is among its uploads.
+    pub fn described(
+        address: &str,
+        sizes: &'static str,
+        uploads: &[contracts::search::Photo],
+        otherwise: &str,
+    ) -> Self {
+        let id = address.strip_prefix(PHOTOS).and_then(|rest| rest.split('/').next()?.parse().ok());
+        let alt = uploads.iter().find(|photo| Some(photo.id) == id).map(|photo| photo.alt_text.as_str());
+        Self::of(address, sizes, alt.filter(|text| !text.is_empty()).unwrap_or(otherwise))
+    }
 }
 
 /// The beginning of the paths of photos.

@@ -108,6 +108,7 @@ pub struct Site {
     /// Cached access tokens by session, with their expiry.
     pub(crate) tokens: Cache<String, (Arc<str>, protocol::Timestamp)>,
     pub(crate) assets: edge::assets::Assets,
+    pub(crate) brand: crate::brand::SiteBrand,
 }
 
 impl std::fmt::Debug for Site {
@@ -133,7 +134,14 @@ impl Site {
         };
         let renderers = Language::ALL.into_iter().map(renderer).collect::<Result<_, RenderError>>()?;
         let csrf = Csrf::new(dependencies.forms.clone());
-        Ok(Self { dependencies, csrf, renderers, tokens: Cache::new(TOKENS_MAX), assets })
+        Ok(Self {
+            dependencies,
+            csrf,
+            renderers,
+            tokens: Cache::new(TOKENS_MAX),
+            assets,
+            brand: Default::default(),
+        })
     }
 
     /// For development: templates are read from `directory` for each page.

@@ -78,6 +78,7 @@ pub(crate) struct HotelView {
     pub distance_metres: Option<u32>,
     /// The city, if `search` has returned it.
     pub found_city: Option<City>,
+    pub logo: Option<contracts::search::Photo>,
 }
 
 impl HotelView {
@@ -95,9 +96,28 @@ impl HotelView {
         of_hotel(&source, now, wide)
     }
 
-    /// The language of the hotel's own texts. Only that of the demo hotels is known.
-    pub fn language(&self) -> &'static str {
-        if self.profile.demo { "en" } else { "" }
+    /// One of the hotel's texts in the visitor's language, if it has a translation.
+    pub fn text<'a>(&'a self, original: &'a str) -> &'a str {
+        self.profile.translate(self.locale.language.code(), original)
+    }
+
+    /// The language of [`Self::text`]; empty if it is not known.
+    pub fn language_of(&self, original: &str) -> &str {
+        let own = self.profile.language.as_deref().unwrap_or_default();
+        if self.text(original) == original { own } else { self.locale.language.code() }
+    }
+
+    /// A quote to display in the visitor's language.
+    pub fn translated(&self, quote: &Quote) -> Quote {
+        quote.translated(&self.profile, self.locale.language.code())
+    }
+
+    /// Translates the labels of the fields for extras.
+    pub fn translated_extras(&self, mut fields: Vec<serde_json::Value>) -> Vec<serde_json::Value> {
+        for field in &mut fields {
+            field["label"] = self.text(field["label"].as_str().unwrap_or_default()).into();
+        }
+        fields
     }
 
     /// Street, city, region and country.
@@ -120,7 +140,7 @@ pub(crate) struct StaySummary {
     pub picture: Picture,
     pub room: String,
     /// The language of `room`, if it is known.
-    pub lang: &'static str,
+    pub lang: String,
     pub people: String,
     /// The meals in the price, if the hotel states them.
     pub meals: Option<String>,
@@ -157,6 +177,7 @@ pub(crate) struct PriceLine {
 impl StaySummary {
     /// The stay of a quote.
     pub fn of(quote: &Quote, hotel: &HotelView, locale: Locale, now: Timestamp) -> Self {
+        let (lang, quote) = (hotel.language_of(&quote.room_name).to_owned(), &hotel.translated(quote));
         let rooms = if quote.rooms == 1 { String::new() } else { format!("{} × ", quote.rooms) };
         Self {
             hotel: hotel.profile.name.clone(),
@@ -172,7 +193,7 @@ impl StaySummary {
             place: hotel.place(),
             picture: hotel.picture(now, false),
             room: format!("{rooms}{}, {}", quote.room_name, quote.plan_name),
-            lang: hotel.language(),
+            lang,
             people: text!(locale, "party", guests = quote.guests, rooms = quote.rooms),
             meals: quote.meal_plan.map(|meals| guest_texts::meals(locale, meals)),
             arrive: format::near_day(locale, quote.stay.check_in(), now),
@@ -194,9 +215,9 @@ impl StaySummary {
             let rooms_on = |night| {
                 let (rooms, name) =
                     reservation.other_rooms_on(night).unwrap_or((quote.rooms, &quote.room_name));
-                Some(rooms_text(rooms, name))
+                Some(rooms_text(rooms, hotel.text(name)))
             };
-            summary.price.lines = Price::of(&quote, rooms_on, locale).lines;
+            summary.price.lines = Price::of(&hotel.translated(&quote), rooms_on, locale).lines;
         }
         summary.leave = format::near_day(locale, reservation.departure(), now);
         summary.nights = text!(locale, "nights", nights = quote.nightly.len() as u32);

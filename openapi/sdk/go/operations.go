@@ -857,7 +857,8 @@ func (group *Properties) Create(ctx context.Context, body *PropertyCreate, optio
 // CreatePhoto: Add a photo to a property.
 //
 // It is stored as JPEG, in up to three widths and without metadata such as the place where it was taken. A
-// property has at most 12 photos. A file that the property has already is not added again.
+// property has at most 60 photos, with those of its room types. A file that the property has already is not
+// added again.
 //
 // Scope: `hotel:manage`.
 func (group *Properties) CreatePhoto(ctx context.Context, propertyID string, body *PropertyPhotoCreate, options ...Option) (*PropertyPhoto, error) {
@@ -1236,7 +1237,7 @@ func (group *Properties) Update(ctx context.Context, propertyID string, body *Pr
 
 // UpdatePhoto: Change a photo.
 //
-// Its description, or its place among the photos of the property.
+// Its description, its room type, or its place among the photos of the property.
 //
 // Scope: `hotel:manage`.
 func (group *Properties) UpdatePhoto(ctx context.Context, propertyID string, photoID string, body *PropertyPhotoUpdate, options ...Option) (*PropertyPhoto, error) {

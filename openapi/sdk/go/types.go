@@ -34,6 +34,18 @@ type Balance struct {
 	Currency string `json:"currency"`
 }
 
+// A kind of bed.
+type Bed string
+
+const (
+	BedKing   Bed = "king"
+	BedQueen  Bed = "queen"
+	BedDouble Bed = "double"
+	BedSingle Bed = "single"
+	BedBunk   Bed = "bunk"
+	BedSofa   Bed = "sofa"
+)
+
 // An extra of an offer or a reservation. One whose quantity has changed during the stay is listed once for each
 // period.
 type BookedExtra struct {
@@ -867,6 +879,8 @@ type Hotel struct {
 	City string `json:"city"`
 	// The id of the city.
 	CityID string `json:"city_id"`
+	// The colour of its pages, mails and documents.
+	Colour string `json:"colour,omitempty"`
 	// The country code (ISO 3166-1 alpha-2).
 	Country string `json:"country"`
 	// The currency code (ISO 4217) of all prices of this hotel.
@@ -881,8 +895,12 @@ type Hotel struct {
 	Extras []Extra `json:"extras"`
 	// The id.
 	ID string `json:"id"`
+	// The language of its own texts (ISO 639-1).
+	Language string `json:"language,omitempty"`
 	// The latitude, in degrees north.
 	Latitude float64 `json:"latitude"`
+	// The path of its logo on this server.
+	Logo string `json:"logo,omitempty"`
 	// The longitude, in degrees east.
 	Longitude float64 `json:"longitude"`
 	// The name.
@@ -908,6 +926,8 @@ type Hotel struct {
 	TimeZone string `json:"time_zone"`
 	// The taxes with an amount for each person and night.
 	TouristTaxes []TouristTax `json:"tourist_taxes"`
+	// Its texts in other languages.
+	Translations []Translation `json:"translations"`
 	// The VAT id, or another tax number.
 	VatID string `json:"vat_id,omitempty"`
 }
@@ -1516,6 +1536,8 @@ type Property struct {
 	CheckOutTime string `json:"check_out_time"`
 	// The name of the city, town or village.
 	City string `json:"city"`
+	// The colour of its pages, mails and documents.
+	Colour string `json:"colour,omitempty"`
 	// The country code (ISO 3166-1 alpha-2), such as `PL`.
 	Country string `json:"country"`
 	// ISO 4217.
@@ -1531,6 +1553,8 @@ type Property struct {
 	Extras []Extra `json:"extras"`
 	// Its id.
 	ID string `json:"id"`
+	// The language of its own texts (ISO 639-1).
+	Language string `json:"language,omitempty"`
 	// The latitude, in degrees north.
 	Latitude float64 `json:"latitude"`
 	// The longitude, in degrees east.
@@ -1561,6 +1585,8 @@ type Property struct {
 	TimeZone string `json:"time_zone"`
 	// Taxes with an amount for each person and night.
 	TouristTaxes []TouristTax `json:"tourist_taxes"`
+	// Its texts in other languages.
+	Translations []Translation `json:"translations"`
 	// When it was last changed.
 	UpdatedAt time.Time `json:"updated_at"`
 	// The VAT id, or another tax number, for receipts.
@@ -1583,6 +1609,8 @@ type PropertyCreate struct {
 	CheckOutTime string `json:"check_out_time,omitempty"`
 	// The name of the city, town or village. Any place is accepted.
 	City string `json:"city"`
+	// The colour of its pages, mails and documents. An import keeps the stored value if it is absent.
+	Colour string `json:"colour,omitempty"`
 	// ISO 3166-1 alpha-2.
 	Country string `json:"country"`
 	// ISO 4217.
@@ -1596,6 +1624,8 @@ type PropertyCreate struct {
 	Email string `json:"email,omitempty"`
 	// The services that guests can add to a stay. If absent, an import keeps the stored ones.
 	Extras []ExtraCreate `json:"extras,omitempty"`
+	// The language of the property's own texts (ISO 639-1). An import keeps the stored value if it is absent.
+	Language string `json:"language,omitempty"`
 	// Degrees north.
 	Latitude float64 `json:"latitude"`
 	// Degrees east.
@@ -1627,6 +1657,9 @@ type PropertyCreate struct {
 	TimeZone string `json:"time_zone"`
 	// Per-person, per-night taxes. If absent, an import keeps the stored taxes.
 	TouristTaxes []TouristTax `json:"tourist_taxes,omitempty"`
+	// Its texts in other languages, with at most 100,000 characters together. If absent, an import keeps the stored
+	// ones.
+	Translations []Translation `json:"translations,omitempty"`
 	// The VAT id, or another tax number, for receipts. An import keeps the stored value if it is absent, and removes
 	// it if it is empty.
 	VatID string `json:"vat_id,omitempty"`
@@ -1648,9 +1681,13 @@ type PropertyPhoto struct {
 	Height int32 `json:"height"`
 	// Its id.
 	ID string `json:"id"`
+	// Whether it is the logo of the property.
+	Logo bool `json:"logo"`
 	// The path of the largest file on this server. In place of its width, the path can have another one: it leads to
 	// the smallest file that is at least as wide.
 	Path string `json:"path"`
+	// The room type that it shows. Omitted for a photo of the property as a whole.
+	RoomTypeID string `json:"room_type_id,omitempty"`
 	// The width of the largest file, in pixels.
 	Width int32 `json:"width"`
 }
@@ -1662,6 +1699,11 @@ type PropertyPhotoCreate struct {
 	// A JPEG, PNG or WebP file in base 64 (RFC 4648): at most 10 MB and 50 megapixels, and at least 480 pixels wide
 	// and high.
 	Image string `json:"image"`
+	// Whether it is the logo for pages, mails and documents. It replaces the earlier logo, and can be as small as 32
+	// pixels.
+	Logo *bool `json:"logo,omitempty"`
+	// The room type that it shows. Without it, it shows the property as a whole.
+	RoomTypeID string `json:"room_type_id,omitempty"`
 }
 
 // One page of a list.
@@ -1678,6 +1720,8 @@ type PropertyPhotoUpdate struct {
 	AltText *string `json:"alt_text,omitempty"`
 	// The place among the photos of the property, from 1. Lists show the first photo.
 	Position *int32 `json:"position,omitempty"`
+	// The room type that it shows; null for the property as a whole.
+	RoomTypeID *Nullable[string] `json:"room_type_id,omitempty"`
 }
 
 // A rate plan.
@@ -1763,12 +1807,20 @@ type PropertyRatePlanCreate struct {
 type PropertyRoomType struct {
 	// Whether it is on sale.
 	Active bool `json:"active"`
+	// Short names, such as `balcony`.
+	Amenities []string `json:"amenities,omitempty"`
+	// One entry for each bed in a room.
+	Beds []Bed `json:"beds,omitempty"`
 	// So many children under 2 in a room do not count towards `sleeps`.
 	Cots int32 `json:"cots"`
+	// Plain text.
+	Description string `json:"description,omitempty"`
 	// Its id.
 	ID string `json:"id"`
 	// The name that guests see.
 	Name string `json:"name"`
+	// HTTPS URLs of photos. Guests also get the paths of uploaded photos, which come first.
+	Photos []string `json:"photos,omitempty"`
 	// The rate plans.
 	RatePlans []PropertyRatePlan `json:"rate_plans"`
 	// Your own reference.
@@ -1777,6 +1829,8 @@ type PropertyRoomType struct {
 	Rooms int32 `json:"rooms"`
 	// Seasonal price factors.
 	Season SeasonFactors `json:"season"`
+	// The floor area in square metres. In a request, 0 removes it.
+	SizeM2 *int32 `json:"size_m2,omitempty"`
 	// The most guests in one room.
 	Sleeps int32 `json:"sleeps"`
 }
@@ -1785,11 +1839,19 @@ type PropertyRoomType struct {
 type PropertyRoomTypeCreate struct {
 	// Whether it is on sale.
 	Active *bool `json:"active,omitempty"`
+	// Short names, such as `balcony`.
+	Amenities []string `json:"amenities,omitempty"`
+	// One entry for each bed in a room.
+	Beds []Bed `json:"beds,omitempty"`
 	// So many children under 2 in a room do not count towards `sleeps`. Without it, 0; an import keeps the stored
 	// value.
 	Cots *int32 `json:"cots,omitempty"`
+	// Plain text.
+	Description string `json:"description,omitempty"`
 	// The name that guests see; unique within the property.
 	Name string `json:"name"`
+	// HTTPS URLs of photos. Guests also get the paths of uploaded photos, which come first.
+	Photos []string `json:"photos,omitempty"`
 	// The rate plans.
 	RatePlans []PropertyRatePlanCreate `json:"rate_plans"`
 	// Your own reference, unique within the property. With it, imports can rename the room type.
@@ -1798,6 +1860,8 @@ type PropertyRoomTypeCreate struct {
 	Rooms int32 `json:"rooms"`
 	// Seasonal price factors. Without them there are none; an import keeps the stored ones.
 	Season *SeasonFactors `json:"season,omitempty"`
+	// The floor area in square metres. In a request, 0 removes it.
+	SizeM2 *int32 `json:"size_m2,omitempty"`
 	// The most guests in one room.
 	Sleeps int32 `json:"sleeps"`
 }
@@ -1806,10 +1870,18 @@ type PropertyRoomTypeCreate struct {
 type PropertyRoomTypeUpdate struct {
 	// Whether it is on sale.
 	Active *bool `json:"active,omitempty"`
+	// Short names, such as `balcony`.
+	Amenities *[]string `json:"amenities,omitempty"`
+	// One entry for each bed in a room.
+	Beds *[]Bed `json:"beds,omitempty"`
 	// So many children under 2 in a room do not count towards `sleeps`.
 	Cots *int32 `json:"cots,omitempty"`
+	// Plain text.
+	Description *string `json:"description,omitempty"`
 	// The name that guests see.
 	Name *string `json:"name,omitempty"`
+	// HTTPS URLs of photos. Guests also get the paths of uploaded photos, which come first.
+	Photos *[]string `json:"photos,omitempty"`
 	// All rate plans on sale, by reference, else by name; any that are missing go off sale.
 	RatePlans *[]PropertyRatePlanCreate `json:"rate_plans,omitempty"`
 	// Your own reference, unique within the property. Imports find the room type by it. Null removes it.
@@ -1818,6 +1890,8 @@ type PropertyRoomTypeUpdate struct {
 	Rooms *int32 `json:"rooms,omitempty"`
 	// Seasonal price factors; null removes them.
 	Season *Nullable[SeasonFactors] `json:"season,omitempty"`
+	// The floor area in square metres. In a request, 0 removes it.
+	SizeM2 *int32 `json:"size_m2,omitempty"`
 	// The most guests in one room.
 	Sleeps *int32 `json:"sleeps,omitempty"`
 }
@@ -1836,6 +1910,8 @@ type PropertyUpdate struct {
 	CheckOutTime *string `json:"check_out_time,omitempty"`
 	// The name of the city, town or village.
 	City *string `json:"city,omitempty"`
+	// The colour of its pages, mails and documents; null removes it.
+	Colour *Nullable[string] `json:"colour,omitempty"`
 	// ISO 3166-1 alpha-2.
 	Country *string `json:"country,omitempty"`
 	// When the business day ends, in local time, before noon, such as `05:00`.
@@ -1846,6 +1922,8 @@ type PropertyUpdate struct {
 	Email *Nullable[string] `json:"email,omitempty"`
 	// All services that guests can add to a stay. Reservations keep those that they have.
 	Extras *[]ExtraCreate `json:"extras,omitempty"`
+	// The language of the property's own texts (ISO 639-1); null removes it.
+	Language *Nullable[string] `json:"language,omitempty"`
 	// Degrees north.
 	Latitude *float64 `json:"latitude,omitempty"`
 	// Degrees east.
@@ -1870,6 +1948,8 @@ type PropertyUpdate struct {
 	TimeZone *string `json:"time_zone,omitempty"`
 	// All taxes with an amount for each person and night.
 	TouristTaxes *[]TouristTax `json:"tourist_taxes,omitempty"`
+	// All its texts in other languages, with at most 100,000 characters together.
+	Translations *[]Translation `json:"translations,omitempty"`
 	// The VAT id, or another tax number, for receipts; null removes it.
 	VatID *Nullable[string] `json:"vat_id,omitempty"`
 }
@@ -2240,14 +2320,24 @@ const (
 
 // A room type: rooms that are sold as equal.
 type RoomType struct {
+	// Short names, such as `balcony`.
+	Amenities []string `json:"amenities,omitempty"`
+	// One entry for each bed in a room.
+	Beds []Bed `json:"beds,omitempty"`
 	// So many children under 2 in a room do not count towards `sleeps`.
 	Cots int32 `json:"cots"`
+	// Plain text.
+	Description string `json:"description,omitempty"`
 	// The id.
 	ID string `json:"id"`
 	// The name.
 	Name string `json:"name"`
+	// HTTPS URLs of photos. Guests also get the paths of uploaded photos, which come first.
+	Photos []string `json:"photos,omitempty"`
 	// The rate plans that can be booked.
 	RatePlans []RatePlan `json:"rate_plans"`
+	// The floor area in square metres. In a request, 0 removes it.
+	SizeM2 *int32 `json:"size_m2,omitempty"`
 	// The greatest number of guests in one room.
 	Sleeps int32 `json:"sleeps"`
 }
@@ -2573,6 +2663,17 @@ const (
 	TouristTaxDueOnline  TouristTaxDue = "online"
 	TouristTaxDueAtHotel TouristTaxDue = "at_hotel"
 )
+
+// One of the hotel's texts in another language. It applies wherever the original occurs as a description, or as
+// the name of a room type, a rate plan or an extra.
+type Translation struct {
+	// The language of `text` (ISO 639-1).
+	Language string `json:"language"`
+	// The whole text as the hotel has written it.
+	Original string `json:"original"`
+	// The translated text.
+	Text string `json:"text"`
+}
 
 // An account.
 type User struct {

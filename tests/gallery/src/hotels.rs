@@ -131,6 +131,9 @@ fn profile(index: usize) -> Hotel {
         }],
         extras: Vec::new(),
         promotions: Vec::new(),
+        language: None,
+        translations: Vec::new(),
+        colour: None,
     }
 }
 
@@ -159,5 +162,6 @@ fn room_type(index: usize, name: &str, sleeps: u8, rooms: u32, price: f64) -> Ro
         active: true,
         reference: None,
         cots: 0,
+        details: Default::default(),
     }
 }

@@ -71,6 +71,7 @@ pub fn hotel(place: usize, rng: &mut Rng) -> Hotel {
             active: rng.chance(95),
             reference: Some(name.to_lowercase()),
             cots: 0,
+            details: Default::default(),
         }
     };
     let price = rng.between(50, 200) * 100;
@@ -112,6 +113,9 @@ pub fn hotel(place: usize, rng: &mut Rng) -> Hotel {
         }],
         extras: extras(id),
         promotions: Vec::new(),
+        language: None,
+        translations: Vec::new(),
+        colour: None,
     }
 }
 

@@ -394,7 +394,7 @@ impl World {
         let path = self.dir.path().join("outbox");
         let mailer = Mailer::new(&mail::Settings::Directory { path }).expect("a mailer");
         let from = Address::new("Auberge", "no-reply@auberge.example").expect("an address");
-        let mails = Mails::new(mailer, from, Arc::new(booking_url));
+        let mails = Mails::new(mailer, from, Arc::new(booking_url), "https://inn.example");
         let clock = self.services.clone();
         let bank = Bank::new(self.settings.clone())
             .expect("a client")

@@ -13,7 +13,7 @@ use super::standard;
 use super::style::{PAGE_HEIGHT, PAGE_WIDTH};
 
 /// The finished file.
-pub(super) fn file(pages: &[Page], head: &Head) -> Result<Vec<u8>, String> {
+pub(super) fn file(pages: &[Page], head: &Head, brand: &super::Brand) -> Result<Vec<u8>, String> {
     let mut fonts = Fonts::default();
     let mut file = File::new();
     let [catalogue, list, resources] = std::array::from_fn(|_| file.number());
@@ -37,7 +37,8 @@ pub(super) fn file(pages: &[Page], head: &Head) -> Result<Vec<u8>, String> {
     for (name, number) in fonts.write(&mut file)? {
         names.push_str(&format!("/{name} {number} 0 R "));
     }
-    file.write(resources, &format!("<< /Font << {names}>> >>"));
+    let logo = brand.write_logo(&mut file);
+    file.write(resources, &format!("<< /Font << {names}>> {logo}>>"));
     let kids = array(numbers.iter().map(|number| format!("{number} 0 R")));
     file.write(list, &format!("<< /Type /Pages /Count {} /Kids {kids} >>", pages.len()));
     let language =

@@ -1,12 +1,12 @@
 //! Lays out blocks on pages.
 
-use super::DrawError;
 use super::blocks::{Block, Inline};
 use super::flow::{self, Look};
 use super::head::Head;
 use super::sheet::{Direction, Mark, Page, Sheet};
 use super::style::{BODY, BOTTOM, FOOT, Font, Ink, LEADING, MARGIN, PAGE_WIDTH, QR, SMALL, TOP, WIDTH};
 use super::table;
+use super::{Brand, DrawError};
 
 const TEXT: Look = Look { size: BODY, ink: Ink::Dark, font: Font::Regular };
 const QUIET: Look = Look { size: SMALL, ink: Ink::Quiet, font: Font::Regular };
@@ -16,9 +16,14 @@ const INDENT: f32 = 15.0;
 const BANNER: f32 = 24.0;
 
 /// Lays out a document.
-pub(super) fn pages(head: &Head, blocks: &[Block], pages_max: usize) -> Result<Vec<Page>, DrawError> {
+pub(super) fn pages(
+    head: &Head,
+    brand: &Brand,
+    blocks: &[Block],
+    pages_max: usize,
+) -> Result<Vec<Page>, DrawError> {
     let mut sheet = Sheet::new(pages_max, direction(head));
-    letterhead(&mut sheet, head);
+    letterhead(&mut sheet, head, brand);
     self::blocks(&mut sheet, blocks, MARGIN)?;
     let count = sheet.pages.len();
     for number in 1..=count {
@@ -36,29 +41,33 @@ fn direction(head: &Head) -> Direction {
     }
 }
 
-/// Name and address on the left, kind and number of the document on the right.
-fn letterhead(sheet: &mut Sheet, head: &Head) {
+/// Logo, name and address on the left, kind and number of the document on the right.
+fn letterhead(sheet: &mut Sheet, head: &Head, brand: &Brand) {
     let banner = if head.banner.is_empty() { 0.0 } else { 14.0 };
     sheet.top = TOP + banner;
     sheet.y = sheet.top;
     if [&head.letterhead, &head.label, &head.number].iter().all(|text| text.is_empty()) {
         return;
     }
-    let left = WIDTH * 0.62;
-    let mut y = sheet.y;
+    let (mut x, mut y, mut left) = (MARGIN, sheet.y, WIDTH * 0.62);
+    let right = WIDTH - left - 12.0;
+    let mut below_logo = y;
+    if let Some((width, height)) = brand.logo_size() {
+        sheet.logo(x, y + 6.0, width, height);
+        (x, left, below_logo) = (x + width + 12.0, left - width - 12.0, y + 6.0 + height);
+    }
     let name = Look { size: 18.0, ink: Ink::Dark, font: Font::Serif };
     for line in flow::plain(&head.letterhead, name, left, 3) {
         y += 23.0;
-        sheet.line(&line, MARGIN, y);
+        sheet.line(&line, x, y);
     }
     y += 4.0;
     for text in [&head.address, &head.contact].into_iter().filter(|text| !text.is_empty()) {
-        for line in flow::plain(text, QUIET, left, 2) {
+        for line in flow::plain(text, QUIET, left, 3) {
             y += SMALL * 1.5;
-            sheet.line(&line, MARGIN, y);
+            sheet.line(&line, x, y);
         }
     }
-    let right = WIDTH - left - 12.0;
     let mut beside = sheet.y + 12.0;
     for (text, look) in [
         (&head.label, Look { size: SMALL, ink: Ink::Quiet, font: Font::Regular }),
@@ -69,7 +78,7 @@ fn letterhead(sheet: &mut Sheet, head: &Head) {
             beside += look.size * 1.5 + 3.0;
         }
     }
-    sheet.y = y.max(beside) + 13.0;
+    sheet.y = y.max(beside).max(below_logo) + 13.0;
     sheet.rule(MARGIN, WIDTH, 0.8, Ink::Green);
     sheet.y += 12.0;
     sheet.top += 26.0;

@@ -16,6 +16,7 @@
 //! Raw HTML is rendered as text, images as their alternative text; nothing is fetched.
 
 mod blocks;
+mod brand;
 mod embed;
 mod faces;
 mod file;
@@ -34,6 +35,7 @@ mod standard;
 mod style;
 mod table;
 
+pub use brand::Brand;
 pub use folder::{FontError, use_fonts};
 
 /// Why a document cannot be drawn.
@@ -68,14 +70,20 @@ pub enum DrawError {
 ///
 /// # Errors
 /// If a limit is exceeded.
-pub fn document(markdown: &str, banner: Option<&str>, pages_max: usize) -> Result<Vec<u8>, DrawError> {
+pub fn document(
+    markdown: &str,
+    banner: Option<&str>,
+    brand: &Brand,
+    pages_max: usize,
+) -> Result<Vec<u8>, DrawError> {
     let (mut head, body) = head::split(markdown)?;
     if let Some(banner) = banner {
         banner.clone_into(&mut head.banner);
     }
     let blocks = parse::blocks(body)?;
-    let pages = layout::pages(&head, &blocks, pages_max)?;
-    finish::file(&pages, &head).map_err(DrawError::Machine)
+    let mut pages = layout::pages(&head, brand, &blocks, pages_max)?;
+    brand.recolour(&mut pages);
+    finish::file(&pages, &head, brand).map_err(DrawError::Machine)
 }
 
 #[cfg(test)]
@@ -87,9 +95,9 @@ mod tests {
         let text: String = (1..=200).map(|page| format!("Łódź {page}\n\n```page\n```\n")).collect();
         let text = text.trim_end_matches("```page\n```\n");
         let pages = |document: &[u8]| document.windows(12).filter(|part| part == b"/Type /Page ").count();
-        let document = document(text, None, 200).expect("drawn");
+        let document = document(text, None, &Brand::default(), 200).expect("drawn");
         assert_eq!(pages(&document), 200);
         assert!(document.len() < 200_000, "{} bytes", document.len());
-        assert_eq!(super::document(text, None, 199), Err(DrawError::TooManyPages(199)));
+        assert_eq!(super::document(text, None, &Brand::default(), 199), Err(DrawError::TooManyPages(199)));
     }
 }

@@ -58,6 +58,11 @@ pub(super) fn content(page: &Page, fonts: &mut Fonts) -> io::Result<Vec<u8>> {
                 content.operator(Operator::Fill);
             }
             Mark::Qr { x, y, modules, across } => qr(&mut content, (*x, *y), modules, *across),
+            Mark::Logo { x, y, width, height } => {
+                // pdf-canvas has no images.
+                let bottom = PAGE_HEIGHT - y - height;
+                content.text(format!("q {width:.2} 0 0 {height:.2} {x:.2} {bottom:.2} cm /Logo Do Q\n"));
+            }
             // Links are written with the page, not drawn.
             Mark::Link { .. } => {}
         }

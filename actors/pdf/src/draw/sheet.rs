@@ -13,6 +13,7 @@ pub(super) enum Mark {
     Text { x: f32, y: f32, text: String, font: Font, size: f32, ink: Ink, face: Option<Face>, level: Level },
     Fill { x: f32, y: f32, width: f32, height: f32, ink: Ink },
     Qr { x: f32, y: f32, modules: Vec<bool>, across: u8 },
+    Logo { x: f32, y: f32, width: f32, height: f32 },
     Link { x: f32, y: f32, width: f32, height: f32, to: String },
 }
 
@@ -70,6 +71,12 @@ impl Sheet {
     pub(super) fn qr(&mut self, x: f32, y: f32, modules: Vec<bool>, across: u8) {
         let x = self.left(x, QR);
         self.mark(Mark::Qr { x, y, modules, across });
+    }
+
+    /// Adds the logo to the last page.
+    pub(super) fn logo(&mut self, x: f32, y: f32, width: f32, height: f32) {
+        let x = self.left(x, width);
+        self.mark(Mark::Logo { x, y, width, height });
     }
 
     fn mark(&mut self, mark: Mark) {

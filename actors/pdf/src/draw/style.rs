@@ -43,6 +43,8 @@ pub(super) enum Ink {
     Tint,
     /// The background of the banner.
     OchreTint,
+    /// The sender's own colour: red, green and blue.
+    Own([u8; 3]),
 }
 
 impl Ink {
@@ -55,6 +57,7 @@ impl Ink {
             Self::Rule => (0xd6, 0xd2, 0xc6),
             Self::Tint => (0xf6, 0xf4, 0xed),
             Self::OchreTint => (0xfb, 0xef, 0xd8),
+            Self::Own(channels) => channels.into(),
         };
         Color::rgb(red, green, blue)
     }

@@ -49,7 +49,7 @@ impl BookingLinks {
         if host.is_empty() { "localhost" } else { host }
     }
 
-    fn root(&self) -> &str {
+    pub(crate) fn root(&self) -> &str {
         self.public_url.trim_end_matches('/')
     }
 }

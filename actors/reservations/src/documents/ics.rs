@@ -27,7 +27,7 @@ pub fn calendar_file(links: &BookingLinks, reservation: &Reservation, hotel: &Ho
     let event = Event::new()
         .uid(&format!("{}@{}", reservation.id, links.host()))
         .summary(&title)
-        .description(&description(locale, quote, hotel.times))
+        .description(&description(locale, &quote.translated(hotel, locale.language.code()), hotel.times))
         .location(&location.join(", "))
         .url(&links.plain_link(reservation.id))
         .append_property(Property::new("SEQUENCE", (reservation.version - 1).to_string()))

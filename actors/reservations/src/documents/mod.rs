@@ -66,7 +66,8 @@ pub async fn confirmation_pdf(
     link: &str,
 ) -> Result<Vec<u8>, Failure<pdf::Refusal>> {
     let now = hotel_time(client, call, links, hotel.id).await;
-    let data = data(links, reservation, hotel, link, now);
+    let mut data = data(links, reservation, hotel, link, now);
+    data["brand"] = guest_texts::brand(client, call, hotel.id).await;
     render_confirmation(client, call, &data).await
 }
 
@@ -87,14 +88,16 @@ pub fn data(
     link: &str,
     now: Timestamp,
 ) -> Value {
-    let (quote, details) = (&reservation.price(), &reservation.details);
+    let details = &reservation.details;
     let locale = guest_texts::locale(&details.language);
+    let language = locale.language.code();
+    let quote = &reservation.price().translated(hotel, language);
     let (stay, currency) = (quote.stay, quote.currency.code());
     // After a move, each night names its rooms.
     let has_moved = stay.nights().any(|night| reservation.other_rooms_on(night).is_some());
     let line = |(night, amount): (domain::Date, i64)| {
         let (rooms, name) = reservation.other_rooms_on(night).unwrap_or((quote.rooms, &quote.room_name));
-        let room = has_moved.then(|| contracts::payments::rooms_text(rooms, name));
+        let room = has_moved.then(|| contracts::payments::rooms_text(rooms, hotel.translate(language, name)));
         json!({"date": night.to_string(), "amount": amount, "room": room})
     };
     let lines: Vec<_> = quote.priced_nights().map(line).collect();
@@ -111,7 +114,7 @@ pub fn data(
     let ordered = if let State::Cancelled { refund, .. } = reservation.state { refund } else { 0 };
     let refund = (ordered > 0).then(|| json!({"amount": ordered, "currency": currency}));
     json!({
-        "language": locale.tag(),
+        "language": locale.tag(), "public_url": links.root(),
         "hotel": {
             "name": hotel.name, "address": hotel.address, "city": hotel.city, "country": hotel.country,
             // An empty string rather than null, because stored templates concatenate them.

@@ -168,6 +168,18 @@ impl ReservationEffects {
         };
         let mut data = documents::data(&self.links, reservation, hotel, &link, reservation.updated_at);
         data["booking"]["meals"] = documents::meals(locale, &reservation.as_quote()).into();
+        match to {
+            Recipient::Guest => {
+                let call = context.call(TIMEOUT).await;
+                let call = call.map_err(|unavailable| MailError::Transient(unavailable.to_string()))?;
+                data["brand"] = guest_texts::brand(&context.client, &call, hotel.id).await;
+            }
+            Recipient::Hotel => {
+                let stay = reservation.lead_stay();
+                data["booking"]["room_type"] = stay.room_name.as_str().into();
+                data["booking"]["rate_plan"] = stay.plan_name.as_str().into();
+            }
+        }
         if let (Occasion::StayChanged { .. }, Some(change)) = (occasion, &reservation.changes.latest) {
             data["change"] = documents::change_data(locale, reservation, change);
         }

@@ -30,6 +30,8 @@ pub(super) struct PropertyRoomTypeUpdate {
     /// So many children under 2 in a room do not count towards `sleeps`.
     #[oai(validator(maximum(value = "4")))]
     pub cots: Option<u8>,
+    #[oai(flatten)]
+    pub details: api_types::RoomDetails,
     /// The number of rooms.
     #[oai(validator(maximum(value = "100000")))]
     pub rooms: Option<u32>,
@@ -115,6 +117,15 @@ pub(super) struct PropertyUpdate {
     /// All promotion codes.
     #[oai(validator(max_items = 100))]
     pub promotions: Option<Vec<Promotion>>,
+    /// The language of the property's own texts (ISO 639-1); null removes it.
+    #[oai(nullable, validator(pattern = "^[a-z]{2}$", max_length = 2))]
+    pub language: MaybeUndefined<String>,
+    /// All its texts in other languages, with at most 100,000 characters together.
+    #[oai(validator(max_items = 1000))]
+    pub translations: Option<Vec<api_types::Translation>>,
+    /// The colour of its pages, mails and documents; null removes it.
+    #[oai(nullable, validator(pattern = "^#[0-9a-fA-F]{6}$", max_length = 7))]
+    pub colour: MaybeUndefined<String>,
     /// Whether it can be booked.
     pub active: Option<bool>,
 }
@@ -161,6 +172,8 @@ pub(super) struct RoomTypeResponse {
     pub sleeps: u32,
     /// So many children under 2 in a room do not count towards `sleeps`.
     pub cots: u32,
+    #[oai(flatten)]
+    pub details: api_types::RoomDetails,
     /// The number of rooms.
     pub rooms: u32,
     /// The rate plans.
@@ -234,6 +247,14 @@ pub(super) struct HotelResponse {
     pub extras: Vec<api_types::Extra>,
     /// The promotion codes.
     pub promotions: Vec<Promotion>,
+    /// The language of its own texts (ISO 639-1).
+    #[oai(skip_serializing_if_is_none)]
+    pub language: Option<String>,
+    /// Its texts in other languages.
+    pub translations: Vec<api_types::Translation>,
+    /// The colour of its pages, mails and documents.
+    #[oai(skip_serializing_if_is_none)]
+    pub colour: Option<String>,
     /// The room types.
     pub room_types: Vec<RoomTypeResponse>,
     /// Whether it can be booked.
@@ -277,6 +298,9 @@ impl From<ManagedHotel> for HotelResponse {
             photos: hotel.photos,
             extras: hotel.extras.into_iter().map(Into::into).collect(),
             promotions: hotel.promotions.iter().map(Into::into).collect(),
+            language: hotel.language,
+            translations: hotel.translations.into_iter().map(Into::into).collect(),
+            colour: hotel.colour.map(|colour| colour.to_string()),
             room_types: hotel.room_types.into_iter().map(Into::into).collect(),
             active: hotel.active,
             updated_at: managed.updated_at.into(),
@@ -295,6 +319,7 @@ impl From<RoomType> for RoomTypeResponse {
             sleeps: room_type.sleeps.into(),
             rooms: room_type.rooms,
             cots: room_type.cots.into(),
+            details: room_type.details.into(),
             rate_plans,
             season: (&room_type.season).into(),
             active: room_type.active,
@@ -362,6 +387,9 @@ impl PropertyUpdate {
             photos: self.photos.unwrap_or(old.photos),
             extras: self.extras.or(old.extras),
             promotions: self.promotions.or(old.promotions),
+            language: changed(self.language, old.language),
+            translations: self.translations.or(old.translations),
+            colour: changed(self.colour, old.colour),
             active: self.active.unwrap_or(old.active),
             ..old
         };
@@ -381,6 +409,7 @@ impl PropertyRoomTypeUpdate {
             name: self.name.unwrap_or(old.name),
             sleeps: self.sleeps.unwrap_or(old.sleeps),
             cots: self.cots.or(old.cots),
+            details: self.details.or(old.details),
             rooms: self.rooms.unwrap_or(old.rooms),
             rate_plans: self.rate_plans.unwrap_or(old.rate_plans),
             season: changed(self.season, old.season),

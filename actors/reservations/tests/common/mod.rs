@@ -83,6 +83,7 @@ pub fn hotel_in(reference: &str, zone: &str) -> Hotel {
             active: true,
             reference: None,
             cots: 0,
+            details: Default::default(),
         }
     };
     Hotel {
@@ -117,6 +118,9 @@ pub fn hotel_in(reference: &str, zone: &str) -> Hotel {
         tourist_taxes: Vec::new(),
         extras: Vec::new(),
         promotions: Vec::new(),
+        language: None,
+        translations: Vec::new(),
+        colour: None,
     }
 }
 

@@ -1,7 +1,8 @@
 //! Adds, changes and removes the photos of a hotel.
 
 use contracts::search::{
-    AddPhoto, PHOTO_BYTES_MAX, PHOTO_TEXT_CHARS_MAX, PHOTOS_MAX, Photo, Refusal, RemovePhoto, UpdatePhoto,
+    AddPhoto, PHOTO_BYTES_MAX, PHOTO_TEXT_CHARS_MAX, PHOTOS_MAX, Photo, PhotoSubject, Refusal, RemovePhoto,
+    UpdatePhoto,
 };
 use contracts::{HotelTask, staff_may};
 use domain::{Hotel, HotelId};
@@ -17,7 +18,8 @@ pub(super) fn add_photo(turn: &mut Turn<'_, Search>, request: AddPhoto) -> Resul
     if photos.iter().any(|known| known.id == photo.id) {
         return Ok(photos);
     }
-    if photos.len() >= PHOTOS_MAX {
+    let is_logo = |photo: &Photo| photo.subject == PhotoSubject::Logo;
+    if !is_logo(&photo) && photos.iter().filter(|known| !is_logo(known)).count() >= PHOTOS_MAX {
         return Err(Refusal::TooManyPhotos { max: PHOTOS_MAX as u32 });
     }
     let bytes: usize = files.iter().map(|file| file.jpeg.len()).sum();
@@ -26,7 +28,11 @@ pub(super) fn add_photo(turn: &mut Turn<'_, Search>, request: AddPhoto) -> Resul
         return Err(Refusal::PhotoTooLarge);
     }
     check_text(&photo.alt_text)?;
+    check_subject(&profile, photo.subject)?;
     // No writes above this line, no refusals below it.
+    if let Some(at) = photos.iter().position(is_logo).filter(|_| is_logo(&photo)) {
+        remove_files(turn, photos.remove(at));
+    }
     for file in files {
         turn.put(&PHOTO_FILES, &(photo.id, file.width), &file.jpeg);
     }
@@ -36,7 +42,7 @@ pub(super) fn add_photo(turn: &mut Turn<'_, Search>, request: AddPhoto) -> Resul
 }
 
 pub(super) fn update_photo(turn: &mut Turn<'_, Search>, request: UpdatePhoto) -> Result<Vec<Photo>, Refusal> {
-    let UpdatePhoto { hotel, photo, alt_text, position, expect } = request;
+    let UpdatePhoto { hotel, photo, alt_text, position, expect, subject } = request;
     let (profile, mut photos) = open(turn, hotel)?;
     let at = photos.iter().position(|known| known.id == photo).ok_or(Refusal::NoSuchPhoto)?;
     if expect.is_some_and(|version| version != photos[at].version) {
@@ -44,6 +50,13 @@ pub(super) fn update_photo(turn: &mut Turn<'_, Search>, request: UpdatePhoto) ->
     }
     check_text(alt_text.as_deref().unwrap_or_default())?;
     let mut changed = photos.remove(at);
+    if let Some(subject) = subject.filter(|subject| *subject != changed.subject) {
+        if [subject, changed.subject].contains(&PhotoSubject::Logo) {
+            return Err(Refusal::LogoIsNoPhoto);
+        }
+        check_subject(&profile, subject)?;
+        changed.subject = subject;
+    }
     changed.version += 1;
     changed.alt_text = alt_text.unwrap_or(changed.alt_text);
     let place = position.map_or(at, |position| usize::from(position).saturating_sub(1));
@@ -55,10 +68,7 @@ pub(super) fn update_photo(turn: &mut Turn<'_, Search>, request: UpdatePhoto) ->
 pub(super) fn remove_photo(turn: &mut Turn<'_, Search>, request: RemovePhoto) -> Result<Vec<Photo>, Refusal> {
     let (profile, mut photos) = open(turn, request.hotel)?;
     if let Some(at) = photos.iter().position(|known| known.id == request.photo) {
-        let removed = photos.remove(at);
-        for width in removed.widths {
-            turn.remove(&PHOTO_FILES, &(removed.id, width));
-        }
+        remove_files(turn, photos.remove(at));
         save(turn, profile, &photos);
     }
     Ok(photos)
@@ -71,6 +81,21 @@ fn open(turn: &Turn<'_, Search>, hotel: HotelId) -> Result<(Hotel, Vec<Photo>), 
     }
     let profile = turn.get(&HOTELS, &hotel).ok_or(Refusal::NoSuchHotel)?.profile;
     Ok((profile, turn.get(&PHOTOS, &hotel).unwrap_or_default()))
+}
+
+fn remove_files(turn: &mut Turn<'_, Search>, photo: Photo) {
+    for width in photo.widths {
+        turn.remove(&PHOTO_FILES, &(photo.id, width));
+    }
+}
+
+fn check_subject(hotel: &Hotel, subject: PhotoSubject) -> Result<(), Refusal> {
+    match subject {
+        PhotoSubject::RoomType(id) if hotel.room_types.iter().all(|room| room.id != id) => {
+            Err(Refusal::NoSuchRoomType)
+        }
+        PhotoSubject::RoomType(_) | PhotoSubject::Hotel | PhotoSubject::Logo => Ok(()),
+    }
 }
 
 fn check_text(text: &str) -> Result<(), Refusal> {

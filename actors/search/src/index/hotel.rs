@@ -68,6 +68,8 @@ pub(crate) struct Description {
     pub address: Arc<str>,
     pub time_zone: Arc<str>,
     pub photos: Arc<[String]>,
+    /// Of the names of room types and rate plans.
+    pub translations: Arc<[domain::Translation]>,
     pub amenities: Arc<[String]>,
     pub demo: bool,
 }
@@ -157,6 +159,7 @@ impl IndexedHotel {
                 address: profile.address.as_str().into(),
                 time_zone: profile.time_zone.as_str().into(),
                 photos: profile.photos.clone().into(),
+                translations: profile.translated_names().cloned().collect(),
                 amenities: profile.amenities.clone().into(),
                 demo: profile.demo,
             }),

@@ -52,6 +52,7 @@ pub(super) fn find(
             time_zone: shown.time_zone.clone(),
             amenities: shown.amenities.clone(),
             photos: shown.photos.clone(),
+            translations: shown.translations.clone(),
             currency: hotel.currency,
             from: from(hotel, request, &request.children).unwrap_or_default(),
             offer,

@@ -75,6 +75,8 @@ pub(crate) fn query(
         Query::CheckUpload(request) => photos::check_upload(view, caller, &request).map(Answer::from),
         Query::ListPhotos(request) => Ok(photos::list(view, &request).into()),
         Query::GetPhotoFile(request) => photos::file(view, &request).map(Answer::from),
+        Query::GetBrand(request) => Ok(photos::brand(view, request).into()),
+        Query::ListFewHotels(request) => Ok(few_hotels(view, &search.read(), cities, request.limit).into()),
         Query::ListSiteMap(request) => Ok(site_map::part(&search.read(), request).into()),
         Query::ListTopCities(ListTopCities { limit }) => {
             let index = &search.read();
@@ -87,6 +89,18 @@ pub(crate) fn query(
     }
 }
 
+fn few_hotels(view: &View<'_>, index: &Index, cities: &Cities, limit: u8) -> Vec<HotelDetails> {
+    let limit = usize::from(limit.min(contracts::search::FEW_HOTELS_MAX));
+    let active = || index.numbers_of_hotels().map(|(known, _)| known).filter(|known| known.active);
+    if active().nth(limit).is_some() {
+        return Vec::new();
+    }
+    let mut hotels: Vec<_> =
+        active().filter_map(|known| Some(*hotel(view, index, cities, known.id).ok()?)).collect();
+    hotels.sort_by_cached_key(|hotel| (gazetteer::normalize(&hotel.profile.name), hotel.profile.id));
+    hotels
+}
+
 fn hotel(view: &View<'_>, index: &Index, cities: &Cities, id: HotelId) -> Result<Box<HotelDetails>, Refusal> {
     let stored = view.get(&HOTELS, &id).ok_or(Refusal::NoSuchHotel)?;
     // The store may be one turn ahead of the index.
@@ -95,8 +109,10 @@ fn hotel(view: &View<'_>, index: &Index, cities: &Cities, id: HotelId) -> Result
     let alone = || Town::of_one(cities, &Listing::of(cities, &stored.profile)).map(|town| town.city);
     let city = index.describe_key(cities, known.city).or_else(alone).ok_or(Refusal::NoSuchHotel)?;
     let ratings = view.get(&RATINGS, &id);
+    let uploaded = view.get(&PHOTOS, &id).unwrap_or_default();
     let details = HotelDetails {
-        profile: with_photos(rated(stored.profile, ratings), &view.get(&PHOTOS, &id).unwrap_or_default()),
+        profile: with_photos(rated(stored.profile, ratings), &uploaded),
+        logo: photos::logo(uploaded),
         city,
         distance_metres: known.distance_metres,
         changed_at: ratings.map_or(stored.at, |ratings| ratings.changed_at.max(stored.at)),

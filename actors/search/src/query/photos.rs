@@ -1,11 +1,13 @@
 //! The photos of a hotel, and their files.
 
 use contracts::manages_hotel;
-use contracts::search::{CheckUpload, GetPhotoFile, ListPhotos, Photo, PhotoFile, Refusal};
+use contracts::search::{
+    Brand, CheckUpload, GetBrand, GetPhotoFile, ListPhotos, Photo, PhotoFile, PhotoSubject, Refusal,
+};
 use group::View;
 use protocol::Principal;
 
-use crate::state::{PHOTO_FILES, PHOTOS};
+use crate::state::{HOTELS, PHOTO_FILES, PHOTOS};
 
 pub(super) fn list(view: &View<'_>, request: &ListPhotos) -> Vec<Photo> {
     view.get(&PHOTOS, &request.hotel).unwrap_or_default()
@@ -23,6 +25,21 @@ pub(super) fn file(view: &View<'_>, request: &GetPhotoFile) -> Result<PhotoFile,
     let found = wide_enough.or_else(|| view.scan_back(&PHOTO_FILES, &photo).next());
     let ((_, width), jpeg) = found.ok_or(Refusal::NoSuchPhoto)?;
     Ok(PhotoFile { width, jpeg })
+}
+
+pub(super) fn logo(photos: Vec<Photo>) -> Option<Photo> {
+    photos.into_iter().find(|photo| photo.subject == PhotoSubject::Logo)
+}
+
+pub(super) fn brand(view: &View<'_>, GetBrand { hotel }: GetBrand) -> Brand {
+    let with_file = |logo: Photo| {
+        let file = file(view, &GetPhotoFile { photo: logo.id, width: logo.width() }).ok()?;
+        Some((logo, file))
+    };
+    Brand {
+        colour: view.get(&HOTELS, &hotel).and_then(|stored| stored.profile.colour),
+        logo: logo(list(view, &ListPhotos { hotel })).and_then(with_file),
+    }
 }
 
 pub(super) fn check_upload(

@@ -66,6 +66,17 @@ pub struct Hotel {
     pub room_types: Vec<RoomType>,
     /// The services that guests can add to a stay.
     pub extras: Vec<api_types::Extra>,
+    /// The language of its own texts (ISO 639-1).
+    #[oai(skip_serializing_if_is_none)]
+    pub language: Option<String>,
+    /// Its texts in other languages.
+    pub translations: Vec<api_types::Translation>,
+    /// The colour of its pages, mails and documents.
+    #[oai(skip_serializing_if_is_none)]
+    pub colour: Option<String>,
+    /// The path of its logo on this server.
+    #[oai(skip_serializing_if_is_none)]
+    pub logo: Option<String>,
     /// Whether the hotel can be booked.
     pub active: bool,
     /// Whether this is a fictional hotel for demonstrations.
@@ -83,6 +94,8 @@ pub struct RoomType {
     pub sleeps: u8,
     /// So many children under 2 in a room do not count towards `sleeps`.
     pub cots: u8,
+    #[oai(flatten)]
+    pub details: api_types::RoomDetails,
     /// The rate plans that can be booked.
     pub rate_plans: Vec<RatePlan>,
 }
@@ -146,6 +159,10 @@ impl From<HotelDetails> for Hotel {
                 .map(RoomType::from)
                 .collect(),
             extras: profile.extras.into_iter().map(Into::into).collect(),
+            language: profile.language,
+            translations: profile.translations.into_iter().map(Into::into).collect(),
+            colour: profile.colour.map(|colour| colour.to_string()),
+            logo: details.logo.map(|logo| logo.path(logo.width())),
             active: profile.active,
             demo: profile.demo,
         }
@@ -160,6 +177,7 @@ impl From<domain::RoomType> for RoomType {
             name: room.name,
             sleeps: room.sleeps,
             cots: room.cots,
+            details: room.details.into(),
             rate_plans: sold.map(RatePlan::from).collect(),
         }
     }

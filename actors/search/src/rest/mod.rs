@@ -103,6 +103,7 @@ fn problem(refusal: Refusal) -> Problem {
         Refusal::TooManyPhotos { .. } | Refusal::PhotoTooLarge => {
             Problem::new(&problem_types::UNPROCESSABLE).field("/image", refusal.to_string())
         }
+        Refusal::NoSuchRoomType | Refusal::LogoIsNoPhoto => Problem::new(&problem_types::INVALID).fields([edge::FieldError { pointer: "/room_type_id".to_owned(), detail: refusal.to_string() }]),
         Refusal::PhotoChanged => Problem::new(&problem_types::PRECONDITION_FAILED)
             .detail("It has changed in the meantime: read it again."),
         Refusal::NoSuchCity => Problem::new(&NO_SUCH_CITY)

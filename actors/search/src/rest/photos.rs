@@ -2,13 +2,14 @@
 
 use contracts::reservations::{self, GetManagedHotel};
 use contracts::search::{
-    AddPhoto, CheckUpload, ListPhotos, Photo, Refusal, RemovePhoto, Search, UpdatePhoto,
+    AddPhoto, CheckUpload, ListPhotos, Photo, PhotoSubject, Refusal, RemovePhoto, Search, UpdatePhoto,
 };
 use domain::HotelId;
 use edge::{
     ApiError, Created, IdempotencyKey, IfMatch, Json, MergePatch, NoContent, Page, SignedIn, Unread, WithETag,
 };
 use poem_openapi::param::{Header, Path};
+use poem_openapi::types::MaybeUndefined;
 use poem_openapi::{Object, OpenApi};
 use protocol::Variant;
 use tokio::sync::Semaphore;
@@ -44,6 +45,11 @@ pub(super) struct PropertyPhoto {
     pub width: u32,
     /// The height of the largest file, in pixels.
     pub height: u32,
+    /// The room type that it shows. Omitted for a photo of the property as a whole.
+    #[oai(skip_serializing_if_is_none)]
+    pub room_type_id: Option<String>,
+    /// Whether it is the logo of the property.
+    pub logo: bool,
 }
 
 /// A photo to add.
@@ -55,6 +61,12 @@ pub(super) struct PropertyPhotoCreate {
     /// A description of the photo, for guests who cannot see it, such as `Terrace with a view of the lake`.
     #[oai(default, validator(max_length = 200))]
     pub alt_text: String,
+    /// The room type that it shows. Without it, it shows the property as a whole.
+    #[oai(validator(max_length = 30))]
+    pub room_type_id: Option<String>,
+    /// Whether it is the logo for pages, mails and documents. It replaces the earlier logo, and can be as small as 32 pixels.
+    #[oai(default)]
+    pub logo: bool,
 }
 
 /// Changes to a photo. Absent fields are unchanged.
@@ -64,8 +76,11 @@ pub(super) struct PropertyPhotoUpdate {
     #[oai(validator(max_length = 200))]
     pub alt_text: Option<String>,
     /// The place among the photos of the property, from 1. Lists show the first photo.
-    #[oai(validator(minimum(value = "1"), maximum(value = "12")))]
+    #[oai(validator(minimum(value = "1"), maximum(value = "61")))]
     pub position: Option<u8>,
+    /// The room type that it shows; null for the property as a whole.
+    #[oai(nullable, validator(max_length = 30))]
+    pub room_type_id: MaybeUndefined<String>,
 }
 
 impl From<Photo> for PropertyPhoto {
@@ -75,6 +90,11 @@ impl From<Photo> for PropertyPhoto {
             path: photo.path(photo.width()),
             width: photo.width().into(),
             height: photo.height.into(),
+            room_type_id: match photo.subject {
+                PhotoSubject::RoomType(id) => Some(id.to_string()),
+                PhotoSubject::Hotel | PhotoSubject::Logo => None,
+            },
+            logo: photo.subject == PhotoSubject::Logo,
             alt_text: photo.alt_text,
         }
     }
@@ -115,6 +135,15 @@ async fn in_turn<T: Send + 'static>(prepare: impl FnOnce() -> T + Send + 'static
     })
 }
 
+/// The subject of a photo with this `room_type_id`.
+fn subject(room_type_id: Option<String>) -> Result<PhotoSubject, ApiError> {
+    let id = room_type_id
+        .map(|id| id.parse())
+        .transpose()
+        .map_err(|_| ApiError::invalid("/room_type_id", "must be the id of a room type"))?;
+    Ok(id.map_or(PhotoSubject::Hotel, PhotoSubject::RoomType))
+}
+
 /// One of the photos, as it is stored now.
 fn found(photos: Vec<Photo>, id: domain::PhotoId) -> Result<Photo, ApiError> {
     let photo = photos.into_iter().find(|photo| photo.id == id);
@@ -142,7 +171,7 @@ impl PhotosApi {
     /// Add a photo to a property
     ///
     /// It is stored as JPEG, in up to three widths and without metadata such as the place where it was taken. A property has at
-    /// most 12 photos. A file that the property has already is not added again.
+    /// most 60 photos, with those of its room types. A file that the property has already is not added again.
     #[oai(path = "/properties/:property_id/photos", method = "post", operation_id = "createPropertyPhoto")]
     async fn create(
         &self,
@@ -155,14 +184,19 @@ impl PhotosApi {
         let hotel: HotelId = api_types::id_in_path(&property_id)?;
         self.authorize(&caller, hotel).await?;
         self.call(&caller.call(), CheckUpload { hotel }).await?;
-        let PropertyPhotoCreate { image, alt_text } = new.read().await?;
+        let PropertyPhotoCreate { image, alt_text, room_type_id, logo } = new.read().await?;
+        if logo && room_type_id.is_some() {
+            return Err(ApiError::unprocessable("/room_type_id", "must be absent for a logo"));
+        }
+        let subject = if logo { PhotoSubject::Logo } else { subject(room_type_id)? };
+        let prepare = if logo { photo::prepare_logo } else { photo::prepare };
         let file = data_encoding::BASE64
             .decode(image.as_bytes())
             .map_err(|_| ApiError::invalid("/image", "must be a base64-encoded file"))?;
-        let prepared = in_turn(move || photo::prepare(hotel, &file, alt_text)).await?;
+        let prepared = in_turn(move || prepare(hotel, &file, alt_text)).await?;
         let (photo, files) =
             prepared.map_err(|error| ApiError::unprocessable("/image", error.to_string()))?;
-        let id = photo.id;
+        let (id, photo) = (photo.id, Photo { subject, ..photo });
         let call = caller.call_with(key.0.as_ref(), "createPropertyPhoto", &property_id);
         let photos = self.call(&call, AddPhoto { hotel, photo, files }).await?;
         let photo = found(photos, id)?;
@@ -172,7 +206,7 @@ impl PhotosApi {
 
     /// Change a photo
     ///
-    /// Its description, or its place among the photos of the property.
+    /// Its description, its room type, or its place among the photos of the property.
     #[oai(
         path = "/properties/:property_id/photos/:photo_id",
         method = "patch",
@@ -192,8 +226,9 @@ impl PhotosApi {
         let photo = api_types::id_in_path(&photo_id)?;
         let expect = edge::expected_version(if_match.0.as_ref())?;
         let expect = expect.map(|version| u32::try_from(version).unwrap_or(u32::MAX));
-        let PropertyPhotoUpdate { alt_text, position } = change.0;
-        let request = UpdatePhoto { hotel, photo, alt_text, position, expect };
+        let PropertyPhotoUpdate { alt_text, position, room_type_id } = change.0;
+        let subject = (!room_type_id.is_undefined()).then(|| subject(room_type_id.take())).transpose()?;
+        let request = UpdatePhoto { hotel, photo, alt_text, position, expect, subject };
         let changed = found(self.call(&caller.call(), request).await?, photo)?;
         Ok(WithETag::new(changed.version.into(), changed.into()))
     }

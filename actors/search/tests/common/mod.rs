@@ -54,6 +54,7 @@ pub fn room(name: &str, sleeps: u8, rooms: u32, rate_plans: Vec<RatePlan>) -> Ro
         active: true,
         reference: None,
         cots: 0,
+        details: Default::default(),
     }
 }
 
@@ -88,6 +89,9 @@ pub fn hotel(reference: &str, room_types: Vec<RoomType>) -> Hotel {
         tourist_taxes: Vec::new(),
         extras: Vec::new(),
         promotions: Vec::new(),
+        language: None,
+        translations: Vec::new(),
+        colour: None,
     };
     with_ids(&mut hotel);
     hotel

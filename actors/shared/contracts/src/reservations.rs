@@ -31,6 +31,7 @@ mod state;
 mod stay;
 mod test_clock;
 mod timeline;
+mod translated;
 
 pub use admission::{Admission, AdmissionEnd, AdmissionId, AdmitHold, EndAdmission, VisitorAddress};
 pub use applied::AwaitPaymentApplied;

@@ -1,5 +1,6 @@
 //! The contract of `search`: updates of hotels and their calendars by `reservations`, and queries for hotels and cities.
 
+mod brand;
 mod destination;
 mod map;
 mod photo;
@@ -7,11 +8,12 @@ mod prices;
 mod review;
 mod site_map;
 
+pub use brand::{Brand, FEW_HOTELS_MAX, GetBrand, ListFewHotels};
 pub use destination::{Circle, Destination, HotelMatch, PlaceKind, SuggestDestinations};
 pub use map::{HotelMap, MAP_HOTELS_MAX, MapHotels, MappedHotel};
 pub use photo::{
     AddPhoto, CheckUpload, GetPhotoFile, ListPhotos, PHOTO_BYTES_MAX, PHOTO_TEXT_CHARS_MAX, PHOTO_WIDTHS,
-    PHOTOS_MAX, Photo, PhotoFile, RemovePhoto, UpdatePhoto,
+    PHOTOS_MAX, Photo, PhotoFile, PhotoSubject, RemovePhoto, UpdatePhoto,
 };
 pub use prices::{GetNightPrices, NightPrice, NightPrices, PRICED_NIGHTS_MAX};
 pub use review::{
@@ -122,6 +124,12 @@ pub enum Refusal {
     PhotoTooLarge,
     #[error("someone else has changed the photo")]
     PhotoChanged,
+    /// The subject of a photo is invalid.
+    #[error("the hotel has no such room type")]
+    NoSuchRoomType,
+    /// A logo and a photo are stored in different sizes.
+    #[error("a logo cannot be used as a photo, nor a photo as a logo")]
+    LogoIsNoPhoto,
 }
 
 /// A city that may be meant.
@@ -392,6 +400,8 @@ pub struct FoundHotel {
     pub offer: Option<FoundOffer>,
     /// Whether it is a demo hotel.
     pub demo: bool,
+    /// Translations of the names of room types and rate plans.
+    pub translations: Arc<[domain::Translation]>,
 }
 
 /// The cheapest offer of a hotel for a stay.
@@ -450,6 +460,7 @@ pub struct HotelDetails {
     pub distance_metres: u32,
     /// The time of its last change.
     pub changed_at: Timestamp,
+    pub logo: Option<Photo>,
 }
 
 protocol::contract! {
@@ -497,6 +508,8 @@ protocol::contract! {
         GetPhotoFile,
         ListSiteMap,
         CheckUpload,
+        GetBrand,
+        ListFewHotels,
     }
 
     /// Replies to queries.
@@ -515,5 +528,7 @@ protocol::contract! {
         Photos(Vec<Photo>),
         PhotoFile(PhotoFile),
         SiteMapPart(SiteMapPart),
+        Brand(Brand),
+        FewHotels(Vec<HotelDetails>),
     }
 }

@@ -118,6 +118,9 @@ fn hotel(
         tourist_taxes: Vec::new(),
         extras: Vec::new(),
         promotions: Vec::new(),
+        language: Some("en".to_owned()),
+        translations: Vec::new(),
+        colour: None,
     };
     info::add_to(&mut hotel);
     hotel.tourist_taxes = tourist_tax::tourist_taxes(&hotel);
@@ -188,7 +191,7 @@ mod tests {
         let digest = protocol::codec::hash128(&[&protocol::codec::encode(&hotels)]);
         assert_eq!(
             (hotels.len(), format!("{digest:032x}").as_str()),
-            (3350, "614b1428156d99e2d1214319b8930b72")
+            (3350, "2c38f66210aff1c86b5c55b1aa4891e0")
         );
     }
 

@@ -1,6 +1,8 @@
 //! Room types, rate plans and seasons.
 
-use domain::{Cancellation, HotelId, MealPlan, RatePlan, RatePlanId, RoomType, RoomTypeId, Season};
+use domain::{
+    Bed, Cancellation, HotelId, MealPlan, RatePlan, RatePlanId, RoomDetails, RoomType, RoomTypeId, Season,
+};
 
 use crate::country::Country;
 use crate::random::Random;
@@ -58,9 +60,33 @@ pub(super) fn room_types(
             active: true,
             reference: None,
             cots: 0,
+            details: details(name, stars),
         }
     });
     typed.collect()
+}
+
+/// The beds, size and amenities of a room type. Rooms of better hotels are larger.
+fn details(name: &str, stars: u8) -> RoomDetails {
+    use Bed::{Bunk, Double, King, Queen, Single, Sofa};
+    let (beds, size, amenities): (&[Bed], u16, &[&str]) = match name {
+        "Single room" => (&[Single], 9, &["desk"]),
+        "Twin room" => (&[Single, Single], 15, &["desk"]),
+        "Triple room" => (&[Double, Single], 19, &[]),
+        "Superior double room" => (&[Queen], 19, &["bath"]),
+        "Family room" => (&[Double, Bunk], 24, &["bath"]),
+        "Studio with kitchenette" => (&[Double, Sofa], 24, &["kitchenette"]),
+        "Deluxe room with a view" => (&[King], 22, &["balcony", "bath"]),
+        "Junior suite" => (&[King, Sofa], 30, &["bath", "desk"]),
+        "Suite" => (&[King, Sofa], 46, &["balcony", "bath", "desk"]),
+        _ => (&[Double], 14, &[]),
+    };
+    RoomDetails {
+        beds: beds.to_vec(),
+        size_m2: Some(size + 2 * u16::from(stars)),
+        amenities: amenities.iter().chain(&["tv"]).map(|amenity| (*amenity).to_owned()).collect(),
+        ..RoomDetails::default()
+    }
 }
 
 /// The rate plans of a hotel, the same for all its room types.

@@ -6,8 +6,8 @@ use serde::{Deserialize, Serialize};
 
 use crate::party::beds_needed;
 use crate::{
-    Currency, Date, Extra, HotelId, MealPlan, PriceRules, Promotion, RatePlanId, RoomTypeId, TaxRule,
-    TimeOfDay, TouristTax,
+    Colour, Currency, Date, Extra, HotelId, MealPlan, PriceRules, Promotion, RatePlanId, RoomDetails,
+    RoomTypeId, TaxRule, TimeOfDay, TouristTax, Translation,
 };
 
 /// A hotel with its room types and rate plans.
@@ -65,6 +65,12 @@ pub struct Hotel {
     pub extras: Vec<Extra>,
     /// Secret: only staff can read them.
     pub promotions: Vec<Promotion>,
+    /// The language of its own texts (ISO 639-1), if it is known.
+    pub language: Option<String>,
+    /// Its texts in other languages.
+    pub translations: Vec<Translation>,
+    /// The colour of its pages, mails and documents.
+    pub colour: Option<Colour>,
 }
 
 impl Hotel {
@@ -133,6 +139,7 @@ pub struct RoomType {
     pub reference: Option<String>,
     /// So many infants in a room do not count towards `sleeps`.
     pub cots: u8,
+    pub details: RoomDetails,
 }
 
 impl RoomType {

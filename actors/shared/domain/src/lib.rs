@@ -7,6 +7,7 @@
 //! Deliberately absent: requests between services (see `contracts`), I/O, and REST types (see `api-types`).
 
 mod adjustment;
+mod colour;
 mod date;
 pub mod email;
 mod extra;
@@ -19,12 +20,15 @@ pub mod phone;
 mod price_rules;
 pub mod pricing;
 mod rates;
+mod room_details;
 mod tax;
 pub mod text;
 mod time_of_day;
 pub mod tourist_tax;
+mod translation;
 
 pub use adjustment::{Adjustment, FeeKind};
+pub use colour::{Colour, ColourError};
 pub use date::{Date, StayDates, StayError};
 pub use extra::{BookedExtra, Extra, ExtraTax, ExtraUnit};
 pub use hotel::{Cancellation, Hotel, HotelTimes, RatePlan, RoomType, Season};
@@ -39,6 +43,8 @@ pub use price_rules::{
     StayRestriction,
 };
 pub use rates::{DERIVATIONS_MAX, Rates, RoomUse};
+pub use room_details::{Bed, RoomDetails};
 pub use tax::{Percent, PricePart, TaxAmount, TaxBase, TaxRule, TaxedNights};
 pub use time_of_day::{TimeOfDay, TimeOfDayError};
 pub use tourist_tax::{TaxDue, TouristTax};
+pub use translation::{Translation, translate};

@@ -9,6 +9,7 @@
 //!
 //! Deliberately absent: mails to hotels, which are in English; the texts of pages, which belong to `ui`.
 
+mod brand;
 mod details;
 mod folio;
 mod format;
@@ -16,6 +17,7 @@ mod mails;
 mod taxes;
 mod texts;
 
+pub use brand::{brand, with_brand};
 pub use details::{add_details, with_details};
 pub use folio::{extra_text, folio_key, folio_text};
 pub use format::{amount, instant};

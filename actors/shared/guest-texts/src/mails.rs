@@ -52,7 +52,7 @@ impl MailParts<'_> {
     }
 }
 
-/// An object with the members `locale` and `direction` in addition.
+/// An object with the members `locale`, `direction`, `colour` and `logo` in addition.
 struct Localized<'a> {
     locale: Locale,
     data: &'a Value,
@@ -67,6 +67,9 @@ impl Serialize for Localized<'_> {
         }
         map.serialize_entry("locale", self.locale.tag())?;
         map.serialize_entry("direction", self.locale.language.direction())?;
+        let brand = &self.data["brand"];
+        map.serialize_entry("colour", brand["colour"].as_str().unwrap_or(crate::brand::USUAL_COLOUR))?;
+        map.serialize_entry("logo", &brand["logo"])?;
         map.end()
     }
 }

@@ -33,6 +33,15 @@
     for (const field of [first, last]) field.addEventListener("change", mark);
     mark();
   }
+  // Without TLS there is no clipboard; the selected text can still be copied by hand.
+  for (const button of document.querySelectorAll("[data-copy]")) {
+    const field = document.getElementById(button.dataset.copy);
+    button.hidden = false;
+    button.addEventListener("click", () => {
+      field.select();
+      navigator.clipboard?.writeText(field.value).then(() => { button.textContent = "Copied"; }, () => {});
+    });
+  }
   // A menu closes when something else is clicked or focused, and with Escape.
   const menu = document.querySelector("details.switch");
   for (const name of ["click", "focusin"]) document.addEventListener(name, (event) => { if (menu && !menu.contains(event.target)) menu.open = false; });

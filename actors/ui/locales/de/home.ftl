@@ -8,3 +8,5 @@ home-cancellation = Flexibel stornieren
 home-cancellation-text = Bei jeder Rate steht, bis wann Sie kostenlos stornieren können, in der Ortszeit des Hotels. Sie stornieren online und sehen vorher, was Sie zurückbekommen.
 home-account = Ohne Kundenkonto
 home-account-text = Name und E-Mail-Adresse genügen. Mit dem Link in der Bestätigungsmail öffnen Sie Ihre Buchung auf jedem Gerät.
+home-hotels = Unsere Hotels
+home-lead-few = Wählen Sie Ihr Hotel und buchen Sie direkt, immer mit dem Gesamtpreis vor Augen.

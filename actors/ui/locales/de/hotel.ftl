@@ -79,3 +79,34 @@ amenity-bicycles = Fahrräder
 amenity-laundry = Wäscheservice
 amenity-concierge = Concierge
 amenity-lift = Aufzug
+amenity-balcony = Balkon
+amenity-bath = Badewanne
+amenity-kitchenette = Küchenzeile
+amenity-desk = Schreibtisch
+amenity-tv = TV
+widget-submit = Preise anzeigen
+room-size = { $size } m²
+beds-king = { $beds ->
+    [one] { $beds } Kingsize-Bett
+   *[other] { $beds } Kingsize-Betten
+}
+beds-queen = { $beds ->
+    [one] { $beds } Queensize-Bett
+   *[other] { $beds } Queensize-Betten
+}
+beds-double = { $beds ->
+    [one] { $beds } Doppelbett
+   *[other] { $beds } Doppelbetten
+}
+beds-single = { $beds ->
+    [one] { $beds } Einzelbett
+   *[other] { $beds } Einzelbetten
+}
+beds-bunk = { $beds ->
+    [one] { $beds } Etagenbett
+   *[other] { $beds } Etagenbetten
+}
+beds-sofa = { $beds ->
+    [one] { $beds } Schlafsofa
+   *[other] { $beds } Schlafsofas
+}

@@ -8,3 +8,5 @@ home-cancellation = Flexible cancellation
 home-cancellation-text = Every rate shows its free cancellation deadline in the hotel’s local time. You can cancel online and see your refund before you confirm.
 home-account = No account needed
 home-account-text = Book with your name and email address. The link in your confirmation email opens your booking on any device.
+home-hotels = Our hotels
+home-lead-few = Choose your hotel and book directly, always with the full price up front.

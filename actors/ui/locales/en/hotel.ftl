@@ -80,3 +80,34 @@ amenity-bicycles = Bicycles
 amenity-laundry = Laundry
 amenity-concierge = Concierge
 amenity-lift = Lift
+amenity-balcony = Balcony
+amenity-bath = Bath
+amenity-kitchenette = Kitchenette
+amenity-desk = Desk
+amenity-tv = TV
+widget-submit = Show prices
+room-size = { $size } m²
+beds-king = { $beds ->
+    [one] { $beds } king-size bed
+   *[other] { $beds } king-size beds
+}
+beds-queen = { $beds ->
+    [one] { $beds } queen-size bed
+   *[other] { $beds } queen-size beds
+}
+beds-double = { $beds ->
+    [one] { $beds } double bed
+   *[other] { $beds } double beds
+}
+beds-single = { $beds ->
+    [one] { $beds } single bed
+   *[other] { $beds } single beds
+}
+beds-bunk = { $beds ->
+    [one] { $beds } bunk bed
+   *[other] { $beds } bunk beds
+}
+beds-sofa = { $beds ->
+    [one] { $beds } sofa bed
+   *[other] { $beds } sofa beds
+}

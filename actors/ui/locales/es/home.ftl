@@ -8,3 +8,5 @@ home-cancellation = Cancelación flexible
 home-cancellation-text = Cada tarifa indica hasta cuándo puede cancelar gratis, en la hora local del hotel. La cancelación se hace en línea y antes verá cuánto se le devuelve.
 home-account = Sin necesidad de cuenta
 home-account-text = Basta con su nombre y su correo electrónico. El enlace del correo de confirmación abre su reserva en cualquier dispositivo.
+home-hotels = Nuestros hoteles
+home-lead-few = Elija su hotel y reserve directamente, siempre con el precio total a la vista.

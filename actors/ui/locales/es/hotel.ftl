@@ -79,3 +79,34 @@ amenity-bicycles = Bicicletas
 amenity-laundry = Lavandería
 amenity-concierge = Conserjería
 amenity-lift = Ascensor
+amenity-balcony = Balcón
+amenity-bath = Bañera
+amenity-kitchenette = Zona de cocina
+amenity-desk = Escritorio
+amenity-tv = Televisión
+widget-submit = Ver precios
+room-size = { $size } m²
+beds-king = { $beds ->
+    [one] { $beds } cama extragrande
+   *[other] { $beds } camas extragrandes
+}
+beds-queen = { $beds ->
+    [one] { $beds } cama grande
+   *[other] { $beds } camas grandes
+}
+beds-double = { $beds ->
+    [one] { $beds } cama doble
+   *[other] { $beds } camas dobles
+}
+beds-single = { $beds ->
+    [one] { $beds } cama individual
+   *[other] { $beds } camas individuales
+}
+beds-bunk = { $beds ->
+    [one] { $beds } litera
+   *[other] { $beds } literas
+}
+beds-sofa = { $beds ->
+    [one] { $beds } sofá cama
+   *[other] { $beds } sofás cama
+}

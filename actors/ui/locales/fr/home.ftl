@@ -8,3 +8,5 @@ home-cancellation = Annulation flexible
 home-cancellation-text = Chaque tarif indique jusqu’à quand vous pouvez annuler sans frais, à l’heure locale de l’hôtel. Vous annulez en ligne et voyez d’abord le montant remboursé.
 home-account = Sans créer de compte
 home-account-text = Votre nom et votre adresse e-mail suffisent. Le lien de l’e-mail de confirmation ouvre votre réservation sur tous vos appareils.
+home-hotels = Nos hôtels
+home-lead-few = Choisissez votre hôtel et réservez en direct, toujours avec le prix total affiché.

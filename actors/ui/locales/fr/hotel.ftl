@@ -79,3 +79,34 @@ amenity-bicycles = Vélos
 amenity-laundry = Blanchisserie
 amenity-concierge = Conciergerie
 amenity-lift = Ascenseur
+amenity-balcony = Balcon
+amenity-bath = Baignoire
+amenity-kitchenette = Kitchenette
+amenity-desk = Bureau
+amenity-tv = Télévision
+widget-submit = Voir les prix
+room-size = { $size } m²
+beds-king = { $beds ->
+    [one] { $beds } lit king size
+   *[other] { $beds } lits king size
+}
+beds-queen = { $beds ->
+    [one] { $beds } lit queen size
+   *[other] { $beds } lits queen size
+}
+beds-double = { $beds ->
+    [one] { $beds } lit double
+   *[other] { $beds } lits doubles
+}
+beds-single = { $beds ->
+    [one] { $beds } lit simple
+   *[other] { $beds } lits simples
+}
+beds-bunk = { $beds ->
+    [one] { $beds } lit superposé
+   *[other] { $beds } lits superposés
+}
+beds-sofa = { $beds ->
+    [one] { $beds } canapé-lit
+   *[other] { $beds } canapés-lits
+}

@@ -8,3 +8,5 @@ home-cancellation = Cancelamento flexível
 home-cancellation-text = Cada tarifa mostra até quando você pode cancelar grátis, no horário local do hotel. Você cancela on-line e vê antes o valor do reembolso.
 home-account = Sem precisar de conta
 home-account-text = Bastam seu nome e seu e-mail. O link do e-mail de confirmação abre sua reserva em qualquer aparelho.
+home-hotels = Nossos hotéis
+home-lead-few = Escolha seu hotel e reserve diretamente, sempre com o preço total à vista.

@@ -79,3 +79,34 @@ amenity-bicycles = Bicicletas
 amenity-laundry = Lavanderia
 amenity-concierge = Concierge
 amenity-lift = Elevador
+amenity-balcony = Varanda
+amenity-bath = Banheira
+amenity-kitchenette = Cozinha compacta
+amenity-desk = Mesa de trabalho
+amenity-tv = TV
+widget-submit = Ver preços
+room-size = { $size } m²
+beds-king = { $beds ->
+    [one] { $beds } cama king-size
+   *[other] { $beds } camas king-size
+}
+beds-queen = { $beds ->
+    [one] { $beds } cama queen-size
+   *[other] { $beds } camas queen-size
+}
+beds-double = { $beds ->
+    [one] { $beds } cama de casal
+   *[other] { $beds } camas de casal
+}
+beds-single = { $beds ->
+    [one] { $beds } cama de solteiro
+   *[other] { $beds } camas de solteiro
+}
+beds-bunk = { $beds ->
+    [one] { $beds } beliche
+   *[other] { $beds } beliches
+}
+beds-sofa = { $beds ->
+    [one] { $beds } sofá-cama
+   *[other] { $beds } sofás-camas
+}

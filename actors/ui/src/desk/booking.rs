@@ -139,6 +139,7 @@ async fn page(
         country: desk.hotel.country.clone(),
         distance_metres: None,
         found_city: None,
+        logo: None,
     };
     let stay = StaySummary::booked(&reservation, &hotel, locale, now).without_paid_taxes(&reservation);
     let (word, pill) = words::status(reservation.status());
@@ -158,7 +159,7 @@ async fn page(
         "reference": reservation.reference, "booked": booked(context, &reservation),
         "left_early": (reservation.departure() < reservation.dates().check_out()).then(|| format::day(locale, reservation.dates().check_out())),
         "has_terms": matches!(reservation.status(), Status::Held | Status::Confirmed),
-        "row": row, "folio": crate::folio::view(locale, &reservation, true),
+        "row": row, "folio": crate::folio::view(locale, &reservation, true, &[]),
         "departure": departure,
         "money": money::view(context, &desk, &reservation, payments.as_deref()),
         "can_change": reservation.erased_at.is_none()

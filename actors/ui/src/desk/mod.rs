@@ -37,6 +37,11 @@ pub(crate) fn add_to(routes: Route) -> Route {
         .at("/desk/:hotel/rates/undo", post(rates::undo))
         .at("/desk/:hotel/hotel", get(settings::show).post(settings::save))
         .at("/desk/:hotel/hotel/extras", get(settings::selling::extras).post(settings::selling::extras))
+        .at("/desk/:hotel/hotel/website", get(settings::website::show).post(settings::website::show))
+        .at(
+            "/desk/:hotel/hotel/translations",
+            get(settings::translations::show).post(settings::translations::show),
+        )
         .at("/desk/:hotel/hotel/rates/:plan", get(settings::selling::rules).post(settings::selling::rules))
         .at("/desk/:hotel/reviews", get(reviews::show).post(reviews::answer))
         .at("/desk/:hotel/photos", get(photos::show).post(photos::add))

@@ -2,7 +2,7 @@
 //! prepares them.
 
 use contracts::HotelTask;
-use contracts::search::{ListPhotos, PHOTOS_MAX, Photo, Refusal, RemovePhoto, UpdatePhoto};
+use contracts::search::{ListPhotos, PHOTOS_MAX, Photo, PhotoSubject, Refusal, RemovePhoto, UpdatePhoto};
 use data_encoding::BASE64;
 use domain::PhotoId;
 use edge::{InProcess, Problem};
@@ -15,6 +15,9 @@ use super::frame::{Desk, Section};
 use crate::context::{Fields, PageContext};
 use crate::error::PageError;
 
+/// The page with the logo.
+const WEBSITE: &str = "/hotel/website";
+
 #[handler]
 pub(super) async fn show(mut context: PageContext, Path(hotel): Path<String>) -> Result<Response, PageError> {
     let desk = Desk::open(&mut context, &hotel, HotelTask::Hotel).await?;
@@ -24,18 +27,26 @@ pub(super) async fn show(mut context: PageContext, Path(hotel): Path<String>) ->
 /// The page; `refused` are the reasons why photos were not added.
 async fn page(context: &mut PageContext, desk: &Desk, refused: Vec<String>) -> Result<Response, PageError> {
     let client = context.site.dependencies.client.clone();
-    let photos = client.call(&desk.call, ListPhotos { hotel: desk.hotel.id }).await?;
-    let last = photos.len();
-    let photo = |(index, photo): (usize, &Photo)| {
+    let all = client.call(&desk.call, ListPhotos { hotel: desk.hotel.id }).await?;
+    // Positions count the logo too.
+    let photos: Vec<_> = (1..).zip(&all).filter(|(_, photo)| photo.subject != PhotoSubject::Logo).collect();
+    let (last, main) = (photos.len(), all.iter().find(|photo| photo.subject == PhotoSubject::Hotel));
+    let position = |index: Option<usize>| -> Option<usize> { Some(photos.get(index?)?.0) };
+    let rooms =
+        desk.hotel.room_types.iter().map(|room| json!({ "id": room.id.to_string(), "name": room.name }));
+    let photo = |(index, (_, photo)): (usize, &(usize, &Photo))| {
+        let room =
+            if let PhotoSubject::RoomType(id) = photo.subject { id.to_string() } else { String::new() };
         json!({
             "id": photo.id.to_string(), "src": photo.path(480), "large": photo.path(photo.width()),
             "alt_text": photo.alt_text, "size": format!("{} × {}", photo.width(), photo.height),
-            "position": index + 1, "is_first": index == 0, "is_last": index + 1 == last,
+            "position": index + 1, "is_main": main == Some(*photo), "room": room,
+            "earlier": position(index.checked_sub(1)), "later": position(Some(index + 1)),
         })
     };
     let view = json!({
         "photos": photos.iter().enumerate().map(photo).collect::<Vec<_>>(), "refused": refused, "max": PHOTOS_MAX,
-        "left": PHOTOS_MAX.saturating_sub(last), "links": desk.hotel.photos.len(),
+        "left": PHOTOS_MAX.saturating_sub(last), "links": desk.hotel.photos.len(), "rooms": rooms.collect::<Vec<_>>(),
     });
     desk.page(context, "desk/photos.html", Section::Hotel, "Photos", view)
 }
@@ -69,9 +80,14 @@ pub(super) async fn add(
     let api = api.with_token(desk.call.token.as_deref().unwrap_or_default());
     let id = desk.hotel.id.to_string();
     let mut refused = Vec::new();
+    let subject = fields.get("subject");
+    let is_logo = subject == "logo";
     let count = files.len();
     for (name, bytes) in files {
-        let body = json!({ "image": BASE64.encode(&bytes), "alt_text": "" });
+        let mut body = json!({ "image": BASE64.encode(&bytes), "logo": is_logo });
+        if !is_logo && !subject.is_empty() {
+            body["room_type_id"] = subject.into();
+        }
         let added: Result<Value, Problem> = api.post(&["v1", "properties", &id, "photos"], &body).await;
         if let Err(problem) = added {
             let why = problem.errors().first().map(|error| error.detail.clone());
@@ -81,6 +97,13 @@ pub(super) async fn add(
     }
     if count == 0 {
         refused.push("Please choose a file first.".to_owned());
+    }
+    if is_logo {
+        match refused.first() {
+            Some(why) => context.flash("failed", format!("Nothing was saved. {why}")),
+            None => context.flash("", "The logo was saved. Guests see it within seconds."),
+        }
+        return Ok(context.redirect(&desk.href(WEBSITE)));
     }
     if !refused.is_empty() {
         return page(&mut context, &desk, refused).await;
@@ -106,13 +129,21 @@ pub(super) async fn change(
         "move" => {
             let position = Some(fields.get("position").parse().map_err(|_| PageError::BadRequest)?);
             client
-                .call(&desk.call, UpdatePhoto { hotel, photo, alt_text: None, position, expect: None })
+                .call(
+                    &desk.call,
+                    UpdatePhoto { hotel, photo, alt_text: None, position, expect: None, subject: None },
+                )
                 .await
         }
         _ => {
             let alt_text = Some(fields.get("alt_text").to_owned());
+            let subject =
+                Some(fields.get("subject").parse().map_or(PhotoSubject::Hotel, PhotoSubject::RoomType));
             client
-                .call(&desk.call, UpdatePhoto { hotel, photo, alt_text, position: None, expect: None })
+                .call(
+                    &desk.call,
+                    UpdatePhoto { hotel, photo, alt_text, position: None, expect: None, subject },
+                )
                 .await
         }
     };
@@ -124,5 +155,5 @@ pub(super) async fn change(
         Err(Failure::Refused(refusal)) => context.flash("heed", format!("Nothing was saved: {refusal}.")),
         Err(failure) => return Err(failure.into()),
     }
-    Ok(context.redirect(&desk.href("/photos")))
+    Ok(context.redirect(&desk.href(if fields.get("subject") == "logo" { WEBSITE } else { "/photos" })))
 }

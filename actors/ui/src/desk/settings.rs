@@ -6,6 +6,8 @@ pub(super) mod selling;
 mod table;
 mod taxes;
 mod tourist_taxes;
+pub(super) mod translations;
+pub(super) mod website;
 
 use contracts::HotelTask;
 use domain::{Hotel, RoomType};
@@ -46,16 +48,8 @@ async fn page(
         json!({ "id": id, "title": room.name, "active": room.active, "form": values, "open": typed(&id).is_some() })
     });
     let rooms: Vec<_> = rooms.collect();
-    let faults = refused.as_ref().map(|refused| {
-        let errors =
-            refused.problem.errors().iter().map(|error| fields::explain(&error.pointer, &error.detail));
-        let mut errors: Vec<_> = errors.collect();
-        if errors.is_empty() {
-            let problem = &refused.problem;
-            errors.push(problem.detail_text().unwrap_or(problem.kind().title).to_owned());
-        }
-        json!({ "form": refused.form, "errors": errors })
-    });
+    let faults =
+        refused.as_ref().map(|refused| json!({ "form": refused.form, "errors": reasons(&refused.problem) }));
     let view = json!({
         "version": desk.version, "details": fields::details(hotel, typed("details")),
         "taxes": taxes::lines(hotel, typed("taxes")),
@@ -159,6 +153,14 @@ fn outcome(
         Err(problem) => return Ok(Err(problem)),
     }
     Ok(Ok(context.redirect(&desk.href(back))))
+}
+
+/// The reasons of a failed save, in the words of the forms.
+fn reasons(problem: &Problem) -> Vec<String> {
+    match problem.errors() {
+        [] => vec![problem.detail_text().unwrap_or(problem.kind().title).to_owned()],
+        errors => errors.iter().map(|error| fields::explain(&error.pointer, &error.detail)).collect(),
+    }
 }
 
 fn unavailable() -> PageError {

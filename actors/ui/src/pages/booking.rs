@@ -40,7 +40,7 @@ pub(super) async fn show(
     let opened = lookup::booking(&mut context, &id, &key).await?;
     let payments = payments(&context, &opened).await;
     let change = opened.reservation.pending_change().cloned();
-    let hotel = lookup::hotel(&context, opened.reservation.hotel).await?;
+    let hotel = lookup::hotel(&mut context, opened.reservation.hotel).await?;
     let review = review::card(&context, &opened, &hotel).await;
     let (link, visitor, reservation) = (opened.link(), opened.visitor, opened.reservation);
     let is_staff = visitor == Visitor::Staff;
@@ -68,7 +68,7 @@ pub(super) async fn show(
         "qr_href": link.filter(|_| reservation.status().takes_rooms() && !is_held)
             .map(|link| format!("/bookings/{}/qr.svg?key={}", reservation.id, context.site.tag(link))),
         "staff": is_staff.then(|| contact(&reservation)),
-        "review": review, "folio": crate::folio::view(locale, &reservation, false),
+        "review": review, "folio": crate::folio::view(locale, &reservation, false, &hotel.profile.translations),
         "links": links::card(locale, &reservation, visitor),
         "change": change::card(&reservation, visitor, change.is_some(), now),
         "files": files(locale, &reservation, &payments, &key), "cancel": cancel(&reservation, &hotel, &context, &key),

@@ -122,7 +122,7 @@ async fn hotels(
 ) -> BTreeMap<HotelId, HotelView> {
     let hotels: std::collections::BTreeSet<_> = hotels.collect();
     let asked =
-        hotels.into_iter().map(|id| async move { Some((id, lookup::hotel(context, id).await.ok()?)) });
+        hotels.into_iter().map(|id| async move { Some((id, lookup::listed_hotel(context, id).await.ok()?)) });
     join_all(asked).await.into_iter().flatten().collect()
 }
 

@@ -220,6 +220,7 @@ async fn page(
         chosen.as_deref(),
         guests.max(quote.guests),
     );
+    let extras = hotel.translated_extras(extras);
     let mut notice = None;
     let mut offers = Vec::new();
     if let Some(stay) = search.stay.filter(|_| search.is_valid()) {
@@ -304,6 +305,7 @@ async fn offer_view(
         && reservation.status() != Status::Held
         && quote.fee_base() != reservation.as_quote().fee_base();
     let sealed = ChangeOffer { change_of: reservation.id, new_stay: quote.clone() };
+    let quote = hotel.translated(&quote);
     Ok(Ok(json!({
         "room": quote.room_name, "rate": quote.plan_name, "meals": quote.meal_plan.map(|meals| guest_texts::meals(locale, meals)), "total": price(quote.total), "difference": note,
         "extras": quote.extras.iter().map(|booked| guest_texts::extra_text(locale, booked)).collect::<Vec<_>>(),

@@ -270,7 +270,7 @@ fn page(context: &mut PageContext, checkout: &Checkout<'_>, form: &Form) -> Resu
     let stay = StaySummary::of(quote, hotel, locale, now);
     let view = json!({
         "stay": stay, "free": quote.total == 0, "savings": crate::view::savings(locale, quote),
-        "extras": extras::fields(locale, (&hotel.profile.extras, quote.currency), &quote.current_extras(), None, quote.guests),
+        "extras": hotel.translated_extras(extras::fields(locale, (&hotel.profile.extras, quote.currency), &quote.current_extras(), None, quote.guests)),
         "form": form, "details": details::view(locale, hotel.profile.times.check_in, form), "offer": sealed, "once": once, "booked": earlier.count(), "action": "/checkout/book",
         "bank": card::form(locale, &context.site.dependencies.bank),
         "hold": countdown(locale, "hold-price", quote.expires_at, now, "hold-price-expired"),

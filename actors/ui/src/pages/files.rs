@@ -94,6 +94,8 @@ async fn rendered(
 ) -> Result<Vec<u8>, PageError> {
     let client = &context.site.dependencies.client;
     let data_json = guest_texts::with_details(data_json, &opened.reservation.details);
+    let brand = guest_texts::brand(client, &context.anonymous(), opened.reservation.hotel).await;
+    let data_json = guest_texts::with_brand(&data_json, brand);
     let request = pdf::RenderDocument { template: template.to_owned(), data_json };
     Ok(client.call(&context.as_ui().await?, request).await?)
 }

@@ -33,8 +33,17 @@ pub(super) async fn show(
     fields: Fields,
 ) -> Result<Response, PageError> {
     let id: HotelId = id.parse().map_err(|_| PageError::NotFound)?;
+    let hotel = lookup::hotel(&mut context, id).await?;
+    page(context, hotel, fields).await
+}
+
+pub(super) async fn page(
+    mut context: PageContext,
+    hotel: HotelView,
+    fields: Fields,
+) -> Result<Response, PageError> {
+    let id = hotel.profile.id;
     let search = SearchForm::of(&fields, context.now, context.locale);
-    let hotel = lookup::hotel(&context, id).await?;
     lookup::set_time(&mut context, id).await;
     let (offers, notice) = match search.stay.filter(|_| search.is_valid()) {
         Some(stay) => offers(&context, id, stay, &search).await?,
@@ -52,7 +61,14 @@ pub(super) async fn show(
     let (locale, guests, rooms_wanted) = (context.locale, search.guests, search.rooms);
     let summary = text!(locale, "stay-and-party", nights = nights, guests = guests, rooms = rooms_wanted);
     let profile = &hotel.profile;
-    let photos = photos(&context, profile).await;
+    let uploads = context
+        .site
+        .dependencies
+        .client
+        .call(&context.anonymous(), ListPhotos { hotel: id })
+        .await
+        .unwrap_or_default();
+    let photos = photos(profile, &uploads);
     let mut picture = hotel.picture(context.now, true);
     picture.photo = photos.first().cloned();
     let gallery = photos.get(1..).unwrap_or_default();
@@ -62,12 +78,12 @@ pub(super) async fn show(
     let view = json!({
         "meta_description": description, "structured_data": structured_data::hotel(&context.site, &hotel),
         "search": search,
-        "back_href": format!("/search?city={}&{}", escape(&hotel.city_search), search.query()),
+        "back_href": (!context.is_only_hotel(id)).then(|| format!("/search?city={}&{}", escape(&hotel.city_search), search.query())),
         "hotel": {
             "name": profile.name, "stars": profile.stars, "rating": rating(locale, profile.rating_tenths), "demo": profile.demo,
-            "city": hotel.city, "lang": hotel.language(), "where": location(locale, &hotel), "picture": picture,
+            "city": hotel.city, "lang": hotel.language_of(&profile.description), "where": location(locale, &hotel), "picture": picture,
             "photos": gallery,
-            "paragraphs": profile.description.split("\n").map(str::trim).filter(|text| !text.is_empty()).collect::<Vec<_>>(),
+            "paragraphs": super::paragraphs(hotel.text(&profile.description)),
             "amenities": by_popularity(&profile.amenities).into_iter().map(|key| amenity(locale, key)).collect::<Vec<_>>(),
             "policies": policies(locale, &hotel, context.hotel_now),
         },
@@ -78,7 +94,7 @@ pub(super) async fn show(
             "https://www.openstreetmap.org/?mlat={0:.5}&mlon={1:.5}#map=16/{0:.5}/{1:.5}",
             profile.latitude, profile.longitude
         ),
-        "rooms": rooms(&context, &hotel, &offers, nights),
+        "rooms": rooms(&context, &hotel, &offers, nights, &uploads),
         "summary": summary, "notice": notice,
         "lowest": offers.iter().map(|offer| &offer.quote).min_by_key(|quote| quote.total)
             .map(|quote| money(locale, Money::new(quote.total, quote.currency))),
@@ -90,15 +106,10 @@ pub(super) async fn show(
 }
 
 /// The photos of the hotel, with descriptions for its own uploads.
-async fn photos(context: &PageContext, profile: &Hotel) -> Vec<Photo> {
-    let own = ListPhotos { hotel: profile.id };
-    let own = context.site.dependencies.client.call(&context.anonymous(), own).await.unwrap_or_default();
+fn photos(profile: &Hotel, uploads: &[contracts::search::Photo]) -> Vec<Photo> {
     let photo = |(index, address): (usize, &String)| {
-        let id = address.split('/').nth(2).unwrap_or_default();
-        let known = own.iter().find(|photo| address.starts_with('/') && photo.id.to_string() == id);
-        let alt = known.map(|photo| photo.alt_text.as_str()).filter(|text| !text.is_empty());
         let sizes = if index == 0 { picture::WIDE } else { picture::CARD };
-        Photo::of(address, sizes, alt.unwrap_or(&profile.name))
+        Photo::described(address, sizes, uploads, &profile.name)
     };
     let shown = profile.photos.iter().filter(|photo| is_shown(photo));
     shown.take(1 + PHOTOS).enumerate().map(photo).collect()
@@ -210,13 +221,20 @@ fn location(locale: Locale, hotel: &HotelView) -> String {
 }
 
 /// One row for each room type, in the hotel's order, with its rates.
-fn rooms(context: &PageContext, hotel: &HotelView, offers: &[Offer], nights: u32) -> Vec<Value> {
+fn rooms(
+    context: &PageContext,
+    hotel: &HotelView,
+    offers: &[Offer],
+    nights: u32,
+    uploads: &[contracts::search::Photo],
+) -> Vec<Value> {
     let mut rooms: Vec<(RoomTypeId, Value, Vec<Value>)> = Vec::new();
     for offer in offers {
         let quote = &offer.quote;
         let price = |amount| money(context.locale, Money::new(amount, quote.currency));
         let rate = json!({
-            "name": quote.plan_name, "meals": quote.meal_plan.map(|meals| guest_texts::meals(context.locale, meals)),
+            "name": hotel.text(&quote.plan_name), "lang": hotel.language_of(&quote.plan_name),
+            "meals": quote.meal_plan.map(|meals| guest_texts::meals(context.locale, meals)),
             "terms": terms(quote.policy, quote.penalty(), quote, hotel, context.locale, context.hotel_now),
             "free": quote.policy.free_until.is_some_and(|until| until > context.hotel_now),
             "total": price(quote.total),
@@ -230,10 +248,12 @@ fn rooms(context: &PageContext, hotel: &HotelView, offers: &[Offer], nights: u32
             None => {
                 let left = (offer.rooms_left <= FEW)
                     .then(|| text!(context.locale, "hotel-left", rooms = offer.rooms_left));
-                let has_cot =
-                    hotel.profile.room_types.iter().any(|room| room.id == quote.room_type && room.cots > 0);
-                let room =
-                    json!({ "name": quote.room_name, "sleeps": offer.sleeps, "cot": has_cot, "left": left });
+                let known = hotel.profile.room_types.iter().find(|room| room.id == quote.room_type);
+                let room = json!({
+                    "name": hotel.text(&quote.room_name), "lang": hotel.language_of(&quote.room_name), "sleeps": offer.sleeps,
+                    "cot": known.is_some_and(|room| room.cots > 0), "left": left,
+                    "details": known.map(|room| super::room_details::view(hotel, room, uploads)),
+                });
                 rooms.push((quote.room_type, room, vec![rate]));
             }
         }
@@ -288,7 +308,7 @@ fn policies(locale: Locale, hotel: &HotelView, now: protocol::Timestamp) -> Vec<
         policies.push(policy("policy-taxes", taxes.join(" · ")));
     }
     let extra = |extra: &domain::Extra| {
-        format!("{}: {}", extra.name, crate::extras::price(locale, extra, profile.currency))
+        format!("{}: {}", hotel.text(&extra.name), crate::extras::price(locale, extra, profile.currency))
     };
     if !profile.extras.is_empty() {
         policies

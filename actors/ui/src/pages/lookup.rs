@@ -14,28 +14,19 @@ use crate::context::PageContext;
 use crate::error::PageError;
 use crate::view::HotelView;
 
+/// The hotel that a page is about. The page gets its brand.
+pub(super) async fn hotel(context: &mut PageContext, id: HotelId) -> Result<HotelView, PageError> {
+    let hotel = listed_hotel(context, id).await?;
+    context.set_brand(&hotel.profile, hotel.logo.as_ref());
+    Ok(hotel)
+}
+
 /// A hotel by its id. `search` also returns its city. When `search` has no entry yet or is unavailable, the hotel comes
 /// from `reservations`.
-pub(super) async fn hotel(context: &PageContext, id: HotelId) -> Result<HotelView, PageError> {
+pub(super) async fn listed_hotel(context: &PageContext, id: HotelId) -> Result<HotelView, PageError> {
     let client = &context.site.dependencies.client;
     if let Ok(details) = client.call(&context.anonymous(), search::GetHotel { hotel: id }).await {
-        let is_town = details.city.kind == PlaceKind::Town;
-        return Ok(HotelView {
-            locale: context.locale,
-            city: places::city(context.locale, &details.city),
-            country: places::country(context.locale, &details.city),
-            city_search: if is_town && details.city.hotels == 0 {
-                // The town has no id while none of its hotels is on sale.
-                format!("{},{}", details.city.latitude, details.city.longitude)
-            } else {
-                details.city.id.to_string()
-            },
-            population: details.city.population,
-            // The centre of a town that only hotels name is not known.
-            distance_metres: (!is_town).then_some(details.distance_metres),
-            found_city: Some(details.city),
-            profile: details.profile,
-        });
+        return Ok(view_of(context, *details));
     }
     match client.call(&context.anonymous(), GetHotel { hotel: id }).await {
         Ok(profile) => Ok(HotelView {
@@ -48,10 +39,33 @@ pub(super) async fn hotel(context: &PageContext, id: HotelId) -> Result<HotelVie
             population: 100_000,
             distance_metres: None,
             found_city: None,
+            logo: None,
             profile,
         }),
         Err(Failure::Refused(_)) => Err(PageError::NotFound),
         Err(failure) => Err(failure.into()),
+    }
+}
+
+/// A hotel as `search` returns it.
+pub(super) fn view_of(context: &PageContext, details: search::HotelDetails) -> HotelView {
+    let is_town = details.city.kind == PlaceKind::Town;
+    HotelView {
+        locale: context.locale,
+        city: places::city(context.locale, &details.city),
+        country: places::country(context.locale, &details.city),
+        city_search: if is_town && details.city.hotels == 0 {
+            // The town has no id while none of its hotels is on sale.
+            format!("{},{}", details.city.latitude, details.city.longitude)
+        } else {
+            details.city.id.to_string()
+        },
+        population: details.city.population,
+        // The centre of a town that only hotels name is not known.
+        distance_metres: (!is_town).then_some(details.distance_metres),
+        found_city: Some(details.city),
+        profile: details.profile,
+        logo: details.logo,
     }
 }
 

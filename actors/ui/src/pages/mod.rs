@@ -33,6 +33,7 @@ mod reset;
 mod results;
 mod retry;
 mod review;
+mod room_details;
 mod search;
 mod sessions;
 mod sign_in;
@@ -42,6 +43,7 @@ mod structured_data;
 pub(crate) mod texts;
 mod two_step;
 mod verify;
+mod widget;
 
 use std::sync::Arc;
 
@@ -65,6 +67,8 @@ pub(crate) fn routes(site: Arc<Site>, add: impl FnOnce(Route) -> Route) -> BoxEn
         .at("/complete", get(destinations::complete))
         .at("/search", get(results::results))
         .at("/hotels/:hotel", get(hotel::show))
+        .at("/hotels/:hotel/widget.js", get(widget::script))
+        .at("/colours/:file", get(widget::colour))
         .at("/checkout", get(checkout::show))
         .at("/checkout/book", get(checkout::without_offer).post(checkout::book))
         .at("/bookings", get(bookings::bookings))

@@ -29,7 +29,7 @@ const SORTS: [(Sort, &str); 4] = [
 ];
 
 /// Known amenities with their icons. The label is the message `amenity-NAME`. The most popular come first.
-pub(super) const AMENITIES: [(&str, &str); 19] = [
+pub(super) const AMENITIES: [(&str, &str); 24] = [
     ("wifi", "wifi"),
     ("breakfast", "breakfast"),
     ("pool", "pool"),
@@ -49,6 +49,11 @@ pub(super) const AMENITIES: [(&str, &str); 19] = [
     ("laundry", "laundry"),
     ("concierge", "bell"),
     ("lift", "lift"),
+    ("balcony", "dot"),
+    ("bath", "dot"),
+    ("kitchenette", "dot"),
+    ("desk", "dot"),
+    ("tv", "dot"),
 ];
 
 /// The number of amenities that are offered as filters.
@@ -373,7 +378,9 @@ fn card(context: &PageContext, search: &SearchForm, city: &City, hotel: &FoundHo
     let nights = search.stay.map_or(1, |stay| stay.length());
     let total = hotel.offer.as_ref().map_or(hotel.from, |offer| offer.total);
     let price = |amount: i64| money(locale, Money::new(amount, hotel.currency));
-    let mut facts: Vec<_> = hotel.offer.iter().map(|offer| json!({ "icon": "key", "label": format!("{}, {}", offer.room_type_name, offer.rate_plan_name) })).collect();
+    let name =
+        |original: &str| domain::translate(&hotel.translations, locale.language.code(), original).to_owned();
+    let mut facts: Vec<_> = hotel.offer.iter().map(|offer| json!({ "icon": "key", "label": format!("{}, {}", name(&offer.room_type_name), name(&offer.rate_plan_name)) })).collect();
     if let Some(meals) = hotel.offer.as_ref().and_then(|offer| offer.meal_plan) {
         facts.push(json!({ "icon": "breakfast", "label": guest_texts::meals(locale, meals) }));
     }

@@ -43,6 +43,16 @@ struct RoomType {
     name: String,
     /// The most guests in one room.
     sleeps: u16,
+    #[serde(default)]
+    description: String,
+    /// One entry for each bed, such as `king` or `sofa`.
+    #[serde(default)]
+    beds: Vec<String>,
+    /// The floor area in square metres.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    size_m2: Option<u16>,
+    #[serde(default)]
+    amenities: Vec<String>,
 }
 
 #[derive(Debug, Deserialize, Serialize, JsonSchema)]

@@ -46,6 +46,18 @@ pub struct Balance {
     pub currency: String,
 }
 
+crate::values::open_enum! {
+    /// A kind of bed.
+    Bed {
+        King = "king",
+        Queen = "queen",
+        Double = "double",
+        Single = "single",
+        Bunk = "bunk",
+        Sofa = "sofa",
+    }
+}
+
 /// An extra of an offer or a reservation. One whose quantity has changed during the stay is listed once for each
 /// period.
 #[derive(Debug, Clone, Default, PartialEq, Serialize, Deserialize)]
@@ -1218,6 +1230,9 @@ pub struct Hotel {
     /// The id of the city.
     #[serde(rename = "city_id")]
     pub city_id: String,
+    /// The colour of its pages, mails and documents.
+    #[serde(rename = "colour", skip_serializing_if = "Option::is_none")]
+    pub colour: Option<String>,
     /// The country code (ISO 3166-1 alpha-2).
     #[serde(rename = "country")]
     pub country: String,
@@ -1239,9 +1254,15 @@ pub struct Hotel {
     /// The id.
     #[serde(rename = "id")]
     pub id: String,
+    /// The language of its own texts (ISO 639-1).
+    #[serde(rename = "language", skip_serializing_if = "Option::is_none")]
+    pub language: Option<String>,
     /// The latitude, in degrees north.
     #[serde(rename = "latitude")]
     pub latitude: f64,
+    /// The path of its logo on this server.
+    #[serde(rename = "logo", skip_serializing_if = "Option::is_none")]
+    pub logo: Option<String>,
     /// The longitude, in degrees east.
     #[serde(rename = "longitude")]
     pub longitude: f64,
@@ -1279,6 +1300,9 @@ pub struct Hotel {
     /// The taxes with an amount for each person and night.
     #[serde(rename = "tourist_taxes")]
     pub tourist_taxes: Vec<models::TouristTax>,
+    /// Its texts in other languages.
+    #[serde(rename = "translations")]
+    pub translations: Vec<models::Translation>,
     /// The VAT id, or another tax number.
     #[serde(rename = "vat_id", skip_serializing_if = "Option::is_none")]
     pub vat_id: Option<String>,
@@ -2431,6 +2455,9 @@ pub struct Property {
     /// The name of the city, town or village.
     #[serde(rename = "city")]
     pub city: String,
+    /// The colour of its pages, mails and documents.
+    #[serde(rename = "colour", skip_serializing_if = "Option::is_none")]
+    pub colour: Option<String>,
     /// The country code (ISO 3166-1 alpha-2), such as `PL`.
     #[serde(rename = "country")]
     pub country: String,
@@ -2453,6 +2480,9 @@ pub struct Property {
     /// Its id.
     #[serde(rename = "id")]
     pub id: String,
+    /// The language of its own texts (ISO 639-1).
+    #[serde(rename = "language", skip_serializing_if = "Option::is_none")]
+    pub language: Option<String>,
     /// The latitude, in degrees north.
     #[serde(rename = "latitude")]
     pub latitude: f64,
@@ -2498,6 +2528,9 @@ pub struct Property {
     /// Taxes with an amount for each person and night.
     #[serde(rename = "tourist_taxes")]
     pub tourist_taxes: Vec<models::TouristTax>,
+    /// Its texts in other languages.
+    #[serde(rename = "translations")]
+    pub translations: Vec<models::Translation>,
     /// When it was last changed.
     #[serde(rename = "updated_at")]
     pub updated_at: String,
@@ -2530,6 +2563,9 @@ pub struct PropertyCreate {
     /// The name of the city, town or village. Any place is accepted.
     #[serde(rename = "city")]
     pub city: String,
+    /// The colour of its pages, mails and documents. An import keeps the stored value if it is absent.
+    #[serde(rename = "colour", skip_serializing_if = "Option::is_none")]
+    pub colour: Option<String>,
     /// ISO 3166-1 alpha-2.
     #[serde(rename = "country")]
     pub country: String,
@@ -2549,6 +2585,9 @@ pub struct PropertyCreate {
     /// The services that guests can add to a stay. If absent, an import keeps the stored ones.
     #[serde(rename = "extras", skip_serializing_if = "Option::is_none")]
     pub extras: Option<Vec<models::ExtraCreate>>,
+    /// The language of the property's own texts (ISO 639-1). An import keeps the stored value if it is absent.
+    #[serde(rename = "language", skip_serializing_if = "Option::is_none")]
+    pub language: Option<String>,
     /// Degrees north.
     #[serde(rename = "latitude")]
     pub latitude: f64,
@@ -2594,6 +2633,10 @@ pub struct PropertyCreate {
     /// Per-person, per-night taxes. If absent, an import keeps the stored taxes.
     #[serde(rename = "tourist_taxes", skip_serializing_if = "Option::is_none")]
     pub tourist_taxes: Option<Vec<models::TouristTax>>,
+    /// Its texts in other languages, with at most 100,000 characters together. If absent, an import keeps the stored
+    /// ones.
+    #[serde(rename = "translations", skip_serializing_if = "Option::is_none")]
+    pub translations: Option<Vec<models::Translation>>,
     /// The VAT id, or another tax number, for receipts. An import keeps the stored value if it is absent, and removes
     /// it if it is empty.
     #[serde(rename = "vat_id", skip_serializing_if = "Option::is_none")]
@@ -2623,10 +2666,16 @@ pub struct PropertyPhoto {
     /// Its id.
     #[serde(rename = "id")]
     pub id: String,
+    /// Whether it is the logo of the property.
+    #[serde(rename = "logo")]
+    pub logo: bool,
     /// The path of the largest file on this server. In place of its width, the path can have another one: it leads to
     /// the smallest file that is at least as wide.
     #[serde(rename = "path")]
     pub path: String,
+    /// The room type that it shows. Omitted for a photo of the property as a whole.
+    #[serde(rename = "room_type_id", skip_serializing_if = "Option::is_none")]
+    pub room_type_id: Option<String>,
     /// The width of the largest file, in pixels.
     #[serde(rename = "width")]
     pub width: i32,
@@ -2642,6 +2691,13 @@ pub struct PropertyPhotoCreate {
     /// and high.
     #[serde(rename = "image")]
     pub image: String,
+    /// Whether it is the logo for pages, mails and documents. It replaces the earlier logo, and can be as small as 32
+    /// pixels.
+    #[serde(rename = "logo", skip_serializing_if = "Option::is_none")]
+    pub logo: Option<bool>,
+    /// The room type that it shows. Without it, it shows the property as a whole.
+    #[serde(rename = "room_type_id", skip_serializing_if = "Option::is_none")]
+    pub room_type_id: Option<String>,
 }
 
 /// One page of a list.
@@ -2664,6 +2720,9 @@ pub struct PropertyPhotoUpdate {
     /// The place among the photos of the property, from 1. Lists show the first photo.
     #[serde(rename = "position", skip_serializing_if = "Option::is_none")]
     pub position: Option<i32>,
+    /// The room type that it shows; null for the property as a whole.
+    #[serde(rename = "room_type_id", skip_serializing_if = "Option::is_none")]
+    pub room_type_id: Option<Option<String>>,
 }
 
 /// A rate plan.
@@ -2786,15 +2845,27 @@ pub struct PropertyRoomType {
     /// Whether it is on sale.
     #[serde(rename = "active")]
     pub active: bool,
+    /// Short names, such as `balcony`.
+    #[serde(rename = "amenities", skip_serializing_if = "Option::is_none")]
+    pub amenities: Option<Vec<String>>,
+    /// One entry for each bed in a room.
+    #[serde(rename = "beds", skip_serializing_if = "Option::is_none")]
+    pub beds: Option<Vec<models::Bed>>,
     /// So many children under 2 in a room do not count towards `sleeps`.
     #[serde(rename = "cots")]
     pub cots: i32,
+    /// Plain text.
+    #[serde(rename = "description", skip_serializing_if = "Option::is_none")]
+    pub description: Option<String>,
     /// Its id.
     #[serde(rename = "id")]
     pub id: String,
     /// The name that guests see.
     #[serde(rename = "name")]
     pub name: String,
+    /// HTTPS URLs of photos. Guests also get the paths of uploaded photos, which come first.
+    #[serde(rename = "photos", skip_serializing_if = "Option::is_none")]
+    pub photos: Option<Vec<String>>,
     /// The rate plans.
     #[serde(rename = "rate_plans")]
     pub rate_plans: Vec<models::PropertyRatePlan>,
@@ -2807,6 +2878,9 @@ pub struct PropertyRoomType {
     /// Seasonal price factors.
     #[serde(rename = "season")]
     pub season: models::SeasonFactors,
+    /// The floor area in square metres. In a request, 0 removes it.
+    #[serde(rename = "size_m2", skip_serializing_if = "Option::is_none")]
+    pub size_m2: Option<i32>,
     /// The most guests in one room.
     #[serde(rename = "sleeps")]
     pub sleeps: i32,
@@ -2818,13 +2892,25 @@ pub struct PropertyRoomTypeCreate {
     /// Whether it is on sale.
     #[serde(rename = "active", skip_serializing_if = "Option::is_none")]
     pub active: Option<bool>,
+    /// Short names, such as `balcony`.
+    #[serde(rename = "amenities", skip_serializing_if = "Option::is_none")]
+    pub amenities: Option<Vec<String>>,
+    /// One entry for each bed in a room.
+    #[serde(rename = "beds", skip_serializing_if = "Option::is_none")]
+    pub beds: Option<Vec<models::Bed>>,
     /// So many children under 2 in a room do not count towards `sleeps`. Without it, 0; an import keeps the stored
     /// value.
     #[serde(rename = "cots", skip_serializing_if = "Option::is_none")]
     pub cots: Option<i32>,
+    /// Plain text.
+    #[serde(rename = "description", skip_serializing_if = "Option::is_none")]
+    pub description: Option<String>,
     /// The name that guests see; unique within the property.
     #[serde(rename = "name")]
     pub name: String,
+    /// HTTPS URLs of photos. Guests also get the paths of uploaded photos, which come first.
+    #[serde(rename = "photos", skip_serializing_if = "Option::is_none")]
+    pub photos: Option<Vec<String>>,
     /// The rate plans.
     #[serde(rename = "rate_plans")]
     pub rate_plans: Vec<models::PropertyRatePlanCreate>,
@@ -2837,6 +2923,9 @@ pub struct PropertyRoomTypeCreate {
     /// Seasonal price factors. Without them there are none; an import keeps the stored ones.
     #[serde(rename = "season", skip_serializing_if = "Option::is_none")]
     pub season: Option<models::SeasonFactors>,
+    /// The floor area in square metres. In a request, 0 removes it.
+    #[serde(rename = "size_m2", skip_serializing_if = "Option::is_none")]
+    pub size_m2: Option<i32>,
     /// The most guests in one room.
     #[serde(rename = "sleeps")]
     pub sleeps: i32,
@@ -2848,12 +2937,24 @@ pub struct PropertyRoomTypeUpdate {
     /// Whether it is on sale.
     #[serde(rename = "active", skip_serializing_if = "Option::is_none")]
     pub active: Option<bool>,
+    /// Short names, such as `balcony`.
+    #[serde(rename = "amenities", skip_serializing_if = "Option::is_none")]
+    pub amenities: Option<Vec<String>>,
+    /// One entry for each bed in a room.
+    #[serde(rename = "beds", skip_serializing_if = "Option::is_none")]
+    pub beds: Option<Vec<models::Bed>>,
     /// So many children under 2 in a room do not count towards `sleeps`.
     #[serde(rename = "cots", skip_serializing_if = "Option::is_none")]
     pub cots: Option<i32>,
+    /// Plain text.
+    #[serde(rename = "description", skip_serializing_if = "Option::is_none")]
+    pub description: Option<String>,
     /// The name that guests see.
     #[serde(rename = "name", skip_serializing_if = "Option::is_none")]
     pub name: Option<String>,
+    /// HTTPS URLs of photos. Guests also get the paths of uploaded photos, which come first.
+    #[serde(rename = "photos", skip_serializing_if = "Option::is_none")]
+    pub photos: Option<Vec<String>>,
     /// All rate plans on sale, by reference, else by name; any that are missing go off sale.
     #[serde(rename = "rate_plans", skip_serializing_if = "Option::is_none")]
     pub rate_plans: Option<Vec<models::PropertyRatePlanCreate>>,
@@ -2866,6 +2967,9 @@ pub struct PropertyRoomTypeUpdate {
     /// Seasonal price factors; null removes them.
     #[serde(rename = "season", skip_serializing_if = "Option::is_none")]
     pub season: Option<Option<models::SeasonFactors>>,
+    /// The floor area in square metres. In a request, 0 removes it.
+    #[serde(rename = "size_m2", skip_serializing_if = "Option::is_none")]
+    pub size_m2: Option<i32>,
     /// The most guests in one room.
     #[serde(rename = "sleeps", skip_serializing_if = "Option::is_none")]
     pub sleeps: Option<i32>,
@@ -2892,6 +2996,9 @@ pub struct PropertyUpdate {
     /// The name of the city, town or village.
     #[serde(rename = "city", skip_serializing_if = "Option::is_none")]
     pub city: Option<String>,
+    /// The colour of its pages, mails and documents; null removes it.
+    #[serde(rename = "colour", skip_serializing_if = "Option::is_none")]
+    pub colour: Option<Option<String>>,
     /// ISO 3166-1 alpha-2.
     #[serde(rename = "country", skip_serializing_if = "Option::is_none")]
     pub country: Option<String>,
@@ -2907,6 +3014,9 @@ pub struct PropertyUpdate {
     /// All services that guests can add to a stay. Reservations keep those that they have.
     #[serde(rename = "extras", skip_serializing_if = "Option::is_none")]
     pub extras: Option<Vec<models::ExtraCreate>>,
+    /// The language of the property's own texts (ISO 639-1); null removes it.
+    #[serde(rename = "language", skip_serializing_if = "Option::is_none")]
+    pub language: Option<Option<String>>,
     /// Degrees north.
     #[serde(rename = "latitude", skip_serializing_if = "Option::is_none")]
     pub latitude: Option<f64>,
@@ -2943,6 +3053,9 @@ pub struct PropertyUpdate {
     /// All taxes with an amount for each person and night.
     #[serde(rename = "tourist_taxes", skip_serializing_if = "Option::is_none")]
     pub tourist_taxes: Option<Vec<models::TouristTax>>,
+    /// All its texts in other languages, with at most 100,000 characters together.
+    #[serde(rename = "translations", skip_serializing_if = "Option::is_none")]
+    pub translations: Option<Vec<models::Translation>>,
     /// The VAT id, or another tax number, for receipts; null removes it.
     #[serde(rename = "vat_id", skip_serializing_if = "Option::is_none")]
     pub vat_id: Option<Option<String>>,
@@ -3454,18 +3567,33 @@ crate::values::open_enum! {
 /// A room type: rooms that are sold as equal.
 #[derive(Debug, Clone, Default, PartialEq, Serialize, Deserialize)]
 pub struct RoomType {
+    /// Short names, such as `balcony`.
+    #[serde(rename = "amenities", skip_serializing_if = "Option::is_none")]
+    pub amenities: Option<Vec<String>>,
+    /// One entry for each bed in a room.
+    #[serde(rename = "beds", skip_serializing_if = "Option::is_none")]
+    pub beds: Option<Vec<models::Bed>>,
     /// So many children under 2 in a room do not count towards `sleeps`.
     #[serde(rename = "cots")]
     pub cots: i32,
+    /// Plain text.
+    #[serde(rename = "description", skip_serializing_if = "Option::is_none")]
+    pub description: Option<String>,
     /// The id.
     #[serde(rename = "id")]
     pub id: String,
     /// The name.
     #[serde(rename = "name")]
     pub name: String,
+    /// HTTPS URLs of photos. Guests also get the paths of uploaded photos, which come first.
+    #[serde(rename = "photos", skip_serializing_if = "Option::is_none")]
+    pub photos: Option<Vec<String>>,
     /// The rate plans that can be booked.
     #[serde(rename = "rate_plans")]
     pub rate_plans: Vec<models::RatePlan>,
+    /// The floor area in square metres. In a request, 0 removes it.
+    #[serde(rename = "size_m2", skip_serializing_if = "Option::is_none")]
+    pub size_m2: Option<i32>,
     /// The greatest number of guests in one room.
     #[serde(rename = "sleeps")]
     pub sleeps: i32,
@@ -3909,6 +4037,21 @@ crate::values::open_enum! {
         Online = "online",
         AtHotel = "at_hotel",
     }
+}
+
+/// One of the hotel's texts in another language. It applies wherever the original occurs as a description, or as
+/// the name of a room type, a rate plan or an extra.
+#[derive(Debug, Clone, Default, PartialEq, Serialize, Deserialize)]
+pub struct Translation {
+    /// The language of `text` (ISO 639-1).
+    #[serde(rename = "language")]
+    pub language: String,
+    /// The whole text as the hotel has written it.
+    #[serde(rename = "original")]
+    pub original: String,
+    /// The translated text.
+    #[serde(rename = "text")]
+    pub text: String,
 }
 
 /// An account.

@@ -530,7 +530,8 @@ impl Properties<'_> {
     /// Add a photo to a property.
     ///
     /// It is stored as JPEG, in up to three widths and without metadata such as the place where it was taken. A
-    /// property has at most 12 photos. A file that the property has already is not added again.
+    /// property has at most 60 photos, with those of its room types. A file that the property has already is not
+    /// added again.
     ///
     /// Scope: `hotel:manage`.
     pub fn create_photo(
@@ -817,7 +818,7 @@ impl Properties<'_> {
 
     /// Change a photo.
     ///
-    /// Its description, or its place among the photos of the property.
+    /// Its description, its room type, or its place among the photos of the property.
     ///
     /// Scope: `hotel:manage`.
     pub fn update_photo(

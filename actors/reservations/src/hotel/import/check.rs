@@ -99,10 +99,7 @@ impl Check {
         check.that("/stars", new.stars <= 5, "0 to 5");
         check.that("/rating", (0.0..=10.0).contains(&new.rating), "0 to 10");
         check.prose("/description", &new.description, 4_000);
-        check.that("/amenities", new.amenities.len() <= AMENITIES_MAX, "at most 60");
-        for (index, amenity) in new.amenities.iter().enumerate() {
-            check.text(&format!("/amenities/{index}"), amenity, 1, 40);
-        }
+        check.amenities("", &new.amenities, AMENITIES_MAX);
         let currency = new
             .currency
             .parse::<Currency>()
@@ -112,12 +109,13 @@ impl Check {
         if let Some(email) = &new.email {
             check.that("/email", is_email(email), "a mail address");
         }
-        check.that("/photos", new.photos.len() <= PHOTOS_MAX, "at most 20");
-        for (index, photo) in new.photos.iter().enumerate() {
-            let valid =
-                photo.len() <= 500 && photo.starts_with("https://") && !photo.contains(char::is_whitespace);
-            check.that(&format!("/photos/{index}"), valid, "an https address of at most 500 characters");
+        check.photos("", &new.photos, PHOTOS_MAX);
+        if let Some(language) = &new.language {
+            check.language("/language", language);
         }
+        let translations = check.translations(new.translations.as_deref().unwrap_or_default());
+        let colour = new.colour.as_deref().map(str::parse).transpose();
+        check.that("/colour", colour.is_ok(), &domain::ColourError.to_string());
         let taxes = check.taxes(&new.taxes);
         let usual = HotelTimes::default();
         let times = HotelTimes {
@@ -171,6 +169,9 @@ impl Check {
             tourist_taxes,
             extras,
             promotions,
+            language: new.language.clone(),
+            translations,
+            colour: colour.ok()?,
         })
     }
 
@@ -193,7 +194,7 @@ impl Check {
         })
     }
 
-    fn prose(&mut self, pointer: &str, text: &str, most: usize) {
+    pub fn prose(&mut self, pointer: &str, text: &str, most: usize) {
         self.that(pointer, text.chars().count() <= most, &format!("at most {most} characters"));
         let control = |letter: char| letter.is_control() && letter != '\n';
         self.that(pointer, !text.contains(control), "no control characters except line breaks");
@@ -294,6 +295,7 @@ impl Check {
             active: room_type.active,
             reference,
             cots,
+            details: self.room_details(pointer, &room_type.details),
         }
     }
 

@@ -68,6 +68,8 @@ pub(crate) struct PropertyRoomTypeCreate {
     /// So many children under 2 in a room do not count towards `sleeps`. Without it, 0; an import keeps the stored value.
     #[oai(validator(maximum(value = "4")))]
     pub cots: Option<u8>,
+    #[oai(flatten)]
+    pub details: api_types::RoomDetails,
     /// The number of rooms.
     #[oai(validator(maximum(value = "100000")))]
     pub rooms: u32,
@@ -166,6 +168,15 @@ pub(crate) struct PropertyCreate {
     /// The promotion codes. If absent, an import keeps the stored ones.
     #[oai(validator(max_items = 100))]
     pub promotions: Option<Vec<Promotion>>,
+    /// The language of the property's own texts (ISO 639-1). An import keeps the stored value if it is absent.
+    #[oai(validator(pattern = "^[a-z]{2}$", max_length = 2))]
+    pub language: Option<String>,
+    /// Its texts in other languages, with at most 100,000 characters together. If absent, an import keeps the stored ones.
+    #[oai(validator(max_items = 1000))]
+    pub translations: Option<Vec<api_types::Translation>>,
+    /// The colour of its pages, mails and documents. An import keeps the stored value if it is absent.
+    #[oai(validator(pattern = "^#[0-9a-fA-F]{6}$", max_length = 7))]
+    pub colour: Option<String>,
     /// The room types.
     #[oai(validator(min_items = 1, max_items = 50))]
     pub room_types: Vec<PropertyRoomTypeCreate>,
@@ -220,6 +231,9 @@ impl From<&domain::Hotel> for PropertyCreate {
             photos: hotel.photos.clone(),
             extras: Some(hotel.extras.iter().map(Into::into).collect()),
             promotions: Some(hotel.promotions.iter().map(Into::into).collect()),
+            language: hotel.language.clone(),
+            translations: Some(hotel.translations.iter().cloned().map(Into::into).collect()),
+            colour: hotel.colour.map(|colour| colour.to_string()),
             room_types: hotel.room_types.iter().map(PropertyRoomTypeCreate::from).collect(),
             active: hotel.active,
         }
@@ -233,6 +247,7 @@ impl From<&domain::RoomType> for PropertyRoomTypeCreate {
             name: room_type.name.clone(),
             sleeps: room_type.sleeps,
             cots: Some(room_type.cots),
+            details: room_type.details.clone().into(),
             rooms: room_type.rooms,
             rate_plans: room_type
                 .rate_plans

@@ -1,6 +1,7 @@
 //! Reading and validating the description of a hotel. Import lines and the REST API share one form.
 
 mod check;
+mod content_check;
 mod input;
 mod price_check;
 mod price_input;
@@ -64,6 +65,14 @@ impl Description {
             hotel.vat_id.clone_from(&stored.vat_id);
         }
         identity::adopt_room_types(hotel.id, &mut hotel.room_types, &stored.room_types);
+        keep(&line.language, &mut hotel.language, &stored.language);
+        keep(&line.translations, &mut hotel.translations, &stored.translations);
+        keep(&line.colour, &mut hotel.colour, &stored.colour);
+        for (room_type, line) in hotel.room_types.iter_mut().zip(&line.room_types) {
+            if let Some(stored) = stored.room_types.iter().find(|stored| stored.id == room_type.id) {
+                room_type.details = line.details.clone().or(stored.details.clone().into()).into();
+            }
+        }
         // Amounts mean nothing in another currency.
         if hotel.currency != stored.currency {
             return hotel;
@@ -168,6 +177,10 @@ mod tests {
         line["room_types"][0]["rate_plans"][0]["meal_plan"] = json!("half_board");
         (line["check_in_time"], line["check_out_time"]) = (json!("14:00"), json!("12:00"));
         line["day_end_time"] = json!("03:00");
+        (line["language"], line["colour"]) = (json!("en"), json!("#8A2B3C"));
+        line["translations"] = json!([{"language": "de", "original": "Double", "text": "Doppelzimmer"}]);
+        (line["room_types"][0]["beds"], line["room_types"][0]["size_m2"]) =
+            (json!(["sofa", "king"]), json!(24));
         (line["phone"], line["vat_id"]) = (json!("+33 4 50 12 34 56"), json!("FR12345678901"));
         line["tourist_taxes"] = json!([{"name": "City tax", "amount": 310, "due": "online"}]);
         let mut stored = hotel_of_json(&line.to_string()).unwrap().hotel;
@@ -175,6 +188,8 @@ mod tests {
         stored.room_types[0].id = RoomTypeId(5);
         stored.room_types[0].rate_plans[0].id = domain::RatePlanId(7);
         let imported = |line: Value| hotel_of_json(&line.to_string()).unwrap().applied_to(&stored);
+        assert_eq!(stored.room_types[0].details.beds, [domain::Bed::King, domain::Bed::Sofa]);
+        assert_eq!(stored.translate("de", "Double"), "Doppelzimmer");
         assert_eq!(imported(good()), stored);
 
         let mut line = good();
@@ -221,6 +236,21 @@ mod tests {
             ("/longitude", json!(-181), "/longitude"),
             ("/time_zone", json!("Europe/Atlantis"), "/time_zone"),
             ("/stars", json!(6), "/stars"),
+            ("/colour", json!("red"), "/colour"),
+            ("/language", json!("DE"), "/language"),
+            (
+                "/translations",
+                json!([{"language": "de", "original": "A", "text": " "}]),
+                "/translations/0/text",
+            ),
+            (
+                "/translations",
+                json!(vec![json!({"language": "de", "original": "A", "text": "B"}); 2]),
+                "/translations/1/original",
+            ),
+            ("/room_types", room(|room| room["beds"] = json!(["hammock"])), "/room_types/0/beds"),
+            ("/room_types", room(|room| room["size_m2"] = json!(2001)), "/room_types/0/size_m2"),
+            ("/room_types", room(|room| room["photos"] = json!(["javascript:1"])), "/room_types/0/photos/0"),
             ("/currency", json!("ZZZ"), "/currency"),
             ("/currency", json!("eur"), "/currency"),
             ("/email", json!("nobody"), "/email"),

@@ -49,6 +49,9 @@ pub(super) fn line(value: Value) -> Result<PropertyCreate, Vec<Fault>> {
             photos: fields.or_default("photos"),
             extras: fields.optional_list("extras", price_read::extra),
             promotions: fields.optional_list("promotions", price_read::promotion),
+            language: fields.optional("language"),
+            translations: fields.optional_list("translations", translation),
+            colour: fields.optional("colour"),
             room_types,
             active: fields.optional("active").unwrap_or(true),
         };
@@ -107,6 +110,14 @@ fn tourist_tax(mut fields: Fields<'_>) -> api_types::TouristTax {
     tax
 }
 
+fn translation(fields: &mut Fields<'_>) -> api_types::Translation {
+    api_types::Translation {
+        language: fields.required("language"),
+        original: fields.required("original"),
+        text: fields.required("text"),
+    }
+}
+
 fn room_type(mut fields: Fields<'_>) -> PropertyRoomTypeCreate {
     let rate_plans = fields.list("rate_plans", true, rate_plan);
     let season = fields.object("season", |mut fields| {
@@ -121,6 +132,13 @@ fn room_type(mut fields: Fields<'_>) -> PropertyRoomTypeCreate {
         name: fields.required("name"),
         sleeps: fields.required("sleeps"),
         cots: fields.optional("cots"),
+        details: api_types::RoomDetails {
+            description: fields.optional("description"),
+            beds: fields.optional("beds"),
+            size_m2: fields.optional("size_m2"),
+            amenities: fields.optional("amenities"),
+            photos: fields.optional("photos"),
+        },
         rooms: fields.required("rooms"),
         rate_plans,
         season,
@@ -236,7 +254,7 @@ impl<'a> Fields<'a> {
             }
         };
         // More than any bound.
-        let numbered = items.into_iter().take(200).enumerate();
+        let numbered = items.into_iter().take(1_001).enumerate();
         let at = |index: usize| format!("{}/{name}/{index}", self.pointer);
         numbered.filter_map(|(index, item)| Fields::of(item, &at(index), self.faults).map(&read)).collect()
     }

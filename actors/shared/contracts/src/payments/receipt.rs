@@ -41,6 +41,7 @@ pub struct CreditNote {
 pub struct Receipt {
     /// `R-000123` or `CN-000123`.
     pub number: String,
+    pub hotel: domain::HotelId,
     /// JSON for the template.
     pub data_json: String,
     pub guest_name: String,

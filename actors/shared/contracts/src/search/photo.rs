@@ -1,16 +1,16 @@
 //! Photos that hotels have uploaded. They are stored in a few widths, as JPEG without metadata.
 
-use domain::{HotelId, PhotoId};
+use domain::{HotelId, PhotoId, RoomTypeId};
 use protocol::{Access, ReadConsistency, Request, Route};
 use serde::{Deserialize, Serialize};
 
 use crate::scope;
 
-/// The most photos of a hotel.
-pub const PHOTOS_MAX: usize = 12;
+/// The most photos of a hotel and its room types together.
+pub const PHOTOS_MAX: usize = 60;
 /// The widths in pixels in which photos are stored. A smaller photo has its own width in place of those above it.
 pub const PHOTO_WIDTHS: [u16; 3] = [480, 960, 1600];
-/// The most bytes of all files of one photo: with [`PHOTOS_MAX`], a hotel has at most 6 MB in the store.
+/// The most bytes of all files of one photo: with [`PHOTOS_MAX`], a hotel has at most 30 MB in the store.
 pub const PHOTO_BYTES_MAX: usize = 500_000;
 /// The longest description, in characters.
 pub const PHOTO_TEXT_CHARS_MAX: usize = 200;
@@ -27,6 +27,17 @@ pub struct Photo {
     pub height: u16,
     /// Grows with each change: the entity tag.
     pub version: u32,
+    pub subject: PhotoSubject,
+}
+
+/// The place where a photo is shown.
+#[derive(Debug, Clone, Copy, Default, PartialEq, Eq, Serialize, Deserialize)]
+pub enum PhotoSubject {
+    #[default]
+    Hotel,
+    RoomType(RoomTypeId),
+    /// A hotel has at most one logo. It has one width.
+    Logo,
 }
 
 impl Photo {
@@ -55,7 +66,7 @@ impl std::fmt::Debug for PhotoFile {
     }
 }
 
-/// Adds a photo after the others. Does nothing if the hotel has it. Returns all photos.
+/// Adds a photo after the others. Does nothing if the hotel has it. A logo replaces the earlier one. Returns all photos.
 #[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize, Request)]
 #[request(reply = Vec<Photo>, route = Route::SINGLE, access = STAFF)]
 pub struct AddPhoto {
@@ -65,7 +76,7 @@ pub struct AddPhoto {
     pub files: Vec<PhotoFile>,
 }
 
-/// Changes the description of a photo, or its place among the photos of the hotel. Returns all photos.
+/// Changes the description of a photo, its subject, or its place among the photos of the hotel. Returns all photos.
 #[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize, Request)]
 #[request(reply = Vec<Photo>, route = Route::SINGLE, access = STAFF)]
 pub struct UpdatePhoto {
@@ -76,6 +87,8 @@ pub struct UpdatePhoto {
     pub position: Option<u8>,
     /// The version that the photo must have.
     pub expect: Option<u32>,
+    /// A photo cannot become a logo, nor a logo a photo.
+    pub subject: Option<PhotoSubject>,
 }
 
 /// Removes a photo and its files. Does nothing if the hotel has no such photo. Returns all photos.

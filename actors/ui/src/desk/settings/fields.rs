@@ -1,6 +1,6 @@
 //! The fields of the forms, and the bodies of requests that they become.
 
-use domain::{Hotel, MealPlan, RoomType};
+use domain::{Bed, Hotel, MealPlan, RoomType};
 use serde_json::{Value, json};
 
 use crate::context::{Fields, PageContext};
@@ -84,6 +84,11 @@ pub(super) fn room_values(
             "meals": field("meals", plan.and_then(|plan| plan.meal_plan).map(|meals| meals.as_str().to_owned())),
         })
     };
+    let details = room.map(|room| room.details.clone()).unwrap_or_default();
+    let beds = |kind: Bed| {
+        let name = format!("beds-{}", kind.as_str());
+        json!({ "value": value(typed, &name, details.count(kind).to_string()), "name": name, "kind": kind.as_str() })
+    };
     let season = room.map(|room| room.season.clone()).unwrap_or_default();
     let factors = |names: &[&str], factors: &[u16]| -> Vec<Value> {
         let field = |(name, factor): (&&str, &u16)| json!({ "name": name, "value": value(typed, name, (f64::from(*factor) / 10.0).to_string()) });
@@ -92,6 +97,9 @@ pub(super) fn room_values(
     json!({
         "factors": [factors(&MONTHS, &season.months), factors(&WEEKDAYS, &season.weekdays)],
         "cots": value(typed, "cots", of(|room| room.cots.to_string(), "0")),
+        "description": value(typed, "description", details.description.as_str()),
+        "size": value(typed, "size_m2", details.size_m2.map(|size| size.to_string()).unwrap_or_default()),
+        "amenities": value(typed, "amenities", details.amenities.join(", ")), "beds": Bed::ALL.map(beds),
         "name": value(typed, "name", of(|room| room.name.clone(), "")), "sleeps": value(typed, "sleeps", of(|room| room.sleeps.to_string(), "2")),
         "rooms": value(typed, "rooms", of(|room| room.rooms.to_string(), "1")),
         "active": typed.map_or(room.is_none_or(|room| room.active), |typed| typed.get("active") == "1"),
@@ -162,6 +170,20 @@ pub(super) fn room_body(context: &PageContext, hotel: &Hotel, stored: &[Value], 
     if !fields.get("cots").is_empty() {
         body["cots"] = number(fields.get("cots"));
     }
+    // Only the full form has these fields.
+    if fields.0.iter().any(|(name, _)| name == "size_m2") {
+        let count =
+            |name: &str| if fields.get(name).is_empty() { json!(0) } else { number(fields.get(name)) };
+        let beds =
+            Bed::ALL.into_iter().flat_map(|kind| match count(&format!("beds-{}", kind.as_str())).as_u64() {
+                Some(beds) => vec![json!(kind.as_str()); beds.min(99) as usize],
+                // The operation refuses it by field.
+                None => vec![Value::Null],
+            });
+        let amenities = fields.get("amenities").split(',').map(str::trim).filter(|name| !name.is_empty());
+        (body["beds"], body["amenities"]) = (beds.collect(), amenities.collect());
+        (body["description"], body["size_m2"]) = (json!(fields.get("description")), count("size_m2"));
+    }
     if MONTHS.iter().any(|name| !fields.get(name).is_empty()) {
         let factor = |name: &str| match decimal(fields.get(name)).as_f64() {
             Some(percent) => json!((percent * 10.0).round() as i64),
@@ -223,6 +245,10 @@ pub(in crate::desk) fn explain(pointer: &str, detail: &str) -> String {
         "max_nights" => "Maximum nights",
         "tourist_taxes" => "Tourist taxes",
         "cots" => "Cots",
+        "beds" => "Beds",
+        "size_m2" => "Size",
+        "colour" => "Colour",
+        "translations" | "text" => "Translations",
         "derived_from" | "seasonal_amounts" => "Price rules",
         "sleeps" => "Guests per room",
         "rooms" => "Number of rooms",

@@ -886,10 +886,18 @@ class PropertyPhoto(Model):
     """
     Its id.
     """
+    logo: bool
+    """
+    Whether it is the logo of the property.
+    """
     path: str
     """
     The path of the largest file on this server. In place of its width, the path can have another one: it leads to the smallest
     file that is at least as wide.
+    """
+    room_type_id: str | None = None
+    """
+    The room type that it shows. Omitted for a photo of the property as a whole.
     """
     width: int
     """
@@ -912,6 +920,14 @@ class PropertyPhotoCreate(Model):
     image: str
     """
     A JPEG, PNG or WebP file in base 64 (RFC 4648): at most 10 MB and 50 megapixels, and at least 480 pixels wide and high.
+    """
+    logo: bool = False
+    """
+    Whether it is the logo for pages, mails and documents. It replaces the earlier logo, and can be as small as 32 pixels.
+    """
+    room_type_id: str | None = None
+    """
+    The room type that it shows. Without it, it shows the property as a whole.
     """
 
 
@@ -945,6 +961,10 @@ class PropertyPhotoUpdate(Model):
     position: int | None = None
     """
     The place among the photos of the property, from 1. Lists show the first photo.
+    """
+    room_type_id: str | None = None
+    """
+    The room type that it shows; null for the property as a whole.
     """
 
 
@@ -1265,9 +1285,21 @@ class RoomType(Model):
     A room type: rooms that are sold as equal.
     """
 
+    amenities: list[str] | None = None
+    """
+    Short names, such as `balcony`.
+    """
+    beds: list[Literal["king", "queen", "double", "single", "bunk", "sofa"] | str] | None = None
+    """
+    One entry for each bed in a room.
+    """
     cots: int
     """
     So many children under 2 in a room do not count towards `sleeps`.
+    """
+    description: str | None = None
+    """
+    Plain text.
     """
     id: str
     """
@@ -1277,9 +1309,17 @@ class RoomType(Model):
     """
     The name.
     """
+    photos: list[str] | None = None
+    """
+    HTTPS URLs of photos. Guests also get the paths of uploaded photos, which come first.
+    """
     rate_plans: list[RatePlan]
     """
     The rate plans that can be booked.
+    """
+    size_m2: int | None = None
+    """
+    The floor area in square metres. In a request, 0 removes it.
     """
     sleeps: int
     """
@@ -1650,6 +1690,26 @@ class TimelineEntry(Model):
     what: str
     """
     The kind of event, such as `held`, `confirmed` or `cancelled`.
+    """
+
+
+class Translation(Model):
+    """
+    One of the hotel's texts in another language. It applies wherever the original occurs as a description, or as the name of a room
+    type, a rate plan or an extra.
+    """
+
+    language: str
+    """
+    The language of `text` (ISO 639-1).
+    """
+    original: str
+    """
+    The whole text as the hotel has written it.
+    """
+    text: str
+    """
+    The translated text.
     """
 
 
@@ -3616,6 +3676,10 @@ class Hotel(Model):
     """
     The id of the city.
     """
+    colour: str | None = None
+    """
+    The colour of its pages, mails and documents.
+    """
     country: str
     """
     The country code (ISO 3166-1 alpha-2).
@@ -3644,9 +3708,17 @@ class Hotel(Model):
     """
     The id.
     """
+    language: str | None = None
+    """
+    The language of its own texts (ISO 639-1).
+    """
     latitude: float
     """
     The latitude, in degrees north.
+    """
+    logo: str | None = None
+    """
+    The path of its logo on this server.
     """
     longitude: float
     """
@@ -3695,6 +3767,10 @@ class Hotel(Model):
     tourist_taxes: list[TouristTax]
     """
     The taxes with an amount for each person and night.
+    """
+    translations: list[Translation]
+    """
+    Its texts in other languages.
     """
     vat_id: str | None = None
     """
@@ -3978,9 +4054,21 @@ class PropertyRoomType(Model):
     """
     Whether it is on sale.
     """
+    amenities: list[str] | None = None
+    """
+    Short names, such as `balcony`.
+    """
+    beds: list[Literal["king", "queen", "double", "single", "bunk", "sofa"] | str] | None = None
+    """
+    One entry for each bed in a room.
+    """
     cots: int
     """
     So many children under 2 in a room do not count towards `sleeps`.
+    """
+    description: str | None = None
+    """
+    Plain text.
     """
     id: str
     """
@@ -3989,6 +4077,10 @@ class PropertyRoomType(Model):
     name: str
     """
     The name that guests see.
+    """
+    photos: list[str] | None = None
+    """
+    HTTPS URLs of photos. Guests also get the paths of uploaded photos, which come first.
     """
     rate_plans: list[PropertyRatePlan]
     """
@@ -4003,6 +4095,10 @@ class PropertyRoomType(Model):
     The number of rooms.
     """
     season: SeasonFactors
+    size_m2: int | None = None
+    """
+    The floor area in square metres. In a request, 0 removes it.
+    """
     sleeps: int
     """
     The most guests in one room.
@@ -4023,13 +4119,29 @@ class PropertyRoomTypeCreate(Model):
     """
     Whether it is on sale.
     """
+    amenities: list[str] | None = None
+    """
+    Short names, such as `balcony`.
+    """
+    beds: list[Literal["king", "queen", "double", "single", "bunk", "sofa"] | str] | None = None
+    """
+    One entry for each bed in a room.
+    """
     cots: int | None = None
     """
     So many children under 2 in a room do not count towards `sleeps`. Without it, 0; an import keeps the stored value.
     """
+    description: str | None = None
+    """
+    Plain text.
+    """
     name: str
     """
     The name that guests see; unique within the property.
+    """
+    photos: list[str] | None = None
+    """
+    HTTPS URLs of photos. Guests also get the paths of uploaded photos, which come first.
     """
     rate_plans: list[PropertyRatePlanCreate]
     """
@@ -4044,6 +4156,10 @@ class PropertyRoomTypeCreate(Model):
     The number of rooms.
     """
     season: SeasonFactors | None = None
+    size_m2: int | None = None
+    """
+    The floor area in square metres. In a request, 0 removes it.
+    """
     sleeps: int
     """
     The most guests in one room.
@@ -4064,13 +4180,29 @@ class PropertyRoomTypeUpdate(Model):
     """
     Whether it is on sale.
     """
+    amenities: list[str] | None = None
+    """
+    Short names, such as `balcony`.
+    """
+    beds: list[Literal["king", "queen", "double", "single", "bunk", "sofa"] | str] | None = None
+    """
+    One entry for each bed in a room.
+    """
     cots: int | None = None
     """
     So many children under 2 in a room do not count towards `sleeps`.
     """
+    description: str | None = None
+    """
+    Plain text.
+    """
     name: str | None = None
     """
     The name that guests see.
+    """
+    photos: list[str] | None = None
+    """
+    HTTPS URLs of photos. Guests also get the paths of uploaded photos, which come first.
     """
     rate_plans: list[PropertyRatePlanCreate] | None = None
     """
@@ -4085,6 +4217,10 @@ class PropertyRoomTypeUpdate(Model):
     The number of rooms.
     """
     season: SeasonFactorsOrNull | None = None
+    size_m2: int | None = None
+    """
+    The floor area in square metres. In a request, 0 removes it.
+    """
     sleeps: int | None = None
     """
     The most guests in one room.
@@ -4123,6 +4259,10 @@ class PropertyUpdate(Model):
     """
     The name of the city, town or village.
     """
+    colour: str | None = None
+    """
+    The colour of its pages, mails and documents; null removes it.
+    """
     country: str | None = None
     """
     ISO 3166-1 alpha-2.
@@ -4142,6 +4282,10 @@ class PropertyUpdate(Model):
     extras: list[ExtraCreate] | None = None
     """
     All services that guests can add to a stay. Reservations keep those that they have.
+    """
+    language: str | None = None
+    """
+    The language of the property's own texts (ISO 639-1); null removes it.
     """
     latitude: float | None = None
     """
@@ -4190,6 +4334,10 @@ class PropertyUpdate(Model):
     tourist_taxes: list[TouristTax] | None = None
     """
     All taxes with an amount for each person and night.
+    """
+    translations: list[Translation] | None = None
+    """
+    All its texts in other languages, with at most 100,000 characters together.
     """
     vat_id: str | None = None
     """
@@ -4453,6 +4601,10 @@ class Property(Model):
     """
     The name of the city, town or village.
     """
+    colour: str | None = None
+    """
+    The colour of its pages, mails and documents.
+    """
     country: str
     """
     The country code (ISO 3166-1 alpha-2), such as `PL`.
@@ -4480,6 +4632,10 @@ class Property(Model):
     id: str
     """
     Its id.
+    """
+    language: str | None = None
+    """
+    The language of its own texts (ISO 639-1).
     """
     latitude: float
     """
@@ -4541,6 +4697,10 @@ class Property(Model):
     """
     Taxes with an amount for each person and night.
     """
+    translations: list[Translation]
+    """
+    Its texts in other languages.
+    """
     updated_at: datetime
     """
     When it was last changed.
@@ -4587,6 +4747,10 @@ class PropertyCreate(Model):
     """
     The name of the city, town or village. Any place is accepted.
     """
+    colour: str | None = None
+    """
+    The colour of its pages, mails and documents. An import keeps the stored value if it is absent.
+    """
     country: str
     """
     ISO 3166-1 alpha-2.
@@ -4611,6 +4775,10 @@ class PropertyCreate(Model):
     extras: list[ExtraCreate] | None = None
     """
     The services that guests can add to a stay. If absent, an import keeps the stored ones.
+    """
+    language: str | None = None
+    """
+    The language of the property's own texts (ISO 639-1). An import keeps the stored value if it is absent.
     """
     latitude: float
     """
@@ -4669,6 +4837,10 @@ class PropertyCreate(Model):
     tourist_taxes: list[TouristTax] | None = None
     """
     Per-person, per-night taxes. If absent, an import keeps the stored taxes.
+    """
+    translations: list[Translation] | None = None
+    """
+    Its texts in other languages, with at most 100,000 characters together. If absent, an import keeps the stored ones.
     """
     vat_id: str | None = None
     """

@@ -623,7 +623,7 @@ export class PropertiesResource extends Resource {
    * Add a photo to a property.
    *
    * It is stored as JPEG, in up to three widths and without metadata such as the place where it was taken. A property has at
-   * most 12 photos. A file that the property has already is not added again.
+   * most 60 photos, with those of its room types. A file that the property has already is not added again.
    *
    * Scope: `hotel:manage`.
    */
@@ -645,7 +645,7 @@ export class PropertiesResource extends Resource {
   /**
    * Change a photo.
    *
-   * Its description, or its place among the photos of the property.
+   * Its description, its room type, or its place among the photos of the property.
    *
    * Scope: `hotel:manage`.
    */

@@ -59,6 +59,11 @@ export type Balance = {
 };
 
 /**
+ * A kind of bed.
+ */
+export type Bed = 'king' | 'queen' | 'double' | 'single' | 'bunk' | 'sofa';
+
+/**
  * An extra of an offer or a reservation. One whose quantity has changed during the stay is listed once for each period.
  */
 export type BookedExtra = {
@@ -1432,6 +1437,10 @@ export type Hotel = {
      */
     city_id: string;
     /**
+     * The colour of its pages, mails and documents.
+     */
+    colour?: string;
+    /**
      * The country code (ISO 3166-1 alpha-2).
      */
     country: string;
@@ -1460,9 +1469,17 @@ export type Hotel = {
      */
     id: string;
     /**
+     * The language of its own texts (ISO 639-1).
+     */
+    language?: string;
+    /**
      * The latitude, in degrees north.
      */
     latitude: number;
+    /**
+     * The path of its logo on this server.
+     */
+    logo?: string;
     /**
      * The longitude, in degrees east.
      */
@@ -1511,6 +1528,10 @@ export type Hotel = {
      * The taxes with an amount for each person and night.
      */
     tourist_taxes: Array<TouristTax>;
+    /**
+     * Its texts in other languages.
+     */
+    translations: Array<Translation>;
     /**
      * The VAT id, or another tax number.
      */
@@ -2370,6 +2391,10 @@ export type Property = {
      */
     city: string;
     /**
+     * The colour of its pages, mails and documents.
+     */
+    colour?: string;
+    /**
      * The country code (ISO 3166-1 alpha-2), such as `PL`.
      */
     country: string;
@@ -2397,6 +2422,10 @@ export type Property = {
      * Its id.
      */
     id: string;
+    /**
+     * The language of its own texts (ISO 639-1).
+     */
+    language?: string;
     /**
      * The latitude, in degrees north.
      */
@@ -2458,6 +2487,10 @@ export type Property = {
      */
     tourist_taxes: Array<TouristTax>;
     /**
+     * Its texts in other languages.
+     */
+    translations: Array<Translation>;
+    /**
      * When it was last changed.
      */
     updated_at: string;
@@ -2500,6 +2533,10 @@ export type PropertyCreate = {
      */
     city: string;
     /**
+     * The colour of its pages, mails and documents. An import keeps the stored value if it is absent.
+     */
+    colour?: string;
+    /**
      * ISO 3166-1 alpha-2.
      */
     country: string;
@@ -2524,6 +2561,10 @@ export type PropertyCreate = {
      * The services that guests can add to a stay. If absent, an import keeps the stored ones.
      */
     extras?: Array<ExtraCreate>;
+    /**
+     * The language of the property's own texts (ISO 639-1). An import keeps the stored value if it is absent.
+     */
+    language?: string;
     /**
      * Degrees north.
      */
@@ -2583,6 +2624,10 @@ export type PropertyCreate = {
      */
     tourist_taxes?: Array<TouristTax>;
     /**
+     * Its texts in other languages, with at most 100,000 characters together. If absent, an import keeps the stored ones.
+     */
+    translations?: Array<Translation>;
+    /**
      * The VAT id, or another tax number, for receipts. An import keeps the stored value if it is absent, and removes it if it is
      * empty.
      */
@@ -2620,10 +2665,18 @@ export type PropertyPhoto = {
      */
     id: string;
     /**
+     * Whether it is the logo of the property.
+     */
+    logo: boolean;
+    /**
      * The path of the largest file on this server. In place of its width, the path can have another one: it leads to the smallest
      * file that is at least as wide.
      */
     path: string;
+    /**
+     * The room type that it shows. Omitted for a photo of the property as a whole.
+     */
+    room_type_id?: string;
     /**
      * The width of the largest file, in pixels.
      */
@@ -2642,6 +2695,14 @@ export type PropertyPhotoCreate = {
      * A JPEG, PNG or WebP file in base 64 (RFC 4648): at most 10 MB and 50 megapixels, and at least 480 pixels wide and high.
      */
     image: string;
+    /**
+     * Whether it is the logo for pages, mails and documents. It replaces the earlier logo, and can be as small as 32 pixels.
+     */
+    logo?: boolean;
+    /**
+     * The room type that it shows. Without it, it shows the property as a whole.
+     */
+    room_type_id?: string;
 };
 
 /**
@@ -2670,6 +2731,10 @@ export type PropertyPhotoUpdate = {
      * The place among the photos of the property, from 1. Lists show the first photo.
      */
     position?: number;
+    /**
+     * The room type that it shows; null for the property as a whole.
+     */
+    room_type_id?: string | null;
 };
 
 /**
@@ -2823,9 +2888,21 @@ export type PropertyRoomType = {
      */
     active: boolean;
     /**
+     * Short names, such as `balcony`.
+     */
+    amenities?: Array<string>;
+    /**
+     * One entry for each bed in a room.
+     */
+    beds?: Array<Bed>;
+    /**
      * So many children under 2 in a room do not count towards `sleeps`.
      */
     cots: number;
+    /**
+     * Plain text.
+     */
+    description?: string;
     /**
      * Its id.
      */
@@ -2834,6 +2911,10 @@ export type PropertyRoomType = {
      * The name that guests see.
      */
     name: string;
+    /**
+     * HTTPS URLs of photos. Guests also get the paths of uploaded photos, which come first.
+     */
+    photos?: Array<string>;
     /**
      * The rate plans.
      */
@@ -2847,6 +2928,10 @@ export type PropertyRoomType = {
      */
     rooms: number;
     season: SeasonFactors;
+    /**
+     * The floor area in square metres. In a request, 0 removes it.
+     */
+    size_m2?: number;
     /**
      * The most guests in one room.
      */
@@ -2864,13 +2949,29 @@ export type PropertyRoomTypeCreate = {
      */
     active?: boolean;
     /**
+     * Short names, such as `balcony`.
+     */
+    amenities?: Array<string>;
+    /**
+     * One entry for each bed in a room.
+     */
+    beds?: Array<Bed>;
+    /**
      * So many children under 2 in a room do not count towards `sleeps`. Without it, 0; an import keeps the stored value.
      */
     cots?: number;
     /**
+     * Plain text.
+     */
+    description?: string;
+    /**
      * The name that guests see; unique within the property.
      */
     name: string;
+    /**
+     * HTTPS URLs of photos. Guests also get the paths of uploaded photos, which come first.
+     */
+    photos?: Array<string>;
     /**
      * The rate plans.
      */
@@ -2884,6 +2985,10 @@ export type PropertyRoomTypeCreate = {
      */
     rooms: number;
     season?: SeasonFactors;
+    /**
+     * The floor area in square metres. In a request, 0 removes it.
+     */
+    size_m2?: number;
     /**
      * The most guests in one room.
      */
@@ -2901,13 +3006,29 @@ export type PropertyRoomTypeUpdate = {
      */
     active?: boolean;
     /**
+     * Short names, such as `balcony`.
+     */
+    amenities?: Array<string>;
+    /**
+     * One entry for each bed in a room.
+     */
+    beds?: Array<Bed>;
+    /**
      * So many children under 2 in a room do not count towards `sleeps`.
      */
     cots?: number;
     /**
+     * Plain text.
+     */
+    description?: string;
+    /**
      * The name that guests see.
      */
     name?: string;
+    /**
+     * HTTPS URLs of photos. Guests also get the paths of uploaded photos, which come first.
+     */
+    photos?: Array<string>;
     /**
      * All rate plans on sale, by reference, else by name; any that are missing go off sale.
      */
@@ -2921,6 +3042,10 @@ export type PropertyRoomTypeUpdate = {
      */
     rooms?: number;
     season?: SeasonFactorsOrNull;
+    /**
+     * The floor area in square metres. In a request, 0 removes it.
+     */
+    size_m2?: number;
     /**
      * The most guests in one room.
      */
@@ -2956,6 +3081,10 @@ export type PropertyUpdate = {
      */
     city?: string;
     /**
+     * The colour of its pages, mails and documents; null removes it.
+     */
+    colour?: string | null;
+    /**
      * ISO 3166-1 alpha-2.
      */
     country?: string;
@@ -2975,6 +3104,10 @@ export type PropertyUpdate = {
      * All services that guests can add to a stay. Reservations keep those that they have.
      */
     extras?: Array<ExtraCreate>;
+    /**
+     * The language of the property's own texts (ISO 639-1); null removes it.
+     */
+    language?: string | null;
     /**
      * Degrees north.
      */
@@ -3023,6 +3156,10 @@ export type PropertyUpdate = {
      * All taxes with an amount for each person and night.
      */
     tourist_taxes?: Array<TouristTax>;
+    /**
+     * All its texts in other languages, with at most 100,000 characters together.
+     */
+    translations?: Array<Translation>;
     /**
      * The VAT id, or another tax number, for receipts; null removes it.
      */
@@ -3603,9 +3740,21 @@ export type ReviewStatus = 'pending' | 'published' | 'rejected';
  */
 export type RoomType = {
     /**
+     * Short names, such as `balcony`.
+     */
+    amenities?: Array<string>;
+    /**
+     * One entry for each bed in a room.
+     */
+    beds?: Array<Bed>;
+    /**
      * So many children under 2 in a room do not count towards `sleeps`.
      */
     cots: number;
+    /**
+     * Plain text.
+     */
+    description?: string;
     /**
      * The id.
      */
@@ -3615,9 +3764,17 @@ export type RoomType = {
      */
     name: string;
     /**
+     * HTTPS URLs of photos. Guests also get the paths of uploaded photos, which come first.
+     */
+    photos?: Array<string>;
+    /**
      * The rate plans that can be booked.
      */
     rate_plans: Array<RatePlan>;
+    /**
+     * The floor area in square metres. In a request, 0 removes it.
+     */
+    size_m2?: number;
     /**
      * The greatest number of guests in one room.
      */
@@ -4154,6 +4311,25 @@ export type TouristTax = {
  * When a tourist tax is paid.
  */
 export type TouristTaxDue = 'online' | 'at_hotel';
+
+/**
+ * One of the hotel's texts in another language. It applies wherever the original occurs as a description, or as the name of a room
+ * type, a rate plan or an extra.
+ */
+export type Translation = {
+    /**
+     * The language of `text` (ISO 639-1).
+     */
+    language: string;
+    /**
+     * The whole text as the hotel has written it.
+     */
+    original: string;
+    /**
+     * The translated text.
+     */
+    text: string;
+};
 
 /**
  * An account.

@@ -79,7 +79,8 @@ public final class PropertiesApi {
      * Add a photo to a property.
      *
      * It is stored as JPEG, in up to three widths and without metadata such as the place where it was taken. A
-     * property has at most 12 photos. A file that the property has already is not added again.
+     * property has at most 60 photos, with those of its room types. A file that the property has already is not
+     * added again.
      *
      * Scope: {@code hotel:manage}.
      */
@@ -415,7 +416,7 @@ public final class PropertiesApi {
     /**
      * Change a photo.
      *
-     * Its description, or its place among the photos of the property.
+     * Its description, its room type, or its place among the photos of the property.
      *
      * Scope: {@code hotel:manage}.
      */

@@ -22,6 +22,8 @@ public final class Hotel {
 
     @JsonProperty("city_id") private String cityId;
 
+    @JsonProperty("colour") private String colour;
+
     @JsonProperty("country") private String country;
 
     @JsonProperty("currency") private String currency;
@@ -36,7 +38,11 @@ public final class Hotel {
 
     @JsonProperty("id") private String id;
 
+    @JsonProperty("language") private String language;
+
     @JsonProperty("latitude") private double latitude;
+
+    @JsonProperty("logo") private String logo;
 
     @JsonProperty("longitude") private double longitude;
 
@@ -61,6 +67,8 @@ public final class Hotel {
     @JsonProperty("time_zone") private String timeZone;
 
     @JsonProperty("tourist_taxes") private List<TouristTax> touristTaxes;
+
+    @JsonProperty("translations") private List<Translation> translations;
 
     @JsonProperty("vat_id") private String vatId;
 
@@ -156,6 +164,19 @@ public final class Hotel {
     }
 
     /**
+     * The colour of its pages, mails and documents.
+     */
+    public String colour() {
+        return colour;
+    }
+
+    /** Sets {@link #colour()}. */
+    public Hotel colour(String colour) {
+        this.colour = colour;
+        return this;
+    }
+
+    /**
      * The country code (ISO 3166-1 alpha-2).
      */
     public String country() {
@@ -247,6 +268,19 @@ public final class Hotel {
     }
 
     /**
+     * The language of its own texts (ISO 639-1).
+     */
+    public String language() {
+        return language;
+    }
+
+    /** Sets {@link #language()}. */
+    public Hotel language(String language) {
+        this.language = language;
+        return this;
+    }
+
+    /**
      * The latitude, in degrees north.
      */
     public double latitude() {
@@ -256,6 +290,19 @@ public final class Hotel {
     /** Sets {@link #latitude()}. */
     public Hotel latitude(double latitude) {
         this.latitude = latitude;
+        return this;
+    }
+
+    /**
+     * The path of its logo on this server.
+     */
+    public String logo() {
+        return logo;
+    }
+
+    /** Sets {@link #logo()}. */
+    public Hotel logo(String logo) {
+        this.logo = logo;
         return this;
     }
 
@@ -413,6 +460,19 @@ public final class Hotel {
     /** Sets {@link #touristTaxes()}. */
     public Hotel touristTaxes(List<TouristTax> touristTaxes) {
         this.touristTaxes = touristTaxes;
+        return this;
+    }
+
+    /**
+     * Its texts in other languages.
+     */
+    public List<Translation> translations() {
+        return translations;
+    }
+
+    /** Sets {@link #translations()}. */
+    public Hotel translations(List<Translation> translations) {
+        this.translations = translations;
         return this;
     }
 

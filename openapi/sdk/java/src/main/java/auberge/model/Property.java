@@ -21,6 +21,8 @@ public final class Property {
 
     @JsonProperty("city") private String city;
 
+    @JsonProperty("colour") private String colour;
+
     @JsonProperty("country") private String country;
 
     @JsonProperty("currency") private String currency;
@@ -34,6 +36,8 @@ public final class Property {
     @JsonProperty("extras") private List<Extra> extras;
 
     @JsonProperty("id") private String id;
+
+    @JsonProperty("language") private String language;
 
     @JsonProperty("latitude") private double latitude;
 
@@ -64,6 +68,8 @@ public final class Property {
     @JsonProperty("time_zone") private String timeZone;
 
     @JsonProperty("tourist_taxes") private List<TouristTax> touristTaxes;
+
+    @JsonProperty("translations") private List<Translation> translations;
 
     @JsonProperty("updated_at") private Instant updatedAt;
 
@@ -146,6 +152,19 @@ public final class Property {
     /** Sets {@link #city()}. */
     public Property city(String city) {
         this.city = city;
+        return this;
+    }
+
+    /**
+     * The colour of its pages, mails and documents.
+     */
+    public String colour() {
+        return colour;
+    }
+
+    /** Sets {@link #colour()}. */
+    public Property colour(String colour) {
+        this.colour = colour;
         return this;
     }
 
@@ -238,6 +257,19 @@ public final class Property {
     /** Sets {@link #id()}. */
     public Property id(String id) {
         this.id = id;
+        return this;
+    }
+
+    /**
+     * The language of its own texts (ISO 639-1).
+     */
+    public String language() {
+        return language;
+    }
+
+    /** Sets {@link #language()}. */
+    public Property language(String language) {
+        this.language = language;
         return this;
     }
 
@@ -433,6 +465,19 @@ public final class Property {
     /** Sets {@link #touristTaxes()}. */
     public Property touristTaxes(List<TouristTax> touristTaxes) {
         this.touristTaxes = touristTaxes;
+        return this;
+    }
+
+    /**
+     * Its texts in other languages.
+     */
+    public List<Translation> translations() {
+        return translations;
+    }
+
+    /** Sets {@link #translations()}. */
+    public Property translations(List<Translation> translations) {
+        this.translations = translations;
         return this;
     }
 

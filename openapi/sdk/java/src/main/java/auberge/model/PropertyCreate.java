@@ -20,6 +20,8 @@ public final class PropertyCreate {
 
     @JsonProperty("city") private String city;
 
+    @JsonProperty("colour") private String colour;
+
     @JsonProperty("country") private String country;
 
     @JsonProperty("currency") private String currency;
@@ -31,6 +33,8 @@ public final class PropertyCreate {
     @JsonProperty("email") private String email;
 
     @JsonProperty("extras") private List<ExtraCreate> extras;
+
+    @JsonProperty("language") private String language;
 
     @JsonProperty("latitude") private double latitude;
 
@@ -59,6 +63,8 @@ public final class PropertyCreate {
     @JsonProperty("time_zone") private String timeZone;
 
     @JsonProperty("tourist_taxes") private List<TouristTax> touristTaxes;
+
+    @JsonProperty("translations") private List<Translation> translations;
 
     @JsonProperty("vat_id") private String vatId;
 
@@ -141,6 +147,19 @@ public final class PropertyCreate {
     }
 
     /**
+     * The colour of its pages, mails and documents. An import keeps the stored value if it is absent.
+     */
+    public String colour() {
+        return colour;
+    }
+
+    /** Sets {@link #colour()}. */
+    public PropertyCreate colour(String colour) {
+        this.colour = colour;
+        return this;
+    }
+
+    /**
      * ISO 3166-1 alpha-2.
      */
     public String country() {
@@ -216,6 +235,19 @@ public final class PropertyCreate {
     /** Sets {@link #extras()}. */
     public PropertyCreate extras(List<ExtraCreate> extras) {
         this.extras = extras;
+        return this;
+    }
+
+    /**
+     * The language of the property's own texts (ISO 639-1). An import keeps the stored value if it is absent.
+     */
+    public String language() {
+        return language;
+    }
+
+    /** Sets {@link #language()}. */
+    public PropertyCreate language(String language) {
+        this.language = language;
         return this;
     }
 
@@ -401,6 +433,20 @@ public final class PropertyCreate {
     /** Sets {@link #touristTaxes()}. */
     public PropertyCreate touristTaxes(List<TouristTax> touristTaxes) {
         this.touristTaxes = touristTaxes;
+        return this;
+    }
+
+    /**
+     * Its texts in other languages, with at most 100,000 characters together. If absent, an import keeps the stored
+     * ones.
+     */
+    public List<Translation> translations() {
+        return translations;
+    }
+
+    /** Sets {@link #translations()}. */
+    public PropertyCreate translations(List<Translation> translations) {
+        this.translations = translations;
         return this;
     }
 

@@ -13,7 +13,11 @@ public final class PropertyPhoto {
 
     @JsonProperty("id") private String id;
 
+    @JsonProperty("logo") private boolean logo;
+
     @JsonProperty("path") private String path;
+
+    @JsonProperty("room_type_id") private String roomTypeId;
 
     @JsonProperty("width") private int width;
 
@@ -57,6 +61,19 @@ public final class PropertyPhoto {
     }
 
     /**
+     * Whether it is the logo of the property.
+     */
+    public boolean logo() {
+        return logo;
+    }
+
+    /** Sets {@link #logo()}. */
+    public PropertyPhoto logo(boolean logo) {
+        this.logo = logo;
+        return this;
+    }
+
+    /**
      * The path of the largest file on this server. In place of its width, the path can have another one: it leads to
      * the smallest file that is at least as wide.
      */
@@ -67,6 +84,19 @@ public final class PropertyPhoto {
     /** Sets {@link #path()}. */
     public PropertyPhoto path(String path) {
         this.path = path;
+        return this;
+    }
+
+    /**
+     * The room type that it shows. Omitted for a photo of the property as a whole.
+     */
+    public String roomTypeId() {
+        return roomTypeId;
+    }
+
+    /** Sets {@link #roomTypeId()}. */
+    public PropertyPhoto roomTypeId(String roomTypeId) {
+        this.roomTypeId = roomTypeId;
         return this;
     }
 

@@ -11,6 +11,10 @@ public final class PropertyPhotoCreate {
 
     @JsonProperty("image") private String image;
 
+    @JsonProperty("logo") private Boolean logo;
+
+    @JsonProperty("room_type_id") private String roomTypeId;
+
     /**
      * A description of the photo, for guests who cannot see it, such as {@code Terrace with a view of the lake}.
      */
@@ -35,6 +39,33 @@ public final class PropertyPhotoCreate {
     /** Sets {@link #image()}. */
     public PropertyPhotoCreate image(String image) {
         this.image = image;
+        return this;
+    }
+
+    /**
+     * Whether it is the logo for pages, mails and documents. It replaces the earlier logo, and can be as small as 32
+     * pixels.
+     */
+    public Boolean logo() {
+        return logo;
+    }
+
+    /** Sets {@link #logo()}. */
+    public PropertyPhotoCreate logo(boolean logo) {
+        this.logo = logo;
+        return this;
+    }
+
+    /**
+     * The room type that it shows. Without it, it shows the property as a whole.
+     */
+    public String roomTypeId() {
+        return roomTypeId;
+    }
+
+    /** Sets {@link #roomTypeId()}. */
+    public PropertyPhotoCreate roomTypeId(String roomTypeId) {
+        this.roomTypeId = roomTypeId;
         return this;
     }
 }

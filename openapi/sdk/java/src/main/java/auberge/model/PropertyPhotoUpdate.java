@@ -2,6 +2,7 @@
 package auberge.model;
 
 import com.fasterxml.jackson.annotation.JsonProperty;
+import java.util.Optional;
 
 /**
  * Changes to a photo. Absent fields are unchanged.
@@ -10,6 +11,8 @@ public final class PropertyPhotoUpdate {
     @JsonProperty("alt_text") private String altText;
 
     @JsonProperty("position") private Integer position;
+
+    @JsonProperty("room_type_id") private Optional<String> roomTypeId;
 
     /**
      * A description of the photo, for guests who cannot see it.
@@ -24,6 +27,14 @@ public final class PropertyPhotoUpdate {
      */
     public PropertyPhotoUpdate position(int position) {
         this.position = position;
+        return this;
+    }
+
+    /**
+     * The room type that it shows; null for the property as a whole.
+     */
+    public PropertyPhotoUpdate roomTypeId(String roomTypeId) {
+        this.roomTypeId = Optional.ofNullable(roomTypeId);
         return this;
     }
 }

@@ -10,11 +10,19 @@ import java.util.List;
 public final class PropertyRoomType {
     @JsonProperty("active") private boolean active;
 
+    @JsonProperty("amenities") private List<String> amenities;
+
+    @JsonProperty("beds") private List<Bed> beds;
+
     @JsonProperty("cots") private int cots;
+
+    @JsonProperty("description") private String description;
 
     @JsonProperty("id") private String id;
 
     @JsonProperty("name") private String name;
+
+    @JsonProperty("photos") private List<String> photos;
 
     @JsonProperty("rate_plans") private List<PropertyRatePlan> ratePlans;
 
@@ -23,6 +31,8 @@ public final class PropertyRoomType {
     @JsonProperty("rooms") private int rooms;
 
     @JsonProperty("season") private SeasonFactors season;
+
+    @JsonProperty("size_m2") private Integer sizeM2;
 
     @JsonProperty("sleeps") private int sleeps;
 
@@ -40,6 +50,32 @@ public final class PropertyRoomType {
     }
 
     /**
+     * Short names, such as {@code balcony}.
+     */
+    public List<String> amenities() {
+        return amenities;
+    }
+
+    /** Sets {@link #amenities()}. */
+    public PropertyRoomType amenities(List<String> amenities) {
+        this.amenities = amenities;
+        return this;
+    }
+
+    /**
+     * One entry for each bed in a room.
+     */
+    public List<Bed> beds() {
+        return beds;
+    }
+
+    /** Sets {@link #beds()}. */
+    public PropertyRoomType beds(List<Bed> beds) {
+        this.beds = beds;
+        return this;
+    }
+
+    /**
      * So many children under 2 in a room do not count towards {@code sleeps}.
      */
     public int cots() {
@@ -49,6 +85,19 @@ public final class PropertyRoomType {
     /** Sets {@link #cots()}. */
     public PropertyRoomType cots(int cots) {
         this.cots = cots;
+        return this;
+    }
+
+    /**
+     * Plain text.
+     */
+    public String description() {
+        return description;
+    }
+
+    /** Sets {@link #description()}. */
+    public PropertyRoomType description(String description) {
+        this.description = description;
         return this;
     }
 
@@ -75,6 +124,19 @@ public final class PropertyRoomType {
     /** Sets {@link #name()}. */
     public PropertyRoomType name(String name) {
         this.name = name;
+        return this;
+    }
+
+    /**
+     * HTTPS URLs of photos. Guests also get the paths of uploaded photos, which come first.
+     */
+    public List<String> photos() {
+        return photos;
+    }
+
+    /** Sets {@link #photos()}. */
+    public PropertyRoomType photos(List<String> photos) {
+        this.photos = photos;
         return this;
     }
 
@@ -127,6 +189,19 @@ public final class PropertyRoomType {
     /** Sets {@link #season()}. */
     public PropertyRoomType season(SeasonFactors season) {
         this.season = season;
+        return this;
+    }
+
+    /**
+     * The floor area in square metres. In a request, 0 removes it.
+     */
+    public Integer sizeM2() {
+        return sizeM2;
+    }
+
+    /** Sets {@link #sizeM2()}. */
+    public PropertyRoomType sizeM2(int sizeM2) {
+        this.sizeM2 = sizeM2;
         return this;
     }
 

@@ -10,9 +10,17 @@ import java.util.List;
 public final class PropertyRoomTypeCreate {
     @JsonProperty("active") private Boolean active;
 
+    @JsonProperty("amenities") private List<String> amenities;
+
+    @JsonProperty("beds") private List<Bed> beds;
+
     @JsonProperty("cots") private Integer cots;
 
+    @JsonProperty("description") private String description;
+
     @JsonProperty("name") private String name;
+
+    @JsonProperty("photos") private List<String> photos;
 
     @JsonProperty("rate_plans") private List<PropertyRatePlanCreate> ratePlans;
 
@@ -21,6 +29,8 @@ public final class PropertyRoomTypeCreate {
     @JsonProperty("rooms") private int rooms;
 
     @JsonProperty("season") private SeasonFactors season;
+
+    @JsonProperty("size_m2") private Integer sizeM2;
 
     @JsonProperty("sleeps") private int sleeps;
 
@@ -34,6 +44,32 @@ public final class PropertyRoomTypeCreate {
     /** Sets {@link #active()}. */
     public PropertyRoomTypeCreate active(boolean active) {
         this.active = active;
+        return this;
+    }
+
+    /**
+     * Short names, such as {@code balcony}.
+     */
+    public List<String> amenities() {
+        return amenities;
+    }
+
+    /** Sets {@link #amenities()}. */
+    public PropertyRoomTypeCreate amenities(List<String> amenities) {
+        this.amenities = amenities;
+        return this;
+    }
+
+    /**
+     * One entry for each bed in a room.
+     */
+    public List<Bed> beds() {
+        return beds;
+    }
+
+    /** Sets {@link #beds()}. */
+    public PropertyRoomTypeCreate beds(List<Bed> beds) {
+        this.beds = beds;
         return this;
     }
 
@@ -52,6 +88,19 @@ public final class PropertyRoomTypeCreate {
     }
 
     /**
+     * Plain text.
+     */
+    public String description() {
+        return description;
+    }
+
+    /** Sets {@link #description()}. */
+    public PropertyRoomTypeCreate description(String description) {
+        this.description = description;
+        return this;
+    }
+
+    /**
      * The name that guests see; unique within the property.
      */
     public String name() {
@@ -61,6 +110,19 @@ public final class PropertyRoomTypeCreate {
     /** Sets {@link #name()}. */
     public PropertyRoomTypeCreate name(String name) {
         this.name = name;
+        return this;
+    }
+
+    /**
+     * HTTPS URLs of photos. Guests also get the paths of uploaded photos, which come first.
+     */
+    public List<String> photos() {
+        return photos;
+    }
+
+    /** Sets {@link #photos()}. */
+    public PropertyRoomTypeCreate photos(List<String> photos) {
+        this.photos = photos;
         return this;
     }
 
@@ -113,6 +175,19 @@ public final class PropertyRoomTypeCreate {
     /** Sets {@link #season()}. */
     public PropertyRoomTypeCreate season(SeasonFactors season) {
         this.season = season;
+        return this;
+    }
+
+    /**
+     * The floor area in square metres. In a request, 0 removes it.
+     */
+    public Integer sizeM2() {
+        return sizeM2;
+    }
+
+    /** Sets {@link #sizeM2()}. */
+    public PropertyRoomTypeCreate sizeM2(int sizeM2) {
+        this.sizeM2 = sizeM2;
         return this;
     }
 

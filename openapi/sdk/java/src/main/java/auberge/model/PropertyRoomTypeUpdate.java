@@ -11,9 +11,17 @@ import java.util.Optional;
 public final class PropertyRoomTypeUpdate {
     @JsonProperty("active") private Boolean active;
 
+    @JsonProperty("amenities") private List<String> amenities;
+
+    @JsonProperty("beds") private List<Bed> beds;
+
     @JsonProperty("cots") private Integer cots;
 
+    @JsonProperty("description") private String description;
+
     @JsonProperty("name") private String name;
+
+    @JsonProperty("photos") private List<String> photos;
 
     @JsonProperty("rate_plans") private List<PropertyRatePlanCreate> ratePlans;
 
@@ -22,6 +30,8 @@ public final class PropertyRoomTypeUpdate {
     @JsonProperty("rooms") private Integer rooms;
 
     @JsonProperty("season") private Optional<SeasonFactors> season;
+
+    @JsonProperty("size_m2") private Integer sizeM2;
 
     @JsonProperty("sleeps") private Integer sleeps;
 
@@ -34,6 +44,22 @@ public final class PropertyRoomTypeUpdate {
     }
 
     /**
+     * Short names, such as {@code balcony}.
+     */
+    public PropertyRoomTypeUpdate amenities(List<String> amenities) {
+        this.amenities = amenities;
+        return this;
+    }
+
+    /**
+     * One entry for each bed in a room.
+     */
+    public PropertyRoomTypeUpdate beds(List<Bed> beds) {
+        this.beds = beds;
+        return this;
+    }
+
+    /**
      * So many children under 2 in a room do not count towards {@code sleeps}.
      */
     public PropertyRoomTypeUpdate cots(int cots) {
@@ -42,10 +68,26 @@ public final class PropertyRoomTypeUpdate {
     }
 
     /**
+     * Plain text.
+     */
+    public PropertyRoomTypeUpdate description(String description) {
+        this.description = description;
+        return this;
+    }
+
+    /**
      * The name that guests see.
      */
     public PropertyRoomTypeUpdate name(String name) {
         this.name = name;
+        return this;
+    }
+
+    /**
+     * HTTPS URLs of photos. Guests also get the paths of uploaded photos, which come first.
+     */
+    public PropertyRoomTypeUpdate photos(List<String> photos) {
+        this.photos = photos;
         return this;
     }
 
@@ -78,6 +120,14 @@ public final class PropertyRoomTypeUpdate {
      */
     public PropertyRoomTypeUpdate season(SeasonFactors season) {
         this.season = Optional.ofNullable(season);
+        return this;
+    }
+
+    /**
+     * The floor area in square metres. In a request, 0 removes it.
+     */
+    public PropertyRoomTypeUpdate sizeM2(int sizeM2) {
+        this.sizeM2 = sizeM2;
         return this;
     }
 

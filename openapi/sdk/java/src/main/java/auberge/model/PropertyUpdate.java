@@ -21,6 +21,8 @@ public final class PropertyUpdate {
 
     @JsonProperty("city") private String city;
 
+    @JsonProperty("colour") private Optional<String> colour;
+
     @JsonProperty("country") private String country;
 
     @JsonProperty("day_end_time") private String dayEndTime;
@@ -30,6 +32,8 @@ public final class PropertyUpdate {
     @JsonProperty("email") private Optional<String> email;
 
     @JsonProperty("extras") private List<ExtraCreate> extras;
+
+    @JsonProperty("language") private Optional<String> language;
 
     @JsonProperty("latitude") private Double latitude;
 
@@ -54,6 +58,8 @@ public final class PropertyUpdate {
     @JsonProperty("time_zone") private String timeZone;
 
     @JsonProperty("tourist_taxes") private List<TouristTax> touristTaxes;
+
+    @JsonProperty("translations") private List<Translation> translations;
 
     @JsonProperty("vat_id") private Optional<String> vatId;
 
@@ -106,6 +112,14 @@ public final class PropertyUpdate {
     }
 
     /**
+     * The colour of its pages, mails and documents; null removes it.
+     */
+    public PropertyUpdate colour(String colour) {
+        this.colour = Optional.ofNullable(colour);
+        return this;
+    }
+
+    /**
      * ISO 3166-1 alpha-2.
      */
     public PropertyUpdate country(String country) {
@@ -142,6 +156,14 @@ public final class PropertyUpdate {
      */
     public PropertyUpdate extras(List<ExtraCreate> extras) {
         this.extras = extras;
+        return this;
+    }
+
+    /**
+     * The language of the property's own texts (ISO 639-1); null removes it.
+     */
+    public PropertyUpdate language(String language) {
+        this.language = Optional.ofNullable(language);
         return this;
     }
 
@@ -238,6 +260,14 @@ public final class PropertyUpdate {
      */
     public PropertyUpdate touristTaxes(List<TouristTax> touristTaxes) {
         this.touristTaxes = touristTaxes;
+        return this;
+    }
+
+    /**
+     * All its texts in other languages, with at most 100,000 characters together.
+     */
+    public PropertyUpdate translations(List<Translation> translations) {
+        this.translations = translations;
         return this;
     }
 

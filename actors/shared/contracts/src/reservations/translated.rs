@@ -1,0 +1,18 @@
+//! Quotes with the hotel's names in a guest's language.
+
+use domain::Hotel;
+
+use super::Quote;
+
+impl Quote {
+    /// A copy to display, never to book: room type, rate plan and extras have their names in a language (ISO 639-1).
+    #[must_use]
+    pub fn translated(&self, hotel: &Hotel, language: &str) -> Self {
+        let mut quote = self.clone();
+        let extras = quote.extras.iter_mut().map(|booked| &mut booked.extra.name);
+        for name in [&mut quote.room_name, &mut quote.plan_name].into_iter().chain(extras) {
+            *name = hotel.translate(language, name).to_owned();
+        }
+        quote
+    }
+}

@@ -1,0 +1,117 @@
+// A manager describes a room, translates it and gives the site a logo and a colour. A guest books from the widget on another site.
+import { createServer } from "node:http";
+import assert from "node:assert/strict";
+import { arrive, browser, notice, shoot } from "./browser.mjs";
+import { manager } from "./selling.mjs";
+import { card, download, inDays, mailed } from "./steps.mjs";
+
+const { PROFILE, SERVER_URL } = process.env;
+
+// A PNG file with a word on it.
+async function picture(page, word, width, height, background) {
+  const url = await page.evaluate(([word, width, height, background]) => {
+    const canvas = Object.assign(document.createElement("canvas"), { width, height });
+    const pen = canvas.getContext("2d");
+    pen.fillStyle = background;
+    pen.fillRect(0, 0, width, height);
+    Object.assign(pen, { fillStyle: "#7a1f3d", font: `bold ${height / 2}px serif`, textAlign: "center", textBaseline: "middle" });
+    pen.fillText(word, width / 2, height / 2);
+    return canvas.toDataURL();
+  }, [word, width, height, background]);
+  return { name: `${word}.png`, mimeType: "image/png", buffer: Buffer.from(url.split(",")[1], "base64") };
+}
+
+// Returns the code of the link and of the widget.
+async function setUp(page, hotel) {
+  const desk = `${SERVER_URL}/desk/${hotel}`;
+  const press = (name, within = page) => Promise.all([page.waitForEvent("load"), within.getByRole("button", { name, exact: true }).click()]);
+  await page.goto(`${desk}/hotel`);
+  const room = page.locator(".room-type", { hasText: "Triple" }).first();
+  await room.locator("summary").first().click();
+  for (const [label, value] of [["Description", "Under the roof, facing the lake."], ["Size in m²", "24"], ["Room amenities", "balcony, TV"], ["King beds", "1"], ["Single beds", "two"]]) {
+    await room.getByLabel(label).fill(value);
+  }
+  await press("Save", room);
+  await notice(page, "Beds");
+  await room.getByLabel("Single beds").fill("2");
+  await shoot(page, "site-desk-room");
+  await press("Save", room);
+  await notice(page, "Saved.");
+
+  await page.goto(`${desk}/photos`);
+  await page.getByLabel("Shows").selectOption({ label: "Triple" });
+  await page.getByLabel("Files").setInputFiles([await picture(page, "Bed", 900, 600, "#d9c7a8"), await picture(page, "Bath", 900, 600, "#a8c7d9")]);
+  await press("Add");
+  await notice(page, "The photos were added.");
+  await shoot(page, "site-desk-photos");
+
+  await page.goto(`${desk}/hotel/translations?to=de`);
+  await page.getByLabel("Triple").fill("Dreibettzimmer");
+  await page.getByLabel("Under the roof").fill("Unter dem Dach, mit Blick auf den See.");
+  await page.getByLabel("Flexible").fill("Flexibler Tarif");
+  await page.getByLabel("Language of the originals").selectOption("en");
+  await press("Save");
+  await notice(page, "Saved.");
+  await shoot(page, "site-desk-translations");
+
+  await page.goto(`${desk}/hotel/website`);
+  await page.getByLabel("Logo file").setInputFiles(await picture(page, "Lac", 300, 120, "transparent"));
+  await press("Upload");
+  await notice(page, "The logo was saved.");
+  // Too light for text: axe checks the shades that the pages use.
+  await page.getByLabel("Colour of buttons").fill("#ff5c8a");
+  await press("Save");
+  await page.getByRole("button", { name: "Show prices" }).waitFor();
+  await shoot(page, "site-desk-website");
+  return `${await page.locator("#link").inputValue()} ${await page.locator("#widget").inputValue()}`;
+}
+
+export async function site() {
+  const desk = await browser();
+  const code = await setUp(desk.page, await manager(desk.page));
+  await desk.context.close();
+
+  const { context, page } = await browser({ locale: "de-DE", viewport: { width: 390, height: 844 } }, `${PROFILE}-guest`);
+  // The colour was the last change.
+  for (let tries = 0; ; tries++) {
+    await page.goto(SERVER_URL);
+    if (await page.locator("link[href$='ff5c8a.css']").count()) break;
+    assert(tries < 300, "the site never took the colour");
+    await page.waitForTimeout(100);
+  }
+  assert.equal(await page.title(), "Inn by the Lake");
+  const room = await page.locator(".rooms tbody th").innerText();
+  for (const text of ["Dreibettzimmer", "24\u00a0m² · 1 Kingsize-Bett · 2 Einzelbetten", "mit Blick auf den See", "Balkon · TV"]) assert(room.includes(text), room);
+  assert.equal(await page.locator(".room-photos img").count(), 2);
+  await shoot(page, "site-home");
+
+  const other = createServer((_, response) => {
+    response.writeHead(200, { "Content-Type": "text/html", "Content-Security-Policy": `default-src 'self'; script-src ${SERVER_URL}` });
+    response.end(`<!doctype html><html lang="de"><title>Annecy</title><main><h1>Annecy</h1>${code}</main>`);
+  }).unref();
+  await new Promise((listening) => other.listen(0, "127.0.0.1", listening));
+  const elsewhere = `http://localhost:${other.address().port}/`;
+  await page.goto(elsewhere);
+  await page.getByRole("link", { name: "Book now" }).click();
+  await arrive(page, /^\/hotels\/htl_/);
+  await page.goto(elsewhere);
+  await page.locator("[name=check_in]").fill(inDays(30));
+  await page.locator("[name=guests]").fill("3");
+  await shoot(page, "site-widget");
+  await page.getByRole("button", { name: "Preise anzeigen" }).click();
+  await arrive(page, /^\/hotels\/htl_/);
+  assert.equal(await page.locator("#check_out").inputValue(), inDays(31));
+  await page.locator("form[action='/checkout'] button").first().click();
+  await arrive(page, /\/checkout/);
+  await page.getByText("Dreibettzimmer, Flexibler Tarif").waitFor();
+  await page.locator("#f-name").fill("Gerda Gast");
+  await page.locator("#f-email").fill("gerda@guest.example");
+  await card(page, "4242 4242 4242 4242");
+  await arrive(page, /\/bookings\/rsv_[^/]*$/);
+  assert.match(await page.locator("main").innerText(), /3 Gäste/);
+  await shoot(page, "site-booking");
+  const logo = await page.locator(".mark img").getAttribute("src");
+  assert((await download(page, "Bestätigung")).bytes.includes("/XObject << /Logo"), "the confirmation has no logo");
+  await mailed("gerda@guest.example", logo);
+  await context.close();
+}
