@@ -122,6 +122,6 @@ export async function desk() {
   await page.getByLabel("I understand").check();
   await page.getByRole("button", { name: "Erase the data" }).click();
   await page.getByText("The data has been erased").waitFor();
-  assert.equal((await api("GET", `/v1/reservations/${held.id}`)).guest.email, "");
+  assert.equal((await api("GET", `/v1/reservations/${held.id}`)).guest.email, undefined);
   await context.close();
 }

@@ -8,6 +8,7 @@ import * as history from "./history.mjs";
 import * as operator from "./operator.mjs";
 import { day } from "./day.mjs";
 import { desk } from "./desk.mjs";
+import { family } from "./family.mjs";
 import { goldens } from "./goldens.mjs";
 import { phone } from "./phone.mjs";
 import { reference } from "./reference.mjs";
@@ -15,7 +16,7 @@ import { selling } from "./selling.mjs";
 import { site } from "./site.mjs";
 
 const { SCREENSHOTS } = process.env;
-const journeys = { ...account, ...booking, ...history, ...operator, day, desk, goldens, phone, reference, selling, site };
+const journeys = { ...account, ...booking, ...history, ...operator, day, desk, family, goldens, phone, reference, selling, site };
 
 const [, , name] = process.argv;
 try {

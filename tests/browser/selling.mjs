@@ -6,21 +6,26 @@ import { card, confirmed, download, inDays, mailed, who } from "./steps.mjs";
 
 const { ADMIN, PROFILE, SERVER_URL } = process.env;
 
-// A hotel with one rate of 100 and another of 90, and a signed-in page of its manager.
-export async function manager(page) {
+// Returns a function that calls the REST API as the administrator.
+export async function administrator(page) {
   const { client_id, client_secret } = JSON.parse(readFileSync(ADMIN, "utf8"));
   const form = { grant_type: "client_credentials", client_id, client_secret };
   const { access_token } = await (await page.request.post(`${SERVER_URL}/oauth/token`, { form })).json();
-  const api = async (method, path, body, headers = { Authorization: `Bearer ${access_token}` }) => {
+  return async (method, path, body, headers = { Authorization: `Bearer ${access_token}` }) => {
     const answer = await fetch(SERVER_URL + path, { method, body: JSON.stringify(body), headers: { ...headers, "Content-Type": "application/json" } });
     assert(answer.ok, `${method} ${path}: ${answer.status}`);
     return answer.json().catch(() => null);
   };
+}
+
+// A hotel with one rate of 100 and another of 90, or with `more`, and a signed-in page of its manager.
+export async function manager(page, more = {}) {
+  const api = await administrator(page);
   const plan = (name, amount) => ({ name, amount, cancellation: { free_until_hours: 24, penalty_percent: 100 } });
   const { id } = await api("POST", "/v1/properties", {
     reference: "lake", name: "Inn by the Lake", city: "Annecy", country: "FR", latitude: 45.899, longitude: 6.128, time_zone: "Europe/Paris",
     currency: "EUR", taxes: [{ name: "VAT", percent: 10, included: true }],
-    room_types: [{ name: "Triple", sleeps: 3, rooms: 4, rate_plans: [plan("Flexible", 10000), plan("Early bird", 9000)] }],
+    room_types: [{ name: "Triple", sleeps: 3, rooms: 4, rate_plans: [plan("Flexible", 10000), plan("Early bird", 9000)] }], ...more,
   });
   const [email, password] = ["manager@lake.example", "the lake in the morning"];
   await api("POST", "/v1/users", { email, password, name: "Mia Manager" }, {});
@@ -34,18 +39,21 @@ export async function manager(page) {
   return id;
 }
 
+// Fills in the fields of a form at the desk, by their names, and saves it.
+export async function save(page, fields) {
+  for (const [name, value] of Object.entries(fields)) {
+    const field = page.locator(`[name="${name}"]:visible`).first();
+    if (value === true) await field.check();
+    else if (await field.evaluate((element) => element.tagName === "SELECT")) await field.selectOption(value);
+    else await field.fill(value);
+  }
+  const saved = page.waitForEvent("load");
+  await page.locator(`form:has([name="${Object.keys(fields)[0]}"]:visible)`).getByRole("button", { name: "Save" }).click();
+  await saved;
+}
+
 async function setUp(page, hotel) {
-  const fill = async (fields) => {
-    for (const [name, value] of Object.entries(fields)) {
-      const field = page.locator(`[name="${name}"]:visible`).first();
-      if (value === true) await field.check();
-      else if (await field.evaluate((element) => element.tagName === "SELECT")) await field.selectOption(value);
-      else await field.fill(value);
-    }
-    const saved = page.waitForEvent("load");
-    await page.locator(`form:has([name="${Object.keys(fields)[0]}"]:visible)`).getByRole("button", { name: "Save" }).click();
-    await saved;
-  };
+  const fill = (fields) => save(page, fields);
   const roomType = async () => {
     await page.goto(`${SERVER_URL}/desk/${hotel}/hotel`);
     await page.locator(".room-type > summary", { hasText: "Triple" }).click();

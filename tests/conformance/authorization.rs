@@ -158,7 +158,7 @@ fn filled(path: &str) -> String {
         "{move_id}" => "mov_1".to_owned(),
         "{backup_id}" => "bak_20270601T031500Z_n1".to_owned(),
         "{number}" => "CN-000001".to_owned(),
-        "{change_number}" => "1".to_owned(),
+        "{change_number}" | "{stay_id}" => "1".to_owned(),
         "{user_id}" => "usr_00000000000000000000000000".to_owned(),
         "{email}" => "a@guest.example".to_owned(),
         part => {

@@ -4,6 +4,7 @@ use reqwest::Method;
 use serde_json::{Value, json};
 use test_support::{Answer, Caller, Stay, TestServer};
 
+use crate::journeys::payment_terms::Inn;
 use crate::journeys::text;
 
 const ACCEPT: &str = "application/json, text/event-stream";
@@ -175,4 +176,38 @@ async fn a_price_and_a_refund_have_to_be_those_that_the_guest_was_told() {
     let newer = done(&caller, "reserve_room", order("216.00 PLN")).await;
     assert_ne!(newer["reservation_id"], held["reservation_id"], "the first one is cancelled");
     server.assert_invariants().await;
+}
+
+#[tokio::test]
+async fn two_rooms_are_booked_without_paying_moved_and_reduced_to_one() {
+    let inn = Inn::open().await;
+    let (caller, stay, later) = (&inn.partner, Stay::from_day(30, 2), Stay::from_day(40, 3));
+    let dates = json!({ "hotel_id": inn.id, "check_in": stay.check_in, "check_out": stay.check_out });
+    let offer = done(caller, "list_offers", dates).await["offers"][2].clone();
+    assert_eq!(offer["payment"], "0.00 PLN is due now. Any rest is paid at the hotel.");
+    let order = json!({
+        "offer_id": offer["offer_id"], "more_offer_ids": [offer["offer_id"]], "total": "400.00 PLN",
+        "guest": { "name": "Ann", "email": "ann@guest.example" },
+    });
+    let id = done(caller, "reserve_room", order).await["reservation_id"].clone();
+    assert_eq!(
+        done(caller, "confirm_reservation", json!({ "reservation_id": id })).await["status"],
+        "confirmed"
+    );
+    for (tool, mut arguments, total) in [
+        (
+            "change_dates",
+            json!({ "reservation_id": id, "check_in": later.check_in, "check_out": later.check_out }),
+            "600.00 PLN",
+        ),
+        ("cancel_room", json!({ "reservation_id": id, "stay_id": "2" }), "300.00 PLN"),
+    ] {
+        arguments["agreed_cost"] = "nothing".into();
+        let preview = done(caller, tool, arguments.clone()).await;
+        assert_eq!(preview["status"], "preview");
+        arguments["agreed_cost"] = preview["cost"].clone();
+        assert_eq!(done(caller, tool, arguments).await["status"], "done");
+        assert_eq!(done(caller, "get_reservation", json!({ "reservation_id": id })).await["total"], total);
+    }
+    inn.close().await;
 }

@@ -86,7 +86,9 @@ async fn an_erased_guest_leaves_no_trace_on_the_disk() {
     let token = register(&server).await;
     let guest = Person::new(EMAIL, PASSWORD).signed_in(&server, SCOPES).await;
     let (stay, payment) = book(&guest, &river, 2, json!({})).await;
-    let (cancelled, _) = book(&partner, &river, 30, json!({})).await;
+    let offer = partner.offer(&river, &Stay::from_day(30, 1), "Flexible").await;
+    let named = json!({"offer": null, "stays": [{"offer": offer, "guest_name": "Quaxley senior"}]});
+    let (cancelled, _) = book(&partner, &river, 30, named).await;
     partner.post(&path(&cancelled, "/cancel"), &json!({})).await.expect(200);
     let (moved, _) =
         book(&partner, &river, 40, json!({"requests": "None", "guest": {"name": "Ann", "email": EMAIL}}))
@@ -112,6 +114,7 @@ async fn an_erased_guest_leaves_no_trace_on_the_disk() {
         serde_json::from_str(&server.operate(&["privacy", "export", &EMAIL.to_uppercase()]).done()).unwrap();
     assert_eq!((&export["account"]["name"], &export["reviews"][0]["author"]), (&json!(NAME), &json!(NAME)));
     assert_eq!(export["reservations"][0]["requests"], "A cot for Quaxley junior");
+    assert_eq!(export["reservations"][1]["stays"][0]["guest_name"], "Quaxley senior");
     assert_eq!(export["former_reservation_ids"], json!([moved["id"]]));
     assert_eq!(export["payments"].as_array().unwrap().len(), 3);
     let link = server.mail(EMAIL, "confirmed").await.link(&format!("{}/bookings/", server.url)).unwrap();
@@ -124,7 +127,7 @@ async fn an_erased_guest_leaves_no_trace_on_the_disk() {
     assert!(erased.contains("Erased: the account, 3 reservations, 3 payments, 1 review."), "{erased}");
     assert_eq!(files_with_traces(&server.data), [] as [PathBuf; 0]);
     let after = admin.reservation(&stay).await;
-    assert_eq!(after["guest"], json!({"name": "Anonymised guest", "email": ""}));
+    assert_eq!(after["guest"], json!({"name": "Anonymised guest"}));
     assert_eq!((&after["total"], &after["paid"]), (&stay["total"], &stay["paid"]));
     assert_eq!(admin.reservation(&moved).await["guest"]["email"], "ann@guest.example");
     server.anyone().get(link.trim_start_matches(&server.url)).await.expect(410);
@@ -173,7 +176,7 @@ async fn managers_erase_the_bookings_of_their_hotels_and_invoices_stay() {
     assert_eq!(erased["kept"][0]["until"], format!("{}-12-31", year + 10));
     server.kill();
     server.start().await;
-    assert_eq!(partner.reservation(&invoiced).await["guest"]["email"], "");
+    assert_eq!(partner.reservation(&invoiced).await["guest"]["email"], json!(null));
     assert_eq!(partner.reservation(&elsewhere).await["guest"]["email"], EMAIL);
     let receipt =
         partner.get(&format!("/v1/payments/{}/receipt.pdf", text(&payment["id"]))).await.expect(200);

@@ -128,7 +128,7 @@ fn parameter(address: &str, name: &str) -> String {
     found.unwrap_or_else(|| panic!("no {name} in {address}")).to_owned()
 }
 
-async fn register(server: &TestServer, email: &str) -> Person {
+pub async fn register(server: &TestServer, email: &str) -> Person {
     let person = Person::new(email, "a password of some length");
     let body = json!({"email": person.email, "password": person.password, "name": "Somebody"});
     server.anyone().post("/v1/users", &body).await.expect(201);

@@ -67,6 +67,10 @@ pub struct EventObject {
     pub paid: Option<Money>,
     /// The balance of a reservation.
     pub balance: Option<api_types::Balance>,
+    /// The amount of a reservation that the guest was mailed a payment link for, while it is unpaid.
+    pub payment_requested: Option<Money>,
+    /// The type of each room of a reservation; absent if all are of `room_type_id`.
+    pub room_type_ids: Option<Vec<String>>,
     /// The amount of a payment or refund.
     pub amount: Option<Money>,
     /// The refunded amount of a payment; absent if nothing was refunded.
@@ -178,6 +182,11 @@ impl From<&ReservationChange> for EventObject {
             total: Some(reservation.total.into()),
             paid: Some(Money::new(reservation.paid, reservation.total.currency)),
             balance: Some(api_types::Balance::new(reservation.balance, reservation.total.currency)),
+            payment_requested: reservation
+                .payment_requested
+                .map(|amount| Money::new(amount, reservation.total.currency)),
+            room_type_ids: (!reservation.room_types.is_empty())
+                .then(|| reservation.room_types.iter().map(ToString::to_string).collect()),
             reference: reservation.reference.clone(),
             hold_expires_at: reservation.hold_expires_at.map(Into::into),
             created_at: Some(reservation.created_at.into()),

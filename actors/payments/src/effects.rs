@@ -4,11 +4,11 @@ use std::sync::Arc;
 use std::time::Duration;
 
 use contracts::payments::{BankReport, BankReported, Command, IntentState, RefundReason, RefundStatus};
-use domain::{Money, PaymentId, RefundId, ReservationId};
+use domain::{Money, PaymentId, RefundId};
 use group::{EffectContext, EffectDescription, Effects, Outcome, View};
 use protocol::Timestamp;
 
-use crate::bank::{Bank, BankError, Booking, Intent};
+use crate::bank::{Bank, BankError, Booking, CardUse, Confirmation, Intent, NewIntent};
 use crate::mails::Mails;
 use crate::reconcile::Reconciliation;
 use crate::state::PAYMENTS;
@@ -86,19 +86,27 @@ impl PaymentEffects {
         let key_number = context.attempt / ATTEMPTS_PER_KEY;
         match effect {
             Effect::CreateIntent { payment, reservation, amount, payment_method } => {
-                self.create(context, payment, reservation, amount, &payment_method).await
+                let (card_use, booking) = (CardUse::Once, None);
+                self.create(
+                    context,
+                    NewIntent { payment, reservation, amount, payment_method, card_use, booking },
+                )
+                .await
             }
             Effect::Confirm { payment, intent, return_url, not_after } => {
                 // Abandoned since this effect was stored, for example while the bank was unavailable: nothing is charged.
-                let abandoned = context.read(|view| {
-                    view.get(&PAYMENTS, &payment).is_some_and(|record| record.cancelling.is_some())
-                });
-                let not_after = match abandoned.await {
-                    Ok(true) => None,
-                    Ok(false) => Some(not_after),
+                let record = match context.read(|view| view.get(&PAYMENTS, &payment)).await {
+                    Ok(record) => record,
                     Err(unavailable) => return Outcome::Retry(unavailable.to_string()),
                 };
-                let found = self.confirm(payment, &intent, &return_url, not_after, key_number).await;
+                let not_after = record.iter().all(|record| record.cancelling.is_none()).then_some(not_after);
+                let confirmation = Confirmation {
+                    return_url: record.iter().all(|record| !record.is_off_session).then_some(return_url),
+                    card_to_set_up: record
+                        .filter(|record| record.amount().is_some_and(|amount| amount.amount == 0))
+                        .map(|record| record.payment_method),
+                };
+                let found = self.confirm(payment, &intent, &confirmation, not_after, key_number).await;
                 reported(payment, found)
             }
             Effect::Check { payment, intent } => reported(payment, self.bank.retrieve(&intent).await),
@@ -129,31 +137,32 @@ impl PaymentEffects {
     }
 
     /// Creating a second intent charges nothing, because an intent that is not recorded is never confirmed.
-    async fn create(
-        &self,
-        context: &EffectContext,
-        payment: PaymentId,
-        reservation: ReservationId,
-        amount: Money,
-        payment_method: &str,
-    ) -> Outcome<Command> {
-        let booking = match context.read(|view| view.get(&PAYMENTS, &payment)?.payable).await {
-            Ok(payable) => payable.map(Booking::from),
+    async fn create(&self, context: &EffectContext, mut new: NewIntent) -> Outcome<Command> {
+        let payment = new.payment;
+        match context.read(|view| view.get(&PAYMENTS, &payment)).await {
+            Ok(Some(record)) => {
+                new.card_use = match &record.card {
+                    Some(card) if record.is_off_session => CardUse::Saved { customer: card.customer.clone() },
+                    _ if record.saves_card() => CardUse::Save,
+                    _ => CardUse::Once,
+                };
+                new.booking = record.payable.map(Booking::from);
+            }
+            Ok(None) => {}
             Err(unavailable) => return Outcome::Retry(unavailable.to_string()),
+        }
+        let report = match self.bank.create(new).await {
+            Ok(intent) => BankReport::IntentCreated { intent: intent.id, mode: self.bank.mode() },
+            Err(BankError::Unavailable(why)) => return Outcome::Retry(why),
+            Err(BankError::Declined { code, .. }) => BankReport::NoIntent { code },
+            Err(BankError::Refused { status, code, message: _ }) => {
+                tracing::warn!(%payment, status, %code, "the bank refused to create an intent");
+                // The bank does not know the payment method.
+                let unknown = code == "resource_missing" || status == 404;
+                let code = if unknown { "invalid_payment_method" } else { "bank_refused" };
+                BankReport::NoIntent { code: code.to_owned() }
+            }
         };
-        let report =
-            match self.bank.create(payment, reservation, amount, payment_method, booking.as_ref()).await {
-                Ok(intent) => BankReport::IntentCreated { intent: intent.id, mode: self.bank.mode() },
-                Err(BankError::Unavailable(why)) => return Outcome::Retry(why),
-                Err(BankError::Declined { code, .. }) => BankReport::NoIntent { code },
-                Err(BankError::Refused { status, code, message: _ }) => {
-                    tracing::warn!(%payment, status, %code, "the bank refused to create an intent");
-                    // The bank does not know the payment method.
-                    let unknown = code == "resource_missing" || status == 404;
-                    let code = if unknown { "invalid_payment_method" } else { "bank_refused" };
-                    BankReport::NoIntent { code: code.to_owned() }
-                }
-            };
         Outcome::Report(BankReported { payment, report }.into())
     }
 
@@ -164,7 +173,7 @@ impl PaymentEffects {
         &self,
         payment: PaymentId,
         intent: &str,
-        return_url: &str,
+        confirmation: &Confirmation,
         not_after: Option<Timestamp>,
         key_number: u32,
     ) -> Result<Intent, BankError> {
@@ -178,7 +187,7 @@ impl PaymentEffects {
         if not_after.is_none_or(|not_after| (self.clock)() > not_after) {
             return self.cancel(intent).await;
         }
-        match self.bank.confirm(intent, return_url, &format!("{payment}-confirm-{key_number}")).await {
+        match self.bank.confirm(intent, confirmation, &format!("{payment}-confirm-{key_number}")).await {
             Err(BankError::Refused { status, code, .. }) => {
                 tracing::warn!(%payment, status, %code, "the bank refused to confirm an intent");
                 let now = self.bank.retrieve(intent).await?;

@@ -2,7 +2,7 @@
 //!
 //! A payment obtains the amount from reservations, has the bank create an intent, records the intent's id, and only then has
 //! it confirmed: a crash at any point resumes without charging twice. The bank's report comes back as a command; a
-//! webhook only triggers retrieval.
+//! webhook only triggers retrieval. A deposit also saves its card at the bank, and a payment of 0 does nothing else.
 //!
 //! Invariants (see [`Payments`]'s `violations`):
 //! - at most one payment of a reservation is open;
@@ -12,7 +12,7 @@
 //! - a charge whose booking was lost is only refunded by staff;
 //! - the receipt numbers of a series have no gap: each is assigned in the turn that records the success;
 //! - the credit note numbers of a series have no gap, and the credit notes of a payment add up to the refunded amount;
-//! - every payment that succeeded has a receipt and an intent, unless the hotel took it itself;
+//! - every payment that captured money has a receipt and an intent, unless the hotel took it itself;
 //! - a store never changes its kind of bank.
 //!
 //! Deliberately absent: card numbers (the bank issues `pm_…` ids for cards); a simulated bank (the sandbox is a server of its

@@ -56,6 +56,7 @@ pub(crate) fn data(record: &Record) -> Option<Value> {
         "adjustments": adjustments,
         "taxes": taxes,
         "total": {"amount": payable.amount.amount, "currency": currency},
+        "remaining": (payable.remaining > 0).then(|| json!({"amount": payable.remaining, "currency": currency})),
         "paid": {
             "amount": record.captured,
             "currency": paid_in,

@@ -49,6 +49,8 @@ impl Record {
             hotel_at_bank: None,
             address_at_bank: None,
             is_erased: false,
+            card: None,
+            is_off_session: false,
         }
     }
 
@@ -89,6 +91,11 @@ impl Record {
 
     pub fn amount(&self) -> Option<Money> {
         self.payable.as_ref().map(|payable| payable.amount)
+    }
+
+    /// Whether its card is saved for later charges.
+    pub fn saves_card(&self) -> bool {
+        self.payable.as_ref().is_some_and(|payable| payable.saves_card)
     }
 
     /// `None` until money was captured.
@@ -175,6 +182,7 @@ impl Record {
             // Waiting for the refund.
             Stage::Mismatched if !self.unmatched => PaymentStatus::Processing,
             Stage::Failed => PaymentStatus::Failed,
+            Stage::CardSaved => PaymentStatus::Succeeded,
             Stage::Succeeded | Stage::Mismatched => match self.refunded() {
                 0 => PaymentStatus::Succeeded,
                 refunded if refunded < self.captured => PaymentStatus::PartiallyRefunded,

@@ -160,6 +160,9 @@ impl Api {
     /// payments in a row (409 `too-many-attempts`). A reservation with a total of 0 is confirmed without a payment; paying for it
     /// is 409 `not-payable`.
     ///
+    /// Without an `amount`, a held reservation is charged its `payment.now`: the total or a deposit. A deposit also saves the card for
+    /// the rest and for fees. If nothing is due now, the payment is for 0 and only saves the card. The total is always accepted too.
+    ///
     /// Once a payment is `succeeded`, every read of its reservation shows it.
     ///
     /// A confirmed reservation can have any number of payments, each up to the amount that is due. Staff of the hotel can record

@@ -1,7 +1,7 @@
 //! The trees of the store: key, value and meaning.
 
 use contracts::payments::{
-    BankMode, Failure, Finding, Pass, Payable, Reconciled, RefundReason, RefundStatus,
+    BankCard, BankMode, Failure, Finding, Pass, Payable, Reconciled, RefundReason, RefundStatus,
 };
 use domain::{HotelId, Money, PaymentId, RefundId, ReservationId, TaxAmount};
 use group::Tree;
@@ -173,6 +173,10 @@ pub(crate) struct Record {
     pub address_at_bank: Option<contracts::privacy::AddressHash>,
     /// Whether its guest and its documents were anonymised.
     pub is_erased: bool,
+    /// The card that it has saved, or the saved card that it charges.
+    pub card: Option<BankCard>,
+    /// Whether the cardholder is away, and so cannot authenticate.
+    pub is_off_session: bool,
 }
 
 /// The stage of a payment; more detailed than its status.
@@ -193,6 +197,8 @@ pub(crate) enum Stage {
     /// The bank captured another amount, another currency, or in another mode than was requested: all of it is refunded, and
     /// another payment is allowed. Or it is [`Record::unmatched`], and a receipt cannot be made.
     Mismatched,
+    /// A payment of 0 has saved its card.
+    CardSaved,
 }
 
 impl Stage {
@@ -200,7 +206,7 @@ impl Stage {
     pub fn is_open(self) -> bool {
         match self {
             Self::Quoting | Self::Creating | Self::Confirming | Self::Action | Self::Waiting => true,
-            Self::Succeeded | Self::Failed | Self::Mismatched => false,
+            Self::Succeeded | Self::Failed | Self::Mismatched | Self::CardSaved => false,
         }
     }
 }
@@ -278,6 +284,7 @@ pub(crate) enum TimelineEvent {
     BookingLost {
         amount: Money,
     },
+    CardSaved,
 }
 
 /// A bank event about an unknown intent.
@@ -306,6 +313,7 @@ impl std::fmt::Display for TimelineEvent {
             Self::RefundSettledOtherwise { .. } => "refund_settled_otherwise",
             Self::EnteredAgain => "entered_again",
             Self::BookingLost { .. } => "booking_lost",
+            Self::CardSaved => "card_saved",
         })
     }
 }
@@ -368,6 +376,8 @@ mod tests {
                 }],
                 owner: "cli_partner".into(),
                 extras: Vec::new(),
+                saves_card: true,
+                remaining: 200,
             }),
             stage: Stage::Succeeded,
             intent: Some("pi_1".into()),
@@ -414,6 +424,12 @@ mod tests {
             hotel_at_bank: Some(HotelId(3)),
             address_at_bank: Some(contracts::privacy::AddressHash(9)),
             is_erased: true,
+            card: Some(BankCard {
+                customer: "cus_1".into(),
+                payment_method: "pm_1".into(),
+                fingerprint: Some(10),
+            }),
+            is_off_session: true,
         }
     }
 

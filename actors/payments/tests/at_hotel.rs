@@ -60,7 +60,7 @@ fn only_staff_records_and_only_what_is_due_at_its_hotel() {
     bench.sent::<Reservations>();
     quote(&bench, payment, 30_000);
     assert_eq!(code(payment).as_deref(), Some("amount_changed"));
-    let failed = PaymentFailed { reservation: reservation(1), payment };
+    let failed = PaymentFailed { reservation: reservation(1), payment, needs_authentication: false };
     assert_eq!(bench.sent::<Reservations>(), [failed.into()]);
     // Reservations decides whether a second payment is due. Only one is open at a time.
     paid(&bench);

@@ -48,7 +48,13 @@ async fn a_declined_card_fails_with_its_decline_code_and_allows_another_attempt(
         assert_eq!(payment.status, PaymentStatus::Failed, "{card}");
         assert_eq!(payment.failure.map(|failure| failure.code).as_deref(), Some(code), "{card}");
         let command = world.reservations.state().received.last().cloned();
-        assert_eq!(command, Some(reservations::PaymentFailed { reservation, payment: payment.id }.into()));
+        assert_eq!(
+            command,
+            Some(
+                reservations::PaymentFailed { reservation, payment: payment.id, needs_authentication: false }
+                    .into()
+            )
+        );
     }
     assert_eq!(world.charged().await, 0);
     assert_eq!(world.pay(reservation, "pm_card_visa").await.status, PaymentStatus::Succeeded);

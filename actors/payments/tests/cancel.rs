@@ -41,7 +41,10 @@ fn a_guest_abandons_three_d_secure_and_uses_another_card() {
     assert_eq!(again(), Err(Refusal::PaymentOpen(payment)));
     report(&bench, payment, BankReport::Intent(seen(IntentState::Canceled, 100)));
     assert_eq!(failed(&bench, payment).as_deref(), Some("cancelled"));
-    assert_eq!(bench.sent::<Reservations>(), [PaymentFailed { reservation: reservation(1), payment }.into()]);
+    assert_eq!(
+        bench.sent::<Reservations>(),
+        [PaymentFailed { reservation: reservation(1), payment, needs_authentication: false }.into()]
+    );
     assert!(again().is_ok());
     assert_eq!(bench.call(&guest(), CancelPayment { payment }), Ok(()), "it has failed already");
     assert_invariants(&bench);

@@ -72,7 +72,11 @@ fn an_open_intent_that_was_lost_is_cancelled_and_its_reservation_can_be_paid() {
     let action = IntentState::RequiresAction { redirect_url: Some("https://b".into()) };
     bench.call(&own(), lost(1, action, Some(payable(euros(100))))).expect("it is entered");
     assert_eq!(bench.effects(), [Effect::Cancel { payment: LOST, intent: "pi_1".into() }]);
-    let failed = reservations::PaymentFailed { reservation: reservation(1), payment: LOST };
+    let failed = reservations::PaymentFailed {
+        reservation: reservation(1),
+        payment: LOST,
+        needs_authentication: false,
+    };
     assert_eq!(bench.sent::<Reservations>(), [failed.into()]);
     assert_eq!(findings(&bench, false), []);
     // The guest has confirmed it meanwhile: it counts, unless another payment has taken its place.

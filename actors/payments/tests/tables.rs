@@ -135,7 +135,8 @@ fn a_payment_that_reservations_refuses_fails() {
         bench.sent::<Reservations>();
         bench.call(&from_reservations(), Quoted { payment, answer: Err(answer) }).expect("noted");
         assert_eq!(failed(&bench, payment).as_deref(), Some(code));
-        let command = PaymentFailed { reservation: reservation(1), payment }.into();
+        let command =
+            PaymentFailed { reservation: reservation(1), payment, needs_authentication: false }.into();
         assert_eq!(bench.sent::<Reservations>(), [command]);
         assert!(bench.effects().is_empty());
         assert_invariants(&bench);

@@ -61,7 +61,8 @@ fn report(effect: Effect, rng: &mut Rng) -> Option<BankReported> {
             let amount = if rng.roll(10) == 0 { AMOUNT - 1 } else { AMOUNT };
             let received = if state == IntentState::Succeeded { amount } else { 0 };
             let (currency, method, livemode) = ("EUR".into(), None, false);
-            let seen = IntentSnapshot { intent, state, amount, currency, received, livemode, method };
+            let seen =
+                IntentSnapshot { intent, state, amount, currency, received, livemode, method, card: None };
             (payment, BankReport::Intent(seen))
         }
         Effect::Refund { payment, refund, .. } | Effect::RefundAll { payment, refund, .. } => {

@@ -4,8 +4,8 @@ use contracts::reservations::{Command, Refusal, Reply};
 use group::Turn;
 
 use crate::booking::{
-    admission, book_for_guest, cancel, change, check_out, erase, front_desk, hold, links, modify, notes,
-    payment, reconciliation, review_stay, undo,
+    admission, book_for_guest, cancel, change, check_out, collect, confirm_unpaid, erase, front_desk, hold,
+    links, modify, notes, payment, reconciliation, review_stay, undo,
 };
 use crate::hotel::put;
 use crate::inventory::{calendar_history, set_calendar};
@@ -48,6 +48,12 @@ pub(crate) fn dispatch(turn: &mut Turn<'_, Reservations>, command: Command) -> R
         Command::MailLink(request) => links::mail_link(turn, request).into(),
         Command::ReviewStay(request) => review_stay::review_stay(turn, request)?.into(),
         Command::EraseGuest(request) => erase::erase_guest(turn, &request).into(),
+        Command::Confirm(request) => confirm_unpaid::confirm_hold(turn, &request)?.into(),
+        Command::CardSaved(request) => confirm_unpaid::card_saved(turn, request).into(),
+        Command::CancelRoom(request) => change::cancel_room::cancel_room(turn, &request)?.into(),
+        Command::RequestPayment(request) => collect::request_payment(turn, &request)?.into(),
+        Command::RetryCharge(request) => collect::retry_charge(turn, &request)?.into(),
+        Command::WaiveFees(request) => collect::waive_fees(turn, &request)?.into(),
         Command::RequestVacuum(_) => turn.request_vacuum().into(),
         Command::WithdrawChange(request) => change::withdraw_change(turn, request)?.into(),
     })

@@ -2,14 +2,17 @@
 
 use std::collections::BTreeMap;
 
-use contracts::reservations::{FolioItem, ReceivedPayment, Reservation, Status, Stay, TimelineEvent};
+use contracts::reservations::{
+    FolioItem, ReceivedPayment, Reservation, RoomGroup, Status, Stay, TimelineEvent,
+};
 use domain::{Date, RoomTypeId};
 use group::View;
 
 use crate::inventory::chunk::night_at;
 use crate::inventory::taken;
 use crate::state::{
-    ADMISSIONS, BY_HOTEL, BY_OWNER, CALENDAR, COUNTERS, PAID, RESERVATIONS, ROOMS, rank, short_hash,
+    ADMISSIONS, BY_HOTEL, BY_OWNER, CALENDAR, COUNTERS, PAID, PAYMENT_REQUESTED, RESERVATIONS, ROOMS, rank,
+    short_hash,
 };
 use crate::zone;
 
@@ -110,6 +113,7 @@ fn stays_have_consecutive_nights(found: &Reservation) -> Option<String> {
         !stay.nights.is_empty() && stay.nights.is_sorted_by(|one, next| one.date.plus_days(1) == next.date)
     };
     let is_right = found.stays.iter().all(is_whole)
+        && found.stays.iter().all(|stay| found.group(stay.group).is_some())
         && found.stays.is_sorted_by(|one, next| one.number < next.number)
         && found.dates().nights().all(|date| found.nights_on(date).next().is_some())
         && found.departure() >= found.dates().check_in();
@@ -139,12 +143,19 @@ fn the_folio_has_the_nights_of_the_stays(found: &Reservation) -> Option<String> 
         extras.map(|one| one.total(found.currency)).sum::<i64>() == found.folio.sum(FolioItem::is_extra);
     let has_nights = has_extras && difference.values().all(|sums| *sums == (0, 0));
     let totals = (found.folio.sum(FolioItem::is_in_total), found.folio.sum(FolioItem::is_tax_at_hotel));
-    let quoted_at_hotel = found.taxes_at_hotel.iter().map(|tax| tax.amount).sum();
+    let quoted_at_hotel =
+        found.groups.iter().flat_map(|group| &group.taxes_at_hotel).map(|tax| tax.amount).sum();
     let is_right = match found.status() {
         Status::Held => found.booked_total() > 0 && found.folio.lines.is_empty(),
         Status::CheckedOut if found.departure() < found.dates().check_out() => has_nights,
         Status::Confirmed | Status::CheckedIn | Status::CheckedOut => {
-            has_nights && totals == (found.booked_total(), quoted_at_hotel)
+            let is_posted = |group: &RoomGroup| {
+                found.folio.of_group(group.number).sum(FolioItem::is_in_room_price)
+                    == found.quote_of(group).total
+            };
+            has_nights
+                && totals == (found.booked_total(), quoted_at_hotel)
+                && found.groups.iter().all(is_posted)
         }
         Status::Expired | Status::Cancelled | Status::NoShow => has_nights && totals == (0, 0),
     };
@@ -153,7 +164,7 @@ fn the_folio_has_the_nights_of_the_stays(found: &Reservation) -> Option<String> 
 }
 
 /// The folio has each accepted payment with its refunds, and no other. No more than a payment is refunded. A reservation was
-/// confirmed by a payment, unless it cost nothing or is paid at the hotel.
+/// confirmed by a payment, unless nothing was due.
 fn the_folio_has_the_accepted_payments(found: &Reservation) -> Option<String> {
     let is_posted = |payment: &ReceivedPayment| {
         let sum = |item: FolioItem| found.folio.sum(|posted| *posted == item);
@@ -161,7 +172,7 @@ fn the_folio_has_the_accepted_payments(found: &Reservation) -> Option<String> {
         let expected = if payment.is_accepted { (payment.captured, payment.refunds.sent()) } else { (0, 0) };
         posted == expected && payment.promised <= payment.captured
     };
-    let was_free = found.booked_total() == 0 || found.changes.number > 0;
+    let was_free = found.as_quote().due_now() == 0 || found.changes.number > 0;
     let may_be_unpaid = !found.was_confirmed() || was_free || found.has_event(TimelineEvent::PayAtHotel);
     let is_right = found.payments.iter().all(is_posted) && (found.was_paid() || may_be_unpaid);
     (!is_right).then(|| format!("{}: its folio and its payments do not agree", found.id))
@@ -191,7 +202,8 @@ fn links_are_numbered_from_one(found: &Reservation) -> Option<String> {
     is_wrong.then(|| format!("{}: its link has no valid number", found.id))
 }
 
-/// A reservation is in the index of its owner and, once it is confirmed, of its hotel; a paid one in that of paid ones.
+/// A reservation is in the index of its owner and, once it is confirmed, of its hotel; a paid one in that of paid ones,
+/// and likewise one with a payment request.
 fn a_reservation_is_in_its_indices(view: &View<'_>, found: &Reservation) -> Option<String> {
     let is_confirmed =
         matches!(found.status(), Status::Confirmed | Status::CheckedIn | Status::CheckedOut | Status::NoShow);
@@ -199,6 +211,7 @@ fn a_reservation_is_in_its_indices(view: &View<'_>, found: &Reservation) -> Opti
     let is_missing = !view
         .has(&BY_OWNER, &(short_hash(&found.owner.subject()), rank(found.created_at), found.id))
         || (is_confirmed && !view.has(&BY_HOTEL, &(found.hotel, found.dates().check_in(), found.id)))
-        || (is_paid && !view.has(&PAID, &(found.updated_at, found.id)));
+        || (is_paid && !view.has(&PAID, &(found.updated_at, found.id)))
+        || found.payment_request().is_some() != view.has(&PAYMENT_REQUESTED, &(found.hotel, found.id));
     is_missing.then(|| format!("{} is missing in an index", found.id))
 }

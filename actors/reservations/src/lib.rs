@@ -90,6 +90,14 @@ pub enum Occasion {
     EmailReplaced {
         index: u8,
     },
+    /// The code that confirms an unpaid booking, in the mail with this number.
+    EmailCode {
+        number: u8,
+    },
+    /// The guest was asked to pay, at this time.
+    PaymentRequested {
+        at: protocol::Timestamp,
+    },
 }
 
 impl Occasion {
@@ -134,6 +142,7 @@ impl Service for Reservations {
             Timer::ForgetAdmission(key) => booking::admission::forget_admission(turn, key),
             Timer::ForgetRefusals(key) => booking::admission::forget_refusals(turn, key),
             Timer::SendRefund(reservation) => booking::front_desk::send_refund(turn, reservation),
+            Timer::Collect(reservation) => booking::collect::wake(turn, reservation),
             Timer::TestClock(hotel) => test_clock::wake(turn, hotel),
             Timer::InviteToReview(reservation) => {
                 booking::invite_to_review::invite_to_review(turn, reservation);
@@ -178,6 +187,7 @@ impl Service for Reservations {
             | Query::ListTestClocks(_)
             | Query::GetHotelTime(_)
             | Query::PreviewChange(_)
+            | Query::PreviewCancelRoom(_)
             | Query::FindBooking(_)
             | Query::ListNotes(_)
             | Query::ListCalendarChanges(_)

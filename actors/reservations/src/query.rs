@@ -45,6 +45,9 @@ pub(crate) fn dispatch(
             check_out::preview(view, caller, queries::visible(view, caller, request.reservation)?, &request)?
                 .into()
         }
+        Query::PreviewCancelRoom(request) => {
+            queries::preview_cancel_room(view, caller, &request.cancel)?.into()
+        }
         Query::CheckSignIn(request) => sign_in::check_sign_in(view, caller, request).into(),
         Query::AwaitPaymentApplied(request) => queries::is_applied(view, request).into(),
         Query::FindBooking(request) => queries::find_booking(view, &request).into(),

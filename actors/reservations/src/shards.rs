@@ -7,8 +7,8 @@ use protocol::Slot;
 
 use crate::state::{
     ADMISSIONS, BY_HOTEL, BY_NUMBER, BY_OWNER, BY_REFERENCE, CALENDAR, CALENDAR_CHANGES, COUNTERS,
-    HOTEL_TIMERS, HOTELS, LAST_CALENDAR_CHANGE, PAID, RECONCILED, RESERVATIONS, ROOMS, SETTINGS, TEST_CLOCKS,
-    Timer,
+    HOTEL_TIMERS, HOTELS, LAST_CALENDAR_CHANGE, PAID, PAYMENT_REQUESTED, RECONCILED, RESERVATIONS, ROOMS,
+    SETTINGS, TEST_CLOCKS, Timer, UNPAID,
 };
 use crate::{Effect, Reservations};
 
@@ -32,12 +32,15 @@ pub(crate) fn distribution() -> Distribution {
         .by_slot(BY_NUMBER, |(_, reservation)| reservation.slot())
         .by_slot(CALENDAR_CHANGES, |(hotel, _)| hotel.slot())
         .by_slot(LAST_CALENDAR_CHANGE, |hotel| hotel.slot())
+        .by_slot(UNPAID, |(hotel, _, _)| hotel.slot())
+        .by_slot(PAYMENT_REQUESTED, |(hotel, _)| hotel.slot())
 }
 
 fn of_timer(timer: &Timer) -> Slot {
     match timer {
         Timer::ExpireHold(reservation)
         | Timer::SendRefund(reservation)
+        | Timer::Collect(reservation)
         | Timer::InviteToReview(reservation) => reservation.slot(),
         Timer::TestClock(hotel) => hotel.slot(),
         // With the rows of [`ADMISSIONS`] and [`COUNTERS`].

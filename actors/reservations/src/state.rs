@@ -67,6 +67,24 @@ pub(crate) const CALENDAR_CHANGES: Tree<(HotelId, u32), CalendarChangeRow> =
 /// The number of the last change of a hotel's calendar.
 pub(crate) const LAST_CALENDAR_CHANGE: Tree<HotelId, u32> = Tree::new(50, "last changes of calendars");
 
+/// The confirmed rooms of visitors who have paid nothing, by check-out date. The limits of unpaid bookings count them.
+pub(crate) const UNPAID: Tree<(HotelId, Date, ReservationId), UnpaidRow> =
+    Tree::new(51, "unpaid reservations");
+
+/// The reservations of a hotel whose guests were asked to pay, and have not.
+pub(crate) const PAYMENT_REQUESTED: Tree<(HotelId, ReservationId), ()> =
+    Tree::new(52, "reservations with a payment request");
+
+/// See [`UNPAID`].
+#[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
+pub(crate) struct UnpaidRow {
+    pub check_in: Date,
+    pub rooms: u32,
+    pub has_card: bool,
+    /// Hashes of the mailbox, the owner and the card. Bookings that share one are those of one guest.
+    pub guest: Vec<u64>,
+}
+
 /// See [`CALENDAR_CHANGES`].
 #[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
 pub(crate) struct CalendarChangeRow {
@@ -157,6 +175,8 @@ pub enum Timer {
     TestClock(HotelId),
     /// A stay has been over for a day. By then it may have been changed, cancelled or reviewed.
     InviteToReview(ReservationId),
+    /// An amount may be due from the saved card, or its charge should have ended.
+    Collect(ReservationId),
 }
 
 /// A short, stable hash for index keys. Readers compare the reservation itself, so a collision discloses nothing.

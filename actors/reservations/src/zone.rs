@@ -1,8 +1,8 @@
 //! Local time of hotels. Turns use the time zone rules that the group stores ([`in_turn`]), so that replicas agree. Everything
 //! else uses those of the program ([`named`]).
 
-use contracts::reservations::Policy;
-use domain::{Cancellation, Date, TimeOfDay};
+use contracts::reservations::{PaymentSchedule, Policy};
+use domain::{Cancellation, Date, PaymentTerms, TimeOfDay};
 use group::Turn;
 use jiff::tz::TimeZone;
 use protocol::Timestamp;
@@ -52,12 +52,23 @@ impl CheckIn {
 
     /// The cancellation policy of the stay. `free_until_hours` counts elapsed hours before the check-in, whatever daylight saving
     /// time does. Guests can cancel until the check-in day ends.
-    pub fn policy(self, cancellation: Cancellation) -> Policy {
-        let free_until = |hours| self.begins.plus_secs(-3600 * i64::from(hours));
-        Policy {
-            free_until: cancellation.free_until_hours.map(free_until),
-            penalty_percent: cancellation.penalty_percent,
-            guest_until: self.day_ends,
+    pub fn policy(self, cancellation: &Cancellation) -> Policy {
+        let before = |hours| self.begins.plus_secs(-3600 * i64::from(hours));
+        let mut steps: Vec<_> =
+            cancellation.steps.iter().map(|step| (before(step.hours_before), step.penalty)).collect();
+        let (mut free_until, mut penalty) = (cancellation.free_until_hours.map(before), cancellation.penalty);
+        while penalty.is_zero() && !steps.is_empty() {
+            let first = steps.remove(0);
+            (free_until, penalty) = (Some(first.0), first.1);
+        }
+        Policy { free_until, penalty, guest_until: self.day_ends, steps }
+    }
+
+    /// The payment schedule of a stay that is booked at `now`. If the time of its charge has passed, the total is due now.
+    pub fn payment(self, terms: PaymentTerms, now: Timestamp) -> PaymentSchedule {
+        match terms.charge_days().map(|days| self.begins.plus_secs(-86_400 * i64::from(days))) {
+            Some(at) if at <= now => PaymentSchedule::default(),
+            charge_at => PaymentSchedule { due: terms.due, percent: terms.percent, charge_at },
         }
     }
 }
@@ -92,12 +103,12 @@ mod tests {
         ];
         for (zone, check_in, hours, expected) in table {
             let check_in = CheckIn::new(&named(zone), date(check_in), TimeOfDay::hour(15));
-            let policy = check_in.policy(Cancellation { free_until_hours: Some(hours), penalty_percent: 50 });
+            let policy = check_in.policy(&Cancellation::new(Some(hours), 50));
             assert_eq!(policy.free_until, Some(at(expected)), "{zone} {check_in:?} {hours}");
         }
-        let rule = Cancellation { free_until_hours: Some(24), penalty_percent: 50 };
+        let rule = Cancellation::new(Some(24), 50);
         let check_in = CheckIn::new(&named("Europe/Berlin"), date("2026-12-24"), "16:30".parse().unwrap());
-        let policy = check_in.policy(rule);
+        let policy = check_in.policy(&rule);
         assert_eq!(policy.free_until, Some(at("2026-12-23T15:30:00Z")));
         assert_eq!(policy.guest_until, Timestamp(at("2026-12-24T23:00:00Z").millis() - 1));
     }

@@ -227,6 +227,8 @@ fn a_hold_needs_an_admission_unless_its_caller_manages_the_hotel() {
         reference: None,
         admission: None,
         details: Default::default(),
+        guest_names: Vec::new(),
+        has_verified_account: false,
     };
     for caller in [session(1), user("ann"), client("partner")] {
         let quote = quote(&bench, nights(DAY, 1), 1);

@@ -151,7 +151,7 @@ fn a_change_at_the_desk_does_not_restore_free_cancellation() {
     change_hotel(&bench, |hotel| hotel.room_types[0].rate_plans[0].cancellation.free_until_hours = Some(0))
         .unwrap();
     let changed = change(&bench, &desk, &paid, nights(DAY, 3), 1).unwrap().reservation;
-    assert_eq!((changed.policy.free_until, changed.as_quote().penalty()), (None, 25_200));
+    assert_eq!((changed.policy().free_until, changed.as_quote().penalty()), (None, 25_200));
     assert_eq!(changed.penalty_at(bench.now()), 21_000, "all that is paid");
 }
 
@@ -166,6 +166,7 @@ fn a_guest_can_at_most_double_a_booking_that_is_not_paid() {
         reference: None,
         payment,
         details: Default::default(),
+        guest_names: Vec::new(),
     };
     let booked = bench.call(&desk, request).unwrap();
     let link = guest_session(&booked.link().subject());

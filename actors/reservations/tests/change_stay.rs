@@ -32,6 +32,8 @@ pub fn offer(
         rooms,
         promo_code: None,
         extras: None,
+        chosen_rooms: Vec::new(),
+        changed_room: None,
     };
     let mut offers = bench.call(caller, request)?.offers;
     if offers.len() <= at {
@@ -207,7 +209,12 @@ fn a_dearer_stay_waits_for_its_payment_and_both_stays_are_held() {
         .collect();
     assert_eq!(answers, [Ok(money(10_500))]);
     // A declined card: another one can be used.
-    bench.call(&payments(), PaymentFailed { reservation: paid.id, payment: PaymentId(70) }).unwrap();
+    bench
+        .call(
+            &payments(),
+            PaymentFailed { reservation: paid.id, payment: PaymentId(70), needs_authentication: false },
+        )
+        .unwrap();
     pay_change(&bench, paid.id, &made.change, 72);
     let changed = read(&bench, &ann, paid.id).unwrap();
     assert_eq!((changed.dates(), changed.paid()), (nights("2026-12-25", 3), 31_500));
@@ -332,8 +339,12 @@ fn after_free_cancellation_the_dates_are_fixed_and_what_is_given_up_costs_the_fe
     // 80 % of one night with its tax.
     assert_eq!((made.change.penalty, made.change.refund), (8_400, 2_100));
     assert_eq!(refunds_ordered(&bench), [(paid.id.0, 2_100, RefundReason::Changed)]);
-    let policy = made.reservation.policy;
-    assert_eq!((policy.free_until, policy.penalty_percent), (None, 80), "no way around the fee");
+    let policy = made.reservation.policy();
+    assert_eq!(
+        (policy.free_until, policy.penalty),
+        (None, domain::Penalty::Percent(80)),
+        "no way around the fee"
+    );
     check(&bench);
     cancel(&bench, &ann, paid.id).unwrap();
     let refund = RefundPayment {
@@ -496,7 +507,12 @@ fn what_a_change_by_the_hotel_costs_is_paid_there() {
         [(date("2026-12-26"), 10_000), (date("2026-12-27"), 10_000)],
         "the added nights"
     );
-    bench.call(&payments(), PaymentFailed { reservation: paid.id, payment: PaymentId(8) }).unwrap();
+    bench
+        .call(
+            &payments(),
+            PaymentFailed { reservation: paid.id, payment: PaymentId(8), needs_authentication: false },
+        )
+        .unwrap();
 
     open_payment(&bench, paid.id, 9);
     for _ in 0..2 {

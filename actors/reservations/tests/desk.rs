@@ -32,6 +32,7 @@ fn book(
         reference: Some("T-7".into()),
         payment,
         details: Default::default(),
+        guest_names: Vec::new(),
     };
     bench.call(&clerk(), request)
 }
@@ -102,6 +103,8 @@ fn a_payment_at_the_hotel_that_a_change_of_the_stay_overtakes_is_a_part_payment(
         rooms: 1,
         promo_code: None,
         extras: None,
+        chosen_rooms: Vec::new(),
+        changed_room: None,
     };
     let quote = bench.call(&clerk(), request).unwrap().offers.remove(0).quote;
     let request =
@@ -153,6 +156,7 @@ fn only_staff_of_the_hotel_uses_the_desk() {
         reference: None,
         payment: DeskPayment::AtHotel,
         details: Default::default(),
+        guest_names: Vec::new(),
     };
     assert_eq!(bench.call(&other, request), Err(Refusal::NotYourHotel));
     let find = FindReservations { hotel: hotel().id, text: "Ada".into(), limit: 10 };

@@ -23,7 +23,16 @@ fn hold_with(
 ) -> Result<Reservation, Refusal> {
     let quote = quote(bench, nights("2026-12-24", 2), 1);
     let admission = admit(bench, caller, &quote, HERE)?;
-    let hold = Hold { quote, guest: guest(), requests: None, reference: None, admission, details };
+    let hold = Hold {
+        quote,
+        guest: guest(),
+        requests: None,
+        reference: None,
+        admission,
+        details,
+        guest_names: Vec::new(),
+        has_verified_account: false,
+    };
     bench.call(caller, hold)
 }
 
@@ -111,6 +120,7 @@ fn staff_books_with_the_language_of_the_guest() {
         reference: None,
         payment: DeskPayment::AtHotel,
         details: details(),
+        guest_names: Vec::new(),
     };
     let request = booking;
     let booked = bench.call(&staff(hotel().id), request).unwrap();

@@ -328,7 +328,15 @@ fn staff_sell_the_running_night_until_the_hotel_s_day_ends() {
     let quote = bench.call(&desk_clerk(), request.clone()).unwrap().offers.remove(0).quote;
     assert_eq!(hold(&bench, &user("ann"), quote.clone()), Err(past.clone()));
     let (payment, details) = (DeskPayment::AtHotel, Default::default());
-    let booking = BookForGuest { quote, guest: guest(), requests: None, reference: None, payment, details };
+    let booking = BookForGuest {
+        quote,
+        guest: guest(),
+        requests: None,
+        reference: None,
+        payment,
+        details,
+        guest_names: Vec::new(),
+    };
     let booked = bench.call(&desk_clerk(), booking).unwrap();
     assert_eq!(desk(&bench, CheckIn { reservation: booked.id }).unwrap().status(), Status::CheckedIn);
     assert_eq!(taken_on(&bench, DAYS), [1, 0, 0]);

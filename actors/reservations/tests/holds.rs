@@ -21,7 +21,7 @@ fn a_hold_takes_rooms_notifies_search_and_expires_after_fifteen_minutes() {
     // Two rooms, three nights, 100.00 each, and 5 % city tax on top.
     assert_eq!(held.as_quote().nightly, [20_000, 20_000, 20_000]);
     assert_eq!(held.total().amount, 63_000);
-    assert_eq!(held.taxes.iter().map(|tax| tax.amount).collect::<Vec<_>>(), [3_925, 3_000]);
+    assert_eq!(held.groups[0].taxes.iter().map(|tax| tax.amount).collect::<Vec<_>>(), [3_925, 3_000]);
     assert_eq!(held.hold_expires_at(), Some(bench.now().plus_secs(900)));
     assert_eq!(held.id.slot(), hotel().id.slot());
     let rooms_taken = |taken: u32| {
@@ -288,7 +288,8 @@ fn offers_fit_the_guests_are_available_and_are_not_restricted() {
     assert_eq!(rooms_in(&bench, 2, 1), all[..2]);
     assert_eq!(rooms_in(&bench, 4, 2), all[..2]);
     assert_eq!(rooms_in(&bench, 5, 2), [] as [&str; 0]);
-    assert_eq!(rooms_in(&bench, 3, 3), [] as [&str; 0]);
+    assert_eq!(rooms_in(&bench, 3, 3), ["Double, Single Saver 1"]);
+    assert_eq!(rooms_in(&bench, 4, 4), [] as [&str; 0]);
     assert_eq!(offers(&bench, nights(DAY, 1), 1, 0), Err(invalid(PartyError::Rooms)));
     assert_eq!(offers(&bench, nights(DAY, 1), 0, 1), Err(invalid(PartyError::Guests)));
     assert_eq!(
@@ -336,6 +337,8 @@ fn a_hold_writes_three_small_rows() {
         reference: None,
         admission,
         details: Default::default(),
+        guest_names: Vec::new(),
+        has_verified_account: false,
     };
     bench.call(&partner, request).unwrap();
     let written: Vec<_> = own(&bench).into_iter().filter(|row| !before.contains(row)).collect();

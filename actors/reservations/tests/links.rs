@@ -227,6 +227,8 @@ async fn booked(api: &TestApi, owner: &Principal) -> (ReservationId, String) {
         change_of: None,
         promo_code: None,
         extras: None,
+        chosen_rooms: Vec::new(),
+        changed_room: None,
     };
     let quote = client.call(&call(owner), offers).await.unwrap().offers.remove(0).quote;
     let guest = Guest { phone: Some("+48 12 345 67 89".into()), ..guest() };
@@ -235,7 +237,16 @@ async fn booked(api: &TestApi, owner: &Principal) -> (ReservationId, String) {
     let admit = contracts::reservations::AdmitHold { admission, hotel, rooms, address: HERE };
     client.call(&call(owner), admit).await.unwrap();
     let (requests, admission) = (Some("Quiet, please.".into()), Some(admission));
-    let hold = Hold { quote, guest, requests, reference: None, admission, details: Default::default() };
+    let hold = Hold {
+        quote,
+        guest,
+        requests,
+        reference: None,
+        admission,
+        details: Default::default(),
+        guest_names: Vec::new(),
+        has_verified_account: false,
+    };
     let held = client.call(&call(owner), hold).await.unwrap();
     let (payment, amount) = (domain::PaymentId(1), held.total());
     let paid = contracts::reservations::PaymentSucceeded { reservation: held.id, payment, amount };

@@ -126,8 +126,16 @@ fn lists_are_filtered_and_paged() {
         };
         let reference = Some(format!("P-{}", day % 3));
         let admission = admit(&bench, &partner, &quote, HERE).unwrap();
-        let command =
-            Hold { quote, guest: guest(), requests: None, reference, admission, details: Default::default() };
+        let command = Hold {
+            quote,
+            guest: guest(),
+            requests: None,
+            reference,
+            admission,
+            details: Default::default(),
+            guest_names: Vec::new(),
+            has_verified_account: false,
+        };
         made.push((bench.call(&partner, command)).unwrap());
     }
     hold(&bench, &user("ann"), quote(&bench, nights(DAY, 1), 1)).unwrap();

@@ -92,7 +92,11 @@ fn a_payment_is_quoted_or_refused_with_a_reason() {
     assert_eq!(answer(&bench, held.id, 1), Ok(10_500));
     assert_eq!(answer(&bench, held.id, 1), Ok(10_500));
     assert_eq!(answer(&bench, held.id, 2), Err(NotPayable::PaymentOpen));
-    let failed = |payment| PaymentFailed { reservation: held.id, payment: PaymentId(payment) };
+    let failed = |payment| PaymentFailed {
+        reservation: held.id,
+        payment: PaymentId(payment),
+        needs_authentication: false,
+    };
     bench.call(&payments(), failed(9)).unwrap();
     assert_eq!(answer(&bench, held.id, 2), Err(NotPayable::PaymentOpen));
     bench.call(&payments(), failed(1)).unwrap();
@@ -124,7 +128,8 @@ fn failed_payments_do_not_grow_a_row_without_bound() {
     let held = hold(&bench, &user("ann"), quote(&bench, nights(DAY, 1), 1)).unwrap();
     for payment in 0..100 {
         open_payment(&bench, held.id, payment);
-        let failed = PaymentFailed { reservation: held.id, payment: PaymentId(payment) };
+        let failed =
+            PaymentFailed { reservation: held.id, payment: PaymentId(payment), needs_authentication: false };
         bench.call(&payments(), failed).unwrap();
     }
     pay(&bench, &held, 100);
@@ -308,7 +313,12 @@ fn a_hold_that_ends_has_its_open_payment_cancelled() {
     cancel(&bench, &ann, released.id).unwrap();
     assert_eq!(bench.sent::<Payments>(), [cancels(2)]);
     // The answer of payments: nothing is open any more.
-    bench.call(&payments(), PaymentFailed { reservation: released.id, payment: PaymentId(2) }).unwrap();
+    bench
+        .call(
+            &payments(),
+            PaymentFailed { reservation: released.id, payment: PaymentId(2), needs_authentication: false },
+        )
+        .unwrap();
     assert_eq!(read(&bench, &ann, released.id).unwrap().open_payment, None);
     // A hold without an open payment, and one that is paid.
     let unpaid = hold(&bench, &ann, quote(&bench, nights(DAY, 1), 1)).unwrap();
@@ -357,7 +367,7 @@ fn daylight_saving_time_does_not_move_a_deadline() {
     // Summer time begins in the night before 28 March 2027 in Berlin: 24 hours before 15:00 CEST is 14:00 CET.
     let bench = open();
     let paid = confirmed(&bench, &user("ann"), nights("2027-03-28", 1));
-    assert_eq!(paid.policy.free_until, Some(at("2027-03-27T13:00:00Z")));
+    assert_eq!(paid.policy().free_until, Some(at("2027-03-27T13:00:00Z")));
     bench.set_now(at("2027-03-27T13:00:01Z"));
     assert_eq!(cancel(&bench, &user("ann"), paid.id).unwrap().penalty(), 8_400);
 }

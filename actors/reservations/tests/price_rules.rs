@@ -236,10 +236,7 @@ fn other_guests_and_discounts_change_the_agreed_price_in_proportion() {
     assert_eq!(changed(2, &[]).nightly, [9_500; 2]);
     assert_eq!((changed(1, &[]).nightly, changed(1, &[]).promo_code), (vec![10_000], None));
     let shorter = change_to(&bench, &user("ann"), &booked, changed(2, &[]), None).unwrap();
-    assert_eq!(
-        (shorter.change.refund, shorter.reservation.promo_code.as_deref()),
-        (25_650 - 19_000, Some("WINTER"))
-    );
+    assert_eq!((shorter.change.refund, shorter.reservation.promo_code()), (25_650 - 19_000, Some("WINTER")));
     check(&bench);
 }
 

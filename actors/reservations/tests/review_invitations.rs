@@ -83,6 +83,8 @@ fn the_invitation_follows_the_stay() {
         rooms: 1,
         promo_code: None,
         extras: None,
+        chosen_rooms: Vec::new(),
+        changed_room: None,
     };
     let quote = bench.call(&desk, request).unwrap().offers.remove(0).quote;
     let change = ChangeStay {

@@ -37,7 +37,16 @@ fn scenario() -> ReservationBench {
     let (requests, reference) = (Some("Quiet, please.".to_owned()), Some("R-1".to_owned()));
     let quote = quote(&bench, nights("2026-12-24", 2), 1);
     let admission = admit(&bench, &client("agency"), &quote, HERE).unwrap();
-    let hold = Hold { quote, guest, requests, reference, admission, details: Default::default() };
+    let hold = Hold {
+        quote,
+        guest,
+        requests,
+        reference,
+        admission,
+        details: Default::default(),
+        guest_names: Vec::new(),
+        has_verified_account: false,
+    };
     let held = bench.call(&client("agency"), hold).unwrap();
     open_payment(&bench, held.id, 9);
     confirmed(&bench, &guest_session("gst_1"), nights("2026-12-24", 1));

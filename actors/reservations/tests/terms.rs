@@ -27,14 +27,14 @@ fn terms(bench: &ReservationBench) -> Vec<Hotel> {
 fn deadlines_are_counted_from_the_hours_that_the_hotel_stated_when_it_sold_the_stay() {
     let bench = open();
     let before = confirmed(&bench, &user("ann"), nights("2026-12-24", 1));
-    assert_eq!(before.policy.free_until, Some(at("2026-12-23T14:00:00Z")));
+    assert_eq!(before.policy().free_until, Some(at("2026-12-23T14:00:00Z")));
     terms(&bench);
     state_hours(&bench, "16:30", "10:15");
     let sent = terms(&bench);
     assert_eq!(sent.iter().map(|hotel| hotel.times.check_in).collect::<Vec<_>>(), [time("16:30")]);
     let after = confirmed(&bench, &user("ann"), nights("2026-12-24", 1));
-    assert_eq!(after.policy.free_until, Some(at("2026-12-23T15:30:00Z")));
-    assert_eq!(read(&bench, &user("ann"), before.id).unwrap().policy, before.policy);
+    assert_eq!(after.policy().free_until, Some(at("2026-12-23T15:30:00Z")));
+    assert_eq!(read(&bench, &user("ann"), before.id).unwrap().policy(), before.policy());
 
     // At 16:00 at the hotel, one of them is free to cancel, and the other is not.
     bench.set_now(at("2026-12-23T15:00:00Z"));

@@ -98,7 +98,15 @@ fn staff_books_for_a_family() {
     let clerk = staff(hotel().id);
     let quote = party_quote(&bench, &clerk, nights("2026-12-24", 1), 3, Some(&[2]), None).unwrap();
     let (payment, details) = (DeskPayment::AtHotel, Default::default());
-    let request = BookForGuest { quote, guest: guest(), requests: None, reference: None, payment, details };
+    let request = BookForGuest {
+        quote,
+        guest: guest(),
+        requests: None,
+        reference: None,
+        payment,
+        details,
+        guest_names: Vec::new(),
+    };
     let booked = bench.call(&clerk, request).unwrap();
     assert_eq!(party(&read(&bench, &clerk, booked.id).unwrap().as_quote()), (vec![2], 600));
 }

@@ -294,7 +294,7 @@ fn late_and_repeated_updates_change_nothing() {
 
 #[test]
 fn free_cancellation_ends_in_the_time_zone_of_the_hotel() {
-    let cancellation = |free_until_hours| Cancellation { free_until_hours, penalty_percent: 50 };
+    let cancellation = |free_until_hours| Cancellation::new(free_until_hours, 50);
     // Hours before 15:00 on the check-in date, check-in date, end of free cancellation.
     let table = [
         (Some(24), 10, Some("2026-12-02T14:00:00Z")),

@@ -6,6 +6,7 @@ use crate::common::*;
 use contracts::search::{
     Command, FindHotels, MapHotels, Night, Position, Sort, UpdateHotel, UpdateNights, UpdateTakenRooms,
 };
+use domain::combination::{self, FreeRooms};
 use domain::party::distribute;
 use domain::tourist_tax::{self, Occupancy};
 use domain::{
@@ -76,6 +77,35 @@ impl Model {
 
     /// The cheapest total of a hotel, if it can be had; with `free`, of offers whose cancellation is still free.
     fn total(&self, hotel: &Hotel, stay: StayDates, guests: u16, rooms: u16, free: bool) -> Option<i64> {
+        let equal = self.of_equal_rooms(hotel, stay, guests, rooms, free);
+        let free_rooms = |room: &domain::RoomType| {
+            let nights = stay.nights().map(|date| self.night_at(hotel.id, room.id, date));
+            let count = nights
+                .map(|night| night.rooms.unwrap_or(room.rooms).saturating_sub(night.taken))
+                .min()
+                .unwrap();
+            FreeRooms { count, sleeps: room.sleeps.into(), cots: 0, rate_plans: &[] }
+        };
+        let room_types: Vec<_> = hotel.room_types.iter().map(free_rooms).collect();
+        let different =
+            combination::cheapest((guests.into(), &[]), rooms.into(), &room_types, &[], |index, party| {
+                let only = Hotel { room_types: vec![hotel.room_types[index].clone()], ..hotel.clone() };
+                self.of_equal_rooms(&only, stay, party.adults as u16, 1, free)
+            });
+        let added = hotel.taxes.iter().filter(|tax| !tax.included).count();
+        let different =
+            different.filter(|found| combination::is_offered(found, equal, added, hotel.currency));
+        different.map(|found| found.total).or(equal)
+    }
+
+    fn of_equal_rooms(
+        &self,
+        hotel: &Hotel,
+        stay: StayDates,
+        guests: u16,
+        rooms: u16,
+        free: bool,
+    ) -> Option<i64> {
         let room_types = hotel.room_types.iter().filter(|room| room.active);
         let fitting =
             room_types.filter(|room| u32::from(room.sleeps) * u32::from(rooms) >= u32::from(guests));

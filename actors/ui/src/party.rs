@@ -2,6 +2,7 @@
 
 use contracts::reservations::{Quote, Reservation};
 use domain::TaxAmount;
+use domain::party::RoomParty;
 use domain::{Currency, Money, TaxDue, TouristTax};
 
 use crate::format::{Locale, amount, money};
@@ -13,6 +14,17 @@ pub(crate) fn ages(locale: Locale, children: &[u8]) -> Option<String> {
     let ages: Vec<_> = children.iter().map(u8::to_string).collect();
     let ages = locale.language.join(ages.iter().map(String::as_str));
     (!children.is_empty()).then(|| text!(locale, "children-ages", children = children.len(), ages = ages))
+}
+
+/// `2 adults, 1 child (age 4)`.
+pub(crate) fn of_room(locale: Locale, party: &RoomParty) -> String {
+    let ages: Vec<_> = party.children.iter().map(u8::to_string).collect();
+    let (children, ages) = (ages.len(), locale.language.join(ages.iter().map(String::as_str)));
+    let parts = [
+        (party.adults > 0).then(|| text!(locale, "room-adults", adults = party.adults)),
+        (children > 0).then(|| text!(locale, "room-children", children = children, ages = ages)),
+    ];
+    locale.language.join(parts.iter().flatten().map(String::as_str))
 }
 
 /// `City tax, to pay at the hotel: €12.40`, for each tax.

@@ -3,7 +3,7 @@
 use std::collections::BTreeMap;
 
 use contracts::payments::rooms_text;
-use contracts::reservations::{Policy, Quote, Reservation};
+use contracts::reservations::{Quote, Reservation};
 use contracts::search::City;
 use domain::{Date, Hotel};
 use protocol::Timestamp;
@@ -11,6 +11,8 @@ use serde::Serialize;
 
 use crate::format::{self, Locale, amount};
 use crate::picture::{Picture, PictureSource, of_hotel};
+use crate::rooms::RoomLine;
+use crate::terms;
 use crate::text::text;
 
 /// A form: the values as typed, errors by field, and an error of the form as a whole.
@@ -109,7 +111,10 @@ impl HotelView {
 
     /// A quote to display in the visitor's language.
     pub fn translated(&self, quote: &Quote) -> Quote {
-        quote.translated(&self.profile, self.locale.language.code())
+        // Only the names: after an early departure, the amounts are not the sums of the parts.
+        let Quote { room_name, plan_name, extras, combined, .. } =
+            quote.translated(&self.profile, self.locale.language.code());
+        Quote { room_name, plan_name, extras, combined, ..quote.clone() }
     }
 
     /// Translates the labels of the fields for extras.
@@ -141,6 +146,8 @@ pub(crate) struct StaySummary {
     pub room: String,
     /// The language of `room`, if it is known.
     pub lang: String,
+    /// Each room, if there are several.
+    pub rooms: Vec<RoomLine>,
     pub people: String,
     /// The meals in the price, if the hotel states them.
     pub meals: Option<String>,
@@ -175,10 +182,9 @@ pub(crate) struct PriceLine {
 }
 
 impl StaySummary {
-    /// The stay of a quote.
+    /// The stay of a quote, without the list of its rooms.
     pub fn of(quote: &Quote, hotel: &HotelView, locale: Locale, now: Timestamp) -> Self {
         let (lang, quote) = (hotel.language_of(&quote.room_name).to_owned(), &hotel.translated(quote));
-        let rooms = if quote.rooms == 1 { String::new() } else { format!("{} × ", quote.rooms) };
         Self {
             hotel: hotel.profile.name.clone(),
             hotel_href: format!(
@@ -192,8 +198,9 @@ impl StaySummary {
             stars: hotel.profile.stars,
             place: hotel.place(),
             picture: hotel.picture(now, false),
-            room: format!("{rooms}{}, {}", quote.room_name, quote.plan_name),
+            room: format!("{}, {}", quote.rooms_text(), quote.plan_name),
             lang,
+            rooms: Vec::new(),
             people: text!(locale, "party", guests = quote.guests, rooms = quote.rooms),
             meals: quote.meal_plan.map(|meals| guest_texts::meals(locale, meals)),
             arrive: format::near_day(locale, quote.stay.check_in(), now),
@@ -202,9 +209,18 @@ impl StaySummary {
             until: text!(locale, "until-time", time = format::time(locale, hotel.profile.times.check_out)),
             nights: text!(locale, "nights", nights = quote.stay.length()),
             price: Price::of(quote, |_| None, locale),
-            terms: terms(quote.policy, quote.penalty(), quote, hotel, locale, now),
+            terms: terms::of_offer(quote, locale, now),
         }
         .with_party(quote, locale)
+    }
+
+    /// The stay of an offer for a new booking.
+    pub fn offered(quote: &Quote, hotel: &HotelView, locale: Locale, now: Timestamp) -> Self {
+        let mut summary = Self::of(quote, hotel, locale, now);
+        if quote.rooms > 1 {
+            summary.rooms = RoomLine::all(quote, &quote.stays(&[], &[]), hotel, locale, now);
+        }
+        summary
     }
 
     /// The stay of a reservation, with the price of the nights stayed. After a move, each line names its rooms.
@@ -219,6 +235,15 @@ impl StaySummary {
             };
             summary.price.lines = Price::of(&hotel.translated(&quote), rooms_on, locale).lines;
         }
+        let stays = &reservation.stays;
+        if stays.len() + reservation.cancelled_stays.len() > 1 || stays[0].guest_name.is_some() {
+            summary.rooms = RoomLine::all(&reservation.as_quote(), stays, hotel, locale, now);
+        }
+        if reservation.departure() < reservation.dates().check_out() {
+            // They would be those of nights that were not stayed.
+            summary.rooms.iter_mut().for_each(|room| room.price = None);
+        }
+        summary.terms = terms::of_booking(reservation, locale, now);
         summary.leave = format::near_day(locale, reservation.departure(), now);
         summary.nights = text!(locale, "nights", nights = quote.nightly.len() as u32);
         summary
@@ -287,31 +312,6 @@ fn group_nights<P: Clone + PartialEq>(nights: &[(Date, P)]) -> Vec<(Date, Date, 
         }
     }
     groups
-}
-
-/// The text of a cancellation policy at this time.
-pub(crate) fn terms(
-    policy: Policy,
-    penalty: i64,
-    quote: &Quote,
-    hotel: &HotelView,
-    locale: Locale,
-    now: Timestamp,
-) -> String {
-    let until = |at: Timestamp| format::deadline(locale, at, &hotel.profile.time_zone, now);
-    let kept = || amount(locale, penalty, quote.currency);
-    let keeps_all = penalty >= quote.total;
-    match policy.free_until {
-        Some(at) if at > now && penalty > 0 && keeps_all => {
-            text!(locale, "terms-free-then-all", until = until(at))
-        }
-        Some(at) if at > now && penalty > 0 => {
-            text!(locale, "terms-free-then-part", until = until(at), kept = kept())
-        }
-        _ if penalty == 0 => text!(locale, "terms-free", until = until(policy.guest_until)),
-        Some(_) | None if keeps_all => text!(locale, "terms-all"),
-        Some(_) | None => text!(locale, "terms-part", kept = kept()),
-    }
 }
 
 #[cfg(test)]

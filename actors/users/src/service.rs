@@ -211,6 +211,9 @@ impl Service for Users {
             Query::ListAccounts(request) => Ok(query::list_accounts(view, request).into()),
             Query::GetAccount(request) => query::account(view, request.user).map(Answer::from),
             Query::FindUser(request) => Ok(query::find_user(view, &request.email).into()),
+            Query::HasVerifiedAddress(_) => {
+                query::own_account(view, caller).map(|account| account.verified.into())
+            }
             Query::GetUserInfo(_) => query::user_info(view, caller).map(Answer::from),
             Query::GetSecondFactor(request) => Ok(query::second_factor(view, request.user).into()),
             Query::GetPasskey(request) => Ok(query::passkey(view, &request).into()),
@@ -237,6 +240,7 @@ impl Service for Users {
             | Query::ListUnverified(_) => Cost::Heavy,
             Query::GetGrants(_)
             | Query::GetOwnAccount(_)
+            | Query::HasVerifiedAddress(_)
             | Query::ListAccounts(_)
             | Query::GetAccount(_)
             | Query::FindUser(_)

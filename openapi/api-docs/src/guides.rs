@@ -10,13 +10,14 @@ use crate::markdown::{Heading, Text, convert};
 struct Files;
 
 /// The order in which guides are read. Others follow by name.
-const ORDER: [&str; 12] = [
+const ORDER: [&str; 13] = [
     "introduction",
     "authentication",
     "errors",
     "idempotency",
     "lists",
     "destinations",
+    "rooms-and-payments",
     "events",
     "testing",
     "test-clocks",

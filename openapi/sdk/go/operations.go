@@ -509,6 +509,10 @@ type ListOffersParams struct {
 	// A reservation of yours at this hotel whose stay you want to change. Its own rooms count as available, and
 	// nights that it keeps in the same room type and rate plan keep their price. Needs an access token.
 	ReservationID string
+	// With `reservation_id`: the one room that changes. Dates, guests and children are then those of this room, and
+	// each offer is for the whole reservation. Without it, a reservation of different rooms has one offer: the same
+	// rooms for these dates.
+	StayID string
 	// A promotion code of the hotel; 422 if it is not valid for this stay. With `reservation_id`, the reservation's
 	// own code applies if this is omitted.
 	PromoCode string
@@ -527,6 +531,7 @@ func (params *ListOffersParams) query() url.Values {
 		set(query, "children", params.Children)
 		set(query, "rooms", params.Rooms)
 		set(query, "reservation_id", params.ReservationID)
+		set(query, "stay_id", params.StayID)
 		set(query, "promo_code", params.PromoCode)
 		set(query, "extras", params.Extras)
 	}
@@ -536,7 +541,9 @@ func (params *ListOffersParams) query() url.Values {
 // ListOffers: List the offers of a hotel for a stay.
 //
 // One item for each room type and rate plan that fits and is available. Each is a sealed quote of price, taxes
-// and cancellation policy, valid for 30 minutes. It does not hold the room.
+// and cancellation policy, valid for 30 minutes. It does not hold the room. For 2 to 4 rooms and up to 10
+// guests, the last item is the cheapest combination of different rooms, if it costs less than all equal ones:
+// see `parts`.
 func (group *Hotels) ListOffers(ctx context.Context, hotelID string, params *ListOffersParams, options ...Option) (*OfferPage, error) {
 	return send[OfferPage](ctx, group.client, call{
 		method: http.MethodGet,
@@ -618,6 +625,10 @@ func (group *Payments) Cancel(ctx context.Context, paymentID string, options ...
 // `payment_id`: complete it, or cancel it to use another card. The cards that a guest or an address tries in an
 // hour are limited (429), and so are failed payments in a row (409 `too-many-attempts`). A reservation with a
 // total of 0 is confirmed without a payment; paying for it is 409 `not-payable`.
+//
+// Without an `amount`, a held reservation is charged its `payment.now`: the total or a deposit. A deposit also
+// saves the card for the rest and for fees. If nothing is due now, the payment is for 0 and only saves the card.
+// The total is always accepted too.
 //
 // Once a payment is `succeeded`, every read of its reservation shows it.
 //
@@ -1159,6 +1170,19 @@ func (group *Properties) ListOverdueArrivals(ctx context.Context, propertyID str
 	}, options)
 }
 
+// ListPaymentRequests: List unpaid payment links.
+//
+// Reservations with a `payment.request`, by check-in date: a charge has failed or needs the guest, or staff has
+// sent a link. There is one page.
+//
+// Scope: `hotel:manage`.
+func (group *Properties) ListPaymentRequests(ctx context.Context, propertyID string, options ...Option) (*ReservationPage, error) {
+	return send[ReservationPage](ctx, group.client, call{
+		method: http.MethodGet,
+		path:   expand("/v1/properties/{property_id}/payment-requests", propertyID),
+	}, options)
+}
+
 // ListPhotos: List the photos of a property.
 //
 // In their order, without those of other servers, which the property names itself. There is only one page.
@@ -1296,6 +1320,21 @@ func (group *Reservations) Cancel(ctx context.Context, reservationID string, bod
 	}, options)
 }
 
+// CancelStay: Cancel one room.
+//
+// The other rooms stay as they are, and extras for each person follow the guests who are left. `change` in the
+// response shows the fee and the refund; with `dry_run` nothing else happens. The last room cannot be cancelled
+// alone (422): cancel the reservation. Repeating it changes nothing.
+//
+// Scope: `reservations:write`.
+func (group *Reservations) CancelStay(ctx context.Context, reservationID string, stayID string, body *StayCancel, options ...Option) (*Reservation, error) {
+	return send[Reservation](ctx, group.client, call{
+		method: http.MethodPost,
+		path:   expand("/v1/reservations/{reservation_id}/stays/{stay_id}/cancel", reservationID, stayID),
+		body:   optional(body),
+	}, options)
+}
+
 // Change: Change the stay.
 //
 // To other dates, rooms, guests, extras or another rate of the same hotel. `change` in the response shows the
@@ -1313,6 +1352,21 @@ func (group *Reservations) Change(ctx context.Context, reservationID string, bod
 		method: http.MethodPost,
 		path:   expand("/v1/reservations/{reservation_id}/change", reservationID),
 		body:   optional(body),
+		keyed:  true,
+	}, options)
+}
+
+// ChargeSavedCard: Charge the saved card again.
+//
+// After a charge has failed. The amount is `payment.now`, to which the guest has agreed. The bank answers later:
+// read the reservation or its payments. 409 `not-payable` without a card, if nothing is due, or while a payment
+// is open.
+//
+// Scope: `hotel:manage`.
+func (group *Reservations) ChargeSavedCard(ctx context.Context, reservationID string, options ...Option) (*Reservation, error) {
+	return send[Reservation](ctx, group.client, call{
+		method: http.MethodPost,
+		path:   expand("/v1/reservations/{reservation_id}/charge", reservationID),
 		keyed:  true,
 	}, options)
 }
@@ -1346,12 +1400,29 @@ func (group *Reservations) CheckOut(ctx context.Context, reservationID string, b
 	}, options)
 }
 
+// Confirm: Confirm a reservation without a payment.
+//
+// For a hold for which nothing is due now. 409 `payment-required` if it needs a payment or a card, by its rate
+// plan or because a limit of unpaid bookings is reached. A user whose account has no verified address is mailed
+// a code, at most once a minute: 409 `email-code-required`, and 422 for a wrong code. Partners and staff have no
+// limits and need no code. Confirming again returns the same reservation.
+//
+// Scope: `reservations:write`.
+func (group *Reservations) Confirm(ctx context.Context, reservationID string, body *ReservationConfirm, options ...Option) (*Reservation, error) {
+	return send[Reservation](ctx, group.client, call{
+		method: http.MethodPost,
+		path:   expand("/v1/reservations/{reservation_id}/confirm", reservationID),
+		body:   optional(body),
+	}, options)
+}
+
 // Create: Create a reservation.
 //
-// Holds the rooms for 15 minutes at the price of the offer. A reservation with a total of 0 needs no payment: it
-// is `confirmed` at once. 409 `sold-out`, `stop-sell`, `stay-restricted` or `inactive`, with alternatives; 409
-// `too-many-holds` with the `limit`; 410 `offer-expired`, with a fresh offer. 429 when too many unpaid rooms are
-// held from a visitor's network; holds that were released count for up to 25 minutes.
+// Holds the rooms for 15 minutes at the price of the offer. `payment.awaits` names the step that confirms it. A
+// reservation with a total of 0 is `confirmed` at once. 409 `sold-out`, `stop-sell`, `stay-restricted` or
+// `inactive`, with alternatives; 409 `too-many-holds` with the `limit`; 410 `offer-expired`, with a fresh offer.
+// 429 when too many unpaid rooms are held from a visitor's network; holds that were released count for up to 25
+// minutes.
 //
 // Scope: `reservations:write`.
 func (group *Reservations) Create(ctx context.Context, body *ReservationCreate, options ...Option) (*Reservation, error) {
@@ -1589,6 +1660,21 @@ func (group *Reservations) SendLink(ctx context.Context, reservationID string, o
 	}, options)
 }
 
+// SendPaymentLink: Mail the guest a payment link.
+//
+// At most once a minute. Until it is paid, the reservation has a `payment.request`. 409 `not-payable` if nothing
+// is due or a payment is open.
+//
+// Scope: `hotel:manage`.
+func (group *Reservations) SendPaymentLink(ctx context.Context, reservationID string, body *PaymentLinkCreate, options ...Option) (*Reservation, error) {
+	return send[Reservation](ctx, group.client, call{
+		method: http.MethodPost,
+		path:   expand("/v1/reservations/{reservation_id}/payment-link", reservationID),
+		body:   optional(body),
+		keyed:  true,
+	}, options)
+}
+
 // UndoCheckIn: Undo a check-in.
 //
 // Allowed until the hotel's day ends (`day_end_time`). The reservation is confirmed again. Repeating it changes
@@ -1640,6 +1726,19 @@ func (group *Reservations) Update(ctx context.Context, reservationID string, bod
 		method: http.MethodPatch,
 		path:   expand("/v1/reservations/{reservation_id}", reservationID),
 		body:   optional(body),
+	}, options)
+}
+
+// WaiveFees: Waive unpaid fees.
+//
+// The folio gets a negative fee for the part of cancellation and no-show fees that is not paid. Repeating it
+// changes nothing.
+//
+// Scope: `hotel:manage`.
+func (group *Reservations) WaiveFees(ctx context.Context, reservationID string, options ...Option) (*Reservation, error) {
+	return send[Reservation](ctx, group.client, call{
+		method: http.MethodPost,
+		path:   expand("/v1/reservations/{reservation_id}/waive-fees", reservationID),
 	}, options)
 }
 

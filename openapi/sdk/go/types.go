@@ -137,21 +137,35 @@ type CalendarUpdate struct {
 	To string `json:"to"`
 }
 
-// A cancellation policy: free until some hours before check-in, then a percentage of the total.
-type CancellationPolicy struct {
-	// How long cancellation is free, in hours before `check_in_time` on the check-in date. Omitted if cancellation
-	// is never free.
-	FreeUntilHours *int32 `json:"free_until_hours,omitempty"`
-	// The cancellation fee afterwards, in percent of the total.
-	PenaltyPercent int32 `json:"penalty_percent"`
-}
-
-// The cancellation terms of a rate plan.
+// The cancellation terms of a rate plan. A fee is in percent or in nights, and excludes tourist taxes and
+// extras.
 type CancellationRule struct {
 	// Cancellation is free until this many hours before check-in begins on the day of arrival; absent: never free.
 	FreeUntilHours *int32 `json:"free_until_hours,omitempty"`
-	// The cancellation fee after that, in percent of the total.
-	PenaltyPercent int32 `json:"penalty_percent"`
+	// The fee after that, as the price of so many first nights.
+	PenaltyNights *int32 `json:"penalty_nights,omitempty"`
+	// The fee after that, in percent of the price. Required without `penalty_nights`, and 0 or absent with it.
+	PenaltyPercent *int32 `json:"penalty_percent,omitempty"`
+	// Higher fees that begin later, the earliest first. The highest fee that has begun applies.
+	Steps []CancellationRuleStep `json:"steps,omitempty"`
+}
+
+// A later cancellation fee of a rate plan.
+type CancellationRuleStep struct {
+	// The fee begins this many hours before check-in.
+	HoursBefore int32 `json:"hours_before"`
+	// The fee as the price of so many first nights.
+	PenaltyNights *int32 `json:"penalty_nights,omitempty"`
+	// The fee in percent of the price. Required without `penalty_nights`.
+	PenaltyPercent *int32 `json:"penalty_percent,omitempty"`
+}
+
+// A later cancellation fee.
+type CancellationStep struct {
+	// The fee applies after this instant.
+	BeginsAt time.Time `json:"begins_at"`
+	// The fee for all rooms.
+	Penalty Money `json:"penalty"`
 }
 
 // The cancellation terms.
@@ -162,6 +176,8 @@ type CancellationTerms struct {
 	FreeUntil *time.Time `json:"free_until"`
 	// The cancellation fee after that.
 	Penalty Money `json:"penalty"`
+	// Higher fees that begin later, the earliest first. Omitted if there are none.
+	Steps []CancellationStep `json:"steps,omitempty"`
 }
 
 // Who cancelled a reservation.
@@ -183,6 +199,10 @@ type CheapestOffer struct {
 	NightlyTotal Money `json:"nightly_total"`
 	// The number of nights.
 	Nights int32 `json:"nights"`
+	// If a combination of different rooms is cheapest: the rooms after the first, which the room type, the rate plan
+	// and the meals above describe. Combinations are searched for up to 4 rooms and 10 guests. Omitted for equal
+	// rooms.
+	OtherRooms []OtherRoom `json:"other_rooms,omitempty"`
 	// The name of the rate plan.
 	RatePlan string `json:"rate_plan"`
 	// The id of the rate plan.
@@ -345,14 +365,16 @@ type DeskReservationCreate struct {
 	Extras []ExtraChoice `json:"extras,omitempty"`
 	// A guest for whom staff books.
 	Guest DeskGuest `json:"guest"`
-	// The sealed offer.
-	Offer string `json:"offer"`
+	// The sealed offer. Required without `stays`.
+	Offer string `json:"offer,omitempty"`
 	// How the guest pays.
 	Payment DeskPaymentPlace `json:"payment"`
 	// The hotel's own reference.
 	Reference string `json:"reference,omitempty"`
 	// Special requests of the guest.
 	Requests string `json:"requests,omitempty"`
+	// In place of `offer`: several offers of one hotel, whose dates leave no night out. All are held, or none.
+	Stays []StayCreate `json:"stays,omitempty"`
 }
 
 // A city, a region or a hotel.
@@ -485,6 +507,8 @@ type EventObject struct {
 	Paid *Money `json:"paid,omitempty"`
 	// The payment of a refund; of a reservation the open payment, or the one that succeeded.
 	PaymentID string `json:"payment_id,omitempty"`
+	// The amount of a reservation that the guest was mailed a payment link for, while it is unpaid.
+	PaymentRequested *Money `json:"payment_requested,omitempty"`
 	// The rate plan of a reservation.
 	RatePlanID string `json:"rate_plan_id,omitempty"`
 	// The owner's reference of a hotel, or the booker's of a reservation.
@@ -495,6 +519,8 @@ type EventObject struct {
 	ReservationID string `json:"reservation_id,omitempty"`
 	// The room type.
 	RoomTypeID string `json:"room_type_id,omitempty"`
+	// The type of each room of a reservation; absent if all are of `room_type_id`.
+	RoomTypeIds []string `json:"room_type_ids,omitempty"`
 	// The number of rooms of a reservation.
 	Rooms *int32 `json:"rooms,omitempty"`
 	// The status of a reservation, payment or refund.
@@ -575,6 +601,8 @@ type ExportedReservation struct {
 	ArrivalTime string `json:"arrival_time,omitempty"`
 	// The booking number
 	BookingNumber string `json:"booking_number"`
+	// The rooms that were cancelled alone
+	CancelledStays []ExportedStay `json:"cancelled_stays"`
 	// The date of arrival
 	CheckIn string `json:"check_in"`
 	// The date of departure
@@ -601,14 +629,34 @@ type ExportedReservation struct {
 	Reference string `json:"reference,omitempty"`
 	// Special requests
 	Requests string `json:"requests,omitempty"`
-	// The name of the room type
+	// The names of the room types
 	RoomTypeName string `json:"room_type_name"`
 	// The number of rooms
 	Rooms int32 `json:"rooms"`
+	// The masked card that the bank has saved for later charges
+	SavedCard string `json:"saved_card,omitempty"`
 	// As that of a reservation
 	Status string `json:"status"`
+	// Its rooms
+	Stays []ExportedStay `json:"stays"`
 	// The price of the stay
 	Total Money `json:"total"`
+}
+
+// A room of a reservation in an export.
+type ExportedStay struct {
+	// The number of adults
+	Adults int32 `json:"adults"`
+	// The date of arrival
+	CheckIn string `json:"check_in"`
+	// The date of departure
+	CheckOut string `json:"check_out"`
+	// The ages of the children
+	Children []int32 `json:"children"`
+	// The name of its guest, if that is not the guest who has booked
+	GuestName string `json:"guest_name,omitempty"`
+	// The name of the room type
+	RoomTypeName string `json:"room_type_name"`
 }
 
 // A service that guests can add to a stay, such as breakfast or parking.
@@ -818,11 +866,10 @@ type FolioTax struct {
 
 // The guest of a reservation.
 type Guest struct {
-	// The email address, to which the confirmation and the receipt are sent. Empty if staff booked for a guest
-	// without one.
+	// The email address, to which the confirmation and the receipt are sent.
 	Email string `json:"email"`
 	// The language of mails and documents, a tag of BCP 47 such as `ja` or `en-US`. English without one, and for
-	// languages that have no texts. The header `Accept-Language` does not change it. Absent in lists.
+	// languages that have no texts. The header `Accept-Language` does not change it.
 	Language string `json:"language,omitempty"`
 	// The full name, as on the passport.
 	Name string `json:"name"`
@@ -862,6 +909,16 @@ type HistoryEntryPage struct {
 	// The cursor of the next page; null after the last page.
 	NextCursor *string `json:"next_cursor"`
 }
+
+// The next step of a hold.
+type HoldStep string
+
+const (
+	HoldStepPayment      HoldStep = "payment"
+	HoldStepCard         HoldStep = "card"
+	HoldStepEmailCode    HoldStep = "email_code"
+	HoldStepConfirmation HoldStep = "confirmation"
+)
 
 // A hotel with its room types and rate plans.
 type Hotel struct {
@@ -1173,7 +1230,7 @@ type NoteCreate struct {
 	Text string `json:"text"`
 }
 
-// A room type at a rate plan that is available for the whole stay.
+// A room type at a rate plan that is available for the whole stay, or a combination of different rooms.
 type Offer struct {
 	// The cancellation terms.
 	Cancellation CancellationTerms `json:"cancellation"`
@@ -1197,6 +1254,11 @@ type Offer struct {
 	Offer string `json:"offer"`
 	// The quote is valid until this instant.
 	OfferExpiresAt time.Time `json:"offer_expires_at"`
+	// The different rooms of a combination. Its own room type and rate plan are those of the first, or of the room
+	// that changes, and its names list all. Omitted for equal rooms.
+	Parts []OfferPart `json:"parts,omitempty"`
+	// When it is paid.
+	Payment OfferPayment `json:"payment"`
 	// The promotion code. Omitted if there is none, or if the rate plan excludes it.
 	PromoCode string `json:"promo_code,omitempty"`
 	// The rate plan.
@@ -1234,6 +1296,48 @@ type OfferPage struct {
 	NextCursor *string `json:"next_cursor"`
 }
 
+// Equal rooms in a combination.
+type OfferPart struct {
+	// The age of each child.
+	Children []int32 `json:"children"`
+	// The number of guests, with the children.
+	Guests int32 `json:"guests"`
+	// The rate plan.
+	RatePlanID string `json:"rate_plan_id"`
+	// The name of the rate plan.
+	RatePlanName string `json:"rate_plan_name"`
+	// The room type.
+	RoomTypeID string `json:"room_type_id"`
+	// The name of the room type.
+	RoomTypeName string `json:"room_type_name"`
+	// The number of rooms.
+	Rooms int32 `json:"rooms"`
+	// The price of these rooms with their taxes, without extras.
+	Total Money `json:"total"`
+}
+
+// When an offer is paid. Whatever is charged neither now nor later is paid at the hotel.
+type OfferPayment struct {
+	// What confirms the booking; for different rooms, the most that one of them asks for.
+	Due PaymentDue `json:"due"`
+	// The later charges of the saved card. Omitted if there are none.
+	Later []ScheduledCharge `json:"later,omitempty"`
+	// The amount that confirms the booking.
+	Now Money `json:"now"`
+}
+
+// A room of a combination.
+type OtherRoom struct {
+	// The name of the rate plan.
+	RatePlan string `json:"rate_plan"`
+	// The id of the rate plan.
+	RatePlanID string `json:"rate_plan_id"`
+	// The name of the room type.
+	RoomType string `json:"room_type"`
+	// The id of the room type.
+	RoomTypeID string `json:"room_type_id"`
+}
+
 // A new password, authorized by a link from a mail.
 type PasswordResetConfirm struct {
 	// 10 to 128 characters
@@ -1258,7 +1362,7 @@ type PasswordUpdate struct {
 
 // A payment.
 type Payment struct {
-	// The amount of the reservation; absent until it is known.
+	// The amount; 0 for a payment that only saves a card. Absent until it is known.
 	Amount *Money `json:"amount,omitempty"`
 	// Why staff has to act; empty if nothing is to be done.
 	Attention []PaymentAttention `json:"attention"`
@@ -1318,10 +1422,26 @@ type PaymentCreate struct {
 	ReturnURL string `json:"return_url,omitempty"`
 }
 
+// What confirms a booking: the total, a deposit, a saved card as guarantee, or nothing.
+type PaymentDue string
+
+const (
+	PaymentDueNow       PaymentDue = "now"
+	PaymentDueDeposit   PaymentDue = "deposit"
+	PaymentDueGuarantee PaymentDue = "guarantee"
+	PaymentDueAtHotel   PaymentDue = "at_hotel"
+)
+
 // Why a payment failed.
 type PaymentFailure struct {
 	// A stable code: `card_declined`, `insufficient_funds`, `expired_card`, `authentication_expired`, `cancelled`, …
 	Code string `json:"code"`
+}
+
+// A payment link to mail.
+type PaymentLinkCreate struct {
+	// By default the amount that was requested before, or else all that is due without `taxes_at_hotel`.
+	Amount *Money `json:"amount,omitempty"`
 }
 
 // One page of a list.
@@ -1330,6 +1450,38 @@ type PaymentPage struct {
 	Items []Payment `json:"items"`
 	// The cursor of the next page; null after the last page.
 	NextCursor *string `json:"next_cursor"`
+}
+
+// An amount that the guest was asked to pay.
+type PaymentRequest struct {
+	// The part that is still unpaid.
+	Amount Money `json:"amount"`
+	// When the link was mailed.
+	At time.Time `json:"at"`
+	// Why it was mailed.
+	Reason PaymentRequestReason `json:"reason"`
+}
+
+// Why a guest was asked to pay: staff has sent the link, no card is saved, its charge has failed, or it needs
+// 3-D Secure.
+type PaymentRequestReason string
+
+const (
+	PaymentRequestReasonStaff                  PaymentRequestReason = "staff"
+	PaymentRequestReasonNoCard                 PaymentRequestReason = "no_card"
+	PaymentRequestReasonChargeFailed           PaymentRequestReason = "charge_failed"
+	PaymentRequestReasonAuthenticationRequired PaymentRequestReason = "authentication_required"
+)
+
+// The payment terms of a rate plan.
+type PaymentRule struct {
+	// The saved card is charged the rest so many days before arrival. Only for `deposit` and `guarantee`. If absent,
+	// the rest of a deposit is charged on the day of arrival, and a guaranteed stay is paid at the hotel.
+	ChargeDaysBefore *int32 `json:"charge_days_before,omitempty"`
+	// What confirms a booking.
+	Due PaymentDue `json:"due"`
+	// The deposit, in percent of the total. Only for `deposit`, which requires it. 100 means `now`.
+	Percent *int32 `json:"percent,omitempty"`
 }
 
 // The status of a payment.
@@ -1425,6 +1577,7 @@ const (
 	ProblemCodeDataStillNeeded         ProblemCode = "data-still-needed"
 	ProblemCodeDiskTooFull             ProblemCode = "disk-too-full"
 	ProblemCodeDocumentTooLarge        ProblemCode = "document-too-large"
+	ProblemCodeEmailCodeRequired       ProblemCode = "email-code-required"
 	ProblemCodeEventsRemoved           ProblemCode = "events-removed"
 	ProblemCodeExpectationFailed       ProblemCode = "expectation-failed"
 	ProblemCodeFixed                   ProblemCode = "fixed"
@@ -1465,6 +1618,7 @@ const (
 	ProblemCodeOwnClient               ProblemCode = "own-client"
 	ProblemCodeOwnRole                 ProblemCode = "own-role"
 	ProblemCodePaymentOpen             ProblemCode = "payment-open"
+	ProblemCodePaymentRequired         ProblemCode = "payment-required"
 	ProblemCodePlacementRule           ProblemCode = "placement-rule"
 	ProblemCodePreconditionFailed      ProblemCode = "precondition-failed"
 	ProblemCodeQuorumAtRisk            ProblemCode = "quorum-at-risk"
@@ -1754,6 +1908,8 @@ type PropertyRatePlan struct {
 	MinAdvanceDays *int32 `json:"min_advance_days,omitempty"`
 	// The name that guests see.
 	Name string `json:"name"`
+	// The payment terms.
+	Payment PaymentRule `json:"payment"`
 	// Your own reference.
 	Reference string `json:"reference,omitempty"`
 	// All of them apply, in addition to those of the calendar.
@@ -1793,6 +1949,8 @@ type PropertyRatePlanCreate struct {
 	MinAdvanceDays *int32 `json:"min_advance_days,omitempty"`
 	// The name that guests see; unique within the room type.
 	Name string `json:"name"`
+	// The payment terms. Without them, the total is paid at once; an import keeps the stored ones.
+	Payment *PaymentRule `json:"payment,omitempty"`
 	// Your own reference, unique within the room type. With it, the rate plan can be renamed.
 	Reference string `json:"reference,omitempty"`
 	// All of them apply, in addition to those of the calendar.
@@ -1965,13 +2123,15 @@ type PropertyWarning struct {
 // A rate plan: the conditions of a stay.
 type RatePlan struct {
 	// The cancellation policy.
-	Cancellation CancellationPolicy `json:"cancellation"`
+	Cancellation CancellationRule `json:"cancellation"`
 	// The id.
 	ID string `json:"id"`
 	// The meals in the price. Omitted if the hotel does not state them.
 	MealPlan MealPlan `json:"meal_plan,omitempty"`
 	// The name.
 	Name string `json:"name"`
+	// The payment terms.
+	Payment PaymentRule `json:"payment"`
 }
 
 // A refund.
@@ -2058,8 +2218,11 @@ type Reservation struct {
 	DepartedOn string `json:"departed_on,omitempty"`
 	// The extras in the total. Omitted if there are none.
 	Extras []BookedExtra `json:"extras,omitempty"`
+	// The fee if the guest or partner cancelled it now. It can exceed `paid`: then the saved card is charged the
+	// rest.
+	FeeIfCancelledNow Money `json:"fee_if_cancelled_now"`
 	// The guest of a reservation.
-	Guest Guest `json:"guest"`
+	Guest ReservationGuest `json:"guest"`
 	// The number of guests, with the children.
 	Guests int32 `json:"guests"`
 	// When the hold ends; only while held.
@@ -2076,13 +2239,15 @@ type Reservation struct {
 	Nightly []Nightly `json:"nightly"`
 	// All payments, less the refunds that were made or ordered.
 	Paid Money `json:"paid"`
+	// When it is paid, and what a hold waits for.
+	Payment ReservationPayment `json:"payment"`
 	// The open payment, or the first that succeeded.
 	PaymentID string `json:"payment_id,omitempty"`
 	// The fee of a cancellation, a no-show or an early departure.
 	Penalty *Money `json:"penalty,omitempty"`
 	// The promotion code whose discount the prices have.
 	PromoCode string `json:"promo_code,omitempty"`
-	// The rate plan.
+	// The rate plan; for different rooms, of the first.
 	RatePlanID string `json:"rate_plan_id"`
 	// The name of the rate plan at the time of booking.
 	RatePlanName string `json:"rate_plan_name"`
@@ -2095,7 +2260,7 @@ type Reservation struct {
 	RefundIfCancelledNow Money `json:"refund_if_cancelled_now"`
 	// Special requests.
 	Requests string `json:"requests,omitempty"`
-	// The room type.
+	// The room type; for different rooms, of the first. See `stays`.
 	RoomTypeID string `json:"room_type_id"`
 	// The name of the room type at the time of booking.
 	RoomTypeName string `json:"room_type_name"`
@@ -2103,7 +2268,7 @@ type Reservation struct {
 	Rooms int32 `json:"rooms"`
 	// The status of a reservation in requests and responses.
 	Status ReservationStatus `json:"status"`
-	// One for each room.
+	// One for each room, and for each that was cancelled alone.
 	Stays []ReservationStay `json:"stays"`
 	// Mandatory taxes and fees, of the nights and the extras.
 	Taxes []Tax `json:"taxes"`
@@ -2121,8 +2286,8 @@ type Reservation struct {
 
 // How to cancel a reservation.
 type ReservationCancel struct {
-	// The cancellation fee that the hotel keeps, at most the amount paid. Only for the hotel, which by default keeps
-	// nothing; guests and partners pay the fee that the policy sets.
+	// The cancellation fee that the hotel keeps, at most the amount paid, or the price if the guest may pay later.
+	// Only for the hotel, which by default keeps nothing; guests and partners pay the fee that the policy sets.
 	Penalty *Money `json:"penalty,omitempty"`
 }
 
@@ -2151,6 +2316,12 @@ type ReservationCheckOut struct {
 	Penalty *Money `json:"penalty,omitempty"`
 }
 
+// The proof of a guest's email address.
+type ReservationConfirm struct {
+	// The six digits that the guest was mailed.
+	EmailCode string `json:"email_code,omitempty"`
+}
+
 // A reservation to create.
 type ReservationCreate struct {
 	// When the guest plans to arrive, in the hotel's time: `22:30`. A time before noon is that of the next day.
@@ -2161,12 +2332,14 @@ type ReservationCreate struct {
 	Guest Guest `json:"guest"`
 	// Who receives the invoice.
 	InvoiceAddress *InvoiceAddress `json:"invoice_address,omitempty"`
-	// The sealed offer.
-	Offer string `json:"offer"`
+	// The sealed offer. Required without `stays`.
+	Offer string `json:"offer,omitempty"`
 	// Your own reference.
 	Reference string `json:"reference,omitempty"`
 	// Special requests of the guest.
 	Requests string `json:"requests,omitempty"`
+	// In place of `offer`: several offers of one hotel, whose dates leave no night out. All are held, or none.
+	Stays []StayCreate `json:"stays,omitempty"`
 }
 
 // The details by which a guest identifies a booking.
@@ -2177,12 +2350,41 @@ type ReservationFind struct {
 	Email string `json:"email"`
 }
 
+// The guest of a reservation.
+type ReservationGuest struct {
+	// The email address. Absent if staff booked for a guest without one, and after an erasure.
+	Email string `json:"email,omitempty"`
+	// The language of mails and documents, a tag of BCP 47.
+	Language string `json:"language,omitempty"`
+	// The full name.
+	Name string `json:"name"`
+	// The phone number, with country code.
+	Phone string `json:"phone,omitempty"`
+}
+
 // One page of a list.
 type ReservationPage struct {
 	// The items of this page.
 	Items []Reservation `json:"items"`
 	// The cursor of the next page; null after the last page.
 	NextCursor *string `json:"next_cursor"`
+}
+
+// When a reservation is paid. Whatever is charged neither now nor later is paid at the hotel.
+type ReservationPayment struct {
+	// The next step of a hold. `payment` and `card`: create a payment, which is for 0 if it only saves the card.
+	// `confirmation` and `email_code`: confirm the reservation, the latter with the code that the guest was mailed.
+	Awaits HoldStep `json:"awaits,omitempty"`
+	// The saved card, masked: `Visa •••• 4242`.
+	Card string `json:"card,omitempty"`
+	// The terms of its rate plan; for different rooms, the most that one of them asks for.
+	Due PaymentDue `json:"due"`
+	// The later charges of the saved card. Omitted if there are none.
+	Later []ScheduledCharge `json:"later,omitempty"`
+	// The amount that confirms a hold. Afterwards, the amount that is due by now and not paid.
+	Now Money `json:"now"`
+	// Present while a payment link that the guest was mailed is unpaid.
+	Request *PaymentRequest `json:"request,omitempty"`
 }
 
 // The state of the refunds.
@@ -2220,11 +2422,18 @@ type ReservationStay struct {
 	CheckOut string `json:"check_out"`
 	// The age of each child.
 	Children []int32 `json:"children"`
+	// Who sleeps there, if that is not the guest who has booked.
+	GuestName string `json:"guest_name,omitempty"`
 	// Unique within the reservation. A change keeps the ids of the rooms that it keeps.
 	ID string `json:"id"`
-	// Its nights; after an early departure, the nights stayed.
+	// Its nights; after an early departure, the nights stayed. A room that was cancelled alone has none.
 	Nights []StayNight `json:"nights"`
-	// That of the reservation; `checked_out` for a room that was given up during the stay.
+	// The name of the rate plan at the time of booking.
+	RatePlanName string `json:"rate_plan_name"`
+	// The name of the room type at the time of booking.
+	RoomTypeName string `json:"room_type_name"`
+	// That of the reservation; `checked_out` for a room that was given up during the stay, and `cancelled` for one
+	// that was cancelled alone.
 	Status ReservationStatus `json:"status"`
 }
 
@@ -2239,6 +2448,8 @@ type ReservationUpdate struct {
 	InvoiceAddress *Nullable[InvoiceAddress] `json:"invoice_address,omitempty"`
 	// Special requests; null removes them.
 	Requests *Nullable[string] `json:"requests,omitempty"`
+	// The names of the guests in these rooms. Other rooms are unchanged.
+	Stays *[]StayUpdate `json:"stays,omitempty"`
 }
 
 // The review of a stay.
@@ -2342,6 +2553,14 @@ type RoomType struct {
 	Sleeps int32 `json:"sleeps"`
 }
 
+// A later charge of the saved card. Without a card, the guest is mailed a payment link then.
+type ScheduledCharge struct {
+	// An amount of money.
+	Amount Money `json:"amount"`
+	// When it is due.
+	At time.Time `json:"at"`
+}
+
 // Seasonal price factors, in thousandths of the rate plan's amount.
 type SeasonFactors struct {
 	// Twelve, January first.
@@ -2427,6 +2646,15 @@ const (
 	StaffRoleRevenueManager StaffRole = "revenue_manager"
 )
 
+// How to cancel one room.
+type StayCancel struct {
+	// If true, nothing changes: the response shows the cost.
+	DryRun *bool `json:"dry_run,omitempty"`
+	// The cancellation fee that the hotel keeps. Only for the hotel, which by default keeps nothing; guests and
+	// partners pay the fee that the room's policy sets.
+	Penalty *Money `json:"penalty,omitempty"`
+}
+
 // A change of the stay, and its cost.
 type StayChange struct {
 	// The check-in date of the new stay.
@@ -2435,7 +2663,7 @@ type StayChange struct {
 	CheckOut string `json:"check_out"`
 	// The part of earlier refunds by staff that is deducted from the refund.
 	DiscountUsed *Money `json:"discount_used,omitempty"`
-	// The amount that is still due afterwards, without `taxes_at_hotel`.
+	// The amount that is still due afterwards, without `taxes_at_hotel`. The reservation's `payment` tells when.
 	DueAtHotel *Money `json:"due_at_hotel,omitempty"`
 	// The number of guests.
 	Guests int32 `json:"guests"`
@@ -2471,6 +2699,14 @@ const (
 	StayChangeStatusAwaitingPayment StayChangeStatus = "awaiting_payment"
 	StayChangeStatusDone            StayChangeStatus = "done"
 )
+
+// An offer to book together with others.
+type StayCreate struct {
+	// Who sleeps in its room, or in the first of its rooms.
+	GuestName string `json:"guest_name,omitempty"`
+	// The sealed offer.
+	Offer string `json:"offer"`
+}
 
 // A discount on all nights of a long stay.
 type StayDiscount struct {
@@ -2508,6 +2744,14 @@ type StayRestriction struct {
 	ValidUntil string `json:"valid_until,omitempty"`
 	// Only these days of the week. Absent: all.
 	Weekdays []Weekday `json:"weekdays,omitempty"`
+}
+
+// A change to one room.
+type StayUpdate struct {
+	// Who sleeps there. Without it, the name is removed.
+	GuestName *string `json:"guest_name,omitempty"`
+	// The id of the stay.
+	ID string `json:"id"`
 }
 
 // A tax or fee.

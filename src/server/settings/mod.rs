@@ -246,6 +246,10 @@ pub struct Reservations {
     pub address_rooms_max: u32,
     /// The same for the rooms of one property.
     pub address_property_rooms_max: u32,
+    /// Maximum number of rooms of a property that one email address, account or card has booked without paying anything.
+    pub guest_unpaid_rooms_max: u32,
+    /// The share of a property's rooms that visitors may book for a night with neither a payment nor a card, in percent.
+    pub unguaranteed_rooms_percent: u8,
     /// Guests get one mail, a day after departure, that invites them to review their stay.
     pub review_invitations: bool,
 }
@@ -262,6 +266,8 @@ impl Default for Reservations {
             client_unpaid_holds_default: default.client_unpaid_holds_default,
             address_rooms_max: default.address_rooms_max,
             address_property_rooms_max: default.address_property_rooms_max,
+            guest_unpaid_rooms_max: default.guest_unpaid_rooms_max,
+            unguaranteed_rooms_percent: default.unguaranteed_rooms_percent,
             review_invitations: true,
         }
     }
@@ -278,6 +284,8 @@ impl From<Reservations> for contracts::reservations::Settings {
             client_unpaid_holds_default: settings.client_unpaid_holds_default,
             address_rooms_max: settings.address_rooms_max,
             address_property_rooms_max: settings.address_property_rooms_max,
+            guest_unpaid_rooms_max: settings.guest_unpaid_rooms_max,
+            unguaranteed_rooms_percent: settings.unguaranteed_rooms_percent,
         }
     }
 }

@@ -30,7 +30,7 @@ impl Gallery {
         };
         let held = self.hold(hotel(index), days_ahead).await;
         let (reservation, hotel) = (held.id, held.hotel);
-        let arrival = held.policy.guest_until.plus_secs(-2 * HOUR_SECS);
+        let arrival = held.policy().guest_until.plus_secs(-2 * HOUR_SECS);
         if !matches!(status, Status::Held | Status::Expired) {
             self.pay(&held).await;
         }
@@ -99,6 +99,8 @@ impl Gallery {
             reference: None,
             admission: Some(admission),
             details: guest_details(),
+            guest_names: Vec::new(),
+            has_verified_account: false,
         };
         self.as_partner(hold).await
     }

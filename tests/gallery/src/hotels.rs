@@ -144,12 +144,13 @@ fn room_type(index: usize, name: &str, sleeps: u8, rooms: u32, price: f64) -> Ro
         id: RatePlanId::of_name(id, name),
         name: name.to_owned(),
         amount: price.round() as i64,
-        cancellation: Cancellation { free_until_hours, penalty_percent },
+        cancellation: Cancellation::new(free_until_hours, penalty_percent),
         active: true,
         reference: None,
         meal_plan: Some(MealPlan::Breakfast),
         meal_amount: 0,
         rules: Default::default(),
+        payment: Default::default(),
     };
     let flexible = index.is_multiple_of(2).then(|| plan("Flexible", price * 1.14, Some(48), 80));
     RoomType {

@@ -13,11 +13,13 @@
 mod accounts;
 mod bookings;
 mod hotels;
+mod mailed;
 mod placement;
 mod urls;
 
 pub use accounts::{EMAIL, PASSWORD, STAFF_EMAIL};
 pub use hotels::hotel;
+pub use mailed::MailingHotel;
 
 use std::path::Path;
 use std::sync::Arc;

@@ -13,6 +13,13 @@ async fn main() -> anyhow::Result<()> {
     let address = std::env::args().nth(1).unwrap_or_else(|| "127.0.0.1:8090".to_owned());
     let public_url = format!("http://{address}");
     let gallery = Gallery::start(&public_url).await;
+    let hotel = gallery.mailing_hotel().await;
+    for language in ["en", "ar", "ja"] {
+        hotel.family(language).await;
+        hotel.late_cancellation(language, "pm_card_visa").await;
+        hotel.late_cancellation(language, "pm_card_chargeCustomerFail").await;
+        hotel.unpaid(language).await;
+    }
     let index = index(&gallery.urls().await);
     let index =
         poem::endpoint::make_sync(move |_| Response::builder().content_type("text/html").body(index.clone()));

@@ -7,6 +7,7 @@ mod bookings;
 mod browser;
 mod checkout;
 mod choosing;
+mod mails;
 mod site;
 mod steps;
 mod tabs;

@@ -3,7 +3,7 @@
 
 use std::collections::BTreeMap;
 
-use contracts::payments::{FoundRefund, IntentSnapshot, IntentState, RefundReason, RefundStatus};
+use contracts::payments::{BankCard, FoundRefund, IntentSnapshot, IntentState, RefundReason, RefundStatus};
 use domain::{Money, PaymentId, RefundId, ReservationId};
 use protocol::Timestamp;
 
@@ -36,7 +36,7 @@ pub enum Trouble {
     Refused { code: &'static str },
 }
 
-/// A payment intent.
+/// A payment intent, or with an amount of 0 a setup intent.
 #[derive(Debug, Clone)]
 pub struct Intent {
     /// The id of the payment, from the metadata.
@@ -59,7 +59,7 @@ impl Intent {
     pub fn received(&self) -> i64 {
         match (self.charges, self.card.as_str()) {
             (0, _) => 0,
-            (_, "pm_card_short") => self.amount.amount - 1,
+            (_, "pm_card_short") => (self.amount.amount - 1).max(0),
             _ => self.amount.amount,
         }
     }
@@ -138,6 +138,12 @@ impl Bank {
             received,
             livemode: false,
             method: Some("Visa •••• 4242".to_owned()),
+            // Payments keeps it only if it has asked to save it.
+            card: Some(BankCard {
+                customer: format!("cus_{}", intent.reservation),
+                payment_method: intent.card.clone(),
+                fingerprint: None,
+            }),
         })
     }
 
@@ -279,7 +285,8 @@ impl Bank {
         &self,
         from: Timestamp,
     ) -> Vec<(PaymentId, ReservationId, IntentSnapshot, Timestamp)> {
-        let recent = self.intents.iter().filter(|(_, intent)| intent.created >= from);
+        let recent =
+            self.intents.iter().filter(|(_, intent)| intent.created >= from && intent.amount.amount > 0);
         let listed = recent.filter_map(|(id, intent)| {
             Some((intent.payment, intent.reservation, self.see(id)?, intent.created))
         });

@@ -31,15 +31,18 @@ impl World {
             return Ok(());
         };
         let rooms = if self.rng.chance(30) { self.rng.between(2, 3) as u32 } else { 1 };
+        let one_room = self.rng.pick(&found.stays).filter(|_| found.rooms() > 1).map(|stay| stay.number);
+        let changed_room = one_room.filter(|_| self.rng.chance(50));
+        let (guests, rooms) = match changed_room {
+            Some(_) => (1, 1),
+            None if found.groups.len() > 1 => (found.guests(), found.rooms()),
+            None => (rooms, rooms),
+        };
         let request = GetOffers {
-            children: None,
             change_of: Some(reservation),
-            hotel: found.hotel,
-            stay,
-            guests: rooms,
-            rooms,
-            promo_code: None,
+            changed_room,
             extras: crate::fixtures::choose_extras(found.hotel, &mut self.rng),
+            ..GetOffers::new(found.hotel, stay, guests, rooms)
         };
         let Ok(offers) = self.call::<Reservations, _>(&who, request)? else { return Ok(()) };
         let Some(offer) = self.rng.pick(&offers.offers) else { return Ok(()) };
@@ -56,7 +59,10 @@ impl World {
         let keep_price = by_hotel && penalty.is_none() && self.rng.chance(20);
         let request = ChangeStay { reservation, expect: None, quote, penalty, admission, keep_price };
         let changed = self.call::<Reservations, _>(&who, request)?;
-        if let Ok(changed) = &changed {
+        // A room that leaves its group divides the lines of all nights.
+        if let Some(changed) =
+            changed.as_ref().ok().filter(|changed| changed.reservation.groups.len() == found.groups.len())
+        {
             nights_that_are_over_stay(&found, &changed.reservation)?;
         }
         if changed.is_err()
@@ -93,7 +99,9 @@ fn nights_that_are_over_stay(before: &Reservation, after: &Reservation) -> Resul
 
 /// Whether the stay was ever changed.
 pub fn was_changed(reservation: &Reservation) -> bool {
-    let changed = |event| matches!(event, TimelineEvent::ChangeHeld | TimelineEvent::StayChanged);
+    let changed = |event| {
+        matches!(event, TimelineEvent::ChangeHeld | TimelineEvent::StayChanged | TimelineEvent::RoomCancelled)
+    };
     reservation.events().any(changed)
 }
 

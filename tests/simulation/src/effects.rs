@@ -367,6 +367,8 @@ impl World {
             (Occasion::LinkRequested { at }, _) => format!("found-{}", at.seconds()),
             (Occasion::EmailReplaced { index }, _) => format!("email-{index}"),
             (Occasion::ReviewInvited, _) => "review".to_owned(),
+            (Occasion::EmailCode { number }, _) => format!("code-{number}"),
+            (Occasion::PaymentRequested { at }, _) => format!("pay-{}-{to:?}", at.millis()),
             (Occasion::Confirmed, Recipient::Guest) => "confirmed".to_owned(),
             (Occasion::Cancelled, Recipient::Guest) => "cancelled".to_owned(),
             (Occasion::Confirmed, Recipient::Hotel) => "new-booking".to_owned(),

@@ -3,8 +3,9 @@
 use contracts::reservations::ExtraChoice;
 use contracts::scope;
 use domain::{
-    Cancellation, Currency, Derivation, Extra, ExtraId, ExtraTax, ExtraUnit, Hotel, HotelId, Percent,
-    PriceChange, PriceRules, RatePlan, RatePlanId, RoomType, RoomTypeId, Season, TaxDue, TaxRule, TouristTax,
+    Cancellation, CancellationStep, Currency, Derivation, Extra, ExtraId, ExtraTax, ExtraUnit, Hotel,
+    HotelId, PaymentDue, PaymentTerms, Penalty, Percent, PriceChange, PriceRules, RatePlan, RatePlanId,
+    RoomType, RoomTypeId, Season, TaxDue, TaxRule, TouristTax,
 };
 use protocol::Principal;
 
@@ -31,18 +32,25 @@ pub fn hotel_id(place: usize) -> HotelId {
 pub fn hotel(place: usize, rng: &mut Rng) -> Hotel {
     let (city, country, zone, latitude, longitude, currency) = PLACES[place];
     let id = hotel_id(place);
+    let later = |sleeps| match sleeps {
+        2 => PaymentTerms { due: PaymentDue::Deposit, percent: 30, charge_days_before: Some(1) },
+        _ => PaymentTerms { due: PaymentDue::Guarantee, ..PaymentTerms::default() },
+    };
+    let steps = vec![CancellationStep { hours_before: 24, penalty: Penalty::Percent(90) }];
+    let in_steps = Cancellation { free_until_hours: Some(120), penalty: Penalty::Nights(1), steps };
     let room_type = |name: &str, sleeps, amount: i64, rng: &mut Rng| {
         let room = RoomTypeId::of_name(id, name);
         let plan = |name: &str, amount, free_until_hours, penalty_percent, active| RatePlan {
             id: RatePlanId::of_name(room, name),
             name: name.into(),
             amount,
-            cancellation: Cancellation { free_until_hours, penalty_percent },
+            cancellation: Cancellation::new(free_until_hours, penalty_percent),
             active,
             reference: None,
             meal_plan: None,
             meal_amount: 0,
             rules: Default::default(),
+            payment: Default::default(),
         };
         let ten = Percent::from_basis_points(1_000);
         let flexible = PriceRules {
@@ -64,6 +72,15 @@ pub fn hotel(place: usize, rng: &mut Rng) -> Hotel {
             rate_plans: vec![
                 RatePlan { rules: flexible, ..plan("Flexible", amount, Some(24), 80, true) },
                 RatePlan { rules: saver, ..plan("Saver", amount * 9 / 10, None, 100, rng.chance(80)) },
+                RatePlan {
+                    payment: later(sleeps),
+                    cancellation: in_steps.clone(),
+                    ..plan("Pay later", amount, None, 0, rng.chance(60))
+                },
+                RatePlan {
+                    payment: PaymentTerms { due: PaymentDue::AtHotel, ..PaymentTerms::default() },
+                    ..plan("Pay at the hotel", amount, Some(48), 50, rng.chance(30))
+                },
                 // Confirmed without a payment.
                 plan("Guest of the house", 0, Some(24), 80, rng.chance(15)),
             ],

@@ -57,6 +57,8 @@ impl World {
             change_of: None,
             promo_code: None,
             extras: None,
+            chosen_rooms: Vec::new(),
+            changed_room: None,
         };
         let Ok(found) = self.call::<Reservations, _>(&Principal::anonymous(), request)? else {
             return Ok(());
@@ -72,6 +74,7 @@ impl World {
             reference: None,
             payment,
             details: Default::default(),
+            guest_names: Vec::new(),
         };
         let Ok(booked) = self.call::<Reservations, _>(&staff, request)? else { return Ok(()) };
         self.known.reservations.push((booked.id, staff));
@@ -173,7 +176,7 @@ impl World {
             }
             Err(Refusal::SoldOut { night }) => {
                 let free = self.free_rooms(&done, night)?;
-                if free >= done.rooms() {
+                if free >= done.rooms() && done.groups.len() == 1 {
                     return Err(format!(
                         "{reservation}: {action:?} stays, and {night} has {free} free rooms"
                     ));

@@ -130,6 +130,8 @@ impl World {
             reference,
             admission: Some(admission),
             details: Default::default(),
+            guest_names: Vec::new(),
+            has_verified_account: false,
         };
         match self.call::<Reservations, _>(&who, request)? {
             Ok(held) => self.known.reservations.push((held.id, who)),
@@ -156,6 +158,8 @@ impl World {
             change_of: None,
             promo_code: None,
             extras: crate::fixtures::choose_extras(hotel_id(place), &mut self.rng),
+            chosen_rooms: Vec::new(),
+            changed_room: None,
         };
         if let Ok(found) = self.call::<Reservations, _>(&Principal::anonymous(), request)?
             && let Some(offer) = self.rng.pick(&found.offers)
@@ -163,7 +167,11 @@ impl World {
             if self.known.quotes.len() == QUOTES_MAX {
                 self.known.quotes.remove(0);
             }
-            self.known.quotes.push(offer.quote.clone());
+            // Refused if the two are of different hotels, or their dates are apart.
+            let earlier = self.known.quotes.last().filter(|earlier| earlier.rooms < 3 && self.rng.chance(70));
+            let both =
+                earlier.and_then(|earlier| Quote::combine(vec![earlier.clone(), offer.quote.clone()]).ok());
+            self.known.quotes.push(both.unwrap_or_else(|| offer.quote.clone()));
         }
         Ok(())
     }

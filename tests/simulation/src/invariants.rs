@@ -41,6 +41,7 @@ pub fn check_when_idle(world: &mut World) -> Result<(), Violation> {
     the_hotel_keeps_the_charges(world)?;
     payments_agree_with_changed_stays(world)?;
     sold_means_paid(world)?;
+    overdue_amounts_are_requested(world)?;
     no_refund_is_pending_for_ever(world)?;
     nobody_is_charged_twice(world)?;
     receipts_run_without_a_gap(world)?;
@@ -103,6 +104,8 @@ pub fn what_search_finds_is_what_reservations_offers(world: &mut World) -> Resul
                 change_of: None,
                 promo_code: None,
                 extras: None,
+                chosen_rooms: Vec::new(),
+                changed_room: None,
             };
             let offers = match world.call::<Reservations, _>(&nobody, request)? {
                 Ok(offers) => offers.offers,
@@ -248,6 +251,7 @@ pub fn the_hotel_keeps_the_charges(world: &mut World) -> Result<(), Violation> {
             .map(|event| reservation.has_event(event));
         let may_be_due = world.recovered
             || agreed_at_hotel(&reservation)
+            || reservation.is_on_credit()
             || was_changed(&reservation)
             || was_undone.contains(&true)
             || refunds().any(|refund| refund.reason == RefundReason::Correction);
@@ -271,7 +275,7 @@ const fn over(status: Status) -> bool {
     }
 }
 
-/// A reservation with a price was confirmed by a payment, unless it is paid at the hotel. One that was not confirmed has none.
+/// A reservation was confirmed by a payment, unless nothing was due. One that was not confirmed has none.
 ///
 /// # Errors
 /// The first reservation for which this does not hold.
@@ -279,8 +283,9 @@ pub fn sold_means_paid(world: &mut World) -> Result<(), Violation> {
     for (id, _) in world.known.reservations.clone() {
         let reservation = world.reservation(id)?;
         let sold = is_sold(reservation.status()) || happened(&reservation, TimelineEvent::Confirmed);
-        let may_be_unpaid =
-            reservation.booked_total() == 0 || agreed_at_hotel(&reservation) || was_changed(&reservation);
+        let may_be_unpaid = reservation.as_quote().due_now() == 0
+            || agreed_at_hotel(&reservation)
+            || was_changed(&reservation);
         if reservation.was_paid() != sold && !(sold && may_be_unpaid) {
             return Err(format!(
                 "{id} is {} and has {:?}",
@@ -293,6 +298,28 @@ pub fn sold_means_paid(world: &mut World) -> Result<(), Violation> {
             if succeeded(found.status) && found.failure.is_none() {
                 return Err(format!("{id} is over and knows nothing of the money of {payment}"));
             }
+        }
+    }
+    Ok(())
+}
+
+/// The rest of a deposit and the fee of a cancellation are paid when they are due, or the guest was asked to pay. Refunds and
+/// changes by staff can make an amount due again, which the desk then collects.
+///
+/// # Errors
+/// The first reservation whose amount was forgotten.
+pub fn overdue_amounts_are_requested(world: &mut World) -> Result<(), Violation> {
+    for (id, _) in world.known.reservations.clone() {
+        let found = world.reservation(id)?;
+        let overdue = found.overdue_at(world.hotel_time(found.hotel)?);
+        let is_collected = found.is_on_credit()
+            && matches!(found.status(), Status::Confirmed | Status::Cancelled)
+            && found.currency.charge_limits().contains(&overdue)
+            && found.payments.iter().all(|payment| payment.given_back() == 0)
+            && !was_changed(&found)
+            && !found.has_event(TimelineEvent::PaymentRequested);
+        if is_collected {
+            return Err(format!("{id} owes {overdue}, and has {:?}: {:?}", found.collection, found.timeline));
         }
     }
     Ok(())

@@ -26,6 +26,7 @@ mod recovery;
 mod restore;
 pub mod rng;
 mod run;
+mod terms;
 mod test_clocks;
 mod trace;
 mod world;

@@ -132,16 +132,18 @@ impl World {
 
     fn step(&mut self) -> Result<(), Violation> {
         let at = self.rng.below(MEMBERS);
-        // The weights add up to 210.
-        match self.rng.below(210) {
+        // The weights add up to 220.
+        match self.rng.below(220) {
             0..3 => self.import(),
             3..7 => self.change_calendar(),
             7..22 => self.hold(),
             22..26 => self.change_stay(),
             26..41 => self.pay(),
             41..45 => self.cancel_reservation(),
+            210..218 => self.confirm_or_collect(),
+            218..220 => self.cancel_room(),
             45..46 => self.modify(),
-            46..51 | 199..209 => self.front_desk(),
+            46..51 | 199..210 => self.front_desk(),
             51..52 => self.turn_test_clock(),
             52..53 | 184..186 => self.goodwill(),
             53..55 => self.returned(),

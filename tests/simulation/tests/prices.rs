@@ -26,7 +26,7 @@ fn any_hotel(rng: &mut Rng) -> Hotel {
             1 => json!({"rate_plan": "Flexible", "amount": amount(-999, 999)}),
             _ => json!({"rate_plan": "Flexible", "amount_per_person": amount(-199, 1_999)}),
         };
-        json!({"name": name, "sleeps": sleeps, "cots": amount(0, 1), "rooms": 9,
+        json!({"name": name, "sleeps": sleeps, "cots": amount(0, 1), "rooms": 20,
         "season": {"months": ([amount(800, 1_300); 12]), "weekdays": ([(); 7].map(|()| amount(800, 1_300)))},
         "rate_plans": [
             {"name": "Flexible", "amount": amount(9_000, 12_000), "cancellation": terms, "meal_amount": amount(0, 900),
@@ -113,7 +113,7 @@ fn search_offers_changes_and_documents_agree_to_the_cent() {
         scopes: contracts::scope::ALL.map(str::to_owned).to_vec(),
         ..Principal::default()
     };
-    let mut changes = 0;
+    let (mut changes, mut combinations) = (0, 0);
     for seed in 0..60 {
         let rng = &mut Rng::new(seed);
         let hotel = any_hotel(rng);
@@ -135,7 +135,9 @@ fn search_offers_changes_and_documents_agree_to_the_cent() {
         };
         let requests = [(); 5].map(|()| any_request(&hotel, rng));
         for request in &requests {
-            let cheapest = offers(request.clone()).iter().map(|quote| quote.total).min();
+            let found = offers(request.clone());
+            combinations += found.iter().filter(|quote| !quote.combined.is_empty()).count();
+            let cheapest = found.iter().map(|quote| quote.total).min();
             assert_eq!(cheapest_in_search(&search, request), cheapest, "seed {seed}: {request:?}");
         }
 
@@ -149,44 +151,51 @@ fn search_offers_changes_and_documents_agree_to_the_cent() {
             let request =
                 GetOffers { promo_code: Some("code".into()), extras: Some(extras.collect()), ..request };
             let Some(new) = rng.pick(&offers(request.clone())).cloned() else { continue };
-            let reservation = match &booked {
-                None => {
-                    let guest = Guest { name: "Ann".into(), email: "ann@example.org".into(), phone: None };
-                    let (payment, details) = (DeskPayment::AtHotel, Default::default());
-                    bench
-                        .call(
-                            &admin,
-                            BookForGuest {
-                                quote: new.clone(),
-                                guest,
-                                requests: None,
-                                reference: None,
-                                payment,
-                                details,
-                            },
-                        )
-                        .unwrap()
-                }
-                Some(booked) => {
-                    let found = offers(GetOffers { change_of: Some(booked.id), ..request });
-                    let quote = found.into_iter().find(|quote| quote.rate_plan == new.rate_plan).unwrap();
-                    let change = ChangeStay {
-                        reservation: booked.id,
-                        expect: None,
-                        quote,
-                        penalty: None,
-                        admission: None,
-                        keep_price: false,
-                    };
-                    changes += 1;
-                    bench.call(&admin, change).unwrap().reservation
-                }
-            };
+            // Different rooms change one by one, which the tests of `reservations` cover.
+            let reservation =
+                match booked.as_ref().filter(|booked| booked.groups.len() == 1 && new.combined.is_empty()) {
+                    None => {
+                        let guest =
+                            Guest { name: "Ann".into(), email: "ann@example.org".into(), phone: None };
+                        let (payment, details) = (DeskPayment::AtHotel, Default::default());
+                        bench
+                            .call(
+                                &admin,
+                                BookForGuest {
+                                    quote: new.clone(),
+                                    guest,
+                                    requests: None,
+                                    reference: None,
+                                    payment,
+                                    details,
+                                    guest_names: Vec::new(),
+                                },
+                            )
+                            .unwrap()
+                    }
+                    Some(booked) => {
+                        let found = offers(GetOffers { change_of: Some(booked.id), ..request });
+                        let quote = found.into_iter().find(|quote| quote.rate_plan == new.rate_plan).unwrap();
+                        let change = ChangeStay {
+                            reservation: booked.id,
+                            expect: None,
+                            quote,
+                            penalty: None,
+                            admission: None,
+                            keep_price: false,
+                        };
+                        changes += 1;
+                        bench.call(&admin, change).unwrap().reservation
+                    }
+                };
             // While the hotel's prices stay the same, a changed booking costs as much as a new one.
             assert_eq!(totals(&bench, &hotel, &reservation), [new.total; 4], "seed {seed}: {new:?}");
             assert_eq!(bench.violations(), [] as [String; 0], "seed {seed}");
             booked = Some(reservation);
         }
     }
-    assert!(changes > 100, "only {changes} changes were tried");
+    assert!(
+        changes > 100 && combinations > 30,
+        "only {changes} changes and {combinations} combinations were tried"
+    );
 }

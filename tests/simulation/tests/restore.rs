@@ -6,7 +6,7 @@ use simulation::run_with_restore;
 
 /// Unless `SIMULATION_SEEDS` says otherwise: a third of them, because a run restores every group in its middle.
 const SEEDS: u64 = 5;
-const STEPS: usize = 500;
+const STEPS: usize = 700;
 
 fn number(name: &str) -> Option<u64> {
     std::env::var(name).ok().map(|text| text.parse().unwrap_or_else(|_| panic!("{name} is a number")))

@@ -62,6 +62,8 @@ pub fn owned(kind: EventType, id: u128, owner: &str, hotel: HotelId) -> Change {
         created_at: Timestamp(0),
         updated_at: Timestamp(0),
         balance: 20_000,
+        payment_requested: None,
+        room_types: Vec::new(),
     };
     Change { kind, object: EventObject::Reservation(Box::new(reservation)) }
 }

@@ -20,6 +20,25 @@ pub(crate) enum Behaviour {
     RefundFails,
     /// Succeeds; a refund is pending and succeeds later.
     RefundPends,
+    /// Requires 3-D Secure, except off-session after it was saved.
+    AuthenticatesOnSetup,
+    /// Can be saved; every charge is declined.
+    SavedThenDeclined,
+}
+
+impl Behaviour {
+    pub const fn authenticates(self) -> bool {
+        matches!(self, Self::Authenticates | Self::AuthenticatesThen(_) | Self::AuthenticatesOnSetup)
+    }
+
+    /// The issuer's answer to a charge, or to a setup, after any authentication.
+    pub const fn decline(self, is_setup: bool) -> Option<Decline> {
+        match self {
+            Self::Declined(decline) | Self::AuthenticatesThen(decline) => Some(decline),
+            Self::SavedThenDeclined if !is_setup => Some(Decline::Generic),
+            _ => None,
+        }
+    }
 }
 
 /// Why the issuer declines.
@@ -37,6 +56,8 @@ pub(crate) enum Decline {
     VelocityExceeded,
     /// A card that is real, or made up.
     NotATestCard,
+    /// The cardholder is away.
+    AuthenticationRequired,
 }
 
 impl Decline {
@@ -59,6 +80,11 @@ impl Decline {
             }
             Self::Fraudulent => ("card_declined", "fraudulent", declined),
             Self::VelocityExceeded => ("card_declined", "card_velocity_exceeded", declined),
+            Self::AuthenticationRequired => (
+                "authentication_required",
+                "authentication_required",
+                "Your card was declined. This transaction requires authentication.",
+            ),
             Self::NotATestCard => (
                 "card_declined",
                 "test_mode_live_card",
@@ -92,7 +118,10 @@ const fn card(
     TestCard { number, tokens, brand, behaviour }
 }
 
-use Behaviour::{Authenticates, AuthenticatesThen, Declined, Pays, RefundFails, RefundPends};
+use Behaviour::{
+    Authenticates, AuthenticatesOnSetup, AuthenticatesThen, Declined, Pays, RefundFails, RefundPends,
+    SavedThenDeclined,
+};
 
 /// Tokens are listed without their prefix `pm_card_`.
 #[rustfmt::skip]
@@ -121,8 +150,8 @@ const TEST_CARDS: &[TestCard] = &[
     card("4000000000000119", "visa", Declined(Decline::ProcessingError), &["chargeDeclinedProcessingError"]),
     card("4000000000006975", "visa", Declined(Decline::VelocityExceeded), &["visa_chargeDeclinedVelocityLimitExceeded"]),
     card("4100000000000019", "visa", Declined(Decline::Fraudulent), &["radarBlock", "chargeDeclinedFraudulent"]),
-    card("4000000000000341", "visa", Declined(Decline::Generic), &["chargeCustomerFail"]),
-    card("4000002500003155", "visa", Authenticates, &["authenticationRequiredOnSetup"]),
+    card("4000000000000341", "visa", SavedThenDeclined, &["chargeCustomerFail"]),
+    card("4000002500003155", "visa", AuthenticatesOnSetup, &["authenticationRequiredOnSetup"]),
     card("4000002760003184", "visa", Authenticates, &["authenticationRequired"]),
     card("4000000000003220", "visa", Authenticates, &["threeDSecure2Required"]),
     card("4000000000003063", "visa", Authenticates, &["threeDSecureRequired"]),

@@ -68,3 +68,7 @@ fn to_json(customer: &Customer) -> Value {
         "metadata": customer.metadata,
     })
 }
+
+pub(crate) fn exists(tx: &Transaction<'_>, id: &str) -> Result<bool, Fault> {
+    Ok(tx.get::<Customer>(&format!("{}/{id}", Customer::KIND))?.is_some())
+}

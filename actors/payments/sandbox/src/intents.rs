@@ -1,20 +1,21 @@
-//! PaymentIntents: `requires_payment_method` → `requires_confirmation` → `requires_action` → `succeeded`, or `canceled`.
+//! PaymentIntents and SetupIntents: `requires_payment_method` → `requires_confirmation` → `requires_action` → `succeeded`, or `canceled`.
 
 use std::collections::BTreeMap;
 
 use serde::{Deserialize, Serialize};
-use serde_json::{Value, json};
+use serde_json::json;
 use store::Fault;
 
-use crate::cards::{Behaviour, Decline};
+use crate::cards::Decline;
 use crate::charges;
 use crate::currencies;
 use crate::database::{Transaction, now_secs, random_id};
 use crate::form::Form;
+use crate::intent_json::{error_json, to_json, unexpected};
 use crate::lists::{self, Listed};
 use crate::methods::{self, Method};
 use crate::response::{ApiResponse, invalid, invalid_param, not_found};
-use crate::webhooks;
+use crate::{saved_cards, webhooks};
 
 #[derive(Debug, Clone, Copy, PartialEq, Eq, Serialize, Deserialize)]
 #[serde(rename_all = "snake_case")]
@@ -49,6 +50,7 @@ pub(crate) enum PaymentFailure {
 #[derive(Debug, Clone, Serialize, Deserialize)]
 pub(crate) struct Intent {
     pub id: String,
+    /// 0 for a SetupIntent.
     pub amount: i64,
     pub currency: String,
     pub status: Status,
@@ -67,6 +69,20 @@ pub(crate) struct Intent {
     /// The number of its creation.
     #[serde(default)]
     pub sequence: u64,
+    pub customer: Option<String>,
+    /// `on_session` or `off_session`, if the card is to be saved.
+    pub usage: Option<String>,
+}
+
+impl Intent {
+    pub const fn is_setup(&self) -> bool {
+        self.amount == 0
+    }
+
+    /// The name of its kind in responses and events.
+    pub const fn object(&self) -> &'static str {
+        if self.is_setup() { "setup_intent" } else { "payment_intent" }
+    }
 }
 
 impl Listed for Intent {
@@ -103,13 +119,26 @@ pub(crate) fn create(tx: &mut Transaction<'_>, form: &Form, base: &str) -> Resul
     if form.get("capture_method").is_some_and(|method| !method.starts_with("automatic")) {
         return Ok(invalid_param("capture_method", "The sandbox bank captures by itself only."));
     }
-    let payment_method = form.get("payment_method");
-    if let Some(id) = payment_method
-        && methods::find(tx, id)?.is_none()
-    {
-        return Ok(not_found(400, "PaymentMethod", "payment_method"));
+    insert(tx, form, base, (amount, currency), form.get("setup_future_usage"))
+}
+
+/// `POST /v1/setup_intents`.
+pub(crate) fn create_setup(tx: &mut Transaction<'_>, form: &Form, base: &str) -> Result<ApiResponse, Fault> {
+    insert(tx, form, base, (0, String::new()), form.get("usage").or(Some("off_session")))
+}
+
+fn insert(
+    tx: &mut Transaction<'_>,
+    form: &Form,
+    base: &str,
+    (amount, currency): (i64, String),
+    usage: Option<&str>,
+) -> Result<ApiResponse, Fault> {
+    let (payment_method, customer) = (form.get("payment_method"), form.get("customer"));
+    if let Some(refused) = saved_cards::check(tx, form, customer)? {
+        return Ok(refused);
     }
-    let id = random_id("pi_");
+    let id = random_id(if amount == 0 { "seti_" } else { "pi_" });
     let status =
         if payment_method.is_some() { Status::RequiresConfirmation } else { Status::RequiresPaymentMethod };
     let mut intent = Intent {
@@ -128,8 +157,12 @@ pub(crate) fn create(tx: &mut Transaction<'_>, form: &Form, base: &str) -> Resul
         created: now_secs(),
         canceled_at: None,
         sequence: tx.next()?,
+        customer: customer.map(str::to_owned),
+        usage: usage.map(str::to_owned),
     };
-    lists::append(tx, &intent.id, &intent);
+    if !intent.is_setup() {
+        lists::append(tx, &intent.id, &intent);
+    }
     if form.get("confirm") == Some("true") {
         return confirm_now(tx, &mut intent, form, base);
     }
@@ -168,10 +201,10 @@ pub(crate) fn confirm(
     base: &str,
 ) -> Result<ApiResponse, Fault> {
     let Some(mut intent) = find(tx, id)? else { return Ok(not_found(404, "payment_intent", "intent")) };
+    if let Some(refused) = saved_cards::check(tx, form, intent.customer.as_deref())? {
+        return Ok(refused);
+    }
     if let Some(method) = form.get("payment_method") {
-        if methods::find(tx, method)?.is_none() {
-            return Ok(not_found(400, "PaymentMethod", "payment_method"));
-        }
         if intent.status == Status::RequiresPaymentMethod {
             intent.status = Status::RequiresConfirmation;
         }
@@ -212,7 +245,7 @@ pub(crate) fn cancel(
     intent.action = None;
     intent.canceled_at = Some(now_secs());
     save(tx, &intent);
-    webhooks::enqueue(tx, "payment_intent.canceled", &to_json(&intent, base))?;
+    announce(tx, &intent, "canceled", base)?;
     response(tx, &intent, form, base)
 }
 
@@ -232,12 +265,7 @@ pub(crate) fn authenticated(
     let Some(method) = method else { return Ok(None) };
     intent.action = None;
     if success {
-        let decline = match method.card.behaviour {
-            Behaviour::AuthenticatesThen(decline) | Behaviour::Declined(decline) => Some(decline),
-            Behaviour::Pays | Behaviour::Authenticates | Behaviour::RefundFails | Behaviour::RefundPends => {
-                None
-            }
-        };
+        let decline = method.card.behaviour.decline(intent.is_setup());
         charge(tx, &mut intent, &method, decline, base)?;
     } else {
         fail(tx, &mut intent, PaymentFailure::NotAuthenticated, base)?;
@@ -275,6 +303,7 @@ fn confirm_now(
         return Ok(invalid("You cannot confirm this PaymentIntent: it has no payment method."));
     };
     if method.card.brand == "amex"
+        && !intent.is_setup()
         && let Some(refused) = beyond_limits(intent.amount, &intent.currency, currencies::AMEX_AMOUNT_MAX)
     {
         return Ok(refused);
@@ -283,22 +312,21 @@ fn confirm_now(
         intent.return_url = Some(url.to_owned());
     }
     intent.failure = None;
-    match method.card.behaviour {
-        Behaviour::Pays | Behaviour::RefundFails | Behaviour::RefundPends => {
-            charge(tx, intent, &method, None, base)?;
-        }
-        Behaviour::Declined(decline) => charge(tx, intent, &method, Some(decline), base)?,
-        Behaviour::Authenticates | Behaviour::AuthenticatesThen(_) => {
-            intent.status = Status::RequiresAction;
-            intent.action = Some(random_id(""));
-            webhooks::enqueue(tx, "payment_intent.requires_action", &to_json(intent, base))?;
-        }
+    let (behaviour, is_away) = (method.card.behaviour, form.get("off_session") == Some("true"));
+    if !behaviour.authenticates() || (is_away && saved_cards::is_exempt(&method)) {
+        charge(tx, intent, &method, behaviour.decline(intent.is_setup()), base)?;
+    } else if is_away {
+        charge(tx, intent, &method, Some(Decline::AuthenticationRequired), base)?;
+    } else {
+        intent.status = Status::RequiresAction;
+        intent.action = Some(random_id(""));
+        announce(tx, intent, "requires_action", base)?;
     }
     save(tx, intent);
-    match intent.failure {
-        Some(failure) => Ok(ApiResponse::error(402, error_json(failure, Some(&to_json(intent, base))))),
-        None => response(tx, intent, form, base),
-    }
+    let Some(failure) = intent.failure else { return response(tx, intent, form, base) };
+    let mut error = error_json(intent, failure);
+    error[intent.object()] = to_json(intent, base);
+    Ok(ApiResponse::error(402, error))
 }
 
 fn charge(
@@ -308,13 +336,15 @@ fn charge(
     decline: Option<Decline>,
     base: &str,
 ) -> Result<(), Fault> {
-    let charge = charges::attempt(tx, intent, &method.id, decline)?;
-    intent.latest_charge = Some(charge.id.clone());
+    if !intent.is_setup() {
+        intent.latest_charge = Some(charges::attempt(tx, intent, &method.id, decline)?.id);
+    }
     if let Some(decline) = decline {
         return fail(tx, intent, PaymentFailure::Declined(decline), base);
     }
     intent.status = Status::Succeeded;
-    webhooks::enqueue(tx, "payment_intent.succeeded", &to_json(intent, base))
+    saved_cards::attach(tx, intent, method);
+    announce(tx, intent, "succeeded", base)
 }
 
 fn fail(
@@ -326,7 +356,11 @@ fn fail(
     intent.status = Status::RequiresPaymentMethod;
     intent.payment_method = None;
     intent.failure = Some(failure);
-    webhooks::enqueue(tx, "payment_intent.payment_failed", &to_json(intent, base))
+    announce(tx, intent, if intent.is_setup() { "setup_failed" } else { "payment_failed" }, base)
+}
+
+fn announce(tx: &mut Transaction<'_>, intent: &Intent, event: &str, base: &str) -> Result<(), Fault> {
+    webhooks::enqueue(tx, &format!("{}.{event}", intent.object()), &to_json(intent, base))
 }
 
 fn response(tx: &Transaction<'_>, intent: &Intent, form: &Form, base: &str) -> Result<ApiResponse, Fault> {
@@ -344,71 +378,4 @@ fn response(tx: &Transaction<'_>, intent: &Intent, form: &Form, base: &str) -> R
         value["latest_charge"] = charges::to_json(&charge);
     }
     Ok(ApiResponse::ok(value))
-}
-
-fn unexpected(intent: &Intent, operation: &str, base: &str) -> ApiResponse {
-    let message = format!(
-        "You cannot {operation} this PaymentIntent because it has a status of {}.",
-        intent.status.as_str()
-    );
-    let body = json!({
-        "type": "invalid_request_error",
-        "code": "payment_intent_unexpected_state",
-        "message": message,
-        "payment_intent": to_json(intent, base),
-    });
-    ApiResponse::error(400, body)
-}
-
-fn error_json(failure: PaymentFailure, intent: Option<&Value>) -> Value {
-    let mut error = match failure {
-        PaymentFailure::Declined(decline) => {
-            let (code, decline_code, message) = decline.error_fields();
-            json!({"type": "card_error", "code": code, "decline_code": decline_code, "message": message})
-        }
-        PaymentFailure::NotAuthenticated => json!({
-            "type": "invalid_request_error",
-            "code": "payment_intent_authentication_failure",
-            "message": "The provided PaymentMethod has failed authentication.",
-        }),
-    };
-    if let Some(intent) = intent {
-        error["payment_intent"] = intent.clone();
-    }
-    error
-}
-
-/// The object in responses.
-pub(crate) fn to_json(intent: &Intent, base: &str) -> Value {
-    let action = intent.action.as_ref().map(|action| match &intent.return_url {
-        Some(return_url) => json!({
-            "type": "redirect_to_url",
-            "redirect_to_url": {"url": format!("{base}/3ds/{}/{action}", intent.id), "return_url": return_url},
-        }),
-        None => json!({"type": "use_stripe_sdk", "use_stripe_sdk": {}}),
-    });
-    json!({
-        "id": intent.id,
-        "object": "payment_intent",
-        "amount": intent.amount,
-        "amount_capturable": 0,
-        "amount_received": if intent.status == Status::Succeeded { intent.amount } else { 0 },
-        "canceled_at": intent.canceled_at,
-        "cancellation_reason": null,
-        "capture_method": "automatic",
-        "client_secret": intent.client_secret,
-        "confirmation_method": "automatic",
-        "created": intent.created,
-        "currency": intent.currency,
-        "customer": null,
-        "description": intent.description,
-        "last_payment_error": intent.failure.map(|failure| error_json(failure, None)),
-        "latest_charge": intent.latest_charge,
-        "livemode": false,
-        "metadata": intent.metadata,
-        "next_action": action,
-        "payment_method": intent.payment_method,
-        "payment_method_types": ["card"],
-        "status": intent.status.as_str(),
-    })
 }

@@ -1,7 +1,8 @@
 //! The sandbox bank: a small HTTP server with Stripe's PaymentIntents API on loopback, so that everything works
 //! without a real bank, but with the failure modes of one.
 //!
-//! PaymentIntents (create, confirm, retrieve, cancel, list), Refunds (create, retrieve, list), Charges (retrieve, list),
+//! PaymentIntents (create, confirm, retrieve, cancel, list), SetupIntents, saved cards and off-session payments,
+//! Refunds (create, retrieve, list), Charges (retrieve, list),
 //! Customers (create, list by address), PaymentMethods (create, retrieve), idempotency keys, signed webhooks that are retried until they are accepted, a
 //! page for 3-D Secure, and the documented test cards and `pm_card_…` tokens
 //! (<https://docs.stripe.com/testing>).
@@ -11,7 +12,7 @@
 //! - an intent is charged at most once;
 //! - card numbers are never stored: only brand, last four digits and behaviour are.
 //!
-//! Deliberately absent: real money, saved cards, manual capture, disputes, TLS (it listens on loopback only).
+//! Deliberately absent: real money, manual capture, disputes, TLS (it listens on loopback only).
 
 mod cards;
 mod charges;
@@ -22,12 +23,14 @@ mod database;
 mod faults;
 mod form;
 mod idempotency;
+mod intent_json;
 mod intents;
 mod lists;
 mod methods;
 mod page;
 mod refunds;
 mod response;
+mod saved_cards;
 mod server;
 mod start;
 mod webhooks;

@@ -16,6 +16,8 @@ pub(crate) struct Method {
     pub exp_month: u32,
     pub exp_year: u32,
     pub created: u64,
+    /// The customer for whom it was saved.
+    pub customer: Option<String>,
 }
 
 /// `POST /v1/payment_methods`, from a page, with the publishable key.
@@ -43,7 +45,14 @@ pub(crate) fn create(tx: &mut Transaction<'_>, form: &Form) -> Result<ApiRespons
     if !digits.contains(&cvc.len()) || !cvc.bytes().all(|byte| byte.is_ascii_digit()) {
         return Ok(wrong("invalid_cvc", "cvc", "Your card's security code is invalid."));
     }
-    let method = Method { id: random_id("pm_"), card, exp_month: month, exp_year: year, created: now_secs() };
+    let method = Method {
+        id: random_id("pm_"),
+        card,
+        exp_month: month,
+        exp_year: year,
+        created: now_secs(),
+        customer: None,
+    };
     tx.put(&format!("method/{}", method.id), &method);
     Ok(ApiResponse::ok(to_json(&method)))
 }
@@ -66,6 +75,7 @@ pub(crate) fn find(tx: &Transaction<'_>, id: &str) -> Result<Option<Method>, Fau
             exp_month: 12,
             exp_year: year + 3,
             created: now_secs(),
+            customer: None,
         }));
     }
     tx.get(&format!("method/{id}"))
@@ -83,9 +93,10 @@ pub(crate) fn to_json(method: &Method) -> Value {
             "exp_month": method.exp_month,
             "exp_year": method.exp_year,
             "funding": "credit",
+            "fingerprint": format!("{}{}", method.card.brand, method.card.last4),
         },
         "created": method.created,
-        "customer": null,
+        "customer": method.customer,
         "livemode": false,
         "metadata": {},
     })

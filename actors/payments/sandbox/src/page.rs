@@ -20,12 +20,16 @@ button:focus-visible,a:focus-visible{outline:3px solid #d99a2b;outline-offset:2p
 
 /// The form for the guest.
 pub(crate) fn confirmation_form(intent: &Intent) -> ApiResponse {
-    let sum = currencies::format(intent.amount, &intent.currency);
+    let (title, subject, sum) = if intent.is_setup() {
+        ("Confirm your card", "later payments with this card", "Nothing is charged now".to_owned())
+    } else {
+        ("Confirm your payment", "this payment", currencies::format(intent.amount, &intent.currency))
+    };
     html(
         200,
-        "Confirm your payment",
+        title,
         &format!(
-            "<h1>Confirm your payment</h1><p>Your bank needs you to approve this payment.</p><p class=\"sum\">{sum}</p>\
+            "<h1>{title}</h1><p>Your bank needs you to approve {subject}.</p><p class=\"sum\">{sum}</p>\
              <form method=\"post\"><button name=\"outcome\" value=\"complete\">Complete</button>\
              <button class=\"no\" name=\"outcome\" value=\"fail\">Fail</button></form>"
         ),
@@ -52,7 +56,8 @@ pub(crate) fn redirect_to_merchant(intent: &Intent, succeeded: bool) -> ApiRespo
     let joint = if url.contains('?') { '&' } else { '?' };
     let status = if succeeded { "succeeded" } else { "failed" };
     let fragment = fragment.map(|fragment| format!("#{fragment}")).unwrap_or_default();
-    let location = format!("{url}{joint}payment_intent={}&redirect_status={status}{fragment}", intent.id);
+    let location =
+        format!("{url}{joint}{}={}&redirect_status={status}{fragment}", intent.object(), intent.id);
     ApiResponse::empty(303).with("Location", location)
 }
 

@@ -152,9 +152,21 @@ impl Bank {
         let response = match (request.method.as_str(), path.as_slice()) {
             ("POST", ["v1", "payment_intents"]) => intents::create(tx, &form, &base)?,
             ("GET", ["v1", "payment_intents"]) => intents::list(tx, &form, &base)?,
-            ("GET", ["v1", "payment_intents", id]) => intents::retrieve(tx, id, &form, &base)?,
-            ("POST", ["v1", "payment_intents", id, "confirm"]) => intents::confirm(tx, id, &form, &base)?,
-            ("POST", ["v1", "payment_intents", id, "cancel"]) => intents::cancel(tx, id, &form, &base)?,
+            ("POST", ["v1", "setup_intents"]) => intents::create_setup(tx, &form, &base)?,
+            (_, ["v1", kind @ ("payment_intents" | "setup_intents"), id, ..])
+                if id.starts_with("seti_") != (*kind == "setup_intents") =>
+            {
+                not_found(404, "intent", "intent")
+            }
+            ("GET", ["v1", "payment_intents" | "setup_intents", id]) => {
+                intents::retrieve(tx, id, &form, &base)?
+            }
+            ("POST", ["v1", "payment_intents" | "setup_intents", id, "confirm"]) => {
+                intents::confirm(tx, id, &form, &base)?
+            }
+            ("POST", ["v1", "payment_intents" | "setup_intents", id, "cancel"]) => {
+                intents::cancel(tx, id, &form, &base)?
+            }
             ("POST", ["v1", "refunds"]) => refunds::create(tx, &form, self.refund_delay)?,
             ("GET", ["v1", "refunds"]) => refunds::list(tx, &form)?,
             ("GET", ["v1", "refunds", id]) => refunds::retrieve(tx, id)?,
@@ -212,10 +224,10 @@ impl Bank {
 fn operation(request: &ApiRequest) -> Option<Operation> {
     let path: Vec<&str> = request.path.trim_matches('/').split('/').collect();
     match (request.method.as_str(), path.as_slice()) {
-        ("POST", ["v1", "payment_intents"]) => Some(Operation::Create),
-        ("GET", ["v1", "payment_intents", _]) => Some(Operation::Retrieve),
-        ("POST", ["v1", "payment_intents", _, "confirm"]) => Some(Operation::Confirm),
-        ("POST", ["v1", "payment_intents", _, "cancel"]) => Some(Operation::Cancel),
+        ("POST", ["v1", "payment_intents" | "setup_intents"]) => Some(Operation::Create),
+        ("GET", ["v1", "payment_intents" | "setup_intents", _]) => Some(Operation::Retrieve),
+        ("POST", ["v1", "payment_intents" | "setup_intents", _, "confirm"]) => Some(Operation::Confirm),
+        ("POST", ["v1", "payment_intents" | "setup_intents", _, "cancel"]) => Some(Operation::Cancel),
         ("POST", ["v1", "refunds"]) => Some(Operation::Refund),
         ("GET", ["v1", "refunds"]) => Some(Operation::ListRefunds),
         (_, ["v1", ..]) => Some(Operation::Any),

@@ -19,8 +19,8 @@ pub(super) fn cancel_payment(turn: &mut T<'_>, request: &CancelPayment) -> Resul
     let code = if hold_ended { "reservation_not_held" } else { "cancelled" };
     match record.stage {
         // The event of the success is on its way to reservations, which decides.
-        Stage::Succeeded if hold_ended => {}
-        Stage::Succeeded => return Err(Refusal::AlreadyPaid(payment)),
+        Stage::Succeeded | Stage::CardSaved if hold_ended => {}
+        Stage::Succeeded | Stage::CardSaved => return Err(Refusal::AlreadyPaid(payment)),
         Stage::Failed | Stage::Mismatched => {}
         // Nothing can have been charged. An intent that is reported later is cancelled.
         Stage::Quoting | Stage::Creating => fail::fail(turn, record, code),

@@ -53,6 +53,7 @@ pub(super) fn enter_intent(turn: &mut T<'_>, request: EnterIntent) {
             record.amount().filter(|amount| intent_reported::matches_payment(&record, *amount, &intent));
         let Some(amount) = amount else { return unmatched::captured(turn, record, &intent) };
         record.method = intent.method.or(record.method);
+        record.card = intent.card;
         succeed::issue_receipt(turn, &mut record, amount);
         save(turn, &record);
         finding::found(turn, &record, FindingKind::PaymentLost);
@@ -61,7 +62,7 @@ pub(super) fn enter_intent(turn: &mut T<'_>, request: EnterIntent) {
     } else {
         // Nobody waits for it any more: the guest may use another card.
         save(turn, &record);
-        turn.emit(reservation.0, PaymentFailed { reservation, payment });
+        turn.emit(reservation.0, PaymentFailed { reservation, payment, needs_authentication: false });
         turn.effect(payment.0, &Effect::Cancel { payment, intent: id });
     }
 }

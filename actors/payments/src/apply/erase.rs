@@ -33,6 +33,7 @@ pub(super) fn anonymise(record: &mut Record, keeps_documents: bool) {
         record.return_url.clear();
     }
     record.address_at_bank = None;
+    record.card = None;
     record.payable.iter_mut().for_each(|payable| payable.guest_email.clear());
     for refund in &mut record.refunds {
         refund.settled_otherwise.iter_mut().for_each(String::clear);

@@ -21,5 +21,6 @@ pub(super) fn fail(turn: &mut T<'_>, mut record: Record, code: &str) {
     }
     save(turn, &record);
     // Also if reservations refused the payment, so that its state has no open payment.
-    turn.emit(reservation.0, PaymentFailed { reservation, payment });
+    let needs_authentication = record.is_off_session && code == "authentication_required";
+    turn.emit(reservation.0, PaymentFailed { reservation, payment, needs_authentication });
 }

@@ -4,7 +4,7 @@ use contracts::payments::{BankMode, IntentSnapshot, IntentState};
 use contracts::reservations::PaymentAccepted;
 use domain::Money;
 
-use super::{T, check, fail, mismatch, save, succeed, unmatched};
+use super::{T, check, fail, mismatch, save, saved_card, succeed, unmatched};
 use crate::Effect;
 use crate::limits;
 use crate::state::{BANK, Record, Stage, TimelineEvent};
@@ -48,7 +48,7 @@ pub(super) fn intent_retrieved(turn: &mut T<'_>, mut record: Record, intent: Int
         return;
     }
     check::completed(turn, &mut record);
-    if matches!(record.stage, Stage::Succeeded | Stage::Mismatched) {
+    if matches!(record.stage, Stage::Succeeded | Stage::Mismatched | Stage::CardSaved) {
         return save(turn, &record);
     }
     let Some(amount) = record.amount() else {
@@ -59,7 +59,7 @@ pub(super) fn intent_retrieved(turn: &mut T<'_>, mut record: Record, intent: Int
     };
     if !matches_payment(&record, amount, &intent) {
         // Even if the payment had failed here: the guest was charged.
-        if intent.state == IntentState::Succeeded {
+        if intent.state == IntentState::Succeeded && amount.amount > 0 {
             return mismatch::refund_all(turn, record, amount, &intent);
         }
         return fail_and_cancel(turn, record, intent.intent, "bank_mismatch");
@@ -67,7 +67,11 @@ pub(super) fn intent_retrieved(turn: &mut T<'_>, mut record: Record, intent: Int
     if intent.method.is_some() {
         record.method = intent.method;
     }
+    if intent.state == IntentState::Succeeded && record.saves_card() {
+        record.card = intent.card;
+    }
     match intent.state {
+        IntentState::Succeeded if amount.amount == 0 => saved_card::set_up(turn, record),
         // Even if the payment had failed here: the guest was charged.
         IntentState::Succeeded => succeed::succeed(turn, record, amount),
         IntentState::Failed { code } => fail::fail(turn, record, &code),
@@ -79,9 +83,11 @@ pub(super) fn intent_retrieved(turn: &mut T<'_>, mut record: Record, intent: Int
         }
         // The effect that confirms it is in progress.
         IntentState::Unconfirmed => save(turn, &record),
-        IntentState::RequiresAction { redirect_url: Some(url) } => action_required(turn, record, url),
-        IntentState::RequiresAction { redirect_url: None } => {
-            // An authentication that only the bank's own script can show.
+        IntentState::RequiresAction { redirect_url: Some(url) } if !record.is_off_session => {
+            action_required(turn, record, url);
+        }
+        IntentState::RequiresAction { .. } => {
+            // The cardholder is away, or only the bank's own script can show the authentication.
             fail_and_cancel(turn, record, intent.intent, "authentication_required");
         }
         IntentState::Processing => {
@@ -135,7 +141,7 @@ pub(super) fn matches_payment(record: &Record, amount: Money, intent: &IntentSna
     let live = record.mode == Some(BankMode::Live);
     let received = intent.state != IntentState::Succeeded || intent.received == amount.amount;
     intent.amount == amount.amount
-        && intent.currency == amount.currency.code()
+        && (intent.currency == amount.currency.code() || amount.amount == 0)
         && intent.livemode == live
         && received
 }

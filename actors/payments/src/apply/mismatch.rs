@@ -27,7 +27,7 @@ pub(super) fn refund_all(turn: &mut T<'_>, mut record: Record, expected: Money, 
         turn.remove(&OPEN, &reservation);
     }
     if was_open {
-        turn.emit(reservation.0, PaymentFailed { reservation, payment });
+        turn.emit(reservation.0, PaymentFailed { reservation, payment, needs_authentication: false });
     }
     let id = RefundId(turn.fresh_id(payment.slot()));
     refund::begin(turn, record, id, captured.amount, RefundReason::BankMismatch, None);

@@ -19,6 +19,7 @@ mod quoted;
 mod refund;
 mod refund_reported;
 mod refunds_found;
+mod saved_card;
 mod start;
 mod succeed;
 mod unmatched;
@@ -61,6 +62,7 @@ pub(crate) fn dispatch(turn: &mut T<'_>, command: Command) -> Result<Reply, Refu
         Command::PaymentUnmatched(request) => unmatched::payment_unmatched(turn, request).into(),
         Command::MailAffectedGuest(request) => finding::mail_affected_guest(turn, request)?.into(),
         Command::RecordEpoch(request) => pass::record_epoch(turn, request).into(),
+        Command::ChargeSavedCard(request) => saved_card::charge(turn, request).into(),
     })
 }
 

@@ -26,7 +26,7 @@ pub(super) fn quoted(turn: &mut T<'_>, request: Quoted) {
     turn.put(&BY_OWNER, &(payable.owner.clone(), record.created_at, payment), &());
     record.payable = Some(payable);
     record.record(turn.now(), TimelineEvent::Quoted);
-    if differs || amount.amount <= 0 {
+    if differs || amount.amount < 0 || (amount.amount == 0 && !record.saves_card()) {
         return fail::fail(turn, record, "amount_changed");
     }
     if record.hotel_method().is_some() {
@@ -50,5 +50,6 @@ fn failure_code(why: &NotPayable) -> &'static str {
         NotPayable::NothingDue => "reservation_nothing_due",
         NotPayable::Paid => "reservation_paid",
         NotPayable::WrongAmount { .. } => "amount_changed",
+        NotPayable::BeyondBankLimits { .. } => "amount_beyond_bank_limits",
     }
 }

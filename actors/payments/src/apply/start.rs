@@ -15,6 +15,7 @@ pub(super) fn start_payment(turn: &mut T<'_>, request: StartPayment) -> Result<P
     check_no_other(turn, reservation)?;
     let earlier = turn.scan(&OF_RESERVATION, &reservation, usize::MAX);
     let earlier = earlier.into_iter().rev().filter_map(|((_, id), ())| turn.get(&PAYMENTS, &id));
+    let earlier = earlier.filter(|record| !record.is_off_session || record.stage == Stage::Succeeded);
     if earlier.take_while(|record| record.stage != Stage::Succeeded).count() >= limits::ATTEMPTS_MAX {
         return Err(Refusal::TooManyAttempts { limit: limits::ATTEMPTS_MAX as u32 });
     }

@@ -4,7 +4,7 @@ use contracts::payments::RefundReason;
 use contracts::reservations::PaymentSucceeded;
 use domain::{Money, RefundId};
 
-use super::{T, mail_key, refund, save};
+use super::{T, mail_key, refund, save, saved_card};
 use crate::state::{LAST_RECEIPT, OPEN, RECEIPTS, Record, Stage, TimelineEvent};
 use crate::{Effect, numbers};
 
@@ -14,6 +14,7 @@ pub(super) fn succeed(turn: &mut T<'_>, mut record: Record, amount: Money) {
     issue_receipt(turn, &mut record, amount);
     if turn.get(&OPEN, &reservation).is_none_or(|open| open == payment) {
         turn.remove(&OPEN, &reservation);
+        saved_card::report(turn, &mut record, false);
         save(turn, &record);
         // Reservations accepts it, or requests a refund if it is not due any more.
         turn.emit(reservation.0, PaymentSucceeded { reservation, payment, amount });

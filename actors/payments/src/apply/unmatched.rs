@@ -29,7 +29,10 @@ pub(super) fn captured(turn: &mut T<'_>, mut record: Record, intent: &IntentSnap
     record.captured = intent.received;
     record.mismatch = Some(Money::new(intent.received, currency));
     // A reservation that still waits for it can be paid again.
-    turn.emit(record.reservation.0, PaymentFailed { reservation: record.reservation, payment: record.id });
+    turn.emit(
+        record.reservation.0,
+        PaymentFailed { reservation: record.reservation, payment: record.id, needs_authentication: false },
+    );
     leave_to_staff(turn, record);
 }
 

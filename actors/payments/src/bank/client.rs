@@ -5,13 +5,12 @@ use std::sync::atomic::{AtomicBool, Ordering};
 use std::time::{Duration, Instant};
 
 use contracts::payments::{BankMode, PAGE_MAX, RefundReason};
-use domain::{Money, PaymentId, RefundId, ReservationId};
+use domain::{Money, PaymentId, RefundId};
 use group::{OpenSpan, SpanKind, TraceContext};
 use protocol::Timestamp;
 use serde::de::DeserializeOwned;
 use token::Seal;
 
-use super::booking::Booking;
 use super::error::{BankError, error_of};
 use super::minor::to_bank;
 use super::objects::{BankRefund, ErrorBody, Intent, List, Listed, reason_code};
@@ -133,6 +132,10 @@ impl Bank {
         &self.installation
     }
 
+    pub(super) fn guests(&self) -> Option<&Seal> {
+        self.guests.as_ref()
+    }
+
     /// The kind of bank.
     pub fn mode(&self) -> BankMode {
         self.settings.mode()
@@ -147,64 +150,6 @@ impl Bank {
             self.get::<serde::de::IgnoredAny>("/v1/payment_intents", vec![("limit", "1".to_owned())]).await;
         listed.map_err(|error| error.to_string())?;
         self.epoch().await.map(drop).map_err(|why| format!("listing customers: {why}"))
-    }
-
-    /// Creates an unconfirmed intent. It has no idempotency key, because the sealed metadata differs each time and the bank would
-    /// refuse the repetition.
-    pub(crate) async fn create(
-        &self,
-        payment: PaymentId,
-        reservation: ReservationId,
-        amount: Money,
-        payment_method: &str,
-        booking: Option<&Booking>,
-    ) -> Result<Intent, BankError> {
-        let mut form = vec![
-            ("amount", minor_units(amount)?.to_string()),
-            ("currency", amount.currency.code().to_ascii_lowercase()),
-            ("payment_method", payment_method.to_owned()),
-            ("payment_method_types[]", "card".to_owned()),
-            ("metadata[payment]", payment.to_string()),
-            ("metadata[reservation]", reservation.to_string()),
-            ("metadata[installation]", self.installation.to_string()),
-        ];
-        form.extend(booking.map(|booking| booking.to_metadata(self.guests.as_ref())).unwrap_or_default());
-        self.post("/v1/payment_intents", form, None).await
-    }
-
-    /// The booking in the metadata of an intent.
-    pub(crate) fn booking_of(&self, intent: &Intent) -> Option<Booking> {
-        Booking::from_metadata(intent.metadata.as_ref()?, self.guests.as_ref())
-    }
-
-    /// Confirms an intent: this charges the card or requires authentication.
-    pub(crate) async fn confirm(
-        &self,
-        intent: &str,
-        return_url: &str,
-        key: &str,
-    ) -> Result<Intent, BankError> {
-        let path = format!("/v1/payment_intents/{}/confirm", checked_id(intent)?);
-        let expand = ("expand[]", "payment_method".to_owned());
-        let form = vec![("return_url", return_url.to_owned()), expand.clone()];
-        match self.post(&path, form, Some(key)).await {
-            // Some servers with a subset of the API do not know `return_url`, which cards without 3-D Secure do not need.
-            Err(BankError::Refused { status: 400, message, .. }) if message.contains("return_url") => {
-                self.post(&path, vec![expand], Some(&format!("{key}-bare"))).await
-            }
-            result => result,
-        }
-    }
-
-    /// Retrieves an intent.
-    pub(crate) async fn retrieve(&self, intent: &str) -> Result<Intent, BankError> {
-        let path = format!("/v1/payment_intents/{}", checked_id(intent)?);
-        self.get(&path, vec![("expand[]", "payment_method".to_owned())]).await
-    }
-
-    /// Cancels an intent.
-    pub(crate) async fn cancel(&self, intent: &str) -> Result<Intent, BankError> {
-        self.post(&format!("/v1/payment_intents/{}/cancel", checked_id(intent)?), Vec::new(), None).await
     }
 
     /// All refunds of an intent, newest first. One page holds the most refunds that a payment can have.
@@ -356,17 +301,10 @@ impl Bank {
 }
 
 /// The amount in the bank's minor units.
-fn minor_units(amount: Money) -> Result<i64, BankError> {
+pub(super) fn minor_units(amount: Money) -> Result<i64, BankError> {
     let refused = || {
         let (status, code) = (0, "amount_not_supported".to_owned());
         BankError::Refused { status, code, message: String::new() }
     };
     to_bank(amount).ok_or_else(refused)
-}
-
-/// Checks an id of the bank before it becomes part of a URL.
-fn checked_id(id: &str) -> Result<&str, BankError> {
-    let valid = !id.is_empty() && id.bytes().all(|byte| byte.is_ascii_alphanumeric() || byte == b'_');
-    let invalid = || BankError::Refused { status: 0, code: "invalid_id".to_owned(), message: String::new() };
-    valid.then_some(id).ok_or_else(invalid)
 }

@@ -1,14 +1,14 @@
 //! The objects in the bank's responses, with the fields that are read. Unknown fields are ignored.
 
-use contracts::payments::{FoundRefund, IntentSnapshot, IntentState, RefundReason, RefundStatus};
+use contracts::payments::{BankCard, FoundRefund, IntentSnapshot, IntentState, RefundReason, RefundStatus};
 use domain::{PaymentId, ReservationId};
-use protocol::Timestamp;
+use protocol::{Timestamp, codec};
 use serde::Deserialize;
 use std::collections::BTreeMap;
 
 use super::minor::from_bank;
 
-/// A PaymentIntent.
+/// A PaymentIntent or a SetupIntent.
 #[derive(Debug, Clone, Deserialize)]
 pub(crate) struct Intent {
     pub id: String,
@@ -21,9 +21,12 @@ pub(crate) struct Intent {
     pub currency: String,
     pub livemode: Option<bool>,
     pub next_action: Option<NextAction>,
+    #[serde(alias = "last_setup_error")]
     pub last_payment_error: Option<PaymentError>,
     /// An id, or the object if the request expanded it.
     pub payment_method: Option<serde_json::Value>,
+    /// An id.
+    pub customer: Option<serde_json::Value>,
     /// Seconds since 1970.
     #[serde(default)]
     pub created: i64,
@@ -126,6 +129,7 @@ pub(crate) struct ErrorObject {
     pub code: Option<String>,
     pub decline_code: Option<String>,
     pub message: Option<String>,
+    #[serde(alias = "setup_intent")]
     pub payment_intent: Option<Box<Intent>>,
 }
 
@@ -145,6 +149,7 @@ impl Intent {
             received: amount(received),
             livemode: self.livemode.unwrap_or_default(),
             method: self.method(),
+            card: self.card(),
             currency,
         }
     }
@@ -179,6 +184,16 @@ impl Intent {
             // `processing`, `requires_capture` and unknown statuses: the bank reports more later.
             (_, _) => IntentState::Processing,
         }
+    }
+
+    fn card(&self) -> Option<BankCard> {
+        let method = self.payment_method.as_ref()?;
+        let hash = |fingerprint: &str| codec::hash128(&[fingerprint.as_bytes()]) as u64;
+        Some(BankCard {
+            customer: self.customer.as_ref()?.as_str()?.to_owned(),
+            payment_method: method.as_str().or(method["id"].as_str())?.to_owned(),
+            fingerprint: method["card"]["fingerprint"].as_str().map(hash),
+        })
     }
 
     fn method(&self) -> Option<String> {

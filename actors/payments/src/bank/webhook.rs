@@ -101,7 +101,8 @@ impl Event {
         let object = &raw.data.object;
         let text =
             |value: &serde_json::Value| value.as_str().filter(|text| text.len() <= 255).map(str::to_owned);
-        let intent = if object["object"] == "payment_intent" { text(&object["id"]) } else { None };
+        let is_intent = object["object"] == "payment_intent" || object["object"] == "setup_intent";
+        let intent = if is_intent { text(&object["id"]) } else { None };
         let intent = intent.or_else(|| text(&object["payment_intent"]));
         let intent = intent.or_else(|| text(&object["payment_intent"]["id"]));
         let payment = object["metadata"]["payment"].as_str().and_then(|id| id.parse().ok());

@@ -80,6 +80,9 @@ pub(super) fn payment_failure_problem(failure: &Failure) -> Option<Problem> {
         "reservation_payment_open" => Some(not_payable(&NotPayable::PaymentOpen)),
         "reservation_nothing_due" => Some(not_payable(&NotPayable::NothingDue)),
         "reservation_paid" => Some(not_payable(&NotPayable::Paid)),
+        "amount_beyond_bank_limits" => Some(
+            Problem::new(&NOT_PAYABLE).detail("No card can be charged this amount: pay it at the hotel."),
+        ),
         "amount_changed" => Some(
             Problem::new(&NOT_PAYABLE).detail("This amount is not due any more: read the reservation again."),
         ),
@@ -107,6 +110,12 @@ fn not_payable(why: &NotPayable) -> Problem {
                 ),
             };
             Problem::new(&problem_types::UNPROCESSABLE).field("/amount", why)
+        }
+        NotPayable::BeyondBankLimits { amount } => {
+            let (currency, (min, max)) = (amount.currency, amount.currency.charge_limits().into_inner());
+            Problem::new(&problem_types::UNPROCESSABLE)
+                .detail("No card can be charged this amount. It can be paid at the hotel.")
+                .field("/amount", format!("a card is charged from {min} to {max} minor units of {currency}"))
         }
         NotPayable::NothingDue => Problem::new(&NOT_PAYABLE)
             .detail("Its total is 0: the reservation was confirmed without a payment."),

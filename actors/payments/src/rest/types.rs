@@ -133,7 +133,7 @@ pub struct Payment {
     pub hotel_id: Option<String>,
     /// The status.
     pub status: PaymentStatus,
-    /// The amount of the reservation; absent until it is known.
+    /// The amount; 0 for a payment that only saves a card. Absent until it is known.
     #[oai(skip_serializing_if_is_none)]
     pub amount: Option<Money>,
     /// The refunded amount; absent if nothing was refunded.

@@ -29,7 +29,7 @@ pub fn report(bench: &PaymentBench, payment: PaymentId, report: BankReport) {
 pub fn seen(state: IntentState, amount: i64) -> IntentSnapshot {
     let received = if state == IntentState::Succeeded { amount } else { 0 };
     let (intent, currency, method) = ("pi_1".into(), "EUR".into(), Some("Visa •••• 4242".into()));
-    IntentSnapshot { intent, state, amount, currency, received, livemode: false, method }
+    IntentSnapshot { intent, state, amount, currency, received, livemode: false, method, card: None }
 }
 
 pub fn created(bench: &PaymentBench, payment: PaymentId) {

@@ -98,6 +98,8 @@ pub fn payable(amount: Money) -> Payable {
         }],
         owner: "cli_partner".into(),
         extras: Vec::new(),
+        saves_card: false,
+        remaining: 0,
     }
 }
 

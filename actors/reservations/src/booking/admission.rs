@@ -56,8 +56,8 @@ pub(crate) fn timer_secs_max(turn: &Turn<'_, Reservations>, timer: &Timer) -> Op
         // The end of the day, in the hotel's time zone.
         Timer::SendRefund(_) => DAY_SECS_MAX,
         Timer::TestClock(_) => DAY_SECS_MAX.max(hold_secs_max(&turn.get(&SETTINGS, &0).unwrap_or_default())),
-        // The date of departure decides, not the time at which the timer was set.
-        Timer::InviteToReview(_) => return None,
+        // The dates of the stay decide, not the time at which the timer was set.
+        Timer::InviteToReview(_) | Timer::Collect(_) => return None,
     })
 }
 

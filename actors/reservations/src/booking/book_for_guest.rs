@@ -3,7 +3,7 @@
 
 use contracts::HotelTask;
 use contracts::reservations::{
-    BookForGuest, DeskPayment, Hold, Owner, Refusal, Reservation, Status, TimelineEvent,
+    BookForGuest, DeskPayment, Hold, Owner, PaymentSchedule, Refusal, Reservation, Status, TimelineEvent,
 };
 use group::Turn;
 
@@ -14,10 +14,23 @@ pub(crate) fn book_for_guest(
     turn: &mut Turn<'_, Reservations>,
     request: BookForGuest,
 ) -> Result<Reservation, Refusal> {
-    let BookForGuest { quote, guest, requests, reference, payment, details } = request;
+    let BookForGuest { mut quote, guest, requests, reference, payment, details, guest_names } = request;
+    if payment == DeskPayment::AtHotel {
+        quote.payment = PaymentSchedule::AT_HOTEL;
+        quote.parts_mut().iter_mut().for_each(|part| part.payment = PaymentSchedule::AT_HOTEL);
+    }
     access::require(turn.caller(), quote.hotel, HotelTask::Bookings)?;
     let owner = Owner::Hotel(quote.hotel);
-    let request = Hold { quote, guest, requests, reference, admission: None, details };
+    let request = Hold {
+        quote,
+        guest,
+        requests,
+        reference,
+        admission: None,
+        details,
+        guest_names,
+        has_verified_account: false,
+    };
     let mut reservation = hold::hold_for(turn, request, owner)?;
     // A stay with a total of 0 is confirmed already.
     if payment == DeskPayment::Card || reservation.status() != Status::Held {

@@ -10,7 +10,7 @@ use domain::Money;
 use group::Turn;
 use protocol::{Principal, Timestamp};
 
-use super::{cancel_open_payment, find_expected, mail, record, release_rooms, save, set_state};
+use super::{cancel_open_payment, collect, find_expected, mail, record, release_rooms, save, set_state};
 use crate::folio::Posting;
 use crate::folio::refund::refund_overpayment;
 use crate::{Occasion, Reservations, clock, zone};
@@ -45,7 +45,9 @@ pub(crate) fn cancel(turn: &mut Turn<'_, Reservations>, request: Cancel) -> Resu
         Posting::at(turn, &reservation, now).void_stay(&mut reservation, FeeKind::Cancellation, penalty);
         let refund = refund_overpayment(turn, &mut reservation, since);
         reservation.state = State::Cancelled { by: Some(by), refund };
+        collect::restart(turn, &mut reservation);
         mail(turn, reservation.id, Occasion::Cancelled);
+        collect::collect(turn, &mut reservation, now);
     }
     Ok(save(turn, reservation, now))
 }
@@ -88,7 +90,7 @@ pub(crate) fn cancelled_by(
 /// Until when a paid reservation can be cancelled. Afterwards the hotel records a no-show or refunds the payment.
 fn cancellable_until(turn: &Turn<'_, Reservations>, reservation: &Reservation, by: CancelledBy) -> Timestamp {
     match by {
-        CancelledBy::Guest | CancelledBy::Partner => reservation.policy.guest_until,
+        CancelledBy::Guest | CancelledBy::Partner => reservation.policy().guest_until,
         CancelledBy::Hotel => {
             let time_zone = zone::in_turn(turn, &reservation.time_zone);
             let time = crate::booking::front_desk::times(turn, reservation).check_out;
@@ -110,7 +112,7 @@ fn paid_penalty(
     requested: Option<Money>,
     now: Timestamp,
 ) -> Result<i64, Refusal> {
-    let paid = reservation.totals().fee_max;
+    let paid = reservation.fee_max();
     match by {
         CancelledBy::Guest | CancelledBy::Partner => Ok(reservation.penalty_at(now)),
         CancelledBy::Hotel => checked_fee(reservation, requested, paid, InvalidField::FeeRange { paid }),

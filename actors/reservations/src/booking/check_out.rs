@@ -69,7 +69,7 @@ fn checked_out(
     };
     let difference = reservation.folio.nights_from(departure);
     let fee = match (request.penalty, request.keep_price) {
-        (None, false) => reservation.departure_fee(difference, now),
+        (None, false) => reservation.departure_fee(departure, now),
         (None, true) => difference,
         (Some(_), false) => checked_fee(
             &reservation,

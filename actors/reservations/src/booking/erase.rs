@@ -3,8 +3,8 @@
 use contracts::payments::ErasePayer;
 use contracts::privacy::{AddressHash, ERASED_NAME, Retention, Scanned};
 use contracts::reservations::{
-    EraseGuest, ErasureCause, ErasureObstacle, FindGuestReservations, Guest, GuestDetails, GuestReservation,
-    ListPastRetention, Owner, RefundStatus, Refusal, Reply, Reservation, Status,
+    Collection, EraseGuest, ErasureCause, ErasureObstacle, FindGuestReservations, Guest, GuestDetails,
+    GuestReservation, ListPastRetention, Owner, RefundStatus, Refusal, Reply, Reservation, Status,
 };
 use contracts::search::EraseReview;
 use domain::{Date, ReservationId, UserId};
@@ -73,9 +73,15 @@ fn obstacle(reservation: &Reservation, today: Date) -> Option<ErasureObstacle> {
         Status::CheckedOut | Status::Expired | Status::Cancelled | Status::NoShow => false,
     };
     let is_owed = |status| matches!(status, RefundStatus::Failed | RefundStatus::DueAtHotel);
+    // The fee of a no-show is charged when the hotel's day ends.
+    let will_be_charged = reservation.card.is_some()
+        && reservation.payment_request().is_none()
+        && reservation.status() == Status::NoShow
+        && reservation.currency.charge_limits().contains(&reservation.unpaid_fees());
+    let is_charging = matches!(reservation.collection, Some(Collection::Charging { .. }));
     if has_stay {
         Some(ErasureObstacle::Stay { check_out })
-    } else if reservation.open_payment.is_some() {
+    } else if reservation.open_payment.is_some() || will_be_charged || is_charging {
         Some(ErasureObstacle::PaymentInProgress)
     } else {
         reservation.refunds().any(|refund| is_owed(refund.status)).then_some(ErasureObstacle::RefundOwed)
@@ -142,6 +148,12 @@ fn anonymise(reservation: &mut Reservation, keeps_invoice: bool, now: Timestamp)
     reservation.former_emails.clear();
     reservation.requests = None;
     reservation.notes.clear();
+    reservation
+        .stays
+        .iter_mut()
+        .chain(&mut reservation.cancelled_stays)
+        .for_each(|stay| stay.guest_name = None);
+    (reservation.card, reservation.collection, reservation.email_check.code) = (None, None, None);
     let details = std::mem::take(&mut reservation.details);
     if keeps_invoice {
         // Its documents are drawn in this language.

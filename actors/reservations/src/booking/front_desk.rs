@@ -9,7 +9,7 @@ use group::Turn;
 use jiff::tz::TimeZone;
 use protocol::Timestamp;
 
-use super::{find, find_visible, record, release_rooms, save};
+use super::{collect, find, find_visible, record, release_rooms, save};
 use crate::clock::HotelClock;
 use crate::folio::Posting;
 use crate::folio::refund::refund_overpayment;
@@ -31,7 +31,7 @@ pub(crate) fn check_in(turn: &mut Turn<'_, Reservations>, request: CheckIn) -> R
 }
 
 /// Allowed from the hotel's time of check-in on, without an end: a night audit may be late. Incurs the cancellation fee at that
-/// time, and releases the rooms. The rest is refunded when the hotel's day ends, because until then the no-show can be undone.
+/// time, and releases the rooms. The rest is refunded, or an unpaid fee collected, when the hotel's day ends, because until then the no-show can be undone.
 pub(crate) fn no_show(turn: &mut Turn<'_, Reservations>, request: NoShow) -> Result<Reservation, Refusal> {
     let (mut reservation, zone, now) = find_for_staff(turn, request.reservation, Status::Confirmed)?;
     let from = LocalTime { date: reservation.dates().check_in(), time: times(turn, &reservation).check_in };
@@ -44,6 +44,8 @@ pub(crate) fn no_show(turn: &mut Turn<'_, Reservations>, request: NoShow) -> Res
     Posting::at(turn, &reservation, now).void_stay(&mut reservation, FeeKind::NoShow, fee);
     reservation.state = State::NoShow { final_at, settlement };
     refund_at(turn, &mut reservation, final_at);
+    collect::restart(turn, &mut reservation);
+    collect::schedule(turn, &reservation, now);
     record(&mut reservation, now, TimelineEvent::NoShow);
     Ok(save(turn, reservation, now))
 }

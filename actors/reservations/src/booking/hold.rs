@@ -5,7 +5,7 @@ use contracts::reservations::{
     Hold, InvalidField, Owner, PartyError, Quote, ROOMS_MAX, Refusal, Reservation, RoomPrices, Status,
     TimelineEntry, TimelineEvent, check_children,
 };
-use domain::BookedExtra;
+use domain::{BookedExtra, Date, RoomTypeId};
 use group::Turn;
 
 use super::{author, confirm};
@@ -27,41 +27,58 @@ pub(crate) fn hold_for(
     mut request: Hold,
     owner: Owner,
 ) -> Result<Reservation, Refusal> {
-    let Hold { quote, reference, admission, details, .. } = &request;
-    let (stay, rooms, total) = (quote.stay, quote.rooms, quote.total);
+    let Hold { quote, reference, admission, details, guest_names, .. } = &request;
+    let total = quote.total;
     let clock = HotelClock::of(turn, quote.hotel);
     let now = clock.now;
     let settings = turn.get(&SETTINGS, &0).unwrap_or_default();
     check_quote(quote, 0)?;
+    if quote.parts().iter().any(|part| part.is_kept) {
+        return Err(Refusal::Invalid(InvalidField::OfferPrices));
+    }
+    for (room, name) in (0..).zip(guest_names) {
+        check_guest_name(name.as_deref(), room < quote.rooms)?;
+    }
     details.check().map_err(Refusal::Invalid)?;
     let is_staff = contracts::staff_may(turn.caller(), quote.hotel, HotelTask::Bookings);
     // Callers who manage the hotel could close its nights anyway.
     if admission.is_none() && !is_staff {
         return Err(Refusal::NotAdmitted);
     }
-    let facts = turn.get(&ROOMS, &quote.room_type).filter(|facts| facts.hotel == quote.hotel);
-    let facts = facts.ok_or(Refusal::NoSuchRoomType)?;
-    if now > quote.expires_at || quote.currency != facts.currency {
-        return Err(Refusal::OfferExpired);
-    }
-    if !facts.sells(quote.rate_plan) {
-        return Err(Refusal::Inactive);
-    }
-    let zone = zone::in_turn(turn, &facts.time_zone);
-    BookingWindow::new(&zone, facts.times, now, settings.horizon_days, is_staff).check(stay)?;
-    // An offer promises the price, not that the hotel still sells these nights.
-    let mut calendar = Calendar::of_turn(turn, quote.room_type, stay.check_in(), stay.check_out());
-    calendar.check_restrictions(stay)?;
-    if let Some(night) = stay.nights().find(|night| calendar.free(*night, facts.rooms) < rooms) {
-        return Err(Refusal::SoldOut { night });
+    let mut inventory = Vec::new();
+    for part in quote.parts() {
+        let facts = turn.get(&ROOMS, &part.room_type).filter(|facts| facts.hotel == quote.hotel);
+        let facts = facts.ok_or(Refusal::NoSuchRoomType)?;
+        if now > quote.expires_at || quote.currency != facts.currency {
+            return Err(Refusal::OfferExpired);
+        }
+        if !facts.sells(part.rate_plan) {
+            return Err(Refusal::Inactive);
+        }
+        let (stay, zone) = (part.stay, zone::in_turn(turn, &facts.time_zone));
+        BookingWindow::new(&zone, facts.times, now, settings.horizon_days, is_staff).check(stay)?;
+        // An offer promises the price, not that the hotel still sells these nights.
+        let calendar = Calendar::of_turn(turn, part.room_type, stay.check_in(), stay.check_out());
+        calendar.check_restrictions(stay)?;
+        let is_short =
+            |night: &Date| calendar.free(*night, facts.rooms) < rooms_needed(quote, part.room_type, *night);
+        if let Some(night) = stay.nights().find(is_short) {
+            return Err(Refusal::SoldOut { night });
+        }
+        inventory.push(facts.rooms);
     }
     // No writes above this line, no refusals below it.
     let id = domain::ReservationId(turn.fresh_id(quote.hotel.slot()));
     let expires_at = now.plus_secs(i64::from(settings.hold_secs));
-    calendar.take(stay, i64::from(rooms));
-    calendar.write(turn);
-    calendar.notify_search(turn, quote.hotel, stay);
-    let availability = calendar.availability(quote.hotel, stay.nights(), facts.rooms);
+    let mut availability = Vec::new();
+    for (part, inventory) in quote.parts().iter().zip(inventory) {
+        let mut calendar =
+            Calendar::of_turn(turn, part.room_type, part.stay.check_in(), part.stay.check_out());
+        calendar.take(part.stay, i64::from(part.rooms));
+        calendar.write(turn);
+        calendar.notify_search(turn, quote.hotel, part.stay);
+        availability.push(calendar.availability(quote.hotel, part.stay.nights(), inventory));
+    }
     let owner_hash = short_hash(&owner.subject());
     turn.put(&BY_OWNER, &(owner_hash, rank(now), id), &());
     if let Some(reference) = reference {
@@ -73,8 +90,10 @@ pub(crate) fn hold_for(
     request.admission.take_if(|_| total == 0);
     let entry = TimelineEntry { at: now, event: TimelineEvent::Held, by };
     let mut reservation = Reservation::held(id, owner, request, entry, expires_at);
+    super::unpaid::limit_hold(turn, &mut reservation, now);
     // One message for all events, because holds are frequent.
-    let mut changes = vec![publish::of_reservation(None, &reservation), availability];
+    let mut changes = vec![publish::of_reservation(None, &reservation)];
+    changes.append(&mut availability);
     if total == 0 {
         confirm(turn, &mut reservation, now);
         changes.push(publish::of_reservation(Some(Status::Held), &reservation));
@@ -88,11 +107,49 @@ pub(crate) fn hold_for(
 
 /// Refuses quotes that [`super::offers`] cannot have made. A bug in an API must not damage the state.
 pub(crate) fn check_quote(quote: &Quote, nights_over_max: u32) -> Result<(), Refusal> {
+    check_amounts(quote, nights_over_max)?;
+    // A room of children is a part of a booking with adults.
+    if !quote.is_kept {
+        check_children(quote.guests, &quote.children).map_err(|error| Refusal::Invalid(error.into()))?;
+    }
+    for (index, part) in quote.combined.iter().enumerate() {
+        check_amounts(part, nights_over_max)?;
+        let is_distinct = quote.combined[..index].iter().all(|earlier| earlier.group != part.group);
+        if !is_distinct
+            || !part.combined.is_empty()
+            || !part.extras.is_empty()
+            || part.children.len() > part.guests as usize
+        {
+            return Err(Refusal::Invalid(InvalidField::OfferPrices));
+        }
+    }
+    if !quote.combined.is_empty() && quote.clone().added_up().map_err(Refusal::Invalid)? != *quote {
+        return Err(Refusal::Invalid(InvalidField::OfferPrices));
+    }
+    Ok(())
+}
+
+/// The rooms of a type that a quote takes in a night.
+pub(super) fn rooms_needed(quote: &Quote, room_type: RoomTypeId, night: Date) -> u32 {
+    let takes = |part: &&Quote| {
+        part.room_type == room_type && (part.stay.check_in()..part.stay.check_out()).contains(&night)
+    };
+    quote.changed_parts().filter(takes).map(|part| part.rooms).sum()
+}
+
+/// Refuses a name that cannot be stored, or is for no room.
+pub(super) fn check_guest_name(name: Option<&str>, has_room: bool) -> Result<(), Refusal> {
+    let chars_max = 120;
+    let is_name =
+        name.is_none_or(|name| !domain::text::is_blank(name) && name.chars().count() <= chars_max as usize);
+    if is_name && has_room { Ok(()) } else { Err(Refusal::Invalid(InvalidField::GuestName { chars_max })) }
+}
+
+fn check_amounts(quote: &Quote, nights_over_max: u32) -> Result<(), Refusal> {
     let invalid = |why| Err(Refusal::Invalid(why));
     if quote.rooms == 0 || quote.rooms > ROOMS_MAX {
         return invalid(PartyError::Rooms.into());
     }
-    check_children(quote.guests, &quote.children).map_err(|error| Refusal::Invalid(error.into()))?;
     let nightly: i128 = quote.nightly.iter().copied().map(i128::from).sum();
     let added: i128 = quote.taxes.iter().filter(|tax| !tax.included).map(|tax| i128::from(tax.amount)).sum();
     let has_all_nights = quote.nightly.len() == quote.stay.length() as usize;

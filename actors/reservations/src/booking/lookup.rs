@@ -64,11 +64,15 @@ impl Wanted {
         Self { number, words: whole.split_whitespace().map(str::to_owned).collect(), whole, phone, email }
     }
 
-    /// Each word begins a part of the guest's name, or the text is in another detail.
+    /// Each word begins a part of the name of the guest or of a room's guest, or the text is in another detail.
     fn matches(&self, reservation: &Reservation) -> bool {
         let guest = &reservation.guest;
-        let name = folded(&guest.name);
-        let begins = |word: &String| name.split([' ', '-', '\'']).any(|part| part.starts_with(word.as_str()));
+        let is_named = |name: &String| {
+            let name = folded(name);
+            let begins =
+                |word: &String| name.split([' ', '-', '\'']).any(|part| part.starts_with(word.as_str()));
+            self.words.iter().all(begins) || name.contains(&self.whole)
+        };
         let phone = || {
             let both = self.phone.as_ref().zip(guest.phone.as_ref());
             both.is_some_and(|(wanted, phone)| digits_of(phone).contains(wanted.as_str()))
@@ -81,8 +85,8 @@ impl Wanted {
             let reference = reservation.reference.as_deref().map(folded);
             reference.is_some_and(|reference| reference == self.whole)
         };
-        self.words.iter().all(begins)
-            || name.contains(&self.whole)
+        is_named(&guest.name)
+            || reservation.stays.iter().filter_map(|stay| stay.guest_name.as_ref()).any(is_named)
             || self.email.as_ref().is_some_and(email)
             || phone()
             || self.number == Some(BookingNumber::from(reservation.id))

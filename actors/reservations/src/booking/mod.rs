@@ -5,6 +5,8 @@ pub(crate) mod book_for_guest;
 pub(crate) mod cancel;
 pub(crate) mod change;
 pub(crate) mod check_out;
+pub(crate) mod collect;
+pub(crate) mod confirm_unpaid;
 pub(crate) mod day_list;
 pub(crate) mod erase;
 pub(crate) mod expire;
@@ -15,7 +17,6 @@ pub(crate) mod links;
 pub(crate) mod list;
 pub(crate) mod lookup;
 pub(crate) mod modify;
-mod nightly;
 pub(crate) mod notes;
 pub(crate) mod offers;
 pub(crate) mod payment;
@@ -24,19 +25,21 @@ pub(crate) mod reconciliation;
 pub(crate) mod review_stay;
 pub(crate) mod sign_in;
 pub(crate) mod undo;
+mod unpaid;
 
 use contracts::payments;
 use contracts::reservations::{
-    AdmissionEnd, AdmissionId, BookingNumber, EndAdmission, Refusal, Reservation, State, Status,
+    AdmissionEnd, AdmissionId, BookingNumber, EndAdmission, OFFER_SECS, Refusal, Reservation, State, Status,
     TimelineEntry, TimelineEvent,
 };
 use domain::{Date, ReservationId};
 use group::Turn;
 use protocol::Timestamp;
 
+use crate::clock::HotelClock;
 use crate::folio::Posting;
 use crate::inventory::taken::{self, Taken};
-use crate::state::{BY_HOTEL, BY_NUMBER, PAID, RESERVATIONS};
+use crate::state::{BY_HOTEL, BY_NUMBER, PAID, RESERVATIONS, SETTINGS, Timer};
 use crate::{Effect, Occasion, Recipient, Reservations, access, publish};
 
 /// The length of a timeline after which only changes of status are recorded, so that failed payments do not grow a row
@@ -76,6 +79,9 @@ fn record(reservation: &mut Reservation, now: Timestamp, event: TimelineEvent) {
         | TimelineEvent::Changed
         | TimelineEvent::StayChanged
         | TimelineEvent::PaidLater
+        | TimelineEvent::CardSaved
+        | TimelineEvent::PaymentRequested
+        | TimelineEvent::FeesWaived
         | TimelineEvent::LinkReplaced => false,
         TimelineEvent::Held
         | TimelineEvent::HoldExtended
@@ -95,6 +101,7 @@ fn record(reservation: &mut Reservation, now: Timestamp, event: TimelineEvent) {
         | TimelineEvent::RoomsTakenAgain
         | TimelineEvent::ChangeHeld
         | TimelineEvent::ChangeEnded
+        | TimelineEvent::RoomCancelled
         | TimelineEvent::PayAtHotel => true,
     };
     if changes_status || reservation.timeline.len() < TIMELINE_MAX {
@@ -118,6 +125,8 @@ fn save(turn: &mut Turn<'_, Reservations>, mut reservation: Reservation, now: Ti
     reservation.version += 1;
     reservation.updated_at = updated_at;
     let before = find(turn, reservation.id);
+    collect::update_request(turn, before.as_ref(), &mut reservation);
+    unpaid::update(turn, before.as_ref(), &reservation);
     let known = before.as_ref().map_or(0, |before| before.timeline.len());
     for entry in reservation.timeline.iter_mut().skip(known) {
         entry.by = author(turn);
@@ -137,7 +146,9 @@ fn author(turn: &Turn<'_, Reservations>) -> Option<String> {
 /// Enters a state. A hold that was paid or has ended does not count as unpaid any more.
 fn set_state(turn: &mut Turn<'_, Reservations>, reservation: &mut Reservation, state: State) {
     if let State::Held { admission: Some(admission), .. } = reservation.state {
-        let end = if state == State::Confirmed { AdmissionEnd::Paid } else { AdmissionEnd::Released };
+        // An unpaid booking counts for the visitor's address like a hold that is released.
+        let is_paid = state == State::Confirmed && !unpaid::is_unpaid(reservation);
+        let end = if is_paid { AdmissionEnd::Paid } else { AdmissionEnd::Released };
         end_admission(turn, reservation.id, reservation.owner.subject().into_owned(), admission, end);
     }
     reservation.state = state;
@@ -156,12 +167,30 @@ fn end_admission(
 /// Confirms a held reservation, and opens its folio. The caller saves it.
 fn confirm(turn: &mut Turn<'_, Reservations>, reservation: &mut Reservation, now: Timestamp) {
     set_state(turn, reservation, State::Confirmed);
-    Posting::at(turn, reservation, now).nights(reservation, &[]);
+    reservation.email_check.code = None;
+    Posting::at(turn, reservation, now).open(reservation);
+    collect::schedule(turn, reservation, reservation.created_at.plus_secs(-OFFER_SECS));
     record(reservation, now, TimelineEvent::Confirmed);
     turn.put(&BY_HOTEL, &(reservation.hotel, reservation.dates().check_in(), reservation.id), &());
     turn.put(&BY_NUMBER, &(BookingNumber::from(reservation.id).0, reservation.id), &());
     invite_to_review::schedule(turn, reservation);
     mail(turn, reservation.id, Occasion::Confirmed);
+}
+
+/// Gives a hold or a change more time, once.
+fn extend_hold(turn: &mut Turn<'_, Reservations>, reservation: &mut Reservation, for_change: bool) {
+    let (extended, expires_at) = match (reservation.changes.pending.as_deref_mut(), &mut reservation.state) {
+        (Some(pending), _) if for_change => (&mut pending.extended, pending.change.expires_at.as_mut()),
+        (_, State::Held { extended, expires_at, .. }) => (extended, Some(expires_at)),
+        _ => return,
+    };
+    let Some(expires_at) = expires_at.filter(|_| !*extended) else { return };
+    *expires_at =
+        expires_at.plus_secs(turn.get(&SETTINGS, &0).unwrap_or_default().hold_extension_secs.into());
+    *extended = true;
+    let (expires_at, clock) = (*expires_at, HotelClock::of(turn, reservation.hotel));
+    record(reservation, clock.now, TimelineEvent::HoldExtended);
+    clock.schedule(turn, expires_at, reservation.id, Timer::ExpireHold(reservation.id));
 }
 
 /// Releases the rooms of a reservation and notifies search.

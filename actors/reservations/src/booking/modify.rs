@@ -7,6 +7,7 @@ use contracts::reservations::{
 use group::Turn;
 
 use super::erase::require_guest;
+use super::hold::check_guest_name;
 use super::links::replace_link;
 use super::{find_expected, mail_guest, record, save};
 use crate::{Occasion, Reservations, clock};
@@ -37,16 +38,28 @@ pub(crate) fn modify(turn: &mut Turn<'_, Reservations>, request: Modify) -> Resu
     if details.invoice != reservation.details.invoice && has_receipt {
         return Err(Refusal::Invalid(InvalidField::InvoiceFixed));
     }
+    let is_stay = |number| reservation.stays.iter().any(|stay| stay.number == number);
+    for (number, name) in &request.guest_names {
+        check_guest_name(name.as_deref(), is_stay(*number))?;
+    }
     // No writes above this line, no refusals below it.
     let before = reservation.clone();
     reservation.guest = request.guest.unwrap_or(reservation.guest);
     reservation.requests = request.requests.unwrap_or(reservation.requests);
     reservation.details = details;
+    for (number, name) in request.guest_names {
+        reservation
+            .stays
+            .iter_mut()
+            .filter(|stay| stay.number == number)
+            .for_each(|stay| stay.guest_name.clone_from(&name));
+    }
     if reservation != before {
         let now = clock::now(turn, reservation.hotel);
         record(&mut reservation, now, TimelineEvent::Changed);
         if moves {
             replace_link(&mut reservation, now);
+            (reservation.email_check.is_confirmed, reservation.email_check.code) = (false, None);
             // A hold has had no mail yet. Its confirmation goes to the new address.
             if reservation.was_confirmed() {
                 let number = reservation.link;

@@ -3,7 +3,7 @@
 
 use contracts::payments::{NotPayable, Payable, PaymentUnmatched, Quoted, RefundStatus};
 use contracts::reservations::{
-    OpenPayment, PaymentAccepted, PaymentFailed, PaymentSucceeded, RefundChanged, Reservation, State, Status,
+    OpenPayment, PaymentAccepted, PaymentFailed, PaymentSucceeded, RefundChanged, Reservation, Status,
     TimelineEvent,
 };
 use domain::{Money, PaymentId};
@@ -11,12 +11,12 @@ use group::Turn;
 use protocol::Timestamp;
 
 use super::change::pending;
-use super::{confirm, find, record, save};
+use super::{collect, confirm, extend_hold, find, record, save};
 use crate::Reservations;
-use crate::clock::{self, HotelClock};
+use crate::clock;
 use crate::folio::{Posting, receipt, refund};
 use crate::inventory::taken::{self, Taken};
-use crate::state::{HOTELS, SETTINGS, Timer};
+use crate::state::HOTELS;
 
 /// A payment was started: sends the amount that it is for. A hold is not extended before the bank has accepted the card.
 pub(crate) fn open(turn: &mut Turn<'_, Reservations>, request: OpenPayment) {
@@ -28,6 +28,10 @@ fn quote(turn: &mut Turn<'_, Reservations>, request: &OpenPayment) -> Result<Pay
     let OpenPayment { reservation: id, payment, amount, at_hotel } = *request;
     let mut reservation = find(turn, id).ok_or(NotPayable::NoSuchReservation)?;
     let hotel = turn.get(&HOTELS, &reservation.hotel).expect("a reservation's hotel is never removed").hotel;
+    // The guest has begun a change since the charge was ordered. That has a payment of its own.
+    if collect::is_charge(&reservation, payment) && reservation.pending_change().is_some() {
+        return Err(NotPayable::PaymentOpen);
+    }
     let payable = receipt::payable(&reservation, &hotel, amount, at_hotel)?;
     match reservation.open_payment {
         Some(open) if open == payment => return Ok(payable),
@@ -50,34 +54,31 @@ fn quote(turn: &mut Turn<'_, Reservations>, request: &OpenPayment) -> Result<Pay
 /// The bank accepted the card of an open payment, which takes longer: extends the hold or the change that waits for it, once.
 pub(crate) fn accepted(turn: &mut Turn<'_, Reservations>, request: PaymentAccepted) {
     let found = find(turn, request.reservation).filter(|found| found.open_payment == Some(request.payment));
-    let Some(mut reservation) = found else { return };
-    let (extended, expires_at) = match (reservation.changes.pending.as_deref_mut(), &mut reservation.state) {
-        (Some(pending), _) if pending.change.payment == Some(request.payment) => {
-            (&mut pending.extended, pending.change.expires_at.as_mut())
-        }
-        (_, State::Held { extended, expires_at, .. }) => (extended, Some(expires_at)),
-        _ => return,
-    };
-    let Some(expires_at) = expires_at.filter(|_| !*extended) else { return };
-    *expires_at =
-        expires_at.plus_secs(turn.get(&SETTINGS, &0).unwrap_or_default().hold_extension_secs.into());
-    *extended = true;
-    let (expires_at, clock) = (*expires_at, HotelClock::of(turn, reservation.hotel));
-    record(&mut reservation, clock.now, TimelineEvent::HoldExtended);
-    clock.schedule(turn, expires_at, reservation.id, Timer::ExpireHold(reservation.id));
-    save(turn, reservation, clock.now);
+    let Some(before) = found else { return };
+    let for_change = before.pending_change().is_some_and(|change| change.payment == Some(request.payment));
+    let mut reservation = before.clone();
+    extend_hold(turn, &mut reservation, for_change);
+    if reservation != before {
+        save(turn, reservation, clock::now(turn, before.hotel));
+    }
 }
 
 /// A payment failed: another attempt is allowed.
 pub(crate) fn failed(turn: &mut Turn<'_, Reservations>, request: PaymentFailed) {
-    let found = find(turn, request.reservation).filter(|found| found.open_payment == Some(request.payment));
-    let Some(mut reservation) = found else { return };
-    reservation.open_payment = None;
-    if let Some(pending) = &mut reservation.changes.pending {
+    let Some(mut reservation) = find(turn, request.reservation) else { return };
+    let was_open = reservation.open_payment.take_if(|open| *open == request.payment).is_some();
+    let was_charge = collect::is_charge(&reservation, request.payment);
+    if !was_open && !was_charge {
+        return;
+    }
+    if let Some(pending) = reservation.changes.pending.as_mut().filter(|_| was_open) {
         pending.change.payment = None;
     }
     let now = clock::now(turn, reservation.hotel);
     record(&mut reservation, now, TimelineEvent::PaymentFailed);
+    if was_charge {
+        collect::failed(turn, &mut reservation, &request, now);
+    }
     save(turn, reservation, now);
 }
 
@@ -94,6 +95,11 @@ pub(crate) fn succeeded(turn: &mut Turn<'_, Reservations>, request: PaymentSucce
     if !receive(turn, &mut reservation, payment, amount, now) {
         refund::reject(turn, &mut reservation, payment, amount);
         record(&mut reservation, now, TimelineEvent::PaidTooLate);
+        // It was for more than is due by now.
+        if collect::is_charge(&reservation, payment) {
+            reservation.collection = None;
+            collect::collect(turn, &mut reservation, now);
+        }
     }
     save(turn, reservation, now);
 }
@@ -110,10 +116,11 @@ pub(super) fn receive(
     if pending::pay(turn, reservation, payment, amount, now) {
         return true;
     }
-    let is_total = amount == reservation.total();
+    let is_asked =
+        amount == reservation.total() || amount == Money::new(reservation.due_now(), reservation.currency);
     let is_due = match reservation.status() {
-        Status::Held => is_total,
-        Status::Expired => is_total && reservation.erased_at.is_none() && take_rooms_again(turn, reservation),
+        Status::Held => is_asked,
+        Status::Expired => is_asked && reservation.erased_at.is_none() && take_rooms_again(turn, reservation),
         Status::Confirmed | Status::CheckedIn | Status::CheckedOut | Status::Cancelled | Status::NoShow => {
             amount.currency == reservation.currency
                 && amount.amount <= reservation.totals().due
@@ -132,6 +139,7 @@ pub(super) fn receive(
         record(reservation, now, TimelineEvent::PaidLater);
     }
     Posting::at(turn, reservation, now).payment(reservation, payment, amount.amount);
+    collect::paid(reservation, payment, amount.amount);
     true
 }
 

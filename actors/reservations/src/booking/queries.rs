@@ -3,8 +3,9 @@
 use contracts::HotelTask;
 use contracts::payments::{NotPayable, Payable};
 use contracts::reservations::{
-    AwaitPaymentApplied, BookingLink, FindBooking, GetGuestContact, GetPayable, GetReceiptDetails,
-    GetReservationByLink, GuestContact, ListNotes, Note, PreviewChange, Refusal, Reservation, StayChange,
+    AwaitPaymentApplied, BookingLink, CancelRoom, FindBooking, GetGuestContact, GetPayable,
+    GetReceiptDetails, GetReservationByLink, GuestContact, ListNotes, Note, PreviewChange, Refusal,
+    Reservation, StayChange,
 };
 use domain::ReservationId;
 use group::View;
@@ -13,7 +14,7 @@ use protocol::Principal;
 use super::cancel::Caller;
 use super::change::terms::terms;
 use crate::documents::booking_links;
-use crate::folio::receipt;
+use crate::folio::{Posting, receipt, split};
 use crate::hotel::queries::hotel;
 use crate::state::{BY_NUMBER, HOTELS, RESERVATIONS};
 use crate::{Reservations, access, clock};
@@ -84,7 +85,27 @@ pub(crate) fn preview_change(
 ) -> Result<StayChange, Refusal> {
     let found = visible(view, caller, request.reservation)?;
     let hotel = view.get(&HOTELS, &found.hotel).ok_or(Refusal::NoSuchHotel)?.hotel;
+    let found =
+        split::for_change(found, request.quote.changed_room, &hotel).map_err(|_| Refusal::OfferExpired)?;
     terms(Caller::of(caller, &found), &found, &hotel, request, clock::now_in(view, found.hotel))
+}
+
+pub(crate) fn preview_cancel_room(
+    view: &View<'_>,
+    caller: &Principal,
+    request: &CancelRoom,
+) -> Result<StayChange, Refusal> {
+    let found = visible(view, caller, request.reservation)?;
+    let (hotel, now) = (hotel(view, found.hotel)?.hotel, clock::now_in(view, found.hotel));
+    let today = hotel.times.business_date(&crate::zone::named(&hotel.time_zone), now);
+    let found = split::for_change(found, Some(request.stay), &hotel)?;
+    super::change::cancel_room::terms(
+        Caller::of(caller, &found),
+        &found,
+        &hotel,
+        request,
+        Posting { now, today },
+    )
 }
 
 pub(crate) fn get_payable(

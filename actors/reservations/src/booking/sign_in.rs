@@ -31,6 +31,9 @@ fn hotel_refunds(view: &View<'_>, caller: &Principal, request: CheckSignIn) -> R
             (change.keep_price || is_hotel(change.penalty))
                 && queries::preview_change(view, caller, *change)?.refund > 0
         }
+        RefundingAction::CancelRoom(cancel) => {
+            is_hotel(cancel.penalty) && queries::preview_cancel_room(view, caller, &cancel)?.refund > 0
+        }
         // A departure at the policy's fee is routine work, and can be undone until its refund is sent.
         RefundingAction::CheckOut(departure) => {
             let refund = |departure: &CheckOut| {

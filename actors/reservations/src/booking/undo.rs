@@ -64,5 +64,8 @@ pub(crate) fn undo(turn: &mut Turn<'_, Reservations>, request: &Undo) -> Result<
     }
     reservation.state = before;
     record(&mut reservation, now, undone);
+    if request.action == DeskAction::NoShow {
+        super::collect::collect(turn, &mut reservation, now);
+    }
     Ok(save(turn, reservation, now))
 }

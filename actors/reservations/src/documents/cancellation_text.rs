@@ -6,12 +6,14 @@ use domain::{Hotel, Money};
 use guest_texts::{Locale, text};
 use protocol::Timestamp;
 
+use super::dues::Dues;
+
 /// The text at `now`.
 pub(crate) fn text(locale: Locale, reservation: &Reservation, hotel: &Hotel, now: Timestamp) -> String {
     let sentences = match reservation.status() {
-        Status::Held => vec![terms(locale, reservation, hotel)],
+        Status::Held => vec![terms(locale, reservation, hotel, now)],
         Status::Confirmed if reservation.guest_can_cancel_at(now) => {
-            vec![terms(locale, reservation, hotel)]
+            vec![terms(locale, reservation, hotel, now)]
         }
         Status::Confirmed => vec![text!(locale, "terms-closed")],
         Status::CheckedIn | Status::CheckedOut => vec![text!(locale, "terms-begun")],
@@ -23,29 +25,51 @@ pub(crate) fn text(locale: Locale, reservation: &Reservation, hotel: &Hotel, now
             sentences
         }
     };
-    let is_other_fee =
-        |item: &FolioItem| matches!(item, FolioItem::Fee(FeeKind::Change | FeeKind::EarlyDeparture));
-    // While the booking lasts, the mail about each change states its fee.
-    let has_ended = matches!(reservation.status(), Status::Cancelled | Status::NoShow | Status::CheckedOut);
-    let other_fees = Some(reservation.folio.sum(is_other_fee)).filter(|fees| has_ended && *fees > 0);
-    let other_fees =
-        other_fees.map(|fees| text!(locale, "change-fee", amount = amount(locale, reservation, fees)));
-    locale.language.join_sentences(&sentences.into_iter().chain(other_fees).collect::<Vec<_>>())
+    let settlement = Dues::of(reservation, now).fee_sentences(locale, reservation);
+    let sentences = sentences.into_iter().chain(other_fees(locale, reservation)).chain(settlement);
+    locale.language.join_sentences(&sentences.collect::<Vec<_>>())
 }
 
-/// The cancellation policy.
-fn terms(locale: Locale, reservation: &Reservation, hotel: &Hotel) -> String {
-    let quote = &reservation.as_quote();
-    let amount = || amount(locale, reservation, quote.penalty());
-    let last = instant(locale, quote.policy.guest_until, hotel);
-    match quote.policy.free_until.filter(|until| *until < quote.policy.guest_until) {
-        _ if quote.penalty() == 0 => text!(locale, "terms-free", until = last),
-        Some(until) => {
-            let until = instant(locale, until, hotel);
-            text!(locale, "terms-free-then-fee", until = until, amount = amount(), last = last)
-        }
-        None => text!(locale, "terms-fee", amount = amount(), last = last),
-    }
+/// How the fees of a booking that has ended are settled; empty if they were kept from a payment in advance.
+pub(crate) fn settlement(locale: Locale, reservation: &Reservation, now: Timestamp) -> String {
+    let sentences = Dues::of(reservation, now).fee_sentences(locale, reservation);
+    // The amounts include earlier fees.
+    let earlier = other_fees(locale, reservation).filter(|_| !sentences.is_empty());
+    locale.language.join_sentences(&earlier.into_iter().chain(sentences).collect::<Vec<_>>())
+}
+
+/// The fees of changes, once the booking has ended. While it lasts, the mail about each change states its fee.
+fn other_fees(locale: Locale, reservation: &Reservation) -> Option<String> {
+    let is_other_fee = |item: &FolioItem| {
+        matches!(item, FolioItem::Fee(FeeKind::Change | FeeKind::RoomCancellation | FeeKind::EarlyDeparture))
+    };
+    let has_ended = matches!(reservation.status(), Status::Cancelled | Status::NoShow | Status::CheckedOut);
+    let fees = Some(reservation.folio.sum(is_other_fee)).filter(|fees| has_ended && *fees > 0)?;
+    Some(text!(locale, "change-fee", amount = amount(locale, reservation, fees)))
+}
+
+/// The cancellation policy of all rooms together, from the fee that applies at `now` on.
+fn terms(locale: Locale, reservation: &Reservation, hotel: &Hotel, now: Timestamp) -> String {
+    let quote = reservation.as_quote();
+    let (last, fee_now) = (quote.policy.guest_until, quote.penalty_at(now));
+    let (amount, instant) = (|minor| amount(locale, reservation, minor), |at| instant(locale, at, hotel));
+    let steps = quote.fee_steps().into_iter().filter(|step| step.amount > fee_now);
+    let mut steps = steps.filter_map(|step| Some((step.after.filter(|after| *after < last)?, step.amount)));
+    let mut sentences = if fee_now > 0 {
+        vec![text!(locale, "fee-kept", amount = amount(fee_now))]
+    } else if let Some((until, fee)) = steps.next() {
+        vec![
+            text!(locale, "terms-free", until = instant(until)),
+            text!(locale, "terms-then-fee", amount = amount(fee)),
+        ]
+    } else {
+        return text!(locale, "terms-free", until = instant(last));
+    };
+    sentences.extend(
+        steps.map(|(after, fee)| text!(locale, "terms-step", after = instant(after), amount = amount(fee))),
+    );
+    sentences.push(text!(locale, "terms-last", last = instant(last)));
+    locale.language.join_sentences(&sentences)
 }
 
 fn cancelled(locale: Locale, reservation: &Reservation, hotel: &Hotel) -> Vec<String> {
@@ -57,7 +81,7 @@ fn cancelled(locale: Locale, reservation: &Reservation, hotel: &Hotel) -> Vec<St
         Some(CancelledBy::Guest) => text!(locale, "was-cancelled-by-guest", at = at),
         None => text!(locale, "was-cancelled", at = at),
     }];
-    if reservation.was_paid() {
+    if reservation.was_paid() || (reservation.was_confirmed() && reservation.is_on_credit()) {
         sentences.push(fee(locale, reservation));
         sentences.extend(refunds(locale, reservation));
     }

@@ -1,6 +1,5 @@
 //! A stay as an iCalendar file (RFC 5545). Times are in UTC, so that the file needs no time zone definitions.
 
-use contracts::payments::rooms_text;
 use contracts::reservations::{Quote, Reservation, Status};
 use domain::{Date, Hotel, HotelTimes, TimeOfDay};
 use guest_texts::{Locale, text};
@@ -8,6 +7,7 @@ use icalendar::{Calendar, Component as _, Event, EventLike as _, EventStatus, Pr
 use protocol::Timestamp;
 
 use super::booking_links::BookingLinks;
+use super::rooms::{self, Reader, Room};
 use crate::zone;
 
 /// The file, in the guest's language. It contains no secret link, because calendars are shared.
@@ -24,10 +24,16 @@ pub fn calendar_file(links: &BookingLinks, reservation: &Reservation, hotel: &Ho
     let time_zone = zone::named(&hotel.time_zone);
     let start = hotel.times.check_in.on(stay.check_in(), &time_zone);
     let end = hotel.times.check_out.on(stay.check_out(), &time_zone);
+    let rooms = rooms::list(Reader { locale, translations: Some(hotel) }, reservation);
     let event = Event::new()
         .uid(&format!("{}@{}", reservation.id, links.host()))
         .summary(&title)
-        .description(&description(locale, &quote.translated(hotel, locale.language.code()), hotel.times))
+        .description(&description(
+            locale,
+            &quote.translated(hotel, locale.language.code()),
+            rooms,
+            hotel.times,
+        ))
         .location(&location.join(", "))
         .url(&links.plain_link(reservation.id))
         .append_property(Property::new("SEQUENCE", (reservation.version - 1).to_string()))
@@ -51,7 +57,7 @@ pub fn calendar_file(links: &BookingLinks, reservation: &Reservation, hotel: &Ho
 }
 
 /// Rooms, rate, and the times of arrival and departure.
-fn description(locale: Locale, quote: &Quote, times: HotelTimes) -> String {
+fn description(locale: Locale, quote: &Quote, rooms: Vec<Room>, times: HotelTimes) -> String {
     let day = |date: Date, time: TimeOfDay| {
         let date = language::date(locale, date.civil(), language::DateStyle::Full);
         let (hour, minute) = time.parts();
@@ -61,8 +67,20 @@ fn description(locale: Locale, quote: &Quote, times: HotelTimes) -> String {
     let (departure, until) = day(quote.stay.check_out(), times.check_out);
     let arrival = text!(locale, "arrival", date = arrival, time = from);
     let departure = text!(locale, "departure", date = departure, time = until);
+    let line = |room: Room| {
+        let mut parts = vec![format!("{} ({})", room.room_type, room.rate_plan)];
+        parts.extend(
+            room.details.into_iter().chain([room.guest_name, room.price]).filter(|part| !part.is_empty()),
+        );
+        text!(locale, "line", label = room.label, value = parts.join(" · "))
+    };
+    let rooms: Vec<_> = rooms.into_iter().map(line).collect();
     [
-        format!("{} ({})", rooms_text(quote.rooms, &quote.room_name), quote.plan_name),
+        if rooms.is_empty() {
+            format!("{} ({})", quote.rooms_text(), quote.plan_name)
+        } else {
+            rooms.join("\n")
+        },
         text!(locale, "line", label = text!(locale, "check-in"), value = arrival),
         text!(locale, "line", label = text!(locale, "check-out"), value = departure),
     ]

@@ -2,19 +2,23 @@
 
 pub(crate) mod booking_links;
 mod cancellation_text;
+pub(crate) mod change;
+mod dues;
 pub(crate) mod ics;
+pub(crate) mod rooms;
 
 use contracts::pdf::{self, RenderDocument};
 use contracts::reservations::{
-    BookingNumber, CancelledBy, GetGuestContact, GetHotelTime, Quote, Reservation, State, StayChange,
+    Awaited, BookingNumber, CancelledBy, GetGuestContact, GetHotelTime, Quote, Reservation, State,
 };
-use domain::{Hotel, HotelId, Money, ReservationId};
+use domain::{Hotel, HotelId, ReservationId};
 use group::{Call, Client, Failure, Unavailable};
-use guest_texts::{Locale, text};
 use protocol::Timestamp;
 use serde_json::{Value, json};
 
 use self::booking_links::BookingLinks;
+use self::dues::Dues;
+use self::rooms::Reader;
 
 /// The link to a reservation for a reader of its documents: the secret link for whoever has the guest's rights, and
 /// otherwise the link without the secret. `call` is the reader's.
@@ -88,10 +92,29 @@ pub fn data(
     link: &str,
     now: Timestamp,
 ) -> Value {
-    let details = &reservation.details;
-    let locale = guest_texts::locale(&details.language);
+    let reader =
+        Reader { locale: guest_texts::locale(&reservation.details.language), translations: Some(hotel) };
+    data_for(reader, links, reservation, hotel, link, now)
+}
+
+/// [`data`] for any reader.
+pub(crate) fn data_for(
+    reader: Reader<'_>,
+    links: &BookingLinks,
+    reservation: &Reservation,
+    hotel: &Hotel,
+    link: &str,
+    now: Timestamp,
+) -> Value {
+    let (details, locale) = (&reservation.details, reader.locale);
     let language = locale.language.code();
-    let quote = &reservation.price().translated(hotel, language);
+    let mut quote = reservation.price();
+    if let Some(hotel) = reader.translations {
+        // Translating adds up different rooms again, which would undo an early departure.
+        let Quote { room_name, plan_name, extras, combined, .. } = quote.translated(hotel, language);
+        quote = Quote { room_name, plan_name, extras, combined, ..quote };
+    }
+    let (quote, dues) = (&quote, Dues::of(reservation, now));
     let (stay, currency) = (quote.stay, quote.currency.code());
     // After a move, each night names its rooms.
     let has_moved = stay.nights().any(|night| reservation.other_rooms_on(night).is_some());
@@ -126,7 +149,8 @@ pub fn data(
             "number": BookingNumber::from(reservation.id).to_string(), "url": link, "status": reservation.status().as_str(),
             "guest_name": reservation.guest.name,
             "guest_phone": reservation.guest.phone.as_deref().unwrap_or_default(),
-            "guest_email": reservation.guest.email, "room_type": quote.room_name,
+            "guest_email": reservation.guest.email,
+            "room_type": if quote.combined.is_empty() { quote.room_name.clone() } else { quote.rooms_text() },
             "rate_plan": quote.plan_name, "rooms": quote.rooms, "guests": quote.guests,
             "check_in": stay.check_in().to_string(), "check_out": reservation.departure().to_string(),
             "nights": quote.nightly.len(),
@@ -134,20 +158,25 @@ pub fn data(
             "reference": reservation.reference.as_deref().unwrap_or_default(),
             "arrival_time": details.arrival.map(|time| time.to_string()).unwrap_or_default(),
             "language": language_name(&details.language),
-            "meals": meals(locale, quote), "children": ages.join(", "),
+            "meals": quote.meal_plan.map(|meals| guest_texts::meals(locale, meals)).unwrap_or_default(),
+            "awaits": reservation.awaited().map_or("", Awaited::as_str), "children": ages.join(", "),
             "promo_code": quote.promo_code.as_deref().unwrap_or_default(),
         },
+        "rooms": rooms::list(reader, reservation),
         "lines": lines,
         "extras": extras,
         "taxes": taxes,
         "taxes_at_hotel": taxes_at_hotel,
         "total": {"amount": quote.total, "currency": currency},
-        // The amount payable at the hotel; null if nothing is due.
-        "due": Some(totals.due_for_stay).filter(|due| *due > 0 && reservation.was_confirmed()).map(|due| json!({"amount": due, "currency": currency})),
+        "payments": dues.rows(locale, reservation),
+        // The amount payable at the hotel; null if there is none.
+        "due": (dues.at_hotel > 0).then(|| json!({"amount": dues.at_hotel, "currency": currency})),
+        "is_paid": totals.due_for_stay == 0,
         "penalty": {"amount": reservation.penalty(), "currency": currency},
         "refund": refund,
         "cancellation": {
             "text": cancellation_text::text(locale, reservation, hotel, now),
+            "settlement": cancellation_text::settlement(locale, reservation, now),
             "open": reservation.guest_can_cancel_at(now),
             "by": reservation.cancelled_by().map_or("", CancelledBy::as_str),
         },
@@ -157,44 +186,9 @@ pub fn data(
     })
 }
 
-/// The meals in the price, in words; empty if the hotel did not state them.
-pub(crate) fn meals(locale: Locale, quote: &Quote) -> String {
-    quote.meal_plan.map(|meals| guest_texts::meals(locale, meals)).unwrap_or_default()
-}
-
 /// The language of the guest, for the hotel: its English name, or its tag.
 fn language_name(tag: &str) -> &str {
     language::Language::of_tag(tag).map_or(tag, |language| language.english_name())
-}
-
-/// The cost of a change of the stay, for mails about it. The amount due at the hotel includes the taxes that are paid there.
-pub(crate) fn change_data(locale: Locale, reservation: &Reservation, change: &StayChange) -> Value {
-    let change = &StayChange { due_at_hotel: reservation.totals().due, ..change.clone() };
-    let money = |amount: i64| json!({"amount": amount, "currency": change.quote.currency.code()});
-    json!({
-        "paid": money(change.payable), "refund": money(change.refund), "penalty": money(change.penalty),
-        "due_at_hotel": money(change.due_at_hotel), "text": change_text(locale, change),
-    })
-}
-
-/// The cost of a change of the stay, in sentences.
-fn change_text(locale: Locale, change: &StayChange) -> String {
-    let amount = |minor| guest_texts::amount(locale, Money::new(minor, change.quote.currency));
-    let mut sentences = Vec::new();
-    if change.payable > 0 {
-        sentences.push(text!(locale, "change-paid", amount = amount(change.payable)));
-    } else if change.refund > 0 {
-        sentences.push(text!(locale, "cancelled-refund", amount = amount(change.refund)));
-    } else if change.due_at_hotel == 0 {
-        sentences.push(text!(locale, "change-nothing"));
-    }
-    if change.penalty > 0 {
-        sentences.push(text!(locale, "change-fee", amount = amount(change.penalty)));
-    }
-    if change.due_at_hotel > 0 {
-        sentences.push(text!(locale, "change-due", amount = amount(change.due_at_hotel)));
-    }
-    locale.language.join_sentences(&sentences)
 }
 
 fn instant(at: Timestamp) -> String {

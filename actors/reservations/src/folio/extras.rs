@@ -36,6 +36,7 @@ impl Posting {
                 amount,
                 taxes: tax.into_iter().collect(),
                 reverses: None,
+                group: 0,
             }));
         }
         lines

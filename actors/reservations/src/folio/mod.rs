@@ -5,6 +5,7 @@ mod extras;
 pub(crate) mod nights;
 pub(crate) mod receipt;
 pub(crate) mod refund;
+pub(crate) mod split;
 
 use contracts::payments::RefundSums;
 use contracts::reservations::{
@@ -45,6 +46,7 @@ impl Posting {
                 amount,
                 taxes,
                 reverses: None,
+                group: 0,
             });
         }
     }
@@ -92,6 +94,25 @@ impl Posting {
         });
     }
 
+    /// Takes `amount` off the fees, with its share of their taxes.
+    pub fn waive(self, folio: &mut Folio, amount: i64) {
+        let fees = folio.sum(|item| matches!(item, FolioItem::Fee(_)));
+        let Some(kind) = folio
+            .lines
+            .iter()
+            .rev()
+            .find_map(|line| if let FolioItem::Fee(kind) = line.item { Some(kind) } else { None })
+        else {
+            return;
+        };
+        let taxes = folio
+            .taxes(|item| matches!(item, FolioItem::Fee(_)))
+            .iter()
+            .map(|tax| tax.share(-amount, fees))
+            .collect();
+        self.line(folio, FolioItem::Fee(kind), -amount, taxes);
+    }
+
     /// Sets the discounts off against the amount that a cheaper stay has `saved`. Tourist taxes are no part of that amount, but a
     /// discount may have refunded them too: it never exceeds the charges.
     fn use_up_discount(self, folio: &mut Folio, saved: i64) {
@@ -122,27 +143,42 @@ impl Posting {
         self.line(&mut reservation.folio, FolioItem::Payment(id), -captured, Vec::new());
     }
 
+    /// Opens the folio with the nights and extras of the reservation.
+    pub fn open(self, reservation: &mut Reservation) {
+        for group in &reservation.groups {
+            self.nights(&reservation.quote_of(group), &mut reservation.folio, &[]);
+        }
+        self.extras(reservation);
+    }
+
     /// Gives a reservation the new stay, and its folio the difference.
     pub fn change(self, reservation: &mut Reservation, change: &StayChange) {
-        let quote = &change.quote;
-        // The stay may have changed since the offer.
-        let before = reservation.as_quote();
-        let is_as_before = |night: &(Date, i64)| {
-            before.rooms == quote.rooms && before.priced_nights().any(|old| old == *night)
-        };
-        let untouched = quote
-            .priced_nights()
-            .filter(|night| quote.untouched_nights.contains(&night.0) && is_as_before(night));
-        let kept: Vec<Date> = quote
-            .stay
-            .nights()
-            .take(quote.nights_over.into())
-            .chain(untouched.map(|(date, _)| date))
-            .collect();
-        let since = reservation.folio.lines.len();
-        reservation.accept(quote);
-        self.nights(reservation, &kept);
-        self.fee(&mut reservation.folio, FeeKind::Change, change.penalty, since);
+        let (before, since) = (reservation.as_quote(), reservation.folio.lines.len());
+        reservation.accept(&change.quote);
+        let parts = change.quote.parts();
+        self.reverse(&mut reservation.folio, |_, line| {
+            line.item.is_of_night() && parts.iter().all(|part| part.group != line.group)
+        });
+        for (part, group) in parts.iter().zip(reservation.groups.clone()).filter(|(part, _)| !part.is_kept) {
+            // The stay may have changed since the offer.
+            let is_as_before = |night: &(Date, i64)| {
+                let mut booked =
+                    before.parts().iter().filter(|old| (old.group, old.rooms) == (part.group, part.rooms));
+                booked.any(|old| old.priced_nights().any(|old| old == *night))
+            };
+            let untouched = part
+                .priced_nights()
+                .filter(|night| part.untouched_nights.contains(&night.0) && is_as_before(night));
+            let kept: Vec<Date> = part
+                .stay
+                .nights()
+                .take(part.nights_over.into())
+                .chain(untouched.map(|(date, _)| date))
+                .collect();
+            self.nights(&reservation.quote_of(&group), &mut reservation.folio, &kept);
+        }
+        self.extras(reservation);
+        self.fee(&mut reservation.folio, change.fee_kind(), change.penalty, since);
         self.use_up_discount(&mut reservation.folio, change.discount_used);
     }
 

@@ -1,18 +1,18 @@
 //! The lines for the nights of a reservation. Each tax is rounded once, and spread over the nights by largest remainder.
 
-use contracts::reservations::{Folio, FolioItem, FolioLine, Quote, Reservation};
+use contracts::reservations::{Folio, FolioItem, FolioLine, Quote};
 use domain::pricing::allocate;
 use domain::{Currency, Date, TaxAmount};
 
 use super::Posting;
 
 impl Posting {
-    /// Makes the folio's nights and extras those of the reservation. The `fixed` nights keep their lines, and so do others that stay the same.
-    pub fn nights(self, reservation: &mut Reservation, fixed: &[Date]) {
-        let quote = reservation.as_quote();
-        let folio = &mut reservation.folio;
-        let is_open = |line: &FolioLine| line.item.is_of_night() && !fixed.contains(&line.date);
-        let (mut kept, mut new) = (Vec::new(), self.lines_of(&quote, folio, fixed));
+    /// Makes the folio's nights of a group those of its quote. The `fixed` nights keep their lines, and so do others that stay the same.
+    pub fn nights(self, quote: &Quote, folio: &mut Folio, fixed: &[Date]) {
+        let is_open = |line: &FolioLine| {
+            line.item.is_of_night() && line.group == quote.group && !fixed.contains(&line.date)
+        };
+        let (mut kept, mut new) = (Vec::new(), self.lines_of(quote, &folio.of_group(quote.group), fixed));
         for (number, line) in folio.standing().filter(|(_, line)| is_open(line)) {
             if let Some(index) = new.iter().position(|wanted| is_same(line, wanted, quote.currency)) {
                 new.remove(index);
@@ -22,8 +22,7 @@ impl Posting {
         self.reverse(folio, |number, line| is_open(line) && !kept.contains(&number));
         let first_new = folio.lines.len();
         folio.lines.extend(new);
-        self.round_once(folio, &quote, first_new);
-        self.extras(reservation);
+        self.round_once(folio, quote, first_new);
     }
 
     /// Makes each tax add up to that of the quote. The difference goes to the last new line with this tax, or to a line of its own.
@@ -32,7 +31,11 @@ impl Posting {
             let is_wanted = |item: &FolioItem| item.is_of_night() && item.is_tax_at_hotel() == at_hotel;
             let mut missing = Vec::new();
             taxes.iter().for_each(|tax| tax.clone().add_to(&mut missing, 1));
-            folio.taxes(is_wanted).into_iter().for_each(|tax| tax.add_to(&mut missing, -1));
+            folio
+                .of_group(quote.group)
+                .taxes(is_wanted)
+                .into_iter()
+                .for_each(|tax| tax.add_to(&mut missing, -1));
             for tax in missing.into_iter().filter(|tax| (tax.amount, tax.base) != (0, 0)) {
                 let has_tax = |line: &&mut FolioLine| {
                     is_wanted(&line.item) && line.taxes.iter().any(|own| own.is_same_tax(&tax))
@@ -41,7 +44,7 @@ impl Posting {
                     add(line, tax);
                 } else if !tax.included && tax.amount != 0 {
                     let item = FolioItem::Tax { name: tax.name.clone(), at_hotel };
-                    let mut line = self.empty(quote.stay.check_out(), item);
+                    let mut line = self.empty(quote, quote.stay.check_out(), item);
                     add(&mut line, tax);
                     folio.lines.push(line);
                 }
@@ -53,7 +56,7 @@ impl Posting {
     /// do not have on the folio.
     fn lines_of(self, quote: &Quote, folio: &Folio, fixed: &[Date]) -> Vec<FolioLine> {
         let item = FolioItem::RoomNight { room_name: quote.room_name.clone(), rooms: quote.rooms };
-        let room = |(night, amount)| FolioLine { amount, ..self.empty(night, item.clone()) };
+        let room = |(night, amount)| FolioLine { amount, ..self.empty(quote, night, item.clone()) };
         let mut lines: Vec<FolioLine> =
             quote.priced_nights().filter(|(night, _)| !fixed.contains(night)).map(room).collect();
         for (at_hotel, taxes) in [(false, &quote.taxes), (true, &quote.taxes_at_hotel)] {
@@ -99,7 +102,7 @@ impl Posting {
                 let is_its =
                     |line: &FolioLine| line.date == night && (!has_own_line || line.item == own_item);
                 let index = lines.iter().position(is_its).unwrap_or_else(|| {
-                    lines.push(self.empty(night, own_item.clone()));
+                    lines.push(self.empty(quote, night, own_item.clone()));
                     lines.len() - 1
                 });
                 add(&mut lines[index], TaxAmount { amount, base, ..tax.clone() });
@@ -107,8 +110,16 @@ impl Posting {
         }
     }
 
-    fn empty(self, date: Date, item: FolioItem) -> FolioLine {
-        FolioLine { posted_at: self.now, date, item, amount: 0, taxes: Vec::new(), reverses: None }
+    fn empty(self, quote: &Quote, date: Date, item: FolioItem) -> FolioLine {
+        FolioLine {
+            posted_at: self.now,
+            date,
+            item,
+            amount: 0,
+            taxes: Vec::new(),
+            reverses: None,
+            group: quote.group,
+        }
     }
 }
 

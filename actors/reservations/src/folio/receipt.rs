@@ -3,7 +3,7 @@
 use std::collections::BTreeMap;
 
 use contracts::payments::{NotPayable, Payable, rooms_text};
-use contracts::reservations::{FolioItem, FolioLine, Quote, Reservation, Status, StayChange};
+use contracts::reservations::{FolioItem, FolioLine, Quote, Reservation, State, Status, StayChange};
 use domain::{Adjustment, Date, Hotel, Money, PaymentId};
 
 use super::Posting;
@@ -24,20 +24,43 @@ pub(crate) fn payable(
     amount: Option<Money>,
     at_hotel: bool,
 ) -> Result<Payable, NotPayable> {
+    let payable = subject(reservation, hotel, amount, at_hotel)?;
+    let Money { amount, currency } = payable.amount;
+    let is_possible =
+        at_hotel || (amount == 0 && payable.saves_card) || currency.charge_limits().contains(&amount);
+    if is_possible { Ok(payable) } else { Err(NotPayable::BeyondBankLimits { amount: payable.amount }) }
+}
+
+fn subject(
+    reservation: &Reservation,
+    hotel: &Hotel,
+    amount: Option<Money>,
+    at_hotel: bool,
+) -> Result<Payable, NotPayable> {
     let (totals, currency) = (reservation.totals(), reservation.currency);
-    let whole = match change_to_pay(reservation, at_hotel) {
-        Some(change) => Some(of_change(reservation, change, hotel)),
-        None => (reservation.status() == Status::Held)
-            .then(|| of_quote(reservation, &reservation.as_quote(), hotel)),
-    };
-    if let Some(whole) = whole {
-        let is_whole = amount.is_none_or(|amount| amount == whole.amount);
-        return if is_whole {
-            Ok(whole)
-        } else {
-            Err(NotPayable::WrongAmount { due: whole.amount, in_full: true })
-        };
+    if let Some(change) = change_to_pay(reservation, at_hotel) {
+        let due = Money::new(change.payable, currency);
+        let is_whole = amount.is_none_or(|amount| amount == due);
+        return is_whole
+            .then(|| of_change(reservation, change, hotel))
+            .ok_or(NotPayable::WrongAmount { due, in_full: true });
     }
+    if reservation.status() == Status::Held {
+        // The desk cannot save a card.
+        let due = Some(reservation.due_now()).filter(|due| *due > 0 || !at_hotel).unwrap_or(totals.due);
+        let (due, total) = (Money::new(due, currency), reservation.total());
+        let amount = amount.unwrap_or(due);
+        if amount != due && amount != total {
+            return Err(NotPayable::WrongAmount { due, in_full: true });
+        }
+        let saves_card = !at_hotel && amount != total && (amount.amount == 0 || reservation.needs_card());
+        return Ok(Payable { saves_card, ..of_hold(reservation, amount.amount, hotel) });
+    }
+    let requested = reservation
+        .payment_request()
+        .filter(|_| !at_hotel)
+        .map(|request| Money::new(request.amount, currency));
+    let amount = amount.or(requested);
     let all = if at_hotel || amount.is_some() { totals.due } else { totals.due_for_stay };
     if all == 0 {
         return Err(match reservation.status() {
@@ -57,6 +80,16 @@ pub(crate) fn payable(
     Ok(of_folio(reservation, amount.amount, hotel))
 }
 
+/// A payment of the total of a hold, or of a deposit: the first part of the folio that it opens.
+fn of_hold(reservation: &Reservation, amount: i64, hotel: &Hotel) -> Payable {
+    if amount >= reservation.booked_total() {
+        return of_quote(reservation, &reservation.as_quote(), hotel);
+    }
+    let mut confirmed = Reservation { state: State::Confirmed, ..reservation.clone() };
+    Posting { now: reservation.updated_at, today: reservation.dates().check_in() }.open(&mut confirmed);
+    of_folio(&confirmed, amount, hotel)
+}
+
 /// The subject of a payment of `amount` that payments has lost.
 pub(crate) fn of_lost_payment(
     mut reservation: Reservation,
@@ -68,9 +101,8 @@ pub(crate) fn of_lost_payment(
         return of_change(&reservation, change, hotel);
     }
     let earlier = reservation.payments.iter().take_while(|earlier| earlier.id != payment).count();
-    let is_whole = !reservation.was_confirmed() || (earlier == 0 && amount == reservation.booked_total());
-    if is_whole {
-        return of_quote(&reservation, &reservation.as_quote(), hotel);
+    if !reservation.was_confirmed() || (earlier == 0 && amount == reservation.booked_total()) {
+        return of_hold(&reservation, amount, hotel);
     }
     reservation.payments.truncate(earlier);
     of_folio(&reservation, amount, hotel)
@@ -104,7 +136,10 @@ fn of_folio(reservation: &Reservation, amount: i64, hotel: &Hotel) -> Payable {
             shares.push(FolioLine { amount: part, taxes, ..line.clone() });
         }
     }
-    itemize(reservation, &shares, amount, hotel)
+    Payable {
+        remaining: (totals.due_for_stay - amount).max(0),
+        ..itemize(reservation, &shares, amount, hotel)
+    }
 }
 
 /// The amount that is owed for a change. The receipt has the difference that it makes to the folio.
@@ -112,9 +147,12 @@ fn of_change(reservation: &Reservation, change: &StayChange, hotel: &Hotel) -> P
     let mut changed = reservation.clone();
     let posting = Posting { now: reservation.updated_at, today: reservation.dates().check_in() };
     posting.change(&mut changed, change);
+    if change.payable != change.difference() {
+        return of_folio(&changed, change.payable, hotel);
+    }
     let mut lines = changed.folio.lines[reservation.folio.lines.len()..].to_vec();
     lines.retain(|line| !line.item.is_tax_at_hotel());
-    itemize(&changed, &lines, change.payable, hotel)
+    Payable { remaining: change.due_at_hotel, ..itemize(&changed, &lines, change.payable, hotel) }
 }
 
 /// A payment of `amount` for these lines.
@@ -155,8 +193,8 @@ fn of_quote(reservation: &Reservation, quote: &Quote, hotel: &Hotel) -> Payable 
         guest_name: reservation.guest.name.clone(),
         guest_email: reservation.guest.email.clone(),
         guest_language: reservation.details.language.clone(),
-        rooms: quote.rooms,
-        room_name: quote.room_name.clone(),
+        rooms: if quote.combined.is_empty() { quote.rooms } else { 1 },
+        room_name: if quote.combined.is_empty() { quote.room_name.clone() } else { quote.rooms_text() },
         plan_name: quote.plan_name.clone(),
         check_in: quote.stay.check_in(),
         check_out: quote.stay.check_out(),
@@ -165,6 +203,8 @@ fn of_quote(reservation: &Reservation, quote: &Quote, hotel: &Hotel) -> Payable 
         owner: reservation.owner.subject().into_owned(),
         hotel_vat_id: hotel.vat_id.clone(),
         adjustments: Vec::new(),
+        saves_card: false,
+        remaining: 0,
         extras: extras(
             &Posting { now: reservation.updated_at, today: quote.stay.check_in() }.extra_lines(reservation),
         ),

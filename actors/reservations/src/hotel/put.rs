@@ -9,7 +9,7 @@ use contracts::reservations::{
 };
 use contracts::search::UpdateHotel;
 use domain::tourist_tax::TOURIST_TAXES_MAX;
-use domain::{Hotel, HotelId, RoomType};
+use domain::{Cancellation, Hotel, HotelId, PaymentDue, Penalty, RatePlan, RoomType};
 use group::Turn;
 
 use super::discontinue::Removed;
@@ -149,12 +149,22 @@ fn check_ids(turn: &Turn<'_, Reservations>, hotel: &Hotel) -> Result<(), Refusal
     for room_type in &hotel.room_types {
         let plans: BTreeSet<_> = room_type.rate_plans.iter().map(|plan| plan.id).collect();
         if plans.len() != room_type.rate_plans.len()
-            || room_type.rate_plans.iter().any(|plan| plan.amount < 0)
+            || room_type.rate_plans.iter().any(|plan| plan.amount < 0 || !has_valid_terms(plan))
         {
             return Err(Refusal::Invalid(InvalidField::RatePlans));
         }
     }
     Ok(())
+}
+
+/// Whether no fee or deposit can exceed the price.
+fn has_valid_terms(plan: &RatePlan) -> bool {
+    let Cancellation { penalty, steps, .. } = &plan.cancellation;
+    let mut fees = steps.iter().map(|step| step.penalty).chain([*penalty]);
+    let percents = if plan.payment.due == PaymentDue::Deposit { 1..=99 } else { 0..=0 };
+    steps.len() <= Cancellation::STEPS_MAX
+        && !fees.any(|fee| matches!(fee, Penalty::Percent(101..)))
+        && percents.contains(&plan.payment.percent)
 }
 
 /// Limits the entries on sale, and keeps their names unique. Entries that are off sale are not limited.

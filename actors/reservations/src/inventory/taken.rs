@@ -23,7 +23,7 @@ pub(crate) fn of_nights<'a>(nights: impl Iterator<Item = &'a Night>) -> Taken {
 
 /// The rooms of a reservation after a change to `quote`.
 pub(crate) fn after_change(reservation: &Reservation, quote: &Quote) -> Taken {
-    of_nights(quote.stays(&reservation.stays).iter().flat_map(|stay| &stay.nights))
+    of_nights(quote.stays(&reservation.stays, &[]).iter().flat_map(|stay| &stay.nights))
 }
 
 /// The rooms of two stays of which one will be given up: where both need the same rooms, they are taken once.

@@ -21,7 +21,8 @@ use protocol::Timestamp;
 use super::congestion::InProgress;
 use super::folio::Folio;
 use super::response::ReservationResponse;
-use super::{ReservationStatus, Shared, Tag, expected_version, now, problem};
+use super::stays::{self, StayCreate, StayUpdate};
+use super::{ReservationStatus, Shared, Tag, expected_version, problem};
 use crate::documents;
 use crate::documents::ics;
 
@@ -30,9 +31,12 @@ pub(super) struct Api(pub Shared);
 /// A reservation to create.
 #[derive(Debug, Object)]
 struct ReservationCreate {
-    /// The sealed offer.
+    /// The sealed offer. Required without `stays`.
     #[oai(validator(min_length = 10, max_length = 20000))]
-    offer: String,
+    offer: Option<String>,
+    /// In place of `offer`: several offers of one hotel, whose dates leave no night out. All are held, or none.
+    #[oai(validator(min_items = 1, max_items = 10))]
+    stays: Option<Vec<StayCreate>>,
     /// Extras to book, in place of those in the offer. They are added to its total at the hotel's current prices.
     #[oai(validator(max_items = 20))]
     extras: Option<Vec<api_types::ExtraChoice>>,
@@ -82,13 +86,16 @@ struct ReservationUpdate {
     /// Who receives the invoice; null removes it. It cannot be changed once a payment has started, because receipts are never changed.
     #[oai(nullable)]
     invoice_address: MaybeUndefined<InvoiceAddress>,
+    /// The names of the guests in these rooms. Other rooms are unchanged.
+    #[oai(validator(max_items = 50))]
+    stays: Option<Vec<StayUpdate>>,
 }
 
 /// How to cancel a reservation.
 #[derive(Debug, Object)]
 #[oai(deny_unknown_fields)]
 struct ReservationCancel {
-    /// The cancellation fee that the hotel keeps, at most the amount paid. Only for the hotel, which by default keeps nothing;
+    /// The cancellation fee that the hotel keeps, at most the amount paid, or the price if the guest may pay later. Only for the hotel, which by default keeps nothing;
     /// guests and partners pay the fee that the policy sets.
     penalty: Option<Money>,
 }
@@ -97,8 +104,8 @@ struct ReservationCancel {
 impl Api {
     /// Create a reservation
     ///
-    /// Holds the rooms for 15 minutes at the price of the offer. A reservation with a total of 0 needs no payment: it is
-    /// `confirmed` at once. 409 `sold-out`, `stop-sell`, `stay-restricted` or `inactive`, with alternatives; 409
+    /// Holds the rooms for 15 minutes at the price of the offer. `payment.awaits` names the step that confirms it. A
+    /// reservation with a total of 0 is `confirmed` at once. 409 `sold-out`, `stop-sell`, `stay-restricted` or `inactive`, with alternatives; 409
     /// `too-many-holds` with the `limit`; 410 `offer-expired`, with a fresh offer. 429 when too many unpaid rooms are held from
     /// a visitor's network; holds that were released count for up to 25 minutes.
     #[oai(path = "/reservations", method = "post", operation_id = "createReservation")]
@@ -117,12 +124,7 @@ impl Api {
             invoice: new.invoice_address.map(InvoiceAddress::checked).transpose()?,
         };
         let guest = Guest { name: guest.name, email: guest.email, phone: guest.phone };
-        // The seal itself does not expire. The turn decides whether the quote is still valid.
-        let quote = self
-            .0
-            .offers
-            .open::<Quote>(&new.offer, now())
-            .map_err(|_| ApiError::invalid("/offer", "not a valid offer"))?;
+        let (quote, guest_names) = self.0.open_offers(new.offer, new.stays)?;
         let quote = self.0.with_extras(&caller.call(), quote, new.extras).await?;
         let requests = prose(new.requests, "/requests")?;
         let reference = line(new.reference, "/reference")?;
@@ -130,7 +132,18 @@ impl Api {
         let shards = self.0.client.shards_of("reservations").unwrap_or(1);
         let mut in_progress = InProgress::begin(quote.hotel.slot(), shards);
         let admission = self.0.admit(&call, ClientAddress::of(request), &quote).await?;
-        let hold = Hold { quote: quote.clone(), guest, requests, reference, admission, details };
+        let is_unpaid = quote.total > 0 && quote.due_now() == 0;
+        let has_verified_account = is_unpaid && self.0.has_verified_account(&caller).await;
+        let hold = Hold {
+            quote: quote.clone(),
+            guest,
+            requests,
+            reference,
+            admission,
+            details,
+            guest_names,
+            has_verified_account,
+        };
         let held = self.0.client.call(&call, hold).await;
         in_progress.is_answered = !matches!(held, Err(Failure::Unavailable(_)));
         let held = match held {
@@ -179,6 +192,12 @@ impl Api {
     ) -> Result<Json<Page<ReservationResponse>>, ApiError> {
         let hotel =
             hotel_id.0.as_deref().map(|id| api_types::id_in_body::<HotelId>(id, "/hotel_id")).transpose()?;
+        if hotel.is_some() && matches!(status.0, Some(ReservationStatus::Held | ReservationStatus::Expired)) {
+            return Err(ApiError::invalid(
+                "/status",
+                "with `hotel_id`, only reservations that were confirmed are listed",
+            ));
+        }
         if let Some(text) = q.0 {
             let others = status.0.is_some()
                 || check_in_from.0.is_some()
@@ -272,6 +291,7 @@ impl Api {
         };
         details.arrival = changed(change.0.arrival_time, |text| arrival_time(&text))?;
         details.invoice = changed(change.0.invoice_address, InvoiceAddress::checked)?;
+        let guest_names = stays::guest_names(change.0.stays.unwrap_or_default())?;
         let (guest, expect) = match change.0.guest {
             None => (None, expected),
             Some(guest) => {
@@ -279,8 +299,10 @@ impl Api {
                 (Some(merged(found.guest, guest)?), Some(expected.unwrap_or(found.version)))
             }
         };
-        let changed =
-            self.0.call(&call, Modify { reservation: id, expect, guest, requests, details }).await?;
+        let changed = self
+            .0
+            .call(&call, Modify { reservation: id, expect, guest, requests, details, guest_names })
+            .await?;
         Ok(WithETag::new(changed.version.into(), self.0.response(&caller.call(), changed).await))
     }
 
@@ -465,8 +487,11 @@ impl Api {
             return problem.with("alternatives", &alternatives).into();
         }
         let (room_type, plan) = (quote.room_type.to_string(), quote.rate_plan.to_string());
-        match alternatives.iter().find(|offer| offer.room_type_id == room_type && offer.rate_plan_id == plan)
-        {
+        let is_same = |offer: &&super::response::OfferItem| {
+            (&offer.room_type_id, &offer.rate_plan_id, offer.parts.is_none())
+                == (&room_type, &plan, quote.combined.is_empty())
+        };
+        match alternatives.iter().find(is_same) {
             Some(fresh) => problem.with("offer", &fresh.offer).with("fresh_offer", fresh).into(),
             None => problem.with("alternatives", &alternatives).into(),
         }

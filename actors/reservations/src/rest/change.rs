@@ -2,11 +2,11 @@
 
 use api_types::Money;
 use contracts::reservations::{
-    self, ChangeOffer, ChangeStay, GetReservation, PreviewChange, Quote, RefundingAction, StayChange,
-    WithdrawChange,
+    self, CancelRoom, ChangeOffer, ChangeStay, GetReservation, PreviewCancelRoom, PreviewChange, Quote,
+    RefundingAction, StayChange, WithdrawChange,
 };
 use domain::ReservationId;
-use edge::{ApiError, ClientAddress, IdempotencyKey, IfMatch, Json, SignedIn, WithETag};
+use edge::{ApiError, ClientAddress, IdempotencyKey, IfMatch, Json, OptionalJson, SignedIn, WithETag};
 use group::Failure;
 use poem_openapi::param::{Header, Path};
 use poem_openapi::{Object, OpenApi};
@@ -21,7 +21,7 @@ pub(super) struct Api(pub Shared);
 #[oai(deny_unknown_fields)]
 struct ReservationChange {
     /// The sealed offer of the new stay, from `GET /v1/hotels/{hotel_id}/offers` with this `reservation_id`.
-    #[oai(validator(min_length = 10, max_length = 20000))]
+    #[oai(validator(min_length = 10, max_length = 40000))]
     offer: String,
     /// The part of the difference that the hotel keeps if the new stay costs less. Only for the hotel, which by default keeps
     /// nothing.
@@ -31,6 +31,18 @@ struct ReservationChange {
     #[oai(default)]
     keep_price: bool,
     /// If true, nothing changes: the response shows the cost of the change.
+    #[oai(default)]
+    dry_run: bool,
+}
+
+/// How to cancel one room.
+#[derive(Debug, Default, Object)]
+#[oai(deny_unknown_fields)]
+struct StayCancel {
+    /// The cancellation fee that the hotel keeps. Only for the hotel, which by default keeps nothing; guests and partners pay the fee
+    /// that the room's policy sets.
+    penalty: Option<Money>,
+    /// If true, nothing changes: the response shows the cost.
     #[oai(default)]
     dry_run: bool,
 }
@@ -78,7 +90,7 @@ pub struct StayChangeResponse {
     /// The part of earlier refunds by staff that is deducted from the refund.
     #[oai(skip_serializing_if_is_none)]
     pub discount_used: Option<Money>,
-    /// The amount that is still due afterwards, without `taxes_at_hotel`.
+    /// The amount that is still due afterwards, without `taxes_at_hotel`. The reservation's `payment` tells when.
     #[oai(skip_serializing_if_is_none)]
     pub due_at_hotel: Option<Money>,
     /// Until when it has to be paid. Then the reservation stays as it was.
@@ -164,6 +176,42 @@ impl Api {
                 Err(edge::api_error(failure, problem))
             }
         }
+    }
+
+    /// Cancel one room
+    ///
+    /// The other rooms stay as they are, and extras for each person follow the guests who are left. `change` in the response shows
+    /// the fee and the refund; with `dry_run` nothing else happens. The last room cannot be cancelled alone (422): cancel the
+    /// reservation. Repeating it changes nothing.
+    #[oai(
+        path = "/reservations/:reservation_id/stays/:stay_id/cancel",
+        method = "post",
+        operation_id = "cancelStay"
+    )]
+    async fn cancel_stay(
+        &self,
+        #[oai(scope = "api_types::scope::RESERVATIONS_WRITE")] caller: SignedIn,
+        #[oai(name = "If-Match")] if_match: Header<Option<IfMatch>>,
+        /// The reservation
+        reservation_id: Path<String>,
+        /// The room, from `stays`
+        stay_id: Path<String>,
+        cancellation: OptionalJson<StayCancel>,
+    ) -> Result<WithETag<ReservationResponse>, ApiError> {
+        let reservation = api_types::id_in_path::<ReservationId>(&reservation_id)?;
+        let stay = stay_id.parse().map_err(|_| problem(reservations::Refusal::NoSuchStay))?;
+        let StayCancel { penalty, dry_run } = cancellation.0.unwrap_or_default();
+        let penalty = penalty.map(|penalty| penalty.into_contract("/penalty")).transpose()?;
+        let (call, expect) = (caller.call(), expected_version(if_match.0.as_ref())?);
+        let cancel = CancelRoom { reservation, expect, stay, penalty };
+        if dry_run {
+            let change = self.0.call(&call, PreviewCancelRoom { cancel }).await?;
+            let found = self.0.call(&call, GetReservation { reservation }).await?;
+            return Ok(self.response(&caller, found, change).await);
+        }
+        self.0.check_sign_in(&call, reservation, RefundingAction::CancelRoom(cancel.clone())).await?;
+        let changed = self.0.call(&call, cancel).await?;
+        Ok(self.response(&caller, changed.reservation, changed.change).await)
     }
 
     /// Give up a change that is not paid

@@ -3,7 +3,7 @@
 
 use contracts::reservations::{
     AddNote, BookForGuest, DeskPayment, GetReservation, Guest, GuestDetails, ListCalendarChanges, ListNotes,
-    Note, Quote, RecordedChange, TimelineEntry, UndoCalendarChange,
+    Note, RecordedChange, TimelineEntry, UndoCalendarChange,
 };
 use domain::HotelId;
 use edge::{ApiError, Created, IdempotencyKey, Json, NoContent, Page, SignedIn};
@@ -12,7 +12,8 @@ use poem_openapi::{Enum, Object, OpenApi};
 
 use super::bookings::{line, prose};
 use super::response::ReservationResponse;
-use super::{Shared, Tag, now};
+use super::stays::StayCreate;
+use super::{Shared, Tag};
 
 pub(super) struct Api(pub Shared);
 
@@ -46,9 +47,12 @@ enum DeskPaymentPlace {
 /// A reservation that staff makes for a guest.
 #[derive(Object)]
 struct DeskReservationCreate {
-    /// The sealed offer.
+    /// The sealed offer. Required without `stays`.
     #[oai(validator(min_length = 10, max_length = 20000))]
-    offer: String,
+    offer: Option<String>,
+    /// In place of `offer`: several offers of one hotel, whose dates leave no night out. All are held, or none.
+    #[oai(validator(min_items = 1, max_items = 10))]
+    stays: Option<Vec<StayCreate>>,
     /// Extras to book, in place of those in the offer. They are added to its total at the hotel's current prices.
     #[oai(validator(max_items = 20))]
     extras: Option<Vec<api_types::ExtraChoice>>,
@@ -138,9 +142,10 @@ impl Api {
     ) -> Result<Created<ReservationResponse>, ApiError> {
         let hotel = api_types::id_in_path::<HotelId>(&property_id)?;
         let new = new.0;
-        let offer = self.0.offers.open::<Quote>(&new.offer, now()).ok();
-        let offer = offer.filter(|offer| offer.hotel == hotel);
-        let offer = offer.ok_or_else(|| ApiError::invalid("/offer", "not a valid offer of this property"))?;
+        let (offer, guest_names) = self.0.open_offers(new.offer, new.stays)?;
+        if offer.hotel != hotel {
+            return Err(ApiError::invalid("/offer", "not a valid offer of this property"));
+        }
         let language = new.guest.language.clone().unwrap_or_default();
         let details = GuestDetails { language, ..GuestDetails::default() };
         let request = BookForGuest {
@@ -153,6 +158,7 @@ impl Api {
                 DeskPaymentPlace::AtHotel => DeskPayment::AtHotel,
             },
             details,
+            guest_names,
         };
         let call = caller.call_with(key.0.as_ref(), "bookForGuest", &property_id);
         let booked = self.0.call(&call, request).await?;

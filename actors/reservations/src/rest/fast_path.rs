@@ -54,7 +54,9 @@ mod tests {
     use api_types::{BookedExtra, MealPlan, Money, Nightly, Tax, TaxAtHotel};
     use poem_openapi::types::ToJSON;
 
-    use crate::rest::response::{CancellationTerms, OfferItem};
+    use crate::rest::response::OfferItem;
+    use crate::rest::stays::OfferPart;
+    use crate::rest::terms::{CancellationStep, CancellationTerms, OfferPayment, ScheduledCharge};
 
     #[test]
     fn serde_writes_an_offer_as_its_schema_describes_it() {
@@ -98,8 +100,27 @@ mod tests {
                 cancellation: CancellationTerms {
                     free_until: optional.then_some(instant),
                     penalty: money.clone(),
+                    steps: optional
+                        .then(|| vec![CancellationStep { begins_at: instant, penalty: money.clone() }]),
                     cancellable_until: instant,
                 },
+                payment: OfferPayment {
+                    due: api_types::PaymentDue::AtHotel,
+                    now: money.clone(),
+                    later: optional.then(|| vec![ScheduledCharge { at: instant, amount: money.clone() }]),
+                },
+                parts: optional.then(|| {
+                    vec![OfferPart {
+                        room_type_id: "rmt_1".into(),
+                        rate_plan_id: "rpl_1".into(),
+                        room_type_name: "Double".into(),
+                        rate_plan_name: "Flexible".into(),
+                        rooms: 1,
+                        guests: 2,
+                        children: vec![4],
+                        total: money.clone(),
+                    }]
+                }),
                 meal_plan: optional.then_some(MealPlan::HalfBoard),
                 time_zone: "Europe/Berlin".into(),
                 offer: "v4.local.x".into(),

@@ -97,6 +97,26 @@ impl Api {
         self.day_list(&caller, &property_id, date.0, DayList::Overdue).await
     }
 
+    /// List unpaid payment links
+    ///
+    /// Reservations with a `payment.request`, by check-in date: a charge has failed or needs the guest, or staff has sent a link.
+    /// There is one page.
+    #[oai(
+        path = "/properties/:property_id/payment-requests",
+        method = "get",
+        operation_id = "listPaymentRequests"
+    )]
+    async fn payment_requests(
+        &self,
+        #[oai(scope = "api_types::scope::HOTEL_MANAGE")] caller: SignedIn,
+        /// The property
+        property_id: Path<String>,
+    ) -> Result<Json<Page<ReservationResponse>>, ApiError> {
+        // This list is the same on every date.
+        self.day_list(&caller, &property_id, api_types::date(domain::Date(0)), DayList::PaymentRequested)
+            .await
+    }
+
     /// Check a guest in
     ///
     /// Allowed from the beginning of the check-in date to 11:00 on the check-out date, the hotel's local time; otherwise 409

@@ -1,7 +1,6 @@
 //! Hotels in responses and changes. The API calls them properties.
 
-use api_types::TaxRule;
-use api_types::TouristTax;
+use api_types::{CancellationRule, PaymentRule, TaxRule, TouristTax};
 use contracts::reservations::ManagedHotel;
 use domain::{Hotel, RatePlan, RoomType};
 use edge::ApiError;
@@ -11,7 +10,7 @@ use poem_openapi::types::MaybeUndefined;
 use super::warnings::{self, PropertyWarning};
 use crate::hotel::identity;
 use crate::hotel::import::{
-    CancellationRule, ExtraCreate, Fault, PriceRules, Promotion, PropertyCreate, PropertyRatePlanCreate,
+    ExtraCreate, Fault, PriceRules, Promotion, PropertyCreate, PropertyRatePlanCreate,
     PropertyRoomTypeCreate, SeasonFactors, validate_details, validate_room_type, validate_room_type_details,
 };
 
@@ -147,6 +146,8 @@ pub(super) struct RatePlanResponse {
     pub rules: PriceRules,
     /// The cancellation terms.
     pub cancellation: CancellationRule,
+    /// The payment terms.
+    pub payment: PaymentRule,
     /// The meals in the price, if the hotel states them.
     #[oai(skip_serializing_if_is_none)]
     pub meal_plan: Option<api_types::MealPlan>,
@@ -335,7 +336,8 @@ impl RatePlanResponse {
             name: plan.name,
             amount: plan.amount,
             rules: PriceRules::of(&plan.rules, room_type),
-            cancellation: plan.cancellation.into(),
+            cancellation: (&plan.cancellation).into(),
+            payment: (&plan.payment).into(),
             meal_plan: plan.meal_plan.map(Into::into),
             meal_amount: Some(plan.meal_amount).filter(|amount| *amount > 0),
             active: plan.active,

@@ -4,6 +4,8 @@ mod admission;
 mod bookings;
 mod calendar;
 mod change;
+mod collection;
+mod confirm;
 pub mod congestion;
 mod desk;
 mod fast_path;
@@ -18,6 +20,7 @@ mod offers;
 mod response;
 mod review;
 mod stays;
+mod terms;
 mod test_clocks;
 mod warnings;
 
@@ -87,6 +90,10 @@ mod problems {
         CHANGED_LATER = "changed-later", "A later change affects the same nights", 409;
         /// A stay has one review, which cannot be changed.
         ALREADY_REVIEWED = "already-reviewed", "The stay already has a different review", 409;
+        /// A hold is confirmed by a payment or a saved card only.
+        PAYMENT_REQUIRED = "payment-required", "The reservation needs a payment or a card", 409;
+        /// A guest who pays nothing in advance proves an email address.
+        EMAIL_CODE_REQUIRED = "email-code-required", "The guest's email address has to be confirmed", 409;
         /// An anonymised reservation takes no new personal data.
         GUEST_ERASED = "guest-erased", "The guest's data has been erased", 409;
     }
@@ -134,12 +141,14 @@ pub fn api(
         offers::Api(shared.clone()),
         bookings::Api(shared.clone()),
         change::Api(shared.clone()),
+        confirm::Api(shared.clone()),
         find_booking::Api(shared.clone()),
         review::Api(shared.clone()),
         hotels::Api(shared.clone()),
         calendar::Api(shared.clone()),
         front_desk::Api(shared.clone()),
         desk::Api(shared.clone()),
+        collection::Api(shared.clone()),
         test_clocks::Api(shared),
     )
 }
@@ -186,8 +195,10 @@ impl Shared {
 
     /// Reservations in a response.
     async fn responses(&self, call: &Call, reservations: Vec<Reservation>) -> Vec<ReservationResponse> {
-        // Only the refund of confirmed ones depends on the time at the hotel.
-        let confirmed = reservations.iter().filter(|found| found.status() == Status::Confirmed);
+        // Only the refund and the charges of confirmed ones depend on the time at the hotel.
+        let confirmed = reservations
+            .iter()
+            .filter(|found| matches!(found.status(), Status::Confirmed | Status::CheckedIn));
         let hotels: BTreeSet<_> = confirmed.map(|reservation| reservation.hotel).collect();
         let read = |hotel| async move { (hotel, hotel_time(&self.client, call, &self.links, hotel).await) };
         let times: BTreeMap<_, _> = join_all(hotels.into_iter().map(read)).await.into_iter().collect();
@@ -222,6 +233,7 @@ pub(crate) fn problem(refusal: Refusal) -> Problem {
         | Refusal::NoSuchHotel
         | Refusal::NoSuchRoomType
         | Refusal::NoSuchTestClock
+        | Refusal::NoSuchStay
         | Refusal::NoSuchChange => of(&problem_types::NOT_FOUND),
         Refusal::NoSuchRatePlan => {
             of(&problem_types::UNPROCESSABLE).field("/prices", "no such rate plan of this room type")
@@ -262,13 +274,21 @@ pub(crate) fn problem(refusal: Refusal) -> Problem {
             }
         }
         Refusal::NotPayable(NotPayable::NoSuchReservation) => of(&problem_types::NOT_FOUND),
-        Refusal::NotPayable(_) => of(&problems::NOT_PAYABLE),
+        Refusal::NotPayable(NotPayable::WrongAmount { due, .. }) => of(&problem_types::UNPROCESSABLE).field(
+            "/amount",
+            format!("at most {} minor units of {}, the amount due", due.amount, due.currency),
+        ),
+        Refusal::NotPayable(NotPayable::BeyondBankLimits { .. }) => {
+            of(&problem_types::UNPROCESSABLE).field("/amount", "no card can be charged this amount")
+        }
+        Refusal::NotPayable(_) | Refusal::NoSavedCard => of(&problems::NOT_PAYABLE),
         Refusal::NotYourHotel | Refusal::NotTheGuest => of(&problem_types::FORBIDDEN),
         Refusal::LinkReplaced => of(&problems::LINK_REPLACED),
         Refusal::LinkJustSent { wait_secs } => of(&problem_types::RATE_LIMITED).retry_after(wait_secs),
         Refusal::TooLateToChange { .. }
         | Refusal::DatesAreFixed
         | Refusal::UnpaidGrowsTooMuch
+        | Refusal::TooManyUnpaidRooms
         | Refusal::TooManyChanges { .. } => of(&problems::CHANGE_CLOSED),
         Refusal::InHouse { .. } => of(&problems::WRONG_DAY),
         Refusal::NothingChanges => {

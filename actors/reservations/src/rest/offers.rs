@@ -21,7 +21,8 @@ impl Api {
     /// List the offers of a hotel for a stay
     ///
     /// One item for each room type and rate plan that fits and is available. Each is a sealed quote of price, taxes and
-    /// cancellation policy, valid for 30 minutes. It does not hold the room.
+    /// cancellation policy, valid for 30 minutes. It does not hold the room. For 2 to 4 rooms and up to 10 guests, the last
+    /// item is the cheapest combination of different rooms, if it costs less than all equal ones: see `parts`.
     #[oai(path = "/hotels/:hotel_id/offers", method = "get", operation_id = "listOffers")]
     #[allow(clippy::too_many_arguments)] // One argument for each parameter.
     async fn offers(
@@ -48,6 +49,10 @@ impl Api {
         /// keeps in the same room type and rate plan keep their price. Needs an access token.
         #[oai(validator(max_length = 64))]
         reservation_id: Parameter<Option<String>>,
+        /// With `reservation_id`: the one room that changes. Dates, guests and children are then those of this room, and each offer is
+        /// for the whole reservation. Without it, a reservation of different rooms has one offer: the same rooms for these dates.
+        #[oai(validator(min_length = 1, max_length = 5))]
+        stay_id: Parameter<Option<String>>,
         /// A promotion code of the hotel; 422 if it is not valid for this stay. With `reservation_id`, the reservation's own code
         /// applies if this is omitted.
         #[oai(validator(max_length = 30))]
@@ -67,8 +72,22 @@ impl Api {
         let change_of =
             id.map(|id| api_types::id_in_body::<ReservationId>(id, "/reservation_id")).transpose()?;
         let extras = extras.0.as_deref().map(api_types::ExtraChoice::of_parameter).transpose()?;
-        let request =
-            GetOffers { hotel, stay, guests, rooms, children, change_of, promo_code: promo_code.0, extras };
+        let changed_room = stay_id.0.map(|id| super::stays::number(&id, "/stay_id")).transpose()?;
+        if changed_room.is_some() && change_of.is_none() {
+            return Err(ApiError::invalid("/stay_id", "only with `reservation_id`"));
+        }
+        let request = GetOffers {
+            hotel,
+            stay,
+            guests,
+            rooms,
+            children,
+            change_of,
+            promo_code: promo_code.0,
+            extras,
+            chosen_rooms: Vec::new(),
+            changed_room,
+        };
         list(&self.0.client, &self.0.offers, &caller.call(), request).await.map(Json)
     }
 }
@@ -111,7 +130,12 @@ impl Shared {
             }
             found => found,
         };
-        let found = found.map(|found| found.offers).unwrap_or_default();
+        let mut found = found.map(|found| found.offers).unwrap_or_default();
+        // One of the chosen rooms is gone: other rooms may suit the party.
+        if found.is_empty() && !quote.combined.is_empty() {
+            let request = GetOffers { chosen_rooms: Vec::new(), ..GetOffers::like(quote) };
+            found = self.client.call(call, request).await.map(|found| found.offers).unwrap_or_default();
+        }
         found.iter().take(ALTERNATIVES_MAX).map(|offer| OfferItem::seal(offer, &self.offers, None)).collect()
     }
 }

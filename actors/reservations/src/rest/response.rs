@@ -11,31 +11,10 @@ use token::Seal;
 
 use super::ReservationStatus;
 use super::change::StayChangeResponse;
-use super::stays::{ReservationStay, stays};
+use super::stays::{OfferPart, ReservationStay, stays};
+use super::terms::{CancellationTerms, OfferPayment, ReservationPayment};
 
-/// The cancellation terms.
-#[derive(Debug, Clone, Object, Serialize)]
-pub struct CancellationTerms {
-    /// Cancellation is free until this instant; null: never free.
-    #[oai(nullable)]
-    pub free_until: Option<edge::Instant>,
-    /// The cancellation fee after that.
-    pub penalty: Money,
-    /// Guests and partners can cancel until this instant, the end of the check-in day at the hotel.
-    pub cancellable_until: edge::Instant,
-}
-
-impl From<&Quote> for CancellationTerms {
-    fn from(quote: &Quote) -> Self {
-        Self {
-            free_until: quote.policy.free_until.map(Into::into),
-            penalty: Money::new(quote.penalty(), quote.currency),
-            cancellable_until: quote.policy.guest_until.into(),
-        }
-    }
-}
-
-/// A room type at a rate plan that is available for the whole stay.
+/// A room type at a rate plan that is available for the whole stay, or a combination of different rooms.
 // `Serialize` is for the fast path, and must agree with `Object`: see docs/adr/0009-json.md.
 #[derive(Debug, Clone, Object, Serialize)]
 #[oai(rename = "Offer")]
@@ -90,6 +69,13 @@ pub struct OfferItem {
     pub taxes_at_hotel: Option<Vec<TaxAtHotel>>,
     /// The cancellation terms.
     pub cancellation: CancellationTerms,
+    /// When it is paid.
+    pub payment: OfferPayment,
+    /// The different rooms of a combination. Its own room type and rate plan are those of the first, or of the room that changes, and
+    /// its names list all. Omitted for equal rooms.
+    #[oai(skip_serializing_if_is_none)]
+    #[serde(skip_serializing_if = "Option::is_none")]
+    pub parts: Option<Vec<OfferPart>>,
     /// The meals in the price, if the hotel states them.
     #[oai(skip_serializing_if_is_none)]
     #[serde(skip_serializing_if = "Option::is_none")]
@@ -133,6 +119,8 @@ impl OfferItem {
             total: Money::new(quote.total, quote.currency),
             taxes_at_hotel: taxes_at_hotel(quote),
             cancellation: quote.into(),
+            payment: quote.into(),
+            parts: (!quote.combined.is_empty()).then(|| quote.combined.iter().map(OfferPart::from).collect()),
             meal_plan: quote.meal_plan.map(Into::into),
             time_zone: quote.time_zone.clone(),
             offer: sealed,
@@ -190,8 +178,24 @@ impl From<reservations::CancelledBy> for CancelledBy {
     }
 }
 
+/// The guest of a reservation.
+#[derive(Clone, Object)]
+pub struct ReservationGuest {
+    /// The full name.
+    pub name: String,
+    /// The email address. Absent if staff booked for a guest without one, and after an erasure.
+    #[oai(skip_serializing_if_is_none)]
+    pub email: Option<String>,
+    /// The phone number, with country code.
+    #[oai(skip_serializing_if_is_none)]
+    pub phone: Option<String>,
+    /// The language of mails and documents, a tag of BCP 47.
+    #[oai(skip_serializing_if_is_none)]
+    pub language: Option<String>,
+}
+
 /// A reservation.
-#[derive(Debug, Clone, Object)]
+#[derive(Clone, Object)]
 #[oai(rename = "Reservation")]
 pub struct ReservationResponse {
     /// Its id.
@@ -202,9 +206,9 @@ pub struct ReservationResponse {
     pub status: ReservationStatus,
     /// The hotel.
     pub hotel_id: String,
-    /// The room type.
+    /// The room type; for different rooms, of the first. See `stays`.
     pub room_type_id: String,
-    /// The rate plan.
+    /// The rate plan; for different rooms, of the first.
     pub rate_plan_id: String,
     /// The name of the room type at the time of booking.
     pub room_type_name: String,
@@ -222,7 +226,7 @@ pub struct ReservationResponse {
     #[oai(skip_serializing_if_is_none)]
     pub children: Option<Vec<u8>>,
     /// The guest.
-    pub guest: api_types::Guest,
+    pub guest: ReservationGuest,
     /// Special requests.
     #[oai(skip_serializing_if_is_none)]
     pub requests: Option<String>,
@@ -238,7 +242,7 @@ pub struct ReservationResponse {
     /// The meals in the price, as they were offered. Absent if the hotel did not state them.
     #[oai(skip_serializing_if_is_none)]
     pub meal_plan: Option<api_types::MealPlan>,
-    /// One for each room.
+    /// One for each room, and for each that was cancelled alone.
     pub stays: Vec<ReservationStay>,
     /// The price of each night for all rooms, in minor units.
     pub nightly: Vec<Nightly>,
@@ -257,6 +261,8 @@ pub struct ReservationResponse {
     pub taxes_at_hotel: Option<Vec<TaxAtHotel>>,
     /// The cancellation terms as quoted.
     pub cancellation: CancellationTerms,
+    /// When it is paid, and what a hold waits for.
+    pub payment: ReservationPayment,
     /// All payments, less the refunds that were made or ordered.
     pub paid: Money,
     /// The sum of the folio, with the taxes that are paid at the hotel; for a hold, its total. A refund counts from when it is on its
@@ -270,6 +276,8 @@ pub struct ReservationResponse {
     pub hold_expires_at: Option<edge::Instant>,
     /// The refund if the guest or partner cancelled it now.
     pub refund_if_cancelled_now: Money,
+    /// The fee if the guest or partner cancelled it now. It can exceed `paid`: then the saved card is charged the rest.
+    pub fee_if_cancelled_now: Money,
     /// Who cancelled it: `guest`, `hotel` or `partner` (the OAuth client that made it).
     #[oai(skip_serializing_if_is_none)]
     pub cancelled_by: Option<CancelledBy>,
@@ -300,6 +308,11 @@ pub struct ReservationResponse {
 impl ReservationResponse {
     pub(super) fn new(reservation: Reservation, now: Timestamp) -> Self {
         let refund_if_cancelled_now = reservation.refund_at(now).into();
+        let payment = ReservationPayment::new(&reservation, now);
+        let fee_now = match reservation.status() {
+            reservations::Status::Confirmed => reservation.penalty_at(now),
+            _ => 0,
+        };
         let (totals, penalty, refund) = (reservation.totals(), reservation.penalty(), reservation.refund());
         let payment_id = reservation.open_payment.or(reservation.first_payment()).map(|id| id.to_string());
         let (change, quote) = (reservation.change().cloned().map(Into::into), reservation.price());
@@ -331,9 +344,11 @@ impl ReservationResponse {
             rooms: quote.rooms,
             guests: quote.guests,
             children: children(&quote),
-            guest: api_types::Guest {
+            guest: ReservationGuest {
+                name: guest.name,
+                email: Some(guest.email).filter(|email| !email.is_empty()),
+                phone: guest.phone,
                 language: Some(details.language).filter(|tag| !tag.is_empty()),
-                ..guest.into()
             },
             requests: reservation.requests,
             reference: reservation.reference,
@@ -348,11 +363,13 @@ impl ReservationResponse {
             total: money(quote.total),
             taxes_at_hotel: taxes_at_hotel(&quote),
             cancellation,
+            payment,
             paid: money(totals.paid),
             balance: Balance::new(totals.balance, quote.currency),
             payment_id,
             hold_expires_at,
             refund_if_cancelled_now,
+            fee_if_cancelled_now: money(fee_now),
             cancelled_by,
             penalty: Some(money(penalty)).filter(|penalty| penalty.amount > 0),
             departed_on,

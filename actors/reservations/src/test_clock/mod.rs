@@ -14,7 +14,7 @@ use protocol::Timestamp;
 use crate::booking::admission::hold_secs_max;
 use crate::booking::expire::expire;
 use crate::booking::front_desk::send_refund;
-use crate::booking::{find, invite_to_review};
+use crate::booking::{collect, find, invite_to_review};
 use crate::clock::{HotelClock, plus_millis};
 use crate::state::{
     BY_HOTEL, HOTEL_TIMERS, HOTELS, RESERVATIONS, SETTINGS, TEST_CLOCKS, TestClockRow, Timer,
@@ -117,7 +117,7 @@ fn run(turn: &mut Turn<'_, Reservations>, hotel: HotelId, to: Option<Timestamp>)
     for (key, timer) in &due {
         turn.remove(&HOTEL_TIMERS, key);
         // Without the clock, stays of the next months are still to come.
-        if to.is_none() && matches!(timer, Timer::InviteToReview(_)) {
+        if to.is_none() && matches!(timer, Timer::InviteToReview(_) | Timer::Collect(_)) {
             turn.schedule(key.1, *timer);
             continue;
         }
@@ -126,6 +126,7 @@ fn run(turn: &mut Turn<'_, Reservations>, hotel: HotelId, to: Option<Timestamp>)
             Timer::ExpireHold(reservation) => expire(turn, reservation),
             Timer::SendRefund(reservation) => send_refund(turn, reservation),
             Timer::InviteToReview(reservation) => invite_to_review::invite_to_review(turn, reservation),
+            Timer::Collect(reservation) => collect::wake(turn, reservation),
             // Not of a hotel: see `HotelClock::schedule`.
             Timer::ForgetAdmission(_) | Timer::ForgetRefusals(_) | Timer::TestClock(_) => {}
         }
@@ -153,7 +154,7 @@ fn arm(turn: &mut Turn<'_, Reservations>, hotel: HotelId) {
     }
 }
 
-/// Lets open holds, due refunds and invitations to review from before the creation of the clock follow it. The timers that they have already find
+/// Lets open holds, due refunds, charges and invitations to review from before the creation of the clock follow it. The timers that they have already find
 /// nothing to do if the clock was faster.
 fn adopt_timers(turn: &mut Turn<'_, Reservations>, hotel: HotelId) {
     let clock = HotelClock::of(turn, hotel);
@@ -176,6 +177,7 @@ fn adopt_timers(turn: &mut Turn<'_, Reservations>, hotel: HotelId) {
         if found.status() != Status::NoShow && invite_to_review::due_at(turn, &found) > clock.now {
             invite_to_review::schedule(turn, &found);
         }
+        collect::schedule(turn, &found, clock.now);
         if let Some(at) = found.refund_due_at().filter(|_| check_in <= today) {
             clock.schedule(turn, at, id, Timer::SendRefund(id));
         }

@@ -70,9 +70,10 @@ pub fn hotel_in(reference: &str, zone: &str) -> Hotel {
             meal_plan: None,
             meal_amount: 0,
             rules: Default::default(),
+            payment: Default::default(),
         };
-        let flexible = Cancellation { free_until_hours: Some(24), penalty_percent: 80 };
-        let fixed = Cancellation { free_until_hours: None, penalty_percent: 100 };
+        let flexible = Cancellation::new(Some(24), 80);
+        let fixed = Cancellation::new(None, 100);
         RoomType {
             id: room,
             name: name.into(),
@@ -188,6 +189,8 @@ pub fn offers_at(
                 change_of: None,
                 promo_code: None,
                 extras: None,
+                chosen_rooms: Vec::new(),
+                changed_room: None,
             },
         )?
         .offers)
@@ -218,6 +221,8 @@ pub fn hold(bench: &ReservationBench, caller: &Principal, quote: Quote) -> Resul
             reference: None,
             admission,
             details: Default::default(),
+            guest_names: Vec::new(),
+            has_verified_account: false,
         },
     )
 }

@@ -148,7 +148,10 @@ impl CityHotels {
             Some(query) => {
                 let nights = query.nights_by_month();
                 let most = (0..12).max_by_key(|month| nights[*month]).unwrap_or(0);
-                let sleeps = query.guests.div_ceil(query.rooms).clamp(1, SIZES as u32);
+                // A combination may have rooms of any size.
+                let may_differ = domain::combination::is_searched(query.guests, query.rooms);
+                let sleeps =
+                    if may_differ { 1 } else { query.guests.div_ceil(query.rooms).clamp(1, SIZES as u32) };
                 let floors = &self.floors[sleeps as usize - 1];
                 let increment = self.currencies.keys().next().map_or(1, |usual| usual.rounding_increment());
                 let least = |month: usize| floors[month].first().map_or(0, |(floor, _)| *floor);

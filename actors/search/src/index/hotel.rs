@@ -1,5 +1,6 @@
 //! A hotel with the data that queries and lists need. The rest is in the store.
 
+mod different_rooms;
 mod prices;
 mod rules;
 
@@ -10,8 +11,8 @@ use domain::TaxAmount;
 use domain::party::beds_needed;
 use domain::tourist_tax::{Occupancy, TaxDue};
 use domain::{
-    Cancellation, Currency, Date, Hotel, HotelId, MealPlan, Percent, RatePlanId, RoomType, RoomTypeId,
-    Season, TaxRule, TimeOfDay, TouristTax, pricing, tourist_tax,
+    Currency, Date, Hotel, HotelId, MealPlan, Percent, RatePlanId, RoomType, RoomTypeId, Season, TaxRule,
+    TimeOfDay, TouristTax, pricing, tourist_tax,
 };
 
 use self::rules::RuledRoom;
@@ -103,7 +104,8 @@ pub(crate) struct Plan {
     pub id: RatePlanId,
     pub name: Arc<str>,
     pub amount: i64,
-    pub cancellation: Cancellation,
+    /// See [`domain::Cancellation::free_until_hours`].
+    pub free_until_hours: Option<u32>,
     /// The meals in the price, if the hotel states them.
     pub meals: Option<MealPlan>,
     /// Its position among all rate plans of the room type.
@@ -126,6 +128,8 @@ pub(crate) struct CheapestOffer {
     pub total: i64,
     /// The number of rooms available on every night.
     pub left: u32,
+    /// For a combination of different rooms: the room type and the rate plan of each room after the first.
+    pub others: [Option<(u16, u16)>; 3],
 }
 
 impl IndexedHotel {
@@ -197,12 +201,13 @@ impl IndexedHotel {
             if let Some((nightly, plan, left)) = room.cheapest(query, self.currency)
                 && best.is_none_or(|best| nightly < best.nightly)
             {
-                best = Some(CheapestOffer { room: place, plan, nightly, total: 0, left });
+                best = Some(CheapestOffer { room: place, plan, nightly, total: 0, left, others: [None; 3] });
             }
         }
-        let best = best?;
         // Tourist taxes are the same for all rooms, so the cheapest one stays the cheapest.
-        Some(CheapestOffer { total: self.total(best.nightly, query.occupancy()), ..best })
+        let equal =
+            best.map(|best| CheapestOffer { total: self.total(best.nightly, query.occupancy()), ..best });
+        self.different_rooms(query, &|_| true, equal).or(equal)
     }
 
     /// The price of nights with all taxes that are added to them, if these are flat.
@@ -214,12 +219,6 @@ impl IndexedHotel {
     /// The charges payable at the hotel.
     pub fn taxes_at_hotel(&self, stay: Occupancy<'_>) -> Vec<TaxAmount> {
         tourist_tax::due(&self.tourist_taxes, TaxDue::AtHotel, stay, self.currency)
-    }
-
-    /// The room type and the rate plan of an offer.
-    pub fn offered(&self, offer: &CheapestOffer) -> (&Room, &Plan) {
-        let room = &self.rooms[offer.room];
-        (room, &room.plans[offer.plan])
     }
 
     /// The lowest seasonal price of rooms for these guests for one night; none if no room type fits.
@@ -281,7 +280,7 @@ impl Room {
                 id: plan.id,
                 name: plan.name.as_str().into(),
                 amount: plan.amount,
-                cancellation: plan.cancellation,
+                free_until_hours: plan.cancellation.free_until_hours,
                 meals: plan.meal_plan,
                 meal_amount: plan.meal_amount,
                 text: json::offer(profile, plan),

@@ -66,6 +66,7 @@ pub(super) fn offer(room_type: &RoomType, rate_plan: &RatePlan) -> Arc<str> {
         rooms_left: 0,
         free_cancellation_until: None,
         taxes_at_hotel: None,
+        other_rooms: None,
     };
     up_to(r#""nights":"#, &offer)
 }

@@ -6,7 +6,7 @@ use contracts::search::FindHotels;
 use domain::{Date, TimeOfDay};
 use protocol::Timestamp;
 
-use crate::index::{Index, IndexedHotel, Plan};
+use crate::index::{CheapestOffer, Index, IndexedHotel, Plan};
 
 /// Computes when free cancellation ends. The last beginning of check-in is cached, since the hotels of a city are usually in one
 /// time zone, and many have the same time.
@@ -23,9 +23,15 @@ impl<'a> Deadlines<'a> {
         Self { now, index, check_in, known: Cell::new(None) }
     }
 
+    /// The earliest of the rooms of an offer.
+    pub fn of_offer(&self, hotel: &IndexedHotel, offer: &CheapestOffer) -> Option<Timestamp> {
+        let first = self.of(hotel, hotel.offered(offer).1);
+        hotel.others(offer).map(|(_, plan)| self.of(hotel, plan)).fold(first, Ord::min)
+    }
+
     /// None without a stay, and if cancellation is not free any more.
     pub fn of(&self, hotel: &IndexedHotel, plan: &Plan) -> Option<Timestamp> {
-        let hours = plan.cancellation.free_until_hours?;
+        let hours = plan.free_until_hours?;
         let start = match self.known.get() {
             Some((time, start)) if time == (hotel.zone, hotel.check_in) => start,
             _ => {

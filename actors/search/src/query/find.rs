@@ -10,7 +10,7 @@ use super::page::{Page, PageHotel, PageOffer};
 use super::place::Place;
 use super::select::{from, select};
 use crate::index::{Index, ListedHotel};
-use crate::rest::Destination;
+use crate::rest::{Destination, OtherRoom};
 
 /// The hotels of a page.
 pub(super) fn find(
@@ -33,8 +33,11 @@ pub(super) fn find(
                 nightly: offer.nightly,
                 total: offer.total,
                 rooms_left: offer.left,
-                free_cancellation_until: deadlines.of(hotel, plan),
-                meal_plan: plan.meals,
+                free_cancellation_until: deadlines.of_offer(hotel, &offer),
+                meal_plan: plan
+                    .meals
+                    .filter(|_| hotel.others(&offer).all(|(_, other)| other.meals == plan.meals)),
+                other_rooms: hotel.others(&offer).map(|(room, _)| room.name.clone()).collect(),
                 taxes_at_hotel: hotel.taxes_at_hotel(occupancy(request)),
             }
         });
@@ -84,10 +87,19 @@ pub(super) fn page<'a>(
             let (_, plan) = hotel.offered(&offer);
             PageOffer {
                 text: &plan.text,
+                other_rooms: hotel
+                    .others(&offer)
+                    .map(|(room, plan)| OtherRoom {
+                        room_type_id: room.id.to_string(),
+                        room_type: room.name.to_string(),
+                        rate_plan_id: plan.id.to_string(),
+                        rate_plan: plan.name.to_string(),
+                    })
+                    .collect(),
                 nightly: offer.nightly,
                 total: offer.total,
                 rooms_left: offer.left,
-                free_cancellation_until: deadlines.of(hotel, plan),
+                free_cancellation_until: deadlines.of_offer(hotel, &offer),
                 taxes_at_hotel: hotel.taxes_at_hotel(occupancy(request)),
             }
         });

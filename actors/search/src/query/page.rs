@@ -7,7 +7,7 @@ use domain::Currency;
 use domain::TaxAmount;
 use protocol::Timestamp;
 
-use crate::rest::Destination;
+use crate::rest::{Destination, OtherRoom};
 
 /// The length of the output for each hotel other than the texts of the index, in bytes.
 const WRITTEN_BYTES: usize = 320;
@@ -48,6 +48,7 @@ pub(super) struct PageOffer<'a> {
     pub rooms_left: u32,
     pub free_cancellation_until: Option<Timestamp>,
     pub taxes_at_hotel: Vec<TaxAmount>,
+    pub other_rooms: Vec<OtherRoom>,
 }
 
 impl Page<'_> {
@@ -139,6 +140,10 @@ impl Json {
                     offer.taxes_at_hotel.iter().cloned().map(api_types::TaxAtHotel::from).collect();
                 self.text(",\"taxes_at_hotel\":");
                 self.text(&serde_json::to_string(&taxes).expect("names and amounts serialise"));
+            }
+            if !offer.other_rooms.is_empty() {
+                self.text(",\"other_rooms\":");
+                self.text(&serde_json::to_string(&offer.other_rooms).expect("names serialise"));
             }
             self.text("}");
         }

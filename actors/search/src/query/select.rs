@@ -205,7 +205,7 @@ impl<'a> HotelFilter<'a> {
     /// Whether a rate plan allows free cancellation, for searches without a stay.
     fn is_ever_free(&self, hotel: &IndexedHotel) -> bool {
         let (guests, rooms) = party(self.request);
-        hotel.has_plan(guests, rooms, self.children, |plan| plan.cancellation.free_until_hours.is_some())
+        hotel.has_plan(guests, rooms, self.children, |plan| plan.free_until_hours.is_some())
     }
 }
 

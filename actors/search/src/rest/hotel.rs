@@ -108,20 +108,12 @@ pub struct RatePlan {
     /// The name.
     pub name: String,
     /// The cancellation policy.
-    pub cancellation: CancellationPolicy,
+    pub cancellation: api_types::CancellationRule,
+    /// The payment terms.
+    pub payment: api_types::PaymentRule,
     /// The meals in the price. Omitted if the hotel does not state them.
     #[oai(skip_serializing_if_is_none)]
     pub meal_plan: Option<api_types::MealPlan>,
-}
-
-/// A cancellation policy: free until some hours before check-in, then a percentage of the total.
-#[derive(Debug, Clone, PartialEq, Object)]
-pub struct CancellationPolicy {
-    /// How long cancellation is free, in hours before `check_in_time` on the check-in date. Omitted if cancellation is never free.
-    #[oai(skip_serializing_if_is_none)]
-    pub free_until_hours: Option<u32>,
-    /// The cancellation fee afterwards, in percent of the total.
-    pub penalty_percent: u8,
 }
 
 impl From<HotelDetails> for Hotel {
@@ -188,10 +180,8 @@ impl From<domain::RatePlan> for RatePlan {
         Self {
             id: plan.id.to_string(),
             name: plan.name,
-            cancellation: CancellationPolicy {
-                free_until_hours: plan.cancellation.free_until_hours,
-                penalty_percent: plan.cancellation.penalty_percent,
-            },
+            cancellation: (&plan.cancellation).into(),
+            payment: (&plan.payment).into(),
             meal_plan: plan.meal_plan.map(Into::into),
         }
     }

@@ -109,6 +109,24 @@ pub struct CheapestOffer {
     #[oai(skip_serializing_if_is_none)]
     #[serde(skip_serializing_if = "Option::is_none")]
     pub taxes_at_hotel: Option<Vec<api_types::TaxAtHotel>>,
+    /// If a combination of different rooms is cheapest: the rooms after the first, which the room type, the rate plan and the meals
+    /// above describe. Combinations are searched for up to 4 rooms and 10 guests. Omitted for equal rooms.
+    #[oai(skip_serializing_if_is_none)]
+    #[serde(skip_serializing_if = "Option::is_none")]
+    pub other_rooms: Option<Vec<OtherRoom>>,
+}
+
+/// A room of a combination.
+#[derive(Debug, Clone, PartialEq, Eq, Object, Serialize)]
+pub struct OtherRoom {
+    /// The id of the room type.
+    pub room_type_id: String,
+    /// The name of the room type.
+    pub room_type: String,
+    /// The id of the rate plan.
+    pub rate_plan_id: String,
+    /// The name of the rate plan.
+    pub rate_plan: String,
 }
 
 /// The rating in points. `None` if there is none.

@@ -29,7 +29,7 @@ pub use city::{City, CityMatch, CityMatchKind};
 pub use destination::{Destination, DestinationKind};
 pub use fast_path::{LIST_HOTELS, fast_path};
 pub use hotel::Hotel;
-pub(crate) use list::{CheapestOffer, kilometres, rating};
+pub(crate) use list::{CheapestOffer, OtherRoom, kilometres, rating};
 pub use list::{HotelItem, HotelList};
 pub use photos::{PhotosApi, UPLOAD_BYTES_MAX, UPLOAD_PATH};
 

@@ -29,7 +29,7 @@ pub fn at(millis: i64) -> Timestamp {
 }
 
 pub fn plan(name: &str, amount: i64) -> RatePlan {
-    let cancellation = Cancellation { free_until_hours: Some(24), penalty_percent: 100 };
+    let cancellation = Cancellation::new(Some(24), 100);
     RatePlan {
         id: RatePlanId(0),
         name: name.into(),
@@ -40,6 +40,7 @@ pub fn plan(name: &str, amount: i64) -> RatePlan {
         meal_plan: None,
         meal_amount: 0,
         rules: Default::default(),
+        payment: Default::default(),
     }
 }
 

@@ -9,14 +9,14 @@ pub struct Guest {
     /// The full name, as on the passport.
     #[oai(validator(min_length = 1, max_length = 120))]
     pub name: String,
-    /// The email address, to which the confirmation and the receipt are sent. Empty if staff booked for a guest without one.
+    /// The email address, to which the confirmation and the receipt are sent.
     #[oai(validator(max_length = 254))]
     pub email: String,
     /// The phone number for the hotel, with country code. It may have an extension: `+1 555 0100 ext. 12`.
     #[oai(skip_serializing_if_is_none, validator(max_length = 32))]
     pub phone: Option<String>,
     /// The language of mails and documents, a tag of BCP 47 such as `ja` or `en-US`. English without one, and for languages that have
-    /// no texts. The header `Accept-Language` does not change it. Absent in lists.
+    /// no texts. The header `Accept-Language` does not change it.
     #[oai(
         skip_serializing_if_is_none,
         validator(min_length = 2, max_length = 35, pattern = "^[A-Za-z]{2,8}(-[A-Za-z0-9]{1,8})*$")

@@ -23,6 +23,7 @@ mod room_details;
 pub mod scope;
 mod stay;
 mod tax_rule;
+mod terms;
 mod timeline;
 mod translation;
 
@@ -37,5 +38,6 @@ pub use review::{Review, ReviewAnswer, ReviewStatus};
 pub use room_details::{Bed, RoomDetails};
 pub use stay::{contract_date, date, stay};
 pub use tax_rule::TaxRule;
+pub use terms::{CancellationRule, CancellationRuleStep, PaymentDue, PaymentRule};
 pub use timeline::TimelineEntry;
 pub use translation::Translation;

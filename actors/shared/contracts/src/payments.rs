@@ -14,7 +14,8 @@ mod refusal;
 
 pub use at_hotel::{HotelMethod, RecordPayment};
 pub use bank::{
-    BankEvent, BankEventReply, BankMode, BankReport, BankReported, GetBankMode, IntentSnapshot, IntentState,
+    BankCard, BankEvent, BankEventReply, BankMode, BankReport, BankReported, GetBankMode, IntentSnapshot,
+    IntentState,
 };
 pub use finding::{
     Finding, FindingDetails, FindingKind, FindingOutcome, GetFinding, ListFindings, MailAffectedGuest,
@@ -23,9 +24,9 @@ pub use finding::{
 pub use invalid::InvalidField;
 pub use payable::{NotPayable, Payable, Quoted, rooms_text};
 pub use payment::{
-    Attention, AwaitPayment, CancelPayment, CountCardAttempt, Failure, GetPayment, GuestReturned,
-    ListChangedPayments, ListPayments, ListReservationPayments, Payment, PaymentCursor, PaymentPage,
-    PaymentStatus, StartPayment,
+    Attention, AwaitPayment, CancelPayment, ChargeSavedCard, CountCardAttempt, Failure, GetPayment,
+    GuestReturned, ListChangedPayments, ListPayments, ListReservationPayments, Payment, PaymentCursor,
+    PaymentPage, PaymentStatus, StartPayment,
 };
 pub use privacy::{ErasePayer, FindGuestPayments, GuestPayment, ListGuestPayments};
 pub use receipt::{CreditNote, GetCreditNote, GetReceipt, Receipt};
@@ -77,6 +78,7 @@ protocol::contract! {
         RecordEpoch,
         BeginPass,
         RecordPayment,
+        ChargeSavedCard,
     }
 
     /// The replies to commands.

@@ -6,11 +6,15 @@ mod book_for_guest;
 mod calendar;
 mod calendar_history;
 mod change;
+mod collection;
+mod combined;
+mod confirm;
 mod desk;
 mod details;
 mod extras;
 mod find;
 mod folio;
+mod group;
 mod hold;
 mod hotel;
 mod invalid;
@@ -20,11 +24,13 @@ mod number;
 mod offer;
 mod owner;
 mod payment;
+mod policy;
 mod privacy;
 mod reconciliation;
 mod refusal;
 mod reservation;
 mod review;
+mod schedule;
 mod settings;
 mod sign_in;
 mod state;
@@ -42,6 +48,11 @@ pub use change::{
     ChangeOffer, ChangeStatus, ChangeStay, ChangedReservation, Changes, PendingChange, PreviewChange,
     StayChange, WithdrawChange,
 };
+pub use collection::{
+    CardSaved, Collection, PaymentRequest, RequestPayment, RequestReason, RetryCharge, SavedCard, WaiveFees,
+};
+pub use combined::{PARTS_MAX, RoomChoice};
+pub use confirm::{Awaited, Confirm, EmailCheck, EmailCode, NotAnEmailCode, UnpaidLimit};
 pub use desk::{CheckIn, CheckOut, DeskAction, NoShow, PreviewCheckOut, Undo};
 pub use details::{
     DetailsChange, GuestDetails, INVOICE_ADDRESS_CHARS_MAX, INVOICE_NAME_CHARS_MAX, InvoiceAddress,
@@ -51,7 +62,8 @@ pub use domain::FeeKind;
 pub use extras::ExtraChoice;
 pub use find::{AddNote, FindReservations, ListNotes, NOTE_CHARS_MAX, NOTES_MAX, Note};
 pub use folio::{Folio, FolioItem, FolioLine, ReceivedPayment, Refund, RefundStatus, Totals};
-pub use hold::{Cancel, GetReservation, GetReservationByLink, Hold, Modify};
+pub use group::RoomGroup;
+pub use hold::{Cancel, CancelRoom, GetReservation, GetReservationByLink, Hold, Modify, PreviewCancelRoom};
 pub use hotel::{
     AddRoomType, GetHotel, GetManagedHotel, IMPORT_MAX, ImportHotels, Imported, ListManagedHotels,
     ManagedHotel, Precondition, PutHotel,
@@ -60,9 +72,10 @@ pub use invalid::InvalidField;
 pub use link::{BookingLink, GetGuestContact, GuestContact, RevokeLinks, SendLink, booking_path};
 pub use list::{DayList, GetDayList, ListBy, ListReservations, Position, ReservationPage, merge_pages};
 pub use number::{BookingNumber, FindBooking, MailLink, NotABookingNumber};
-pub use offer::{GetOffers, LocalTime, OFFER_SECS, Offer, Offers, Policy, Quote, Restriction, RoomPrices};
+pub use offer::{GetOffers, LocalTime, OFFER_SECS, Offer, Offers, Quote, Restriction, RoomPrices};
 pub use owner::Owner;
 pub use payment::{GetPayable, OpenPayment, PaymentAccepted, PaymentFailed, PaymentSucceeded, RefundChanged};
+pub use policy::{FeeStep, Policy};
 pub use privacy::{
     EraseGuest, ErasureCause, ErasureObstacle, FindGuestReservations, GuestReservation, ListPastRetention,
     RequestVacuum,
@@ -74,6 +87,7 @@ pub use reconciliation::{
 pub use refusal::{CurrencyUse, Refusal};
 pub use reservation::{Guest, Reservation};
 pub use review::ReviewStay;
+pub use schedule::{PaymentSchedule, ScheduledCharge};
 pub use settings::{Configure, Settings};
 pub use sign_in::{CheckSignIn, RefundingAction, SignInStatus};
 pub use state::{CancelledBy, Settlement, State, Status};
@@ -139,6 +153,12 @@ protocol::contract! {
         ReviewStay,
         EraseGuest,
         RequestVacuum,
+        Confirm,
+        CancelRoom,
+        CardSaved,
+        RequestPayment,
+        RetryCharge,
+        WaiveFees,
     }
 
     /// The replies to commands.
@@ -186,6 +206,7 @@ protocol::contract! {
         FindGuestReservations,
         ListPastRetention,
         CheckSignIn,
+        PreviewCancelRoom,
     }
 
     /// The replies to queries.

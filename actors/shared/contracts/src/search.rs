@@ -423,6 +423,8 @@ pub struct FoundOffer {
     pub meal_plan: Option<MealPlan>,
     /// Taxes that are paid at the hotel. They are not part of the total.
     pub taxes_at_hotel: Vec<TaxAmount>,
+    /// For a combination of different rooms: the names of the room types after the first, one for each room.
+    pub other_rooms: Vec<Arc<str>>,
 }
 
 /// Hotels of a city.

@@ -256,6 +256,11 @@ pub struct GetGrants {
 )]
 pub struct GetOwnAccount;
 
+/// Reads whether the caller is an account whose address is verified. Its unpaid bookings need no code.
+#[derive(Debug, Clone, PartialEq, Serialize, Deserialize, Request)]
+#[request(reply = bool, route = Route::SINGLE, access = Access::scopes(&[scope::RESERVATIONS_WRITE]))]
+pub struct HasVerifiedAddress;
+
 /// Reads the caller's claims that an app may see (OpenID Connect Core §5.3).
 #[derive(Debug, Clone, PartialEq, Serialize, Deserialize, Request)]
 #[request(reply = UserInfo, route = Route::SINGLE, access = Access::scopes(&[scope::OPENID]))]
@@ -410,6 +415,7 @@ protocol::contract! {
         GetAccount,
         FindUser,
         GetUserInfo,
+        HasVerifiedAddress,
         GetSecondFactor,
         GetPasskey,
         ListPasskeys,
@@ -440,6 +446,7 @@ protocol::contract! {
         DataSubject(Box<DataSubject>),
         Erasures(Vec<Erasure>),
         Unverified(crate::privacy::Scanned<UserId>),
+        IsVerified(bool),
     }
 }
 
@@ -482,6 +489,7 @@ impl VariantOf<Answer> for Option<Grants> {
             | Answer::OwnRole(_)
             | Answer::DataSubject(_)
             | Answer::Erasures(_)
+            | Answer::IsVerified(_)
             | Answer::Unverified(_) => None,
         }
     }

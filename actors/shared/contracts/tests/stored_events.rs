@@ -41,6 +41,8 @@ fn changes() -> Vec<Change> {
             created_at: Timestamp(9),
             updated_at: Timestamp(10),
             balance: 0,
+            payment_requested: None,
+            room_types: Vec::new(),
         })),
         EventObject::Payment(Box::new(PaymentChange {
             id: payment,

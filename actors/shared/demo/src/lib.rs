@@ -191,7 +191,7 @@ mod tests {
         let digest = protocol::codec::hash128(&[&protocol::codec::encode(&hotels)]);
         assert_eq!(
             (hotels.len(), format!("{digest:032x}").as_str()),
-            (3350, "2c38f66210aff1c86b5c55b1aa4891e0")
+            (3350, "9b5715f5b6a6642c30913712412b45e6")
         );
     }
 
@@ -239,7 +239,7 @@ mod tests {
             assert!(metres < 7_000.0, "{reference}: {metres}");
             assert!((2..=4).contains(&hotel.room_types.len()), "{reference}");
             for room in &hotel.room_types {
-                assert!((1..=3).contains(&room.rate_plans.len()) && room.rooms >= 2, "{reference}");
+                assert!((1..=4).contains(&room.rate_plans.len()) && room.rooms >= 2, "{reference}");
                 assert!(room.rate_plans.iter().all(|plan| plan.amount > 0), "{reference}");
             }
             let named: BTreeSet<_> = hotel.room_types.iter().map(|room| &room.name).collect();

@@ -108,15 +108,12 @@ impl RatePlans {
     }
 
     fn of(&self, room: RoomTypeId, dollars: f64, sleeps: u8, stars: u8, country: &Country) -> Vec<RatePlan> {
-        let flexible = Cancellation {
-            free_until_hours: Some(self.free_until_hours),
-            penalty_percent: self.penalty_percent,
-        };
-        let never = Cancellation { free_until_hours: None, penalty_percent: 100 };
+        let flexible = Cancellation::new(Some(self.free_until_hours), self.penalty_percent);
+        let never = Cancellation::new(None, 100);
         let meal = f64::from(sleeps)
             * (4.0 + 3.0 * f64::from(stars))
             * (country.double_room_dollars / 110.0).clamp(0.5, 1.4);
-        let mut plans = vec![("Flexible", dollars, flexible)];
+        let mut plans = vec![("Flexible", dollars, flexible.clone())];
         if self.saver {
             plans.push(("Non-refundable", dollars * 0.88, never));
         }
@@ -137,6 +134,7 @@ impl RatePlans {
                 MealPlan::RoomOnly
             }),
             rules: Default::default(),
+            payment: Default::default(),
         });
         made.collect()
     }

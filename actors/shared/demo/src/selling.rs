@@ -1,8 +1,8 @@
-//! The price rules, cots, extras and promotion code of demo hotels.
+//! The price rules, payment terms, cots, extras and promotion code of demo hotels.
 
 use domain::{
-    ChildAmount, Days, Derivation, Extra, ExtraId, ExtraTax, ExtraUnit, Hotel, Percent, PriceChange,
-    Promotion, RoomType,
+    CancellationStep, ChildAmount, Days, Derivation, Extra, ExtraId, ExtraTax, ExtraUnit, Hotel, PaymentDue,
+    PaymentTerms, Penalty, Percent, PriceChange, Promotion, RatePlan, RatePlanId, RoomType,
 };
 
 use crate::country::Country;
@@ -40,6 +40,51 @@ pub(crate) fn add_to(hotel: &mut Hotel, country: &Country) {
     let change = PriceChange::PercentOff(Percent::from_basis_points(1_000));
     hotel.promotions =
         vec![Promotion { code: CODE.into(), change, nights: Days::ALL, min_stay: None, book_until: None }];
+    if random.percent(60) {
+        let terms = &LATER[random.below(LATER.len())];
+        hotel.room_types.iter_mut().for_each(|room_type| add_later_payment(room_type, terms, country));
+    }
+}
+
+/// The rate plans that are paid later: name, surcharge in percent, and terms.
+const LATER: [(&str, u32, PaymentTerms); 3] = [
+    (
+        "Flexible, 30% deposit",
+        3,
+        PaymentTerms { due: PaymentDue::Deposit, percent: 30, charge_days_before: Some(3) },
+    ),
+    (
+        "Flexible, card as guarantee",
+        5,
+        PaymentTerms { due: PaymentDue::Guarantee, percent: 0, charge_days_before: None },
+    ),
+    (
+        "Flexible, pay at the hotel",
+        8,
+        PaymentTerms { due: PaymentDue::AtHotel, percent: 0, charge_days_before: None },
+    ),
+];
+
+/// Adds a dearer copy of the first rate plan, whose cancellation fee begins with one night.
+fn add_later_payment(
+    room_type: &mut RoomType,
+    &(name, surcharge, payment): &(&str, u32, PaymentTerms),
+    country: &Country,
+) {
+    let Some(base) = room_type.rate_plans.first() else { return };
+    let step = country.currency.rounding_increment();
+    let raised = |amount: i64| amount * i64::from(100 + surcharge) / 100 / step * step;
+    let mut plan = RatePlan {
+        id: RatePlanId::of_name(room_type.id, name),
+        name: name.into(),
+        amount: raised(base.amount),
+        payment,
+        ..base.clone()
+    };
+    plan.rules.adult_amounts.iter_mut().for_each(|(_, amount)| *amount = raised(*amount));
+    plan.cancellation.penalty = Penalty::Nights(1);
+    plan.cancellation.steps = vec![CancellationStep { hours_before: 6, penalty: Penalty::Percent(100) }];
+    room_type.rate_plans.push(plan);
 }
 
 /// The first rate plan gets prices by party, and the others are derived from it.

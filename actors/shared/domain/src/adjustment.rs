@@ -16,4 +16,6 @@ pub enum FeeKind {
     Cancellation,
     NoShow,
     EarlyDeparture,
+    /// Of one room of a booking that goes on.
+    RoomCancellation,
 }

@@ -6,8 +6,8 @@ use serde::{Deserialize, Serialize};
 
 use crate::party::beds_needed;
 use crate::{
-    Colour, Currency, Date, Extra, HotelId, MealPlan, PriceRules, Promotion, RatePlanId, RoomDetails,
-    RoomTypeId, TaxRule, TimeOfDay, TouristTax, Translation,
+    Cancellation, Colour, Currency, Date, Extra, HotelId, MealPlan, PaymentTerms, PriceRules, Promotion,
+    RatePlanId, RoomDetails, RoomTypeId, TaxRule, TimeOfDay, TouristTax, Translation,
 };
 
 /// A hotel with its room types and rate plans.
@@ -178,15 +178,7 @@ pub struct RatePlan {
     /// The part of a night's price that is for the meals of each guest, in minor units. Only taxes depend on it.
     pub meal_amount: i64,
     pub rules: PriceRules,
-}
-
-/// A cancellation policy: free until some hours before [`HotelTimes::check_in`], then a share of the total.
-#[derive(Debug, Clone, Copy, PartialEq, Eq, Serialize, Deserialize)]
-pub struct Cancellation {
-    /// Hours before check-in begins on the day of arrival; none if cancellation is never free.
-    pub free_until_hours: Option<u32>,
-    /// The percentage of the total that is charged afterwards, 0 to 100.
-    pub penalty_percent: u8,
+    pub payment: PaymentTerms,
 }
 
 /// Price factors in thousandths, by month and by weekday. The price of a night is the product of both with the rate plan's

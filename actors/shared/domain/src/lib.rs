@@ -8,6 +8,7 @@
 
 mod adjustment;
 mod colour;
+pub mod combination;
 mod date;
 pub mod email;
 mod extra;
@@ -22,6 +23,7 @@ pub mod pricing;
 mod rates;
 mod room_details;
 mod tax;
+mod terms;
 pub mod text;
 mod time_of_day;
 pub mod tourist_tax;
@@ -31,7 +33,7 @@ pub use adjustment::{Adjustment, FeeKind};
 pub use colour::{Colour, ColourError};
 pub use date::{Date, StayDates, StayError};
 pub use extra::{BookedExtra, Extra, ExtraTax, ExtraUnit};
-pub use hotel::{Cancellation, Hotel, HotelTimes, RatePlan, RoomType, Season};
+pub use hotel::{Hotel, HotelTimes, RatePlan, RoomType, Season};
 pub use id::{
     EndpointId, EventId, ExtraId, HotelId, IdError, PaymentId, PhotoId, RatePlanId, RefundId, ReservationId,
     ReviewId, RoomTypeId, SecurityEntryId, UserId,
@@ -45,6 +47,7 @@ pub use price_rules::{
 pub use rates::{DERIVATIONS_MAX, Rates, RoomUse};
 pub use room_details::{Bed, RoomDetails};
 pub use tax::{Percent, PricePart, TaxAmount, TaxBase, TaxRule, TaxedNights};
+pub use terms::{Cancellation, CancellationStep, PaymentDue, PaymentTerms, Penalty};
 pub use time_of_day::{TimeOfDay, TimeOfDayError};
 pub use tourist_tax::{TaxDue, TouristTax};
 pub use translation::{Translation, translate};

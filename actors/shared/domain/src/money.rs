@@ -33,6 +33,29 @@ impl Currency {
             _ => 1,
         }
     }
+
+    /// The amounts that a card can be charged at once, in minor units. For currencies that are not listed, the bank's minimum
+    /// depends on the exchange rate.
+    ///
+    /// Source: <https://docs.stripe.com/currencies#minimum-and-maximum-charge-amounts>.
+    pub const fn charge_limits(self) -> std::ops::RangeInclusive<i64> {
+        let min = match &self.0 {
+            b"GBP" => 30,
+            b"ARS" | b"AUD" | b"BRL" | b"CAD" | b"CHF" | b"COP" | b"EUR" | b"IDR" | b"ILS" | b"INR"
+            | b"JPY" | b"KRW" | b"NZD" | b"PHP" | b"RUB" | b"SGD" | b"USD" | b"ZAR" => 50,
+            b"AED" | b"MYR" | b"PLN" | b"RON" => 200,
+            b"DKK" => 250,
+            b"NOK" | b"SEK" => 300,
+            b"HKD" => 400,
+            b"MXN" | b"THB" => 1_000,
+            b"CZK" => 1_500,
+            b"HUF" => 17_500,
+            _ => self.rounding_increment(),
+        };
+        // Twelve digits at the bank, which counts ISK and UGX in hundredths.
+        let max = if matches!(&self.0, b"ISK" | b"UGX") { 9_999_999_999 } else { 999_999_999_999 };
+        min..=max - max % self.rounding_increment()
+    }
 }
 
 /// A [`Currency`] as it is stored, before it is checked.

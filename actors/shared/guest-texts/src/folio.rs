@@ -22,7 +22,7 @@ pub const fn folio_key(item: &FolioItem, amount: i64) -> Option<&'static str> {
     Some(match item {
         FolioItem::RoomNight { .. } | FolioItem::Extra { .. } | FolioItem::Tax { .. } => return None,
         FolioItem::Fee(FeeKind::Change) => "folio-change-fee",
-        FolioItem::Fee(FeeKind::Cancellation) => "folio-cancellation-fee",
+        FolioItem::Fee(FeeKind::Cancellation | FeeKind::RoomCancellation) => "folio-cancellation-fee",
         FolioItem::Fee(FeeKind::NoShow) => "folio-no-show-fee",
         FolioItem::Fee(FeeKind::EarlyDeparture) => "folio-departure-fee",
         FolioItem::Discount => "folio-discount",

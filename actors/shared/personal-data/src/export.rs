@@ -3,7 +3,7 @@
 use api_types::details::InvoiceAddress;
 use api_types::{Guest, Money, Review, date};
 use contracts::payments::{GuestPayment, RefundReason};
-use contracts::reservations::{BookingNumber, GuestReservation};
+use contracts::reservations::{BookingNumber, GuestReservation, Stay};
 use contracts::users::{DataSubject, RecordExport};
 use edge::{Date, Instant};
 use group::Call;
@@ -69,7 +69,7 @@ struct ExportedReservation {
     check_in: Date,
     /// The date of departure
     check_out: Date,
-    /// The name of the room type
+    /// The names of the room types
     room_type_name: String,
     /// The number of rooms
     rooms: u32,
@@ -77,6 +77,12 @@ struct ExportedReservation {
     guests: u32,
     /// The ages of the children
     children: Vec<u32>,
+    /// Its rooms
+    stays: Vec<ExportedStay>,
+    /// The rooms that were cancelled alone
+    cancelled_stays: Vec<ExportedStay>,
+    /// The masked card that the bank has saved for later charges
+    saved_card: Option<String>,
     /// The price of the stay
     total: Money,
     /// The guest
@@ -95,6 +101,24 @@ struct ExportedReservation {
     notes: Vec<String>,
     /// When it was made
     created_at: Instant,
+}
+
+/// A room of a reservation in an export.
+#[derive(Object)]
+#[oai(skip_serializing_if_is_none)]
+struct ExportedStay {
+    /// The name of the room type
+    room_type_name: String,
+    /// The date of arrival
+    check_in: Date,
+    /// The date of departure
+    check_out: Date,
+    /// The number of adults
+    adults: u32,
+    /// The ages of the children
+    children: Vec<u32>,
+    /// The name of its guest, if that is not the guest who has booked
+    guest_name: Option<String>,
 }
 
 /// A payment in an export.
@@ -176,10 +200,13 @@ fn reservation(GuestReservation { reservation, hotel_name, .. }: GuestReservatio
         status: reservation.status().as_str().to_owned(),
         check_in: date(reservation.dates().check_in()),
         check_out: date(reservation.departure()),
-        room_type_name: reservation.lead_stay().room_name.clone(),
+        room_type_name: reservation.as_quote().room_name,
         rooms: reservation.rooms(),
         guests: reservation.guests(),
         children: reservation.as_quote().children.into_iter().map(u32::from).collect(),
+        stays: reservation.stays.iter().map(stay).collect(),
+        cancelled_stays: reservation.cancelled_stays.iter().map(stay).collect(),
+        saved_card: reservation.card.as_ref().map(|card| card.label.clone()),
         total: money(reservation.total()),
         guest: Guest { language, ..reservation.guest.into() },
         former_emails: reservation.former_emails.into_iter().filter(|email| !email.is_empty()).collect(),
@@ -189,6 +216,17 @@ fn reservation(GuestReservation { reservation, hotel_name, .. }: GuestReservatio
         reference: reservation.reference,
         notes: reservation.notes.into_iter().map(|note| note.text).collect(),
         created_at: reservation.created_at.into(),
+    }
+}
+
+fn stay(stay: &Stay) -> ExportedStay {
+    ExportedStay {
+        room_type_name: stay.room_name.clone(),
+        check_in: date(stay.check_in()),
+        check_out: date(stay.check_out()),
+        adults: stay.adults,
+        children: stay.children.iter().copied().map(u32::from).collect(),
+        guest_name: stay.guest_name.clone(),
     }
 }
 

@@ -87,7 +87,7 @@ link-just-sent = أرسلنا رابطًا إلى { $email } قبل أقل من 
 link-unpaid = نرسل الرابط مع التأكيد فور دفع قيمة الحجز.
 
 event-held = حُفظت الغرفة
-event-hold-extended = قُبلت البطاقة ومُددت المهلة
+event-hold-extended = مُددت المهلة
 event-payment-started = بدأ الدفع
 event-payment-failed = لم ينجح الدفع
 event-confirmed = تأكد الحجز

@@ -87,7 +87,7 @@ link-just-sent = Wir haben vor weniger als einer Minute einen Link an { $email }
 link-unpaid = Den Link senden wir mit der Bestätigung, sobald die Buchung bezahlt ist.
 
 event-held = Zimmer reserviert
-event-hold-extended = Karte akzeptiert, Reservierung verlängert
+event-hold-extended = Reservierung verlängert
 event-payment-started = Zahlung begonnen
 event-payment-failed = Zahlung fehlgeschlagen
 event-confirmed = Bestätigt

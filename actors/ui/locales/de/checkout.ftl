@@ -55,7 +55,6 @@ pay-many-cards = Es wurden zu viele Karten ausprobiert
 pay-many-cards-wait = Es wurde nichts abgebucht. Bitte versuchen Sie es in { minutes } noch einmal, oder buchen Sie direkt beim Hotel.
 pay-many-cards-end = Es wurde nichts abgebucht. Bitte geben Sie dieses Zimmer frei und wählen Sie es neu aus, oder buchen Sie direkt beim Hotel.
 pay-bad-card = Die Bank akzeptiert diese Karte nicht
-pay-bad-card-text = Es wurde nichts abgebucht. Ihr Zimmer ist weiterhin reserviert: Bitte verwenden Sie eine andere Karte.
 
 paying-title = Ihre Zahlung wird bearbeitet
 paying-text = Ihr Zimmer ist reserviert. Gleich geht es automatisch weiter.

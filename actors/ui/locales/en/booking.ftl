@@ -88,7 +88,7 @@ link-just-sent = We sent a link to { $email } less than a minute ago. Please che
 link-unpaid = We will send the link with your confirmation once the booking is paid.
 
 event-held = Room held
-event-hold-extended = Card accepted, hold extended
+event-hold-extended = Hold extended
 event-payment-started = Payment started
 event-payment-failed = Payment failed
 event-confirmed = Confirmed

@@ -57,7 +57,6 @@ pay-many-cards = Too many cards have been tried
 pay-many-cards-wait = Nothing was charged. Please try again in { minutes }, or contact the hotel to book.
 pay-many-cards-end = Nothing was charged. Please release this room and choose it again, or contact the hotel to book.
 pay-bad-card = The bank does not accept this card
-pay-bad-card-text = Nothing was charged. We are still holding your room: please use another card.
 
 paying-title = Processing your payment
 paying-text = We are holding your room. This page will continue automatically in a moment.

@@ -87,7 +87,7 @@ link-just-sent = Enviamos un enlace a { $email } hace menos de un minuto. Búsqu
 link-unpaid = Enviamos el enlace con la confirmación, en cuanto la reserva está pagada.
 
 event-held = Habitación apartada
-event-hold-extended = Tarjeta aceptada, plazo ampliado
+event-hold-extended = Plazo ampliado
 event-payment-started = Pago iniciado
 event-payment-failed = Pago fallido
 event-confirmed = Confirmada

@@ -55,7 +55,6 @@ pay-many-cards = Se han probado demasiadas tarjetas
 pay-many-cards-wait = No se ha cobrado nada. Vuelva a intentarlo en { minutes }, o reserve directamente con el hotel.
 pay-many-cards-end = No se ha cobrado nada. Libere esta habitación y vuelva a elegirla, o reserve directamente con el hotel.
 pay-bad-card = El banco no acepta esta tarjeta
-pay-bad-card-text = No se ha cobrado nada. Su habitación sigue apartada: utilice otra tarjeta.
 
 paying-title = Procesando su pago
 paying-text = Su habitación está apartada. La página continuará sola en un momento.

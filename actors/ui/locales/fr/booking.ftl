@@ -87,7 +87,7 @@ link-just-sent = Nous avons envoyé un lien à { $email } il y a moins d’une m
 link-unpaid = Nous envoyons le lien avec la confirmation, dès que la réservation est payée.
 
 event-held = Chambre retenue
-event-hold-extended = Carte acceptée, délai prolongé
+event-hold-extended = Délai prolongé
 event-payment-started = Paiement commencé
 event-payment-failed = Paiement échoué
 event-confirmed = Confirmée

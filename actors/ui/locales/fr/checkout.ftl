@@ -55,7 +55,6 @@ pay-many-cards = Trop de cartes ont été essayées
 pay-many-cards-wait = Rien n’a été débité. Réessayez dans { minutes }, ou réservez directement auprès de l’hôtel.
 pay-many-cards-end = Rien n’a été débité. Libérez cette chambre et choisissez-la de nouveau, ou réservez directement auprès de l’hôtel.
 pay-bad-card = La banque n’accepte pas cette carte
-pay-bad-card-text = Rien n’a été débité. Votre chambre vous est toujours réservée : utilisez une autre carte.
 
 paying-title = Paiement en cours
 paying-text = Votre chambre vous est réservée. La page continue automatiquement dans un instant.

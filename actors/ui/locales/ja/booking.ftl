@@ -87,7 +87,7 @@ link-just-sent = 1分以内に{ $email }へリンクをお送りしています�
 link-unpaid = リンクは、お支払い完了後に予約確認書とあわせてお送りします。
 
 event-held = 客室を確保
-event-hold-extended = カードを受け付け、確保期限を延長
+event-hold-extended = 確保期限を延長
 event-payment-started = お支払いを開始
 event-payment-failed = お支払いが不成立
 event-confirmed = 予約確定

@@ -87,7 +87,7 @@ link-just-sent = Enviamos um link para { $email } há menos de um minuto. Procur
 link-unpaid = Enviamos o link com a confirmação, assim que a reserva for paga.
 
 event-held = Quarto separado
-event-hold-extended = Cartão aceito, prazo prorrogado
+event-hold-extended = Prazo prorrogado
 event-payment-started = Pagamento iniciado
 event-payment-failed = Pagamento falhou
 event-confirmed = Confirmada

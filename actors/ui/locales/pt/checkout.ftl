@@ -55,7 +55,6 @@ pay-many-cards = Foram testados cartões demais
 pay-many-cards-wait = Nada foi cobrado. Tente novamente em { minutes }, ou reserve diretamente com o hotel.
 pay-many-cards-end = Nada foi cobrado. Libere este quarto e escolha-o de novo, ou reserve diretamente com o hotel.
 pay-bad-card = O banco não aceita este cartão
-pay-bad-card-text = Nada foi cobrado. Seu quarto continua separado: use outro cartão.
 
 paying-title = Processando seu pagamento
 paying-text = Seu quarto está separado. A página continua sozinha em instantes.

@@ -1,12 +1,16 @@
 //! One booking for staff: stay, guest, notes, payments, emails and history.
 
 mod changes;
+mod collection;
 mod departure;
 mod history;
 mod money;
+mod rooms;
 
 pub(super) use changes::{add_note, cancel, change_guest, read_guest, send_mail};
+pub(super) use collection::{charge_again, send_link, waive};
 pub(super) use money::{give_refund, record, settle, take_payment};
+pub(super) use rooms::{cancel_room, name_guest};
 
 use contracts::HotelTask;
 use contracts::payments::ListReservationPayments;
@@ -151,6 +155,7 @@ async fn page(
     }
     let is_confirmed = reservation.was_confirmed();
     let departure = departure::view(context, &desk, &reservation).await;
+    let rooms = rooms::view(context, &desk, &reservation).await;
     let view = json!({
         "done": done, "href": href, "number": id.to_string(), "booking_number": BookingNumber::from(id).to_string(), "word": word, "pill": pill, "stay": stay, "form": form,
         "guest": { "name": reservation.guest.name, "email": reservation.guest.email, "phone": reservation.guest.phone,
@@ -160,7 +165,7 @@ async fn page(
         "left_early": (reservation.departure() < reservation.dates().check_out()).then(|| format::day(locale, reservation.dates().check_out())),
         "has_terms": matches!(reservation.status(), Status::Held | Status::Confirmed),
         "row": row, "folio": crate::folio::view(locale, &reservation, true, &[]),
-        "departure": departure,
+        "departure": departure, "rooms": rooms, "collection": collection::view(context, &reservation),
         "money": money::view(context, &desk, &reservation, payments.as_deref()),
         "can_change": reservation.erased_at.is_none()
             && matches!(reservation.status(), Status::Held | Status::Confirmed | Status::CheckedIn),

@@ -1,10 +1,12 @@
 //! A new booking by phone or for a guest at the desk: one page, made for the keyboard.
 
+mod chosen_rooms;
+
 use contracts::HotelTask;
 use contracts::payments::HotelMethod;
 use contracts::reservations::{
-    BookForGuest, DeskPayment, GetOffers, GuestDetails, Offer, Quote, Refusal, Status, check_children,
-    check_party,
+    BookForGuest, DeskPayment, GetOffers, GuestDetails, Offer, Quote, Refusal, RequestPayment, Status,
+    check_children, check_party,
 };
 use domain::{Date, StayDates};
 use group::Failure;
@@ -28,8 +30,9 @@ use crate::view::Form;
 const GUEST_FIELDS: [&str; 4] = ["name", "email", "phone", "requests"];
 
 /// The ways to pay: name, label, explanation.
-const PAYMENTS: [(&str, &str, &str); 4] = [
+const PAYMENTS: [(&str, &str, &str); 5] = [
     ("later", "Later, at the hotel", "The booking is confirmed now."),
+    ("link", "Send a payment link", "The booking is confirmed now, and the guest gets the link by email."),
     ("cash", "Now, in cash", "With a receipt."),
     ("card_terminal", "Now, with the card terminal", "With a receipt."),
     ("card", "Now, by card over the phone", "Enter the card details on the next page."),
@@ -62,9 +65,7 @@ impl Wanted {
         let rooms = number("rooms", 1);
         let guests = number("guests", 2.max(rooms));
         let ages = fields.get("children").to_owned();
-        // A value that is not an age is not a child's age either.
-        let parts = ages.split([',', ' ']).filter(|part| !part.is_empty());
-        let children: Vec<u8> = parts.map(|part| part.parse().unwrap_or(u8::MAX)).collect();
+        let children = read_ages(&ages);
         let check = || check_party(guests, rooms).and_then(|()| check_children(guests, &children));
         let stay = match StayDates::new(check_in, check_out) {
             Err(why) => Err(words::sentence(&why.to_string())),
@@ -76,6 +77,12 @@ impl Wanted {
         };
         Self { stay, check_in, check_out, guests, rooms, ages, children }
     }
+}
+
+/// Reads `4, 9`. A value that is not an age is not a child's age either.
+fn read_ages(text: &str) -> Vec<u8> {
+    let parts = text.split([',', ' ']).filter(|part| !part.is_empty());
+    parts.map(|part| part.parse().unwrap_or(u8::MAX)).collect()
 }
 
 #[handler]
@@ -95,7 +102,11 @@ async fn page(
     mut form: Form,
 ) -> Result<Response, PageError> {
     let wanted = Wanted::of(fields, desk.today);
-    let extras = extras::chosen(fields, &desk.hotel.extras, &[], wanted.guests);
+    let choices = wanted.stay.as_ref().map(|stay| chosen_rooms::read(fields, &desk.hotel, *stay));
+    let choices = choices.unwrap_or_default();
+    let guests =
+        choices.iter().map(|choice| choice.guests).reduce(u32::saturating_add).unwrap_or(wanted.guests);
+    let extras = extras::chosen(fields, &desk.hotel.extras, &[], guests);
     let offers = match &wanted.stay {
         Ok(stay) => {
             let request = GetOffers {
@@ -107,6 +118,8 @@ async fn page(
                 change_of: None,
                 promo_code: Some(fields.get("promo_code").to_owned()),
                 extras: extras.clone(),
+                chosen_rooms: choices,
+                changed_room: None,
             };
             match context.site.dependencies.client.call(&desk.call, request).await {
                 Ok(found) => found.offers,
@@ -126,6 +139,8 @@ async fn page(
     let chosen = fields.get("plan");
     // They are the same for all offers.
     let taxes = offers.first().map(|offer| offer.quote.taxes_at_hotel.clone()).unwrap_or_default();
+    let rooms = offers.first().map_or(0, |offer| offer.quote.rooms);
+    let guest_names: Vec<_> = (1..=rooms).map(|room| fields.get(&format!("guest-{room}"))).collect();
     let offers: Vec<_> = offers.iter().map(|offer| offer_view(context, offer, chosen)).collect();
     let payment = fields.get("payment");
     let payments = PAYMENTS.map(|(name, label, hint)| {
@@ -135,10 +150,11 @@ async fn page(
         json!({ "tag": language.code(), "name": language.english_name(), "selected": language.code() == fields.get("language") })
     });
     let view = json!({
+        "guest_names": guest_names, "chosen": chosen_rooms::view(fields, &desk.hotel),
         "form": form, "languages": languages, "offers": offers, "payments": payments, "any_chosen": offers.iter().any(|offer| offer["checked"] == true),
         "check_in": wanted.check_in.to_string(), "check_out": wanted.check_out.to_string(), "first_day": desk.today.to_string(),
         "guests": wanted.guests, "rooms": wanted.rooms, "children": wanted.ages, "promo_code": fields.get("promo_code"),
-        "extras": extras::fields(context.locale, (&desk.hotel.extras, desk.hotel.currency), &[], extras.as_deref(), wanted.guests),
+        "extras": extras::fields(context.locale, (&desk.hotel.extras, desk.hotel.currency), &[], extras.as_deref(), guests),
         "at_hotel": taxes_at_hotel(context.locale.in_english(), &taxes, desk.hotel.currency), "once": token::random_secret("once_"),
         "stay": wanted.stay.ok().map(|stay| format!(
             "{} to {}, {}", format::day(context.locale, stay.check_in()), format::day(context.locale, stay.check_out()), count(stay.length(), "night")
@@ -147,12 +163,18 @@ async fn page(
     desk.page(context, "desk/new.html", Section::New, "New booking", view)
 }
 
+/// Identifies an offer among those for a stay.
+fn plans(quote: &Quote) -> String {
+    quote.parts().iter().map(|part| part.rate_plan.to_string()).collect::<Vec<_>>().join(",")
+}
+
 fn offer_view(context: &PageContext, offer: &Offer, chosen: &str) -> Value {
     let quote = &offer.quote;
     let per_night = quote.total / i64::from(quote.stay.length());
-    let plan = quote.rate_plan.to_string();
+    let plan = plans(quote);
+    let part = |part: &Quote| format!("{} for {}", part.rooms_text(), count(part.guests, "guest"));
     json!({
-        "room": quote.room_name, "plan": quote.plan_name, "meals": quote.meal_plan.map(|meals| guest_texts::meals(context.locale.in_english(), meals)),
+        "room": quote.rooms_text(), "parts": quote.combined.iter().map(part).collect::<Vec<_>>(), "plan": quote.plan_name, "meals": quote.meal_plan.map(|meals| guest_texts::meals(context.locale.in_english(), meals)),
         "sleeps": offer.sleeps, "left": offer.rooms_left,
         "total": amount(context.locale, quote.total, quote.currency),
         "per_night": (quote.stay.length() > 1).then(|| amount(context.locale, per_night, quote.currency)),
@@ -173,6 +195,10 @@ pub(super) async fn book(
     let desk = Desk::open(&mut context, &hotel, HotelTask::Bookings).await?;
     let offer = context.site.dependencies.offers.open::<Quote>(fields.get("offer"), context.now);
     let (mut form, guest, requests) = read_guest(&fields);
+    let sends_link = fields.get("payment") == "link";
+    if sends_link && guest.email.is_empty() {
+        form.field_error("email", "A payment link needs an email address.");
+    }
     let quote = match offer {
         Ok(offer) | Err(token::SealError::Expired(offer)) if offer.hotel == desk.hotel.id => offer,
         _ => {
@@ -186,7 +212,10 @@ pub(super) async fn book(
     let payment = if fields.get("payment") == "card" { DeskPayment::Card } else { DeskPayment::AtHotel };
     let reference = None;
     let details = GuestDetails { language: fields.get("language").to_owned(), ..GuestDetails::default() };
-    let request = BookForGuest { quote: quote.clone(), guest, requests, reference, payment, details };
+    let name = |room| Some(fields.get(&format!("guest-{room}")).to_owned()).filter(|name| !name.is_empty());
+    let guest_names = (1..=quote.rooms).map(name).collect();
+    let request =
+        BookForGuest { quote: quote.clone(), guest, requests, reference, payment, details, guest_names };
     let keyed = desk.call.with_key("desk book", &context.session.form_subject(), fields.get("once"));
     let booked = match context.site.dependencies.client.call(&keyed, request).await {
         Ok(booked) => booked,
@@ -224,6 +253,21 @@ pub(super) async fn book(
             }
         }
     }
+    if sends_link && booked.totals().due_for_stay > 0 {
+        let request = RequestPayment { reservation: booked.id, amount: None };
+        match context.site.dependencies.client.call(&desk.call, request).await {
+            // The form was sent twice.
+            Ok(_) | Err(Failure::Refused(Refusal::LinkJustSent { .. })) => {
+                text.push_str(" The payment link is on its way.");
+            }
+            Err(Failure::Refused(refusal)) => {
+                let why = words::refusal(&context, &refusal);
+                context.flash("heed", format!("{text} No payment link was sent. {why}"));
+                return Ok(context.redirect(&href));
+            }
+            Err(failure) => return Err(failure.into()),
+        }
+    }
     context.flash("", text);
     Ok(context.redirect(&href))
 }
@@ -232,7 +276,7 @@ pub(super) async fn book(
 fn with_plan(Fields(mut fields): Fields, quote: &Quote) -> Fields {
     let stay = quote.stay;
     for (name, value) in [
-        ("plan", quote.rate_plan.to_string()),
+        ("plan", plans(quote)),
         ("check_in", stay.check_in().to_string()),
         ("check_out", stay.check_out().to_string()),
         ("guests", quote.guests.to_string()),

@@ -5,6 +5,7 @@ pub(super) mod fields;
 pub(super) mod selling;
 mod table;
 mod taxes;
+pub(super) mod terms;
 mod tourist_taxes;
 pub(super) mod translations;
 pub(super) mod website;

@@ -54,6 +54,8 @@ pub(super) async fn show(
             { "label": "Guests tonight", "number": lists.guests, "of": null, "href": "#in-house" },
         ],
         "lists": [
+            { "id": "payment-requested", "title": "Waiting for payment", "rows": rows(&lists.payment_requested), "empty": null,
+              "hint": "These guests were asked to pay, or their card could not be charged." },
             { "id": "overdue", "title": "Overdue arrivals", "rows": rows(&lists.overdue), "empty": null,
               "hint": "Check these guests in, or record a no-show, so that their rooms are free again." },
             { "id": "arrivals", "title": "Arrivals", "rows": rows(&lists.arrivals), "empty": "No arrivals on this day.", "hint": null },
@@ -75,6 +77,8 @@ struct Lists {
     departures: Vec<Reservation>,
     in_house: Vec<Reservation>,
     no_shows: Vec<Reservation>,
+    /// Of any date. They can be in another list too.
+    payment_requested: Vec<Reservation>,
     /// The guests of all reservations that include the night.
     guests: u32,
 }
@@ -99,8 +103,9 @@ impl Lists {
         let days = [DayList::Arrivals, DayList::Departures, DayList::InHouse].map(of_day);
         // Tasks left over from earlier days appear on today's page only.
         let is_today = date == desk.today;
-        let (days, overdue, checked_in, no_shows) = futures::join!(
+        let (days, requested, overdue, checked_in, no_shows) = futures::join!(
             try_join_all(days),
+            of_day(DayList::PaymentRequested),
             of_day(DayList::Overdue),
             with_status(Status::CheckedIn),
             with_status(Status::NoShow),
@@ -126,6 +131,7 @@ impl Lists {
         Ok(Self {
             departures: others(departures),
             in_house: others(in_house),
+            payment_requested: today_only(requested?),
             overdue,
             arrivals,
             overstayed,

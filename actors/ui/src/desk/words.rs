@@ -24,9 +24,9 @@ pub(super) fn status(status: Status) -> (&'static str, &'static str) {
     }
 }
 
-/// The rooms of a reservation: `Double room`, `2 × Double room`.
+/// The rooms of a reservation: `Double room`, `Double room, 2 × Twin room`.
 pub(super) fn rooms(reservation: &Reservation) -> String {
-    contracts::payments::rooms_text(reservation.rooms(), &reservation.lead_stay().room_name)
+    reservation.as_quote().rooms_text()
 }
 
 /// The guest's outstanding balance, if any.
@@ -72,6 +72,16 @@ pub(super) fn refusal(context: &PageContext, refusal: &Refusal) -> String {
         }
         Refusal::NotPayable(NotPayable::PaymentOpen) => {
             "Another payment is in progress. Please wait a moment and try again.".to_owned()
+        }
+        Refusal::NotPayable(NotPayable::BeyondBankLimits { amount }) => format!(
+            "A card cannot be charged {}. Please take this amount at the desk.",
+            format::money(context.locale, *amount)
+        ),
+        Refusal::NoSuchStay => "This room is no longer part of the booking.".to_owned(),
+        Refusal::NoSavedCard => "No card is saved for this booking. Please send a payment link.".to_owned(),
+        Refusal::TooManyUnpaidRooms => "No more unpaid rooms can be booked for these nights.".to_owned(),
+        Refusal::NotPayable(NotPayable::WrongAmount { due, .. }) => {
+            format!("This amount is not possible: {} is due.", format::money(context.locale, *due))
         }
         Refusal::NotPayable(_) => "There is nothing to pay for this booking.".to_owned(),
         Refusal::ChangedLater { .. } => {

@@ -1,23 +1,22 @@
 //! A booking: its number, price and terms, next steps, and the cancellation deadline.
 
 use contracts::payments::{ListReservationPayments, Payment};
-use contracts::reservations::{
-    BookingNumber, CancelledBy, RefundStatus, Reservation, Status, TimelineEntry, TimelineEvent,
-};
+use contracts::reservations::{Awaited, BookingNumber, CancelledBy, RefundStatus, Reservation, Status};
 use domain::Money;
 use poem::web::Path;
 use poem::{Response, handler};
-use protocol::Timestamp;
 use serde_json::{Value, json};
 
 use super::checkout::countdown;
 use super::lookup::{self, OpenedBooking, Visitor};
-use super::{change, details, links, review};
+use super::{balance, booked_rooms, change, confirm, details, links, review, timeline};
 use crate::context::{Fields, PageContext};
 use crate::error::PageError;
 use crate::format::{self, Locale, money};
+use crate::schedule::Schedule;
+use crate::terms;
 use crate::text::text;
-use crate::view::{HotelView, StaySummary, terms};
+use crate::view::{HotelView, StaySummary};
 
 /// A short form of the secret link.
 #[handler]
@@ -55,16 +54,14 @@ pub(super) async fn show(
     let is_held = reservation.status() == Status::Held;
     let until = reservation.hold_expires_at().filter(|_| is_held);
     let until = until.or_else(|| change.as_ref()?.expires_at);
-    let timeline = reservation.timeline.iter().map(|TimelineEntry { at, event: what, .. }| {
-        json!({ "at": format::instant(locale, *at, &hotel.profile.time_zone), "iso": iso(*at), "what": text!(locale, event_text(*what, &reservation)) })
-    });
     let view = json!({
         "state": state, "stay": stay, "number": BookingNumber::from(reservation.id).to_string(),
         "guest": { "name": reservation.guest.name, "requests": reservation.requests },
         "details": details::shown(locale, &reservation.details),
         "hold": until.map(|until| countdown(locale, "hold-room", until, now, "hold-room-expired")),
         "refund": refund(locale, &reservation), "next": if is_staff { Vec::new() } else { next(&context, &reservation, &hotel) },
-        "timeline": timeline.collect::<Vec<_>>(),
+        "timeline": timeline::view(locale, &reservation), "balance": balance::card(&context, &reservation, visitor),
+        "rooms": booked_rooms::view(&context, &reservation, &hotel, visitor),
         "qr_href": link.filter(|_| reservation.status().takes_rooms() && !is_held)
             .map(|link| format!("/bookings/{}/qr.svg?key={}", reservation.id, context.site.tag(link))),
         "staff": is_staff.then(|| contact(&reservation)),
@@ -82,13 +79,10 @@ fn contact(reservation: &Reservation) -> Value {
     json!({ "name": guest.name, "email": guest.email, "phone": guest.phone, "dial": guest.phone.as_deref().map(format::dialled), "reference": reservation.reference })
 }
 
-fn iso(at: Timestamp) -> String {
-    jiff::Timestamp::from_millisecond(at.millis()).unwrap_or_default().to_string()
-}
-
 /// The label of a booking's status, and the CSS class of its pill.
 pub(super) fn status_label(locale: Locale, reservation: &Reservation) -> (String, &'static str) {
     let (key, pill) = match reservation.status() {
+        Status::Held if reservation.due_now() == 0 => ("booking-unconfirmed", "heed"),
         Status::Held => ("booking-held", "heed"),
         Status::Confirmed => ("booking-confirmed", "good"),
         Status::CheckedIn => ("booking-checked-in", "good"),
@@ -121,18 +115,15 @@ fn state(context: &PageContext, reservation: &Reservation, hotel: &HotelView) ->
             ("heed", "clock", text!(locale, "booking-paying"), text, Some(check))
         }
         (Status::Held, _) => {
-            let label = text!(locale, "pay-amount", amount = money(locale, reservation.total()));
-            let pay = json!({ "href": format!("{booking}/pay"), "label": label });
-            (
-                "heed",
-                "clock",
-                text!(locale, "booking-unpaid"),
-                text!(locale, "booking-unpaid-text"),
-                Some(pay),
-            )
+            let (text, label) = held_texts(locale, reservation);
+            let next = json!({ "href": confirm::next_step(reservation), "label": label });
+            ("heed", "clock", text!(locale, "booking-unpaid"), text, Some(next))
         }
         (Status::Confirmed, _) if is_over(context, reservation, hotel) => {
             ("", "check", text!(locale, "booking-over"), come_again(), search())
+        }
+        (Status::Confirmed, _) if !Schedule::of_booking(reservation, context.hotel_now).is_all_at_hotel() => {
+            ("", "check", booked(), text!(locale, "booking-booked-later", email = email), None)
         }
         (Status::Confirmed, _) if due > 0 => {
             let amount = money(locale, Money::new(due, reservation.currency));
@@ -156,6 +147,8 @@ fn state(context: &PageContext, reservation: &Reservation, hotel: &HotelView) ->
         (Status::Expired, _) => {
             let key = if reservation.first_payment().is_some() {
                 "booking-paid-late"
+            } else if reservation.due_now() == 0 {
+                "booking-hold-unconfirmed-text"
             } else {
                 "booking-hold-expired-text"
             };
@@ -172,6 +165,20 @@ fn state(context: &PageContext, reservation: &Reservation, hotel: &HotelView) ->
     json!({ "tone": tone, "icon": icon, "title": title, "text": text, "primary": primary, "word": word, "pill": pill })
 }
 
+/// The step that confirms a hold, and the label of its button.
+fn held_texts(locale: Locale, hold: &Reservation) -> (String, String) {
+    match hold.awaited() {
+        Some(Awaited::Card) => (text!(locale, "booking-needs-card"), text!(locale, "pay-card-title")),
+        Some(Awaited::EmailCode | Awaited::Confirmation) => {
+            (text!(locale, "booking-needs-confirmation"), text!(locale, "confirm-title"))
+        }
+        Some(Awaited::Payment) | None => {
+            let amount = money(locale, Money::new(hold.due_now(), hold.currency));
+            (text!(locale, "booking-unpaid-text"), text!(locale, "pay-amount", amount = amount))
+        }
+    }
+}
+
 /// Whether the check-out day has begun at the hotel.
 fn is_over(context: &PageContext, reservation: &Reservation, hotel: &HotelView) -> bool {
     format::today_in(context.hotel_now, &hotel.profile.time_zone) >= reservation.dates().check_out()
@@ -182,7 +189,11 @@ fn staff_state(locale: Locale, reservation: &Reservation) -> Value {
     let (word, pill) = status_label(locale, reservation);
     let (tone, icon, key) = match reservation.status() {
         Status::Held => ("heed", "clock", "staff-held"),
-        Status::Confirmed if reservation.totals().due_for_stay > 0 => ("", "check", "staff-confirmed-due"),
+        Status::Confirmed if reservation.totals().due_for_stay > 0 => (
+            "",
+            "check",
+            if reservation.is_on_credit() { "staff-confirmed-later" } else { "staff-confirmed-due" },
+        ),
         Status::Confirmed => ("", "check", "staff-confirmed"),
         Status::CheckedIn => ("", "key", "staff-checked-in"),
         Status::CheckedOut => ("", "check", "staff-checked-out"),
@@ -206,7 +217,11 @@ fn cancelled_text(locale: Locale, reservation: &Reservation) -> String {
         Some(CancelledBy::Guest) | None => None,
     };
     let kept = || money(locale, Money::new(reservation.paid(), reservation.currency));
-    let what = if reservation.first_payment().is_none() {
+    let fee = reservation.totals().charges;
+    let what = if reservation.is_on_credit() && fee > 0 {
+        let fee = money(locale, Money::new(fee, reservation.currency));
+        text!(locale, "cancelled-fee", fee = fee)
+    } else if reservation.first_payment().is_none() {
         text!(locale, "cancelled-not-charged")
     } else if reservation.paid() == 0 {
         text!(locale, "cancelled-refunded")
@@ -258,51 +273,6 @@ fn next(context: &PageContext, reservation: &Reservation, hotel: &HotelView) -> 
     }
 }
 
-/// Whether the hotel confirmed the booking before it was paid.
-fn pays_at_hotel(reservation: &Reservation) -> bool {
-    reservation.has_event(TimelineEvent::PayAtHotel)
-}
-
-/// The message for a timeline event.
-fn event_text(what: TimelineEvent, reservation: &Reservation) -> &'static str {
-    match what {
-        TimelineEvent::Confirmed if reservation.booked_total() == 0 || pays_at_hotel(reservation) => {
-            "event-confirmed"
-        }
-        TimelineEvent::Cancelled if reservation.cancelled_by() == Some(CancelledBy::Hotel) => {
-            "event-cancelled-by-hotel"
-        }
-        TimelineEvent::Cancelled if reservation.cancelled_by() == Some(CancelledBy::Partner) => {
-            "event-cancelled-by-partner"
-        }
-        TimelineEvent::Held => "event-held",
-        TimelineEvent::HoldExtended => "event-hold-extended",
-        TimelineEvent::PaymentStarted => "event-payment-started",
-        TimelineEvent::PaymentFailed => "event-payment-failed",
-        TimelineEvent::Confirmed => "event-paid",
-        TimelineEvent::Expired => "event-expired",
-        TimelineEvent::Cancelled => "event-cancelled",
-        TimelineEvent::PaidTooLate => "event-paid-late",
-        TimelineEvent::Refunded => "event-refunded",
-        TimelineEvent::RefundFailed => "event-refund-failed",
-        TimelineEvent::Changed => "event-changed",
-        TimelineEvent::CheckedIn => "event-checked-in",
-        TimelineEvent::CheckedOut => "event-checked-out",
-        TimelineEvent::NoShow => "event-no-show",
-        TimelineEvent::DepartedEarly => "event-departed-early",
-        TimelineEvent::CheckInUndone => "event-check-in-undone",
-        TimelineEvent::CheckOutUndone => "event-check-out-undone",
-        TimelineEvent::NoShowUndone => "event-no-show-undone",
-        TimelineEvent::RoomsTakenAgain => "event-rooms-taken-again",
-        TimelineEvent::LinkReplaced => "event-link-replaced",
-        TimelineEvent::ChangeHeld => "event-change-held",
-        TimelineEvent::ChangeEnded => "event-change-ended",
-        TimelineEvent::StayChanged => "event-stay-changed",
-        TimelineEvent::PayAtHotel => "event-pay-at-hotel",
-        TimelineEvent::PaidLater => "event-paid-later",
-    }
-}
-
 /// The payments, the oldest first. The page is shown without them while `payments` is unavailable.
 async fn payments(context: &PageContext, opened: &OpenedBooking) -> Vec<Payment> {
     if opened.reservation.payments.is_empty() {
@@ -318,7 +288,7 @@ fn files(locale: Locale, reservation: &Reservation, payments: &[Payment], key: &
     let key = if key.is_empty() { String::new() } else { format!("?key={}", super::search::escape(key)) };
     let file = |name: &str, icon: &str, label: &str| json!({ "href": format!("/bookings/{}/{name}{key}", reservation.id), "icon": icon, "label": label, "download": name.ends_with("ics") });
     let mut files = Vec::new();
-    if reservation.status() == Status::Cancelled && reservation.was_paid() {
+    if reservation.status() == Status::Cancelled && reservation.was_confirmed() {
         files.push(file("confirmation.pdf", "paper", &text!(locale, "booking-cancellation-file")));
     }
     if matches!(reservation.status(), Status::Confirmed | Status::CheckedIn | Status::CheckedOut) {
@@ -353,10 +323,9 @@ fn cancel(reservation: &Reservation, hotel: &HotelView, context: &PageContext, k
         let terms = text!(context.locale, "refused-late-cancellation");
         return Some(json!({ "terms": terms, "href": null }));
     }
-    let quote = &reservation.as_quote();
     let terms = match reservation.status() {
         Status::Held => text!(context.locale, "booking-release-free"),
-        _ => terms(quote.policy, quote.penalty(), quote, hotel, context.locale, context.hotel_now),
+        _ => terms::of_booking(reservation, context.locale, context.hotel_now),
     };
     let key = if key.is_empty() { String::new() } else { format!("?key={}", super::search::escape(key)) };
     can.then(|| json!({ "terms": terms, "href": format!("/bookings/{}/cancel{key}", reservation.id) }))

@@ -13,7 +13,7 @@ use poem::{Response, handler};
 use protocol::Timestamp;
 use serde_json::{Value, json};
 
-use super::{booking, lookup, review};
+use super::{balance, booking, lookup, review};
 use crate::context::{Fields, PageContext};
 use crate::error::PageError;
 use crate::format::{self, money, today_in};
@@ -138,7 +138,7 @@ fn row(context: &PageContext, one: &Reservation, hotel: &HotelView) -> Value {
     );
     json!({
         "href": format!("/bookings/{}", one.id), "hotel": hotel.profile.name, "where": hotel.place(),
-        "dates": dates,
+        "dates": dates, "rooms": hotel.translated(&one.as_quote()).rooms_text(), "is_due": balance::is_asked_for(one),
         "word": word, "pill": pill, "total": money(context.locale, one.total()), "picture": hotel.picture(context.now, false),
     })
 }

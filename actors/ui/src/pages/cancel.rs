@@ -1,18 +1,18 @@
-//! Cancelling a booking. The refund is shown first.
+//! Cancelling a booking. The refund, or the fee that is still to pay, is shown first.
 
-use contracts::reservations::{Cancel, RefundingAction, Refusal, Status};
+use contracts::reservations::{Cancel, FolioItem, RefundingAction, Refusal, Reservation, Status};
 use domain::Money;
 use group::Failure;
 use poem::web::Path;
 use poem::{Response, handler};
 use serde_json::json;
 
-use super::hotel::refusal_text;
 use super::lookup::{self, OpenedBooking, Visitor};
+use super::refusals::refusal_text;
 use super::retry;
 use crate::context::{Fields, PageContext};
 use crate::error::PageError;
-use crate::format::{self, money};
+use crate::format::{self, Locale, money};
 use crate::recent_sign_in;
 use crate::text::text;
 use crate::view::{Form, StaySummary};
@@ -43,8 +43,8 @@ pub(super) async fn cancel(
     }
     if fields.get("expected") != expected(&opened, context.hotel_now) {
         let locale = context.locale;
-        let (title, text) =
-            (text!(locale, "cancel-refund-changed"), text!(locale, "cancel-refund-changed-text"));
+        let title = if reservation.is_on_credit() { "failed-amount" } else { "cancel-refund-changed" };
+        let (title, text) = (text!(locale, title), text!(locale, "cancel-refund-changed-text"));
         return Ok(retry::fail(&mut context, &format!("{booking}/cancel"), &title, &text));
     }
     recent_sign_in::require(
@@ -73,7 +73,25 @@ pub(super) async fn cancel(
 /// The amounts on the page: the booking is cancelled only if they still apply. The refund alone would not do, because it is 0 both
 /// for a hold and for a non-refundable booking that another tab has paid.
 fn expected(opened: &OpenedBooking, now: protocol::Timestamp) -> String {
-    format!("{}_{}", opened.reservation.paid(), refund(opened, now).amount)
+    format!("{}_{}", opened.reservation.paid(), refund(opened, now).amount - owed(opened, now))
+}
+
+/// The fees that are not paid if this visitor cancels, in minor units.
+fn owed(opened: &OpenedBooking, now: protocol::Timestamp) -> i64 {
+    let booking = &opened.reservation;
+    let fee = if opened.visitor == Visitor::Staff { 0 } else { booking.penalty_at(now) };
+    (booking.folio.sum(|item| matches!(item, FolioItem::Fee(_))) + fee - booking.paid()).max(0)
+}
+
+/// How an amount is collected that a cancellation makes due at once.
+pub(super) fn collection_text(locale: Locale, booking: &Reservation, due: i64) -> Option<String> {
+    let amount = money(locale, Money::new(due, booking.currency));
+    (booking.is_on_credit() && due >= *booking.currency.charge_limits().start()).then(|| {
+        match &booking.card {
+            Some(card) => text!(locale, "cancel-charges-card", amount = amount, card = &card.label),
+            None => text!(locale, "cancel-sends-link", amount = amount),
+        }
+    })
 }
 
 /// The refund if this visitor cancels. When the hotel cancels, it keeps nothing.
@@ -89,6 +107,7 @@ async fn page(context: &mut PageContext, opened: OpenedBooking, form: Form) -> R
     let by_staff = opened.visitor == Visitor::Staff;
     let refund = refund(&opened, context.hotel_now);
     let expected = expected(&opened, context.hotel_now);
+    let owed = owed(&opened, context.hotel_now);
     let reservation = opened.reservation;
     let booking = format!("/bookings/{}", reservation.id);
     if !reservation.guest_can_cancel_at(context.hotel_now) {
@@ -99,15 +118,19 @@ async fn page(context: &mut PageContext, opened: OpenedBooking, form: Form) -> R
     }
     let hotel = lookup::hotel(context, reservation.hotel).await?;
     let (locale, now) = (context.locale, context.hotel_now);
-    let kept = reservation.paid() - refund.amount;
-    let policy = reservation.policy;
-    let free_until = if policy.penalty_percent == 0 { Some(policy.guest_until) } else { policy.free_until };
+    let kept = reservation.paid() - refund.amount + owed;
+    let quote = reservation.as_quote();
+    let free_until = quote.fee_steps().first().map_or(Some(quote.policy.guest_until), |step| step.after);
     let explanation = match (reservation.status(), free_until) {
         (Status::Held, _) => text!(locale, "cancel-hold"),
         _ if reservation.booked_total() == 0 => text!(locale, "cancel-free-stay"),
         _ if by_staff => text!(locale, "cancel-staff-text"),
         (_, Some(until)) => {
-            let key = if until > now { "cancel-free-until" } else { "cancel-was-free-until" };
+            let key = match until >= now {
+                true if refund.amount == 0 => "terms-free",
+                true => "cancel-free-until",
+                false => "cancel-was-free-until",
+            };
             text!(locale, key, until = format::deadline(locale, until, &hotel.profile.time_zone, now))
         }
         (_, None) => text!(locale, "cancel-never-free"),
@@ -117,6 +140,8 @@ async fn page(context: &mut PageContext, opened: OpenedBooking, form: Form) -> R
         "stay": StaySummary::booked(&reservation, &hotel, locale, now), "form": form,
         "paid": { "label": text!(locale, if by_staff { "cancel-staff-paid" } else { "cancel-paid" }), "amount": price(reservation.paid()) },
         "kept": (kept > 0).then(|| price(kept)), "refund": money(locale, refund),
+        "kept_label": text!(locale, if reservation.is_on_credit() { "cancel-fee" } else { "cancel-kept" }),
+        "owed": (owed > 0).then(|| price(owed)), "collection": collection_text(locale, &reservation, owed),
         "expected": expected, "explanation": explanation,
         "action": format!("{booking}/cancel"), "back_href": booking,
     });

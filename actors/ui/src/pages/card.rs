@@ -5,7 +5,7 @@ use std::time::Duration;
 use contracts::payments::{
     self, CancelPayment, CountCardAttempt, GuestReturned, ListReservationPayments, Payment, StartPayment,
 };
-use contracts::reservations::{self, GetPayable, Reservation, StayChange};
+use contracts::reservations::{self, Awaited, GetPayable, Reservation, StayChange};
 use domain::{Money, PaymentId, ReservationId};
 use group::{Call, Failure};
 use serde_json::{Value, json};
@@ -71,23 +71,33 @@ pub(super) enum Attempt {
 /// Redirects to the payment page at `address`, which asks for another card.
 pub(super) fn refused(context: &mut PageContext, address: &str) -> poem::Response {
     let locale = context.locale;
-    super::retry::fail(context, address, &text!(locale, "pay-bad-card"), &text!(locale, "pay-bad-card-text"))
+    super::retry::fail(
+        context,
+        address,
+        &text!(locale, "pay-bad-card"),
+        &text!(locale, "failed-another-card"),
+    )
 }
 
 /// The beginning of [`Due::expected`] for a change.
 pub(super) const EXPECTED_CHANGE: &str = "change";
 
-/// The subject of a payment: a held booking, or a change of a booking.
+/// The subject of a payment: a held booking, a change of a booking, or its balance.
 #[derive(Debug, Clone, Copy)]
 pub(super) struct Due {
     pub reservation: ReservationId,
-    /// The total that the guest sees.
+    /// The amount that the guest sees. A payment of 0 saves the card.
     pub amount: Money,
 }
 
 impl Due {
     pub fn of(reservation: &Reservation, change: Option<&StayChange>) -> Self {
-        let amount = change.map_or(reservation.booked_total(), |change| change.payable);
+        let amount = match (change, reservation.awaited()) {
+            (Some(change), _) => change.payable,
+            (None, Some(Awaited::Payment | Awaited::Card)) => reservation.due_now(),
+            // In place of the code.
+            (None, _) => reservation.booked_total(),
+        };
         Self { reservation: reservation.id, amount: Money::new(amount, reservation.currency) }
     }
 
@@ -97,9 +107,10 @@ impl Due {
         let stay = change.map_or(reservation.dates(), |change| change.quote.stay);
         let subject = if change.is_some() { EXPECTED_CHANGE } else { "stay" };
         format!(
-            "{subject}_{}_{}_{}",
+            "{subject}_{}_{}_{}_{}",
             stay.check_in(),
             stay.check_out(),
+            reservation.booked_total(),
             Self::of(reservation, change).amount.amount
         )
     }
@@ -114,8 +125,8 @@ pub(super) async fn start(
     once: &str,
 ) -> Result<Attempt, PageError> {
     let client = &context.site.dependencies.client;
-    match client.call(call, GetPayable { reservation: due.reservation, amount: None, at_hotel: false }).await
-    {
+    let payable = GetPayable { reservation: due.reservation, amount: Some(due.amount), at_hotel: false };
+    match client.call(call, payable).await {
         Ok(_) => {}
         // Payments decides whether a payment is open: the event that one has failed may be on its way to reservations.
         Err(Failure::Refused(reservations::Refusal::NotPayable(
@@ -236,14 +247,17 @@ pub(super) fn failure_text(code: &str) -> (&'static str, &'static str) {
         "expired_card" => ("failed-expired", "failed-another-card"),
         "incorrect_cvc" | "invalid_cvc" => ("failed-code", "failed-details-again"),
         "incorrect_number" | "invalid_number" => ("failed-number", "failed-details-again"),
-        "authentication_required" | "authentication_expired" | "payment_intent_authentication_failure" => {
-            ("failed-unconfirmed", "failed-unconfirmed-text")
-        }
+        "authentication_required"
+        | "authentication_expired"
+        | "payment_intent_authentication_failure"
+        | "setup_intent_authentication_failure" => ("failed-unconfirmed", "failed-unconfirmed-text"),
         "cancelled" => ("failed-cancelled", "failed-cancelled-text"),
         "bank_mismatch" => ("failed-wrong-amount", "failed-wrong-amount-text"),
         "bank_unavailable" => ("failed-bank", "failed-bank-text"),
         "amount_changed" => ("failed-amount", "failed-amount-text"),
-        "amount_too_small" | "amount_too_large" => ("failed-limit", "failed-limit-text"),
+        "amount_too_small" | "amount_too_large" | "amount_beyond_bank_limits" => {
+            ("failed-limit", "failed-limit-text")
+        }
         "reservation_nothing_due" | "reservation_paid" => ("failed-nothing-due", "failed-nothing-due-text"),
         "reservation_not_held" => ("failed-hold", "failed-hold-text"),
         _ => ("failed-other", "failed-other-text"),

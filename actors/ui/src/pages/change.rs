@@ -1,28 +1,30 @@
 //! Changing a booking: other dates, rooms, guests, extras or another rate. Each offer shows its price difference from the booking.
+//!
+//! With `room` in its address, the page changes only the room with that number.
 
 use contracts::reservations::{
-    ChangeOffer, ChangeStatus, ChangeStay, GetOffers, Offer, PreviewChange, Quote, RefundingAction, Refusal,
-    Reservation, Status, StayChange, TimelineEvent, WithdrawChange,
+    ChangeOffer, ChangeStatus, ChangeStay, GetOffers, PreviewChange, Quote, RefundingAction, Refusal,
+    Reservation, Status, Stay, StayChange, TimelineEvent, WithdrawChange,
 };
-use domain::Money;
-use group::{Call, Failure};
+use domain::{Money, StayDates};
+use group::Failure;
 use poem::web::Path;
 use poem::{Response, handler};
 use serde_json::{Value, json};
 
 use super::admission::{self, Admitted, admit};
-use super::hotel::refusal_text;
 use super::lookup::{self, OpenedBooking, Visitor};
-use super::retry;
+use super::refusals::refusal_text;
 use super::search::{SearchForm, escape};
+use super::{change_offers, retry};
 use crate::context::{Fields, PageContext};
 use crate::error::PageError;
 use crate::extras;
 use crate::format::{self, Locale, money};
-use crate::party::taxes_at_hotel;
 use crate::recent_sign_in;
+use crate::rooms::RoomLine;
 use crate::text::text;
-use crate::view::{Form, HotelView, Price, PriceLine, StaySummary, terms};
+use crate::view::{Form, HotelView, Price, PriceLine, StaySummary};
 
 /// The most offers on the page.
 const OFFERS_MAX: usize = 30;
@@ -31,7 +33,7 @@ const OFFERS_MAX: usize = 30;
 pub(super) fn can_change(reservation: &Reservation, visitor: Visitor, now: protocol::Timestamp) -> bool {
     match reservation.status() {
         Status::Held => true,
-        Status::Confirmed => visitor == Visitor::Staff || now <= reservation.policy.guest_until,
+        Status::Confirmed => visitor == Visitor::Staff || now <= reservation.policy().guest_until,
         Status::CheckedIn => visitor == Visitor::Staff,
         Status::CheckedOut | Status::Expired | Status::Cancelled | Status::NoShow => false,
     }
@@ -45,9 +47,18 @@ pub(super) fn was_made(reservation: &Reservation) -> bool {
 }
 
 /// The new stay, with the difference as its price.
-pub(super) fn stay_to_pay(context: &PageContext, change: &StayChange, hotel: &HotelView) -> StaySummary {
+pub(super) fn stay_to_pay(
+    context: &PageContext,
+    booking: &Reservation,
+    change: &StayChange,
+    hotel: &HotelView,
+) -> StaySummary {
     let locale = context.locale;
-    let stay = StaySummary::of(&change.quote, hotel, locale, context.hotel_now);
+    let mut stay = StaySummary::of(&change.quote, hotel, locale, context.hotel_now);
+    if change.quote.rooms > 1 {
+        let stays = change.quote.stays(&booking.stays, &booking.cancelled_stays);
+        stay.rooms = RoomLine::all(&change.quote, &stays, hotel, locale, context.hotel_now);
+    }
     let price = |amount| money(locale, Money::new(amount, change.quote.currency));
     let line = |text, amount| PriceLine { text, amount, included: false };
     let mut lines = vec![
@@ -57,7 +68,7 @@ pub(super) fn stay_to_pay(context: &PageContext, change: &StayChange, hotel: &Ho
     if change.penalty > 0 {
         let fee = guest_texts::folio_text(
             locale,
-            &domain::Adjustment::Fee(domain::FeeKind::Change).into(),
+            &domain::Adjustment::Fee(change.fee_kind()).into(),
             change.penalty,
         );
         lines.push(line(fee, price(change.penalty)));
@@ -127,7 +138,7 @@ pub(super) async fn submit(
             Err(failure) => Err(failure.into()),
         };
     }
-    let stay = ["check_in", "check_out", "guests", "rooms", "children"]
+    let stay = ["check_in", "check_out", "guests", "rooms", "children", "room"]
         .map(|name| format!("{name}={}", escape(fields.get(name))));
     let address = format!("{booking}/change?{}", stay.join("&"));
     let sealed = context.site.dependencies.offers.open::<ChangeOffer>(fields.get("offer"), context.hotel_now);
@@ -208,7 +219,15 @@ async fn page(
     }
     let hotel = lookup::hotel(context, reservation.hotel).await?;
     let quote = &reservation.as_quote();
-    let search = SearchForm::of_stay(fields, quote, &quote.children, context.now, context.locale);
+    let room = reservation.current_stays().find(|stay| fields.get("room").parse() == Ok(stay.number));
+    // Another tab has cancelled it.
+    if room.is_none() && !fields.get("room").is_empty() {
+        return Ok(context.redirect(&booking));
+    }
+    let search = match room {
+        Some(room) => room_form(context, fields, quote, room),
+        None => SearchForm::of_stay(fields, quote, &quote.children, context.now, context.locale),
+    };
     let (price_list, booked, guests) = (&hotel.profile.extras, quote.current_extras(), search.guests.into());
     // Extras that the guest has not touched follow the party.
     let chosen = extras::chosen(fields, price_list, &booked, guests)
@@ -220,24 +239,24 @@ async fn page(
         chosen.as_deref(),
         guests.max(quote.guests),
     );
-    let extras = hotel.translated_extras(extras);
+    // They belong to the whole booking.
+    let extras = if room.is_some() { Vec::new() } else { hotel.translated_extras(extras) };
     let mut notice = None;
     let mut offers = Vec::new();
     if let Some(stay) = search.stay.filter(|_| search.is_valid()) {
         let request = GetOffers {
-            hotel: reservation.hotel,
-            stay,
-            guests: search.guests.into(),
-            rooms: search.rooms.into(),
             children: Some(search.children.clone()),
             change_of: Some(reservation.id),
-            promo_code: None,
-            extras: chosen,
+            extras: chosen.filter(|_| room.is_none()),
+            changed_room: room.map(|room| room.number),
+            ..GetOffers::new(reservation.hotel, stay, guests, search.rooms.into())
         };
         match context.site.dependencies.client.call(&call, request).await {
             Ok(found) => {
                 for offer in found.offers.into_iter().take(OFFERS_MAX) {
-                    match offer_view(context, &call, &reservation, &hotel, offer, visitor).await? {
+                    match change_offers::view(context, &call, &reservation, &hotel, offer.quote, visitor)
+                        .await?
+                    {
                         Ok(view) => offers.push(view),
                         Err(refusal) => notice = Some(refusal_text(context, &refusal)),
                     }
@@ -247,71 +266,46 @@ async fn page(
             Err(failure) => return Err(failure.into()),
         }
     }
-    let is_free = reservation.status() == Status::Held
-        || visitor == Visitor::Staff
-        || quote.policy.free_until.is_some_and(|until| context.hotel_now <= until);
-    let rule = match (is_free, visitor) {
-        (_, Visitor::Staff) => "change-rule-staff",
-        (true, _) => "change-rule-free",
-        (false, _) => "change-rule-late",
-    };
+    let (locale, now) = (context.locale, context.hotel_now);
+    let stay = StaySummary::booked(&reservation, &hotel, locale, now);
     let view = json!({
-        "stay": StaySummary::of(quote, &hotel, context.locale, context.hotel_now), "search": search, "form": form,
-        "offers": offers, "extras": extras, "notice": notice, "rule": text!(context.locale, rule), "once": token::random_secret("once_"),
+        "room": stay.rooms.iter().find(|line| Some(line.number) == room.map(|room| room.number)),
+        "keeps_rooms": room.is_none() && reservation.groups.len() > 1, "stay": stay, "search": search, "form": form,
+        "offers": offers, "extras": extras, "notice": notice, "rule": text!(locale, rule(&reservation, room, visitor, now)), "once": token::random_secret("once_"),
         "action": format!("{booking}/change"), "back_href": booking,
     });
-    context.form_page("change.html", &text!(context.locale, "change-title"), view)
+    let title = if room.is_some() { "room-change" } else { "change-title" };
+    context.form_page("change.html", &text!(locale, title), view)
 }
 
-/// An offer with its difference, or why it cannot be chosen.
-async fn offer_view(
-    context: &PageContext,
-    call: &Call,
-    reservation: &Reservation,
-    hotel: &HotelView,
-    offer: Offer,
+/// The form for one room of a booking. Unlike a booking, a room may have children only.
+fn room_form(context: &PageContext, fields: &Fields, booked: &Quote, room: &Stay) -> SearchForm {
+    let stay = StayDates::new(room.check_in(), room.check_out()).unwrap_or(booked.stay);
+    let own = Quote { stay, guests: room.guests(), rooms: 1, ..booked.clone() };
+    let mut form = SearchForm::of_stay(fields, &own, &room.children, context.now, context.locale);
+    let children = form.children.len() as u16;
+    if children > 0 && (fields.get("adults") == "0" || form.guests == children) {
+        (form.adults, form.guests) = (0, children);
+        form.errors.insert("guests", String::new());
+    }
+    form
+}
+
+/// The rules of a change by this visitor, as the key of a message.
+fn rule(
+    booking: &Reservation,
+    room: Option<&Stay>,
     visitor: Visitor,
-) -> Result<Result<Value, Refusal>, PageError> {
-    let quote: Quote = offer.quote;
-    let preview =
-        PreviewChange { reservation: reservation.id, quote: quote.clone(), penalty: None, keep_price: false };
-    let locale = context.locale;
-    let price = |amount| money(locale, Money::new(amount, quote.currency));
-    let (note, expected) = match context.site.dependencies.client.call(call, preview).await {
-        Ok(change) => {
-            let difference = change.difference();
-            let note = match difference {
-                0 => text!(locale, "change-same"),
-                more if more > 0 && change.due_at_hotel > 0 => {
-                    text!(locale, "change-more-at-hotel", amount = price(more))
-                }
-                more if more > 0 => text!(locale, "change-more", amount = price(more)),
-                less if change.refund == 0 => {
-                    text!(locale, "change-less", amount = price(-less))
-                }
-                _ => text!(locale, "change-refund", amount = price(change.refund)),
-            };
-            let note = match change.penalty {
-                0 => note,
-                fee => text!(locale, "change-after-fee", difference = note, fee = price(fee)),
-            };
-            (note, Some(difference.to_string()))
-        }
-        Err(Failure::Refused(Refusal::NothingChanges)) => (text!(locale, "change-current"), None),
-        Err(Failure::Refused(refusal)) => return Ok(Err(refusal)),
-        Err(failure) => return Err(failure.into()),
-    };
-    let can_keep_price = visitor == Visitor::Staff
-        && reservation.status() != Status::Held
-        && quote.fee_base() != reservation.as_quote().fee_base();
-    let sealed = ChangeOffer { change_of: reservation.id, new_stay: quote.clone() };
-    let quote = hotel.translated(&quote);
-    Ok(Ok(json!({
-        "room": quote.room_name, "rate": quote.plan_name, "meals": quote.meal_plan.map(|meals| guest_texts::meals(locale, meals)), "total": price(quote.total), "difference": note,
-        "extras": quote.extras.iter().map(|booked| guest_texts::extra_text(locale, booked)).collect::<Vec<_>>(),
-        "can_keep_price": can_keep_price, "expected": expected, "offer": context.site.dependencies.offers.seal(&sealed, Some(quote.expires_at)),
-        "terms": terms(quote.policy, quote.penalty(), &quote, hotel, context.locale, context.hotel_now),
-        "at_hotel": taxes_at_hotel(locale, &quote.taxes_at_hotel, quote.currency),
-        "dates": format!("{} – {}", format::day(context.locale, quote.stay.check_in()), format::day(context.locale, quote.stay.check_out())),
-    })))
+    now: protocol::Timestamp,
+) -> &'static str {
+    let mut changed =
+        booking.groups.iter().filter(|group| room.is_none_or(|room| room.group == group.number));
+    let is_free = booking.status() == Status::Held || changed.all(|group| group.policy.is_free_at(now));
+    match visitor {
+        Visitor::Staff if booking.is_on_credit() => "change-rule-staff-later",
+        Visitor::Staff => "change-rule-staff",
+        Visitor::Owner | Visitor::Bearer if !is_free => "change-rule-late",
+        Visitor::Owner | Visitor::Bearer if booking.is_on_credit() => "change-rule-later",
+        Visitor::Owner | Visitor::Bearer => "change-rule-free",
+    }
 }

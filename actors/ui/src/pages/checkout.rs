@@ -1,9 +1,9 @@
-//! Checkout: the price breakdown of an offer, the guest's details and, unless the total is 0, the card. One button books and
-//! pays.
+//! Checkout: the price breakdown of an offer, the guest's details and, if its terms need one, the card. One button books and
+//! pays what is due now.
 //!
 //! Its address contains the sealed offer, and `booked`: the number of the guest's [`Earlier`] bookings that the guest has seen.
 
-use contracts::reservations::{Guest, GuestDetails, Hold, Quote, Refusal, Reservation, Status};
+use contracts::reservations::{Awaited, Hold, Quote, Refusal, Reservation};
 use group::Failure;
 use poem::{Response, handler};
 use protocol::Timestamp;
@@ -12,28 +12,15 @@ use serde_json::json;
 use super::admission::{self, Admitted};
 use super::card::{self, Attempt};
 use super::earlier::Earlier;
-use super::{details, hotel, lookup, retry, search};
+use super::refusals::refusal_text;
+use super::{choose_rooms, confirm, details, guest_form, lookup, retry, sealed_offer, search};
 use crate::context::{Fields, PageContext};
 use crate::error::PageError;
 use crate::format::Locale;
-use crate::text::{invalid, text};
+use crate::schedule::Schedule;
+use crate::text::text;
 use crate::view::{Form, HotelView, StaySummary};
 use crate::{extras, party};
-
-const FIELDS: [&str; 9] = [
-    "name",
-    "email",
-    "phone",
-    "requests",
-    "payment_method",
-    details::FIELDS[0],
-    details::FIELDS[1],
-    details::FIELDS[2],
-    details::FIELDS[3],
-];
-
-/// The longest special requests, in characters.
-const REQUESTS_MAX: usize = 1_000;
 
 /// The address of the checkout of a sealed offer.
 pub(super) fn address(sealed: &str, booked: usize) -> String {
@@ -64,11 +51,7 @@ struct Checkout<'a> {
 impl<'a> Checkout<'a> {
     async fn open(context: &mut PageContext, fields: &'a Fields) -> Result<Self, PageError> {
         let sealed = fields.get("offer");
-        let (quote, is_expired) = match context.site.dependencies.offers.open::<Quote>(sealed, context.now) {
-            Ok(quote) => (quote, false),
-            Err(token::SealError::Expired(quote)) => (quote, true),
-            Err(token::SealError::Invalid) => return Err(PageError::BadRequest),
-        };
+        let (quote, is_expired) = sealed_offer::open(context, sealed).ok_or(PageError::BadRequest)?;
         let hotel = lookup::hotel(context, quote.hotel).await?;
         lookup::set_time(context, quote.hotel).await;
         let earlier = Earlier::of(context, &quote).await?;
@@ -89,8 +72,7 @@ impl<'a> Checkout<'a> {
                 extras::chosen(fields, price_list, &current, quote.guests).as_deref(),
             )
             .ok()?;
-        let sealed = context.site.dependencies.offers.seal(&quote, Some(quote.expires_at));
-        Some((address(&sealed, self.earlier.count()), quote.total))
+        Some((address(&sealed_offer::seal(context, &quote), self.earlier.count()), quote.total))
     }
 
     /// Shows the form again with its errors.
@@ -122,30 +104,30 @@ pub(super) async fn show(mut context: PageContext, fields: Fields) -> Result<Res
     if let Some((address, _)) = checkout.with_extras(&context, &fields) {
         return Ok(context.redirect(&address));
     }
-    let mut form = retry::form(&context, &fields, &FIELDS);
+    let mut form = retry::form(&context, &fields, &guest_form::fields());
     if form.is_valid()
-        && let Ok(Some((name, email))) = account_details(&mut context).await
+        && let Ok(Some(account)) = lookup::account(&mut context).await
     {
-        form.values.insert("name", name);
-        form.values.insert("email", email);
+        form.values.insert("name", account.name);
+        form.values.insert("email", account.email);
     }
     page(&mut context, &checkout, &form)
 }
 
-/// Holds the room and starts the payment.
+/// Holds the rooms, and takes the step that confirms them.
 #[handler]
 pub(super) async fn book(mut context: PageContext, fields: Fields) -> Result<Response, PageError> {
     context.check_form(&fields)?;
     let checkout = Checkout::open(&mut context, &fields).await?;
     let (quote, locale) = (&checkout.quote, context.locale);
-    let (mut form, guest, requests, details) = read(locale, &fields);
+    let (mut form, guest, requests, details) = guest_form::read(locale, &fields);
+    let guest_names = guest_form::room_guests(locale, quote.rooms, &mut form);
     let once = fields.get("once");
     if once.len() < 20 {
         return Err(PageError::BadRequest);
     }
     let card = match card::token(locale, fields.get("payment_method")) {
-        // Nothing is charged, so no card is asked for.
-        _ if quote.total == 0 => None,
+        _ if !Schedule::of_offer(quote).takes_card() => None,
         Ok(card) => Some(card),
         Err(why) => {
             form.field_error("payment_method", why);
@@ -186,7 +168,19 @@ pub(super) async fn book(mut context: PageContext, fields: Fields) -> Result<Res
         Err(Failure::Refused(refusal)) => return back_to_hotel(&mut context, quote, &refusal).await,
         Err(failure) => return Err(failure.into()),
     };
-    let hold = Hold { quote: quote.clone(), guest, requests, reference: None, admission, details };
+    let has_verified_account =
+        quote.due_now() == 0 && quote.total > 0 && lookup::is_verified(&mut context).await?;
+    let quote = quote.clone();
+    let hold = Hold {
+        quote,
+        guest,
+        requests,
+        reference: None,
+        admission,
+        details,
+        guest_names,
+        has_verified_account,
+    };
     let held = context.site.dependencies.client.call(&keyed, hold).await;
     if matches!(held, Err(Failure::Refused(_))) {
         admission::give_back(&context, &keyed, admission).await;
@@ -199,20 +193,21 @@ pub(super) async fn book(mut context: PageContext, fields: Fields) -> Result<Res
             checkout.retry(&mut context, form)
         }
         Err(Failure::Refused(Refusal::Invalid(why))) => {
-            let field = FIELDS.into_iter().find(|known| why.field().rsplit('/').next() == Some(known));
-            let text = hotel::refusal_text(&context, &Refusal::Invalid(why));
+            let field =
+                guest_form::fields().into_iter().find(|known| why.field().rsplit('/').next() == Some(known));
+            let text = refusal_text(&context, &Refusal::Invalid(why));
             match field {
                 Some(field) => form.field_error(field, text),
                 None => form.fail(&text!(locale, "checkout-details"), &text),
             }
             checkout.retry(&mut context, form)
         }
-        Err(Failure::Refused(refusal)) => back_to_hotel(&mut context, quote, &refusal).await,
+        Err(Failure::Refused(refusal)) => back_to_hotel(&mut context, &checkout.quote, &refusal).await,
         Err(failure) => Err(failure.into()),
     }
 }
 
-/// Starts the payment of a booking, if it needs one, and redirects to its result.
+/// Starts the payment of a hold, or confirms one that needs none, and redirects to the result.
 async fn pay(
     context: &mut PageContext,
     held: &Reservation,
@@ -221,10 +216,16 @@ async fn pay(
 ) -> Result<Response, PageError> {
     context.save_session();
     let booking = format!("/bookings/{}", held.id);
-    let Some(card) = card.filter(|_| held.status() == Status::Held) else {
-        return Ok(context.redirect(&booking));
-    };
     let call = context.as_visitor().await?;
+    let card = match (held.awaited(), card) {
+        // After a limit, the hold needs more than the checkout has shown.
+        (Some(Awaited::Payment | Awaited::Card), Some(card)) if held.unpaid_limit.is_none() => card,
+        (Some(Awaited::Confirmation), _) => {
+            let after = confirm::send(context, &call, held, None).await?;
+            return Ok(context.redirect(&confirm::next_step(&after)));
+        }
+        _ => return Ok(context.redirect(&confirm::next_step(held))),
+    };
     match card::start(context, &call, card::Due::of(held, None), card, once).await? {
         Attempt::Started => Ok(context.redirect(&format!("{booking}/paying"))),
         Attempt::BadCard => Ok(card::refused(context, &format!("{booking}/pay"))),
@@ -236,25 +237,28 @@ async fn pay(
     }
 }
 
-/// Redirects to the hotel's rooms for the same dates, with the reason.
+/// Redirects to the hotel's rooms for the same dates, with the reason. Different rooms stay chosen.
 async fn back_to_hotel(
     context: &mut PageContext,
     quote: &Quote,
     refusal: &Refusal,
 ) -> Result<Response, PageError> {
-    let why = hotel::refusal_text(context, refusal);
+    let why = refusal_text(context, refusal);
     context.flash("heed", text!(context.locale, "refused-rooms-now", reason = why));
     let stay = quote.stay;
-    Ok(context.redirect(&format!(
-        "/hotels/{}?check_in={}&check_out={}&guests={}&rooms={}{}{}#rooms",
-        quote.hotel,
+    let search = format!(
+        "check_in={}&check_out={}&guests={}&rooms={}{}{}",
         stay.check_in(),
         stay.check_out(),
         quote.guests,
         quote.rooms,
         party::parameter(&quote.children),
         search::promo_parameter(quote.promo_code.as_deref().unwrap_or_default())
-    )))
+    );
+    Ok(context.redirect(&match quote.combined.is_empty() {
+        true => format!("/hotels/{}?{search}#rooms", quote.hotel),
+        false => choose_rooms::address(quote.hotel, &search, Some(quote)),
+    }))
 }
 
 fn page(context: &mut PageContext, checkout: &Checkout<'_>, form: &Form) -> Result<Response, PageError> {
@@ -267,8 +271,9 @@ fn page(context: &mut PageContext, checkout: &Checkout<'_>, form: &Form) -> Resu
         token::random_secret("once_")
     };
     let (locale, now) = (context.locale, context.hotel_now);
-    let stay = StaySummary::of(quote, hotel, locale, now);
+    let stay = StaySummary::offered(quote, hotel, locale, now);
     let view = json!({
+        "payment": Schedule::of_offer(quote).form(&hotel.profile.name, locale, now), "room_guests": guest_form::ROOM_GUESTS,
         "stay": stay, "free": quote.total == 0, "savings": crate::view::savings(locale, quote),
         "extras": hotel.translated_extras(extras::fields(locale, (&hotel.profile.extras, quote.currency), &quote.current_extras(), None, quote.guests)),
         "form": form, "details": details::view(locale, hotel.profile.times.check_in, form), "offer": sealed, "once": once, "booked": earlier.count(), "action": "/checkout/book",
@@ -295,66 +300,4 @@ pub(super) fn countdown(
         "running": text!(locale, running, time = "{time}"),
         "left": until.millis() - now.millis(), "expired": text!(locale, expired),
     })
-}
-
-/// Name and email address of the signed-in user.
-async fn account_details(context: &mut PageContext) -> Result<Option<(String, String)>, PageError> {
-    let Some(call) = context.as_user().await? else { return Ok(None) };
-    let account = context.site.dependencies.client.call(&call, contracts::users::GetOwnAccount).await;
-    Ok(account.ok().map(|account| (account.name, account.email)))
-}
-
-/// Reads and checks the guest's details.
-fn read(locale: Locale, fields: &Fields) -> (Form, Guest, Option<String>, GuestDetails) {
-    let mut form = Form::typed(&FIELDS, fields);
-    let (name, email, phone, requests) =
-        (fields.get("name"), fields.get("email"), fields.get("phone"), fields.get("requests"));
-    if let Err(why) = contracts::users::check_name(name) {
-        form.field_error("name", invalid(locale, why));
-    }
-    if email.is_empty() {
-        form.field_error("email", text!(locale, "checkout-email-missing"));
-    } else if let Err(why) = contracts::users::check_email(email) {
-        form.field_error("email", invalid(locale, why));
-    }
-    let number = domain::phone::parse(phone);
-    if !phone.is_empty() && number.is_none() {
-        form.field_error("phone", text!(locale, "checkout-phone-wrong"));
-    }
-    if requests.chars().count() > REQUESTS_MAX {
-        form.field_error("requests", text!(locale, "checkout-requests-long", max = REQUESTS_MAX));
-    }
-    let guest = Guest { name: name.to_owned(), email: domain::email::readable(email), phone: number };
-    let details = details::read(locale, fields, &mut form);
-    (form, guest, (!requests.is_empty()).then(|| requests.to_owned()), details)
-}
-
-#[cfg(test)]
-mod tests {
-    use super::*;
-
-    #[test]
-    fn invalid_fields_are_reported_and_their_values_kept() {
-        let table = [
-            ("Ada Lovelace", "ada@inn.example", "", ""),
-            ("Ada Lovelace", "ada@inn.example", "+44 20 7946 0000", ""),
-            ("", "ada@inn.example", "", "name"),
-            ("A\nB", "ada@inn.example", "", "name"),
-            ("Ada", "", "", "email"),
-            ("Ada", "ada", "", "email"),
-            ("Ada", "ada@inn.example", "call me", "phone"),
-            ("Ada", "ada@inn.example", "123", "phone"),
-        ];
-        for (name, email, phone, wrong) in table {
-            let pairs = [("name", name), ("email", email), ("phone", phone)];
-            let (form, ..) = read(
-                Locale::DEFAULT,
-                &Fields(pairs.map(|(key, value)| (key.to_owned(), value.to_owned())).to_vec()),
-            );
-            let found: Vec<_> =
-                form.errors.iter().filter(|(_, why)| !why.is_empty()).map(|(key, _)| *key).collect();
-            assert_eq!(found.join(","), wrong, "{name} {email} {phone}");
-            assert_eq!(form.values["email"], email);
-        }
-    }
 }

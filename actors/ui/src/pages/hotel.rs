@@ -1,24 +1,28 @@
 //! One hotel: picture, facts, policies, and a table of its rooms with total prices.
 
-use contracts::reservations::{GetOffers, InvalidField, Offer, PartyError, Refusal, Restriction};
+use contracts::reservations::{GetOffers, Offer, Quote, Refusal};
 use contracts::search::ListPhotos;
-use domain::{Date, Hotel, HotelId, Money, PricePart, RoomTypeId, StayDates, TaxDue, TaxRule};
+use domain::{Date, Hotel, HotelId, Money, PaymentDue, PricePart, RoomTypeId, StayDates, TaxDue, TaxRule};
 use group::Failure;
 use poem::web::Path;
 use poem::{Response, handler};
 use serde_json::{Value, json};
 
+use super::refusals::refusal_text;
 use super::results::{amenity, by_popularity, distance, per_night, rating};
-use super::search::{SearchForm, escape};
-use super::{hotel_map, hotel_reviews, lookup, price_calendar, structured_data};
+use super::search::{ROOMS_MAX, SearchForm, escape};
+use super::{choose_rooms, hotel_map, hotel_reviews, lookup, price_calendar, sealed_offer, structured_data};
 
 use crate::context::{Fields, PageContext};
 use crate::error::PageError;
 use crate::format::{self, Locale, money};
 use crate::party::taxes_at_hotel;
 use crate::picture::{self, Photo, is_shown};
+use crate::rooms::RoomLine;
+use crate::schedule::Schedule;
+use crate::terms;
 use crate::text::text;
-use crate::view::{HotelView, terms};
+use crate::view::HotelView;
 
 /// Photos in addition to the first.
 const PHOTOS: usize = 11;
@@ -75,6 +79,10 @@ pub(super) async fn page(
     let time = format::time(locale, hotel.profile.times.check_in);
     let city = locale.language.join([hotel.city.as_str(), hotel.country.as_str()]);
     let description = text!(locale, "hotel-description", hotel = &profile.name, place = city, time = time);
+    let combination = offers.iter().map(|offer| &offer.quote).find(|quote| !quote.combined.is_empty());
+    let can_choose =
+        domain::combination::is_searched(guests.into(), rooms_wanted.into()) && !offers.is_empty();
+    let choose_href = can_choose.then(|| choose_rooms::address(id, &search.query(), combination));
     let view = json!({
         "meta_description": description, "structured_data": structured_data::hotel(&context.site, &hotel),
         "search": search,
@@ -94,7 +102,13 @@ pub(super) async fn page(
             "https://www.openstreetmap.org/?mlat={0:.5}&mlon={1:.5}#map=16/{0:.5}/{1:.5}",
             profile.latitude, profile.longitude
         ),
-        "rooms": rooms(&context, &hotel, &offers, nights, &uploads),
+        "rooms": rooms(&context, &hotel, &offers, &uploads),
+        "combination": combination.map(|quote| {
+            let mut rate = rate(&context, &hotel, quote);
+            rate["rooms"] = json!(RoomLine::all(quote, &quote.stays(&[], &[]), &hotel, locale, context.hotel_now));
+            rate
+        }),
+        "choose_href": choose_href,
         "summary": summary, "notice": notice,
         "lowest": offers.iter().map(|offer| &offer.quote).min_by_key(|quote| quote.total)
             .map(|quote| money(locale, Money::new(quote.total, quote.currency))),
@@ -115,21 +129,17 @@ fn photos(profile: &Hotel, uploads: &[contracts::search::Photo]) -> Vec<Photo> {
     shown.take(1 + PHOTOS).enumerate().map(photo).collect()
 }
 
-async fn offers(
+/// The offers for a search, and the reason if there are none or its code is left out.
+pub(super) async fn offers(
     context: &PageContext,
     hotel: HotelId,
     stay: StayDates,
     search: &SearchForm,
 ) -> Result<(Vec<Offer>, Option<String>), PageError> {
     let request = GetOffers {
-        hotel,
-        stay,
-        guests: search.guests.into(),
-        rooms: search.rooms.into(),
         children: Some(search.children.clone()),
-        change_of: None,
         promo_code: Some(search.promo_code.clone()),
-        extras: None,
+        ..GetOffers::new(hotel, stay, search.guests.into(), search.rooms.into())
     };
     let (client, call) = (&context.site.dependencies.client, context.anonymous());
     let (found, notice) = match client.call(&call, request.clone()).await {
@@ -147,77 +157,31 @@ async fn offers(
     }
 }
 
-/// The text of a refusal for guests.
-pub(super) fn refusal_text(context: &PageContext, refusal: &Refusal) -> String {
-    let locale = context.locale;
-    let day = |date| format::day(locale, date);
-    match refusal {
-        Refusal::SoldOut { night } => text!(locale, "refused-sold-out", date = day(*night)),
-        Refusal::StopSell { night } => text!(locale, "refused-stop-sell", date = day(*night)),
-        Refusal::Restricted { restriction } => match restriction {
-            Restriction::ClosedToArrival { day: arrival } => {
-                text!(locale, "refused-arrival", date = day(*arrival))
-            }
-            Restriction::ClosedToDeparture { day: departure } => {
-                text!(locale, "refused-departure", date = day(*departure))
-            }
-            Restriction::MinStay { day: arrival, nights } => {
-                text!(locale, "refused-min-stay", date = day(*arrival), nights = *nights)
-            }
-        },
-        Refusal::InThePast { today } => text!(locale, "refused-past", today = day(*today)),
-        Refusal::BeyondHorizon { last } => text!(locale, "refused-horizon", date = day(*last)),
-        Refusal::OfferExpired => text!(locale, "refused-offer-expired"),
-        Refusal::Inactive => text!(locale, "refused-inactive"),
-        Refusal::TooManyHolds { limit } => text!(locale, "refused-holds", limit = *limit),
-        Refusal::TooManyRooms { limit } => text!(locale, "refused-many-rooms", rooms = *limit),
-        Refusal::Invalid(InvalidField::Party(PartyError::Children)) => text!(locale, "search-children-wrong"),
-        Refusal::Invalid(InvalidField::Party(_)) => text!(locale, "search-guests-below-rooms"),
-        Refusal::Invalid(InvalidField::UnknownPromoCode) => text!(locale, "promo-code-unknown"),
-        Refusal::Invalid(InvalidField::PromoCodeForOtherStays) => text!(locale, "promo-code-other-stays"),
-        Refusal::TooLateToCancel { .. } => text!(locale, "refused-late-cancellation"),
-        Refusal::TooLateToChange { .. } | Refusal::TooManyChanges { .. } => {
-            text!(locale, "refused-late-change")
-        }
-        Refusal::DatesAreFixed => text!(locale, "refused-fixed-dates"),
-        Refusal::UnpaidGrowsTooMuch => text!(locale, "refused-unpaid-growth"),
-        Refusal::InHouse { check_in, earliest } => {
-            text!(locale, "refused-in-house", arrival = day(*check_in), earliest = day(*earliest))
-        }
-        Refusal::NothingChanges => text!(locale, "refused-no-change"),
-        Refusal::Invalid(_)
-        | Refusal::NoSuchReservation
-        | Refusal::NoSuchHotel
-        | Refusal::NoSuchRoomType
-        | Refusal::NoSuchRatePlan
-        | Refusal::Changed
-        | Refusal::WrongStatus { .. }
-        | Refusal::NotAdmitted
-        | Refusal::WrongDay { .. }
-        | Refusal::OutsideHours { .. }
-        | Refusal::NotPayable(_)
-        | Refusal::NotYourHotel
-        | Refusal::ReferenceTaken
-        | Refusal::CurrencyInUse { .. }
-        | Refusal::InventoryBelowTaken { .. }
-        | Refusal::LinkReplaced
-        | Refusal::NotTheGuest
-        | Refusal::LinkJustSent { .. }
-        | Refusal::NoSuchTestClock
-        | Refusal::TestClockExists
-        | Refusal::TestClockIsLater { .. }
-        | Refusal::NoSuchChange
-        | Refusal::ChangedLater { .. }
-        | Refusal::StayNotOver { .. }
-        | Refusal::AlreadyReviewed
-        | Refusal::GuestErased
-        | Refusal::InvalidReview(_) => text!(locale, "refused-other"),
-    }
-}
-
 fn location(locale: Locale, hotel: &HotelView) -> String {
     let far = hotel.distance_metres.map(|metres| distance(locale, metres, &hotel.city));
     [Some(hotel.place()), far].into_iter().flatten().collect::<Vec<_>>().join(" · ")
+}
+
+/// The price and the terms of an offer, and the offer as its button sends it.
+fn rate(context: &PageContext, hotel: &HotelView, quote: &Quote) -> Value {
+    let mut rate = conditions(context, hotel, quote);
+    rate["offer"] = sealed_offer::seal(context, quote).into();
+    rate
+}
+
+/// The price and the terms of an offer.
+pub(super) fn conditions(context: &PageContext, hotel: &HotelView, quote: &Quote) -> Value {
+    let (locale, now, nights) = (context.locale, context.hotel_now, quote.stay.length());
+    let price = |amount| money(locale, Money::new(amount, quote.currency));
+    json!({
+        "name": hotel.text(&quote.plan_name), "lang": hotel.language_of(&quote.plan_name),
+        "meals": quote.meal_plan.map(|meals| guest_texts::meals(locale, meals)),
+        "terms": terms::of_offer(quote, locale, now), "free": quote.penalty_at(now) == 0,
+        "payment": Schedule::of_offer(quote).summary(locale, now),
+        "total": price(quote.total), "savings": crate::view::savings(locale, quote),
+        "per_night": if nights > 1 { text!(locale, "per-night", price = price(per_night(quote.total, nights))) } else { String::new() },
+        "at_hotel": taxes_at_hotel(locale, &quote.taxes_at_hotel, quote.currency),
+    })
 }
 
 /// One row for each room type, in the hotel's order, with its rates.
@@ -225,24 +189,12 @@ fn rooms(
     context: &PageContext,
     hotel: &HotelView,
     offers: &[Offer],
-    nights: u32,
     uploads: &[contracts::search::Photo],
 ) -> Vec<Value> {
     let mut rooms: Vec<(RoomTypeId, Value, Vec<Value>)> = Vec::new();
-    for offer in offers {
+    for offer in offers.iter().filter(|offer| offer.quote.combined.is_empty()) {
         let quote = &offer.quote;
-        let price = |amount| money(context.locale, Money::new(amount, quote.currency));
-        let rate = json!({
-            "name": hotel.text(&quote.plan_name), "lang": hotel.language_of(&quote.plan_name),
-            "meals": quote.meal_plan.map(|meals| guest_texts::meals(context.locale, meals)),
-            "terms": terms(quote.policy, quote.penalty(), quote, hotel, context.locale, context.hotel_now),
-            "free": quote.policy.free_until.is_some_and(|until| until > context.hotel_now),
-            "total": price(quote.total),
-            "savings": crate::view::savings(context.locale, quote),
-            "per_night": if nights > 1 { text!(context.locale, "per-night", price = price(per_night(quote.total, nights))) } else { String::new() },
-            "at_hotel": taxes_at_hotel(context.locale, &quote.taxes_at_hotel, quote.currency),
-            "offer": context.site.dependencies.offers.seal(quote, Some(quote.expires_at)),
-        });
+        let rate = rate(context, hotel, quote);
         match rooms.iter_mut().find(|(id, ..)| *id == quote.room_type) {
             Some((.., rates)) => rates.push(rate),
             None => {
@@ -297,7 +249,12 @@ fn policies(locale: Locale, hotel: &HotelView, now: protocol::Timestamp) -> Vec<
     );
     let policy = |name: &str, text: String| json!({ "name": text!(locale, name), "text": text });
     let at_hotel = hotel.profile.tourist_taxes.iter().any(|tax| tax.due == TaxDue::AtHotel);
-    let payment = if at_hotel { "policy-payment-taxes" } else { "policy-payment-text" };
+    let mut plans = profile.room_types.iter().filter(|room| room.active).flat_map(|room| &room.rate_plans);
+    let payment = match plans.any(|plan| plan.active && plan.payment.due != PaymentDue::Now) {
+        true => "policy-payment-by-rate",
+        false if at_hotel => "policy-payment-taxes",
+        false => "policy-payment-text",
+    };
     let mut policies = vec![
         policy("check-in", text!(locale, "policy-check-in", time = from)),
         policy("check-out", text!(locale, "policy-check-out", time = until)),
@@ -328,11 +285,18 @@ fn policies(locale: Locale, hotel: &HotelView, now: protocol::Timestamp) -> Vec<
 fn no_rooms_text(locale: Locale, hotel: &HotelView, search: &SearchForm) -> Value {
     let on_sale = || hotel.profile.room_types.iter().filter(|room| room.active);
     let sleeps = on_sale().map(|room| u32::from(room.sleeps)).max().unwrap_or(0);
-    let fits = on_sale().any(|room| room.fits(search.guests.into(), &search.children, search.rooms.into()));
+    let fits =
+        |rooms: u16| on_sale().any(|room| room.fits(search.guests.into(), &search.children, rooms.into()));
     if !hotel.profile.active {
         json!({ "title": text!(locale, "hotel-inactive"), "text": text!(locale, "hotel-inactive-text") })
-    } else if sleeps > 0 && !fits {
+    } else if sleeps > 0 && !fits(search.rooms) {
+        let more = (search.rooms..=search.guests.min(ROOMS_MAX)).find(|rooms| fits(*rooms)).map(|rooms| {
+            let query = SearchForm { rooms, ..search.clone() }.query();
+            let href = format!("/hotels/{}?{query}#rooms", hotel.profile.id);
+            json!({ "href": href, "label": text!(locale, "hotel-more-rooms", rooms = rooms) })
+        });
         json!({
+            "more": more,
             "title": text!(locale, "hotel-too-small"),
             "text": text!(locale, "hotel-too-small-text", sleeps = sleeps),
         })

@@ -5,6 +5,7 @@ use contracts::reservations::{
 };
 use contracts::search::{self, City, PlaceKind, Search};
 use contracts::ui::{GetOpenedBooking, RememberBooking};
+use contracts::users::{Account, GetOwnAccount};
 use domain::{HotelId, ReservationId};
 use group::{Call, Failure};
 use protocol::Variant;
@@ -79,6 +80,17 @@ pub(super) async fn cities(
         Err(Failure::Refused(_)) => Ok(Vec::new()),
         Err(failure) => Err(failure.into()),
     }
+}
+
+/// The account of the signed-in user.
+pub(super) async fn account(context: &mut PageContext) -> Result<Option<Account>, PageError> {
+    let Some(call) = context.as_user().await? else { return Ok(None) };
+    Ok(context.site.dependencies.client.call(&call, GetOwnAccount).await.ok())
+}
+
+/// Whether the visitor is signed in to an account with a verified address.
+pub(super) async fn is_verified(context: &mut PageContext) -> Result<bool, PageError> {
+    Ok(account(context).await?.is_some_and(|account| account.verified))
 }
 
 /// A visitor's relationship to a booking.

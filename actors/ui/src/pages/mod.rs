@@ -2,18 +2,25 @@
 
 mod account;
 mod admission;
+mod balance;
+mod booked_rooms;
 mod booking;
 mod bookings;
 mod cancel;
+mod cancel_room;
 mod card;
 mod change;
+mod change_offers;
 mod checkout;
+mod choose_rooms;
+mod confirm;
 mod destinations;
 pub(crate) mod details;
 mod earlier;
 mod error_page;
 mod files;
 mod find_booking;
+mod guest_form;
 mod home;
 mod hotel;
 mod hotel_map;
@@ -29,11 +36,13 @@ mod photos;
 mod pictures;
 mod places;
 mod price_calendar;
+mod refusals;
 mod reset;
 mod results;
 mod retry;
 mod review;
 mod room_details;
+mod sealed_offer;
 mod search;
 mod sessions;
 mod sign_in;
@@ -41,6 +50,7 @@ mod sign_up;
 mod site_map;
 mod structured_data;
 pub(crate) mod texts;
+mod timeline;
 mod two_step;
 mod verify;
 mod widget;
@@ -70,14 +80,19 @@ pub(crate) fn routes(site: Arc<Site>, add: impl FnOnce(Route) -> Route) -> BoxEn
         .at("/hotels/:hotel/widget.js", get(widget::script))
         .at("/colours/:file", get(widget::colour))
         .at("/checkout", get(checkout::show))
+        .at("/checkout/rooms", get(choose_rooms::show))
         .at("/checkout/book", get(checkout::without_offer).post(checkout::book))
         .at("/bookings", get(bookings::bookings))
         .at("/find-booking", get(find_booking::show).post(find_booking::find))
         .at("/bookings/:reservation", get(booking::show))
         .at("/bookings/:reservation/pay", get(pay::show).post(pay::pay))
+        .at("/bookings/:reservation/confirm", get(confirm::show).post(confirm::submit))
+        .at("/bookings/:reservation/balance", get(balance::show).post(balance::pay))
         .at("/bookings/:reservation/paying", get(paying::paying))
         .at("/bookings/:reservation/paying/cancel", post(paying::cancel))
         .at("/bookings/:reservation/cancel", get(cancel::show).post(cancel::cancel))
+        .at("/bookings/:reservation/cancel/:room", get(cancel_room::show).post(cancel_room::cancel))
+        .at("/bookings/:reservation/guests", post(booked_rooms::name_guests))
         .at("/bookings/:reservation/change", get(change::show).post(change::submit))
         .at("/bookings/:reservation/review", get(review::show).post(review::send))
         .at("/bookings/:reservation/links", post(links::change))

@@ -1,18 +1,19 @@
-//! Paying for a held booking, for example after a card was declined, or for the change of a booking.
+//! Paying for a held booking or giving a card for it, for example after a card was declined, or paying for the change of a booking.
 
 use contracts::payments::Payment;
-use contracts::reservations::{Reservation, Status, TimelineEvent};
+use contracts::reservations::{Awaited, Reservation, TimelineEvent, UnpaidLimit};
 use poem::web::Path;
 use poem::{Response, handler};
 use serde_json::json;
 
 use super::card::{self, Attempt};
-use super::change;
 use super::checkout::countdown;
 use super::lookup::{self, OpenedBooking};
-use super::retry;
+use super::{change, confirm, retry};
 use crate::context::{Fields, PageContext};
 use crate::error::PageError;
+use crate::format::money;
+use crate::schedule::Schedule;
 use crate::text::text;
 use crate::view::{Form, StaySummary};
 
@@ -42,11 +43,11 @@ pub(super) async fn pay(
     let address = format!("{booking}/pay");
     let change = reservation.pending_change();
     // A form that is sent again must not pay the balance of the folio. The booking's page says what has happened meanwhile.
-    if reservation.status() != Status::Held && change.is_none() {
+    if !takes_card(reservation) {
         if fields.get("expected").starts_with(card::EXPECTED_CHANGE) && !change::was_made(reservation) {
             context.flash("heed", text!(locale, "change-ended"));
         }
-        return Ok(context.redirect(&booking));
+        return Ok(context.redirect(&confirm::next_step(reservation)));
     }
     if fields.get("expected") != card::Due::expected(reservation) {
         return Ok(retry::fail(
@@ -71,6 +72,16 @@ pub(super) async fn pay(
     })
 }
 
+/// Whether a card is the next step. A hold whose codes are used up can still be paid.
+fn takes_card(reservation: &Reservation) -> bool {
+    match reservation.awaited() {
+        Some(Awaited::Payment | Awaited::Card) => true,
+        Some(Awaited::EmailCode) => reservation.email_check.is_used_up(),
+        Some(Awaited::Confirmation) => false,
+        None => reservation.pending_change().is_some(),
+    }
+}
+
 /// Whether a payment was started since the change was requested. An earlier one that failed does not concern it.
 fn is_of_change(reservation: &Reservation, payment: &Payment) -> bool {
     reservation.time_of(TimelineEvent::ChangeHeld).is_some_and(|at| payment.created_at >= at)
@@ -84,8 +95,8 @@ async fn page(
     let OpenedBooking { reservation, call, .. } = opened;
     let booking = format!("/bookings/{}", reservation.id);
     let change = reservation.pending_change().cloned();
-    if reservation.status() != Status::Held && change.is_none() {
-        return Ok(context.redirect(&booking));
+    if !takes_card(&reservation) {
+        return Ok(context.redirect(&confirm::next_step(&reservation)));
     }
     let latest = card::latest(context, &call, reservation.id).await?;
     // Payments decides whether one is open: the event that it has failed may be on its way to reservations.
@@ -102,14 +113,30 @@ async fn page(
     }
     let hotel = lookup::hotel(context, reservation.hotel).await?;
     let (locale, now) = (context.locale, context.hotel_now);
-    let stay = match &change {
-        Some(change) => change::stay_to_pay(context, change, &hotel),
-        None => StaySummary::of(&reservation.as_quote(), &hotel, locale, now),
+    let due = card::Due::of(&reservation, change.as_ref()).amount;
+    let (stay, schedule) = match &change {
+        Some(change) => (
+            change::stay_to_pay(context, &reservation, change, &hotel),
+            Schedule::after(change, &reservation, now),
+        ),
+        None => (
+            StaySummary::booked(&reservation, &hotel, locale, now),
+            Schedule::of_hold(&reservation, due.amount),
+        ),
     };
+    let mut payment = schedule.form(&hotel.profile.name, locale, now);
+    if change.is_some() || schedule.is_all_now() {
+        payment["button"] = text!(locale, "pay-amount", amount = money(locale, due)).into();
+        payment["agreement"].take();
+    }
+    let limit = reservation.unpaid_limit.filter(|_| change.is_none()).map(|limit| match limit {
+        UnpaidLimit::OfHotel => text!(locale, "pay-limit-of-hotel"),
+        UnpaidLimit::OfGuest => text!(locale, "pay-limit-of-guest"),
+    });
     let until =
         change.as_ref().map_or(reservation.hold_expires_at(), |change| change.expires_at).unwrap_or(now);
     let view = json!({
-        "stay": stay,
+        "stay": stay, "payment": payment, "limit": limit,
         "guest": { "name": reservation.guest.name, "email": reservation.guest.email },
         "form": form, "once": token::random_secret("once_"), "action": format!("{booking}/pay"),
         "expected": card::Due::expected(&reservation), "cancel_href": format!("{booking}/cancel"),
@@ -117,5 +144,6 @@ async fn page(
         "bank": card::form(locale, &context.site.dependencies.bank),
         "hold": countdown(locale, "hold-room", until, now, "hold-room-expired-unpaid"),
     });
-    context.form_page("pay.html", &text!(locale, "pay-title"), view)
+    let title = if due.amount == 0 { "pay-card-title" } else { "pay-title" };
+    context.form_page("pay.html", &text!(locale, title), view)
 }

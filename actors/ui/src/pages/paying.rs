@@ -4,14 +4,13 @@
 use std::time::Duration;
 
 use contracts::payments::{Payment, PaymentStatus};
-use contracts::reservations::{GetReservation, Status};
-use domain::ReservationId;
-use group::{Call, Failure};
+use contracts::reservations::{Awaited, GetReservation, Reservation};
+use group::Call;
 use poem::web::Path;
 use poem::{Response, handler};
 use serde_json::json;
 
-use super::{card, lookup};
+use super::{card, confirm, lookup};
 use crate::context::{Fields, PageContext};
 use crate::error::PageError;
 use crate::text::text;
@@ -19,7 +18,7 @@ use crate::text::text;
 /// How often the page reloads itself, in seconds.
 const RELOAD_SECS: u32 = 3;
 
-/// How often, and at which interval, the reservation is polled until it is confirmed.
+/// How often, and at which interval, the reservation is polled until it has the result of the payment.
 const CONFIRMATION_POLLS: u32 = 10;
 const CONFIRMATION_POLL_INTERVAL: Duration = Duration::from_millis(100);
 
@@ -42,17 +41,20 @@ pub(super) async fn paying(
     }
     let booking = format!("/bookings/{id}");
     let Some(payment) = payment else { return Ok(context.redirect(&booking)) };
+    let saves_card = opened.reservation.awaited() == Some(Awaited::Card);
     match payment.status {
         // Includes a mistaken capture: it is refunded, and another attempt is allowed.
-        _ if payment.failure.is_some() => Ok(context.redirect(&format!("{booking}/pay"))),
-        PaymentStatus::Failed => Ok(context.redirect(&format!("{booking}/pay"))),
+        _ if payment.failure.is_some() => Ok(context.redirect(&next_attempt(&opened.reservation, &payment))),
+        PaymentStatus::Failed => Ok(context.redirect(&next_attempt(&opened.reservation, &payment))),
         PaymentStatus::PartiallyRefunded | PaymentStatus::Refunded => Ok(context.redirect(&booking)),
-        // The payment has succeeded. The reservation is confirmed by an event shortly after.
-        PaymentStatus::Succeeded if is_still_held(&context, &call, id).await? => {
-            wait(&mut context, &format!("{booking}/paying"), 1)
+        // The reservation gets the result by an event shortly after.
+        PaymentStatus::Succeeded => match with_result(&context, &call, &payment).await? {
+            Some(reservation) => Ok(context.redirect(&confirm::next_step(&reservation))),
+            None => wait(&mut context, &format!("{booking}/paying"), 1, saves_card),
+        },
+        PaymentStatus::Processing => {
+            wait(&mut context, &format!("{booking}/paying"), RELOAD_SECS, saves_card)
         }
-        PaymentStatus::Succeeded => Ok(context.redirect(&booking)),
-        PaymentStatus::Processing => wait(&mut context, &format!("{booking}/paying"), RELOAD_SECS),
         PaymentStatus::RequiresAction => match payment.redirect_url.filter(|url| is_web(url)) {
             Some(url) => {
                 let again = format!("{booking}/paying?back=1");
@@ -60,11 +62,12 @@ pub(super) async fn paying(
                     "url": url, "seconds": if is_back { 20 } else { 1 }, "again_href": again,
                     // A guest who has come back may want to use another card: the page only checks the payment again.
                     "refresh": if is_back { again.clone() } else { url.clone() },
-                    "action": format!("{booking}/paying/cancel"),
+                    "action": format!("{booking}/paying/cancel"), "saves_card": saves_card,
                 });
-                context.form_page("bank.html", &text!(context.locale, "bank-title"), view)
+                let title = if saves_card { "bank-card-title" } else { "bank-title" };
+                context.form_page("bank.html", &text!(context.locale, title), view)
             }
-            None => wait(&mut context, &format!("{booking}/paying?back=1"), RELOAD_SECS),
+            None => wait(&mut context, &format!("{booking}/paying?back=1"), RELOAD_SECS, saves_card),
         },
     }
 }
@@ -84,7 +87,8 @@ pub(super) async fn cancel(
     match payment {
         // The bank has not answered yet, or the card was charged before.
         Some(payment) if payment.failure.is_none() => Ok(context.redirect(&format!("{booking}/paying"))),
-        Some(_) | None => Ok(context.redirect(&format!("{booking}/pay"))),
+        Some(payment) => Ok(context.redirect(&next_attempt(&opened.reservation, &payment))),
+        None => Ok(context.redirect(&format!("{booking}/pay"))),
     }
 }
 
@@ -92,22 +96,38 @@ fn is_processing(payment: &Payment) -> bool {
     payment.status == PaymentStatus::Processing && payment.failure.is_none()
 }
 
-/// Polls the reservation. Returns whether it, or its change, is still unconfirmed in the end.
-async fn is_still_held(context: &PageContext, call: &Call, id: ReservationId) -> Result<bool, PageError> {
+/// The page on which a payment that has failed is tried again.
+fn next_attempt(reservation: &Reservation, failed: &Payment) -> String {
+    let is_of_change =
+        reservation.pending_change().is_some() || reservation.changes.payment == Some(failed.id);
+    let page = if reservation.was_confirmed() && !is_of_change { "balance?failed=1" } else { "pay" };
+    format!("/bookings/{}/{page}", reservation.id)
+}
+
+/// Polls the reservation until the payment is no longer open there. `None` if that takes longer.
+async fn with_result(
+    context: &PageContext,
+    call: &Call,
+    payment: &Payment,
+) -> Result<Option<Reservation>, PageError> {
     for _ in 0..CONFIRMATION_POLLS {
-        match context.site.dependencies.client.call(call, GetReservation { reservation: id }).await {
-            Ok(reservation) if reservation.status() == Status::Held => {}
-            Ok(reservation) if reservation.pending_change().is_some() => {}
-            Ok(_) | Err(Failure::Refused(_)) => return Ok(false),
-            Err(failure) => return Err(failure.into()),
+        let request = GetReservation { reservation: payment.reservation };
+        let reservation = context.site.dependencies.client.call(call, request).await?;
+        if reservation.open_payment != Some(payment.id) {
+            return Ok(Some(reservation));
         }
         tokio::time::sleep(CONFIRMATION_POLL_INTERVAL).await;
     }
-    Ok(true)
+    Ok(None)
 }
 
-fn wait(context: &mut PageContext, again: &str, seconds: u32) -> Result<Response, PageError> {
-    let title = text!(context.locale, "paying-title");
+fn wait(
+    context: &mut PageContext,
+    again: &str,
+    seconds: u32,
+    saves_card: bool,
+) -> Result<Response, PageError> {
+    let title = text!(context.locale, if saves_card { "paying-card-title" } else { "paying-title" });
     context.page("waiting.html", &title, json!({ "seconds": seconds, "again_href": again }))
 }
 

@@ -380,7 +380,19 @@ fn card(context: &PageContext, search: &SearchForm, city: &City, hotel: &FoundHo
     let price = |amount: i64| money(locale, Money::new(amount, hotel.currency));
     let name =
         |original: &str| domain::translate(&hotel.translations, locale.language.code(), original).to_owned();
-    let mut facts: Vec<_> = hotel.offer.iter().map(|offer| json!({ "icon": "key", "label": format!("{}, {}", name(&offer.room_type_name), name(&offer.rate_plan_name)) })).collect();
+    let mut facts: Vec<_> = hotel
+        .offer
+        .iter()
+        .map(|offer| {
+            let label = if offer.other_rooms.is_empty() {
+                format!("{}, {}", name(&offer.room_type_name), name(&offer.rate_plan_name))
+            } else {
+                let rooms = [&offer.room_type_name].into_iter().chain(&offer.other_rooms);
+                rooms.map(|room| name(room).to_string()).collect::<Vec<_>>().join(" + ")
+            };
+            json!({ "icon": "key", "label": label })
+        })
+        .collect();
     if let Some(meals) = hotel.offer.as_ref().and_then(|offer| offer.meal_plan) {
         facts.push(json!({ "icon": "breakfast", "label": guest_texts::meals(locale, meals) }));
     }

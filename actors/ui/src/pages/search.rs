@@ -14,7 +14,7 @@ use crate::text::text;
 
 /// The most guests and rooms in one search.
 const GUESTS_MAX: u16 = 20;
-const ROOMS_MAX: u16 = 9;
+pub(super) const ROOMS_MAX: u16 = 9;
 
 /// The least number of fields for the ages of children. Fields that are not needed yet are hidden by the style sheet.
 const AGE_FIELDS: usize = 4;

@@ -11,6 +11,8 @@ fn files_with_secret(dir: &Path) -> Vec<PathBuf> {
     let found = |path: PathBuf| match std::fs::read(&path) {
         Ok(bytes) if bytes.windows(SECRET.len()).any(|window| window == SECRET) => vec![path],
         Ok(_) => Vec::new(),
+        // It was renamed or removed meanwhile.
+        Err(_) if !path.is_dir() => Vec::new(),
         Err(_) => files_with_secret(&path),
     };
     dir.read_dir().unwrap().flat_map(|entry| found(entry.unwrap().path())).collect()

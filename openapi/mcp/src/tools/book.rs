@@ -8,6 +8,7 @@ use super::offer_id::OfferId;
 use super::reservation::{Reservation, Stored, StoredPage};
 use super::{Call, Effect, hotel};
 use crate::endpoint::Visit;
+use crate::money::Money;
 use crate::problem::Failed;
 
 /// Arguments of `reserve_room`.
@@ -16,7 +17,11 @@ use crate::problem::Failed;
 pub(super) struct ReserveRoom {
     /// The offer that the guest has chosen, from list_offers.
     offer_id: String,
-    /// The total of the offer, as the guest was told: `258.00 EUR`.
+    /// Further offers of the same hotel and dates, for different rooms under one booking number.
+    #[serde(default)]
+    #[schemars(length(max = 9))]
+    more_offer_ids: Vec<String>,
+    /// The total of all these offers, as the guest was told: `258.00 EUR`.
     #[schemars(example = &"258.00 EUR")]
     total: String,
     guest: Guest,
@@ -44,41 +49,38 @@ struct Guest {
 impl Call for ReserveRoom {
     const NAME: &'static str = "reserve_room";
     const TITLE: &'static str = "Reserve a room";
-    const DESCRIPTION: &'static str = "Holds the room of an offer until `hold_expires_at`, a few minutes later. It is booked once it is \
-        paid; nothing is charged yet. The same call again returns the same reservation while the room is held. Ask the guest \
+    const DESCRIPTION: &'static str = "Holds the room of an offer until `hold_expires_at`, a few minutes later. It is booked after its \
+        `next_step`; nothing is charged yet. The same call again returns the same reservation while the room is held. Ask the guest \
         first.";
     const EFFECT: Effect = Effect::AddsOnce;
     type Reply = Reservation;
 
     async fn call(self, visit: &Visit) -> Result<Reservation, Failed> {
-        const AGAIN: &str = "Call list_offers again, and tell the guest what is available now.";
-        let Ok(offer) = self.offer_id.parse::<OfferId>() else {
+        let ids = [&self.offer_id].into_iter().chain(self.more_offer_ids.iter().take(10));
+        let Ok(offers) = ids.map(|id| id.parse()).collect::<Result<Vec<OfferId>, _>>() else {
             return Err(Failed::new(
                 "This is not an `offer_id`.",
                 "Copy `offer_id` from list_offers as it is.",
             ));
         };
-        if let Some(held) = self.held_before(visit, &offer).await? {
+        if let Some(held) = self.held_before(visit, &offers).await? {
             return Ok(held.shown(visit).await);
         }
-        let OfferId { hotel_id, check_in, check_out, guests, rooms, .. } = offer.clone();
-        let found =
-            hotel::offers(visit, &hotel_id, check_in, check_out, Some(guests), Some(rooms), &offer.options)
-                .await?;
-        let same = |item: &hotel::OfferItem| {
-            item.room_type_id == offer.room_type_id && item.rate_plan_id == offer.rate_plan_id
-        };
-        let Some(fresh) = found.items.into_iter().find(same) else {
-            return Err(Failed::new("Nothing was reserved: this room is no longer available.", AGAIN));
-        };
-        let total = fresh.total.text();
+        let mut fresh = Vec::new();
+        for offer in &offers {
+            fresh.push(self.fresh(visit, offer).await?);
+        }
+        let total =
+            Money { amount: fresh.iter().map(|item| item.total.amount).sum(), ..fresh[0].total.clone() }
+                .text();
         if total != self.total.trim() {
             return Err(Failed::new(
                 format!("Nothing was reserved: the total of this offer is {total}."),
                 "Tell the guest this total. If they agree, call the tool again with it.",
             ));
         }
-        let mut body = json!({ "offer": fresh.offer, "guest": self.guest });
+        let stays: Vec<_> = fresh.iter().map(|item| json!({ "offer": item.offer })).collect();
+        let mut body = json!({ "stays": stays, "guest": self.guest });
         if let Some(requests) = self.requests {
             body["requests"] = json!(requests);
         }
@@ -88,8 +90,25 @@ impl Call for ReserveRoom {
 }
 
 impl ReserveRoom {
+    /// The offer as it is now.
+    async fn fresh(&self, visit: &Visit, offer: &OfferId) -> Result<hotel::OfferItem, Failed> {
+        let OfferId { hotel_id, check_in, check_out, guests, rooms, options, .. } = offer.clone();
+        let found =
+            hotel::offers(visit, &hotel_id, check_in, check_out, Some(guests), Some(rooms), &options).await?;
+        // A combination has the ids of its first room, and another total than equal rooms of that kind.
+        let same = found.items.into_iter().filter(|item| item.rate_plan_id == offer.rate_plan_id);
+        same.min_by_key(|item| item.total.text() != self.total.trim()).ok_or_else(|| {
+            Failed::new(
+                "Nothing was reserved: this room is no longer available.",
+                "Call list_offers again, and tell the guest what is available now.",
+            )
+        })
+    }
+
     /// The reservation that an earlier call has made, if its room is still held: assistants repeat calls whose result was lost.
-    async fn held_before(&self, visit: &Visit, offer: &OfferId) -> Result<Option<Stored>, Failed> {
+    async fn held_before(&self, visit: &Visit, offers: &[OfferId]) -> Result<Option<Stored>, Failed> {
+        let (offer, sum) =
+            (&offers[0], |of: fn(&OfferId) -> u16| offers.iter().map(of).fold(0, u16::saturating_add));
         let query = [
             ("status", "held".to_owned()),
             ("check_in_from", offer.check_in.clone()),
@@ -101,9 +120,35 @@ impl ReserveRoom {
             (&held.hotel_id, &held.room_type_id, &held.rate_plan_id)
                 == (&offer.hotel_id, &offer.room_type_id, &offer.rate_plan_id)
                 && (held.check_out.as_str(), held.guests, held.rooms)
-                    == (&offer.check_out, offer.guests, offer.rooms)
+                    == (&offer.check_out, sum(|offer| offer.guests), sum(|offer| offer.rooms))
                 && contracts::privacy::AddressHash::of(&self.guest.email).matches(&held.guest.email)
                 && held.total.text() == self.total.trim()
         }))
+    }
+}
+
+/// Arguments of `confirm_reservation`.
+#[derive(Debug, Deserialize, JsonSchema)]
+#[serde(deny_unknown_fields)]
+pub(super) struct ConfirmReservation {
+    /// The held reservation: `rsv_…`.
+    reservation_id: String,
+    /// The six digits that the guest was emailed, if an earlier call has asked for them.
+    email_code: Option<String>,
+}
+
+impl Call for ConfirmReservation {
+    const NAME: &'static str = "confirm_reservation";
+    const TITLE: &'static str = "Confirm without paying";
+    const DESCRIPTION: &'static str = "Books a held reservation for which nothing is due now. The booking is binding, and its cancellation \
+        fees apply. Ask the guest first.";
+    const EFFECT: Effect = Effect::AddsOnce;
+    type Reply = Reservation;
+
+    async fn call(self, visit: &Visit) -> Result<Reservation, Failed> {
+        let body = self.email_code.map_or(json!({}), |code| json!({ "email_code": code }));
+        let confirmed: Stored =
+            visit.api.post(&["v1", "reservations", &self.reservation_id, "confirm"], &body).await?;
+        Ok(confirmed.shown(visit).await)
     }
 }

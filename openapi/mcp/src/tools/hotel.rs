@@ -4,6 +4,7 @@ use rmcp::schemars::{self, JsonSchema};
 use serde::{Deserialize, Serialize};
 
 use super::offer_id::{OfferId, Options};
+use super::terms::{Cancellation, PaymentTerms};
 use super::{Call, Effect};
 use crate::endpoint::Visit;
 use crate::money::Money;
@@ -92,7 +93,7 @@ pub(super) struct ListOffers {
     /// The number of guests in all rooms together, with the children. Two adults by default.
     #[schemars(range(min = 1, max = 1000))]
     guests: Option<u16>,
-    /// The number of rooms, all of one type. One by default.
+    /// The number of rooms. One by default. The last offer combines different rooms if that is cheapest.
     #[schemars(range(min = 1, max = 50))]
     rooms: Option<u16>,
     /// The age of each child at the time of the stay, from 0 to 17. Prices depend on it.
@@ -143,8 +144,10 @@ struct Offer {
     /// Cancelling is free until this instant. Absent if it never is.
     #[serde(skip_serializing_if = "Option::is_none")]
     free_cancellation_until: Option<String>,
-    /// The cancellation fee after that.
+    /// The cancellation fee after that, and later ones.
     cancellation_fee: String,
+    /// When the guest pays.
+    payment: String,
 }
 
 #[derive(Deserialize)]
@@ -168,6 +171,7 @@ pub(super) struct OfferItem {
     #[serde(default)]
     taxes_at_hotel: Vec<TaxAtHotel>,
     cancellation: Cancellation,
+    payment: PaymentTerms,
     time_zone: String,
     /// The sealed offer.
     pub offer: String,
@@ -179,16 +183,10 @@ struct TaxAtHotel {
     amount: i64,
 }
 
-#[derive(Debug, Deserialize)]
-pub(super) struct Cancellation {
-    pub free_until: Option<String>,
-    pub penalty: Money,
-}
-
 impl Call for ListOffers {
     const NAME: &'static str = "list_offers";
     const TITLE: &'static str = "List offers";
-    const DESCRIPTION: &'static str = "The free rooms of a hotel for a stay, with prices and cancellation terms. Nothing is reserved. \
+    const DESCRIPTION: &'static str = "The free rooms of a hotel for a stay, with prices, payment and cancellation terms. Nothing is reserved. \
         Continue with reserve_room when the guest has chosen.";
     const EFFECT: Effect = Effect::Reads;
     type Reply = Offers;
@@ -251,8 +249,9 @@ impl OfferItem {
             sleeps: self.sleeps,
             rooms_left: self.rooms_left,
             total: self.total.text(),
+            cancellation_fee: self.cancellation.fees(),
             free_cancellation_until: self.cancellation.free_until,
-            cancellation_fee: self.cancellation.penalty.text(),
+            payment: self.payment.text(),
         }
     }
 }

@@ -1,12 +1,14 @@
 //! The tools. Each is a struct with its arguments, whose documentation and schema an assistant reads.
 
 mod book;
+mod change;
 mod hotel;
 mod offer_id;
 mod pay;
 mod reservation;
 mod schema;
 mod search;
+mod terms;
 
 use std::future::Future;
 
@@ -63,8 +65,11 @@ pub(crate) fn all(settings: &Settings) -> Vec<Entry> {
         entry::<hotel::ListOffers>(),
         entry::<book::ReserveRoom>(),
         if settings.is_sandbox { entry::<pay::PayReservation>() } else { entry::<pay::GetPaymentLink>() },
+        entry::<book::ConfirmReservation>(),
         entry::<reservation::GetReservation>(),
         entry::<reservation::ListReservations>(),
+        entry::<change::ChangeDates>(),
+        entry::<change::CancelRoom>(),
         entry::<reservation::CancelReservation>(),
     ]
 }

@@ -91,7 +91,7 @@ struct NextAction {
 impl Call for PayReservation {
     const NAME: &'static str = "pay_reservation";
     const TITLE: &'static str = "Pay with a test card";
-    const DESCRIPTION: &'static str = "Pays for a held reservation with a test card, which confirms it. This is a test store: no money \
+    const DESCRIPTION: &'static str = "Pays what is due for a reservation with a test card, or saves the card as a guarantee. This is a test store: no money \
         moves, and real cards are not accepted. Ask the guest first.";
     const EFFECT: Effect = Effect::Adds;
     type Reply = Payment;
@@ -103,7 +103,7 @@ impl Call for PayReservation {
         let paid: Stored = visit.api.post(&["v1", "payments"], &body).await?;
         let next_step = match paid.status.as_str() {
             "succeeded" => {
-                "The room is booked. The confirmation and the receipt are on their way to the guest by email."
+                "Read the reservation. It is `confirmed` and the guest is emailed, unless it names a `next_step`."
             }
             "failed" => {
                 "Nothing was charged, and the room is still held. Call the tool again with another card."
@@ -152,7 +152,9 @@ impl Call for GetPaymentLink {
 
     async fn call(self, visit: &Visit) -> Result<PaymentLink, Failed> {
         let held = reservation::read(visit, &self.reservation_id).await?;
-        if held.status != Status::Held {
+        let change = held.change.filter(|change| change.status == "awaiting_payment");
+        let due = change.map_or(held.payment.now, |change| change.payable);
+        if held.status != Status::Held && due.amount == 0 {
             let status = held.status.name();
             return Err(Failed::new(
                 format!("There is nothing to pay: the reservation is `{status}`."),
@@ -166,9 +168,10 @@ impl Call for GetPaymentLink {
                 "Partners pay with POST /v1/payments of the REST API.",
             ));
         }
+        let page = if held.status == Status::Held { "/pay" } else { "" };
         Ok(PaymentLink {
-            url: format!("{}/bookings/{}/pay", visit.public_url, held.id),
-            amount: held.total.text(),
+            url: format!("{}/bookings/{}{page}", visit.public_url, held.id),
+            amount: due.text(),
             pay_before: held.hold_expires_at,
         })
     }

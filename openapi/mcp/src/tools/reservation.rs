@@ -4,7 +4,7 @@ use rmcp::schemars::{self, JsonSchema};
 use serde::{Deserialize, Serialize};
 use serde_json::json;
 
-use super::hotel::Cancellation;
+use super::terms::{Cancellation, PaymentTerms};
 use super::{Call, Effect};
 use crate::endpoint::Visit;
 use crate::money::Money;
@@ -29,7 +29,11 @@ pub(super) struct Stored {
     paid: Money,
     balance: Money,
     refund_if_cancelled_now: Money,
+    fee_if_cancelled_now: Money,
     cancellation: Cancellation,
+    pub payment: PaymentTerms,
+    stays: Vec<Stay>,
+    pub change: Option<Change>,
     pub hold_expires_at: Option<String>,
     refund: Option<Refund>,
 }
@@ -37,7 +41,26 @@ pub(super) struct Stored {
 #[derive(Debug, Deserialize)]
 pub(super) struct Guest {
     name: String,
+    #[serde(default)]
     pub email: String,
+}
+
+#[derive(Debug, Deserialize)]
+pub(super) struct Change {
+    pub status: String,
+    pub payable: Money,
+}
+
+/// One room.
+#[derive(Debug, Deserialize, Serialize, JsonSchema)]
+struct Stay {
+    /// The `stay_id` for cancel_room.
+    id: String,
+    status: Status,
+    room_type_name: String,
+    adults: u16,
+    /// The age of each child.
+    children: Vec<u8>,
 }
 
 #[derive(Debug, Deserialize)]
@@ -86,6 +109,12 @@ pub(super) struct Reservation {
     guests: u16,
     /// The name of the guest.
     guest: String,
+    stays: Vec<Stay>,
+    /// When the guest pays.
+    payment: String,
+    /// What confirms a held reservation.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    next_step: Option<&'static str>,
     /// The price, taxes included.
     total: String,
     paid: String,
@@ -100,6 +129,9 @@ pub(super) struct Reservation {
     /// The refund if the guest cancels now. Absent if there is nothing to cancel.
     #[serde(skip_serializing_if = "Option::is_none")]
     refund_if_cancelled_now: Option<String>,
+    /// The fee if the guest cancels now. It is owed even if nothing is paid yet. Absent if there is none.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    fee_if_cancelled_now: Option<String>,
     /// After a cancellation: the refund, and whether it is on its way.
     #[serde(skip_serializing_if = "Option::is_none")]
     refund: Option<String>,
@@ -134,6 +166,11 @@ impl Stored {
         Reservation {
             refund_if_cancelled_now: can_be_cancelled.then(|| self.refund_now()),
             free_cancellation_until: self.cancellation.free_until.filter(|_| can_be_cancelled),
+            fee_if_cancelled_now: (self.fee_if_cancelled_now.amount > 0)
+                .then(|| self.fee_if_cancelled_now.text()),
+            payment: self.payment.text(),
+            next_step: self.payment.next_step(),
+            stays: self.stays,
             reservation_id: self.id,
             status: self.status,
             hotel,
@@ -239,6 +276,8 @@ pub(super) struct CancelReservation {
     /// The refund that the guest was told, as in `refund_if_cancelled_now` of get_reservation.
     #[schemars(example = &"258.00 EUR")]
     refund: String,
+    /// The fee that the guest was told, as in `fee_if_cancelled_now`. Required if it exceeds the amount paid.
+    fee: Option<String>,
 }
 
 impl Call for CancelReservation {
@@ -256,6 +295,15 @@ impl Call for CancelReservation {
             return Err(Failed::new(
                 format!("Nothing was cancelled. The guest has paid {paid} and would get back {refund}."),
                 "Tell the guest this amount. If they still want to cancel, call the tool again with it as `refund`.",
+            ));
+        }
+        let fee = stored.fee_if_cancelled_now.text();
+        if stored.fee_if_cancelled_now.amount > stored.paid.amount
+            && self.fee.as_deref().map(str::trim) != Some(&fee)
+        {
+            return Err(Failed::new(
+                format!("Nothing was cancelled. The guest would owe a fee of {fee}."),
+                "Tell the guest this amount. If they still want to cancel, call the tool again with it as `fee`.",
             ));
         }
         let path = ["v1", "reservations", &self.reservation_id, "cancel"];

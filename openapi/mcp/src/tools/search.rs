@@ -118,9 +118,13 @@ pub(super) struct SearchHotels {
     /// The check-out date, `YYYY-MM-DD`, at most 60 nights later. Required with `check_in`.
     #[schemars(extend("format" = "date"))]
     check_out: Option<String>,
-    /// The number of guests in all rooms together. Two by default.
+    /// The number of guests in all rooms together, with the children. Two by default.
     #[schemars(range(min = 1, max = 1000))]
     guests: Option<u16>,
+    /// The age of each child at check-in, such as `[1, 14]`.
+    #[serde(default)]
+    #[schemars(inner(range(max = 17)))]
+    children: Vec<u8>,
     /// The number of rooms. One by default.
     #[schemars(range(min = 1, max = 50))]
     rooms: Option<u16>,
@@ -272,6 +276,7 @@ impl SearchHotels {
             ("check_in", self.check_in.clone()),
             ("check_out", self.check_out.clone()),
             ("guests", self.guests.map(|guests| guests.to_string())),
+            ("children", joined(self.children.iter().map(u8::to_string).collect())),
             ("rooms", self.rooms.map(|rooms| rooms.to_string())),
             ("stars", joined(self.stars.iter().map(u8::to_string).collect())),
             ("amenities", joined(self.amenities.clone())),

@@ -42,7 +42,11 @@ fn every_argument_is_described() {
             (&definition["annotations"]["readOnlyHint"], &definition["annotations"]["destructiveHint"]);
         let text = name.as_str().unwrap();
         let is_read = ["search_", "get_", "list_"].iter().any(|prefix| text.starts_with(prefix));
-        assert_eq!((reads, ends), (&is_read.into(), &text.starts_with("cancel_").into()), "{name}");
+        assert_eq!(
+            (reads, ends),
+            (&is_read.into(), &(text.starts_with("cancel_") || text.starts_with("change_")).into()),
+            "{name}"
+        );
     }
     assert!(arguments > 40, "{arguments}");
 }

@@ -188,27 +188,47 @@ pub struct CalendarUpdate {
     pub to: String,
 }
 
-/// A cancellation policy: free until some hours before check-in, then a percentage of the total.
-#[derive(Debug, Clone, Default, PartialEq, Serialize, Deserialize)]
-pub struct CancellationPolicy {
-    /// How long cancellation is free, in hours before `check_in_time` on the check-in date. Omitted if cancellation
-    /// is never free.
-    #[serde(rename = "free_until_hours", skip_serializing_if = "Option::is_none")]
-    pub free_until_hours: Option<i32>,
-    /// The cancellation fee afterwards, in percent of the total.
-    #[serde(rename = "penalty_percent")]
-    pub penalty_percent: i32,
-}
-
-/// The cancellation terms of a rate plan.
+/// The cancellation terms of a rate plan. A fee is in percent or in nights, and excludes tourist taxes and
+/// extras.
 #[derive(Debug, Clone, Default, PartialEq, Serialize, Deserialize)]
 pub struct CancellationRule {
     /// Cancellation is free until this many hours before check-in begins on the day of arrival; absent: never free.
     #[serde(rename = "free_until_hours", skip_serializing_if = "Option::is_none")]
     pub free_until_hours: Option<i32>,
-    /// The cancellation fee after that, in percent of the total.
-    #[serde(rename = "penalty_percent")]
-    pub penalty_percent: i32,
+    /// The fee after that, as the price of so many first nights.
+    #[serde(rename = "penalty_nights", skip_serializing_if = "Option::is_none")]
+    pub penalty_nights: Option<i32>,
+    /// The fee after that, in percent of the price. Required without `penalty_nights`, and 0 or absent with it.
+    #[serde(rename = "penalty_percent", skip_serializing_if = "Option::is_none")]
+    pub penalty_percent: Option<i32>,
+    /// Higher fees that begin later, the earliest first. The highest fee that has begun applies.
+    #[serde(rename = "steps", skip_serializing_if = "Option::is_none")]
+    pub steps: Option<Vec<models::CancellationRuleStep>>,
+}
+
+/// A later cancellation fee of a rate plan.
+#[derive(Debug, Clone, Default, PartialEq, Serialize, Deserialize)]
+pub struct CancellationRuleStep {
+    /// The fee begins this many hours before check-in.
+    #[serde(rename = "hours_before")]
+    pub hours_before: i32,
+    /// The fee as the price of so many first nights.
+    #[serde(rename = "penalty_nights", skip_serializing_if = "Option::is_none")]
+    pub penalty_nights: Option<i32>,
+    /// The fee in percent of the price. Required without `penalty_nights`.
+    #[serde(rename = "penalty_percent", skip_serializing_if = "Option::is_none")]
+    pub penalty_percent: Option<i32>,
+}
+
+/// A later cancellation fee.
+#[derive(Debug, Clone, Default, PartialEq, Serialize, Deserialize)]
+pub struct CancellationStep {
+    /// The fee applies after this instant.
+    #[serde(rename = "begins_at")]
+    pub begins_at: String,
+    /// The fee for all rooms.
+    #[serde(rename = "penalty")]
+    pub penalty: models::Money,
 }
 
 /// The cancellation terms.
@@ -223,6 +243,9 @@ pub struct CancellationTerms {
     /// The cancellation fee after that.
     #[serde(rename = "penalty")]
     pub penalty: models::Money,
+    /// Higher fees that begin later, the earliest first. Omitted if there are none.
+    #[serde(rename = "steps", skip_serializing_if = "Option::is_none")]
+    pub steps: Option<Vec<models::CancellationStep>>,
 }
 
 crate::values::open_enum! {
@@ -249,6 +272,11 @@ pub struct CheapestOffer {
     /// The number of nights.
     #[serde(rename = "nights")]
     pub nights: i32,
+    /// If a combination of different rooms is cheapest: the rooms after the first, which the room type, the rate plan
+    /// and the meals above describe. Combinations are searched for up to 4 rooms and 10 guests. Omitted for equal
+    /// rooms.
+    #[serde(rename = "other_rooms", skip_serializing_if = "Option::is_none")]
+    pub other_rooms: Option<Vec<models::OtherRoom>>,
     /// The name of the rate plan.
     #[serde(rename = "rate_plan")]
     pub rate_plan: String,
@@ -471,9 +499,9 @@ pub struct DeskReservationCreate {
     /// A guest for whom staff books.
     #[serde(rename = "guest")]
     pub guest: models::DeskGuest,
-    /// The sealed offer.
-    #[serde(rename = "offer")]
-    pub offer: String,
+    /// The sealed offer. Required without `stays`.
+    #[serde(rename = "offer", skip_serializing_if = "Option::is_none")]
+    pub offer: Option<String>,
     /// How the guest pays.
     #[serde(rename = "payment")]
     pub payment: models::DeskPaymentPlace,
@@ -483,6 +511,9 @@ pub struct DeskReservationCreate {
     /// Special requests of the guest.
     #[serde(rename = "requests", skip_serializing_if = "Option::is_none")]
     pub requests: Option<String>,
+    /// In place of `offer`: several offers of one hotel, whose dates leave no night out. All are held, or none.
+    #[serde(rename = "stays", skip_serializing_if = "Option::is_none")]
+    pub stays: Option<Vec<models::StayCreate>>,
 }
 
 /// A city, a region or a hotel.
@@ -674,6 +705,9 @@ pub struct EventObject {
     /// The payment of a refund; of a reservation the open payment, or the one that succeeded.
     #[serde(rename = "payment_id", skip_serializing_if = "Option::is_none")]
     pub payment_id: Option<String>,
+    /// The amount of a reservation that the guest was mailed a payment link for, while it is unpaid.
+    #[serde(rename = "payment_requested", skip_serializing_if = "Option::is_none")]
+    pub payment_requested: Option<models::Money>,
     /// The rate plan of a reservation.
     #[serde(rename = "rate_plan_id", skip_serializing_if = "Option::is_none")]
     pub rate_plan_id: Option<String>,
@@ -689,6 +723,9 @@ pub struct EventObject {
     /// The room type.
     #[serde(rename = "room_type_id", skip_serializing_if = "Option::is_none")]
     pub room_type_id: Option<String>,
+    /// The type of each room of a reservation; absent if all are of `room_type_id`.
+    #[serde(rename = "room_type_ids", skip_serializing_if = "Option::is_none")]
+    pub room_type_ids: Option<Vec<String>>,
     /// The number of rooms of a reservation.
     #[serde(rename = "rooms", skip_serializing_if = "Option::is_none")]
     pub rooms: Option<i32>,
@@ -804,6 +841,9 @@ pub struct ExportedReservation {
     /// The booking number
     #[serde(rename = "booking_number")]
     pub booking_number: String,
+    /// The rooms that were cancelled alone
+    #[serde(rename = "cancelled_stays")]
+    pub cancelled_stays: Vec<models::ExportedStay>,
     /// The date of arrival
     #[serde(rename = "check_in")]
     pub check_in: String,
@@ -843,18 +883,47 @@ pub struct ExportedReservation {
     /// Special requests
     #[serde(rename = "requests", skip_serializing_if = "Option::is_none")]
     pub requests: Option<String>,
-    /// The name of the room type
+    /// The names of the room types
     #[serde(rename = "room_type_name")]
     pub room_type_name: String,
     /// The number of rooms
     #[serde(rename = "rooms")]
     pub rooms: i32,
+    /// The masked card that the bank has saved for later charges
+    #[serde(rename = "saved_card", skip_serializing_if = "Option::is_none")]
+    pub saved_card: Option<String>,
     /// As that of a reservation
     #[serde(rename = "status")]
     pub status: String,
+    /// Its rooms
+    #[serde(rename = "stays")]
+    pub stays: Vec<models::ExportedStay>,
     /// The price of the stay
     #[serde(rename = "total")]
     pub total: models::Money,
+}
+
+/// A room of a reservation in an export.
+#[derive(Debug, Clone, Default, PartialEq, Serialize, Deserialize)]
+pub struct ExportedStay {
+    /// The number of adults
+    #[serde(rename = "adults")]
+    pub adults: i32,
+    /// The date of arrival
+    #[serde(rename = "check_in")]
+    pub check_in: String,
+    /// The date of departure
+    #[serde(rename = "check_out")]
+    pub check_out: String,
+    /// The ages of the children
+    #[serde(rename = "children")]
+    pub children: Vec<i32>,
+    /// The name of its guest, if that is not the guest who has booked
+    #[serde(rename = "guest_name", skip_serializing_if = "Option::is_none")]
+    pub guest_name: Option<String>,
+    /// The name of the room type
+    #[serde(rename = "room_type_name")]
+    pub room_type_name: String,
 }
 
 /// A service that guests can add to a stay, such as breakfast or parking.
@@ -1144,12 +1213,11 @@ pub struct GetCalendarParams {
 /// The guest of a reservation.
 #[derive(Debug, Clone, Default, PartialEq, Serialize, Deserialize)]
 pub struct Guest {
-    /// The email address, to which the confirmation and the receipt are sent. Empty if staff booked for a guest
-    /// without one.
+    /// The email address, to which the confirmation and the receipt are sent.
     #[serde(rename = "email")]
     pub email: String,
     /// The language of mails and documents, a tag of BCP 47 such as `ja` or `en-US`. English without one, and for
-    /// languages that have no texts. The header `Accept-Language` does not change it. Absent in lists.
+    /// languages that have no texts. The header `Accept-Language` does not change it.
     #[serde(rename = "language", skip_serializing_if = "Option::is_none")]
     pub language: Option<String>,
     /// The full name, as on the passport.
@@ -1204,6 +1272,16 @@ pub struct HistoryEntryPage {
     /// The cursor of the next page; null after the last page.
     #[serde(rename = "next_cursor")]
     pub next_cursor: Option<String>,
+}
+
+crate::values::open_enum! {
+    /// The next step of a hold.
+    HoldStep {
+        Payment = "payment",
+        Card = "card",
+        EmailCode = "email_code",
+        Confirmation = "confirmation",
+    }
 }
 
 /// A hotel with its room types and rate plans.
@@ -1753,6 +1831,11 @@ pub struct ListOffersParams {
     /// nights that it keeps in the same room type and rate plan keep their price. Needs an access token.
     #[serde(rename = "reservation_id", skip_serializing_if = "Option::is_none")]
     pub reservation_id: Option<String>,
+    /// With `reservation_id`: the one room that changes. Dates, guests and children are then those of this room, and
+    /// each offer is for the whole reservation. Without it, a reservation of different rooms has one offer: the same
+    /// rooms for these dates.
+    #[serde(rename = "stay_id", skip_serializing_if = "Option::is_none")]
+    pub stay_id: Option<String>,
     /// A promotion code of the hotel; 422 if it is not valid for this stay. With `reservation_id`, the reservation's
     /// own code applies if this is omitted.
     #[serde(rename = "promo_code", skip_serializing_if = "Option::is_none")]
@@ -1992,7 +2075,7 @@ pub struct NoteCreate {
     pub text: String,
 }
 
-/// A room type at a rate plan that is available for the whole stay.
+/// A room type at a rate plan that is available for the whole stay, or a combination of different rooms.
 #[derive(Debug, Clone, Default, PartialEq, Serialize, Deserialize)]
 pub struct Offer {
     /// The cancellation terms.
@@ -2028,6 +2111,13 @@ pub struct Offer {
     /// The quote is valid until this instant.
     #[serde(rename = "offer_expires_at")]
     pub offer_expires_at: String,
+    /// The different rooms of a combination. Its own room type and rate plan are those of the first, or of the room
+    /// that changes, and its names list all. Omitted for equal rooms.
+    #[serde(rename = "parts", skip_serializing_if = "Option::is_none")]
+    pub parts: Option<Vec<models::OfferPart>>,
+    /// When it is paid.
+    #[serde(rename = "payment")]
+    pub payment: models::OfferPayment,
     /// The promotion code. Omitted if there is none, or if the rate plan excludes it.
     #[serde(rename = "promo_code", skip_serializing_if = "Option::is_none")]
     pub promo_code: Option<String>,
@@ -2081,6 +2171,66 @@ pub struct OfferPage {
     pub next_cursor: Option<String>,
 }
 
+/// Equal rooms in a combination.
+#[derive(Debug, Clone, Default, PartialEq, Serialize, Deserialize)]
+pub struct OfferPart {
+    /// The age of each child.
+    #[serde(rename = "children")]
+    pub children: Vec<i32>,
+    /// The number of guests, with the children.
+    #[serde(rename = "guests")]
+    pub guests: i32,
+    /// The rate plan.
+    #[serde(rename = "rate_plan_id")]
+    pub rate_plan_id: String,
+    /// The name of the rate plan.
+    #[serde(rename = "rate_plan_name")]
+    pub rate_plan_name: String,
+    /// The room type.
+    #[serde(rename = "room_type_id")]
+    pub room_type_id: String,
+    /// The name of the room type.
+    #[serde(rename = "room_type_name")]
+    pub room_type_name: String,
+    /// The number of rooms.
+    #[serde(rename = "rooms")]
+    pub rooms: i32,
+    /// The price of these rooms with their taxes, without extras.
+    #[serde(rename = "total")]
+    pub total: models::Money,
+}
+
+/// When an offer is paid. Whatever is charged neither now nor later is paid at the hotel.
+#[derive(Debug, Clone, Default, PartialEq, Serialize, Deserialize)]
+pub struct OfferPayment {
+    /// What confirms the booking; for different rooms, the most that one of them asks for.
+    #[serde(rename = "due")]
+    pub due: models::PaymentDue,
+    /// The later charges of the saved card. Omitted if there are none.
+    #[serde(rename = "later", skip_serializing_if = "Option::is_none")]
+    pub later: Option<Vec<models::ScheduledCharge>>,
+    /// The amount that confirms the booking.
+    #[serde(rename = "now")]
+    pub now: models::Money,
+}
+
+/// A room of a combination.
+#[derive(Debug, Clone, Default, PartialEq, Serialize, Deserialize)]
+pub struct OtherRoom {
+    /// The name of the rate plan.
+    #[serde(rename = "rate_plan")]
+    pub rate_plan: String,
+    /// The id of the rate plan.
+    #[serde(rename = "rate_plan_id")]
+    pub rate_plan_id: String,
+    /// The name of the room type.
+    #[serde(rename = "room_type")]
+    pub room_type: String,
+    /// The id of the room type.
+    #[serde(rename = "room_type_id")]
+    pub room_type_id: String,
+}
+
 /// A new password, authorized by a link from a mail.
 #[derive(Debug, Clone, Default, PartialEq, Serialize, Deserialize)]
 pub struct PasswordResetConfirm {
@@ -2114,7 +2264,7 @@ pub struct PasswordUpdate {
 /// A payment.
 #[derive(Debug, Clone, Default, PartialEq, Serialize, Deserialize)]
 pub struct Payment {
-    /// The amount of the reservation; absent until it is known.
+    /// The amount; 0 for a payment that only saves a card. Absent until it is known.
     #[serde(rename = "amount", skip_serializing_if = "Option::is_none")]
     pub amount: Option<models::Money>,
     /// Why staff has to act; empty if nothing is to be done.
@@ -2196,12 +2346,30 @@ pub struct PaymentCreate {
     pub return_url: Option<String>,
 }
 
+crate::values::open_enum! {
+    /// What confirms a booking: the total, a deposit, a saved card as guarantee, or nothing.
+    PaymentDue {
+        Now = "now",
+        Deposit = "deposit",
+        Guarantee = "guarantee",
+        AtHotel = "at_hotel",
+    }
+}
+
 /// Why a payment failed.
 #[derive(Debug, Clone, Default, PartialEq, Serialize, Deserialize)]
 pub struct PaymentFailure {
     /// A stable code: `card_declined`, `insufficient_funds`, `expired_card`, `authentication_expired`, `cancelled`, …
     #[serde(rename = "code")]
     pub code: String,
+}
+
+/// A payment link to mail.
+#[derive(Debug, Clone, Default, PartialEq, Serialize, Deserialize)]
+pub struct PaymentLinkCreate {
+    /// By default the amount that was requested before, or else all that is due without `taxes_at_hotel`.
+    #[serde(rename = "amount", skip_serializing_if = "Option::is_none")]
+    pub amount: Option<models::Money>,
 }
 
 /// One page of a list.
@@ -2213,6 +2381,46 @@ pub struct PaymentPage {
     /// The cursor of the next page; null after the last page.
     #[serde(rename = "next_cursor")]
     pub next_cursor: Option<String>,
+}
+
+/// An amount that the guest was asked to pay.
+#[derive(Debug, Clone, Default, PartialEq, Serialize, Deserialize)]
+pub struct PaymentRequest {
+    /// The part that is still unpaid.
+    #[serde(rename = "amount")]
+    pub amount: models::Money,
+    /// When the link was mailed.
+    #[serde(rename = "at")]
+    pub at: String,
+    /// Why it was mailed.
+    #[serde(rename = "reason")]
+    pub reason: models::PaymentRequestReason,
+}
+
+crate::values::open_enum! {
+    /// Why a guest was asked to pay: staff has sent the link, no card is saved, its charge has failed, or it needs
+    /// 3-D Secure.
+    PaymentRequestReason {
+        Staff = "staff",
+        NoCard = "no_card",
+        ChargeFailed = "charge_failed",
+        AuthenticationRequired = "authentication_required",
+    }
+}
+
+/// The payment terms of a rate plan.
+#[derive(Debug, Clone, Default, PartialEq, Serialize, Deserialize)]
+pub struct PaymentRule {
+    /// The saved card is charged the rest so many days before arrival. Only for `deposit` and `guarantee`. If absent,
+    /// the rest of a deposit is charged on the day of arrival, and a guaranteed stay is paid at the hotel.
+    #[serde(rename = "charge_days_before", skip_serializing_if = "Option::is_none")]
+    pub charge_days_before: Option<i32>,
+    /// What confirms a booking.
+    #[serde(rename = "due")]
+    pub due: models::PaymentDue,
+    /// The deposit, in percent of the total. Only for `deposit`, which requires it. 100 means `now`.
+    #[serde(rename = "percent", skip_serializing_if = "Option::is_none")]
+    pub percent: Option<i32>,
 }
 
 crate::values::open_enum! {
@@ -2327,6 +2535,7 @@ crate::values::open_enum! {
         DataStillNeeded = "data-still-needed",
         DiskTooFull = "disk-too-full",
         DocumentTooLarge = "document-too-large",
+        EmailCodeRequired = "email-code-required",
         EventsRemoved = "events-removed",
         ExpectationFailed = "expectation-failed",
         Fixed = "fixed",
@@ -2367,6 +2576,7 @@ crate::values::open_enum! {
         OwnClient = "own-client",
         OwnRole = "own-role",
         PaymentOpen = "payment-open",
+        PaymentRequired = "payment-required",
         PlacementRule = "placement-rule",
         PreconditionFailed = "precondition-failed",
         QuorumAtRisk = "quorum-at-risk",
@@ -2769,6 +2979,9 @@ pub struct PropertyRatePlan {
     /// The name that guests see.
     #[serde(rename = "name")]
     pub name: String,
+    /// The payment terms.
+    #[serde(rename = "payment")]
+    pub payment: models::PaymentRule,
     /// Your own reference.
     #[serde(rename = "reference", skip_serializing_if = "Option::is_none")]
     pub reference: Option<String>,
@@ -2825,6 +3038,9 @@ pub struct PropertyRatePlanCreate {
     /// The name that guests see; unique within the room type.
     #[serde(rename = "name")]
     pub name: String,
+    /// The payment terms. Without them, the total is paid at once; an import keeps the stored ones.
+    #[serde(rename = "payment", skip_serializing_if = "Option::is_none")]
+    pub payment: Option<models::PaymentRule>,
     /// Your own reference, unique within the room type. With it, the rate plan can be renamed.
     #[serde(rename = "reference", skip_serializing_if = "Option::is_none")]
     pub reference: Option<String>,
@@ -3077,7 +3293,7 @@ pub struct PropertyWarning {
 pub struct RatePlan {
     /// The cancellation policy.
     #[serde(rename = "cancellation")]
-    pub cancellation: models::CancellationPolicy,
+    pub cancellation: models::CancellationRule,
     /// The id.
     #[serde(rename = "id")]
     pub id: String,
@@ -3087,6 +3303,9 @@ pub struct RatePlan {
     /// The name.
     #[serde(rename = "name")]
     pub name: String,
+    /// The payment terms.
+    #[serde(rename = "payment")]
+    pub payment: models::PaymentRule,
 }
 
 /// A refund.
@@ -3205,9 +3424,13 @@ pub struct Reservation {
     /// The extras in the total. Omitted if there are none.
     #[serde(rename = "extras", skip_serializing_if = "Option::is_none")]
     pub extras: Option<Vec<models::BookedExtra>>,
+    /// The fee if the guest or partner cancelled it now. It can exceed `paid`: then the saved card is charged the
+    /// rest.
+    #[serde(rename = "fee_if_cancelled_now")]
+    pub fee_if_cancelled_now: models::Money,
     /// The guest of a reservation.
     #[serde(rename = "guest")]
-    pub guest: models::Guest,
+    pub guest: models::ReservationGuest,
     /// The number of guests, with the children.
     #[serde(rename = "guests")]
     pub guests: i32,
@@ -3232,6 +3455,9 @@ pub struct Reservation {
     /// All payments, less the refunds that were made or ordered.
     #[serde(rename = "paid")]
     pub paid: models::Money,
+    /// When it is paid, and what a hold waits for.
+    #[serde(rename = "payment")]
+    pub payment: models::ReservationPayment,
     /// The open payment, or the first that succeeded.
     #[serde(rename = "payment_id", skip_serializing_if = "Option::is_none")]
     pub payment_id: Option<String>,
@@ -3241,7 +3467,7 @@ pub struct Reservation {
     /// The promotion code whose discount the prices have.
     #[serde(rename = "promo_code", skip_serializing_if = "Option::is_none")]
     pub promo_code: Option<String>,
-    /// The rate plan.
+    /// The rate plan; for different rooms, of the first.
     #[serde(rename = "rate_plan_id")]
     pub rate_plan_id: String,
     /// The name of the rate plan at the time of booking.
@@ -3260,7 +3486,7 @@ pub struct Reservation {
     /// Special requests.
     #[serde(rename = "requests", skip_serializing_if = "Option::is_none")]
     pub requests: Option<String>,
-    /// The room type.
+    /// The room type; for different rooms, of the first. See `stays`.
     #[serde(rename = "room_type_id")]
     pub room_type_id: String,
     /// The name of the room type at the time of booking.
@@ -3272,7 +3498,7 @@ pub struct Reservation {
     /// The status of a reservation in requests and responses.
     #[serde(rename = "status")]
     pub status: models::ReservationStatus,
-    /// One for each room.
+    /// One for each room, and for each that was cancelled alone.
     #[serde(rename = "stays")]
     pub stays: Vec<models::ReservationStay>,
     /// Mandatory taxes and fees, of the nights and the extras.
@@ -3298,8 +3524,8 @@ pub struct Reservation {
 /// How to cancel a reservation.
 #[derive(Debug, Clone, Default, PartialEq, Serialize, Deserialize)]
 pub struct ReservationCancel {
-    /// The cancellation fee that the hotel keeps, at most the amount paid. Only for the hotel, which by default keeps
-    /// nothing; guests and partners pay the fee that the policy sets.
+    /// The cancellation fee that the hotel keeps, at most the amount paid, or the price if the guest may pay later.
+    /// Only for the hotel, which by default keeps nothing; guests and partners pay the fee that the policy sets.
     #[serde(rename = "penalty", skip_serializing_if = "Option::is_none")]
     pub penalty: Option<models::Money>,
 }
@@ -3338,6 +3564,14 @@ pub struct ReservationCheckOut {
     pub penalty: Option<models::Money>,
 }
 
+/// The proof of a guest's email address.
+#[derive(Debug, Clone, Default, PartialEq, Serialize, Deserialize)]
+pub struct ReservationConfirm {
+    /// The six digits that the guest was mailed.
+    #[serde(rename = "email_code", skip_serializing_if = "Option::is_none")]
+    pub email_code: Option<String>,
+}
+
 /// A reservation to create.
 #[derive(Debug, Clone, Default, PartialEq, Serialize, Deserialize)]
 pub struct ReservationCreate {
@@ -3353,15 +3587,18 @@ pub struct ReservationCreate {
     /// Who receives the invoice.
     #[serde(rename = "invoice_address", skip_serializing_if = "Option::is_none")]
     pub invoice_address: Option<models::InvoiceAddress>,
-    /// The sealed offer.
-    #[serde(rename = "offer")]
-    pub offer: String,
+    /// The sealed offer. Required without `stays`.
+    #[serde(rename = "offer", skip_serializing_if = "Option::is_none")]
+    pub offer: Option<String>,
     /// Your own reference.
     #[serde(rename = "reference", skip_serializing_if = "Option::is_none")]
     pub reference: Option<String>,
     /// Special requests of the guest.
     #[serde(rename = "requests", skip_serializing_if = "Option::is_none")]
     pub requests: Option<String>,
+    /// In place of `offer`: several offers of one hotel, whose dates leave no night out. All are held, or none.
+    #[serde(rename = "stays", skip_serializing_if = "Option::is_none")]
+    pub stays: Option<Vec<models::StayCreate>>,
 }
 
 /// The details by which a guest identifies a booking.
@@ -3375,6 +3612,23 @@ pub struct ReservationFind {
     pub email: String,
 }
 
+/// The guest of a reservation.
+#[derive(Debug, Clone, Default, PartialEq, Serialize, Deserialize)]
+pub struct ReservationGuest {
+    /// The email address. Absent if staff booked for a guest without one, and after an erasure.
+    #[serde(rename = "email", skip_serializing_if = "Option::is_none")]
+    pub email: Option<String>,
+    /// The language of mails and documents, a tag of BCP 47.
+    #[serde(rename = "language", skip_serializing_if = "Option::is_none")]
+    pub language: Option<String>,
+    /// The full name.
+    #[serde(rename = "name")]
+    pub name: String,
+    /// The phone number, with country code.
+    #[serde(rename = "phone", skip_serializing_if = "Option::is_none")]
+    pub phone: Option<String>,
+}
+
 /// One page of a list.
 #[derive(Debug, Clone, Default, PartialEq, Serialize, Deserialize)]
 pub struct ReservationPage {
@@ -3384,6 +3638,30 @@ pub struct ReservationPage {
     /// The cursor of the next page; null after the last page.
     #[serde(rename = "next_cursor")]
     pub next_cursor: Option<String>,
+}
+
+/// When a reservation is paid. Whatever is charged neither now nor later is paid at the hotel.
+#[derive(Debug, Clone, Default, PartialEq, Serialize, Deserialize)]
+pub struct ReservationPayment {
+    /// The next step of a hold. `payment` and `card`: create a payment, which is for 0 if it only saves the card.
+    /// `confirmation` and `email_code`: confirm the reservation, the latter with the code that the guest was mailed.
+    #[serde(rename = "awaits", skip_serializing_if = "Option::is_none")]
+    pub awaits: Option<models::HoldStep>,
+    /// The saved card, masked: `Visa •••• 4242`.
+    #[serde(rename = "card", skip_serializing_if = "Option::is_none")]
+    pub card: Option<String>,
+    /// The terms of its rate plan; for different rooms, the most that one of them asks for.
+    #[serde(rename = "due")]
+    pub due: models::PaymentDue,
+    /// The later charges of the saved card. Omitted if there are none.
+    #[serde(rename = "later", skip_serializing_if = "Option::is_none")]
+    pub later: Option<Vec<models::ScheduledCharge>>,
+    /// The amount that confirms a hold. Afterwards, the amount that is due by now and not paid.
+    #[serde(rename = "now")]
+    pub now: models::Money,
+    /// Present while a payment link that the guest was mailed is unpaid.
+    #[serde(rename = "request", skip_serializing_if = "Option::is_none")]
+    pub request: Option<models::PaymentRequest>,
 }
 
 /// The state of the refunds.
@@ -3430,13 +3708,23 @@ pub struct ReservationStay {
     /// The age of each child.
     #[serde(rename = "children")]
     pub children: Vec<i32>,
+    /// Who sleeps there, if that is not the guest who has booked.
+    #[serde(rename = "guest_name", skip_serializing_if = "Option::is_none")]
+    pub guest_name: Option<String>,
     /// Unique within the reservation. A change keeps the ids of the rooms that it keeps.
     #[serde(rename = "id")]
     pub id: String,
-    /// Its nights; after an early departure, the nights stayed.
+    /// Its nights; after an early departure, the nights stayed. A room that was cancelled alone has none.
     #[serde(rename = "nights")]
     pub nights: Vec<models::StayNight>,
-    /// That of the reservation; `checked_out` for a room that was given up during the stay.
+    /// The name of the rate plan at the time of booking.
+    #[serde(rename = "rate_plan_name")]
+    pub rate_plan_name: String,
+    /// The name of the room type at the time of booking.
+    #[serde(rename = "room_type_name")]
+    pub room_type_name: String,
+    /// That of the reservation; `checked_out` for a room that was given up during the stay, and `cancelled` for one
+    /// that was cancelled alone.
     #[serde(rename = "status")]
     pub status: models::ReservationStatus,
 }
@@ -3457,6 +3745,9 @@ pub struct ReservationUpdate {
     /// Special requests; null removes them.
     #[serde(rename = "requests", skip_serializing_if = "Option::is_none")]
     pub requests: Option<Option<String>>,
+    /// The names of the guests in these rooms. Other rooms are unchanged.
+    #[serde(rename = "stays", skip_serializing_if = "Option::is_none")]
+    pub stays: Option<Vec<models::StayUpdate>>,
 }
 
 /// The review of a stay.
@@ -3599,6 +3890,17 @@ pub struct RoomType {
     pub sleeps: i32,
 }
 
+/// A later charge of the saved card. Without a card, the guest is mailed a payment link then.
+#[derive(Debug, Clone, Default, PartialEq, Serialize, Deserialize)]
+pub struct ScheduledCharge {
+    /// An amount of money.
+    #[serde(rename = "amount")]
+    pub amount: models::Money,
+    /// When it is due.
+    #[serde(rename = "at")]
+    pub at: String,
+}
+
 /// Seasonal price factors, in thousandths of the rate plan's amount.
 #[derive(Debug, Clone, Default, PartialEq, Serialize, Deserialize)]
 pub struct SeasonFactors {
@@ -3715,6 +4017,18 @@ crate::values::open_enum! {
     }
 }
 
+/// How to cancel one room.
+#[derive(Debug, Clone, Default, PartialEq, Serialize, Deserialize)]
+pub struct StayCancel {
+    /// If true, nothing changes: the response shows the cost.
+    #[serde(rename = "dry_run", skip_serializing_if = "Option::is_none")]
+    pub dry_run: Option<bool>,
+    /// The cancellation fee that the hotel keeps. Only for the hotel, which by default keeps nothing; guests and
+    /// partners pay the fee that the room's policy sets.
+    #[serde(rename = "penalty", skip_serializing_if = "Option::is_none")]
+    pub penalty: Option<models::Money>,
+}
+
 /// A change of the stay, and its cost.
 #[derive(Debug, Clone, Default, PartialEq, Serialize, Deserialize)]
 pub struct StayChange {
@@ -3727,7 +4041,7 @@ pub struct StayChange {
     /// The part of earlier refunds by staff that is deducted from the refund.
     #[serde(rename = "discount_used", skip_serializing_if = "Option::is_none")]
     pub discount_used: Option<models::Money>,
-    /// The amount that is still due afterwards, without `taxes_at_hotel`.
+    /// The amount that is still due afterwards, without `taxes_at_hotel`. The reservation's `payment` tells when.
     #[serde(rename = "due_at_hotel", skip_serializing_if = "Option::is_none")]
     pub due_at_hotel: Option<models::Money>,
     /// The number of guests.
@@ -3774,6 +4088,17 @@ crate::values::open_enum! {
         AwaitingPayment = "awaiting_payment",
         Done = "done",
     }
+}
+
+/// An offer to book together with others.
+#[derive(Debug, Clone, Default, PartialEq, Serialize, Deserialize)]
+pub struct StayCreate {
+    /// Who sleeps in its room, or in the first of its rooms.
+    #[serde(rename = "guest_name", skip_serializing_if = "Option::is_none")]
+    pub guest_name: Option<String>,
+    /// The sealed offer.
+    #[serde(rename = "offer")]
+    pub offer: String,
 }
 
 /// A discount on all nights of a long stay.
@@ -3828,6 +4153,17 @@ pub struct StayRestriction {
     /// Only these days of the week. Absent: all.
     #[serde(rename = "weekdays", skip_serializing_if = "Option::is_none")]
     pub weekdays: Option<Vec<models::Weekday>>,
+}
+
+/// A change to one room.
+#[derive(Debug, Clone, Default, PartialEq, Serialize, Deserialize)]
+pub struct StayUpdate {
+    /// Who sleeps there. Without it, the name is removed.
+    #[serde(rename = "guest_name", skip_serializing_if = "Option::is_none")]
+    pub guest_name: Option<String>,
+    /// The id of the stay.
+    #[serde(rename = "id")]
+    pub id: String,
 }
 
 /// A tax or fee.

@@ -290,7 +290,9 @@ impl Hotels<'_> {
     /// List the offers of a hotel for a stay.
     ///
     /// One item for each room type and rate plan that fits and is available. Each is a sealed quote of price, taxes
-    /// and cancellation policy, valid for 30 minutes. It does not hold the room.
+    /// and cancellation policy, valid for 30 minutes. It does not hold the room. For 2 to 4 rooms and up to 10
+    /// guests, the last item is the cheapest combination of different rooms, if it costs less than all equal ones:
+    /// see `parts`.
     pub fn list_offers(
         &self,
         hotel_id: &str,
@@ -349,6 +351,10 @@ impl Payments<'_> {
     /// `payment_id`: complete it, or cancel it to use another card. The cards that a guest or an address tries in an
     /// hour are limited (429), and so are failed payments in a row (409 `too-many-attempts`). A reservation with a
     /// total of 0 is confirmed without a payment; paying for it is 409 `not-payable`.
+    ///
+    /// Without an `amount`, a held reservation is charged its `payment.now`: the total or a deposit. A deposit also
+    /// saves the card for the rest and for fees. If nothing is due now, the payment is for 0 and only saves the card.
+    /// The total is always accepted too.
     ///
     /// Once a payment is `succeeded`, every read of its reservation shows it.
     ///
@@ -735,6 +741,22 @@ impl Properties<'_> {
         .query(params)
     }
 
+    /// List unpaid payment links.
+    ///
+    /// Reservations with a `payment.request`, by check-in date: a charge has failed or needs the guest, or staff has
+    /// sent a link. There is one page.
+    ///
+    /// Scope: `hotel:manage`.
+    pub fn list_payment_requests(&self, property_id: &str) -> Request<models::ReservationPage> {
+        Request::new(
+            self.0,
+            Method::GET,
+            "/v1/properties/{property_id}/payment-requests",
+            &[property_id],
+            json,
+        )
+    }
+
     /// List the photos of a property.
     ///
     /// In their order, without those of other servers, which the property names itself. There is only one page.
@@ -911,6 +933,29 @@ impl Reservations<'_> {
         .body(body)
     }
 
+    /// Cancel one room.
+    ///
+    /// The other rooms stay as they are, and extras for each person follow the guests who are left. `change` in the
+    /// response shows the fee and the refund; with `dry_run` nothing else happens. The last room cannot be cancelled
+    /// alone (422): cancel the reservation. Repeating it changes nothing.
+    ///
+    /// Scope: `reservations:write`.
+    pub fn cancel_stay(
+        &self,
+        reservation_id: &str,
+        stay_id: &str,
+        body: Option<&StayCancel>,
+    ) -> Request<models::Reservation> {
+        Request::new(
+            self.0,
+            Method::POST,
+            "/v1/reservations/{reservation_id}/stays/{stay_id}/cancel",
+            &[reservation_id, stay_id],
+            json,
+        )
+        .body(body)
+    }
+
     /// Change the stay.
     ///
     /// To other dates, rooms, guests, extras or another rate of the same hotel. `change` in the response shows the
@@ -933,6 +978,24 @@ impl Reservations<'_> {
         )
         .keyed()
         .body(body)
+    }
+
+    /// Charge the saved card again.
+    ///
+    /// After a charge has failed. The amount is `payment.now`, to which the guest has agreed. The bank answers later:
+    /// read the reservation or its payments. 409 `not-payable` without a card, if nothing is due, or while a payment
+    /// is open.
+    ///
+    /// Scope: `hotel:manage`.
+    pub fn charge_saved_card(&self, reservation_id: &str) -> Request<models::Reservation> {
+        Request::new(
+            self.0,
+            Method::POST,
+            "/v1/reservations/{reservation_id}/charge",
+            &[reservation_id],
+            json,
+        )
+        .keyed()
     }
 
     /// Check a guest in.
@@ -974,12 +1037,36 @@ impl Reservations<'_> {
         .body(body)
     }
 
+    /// Confirm a reservation without a payment.
+    ///
+    /// For a hold for which nothing is due now. 409 `payment-required` if it needs a payment or a card, by its rate
+    /// plan or because a limit of unpaid bookings is reached. A user whose account has no verified address is mailed
+    /// a code, at most once a minute: 409 `email-code-required`, and 422 for a wrong code. Partners and staff have no
+    /// limits and need no code. Confirming again returns the same reservation.
+    ///
+    /// Scope: `reservations:write`.
+    pub fn confirm(
+        &self,
+        reservation_id: &str,
+        body: Option<&ReservationConfirm>,
+    ) -> Request<models::Reservation> {
+        Request::new(
+            self.0,
+            Method::POST,
+            "/v1/reservations/{reservation_id}/confirm",
+            &[reservation_id],
+            json,
+        )
+        .body(body)
+    }
+
     /// Create a reservation.
     ///
-    /// Holds the rooms for 15 minutes at the price of the offer. A reservation with a total of 0 needs no payment: it
-    /// is `confirmed` at once. 409 `sold-out`, `stop-sell`, `stay-restricted` or `inactive`, with alternatives; 409
-    /// `too-many-holds` with the `limit`; 410 `offer-expired`, with a fresh offer. 429 when too many unpaid rooms are
-    /// held from a visitor's network; holds that were released count for up to 25 minutes.
+    /// Holds the rooms for 15 minutes at the price of the offer. `payment.awaits` names the step that confirms it. A
+    /// reservation with a total of 0 is `confirmed` at once. 409 `sold-out`, `stop-sell`, `stay-restricted` or
+    /// `inactive`, with alternatives; 409 `too-many-holds` with the `limit`; 410 `offer-expired`, with a fresh offer.
+    /// 429 when too many unpaid rooms are held from a visitor's network; holds that were released count for up to 25
+    /// minutes.
     ///
     /// Scope: `reservations:write`.
     pub fn create(&self, body: &ReservationCreate) -> Request<models::Reservation> {
@@ -1161,6 +1248,28 @@ impl Reservations<'_> {
             .keyed()
     }
 
+    /// Mail the guest a payment link.
+    ///
+    /// At most once a minute. Until it is paid, the reservation has a `payment.request`. 409 `not-payable` if nothing
+    /// is due or a payment is open.
+    ///
+    /// Scope: `hotel:manage`.
+    pub fn send_payment_link(
+        &self,
+        reservation_id: &str,
+        body: Option<&PaymentLinkCreate>,
+    ) -> Request<models::Reservation> {
+        Request::new(
+            self.0,
+            Method::POST,
+            "/v1/reservations/{reservation_id}/payment-link",
+            &[reservation_id],
+            json,
+        )
+        .keyed()
+        .body(body)
+    }
+
     /// Undo a check-in.
     ///
     /// Allowed until the hotel's day ends (`day_end_time`). The reservation is confirmed again. Repeating it changes
@@ -1219,6 +1328,22 @@ impl Reservations<'_> {
     pub fn update(&self, reservation_id: &str, body: &ReservationUpdate) -> Request<models::Reservation> {
         Request::new(self.0, Method::PATCH, "/v1/reservations/{reservation_id}", &[reservation_id], json)
             .body(body)
+    }
+
+    /// Waive unpaid fees.
+    ///
+    /// The folio gets a negative fee for the part of cancellation and no-show fees that is not paid. Repeating it
+    /// changes nothing.
+    ///
+    /// Scope: `hotel:manage`.
+    pub fn waive_fees(&self, reservation_id: &str) -> Request<models::Reservation> {
+        Request::new(
+            self.0,
+            Method::POST,
+            "/v1/reservations/{reservation_id}/waive-fees",
+            &[reservation_id],
+            json,
+        )
     }
 
     /// Give up a change that is not paid.

@@ -300,6 +300,9 @@ fn check_reservations(settings: &Settings, findings: &mut Findings<'_>) {
             findings.add("reservations", key, "must be at least 1: without a hold nothing is booked");
         }
     }
+    if reservations.unguaranteed_rooms_percent > 100 {
+        findings.add("reservations", "unguaranteed_rooms_percent", "must be 0 to 100");
+    }
     if of_property > of_address {
         findings.add(
             "reservations",

@@ -95,7 +95,8 @@ impl<'b> Generator<'b> {
 
     fn list<T>(&mut self, visit: impl FnOnce(Items<'_, 'b>) -> T) -> T {
         let is_long = self.depth == 0 && self.rng.chance(10);
-        let count = if is_long { values::MANY } else { self.rng.below(3) };
+        // A quote can contain quotes.
+        let count = if is_long { values::MANY } else { self.rng.below(if self.depth < 4 { 3 } else { 1 }) };
         self.depth += 1;
         let list = visit(self.items(&[], count));
         self.depth -= 1;

@@ -1,26 +1,29 @@
 //! Changes a stay: releases the rooms of the old one and takes those of the new one, or does neither.
 
+pub(crate) mod cancel_room;
+pub(crate) mod dates;
 pub(crate) mod kept_nights;
 pub(crate) mod pending;
 pub(crate) mod terms;
 
+use std::borrow::Cow;
+
 use contracts::HotelTask;
 use contracts::reservations::{
-    AdmissionEnd, ChangeStatus, ChangeStay, ChangedReservation, PreviewChange, Quote, Refusal, Reservation,
-    State, Status, StayChange, TimelineEvent, WithdrawChange,
+    AdmissionEnd, ChangeStatus, ChangeStay, ChangedReservation, Collection, PaymentRequest, PreviewChange,
+    Quote, Refusal, RequestReason, Reservation, State, Status, StayChange, TimelineEvent, WithdrawChange,
 };
 use group::Turn;
 use protocol::Timestamp;
 
-use self::terms::{check_dates, open_for};
 use super::cancel::Caller;
 use super::{
-    cancel_open_payment, confirm, end_admission, find_expected, find_visible, invite_to_review, mail, record,
-    save,
+    cancel_open_payment, collect, confirm, end_admission, find_expected, find_visible, invite_to_review,
+    mail, record, save, unpaid,
 };
 use crate::clock::HotelClock;
 use crate::folio::refund::refund_overpayment;
-use crate::folio::{LINES_MAX, Posting};
+use crate::folio::{LINES_MAX, Posting, split};
 use crate::inventory::booking_window::BookingWindow;
 use crate::inventory::calendar::Calendar;
 use crate::inventory::taken::{self, Taken};
@@ -40,7 +43,10 @@ pub(crate) fn change_stay(
     if let Some(change) = made(&found, &quote, keep_price) {
         return Ok(ChangedReservation { reservation: found, change });
     }
-    let mut reservation = find_expected(turn, id, expect)?;
+    let hotel = turn.get(&HOTELS, &found.hotel).ok_or(Refusal::NoSuchHotel)?.hotel;
+    let found = find_expected(turn, id, expect)?;
+    let mut reservation =
+        split::for_change(found, quote.changed_room, &hotel).map_err(|_| Refusal::OfferExpired)?;
     let clock = HotelClock::of(turn, reservation.hotel);
     let now = clock.now;
     let by_staff = contracts::staff_may(turn.caller(), reservation.hotel, HotelTask::Bookings);
@@ -48,7 +54,7 @@ pub(crate) fn change_stay(
     let mut change = terms::terms(
         caller,
         &reservation,
-        &turn.get(&HOTELS, &reservation.hotel).ok_or(Refusal::NoSuchHotel)?.hotel,
+        &hotel,
         PreviewChange { reservation: id, quote, penalty, keep_price },
         now,
     )?;
@@ -63,7 +69,15 @@ pub(crate) fn change_stay(
     }
     let before = taken::of_reservation(&reservation);
     let new = taken::after_change(&reservation, &change.quote);
-    check_sold(turn, &reservation, &before, &change.quote, now)?;
+    if now > change.quote.expires_at || change.quote.currency != reservation.currency {
+        return Err(Refusal::OfferExpired);
+    }
+    for part in change.quote.changed_parts() {
+        let booked = reservation
+            .group(part.group)
+            .map_or(Cow::Borrowed(&reservation), |group| reservation.only(group));
+        check_sold(turn, &booked, &before, part, now)?;
+    }
     let after = if waits { taken::of_both(&taken::of_nights(reservation.nights()), &new) } else { new };
     let today = Posting::at(turn, &reservation, now).today;
     // The hotel's day has ended since the offer was made.
@@ -71,6 +85,13 @@ pub(crate) fn change_stay(
         return Err(Refusal::OfferExpired);
     }
     taken::check(turn, &before, &after, today)?;
+    if !by_staff && !is_held && after.iter().any(|(place, rooms)| before.get(place) < Some(rooms)) {
+        let mut changed = reservation.clone();
+        Posting { now, today }.change(&mut changed, &change);
+        if unpaid::exceeded(turn, &changed, today).is_some() {
+            return Err(Refusal::TooManyUnpaidRooms);
+        }
+    }
     // No writes above this line, no refusals below it.
     taken::exchange(turn, reservation.hotel, &before, &after, now);
     if is_held {
@@ -136,7 +157,7 @@ fn check_sold(
 ) -> Result<(), Refusal> {
     let facts = turn.get(&ROOMS, &quote.room_type).filter(|facts| facts.hotel == quote.hotel);
     let facts = facts.ok_or(Refusal::NoSuchRoomType)?;
-    if now > quote.expires_at || quote.currency != facts.currency || quote.currency != reservation.currency {
+    if quote.currency != facts.currency {
         return Err(Refusal::OfferExpired);
     }
     // The guest keeps a rate that has gone off sale since.
@@ -148,9 +169,13 @@ fn check_sold(
     let (stay, time_zone) = (quote.stay, zone::in_turn(turn, &facts.time_zone));
     let is_staff = contracts::staff_may(turn.caller(), quote.hotel, HotelTask::Bookings);
     let today = facts.times.business_date(&time_zone, now);
-    check_dates(reservation, stay, BookingWindow::new(&time_zone, facts.times, now, horizon_days, is_staff))?;
+    dates::check(
+        reservation,
+        stay,
+        BookingWindow::new(&time_zone, facts.times, now, horizon_days, is_staff),
+    )?;
     let mut calendar = Calendar::of_turn(turn, quote.room_type, stay.check_in(), stay.check_out());
-    open_for(&mut calendar, own, reservation, stay, today);
+    dates::open_for(&mut calendar, own, reservation, stay, today);
     calendar.check_restrictions(stay)
 }
 
@@ -165,6 +190,7 @@ fn change_hold(
     cancel_open_payment(turn, reservation);
     reservation.open_payment = None;
     reservation.accept(quote);
+    unpaid::limit_hold(turn, reservation, now);
     record(reservation, now, TimelineEvent::StayChanged);
     if quote.total == 0 {
         confirm(turn, reservation, now);
@@ -193,9 +219,26 @@ fn take_effect(
     if ends_earlier {
         invite_to_review::schedule(turn, reservation);
     }
+    let event = if change.cancelled_room.is_some() {
+        TimelineEvent::RoomCancelled
+    } else {
+        TimelineEvent::StayChanged
+    };
+    let has_fee = change.penalty > 0;
     let (status, due_at_hotel) = (ChangeStatus::Done, reservation.totals().due_for_stay);
     reservation.changes.latest =
         Some(Box::new(StayChange { status, expires_at: None, refund, due_at_hotel, ..change }));
-    record(reservation, now, TimelineEvent::StayChanged);
+    record(reservation, now, event);
     mail(turn, reservation.id, Occasion::StayChanged { number: reservation.changes.number });
+    collect::schedule(turn, reservation, now);
+    if let Some(Collection::Requested(request)) =
+        reservation.collection.filter(|_| reservation.is_on_credit())
+        && request.reason != RequestReason::Staff
+    {
+        let amount = request.amount.min(reservation.overdue_at(now));
+        reservation.collection = Some(Collection::Requested(PaymentRequest { amount, ..request }));
+    }
+    if has_fee {
+        collect::collect(turn, reservation, now);
+    }
 }

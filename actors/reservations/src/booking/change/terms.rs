@@ -6,21 +6,19 @@
 //! fee.
 
 use contracts::reservations::{
-    CancelledBy, ChangeStatus, GetOffers, InvalidField, Policy, PreviewChange, Quote, Refusal, Reservation,
-    Status, StayChange, TimelineEvent,
+    CancelledBy, ChangeStatus, InvalidField, PaymentSchedule, Policy, PreviewChange, Quote, Refusal,
+    Reservation, Status, StayChange, TimelineEvent,
 };
-use domain::{Date, Hotel, Obstacle, RatePlanId, StayDates};
+use domain::{Hotel, Penalty};
 use protocol::Timestamp;
 
+use super::dates::contains;
 use super::kept_nights;
 use crate::booking::cancel::{Caller, cancelled_by, checked_fee};
 use crate::booking::hold::check_quote;
 use crate::folio::Posting;
-use crate::inventory::booking_window::BookingWindow;
-use crate::inventory::calendar::Calendar;
-use crate::inventory::taken::Taken;
 
-/// The factor by which a guest's changes can raise the total of a booking that is paid at the hotel.
+/// The factor by which a guest's changes can raise the total of a booking that staff has made for payment at the hotel.
 const UNPAID_GROWTH_MAX: i64 = 2;
 
 /// The change of `reservation` at `now`, the time at the hotel.
@@ -41,18 +39,21 @@ pub(crate) fn terms(
     }
     let by_hotel = keep_price || cancelled_by(caller, reservation, penalty)? == CancelledBy::Hotel;
     let old = &reservation.as_quote();
-    if !kept_nights::are_kept(&quote, old) {
-        return Err(Refusal::OfferExpired);
-    }
+    match_groups(&mut quote, reservation, old)?;
     if is_same(old, &quote) {
         return Err(Refusal::NothingChanges);
     }
-    quote.policy = policy(reservation, &quote, by_hotel, now);
-    if keep_price {
-        kept_nights::keep_price(&mut quote, reservation, hotel);
+    for part in quote.parts_mut().iter_mut().filter(|part| !part.is_kept) {
+        let Some(group) = reservation.group(part.group) else { continue };
+        let booked = reservation.only(group);
+        keep_terms(part, &booked, by_hotel, now);
+        if keep_price {
+            kept_nights::keep_price(part, &booked, hotel);
+        }
     }
+    let quote = quote.added_up().map_err(Refusal::Invalid)?;
     let cheaper = old.fee_base() - quote.fee_base();
-    let has_open_night = quote.first_open_night() < quote.stay.check_out();
+    let has_open_night = quote.changed_parts().any(|part| part.first_open_night() < part.stay.check_out());
     let pays_later =
         reservation.has_event(TimelineEvent::PayAtHotel) && reservation.totals().due_for_stay > 0;
     let fee = match reservation.status() {
@@ -68,10 +69,7 @@ pub(crate) fn terms(
             let difference = cheaper.max(0);
             checked_fee(reservation, penalty, difference, InvalidField::FeeAboveDifference { difference })?
         }
-        Status::Confirmed => {
-            check_guests_change(reservation, &quote, pays_later, now)?;
-            reservation.fee_for(given_up(old, &quote), now)
-        }
+        Status::Confirmed => guests_fee(reservation, old, &quote, pays_later, now)?,
         status @ (Status::CheckedIn
         | Status::CheckedOut
         | Status::Expired
@@ -80,39 +78,91 @@ pub(crate) fn terms(
             return Err(Refusal::WrongStatus { status });
         }
     };
-    let discount_used = (cheaper - fee).clamp(0, reservation.folio.discount().max(0));
-    let mut change = StayChange { penalty: fee, discount_used, ..preview(old.total, quote) };
-    if !by_hotel && !pays_later {
-        change.payable = change.difference().max(0);
-    }
-    let mut changed = reservation.clone();
-    Posting { now, today: old.stay.check_in() }.change(&mut changed, &change);
-    let totals = changed.totals();
-    Ok(StayChange {
-        refund: totals.refundable,
-        due_at_hotel: (totals.due_for_stay - change.payable).max(0),
-        ..change
-    })
+    Ok(settle(reservation, quote, fee, !by_hotel && !pays_later, now))
 }
 
-fn check_guests_change(
+/// The change to `quote` with this fee, and the money that follows. `pays_first`: it waits for the amount that it makes due.
+pub(super) fn settle(
     reservation: &Reservation,
-    quote: &Quote,
+    quote: Quote,
+    fee: i64,
+    pays_first: bool,
+    now: Timestamp,
+) -> StayChange {
+    let old = reservation.as_quote();
+    let discount_used =
+        (old.fee_base() - quote.fee_base() - fee).clamp(0, reservation.folio.discount().max(0));
+    let change = StayChange { penalty: fee, discount_used, ..preview(old.total, quote) };
+    let mut changed = reservation.clone();
+    Posting { now, today: old.stay.check_in() }.change(&mut changed, &change);
+    let due = if changed.is_on_credit() {
+        // Stricter terms or an earlier arrival make more due than the difference. The fee is collected afterwards.
+        let overdue = changed.overdue_at(now);
+        change.difference().min(overdue).max(overdue - reservation.overdue_at(now) - fee)
+    } else {
+        change.difference()
+    };
+    let payable = if pays_first && due >= *old.currency.charge_limits().start() { due } else { 0 };
+    let totals = changed.totals();
+    StayChange {
+        payable,
+        refund: totals.refundable,
+        due_at_hotel: (totals.due_for_stay - payable).max(0),
+        ..change
+    }
+}
+
+/// Refuses a quote whose parts are not the groups of the reservation as they are now. A hold can get any rooms.
+fn match_groups(quote: &mut Quote, reservation: &Reservation, old: &Quote) -> Result<(), Refusal> {
+    if quote.combined.is_empty() && old.combined.is_empty() {
+        quote.group = old.group;
+    }
+    let groups = |quote: &Quote| quote.parts().iter().map(|part| part.group).collect::<Vec<_>>();
+    if reservation.status() != Status::Held && groups(quote) != groups(old) {
+        let is_for_change = quote.changed_room.is_some() || quote.parts().iter().any(|part| part.is_kept);
+        return Err(if is_for_change {
+            Refusal::OfferExpired
+        } else {
+            Refusal::Invalid(InvalidField::ChooseRoom)
+        });
+    }
+    let is_current = |part: &Quote| match reservation.group(part.group) {
+        Some(group) if part.is_kept => *part == kept_nights::kept(reservation, group),
+        Some(group) => kept_nights::are_kept(part, &reservation.quote_of(group)),
+        None => !part.is_kept,
+    };
+    let is_current =
+        !quote.is_kept && kept_nights::are_kept(quote, old) && quote.combined.iter().all(is_current);
+    if is_current { Ok(()) } else { Err(Refusal::OfferExpired) }
+}
+
+/// The fee of a change by the guest, if the guest may make it.
+fn guests_fee(
+    reservation: &Reservation,
+    old: &Quote,
+    new: &Quote,
     pays_later: bool,
     now: Timestamp,
-) -> Result<(), Refusal> {
-    let (dates, until) = (reservation.dates(), reservation.policy.guest_until);
+) -> Result<i64, Refusal> {
+    let until = old.policy.guest_until;
     if now > until {
         return Err(Refusal::TooLateToChange { until });
     }
-    if !reservation.policy.is_free_at(now) && !contains(dates, quote.stay) && !contains(quote.stay, dates) {
-        return Err(Refusal::DatesAreFixed);
+    let mut fee = 0;
+    for (old, new) in old.parts().iter().zip(new.parts()) {
+        if !old.policy.is_free_at(now) && !contains(old.stay, new.stay) && !contains(new.stay, old.stay) {
+            return Err(Refusal::DatesAreFixed);
+        }
+        let of_given_up = old.fee_for(given_up(old, new), now);
+        // The shorter stay still has its first nights, and cancelling it would charge them again.
+        let is_in_nights = old.policy.penalties_at(now).all(|penalty| matches!(penalty, Penalty::Nights(_)));
+        fee += if is_in_nights { (old.penalty_at(now) - new.penalty_at(now)).max(0) } else { of_given_up };
     }
-    let agreed = reservation.changes.agreed_total.unwrap_or(reservation.booked_total());
-    if pays_later && quote.total > agreed.saturating_mul(UNPAID_GROWTH_MAX) {
+    let agreed = reservation.changes.agreed_total.unwrap_or(old.total);
+    if pays_later && new.total > agreed.saturating_mul(UNPAID_GROWTH_MAX) {
         return Err(Refusal::UnpaidGrowsTooMuch);
     }
-    Ok(())
+    Ok(fee.min(reservation.fee_max()))
 }
 
 /// The price of the nights and rooms that `new` lacks, with their taxes but without tourist taxes.
@@ -134,7 +184,7 @@ fn given_up(old: &Quote, new: &Quote) -> i64 {
     )
 }
 
-fn preview(total_before: i64, quote: Quote) -> StayChange {
+pub(super) fn preview(total_before: i64, quote: Quote) -> StayChange {
     StayChange {
         status: ChangeStatus::Preview,
         quote,
@@ -146,104 +196,58 @@ fn preview(total_before: i64, quote: Quote) -> StayChange {
         expires_at: None,
         payment: None,
         discount_used: 0,
+        cancelled_room: None,
     }
 }
 
 /// Whether two quotes are of the same stay at the same price.
 pub(crate) fn is_same(one: &Quote, other: &Quote) -> bool {
     let of = |quote: &Quote| {
-        let Quote { room_type, rate_plan, stay, rooms, guests, total, .. } = *quote;
-        (room_type, rate_plan, stay, rooms, guests, total)
+        let Quote { room_type, rate_plan, stay, rooms, guests, ref children, .. } = *quote;
+        (room_type, rate_plan, stay, rooms, guests, children.clone())
     };
-    of(one) == of(other) && one.children == other.children && one.extras == other.extras
+    one.parts().iter().map(of).eq(other.parts().iter().map(of))
+        && one.total == other.total
+        && one.extras == other.extras
 }
 
-/// The policy after a change to `quote` at `now`. Once a fee is due, only the hotel can lift it, by choosing another rate plan.
-pub(crate) fn policy(reservation: &Reservation, quote: &Quote, by_hotel: bool, now: Timestamp) -> Policy {
-    let (old, new) = (reservation.policy, quote.policy);
-    if reservation.status() == Status::Held
-        || old.is_free_at(now)
-        || (by_hotel && quote.rate_plan != reservation.rate_plan())
-    {
-        return new;
+/// Gives the quote for a change of equal rooms the terms that they have afterwards.
+pub(crate) fn keep_terms(quote: &mut Quote, booked: &Reservation, by_hotel: bool, now: Timestamp) {
+    if booked.status() == Status::Held {
+        return;
     }
-    let penalty_percent = new.penalty_percent.max(old.penalty_percent);
-    Policy { free_until: None, penalty_percent, ..new }
-}
-
-fn contains(outer: StayDates, inner: StayDates) -> bool {
-    outer.check_in() <= inner.check_in() && inner.check_out() <= outer.check_out()
-}
-
-/// Refuses dates that cannot be booked. A check-in date that stays the same may be in the past.
-pub(crate) fn check_dates(
-    reservation: &Reservation,
-    stay: StayDates,
-    window: BookingWindow,
-) -> Result<(), Refusal> {
-    let check_in = reservation.dates().check_in();
-    if stay.check_in() != check_in && reservation.status() != Status::CheckedIn {
-        return window.check(stay);
+    let (old, is_same_plan) = (&booked.groups[0], quote.rate_plan == booked.rate_plan());
+    // Once a fee is due, only the hotel can lift it, by choosing another rate plan.
+    if !old.policy.is_free_at(now) && (is_same_plan || !by_hotel) {
+        quote.policy = stricter(&old.policy, &quote.policy);
     }
-    let earliest = window.today.max(check_in.plus_days(1));
-    if stay.check_in() != check_in || stay.check_out() < earliest {
-        return Err(Refusal::InHouse { check_in, earliest });
-    }
-    window.check_end(stay)
-}
-
-/// Whether a change is offered although a restriction of the rate plan forbids such a stay: the reservation has this rate
-/// plan, and the change does not make the restriction's case worse.
-pub(crate) fn is_waived(
-    obstacle: Obstacle,
-    reservation: &Reservation,
-    plan: RatePlanId,
-    request: &GetOffers,
-    by_guest: bool,
-) -> bool {
-    let (old, stay) = (reservation.dates(), request.stay);
-    let is_as_booked = match obstacle {
-        // Or one early night would open the rate for any number of rooms and nights.
-        Obstacle::Window if by_guest => contains(old, stay) && request.rooms <= reservation.rooms(),
-        Obstacle::Window | Obstacle::Arrival => stay.check_in() == old.check_in(),
-        Obstacle::Departure => stay.check_out() == old.check_out(),
-        Obstacle::TooShort => stay.check_in() == old.check_in() && stay.length() >= old.length(),
-        Obstacle::TooLong => stay.check_in() == old.check_in() && stay.length() <= old.length(),
+    // The hotel cannot make a guest pay earlier than agreed, nor can a guest pay later once a fee applies.
+    let keeps_payment = if by_hotel {
+        quote.payment.due < old.payment.due
+    } else {
+        quote.payment.due > old.payment.due && !old.policy.is_free_at(now)
     };
-    plan == reservation.rate_plan() && (is_as_booked || reservation.status() == Status::CheckedIn)
+    if is_same_plan || keeps_payment || booked.has_event(TimelineEvent::PayAtHotel) {
+        let moved_secs = i64::from(quote.stay.check_in().0 - booked.dates().check_in().0) * 86_400;
+        let charge_at = old.payment.charge_at.map(|at| at.plus_secs(moved_secs));
+        quote.payment = PaymentSchedule { charge_at, ..old.payment };
+    } else if quote.payment.due.saves_card() && booked.card.is_none() {
+        quote.payment = PaymentSchedule::default();
+    }
 }
 
-/// Shows a calendar as it is for the guest of a reservation: its own rooms are free, and restrictions that its stay already has
-/// behind it do not count. The calendar must not be written.
-pub(crate) fn open_for(
-    calendar: &mut Calendar,
-    own: &Taken,
-    reservation: &Reservation,
-    stay: StayDates,
-    today: Date,
-) {
-    let (old, in_house) = (reservation.dates(), reservation.status() == Status::CheckedIn);
-    for night in stay.nights() {
-        // A night that is over stays in the rooms that it had.
-        if night < today {
-            let (chunk, index) = calendar.at_mut(night);
-            chunk.set_stop_sell(index, false);
+/// A policy that is never free, and has the fees of both.
+fn stricter(old: &Policy, new: &Policy) -> Policy {
+    let mut steps = [old.steps.as_slice(), &new.steps].concat();
+    let penalty = match (old.penalty, new.penalty) {
+        (Penalty::Percent(old), Penalty::Percent(new)) => Penalty::Percent(old.max(new)),
+        (Penalty::Nights(old), Penalty::Nights(new)) => Penalty::Nights(old.max(new)),
+        (old, new) => {
+            steps.push((Timestamp::default(), old));
+            new
         }
-        if let Some(rooms) = own.get(&(calendar.room_type(), night)) {
-            let (chunk, index) = calendar.at_mut(night);
-            chunk.set_taken(index, chunk.taken(index).saturating_sub(*rooms));
-            chunk.set_stop_sell(index, false);
-        }
-    }
-    let (chunk, index) = calendar.at_mut(stay.check_in());
-    if in_house || stay.check_in() == old.check_in() {
-        chunk.set_closed_to_arrival(index, false);
-    }
-    if in_house || stay.length() >= old.length() {
-        chunk.set_min_stay(index, 0);
-    }
-    if in_house || stay.check_out() == old.check_out() {
-        let (chunk, index) = calendar.at_mut(stay.check_out());
-        chunk.set_closed_to_departure(index, false);
-    }
+    };
+    steps.sort();
+    steps.dedup();
+    Policy { free_until: None, penalty, steps, guest_until: new.guest_until }
 }

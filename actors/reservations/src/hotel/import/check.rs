@@ -3,13 +3,11 @@
 use std::collections::BTreeSet;
 
 use domain::{
-    Cancellation, Currency, Hotel, HotelId, HotelTimes, Percent, RatePlan, RatePlanId, RoomType, RoomTypeId,
-    Season, TaxRule, TimeOfDay,
+    Currency, Hotel, HotelId, HotelTimes, Percent, RatePlan, RatePlanId, RoomType, RoomTypeId, Season,
+    TaxRule, TimeOfDay,
 };
 
-use super::input::{
-    CancellationRule, PropertyCreate, PropertyRatePlanCreate, PropertyRoomTypeCreate, SeasonFactors,
-};
+use super::input::{PropertyCreate, PropertyRatePlanCreate, PropertyRoomTypeCreate, SeasonFactors};
 use super::{Fault, tourist_taxes};
 use crate::hotel::limits::{RATE_PLANS_MAX, ROOM_TYPES_MAX};
 use crate::zone;
@@ -324,10 +322,8 @@ impl Check {
         let meal_amount =
             self.amount(&format!("{pointer}/meal_amount"), plan.meal_amount.unwrap_or_default());
         let rules = self.price_rules(pointer, &plan.rules);
-        let CancellationRule { free_until_hours, penalty_percent } = plan.cancellation;
-        let hours = free_until_hours.is_none_or(|hours| hours <= 24 * 365);
-        self.that(&format!("{pointer}/cancellation/free_until_hours"), hours, "0 to 8760, or null");
-        self.that(&format!("{pointer}/cancellation/penalty_percent"), penalty_percent <= 100, "0 to 100");
+        let cancellation = self.cancellation(&format!("{pointer}/cancellation"), &plan.cancellation);
+        let payment = self.payment(&format!("{pointer}/payment"), plan.payment);
         let name = plan.name.trim().to_owned();
         let reference = plan.reference.as_ref().map(|reference| reference.trim().to_owned());
         RatePlan {
@@ -337,12 +333,13 @@ impl Check {
             },
             name,
             amount,
-            cancellation: Cancellation { free_until_hours, penalty_percent },
+            cancellation,
             active: plan.active,
             reference,
             meal_plan: plan.meal_plan.map(Into::into),
             meal_amount,
             rules,
+            payment,
         }
     }
 }

@@ -1,20 +1,9 @@
 //! The description of a hotel as its staff submits it: as an import line, or as a request of the REST API.
 
-use api_types::TaxRule;
+use api_types::{CancellationRule, PaymentRule, TaxRule};
 use poem_openapi::Object;
 
 use super::price_input::{ExtraCreate, PriceRules, Promotion};
-
-/// The cancellation terms of a rate plan.
-#[derive(Debug, Clone, Object)]
-pub(crate) struct CancellationRule {
-    /// Cancellation is free until this many hours before check-in begins on the day of arrival; absent: never free.
-    #[oai(skip_serializing_if_is_none, validator(maximum(value = "8760")))]
-    pub free_until_hours: Option<u32>,
-    /// The cancellation fee after that, in percent of the total.
-    #[oai(validator(maximum(value = "100")))]
-    pub penalty_percent: u8,
-}
 
 /// Seasonal price factors, in thousandths of the rate plan's amount.
 #[derive(Debug, Clone, Object)]
@@ -43,6 +32,8 @@ pub(crate) struct PropertyRatePlanCreate {
     pub rules: PriceRules,
     /// The cancellation terms.
     pub cancellation: CancellationRule,
+    /// The payment terms. Without them, the total is paid at once; an import keeps the stored ones.
+    pub payment: Option<PaymentRule>,
     /// The meals in the price. If it is absent, the stored value is kept.
     pub meal_plan: Option<api_types::MealPlan>,
     /// The part of a night's price that is for the meals of each guest, in minor units. Only taxes depend on it. Absent: 0.
@@ -189,12 +180,6 @@ fn yes() -> bool {
     true
 }
 
-impl From<domain::Cancellation> for CancellationRule {
-    fn from(terms: domain::Cancellation) -> Self {
-        Self { free_until_hours: terms.free_until_hours, penalty_percent: terms.penalty_percent }
-    }
-}
-
 impl From<&domain::Season> for SeasonFactors {
     fn from(season: &domain::Season) -> Self {
         Self { months: season.months.to_vec(), weekdays: season.weekdays.to_vec() }
@@ -267,7 +252,8 @@ impl PropertyRatePlanCreate {
             name: plan.name.clone(),
             amount: Some(plan.amount),
             rules: PriceRules::of(&plan.rules, room_type),
-            cancellation: plan.cancellation.into(),
+            cancellation: (&plan.cancellation).into(),
+            payment: Some((&plan.payment).into()),
             meal_plan: plan.meal_plan.map(Into::into),
             meal_amount: Some(plan.meal_amount),
             active: plan.active,

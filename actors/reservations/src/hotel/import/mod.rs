@@ -7,14 +7,13 @@ mod price_check;
 mod price_input;
 mod price_read;
 mod read;
+mod terms;
 mod tourist_taxes;
 
 use domain::Hotel;
 
 pub(crate) use check::{validate, validate_details, validate_room_type, validate_room_type_details};
-pub(crate) use input::{
-    CancellationRule, PropertyCreate, PropertyRatePlanCreate, PropertyRoomTypeCreate, SeasonFactors,
-};
+pub(crate) use input::{PropertyCreate, PropertyRatePlanCreate, PropertyRoomTypeCreate, SeasonFactors};
 pub(crate) use price_input::{ExtraCreate, PriceRules, Promotion};
 
 use crate::hotel::identity;
@@ -89,6 +88,7 @@ impl Description {
             for (plan, line) in room_type.rate_plans.iter_mut().zip(&line.rate_plans) {
                 if let Some(stored) = stored.rate_plan(plan.id) {
                     keep_rules(&line.rules, &mut plan.rules, &stored.rules);
+                    keep(&line.payment, &mut plan.payment, &stored.payment);
                 }
             }
         }

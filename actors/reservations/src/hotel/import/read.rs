@@ -6,10 +6,8 @@ use domain::MealPlan;
 use serde::de::DeserializeOwned;
 use serde_json::{Map, Value};
 
-use super::input::{
-    CancellationRule, PropertyCreate, PropertyRatePlanCreate, PropertyRoomTypeCreate, SeasonFactors,
-};
-use super::{Fault, price_read};
+use super::input::{PropertyCreate, PropertyRatePlanCreate, PropertyRoomTypeCreate, SeasonFactors};
+use super::{Fault, price_read, terms};
 
 /// Reads an import line.
 ///
@@ -149,14 +147,7 @@ fn room_type(mut fields: Fields<'_>) -> PropertyRoomTypeCreate {
 }
 
 fn rate_plan(mut fields: Fields<'_>) -> PropertyRatePlanCreate {
-    let cancellation = fields.object("cancellation", |mut fields| {
-        let cancellation = CancellationRule {
-            free_until_hours: fields.or_default("free_until_hours"),
-            penalty_percent: fields.required("penalty_percent"),
-        };
-        fields.end();
-        cancellation
-    });
+    let cancellation = fields.object("cancellation", |fields| fields.whole(terms::read_cancellation));
     if cancellation.is_none() {
         fields.fault("cancellation", "an object with free_until_hours and penalty_percent");
     }
@@ -172,7 +163,8 @@ fn rate_plan(mut fields: Fields<'_>) -> PropertyRatePlanCreate {
         name: fields.required("name"),
         amount: fields.optional("amount"),
         rules: price_read::price_rules(&mut fields),
-        cancellation: cancellation.unwrap_or(CancellationRule { free_until_hours: None, penalty_percent: 0 }),
+        cancellation: cancellation.unwrap_or_default(),
+        payment: fields.object("payment", |fields| fields.whole(terms::read_payment)),
         meal_plan: meal_plan.map(Into::into),
         meal_amount: fields.optional("meal_amount"),
         active: fields.optional("active").unwrap_or(true),

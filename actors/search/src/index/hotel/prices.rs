@@ -1,5 +1,7 @@
 //! Prices that few searches need: of rate plans with a condition, with taxes that are not flat, and of single nights.
 
+use std::ops::Range;
+
 use contracts::search::NightPrice;
 use domain::{Currency, Date, StayDates, pricing, tourist_tax};
 use protocol::Timestamp;
@@ -11,12 +13,20 @@ use crate::index::StayQuery;
 impl IndexedHotel {
     /// The cheapest available offer for a stay with a rate plan that `suits`.
     pub fn cheapest_with(&self, query: &StayQuery, suits: impl Fn(&Plan) -> bool) -> Option<CheapestOffer> {
-        let rooms = self
-            .rooms
-            .iter()
-            .enumerate()
+        let equal = self.equal_rooms(query, 0..self.rooms.len(), &suits);
+        self.different_rooms(query, &suits, equal).or(equal)
+    }
+
+    /// The cheapest offer of equal rooms of one of these room types.
+    pub(super) fn equal_rooms(
+        &self,
+        query: &StayQuery,
+        room_types: Range<usize>,
+        suits: &dyn Fn(&Plan) -> bool,
+    ) -> Option<CheapestOffer> {
+        let rooms = room_types
+            .map(|place| (place, &self.rooms[place]))
             .filter(|(_, room)| room.takes(query.guests, &query.children, query.rooms));
-        let suits = &suits;
         let offers = rooms.flat_map(|(place, room)| {
             let left = room.calendar.available(query.check_in, query.check_out);
             let plans = room
@@ -26,7 +36,7 @@ impl IndexedHotel {
                 .filter(move |(_, plan)| left >= query.rooms && room.sells(query, plan) && suits(plan));
             plans.filter_map(move |(index, plan)| {
                 let (nightly, total) = self.price(query, room, plan)?;
-                Some(CheapestOffer { room: place, plan: index, nightly, total, left })
+                Some(CheapestOffer { room: place, plan: index, nightly, total, left, others: [None; 3] })
             })
         });
         offers.min_by_key(|offer| offer.total)

@@ -35,6 +35,10 @@ impl RuledRoom {
         &self.room_type.rate_plans[plan].rules
     }
 
+    pub fn rate_plans(&self) -> &[RatePlan] {
+        &self.room_type.rate_plans
+    }
+
     /// The date at the hotel.
     pub fn today(&self, now: Timestamp) -> Date {
         let now = jiff::Timestamp::from_millisecond(now.millis()).unwrap_or(jiff::Timestamp::UNIX_EPOCH);

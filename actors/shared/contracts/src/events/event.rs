@@ -167,11 +167,20 @@ pub struct ReservationChange {
     pub updated_at: Timestamp,
     /// [`Totals::balance`](crate::reservations::Totals::balance), in minor units.
     pub balance: i64,
+    /// The unpaid part of a payment link, in minor units.
+    pub payment_requested: Option<i64>,
+    /// The type of each room, if they differ.
+    pub room_types: Vec<RoomTypeId>,
 }
 
 impl From<&Reservation> for ReservationChange {
     fn from(reservation: &Reservation) -> Self {
         let totals = reservation.totals();
+        let mut room_types: Vec<_> =
+            reservation.current_stays().map(|stay| stay.last_night().room_type).collect();
+        if room_types.iter().all(|room_type| *room_type == room_types[0]) {
+            room_types.clear();
+        }
         Self {
             id: reservation.id,
             version: reservation.version,
@@ -191,6 +200,8 @@ impl From<&Reservation> for ReservationChange {
             created_at: reservation.created_at,
             updated_at: reservation.updated_at,
             balance: totals.balance,
+            payment_requested: reservation.payment_request().map(|request| request.amount),
+            room_types,
         }
     }
 }

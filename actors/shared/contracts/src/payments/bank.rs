@@ -37,7 +37,7 @@ impl BankMode {
 )]
 pub struct GetBankMode;
 
-/// A PaymentIntent as retrieved from the bank. The content of a webhook is never trusted.
+/// A PaymentIntent as retrieved from the bank, or a SetupIntent, which has no amount. The content of a webhook is never trusted.
 #[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
 pub struct IntentSnapshot {
     /// The bank's id.
@@ -53,6 +53,19 @@ pub struct IntentSnapshot {
     pub livemode: bool,
     /// The masked card: `Visa •••• 4242`.
     pub method: Option<String>,
+    /// Present if the card belongs to a customer of the bank.
+    pub card: Option<BankCard>,
+}
+
+/// The bank's ids of a saved card. Each booking has a customer of its own, without a name or an address.
+#[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
+pub struct BankCard {
+    /// `cus_…`.
+    pub customer: String,
+    /// `pm_…`.
+    pub payment_method: String,
+    /// See [`SavedCard::fingerprint`](crate::reservations::SavedCard::fingerprint).
+    pub fingerprint: Option<u64>,
 }
 
 /// The state of an intent at the bank.

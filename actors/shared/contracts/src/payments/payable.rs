@@ -23,7 +23,7 @@ pub struct Payable {
     /// The language of mails, as a tag of BCP 47; empty if it is not known.
     pub guest_language: String,
     pub rooms: u32,
-    /// The name of the room type.
+    /// The name of the room type. Different rooms are one text, such as `Double, 2 × Twin`, and count as one in `rooms`.
     pub room_name: String,
     /// The name of the rate plan.
     pub plan_name: String,
@@ -42,6 +42,11 @@ pub struct Payable {
     pub other_rooms: Vec<(Date, String)>,
     /// The charges for extras in the amount: date, [`rooms_text`] of the extra, and minor units without a tax that is added.
     pub extras: Vec<(Date, String, i64)>,
+    /// Whether the bank saves the card for later charges. Only then the amount can be 0.
+    pub saves_card: bool,
+    /// The part of the reservation's charges that is still due after this payment, without the taxes that are paid at the hotel, in
+    /// minor units.
+    pub remaining: i64,
 }
 
 impl Payable {
@@ -72,6 +77,10 @@ pub enum NotPayable {
     WrongAmount {
         due: Money,
         in_full: bool,
+    },
+    /// The bank charges no card this amount: see [`domain::Currency::charge_limits`]. It can be paid at the hotel.
+    BeyondBankLimits {
+        amount: Money,
     },
 }
 

@@ -35,7 +35,7 @@ pub enum PaymentStatus {
 pub struct Failure {
     /// A stable code: the bank's decline code (`card_declined`, `insufficient_funds`, `expired_card`, …), or one of this
     /// service: `reservation_not_found`, `reservation_not_held`, `reservation_paid`, `reservation_payment_open`, `amount_changed`, `cancelled`,
-    /// `authentication_required`, `authentication_expired`, `bank_unavailable`, `bank_refused`, `bank_mismatch`.
+    /// `amount_beyond_bank_limits`, `authentication_required`, `authentication_expired`, `bank_unavailable`, `bank_refused`, `bank_mismatch`.
     pub code: String,
 }
 
@@ -67,7 +67,7 @@ pub struct Payment {
     pub test: Option<bool>,
     /// Stable event names: `started`, `quoted`, `known_to_bank`, `requires_action`, `bank_processing`, `succeeded`, `failed`,
     /// `refund_started`, `refund_succeeded`, `refund_failed`, `paid_twice`, `cancel_requested`, `bank_mismatch`,
-    /// `refund_settled_otherwise`, `entered_again`, `booking_lost`.
+    /// `refund_settled_otherwise`, `entered_again`, `booking_lost`, `card_saved`.
     pub timeline: Vec<(Timestamp, String)>,
     /// Grows with each change: the entity tag.
     pub version: u64,
@@ -120,6 +120,20 @@ pub struct StartPayment {
     pub return_url: String,
     /// `None`: all that is due. If `reservations` does not accept the amount, nothing is charged.
     pub amount: Option<Money>,
+}
+
+/// Charges a saved card while its holder is away. It becomes a payment like any other, from
+/// [`OpenPayment`](crate::reservations::OpenPayment) on. If it cannot start or fails, the answer is
+/// [`PaymentFailed`](crate::reservations::PaymentFailed). Repeating it charges nothing.
+#[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize, Request)]
+#[request(reply = (), route = Route::Slot(self.reservation.slot()), access = Access::services(&["reservations"]))]
+pub struct ChargeSavedCard {
+    pub reservation: ReservationId,
+    /// The id of the new payment.
+    pub payment: PaymentId,
+    /// [`SavedCard::payment`](crate::reservations::SavedCard::payment).
+    pub card: PaymentId,
+    pub amount: Money,
 }
 
 /// Counts an attempt to pay by card before it is made, against card testing: by guest and by the guest's address, over all

@@ -24,6 +24,8 @@ pub struct BookForGuest {
     pub reference: Option<String>,
     pub payment: DeskPayment,
     pub details: GuestDetails,
+    /// See [`super::Hold::guest_names`].
+    pub guest_names: Vec<Option<String>>,
 }
 
 /// How a booking that staff makes is paid. Stored: variants are only appended.

@@ -1,6 +1,6 @@
 //! Changes of a stay: other dates, rooms, guests or another rate, with the difference in price.
 
-use domain::{Money, PaymentId, ReservationId};
+use domain::{FeeKind, Money, PaymentId, ReservationId};
 use protocol::{Request, Route, Timestamp};
 use serde::{Deserialize, Serialize};
 
@@ -10,7 +10,7 @@ use super::{AdmissionId, Quote, Reservation};
 /// Changes a stay to that of a quote. One turn releases the rooms of the old stay and takes those of the new one, or does neither.
 ///
 /// A hold gets the new stay and total. Of a paid reservation the difference is refunded, or has to be paid: guests and partners
-/// pay it first, while the rooms of both stays are held; for changes by the hotel it is due at the hotel.
+/// pay as much of it first as their payment terms make due, while the rooms of both stays are held; for changes by the hotel it is due at the hotel.
 #[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize, Request)]
 #[request(reply = ChangedReservation, route = Route::Slot(self.reservation.slot()), access = OWNER_OR_STAFF)]
 pub struct ChangeStay {
@@ -89,7 +89,7 @@ pub struct StayChange {
     pub refund: i64,
     /// The amount due for the change to take effect.
     pub payable: i64,
-    /// The amount that is still due afterwards, without taxes that are paid at the hotel.
+    /// The amount that is still due afterwards, at the hotel or from the saved card, without taxes that are paid at the hotel.
     pub due_at_hotel: i64,
     /// Until when it has to be paid; only while it waits for the payment.
     pub expires_at: Option<Timestamp>,
@@ -97,12 +97,19 @@ pub struct StayChange {
     pub payment: Option<PaymentId>,
     /// The part of earlier discounts that a cheaper stay uses up instead of being refunded.
     pub discount_used: i64,
+    /// The number of the stay, if the change is the cancellation of one room.
+    pub cancelled_room: Option<u16>,
 }
 
 impl StayChange {
     /// The difference that the change makes to the guest's charges, without taxes that are paid at the hotel.
     pub const fn difference(&self) -> i64 {
         self.quote.total - self.total_before + self.penalty + self.discount_used
+    }
+
+    /// The folio's name for [`penalty`](Self::penalty).
+    pub const fn fee_kind(&self) -> FeeKind {
+        if self.cancelled_room.is_some() { FeeKind::RoomCancellation } else { FeeKind::Change }
     }
 }
 

@@ -1,7 +1,7 @@
 //! The extras of a quote: how guests choose them, and how they follow a change of the stay.
 
 use domain::party::persons;
-use domain::{BookedExtra, Date, Extra, ExtraId, TaxAmount};
+use domain::{BookedExtra, Date, Extra, ExtraId, ExtraUnit, TaxAmount};
 use serde::{Deserialize, Serialize};
 
 use super::{InvalidField, Quote};
@@ -71,7 +71,27 @@ impl Quote {
                 None => current.push((&one.extra, one.quantity)),
             }
         }
+        for (extra, quantity) in current.iter_mut().filter(|(extra, _)| extra.per == ExtraUnit::PersonNight) {
+            let own = || self.extras.iter().filter(|one| one.extra.id == extra.id);
+            let on = |night| {
+                own()
+                    .filter(|one| (one.from..one.end()).contains(&night))
+                    .map(|one| one.quantity)
+                    .sum::<u32>()
+            };
+            // Rooms with different dates have fewer people on some nights.
+            if self.stay.nights().all(|night| on(night) == self.party_on(night).1) {
+                *quantity = self.persons();
+            }
+        }
         current
+    }
+
+    /// The number of guests of a night, and of those who are not infants.
+    fn party_on(&self, night: Date) -> (u32, u32) {
+        let parts =
+            self.parts().iter().filter(|part| (part.stay.check_in()..part.stay.check_out()).contains(&night));
+        parts.fold((0, 0), |(guests, persons), part| (guests + part.guests, persons + part.persons()))
     }
 
     /// The charges of its extras before a date.
@@ -157,6 +177,11 @@ impl Quote {
                             !is_any_over || one.from >= from
                         }
                 };
+                let quantity = match (extra.per, self.party_on(date)) {
+                    (ExtraUnit::PersonNight, (_, persons)) if quantity == self.persons() => persons,
+                    (ExtraUnit::PersonNight, (guests, _)) => quantity.min(guests),
+                    _ => quantity,
+                };
                 for (terms, quantity) in by_price(booked.iter().filter(is_agreed), &extra, quantity) {
                     let continues = |one: &&mut BookedExtra| {
                         is_nightly && (&one.extra, one.quantity, one.end()) == (terms, quantity, date)
@@ -175,6 +200,17 @@ impl Quote {
         }
         // The same choices in another order are no change.
         extras.sort_by(|one, other| (one.from, &one.extra.name).cmp(&(other.from, &other.extra.name)));
+        self.replace_extras(extras);
+    }
+
+    /// With these extras, and the total that follows.
+    #[must_use]
+    pub fn with_extras(mut self, extras: Vec<BookedExtra>) -> Self {
+        self.replace_extras(extras);
+        self
+    }
+
+    fn replace_extras(&mut self, extras: Vec<BookedExtra>) {
         let without = self.total.saturating_sub(self.extras_total());
         self.extras = extras;
         self.total = without.saturating_add(self.extras_total());

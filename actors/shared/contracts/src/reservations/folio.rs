@@ -27,6 +27,8 @@ pub struct FolioLine {
     pub taxes: Vec<TaxAmount>,
     /// The number of the line that this one reverses.
     pub reverses: Option<u32>,
+    /// For a night or its tax: the number of the [`RoomGroup`](super::RoomGroup).
+    pub group: u16,
 }
 
 /// The subject of a line. Stored: variants are only appended.
@@ -42,7 +44,7 @@ pub enum FolioItem {
         name: String,
         at_hotel: bool,
     },
-    /// It has its share of the taxes of the nights that it replaces.
+    /// It has its share of the taxes of the nights that it replaces. Negative if staff waives it.
     Fee(FeeKind),
     /// Staff has refunded money that was not owed. Negative if it is granted, and positive if a cheaper stay uses it up. It lowers no fee.
     Discount,
@@ -174,6 +176,13 @@ impl Folio {
         self.lines.iter().filter(|line| wanted(&line.item)).map(|line| line.amount).sum()
     }
 
+    /// The standing lines for the nights of a group.
+    #[must_use]
+    pub fn of_group(&self, group: u16) -> Self {
+        let lines = self.standing().map(|(_, line)| line);
+        Self { lines: lines.filter(|line| line.item.is_of_night() && line.group == group).cloned().collect() }
+    }
+
     /// The sum of all lines.
     pub fn balance(&self) -> i64 {
         self.sum(|_| true)
@@ -282,7 +291,9 @@ impl Reservation {
 
     /// The fee of its cancellation, no-show or early departure, in minor units.
     pub fn penalty(&self) -> i64 {
-        self.folio.sum(|item| matches!(item, FolioItem::Fee(kind) if *kind != FeeKind::Change))
+        self.folio.sum(|item| {
+            matches!(item, FolioItem::Fee(FeeKind::Cancellation | FeeKind::NoShow | FeeKind::EarlyDeparture))
+        })
     }
 
     /// The sum of the refunds that have succeeded, in minor units. A refund that fails later lowers it.
@@ -313,14 +324,16 @@ impl Reservation {
         self.refunds().next()
     }
 
-    /// The fee of the cancellation policy at `now` for giving up nights of this price, as far as it is paid.
-    pub fn fee_for(&self, given_up: i64, now: Timestamp) -> i64 {
-        let percent = if self.policy.is_free_at(now) { 0 } else { self.policy.penalty_percent };
-        domain::pricing::share(given_up, percent, self.currency).min(self.totals().fee_max)
-    }
-
-    /// [`Self::fee_for`] the nights that are left at an early departure. Payments cover the nights stayed first.
-    pub fn departure_fee(&self, given_up: i64, now: Timestamp) -> i64 {
-        self.fee_for(given_up, now).min((given_up - self.totals().due_for_stay).max(0))
+    /// The fee of the cancellation policies at `now` for the nights from `departure` on, in minor units. Unless the stay is
+    /// [on credit](Self::is_on_credit), it is owed as far as it is paid, and payments cover the nights stayed first.
+    pub fn departure_fee(&self, departure: Date, now: Timestamp) -> i64 {
+        let fee_of = |group| {
+            self.quote_of(group).fee_for(self.folio.of_group(group.number).nights_from(departure), now)
+        };
+        let (fee, totals): (i64, _) = (self.groups.iter().map(fee_of).sum(), self.totals());
+        if self.is_on_credit() {
+            return fee;
+        }
+        fee.min(totals.fee_max).min((self.folio.nights_from(departure) - totals.due_for_stay).max(0))
     }
 }

@@ -4,7 +4,9 @@ use domain::{Money, ReservationId};
 use protocol::{Access, Request, Route};
 use serde::{Deserialize, Serialize};
 
-use super::{AdmissionId, DetailsChange, Guest, GuestDetails, Quote, Reservation};
+use super::{
+    AdmissionId, ChangedReservation, DetailsChange, Guest, GuestDetails, Quote, Reservation, StayChange,
+};
 use crate::scope;
 
 /// Holds rooms for every night of a stay, or for none.
@@ -25,6 +27,10 @@ pub struct Hold {
     /// The admission that was counted for it; only callers who manage the hotel need none.
     pub admission: Option<AdmissionId>,
     pub details: GuestDetails,
+    /// [`Stay::guest_name`](super::Stay::guest_name) of the first rooms, in their order.
+    pub guest_names: Vec<Option<String>>,
+    /// Whether the sender has found that the caller is an account whose address is verified. Then an unpaid booking needs no code.
+    pub has_verified_account: bool,
 }
 
 /// Changes the guest, guest details or special requests: all of them, or none.
@@ -38,12 +44,21 @@ pub struct Modify {
     /// `Some(None)` removes the requests.
     pub requests: Option<Option<String>>,
     pub details: DetailsChange,
+    /// Sets [`Stay::guest_name`](super::Stay::guest_name), by the number of the stay.
+    pub guest_names: Vec<(u16, Option<String>)>,
 }
 
 impl Modify {
     /// Changes nothing.
     pub fn new(reservation: ReservationId) -> Self {
-        Self { reservation, expect: None, guest: None, requests: None, details: DetailsChange::default() }
+        Self {
+            reservation,
+            expect: None,
+            guest: None,
+            requests: None,
+            details: DetailsChange::default(),
+            guest_names: Vec::new(),
+        }
     }
 }
 
@@ -57,6 +72,27 @@ pub struct Cancel {
     pub expect: Option<u32>,
     /// The cancellation fee that the hotel keeps. Only the hotel may set it; `None` means no fee when the hotel cancels.
     pub penalty: Option<Money>,
+}
+
+/// Cancels one of several rooms, on the terms of [`Cancel`]. It is a change that takes effect at once. Extras for each person follow
+/// the guests who are left. Once the guests are there, staff can cancel a room none of whose nights is over.
+#[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize, Request)]
+#[request(reply = ChangedReservation, route = Route::Slot(self.reservation.slot()), access = OWNER_OR_STAFF)]
+pub struct CancelRoom {
+    pub reservation: ReservationId,
+    /// The version that the reservation must have.
+    pub expect: Option<u32>,
+    /// The number of the stay.
+    pub stay: u16,
+    /// See [`Cancel::penalty`].
+    pub penalty: Option<Money>,
+}
+
+/// Previews the result of [`CancelRoom`].
+#[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize, Request)]
+#[request(reply = StayChange, route = Route::Slot(self.cancel.reservation.slot()), access = super::list::READERS)]
+pub struct PreviewCancelRoom {
+    pub cancel: CancelRoom,
 }
 
 /// Callers who may change a reservation, if the state shows that it is theirs.

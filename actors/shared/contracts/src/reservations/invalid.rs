@@ -123,6 +123,24 @@ pub enum InvalidField {
     UnknownExtra,
     #[error("at most {max} of this extra")]
     ExtraQuantity { max: u32 },
+    #[error("1 to {max} offers can be booked together")]
+    TooManyParts { max: u32 },
+    #[error("all offers have to be of the same hotel, and in its present currency")]
+    OffersOfSeveralHotels,
+    #[error(
+        "the rooms of one reservation have to form one stay of at most {} nights, with a room in each night",
+        domain::StayDates::NIGHTS_MAX
+    )]
+    RoomsApart,
+    #[error("the reservation has different rooms: name the stay whose room or guests change")]
+    ChooseRoom,
+    #[error("this is the only room: cancel the reservation")]
+    OnlyRoom,
+    #[error("a name of 1 to {chars_max} characters, for a room of the reservation")]
+    GuestName { chars_max: u32 },
+    /// A payment link needs it.
+    #[error("the guest has no email address: add one first")]
+    NoEmail,
 }
 
 impl InvalidField {
@@ -166,6 +184,10 @@ impl InvalidField {
             Self::InvoiceFixed => "invoice_address",
             Self::TouristTaxes { .. } => "tourist_taxes",
             Self::UnknownPromoCode | Self::PromoCodeForOtherStays => "promo_code",
+            Self::TooManyParts { .. } | Self::OffersOfSeveralHotels | Self::RoomsApart => "stays",
+            Self::ChooseRoom | Self::OnlyRoom => "stay_id",
+            Self::GuestName { .. } => "guest_name",
+            Self::NoEmail => "guest/email",
             Self::UnknownExtra | Self::ExtraQuantity { .. } => "extras",
         }
     }

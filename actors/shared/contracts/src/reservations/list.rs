@@ -108,4 +108,6 @@ pub enum DayList {
     ///
     /// [`StayDates::NIGHTS_MAX`]: domain::Stay::NIGHTS_MAX
     Overdue,
+    /// Reservations of any date whose guests were asked to pay, and have not: see [`Reservation::payment_request`].
+    PaymentRequested,
 }

@@ -7,7 +7,7 @@ use domain::{
 use protocol::{Access, Request, Route, Timestamp};
 use serde::{Deserialize, Serialize};
 
-use super::ExtraChoice;
+use super::{ExtraChoice, PaymentSchedule, Policy, RoomChoice};
 
 /// How long a quote is valid, in seconds.
 pub const OFFER_SECS: i64 = 30 * 60;
@@ -57,27 +57,11 @@ impl Restriction {
     }
 }
 
-/// The cancellation policy of a quote.
-#[derive(Debug, Clone, Copy, PartialEq, Eq, Serialize, Deserialize)]
-pub struct Policy {
-    /// Cancellation is free until this instant; `None`: it is never free.
-    pub free_until: Option<Timestamp>,
-    /// The cancellation fee after that, in percent of the total, 0 to 100.
-    pub penalty_percent: u8,
-    /// Guests and partners can cancel until this instant: the end of the check-in day at the hotel. After it only the hotel
-    /// can, until check-out.
-    pub guest_until: Timestamp,
-}
-
-impl Policy {
-    /// Whether cancellation is free at `now`.
-    pub fn is_free_at(self, now: Timestamp) -> bool {
-        self.penalty_percent == 0 || self.free_until.is_some_and(|until| now <= until)
-    }
-}
-
-/// The content of a sealed offer: everything that the guest is promised, to the cent, for equal rooms. The APIs seal it
-/// for clients (`ClusterKey::seal("offers")`) and open it again before they send [`super::Hold`].
+/// The content of a sealed offer: everything that the guest is promised, to the cent. The APIs seal it for clients
+/// (`ClusterKey::seal("offers")`) and open it again before they send [`super::Hold`].
+///
+/// It is for equal rooms, or it [combines](Self::combine) several such quotes. Then its numbers are their sums, and its room type,
+/// rate plan, meals and terms only summarise theirs: see [`Self::parts`].
 #[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
 pub struct Quote {
     pub hotel: HotelId,
@@ -126,6 +110,15 @@ pub struct Quote {
     /// Only in an offer for a new reservation: the discounts for the length of the stay and the code, which `nightly` is without,
     /// in minor units.
     pub savings: i64,
+    pub payment: PaymentSchedule,
+    /// The quotes that it combines, without extras; empty for equal rooms. Read them with [`Self::parts`].
+    pub combined: Vec<Self>,
+    /// The number of the [`RoomGroup`](super::RoomGroup) that equal rooms are, or become.
+    pub group: u16,
+    /// Only in an offer for a change: it leaves these rooms as they are.
+    pub is_kept: bool,
+    /// Only in an offer for a change of one room: the number of its stay.
+    pub changed_room: Option<u16>,
 }
 
 /// The prices of consecutive rooms of a quote that cost the same.
@@ -151,26 +144,15 @@ impl Quote {
     pub fn meals(&self) -> i64 {
         self.meal_amount.saturating_mul(self.guests.into())
     }
-
-    /// The cancellation fee after the deadline, in minor units.
-    pub fn penalty(&self) -> i64 {
-        domain::pricing::share(self.fee_base(), self.policy.penalty_percent, self.currency)
-    }
-
-    /// The amount of which fees are a share: the total without tourist taxes and extras, which are owed only for nights stayed.
-    pub fn fee_base(&self) -> i64 {
-        let tourist_taxes = self.taxes.iter().filter(|tax| tax.is_tourist_tax);
-        self.total - self.extras_total() - tourist_taxes.map(|tax| tax.amount).sum::<i64>()
-    }
 }
 
 /// A room type at a rate plan that is available for the whole stay.
 #[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
 pub struct Offer {
     pub quote: Quote,
-    /// The most guests in one room.
+    /// The most guests in one room; for different rooms, in the first.
     pub sleeps: u8,
-    /// The least number of available rooms on any night of the stay.
+    /// The least number of available rooms on any night of the stay; for different rooms, of any of their types.
     pub rooms_left: u32,
 }
 
@@ -196,15 +178,31 @@ pub struct GetOffers {
     pub promo_code: Option<String>,
     /// `None`: there are none, or for a change, the reservation keeps its extras.
     pub extras: Option<Vec<ExtraChoice>>,
+    /// For a new booking: asks for the one offer of exactly these rooms, in place of `stay`, `guests`, `rooms` and `children`.
+    pub chosen_rooms: Vec<RoomChoice>,
+    /// For a change: the number of the one stay that changes. `stay`, `guests` and `children` are then those of this room. Without
+    /// it, a reservation of different rooms has one offer: the same rooms and guests, with these dates and extras.
+    pub changed_room: Option<u16>,
 }
 
 impl GetOffers {
     /// For a new booking of adults.
     pub const fn new(hotel: HotelId, stay: StayDates, guests: u32, rooms: u32) -> Self {
-        Self { hotel, stay, guests, rooms, children: None, change_of: None, promo_code: None, extras: None }
+        Self {
+            hotel,
+            stay,
+            guests,
+            rooms,
+            children: None,
+            change_of: None,
+            promo_code: None,
+            extras: None,
+            chosen_rooms: Vec::new(),
+            changed_room: None,
+        }
     }
 
-    /// For a new booking with the stay, the party, the code and the extras of a quote.
+    /// For a new booking with the stay, the party, the code and the extras of a quote, and its rooms if they differ.
     pub fn like(quote: &Quote) -> Self {
         let choice = |(extra, quantity): (&domain::Extra, u32)| ExtraChoice {
             extra: extra.id,
@@ -214,6 +212,7 @@ impl GetOffers {
             children: Some(quote.children.clone()),
             promo_code: quote.promo_code.clone(),
             extras: Some(quote.current_extras().into_iter().map(choice).collect()),
+            chosen_rooms: quote.combined.iter().map(RoomChoice::from).collect(),
             ..Self::new(quote.hotel, quote.stay, quote.guests, quote.rooms)
         }
     }
@@ -224,6 +223,7 @@ impl GetOffers {
 pub struct Offers {
     /// The hotel's time zone.
     pub time_zone: String,
-    /// By room type and rate plan in the hotel's own order; empty if nothing fits or is available.
+    /// By room type and rate plan in the hotel's own order; empty if nothing fits or is available. The last is a combination of
+    /// different rooms, if one is cheaper than all equal rooms: see [`domain::combination`].
     pub offers: Vec<Offer>,
 }

@@ -34,6 +34,8 @@ pub struct PaymentSucceeded {
 pub struct PaymentFailed {
     pub reservation: ReservationId,
     pub payment: PaymentId,
+    /// Whether it was a charge of a saved card whose issuer wants 3-D Secure.
+    pub needs_authentication: bool,
 }
 
 /// The bank accepted the card: the guest has to authenticate (3-D Secure), or the bank is processing the payment. A card that
@@ -68,7 +70,8 @@ pub struct RefundChanged {
 )]
 pub struct GetPayable {
     pub reservation: ReservationId,
-    /// A hold, and a change that waits for its payment, are paid in full; a folio in any parts. `None`: all that is due.
+    /// A hold takes the amount that is due now (`None`) or its total, and a change that waits its whole amount. A folio is paid in
+    /// any parts; `None` is the amount that the guest was asked for, or else all that is due.
     pub amount: Option<Money>,
     /// Whether staff takes the money. Then it is not for a change that waits, and all that is due includes the taxes that are paid
     /// at the hotel.

@@ -142,6 +142,14 @@ pub enum Refusal {
     /// The front desk may do this only between two times at the hotel; without `until` at any time after `from`.
     #[error("{}", possible(from, until.as_ref()))]
     OutsideHours { from: LocalTime, until: Option<LocalTime> },
+    /// The reservation has no such room, or it was given up.
+    #[error("no such stay")]
+    NoSuchStay,
+    #[error("no card is saved for this reservation: send a payment link")]
+    NoSavedCard,
+    /// A guest's change would exceed an [`UnpaidLimit`](super::UnpaidLimit).
+    #[error("no more unpaid rooms can be booked for these nights: ask the hotel")]
+    TooManyUnpaidRooms,
 }
 
 /// Why a currency is in use.

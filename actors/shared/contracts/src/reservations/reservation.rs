@@ -2,14 +2,14 @@
 
 use domain::{
     BookedExtra, Currency, Date, HotelId, Money, PaymentId, RatePlanId, ReservationId, RoomTypeId, StayDates,
-    TaxAmount,
 };
 use protocol::Timestamp;
 use serde::{Deserialize, Serialize};
 
 use super::{
-    BookingLink, CancelledBy, Changes, Folio, FolioItem, GuestDetails, Hold, Night, Note, Owner, Policy,
-    Quote, ReceivedPayment, State, Status, Stay, StayChange, TimelineEntry, TimelineEvent,
+    BookingLink, CancelledBy, Changes, Collection, EmailCheck, Folio, FolioItem, GuestDetails, Hold, Night,
+    Note, Owner, Quote, ReceivedPayment, RoomGroup, SavedCard, State, Status, Stay, StayChange,
+    TimelineEntry, TimelineEvent, UnpaidLimit,
 };
 
 /// The guest who stays.
@@ -45,11 +45,8 @@ pub struct Reservation {
     pub currency: Currency,
     /// One for each room, by number; at least one.
     pub stays: Vec<Stay>,
-    /// The taxes of all nights of all stays, each rounded once.
-    pub taxes: Vec<TaxAmount>,
-    /// The taxes that are paid at the hotel. They are not part of the total.
-    pub taxes_at_hotel: Vec<TaxAmount>,
-    pub policy: Policy,
+    /// The terms of the stays; at least one.
+    pub groups: Vec<RoomGroup>,
     pub guest: Guest,
     /// The guest's earlier addresses since the confirmation, the oldest first. One that was erased is empty.
     pub former_emails: Vec<String>,
@@ -82,8 +79,14 @@ pub struct Reservation {
     pub erased_at: Option<Timestamp>,
     /// After an early departure, these are still the charges that were booked.
     pub extras: Vec<BookedExtra>,
-    /// The promotion code whose discount the prices have.
-    pub promo_code: Option<String>,
+    /// The rooms that were cancelled alone, as they were booked.
+    pub cancelled_stays: Vec<Stay>,
+    pub card: Option<SavedCard>,
+    pub email_check: EmailCheck,
+    pub unpaid_limit: Option<UnpaidLimit>,
+    pub collection: Option<Collection>,
+    /// Whether rooms that could be paid later were cancelled or changed after the confirmation. See [`Self::is_on_credit`].
+    pub had_credit: bool,
 }
 
 impl Reservation {
@@ -95,19 +98,20 @@ impl Reservation {
         entry: TimelineEntry,
         expires_at: Timestamp,
     ) -> Self {
-        let Hold { quote, guest, requests, reference, admission, details } = hold;
+        let Hold { quote, guest, requests, reference, admission, details, guest_names, has_verified_account } =
+            hold;
+        let mut stays = quote.stays(&[], &[]);
+        stays.iter_mut().zip(guest_names).for_each(|(stay, name)| stay.guest_name = name);
         Self {
             id,
             version: 1,
             state: State::Held { expires_at, extended: false, admission },
             owner,
-            stays: quote.stays(&[]),
+            stays,
+            groups: quote.parts().iter().map(RoomGroup::from).collect(),
             hotel: quote.hotel,
             time_zone: quote.time_zone,
             currency: quote.currency,
-            taxes: quote.taxes,
-            taxes_at_hotel: quote.taxes_at_hotel,
-            policy: quote.policy,
             guest,
             former_emails: Vec::new(),
             created_at: entry.at,
@@ -127,19 +131,22 @@ impl Reservation {
             notes: Vec::new(),
             erased_at: None,
             extras: quote.extras,
-            promo_code: quote.promo_code,
+            cancelled_stays: Vec::new(),
+            card: None,
+            email_check: EmailCheck { is_confirmed: has_verified_account, ..EmailCheck::default() },
+            unpaid_limit: None,
+            collection: None,
+            had_credit: false,
         }
     }
 
     /// Takes over the rooms, prices and terms of a quote. The caller exchanges the rooms and posts the difference.
     pub fn accept(&mut self, quote: &Quote) {
-        self.stays = quote.stays(&self.stays);
+        self.had_credit = self.was_confirmed() && self.is_on_credit();
+        self.stays = quote.stays(&self.stays, &self.cancelled_stays);
+        self.groups = quote.parts().iter().map(RoomGroup::from).collect();
         self.time_zone.clone_from(&quote.time_zone);
-        self.taxes.clone_from(&quote.taxes);
-        self.taxes_at_hotel.clone_from(&quote.taxes_at_hotel);
-        self.policy = quote.policy;
         self.extras.clone_from(&quote.extras);
-        self.promo_code.clone_from(&quote.promo_code);
     }
 
     pub const fn status(&self) -> Status {
@@ -177,12 +184,6 @@ impl Reservation {
         self.stays.iter().rev().max_by_key(|stay| stay.check_out()).expect("a reservation has a stay")
     }
 
-    /// The stays without those that were given up before check-out.
-    fn current_stays(&self) -> impl Iterator<Item = &Stay> {
-        let check_out = self.lead_stay().check_out();
-        self.stays.iter().filter(move |stay| stay.check_out() == check_out)
-    }
-
     /// The room type of the last night.
     pub fn room_type(&self) -> RoomTypeId {
         self.lead_stay().last_night().room_type
@@ -193,14 +194,14 @@ impl Reservation {
         self.lead_stay().last_night().rate_plan
     }
 
-    /// The number of rooms in the last night.
+    /// The number of rooms, without those that were given up.
     pub fn rooms(&self) -> u32 {
         self.current_stays().count() as u32
     }
 
-    /// The number of people in the last night, with the children.
+    /// The number of people in these rooms, with the children.
     pub fn guests(&self) -> u32 {
-        self.current_stays().map(|stay| stay.adults + stay.children.len() as u32).sum()
+        self.current_stays().map(Stay::guests).sum()
     }
 
     /// Every night of every stay, as booked.
@@ -227,8 +228,11 @@ impl Reservation {
 
     /// The number and the name of the rooms of a night that was spent in other rooms than the last one.
     pub fn other_rooms_on(&self, date: Date) -> Option<(u32, &str)> {
-        let line = self.folio.lines.iter().rev().find_map(|line| match &line.item {
-            FolioItem::RoomNight { room_name, rooms } if line.date == date => {
+        let mut lines = self.folio.lines.iter().rev().filter(|_| self.groups.len() == 1);
+        let line = lines.find_map(|line| match &line.item {
+            FolioItem::RoomNight { room_name, rooms }
+                if (line.date, line.group) == (date, self.groups[0].number) =>
+            {
                 Some((*rooms, room_name.as_str()))
             }
             _ => None,
@@ -271,41 +275,6 @@ impl Reservation {
         self.has_event(TimelineEvent::Confirmed)
     }
 
-    /// Its stays as booked, added up in the form of a quote that has expired. Pages and documents show both alike.
-    pub fn as_quote(&self) -> Quote {
-        let (dates, lead) = (self.dates(), self.lead_stay());
-        let mut children: Vec<u8> =
-            self.current_stays().flat_map(|stay| stay.children.iter().copied()).collect();
-        children.sort_unstable();
-        Quote {
-            hotel: self.hotel,
-            room_type: self.room_type(),
-            rate_plan: self.rate_plan(),
-            room_name: lead.room_name.clone(),
-            plan_name: lead.plan_name.clone(),
-            time_zone: self.time_zone.clone(),
-            stay: dates,
-            rooms: self.rooms(),
-            guests: self.guests(),
-            currency: self.currency,
-            nightly: dates.nights().map(|date| self.nights_on(date).map(|night| night.price).sum()).collect(),
-            taxes: self.taxes.clone(),
-            total: self.booked_total(),
-            policy: self.policy,
-            expires_at: Timestamp::default(),
-            meal_plan: lead.meal_plan,
-            meal_amount: lead.meal_amount,
-            taxes_at_hotel: self.taxes_at_hotel.clone(),
-            children,
-            nights_over: 0,
-            untouched_nights: Vec::new(),
-            room_prices: Vec::new(),
-            extras: self.extras.clone(),
-            promo_code: self.promo_code.clone(),
-            savings: 0,
-        }
-    }
-
     /// [`Self::as_quote`]. After an early departure it has the prices and taxes of the nights stayed only.
     pub fn price(&self) -> Quote {
         let (mut quote, departure) = (self.as_quote(), self.departure());
@@ -321,7 +290,12 @@ impl Reservation {
 
     /// The price of all nights and extras that were booked, with the taxes that are added, in minor units.
     pub fn booked_total(&self) -> i64 {
-        let added = self.taxes.iter().filter(|tax| !tax.included).map(|tax| tax.amount);
+        let added = self
+            .groups
+            .iter()
+            .flat_map(|group| &group.taxes)
+            .filter(|tax| !tax.included)
+            .map(|tax| tax.amount);
         let extras = self.extras.iter().map(|extra| extra.total(self.currency));
         self.nights().map(|night| night.price).chain(added).chain(extras).sum()
     }
@@ -342,7 +316,7 @@ impl Reservation {
     pub fn guest_can_cancel_at(&self, now: Timestamp) -> bool {
         match self.status() {
             Status::Held => true,
-            Status::Confirmed => now <= self.policy.guest_until,
+            Status::Confirmed => now <= self.policy().guest_until,
             Status::CheckedIn | Status::CheckedOut | Status::Expired | Status::Cancelled | Status::NoShow => {
                 false
             }
@@ -354,10 +328,9 @@ impl Reservation {
         self.time_of(TimelineEvent::Cancelled)
     }
 
-    /// The fee of a cancellation by the guest at `now`, in minor units: 0 for a hold and until the deadline, then
-    /// [`Quote::penalty`], as far as it is paid.
+    /// The fee of a cancellation by the guest at `now`, in minor units: [`Quote::penalty_at`], up to [`Self::fee_max`]. It is 0 for a hold.
     pub fn penalty_at(&self, now: Timestamp) -> i64 {
-        if self.policy.is_free_at(now) { 0 } else { self.as_quote().penalty().min(self.totals().fee_max) }
+        if self.was_confirmed() { self.as_quote().penalty_at(now).min(self.fee_max()) } else { 0 }
     }
 
     /// The refund of a cancellation with this fee, in minor units. Fees of earlier changes stay.

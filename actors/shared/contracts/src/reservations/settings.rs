@@ -35,6 +35,11 @@ pub struct Settings {
     pub address_rooms_max: u32,
     /// The most rooms of one property that one address holds unpaid at a time.
     pub address_property_rooms_max: u32,
+    /// The most rooms of a hotel that one email address, account or card has booked without paying anything.
+    pub guest_unpaid_rooms_max: u32,
+    /// The most rooms of a hotel that visitors have booked for a night with neither a payment nor a card, in percent. One room is
+    /// always allowed, unless it is 0.
+    pub unguaranteed_rooms_percent: u8,
 }
 
 impl Default for Settings {
@@ -49,6 +54,8 @@ impl Default for Settings {
             client_unpaid_holds_default: 1_000,
             address_rooms_max: 20,
             address_property_rooms_max: 10,
+            guest_unpaid_rooms_max: 8,
+            unguaranteed_rooms_percent: 50,
         }
     }
 }

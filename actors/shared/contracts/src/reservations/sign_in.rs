@@ -21,6 +21,7 @@ pub enum RefundingAction {
     Cancel { penalty: Option<Money> },
     ChangeStay(Box<PreviewChange>),
     CheckOut(CheckOut),
+    CancelRoom(super::CancelRoom),
 }
 
 /// The reply to [`CheckSignIn`].

@@ -91,7 +91,7 @@ impl State {
 pub enum Status {
     /// Rooms are held for some minutes, unpaid.
     Held,
-    /// Paid, or to be paid at the hotel.
+    /// Paid as far as its terms ask for it now.
     Confirmed,
     CheckedIn,
     CheckedOut,

@@ -25,6 +25,10 @@ pub struct Stay {
     pub meal_amount: i64,
     /// Consecutive, and at least one. After an early departure, these are still the nights that were booked.
     pub nights: Vec<Night>,
+    /// The number of its [`RoomGroup`](super::RoomGroup).
+    pub group: u16,
+    /// Who sleeps there, if that is not the guest who has booked.
+    pub guest_name: Option<String>,
 }
 
 /// A night in one room. Its taxes are on the folio.
@@ -51,6 +55,11 @@ impl Stay {
 
     pub fn last_night(&self) -> &Night {
         self.nights.last().expect("a stay has a night")
+    }
+
+    /// The number of people, with the children.
+    pub fn guests(&self) -> u32 {
+        self.adults + self.children.len() as u32
     }
 
     pub fn party(&self) -> RoomParty {
@@ -80,9 +89,22 @@ pub fn continued_stays(stays: &[Stay], from: Date, rooms: u32) -> Vec<&Stay> {
 }
 
 impl Quote {
-    /// The stays of a reservation that has `before` and accepts this quote; `before` is empty for a new one. Guests are spread evenly over
-    /// the rooms. Nights that are over stay as they were, and so does the price of a room that keeps its type and rate plan.
-    pub fn stays(&self, before: &[Stay]) -> Vec<Stay> {
+    /// The stays of a reservation that has `before` and accepts this quote; `before` is empty for a new one. The numbers of `cancelled`
+    /// stays are not used again.
+    pub fn stays(&self, before: &[Stay], cancelled: &[Stay]) -> Vec<Stay> {
+        let mut new_numbers = before.iter().chain(cancelled).map(|stay| stay.number).max().unwrap_or(0) + 1..;
+        let mut stays = Vec::new();
+        for part in self.parts() {
+            let own: Vec<_> = before.iter().filter(|stay| stay.group == part.group).cloned().collect();
+            stays.extend(if part.is_kept { own } else { part.equal_stays(&own, &mut new_numbers) });
+        }
+        stays.sort_by_key(|stay| stay.number);
+        stays
+    }
+
+    /// Guests are spread evenly over the rooms. Nights that are over stay as they were, and so does the price of a room that keeps its
+    /// type and rate plan.
+    fn equal_stays(&self, before: &[Stay], new_numbers: &mut impl Iterator<Item = u16>) -> Vec<Stay> {
         let from = self.first_open_night();
         let slept = |stay: &Stay| -> Vec<Night> {
             let is_over = |night: &&Night| (self.stay.check_in()..from).contains(&night.date);
@@ -91,11 +113,10 @@ impl Quote {
         let rooms = if from < self.stay.check_out() { self.rooms } else { 0 };
         let continued = continued_stays(before, from, rooms);
         let mut stays = self.empty_stays(rooms);
-        let mut new_numbers = before.iter().map(|stay| stay.number).max().unwrap_or(0) + 1..;
         for (index, stay) in stays.iter_mut().enumerate() {
-            (stay.number, stay.nights) = match continued.get(index) {
-                Some(old) => (old.number, slept(old)),
-                None => (new_numbers.next().unwrap_or_default(), Vec::new()),
+            (stay.number, stay.nights, stay.guest_name) = match continued.get(index) {
+                Some(old) => (old.number, slept(old), old.guest_name.clone()),
+                None => (new_numbers.next().unwrap_or_default(), Vec::new(), None),
             };
         }
         for (date, price) in self.priced_nights().skip(self.nights_over.into()) {
@@ -115,7 +136,6 @@ impl Quote {
             Stay { nights, ..old.clone() }
         }));
         stays.retain(|stay| !stay.nights.is_empty());
-        stays.sort_by_key(|stay| stay.number);
         stays
     }
 
@@ -130,6 +150,8 @@ impl Quote {
             meal_plan: self.meal_plan,
             meal_amount: self.meal_amount,
             nights: Vec::new(),
+            group: self.group,
+            guest_name: None,
         };
         distribute(self.guests, &self.children, rooms).into_iter().map(stay).collect()
     }

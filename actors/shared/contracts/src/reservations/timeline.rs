@@ -22,7 +22,7 @@ pub enum TimelineEvent {
     HoldExtended,
     PaymentStarted,
     PaymentFailed,
-    /// The payment succeeded.
+    /// The amount that was due now is paid, or none was due.
     Confirmed,
     /// The hold ended without payment.
     Expired,
@@ -56,6 +56,13 @@ pub enum TimelineEvent {
     PayAtHotel,
     /// A payment of a booking that was confirmed before it.
     PaidLater,
+    /// The bank saved a card for later charges.
+    CardSaved,
+    /// The guest was mailed a payment link.
+    PaymentRequested,
+    /// One of several rooms was cancelled.
+    RoomCancelled,
+    FeesWaived,
 }
 
 impl TimelineEvent {
@@ -87,6 +94,10 @@ impl TimelineEvent {
             Self::StayChanged => "stay_changed",
             Self::PayAtHotel => "pay_at_hotel",
             Self::PaidLater => "paid_later",
+            Self::CardSaved => "card_saved",
+            Self::PaymentRequested => "payment_requested",
+            Self::RoomCancelled => "room_cancelled",
+            Self::FeesWaived => "fees_waived",
         }
     }
 }

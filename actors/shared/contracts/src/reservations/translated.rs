@@ -13,6 +13,7 @@ impl Quote {
         for name in [&mut quote.room_name, &mut quote.plan_name].into_iter().chain(extras) {
             *name = hotel.translate(language, name).to_owned();
         }
-        quote
+        quote.combined = self.combined.iter().map(|part| part.translated(hotel, language)).collect();
+        quote.clone().added_up().unwrap_or(quote)
     }
 }

@@ -34,8 +34,9 @@ your-arrival = موعد وصولك
 about-time = حوالي الساعة { $time }
 
 terms-free = يمكنك الإلغاء مجانًا حتى { $until }.
-terms-free-then-fee = يمكنك الإلغاء مجانًا حتى { $until }. بعد ذلك تبلغ رسوم الإلغاء { $amount }. الإلغاء ممكن حتى { $last }.
-terms-fee = رسوم الإلغاء هي { $amount }. الإلغاء ممكن حتى { $last }.
+terms-then-fee = بعد ذلك تبلغ رسوم الإلغاء { $amount }.
+terms-step = وبعد { $after } تبلغ { $amount }.
+terms-last = الإلغاء ممكن حتى { $last }.
 terms-closed = لم يعد ممكنًا إلغاء هذا الحجز عبر الإنترنت. يُرجى التواصل مع الفندق.
 terms-begun = لم يعد ممكنًا إلغاء هذا الحجز لأن الإقامة بدأت.
 terms-expired = لم تُدفع قيمة الغرفة في الوقت المحدد، وأصبحت متاحة من جديد.
@@ -71,3 +72,36 @@ open-online = افتح هذا العنوان أو امسح الرمز أعلاه
 
 extra = خدمة إضافية
 promo-code = الرمز الترويجي
+
+room-cancelled-title = أُلغيت غرفة واحدة من حجزك في { $hotel }
+
+code-subject = { $code } هو رمزك للحجز في { $hotel }
+code-title = أكّد حجزك في { $hotel }
+code-text = أدخل هذا الرمز في صفحة الحجز:
+code-until = نحتفظ بحجزك حتى { $until }.
+code-ignore = إذا لم تكن أنت، فتجاهل هذه الرسالة ولا تشارك الرمز.
+
+pay-title = دفعة مستحقة لحجزك في { $hotel }
+pay-staff = يطلب منك الفندق دفع { $amount } لحجزك.
+pay-due = حان موعد دفع { $amount } لحجزك.
+pay-charge-failed = تعذّر خصم { $amount } من بطاقتك ({ $card }). يُرجى الدفع عبر الإنترنت بهذه البطاقة أو بغيرها.
+pay-authenticate = يشترط مصرفك موافقتك قبل خصم { $amount } من بطاقتك ({ $card }). يُرجى الدفع عبر الإنترنت والموافقة على العملية هناك.
+pay-now = ادفع { $amount }
+
+room-number = الغرفة { $number }
+room-cancelled-text = أُلغيت هذه الغرفة:
+rest-of-booking = يبقى باقي حجزك مؤكدًا:
+
+fees = الرسوم
+deposit-paid = العربون المدفوع
+due-now = مستحق الآن
+due-later = مستحق لاحقًا
+link-on = { $amount } في { $date }، عبر رابط دفع
+card-charge = الخصم من البطاقة
+charge-now = { $amount }، يجري خصمه من { $card }
+charge-on = { $amount } في { $date }، من { $card }
+guarantee = الضمان
+guarantee-card = البطاقة { $card }، لا يُخصم منها إلا رسوم الإلغاء أو عدم الحضور
+fee-paid = دُفع مبلغ { $amount }.
+fee-charging = سيُخصم مبلغ { $amount } من { $card }.
+fee-owed = يتبقى دفع { $amount }.

@@ -30,6 +30,7 @@ description = الوصف
 quantity = الكمية
 payment = الدفع
 date = التاريخ
+receipt-part = هذه دفعة جزئية. المبالغ أعلاه هي أجزاء الحجز التي تغطيها، بدءًا بأقدم الرسوم.
 receipt-thanks = شكرًا لإقامتك لدينا.
 
 credit-note-heading = إشعار دائن بالمبلغ المسترد

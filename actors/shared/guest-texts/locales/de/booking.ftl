@@ -34,8 +34,9 @@ your-arrival = Ihre Ankunft
 about-time = gegen { $time } Uhr
 
 terms-free = Sie können bis { $until } kostenlos stornieren.
-terms-free-then-fee = Sie können bis { $until } kostenlos stornieren. Danach beträgt die Stornogebühr { $amount }. Stornieren können Sie bis { $last }.
-terms-fee = Die Stornogebühr beträgt { $amount }. Stornieren können Sie bis { $last }.
+terms-then-fee = Danach beträgt die Stornogebühr { $amount }.
+terms-step = Nach { $after } beträgt sie { $amount }.
+terms-last = Stornieren können Sie bis { $last }.
 terms-closed = Diese Buchung kann nicht mehr online storniert werden. Bitte wenden Sie sich an das Hotel.
 terms-begun = Diese Buchung kann nicht mehr storniert werden, weil der Aufenthalt begonnen hat.
 terms-expired = Das Zimmer wurde nicht rechtzeitig bezahlt und ist wieder frei.
@@ -71,3 +72,36 @@ open-online = Öffnen Sie diese Adresse, oder scannen Sie den Code oben:
 
 extra = Zusatzleistung
 promo-code = Aktionscode
+
+room-cancelled-title = Ein Zimmer Ihrer Buchung ist storniert: { $hotel }
+
+code-subject = { $code } ist Ihr Code für die Buchung: { $hotel }
+code-title = Bestätigen Sie Ihre Buchung: { $hotel }
+code-text = Geben Sie diesen Code auf der Buchungsseite ein:
+code-until = Wir halten Ihre Buchung bis { $until } für Sie frei.
+code-ignore = Falls Sie das nicht waren, ignorieren Sie diese E-Mail und geben Sie den Code nicht weiter.
+
+pay-title = Eine Zahlung für Ihre Buchung ist fällig: { $hotel }
+pay-staff = Das Hotel bittet Sie, { $amount } für Ihre Buchung zu zahlen.
+pay-due = Für Ihre Buchung sind jetzt { $amount } fällig.
+pay-charge-failed = Wir konnten { $amount } nicht von Ihrer Karte ({ $card }) abbuchen. Bitte zahlen Sie online, mit dieser oder einer anderen Karte.
+pay-authenticate = Ihre Bank verlangt Ihre Freigabe, bevor { $amount } von Ihrer Karte ({ $card }) abgebucht werden. Bitte zahlen Sie online und geben Sie die Zahlung dort frei.
+pay-now = { $amount } zahlen
+
+room-number = Zimmer { $number }
+room-cancelled-text = Dieses Zimmer wurde storniert:
+rest-of-booking = Ihre übrige Buchung bleibt bestätigt:
+
+fees = Gebühren
+deposit-paid = Anzahlung geleistet
+due-now = Jetzt fällig
+due-later = Später fällig
+link-on = { $amount } am { $date }, per Zahlungslink
+card-charge = Abbuchung
+charge-now = { $amount }, wird von { $card } abgebucht
+charge-on = { $amount } am { $date }, von { $card }
+guarantee = Garantie
+guarantee-card = { $card }, wird nur mit Gebühren für Storno oder Nichtanreise belastet
+fee-paid = Bezahlt wurden { $amount }.
+fee-charging = { $amount } werden von { $card } abgebucht.
+fee-owed = { $amount } sind noch zu zahlen.

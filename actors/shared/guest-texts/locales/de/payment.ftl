@@ -30,6 +30,7 @@ description = Beschreibung
 quantity = Menge
 payment = Zahlung
 date = Datum
+receipt-part = Dies ist eine Teilzahlung. Die Beträge oben sind die Anteile der Buchung, die sie deckt, beginnend mit den frühesten Leistungen.
 receipt-thanks = Vielen Dank, dass Sie unser Gast sind.
 
 credit-note-heading = Gutschrift zu Ihrer Erstattung

@@ -37,8 +37,9 @@ about-time = at about { $time }
 
 # The cancellation policy, or what happened.
 terms-free = You can cancel free of charge until { $until }.
-terms-free-then-fee = You can cancel free of charge until { $until }. After that, the cancellation fee is { $amount }. Cancellation is possible until { $last }.
-terms-fee = The cancellation fee is { $amount }. Cancellation is possible until { $last }.
+terms-then-fee = After that, the cancellation fee is { $amount }.
+terms-step = After { $after }, it is { $amount }.
+terms-last = Cancellation is possible until { $last }.
 terms-closed = This booking can no longer be cancelled online. Please contact the hotel.
 terms-begun = This booking can no longer be cancelled, because the stay has begun.
 terms-expired = The room was not paid for in time and has been released.
@@ -74,3 +75,36 @@ open-online = Open this address, or scan the code above:
 
 extra = Extra
 promo-code = Promotion code
+
+room-cancelled-title = One room of your booking at { $hotel } is cancelled
+
+code-subject = { $code } is your code to book { $hotel }
+code-title = Confirm your booking at { $hotel }
+code-text = Enter this code on the booking page:
+code-until = We are holding your booking until { $until }.
+code-ignore = If this was not you, ignore this email, and do not share the code.
+
+pay-title = Payment due for your booking at { $hotel }
+pay-staff = The hotel asks you to pay { $amount } for your booking.
+pay-due = { $amount } is now due for your booking.
+pay-charge-failed = We could not charge { $amount } to your card ({ $card }). Please pay online, with this card or another.
+pay-authenticate = Your bank requires your approval before { $amount } is charged to your card ({ $card }). Please pay online and approve the payment there.
+pay-now = Pay { $amount }
+
+room-number = Room { $number }
+room-cancelled-text = This room has been cancelled:
+rest-of-booking = The rest of your booking remains confirmed:
+
+fees = Fees
+deposit-paid = Deposit paid
+due-now = Due now
+due-later = Due later
+link-on = { $amount } on { $date }, by payment link
+card-charge = Card charge
+charge-now = { $amount }, being charged to { $card }
+charge-on = { $amount } on { $date }, to { $card }
+guarantee = Guarantee
+guarantee-card = { $card }, charged only for cancellation or no-show fees
+fee-paid = { $amount } has been paid.
+fee-charging = { $amount } will be charged to { $card }.
+fee-owed = { $amount } is still to be paid.

@@ -32,6 +32,7 @@ description = Description
 quantity = Quantity
 payment = Payment
 date = Date
+receipt-part = This is a part payment. The amounts above are the shares of the booking that it covers, earliest charges first.
 receipt-thanks = Thank you for staying with us.
 
 credit-note-heading = Credit note for your refund

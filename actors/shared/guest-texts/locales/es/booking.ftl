@@ -34,8 +34,9 @@ your-arrival = Su llegada
 about-time = hacia las { $time }
 
 terms-free = Puede cancelar gratis hasta el { $until }.
-terms-free-then-fee = Puede cancelar gratis hasta el { $until }. Después, los gastos de cancelación son de { $amount }. Se puede cancelar hasta el { $last }.
-terms-fee = Los gastos de cancelación son de { $amount }. Se puede cancelar hasta el { $last }.
+terms-then-fee = Después, los gastos de cancelación son de { $amount }.
+terms-step = Después del { $after }, son de { $amount }.
+terms-last = Se puede cancelar hasta el { $last }.
 terms-closed = Esta reserva ya no se puede cancelar en línea. Póngase en contacto con el hotel.
 terms-begun = Esta reserva ya no se puede cancelar porque la estancia ha empezado.
 terms-expired = La habitación no se pagó a tiempo y ha quedado libre.
@@ -71,3 +72,36 @@ open-online = Abra esta dirección o escanee el código de arriba:
 
 extra = Extra
 promo-code = Código promocional
+
+room-cancelled-title = Una habitación de su reserva está cancelada: { $hotel }
+
+code-subject = { $code } es su código para reservar: { $hotel }
+code-title = Confirme su reserva: { $hotel }
+code-text = Introduzca este código en la página de la reserva:
+code-until = Le guardamos la reserva hasta el { $until }.
+code-ignore = Si no ha sido usted, ignore este correo y no comparta el código.
+
+pay-title = Su reserva tiene un pago pendiente: { $hotel }
+pay-staff = El hotel le pide que pague { $amount } por su reserva.
+pay-due = Ha vencido un pago de { $amount } de su reserva.
+pay-charge-failed = No hemos podido cargar { $amount } en su tarjeta ({ $card }). Pague en línea, con esta tarjeta o con otra.
+pay-authenticate = Su banco exige su autorización para cargar { $amount } en su tarjeta ({ $card }). Pague en línea y autorice allí el pago.
+pay-now = Pagar { $amount }
+
+room-number = Habitación { $number }
+room-cancelled-text = Se ha cancelado esta habitación:
+rest-of-booking = El resto de su reserva sigue confirmado:
+
+fees = Cargos
+deposit-paid = Anticipo pagado
+due-now = A pagar ahora
+due-later = A pagar más adelante
+link-on = { $amount } el { $date }, con un enlace de pago
+card-charge = Cargo en tarjeta
+charge-now = { $amount }, en curso en { $card }
+charge-on = { $amount } el { $date }, en { $card }
+guarantee = Garantía
+guarantee-card = { $card }, solo para gastos de cancelación o por no presentarse
+fee-paid = Se ha pagado { $amount }.
+fee-charging = Se cargará { $amount } en { $card }.
+fee-owed = Queda por pagar { $amount }.

@@ -30,6 +30,7 @@ description = Descripción
 quantity = Cantidad
 payment = Pago
 date = Fecha
+receipt-part = Este es un pago parcial. Los importes anteriores son las partes de la reserva que cubre, empezando por los primeros cargos.
 receipt-thanks = Gracias por alojarse con nosotros.
 
 credit-note-heading = Nota de crédito de su devolución

@@ -34,8 +34,9 @@ your-arrival = Votre arrivée
 about-time = vers { $time }
 
 terms-free = Vous pouvez annuler sans frais jusqu’au { $until }.
-terms-free-then-fee = Vous pouvez annuler sans frais jusqu’au { $until }. Ensuite, les frais d’annulation sont de { $amount }. L’annulation est possible jusqu’au { $last }.
-terms-fee = Les frais d’annulation sont de { $amount }. L’annulation est possible jusqu’au { $last }.
+terms-then-fee = Ensuite, les frais d’annulation sont de { $amount }.
+terms-step = Après le { $after }, ils sont de { $amount }.
+terms-last = L’annulation est possible jusqu’au { $last }.
 terms-closed = Cette réservation ne peut plus être annulée en ligne. Veuillez contacter l’hôtel.
 terms-begun = Cette réservation ne peut plus être annulée, car le séjour a commencé.
 terms-expired = La chambre n’a pas été payée à temps et a été libérée.
@@ -71,3 +72,36 @@ open-online = Ouvrez cette adresse ou scannez le code ci-dessus :
 
 extra = Supplément
 promo-code = Code promo
+
+room-cancelled-title = Une chambre de votre réservation est annulée : { $hotel }
+
+code-subject = { $code } est votre code de réservation : { $hotel }
+code-title = Confirmez votre réservation : { $hotel }
+code-text = Saisissez ce code sur la page de réservation :
+code-until = Nous gardons votre réservation jusqu’au { $until }.
+code-ignore = Si ce n’était pas vous, ignorez cet e-mail et ne communiquez pas le code.
+
+pay-title = Un paiement est dû pour votre réservation : { $hotel }
+pay-staff = L’hôtel vous demande de régler { $amount } pour votre réservation.
+pay-due = Un montant de { $amount } est maintenant dû pour votre réservation.
+pay-charge-failed = Nous n’avons pas pu débiter { $amount } de votre carte ({ $card }). Veuillez payer en ligne, avec cette carte ou une autre.
+pay-authenticate = Votre banque demande votre accord avant de débiter { $amount } de votre carte ({ $card }). Veuillez payer en ligne et y valider le paiement.
+pay-now = Payer { $amount }
+
+room-number = Chambre { $number }
+room-cancelled-text = Cette chambre a été annulée :
+rest-of-booking = Le reste de votre réservation reste confirmé :
+
+fees = Frais
+deposit-paid = Acompte versé
+due-now = À payer maintenant
+due-later = À payer plus tard
+link-on = { $amount } le { $date }, par lien de paiement
+card-charge = Débit de la carte
+charge-now = { $amount }, en cours sur { $card }
+charge-on = { $amount } le { $date }, sur { $card }
+guarantee = Garantie
+guarantee-card = { $card }, débitée seulement des frais d’annulation ou de non-présentation
+fee-paid = Un montant de { $amount } a été payé.
+fee-charging = Un montant de { $amount } sera débité sur { $card }.
+fee-owed = Il reste { $amount } à payer.

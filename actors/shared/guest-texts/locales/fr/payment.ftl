@@ -30,6 +30,7 @@ description = Description
 quantity = Quantité
 payment = Paiement
 date = Date
+receipt-part = Il s’agit d’un paiement partiel. Les montants ci-dessus sont les parts de la réservation qu’il couvre, en commençant par les premières prestations.
 receipt-thanks = Merci d’avoir choisi notre établissement.
 
 credit-note-heading = Avoir pour votre remboursement

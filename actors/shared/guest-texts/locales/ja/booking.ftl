@@ -34,8 +34,9 @@ your-arrival = 到着予定
 about-time = { $time }頃
 
 terms-free = { $until }まで無料でキャンセルできます。
-terms-free-then-fee = { $until }まで無料でキャンセルできます。以降のキャンセル料は{ $amount }です。キャンセルは{ $last }まで承ります。
-terms-fee = キャンセル料は{ $amount }です。キャンセルは{ $last }まで承ります。
+terms-then-fee = 以降のキャンセル料は{ $amount }です。
+terms-step = { $after }を過ぎると{ $amount }です。
+terms-last = キャンセルは{ $last }まで承ります。
 terms-closed = この予約はオンラインでキャンセルできなくなりました。ホテルへお問い合わせください。
 terms-begun = ご滞在が始まっているため、この予約はキャンセルできません。
 terms-expired = お支払い期限が過ぎたため、客室の確保を解除しました。
@@ -71,3 +72,36 @@ open-online = 次のアドレスを開くか、上のコードを読み取って
 
 extra = オプション
 promo-code = プロモーションコード
+
+room-cancelled-title = { $hotel }のご予約のうち1室をキャンセルしました
+
+code-subject = 確認コード { $code }（{ $hotel }のご予約）
+code-title = { $hotel }のご予約を確定してください
+code-text = 予約ページで次のコードを入力してください。
+code-until = { $until }まで客室を確保しています。
+code-ignore = お心当たりがない場合は、コードを他の方に知らせず、このメールを破棄してください。
+
+pay-title = { $hotel }のご予約のお支払いのお願い
+pay-staff = ホテルより、ご予約について{ $amount }のお支払いをお願いしています。
+pay-due = ご予約について{ $amount }のお支払い期日になりました。
+pay-charge-failed = カード（{ $card }）に{ $amount }を請求できませんでした。同じカードまたは別のカードで、オンラインでお支払いください。
+pay-authenticate = カード（{ $card }）への{ $amount }の請求には、カード会社による本人認証が必要です。オンラインでお支払いのうえ、認証を行ってください。
+pay-now = { $amount }を支払う
+
+room-number = 客室{ $number }
+room-cancelled-text = 次の客室をキャンセルしました。
+rest-of-booking = 以下のご予約は引き続き有効です。
+
+fees = キャンセル料・変更料
+deposit-paid = お支払い済みの前金
+due-now = お支払い期日の金額
+due-later = 今後のお支払い
+link-on = { $amount }（{ $date }にお支払いリンクを送信）
+card-charge = カードへの請求
+charge-now = { $amount }（{ $card }に請求中）
+charge-on = { $amount }（{ $date }に{ $card }へ請求）
+guarantee = 予約保証
+guarantee-card = { $card }（キャンセル料・不泊料のみ請求）
+fee-paid = { $amount }はお支払い済みです。
+fee-charging = { $amount }を{ $card }に請求します。
+fee-owed = { $amount }が未払いです。

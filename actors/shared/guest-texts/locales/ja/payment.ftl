@@ -30,6 +30,7 @@ description = 内容
 quantity = 数量
 payment = お支払い
 date = 日時
+receipt-part = 本領収書は一部お支払い分です。上記の金額は、ご予約のうち今回のお支払いを日付の早い順に充当した分です。
 receipt-thanks = ご利用いただき、誠にありがとうございます。
 
 credit-note-heading = 返金明細書

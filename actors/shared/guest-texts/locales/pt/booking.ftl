@@ -34,8 +34,9 @@ your-arrival = Sua chegada
 about-time = por volta das { $time }
 
 terms-free = Você pode cancelar grátis até { $until }.
-terms-free-then-fee = Você pode cancelar grátis até { $until }. Depois, a taxa de cancelamento é de { $amount }. É possível cancelar até { $last }.
-terms-fee = A taxa de cancelamento é de { $amount }. É possível cancelar até { $last }.
+terms-then-fee = Depois, a taxa de cancelamento é de { $amount }.
+terms-step = Depois de { $after }, ela é de { $amount }.
+terms-last = É possível cancelar até { $last }.
 terms-closed = Esta reserva não pode mais ser cancelada on-line. Fale com o hotel.
 terms-begun = Esta reserva não pode mais ser cancelada, porque a estadia já começou.
 terms-expired = O quarto não foi pago a tempo e foi liberado.
@@ -71,3 +72,36 @@ open-online = Abra este endereço ou escaneie o código acima:
 
 extra = Adicional
 promo-code = Código promocional
+
+room-cancelled-title = Um quarto da sua reserva foi cancelado: { $hotel }
+
+code-subject = { $code } é o seu código para reservar: { $hotel }
+code-title = Confirme sua reserva: { $hotel }
+code-text = Digite este código na página da reserva:
+code-until = Guardamos sua reserva até { $until }.
+code-ignore = Se não foi você, ignore este e-mail e não compartilhe o código.
+
+pay-title = Sua reserva tem um pagamento pendente: { $hotel }
+pay-staff = O hotel pede que você pague { $amount } pela sua reserva.
+pay-due = Venceu um pagamento de { $amount } da sua reserva.
+pay-charge-failed = Não conseguimos cobrar { $amount } no seu cartão ({ $card }). Pague on-line, com este cartão ou outro.
+pay-authenticate = Seu banco exige a sua autorização para cobrar { $amount } no seu cartão ({ $card }). Pague on-line e autorize o pagamento.
+pay-now = Pagar { $amount }
+
+room-number = Quarto { $number }
+room-cancelled-text = Este quarto foi cancelado:
+rest-of-booking = O restante da sua reserva continua confirmado:
+
+fees = Taxas
+deposit-paid = Sinal pago
+due-now = A pagar agora
+due-later = A pagar depois
+link-on = { $amount } em { $date }, por link de pagamento
+card-charge = Cobrança no cartão
+charge-now = { $amount }, em andamento no { $card }
+charge-on = { $amount } em { $date }, no { $card }
+guarantee = Garantia
+guarantee-card = { $card }, cobrado apenas por taxas de cancelamento ou não comparecimento
+fee-paid = Foi pago o valor de { $amount }.
+fee-charging = O valor de { $amount } será cobrado no { $card }.
+fee-owed = Falta pagar { $amount }.

@@ -30,6 +30,7 @@ description = Descrição
 quantity = Quantidade
 payment = Pagamento
 date = Data
+receipt-part = Este é um pagamento parcial. Os valores acima são as partes da reserva que ele cobre, a começar pelos primeiros serviços.
 receipt-thanks = Obrigado por se hospedar conosco.
 
 credit-note-heading = Nota de crédito do seu reembolso

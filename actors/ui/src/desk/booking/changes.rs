@@ -88,7 +88,7 @@ pub(in crate::desk) async fn send_mail(
     opened.show_result(context, sent.map(text), "")
 }
 
-/// The cancellation form: the amount paid, and the fee that the policy allows.
+/// The cancellation form: the amount paid, and the fee that the policy allows. On credit, a fee can exceed the amount paid.
 pub(super) fn cancel_view(context: &PageContext, desk: &Desk, reservation: &Reservation) -> Option<Value> {
     let is_open = match reservation.status() {
         Status::Held => true,
@@ -101,7 +101,7 @@ pub(super) fn cancel_view(context: &PageContext, desk: &Desk, reservation: &Rese
     is_open.then(|| {
         json!({
             "paid": (paid > 0).then(|| price(paid)), "fee": (fee > 0).then(|| price(fee)), "fee_minor": fee,
-            "version": reservation.version,
+            "version": reservation.version, "on_credit": reservation.was_confirmed() && reservation.is_on_credit(),
         })
     })
 }

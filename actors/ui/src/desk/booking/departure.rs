@@ -18,7 +18,7 @@ pub(super) async fn view(context: &PageContext, desk: &Desk, reservation: &Reser
     let currency = reservation.currency;
     let price = |amount| money(context.locale, Money::new(amount, currency));
     let whole = reservation.folio.nights_from(today);
-    let by_policy = reservation.departure_fee(whole, context.hotel_now);
+    let by_policy = reservation.departure_fee(today, context.hotel_now);
     let (mut fees, mut choices) = (Vec::new(), Vec::new());
     for fee in [by_policy, 0, whole] {
         if fees.contains(&fee) {

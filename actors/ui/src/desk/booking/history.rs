@@ -95,6 +95,10 @@ fn text(event: TimelineEvent, reservation: &Reservation) -> &'static str {
         TimelineEvent::StayChanged => "Stay changed",
         TimelineEvent::PayAtHotel => "To be paid at the hotel",
         TimelineEvent::PaidLater => "Paid",
+        TimelineEvent::CardSaved => "Card saved",
+        TimelineEvent::PaymentRequested => "Payment requested from the guest",
+        TimelineEvent::RoomCancelled => "One room cancelled",
+        TimelineEvent::FeesWaived => "Fee waived",
     }
 }
 
@@ -110,6 +114,8 @@ pub(super) fn mails(context: &PageContext, reservation: &Reservation, payments: 
             TimelineEvent::Cancelled if reservation.was_confirmed() => {
                 mails.push((*when, "Cancellation".to_owned()));
             }
+            TimelineEvent::PaymentRequested => mails.push((*when, "Payment link".to_owned())),
+            TimelineEvent::RoomCancelled => mails.push((*when, "Cancellation of a room".to_owned())),
             _ => {}
         }
     }

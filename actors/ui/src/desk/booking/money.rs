@@ -35,7 +35,7 @@ pub(super) fn view(
     let due = reservation.totals().due;
     let methods =
         HotelMethod::ALL.map(|method| json!({ "name": method.as_str(), "label": method_label(method) }));
-    let paid = payments.unwrap_or_default().iter().filter(|payment| payment.amount.is_some());
+    let paid = payments.unwrap_or_default().iter().filter(|payment| is_money(payment));
     let refundable = payments.unwrap_or_default().iter().filter(|payment| left(payment) > 0);
     json!({
         "missing": payments.is_none(), "due_field": format::amount_field(context.locale, due, reservation.currency),
@@ -48,6 +48,11 @@ pub(super) fn view(
             "at_hotel": is_at_hotel(payment), "receipt": payment.receipt_number,
         })).collect::<Vec<_>>(),
     })
+}
+
+/// A payment of 0 only saves a card.
+fn is_money(payment: &Payment) -> bool {
+    payment.amount.is_some_and(|amount| amount.amount > 0)
 }
 
 fn method_label(method: HotelMethod) -> &'static str {
@@ -136,7 +141,11 @@ pub(in crate::desk) async fn take_payment(
 }
 
 /// The positive amount in the field `amount`.
-fn typed_amount(context: &PageContext, fields: &Fields, reservation: &Reservation) -> Option<Money> {
+pub(super) fn typed_amount(
+    context: &PageContext,
+    fields: &Fields,
+    reservation: &Reservation,
+) -> Option<Money> {
     let currency = reservation.currency;
     let typed = parse_amount(context.locale, fields.get("amount"), format::minor_digits(currency))?;
     (typed.at_least == typed.at_most && typed.at_most > 0).then(|| Money::new(typed.at_most, currency))

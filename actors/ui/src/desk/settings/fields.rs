@@ -1,6 +1,6 @@
 //! The fields of the forms, and the bodies of requests that they become.
 
-use domain::{Bed, Hotel, MealPlan, RoomType};
+use domain::{Bed, Hotel, MealPlan, Penalty, RoomType};
 use serde_json::{Value, json};
 
 use crate::context::{Fields, PageContext};
@@ -74,11 +74,16 @@ pub(super) fn room_values(
         let field = |name: &str, stored: Option<String>| {
             value(typed, &format!("{name}-{index}"), stored.unwrap_or_default())
         };
+        let (percent, nights) = match plan.map(|plan| plan.cancellation.penalty) {
+            Some(Penalty::Percent(percent)) => (Some(percent.to_string()), None),
+            Some(Penalty::Nights(nights)) => (None, Some(crate::desk::words::count(nights, "night"))),
+            None => (None, None),
+        };
         let amount = |amount| format::amount_field(context.locale, amount, hotel.currency);
         json!({
             "name": field("plan", plan.map(|plan| plan.name.clone())), "amount": field("amount", plan.map(|plan| amount(plan.amount))),
             "free": field("free", plan.and_then(|plan| plan.cancellation.free_until_hours).map(|hours| hours.to_string())),
-            "fee": field("fee", plan.map(|plan| plan.cancellation.penalty_percent.to_string())),
+            "fee": field("fee", percent), "fee_nights": nights,
             "meal_amount": field("meal-amount", plan.map(|plan| plan.meal_amount).filter(|amount| *amount > 0).map(amount)),
             "id": plan.map(|plan| plan.id.to_string()), "is_derived": plan.is_some_and(|plan| plan.rules.derived_from.is_some()),
             "meals": field("meals", plan.and_then(|plan| plan.meal_plan).map(|meals| meals.as_str().to_owned())),
@@ -131,13 +136,21 @@ pub(super) fn room_body(context: &PageContext, hotel: &Hotel, stored: &[Value], 
                 .filter(|amount| amount.at_least == amount.at_most);
             exact.map_or_else(|| json!(field(name)), |amount| json!(amount.at_most))
         };
-        let mut cancellation = json!({ "penalty_percent": number(field("fee")) });
-        if !field("free").is_empty() {
-            cancellation["free_until_hours"] = number(field("free"));
-        }
         let mut plan = stored[..lines].get(index).cloned().unwrap_or_else(|| json!({ "active": true }));
+        // The form has no fields for later fees and for a fee in nights, so these stay as they are.
+        let mut cancellation = plan["cancellation"].as_object().cloned().unwrap_or_default();
+        cancellation.retain(|name, value| {
+            !value.is_null() && name != "free_until_hours" && name != "penalty_percent"
+        });
+        if !field("fee").is_empty() || !cancellation.contains_key("penalty_nights") {
+            cancellation.remove("penalty_nights");
+            cancellation.insert("penalty_percent".to_owned(), number(field("fee")));
+        }
+        if !field("free").is_empty() {
+            cancellation.insert("free_until_hours".to_owned(), number(field("free")));
+        }
         (plan["name"], plan["amount"], plan["cancellation"]) =
-            (json!(field("plan")), amount("amount"), cancellation);
+            (json!(field("plan")), amount("amount"), json!(cancellation));
         plan["meal_amount"] = if field("meal-amount").is_empty() { json!(0) } else { amount("meal-amount") };
         if !field("meals").is_empty() {
             plan["meal_plan"] = json!(field("meals"));
@@ -255,7 +268,8 @@ pub(in crate::desk) fn explain(pointer: &str, detail: &str) -> String {
         "amount" => "Price",
         "meal_plan" => "Meals",
         "free_until_hours" => "Free cancellation",
-        "penalty_percent" => "Cancellation fee",
+        "penalty_percent" | "penalty_nights" => "Cancellation fee",
+        "steps" | "hours_before" => "Later cancellation fees",
         "rate_plans" => "Rates",
         _ => "Field",
     };

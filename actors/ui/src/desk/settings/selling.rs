@@ -196,13 +196,13 @@ pub(in crate::desk) async fn rules(
 }
 
 /// The rate plan with this id and its room type, if it is on sale.
-fn on_sale<'a>(hotel: &'a Hotel, id: &str) -> Option<(&'a RoomType, &'a RatePlan)> {
+pub(super) fn on_sale<'a>(hotel: &'a Hotel, id: &str) -> Option<(&'a RoomType, &'a RatePlan)> {
     let id = id.parse().ok()?;
     hotel.room_types.iter().find_map(|room| Some((room, room.rate_plan(id).filter(|plan| plan.active)?)))
 }
 
 /// The fields of a form that was posted.
-fn posted<'a>(
+pub(super) fn posted<'a>(
     request: &Request,
     context: &PageContext,
     fields: &'a Fields,
@@ -278,7 +278,7 @@ fn explain(problem: &Problem, names: &[String]) -> Vec<String> {
     errors.chain(whole).collect()
 }
 
-fn page(
+pub(super) fn page(
     context: &mut PageContext,
     desk: &Desk,
     title: &str,

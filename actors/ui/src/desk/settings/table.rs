@@ -103,8 +103,8 @@ impl Table {
             }
             // A choice or a tick that is left over does not keep a row whose other fields were emptied.
             let is_typed = |Column(member, _, kind): &Column| {
-                let counts =
-                    !matches!(kind, Kind::Choice(_)) && (*kind != Kind::Flag || !member.contains('/'));
+                let is_detail = matches!(kind, Kind::Choice(_)) && *member != self.columns[0].0;
+                let counts = !is_detail && (*kind != Kind::Flag || !member.contains('/'));
                 counts && !typed.get(&self.field(row, member)).is_empty()
             };
             self.columns.iter().any(is_typed).then_some(item)

@@ -277,13 +277,15 @@ class Hotels(_Resource):
         children: str | None = None,
         rooms: int | None = None,
         reservation_id: str | None = None,
+        stay_id: str | None = None,
         promo_code: str | None = None,
         extras: str | None = None,
     ) -> Pages[models.OfferPage, models.Offer]:
         """List the offers of a hotel for a stay.
 
         One item for each room type and rate plan that fits and is available. Each is a sealed quote of price, taxes and
-        cancellation policy, valid for 30 minutes. It does not hold the room.
+        cancellation policy, valid for 30 minutes. It does not hold the room. For 2 to 4 rooms and up to 10 guests, the last
+        item is the cheapest combination of different rooms, if it costs less than all equal ones: see `parts`.
 
         - `check_in`: The check-in date, local to the hotel
         - `check_out`: The check-out date
@@ -291,6 +293,7 @@ class Hotels(_Resource):
         - `children`: The age of each child among the guests, separated by commas: `4,9`. Prices and tourist taxes can depend on it. If omitted with `reservation_id`, the ages stay as they are if the number of guests does.
         - `rooms`: The number of rooms
         - `reservation_id`: A reservation of yours at this hotel whose stay you want to change. Its own rooms count as available, and nights that it keeps in the same room type and rate plan keep their price. Needs an access token.
+        - `stay_id`: With `reservation_id`: the one room that changes. Dates, guests and children are then those of this room, and each offer is for the whole reservation. Without it, a reservation of different rooms has one offer: the same rooms for these dates.
         - `promo_code`: A promotion code of the hotel; 422 if it is not valid for this stay. With `reservation_id`, the reservation's own code applies if this is omitted.
         - `extras`: Extras to include in each offer: ids from the hotel's `extras` separated by commas, each with an optional quantity after a colon. With `reservation_id`, they replace the reservation's extras, and `none` removes these.
         """
@@ -304,6 +307,7 @@ class Hotels(_Resource):
                 "children": children,
                 "rooms": rooms,
                 "reservation_id": reservation_id,
+                "stay_id": stay_id,
                 "promo_code": promo_code,
                 "extras": extras,
             },
@@ -400,6 +404,9 @@ class Payments(_Resource):
         it to use another card. The cards that a guest or an address tries in an hour are limited (429), and so are failed
         payments in a row (409 `too-many-attempts`). A reservation with a total of 0 is confirmed without a payment; paying for it
         is 409 `not-payable`.
+
+        Without an `amount`, a held reservation is charged its `payment.now`: the total or a deposit. A deposit also saves the card for
+        the rest and for fees. If nothing is due now, the payment is for 0 and only saves the card. The total is always accepted too.
 
         Once a payment is `succeeded`, every read of its reservation shows it.
 
@@ -694,6 +701,17 @@ class Properties(_Resource):
         call = Call("GET", path("/v1/properties/{}/overdue-arrivals", property_id), query={"date": date})
         return Pages(self._transport, call, models.ReservationPage)
 
+    def list_payment_requests(self, property_id: str) -> Pages[models.ReservationPage, models.Reservation]:
+        """List unpaid payment links.
+
+        Reservations with a `payment.request`, by check-in date: a charge has failed or needs the guest, or staff has sent a link.
+        There is one page.
+
+        Scope: `hotel:manage`.
+        """
+        call = Call("GET", path("/v1/properties/{}/payment-requests", property_id))
+        return Pages(self._transport, call, models.ReservationPage)
+
     def list_photos(self, property_id: str) -> Pages[models.PropertyPhotoPage, models.PropertyPhoto]:
         """List the photos of a property.
 
@@ -922,8 +940,8 @@ class Reservations(_Resource):
     def create(self, body: models.ReservationCreate, *, idempotency_key: str | None = None) -> models.Reservation:
         """Create a reservation.
 
-        Holds the rooms for 15 minutes at the price of the offer. A reservation with a total of 0 needs no payment: it is
-        `confirmed` at once. 409 `sold-out`, `stop-sell`, `stay-restricted` or `inactive`, with alternatives; 409
+        Holds the rooms for 15 minutes at the price of the offer. `payment.awaits` names the step that confirms it. A
+        reservation with a total of 0 is `confirmed` at once. 409 `sold-out`, `stop-sell`, `stay-restricted` or `inactive`, with alternatives; 409
         `too-many-holds` with the `limit`; 410 `offer-expired`, with a fresh offer. 429 when too many unpaid rooms are held from
         a visitor's network; holds that were released count for up to 25 minutes.
 
@@ -1053,6 +1071,21 @@ class Reservations(_Resource):
         )
         return response.model(models.Reservation)
 
+    def charge_saved_card(self, reservation_id: str, *, idempotency_key: str | None = None) -> models.Reservation:
+        """Charge the saved card again.
+
+        After a charge has failed. The amount is `payment.now`, to which the guest has agreed. The bank answers later: read the
+        reservation or its payments. 409 `not-payable` without a card, if nothing is due, or while a payment is open.
+
+        Scope: `hotel:manage`.
+        """
+        response = self._transport.send(
+            Call(
+                "POST", path("/v1/reservations/{}/charge", reservation_id), idempotency_key=idempotency_key or new_key()
+            )
+        )
+        return response.model(models.Reservation)
+
     def undo_check_in(self, reservation_id: str, *, if_match: str | None = None) -> models.Reservation:
         """Undo a check-in.
 
@@ -1100,6 +1133,19 @@ class Reservations(_Resource):
         Scope: `hotel:manage`.
         """
         response = self._transport.send(Call("POST", path("/v1/reservations/{}/check-out", reservation_id), body=body))
+        return response.model(models.Reservation)
+
+    def confirm(self, reservation_id: str, body: models.ReservationConfirm | None = None) -> models.Reservation:
+        """Confirm a reservation without a payment.
+
+        For a hold for which nothing is due now. 409 `payment-required` if it needs a payment or a card, by its rate plan or because a
+        limit of unpaid bookings is reached. A user whose account has no verified address is mailed a code, at most once a minute: 409
+        `email-code-required`, and 422 for a wrong code. Partners and staff have no limits and need no code. Confirming again returns
+        the same reservation.
+
+        Scope: `reservations:write`.
+        """
+        response = self._transport.send(Call("POST", path("/v1/reservations/{}/confirm", reservation_id), body=body))
         return response.model(models.Reservation)
 
     def get_confirmation(self, reservation_id: str, *, key: str | None = None) -> bytes:
@@ -1205,6 +1251,26 @@ class Reservations(_Resource):
         """
         self._transport.send(Call("POST", path("/v1/reservations/{}/notes", reservation_id), body=body))
 
+    def send_payment_link(
+        self, reservation_id: str, body: models.PaymentLinkCreate | None = None, *, idempotency_key: str | None = None
+    ) -> models.Reservation:
+        """Mail the guest a payment link.
+
+        At most once a minute. Until it is paid, the reservation has a `payment.request`. 409 `not-payable` if nothing is due or a
+        payment is open.
+
+        Scope: `hotel:manage`.
+        """
+        response = self._transport.send(
+            Call(
+                "POST",
+                path("/v1/reservations/{}/payment-link", reservation_id),
+                body=body,
+                idempotency_key=idempotency_key or new_key(),
+            )
+        )
+        return response.model(models.Reservation)
+
     def get_review_of_stay(self, reservation_id: str) -> models.Review:
         """Get the review of a stay.
 
@@ -1224,6 +1290,37 @@ class Reservations(_Resource):
         Scope: `reservations:write`.
         """
         self._transport.send(Call("PUT", path("/v1/reservations/{}/review", reservation_id), body=body))
+
+    def cancel_stay(
+        self, reservation_id: str, stay_id: str, body: models.StayCancel | None = None, *, if_match: str | None = None
+    ) -> models.Reservation:
+        """Cancel one room.
+
+        The other rooms stay as they are, and extras for each person follow the guests who are left. `change` in the response shows
+        the fee and the refund; with `dry_run` nothing else happens. The last room cannot be cancelled alone (422): cancel the
+        reservation. Repeating it changes nothing.
+
+        Scope: `reservations:write`.
+        """
+        response = self._transport.send(
+            Call(
+                "POST",
+                path("/v1/reservations/{}/stays/{}/cancel", reservation_id, stay_id),
+                body=body,
+                if_match=if_match,
+            )
+        )
+        return response.model(models.Reservation)
+
+    def waive_fees(self, reservation_id: str) -> models.Reservation:
+        """Waive unpaid fees.
+
+        The folio gets a negative fee for the part of cancellation and no-show fees that is not paid. Repeating it changes nothing.
+
+        Scope: `hotel:manage`.
+        """
+        response = self._transport.send(Call("POST", path("/v1/reservations/{}/waive-fees", reservation_id)))
+        return response.model(models.Reservation)
 
 
 class Reviews(_Resource):

@@ -149,33 +149,22 @@ class CalendarChangePage(Model):
     """
 
 
-class CancellationPolicy(Model):
+class CancellationRuleStep(Model):
     """
-    A cancellation policy: free until some hours before check-in, then a percentage of the total.
-    """
-
-    free_until_hours: int | None = None
-    """
-    How long cancellation is free, in hours before `check_in_time` on the check-in date. Omitted if cancellation is never free.
-    """
-    penalty_percent: int
-    """
-    The cancellation fee afterwards, in percent of the total.
+    A later cancellation fee of a rate plan.
     """
 
-
-class CancellationRule(Model):
+    hours_before: int
     """
-    The cancellation terms of a rate plan.
+    The fee begins this many hours before check-in.
     """
-
-    free_until_hours: int | None = None
+    penalty_nights: int | None = None
     """
-    Cancellation is free until this many hours before check-in begins on the day of arrival; absent: never free.
+    The fee as the price of so many first nights.
     """
-    penalty_percent: int
+    penalty_percent: int | None = None
     """
-    The cancellation fee after that, in percent of the total.
+    The fee in percent of the price. Required without `penalty_nights`.
     """
 
 
@@ -399,6 +388,37 @@ class ExportedAccount(Model):
     """
 
 
+class ExportedStay(Model):
+    """
+    A room of a reservation in an export.
+    """
+
+    adults: int
+    """
+    The number of adults
+    """
+    check_in: date_aliased
+    """
+    The date of arrival
+    """
+    check_out: date_aliased
+    """
+    The date of departure
+    """
+    children: list[int]
+    """
+    The ages of the children
+    """
+    guest_name: str | None = None
+    """
+    The name of its guest, if that is not the guest who has booked
+    """
+    room_type_name: str
+    """
+    The name of the room type
+    """
+
+
 class ExtraChoice(Model):
     """
     An extra to book.
@@ -495,12 +515,12 @@ class Guest(Model):
 
     email: str
     """
-    The email address, to which the confirmation and the receipt are sent. Empty if staff booked for a guest without one.
+    The email address, to which the confirmation and the receipt are sent.
     """
     language: str | None = None
     """
     The language of mails and documents, a tag of BCP 47 such as `ja` or `en-US`. English without one, and for languages that have
-    no texts. The header `Accept-Language` does not change it. Absent in lists.
+    no texts. The header `Accept-Language` does not change it.
     """
     name: str
     """
@@ -748,6 +768,67 @@ class NoteCreate(Model):
     """
 
 
+class OfferPart(Model):
+    """
+    Equal rooms in a combination.
+
+    - `total`: The price of these rooms with their taxes, without extras.
+    """
+
+    children: list[int]
+    """
+    The age of each child.
+    """
+    guests: int
+    """
+    The number of guests, with the children.
+    """
+    rate_plan_id: str
+    """
+    The rate plan.
+    """
+    rate_plan_name: str
+    """
+    The name of the rate plan.
+    """
+    room_type_id: str
+    """
+    The room type.
+    """
+    room_type_name: str
+    """
+    The name of the room type.
+    """
+    rooms: int
+    """
+    The number of rooms.
+    """
+    total: Money
+
+
+class OtherRoom(Model):
+    """
+    A room of a combination.
+    """
+
+    rate_plan: str
+    """
+    The name of the rate plan.
+    """
+    rate_plan_id: str
+    """
+    The id of the rate plan.
+    """
+    room_type: str
+    """
+    The name of the room type.
+    """
+    room_type_id: str
+    """
+    The id of the room type.
+    """
+
+
 class PasswordResetConfirm(Model):
     """
     A new password, authorized by a link from a mail.
@@ -833,6 +914,41 @@ class PaymentFailure(Model):
     code: str
     """
     A stable code: `card_declined`, `insufficient_funds`, `expired_card`, `authentication_expired`, `cancelled`, …
+    """
+
+
+class PaymentLinkCreate(Model):
+    """
+    A payment link to mail.
+
+    - `amount`: By default the amount that was requested before, or else all that is due without `taxes_at_hotel`.
+    """
+
+    model_config = ConfigDict(
+        extra="forbid",
+    )
+    amount: Money | None = None
+
+
+class PaymentRule(Model):
+    """
+    The payment terms of a rate plan.
+
+    - `due`: What confirms a booking.
+    """
+
+    charge_days_before: int | None = None
+    """
+    The saved card is charged the rest so many days before arrival. Only for `deposit` and `guarantee`. If absent, the rest
+    of a deposit is charged on the day of arrival, and a guaranteed stay is paid at the hotel.
+    """
+    due: Literal["now", "deposit", "guarantee", "at_hotel"] | str
+    """
+    What confirms a booking: the total, a deposit, a saved card as guarantee, or nothing.
+    """
+    percent: int | None = None
+    """
+    The deposit, in percent of the total. Only for `deposit`, which requires it. 100 means `now`.
     """
 
 
@@ -983,29 +1099,6 @@ class PropertyWarning(Model):
     """
 
 
-class RatePlan(Model):
-    """
-    A rate plan: the conditions of a stay.
-
-    - `cancellation`: The cancellation policy.
-    - `meal_plan`: The meals in the price. Omitted if the hotel does not state them.
-    """
-
-    cancellation: CancellationPolicy
-    id: str
-    """
-    The id.
-    """
-    meal_plan: Literal["room_only", "breakfast", "half_board", "full_board", "all_inclusive"] | str | None = None
-    """
-    The meals that a rate plan includes: none, breakfast, breakfast and dinner, all three, or also snacks and drinks.
-    """
-    name: str
-    """
-    The name.
-    """
-
-
 class RefundCreate(Model):
     """
     A refund to create.
@@ -1061,7 +1154,7 @@ class ReservationCancel(Model):
     """
     How to cancel a reservation.
 
-    - `penalty`: The cancellation fee that the hotel keeps, at most the amount paid. Only for the hotel, which by default keeps nothing;
+    - `penalty`: The cancellation fee that the hotel keeps, at most the amount paid, or the price if the guest may pay later. Only for the hotel, which by default keeps nothing;
     guests and partners pay the fee that the policy sets.
     """
 
@@ -1119,37 +1212,17 @@ class ReservationCheckOut(Model):
     penalty: Money | None = None
 
 
-class ReservationCreate(Model):
+class ReservationConfirm(Model):
     """
-    A reservation to create.
-
-    - `invoice_address`: Who receives the invoice.
+    The proof of a guest's email address.
     """
 
     model_config = ConfigDict(
         extra="forbid",
     )
-    arrival_time: str | None = None
+    email_code: str | None = None
     """
-    When the guest plans to arrive, in the hotel's time: `22:30`. A time before noon is that of the next day.
-    """
-    extras: list[ExtraChoice] | None = None
-    """
-    Extras to book, in place of those in the offer. They are added to its total at the hotel's current prices.
-    """
-    guest: Guest
-    invoice_address: InvoiceAddress | None = None
-    offer: str
-    """
-    The sealed offer.
-    """
-    reference: str | None = None
-    """
-    Your own reference.
-    """
-    requests: str | None = None
-    """
-    Special requests of the guest.
+    The six digits that the guest was mailed.
     """
 
 
@@ -1171,6 +1244,29 @@ class ReservationFind(Model):
     """
 
 
+class ReservationGuest(Model):
+    """
+    The guest of a reservation.
+    """
+
+    email: str | None = None
+    """
+    The email address. Absent if staff booked for a guest without one, and after an erasure.
+    """
+    language: str | None = None
+    """
+    The language of mails and documents, a tag of BCP 47.
+    """
+    name: str
+    """
+    The full name.
+    """
+    phone: str | None = None
+    """
+    The phone number, with country code.
+    """
+
+
 class ReservationRefund(Model):
     """
     The state of the refunds.
@@ -1186,29 +1282,6 @@ class ReservationRefund(Model):
     that it has taken itself. For these and after a failure, staff has to act: see `attention` of the payment.
     """
     total: Money
-
-
-class ReservationUpdate(Model):
-    """
-    Changes to a reservation. Absent fields are unchanged.
-
-    - `guest`: Changes to the guest's details.
-    - `invoice_address`: Who receives the invoice; null removes it. It cannot be changed once a payment has started, because receipts are never changed.
-    """
-
-    model_config = ConfigDict(
-        extra="forbid",
-    )
-    arrival_time: str | None = None
-    """
-    When the guest plans to arrive, in the hotel's time; null removes it.
-    """
-    guest: GuestUpdate | None = None
-    invoice_address: InvoiceAddressOrNull | None = None
-    requests: str | None = None
-    """
-    Special requests; null removes them.
-    """
 
 
 class ReviewAnswer(Model):
@@ -1280,50 +1353,15 @@ class ReviewReject(Model):
     """
 
 
-class RoomType(Model):
+class ScheduledCharge(Model):
     """
-    A room type: rooms that are sold as equal.
+    A later charge of the saved card. Without a card, the guest is mailed a payment link then.
     """
 
-    amenities: list[str] | None = None
+    amount: Money
+    at: datetime
     """
-    Short names, such as `balcony`.
-    """
-    beds: list[Literal["king", "queen", "double", "single", "bunk", "sofa"] | str] | None = None
-    """
-    One entry for each bed in a room.
-    """
-    cots: int
-    """
-    So many children under 2 in a room do not count towards `sleeps`.
-    """
-    description: str | None = None
-    """
-    Plain text.
-    """
-    id: str
-    """
-    The id.
-    """
-    name: str
-    """
-    The name.
-    """
-    photos: list[str] | None = None
-    """
-    HTTPS URLs of photos. Guests also get the paths of uploaded photos, which come first.
-    """
-    rate_plans: list[RatePlan]
-    """
-    The rate plans that can be booked.
-    """
-    size_m2: int | None = None
-    """
-    The floor area in square metres. In a request, 0 removes it.
-    """
-    sleeps: int
-    """
-    The greatest number of guests in one room.
+    When it is due.
     """
 
 
@@ -1411,6 +1449,42 @@ class SessionList(Model):
     """
 
 
+class StayCancel(Model):
+    """
+    How to cancel one room.
+
+    - `penalty`: The cancellation fee that the hotel keeps. Only for the hotel, which by default keeps nothing; guests and partners pay the fee
+    that the room's policy sets.
+    """
+
+    model_config = ConfigDict(
+        extra="forbid",
+    )
+    dry_run: bool = False
+    """
+    If true, nothing changes: the response shows the cost.
+    """
+    penalty: Money | None = None
+
+
+class StayCreate(Model):
+    """
+    An offer to book together with others.
+    """
+
+    model_config = ConfigDict(
+        extra="forbid",
+    )
+    guest_name: str | None = None
+    """
+    Who sleeps in its room, or in the first of its rooms.
+    """
+    offer: str
+    """
+    The sealed offer.
+    """
+
+
 class StayDiscount(Model):
     """
     A discount on all nights of a long stay.
@@ -1446,6 +1520,24 @@ class StayNight(Model):
     room_type_id: str
     """
     The room type.
+    """
+
+
+class StayUpdate(Model):
+    """
+    A change to one room.
+    """
+
+    model_config = ConfigDict(
+        extra="forbid",
+    )
+    guest_name: str | None = None
+    """
+    Who sleeps there. Without it, the name is removed.
+    """
+    id: str
+    """
+    The id of the stay.
     """
 
 
@@ -2005,6 +2097,43 @@ class CalendarUpdate(Model):
     """
 
 
+class CancellationRule(Model):
+    """
+    The cancellation terms of a rate plan. A fee is in percent or in nights, and excludes tourist taxes and extras.
+    """
+
+    free_until_hours: int | None = None
+    """
+    Cancellation is free until this many hours before check-in begins on the day of arrival; absent: never free.
+    """
+    penalty_nights: int | None = None
+    """
+    The fee after that, as the price of so many first nights.
+    """
+    penalty_percent: int | None = None
+    """
+    The fee after that, in percent of the price. Required without `penalty_nights`, and 0 or absent with it.
+    """
+    steps: list[CancellationRuleStep] | None = None
+    """
+    Higher fees that begin later, the earliest first. The highest fee that has begun applies.
+    """
+
+
+class CancellationStep(Model):
+    """
+    A later cancellation fee.
+
+    - `penalty`: The fee for all rooms.
+    """
+
+    begins_at: datetime
+    """
+    The fee applies after this instant.
+    """
+    penalty: Money
+
+
 class CancellationTerms(Model):
     """
     The cancellation terms.
@@ -2021,6 +2150,10 @@ class CancellationTerms(Model):
     Cancellation is free until this instant; null: never free.
     """
     penalty: Money
+    steps: list[CancellationStep] | None = None
+    """
+    Higher fees that begin later, the earliest first. Omitted if there are none.
+    """
 
 
 class CheapestOffer(Model):
@@ -2043,6 +2176,11 @@ class CheapestOffer(Model):
     nights: int
     """
     The number of nights.
+    """
+    other_rooms: list[OtherRoom] | None = None
+    """
+    If a combination of different rooms is cheapest: the rooms after the first, which the room type, the rate plan and the meals
+    above describe. Combinations are searched for up to 4 rooms and 10 guests. Omitted for equal rooms.
     """
     rate_plan: str
     """
@@ -2202,9 +2340,9 @@ class DeskReservationCreate(Model):
     Extras to book, in place of those in the offer. They are added to its total at the hotel's current prices.
     """
     guest: DeskGuest
-    offer: str
+    offer: str | None = None
     """
-    The sealed offer.
+    The sealed offer. Required without `stays`.
     """
     payment: Literal["card", "at_hotel"] | str
     """
@@ -2217,6 +2355,10 @@ class DeskReservationCreate(Model):
     requests: str | None = None
     """
     Special requests of the guest.
+    """
+    stays: list[StayCreate] | None = None
+    """
+    In place of `offer`: several offers of one hotel, whose dates leave no night out. All are held, or none.
     """
 
 
@@ -2313,6 +2455,7 @@ class EventObject(Model):
     - `amount`: The amount of a payment or refund.
     - `balance`: The balance of a reservation.
     - `paid`: The amount paid for a reservation.
+    - `payment_requested`: The amount of a reservation that the guest was mailed a payment link for, while it is unpaid.
     - `refunded`: The refunded amount of a payment; absent if nothing was refunded.
     - `total`: The total price of a reservation.
     """
@@ -2372,6 +2515,7 @@ class EventObject(Model):
     """
     The payment of a refund; of a reservation the open payment, or the one that succeeded.
     """
+    payment_requested: Money | None = None
     rate_plan_id: str | None = None
     """
     The rate plan of a reservation.
@@ -2388,6 +2532,10 @@ class EventObject(Model):
     room_type_id: str | None = None
     """
     The room type.
+    """
+    room_type_ids: list[str] | None = None
+    """
+    The type of each room of a reservation; absent if all are of `room_type_id`.
     """
     rooms: int | None = None
     """
@@ -2468,6 +2616,10 @@ class ExportedReservation(Model):
     """
     The booking number
     """
+    cancelled_stays: list[ExportedStay]
+    """
+    The rooms that were cancelled alone
+    """
     check_in: date_aliased
     """
     The date of arrival
@@ -2516,15 +2668,23 @@ class ExportedReservation(Model):
     """
     room_type_name: str
     """
-    The name of the room type
+    The names of the room types
     """
     rooms: int
     """
     The number of rooms
     """
+    saved_card: str | None = None
+    """
+    The masked card that the bank has saved for later charges
+    """
     status: str
     """
     As that of a reservation
+    """
+    stays: list[ExportedStay]
+    """
+    Its rooms
     """
     total: Money
 
@@ -2983,117 +3143,41 @@ class InvitationCreate(Model):
     """
 
 
-class Offer(Model):
+class OfferPayment(Model):
     """
-    A room type at a rate plan that is available for the whole stay.
+    When an offer is paid. Whatever is charged neither now nor later is paid at the hotel.
 
-    - `cancellation`: The cancellation terms.
-    - `meal_plan`: The meals in the price, if the hotel states them.
-    - `savings`: The discounts for the length of the stay and the promotion code, which `nightly` is without. Omitted if there are none.
-    - `total`: The total price, with all taxes and fees except `taxes_at_hotel`.
+    - `due`: What confirms the booking; for different rooms, the most that one of them asks for.
+    - `now`: The amount that confirms the booking.
     """
 
-    cancellation: CancellationTerms
-    check_in: date_aliased
+    due: Literal["now", "deposit", "guarantee", "at_hotel"] | str
     """
-    The check-in date.
+    What confirms a booking: the total, a deposit, a saved card as guarantee, or nothing.
     """
-    check_out: date_aliased
+    later: list[ScheduledCharge] | None = None
     """
-    The check-out date.
+    The later charges of the saved card. Omitted if there are none.
     """
-    children: list[int] | None = None
-    """
-    The age of each child. Omitted if there are none.
-    """
-    extras: list[BookedExtra] | None = None
-    """
-    The extras in the total. Omitted if there are none.
-    """
-    guests: int
-    """
-    The number of guests, with the children.
-    """
-    meal_plan: Literal["room_only", "breakfast", "half_board", "full_board", "all_inclusive"] | str | None = None
-    """
-    The meals that a rate plan includes: none, breakfast, breakfast and dinner, all three, or also snacks and drinks.
-    """
-    name: str
-    """
-    The names of the room type and the rate plan.
-    """
-    nightly: list[Nightly]
-    """
-    The price of each night for all rooms, in minor units.
-    """
-    offer: str
-    """
-    The sealed quote: pass it to `POST /v1/reservations`.
-    """
-    offer_expires_at: datetime
-    """
-    The quote is valid until this instant.
-    """
-    promo_code: str | None = None
-    """
-    The promotion code. Omitted if there is none, or if the rate plan excludes it.
-    """
-    rate_plan_id: str
-    """
-    The rate plan.
-    """
-    rate_plan_name: str
-    """
-    The name of the rate plan.
-    """
-    room_type_id: str
-    """
-    The room type.
-    """
-    room_type_name: str
-    """
-    The name of the room type.
-    """
-    rooms: int
-    """
-    The number of rooms.
-    """
-    rooms_left: int
-    """
-    The least number of available rooms on any night of the stay.
-    """
-    savings: Money | None = None
-    sleeps: int
-    """
-    The most guests in one room.
-    """
-    taxes: list[Tax]
-    """
-    Mandatory taxes and fees, of the nights and the extras.
-    """
-    taxes_at_hotel: list[TaxAtHotel] | None = None
-    """
-    The taxes that guests pay at the hotel. They are not part of the total. Omitted if there are none.
-    """
-    time_zone: str
-    """
-    The hotel's time zone.
-    """
-    total: Money
+    now: Money
 
 
-class OfferPage(Model):
+class PaymentRequest(Model):
     """
-    One page of a list.
+    An amount that the guest was asked to pay.
+
+    - `amount`: The part that is still unpaid.
+    - `reason`: Why it was mailed.
     """
 
-    items: list[Offer]
+    amount: Money
+    at: datetime
     """
-    The items of this page.
+    When the link was mailed.
     """
-    next_cursor: str | None = Field(...)
+    reason: Literal["staff", "no_card", "charge_failed", "authentication_required"] | str
     """
-    The cursor of the next page; null after the last page.
+    Why a guest was asked to pay: staff has sent the link, no card is saved, its charge has failed, or it needs 3-D Secure.
     """
 
 
@@ -3165,6 +3249,31 @@ class Promotion(Model):
     """
 
 
+class RatePlan(Model):
+    """
+    A rate plan: the conditions of a stay.
+
+    - `cancellation`: The cancellation policy.
+    - `meal_plan`: The meals in the price. Omitted if the hotel does not state them.
+    - `payment`: The payment terms.
+    """
+
+    cancellation: CancellationRule
+    id: str
+    """
+    The id.
+    """
+    meal_plan: Literal["room_only", "breakfast", "half_board", "full_board", "all_inclusive"] | str | None = None
+    """
+    The meals that a rate plan includes: none, breakfast, breakfast and dinner, all three, or also snacks and drinks.
+    """
+    name: str
+    """
+    The name.
+    """
+    payment: PaymentRule
+
+
 class Refund(Model):
     """
     A refund.
@@ -3205,11 +3314,81 @@ class Refund(Model):
     """
 
 
+class ReservationCreate(Model):
+    """
+    A reservation to create.
+
+    - `invoice_address`: Who receives the invoice.
+    """
+
+    model_config = ConfigDict(
+        extra="forbid",
+    )
+    arrival_time: str | None = None
+    """
+    When the guest plans to arrive, in the hotel's time: `22:30`. A time before noon is that of the next day.
+    """
+    extras: list[ExtraChoice] | None = None
+    """
+    Extras to book, in place of those in the offer. They are added to its total at the hotel's current prices.
+    """
+    guest: Guest
+    invoice_address: InvoiceAddress | None = None
+    offer: str | None = None
+    """
+    The sealed offer. Required without `stays`.
+    """
+    reference: str | None = None
+    """
+    Your own reference.
+    """
+    requests: str | None = None
+    """
+    Special requests of the guest.
+    """
+    stays: list[StayCreate] | None = None
+    """
+    In place of `offer`: several offers of one hotel, whose dates leave no night out. All are held, or none.
+    """
+
+
+class ReservationPayment(Model):
+    """
+    When a reservation is paid. Whatever is charged neither now nor later is paid at the hotel.
+
+    - `awaits`: The next step of a hold. `payment` and `card`: create a payment, which is for 0 if it only saves the card. `confirmation` and
+    `email_code`: confirm the reservation, the latter with the code that the guest was mailed.
+    - `due`: The terms of its rate plan; for different rooms, the most that one of them asks for.
+    - `now`: The amount that confirms a hold. Afterwards, the amount that is due by now and not paid.
+    - `request`: Present while a payment link that the guest was mailed is unpaid.
+    """
+
+    awaits: Literal["payment", "card", "email_code", "confirmation"] | str | None = None
+    """
+    The next step of a hold.
+    """
+    card: str | None = None
+    """
+    The saved card, masked: `Visa •••• 4242`.
+    """
+    due: Literal["now", "deposit", "guarantee", "at_hotel"] | str
+    """
+    What confirms a booking: the total, a deposit, a saved card as guarantee, or nothing.
+    """
+    later: list[ScheduledCharge] | None = None
+    """
+    The later charges of the saved card. Omitted if there are none.
+    """
+    now: Money
+    request: PaymentRequest | None = None
+
+
 class ReservationStay(Model):
     """
     One room of a reservation.
 
-    - `status`: That of the reservation; `checked_out` for a room that was given up during the stay.
+    - `status`: That of the reservation; `checked_out` for a room that was given up during the stay, and `cancelled` for one that was
+    cancelled alone.
     """
 
     adults: int
@@ -3228,17 +3407,56 @@ class ReservationStay(Model):
     """
     The age of each child.
     """
+    guest_name: str | None = None
+    """
+    Who sleeps there, if that is not the guest who has booked.
+    """
     id: str
     """
     Unique within the reservation. A change keeps the ids of the rooms that it keeps.
     """
     nights: list[StayNight]
     """
-    Its nights; after an early departure, the nights stayed.
+    Its nights; after an early departure, the nights stayed. A room that was cancelled alone has none.
+    """
+    rate_plan_name: str
+    """
+    The name of the rate plan at the time of booking.
+    """
+    room_type_name: str
+    """
+    The name of the room type at the time of booking.
     """
     status: Literal["held", "confirmed", "checked_in", "checked_out", "expired", "cancelled", "no_show"] | str
     """
     The status of a reservation in requests and responses.
+    """
+
+
+class ReservationUpdate(Model):
+    """
+    Changes to a reservation. Absent fields are unchanged.
+
+    - `guest`: Changes to the guest's details.
+    - `invoice_address`: Who receives the invoice; null removes it. It cannot be changed once a payment has started, because receipts are never changed.
+    """
+
+    model_config = ConfigDict(
+        extra="forbid",
+    )
+    arrival_time: str | None = None
+    """
+    When the guest plans to arrive, in the hotel's time; null removes it.
+    """
+    guest: GuestUpdate | None = None
+    invoice_address: InvoiceAddressOrNull | None = None
+    requests: str | None = None
+    """
+    Special requests; null removes them.
+    """
+    stays: list[StayUpdate] | None = None
+    """
+    The names of the guests in these rooms. Other rooms are unchanged.
     """
 
 
@@ -3309,6 +3527,53 @@ class ReviewPage(Model):
     next_cursor: str | None = Field(...)
     """
     The cursor of the next page; null after the last page.
+    """
+
+
+class RoomType(Model):
+    """
+    A room type: rooms that are sold as equal.
+    """
+
+    amenities: list[str] | None = None
+    """
+    Short names, such as `balcony`.
+    """
+    beds: list[Literal["king", "queen", "double", "single", "bunk", "sofa"] | str] | None = None
+    """
+    One entry for each bed in a room.
+    """
+    cots: int
+    """
+    So many children under 2 in a room do not count towards `sleeps`.
+    """
+    description: str | None = None
+    """
+    Plain text.
+    """
+    id: str
+    """
+    The id.
+    """
+    name: str
+    """
+    The name.
+    """
+    photos: list[str] | None = None
+    """
+    HTTPS URLs of photos. Guests also get the paths of uploaded photos, which come first.
+    """
+    rate_plans: list[RatePlan]
+    """
+    The rate plans that can be booked.
+    """
+    size_m2: int | None = None
+    """
+    The floor area in square metres. In a request, 0 removes it.
+    """
+    sleeps: int
+    """
+    The greatest number of guests in one room.
     """
 
 
@@ -3383,7 +3648,7 @@ class StayChange(Model):
     A change of the stay, and its cost.
 
     - `discount_used`: The part of earlier refunds by staff that is deducted from the refund.
-    - `due_at_hotel`: The amount that is still due afterwards, without `taxes_at_hotel`.
+    - `due_at_hotel`: The amount that is still due afterwards, without `taxes_at_hotel`. The reservation's `payment` tells when.
     - `payable`: The amount due for the change to take effect: `POST /v1/payments` with the reservation. 0 for a hold, of which the new
     total has to be paid.
     - `penalty`: The part of the difference that the hotel keeps: the fee of the rate plan for the released nights.
@@ -3778,11 +4043,132 @@ class Hotel(Model):
     """
 
 
+class Offer(Model):
+    """
+    A room type at a rate plan that is available for the whole stay, or a combination of different rooms.
+
+    - `cancellation`: The cancellation terms.
+    - `meal_plan`: The meals in the price, if the hotel states them.
+    - `payment`: When it is paid.
+    - `savings`: The discounts for the length of the stay and the promotion code, which `nightly` is without. Omitted if there are none.
+    - `total`: The total price, with all taxes and fees except `taxes_at_hotel`.
+    """
+
+    cancellation: CancellationTerms
+    check_in: date_aliased
+    """
+    The check-in date.
+    """
+    check_out: date_aliased
+    """
+    The check-out date.
+    """
+    children: list[int] | None = None
+    """
+    The age of each child. Omitted if there are none.
+    """
+    extras: list[BookedExtra] | None = None
+    """
+    The extras in the total. Omitted if there are none.
+    """
+    guests: int
+    """
+    The number of guests, with the children.
+    """
+    meal_plan: Literal["room_only", "breakfast", "half_board", "full_board", "all_inclusive"] | str | None = None
+    """
+    The meals that a rate plan includes: none, breakfast, breakfast and dinner, all three, or also snacks and drinks.
+    """
+    name: str
+    """
+    The names of the room type and the rate plan.
+    """
+    nightly: list[Nightly]
+    """
+    The price of each night for all rooms, in minor units.
+    """
+    offer: str
+    """
+    The sealed quote: pass it to `POST /v1/reservations`.
+    """
+    offer_expires_at: datetime
+    """
+    The quote is valid until this instant.
+    """
+    parts: list[OfferPart] | None = None
+    """
+    The different rooms of a combination. Its own room type and rate plan are those of the first, or of the room that changes, and
+    its names list all. Omitted for equal rooms.
+    """
+    payment: OfferPayment
+    promo_code: str | None = None
+    """
+    The promotion code. Omitted if there is none, or if the rate plan excludes it.
+    """
+    rate_plan_id: str
+    """
+    The rate plan.
+    """
+    rate_plan_name: str
+    """
+    The name of the rate plan.
+    """
+    room_type_id: str
+    """
+    The room type.
+    """
+    room_type_name: str
+    """
+    The name of the room type.
+    """
+    rooms: int
+    """
+    The number of rooms.
+    """
+    rooms_left: int
+    """
+    The least number of available rooms on any night of the stay.
+    """
+    savings: Money | None = None
+    sleeps: int
+    """
+    The most guests in one room.
+    """
+    taxes: list[Tax]
+    """
+    Mandatory taxes and fees, of the nights and the extras.
+    """
+    taxes_at_hotel: list[TaxAtHotel] | None = None
+    """
+    The taxes that guests pay at the hotel. They are not part of the total. Omitted if there are none.
+    """
+    time_zone: str
+    """
+    The hotel's time zone.
+    """
+    total: Money
+
+
+class OfferPage(Model):
+    """
+    One page of a list.
+    """
+
+    items: list[Offer]
+    """
+    The items of this page.
+    """
+    next_cursor: str | None = Field(...)
+    """
+    The cursor of the next page; null after the last page.
+    """
+
+
 class Payment(Model):
     """
     A payment.
 
-    - `amount`: The amount of the reservation; absent until it is known.
+    - `amount`: The amount; 0 for a payment that only saves a card. Absent until it is known.
     - `failure`: Why it failed.
     - `next_action`: The action that the guest has to take, while `requires_action`.
     - `refunded`: The refunded amount; absent if nothing was refunded.
@@ -3903,6 +4289,7 @@ class PropertyRatePlan(Model):
     - `cancellation`: The cancellation terms.
     - `derived_from`: Another rate plan from which this one takes all its prices, in place of `amount` and the three members above.
     - `meal_plan`: The meals in the price, if the hotel states them.
+    - `payment`: The payment terms.
     """
 
     active: bool
@@ -3952,6 +4339,7 @@ class PropertyRatePlan(Model):
     """
     The name that guests see.
     """
+    payment: PaymentRule
     reference: str | None = None
     """
     Your own reference.
@@ -3977,6 +4365,7 @@ class PropertyRatePlanCreate(Model):
     - `cancellation`: The cancellation terms.
     - `derived_from`: Another rate plan from which this one takes all its prices, in place of `amount` and the three members above.
     - `meal_plan`: The meals in the price. If it is absent, the stored value is kept.
+    - `payment`: The payment terms. Without them, the total is paid at once; an import keeps the stored ones.
     """
 
     model_config = ConfigDict(
@@ -4025,6 +4414,7 @@ class PropertyRatePlanCreate(Model):
     """
     The name that guests see; unique within the room type.
     """
+    payment: PaymentRule | None = None
     reference: str | None = None
     """
     Your own reference, unique within the room type. With it, the rate plan can be renamed.
@@ -4354,9 +4744,11 @@ class Reservation(Model):
     - `cancellation`: The cancellation terms as quoted.
     - `cancelled_by`: Who cancelled it: `guest`, `hotel` or `partner` (the OAuth client that made it).
     - `change`: The change of the stay that waits for its payment, else the latest one.
+    - `fee_if_cancelled_now`: The fee if the guest or partner cancelled it now. It can exceed `paid`: then the saved card is charged the rest.
     - `invoice_address`: Who receives the invoice.
     - `meal_plan`: The meals in the price, as they were offered. Absent if the hotel did not state them.
     - `paid`: All payments, less the refunds that were made or ordered.
+    - `payment`: When it is paid, and what a hold waits for.
     - `penalty`: The fee of a cancellation, a no-show or an early departure.
     - `refund`: The state of the refunds; absent if there are none. The refund of a no-show or an early departure is sent at the end of
     the hotel's day, because until then these can be undone.
@@ -4404,7 +4796,8 @@ class Reservation(Model):
     """
     The extras in the total. Omitted if there are none.
     """
-    guest: Guest
+    fee_if_cancelled_now: Money
+    guest: ReservationGuest
     guests: int
     """
     The number of guests, with the children.
@@ -4431,6 +4824,7 @@ class Reservation(Model):
     The price of each night for all rooms, in minor units.
     """
     paid: Money
+    payment: ReservationPayment
     payment_id: str | None = None
     """
     The open payment, or the first that succeeded.
@@ -4442,7 +4836,7 @@ class Reservation(Model):
     """
     rate_plan_id: str
     """
-    The rate plan.
+    The rate plan; for different rooms, of the first.
     """
     rate_plan_name: str
     """
@@ -4460,7 +4854,7 @@ class Reservation(Model):
     """
     room_type_id: str
     """
-    The room type.
+    The room type; for different rooms, of the first. See `stays`.
     """
     room_type_name: str
     """
@@ -4476,7 +4870,7 @@ class Reservation(Model):
     """
     stays: list[ReservationStay]
     """
-    One for each room.
+    One for each room, and for each that was cancelled alone.
     """
     taxes: list[Tax]
     """

@@ -30,6 +30,7 @@ export type ProblemCode =
   | "data-still-needed"
   | "disk-too-full"
   | "document-too-large"
+  | "email-code-required"
   | "events-removed"
   | "expectation-failed"
   | "fixed"
@@ -70,6 +71,7 @@ export type ProblemCode =
   | "own-client"
   | "own-role"
   | "payment-open"
+  | "payment-required"
   | "placement-rule"
   | "precondition-failed"
   | "quorum-at-risk"
@@ -274,7 +276,8 @@ export class HotelsResource extends Resource {
    * List the offers of a hotel for a stay.
    *
    * One item for each room type and rate plan that fits and is available. Each is a sealed quote of price, taxes and
-   * cancellation policy, valid for 30 minutes. It does not hold the room.
+   * cancellation policy, valid for 30 minutes. It does not hold the room. For 2 to 4 rooms and up to 10 guests, the last
+   * item is the cheapest combination of different rooms, if it costs less than all equal ones: see `parts`.
    */
   listOffers(hotelId: string, query: types.ListOffersQuery, options?: CallOptions): Pages<types.OfferPage> {
     return this.transport.pages({ method: "GET", path: path`/v1/hotels/${hotelId}/offers`, query }, options);
@@ -323,6 +326,9 @@ export class PaymentsResource extends Resource {
    * it to use another card. The cards that a guest or an address tries in an hour are limited (429), and so are failed
    * payments in a row (409 `too-many-attempts`). A reservation with a total of 0 is confirmed without a payment; paying for it
    * is 409 `not-payable`.
+   *
+   * Without an `amount`, a held reservation is charged its `payment.now`: the total or a deposit. A deposit also saves the card for
+   * the rest and for fees. If nothing is due now, the payment is for 0 and only saves the card. The total is always accepted too.
    *
    * Once a payment is `succeeded`, every read of its reservation shows it.
    *
@@ -609,6 +615,18 @@ export class PropertiesResource extends Resource {
   }
 
   /**
+   * List unpaid payment links.
+   *
+   * Reservations with a `payment.request`, by check-in date: a charge has failed or needs the guest, or staff has sent a link.
+   * There is one page.
+   *
+   * Scope: `hotel:manage`.
+   */
+  listPaymentRequests(propertyId: string, options?: CallOptions): Pages<types.ReservationPage> {
+    return this.transport.pages({ method: "GET", path: path`/v1/properties/${propertyId}/payment-requests` }, options);
+  }
+
+  /**
    * List the photos of a property.
    *
    * In their order, without those of other servers, which the property names itself. There is only one page.
@@ -761,8 +779,8 @@ export class ReservationsResource extends Resource {
   /**
    * Create a reservation.
    *
-   * Holds the rooms for 15 minutes at the price of the offer. A reservation with a total of 0 needs no payment: it is
-   * `confirmed` at once. 409 `sold-out`, `stop-sell`, `stay-restricted` or `inactive`, with alternatives; 409
+   * Holds the rooms for 15 minutes at the price of the offer. `payment.awaits` names the step that confirms it. A
+   * reservation with a total of 0 is `confirmed` at once. 409 `sold-out`, `stop-sell`, `stay-restricted` or `inactive`, with alternatives; 409
    * `too-many-holds` with the `limit`; 410 `offer-expired`, with a fresh offer. 429 when too many unpaid rooms are held from
    * a visitor's network; holds that were released count for up to 25 minutes.
    *
@@ -860,6 +878,18 @@ export class ReservationsResource extends Resource {
   }
 
   /**
+   * Charge the saved card again.
+   *
+   * After a charge has failed. The amount is `payment.now`, to which the guest has agreed. The bank answers later: read the
+   * reservation or its payments. 409 `not-payable` without a card, if nothing is due, or while a payment is open.
+   *
+   * Scope: `hotel:manage`.
+   */
+  chargeSavedCard(reservationId: string, options?: CallOptions & KeyOption): Promise<types.Reservation> {
+    return this.transport.json({ method: "POST", path: path`/v1/reservations/${reservationId}/charge`, takesKey: true }, options);
+  }
+
+  /**
    * Undo a check-in.
    *
    * Allowed until the hotel's day ends (`day_end_time`). The reservation is confirmed again. Repeating it changes nothing.
@@ -906,6 +936,20 @@ export class ReservationsResource extends Resource {
    */
   checkOut(reservationId: string, body?: types.ReservationCheckOut, options?: CallOptions): Promise<types.Reservation> {
     return this.transport.json({ method: "POST", path: path`/v1/reservations/${reservationId}/check-out`, body }, options);
+  }
+
+  /**
+   * Confirm a reservation without a payment.
+   *
+   * For a hold for which nothing is due now. 409 `payment-required` if it needs a payment or a card, by its rate plan or because a
+   * limit of unpaid bookings is reached. A user whose account has no verified address is mailed a code, at most once a minute: 409
+   * `email-code-required`, and 422 for a wrong code. Partners and staff have no limits and need no code. Confirming again returns
+   * the same reservation.
+   *
+   * Scope: `reservations:write`.
+   */
+  confirm(reservationId: string, body?: types.ReservationConfirm, options?: CallOptions): Promise<types.Reservation> {
+    return this.transport.json({ method: "POST", path: path`/v1/reservations/${reservationId}/confirm`, body }, options);
   }
 
   /**
@@ -1003,6 +1047,18 @@ export class ReservationsResource extends Resource {
   }
 
   /**
+   * Mail the guest a payment link.
+   *
+   * At most once a minute. Until it is paid, the reservation has a `payment.request`. 409 `not-payable` if nothing is due or a
+   * payment is open.
+   *
+   * Scope: `hotel:manage`.
+   */
+  sendPaymentLink(reservationId: string, body?: types.PaymentLinkCreate, options?: CallOptions & KeyOption): Promise<types.Reservation> {
+    return this.transport.json({ method: "POST", path: path`/v1/reservations/${reservationId}/payment-link`, body, takesKey: true }, options);
+  }
+
+  /**
    * Get the review of a stay.
    *
    * The response says whether it is published. 404 if the stay has no review; a new one can take a second to appear.
@@ -1023,6 +1079,30 @@ export class ReservationsResource extends Resource {
    */
   reviewStay(reservationId: string, body: types.ReviewCreate, options?: CallOptions): Promise<void> {
     return this.transport.empty({ method: "PUT", path: path`/v1/reservations/${reservationId}/review`, body }, options);
+  }
+
+  /**
+   * Cancel one room.
+   *
+   * The other rooms stay as they are, and extras for each person follow the guests who are left. `change` in the response shows
+   * the fee and the refund; with `dry_run` nothing else happens. The last room cannot be cancelled alone (422): cancel the
+   * reservation. Repeating it changes nothing.
+   *
+   * Scope: `reservations:write`.
+   */
+  cancelStay(reservationId: string, stayId: string, body?: types.StayCancel, options?: CallOptions & MatchOption): Promise<types.Reservation> {
+    return this.transport.json({ method: "POST", path: path`/v1/reservations/${reservationId}/stays/${stayId}/cancel`, body }, options);
+  }
+
+  /**
+   * Waive unpaid fees.
+   *
+   * The folio gets a negative fee for the part of cancellation and no-show fees that is not paid. Repeating it changes nothing.
+   *
+   * Scope: `hotel:manage`.
+   */
+  waiveFees(reservationId: string, options?: CallOptions): Promise<types.Reservation> {
+    return this.transport.json({ method: "POST", path: path`/v1/reservations/${reservationId}/waive-fees` }, options);
   }
 }
 

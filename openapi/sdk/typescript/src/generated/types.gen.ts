@@ -232,21 +232,7 @@ export type CalendarUpdate = {
 };
 
 /**
- * A cancellation policy: free until some hours before check-in, then a percentage of the total.
- */
-export type CancellationPolicy = {
-    /**
-     * How long cancellation is free, in hours before `check_in_time` on the check-in date. Omitted if cancellation is never free.
-     */
-    free_until_hours?: number;
-    /**
-     * The cancellation fee afterwards, in percent of the total.
-     */
-    penalty_percent: number;
-};
-
-/**
- * The cancellation terms of a rate plan.
+ * The cancellation terms of a rate plan. A fee is in percent or in nights, and excludes tourist taxes and extras.
  */
 export type CancellationRule = {
     /**
@@ -254,9 +240,48 @@ export type CancellationRule = {
      */
     free_until_hours?: number;
     /**
-     * The cancellation fee after that, in percent of the total.
+     * The fee after that, as the price of so many first nights.
      */
-    penalty_percent: number;
+    penalty_nights?: number;
+    /**
+     * The fee after that, in percent of the price. Required without `penalty_nights`, and 0 or absent with it.
+     */
+    penalty_percent?: number;
+    /**
+     * Higher fees that begin later, the earliest first. The highest fee that has begun applies.
+     */
+    steps?: Array<CancellationRuleStep>;
+};
+
+/**
+ * A later cancellation fee of a rate plan.
+ */
+export type CancellationRuleStep = {
+    /**
+     * The fee begins this many hours before check-in.
+     */
+    hours_before: number;
+    /**
+     * The fee as the price of so many first nights.
+     */
+    penalty_nights?: number;
+    /**
+     * The fee in percent of the price. Required without `penalty_nights`.
+     */
+    penalty_percent?: number;
+};
+
+/**
+ * A later cancellation fee.
+ *
+ * - `penalty`: The fee for all rooms.
+ */
+export type CancellationStep = {
+    /**
+     * The fee applies after this instant.
+     */
+    begins_at: string;
+    penalty: Money;
 };
 
 /**
@@ -274,6 +299,10 @@ export type CancellationTerms = {
      */
     free_until: string | null;
     penalty: Money;
+    /**
+     * Higher fees that begin later, the earliest first. Omitted if there are none.
+     */
+    steps?: Array<CancellationStep>;
 };
 
 /**
@@ -298,6 +327,11 @@ export type CheapestOffer = {
      * The number of nights.
      */
     nights: number;
+    /**
+     * If a combination of different rooms is cheapest: the rooms after the first, which the room type, the rate plan and the meals
+     * above describe. Combinations are searched for up to 4 rooms and 10 guests. Omitted for equal rooms.
+     */
+    other_rooms?: Array<OtherRoom>;
     /**
      * The name of the rate plan.
      */
@@ -565,9 +599,9 @@ export type DeskReservationCreate = {
     extras?: Array<ExtraChoice>;
     guest: DeskGuest;
     /**
-     * The sealed offer.
+     * The sealed offer. Required without `stays`.
      */
-    offer: string;
+    offer?: string;
     payment: DeskPaymentPlace;
     /**
      * The hotel's own reference.
@@ -577,6 +611,10 @@ export type DeskReservationCreate = {
      * Special requests of the guest.
      */
     requests?: string;
+    /**
+     * In place of `offer`: several offers of one hotel, whose dates leave no night out. All are held, or none.
+     */
+    stays?: Array<StayCreate>;
 };
 
 /**
@@ -740,6 +778,7 @@ export type EventNight = {
  * - `amount`: The amount of a payment or refund.
  * - `balance`: The balance of a reservation.
  * - `paid`: The amount paid for a reservation.
+ * - `payment_requested`: The amount of a reservation that the guest was mailed a payment link for, while it is unpaid.
  * - `refunded`: The refunded amount of a payment; absent if nothing was refunded.
  * - `total`: The total price of a reservation.
  */
@@ -799,6 +838,7 @@ export type EventObject = {
      * The payment of a refund; of a reservation the open payment, or the one that succeeded.
      */
     payment_id?: string;
+    payment_requested?: Money;
     /**
      * The rate plan of a reservation.
      */
@@ -816,6 +856,10 @@ export type EventObject = {
      * The room type.
      */
     room_type_id?: string;
+    /**
+     * The type of each room of a reservation; absent if all are of `room_type_id`.
+     */
+    room_type_ids?: Array<string>;
     /**
      * The number of rooms of a reservation.
      */
@@ -964,6 +1008,10 @@ export type ExportedReservation = {
      */
     booking_number: string;
     /**
+     * The rooms that were cancelled alone
+     */
+    cancelled_stays: Array<ExportedStay>;
+    /**
      * The date of arrival
      */
     check_in: string;
@@ -1010,7 +1058,7 @@ export type ExportedReservation = {
      */
     requests?: string;
     /**
-     * The name of the room type
+     * The names of the room types
      */
     room_type_name: string;
     /**
@@ -1018,10 +1066,48 @@ export type ExportedReservation = {
      */
     rooms: number;
     /**
+     * The masked card that the bank has saved for later charges
+     */
+    saved_card?: string;
+    /**
      * As that of a reservation
      */
     status: string;
+    /**
+     * Its rooms
+     */
+    stays: Array<ExportedStay>;
     total: Money;
+};
+
+/**
+ * A room of a reservation in an export.
+ */
+export type ExportedStay = {
+    /**
+     * The number of adults
+     */
+    adults: number;
+    /**
+     * The date of arrival
+     */
+    check_in: string;
+    /**
+     * The date of departure
+     */
+    check_out: string;
+    /**
+     * The ages of the children
+     */
+    children: Array<number>;
+    /**
+     * The name of its guest, if that is not the guest who has booked
+     */
+    guest_name?: string;
+    /**
+     * The name of the room type
+     */
+    room_type_name: string;
 };
 
 /**
@@ -1328,12 +1414,12 @@ export type FolioTax = {
  */
 export type Guest = {
     /**
-     * The email address, to which the confirmation and the receipt are sent. Empty if staff booked for a guest without one.
+     * The email address, to which the confirmation and the receipt are sent.
      */
     email: string;
     /**
      * The language of mails and documents, a tag of BCP 47 such as `ja` or `en-US`. English without one, and for languages that have
-     * no texts. The header `Accept-Language` does not change it. Absent in lists.
+     * no texts. The header `Accept-Language` does not change it.
      */
     language?: string;
     /**
@@ -1403,6 +1489,11 @@ export type HistoryEntryPage = {
      */
     next_cursor: string | null;
 };
+
+/**
+ * The next step of a hold.
+ */
+export type HoldStep = 'payment' | 'card' | 'email_code' | 'confirmation';
 
 /**
  * A hotel with its room types and rate plans.
@@ -1933,10 +2024,11 @@ export type NoteCreate = {
 };
 
 /**
- * A room type at a rate plan that is available for the whole stay.
+ * A room type at a rate plan that is available for the whole stay, or a combination of different rooms.
  *
  * - `cancellation`: The cancellation terms.
  * - `meal_plan`: The meals in the price, if the hotel states them.
+ * - `payment`: When it is paid.
  * - `savings`: The discounts for the length of the stay and the promotion code, which `nightly` is without. Omitted if there are none.
  * - `total`: The total price, with all taxes and fees except `taxes_at_hotel`.
  */
@@ -1979,6 +2071,12 @@ export type Offer = {
      * The quote is valid until this instant.
      */
     offer_expires_at: string;
+    /**
+     * The different rooms of a combination. Its own room type and rate plan are those of the first, or of the room that changes, and
+     * its names list all. Omitted for equal rooms.
+     */
+    parts?: Array<OfferPart>;
+    payment: OfferPayment;
     /**
      * The promotion code. Omitted if there is none, or if the rate plan excludes it.
      */
@@ -2042,6 +2140,80 @@ export type OfferPage = {
 };
 
 /**
+ * Equal rooms in a combination.
+ *
+ * - `total`: The price of these rooms with their taxes, without extras.
+ */
+export type OfferPart = {
+    /**
+     * The age of each child.
+     */
+    children: Array<number>;
+    /**
+     * The number of guests, with the children.
+     */
+    guests: number;
+    /**
+     * The rate plan.
+     */
+    rate_plan_id: string;
+    /**
+     * The name of the rate plan.
+     */
+    rate_plan_name: string;
+    /**
+     * The room type.
+     */
+    room_type_id: string;
+    /**
+     * The name of the room type.
+     */
+    room_type_name: string;
+    /**
+     * The number of rooms.
+     */
+    rooms: number;
+    total: Money;
+};
+
+/**
+ * When an offer is paid. Whatever is charged neither now nor later is paid at the hotel.
+ *
+ * - `due`: What confirms the booking; for different rooms, the most that one of them asks for.
+ * - `now`: The amount that confirms the booking.
+ */
+export type OfferPayment = {
+    due: PaymentDue;
+    /**
+     * The later charges of the saved card. Omitted if there are none.
+     */
+    later?: Array<ScheduledCharge>;
+    now: Money;
+};
+
+/**
+ * A room of a combination.
+ */
+export type OtherRoom = {
+    /**
+     * The name of the rate plan.
+     */
+    rate_plan: string;
+    /**
+     * The id of the rate plan.
+     */
+    rate_plan_id: string;
+    /**
+     * The name of the room type.
+     */
+    room_type: string;
+    /**
+     * The id of the room type.
+     */
+    room_type_id: string;
+};
+
+/**
  * A new password, authorized by a link from a mail.
  */
 export type PasswordResetConfirm = {
@@ -2082,7 +2254,7 @@ export type PasswordUpdate = {
 /**
  * A payment.
  *
- * - `amount`: The amount of the reservation; absent until it is known.
+ * - `amount`: The amount; 0 for a payment that only saves a card. Absent until it is known.
  * - `failure`: Why it failed.
  * - `next_action`: The action that the guest has to take, while `requires_action`.
  * - `refunded`: The refunded amount; absent if nothing was refunded.
@@ -2173,6 +2345,11 @@ export type PaymentCreate = {
 };
 
 /**
+ * What confirms a booking: the total, a deposit, a saved card as guarantee, or nothing.
+ */
+export type PaymentDue = 'now' | 'deposit' | 'guarantee' | 'at_hotel';
+
+/**
  * Why a payment failed.
  */
 export type PaymentFailure = {
@@ -2180,6 +2357,15 @@ export type PaymentFailure = {
      * A stable code: `card_declined`, `insufficient_funds`, `expired_card`, `authentication_expired`, `cancelled`, …
      */
     code: string;
+};
+
+/**
+ * A payment link to mail.
+ *
+ * - `amount`: By default the amount that was requested before, or else all that is due without `taxes_at_hotel`.
+ */
+export type PaymentLinkCreate = {
+    amount?: Money;
 };
 
 /**
@@ -2194,6 +2380,44 @@ export type PaymentPage = {
      * The cursor of the next page; null after the last page.
      */
     next_cursor: string | null;
+};
+
+/**
+ * An amount that the guest was asked to pay.
+ *
+ * - `amount`: The part that is still unpaid.
+ * - `reason`: Why it was mailed.
+ */
+export type PaymentRequest = {
+    amount: Money;
+    /**
+     * When the link was mailed.
+     */
+    at: string;
+    reason: PaymentRequestReason;
+};
+
+/**
+ * Why a guest was asked to pay: staff has sent the link, no card is saved, its charge has failed, or it needs 3-D Secure.
+ */
+export type PaymentRequestReason = 'staff' | 'no_card' | 'charge_failed' | 'authentication_required';
+
+/**
+ * The payment terms of a rate plan.
+ *
+ * - `due`: What confirms a booking.
+ */
+export type PaymentRule = {
+    /**
+     * The saved card is charged the rest so many days before arrival. Only for `deposit` and `guarantee`. If absent, the rest
+     * of a deposit is charged on the day of arrival, and a guaranteed stay is paid at the hotel.
+     */
+    charge_days_before?: number;
+    due: PaymentDue;
+    /**
+     * The deposit, in percent of the total. Only for `deposit`, which requires it. 100 means `now`.
+     */
+    percent?: number;
 };
 
 /**
@@ -2743,6 +2967,7 @@ export type PropertyPhotoUpdate = {
  * - `cancellation`: The cancellation terms.
  * - `derived_from`: Another rate plan from which this one takes all its prices, in place of `amount` and the three members above.
  * - `meal_plan`: The meals in the price, if the hotel states them.
+ * - `payment`: The payment terms.
  */
 export type PropertyRatePlan = {
     /**
@@ -2791,6 +3016,7 @@ export type PropertyRatePlan = {
      * The name that guests see.
      */
     name: string;
+    payment: PaymentRule;
     /**
      * Your own reference.
      */
@@ -2815,6 +3041,7 @@ export type PropertyRatePlan = {
  * - `cancellation`: The cancellation terms.
  * - `derived_from`: Another rate plan from which this one takes all its prices, in place of `amount` and the three members above.
  * - `meal_plan`: The meals in the price. If it is absent, the stored value is kept.
+ * - `payment`: The payment terms. Without them, the total is paid at once; an import keeps the stored ones.
  */
 export type PropertyRatePlanCreate = {
     /**
@@ -2859,6 +3086,7 @@ export type PropertyRatePlanCreate = {
      * The name that guests see; unique within the room type.
      */
     name: string;
+    payment?: PaymentRule;
     /**
      * Your own reference, unique within the room type. With it, the rate plan can be renamed.
      */
@@ -3185,9 +3413,10 @@ export type PropertyWarning = {
  *
  * - `cancellation`: The cancellation policy.
  * - `meal_plan`: The meals in the price. Omitted if the hotel does not state them.
+ * - `payment`: The payment terms.
  */
 export type RatePlan = {
-    cancellation: CancellationPolicy;
+    cancellation: CancellationRule;
     /**
      * The id.
      */
@@ -3197,6 +3426,7 @@ export type RatePlan = {
      * The name.
      */
     name: string;
+    payment: PaymentRule;
 };
 
 /**
@@ -3290,9 +3520,11 @@ export type Registration = {
  * - `cancellation`: The cancellation terms as quoted.
  * - `cancelled_by`: Who cancelled it: `guest`, `hotel` or `partner` (the OAuth client that made it).
  * - `change`: The change of the stay that waits for its payment, else the latest one.
+ * - `fee_if_cancelled_now`: The fee if the guest or partner cancelled it now. It can exceed `paid`: then the saved card is charged the rest.
  * - `invoice_address`: Who receives the invoice.
  * - `meal_plan`: The meals in the price, as they were offered. Absent if the hotel did not state them.
  * - `paid`: All payments, less the refunds that were made or ordered.
+ * - `payment`: When it is paid, and what a hold waits for.
  * - `penalty`: The fee of a cancellation, a no-show or an early departure.
  * - `refund`: The state of the refunds; absent if there are none. The refund of a no-show or an early departure is sent at the end of
  * the hotel's day, because until then these can be undone.
@@ -3337,7 +3569,8 @@ export type Reservation = {
      * The extras in the total. Omitted if there are none.
      */
     extras?: Array<BookedExtra>;
-    guest: Guest;
+    fee_if_cancelled_now: Money;
+    guest: ReservationGuest;
     /**
      * The number of guests, with the children.
      */
@@ -3361,6 +3594,7 @@ export type Reservation = {
      */
     nightly: Array<Nightly>;
     paid: Money;
+    payment: ReservationPayment;
     /**
      * The open payment, or the first that succeeded.
      */
@@ -3371,7 +3605,7 @@ export type Reservation = {
      */
     promo_code?: string;
     /**
-     * The rate plan.
+     * The rate plan; for different rooms, of the first.
      */
     rate_plan_id: string;
     /**
@@ -3389,7 +3623,7 @@ export type Reservation = {
      */
     requests?: string;
     /**
-     * The room type.
+     * The room type; for different rooms, of the first. See `stays`.
      */
     room_type_id: string;
     /**
@@ -3402,7 +3636,7 @@ export type Reservation = {
     rooms: number;
     status: ReservationStatus;
     /**
-     * One for each room.
+     * One for each room, and for each that was cancelled alone.
      */
     stays: Array<ReservationStay>;
     /**
@@ -3431,7 +3665,7 @@ export type Reservation = {
 /**
  * How to cancel a reservation.
  *
- * - `penalty`: The cancellation fee that the hotel keeps, at most the amount paid. Only for the hotel, which by default keeps nothing;
+ * - `penalty`: The cancellation fee that the hotel keeps, at most the amount paid, or the price if the guest may pay later. Only for the hotel, which by default keeps nothing;
  * guests and partners pay the fee that the policy sets.
  */
 export type ReservationCancel = {
@@ -3479,6 +3713,16 @@ export type ReservationCheckOut = {
 };
 
 /**
+ * The proof of a guest's email address.
+ */
+export type ReservationConfirm = {
+    /**
+     * The six digits that the guest was mailed.
+     */
+    email_code?: string;
+};
+
+/**
  * A reservation to create.
  *
  * - `invoice_address`: Who receives the invoice.
@@ -3495,9 +3739,9 @@ export type ReservationCreate = {
     guest: Guest;
     invoice_address?: InvoiceAddress;
     /**
-     * The sealed offer.
+     * The sealed offer. Required without `stays`.
      */
-    offer: string;
+    offer?: string;
     /**
      * Your own reference.
      */
@@ -3506,6 +3750,10 @@ export type ReservationCreate = {
      * Special requests of the guest.
      */
     requests?: string;
+    /**
+     * In place of `offer`: several offers of one hotel, whose dates leave no night out. All are held, or none.
+     */
+    stays?: Array<StayCreate>;
 };
 
 /**
@@ -3523,6 +3771,28 @@ export type ReservationFind = {
 };
 
 /**
+ * The guest of a reservation.
+ */
+export type ReservationGuest = {
+    /**
+     * The email address. Absent if staff booked for a guest without one, and after an erasure.
+     */
+    email?: string;
+    /**
+     * The language of mails and documents, a tag of BCP 47.
+     */
+    language?: string;
+    /**
+     * The full name.
+     */
+    name: string;
+    /**
+     * The phone number, with country code.
+     */
+    phone?: string;
+};
+
+/**
  * One page of a list.
  */
 export type ReservationPage = {
@@ -3534,6 +3804,30 @@ export type ReservationPage = {
      * The cursor of the next page; null after the last page.
      */
     next_cursor: string | null;
+};
+
+/**
+ * When a reservation is paid. Whatever is charged neither now nor later is paid at the hotel.
+ *
+ * - `awaits`: The next step of a hold. `payment` and `card`: create a payment, which is for 0 if it only saves the card. `confirmation` and
+ * `email_code`: confirm the reservation, the latter with the code that the guest was mailed.
+ * - `due`: The terms of its rate plan; for different rooms, the most that one of them asks for.
+ * - `now`: The amount that confirms a hold. Afterwards, the amount that is due by now and not paid.
+ * - `request`: Present while a payment link that the guest was mailed is unpaid.
+ */
+export type ReservationPayment = {
+    awaits?: HoldStep;
+    /**
+     * The saved card, masked: `Visa •••• 4242`.
+     */
+    card?: string;
+    due: PaymentDue;
+    /**
+     * The later charges of the saved card. Omitted if there are none.
+     */
+    later?: Array<ScheduledCharge>;
+    now: Money;
+    request?: PaymentRequest;
 };
 
 /**
@@ -3560,7 +3854,8 @@ export type ReservationStatus = 'held' | 'confirmed' | 'checked_in' | 'checked_o
 /**
  * One room of a reservation.
  *
- * - `status`: That of the reservation; `checked_out` for a room that was given up during the stay.
+ * - `status`: That of the reservation; `checked_out` for a room that was given up during the stay, and `cancelled` for one that was
+ * cancelled alone.
  */
 export type ReservationStay = {
     /**
@@ -3580,13 +3875,25 @@ export type ReservationStay = {
      */
     children: Array<number>;
     /**
+     * Who sleeps there, if that is not the guest who has booked.
+     */
+    guest_name?: string;
+    /**
      * Unique within the reservation. A change keeps the ids of the rooms that it keeps.
      */
     id: string;
     /**
-     * Its nights; after an early departure, the nights stayed.
+     * Its nights; after an early departure, the nights stayed. A room that was cancelled alone has none.
      */
     nights: Array<StayNight>;
+    /**
+     * The name of the rate plan at the time of booking.
+     */
+    rate_plan_name: string;
+    /**
+     * The name of the room type at the time of booking.
+     */
+    room_type_name: string;
     status: ReservationStatus;
 };
 
@@ -3607,6 +3914,10 @@ export type ReservationUpdate = {
      * Special requests; null removes them.
      */
     requests?: string | null;
+    /**
+     * The names of the guests in these rooms. Other rooms are unchanged.
+     */
+    stays?: Array<StayUpdate>;
 };
 
 /**
@@ -3782,6 +4093,17 @@ export type RoomType = {
 };
 
 /**
+ * A later charge of the saved card. Without a card, the guest is mailed a payment link then.
+ */
+export type ScheduledCharge = {
+    amount: Money;
+    /**
+     * When it is due.
+     */
+    at: string;
+};
+
+/**
  * Seasonal price factors, in thousandths of the rate plan's amount.
  */
 export type SeasonFactors = {
@@ -3933,10 +4255,24 @@ export type StaffMemberUpdate = {
 export type StaffRole = 'manager' | 'receptionist' | 'revenue_manager';
 
 /**
+ * How to cancel one room.
+ *
+ * - `penalty`: The cancellation fee that the hotel keeps. Only for the hotel, which by default keeps nothing; guests and partners pay the fee
+ * that the room's policy sets.
+ */
+export type StayCancel = {
+    /**
+     * If true, nothing changes: the response shows the cost.
+     */
+    dry_run?: boolean;
+    penalty?: Money;
+};
+
+/**
  * A change of the stay, and its cost.
  *
  * - `discount_used`: The part of earlier refunds by staff that is deducted from the refund.
- * - `due_at_hotel`: The amount that is still due afterwards, without `taxes_at_hotel`.
+ * - `due_at_hotel`: The amount that is still due afterwards, without `taxes_at_hotel`. The reservation's `payment` tells when.
  * - `payable`: The amount due for the change to take effect: `POST /v1/payments` with the reservation. 0 for a hold, of which the new
  * total has to be paid.
  * - `penalty`: The part of the difference that the hotel keeps: the fee of the rate plan for the released nights.
@@ -3989,6 +4325,20 @@ export type StayChange = {
  * How far a change is.
  */
 export type StayChangeStatus = 'preview' | 'awaiting_payment' | 'done';
+
+/**
+ * An offer to book together with others.
+ */
+export type StayCreate = {
+    /**
+     * Who sleeps in its room, or in the first of its rooms.
+     */
+    guest_name?: string;
+    /**
+     * The sealed offer.
+     */
+    offer: string;
+};
 
 /**
  * A discount on all nights of a long stay.
@@ -4058,6 +4408,20 @@ export type StayRestriction = {
      * Only these days of the week. Absent: all.
      */
     weekdays?: Array<Weekday>;
+};
+
+/**
+ * A change to one room.
+ */
+export type StayUpdate = {
+    /**
+     * Who sleeps there. Without it, the name is removed.
+     */
+    guest_name?: string;
+    /**
+     * The id of the stay.
+     */
+    id: string;
 };
 
 /**
@@ -4813,6 +5177,11 @@ export type ListOffersQuery = {
      * keeps in the same room type and rate plan keep their price. Needs an access token.
      */
     reservation_id?: string;
+    /**
+     * With `reservation_id`: the one room that changes. Dates, guests and children are then those of this room, and each offer is
+     * for the whole reservation. Without it, a reservation of different rooms has one offer: the same rooms for these dates.
+     */
+    stay_id?: string;
     /**
      * A promotion code of the hotel; 422 if it is not valid for this stay. With `reservation_id`, the reservation's own code
      * applies if this is omitted.

@@ -73,7 +73,9 @@ public final class HotelsApi {
      * List the offers of a hotel for a stay.
      *
      * One item for each room type and rate plan that fits and is available. Each is a sealed quote of price, taxes
-     * and cancellation policy, valid for 30 minutes. It does not hold the room.
+     * and cancellation policy, valid for 30 minutes. It does not hold the room. For 2 to 4 rooms and up to 10
+     * guests, the last item is the cheapest combination of different rooms, if it costs less than all equal ones:
+     * see {@code parts}.
      */
     public OfferPage listOffers(String hotelId, ListOffersParams params) {
         return listOffers(hotelId, params, RequestOptions.NONE);

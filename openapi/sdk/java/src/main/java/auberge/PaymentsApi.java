@@ -68,6 +68,10 @@ public final class PaymentsApi {
      * hour are limited (429), and so are failed payments in a row (409 {@code too-many-attempts}). A reservation with a
      * total of 0 is confirmed without a payment; paying for it is 409 {@code not-payable}.
      *
+     * Without an {@code amount}, a held reservation is charged its {@code payment.now}: the total or a deposit. A deposit also
+     * saves the card for the rest and for fees. If nothing is due now, the payment is for 0 and only saves the card.
+     * The total is always accepted too.
+     *
      * Once a payment is {@code succeeded}, every read of its reservation shows it.
      *
      * A confirmed reservation can have any number of payments, each up to the amount that is due. Staff of the hotel

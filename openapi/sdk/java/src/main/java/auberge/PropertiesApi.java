@@ -306,6 +306,24 @@ public final class PropertiesApi {
     }
 
     /**
+     * List unpaid payment links.
+     *
+     * Reservations with a {@code payment.request}, by check-in date: a charge has failed or needs the guest, or staff has
+     * sent a link. There is one page.
+     *
+     * Scope: {@code hotel:manage}.
+     */
+    public ReservationPage listPaymentRequests(String propertyId) {
+        return listPaymentRequests(propertyId, RequestOptions.NONE);
+    }
+
+    /** The same with options for this request. */
+    public ReservationPage listPaymentRequests(String propertyId, RequestOptions options) {
+        return transport.send(new Call("GET", "/v1/properties/{property_id}/payment-requests", List.of(propertyId), null, null, false),
+                options, ReservationPage.class);
+    }
+
+    /**
      * List the photos of a property.
      *
      * In their order, without those of other servers, which the property names itself. There is only one page.

@@ -66,6 +66,31 @@ public final class ReservationsApi {
     }
 
     /**
+     * Cancel one room.
+     *
+     * The other rooms stay as they are, and extras for each person follow the guests who are left. {@code change} in the
+     * response shows the fee and the refund; with {@code dry_run} nothing else happens. The last room cannot be cancelled
+     * alone (422): cancel the reservation. Repeating it changes nothing.
+     *
+     * Scope: {@code reservations:write}.
+     */
+    public Reservation cancelStay(String reservationId, String stayId) {
+        return cancelStay(reservationId, stayId, null, RequestOptions.NONE);
+    }
+
+    /** The same with a body. */
+    public Reservation cancelStay(String reservationId, String stayId, StayCancel body) {
+        return cancelStay(reservationId, stayId, body, RequestOptions.NONE);
+    }
+
+    /** The same with options for this request. */
+    public Reservation cancelStay(String reservationId, String stayId, StayCancel body, RequestOptions options) {
+        return transport.send(new Call("POST", "/v1/reservations/{reservation_id}/stays/{stay_id}/cancel", List.of(reservationId, stayId),
+                                      null, body, false),
+                options, Reservation.class);
+    }
+
+    /**
      * Change the stay.
      *
      * To other dates, rooms, guests, extras or another rate of the same hotel. {@code change} in the response shows the
@@ -86,6 +111,25 @@ public final class ReservationsApi {
     /** The same with options for this request. */
     public Reservation change(String reservationId, ReservationChange body, RequestOptions options) {
         return transport.send(new Call("POST", "/v1/reservations/{reservation_id}/change", List.of(reservationId), null, body, true),
+                options, Reservation.class);
+    }
+
+    /**
+     * Charge the saved card again.
+     *
+     * After a charge has failed. The amount is {@code payment.now}, to which the guest has agreed. The bank answers later:
+     * read the reservation or its payments. 409 {@code not-payable} without a card, if nothing is due, or while a payment
+     * is open.
+     *
+     * Scope: {@code hotel:manage}.
+     */
+    public Reservation chargeSavedCard(String reservationId) {
+        return chargeSavedCard(reservationId, RequestOptions.NONE);
+    }
+
+    /** The same with options for this request. */
+    public Reservation chargeSavedCard(String reservationId, RequestOptions options) {
+        return transport.send(new Call("POST", "/v1/reservations/{reservation_id}/charge", List.of(reservationId), null, null, true),
                 options, Reservation.class);
     }
 
@@ -133,13 +177,37 @@ public final class ReservationsApi {
     }
 
     /**
+     * Confirm a reservation without a payment.
+     *
+     * For a hold for which nothing is due now. 409 {@code payment-required} if it needs a payment or a card, by its rate
+     * plan or because a limit of unpaid bookings is reached. A user whose account has no verified address is mailed
+     * a code, at most once a minute: 409 {@code email-code-required}, and 422 for a wrong code. Partners and staff have no
+     * limits and need no code. Confirming again returns the same reservation.
+     *
+     * Scope: {@code reservations:write}.
+     */
+    public Reservation confirm(String reservationId) {
+        return confirm(reservationId, null, RequestOptions.NONE);
+    }
+
+    /** The same with a body. */
+    public Reservation confirm(String reservationId, ReservationConfirm body) {
+        return confirm(reservationId, body, RequestOptions.NONE);
+    }
+
+    /** The same with options for this request. */
+    public Reservation confirm(String reservationId, ReservationConfirm body, RequestOptions options) {
+        return transport.send(new Call("POST", "/v1/reservations/{reservation_id}/confirm", List.of(reservationId), null, body, false),
+                options, Reservation.class);
+    }
+
+    /**
      * Create a reservation.
      *
-     * Holds the rooms for 15 minutes at the price of the offer. A reservation with a total of 0 needs no payment: it
-     * is {@code confirmed} at once. 409 {@code sold-out}, {@code stop-sell}, {@code stay-restricted} or {@code inactive}, with
-     * alternatives; 409
-     * {@code too-many-holds} with the {@code limit}; 410 {@code offer-expired}, with a fresh offer. 429 when too many unpaid rooms are
-     * held from a visitor's network; holds that were released count for up to 25 minutes.
+     * Holds the rooms for 15 minutes at the price of the offer. {@code payment.awaits} names the step that confirms it. A
+     * reservation with a total of 0 is {@code confirmed} at once. 409 {@code sold-out}, {@code stop-sell}, {@code stay-restricted} or
+     * {@code inactive}, with alternatives; 409 {@code too-many-holds} with the {@code limit}; 410 {@code offer-expired}, with a fresh
+     * offer. 429 when too many unpaid rooms are held from a visitor's network; holds that were released count for up to 25 minutes.
      *
      * Scope: {@code reservations:write}.
      */
@@ -363,6 +431,29 @@ public final class ReservationsApi {
     }
 
     /**
+     * Mail the guest a payment link.
+     *
+     * At most once a minute. Until it is paid, the reservation has a {@code payment.request}. 409 {@code not-payable} if nothing
+     * is due or a payment is open.
+     *
+     * Scope: {@code hotel:manage}.
+     */
+    public Reservation sendPaymentLink(String reservationId) {
+        return sendPaymentLink(reservationId, null, RequestOptions.NONE);
+    }
+
+    /** The same with a body. */
+    public Reservation sendPaymentLink(String reservationId, PaymentLinkCreate body) {
+        return sendPaymentLink(reservationId, body, RequestOptions.NONE);
+    }
+
+    /** The same with options for this request. */
+    public Reservation sendPaymentLink(String reservationId, PaymentLinkCreate body, RequestOptions options) {
+        return transport.send(new Call("POST", "/v1/reservations/{reservation_id}/payment-link", List.of(reservationId), null, body, true),
+                options, Reservation.class);
+    }
+
+    /**
      * Undo a check-in.
      *
      * Allowed until the hotel's day ends ({@code day_end_time}). The reservation is confirmed again. Repeating it changes
@@ -433,6 +524,24 @@ public final class ReservationsApi {
     public Reservation update(String reservationId, ReservationUpdate body, RequestOptions options) {
         return transport.send(new Call("PATCH", "/v1/reservations/{reservation_id}", List.of(reservationId), null, body, false), options,
                 Reservation.class);
+    }
+
+    /**
+     * Waive unpaid fees.
+     *
+     * The folio gets a negative fee for the part of cancellation and no-show fees that is not paid. Repeating it
+     * changes nothing.
+     *
+     * Scope: {@code hotel:manage}.
+     */
+    public Reservation waiveFees(String reservationId) {
+        return waiveFees(reservationId, RequestOptions.NONE);
+    }
+
+    /** The same with options for this request. */
+    public Reservation waiveFees(String reservationId, RequestOptions options) {
+        return transport.send(new Call("POST", "/v1/reservations/{reservation_id}/waive-fees", List.of(reservationId), null, null, false),
+                options, Reservation.class);
     }
 
     /**

@@ -3,6 +3,7 @@ package auberge.model;
 
 import com.fasterxml.jackson.annotation.JsonProperty;
 import java.time.Instant;
+import java.util.List;
 
 /**
  * The cancellation terms.
@@ -13,6 +14,8 @@ public final class CancellationTerms {
     @JsonProperty("free_until") private Instant freeUntil;
 
     @JsonProperty("penalty") private Money penalty;
+
+    @JsonProperty("steps") private List<CancellationStep> steps;
 
     /**
      * Guests and partners can cancel until this instant, the end of the check-in day at the hotel.
@@ -50,6 +53,19 @@ public final class CancellationTerms {
     /** Sets {@link #penalty()}. */
     public CancellationTerms penalty(Money penalty) {
         this.penalty = penalty;
+        return this;
+    }
+
+    /**
+     * Higher fees that begin later, the earliest first. Omitted if there are none.
+     */
+    public List<CancellationStep> steps() {
+        return steps;
+    }
+
+    /** Sets {@link #steps()}. */
+    public CancellationTerms steps(List<CancellationStep> steps) {
+        this.steps = steps;
         return this;
     }
 }

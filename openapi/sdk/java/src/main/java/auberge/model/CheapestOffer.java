@@ -17,6 +17,8 @@ public final class CheapestOffer {
 
     @JsonProperty("nights") private int nights;
 
+    @JsonProperty("other_rooms") private List<OtherRoom> otherRooms;
+
     @JsonProperty("rate_plan") private String ratePlan;
 
     @JsonProperty("rate_plan_id") private String ratePlanId;
@@ -78,6 +80,21 @@ public final class CheapestOffer {
     /** Sets {@link #nights()}. */
     public CheapestOffer nights(int nights) {
         this.nights = nights;
+        return this;
+    }
+
+    /**
+     * If a combination of different rooms is cheapest: the rooms after the first, which the room type, the rate plan
+     * and the meals above describe. Combinations are searched for up to 4 rooms and 10 guests. Omitted for equal
+     * rooms.
+     */
+    public List<OtherRoom> otherRooms() {
+        return otherRooms;
+    }
+
+    /** Sets {@link #otherRooms()}. */
+    public CheapestOffer otherRooms(List<OtherRoom> otherRooms) {
+        this.otherRooms = otherRooms;
         return this;
     }
 

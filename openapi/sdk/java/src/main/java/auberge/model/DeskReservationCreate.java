@@ -20,6 +20,8 @@ public final class DeskReservationCreate {
 
     @JsonProperty("requests") private String requests;
 
+    @JsonProperty("stays") private List<StayCreate> stays;
+
     /**
      * Extras to book, in place of those in the offer. They are added to its total at the hotel's current prices.
      */
@@ -47,7 +49,7 @@ public final class DeskReservationCreate {
     }
 
     /**
-     * The sealed offer.
+     * The sealed offer. Required without {@code stays}.
      */
     public String offer() {
         return offer;
@@ -95,6 +97,19 @@ public final class DeskReservationCreate {
     /** Sets {@link #requests()}. */
     public DeskReservationCreate requests(String requests) {
         this.requests = requests;
+        return this;
+    }
+
+    /**
+     * In place of {@code offer}: several offers of one hotel, whose dates leave no night out. All are held, or none.
+     */
+    public List<StayCreate> stays() {
+        return stays;
+    }
+
+    /** Sets {@link #stays()}. */
+    public DeskReservationCreate stays(List<StayCreate> stays) {
+        this.stays = stays;
         return this;
     }
 }

@@ -43,6 +43,8 @@ public final class EventObject {
 
     @JsonProperty("payment_id") private String paymentId;
 
+    @JsonProperty("payment_requested") private Money paymentRequested;
+
     @JsonProperty("rate_plan_id") private String ratePlanId;
 
     @JsonProperty("reference") private String reference;
@@ -52,6 +54,8 @@ public final class EventObject {
     @JsonProperty("reservation_id") private String reservationId;
 
     @JsonProperty("room_type_id") private String roomTypeId;
+
+    @JsonProperty("room_type_ids") private List<String> roomTypeIds;
 
     @JsonProperty("rooms") private Integer rooms;
 
@@ -274,6 +278,19 @@ public final class EventObject {
     }
 
     /**
+     * The amount of a reservation that the guest was mailed a payment link for, while it is unpaid.
+     */
+    public Money paymentRequested() {
+        return paymentRequested;
+    }
+
+    /** Sets {@link #paymentRequested()}. */
+    public EventObject paymentRequested(Money paymentRequested) {
+        this.paymentRequested = paymentRequested;
+        return this;
+    }
+
+    /**
      * The rate plan of a reservation.
      */
     public String ratePlanId() {
@@ -335,6 +352,19 @@ public final class EventObject {
     /** Sets {@link #roomTypeId()}. */
     public EventObject roomTypeId(String roomTypeId) {
         this.roomTypeId = roomTypeId;
+        return this;
+    }
+
+    /**
+     * The type of each room of a reservation; absent if all are of {@code room_type_id}.
+     */
+    public List<String> roomTypeIds() {
+        return roomTypeIds;
+    }
+
+    /** Sets {@link #roomTypeIds()}. */
+    public EventObject roomTypeIds(List<String> roomTypeIds) {
+        this.roomTypeIds = roomTypeIds;
         return this;
     }
 

@@ -14,6 +14,8 @@ public final class ExportedReservation {
 
     @JsonProperty("booking_number") private String bookingNumber;
 
+    @JsonProperty("cancelled_stays") private List<ExportedStay> cancelledStays;
+
     @JsonProperty("check_in") private LocalDate checkIn;
 
     @JsonProperty("check_out") private LocalDate checkOut;
@@ -44,7 +46,11 @@ public final class ExportedReservation {
 
     @JsonProperty("rooms") private int rooms;
 
+    @JsonProperty("saved_card") private String savedCard;
+
     @JsonProperty("status") private String status;
+
+    @JsonProperty("stays") private List<ExportedStay> stays;
 
     @JsonProperty("total") private Money total;
 
@@ -71,6 +77,19 @@ public final class ExportedReservation {
     /** Sets {@link #bookingNumber()}. */
     public ExportedReservation bookingNumber(String bookingNumber) {
         this.bookingNumber = bookingNumber;
+        return this;
+    }
+
+    /**
+     * The rooms that were cancelled alone
+     */
+    public List<ExportedStay> cancelledStays() {
+        return cancelledStays;
+    }
+
+    /** Sets {@link #cancelledStays()}. */
+    public ExportedReservation cancelledStays(List<ExportedStay> cancelledStays) {
+        this.cancelledStays = cancelledStays;
         return this;
     }
 
@@ -244,7 +263,7 @@ public final class ExportedReservation {
     }
 
     /**
-     * The name of the room type
+     * The names of the room types
      */
     public String roomTypeName() {
         return roomTypeName;
@@ -270,6 +289,19 @@ public final class ExportedReservation {
     }
 
     /**
+     * The masked card that the bank has saved for later charges
+     */
+    public String savedCard() {
+        return savedCard;
+    }
+
+    /** Sets {@link #savedCard()}. */
+    public ExportedReservation savedCard(String savedCard) {
+        this.savedCard = savedCard;
+        return this;
+    }
+
+    /**
      * As that of a reservation
      */
     public String status() {
@@ -279,6 +311,19 @@ public final class ExportedReservation {
     /** Sets {@link #status()}. */
     public ExportedReservation status(String status) {
         this.status = status;
+        return this;
+    }
+
+    /**
+     * Its rooms
+     */
+    public List<ExportedStay> stays() {
+        return stays;
+    }
+
+    /** Sets {@link #stays()}. */
+    public ExportedReservation stays(List<ExportedStay> stays) {
+        this.stays = stays;
         return this;
     }
 

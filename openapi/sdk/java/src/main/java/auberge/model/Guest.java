@@ -16,8 +16,7 @@ public final class Guest {
     @JsonProperty("phone") private String phone;
 
     /**
-     * The email address, to which the confirmation and the receipt are sent. Empty if staff booked for a guest
-     * without one.
+     * The email address, to which the confirmation and the receipt are sent.
      */
     public String email() {
         return email;
@@ -31,7 +30,7 @@ public final class Guest {
 
     /**
      * The language of mails and documents, a tag of BCP 47 such as {@code ja} or {@code en-US}. English without one, and for
-     * languages that have no texts. The header {@code Accept-Language} does not change it. Absent in lists.
+     * languages that have no texts. The header {@code Accept-Language} does not change it.
      */
     public String language() {
         return language;

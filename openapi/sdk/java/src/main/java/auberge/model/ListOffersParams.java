@@ -20,6 +20,8 @@ public final class ListOffersParams {
 
     @JsonProperty("reservation_id") private String reservationId;
 
+    @JsonProperty("stay_id") private String stayId;
+
     @JsonProperty("promo_code") private String promoCode;
 
     @JsonProperty("extras") private String extras;
@@ -102,6 +104,21 @@ public final class ListOffersParams {
     /** Sets {@link #reservationId()}. */
     public ListOffersParams reservationId(String reservationId) {
         this.reservationId = reservationId;
+        return this;
+    }
+
+    /**
+     * With {@code reservation_id}: the one room that changes. Dates, guests and children are then those of this room, and
+     * each offer is for the whole reservation. Without it, a reservation of different rooms has one offer: the same
+     * rooms for these dates.
+     */
+    public String stayId() {
+        return stayId;
+    }
+
+    /** Sets {@link #stayId()}. */
+    public ListOffersParams stayId(String stayId) {
+        this.stayId = stayId;
         return this;
     }
 

@@ -7,7 +7,7 @@ import java.time.LocalDate;
 import java.util.List;
 
 /**
- * A room type at a rate plan that is available for the whole stay.
+ * A room type at a rate plan that is available for the whole stay, or a combination of different rooms.
  */
 public final class Offer {
     @JsonProperty("cancellation") private CancellationTerms cancellation;
@@ -31,6 +31,10 @@ public final class Offer {
     @JsonProperty("offer") private String offer;
 
     @JsonProperty("offer_expires_at") private Instant offerExpiresAt;
+
+    @JsonProperty("parts") private List<OfferPart> parts;
+
+    @JsonProperty("payment") private OfferPayment payment;
 
     @JsonProperty("promo_code") private String promoCode;
 
@@ -198,6 +202,33 @@ public final class Offer {
     /** Sets {@link #offerExpiresAt()}. */
     public Offer offerExpiresAt(Instant offerExpiresAt) {
         this.offerExpiresAt = offerExpiresAt;
+        return this;
+    }
+
+    /**
+     * The different rooms of a combination. Its own room type and rate plan are those of the first, or of the room
+     * that changes, and its names list all. Omitted for equal rooms.
+     */
+    public List<OfferPart> parts() {
+        return parts;
+    }
+
+    /** Sets {@link #parts()}. */
+    public Offer parts(List<OfferPart> parts) {
+        this.parts = parts;
+        return this;
+    }
+
+    /**
+     * When it is paid.
+     */
+    public OfferPayment payment() {
+        return payment;
+    }
+
+    /** Sets {@link #payment()}. */
+    public Offer payment(OfferPayment payment) {
+        this.payment = payment;
         return this;
     }
 

@@ -44,7 +44,7 @@ public final class Payment {
     @JsonProperty("timeline") private List<TimelineEntry> timeline;
 
     /**
-     * The amount of the reservation; absent until it is known.
+     * The amount; 0 for a payment that only saves a card. Absent until it is known.
      */
     public Money amount() {
         return amount;

@@ -35,6 +35,8 @@ public final class PropertyRatePlan {
 
     @JsonProperty("name") private String name;
 
+    @JsonProperty("payment") private PaymentRule payment;
+
     @JsonProperty("reference") private String reference;
 
     @JsonProperty("restrictions") private List<StayRestriction> restrictions;
@@ -211,6 +213,19 @@ public final class PropertyRatePlan {
     /** Sets {@link #name()}. */
     public PropertyRatePlan name(String name) {
         this.name = name;
+        return this;
+    }
+
+    /**
+     * The payment terms.
+     */
+    public PaymentRule payment() {
+        return payment;
+    }
+
+    /** Sets {@link #payment()}. */
+    public PropertyRatePlan payment(PaymentRule payment) {
+        this.payment = payment;
         return this;
     }
 

@@ -33,6 +33,8 @@ public final class PropertyRatePlanCreate {
 
     @JsonProperty("name") private String name;
 
+    @JsonProperty("payment") private PaymentRule payment;
+
     @JsonProperty("reference") private String reference;
 
     @JsonProperty("restrictions") private List<StayRestriction> restrictions;
@@ -197,6 +199,19 @@ public final class PropertyRatePlanCreate {
     /** Sets {@link #name()}. */
     public PropertyRatePlanCreate name(String name) {
         this.name = name;
+        return this;
+    }
+
+    /**
+     * The payment terms. Without them, the total is paid at once; an import keeps the stored ones.
+     */
+    public PaymentRule payment() {
+        return payment;
+    }
+
+    /** Sets {@link #payment()}. */
+    public PropertyRatePlanCreate payment(PaymentRule payment) {
+        this.payment = payment;
         return this;
     }
 

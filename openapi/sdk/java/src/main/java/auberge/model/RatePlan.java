@@ -7,7 +7,7 @@ import com.fasterxml.jackson.annotation.JsonProperty;
  * A rate plan: the conditions of a stay.
  */
 public final class RatePlan {
-    @JsonProperty("cancellation") private CancellationPolicy cancellation;
+    @JsonProperty("cancellation") private CancellationRule cancellation;
 
     @JsonProperty("id") private String id;
 
@@ -15,15 +15,17 @@ public final class RatePlan {
 
     @JsonProperty("name") private String name;
 
+    @JsonProperty("payment") private PaymentRule payment;
+
     /**
      * The cancellation policy.
      */
-    public CancellationPolicy cancellation() {
+    public CancellationRule cancellation() {
         return cancellation;
     }
 
     /** Sets {@link #cancellation()}. */
-    public RatePlan cancellation(CancellationPolicy cancellation) {
+    public RatePlan cancellation(CancellationRule cancellation) {
         this.cancellation = cancellation;
         return this;
     }
@@ -64,6 +66,19 @@ public final class RatePlan {
     /** Sets {@link #name()}. */
     public RatePlan name(String name) {
         this.name = name;
+        return this;
+    }
+
+    /**
+     * The payment terms.
+     */
+    public PaymentRule payment() {
+        return payment;
+    }
+
+    /** Sets {@link #payment()}. */
+    public RatePlan payment(PaymentRule payment) {
+        this.payment = payment;
         return this;
     }
 }

@@ -34,7 +34,9 @@ public final class Reservation {
 
     @JsonProperty("extras") private List<BookedExtra> extras;
 
-    @JsonProperty("guest") private Guest guest;
+    @JsonProperty("fee_if_cancelled_now") private Money feeIfCancelledNow;
+
+    @JsonProperty("guest") private ReservationGuest guest;
 
     @JsonProperty("guests") private int guests;
 
@@ -51,6 +53,8 @@ public final class Reservation {
     @JsonProperty("nightly") private List<Nightly> nightly;
 
     @JsonProperty("paid") private Money paid;
+
+    @JsonProperty("payment") private ReservationPayment payment;
 
     @JsonProperty("payment_id") private String paymentId;
 
@@ -251,14 +255,28 @@ public final class Reservation {
     }
 
     /**
+     * The fee if the guest or partner cancelled it now. It can exceed {@code paid}: then the saved card is charged the
+     * rest.
+     */
+    public Money feeIfCancelledNow() {
+        return feeIfCancelledNow;
+    }
+
+    /** Sets {@link #feeIfCancelledNow()}. */
+    public Reservation feeIfCancelledNow(Money feeIfCancelledNow) {
+        this.feeIfCancelledNow = feeIfCancelledNow;
+        return this;
+    }
+
+    /**
      * The guest of a reservation.
      */
-    public Guest guest() {
+    public ReservationGuest guest() {
         return guest;
     }
 
     /** Sets {@link #guest()}. */
-    public Reservation guest(Guest guest) {
+    public Reservation guest(ReservationGuest guest) {
         this.guest = guest;
         return this;
     }
@@ -368,6 +386,19 @@ public final class Reservation {
     }
 
     /**
+     * When it is paid, and what a hold waits for.
+     */
+    public ReservationPayment payment() {
+        return payment;
+    }
+
+    /** Sets {@link #payment()}. */
+    public Reservation payment(ReservationPayment payment) {
+        this.payment = payment;
+        return this;
+    }
+
+    /**
      * The open payment, or the first that succeeded.
      */
     public String paymentId() {
@@ -407,7 +438,7 @@ public final class Reservation {
     }
 
     /**
-     * The rate plan.
+     * The rate plan; for different rooms, of the first.
      */
     public String ratePlanId() {
         return ratePlanId;
@@ -486,7 +517,7 @@ public final class Reservation {
     }
 
     /**
-     * The room type.
+     * The room type; for different rooms, of the first. See {@code stays}.
      */
     public String roomTypeId() {
         return roomTypeId;
@@ -538,7 +569,7 @@ public final class Reservation {
     }
 
     /**
-     * One for each room.
+     * One for each room, and for each that was cancelled alone.
      */
     public List<ReservationStay> stays() {
         return stays;

@@ -10,8 +10,8 @@ public final class ReservationCancel {
     @JsonProperty("penalty") private Money penalty;
 
     /**
-     * The cancellation fee that the hotel keeps, at most the amount paid. Only for the hotel, which by default keeps
-     * nothing; guests and partners pay the fee that the policy sets.
+     * The cancellation fee that the hotel keeps, at most the amount paid, or the price if the guest may pay later.
+     * Only for the hotel, which by default keeps nothing; guests and partners pay the fee that the policy sets.
      */
     public Money penalty() {
         return penalty;

@@ -22,6 +22,8 @@ public final class ReservationCreate {
 
     @JsonProperty("requests") private String requests;
 
+    @JsonProperty("stays") private List<StayCreate> stays;
+
     /**
      * When the guest plans to arrive, in the hotel's time: {@code 22:30}. A time before noon is that of the next day.
      */
@@ -75,7 +77,7 @@ public final class ReservationCreate {
     }
 
     /**
-     * The sealed offer.
+     * The sealed offer. Required without {@code stays}.
      */
     public String offer() {
         return offer;
@@ -110,6 +112,19 @@ public final class ReservationCreate {
     /** Sets {@link #requests()}. */
     public ReservationCreate requests(String requests) {
         this.requests = requests;
+        return this;
+    }
+
+    /**
+     * In place of {@code offer}: several offers of one hotel, whose dates leave no night out. All are held, or none.
+     */
+    public List<StayCreate> stays() {
+        return stays;
+    }
+
+    /** Sets {@link #stays()}. */
+    public ReservationCreate stays(List<StayCreate> stays) {
+        this.stays = stays;
         return this;
     }
 }

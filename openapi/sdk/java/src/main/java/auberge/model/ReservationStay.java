@@ -17,9 +17,15 @@ public final class ReservationStay {
 
     @JsonProperty("children") private List<Integer> children;
 
+    @JsonProperty("guest_name") private String guestName;
+
     @JsonProperty("id") private String id;
 
     @JsonProperty("nights") private List<StayNight> nights;
+
+    @JsonProperty("rate_plan_name") private String ratePlanName;
+
+    @JsonProperty("room_type_name") private String roomTypeName;
 
     @JsonProperty("status") private ReservationStatus status;
 
@@ -76,6 +82,19 @@ public final class ReservationStay {
     }
 
     /**
+     * Who sleeps there, if that is not the guest who has booked.
+     */
+    public String guestName() {
+        return guestName;
+    }
+
+    /** Sets {@link #guestName()}. */
+    public ReservationStay guestName(String guestName) {
+        this.guestName = guestName;
+        return this;
+    }
+
+    /**
      * Unique within the reservation. A change keeps the ids of the rooms that it keeps.
      */
     public String id() {
@@ -89,7 +108,7 @@ public final class ReservationStay {
     }
 
     /**
-     * Its nights; after an early departure, the nights stayed.
+     * Its nights; after an early departure, the nights stayed. A room that was cancelled alone has none.
      */
     public List<StayNight> nights() {
         return nights;
@@ -102,7 +121,34 @@ public final class ReservationStay {
     }
 
     /**
-     * That of the reservation; {@code checked_out} for a room that was given up during the stay.
+     * The name of the rate plan at the time of booking.
+     */
+    public String ratePlanName() {
+        return ratePlanName;
+    }
+
+    /** Sets {@link #ratePlanName()}. */
+    public ReservationStay ratePlanName(String ratePlanName) {
+        this.ratePlanName = ratePlanName;
+        return this;
+    }
+
+    /**
+     * The name of the room type at the time of booking.
+     */
+    public String roomTypeName() {
+        return roomTypeName;
+    }
+
+    /** Sets {@link #roomTypeName()}. */
+    public ReservationStay roomTypeName(String roomTypeName) {
+        this.roomTypeName = roomTypeName;
+        return this;
+    }
+
+    /**
+     * That of the reservation; {@code checked_out} for a room that was given up during the stay, and {@code cancelled} for one
+     * that was cancelled alone.
      */
     public ReservationStatus status() {
         return status;

@@ -2,6 +2,7 @@
 package auberge.model;
 
 import com.fasterxml.jackson.annotation.JsonProperty;
+import java.util.List;
 import java.util.Optional;
 
 /**
@@ -15,6 +16,8 @@ public final class ReservationUpdate {
     @JsonProperty("invoice_address") private Optional<InvoiceAddress> invoiceAddress;
 
     @JsonProperty("requests") private Optional<String> requests;
+
+    @JsonProperty("stays") private List<StayUpdate> stays;
 
     /**
      * When the guest plans to arrive, in the hotel's time; null removes it.
@@ -46,6 +49,14 @@ public final class ReservationUpdate {
      */
     public ReservationUpdate requests(String requests) {
         this.requests = Optional.ofNullable(requests);
+        return this;
+    }
+
+    /**
+     * The names of the guests in these rooms. Other rooms are unchanged.
+     */
+    public ReservationUpdate stays(List<StayUpdate> stays) {
+        this.stays = stays;
         return this;
     }
 }

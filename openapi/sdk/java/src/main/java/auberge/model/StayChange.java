@@ -79,7 +79,7 @@ public final class StayChange {
     }
 
     /**
-     * The amount that is still due afterwards, without {@code taxes_at_hotel}.
+     * The amount that is still due afterwards, without {@code taxes_at_hotel}. The reservation's {@code payment} tells when.
      */
     public Money dueAtHotel() {
         return dueAtHotel;

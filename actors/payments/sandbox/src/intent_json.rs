@@ -1,0 +1,79 @@
+//! Intents and their errors in responses.
+
+use serde_json::{Value, json};
+
+use crate::intents::{Intent, PaymentFailure, Status};
+use crate::response::ApiResponse;
+
+/// The error for an operation that the status of an intent does not allow.
+pub(crate) fn unexpected(intent: &Intent, operation: &str, base: &str) -> ApiResponse {
+    let message =
+        format!("You cannot {operation} this intent because it has a status of {}.", intent.status.as_str());
+    let body = json!({
+        "type": "invalid_request_error",
+        "code": format!("{}_unexpected_state", intent.object()),
+        "message": message,
+        intent.object(): to_json(intent, base),
+    });
+    ApiResponse::error(400, body)
+}
+
+pub(crate) fn error_json(intent: &Intent, failure: PaymentFailure) -> Value {
+    match failure {
+        PaymentFailure::Declined(decline) => {
+            let (code, decline_code, message) = decline.error_fields();
+            json!({"type": "card_error", "code": code, "decline_code": decline_code, "message": message})
+        }
+        PaymentFailure::NotAuthenticated => json!({
+            "type": "invalid_request_error",
+            "code": format!("{}_authentication_failure", intent.object()),
+            "message": "The provided PaymentMethod has failed authentication.",
+        }),
+    }
+}
+
+/// The object in responses.
+pub(crate) fn to_json(intent: &Intent, base: &str) -> Value {
+    let action = intent.action.as_ref().map(|action| match &intent.return_url {
+        Some(return_url) => json!({
+            "type": "redirect_to_url",
+            "redirect_to_url": {"url": format!("{base}/3ds/{}/{action}", intent.id), "return_url": return_url},
+        }),
+        None => json!({"type": "use_stripe_sdk", "use_stripe_sdk": {}}),
+    });
+    let error = intent.failure.map(|failure| error_json(intent, failure));
+    let mut object = if intent.is_setup() {
+        json!({"last_setup_error": error, "usage": intent.usage})
+    } else {
+        json!({
+            "amount": intent.amount,
+            "amount_capturable": 0,
+            "amount_received": if intent.status == Status::Succeeded { intent.amount } else { 0 },
+            "canceled_at": intent.canceled_at,
+            "capture_method": "automatic",
+            "confirmation_method": "automatic",
+            "currency": intent.currency,
+            "last_payment_error": error,
+            "latest_charge": intent.latest_charge,
+            "setup_future_usage": intent.usage,
+        })
+    };
+    for (name, value) in [
+        ("id", json!(intent.id)),
+        ("object", json!(intent.object())),
+        ("cancellation_reason", Value::Null),
+        ("client_secret", json!(intent.client_secret)),
+        ("created", json!(intent.created)),
+        ("customer", json!(intent.customer)),
+        ("description", json!(intent.description)),
+        ("livemode", json!(false)),
+        ("metadata", json!(intent.metadata)),
+        ("next_action", json!(action)),
+        ("payment_method", json!(intent.payment_method)),
+        ("payment_method_types", json!(["card"])),
+        ("status", json!(intent.status.as_str())),
+    ] {
+        object[name] = value;
+    }
+    object
+}

@@ -1,0 +1,52 @@
+//! Saved cards: reports one to reservations, and charges it later.
+
+use contracts::payments::ChargeSavedCard;
+use contracts::reservations::{CardSaved, PaymentFailed, SavedCard};
+
+use super::{T, fail, save, start};
+use crate::state::{OPEN, PAYMENTS, Record, Stage, TimelineEvent};
+
+/// Reports the card of a payment that has succeeded, if it was to be saved and the bank has saved it.
+pub(super) fn report(turn: &mut T<'_>, record: &mut Record, ends_payment: bool) {
+    let Some(card) = record.card.as_ref().filter(|_| record.saves_card()) else { return };
+    let label = record.method.clone().unwrap_or_else(|| "Card".to_owned());
+    let card = SavedCard { payment: record.id, label, fingerprint: card.fingerprint };
+    turn.emit(record.reservation.0, CardSaved { reservation: record.reservation, card, ends_payment });
+    record.record(turn.now(), TimelineEvent::CardSaved);
+}
+
+/// The intent of a payment of 0 has succeeded. If the payment has failed before, the guest has moved on, and the card is not used.
+pub(super) fn set_up(turn: &mut T<'_>, mut record: Record) {
+    if !record.stage.is_open() || record.card.is_none() {
+        return fail::fail(turn, record, "bank_refused");
+    }
+    record.stage = Stage::CardSaved;
+    record.redirect_url = None;
+    record.succeeded_at = Some(turn.now());
+    turn.remove(&OPEN, &record.reservation);
+    report(turn, &mut record, true);
+    save(turn, &record);
+}
+
+pub(super) fn charge(turn: &mut T<'_>, request: ChargeSavedCard) {
+    let ChargeSavedCard { reservation, payment, card, amount } = request;
+    // A repeated event.
+    if turn.has(&PAYMENTS, &payment) {
+        return;
+    }
+    let saved = turn.get(&PAYMENTS, &card).filter(|saved| saved.reservation == reservation);
+    let Some(Record { card: Some(card), owner, method, .. }) =
+        saved.filter(|_| start::check_no_other(turn, reservation).is_ok())
+    else {
+        return turn.emit(reservation.0, PaymentFailed { reservation, payment, needs_authentication: false });
+    };
+    let record = Record {
+        payment_method: card.payment_method.clone(),
+        expected_amount: Some(amount),
+        method,
+        card: Some(card),
+        is_off_session: true,
+        ..Record::new(payment, reservation, owner, turn.now())
+    };
+    start::start(turn, record);
+}

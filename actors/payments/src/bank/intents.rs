@@ -1,0 +1,131 @@
+//! The requests about one intent. A PaymentIntent charges a card, and a SetupIntent only saves it.
+//!
+//! Sources: <https://docs.stripe.com/payments/save-during-payment>, <https://docs.stripe.com/payments/save-and-reuse>.
+
+use domain::{Money, PaymentId, ReservationId};
+use serde::Deserialize;
+
+use super::booking::Booking;
+use super::client::{Bank, minor_units};
+use super::error::BankError;
+use super::objects::Intent;
+
+/// An intent that is to be created.
+pub(crate) struct NewIntent {
+    pub payment: PaymentId,
+    pub reservation: ReservationId,
+    /// 0 for a SetupIntent.
+    pub amount: Money,
+    /// `pm_…`.
+    pub payment_method: String,
+    pub card_use: CardUse,
+    pub booking: Option<Booking>,
+}
+
+/// How an intent uses its card.
+pub(crate) enum CardUse {
+    Once,
+    /// The card is saved for charges while its holder is away.
+    Save,
+    /// The card was saved for this customer of the bank.
+    Saved {
+        customer: String,
+    },
+}
+
+/// The parameters that confirm an intent.
+pub(crate) struct Confirmation {
+    /// `None` if the cardholder is away.
+    pub return_url: Option<String>,
+    /// The card of a SetupIntent, which not all servers accept when it is created.
+    pub card_to_set_up: Option<String>,
+}
+
+#[derive(Deserialize)]
+struct Customer {
+    id: String,
+}
+
+impl Bank {
+    /// Creates an unconfirmed intent. It has no idempotency key, because the sealed metadata differs each time and the bank would
+    /// refuse the repetition.
+    pub(crate) async fn create(&self, new: NewIntent) -> Result<Intent, BankError> {
+        let NewIntent { payment, reservation, amount, payment_method, card_use, booking } = new;
+        let mut form = vec![
+            ("payment_method_types[]", "card".to_owned()),
+            ("metadata[payment]", payment.to_string()),
+            ("metadata[reservation]", reservation.to_string()),
+            ("metadata[installation]", self.installation().to_owned()),
+        ];
+        form.extend(booking.map(|booking| booking.to_metadata(self.guests())).unwrap_or_default());
+        let (path, usage) = if amount.amount == 0 {
+            ("/v1/setup_intents", "usage")
+        } else {
+            form.push(("payment_method", payment_method));
+            form.push(("amount", minor_units(amount)?.to_string()));
+            form.push(("currency", amount.currency.code().to_ascii_lowercase()));
+            ("/v1/payment_intents", "setup_future_usage")
+        };
+        match card_use {
+            CardUse::Once => {}
+            CardUse::Save => {
+                let names = vec![("metadata[reservation]", reservation.to_string())];
+                let customer: Customer = self.post("/v1/customers", names, None).await?;
+                form.extend([("customer", customer.id), (usage, "off_session".to_owned())]);
+            }
+            CardUse::Saved { customer } => form.push(("customer", customer)),
+        }
+        match self.post(path, form.clone(), None).await {
+            // Some servers with a subset of the API charge any card again without it.
+            Err(BankError::Refused { status: 400, message, .. })
+                if message.contains("setup_future_usage") =>
+            {
+                form.retain(|(name, _)| *name != usage);
+                self.post(path, form, None).await
+            }
+            result => result,
+        }
+    }
+
+    /// The booking in the metadata of an intent.
+    pub(crate) fn booking_of(&self, intent: &Intent) -> Option<Booking> {
+        Booking::from_metadata(intent.metadata.as_ref()?, self.guests())
+    }
+
+    /// Confirms an intent: this charges or saves the card, or requires authentication.
+    pub(crate) async fn confirm(
+        &self,
+        intent: &str,
+        confirmation: &Confirmation,
+        key: &str,
+    ) -> Result<Intent, BankError> {
+        let path = format!("{}/confirm", path_of(intent)?);
+        let mut bare = vec![("expand[]", "payment_method".to_owned())];
+        bare.extend(confirmation.card_to_set_up.clone().map(|card| ("payment_method", card)));
+        let (name, value) =
+            confirmation.return_url.as_deref().map_or(("off_session", "true"), |url| ("return_url", url));
+        match self.post(&path, [bare.clone(), vec![(name, value.to_owned())]].concat(), Some(key)).await {
+            // Some servers with a subset of the API know neither parameter, which cards without 3-D Secure do not need.
+            Err(BankError::Refused { status: 400, message, .. }) if message.contains(name) => {
+                self.post(&path, bare, Some(&format!("{key}-bare"))).await
+            }
+            result => result,
+        }
+    }
+
+    pub(crate) async fn retrieve(&self, intent: &str) -> Result<Intent, BankError> {
+        self.get(&path_of(intent)?, vec![("expand[]", "payment_method".to_owned())]).await
+    }
+
+    pub(crate) async fn cancel(&self, intent: &str) -> Result<Intent, BankError> {
+        self.post(&format!("{}/cancel", path_of(intent)?), Vec::new(), None).await
+    }
+}
+
+/// Checks an id of the bank before it becomes part of a URL.
+fn path_of(id: &str) -> Result<String, BankError> {
+    if id.is_empty() || !id.bytes().all(|byte| byte.is_ascii_alphanumeric() || byte == b'_') {
+        return Err(BankError::Refused { status: 0, code: "invalid_id".to_owned(), message: String::new() });
+    }
+    Ok(format!("/v1/{}/{id}", if id.starts_with("seti_") { "setup_intents" } else { "payment_intents" }))
+}

@@ -1,0 +1,125 @@
+//! Cancels one of several rooms: a change that leaves the others as they are, for the fee that this room's policy sets.
+
+use contracts::HotelTask;
+use contracts::reservations::{
+    CancelRoom, CancelledBy, ChangeStatus, ChangedReservation, InvalidField, OFFER_SECS, Quote, Refusal,
+    Reservation, Status, StayChange, check_children,
+};
+use domain::Hotel;
+use group::Turn;
+
+use super::{change_hold, kept_nights, pending, take_effect, terms};
+use crate::booking::cancel::{Caller, cancelled_by, checked_fee};
+use crate::booking::{find_expected, find_visible, save, unpaid};
+use crate::folio::{LINES_MAX, Posting, split};
+use crate::inventory::taken;
+use crate::state::HOTELS;
+use crate::{Reservations, clock};
+
+pub(crate) fn cancel_room(
+    turn: &mut Turn<'_, Reservations>,
+    request: &CancelRoom,
+) -> Result<ChangedReservation, Refusal> {
+    let found = find_visible(turn, request.reservation)?;
+    // A retry, because the first reply was lost.
+    if let Some(change) =
+        found.changes.latest.clone().filter(|change| change.cancelled_room == Some(request.stay))
+    {
+        return Ok(ChangedReservation { reservation: found, change: *change });
+    }
+    let hotel = turn.get(&HOTELS, &found.hotel).ok_or(Refusal::NoSuchHotel)?.hotel;
+    let mut reservation =
+        split::for_change(find_expected(turn, found.id, request.expect)?, Some(request.stay), &hotel)?;
+    let now = clock::now(turn, hotel.id);
+    let caller = Caller {
+        principal: turn.caller(),
+        is_staff: contracts::staff_may(turn.caller(), hotel.id, HotelTask::Bookings),
+    };
+    let mut change = terms(caller, &reservation, &hotel, request, Posting::at(turn, &reservation, now))?;
+    if reservation.folio.lines.len() >= LINES_MAX {
+        return Err(Refusal::TooManyChanges { limit: super::CHANGES_MAX });
+    }
+    // The room that has paid for the booking must not be a way around the limits.
+    if !caller.is_staff && change.refund > 0 && change.refund == reservation.paid() {
+        let (mut changed, posting) = (reservation.clone(), Posting::at(turn, &reservation, now));
+        posting.change(&mut changed, &change);
+        if unpaid::exceeded(turn, &changed, posting.today).is_some() {
+            return Err(Refusal::TooManyUnpaidRooms);
+        }
+    }
+    // No writes above this line, no refusals below it.
+    let (before, after) =
+        (taken::of_reservation(&reservation), taken::after_change(&reservation, &change.quote));
+    taken::exchange(turn, hotel.id, &before, &after, now);
+    if reservation.status() == Status::Held {
+        change.status = ChangeStatus::Done;
+        change_hold(turn, &mut reservation, &change.quote, now);
+        return Ok(ChangedReservation { reservation: save(turn, reservation, now), change });
+    }
+    pending::give_up(turn, &mut reservation, now);
+    reservation.changes.number += 1;
+    reservation
+        .cancelled_stays
+        .extend(reservation.stays.iter().find(|stay| stay.number == request.stay).cloned());
+    take_effect(turn, &mut reservation, change, now);
+    let change = reservation.change().expect("a change was just made").clone();
+    Ok(ChangedReservation { reservation: save(turn, reservation, now), change })
+}
+
+/// The change that the cancellation is. The room is a group of its own: see [`split::for_change`].
+pub(crate) fn terms(
+    caller: Caller<'_>,
+    reservation: &Reservation,
+    hotel: &Hotel,
+    request: &CancelRoom,
+    Posting { now, today }: Posting,
+) -> Result<StayChange, Refusal> {
+    let stay =
+        reservation.stays.iter().find(|stay| stay.number == request.stay).ok_or(Refusal::NoSuchStay)?;
+    let by = cancelled_by(caller, reservation, request.penalty)?;
+    let (old, status) = (reservation.as_quote(), reservation.status());
+    let (rooms, others): (Vec<_>, Vec<_>) = reservation
+        .groups
+        .iter()
+        .map(|group| kept_nights::kept(reservation, group))
+        .partition(|part| part.group == stay.group);
+    let room = &rooms[0];
+    match status {
+        Status::Held => {}
+        Status::Confirmed if by != CancelledBy::Hotel && now > room.policy.guest_until => {
+            return Err(Refusal::TooLateToCancel { until: room.policy.guest_until, by });
+        }
+        Status::Confirmed => {}
+        Status::CheckedIn if by == CancelledBy::Hotel && stay.check_in() >= today => {}
+        status => return Err(Refusal::WrongStatus { status }),
+    }
+    if others.is_empty() {
+        return Err(Refusal::Invalid(InvalidField::OnlyRoom));
+    }
+    let mut quote = Quote::of_parts(others).map_err(Refusal::Invalid)?;
+    check_children(quote.guests, &quote.children).map_err(|error| Refusal::Invalid(error.into()))?;
+    if status == Status::CheckedIn && quote.stay.check_in() != old.stay.check_in() {
+        return Err(Refusal::WrongStatus { status });
+    }
+    (quote.nights_over, quote.expires_at) =
+        (kept_nights::count_over(reservation, quote.stay, today), now.plus_secs(OFFER_SECS));
+    quote.change_extras(&old, &hotel.extras, None).map_err(Refusal::Invalid)?;
+    let change = match (status, by) {
+        (Status::Held, _) if request.penalty.is_some_and(|fee| fee.amount != 0) => {
+            return Err(Refusal::Invalid(InvalidField::FeeOfHold));
+        }
+        (Status::Held, _) => terms::preview(old.total, quote),
+        (_, CancelledBy::Hotel) => {
+            let difference = room.fee_base();
+            let fee = checked_fee(
+                reservation,
+                request.penalty,
+                difference,
+                InvalidField::FeeAboveDifference { difference },
+            )?;
+            terms::settle(reservation, quote, fee, false, now)
+        }
+        _ => terms::settle(reservation, quote, room.penalty_at(now).min(reservation.fee_max()), false, now),
+    };
+    Ok(StayChange { cancelled_room: Some(request.stay), ..change })
+}

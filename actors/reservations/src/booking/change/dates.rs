@@ -1,0 +1,85 @@
+//! The dates to which a stay can change: the restrictions that its guest already has behind them do not count.
+
+use contracts::reservations::{Refusal, Reservation, Status};
+use domain::{Date, Obstacle, RatePlanId, StayDates};
+
+use crate::inventory::booking_window::BookingWindow;
+use crate::inventory::calendar::Calendar;
+use crate::inventory::taken::Taken;
+
+pub(super) fn contains(outer: StayDates, inner: StayDates) -> bool {
+    outer.check_in() <= inner.check_in() && inner.check_out() <= outer.check_out()
+}
+
+/// Refuses dates that cannot be booked. A check-in date that stays the same may be in the past.
+pub(crate) fn check(
+    reservation: &Reservation,
+    stay: StayDates,
+    window: BookingWindow,
+) -> Result<(), Refusal> {
+    let check_in = reservation.dates().check_in();
+    if stay.check_in() != check_in && reservation.status() != Status::CheckedIn {
+        return window.check(stay);
+    }
+    let earliest = window.today.max(check_in.plus_days(1));
+    if stay.check_in() != check_in || stay.check_out() < earliest {
+        return Err(Refusal::InHouse { check_in, earliest });
+    }
+    window.check_end(stay)
+}
+
+/// Whether a change is offered although a restriction of the rate plan forbids such a stay: the reservation has this rate
+/// plan, and the change does not make the restriction's case worse.
+pub(crate) fn is_waived(
+    obstacle: Obstacle,
+    reservation: &Reservation,
+    plan: RatePlanId,
+    (stay, rooms): (StayDates, u32),
+    by_guest: bool,
+) -> bool {
+    let old = reservation.dates();
+    let is_as_booked = match obstacle {
+        // Or one early night would open the rate for any number of rooms and nights.
+        Obstacle::Window if by_guest => contains(old, stay) && rooms <= reservation.rooms(),
+        Obstacle::Window | Obstacle::Arrival => stay.check_in() == old.check_in(),
+        Obstacle::Departure => stay.check_out() == old.check_out(),
+        Obstacle::TooShort => stay.check_in() == old.check_in() && stay.length() >= old.length(),
+        Obstacle::TooLong => stay.check_in() == old.check_in() && stay.length() <= old.length(),
+    };
+    plan == reservation.rate_plan() && (is_as_booked || reservation.status() == Status::CheckedIn)
+}
+
+/// Shows a calendar as it is for the guest of a reservation: its own rooms are free, and restrictions that its stay already has
+/// behind it do not count. The calendar must not be written.
+pub(crate) fn open_for(
+    calendar: &mut Calendar,
+    own: &Taken,
+    reservation: &Reservation,
+    stay: StayDates,
+    today: Date,
+) {
+    let (old, in_house) = (reservation.dates(), reservation.status() == Status::CheckedIn);
+    for night in stay.nights() {
+        // A night that is over stays in the rooms that it had.
+        if night < today {
+            let (chunk, index) = calendar.at_mut(night);
+            chunk.set_stop_sell(index, false);
+        }
+        if let Some(rooms) = own.get(&(calendar.room_type(), night)) {
+            let (chunk, index) = calendar.at_mut(night);
+            chunk.set_taken(index, chunk.taken(index).saturating_sub(*rooms));
+            chunk.set_stop_sell(index, false);
+        }
+    }
+    let (chunk, index) = calendar.at_mut(stay.check_in());
+    if in_house || stay.check_in() == old.check_in() {
+        chunk.set_closed_to_arrival(index, false);
+    }
+    if in_house || stay.length() >= old.length() {
+        chunk.set_min_stay(index, 0);
+    }
+    if in_house || stay.check_out() == old.check_out() {
+        let (chunk, index) = calendar.at_mut(stay.check_out());
+        chunk.set_closed_to_departure(index, false);
+    }
+}

@@ -1,0 +1,183 @@
+//! Offers that combine different rooms: the cheapest for a party, those that a guest has chosen, and changes of such a booking.
+
+use contracts::reservations::{
+    GetOffers, InvalidField, Offer, PARTS_MAX, PartyError, Quote, Refusal, Reservation, RoomChoice,
+    RoomGroup, check_children, check_party,
+};
+use domain::combination;
+use domain::party::{CHILD_AGE_MAX, RoomParty};
+
+use super::sale::{Own, Sale, Shop};
+use crate::booking::change::kept_nights;
+use crate::booking::hold::rooms_needed;
+use crate::inventory::taken;
+
+/// The cheapest combination, unless equal rooms for the total `equal` are as cheap.
+pub(super) fn cheapest(
+    sale: &Sale<'_>,
+    guests: u32,
+    children: &[u8],
+    rooms: u32,
+    equal: Option<i64>,
+) -> Option<Offer> {
+    let offer = |index: usize, party: &RoomParty| {
+        let offers = sale.offers_of(
+            &sale.stock[index],
+            party.adults + party.children.len() as u32,
+            &party.children,
+            1,
+        );
+        offers.into_iter().min_by_key(|offer| offer.quote.total)
+    };
+    let room_types: Vec<_> = sale
+        .stock
+        .iter()
+        .map(|stock| combination::FreeRooms {
+            count: stock.rooms_left,
+            sleeps: stock.room_type.sleeps.into(),
+            cots: stock.room_type.cots,
+            rate_plans: &stock.room_type.rate_plans,
+        })
+        .collect();
+    let found = combination::cheapest(
+        (guests, children),
+        rooms,
+        &room_types,
+        &sale.shop.hotel.tourist_taxes,
+        |index, party| Some(offer(index, party)?.quote.total),
+    )?;
+    let hotel = sale.shop.hotel;
+    let added_taxes = hotel.taxes.iter().filter(|tax| !tax.included).count();
+    if !combination::is_offered(&found, equal, added_taxes, hotel.currency) {
+        return None;
+    }
+    let offers = found.rooms.iter().map(|(index, party)| offer(*index, party)).collect::<Option<_>>()?;
+    together(offers, Quote::combine).ok()?
+}
+
+/// `None` if one of the rooms is not available.
+pub(super) fn chosen(shop: &Shop<'_>, choices: &[RoomChoice]) -> Result<Option<Offer>, Refusal> {
+    if choices.len() > PARTS_MAX {
+        return Err(Refusal::Invalid(InvalidField::TooManyParts { max: PARTS_MAX as u32 }));
+    }
+    let offers =
+        choices.iter().map(|choice| offer_of(shop, choice, None)).collect::<Result<Option<Vec<_>>, _>>()?;
+    offers.map_or(Ok(None), |offers| together(offers, Quote::combine))
+}
+
+/// The offers for one room of a reservation, or the one for all its rooms.
+pub(super) fn for_change(
+    shop: &Shop<'_>,
+    request: &GetOffers,
+    found: &Reservation,
+) -> Result<Vec<Offer>, Refusal> {
+    let stay = request.changed_room.and_then(|number| found.stays.iter().find(|stay| stay.number == number));
+    let mut offers = match stay.and_then(|stay| found.group(stay.group)) {
+        Some(group) => for_one_room(shop, request, found, group)?,
+        None => for_all_rooms(shop, request, found)?.into_iter().collect(),
+    };
+    for Offer { quote, .. } in &mut offers {
+        quote.nights_over = kept_nights::count_over(found, quote.stay, shop.today);
+        quote.expires_at = shop.now.plus_secs(contracts::reservations::OFFER_SECS);
+    }
+    Ok(offers)
+}
+
+fn for_one_room(
+    shop: &Shop<'_>,
+    request: &GetOffers,
+    found: &Reservation,
+    changed: &RoomGroup,
+) -> Result<Vec<Offer>, Refusal> {
+    let children = super::children(request, Some(&found.quote_of(changed)));
+    check_room(request.guests, &children, 1)?;
+    let mut own = Own::new(shop, found, changed);
+    let others = found.stays.iter().filter(|stay| stay.group != changed.number).flat_map(|stay| &stay.nights);
+    for (place, rooms) in taken::of_nights(others) {
+        own.taken.entry(place).and_modify(|taken| *taken = taken.saturating_sub(rooms));
+    }
+    let mut offers = Vec::new();
+    for offer in Sale::new(shop, request.stay, Some(&own))?.offers(request.guests, &children, 1) {
+        let part = |group: &RoomGroup| {
+            if group == changed { offer.quote.clone() } else { kept_nights::kept(found, group) }
+        };
+        let quote = Quote::of_parts(found.groups.iter().map(part).collect()).map_err(Refusal::Invalid)?;
+        check_children(quote.guests, &quote.children).map_err(|error| Refusal::Invalid(error.into()))?;
+        offers.push(Offer { quote, ..offer });
+    }
+    Ok(offers)
+}
+
+/// The same rooms and guests. With other dates than the reservation's, all rooms get these.
+fn for_all_rooms(
+    shop: &Shop<'_>,
+    request: &GetOffers,
+    found: &Reservation,
+) -> Result<Option<Offer>, Refusal> {
+    let booked = found.as_quote();
+    if (request.guests, request.rooms, super::children(request, Some(&booked)))
+        != (booked.guests, booked.rooms, booked.children)
+    {
+        return Err(Refusal::Invalid(InvalidField::ChooseRoom));
+    }
+    let has_new_code = shop
+        .promo_code
+        .is_some_and(|code| !code.trim().eq_ignore_ascii_case(found.promo_code().unwrap_or_default()));
+    let offer = |group| {
+        let kept = kept_nights::kept(found, group);
+        if request.stay == booked.stay && !has_new_code {
+            let room_type = shop.hotel.room_types.iter().find(|room_type| room_type.id == kept.room_type);
+            return Ok(room_type.map(|room_type| Offer {
+                sleeps: room_type.sleeps,
+                rooms_left: kept.rooms,
+                quote: kept,
+            }));
+        }
+        let stay = if request.stay == booked.stay { kept.stay } else { request.stay };
+        offer_of(shop, &RoomChoice { stay, ..RoomChoice::from(&kept) }, Some(&Own::new(shop, found, group)))
+    };
+    let offers = found.groups.iter().map(offer).collect::<Result<Option<Vec<_>>, _>>()?;
+    offers.map_or(Ok(None), |offers| together(offers, Quote::of_parts))
+}
+
+fn offer_of(shop: &Shop<'_>, choice: &RoomChoice, own: Option<&Own<'_>>) -> Result<Option<Offer>, Refusal> {
+    check_room(choice.guests, &choice.children, choice.rooms)?;
+    let mut children = choice.children.clone();
+    children.sort_unstable();
+    let sale = Sale::new(shop, choice.stay, own)?;
+    let stock = sale.stock.iter().find(|stock| stock.room_type.id == choice.room_type);
+    let offers =
+        stock.map(|stock| sale.offers_of(stock, choice.guests, &children, choice.rooms)).unwrap_or_default();
+    Ok(offers.into_iter().find(|offer| offer.quote.rate_plan == choice.rate_plan))
+}
+
+/// Unlike a booking, one of its rooms may have children only.
+fn check_room(guests: u32, children: &[u8], rooms: u32) -> Result<(), Refusal> {
+    let are_children = children.len() <= guests as usize && children.iter().all(|age| *age <= CHILD_AGE_MAX);
+    let checked =
+        check_party(guests, rooms).and(if are_children { Ok(()) } else { Err(PartyError::Children) });
+    checked.map_err(|error| Refusal::Invalid(error.into()))
+}
+
+/// One offer of all these; `None` if there are not enough rooms for all.
+fn together(
+    offers: Vec<Offer>,
+    combine: fn(Vec<Quote>) -> Result<Quote, InvalidField>,
+) -> Result<Option<Offer>, Refusal> {
+    let (sleeps, left): (Vec<_>, Vec<_>) =
+        offers.iter().map(|offer| (offer.sleeps, offer.rooms_left)).unzip();
+    let quote = combine(offers.into_iter().map(|offer| offer.quote).collect()).map_err(Refusal::Invalid)?;
+    check_children(quote.guests, &quote.children).map_err(|error| Refusal::Invalid(error.into()))?;
+    let has_rooms = |(part, left): (&Quote, &u32)| {
+        part.stay
+            .nights()
+            .skip(part.nights_over.into())
+            .all(|night| rooms_needed(&quote, part.room_type, night) <= *left)
+    };
+    let is_available = quote.parts().iter().zip(&left).all(has_rooms);
+    Ok(is_available.then(|| Offer {
+        quote,
+        sleeps: sleeps[0],
+        rooms_left: left.into_iter().min().unwrap_or(0),
+    }))
+}

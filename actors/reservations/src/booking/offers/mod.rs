@@ -1,0 +1,97 @@
+//! Offers for a stay: the price of each room type and rate plan that fits and is available, and of different rooms together.
+
+mod different_rooms;
+mod nightly;
+mod sale;
+
+use contracts::reservations::{
+    GetOffers, Offer, Offers, Quote, Refusal, Reservation, check_children, check_party,
+};
+use contracts::{HotelTask, staff_may};
+use group::View;
+use protocol::Principal;
+
+use self::sale::{Own, Sale, Shop};
+use crate::folio::split;
+use crate::inventory::booking_window::BookingWindow;
+use crate::state::SETTINGS;
+use crate::{clock, zone};
+
+pub(crate) fn get_offers(
+    view: &View<'_>,
+    caller: &Principal,
+    request: &GetOffers,
+) -> Result<Offers, Refusal> {
+    let found = request.change_of.map(|id| super::queries::visible(view, caller, id)).transpose()?;
+    if found.as_ref().is_some_and(|found| found.hotel != request.hotel) {
+        return Err(Refusal::NoSuchReservation);
+    }
+    check_party(request.guests, request.rooms).map_err(|error| Refusal::Invalid(error.into()))?;
+    let hotel = &crate::hotel::queries::hotel(view, request.hotel)?.hotel;
+    if !hotel.active {
+        return Err(Refusal::Inactive);
+    }
+    let (now, time_zone) = (clock::now_in(view, hotel.id), zone::named(&hotel.time_zone));
+    let horizon_days = view.get(&SETTINGS, &0).unwrap_or_default().horizon_days;
+    let window = BookingWindow::new(
+        &time_zone,
+        hotel.times,
+        now,
+        horizon_days,
+        staff_may(caller, hotel.id, HotelTask::Bookings),
+    );
+    let today = hotel.times.business_date(&time_zone, now);
+    let shop = Shop {
+        view,
+        caller,
+        hotel,
+        time_zone,
+        now,
+        today,
+        window,
+        promo_code: request.promo_code.as_deref(),
+    };
+    let found = found.map(|found| split::for_change(found, request.changed_room, hotel)).transpose()?;
+    let mut offers = match &found {
+        None if request.chosen_rooms.is_empty() => for_new_booking(&shop, request)?,
+        None => different_rooms::chosen(&shop, &request.chosen_rooms)?.into_iter().collect(),
+        Some(found) if found.groups.len() == 1 => for_change(&shop, request, found)?,
+        Some(found) => different_rooms::for_change(&shop, request, found)?,
+    };
+    let booked = found.filter(|found| found.currency == hotel.currency).map(|found| found.as_quote());
+    for Offer { quote, .. } in &mut offers {
+        let chosen = request.extras.as_deref();
+        quote.changed_room = request.changed_room.filter(|_| request.change_of.is_some());
+        match &booked {
+            Some(booked) => quote.change_extras(booked, &hotel.extras, chosen),
+            None => quote.choose_extras(&hotel.extras, chosen.unwrap_or_default()),
+        }
+        .map_err(Refusal::Invalid)?;
+    }
+    Ok(Offers { time_zone: hotel.time_zone.clone(), offers })
+}
+
+fn for_new_booking(shop: &Shop<'_>, request: &GetOffers) -> Result<Vec<Offer>, Refusal> {
+    let children = children(request, None);
+    check_children(request.guests, &children).map_err(|error| Refusal::Invalid(error.into()))?;
+    let sale = Sale::new(shop, request.stay, None)?;
+    let mut offers = sale.offers(request.guests, &children, request.rooms);
+    let cheapest = offers.iter().map(|offer| offer.quote.total).min();
+    offers.extend(different_rooms::cheapest(&sale, request.guests, &children, request.rooms, cheapest));
+    Ok(offers)
+}
+
+fn for_change(shop: &Shop<'_>, request: &GetOffers, found: &Reservation) -> Result<Vec<Offer>, Refusal> {
+    let children = children(request, Some(&found.as_quote()));
+    check_children(request.guests, &children).map_err(|error| Refusal::Invalid(error.into()))?;
+    let own = Own::new(shop, found, &found.groups[0]);
+    Ok(Sale::new(shop, request.stay, Some(&own))?.offers(request.guests, &children, request.rooms))
+}
+
+/// The ages of the children, ascending: a party is the same in any order.
+fn children(request: &GetOffers, booked: Option<&Quote>) -> Vec<u8> {
+    let booked = booked.filter(|booked| booked.guests == request.guests).map(|booked| &booked.children);
+    let mut children = request.children.as_ref().or(booked).cloned().unwrap_or_default();
+    children.sort_unstable();
+    children
+}

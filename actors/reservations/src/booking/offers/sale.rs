@@ -1,0 +1,260 @@
+//! Quotes for equal rooms.
+
+use std::borrow::Cow;
+
+use contracts::reservations::{
+    CancelledBy, InvalidField, Night, OFFER_SECS, Offer, Quote, ROOMS_MAX, Refusal, Reservation, RoomGroup,
+    continued_stays,
+};
+use domain::party::distribute;
+use domain::tourist_tax::{Occupancy, TaxDue, due};
+use domain::{Date, Hotel, Promotion, RatePlan, RoomType, StayDates, pricing};
+use group::View;
+use jiff::tz::TimeZone;
+use protocol::{Principal, Timestamp};
+
+use super::nightly::{Discounts, Wanted};
+use crate::booking::cancel::{Caller, cancelled_by};
+use crate::booking::change::{dates, kept_nights, terms};
+use crate::inventory::booking_window::BookingWindow;
+use crate::inventory::calendar::Calendar;
+use crate::inventory::taken::{self, Taken};
+use crate::zone;
+
+/// The facts that all offers of a request share.
+pub(super) struct Shop<'a> {
+    pub view: &'a View<'a>,
+    pub caller: &'a Principal,
+    pub hotel: &'a Hotel,
+    pub time_zone: TimeZone,
+    pub now: Timestamp,
+    /// The business date.
+    pub today: Date,
+    pub window: BookingWindow,
+    /// As the guest has typed it.
+    pub promo_code: Option<&'a str>,
+}
+
+/// The rooms of a reservation that change.
+pub(super) struct Own<'a> {
+    /// [`Reservation::only`] their group.
+    found: Cow<'a, Reservation>,
+    /// The rooms that count as free.
+    pub taken: Taken,
+    by_guest: bool,
+}
+
+impl<'a> Own<'a> {
+    /// All rooms of the reservation count as free.
+    pub fn new(shop: &Shop<'_>, found: &'a Reservation, group: &RoomGroup) -> Self {
+        let by_guest = cancelled_by(Caller::of(shop.caller, found), found, None)
+            .is_ok_and(|by| by != CancelledBy::Hotel);
+        Self { found: found.only(group), taken: taken::of_reservation(found), by_guest }
+    }
+}
+
+/// A room type that is sold for the dates.
+pub(super) struct Stock<'a> {
+    pub room_type: &'a RoomType,
+    pub calendar: Calendar,
+    /// The least number of available rooms on any night that is not over.
+    pub rooms_left: u32,
+}
+
+/// The sale of a hotel's rooms for some dates.
+pub(super) struct Sale<'a> {
+    pub shop: &'a Shop<'a>,
+    pub stock: Vec<Stock<'a>>,
+    stay: StayDates,
+    own: Option<&'a Own<'a>>,
+    check_in: zone::CheckIn,
+    nights_over: u8,
+    /// See [`Wanted`].
+    promotion: Option<&'a Promotion>,
+    agreed: [Discounts<'a>; 2],
+    promo_code: Option<String>,
+}
+
+impl<'a> Sale<'a> {
+    pub fn new(shop: &'a Shop<'a>, stay: StayDates, own: Option<&'a Own<'a>>) -> Result<Self, Refusal> {
+        let Shop { hotel, window, today, now, ref time_zone, .. } = *shop;
+        match own {
+            None => window.check(stay)?,
+            Some(own) => dates::check(&own.found, stay, window)?,
+        }
+        let booked = own.and_then(|own| {
+            Promotion::find(
+                &hotel.promotions,
+                own.found.promo_code()?,
+                zone::today(time_zone, own.found.created_at),
+            )
+        });
+        let (promotion, promo_code) = promotion(hotel, shop.promo_code, stay, own, booked, window.today)?;
+        let before = own
+            .map(|own| own.found.dates())
+            .map_or((0, None), |dates| (dates.length(), booked.filter(|one| one.applies_to(dates))));
+        // Once a cancellation fee applies, it takes the place of a lost discount, and would take back one that is earned.
+        let has_fee = own.is_some_and(|own| own.found.was_confirmed() && !own.found.policy().is_free_at(now));
+        let nights_over = own.map_or(0, |own| kept_nights::count_over(&own.found, stay, today));
+        let stock = |room_type: &'a RoomType| {
+            // The departure day is not a night of the stay, but can be closed to departure.
+            let mut calendar = Calendar::of_view(shop.view, room_type.id, stay.check_in(), stay.check_out());
+            if let Some(own) = own {
+                dates::open_for(&mut calendar, &own.taken, &own.found, stay, today);
+            }
+            calendar.check_restrictions(stay).ok()?;
+            let free =
+                stay.nights().skip(nights_over.into()).map(|night| calendar.free(night, room_type.rooms));
+            Some(Stock { room_type, rooms_left: free.min().unwrap_or(ROOMS_MAX), calendar })
+        };
+        Ok(Self {
+            shop,
+            stock: hotel.room_types.iter().filter(|room_type| room_type.active).filter_map(stock).collect(),
+            stay,
+            own,
+            check_in: zone::CheckIn::new(time_zone, stay.check_in(), hotel.times.check_in),
+            nights_over,
+            promotion: promotion.filter(|one| one.book_until.is_none_or(|last| window.today <= last)),
+            agreed: [before, if has_fee { before } else { (stay.length(), promotion) }],
+            promo_code,
+        })
+    }
+
+    /// By room type and rate plan, in the hotel's order.
+    pub fn offers(&self, guests: u32, children: &[u8], rooms: u32) -> Vec<Offer> {
+        self.stock.iter().flat_map(|stock| self.offers_of(stock, guests, children, rooms)).collect()
+    }
+
+    /// The offers of one room type, without extras.
+    pub fn offers_of(&self, stock: &Stock<'_>, guests: u32, children: &[u8], rooms: u32) -> Vec<Offer> {
+        let Stock { room_type, rooms_left, .. } = *stock;
+        if rooms_left < rooms || !room_type.fits(guests, children, rooms) {
+            return Vec::new();
+        }
+        let first_open = self.stay.check_in().plus_days(self.nights_over.into());
+        let own = self.own.filter(|own| own.found.currency == self.shop.hotel.currency);
+        let wanted = Wanted {
+            stay: self.stay,
+            parties: distribute(guests, children, rooms),
+            promotion: self.promotion,
+            continued: own
+                .map(|own| continued_stays(&own.found.stays, first_open, rooms))
+                .unwrap_or_default(),
+            agreed: self.agreed,
+        };
+        let is_waived = |obstacle, plan: &RatePlan| {
+            self.own.is_some_and(|own| {
+                dates::is_waived(obstacle, &own.found, plan.id, (self.stay, rooms), own.by_guest)
+            })
+        };
+        let is_sold = |plan: &&RatePlan| {
+            plan.active
+                && plan
+                    .rules
+                    .obstacles(self.stay, self.shop.window.today)
+                    .all(|obstacle| is_waived(obstacle, plan))
+        };
+        let people = Occupancy { nights: self.stay.length(), guests, children };
+        let quotes = room_type
+            .rate_plans
+            .iter()
+            .filter(is_sold)
+            .filter_map(|plan| self.quote(stock, plan, &wanted, people));
+        let offer = |quote| Offer { quote, sleeps: room_type.sleeps, rooms_left };
+        quotes.filter_map(|quote| self.as_change(quote)).map(offer).collect()
+    }
+
+    fn quote(
+        &self,
+        stock: &Stock<'_>,
+        plan: &RatePlan,
+        wanted: &Wanted<'_>,
+        people: Occupancy<'_>,
+    ) -> Option<Quote> {
+        let Shop { hotel, now, .. } = *self.shop;
+        let priced = wanted.price(&stock.calendar.rates(stock.room_type, hotel.currency), plan)?;
+        let has_code = !plan.rules.excludes_promotions && (priced.has_agreed || wanted.promotion.is_some());
+        let nights = self.stay.nights().zip(priced.nightly.iter().copied());
+        let meals = plan.meal_amount.saturating_mul(people.guests.into());
+        let price = pricing::price_stay(nights, 1, meals, &hotel.taxes, hotel.currency);
+        let [online, taxes_at_hotel] = [TaxDue::Online, TaxDue::AtHotel]
+            .map(|when| due(&hotel.tourist_taxes, when, people, hotel.currency));
+        Some(Quote {
+            hotel: hotel.id,
+            room_type: stock.room_type.id,
+            rate_plan: plan.id,
+            room_name: stock.room_type.name.clone(),
+            plan_name: plan.name.clone(),
+            time_zone: hotel.time_zone.clone(),
+            stay: self.stay,
+            rooms: wanted.parties.len() as u32,
+            guests: people.guests,
+            currency: hotel.currency,
+            nightly: priced.nightly,
+            total: online.iter().fold(price.total, |total, tax| total.saturating_add(tax.amount)),
+            taxes: price.taxes.into_iter().chain(online).collect(),
+            policy: self.check_in.policy(&plan.cancellation),
+            expires_at: now.plus_secs(OFFER_SECS),
+            meal_plan: plan.meal_plan,
+            meal_amount: plan.meal_amount,
+            taxes_at_hotel,
+            children: people.children.to_vec(),
+            nights_over: 0,
+            untouched_nights: Vec::new(),
+            room_prices: priced.room_prices,
+            extras: Vec::new(),
+            promo_code: self.promo_code.clone().filter(|_| has_code),
+            savings: priced.savings,
+            payment: self.check_in.payment(plan.payment, now),
+            combined: Vec::new(),
+            group: 0,
+            is_kept: false,
+            changed_room: None,
+        })
+    }
+
+    /// Gives a quote the terms and the nights that a change keeps.
+    fn as_change(&self, mut quote: Quote) -> Option<Quote> {
+        let Some(Own { found, by_guest, .. }) = self.own else { return Some(quote) };
+        quote.group = found.groups[0].number;
+        terms::keep_terms(&mut quote, found, !by_guest, self.shop.now);
+        if found.was_confirmed() && found.currency == quote.currency {
+            // There is nothing to choose when no night is left.
+            let is_last = |night: &Night| night.rate_plan == quote.rate_plan;
+            if u32::from(self.nights_over) == self.stay.length()
+                && !found.nights_on(self.stay.check_out().plus_days(-1)).any(is_last)
+            {
+                return None;
+            }
+            kept_nights::keep(&mut quote, found, self.nights_over, self.shop.hotel);
+        }
+        Some(quote)
+    }
+}
+
+/// The promotion that applies to the stay, and its code. A change without a code keeps the `booked` one while the stay meets its
+/// conditions. If that has expired or was withdrawn, only the agreed prices have its discount.
+fn promotion<'a>(
+    hotel: &'a Hotel,
+    typed: Option<&str>,
+    stay: StayDates,
+    own: Option<&Own<'_>>,
+    booked: Option<&'a Promotion>,
+    today: Date,
+) -> Result<(Option<&'a Promotion>, Option<String>), Refusal> {
+    let booked_code = own.and_then(|own| own.found.promo_code().map(str::to_owned));
+    let typed = typed.map(|code| code.trim().to_uppercase()).filter(|code| !code.is_empty());
+    let found = match typed.filter(|code| Some(code) != booked_code.as_ref()) {
+        Some(code) => {
+            let found = Promotion::find(&hotel.promotions, &code, today)
+                .ok_or(Refusal::Invalid(InvalidField::UnknownPromoCode))?;
+            if !found.applies_to(stay) {
+                return Err(Refusal::Invalid(InvalidField::PromoCodeForOtherStays));
+            }
+            Some(found)
+        }
+        None if booked.is_none() => return Ok((None, booked_code)),
+        None => booked.filter(|booked| booked.applies_to(stay)),
+    };
+    Ok((found, found.map(|found| found.code.clone())))
+}

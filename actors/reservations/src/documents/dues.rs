@@ -1,0 +1,129 @@
+//! How the unpaid part of a reservation is settled: by the saved card, by a payment link, or at the hotel. The wording fits both the
+//! guest and the hotel.
+
+use contracts::reservations::{Collection, FolioItem, Reservation, ScheduledCharge, Status};
+use domain::{Money, PaymentDue};
+use guest_texts::{Locale, text};
+use protocol::Timestamp;
+use serde_json::{Value, json};
+
+/// The parts of [`Totals::due_for_stay`](contracts::reservations::Totals::due_for_stay), in minor units.
+#[derive(Default)]
+pub(crate) struct Dues {
+    /// The saved card is being charged this, or will be as soon as nothing delays it.
+    charging: i64,
+    /// The guest was mailed a payment link for this, or owes it after the booking has ended.
+    owed: i64,
+    scheduled: Vec<ScheduledCharge>,
+    pub at_hotel: i64,
+}
+
+impl Dues {
+    pub fn of(reservation: &Reservation, now: Timestamp) -> Self {
+        let mut dues = Self::default();
+        if !reservation.was_confirmed() {
+            return dues;
+        }
+        let (due, overdue) = (reservation.totals().due_for_stay, reservation.overdue_at(now));
+        let is_delayed = has_ended(reservation)
+            || reservation.open_payment.is_some()
+            || reservation.pending_change().is_some();
+        let is_chargeable = reservation.is_on_credit()
+            && reservation.card.is_some()
+            && reservation.status() != Status::CheckedOut
+            && reservation.currency.charge_limits().contains(&overdue);
+        match reservation.collection {
+            Some(Collection::Charging { amount, .. }) => dues.charging = amount.min(due),
+            Some(Collection::Requested(request)) => dues.owed = request.amount.min(due),
+            None if is_delayed && is_chargeable => dues.charging = overdue,
+            None => {}
+        }
+        let mut rest = due - dues.charging - dues.owed;
+        if has_ended(reservation) {
+            dues.owed += rest;
+            return dues;
+        }
+        // A charge collects all that is overdue by then, and a payment link that was paid lowers it.
+        let mut carried = overdue - dues.charging - dues.owed;
+        for charge in reservation.scheduled_charges(now) {
+            let amount = (charge.amount + carried).min(rest);
+            carried = amount.min(0);
+            if amount > 0 {
+                dues.scheduled.push(ScheduledCharge { amount, ..charge });
+                rest -= amount;
+            }
+        }
+        Self { at_hotel: rest, ..dues }
+    }
+
+    /// The rows between the total and the amount that is paid at the hotel, each with `label` and `text`. There are none if nothing is due.
+    pub fn rows(&self, locale: Locale, reservation: &Reservation) -> Vec<Value> {
+        let (totals, folio) = (reservation.totals(), &reservation.folio);
+        if !reservation.was_confirmed() || has_ended(reservation) || totals.due_for_stay == 0 {
+            return Vec::new();
+        }
+        let amount = |minor| guest_texts::amount(locale, Money::new(minor, reservation.currency));
+        let card = reservation.card.as_ref().map(|card| card.label.as_str());
+        let is_deposit = reservation.groups.iter().all(|group| group.payment.due == PaymentDue::Deposit)
+            && reservation.accepted_payments().count() == 1;
+        let paid = totals.charges - folio.sum(FolioItem::is_tax_at_hotel) - totals.due_for_stay;
+        let sums = [
+            (text!(locale, "fees"), folio.sum(|item| matches!(item, FolioItem::Fee(_)))),
+            (text!(locale, "folio-discount"), -folio.discount()),
+            (if is_deposit { text!(locale, "deposit-paid") } else { text!(locale, "paid") }, paid),
+            (text!(locale, "due-now"), self.owed),
+        ];
+        let mut rows: Vec<_> =
+            sums.into_iter().filter(|(_, sum)| *sum != 0).map(|(label, sum)| (label, amount(sum))).collect();
+        if let Some(card) = card.filter(|_| self.charging > 0) {
+            rows.push((
+                text!(locale, "card-charge"),
+                text!(locale, "charge-now", amount = amount(self.charging), card = card),
+            ));
+        }
+        for charge in &self.scheduled {
+            let day = crate::zone::today(&crate::zone::named(&reservation.time_zone), charge.at);
+            let (amount, date) =
+                (amount(charge.amount), language::date(locale, day.civil(), language::DateStyle::Short));
+            rows.push(match card {
+                Some(card) => (
+                    text!(locale, "card-charge"),
+                    text!(locale, "charge-on", amount = amount, date = date, card = card),
+                ),
+                None => (text!(locale, "due-later"), text!(locale, "link-on", amount = amount, date = date)),
+            });
+        }
+        let only_guarantees =
+            self.at_hotel == totals.due_for_stay && reservation.status() == Status::Confirmed;
+        if let Some(card) = card.filter(|_| only_guarantees && reservation.is_on_credit()) {
+            rows.push((text!(locale, "guarantee"), text!(locale, "guarantee-card", card = card)));
+        }
+        rows.into_iter().map(|(label, text)| json!({"label": label, "text": text})).collect()
+    }
+
+    /// How the fees of a cancelled booking or a no-show are settled. Empty if they were kept from a payment in advance.
+    pub fn fee_sentences(&self, locale: Locale, reservation: &Reservation) -> Vec<String> {
+        let mut sentences = Vec::new();
+        if !has_ended(reservation) {
+            return sentences;
+        }
+        let amount = |minor| guest_texts::amount(locale, Money::new(minor, reservation.currency));
+        let is_open = self.charging + self.owed > 0;
+        if reservation.paid() > 0
+            && (is_open || (reservation.is_on_credit() && reservation.refund().is_none()))
+        {
+            sentences.push(text!(locale, "fee-paid", amount = amount(reservation.paid())));
+        }
+        if let Some(card) = reservation.card.as_ref().filter(|_| self.charging > 0) {
+            sentences.push(text!(locale, "fee-charging", amount = amount(self.charging), card = &card.label));
+        }
+        if self.owed > 0 {
+            sentences.push(text!(locale, "fee-owed", amount = amount(self.owed)));
+        }
+        sentences
+    }
+}
+
+const fn has_ended(reservation: &Reservation) -> bool {
+    matches!(reservation.status(), Status::Cancelled | Status::NoShow)
+}

@@ -1,0 +1,60 @@
+//! The attachments of guests' mails.
+
+use contracts::reservations::{Reservation, Status};
+use domain::Hotel;
+use group::{EffectContext, Failure};
+use mail::Attachment;
+use serde_json::Value;
+
+use super::{MailError, ReservationEffects, TIMEOUT};
+use crate::documents::ics;
+use crate::{Occasion, documents};
+
+impl ReservationEffects {
+    /// The attachments of a guest's mail: a calendar file and, once confirmed, the confirmation.
+    pub(super) async fn attachments(
+        &self,
+        context: &EffectContext,
+        reservation: &Reservation,
+        hotel: &Hotel,
+        occasion: Occasion,
+        data: &Value,
+    ) -> Result<Vec<Attachment>, MailError> {
+        let mut attachments = Vec::new();
+        if matches!(
+            occasion,
+            Occasion::ReviewInvited
+                | Occasion::EmailReplaced { .. }
+                | Occasion::EmailCode { .. }
+                | Occasion::PaymentRequested { .. }
+        ) {
+            return Ok(attachments);
+        }
+        // The PDF of an earlier mail contains the earlier link. A new address does not get the guest's texts.
+        let renews = matches!(occasion, Occasion::LinkReplaced { .. })
+            && reservation.former_emails.is_empty()
+            && matches!(reservation.status(), Status::Confirmed | Status::CheckedIn);
+        if matches!(occasion, Occasion::Confirmed | Occasion::StayChanged { .. }) || renews {
+            let call = context.call(TIMEOUT).await;
+            let call = call.map_err(|unavailable| MailError::Transient(unavailable.to_string()))?;
+            let rendered = documents::render_confirmation(&context.client, &call, data).await;
+            let bytes = rendered.map_err(|failure| match failure {
+                // A stored template does not fit the data. An operator has to correct it.
+                Failure::Refused(refusal) => {
+                    MailError::Permanent(format!("the template of the confirmation: {refusal}"))
+                }
+                failure => MailError::Transient(failure.to_string()),
+            })?;
+            let name = format!("{}.pdf", reservation.id);
+            attachments.push(Attachment { name, content_type: "application/pdf".into(), bytes });
+        }
+        let mut shown = reservation.clone();
+        if super::occasions::is_anonymous(occasion) && !renews {
+            shown.stays.iter_mut().for_each(|stay| stay.guest_name = None);
+        }
+        let bytes = ics::calendar_file(&self.links, &shown, hotel).into_bytes();
+        let content_type = "text/calendar; charset=utf-8; method=PUBLISH".into();
+        attachments.push(Attachment { name: format!("{}.ics", reservation.id), content_type, bytes });
+        Ok(attachments)
+    }
+}

@@ -1,0 +1,130 @@
+//! For each occasion: whether its mail is still sent, and its templates, subject and message id.
+
+use contracts::reservations::{BookingNumber, Reservation, Status};
+use domain::Hotel;
+use guest_texts::{Locale, text};
+
+use crate::{Occasion, Recipient};
+
+/// Whether the reservation has changed since, so that the mail would mislead.
+pub(super) fn is_outdated(occasion: Occasion, reservation: &Reservation) -> bool {
+    match occasion {
+        Occasion::ReviewInvited => reservation.review.is_some(),
+        Occasion::LinkReplaced { number } => number != reservation.link,
+        Occasion::EmailCode { number } => {
+            let check = reservation.email_check;
+            check.code.is_none() || number != check.mails || reservation.status() != Status::Held
+        }
+        Occasion::PaymentRequested { at } => {
+            reservation.payment_request().is_none_or(|request| request.at != at)
+        }
+        Occasion::Confirmed
+        | Occasion::Cancelled
+        | Occasion::StayChanged { .. }
+        | Occasion::LinkRequested { .. }
+        | Occasion::EmailReplaced { .. } => false,
+    }
+}
+
+/// Whether the mail goes to an address that nobody has verified, or to another person. It then contains no text that a user has typed.
+pub(super) const fn is_anonymous(occasion: Occasion) -> bool {
+    matches!(
+        occasion,
+        Occasion::LinkReplaced { .. } | Occasion::EmailReplaced { .. } | Occasion::EmailCode { .. }
+    )
+}
+
+/// The form of a mail.
+pub(super) struct Form {
+    /// The start of the message id.
+    pub kind: &'static str,
+    pub text: &'static str,
+    pub html: Option<&'static str>,
+}
+
+/// `None` if this recipient gets no mail on this occasion.
+pub(super) const fn form(occasion: Occasion, to: Recipient) -> Option<Form> {
+    let (kind, text, html) = match (occasion, to) {
+        (Occasion::LinkReplaced { .. }, Recipient::Guest) => ("link", "link.txt", Some("link.html")),
+        (Occasion::EmailReplaced { .. }, _) => ("email", "email.txt", None),
+        (Occasion::LinkRequested { .. }, Recipient::Guest) => ("found", "found.txt", Some("found.html")),
+        (Occasion::ReviewInvited, Recipient::Guest) => ("review", "review.txt", Some("review.html")),
+        (Occasion::EmailCode { .. }, Recipient::Guest) => ("code", "code.txt", Some("code.html")),
+        (Occasion::PaymentRequested { .. }, Recipient::Guest) => ("pay", "pay.txt", Some("pay.html")),
+        (Occasion::Confirmed, Recipient::Guest) => ("confirmed", "confirmed.txt", Some("confirmed.html")),
+        (Occasion::StayChanged { .. }, Recipient::Guest) => ("changed", "changed.txt", Some("changed.html")),
+        (Occasion::Cancelled, Recipient::Guest) => ("cancelled", "cancelled.txt", Some("cancelled.html")),
+        (Occasion::PaymentRequested { .. }, Recipient::Hotel) => ("unpaid", "hotel_pay.txt", None),
+        (Occasion::Confirmed, Recipient::Hotel) => ("new-booking", "hotel_confirmed.txt", None),
+        (Occasion::StayChanged { .. }, Recipient::Hotel) => ("changed-booking", "hotel_changed.txt", None),
+        (Occasion::Cancelled, Recipient::Hotel) => ("cancellation", "hotel_cancelled.txt", None),
+        // The hotel's link contains no secret, so it is never replaced.
+        (
+            Occasion::LinkReplaced { .. }
+            | Occasion::LinkRequested { .. }
+            | Occasion::ReviewInvited
+            | Occasion::EmailCode { .. },
+            Recipient::Hotel,
+        ) => return None,
+    };
+    Some(Form { kind, text, html })
+}
+
+/// The part of the message id before the reservation's id. It is the same for each attempt to send one mail.
+pub(super) fn message_name(kind: &str, occasion: Occasion) -> String {
+    match occasion {
+        Occasion::LinkReplaced { number } => format!("{kind}-{number}"),
+        Occasion::LinkRequested { at } | Occasion::PaymentRequested { at } => {
+            format!("{kind}-{}", at.seconds())
+        }
+        Occasion::StayChanged { number }
+        | Occasion::EmailReplaced { index: number }
+        | Occasion::EmailCode { number } => {
+            format!("{kind}-{number}")
+        }
+        Occasion::Confirmed | Occasion::Cancelled | Occasion::ReviewInvited => kind.to_owned(),
+    }
+}
+
+pub(super) fn subject(
+    locale: Locale,
+    reservation: &Reservation,
+    hotel: &Hotel,
+    occasion: Occasion,
+    to: Recipient,
+) -> String {
+    let (stay, name) = (reservation.dates(), &hotel.name);
+    let days = format!("{} to {}", stay.check_in(), stay.check_out());
+    let is_room_cancelled =
+        reservation.changes.latest.as_ref().is_some_and(|change| change.cancelled_room.is_some());
+    match (occasion, to) {
+        (Occasion::LinkReplaced { .. }, _) => text!(locale, "link-title", hotel = name),
+        (Occasion::LinkRequested { .. }, _) => text!(locale, "found-title", hotel = name),
+        (Occasion::EmailReplaced { .. }, _) => text!(locale, "email-replaced-title", hotel = name),
+        (Occasion::ReviewInvited, _) => text!(locale, "review-title", hotel = name),
+        (Occasion::EmailCode { .. }, _) => {
+            text!(locale, "code-subject", code = code(reservation), hotel = name)
+        }
+        (Occasion::PaymentRequested { .. }, Recipient::Guest) => text!(locale, "pay-title", hotel = name),
+        (Occasion::Confirmed, Recipient::Guest) => text!(locale, "confirmed-title", hotel = name),
+        (Occasion::StayChanged { .. }, Recipient::Guest) if is_room_cancelled => {
+            text!(locale, "room-cancelled-title", hotel = name)
+        }
+        (Occasion::StayChanged { .. }, Recipient::Guest) => text!(locale, "changed-title", hotel = name),
+        (Occasion::Cancelled, Recipient::Guest) => text!(locale, "cancelled-title", hotel = name),
+        (Occasion::PaymentRequested { .. }, Recipient::Hotel) => {
+            format!("Payment outstanding: {}, {days}", BookingNumber::from(reservation.id))
+        }
+        (Occasion::Confirmed, Recipient::Hotel) => format!("New booking: {days}"),
+        (Occasion::StayChanged { .. }, Recipient::Hotel) if is_room_cancelled => {
+            format!("One room cancelled: {days}")
+        }
+        (Occasion::StayChanged { .. }, Recipient::Hotel) => format!("Changed booking: {days}"),
+        (Occasion::Cancelled, Recipient::Hotel) => format!("Cancelled: {days}"),
+    }
+}
+
+/// The six digits that confirm a hold; empty if there are none.
+pub(super) fn code(reservation: &Reservation) -> String {
+    reservation.email_check.code.map(|code| code.to_string()).unwrap_or_default()
+}

@@ -1,0 +1,306 @@
+//! Deposits and guarantees: what is due when, charges of the saved card, and payment links.
+
+use contracts::payments::{self, ChargeSavedCard, NotPayable, Payments};
+use contracts::reservations::{
+    AdvanceTestClock, Awaited, CardSaved, CreateTestClock, DayList, DeskAction, GetDayList, GetPayable,
+    NoShow, PaymentFailed, Refusal, RequestPayment, RequestReason, Reservation, RetryCharge, SavedCard,
+    Status, Undo, WaiveFees,
+};
+use domain::{Cancellation, CancellationStep, Hotel, Money, PaymentDue, PaymentId, PaymentTerms, Penalty};
+use protocol::Principal;
+use reservations::{Effect, Occasion};
+
+use crate::change_stay::{change, check};
+use crate::common::*;
+use crate::several_rooms::{cancel_room, chosen, room};
+
+const DAY: &str = "2026-12-24";
+const DEPOSIT: PaymentTerms =
+    PaymentTerms { due: PaymentDue::Deposit, percent: 30, charge_days_before: Some(7) };
+pub const GUARANTEE: PaymentTerms =
+    PaymentTerms { due: PaymentDue::Guarantee, percent: 0, charge_days_before: None };
+pub const AT_HOTEL: PaymentTerms = PaymentTerms { due: PaymentDue::AtHotel, ..GUARANTEE };
+
+/// The flexible rates have these terms.
+pub fn hotel_with(terms: PaymentTerms) -> Hotel {
+    let mut hotel = hotel();
+    hotel.room_types.iter_mut().for_each(|room_type| room_type.rate_plans[0].payment = terms);
+    hotel
+}
+
+fn agency() -> Principal {
+    client("agency")
+}
+
+fn now(bench: &ReservationBench, of: &Reservation) -> Reservation {
+    check(bench);
+    read(bench, &payments(), of.id).unwrap()
+}
+
+fn go_to(bench: &ReservationBench, time: &str) {
+    bench.advance_secs(at(time).seconds() - bench.now().seconds());
+}
+
+/// Pays what is due now, with a card that is saved.
+pub fn give_card(bench: &ReservationBench, held: &Reservation) -> Reservation {
+    let payable =
+        bench.call(&payments(), GetPayable { reservation: held.id, amount: None, at_hotel: false }).unwrap();
+    assert!(payable.saves_card);
+    open_payment(bench, held.id, 1);
+    let card =
+        SavedCard { payment: PaymentId(1), label: "Visa •••• 4242".into(), fingerprint: Some(42) };
+    bench
+        .call(&payments(), CardSaved { reservation: held.id, card, ends_payment: payable.amount.amount == 0 })
+        .unwrap();
+    if payable.amount.amount > 0 {
+        pay_sum(bench, held, 1, payable.amount);
+    }
+    now(bench, held)
+}
+
+/// A double for two nights and 210.00.
+fn booked_with(terms: PaymentTerms) -> (ReservationBench, Reservation) {
+    let bench = open_with(hotel_with(terms));
+    let booked = give_card(&bench, &hold(&bench, &agency(), quote(&bench, nights(DAY, 2), 1)).unwrap());
+    assert_eq!(booked.status(), Status::Confirmed);
+    (bench, booked)
+}
+
+fn charges(bench: &ReservationBench) -> Vec<ChargeSavedCard> {
+    let charge =
+        |command| if let payments::Command::ChargeSavedCard(charge) = command { Some(charge) } else { None };
+    bench.sent::<Payments>().into_iter().filter_map(charge).collect()
+}
+
+#[track_caller]
+fn charged(bench: &ReservationBench, amount: i64) -> ChargeSavedCard {
+    let mut found = charges(bench);
+    assert_eq!(
+        found.iter().map(|charge| (charge.card.0, charge.amount.amount)).collect::<Vec<_>>(),
+        [(1, amount)]
+    );
+    found.remove(0)
+}
+
+fn listed(bench: &ReservationBench) -> usize {
+    let request = GetDayList { hotel: hotel().id, date: date(DAY), list: DayList::PaymentRequested };
+    bench.call(&staff(hotel().id), request).unwrap().items.len()
+}
+
+fn requested(reservation: &Reservation) -> Option<(i64, RequestReason)> {
+    reservation.payment_request().map(|request| (request.amount, request.reason))
+}
+
+#[test]
+fn the_rest_of_a_deposit_is_charged_once_when_it_is_due() {
+    let (bench, booked) = booked_with(DEPOSIT);
+    assert_eq!((booked.paid(), booked.totals().due), (6_300, 14_700));
+    let scheduled: Vec<_> =
+        booked.scheduled_charges(bench.now()).iter().map(|charge| (charge.at, charge.amount)).collect();
+    assert_eq!(scheduled, [(at("2026-12-17T14:00:00Z"), 14_700)]);
+    go_to(&bench, "2026-12-17T13:59:59Z");
+    assert_eq!(charges(&bench), []);
+    bench.advance_secs(1);
+    let charge = charged(&bench, 14_700);
+    pay_sum(&bench, &booked, charge.payment.0, charge.amount);
+    go_to(&bench, "2026-12-24T20:00:00Z");
+    assert_eq!(
+        (charges(&bench), now(&bench, &booked).collection, now(&bench, &booked).totals().balance),
+        (vec![], None, 0)
+    );
+}
+
+#[test]
+fn a_deposit_follows_the_time_left_and_the_bank_s_minimum() {
+    for (arrival, amount, percent, due_now) in [
+        (DAY, 10_000, 30, 3_150),
+        ("2026-11-29", 10_000, 30, 10_500),
+        (DAY, 1_000, 1, 50),
+        (DAY, 1_000, 99, 1_050),
+        (DAY, 40, 30, 0),
+    ] {
+        let mut hotel = hotel_with(PaymentTerms { percent, ..DEPOSIT });
+        hotel.room_types[0].rate_plans[0].amount = amount;
+        assert_eq!(
+            quote(&open_with(hotel), nights(arrival, 1), 1).due_now(),
+            due_now,
+            "{arrival} {amount} {percent}"
+        );
+    }
+}
+
+#[test]
+fn a_hold_takes_its_deposit_or_its_total() {
+    let bench = open_with(hotel_with(DEPOSIT));
+    let held = hold(&bench, &agency(), quote(&bench, nights(DAY, 2), 1)).unwrap();
+    let payable = |amount| {
+        let request = GetPayable {
+            reservation: held.id,
+            amount: Some(Money::new(amount, held.currency)),
+            at_hotel: false,
+        };
+        bench.call(&agency(), request).map(|payable| (payable.saves_card, payable.remaining))
+    };
+    assert_eq!(
+        (held.awaited(), payable(6_300), payable(21_000)),
+        (Some(Awaited::Payment), Ok((true, 14_700)), Ok((false, 0)))
+    );
+    assert!(matches!(payable(0), Err(Refusal::NotPayable(NotPayable::WrongAmount { .. }))));
+    pay_sum(&bench, &held, 5, Money::new(100, held.currency));
+    assert_eq!(now(&bench, &held).status(), Status::Held);
+}
+
+#[test]
+fn a_charge_that_fails_becomes_a_payment_link_that_staff_sees() {
+    let (bench, booked) = booked_with(DEPOSIT);
+    go_to(&bench, "2026-12-17T14:00:00Z");
+    let payment = charged(&bench, 14_700).payment;
+    bench.effects();
+    bench
+        .call(&payments(), PaymentFailed { reservation: booked.id, payment, needs_authentication: true })
+        .unwrap();
+    let is_request =
+        |Effect::Mail { occasion, .. }: &&Effect| matches!(occasion, Occasion::PaymentRequested { .. });
+    assert_eq!(bench.effects().iter().filter(is_request).count(), 2, "to the guest and to the hotel");
+    go_to(&bench, "2026-12-20T14:00:00Z");
+    assert_eq!((charges(&bench), bench.effects(), listed(&bench)), (vec![], vec![], 1));
+    assert_eq!(requested(&now(&bench, &booked)), Some((14_700, RequestReason::AuthenticationRequired)));
+    bench.call(&staff(hotel().id), RetryCharge { reservation: booked.id }).unwrap();
+    charged(&bench, 14_700);
+    // No answer comes.
+    bench.advance_secs(3600);
+    assert_eq!(requested(&now(&bench, &booked)), Some((14_700, RequestReason::ChargeFailed)));
+    pay_sum(&bench, &booked, 9, Money::new(14_700, booked.currency));
+    assert_eq!((now(&bench, &booked).collection, listed(&bench)), (None, 0));
+}
+
+#[test]
+fn a_guarantee_is_charged_for_a_late_cancellation_only() {
+    let (bench, booked) = booked_with(GUARANTEE);
+    assert_eq!(
+        (booked.paid(), cancel(&bench, &agency(), booked.id).unwrap().totals().balance, charges(&bench)),
+        (0, 0, vec![])
+    );
+    let (bench, booked) = booked_with(GUARANTEE);
+    assert_eq!(
+        bench.call(&staff(hotel().id), RetryCharge { reservation: booked.id }),
+        Err(Refusal::NotPayable(NotPayable::Paid))
+    );
+    go_to(&bench, "2026-12-24T08:00:00Z");
+    cancel(&bench, &agency(), booked.id).unwrap();
+    let charge = charged(&bench, 16_800);
+    pay_sum(&bench, &booked, charge.payment.0, charge.amount);
+    assert_eq!((now(&bench, &booked).totals().balance, now(&bench, &booked).paid()), (0, 16_800));
+}
+
+#[test]
+fn the_fee_of_a_no_show_waits_until_it_cannot_be_undone() {
+    let ((bench, booked), desk) = (booked_with(GUARANTEE), staff(hotel().id));
+    go_to(&bench, "2026-12-24T22:00:00Z");
+    bench.call(&desk, NoShow { reservation: booked.id }).unwrap();
+    bench.call(&desk, Undo { reservation: booked.id, expect: None, action: DeskAction::NoShow }).unwrap();
+    go_to(&bench, "2026-12-25T08:00:00Z");
+    bench.call(&desk, NoShow { reservation: booked.id }).unwrap();
+    assert_eq!(
+        bench.call(&desk, RetryCharge { reservation: booked.id }),
+        Err(Refusal::WrongStatus { status: Status::NoShow })
+    );
+    go_to(&bench, "2026-12-26T03:59:00Z");
+    assert_eq!(charges(&bench), []);
+    bench.advance_secs(60);
+    let payment = charged(&bench, 16_800).payment;
+    bench
+        .call(&payments(), PaymentFailed { reservation: booked.id, payment, needs_authentication: false })
+        .unwrap();
+    let waived = bench.call(&desk, WaiveFees { reservation: booked.id }).unwrap();
+    assert_eq!(
+        (waived.totals().balance, waived.penalty(), waived.folio.taxes(|_| true), listed(&bench)),
+        (0, 0, vec![], 0)
+    );
+}
+
+#[test]
+fn fees_rise_in_steps_of_nights_and_percent() {
+    let mut hotel = hotel_with(DEPOSIT);
+    let step = |hours_before, percent| CancellationStep { hours_before, penalty: Penalty::Percent(percent) };
+    hotel.room_types[0].rate_plans[0].cancellation = Cancellation {
+        free_until_hours: Some(720),
+        penalty: Penalty::Nights(1),
+        steps: vec![step(480, 10), step(240, 50), step(24, 100)],
+    };
+    let bench = open_with(hotel);
+    let booked = give_card(&bench, &hold(&bench, &agency(), quote(&bench, nights(DAY, 4), 1)).unwrap());
+    let steps: Vec<_> =
+        booked.as_quote().fee_steps().iter().map(|step| (step.after.unwrap(), step.amount)).collect();
+    let expected = [
+        ("2026-11-24T14:00:00Z", 10_500),
+        ("2026-12-14T14:00:00Z", 21_000),
+        ("2026-12-23T14:00:00Z", 42_000),
+    ];
+    assert_eq!(steps, expected.map(|(after, amount)| (at(after), amount)), "a fee never falls");
+    assert_eq!(booked.refund_at(at("2026-12-10T00:00:00Z")).amount, 12_600 - 10_500);
+    go_to(&bench, "2026-12-15T00:00:00Z");
+    cancel(&bench, &agency(), booked.id).unwrap();
+    charged(&bench, 21_000 - 12_600);
+}
+
+#[test]
+fn a_fee_in_nights_is_charged_once_for_a_stay_that_is_shortened_first() {
+    let mut hotel = hotel_with(DEPOSIT);
+    hotel.room_types[0].rate_plans[0].cancellation =
+        Cancellation { free_until_hours: None, penalty: Penalty::Nights(1), steps: Vec::new() };
+    let bench = open_with(hotel);
+    let booked = give_card(&bench, &hold(&bench, &agency(), quote(&bench, nights(DAY, 10), 1)).unwrap());
+    let shorter = change(&bench, &agency(), &booked, nights(DAY, 1), 1).unwrap().change;
+    let cancelled = cancel(&bench, &agency(), booked.id).unwrap();
+    assert_eq!(shorter.penalty + cancelled.penalty(), 10_500);
+}
+
+#[test]
+fn a_change_pays_its_deposit_and_moves_the_charge() {
+    let (bench, booked) = booked_with(DEPOSIT);
+    let longer = change(&bench, &agency(), &booked, nights("2027-01-24", 3), 1).unwrap().change;
+    assert_eq!((longer.payable, longer.due_at_hotel), (3_150, 22_050));
+    crate::change_stay::pay_change(&bench, booked.id, &longer, 2);
+    go_to(&bench, "2027-01-17T13:00:00Z");
+    assert_eq!(charges(&bench), []);
+    bench.advance_secs(3600);
+    charged(&bench, 22_050);
+}
+
+#[test]
+fn after_one_room_is_cancelled_the_rest_is_charged_by_the_test_clock() {
+    let bench = open_with(hotel_with(DEPOSIT));
+    let quote =
+        chosen(&bench, vec![room(0, 0, nights(DAY, 2), 2), room(1, 0, nights(DAY, 2), 1)]).unwrap().unwrap();
+    let booked = give_card(&bench, &hold(&bench, &agency(), quote).unwrap());
+    assert_eq!(
+        (booked.paid(), cancel_room(&bench, &agency(), &booked, 2).unwrap().change.refund),
+        (6_300 + 4_410, 0)
+    );
+    let (hotel, manager) = (hotel().id, staff(hotel().id));
+    bench.call(&manager, CreateTestClock { hotel, to: None }).unwrap();
+    bench.call(&manager, AdvanceTestClock { hotel, to: at("2026-12-20T00:00:00Z") }).unwrap();
+    charged(&bench, 21_000 - 10_710);
+}
+
+#[test]
+fn staff_asks_for_a_part_by_link() {
+    let ((bench, booked), desk) = (booked_with(GUARANTEE), staff(hotel().id));
+    let ask = |amount| {
+        bench.call(
+            &desk,
+            RequestPayment { reservation: booked.id, amount: Some(Money::new(amount, booked.currency)) },
+        )
+    };
+    assert!(matches!(ask(21_001), Err(Refusal::NotPayable(NotPayable::WrongAmount { .. }))));
+    assert!(matches!(ask(49), Err(Refusal::NotPayable(NotPayable::BeyondBankLimits { .. }))));
+    assert_eq!(requested(&ask(5_000).unwrap()), Some((5_000, RequestReason::Staff)));
+    assert_eq!(ask(6_000), Err(Refusal::LinkJustSent { wait_secs: 60 }));
+    let amount = bench
+        .call(&agency(), GetPayable { reservation: booked.id, amount: None, at_hotel: false })
+        .unwrap()
+        .amount;
+    pay_sum(&bench, &booked, 2, amount);
+    assert_eq!((now(&bench, &booked).totals().due, listed(&bench)), (16_000, 0));
+}

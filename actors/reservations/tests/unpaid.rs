@@ -1,0 +1,161 @@
+//! Bookings for which nothing is due now: the code that proves a visitor's address, and the limits.
+
+use contracts::reservations::{
+    Awaited, Configure, Confirm, EmailCheck, EmailCode, Guest, Modify, Refusal, RequestReason, Reservation,
+    Settings, Status, UnpaidLimit,
+};
+use protocol::Principal;
+use reservations::{Effect, Occasion};
+
+use crate::change_stay::{change, check};
+use crate::collection::{AT_HOTEL, GUARANTEE, give_card, hotel_with};
+use crate::common::*;
+
+const DAY: &str = "2026-12-24";
+
+fn confirm(
+    bench: &ReservationBench,
+    caller: &Principal,
+    of: &Reservation,
+    code: Option<EmailCode>,
+) -> Reservation {
+    let reply =
+        bench.call(caller, Confirm { reservation: of.id, code, has_verified_account: false }).unwrap();
+    deliver(bench);
+    check(bench);
+    reply
+}
+
+fn codes_mailed(bench: &ReservationBench) -> usize {
+    bench
+        .effects()
+        .iter()
+        .filter(|Effect::Mail { occasion, .. }| matches!(occasion, Occasion::EmailCode { .. }))
+        .count()
+}
+
+fn set_email(bench: &ReservationBench, caller: &Principal, of: &Reservation, email: &str) {
+    bench
+        .call(caller, Modify { guest: Some(Guest { email: email.into(), ..guest() }), ..Modify::new(of.id) })
+        .unwrap();
+}
+
+/// A new visitor holds a double, and proves an address.
+fn visit(bench: &ReservationBench, email: &str, day: &str) -> (Principal, Reservation) {
+    let visitor = guest_session(&format!("gst_{email}{day}"));
+    let held = hold(bench, &visitor, quote(bench, nights(day, 2), 1)).unwrap();
+    set_email(bench, &visitor, &held, email);
+    let code = confirm(bench, &visitor, &held, None).email_check.code;
+    (visitor.clone(), confirm(bench, &visitor, &held, code))
+}
+
+#[test]
+fn partners_and_verified_accounts_confirm_at_once_if_nothing_is_due() {
+    let (bench, agency, ann) = (open_with(hotel_with(AT_HOTEL)), client("agency"), user("ann"));
+    let held = hold(&bench, &agency, quote(&bench, nights(DAY, 2), 1)).unwrap();
+    let booked = confirm(&bench, &agency, &held, None);
+    assert_eq!((booked.status(), booked.totals().balance), (Status::Confirmed, 21_000));
+    assert_eq!(confirm(&bench, &agency, &held, None), booked, "a retry");
+    let held = hold(&bench, &ann, quote(&bench, nights(DAY, 2), 1)).unwrap();
+    let verified = |held: &Reservation| {
+        bench.call(&ann, Confirm { reservation: held.id, code: None, has_verified_account: true }).unwrap()
+    };
+    assert_eq!(verified(&held).status(), Status::Confirmed);
+    let saver =
+        hold(&bench, &ann, offers(&bench, nights("2027-01-05", 1), 2, 1).unwrap().remove(1).quote).unwrap();
+    assert_eq!((verified(&saver).awaited(), codes_mailed(&bench)), (Some(Awaited::Payment), 0));
+    // Without a card, the fee is asked for by mail.
+    bench.set_now(at("2026-12-24T08:00:00Z"));
+    let request = cancel(&bench, &agency, booked.id).unwrap().payment_request().unwrap();
+    assert_eq!((request.amount, request.reason), (16_800, RequestReason::NoCard));
+}
+
+#[test]
+fn a_visitor_proves_the_address_that_the_booking_has() {
+    let (bench, visitor) = (open_with(hotel_with(AT_HOTEL)), guest_session("gst_1"));
+    let held = hold(&bench, &visitor, quote(&bench, nights(DAY, 2), 1)).unwrap();
+    let first = confirm(&bench, &visitor, &held, None);
+    assert_eq!(confirm(&bench, &visitor, &held, None), first);
+    assert_eq!((first.awaited(), codes_mailed(&bench)), (Some(Awaited::EmailCode), 1));
+    assert!(first.hold_expires_at() > held.hold_expires_at());
+    set_email(&bench, &visitor, &held, "victim@example.org");
+    let second = confirm(&bench, &visitor, &held, first.email_check.code);
+    assert_eq!((second.status(), codes_mailed(&bench)), (Status::Held, 1));
+    assert_eq!(confirm(&bench, &visitor, &held, second.email_check.code).status(), Status::Confirmed);
+}
+
+#[test]
+fn a_code_cannot_be_guessed_or_mailed_without_end() {
+    let (bench, visitor) = (open_with(hotel_with(AT_HOTEL)), guest_session("gst_1"));
+    let held = hold(&bench, &visitor, quote(&bench, nights(DAY, 2), 1)).unwrap();
+    let ask = |_| {
+        bench.advance_secs(61);
+        confirm(&bench, &visitor, &held, None).email_check.code.unwrap()
+    };
+    let code = (0..6).map(ask).collect::<Vec<_>>()[0];
+    assert_eq!(codes_mailed(&bench), usize::from(EmailCheck::MAILS_MAX));
+    for wrong in 1..=EmailCheck::FAILURES_MAX {
+        confirm(&bench, &visitor, &held, Some(EmailCode(code.0 ^ u32::from(wrong))));
+    }
+    assert_eq!(confirm(&bench, &visitor, &held, Some(code)).status(), Status::Held);
+    pay(&bench, &held, 1);
+    assert_eq!(status(&bench, held.id), Status::Confirmed);
+    assert_eq!(
+        ["012 345", "０１２３４５", "12345", "12345a"].map(|text| text.parse().ok()),
+        [Some(EmailCode(12_345)), Some(EmailCode(12_345)), None, None]
+    );
+}
+
+#[test]
+fn a_guarantee_needs_the_card_and_then_the_code() {
+    let (bench, visitor) = (open_with(hotel_with(GUARANTEE)), guest_session("gst_1"));
+    let held = hold(&bench, &visitor, quote(&bench, nights(DAY, 2), 1)).unwrap();
+    assert_eq!(
+        (confirm(&bench, &visitor, &held, None).awaited(), codes_mailed(&bench)),
+        (Some(Awaited::Card), 0)
+    );
+    let code = give_card(&bench, &held).email_check.code;
+    assert_eq!(
+        (confirm(&bench, &visitor, &held, code).status(), codes_mailed(&bench)),
+        (Status::Confirmed, 1)
+    );
+}
+
+#[test]
+fn bookings_without_a_card_get_half_of_the_rooms() {
+    // One of three.
+    let bench = open_with(hotel_with(AT_HOTEL));
+    let (ann, first) = visit(&bench, "ann@example.org", DAY);
+    let (_, second) = visit(&bench, "bob@example.org", "2026-12-25");
+    assert_eq!(
+        (first.status(), second.unpaid_limit, second.awaited()),
+        (Status::Confirmed, Some(UnpaidLimit::OfHotel), Some(Awaited::Card))
+    );
+    assert_eq!(give_card(&bench, &second).status(), Status::Confirmed);
+    let (eve, later) = visit(&bench, "eve@example.org", "2027-02-01");
+    assert_eq!(change(&bench, &eve, &later, nights(DAY, 1), 1), Err(Refusal::TooManyUnpaidRooms));
+    cancel(&bench, &ann, first.id).unwrap();
+    change(&bench, &eve, &later, nights(DAY, 1), 1).unwrap();
+}
+
+#[test]
+fn a_mailbox_has_a_limited_number_of_unpaid_rooms() {
+    let bench = open_with(hotel_with(AT_HOTEL));
+    let settings = Settings { guest_unpaid_rooms_max: 2, ..Settings::default() };
+    bench.call(&administrator(), Configure { slot: hotel().id.slot(), settings }).unwrap();
+    let (ann, first) = visit(&bench, "ann@example.org", DAY);
+    set_email(&bench, &ann, &first, "other@example.org");
+    assert_eq!(visit(&bench, "Ann+2@example.org", "2027-01-05").1.status(), Status::Confirmed);
+    let (_, third) = visit(&bench, "ann+3@example.org", "2027-02-05");
+    assert_eq!(
+        (third.unpaid_limit, third.awaited(), third.due_now()),
+        (Some(UnpaidLimit::OfGuest), Some(Awaited::Payment), 21_000)
+    );
+    pay(&bench, &third, 1);
+    pay(&bench, &first, 2);
+    assert_eq!(
+        visit(&bench, "ann@example.org", "2027-03-05").1.status(),
+        Status::Confirmed,
+        "paid rooms do not count"
+    );
+}

@@ -1,0 +1,113 @@
+//! Collects money after the booking: from the saved card, or by a link that the guest is mailed.
+
+use domain::{Money, PaymentId, ReservationId};
+use protocol::{Access, Request, Route, Timestamp};
+use serde::{Deserialize, Serialize};
+
+use super::Reservation;
+use crate::scope;
+
+/// A card that the bank keeps for later charges.
+#[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
+pub struct SavedCard {
+    /// The payment that saved it. `payments` has the bank's ids with it.
+    pub payment: PaymentId,
+    /// The masked card: `Visa •••• 4242`.
+    pub label: String,
+    /// A hash of the bank's fingerprint, which is the same each time that the card is entered.
+    pub fingerprint: Option<u64>,
+}
+
+/// The bank has saved the card of a payment. For a payment of 0 this is the report of its success. For others it comes before
+/// [`super::PaymentSucceeded`].
+#[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize, Request)]
+#[request(reply = (), route = Route::Slot(self.reservation.slot()), access = Access::services(&["payments"]))]
+pub struct CardSaved {
+    pub reservation: ReservationId,
+    pub card: SavedCard,
+    /// Whether the payment is for 0.
+    pub ends_payment: bool,
+}
+
+/// An amount that is being collected.
+#[derive(Debug, Clone, Copy, PartialEq, Eq, Serialize, Deserialize)]
+pub enum Collection {
+    /// The saved card is being charged.
+    Charging {
+        payment: PaymentId,
+        /// In minor units.
+        amount: i64,
+        /// The server's time.
+        since: Timestamp,
+    },
+    Requested(PaymentRequest),
+}
+
+/// The guest was asked to pay, with the link to the booking.
+#[derive(Debug, Clone, Copy, PartialEq, Eq, Serialize, Deserialize)]
+pub struct PaymentRequest {
+    /// The part that is still unpaid, in minor units.
+    pub amount: i64,
+    pub at: Timestamp,
+    pub reason: RequestReason,
+}
+
+/// Why a guest was asked to pay. Stored: variants are only appended.
+#[derive(Debug, Clone, Copy, PartialEq, Eq, Serialize, Deserialize)]
+pub enum RequestReason {
+    Staff,
+    /// The amount is due, and no card is saved.
+    NoCard,
+    /// The charge of the saved card failed.
+    ChargeFailed,
+    /// The card's issuer wants 3-D Secure, which needs the guest.
+    AuthenticationRequired,
+}
+
+impl RequestReason {
+    /// The name in REST responses, on pages and in the data of templates.
+    pub const fn as_str(self) -> &'static str {
+        match self {
+            Self::Staff => "staff",
+            Self::NoCard => "no_card",
+            Self::ChargeFailed => "charge_failed",
+            Self::AuthenticationRequired => "authentication_required",
+        }
+    }
+}
+
+/// Staff mails the guest a payment link, at most once a minute.
+#[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize, Request)]
+#[request(reply = Reservation, route = Route::Slot(self.reservation.slot()), access = Access::scopes(&[scope::HOTEL_MANAGE]))]
+pub struct RequestPayment {
+    pub reservation: ReservationId,
+    /// `None`: the amount that was requested before, or else all that is due without the taxes that are paid at the hotel.
+    pub amount: Option<Money>,
+}
+
+/// Staff tries the saved card again. Only the amount that the guest has agreed to can be charged: [`Reservation::overdue_at`].
+#[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize, Request)]
+#[request(reply = Reservation, route = Route::Slot(self.reservation.slot()), access = Access::scopes(&[scope::HOTEL_MANAGE]))]
+pub struct RetryCharge {
+    pub reservation: ReservationId,
+}
+
+/// Staff waives [`Reservation::unpaid_fees`], with a negative fee on the folio.
+#[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize, Request)]
+#[request(reply = Reservation, route = Route::Slot(self.reservation.slot()), access = Access::scopes(&[scope::HOTEL_MANAGE]))]
+pub struct WaiveFees {
+    pub reservation: ReservationId,
+}
+
+impl Reservation {
+    /// The request that the guest has not paid yet.
+    pub const fn payment_request(&self) -> Option<PaymentRequest> {
+        if let Some(Collection::Requested(request)) = self.collection { Some(request) } else { None }
+    }
+
+    /// The fees that are neither paid nor waived, in minor units. Payments and discounts cover fees first.
+    pub fn unpaid_fees(&self) -> i64 {
+        let due = self.folio.sum(super::FolioItem::is_in_total);
+        if self.was_confirmed() { (self.totals().due_for_stay - due).max(0) } else { 0 }
+    }
+}

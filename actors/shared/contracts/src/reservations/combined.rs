@@ -1,0 +1,175 @@
+//! Different rooms in one booking: a quote that combines quotes for equal rooms.
+
+use domain::{Date, RatePlanId, RoomTypeId, StayDates, TaxAmount};
+use serde::{Deserialize, Serialize};
+
+use super::{InvalidField, PartyError, Quote, ROOMS_MAX};
+use crate::payments::rooms_text;
+
+/// The most quotes that one combines.
+pub const PARTS_MAX: usize = 10;
+
+/// Equal rooms that a guest has chosen as a part of a booking.
+#[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
+pub struct RoomChoice {
+    pub room_type: RoomTypeId,
+    pub rate_plan: RatePlanId,
+    pub stay: StayDates,
+    pub rooms: u32,
+    /// All people, with the children.
+    pub guests: u32,
+    /// The age of each child.
+    pub children: Vec<u8>,
+}
+
+impl From<&Quote> for RoomChoice {
+    fn from(quote: &Quote) -> Self {
+        let Quote { room_type, rate_plan, stay, rooms, guests, .. } = *quote;
+        Self { room_type, rate_plan, stay, rooms, guests, children: quote.children.clone() }
+    }
+}
+
+impl Quote {
+    /// The quote for a new booking of all these. Its total is the sum of theirs, and its rooms are in their order.
+    ///
+    /// # Errors
+    /// If they are too many or of different hotels, or their dates are apart.
+    pub fn combine(quotes: Vec<Self>) -> Result<Self, InvalidField> {
+        let (mut parts, mut extras) = (Vec::new(), Vec::new());
+        for mut quote in quotes {
+            quote.total -= quote.extras_total();
+            extras.append(&mut quote.extras);
+            parts.extend_from_slice(quote.parts());
+        }
+        (0..).zip(&mut parts).for_each(|(number, part)| part.group = number);
+        Ok(Self::of_parts(parts)?.with_extras(extras))
+    }
+
+    /// Adds up quotes that are for equal rooms and have no extras.
+    ///
+    /// # Errors
+    /// See [`Self::combine`].
+    pub fn of_parts(mut parts: Vec<Self>) -> Result<Self, InvalidField> {
+        if parts.len() == 1 {
+            return Ok(parts.remove(0));
+        }
+        let lead = parts.iter().min_by_key(|part| part.is_kept).filter(|_| parts.len() <= PARTS_MAX);
+        let lead = lead.ok_or(InvalidField::TooManyParts { max: PARTS_MAX as u32 })?;
+        if parts.iter().any(|part| (part.hotel, part.currency) != (lead.hotel, lead.currency)) {
+            return Err(InvalidField::OffersOfSeveralHotels);
+        }
+        let count = |of: fn(&Self) -> u32| parts.iter().map(of).fold(0, u32::saturating_add);
+        let sum = |of: &dyn Fn(&Self) -> i64| parts.iter().map(of).fold(0, i64::saturating_add);
+        if count(|part| part.rooms) > ROOMS_MAX {
+            return Err(PartyError::Rooms.into());
+        }
+        let stay = span(&parts).ok_or(InvalidField::RoomsApart)?;
+        let price = |part: &Self, night| {
+            part.priced_nights().find(|(own, _)| *own == night).map_or(0, |(_, price)| price)
+        };
+        let mut children: Vec<_> = parts.iter().flat_map(|part| part.children.iter().copied()).collect();
+        children.sort_unstable();
+        let strictest =
+            parts.iter().min_by_key(|part| (part.policy.penalty.is_zero(), part.policy.free_until));
+        let mut policy = strictest.unwrap_or(lead).policy.clone();
+        policy.guest_until =
+            parts.iter().map(|part| part.policy.guest_until).fold(policy.guest_until, Ord::min);
+        let whole = Self {
+            room_name: distinct(&parts, |part| &part.room_name).join(", "),
+            plan_name: distinct(&parts, |part| &part.plan_name).join(", "),
+            stay,
+            rooms: count(|part| part.rooms),
+            guests: count(|part| part.guests),
+            nightly: stay.nights().map(|night| sum(&|part| price(part, night))).collect(),
+            taxes: added_up(parts.iter().flat_map(|part| &part.taxes)),
+            total: sum(&|part| part.total),
+            policy,
+            expires_at: parts
+                .iter()
+                .filter(|part| !part.is_kept)
+                .map(|part| part.expires_at)
+                .fold(lead.expires_at, Ord::min),
+            meal_plan: lead.meal_plan.filter(|_| parts.iter().all(|part| part.meal_plan == lead.meal_plan)),
+            meal_amount: 0,
+            taxes_at_hotel: added_up(parts.iter().flat_map(|part| &part.taxes_at_hotel)),
+            children,
+            nights_over: 0,
+            untouched_nights: Vec::new(),
+            room_prices: Vec::new(),
+            promo_code: parts.iter().find_map(|part| part.promo_code.clone()),
+            savings: sum(&|part| part.savings),
+            payment: parts
+                .iter()
+                .map(|part| part.payment)
+                .min_by_key(|payment| payment.due)
+                .unwrap_or_default(),
+            group: 0,
+            is_kept: false,
+            ..lead.clone()
+        };
+        Ok(Self { combined: parts, ..whole })
+    }
+
+    /// Adds up its parts again, after they have changed.
+    ///
+    /// # Errors
+    /// See [`Self::combine`].
+    pub fn added_up(self) -> Result<Self, InvalidField> {
+        if self.combined.is_empty() {
+            return Ok(self);
+        }
+        let Self { combined, extras, nights_over, changed_room, expires_at, .. } = self;
+        Ok(Self { nights_over, changed_room, expires_at, ..Self::of_parts(combined)? }.with_extras(extras))
+    }
+
+    /// Its quotes for equal rooms: those that it combines, or else itself.
+    pub fn parts(&self) -> &[Self] {
+        if self.combined.is_empty() { std::slice::from_ref(self) } else { &self.combined }
+    }
+
+    /// See [`Self::parts`] and [`Self::added_up`].
+    pub fn parts_mut(&mut self) -> &mut [Self] {
+        if self.combined.is_empty() { std::slice::from_mut(self) } else { &mut self.combined }
+    }
+
+    /// The parts that are new or change.
+    pub fn changed_parts(&self) -> impl Iterator<Item = &Self> {
+        self.parts().iter().filter(|part| !part.is_kept)
+    }
+
+    /// `Double`, `2 × Double`, or `Double, 2 × Twin`.
+    pub fn rooms_text(&self) -> String {
+        let text = |name| {
+            rooms_text(
+                self.parts().iter().filter(|part| part.room_name == name).map(|part| part.rooms).sum(),
+                name,
+            )
+        };
+        distinct(self.parts(), |part| &part.room_name).into_iter().map(text).collect::<Vec<_>>().join(", ")
+    }
+}
+
+/// From the first check-in to the last check-out. `None` if that is too long, or has a night without a room.
+fn span(parts: &[Quote]) -> Option<StayDates> {
+    let check_in = parts.iter().map(|part| part.stay.check_in()).min()?;
+    let span = StayDates::new(check_in, parts.iter().map(|part| part.stay.check_out()).max()?).ok()?;
+    let has_room =
+        |night: Date| parts.iter().any(|part| (part.stay.check_in()..part.stay.check_out()).contains(&night));
+    span.nights().all(has_room).then_some(span)
+}
+
+fn distinct(parts: &[Quote], name: fn(&Quote) -> &String) -> Vec<&str> {
+    let mut names = Vec::new();
+    for name in parts.iter().map(|part| name(part).as_str()) {
+        if !names.contains(&name) {
+            names.push(name);
+        }
+    }
+    names
+}
+
+fn added_up<'a>(taxes: impl Iterator<Item = &'a TaxAmount>) -> Vec<TaxAmount> {
+    let mut sums = Vec::new();
+    taxes.for_each(|tax| tax.clone().add_to(&mut sums, 1));
+    sums
+}

@@ -1,0 +1,142 @@
+//! Confirms a hold for which nothing is due now. A visitor proves an email address first, and is limited in unpaid rooms.
+
+use domain::ReservationId;
+use protocol::{Request, Route, Timestamp};
+use serde::{Deserialize, Serialize};
+
+use super::hold::OWNER_OR_STAFF;
+use super::{Reservation, Status};
+
+/// Confirms a hold if it waits for nothing else. Otherwise the reply is still held, and [`Reservation::awaited`] tells why. A wrong
+/// code is counted, so it is not a refusal either.
+#[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize, Request)]
+#[request(reply = Reservation, route = Route::Slot(self.reservation.slot()), access = OWNER_OR_STAFF)]
+pub struct Confirm {
+    pub reservation: ReservationId,
+    /// The code from the guest's mail. Without it, a code that is needed is mailed, at most once a minute.
+    pub code: Option<EmailCode>,
+    /// See [`super::Hold::has_verified_account`].
+    pub has_verified_account: bool,
+}
+
+/// Six digits that prove access to the guest's mailbox. They are valid for one hold, and open nothing.
+#[derive(Clone, Copy, PartialEq, Eq, Serialize, Deserialize)]
+pub struct EmailCode(pub u32);
+
+/// The text is not an [`EmailCode`].
+#[derive(Debug, Clone, Copy, PartialEq, Eq, thiserror::Error)]
+#[error("the code has six digits")]
+pub struct NotAnEmailCode;
+
+impl std::str::FromStr for EmailCode {
+    type Err = NotAnEmailCode;
+
+    /// Ignores spaces and hyphens, and reads the full-width digits of Japanese and the digits of Arabic keyboards.
+    fn from_str(text: &str) -> Result<Self, NotAnEmailCode> {
+        let digit = |letter: char| {
+            ['0', '０', '٠', '۰']
+                .into_iter()
+                .find_map(|zero| u32::from(letter).checked_sub(zero.into()).filter(|digit| *digit < 10))
+        };
+        let digits: Option<Vec<_>> =
+            text.chars().filter(|letter| !" \t\n\u{a0}\u{3000}-".contains(*letter)).map(digit).collect();
+        let digits = digits.filter(|digits| digits.len() == 6).ok_or(NotAnEmailCode)?;
+        Ok(Self(digits.into_iter().fold(0, |code, digit| code * 10 + digit)))
+    }
+}
+
+impl std::fmt::Display for EmailCode {
+    fn fmt(&self, f: &mut std::fmt::Formatter<'_>) -> std::fmt::Result {
+        write!(f, "{:06}", self.0)
+    }
+}
+
+impl std::fmt::Debug for EmailCode {
+    fn fmt(&self, f: &mut std::fmt::Formatter<'_>) -> std::fmt::Result {
+        f.write_str("EmailCode")
+    }
+}
+
+/// How far a visitor has proved an email address.
+#[derive(Debug, Clone, Copy, Default, PartialEq, Eq, Serialize, Deserialize)]
+pub struct EmailCheck {
+    pub is_confirmed: bool,
+    /// The code that was mailed to the present address. No response or page may show it.
+    pub code: Option<EmailCode>,
+    /// The number of wrong codes.
+    pub failures: u8,
+    /// The number of mails with a code.
+    pub mails: u8,
+    pub mailed_at: Option<Timestamp>,
+}
+
+impl EmailCheck {
+    /// The most wrong codes of a hold.
+    pub const FAILURES_MAX: u8 = 5;
+    /// The most mails with a code of a hold.
+    pub const MAILS_MAX: u8 = 3;
+
+    /// Whether no code can confirm the hold any more. It can still be paid.
+    pub const fn is_used_up(self) -> bool {
+        self.failures >= Self::FAILURES_MAX || (self.code.is_none() && self.mails >= Self::MAILS_MAX)
+    }
+}
+
+/// The limit of unpaid rooms that a hold has exceeded: see [`super::Settings`].
+#[derive(Debug, Clone, Copy, PartialEq, Eq, Serialize, Deserialize)]
+pub enum UnpaidLimit {
+    /// Too many of the hotel's rooms are booked without a card. This booking needs one as a guarantee.
+    OfHotel,
+    /// The guest has too many unpaid rooms at the hotel. This booking is paid now.
+    OfGuest,
+}
+
+/// The next step that a hold needs.
+#[derive(Debug, Clone, Copy, PartialEq, Eq)]
+pub enum Awaited {
+    /// A payment of [`Reservation::due_now`].
+    Payment,
+    /// A payment of 0, which saves the card.
+    Card,
+    /// [`Confirm`] with the code that was mailed.
+    EmailCode,
+    /// [`Confirm`].
+    Confirmation,
+}
+
+impl Awaited {
+    /// The name in REST responses and on pages.
+    pub const fn as_str(self) -> &'static str {
+        match self {
+            Self::Payment => "payment",
+            Self::Card => "card",
+            Self::EmailCode => "email_code",
+            Self::Confirmation => "confirmation",
+        }
+    }
+}
+
+impl Reservation {
+    /// `None` unless it is held.
+    pub fn awaited(&self) -> Option<Awaited> {
+        (self.status() == Status::Held).then(|| {
+            if self.due_now() > 0 {
+                Awaited::Payment
+            } else if self.card.is_none() && self.needs_card() {
+                Awaited::Card
+            } else if self.email_check.code.is_some()
+                || (self.email_check.is_used_up() && !self.email_check.is_confirmed)
+            {
+                Awaited::EmailCode
+            } else {
+                Awaited::Confirmation
+            }
+        })
+    }
+
+    /// Whether a hold needs a saved card, unless it is paid in full.
+    pub fn needs_card(&self) -> bool {
+        self.unpaid_limit == Some(UnpaidLimit::OfHotel)
+            || self.groups.iter().any(|group| group.payment.due.saves_card())
+    }
+}

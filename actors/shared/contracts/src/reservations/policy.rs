@@ -1,0 +1,92 @@
+//! The cancellation policy of a stay, and its fees.
+
+use domain::Penalty;
+use domain::pricing::{round, share};
+use protocol::Timestamp;
+use serde::{Deserialize, Serialize};
+
+use super::Quote;
+
+/// The cancellation policy of equal rooms, with the deadlines of their stay.
+#[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
+pub struct Policy {
+    /// Cancellation is free until this instant; `None`: it is never free.
+    pub free_until: Option<Timestamp>,
+    /// The fee after that.
+    pub penalty: Penalty,
+    /// Guests and partners can cancel until this instant: the end of the check-in day at the hotel. After it only the hotel
+    /// can, until check-out.
+    pub guest_until: Timestamp,
+    /// Further fees, each with the instant after which it applies. The highest fee that has begun is charged.
+    pub steps: Vec<(Timestamp, Penalty)>,
+}
+
+/// A cancellation fee as guests are told it.
+#[derive(Debug, Clone, Copy, PartialEq, Eq)]
+pub struct FeeStep {
+    /// It applies after this instant; `None`: from the booking on.
+    pub after: Option<Timestamp>,
+    /// In minor units.
+    pub amount: i64,
+}
+
+impl Policy {
+    /// Whether cancellation is free at `now`.
+    pub fn is_free_at(&self, now: Timestamp) -> bool {
+        self.penalties_at(now).all(Penalty::is_zero)
+    }
+
+    /// The fees that have begun at `now`.
+    pub fn penalties_at(&self, now: Timestamp) -> impl Iterator<Item = Penalty> {
+        self.all().filter(move |(after, _)| after.is_none_or(|after| now > after)).map(|(_, penalty)| penalty)
+    }
+
+    fn all(&self) -> impl Iterator<Item = (Option<Timestamp>, Penalty)> {
+        let steps = self.steps.iter().map(|(after, penalty)| (Some(*after), *penalty));
+        [(self.free_until, self.penalty)].into_iter().chain(steps)
+    }
+}
+
+impl Quote {
+    /// The cancellation fees of all rooms together, rising in the order of time. Empty if cancellation is always free.
+    pub fn fee_steps(&self) -> Vec<FeeStep> {
+        let deadlines = self.parts().iter().flat_map(|part| part.policy.all()).map(|(after, _)| after);
+        let mut steps: Vec<FeeStep> = Vec::new();
+        for after in deadlines.collect::<std::collections::BTreeSet<_>>() {
+            let amount =
+                self.penalty_at(Timestamp(after.map_or(i64::MIN, |after| after.millis().saturating_add(1))));
+            if amount > steps.last().map_or(0, |step| step.amount) {
+                steps.push(FeeStep { after, amount });
+            }
+        }
+        steps
+    }
+
+    /// The first of [`Self::fee_steps`], in minor units.
+    pub fn penalty(&self) -> i64 {
+        self.fee_steps().first().map_or(0, |step| step.amount)
+    }
+
+    /// The cancellation fee of all rooms at `now`, in minor units.
+    pub fn penalty_at(&self, now: Timestamp) -> i64 {
+        self.parts().iter().map(|part| part.fee_for(part.fee_base(), now)).fold(0, i64::saturating_add)
+    }
+
+    /// The fee at `now` for giving up so much of the [`Self::fee_base`] of equal rooms, in minor units.
+    pub fn fee_for(&self, given_up: i64, now: Timestamp) -> i64 {
+        let sum = |nights: usize| self.nightly.iter().take(nights).copied().map(i128::from).sum::<i128>();
+        let fee = |penalty| match penalty {
+            Penalty::Percent(percent) => share(given_up, percent, self.currency),
+            Penalty::Nights(nights) => {
+                round(i128::from(given_up) * sum(nights.into()), sum(usize::MAX).max(1), self.currency)
+            }
+        };
+        self.policy.penalties_at(now).map(fee).max().unwrap_or(0)
+    }
+
+    /// The amount of which fees are a share: the total without tourist taxes and extras, which are owed only for nights stayed.
+    pub fn fee_base(&self) -> i64 {
+        let tourist_taxes = self.taxes.iter().filter(|tax| tax.is_tourist_tax);
+        self.total - self.extras_total() - tourist_taxes.map(|tax| tax.amount).sum::<i64>()
+    }
+}

@@ -1,0 +1,137 @@
+//! When a stay is paid: at once, or in part or not at all until a saved card is charged or the guest arrives.
+
+use domain::PaymentDue;
+use domain::pricing::share;
+use protocol::Timestamp;
+use serde::{Deserialize, Serialize};
+
+use super::{FolioItem, Quote, Reservation, Status, TimelineEvent, UnpaidLimit};
+
+/// The [payment terms](domain::PaymentTerms) of equal rooms, with the date of their stay.
+#[derive(Debug, Clone, Copy, Default, PartialEq, Eq, Serialize, Deserialize)]
+pub struct PaymentSchedule {
+    pub due: PaymentDue,
+    /// The deposit, in percent of the total.
+    pub percent: u8,
+    /// When the saved card is charged the rest. `None`: any rest is paid at the hotel.
+    pub charge_at: Option<Timestamp>,
+}
+
+/// An amount that the saved card will be charged.
+#[derive(Debug, Clone, Copy, PartialEq, Eq)]
+pub struct ScheduledCharge {
+    pub at: Timestamp,
+    /// In minor units.
+    pub amount: i64,
+}
+
+/// The time of the booking: before every charge.
+const BOOKING: Timestamp = Timestamp(i64::MIN);
+
+impl PaymentSchedule {
+    pub const AT_HOTEL: Self = Self { due: PaymentDue::AtHotel, percent: 0, charge_at: None };
+
+    fn percent_by(self, at: Timestamp) -> u8 {
+        let is_whole = self.due == PaymentDue::Now || self.charge_at.is_some_and(|charge_at| charge_at <= at);
+        if is_whole { 100 } else { self.percent.min(100) }
+    }
+}
+
+impl Quote {
+    /// The amount that confirms a booking, in minor units. A deposit is raised to the bank's minimum, or to the total if the rest
+    /// would be below that. A total that no card can be charged is paid at the hotel.
+    pub fn due_now(&self) -> i64 {
+        let (min, max) = self.currency.charge_limits().into_inner();
+        let due = match self.due_by(BOOKING) {
+            due if due == 0 || self.total < min => 0,
+            due if self.total - due.max(min) < min => self.total,
+            due => due.max(min),
+        };
+        due.min(max)
+    }
+
+    /// The later charges of the saved card, in the order of time. Whatever is left of the total is paid at the hotel.
+    pub fn scheduled_charges(&self) -> Vec<ScheduledCharge> {
+        self.charges_after(self.due_now(), BOOKING)
+    }
+
+    /// Whether the card is saved, unless the total is paid at once.
+    pub fn saves_card(&self) -> bool {
+        self.parts().iter().any(|part| part.payment.due.saves_card())
+    }
+
+    fn charges_after(&self, mut paid: i64, now: Timestamp) -> Vec<ScheduledCharge> {
+        let times = self.parts().iter().filter_map(|part| part.payment.charge_at).filter(|at| *at > now);
+        let mut charges = Vec::new();
+        for at in times.collect::<std::collections::BTreeSet<_>>() {
+            let amount = self.due_by(at) - paid;
+            if amount >= *self.currency.charge_limits().start() {
+                charges.push(ScheduledCharge { at, amount });
+                paid += amount;
+            }
+        }
+        charges
+    }
+
+    /// The part of the total that is due by then. Extras are paid as early as all rooms are.
+    fn due_by(&self, at: Timestamp) -> i64 {
+        let of_rooms = |part: &Self| share(part.total, part.payment.percent_by(at), self.currency);
+        if self.combined.is_empty() {
+            return of_rooms(self);
+        }
+        let least = self.combined.iter().map(|part| part.payment.percent_by(at)).min().unwrap_or(100);
+        self.combined
+            .iter()
+            .map(of_rooms)
+            .fold(share(self.extras_total(), least, self.currency), i64::saturating_add)
+    }
+}
+
+impl Reservation {
+    /// The amount that confirms a hold, in minor units. The guest may always pay the total instead.
+    pub fn due_now(&self) -> i64 {
+        let quote = self.as_quote();
+        if self.unpaid_limit == Some(UnpaidLimit::OfGuest) { quote.total } else { quote.due_now() }
+    }
+
+    /// Whether its rate plans let, or have let, the guest pay later. Then fees are owed in full, and not only as far as they are paid. A guest
+    /// for whom staff has booked has agreed to no such terms.
+    pub fn is_on_credit(&self) -> bool {
+        (self.had_credit || self.groups.iter().any(|group| group.payment.due != PaymentDue::Now))
+            && !self.has_event(TimelineEvent::PayAtHotel)
+    }
+
+    /// The highest fee of a cancellation or change, in minor units.
+    pub fn fee_max(&self) -> i64 {
+        let paid = self.totals().fee_max;
+        if self.is_on_credit() { paid.max(self.as_quote().fee_base()) } else { paid }
+    }
+
+    /// The amount that the schedule and the fees make due by `now`, and that is not paid, in minor units.
+    pub fn overdue_at(&self, now: Timestamp) -> i64 {
+        let due = self.totals().due_for_stay;
+        match self.status() {
+            Status::Held | Status::Expired => 0,
+            Status::CheckedOut | Status::Cancelled | Status::NoShow => due,
+            Status::Confirmed | Status::CheckedIn => {
+                (self.as_quote().due_by(now) - self.paid_for_total()).clamp(0, due)
+            }
+        }
+    }
+
+    /// The charges of the saved card after `now`. Without a card, the guest gets a payment link at these times.
+    pub fn scheduled_charges(&self, now: Timestamp) -> Vec<ScheduledCharge> {
+        match self.status() {
+            Status::Held => self.as_quote().charges_after(self.due_now(), BOOKING),
+            Status::Confirmed | Status::CheckedIn if self.is_on_credit() => {
+                self.as_quote().charges_after(self.paid_for_total() + self.overdue_at(now), now)
+            }
+            _ => Vec::new(),
+        }
+    }
+
+    /// The part of the total that is settled. Payments cover fees first, so it is negative while one is unpaid.
+    fn paid_for_total(&self) -> i64 {
+        self.folio.sum(FolioItem::is_in_total) - self.totals().due_for_stay
+    }
+}

@@ -1,0 +1,101 @@
+//! The terms of a rate plan: what a cancellation costs, and when the guest pays.
+
+use serde::{Deserialize, Serialize};
+
+/// A cancellation policy: free until some hours before [`HotelTimes::check_in`](crate::HotelTimes::check_in), then a fee that can
+/// rise in steps.
+#[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
+pub struct Cancellation {
+    /// Hours before check-in begins on the day of arrival; none if cancellation is never free.
+    pub free_until_hours: Option<u32>,
+    /// The fee afterwards.
+    pub penalty: Penalty,
+    /// Later fees, the earliest first. The highest fee that has begun applies.
+    pub steps: Vec<CancellationStep>,
+}
+
+impl Cancellation {
+    /// The most steps after the first fee.
+    pub const STEPS_MAX: usize = 5;
+
+    /// With one fee, in percent.
+    pub const fn new(free_until_hours: Option<u32>, penalty_percent: u8) -> Self {
+        Self { free_until_hours, penalty: Penalty::Percent(penalty_percent), steps: Vec::new() }
+    }
+}
+
+/// A fee that begins so many hours before check-in.
+#[derive(Debug, Clone, Copy, PartialEq, Eq, Serialize, Deserialize)]
+pub struct CancellationStep {
+    pub hours_before: u32,
+    pub penalty: Penalty,
+}
+
+/// A cancellation or no-show fee. It never includes tourist taxes or extras. Stored: variants are only appended.
+#[derive(Debug, Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Serialize, Deserialize)]
+pub enum Penalty {
+    /// A share of the price, 0 to 100.
+    Percent(u8),
+    /// The price of the first nights, with their share of the taxes.
+    Nights(u8),
+}
+
+impl Penalty {
+    pub const fn is_zero(self) -> bool {
+        matches!(self, Self::Percent(0) | Self::Nights(0))
+    }
+}
+
+/// When the guests of a rate plan pay.
+#[derive(Debug, Clone, Copy, Default, PartialEq, Eq, Serialize, Deserialize)]
+pub struct PaymentTerms {
+    pub due: PaymentDue,
+    /// The deposit, 1 to 99 percent of the total; 0 for other terms.
+    pub percent: u8,
+    /// The saved card is charged the rest so many days before arrival, at the time of check-in. `None`: on the day of arrival
+    /// after a deposit, and never after a guarantee.
+    pub charge_days_before: Option<u16>,
+}
+
+impl PaymentTerms {
+    /// The number of days before arrival on which the saved card is charged, if it is.
+    pub fn charge_days(self) -> Option<u16> {
+        match self.due {
+            PaymentDue::Deposit => self.charge_days_before.or(Some(0)),
+            PaymentDue::Guarantee => self.charge_days_before,
+            PaymentDue::Now | PaymentDue::AtHotel => None,
+        }
+    }
+}
+
+/// What confirms a booking, from the most to the least. Stored: variants are only appended.
+#[derive(Debug, Clone, Copy, Default, PartialEq, Eq, PartialOrd, Ord, Serialize, Deserialize)]
+pub enum PaymentDue {
+    /// The total.
+    #[default]
+    Now,
+    /// A part of the total. The card is saved for the rest and for fees.
+    Deposit,
+    /// A card that is saved for fees.
+    Guarantee,
+    /// Nothing: the guest pays at the hotel.
+    AtHotel,
+}
+
+impl PaymentDue {
+    pub const ALL: [Self; 4] = [Self::Now, Self::Deposit, Self::Guarantee, Self::AtHotel];
+
+    /// The name in REST bodies, forms and the data of templates.
+    pub const fn as_str(self) -> &'static str {
+        match self {
+            Self::Now => "now",
+            Self::Deposit => "deposit",
+            Self::Guarantee => "guarantee",
+            Self::AtHotel => "at_hotel",
+        }
+    }
+
+    pub const fn saves_card(self) -> bool {
+        matches!(self, Self::Deposit | Self::Guarantee)
+    }
+}

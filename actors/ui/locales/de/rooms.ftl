@@ -1,0 +1,38 @@
+room-number = Zimmer { $number }
+room-guest = Gast in Zimmer { $number } ({ $room })
+room-guests = Namen der Gäste
+room-guests-save = Namen speichern
+room-guests-saved = Die Namen wurden gespeichert.
+room-change = Dieses Zimmer ändern
+room-cancel = Dieses Zimmer stornieren
+hotel-combination = Der günstigste Preis für Ihre Gruppe
+hotel-book-combination = Diese Zimmer buchen
+hotel-choose-rooms = Zimmer einzeln auswählen
+hotel-more-rooms = Preise für { $rooms } Zimmer anzeigen
+choose-title = Wählen Sie Ihre Zimmer
+choose-who = Wer schläft wo?
+choose-adult = Erwachsener { $number }
+choose-child = Kind (Alter: { $age })
+choose-update = Preise aktualisieren
+choose-continue = Weiter
+choose-none = Kein freies Zimmer passt für diese Gäste. Bitte teilen Sie sie anders auf.
+choose-empty-room = In jedem Zimmer muss mindestens ein Gast schlafen.
+choose-infant-alone = Kinder unter 2 Jahren schlafen im Zimmer eines Erwachsenen.
+choose-too-few = Von diesen Zimmern sind nicht genug frei. Bitte wählen Sie für eines eine andere Kategorie.
+choose-other-rate = Ein gewähltes Zimmer ist für seine Gäste nicht verfügbar. Bitte prüfen Sie die Auswahl.
+cancel-room-title = Dieses Zimmer stornieren?
+cancel-room-kept = Sie behalten
+cancel-room-done = Das Zimmer wurde storniert.
+change-rule-all-rooms = Neue Daten gelten für alle Zimmer. Um ein Zimmer oder seine Gäste zu ändern, wählen Sie es auf der Buchungsseite aus.
+event-room-cancelled = Ein Zimmer storniert
+refused-no-room = Dieses Zimmer gehört nicht mehr zur Buchung.
+refused-only-room = Dies ist das einzige Zimmer. Bitte stornieren Sie stattdessen die ganze Buchung.
+refused-rooms-apart = Eine Buchung kann keine Nacht ohne Zimmer enthalten. Bitte buchen Sie diese Tage separat.
+room-adults = { $adults ->
+    [one] { $adults } Erwachsener
+   *[other] { $adults } Erwachsene
+}
+room-children = { $children ->
+    [one] { $children } Kind
+   *[other] { $children } Kinder
+} (Alter: { $ages })

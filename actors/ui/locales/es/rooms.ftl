@@ -1,0 +1,38 @@
+room-number = Habitación { $number }
+room-guest = Huésped de la habitación { $number } ({ $room })
+room-guests = Nombres de los huéspedes
+room-guests-save = Guardar los nombres
+room-guests-saved = Se han guardado los nombres.
+room-change = Modificar esta habitación
+room-cancel = Cancelar esta habitación
+hotel-combination = El precio más bajo para su grupo
+hotel-book-combination = Reservar estas habitaciones
+hotel-choose-rooms = Elegir cada habitación
+hotel-more-rooms = Ver precios para { $rooms } habitaciones
+choose-title = Elija sus habitaciones
+choose-who = ¿Quién duerme dónde?
+choose-adult = Adulto { $number }
+choose-child = Niño (edad: { $age })
+choose-update = Actualizar los precios
+choose-continue = Continuar
+choose-none = No hay ninguna habitación libre para estos huéspedes. Repártalos de otra forma.
+choose-empty-room = Cada habitación necesita al menos un huésped.
+choose-infant-alone = Los menores de 2 años deben compartir habitación con un adulto.
+choose-too-few = No quedan suficientes habitaciones de este tipo. Elija otro tipo para una de ellas.
+choose-other-rate = Una habitación elegida no está disponible para sus huéspedes. Revise la selección.
+cancel-room-title = ¿Cancelar esta habitación?
+cancel-room-kept = Usted conserva
+cancel-room-done = Se ha cancelado la habitación.
+change-rule-all-rooms = Las nuevas fechas se aplican a todas las habitaciones. Para modificar una habitación o sus huéspedes, elíjala en la página de la reserva.
+event-room-cancelled = Una habitación cancelada
+refused-no-room = Esta habitación ya no forma parte de la reserva.
+refused-only-room = Es la única habitación. Cancele toda la reserva.
+refused-rooms-apart = Una reserva no puede tener noches sin habitación. Haga otra reserva para estas fechas.
+room-adults = { $adults ->
+    [one] { $adults } adulto
+   *[other] { $adults } adultos
+}
+room-children = { $children ->
+    [one] { $children } niño
+   *[other] { $children } niños
+} (edad: { $ages })

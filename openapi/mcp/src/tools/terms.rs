@@ -1,0 +1,71 @@
+//! Cancellation and payment terms of the REST API, and their wording for assistants.
+
+use serde::Deserialize;
+
+use crate::money::Money;
+
+#[derive(Debug, Deserialize)]
+pub(super) struct Cancellation {
+    pub free_until: Option<String>,
+    penalty: Money,
+    #[serde(default)]
+    steps: Vec<Step>,
+}
+
+#[derive(Debug, Deserialize)]
+struct Step {
+    begins_at: String,
+    penalty: Money,
+}
+
+impl Cancellation {
+    /// `50.00 EUR; 100.00 EUR after 2027-06-01T13:00:00Z`.
+    pub fn fees(&self) -> String {
+        let later = self.steps.iter().map(|step| format!("{} after {}", step.penalty.text(), step.begins_at));
+        [self.penalty.text()].into_iter().chain(later).collect::<Vec<_>>().join("; ")
+    }
+}
+
+#[derive(Debug, Deserialize)]
+pub(super) struct PaymentTerms {
+    due: String,
+    pub now: Money,
+    #[serde(default)]
+    later: Vec<Charge>,
+    pub awaits: Option<String>,
+}
+
+#[derive(Debug, Deserialize)]
+struct Charge {
+    at: String,
+    amount: Money,
+}
+
+impl PaymentTerms {
+    pub fn text(&self) -> String {
+        let mut text = format!("{} is due now.", self.now.text());
+        if self.due == "deposit" || self.due == "guarantee" {
+            text += " The card is saved, and is charged any cancellation or no-show fee.";
+        }
+        let charges = self
+            .later
+            .iter()
+            .map(|charge| format!(" It is charged {} at {}.", charge.amount.text(), charge.at));
+        text.extend(charges);
+        if self.due != "now" {
+            text += " Any rest is paid at the hotel.";
+        }
+        text
+    }
+
+    pub fn next_step(&self) -> Option<&'static str> {
+        Some(match self.awaits.as_deref()? {
+            "payment" => "The guest pays the amount that is due now.",
+            "card" => "The guest enters a card as for a payment. It is saved, and nothing is charged now.",
+            "email_code" => {
+                "Ask the guest for the six digits in their email, and call confirm_reservation with them."
+            }
+            _ => "Call confirm_reservation. Nothing is paid now.",
+        })
+    }
+}

@@ -1,0 +1,55 @@
+// Generated from the OpenAPI document by `make generate`. Do not edit.
+package auberge.model;
+
+import com.fasterxml.jackson.annotation.JsonProperty;
+import java.util.List;
+
+/**
+ * When an offer is paid. Whatever is charged neither now nor later is paid at the hotel.
+ */
+public final class OfferPayment {
+    @JsonProperty("due") private PaymentDue due;
+
+    @JsonProperty("later") private List<ScheduledCharge> later;
+
+    @JsonProperty("now") private Money now;
+
+    /**
+     * What confirms the booking; for different rooms, the most that one of them asks for.
+     */
+    public PaymentDue due() {
+        return due;
+    }
+
+    /** Sets {@link #due()}. */
+    public OfferPayment due(PaymentDue due) {
+        this.due = due;
+        return this;
+    }
+
+    /**
+     * The later charges of the saved card. Omitted if there are none.
+     */
+    public List<ScheduledCharge> later() {
+        return later;
+    }
+
+    /** Sets {@link #later()}. */
+    public OfferPayment later(List<ScheduledCharge> later) {
+        this.later = later;
+        return this;
+    }
+
+    /**
+     * The amount that confirms the booking.
+     */
+    public Money now() {
+        return now;
+    }
+
+    /** Sets {@link #now()}. */
+    public OfferPayment now(Money now) {
+        this.now = now;
+        return this;
+    }
+}

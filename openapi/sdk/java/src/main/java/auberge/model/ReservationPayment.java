@@ -1,0 +1,101 @@
+// Generated from the OpenAPI document by `make generate`. Do not edit.
+package auberge.model;
+
+import com.fasterxml.jackson.annotation.JsonProperty;
+import java.util.List;
+
+/**
+ * When a reservation is paid. Whatever is charged neither now nor later is paid at the hotel.
+ */
+public final class ReservationPayment {
+    @JsonProperty("awaits") private HoldStep awaits;
+
+    @JsonProperty("card") private String card;
+
+    @JsonProperty("due") private PaymentDue due;
+
+    @JsonProperty("later") private List<ScheduledCharge> later;
+
+    @JsonProperty("now") private Money now;
+
+    @JsonProperty("request") private PaymentRequest request;
+
+    /**
+     * The next step of a hold. {@code payment} and {@code card}: create a payment, which is for 0 if it only saves the card.
+     * {@code confirmation} and {@code email_code}: confirm the reservation, the latter with the code that the guest was mailed.
+     */
+    public HoldStep awaits() {
+        return awaits;
+    }
+
+    /** Sets {@link #awaits()}. */
+    public ReservationPayment awaits(HoldStep awaits) {
+        this.awaits = awaits;
+        return this;
+    }
+
+    /**
+     * The saved card, masked: {@code Visa •••• 4242}.
+     */
+    public String card() {
+        return card;
+    }
+
+    /** Sets {@link #card()}. */
+    public ReservationPayment card(String card) {
+        this.card = card;
+        return this;
+    }
+
+    /**
+     * The terms of its rate plan; for different rooms, the most that one of them asks for.
+     */
+    public PaymentDue due() {
+        return due;
+    }
+
+    /** Sets {@link #due()}. */
+    public ReservationPayment due(PaymentDue due) {
+        this.due = due;
+        return this;
+    }
+
+    /**
+     * The later charges of the saved card. Omitted if there are none.
+     */
+    public List<ScheduledCharge> later() {
+        return later;
+    }
+
+    /** Sets {@link #later()}. */
+    public ReservationPayment later(List<ScheduledCharge> later) {
+        this.later = later;
+        return this;
+    }
+
+    /**
+     * The amount that confirms a hold. Afterwards, the amount that is due by now and not paid.
+     */
+    public Money now() {
+        return now;
+    }
+
+    /** Sets {@link #now()}. */
+    public ReservationPayment now(Money now) {
+        this.now = now;
+        return this;
+    }
+
+    /**
+     * Present while a payment link that the guest was mailed is unpaid.
+     */
+    public PaymentRequest request() {
+        return request;
+    }
+
+    /** Sets {@link #request()}. */
+    public ReservationPayment request(PaymentRequest request) {
+        this.request = request;
+        return this;
+    }
+}

@@ -1,0 +1,40 @@
+// Generated from the OpenAPI document by `make generate`. Do not edit.
+package auberge.model;
+
+import com.fasterxml.jackson.annotation.JsonProperty;
+
+/**
+ * How to cancel one room.
+ */
+public final class StayCancel {
+    @JsonProperty("dry_run") private Boolean dryRun;
+
+    @JsonProperty("penalty") private Money penalty;
+
+    /**
+     * If true, nothing changes: the response shows the cost.
+     */
+    public Boolean dryRun() {
+        return dryRun;
+    }
+
+    /** Sets {@link #dryRun()}. */
+    public StayCancel dryRun(boolean dryRun) {
+        this.dryRun = dryRun;
+        return this;
+    }
+
+    /**
+     * The cancellation fee that the hotel keeps. Only for the hotel, which by default keeps nothing; guests and
+     * partners pay the fee that the room's policy sets.
+     */
+    public Money penalty() {
+        return penalty;
+    }
+
+    /** Sets {@link #penalty()}. */
+    public StayCancel penalty(Money penalty) {
+        this.penalty = penalty;
+        return this;
+    }
+}
