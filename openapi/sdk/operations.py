@@ -15,10 +15,12 @@ DOCUMENT = Path(__file__).parent.parent / "auberge.json"
 # Names where the general rule gives none, or an unclear one.
 NAMES = {
     "endSessions": "endAll",
+    "getPropertyCalendar": "getCalendars",
     "importProperties": "importAll",
     "listWebhookDeliveries": "listDeliveries",
     "registerUser": "register",
     "replayWebhookDelivery": "replayDelivery",
+    "setPropertyCalendar": "setCalendars",
 }
 
 

@@ -86,6 +86,29 @@ impl<'a> RetryingClient<'a> {
         self.send(Method::POST, path, Some(body)).await
     }
 
+    /// Puts JSON with retries. The response has no body.
+    ///
+    /// # Errors
+    /// As [`RetryingClient::get`].
+    pub async fn put(&mut self, path: &str, body: &impl Serialize) -> anyhow::Result<()> {
+        self.send::<serde::de::IgnoredAny>(Method::PUT, path, Some(body)).await.map(drop)
+    }
+
+    /// Downloads a file.
+    ///
+    /// # Errors
+    /// When the server refuses or is unavailable.
+    pub async fn download(&mut self, path: &str) -> anyhow::Result<Vec<u8>> {
+        let mut response = self.server.request(Method::GET, path).send().await?;
+        if response.status() == reqwest::StatusCode::UNAUTHORIZED {
+            // This renews the token.
+            self.get::<serde::de::IgnoredAny>("/v1/properties?limit=1").await?;
+            response = self.server.request(Method::GET, path).send().await?;
+        }
+        let (status, bytes) = (response.status(), response.bytes().await?);
+        if status.is_success() { Ok(bytes.into()) } else { Err(crate::api_client::problem(status, &bytes)) }
+    }
+
     async fn send<T: DeserializeOwned>(
         &mut self,
         method: Method,
@@ -131,9 +154,13 @@ impl<'a> RetryingClient<'a> {
             Err(error) => return Ok(Err(anyhow::Error::new(error).context("the response was cut off"))),
         };
         if status.is_success() {
-            return serde_json::from_slice(&bytes)
-                .context("unexpected response: is the server running a different version?")
-                .map(Ok);
+            return serde_json::from_slice(if status == reqwest::StatusCode::NO_CONTENT {
+                b"null"
+            } else {
+                &bytes
+            })
+            .context("unexpected response: is the server running a different version?")
+            .map(Ok);
         }
         let problem = api_client::problem(status, &bytes);
         match status {

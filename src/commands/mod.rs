@@ -10,6 +10,7 @@ mod client;
 mod cluster;
 mod cluster_key;
 mod config;
+mod export;
 mod findings;
 mod health;
 mod import;
@@ -43,6 +44,8 @@ pub enum Command {
     /// Import your own data into a running server.
     #[command(subcommand)]
     Import(import::Arguments),
+    /// Write everything that a hotel owns into a folder, as JSON, CSV, PDF and JPEG files. `auberge import folder` reads it.
+    Export(export::Arguments),
     /// Sign in as yourself with a code that you type into a browser. Commands then act as you.
     Login(login::Login),
     /// Sign out, on this machine and on the server.
@@ -103,6 +106,7 @@ impl Command {
             Self::Node(arguments) => node::run(arguments).await,
             Self::Cluster(arguments) => cluster::run(arguments).await,
             Self::Bank(arguments) => bank::run(arguments).await,
+            Self::Export(arguments) => export::run(arguments).await,
             Self::Import(arguments) => import::run(arguments).await,
             Self::Login(arguments) => login::login(arguments).await,
             Self::Logout(arguments) => login::logout(arguments).await,

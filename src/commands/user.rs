@@ -60,6 +60,8 @@ pub enum Role {
     Receptionist,
     /// Prices, rooms on sale and restrictions.
     RevenueManager,
+    /// The condition of rooms, without guests' data.
+    Housekeeper,
 }
 
 impl From<Role> for HotelRole {
@@ -68,6 +70,7 @@ impl From<Role> for HotelRole {
             Role::Manager => Self::Manager,
             Role::Receptionist => Self::Receptionist,
             Role::RevenueManager => Self::RevenueManager,
+            Role::Housekeeper => Self::Housekeeper,
         }
     }
 }

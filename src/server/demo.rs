@@ -3,12 +3,15 @@
 use std::time::Duration;
 
 use anyhow::Context;
-use contracts::reservations::ImportHotels;
+use contracts::reservations::{
+    AddRooms, GetNightAudit, ImportHotels, ListRooms, RecordReservations, Reservations,
+};
 use group::{Call, Client, Credentials, Failure};
+use protocol::Variant;
 
 use super::trust::until_ready;
 
-/// Hotels in one command. Few, because the allocator keeps the memory that a large command needs.
+/// Hotels or reservations in one command. Few, because the allocator keeps the memory that a large command needs.
 const BATCH: usize = 50;
 
 /// Loads the demo hotels, and returns when search finds them. Idempotent: hotels are upserted by their references.
@@ -16,20 +19,42 @@ const BATCH: usize = 50;
 /// # Errors
 /// When reservations refuses a hotel, or a service cannot be reached.
 pub async fn load(client: &Client, credentials: &dyn Credentials) -> anyhow::Result<()> {
+    open_inn(client, credentials).await?;
     let mut hotels = demo::hotels();
     let mut last = None;
     loop {
         let batch: Vec<_> = hotels.by_ref().take(BATCH).collect();
         let Some(hotel) = batch.last() else { break };
         last = Some(hotel.id);
-        until_ready(|| async {
-            let token = credentials.service_token("setup", None).await.map_err(Failure::Unavailable)?;
-            let call = Call::bearer(token, Duration::from_secs(30));
-            client.call(&call, ImportHotels { hotels: batch.clone() }).await
-        })
-        .await?;
+        send(client, credentials, ImportHotels { hotels: batch }).await?;
     }
     wait_until_found(client, last).await
+}
+
+/// The hotel that is in full operation. A second run on the same day adds nothing.
+async fn open_inn(client: &Client, credentials: &dyn Credentials) -> anyhow::Result<()> {
+    let inn = demo::inn::hotel();
+    send(client, credentials, ImportHotels { hotels: vec![inn.clone()] }).await?;
+    if send(client, credentials, ListRooms { hotel: inn.id }).await?.is_empty() {
+        send(client, credentials, AddRooms { hotel: inn.id, rooms: demo::inn::rooms(&inn) }).await?;
+    }
+    let today = send(client, credentials, GetNightAudit { hotel: inn.id }).await?.today;
+    for reservations in demo::inn::reservations(&inn, today).chunks(BATCH) {
+        send(client, credentials, RecordReservations { hotel: inn.id, reservations: reservations.to_vec() })
+            .await?;
+    }
+    Ok(())
+}
+
+async fn send<M>(client: &Client, credentials: &dyn Credentials, request: M) -> anyhow::Result<M::Reply>
+where
+    M: Variant<Contract = Reservations> + Clone,
+{
+    until_ready(|| async {
+        let token = credentials.service_token("setup", None).await.map_err(Failure::Unavailable)?;
+        client.call(&Call::bearer(token, Duration::from_secs(30)), request.clone()).await
+    })
+    .await
 }
 
 /// Waits until search finds the last hotel: events arrive in order, so the others have arrived before it.

@@ -3,8 +3,8 @@
 use std::sync::Arc;
 use std::time::Duration;
 
-use contracts::reservations::{GetHotel, GetReservation, Refusal, Reservation};
-use domain::{Hotel, ReservationId};
+use contracts::reservations::{GetHotel, GetInvoice, GetReservation, Refusal, Reservation};
+use domain::{Hotel, InvoiceId, ReservationId};
 use futures::future::BoxFuture;
 use group::{Call, Client, Credentials, Failure, Unavailable, Why};
 use reservations::BookingLinks;
@@ -60,14 +60,27 @@ impl ui::Documents for ReservationDocuments {
             let link = reservations::link_for(&self.client, call, &self.booking_links, reservation).await?;
             let own = Call::bearer(self.credentials.service_token("reservations", None).await?, TIMEOUT);
             let links = &self.booking_links;
-            match reservations::confirmation_pdf(&self.client, &own, links, &found, &hotel, &link).await {
-                Ok(bytes) => Ok(Some(File { name: format!("confirmation-{reservation}.pdf"), bytes })),
-                Err(Failure::Unavailable(away)) => Err(away),
-                Err(failure) => {
-                    tracing::error!(%failure, "rendering a confirmation failed");
-                    Err(Unavailable::new(Why::NoService("pdf".to_owned())))
-                }
-            }
+            rendered(
+                format!("confirmation-{reservation}.pdf"),
+                reservations::confirmation_pdf(&self.client, &own, links, &found, &hotel, &link).await,
+            )
+        })
+    }
+
+    fn invoice<'a>(
+        &'a self,
+        call: &'a Call,
+        invoice: InvoiceId,
+    ) -> BoxFuture<'a, Result<Option<File>, Unavailable>> {
+        Box::pin(async move {
+            let document = match self.client.call(call, GetInvoice { invoice }).await {
+                Ok(document) => document,
+                Err(Failure::Unavailable(away)) => return Err(away),
+                Err(_) => return Ok(None),
+            };
+            let own = Call::bearer(self.credentials.service_token("reservations", None).await?, TIMEOUT);
+            let name = reservations::invoice_file_name(&document.status.invoice) + ".pdf";
+            rendered(name, reservations::invoice_pdf(&self.client, &own, &document).await)
         })
     }
 
@@ -82,5 +95,19 @@ impl ui::Documents for ReservationDocuments {
             let text = reservations::calendar_file(links, &found, &hotel);
             Ok(Some(File { name: format!("{reservation}.ics"), bytes: text.into_bytes() }))
         })
+    }
+}
+
+fn rendered(
+    name: String,
+    result: Result<Vec<u8>, Failure<contracts::pdf::Refusal>>,
+) -> Result<Option<File>, Unavailable> {
+    match result {
+        Ok(bytes) => Ok(Some(File { name, bytes })),
+        Err(Failure::Unavailable(away)) => Err(away),
+        Err(failure) => {
+            tracing::error!(%failure, name, "rendering a document failed");
+            Err(Unavailable::new(Why::NoService("pdf".to_owned())))
+        }
     }
 }

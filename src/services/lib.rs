@@ -175,7 +175,7 @@ pub fn register_all(
     {
         let effects = events::EventEffects::new(
             apis.webhook_keys(),
-            apis.webhook_addresses(),
+            apis.outbound_addresses(),
             mailer.clone(),
             from.clone(),
             brand_name.clone(),
@@ -204,9 +204,10 @@ pub fn register_all(
     }
     #[cfg(feature = "reservations")]
     {
-        let effects =
-            reservations::ReservationEffects::new(apis.booking_links(), from.clone(), mailer.clone())
-                .invite_to_review(*review_invitations);
+        let mails = reservations::Mails::new(apis.booking_links(), from.clone(), mailer.clone())
+            .invite_to_review(*review_invitations);
+        let effects = reservations::ReservationEffects::new(mails, apis.outbound_addresses())
+            .map_err(anyhow::Error::msg)?;
         let make = move || reservations::Reservations::new(booking_links.clone());
         registry.register(make, Arc::new(effects));
     }
@@ -409,6 +410,7 @@ pub fn mount_apis(
                 addresses,
                 cursors(),
                 limits,
+                apis.outbound_addresses(),
             ),
         )
         .fast_path(reservations::rest::LIST_OFFERS, reservations::rest::fast_path(client(), offers()))
@@ -423,7 +425,7 @@ pub fn mount_apis(
                 credentials(),
                 cursors(),
                 apis.webhook_keys(),
-                apis.webhook_addresses(),
+                apis.outbound_addresses(),
             ),
         )
         .problems(events::rest::ALL);
@@ -518,9 +520,9 @@ impl ApiDependencies {
         events::Keys::new(self.key.clone(), purpose::WEBHOOK_SECRETS)
     }
 
-    #[cfg(feature = "events")]
-    fn webhook_addresses(&self) -> events::AddressRule {
-        if self.private_webhooks { events::AddressRule::Any } else { events::AddressRule::Public }
+    #[cfg(any(feature = "events", feature = "reservations"))]
+    fn outbound_addresses(&self) -> outbound::AddressRule {
+        if self.private_webhooks { outbound::AddressRule::Any } else { outbound::AddressRule::Public }
     }
 
     fn booking_url(&self) -> payments::BookingUrl {

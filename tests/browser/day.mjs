@@ -98,7 +98,7 @@ export async function day() {
   await arrive(rico.page, /\/sign-in/);
   await signIn(rico.page, "rico@inn.example", "/desk");
   await rico.page.waitForURL(desk);
-  assert.deepEqual(await rico.page.locator("nav[aria-label='Front desk'] a").allTextContents(), ["Today", "New booking"]);
+  assert.deepEqual(await rico.page.locator("nav[aria-label='Front desk'] a").allTextContents(), ["Today", "Tape chart", "New booking", "Invoices", "Housekeeping"]);
   await rico.page.goto(`${desk}/rates`);
   await rico.notice("Your role does not include this.");
   await hanna.page.reload();
@@ -156,7 +156,7 @@ export async function day() {
   await rico.page.getByRole("link", { name: "Change the stay" }).click();
   await rico.page.locator("#check_out").fill(plusDays(today, 3));
   await rico.page.getByRole("button", { name: "Show prices" }).first().click();
-  await rico.page.locator("#offers button").first().click();
+  await rico.page.getByRole("button", { name: "Change the stay" }).click();
   await rico.page.waitForURL((url) => !url.pathname.endsWith("/change"));
   await rico.page.goto(walkIn);
   await rico.page.getByText(/^To pay: .*120/).waitFor();

@@ -14,9 +14,10 @@ import { phone } from "./phone.mjs";
 import { reference } from "./reference.mjs";
 import { selling } from "./selling.mjs";
 import { site } from "./site.mjs";
+import { week } from "./week.mjs";
 
 const { SCREENSHOTS } = process.env;
-const journeys = { ...account, ...booking, ...history, ...operator, day, desk, family, goldens, phone, reference, selling, site };
+const journeys = { ...account, ...booking, ...history, ...operator, day, desk, family, goldens, phone, reference, selling, site, week };
 
 const [, , name] = process.argv;
 try {

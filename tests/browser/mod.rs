@@ -137,6 +137,11 @@ async fn a_family_books_two_rooms_with_a_deposit_cancels_one_and_is_charged_the_
 }
 
 #[tokio::test(flavor = "multi_thread", worker_threads = 2)]
+async fn an_inn_moves_in_and_works_with_its_rooms_bills_and_reports() {
+    play_in(TestServer::plan().hotels(vec![]), "week", "").await;
+}
+
+#[tokio::test(flavor = "multi_thread", worker_threads = 2)]
 async fn a_hotel_has_its_own_site_and_a_widget_for_others() {
     play_in(TestServer::plan().hotels(vec![]), "site", "").await;
 }

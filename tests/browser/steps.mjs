@@ -57,8 +57,8 @@ export async function confirmed(page) {
   await page.locator(".pill", { hasText: /confirmed/i }).waitFor();
 }
 
-export async function download(page, label) {
-  const link = page.locator(".files a", { hasText: label });
+export async function download(page, label, within = ".files") {
+  const link = page.locator(`${within} a`, { hasText: label });
   const href = await link.getAttribute("href");
   const answer = await page.request.get(new URL(href, page.url()).href);
   assert.equal(answer.status(), 200, href);

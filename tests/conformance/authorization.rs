@@ -9,7 +9,7 @@ use crate::conformance::documents::documents;
 use crate::conformance::sample;
 
 /// The operations that need no token, with the reason. Every addition must be deliberate.
-const OPEN: [&str; 31] = [
+const OPEN: [&str; 32] = [
     // Public data.
     "listCities",
     "listDestinations",
@@ -48,6 +48,8 @@ const OPEN: [&str; 31] = [
     "getConfirmation",
     "getFolio",
     "getReservationCalendar",
+    // Authorized by the secret in its address.
+    "getRoomCalendar",
 ];
 /// Those of [`OPEN`] that return data of one owner.
 const BY_LINK: [&str; 4] = ["getReservation", "getFolio", "getConfirmation", "getReservationCalendar"];
@@ -141,6 +143,11 @@ fn filled(path: &str) -> String {
     let parts = path.split('/').map(|part| match part {
         "{property_id}" | "{hotel_id}" => HOTEL.to_owned(),
         "{room_type_id}" => "rmt_00000000000000000000000000".to_owned(),
+        "{room_id}" => "rom_00000000000000000000000000".to_owned(),
+        "{invoice_id}" => "inv_00000000000000000000000000".to_owned(),
+        "{feed_id}" => "fed_00000000000000000000000000".to_owned(),
+        "{first_night}" => "2027-06-01".to_owned(),
+        "{channel}" | "{external_id}" => "portal".to_owned(),
         "{reservation_id}" => "rsv_00000000000000000000000000".to_owned(),
         "{payment_id}" => "pay_00000000000000000000000000".to_owned(),
         "{client_id}" => "cli_nobody".to_owned(),
@@ -158,7 +165,7 @@ fn filled(path: &str) -> String {
         "{move_id}" => "mov_1".to_owned(),
         "{backup_id}" => "bak_20270601T031500Z_n1".to_owned(),
         "{number}" => "CN-000001".to_owned(),
-        "{change_number}" | "{stay_id}" => "1".to_owned(),
+        "{change_number}" | "{line_number}" | "{note_id}" | "{stay_id}" => "1".to_owned(),
         "{user_id}" => "usr_00000000000000000000000000".to_owned(),
         "{email}" => "a@guest.example".to_owned(),
         part => {
@@ -193,6 +200,26 @@ fn overridden(name: &str, mut body: Value) -> Value {
         "updateWebhookEndpoint" => body = json!({"status": "disabled"}),
         "createProperty" => body = test_support::hotel("new", "New", 1),
         "setCalendar" => body = json!({"from": "2027-06-01", "to": "2027-06-02", "stop_sell": true}),
+        "createRoom" => body = json!({"number": "2", "room_type_id": "rmt_00000000000000000000000000"}),
+        "createInvoice" => {
+            body = json!({"buyer": {"name": "A", "address": "B 1", "city": "C", "country": "PL"}});
+        }
+        "setRegistration" => {
+            body = json!({"guests": [{"name": "A"}], "address": "B 1", "city": "C", "country": "PL"});
+        }
+        "addCalendarFeed" => {
+            body = json!({"room_id": "rom_00000000000000000000000000", "channel": "A", "url": "http://127.0.0.1:9/a.ics"});
+        }
+        "setPropertyCalendar" => {
+            let update = json!({"from": "2027-06-01", "to": "2027-06-02", "min_stay": 1});
+            body = json!({"room_types": [{"room_type_id": "rmt_00000000000000000000000000", "updates": [update]}]});
+        }
+        "assignRoom" => body = json!({"room_id": "rom_00000000000000000000000000"}),
+        "createFolioLine" => body = json!({"description": "Minibar", "amount": 450, "tax_percent": 19}),
+        "putChannelReservation" => {
+            body["stays"][0]["room_type_id"] = json!("rmt_00000000000000000000000000");
+            body["stays"][0]["check_out"] = json!("2027-06-02");
+        }
         "createTestClock" => body = json!({"property_id": HOTEL}),
         "createRoomType" => body = test_support::hotel("new", "New", 1)["room_types"][0].clone(),
         _ => {}
@@ -223,7 +250,26 @@ impl Scene {
         let new_stay = owner.get(&new_stay).await.expect(200).json();
         let property = server.admin().await.get(&format!("/v1/properties/{hotel}")).await.expect(200).json();
         let text = |value: &Value| value.as_str().unwrap().to_owned();
+        let room = json!({"number": "1", "room_type_id": property["room_types"][0]["id"]});
+        let room = server
+            .admin()
+            .await
+            .post(&format!("/v1/properties/{hotel}/rooms"), &room)
+            .await
+            .expect(201)
+            .json();
+        let admin = server.admin().await;
+        admin.patch(&format!("/v1/properties/{hotel}"), &json!({"vat_id": "PL5260250274"})).await.expect(200);
+        let buyer = json!({"name": "A", "address": "B 1", "city": "C", "country": "PL"});
+        let invoice = json!({"buyer": buyer, "lines": [1]});
+        let invoice = admin
+            .post(&format!("/v1/reservations/{}/invoices", text(&held["id"])), &invoice)
+            .await
+            .expect(201)
+            .json();
         let replace = vec![
+            ("inv_00000000000000000000000000".to_owned(), text(&invoice["id"])),
+            ("rom_00000000000000000000000000".to_owned(), text(&room["id"])),
             ("rsv_00000000000000000000000000".to_owned(), text(&held["id"])),
             ("pay_00000000000000000000000000".to_owned(), text(&payment["id"])),
             ("rmt_00000000000000000000000000".to_owned(), text(&property["room_types"][0]["id"])),

@@ -104,7 +104,7 @@ fn check(document: &Value, operation: &Operation, answer: &Answer, wrong: &mut V
         wrong.push(format!("{}: {} as `{media_type}` is not documented", operation.name, answer.status));
         return;
     };
-    if media_type.ends_with("json") {
+    if media_type.ends_with("json") && media_type != "application/x-ndjson" {
         let mut found = Vec::new();
         faults(document, &content["schema"], &answer.json(), "", &mut found);
         wrong.extend(found.iter().map(|fault| format!("{} {}{fault}", operation.name, answer.status)));

@@ -45,9 +45,9 @@ const WORDS: [&str; 16] = [
     "HashSet",
 ];
 
-/// Crates that turns may use. `token` hashes with a key: an algorithm, which does not change. `jiff` computes with the calendar
+/// Crates that turns may use. `sha2` and `token` hash by algorithms that do not change. `jiff` computes with the calendar
 /// and with the rules of time zones that the group stores. Golden bytes prove what `serde` writes.
-const CRATES: [&str; 7] = ["domain", "contracts", "group", "jiff", "protocol", "serde", "token"];
+const CRATES: [&str; 8] = ["domain", "contracts", "group", "jiff", "protocol", "serde", "sha2", "token"];
 
 /// A module that turns import, and that also has what a replica does around its turns.
 const SERVICE: &str = "service.rs";

@@ -109,7 +109,8 @@ async fn a_guest_finds_books_pays_and_cancels() {
         "{}",
         desk.text
     );
-    assert!(desk.text.contains(&format!("{}/sign-in?next={page}", server.url)), "{}", desk.text);
+    let at_desk = format!("{}/desk/{}{page}", server.url, server.hotel_id("river").await);
+    assert!(desk.text.contains(&at_desk), "{}", desk.text);
 
     // Cancel before the deadline: the full amount is refunded, and mails confirm it.
     assert_eq!(confirmed["refund_if_cancelled_now"], held["total"]);

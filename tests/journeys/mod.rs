@@ -11,6 +11,7 @@ mod connections;
 mod documentation;
 mod erased_addresses;
 mod events;
+mod export;
 mod guest;
 mod guides;
 mod http;

@@ -89,3 +89,29 @@ async fn an_import_can_be_repeated_and_reports_invalid_lines() {
     assert!(ran.code == Some(1) && ran.err.contains(&day(20)), "{}{}", ran.out, ran.err);
     server.assert_invariants().await;
 }
+
+#[tokio::test]
+async fn reservations_are_imported_once_and_reported() {
+    let server = TestServer::open().await;
+    let (river, admin) = (server.hotel_id("river").await, server.admin().await);
+    let property = admin.get(&format!("/v1/properties/{river}")).await.expect(200).json();
+    let room_type = text(&property["room_types"][0]["name"]);
+    let file = server.path().join("old.csv");
+    let import = |total: &str| {
+        let rows = format!(
+            "1,2020-03-01,2020-03-03,{room_type},2,240.50,checked_out\n\n2,2020-03-02,2020-03-03,{room_type},1,{total},checked_out\n"
+        );
+        std::fs::write(&file, format!("reference,check_in,check_out,room_type,adults,total,status\n{rows}"))
+            .unwrap();
+        server.operate(&["import", "reservations", file.to_str().unwrap(), "--hotel", &river])
+    };
+    let refused = format!("{:?}", import("lots"));
+    assert!(refused.contains("line 4, total: not an amount"), "{refused}");
+    assert_eq!(import("99").done().trim(), "2 created, 0 unchanged");
+    assert_eq!(import("99").done().trim(), "0 created, 2 unchanged");
+    let report = format!("/v1/properties/{river}/reports/performance?from=2020-03-01&to=2020-03-02");
+    assert_eq!(admin.get(&report).await.expect(200).json()["items"][1]["rooms_sold"], 2);
+    let table = admin.get(&report).header("accept", "text/csv").await.expect(200).text();
+    assert!(table.starts_with("date,rooms_available,rooms_sold,room_revenue,"), "{table}");
+    server.assert_invariants().await;
+}

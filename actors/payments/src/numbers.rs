@@ -1,32 +1,11 @@
-//! The numbers of a hotel's receipts and credit notes. They are consecutive within a series.
-//!
-//! A state that was restored, recovered or copied may lack documents that guests have, so it begins a new series. That is named
-//! after the time of its first document: a count of series would be lost in the same way as the documents.
+//! Issues the numbers of a hotel's receipts and credit notes.
 
 use std::collections::BTreeMap;
 
+pub(crate) use domain::DocumentNumber as Number;
 use domain::{HotelId, PaymentId};
 use group::{Service, Tree, Turn, View};
 use serde::{Deserialize, Serialize};
-
-/// The number of a document, ordered by issue.
-#[derive(Debug, Clone, Copy, Default, PartialEq, Eq, PartialOrd, Ord, Serialize, Deserialize)]
-pub(crate) struct Number {
-    /// When the series began, in seconds since 1970; 0 for the first one.
-    pub series: i64,
-    /// From 1.
-    pub position: u64,
-}
-
-impl std::fmt::Display for Number {
-    fn fmt(&self, f: &mut std::fmt::Formatter<'_>) -> std::fmt::Result {
-        if self.series != 0 {
-            let begun = jiff::Timestamp::from_second(self.series).unwrap_or_default();
-            write!(f, "{}-", begun.strftime("%Y%m%d%H%M%S"))?;
-        }
-        write!(f, "{:06}", self.position)
-    }
-}
 
 /// A hotel's last number, with the [generation](Turn::generation) that issued it.
 #[derive(Debug, Clone, Copy, Default, PartialEq, Eq, Serialize, Deserialize)]
@@ -46,11 +25,7 @@ pub(crate) fn issue<S: Service>(
     payment: PaymentId,
 ) -> Number {
     let (last, generation) = (turn.get(last_numbers, &hotel).unwrap_or_default(), turn.generation());
-    let number = if last.generation == generation {
-        Number { position: last.number.position + 1, ..last.number }
-    } else {
-        Number { series: turn.now().seconds().max(last.number.series + 1), position: 1 }
-    };
+    let number = last.number.next(last.generation != generation, turn.now());
     turn.put(last_numbers, &hotel, &LastNumber { number, generation });
     turn.put(documents, &(hotel, number.series, number.position), &payment);
     number
@@ -68,7 +43,7 @@ pub(crate) fn have_no_gap(
     for ((hotel, series, position), payment) in view.all(documents) {
         let number = Number { series, position };
         let before = last.insert(hotel, number).unwrap_or_default();
-        if position != if before.series == series { before.position + 1 } else { 1 } {
+        if !number.follows(before) {
             found.push(format!("{hotel}: {name} {number} follows {name} {before}"));
         }
         if !belongs(payment, number) {

@@ -80,6 +80,7 @@ pub(crate) fn method_key(record: &Record) -> &'static str {
     match record.hotel_method() {
         Some(HotelMethod::Cash) => "method-cash",
         Some(HotelMethod::CardTerminal) => "method-card-at-hotel",
+        Some(HotelMethod::BankTransfer) => "method-bank-transfer",
         None if record.method.is_none() => "method-card",
         None => "",
     }

@@ -51,6 +51,8 @@ impl Record {
             is_erased: false,
             card: None,
             is_off_session: false,
+            recorded_by: None,
+            invoice: None,
         }
     }
 

@@ -166,7 +166,7 @@ impl Api {
     /// Once a payment is `succeeded`, every read of its reservation shows it.
     ///
     /// A confirmed reservation can have any number of payments, each up to the amount that is due. Staff of the hotel can record
-    /// payments made at the hotel, with the payment method `cash` or `card_terminal`.
+    /// payments made at the hotel, with the payment method `cash`, `card_terminal` or `bank_transfer`.
     #[oai(path = "/payments", method = "post", operation_id = "createPayment")]
     async fn create(
         &self,
@@ -181,17 +181,30 @@ impl Api {
             payment_method: PaymentMethod(payment_method),
             return_url,
             amount,
+            invoice_id,
         } = new.0;
         let reservation: ReservationId = api_types::id_in_body(&reservation_id, "/reservation_id")?;
         let (unkeyed, call) =
             (caller.call(), caller.call_with(key.0.as_ref(), "createPayment", &reservation_id));
         let method = HotelMethod::named(&payment_method);
-        let amount = self.amount(&unkeyed, reservation, amount).await?;
+        let mut amount = self.amount(&unkeyed, reservation, amount).await?;
+        let invoice = invoice_id.map(|id| api_types::id_in_body(&id, "/invoice_id")).transpose()?;
+        if invoice.is_some() {
+            let found = self.reservation(&unkeyed, reservation).await?;
+            let named = found.open_invoices().into_iter().find(|(one, _)| Some(one.invoice.id) == invoice);
+            let Some((one, _)) = named.filter(|_| method.is_some()) else {
+                let why = "must be a valid invoice of the reservation, paid by a method of the hotel";
+                return Err(ApiError::invalid("/invoice_id", why));
+            };
+            // Not its open amount, which would be another one when the request is repeated.
+            amount = amount.or(Some(domain::Money::new(one.due, found.currency)));
+        }
         let request = GetPayable { reservation, amount, at_hotel: method.is_some() };
         let not_payable = self.check_payable(&unkeyed, request, key.0.is_some()).await?;
         let (started, wait) = if let Some(method) = method {
             let hotel = self.reservation(&unkeyed, reservation).await?.hotel;
-            let record = RecordPayment { hotel, reservation, method, amount, mode: self.settings.mode };
+            let record =
+                RecordPayment { hotel, reservation, method, amount, mode: self.settings.mode, invoice };
             (flow::start_and_wait(&self.client, &call, record, flow::WAIT_MAX).await, None)
         } else {
             self.count_card_attempt(&caller, request_head).await?;

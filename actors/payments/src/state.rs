@@ -177,6 +177,10 @@ pub(crate) struct Record {
     pub card: Option<BankCard>,
     /// Whether the cardholder is away, and so cannot authenticate.
     pub is_off_session: bool,
+    /// The user or client that has recorded it at the hotel.
+    pub recorded_by: Option<String>,
+    /// The invoice that staff has named for it.
+    pub invoice: Option<domain::InvoiceId>,
 }
 
 /// The stage of a payment; more detailed than its status.
@@ -430,6 +434,8 @@ mod tests {
                 fingerprint: Some(10),
             }),
             is_off_session: true,
+            recorded_by: None,
+            invoice: None,
         }
     }
 

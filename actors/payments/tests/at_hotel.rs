@@ -9,7 +9,14 @@ use payments::Effect;
 
 fn record(method: HotelMethod) -> RecordPayment {
     let amount = Some(euros(20_000));
-    RecordPayment { hotel: hotel(), reservation: reservation(1), method, amount, mode: BankMode::Live }
+    RecordPayment {
+        hotel: hotel(),
+        reservation: reservation(1),
+        method,
+        amount,
+        mode: BankMode::Live,
+        invoice: None,
+    }
 }
 
 fn paid(bench: &PaymentBench) -> domain::PaymentId {
@@ -32,7 +39,14 @@ fn it_succeeds_with_a_receipt_and_without_the_bank() {
                 .into();
         assert_eq!(bench.sent::<Reservations>(), [opened]);
         quote(&bench, payment, 20_000);
-        let succeeded = PaymentSucceeded { reservation: reservation(n), payment, amount: euros(20_000) };
+        let succeeded = PaymentSucceeded {
+            reservation: reservation(n),
+            payment,
+            amount: euros(20_000),
+            method: Some(method),
+            by: Some("usr_staff".into()),
+            invoice: None,
+        };
         assert_eq!(bench.sent::<Reservations>(), [succeeded.into()]);
         assert_eq!(bench.effects(), [Effect::MailReceipt { payment }], "nothing is requested from the bank");
         let found = bench.call(&staff(hotel()), GetPayment { payment }).unwrap();

@@ -57,7 +57,15 @@ fn a_card_that_was_charged_before_the_cancellation_pays() {
     bench.call(&guest(), CancelPayment { payment }).expect("accepted");
     report(&bench, payment, BankReport::Intent(seen(IntentState::Succeeded, 100)));
     assert_eq!(read(&bench, payment).status, PaymentStatus::Succeeded);
-    let command = PaymentSucceeded { reservation: reservation(1), payment, amount: euros(100) }.into();
+    let command = PaymentSucceeded {
+        reservation: reservation(1),
+        payment,
+        amount: euros(100),
+        method: None,
+        by: None,
+        invoice: None,
+    }
+    .into();
     assert_eq!(bench.sent::<Reservations>(), [command]);
     assert_eq!(bench.call(&guest(), CancelPayment { payment }), Err(Refusal::AlreadyPaid(payment)));
     assert_eq!(bench.call(&from_reservations(), CancelPayment { payment }), Ok(()));

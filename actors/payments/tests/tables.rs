@@ -28,7 +28,15 @@ fn a_payment_is_quoted_then_recorded_then_confirmed_then_receipted() {
     assert_eq!(read(&bench, payment).status, PaymentStatus::Processing);
 
     report(&bench, payment, BankReport::Intent(seen(IntentState::Succeeded, 20_000)));
-    let command = PaymentSucceeded { reservation: reservation(1), payment, amount: euros(20_000) }.into();
+    let command = PaymentSucceeded {
+        reservation: reservation(1),
+        payment,
+        amount: euros(20_000),
+        method: None,
+        by: None,
+        invoice: None,
+    }
+    .into();
     assert_eq!(bench.sent::<Reservations>(), [command]);
     assert_eq!(bench.effects(), [Effect::MailReceipt { payment }]);
     let found = read(&bench, payment);
@@ -304,7 +312,15 @@ fn a_success_after_a_failure_is_recorded() {
     );
     bench.sent::<Reservations>();
     report(&bench, payment, BankReport::Intent(seen(IntentState::Succeeded, 100)));
-    let command = PaymentSucceeded { reservation: reservation(1), payment, amount: euros(100) }.into();
+    let command = PaymentSucceeded {
+        reservation: reservation(1),
+        payment,
+        amount: euros(100),
+        method: None,
+        by: None,
+        invoice: None,
+    }
+    .into();
     assert_eq!(bench.sent::<Reservations>(), [command]);
     assert_invariants(&bench);
 

@@ -117,7 +117,7 @@ fn step(bench: &PaymentBench, produced: &mut Produced, rng: &mut Rng) {
         }
         7 => {
             if let Some(reservations::Command::PaymentSucceeded(succeeded)) = rng.pick(&produced.received) {
-                let PaymentSucceeded { reservation, payment, amount } = succeeded;
+                let PaymentSucceeded { reservation, payment, amount, .. } = succeeded;
                 let reason = RefundReason::TooLate;
                 let refund = RefundPayment { payment, reservation, amount, reason, credit: None };
                 bench.call(&from_reservations(), refund).expect("never refused");

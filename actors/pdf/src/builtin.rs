@@ -61,14 +61,24 @@
 //! time_zone?   UTC if it is missing
 //! test, issued_at
 //! ```
+//! `report`, which is in English:
+//! ```text
+//! hotel        { name }
+//! from, to     dates
+//! tables       [ { title, headings, rows: [ { name, figures } ] } ]   headings and figures: texts
+//! time_zone, issued_at
+//! ```
+//! `tax-invoice` cannot be overridden; `samples/tax-invoice.json` shows its data.
 
-use contracts::pdf::{CONFIRMATION, CREDIT_NOTE, RECEIPT};
+use contracts::pdf::{CONFIRMATION, CREDIT_NOTE, INVOICE, RECEIPT, REPORT};
 
 /// Names and sources, sorted by name.
-pub const TEMPLATES: [(&str, &str); 3] = [
+pub const TEMPLATES: [(&str, &str); 5] = [
     (CONFIRMATION, include_str!("../templates/confirmation.md")),
     (CREDIT_NOTE, include_str!("../templates/credit-note.md")),
     (RECEIPT, include_str!("../templates/receipt.md")),
+    (REPORT, include_str!("../templates/report.md")),
+    (INVOICE, include_str!("../templates/tax-invoice.md")),
 ];
 
 /// Sample data for the built-in template called `name`, as JSON.
@@ -77,6 +87,8 @@ pub fn sample(name: &str) -> Option<&'static str> {
         CONFIRMATION => Some(include_str!("../samples/confirmation.json")),
         CREDIT_NOTE => Some(include_str!("../samples/credit-note.json")),
         RECEIPT => Some(include_str!("../samples/receipt.json")),
+        REPORT => Some(include_str!("../samples/report.json")),
+        INVOICE => Some(include_str!("../samples/tax-invoice.json")),
         _ => None,
     }
 }

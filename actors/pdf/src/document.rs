@@ -25,7 +25,8 @@ pub enum Purpose {
 /// The mark across the top of each page of a preview.
 const PREVIEW_BANNER: &str = "PREVIEW – not a valid document";
 
-/// Renders a PDF file. The same source and data give the same bytes.
+/// Renders a PDF file. The same source and data give the same bytes. If the data has the XML of an invoice as `factur_x`, the file is a
+/// PDF/A-3 with that XML inside.
 ///
 /// # Errors
 /// The error in the data or the template and its location, or the limit that was reached.
@@ -44,7 +45,8 @@ pub fn document(source: &str, data_json: &str, purpose: Purpose) -> Result<Vec<u
     let markdown =
         render_untrusted_with(Format::Markdown, source, &data, LIMITS, messages).map_err(refusal)?;
     let banner = (purpose == Purpose::Preview).then_some(PREVIEW_BANNER);
-    draw::document(&markdown, banner, &draw::Brand::of(&data["brand"]), PAGES_MAX).map_err(
+    let factur_x = data["factur_x"].as_str().filter(|_| purpose == Purpose::Document);
+    draw::document(&markdown, banner, &draw::Brand::of(&data["brand"]), factur_x, PAGES_MAX).map_err(
         |error| match error {
             DrawError::TooManyPages(max) => Refusal::TooLarge(Excess::Pages { max: max as u32 }),
             DrawError::TooDeep => Refusal::TooLarge(Excess::Nesting),
@@ -85,6 +87,12 @@ pub(crate) fn with_fallback(
 /// # Errors
 /// The error and its location.
 pub(crate) fn check(name: &str, source: &str) -> Result<(), Refusal> {
+    if name == contracts::pdf::INVOICE {
+        return Err(Refusal::BadTemplate {
+            line: None,
+            reason: "issued invoices never change, so it cannot be overridden".to_owned(),
+        });
+    }
     check_untrusted(source, LIMITS).map_err(refusal)?;
     let Some(sample) = crate::builtin::sample(name) else { return Ok(()) };
     document(source, sample, Purpose::Preview).map(drop).map_err(|refusal| match refusal {

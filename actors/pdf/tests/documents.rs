@@ -16,7 +16,7 @@ fn built_in(name: &str, data: &serde_json::Value) -> Vec<u8> {
 
 #[test]
 fn built_in_documents_say_what_they_said() {
-    for name in ["confirmation", "receipt", "credit-note"] {
+    for name in ["confirmation", "receipt", "credit-note", "report"] {
         let document = built_in(name, &crate::tools::example(name));
         if let Some(text) = crate::tools::text(&document) {
             crate::tools::golden(&format!("{name}.txt"), &text);

@@ -154,8 +154,16 @@ fn lists_come_in_pages_by_name() {
             None => break,
         }
     }
-    let expect =
-        [("apple", 2), ("confirmation", 0), ("credit-note", 0), ("mango", 4), ("receipt", 3), ("zebra", 1)];
+    let expect = [
+        ("apple", 2),
+        ("confirmation", 0),
+        ("credit-note", 0),
+        ("mango", 4),
+        ("receipt", 3),
+        ("report", 0),
+        ("tax-invoice", 0),
+        ("zebra", 1),
+    ];
     assert_eq!(names, expect.map(|(name, version)| (name.to_owned(), version)));
 }
 

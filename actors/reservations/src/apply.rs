@@ -4,12 +4,14 @@ use contracts::reservations::{Command, Refusal, Reply};
 use group::Turn;
 
 use crate::booking::{
-    admission, book_for_guest, cancel, change, check_out, collect, confirm_unpaid, erase, front_desk, hold,
-    links, modify, notes, payment, reconciliation, review_stay, undo,
+    admission, assign_room, bill, book_for_guest, cancel, change, check_out, collect, confirm_unpaid, erase,
+    external, front_desk, hold, links, modify, notes, payment, reconciliation, register, review_stay, undo,
 };
 use crate::hotel::put;
 use crate::inventory::{calendar_history, set_calendar};
-use crate::{Reservations, configure, test_clock};
+use crate::invoices::issue;
+use crate::rooms::{edit, outages};
+use crate::{Reservations, configure, feeds, test_clock};
 
 #[allow(clippy::unit_arg, reason = "requests without a result reply with the unit value")]
 pub(crate) fn dispatch(turn: &mut Turn<'_, Reservations>, command: Command) -> Result<Reply, Refusal> {
@@ -54,6 +56,25 @@ pub(crate) fn dispatch(turn: &mut Turn<'_, Reservations>, command: Command) -> R
         Command::RequestPayment(request) => collect::request_payment(turn, &request)?.into(),
         Command::RetryCharge(request) => collect::retry_charge(turn, &request)?.into(),
         Command::WaiveFees(request) => collect::waive_fees(turn, &request)?.into(),
+        Command::AddRooms(request) => edit::add(turn, request)?.into(),
+        Command::UpdateRoom(request) => edit::update(turn, request)?.into(),
+        Command::RemoveRoom(request) => edit::remove(turn, &request)?.into(),
+        Command::SetCondition(request) => edit::set_condition(turn, &request)?.into(),
+        Command::AddOutage(request) => outages::add(turn, request)?.into(),
+        Command::EndOutage(request) => outages::end(turn, &request)?.into(),
+        Command::AssignRoom(request) => assign_room::assign_room(turn, &request)?.into(),
+        Command::PostLine(request) => bill::post_line(turn, request)?.into(),
+        Command::ReverseLine(request) => bill::reverse_line(turn, &request)?.into(),
+        Command::RecordReservations(request) => external::record_reservations(turn, request)?.into(),
+        Command::IssueInvoice(request) => issue::issue_invoice(turn, request)?.into(),
+        Command::IssueCreditNote(request) => issue::issue_credit_note(turn, &request)?.into(),
+        Command::Register(request) => register::register(turn, request)?.into(),
+        Command::RemoveNote(request) => notes::remove_note(turn, &request)?.into(),
+        Command::AddFeed(request) => feeds::add(turn, request)?.into(),
+        Command::RemoveFeed(request) => feeds::remove(turn, &request)?.into(),
+        Command::RefreshFeed(request) => feeds::refresh(turn, &request)?.into(),
+        Command::FeedFetched(request) => feeds::incoming::fetched(turn, request).into(),
+        Command::ReplaceFeedKey(request) => edit::replace_feed_key(turn, &request)?.into(),
         Command::RequestVacuum(_) => turn.request_vacuum().into(),
         Command::WithdrawChange(request) => change::withdraw_change(turn, request)?.into(),
     })

@@ -8,11 +8,15 @@ use contracts::reservations::{
 use domain::{Date, RoomTypeId};
 use group::View;
 
+use crate::booking::collect::has_open_balance;
+use crate::booking::external;
 use crate::inventory::chunk::night_at;
 use crate::inventory::taken;
+use crate::invoices::invariants as invoices;
+use crate::rooms::{outages, segments};
 use crate::state::{
-    ADMISSIONS, BY_HOTEL, BY_OWNER, CALENDAR, COUNTERS, PAID, PAYMENT_REQUESTED, RESERVATIONS, ROOMS, rank,
-    short_hash,
+    ADMISSIONS, BY_EXTERNAL_ID, BY_HOTEL, BY_OWNER, CALENDAR, COUNTERS, OPEN_BALANCES, PAID,
+    PAYMENT_REQUESTED, RESERVATIONS, ROOM_TYPES, ROOMS, SEGMENTS, rank, short_hash,
 };
 use crate::zone;
 
@@ -34,27 +38,39 @@ type Rooms = BTreeMap<(RoomTypeId, Date), i64>;
 /// The violations of all invariants. Reservations are most of the state, so they are read once for all of them.
 pub fn all(view: &View<'_>) -> Vec<String> {
     let mut violations = never_more_rooms_taken_than_exist(view);
-    let mut reserved = Rooms::new();
+    let (mut reserved, mut indexed) = (Rooms::new(), 0);
     for (_, reservation) in view.all(&RESERVATIONS) {
         violations.extend(OF_EACH_RESERVATION.iter().filter_map(|check| check(&reservation)));
         violations.extend(a_reservation_is_in_its_indices(view, &reservation));
+        violations.extend(invoices::a_charge_is_invoiced_once(view, &reservation));
+        indexed += segments::of_reservation(&reservation).len();
         if reservation.status().takes_rooms() {
             for (place, rooms) in taken::of_reservation(&reservation) {
                 *reserved.entry(place).or_default() += i64::from(rooms);
             }
         }
     }
+    for (_, room) in view.all(&ROOMS) {
+        for place in
+            room.outages.iter().flat_map(|outage| outages::taken_by(&room, outage.nights).into_keys())
+        {
+            *reserved.entry(place).or_default() += 1;
+        }
+    }
+    violations.extend(a_room_has_one_stay_a_night(view, indexed));
     violations.extend(rooms_taken_are_those_of_live_reservations(view, reserved));
+    violations.extend(invoices::documents_form_a_chain(view));
     violations.extend(counters_are_the_sums_of_admissions(view));
     violations
 }
 
-/// For each room type and each night from the hotel's current date on, the rooms held and sold do not exceed the inventory.
+/// For each room type and each night from the hotel's current date on, the rooms held and sold do not exceed the inventory by
+/// more than other systems have overbooked it.
 /// (The inventory of past nights may be reduced.)
 fn never_more_rooms_taken_than_exist(view: &View<'_>) -> Vec<String> {
     let mut violations = Vec::new();
     for ((room_type, chunk), row) in view.all(&CALENDAR) {
-        let Some(facts) = view.get(&ROOMS, &room_type) else {
+        let Some(facts) = view.get(&ROOM_TYPES, &room_type) else {
             violations.push(format!("{room_type} has a calendar but no hotel"));
             continue;
         };
@@ -62,7 +78,7 @@ fn never_more_rooms_taken_than_exist(view: &View<'_>) -> Vec<String> {
         for index in 0..32 {
             let (night, taken, rooms) = (night_at(chunk, index), row.taken(index), row.rooms(index));
             let rooms = rooms.unwrap_or(facts.rooms);
-            if night >= today && taken > rooms {
+            if night >= today && taken > rooms.saturating_add(row.overbooked(index)) {
                 violations.push(format!("{room_type} on {night}: {taken} rooms taken of {rooms}"));
             }
         }
@@ -70,7 +86,36 @@ fn never_more_rooms_taken_than_exist(view: &View<'_>) -> Vec<String> {
     violations
 }
 
-/// The rooms taken in the calendar equal the rooms of live reservations.
+/// No two stays share a numbered room on a night, and none has a room that is out of order. The index has no rows besides the
+/// `expected` ones of reservations.
+fn a_room_has_one_stay_a_night(view: &View<'_>, expected: usize) -> Vec<String> {
+    let rooms: BTreeMap<_, _> = view.all(&ROOMS).map(|((_, id), room)| (id, room)).collect();
+    let (mut violations, mut free_from, mut rows) = (Vec::new(), BTreeMap::new(), 0);
+    // In the order of their ends, so that each stay has to begin after the one before.
+    for ((room_type, until, id, _), segment) in view.all(&SEGMENTS) {
+        rows += 1;
+        let Some(room) =
+            segment.room.and_then(|room| rooms.get(&room)).filter(|room| room.room_type == room_type)
+        else {
+            continue;
+        };
+        let is_shared = free_from.insert(room.id, until).is_some_and(|free| segment.from < free);
+        if is_shared
+            || room
+                .outages
+                .iter()
+                .any(|outage| outage.nights.from < until && segment.from <= outage.nights.to)
+        {
+            violations.push(format!("{id} is in {}, which is taken or out of order", room.id));
+        }
+    }
+    if rows != expected {
+        violations.push(format!("the index of stays has {rows} rows instead of {expected}"));
+    }
+    violations
+}
+
+/// The rooms taken in the calendar equal the rooms of live reservations and those that are out of order.
 fn rooms_taken_are_those_of_live_reservations(view: &View<'_>, mut reserved: Rooms) -> Vec<String> {
     for ((room_type, chunk), row) in view.all(&CALENDAR) {
         for index in 0..32 {
@@ -203,7 +248,7 @@ fn links_are_numbered_from_one(found: &Reservation) -> Option<String> {
 }
 
 /// A reservation is in the index of its owner and, once it is confirmed, of its hotel; a paid one in that of paid ones,
-/// and likewise one with a payment request.
+/// and likewise one with a payment request, an open balance, an external id or stays in rooms.
 fn a_reservation_is_in_its_indices(view: &View<'_>, found: &Reservation) -> Option<String> {
     let is_confirmed =
         matches!(found.status(), Status::Confirmed | Status::CheckedIn | Status::CheckedOut | Status::NoShow);
@@ -212,6 +257,12 @@ fn a_reservation_is_in_its_indices(view: &View<'_>, found: &Reservation) -> Opti
         .has(&BY_OWNER, &(short_hash(&found.owner.subject()), rank(found.created_at), found.id))
         || (is_confirmed && !view.has(&BY_HOTEL, &(found.hotel, found.dates().check_in(), found.id)))
         || (is_paid && !view.has(&PAID, &(found.updated_at, found.id)))
-        || found.payment_request().is_some() != view.has(&PAYMENT_REQUESTED, &(found.hotel, found.id));
+        || found.payment_request().is_some() != view.has(&PAYMENT_REQUESTED, &(found.hotel, found.id))
+        || has_open_balance(found) != view.has(&OPEN_BALANCES, &(found.hotel, found.id))
+        || (found.source.external_id().is_some()
+            && view.get(&BY_EXTERNAL_ID, &external::key(found.hotel, &found.source)) != Some(found.id))
+        || segments::of_reservation(found)
+            .iter()
+            .any(|(key, segment)| view.get(&SEGMENTS, key) != Some(*segment));
     is_missing.then(|| format!("{} is missing in an index", found.id))
 }

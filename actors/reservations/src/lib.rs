@@ -2,15 +2,18 @@
 //! hold to check-out.
 //!
 //! Invariants (each is a function in [`invariants`]):
-//! - for each room type and night, the rooms held and sold never exceed the inventory;
-//! - the rooms taken in the calendar equal the rooms of live reservations;
+//! - for each room type and night, the rooms held and sold never exceed the inventory, unless another system has overbooked it;
+//! - the rooms taken in the calendar equal the rooms of live reservations and those that are out of order;
+//! - a numbered room has at most one stay a night;
 //! - a folio has the nights of its quote and the payments that were accepted; a hold has no folio, and has an expiry time;
+//! - a charge is on at most one valid invoice, and a hotel's invoices form a chain of hashes without a gap in their numbers;
 //! - unpaid holds are counted once for their owner and their address, over all shards;
 //! - the quoted price is charged to the cent; a client can only choose to pay a part of a folio.
 //!
-//! Subjects, each built on those before it: `inventory`, `hotel`, `folio`, `booking`. `apply.rs` and `query.rs` dispatch to them.
+//! Subjects, each built on those before it: `inventory`, `hotel`, `folio`, `rooms`, `booking`, `invoices`, `feeds`, `reports`. `apply.rs` and `query.rs`
+//! dispatch to them.
 //!
-//! Deliberately absent: overbooking; removal of calendar rows of past nights (they are small, and are history); the bank;
+//! Deliberately absent: overbooking by our own sales; removal of calendar rows of past nights (they are small, and are history); the bank;
 //! search.
 
 mod access;
@@ -19,14 +22,19 @@ mod booking;
 mod clock;
 mod configure;
 pub mod documents;
+mod effects;
+mod feeds;
 mod folio;
 mod hotel;
 pub mod invariants;
 mod inventory;
+mod invoices;
 mod mails;
 mod publish;
 mod query;
+mod reports;
 pub mod rest;
+mod rooms;
 mod shards;
 mod state;
 mod test_clock;
@@ -35,8 +43,10 @@ pub mod zone;
 pub use documents::booking_links::BookingLinks;
 pub use documents::ics::calendar_file;
 pub use documents::{confirmation_pdf, link_for};
+pub use effects::ReservationEffects;
 pub use hotel::import;
-pub use mails::ReservationEffects;
+pub use invoices::document::{invoice_file_name, invoice_pdf};
+pub use mails::Mails;
 pub use rest::api;
 pub use state::Timer;
 
@@ -65,6 +75,8 @@ impl Reservations {
 pub enum Effect {
     /// Sends a mail about a reservation.
     Mail { reservation: domain::ReservationId, occasion: Occasion, to: Recipient },
+    /// Reads a portal's calendar feed.
+    FetchFeed { hotel: domain::HotelId, feed: domain::FeedId },
 }
 
 /// The subject matter of a mail.
@@ -98,6 +110,12 @@ pub enum Occasion {
     PaymentRequested {
         at: protocol::Timestamp,
     },
+    /// A portal has sold more rooms than were left, which made this version of the reservation.
+    Overbooked {
+        version: u32,
+    },
+    /// The stay begins soon, and its registration form is not filled in.
+    RegistrationInvited,
 }
 
 impl Occasion {
@@ -143,6 +161,8 @@ impl Service for Reservations {
             Timer::ForgetRefusals(key) => booking::admission::forget_refusals(turn, key),
             Timer::SendRefund(reservation) => booking::front_desk::send_refund(turn, reservation),
             Timer::Collect(reservation) => booking::collect::wake(turn, reservation),
+            Timer::InviteToRegister(reservation) => booking::register::invite(turn, reservation),
+            Timer::FetchFeed(hotel, feed) => feeds::wake(turn, hotel, feed),
             Timer::TestClock(hotel) => test_clock::wake(turn, hotel),
             Timer::InviteToReview(reservation) => {
                 booking::invite_to_review::invite_to_review(turn, reservation);
@@ -167,6 +187,13 @@ impl Service for Reservations {
         match query {
             Query::GetDayList(_)
             | Query::FindReservations(_)
+            | Query::GetTapeChart(_)
+            | Query::GetReport(_)
+            | Query::GetNightAudit(_)
+            | Query::ListRooms(_)
+            | Query::ListInvoices(_)
+            | Query::ListBusyPeriods(_)
+            | Query::PreviewRecording(_)
             | Query::FindGuestReservations(_)
             | Query::ListPastRetention(_) => Cost::Heavy,
             Query::GetHotel(_)
@@ -193,6 +220,12 @@ impl Service for Reservations {
             | Query::ListCalendarChanges(_)
             | Query::AwaitPaymentApplied(_)
             | Query::CheckSignIn(_)
+            | Query::GetChartRevision(_)
+            | Query::GetInvoice(_)
+            | Query::ListReservationInvoices(_)
+            | Query::GetGuestProfile(_)
+            | Query::ListFeeds(_)
+            | Query::GetFeedKey(_)
             | Query::PreviewCheckOut(_) => Cost::Disk,
         }
     }

@@ -10,7 +10,6 @@ use protocol::Timestamp;
 
 use crate::Reservations;
 use crate::inventory::calendar::Calendar;
-use crate::inventory::set_calendar::each;
 use crate::state::HotelRow;
 
 /// Sends events of a hotel, in order. `at` is the time there.
@@ -62,7 +61,8 @@ pub(crate) fn of_rates(
 ) -> Change {
     let plans = room.rate_plans.iter().filter(|plan| plan.active);
     let rates = calendar.rates(room, currency);
-    let prices = plans.map(|plan| (plan.id, each(nights).map(|night| rates.standard(plan, night)).collect()));
+    let prices =
+        plans.map(|plan| (plan.id, nights.each().map(|night| rates.standard(plan, night)).collect()));
     let restrictions = |night| {
         let (chunk, index) = calendar.at(night);
         RatesNight {
@@ -77,7 +77,7 @@ pub(crate) fn of_rates(
         currency,
         from: nights.from,
         prices: prices.collect(),
-        nights: each(nights).map(restrictions).collect(),
+        nights: nights.each().map(restrictions).collect(),
     };
     Change { kind: EventType::RatesUpdated, object: EventObject::Rates(Box::new(rates)) }
 }

@@ -4,10 +4,12 @@ use contracts::reservations::{Answer, PreviewCheckOut, Query, Refusal};
 use group::View;
 use protocol::Principal;
 
-use crate::booking::{check_out, day_list, erase, list, lookup, offers, queries, reconciliation, sign_in};
+use crate::booking::{
+    check_out, day_list, erase, external, list, lookup, offers, profile, queries, reconciliation, sign_in,
+};
 use crate::inventory::calendar_queries;
 use crate::state::RECONCILED;
-use crate::{Reservations, clock, hotel, test_clock};
+use crate::{Reservations, clock, feeds, hotel, invoices, reports, rooms, test_clock};
 
 pub(crate) fn dispatch(
     service: &Reservations,
@@ -55,6 +57,25 @@ pub(crate) fn dispatch(
         Query::ListCalendarChanges(request) => calendar_queries::list_changes(view, caller, &request)?.into(),
         Query::FindGuestReservations(request) => erase::find_reservations(view, &request).into(),
         Query::ListPastRetention(request) => erase::list_past_retention(view, &request).into(),
+        Query::ListRooms(request) => rooms::queries::list_rooms(view, caller, &request)?.into(),
+        Query::GetTapeChart(request) => rooms::queries::get_tape_chart(view, caller, &request)?.into(),
+        Query::GetChartRevision(request) => rooms::queries::get_revision(view, caller, &request)?.into(),
+        Query::GetReport(request) => reports::get_report(view, caller, &request)?.into(),
+        Query::GetNightAudit(request) => {
+            reports::night_audit::get_night_audit(view, caller, &request)?.into()
+        }
+        Query::PreviewRecording(request) => external::preview(view, caller, &request.record)?.into(),
+        Query::GetInvoice(request) => invoices::queries::get_invoice(view, caller, &request)?.into(),
+        Query::ListInvoices(request) => invoices::queries::list_of_hotel(view, caller, &request)?.into(),
+        Query::ListReservationInvoices(request) => {
+            invoices::queries::list_of_reservation(view, caller, &request)?.into()
+        }
+        Query::GetGuestProfile(request) => profile::get_guest_profile(view, caller, &request)?.into(),
+        Query::ListFeeds(request) => feeds::list(view, caller, &request)?.into(),
+        Query::GetFeedKey(request) => feeds::outgoing::get_key(service, view, caller, &request)?.into(),
+        Query::ListBusyPeriods(request) => {
+            feeds::outgoing::list_busy_periods(service, view, &request)?.into()
+        }
         Query::ListNotes(request) => queries::list_notes(view, caller, &request)?.into(),
     })
 }

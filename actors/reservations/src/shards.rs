@@ -6,17 +6,18 @@ use group::Distribution;
 use protocol::Slot;
 
 use crate::state::{
-    ADMISSIONS, BY_HOTEL, BY_NUMBER, BY_OWNER, BY_REFERENCE, CALENDAR, CALENDAR_CHANGES, COUNTERS,
-    HOTEL_TIMERS, HOTELS, LAST_CALENDAR_CHANGE, PAID, PAYMENT_REQUESTED, RECONCILED, RESERVATIONS, ROOMS,
-    SETTINGS, TEST_CLOCKS, Timer, UNPAID,
+    ADMISSIONS, BY_EXTERNAL_ID, BY_GUEST, BY_HOTEL, BY_NUMBER, BY_OWNER, BY_REFERENCE, CALENDAR,
+    CALENDAR_CHANGES, CHART_REVISIONS, COUNTERS, FEEDS, HOTEL_TIMERS, HOTELS, INVOICE_SEQUENCE, INVOICES,
+    LAST_CALENDAR_CHANGE, LAST_INVOICE, LETTERHEADS, OPEN_BALANCES, PAID, PAYMENT_REQUESTED, RECONCILED,
+    RESERVATIONS, ROOM_TYPES, ROOMS, SEGMENTS, SETTINGS, TEST_CLOCKS, Timer, UNPAID,
 };
 use crate::{Effect, Reservations};
 
 pub(crate) fn distribution() -> Distribution {
-    Distribution::new::<Reservations>(of_timer, |Effect::Mail { reservation, .. }| reservation.slot())
+    Distribution::new::<Reservations>(of_timer, of_effect)
         .replies::<Reservations>(of_reply)
         .by_slot(HOTELS, |hotel| hotel.slot())
-        .by_slot(ROOMS, |room_type| room_type.slot())
+        .by_slot(ROOM_TYPES, |room_type| room_type.slot())
         .by_slot(CALENDAR, |(room_type, _)| room_type.slot())
         .by_slot(RESERVATIONS, |reservation| reservation.slot())
         .by_slot(BY_OWNER, |(_, _, reservation)| reservation.slot())
@@ -34,6 +35,24 @@ pub(crate) fn distribution() -> Distribution {
         .by_slot(LAST_CALENDAR_CHANGE, |hotel| hotel.slot())
         .by_slot(UNPAID, |(hotel, _, _)| hotel.slot())
         .by_slot(PAYMENT_REQUESTED, |(hotel, _)| hotel.slot())
+        .by_slot(ROOMS, |(hotel, _)| hotel.slot())
+        .by_slot(SEGMENTS, |(room_type, ..)| room_type.slot())
+        .by_slot(CHART_REVISIONS, |hotel| hotel.slot())
+        .by_slot(OPEN_BALANCES, |(hotel, _)| hotel.slot())
+        .by_slot(BY_EXTERNAL_ID, |(hotel, _)| hotel.slot())
+        .by_slot(INVOICES, |invoice| invoice.slot())
+        .by_slot(INVOICE_SEQUENCE, |(hotel, _)| hotel.slot())
+        .by_slot(LAST_INVOICE, |hotel| hotel.slot())
+        .by_slot(LETTERHEADS, |(hotel, _)| hotel.slot())
+        .by_slot(BY_GUEST, |(hotel, ..)| hotel.slot())
+        .by_slot(FEEDS, |(hotel, _)| hotel.slot())
+}
+
+fn of_effect(effect: &Effect) -> Slot {
+    match effect {
+        Effect::Mail { reservation, .. } => reservation.slot(),
+        Effect::FetchFeed { hotel, .. } => hotel.slot(),
+    }
 }
 
 fn of_timer(timer: &Timer) -> Slot {
@@ -41,8 +60,9 @@ fn of_timer(timer: &Timer) -> Slot {
         Timer::ExpireHold(reservation)
         | Timer::SendRefund(reservation)
         | Timer::Collect(reservation)
+        | Timer::InviteToRegister(reservation)
         | Timer::InviteToReview(reservation) => reservation.slot(),
-        Timer::TestClock(hotel) => hotel.slot(),
+        Timer::TestClock(hotel) | Timer::FetchFeed(hotel, _) => hotel.slot(),
         // With the rows of [`ADMISSIONS`] and [`COUNTERS`].
         Timer::ForgetAdmission(_) | Timer::ForgetRefusals(_) => Slot::default(),
     }
@@ -53,6 +73,11 @@ fn of_reply(reply: &Reply) -> Option<Slot> {
         Reply::Reservation(reservation) => Some(reservation.id.slot()),
         Reply::Changed(changed) => Some(changed.reservation.id.slot()),
         Reply::ManagedHotel(managed) => Some(managed.hotel.id.slot()),
+        Reply::Room(room) => Some(room.id.slot()),
+        Reply::Rooms(rooms) => rooms.first().map(|room| room.id.slot()),
+        Reply::Recorded(recorded) => recorded.first().map(|recorded| recorded.reservation.slot()),
+        Reply::Invoice(status) => Some(status.invoice.content.id.slot()),
+        Reply::Feed(feed) => Some(feed.id.slot()),
         Reply::Done(())
         | Reply::Imported(_)
         | Reply::Admission(_)

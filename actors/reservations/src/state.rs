@@ -4,8 +4,13 @@
 //! reference, if it has one).
 
 use contracts::payments::Reconciled;
-use contracts::reservations::{CalendarChange, ManagedHotel, Nights, RecordedChange, Reservation, Settings};
-use domain::{Currency, Date, Hotel, HotelId, HotelTimes, RatePlanId, ReservationId, RoomTypeId};
+use contracts::reservations::{
+    CalendarEdit, Feed, Invoice, ManagedHotel, RecordedChange, Reservation, Room, Settings, Status,
+};
+use domain::{
+    Currency, Date, DocumentNumber, FeedId, Hotel, HotelId, HotelTimes, InvoiceId, RatePlanId, ReservationId,
+    RoomId, RoomTypeId,
+};
 use group::Tree;
 use protocol::{Timestamp, codec};
 use serde::{Deserialize, Serialize};
@@ -16,7 +21,7 @@ use crate::inventory::chunk::Chunk;
 pub(crate) const HOTELS: Tree<HotelId, HotelRow> = Tree::new(32, "hotels");
 
 /// The room type data that a hold needs. Written together with its hotel; small, because each hold reads it.
-pub(crate) const ROOMS: Tree<RoomTypeId, RoomFacts> = Tree::new(33, "rooms");
+pub(crate) const ROOM_TYPES: Tree<RoomTypeId, RoomTypeFacts> = Tree::new(33, "room types");
 
 /// 32 nights of a room type, by the day number divided by 32. An absent row has no restrictions, and no rooms are taken.
 pub(crate) const CALENDAR: Tree<(RoomTypeId, i32), Chunk> = Tree::new(34, "calendar");
@@ -75,6 +80,76 @@ pub(crate) const UNPAID: Tree<(HotelId, Date, ReservationId), UnpaidRow> =
 pub(crate) const PAYMENT_REQUESTED: Tree<(HotelId, ReservationId), ()> =
     Tree::new(52, "reservations with a payment request");
 
+/// The numbered rooms of a hotel.
+pub(crate) const ROOMS: Tree<(HotelId, RoomId), Room> = Tree::new(53, "rooms");
+
+/// The nights that confirmed stays take, in runs of one room. By the day after the last night, so that a scan for some nights begins with
+/// the first run that can include them.
+pub(crate) const SEGMENTS: Tree<SegmentKey, Segment> = Tree::new(54, "segments of stays");
+
+/// Counts the changes to a hotel's tape chart, from its first numbered room on.
+pub(crate) const CHART_REVISIONS: Tree<HotelId, u64> = Tree::new(55, "revisions of tape charts");
+
+/// The reservations of a hotel that have ended, and of which an amount is due.
+pub(crate) const OPEN_BALANCES: Tree<(HotelId, ReservationId), ()> =
+    Tree::new(56, "reservations with an open balance");
+
+/// The reservations from other systems, by the hash of their channel and their id there.
+pub(crate) const BY_EXTERNAL_ID: Tree<(HotelId, u128), ReservationId> =
+    Tree::new(57, "reservations by external id");
+
+/// Invoices and credit notes.
+pub(crate) const INVOICES: Tree<InvoiceId, Invoice> = Tree::new(58, "invoices");
+
+/// The invoices and credit notes of a hotel, in the order of their issue.
+pub(crate) const INVOICE_SEQUENCE: Tree<(HotelId, u64), InvoiceId> = Tree::new(59, "invoices by hotel");
+
+/// The end of a hotel's chain of invoices.
+pub(crate) const LAST_INVOICE: Tree<HotelId, LastInvoice> = Tree::new(60, "last invoices");
+
+/// The logos and colours on invoices, as JSON, by their hash.
+pub(crate) const LETTERHEADS: Tree<(HotelId, u128), String> = Tree::new(61, "letterheads");
+
+/// The reservations of a guest by check-in date, from their confirmation until their erasure. The key has the hash of the guest.
+pub(crate) const BY_GUEST: Tree<(HotelId, u128, Date, ReservationId), ()> =
+    Tree::new(62, "reservations by guest");
+
+/// The calendar feeds that a hotel reads from portals.
+pub(crate) const FEEDS: Tree<(HotelId, FeedId), Feed> = Tree::new(63, "feeds");
+
+/// See [`LAST_INVOICE`].
+#[derive(Debug, Clone, Copy, Default, PartialEq, Eq, Serialize, Deserialize)]
+pub(crate) struct LastInvoice {
+    pub sequence: u64,
+    pub position: DocumentNumber,
+    /// The [generation](group::Turn::generation) that issued it.
+    pub generation: u32,
+    pub hash: [u8; 32],
+}
+
+/// The room type that is occupied, the day after the last night, the reservation, and the number of the stay.
+pub(crate) type SegmentKey = (RoomTypeId, Date, ReservationId, u16);
+
+/// See [`SEGMENTS`].
+#[derive(Debug, Clone, Copy, PartialEq, Eq, Serialize, Deserialize)]
+pub(crate) struct Segment {
+    /// The first night.
+    pub from: Date,
+    pub room: Option<RoomId>,
+    /// That of the reservation.
+    pub status: Status,
+    pub is_locked: bool,
+    /// Whether the reservation ends with it.
+    pub is_last: bool,
+}
+
+impl Segment {
+    /// Whether automatic assignment may give it another room.
+    pub fn is_movable(&self) -> bool {
+        self.status == Status::Confirmed && !self.is_locked
+    }
+}
+
 /// See [`UNPAID`].
 #[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
 pub(crate) struct UnpaidRow {
@@ -90,7 +165,7 @@ pub(crate) struct UnpaidRow {
 pub(crate) struct CalendarChangeRow {
     pub change: RecordedChange,
     /// The previous values of the nights.
-    pub replaced: Vec<(Nights, CalendarChange)>,
+    pub replaced: Vec<CalendarEdit>,
 }
 
 /// See [`TEST_CLOCKS`].
@@ -137,9 +212,9 @@ impl From<HotelRow> for ManagedHotel {
     }
 }
 
-/// See [`ROOMS`].
+/// See [`ROOM_TYPES`].
 #[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
-pub(crate) struct RoomFacts {
+pub(crate) struct RoomTypeFacts {
     pub hotel: HotelId,
     /// Whether both the hotel and the room type are on sale.
     pub active: bool,
@@ -153,7 +228,7 @@ pub(crate) struct RoomFacts {
     pub times: HotelTimes,
 }
 
-impl RoomFacts {
+impl RoomTypeFacts {
     pub fn sells(&self, plan: RatePlanId) -> bool {
         self.active && self.plans.contains(&plan)
     }
@@ -177,6 +252,10 @@ pub enum Timer {
     InviteToReview(ReservationId),
     /// An amount may be due from the saved card, or its charge should have ended.
     Collect(ReservationId),
+    /// A stay begins soon. By then it may have been changed, cancelled or registered.
+    InviteToRegister(ReservationId),
+    /// A feed is due to be fetched, unless it was removed.
+    FetchFeed(HotelId, FeedId),
 }
 
 /// A short, stable hash for index keys. Readers compare the reservation itself, so a collision discloses nothing.

@@ -34,6 +34,7 @@ pub fn offer(
         extras: None,
         chosen_rooms: Vec::new(),
         changed_room: None,
+        overrides_restrictions: false,
     };
     let mut offers = bench.call(caller, request)?.offers;
     if offers.len() <= at {
@@ -89,7 +90,19 @@ fn waiting(bench: &ReservationBench, of: ReservationId) -> Option<StayChange> {
 pub fn pay_change(bench: &ReservationBench, reservation: ReservationId, change: &StayChange, payment: u128) {
     open_payment(bench, reservation, payment);
     let amount = money(change.payable);
-    bench.call(&payments(), PaymentSucceeded { reservation, payment: PaymentId(payment), amount }).unwrap();
+    bench
+        .call(
+            &payments(),
+            PaymentSucceeded {
+                reservation,
+                payment: PaymentId(payment),
+                amount,
+                method: None,
+                by: None,
+                invoice: None,
+            },
+        )
+        .unwrap();
 }
 
 fn has(reservation: &Reservation, event: TimelineEvent) -> bool {
@@ -262,7 +275,14 @@ fn a_change_that_is_not_paid_ends_and_the_old_stay_stands() {
     assert_eq!(taken_on(&bench, DAY, 4), [1, 1, 0, 0]);
     // The bank had charged the card: too late.
     let amount = money(made.change.payable);
-    let late = PaymentSucceeded { reservation: paid.id, payment: PaymentId(70), amount };
+    let late = PaymentSucceeded {
+        reservation: paid.id,
+        payment: PaymentId(70),
+        amount,
+        method: None,
+        by: None,
+        invoice: None,
+    };
     bench.call(&payments(), late).unwrap();
     let refund = RefundPayment {
         payment: PaymentId(70),
@@ -366,12 +386,7 @@ fn nights_that_stay_keep_their_price() {
     let prices =
         contracts::reservations::CalendarChange { prices: vec![(plan, Some(20_000))], ..Default::default() };
     let days = contracts::reservations::Nights { from: date(DAY), to: date("2026-12-30") };
-    let set = contracts::reservations::SetCalendar {
-        hotel: hotel().id,
-        room_type: double(),
-        nights: days,
-        change: prices,
-    };
+    let set = contracts::reservations::SetCalendar::one(hotel().id, double(), days, prices);
     bench.call(&administrator(), set).unwrap();
     let longer = offer(&bench, &ann, &paid, nights(DAY, 3), 1, 0).unwrap();
     assert_eq!(longer.nightly, [10_000, 10_000, 20_000]);
@@ -543,7 +558,19 @@ fn a_payment_is_applied_when_its_success_has_arrived() {
             || bench.call(&payments(), AwaitPaymentApplied { reservation: held.id, payment }).unwrap();
         open_payment(&bench, held.id, number);
         assert!(!is_applied());
-        bench.call(&payments(), PaymentSucceeded { reservation: held.id, payment, amount }).unwrap();
+        bench
+            .call(
+                &payments(),
+                PaymentSucceeded {
+                    reservation: held.id,
+                    payment,
+                    amount,
+                    method: None,
+                    by: None,
+                    invoice: None,
+                },
+            )
+            .unwrap();
         assert!(is_applied());
     };
     pay(1, held.total());

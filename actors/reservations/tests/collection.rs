@@ -160,12 +160,12 @@ fn a_charge_that_fails_becomes_a_payment_link_that_staff_sees() {
         .call(&payments(), PaymentFailed { reservation: booked.id, payment, needs_authentication: true })
         .unwrap();
     let is_request =
-        |Effect::Mail { occasion, .. }: &&Effect| matches!(occasion, Occasion::PaymentRequested { .. });
+        |effect: &&Effect| matches!(effect, Effect::Mail { occasion: Occasion::PaymentRequested { .. }, .. });
     assert_eq!(bench.effects().iter().filter(is_request).count(), 2, "to the guest and to the hotel");
     go_to(&bench, "2026-12-20T14:00:00Z");
     assert_eq!((charges(&bench), bench.effects(), listed(&bench)), (vec![], vec![], 1));
     assert_eq!(requested(&now(&bench, &booked)), Some((14_700, RequestReason::AuthenticationRequired)));
-    bench.call(&staff(hotel().id), RetryCharge { reservation: booked.id }).unwrap();
+    bench.call(&staff(hotel().id), RetryCharge { reservation: booked.id, amount: None }).unwrap();
     charged(&bench, 14_700);
     // No answer comes.
     bench.advance_secs(3600);
@@ -183,7 +183,7 @@ fn a_guarantee_is_charged_for_a_late_cancellation_only() {
     );
     let (bench, booked) = booked_with(GUARANTEE);
     assert_eq!(
-        bench.call(&staff(hotel().id), RetryCharge { reservation: booked.id }),
+        bench.call(&staff(hotel().id), RetryCharge { reservation: booked.id, amount: None }),
         Err(Refusal::NotPayable(NotPayable::Paid))
     );
     go_to(&bench, "2026-12-24T08:00:00Z");
@@ -202,7 +202,7 @@ fn the_fee_of_a_no_show_waits_until_it_cannot_be_undone() {
     go_to(&bench, "2026-12-25T08:00:00Z");
     bench.call(&desk, NoShow { reservation: booked.id }).unwrap();
     assert_eq!(
-        bench.call(&desk, RetryCharge { reservation: booked.id }),
+        bench.call(&desk, RetryCharge { reservation: booked.id, amount: None }),
         Err(Refusal::WrongStatus { status: Status::NoShow })
     );
     go_to(&bench, "2026-12-26T03:59:00Z");

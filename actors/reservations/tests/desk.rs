@@ -33,6 +33,9 @@ fn book(
         payment,
         details: Default::default(),
         guest_names: Vec::new(),
+        agreed_price: None,
+        override_reason: None,
+        is_day_use: false,
     };
     bench.call(&clerk(), request)
 }
@@ -105,6 +108,7 @@ fn a_payment_at_the_hotel_that_a_change_of_the_stay_overtakes_is_a_part_payment(
         extras: None,
         chosen_rooms: Vec::new(),
         changed_room: None,
+        overrides_restrictions: false,
     };
     let quote = bench.call(&clerk(), request).unwrap().offers.remove(0).quote;
     let request =
@@ -157,13 +161,16 @@ fn only_staff_of_the_hotel_uses_the_desk() {
         payment: DeskPayment::AtHotel,
         details: Default::default(),
         guest_names: Vec::new(),
+        agreed_price: None,
+        override_reason: None,
+        is_day_use: false,
     };
     assert_eq!(bench.call(&other, request), Err(Refusal::NotYourHotel));
     let find = FindReservations { hotel: hotel().id, text: "Ada".into(), limit: 10 };
     assert_eq!(bench.call(&other, find), Err(Refusal::NotYourHotel));
     let reservation = booked.id;
     assert_eq!(
-        bench.call(&other, AddNote { reservation, text: "x".into() }),
+        bench.call(&other, AddNote { reservation, text: "x".into(), is_about_guest: false }),
         Err(Refusal::NoSuchReservation)
     );
     assert_eq!(bench.call(&other, ListNotes { reservation }), Err(Refusal::NoSuchReservation));
@@ -204,7 +211,9 @@ fn the_history_names_who_did_what() {
     let paid = confirmed(&bench, &user("ann"), nights("2026-11-24", 1));
     bench.set_now(at("2026-11-24T14:00:00Z"));
     bench.call(&clerk(), CheckIn { reservation: paid.id }).unwrap();
-    let note = |text: &str| bench.call(&clerk(), AddNote { reservation: paid.id, text: text.into() });
+    let note = |text: &str| {
+        bench.call(&clerk(), AddNote { reservation: paid.id, text: text.into(), is_about_guest: false })
+    };
     note("Asked for a kettle").unwrap();
     note("Asked for a kettle").unwrap();
     for text in ["", "  ", &"x".repeat(1001)] {
@@ -230,7 +239,7 @@ fn changes_of_the_calendar_are_recorded_and_undone() {
         bench.call(&clerk(), GetCalendar { hotel, room_type: room.id, nights }).unwrap()
     };
     let set = |from: &str, to: &str, change| {
-        let request = SetCalendar { hotel, room_type: room.id, nights: range(from, to), change };
+        let request = SetCalendar::one(hotel, room.id, range(from, to), change);
         bench.call(&clerk(), request).unwrap();
     };
     let price = |plan: RatePlanId, price| CalendarChange {
@@ -270,7 +279,7 @@ fn a_change_is_not_undone_if_rooms_were_sold_since() {
     let nights_of = Nights { from: date("2026-12-01"), to: date("2026-12-01") };
     let rooms = |rooms| CalendarChange { rooms: Some(Some(rooms)), ..CalendarChange::default() };
     for number in [0, 2] {
-        let request = SetCalendar { hotel, room_type: room.id, nights: nights_of, change: rooms(number) };
+        let request = SetCalendar::one(hotel, room.id, nights_of, rooms(number));
         bench.call(&clerk(), request).unwrap();
     }
     confirmed(&bench, &user("ann"), nights("2026-12-01", 1));
@@ -291,10 +300,10 @@ fn each_role_does_its_own_work() {
         let (bookings, rates) = (role.may(HotelTask::Bookings), role.may(HotelTask::Rates));
         let find = FindReservations { hotel: own, text: "Ada".into(), limit: 10 };
         assert_eq!(bench.call(&caller, find).is_ok(), bookings, "{role:?}");
-        let note = AddNote { reservation, text: "x".into() };
+        let note = AddNote { reservation, text: "x".into(), is_about_guest: false };
         assert_eq!(bench.call(&caller, note).is_ok(), bookings, "{role:?}");
         assert_eq!(read(&bench, &caller, reservation).is_ok(), bookings, "{role:?}");
-        let set = SetCalendar { hotel: own, room_type, nights: day, change: change.clone() };
+        let set = SetCalendar::one(own, room_type, day, change.clone());
         assert_eq!(bench.call(&caller, set), if rates { Ok(()) } else { Err(Refusal::NotYourHotel) });
         let put = PutHotel { hotel: hotel(), expect: Precondition::None };
         assert_eq!(bench.call(&caller, put).is_ok(), role == HotelRole::Manager, "{role:?}");

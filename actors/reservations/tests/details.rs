@@ -13,6 +13,7 @@ fn details() -> GuestDetails {
         language: "ja".into(),
         arrival: Some(domain::TimeOfDay::hour(22)),
         invoice: Some(InvoiceAddress { name: "Acme".into(), address: "Am Markt 1".into(), vat_id: None }),
+        country: None,
     }
 }
 
@@ -99,7 +100,12 @@ fn the_address_of_the_invoice_is_fixed_once_a_payment_has_started() {
     let bench = open();
     let held = hold_with(&bench, &user("ann"), details()).unwrap();
     let remove = || DetailsChange { invoice: Some(None), ..DetailsChange::default() };
-    let keep = DetailsChange { invoice: Some(details().invoice), language: Some("fr".into()), arrival: None };
+    let keep = DetailsChange {
+        invoice: Some(details().invoice),
+        language: Some("fr".into()),
+        arrival: None,
+        country: None,
+    };
     open_payment(&bench, held.id, 9);
     let fixed = Err(Refusal::Invalid(InvalidField::InvoiceFixed));
     assert_eq!(change(&bench, &held, None, remove()), fixed);
@@ -121,6 +127,9 @@ fn staff_books_with_the_language_of_the_guest() {
         payment: DeskPayment::AtHotel,
         details: details(),
         guest_names: Vec::new(),
+        agreed_price: None,
+        override_reason: None,
+        is_day_use: false,
     };
     let request = booking;
     let booked = bench.call(&staff(hotel().id), request).unwrap();

@@ -20,7 +20,13 @@ fn an_erased_reservation_takes_no_personal_data_and_is_not_resumed() {
     bench.call(&Principal::service("users"), EraseGuest { reservation, cause }).unwrap();
 
     let erased = Err(Refusal::GuestErased);
-    assert_eq!(bench.call(&clerk, AddNote { reservation, text: "Ann has left her coat".into() }), erased);
+    assert_eq!(
+        bench.call(
+            &clerk,
+            AddNote { reservation, text: "Ann has left her coat".into(), is_about_guest: false }
+        ),
+        erased
+    );
     let modify = Modify { guest: Some(guest()), ..Modify::new(reservation) };
     assert_eq!(bench.call(&clerk, modify).map(drop), erased);
     let content = ReviewText { rating: 9, title: String::new(), text: "Calm".into(), author: "Ann".into() };

@@ -52,7 +52,7 @@ fn changes_of_the_calendar_report_what_has_changed() {
     let room = hotel().room_types.remove(0);
     let set = |change| {
         let nights = Nights { from: date("2026-12-24"), to: date("2026-12-25") };
-        let request = SetCalendar { hotel: hotel().id, room_type: room.id, nights, change };
+        let request = SetCalendar::one(hotel().id, room.id, nights, change);
         bench.call(&administrator(), request).unwrap();
         published(&bench)
     };

@@ -59,6 +59,9 @@ fn unpaid(bench: &ReservationBench, length: i32) -> Reservation {
         payment,
         details: Default::default(),
         guest_names: Vec::new(),
+        agreed_price: None,
+        override_reason: None,
+        is_day_use: false,
     };
     bench.call(&staff(hotel().id), request).unwrap()
 }

@@ -89,7 +89,7 @@ fn a_calendar_price_of_nothing_is_free_too_and_a_price_on_one_night_is_not() {
         let room_type = &hotel().room_types[0];
         let prices = vec![(room_type.rate_plans[0].id, Some(0))];
         let change = CalendarChange { prices, ..CalendarChange::default() };
-        let request = SetCalendar { hotel: hotel().id, room_type: room_type.id, nights: night, change };
+        let request = SetCalendar::one(hotel().id, room_type.id, night, change);
         bench.call(&administrator(), request).unwrap();
     };
     set(DAY);

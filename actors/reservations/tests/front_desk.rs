@@ -336,6 +336,9 @@ fn staff_sell_the_running_night_until_the_hotel_s_day_ends() {
         payment,
         details,
         guest_names: Vec::new(),
+        agreed_price: None,
+        override_reason: None,
+        is_day_use: false,
     };
     let booked = bench.call(&desk_clerk(), booking).unwrap();
     assert_eq!(desk(&bench, CheckIn { reservation: booked.id }).unwrap().status(), Status::CheckedIn);

@@ -73,7 +73,7 @@ fn a_refused_hold_has_a_reason_and_changes_nothing() {
     fn set(bench: &ReservationBench, change: CalendarChange) {
         let (hotel, room_type) = (hotel().id, hotel().room_types[0].id);
         let nights = Nights { from: date("2026-12-25"), to: date("2026-12-25") };
-        bench.call(&administrator(), SetCalendar { hotel, room_type, nights, change }).unwrap();
+        bench.call(&administrator(), SetCalendar::one(hotel, room_type, nights, change)).unwrap();
     }
     let christmas = date("2026-12-25");
     let table: [(&str, Prepare, Refusal); 17] = [
@@ -172,7 +172,7 @@ fn restricted(restriction: Restriction) -> Refusal {
 fn set_day(bench: &ReservationBench, day: &str, change: CalendarChange) {
     let (hotel, day) = (hotel(), date(day));
     let (room_type, nights) = (hotel.room_types[0].id, Nights { from: day, to: day });
-    bench.call(&administrator(), SetCalendar { hotel: hotel.id, room_type, nights, change }).unwrap();
+    bench.call(&administrator(), SetCalendar::one(hotel.id, room_type, nights, change)).unwrap();
 }
 
 #[test]
@@ -314,7 +314,7 @@ fn offers_fit_the_guests_are_available_and_are_not_restricted() {
         let bench = open();
         let nights = Nights { from: date(day), to: date(day) };
         let (hotel, room_type) = (hotel().id, hotel().room_types[0].id);
-        let set = SetCalendar { hotel, room_type, nights, change: change.clone() };
+        let set = SetCalendar::one(hotel, room_type, nights, change.clone());
         bench.call(&staff(hotel), set).unwrap();
         assert_eq!(!rooms_in(&bench, 2, 1).is_empty(), offered, "{day} {change:?}");
     }

@@ -189,7 +189,11 @@ async fn mails_and_documents_state_the_times_and_the_phone_of_the_hotel() {
     let (reservation, payment) = (id.parse::<ReservationId>().unwrap(), PaymentId(1));
     let call = group::Call::bearer(api.services.token(&payments()), std::time::Duration::from_secs(60));
     let amount = Money::new(20_000, "EUR".parse().unwrap());
-    api.services.client().call(&call, PaymentSucceeded { reservation, payment, amount }).await.unwrap();
+    api.services
+        .client()
+        .call(&call, PaymentSucceeded { reservation, payment, amount, method: None, by: None, invoice: None })
+        .await
+        .unwrap();
     api.services.settle().await;
 
     let pdf = api.get(&partner, &format!("/v1/reservations/{id}/confirmation.pdf")).await;

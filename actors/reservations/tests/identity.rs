@@ -158,10 +158,7 @@ fn the_number_of_discontinued_room_types_and_rate_plans_is_no_limit_and_does_not
     let set = |plan, price| {
         let night = Nights { from: date(DAY), to: date(DAY) };
         let change = CalendarChange { prices: vec![(plan, price)], ..CalendarChange::default() };
-        bench.call(
-            &administrator(),
-            SetCalendar { hotel: hotel().id, room_type: double, nights: night, change },
-        )
+        bench.call(&administrator(), SetCalendar::one(hotel().id, double, night, change))
     };
     set(plan, Some(12_345)).unwrap();
     // The rows that a hold of this room type reads: its facts and its calendar.
@@ -278,7 +275,7 @@ fn the_currency_changes_only_without_prices_and_reservations() {
         let night = Nights { from: date("2026-12-25"), to: date("2026-12-25") };
         let prices = vec![(room_type.rate_plans[0].id, price)];
         let change = CalendarChange { prices, ..CalendarChange::default() };
-        let request = SetCalendar { hotel: hotel().id, room_type: room_type.id, nights: night, change };
+        let request = SetCalendar::one(hotel().id, room_type.id, night, change);
         bench.call(&administrator(), request).unwrap();
     };
     set(Some(9_900));

@@ -229,6 +229,7 @@ async fn booked(api: &TestApi, owner: &Principal) -> (ReservationId, String) {
         extras: None,
         chosen_rooms: Vec::new(),
         changed_room: None,
+        overrides_restrictions: false,
     };
     let quote = client.call(&call(owner), offers).await.unwrap().offers.remove(0).quote;
     let guest = Guest { phone: Some("+48 12 345 67 89".into()), ..guest() };
@@ -249,7 +250,14 @@ async fn booked(api: &TestApi, owner: &Principal) -> (ReservationId, String) {
     };
     let held = client.call(&call(owner), hold).await.unwrap();
     let (payment, amount) = (domain::PaymentId(1), held.total());
-    let paid = contracts::reservations::PaymentSucceeded { reservation: held.id, payment, amount };
+    let paid = contracts::reservations::PaymentSucceeded {
+        reservation: held.id,
+        payment,
+        amount,
+        method: None,
+        by: None,
+        invoice: None,
+    };
     client.call(&call(&payments()), paid).await.unwrap();
     api.services.settle().await;
     (held.id, format!("/v1/reservations/{}", held.id))
@@ -347,12 +355,18 @@ async fn the_hotels_mail_has_the_guests_contact_and_leads_staff_to_the_booking()
         let mails = api.mails();
         mails.iter().find(|(name, _)| name.contains(part)).unwrap_or_else(|| panic!("no {part}")).1.clone()
     };
-    let link = format!("https://inn.example/sign-in?next=/bookings/{reservation}");
+    let link = format!("/bookings/{reservation}");
     api.send(&client("partner"), "POST", &format!("{path}/cancel"), None, &[]).await;
     api.services.settle().await;
     for part in ["new-booking", "cancellation"] {
         let mail = mail(part).replace("=\r\n", "").replace("=3D", "=");
-        for text in ["guest@example.org", "+48 12 345 67 89", "Quiet, please.", &link] {
+        for text in [
+            "guest@example.org",
+            "+48 12 345 67 89",
+            "Quiet, please.",
+            "https://inn.example/desk/htl_",
+            &link,
+        ] {
             assert!(mail.contains(text), "{part}: {text} in {mail}");
         }
         let reply_to = mail.lines().find(|line| line.starts_with("Reply-To:")).unwrap_or_default();

@@ -166,7 +166,7 @@ proptest! {
                     let night = today.plus_days(day);
                     let change = CalendarChange { rooms: Some(Some(rooms)), ..CalendarChange::default() };
                     let room_type = hotel.room_types[0].id;
-                    let request = SetCalendar { hotel: hotel.id, room_type, nights: Nights { from: night, to: night }, change };
+                    let request = SetCalendar::one(hotel.id, room_type, Nights { from: night, to: night }, change);
                     let set = bench.call(&administrator(), request);
                     prop_assert_eq!(set.is_ok(), rooms >= model.taken(0, night));
                     if set.is_ok() {

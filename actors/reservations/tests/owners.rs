@@ -339,7 +339,7 @@ fn the_inventory_cannot_fall_below_the_rooms_held_and_sold() {
     let set = |from: &str, to: &str, change: CalendarChange| {
         let nights = Nights { from: date(from), to: date(to) };
         let (hotel, room_type) = (hotel().id, double);
-        bench.call(&administrator(), SetCalendar { hotel, room_type, nights, change }).map(|_| ())
+        bench.call(&administrator(), SetCalendar::one(hotel, room_type, nights, change)).map(|_| ())
     };
     let below = |night: &str, rooms| Refusal::InventoryBelowTaken {
         room_type: "Double".into(),
@@ -367,7 +367,7 @@ fn the_calendar_sets_prices_and_refuses_invalid_changes() {
     let plan = double.rate_plans[0].id;
     let set = |caller: &Principal, room_type, from: &str, to: &str, change: CalendarChange| {
         let nights = Nights { from: date(from), to: date(to) };
-        bench.call(caller, SetCalendar { hotel: hotel().id, room_type, nights, change }).map(|_| ())
+        bench.call(caller, SetCalendar::one(hotel().id, room_type, nights, change)).map(|_| ())
     };
     let price = |price| CalendarChange { prices: vec![(plan, price)], ..CalendarChange::default() };
     let admin = administrator();

@@ -228,7 +228,17 @@ fn a_late_payment_is_refunded_in_full() {
     let unknown = domain::ReservationId(late.id.0 ^ 1);
     let amount = Money::new(5, hotel().currency);
     bench
-        .call(&payments(), PaymentSucceeded { reservation: unknown, payment: PaymentId(5), amount })
+        .call(
+            &payments(),
+            PaymentSucceeded {
+                reservation: unknown,
+                payment: PaymentId(5),
+                amount,
+                method: None,
+                by: None,
+                invoice: None,
+            },
+        )
         .unwrap();
     assert_eq!(bench.sent::<Payments>(), [payments::PaymentUnmatched { payment: PaymentId(5) }.into()]);
 }
@@ -246,7 +256,7 @@ fn a_late_payment_takes_the_rooms_again_if_they_are_free() {
     // The hotel closes the night meanwhile: the stay was promised before.
     let change = CalendarChange { stop_sell: Some(true), ..CalendarChange::default() };
     let nights = Nights { from: date(DAY), to: date(DAY) };
-    let request = SetCalendar { hotel: hotel().id, room_type: held.room_type(), nights, change };
+    let request = SetCalendar::one(hotel().id, held.room_type(), nights, change);
     bench.call(&administrator(), request).unwrap();
     bench.sent::<contracts::search::Search>();
     bench.effects();

@@ -63,9 +63,7 @@ fn set_price(bench: &ReservationBench, hotel: &Hotel, plan: usize, night: &str, 
     let change =
         CalendarChange { prices: vec![(room.rate_plans[plan].id, Some(price))], ..CalendarChange::default() };
     let nights = Nights { from: date(night), to: date(night) };
-    bench
-        .call(&administrator(), SetCalendar { hotel: hotel.id, room_type: room.id, nights, change })
-        .unwrap();
+    bench.call(&administrator(), SetCalendar::one(hotel.id, room.id, nights, change)).unwrap();
 }
 
 #[test]

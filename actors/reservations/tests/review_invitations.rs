@@ -14,10 +14,12 @@ const DAY_SECS: i64 = 86_400;
 fn invited(bench: &ReservationBench) -> Vec<ReservationId> {
     let effects = bench.effects().into_iter();
     effects
-        .filter(|Effect::Mail { occasion, .. }| *occasion == Occasion::ReviewInvited)
-        .map(|Effect::Mail { reservation, to, .. }| {
-            assert_eq!(to, Recipient::Guest);
-            reservation
+        .filter_map(|effect| match effect {
+            Effect::Mail { reservation, occasion: Occasion::ReviewInvited, to } => {
+                assert_eq!(to, Recipient::Guest);
+                Some(reservation)
+            }
+            _ => None,
         })
         .collect()
 }
@@ -85,6 +87,7 @@ fn the_invitation_follows_the_stay() {
         extras: None,
         chosen_rooms: Vec::new(),
         changed_room: None,
+        overrides_restrictions: false,
     };
     let quote = bench.call(&desk, request).unwrap().offers.remove(0).quote;
     let change = ChangeStay {

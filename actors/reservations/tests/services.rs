@@ -141,7 +141,14 @@ pub fn test_api(sandbox: bool) -> TestApi {
     let mailer = Mailer::new(&Settings::Directory { path: outbox.path().to_owned() }).unwrap();
     let from = Address::new("Auberge", "bookings@inn.example").unwrap();
     let services = TestServices::new();
-    services.add(Reservations::new(links.key.clone()), ReservationEffects::new(links.clone(), from, mailer));
+    services.add(
+        Reservations::new(links.key.clone()),
+        ReservationEffects::new(
+            reservations::Mails::new(links.clone(), from, mailer),
+            outbound::AddressRule::Public,
+        )
+        .unwrap(),
+    );
     services.add(Search, NoEffects);
     services.add(Payments, NoEffects);
     services.add(Pdf, NoEffects);
@@ -154,6 +161,7 @@ pub fn test_api(sandbox: bool) -> TestApi {
         key.mac("client-address"),
         edge::Cursors::random(),
         visitor::attempts::AttemptLimits::in_memory(),
+        outbound::AddressRule::Public,
     );
     let fast_path = reservations::rest::fast_path(services.client(), key.seal("offers"));
     let server = edge::Server::new(edge::Settings::default())

@@ -28,7 +28,7 @@ fn scenario() -> ReservationBench {
         closed_to_departure: Some(true),
     };
     let days = Nights { from: date("2027-02-01"), to: date("2027-02-02") };
-    let set = SetCalendar { hotel: hotel().id, room_type: double.id, nights: days, change };
+    let set = SetCalendar::one(hotel().id, double.id, days, change);
     bench.call(&administrator(), set).unwrap();
     let paid = confirmed(&bench, &user("ann"), nights("2026-12-24", 2));
     bench.advance_secs(60);

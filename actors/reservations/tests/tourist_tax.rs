@@ -106,6 +106,9 @@ fn staff_books_for_a_family() {
         payment,
         details,
         guest_names: Vec::new(),
+        agreed_price: None,
+        override_reason: None,
+        is_day_use: false,
     };
     let booked = bench.call(&clerk, request).unwrap();
     assert_eq!(party(&read(&bench, &clerk, booked.id).unwrap().as_quote()), (vec![2], 600));
@@ -143,7 +146,14 @@ fn a_change_of_the_stay_computes_the_taxes_anew() {
     open_payment(&bench, held.id, 10);
     let amount = domain::Money::new(longer.payable, longer.quote.currency);
     let (reservation, payment) = (held.id, domain::PaymentId(10));
-    let paid = contracts::reservations::PaymentSucceeded { reservation, payment, amount };
+    let paid = contracts::reservations::PaymentSucceeded {
+        reservation,
+        payment,
+        amount,
+        method: None,
+        by: None,
+        invoice: None,
+    };
     bench.call(&payments(), paid).unwrap();
     assert_eq!(stored_party(&bench, &held), (vec![9, 10], 2_700));
     // Fewer guests cost less, and their taxes are refunded.

@@ -30,7 +30,7 @@ fn codes_mailed(bench: &ReservationBench) -> usize {
     bench
         .effects()
         .iter()
-        .filter(|Effect::Mail { occasion, .. }| matches!(occasion, Occasion::EmailCode { .. }))
+        .filter(|effect| matches!(effect, Effect::Mail { occasion: Occasion::EmailCode { .. }, .. }))
         .count()
 }
 

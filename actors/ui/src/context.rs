@@ -225,7 +225,8 @@ impl PageContext {
             place @ ("bookings" | "account" | "operate" | "sign-in") => place,
             _ => "",
         };
-        let (locale, path) = (locale_of(template, self.locale), self.uri.path());
+        let languages = languages_of(template);
+        let (locale, path) = (self.locale.among(languages), self.uri.path());
         let texts = &self.site.dependencies.texts;
         let indexed =
             path == "/" || path.starts_with("/hotels/") || texts::paths(texts).any(|text| text == path);
@@ -240,7 +241,7 @@ impl PageContext {
                 "page".to_owned(),
                 json!({
                     "title": title, "lang": locale.language.code(), "direction": locale.language.direction(),
-                    "languages": self.other_languages(), "here": here, "posted": !self.is_link, "csrf": csrf, "flash": flash,
+                    "languages": self.language_links(languages), "here": here, "posted": !self.is_link, "csrf": csrf, "flash": flash,
                     "operates": self.session.user.as_ref().is_some_and(|user| user.operates),
                     "signed_in": self.session.user.is_some(), "test": self.site.dependencies.bank.test,
                     "indexed": indexed, "url": url, "canonical": canonical, "texts": texts::links(texts),
@@ -259,8 +260,8 @@ impl PageContext {
     }
 
     /// The links to this page in each language.
-    fn other_languages(&self) -> Vec<Value> {
-        let languages = Language::ALL.into_iter().filter(|_| self.is_link);
+    fn language_links(&self, languages: &[Language]) -> Vec<Value> {
+        let languages = languages.iter().copied().filter(|_| self.is_link);
         let link = |language: Language| json!({ "code": language.code(), "name": language.name(), "href": choice::link(&self.uri, language) });
         languages.map(link).collect()
     }
@@ -316,10 +317,13 @@ impl PageContext {
     }
 }
 
-/// Pages for operators and staff are in English.
-fn locale_of(template: &str, locale: Locale) -> Locale {
-    let is_english = ["operate", "desk/"].iter().any(|start| template.starts_with(start));
-    if is_english { Locale::DEFAULT } else { locale }
+/// The languages that a page is available in.
+fn languages_of(template: &str) -> &'static [Language] {
+    match template {
+        _ if template.starts_with("operate") => &[],
+        _ if template.starts_with("desk/") => &crate::text::DESK_LANGUAGES,
+        _ => &Language::ALL,
+    }
 }
 
 /// The origin of a URL.

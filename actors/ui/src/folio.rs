@@ -1,4 +1,4 @@
-//! A folio on the pages of guests and of the desk.
+//! A folio on the pages of guests.
 
 use contracts::reservations::{FolioItem, Reservation};
 use domain::Money;
@@ -7,25 +7,21 @@ use serde_json::{Value, json};
 use crate::format::{self, Locale, money};
 use crate::text::text;
 
-/// The data of the macro `folio`; `None` if the reservation has no folio. Reversed lines are left out unless `with_reversals`.
+/// The data of the macro `folio`; `None` if the reservation has no folio. Reversed lines are left out.
 pub(crate) fn view(
     locale: Locale,
     reservation: &Reservation,
-    with_reversals: bool,
     translations: &[domain::Translation],
 ) -> Option<Value> {
     let folio = &reservation.folio;
     let price = |amount| money(locale, Money::new(amount, reservation.currency));
-    let standing: Vec<u32> = folio.standing().map(|(number, _)| number).collect();
-    let lines = (1..).zip(&folio.lines).map(|(number, line)| (standing.contains(&number), line));
-    let lines = lines.filter(|(stands, _)| *stands || with_reversals).map(|(stands, line)| {
+    let lines = folio.standing().map(|(_, line)| {
         let mut item = line.item.clone();
         if let FolioItem::RoomNight { room_name: name, .. } | FolioItem::Extra { name, .. } = &mut item {
             *name = domain::translate(translations, locale.language.code(), name).to_owned();
         }
         json!({
             "date": format::day(locale, line.date), "text": guest_texts::folio_text(locale, &item, line.amount), "amount": price(line.amount),
-            "reversed": !stands, "reversal": line.reverses.is_some(),
         })
     });
     let balance = folio.balance();

@@ -36,6 +36,7 @@ mod picture;
 mod qr;
 mod query;
 mod recent_sign_in;
+mod registration;
 mod rooms;
 mod schedule;
 mod service;

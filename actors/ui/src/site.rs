@@ -91,6 +91,12 @@ pub trait Documents: Send + Sync + 'static {
         call: &'a Call,
         reservation: ReservationId,
     ) -> BoxFuture<'a, Result<Option<File>, group::Unavailable>>;
+    /// An invoice or a credit note as PDF with its XML inside, or `None` if the caller has no such invoice.
+    fn invoice<'a>(
+        &'a self,
+        call: &'a Call,
+        invoice: domain::InvoiceId,
+    ) -> BoxFuture<'a, Result<Option<File>, group::Unavailable>>;
     /// The stay as a calendar file, or `None` if the caller has no such reservation.
     fn calendar<'a>(
         &'a self,

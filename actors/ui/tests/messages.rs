@@ -5,14 +5,25 @@ use std::path::Path;
 
 use language::{Catalogue, Language};
 
-/// Messages whose names are put together: the rest is the name of an amenity, a sort order or a scope.
-const FAMILIES: [&str; 3] = ["amenity-", "sort-", "permission-"];
+/// Messages whose names are put together: the rest is a name, such as that of an amenity.
+const FAMILIES: [&str; 10] = [
+    "amenity-",
+    "sort-",
+    "permission-",
+    "desk-beds-",
+    "desk-column-",
+    "desk-condition-",
+    "desk-method-",
+    "desk-month-",
+    "desk-undo-",
+    "desk-weekday-",
+];
 
 /// Names that are the same in all languages.
 const NAMES: [&str; 3] = ["Auberge", "GeoNames", ", CC BY 4.0"];
 
-/// Pages for operators and staff, which are in English.
-const ENGLISH: [&str; 2] = ["operate", "desk"];
+/// The page for operators, which is in English.
+const ENGLISH: &str = "operate";
 
 /// The files of a folder and its subfolders with this extension, as pairs of path and content.
 fn files(folder: &str, extension: &str) -> Vec<(String, String)> {
@@ -42,7 +53,7 @@ fn catalogue() -> Catalogue {
 
 fn templates() -> Vec<(String, String)> {
     let mut found = files("templates", "html");
-    found.retain(|(name, _)| !ENGLISH.iter().any(|start| name.starts_with(start)));
+    found.retain(|(name, _)| !name.starts_with(ENGLISH));
     found
 }
 
@@ -98,7 +109,9 @@ fn uses() -> Vec<Use> {
 
 #[test]
 fn all_languages_have_the_same_messages_with_the_same_variables() {
-    let differences = catalogue().differences();
+    let mut differences = catalogue().differences();
+    // The front desk is in English and German.
+    differences.retain(|one| one.starts_with("de ") || !one.contains(" lacks desk-"));
     assert!(differences.is_empty(), "{}", differences.join("\n"));
 }
 

@@ -2,9 +2,12 @@
 
 mod texts;
 
+use std::time::Duration;
+
+use contracts::reservations::GetHotel;
 use contracts::users::{Command, MailLink};
-use domain::UserId;
-use group::{EffectContext, EffectDescription, Effects, Outcome, Unavailable, View};
+use domain::{HotelId, UserId};
+use group::{EffectContext, EffectDescription, Effects, Failure, Outcome, Unavailable, View};
 use guest_texts::{Locale, MailTemplates};
 use mail::{Address, Mailer, Message, SendError};
 use protocol::Timestamp;
@@ -13,7 +16,7 @@ use texts::Texts;
 use token::MacKey;
 
 use crate::links::{email_change_parts, reset_parts, tag, verification_parts};
-use crate::service::{Effect, Users};
+use crate::service::{Effect, Notice, Users};
 use crate::state::ACCOUNTS;
 
 /// The template of all mails, as text and as HTML.
@@ -150,13 +153,26 @@ impl UserEffects {
             }
             Effect::MailNotice { user, email, notice, language } => {
                 let locale = guest_texts::locale(&language);
-                let (texts, path) = texts::notice(locale, &notice);
+                let hotel = match notice {
+                    Notice::Invited { hotel } => name_of(context, hotel).await?,
+                    _ => None,
+                };
+                let (texts, path) = texts::notice(locale, &notice, hotel.as_ref().unwrap_or(&self.brand));
                 let user = user.map(|user| format!("{user}.")).unwrap_or_default();
                 let (name, link) =
                     (format!("{user}{}.notice", context.id), format!("{}{path}", self.public_url));
                 self.send(&name, &email, locale, texts, link).await
             }
         })
+    }
+}
+
+/// The name of a hotel, if it exists.
+async fn name_of(context: &EffectContext, hotel: HotelId) -> Result<Option<String>, Unavailable> {
+    match context.client.call(&context.call(Duration::from_secs(5)).await?, GetHotel { hotel }).await {
+        Ok(hotel) => Ok(Some(hotel.name)),
+        Err(Failure::Unavailable(why)) => Err(why),
+        Err(_) => Ok(None),
     }
 }
 

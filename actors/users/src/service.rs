@@ -111,7 +111,9 @@ pub enum Notice {
     PasskeyAdded,
     PasskeyRemoved,
     /// Somebody is invited to the staff of a hotel.
-    Invited,
+    Invited {
+        hotel: domain::HotelId,
+    },
     /// A password reset has left the passkeys of an account with a role.
     PasskeysKept,
 }

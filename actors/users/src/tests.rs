@@ -627,7 +627,7 @@ fn staff_invites_and_removes_colleagues() {
     let id = fixture.registered();
     for email in [EMAIL, "nobody@inn.example"] {
         invite(inn, email).unwrap();
-        assert_eq!(fixture.bench.effects(), [notice(None, email, Notice::Invited)]);
+        assert_eq!(fixture.bench.effects(), [notice(None, email, Notice::Invited { hotel: inn })]);
         assert!(matches!(invite(inn, email), Err(Refusal::TooManyMails(_))));
     }
     assert_eq!((list().members.len(), list().invitations.len()), (0, 2));

@@ -74,7 +74,9 @@ pub use optional_json::OptionalJson;
 pub use payload::{Json, MergePatch, Unread, WrittenJson, json_bytes};
 pub use preference::{Prefer, PreferenceApplied};
 pub use problem::{FieldError, Problem, ProblemJson, ProblemType, problem_table, problem_types};
-pub use response::{Accepted, Calendar, Created, NoContent, NoStore, Pdf, WithETag};
+pub use response::{
+    Accepted, Calendar, Created, Csv, JsonLines, JsonOrCsv, NoContent, NoStore, Pdf, WithETag, Xml,
+};
 pub use scope::Scope;
 pub use server::{
     BindError, BoundServer, CertificateError, ConnectionLimits, FastAnswer, FastPath, InProcess,

@@ -224,3 +224,70 @@ file!(
     Calendar, "text/calendar", "text/calendar; charset=utf-8", "attachment",
     MetaSchema { description: Some("The calendar file (iCalendar, RFC 5545)."), ..MetaSchema::new("string") }
 );
+file!(
+    /// An XML file that browsers save.
+    Xml, "application/xml", "application/xml; charset=utf-8", "attachment",
+    MetaSchema { description: Some("The XML file."), ..MetaSchema::new("string") }
+);
+file!(
+    /// A file with a JSON object on each line.
+    JsonLines, "application/x-ndjson", "application/x-ndjson", "attachment",
+    MetaSchema { description: Some("The file, with a JSON object on each line."), ..MetaSchema::new("string") }
+);
+file!(
+    /// A table (RFC 4180) that browsers save.
+    Csv, "text/csv", "text/csv; charset=utf-8", "attachment",
+    MetaSchema { description: Some("The table (CSV, RFC 4180)."), ..MetaSchema::new("string") }
+);
+
+/// 200 in the form that the header `Accept` asks for.
+#[derive(Debug, Clone)]
+pub enum JsonOrCsv<T> {
+    Json(T),
+    Csv(Csv),
+}
+
+impl<T> JsonOrCsv<T> {
+    /// CSV if the request names it before JSON, and does not exclude it with `q=0`.
+    pub fn negotiate(request: &poem::Request, json: impl FnOnce() -> T, csv: impl FnOnce() -> Csv) -> Self {
+        let lists = request.headers().get_all(header::ACCEPT).iter().filter_map(|list| list.to_str().ok());
+        let wanted = |range: &str| {
+            let (name, quality) = range.split_once(';').unwrap_or((range, ""));
+            let is_excluded =
+                quality.trim().strip_prefix("q=").is_some_and(|quality| quality.parse() == Ok(0.0_f32));
+            ["text/csv", "text/*", "application/json"]
+                .into_iter()
+                .find(|known| !is_excluded && known.eq_ignore_ascii_case(name.trim()))
+        };
+        match lists.flat_map(|list| list.split(',')).find_map(wanted) {
+            Some("text/csv" | "text/*") => Self::Csv(csv()),
+            _ => Self::Json(json()),
+        }
+    }
+}
+
+impl<T: ToJSON + Send> IntoResponse for JsonOrCsv<T> {
+    fn into_response(self) -> Response {
+        let mut response = match self {
+            Self::Json(value) => Response::builder()
+                .content_type(JSON)
+                .header(header::CACHE_CONTROL, "private, no-store")
+                .body(json_bytes(&value)),
+            Self::Csv(file) => file.into_response(),
+        };
+        response.headers_mut().append(header::VARY, HeaderValue::from_static("Accept"));
+        response
+    }
+}
+
+impl<T: ToJSON> ApiResponse for JsonOrCsv<T> {
+    fn meta() -> MetaResponses {
+        let mut meta = response_meta("Success", 200, JSON, T::schema_ref());
+        meta.responses[0].content.append(&mut Csv::meta().responses[0].content);
+        meta
+    }
+
+    fn register(registry: &mut Registry) {
+        T::register(registry);
+    }
+}

@@ -20,6 +20,7 @@ type groups struct {
 	Events           *Events
 	Findings         *Findings
 	Hotels           *Hotels
+	Invoices         *Invoices
 	Payments         *Payments
 	Privacy          *Privacy
 	Properties       *Properties
@@ -41,6 +42,7 @@ func newGroups(client *Client) groups {
 		Events:           &Events{client},
 		Findings:         &Findings{client},
 		Hotels:           &Hotels{client},
+		Invoices:         &Invoices{client},
 		Payments:         &Payments{client},
 		Privacy:          &Privacy{client},
 		Properties:       &Properties{client},
@@ -520,6 +522,9 @@ type ListOffersParams struct {
 	// quantity after a colon. With `reservation_id`, they replace the reservation's extras, and `none` removes
 	// these.
 	Extras string
+	// For staff: also lists rooms that restrictions or closed nights exclude. They are booked with an
+	// `override_reason`.
+	OverrideRestrictions *bool
 }
 
 func (params *ListOffersParams) query() url.Values {
@@ -534,6 +539,7 @@ func (params *ListOffersParams) query() url.Values {
 		set(query, "stay_id", params.StayID)
 		set(query, "promo_code", params.PromoCode)
 		set(query, "extras", params.Extras)
+		set(query, "override_restrictions", params.OverrideRestrictions)
 	}
 	return query
 }
@@ -599,6 +605,56 @@ func (group *Hotels) ListReviewsAll(ctx context.Context, hotelID string, params 
 	}}
 }
 
+// Invoices has the operations of this group.
+type Invoices struct{ client *Client }
+
+// Cancel: Cancel an invoice with a credit note.
+//
+// Its charges can then be invoiced again, for example with another address. No money is refunded, and the folio
+// does not change. Repeating it returns the same credit note.
+//
+// Scope: `hotel:manage`.
+func (group *Invoices) Cancel(ctx context.Context, invoiceID string, options ...Option) (*Invoice, error) {
+	return send[Invoice](ctx, group.client, call{
+		method: http.MethodPost,
+		path:   expand("/v1/invoices/{invoice_id}/credit-note", invoiceID),
+	}, options)
+}
+
+// Get: Get an invoice or a credit note.
+//
+// Scope: `reservations:read`.
+func (group *Invoices) Get(ctx context.Context, invoiceID string, options ...Option) (*Invoice, error) {
+	return send[Invoice](ctx, group.client, call{
+		method: http.MethodGet,
+		path:   expand("/v1/invoices/{invoice_id}", invoiceID),
+	}, options)
+}
+
+// GetDocument: Get an invoice as PDF.
+//
+// A PDF/A-3 with the XML inside (Factur-X, ZUGFeRD; profile EN 16931).
+//
+// Scope: `reservations:read`.
+func (group *Invoices) GetDocument(ctx context.Context, invoiceID string, options ...Option) ([]byte, error) {
+	return sendForBytes(ctx, group.client, call{
+		method: http.MethodGet,
+		path:   expand("/v1/invoices/{invoice_id}/invoice.pdf", invoiceID),
+	}, options)
+}
+
+// GetXml: Get an invoice as XML.
+//
+// EN 16931, in the syntax UN/CEFACT Cross Industry Invoice.
+//
+// Scope: `reservations:read`.
+func (group *Invoices) GetXml(ctx context.Context, invoiceID string, options ...Option) ([]byte, error) {
+	return sendForBytes(ctx, group.client, call{
+		method: http.MethodGet,
+		path:   expand("/v1/invoices/{invoice_id}/invoice.xml", invoiceID),
+	}, options)
+}
+
 // Payments has the operations of this group.
 type Payments struct{ client *Client }
 
@@ -633,7 +689,7 @@ func (group *Payments) Cancel(ctx context.Context, paymentID string, options ...
 // Once a payment is `succeeded`, every read of its reservation shows it.
 //
 // A confirmed reservation can have any number of payments, each up to the amount that is due. Staff of the hotel
-// can record payments made at the hotel, with the payment method `cash` or `card_terminal`.
+// can record payments made at the hotel, with the payment method `cash`, `card_terminal` or `bank_transfer`.
 //
 // Scope: `payments:write`.
 func (group *Payments) Create(ctx context.Context, body *PaymentCreate, options ...Option) (*Payment, error) {
@@ -833,12 +889,27 @@ func (group *Privacy) ExportPersonalData(ctx context.Context, body *PrivacyReque
 // Properties has the operations of this group.
 type Properties struct{ client *Client }
 
+// AddCalendarFeed: Read a portal's calendar feed.
+//
+// It is fetched now and every 15 minutes. Its bookings become reservations without a guest or a price, and are
+// cancelled when they leave the feed. A file that cannot be read changes nothing. Repeating the request returns
+// the same feed.
+//
+// Scope: `hotel:manage`.
+func (group *Properties) AddCalendarFeed(ctx context.Context, propertyID string, body *CalendarFeedCreate, options ...Option) (*CalendarFeed, error) {
+	return send[CalendarFeed](ctx, group.client, call{
+		method: http.MethodPost,
+		path:   expand("/v1/properties/{property_id}/feeds", propertyID),
+		body:   optional(body),
+	}, options)
+}
+
 // BookForGuest: Book for a guest.
 //
 // For staff, by phone or at the desk. The reservation belongs to the hotel. A guest who pays at the hotel is
-// booked at once; record the payment with `POST /v1/payments` and the payment method `cash` or `card_terminal`.
-// Refused like other reservations: 409 `sold-out`, `stop-sell`, `stay-restricted` or `inactive`, 410
-// `offer-expired`.
+// booked at once; record the payment with `POST /v1/payments` and the payment method `cash`, `card_terminal` or
+// `bank_transfer`. Refused like other reservations: 409 `sold-out`, `stop-sell`, `stay-restricted` or
+// `inactive`, 410 `offer-expired`.
 //
 // Scope: `hotel:manage`.
 func (group *Properties) BookForGuest(ctx context.Context, propertyID string, body *DeskReservationCreate, options ...Option) (*Reservation, error) {
@@ -881,6 +952,35 @@ func (group *Properties) CreatePhoto(ctx context.Context, propertyID string, bod
 	}, options)
 }
 
+// CreateRoom: Add a room.
+//
+// Confirmed stays get rooms automatically. The inventory stays that of the room type, however many rooms have a
+// number.
+//
+// Scope: `hotel:manage`.
+func (group *Properties) CreateRoom(ctx context.Context, propertyID string, body *RoomCreate, options ...Option) (*Room, error) {
+	return send[Room](ctx, group.client, call{
+		method: http.MethodPost,
+		path:   expand("/v1/properties/{property_id}/rooms", propertyID),
+		body:   optional(body),
+		keyed:  true,
+	}, options)
+}
+
+// CreateRoomOutage: Take a room out of order.
+//
+// Each night takes one room of the inventory, and the room's stays get other rooms. 409 `sold-out` if a night
+// has no room left; 409 `room-taken` if guests are in it, or staff has chosen it for a stay.
+//
+// Scope: `hotel:manage`.
+func (group *Properties) CreateRoomOutage(ctx context.Context, propertyID string, roomID string, body *RoomOutageCreate, options ...Option) (*Room, error) {
+	return send[Room](ctx, group.client, call{
+		method: http.MethodPost,
+		path:   expand("/v1/properties/{property_id}/rooms/{room_id}/outages", propertyID, roomID),
+		body:   optional(body),
+	}, options)
+}
+
 // CreateRoomType: Add a room type.
 //
 // Returns the property. `Location` has the path of the room type.
@@ -895,6 +995,18 @@ func (group *Properties) CreateRoomType(ctx context.Context, propertyID string, 
 	}, options)
 }
 
+// DeleteCalendarFeed: Stop reading a calendar feed.
+//
+// Its reservations stay.
+//
+// Scope: `hotel:manage`.
+func (group *Properties) DeleteCalendarFeed(ctx context.Context, propertyID string, feedID string, options ...Option) error {
+	return sendForNothing(ctx, group.client, call{
+		method: http.MethodDelete,
+		path:   expand("/v1/properties/{property_id}/feeds/{feed_id}", propertyID, feedID),
+	}, options)
+}
+
 // DeletePhoto: Remove a photo.
 //
 // Its files are deleted as well.
@@ -905,6 +1017,90 @@ func (group *Properties) DeletePhoto(ctx context.Context, propertyID string, pho
 		method: http.MethodDelete,
 		path:   expand("/v1/properties/{property_id}/photos/{photo_id}", propertyID, photoID),
 	}, options)
+}
+
+// DeleteRoom: Remove a room.
+//
+// Its stays get other rooms. 409 `room-taken` while guests are in it, or staff has chosen it for a stay.
+//
+// Scope: `hotel:manage`.
+func (group *Properties) DeleteRoom(ctx context.Context, propertyID string, roomID string, options ...Option) error {
+	return sendForNothing(ctx, group.client, call{
+		method: http.MethodDelete,
+		path:   expand("/v1/properties/{property_id}/rooms/{room_id}", propertyID, roomID),
+	}, options)
+}
+
+// EndRoomOutage: Return a room to service.
+//
+// Nights that are over stay out of order. Repeating it changes nothing.
+//
+// Scope: `hotel:manage`.
+func (group *Properties) EndRoomOutage(ctx context.Context, propertyID string, roomID string, firstNight string, options ...Option) (*Room, error) {
+	return send[Room](ctx, group.client, call{
+		method: http.MethodDelete,
+		path:   expand("/v1/properties/{property_id}/rooms/{room_id}/outages/{first_night}", propertyID, roomID, firstNight),
+	}, options)
+}
+
+// Export: Export a property.
+//
+// One line for `auberge import hotels`. Its invoices continue after the last number here.
+//
+// Scope: `hotel:manage`.
+func (group *Properties) Export(ctx context.Context, propertyID string, options ...Option) ([]byte, error) {
+	return sendForBytes(ctx, group.client, call{
+		method: http.MethodGet,
+		path:   expand("/v1/properties/{property_id}/export/hotel.jsonl", propertyID),
+	}, options)
+}
+
+// ExportReservationsParams are the parameters of Properties.ExportReservations.
+type ExportReservationsParams struct {
+	// The maximum number of items of the page.
+	Limit int32
+	// The `next_cursor` of the previous page. Valid for the same filters and order only.
+	Cursor string
+}
+
+func (params *ExportReservationsParams) query() url.Values {
+	query := url.Values{}
+	if params != nil {
+		set(query, "limit", params.Limit)
+		set(query, "cursor", params.Cursor)
+	}
+	return query
+}
+
+// ExportReservations: Export reservations.
+//
+// All that were confirmed, by check-in date, with their guests, charges, payments and notes.
+//
+// Scope: `hotel:manage`.
+func (group *Properties) ExportReservations(ctx context.Context, propertyID string, params *ExportReservationsParams, options ...Option) (*ReservationRecordPage, error) {
+	return send[ReservationRecordPage](ctx, group.client, call{
+		method: http.MethodGet,
+		path:   expand("/v1/properties/{property_id}/export/reservations", propertyID),
+		query:  params.query(),
+	}, options)
+}
+
+// ExportReservationsAll returns what ExportReservations returns, from all pages. Pages are read when they are needed.
+func (group *Properties) ExportReservationsAll(ctx context.Context, propertyID string, params *ExportReservationsParams, options ...Option) *Iterator[ReservationRecord] {
+	var page ExportReservationsParams
+	if params != nil {
+		page = *params
+	}
+	return &Iterator[ReservationRecord]{next: func(cursor string) ([]ReservationRecord, *string, error) {
+		if cursor != "" {
+			page.Cursor = cursor
+		}
+		result, err := group.ExportReservations(ctx, propertyID, &page, options...)
+		if err != nil {
+			return nil, nil, err
+		}
+		return result.Items, result.NextCursor, nil
+	}}
 }
 
 // Get: Get a property.
@@ -952,6 +1148,144 @@ func (group *Properties) GetCalendar(ctx context.Context, propertyID string, roo
 	}, options)
 }
 
+// GetPropertyCalendarParams are the parameters of Properties.GetCalendars.
+type GetPropertyCalendarParams struct {
+	// The first night
+	// Required.
+	From string
+	// The last night, included
+	// Required.
+	To string
+}
+
+func (params *GetPropertyCalendarParams) query() url.Values {
+	query := url.Values{}
+	if params != nil {
+		set(query, "from", params.From)
+		set(query, "to", params.To)
+	}
+	return query
+}
+
+// GetCalendars: Get the calendar of all room types.
+//
+// Rates, availability and restrictions for at most 732 nights. There is one page.
+//
+// Scope: `hotel:manage`.
+func (group *Properties) GetCalendars(ctx context.Context, propertyID string, params *GetPropertyCalendarParams, options ...Option) (*RoomTypeCalendarPage, error) {
+	return send[RoomTypeCalendarPage](ctx, group.client, call{
+		method: http.MethodGet,
+		path:   expand("/v1/properties/{property_id}/calendar", propertyID),
+		query:  params.query(),
+	}, options)
+}
+
+// GetNightAudit: Get the night audit.
+//
+// A business day ends by itself, at the property's `day_end_time`. This lists the decisions that are left:
+// guests who have neither arrived nor left, stays without a room, unpaid amounts and overbooked nights.
+//
+// Scope: `hotel:manage`.
+func (group *Properties) GetNightAudit(ctx context.Context, propertyID string, options ...Option) (*NightAudit, error) {
+	return send[NightAudit](ctx, group.client, call{
+		method: http.MethodGet,
+		path:   expand("/v1/properties/{property_id}/night-audit", propertyID),
+	}, options)
+}
+
+// GetPerformanceReportParams are the parameters of Properties.GetPerformanceReport.
+type GetPerformanceReportParams struct {
+	// The first night
+	// Required.
+	From string
+	// The last night, included
+	// Required.
+	To string
+}
+
+func (params *GetPerformanceReportParams) query() url.Values {
+	query := url.Values{}
+	if params != nil {
+		set(query, "from", params.From)
+		set(query, "to", params.To)
+	}
+	return query
+}
+
+// GetPerformanceReport: Get occupancy and revenue by day.
+//
+// At most 732 days, past or future, on one page. With `Accept: text/csv`, amounts have decimals.
+//
+// Scope: `hotel:manage`.
+func (group *Properties) GetPerformanceReport(ctx context.Context, propertyID string, params *GetPerformanceReportParams, options ...Option) (*PerformanceDayPage, error) {
+	return send[PerformanceDayPage](ctx, group.client, call{
+		method: http.MethodGet,
+		path:   expand("/v1/properties/{property_id}/reports/performance", propertyID),
+		query:  params.query(),
+	}, options)
+}
+
+// GetReportDocumentParams are the parameters of Properties.GetReportDocument.
+type GetReportDocumentParams struct {
+	// The first night
+	// Required.
+	From string
+	// The last night, included
+	// Required.
+	To string
+}
+
+func (params *GetReportDocumentParams) query() url.Values {
+	query := url.Values{}
+	if params != nil {
+		set(query, "from", params.From)
+		set(query, "to", params.To)
+	}
+	return query
+}
+
+// GetReportDocument: Get the report of a period as PDF.
+//
+// Scope: `hotel:manage`.
+func (group *Properties) GetReportDocument(ctx context.Context, propertyID string, params *GetReportDocumentParams, options ...Option) ([]byte, error) {
+	return sendForBytes(ctx, group.client, call{
+		method: http.MethodGet,
+		path:   expand("/v1/properties/{property_id}/reports/summary.pdf", propertyID),
+		query:  params.query(),
+	}, options)
+}
+
+// GetRoom: Get a room.
+//
+// Scope: `hotel:manage`.
+func (group *Properties) GetRoom(ctx context.Context, propertyID string, roomID string, options ...Option) (*Room, error) {
+	return send[Room](ctx, group.client, call{
+		method: http.MethodGet,
+		path:   expand("/v1/properties/{property_id}/rooms/{room_id}", propertyID, roomID),
+	}, options)
+}
+
+// GetRoomCalendar: Get a room's calendar feed.
+//
+// iCalendar (RFC 5545), for portals: the room's stays, and the nights on which it is out of order or its type is
+// closed or sold out. It has no data about guests.
+func (group *Properties) GetRoomCalendar(ctx context.Context, propertyID string, roomID string, options ...Option) ([]byte, error) {
+	return sendForBytes(ctx, group.client, call{
+		method: http.MethodGet,
+		path:   expand("/v1/properties/{property_id}/rooms/{room_id}/calendar.ics", propertyID, roomID),
+	}, options)
+}
+
+// GetRoomCalendarLink: Get the address of a room's calendar feed.
+//
+// Scope: `hotel:manage`.
+func (group *Properties) GetRoomCalendarLink(ctx context.Context, propertyID string, roomID string, options ...Option) (*RoomCalendarLink, error) {
+	return send[RoomCalendarLink](ctx, group.client, call{
+		method: http.MethodGet,
+		path:   expand("/v1/properties/{property_id}/rooms/{room_id}/calendar-link", propertyID, roomID),
+	}, options)
+}
+
 // GetStaff: Get the staff of a property.
 //
 // For managers of the property and administrators.
@@ -961,6 +1295,72 @@ func (group *Properties) GetStaff(ctx context.Context, propertyID string, option
 	return send[Staff](ctx, group.client, call{
 		method: http.MethodGet,
 		path:   expand("/v1/properties/{property_id}/staff", propertyID),
+	}, options)
+}
+
+// GetSummaryReportParams are the parameters of Properties.GetSummaryReport.
+type GetSummaryReportParams struct {
+	// The first night
+	// Required.
+	From string
+	// The last night, included
+	// Required.
+	To string
+}
+
+func (params *GetSummaryReportParams) query() url.Values {
+	query := url.Values{}
+	if params != nil {
+		set(query, "from", params.From)
+		set(query, "to", params.To)
+	}
+	return query
+}
+
+// GetSummaryReport: Get the sums of a period.
+//
+// Revenue by source and tax rate, payments by method, tourist tax and guests by country, against last year. A
+// night counts on its date. Any other line of a folio counts on the business date of its posting, or on the
+// check-out date if it was posted later.
+//
+// Scope: `hotel:manage`.
+func (group *Properties) GetSummaryReport(ctx context.Context, propertyID string, params *GetSummaryReportParams, options ...Option) (*ReportSummary, error) {
+	return send[ReportSummary](ctx, group.client, call{
+		method: http.MethodGet,
+		path:   expand("/v1/properties/{property_id}/reports/summary", propertyID),
+		query:  params.query(),
+	}, options)
+}
+
+// GetTapeChartParams are the parameters of Properties.GetTapeChart.
+type GetTapeChartParams struct {
+	// The first night
+	// Required.
+	From string
+	// The last night, included
+	// Required.
+	To string
+}
+
+func (params *GetTapeChartParams) query() url.Values {
+	query := url.Values{}
+	if params != nil {
+		set(query, "from", params.From)
+		set(query, "to", params.To)
+	}
+	return query
+}
+
+// GetTapeChart: Get the tape chart.
+//
+// The confirmed stays of at most 62 nights, in their rooms.
+//
+// Scope: `hotel:manage`.
+func (group *Properties) GetTapeChart(ctx context.Context, propertyID string, params *GetTapeChartParams, options ...Option) (*TapeChart, error) {
+	return send[TapeChart](ctx, group.client, call{
+		method: http.MethodGet,
+		path:   expand("/v1/properties/{property_id}/tape-chart", propertyID),
+		query:  params.query(),
 	}, options)
 }
 
@@ -976,6 +1376,35 @@ func (group *Properties) ImportAll(ctx context.Context, body []PropertyCreate, o
 		method: http.MethodPost,
 		path:   expand("/v1/properties/import"),
 		body:   body,
+	}, options)
+}
+
+// ImportReservationRecords: Import the reservations of an export.
+//
+// For managers. No mail is sent and nothing is charged. Repeating it changes nothing.
+//
+// Scope: `hotel:manage`.
+func (group *Properties) ImportReservationRecords(ctx context.Context, propertyID string, body *ReservationRecords, options ...Option) (*ReservationRecordsResult, error) {
+	return send[ReservationRecordsResult](ctx, group.client, call{
+		method: http.MethodPost,
+		path:   expand("/v1/properties/{property_id}/export/reservations", propertyID),
+		body:   optional(body),
+	}, options)
+}
+
+// ImportReservations: Import reservations.
+//
+// For managers. Each row is one room, with the columns `reference`, `check_in`, `check_out`, `room_type`,
+// `adults`, `total` and `status`, and optionally `children`, `name`, `email`, `phone`, `country`, `paid`,
+// `source` and `room`. No mail is sent and nothing is charged. A file with an error changes nothing, and neither
+// does a second run.
+//
+// Scope: `hotel:manage`.
+func (group *Properties) ImportReservations(ctx context.Context, propertyID string, body *ReservationImport, options ...Option) (*ReservationImportResult, error) {
+	return send[ReservationImportResult](ctx, group.client, call{
+		method: http.MethodPost,
+		path:   expand("/v1/properties/{property_id}/reservations/import", propertyID),
+		body:   optional(body),
 	}, options)
 }
 
@@ -1084,6 +1513,18 @@ func (group *Properties) ListCalendarChanges(ctx context.Context, propertyID str
 	}, options)
 }
 
+// ListCalendarFeeds: List the portals' calendar feeds.
+//
+// For managers. There is one page.
+//
+// Scope: `hotel:manage`.
+func (group *Properties) ListCalendarFeeds(ctx context.Context, propertyID string, options ...Option) (*CalendarFeedPage, error) {
+	return send[CalendarFeedPage](ctx, group.client, call{
+		method: http.MethodGet,
+		path:   expand("/v1/properties/{property_id}/feeds", propertyID),
+	}, options)
+}
+
 // ListDeparturesParams are the parameters of Properties.ListDepartures.
 type ListDeparturesParams struct {
 	// The hotel's local date
@@ -1138,6 +1579,57 @@ func (group *Properties) ListInHouse(ctx context.Context, propertyID string, par
 		path:   expand("/v1/properties/{property_id}/in-house", propertyID),
 		query:  params.query(),
 	}, options)
+}
+
+// ListInvoicesParams are the parameters of Properties.ListInvoices.
+type ListInvoicesParams struct {
+	// Only those with an open amount
+	OnlyOpen *bool
+	// The maximum number of items of the page.
+	Limit int32
+	// The `next_cursor` of the previous page. Valid for the same filters and order only.
+	Cursor string
+}
+
+func (params *ListInvoicesParams) query() url.Values {
+	query := url.Values{}
+	if params != nil {
+		set(query, "only_open", params.OnlyOpen)
+		set(query, "limit", params.Limit)
+		set(query, "cursor", params.Cursor)
+	}
+	return query
+}
+
+// ListInvoices: List the invoices of a property.
+//
+// With their credit notes, the newest first.
+//
+// Scope: `hotel:manage`.
+func (group *Properties) ListInvoices(ctx context.Context, propertyID string, params *ListInvoicesParams, options ...Option) (*InvoicePage, error) {
+	return send[InvoicePage](ctx, group.client, call{
+		method: http.MethodGet,
+		path:   expand("/v1/properties/{property_id}/invoices", propertyID),
+		query:  params.query(),
+	}, options)
+}
+
+// ListInvoicesAll returns what ListInvoices returns, from all pages. Pages are read when they are needed.
+func (group *Properties) ListInvoicesAll(ctx context.Context, propertyID string, params *ListInvoicesParams, options ...Option) *Iterator[Invoice] {
+	var page ListInvoicesParams
+	if params != nil {
+		page = *params
+	}
+	return &Iterator[Invoice]{next: func(cursor string) ([]Invoice, *string, error) {
+		if cursor != "" {
+			page.Cursor = cursor
+		}
+		result, err := group.ListInvoices(ctx, propertyID, &page, options...)
+		if err != nil {
+			return nil, nil, err
+		}
+		return result.Items, result.NextCursor, nil
+	}}
 }
 
 // ListOverdueArrivalsParams are the parameters of Properties.ListOverdueArrivals.
@@ -1195,6 +1687,50 @@ func (group *Properties) ListPhotos(ctx context.Context, propertyID string, opti
 	}, options)
 }
 
+// ListRooms: List the rooms.
+//
+// By number, with their condition and today's arrivals and departures: the cleaning list. It has no data about
+// guests, and all staff can read it. There is one page.
+//
+// Scope: `hotel:manage`.
+func (group *Properties) ListRooms(ctx context.Context, propertyID string, options ...Option) (*RoomPage, error) {
+	return send[RoomPage](ctx, group.client, call{
+		method: http.MethodGet,
+		path:   expand("/v1/properties/{property_id}/rooms", propertyID),
+	}, options)
+}
+
+// PutChannelReservation: Deliver a portal's reservation.
+//
+// Creates, changes or cancels it, with the portal's own prices. Safe to repeat, and in any order. Restrictions
+// do not apply. If no room is left, it is still recorded: `warnings` has `overbooked`, and the hotel is mailed.
+// Once the guest has arrived, a cancellation no longer changes the stay, and after the stay no revision does:
+// `warnings` then has `not_applied`.
+//
+// More than 60 nights or 10 rooms become several reservations, with the references `ID`, `ID/2` and so on. The
+// response is the first.
+//
+// Scope: `hotel:manage`.
+func (group *Properties) PutChannelReservation(ctx context.Context, propertyID string, channel string, externalID string, body *ChannelReservation, options ...Option) (*Reservation, error) {
+	return send[Reservation](ctx, group.client, call{
+		method: http.MethodPut,
+		path:   expand("/v1/properties/{property_id}/channel-reservations/{channel}/{external_id}", propertyID, channel, externalID),
+		body:   optional(body),
+	}, options)
+}
+
+// RefreshCalendarFeed: Fetch a calendar feed now.
+//
+// The result is in the list of feeds within some seconds.
+//
+// Scope: `hotel:manage`.
+func (group *Properties) RefreshCalendarFeed(ctx context.Context, propertyID string, feedID string, options ...Option) error {
+	return sendForNothing(ctx, group.client, call{
+		method: http.MethodPost,
+		path:   expand("/v1/properties/{property_id}/feeds/{feed_id}/refresh", propertyID, feedID),
+	}, options)
+}
+
 // RemoveStaffMember: Remove a member of staff.
 //
 // The user is signed out. Nobody can remove themselves: 409 `own-role`.
@@ -1204,6 +1740,18 @@ func (group *Properties) RemoveStaffMember(ctx context.Context, propertyID strin
 	return sendForNothing(ctx, group.client, call{
 		method: http.MethodDelete,
 		path:   expand("/v1/properties/{property_id}/staff/{user_id}", propertyID, userID),
+	}, options)
+}
+
+// ReplaceRoomCalendarLink: Replace the address of a room's calendar feed.
+//
+// The earlier address stops working.
+//
+// Scope: `hotel:manage`.
+func (group *Properties) ReplaceRoomCalendarLink(ctx context.Context, propertyID string, roomID string, options ...Option) (*RoomCalendarLink, error) {
+	return send[RoomCalendarLink](ctx, group.client, call{
+		method: http.MethodPost,
+		path:   expand("/v1/properties/{property_id}/rooms/{room_id}/calendar-link", propertyID, roomID),
 	}, options)
 }
 
@@ -1229,6 +1777,34 @@ func (group *Properties) SetCalendar(ctx context.Context, propertyID string, roo
 	return sendForNothing(ctx, group.client, call{
 		method: http.MethodPut,
 		path:   expand("/v1/properties/{property_id}/room-types/{room_type_id}/calendar", propertyID, roomTypeID),
+		body:   optional(body),
+	}, options)
+}
+
+// SetCalendars: Set rates, inventory or restrictions of many nights and room types.
+//
+// All updates apply, or none. They are one change, which can be undone. Each room type gets one `rates.updated`
+// event if its prices or restrictions are set, and one `availability.updated` event if its inventory or its
+// closed nights are.
+//
+// Scope: `hotel:manage`.
+func (group *Properties) SetCalendars(ctx context.Context, propertyID string, body *PropertyCalendarUpdate, options ...Option) error {
+	return sendForNothing(ctx, group.client, call{
+		method: http.MethodPut,
+		path:   expand("/v1/properties/{property_id}/calendar", propertyID),
+		body:   optional(body),
+	}, options)
+}
+
+// SetRoomCondition: Set the condition of a room.
+//
+// For housekeepers, receptionists and managers.
+//
+// Scope: `hotel:manage`.
+func (group *Properties) SetRoomCondition(ctx context.Context, propertyID string, roomID string, body *RoomConditionUpdate, options ...Option) (*Room, error) {
+	return send[Room](ctx, group.client, call{
+		method: http.MethodPut,
+		path:   expand("/v1/properties/{property_id}/rooms/{room_id}/condition", propertyID, roomID),
 		body:   optional(body),
 	}, options)
 }
@@ -1272,6 +1848,19 @@ func (group *Properties) UpdatePhoto(ctx context.Context, propertyID string, pho
 	}, options)
 }
 
+// UpdateRoom: Change a room.
+//
+// Its type can change under the same conditions under which it can be removed.
+//
+// Scope: `hotel:manage`.
+func (group *Properties) UpdateRoom(ctx context.Context, propertyID string, roomID string, body *RoomUpdate, options ...Option) (*Room, error) {
+	return send[Room](ctx, group.client, call{
+		method: http.MethodPatch,
+		path:   expand("/v1/properties/{property_id}/rooms/{room_id}", propertyID, roomID),
+		body:   optional(body),
+	}, options)
+}
+
 // UpdateRoomType: Change a room type.
 //
 // A number of rooms below the rooms held or sold on a night is refused; the problem names the night.
@@ -1301,6 +1890,20 @@ func (group *Properties) UpdateStaffMember(ctx context.Context, propertyID strin
 
 // Reservations has the operations of this group.
 type Reservations struct{ client *Client }
+
+// AssignRoom: Put a stay into a room.
+//
+// The stay is then locked there. 409 `room-taken` with the `night` if another stay has the room or it is out of
+// order; 409 `sold-out` if the room type of an upgrade has no room left.
+//
+// Scope: `hotel:manage`.
+func (group *Reservations) AssignRoom(ctx context.Context, reservationID string, stayID string, body *RoomAssignment, options ...Option) (*Reservation, error) {
+	return send[Reservation](ctx, group.client, call{
+		method: http.MethodPut,
+		path:   expand("/v1/reservations/{reservation_id}/stays/{stay_id}/room", reservationID, stayID),
+		body:   optional(body),
+	}, options)
+}
 
 // Cancel: Cancel a reservation.
 //
@@ -1356,17 +1959,17 @@ func (group *Reservations) Change(ctx context.Context, reservationID string, bod
 	}, options)
 }
 
-// ChargeSavedCard: Charge the saved card again.
+// ChargeSavedCard: Charge the saved card.
 //
-// After a charge has failed. The amount is `payment.now`, to which the guest has agreed. The bank answers later:
-// read the reservation or its payments. 409 `not-payable` without a card, if nothing is due, or while a payment
-// is open.
+// After a charge has failed, or to settle the bill. The bank answers later: read the reservation or its
+// payments. 409 `not-payable` without a card, if nothing is due, or while a payment is open.
 //
 // Scope: `hotel:manage`.
-func (group *Reservations) ChargeSavedCard(ctx context.Context, reservationID string, options ...Option) (*Reservation, error) {
+func (group *Reservations) ChargeSavedCard(ctx context.Context, reservationID string, body *SavedCardCharge, options ...Option) (*Reservation, error) {
 	return send[Reservation](ctx, group.client, call{
 		method: http.MethodPost,
 		path:   expand("/v1/reservations/{reservation_id}/charge", reservationID),
+		body:   optional(body),
 		keyed:  true,
 	}, options)
 }
@@ -1374,7 +1977,8 @@ func (group *Reservations) ChargeSavedCard(ctx context.Context, reservationID st
 // CheckIn: Check a guest in.
 //
 // Allowed from the beginning of the check-in date to 11:00 on the check-out date, the hotel's local time;
-// otherwise 409 `wrong-day` with `from` and `until`.
+// otherwise 409 `wrong-day` with `from` and `until`. `warnings` says if a room is dirty, still occupied or
+// missing.
 //
 // Scope: `hotel:manage`.
 func (group *Reservations) CheckIn(ctx context.Context, reservationID string, options ...Option) (*Reservation, error) {
@@ -1389,7 +1993,7 @@ func (group *Reservations) CheckIn(ctx context.Context, reservationID string, op
 // Before the last night it is an early departure: the nights from `departed_on` on are released and taken off
 // the folio, with their tourist taxes. They incur the fee of the cancellation policy, unless the body sets
 // another. The rest is refunded at the end of the hotel's day. After the stay, a confirmed reservation can be
-// checked out too: its check-in was not recorded.
+// checked out too: its check-in was not recorded. `warnings` has `open_balance` if an amount is still due.
 //
 // Scope: `hotel:manage`.
 func (group *Reservations) CheckOut(ctx context.Context, reservationID string, body *ReservationCheckOut, options ...Option) (*Reservation, error) {
@@ -1434,6 +2038,36 @@ func (group *Reservations) Create(ctx context.Context, body *ReservationCreate, 
 	}, options)
 }
 
+// CreateFolioLine: Post a line to a folio.
+//
+// A charge or an extra becomes an `incidental`: it is due at the hotel, and is no part of the reservation's
+// `total`. The response is the folio, whose last line is the new one.
+//
+// Scope: `hotel:manage`.
+func (group *Reservations) CreateFolioLine(ctx context.Context, reservationID string, body *FolioLineCreate, options ...Option) (*Folio, error) {
+	return send[Folio](ctx, group.client, call{
+		method: http.MethodPost,
+		path:   expand("/v1/reservations/{reservation_id}/folio/lines", reservationID),
+		body:   optional(body),
+		keyed:  true,
+	}, options)
+}
+
+// CreateInvoice: Issue an invoice.
+//
+// To split a bill, name the `lines` that a company pays. An open amount is then neither asked of the guest nor
+// charged to the saved card; record its `bank_transfer` with `POST /v1/payments`. The property needs a `vat_id`.
+//
+// Scope: `hotel:manage`.
+func (group *Reservations) CreateInvoice(ctx context.Context, reservationID string, body *InvoiceCreate, options ...Option) (*Invoice, error) {
+	return send[Invoice](ctx, group.client, call{
+		method: http.MethodPost,
+		path:   expand("/v1/reservations/{reservation_id}/invoices", reservationID),
+		body:   optional(body),
+		keyed:  true,
+	}, options)
+}
+
 // CreateNote: Add a note to a reservation.
 //
 // For colleagues: guests do not see it. A reservation has at most 100 notes.
@@ -1444,6 +2078,18 @@ func (group *Reservations) CreateNote(ctx context.Context, reservationID string,
 		method: http.MethodPost,
 		path:   expand("/v1/reservations/{reservation_id}/notes", reservationID),
 		body:   optional(body),
+	}, options)
+}
+
+// DeleteGuestNote: Remove a note about a guest.
+//
+// Repeating it changes nothing.
+//
+// Scope: `hotel:manage`.
+func (group *Reservations) DeleteGuestNote(ctx context.Context, reservationID string, noteID string, options ...Option) error {
+	return sendForNothing(ctx, group.client, call{
+		method: http.MethodDelete,
+		path:   expand("/v1/reservations/{reservation_id}/notes/{note_id}", reservationID, noteID),
 	}, options)
 }
 
@@ -1506,6 +2152,30 @@ func (group *Reservations) GetFolio(ctx context.Context, reservationID string, o
 	return send[Folio](ctx, group.client, call{
 		method: http.MethodGet,
 		path:   expand("/v1/reservations/{reservation_id}/folio", reservationID),
+	}, options)
+}
+
+// GetGuestProfile: Get the profile of a reservation's guest.
+//
+// The guest's stays at this property, and the notes that were added with `about_guest`.
+//
+// Scope: `hotel:manage`.
+func (group *Reservations) GetGuestProfile(ctx context.Context, reservationID string, options ...Option) (*GuestProfile, error) {
+	return send[GuestProfile](ctx, group.client, call{
+		method: http.MethodGet,
+		path:   expand("/v1/reservations/{reservation_id}/guest-profile", reservationID),
+	}, options)
+}
+
+// GetRegistration: Get the registration form.
+//
+// 404 until the guest has checked in online, or staff has entered it.
+//
+// Scope: `reservations:read`.
+func (group *Reservations) GetRegistration(ctx context.Context, reservationID string, options ...Option) (*RegistrationForm, error) {
+	return send[RegistrationForm](ctx, group.client, call{
+		method: http.MethodGet,
+		path:   expand("/v1/reservations/{reservation_id}/registration", reservationID),
 	}, options)
 }
 
@@ -1605,6 +2275,18 @@ func (group *Reservations) ListHistory(ctx context.Context, reservationID string
 	}, options)
 }
 
+// ListInvoices: List the invoices of a reservation.
+//
+// With their credit notes, in the order of their issue. There is one page.
+//
+// Scope: `reservations:read`.
+func (group *Reservations) ListInvoices(ctx context.Context, reservationID string, options ...Option) (*InvoicePage, error) {
+	return send[InvoicePage](ctx, group.client, call{
+		method: http.MethodGet,
+		path:   expand("/v1/reservations/{reservation_id}/invoices", reservationID),
+	}, options)
+}
+
 // NoShow: Mark a reservation as a no-show.
 //
 // Allowed from the time of the check-in date at which check-in begins. Incurs the cancellation fee at that time,
@@ -1616,6 +2298,19 @@ func (group *Reservations) NoShow(ctx context.Context, reservationID string, opt
 	return send[Reservation](ctx, group.client, call{
 		method: http.MethodPost,
 		path:   expand("/v1/reservations/{reservation_id}/no-show", reservationID),
+	}, options)
+}
+
+// ReverseFolioLine: Reverse a line of a folio.
+//
+// Appends the opposite of a line that staff has posted; other lines get 409 `not-reversible`. Repeating it
+// changes nothing.
+//
+// Scope: `hotel:manage`.
+func (group *Reservations) ReverseFolioLine(ctx context.Context, reservationID string, lineNumber int64, options ...Option) (*Folio, error) {
+	return send[Folio](ctx, group.client, call{
+		method: http.MethodPost,
+		path:   expand("/v1/reservations/{reservation_id}/folio/lines/{line_number}/reverse", reservationID, lineNumber),
 	}, options)
 }
 
@@ -1675,6 +2370,19 @@ func (group *Reservations) SendPaymentLink(ctx context.Context, reservationID st
 	}, options)
 }
 
+// SetRegistration: Fill in the registration form.
+//
+// Replaces the earlier one. Possible from the confirmation until check-out.
+//
+// Scope: `reservations:write`.
+func (group *Reservations) SetRegistration(ctx context.Context, reservationID string, body *RegistrationForm, options ...Option) (*RegistrationForm, error) {
+	return send[RegistrationForm](ctx, group.client, call{
+		method: http.MethodPut,
+		path:   expand("/v1/reservations/{reservation_id}/registration", reservationID),
+		body:   optional(body),
+	}, options)
+}
+
 // UndoCheckIn: Undo a check-in.
 //
 // Allowed until the hotel's day ends (`day_end_time`). The reservation is confirmed again. Repeating it changes
@@ -1713,6 +2421,18 @@ func (group *Reservations) UndoNoShow(ctx context.Context, reservationID string,
 	return send[Reservation](ctx, group.client, call{
 		method: http.MethodDelete,
 		path:   expand("/v1/reservations/{reservation_id}/no-show", reservationID),
+	}, options)
+}
+
+// UnlockRoom: Unlock the room of a stay.
+//
+// Before check-in. The stay gets its room automatically again, and an upgrade ends.
+//
+// Scope: `hotel:manage`.
+func (group *Reservations) UnlockRoom(ctx context.Context, reservationID string, stayID string, options ...Option) (*Reservation, error) {
+	return send[Reservation](ctx, group.client, call{
+		method: http.MethodDelete,
+		path:   expand("/v1/reservations/{reservation_id}/stays/{stay_id}/room", reservationID, stayID),
 	}, options)
 }
 

@@ -63,6 +63,24 @@ type BookedExtra struct {
 	Quantity int32 `json:"quantity"`
 }
 
+// The company or person that an invoice is addressed to.
+type Buyer struct {
+	// Street and number.
+	Address string `json:"address"`
+	// The city, town or village.
+	City string `json:"city"`
+	// ISO 3166-1 alpha-2.
+	Country string `json:"country"`
+	// The company or person.
+	Name string `json:"name"`
+	// Absent in places that have none.
+	Postcode string `json:"postcode,omitempty"`
+	// The buyer's order number or cost centre.
+	Reference string `json:"reference,omitempty"`
+	// The VAT id with its country prefix, or another tax number.
+	VatID string `json:"vat_id,omitempty"`
+}
+
 // A change of a calendar that was made.
 type CalendarChange struct {
 	// When it was made.
@@ -73,8 +91,8 @@ type CalendarChange struct {
 	From string `json:"from"`
 	// Counts the changes of the property.
 	Number int64 `json:"number"`
-	// The room type.
-	RoomTypeID string `json:"room_type_id"`
+	// The room types.
+	RoomTypeIds []string `json:"room_type_ids"`
 	// The last night, included.
 	To string `json:"to"`
 	// Whether it was undone.
@@ -89,6 +107,46 @@ type CalendarChangePage struct {
 	NextCursor *string `json:"next_cursor"`
 }
 
+// A portal's feed with the bookings of one room.
+type CalendarFeed struct {
+	// The number of its bookings that are not over.
+	Bookings int64 `json:"bookings"`
+	// The user or client that added it.
+	By string `json:"by"`
+	// The name of the portal.
+	Channel string `json:"channel"`
+	// Why the last attempt failed.
+	Error string `json:"error,omitempty"`
+	// When it was last read.
+	FetchedAt *time.Time `json:"fetched_at,omitempty"`
+	// `fed_…`
+	ID string `json:"id"`
+	// The room.
+	RoomID string `json:"room_id"`
+	// Whether it could not be read for two hours, or not at all.
+	Stale bool `json:"stale"`
+	// The address of the feed.
+	URL string `json:"url"`
+}
+
+// A portal's feed to read.
+type CalendarFeedCreate struct {
+	// The name of the portal, in reports: `Airbnb`.
+	Channel string `json:"channel"`
+	// The room that the portal sells.
+	RoomID string `json:"room_id"`
+	// The address that the portal shows for the export of its calendar: `https://` or `webcal://`.
+	URL string `json:"url"`
+}
+
+// One page of a list.
+type CalendarFeedPage struct {
+	// The items of this page.
+	Items []CalendarFeed `json:"items"`
+	// The cursor of the next page; null after the last page.
+	NextCursor *string `json:"next_cursor"`
+}
+
 // A night of a room type.
 type CalendarNight struct {
 	// Whether the day is closed to arrival.
@@ -99,10 +157,14 @@ type CalendarNight struct {
 	Date string `json:"date"`
 	// The minimum stay of guests who arrive on this day, in nights.
 	MinStay int32 `json:"min_stay"`
+	// The prices that are set for this night. The others follow from the rate plan and the season.
+	OwnPrices []NightPrice `json:"own_prices"`
 	// The prices of the rate plans.
 	Prices []NightPrice `json:"prices"`
 	// The number of rooms, if it differs from the room type's own; null: the same.
 	Rooms *int32 `json:"rooms"`
+	// The number of rooms that can be sold; 0 while the night is closed.
+	RoomsLeft int32 `json:"rooms_left"`
 	// Whether the night is closed for sale.
 	StopSell bool `json:"stop_sell"`
 	// The number of rooms held or sold.
@@ -135,6 +197,8 @@ type CalendarUpdate struct {
 	StopSell *bool `json:"stop_sell,omitempty"`
 	// The last night, included.
 	To string `json:"to"`
+	// Only these days of the week; all by default.
+	Weekdays *[]Weekday `json:"weekdays,omitempty"`
 }
 
 // The cancellation terms of a rate plan. A fee is in percent or in nights, and excludes tourist taxes and
@@ -188,6 +252,48 @@ const (
 	CancelledByHotel   CancelledBy = "hotel"
 	CancelledByPartner CancelledBy = "partner"
 )
+
+// A reservation as a portal has it.
+type ChannelReservation struct {
+	// The portal's commission, for reports.
+	Commission *Money `json:"commission,omitempty"`
+	// The guest. No mail is sent.
+	Guest DeskGuest `json:"guest"`
+	// Whether the portal has collected the total. Otherwise the guest pays at the hotel.
+	PaidAtChannel *bool `json:"paid_at_channel,omitempty"`
+	// Grows with each change at the portal. A revision that is not higher than the last one changes nothing.
+	Revision int64 `json:"revision"`
+	// Its status there.
+	Status ChannelStatus `json:"status"`
+	// One for each room, also if it is cancelled. Their dates leave no night out.
+	Stays []ChannelStay `json:"stays"`
+}
+
+// The status of a reservation at its portal.
+type ChannelStatus string
+
+const (
+	ChannelStatusConfirmed ChannelStatus = "confirmed"
+	ChannelStatusCancelled ChannelStatus = "cancelled"
+)
+
+// One room of a portal's reservation.
+type ChannelStay struct {
+	// The number of adults.
+	Adults int32 `json:"adults"`
+	// The date of the first night.
+	CheckIn string `json:"check_in"`
+	// The day after the last night, at most 360 nights after the first arrival.
+	CheckOut string `json:"check_out"`
+	// The age of each child.
+	Children []int32 `json:"children,omitempty"`
+	// The rate plan, for the meals and the cancellation policy. By default the first of the room type.
+	RatePlanID string `json:"rate_plan_id,omitempty"`
+	// The room type.
+	RoomTypeID string `json:"room_type_id"`
+	// The price of all nights, with all taxes other than those that are paid at the hotel.
+	Total Money `json:"total"`
+}
 
 // The cheapest offer of a hotel.
 type CheapestOffer struct {
@@ -341,6 +447,8 @@ type Derivation struct {
 
 // A guest for whom staff books.
 type DeskGuest struct {
+	// The country of residence (ISO 3166-1 alpha-2), for statistics.
+	Country string `json:"country,omitempty"`
 	// The email address; without one, no mails are sent.
 	Email string `json:"email,omitempty"`
 	// The language of mails and documents, a tag of BCP 47 such as `ja`. English without one.
@@ -361,12 +469,20 @@ const (
 
 // A reservation that staff makes for a guest.
 type DeskReservationCreate struct {
+	// The price of the rooms with all taxes, in minor units, in place of that of the offer. Extras are added to it.
+	AgreedPrice *int64 `json:"agreed_price,omitempty"`
+	// Whether the guests leave on the day of their arrival. The offer is for that night, and `payment` is
+	// `at_hotel`. The price is an incidental on the folio. The rooms are taken until the guests are checked out, and
+	// reports count no night.
+	DayUse *bool `json:"day_use,omitempty"`
 	// Extras to book, in place of those in the offer. They are added to its total at the hotel's current prices.
 	Extras []ExtraChoice `json:"extras,omitempty"`
 	// A guest for whom staff books.
 	Guest DeskGuest `json:"guest"`
 	// The sealed offer. Required without `stays`.
 	Offer string `json:"offer,omitempty"`
+	// Why restrictions and closed nights do not apply. Such offers are listed with `override_restrictions`.
+	OverrideReason string `json:"override_reason,omitempty"`
 	// How the guest pays.
 	Payment DeskPaymentPlace `json:"payment"`
 	// The hotel's own reference.
@@ -609,6 +725,8 @@ type ExportedReservation struct {
 	CheckOut string `json:"check_out"`
 	// The ages of the children
 	Children []int32 `json:"children"`
+	// The country of residence
+	Country string `json:"country,omitempty"`
 	// When it was made
 	CreatedAt time.Time `json:"created_at"`
 	// The guest's earlier addresses
@@ -623,10 +741,16 @@ type ExportedReservation struct {
 	ID string `json:"id"`
 	// The buyer on receipts
 	InvoiceAddress *InvoiceAddress `json:"invoice_address,omitempty"`
+	// The buyers on its invoices
+	InvoiceBuyers []Buyer `json:"invoice_buyers"`
+	// The numbers of its invoices
+	InvoiceNumbers []string `json:"invoice_numbers"`
 	// Notes of the hotel's staff
 	Notes []string `json:"notes"`
 	// The booker's own reference
 	Reference string `json:"reference,omitempty"`
+	// The registration form
+	Registration *RegistrationForm `json:"registration,omitempty"`
 	// Special requests
 	Requests string `json:"requests,omitempty"`
 	// The names of the room types
@@ -809,6 +933,8 @@ type FindingResolve struct {
 type Folio struct {
 	// The sum of the lines.
 	Balance Balance `json:"balance"`
+	// The part of the balance that the buyers of invoices pay later, in minor units. The guest owes the rest.
+	DueOnAccount int64 `json:"due_on_account"`
 	// In the order of their posting. Lines are only appended: a correction is a line that `reverses` another.
 	Lines []FolioLine `json:"lines"`
 }
@@ -821,7 +947,10 @@ type FolioLine struct {
 	Date string `json:"date"`
 	// The name of the room type, the extra or the tax, or a text in English.
 	Description string `json:"description"`
-	// A `room_night` has its taxes; tourist taxes have lines of the kind `tax`.
+	// The valid invoice that it is on.
+	InvoiceID string `json:"invoice_id,omitempty"`
+	// A `room_night` has its taxes; tourist taxes have lines of the kind `tax`. Staff posts an `incidental`. A
+	// portal or a former system has collected `paid_elsewhere`.
 	Kind FolioLineKind `json:"kind"`
 	// `amount` without its taxes.
 	NetAmount int64 `json:"net_amount"`
@@ -839,17 +968,37 @@ type FolioLine struct {
 	Taxes []FolioTax `json:"taxes"`
 }
 
+// A line to post: a charge with `description`, `amount` and `tax_percent`; an extra with `extra_id`; or a
+// `discount`.
+type FolioLineCreate struct {
+	// With its tax, in minor units.
+	Amount *int64 `json:"amount,omitempty"`
+	// The text on the folio and on receipts.
+	Description string `json:"description,omitempty"`
+	// An amount to take off the stay, in minor units. It lowers the taxes in proportion. If it was paid, the balance
+	// becomes negative until staff refunds it.
+	Discount *int64 `json:"discount,omitempty"`
+	// One of the property's extras, at its present price and with its tax.
+	ExtraID string `json:"extra_id,omitempty"`
+	// How many of the extra; 1 by default.
+	Quantity *int32 `json:"quantity,omitempty"`
+	// The rate of the tax in `amount`; 0 for none.
+	TaxPercent *float64 `json:"tax_percent,omitempty"`
+}
+
 // The subject of a line.
 type FolioLineKind string
 
 const (
-	FolioLineKindRoomNight FolioLineKind = "room_night"
-	FolioLineKindExtra     FolioLineKind = "extra"
-	FolioLineKindTax       FolioLineKind = "tax"
-	FolioLineKindFee       FolioLineKind = "fee"
-	FolioLineKindDiscount  FolioLineKind = "discount"
-	FolioLineKindPayment   FolioLineKind = "payment"
-	FolioLineKindRefund    FolioLineKind = "refund"
+	FolioLineKindRoomNight     FolioLineKind = "room_night"
+	FolioLineKindExtra         FolioLineKind = "extra"
+	FolioLineKindTax           FolioLineKind = "tax"
+	FolioLineKindFee           FolioLineKind = "fee"
+	FolioLineKindDiscount      FolioLineKind = "discount"
+	FolioLineKindPayment       FolioLineKind = "payment"
+	FolioLineKindRefund        FolioLineKind = "refund"
+	FolioLineKindIncidental    FolioLineKind = "incidental"
+	FolioLineKindPaidElsewhere FolioLineKind = "paid_elsewhere"
 )
 
 // A tax in a line of a folio.
@@ -877,8 +1026,47 @@ type Guest struct {
 	Phone string `json:"phone,omitempty"`
 }
 
+// A note about a guest.
+type GuestNote struct {
+	// When it was written.
+	At time.Time `json:"at"`
+	// The user or client that wrote it.
+	By string `json:"by"`
+	// Identifies it there.
+	NoteID string `json:"note_id"`
+	// The reservation that it was added to.
+	ReservationID string `json:"reservation_id"`
+	// The note.
+	Text string `json:"text"`
+}
+
+// A guest at one property: the reservations with the same email address, or without one, with the same name and
+// phone number.
+type GuestProfile struct {
+	// The notes about the guest, the newest first.
+	Notes []GuestNote `json:"notes"`
+	// The latest 100, by check-in date.
+	Stays []GuestStay `json:"stays"`
+}
+
+// A reservation in a guest's profile.
+type GuestStay struct {
+	// The date of arrival.
+	CheckIn string `json:"check_in"`
+	// The date of departure.
+	CheckOut string `json:"check_out"`
+	// The reservation.
+	ReservationID string `json:"reservation_id"`
+	// The status of a reservation in requests and responses.
+	Status ReservationStatus `json:"status"`
+	// The sum of its charges.
+	Total Money `json:"total"`
+}
+
 // Changes to the guest's details. Absent fields are unchanged.
 type GuestUpdate struct {
+	// The country of residence (ISO 3166-1 alpha-2), for statistics.
+	Country *string `json:"country,omitempty"`
 	// The mail address.
 	Email *string `json:"email,omitempty"`
 	// The language of mails and documents, a tag of BCP 47 such as `ja`.
@@ -896,9 +1084,10 @@ type HistoryEntry struct {
 	// Who did it: a user, a client, a guest's session or the bearer of the secret link. Absent if a service or a
 	// timer did it.
 	By string `json:"by,omitempty"`
-	// The text of a note.
+	// The text of a note, the reason for an override, or the description of a line.
 	Text string `json:"text,omitempty"`
-	// The event, as in `timeline` of the reservation; `note` for a note.
+	// The event, as in `timeline` of the reservation; `note` for a note; `restrictions_overridden` and
+	// `line_posted`.
 	What string `json:"what"`
 }
 
@@ -1162,6 +1351,48 @@ type InvitationCreate struct {
 	Role StaffRole `json:"role"`
 }
 
+// An invoice, or the credit note that cancels one. Only `open` and `credit_note_id` ever change.
+type Invoice struct {
+	// Absent once its retention period is over.
+	Buyer *Buyer `json:"buyer,omitempty"`
+	// The user or client that issued it.
+	By string `json:"by"`
+	// Of a credit note: the invoice that it cancels.
+	CancelsID string `json:"cancels_id,omitempty"`
+	// Of an invoice: the credit note that has cancelled it.
+	CreditNoteID string `json:"credit_note_id,omitempty"`
+	// The date by which it is to be paid.
+	DueOn string `json:"due_on"`
+	// The numbers of its charges on the folio.
+	FolioLines []int64 `json:"folio_lines"`
+	// SHA-256 of its content with `previous_hash`, in hexadecimal.
+	Hash string `json:"hash"`
+	// `inv_…`
+	ID string `json:"id"`
+	// The local date of its issue.
+	IssuedOn string `json:"issued_on"`
+	// A `credit_note` has the amounts of the invoice that it cancels, with the same sign.
+	Kind InvoiceKind `json:"kind"`
+	// Equal charges share a line.
+	Lines []InvoiceLine `json:"lines"`
+	// Consecutive for each property, with its prefix. After a restore, a new series begins.
+	Number string `json:"number"`
+	// The part that is still to be paid.
+	Open Money `json:"open"`
+	// The part that was paid when it was issued.
+	Paid Money `json:"paid"`
+	// The `hash` of the property's previous document; zeros for the first.
+	PreviousHash string `json:"previous_hash"`
+	// The reservation.
+	ReservationID string `json:"reservation_id"`
+	// The difference between `total` and the net amounts with their VAT, in minor units.
+	Rounding int64 `json:"rounding"`
+	// The sum of its charges on the folio.
+	Total Money `json:"total"`
+	// One for each rate.
+	Vat []InvoiceVat `json:"vat"`
+}
+
 // Who receives the invoice. Receipts and credit notes show it.
 type InvoiceAddress struct {
 	// Street, city and country, on one line or several.
@@ -1170,6 +1401,81 @@ type InvoiceAddress struct {
 	Name string `json:"name"`
 	// The VAT identification number.
 	VatID string `json:"vat_id,omitempty"`
+}
+
+// An invoice to issue.
+type InvoiceCreate struct {
+	// The company or person that it is addressed to.
+	Buyer Buyer `json:"buyer"`
+	// The language of the document, a tag of BCP 47; by default the guest's.
+	Language string `json:"language,omitempty"`
+	// The numbers of charges on the folio; by default all that are on no valid invoice.
+	Lines []int64 `json:"lines,omitempty"`
+	// The part of its total that is paid already, in minor units. By default its nights are paid as far as the stay
+	// is.
+	Paid *int64 `json:"paid,omitempty"`
+	// The days until the rest is due; by default the property's. With 0, check-out warns of it like of any balance.
+	PaymentDays *int32 `json:"payment_days,omitempty"`
+}
+
+// The kind of a document.
+type InvoiceKind string
+
+const (
+	InvoiceKindInvoice    InvoiceKind = "invoice"
+	InvoiceKindCreditNote InvoiceKind = "credit_note"
+)
+
+// Equal charges at one rate of VAT.
+type InvoiceLine struct {
+	// As on the document.
+	Description string `json:"description"`
+	// The date of the first charge.
+	From string `json:"from"`
+	// In minor units; negative for a discount or a reversal.
+	NetAmount int64 `json:"net_amount"`
+	// The rate of VAT; absent if it is not subject to VAT.
+	Percent *float64 `json:"percent,omitempty"`
+	// The number of nights or items.
+	Quantity int32 `json:"quantity"`
+	// The date of the last charge.
+	To string `json:"to"`
+}
+
+// One page of a list.
+type InvoicePage struct {
+	// The items of this page.
+	Items []Invoice `json:"items"`
+	// The cursor of the next page; null after the last page.
+	NextCursor *string `json:"next_cursor"`
+}
+
+// The VAT at one rate.
+type InvoiceVat struct {
+	// The tax, in minor units.
+	Amount int64 `json:"amount"`
+	// The sum of the lines, in minor units.
+	NetAmount int64 `json:"net_amount"`
+	// The rate; absent for amounts that are not subject to VAT.
+	Percent *float64 `json:"percent,omitempty"`
+}
+
+// The seller's details and terms on invoices. The address and the `vat_id` are the property's.
+type Invoicing struct {
+	// The bank of that account.
+	Bic string `json:"bic,omitempty"`
+	// The number of the first invoice, to continue the series of an earlier system; 1 by default.
+	FirstNumber *int32 `json:"first_number,omitempty"`
+	// Legal notices, such as the entry in the trade register.
+	Footer string `json:"footer,omitempty"`
+	// The account for bank transfers.
+	Iban string `json:"iban,omitempty"`
+	// The company or person that runs the property; by default its name.
+	LegalName string `json:"legal_name,omitempty"`
+	// The days from the date of an invoice to its due date; 14 by default.
+	PaymentDays *int32 `json:"payment_days,omitempty"`
+	// The start of each number; `INV-` by default. Numbers go on when it changes.
+	Prefix string `json:"prefix,omitempty"`
 }
 
 // The meals that a rate plan includes: none, breakfast, breakfast and dinner, all three, or also snacks and
@@ -1197,6 +1503,38 @@ type NextAction struct {
 	// The page of the guest's bank (3-D Secure). It leads back to the payment's `return_url`.
 	RedirectURL string `json:"redirect_url"`
 }
+
+// The decisions that the past business days have left to staff.
+type NightAudit struct {
+	// The present business date.
+	Date string `json:"date"`
+	// By night, from today on.
+	Overbookings []Overbooking `json:"overbookings"`
+	// The rooms with a portal's calendar feed that could not be read for two hours.
+	StaleFeedRoomIds []string `json:"stale_feed_room_ids"`
+	// By kind.
+	Tasks []NightAuditTask `json:"tasks"`
+}
+
+// A reservation that needs a decision.
+type NightAuditTask struct {
+	// The reason.
+	Kind NightAuditTaskKind `json:"kind"`
+	// The reservation.
+	ReservationID string `json:"reservation_id"`
+}
+
+// Why a reservation needs a decision.
+type NightAuditTaskKind string
+
+const (
+	NightAuditTaskKindOverdueArrival    NightAuditTaskKind = "overdue_arrival"
+	NightAuditTaskKindOverdueDeparture  NightAuditTaskKind = "overdue_departure"
+	NightAuditTaskKindNoRoom            NightAuditTaskKind = "no_room"
+	NightAuditTaskKindPaymentRequested  NightAuditTaskKind = "payment_requested"
+	NightAuditTaskKindOpenBalance       NightAuditTaskKind = "open_balance"
+	NightAuditTaskKindCancelledAtPortal NightAuditTaskKind = "cancelled_at_portal"
+)
 
 // A price of a rate plan.
 type NightPrice struct {
@@ -1226,6 +1564,8 @@ type Nightly struct {
 
 // A note for colleagues.
 type NoteCreate struct {
+	// Whether it is about the guest, and not about this stay. The guest's profile lists such notes.
+	AboutGuest *bool `json:"about_guest,omitempty"`
 	// The note. The guest does not see it.
 	Text string `json:"text"`
 }
@@ -1338,6 +1678,16 @@ type OtherRoom struct {
 	RoomTypeID string `json:"room_type_id"`
 }
 
+// A night on which more rooms of a type are taken than exist.
+type Overbooking struct {
+	// The date on which the night begins.
+	Date string `json:"date"`
+	// The room type.
+	RoomTypeID string `json:"room_type_id"`
+	// The number of rooms that are missing.
+	RoomsMissing int64 `json:"rooms_missing"`
+}
+
 // A new password, authorized by a link from a mail.
 type PasswordResetConfirm struct {
 	// 10 to 128 characters
@@ -1410,11 +1760,15 @@ const (
 // A payment to start.
 type PaymentCreate struct {
 	// A part of the balance of a confirmed reservation. By default all that is due; taxes that are paid at the hotel
-	// are part of that only for `cash` and `card_terminal`. A hold, and a change that waits for its payment, are
-	// paid in full.
+	// are part of that only for the methods of staff. A hold, and a change that waits for its payment, are paid in
+	// full.
 	Amount *Money `json:"amount,omitempty"`
-	// The bank's id of a card, `pm_…`. Card numbers are sent to the bank only. For staff also `cash` and
-	// `card_terminal`: the guest paid at the hotel.
+	// For the methods of staff: the invoice that it settles. `amount` is then by default the amount due on that
+	// document. Without it, a payment settles the guest's part first, unless it is a bank transfer of exactly an
+	// invoice's open amount.
+	InvoiceID string `json:"invoice_id,omitempty"`
+	// The bank's id of a card, `pm_…`. Card numbers are sent to the bank only. For staff also `cash`,
+	// `card_terminal` and `bank_transfer`: the guest paid the hotel directly.
 	PaymentMethod string `json:"payment_method"`
 	// The reservation.
 	ReservationID string `json:"reservation_id"`
@@ -1422,7 +1776,7 @@ type PaymentCreate struct {
 	ReturnURL string `json:"return_url,omitempty"`
 }
 
-// What confirms a booking: the total, a deposit, a saved card as guarantee, or nothing.
+// The payment that is due when booking: the total, a deposit, a saved card as guarantee, or nothing.
 type PaymentDue string
 
 const (
@@ -1478,7 +1832,7 @@ type PaymentRule struct {
 	// The saved card is charged the rest so many days before arrival. Only for `deposit` and `guarantee`. If absent,
 	// the rest of a deposit is charged on the day of arrival, and a guaranteed stay is paid at the hotel.
 	ChargeDaysBefore *int32 `json:"charge_days_before,omitempty"`
-	// What confirms a booking.
+	// The payment that is due when booking.
 	Due PaymentDue `json:"due"`
 	// The deposit, in percent of the total. Only for `deposit`, which requires it. 100 means `now`.
 	Percent *int32 `json:"percent,omitempty"`
@@ -1495,6 +1849,36 @@ const (
 	PaymentStatusPartiallyRefunded PaymentStatus = "partially_refunded"
 	PaymentStatusRefunded          PaymentStatus = "refunded"
 )
+
+// The figures of a date. Revenue is without taxes.
+type PerformanceDay struct {
+	// The average daily rate: `room_revenue` for each room sold.
+	Adr Balance `json:"adr"`
+	// The date on which the night begins.
+	Date string `json:"date"`
+	// `rooms_sold` in percent of `rooms_available`.
+	OccupancyPercent float64 `json:"occupancy_percent"`
+	// Extras, incidentals and fees, less discounts.
+	OtherRevenue Balance `json:"other_revenue"`
+	// The rooms that were booked in the last 7 days, less those that were cancelled.
+	PickUp int64 `json:"pick_up"`
+	// `room_revenue` for each available room.
+	Revpar Balance `json:"revpar"`
+	// The price of these rooms.
+	RoomRevenue Balance `json:"room_revenue"`
+	// The inventory, without rooms that are out of order.
+	RoomsAvailable int64 `json:"rooms_available"`
+	// Without holds, cancellations and no-shows.
+	RoomsSold int64 `json:"rooms_sold"`
+}
+
+// One page of a list.
+type PerformanceDayPage struct {
+	// The items of this page.
+	Items []PerformanceDay `json:"items"`
+	// The cursor of the next page; null after the last page.
+	NextCursor *string `json:"next_cursor"`
+}
 
 // A part of the price of a night.
 type PricePart string
@@ -1609,9 +1993,11 @@ const (
 	ProblemCodeNotAnOauthClient        ProblemCode = "not-an-oauth-client"
 	ProblemCodeNotFound                ProblemCode = "not-found"
 	ProblemCodeNotFounded              ProblemCode = "not-founded"
+	ProblemCodeNotInvoiceable          ProblemCode = "not-invoiceable"
 	ProblemCodeNotLost                 ProblemCode = "not-lost"
 	ProblemCodeNotPayable              ProblemCode = "not-payable"
 	ProblemCodeNotRefundable           ProblemCode = "not-refundable"
+	ProblemCodeNotReversible           ProblemCode = "not-reversible"
 	ProblemCodeOfferExpired            ProblemCode = "offer-expired"
 	ProblemCodeOneNode                 ProblemCode = "one-node"
 	ProblemCodeOneNodeAtATime          ProblemCode = "one-node-at-a-time"
@@ -1628,6 +2014,7 @@ const (
 	ProblemCodeRefundTooLarge          ProblemCode = "refund-too-large"
 	ProblemCodeReplicaBehind           ProblemCode = "replica-behind"
 	ProblemCodeRequestTimeout          ProblemCode = "request-timeout"
+	ProblemCodeRoomTaken               ProblemCode = "room-taken"
 	ProblemCodeSandboxOnly             ProblemCode = "sandbox-only"
 	ProblemCodeSoldOut                 ProblemCode = "sold-out"
 	ProblemCodeStaleSignIn             ProblemCode = "stale-sign-in"
@@ -1707,6 +2094,8 @@ type Property struct {
 	Extras []Extra `json:"extras"`
 	// Its id.
 	ID string `json:"id"`
+	// The settings for invoices.
+	Invoicing Invoicing `json:"invoicing"`
 	// The language of its own texts (ISO 639-1).
 	Language string `json:"language,omitempty"`
 	// The latitude, in degrees north.
@@ -1749,6 +2138,12 @@ type Property struct {
 	Warnings []PropertyWarning `json:"warnings,omitempty"`
 }
 
+// Changes to the calendars of a property: at most 5,000 updates.
+type PropertyCalendarUpdate struct {
+	// The room types that change.
+	RoomTypes []RoomTypeCalendarUpdate `json:"room_types"`
+}
+
 // A property to create: the fields of an import line.
 type PropertyCreate struct {
 	// Whether it can be booked.
@@ -1778,6 +2173,8 @@ type PropertyCreate struct {
 	Email string `json:"email,omitempty"`
 	// The services that guests can add to a stay. If absent, an import keeps the stored ones.
 	Extras []ExtraCreate `json:"extras,omitempty"`
+	// The settings for invoices. An import keeps the stored ones if they are absent.
+	Invoicing *Invoicing `json:"invoicing,omitempty"`
 	// The language of the property's own texts (ISO 639-1). An import keeps the stored value if it is absent.
 	Language string `json:"language,omitempty"`
 	// Degrees north.
@@ -2080,6 +2477,8 @@ type PropertyUpdate struct {
 	Email *Nullable[string] `json:"email,omitempty"`
 	// All services that guests can add to a stay. Reservations keep those that they have.
 	Extras *[]ExtraCreate `json:"extras,omitempty"`
+	// All settings for invoices. Issued invoices do not change.
+	Invoicing *Invoicing `json:"invoicing,omitempty"`
 	// The language of the property's own texts (ISO 639-1); null removes it.
 	Language *Nullable[string] `json:"language,omitempty"`
 	// Degrees north.
@@ -2134,6 +2533,128 @@ type RatePlan struct {
 	Payment PaymentRule `json:"payment"`
 }
 
+// A charge in an export. An extra is an `item`, like an incidental.
+type RecordCharge struct {
+	// With its taxes.
+	Amount int64 `json:"amount"`
+	// The business date.
+	Date string `json:"date"`
+	// The name of an item; otherwise a text in English.
+	Description string `json:"description"`
+	// Its subject.
+	Kind RecordChargeKind `json:"kind"`
+	// The number of items.
+	Quantity int32 `json:"quantity"`
+	// The taxes in `amount`.
+	Taxes []RecordTax `json:"taxes"`
+}
+
+// The subject of a charge in an export.
+type RecordChargeKind string
+
+const (
+	RecordChargeKindItem              RecordChargeKind = "item"
+	RecordChargeKindDiscount          RecordChargeKind = "discount"
+	RecordChargeKindChangeFee         RecordChargeKind = "change_fee"
+	RecordChargeKindCancellationFee   RecordChargeKind = "cancellation_fee"
+	RecordChargeKindNoShowFee         RecordChargeKind = "no_show_fee"
+	RecordChargeKindEarlyDepartureFee RecordChargeKind = "early_departure_fee"
+)
+
+// The guest of a reservation in an export.
+type RecordGuest struct {
+	// The country of residence.
+	Country string `json:"country,omitempty"`
+	// The email address.
+	Email string `json:"email,omitempty"`
+	// The language of mails and documents.
+	Language string `json:"language,omitempty"`
+	// The full name.
+	Name string `json:"name"`
+	// The phone number.
+	Phone string `json:"phone,omitempty"`
+}
+
+// An invoice of a reservation in an export.
+type RecordInvoice struct {
+	// The positions of its other charges in `charges`, from 0.
+	ChargeIndexes []int64 `json:"charge_indexes"`
+	// Its date.
+	IssuedOn string `json:"issued_on"`
+	// Its number.
+	Number string `json:"number"`
+	// Whether its buyer has time to pay.
+	OnAccount bool `json:"on_account"`
+	// The amount that is not paid.
+	OpenAmount int64 `json:"open_amount"`
+	// The nights whose rooms are on it.
+	RoomNights []string `json:"room_nights"`
+	// The nights whose tourist taxes are on it.
+	TaxNights []string `json:"tax_nights"`
+}
+
+// A note in an export.
+type RecordNote struct {
+	// Whether the guest's profile lists it.
+	AboutGuest bool `json:"about_guest"`
+	// When it was written.
+	At time.Time `json:"at"`
+	// The user or client that wrote it.
+	By string `json:"by"`
+	// The note.
+	Text string `json:"text"`
+}
+
+// A payment in an export.
+type RecordPayment struct {
+	// Negative for a refund.
+	Amount int64 `json:"amount"`
+	// The business date.
+	Date string `json:"date"`
+	// As in reports.
+	Method string `json:"method"`
+}
+
+// One room of a reservation in an export.
+type RecordStay struct {
+	// The number of adults.
+	Adults int32 `json:"adults"`
+	// The date of arrival.
+	CheckIn string `json:"check_in"`
+	// The date of departure; that of the arrival for a day use.
+	CheckOut string `json:"check_out"`
+	// The age of each child.
+	Children []int32 `json:"children"`
+	// The name of its guest, if that is not the guest who has booked.
+	GuestName string `json:"guest_name,omitempty"`
+	// The price of each night, without the taxes that are added.
+	NightPrices []int64 `json:"night_prices"`
+	// The number of its room on each night, if it has changed rooms.
+	NightRooms []string `json:"night_rooms,omitempty"`
+	// The name of the rate plan; by default the first.
+	RatePlan string `json:"rate_plan,omitempty"`
+	// The number of the room of its last night.
+	Room string `json:"room,omitempty"`
+	// The name of the room type of its last night.
+	RoomType string `json:"room_type"`
+	// The price of all nights, with all taxes other than those that are paid at the hotel.
+	Total int64 `json:"total"`
+}
+
+// A tax in a charge of an export.
+type RecordTax struct {
+	// The tax.
+	Amount int64 `json:"amount"`
+	// Whether prices include it.
+	Included bool `json:"included"`
+	// Its name.
+	Name string `json:"name"`
+	// The rate; absent for an amount for each person.
+	Percent *float64 `json:"percent,omitempty"`
+	// The amount on which it is due.
+	TaxableAmount int64 `json:"taxable_amount"`
+}
+
 // A refund.
 type Refund struct {
 	// An amount of money.
@@ -2182,12 +2703,116 @@ const (
 	RefundStatusFailed    RefundStatus = "failed"
 )
 
+// A person who stays.
+type RegisteredGuest struct {
+	// The date of birth.
+	BornOn string `json:"born_on,omitempty"`
+	// The full name.
+	Name string `json:"name"`
+	// ISO 3166-1 alpha-2.
+	Nationality string `json:"nationality,omitempty"`
+}
+
 // The result of a registration. It does not reveal whether the address had an account.
 type Registration struct {
 	// The email address
 	Email string `json:"email"`
 	// Always `verification_sent`
 	Status string `json:"status"`
+}
+
+// The data of a registration form.
+type RegistrationForm struct {
+	// Street and number of the first guest's home.
+	Address string `json:"address"`
+	// The city, town or village.
+	City string `json:"city"`
+	// ISO 3166-1 alpha-2.
+	Country string `json:"country"`
+	// The people who stay; at most as many as are booked. The first signs the form.
+	Guests []RegisteredGuest `json:"guests"`
+	// Absent in places that have none.
+	Postcode string `json:"postcode,omitempty"`
+}
+
+// The guests from one country.
+type ReportCountry struct {
+	// People whose first night is in the period.
+	Arrivals int64 `json:"arrivals"`
+	// Absent if it is not known.
+	Country string `json:"country,omitempty"`
+	// One for each person and night.
+	GuestNights int64 `json:"guest_nights"`
+}
+
+// The money that came in one way.
+type ReportPayments struct {
+	// The sum of the refunds.
+	PaidBack int64 `json:"paid_back"`
+	// `card`, `cash`, `card_terminal`, `bank_transfer` or `paid_elsewhere`.
+	PaidBy string `json:"paid_by"`
+	// The sum of the payments.
+	Received int64 `json:"received"`
+}
+
+// The sums of a period. Amounts are in minor units, and revenue is without taxes.
+type ReportPeriod struct {
+	// By country of residence, the most nights first.
+	Countries []ReportCountry `json:"countries"`
+	// The amount that is still due for stays that ended in the period.
+	OpenBalance int64 `json:"open_balance"`
+	// Extras, incidentals and fees, less discounts.
+	OtherRevenue int64 `json:"other_revenue"`
+	// By method.
+	Payments []ReportPayments `json:"payments"`
+	// The price of these rooms.
+	RoomRevenue int64 `json:"room_revenue"`
+	// The inventory, without rooms that are out of order.
+	RoomsAvailable int64 `json:"rooms_available"`
+	// Without holds, cancellations and no-shows.
+	RoomsSold int64 `json:"rooms_sold"`
+	// By source, the highest revenue first.
+	Sources []ReportSource `json:"sources"`
+	// By tax and rate.
+	Taxes []ReportTax `json:"taxes"`
+	// The tourist taxes of the nights.
+	TouristTaxes []ReportTax `json:"tourist_taxes"`
+	// The revenue that has no tax.
+	UntaxedRevenue int64 `json:"untaxed_revenue"`
+}
+
+// The room nights of one source.
+type ReportSource struct {
+	// The commission for the reservations that begin in the period.
+	Commission int64 `json:"commission"`
+	// Their price.
+	RoomRevenue int64 `json:"room_revenue"`
+	// The number of room nights.
+	RoomsSold int64 `json:"rooms_sold"`
+	// `website`, `front_desk`, `partner`, `import`, or the name of a channel.
+	Source string `json:"source"`
+}
+
+// The sums of a period, and of the same dates a year before.
+type ReportSummary struct {
+	// The currency of all amounts, which are in minor units.
+	Currency string `json:"currency"`
+	// The same dates a year before.
+	LastYear ReportPeriod `json:"last_year"`
+	// The period that was asked for.
+	Period ReportPeriod `json:"period"`
+}
+
+// The sum of a tax at one rate. Refunds can make it negative.
+type ReportTax struct {
+	// The name of the tax.
+	Name string `json:"name"`
+	// The rate. Absent for a tax with an amount for each person.
+	Percent *float64 `json:"percent,omitempty"`
+	// The tax.
+	Tax int64 `json:"tax"`
+	// The revenue on which it is due.
+	TaxableRevenue int64 `json:"taxable_revenue"`
 }
 
 // A reservation.
@@ -2213,6 +2838,9 @@ type Reservation struct {
 	Children []int32 `json:"children,omitempty"`
 	// When it was created.
 	CreatedAt time.Time `json:"created_at"`
+	// Present and true if the guests leave on the day of their arrival. The price is then on the folio, and
+	// `check_out` is the next day.
+	DayUse *bool `json:"day_use,omitempty"`
 	// The hotel's local date of check-out; only after check-out. Before the booked date it is an early departure,
 	// which releases the nights that are left: `nightly`, the taxes and `total` are then those of the nights stayed.
 	DepartedOn string `json:"departed_on,omitempty"`
@@ -2266,6 +2894,8 @@ type Reservation struct {
 	RoomTypeName string `json:"room_type_name"`
 	// The number of rooms.
 	Rooms int32 `json:"rooms"`
+	// Where it was made: `website`, `front_desk`, `partner`, `import`, or the name of a channel.
+	Source string `json:"source"`
 	// The status of a reservation in requests and responses.
 	Status ReservationStatus `json:"status"`
 	// One for each room, and for each that was cancelled alone.
@@ -2282,6 +2912,8 @@ type Reservation struct {
 	Total Money `json:"total"`
 	// When it was last changed.
 	UpdatedAt time.Time `json:"updated_at"`
+	// Only in the response to a check-in, a check-out or a portal's delivery that staff should look into.
+	Warnings []ReservationWarning `json:"warnings,omitempty"`
 }
 
 // How to cancel a reservation.
@@ -2352,6 +2984,8 @@ type ReservationFind struct {
 
 // The guest of a reservation.
 type ReservationGuest struct {
+	// The country of residence, if it is known.
+	Country string `json:"country,omitempty"`
 	// The email address. Absent if staff booked for a guest without one, and after an erasure.
 	Email string `json:"email,omitempty"`
 	// The language of mails and documents, a tag of BCP 47.
@@ -2360,6 +2994,40 @@ type ReservationGuest struct {
 	Name string `json:"name"`
 	// The phone number, with country code.
 	Phone string `json:"phone,omitempty"`
+}
+
+// A file of reservations.
+type ReservationImport struct {
+	// The heading of each column that the file names differently, such as `{"check_in": "Arrival"}`.
+	Columns map[string]string `json:"columns,omitempty"`
+	// The file: a line of headings and at most 2,000 rows, separated by commas, semicolons or tabs.
+	Csv string `json:"csv"`
+	// If true, nothing changes: the response is the result that the import would have.
+	DryRun *bool `json:"dry_run,omitempty"`
+}
+
+// A reason why a file cannot be imported.
+type ReservationImportError struct {
+	// The column; absent if the error is about the whole line.
+	Column string `json:"column,omitempty"`
+	// The reason.
+	Detail string `json:"detail"`
+	// The line of the file, from 1.
+	Line int32 `json:"line"`
+}
+
+// The result of an import.
+type ReservationImportResult struct {
+	// The number of valid rows that are new.
+	Created int32 `json:"created"`
+	// The rows that cannot be imported.
+	Errors []ReservationImportError `json:"errors"`
+	// Whether the rows were recorded: false for a dry run, and if there are `errors`.
+	Imported bool `json:"imported"`
+	// The lines whose stays have overbooked a night.
+	OverbookedLines []int64 `json:"overbooked_lines"`
+	// The number of rows whose reference was imported before.
+	Unchanged int32 `json:"unchanged"`
 }
 
 // One page of a list.
@@ -2385,6 +3053,65 @@ type ReservationPayment struct {
 	Now Money `json:"now"`
 	// Present while a payment link that the guest was mailed is unpaid.
 	Request *PaymentRequest `json:"request,omitempty"`
+}
+
+// A reservation in an export. Amounts are in minor units of the property's currency.
+type ReservationRecord struct {
+	// The planned time of arrival.
+	ArrivalTime string `json:"arrival_time,omitempty"`
+	// The charges besides the nights.
+	Charges []RecordCharge `json:"charges"`
+	// The portal's commission.
+	Commission *int64 `json:"commission,omitempty"`
+	// When it was made.
+	CreatedAt time.Time `json:"created_at"`
+	// The guest of a reservation in an export.
+	Guest RecordGuest `json:"guest"`
+	// Its valid invoices, whose charges an import does not let staff invoice again.
+	Invoices []RecordInvoice `json:"invoices,omitempty"`
+	// The notes of staff.
+	Notes []RecordNote `json:"notes"`
+	// Payments and refunds. An import records their sum as paid elsewhere.
+	Payments []RecordPayment `json:"payments"`
+	// The booking number, or the id in the system that it came from. A second import skips the references that it
+	// knows.
+	Reference string `json:"reference"`
+	// The registration form.
+	Registration *RegistrationForm `json:"registration,omitempty"`
+	// Special requests of the guest.
+	Requests string `json:"requests,omitempty"`
+	// Present if `source` is a portal, which can go on to change it.
+	Revision *int64 `json:"revision,omitempty"`
+	// Where it was booked.
+	Source string `json:"source"`
+	// Neither `held` nor `expired`.
+	Status ReservationStatus `json:"status"`
+	// One for each room. A booking with more rooms is exported in parts.
+	Stays []RecordStay `json:"stays"`
+}
+
+// One page of a list.
+type ReservationRecordPage struct {
+	// The items of this page.
+	Items []ReservationRecord `json:"items"`
+	// The cursor of the next page; null after the last page.
+	NextCursor *string `json:"next_cursor"`
+}
+
+// Reservations of an export.
+type ReservationRecords struct {
+	// If true, they are only checked.
+	DryRun *bool `json:"dry_run,omitempty"`
+	// They are recorded all or none.
+	Items []ReservationRecord `json:"items"`
+}
+
+// The result of importing reservations of an export.
+type ReservationRecordsResult struct {
+	// The number of reservations that are new, or have a higher revision.
+	Created int32 `json:"created"`
+	// The number of reservations that are known.
+	Unchanged int32 `json:"unchanged"`
 }
 
 // The state of the refunds.
@@ -2451,6 +3178,19 @@ type ReservationUpdate struct {
 	// The names of the guests in these rooms. Other rooms are unchanged.
 	Stays *[]StayUpdate `json:"stays,omitempty"`
 }
+
+// A circumstance that did not prevent a request.
+type ReservationWarning string
+
+const (
+	ReservationWarningNoRoom       ReservationWarning = "no_room"
+	ReservationWarningRoomOccupied ReservationWarning = "room_occupied"
+	ReservationWarningRoomDirty    ReservationWarning = "room_dirty"
+	ReservationWarningOpenBalance  ReservationWarning = "open_balance"
+	ReservationWarningOverbooked   ReservationWarning = "overbooked"
+	ReservationWarningOldRevision  ReservationWarning = "old_revision"
+	ReservationWarningNotApplied   ReservationWarning = "not_applied"
+)
 
 // The review of a stay.
 type Review struct {
@@ -2529,6 +3269,99 @@ const (
 	ReviewStatusRejected  ReviewStatus = "rejected"
 )
 
+// A numbered room on the property's business date.
+type Room struct {
+	// Whether new guests have it tonight.
+	Arrival bool `json:"arrival"`
+	// A check-out and each night in the room make it `dirty`.
+	Condition RoomCondition `json:"condition"`
+	// When the condition was last set.
+	ConditionSetAt time.Time `json:"condition_set_at"`
+	// The user or client that last set it.
+	ConditionSetBy string `json:"condition_set_by"`
+	// Whether last night's guests leave it today, or have left it.
+	Departure bool `json:"departure"`
+	// `rom_…`
+	ID string `json:"id"`
+	// As on the door.
+	Number string `json:"number"`
+	// Whether guests are checked in to it.
+	Occupied bool `json:"occupied"`
+	// Its periods out of order, past ones included.
+	Outages []RoomOutage `json:"outages"`
+	// The room type.
+	RoomTypeID string `json:"room_type_id"`
+	// Whether last night's guests stay tonight too.
+	Stayover bool `json:"stayover"`
+}
+
+// The room for a stay.
+type RoomAssignment struct {
+	// The first night in this room, for a move during the stay. By default the first night that is not over.
+	From string `json:"from,omitempty"`
+	// The room. One of another type is an upgrade at the same price.
+	RoomID string `json:"room_id"`
+}
+
+// The address of a room's own feed.
+type RoomCalendarLink struct {
+	// Secret: it needs no access token. Give it to the portals that sell the room.
+	URL string `json:"url"`
+}
+
+// The housekeeping state of a room.
+type RoomCondition string
+
+const (
+	RoomConditionDirty     RoomCondition = "dirty"
+	RoomConditionClean     RoomCondition = "clean"
+	RoomConditionInspected RoomCondition = "inspected"
+)
+
+// A room's new condition.
+type RoomConditionUpdate struct {
+	// The housekeeping state of a room.
+	Condition RoomCondition `json:"condition"`
+}
+
+// A room to add.
+type RoomCreate struct {
+	// As on the door. Unique in the property.
+	Number string `json:"number"`
+	// The room type.
+	RoomTypeID string `json:"room_type_id"`
+}
+
+// A period in which a room is out of order.
+type RoomOutage struct {
+	// The user or client that entered it.
+	By string `json:"by"`
+	// The first night.
+	From string `json:"from"`
+	// Why, for colleagues.
+	Reason string `json:"reason"`
+	// The last night, included.
+	To string `json:"to"`
+}
+
+// A period in which a room is out of order.
+type RoomOutageCreate struct {
+	// The first night.
+	From string `json:"from"`
+	// Why, for colleagues.
+	Reason string `json:"reason"`
+	// The last night, included.
+	To string `json:"to"`
+}
+
+// One page of a list.
+type RoomPage struct {
+	// The items of this page.
+	Items []Room `json:"items"`
+	// The cursor of the next page; null after the last page.
+	NextCursor *string `json:"next_cursor"`
+}
+
 // A room type: rooms that are sold as equal.
 type RoomType struct {
 	// Short names, such as `balcony`.
@@ -2551,6 +3384,44 @@ type RoomType struct {
 	SizeM2 *int32 `json:"size_m2,omitempty"`
 	// The greatest number of guests in one room.
 	Sleeps int32 `json:"sleeps"`
+}
+
+// The nights of a room type.
+type RoomTypeCalendar struct {
+	// One for each night.
+	Nights []CalendarNight `json:"nights"`
+	// The room type.
+	RoomTypeID string `json:"room_type_id"`
+}
+
+// One page of a list.
+type RoomTypeCalendarPage struct {
+	// The items of this page.
+	Items []RoomTypeCalendar `json:"items"`
+	// The cursor of the next page; null after the last page.
+	NextCursor *string `json:"next_cursor"`
+}
+
+// Changes to the calendar of a room type, within 732 nights.
+type RoomTypeCalendarUpdate struct {
+	// The room type.
+	RoomTypeID string `json:"room_type_id"`
+	// Where they overlap, the later one applies.
+	Updates []CalendarUpdate `json:"updates"`
+}
+
+// Changes to a room. Absent fields are unchanged.
+type RoomUpdate struct {
+	// As on the door.
+	Number *string `json:"number,omitempty"`
+	// Another room type. The room's stays get other rooms, and its periods out of order end.
+	RoomTypeID *string `json:"room_type_id,omitempty"`
+}
+
+// A charge of the saved card.
+type SavedCardCharge struct {
+	// A part of the balance to which the guest has agreed. By default `payment.now`.
+	Amount *Money `json:"amount,omitempty"`
 }
 
 // A later charge of the saved card. Without a card, the guest is mailed a payment link then.
@@ -2644,6 +3515,7 @@ const (
 	StaffRoleManager        StaffRole = "manager"
 	StaffRoleReceptionist   StaffRole = "receptionist"
 	StaffRoleRevenueManager StaffRole = "revenue_manager"
+	StaffRoleHousekeeper    StaffRole = "housekeeper"
 )
 
 // How to cancel one room.
@@ -2724,6 +3596,8 @@ type StayNight struct {
 	Date string `json:"date"`
 	// The rate plan.
 	RatePlanID string `json:"rate_plan_id"`
+	// The numbered room, once staff has chosen it or the guest has arrived.
+	RoomID string `json:"room_id,omitempty"`
 	// The room type.
 	RoomTypeID string `json:"room_type_id"`
 }
@@ -2752,6 +3626,36 @@ type StayUpdate struct {
 	GuestName *string `json:"guest_name,omitempty"`
 	// The id of the stay.
 	ID string `json:"id"`
+}
+
+// The rooms of a property, and their stays.
+type TapeChart struct {
+	// By their first night.
+	Bars []TapeChartBar `json:"bars"`
+	// By number.
+	Rooms []Room `json:"rooms"`
+}
+
+// Consecutive nights of a stay in one room.
+type TapeChartBar struct {
+	// The first night.
+	From string `json:"from"`
+	// Who sleeps there.
+	GuestName string `json:"guest_name"`
+	// Whether staff has chosen the room. Otherwise it can change until the guest arrives.
+	Locked bool `json:"locked"`
+	// The reservation.
+	ReservationID string `json:"reservation_id"`
+	// Absent if no room is free for all these nights.
+	RoomID string `json:"room_id,omitempty"`
+	// The type of the room.
+	RoomTypeID string `json:"room_type_id"`
+	// That of the reservation.
+	Status ReservationStatus `json:"status"`
+	// The stay.
+	StayID string `json:"stay_id"`
+	// The last night, included.
+	To string `json:"to"`
 }
 
 // A tax or fee.

@@ -125,5 +125,6 @@ fn guest_details() -> GuestDetails {
             address: "12 St James's Square\nLondon".to_owned(),
             vat_id: Some("GB123456789".to_owned()),
         }),
+        country: None,
     }
 }

@@ -134,6 +134,7 @@ fn profile(index: usize) -> Hotel {
         language: None,
         translations: Vec::new(),
         colour: None,
+        invoicing: domain::Invoicing::default(),
     }
 }
 

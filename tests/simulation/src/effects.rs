@@ -345,7 +345,10 @@ impl World {
 
     /// Sends a mail under the name that `reservations::ReservationEffects` gives it.
     fn desk_mail(&mut self, at: usize, row: u64, effect: reservations::Effect) -> Result<Outcome, Violation> {
-        let reservations::Effect::Mail { reservation, occasion, to } = effect;
+        let (reservation, occasion, to) = match effect {
+            reservations::Effect::Mail { reservation, occasion, to } => (reservation, occasion, to),
+            reservations::Effect::FetchFeed { .. } => return Err("no run adds a feed".to_owned()),
+        };
         let own = protocol::Principal::service("reservations");
         let found = self.call::<Reservations, _>(&own, GetReservation { reservation })?;
         let hotel = match &found {
@@ -361,6 +364,8 @@ impl World {
             return Ok(Outcome::Done);
         }
         let word = match (occasion, to) {
+            (Occasion::RegistrationInvited, _) => "register".to_owned(),
+            (Occasion::Overbooked { version }, _) => format!("overbooked-{version}"),
             (Occasion::LinkReplaced { number }, _) => format!("link-{number}"),
             (Occasion::StayChanged { number }, Recipient::Guest) => format!("changed-{number}"),
             (Occasion::StayChanged { number }, Recipient::Hotel) => format!("changed-booking-{number}"),

@@ -120,7 +120,7 @@ pub fn hotel(place: usize, rng: &mut Rng) -> Hotel {
         demo: false,
         times: domain::HotelTimes::default(),
         phone: None,
-        vat_id: None,
+        vat_id: Some("DE123456789".into()),
         tourist_taxes: vec![TouristTax {
             name: "Spa tax".into(),
             amount: 300,
@@ -133,6 +133,7 @@ pub fn hotel(place: usize, rng: &mut Rng) -> Hotel {
         language: None,
         translations: Vec::new(),
         colour: None,
+        invoicing: domain::Invoicing::default(),
     }
 }
 

@@ -101,7 +101,7 @@ impl World {
                 ..CalendarChange::default()
             },
         };
-        let request = SetCalendar { hotel, room_type, nights, change };
+        let request = SetCalendar::one(hotel, room_type, nights, change);
         self.call::<Reservations, _>(&staff(hotel), request).map(|_| ())
     }
 
@@ -160,6 +160,7 @@ impl World {
             extras: crate::fixtures::choose_extras(hotel_id(place), &mut self.rng),
             chosen_rooms: Vec::new(),
             changed_room: None,
+            overrides_restrictions: false,
         };
         if let Ok(found) = self.call::<Reservations, _>(&Principal::anonymous(), request)?
             && let Some(offer) = self.rng.pick(&found.offers)

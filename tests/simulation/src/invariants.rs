@@ -106,6 +106,7 @@ pub fn what_search_finds_is_what_reservations_offers(world: &mut World) -> Resul
                 extras: None,
                 chosen_rooms: Vec::new(),
                 changed_room: None,
+                overrides_restrictions: false,
             };
             let offers = match world.call::<Reservations, _>(&nobody, request)? {
                 Ok(offers) => offers.offers,

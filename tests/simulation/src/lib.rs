@@ -25,6 +25,7 @@ mod reconcile;
 mod recovery;
 mod restore;
 pub mod rng;
+mod rooms;
 mod run;
 mod terms;
 mod test_clocks;

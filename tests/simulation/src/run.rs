@@ -132,8 +132,9 @@ impl World {
 
     fn step(&mut self) -> Result<(), Violation> {
         let at = self.rng.below(MEMBERS);
-        // The weights add up to 220.
-        match self.rng.below(220) {
+        // The weights add up to 234.
+        match self.rng.below(234) {
+            220..228 => self.manage_rooms(),
             0..3 => self.import(),
             3..7 => self.change_calendar(),
             7..22 => self.hold(),
@@ -145,7 +146,7 @@ impl World {
             45..46 => self.modify(),
             46..51 | 199..210 => self.front_desk(),
             51..52 => self.turn_test_clock(),
-            52..53 | 184..186 => self.goodwill(),
+            52..53 | 184..186 | 228..234 => self.goodwill(),
             53..55 => self.returned(),
             55..63 => {
                 self.bank_moves();

@@ -22,7 +22,7 @@ impl World {
             return self.call::<Reservations, _>(&guest, request).map(|_| ());
         }
         let command = match self.rng.below(3) {
-            0 => RetryCharge { reservation }.into(),
+            0 => RetryCharge { reservation, amount: None }.into(),
             1 => WaiveFees { reservation }.into(),
             _ => RequestPayment {
                 reservation,

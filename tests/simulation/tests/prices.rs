@@ -126,7 +126,7 @@ fn search_offers_changes_and_documents_agree_to_the_cent() {
             Nights { from: night, to: night.plus_days(1) },
             CalendarChange { prices, ..CalendarChange::default() },
         );
-        bench.call(&admin, SetCalendar { hotel: hotel.id, room_type: room.id, nights, change }).unwrap();
+        bench.call(&admin, SetCalendar::one(hotel.id, room.id, nights, change)).unwrap();
         for update in bench.sent::<contracts::search::Search>() {
             search.command(&Principal::service("reservations"), update).unwrap();
         }
@@ -169,6 +169,9 @@ fn search_offers_changes_and_documents_agree_to_the_cent() {
                                     payment,
                                     details,
                                     guest_names: Vec::new(),
+                                    agreed_price: None,
+                                    override_reason: None,
+                                    is_day_use: false,
                                 },
                             )
                             .unwrap()

@@ -1,16 +1,15 @@
 //! Sends the events of a round.
 
-use std::error::Error;
 use std::time::Duration;
 
 use contracts::events::{Attempt, AttemptError, Delivered, DeliveredEvent, Endpoint, Event};
 use futures::StreamExt;
 use futures::stream;
+use outbound::{AddressRule, ResolveError, check_url};
 use protocol::Timestamp;
 use reqwest::header::CONTENT_TYPE;
 use tokio::time::Instant;
 
-use super::address::{AddressRule, ResolveError, Resolver, check_url};
 use super::round::{Round, result};
 use super::signature::Keys;
 use crate::event::event_json;
@@ -34,14 +33,7 @@ impl Sender {
     /// # Errors
     /// When TLS is not available.
     pub fn new(keys: Keys, rule: AddressRule) -> Result<Self, reqwest::Error> {
-        let http = reqwest::Client::builder()
-            .user_agent("Auberge-Webhooks/1")
-            .timeout(TIMEOUT)
-            // A redirect could lead to an address that is not allowed, and so could a proxy.
-            .redirect(reqwest::redirect::Policy::none())
-            .no_proxy()
-            .dns_resolver(std::sync::Arc::new(Resolver(rule)))
-            .build()?;
+        let http = outbound::client(rule, "Auberge-Webhooks/1", TIMEOUT, 0)?;
         Ok(Self { http, keys, rule })
     }
 
@@ -102,13 +94,10 @@ impl Sender {
 }
 
 fn reason(error: &reqwest::Error) -> AttemptError {
-    let mut source = error.source();
-    while let Some(cause) = source {
-        match cause.downcast_ref::<ResolveError>() {
-            Some(ResolveError::Unknown) => return AttemptError::UnknownHost,
-            Some(ResolveError::Private) => return AttemptError::ForbiddenAddress,
-            None => source = cause.source(),
-        }
+    match outbound::resolve_error(error) {
+        Some(ResolveError::Unknown) => AttemptError::UnknownHost,
+        Some(ResolveError::Private) => AttemptError::ForbiddenAddress,
+        None if error.is_timeout() => AttemptError::Timeout,
+        None => AttemptError::Connection,
     }
-    if error.is_timeout() { AttemptError::Timeout } else { AttemptError::Connection }
 }

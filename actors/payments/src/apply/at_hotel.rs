@@ -9,7 +9,7 @@ use crate::state::{Record, RefundRow, TimelineEvent};
 
 /// The amount comes from reservations, as that of a payment by card does. The payment belongs to the hotel.
 pub(super) fn record_payment(turn: &mut T<'_>, request: RecordPayment) -> Result<PaymentId, Refusal> {
-    let RecordPayment { hotel, reservation, method, amount: expected_amount, mode } = request;
+    let RecordPayment { hotel, reservation, method, amount: expected_amount, mode, invoice } = request;
     if !access::may(turn.caller(), Some(hotel)) {
         return Err(Refusal::NoSuchPayment);
     }
@@ -20,6 +20,8 @@ pub(super) fn record_payment(turn: &mut T<'_>, request: RecordPayment) -> Result
         payment_method: method.as_str().to_owned(),
         expected_amount,
         mode: Some(mode),
+        recorded_by: Some(turn.caller().effective_subject().to_owned()),
+        invoice,
         ..Record::new(id, reservation, hotel.to_string(), turn.now())
     };
     start::start(turn, record);

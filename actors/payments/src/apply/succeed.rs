@@ -17,7 +17,17 @@ pub(super) fn succeed(turn: &mut T<'_>, mut record: Record, amount: Money) {
         saved_card::report(turn, &mut record, false);
         save(turn, &record);
         // Reservations accepts it, or requests a refund if it is not due any more.
-        turn.emit(reservation.0, PaymentSucceeded { reservation, payment, amount });
+        turn.emit(
+            reservation.0,
+            PaymentSucceeded {
+                reservation,
+                payment,
+                amount,
+                method: record.hotel_method(),
+                by: record.recorded_by,
+                invoice: record.invoice,
+            },
+        );
     } else {
         // This payment had failed and another has taken its place: this one is refunded.
         record.surplus = true;

@@ -176,15 +176,19 @@ pub struct PaymentCreate {
     /// The reservation.
     #[oai(validator(min_length = 1, max_length = 64))]
     pub reservation_id: String,
-    /// The bank's id of a card, `pm_…`. Card numbers are sent to the bank only. For staff also `cash` and `card_terminal`: the
-    /// guest paid at the hotel.
+    /// The bank's id of a card, `pm_…`. Card numbers are sent to the bank only. For staff also `cash`, `card_terminal` and
+    /// `bank_transfer`: the guest paid the hotel directly.
     pub payment_method: PaymentMethod,
     /// Where the guest returns to after 3-D Secure.
     #[oai(validator(min_length = 8, max_length = 2048, pattern = "^https?://[!-~]+$"))]
     pub return_url: Option<String>,
     /// A part of the balance of a confirmed reservation. By default all that is due; taxes that are paid at the hotel are part of
-    /// that only for `cash` and `card_terminal`. A hold, and a change that waits for its payment, are paid in full.
+    /// that only for the methods of staff. A hold, and a change that waits for its payment, are paid in full.
     pub amount: Option<PartAmount>,
+    /// For the methods of staff: the invoice that it settles. `amount` is then by default the amount due on that document. Without it,
+    /// a payment settles the guest's part first, unless it is a bank transfer of exactly an invoice's open amount.
+    #[oai(validator(max_length = 40))]
+    pub invoice_id: Option<String>,
 }
 
 /// The bank's id of a card, or a method of the hotel. A type of its own, because poem-openapi compiles the expression of `pattern` for
@@ -212,7 +216,7 @@ edge::__string_type!(
     MetaSchema {
         min_length: Some(4),
         max_length: Some(255),
-        pattern: Some("^(pm_[A-Za-z0-9_]+|cash|card_terminal)$".to_owned()),
+        pattern: Some("^(pm_[A-Za-z0-9_]+|cash|card_terminal|bank_transfer)$".to_owned()),
         ..MetaSchema::new("string")
     }
 );

@@ -199,7 +199,12 @@ impl Service for FakeReservations {
                 }
                 turn.emit(reservation.0, Quoted { payment, answer });
             }
-            reservations::Command::PaymentSucceeded(PaymentSucceeded { reservation, payment, amount }) => {
+            reservations::Command::PaymentSucceeded(PaymentSucceeded {
+                reservation,
+                payment,
+                amount,
+                ..
+            }) => {
                 if state.confirmed.get(&reservation) == Some(&payment) {
                     // A repeated event.
                 } else if state.held.remove(&reservation).is_some() {

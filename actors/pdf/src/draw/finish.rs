@@ -13,7 +13,12 @@ use super::standard;
 use super::style::{PAGE_HEIGHT, PAGE_WIDTH};
 
 /// The finished file.
-pub(super) fn file(pages: &[Page], head: &Head, brand: &super::Brand) -> Result<Vec<u8>, String> {
+pub(super) fn file(
+    pages: &[Page],
+    head: &Head,
+    brand: &super::Brand,
+    factur_x: Option<&str>,
+) -> Result<Vec<u8>, String> {
     let mut fonts = Fonts::default();
     let mut file = File::new();
     let [catalogue, list, resources] = std::array::from_fn(|_| file.number());
@@ -44,8 +49,10 @@ pub(super) fn file(pages: &[Page], head: &Head, brand: &super::Brand) -> Result<
     let language =
         head.language.chars().filter(|c| c.is_ascii_alphanumeric() || *c == '-').take(20).collect::<String>();
     let language = if language.is_empty() { "en" } else { &language };
+    let archive =
+        factur_x.map(|xml| super::factur_x::write(&mut file, head, xml)).transpose()?.unwrap_or_default();
     let catalog = format!(
-        "<< /Type /Catalog /Pages {list} 0 R /Lang ({language}) /ViewerPreferences << /DisplayDocTitle true >> >>"
+        "<< /Type /Catalog /Pages {list} 0 R /Lang ({language}) /ViewerPreferences << /DisplayDocTitle true >> {archive}>>"
     );
     file.write(catalogue, &catalog);
     let information = file.object(&information(head));
@@ -76,7 +83,7 @@ fn links(marks: &Page) -> String {
             let (bottom, top) = (hundredths(PAGE_HEIGHT - y - height), hundredths(PAGE_HEIGHT - y));
             let to: String = to.bytes().map(|byte| format!("{byte:02X}")).collect();
             links.push_str(&format!(
-                "<< /Type /Annot /Subtype /Link /Rect [ {left} {bottom} {right} {top} ] /Border [ 0 0 0 ] \
+                "<< /Type /Annot /Subtype /Link /F 4 /Rect [ {left} {bottom} {right} {top} ] /Border [ 0 0 0 ] \
                  /A << /S /URI /URI <{to}> >> >> "
             ));
         }

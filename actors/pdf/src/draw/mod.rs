@@ -19,6 +19,7 @@ mod blocks;
 mod brand;
 mod embed;
 mod faces;
+mod factur_x;
 mod file;
 mod finish;
 mod flow;
@@ -66,7 +67,7 @@ pub enum DrawError {
     Machine(String),
 }
 
-/// Draws `markdown`, with `banner` in place of the banner of its head, if there is one.
+/// Draws `markdown`, with `banner` in place of the banner of its head, if there is one. `factur_x` is the XML of an invoice, to embed.
 ///
 /// # Errors
 /// If a limit is exceeded.
@@ -74,8 +75,11 @@ pub fn document(
     markdown: &str,
     banner: Option<&str>,
     brand: &Brand,
+    factur_x: Option<&str>,
     pages_max: usize,
 ) -> Result<Vec<u8>, DrawError> {
+    // PDF/A forbids the box that stands for a missing character.
+    let markdown = &if factur_x.is_some() { script::without_boxes(markdown) } else { markdown.into() };
     let (mut head, body) = head::split(markdown)?;
     if let Some(banner) = banner {
         banner.clone_into(&mut head.banner);
@@ -83,7 +87,7 @@ pub fn document(
     let blocks = parse::blocks(body)?;
     let mut pages = layout::pages(&head, brand, &blocks, pages_max)?;
     brand.recolour(&mut pages);
-    finish::file(&pages, &head, brand).map_err(DrawError::Machine)
+    finish::file(&pages, &head, brand, factur_x).map_err(DrawError::Machine)
 }
 
 #[cfg(test)]
@@ -95,9 +99,12 @@ mod tests {
         let text: String = (1..=200).map(|page| format!("Łódź {page}\n\n```page\n```\n")).collect();
         let text = text.trim_end_matches("```page\n```\n");
         let pages = |document: &[u8]| document.windows(12).filter(|part| part == b"/Type /Page ").count();
-        let document = document(text, None, &Brand::default(), 200).expect("drawn");
+        let document = document(text, None, &Brand::default(), None, 200).expect("drawn");
         assert_eq!(pages(&document), 200);
         assert!(document.len() < 200_000, "{} bytes", document.len());
-        assert_eq!(super::document(text, None, &Brand::default(), 199), Err(DrawError::TooManyPages(199)));
+        assert_eq!(
+            super::document(text, None, &Brand::default(), None, 199),
+            Err(DrawError::TooManyPages(199))
+        );
     }
 }

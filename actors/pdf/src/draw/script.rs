@@ -78,6 +78,15 @@ impl Directions {
     }
 }
 
+/// The text with `?` for each character that no font has.
+pub(super) fn without_boxes(text: &str) -> std::borrow::Cow<'_, str> {
+    let is_missing = |character: char| {
+        let is_drawn = |bold| Script::of(character, None, bold).face(bold).has(character);
+        !(character.is_ascii() || is_drawn(false) && is_drawn(true))
+    };
+    if text.contains(is_missing) { text.replace(is_missing, "?").into() } else { text.into() }
+}
+
 /// Whether a character runs from right to left: the blocks that Unicode reserves for such scripts.
 fn runs_left(character: char) -> bool {
     matches!(character, '\u{590}'..='\u{8ff}' | '\u{fb1d}'..='\u{fdff}' | '\u{fe70}'..='\u{feff}'

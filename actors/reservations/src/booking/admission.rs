@@ -56,8 +56,9 @@ pub(crate) fn timer_secs_max(turn: &Turn<'_, Reservations>, timer: &Timer) -> Op
         // The end of the day, in the hotel's time zone.
         Timer::SendRefund(_) => DAY_SECS_MAX,
         Timer::TestClock(_) => DAY_SECS_MAX.max(hold_secs_max(&turn.get(&SETTINGS, &0).unwrap_or_default())),
+        Timer::FetchFeed(..) => contracts::reservations::FEED_INTERVAL_SECS,
         // The dates of the stay decide, not the time at which the timer was set.
-        Timer::InviteToReview(_) | Timer::Collect(_) => return None,
+        Timer::InviteToRegister(_) | Timer::InviteToReview(_) | Timer::Collect(_) => return None,
     })
 }
 

@@ -14,7 +14,7 @@ use super::cancel::checked_fee;
 use super::front_desk::refund_at;
 use super::{find_visible, invite_to_review, record, release_from, save};
 use crate::folio::Posting;
-use crate::state::ROOMS;
+use crate::state::ROOM_TYPES;
 use crate::{Reservations, access, clock, zone};
 
 pub(crate) fn check_out(
@@ -22,7 +22,8 @@ pub(crate) fn check_out(
     request: &CheckOut,
 ) -> Result<Reservation, Refusal> {
     let found = find_visible(turn, request.reservation)?;
-    let facts = turn.get(&ROOMS, &found.room_type()).expect("a reservation's room type is never removed");
+    let facts =
+        turn.get(&ROOM_TYPES, &found.room_type()).expect("a reservation's room type is never removed");
     let (zone, now) = (zone::in_turn(turn, &facts.time_zone), clock::now(turn, found.hotel));
     let mut reservation = checked_out(turn.caller(), found, request, facts.times, &zone, now)?;
     // No writes above this line, no refusals below it.
@@ -41,7 +42,7 @@ pub(crate) fn preview(
     found: Reservation,
     request: &CheckOut,
 ) -> Result<Reservation, Refusal> {
-    let facts = view.get(&ROOMS, &found.room_type()).ok_or(Refusal::NoSuchRoomType)?;
+    let facts = view.get(&ROOM_TYPES, &found.room_type()).ok_or(Refusal::NoSuchRoomType)?;
     let (zone, now) = (zone::named(&facts.time_zone), clock::now_in(view, found.hotel));
     let mut reservation = checked_out(caller, found, request, facts.times, &zone, now)?;
     if let Some(settlement) = reservation.state.settlement_mut() {
@@ -88,7 +89,9 @@ fn checked_out(
             departure,
             fee,
         );
-        record(&mut reservation, now, TimelineEvent::DepartedEarly);
+        if !reservation.is_day_use {
+            record(&mut reservation, now, TimelineEvent::DepartedEarly);
+        }
     }
     Ok(reservation)
 }

@@ -14,7 +14,7 @@ use protocol::Timestamp;
 use super::{cancel_open_payment, find, find_visible, mail, mail_guest, record, save};
 use crate::clock::{self, HotelClock};
 use crate::folio::{Posting, receipt};
-use crate::state::{HOTELS, PAYMENT_REQUESTED, Timer};
+use crate::state::{HOTELS, OPEN_BALANCES, PAYMENT_REQUESTED, Timer};
 use crate::{Occasion, Reservations, access};
 
 /// How long a collection waits for another payment to end, and for `payments` to take up its charge, in seconds.
@@ -166,7 +166,7 @@ pub(super) fn update_request(
     after: &mut Reservation,
 ) {
     if let Some(request) = after.payment_request() {
-        let amount = request.amount.min(after.totals().due);
+        let amount = request.amount.min(after.due_from_guest());
         after.collection =
             (amount > 0).then_some(Collection::Requested(PaymentRequest { amount, ..request }));
     }
@@ -203,8 +203,17 @@ pub(crate) fn retry_charge(
     command: &RetryCharge,
 ) -> Result<Reservation, Refusal> {
     let (mut reservation, now) = find_idle(turn, command.reservation)?;
-    let (amount, (min, max)) =
-        (reservation.overdue_at(now), reservation.currency.charge_limits().into_inner());
+    let amount = match command.amount {
+        Some(_) => {
+            let hotel = turn.get(&HOTELS, &reservation.hotel).ok_or(Refusal::NoSuchHotel)?.hotel;
+            receipt::payable(&reservation, &hotel, command.amount, false)
+                .map_err(Refusal::NotPayable)?
+                .amount
+                .amount
+        }
+        None => reservation.overdue_at(now),
+    };
+    let (min, max) = reservation.currency.charge_limits().into_inner();
     match reservation.card {
         None => return Err(Refusal::NoSavedCard),
         Some(_) if can_be_undone(&reservation, now) => {
@@ -250,10 +259,35 @@ fn find_idle(turn: &Turn<'_, Reservations>, id: ReservationId) -> Result<(Reserv
     if !reservation.was_confirmed() {
         return Err(Refusal::WrongStatus { status: reservation.status() });
     }
+    require_idle(&reservation)?;
+    let now = clock::now(turn, reservation.hotel);
+    Ok((reservation, now))
+}
+
+/// Refuses a reservation of which a payment is in progress or awaited.
+pub(super) fn require_idle(reservation: &Reservation) -> Result<(), Refusal> {
     let is_charging = matches!(reservation.collection, Some(Collection::Charging { .. }));
     if is_charging || reservation.open_payment.is_some() || reservation.pending_change().is_some() {
         return Err(Refusal::NotPayable(NotPayable::PaymentOpen));
     }
-    let now = clock::now(turn, reservation.hotel);
-    Ok((reservation, now))
+    Ok(())
+}
+
+/// Whether a reservation belongs into [`OPEN_BALANCES`].
+pub(crate) fn has_open_balance(reservation: &Reservation) -> bool {
+    matches!(reservation.status(), Status::CheckedOut | Status::Cancelled | Status::NoShow)
+        && reservation.totals().due > 0
+}
+
+/// Keeps [`OPEN_BALANCES`] in step with a reservation that is written.
+pub(super) fn update_balance(
+    turn: &mut Turn<'_, Reservations>,
+    before: Option<&Reservation>,
+    after: &Reservation,
+) {
+    match (before.is_some_and(has_open_balance), has_open_balance(after)) {
+        (false, true) => turn.put(&OPEN_BALANCES, &(after.hotel, after.id), &()),
+        (true, false) => turn.remove(&OPEN_BALANCES, &(after.hotel, after.id)),
+        (false, false) | (true, true) => {}
+    }
 }

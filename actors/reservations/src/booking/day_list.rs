@@ -3,13 +3,13 @@
 use contracts::HotelTask;
 use contracts::reservations::{DayList, GetDayList, Refusal, Reservation, ReservationPage, Status};
 use domain::{Date, HotelId, ReservationId, StayDates};
-use group::View;
+use group::{Tree, View};
 use protocol::Principal;
 
 use super::list::{SCANNED_MAX, position_by_check_in};
 use super::queries::reservation;
 use crate::access;
-use crate::state::{BY_HOTEL, PAYMENT_REQUESTED};
+use crate::state::{BY_HOTEL, OPEN_BALANCES, PAYMENT_REQUESTED};
 
 pub(crate) fn get_day_list(
     view: &View<'_>,
@@ -21,7 +21,8 @@ pub(crate) fn get_day_list(
     // Guests who are in the hotel on a date arrived at most the longest stay before.
     let first = match list {
         DayList::Arrivals => date,
-        DayList::PaymentRequested => return Ok(with_payment_request(view, hotel)),
+        DayList::PaymentRequested => return Ok(of_index(view, &PAYMENT_REQUESTED, hotel)),
+        DayList::OpenBalance => return Ok(of_index(view, &OPEN_BALANCES, hotel)),
         DayList::Departures | DayList::InHouse | DayList::Overdue => date.plus_days(-StayDates::NIGHTS_MAX),
     };
     let after = (hotel, first.plus_days(-1), ReservationId(u128::MAX));
@@ -34,9 +35,13 @@ pub(crate) fn get_day_list(
     Ok(ReservationPage { items: items.take(SCANNED_MAX).collect(), scanned_to: None })
 }
 
-fn with_payment_request(view: &View<'_>, hotel: HotelId) -> ReservationPage {
+fn of_index<'a>(
+    view: &View<'a>,
+    index: &'a Tree<(HotelId, ReservationId), ()>,
+    hotel: HotelId,
+) -> ReservationPage {
     let prefix = (hotel,);
-    let found = view.scan_back(&PAYMENT_REQUESTED, &prefix).filter_map(|((_, id), ())| reservation(view, id));
+    let found = view.scan_back(index, &prefix).filter_map(|((_, id), ())| reservation(view, id));
     let positioned = |found: Reservation| (position_by_check_in(found.dates().check_in(), found.id), found);
     let mut items: Vec<_> = found.take(SCANNED_MAX).map(positioned).collect();
     items.sort_by_key(|(position, _)| *position);
@@ -51,5 +56,6 @@ fn is_listed(reservation: &Reservation, date: Date, list: DayList) -> bool {
         DayList::InHouse => check_in <= date && date < departure,
         DayList::Overdue => check_in < date && reservation.status() == Status::Confirmed,
         DayList::PaymentRequested => reservation.payment_request().is_some(),
+        DayList::OpenBalance => super::collect::has_open_balance(reservation),
     }
 }

@@ -4,7 +4,7 @@ use contracts::payments::ErasePayer;
 use contracts::privacy::{AddressHash, ERASED_NAME, Retention, Scanned};
 use contracts::reservations::{
     Collection, EraseGuest, ErasureCause, ErasureObstacle, FindGuestReservations, Guest, GuestDetails,
-    GuestReservation, ListPastRetention, Owner, RefundStatus, Refusal, Reply, Reservation, Status,
+    GuestReservation, Invoice, ListPastRetention, Owner, RefundStatus, Refusal, Reply, Reservation, Status,
 };
 use contracts::search::EraseReview;
 use domain::{Date, ReservationId, UserId};
@@ -13,7 +13,7 @@ use protocol::Timestamp;
 
 use super::links::replace_link;
 use super::{find, save};
-use crate::state::{BY_OWNER, BY_REFERENCE, HOTELS, RESERVATIONS, rank, short_hash};
+use crate::state::{BY_OWNER, BY_REFERENCE, HOTELS, INVOICES, RESERVATIONS, rank, short_hash};
 use crate::{Reservations, clock, zone};
 
 /// How much of a reservation is erased.
@@ -34,7 +34,9 @@ pub(crate) fn find_reservations(
         let today = zone::today(&zone::named(&reservation.time_zone), clock::now_in(view, reservation.hotel));
         let obstacle = obstacle(&reservation, today).filter(|_| !is_former);
         let hotel_name = view.get(&HOTELS, &reservation.hotel).map(|row| row.hotel.name).unwrap_or_default();
-        Some(GuestReservation { reservation, hotel_name, is_former, obstacle })
+        let invoices =
+            reservation.invoices.iter().filter_map(|one| view.get(&INVOICES, &one.invoice.id)).collect();
+        Some(GuestReservation { reservation, hotel_name, is_former, obstacle, invoices })
     })
 }
 
@@ -124,7 +126,10 @@ pub(crate) fn erase_guest(turn: &mut Turn<'_, Reservations>, request: &EraseGues
                 .for_each(String::clear);
         }
         Some(extent) => {
-            let keeps_documents = extent == Extent::Guest && reservation.has_invoice();
+            let keeps_documents = extent == Extent::Guest && reservation.has_buyer_on_receipts();
+            if extent == Extent::Everything {
+                anonymise_invoices(turn, &mut reservation);
+            }
             disown(turn, &mut reservation);
             anonymise(&mut reservation, keeps_documents, now);
             turn.emit(id.0, ErasePayer { reservation: id, hotel, address: None, keeps_documents });
@@ -139,14 +144,14 @@ pub(crate) fn erase_guest(turn: &mut Turn<'_, Reservations>, request: &EraseGues
 
 /// Refuses a transition that stores personal data or resumes the stay. An erased reservation has no address by which another erasure
 /// could find it.
-pub(super) fn require_guest(reservation: &Reservation) -> Result<(), Refusal> {
+pub(crate) fn require_guest(reservation: &Reservation) -> Result<(), Refusal> {
     if reservation.erased_at.is_some() { Err(Refusal::GuestErased) } else { Ok(()) }
 }
 
 fn anonymise(reservation: &mut Reservation, keeps_invoice: bool, now: Timestamp) {
     reservation.guest = Guest { name: ERASED_NAME.to_owned(), email: String::new(), phone: None };
     reservation.former_emails.clear();
-    reservation.requests = None;
+    (reservation.requests, reservation.registration) = (None, None);
     reservation.notes.clear();
     reservation
         .stays
@@ -157,13 +162,25 @@ fn anonymise(reservation: &mut Reservation, keeps_invoice: bool, now: Timestamp)
     let details = std::mem::take(&mut reservation.details);
     if keeps_invoice {
         // Its documents are drawn in this language.
-        reservation.details = GuestDetails { arrival: None, ..details };
+        reservation.details = GuestDetails { arrival: None, country: None, ..details };
     }
     // The hash of the text.
     reservation.review = reservation.review.and(Some(0));
     if reservation.erased_at.is_none() {
         reservation.erased_at = Some(now);
         replace_link(reservation, now);
+    }
+}
+
+/// Removes the recipients of a reservation's documents.
+fn anonymise_invoices(turn: &mut Turn<'_, Reservations>, reservation: &mut Reservation) {
+    for invoiced in &mut reservation.invoices {
+        invoiced.is_anonymised = true;
+        for document in std::iter::once(&invoiced.invoice).chain(&invoiced.credit_note) {
+            if let Some(invoice) = turn.get(&INVOICES, &document.id) {
+                turn.put(&INVOICES, &document.id, &Invoice { recipient: None, ..invoice });
+            }
+        }
     }
 }
 
@@ -190,11 +207,20 @@ pub(crate) fn redact(turn: &Turn<'_, Reservations>, reply: &mut Reply) {
     let stored = match reply {
         Reply::Reservation(reservation) => reservation,
         Reply::Changed(changed) => &mut changed.reservation,
+        Reply::Invoice(status) => {
+            status.invoice.recipient =
+                turn.get(&INVOICES, &status.invoice.content.id).and_then(|present| present.recipient);
+            return;
+        }
         Reply::Done(())
+        | Reply::Feed(_)
         | Reply::Imported(_)
         | Reply::ManagedHotel(_)
         | Reply::Admission(_)
         | Reply::TestClock(_)
+        | Reply::Room(_)
+        | Reply::Rooms(_)
+        | Reply::Recorded(_)
         | Reply::Deleted(_) => return,
     };
     let was_erased = |present: &Reservation| {

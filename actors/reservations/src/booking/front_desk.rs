@@ -13,7 +13,7 @@ use super::{collect, find, find_visible, record, release_rooms, save};
 use crate::clock::HotelClock;
 use crate::folio::Posting;
 use crate::folio::refund::refund_overpayment;
-use crate::state::{ROOMS, Timer};
+use crate::state::{ROOM_TYPES, Timer};
 use crate::{Reservations, access, clock, zone};
 
 /// Allowed from the beginning of the check-in date to the hotel's time of check-out on the check-out date. So the guests of a night
@@ -95,7 +95,7 @@ fn check_time(
 
 /// The times that the hotel states now.
 pub(crate) fn times(turn: &Turn<'_, Reservations>, reservation: &Reservation) -> HotelTimes {
-    turn.get(&ROOMS, &reservation.room_type()).expect("a reservation's room type is never removed").times
+    turn.get(&ROOM_TYPES, &reservation.room_type()).expect("a reservation's room type is never removed").times
 }
 
 /// The reservation, the hotel's time zone and the time there, for staff of the hotel. For guests the reservation does not exist.
@@ -110,7 +110,7 @@ pub(crate) fn find_for_staff(
         return Err(Refusal::WrongStatus { status: reservation.status() });
     }
     let facts =
-        turn.get(&ROOMS, &reservation.room_type()).expect("a reservation's room type is never removed");
+        turn.get(&ROOM_TYPES, &reservation.room_type()).expect("a reservation's room type is never removed");
     let now = clock::now(turn, reservation.hotel);
     Ok((reservation, zone::in_turn(turn, &facts.time_zone), now))
 }

@@ -8,17 +8,24 @@ use contracts::reservations::{
 use domain::{BookedExtra, Date, RoomTypeId};
 use group::Turn;
 
-use super::{author, confirm};
+use super::{author, confirm, list_for_owner, write};
 use crate::clock::HotelClock;
 use crate::hotel::limits::{AMOUNT_MAX, QUANTITY_MAX};
 use crate::inventory::booking_window::BookingWindow;
 use crate::inventory::calendar::Calendar;
-use crate::state::{BY_OWNER, BY_REFERENCE, RESERVATIONS, ROOMS, SETTINGS, Timer, rank, short_hash};
+use crate::state::{ROOM_TYPES, SETTINGS, Timer};
 use crate::{Reservations, publish, zone};
 
 pub(crate) fn hold(turn: &mut Turn<'_, Reservations>, request: Hold) -> Result<Reservation, Refusal> {
     let owner = Owner::of_subject(turn.caller().effective_subject());
-    hold_for(turn, request, owner.ok_or(Refusal::Invalid(InvalidField::NoOwner))?)
+    hold_for(turn, request, owner.ok_or(Refusal::Invalid(InvalidField::NoOwner))?, Restrictions::Apply)
+}
+
+/// Whether the restrictions and closed nights of the calendar can refuse a hold.
+#[derive(Debug, Clone, Copy, PartialEq, Eq)]
+pub(crate) enum Restrictions {
+    Apply,
+    Overridden,
 }
 
 /// Holds rooms for an owner, who is not the caller if staff books.
@@ -26,8 +33,9 @@ pub(crate) fn hold_for(
     turn: &mut Turn<'_, Reservations>,
     mut request: Hold,
     owner: Owner,
+    restrictions: Restrictions,
 ) -> Result<Reservation, Refusal> {
-    let Hold { quote, reference, admission, details, guest_names, .. } = &request;
+    let Hold { quote, admission, details, guest_names, .. } = &request;
     let total = quote.total;
     let clock = HotelClock::of(turn, quote.hotel);
     let now = clock.now;
@@ -47,7 +55,7 @@ pub(crate) fn hold_for(
     }
     let mut inventory = Vec::new();
     for part in quote.parts() {
-        let facts = turn.get(&ROOMS, &part.room_type).filter(|facts| facts.hotel == quote.hotel);
+        let facts = turn.get(&ROOM_TYPES, &part.room_type).filter(|facts| facts.hotel == quote.hotel);
         let facts = facts.ok_or(Refusal::NoSuchRoomType)?;
         if now > quote.expires_at || quote.currency != facts.currency {
             return Err(Refusal::OfferExpired);
@@ -59,7 +67,9 @@ pub(crate) fn hold_for(
         BookingWindow::new(&zone, facts.times, now, settings.horizon_days, is_staff).check(stay)?;
         // An offer promises the price, not that the hotel still sells these nights.
         let calendar = Calendar::of_turn(turn, part.room_type, stay.check_in(), stay.check_out());
-        calendar.check_restrictions(stay)?;
+        if restrictions == Restrictions::Apply {
+            calendar.check_restrictions(stay)?;
+        }
         let is_short =
             |night: &Date| calendar.free(*night, facts.rooms) < rooms_needed(quote, part.room_type, *night);
         if let Some(night) = stay.nights().find(is_short) {
@@ -79,17 +89,13 @@ pub(crate) fn hold_for(
         calendar.notify_search(turn, quote.hotel, part.stay);
         availability.push(calendar.availability(quote.hotel, part.stay.nights(), inventory));
     }
-    let owner_hash = short_hash(&owner.subject());
-    turn.put(&BY_OWNER, &(owner_hash, rank(now), id), &());
-    if let Some(reference) = reference {
-        turn.put(&BY_REFERENCE, &(owner_hash, short_hash(reference), rank(now), id), &());
-    }
     // Holds are frequent, and their owner is recorded anyway.
     let by = if owner.is(turn.caller().effective_subject()) { None } else { author(turn) };
     // No payment ends the admission of a stay for 0: it counts until the longest lifetime of a hold is over.
     request.admission.take_if(|_| total == 0);
     let entry = TimelineEntry { at: now, event: TimelineEvent::Held, by };
     let mut reservation = Reservation::held(id, owner, request, entry, expires_at);
+    list_for_owner(turn, &reservation);
     super::unpaid::limit_hold(turn, &mut reservation, now);
     // One message for all events, because holds are frequent.
     let mut changes = vec![publish::of_reservation(None, &reservation)];
@@ -101,8 +107,7 @@ pub(crate) fn hold_for(
         clock.schedule(turn, expires_at, id, Timer::ExpireHold(id));
     }
     publish::publish(turn, reservation.hotel, now, changes);
-    turn.put(&RESERVATIONS, &id, &reservation);
-    Ok(reservation)
+    Ok(write(turn, None, reservation, now))
 }
 
 /// Refuses quotes that [`super::offers`] cannot have made. A bug in an API must not damage the state.

@@ -1,6 +1,9 @@
 //! Reservations from the offer to check-out. Each transition has a file; this one has the steps that they share.
 
 pub(crate) mod admission;
+mod agreed_price;
+pub(crate) mod assign_room;
+pub(crate) mod bill;
 pub(crate) mod book_for_guest;
 pub(crate) mod cancel;
 pub(crate) mod change;
@@ -10,6 +13,7 @@ pub(crate) mod confirm_unpaid;
 pub(crate) mod day_list;
 pub(crate) mod erase;
 pub(crate) mod expire;
+pub(crate) mod external;
 pub(crate) mod front_desk;
 pub(crate) mod hold;
 pub(crate) mod invite_to_review;
@@ -20,8 +24,10 @@ pub(crate) mod modify;
 pub(crate) mod notes;
 pub(crate) mod offers;
 pub(crate) mod payment;
+pub(crate) mod profile;
 pub(crate) mod queries;
 pub(crate) mod reconciliation;
+pub(crate) mod register;
 pub(crate) mod review_stay;
 pub(crate) mod sign_in;
 pub(crate) mod undo;
@@ -39,7 +45,10 @@ use protocol::Timestamp;
 use crate::clock::HotelClock;
 use crate::folio::Posting;
 use crate::inventory::taken::{self, Taken};
-use crate::state::{BY_HOTEL, BY_NUMBER, PAID, RESERVATIONS, SETTINGS, Timer};
+use crate::rooms::assignment;
+use crate::state::{
+    BY_HOTEL, BY_NUMBER, BY_OWNER, BY_REFERENCE, PAID, RESERVATIONS, SETTINGS, Timer, rank, short_hash,
+};
 use crate::{Effect, Occasion, Recipient, Reservations, access, publish};
 
 /// The length of a timeline after which only changes of status are recorded, so that failed payments do not grow a row
@@ -51,7 +60,7 @@ pub(crate) fn find(turn: &Turn<'_, Reservations>, id: ReservationId) -> Option<R
 }
 
 /// The reservation, if the caller may see and change it.
-fn find_visible(turn: &Turn<'_, Reservations>, id: ReservationId) -> Result<Reservation, Refusal> {
+pub(crate) fn find_visible(turn: &Turn<'_, Reservations>, id: ReservationId) -> Result<Reservation, Refusal> {
     let found = find(turn, id).filter(|reservation| access::may_see(turn.caller(), reservation));
     found.ok_or(Refusal::NoSuchReservation)
 }
@@ -82,6 +91,9 @@ fn record(reservation: &mut Reservation, now: Timestamp, event: TimelineEvent) {
         | TimelineEvent::CardSaved
         | TimelineEvent::PaymentRequested
         | TimelineEvent::FeesWaived
+        | TimelineEvent::RoomAssigned
+        | TimelineEvent::Registered
+        | TimelineEvent::RevisionNotApplied
         | TimelineEvent::LinkReplaced => false,
         TimelineEvent::Held
         | TimelineEvent::HoldExtended
@@ -110,7 +122,11 @@ fn record(reservation: &mut Reservation, now: Timestamp, event: TimelineEvent) {
 }
 
 /// Writes a changed reservation as its next version. `now` is the time at the hotel.
-fn save(turn: &mut Turn<'_, Reservations>, mut reservation: Reservation, now: Timestamp) -> Reservation {
+pub(crate) fn save(
+    turn: &mut Turn<'_, Reservations>,
+    mut reservation: Reservation,
+    now: Timestamp,
+) -> Reservation {
     // A change that waits for its payment ends with the reservation, and when the guest arrives.
     if reservation.status() != Status::Confirmed {
         change::pending::end(turn, &mut reservation, now);
@@ -126,15 +142,26 @@ fn save(turn: &mut Turn<'_, Reservations>, mut reservation: Reservation, now: Ti
     reservation.updated_at = updated_at;
     let before = find(turn, reservation.id);
     collect::update_request(turn, before.as_ref(), &mut reservation);
+    collect::update_balance(turn, before.as_ref(), &reservation);
     unpaid::update(turn, before.as_ref(), &reservation);
     let known = before.as_ref().map_or(0, |before| before.timeline.len());
     for entry in reservation.timeline.iter_mut().skip(known) {
-        entry.by = author(turn);
+        entry.by = entry.by.take().or_else(|| author(turn));
     }
-    let before = before.map(|before| before.status());
-    publish::publish(turn, reservation.hotel, now, vec![publish::of_reservation(before, &reservation)]);
-    turn.put(&RESERVATIONS, &reservation.id, &reservation);
-    reservation
+    let event = publish::of_reservation(before.as_ref().map(Reservation::status), &reservation);
+    publish::publish(turn, reservation.hotel, now, vec![event]);
+    write(turn, before.as_ref(), reservation, now)
+}
+
+/// Writes a reservation, and returns it with its numbered rooms. `before` is the stored one.
+fn write(
+    turn: &mut Turn<'_, Reservations>,
+    before: Option<&Reservation>,
+    after: Reservation,
+    now: Timestamp,
+) -> Reservation {
+    profile::update_index(turn, before, &after);
+    assignment::write(turn, before, after, |turn, after| Posting::at(turn, after, now).today)
 }
 
 /// The author of the turn's entries in a timeline. Services and timers are no authors.
@@ -171,10 +198,25 @@ fn confirm(turn: &mut Turn<'_, Reservations>, reservation: &mut Reservation, now
     Posting::at(turn, reservation, now).open(reservation);
     collect::schedule(turn, reservation, reservation.created_at.plus_secs(-OFFER_SECS));
     record(reservation, now, TimelineEvent::Confirmed);
+    list_for_staff(turn, reservation);
+    invite_to_review::schedule(turn, reservation);
+    register::schedule(turn, reservation);
+    mail(turn, reservation.id, Occasion::Confirmed);
+}
+
+/// Enters a reservation into the indices of confirmed ones.
+fn list_for_staff(turn: &mut Turn<'_, Reservations>, reservation: &Reservation) {
     turn.put(&BY_HOTEL, &(reservation.hotel, reservation.dates().check_in(), reservation.id), &());
     turn.put(&BY_NUMBER, &(BookingNumber::from(reservation.id).0, reservation.id), &());
-    invite_to_review::schedule(turn, reservation);
-    mail(turn, reservation.id, Occasion::Confirmed);
+}
+
+/// Enters a new reservation into the indices of its owner.
+fn list_for_owner(turn: &mut Turn<'_, Reservations>, reservation: &Reservation) {
+    let (owner, rank) = (short_hash(&reservation.owner.subject()), rank(reservation.created_at));
+    turn.put(&BY_OWNER, &(owner, rank, reservation.id), &());
+    if let Some(reference) = &reservation.reference {
+        turn.put(&BY_REFERENCE, &(owner, short_hash(reference), rank, reservation.id), &());
+    }
 }
 
 /// Gives a hold or a change more time, once.

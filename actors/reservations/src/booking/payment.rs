@@ -3,8 +3,8 @@
 
 use contracts::payments::{NotPayable, Payable, PaymentUnmatched, Quoted, RefundStatus};
 use contracts::reservations::{
-    OpenPayment, PaymentAccepted, PaymentFailed, PaymentSucceeded, RefundChanged, Reservation, Status,
-    TimelineEvent,
+    FolioItem, OpenPayment, PaymentAccepted, PaymentFailed, PaymentSucceeded, RefundChanged, Reservation,
+    Status, TimelineEvent,
 };
 use domain::{Money, PaymentId};
 use group::Turn;
@@ -83,7 +83,7 @@ pub(crate) fn failed(turn: &mut Turn<'_, Reservations>, request: PaymentFailed) 
 }
 
 pub(crate) fn succeeded(turn: &mut Turn<'_, Reservations>, request: PaymentSucceeded) {
-    let PaymentSucceeded { reservation: id, payment, amount } = request;
+    let PaymentSucceeded { reservation: id, payment, amount, method, by, invoice } = request;
     let Some(mut reservation) = find(turn, id) else {
         return turn.emit(id.0, PaymentUnmatched { payment });
     };
@@ -92,6 +92,7 @@ pub(crate) fn succeeded(turn: &mut Turn<'_, Reservations>, request: PaymentSucce
         return;
     }
     let now = clock::now(turn, reservation.hotel);
+    let since = reservation.timeline.len();
     if !receive(turn, &mut reservation, payment, amount, now) {
         refund::reject(turn, &mut reservation, payment, amount);
         record(&mut reservation, now, TimelineEvent::PaidTooLate);
@@ -100,6 +101,15 @@ pub(crate) fn succeeded(turn: &mut Turn<'_, Reservations>, request: PaymentSucce
             reservation.collection = None;
             collect::collect(turn, &mut reservation, now);
         }
+    }
+    if let Some(received) = reservation.payments.iter_mut().find(|received| received.id == payment) {
+        (received.method, received.invoice) = (method, invoice);
+    }
+    reservation.timeline[since..].iter_mut().for_each(|entry| entry.by.clone_from(&by));
+    if let Some(line) =
+        reservation.folio.lines.iter_mut().rfind(|line| line.item == FolioItem::Payment(payment))
+    {
+        line.by = by;
     }
     save(turn, reservation, now);
 }

@@ -133,7 +133,7 @@ fn cancel_again(
         State::Cancelled { by: reservation.cancelled_by(), refund: payment.captured.amount - payment.left() },
     );
     for known in &mut reservation.payments {
-        known.tax_at_hotel = 0;
+        known.for_due_at_hotel = 0;
         if known.id == payment.payment {
             known.promised = known.captured - payment.left();
         }

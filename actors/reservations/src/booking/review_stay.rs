@@ -7,7 +7,7 @@ use protocol::codec;
 
 use super::erase::require_guest;
 use super::find_visible;
-use crate::state::{RESERVATIONS, ROOMS};
+use crate::state::{RESERVATIONS, ROOM_TYPES};
 use crate::{Reservations, access, clock, zone};
 
 pub(crate) fn review_stay(turn: &mut Turn<'_, Reservations>, request: ReviewStay) -> Result<(), Refusal> {
@@ -27,7 +27,7 @@ pub(crate) fn review_stay(turn: &mut Turn<'_, Reservations>, request: ReviewStay
         None => {}
     }
     let now = clock::now(turn, reservation.hotel);
-    let time_zone = turn.get(&ROOMS, &reservation.room_type()).map(|facts| facts.time_zone);
+    let time_zone = turn.get(&ROOM_TYPES, &reservation.room_type()).map(|facts| facts.time_zone);
     let today = zone::today(&zone::in_turn(turn, &time_zone.unwrap_or_default()), now);
     if !reservation.is_stay_over(today) {
         return Err(Refusal::StayNotOver { from: reservation.dates().check_out() });

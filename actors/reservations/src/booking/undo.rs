@@ -9,7 +9,8 @@ use super::{find_expected, find_visible, record, save};
 use crate::folio::{LINES_MAX, Posting};
 use crate::inventory::taken;
 use crate::inventory::taken::Taken;
-use crate::state::ROOMS;
+use crate::rooms::assignment;
+use crate::state::ROOM_TYPES;
 use crate::{Reservations, access, clock, zone};
 
 /// The length of a timeline after which nothing is undone any more, so that undoing and repeating does not grow a row without
@@ -39,7 +40,7 @@ pub(crate) fn undo(turn: &mut Turn<'_, Reservations>, request: &Undo) -> Result<
         return Err(Refusal::WrongStatus { status: reservation.status() });
     }
     let facts =
-        turn.get(&ROOMS, &reservation.room_type()).expect("a reservation's room type is never removed");
+        turn.get(&ROOM_TYPES, &reservation.room_type()).expect("a reservation's room type is never removed");
     let time_zone = zone::in_turn(turn, &facts.time_zone);
     let now = clock::now(turn, reservation.hotel);
     let today = facts.times.business_date(&time_zone, now);
@@ -57,7 +58,11 @@ pub(crate) fn undo(turn: &mut Turn<'_, Reservations>, request: &Undo) -> Result<
     let released = taken::of_nights(reservation.nights().filter(|night| night.date >= from));
     // By the server's time, because a hotel can come back to it.
     taken::check(turn, &Taken::new(), &released, facts.times.business_date(&time_zone, turn.now()))?;
+    // Guests who return to their room must find it free.
+    let is_return = request.action == DeskAction::CheckOut;
+    let successors = if is_return { assignment::successors(turn, &reservation, from)? } else { Vec::new() };
     // No writes above this line, no refusals below it.
+    successors.into_iter().for_each(|row| assignment::move_to(turn, row, None));
     taken::exchange(turn, reservation.hotel, &Taken::new(), &released, now);
     if let Some(settlement) = reservation.state.settlement() {
         Posting { now, today }.restore(&mut reservation.folio, settlement.lines_before);

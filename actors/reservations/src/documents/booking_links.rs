@@ -1,7 +1,7 @@
 //! Links to a guest's booking, and whether documents about it are marked as a test.
 
 use contracts::reservations::{BookingLink, booking_path};
-use domain::{Hotel, ReservationId};
+use domain::{Hotel, HotelId, ReservationId};
 use token::MacKey;
 
 /// Builds the links in mails and documents.
@@ -27,14 +27,19 @@ impl BookingLinks {
         format!("{}{}", self.root(), link.review_path(&tag(&self.key, link)))
     }
 
+    /// The secret link to the online check-in.
+    pub fn registration_link(&self, link: BookingLink) -> String {
+        format!("{}{}/check-in?key={}", self.root(), booking_path(link.reservation), tag(&self.key, link))
+    }
+
     /// The address of the page of [`Self::secret_link`] without the secret, for callers who sign in.
     pub fn plain_link(&self, reservation: ReservationId) -> String {
         format!("{}{}", self.root(), booking_path(reservation))
     }
 
-    /// Leads staff to the reservation, over the sign-in page if they are signed out.
-    pub fn staff_link(&self, reservation: ReservationId) -> String {
-        format!("{}/sign-in?next={}", self.root(), booking_path(reservation))
+    /// The reservation at the front desk.
+    pub fn staff_link(&self, hotel: HotelId, reservation: ReservationId) -> String {
+        format!("{}/desk/{hotel}{}", self.root(), booking_path(reservation))
     }
 
     /// Whether documents about this hotel are marked TEST.

@@ -66,7 +66,7 @@ impl Dues {
         let card = reservation.card.as_ref().map(|card| card.label.as_str());
         let is_deposit = reservation.groups.iter().all(|group| group.payment.due == PaymentDue::Deposit)
             && reservation.accepted_payments().count() == 1;
-        let paid = totals.charges - folio.sum(FolioItem::is_tax_at_hotel) - totals.due_for_stay;
+        let paid = totals.charges - folio.sum(FolioItem::is_due_at_hotel) - totals.due_for_stay;
         let sums = [
             (text!(locale, "fees"), folio.sum(|item| matches!(item, FolioItem::Fee(_)))),
             (text!(locale, "folio-discount"), -folio.discount()),

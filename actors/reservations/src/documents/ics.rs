@@ -47,13 +47,17 @@ pub fn calendar_file(links: &BookingLinks, reservation: &Reservation, hotel: &Ho
             Status::Expired | Status::Cancelled | Status::NoShow => EventStatus::Cancelled,
         })
         .done();
+    calendar().push(event).to_string()
+}
+
+/// A calendar without events.
+pub(crate) fn calendar() -> Calendar {
     Calendar::empty()
         .append_property(Property::new("VERSION", "2.0"))
         .append_property(Property::new("PRODID", "-//Auberge//Bookings//EN"))
         .append_property(Property::new("CALSCALE", "GREGORIAN"))
         .append_property(Property::new("METHOD", "PUBLISH"))
-        .push(event)
-        .to_string()
+        .done()
 }
 
 /// Rooms, rate, and the times of arrival and departure.
@@ -87,6 +91,6 @@ fn description(locale: Locale, quote: &Quote, rooms: Vec<Room>, times: HotelTime
     .join("\n")
 }
 
-fn utc(at: Timestamp) -> String {
+pub(crate) fn utc(at: Timestamp) -> String {
     zone::local(&jiff::tz::TimeZone::UTC, at).strftime("%Y%m%dT%H%M%SZ").to_string()
 }

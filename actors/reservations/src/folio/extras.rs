@@ -25,6 +25,13 @@ impl Posting {
         folio.lines.extend(new);
     }
 
+    /// Posts the charges of an extra that is no part of the reservation's total.
+    pub fn incidental(self, reservation: &mut Reservation, booked: &BookedExtra) {
+        let item = FolioItem::Incidental { name: booked.extra.name.clone(), quantity: booked.quantity };
+        let (amount, tax) = (booked.total(reservation.currency), booked.tax(reservation.currency));
+        self.line(&mut reservation.folio, item, amount, tax.into_iter().collect());
+    }
+
     /// A line for each charge of the reservation's extras.
     pub(super) fn extra_lines(self, reservation: &Reservation) -> Vec<FolioLine> {
         let mut lines = Vec::new();
@@ -37,6 +44,7 @@ impl Posting {
                 taxes: tax.into_iter().collect(),
                 reverses: None,
                 group: 0,
+                by: None,
             }));
         }
         lines

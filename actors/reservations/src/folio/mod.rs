@@ -9,13 +9,13 @@ pub(crate) mod split;
 
 use contracts::payments::RefundSums;
 use contracts::reservations::{
-    FeeKind, Folio, FolioItem, FolioLine, ReceivedPayment, Reservation, StayChange,
+    ExternalCharge, FeeKind, Folio, FolioItem, FolioLine, ReceivedPayment, Reservation, StayChange,
 };
 use domain::{Date, PaymentId, TaxAmount};
 use group::Turn;
 use protocol::Timestamp;
 
-use crate::state::ROOMS;
+use crate::state::ROOM_TYPES;
 use crate::{Reservations, zone};
 
 /// The length of a folio after which its stay cannot be changed, so that a row does not grow without bound.
@@ -31,8 +31,9 @@ pub(crate) struct Posting {
 
 impl Posting {
     pub fn at(turn: &Turn<'_, Reservations>, reservation: &Reservation, now: Timestamp) -> Self {
-        let facts =
-            turn.get(&ROOMS, &reservation.room_type()).expect("a reservation's room type is never removed");
+        let facts = turn
+            .get(&ROOM_TYPES, &reservation.room_type())
+            .expect("a reservation's room type is never removed");
         Self { now, today: facts.times.business_date(&zone::in_turn(turn, &facts.time_zone), now) }
     }
 
@@ -47,12 +48,20 @@ impl Posting {
                 taxes,
                 reverses: None,
                 group: 0,
+                by: None,
             });
         }
     }
 
+    /// Appends a charge with a date of its own, unless its amount is 0.
+    pub fn charge(self, folio: &mut Folio, charge: ExternalCharge, by: Option<String>) {
+        let since = folio.lines.len();
+        Self { today: charge.date, ..self }.line(folio, charge.item, charge.amount, charge.taxes);
+        folio.lines[since..].iter_mut().for_each(|line| line.by.clone_from(&by));
+    }
+
     /// Reverses the standing lines that are `wanted`, by their number and content.
-    fn reverse(self, folio: &mut Folio, wanted: impl Fn(u32, &FolioLine) -> bool) {
+    pub fn reverse(self, folio: &mut Folio, wanted: impl Fn(u32, &FolioLine) -> bool) {
         let reversal = |(number, line): (u32, &FolioLine)| FolioLine {
             posted_at: self.now,
             amount: -line.amount,
@@ -62,6 +71,7 @@ impl Posting {
                 .map(|tax| TaxAmount { amount: -tax.amount, base: -tax.base, ..tax.clone() })
                 .collect(),
             reverses: Some(number),
+            by: None,
             ..line.clone()
         };
         let reversals: Vec<_> =
@@ -116,7 +126,7 @@ impl Posting {
     /// Sets the discounts off against the amount that a cheaper stay has `saved`. Tourist taxes are no part of that amount, but a
     /// discount may have refunded them too: it never exceeds the charges.
     fn use_up_discount(self, folio: &mut Folio, saved: i64) {
-        let excess = -folio.sum(|item| item.is_charge() && !item.is_tax_at_hotel());
+        let excess = -folio.sum(|item| item.is_charge() && !item.is_due_at_hotel());
         self.discount_line(folio, -saved.max(excess).min(folio.discount()).max(0), FolioItem::is_discount);
     }
 
@@ -128,19 +138,29 @@ impl Posting {
         self.line(folio, FolioItem::Discount, -amount, taxes);
     }
 
-    /// Enters a payment that is due. It pays for the stay first, and then for the taxes that are due at the hotel.
+    /// Enters a payment that is due. It pays for the stay first, and then for the charges that are due at the hotel.
     pub fn payment(self, reservation: &mut Reservation, id: PaymentId, captured: i64) {
-        let tax_at_hotel = (captured - reservation.totals().due_for_stay).max(0);
+        let for_due_at_hotel = (captured - reservation.totals().due_for_stay).max(0);
         let refunds = RefundSums::default();
         reservation.payments.push(ReceivedPayment {
             id,
             is_accepted: true,
             captured,
-            tax_at_hotel,
+            for_due_at_hotel,
             promised: 0,
             refunds,
+            method: None,
+            invoice: None,
         });
         self.line(&mut reservation.folio, FolioItem::Payment(id), -captured, Vec::new());
+    }
+
+    /// Makes the money that others have collected this amount.
+    pub fn paid_elsewhere(self, folio: &mut Folio, amount: i64) {
+        if folio.paid_elsewhere() != amount {
+            self.reverse(folio, |_, line| line.item == FolioItem::PaidElsewhere);
+            self.line(folio, FolioItem::PaidElsewhere, -amount, Vec::new());
+        }
     }
 
     /// Opens the folio with the nights and extras of the reservation.
@@ -185,7 +205,12 @@ impl Posting {
     /// The stay does not take place: a fee replaces its nights, extras and discounts.
     pub fn void_stay(self, reservation: &mut Reservation, kind: FeeKind, fee: i64) {
         let (goodwill, since) = (reservation.folio.discount(), reservation.folio.lines.len());
-        self.reverse(&mut reservation.folio, |_, line| line.item.is_of_stay() || line.item.is_discount());
+        let is_day_cancelled = reservation.is_day_use && kind == FeeKind::Cancellation;
+        self.reverse(&mut reservation.folio, |_, line| {
+            line.item.is_of_stay()
+                || line.item.is_discount()
+                || (is_day_cancelled && line.item.is_incidental())
+        });
         self.fee(&mut reservation.folio, kind, fee, since);
         // Staff may have refunded the fee of an earlier change.
         let waived = reservation.totals().due.min(goodwill);
@@ -194,21 +219,23 @@ impl Posting {
 
     /// The guest leaves on `departure`: a fee replaces the nights that are left, and their tourist taxes and extras lapse.
     pub fn early_departure(self, reservation: &mut Reservation, departure: Date, fee: i64) {
-        let folio = &mut reservation.folio;
-        let (price, since) = (folio.nights_from(departure), folio.lines.len());
+        let (folio, increment) = (&mut reservation.folio, reservation.currency.rounding_increment());
+        let (whole, since) = (folio.nights_from(Date(i32::MIN)), folio.lines.len());
+        let lapsing = folio.discount_lapsing(folio.nights_from(departure) - fee, whole, increment);
         self.reverse(folio, |_, line| line.item.is_of_stay() && line.date >= departure);
         self.fee(folio, FeeKind::EarlyDeparture, fee, since);
-        self.use_up_discount(folio, price - fee);
+        self.use_up_discount(folio, lapsing);
     }
 
-    /// Returns to the charges that the first `length` lines had. Payments and refunds stay.
+    /// Returns to the charges that the first `length` lines had. Payments, refunds and incidentals stay.
     pub fn restore(self, folio: &mut Folio, length: u32) {
         let before = Folio { lines: folio.lines[..length as usize].to_vec() };
+        let is_undone = |line: &FolioLine| line.item.is_charge() && !line.item.is_incidental();
         let is_reversed = |number| folio.lines.iter().any(|line| line.reverses == Some(number));
-        let again = before.standing().filter(|(number, _)| is_reversed(*number));
+        let again = before.standing().filter(|(number, line)| is_undone(line) && is_reversed(*number));
         let again: Vec<_> =
             again.map(|(_, line)| FolioLine { posted_at: self.now, ..line.clone() }).collect();
-        self.reverse(folio, |number, line| number > length && line.item.is_charge());
+        self.reverse(folio, |number, line| number > length && is_undone(line));
         folio.lines.extend(again);
     }
 }

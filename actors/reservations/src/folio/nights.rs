@@ -119,6 +119,7 @@ impl Posting {
             taxes: Vec::new(),
             reverses: None,
             group: quote.group,
+            by: None,
         }
     }
 }

@@ -108,7 +108,7 @@ pub(crate) fn of_lost_payment(
     of_folio(&reservation, amount, hotel)
 }
 
-/// A payment of the folio's oldest charges that are unpaid: first those of the stay, then the taxes that are due at the hotel.
+/// A payment of the folio's oldest charges that are unpaid: first those of the stay, then those that are due at the hotel.
 fn of_folio(reservation: &Reservation, amount: i64, hotel: &Hotel) -> Payable {
     let (folio, totals) = (&reservation.folio, reservation.totals());
     // Discounts count as paid.
@@ -117,7 +117,7 @@ fn of_folio(reservation: &Reservation, amount: i64, hotel: &Hotel) -> Payable {
         lines.filter(|line| line.item.is_charge() && !line.item.is_discount() && line.amount > 0).collect();
     let (mut shares, mut left) = (Vec::new(), amount);
     for (at_hotel, due) in [(false, totals.due_for_stay), (true, totals.due - totals.due_for_stay)] {
-        let lines = charges.iter().copied().filter(|line| line.item.is_tax_at_hotel() == at_hotel);
+        let lines = charges.iter().copied().filter(|line| line.item.is_due_at_hotel() == at_hotel);
         let mut settled = lines.clone().map(|line| line.amount).sum::<i64>() - due;
         for line in lines {
             let before = settled.max(0);
@@ -151,7 +151,7 @@ fn of_change(reservation: &Reservation, change: &StayChange, hotel: &Hotel) -> P
         return of_folio(&changed, change.payable, hotel);
     }
     let mut lines = changed.folio.lines[reservation.folio.lines.len()..].to_vec();
-    lines.retain(|line| !line.item.is_tax_at_hotel());
+    lines.retain(|line| !line.item.is_due_at_hotel());
     Payable { remaining: change.due_at_hotel, ..itemize(&changed, &lines, change.payable, hotel) }
 }
 
@@ -160,7 +160,7 @@ fn itemize(reservation: &Reservation, lines: &[FolioLine], amount: i64, hotel: &
     let (mut nights, mut taxes, mut adjustments) = (BTreeMap::<Date, i64>::new(), Vec::new(), Vec::new());
     for line in lines {
         match line.item {
-            FolioItem::Extra { .. } => {}
+            FolioItem::Extra { .. } | FolioItem::Incidental { .. } => {}
             FolioItem::Fee(kind) => adjustments.push((Adjustment::Fee(kind), price(line))),
             FolioItem::Discount => adjustments.push((Adjustment::Discount, price(line))),
             _ => *nights.entry(line.date).or_default() += price(line),
@@ -220,7 +220,7 @@ fn of_quote(reservation: &Reservation, quote: &Quote, hotel: &Hotel) -> Payable 
 fn extras(lines: &[FolioLine]) -> Vec<(Date, String, i64)> {
     let mut sums = BTreeMap::<_, i64>::new();
     for line in lines {
-        if let FolioItem::Extra { name, quantity } = &line.item {
+        if let FolioItem::Extra { name, quantity } | FolioItem::Incidental { name, quantity } = &line.item {
             *sums.entry((line.date, rooms_text(*quantity, name))).or_default() += price(line);
         }
     }

@@ -16,9 +16,9 @@ pub(crate) fn refund_overpayment(
     since: usize,
 ) -> i64 {
     let amount = reservation.totals().refundable;
-    let tax_paid: i64 = reservation.accepted_payments().map(|payment| payment.tax_at_hotel).sum();
-    // Taxes go back the way they came, which is often in cash.
-    let mut tax_left = (tax_paid - reservation.folio.sum(FolioItem::is_tax_at_hotel)).clamp(0, amount);
+    let tax_paid: i64 = reservation.paid_for_due_at_hotel();
+    // Taxes and incidentals go back the way they came, which is often in cash.
+    let mut tax_left = (tax_paid - reservation.folio.sum(FolioItem::is_due_at_hotel)).clamp(0, amount);
     let stay_amount = amount - tax_left;
     let has_ended = matches!(reservation.status(), Status::Cancelled | Status::NoShow);
     let reason = if has_ended { RefundReason::Cancelled } else { RefundReason::Changed };
@@ -31,9 +31,9 @@ pub(crate) fn refund_overpayment(
     let mut parts = Vec::new();
     for payment in &mut payments {
         let left = payment.captured - payment.given_back();
-        let tax = tax_left.min(payment.tax_at_hotel).min(left);
-        payment.tax_at_hotel -= tax;
-        let stay = stay_left.min((left - tax - payment.tax_at_hotel).max(0));
+        let tax = tax_left.min(payment.for_due_at_hotel).min(left);
+        payment.for_due_at_hotel -= tax;
+        let stay = stay_left.min((left - tax - payment.for_due_at_hotel).max(0));
         (tax_left, stay_left) = (tax_left - tax, stay_left - stay);
         parts.push((tax, stay));
     }
@@ -61,12 +61,12 @@ pub(crate) fn refund_overpayment(
 /// refund, and the note charges them.
 fn taxes_of_refund(reservation: &Reservation, since: usize, amount: i64) -> Vec<TaxAmount> {
     let folio = &reservation.folio;
-    let owed = folio.sum(FolioItem::is_tax_at_hotel);
-    let paid: i64 = reservation.accepted_payments().map(|payment| payment.tax_at_hotel).sum();
+    let owed = folio.sum(FolioItem::is_due_at_hotel);
+    let paid: i64 = reservation.paid_for_due_at_hotel();
     let kept = if reservation.status() == Status::CheckedOut { (owed - paid).max(0) } else { 0 };
     let mut taxes = credited_taxes(folio, since, amount + kept);
     if kept > 0 {
-        taxes.extend(folio.taxes(FolioItem::is_tax_at_hotel).iter().map(|tax| tax.share(-kept, owed)));
+        taxes.extend(folio.taxes(FolioItem::is_due_at_hotel).iter().map(|tax| tax.share(-kept, owed)));
     }
     taxes
 }
@@ -74,7 +74,7 @@ fn taxes_of_refund(reservation: &Reservation, since: usize, amount: i64) -> Vec<
 /// The taxes in a refund of `amount` for the lines after the first `since`. Tourist taxes come first: they are no part of a fee.
 fn credited_taxes(folio: &Folio, since: usize, amount: i64) -> Vec<TaxAmount> {
     let posted = Folio { lines: folio.lines[since..].to_vec() };
-    let is_price = |item: &FolioItem| item.is_charge() && !item.is_tax_at_hotel();
+    let is_price = |item: &FolioItem| item.is_charge() && !item.is_due_at_hotel();
     let (given_up, taxes) = (-posted.sum(is_price), posted.taxes(is_price));
     let tourist = -taxes.iter().filter(|tax| tax.is_tourist_tax).map(|tax| tax.amount).sum::<i64>();
     let first = amount.min(tourist);
@@ -110,9 +110,11 @@ pub(crate) fn reject(
         id,
         is_accepted: false,
         captured,
-        tax_at_hotel: 0,
+        for_due_at_hotel: 0,
         promised: captured,
         refunds,
+        method: None,
+        invoice: None,
     });
     order(turn, reservation.id, id, amount, RefundReason::TooLate);
 }
@@ -129,7 +131,7 @@ impl Posting {
             return;
         }
         let corrected = (sums.corrections - before.refunds.corrections).max(0);
-        payment.tax_at_hotel = (payment.tax_at_hotel - corrected).max(0);
+        payment.for_due_at_hotel = (payment.for_due_at_hotel - corrected).max(0);
         let goodwill = payment.given_back() - before.given_back() - corrected - owed;
         if goodwill > 0 {
             // If `payments` loses the refund in a recovery, reconciliation orders it again.

@@ -16,7 +16,7 @@ use super::discontinue::Removed;
 use super::limits::{CALENDAR_ROWS_MAX, RATE_PLANS_MAX, ROOM_TYPES_MAX};
 use super::{currency, discontinue, identity};
 use crate::inventory::chunk::night_at;
-use crate::state::{CALENDAR, HOTELS, HotelRow, ROOMS, RoomFacts};
+use crate::state::{CALENDAR, HOTELS, HotelRow, ROOM_TYPES, RoomTypeFacts};
 use crate::{Reservations, access, clock, publish, zone};
 
 pub(crate) fn import(turn: &mut Turn<'_, Reservations>, request: ImportHotels) -> Result<Imported, Refusal> {
@@ -103,7 +103,7 @@ fn upsert(turn: &mut Turn<'_, Reservations>, mut hotel: Hotel) -> Result<(HotelR
     }
     // No writes above this line, no refusals below it.
     for room_type in hotel.room_types.iter().chain(&removed.room_types) {
-        turn.put(&ROOMS, &room_type.id, &facts(&hotel, room_type));
+        turn.put(&ROOM_TYPES, &room_type.id, &facts(&hotel, room_type));
     }
     discontinue::remove_prices(turn, hotel.id, &removed);
     let version = found.as_ref().map_or(1, |row| row.version + 1);
@@ -121,8 +121,8 @@ fn write(turn: &mut Turn<'_, Reservations>, hotel: Hotel, version: u32) -> Hotel
     row
 }
 
-fn facts(hotel: &Hotel, room_type: &RoomType) -> RoomFacts {
-    RoomFacts {
+fn facts(hotel: &Hotel, room_type: &RoomType) -> RoomTypeFacts {
+    RoomTypeFacts {
         hotel: hotel.id,
         active: hotel.active && room_type.active,
         rooms: room_type.rooms,
@@ -215,7 +215,7 @@ fn check_inventory(
     hotel: &Hotel,
     room_type: &RoomType,
 ) -> Result<(), Refusal> {
-    let Some(before) = turn.get(&ROOMS, &room_type.id) else { return Ok(()) };
+    let Some(before) = turn.get(&ROOM_TYPES, &room_type.id) else { return Ok(()) };
     if before.hotel != hotel.id {
         return Err(Refusal::Invalid(InvalidField::RoomTypeOfOther));
     }

@@ -2,15 +2,20 @@
 
 use contracts::reservations::{GetHotel, GetManagedHotel, ListManagedHotels, ManagedHotel, Refusal};
 use contracts::{HotelTask, hotels_of, manages_all_hotels};
-use domain::{Hotel, HotelId};
+use domain::{Date, Hotel, HotelId};
 use group::View;
 use protocol::Principal;
 
-use crate::access;
 use crate::state::{HOTELS, HotelRow};
+use crate::{access, clock, zone};
 
 pub(crate) fn hotel(view: &View<'_>, id: HotelId) -> Result<HotelRow, Refusal> {
     view.get(&HOTELS, &id).ok_or(Refusal::NoSuchHotel)
+}
+
+/// The present business date of a hotel.
+pub(crate) fn business_date(view: &View<'_>, hotel: &Hotel) -> Date {
+    hotel.times.business_date(&zone::named(&hotel.time_zone), clock::now_in(view, hotel.id))
 }
 
 pub(crate) fn get_hotel(view: &View<'_>, request: &GetHotel) -> Result<Hotel, Refusal> {

@@ -70,6 +70,12 @@ impl Calendar {
         chunk.rooms(index).unwrap_or(own).saturating_sub(chunk.taken(index))
     }
 
+    /// The rooms that are taken beyond the inventory of a night. `own` as in [`Self::free`].
+    pub fn excess(&self, night: Date, own: u32) -> u32 {
+        let (chunk, index) = self.at(night);
+        chunk.taken(index).saturating_sub(chunk.rooms(index).unwrap_or(own))
+    }
+
     /// The prices of its nights.
     pub fn rates<'a>(
         &'a self,
@@ -117,6 +123,12 @@ impl Calendar {
             // A negative number means that calendar and reservations are inconsistent. Stop this replica rather than sell by
             // wrong numbers.
             chunk.set_taken(index, u32::try_from(taken).expect("rooms are released once"));
+            if rooms < 0 {
+                chunk.set_overbooked(
+                    index,
+                    chunk.overbooked(index).saturating_sub(rooms.unsigned_abs() as u32),
+                );
+            }
         }
     }
 

@@ -1,58 +1,66 @@
 //! Records the changes of calendars, and undoes them.
 
+use std::collections::{BTreeMap, BTreeSet};
+
 use contracts::HotelTask;
 use contracts::reservations::{
-    CALENDAR_CHANGES_KEPT, CalendarChange, Nights, RecordedChange, Refusal, SetCalendar, UndoCalendarChange,
+    CALENDAR_CHANGES_KEPT, CalendarChange, CalendarEdit, Nights, RecordedChange, Refusal, SetCalendar,
+    UndoCalendarChange,
 };
-use domain::HotelId;
+use domain::{Date, Days, HotelId};
 use group::Turn;
 
 use super::calendar::Calendar;
 use super::set_calendar;
-use super::set_calendar::each;
 use crate::state::{CALENDAR_CHANGES, CalendarChangeRow, LAST_CALENDAR_CHANGE};
 use crate::{Reservations, access, clock};
 
-/// The values that a change replaces, for each group of consecutive nights that have the same.
-pub(crate) fn replaced(
-    calendar: &Calendar,
-    nights: Nights,
-    change: &CalendarChange,
-) -> Vec<(Nights, CalendarChange)> {
-    let mut groups: Vec<(Nights, CalendarChange)> = Vec::new();
-    for night in each(nights) {
-        let (row, index) = calendar.at(night);
-        let before = CalendarChange {
-            rooms: change.rooms.map(|_| row.rooms(index)),
-            prices: change.prices.iter().map(|(plan, _)| (*plan, row.price(*plan, index))).collect(),
-            stop_sell: change.stop_sell.map(|_| row.stop_sell(index)),
-            min_stay: change.min_stay.map(|_| row.min_stay(index)),
-            closed_to_arrival: change.closed_to_arrival.map(|_| row.closed_to_arrival(index)),
-            closed_to_departure: change.closed_to_departure.map(|_| row.closed_to_departure(index)),
-        };
-        match groups.last_mut() {
-            Some((nights, same)) if *same == before => nights.to = night,
-            _ => groups.push((Nights { from: night, to: night }, before)),
+/// The values that the edits of a room type replace: one edit for each run of nights that have the same.
+pub(super) fn replaced(calendar: &Calendar, edits: &[&CalendarEdit]) -> Vec<CalendarEdit> {
+    let mut nights: BTreeMap<Date, CalendarChange> = BTreeMap::new();
+    for (night, change) in edits.iter().flat_map(|edit| edit.each_night().map(|night| (night, &edit.change)))
+    {
+        let ((row, index), old) = (calendar.at(night), nights.entry(night).or_default());
+        old.rooms = old.rooms.or(change.rooms.map(|_| row.rooms(index)));
+        old.stop_sell = old.stop_sell.or(change.stop_sell.map(|_| row.stop_sell(index)));
+        old.min_stay = old.min_stay.or(change.min_stay.map(|_| row.min_stay(index)));
+        old.closed_to_arrival =
+            old.closed_to_arrival.or(change.closed_to_arrival.map(|_| row.closed_to_arrival(index)));
+        old.closed_to_departure =
+            old.closed_to_departure.or(change.closed_to_departure.map(|_| row.closed_to_departure(index)));
+        for (plan, _) in &change.prices {
+            if old.prices.iter().all(|(known, _)| known != plan) {
+                old.prices.push((*plan, row.price(*plan, index)));
+            }
         }
     }
-    groups
+    let mut runs: Vec<CalendarEdit> = Vec::new();
+    for (night, change) in nights {
+        match runs.last_mut() {
+            Some(run) if run.change == change && run.nights.to.plus_days(1) == night => run.nights.to = night,
+            _ => runs.push(CalendarEdit {
+                room_type: calendar.room_type(),
+                nights: Nights { from: night, to: night },
+                weekdays: Days::ALL.weekdays,
+                change,
+            }),
+        }
+    }
+    runs
 }
 
-/// Records a change that staff or a client has made.
-pub(crate) fn record(
-    turn: &mut Turn<'_, Reservations>,
-    request: &SetCalendar,
-    replaced: Vec<(Nights, CalendarChange)>,
-) {
-    let hotel = request.hotel;
+/// Records a change that staff or a client has made. It has an edit.
+pub(super) fn record(turn: &mut Turn<'_, Reservations>, request: SetCalendar, replaced: Vec<CalendarEdit>) {
+    let SetCalendar { hotel, edits } = request;
     let number = turn.get(&LAST_CALENDAR_CHANGE, &hotel).unwrap_or(0) + 1;
+    let room_types: BTreeSet<_> = edits.iter().map(|edit| edit.room_type).collect();
     let change = RecordedChange {
         number,
         at: clock::now(turn, hotel),
         by: turn.caller().effective_subject().to_owned(),
-        room_type: request.room_type,
-        nights: request.nights,
-        change: request.change.clone(),
+        nights: edits.iter().map(|edit| edit.nights).fold(edits[0].nights, Nights::span),
+        edits: if edits.len() == room_types.len() { edits } else { Vec::new() },
+        room_types: room_types.into_iter().collect(),
         undone: false,
     };
     turn.put(&LAST_CALENDAR_CHANGE, &hotel, &number);
@@ -65,30 +73,17 @@ pub(crate) fn record(
 pub(crate) fn undo(turn: &mut Turn<'_, Reservations>, request: &UndoCalendarChange) -> Result<(), Refusal> {
     let UndoCalendarChange { hotel, number } = *request;
     access::require(turn.caller(), hotel, HotelTask::Rates)?;
-    let row = turn.get(&CALENDAR_CHANGES, &(hotel, number)).ok_or(Refusal::NoSuchChange)?;
-    if row.change.undone {
+    let CalendarChangeRow { change, replaced } =
+        turn.get(&CALENDAR_CHANGES, &(hotel, number)).ok_or(Refusal::NoSuchChange)?;
+    if change.undone {
         return Ok(());
     }
-    if let Some(later) = later_change(turn, hotel, &row.change) {
+    if let Some(later) = later_change(turn, hotel, &change) {
         return Err(Refusal::ChangedLater { number: later });
     }
-    let room_type = row.change.room_type;
-    let back = |(nights, change): &(Nights, CalendarChange)| SetCalendar {
-        hotel,
-        room_type,
-        nights: *nights,
-        change: change.clone(),
-    };
-    let requests: Vec<SetCalendar> = row.replaced.iter().map(back).collect();
-    for request in &requests {
-        set_calendar::check(turn, request)?;
-    }
-    // No writes above this line, no refusals below it.
-    for request in &requests {
-        set_calendar::write(turn, request);
-    }
-    let change = RecordedChange { undone: true, ..row.change };
-    turn.put(&CALENDAR_CHANGES, &(hotel, number), &CalendarChangeRow { change, ..row });
+    set_calendar::apply(turn, &SetCalendar { hotel, edits: replaced })?;
+    let change = RecordedChange { undone: true, ..change };
+    turn.put(&CALENDAR_CHANGES, &(hotel, number), &CalendarChangeRow { change, replaced: Vec::new() });
     Ok(())
 }
 
@@ -98,7 +93,7 @@ fn later_change(turn: &Turn<'_, Reservations>, hotel: HotelId, change: &Recorded
     let later = turn.scan_after(&CALENDAR_CHANGES, &(hotel,), &after, CALENDAR_CHANGES_KEPT as usize);
     let concerns = |other: &RecordedChange| {
         !other.undone
-            && other.room_type == change.room_type
+            && other.room_types.iter().any(|room_type| change.room_types.contains(room_type))
             && other.nights.from <= change.nights.to
             && change.nights.from <= other.nights.to
     };

@@ -4,7 +4,6 @@ use contracts::HotelTask;
 use contracts::reservations::{
     CALENDAR_CHANGES_KEPT, CalendarNight, GetCalendar, ListCalendarChanges, RecordedChange, Refusal,
 };
-use domain::Date;
 use group::View;
 use protocol::Principal;
 
@@ -29,7 +28,7 @@ pub(crate) fn get_calendar(
         let prices = room_type.rate_plans.iter().map(|plan| (plan.id, rates.standard(plan, night)));
         (night, calendar.night(night), prices.collect())
     };
-    Ok((nights.from.0..=nights.to.0).map(Date).map(priced).collect())
+    Ok(nights.each().map(priced).collect())
 }
 
 pub(crate) fn list_changes(

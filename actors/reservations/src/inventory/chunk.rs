@@ -10,7 +10,7 @@ pub(crate) const NIGHTS: i32 = 32;
 /// 32 nights, with indices 0 to 31. Restrictions are bit sets; sparse values are pairs of index and value in ascending order.
 #[derive(Debug, Clone, PartialEq, Eq, Default, Serialize, Deserialize)]
 pub(crate) struct Chunk {
-    /// Rooms held or sold, from index 0 on, without trailing zeros.
+    /// Rooms held, sold or out of order, from index 0 on, without trailing zeros.
     taken: Vec<u32>,
     /// The number of rooms, where it differs from the room type's own.
     rooms: Vec<(u8, u32)>,
@@ -20,6 +20,8 @@ pub(crate) struct Chunk {
     closed_to_arrival: u32,
     closed_to_departure: u32,
     min_stay: Vec<(u8, u8)>,
+    /// The rooms by which other systems have exceeded the inventory.
+    overbooked: Vec<(u8, u32)>,
 }
 
 /// The number of the row that contains a night, and the night's index in it.
@@ -46,6 +48,14 @@ impl Chunk {
         while self.taken.last() == Some(&0) {
             self.taken.pop();
         }
+    }
+
+    pub fn overbooked(&self, night: u8) -> u32 {
+        find(&self.overbooked, night).unwrap_or(0)
+    }
+
+    pub fn set_overbooked(&mut self, night: u8, rooms: u32) {
+        set(&mut self.overbooked, night, Some(rooms).filter(|rooms| *rooms > 0));
     }
 
     /// The number of rooms, if it differs from the room type's own.
@@ -209,6 +219,6 @@ mod tests {
         for night in 0..32 {
             chunk.set_taken(night, 3);
         }
-        assert!(protocol::codec::encode(&chunk).len() <= 48);
+        assert!(protocol::codec::encode(&chunk).len() <= 50);
     }
 }

@@ -1,83 +1,104 @@
-//! Sets rates, inventory or restrictions for a range of nights, or for none of them.
+//! Sets rates, inventory or restrictions for some nights, or for none of them.
+
+use std::collections::BTreeMap;
 
 use contracts::HotelTask;
-use contracts::reservations::{CalendarChange, InvalidField, Nights, Refusal, SetCalendar};
+use contracts::reservations::{
+    CALENDAR_EDITS_MAX, CalendarChange, CalendarEdit, InvalidField, Nights, Refusal, SetCalendar,
+};
 use contracts::search::UpdateNights;
-use domain::{Date, HotelId, RoomType, RoomTypeId};
+use domain::{Date, Hotel, RoomType, RoomTypeId};
 use group::Turn;
 
 use super::calendar::{Calendar, check_bounds};
 use super::calendar_history;
-use crate::state::{HOTELS, ROOMS};
+use crate::state::HOTELS;
 use crate::{Reservations, access, clock, publish};
 
 pub(crate) fn set_calendar(turn: &mut Turn<'_, Reservations>, request: SetCalendar) -> Result<(), Refusal> {
-    check(turn, &request)?;
-    // No writes above this line, no refusals below it.
-    let replaced = write(turn, &request);
-    calendar_history::record(turn, &request, replaced);
+    access::require(turn.caller(), request.hotel, HotelTask::Rates)?;
+    if !(1..=CALENDAR_EDITS_MAX).contains(&request.edits.len()) {
+        return Err(Refusal::Invalid(InvalidField::CalendarEdits { max: CALENDAR_EDITS_MAX as u32 }));
+    }
+    let replaced = apply(turn, &request)?;
+    calendar_history::record(turn, request, replaced);
     Ok(())
 }
 
-/// Refuses a change that is invalid, or that leaves fewer rooms than are taken.
-pub(crate) fn check(turn: &Turn<'_, Reservations>, request: &SetCalendar) -> Result<(), Refusal> {
-    let SetCalendar { hotel, room_type, nights, ref change } = *request;
-    access::require(turn.caller(), hotel, HotelTask::Rates)?;
-    let facts =
-        turn.get(&ROOMS, &room_type).filter(|facts| facts.hotel == hotel).ok_or(Refusal::NoSuchRoomType)?;
-    check_bounds(nights)?;
-    let room = room_type_of(turn, hotel, room_type);
-    let has = |plan| room.as_ref().is_some_and(|room| room.rate_plans.iter().any(|known| known.id == plan));
-    if change.prices.iter().any(|(plan, _)| !facts.sells(*plan) && !has(*plan)) {
-        return Err(Refusal::NoSuchRatePlan);
-    }
-    if change.prices.iter().any(|(_, price)| price.is_some_and(|price| price < 0)) {
-        return Err(Refusal::Invalid(InvalidField::NegativePrice));
-    }
-    if let Some(rooms) = change.rooms {
-        let calendar = Calendar::of_turn(turn, room_type, nights.from, nights.to);
-        let rooms = rooms.unwrap_or(facts.rooms);
-        if let Some(night) = each(nights).find(|night| calendar.night(*night).taken > rooms) {
-            let taken = calendar.night(night).taken;
-            return Err(Refusal::InventoryBelowTaken {
-                room_type: room.map_or_else(|| room_type.to_string(), |room| room.name),
-                night,
-                taken,
-                rooms,
-            });
-        }
-    }
-    Ok(())
-}
-
-/// Writes a change that [`check`] has accepted, and returns the values that it replaces.
-pub(crate) fn write(
+/// Writes the edits, and returns those that undo them. Refuses one that is invalid, or that leaves fewer rooms than are taken.
+pub(super) fn apply(
     turn: &mut Turn<'_, Reservations>,
     request: &SetCalendar,
-) -> Vec<(Nights, CalendarChange)> {
-    let SetCalendar { hotel, room_type, nights, ref change } = *request;
-    let facts = turn.get(&ROOMS, &room_type).expect("a room type is never removed");
-    let room = room_type_of(turn, hotel, room_type);
-    let mut calendar = Calendar::of_turn(turn, room_type, nights.from, nights.to);
-    let replaced = calendar_history::replaced(&calendar, nights, change);
-    for night in each(nights) {
-        set(&mut calendar, night, change);
+) -> Result<Vec<CalendarEdit>, Refusal> {
+    let hotel = turn.get(&HOTELS, &request.hotel).ok_or(Refusal::NoSuchRoomType)?.hotel;
+    let mut by_type: BTreeMap<RoomTypeId, Vec<&CalendarEdit>> = BTreeMap::new();
+    for edit in &request.edits {
+        check_bounds(edit.nights)?;
+        by_type.entry(edit.room_type).or_default().push(edit);
     }
-    calendar.write(turn);
+    let (mut changed, mut replaced) = (Vec::new(), Vec::new());
+    for (id, edits) in by_type {
+        let room_type =
+            hotel.room_types.iter().find(|known| known.id == id).ok_or(Refusal::NoSuchRoomType)?;
+        let nights = edits.iter().map(|edit| edit.nights).fold(edits[0].nights, Nights::span);
+        check_bounds(nights)?;
+        let mut calendar = Calendar::of_turn(turn, id, nights.from, nights.to);
+        replaced.extend(calendar_history::replaced(&calendar, &edits));
+        for edit in &edits {
+            check(edit, room_type, &calendar)?;
+            edit.each_night().for_each(|night| set(&mut calendar, night, &edit.change));
+        }
+        changed.push((room_type, calendar, nights, edits));
+    }
+    // No writes above this line, no refusals below it.
+    for (room_type, calendar, nights, edits) in changed {
+        calendar.write(turn);
+        notify(turn, &hotel, room_type, &calendar, nights, &edits);
+    }
+    Ok(replaced)
+}
+
+fn check(edit: &CalendarEdit, room_type: &RoomType, calendar: &Calendar) -> Result<(), Refusal> {
+    let CalendarChange { prices, rooms, .. } = &edit.change;
+    if prices.iter().any(|(plan, _)| room_type.rate_plan(*plan).is_none()) {
+        return Err(Refusal::NoSuchRatePlan);
+    }
+    if prices.iter().any(|(_, price)| price.is_some_and(|price| price < 0)) {
+        return Err(Refusal::Invalid(InvalidField::NegativePrice));
+    }
+    let Some(rooms) = rooms.map(|rooms| rooms.unwrap_or(room_type.rooms)) else { return Ok(()) };
+    let oversold = edit.each_night().find_map(|night| {
+        let (chunk, index) = calendar.at(night);
+        // A night that a portal has overbooked can keep its number.
+        let is_lowered = rooms < chunk.rooms(index).unwrap_or(room_type.rooms);
+        (is_lowered && chunk.taken(index) > rooms).then(|| (night, chunk.taken(index)))
+    });
+    oversold.map_or(Ok(()), |(night, taken)| {
+        Err(Refusal::InventoryBelowTaken { room_type: room_type.name.clone(), night, taken, rooms })
+    })
+}
+
+/// Sends the nights to the feed of events and to search.
+fn notify(
+    turn: &mut Turn<'_, Reservations>,
+    hotel: &Hotel,
+    room_type: &RoomType,
+    calendar: &Calendar,
+    nights: Nights,
+    edits: &[&CalendarEdit],
+) {
     let mut changes = Vec::new();
-    if change.rooms.is_some() || change.stop_sell.is_some() {
-        changes.push(calendar.availability(hotel, each(nights), facts.rooms));
+    if edits.iter().any(|edit| edit.change.rooms.is_some() || edit.change.stop_sell.is_some()) {
+        changes.push(calendar.availability(hotel.id, nights.each(), room_type.rooms));
     }
-    if let Some(room) = room.filter(|_| changes_rates(change)) {
-        changes.push(publish::of_rates(hotel, &room, facts.currency, &calendar, nights));
+    if edits.iter().any(|edit| changes_rates(&edit.change)) {
+        changes.push(publish::of_rates(hotel.id, room_type, hotel.currency, calendar, nights));
     }
     if !changes.is_empty() {
-        publish::publish(turn, hotel, clock::now(turn, hotel), changes);
+        publish::publish(turn, hotel.id, clock::now(turn, hotel.id), changes);
     }
-    let nights = each(nights).map(|night| (night, calendar.night(night))).collect();
-    let update = UpdateNights { hotel, room_type, nights, at: turn.now() };
-    turn.emit(hotel.0, update);
-    replaced
+    let nights = nights.each().map(|night| (night, calendar.night(night))).collect();
+    turn.emit(hotel.id.0, UpdateNights { hotel: hotel.id, room_type: room_type.id, nights, at: turn.now() });
 }
 
 /// Whether the change is about more than the number of rooms that can be sold.
@@ -86,14 +107,6 @@ fn changes_rates(change: &CalendarChange) -> bool {
         || change.min_stay.is_some()
         || change.closed_to_arrival.is_some()
         || change.closed_to_departure.is_some()
-}
-
-pub(crate) fn each(nights: Nights) -> impl Iterator<Item = Date> {
-    (nights.from.0..=nights.to.0).map(Date)
-}
-
-fn room_type_of(turn: &Turn<'_, Reservations>, hotel: HotelId, room_type: RoomTypeId) -> Option<RoomType> {
-    turn.get(&HOTELS, &hotel)?.hotel.room_types.into_iter().find(|room| room.id == room_type)
 }
 
 fn set(calendar: &mut Calendar, night: Date, change: &CalendarChange) {

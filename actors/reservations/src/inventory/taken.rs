@@ -1,6 +1,6 @@
 //! The rooms that a reservation takes, by room type and night, and how they are exchanged for others in one turn.
 
-use std::collections::BTreeMap;
+use std::collections::{BTreeMap, BTreeSet};
 
 use contracts::reservations::{Night, Quote, Refusal, Reservation, Status};
 use domain::{Date, HotelId, RoomTypeId, StayDates};
@@ -9,7 +9,7 @@ use protocol::Timestamp;
 
 use super::calendar::Calendar;
 use crate::Reservations;
-use crate::state::ROOMS;
+use crate::state::ROOM_TYPES;
 
 /// The number of rooms by room type and night.
 pub(crate) type Taken = BTreeMap<(RoomTypeId, Date), u32>;
@@ -17,7 +17,7 @@ pub(crate) type Taken = BTreeMap<(RoomTypeId, Date), u32>;
 /// The rooms that these nights take.
 pub(crate) fn of_nights<'a>(nights: impl Iterator<Item = &'a Night>) -> Taken {
     let mut taken = Taken::new();
-    nights.for_each(|night| *taken.entry((night.room_type, night.date)).or_default() += 1);
+    nights.for_each(|night| *taken.entry((night.occupied_type(), night.date)).or_default() += 1);
     taken
 }
 
@@ -55,7 +55,7 @@ pub(crate) fn check(
 ) -> Result<(), Refusal> {
     for (place @ (room_type, night), rooms) in after.iter().filter(|((_, night), _)| *night >= today) {
         let more = rooms.saturating_sub(before.get(place).copied().unwrap_or(0));
-        let own = turn.get(&ROOMS, room_type).map_or(0, |facts| facts.rooms);
+        let own = turn.get(&ROOM_TYPES, room_type).map_or(0, |facts| facts.rooms);
         if more > 0 && Calendar::of_turn(turn, *room_type, *night, *night).free(*night, own) < more {
             return Err(Refusal::SoldOut { night: *night });
         }
@@ -94,9 +94,26 @@ pub(crate) fn exchange(
             calendar.take(*stay, *more);
         }
         calendar.write(turn);
-        let own = turn.get(&ROOMS, &room_type).map_or(0, |facts| facts.rooms);
+        let own = turn.get(&ROOM_TYPES, &room_type).map_or(0, |facts| facts.rooms);
         for (stay, _) in runs {
             calendar.notify(turn, hotel, stay, own, now);
         }
     }
+}
+
+/// Marks those of these nights as overbooked on which more rooms are taken than exist, and returns them in order.
+pub(crate) fn mark_overbooked(turn: &mut Turn<'_, Reservations>, taken: &Taken, today: Date) -> Vec<Date> {
+    let mut nights = BTreeSet::new();
+    for (room_type, night) in taken.keys().filter(|(_, night)| *night >= today) {
+        let own = turn.get(&ROOM_TYPES, room_type).map_or(0, |facts| facts.rooms);
+        let mut calendar = Calendar::of_turn(turn, *room_type, *night, *night);
+        let excess = calendar.excess(*night, own);
+        if excess > 0 {
+            let (chunk, index) = calendar.at_mut(*night);
+            chunk.set_overbooked(index, excess);
+            calendar.write(turn);
+            nights.insert(*night);
+        }
+    }
+    nights.into_iter().collect()
 }

@@ -6,11 +6,11 @@ use group::{EffectContext, Failure};
 use mail::Attachment;
 use serde_json::Value;
 
-use super::{MailError, ReservationEffects, TIMEOUT};
+use super::{MailError, Mails, TIMEOUT};
 use crate::documents::ics;
 use crate::{Occasion, documents};
 
-impl ReservationEffects {
+impl Mails {
     /// The attachments of a guest's mail: a calendar file and, once confirmed, the confirmation.
     pub(super) async fn attachments(
         &self,
@@ -24,6 +24,7 @@ impl ReservationEffects {
         if matches!(
             occasion,
             Occasion::ReviewInvited
+                | Occasion::RegistrationInvited
                 | Occasion::EmailReplaced { .. }
                 | Occasion::EmailCode { .. }
                 | Occasion::PaymentRequested { .. }

@@ -1,15 +1,14 @@
-//! The effects: mails to guests and hotels, with the confirmation as PDF and a calendar file.
+//! Mails to guests and hotels, with the confirmation as PDF and a calendar file.
 
 mod attachments;
-mod description;
 mod occasions;
 mod templates;
 
 use std::time::Duration;
 
-use contracts::reservations::{Command, Reservation};
-use domain::Hotel;
-use group::{EffectContext, EffectDescription, Effects, Outcome, View};
+use contracts::reservations::Reservation;
+use domain::{Hotel, ReservationId};
+use group::EffectContext;
 use guest_texts::{Locale, MailTemplates, text};
 use mail::{Address, Mailer, Message, SendError};
 use serde_json::json;
@@ -18,13 +17,13 @@ use self::templates::TEMPLATES;
 use crate::documents::booking_links::BookingLinks;
 use crate::documents::rooms::Reader;
 use crate::state::{HOTELS, RESERVATIONS};
-use crate::{Effect, Occasion, Recipient, Reservations, documents};
+use crate::{Occasion, Recipient, documents};
 
 /// The deadline for rendering the confirmation.
 const TIMEOUT: Duration = Duration::from_secs(20);
 
 /// Why a mail was not sent.
-enum MailError {
+pub(crate) enum MailError {
     /// A later attempt can succeed.
     Transient(String),
     /// An operator has to resolve the cause.
@@ -33,7 +32,7 @@ enum MailError {
 
 /// Sends the mails about reservations.
 #[derive(Debug)]
-pub struct ReservationEffects {
+pub struct Mails {
     links: BookingLinks,
     from: Address,
     mailer: Mailer,
@@ -41,7 +40,7 @@ pub struct ReservationEffects {
     invites_to_review: bool,
 }
 
-impl ReservationEffects {
+impl Mails {
     /// `from` is the sender of the mails.
     ///
     /// # Panics
@@ -59,32 +58,14 @@ impl ReservationEffects {
     }
 }
 
-impl Effects<Reservations> for ReservationEffects {
-    async fn perform(&self, context: &EffectContext, effect: Effect) -> Outcome<Command> {
-        match self.mail(context, effect).await {
-            Ok(()) => Outcome::Done,
-            Err(MailError::Transient(why)) => Outcome::Retry(why),
-            Err(MailError::Permanent(why)) => Outcome::Poison(why),
-        }
-    }
-
-    fn is_background(&self, effect: &Effect) -> bool {
-        let Effect::Mail { occasion, .. } = effect;
-        // Guests wait for a link or a code that they asked for.
-        !matches!(
-            occasion,
-            Occasion::LinkRequested { .. } | Occasion::LinkReplaced { .. } | Occasion::EmailCode { .. }
-        )
-    }
-
-    fn describe(&self, view: &View<'_>, effect: &Effect) -> EffectDescription {
-        description::describe(view, effect)
-    }
-}
-
-impl ReservationEffects {
-    async fn mail(&self, context: &EffectContext, effect: Effect) -> Result<(), MailError> {
-        let Effect::Mail { reservation: id, occasion, to } = effect;
+impl Mails {
+    pub(crate) async fn send(
+        &self,
+        context: &EffectContext,
+        id: ReservationId,
+        occasion: Occasion,
+        to: Recipient,
+    ) -> Result<(), MailError> {
         if occasion == Occasion::ReviewInvited && !self.invites_to_review {
             return Ok(());
         }
@@ -134,10 +115,13 @@ impl ReservationEffects {
             Recipient::Guest if occasion == Occasion::ReviewInvited => {
                 self.links.review_link(reservation.link())
             }
+            Recipient::Guest if occasion == Occasion::RegistrationInvited => {
+                self.links.registration_link(reservation.link())
+            }
             // The address is unproven.
             Recipient::Guest if matches!(occasion, Occasion::EmailCode { .. }) => String::new(),
             Recipient::Guest => self.links.secret_link(reservation.link()),
-            Recipient::Hotel => self.links.staff_link(reservation.id),
+            Recipient::Hotel => self.links.staff_link(hotel.id, reservation.id),
         };
         let reader = match to {
             Recipient::Guest => Reader {

@@ -10,6 +10,9 @@ use crate::{Occasion, Recipient};
 pub(super) fn is_outdated(occasion: Occasion, reservation: &Reservation) -> bool {
     match occasion {
         Occasion::ReviewInvited => reservation.review.is_some(),
+        Occasion::RegistrationInvited => {
+            reservation.registration.is_some() || reservation.status() != Status::Confirmed
+        }
         Occasion::LinkReplaced { number } => number != reservation.link,
         Occasion::EmailCode { number } => {
             let check = reservation.email_check;
@@ -18,8 +21,10 @@ pub(super) fn is_outdated(occasion: Occasion, reservation: &Reservation) -> bool
         Occasion::PaymentRequested { at } => {
             reservation.payment_request().is_none_or(|request| request.at != at)
         }
-        Occasion::Confirmed
-        | Occasion::Cancelled
+        Occasion::Overbooked { .. } => !reservation.status().takes_rooms(),
+        // The confirmation would name a night.
+        Occasion::Confirmed => reservation.is_day_use,
+        Occasion::Cancelled
         | Occasion::StayChanged { .. }
         | Occasion::LinkRequested { .. }
         | Occasion::EmailReplaced { .. } => false,
@@ -49,6 +54,9 @@ pub(super) const fn form(occasion: Occasion, to: Recipient) -> Option<Form> {
         (Occasion::EmailReplaced { .. }, _) => ("email", "email.txt", None),
         (Occasion::LinkRequested { .. }, Recipient::Guest) => ("found", "found.txt", Some("found.html")),
         (Occasion::ReviewInvited, Recipient::Guest) => ("review", "review.txt", Some("review.html")),
+        (Occasion::RegistrationInvited, Recipient::Guest) => {
+            ("register", "register.txt", Some("register.html"))
+        }
         (Occasion::EmailCode { .. }, Recipient::Guest) => ("code", "code.txt", Some("code.html")),
         (Occasion::PaymentRequested { .. }, Recipient::Guest) => ("pay", "pay.txt", Some("pay.html")),
         (Occasion::Confirmed, Recipient::Guest) => ("confirmed", "confirmed.txt", Some("confirmed.html")),
@@ -58,11 +66,14 @@ pub(super) const fn form(occasion: Occasion, to: Recipient) -> Option<Form> {
         (Occasion::Confirmed, Recipient::Hotel) => ("new-booking", "hotel_confirmed.txt", None),
         (Occasion::StayChanged { .. }, Recipient::Hotel) => ("changed-booking", "hotel_changed.txt", None),
         (Occasion::Cancelled, Recipient::Hotel) => ("cancellation", "hotel_cancelled.txt", None),
+        (Occasion::Overbooked { .. }, Recipient::Hotel) => ("overbooked", "hotel_overbooked.txt", None),
+        (Occasion::Overbooked { .. }, Recipient::Guest) => return None,
         // The hotel's link contains no secret, so it is never replaced.
         (
             Occasion::LinkReplaced { .. }
             | Occasion::LinkRequested { .. }
             | Occasion::ReviewInvited
+            | Occasion::RegistrationInvited
             | Occasion::EmailCode { .. },
             Recipient::Hotel,
         ) => return None,
@@ -73,7 +84,9 @@ pub(super) const fn form(occasion: Occasion, to: Recipient) -> Option<Form> {
 /// The part of the message id before the reservation's id. It is the same for each attempt to send one mail.
 pub(super) fn message_name(kind: &str, occasion: Occasion) -> String {
     match occasion {
-        Occasion::LinkReplaced { number } => format!("{kind}-{number}"),
+        Occasion::LinkReplaced { number } | Occasion::Overbooked { version: number } => {
+            format!("{kind}-{number}")
+        }
         Occasion::LinkRequested { at } | Occasion::PaymentRequested { at } => {
             format!("{kind}-{}", at.seconds())
         }
@@ -82,7 +95,10 @@ pub(super) fn message_name(kind: &str, occasion: Occasion) -> String {
         | Occasion::EmailCode { number } => {
             format!("{kind}-{number}")
         }
-        Occasion::Confirmed | Occasion::Cancelled | Occasion::ReviewInvited => kind.to_owned(),
+        Occasion::Confirmed
+        | Occasion::Cancelled
+        | Occasion::ReviewInvited
+        | Occasion::RegistrationInvited => kind.to_owned(),
     }
 }
 
@@ -102,6 +118,7 @@ pub(super) fn subject(
         (Occasion::LinkRequested { .. }, _) => text!(locale, "found-title", hotel = name),
         (Occasion::EmailReplaced { .. }, _) => text!(locale, "email-replaced-title", hotel = name),
         (Occasion::ReviewInvited, _) => text!(locale, "review-title", hotel = name),
+        (Occasion::RegistrationInvited, _) => text!(locale, "register-title", hotel = name),
         (Occasion::EmailCode { .. }, _) => {
             text!(locale, "code-subject", code = code(reservation), hotel = name)
         }
@@ -115,6 +132,7 @@ pub(super) fn subject(
         (Occasion::PaymentRequested { .. }, Recipient::Hotel) => {
             format!("Payment outstanding: {}, {days}", BookingNumber::from(reservation.id))
         }
+        (Occasion::Overbooked { .. }, _) => format!("Overbooking: {days}"),
         (Occasion::Confirmed, Recipient::Hotel) => format!("New booking: {days}"),
         (Occasion::StayChanged { .. }, Recipient::Hotel) if is_room_cancelled => {
             format!("One room cancelled: {days}")

@@ -21,6 +21,7 @@ pub(super) const TEMPLATES: &[(&str, &str)] = &[
     ("hotel_changed.txt", include_str!("../../templates/hotel_changed.txt")),
     ("hotel_confirmed.txt", include_str!("../../templates/hotel_confirmed.txt")),
     ("hotel_guest.txt", include_str!("../../templates/hotel_guest.txt")),
+    ("hotel_overbooked.txt", include_str!("../../templates/hotel_overbooked.txt")),
     ("hotel_pay.txt", include_str!("../../templates/hotel_pay.txt")),
     ("hotel_room.txt", include_str!("../../templates/hotel_room.txt")),
     ("link.html", include_str!("../../templates/link.html")),
@@ -28,6 +29,8 @@ pub(super) const TEMPLATES: &[(&str, &str)] = &[
     ("pay.html", include_str!("../../templates/pay.html")),
     ("pay.txt", include_str!("../../templates/pay.txt")),
     ("pay_reason.txt", include_str!("../../templates/pay_reason.txt")),
+    ("register.html", include_str!("../../templates/register.html")),
+    ("register.txt", include_str!("../../templates/register.txt")),
     ("review.html", include_str!("../../templates/review.html")),
     ("review.txt", include_str!("../../templates/review.txt")),
     ("room.html", include_str!("../../templates/room.html")),
@@ -112,6 +115,8 @@ mod tests {
             ("found.txt", data(false, 0, None, None, "")),
             ("review.txt", data(false, 0, None, None, "")),
             ("review.html", data(true, 0, None, None, "")),
+            ("register.txt", data(false, 0, None, None, "")),
+            ("register.html", data(true, 0, None, None, "")),
             ("link.txt", data(false, 0, None, None, "")),
             ("link.html", data(true, 0, None, None, "")),
             ("cancelled.txt", data(false, 16_800, Some(4_200), None, "guest")),
@@ -137,6 +142,7 @@ mod tests {
             ("pay.txt", request("charge_failed")),
             ("pay.html", request("authentication_required")),
             ("hotel_pay.txt", request("charge_failed")),
+            ("hotel_overbooked.txt", data(false, 0, None, None, "")),
         ] {
             let mail = templates.of_mail(Locale::DEFAULT, &data).render(name).unwrap();
             // Markup is escaped in HTML, and line breaks are removed in text.

@@ -70,6 +70,9 @@ struct GuestUpdate {
     /// The language of mails and documents, a tag of BCP 47 such as `ja`.
     #[oai(validator(min_length = 2, max_length = 35, pattern = "^[A-Za-z]{2,8}(-[A-Za-z0-9]{1,8})*$"))]
     language: Option<String>,
+    /// The country of residence (ISO 3166-1 alpha-2), for statistics.
+    #[oai(validator(min_length = 2, max_length = 2, pattern = "^[A-Z]{2}$"))]
+    country: Option<String>,
 }
 
 /// Changes to a reservation. Absent fields are unchanged.
@@ -122,6 +125,7 @@ impl Api {
             language: guest.language.unwrap_or_default(),
             arrival: new.arrival_time.as_deref().map(arrival_time).transpose()?,
             invoice: new.invoice_address.map(InvoiceAddress::checked).transpose()?,
+            country: None,
         };
         let guest = Guest { name: guest.name, email: guest.email, phone: guest.phone };
         let (quote, guest_names) = self.0.open_offers(new.offer, new.stays)?;
@@ -287,6 +291,7 @@ impl Api {
         // The changed fields are merged with the guest as read here, so no other change may happen in between.
         let mut details = DetailsChange {
             language: change.0.guest.as_ref().and_then(|guest| guest.language.clone()),
+            country: change.0.guest.as_ref().and_then(|guest| guest.country.clone()).map(Some),
             ..DetailsChange::default()
         };
         details.arrival = changed(change.0.arrival_time, |text| arrival_time(&text))?;

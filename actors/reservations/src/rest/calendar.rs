@@ -1,13 +1,14 @@
 //! Operations on the calendar: rates, inventory and restrictions of single nights.
 
-use contracts::reservations::{self, GetCalendar, Nights, SetCalendar};
-use domain::{HotelId, RatePlanId, RoomTypeId};
+use contracts::reservations::{self, CalendarEdit, GetCalendar, Nights, SetCalendar};
+use domain::{Days, HotelId, RatePlanId, RoomTypeId};
 use edge::{ApiError, Json, MergePatch, NoContent, Page, SignedIn};
 use poem_openapi::param::{Path, Query as Parameter};
 use poem_openapi::types::MaybeUndefined;
 use poem_openapi::{Object, OpenApi};
 
 use super::{Shared, Tag};
+use crate::hotel::import::Weekday;
 
 pub(super) struct Api(pub Shared);
 
@@ -29,6 +30,9 @@ struct CalendarUpdate {
     from: edge::Date,
     /// The last night, included.
     to: edge::Date,
+    /// Only these days of the week; all by default.
+    #[oai(validator(min_items = 1, max_items = 7))]
+    weekdays: Option<Vec<Weekday>>,
     /// The number of rooms; null: the room type's own number again.
     #[oai(nullable, validator(minimum(value = "0"), maximum(value = "100000")))]
     rooms: MaybeUndefined<u32>,
@@ -65,8 +69,12 @@ pub struct CalendarNight {
     pub rooms: Option<u32>,
     /// The number of rooms held or sold.
     pub taken: u32,
+    /// The number of rooms that can be sold; 0 while the night is closed.
+    pub rooms_left: u32,
     /// The prices of the rate plans.
     pub prices: Vec<NightPrice>,
+    /// The prices that are set for this night. The others follow from the rate plan and the season.
+    pub own_prices: Vec<NightPrice>,
     /// Whether the night is closed for sale.
     pub stop_sell: bool,
     /// The minimum stay of guests who arrive on this day, in nights.
@@ -75,6 +83,34 @@ pub struct CalendarNight {
     pub closed_to_arrival: bool,
     /// Whether the day is closed to departure.
     pub closed_to_departure: bool,
+}
+
+/// The nights of a room type.
+#[derive(Debug, Object)]
+struct RoomTypeCalendar {
+    /// The room type.
+    room_type_id: String,
+    /// One for each night.
+    nights: Vec<CalendarNight>,
+}
+
+/// Changes to the calendars of a property: at most 5,000 updates.
+#[derive(Debug, Object)]
+struct PropertyCalendarUpdate {
+    /// The room types that change.
+    #[oai(validator(min_items = 1, max_items = 50))]
+    room_types: Vec<RoomTypeCalendarUpdate>,
+}
+
+/// Changes to the calendar of a room type, within 732 nights.
+#[derive(Debug, Object)]
+struct RoomTypeCalendarUpdate {
+    /// The room type.
+    #[oai(validator(max_length = 40))]
+    room_type_id: String,
+    /// Where they overlap, the later one applies.
+    #[oai(validator(min_items = 1, max_items = 5000))]
+    updates: Vec<CalendarUpdate>,
 }
 
 #[OpenApi(prefix_path = "/v1", tag = "Tag::Properties")]
@@ -102,7 +138,9 @@ impl Api {
         let (hotel, room_type) = ids(&property_id, &room_type_id)?;
         let nights = Nights { from: api_types::contract_date(from.0), to: api_types::contract_date(to.0) };
         let nights = self.0.call(&caller.call(), GetCalendar { hotel, room_type, nights }).await?;
-        Ok(Json(Page::single(nights.into_iter().map(CalendarNight::from).collect())))
+        let room_types = self.0.hotel(&caller.call(), hotel).await?.room_types;
+        let own = room_types.iter().find(|known| known.id == room_type).map_or(0, |known| known.rooms);
+        Ok(Json(Page::single(nights.into_iter().map(|night| CalendarNight::new(night, own)).collect())))
     }
 
     /// Set rates, inventory or restrictions for a range of nights
@@ -123,18 +161,78 @@ impl Api {
         change: MergePatch<CalendarUpdate>,
     ) -> Result<NoContent, ApiError> {
         let (hotel, room_type) = ids(&property_id, &room_type_id)?;
-        let change = change.0;
+        self.0
+            .call(&caller.call(), SetCalendar { hotel, edits: vec![change.0.into_edit(room_type, "")?] })
+            .await?;
+        Ok(NoContent)
+    }
+
+    /// Get the calendar of all room types
+    ///
+    /// Rates, availability and restrictions for at most 732 nights. There is one page.
+    #[oai(path = "/properties/:property_id/calendar", method = "get", operation_id = "getPropertyCalendar")]
+    async fn get_all(
+        &self,
+        #[oai(scope = "api_types::scope::HOTEL_MANAGE")] caller: SignedIn,
+        /// The property
+        property_id: Path<String>,
+        /// The first night
+        from: Parameter<edge::Date>,
+        /// The last night, included
+        to: Parameter<edge::Date>,
+    ) -> Result<Json<Page<RoomTypeCalendar>>, ApiError> {
+        let (call, mut items) = (caller.call(), Vec::new());
+        let hotel = self.0.hotel(&call, api_types::id_in_path(&property_id)?).await?;
+        let nights = Nights { from: api_types::contract_date(from.0), to: api_types::contract_date(to.0) };
+        for room_type in &hotel.room_types {
+            let found =
+                self.0.call(&call, GetCalendar { hotel: hotel.id, room_type: room_type.id, nights }).await?;
+            let nights = found.into_iter().map(|night| CalendarNight::new(night, room_type.rooms)).collect();
+            items.push(RoomTypeCalendar { room_type_id: room_type.id.to_string(), nights });
+        }
+        Ok(Json(Page::single(items)))
+    }
+
+    /// Set rates, inventory or restrictions of many nights and room types
+    ///
+    /// All updates apply, or none. They are one change, which can be undone. Each room type gets one `rates.updated` event if its
+    /// prices or restrictions are set, and one `availability.updated` event if its inventory or its closed nights are.
+    #[oai(path = "/properties/:property_id/calendar", method = "put", operation_id = "setPropertyCalendar")]
+    async fn put_all(
+        &self,
+        #[oai(scope = "api_types::scope::HOTEL_MANAGE")] caller: SignedIn,
+        /// The property
+        property_id: Path<String>,
+        change: MergePatch<PropertyCalendarUpdate>,
+    ) -> Result<NoContent, ApiError> {
+        let hotel = api_types::id_in_path(&property_id)?;
+        let mut edits = Vec::new();
+        for (nth, room) in change.0.room_types.into_iter().enumerate() {
+            let room_type =
+                api_types::id_in_body(&room.room_type_id, &format!("/room_types/{nth}/room_type_id"))?;
+            for (index, update) in room.updates.into_iter().enumerate() {
+                edits.push(update.into_edit(room_type, &format!("/room_types/{nth}/updates/{index}"))?);
+            }
+        }
+        self.0.call(&caller.call(), SetCalendar { hotel, edits }).await?;
+        Ok(NoContent)
+    }
+}
+
+impl CalendarUpdate {
+    /// `at` is its JSON pointer.
+    fn into_edit(self, room_type: RoomTypeId, at: &str) -> Result<CalendarEdit, ApiError> {
         let nights =
-            Nights { from: api_types::contract_date(change.from), to: api_types::contract_date(change.to) };
+            Nights { from: api_types::contract_date(self.from), to: api_types::contract_date(self.to) };
         let mut prices = Vec::new();
-        for (index, price) in change.prices.unwrap_or_default().into_iter().enumerate() {
+        for (index, price) in self.prices.unwrap_or_default().into_iter().enumerate() {
             let plan = api_types::id_in_body::<RatePlanId>(
                 &price.rate_plan_id,
-                &format!("/prices/{index}/rate_plan_id"),
+                &format!("{at}/prices/{index}/rate_plan_id"),
             )?;
             prices.push((plan, price.amount));
         }
-        let rooms = match change.rooms {
+        let rooms = match self.rooms {
             MaybeUndefined::Undefined => None,
             MaybeUndefined::Null => Some(None),
             MaybeUndefined::Value(rooms) => Some(Some(rooms)),
@@ -142,23 +240,31 @@ impl Api {
         let change = reservations::CalendarChange {
             rooms,
             prices,
-            stop_sell: change.stop_sell,
-            min_stay: change.min_stay,
-            closed_to_arrival: change.closed_to_arrival,
-            closed_to_departure: change.closed_to_departure,
+            stop_sell: self.stop_sell,
+            min_stay: self.min_stay,
+            closed_to_arrival: self.closed_to_arrival,
+            closed_to_departure: self.closed_to_departure,
         };
-        self.0.call(&caller.call(), SetCalendar { hotel, room_type, nights, change }).await?;
-        Ok(NoContent)
+        let bits = |days: Vec<Weekday>| days.into_iter().fold(0, |bits, day| bits | 1 << day as u8);
+        let weekdays = self.weekdays.map_or(Days::ALL.weekdays, bits);
+        Ok(CalendarEdit { room_type, nights, weekdays, change })
     }
 }
 
-impl From<contracts::reservations::CalendarNight> for CalendarNight {
-    fn from((date, night, prices): contracts::reservations::CalendarNight) -> Self {
+impl CalendarNight {
+    /// `own` is the room type's number of rooms.
+    fn new((date, night, prices): contracts::reservations::CalendarNight, own: u32) -> Self {
         let price = |(plan, amount): (RatePlanId, i64)| NightPrice { rate_plan_id: plan.to_string(), amount };
         Self {
             date: api_types::date(date),
             rooms: night.rooms,
             taken: night.taken,
+            rooms_left: if night.stop_sell {
+                0
+            } else {
+                night.rooms.unwrap_or(own).saturating_sub(night.taken)
+            },
+            own_prices: night.prices.iter().copied().map(price).collect(),
             prices: prices.into_iter().map(price).collect(),
             stop_sell: night.stop_sell,
             min_stay: night.min_stay.into(),

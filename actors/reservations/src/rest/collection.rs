@@ -18,6 +18,14 @@ struct PaymentLinkCreate {
     amount: Option<api_types::Money>,
 }
 
+/// A charge of the saved card.
+#[derive(Debug, Object)]
+#[oai(deny_unknown_fields)]
+struct SavedCardCharge {
+    /// A part of the balance to which the guest has agreed. By default `payment.now`.
+    amount: Option<api_types::Money>,
+}
+
 #[OpenApi(prefix_path = "/v1", tag = "Tag::Properties")]
 impl Api {
     /// Mail the guest a payment link
@@ -45,9 +53,9 @@ impl Api {
         Ok(WithETag::new(found.version.into(), self.0.response(&caller.call(), found).await))
     }
 
-    /// Charge the saved card again
+    /// Charge the saved card
     ///
-    /// After a charge has failed. The amount is `payment.now`, to which the guest has agreed. The bank answers later: read the
+    /// After a charge has failed, or to settle the bill. The bank answers later: read the
     /// reservation or its payments. 409 `not-payable` without a card, if nothing is due, or while a payment is open.
     #[oai(path = "/reservations/:reservation_id/charge", method = "post", operation_id = "chargeSavedCard")]
     async fn charge(
@@ -56,10 +64,16 @@ impl Api {
         #[oai(name = "Idempotency-Key")] key: Header<Option<IdempotencyKey>>,
         /// The reservation
         reservation_id: Path<String>,
+        charge: OptionalJson<SavedCardCharge>,
     ) -> Result<WithETag<ReservationResponse>, ApiError> {
         let reservation = api_types::id_in_path(&reservation_id)?;
+        let amount = charge
+            .0
+            .and_then(|charge| charge.amount)
+            .map(|amount| amount.into_contract("/amount"))
+            .transpose()?;
         let call = caller.call_with(key.0.as_ref(), "chargeSavedCard", &reservation_id);
-        let found = self.0.call(&call, RetryCharge { reservation }).await?;
+        let found = self.0.call(&call, RetryCharge { reservation, amount }).await?;
         Ok(WithETag::new(found.version.into(), self.0.response(&caller.call(), found).await))
     }
 

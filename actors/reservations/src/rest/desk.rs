@@ -3,7 +3,7 @@
 
 use contracts::reservations::{
     AddNote, BookForGuest, DeskPayment, GetReservation, Guest, GuestDetails, ListCalendarChanges, ListNotes,
-    Note, RecordedChange, TimelineEntry, UndoCalendarChange,
+    Note, RecordedChange, Reservation, TimelineEntry, UndoCalendarChange,
 };
 use domain::HotelId;
 use edge::{ApiError, Created, IdempotencyKey, Json, NoContent, Page, SignedIn};
@@ -19,7 +19,7 @@ pub(super) struct Api(pub Shared);
 
 /// A guest for whom staff books.
 #[derive(Object)]
-struct DeskGuest {
+pub(super) struct DeskGuest {
     /// The full name.
     #[oai(validator(min_length = 1, max_length = 120))]
     name: String,
@@ -32,6 +32,9 @@ struct DeskGuest {
     /// The language of mails and documents, a tag of BCP 47 such as `ja`. English without one.
     #[oai(validator(min_length = 2, max_length = 35, pattern = "^[A-Za-z]{2,8}(-[A-Za-z0-9]{1,8})*$"))]
     language: Option<String>,
+    /// The country of residence (ISO 3166-1 alpha-2), for statistics.
+    #[oai(validator(min_length = 2, max_length = 2, pattern = "^[A-Z]{2}$"))]
+    pub country: Option<String>,
 }
 
 /// How a guest for whom staff books pays.
@@ -66,6 +69,16 @@ struct DeskReservationCreate {
     reference: Option<String>,
     /// How the guest pays.
     payment: DeskPaymentPlace,
+    /// The price of the rooms with all taxes, in minor units, in place of that of the offer. Extras are added to it.
+    #[oai(validator(minimum(value = "0"), maximum(value = "1000000000000")))]
+    agreed_price: Option<i64>,
+    /// Why restrictions and closed nights do not apply. Such offers are listed with `override_restrictions`.
+    #[oai(validator(min_length = 1, max_length = 200))]
+    override_reason: Option<String>,
+    /// Whether the guests leave on the day of their arrival. The offer is for that night, and `payment` is `at_hotel`. The price is an
+    /// incidental on the folio. The rooms are taken until the guests are checked out, and reports count no night.
+    #[oai(default)]
+    day_use: bool,
 }
 
 /// A note for colleagues.
@@ -74,6 +87,9 @@ struct NoteCreate {
     /// The note. The guest does not see it.
     #[oai(validator(min_length = 1, max_length = 1000))]
     text: String,
+    /// Whether it is about the guest, and not about this stay. The guest's profile lists such notes.
+    #[oai(default)]
+    about_guest: bool,
 }
 
 /// An entry in the history of a reservation.
@@ -81,12 +97,12 @@ struct NoteCreate {
 struct HistoryEntry {
     /// When it happened.
     at: edge::Instant,
-    /// The event, as in `timeline` of the reservation; `note` for a note.
+    /// The event, as in `timeline` of the reservation; `note` for a note; `restrictions_overridden` and `line_posted`.
     what: String,
     /// Who did it: a user, a client, a guest's session or the bearer of the secret link. Absent if a service or a timer did it.
     #[oai(skip_serializing_if_is_none)]
     by: Option<String>,
-    /// The text of a note.
+    /// The text of a note, the reason for an override, or the description of a line.
     #[oai(skip_serializing_if_is_none)]
     text: Option<String>,
 }
@@ -100,8 +116,8 @@ struct CalendarChange {
     at: edge::Instant,
     /// The user or client that made it.
     by: String,
-    /// The room type.
-    room_type_id: String,
+    /// The room types.
+    room_type_ids: Vec<String>,
     /// The first night.
     from: edge::Date,
     /// The last night, included.
@@ -116,7 +132,7 @@ impl From<RecordedChange> for CalendarChange {
             number: change.number,
             at: change.at.into(),
             by: change.by,
-            room_type_id: change.room_type.to_string(),
+            room_type_ids: change.room_types.iter().map(ToString::to_string).collect(),
             from: api_types::date(change.nights.from),
             to: api_types::date(change.nights.to),
             undone: change.undone,
@@ -129,7 +145,7 @@ impl Api {
     /// Book for a guest
     ///
     /// For staff, by phone or at the desk. The reservation belongs to the hotel. A guest who pays at the hotel is booked at once;
-    /// record the payment with `POST /v1/payments` and the payment method `cash` or `card_terminal`. Refused like other
+    /// record the payment with `POST /v1/payments` and the payment method `cash`, `card_terminal` or `bank_transfer`. Refused like other
     /// reservations: 409 `sold-out`, `stop-sell`, `stay-restricted` or `inactive`, 410 `offer-expired`.
     #[oai(path = "/properties/:property_id/reservations", method = "post", operation_id = "bookForGuest")]
     async fn book(
@@ -147,7 +163,8 @@ impl Api {
             return Err(ApiError::invalid("/offer", "not a valid offer of this property"));
         }
         let language = new.guest.language.clone().unwrap_or_default();
-        let details = GuestDetails { language, ..GuestDetails::default() };
+        let details =
+            GuestDetails { language, country: new.guest.country.clone(), ..GuestDetails::default() };
         let request = BookForGuest {
             quote: self.0.with_extras(&caller.call(), offer, new.extras).await?,
             guest: checked(new.guest)?,
@@ -159,6 +176,9 @@ impl Api {
             },
             details,
             guest_names,
+            agreed_price: new.agreed_price,
+            override_reason: line(new.override_reason, "/override_reason")?,
+            is_day_use: new.day_use,
         };
         let call = caller.call_with(key.0.as_ref(), "bookForGuest", &property_id);
         let booked = self.0.call(&call, request).await?;
@@ -183,7 +203,7 @@ impl Api {
         let (reservation, call) = (api_types::id_in_path(&reservation_id)?, caller.call());
         let notes = self.0.call(&call, ListNotes { reservation }).await?;
         let found = self.0.call(&call, GetReservation { reservation }).await?;
-        Ok(Json(Page::single(entries(found.timeline, notes))))
+        Ok(Json(Page::single(entries(found, notes))))
     }
 
     /// Add a note to a reservation
@@ -202,8 +222,9 @@ impl Api {
         new: Json<NoteCreate>,
     ) -> Result<NoContent, ApiError> {
         let reservation = api_types::id_in_path(&reservation_id)?;
-        let text = prose(Some(new.0.text), "/text")?.unwrap_or_default();
-        self.0.call(&caller.call(), AddNote { reservation, text }).await?;
+        let (is_about_guest, text) =
+            (new.0.about_guest, prose(Some(new.0.text), "/text")?.unwrap_or_default());
+        self.0.call(&caller.call(), AddNote { reservation, text, is_about_guest }).await?;
         Ok(NoContent)
     }
 
@@ -251,29 +272,45 @@ impl Api {
 }
 
 /// The guest, validated like other guests; the address may be missing.
-fn checked(guest: DeskGuest) -> Result<Guest, ApiError> {
-    let DeskGuest { name, email, phone, language: _ } = guest;
+pub(super) fn checked(guest: DeskGuest) -> Result<Guest, ApiError> {
+    checked_guest(guest.name, guest.email, guest.phone, "/guest")
+}
+
+/// [`checked`], of the object at a JSON pointer.
+pub(super) fn checked_guest(
+    name: String,
+    email: Option<String>,
+    phone: Option<String>,
+    at: &str,
+) -> Result<Guest, ApiError> {
     let has_email = email.is_some();
     let email = email.unwrap_or_else(|| "none@none.invalid".to_owned());
-    let guest = api_types::Guest { name, email, phone, language: None }.checked("/guest")?;
+    let guest = api_types::Guest { name, email, phone, language: None }.checked(at)?;
     let email = if has_email { guest.email } else { String::new() };
     Ok(Guest { name: guest.name, email, phone: guest.phone })
 }
 
-fn entries(timeline: Vec<TimelineEntry>, notes: Vec<Note>) -> Vec<HistoryEntry> {
-    let events = timeline.into_iter().map(|TimelineEntry { at, event, by }| HistoryEntry {
+fn entries(reservation: Reservation, notes: Vec<Note>) -> Vec<HistoryEntry> {
+    let events = reservation.timeline.into_iter().map(|TimelineEntry { at, event, by }| HistoryEntry {
         at: at.into(),
         what: event.as_str().to_owned(),
         by,
         text: None,
     });
-    let notes = notes.into_iter().map(|Note { at, by, text }| HistoryEntry {
+    let notes = notes.into_iter().map(|Note { at, by, text, is_override, .. }| HistoryEntry {
         at: at.into(),
-        what: "note".to_owned(),
+        what: if is_override { "restrictions_overridden" } else { "note" }.to_owned(),
         by: Some(by),
         text: Some(text),
     });
-    let mut entries: Vec<_> = events.chain(notes).collect();
+    let lines =
+        reservation.folio.lines.into_iter().filter(|line| line.by.is_some()).map(|line| HistoryEntry {
+            at: line.posted_at.into(),
+            what: "line_posted".to_owned(),
+            text: Some(guest_texts::folio_text(guest_texts::Locale::DEFAULT, &line.item, line.amount)),
+            by: line.by,
+        });
+    let mut entries: Vec<_> = events.chain(notes).chain(lines).collect();
     // Stable: events of one instant keep their order.
     entries.sort_by_key(|entry| entry.at);
     entries

@@ -12,6 +12,8 @@ pub struct Folio {
     pub lines: Vec<FolioLine>,
     /// The sum of the lines.
     pub balance: Balance,
+    /// The part of the balance that the buyers of invoices pay later, in minor units. The guest owes the rest.
+    pub due_on_account: i64,
 }
 
 /// The subject of a line.
@@ -25,6 +27,8 @@ pub enum FolioLineKind {
     Discount,
     Payment,
     Refund,
+    Incidental,
+    PaidElsewhere,
 }
 
 /// A line of a folio.
@@ -32,7 +36,8 @@ pub enum FolioLineKind {
 pub struct FolioLine {
     /// Counts the lines, from 1.
     pub number: u32,
-    /// A `room_night` has its taxes; tourist taxes have lines of the kind `tax`.
+    /// A `room_night` has its taxes; tourist taxes have lines of the kind `tax`. Staff posts an `incidental`. A portal or a
+    /// former system has collected `paid_elsewhere`.
     pub kind: FolioLineKind,
     /// The night that it is for, or else the hotel's business date when it was posted.
     pub date: edge::Date,
@@ -53,6 +58,9 @@ pub struct FolioLine {
     /// The number of the line that this one reverses.
     #[oai(skip_serializing_if_is_none)]
     pub reverses: Option<u32>,
+    /// The valid invoice that it is on.
+    #[oai(skip_serializing_if_is_none)]
+    pub invoice_id: Option<String>,
     /// When it was posted.
     pub posted_at: edge::Instant,
 }
@@ -60,12 +68,21 @@ pub struct FolioLine {
 impl From<Reservation> for Folio {
     fn from(reservation: Reservation) -> Self {
         let balance = Balance::new(reservation.folio.balance(), reservation.currency);
-        Self { lines: (1..).zip(reservation.folio.lines).map(FolioLine::new).collect(), balance }
+        let line = |(number, line): (u32, &reservations::FolioLine)| {
+            let invoiced =
+                reservation.valid_invoices().find(|invoiced| invoiced.lines.binary_search(&number).is_ok());
+            FolioLine::new(number, line.clone(), invoiced.map(|invoiced| invoiced.invoice.id.to_string()))
+        };
+        Self {
+            lines: (1..).zip(&reservation.folio.lines).map(line).collect(),
+            balance,
+            due_on_account: reservation.due_on_account(),
+        }
     }
 }
 
 impl FolioLine {
-    fn new((number, line): (u32, reservations::FolioLine)) -> Self {
+    fn new(number: u32, line: reservations::FolioLine, invoice_id: Option<String>) -> Self {
         let kind = match &line.item {
             FolioItem::RoomNight { .. } => FolioLineKind::RoomNight,
             FolioItem::Extra { .. } => FolioLineKind::Extra,
@@ -74,6 +91,8 @@ impl FolioLine {
             FolioItem::Discount => FolioLineKind::Discount,
             FolioItem::Payment(_) => FolioLineKind::Payment,
             FolioItem::Refund(_) => FolioLineKind::Refund,
+            FolioItem::Incidental { .. } => FolioLineKind::Incidental,
+            FolioItem::PaidElsewhere => FolioLineKind::PaidElsewhere,
         };
         Self {
             number,
@@ -89,6 +108,7 @@ impl FolioLine {
             },
             taxes: line.taxes.into_iter().map(FolioTax::from).collect(),
             reverses: line.reverses,
+            invoice_id,
             posted_at: line.posted_at.into(),
         }
     }

@@ -1,8 +1,8 @@
 //! Operations of the front desk: the lists of a day, check-in, check-out, no-show, and undoing them.
 
 use contracts::reservations::{
-    CheckIn, CheckOut, DayList, DeskAction, GetDayList, NoShow, PreviewCheckOut, RefundingAction,
-    Reservation, Reservations, Undo,
+    CheckIn, CheckOut, DayList, DeskAction, GetDayList, GetReservation, ListRooms, NoShow, PreviewCheckOut,
+    RefundingAction, Reservation, Reservations, RoomWarning, Status, Undo,
 };
 use domain::{HotelId, ReservationId};
 use edge::{ApiError, IfMatch, Json, OptionalJson, Page, SignedIn, WithETag};
@@ -10,7 +10,7 @@ use poem_openapi::param::{Header, Path, Query as Parameter};
 use poem_openapi::{Object, OpenApi};
 use protocol::Variant;
 
-use super::response::ReservationResponse;
+use super::response::{ReservationResponse, Warning};
 use super::{Shared, Tag, expected_version};
 
 pub(super) struct Api(pub Shared);
@@ -120,7 +120,7 @@ impl Api {
     /// Check a guest in
     ///
     /// Allowed from the beginning of the check-in date to 11:00 on the check-out date, the hotel's local time; otherwise 409
-    /// `wrong-day` with `from` and `until`.
+    /// `wrong-day` with `from` and `until`. `warnings` says if a room is dirty, still occupied or missing.
     #[oai(path = "/reservations/:reservation_id/check-in", method = "post", operation_id = "checkIn")]
     async fn check_in(
         &self,
@@ -128,7 +128,16 @@ impl Api {
         /// The reservation
         reservation_id: Path<String>,
     ) -> Result<WithETag<ReservationResponse>, ApiError> {
-        self.set_status(&caller, &reservation_id, |reservation| CheckIn { reservation }).await
+        let (reservation, call) = (api_types::id_in_path(&reservation_id)?, caller.call());
+        let found = self.0.call(&call, GetReservation { reservation }).await?;
+        let rooms = self.0.call(&call, ListRooms { hotel: found.hotel }).await?;
+        let warnings = found.room_warnings(&rooms).into_iter().map(|warning| match warning {
+            RoomWarning::NoRoom => Warning::NoRoom,
+            RoomWarning::Occupied(_) => Warning::RoomOccupied,
+            RoomWarning::Dirty(_) => Warning::RoomDirty,
+        });
+        let done = self.set_status(&caller, &reservation_id, |reservation| CheckIn { reservation }).await?;
+        Ok(WithETag { value: done.value.with_warnings(warnings), ..done })
     }
 
     /// Check a guest out
@@ -136,7 +145,7 @@ impl Api {
     /// Before the last night it is an early departure: the nights from `departed_on` on are released and taken off the folio,
     /// with their tourist taxes. They incur the fee of the cancellation policy, unless the body sets another. The rest is refunded
     /// at the end of the hotel's day. After the stay, a confirmed reservation can be checked
-    /// out too: its check-in was not recorded.
+    /// out too: its check-in was not recorded. `warnings` has `open_balance` if an amount is still due.
     #[oai(path = "/reservations/:reservation_id/check-out", method = "post", operation_id = "checkOut")]
     async fn check_out(
         &self,
@@ -245,7 +254,12 @@ impl Api {
     {
         let id = api_types::id_in_path::<ReservationId>(reservation)?;
         let changed = self.0.call(&caller.call(), request(id)).await?;
-        Ok(WithETag::new(changed.version.into(), self.0.response(&caller.call(), changed).await))
+        let warning = (changed.status() == Status::CheckedOut && changed.due_from_guest() > 0)
+            .then_some(Warning::OpenBalance);
+        Ok(WithETag::new(
+            changed.version.into(),
+            self.0.response(&caller.call(), changed).await.with_warnings(warning),
+        ))
     }
 
     async fn undo(

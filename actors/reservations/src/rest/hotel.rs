@@ -9,6 +9,7 @@ use poem_openapi::types::MaybeUndefined;
 
 use super::warnings::{self, PropertyWarning};
 use crate::hotel::identity;
+use crate::hotel::import::invoicing::Invoicing;
 use crate::hotel::import::{
     ExtraCreate, Fault, PriceRules, Promotion, PropertyCreate, PropertyRatePlanCreate,
     PropertyRoomTypeCreate, SeasonFactors, validate_details, validate_room_type, validate_room_type_details,
@@ -125,6 +126,8 @@ pub(super) struct PropertyUpdate {
     /// The colour of its pages, mails and documents; null removes it.
     #[oai(nullable, validator(pattern = "^#[0-9a-fA-F]{6}$", max_length = 7))]
     pub colour: MaybeUndefined<String>,
+    /// All settings for invoices. Issued invoices do not change.
+    pub invoicing: Option<Invoicing>,
     /// Whether it can be booked.
     pub active: Option<bool>,
 }
@@ -256,6 +259,8 @@ pub(super) struct HotelResponse {
     /// The colour of its pages, mails and documents.
     #[oai(skip_serializing_if_is_none)]
     pub colour: Option<String>,
+    /// The settings for invoices.
+    pub invoicing: Invoicing,
     /// The room types.
     pub room_types: Vec<RoomTypeResponse>,
     /// Whether it can be booked.
@@ -302,6 +307,7 @@ impl From<ManagedHotel> for HotelResponse {
             language: hotel.language,
             translations: hotel.translations.into_iter().map(Into::into).collect(),
             colour: hotel.colour.map(|colour| colour.to_string()),
+            invoicing: hotel.invoicing.into(),
             room_types: hotel.room_types.into_iter().map(Into::into).collect(),
             active: hotel.active,
             updated_at: managed.updated_at.into(),
@@ -392,6 +398,7 @@ impl PropertyUpdate {
             language: changed(self.language, old.language),
             translations: self.translations.or(old.translations),
             colour: changed(self.colour, old.colour),
+            invoicing: self.invoicing.or(old.invoicing),
             active: self.active.unwrap_or(old.active),
             ..old
         };

@@ -1,6 +1,7 @@
 //! The REST API: offers and reservations for guests and partners, hotels for staff.
 
 mod admission;
+mod bill;
 mod bookings;
 mod calendar;
 mod change;
@@ -8,18 +9,27 @@ mod collection;
 mod confirm;
 pub mod congestion;
 mod desk;
+mod export;
+mod external;
 mod fast_path;
+mod feeds;
 mod find_booking;
 mod folio;
 mod front_desk;
+mod guests;
 mod hotel;
 mod hotels;
 mod import;
 mod import_items;
+mod invoices;
 mod offers;
+mod record;
+mod reports;
 mod response;
 mod review;
+mod rooms;
 mod stays;
+mod tape_chart;
 mod terms;
 mod test_clocks;
 mod warnings;
@@ -37,6 +47,7 @@ use domain::{Hotel, HotelId, ReservationId};
 use edge::{ApiError, Cursors, IfMatch, Problem, problem_types};
 use futures::future::join_all;
 use group::{Call, Client, Credentials};
+use outbound::AddressRule;
 use poem_openapi::{OpenApi, Tags};
 use protocol::{Timestamp, Variant};
 use quick_cache::sync::Cache;
@@ -96,6 +107,12 @@ mod problems {
         EMAIL_CODE_REQUIRED = "email-code-required", "The guest's email address has to be confirmed", 409;
         /// An anonymised reservation takes no new personal data.
         GUEST_ERASED = "guest-erased", "The guest's data has been erased", 409;
+        /// Another stay has the room, or it is out of order.
+        ROOM_TAKEN = "room-taken", "The room is not free", 409;
+        /// Only lines that staff has posted can be reversed.
+        NOT_REVERSIBLE = "not-reversible", "This folio line cannot be reversed", 409;
+        /// The charges, the property or the document do not allow it.
+        NOT_INVOICEABLE = "not-invoiceable", "This invoice or credit note cannot be issued", 409;
     }
 }
 
@@ -105,6 +122,12 @@ enum Tag {
     Reservations,
     /// Properties, rates and inventory, for staff
     Properties,
+    /// Numbered rooms, the tape chart and housekeeping, for staff
+    Rooms,
+    /// Invoices and credit notes
+    Invoices,
+    /// Reports and the night audit, for staff
+    Reports,
     /// Test clocks, for simulating the passage of time
     #[oai(rename = "Test clocks")]
     TestClocks,
@@ -123,9 +146,12 @@ struct Shared {
     /// Tokens and hotels whose holds need no admission, as a hash.
     exempt: Arc<Cache<u128, ()>>,
     attempts: AttemptLimits,
+    /// Where calendar feeds may be.
+    feeds: AddressRule,
 }
 
 /// The API. `offers` is `cluster_key.seal("offers")`, `addresses` is `cluster_key.mac("client-address")`; `credentials` issue the tokens with which documents are rendered.
+#[allow(clippy::too_many_arguments, reason = "each has a type of its own")]
 pub fn api(
     client: Client,
     credentials: Arc<dyn Credentials>,
@@ -134,9 +160,10 @@ pub fn api(
     addresses: MacKey,
     cursors: Cursors,
     attempts: AttemptLimits,
+    feeds: AddressRule,
 ) -> impl OpenApi + 'static {
     let exempt = Arc::new(Cache::new(admission::EXEMPT_MAX));
-    let shared = Shared { client, credentials, offers, links, cursors, addresses, exempt, attempts };
+    let shared = Shared { client, credentials, offers, links, cursors, addresses, exempt, attempts, feeds };
     (
         offers::Api(shared.clone()),
         bookings::Api(shared.clone()),
@@ -149,6 +176,9 @@ pub fn api(
         front_desk::Api(shared.clone()),
         desk::Api(shared.clone()),
         collection::Api(shared.clone()),
+        (bill::Api(shared.clone()), invoices::Api(shared.clone()), guests::Api(shared.clone())),
+        (external::Api(shared.clone()), feeds::Api(shared.clone()), export::Api(shared.clone())),
+        (rooms::Api(shared.clone()), tape_chart::Api(shared.clone()), reports::Api(shared.clone())),
         test_clocks::Api(shared),
     )
 }
@@ -234,12 +264,29 @@ pub(crate) fn problem(refusal: Refusal) -> Problem {
         | Refusal::NoSuchRoomType
         | Refusal::NoSuchTestClock
         | Refusal::NoSuchStay
+        | Refusal::NoSuchRoom
+        | Refusal::NoSuchLine
+        | Refusal::NoSuchInvoice
+        | Refusal::NoSuchFeed
         | Refusal::NoSuchChange => of(&problem_types::NOT_FOUND),
         Refusal::NoSuchRatePlan => {
             of(&problem_types::UNPROCESSABLE).field("/prices", "no such rate plan of this room type")
         }
         Refusal::SoldOut { night } => of(&problems::SOLD_OUT).with("night", &night.to_string()),
         Refusal::StopSell { night } => of(&problems::STOP_SELL).with("night", &night.to_string()),
+        Refusal::RoomTaken { night } => of(&problems::ROOM_TAKEN).with("night", &night.to_string()),
+        Refusal::NothingToInvoice | Refusal::NoTaxNumber | Refusal::IsCreditNote => {
+            of(&problems::NOT_INVOICEABLE)
+        }
+        Refusal::NotReversible => of(&problems::NOT_REVERSIBLE),
+        Refusal::InvalidItem { why, .. } => {
+            let is_of_stay = matches!(
+                why.field(),
+                "room_type_id" | "rate_plan_id" | "total" | "guests" | "children" | "to"
+            );
+            let field = if is_of_stay { "stays" } else { why.field() };
+            Problem::new(&problem_types::UNPROCESSABLE).field(format!("/{field}"), why.to_string())
+        }
         Refusal::Inactive => of(&problems::INACTIVE),
         Refusal::OfferExpired => of(&problems::OFFER_EXPIRED),
         Refusal::InThePast { .. } => {

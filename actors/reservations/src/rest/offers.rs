@@ -61,6 +61,8 @@ impl Api {
         /// a colon. With `reservation_id`, they replace the reservation's extras, and `none` removes these.
         #[oai(validator(max_length = 800))]
         extras: Parameter<Option<String>>,
+        /// For staff: also lists rooms that restrictions or closed nights exclude. They are booked with an `override_reason`.
+        override_restrictions: Parameter<Option<bool>>,
     ) -> Result<Json<Page<OfferItem>>, ApiError> {
         let hotel = api_types::id_in_path::<HotelId>(&hotel_id)?;
         let stay = api_types::stay(check_in.0, check_out.0)?;
@@ -87,6 +89,7 @@ impl Api {
             extras,
             chosen_rooms: Vec::new(),
             changed_room,
+            overrides_restrictions: override_restrictions.0.unwrap_or(false),
         };
         list(&self.0.client, &self.0.offers, &caller.call(), request).await.map(Json)
     }

@@ -192,6 +192,9 @@ pub struct ReservationGuest {
     /// The language of mails and documents, a tag of BCP 47.
     #[oai(skip_serializing_if_is_none)]
     pub language: Option<String>,
+    /// The country of residence, if it is known.
+    #[oai(skip_serializing_if_is_none)]
+    pub country: Option<String>,
 }
 
 /// A reservation.
@@ -303,9 +306,34 @@ pub struct ReservationResponse {
     pub created_at: edge::Instant,
     /// When it was last changed.
     pub updated_at: edge::Instant,
+    /// Where it was made: `website`, `front_desk`, `partner`, `import`, or the name of a channel.
+    pub source: String,
+    /// Present and true if the guests leave on the day of their arrival. The price is then on the folio, and `check_out` is the next day.
+    #[oai(skip_serializing_if_is_none)]
+    pub day_use: Option<bool>,
+    /// Only in the response to a check-in, a check-out or a portal's delivery that staff should look into.
+    #[oai(skip_serializing_if_is_none)]
+    pub warnings: Option<Vec<Warning>>,
+}
+
+/// A circumstance that did not prevent a request.
+#[derive(Debug, Clone, Copy, PartialEq, Eq, poem_openapi::Enum)]
+#[oai(rename_all = "snake_case", rename = "ReservationWarning")]
+pub enum Warning {
+    NoRoom,
+    RoomOccupied,
+    RoomDirty,
+    OpenBalance,
+    Overbooked,
+    OldRevision,
+    NotApplied,
 }
 
 impl ReservationResponse {
+    pub(super) fn with_warnings(self, warnings: impl IntoIterator<Item = Warning>) -> Self {
+        Self { warnings: Some(Vec::from_iter(warnings)).filter(|warnings| !warnings.is_empty()), ..self }
+    }
+
     pub(super) fn new(reservation: Reservation, now: Timestamp) -> Self {
         let refund_if_cancelled_now = reservation.refund_at(now).into();
         let payment = ReservationPayment::new(&reservation, now);
@@ -349,7 +377,11 @@ impl ReservationResponse {
                 email: Some(guest.email).filter(|email| !email.is_empty()),
                 phone: guest.phone,
                 language: Some(details.language).filter(|tag| !tag.is_empty()),
+                country: details.country,
             },
+            source: reservation.source.name().to_owned(),
+            day_use: reservation.is_day_use.then_some(true),
+            warnings: None,
             requests: reservation.requests,
             reference: reservation.reference,
             arrival_time: details.arrival.map(|time| time.to_string()),

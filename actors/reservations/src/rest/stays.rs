@@ -47,16 +47,21 @@ pub struct StayNight {
     pub rate_plan_id: String,
     /// The price of the room, in minor units, without the taxes that are added.
     pub amount: i64,
+    /// The numbered room, once staff has chosen it or the guest has arrived.
+    #[oai(skip_serializing_if_is_none)]
+    pub room_id: Option<String>,
 }
 
 pub(super) fn stays(reservation: &Reservation) -> Vec<ReservationStay> {
     let departure = reservation.departure();
     let is_current = |stay: &Stay| reservation.current_stays().any(|current| current.number == stay.number);
-    let night = |night: &Night| StayNight {
+    let has_arrived = matches!(reservation.status(), Status::CheckedIn | Status::CheckedOut);
+    let night = |stay: &Stay, night: &Night| StayNight {
         date: api_types::date(night.date),
         room_type_id: night.room_type.to_string(),
         rate_plan_id: night.rate_plan.to_string(),
         amount: night.price,
+        room_id: night.room.filter(|_| has_arrived || stay.is_room_locked).map(|room| room.to_string()),
     };
     let stay = |stay: &Stay| ReservationStay {
         id: stay.number.to_string(),
@@ -69,7 +74,12 @@ pub(super) fn stays(reservation: &Reservation) -> Vec<ReservationStay> {
         room_type_name: stay.room_name.clone(),
         rate_plan_name: stay.plan_name.clone(),
         guest_name: stay.guest_name.clone(),
-        nights: stay.nights.iter().filter(|night| night.date < departure).map(night).collect(),
+        nights: stay
+            .nights
+            .iter()
+            .filter(|night| night.date < departure)
+            .map(|one| night(stay, one))
+            .collect(),
     };
     let cancelled = |cancelled: &Stay| ReservationStay {
         status: ReservationStatus::Cancelled,

@@ -14,7 +14,7 @@ use protocol::Timestamp;
 use crate::booking::admission::hold_secs_max;
 use crate::booking::expire::expire;
 use crate::booking::front_desk::send_refund;
-use crate::booking::{collect, find, invite_to_review};
+use crate::booking::{collect, find, invite_to_review, register};
 use crate::clock::{HotelClock, plus_millis};
 use crate::state::{
     BY_HOTEL, HOTEL_TIMERS, HOTELS, RESERVATIONS, SETTINGS, TEST_CLOCKS, TestClockRow, Timer,
@@ -117,7 +117,9 @@ fn run(turn: &mut Turn<'_, Reservations>, hotel: HotelId, to: Option<Timestamp>)
     for (key, timer) in &due {
         turn.remove(&HOTEL_TIMERS, key);
         // Without the clock, stays of the next months are still to come.
-        if to.is_none() && matches!(timer, Timer::InviteToReview(_) | Timer::Collect(_)) {
+        if to.is_none()
+            && matches!(timer, Timer::InviteToRegister(_) | Timer::InviteToReview(_) | Timer::Collect(_))
+        {
             turn.schedule(key.1, *timer);
             continue;
         }
@@ -126,9 +128,13 @@ fn run(turn: &mut Turn<'_, Reservations>, hotel: HotelId, to: Option<Timestamp>)
             Timer::ExpireHold(reservation) => expire(turn, reservation),
             Timer::SendRefund(reservation) => send_refund(turn, reservation),
             Timer::InviteToReview(reservation) => invite_to_review::invite_to_review(turn, reservation),
+            Timer::InviteToRegister(reservation) => register::invite(turn, reservation),
             Timer::Collect(reservation) => collect::wake(turn, reservation),
             // Not of a hotel: see `HotelClock::schedule`.
-            Timer::ForgetAdmission(_) | Timer::ForgetRefusals(_) | Timer::TestClock(_) => {}
+            Timer::ForgetAdmission(_)
+            | Timer::ForgetRefusals(_)
+            | Timer::TestClock(_)
+            | Timer::FetchFeed(..) => {}
         }
     }
     if let Some(to) = to.filter(|_| due.len() < FIRED_MAX) {
@@ -178,6 +184,7 @@ fn adopt_timers(turn: &mut Turn<'_, Reservations>, hotel: HotelId) {
             invite_to_review::schedule(turn, &found);
         }
         collect::schedule(turn, &found, clock.now);
+        register::schedule(turn, &found);
         if let Some(at) = found.refund_due_at().filter(|_| check_in <= today) {
             clock.schedule(turn, at, id, Timer::SendRefund(id));
         }

@@ -122,6 +122,7 @@ pub fn hotel_in(reference: &str, zone: &str) -> Hotel {
         language: None,
         translations: Vec::new(),
         colour: None,
+        invoicing: Default::default(),
     }
 }
 
@@ -191,6 +192,7 @@ pub fn offers_at(
                 extras: None,
                 chosen_rooms: Vec::new(),
                 changed_room: None,
+                overrides_restrictions: false,
             },
         )?
         .offers)
@@ -281,7 +283,14 @@ pub fn pay(bench: &ReservationBench, reservation: &Reservation, payment: u128) {
 }
 
 pub fn pay_sum(bench: &ReservationBench, reservation: &Reservation, payment: u128, amount: Money) {
-    let command = PaymentSucceeded { reservation: reservation.id, payment: PaymentId(payment), amount };
+    let command = PaymentSucceeded {
+        reservation: reservation.id,
+        payment: PaymentId(payment),
+        amount,
+        method: None,
+        by: None,
+        invoice: None,
+    };
     bench.call(&payments(), command).unwrap();
 }
 

@@ -93,6 +93,7 @@ pub fn hotel(reference: &str, room_types: Vec<RoomType>) -> Hotel {
         language: None,
         translations: Vec::new(),
         colour: None,
+        invoicing: Default::default(),
     };
     with_ids(&mut hotel);
     hotel

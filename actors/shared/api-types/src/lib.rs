@@ -9,6 +9,7 @@
 //!
 //! Deliberately absent: types of a single API; business rules.
 
+mod buyer;
 pub mod details;
 mod extra;
 pub mod find_booking;
@@ -18,6 +19,7 @@ mod meal_plan;
 mod money;
 pub mod party;
 mod price;
+mod registration;
 mod review;
 mod room_details;
 pub mod scope;
@@ -27,6 +29,7 @@ mod terms;
 mod timeline;
 mod translation;
 
+pub use buyer::Buyer;
 pub use extra::{BookedExtra, Extra, ExtraChoice, ExtraTax, ExtraUnit};
 pub use guest::Guest;
 pub use id::{id_in_body, id_in_path};
@@ -34,6 +37,7 @@ pub use meal_plan::MealPlan;
 pub use money::{Balance, Money, currency};
 pub use party::{TaxAtHotel, TouristTax};
 pub use price::{Nightly, Tax};
+pub use registration::Registration;
 pub use review::{Review, ReviewAnswer, ReviewStatus};
 pub use room_details::{Bed, RoomDetails};
 pub use stay::{contract_date, date, stay};

@@ -35,7 +35,7 @@ pub struct CancellationRuleStep {
     pub penalty_nights: Option<u8>,
 }
 
-/// What confirms a booking: the total, a deposit, a saved card as guarantee, or nothing.
+/// The payment that is due when booking: the total, a deposit, a saved card as guarantee, or nothing.
 #[derive(Debug, Clone, Copy, Default, PartialEq, Eq, Enum, Serialize, Deserialize)]
 #[oai(rename_all = "snake_case")]
 #[serde(rename_all = "snake_case")]
@@ -50,7 +50,7 @@ pub enum PaymentDue {
 /// The payment terms of a rate plan.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, Object)]
 pub struct PaymentRule {
-    /// What confirms a booking.
+    /// The payment that is due when booking.
     pub due: PaymentDue,
     /// The deposit, in percent of the total. Only for `deposit`, which requires it. 100 means `now`.
     #[oai(skip_serializing_if_is_none, validator(minimum(value = "1"), maximum(value = "100")))]

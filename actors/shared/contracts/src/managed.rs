@@ -19,6 +19,8 @@ pub enum HotelRole {
     Receptionist,
     /// The calendar: prices, rooms on sale and restrictions.
     RevenueManager,
+    /// The condition of rooms, without any data about guests.
+    Housekeeper,
 }
 
 /// The tasks of hotel staff.
@@ -32,10 +34,14 @@ pub enum HotelTask {
     Hotel,
     /// Reading data that all staff may see: the hotel's description and its calendar.
     Read,
+    /// The condition of rooms.
+    Housekeeping,
+    /// Occupancy and revenue. They contain no data about guests.
+    Reports,
 }
 
 impl HotelRole {
-    pub const ALL: [Self; 3] = [Self::Manager, Self::Receptionist, Self::RevenueManager];
+    pub const ALL: [Self; 4] = [Self::Manager, Self::Receptionist, Self::RevenueManager, Self::Housekeeper];
 
     /// The name in REST requests and responses.
     pub const fn as_str(self) -> &'static str {
@@ -43,6 +49,7 @@ impl HotelRole {
             Self::Manager => "manager",
             Self::Receptionist => "receptionist",
             Self::RevenueManager => "revenue_manager",
+            Self::Housekeeper => "housekeeper",
         }
     }
 
@@ -54,8 +61,11 @@ impl HotelRole {
     pub const fn may(self, task: HotelTask) -> bool {
         match self {
             Self::Manager => true,
-            Self::Receptionist => matches!(task, HotelTask::Bookings | HotelTask::Read),
-            Self::RevenueManager => matches!(task, HotelTask::Rates | HotelTask::Read),
+            Self::Receptionist => {
+                matches!(task, HotelTask::Bookings | HotelTask::Housekeeping | HotelTask::Read)
+            }
+            Self::RevenueManager => matches!(task, HotelTask::Rates | HotelTask::Reports | HotelTask::Read),
+            Self::Housekeeper => matches!(task, HotelTask::Housekeeping | HotelTask::Read),
         }
     }
 
@@ -65,6 +75,7 @@ impl HotelRole {
             Self::Manager => hotel.to_string(),
             Self::Receptionist => format!("{hotel}:desk"),
             Self::RevenueManager => format!("{hotel}:rates"),
+            Self::Housekeeper => format!("{hotel}:rooms"),
         }
     }
 
@@ -73,6 +84,7 @@ impl HotelRole {
             None => (text, Self::Manager),
             Some((hotel, "desk")) => (hotel, Self::Receptionist),
             Some((hotel, "rates")) => (hotel, Self::RevenueManager),
+            Some((hotel, "rooms")) => (hotel, Self::Housekeeper),
             Some(_) => return None,
         };
         Some((hotel.parse().ok()?, role))
@@ -175,6 +187,7 @@ mod tests {
             (HotelRole::Manager, [true, true, true, true]),
             (HotelRole::Receptionist, [true, false, false, true]),
             (HotelRole::RevenueManager, [false, true, false, true]),
+            (HotelRole::Housekeeper, [false, false, false, true]),
         ];
         for (role, allowed) in table {
             let caller = caller(scope::HOTEL_MANAGE, &[&role.in_token(inn)]);

@@ -22,12 +22,17 @@ pub const CONFIRMATION: &str = "confirmation";
 pub const RECEIPT: &str = "receipt";
 /// The built-in template of a refund's credit note.
 pub const CREDIT_NOTE: &str = "credit-note";
+/// The built-in template of an invoice, and of the credit note that cancels one. Issued invoices never change, so it cannot be overridden.
+pub const INVOICE: &str = "tax-invoice";
+/// The built-in template of a hotel's report.
+pub const REPORT: &str = "report";
 
 /// The services whose data a built-in template shows. Only they render documents from it that are valid: everyone else could
 /// forge a receipt.
 pub fn owners(built_in: &str) -> &'static [&'static str] {
     match built_in {
-        CONFIRMATION => &["reservations"],
+        CONFIRMATION | INVOICE => &["reservations"],
+        REPORT => &["reservations", "ui"],
         // The pages render receipts from the data that `payments` supplies.
         _ => &["payments", "ui"],
     }

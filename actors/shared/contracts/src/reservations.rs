@@ -2,6 +2,7 @@
 
 mod admission;
 mod applied;
+mod bill;
 mod book_for_guest;
 mod calendar;
 mod calendar_history;
@@ -11,13 +12,17 @@ mod combined;
 mod confirm;
 mod desk;
 mod details;
+mod external;
 mod extras;
+mod feed;
 mod find;
 mod folio;
 mod group;
 mod hold;
 mod hotel;
 mod invalid;
+mod invoice;
+mod invoiced;
 mod link;
 mod list;
 mod number;
@@ -28,21 +33,30 @@ mod policy;
 mod privacy;
 mod reconciliation;
 mod refusal;
+mod registration;
+mod report;
 mod reservation;
 mod review;
+mod room;
 mod schedule;
 mod settings;
 mod sign_in;
 mod state;
 mod stay;
+mod tape_chart;
 mod test_clock;
+mod text_field;
 mod timeline;
 mod translated;
 
 pub use admission::{Admission, AdmissionEnd, AdmissionId, AdmitHold, EndAdmission, VisitorAddress};
 pub use applied::AwaitPaymentApplied;
+pub use bill::{DESCRIPTION_CHARS_MAX, NewLine, PostLine, ReverseLine};
 pub use book_for_guest::{BookForGuest, DeskPayment};
-pub use calendar::{CALENDAR_NIGHTS_MAX, CalendarChange, CalendarNight, GetCalendar, Nights, SetCalendar};
+pub use calendar::{
+    CALENDAR_EDITS_MAX, CALENDAR_NIGHTS_MAX, CalendarChange, CalendarEdit, CalendarNight, GetCalendar,
+    Nights, SetCalendar,
+};
 pub use calendar_history::{CALENDAR_CHANGES_KEPT, ListCalendarChanges, RecordedChange, UndoCalendarChange};
 pub use change::{
     ChangeOffer, ChangeStatus, ChangeStay, ChangedReservation, Changes, PendingChange, PreviewChange,
@@ -59,8 +73,18 @@ pub use details::{
     VAT_ID_CHARS_MAX,
 };
 pub use domain::FeeKind;
+pub use external::{
+    EXTERNAL_ID_CHARS_MAX, ExternalCharge, ExternalDetails, ExternalInvoice, ExternalReservation,
+    ExternalStatus, ExternalStay, PreviewRecording, RECORDED_MAX, RecordOutcome, RecordReservations,
+    Recorded, Source,
+};
 pub use extras::ExtraChoice;
-pub use find::{AddNote, FindReservations, ListNotes, NOTE_CHARS_MAX, NOTES_MAX, Note};
+pub use feed::{
+    AddFeed, BusyPeriod, FEED_EVENTS_MAX, FEED_INTERVAL_SECS, FEED_STALE_SECS, FEED_URL_BYTES_MAX, FEEDS_MAX,
+    Feed, FeedError, FeedEvent, FeedFetched, FeedKey, GetFeedKey, ListBusyPeriods, ListFeeds, RefreshFeed,
+    RemoveFeed, ReplaceFeedKey,
+};
+pub use find::{AddNote, FindReservations, ListNotes, NOTE_CHARS_MAX, NOTES_MAX, Note, RemoveNote};
 pub use folio::{Folio, FolioItem, FolioLine, ReceivedPayment, Refund, RefundStatus, Totals};
 pub use group::RoomGroup;
 pub use hold::{Cancel, CancelRoom, GetReservation, GetReservationByLink, Hold, Modify, PreviewCancelRoom};
@@ -69,6 +93,12 @@ pub use hotel::{
     ManagedHotel, Precondition, PutHotel,
 };
 pub use invalid::InvalidField;
+pub use invoice::{
+    Buyer, GetInvoice, INVOICE_LINES_MAX, INVOICES_MAX, Invoice, InvoiceContent, InvoiceDocument,
+    InvoiceLine, InvoiceReference, InvoiceStatus, IssueCreditNote, IssueInvoice, ListInvoices,
+    ListReservationInvoices, Recipient, Seller, VatAmount,
+};
+pub use invoiced::Invoiced;
 pub use link::{BookingLink, GetGuestContact, GuestContact, RevokeLinks, SendLink, booking_path};
 pub use list::{DayList, GetDayList, ListBy, ListReservations, Position, ReservationPage, merge_pages};
 pub use number::{BookingNumber, FindBooking, MailLink, NotABookingNumber};
@@ -85,17 +115,32 @@ pub use reconciliation::{
     PaidReservation, ReconcilePayment,
 };
 pub use refusal::{CurrencyUse, Refusal};
+pub use registration::{
+    GetGuestProfile, GuestProfile, PROFILE_STAYS_MAX, PostalAddress, Register, RegisteredGuest, Registration,
+};
+pub use report::{
+    AuditTask, Comparison, CountryFigures, GetNightAudit, GetReport, NightAudit, Overbooking, PICK_UP_DAYS,
+    PaymentFigures, PaymentKind, Performance, Report, ReportDay, SourceFigures,
+};
 pub use reservation::{Guest, Reservation};
 pub use review::ReviewStay;
+pub use room::{
+    AddOutage, AddRooms, Condition, EndOutage, ListRooms, NUMBERED_ROOMS_MAX, Outage, REASON_CHARS_MAX,
+    ROOM_NUMBER_CHARS_MAX, RemoveRoom, Room, RoomStatus, SetCondition, Signature, UpdateRoom,
+};
 pub use schedule::{PaymentSchedule, ScheduledCharge};
 pub use settings::{Configure, Settings};
 pub use sign_in::{CheckSignIn, RefundingAction, SignInStatus};
 pub use state::{CancelledBy, Settlement, State, Status};
 pub use stay::{Night, Stay, continued_stays};
+pub use tape_chart::{
+    AssignRoom, Bar, CHART_NIGHTS_MAX, GetChartRevision, GetTapeChart, RoomWarning, TapeChart,
+};
 pub use test_clock::{
     AdvanceTestClock, CreateTestClock, DeleteTestClock, GetHotelTime, GetTestClock, ListTestClocks,
     TEST_CLOCK_DAYS_MAX, TestClock,
 };
+pub use text_field::TextField;
 pub use timeline::{TimelineEntry, TimelineEvent};
 
 pub use domain::party::{CHILD_AGE_MAX, PartyError, ROOMS_MAX, check_children, check_party, default_guests};
@@ -159,6 +204,25 @@ protocol::contract! {
         RequestPayment,
         RetryCharge,
         WaiveFees,
+        AddRooms,
+        UpdateRoom,
+        RemoveRoom,
+        SetCondition,
+        AddOutage,
+        EndOutage,
+        AssignRoom,
+        PostLine,
+        ReverseLine,
+        RecordReservations,
+        IssueInvoice,
+        IssueCreditNote,
+        Register,
+        RemoveNote,
+        AddFeed,
+        RemoveFeed,
+        RefreshFeed,
+        FeedFetched,
+        ReplaceFeedKey,
     }
 
     /// The replies to commands.
@@ -173,6 +237,11 @@ protocol::contract! {
         TestClock(TestClock),
         Deleted(bool),
         Changed(ChangedReservation),
+        Room(Room),
+        Rooms(Vec<Room>),
+        Recorded(Vec<Recorded>),
+        Invoice(InvoiceStatus),
+        Feed(Feed),
     }
 
     /// Queries.
@@ -207,6 +276,19 @@ protocol::contract! {
         ListPastRetention,
         CheckSignIn,
         PreviewCancelRoom,
+        ListRooms,
+        GetTapeChart,
+        GetChartRevision,
+        GetReport,
+        GetNightAudit,
+        PreviewRecording,
+        GetInvoice,
+        ListInvoices,
+        ListReservationInvoices,
+        GetGuestProfile,
+        ListFeeds,
+        GetFeedKey,
+        ListBusyPeriods,
     }
 
     /// The replies to queries.
@@ -237,5 +319,17 @@ protocol::contract! {
         GuestReservations(Scanned<GuestReservation>),
         PastRetention(Scanned<ReservationId>),
         SignIn(SignInStatus),
+        Rooms(Vec<RoomStatus>),
+        TapeChart(TapeChart),
+        ChartRevision(u64),
+        Report(Comparison),
+        NightAudit(NightAudit),
+        RecordOutcomes(Vec<Result<RecordOutcome, InvalidField>>),
+        Invoice(InvoiceDocument),
+        Invoices(Vec<InvoiceStatus>),
+        GuestProfile(GuestProfile),
+        Feeds(Vec<Feed>),
+        FeedKey(FeedKey),
+        BusyPeriods(Vec<BusyPeriod>),
     }
 }

@@ -5,6 +5,7 @@ mod city;
 mod country;
 mod culture;
 mod info;
+pub mod inn;
 mod random;
 mod rooms;
 mod selling;
@@ -121,6 +122,7 @@ fn hotel(
         language: Some("en".to_owned()),
         translations: Vec::new(),
         colour: None,
+        invoicing: domain::Invoicing::default(),
     };
     info::add_to(&mut hotel);
     hotel.tourist_taxes = tourist_tax::tourist_taxes(&hotel);

@@ -24,9 +24,9 @@ const EPOCH: civil::Date = civil::date(1970, 1, 1);
 impl Date {
     /// The date with year, month and day.
     pub fn civil(self) -> civil::Date {
-        EPOCH
-            .checked_add(jiff::Span::new().days(self.0.clamp(-4_371_000, 2_932_000)))
-            .unwrap_or(civil::Date::MAX)
+        // A duration is several times faster than a `Span`, and search does this for each night that it prices.
+        let hours = i64::from(self.0.clamp(-4_371_000, 2_932_000)) * 24;
+        EPOCH.checked_add(jiff::SignedDuration::from_hours(hours)).unwrap_or(civil::Date::MAX)
     }
 
     /// The date `days` later.
@@ -48,7 +48,7 @@ impl Date {
 
 impl From<civil::Date> for Date {
     fn from(date: civil::Date) -> Self {
-        Self(date.since(EPOCH).map_or(i32::MAX, |span| span.get_days()))
+        Self((date.duration_since(EPOCH).as_hours() / 24) as i32)
     }
 }
 

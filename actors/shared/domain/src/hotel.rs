@@ -6,8 +6,8 @@ use serde::{Deserialize, Serialize};
 
 use crate::party::beds_needed;
 use crate::{
-    Cancellation, Colour, Currency, Date, Extra, HotelId, MealPlan, PaymentTerms, PriceRules, Promotion,
-    RatePlanId, RoomDetails, RoomTypeId, TaxRule, TimeOfDay, TouristTax, Translation,
+    Cancellation, Colour, Currency, Date, Extra, HotelId, Invoicing, MealPlan, PaymentTerms, PriceRules,
+    Promotion, RatePlanId, RoomDetails, RoomTypeId, TaxRule, TimeOfDay, TouristTax, Translation,
 };
 
 /// A hotel with its room types and rate plans.
@@ -71,20 +71,26 @@ pub struct Hotel {
     pub translations: Vec<Translation>,
     /// The colour of its pages, mails and documents.
     pub colour: Option<Colour>,
+    pub invoicing: Invoicing,
 }
 
 impl Hotel {
-    /// A name of the hotel's town with the postcode, in the order of its country: `3920 Zermatt`, `Oban PA34 4LS`.
+    /// A name of the hotel's town, [with its postcode](with_postcode).
     pub fn with_postcode(&self, town: &str) -> String {
-        const POSTCODE_LAST: [&str; 18] = [
-            "AU", "BD", "CA", "GB", "GG", "ID", "IE", "IM", "IN", "JE", "JP", "KR", "MT", "NZ", "SG", "TH",
-            "US", "ZA",
-        ];
-        match &self.postcode {
-            None => town.to_owned(),
-            Some(postcode) if POSTCODE_LAST.contains(&self.country.as_str()) => format!("{town} {postcode}"),
-            Some(postcode) => format!("{postcode} {town}"),
-        }
+        with_postcode(town, self.postcode.as_deref(), &self.country)
+    }
+}
+
+/// A town with its postcode, in the order of its country: `3920 Zermatt`, `Oban PA34 4LS`.
+pub fn with_postcode(town: &str, postcode: Option<&str>, country: &str) -> String {
+    const POSTCODE_LAST: [&str; 18] = [
+        "AU", "BD", "CA", "GB", "GG", "ID", "IE", "IM", "IN", "JE", "JP", "KR", "MT", "NZ", "SG", "TH", "US",
+        "ZA",
+    ];
+    match postcode {
+        None => town.to_owned(),
+        Some(postcode) if POSTCODE_LAST.contains(&country) => format!("{town} {postcode}"),
+        Some(postcode) => format!("{postcode} {town}"),
     }
 }
 

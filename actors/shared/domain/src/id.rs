@@ -93,6 +93,12 @@ ids! {
     SecurityEntryId "log_";
     /// An extra of a hotel.
     ExtraId "ext_";
+    /// A numbered room of a hotel.
+    RoomId "rom_";
+    /// An invoice, or the credit note that cancels one.
+    InvoiceId "inv_";
+    /// A portal's calendar feed of a room.
+    FeedId "fed_";
 }
 
 const SLOT_BITS: u128 = 0xffff << 112;

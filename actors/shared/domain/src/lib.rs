@@ -14,6 +14,7 @@ pub mod email;
 mod extra;
 mod hotel;
 mod id;
+mod invoicing;
 mod meal_plan;
 mod money;
 pub mod party;
@@ -33,11 +34,12 @@ pub use adjustment::{Adjustment, FeeKind};
 pub use colour::{Colour, ColourError};
 pub use date::{Date, StayDates, StayError};
 pub use extra::{BookedExtra, Extra, ExtraTax, ExtraUnit};
-pub use hotel::{Hotel, HotelTimes, RatePlan, RoomType, Season};
+pub use hotel::{Hotel, HotelTimes, RatePlan, RoomType, Season, with_postcode};
 pub use id::{
-    EndpointId, EventId, ExtraId, HotelId, IdError, PaymentId, PhotoId, RatePlanId, RefundId, ReservationId,
-    ReviewId, RoomTypeId, SecurityEntryId, UserId,
+    EndpointId, EventId, ExtraId, FeedId, HotelId, IdError, InvoiceId, PaymentId, PhotoId, RatePlanId,
+    RefundId, ReservationId, ReviewId, RoomId, RoomTypeId, SecurityEntryId, UserId,
 };
+pub use invoicing::{DocumentNumber, Invoicing, is_iban};
 pub use meal_plan::{MealPlan, MealPlanError};
 pub use money::{Currency, CurrencyError, Money};
 pub use price_rules::{

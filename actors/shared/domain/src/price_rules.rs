@@ -132,6 +132,11 @@ impl PriceRules {
         found.into_iter().filter_map(|(applies, obstacle)| applies.then_some(obstacle))
     }
 
+    /// Whether some stay has [obstacles](Self::obstacles).
+    pub fn is_restricted(&self) -> bool {
+        !self.restrictions.is_empty() || self.advance_days_min > 0 || self.advance_days_max.is_some()
+    }
+
     pub fn allows_arrival(&self, day: Date) -> bool {
         self.restrictions_on(day).all(|rule| !rule.closed_to_arrival)
     }

@@ -61,6 +61,13 @@ pub fn total(sum_of_nights: i64, taxes: &[TaxRule], currency: Currency) -> i64 {
 /// `numerator` / `denominator`, rounded half up to an amount that can be charged.
 pub fn round(numerator: i128, denominator: i128, currency: Currency) -> i64 {
     let increment = currency.rounding_increment();
+    // Division in 128 bits is slow, and search rounds each price.
+    if let (Ok(numerator), Ok(denominator @ 1..), 1) =
+        (u64::try_from(numerator), u32::try_from(denominator), increment)
+        && numerator < 1 << 62
+    {
+        return ((2 * numerator + u64::from(denominator)) / (2 * u64::from(denominator))) as i64;
+    }
     let steps = half_up(numerator, denominator * i128::from(increment));
     i64::try_from(steps * i128::from(increment)).unwrap_or(if steps < 0 { i64::MIN } else { i64::MAX })
 }

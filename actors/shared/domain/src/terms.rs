@@ -68,7 +68,7 @@ impl PaymentTerms {
     }
 }
 
-/// What confirms a booking, from the most to the least. Stored: variants are only appended.
+/// The payment that is due when booking, from the most to the least. Stored: variants are only appended.
 #[derive(Debug, Clone, Copy, Default, PartialEq, Eq, PartialOrd, Ord, Serialize, Deserialize)]
 pub enum PaymentDue {
     /// The total.

@@ -11,7 +11,9 @@ use crate::{message, text};
 pub fn folio_text(locale: Locale, item: &FolioItem, amount: i64) -> String {
     match item {
         FolioItem::RoomNight { room_name, rooms } => rooms_text(*rooms, room_name),
-        FolioItem::Extra { name, quantity } => rooms_text(*quantity, name),
+        FolioItem::Extra { name, quantity } | FolioItem::Incidental { name, quantity } => {
+            rooms_text(*quantity, name)
+        }
         FolioItem::Tax { name, .. } => name.clone(),
         _ => folio_key(item, amount).map(|key| message(locale, key, &[])).unwrap_or_default(),
     }
@@ -20,12 +22,16 @@ pub fn folio_text(locale: Locale, item: &FolioItem, amount: i64) -> String {
 /// The key of the message in [`folio_text`]; `None` for rooms, extras and taxes, which the hotel names.
 pub const fn folio_key(item: &FolioItem, amount: i64) -> Option<&'static str> {
     Some(match item {
-        FolioItem::RoomNight { .. } | FolioItem::Extra { .. } | FolioItem::Tax { .. } => return None,
+        FolioItem::RoomNight { .. }
+        | FolioItem::Extra { .. }
+        | FolioItem::Incidental { .. }
+        | FolioItem::Tax { .. } => return None,
         FolioItem::Fee(FeeKind::Change) => "folio-change-fee",
         FolioItem::Fee(FeeKind::Cancellation | FeeKind::RoomCancellation) => "folio-cancellation-fee",
         FolioItem::Fee(FeeKind::NoShow) => "folio-no-show-fee",
         FolioItem::Fee(FeeKind::EarlyDeparture) => "folio-departure-fee",
         FolioItem::Discount => "folio-discount",
+        FolioItem::PaidElsewhere => "folio-paid-elsewhere",
         FolioItem::Payment(_) => "folio-payment",
         FolioItem::Refund(_) if amount < 0 => "folio-refund-failed",
         FolioItem::Refund(_) => "folio-refund",

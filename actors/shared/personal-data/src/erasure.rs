@@ -200,7 +200,7 @@ impl PersonalData {
         let mut kept: Vec<_> = invoices
             .map(|found| Kept {
                 description: format!(
-                    "The receipts and credit notes of booking {}, with the guest's name and the buyer's address, as tax law requires",
+                    "The invoices, receipts and credit notes of booking {}, with the guest's name and the buyer's address, as tax law requires",
                     BookingNumber::from(found.id)
                 ),
                 reservation_id: Some(found.id.to_string()),

@@ -89,12 +89,20 @@ struct ExportedReservation {
     guest: Guest,
     /// The guest's earlier addresses
     former_emails: Vec<String>,
+    /// The country of residence
+    country: Option<String>,
     /// Special requests
     requests: Option<String>,
     /// The planned time of arrival
     arrival_time: Option<String>,
     /// The buyer on receipts
     invoice_address: Option<InvoiceAddress>,
+    /// The registration form
+    registration: Option<api_types::Registration>,
+    /// The numbers of its invoices
+    invoice_numbers: Vec<String>,
+    /// The buyers on its invoices
+    invoice_buyers: Vec<api_types::Buyer>,
     /// The booker's own reference
     reference: Option<String>,
     /// Notes of the hotel's staff
@@ -191,7 +199,9 @@ fn money(money: domain::Money) -> Money {
     Money::new(money.amount, money.currency)
 }
 
-fn reservation(GuestReservation { reservation, hotel_name, .. }: GuestReservation) -> ExportedReservation {
+fn reservation(
+    GuestReservation { reservation, hotel_name, invoices, .. }: GuestReservation,
+) -> ExportedReservation {
     let language = Some(reservation.details.language.clone()).filter(|tag| !tag.is_empty());
     ExportedReservation {
         id: reservation.id.to_string(),
@@ -210,9 +220,16 @@ fn reservation(GuestReservation { reservation, hotel_name, .. }: GuestReservatio
         total: money(reservation.total()),
         guest: Guest { language, ..reservation.guest.into() },
         former_emails: reservation.former_emails.into_iter().filter(|email| !email.is_empty()).collect(),
+        country: reservation.details.country,
         requests: reservation.requests,
         arrival_time: reservation.details.arrival.map(|time| time.to_string()),
         invoice_address: reservation.details.invoice.map(Into::into),
+        registration: reservation.registration.map(Into::into),
+        invoice_numbers: reservation.invoices.into_iter().map(|one| one.invoice.number).collect(),
+        invoice_buyers: invoices
+            .into_iter()
+            .filter_map(|invoice| Some(invoice.recipient?.buyer.into()))
+            .collect(),
         reference: reservation.reference,
         notes: reservation.notes.into_iter().map(|note| note.text).collect(),
         created_at: reservation.created_at.into(),

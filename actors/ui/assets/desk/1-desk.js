@@ -1,6 +1,23 @@
 // Enhancements only: the front desk works without this script.
 (() => {
   "use strict";
+  // G and then a letter opens the page with that access key; / leads to the search, and ? to the list of these keys.
+  const pages = [...document.querySelectorAll(".bar nav [accesskey]")];
+  for (const page of pages) {
+    const entry = document.querySelector("[data-shortcuts]").appendChild(document.createElement("li"));
+    entry.appendChild(document.createElement("kbd")).textContent = page.accessKey.toUpperCase();
+    entry.append(` ${page.textContent}`);
+  }
+  let previous = "";
+  document.addEventListener("keydown", (event) => {
+    if (!pages.length || event.ctrlKey || event.metaKey || event.altKey || event.target.closest("input, select, textarea")) return;
+    if (previous === "g") pages.find((page) => page.accessKey === event.key.toLowerCase())?.click();
+    if (event.key === "/") { event.preventDefault(); document.getElementById("seek")?.focus(); }
+    if (event.key === "?") { const help = document.getElementById("shortcuts"); help.open = true; help.firstElementChild.focus(); }
+    previous = event.key.toLowerCase();
+  });
+  for (const button of document.querySelectorAll("[data-print]")) button.addEventListener("click", () => print());
+  document.getElementById("payment-invoice")?.addEventListener("change", ({ target }) => { target.form.elements.amount.value = target.selectedOptions[0].dataset.amount; });
   // The arrow keys go from entry to entry of a list.
   for (const list of document.querySelectorAll(".guests")) {
     list.addEventListener("keydown", (event) => {
@@ -39,7 +56,7 @@
     button.hidden = false;
     button.addEventListener("click", () => {
       field.select();
-      navigator.clipboard?.writeText(field.value).then(() => { button.textContent = "Copied"; }, () => {});
+      navigator.clipboard?.writeText(field.value).then(() => { button.textContent = document.body.dataset.copied; }, () => {});
     });
   }
   // A menu closes when something else is clicked or focused, and with Escape.

@@ -2,7 +2,8 @@
 
 use contracts::HotelTask;
 use contracts::reservations::{
-    CheckIn, CheckOut, DeskAction, NoShow, RefundingAction, Reservation, Reservations, Status, Undo,
+    CheckIn, CheckOut, DeskAction, GetReservation, NoShow, RefundingAction, Reservation, Reservations,
+    Status, Undo,
 };
 use domain::{Money, ReservationId};
 use group::Failure;
@@ -15,13 +16,20 @@ use super::words;
 use crate::context::{Fields, PageContext};
 use crate::error::PageError;
 use crate::recent_sign_in;
+use crate::text::text;
+
+/// The value of the field `action` of a form whose page has shown the warnings.
+pub(super) const ANYWAY: &str = "anyway";
 
 #[handler]
 pub(super) async fn check_in(
-    context: PageContext,
+    mut context: PageContext,
     path: Path<(String, String)>,
     fields: Fields,
 ) -> Result<Response, PageError> {
+    if let Some(warning) = warn(&mut context, &path, &fields, Status::Confirmed).await? {
+        return Ok(warning);
+    }
     act(context, path, fields, |reservation| CheckIn { reservation }).await
 }
 
@@ -42,6 +50,8 @@ pub(super) async fn check_out(
         let id = path.1.parse().map_err(|_| PageError::NotFound)?;
         let call = staff(&mut context).await?;
         recent_sign_in::require(&context, &call, id, RefundingAction::CheckOut(departure(id))).await?;
+    } else if let Some(warning) = warn(&mut context, &path, &fields, Status::CheckedIn).await? {
+        return Ok(warning);
     }
     act(context, path, fields, departure).await
 }
@@ -78,6 +88,36 @@ pub(super) const fn undoable(status: Status) -> Option<&'static str> {
         Status::NoShow => Some("no-show"),
         Status::Held | Status::Confirmed | Status::Expired | Status::Cancelled => None,
     }
+}
+
+/// Leads to the booking if it has this status and a warning that the clerk has not seen. That page offers to go on anyway.
+async fn warn(
+    context: &mut PageContext,
+    (hotel, id): &(String, String),
+    fields: &Fields,
+    status: Status,
+) -> Result<Option<Response>, PageError> {
+    context.check_form(fields)?;
+    if fields.get("action") == ANYWAY {
+        return Ok(None);
+    }
+    let desk = Desk::open(context, hotel, HotelTask::Bookings).await?;
+    let reservation = id.parse().map_err(|_| PageError::NotFound)?;
+    let Ok(found) = context.site.dependencies.client.call(&desk.call, GetReservation { reservation }).await
+    else {
+        return Ok(None);
+    };
+    if found.status() != status || words::warnings(context, &found, &desk.rooms(context).await?).is_empty() {
+        return Ok(None);
+    }
+    context.flash(
+        "heed",
+        match status {
+            Status::Confirmed => text!(context.locale, "desk-name-not-checked", name = &found.guest.name),
+            _ => text!(context.locale, "desk-name-not-checked-out", name = &found.guest.name),
+        },
+    );
+    Ok(Some(context.redirect(&desk.href(&format!("/bookings/{reservation}")))))
 }
 
 async fn act<M>(

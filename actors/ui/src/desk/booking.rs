@@ -1,11 +1,17 @@
 //! One booking for staff: stay, guest, notes, payments, emails and history.
 
+pub(super) mod bill;
+pub(super) mod card;
 mod changes;
 mod collection;
 mod departure;
+pub(super) mod guest;
 mod history;
+pub(super) mod invoice;
 mod money;
+pub(super) mod moves;
 mod rooms;
+pub(super) mod stay;
 
 pub(super) use changes::{add_note, cancel, change_guest, read_guest, send_mail};
 pub(super) use collection::{charge_again, send_link, waive};
@@ -15,7 +21,7 @@ pub(super) use rooms::{cancel_room, name_guest};
 use contracts::HotelTask;
 use contracts::payments::ListReservationPayments;
 use contracts::reservations::{
-    BookingNumber, GetReservation, GuestDetails, Owner, Refusal, Reservation, Status,
+    BookingNumber, GetReservation, GuestDetails, Refusal, Reservation, Source, Status,
 };
 use domain::ReservationId;
 use group::Failure;
@@ -24,11 +30,13 @@ use poem::{Response, handler};
 use serde_json::{Value, json};
 
 use super::frame::{Desk, Section};
-use super::{today, words};
+use super::{actions, today, words};
 use crate::context::{Fields, PageContext};
 use crate::error::PageError;
 use crate::format;
 use crate::pages::details::invoice_text;
+use crate::pages::search::escape;
+use crate::text::text;
 use crate::view::{Form, HotelView, StaySummary};
 
 /// The fields of the guest's details.
@@ -74,7 +82,7 @@ impl Opened {
         Self::read(context, &hotel, &reservation).await
     }
 
-    /// Returns to the booking, which shows the result, or the reason for a refusal. `section` begins with `#` or is empty.
+    /// Returns to the booking, which shows the result, or the reason for a refusal. `section` follows its path.
     fn show_result<R: Explain>(
         &self,
         mut context: PageContext,
@@ -91,6 +99,16 @@ impl Opened {
             Err(failure) => return Err(failure.into()),
         }
         Ok(context.redirect(&format!("{}{section}", self.href())))
+    }
+
+    /// The page that a form leads back to: the tape chart that `back` has the query of, or else the booking.
+    fn way_back(&self, fields: &Fields) -> String {
+        match fields.get("back").split_once('_') {
+            Some((from, days)) => {
+                self.desk.href(&format!("/chart?from={}&days={}", escape(from), escape(days)))
+            }
+            None => self.href(),
+        }
     }
 
     fn href(&self) -> String {
@@ -132,8 +150,7 @@ async fn page(
     // The page is shown without payments while their service is unavailable.
     let payments = client.call(&desk.call, ListReservationPayments { reservation: id }).await.ok();
     let names = history::names(context, &desk, &reservation, &reservation.notes).await;
-    // The desk is in English.
-    let (locale, now) = (context.locale.in_english(), context.hotel_now);
+    let (locale, now) = (context.locale, context.hotel_now);
     let hotel = HotelView {
         locale: context.locale,
         profile: desk.hotel.clone(),
@@ -146,25 +163,31 @@ async fn page(
         logo: None,
     };
     let stay = StaySummary::booked(&reservation, &hotel, locale, now).without_paid_taxes(&reservation);
-    let (word, pill) = words::status(reservation.status());
+    let (word, pill) = words::status(context.locale, reservation.status());
     let mut row = today::row(context, &desk, &reservation);
     if let (Some((name, label)), Some(actions)) =
         (rare_action(&desk, &reservation, now), row["actions"].as_array_mut())
     {
-        actions.insert(0, json!({ "href": format!("{href}/{name}"), "label": label, "kind": "quiet" }));
+        actions.insert(0, json!({ "href": format!("{href}/{name}"), "label": text!(context.locale, label), "kind": "quiet" }));
     }
+    let numbered = desk.rooms(context).await?;
+    let warnings =
+        warn(locale, &mut row, words::warnings(context, &reservation, &numbered), reservation.status());
     let is_confirmed = reservation.was_confirmed();
-    let departure = departure::view(context, &desk, &reservation).await;
+    let departure = departure::view(context, &desk, &reservation).await.filter(|_| !reservation.is_day_use);
     let rooms = rooms::view(context, &desk, &reservation).await;
     let view = json!({
         "done": done, "href": href, "number": id.to_string(), "booking_number": BookingNumber::from(id).to_string(), "word": word, "pill": pill, "stay": stay, "form": form,
-        "guest": { "name": reservation.guest.name, "email": reservation.guest.email, "phone": reservation.guest.phone,
+        "guest": { "seen": changes::guest_tag(&reservation), "name": reservation.guest.name, "email": reservation.guest.email, "phone": reservation.guest.phone,
             "requests": reservation.requests, "dial": reservation.guest.phone.as_deref().map(format::dialled) },
         "details": guest_details(locale, &reservation.details),
         "reference": reservation.reference, "booked": booked(context, &reservation),
-        "left_early": (reservation.departure() < reservation.dates().check_out()).then(|| format::day(locale, reservation.dates().check_out())),
+        "is_day_use": reservation.is_day_use, "invoices": invoice::view(context, &desk, &reservation).await?,
+        "profile": guest::summary(context, &desk, &reservation).await?,
+        "left_early": (!reservation.is_day_use && reservation.departure() < reservation.dates().check_out()).then(|| format::day(locale, reservation.dates().check_out())),
         "has_terms": matches!(reservation.status(), Status::Held | Status::Confirmed),
-        "row": row, "folio": crate::folio::view(locale, &reservation, true, &[]),
+        "row": row, "warnings": warnings, "bill": bill::view(context, &desk, &reservation, &names),
+        "assigned": moves::view(&desk, &reservation, &numbered), "country": reservation.details.country,
         "departure": departure, "rooms": rooms, "collection": collection::view(context, &reservation),
         "money": money::view(context, &desk, &reservation, payments.as_deref()),
         "can_change": reservation.erased_at.is_none()
@@ -178,7 +201,22 @@ async fn page(
         "timeline": history::timeline(context, &desk, &reservation, &names),
     });
     let title = reservation.guest.name.clone();
-    desk.page(context, "desk/booking.html", Section::Other, &title, view)
+    desk.titled_page(context, "desk/booking.html", Section::Other, &title, view)
+}
+
+/// Returns the warnings if the row has the action that they are about. Its button then says so.
+fn warn(locale: format::Locale, row: &mut Value, warnings: Vec<String>, status: Status) -> Vec<String> {
+    let path = if status == Status::Confirmed { "/check-in" } else { "/check-out" };
+    let mut actions = row["actions"].as_array_mut().into_iter().flatten().filter(|_| !warnings.is_empty());
+    let Some(action) =
+        actions.find(|action| action["href"].as_str().is_some_and(|href| href.ends_with(path)))
+    else {
+        return Vec::new();
+    };
+    action["label"] =
+        text!(locale, "desk-action-anyway", action = action["label"].as_str().unwrap_or_default()).into();
+    (action["kind"], action["action"]) = ("second".into(), actions::ANYWAY.into());
+    warnings
 }
 
 /// Actions that are possible but not in the day's list, so that nobody presses it for a guest who is only late or goes out: a
@@ -192,11 +230,13 @@ fn rare_action(
     let (date, arrival) = (format::today_in(now, zone), reservation.dates().check_in());
     let is_expected = (date, format::local_time(now, zone)) >= (arrival, desk.hotel.times.check_in.parts());
     match reservation.status() {
-        Status::Confirmed if desk.today == arrival && is_expected => Some(("no-show", "No-show")),
+        Status::Confirmed if desk.today == arrival && is_expected => Some(("no-show", "desk-no-show")),
         // The guest arrives for the coming night, before the last one's business day has ended.
-        Status::Confirmed if desk.today < arrival && date == arrival => Some(("check-in", "Check in early")),
+        Status::Confirmed if desk.today < arrival && date == arrival => {
+            Some(("check-in", "desk-check-in-early"))
+        }
         Status::CheckedIn if desk.today < reservation.departure() && date >= reservation.departure() => {
-            Some(("check-out", "Check out"))
+            Some(("check-out", "desk-check-out"))
         }
         _ => None,
     }
@@ -204,21 +244,31 @@ fn rare_action(
 
 /// Guest details other than special requests, one per line.
 fn guest_details(locale: format::Locale, details: &GuestDetails) -> Vec<String> {
-    let arrival = details.arrival.map(|time| format!("Arrives at about {}", format::time(locale, time)));
-    let name = language::Language::of_tag(&details.language).map(language::Language::english_name);
+    let arrival = details
+        .arrival
+        .map(|time| text!(locale, "desk-arrives-at-about-time", time = format::time(locale, time)));
+    let name = language::Language::of_tag(&details.language).map(|known| words::language(locale, known));
     let language = Some(name.unwrap_or(&details.language)).filter(|language| !language.is_empty());
-    let language = language.map(|language| format!("Gets emails in {language}"));
-    let invoice = details.invoice.as_ref().map(|invoice| format!("Invoice to {}", invoice_text(invoice)));
+    let language =
+        language.map(|language| text!(locale, "desk-gets-emails-in-language", language = language));
+    let invoice = details
+        .invoice
+        .as_ref()
+        .map(|invoice| text!(locale, "desk-invoice-to-invoice-text", invoice_text = invoice_text(invoice)));
     [arrival, invoice, language].into_iter().flatten().collect()
 }
 
 /// When and how it was booked.
 fn booked(context: &PageContext, reservation: &Reservation) -> String {
     let at = format::instant(context.locale, reservation.created_at, &reservation.time_zone);
-    let how = match reservation.owner {
-        Owner::Hotel(_) => "at the front desk",
-        Owner::Account(_) | Owner::Session(_) => "online",
-        Owner::Client(_) => "through a partner",
-    };
-    format!("Booked {how} on {at}")
+    match &reservation.source {
+        Source::FrontDesk => text!(context.locale, "desk-booked-at-front-desk", at = &at),
+        Source::Website => text!(context.locale, "desk-booked-online-on-at", at = &at),
+        Source::Partner => text!(context.locale, "desk-booked-through-partner", at = &at),
+        Source::Import { .. } => text!(context.locale, "desk-imported-on-at", at = &at),
+        Source::Channel { name, commission, .. } => {
+            let commission = format::amount(context.locale, *commission, reservation.currency);
+            text!(context.locale, "desk-booked-through-name", name = name, at = &at, commission = &commission)
+        }
+    }
 }

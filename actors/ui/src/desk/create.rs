@@ -13,6 +13,7 @@ use super::settings::fields::{explain, number};
 use crate::context::{Fields, PageContext};
 use crate::error::PageError;
 use crate::format::{self, parse_amount};
+use crate::text::text;
 use crate::view::Form;
 
 const FIELDS: [&str; 18] = [
@@ -41,16 +42,20 @@ pub(super) async fn show(mut context: PageContext) -> Result<Response, PageError
     let call = staff(&mut context).await?;
     require_creator(&context, &call).await?;
     let mut form = Form::of(&FIELDS);
-    let usual =
-        [("room", "Double room"), ("sleeps", "2"), ("rooms", "1"), ("plan", "Flexible"), ("free", "24")];
-    for (name, value) in usual.into_iter().chain([("fee", "100"), ("stars", "0")]) {
+    for (name, value) in [("sleeps", "2"), ("rooms", "1"), ("free", "24"), ("fee", "100"), ("stars", "0")] {
         form.values.insert(name, value.to_owned());
     }
+    form.values.insert("room", text!(context.locale, "desk-double-room"));
+    form.values.insert("plan", text!(context.locale, "desk-flexible"));
     page(&mut context, form)
 }
 
 fn page(context: &mut PageContext, form: Form) -> Result<Response, PageError> {
-    context.form_page("desk/create.html", "New hotel", json!({ "form": form, "desk": null }))
+    context.form_page(
+        "desk/create.html",
+        &text!(context.locale, "desk-new-hotel"),
+        json!({ "form": form, "desk": null }),
+    )
 }
 
 /// Whether the user may create hotels.
@@ -76,7 +81,7 @@ pub(super) async fn create(
     let location = match Location::of(&fields) {
         Ok(location) => location,
         Err((field, why)) => {
-            form.field_error(field, why);
+            form.field_error(field, text!(context.locale, why));
             return page(&mut context, form);
         }
     };
@@ -92,17 +97,14 @@ pub(super) async fn create(
     let created: Result<Value, Problem> = api.post(&["v1", "properties"], &hotel).await;
     match created {
         Ok(created) => {
-            context.flash(
-                "",
-                "The hotel has been created. Check its details and taxes, put it on sale, and invite its staff.",
-            );
+            context.flash("", text!(context.locale, "desk-hotel-created-check-details"));
             let id = created["id"].as_str().unwrap_or_default();
             Ok(context.redirect(&format!("/desk/{id}/hotel")))
         }
         Err(problem) if problem.kind().slug == "reference-taken" => {
             form.field_error(
                 "name",
-                format!("There is already a hotel with this name in {}.", location.city),
+                text!(context.locale, "desk-there-already-hotel", city = &location.city),
             );
             page(&mut context, form)
         }
@@ -110,13 +112,14 @@ pub(super) async fn create(
             Err(PageError::Unavailable(group::Unavailable::new(group::Why::Overloaded)))
         }
         Err(problem) => {
-            let errors = problem.errors().iter().map(|error| explain(&error.pointer, &error.detail));
+            let errors =
+                problem.errors().iter().map(|error| explain(context.locale, &error.pointer, &error.detail));
             let errors: Vec<_> = errors.collect();
             let text = match errors.as_slice() {
                 [] => problem.detail_text().unwrap_or(problem.kind().title).to_owned(),
                 errors => errors.join(" "),
             };
-            form.fail("The hotel was not created", &text);
+            form.fail(&text!(context.locale, "desk-hotel-not-created"), &text);
             page(&mut context, form)
         }
     }
@@ -134,10 +137,10 @@ fn description(
     };
     let parsed = currency
         .parse::<domain::Currency>()
-        .map_err(|_| ("currency", "Please enter the code of a currency, such as EUR.".to_owned()))?;
+        .map_err(|_| ("currency", text!(context.locale, "desk-enter-code-of-currency")))?;
     let price = parse_amount(context.locale, fields.get("amount"), format::minor_digits(parsed))
         .filter(|price| price.at_least == price.at_most)
-        .ok_or_else(|| ("amount", "Please enter an amount, such as 120.".to_owned()))?;
+        .ok_or_else(|| ("amount", text!(context.locale, "desk-enter-amount-such")))?;
     let mut cancellation = json!({ "penalty_percent": number(fields.get("fee")) });
     if !fields.get("free").is_empty() {
         cancellation["free_until_hours"] = number(fields.get("free"));

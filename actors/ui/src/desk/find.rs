@@ -10,9 +10,9 @@ use serde_json::{Value, json};
 use super::frame::{Desk, Section};
 use super::words;
 use crate::context::{Fields, PageContext};
-use crate::desk::words::count;
 use crate::error::PageError;
 use crate::format;
+use crate::text::text;
 
 /// The most bookings on the page.
 const FOUND_MAX: u32 = 60;
@@ -48,18 +48,18 @@ pub(super) async fn find(
     let rows = |list: &[Reservation]| list.iter().map(|one| row(&context, &desk, one)).collect::<Vec<_>>();
     let view = json!({
         "q": text, "more": more,
-        "lists": [{ "title": "In house and expected", "rows": rows(&now) }, { "title": "Earlier and cancelled", "rows": rows(&past) }],
+        "lists": [{ "title": text!(context.locale, "desk-in-house-and-expected"), "rows": rows(&now) }, { "title": text!(context.locale, "desk-earlier-and-cancelled"), "rows": rows(&past) }],
     });
-    desk.page(&mut context, "desk/find.html", Section::Other, "Search", view)
+    desk.page(&mut context, "desk/find.html", Section::Other, "desk-search", view)
 }
 
 fn row(context: &PageContext, desk: &Desk, one: &Reservation) -> Value {
-    let (word, pill) = words::status(one.status());
+    let (word, pill) = words::status(context.locale, one.status());
     let stay = one.dates();
     json!({
         "href": desk.href(&format!("/bookings/{}", one.id)), "name": one.guest.name, "room": words::rooms(one),
         "contact": one.guest.phone.as_ref().unwrap_or(&one.guest.email),
-        "from": format::day(context.locale, stay.check_in()), "nights": count(stay.length(), "night"),
+        "from": format::day(context.locale, stay.check_in()), "nights": text!(context.locale, "nights", nights = stay.length()),
         "word": word, "pill": pill, "due": words::due(context, one),
     })
 }

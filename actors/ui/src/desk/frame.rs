@@ -2,10 +2,10 @@
 
 use std::cmp::Ordering;
 
-use contracts::reservations::{GetManagedHotel, ListManagedHotels, ManagedHotel};
+use contracts::reservations::{GetManagedHotel, ListManagedHotels, ListRooms, ManagedHotel, RoomStatus};
 use contracts::users::GetOwnRole;
 use contracts::{HotelRole, HotelTask};
-use domain::{Date, Hotel, HotelId};
+use domain::{Date, Hotel, HotelId, RoomTypeId};
 use group::{Call, Failure};
 use poem::Response;
 use serde::Serialize;
@@ -13,8 +13,9 @@ use serde_json::{Value, json};
 
 use crate::context::PageContext;
 use crate::error::PageError;
-use crate::format::{Locale, business_date};
+use crate::format::business_date;
 use crate::pages::lookup;
+use crate::text::{DESK_LANGUAGES, text};
 
 /// The most other hotels in the menu. The page `/desk` has all of them.
 const MENU_MAX: u32 = 12;
@@ -39,7 +40,11 @@ pub(super) struct Desk {
 #[serde(rename_all = "lowercase")]
 pub(super) enum Section {
     Today,
+    Chart,
     New,
+    Invoices,
+    Housekeeping,
+    Reports,
     Rates,
     Hotel,
     Reviews,
@@ -51,8 +56,7 @@ pub(super) enum Section {
 
 /// A call as the signed-in user. Others sign in first, and then return to this page.
 pub(super) async fn staff(context: &mut PageContext) -> Result<Call, PageError> {
-    // The front desk is in English.
-    context.locale = Locale::DEFAULT;
+    context.locale = context.locale.among(&DESK_LANGUAGES);
     match context.as_user().await? {
         Some(call) => Ok(call),
         None => Err(PageError::SignInRequired(context.path().to_owned())),
@@ -82,8 +86,12 @@ impl Desk {
         // The services check the role in any case. Without an answer, the page is shown as for managers.
         let role = role.ok().flatten().unwrap_or(HotelRole::Manager);
         if !role.may(task) {
-            let (start, own) =
-                (format!("/desk/{id}"), if role.may(HotelTask::Rates) { "/rates" } else { "" });
+            let start = format!("/desk/{id}");
+            let own = match role {
+                HotelRole::Manager | HotelRole::Receptionist => "",
+                HotelRole::RevenueManager => "/rates",
+                HotelRole::Housekeeper => "/housekeeping",
+            };
             let explained = context.path() != start;
             return Err(PageError::OtherRole { path: format!("{start}{own}"), explained });
         }
@@ -101,8 +109,35 @@ impl Desk {
         format!("/desk/{}{path}", self.hotel.id)
     }
 
-    /// A page of this hotel.
+    /// The numbered rooms, by number.
+    pub async fn rooms(&self, context: &PageContext) -> Result<Vec<RoomStatus>, PageError> {
+        Ok(context.site.dependencies.client.call(&self.call, ListRooms { hotel: self.hotel.id }).await?)
+    }
+
+    /// The name of a room type.
+    pub fn room_type_name(&self, id: RoomTypeId) -> &str {
+        self.hotel
+            .room_types
+            .iter()
+            .find(|room_type| room_type.id == id)
+            .map_or("", |room_type| &room_type.name)
+    }
+
+    /// A page of this hotel. `title` is the key of a message.
     pub fn page(
+        &self,
+        context: &mut PageContext,
+        template: &str,
+        section: Section,
+        title: &'static str,
+        view: Value,
+    ) -> Result<Response, PageError> {
+        let title = text!(context.locale, title);
+        self.titled_page(context, template, section, &title, view)
+    }
+
+    /// A page of this hotel, with any text as its title.
+    pub fn titled_page(
         &self,
         context: &mut PageContext,
         template: &str,
@@ -116,6 +151,7 @@ impl Desk {
             "name": self.hotel.name, "city": self.hotel.city, "href": self.href(""), "section": section,
             "others": others.collect::<Vec<_>>(), "active": self.hotel.active,
             "bookings": self.role.may(HotelTask::Bookings), "rates": self.role.may(HotelTask::Rates),
+            "housekeeping": self.role.may(HotelTask::Housekeeping), "reports": self.role.may(HotelTask::Reports),
             "manager": self.role.may(HotelTask::Hotel),
         });
         context.form_page(template, title, view)

@@ -5,6 +5,8 @@ use gazetteer::{Cities, CityRecord, Doubt, Lookup, Whereabouts};
 use serde_json::{Value, json};
 
 use crate::context::Fields;
+use crate::format::Locale;
+use crate::text::text;
 
 /// The fields of the forms.
 pub(super) const FIELDS: [&str; 6] = ["city", "postcode", "region", "country", "location", "time_zone"];
@@ -20,36 +22,34 @@ pub(super) struct Location {
 
 impl Location {
     /// # Errors
-    /// The field that is missing or cannot be read, and why.
+    /// The field that is missing or cannot be read, and the key of the message that says why.
     pub fn of(fields: &Fields) -> Result<Self, (&'static str, &'static str)> {
         let (cities, town) = (Cities::new(), fields.get("city"));
         if town.is_empty() {
-            return Err(("city", "Please type the name of the city, town or village."));
+            return Err(("city", "desk-type-name-of-city"));
         }
         let country = match fields.get("country") {
             "" => None,
             typed => {
-                let why = "Please type the name or the code of a country, such as Switzerland or CH.";
+                let why = "desk-type-name-or-code";
                 Some(cities.country_named(typed).ok_or(("country", why))?.code)
             }
         };
         let position = match fields.get("location") {
             "" => None,
-            typed => {
-                Some(position(typed).ok_or(("location", "Please type two numbers, such as 45.899, 6.128."))?)
-            }
+            typed => Some(position(typed).ok_or(("location", "desk-type-two-numbers-such"))?),
         };
         let known = known_city(&cities, town, country, position);
-        let why = "Please type the coordinates, because this place is not in our list of cities.";
+        let why = "desk-type-coordinates-because-place";
         let position =
             position.or(known.map(|city| (city.latitude, city.longitude))).ok_or(("location", why))?;
         // Not taken from the nearest city, which may be across a border: the country decides the currency.
-        let why = "Please type the country, because this place is not in our list of cities.";
+        let why = "desk-type-country-because-place";
         let country = country.or(known.map(|city| city.country)).ok_or(("country", why))?;
         let time_zone = match fields.get("time_zone") {
             "" => {
                 let nearest = known.or_else(|| cities.nearest_in(country, position).map(|(city, _)| city));
-                nearest.ok_or(("time_zone", "Please type the time zone, such as Europe/Zurich."))?.time_zone
+                nearest.ok_or(("time_zone", "desk-type-time-zone-such"))?.time_zone
             }
             typed => typed,
         };
@@ -121,7 +121,7 @@ pub(super) fn values(hotel: &Hotel, typed: Option<&Fields>) -> Value {
 }
 
 /// The stored values that do not fit the coordinates, as sentences.
-pub(super) fn warnings(hotel: &Hotel) -> Vec<String> {
+pub(super) fn warnings(locale: Locale, hotel: &Hotel) -> Vec<String> {
     let doubts = Cities::new().doubts(&Whereabouts {
         city: &hotel.city,
         country: &hotel.country,
@@ -129,8 +129,8 @@ pub(super) fn warnings(hotel: &Hotel) -> Vec<String> {
         time_zone: &hotel.time_zone,
     });
     let sentence = |Doubt { field, why }| match field {
-        "country" => format!("The country {} {why}.", hotel.country),
-        "time_zone" => format!("The time zone {} {why}.", hotel.time_zone),
+        "country" => text!(locale, "desk-country-country-why", country = &hotel.country, why = &why),
+        "time_zone" => text!(locale, "desk-time-zone-time-zone", time_zone = &hotel.time_zone, why = &why),
         _ => format!("{}: {why}.", hotel.city),
     };
     doubts.into_iter().map(sentence).collect()

@@ -4,16 +4,24 @@
 //! Deliberately absent: business rules. The services decide, and [`words`] explains their refusals.
 
 mod actions;
+mod audit;
 mod booking;
+mod chart;
 mod create;
+mod feeds;
 mod find;
 mod frame;
+mod housekeeping;
+mod import;
+mod invoices;
 mod location;
 mod new;
 mod photos;
 mod privacy;
 mod rates;
+mod reports;
 mod reviews;
+mod rooms;
 mod settings;
 mod staff;
 mod start;
@@ -32,11 +40,22 @@ pub(crate) fn add_to(routes: Route) -> Route {
         .at("/desk/reviews", get(reviews::pending).post(reviews::decide))
         .at("/desk/:hotel", get(today::show))
         .at("/desk/:hotel/find", get(find::find))
+        .at("/desk/:hotel/chart", get(chart::show))
+        .at("/desk/:hotel/chart/revision", get(chart::revision))
+        .at("/desk/:hotel/rooms", get(rooms::list).post(rooms::add))
+        .at("/desk/:hotel/rooms/:room", get(rooms::show).post(rooms::change))
+        .at("/desk/:hotel/rooms/:room/feeds", post(feeds::change))
+        .at("/desk/:hotel/invoices", get(invoices::list))
+        .at("/desk/:hotel/housekeeping", get(housekeeping::show).post(housekeeping::set_condition))
+        .at("/desk/:hotel/audit", get(audit::show))
+        .at("/desk/:hotel/reports", get(reports::show))
+        .at("/desk/:hotel/import", get(import::show).post(import::upload))
         .at("/desk/:hotel/new", get(new::show).post(new::book))
         .at("/desk/:hotel/rates", get(rates::show).post(rates::save))
         .at("/desk/:hotel/rates/undo", post(rates::undo))
         .at("/desk/:hotel/hotel", get(settings::show).post(settings::save))
         .at("/desk/:hotel/hotel/extras", get(settings::selling::extras).post(settings::selling::extras))
+        .at("/desk/:hotel/hotel/invoicing", get(settings::invoicing::show).post(settings::invoicing::show))
         .at("/desk/:hotel/hotel/website", get(settings::website::show).post(settings::website::show))
         .at(
             "/desk/:hotel/hotel/translations",
@@ -52,6 +71,24 @@ pub(crate) fn add_to(routes: Route) -> Route {
         .at("/desk/:hotel/staff/remove", post(staff::remove))
         .at("/desk/:hotel/staff/role", post(staff::change_role))
         .at("/desk/:hotel/bookings/:reservation", get(booking::show))
+        .at("/desk/:hotel/bookings/:reservation/change", get(booking::stay::show).post(booking::stay::submit))
+        .at("/desk/:hotel/bookings/:reservation/move", get(booking::moves::show).post(booking::moves::assign))
+        .at("/desk/:hotel/bookings/:reservation/folio", post(booking::bill::post_line))
+        .at("/desk/:hotel/bookings/:reservation/folio/reverse", post(booking::bill::reverse))
+        .at(
+            "/desk/:hotel/bookings/:reservation/invoice",
+            get(booking::invoice::show).post(booking::invoice::issue),
+        )
+        .at("/desk/:hotel/bookings/:reservation/credit-note", post(booking::invoice::cancel))
+        .at("/desk/:hotel/bookings/:reservation/card", get(booking::card::show).post(booking::card::pay))
+        .at(
+            "/desk/:hotel/bookings/:reservation/profile",
+            get(booking::guest::profile).post(booking::guest::change_notes),
+        )
+        .at(
+            "/desk/:hotel/bookings/:reservation/registration",
+            get(booking::guest::registration).post(booking::guest::register),
+        )
         .at("/desk/:hotel/bookings/:reservation/guest", post(booking::change_guest))
         .at("/desk/:hotel/bookings/:reservation/notes", post(booking::add_note))
         .at("/desk/:hotel/bookings/:reservation/mail", post(booking::send_mail))

@@ -5,8 +5,8 @@ mod chosen_rooms;
 use contracts::HotelTask;
 use contracts::payments::HotelMethod;
 use contracts::reservations::{
-    BookForGuest, DeskPayment, GetOffers, GuestDetails, Offer, Quote, Refusal, RequestPayment, Status,
-    check_children, check_party,
+    AssignRoom, BookForGuest, DeskPayment, GetOffers, GuestDetails, Offer, Quote, Refusal, RequestPayment,
+    Status, check_children, check_party,
 };
 use domain::{Date, StayDates};
 use group::Failure;
@@ -19,11 +19,13 @@ use super::booking::{read_guest, record};
 use super::frame::{Desk, Section};
 use super::words;
 use crate::context::{Fields, PageContext};
-use crate::desk::words::count;
+use crate::desk::words::read_ages;
 use crate::error::PageError;
 use crate::extras;
+use crate::format::Locale;
 use crate::format::{self, amount};
 use crate::party::taxes_at_hotel;
+use crate::text::text;
 use crate::view::Form;
 
 /// The fields of the guest's details, as [`read_guest`] reads them.
@@ -31,11 +33,11 @@ const GUEST_FIELDS: [&str; 4] = ["name", "email", "phone", "requests"];
 
 /// The ways to pay: name, label, explanation.
 const PAYMENTS: [(&str, &str, &str); 5] = [
-    ("later", "Later, at the hotel", "The booking is confirmed now."),
-    ("link", "Send a payment link", "The booking is confirmed now, and the guest gets the link by email."),
-    ("cash", "Now, in cash", "With a receipt."),
-    ("card_terminal", "Now, with the card terminal", "With a receipt."),
-    ("card", "Now, by card over the phone", "Enter the card details on the next page."),
+    ("later", "desk-later-at-hotel", "desk-the-booking-is-confirmed-now"),
+    ("link", "desk-send-a-payment-link", "desk-booking-confirmed-now"),
+    ("cash", "desk-now-in-cash", "desk-with-receipt"),
+    ("card_terminal", "desk-now-with-card-terminal", "desk-with-receipt"),
+    ("card", "desk-now-by-card-over", "desk-enter-card-details-on-next"),
 ];
 
 /// The stay that is wanted.
@@ -52,7 +54,7 @@ struct Wanted {
 
 impl Wanted {
     /// Without dates: tonight.
-    fn of(fields: &Fields, today: Date) -> Self {
+    fn of(locale: Locale, fields: &Fields, today: Date) -> Self {
         let check_in: Date = fields.get("check_in").parse().unwrap_or(today);
         let nights = |text: &str| {
             text.parse::<i32>().ok().filter(|nights| (1..=StayDates::NIGHTS_MAX).contains(nights))
@@ -69,7 +71,7 @@ impl Wanted {
         let check = || check_party(guests, rooms).and_then(|()| check_children(guests, &children));
         let stay = match StayDates::new(check_in, check_out) {
             Err(why) => Err(words::sentence(&why.to_string())),
-            Ok(_) if check_in < today => Err("The arrival is in the past.".to_owned()),
+            Ok(_) if check_in < today => Err(text!(locale, "desk-arrival-in-past")),
             Ok(stay) => match check() {
                 Ok(()) => Ok(stay),
                 Err(why) => Err(words::sentence(&why.to_string())),
@@ -77,12 +79,6 @@ impl Wanted {
         };
         Self { stay, check_in, check_out, guests, rooms, ages, children }
     }
-}
-
-/// Reads `4, 9`. A value that is not an age is not a child's age either.
-fn read_ages(text: &str) -> Vec<u8> {
-    let parts = text.split([',', ' ']).filter(|part| !part.is_empty());
-    parts.map(|part| part.parse().unwrap_or(u8::MAX)).collect()
 }
 
 #[handler]
@@ -101,7 +97,7 @@ async fn page(
     fields: &Fields,
     mut form: Form,
 ) -> Result<Response, PageError> {
-    let wanted = Wanted::of(fields, desk.today);
+    let wanted = Wanted::of(context.locale, fields, desk.today);
     let choices = wanted.stay.as_ref().map(|stay| chosen_rooms::read(fields, &desk.hotel, *stay));
     let choices = choices.unwrap_or_default();
     let guests =
@@ -120,23 +116,30 @@ async fn page(
                 extras: extras.clone(),
                 chosen_rooms: choices,
                 changed_room: None,
+                overrides_restrictions: !fields.get("override").is_empty(),
             };
             match context.site.dependencies.client.call(&desk.call, request).await {
                 Ok(found) => found.offers,
                 Err(Failure::Refused(refusal)) => {
                     let why = words::refusal(context, &refusal);
-                    form.fail("No rooms for this stay", &why);
+                    form.fail(&text!(context.locale, "desk-no-rooms-for-stay"), &why);
                     Vec::new()
                 }
                 Err(failure) => return Err(failure.into()),
             }
         }
         Err(why) => {
-            form.fail("Please check the stay", why);
+            form.fail(&text!(context.locale, "desk-check-stay"), why);
             Vec::new()
         }
     };
-    let chosen = fields.get("plan");
+    let numbered = if fields.get("room").is_empty() { Vec::new() } else { desk.rooms(context).await? };
+    let room =
+        numbered.iter().map(|status| &status.room).find(|room| fields.get("room").parse() == Ok(room.id));
+    let in_room =
+        offers.iter().find(|offer| room.is_some_and(|room| room.room_type == offer.quote.room_type));
+    let in_room = in_room.map(|offer| plans(&offer.quote)).filter(|_| fields.get("plan").is_empty());
+    let chosen = in_room.as_deref().unwrap_or(fields.get("plan"));
     // They are the same for all offers.
     let taxes = offers.first().map(|offer| offer.quote.taxes_at_hotel.clone()).unwrap_or_default();
     let rooms = offers.first().map_or(0, |offer| offer.quote.rooms);
@@ -144,23 +147,24 @@ async fn page(
     let offers: Vec<_> = offers.iter().map(|offer| offer_view(context, offer, chosen)).collect();
     let payment = fields.get("payment");
     let payments = PAYMENTS.map(|(name, label, hint)| {
-        json!({ "name": name, "label": label, "hint": hint, "checked": name == payment || (payment.is_empty() && name == "later") })
+        json!({ "name": name, "label": text!(context.locale, label), "hint": text!(context.locale, hint), "checked": name == payment || (payment.is_empty() && name == "later") })
     });
     let languages = Language::ALL.map(|language| {
-        json!({ "tag": language.code(), "name": language.english_name(), "selected": language.code() == fields.get("language") })
+        json!({ "tag": language.code(), "name": words::language(context.locale, language), "selected": language.code() == fields.get("language") })
     });
     let view = json!({
+        "room": room.map(|room| json!({ "id": room.id.to_string(), "number": room.number })),
+        "is_one_night": wanted.check_out == wanted.check_in.plus_days(1), "day_use": fields.get("day_use"),
+        "override": fields.get("override"), "agreed_price": fields.get("agreed_price"),
         "guest_names": guest_names, "chosen": chosen_rooms::view(fields, &desk.hotel),
         "form": form, "languages": languages, "offers": offers, "payments": payments, "any_chosen": offers.iter().any(|offer| offer["checked"] == true),
         "check_in": wanted.check_in.to_string(), "check_out": wanted.check_out.to_string(), "first_day": desk.today.to_string(),
         "guests": wanted.guests, "rooms": wanted.rooms, "children": wanted.ages, "promo_code": fields.get("promo_code"),
         "extras": extras::fields(context.locale, (&desk.hotel.extras, desk.hotel.currency), &[], extras.as_deref(), guests),
-        "at_hotel": taxes_at_hotel(context.locale.in_english(), &taxes, desk.hotel.currency), "once": token::random_secret("once_"),
-        "stay": wanted.stay.ok().map(|stay| format!(
-            "{} to {}, {}", format::day(context.locale, stay.check_in()), format::day(context.locale, stay.check_out()), count(stay.length(), "night")
-        )),
+        "at_hotel": taxes_at_hotel(context.locale, &taxes, desk.hotel.currency), "once": token::random_secret("once_"),
+        "stay": wanted.stay.ok().map(|stay| text!(context.locale, "desk-from-to-to-nights", from = format::day(context.locale, stay.check_in()), to = format::day(context.locale, stay.check_out()), nights = text!(context.locale, "nights", nights = stay.length()))),
     });
-    desk.page(context, "desk/new.html", Section::New, "New booking", view)
+    desk.page(context, "desk/new.html", Section::New, "desk-new-booking", view)
 }
 
 /// Identifies an offer among those for a stay.
@@ -172,9 +176,16 @@ fn offer_view(context: &PageContext, offer: &Offer, chosen: &str) -> Value {
     let quote = &offer.quote;
     let per_night = quote.total / i64::from(quote.stay.length());
     let plan = plans(quote);
-    let part = |part: &Quote| format!("{} for {}", part.rooms_text(), count(part.guests, "guest"));
+    let part = |part: &Quote| {
+        text!(
+            context.locale,
+            "desk-rooms-text-for-guests",
+            rooms_text = part.rooms_text(),
+            guests = text!(context.locale, "guests", guests = part.guests)
+        )
+    };
     json!({
-        "room": quote.rooms_text(), "parts": quote.combined.iter().map(part).collect::<Vec<_>>(), "plan": quote.plan_name, "meals": quote.meal_plan.map(|meals| guest_texts::meals(context.locale.in_english(), meals)),
+        "room": quote.rooms_text(), "parts": quote.combined.iter().map(part).collect::<Vec<_>>(), "plan": quote.plan_name, "meals": quote.meal_plan.map(|meals| guest_texts::meals(context.locale, meals)),
         "sleeps": offer.sleeps, "left": offer.rooms_left,
         "total": amount(context.locale, quote.total, quote.currency),
         "per_night": (quote.stay.length() > 1).then(|| amount(context.locale, per_night, quote.currency)),
@@ -194,18 +205,30 @@ pub(super) async fn book(
     context.check_form(&fields)?;
     let desk = Desk::open(&mut context, &hotel, HotelTask::Bookings).await?;
     let offer = context.site.dependencies.offers.open::<Quote>(fields.get("offer"), context.now);
-    let (mut form, guest, requests) = read_guest(&fields);
+    let (mut form, guest, requests) = read_guest(context.locale, &fields);
     let sends_link = fields.get("payment") == "link";
     if sends_link && guest.email.is_empty() {
-        form.field_error("email", "A payment link needs an email address.");
+        form.field_error("email", text!(context.locale, "desk-payment-link-needs-email"));
     }
     let quote = match offer {
         Ok(offer) | Err(token::SealError::Expired(offer)) if offer.hotel == desk.hotel.id => offer,
         _ => {
-            form.fail("Please choose a room", "");
+            form.fail(&text!(context.locale, "desk-choose-room"), "");
             return page(&mut context, &desk, &fields, form).await;
         }
     };
+    let typed = format::parse_amount(
+        context.locale,
+        fields.get("agreed_price"),
+        format::minor_digits(quote.currency),
+    );
+    let agreed_price = typed.filter(|typed| typed.at_least == typed.at_most).map(|typed| typed.at_most);
+    if agreed_price.is_none() && !fields.get("agreed_price").is_empty() {
+        form.fail(
+            &text!(context.locale, "desk-room-not-booked"),
+            &text!(context.locale, "desk-enter-agreed-price"),
+        );
+    }
     if !form.is_valid() {
         return page(&mut context, &desk, &with_plan(fields, &quote), form).await;
     }
@@ -214,24 +237,41 @@ pub(super) async fn book(
     let details = GuestDetails { language: fields.get("language").to_owned(), ..GuestDetails::default() };
     let name = |room| Some(fields.get(&format!("guest-{room}")).to_owned()).filter(|name| !name.is_empty());
     let guest_names = (1..=quote.rooms).map(name).collect();
-    let request =
-        BookForGuest { quote: quote.clone(), guest, requests, reference, payment, details, guest_names };
+    let override_reason = Some(fields.get("override").to_owned()).filter(|reason| !reason.is_empty());
+    let request = BookForGuest {
+        quote: quote.clone(),
+        guest,
+        requests,
+        reference,
+        payment,
+        details,
+        guest_names,
+        agreed_price,
+        override_reason,
+        is_day_use: !fields.get("day_use").is_empty(),
+    };
     let keyed = desk.call.with_key("desk book", &context.session.form_subject(), fields.get("once"));
     let booked = match context.site.dependencies.client.call(&keyed, request).await {
         Ok(booked) => booked,
         Err(failure) => {
             match failure {
                 Failure::KeyReused => {
-                    form.fail("Please send the form again", "It was changed after it had been sent.");
+                    form.fail(
+                        &text!(context.locale, "desk-send-form-again"),
+                        &text!(context.locale, "desk-changed-after-had-sent"),
+                    );
                 }
                 Failure::Refused(Refusal::OfferExpired) => {
                     form.fail(
-                        "The price has changed",
-                        "It was more than half an hour old. Here is the current one.",
+                        &text!(context.locale, "desk-price-changed"),
+                        &text!(context.locale, "desk-more-than-half-hour"),
                     );
                 }
                 Failure::Refused(refusal) => {
-                    form.fail("The room was not booked", &words::refusal(&context, &refusal));
+                    form.fail(
+                        &text!(context.locale, "desk-room-not-booked"),
+                        &words::refusal(&context, &refusal),
+                    );
                 }
                 failure => return Err(failure.into()),
             }
@@ -240,13 +280,25 @@ pub(super) async fn book(
     };
     let href = desk.href(&format!("/bookings/{}", booked.id));
     if payment == DeskPayment::Card && booked.status() == Status::Held {
-        return Ok(context.redirect(&format!("/bookings/{}/pay", booked.id)));
+        return Ok(context.redirect(&format!("{href}/card")));
     }
-    let mut text = format!("The booking for {} is confirmed.", booked.guest.name);
+    let mut text = text!(context.locale, "desk-booking-for-name-confirmed", name = &booked.guest.name);
+    if let Ok(room) = fields.get("room").parse() {
+        let request = AssignRoom {
+            reservation: booked.id,
+            expect: None,
+            stay: booked.stays[0].number,
+            room: Some(room),
+            from: None,
+        };
+        if context.site.dependencies.client.call(&desk.call, request).await.is_err() {
+            text = format!("{text} {}", text!(context.locale, "desk-chosen-room-not-free"));
+        }
+    }
     let due = domain::Money::new(booked.totals().due, booked.currency);
     if let Some(method) = HotelMethod::named(fields.get("payment")).filter(|_| due.amount > 0) {
-        match record(&context, &desk.call, &booked, method, due, fields.get("once")).await? {
-            Ok(_) => text.push_str(" It is paid, and the receipt is below."),
+        match record(&context, &desk.call, &booked, method, due, &fields).await? {
+            Ok(_) => text = format!("{text} {}", text!(context.locale, "desk-paid-and-receipt-below")),
             Err(why) => {
                 context.flash("heed", format!("{text} {why}"));
                 return Ok(context.redirect(&href));
@@ -258,11 +310,14 @@ pub(super) async fn book(
         match context.site.dependencies.client.call(&desk.call, request).await {
             // The form was sent twice.
             Ok(_) | Err(Failure::Refused(Refusal::LinkJustSent { .. })) => {
-                text.push_str(" The payment link is on its way.");
+                text = format!("{text} {}", text!(context.locale, "desk-the-payment-link-is-on-its-way"));
             }
             Err(Failure::Refused(refusal)) => {
                 let why = words::refusal(&context, &refusal);
-                context.flash("heed", format!("{text} No payment link was sent. {why}"));
+                context.flash(
+                    "heed",
+                    text!(context.locale, "desk-text-no-payment-link", text = &text, why = &why),
+                );
                 return Ok(context.redirect(&href));
             }
             Err(failure) => return Err(failure.into()),

@@ -14,6 +14,7 @@ use serde_json::{Value, json};
 use super::frame::{Desk, Section};
 use crate::context::{Fields, PageContext};
 use crate::error::PageError;
+use crate::text::text;
 
 /// The page with the logo.
 const WEBSITE: &str = "/hotel/website";
@@ -48,7 +49,7 @@ async fn page(context: &mut PageContext, desk: &Desk, refused: Vec<String>) -> R
         "photos": photos.iter().enumerate().map(photo).collect::<Vec<_>>(), "refused": refused, "max": PHOTOS_MAX,
         "left": PHOTOS_MAX.saturating_sub(last), "links": desk.hotel.photos.len(), "rooms": rooms.collect::<Vec<_>>(),
     });
-    desk.page(context, "desk/photos.html", Section::Hotel, "Photos", view)
+    desk.page(context, "desk/photos.html", Section::Hotel, "desk-photos", view)
 }
 
 /// Adds the photos of a form with files.
@@ -96,19 +97,20 @@ pub(super) async fn add(
         }
     }
     if count == 0 {
-        refused.push("Please choose a file first.".to_owned());
+        refused.push(text!(context.locale, "desk-choose-file-first"));
     }
     if is_logo {
         match refused.first() {
-            Some(why) => context.flash("failed", format!("Nothing was saved. {why}")),
-            None => context.flash("", "The logo was saved. Guests see it within seconds."),
+            Some(why) => context.flash("failed", text!(context.locale, "desk-nothing-saved-why", why = why)),
+            None => context.flash("", text!(context.locale, "desk-logo-saved-guests-see")),
         }
         return Ok(context.redirect(&desk.href(WEBSITE)));
     }
     if !refused.is_empty() {
         return page(&mut context, &desk, refused).await;
     }
-    context.flash("", if count == 1 { "The photo was added." } else { "The photos were added." });
+    context
+        .flash("", text!(context.locale, if count == 1 { "desk-photo-added" } else { "desk-photos-added" }));
     Ok(context.redirect(&desk.href("/photos")))
 }
 
@@ -148,11 +150,14 @@ pub(super) async fn change(
         }
     };
     match changed {
-        Ok(_) => context.flash("", "Saved. Guests see the change within seconds."),
+        Ok(_) => context.flash("", text!(context.locale, "desk-saved-guests-see-change")),
         Err(Failure::Refused(Refusal::NoSuchPhoto)) => {
-            context.flash("heed", "Someone else has removed this photo in the meantime.");
+            context.flash("heed", text!(context.locale, "desk-someone-else-removed-photo"));
         }
-        Err(Failure::Refused(refusal)) => context.flash("heed", format!("Nothing was saved: {refusal}.")),
+        Err(Failure::Refused(refusal)) => context.flash(
+            "heed",
+            text!(context.locale, "desk-nothing-saved-refusal", refusal = refusal.to_string()),
+        ),
         Err(failure) => return Err(failure.into()),
     }
     Ok(context.redirect(&desk.href(if fields.get("subject") == "logo" { WEBSITE } else { "/photos" })))

@@ -9,10 +9,11 @@ use poem::{Response, handler};
 use serde_json::{Value, json};
 
 use super::frame::{Desk, Section};
-use super::words;
 use crate::context::{Fields, PageContext};
 use crate::download::export_file;
 use crate::error::PageError;
+use crate::format::{self, Locale};
+use crate::text::text;
 use crate::view::Form;
 
 const FIELDS: [&str; 1] = ["email"];
@@ -36,7 +37,7 @@ pub(super) async fn act(
         (context.personal_data(), fields.get("email"), Form::typed(&FIELDS, &fields));
     let records = match data.find(&desk.call, Some(email.to_owned())).await {
         Err(Failure::Refused(Refusal::Invalid(why))) => {
-            form.field_error("email", words::sentence(&format!("this {why}")));
+            form.field_error("email", crate::text::invalid(context.locale, why));
             return page(&mut context, &desk, json!({ "form": form }));
         }
         found => found?,
@@ -60,20 +61,20 @@ pub(super) async fn act(
     }
     let found = json!({
         "email": email, "empty": records.is_empty(), "account": records.has_account(), "unconfirmed": erases,
-        "bookings": records.reservations().map(booking).collect::<Vec<_>>(),
+        "bookings": records.reservations().map(|one| booking(context.locale, one)).collect::<Vec<_>>(),
         "obstacles": records.obstacles().iter().map(ToString::to_string).collect::<Vec<_>>(),
     });
     page(&mut context, &desk, json!({ "form": form, "found": found }))
 }
 
-fn booking(GuestReservation { reservation, hotel_name, .. }: &GuestReservation) -> Value {
+fn booking(locale: Locale, GuestReservation { reservation, hotel_name, .. }: &GuestReservation) -> Value {
     json!({
         "href": format!("/desk/{}/bookings/{}", reservation.hotel, reservation.id), "hotel": hotel_name,
         "number": BookingNumber::from(reservation.id).to_string(), "name": reservation.guest.name,
-        "dates": format!("{} to {}", reservation.dates().check_in(), reservation.departure()), "invoice": reservation.has_invoice(),
+        "dates": text!(locale, "desk-from-to-to", from = format::day(locale, reservation.dates().check_in()), to = format::day(locale, reservation.departure())), "invoice": reservation.has_invoice(),
     })
 }
 
 fn page(context: &mut PageContext, desk: &Desk, view: Value) -> Result<Response, PageError> {
-    desk.page(context, "desk/privacy.html", Section::Privacy, "Privacy requests", view)
+    desk.page(context, "desk/privacy.html", Section::Privacy, "desk-privacy-requests", view)
 }

@@ -5,7 +5,7 @@ mod log;
 
 use contracts::HotelTask;
 use contracts::reservations::{
-    CalendarNight, GetCalendar, ListCalendarChanges, Nights, SetCalendar, UndoCalendarChange,
+    CalendarNight, GetCalendar, ListCalendarChanges, Nights, RecordedChange, SetCalendar, UndoCalendarChange,
 };
 use domain::{Date, RoomType};
 use futures::future::join_all;
@@ -18,9 +18,9 @@ use self::edit::Edit;
 use super::frame::{Desk, Section};
 use super::words;
 use crate::context::{Fields, PageContext};
-use crate::desk::words::count;
 use crate::error::PageError;
 use crate::format;
+use crate::text::text;
 
 /// The nights on the page.
 const NIGHTS: i32 = 14;
@@ -63,18 +63,20 @@ async fn page(
     };
     let days = (0..NIGHTS).map(|day| {
         let day = from.plus_days(day);
-        let month = (day == from || day.civil().day() == 1).then(|| format::month(day));
-        json!({ "iso": day.to_string(), "weekday": format::weekday(day), "day": day.civil().day(),
+        let month = (day == from || day.civil().day() == 1).then(|| format::month(context.locale, day));
+        json!({ "iso": day.to_string(), "weekday": format::weekday(context.locale, day), "day": day.civil().day(),
             "month": month, "weekend": day.weekday0() >= 5, "today": day == desk.today })
     });
+    let changes = changes.unwrap_or_default();
     let link = |from: Date| desk.href(&format!("/rates?from={from}"));
     let view = json!({
         "from": from.to_string(), "days": days.collect::<Vec<_>>(), "rooms": rooms, "edit": edit.view(context, desk),
         "preview": preview, "before": link(from.plus_days(-NIGHTS)), "after": link(from.plus_days(NIGHTS)),
         "currency": desk.hotel.currency.to_string(),
-        "changes": changes.unwrap_or_default().iter().map(|change| log::view(context, desk, change)).collect::<Vec<_>>(),
+        "seen": changes.first().map_or(0, |latest| latest.number),
+        "changes": changes.iter().map(|change| log::view(context, desk, change)).collect::<Vec<_>>(),
     });
-    desk.page(context, "desk/rates.html", Section::Rates, "Rates", view)
+    desk.page(context, "desk/rates.html", Section::Rates, "desk-rates", view)
 }
 
 /// A cell: its text, a longer text for it, and CSS classes.
@@ -97,11 +99,12 @@ fn room_view(
         let rooms = new.rooms.unwrap_or(room.rooms);
         let left = rooms.saturating_sub(new.taken);
         let is_new = old.rooms != new.rooms || old.stop_sell != new.stop_sell;
-        let text = if new.stop_sell { "closed".to_owned() } else { format!("{left}/{rooms}") };
-        let title = if new.stop_sell { "Closed for sale" } else { "Available / total rooms" };
+        let text =
+            if new.stop_sell { text!(context.locale, "desk-closed") } else { format!("{left}/{rooms}") };
+        let title = if new.stop_sell { "desk-closed-for-sale" } else { "desk-available-total-rooms" };
         cell(
             text,
-            title,
+            &text!(context.locale, title),
             &[("new", is_new), ("closed", new.stop_sell), ("none", left == 0 && !new.stop_sell)],
         )
     });
@@ -115,13 +118,20 @@ fn room_view(
     let rules = pairs().map(|((_, old, _), (_, new, _))| {
         let mut rules = Vec::new();
         if new.min_stay > 1 {
-            rules.push((format!("{}+", new.min_stay), format!("At least {}", count(new.min_stay, "night"))));
+            rules.push((
+                format!("{}+", new.min_stay),
+                text!(
+                    context.locale,
+                    "desk-at-least-nights",
+                    nights = text!(context.locale, "nights", nights = new.min_stay)
+                ),
+            ));
         }
         if new.closed_to_arrival {
-            rules.push(("no arr.".to_owned(), "No arrivals".to_owned()));
+            rules.push((text!(context.locale, "desk-no-arr"), text!(context.locale, "desk-no-arrivals")));
         }
         if new.closed_to_departure {
-            rules.push(("no dep.".to_owned(), "No departures".to_owned()));
+            rules.push((text!(context.locale, "desk-no-dep"), text!(context.locale, "desk-no-departures")));
         }
         let is_new = (old.min_stay, old.closed_to_arrival, old.closed_to_departure)
             != (new.min_stay, new.closed_to_arrival, new.closed_to_departure);
@@ -154,9 +164,18 @@ async fn preview(context: &PageContext, desk: &Desk, edit: &Edit) -> Result<Valu
         rooms += u32::from(changed > 0);
     }
     let text = match (nights, rooms) {
-        (0, _) => "These nights already have these values.".to_owned(),
-        (_, 1) => format!("{} would change.", count(nights, "night")),
-        (_, _) => format!("{} of {rooms} room types would change.", count(nights, "night")),
+        (0, _) => text!(context.locale, "desk-nights-already-values"),
+        (_, 1) => text!(
+            context.locale,
+            "desk-nights-would-change",
+            nights = text!(context.locale, "nights", nights = nights)
+        ),
+        (_, _) => text!(
+            context.locale,
+            "desk-nights-of-rooms-room",
+            nights = text!(context.locale, "nights", nights = nights),
+            rooms = rooms
+        ),
     };
     Ok(json!({ "problem": null, "text": text, "any": nights > 0 }))
 }
@@ -174,25 +193,31 @@ pub(super) async fn save(
         return page(&mut context, &desk, &fields, edit).await;
     }
     let client = context.site.dependencies.client.clone();
-    let mut done = Vec::new();
+    let (hotel, mut edits) = (desk.hotel.id, Vec::new());
     for room in desk.hotel.room_types.iter().filter(|room| edit.concerns(room)) {
-        let (hotel, room_type) = (desk.hotel.id, room.id);
-        let request = SetCalendar { hotel, room_type, nights: edit.nights, change: edit.change_of(room) };
-        match client.call(&desk.call, request).await {
-            Ok(()) => done.push(room.name.as_str()),
-            Err(Failure::Refused(refusal)) => {
-                let why = words::refusal(&context, &refusal);
-                let rest = match done.as_slice() {
-                    [] => "Nothing was changed.".to_owned(),
-                    done => format!("Only these room types were changed: {}.", done.join(", ")),
-                };
-                context.flash("failed", format!("{}: {why} {rest}", room.name));
-                return Ok(context.redirect(&back(&desk, &fields)));
-            }
-            Err(failure) => return Err(failure.into()),
-        }
+        let calendar =
+            client.call(&desk.call, GetCalendar { hotel, room_type: room.id, nights: edit.nights }).await;
+        edits.extend(edit.edits(&desk, room, &calendar.map_err(|_| PageError::BadRequest)?));
     }
-    context.flash("", "The calendar has been updated. You can undo this below.");
+    // A percentage would be applied again if the form is sent twice, and to prices that a colleague has set since the preview.
+    let latest = client.call(&desk.call, ListCalendarChanges { hotel, limit: 1 }).await?.pop();
+    let is_unseen =
+        |latest: &RecordedChange| fields.get("seen").parse().is_ok_and(|seen: u32| latest.number > seen);
+    if latest
+        .filter(is_unseen)
+        .is_some_and(|latest| latest.nights.from <= edit.nights.to && edit.nights.from <= latest.nights.to)
+    {
+        context.flash("heed", text!(context.locale, "desk-nothing-saved-because-nights"));
+        return page(&mut context, &desk, &fields, edit).await;
+    }
+    match client.call(&desk.call, SetCalendar { hotel, edits }).await {
+        Ok(()) => context.flash("", text!(context.locale, "desk-calendar-updated-you-can")),
+        Err(Failure::Refused(refusal)) => {
+            let why = words::refusal(&context, &refusal);
+            context.flash("failed", text!(context.locale, "desk-why-nothing-changed", why = &why));
+        }
+        Err(failure) => return Err(failure.into()),
+    }
     Ok(context.redirect(&back(&desk, &fields)))
 }
 
@@ -207,7 +232,7 @@ pub(super) async fn undo(
     let number = fields.get("number").parse().map_err(|_| PageError::BadRequest)?;
     let request = UndoCalendarChange { hotel: desk.hotel.id, number };
     match context.site.dependencies.client.call(&desk.call, request).await {
-        Ok(()) => context.flash("", "Undone. The previous values have been restored."),
+        Ok(()) => context.flash("", text!(context.locale, "desk-undone-previous-values-restored")),
         Err(Failure::Refused(refusal)) => {
             let why = words::refusal(&context, &refusal);
             context.flash("failed", why);

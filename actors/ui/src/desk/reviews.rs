@@ -17,7 +17,9 @@ use super::words;
 use crate::context::{Fields, PageContext};
 use crate::error::PageError;
 use crate::format;
+use crate::format::Locale;
 use crate::pages::paragraphs;
+use crate::text::text;
 
 /// Reviews on a page.
 const PAGE: u8 = 20;
@@ -37,7 +39,7 @@ pub(super) async fn show(
         "reviews": items(&context, &page), "count": page.count,
         "next_href": next_href(&context, &desk.href("/reviews"), &page),
     });
-    desk.page(&mut context, "desk/reviews.html", Section::Reviews, "Reviews", view)
+    desk.page(&mut context, "desk/reviews.html", Section::Reviews, "desk-reviews", view)
 }
 
 /// Writes, changes or removes an answer.
@@ -51,8 +53,7 @@ pub(super) async fn answer(
     let desk = Desk::open(&mut context, &hotel, HotelTask::Hotel).await?;
     let review = id(&fields)?;
     let text = Some(fields.get("text").to_owned()).filter(|text| !text.is_empty());
-    let done =
-        if text.is_some() { "The reply is on the hotel’s page." } else { "The reply has been removed." };
+    let done = if text.is_some() { "desk-reply-on-hotel-page" } else { "desk-reply-removed" };
     send(&mut context, &desk.call, AnswerReview { review, text }, done).await?;
     Ok(context.redirect(&desk.href("/reviews")))
 }
@@ -71,7 +72,7 @@ pub(super) async fn pending(mut context: PageContext, fields: Fields) -> Result<
         "desk": null, "reviews": items(&context, &page), "count": page.count,
         "next_href": next_href(&context, "/desk/reviews", &page),
     });
-    context.form_page("desk/pending-reviews.html", "Reviews to check", view)
+    context.form_page("desk/pending-reviews.html", &text!(context.locale, "desk-reviews-to-check"), view)
 }
 
 /// Publishes or rejects a review.
@@ -81,11 +82,8 @@ pub(super) async fn decide(mut context: PageContext, fields: Fields) -> Result<R
     let call = staff(&mut context).await?;
     let review = id(&fields)?;
     let (rejected_because, done) = match fields.get("do") {
-        "publish" => (None, "The review has been published."),
-        _ => (
-            Some(fields.get("reason").trim().to_owned()),
-            "The review has been rejected. The guest sees the reason.",
-        ),
+        "publish" => (None, "desk-review-published"),
+        _ => (Some(fields.get("reason").trim().to_owned()), "desk-review-rejected-guest-sees"),
     };
     send(&mut context, &call, ModerateReview { review, rejected_because }, done).await?;
     Ok(context.redirect("/desk/reviews"))
@@ -95,7 +93,7 @@ pub(super) async fn decide(mut context: PageContext, fields: Fields) -> Result<R
 pub(super) async fn waiting(context: &PageContext, call: &Call) -> Option<String> {
     let request = ListPendingReviews { after: None, limit: 1 };
     let page = context.site.dependencies.client.call(call, request).await.ok()?;
-    Some(words::count(page.count, "review"))
+    Some(text!(context.locale, "desk-count-reviews", reviews = page.count))
 }
 
 async fn send<M>(context: &mut PageContext, call: &Call, request: M, done: &str) -> Result<(), PageError>
@@ -103,17 +101,19 @@ where
     M: Variant<Contract = Search, Reply = Review>,
 {
     match context.site.dependencies.client.call(call, request).await {
-        Ok(_) => context.flash("", done),
-        Err(Failure::Refused(refusal)) => context.flash("failed", explain(&refusal)),
+        Ok(_) => context.flash("", text!(context.locale, done)),
+        Err(Failure::Refused(refusal)) => context.flash("failed", explain(context.locale, &refusal)),
         Err(failure) => return Err(failure.into()),
     }
     Ok(())
 }
 
-fn explain(refusal: &Refusal) -> String {
+fn explain(locale: Locale, refusal: &Refusal) -> String {
     match refusal {
-        Refusal::InvalidReview(why) => words::sentence(&format!("please enter {why}")),
-        Refusal::NoSuchReview => "This review is no longer published.".to_owned(),
+        Refusal::InvalidReview(why) => {
+            words::sentence(&text!(locale, "desk-enter-why", why = why.to_string()))
+        }
+        Refusal::NoSuchReview => text!(locale, "desk-review-no-longer-published"),
         refusal => words::sentence(&refusal.to_string()),
     }
 }

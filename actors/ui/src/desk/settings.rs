@@ -1,7 +1,9 @@
 //! The hotel's own data: texts, photos, taxes, room types and rates. Changes go through the operations of the REST API, so that
 //! both have the same rules.
 
+mod conflict;
 pub(super) mod fields;
+pub(super) mod invoicing;
 pub(super) mod selling;
 mod table;
 mod taxes;
@@ -21,6 +23,8 @@ use super::frame::{Desk, Section};
 use super::location::{self, Location};
 use crate::context::{Fields, PageContext};
 use crate::error::PageError;
+use crate::format::Locale;
+use crate::text::text;
 
 #[handler]
 pub(super) async fn show(mut context: PageContext, Path(hotel): Path<String>) -> Result<Response, PageError> {
@@ -49,18 +53,19 @@ async fn page(
         json!({ "id": id, "title": room.name, "active": room.active, "form": values, "open": typed(&id).is_some() })
     });
     let rooms: Vec<_> = rooms.collect();
-    let faults =
-        refused.as_ref().map(|refused| json!({ "form": refused.form, "errors": reasons(&refused.problem) }));
+    let faults = refused
+        .as_ref()
+        .map(|refused| json!({ "form": refused.form, "errors": reasons(context.locale, &refused.problem) }));
     let view = json!({
         "version": desk.version, "details": fields::details(hotel, typed("details")),
         "taxes": taxes::lines(hotel, typed("taxes")),
         "tourist_taxes": tourist_taxes::lines(context, hotel, typed("tourist-taxes")), "rooms": rooms, "refused": faults,
         "meal_plans": fields::meal_plans(context), "extras": hotel.extras.len(), "promotions": hotel.promotions.len(),
         "new_room": fields::room_values(context, hotel, None, typed("new")), "adding": typed("new").is_some(),
-        "location": location::values(hotel, typed("location")), "warnings": location::warnings(hotel),
+        "location": location::values(hotel, typed("location")), "warnings": location::warnings(context.locale, hotel),
         "currency": hotel.currency.to_string(), "id": hotel.id.to_string(), "reference": hotel.reference,
     });
-    desk.page(context, "desk/settings.html", Section::Hotel, "Hotel", view)
+    desk.page(context, "desk/settings.html", Section::Hotel, "desk-hotel", view)
 }
 
 /// Saves one of the forms: `details`, `location`, `taxes`, `tourist-taxes`, the id of a room type, or `new` for another room type.
@@ -83,7 +88,7 @@ pub(super) async fn save(
                 location.add_to(&mut body, &fields);
                 property.patch(&[], &body, &fields).await?
             }
-            Err((_, why)) => Err(Problem::new(&problem_types::INVALID).detail(why)),
+            Err((_, why)) => Err(Problem::new(&problem_types::INVALID).detail(text!(context.locale, why))),
         },
         "taxes" => property.patch(&[], &taxes::body(&fields), &fields).await?,
         "tourist-taxes" => {
@@ -136,7 +141,8 @@ impl Property {
         form: &Fields,
     ) -> Result<Result<Value, Problem>, PageError> {
         let version = form.get("version").parse().map_err(|_| PageError::BadRequest)?;
-        Ok(self.api.patch(&[&["v1", "properties", &self.id], path].concat(), body, version).await)
+        let saved = self.api.patch(&[&["v1", "properties", &self.id], path].concat(), body, version).await;
+        Ok(saved.map_err(|problem| conflict::with_both_versions(problem, &self.json, path, body)))
     }
 }
 
@@ -148,8 +154,7 @@ fn outcome(
     back: &str,
 ) -> Result<Result<Response, Problem>, PageError> {
     match saved {
-        Ok(_) => context.flash("", "Saved. Guests see the change within seconds."),
-        Err(problem) if problem.kind().slug == problem_types::PRECONDITION_FAILED.slug => context.flash("heed", "Nothing was saved, because someone else has changed the hotel in the meantime. Please check it and try again."),
+        Ok(_) => context.flash("", text!(context.locale, "desk-saved-guests-see-change")),
         Err(problem) if problem.status().is_server_error() => return Err(unavailable()),
         Err(problem) => return Ok(Err(problem)),
     }
@@ -157,10 +162,13 @@ fn outcome(
 }
 
 /// The reasons of a failed save, in the words of the forms.
-fn reasons(problem: &Problem) -> Vec<String> {
+fn reasons(locale: Locale, problem: &Problem) -> Vec<String> {
+    if conflict::is_conflict(problem) {
+        return conflict::reasons(locale, problem);
+    }
     match problem.errors() {
         [] => vec![problem.detail_text().unwrap_or(problem.kind().title).to_owned()],
-        errors => errors.iter().map(|error| fields::explain(&error.pointer, &error.detail)).collect(),
+        errors => errors.iter().map(|error| fields::explain(locale, &error.pointer, &error.detail)).collect(),
     }
 }
 

@@ -12,22 +12,24 @@ use serde_json::{Value, json};
 use super::frame::{Desk, Section, staff};
 use super::words;
 use crate::context::{Fields, PageContext};
-use crate::desk::words::count;
 use crate::error::PageError;
 use crate::format;
+use crate::format::Locale;
+use crate::text::text;
 use crate::view::Form;
 
 const FIELDS: [&str; 2] = ["email", "role"];
 
 /// The roles, with their permissions.
-const ROLES: [(HotelRole, &str, &str); 3] = [
-    (HotelRole::Manager, "Manager", "Everything, including hotel details and staff"),
-    (HotelRole::Receptionist, "Receptionist", "Guests, bookings and payments"),
-    (HotelRole::RevenueManager, "Revenue manager", "Prices and rooms on sale"),
+const ROLES: [(HotelRole, &str, &str); 4] = [
+    (HotelRole::Manager, "desk-manager", "desk-everything-including-hotel-details"),
+    (HotelRole::Receptionist, "desk-receptionist", "desk-guests-bookings-and-payments"),
+    (HotelRole::RevenueManager, "desk-revenue-manager", "desk-prices-rooms-on-sale"),
+    (HotelRole::Housekeeper, "desk-housekeeper", "desk-cleaning-list-without-guests"),
 ];
 
-fn roles(chosen: HotelRole) -> Vec<Value> {
-    let view = |(role, label, hint): (HotelRole, &str, &str)| json!({ "name": role.as_str(), "label": label, "hint": hint, "chosen": role == chosen });
+fn roles(locale: Locale, chosen: HotelRole) -> Vec<Value> {
+    let view = |(role, label, hint): (HotelRole, &str, &str)| json!({ "name": role.as_str(), "label": text!(locale, label), "hint": text!(locale, hint), "chosen": role == chosen });
     ROLES.map(view).into()
 }
 
@@ -43,18 +45,18 @@ async fn page(context: &mut PageContext, desk: &Desk, form: Form) -> Result<Resp
     let own = context.session.user.as_ref().map(|user| user.user.clone()).unwrap_or_default();
     let members = found.members.iter().map(|member| {
         let user = member.user.to_string();
-        json!({ "name": member.name, "email": member.email, "two_step": member.two_step, "own": user == own, "user": user, "roles": roles(member.role) })
+        json!({ "name": member.name, "email": member.email, "two_step": member.two_step, "own": user == own, "user": user, "roles": roles(context.locale, member.role) })
     });
     let zone = &desk.hotel.time_zone;
     let invitations = found.invitations.iter().map(|invitation| {
         let until = format::deadline(context.locale, invitation.expires_at, zone, context.now);
-        json!({ "email": invitation.email, "until": until, "role": label(invitation.role) })
+        json!({ "email": invitation.email, "until": until, "role": text!(context.locale, label(invitation.role)) })
     });
     let view = json!({
-        "roles": roles(HotelRole::named(&form.values["role"]).unwrap_or(HotelRole::Receptionist)),
+        "roles": roles(context.locale, HotelRole::named(&form.values["role"]).unwrap_or(HotelRole::Receptionist)),
         "form": form, "members": members.collect::<Vec<_>>(), "invitations": invitations.collect::<Vec<_>>(),
     });
-    desk.page(context, "desk/staff.html", Section::Staff, "Staff", view)
+    desk.page(context, "desk/staff.html", Section::Staff, "desk-staff", view)
 }
 
 #[handler]
@@ -70,12 +72,12 @@ pub(super) async fn invite(
     let request = InviteStaff { hotel: desk.hotel.id, email: email.clone(), role };
     match context.site.dependencies.client.call(&desk.call, request).await {
         Ok(()) => {
-            context.flash("", format!("We have sent an invitation to {email}."));
+            context.flash("", text!(context.locale, "desk-we-sent-invitation", email = &email));
             Ok(context.redirect(&desk.href("/staff")))
         }
         Err(Failure::Refused(refusal)) => {
             let mut form = Form::typed(&FIELDS, &fields);
-            form.field_error("email", explain(&refusal));
+            form.field_error("email", explain(context.locale, &refusal));
             page(&mut context, &desk, form).await
         }
         Err(failure) => Err(failure.into()),
@@ -96,11 +98,14 @@ pub(super) async fn change_role(
     let request = SetStaffRole { hotel: desk.hotel.id, user, role };
     match context.site.dependencies.client.call(&desk.call, request).await {
         Ok(()) => {
-            let text =
-                format!("The new role is {}. It takes effect when this person signs in again.", label(role));
+            let text = text!(
+                context.locale,
+                "desk-new-role-label-takes",
+                label = text!(context.locale, label(role))
+            );
             context.flash("", text);
         }
-        Err(Failure::Refused(refusal)) => context.flash("failed", explain(&refusal)),
+        Err(Failure::Refused(refusal)) => context.flash("failed", explain(context.locale, &refusal)),
         Err(failure) => return Err(failure.into()),
     }
     Ok(context.redirect(&desk.href("/staff")))
@@ -130,11 +135,13 @@ pub(super) async fn remove(
         }
     };
     match removed {
-        Ok(()) if fields.get("user").is_empty() => context.flash("", "The invitation is no longer valid."),
-        Ok(()) => {
-            context.flash("", "Removed. This person can no longer open the front desk of this hotel.");
+        Ok(()) if fields.get("user").is_empty() => {
+            context.flash("", text!(context.locale, "desk-invitation-no-longer-valid"));
         }
-        Err(Failure::Refused(refusal)) => context.flash("failed", explain(&refusal)),
+        Ok(()) => {
+            context.flash("", text!(context.locale, "desk-removed-person-can-no"));
+        }
+        Err(Failure::Refused(refusal)) => context.flash("failed", explain(context.locale, &refusal)),
         Err(failure) => return Err(failure.into()),
     }
     Ok(context.redirect(&desk.href("/staff")))
@@ -144,7 +151,7 @@ pub(super) async fn remove(
 #[handler]
 pub(super) async fn show_invitation(mut context: PageContext) -> Result<Response, PageError> {
     staff(&mut context).await?;
-    context.form_page("desk/join.html", "Invitation", json!({ "desk": null }))
+    context.form_page("desk/join.html", &text!(context.locale, "desk-invitation"), json!({ "desk": null }))
 }
 
 /// Accepts the invitations to the user's address. The role is in new tokens only, so the user signs in again.
@@ -155,37 +162,32 @@ pub(super) async fn join(mut context: PageContext, fields: Fields) -> Result<Res
     match context.site.dependencies.client.call(&call, AcceptInvitations).await {
         Ok(()) => {
             context.end_visit().await;
-            context.flash("", "You now work at the front desk. Please sign in again to begin.");
+            context.flash("", text!(context.locale, "desk-you-now-work"));
             return Ok(context.redirect("/sign-in?next=/desk"));
         }
         Err(Failure::Refused(Refusal::Unverified)) => {
-            context.flash(
-                "heed",
-                "Please confirm your email address first. Your account page can send the email again.",
-            );
+            context.flash("heed", text!(context.locale, "desk-confirm-your-email-address"));
         }
         Err(Failure::Refused(Refusal::NotInvited)) => {
-            context.flash(
-                "heed",
-                "There is no invitation to the email address of this account, or it has expired.",
-            );
+            context.flash("heed", text!(context.locale, "desk-there-no-invitation"));
         }
-        Err(Failure::Refused(refusal)) => context.flash("failed", explain(&refusal)),
+        Err(Failure::Refused(refusal)) => context.flash("failed", explain(context.locale, &refusal)),
         Err(failure) => return Err(failure.into()),
     }
     Ok(context.redirect("/desk/join"))
 }
 
-fn explain(refusal: &Refusal) -> String {
+fn explain(locale: Locale, refusal: &Refusal) -> String {
     match refusal {
-        Refusal::Invalid(why) => words::sentence(&format!("this {why}")),
+        Refusal::Invalid(why) => crate::text::invalid(locale, *why),
         Refusal::TooManyMails(secs) => {
-            format!(
-                "This address was invited a moment ago. You can invite it again in {}.",
-                count(secs.div_ceil(60), "minute")
+            text!(
+                locale,
+                "desk-address-invited-moment-ago",
+                minutes = text!(locale, "minutes", minutes = secs.div_ceil(60))
             )
         }
-        Refusal::OwnRole => "You cannot revoke your own role. Please ask another manager.".to_owned(),
+        Refusal::OwnRole => text!(locale, "desk-you-cannot-revoke-your"),
         refusal => words::sentence(&refusal.to_string()),
     }
 }

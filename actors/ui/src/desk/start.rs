@@ -11,6 +11,7 @@ use super::frame::{by_name, name, staff};
 use super::reviews;
 use crate::context::{Fields, PageContext};
 use crate::error::PageError;
+use crate::text::text;
 
 /// The most hotels on the page.
 const SHOWN_MAX: usize = 60;
@@ -43,7 +44,7 @@ pub(super) async fn start(mut context: PageContext, fields: Fields) -> Result<Re
     let reviews = reviews::waiting(&context, &call).await;
     context.form_page(
         "desk/start.html",
-        "Front desk",
+        &text!(context.locale, "desk-front-desk"),
         json!({ "hotels": hotels, "more": more, "q": wanted, "creates": creates, "desk": null, "reviews": reviews }),
     )
 }

@@ -2,8 +2,8 @@
 
 use contracts::HotelTask;
 use contracts::reservations::{
-    CalendarNight, DayList, GetCalendar, GetDayList, GetReservation, ListBy, ListReservations, Nights,
-    Reservation, ReservationPage, Status, TimelineEvent,
+    CalendarNight, DayList, GetCalendar, GetDayList, GetNightAudit, GetReservation, ListBy, ListReservations,
+    Nights, Reservation, ReservationPage, Status, TimelineEvent,
 };
 use domain::{Date, ReservationId, RoomType, StayDates};
 use futures::future::{join_all, try_join_all};
@@ -14,9 +14,9 @@ use serde_json::{Value, json};
 use super::frame::{Desk, Section};
 use super::{actions, words};
 use crate::context::{Fields, PageContext};
-use crate::desk::words::count;
 use crate::error::PageError;
 use crate::format::{self, business_date};
+use crate::text::text;
 
 /// The nights for which free rooms are shown.
 const NIGHTS: i32 = 7;
@@ -33,13 +33,22 @@ pub(super) async fn show(
     let desk = Desk::open(&mut context, &hotel, HotelTask::Bookings).await?;
     let date = fields.get("date").parse().unwrap_or(desk.today);
     let is_today = date == desk.today;
-    let (lists, free, done) = futures::join!(
+    let (rooms, audit, lists, free, done) = futures::join!(
+        desk.rooms(&context),
+        context.site.dependencies.client.call(&desk.call, GetNightAudit { hotel: desk.hotel.id }),
         Lists::read(&context, &desk, date),
         free_rooms(&context, &desk, date),
         done(&context, &desk, fields.get("done")),
     );
-    let lists = lists?;
-    let row = |one: &Reservation| row(&context, &desk, one);
+    let (rooms, audit, lists) = (rooms?, audit?, lists?);
+    let row = |one: &Reservation| {
+        let mut row = row(&context, &desk, one);
+        row["numbers"] = words::room_numbers(&one.stays, &rooms).into();
+        let is_arriving = is_today && one.status() == Status::Confirmed && one.dates().check_in() <= date;
+        row["warnings"] =
+            if is_arriving { words::warnings(&context, one, &rooms) } else { Vec::new() }.into();
+        row
+    };
     let rows = |list: &[Reservation]| list.iter().map(row).collect::<Vec<_>>();
     let waits = |list: &[Reservation], status| list.iter().filter(|one| one.status() == status).count();
     let day = |date: Date| json!({ "text": format::day(context.locale, date), "iso": date.to_string() });
@@ -47,26 +56,29 @@ pub(super) async fn show(
         (waits(&lists.arrivals, Status::Confirmed), waits(&lists.departures, Status::CheckedIn));
     let view = json!({
         "date": day(date), "is_today": is_today, "before": day(date.plus_days(-1)), "after": day(date.plus_days(1)),
-        "done": done, "free": free,
+        "done": done, "free": free, "decisions": audit.tasks.len() + audit.overbookings.len() + audit.stale_feeds.len(),
+        "has_stale_feed": !audit.stale_feeds.is_empty(),
+        "overbooked": audit.overbookings.first().map(|first| format::day(context.locale, first.night)),
         "sums": [
-            { "label": "Still to arrive", "number": arriving, "of": lists.arrivals.len(), "href": "#arrivals" },
-            { "label": "Still to depart", "number": departing + lists.overstayed.len(), "of": lists.departures.len() + lists.overstayed.len(), "href": "#departures" },
-            { "label": "Guests tonight", "number": lists.guests, "of": null, "href": "#in-house" },
+            { "label": text!(context.locale, "desk-still-to-arrive"), "number": arriving, "of": lists.arrivals.len(), "href": "#arrivals" },
+            { "label": text!(context.locale, "desk-still-to-depart"), "number": departing + lists.overstayed.len(), "of": lists.departures.len() + lists.overstayed.len(), "href": "#departures" },
+            { "label": text!(context.locale, "desk-guests-tonight"), "number": lists.guests, "of": null, "href": "#in-house" },
         ],
         "lists": [
-            { "id": "payment-requested", "title": "Waiting for payment", "rows": rows(&lists.payment_requested), "empty": null,
-              "hint": "These guests were asked to pay, or their card could not be charged." },
-            { "id": "overdue", "title": "Overdue arrivals", "rows": rows(&lists.overdue), "empty": null,
-              "hint": "Check these guests in, or record a no-show, so that their rooms are free again." },
-            { "id": "arrivals", "title": "Arrivals", "rows": rows(&lists.arrivals), "empty": "No arrivals on this day.", "hint": null },
-            { "id": "overstayed", "title": "Overdue departures", "rows": rows(&lists.overstayed), "empty": null, "hint": "These guests have not been checked out." },
-            { "id": "departures", "title": "Departures", "rows": rows(&lists.departures), "empty": "No departures on this day.", "hint": null },
-            { "id": "in-house", "title": "Staying on", "rows": rows(&lists.in_house), "empty": "No other guests are staying tonight.", "hint": null },
-            { "id": "no-shows", "title": "No-shows recorded today", "rows": rows(&lists.no_shows), "empty": null, "hint": null },
+            { "id": "payment-requested", "title": text!(context.locale, "desk-waiting-for-payment"), "rows": rows(&lists.payment_requested), "empty": null,
+              "hint": text!(context.locale, "desk-guests-asked-to-pay") },
+            { "id": "overdue", "title": text!(context.locale, "desk-overdue-arrivals"), "rows": rows(&lists.overdue), "empty": null,
+              "hint": text!(context.locale, "desk-check-guests-in-or-record") },
+            { "id": "arrivals", "title": text!(context.locale, "desk-arrivals"), "rows": rows(&lists.arrivals), "empty": text!(context.locale, "desk-no-arrivals-on-day"), "hint": null },
+            { "id": "overstayed", "title": text!(context.locale, "desk-overdue-departures"), "rows": rows(&lists.overstayed), "empty": null, "hint": text!(context.locale, "desk-guests-not-checked-out") },
+            { "id": "departures", "title": text!(context.locale, "desk-departures"), "rows": rows(&lists.departures), "empty": text!(context.locale, "desk-no-departures-on-day"), "hint": null },
+            { "id": "in-house", "title": text!(context.locale, "desk-staying-on"), "rows": rows(&lists.in_house), "empty": text!(context.locale, "desk-no-other-guests-staying"), "hint": null },
+            { "id": "no-shows", "title": text!(context.locale, "desk-no-shows-recorded-today"), "rows": rows(&lists.no_shows), "empty": null, "hint": null },
         ],
     });
-    let title = if is_today { "Today".to_owned() } else { format::day(context.locale, date) };
-    desk.page(&mut context, "desk/today.html", Section::Today, &title, view)
+    let title =
+        if is_today { text!(context.locale, "desk-today") } else { format::day(context.locale, date) };
+    desk.titled_page(&mut context, "desk/today.html", Section::Today, &title, view)
 }
 
 /// The reservations of a day. One that is in an earlier list is not repeated in a later one.
@@ -148,25 +160,35 @@ fn was_done_today(desk: &Desk, reservation: &Reservation, event: TimelineEvent) 
 
 /// A reservation in a list, with its available actions.
 pub(super) fn row(context: &PageContext, desk: &Desk, one: &Reservation) -> Value {
-    let (word, pill) = words::status(one.status());
+    let (word, pill) = words::status(context.locale, one.status());
     let path = desk.href(&format!("/bookings/{}", one.id));
-    let action = |name: &str, label: &str, kind: &str| json!({ "href": format!("{path}/{name}"), "label": label, "kind": kind });
+    let action = |name: &str, label: &str, kind: &str| json!({ "href": format!("{path}/{name}"), "label": text!(context.locale, label), "kind": kind });
     let (stay, today) = (one.dates(), desk.today);
     let actions = match one.status() {
         Status::Confirmed if today > stay.check_out() => {
-            vec![action("no-show", "No-show", "quiet"), action("check-out", "Check out", "")]
+            vec![action("no-show", "desk-no-show", "quiet"), action("check-out", "desk-check-out", "")]
         }
         Status::Confirmed if today > stay.check_in() => {
-            vec![action("no-show", "No-show", "quiet"), action("check-in", "Check in", "")]
+            vec![action("no-show", "desk-no-show", "quiet"), action("check-in", "desk-check-in", "")]
         }
-        Status::Confirmed if today == stay.check_in() => vec![action("check-in", "Check in", "")],
-        Status::CheckedIn if today >= one.departure() => vec![action("check-out", "Check out", "")],
+        Status::Confirmed if today == stay.check_in() => vec![action("check-in", "desk-check-in", "")],
+        Status::CheckedIn if today >= one.last_day() => vec![action("check-out", "desk-check-out", "")],
         _ => Vec::new(),
     };
-    let undo = undo(desk, one);
+    let (undo, last_day) = (undo(desk, one), format::day_month(context.locale, one.last_day()));
+    let until = if one.is_day_use {
+        text!(context.locale, "desk-day-use-on-arrive", arrive = &last_day)
+    } else {
+        text!(
+            context.locale,
+            "desk-nights-until-last-day",
+            nights = text!(context.locale, "nights", nights = stay.length()),
+            last_day = &last_day
+        )
+    };
     json!({
-        "href": path, "name": one.guest.name, "room": words::rooms(one), "people": count(one.guests(), "guest"),
-        "until": format!("{}, until {}", count(stay.length(), "night"), format::day_month(context.locale, one.departure())),
+        "href": path, "name": one.guest.name, "room": words::rooms(one), "people": text!(context.locale, "guests", guests = one.guests()),
+        "until": until,
         "word": word, "pill": pill, "due": words::due(context, one), "requests": one.requests, "actions": actions, "undo": undo,
     })
 }
@@ -191,14 +213,19 @@ pub(super) async fn done(context: &PageContext, desk: &Desk, id: &str) -> Option
     let name = &one.guest.name;
     let latest = one.events().rfind(|event| *event != TimelineEvent::DepartedEarly)?;
     let text = match latest {
-        TimelineEvent::CheckedIn => format!("{name} is checked in."),
-        TimelineEvent::CheckedOut if one.departure() < one.dates().check_out() => {
-            format!("{name} is checked out early. The remaining nights are on sale again.")
+        TimelineEvent::CheckedIn => text!(context.locale, "desk-name-checked-in", name = name),
+        TimelineEvent::CheckedOut if !one.is_day_use && one.departure() < one.dates().check_out() => {
+            text!(context.locale, "desk-name-checked-out-early", name = name)
         }
-        TimelineEvent::CheckedOut => format!("{name} is checked out."),
-        TimelineEvent::NoShow => format!("{name} is recorded as a no-show. The rooms are on sale again."),
+        TimelineEvent::CheckedOut => text!(context.locale, "desk-name-checked-out", name = name),
+        TimelineEvent::NoShow => text!(context.locale, "desk-name-recorded-as-no", name = name),
         TimelineEvent::CheckInUndone | TimelineEvent::CheckOutUndone | TimelineEvent::NoShowUndone => {
-            format!("Undone. {name} has the status “{}” again.", words::status(one.status()).0)
+            text!(
+                context.locale,
+                "desk-undone-name-status-status",
+                name = name,
+                status = words::status(context.locale, one.status()).0
+            )
         }
         _ => return None,
     };
@@ -224,7 +251,7 @@ async fn free_rooms(context: &PageContext, desk: &Desk, date: Date) -> Value {
     });
     let days = (0..NIGHTS).map(|day| {
         let day = date.plus_days(day);
-        json!({ "weekday": format::weekday(day), "day": day.civil().day(), "weekend": day.weekday0() >= 5 })
+        json!({ "weekday": format::weekday(context.locale, day), "day": day.civil().day(), "weekend": day.weekday0() >= 5 })
     });
     json!({ "days": days.collect::<Vec<_>>(), "rows": rows.collect::<Vec<_>>() })
 }

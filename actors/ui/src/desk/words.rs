@@ -1,27 +1,32 @@
 //! Front desk wording: statuses, and explanations of refusals.
 
 use contracts::payments::NotPayable;
-use contracts::reservations::{LocalTime, Refusal, Reservation, Status};
+use contracts::reservations::{
+    InvalidField, LocalTime, Nights, Refusal, Reservation, RoomStatus, RoomWarning, Status, Stay,
+};
+
+use domain::Date;
+use language::Language;
 
 use crate::context::PageContext;
-use crate::format::{self, amount};
+use crate::format::{self, Locale, amount};
+use crate::text::text;
 
-/// Formats a number with a noun: `1 night`, `2 nights`.
-pub(super) fn count(number: impl Into<i64>, one: &str) -> String {
-    render::plural(number.into(), one, None)
-}
+/// Some Monday.
+pub(super) const MONDAY: Date = Date(4);
 
 /// The label of a status, and the CSS class of its pill.
-pub(super) fn status(status: Status) -> (&'static str, &'static str) {
-    match status {
-        Status::Held => ("Held", "heed"),
-        Status::Confirmed => ("Expected", ""),
-        Status::CheckedIn => ("In house", "good"),
-        Status::CheckedOut => ("Departed", ""),
-        Status::Expired => ("Expired", ""),
-        Status::Cancelled => ("Cancelled", "bad"),
-        Status::NoShow => ("No-show", "bad"),
-    }
+pub(super) fn status(locale: Locale, status: Status) -> (String, &'static str) {
+    let (label, pill) = match status {
+        Status::Held => ("desk-held", "heed"),
+        Status::Confirmed => ("desk-expected", ""),
+        Status::CheckedIn => ("desk-in-house", "good"),
+        Status::CheckedOut => ("desk-departed", ""),
+        Status::Expired => ("desk-expired", ""),
+        Status::Cancelled => ("desk-cancelled", "bad"),
+        Status::NoShow => ("desk-no-show", "bad"),
+    };
+    (text!(locale, label), pill)
 }
 
 /// The rooms of a reservation: `Double room`, `Double room, 2 × Twin room`.
@@ -29,68 +34,147 @@ pub(super) fn rooms(reservation: &Reservation) -> String {
     reservation.as_quote().rooms_text()
 }
 
+/// The numbered rooms of some stays, in the order of their nights: `12`, `12 → 14, 15`. Empty if they have none.
+pub(super) fn room_numbers<'a>(stays: impl IntoIterator<Item = &'a Stay>, rooms: &[RoomStatus]) -> String {
+    let number =
+        |id| rooms.iter().find(|status| status.room.id == id).map(|status| status.room.number.as_str());
+    let of_stay = |stay: &Stay| {
+        let mut numbers: Vec<_> = stay.nights.iter().filter_map(|night| number(night.room?)).collect();
+        numbers.dedup();
+        (!numbers.is_empty()).then(|| numbers.join(" → "))
+    };
+    stays.into_iter().filter_map(of_stay).collect::<Vec<_>>().join(", ")
+}
+
+/// `3 Jun`, `3 Jun to 5 Jun`
+pub(super) fn nights(context: &PageContext, Nights { from, to }: Nights) -> String {
+    let day = |date| format::day_month(context.locale, date);
+    if from == to {
+        day(from)
+    } else {
+        text!(context.locale, "desk-from-to-to", from = day(from), to = day(to))
+    }
+}
+
+/// The reasons to hesitate before the next check-in or check-out of a reservation.
+pub(super) fn warnings(
+    context: &PageContext,
+    reservation: &Reservation,
+    rooms: &[RoomStatus],
+) -> Vec<String> {
+    let warning = |warning| match warning {
+        RoomWarning::NoRoom => text!(context.locale, "desk-no-room-assigned"),
+        RoomWarning::Occupied(number) => {
+            text!(context.locale, "desk-room-number-still-occupied", number = number)
+        }
+        RoomWarning::Dirty(number) => text!(context.locale, "desk-room-number-dirty", number = number),
+    };
+    match reservation.status() {
+        Status::Confirmed => reservation.room_warnings(rooms).into_iter().map(warning).collect(),
+        Status::CheckedIn => due(context, reservation)
+            .map(|due| text!(context.locale, "desk-due-still-to-pay", due = &due))
+            .into_iter()
+            .collect(),
+        Status::Held | Status::CheckedOut | Status::Expired | Status::Cancelled | Status::NoShow => {
+            Vec::new()
+        }
+    }
+}
+
 /// The guest's outstanding balance, if any.
 pub(super) fn due(context: &PageContext, reservation: &Reservation) -> Option<String> {
-    let owed = reservation.totals().due;
+    let owed = reservation.due_from_guest();
     (owed > 0).then(|| amount(context.locale, owed, reservation.currency))
 }
 
 /// Why a service refuses a request from staff, and what to do.
 pub(super) fn refusal(context: &PageContext, refusal: &Refusal) -> String {
     let day = |date| format::day(context.locale, date);
-    let time = |at: LocalTime| format!("{} on {}", at.time, day(at.date));
+    let time = |at: LocalTime| {
+        text!(context.locale, "desk-time-on-date", time = at.time.to_string(), date = day(at.date))
+    };
     match refusal {
         Refusal::Changed => {
-            "Someone else has changed this in the meantime. Please check it and try again.".to_owned()
+            text!(context.locale, "desk-someone-else-changed")
         }
-        Refusal::WrongStatus { status: Status::Held } => "The booking is not paid yet.".to_owned(),
+        Refusal::WrongStatus { status: Status::Held } => text!(context.locale, "desk-booking-not-paid-yet"),
         Refusal::WrongStatus { status: found } => {
-            format!("The booking has the status “{}”, which does not allow this.", status(*found).0)
+            text!(
+                context.locale,
+                "desk-booking-status-status-which",
+                status = status(context.locale, *found).0
+            )
         }
-        Refusal::WrongDay { .. } => "This can only be undone on the same business day.".to_owned(),
+        Refusal::WrongDay { .. } => text!(context.locale, "desk-can-only-undone"),
         Refusal::OutsideHours { from, until: Some(until) } => {
-            format!("This is possible from {} until {}.", time(*from), time(*until))
+            text!(context.locale, "desk-possible-from-time-until", time = time(*from), until = time(*until))
         }
-        Refusal::OutsideHours { from, until: None } => format!("This is possible from {}.", time(*from)),
+        Refusal::OutsideHours { from, until: None } => {
+            text!(context.locale, "desk-possible-from-time", time = time(*from))
+        }
         Refusal::SoldOut { night } => {
-            format!("The rooms have been sold to others: none are left for the night of {}.", day(*night))
+            text!(context.locale, "desk-rooms-sold-to-others", date = day(*night))
         }
         Refusal::StopSell { night } => {
-            format!("The night of {} is closed for sale. You can open it under Rates.", day(*night))
+            text!(context.locale, "desk-night-of-date-closed", date = day(*night))
         }
-        Refusal::InventoryBelowTaken { night, taken, rooms, .. } => format!(
-            "{} are booked for the night of {}, so there cannot be only {rooms}.",
-            count(*taken, "room"),
-            day(*night)
+        Refusal::InventoryBelowTaken { night, taken, rooms, .. } => text!(
+            context.locale,
+            "desk-rooms-booked-for-night",
+            rooms = text!(context.locale, "rooms", rooms = *taken),
+            date = day(*night),
+            other_rooms = *rooms
         ),
         Refusal::OfferExpired => {
-            "The price was more than half an hour old. Here is the current one.".to_owned()
+            text!(context.locale, "desk-price-more-than-half")
         }
         Refusal::TooLateToCancel { .. } => {
-            "The stay is over, so the booking can no longer be cancelled. You can still refund the payment."
-                .to_owned()
+            text!(context.locale, "desk-stay-over-so-booking")
         }
         Refusal::NotPayable(NotPayable::PaymentOpen) => {
-            "Another payment is in progress. Please wait a moment and try again.".to_owned()
+            text!(context.locale, "desk-another-payment-in-progress")
         }
-        Refusal::NotPayable(NotPayable::BeyondBankLimits { amount }) => format!(
-            "A card cannot be charged {}. Please take this amount at the desk.",
-            format::money(context.locale, *amount)
+        Refusal::NotPayable(NotPayable::BeyondBankLimits { amount }) => text!(
+            context.locale,
+            "desk-card-cannot-charged-amount",
+            amount = format::money(context.locale, *amount)
         ),
-        Refusal::NoSuchStay => "This room is no longer part of the booking.".to_owned(),
-        Refusal::NoSavedCard => "No card is saved for this booking. Please send a payment link.".to_owned(),
-        Refusal::TooManyUnpaidRooms => "No more unpaid rooms can be booked for these nights.".to_owned(),
-        Refusal::NotPayable(NotPayable::WrongAmount { due, .. }) => {
-            format!("This amount is not possible: {} is due.", format::money(context.locale, *due))
+        Refusal::RoomTaken { night } => {
+            text!(context.locale, "desk-room-taken-or-out", date = day(*night))
         }
-        Refusal::NotPayable(_) => "There is nothing to pay for this booking.".to_owned(),
+        Refusal::NothingToInvoice => {
+            text!(context.locale, "desk-charges-add-up")
+        }
+        Refusal::NoTaxNumber => {
+            text!(context.locale, "desk-invoice-needs-hotel-vat")
+        }
+        Refusal::InHouse { check_in, earliest } => {
+            text!(context.locale, "desk-stay-has-begun", arrival = day(*check_in), departure = day(*earliest))
+        }
+        Refusal::NoSuchRoom => text!(context.locale, "desk-this-room-has-been-removed"),
+        Refusal::Invalid(InvalidField::Amount { .. }) => {
+            text!(context.locale, "desk-amount-not-possible-discount")
+        }
+        Refusal::Invalid(why) => sentence(&why.to_string()),
+        Refusal::NoSuchStay => text!(context.locale, "desk-room-no-longer-part"),
+        Refusal::NoSavedCard => text!(context.locale, "desk-no-card-saved"),
+        Refusal::TooManyUnpaidRooms => text!(context.locale, "desk-no-more-unpaid-rooms"),
+        Refusal::NotPayable(NotPayable::WrongAmount { due, .. }) => {
+            text!(
+                context.locale,
+                "desk-amount-not-possible-amount",
+                amount = format::money(context.locale, *due)
+            )
+        }
+        Refusal::NotPayable(_) => text!(context.locale, "desk-there-nothing-to-pay"),
         Refusal::ChangedLater { .. } => {
-            "A later change concerns the same nights. Please undo that one first.".to_owned()
+            text!(context.locale, "desk-later-change-concerns-same")
         }
         Refusal::LinkJustSent { wait_secs } => {
-            format!(
-                "An email was sent less than a minute ago. You can send another one in {}.",
-                count(*wait_secs, "second")
+            text!(
+                context.locale,
+                "desk-email-sent-less-than",
+                seconds = text!(context.locale, "desk-count-seconds", seconds = *wait_secs)
             )
         }
         Refusal::NoSuchReservation
@@ -102,7 +186,12 @@ pub(super) fn refusal(context: &PageContext, refusal: &Refusal) -> String {
         | Refusal::BeyondHorizon { .. }
         | Refusal::TooManyHolds { .. }
         | Refusal::TooManyRooms { .. }
-        | Refusal::Invalid(_)
+        | Refusal::NoSuchLine
+        | Refusal::NotReversible
+        | Refusal::NoSuchInvoice
+        | Refusal::NoSuchFeed
+        | Refusal::IsCreditNote
+        | Refusal::InvalidItem { .. }
         | Refusal::NotYourHotel
         | Refusal::ReferenceTaken
         | Refusal::Restricted { .. }
@@ -116,7 +205,6 @@ pub(super) fn refusal(context: &PageContext, refusal: &Refusal) -> String {
         | Refusal::TooLateToChange { .. }
         | Refusal::DatesAreFixed
         | Refusal::UnpaidGrowsTooMuch
-        | Refusal::InHouse { .. }
         | Refusal::NothingChanges
         | Refusal::TooManyChanges { .. }
         | Refusal::StayNotOver { .. }
@@ -132,4 +220,15 @@ pub(super) fn sentence(text: &str) -> String {
     let mut letters = text.chars();
     let first = letters.next().into_iter().flat_map(char::to_uppercase);
     first.chain(letters).chain(std::iter::once('.')).collect()
+}
+
+/// Reads `4, 9`. A value that is not an age is not a child's age either.
+pub(super) fn read_ages(text: &str) -> Vec<u8> {
+    let parts = text.split([',', ' ']).filter(|part| !part.is_empty());
+    parts.map(|part| part.parse().unwrap_or(u8::MAX)).collect()
+}
+
+/// The name of a language: in English for those who read that, and otherwise in itself.
+pub(super) fn language(locale: Locale, language: Language) -> &'static str {
+    if locale.language == Language::English { language.english_name() } else { language.name() }
 }

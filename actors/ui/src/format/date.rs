@@ -11,14 +11,14 @@ pub(crate) fn day(locale: Locale, date: Date) -> String {
     language::date(locale, date.civil(), DateStyle::Full)
 }
 
-/// The English name of the month: `Nov`.
-pub(crate) fn month(date: Date) -> String {
-    date.civil().strftime("%b").to_string()
+/// The short name of the month at the front desk: `Nov`.
+pub(crate) fn month(locale: Locale, date: Date) -> String {
+    crate::text::text!(locale, &format!("desk-month-{}", date.civil().month()))
 }
 
-/// The English name of the weekday: `Fri`.
-pub(crate) fn weekday(date: Date) -> String {
-    date.civil().strftime("%a").to_string()
+/// The short name of the weekday: `Fri`.
+pub(crate) fn weekday(locale: Locale, date: Date) -> String {
+    language::weekday(locale, date.civil())
 }
 
 /// Formats a date without its weekday and year: `27 Nov`.

@@ -22,7 +22,9 @@ use crate::view::StaySummary;
 /// The amount that the guest can pay by card: the requested one, or else all that is due.
 fn payable(booking: &Reservation) -> Option<Money> {
     let limits = booking.currency.charge_limits();
-    let due = booking.payment_request().map_or(booking.totals().due_for_stay, |request| request.amount);
+    let due = booking
+        .payment_request()
+        .map_or(booking.totals().due_for_stay - booking.due_on_account(), |request| request.amount);
     let is_busy = is_charging(booking) || booking.pending_change().is_some();
     (booking.was_confirmed() && !is_busy && due >= *limits.start())
         .then(|| Money::new(due.min(*limits.end()), booking.currency))

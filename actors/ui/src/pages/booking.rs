@@ -65,7 +65,8 @@ pub(super) async fn show(
         "qr_href": link.filter(|_| reservation.status().takes_rooms() && !is_held)
             .map(|link| format!("/bookings/{}/qr.svg?key={}", reservation.id, context.site.tag(link))),
         "staff": is_staff.then(|| contact(&reservation)),
-        "review": review, "folio": crate::folio::view(locale, &reservation, false, &hotel.profile.translations),
+        "check_in": super::check_in::card(&reservation).filter(|_| !is_staff && review.is_none()),
+        "review": review, "folio": crate::folio::view(locale, &reservation, &hotel.profile.translations),
         "links": links::card(locale, &reservation, visitor),
         "change": change::card(&reservation, visitor, change.is_some(), now),
         "files": files(locale, &reservation, &payments, &key), "cancel": cancel(&reservation, &hotel, &context, &key),
@@ -313,6 +314,16 @@ fn files(locale: Locale, reservation: &Reservation, payments: &[Payment], key: &
     for number in credit_notes {
         let label = text!(locale, "booking-credit-note-file", number = number);
         files.push(file(&format!("credit-notes/{number}.pdf"), "sum", &label));
+    }
+    for invoiced in &reservation.invoices {
+        let note = invoiced.credit_note.iter().map(|note| (note, "booking-credit-note-file"));
+        for (document, key) in std::iter::once((&invoiced.invoice, "booking-invoice-file")).chain(note) {
+            files.push(file(
+                &format!("invoices/{}.pdf", document.id),
+                "sum",
+                &text!(locale, key, number = &document.number),
+            ));
+        }
     }
     files
 }

@@ -35,7 +35,7 @@ const WAIT: Duration = Duration::from_secs(6);
 const POLL_INTERVAL: Duration = Duration::from_millis(100);
 
 /// The data of the card form.
-pub(super) fn form(locale: Locale, bank: &Bank) -> Value {
+pub(crate) fn form(locale: Locale, bank: &Bank) -> Value {
     json!({
         "test": bank.test, "tokenise_url": bank.tokenise_url, "script_url": bank.script_url,
         "publishable_key": bank.publishable_key,
@@ -44,7 +44,7 @@ pub(super) fn form(locale: Locale, bank: &Bank) -> Value {
 }
 
 /// The token in a form. A card number is refused.
-pub(super) fn token(locale: Locale, text: &str) -> Result<&str, String> {
+pub(crate) fn token(locale: Locale, text: &str) -> Result<&str, String> {
     let plain = text.bytes().all(|byte| byte.is_ascii_alphanumeric() || byte == b'_');
     let named = ["pm_", "tok_", "card_"].iter().any(|prefix| text.starts_with(prefix));
     if text.is_empty() {
@@ -57,7 +57,7 @@ pub(super) fn token(locale: Locale, text: &str) -> Result<&str, String> {
 }
 
 /// The result of starting a payment.
-pub(super) enum Attempt {
+pub(crate) enum Attempt {
     /// A payment exists. The page `/paying` shows its result.
     Started,
     /// The bank does not accept the card.
@@ -69,7 +69,7 @@ pub(super) enum Attempt {
 }
 
 /// Redirects to the payment page at `address`, which asks for another card.
-pub(super) fn refused(context: &mut PageContext, address: &str) -> poem::Response {
+pub(crate) fn refused(context: &mut PageContext, address: &str) -> poem::Response {
     let locale = context.locale;
     super::retry::fail(
         context,
@@ -80,11 +80,11 @@ pub(super) fn refused(context: &mut PageContext, address: &str) -> poem::Respons
 }
 
 /// The beginning of [`Due::expected`] for a change.
-pub(super) const EXPECTED_CHANGE: &str = "change";
+pub(crate) const EXPECTED_CHANGE: &str = "change";
 
 /// The subject of a payment: a held booking, a change of a booking, or its balance.
 #[derive(Debug, Clone, Copy)]
-pub(super) struct Due {
+pub(crate) struct Due {
     pub reservation: ReservationId,
     /// The amount that the guest sees. A payment of 0 saves the card.
     pub amount: Money,
@@ -117,7 +117,7 @@ impl Due {
 }
 
 /// Starts a payment as the caller. `once` is the idempotency key.
-pub(super) async fn start(
+pub(crate) async fn start(
     context: &PageContext,
     call: &Call,
     due: Due,
@@ -181,7 +181,7 @@ pub(super) async fn start(
 
 /// Abandons the open payment of a reservation, so that another card can be used. Waits for the bank. Returns the payment as it
 /// is then, or `None` if there is none.
-pub(super) async fn abandon(
+pub(crate) async fn abandon(
     context: &PageContext,
     call: &Call,
     reservation: ReservationId,
@@ -197,7 +197,7 @@ pub(super) async fn abandon(
 }
 
 /// The latest payment of a reservation.
-pub(super) async fn latest(
+pub(crate) async fn latest(
     context: &PageContext,
     call: &Call,
     reservation: ReservationId,
@@ -210,7 +210,7 @@ pub(super) async fn latest(
 }
 
 /// Polls the latest payment while `waits`, or for at most [`WAIT`].
-pub(super) async fn settled(
+pub(crate) async fn settled(
     context: &PageContext,
     call: &Call,
     reservation: ReservationId,
@@ -228,7 +228,7 @@ pub(super) async fn settled(
 }
 
 /// Reports that the guest has returned from the bank's page.
-pub(super) async fn returned(
+pub(crate) async fn returned(
     context: &PageContext,
     call: &Call,
     payment: PaymentId,
@@ -240,7 +240,7 @@ pub(super) async fn returned(
 }
 
 /// The title and text for a failed payment, as keys of messages, by the bank's error code.
-pub(super) fn failure_text(code: &str) -> (&'static str, &'static str) {
+pub(crate) fn failure_text(code: &str) -> (&'static str, &'static str) {
     match code {
         "card_declined" | "generic_decline" | "do_not_honor" => ("failed-declined", "failed-declined-text"),
         "insufficient_funds" => ("failed-funds", "failed-another-card"),

@@ -42,12 +42,18 @@ pub(super) fn read(locale: Locale, fields: &Fields, form: &mut Form) -> GuestDet
         language: locale.tag().to_owned(),
         arrival: arrival.parse().ok(),
         invoice: has_invoice.then_some(InvoiceAddress { name, address, vat_id }),
+        country: None,
     }
 }
 
-/// The data of the form: the times to select, from the hotel's check-in time on, and whether it is unfolded.
+/// The data of the form: the times to select, and whether it is unfolded.
 pub(super) fn view(locale: Locale, check_in: TimeOfDay, form: &Form) -> Value {
-    let chosen = form.values["arrival"].as_str();
+    let is_filled = |field: &&str| !form.values[*field].is_empty() || !form.errors[*field].is_empty();
+    json!({ "times": arrival_times(locale, check_in, &form.values["arrival"]), "open": FIELDS.iter().any(is_filled) })
+}
+
+/// The hours of arrival to select, from the hotel's check-in time on.
+pub(super) fn arrival_times(locale: Locale, check_in: TimeOfDay, chosen: &str) -> Vec<Value> {
     let hours =
         (check_in.parts().0..24).chain(0..=NIGHT_HOUR_LAST).filter_map(|hour| u8::try_from(hour).ok());
     let times = hours.map(|hour| {
@@ -56,8 +62,7 @@ pub(super) fn view(locale: Locale, check_in: TimeOfDay, form: &Form) -> Value {
         let between = format!("{} – {}", format::time(locale, begin), format::time(locale, end));
         json!({ "value": value, "text": between, "selected": value == chosen })
     });
-    let is_filled = |field: &&str| !form.values[*field].is_empty() || !form.errors[*field].is_empty();
-    json!({ "times": times.collect::<Vec<_>>(), "open": FIELDS.iter().any(is_filled) })
+    times.collect()
 }
 
 /// The details on the page of a booking.

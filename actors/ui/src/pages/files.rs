@@ -85,6 +85,19 @@ pub(super) async fn credit_note(
     Ok(file(File { name: format!("credit-note-{number}.pdf"), bytes }, "application/pdf", "inline"))
 }
 
+/// An invoice of the booking, or the credit note that cancels one.
+#[handler]
+pub(super) async fn invoice(
+    mut context: PageContext,
+    Path((id, document)): Path<(String, String)>,
+    fields: Fields,
+) -> Result<Response, PageError> {
+    let wanted = document.strip_suffix(".pdf").and_then(|id| id.parse().ok()).ok_or(PageError::NotFound)?;
+    let opened = lookup::booking(&mut context, &id, fields.get("key")).await?;
+    let made = context.site.dependencies.documents.invoice(&opened.call, wanted).await?;
+    Ok(file(made.ok_or(PageError::NotFound)?, "application/pdf", "inline"))
+}
+
 /// Renders a document from its data, in the language of the booking.
 async fn rendered(
     context: &PageContext,

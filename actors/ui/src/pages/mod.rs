@@ -8,9 +8,10 @@ mod booking;
 mod bookings;
 mod cancel;
 mod cancel_room;
-mod card;
+pub(crate) mod card;
 mod change;
 mod change_offers;
+mod check_in;
 mod checkout;
 mod choose_rooms;
 mod confirm;
@@ -43,7 +44,7 @@ mod retry;
 mod review;
 mod room_details;
 mod sealed_offer;
-mod search;
+pub(crate) mod search;
 mod sessions;
 mod sign_in;
 mod sign_up;
@@ -98,6 +99,8 @@ pub(crate) fn routes(site: Arc<Site>, add: impl FnOnce(Route) -> Route) -> BoxEn
         .at("/bookings/:reservation/links", post(links::change))
         .at("/bookings/:reservation/confirmation.pdf", get(files::confirmation))
         .at("/bookings/:reservation/receipt.pdf", get(files::receipt))
+        .at("/bookings/:reservation/invoices/:document", get(files::invoice))
+        .at("/bookings/:reservation/check-in", get(check_in::show).post(check_in::send))
         .at("/bookings/:reservation/credit-notes/:document", get(files::credit_note))
         .at("/bookings/:reservation/calendar.ics", get(files::calendar))
         .at("/bookings/:reservation/qr.svg", get(files::qr))

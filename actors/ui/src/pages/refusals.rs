@@ -76,6 +76,16 @@ pub(super) fn refusal_text(context: &PageContext, refusal: &Refusal) -> String {
         | Refusal::TestClockExists
         | Refusal::TestClockIsLater { .. }
         | Refusal::NoSuchChange
+        | Refusal::NoSuchRoom
+        | Refusal::RoomTaken { .. }
+        | Refusal::NoSuchLine
+        | Refusal::NotReversible
+        | Refusal::NoSuchInvoice
+        | Refusal::NoSuchFeed
+        | Refusal::NothingToInvoice
+        | Refusal::NoTaxNumber
+        | Refusal::IsCreditNote
+        | Refusal::InvalidItem { .. }
         | Refusal::ChangedLater { .. }
         | Refusal::StayNotOver { .. }
         | Refusal::AlreadyReviewed

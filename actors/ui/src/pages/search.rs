@@ -216,7 +216,7 @@ fn stay(check_in: &str, check_out: &str, today: Date, locale: Locale) -> Result<
 }
 
 /// Percent-encodes a URL parameter (RFC 3986 §2.3: unreserved characters are not encoded).
-pub(super) fn escape(text: &str) -> String {
+pub(crate) fn escape(text: &str) -> String {
     let mut out = String::with_capacity(text.len());
     for byte in text.bytes() {
         match byte {

@@ -12,7 +12,9 @@ pub(super) fn view(locale: Locale, reservation: &Reservation) -> Vec<Value> {
     // A payment that saves the card may be for 0.
     let entries = reservation.timeline.iter().zip(next);
     let shown = entries.filter(|(entry, next)| {
-        (entry.event, *next) != (TimelineEvent::PaymentStarted, Some(TimelineEvent::CardSaved))
+        // The room can still change.
+        entry.event != TimelineEvent::RoomAssigned
+            && (entry.event, *next) != (TimelineEvent::PaymentStarted, Some(TimelineEvent::CardSaved))
     });
     let view = |(TimelineEntry { at, event, .. }, _): (&TimelineEntry, _)| {
         let what = text!(locale, event_text(*event, reservation));
@@ -56,7 +58,10 @@ fn event_text(what: TimelineEvent, reservation: &Reservation) -> &'static str {
         TimelineEvent::LinkReplaced => "event-link-replaced",
         TimelineEvent::ChangeHeld => "event-change-held",
         TimelineEvent::ChangeEnded => "event-change-ended",
-        TimelineEvent::StayChanged => "event-stay-changed",
+        TimelineEvent::Registered => "event-registered",
+        TimelineEvent::StayChanged | TimelineEvent::RoomAssigned | TimelineEvent::RevisionNotApplied => {
+            "event-stay-changed"
+        }
         TimelineEvent::PayAtHotel => "event-pay-at-hotel",
         TimelineEvent::PaidLater => "event-paid-later",
         TimelineEvent::CardSaved => "event-card-saved",

@@ -1,4 +1,4 @@
-//! The texts of the mails. They contain nothing that a user typed, so that the registration form cannot be used to send text to
+//! The texts of the mails. They contain nothing that a visitor typed, so that the registration form cannot be used to send text to
 //! other people.
 
 use guest_texts::{Locale, text};
@@ -54,7 +54,8 @@ pub(super) fn new_email(locale: Locale) -> Texts {
 }
 
 /// The texts of a notice, and the page that its link opens.
-pub(super) fn notice(locale: Locale, notice: &Notice) -> (Texts, &'static str) {
+/// `hotel` is the name of the hotel that invites.
+pub(super) fn notice(locale: Locale, notice: &Notice, hotel: &str) -> (Texts, &'static str) {
     let texts = |title, text, label, advice| Texts {
         title: text!(locale, title),
         text: text!(locale, text),
@@ -91,8 +92,14 @@ pub(super) fn notice(locale: Locale, notice: &Notice) -> (Texts, &'static str) {
             texts("passkeys-kept-title", "passkeys-kept-text", "sign-in", "advice-passkeys-kept"),
             "/account",
         ),
-        Notice::Invited => {
-            (texts("invited-title", "invited-text", "invited-label", "advice-invited"), "/desk/join")
+        Notice::Invited { .. } => {
+            let texts = Texts {
+                title: text!(locale, "invited-title"),
+                text: text!(locale, "invited-text", hotel = hotel),
+                label: text!(locale, "invited-label"),
+                advice: text!(locale, "advice-invited"),
+            };
+            (texts, "/desk/join")
         }
         Notice::AccountClosed => {
             (texts("closed-title", "closed-text", "visit-website", "advice-closed"), "/")

@@ -27,6 +27,8 @@ pub(super) enum StaffRole {
     Receptionist,
     /// Prices, rooms on sale and restrictions
     RevenueManager,
+    /// The condition of rooms, without guests' data
+    Housekeeper,
 }
 
 impl From<HotelRole> for StaffRole {
@@ -35,6 +37,7 @@ impl From<HotelRole> for StaffRole {
             HotelRole::Manager => Self::Manager,
             HotelRole::Receptionist => Self::Receptionist,
             HotelRole::RevenueManager => Self::RevenueManager,
+            HotelRole::Housekeeper => Self::Housekeeper,
         }
     }
 }
@@ -45,6 +48,7 @@ impl From<StaffRole> for HotelRole {
             StaffRole::Manager => Self::Manager,
             StaffRole::Receptionist => Self::Receptionist,
             StaffRole::RevenueManager => Self::RevenueManager,
+            StaffRole::Housekeeper => Self::Housekeeper,
         }
     }
 }

@@ -23,5 +23,5 @@ pub use catalogue::{Catalogue, CatalogueError, Value};
 pub use dates::{DateStyle, date, date_time, time};
 pub use fold::folded;
 pub use locale::{Language, Locale};
-pub use months::{first_weekday, month, weekdays};
+pub use months::{first_weekday, month, weekday, weekdays};
 pub use numbers::{country, decimal_separator, money, number, percentage};

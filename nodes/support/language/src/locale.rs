@@ -141,9 +141,9 @@ impl Locale {
         best.1
     }
 
-    /// This locale if it is English, else British English: for pages that are in English only.
-    pub fn in_english(self) -> Self {
-        if self.language == Language::English { self } else { Self::DEFAULT }
+    /// This locale if it has one of the languages, else British English: for pages that are not in all languages.
+    pub fn among(self, languages: &[Language]) -> Self {
+        if languages.contains(&self.language) { self } else { Self::DEFAULT }
     }
 
     /// The locale of a tag (BCP 47): American English for `en-US`. `None` if the language is not supported.

@@ -46,13 +46,18 @@ pub fn first_weekday(locale: Locale) -> usize {
     FORMATTERS[locale.index()].first_weekday
 }
 
+/// The short name of a date's weekday: `Mon`.
+pub fn weekday(locale: Locale, date: civil::Date) -> String {
+    FORMATTERS[locale.index()].weekday.format(&gregorian(date)).to_string()
+}
+
 /// The short names of the weekdays, from the day on which weeks begin: `Mon`.
 pub fn weekdays(locale: Locale) -> [String; 7] {
     let formatters = &FORMATTERS[locale.index()];
     std::array::from_fn(|day| {
         // The 5th of January 2026 is a Monday.
         let date = civil::date(2026, 1, 5 + ((formatters.first_weekday + day) % 7) as i8);
-        formatters.weekday.format(&gregorian(date)).to_string()
+        weekday(locale, date)
     })
 }
 

@@ -82,6 +82,32 @@ pub struct BookedExtra {
     pub quantity: i32,
 }
 
+/// The company or person that an invoice is addressed to.
+#[derive(Debug, Clone, Default, PartialEq, Serialize, Deserialize)]
+pub struct Buyer {
+    /// Street and number.
+    #[serde(rename = "address")]
+    pub address: String,
+    /// The city, town or village.
+    #[serde(rename = "city")]
+    pub city: String,
+    /// ISO 3166-1 alpha-2.
+    #[serde(rename = "country")]
+    pub country: String,
+    /// The company or person.
+    #[serde(rename = "name")]
+    pub name: String,
+    /// Absent in places that have none.
+    #[serde(rename = "postcode", skip_serializing_if = "Option::is_none")]
+    pub postcode: Option<String>,
+    /// The buyer's order number or cost centre.
+    #[serde(rename = "reference", skip_serializing_if = "Option::is_none")]
+    pub reference: Option<String>,
+    /// The VAT id with its country prefix, or another tax number.
+    #[serde(rename = "vat_id", skip_serializing_if = "Option::is_none")]
+    pub vat_id: Option<String>,
+}
+
 /// A change of a calendar that was made.
 #[derive(Debug, Clone, Default, PartialEq, Serialize, Deserialize)]
 pub struct CalendarChange {
@@ -97,9 +123,9 @@ pub struct CalendarChange {
     /// Counts the changes of the property.
     #[serde(rename = "number")]
     pub number: i64,
-    /// The room type.
-    #[serde(rename = "room_type_id")]
-    pub room_type_id: String,
+    /// The room types.
+    #[serde(rename = "room_type_ids")]
+    pub room_type_ids: Vec<String>,
     /// The last night, included.
     #[serde(rename = "to")]
     pub to: String,
@@ -114,6 +140,63 @@ pub struct CalendarChangePage {
     /// The items of this page.
     #[serde(rename = "items")]
     pub items: Vec<models::CalendarChange>,
+    /// The cursor of the next page; null after the last page.
+    #[serde(rename = "next_cursor")]
+    pub next_cursor: Option<String>,
+}
+
+/// A portal's feed with the bookings of one room.
+#[derive(Debug, Clone, Default, PartialEq, Serialize, Deserialize)]
+pub struct CalendarFeed {
+    /// The number of its bookings that are not over.
+    #[serde(rename = "bookings")]
+    pub bookings: i64,
+    /// The user or client that added it.
+    #[serde(rename = "by")]
+    pub by: String,
+    /// The name of the portal.
+    #[serde(rename = "channel")]
+    pub channel: String,
+    /// Why the last attempt failed.
+    #[serde(rename = "error", skip_serializing_if = "Option::is_none")]
+    pub error: Option<String>,
+    /// When it was last read.
+    #[serde(rename = "fetched_at", skip_serializing_if = "Option::is_none")]
+    pub fetched_at: Option<String>,
+    /// `fed_…`
+    #[serde(rename = "id")]
+    pub id: String,
+    /// The room.
+    #[serde(rename = "room_id")]
+    pub room_id: String,
+    /// Whether it could not be read for two hours, or not at all.
+    #[serde(rename = "stale")]
+    pub stale: bool,
+    /// The address of the feed.
+    #[serde(rename = "url")]
+    pub url: String,
+}
+
+/// A portal's feed to read.
+#[derive(Debug, Clone, Default, PartialEq, Serialize, Deserialize)]
+pub struct CalendarFeedCreate {
+    /// The name of the portal, in reports: `Airbnb`.
+    #[serde(rename = "channel")]
+    pub channel: String,
+    /// The room that the portal sells.
+    #[serde(rename = "room_id")]
+    pub room_id: String,
+    /// The address that the portal shows for the export of its calendar: `https://` or `webcal://`.
+    #[serde(rename = "url")]
+    pub url: String,
+}
+
+/// One page of a list.
+#[derive(Debug, Clone, Default, PartialEq, Serialize, Deserialize)]
+pub struct CalendarFeedPage {
+    /// The items of this page.
+    #[serde(rename = "items")]
+    pub items: Vec<models::CalendarFeed>,
     /// The cursor of the next page; null after the last page.
     #[serde(rename = "next_cursor")]
     pub next_cursor: Option<String>,
@@ -134,12 +217,18 @@ pub struct CalendarNight {
     /// The minimum stay of guests who arrive on this day, in nights.
     #[serde(rename = "min_stay")]
     pub min_stay: i32,
+    /// The prices that are set for this night. The others follow from the rate plan and the season.
+    #[serde(rename = "own_prices")]
+    pub own_prices: Vec<models::NightPrice>,
     /// The prices of the rate plans.
     #[serde(rename = "prices")]
     pub prices: Vec<models::NightPrice>,
     /// The number of rooms, if it differs from the room type's own; null: the same.
     #[serde(rename = "rooms")]
     pub rooms: Option<i32>,
+    /// The number of rooms that can be sold; 0 while the night is closed.
+    #[serde(rename = "rooms_left")]
+    pub rooms_left: i32,
     /// Whether the night is closed for sale.
     #[serde(rename = "stop_sell")]
     pub stop_sell: bool,
@@ -186,6 +275,9 @@ pub struct CalendarUpdate {
     /// The last night, included.
     #[serde(rename = "to")]
     pub to: String,
+    /// Only these days of the week; all by default.
+    #[serde(rename = "weekdays", skip_serializing_if = "Option::is_none")]
+    pub weekdays: Option<Vec<models::Weekday>>,
 }
 
 /// The cancellation terms of a rate plan. A fee is in percent or in nights, and excludes tourist taxes and
@@ -255,6 +347,63 @@ crate::values::open_enum! {
         Hotel = "hotel",
         Partner = "partner",
     }
+}
+
+/// A reservation as a portal has it.
+#[derive(Debug, Clone, Default, PartialEq, Serialize, Deserialize)]
+pub struct ChannelReservation {
+    /// The portal's commission, for reports.
+    #[serde(rename = "commission", skip_serializing_if = "Option::is_none")]
+    pub commission: Option<models::Money>,
+    /// The guest. No mail is sent.
+    #[serde(rename = "guest")]
+    pub guest: models::DeskGuest,
+    /// Whether the portal has collected the total. Otherwise the guest pays at the hotel.
+    #[serde(rename = "paid_at_channel", skip_serializing_if = "Option::is_none")]
+    pub paid_at_channel: Option<bool>,
+    /// Grows with each change at the portal. A revision that is not higher than the last one changes nothing.
+    #[serde(rename = "revision")]
+    pub revision: i64,
+    /// Its status there.
+    #[serde(rename = "status")]
+    pub status: models::ChannelStatus,
+    /// One for each room, also if it is cancelled. Their dates leave no night out.
+    #[serde(rename = "stays")]
+    pub stays: Vec<models::ChannelStay>,
+}
+
+crate::values::open_enum! {
+    /// The status of a reservation at its portal.
+    ChannelStatus {
+        Confirmed = "confirmed",
+        Cancelled = "cancelled",
+    }
+}
+
+/// One room of a portal's reservation.
+#[derive(Debug, Clone, Default, PartialEq, Serialize, Deserialize)]
+pub struct ChannelStay {
+    /// The number of adults.
+    #[serde(rename = "adults")]
+    pub adults: i32,
+    /// The date of the first night.
+    #[serde(rename = "check_in")]
+    pub check_in: String,
+    /// The day after the last night, at most 360 nights after the first arrival.
+    #[serde(rename = "check_out")]
+    pub check_out: String,
+    /// The age of each child.
+    #[serde(rename = "children", skip_serializing_if = "Option::is_none")]
+    pub children: Option<Vec<i32>>,
+    /// The rate plan, for the meals and the cancellation policy. By default the first of the room type.
+    #[serde(rename = "rate_plan_id", skip_serializing_if = "Option::is_none")]
+    pub rate_plan_id: Option<String>,
+    /// The room type.
+    #[serde(rename = "room_type_id")]
+    pub room_type_id: String,
+    /// The price of all nights, with all taxes other than those that are paid at the hotel.
+    #[serde(rename = "total")]
+    pub total: models::Money,
 }
 
 /// The cheapest offer of a hotel.
@@ -468,6 +617,9 @@ pub struct Derivation {
 /// A guest for whom staff books.
 #[derive(Debug, Clone, Default, PartialEq, Serialize, Deserialize)]
 pub struct DeskGuest {
+    /// The country of residence (ISO 3166-1 alpha-2), for statistics.
+    #[serde(rename = "country", skip_serializing_if = "Option::is_none")]
+    pub country: Option<String>,
     /// The email address; without one, no mails are sent.
     #[serde(rename = "email", skip_serializing_if = "Option::is_none")]
     pub email: Option<String>,
@@ -493,6 +645,14 @@ crate::values::open_enum! {
 /// A reservation that staff makes for a guest.
 #[derive(Debug, Clone, Default, PartialEq, Serialize, Deserialize)]
 pub struct DeskReservationCreate {
+    /// The price of the rooms with all taxes, in minor units, in place of that of the offer. Extras are added to it.
+    #[serde(rename = "agreed_price", skip_serializing_if = "Option::is_none")]
+    pub agreed_price: Option<i64>,
+    /// Whether the guests leave on the day of their arrival. The offer is for that night, and `payment` is
+    /// `at_hotel`. The price is an incidental on the folio. The rooms are taken until the guests are checked out, and
+    /// reports count no night.
+    #[serde(rename = "day_use", skip_serializing_if = "Option::is_none")]
+    pub day_use: Option<bool>,
     /// Extras to book, in place of those in the offer. They are added to its total at the hotel's current prices.
     #[serde(rename = "extras", skip_serializing_if = "Option::is_none")]
     pub extras: Option<Vec<models::ExtraChoice>>,
@@ -502,6 +662,9 @@ pub struct DeskReservationCreate {
     /// The sealed offer. Required without `stays`.
     #[serde(rename = "offer", skip_serializing_if = "Option::is_none")]
     pub offer: Option<String>,
+    /// Why restrictions and closed nights do not apply. Such offers are listed with `override_restrictions`.
+    #[serde(rename = "override_reason", skip_serializing_if = "Option::is_none")]
+    pub override_reason: Option<String>,
     /// How the guest pays.
     #[serde(rename = "payment")]
     pub payment: models::DeskPaymentPlace,
@@ -768,6 +931,17 @@ pub struct EventPrice {
     pub rate_plan_id: String,
 }
 
+/// Query parameters.
+#[derive(Debug, Clone, Default, PartialEq, Serialize, Deserialize)]
+pub struct ExportReservationsParams {
+    /// The maximum number of items of the page.
+    #[serde(rename = "limit", skip_serializing_if = "Option::is_none")]
+    pub limit: Option<i32>,
+    /// The `next_cursor` of the previous page. Valid for the same filters and order only.
+    #[serde(rename = "cursor", skip_serializing_if = "Option::is_none")]
+    pub cursor: Option<String>,
+}
+
 /// An account in an export.
 #[derive(Debug, Clone, Default, PartialEq, Serialize, Deserialize)]
 pub struct ExportedAccount {
@@ -853,6 +1027,9 @@ pub struct ExportedReservation {
     /// The ages of the children
     #[serde(rename = "children")]
     pub children: Vec<i32>,
+    /// The country of residence
+    #[serde(rename = "country", skip_serializing_if = "Option::is_none")]
+    pub country: Option<String>,
     /// When it was made
     #[serde(rename = "created_at")]
     pub created_at: String,
@@ -874,12 +1051,21 @@ pub struct ExportedReservation {
     /// The buyer on receipts
     #[serde(rename = "invoice_address", skip_serializing_if = "Option::is_none")]
     pub invoice_address: Option<models::InvoiceAddress>,
+    /// The buyers on its invoices
+    #[serde(rename = "invoice_buyers")]
+    pub invoice_buyers: Vec<models::Buyer>,
+    /// The numbers of its invoices
+    #[serde(rename = "invoice_numbers")]
+    pub invoice_numbers: Vec<String>,
     /// Notes of the hotel's staff
     #[serde(rename = "notes")]
     pub notes: Vec<String>,
     /// The booker's own reference
     #[serde(rename = "reference", skip_serializing_if = "Option::is_none")]
     pub reference: Option<String>,
+    /// The registration form
+    #[serde(rename = "registration", skip_serializing_if = "Option::is_none")]
+    pub registration: Option<models::RegistrationForm>,
     /// Special requests
     #[serde(rename = "requests", skip_serializing_if = "Option::is_none")]
     pub requests: Option<String>,
@@ -1126,6 +1312,9 @@ pub struct Folio {
     /// The sum of the lines.
     #[serde(rename = "balance")]
     pub balance: models::Balance,
+    /// The part of the balance that the buyers of invoices pay later, in minor units. The guest owes the rest.
+    #[serde(rename = "due_on_account")]
+    pub due_on_account: i64,
     /// In the order of their posting. Lines are only appended: a correction is a line that `reverses` another.
     #[serde(rename = "lines")]
     pub lines: Vec<models::FolioLine>,
@@ -1143,7 +1332,11 @@ pub struct FolioLine {
     /// The name of the room type, the extra or the tax, or a text in English.
     #[serde(rename = "description")]
     pub description: String,
-    /// A `room_night` has its taxes; tourist taxes have lines of the kind `tax`.
+    /// The valid invoice that it is on.
+    #[serde(rename = "invoice_id", skip_serializing_if = "Option::is_none")]
+    pub invoice_id: Option<String>,
+    /// A `room_night` has its taxes; tourist taxes have lines of the kind `tax`. Staff posts an `incidental`. A
+    /// portal or a former system has collected `paid_elsewhere`.
     #[serde(rename = "kind")]
     pub kind: models::FolioLineKind,
     /// `amount` without its taxes.
@@ -1169,6 +1362,31 @@ pub struct FolioLine {
     pub taxes: Vec<models::FolioTax>,
 }
 
+/// A line to post: a charge with `description`, `amount` and `tax_percent`; an extra with `extra_id`; or a
+/// `discount`.
+#[derive(Debug, Clone, Default, PartialEq, Serialize, Deserialize)]
+pub struct FolioLineCreate {
+    /// With its tax, in minor units.
+    #[serde(rename = "amount", skip_serializing_if = "Option::is_none")]
+    pub amount: Option<i64>,
+    /// The text on the folio and on receipts.
+    #[serde(rename = "description", skip_serializing_if = "Option::is_none")]
+    pub description: Option<String>,
+    /// An amount to take off the stay, in minor units. It lowers the taxes in proportion. If it was paid, the balance
+    /// becomes negative until staff refunds it.
+    #[serde(rename = "discount", skip_serializing_if = "Option::is_none")]
+    pub discount: Option<i64>,
+    /// One of the property's extras, at its present price and with its tax.
+    #[serde(rename = "extra_id", skip_serializing_if = "Option::is_none")]
+    pub extra_id: Option<String>,
+    /// How many of the extra; 1 by default.
+    #[serde(rename = "quantity", skip_serializing_if = "Option::is_none")]
+    pub quantity: Option<i32>,
+    /// The rate of the tax in `amount`; 0 for none.
+    #[serde(rename = "tax_percent", skip_serializing_if = "Option::is_none")]
+    pub tax_percent: Option<f64>,
+}
+
 crate::values::open_enum! {
     /// The subject of a line.
     FolioLineKind {
@@ -1179,6 +1397,8 @@ crate::values::open_enum! {
         Discount = "discount",
         Payment = "payment",
         Refund = "refund",
+        Incidental = "incidental",
+        PaidElsewhere = "paid_elsewhere",
     }
 }
 
@@ -1210,6 +1430,61 @@ pub struct GetCalendarParams {
     pub to: String,
 }
 
+/// Query parameters.
+#[derive(Debug, Clone, Default, PartialEq, Serialize, Deserialize)]
+pub struct GetPerformanceReportParams {
+    /// The first night
+    #[serde(rename = "from")]
+    pub from: String,
+    /// The last night, included
+    #[serde(rename = "to")]
+    pub to: String,
+}
+
+/// Query parameters.
+#[derive(Debug, Clone, Default, PartialEq, Serialize, Deserialize)]
+pub struct GetPropertyCalendarParams {
+    /// The first night
+    #[serde(rename = "from")]
+    pub from: String,
+    /// The last night, included
+    #[serde(rename = "to")]
+    pub to: String,
+}
+
+/// Query parameters.
+#[derive(Debug, Clone, Default, PartialEq, Serialize, Deserialize)]
+pub struct GetReportDocumentParams {
+    /// The first night
+    #[serde(rename = "from")]
+    pub from: String,
+    /// The last night, included
+    #[serde(rename = "to")]
+    pub to: String,
+}
+
+/// Query parameters.
+#[derive(Debug, Clone, Default, PartialEq, Serialize, Deserialize)]
+pub struct GetSummaryReportParams {
+    /// The first night
+    #[serde(rename = "from")]
+    pub from: String,
+    /// The last night, included
+    #[serde(rename = "to")]
+    pub to: String,
+}
+
+/// Query parameters.
+#[derive(Debug, Clone, Default, PartialEq, Serialize, Deserialize)]
+pub struct GetTapeChartParams {
+    /// The first night
+    #[serde(rename = "from")]
+    pub from: String,
+    /// The last night, included
+    #[serde(rename = "to")]
+    pub to: String,
+}
+
 /// The guest of a reservation.
 #[derive(Debug, Clone, Default, PartialEq, Serialize, Deserialize)]
 pub struct Guest {
@@ -1228,9 +1503,64 @@ pub struct Guest {
     pub phone: Option<String>,
 }
 
+/// A note about a guest.
+#[derive(Debug, Clone, Default, PartialEq, Serialize, Deserialize)]
+pub struct GuestNote {
+    /// When it was written.
+    #[serde(rename = "at")]
+    pub at: String,
+    /// The user or client that wrote it.
+    #[serde(rename = "by")]
+    pub by: String,
+    /// Identifies it there.
+    #[serde(rename = "note_id")]
+    pub note_id: String,
+    /// The reservation that it was added to.
+    #[serde(rename = "reservation_id")]
+    pub reservation_id: String,
+    /// The note.
+    #[serde(rename = "text")]
+    pub text: String,
+}
+
+/// A guest at one property: the reservations with the same email address, or without one, with the same name and
+/// phone number.
+#[derive(Debug, Clone, Default, PartialEq, Serialize, Deserialize)]
+pub struct GuestProfile {
+    /// The notes about the guest, the newest first.
+    #[serde(rename = "notes")]
+    pub notes: Vec<models::GuestNote>,
+    /// The latest 100, by check-in date.
+    #[serde(rename = "stays")]
+    pub stays: Vec<models::GuestStay>,
+}
+
+/// A reservation in a guest's profile.
+#[derive(Debug, Clone, Default, PartialEq, Serialize, Deserialize)]
+pub struct GuestStay {
+    /// The date of arrival.
+    #[serde(rename = "check_in")]
+    pub check_in: String,
+    /// The date of departure.
+    #[serde(rename = "check_out")]
+    pub check_out: String,
+    /// The reservation.
+    #[serde(rename = "reservation_id")]
+    pub reservation_id: String,
+    /// The status of a reservation in requests and responses.
+    #[serde(rename = "status")]
+    pub status: models::ReservationStatus,
+    /// The sum of its charges.
+    #[serde(rename = "total")]
+    pub total: models::Money,
+}
+
 /// Changes to the guest's details. Absent fields are unchanged.
 #[derive(Debug, Clone, Default, PartialEq, Serialize, Deserialize)]
 pub struct GuestUpdate {
+    /// The country of residence (ISO 3166-1 alpha-2), for statistics.
+    #[serde(rename = "country", skip_serializing_if = "Option::is_none")]
+    pub country: Option<String>,
     /// The mail address.
     #[serde(rename = "email", skip_serializing_if = "Option::is_none")]
     pub email: Option<String>,
@@ -1255,10 +1585,11 @@ pub struct HistoryEntry {
     /// timer did it.
     #[serde(rename = "by", skip_serializing_if = "Option::is_none")]
     pub by: Option<String>,
-    /// The text of a note.
+    /// The text of a note, the reason for an override, or the description of a line.
     #[serde(rename = "text", skip_serializing_if = "Option::is_none")]
     pub text: Option<String>,
-    /// The event, as in `timeline` of the reservation; `note` for a note.
+    /// The event, as in `timeline` of the reservation; `note` for a note; `restrictions_overridden` and
+    /// `line_posted`.
     #[serde(rename = "what")]
     pub what: String,
 }
@@ -1623,6 +1954,68 @@ pub struct InvitationCreate {
     pub role: models::StaffRole,
 }
 
+/// An invoice, or the credit note that cancels one. Only `open` and `credit_note_id` ever change.
+#[derive(Debug, Clone, Default, PartialEq, Serialize, Deserialize)]
+pub struct Invoice {
+    /// Absent once its retention period is over.
+    #[serde(rename = "buyer", skip_serializing_if = "Option::is_none")]
+    pub buyer: Option<models::Buyer>,
+    /// The user or client that issued it.
+    #[serde(rename = "by")]
+    pub by: String,
+    /// Of a credit note: the invoice that it cancels.
+    #[serde(rename = "cancels_id", skip_serializing_if = "Option::is_none")]
+    pub cancels_id: Option<String>,
+    /// Of an invoice: the credit note that has cancelled it.
+    #[serde(rename = "credit_note_id", skip_serializing_if = "Option::is_none")]
+    pub credit_note_id: Option<String>,
+    /// The date by which it is to be paid.
+    #[serde(rename = "due_on")]
+    pub due_on: String,
+    /// The numbers of its charges on the folio.
+    #[serde(rename = "folio_lines")]
+    pub folio_lines: Vec<i64>,
+    /// SHA-256 of its content with `previous_hash`, in hexadecimal.
+    #[serde(rename = "hash")]
+    pub hash: String,
+    /// `inv_…`
+    #[serde(rename = "id")]
+    pub id: String,
+    /// The local date of its issue.
+    #[serde(rename = "issued_on")]
+    pub issued_on: String,
+    /// A `credit_note` has the amounts of the invoice that it cancels, with the same sign.
+    #[serde(rename = "kind")]
+    pub kind: models::InvoiceKind,
+    /// Equal charges share a line.
+    #[serde(rename = "lines")]
+    pub lines: Vec<models::InvoiceLine>,
+    /// Consecutive for each property, with its prefix. After a restore, a new series begins.
+    #[serde(rename = "number")]
+    pub number: String,
+    /// The part that is still to be paid.
+    #[serde(rename = "open")]
+    pub open: models::Money,
+    /// The part that was paid when it was issued.
+    #[serde(rename = "paid")]
+    pub paid: models::Money,
+    /// The `hash` of the property's previous document; zeros for the first.
+    #[serde(rename = "previous_hash")]
+    pub previous_hash: String,
+    /// The reservation.
+    #[serde(rename = "reservation_id")]
+    pub reservation_id: String,
+    /// The difference between `total` and the net amounts with their VAT, in minor units.
+    #[serde(rename = "rounding")]
+    pub rounding: i64,
+    /// The sum of its charges on the folio.
+    #[serde(rename = "total")]
+    pub total: models::Money,
+    /// One for each rate.
+    #[serde(rename = "vat")]
+    pub vat: Vec<models::InvoiceVat>,
+}
+
 /// Who receives the invoice. Receipts and credit notes show it.
 #[derive(Debug, Clone, Default, PartialEq, Serialize, Deserialize)]
 pub struct InvoiceAddress {
@@ -1635,6 +2028,109 @@ pub struct InvoiceAddress {
     /// The VAT identification number.
     #[serde(rename = "vat_id", skip_serializing_if = "Option::is_none")]
     pub vat_id: Option<String>,
+}
+
+/// An invoice to issue.
+#[derive(Debug, Clone, Default, PartialEq, Serialize, Deserialize)]
+pub struct InvoiceCreate {
+    /// The company or person that it is addressed to.
+    #[serde(rename = "buyer")]
+    pub buyer: models::Buyer,
+    /// The language of the document, a tag of BCP 47; by default the guest's.
+    #[serde(rename = "language", skip_serializing_if = "Option::is_none")]
+    pub language: Option<String>,
+    /// The numbers of charges on the folio; by default all that are on no valid invoice.
+    #[serde(rename = "lines", skip_serializing_if = "Option::is_none")]
+    pub lines: Option<Vec<i64>>,
+    /// The part of its total that is paid already, in minor units. By default its nights are paid as far as the stay
+    /// is.
+    #[serde(rename = "paid", skip_serializing_if = "Option::is_none")]
+    pub paid: Option<i64>,
+    /// The days until the rest is due; by default the property's. With 0, check-out warns of it like of any balance.
+    #[serde(rename = "payment_days", skip_serializing_if = "Option::is_none")]
+    pub payment_days: Option<i32>,
+}
+
+crate::values::open_enum! {
+    /// The kind of a document.
+    InvoiceKind {
+        Invoice = "invoice",
+        CreditNote = "credit_note",
+    }
+}
+
+/// Equal charges at one rate of VAT.
+#[derive(Debug, Clone, Default, PartialEq, Serialize, Deserialize)]
+pub struct InvoiceLine {
+    /// As on the document.
+    #[serde(rename = "description")]
+    pub description: String,
+    /// The date of the first charge.
+    #[serde(rename = "from")]
+    pub from: String,
+    /// In minor units; negative for a discount or a reversal.
+    #[serde(rename = "net_amount")]
+    pub net_amount: i64,
+    /// The rate of VAT; absent if it is not subject to VAT.
+    #[serde(rename = "percent", skip_serializing_if = "Option::is_none")]
+    pub percent: Option<f64>,
+    /// The number of nights or items.
+    #[serde(rename = "quantity")]
+    pub quantity: i32,
+    /// The date of the last charge.
+    #[serde(rename = "to")]
+    pub to: String,
+}
+
+/// One page of a list.
+#[derive(Debug, Clone, Default, PartialEq, Serialize, Deserialize)]
+pub struct InvoicePage {
+    /// The items of this page.
+    #[serde(rename = "items")]
+    pub items: Vec<models::Invoice>,
+    /// The cursor of the next page; null after the last page.
+    #[serde(rename = "next_cursor")]
+    pub next_cursor: Option<String>,
+}
+
+/// The VAT at one rate.
+#[derive(Debug, Clone, Default, PartialEq, Serialize, Deserialize)]
+pub struct InvoiceVat {
+    /// The tax, in minor units.
+    #[serde(rename = "amount")]
+    pub amount: i64,
+    /// The sum of the lines, in minor units.
+    #[serde(rename = "net_amount")]
+    pub net_amount: i64,
+    /// The rate; absent for amounts that are not subject to VAT.
+    #[serde(rename = "percent", skip_serializing_if = "Option::is_none")]
+    pub percent: Option<f64>,
+}
+
+/// The seller's details and terms on invoices. The address and the `vat_id` are the property's.
+#[derive(Debug, Clone, Default, PartialEq, Serialize, Deserialize)]
+pub struct Invoicing {
+    /// The bank of that account.
+    #[serde(rename = "bic", skip_serializing_if = "Option::is_none")]
+    pub bic: Option<String>,
+    /// The number of the first invoice, to continue the series of an earlier system; 1 by default.
+    #[serde(rename = "first_number", skip_serializing_if = "Option::is_none")]
+    pub first_number: Option<i32>,
+    /// Legal notices, such as the entry in the trade register.
+    #[serde(rename = "footer", skip_serializing_if = "Option::is_none")]
+    pub footer: Option<String>,
+    /// The account for bank transfers.
+    #[serde(rename = "iban", skip_serializing_if = "Option::is_none")]
+    pub iban: Option<String>,
+    /// The company or person that runs the property; by default its name.
+    #[serde(rename = "legal_name", skip_serializing_if = "Option::is_none")]
+    pub legal_name: Option<String>,
+    /// The days from the date of an invoice to its due date; 14 by default.
+    #[serde(rename = "payment_days", skip_serializing_if = "Option::is_none")]
+    pub payment_days: Option<i32>,
+    /// The start of each number; `INV-` by default. Numbers go on when it changes.
+    #[serde(rename = "prefix", skip_serializing_if = "Option::is_none")]
+    pub prefix: Option<String>,
 }
 
 /// Query parameters.
@@ -1788,6 +2284,20 @@ pub struct ListInHouseParams {
 
 /// Query parameters.
 #[derive(Debug, Clone, Default, PartialEq, Serialize, Deserialize)]
+pub struct ListInvoicesParams {
+    /// Only those with an open amount
+    #[serde(rename = "only_open", skip_serializing_if = "Option::is_none")]
+    pub only_open: Option<bool>,
+    /// The maximum number of items of the page.
+    #[serde(rename = "limit", skip_serializing_if = "Option::is_none")]
+    pub limit: Option<i32>,
+    /// The `next_cursor` of the previous page. Valid for the same filters and order only.
+    #[serde(rename = "cursor", skip_serializing_if = "Option::is_none")]
+    pub cursor: Option<String>,
+}
+
+/// Query parameters.
+#[derive(Debug, Clone, Default, PartialEq, Serialize, Deserialize)]
 pub struct ListNightPricesParams {
     /// The first night
     #[serde(rename = "from")]
@@ -1845,6 +2355,10 @@ pub struct ListOffersParams {
     /// these.
     #[serde(rename = "extras", skip_serializing_if = "Option::is_none")]
     pub extras: Option<String>,
+    /// For staff: also lists rooms that restrictions or closed nights exclude. They are booked with an
+    /// `override_reason`.
+    #[serde(rename = "override_restrictions", skip_serializing_if = "Option::is_none")]
+    pub override_restrictions: Option<bool>,
 }
 
 /// Query parameters.
@@ -2031,6 +2545,46 @@ pub struct NextAction {
     pub redirect_url: String,
 }
 
+/// The decisions that the past business days have left to staff.
+#[derive(Debug, Clone, Default, PartialEq, Serialize, Deserialize)]
+pub struct NightAudit {
+    /// The present business date.
+    #[serde(rename = "date")]
+    pub date: String,
+    /// By night, from today on.
+    #[serde(rename = "overbookings")]
+    pub overbookings: Vec<models::Overbooking>,
+    /// The rooms with a portal's calendar feed that could not be read for two hours.
+    #[serde(rename = "stale_feed_room_ids")]
+    pub stale_feed_room_ids: Vec<String>,
+    /// By kind.
+    #[serde(rename = "tasks")]
+    pub tasks: Vec<models::NightAuditTask>,
+}
+
+/// A reservation that needs a decision.
+#[derive(Debug, Clone, Default, PartialEq, Serialize, Deserialize)]
+pub struct NightAuditTask {
+    /// The reason.
+    #[serde(rename = "kind")]
+    pub kind: models::NightAuditTaskKind,
+    /// The reservation.
+    #[serde(rename = "reservation_id")]
+    pub reservation_id: String,
+}
+
+crate::values::open_enum! {
+    /// Why a reservation needs a decision.
+    NightAuditTaskKind {
+        OverdueArrival = "overdue_arrival",
+        OverdueDeparture = "overdue_departure",
+        NoRoom = "no_room",
+        PaymentRequested = "payment_requested",
+        OpenBalance = "open_balance",
+        CancelledAtPortal = "cancelled_at_portal",
+    }
+}
+
 /// A price of a rate plan.
 #[derive(Debug, Clone, Default, PartialEq, Serialize, Deserialize)]
 pub struct NightPrice {
@@ -2070,6 +2624,9 @@ pub struct Nightly {
 /// A note for colleagues.
 #[derive(Debug, Clone, Default, PartialEq, Serialize, Deserialize)]
 pub struct NoteCreate {
+    /// Whether it is about the guest, and not about this stay. The guest's profile lists such notes.
+    #[serde(rename = "about_guest", skip_serializing_if = "Option::is_none")]
+    pub about_guest: Option<bool>,
     /// The note. The guest does not see it.
     #[serde(rename = "text")]
     pub text: String,
@@ -2231,6 +2788,20 @@ pub struct OtherRoom {
     pub room_type_id: String,
 }
 
+/// A night on which more rooms of a type are taken than exist.
+#[derive(Debug, Clone, Default, PartialEq, Serialize, Deserialize)]
+pub struct Overbooking {
+    /// The date on which the night begins.
+    #[serde(rename = "date")]
+    pub date: String,
+    /// The room type.
+    #[serde(rename = "room_type_id")]
+    pub room_type_id: String,
+    /// The number of rooms that are missing.
+    #[serde(rename = "rooms_missing")]
+    pub rooms_missing: i64,
+}
+
 /// A new password, authorized by a link from a mail.
 #[derive(Debug, Clone, Default, PartialEq, Serialize, Deserialize)]
 pub struct PasswordResetConfirm {
@@ -2330,12 +2901,17 @@ crate::values::open_enum! {
 #[derive(Debug, Clone, Default, PartialEq, Serialize, Deserialize)]
 pub struct PaymentCreate {
     /// A part of the balance of a confirmed reservation. By default all that is due; taxes that are paid at the hotel
-    /// are part of that only for `cash` and `card_terminal`. A hold, and a change that waits for its payment, are
-    /// paid in full.
+    /// are part of that only for the methods of staff. A hold, and a change that waits for its payment, are paid in
+    /// full.
     #[serde(rename = "amount", skip_serializing_if = "Option::is_none")]
     pub amount: Option<models::Money>,
-    /// The bank's id of a card, `pm_…`. Card numbers are sent to the bank only. For staff also `cash` and
-    /// `card_terminal`: the guest paid at the hotel.
+    /// For the methods of staff: the invoice that it settles. `amount` is then by default the amount due on that
+    /// document. Without it, a payment settles the guest's part first, unless it is a bank transfer of exactly an
+    /// invoice's open amount.
+    #[serde(rename = "invoice_id", skip_serializing_if = "Option::is_none")]
+    pub invoice_id: Option<String>,
+    /// The bank's id of a card, `pm_…`. Card numbers are sent to the bank only. For staff also `cash`,
+    /// `card_terminal` and `bank_transfer`: the guest paid the hotel directly.
     #[serde(rename = "payment_method")]
     pub payment_method: String,
     /// The reservation.
@@ -2347,7 +2923,7 @@ pub struct PaymentCreate {
 }
 
 crate::values::open_enum! {
-    /// What confirms a booking: the total, a deposit, a saved card as guarantee, or nothing.
+    /// The payment that is due when booking: the total, a deposit, a saved card as guarantee, or nothing.
     PaymentDue {
         Now = "now",
         Deposit = "deposit",
@@ -2415,7 +2991,7 @@ pub struct PaymentRule {
     /// the rest of a deposit is charged on the day of arrival, and a guaranteed stay is paid at the hotel.
     #[serde(rename = "charge_days_before", skip_serializing_if = "Option::is_none")]
     pub charge_days_before: Option<i32>,
-    /// What confirms a booking.
+    /// The payment that is due when booking.
     #[serde(rename = "due")]
     pub due: models::PaymentDue,
     /// The deposit, in percent of the total. Only for `deposit`, which requires it. 100 means `now`.
@@ -2433,6 +3009,49 @@ crate::values::open_enum! {
         PartiallyRefunded = "partially_refunded",
         Refunded = "refunded",
     }
+}
+
+/// The figures of a date. Revenue is without taxes.
+#[derive(Debug, Clone, Default, PartialEq, Serialize, Deserialize)]
+pub struct PerformanceDay {
+    /// The average daily rate: `room_revenue` for each room sold.
+    #[serde(rename = "adr")]
+    pub adr: models::Balance,
+    /// The date on which the night begins.
+    #[serde(rename = "date")]
+    pub date: String,
+    /// `rooms_sold` in percent of `rooms_available`.
+    #[serde(rename = "occupancy_percent")]
+    pub occupancy_percent: f64,
+    /// Extras, incidentals and fees, less discounts.
+    #[serde(rename = "other_revenue")]
+    pub other_revenue: models::Balance,
+    /// The rooms that were booked in the last 7 days, less those that were cancelled.
+    #[serde(rename = "pick_up")]
+    pub pick_up: i64,
+    /// `room_revenue` for each available room.
+    #[serde(rename = "revpar")]
+    pub revpar: models::Balance,
+    /// The price of these rooms.
+    #[serde(rename = "room_revenue")]
+    pub room_revenue: models::Balance,
+    /// The inventory, without rooms that are out of order.
+    #[serde(rename = "rooms_available")]
+    pub rooms_available: i64,
+    /// Without holds, cancellations and no-shows.
+    #[serde(rename = "rooms_sold")]
+    pub rooms_sold: i64,
+}
+
+/// One page of a list.
+#[derive(Debug, Clone, Default, PartialEq, Serialize, Deserialize)]
+pub struct PerformanceDayPage {
+    /// The items of this page.
+    #[serde(rename = "items")]
+    pub items: Vec<models::PerformanceDay>,
+    /// The cursor of the next page; null after the last page.
+    #[serde(rename = "next_cursor")]
+    pub next_cursor: Option<String>,
 }
 
 crate::values::open_enum! {
@@ -2567,9 +3186,11 @@ crate::values::open_enum! {
         NotAnOauthClient = "not-an-oauth-client",
         NotFound = "not-found",
         NotFounded = "not-founded",
+        NotInvoiceable = "not-invoiceable",
         NotLost = "not-lost",
         NotPayable = "not-payable",
         NotRefundable = "not-refundable",
+        NotReversible = "not-reversible",
         OfferExpired = "offer-expired",
         OneNode = "one-node",
         OneNodeAtATime = "one-node-at-a-time",
@@ -2586,6 +3207,7 @@ crate::values::open_enum! {
         RefundTooLarge = "refund-too-large",
         ReplicaBehind = "replica-behind",
         RequestTimeout = "request-timeout",
+        RoomTaken = "room-taken",
         SandboxOnly = "sandbox-only",
         SoldOut = "sold-out",
         StaleSignIn = "stale-sign-in",
@@ -2690,6 +3312,9 @@ pub struct Property {
     /// Its id.
     #[serde(rename = "id")]
     pub id: String,
+    /// The settings for invoices.
+    #[serde(rename = "invoicing")]
+    pub invoicing: models::Invoicing,
     /// The language of its own texts (ISO 639-1).
     #[serde(rename = "language", skip_serializing_if = "Option::is_none")]
     pub language: Option<String>,
@@ -2752,6 +3377,14 @@ pub struct Property {
     pub warnings: Option<Vec<models::PropertyWarning>>,
 }
 
+/// Changes to the calendars of a property: at most 5,000 updates.
+#[derive(Debug, Clone, Default, PartialEq, Serialize, Deserialize)]
+pub struct PropertyCalendarUpdate {
+    /// The room types that change.
+    #[serde(rename = "room_types")]
+    pub room_types: Vec<models::RoomTypeCalendarUpdate>,
+}
+
 /// A property to create: the fields of an import line.
 #[derive(Debug, Clone, Default, PartialEq, Serialize, Deserialize)]
 pub struct PropertyCreate {
@@ -2795,6 +3428,9 @@ pub struct PropertyCreate {
     /// The services that guests can add to a stay. If absent, an import keeps the stored ones.
     #[serde(rename = "extras", skip_serializing_if = "Option::is_none")]
     pub extras: Option<Vec<models::ExtraCreate>>,
+    /// The settings for invoices. An import keeps the stored ones if they are absent.
+    #[serde(rename = "invoicing", skip_serializing_if = "Option::is_none")]
+    pub invoicing: Option<models::Invoicing>,
     /// The language of the property's own texts (ISO 639-1). An import keeps the stored value if it is absent.
     #[serde(rename = "language", skip_serializing_if = "Option::is_none")]
     pub language: Option<String>,
@@ -3230,6 +3866,9 @@ pub struct PropertyUpdate {
     /// All services that guests can add to a stay. Reservations keep those that they have.
     #[serde(rename = "extras", skip_serializing_if = "Option::is_none")]
     pub extras: Option<Vec<models::ExtraCreate>>,
+    /// All settings for invoices. Issued invoices do not change.
+    #[serde(rename = "invoicing", skip_serializing_if = "Option::is_none")]
+    pub invoicing: Option<models::Invoicing>,
     /// The language of the property's own texts (ISO 639-1); null removes it.
     #[serde(rename = "language", skip_serializing_if = "Option::is_none")]
     pub language: Option<Option<String>>,
@@ -3308,6 +3947,176 @@ pub struct RatePlan {
     pub payment: models::PaymentRule,
 }
 
+/// A charge in an export. An extra is an `item`, like an incidental.
+#[derive(Debug, Clone, Default, PartialEq, Serialize, Deserialize)]
+pub struct RecordCharge {
+    /// With its taxes.
+    #[serde(rename = "amount")]
+    pub amount: i64,
+    /// The business date.
+    #[serde(rename = "date")]
+    pub date: String,
+    /// The name of an item; otherwise a text in English.
+    #[serde(rename = "description")]
+    pub description: String,
+    /// Its subject.
+    #[serde(rename = "kind")]
+    pub kind: models::RecordChargeKind,
+    /// The number of items.
+    #[serde(rename = "quantity")]
+    pub quantity: i32,
+    /// The taxes in `amount`.
+    #[serde(rename = "taxes")]
+    pub taxes: Vec<models::RecordTax>,
+}
+
+crate::values::open_enum! {
+    /// The subject of a charge in an export.
+    RecordChargeKind {
+        Item = "item",
+        Discount = "discount",
+        ChangeFee = "change_fee",
+        CancellationFee = "cancellation_fee",
+        NoShowFee = "no_show_fee",
+        EarlyDepartureFee = "early_departure_fee",
+    }
+}
+
+/// The guest of a reservation in an export.
+#[derive(Debug, Clone, Default, PartialEq, Serialize, Deserialize)]
+pub struct RecordGuest {
+    /// The country of residence.
+    #[serde(rename = "country", skip_serializing_if = "Option::is_none")]
+    pub country: Option<String>,
+    /// The email address.
+    #[serde(rename = "email", skip_serializing_if = "Option::is_none")]
+    pub email: Option<String>,
+    /// The language of mails and documents.
+    #[serde(rename = "language", skip_serializing_if = "Option::is_none")]
+    pub language: Option<String>,
+    /// The full name.
+    #[serde(rename = "name")]
+    pub name: String,
+    /// The phone number.
+    #[serde(rename = "phone", skip_serializing_if = "Option::is_none")]
+    pub phone: Option<String>,
+}
+
+/// An invoice of a reservation in an export.
+#[derive(Debug, Clone, Default, PartialEq, Serialize, Deserialize)]
+pub struct RecordInvoice {
+    /// The positions of its other charges in `charges`, from 0.
+    #[serde(rename = "charge_indexes")]
+    pub charge_indexes: Vec<i64>,
+    /// Its date.
+    #[serde(rename = "issued_on")]
+    pub issued_on: String,
+    /// Its number.
+    #[serde(rename = "number")]
+    pub number: String,
+    /// Whether its buyer has time to pay.
+    #[serde(rename = "on_account")]
+    pub on_account: bool,
+    /// The amount that is not paid.
+    #[serde(rename = "open_amount")]
+    pub open_amount: i64,
+    /// The nights whose rooms are on it.
+    #[serde(rename = "room_nights")]
+    pub room_nights: Vec<String>,
+    /// The nights whose tourist taxes are on it.
+    #[serde(rename = "tax_nights")]
+    pub tax_nights: Vec<String>,
+}
+
+/// A note in an export.
+#[derive(Debug, Clone, Default, PartialEq, Serialize, Deserialize)]
+pub struct RecordNote {
+    /// Whether the guest's profile lists it.
+    #[serde(rename = "about_guest")]
+    pub about_guest: bool,
+    /// When it was written.
+    #[serde(rename = "at")]
+    pub at: String,
+    /// The user or client that wrote it.
+    #[serde(rename = "by")]
+    pub by: String,
+    /// The note.
+    #[serde(rename = "text")]
+    pub text: String,
+}
+
+/// A payment in an export.
+#[derive(Debug, Clone, Default, PartialEq, Serialize, Deserialize)]
+pub struct RecordPayment {
+    /// Negative for a refund.
+    #[serde(rename = "amount")]
+    pub amount: i64,
+    /// The business date.
+    #[serde(rename = "date")]
+    pub date: String,
+    /// As in reports.
+    #[serde(rename = "method")]
+    pub method: String,
+}
+
+/// One room of a reservation in an export.
+#[derive(Debug, Clone, Default, PartialEq, Serialize, Deserialize)]
+pub struct RecordStay {
+    /// The number of adults.
+    #[serde(rename = "adults")]
+    pub adults: i32,
+    /// The date of arrival.
+    #[serde(rename = "check_in")]
+    pub check_in: String,
+    /// The date of departure; that of the arrival for a day use.
+    #[serde(rename = "check_out")]
+    pub check_out: String,
+    /// The age of each child.
+    #[serde(rename = "children")]
+    pub children: Vec<i32>,
+    /// The name of its guest, if that is not the guest who has booked.
+    #[serde(rename = "guest_name", skip_serializing_if = "Option::is_none")]
+    pub guest_name: Option<String>,
+    /// The price of each night, without the taxes that are added.
+    #[serde(rename = "night_prices")]
+    pub night_prices: Vec<i64>,
+    /// The number of its room on each night, if it has changed rooms.
+    #[serde(rename = "night_rooms", skip_serializing_if = "Option::is_none")]
+    pub night_rooms: Option<Vec<String>>,
+    /// The name of the rate plan; by default the first.
+    #[serde(rename = "rate_plan", skip_serializing_if = "Option::is_none")]
+    pub rate_plan: Option<String>,
+    /// The number of the room of its last night.
+    #[serde(rename = "room", skip_serializing_if = "Option::is_none")]
+    pub room: Option<String>,
+    /// The name of the room type of its last night.
+    #[serde(rename = "room_type")]
+    pub room_type: String,
+    /// The price of all nights, with all taxes other than those that are paid at the hotel.
+    #[serde(rename = "total")]
+    pub total: i64,
+}
+
+/// A tax in a charge of an export.
+#[derive(Debug, Clone, Default, PartialEq, Serialize, Deserialize)]
+pub struct RecordTax {
+    /// The tax.
+    #[serde(rename = "amount")]
+    pub amount: i64,
+    /// Whether prices include it.
+    #[serde(rename = "included")]
+    pub included: bool,
+    /// Its name.
+    #[serde(rename = "name")]
+    pub name: String,
+    /// The rate; absent for an amount for each person.
+    #[serde(rename = "percent", skip_serializing_if = "Option::is_none")]
+    pub percent: Option<f64>,
+    /// The amount on which it is due.
+    #[serde(rename = "taxable_amount")]
+    pub taxable_amount: i64,
+}
+
 /// A refund.
 #[derive(Debug, Clone, Default, PartialEq, Serialize, Deserialize)]
 pub struct Refund {
@@ -3372,6 +4181,20 @@ crate::values::open_enum! {
     }
 }
 
+/// A person who stays.
+#[derive(Debug, Clone, Default, PartialEq, Serialize, Deserialize)]
+pub struct RegisteredGuest {
+    /// The date of birth.
+    #[serde(rename = "born_on", skip_serializing_if = "Option::is_none")]
+    pub born_on: Option<String>,
+    /// The full name.
+    #[serde(rename = "name")]
+    pub name: String,
+    /// ISO 3166-1 alpha-2.
+    #[serde(rename = "nationality", skip_serializing_if = "Option::is_none")]
+    pub nationality: Option<String>,
+}
+
 /// The result of a registration. It does not reveal whether the address had an account.
 #[derive(Debug, Clone, Default, PartialEq, Serialize, Deserialize)]
 pub struct Registration {
@@ -3381,6 +4204,140 @@ pub struct Registration {
     /// Always `verification_sent`
     #[serde(rename = "status")]
     pub status: String,
+}
+
+/// The data of a registration form.
+#[derive(Debug, Clone, Default, PartialEq, Serialize, Deserialize)]
+pub struct RegistrationForm {
+    /// Street and number of the first guest's home.
+    #[serde(rename = "address")]
+    pub address: String,
+    /// The city, town or village.
+    #[serde(rename = "city")]
+    pub city: String,
+    /// ISO 3166-1 alpha-2.
+    #[serde(rename = "country")]
+    pub country: String,
+    /// The people who stay; at most as many as are booked. The first signs the form.
+    #[serde(rename = "guests")]
+    pub guests: Vec<models::RegisteredGuest>,
+    /// Absent in places that have none.
+    #[serde(rename = "postcode", skip_serializing_if = "Option::is_none")]
+    pub postcode: Option<String>,
+}
+
+/// The guests from one country.
+#[derive(Debug, Clone, Default, PartialEq, Serialize, Deserialize)]
+pub struct ReportCountry {
+    /// People whose first night is in the period.
+    #[serde(rename = "arrivals")]
+    pub arrivals: i64,
+    /// Absent if it is not known.
+    #[serde(rename = "country", skip_serializing_if = "Option::is_none")]
+    pub country: Option<String>,
+    /// One for each person and night.
+    #[serde(rename = "guest_nights")]
+    pub guest_nights: i64,
+}
+
+/// The money that came in one way.
+#[derive(Debug, Clone, Default, PartialEq, Serialize, Deserialize)]
+pub struct ReportPayments {
+    /// The sum of the refunds.
+    #[serde(rename = "paid_back")]
+    pub paid_back: i64,
+    /// `card`, `cash`, `card_terminal`, `bank_transfer` or `paid_elsewhere`.
+    #[serde(rename = "paid_by")]
+    pub paid_by: String,
+    /// The sum of the payments.
+    #[serde(rename = "received")]
+    pub received: i64,
+}
+
+/// The sums of a period. Amounts are in minor units, and revenue is without taxes.
+#[derive(Debug, Clone, Default, PartialEq, Serialize, Deserialize)]
+pub struct ReportPeriod {
+    /// By country of residence, the most nights first.
+    #[serde(rename = "countries")]
+    pub countries: Vec<models::ReportCountry>,
+    /// The amount that is still due for stays that ended in the period.
+    #[serde(rename = "open_balance")]
+    pub open_balance: i64,
+    /// Extras, incidentals and fees, less discounts.
+    #[serde(rename = "other_revenue")]
+    pub other_revenue: i64,
+    /// By method.
+    #[serde(rename = "payments")]
+    pub payments: Vec<models::ReportPayments>,
+    /// The price of these rooms.
+    #[serde(rename = "room_revenue")]
+    pub room_revenue: i64,
+    /// The inventory, without rooms that are out of order.
+    #[serde(rename = "rooms_available")]
+    pub rooms_available: i64,
+    /// Without holds, cancellations and no-shows.
+    #[serde(rename = "rooms_sold")]
+    pub rooms_sold: i64,
+    /// By source, the highest revenue first.
+    #[serde(rename = "sources")]
+    pub sources: Vec<models::ReportSource>,
+    /// By tax and rate.
+    #[serde(rename = "taxes")]
+    pub taxes: Vec<models::ReportTax>,
+    /// The tourist taxes of the nights.
+    #[serde(rename = "tourist_taxes")]
+    pub tourist_taxes: Vec<models::ReportTax>,
+    /// The revenue that has no tax.
+    #[serde(rename = "untaxed_revenue")]
+    pub untaxed_revenue: i64,
+}
+
+/// The room nights of one source.
+#[derive(Debug, Clone, Default, PartialEq, Serialize, Deserialize)]
+pub struct ReportSource {
+    /// The commission for the reservations that begin in the period.
+    #[serde(rename = "commission")]
+    pub commission: i64,
+    /// Their price.
+    #[serde(rename = "room_revenue")]
+    pub room_revenue: i64,
+    /// The number of room nights.
+    #[serde(rename = "rooms_sold")]
+    pub rooms_sold: i64,
+    /// `website`, `front_desk`, `partner`, `import`, or the name of a channel.
+    #[serde(rename = "source")]
+    pub source: String,
+}
+
+/// The sums of a period, and of the same dates a year before.
+#[derive(Debug, Clone, Default, PartialEq, Serialize, Deserialize)]
+pub struct ReportSummary {
+    /// The currency of all amounts, which are in minor units.
+    #[serde(rename = "currency")]
+    pub currency: String,
+    /// The same dates a year before.
+    #[serde(rename = "last_year")]
+    pub last_year: models::ReportPeriod,
+    /// The period that was asked for.
+    #[serde(rename = "period")]
+    pub period: models::ReportPeriod,
+}
+
+/// The sum of a tax at one rate. Refunds can make it negative.
+#[derive(Debug, Clone, Default, PartialEq, Serialize, Deserialize)]
+pub struct ReportTax {
+    /// The name of the tax.
+    #[serde(rename = "name")]
+    pub name: String,
+    /// The rate. Absent for a tax with an amount for each person.
+    #[serde(rename = "percent", skip_serializing_if = "Option::is_none")]
+    pub percent: Option<f64>,
+    /// The tax.
+    #[serde(rename = "tax")]
+    pub tax: i64,
+    /// The revenue on which it is due.
+    #[serde(rename = "taxable_revenue")]
+    pub taxable_revenue: i64,
 }
 
 /// A reservation.
@@ -3417,6 +4374,10 @@ pub struct Reservation {
     /// When it was created.
     #[serde(rename = "created_at")]
     pub created_at: String,
+    /// Present and true if the guests leave on the day of their arrival. The price is then on the folio, and
+    /// `check_out` is the next day.
+    #[serde(rename = "day_use", skip_serializing_if = "Option::is_none")]
+    pub day_use: Option<bool>,
     /// The hotel's local date of check-out; only after check-out. Before the booked date it is an early departure,
     /// which releases the nights that are left: `nightly`, the taxes and `total` are then those of the nights stayed.
     #[serde(rename = "departed_on", skip_serializing_if = "Option::is_none")]
@@ -3495,6 +4456,9 @@ pub struct Reservation {
     /// The number of rooms.
     #[serde(rename = "rooms")]
     pub rooms: i32,
+    /// Where it was made: `website`, `front_desk`, `partner`, `import`, or the name of a channel.
+    #[serde(rename = "source")]
+    pub source: String,
     /// The status of a reservation in requests and responses.
     #[serde(rename = "status")]
     pub status: models::ReservationStatus,
@@ -3519,6 +4483,9 @@ pub struct Reservation {
     /// When it was last changed.
     #[serde(rename = "updated_at")]
     pub updated_at: String,
+    /// Only in the response to a check-in, a check-out or a portal's delivery that staff should look into.
+    #[serde(rename = "warnings", skip_serializing_if = "Option::is_none")]
+    pub warnings: Option<Vec<models::ReservationWarning>>,
 }
 
 /// How to cancel a reservation.
@@ -3615,6 +4582,9 @@ pub struct ReservationFind {
 /// The guest of a reservation.
 #[derive(Debug, Clone, Default, PartialEq, Serialize, Deserialize)]
 pub struct ReservationGuest {
+    /// The country of residence, if it is known.
+    #[serde(rename = "country", skip_serializing_if = "Option::is_none")]
+    pub country: Option<String>,
     /// The email address. Absent if staff booked for a guest without one, and after an erasure.
     #[serde(rename = "email", skip_serializing_if = "Option::is_none")]
     pub email: Option<String>,
@@ -3627,6 +4597,54 @@ pub struct ReservationGuest {
     /// The phone number, with country code.
     #[serde(rename = "phone", skip_serializing_if = "Option::is_none")]
     pub phone: Option<String>,
+}
+
+/// A file of reservations.
+#[derive(Debug, Clone, Default, PartialEq, Serialize, Deserialize)]
+pub struct ReservationImport {
+    /// The heading of each column that the file names differently, such as `{"check_in": "Arrival"}`.
+    #[serde(rename = "columns", skip_serializing_if = "Option::is_none")]
+    pub columns: Option<std::collections::HashMap<String, String>>,
+    /// The file: a line of headings and at most 2,000 rows, separated by commas, semicolons or tabs.
+    #[serde(rename = "csv")]
+    pub csv: String,
+    /// If true, nothing changes: the response is the result that the import would have.
+    #[serde(rename = "dry_run", skip_serializing_if = "Option::is_none")]
+    pub dry_run: Option<bool>,
+}
+
+/// A reason why a file cannot be imported.
+#[derive(Debug, Clone, Default, PartialEq, Serialize, Deserialize)]
+pub struct ReservationImportError {
+    /// The column; absent if the error is about the whole line.
+    #[serde(rename = "column", skip_serializing_if = "Option::is_none")]
+    pub column: Option<String>,
+    /// The reason.
+    #[serde(rename = "detail")]
+    pub detail: String,
+    /// The line of the file, from 1.
+    #[serde(rename = "line")]
+    pub line: i32,
+}
+
+/// The result of an import.
+#[derive(Debug, Clone, Default, PartialEq, Serialize, Deserialize)]
+pub struct ReservationImportResult {
+    /// The number of valid rows that are new.
+    #[serde(rename = "created")]
+    pub created: i32,
+    /// The rows that cannot be imported.
+    #[serde(rename = "errors")]
+    pub errors: Vec<models::ReservationImportError>,
+    /// Whether the rows were recorded: false for a dry run, and if there are `errors`.
+    #[serde(rename = "imported")]
+    pub imported: bool,
+    /// The lines whose stays have overbooked a night.
+    #[serde(rename = "overbooked_lines")]
+    pub overbooked_lines: Vec<i64>,
+    /// The number of rows whose reference was imported before.
+    #[serde(rename = "unchanged")]
+    pub unchanged: i32,
 }
 
 /// One page of a list.
@@ -3662,6 +4680,90 @@ pub struct ReservationPayment {
     /// Present while a payment link that the guest was mailed is unpaid.
     #[serde(rename = "request", skip_serializing_if = "Option::is_none")]
     pub request: Option<models::PaymentRequest>,
+}
+
+/// A reservation in an export. Amounts are in minor units of the property's currency.
+#[derive(Debug, Clone, Default, PartialEq, Serialize, Deserialize)]
+pub struct ReservationRecord {
+    /// The planned time of arrival.
+    #[serde(rename = "arrival_time", skip_serializing_if = "Option::is_none")]
+    pub arrival_time: Option<String>,
+    /// The charges besides the nights.
+    #[serde(rename = "charges")]
+    pub charges: Vec<models::RecordCharge>,
+    /// The portal's commission.
+    #[serde(rename = "commission", skip_serializing_if = "Option::is_none")]
+    pub commission: Option<i64>,
+    /// When it was made.
+    #[serde(rename = "created_at")]
+    pub created_at: String,
+    /// The guest of a reservation in an export.
+    #[serde(rename = "guest")]
+    pub guest: models::RecordGuest,
+    /// Its valid invoices, whose charges an import does not let staff invoice again.
+    #[serde(rename = "invoices", skip_serializing_if = "Option::is_none")]
+    pub invoices: Option<Vec<models::RecordInvoice>>,
+    /// The notes of staff.
+    #[serde(rename = "notes")]
+    pub notes: Vec<models::RecordNote>,
+    /// Payments and refunds. An import records their sum as paid elsewhere.
+    #[serde(rename = "payments")]
+    pub payments: Vec<models::RecordPayment>,
+    /// The booking number, or the id in the system that it came from. A second import skips the references that it
+    /// knows.
+    #[serde(rename = "reference")]
+    pub reference: String,
+    /// The registration form.
+    #[serde(rename = "registration", skip_serializing_if = "Option::is_none")]
+    pub registration: Option<models::RegistrationForm>,
+    /// Special requests of the guest.
+    #[serde(rename = "requests", skip_serializing_if = "Option::is_none")]
+    pub requests: Option<String>,
+    /// Present if `source` is a portal, which can go on to change it.
+    #[serde(rename = "revision", skip_serializing_if = "Option::is_none")]
+    pub revision: Option<i64>,
+    /// Where it was booked.
+    #[serde(rename = "source")]
+    pub source: String,
+    /// Neither `held` nor `expired`.
+    #[serde(rename = "status")]
+    pub status: models::ReservationStatus,
+    /// One for each room. A booking with more rooms is exported in parts.
+    #[serde(rename = "stays")]
+    pub stays: Vec<models::RecordStay>,
+}
+
+/// One page of a list.
+#[derive(Debug, Clone, Default, PartialEq, Serialize, Deserialize)]
+pub struct ReservationRecordPage {
+    /// The items of this page.
+    #[serde(rename = "items")]
+    pub items: Vec<models::ReservationRecord>,
+    /// The cursor of the next page; null after the last page.
+    #[serde(rename = "next_cursor")]
+    pub next_cursor: Option<String>,
+}
+
+/// Reservations of an export.
+#[derive(Debug, Clone, Default, PartialEq, Serialize, Deserialize)]
+pub struct ReservationRecords {
+    /// If true, they are only checked.
+    #[serde(rename = "dry_run", skip_serializing_if = "Option::is_none")]
+    pub dry_run: Option<bool>,
+    /// They are recorded all or none.
+    #[serde(rename = "items")]
+    pub items: Vec<models::ReservationRecord>,
+}
+
+/// The result of importing reservations of an export.
+#[derive(Debug, Clone, Default, PartialEq, Serialize, Deserialize)]
+pub struct ReservationRecordsResult {
+    /// The number of reservations that are new, or have a higher revision.
+    #[serde(rename = "created")]
+    pub created: i32,
+    /// The number of reservations that are known.
+    #[serde(rename = "unchanged")]
+    pub unchanged: i32,
 }
 
 /// The state of the refunds.
@@ -3748,6 +4850,19 @@ pub struct ReservationUpdate {
     /// The names of the guests in these rooms. Other rooms are unchanged.
     #[serde(rename = "stays", skip_serializing_if = "Option::is_none")]
     pub stays: Option<Vec<models::StayUpdate>>,
+}
+
+crate::values::open_enum! {
+    /// A circumstance that did not prevent a request.
+    ReservationWarning {
+        NoRoom = "no_room",
+        RoomOccupied = "room_occupied",
+        RoomDirty = "room_dirty",
+        OpenBalance = "open_balance",
+        Overbooked = "overbooked",
+        OldRevision = "old_revision",
+        NotApplied = "not_applied",
+    }
 }
 
 /// The review of a stay.
@@ -3855,6 +4970,133 @@ crate::values::open_enum! {
     }
 }
 
+/// A numbered room on the property's business date.
+#[derive(Debug, Clone, Default, PartialEq, Serialize, Deserialize)]
+pub struct Room {
+    /// Whether new guests have it tonight.
+    #[serde(rename = "arrival")]
+    pub arrival: bool,
+    /// A check-out and each night in the room make it `dirty`.
+    #[serde(rename = "condition")]
+    pub condition: models::RoomCondition,
+    /// When the condition was last set.
+    #[serde(rename = "condition_set_at")]
+    pub condition_set_at: String,
+    /// The user or client that last set it.
+    #[serde(rename = "condition_set_by")]
+    pub condition_set_by: String,
+    /// Whether last night's guests leave it today, or have left it.
+    #[serde(rename = "departure")]
+    pub departure: bool,
+    /// `rom_…`
+    #[serde(rename = "id")]
+    pub id: String,
+    /// As on the door.
+    #[serde(rename = "number")]
+    pub number: String,
+    /// Whether guests are checked in to it.
+    #[serde(rename = "occupied")]
+    pub occupied: bool,
+    /// Its periods out of order, past ones included.
+    #[serde(rename = "outages")]
+    pub outages: Vec<models::RoomOutage>,
+    /// The room type.
+    #[serde(rename = "room_type_id")]
+    pub room_type_id: String,
+    /// Whether last night's guests stay tonight too.
+    #[serde(rename = "stayover")]
+    pub stayover: bool,
+}
+
+/// The room for a stay.
+#[derive(Debug, Clone, Default, PartialEq, Serialize, Deserialize)]
+pub struct RoomAssignment {
+    /// The first night in this room, for a move during the stay. By default the first night that is not over.
+    #[serde(rename = "from", skip_serializing_if = "Option::is_none")]
+    pub from: Option<String>,
+    /// The room. One of another type is an upgrade at the same price.
+    #[serde(rename = "room_id")]
+    pub room_id: String,
+}
+
+/// The address of a room's own feed.
+#[derive(Debug, Clone, Default, PartialEq, Serialize, Deserialize)]
+pub struct RoomCalendarLink {
+    /// Secret: it needs no access token. Give it to the portals that sell the room.
+    #[serde(rename = "url")]
+    pub url: String,
+}
+
+crate::values::open_enum! {
+    /// The housekeeping state of a room.
+    RoomCondition {
+        Dirty = "dirty",
+        Clean = "clean",
+        Inspected = "inspected",
+    }
+}
+
+/// A room's new condition.
+#[derive(Debug, Clone, Default, PartialEq, Serialize, Deserialize)]
+pub struct RoomConditionUpdate {
+    /// The housekeeping state of a room.
+    #[serde(rename = "condition")]
+    pub condition: models::RoomCondition,
+}
+
+/// A room to add.
+#[derive(Debug, Clone, Default, PartialEq, Serialize, Deserialize)]
+pub struct RoomCreate {
+    /// As on the door. Unique in the property.
+    #[serde(rename = "number")]
+    pub number: String,
+    /// The room type.
+    #[serde(rename = "room_type_id")]
+    pub room_type_id: String,
+}
+
+/// A period in which a room is out of order.
+#[derive(Debug, Clone, Default, PartialEq, Serialize, Deserialize)]
+pub struct RoomOutage {
+    /// The user or client that entered it.
+    #[serde(rename = "by")]
+    pub by: String,
+    /// The first night.
+    #[serde(rename = "from")]
+    pub from: String,
+    /// Why, for colleagues.
+    #[serde(rename = "reason")]
+    pub reason: String,
+    /// The last night, included.
+    #[serde(rename = "to")]
+    pub to: String,
+}
+
+/// A period in which a room is out of order.
+#[derive(Debug, Clone, Default, PartialEq, Serialize, Deserialize)]
+pub struct RoomOutageCreate {
+    /// The first night.
+    #[serde(rename = "from")]
+    pub from: String,
+    /// Why, for colleagues.
+    #[serde(rename = "reason")]
+    pub reason: String,
+    /// The last night, included.
+    #[serde(rename = "to")]
+    pub to: String,
+}
+
+/// One page of a list.
+#[derive(Debug, Clone, Default, PartialEq, Serialize, Deserialize)]
+pub struct RoomPage {
+    /// The items of this page.
+    #[serde(rename = "items")]
+    pub items: Vec<models::Room>,
+    /// The cursor of the next page; null after the last page.
+    #[serde(rename = "next_cursor")]
+    pub next_cursor: Option<String>,
+}
+
 /// A room type: rooms that are sold as equal.
 #[derive(Debug, Clone, Default, PartialEq, Serialize, Deserialize)]
 pub struct RoomType {
@@ -3888,6 +5130,58 @@ pub struct RoomType {
     /// The greatest number of guests in one room.
     #[serde(rename = "sleeps")]
     pub sleeps: i32,
+}
+
+/// The nights of a room type.
+#[derive(Debug, Clone, Default, PartialEq, Serialize, Deserialize)]
+pub struct RoomTypeCalendar {
+    /// One for each night.
+    #[serde(rename = "nights")]
+    pub nights: Vec<models::CalendarNight>,
+    /// The room type.
+    #[serde(rename = "room_type_id")]
+    pub room_type_id: String,
+}
+
+/// One page of a list.
+#[derive(Debug, Clone, Default, PartialEq, Serialize, Deserialize)]
+pub struct RoomTypeCalendarPage {
+    /// The items of this page.
+    #[serde(rename = "items")]
+    pub items: Vec<models::RoomTypeCalendar>,
+    /// The cursor of the next page; null after the last page.
+    #[serde(rename = "next_cursor")]
+    pub next_cursor: Option<String>,
+}
+
+/// Changes to the calendar of a room type, within 732 nights.
+#[derive(Debug, Clone, Default, PartialEq, Serialize, Deserialize)]
+pub struct RoomTypeCalendarUpdate {
+    /// The room type.
+    #[serde(rename = "room_type_id")]
+    pub room_type_id: String,
+    /// Where they overlap, the later one applies.
+    #[serde(rename = "updates")]
+    pub updates: Vec<models::CalendarUpdate>,
+}
+
+/// Changes to a room. Absent fields are unchanged.
+#[derive(Debug, Clone, Default, PartialEq, Serialize, Deserialize)]
+pub struct RoomUpdate {
+    /// As on the door.
+    #[serde(rename = "number", skip_serializing_if = "Option::is_none")]
+    pub number: Option<String>,
+    /// Another room type. The room's stays get other rooms, and its periods out of order end.
+    #[serde(rename = "room_type_id", skip_serializing_if = "Option::is_none")]
+    pub room_type_id: Option<String>,
+}
+
+/// A charge of the saved card.
+#[derive(Debug, Clone, Default, PartialEq, Serialize, Deserialize)]
+pub struct SavedCardCharge {
+    /// A part of the balance to which the guest has agreed. By default `payment.now`.
+    #[serde(rename = "amount", skip_serializing_if = "Option::is_none")]
+    pub amount: Option<models::Money>,
 }
 
 /// A later charge of the saved card. Without a card, the guest is mailed a payment link then.
@@ -4014,6 +5308,7 @@ crate::values::open_enum! {
         Manager = "manager",
         Receptionist = "receptionist",
         RevenueManager = "revenue_manager",
+        Housekeeper = "housekeeper",
     }
 }
 
@@ -4124,6 +5419,9 @@ pub struct StayNight {
     /// The rate plan.
     #[serde(rename = "rate_plan_id")]
     pub rate_plan_id: String,
+    /// The numbered room, once staff has chosen it or the guest has arrived.
+    #[serde(rename = "room_id", skip_serializing_if = "Option::is_none")]
+    pub room_id: Option<String>,
     /// The room type.
     #[serde(rename = "room_type_id")]
     pub room_type_id: String,
@@ -4164,6 +5462,49 @@ pub struct StayUpdate {
     /// The id of the stay.
     #[serde(rename = "id")]
     pub id: String,
+}
+
+/// The rooms of a property, and their stays.
+#[derive(Debug, Clone, Default, PartialEq, Serialize, Deserialize)]
+pub struct TapeChart {
+    /// By their first night.
+    #[serde(rename = "bars")]
+    pub bars: Vec<models::TapeChartBar>,
+    /// By number.
+    #[serde(rename = "rooms")]
+    pub rooms: Vec<models::Room>,
+}
+
+/// Consecutive nights of a stay in one room.
+#[derive(Debug, Clone, Default, PartialEq, Serialize, Deserialize)]
+pub struct TapeChartBar {
+    /// The first night.
+    #[serde(rename = "from")]
+    pub from: String,
+    /// Who sleeps there.
+    #[serde(rename = "guest_name")]
+    pub guest_name: String,
+    /// Whether staff has chosen the room. Otherwise it can change until the guest arrives.
+    #[serde(rename = "locked")]
+    pub locked: bool,
+    /// The reservation.
+    #[serde(rename = "reservation_id")]
+    pub reservation_id: String,
+    /// Absent if no room is free for all these nights.
+    #[serde(rename = "room_id", skip_serializing_if = "Option::is_none")]
+    pub room_id: Option<String>,
+    /// The type of the room.
+    #[serde(rename = "room_type_id")]
+    pub room_type_id: String,
+    /// That of the reservation.
+    #[serde(rename = "status")]
+    pub status: models::ReservationStatus,
+    /// The stay.
+    #[serde(rename = "stay_id")]
+    pub stay_id: String,
+    /// The last night, included.
+    #[serde(rename = "to")]
+    pub to: String,
 }
 
 /// A tax or fee.

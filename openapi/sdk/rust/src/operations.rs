@@ -45,6 +45,11 @@ impl Client {
         Hotels(self)
     }
 
+    /// The operations of the group Invoices.
+    pub fn invoices(&self) -> Invoices<'_> {
+        Invoices(self)
+    }
+
     /// The operations of the group Payments.
     pub fn payments(&self) -> Payments<'_> {
         Payments(self)
@@ -326,6 +331,47 @@ impl Hotels<'_> {
     }
 }
 
+/// The operations of the group Invoices.
+#[derive(Debug, Clone, Copy)]
+pub struct Invoices<'c>(&'c Client);
+
+impl Invoices<'_> {
+    /// Cancel an invoice with a credit note.
+    ///
+    /// Its charges can then be invoiced again, for example with another address. No money is refunded, and the folio
+    /// does not change. Repeating it returns the same credit note.
+    ///
+    /// Scope: `hotel:manage`.
+    pub fn cancel(&self, invoice_id: &str) -> Request<models::Invoice> {
+        Request::new(self.0, Method::POST, "/v1/invoices/{invoice_id}/credit-note", &[invoice_id], json)
+    }
+
+    /// Get an invoice or a credit note.
+    ///
+    /// Scope: `reservations:read`.
+    pub fn get(&self, invoice_id: &str) -> Request<models::Invoice> {
+        Request::new(self.0, Method::GET, "/v1/invoices/{invoice_id}", &[invoice_id], json)
+    }
+
+    /// Get an invoice as PDF.
+    ///
+    /// A PDF/A-3 with the XML inside (Factur-X, ZUGFeRD; profile EN 16931).
+    ///
+    /// Scope: `reservations:read`.
+    pub fn get_document(&self, invoice_id: &str) -> Request<Vec<u8>> {
+        Request::new(self.0, Method::GET, "/v1/invoices/{invoice_id}/invoice.pdf", &[invoice_id], bytes)
+    }
+
+    /// Get an invoice as XML.
+    ///
+    /// EN 16931, in the syntax UN/CEFACT Cross Industry Invoice.
+    ///
+    /// Scope: `reservations:read`.
+    pub fn get_xml(&self, invoice_id: &str) -> Request<Vec<u8>> {
+        Request::new(self.0, Method::GET, "/v1/invoices/{invoice_id}/invoice.xml", &[invoice_id], bytes)
+    }
+}
+
 /// The operations of the group Payments.
 #[derive(Debug, Clone, Copy)]
 pub struct Payments<'c>(&'c Client);
@@ -359,7 +405,7 @@ impl Payments<'_> {
     /// Once a payment is `succeeded`, every read of its reservation shows it.
     ///
     /// A confirmed reservation can have any number of payments, each up to the amount that is due. Staff of the hotel
-    /// can record payments made at the hotel, with the payment method `cash` or `card_terminal`.
+    /// can record payments made at the hotel, with the payment method `cash`, `card_terminal` or `bank_transfer`.
     ///
     /// Scope: `payments:write`.
     pub fn create(&self, body: &PaymentCreate) -> Request<models::Payment> {
@@ -505,12 +551,28 @@ impl Privacy<'_> {
 pub struct Properties<'c>(&'c Client);
 
 impl Properties<'_> {
+    /// Read a portal's calendar feed.
+    ///
+    /// It is fetched now and every 15 minutes. Its bookings become reservations without a guest or a price, and are
+    /// cancelled when they leave the feed. A file that cannot be read changes nothing. Repeating the request returns
+    /// the same feed.
+    ///
+    /// Scope: `hotel:manage`.
+    pub fn add_calendar_feed(
+        &self,
+        property_id: &str,
+        body: &CalendarFeedCreate,
+    ) -> Request<models::CalendarFeed> {
+        Request::new(self.0, Method::POST, "/v1/properties/{property_id}/feeds", &[property_id], json)
+            .body(body)
+    }
+
     /// Book for a guest.
     ///
     /// For staff, by phone or at the desk. The reservation belongs to the hotel. A guest who pays at the hotel is
-    /// booked at once; record the payment with `POST /v1/payments` and the payment method `cash` or `card_terminal`.
-    /// Refused like other reservations: 409 `sold-out`, `stop-sell`, `stay-restricted` or `inactive`, 410
-    /// `offer-expired`.
+    /// booked at once; record the payment with `POST /v1/payments` and the payment method `cash`, `card_terminal` or
+    /// `bank_transfer`. Refused like other reservations: 409 `sold-out`, `stop-sell`, `stay-restricted` or
+    /// `inactive`, 410 `offer-expired`.
     ///
     /// Scope: `hotel:manage`.
     pub fn book_for_guest(
@@ -550,6 +612,40 @@ impl Properties<'_> {
             .body(body)
     }
 
+    /// Add a room.
+    ///
+    /// Confirmed stays get rooms automatically. The inventory stays that of the room type, however many rooms have a
+    /// number.
+    ///
+    /// Scope: `hotel:manage`.
+    pub fn create_room(&self, property_id: &str, body: &RoomCreate) -> Request<models::Room> {
+        Request::new(self.0, Method::POST, "/v1/properties/{property_id}/rooms", &[property_id], json)
+            .keyed()
+            .body(body)
+    }
+
+    /// Take a room out of order.
+    ///
+    /// Each night takes one room of the inventory, and the room's stays get other rooms. 409 `sold-out` if a night
+    /// has no room left; 409 `room-taken` if guests are in it, or staff has chosen it for a stay.
+    ///
+    /// Scope: `hotel:manage`.
+    pub fn create_room_outage(
+        &self,
+        property_id: &str,
+        room_id: &str,
+        body: &RoomOutageCreate,
+    ) -> Request<models::Room> {
+        Request::new(
+            self.0,
+            Method::POST,
+            "/v1/properties/{property_id}/rooms/{room_id}/outages",
+            &[property_id, room_id],
+            json,
+        )
+        .body(body)
+    }
+
     /// Add a room type.
     ///
     /// Returns the property. `Location` has the path of the room type.
@@ -565,6 +661,21 @@ impl Properties<'_> {
             .body(body)
     }
 
+    /// Stop reading a calendar feed.
+    ///
+    /// Its reservations stay.
+    ///
+    /// Scope: `hotel:manage`.
+    pub fn delete_calendar_feed(&self, property_id: &str, feed_id: &str) -> Request<()> {
+        Request::new(
+            self.0,
+            Method::DELETE,
+            "/v1/properties/{property_id}/feeds/{feed_id}",
+            &[property_id, feed_id],
+            nothing,
+        )
+    }
+
     /// Remove a photo.
     ///
     /// Its files are deleted as well.
@@ -577,6 +688,94 @@ impl Properties<'_> {
             "/v1/properties/{property_id}/photos/{photo_id}",
             &[property_id, photo_id],
             nothing,
+        )
+    }
+
+    /// Remove a room.
+    ///
+    /// Its stays get other rooms. 409 `room-taken` while guests are in it, or staff has chosen it for a stay.
+    ///
+    /// Scope: `hotel:manage`.
+    pub fn delete_room(&self, property_id: &str, room_id: &str) -> Request<()> {
+        Request::new(
+            self.0,
+            Method::DELETE,
+            "/v1/properties/{property_id}/rooms/{room_id}",
+            &[property_id, room_id],
+            nothing,
+        )
+    }
+
+    /// Return a room to service.
+    ///
+    /// Nights that are over stay out of order. Repeating it changes nothing.
+    ///
+    /// Scope: `hotel:manage`.
+    pub fn end_room_outage(
+        &self,
+        property_id: &str,
+        room_id: &str,
+        first_night: &str,
+    ) -> Request<models::Room> {
+        Request::new(
+            self.0,
+            Method::DELETE,
+            "/v1/properties/{property_id}/rooms/{room_id}/outages/{first_night}",
+            &[property_id, room_id, first_night],
+            json,
+        )
+    }
+
+    /// Export a property.
+    ///
+    /// One line for `auberge import hotels`. Its invoices continue after the last number here.
+    ///
+    /// Scope: `hotel:manage`.
+    pub fn export(&self, property_id: &str) -> Request<Vec<u8>> {
+        Request::new(
+            self.0,
+            Method::GET,
+            "/v1/properties/{property_id}/export/hotel.jsonl",
+            &[property_id],
+            bytes,
+        )
+    }
+
+    /// Export reservations.
+    ///
+    /// All that were confirmed, by check-in date, with their guests, charges, payments and notes.
+    ///
+    /// Scope: `hotel:manage`.
+    pub fn export_reservations(
+        &self,
+        property_id: &str,
+        params: &models::ExportReservationsParams,
+    ) -> Request<models::ReservationRecordPage> {
+        Request::new(
+            self.0,
+            Method::GET,
+            "/v1/properties/{property_id}/export/reservations",
+            &[property_id],
+            json,
+        )
+        .query(params)
+    }
+
+    /// Returns the items of all pages. Pages are read when they are needed.
+    pub fn export_reservations_all(
+        &self,
+        property_id: &str,
+        params: &models::ExportReservationsParams,
+    ) -> Pages<models::ReservationRecord> {
+        Pages::new(
+            Request::new(
+                self.0,
+                Method::GET,
+                "/v1/properties/{property_id}/export/reservations",
+                &[property_id],
+                json,
+            )
+            .query(params),
         )
     }
 
@@ -611,6 +810,112 @@ impl Properties<'_> {
         .query(params)
     }
 
+    /// Get the calendar of all room types.
+    ///
+    /// Rates, availability and restrictions for at most 732 nights. There is one page.
+    ///
+    /// Scope: `hotel:manage`.
+    pub fn get_calendars(
+        &self,
+        property_id: &str,
+        params: &models::GetPropertyCalendarParams,
+    ) -> Request<models::RoomTypeCalendarPage> {
+        Request::new(self.0, Method::GET, "/v1/properties/{property_id}/calendar", &[property_id], json)
+            .query(params)
+    }
+
+    /// Get the night audit.
+    ///
+    /// A business day ends by itself, at the property's `day_end_time`. This lists the decisions that are left:
+    /// guests who have neither arrived nor left, stays without a room, unpaid amounts and overbooked nights.
+    ///
+    /// Scope: `hotel:manage`.
+    pub fn get_night_audit(&self, property_id: &str) -> Request<models::NightAudit> {
+        Request::new(self.0, Method::GET, "/v1/properties/{property_id}/night-audit", &[property_id], json)
+    }
+
+    /// Get occupancy and revenue by day.
+    ///
+    /// At most 732 days, past or future, on one page. With `Accept: text/csv`, amounts have decimals.
+    ///
+    /// Scope: `hotel:manage`.
+    pub fn get_performance_report(
+        &self,
+        property_id: &str,
+        params: &models::GetPerformanceReportParams,
+    ) -> Request<models::PerformanceDayPage> {
+        Request::new(
+            self.0,
+            Method::GET,
+            "/v1/properties/{property_id}/reports/performance",
+            &[property_id],
+            json,
+        )
+        .query(params)
+    }
+
+    /// Get the report of a period as PDF.
+    ///
+    /// Scope: `hotel:manage`.
+    pub fn get_report_document(
+        &self,
+        property_id: &str,
+        params: &models::GetReportDocumentParams,
+    ) -> Request<Vec<u8>> {
+        Request::new(
+            self.0,
+            Method::GET,
+            "/v1/properties/{property_id}/reports/summary.pdf",
+            &[property_id],
+            bytes,
+        )
+        .query(params)
+    }
+
+    /// Get a room.
+    ///
+    /// Scope: `hotel:manage`.
+    pub fn get_room(&self, property_id: &str, room_id: &str) -> Request<models::Room> {
+        Request::new(
+            self.0,
+            Method::GET,
+            "/v1/properties/{property_id}/rooms/{room_id}",
+            &[property_id, room_id],
+            json,
+        )
+    }
+
+    /// Get a room's calendar feed.
+    ///
+    /// iCalendar (RFC 5545), for portals: the room's stays, and the nights on which it is out of order or its type is
+    /// closed or sold out. It has no data about guests.
+    pub fn get_room_calendar(&self, property_id: &str, room_id: &str) -> Request<Vec<u8>> {
+        Request::new(
+            self.0,
+            Method::GET,
+            "/v1/properties/{property_id}/rooms/{room_id}/calendar.ics",
+            &[property_id, room_id],
+            bytes,
+        )
+    }
+
+    /// Get the address of a room's calendar feed.
+    ///
+    /// Scope: `hotel:manage`.
+    pub fn get_room_calendar_link(
+        &self,
+        property_id: &str,
+        room_id: &str,
+    ) -> Request<models::RoomCalendarLink> {
+        Request::new(
+            self.0,
+            Method::GET,
+            "/v1/properties/{property_id}/rooms/{room_id}/calendar-link",
+            &[property_id, room_id],
+            json,
+        )
+    }
+
     /// Get the staff of a property.
     ///
     /// For managers of the property and administrators.
@@ -618,6 +923,42 @@ impl Properties<'_> {
     /// Scope: `hotel:manage`.
     pub fn get_staff(&self, property_id: &str) -> Request<models::Staff> {
         Request::new(self.0, Method::GET, "/v1/properties/{property_id}/staff", &[property_id], json)
+    }
+
+    /// Get the sums of a period.
+    ///
+    /// Revenue by source and tax rate, payments by method, tourist tax and guests by country, against last year. A
+    /// night counts on its date. Any other line of a folio counts on the business date of its posting, or on the
+    /// check-out date if it was posted later.
+    ///
+    /// Scope: `hotel:manage`.
+    pub fn get_summary_report(
+        &self,
+        property_id: &str,
+        params: &models::GetSummaryReportParams,
+    ) -> Request<models::ReportSummary> {
+        Request::new(
+            self.0,
+            Method::GET,
+            "/v1/properties/{property_id}/reports/summary",
+            &[property_id],
+            json,
+        )
+        .query(params)
+    }
+
+    /// Get the tape chart.
+    ///
+    /// The confirmed stays of at most 62 nights, in their rooms.
+    ///
+    /// Scope: `hotel:manage`.
+    pub fn get_tape_chart(
+        &self,
+        property_id: &str,
+        params: &models::GetTapeChartParams,
+    ) -> Request<models::TapeChart> {
+        Request::new(self.0, Method::GET, "/v1/properties/{property_id}/tape-chart", &[property_id], json)
+            .query(params)
     }
 
     /// Import properties.
@@ -629,6 +970,49 @@ impl Properties<'_> {
     /// Scope: `hotel:manage`.
     pub fn import_all(&self, body: &Vec<models::PropertyCreate>) -> Request<models::ImportResults> {
         Request::new(self.0, Method::POST, "/v1/properties/import", &[], json).body(body)
+    }
+
+    /// Import the reservations of an export.
+    ///
+    /// For managers. No mail is sent and nothing is charged. Repeating it changes nothing.
+    ///
+    /// Scope: `hotel:manage`.
+    pub fn import_reservation_records(
+        &self,
+        property_id: &str,
+        body: &ReservationRecords,
+    ) -> Request<models::ReservationRecordsResult> {
+        Request::new(
+            self.0,
+            Method::POST,
+            "/v1/properties/{property_id}/export/reservations",
+            &[property_id],
+            json,
+        )
+        .body(body)
+    }
+
+    /// Import reservations.
+    ///
+    /// For managers. Each row is one room, with the columns `reference`, `check_in`, `check_out`, `room_type`,
+    /// `adults`, `total` and `status`, and optionally `children`, `name`, `email`, `phone`, `country`, `paid`,
+    /// `source` and `room`. No mail is sent and nothing is charged. A file with an error changes nothing, and neither
+    /// does a second run.
+    ///
+    /// Scope: `hotel:manage`.
+    pub fn import_reservations(
+        &self,
+        property_id: &str,
+        body: &ReservationImport,
+    ) -> Request<models::ReservationImportResult> {
+        Request::new(
+            self.0,
+            Method::POST,
+            "/v1/properties/{property_id}/reservations/import",
+            &[property_id],
+            json,
+        )
+        .body(body)
     }
 
     /// Invite somebody to the staff of a property.
@@ -691,6 +1075,15 @@ impl Properties<'_> {
         )
     }
 
+    /// List the portals' calendar feeds.
+    ///
+    /// For managers. There is one page.
+    ///
+    /// Scope: `hotel:manage`.
+    pub fn list_calendar_feeds(&self, property_id: &str) -> Request<models::CalendarFeedPage> {
+        Request::new(self.0, Method::GET, "/v1/properties/{property_id}/feeds", &[property_id], json)
+    }
+
     /// List the departures of a date.
     ///
     /// Reservations with this date of departure, early departures included. There is one page.
@@ -717,6 +1110,32 @@ impl Properties<'_> {
     ) -> Request<models::ReservationPage> {
         Request::new(self.0, Method::GET, "/v1/properties/{property_id}/in-house", &[property_id], json)
             .query(params)
+    }
+
+    /// List the invoices of a property.
+    ///
+    /// With their credit notes, the newest first.
+    ///
+    /// Scope: `hotel:manage`.
+    pub fn list_invoices(
+        &self,
+        property_id: &str,
+        params: &models::ListInvoicesParams,
+    ) -> Request<models::InvoicePage> {
+        Request::new(self.0, Method::GET, "/v1/properties/{property_id}/invoices", &[property_id], json)
+            .query(params)
+    }
+
+    /// Returns the items of all pages. Pages are read when they are needed.
+    pub fn list_invoices_all(
+        &self,
+        property_id: &str,
+        params: &models::ListInvoicesParams,
+    ) -> Pages<models::Invoice> {
+        Pages::new(
+            Request::new(self.0, Method::GET, "/v1/properties/{property_id}/invoices", &[property_id], json)
+                .query(params),
+        )
     }
 
     /// List overdue arrivals.
@@ -766,6 +1185,59 @@ impl Properties<'_> {
         Request::new(self.0, Method::GET, "/v1/properties/{property_id}/photos", &[property_id], json)
     }
 
+    /// List the rooms.
+    ///
+    /// By number, with their condition and today's arrivals and departures: the cleaning list. It has no data about
+    /// guests, and all staff can read it. There is one page.
+    ///
+    /// Scope: `hotel:manage`.
+    pub fn list_rooms(&self, property_id: &str) -> Request<models::RoomPage> {
+        Request::new(self.0, Method::GET, "/v1/properties/{property_id}/rooms", &[property_id], json)
+    }
+
+    /// Deliver a portal's reservation.
+    ///
+    /// Creates, changes or cancels it, with the portal's own prices. Safe to repeat, and in any order. Restrictions
+    /// do not apply. If no room is left, it is still recorded: `warnings` has `overbooked`, and the hotel is mailed.
+    /// Once the guest has arrived, a cancellation no longer changes the stay, and after the stay no revision does:
+    /// `warnings` then has `not_applied`.
+    ///
+    /// More than 60 nights or 10 rooms become several reservations, with the references `ID`, `ID/2` and so on. The
+    /// response is the first.
+    ///
+    /// Scope: `hotel:manage`.
+    pub fn put_channel_reservation(
+        &self,
+        property_id: &str,
+        channel: &str,
+        external_id: &str,
+        body: &ChannelReservation,
+    ) -> Request<models::Reservation> {
+        Request::new(
+            self.0,
+            Method::PUT,
+            "/v1/properties/{property_id}/channel-reservations/{channel}/{external_id}",
+            &[property_id, channel, external_id],
+            json,
+        )
+        .body(body)
+    }
+
+    /// Fetch a calendar feed now.
+    ///
+    /// The result is in the list of feeds within some seconds.
+    ///
+    /// Scope: `hotel:manage`.
+    pub fn refresh_calendar_feed(&self, property_id: &str, feed_id: &str) -> Request<()> {
+        Request::new(
+            self.0,
+            Method::POST,
+            "/v1/properties/{property_id}/feeds/{feed_id}/refresh",
+            &[property_id, feed_id],
+            nothing,
+        )
+    }
+
     /// Remove a member of staff.
     ///
     /// The user is signed out. Nobody can remove themselves: 409 `own-role`.
@@ -778,6 +1250,25 @@ impl Properties<'_> {
             "/v1/properties/{property_id}/staff/{user_id}",
             &[property_id, user_id],
             nothing,
+        )
+    }
+
+    /// Replace the address of a room's calendar feed.
+    ///
+    /// The earlier address stops working.
+    ///
+    /// Scope: `hotel:manage`.
+    pub fn replace_room_calendar_link(
+        &self,
+        property_id: &str,
+        room_id: &str,
+    ) -> Request<models::RoomCalendarLink> {
+        Request::new(
+            self.0,
+            Method::POST,
+            "/v1/properties/{property_id}/rooms/{room_id}/calendar-link",
+            &[property_id, room_id],
+            json,
         )
     }
 
@@ -809,6 +1300,39 @@ impl Properties<'_> {
             "/v1/properties/{property_id}/room-types/{room_type_id}/calendar",
             &[property_id, room_type_id],
             nothing,
+        )
+        .body(body)
+    }
+
+    /// Set rates, inventory or restrictions of many nights and room types.
+    ///
+    /// All updates apply, or none. They are one change, which can be undone. Each room type gets one `rates.updated`
+    /// event if its prices or restrictions are set, and one `availability.updated` event if its inventory or its
+    /// closed nights are.
+    ///
+    /// Scope: `hotel:manage`.
+    pub fn set_calendars(&self, property_id: &str, body: &PropertyCalendarUpdate) -> Request<()> {
+        Request::new(self.0, Method::PUT, "/v1/properties/{property_id}/calendar", &[property_id], nothing)
+            .body(body)
+    }
+
+    /// Set the condition of a room.
+    ///
+    /// For housekeepers, receptionists and managers.
+    ///
+    /// Scope: `hotel:manage`.
+    pub fn set_room_condition(
+        &self,
+        property_id: &str,
+        room_id: &str,
+        body: &RoomConditionUpdate,
+    ) -> Request<models::Room> {
+        Request::new(
+            self.0,
+            Method::PUT,
+            "/v1/properties/{property_id}/rooms/{room_id}/condition",
+            &[property_id, room_id],
+            json,
         )
         .body(body)
     }
@@ -854,6 +1378,22 @@ impl Properties<'_> {
             Method::PATCH,
             "/v1/properties/{property_id}/photos/{photo_id}",
             &[property_id, photo_id],
+            json,
+        )
+        .body(body)
+    }
+
+    /// Change a room.
+    ///
+    /// Its type can change under the same conditions under which it can be removed.
+    ///
+    /// Scope: `hotel:manage`.
+    pub fn update_room(&self, property_id: &str, room_id: &str, body: &RoomUpdate) -> Request<models::Room> {
+        Request::new(
+            self.0,
+            Method::PATCH,
+            "/v1/properties/{property_id}/rooms/{room_id}",
+            &[property_id, room_id],
             json,
         )
         .body(body)
@@ -908,6 +1448,28 @@ impl Properties<'_> {
 pub struct Reservations<'c>(&'c Client);
 
 impl Reservations<'_> {
+    /// Put a stay into a room.
+    ///
+    /// The stay is then locked there. 409 `room-taken` with the `night` if another stay has the room or it is out of
+    /// order; 409 `sold-out` if the room type of an upgrade has no room left.
+    ///
+    /// Scope: `hotel:manage`.
+    pub fn assign_room(
+        &self,
+        reservation_id: &str,
+        stay_id: &str,
+        body: &RoomAssignment,
+    ) -> Request<models::Reservation> {
+        Request::new(
+            self.0,
+            Method::PUT,
+            "/v1/reservations/{reservation_id}/stays/{stay_id}/room",
+            &[reservation_id, stay_id],
+            json,
+        )
+        .body(body)
+    }
+
     /// Cancel a reservation.
     ///
     /// A hold is released free of charge. A guest or partner who cancels a confirmed reservation gets
@@ -980,14 +1542,17 @@ impl Reservations<'_> {
         .body(body)
     }
 
-    /// Charge the saved card again.
+    /// Charge the saved card.
     ///
-    /// After a charge has failed. The amount is `payment.now`, to which the guest has agreed. The bank answers later:
-    /// read the reservation or its payments. 409 `not-payable` without a card, if nothing is due, or while a payment
-    /// is open.
+    /// After a charge has failed, or to settle the bill. The bank answers later: read the reservation or its
+    /// payments. 409 `not-payable` without a card, if nothing is due, or while a payment is open.
     ///
     /// Scope: `hotel:manage`.
-    pub fn charge_saved_card(&self, reservation_id: &str) -> Request<models::Reservation> {
+    pub fn charge_saved_card(
+        &self,
+        reservation_id: &str,
+        body: Option<&SavedCardCharge>,
+    ) -> Request<models::Reservation> {
         Request::new(
             self.0,
             Method::POST,
@@ -996,12 +1561,14 @@ impl Reservations<'_> {
             json,
         )
         .keyed()
+        .body(body)
     }
 
     /// Check a guest in.
     ///
     /// Allowed from the beginning of the check-in date to 11:00 on the check-out date, the hotel's local time;
-    /// otherwise 409 `wrong-day` with `from` and `until`.
+    /// otherwise 409 `wrong-day` with `from` and `until`. `warnings` says if a room is dirty, still occupied or
+    /// missing.
     ///
     /// Scope: `hotel:manage`.
     pub fn check_in(&self, reservation_id: &str) -> Request<models::Reservation> {
@@ -1019,7 +1586,7 @@ impl Reservations<'_> {
     /// Before the last night it is an early departure: the nights from `departed_on` on are released and taken off
     /// the folio, with their tourist taxes. They incur the fee of the cancellation policy, unless the body sets
     /// another. The rest is refunded at the end of the hotel's day. After the stay, a confirmed reservation can be
-    /// checked out too: its check-in was not recorded.
+    /// checked out too: its check-in was not recorded. `warnings` has `open_balance` if an amount is still due.
     ///
     /// Scope: `hotel:manage`.
     pub fn check_out(
@@ -1073,6 +1640,42 @@ impl Reservations<'_> {
         Request::new(self.0, Method::POST, "/v1/reservations", &[], json).keyed().body(body)
     }
 
+    /// Post a line to a folio.
+    ///
+    /// A charge or an extra becomes an `incidental`: it is due at the hotel, and is no part of the reservation's
+    /// `total`. The response is the folio, whose last line is the new one.
+    ///
+    /// Scope: `hotel:manage`.
+    pub fn create_folio_line(&self, reservation_id: &str, body: &FolioLineCreate) -> Request<models::Folio> {
+        Request::new(
+            self.0,
+            Method::POST,
+            "/v1/reservations/{reservation_id}/folio/lines",
+            &[reservation_id],
+            json,
+        )
+        .keyed()
+        .body(body)
+    }
+
+    /// Issue an invoice.
+    ///
+    /// To split a bill, name the `lines` that a company pays. An open amount is then neither asked of the guest nor
+    /// charged to the saved card; record its `bank_transfer` with `POST /v1/payments`. The property needs a `vat_id`.
+    ///
+    /// Scope: `hotel:manage`.
+    pub fn create_invoice(&self, reservation_id: &str, body: &InvoiceCreate) -> Request<models::Invoice> {
+        Request::new(
+            self.0,
+            Method::POST,
+            "/v1/reservations/{reservation_id}/invoices",
+            &[reservation_id],
+            json,
+        )
+        .keyed()
+        .body(body)
+    }
+
     /// Add a note to a reservation.
     ///
     /// For colleagues: guests do not see it. A reservation has at most 100 notes.
@@ -1087,6 +1690,21 @@ impl Reservations<'_> {
             nothing,
         )
         .body(body)
+    }
+
+    /// Remove a note about a guest.
+    ///
+    /// Repeating it changes nothing.
+    ///
+    /// Scope: `hotel:manage`.
+    pub fn delete_guest_note(&self, reservation_id: &str, note_id: &str) -> Request<()> {
+        Request::new(
+            self.0,
+            Method::DELETE,
+            "/v1/reservations/{reservation_id}/notes/{note_id}",
+            &[reservation_id, note_id],
+            nothing,
+        )
     }
 
     /// Mail the link to a booking.
@@ -1147,6 +1765,36 @@ impl Reservations<'_> {
         Request::new(self.0, Method::GET, "/v1/reservations/{reservation_id}/folio", &[reservation_id], json)
     }
 
+    /// Get the profile of a reservation's guest.
+    ///
+    /// The guest's stays at this property, and the notes that were added with `about_guest`.
+    ///
+    /// Scope: `hotel:manage`.
+    pub fn get_guest_profile(&self, reservation_id: &str) -> Request<models::GuestProfile> {
+        Request::new(
+            self.0,
+            Method::GET,
+            "/v1/reservations/{reservation_id}/guest-profile",
+            &[reservation_id],
+            json,
+        )
+    }
+
+    /// Get the registration form.
+    ///
+    /// 404 until the guest has checked in online, or staff has entered it.
+    ///
+    /// Scope: `reservations:read`.
+    pub fn get_registration(&self, reservation_id: &str) -> Request<models::RegistrationForm> {
+        Request::new(
+            self.0,
+            Method::GET,
+            "/v1/reservations/{reservation_id}/registration",
+            &[reservation_id],
+            json,
+        )
+    }
+
     /// Get the review of a stay.
     ///
     /// The response says whether it is published. 404 if the stay has no review; a new one can take a second to
@@ -1187,6 +1835,21 @@ impl Reservations<'_> {
         )
     }
 
+    /// List the invoices of a reservation.
+    ///
+    /// With their credit notes, in the order of their issue. There is one page.
+    ///
+    /// Scope: `reservations:read`.
+    pub fn list_invoices(&self, reservation_id: &str) -> Request<models::InvoicePage> {
+        Request::new(
+            self.0,
+            Method::GET,
+            "/v1/reservations/{reservation_id}/invoices",
+            &[reservation_id],
+            json,
+        )
+    }
+
     /// Mark a reservation as a no-show.
     ///
     /// Allowed from the time of the check-in date at which check-in begins. Incurs the cancellation fee at that time,
@@ -1200,6 +1863,22 @@ impl Reservations<'_> {
             Method::POST,
             "/v1/reservations/{reservation_id}/no-show",
             &[reservation_id],
+            json,
+        )
+    }
+
+    /// Reverse a line of a folio.
+    ///
+    /// Appends the opposite of a line that staff has posted; other lines get 409 `not-reversible`. Repeating it
+    /// changes nothing.
+    ///
+    /// Scope: `hotel:manage`.
+    pub fn reverse_folio_line(&self, reservation_id: &str, line_number: &str) -> Request<models::Folio> {
+        Request::new(
+            self.0,
+            Method::POST,
+            "/v1/reservations/{reservation_id}/folio/lines/{line_number}/reverse",
+            &[reservation_id, line_number],
             json,
         )
     }
@@ -1270,6 +1949,26 @@ impl Reservations<'_> {
         .body(body)
     }
 
+    /// Fill in the registration form.
+    ///
+    /// Replaces the earlier one. Possible from the confirmation until check-out.
+    ///
+    /// Scope: `reservations:write`.
+    pub fn set_registration(
+        &self,
+        reservation_id: &str,
+        body: &RegistrationForm,
+    ) -> Request<models::RegistrationForm> {
+        Request::new(
+            self.0,
+            Method::PUT,
+            "/v1/reservations/{reservation_id}/registration",
+            &[reservation_id],
+            json,
+        )
+        .body(body)
+    }
+
     /// Undo a check-in.
     ///
     /// Allowed until the hotel's day ends (`day_end_time`). The reservation is confirmed again. Repeating it changes
@@ -1316,6 +2015,21 @@ impl Reservations<'_> {
             Method::DELETE,
             "/v1/reservations/{reservation_id}/no-show",
             &[reservation_id],
+            json,
+        )
+    }
+
+    /// Unlock the room of a stay.
+    ///
+    /// Before check-in. The stay gets its room automatically again, and an upgrade ends.
+    ///
+    /// Scope: `hotel:manage`.
+    pub fn unlock_room(&self, reservation_id: &str, stay_id: &str) -> Request<models::Reservation> {
+        Request::new(
+            self.0,
+            Method::DELETE,
+            "/v1/reservations/{reservation_id}/stays/{stay_id}/room",
+            &[reservation_id, stay_id],
             json,
         )
     }

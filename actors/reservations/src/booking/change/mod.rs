@@ -27,7 +27,7 @@ use crate::folio::{LINES_MAX, Posting, split};
 use crate::inventory::booking_window::BookingWindow;
 use crate::inventory::calendar::Calendar;
 use crate::inventory::taken::{self, Taken};
-use crate::state::{BY_HOTEL, HOTELS, ROOMS, SETTINGS};
+use crate::state::{BY_HOTEL, HOTELS, ROOM_TYPES, SETTINGS};
 use crate::{Occasion, Reservations, zone};
 
 /// The most changes of a confirmed reservation.
@@ -155,7 +155,7 @@ fn check_sold(
     quote: &Quote,
     now: Timestamp,
 ) -> Result<(), Refusal> {
-    let facts = turn.get(&ROOMS, &quote.room_type).filter(|facts| facts.hotel == quote.hotel);
+    let facts = turn.get(&ROOM_TYPES, &quote.room_type).filter(|facts| facts.hotel == quote.hotel);
     let facts = facts.ok_or(Refusal::NoSuchRoomType)?;
     if quote.currency != facts.currency {
         return Err(Refusal::OfferExpired);
@@ -216,6 +216,7 @@ fn take_effect(
     }
     let refund = refund_overpayment(turn, reservation, since);
     turn.put(&BY_HOTEL, &place(reservation), &());
+    super::register::schedule(turn, reservation);
     if ends_earlier {
         invite_to_review::schedule(turn, reservation);
     }

@@ -34,6 +34,9 @@ pub(crate) fn terms(
     if quote.hotel != reservation.hotel {
         return Err(Refusal::Invalid(InvalidField::OfferOfOtherHotel));
     }
+    if reservation.is_day_use {
+        return Err(Refusal::Invalid(InvalidField::DayUseFixed));
+    }
     if keep_price && (!caller.is_staff || penalty.is_some() || reservation.status() == Status::Held) {
         return Err(Refusal::Invalid(InvalidField::KeepPrice));
     }
@@ -90,8 +93,8 @@ pub(super) fn settle(
     now: Timestamp,
 ) -> StayChange {
     let old = reservation.as_quote();
-    let discount_used =
-        (old.fee_base() - quote.fee_base() - fee).clamp(0, reservation.folio.discount().max(0));
+    let (saved, increment) = (old.fee_base() - quote.fee_base() - fee, old.currency.rounding_increment());
+    let discount_used = reservation.folio.discount_lapsing(saved, old.fee_base(), increment);
     let change = StayChange { penalty: fee, discount_used, ..preview(old.total, quote) };
     let mut changed = reservation.clone();
     Posting { now, today: old.stay.check_in() }.change(&mut changed, &change);
@@ -184,7 +187,7 @@ fn given_up(old: &Quote, new: &Quote) -> i64 {
     )
 }
 
-pub(super) fn preview(total_before: i64, quote: Quote) -> StayChange {
+pub(crate) fn preview(total_before: i64, quote: Quote) -> StayChange {
     StayChange {
         status: ChangeStatus::Preview,
         quote,

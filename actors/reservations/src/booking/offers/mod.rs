@@ -50,6 +50,9 @@ pub(crate) fn get_offers(
         today,
         window,
         promo_code: request.promo_code.as_deref(),
+        is_overridden: request.overrides_restrictions
+            && found.is_none()
+            && staff_may(caller, hotel.id, HotelTask::Bookings),
     };
     let found = found.map(|found| split::for_change(found, request.changed_room, hotel)).transpose()?;
     let mut offers = match &found {

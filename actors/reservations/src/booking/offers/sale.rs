@@ -33,6 +33,8 @@ pub(super) struct Shop<'a> {
     pub window: BookingWindow,
     /// As the guest has typed it.
     pub promo_code: Option<&'a str>,
+    /// Whether restrictions and closed nights do not apply.
+    pub is_overridden: bool,
 }
 
 /// The rooms of a reservation that change.
@@ -102,7 +104,9 @@ impl<'a> Sale<'a> {
             if let Some(own) = own {
                 dates::open_for(&mut calendar, &own.taken, &own.found, stay, today);
             }
-            calendar.check_restrictions(stay).ok()?;
+            if !shop.is_overridden {
+                calendar.check_restrictions(stay).ok()?;
+            }
             let free =
                 stay.nights().skip(nights_over.into()).map(|night| calendar.free(night, room_type.rooms));
             Some(Stock { room_type, rooms_left: free.min().unwrap_or(ROOMS_MAX), calendar })
@@ -143,9 +147,10 @@ impl<'a> Sale<'a> {
             agreed: self.agreed,
         };
         let is_waived = |obstacle, plan: &RatePlan| {
-            self.own.is_some_and(|own| {
-                dates::is_waived(obstacle, &own.found, plan.id, (self.stay, rooms), own.by_guest)
-            })
+            self.shop.is_overridden
+                || self.own.is_some_and(|own| {
+                    dates::is_waived(obstacle, &own.found, plan.id, (self.stay, rooms), own.by_guest)
+                })
         };
         let is_sold = |plan: &&RatePlan| {
             plan.active

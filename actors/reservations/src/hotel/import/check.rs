@@ -135,6 +135,7 @@ impl Check {
         let tourist_taxes =
             tourist_taxes::check(new.tourist_taxes.clone().unwrap_or_default(), &mut check.faults);
         let extras = check.extras(HotelId::of_reference(&new.reference), &new.extras);
+        let invoicing = check.invoicing(new.invoicing.clone().unwrap_or_default());
         let promotions = check.promotions(&new.promotions);
         let amenities: BTreeSet<_> =
             new.amenities.iter().map(|amenity| amenity.trim().to_lowercase()).collect();
@@ -170,6 +171,7 @@ impl Check {
             language: new.language.clone(),
             translations,
             colour: colour.ok()?,
+            invoicing,
         })
     }
 

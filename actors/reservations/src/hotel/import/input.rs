@@ -168,6 +168,8 @@ pub(crate) struct PropertyCreate {
     /// The colour of its pages, mails and documents. An import keeps the stored value if it is absent.
     #[oai(validator(pattern = "^#[0-9a-fA-F]{6}$", max_length = 7))]
     pub colour: Option<String>,
+    /// The settings for invoices. An import keeps the stored ones if they are absent.
+    pub invoicing: Option<super::invoicing::Invoicing>,
     /// The room types.
     #[oai(validator(min_items = 1, max_items = 50))]
     pub room_types: Vec<PropertyRoomTypeCreate>,
@@ -219,6 +221,7 @@ impl From<&domain::Hotel> for PropertyCreate {
             language: hotel.language.clone(),
             translations: Some(hotel.translations.iter().cloned().map(Into::into).collect()),
             colour: hotel.colour.map(|colour| colour.to_string()),
+            invoicing: Some(hotel.invoicing.clone().into()),
             room_types: hotel.room_types.iter().map(PropertyRoomTypeCreate::from).collect(),
             active: hotel.active,
         }

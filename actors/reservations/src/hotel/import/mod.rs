@@ -3,6 +3,7 @@
 mod check;
 mod content_check;
 mod input;
+pub(crate) mod invoicing;
 mod price_check;
 mod price_input;
 mod price_read;
@@ -14,7 +15,7 @@ use domain::Hotel;
 
 pub(crate) use check::{validate, validate_details, validate_room_type, validate_room_type_details};
 pub(crate) use input::{PropertyCreate, PropertyRatePlanCreate, PropertyRoomTypeCreate, SeasonFactors};
-pub(crate) use price_input::{ExtraCreate, PriceRules, Promotion};
+pub(crate) use price_input::{ExtraCreate, PriceRules, Promotion, Weekday};
 
 use crate::hotel::identity;
 
@@ -66,6 +67,7 @@ impl Description {
         identity::adopt_room_types(hotel.id, &mut hotel.room_types, &stored.room_types);
         keep(&line.language, &mut hotel.language, &stored.language);
         keep(&line.translations, &mut hotel.translations, &stored.translations);
+        keep(&line.invoicing, &mut hotel.invoicing, &stored.invoicing);
         keep(&line.colour, &mut hotel.colour, &stored.colour);
         for (room_type, line) in hotel.room_types.iter_mut().zip(&line.room_types) {
             if let Some(stored) = stored.room_types.iter().find(|stored| stored.id == room_type.id) {

@@ -50,6 +50,7 @@ pub(super) fn line(value: Value) -> Result<PropertyCreate, Vec<Fault>> {
             language: fields.optional("language"),
             translations: fields.optional_list("translations", translation),
             colour: fields.optional("colour"),
+            invoicing: fields.object("invoicing", |fields| fields.whole(super::invoicing::read)),
             room_types,
             active: fields.optional("active").unwrap_or(true),
         };

@@ -101,7 +101,8 @@ impl Room {
     /// Whether the restrictions of a rate plan allow the stay.
     pub(super) fn sells(&self, query: &StayQuery, plan: &Plan) -> bool {
         let obstacle = |rules: &RuledRoom| {
-            rules.of_plan(plan.position).obstacles(query.stay, rules.today(query.now)).next()
+            let own = rules.of_plan(plan.position);
+            own.is_restricted().then(|| own.obstacles(query.stay, rules.today(query.now)).next())?
         };
         self.rules.as_deref().and_then(obstacle).is_none()
     }

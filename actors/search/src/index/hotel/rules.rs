@@ -16,6 +16,8 @@ pub(super) struct RuledRoom {
     zone: TimeZone,
     /// The prices of the calendar.
     prices: Vec<(RatePlanId, Column<i64>)>,
+    /// [`Self::lowest`] of one room for one and for two adults: most lists show one of them for each hotel.
+    usual_lowest: [Option<i64>; 2],
 }
 
 impl RuledRoom {
@@ -26,7 +28,10 @@ impl RuledRoom {
         has_rules.then(|| {
             let zone = TimeZone::get(time_zone).unwrap_or(TimeZone::UTC);
             let prices = room_type.rate_plans.iter().map(|plan| (plan.id, Column::default())).collect();
-            Box::new(Self { room_type: room_type.clone(), currency, zone, prices })
+            let mut room =
+                Self { room_type: room_type.clone(), currency, zone, prices, usual_lowest: [None; 2] };
+            room.usual_lowest = [1, 2].map(|adults| room.calculate_lowest(adults, &[], 1));
+            Box::new(room)
         })
     }
 
@@ -56,6 +61,13 @@ impl RuledRoom {
 
     /// The lowest seasonal price of a night for all rooms.
     pub fn lowest(&self, guests: u32, children: &[u8], rooms: u32) -> Option<i64> {
+        match (guests, children, rooms) {
+            (1 | 2, [], 1) => self.usual_lowest[guests as usize - 1],
+            _ => self.calculate_lowest(guests, children, rooms),
+        }
+    }
+
+    fn calculate_lowest(&self, guests: u32, children: &[u8], rooms: u32) -> Option<i64> {
         let (rates, parties) = (self.rates(), domain::party::distribute(guests, children, rooms));
         let price = |plan| {
             parties.iter().map(|party| rates.lowest(plan, Some(party)).max(0)).fold(0, i64::saturating_add)

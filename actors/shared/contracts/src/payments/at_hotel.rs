@@ -1,6 +1,6 @@
-//! Payments that a hotel takes itself, in cash or with its card terminal.
+//! Payments that a hotel takes itself, in cash, with its card terminal or by bank transfer.
 
-use domain::{HotelId, Money, PaymentId, ReservationId};
+use domain::{HotelId, InvoiceId, Money, PaymentId, ReservationId};
 use protocol::{Access, Request, Route};
 use serde::{Deserialize, Serialize};
 
@@ -8,20 +8,22 @@ use super::BankMode;
 use crate::scope;
 
 /// How a guest paid at the hotel. Stored: variants are only appended.
-#[derive(Debug, Clone, Copy, PartialEq, Eq, Serialize, Deserialize)]
+#[derive(Debug, Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Serialize, Deserialize)]
 pub enum HotelMethod {
     Cash,
     CardTerminal,
+    BankTransfer,
 }
 
 impl HotelMethod {
-    pub const ALL: [Self; 2] = [Self::Cash, Self::CardTerminal];
+    pub const ALL: [Self; 3] = [Self::Cash, Self::CardTerminal, Self::BankTransfer];
 
     /// The payment method in REST requests and in stored payments. Those of the bank begin with `pm_`.
     pub const fn as_str(self) -> &'static str {
         match self {
             Self::Cash => "cash",
             Self::CardTerminal => "card_terminal",
+            Self::BankTransfer => "bank_transfer",
         }
     }
 
@@ -35,6 +37,7 @@ impl HotelMethod {
         match self {
             Self::Cash => "Cash",
             Self::CardTerminal => "Card, at the hotel",
+            Self::BankTransfer => "Bank transfer",
         }
     }
 }
@@ -56,4 +59,6 @@ pub struct RecordPayment {
     pub amount: Option<Money>,
     /// The mode of the store's bank: receipts of a sandbox are marked as tests.
     pub mode: BankMode,
+    /// The invoice that it settles. `None`: see [`Reservation::open_invoices`](crate::reservations::Reservation::open_invoices).
+    pub invoice: Option<InvoiceId>,
 }

@@ -26,6 +26,12 @@ pub struct BookForGuest {
     pub details: GuestDetails,
     /// See [`super::Hold::guest_names`].
     pub guest_names: Vec<Option<String>>,
+    /// The price of the rooms with all taxes, in minor units, in place of that of the quote. Extras are added to it.
+    pub agreed_price: Option<i64>,
+    /// Why restrictions and closed nights do not apply; it becomes a note. See [`super::GetOffers::overrides_restrictions`].
+    pub override_reason: Option<String>,
+    /// [`Reservation::is_day_use`]. The quote is for one night, and the guest pays at the hotel.
+    pub is_day_use: bool,
 }
 
 /// How a booking that staff makes is paid. Stored: variants are only appended.

@@ -1,13 +1,15 @@
 //! Rates, inventory and restrictions of single nights.
 
-use domain::{Date, HotelId, RatePlanId, RoomTypeId};
+use domain::{Date, Days, HotelId, RatePlanId, RoomTypeId};
 use protocol::{Access, Request, Route};
 use serde::{Deserialize, Serialize};
 
 use crate::scope;
 use crate::search::Night;
 
-/// The most nights in one [`SetCalendar`] or [`GetCalendar`].
+/// The most edits of one [`SetCalendar`].
+pub const CALENDAR_EDITS_MAX: usize = 5_000;
+/// The most nights of a room type in one [`SetCalendar`] or [`GetCalendar`], from the first to the last.
 pub const CALENDAR_NIGHTS_MAX: i32 = 732;
 
 /// A range of nights, both ends included.
@@ -17,7 +19,25 @@ pub struct Nights {
     pub to: Date,
 }
 
-/// Sets rates, inventory or restrictions for a range of nights of a room type, or for none of them.
+impl Nights {
+    pub fn contains(self, night: Date) -> bool {
+        (self.from..=self.to).contains(&night)
+    }
+
+    /// From the first night of both to the last.
+    #[must_use]
+    pub fn span(self, other: Self) -> Self {
+        Self { from: self.from.min(other.from), to: self.to.max(other.to) }
+    }
+
+    /// Each night, in order.
+    pub fn each(self) -> impl Iterator<Item = Date> {
+        (self.from.0..=self.to.0).map(Date)
+    }
+}
+
+/// Sets rates, inventory or restrictions, for all nights or for none. It is one change in the history, and has one event of each kind
+/// for each room type.
 #[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize, Request)]
 #[request(
     reply = (),
@@ -26,9 +46,33 @@ pub struct Nights {
 )]
 pub struct SetCalendar {
     pub hotel: HotelId,
+    /// Where they overlap, the later one applies.
+    pub edits: Vec<CalendarEdit>,
+}
+
+impl SetCalendar {
+    /// One change of consecutive nights.
+    pub fn one(hotel: HotelId, room_type: RoomTypeId, nights: Nights, change: CalendarChange) -> Self {
+        Self { hotel, edits: vec![CalendarEdit { room_type, nights, weekdays: Days::ALL.weekdays, change }] }
+    }
+}
+
+/// A change of some nights of a room type.
+#[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
+pub struct CalendarEdit {
     pub room_type: RoomTypeId,
     pub nights: Nights,
+    /// As [`Days::weekdays`].
+    pub weekdays: u8,
     pub change: CalendarChange,
+}
+
+impl CalendarEdit {
+    /// The nights that it changes.
+    pub fn each_night(&self) -> impl Iterator<Item = Date> + use<> {
+        let days = Days { weekdays: self.weekdays, ..Days::ALL };
+        self.nights.each().filter(move |night| days.contains(*night))
+    }
 }
 
 /// The changes for each night of a range. `None` leaves a value unchanged.

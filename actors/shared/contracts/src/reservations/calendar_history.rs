@@ -4,7 +4,7 @@ use domain::{HotelId, RoomTypeId};
 use protocol::{Access, Request, Route, Timestamp};
 use serde::{Deserialize, Serialize};
 
-use super::{CalendarChange, Nights};
+use super::{CalendarEdit, Nights};
 use crate::scope;
 
 /// The number of changes that are kept for each hotel.
@@ -31,9 +31,11 @@ pub struct RecordedChange {
     pub at: Timestamp,
     /// The user or client that made it.
     pub by: String,
-    pub room_type: RoomTypeId,
+    pub room_types: Vec<RoomTypeId>,
+    /// From the first night that it changed to the last.
     pub nights: Nights,
-    pub change: CalendarChange,
+    /// Its edits; empty if a room type had several.
+    pub edits: Vec<CalendarEdit>,
     /// Whether it was undone.
     pub undone: bool,
 }

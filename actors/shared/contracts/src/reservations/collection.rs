@@ -85,11 +85,13 @@ pub struct RequestPayment {
     pub amount: Option<Money>,
 }
 
-/// Staff tries the saved card again. Only the amount that the guest has agreed to can be charged: [`Reservation::overdue_at`].
+/// Staff charges the saved card.
 #[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize, Request)]
 #[request(reply = Reservation, route = Route::Slot(self.reservation.slot()), access = Access::scopes(&[scope::HOTEL_MANAGE]))]
 pub struct RetryCharge {
     pub reservation: ReservationId,
+    /// A part of the balance. `None`: [`Reservation::overdue_at`].
+    pub amount: Option<Money>,
 }
 
 /// Staff waives [`Reservation::unpaid_fees`], with a negative fee on the folio.

@@ -23,6 +23,8 @@ pub struct GuestDetails {
     pub arrival: Option<TimeOfDay>,
     /// Who receives the invoice. Receipts show it.
     pub invoice: Option<InvoiceAddress>,
+    /// The country of residence (ISO 3166-1 alpha-2), for statistics.
+    pub country: Option<String>,
 }
 
 impl std::fmt::Debug for GuestDetails {
@@ -58,6 +60,10 @@ impl GuestDetails {
         if !self.language.is_empty() && !is_language_tag(&self.language) {
             return Err(InvalidField::Language);
         }
+        let is_code = |code: &str| code.len() == 2 && code.bytes().all(|letter| letter.is_ascii_uppercase());
+        if !self.country.as_deref().is_none_or(is_code) {
+            return Err(InvalidField::Country);
+        }
         let Some(InvoiceAddress { name, address, vat_id }) = &self.invoice else { return Ok(()) };
         let fits = |text: &str, max: usize| !is_blank(text) && text.chars().count() <= max;
         if !fits(name, INVOICE_NAME_CHARS_MAX) {
@@ -80,6 +86,7 @@ pub struct DetailsChange {
     pub arrival: Option<Option<TimeOfDay>>,
     /// Refused while a payment is open and after one has succeeded: receipts are never changed.
     pub invoice: Option<Option<InvoiceAddress>>,
+    pub country: Option<Option<String>>,
 }
 
 impl DetailsChange {
@@ -89,6 +96,7 @@ impl DetailsChange {
             language: self.language.unwrap_or(details.language),
             arrival: self.arrival.unwrap_or(details.arrival),
             invoice: self.invoice.unwrap_or(details.invoice),
+            country: self.country.unwrap_or(details.country),
         }
     }
 }

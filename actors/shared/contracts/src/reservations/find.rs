@@ -45,6 +45,16 @@ pub struct AddNote {
     pub reservation: ReservationId,
     /// 1 to [`NOTE_CHARS_MAX`] characters.
     pub text: String,
+    /// [`Note::is_about_guest`].
+    pub is_about_guest: bool,
+}
+
+/// Removes the notes about the guest that were written at this time. Other notes are history, and stay.
+#[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize, Request)]
+#[request(reply = (), route = Route::Slot(self.reservation.slot()), access = Access::scopes(&[scope::HOTEL_MANAGE]))]
+pub struct RemoveNote {
+    pub reservation: ReservationId,
+    pub at: Timestamp,
 }
 
 /// Reads the notes of a reservation, the oldest first. For staff.
@@ -65,6 +75,10 @@ pub struct Note {
     /// The user or client that wrote it.
     pub by: String,
     pub text: String,
+    /// Whether it is the reason why restrictions were overridden.
+    pub is_override: bool,
+    /// Whether it belongs to the [profile](super::GuestProfile), and is shown with all of the guest's reservations.
+    pub is_about_guest: bool,
 }
 
 impl std::fmt::Debug for Note {

@@ -1,11 +1,12 @@
 //! The folio: the account of a confirmed reservation. Everything that states an amount reads [`Reservation::totals`].
 
+use domain::pricing::allocate;
 use domain::{Adjustment, Date, FeeKind, PaymentId, TaxAmount};
 use protocol::Timestamp;
 use serde::{Deserialize, Serialize};
 
 use super::{Reservation, Status};
-use crate::payments::RefundSums;
+use crate::payments::{HotelMethod, RefundSums};
 
 /// Charges and payments, in the order of their posting. Lines are only appended: a correction is a reversing line.
 #[derive(Debug, Clone, Default, PartialEq, Eq, Serialize, Deserialize)]
@@ -29,6 +30,8 @@ pub struct FolioLine {
     pub reverses: Option<u32>,
     /// For a night or its tax: the number of the [`RoomGroup`](super::RoomGroup).
     pub group: u16,
+    /// The user or client that posted it by hand. Only staff are shown it.
+    pub by: Option<String>,
 }
 
 /// The subject of a line. Stored: variants are only appended.
@@ -46,7 +49,7 @@ pub enum FolioItem {
     },
     /// It has its share of the taxes of the nights that it replaces. Negative if staff waives it.
     Fee(FeeKind),
-    /// Staff has refunded money that was not owed. Negative if it is granted, and positive if a cheaper stay uses it up. It lowers no fee.
+    /// Staff has lowered the price, or refunded money that was not owed. Negative if it is granted, and positive if a cheaper stay uses it up. It lowers no fee.
     Discount,
     Payment(PaymentId),
     /// Positive while the money is on its way or has arrived, and negative if it has come back.
@@ -56,6 +59,13 @@ pub enum FolioItem {
         name: String,
         quantity: u32,
     },
+    /// A charge that staff has posted, such as the minibar. It is no part of the total, and is due at the hotel.
+    Incidental {
+        name: String,
+        quantity: u32,
+    },
+    /// Money that a portal has collected, or that was paid before an import. Negative. It cannot be refunded here.
+    PaidElsewhere,
 }
 
 /// A payment that has succeeded, with its refunds. Amounts are in minor units.
@@ -65,11 +75,15 @@ pub struct ReceivedPayment {
     /// `false` if it came too late or was not due. Then it is refunded in full, and is not on the folio.
     pub is_accepted: bool,
     pub captured: i64,
-    /// The part that paid taxes which are due at the hotel.
-    pub tax_at_hotel: i64,
+    /// The part that paid charges which [are due at the hotel](FolioItem::is_due_at_hotel).
+    pub for_due_at_hotel: i64,
     /// The total of its refunds that the reservation has ordered.
     pub promised: i64,
     pub refunds: RefundSums,
+    /// `None`: by card, at the bank.
+    pub method: Option<HotelMethod>,
+    /// The invoice that it settles, if staff has named one.
+    pub invoice: Option<domain::InvoiceId>,
 }
 
 /// The status of a reservation's refunds.
@@ -114,7 +128,7 @@ pub struct Totals {
     pub balance: i64,
     /// The amount that the guest still has to pay.
     pub due: i64,
-    /// The part of `due` that is not for taxes which are paid at the hotel.
+    /// The part of `due` that is not for charges which [are due at the hotel](FolioItem::is_due_at_hotel).
     pub due_for_stay: i64,
     /// The overpayment for which no refund is ordered yet.
     pub refundable: i64,
@@ -139,7 +153,7 @@ impl FolioItem {
 
     /// Whether it is neither a payment nor a refund.
     pub const fn is_charge(&self) -> bool {
-        !matches!(self, Self::Payment(_) | Self::Refund(_))
+        !matches!(self, Self::Payment(_) | Self::Refund(_) | Self::PaidElsewhere)
     }
 
     pub const fn is_extra(&self) -> bool {
@@ -168,6 +182,15 @@ impl FolioItem {
     pub const fn is_tax_at_hotel(&self) -> bool {
         matches!(self, Self::Tax { at_hotel: true, .. })
     }
+
+    pub const fn is_incidental(&self) -> bool {
+        matches!(self, Self::Incidental { .. })
+    }
+
+    /// Whether the desk collects it. No payment schedule includes it, and payments cover it last.
+    pub const fn is_due_at_hotel(&self) -> bool {
+        self.is_tax_at_hotel() || self.is_incidental()
+    }
 }
 
 impl Folio {
@@ -191,6 +214,24 @@ impl Folio {
     /// The discounts that are left, as a positive amount.
     pub fn discount(&self) -> i64 {
         -self.sum(FolioItem::is_discount)
+    }
+
+    /// The part of the discounts that lapses when a stay with this `price` becomes cheaper by `saved`. Money that was given back
+    /// counts as a part of the saving. A discount that staff has posted shrinks in proportion.
+    pub fn discount_lapsing(&self, saved: i64, price: i64, increment: i64) -> i64 {
+        let is_given_back =
+            |line: &FolioLine| line.item.is_discount() && line.amount < 0 && line.by.is_none();
+        let all: i64 =
+            self.standing().filter(|(_, line)| is_given_back(line)).map(|(_, line)| -line.amount).sum();
+        let (left, saved) = (self.discount().max(0), saved.max(0));
+        let given_back = all.min(left);
+        let share = allocate(left - given_back, &[saved, (price - saved).max(0)], increment)[0];
+        (given_back + share).min(saved)
+    }
+
+    /// The money that others have collected, as a positive amount.
+    pub fn paid_elsewhere(&self) -> i64 {
+        -self.sum(|item| *item == FolioItem::PaidElsewhere)
     }
 
     /// The sum of the room nights from `date` on: the most that an early departure can cost.
@@ -250,12 +291,13 @@ impl Reservation {
             };
         }
         let charges = self.folio.sum(FolioItem::is_charge);
-        let paid = self.accepted_payments().map(|payment| payment.captured - payment.given_back()).sum();
-        let tax = self.folio.sum(FolioItem::is_tax_at_hotel);
-        let tax_paid: i64 = self.accepted_payments().map(|payment| payment.tax_at_hotel).sum();
-        let tax_paid = tax_paid.min(tax).min(paid);
-        let (due, unpaid_stay) = (charges - paid, (charges - tax) - (paid - tax_paid));
-        // Taxes that are due at the hotel are not taken out of a refund, unless the guest has left without paying them.
+        let paid_here: i64 =
+            self.accepted_payments().map(|payment| payment.captured - payment.given_back()).sum();
+        let paid = paid_here + self.folio.paid_elsewhere();
+        let at_hotel = self.folio.sum(FolioItem::is_due_at_hotel);
+        let paid_at_hotel = self.paid_for_due_at_hotel().min(at_hotel).min(paid);
+        let (due, unpaid_stay) = (charges - paid, (charges - at_hotel) - (paid - paid_at_hotel));
+        // Charges that are due at the hotel are not taken out of a refund, unless the guest has left without paying them.
         let overpaid = if self.status() == Status::CheckedOut { -due } else { -unpaid_stay };
         Totals {
             charges,
@@ -263,9 +305,14 @@ impl Reservation {
             balance: self.folio.balance(),
             due: due.max(0),
             due_for_stay: unpaid_stay.min(due).max(0),
-            refundable: overpaid.max(0),
-            fee_max: (paid - tax_paid - self.folio.sum(|item| matches!(item, FolioItem::Fee(_)))).max(0),
+            refundable: overpaid.min(paid_here).max(0),
+            fee_max: (paid - paid_at_hotel - self.folio.sum(|item| matches!(item, FolioItem::Fee(_)))).max(0),
         }
+    }
+
+    /// The sum of [`ReceivedPayment::for_due_at_hotel`].
+    pub fn paid_for_due_at_hotel(&self) -> i64 {
+        self.accepted_payments().map(|payment| payment.for_due_at_hotel).sum()
     }
 
     /// The payments on the folio, the oldest first.

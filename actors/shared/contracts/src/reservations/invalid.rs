@@ -4,6 +4,8 @@ use domain::Currency;
 use domain::party::PartyError;
 use serde::{Deserialize, Serialize};
 
+use super::TextField;
+
 /// Why a field is invalid: a code, because replies are stored and versions of the program word them differently.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, Serialize, Deserialize, thiserror::Error)]
 pub enum InvalidField {
@@ -141,6 +143,74 @@ pub enum InvalidField {
     /// A payment link needs it.
     #[error("the guest has no email address: add one first")]
     NoEmail,
+    #[error("a room number has 1 to {chars_max} characters")]
+    RoomNumber { chars_max: u32 },
+    #[error("another room has this number")]
+    RoomNumberTaken,
+    #[error("a hotel can have at most {max} numbered rooms")]
+    TooManyNumberedRooms { max: u32 },
+    #[error("not a room type of this hotel")]
+    UnknownRoomType,
+    #[error("the room type has no such rate plan")]
+    UnknownRatePlan,
+    #[error("not a room of this room type")]
+    UnknownRoom,
+    #[error("the first night must be one of the stay, and must not be over")]
+    FirstNight,
+    #[error("this night is over")]
+    NightOver,
+    #[error("a reason has 1 to {chars_max} characters")]
+    Reason { chars_max: u32 },
+    #[error("a room can be out of order in at most {max} future periods")]
+    TooManyOutages { max: u32 },
+    #[error("a description has 1 to {chars_max} characters")]
+    Description { chars_max: u32 },
+    #[error("the amount must be from {min} to {max} minor units, in steps of {increment}")]
+    Amount { min: i64, max: i64, increment: i64 },
+    #[error("the quantity must be from 1 to {max}")]
+    Quantity { max: u32 },
+    #[error("the folio is full")]
+    FolioFull,
+    #[error("a country code such as `DE`")]
+    Country,
+    #[error("the amount must not be negative, and must cover the tourist tax in the price")]
+    Total,
+    #[error("the amount paid must be between 0 and the total")]
+    Paid,
+    #[error("a commission must not be negative")]
+    Commission,
+    #[error("an id has 1 to {chars_max} characters")]
+    ExternalId { chars_max: u32 },
+    #[error("a guest cannot have checked in or out before the check-in date")]
+    NotArrived,
+    #[error("at most {max} reservations at a time")]
+    TooManyReservations { max: u32 },
+    #[error("one line of 1 to {chars_max} characters")]
+    Line { of: TextField, chars_max: u32 },
+    #[error("a country code such as `DE`")]
+    CountryOf { of: TextField },
+    #[error("line {number} of the folio is no charge, or was reversed, or is on an invoice already")]
+    InvoiceLine { number: u32 },
+    #[error("an invoice has at most {max} different charges: choose some of the folio's lines")]
+    TooManyInvoiceLines { max: u32 },
+    #[error("a reservation has at most {max} invoices")]
+    TooManyInvoices { max: u32 },
+    #[error("the amount paid must be from {min} to {max} minor units")]
+    InvoicePaid { min: i64, max: i64 },
+    #[error("1 to {max} guests, as many as are booked")]
+    RegisteredGuests { max: u32 },
+    #[error("a date of birth must be in the past")]
+    BirthDate,
+    #[error("day use needs an offer for one night without extras, and payment at the hotel")]
+    DayUse,
+    #[error("a day use cannot be changed: cancel it, and book again")]
+    DayUseFixed,
+    #[error("1 to {max} changes at a time")]
+    CalendarEdits { max: u32 },
+    #[error("a hotel can have at most {max} feeds")]
+    TooManyFeeds { max: u32 },
+    #[error("at most {charges_max} charges and {notes_max} notes, each with a valid text and amount")]
+    ExternalDetails { charges_max: u32, notes_max: u32 },
 }
 
 impl InvalidField {
@@ -188,6 +258,33 @@ impl InvalidField {
             Self::ChooseRoom | Self::OnlyRoom => "stay_id",
             Self::GuestName { .. } => "guest_name",
             Self::NoEmail => "guest/email",
+            Self::RoomNumber { .. } | Self::RoomNumberTaken | Self::TooManyNumberedRooms { .. } => "number",
+            Self::UnknownRoomType => "room_type_id",
+            Self::UnknownRatePlan => "rate_plan_id",
+            Self::UnknownRoom => "room_id",
+            Self::FirstNight | Self::NightOver | Self::TooManyOutages { .. } => "from",
+            Self::Reason { .. } => "reason",
+            Self::Description { .. } | Self::FolioFull => "description",
+            Self::Amount { .. } => "amount",
+            Self::Quantity { .. } => "quantity",
+            Self::Country => "guest/country",
+            Self::Total => "total",
+            Self::Commission => "commission",
+            Self::Paid => "paid",
+            Self::ExternalId { .. } => "reference",
+            Self::NotArrived => "status",
+            Self::TooManyReservations { .. } => "items",
+            Self::Line { of, .. } | Self::CountryOf { of } => of.pointer(),
+            Self::InvoiceLine { .. } | Self::TooManyInvoiceLines { .. } | Self::TooManyInvoices { .. } => {
+                "lines"
+            }
+            Self::InvoicePaid { .. } => "paid",
+            Self::RegisteredGuests { .. } | Self::BirthDate => "guests",
+            Self::DayUse => "day_use",
+            Self::DayUseFixed => "offer",
+            Self::CalendarEdits { .. } => "room_types",
+            Self::TooManyFeeds { .. } => "url",
+            Self::ExternalDetails { .. } => "charges",
             Self::UnknownExtra | Self::ExtraQuantity { .. } => "extras",
         }
     }

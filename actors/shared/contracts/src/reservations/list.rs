@@ -14,6 +14,9 @@ use crate::scope;
 pub(super) const READERS: Access = Access::scopes(&[scope::RESERVATIONS_READ, scope::HOTEL_MANAGE])
     .or_services(&["ui", "payments", "reservations"]);
 
+/// Callers who may work for some hotel. The service checks their role there.
+pub(super) const STAFF: Access = Access::scopes(&[scope::HOTEL_MANAGE]);
+
 /// The index that a list of reservations is read from.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, Serialize, Deserialize)]
 pub enum ListBy {
@@ -110,4 +113,6 @@ pub enum DayList {
     Overdue,
     /// Reservations of any date whose guests were asked to pay, and have not: see [`Reservation::payment_request`].
     PaymentRequested,
+    /// Reservations of any date that have ended, and of which an amount is still due.
+    OpenBalance,
 }

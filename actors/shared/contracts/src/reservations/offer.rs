@@ -183,6 +183,8 @@ pub struct GetOffers {
     /// For a change: the number of the one stay that changes. `stay`, `guests` and `children` are then those of this room. Without
     /// it, a reservation of different rooms has one offer: the same rooms and guests, with these dates and extras.
     pub changed_room: Option<u16>,
+    /// For a new booking by staff: restrictions and closed nights do not apply. Rooms are still not oversold.
+    pub overrides_restrictions: bool,
 }
 
 impl GetOffers {
@@ -199,6 +201,7 @@ impl GetOffers {
             extras: None,
             chosen_rooms: Vec::new(),
             changed_room: None,
+            overrides_restrictions: false,
         }
     }
 

@@ -26,6 +26,12 @@ pub struct PaymentSucceeded {
     pub reservation: ReservationId,
     pub payment: PaymentId,
     pub amount: Money,
+    /// `None`: by card, at the bank.
+    pub method: Option<crate::payments::HotelMethod>,
+    /// For a payment at the hotel: the user or client that has recorded it.
+    pub by: Option<String>,
+    /// See [`crate::payments::RecordPayment::invoice`].
+    pub invoice: Option<domain::InvoiceId>,
 }
 
 /// The payment failed. Another attempt is allowed.

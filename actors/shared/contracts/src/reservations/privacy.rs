@@ -26,6 +26,8 @@ pub struct GuestReservation {
     /// The address was replaced by another one, so the rest may be another person's.
     pub is_former: bool,
     pub obstacle: Option<ErasureObstacle>,
+    /// Without their credit notes, which have the same recipients.
+    pub invoices: Vec<super::Invoice>,
 }
 
 /// Why a guest's data is still needed.
@@ -79,14 +81,20 @@ pub struct RequestVacuum {
 }
 
 impl Reservation {
-    /// Whether its receipts have a buyer's address. Tax law has such documents kept unchanged.
+    /// Whether it has documents with a buyer's address. Tax law has them kept unchanged.
     pub fn has_invoice(&self) -> bool {
+        self.has_buyer_on_receipts() || self.invoices.iter().any(|invoiced| !invoiced.is_anonymised)
+    }
+
+    pub fn has_buyer_on_receipts(&self) -> bool {
         self.details.invoice.is_some() && self.was_paid()
     }
 
-    /// The date of its last posting, in UTC. Each receipt and credit note has one.
+    /// The date of its last invoice or posting. Each receipt has a posting.
     pub fn last_document_date(&self) -> Date {
         let posted = self.folio.lines.iter().map(|line| line.posted_at).max().unwrap_or(self.created_at);
-        Date(i32::try_from(posted.seconds() / 86_400).unwrap_or(i32::MAX))
+        let issued =
+            self.invoices.iter().map(|one| one.credit_note.as_ref().unwrap_or(&one.invoice).issued_on);
+        issued.fold(Date(i32::try_from(posted.seconds() / 86_400).unwrap_or(i32::MAX)), Date::max)
     }
 }

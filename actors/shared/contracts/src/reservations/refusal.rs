@@ -150,6 +150,32 @@ pub enum Refusal {
     /// A guest's change would exceed an [`UnpaidLimit`](super::UnpaidLimit).
     #[error("no more unpaid rooms can be booked for these nights: ask the hotel")]
     TooManyUnpaidRooms,
+    #[error("no such room")]
+    NoSuchRoom,
+    /// `night` is the first one on which another stay has the room, or it is out of order.
+    #[error("the room is taken or out of order on {night}")]
+    RoomTaken { night: Date },
+    #[error("no such folio line")]
+    NoSuchLine,
+    #[error("only incidentals and unused discounts can be reversed: change the stay, or refund the payment")]
+    NotReversible,
+    /// One of several reservations that are recorded together; `index` counts from 0.
+    #[error("reservation {}: {}: {why}", index + 1, why.field())]
+    InvalidItem { index: u32, why: InvalidField },
+    #[error("no such invoice")]
+    NoSuchInvoice,
+    #[error("no such feed")]
+    NoSuchFeed,
+    #[error(
+        "these charges add up to nothing that can be invoiced; to correct an invoice, cancel it with a credit note first"
+    )]
+    NothingToInvoice,
+    #[error(
+        "an invoice needs the hotel's VAT ID or tax number: a manager can enter it in the hotel's settings"
+    )]
+    NoTaxNumber,
+    #[error("a credit note cannot be cancelled: issue a new invoice")]
+    IsCreditNote,
 }
 
 /// Why a currency is in use.

@@ -7,9 +7,9 @@ use protocol::Timestamp;
 use serde::{Deserialize, Serialize};
 
 use super::{
-    BookingLink, CancelledBy, Changes, Collection, EmailCheck, Folio, FolioItem, GuestDetails, Hold, Night,
-    Note, Owner, Quote, ReceivedPayment, RoomGroup, SavedCard, State, Status, Stay, StayChange,
-    TimelineEntry, TimelineEvent, UnpaidLimit,
+    BookingLink, CancelledBy, Changes, Collection, EmailCheck, Folio, FolioItem, GuestDetails, Hold,
+    Invoiced, Night, Note, Owner, Quote, ReceivedPayment, Registration, RoomGroup, SavedCard, Source, State,
+    Status, Stay, StayChange, TimelineEntry, TimelineEvent, UnpaidLimit,
 };
 
 /// The guest who stays.
@@ -87,6 +87,15 @@ pub struct Reservation {
     pub collection: Option<Collection>,
     /// Whether rooms that could be paid later were cancelled or changed after the confirmation. See [`Self::is_on_credit`].
     pub had_credit: bool,
+    pub source: Source,
+    /// In the order of their issue.
+    pub invoices: Vec<Invoiced>,
+    pub registration: Option<Registration>,
+    /// Whether the guest was invited to check in online.
+    pub invited_to_register: bool,
+    /// The guests leave on the day of their arrival. The price is an incidental, and the stays have one night without a price, which
+    /// keeps their rooms until check-out.
+    pub is_day_use: bool,
 }
 
 impl Reservation {
@@ -106,6 +115,7 @@ impl Reservation {
             id,
             version: 1,
             state: State::Held { expires_at, extended: false, admission },
+            source: Source::of(&owner),
             owner,
             stays,
             groups: quote.parts().iter().map(RoomGroup::from).collect(),
@@ -137,6 +147,10 @@ impl Reservation {
             unpaid_limit: None,
             collection: None,
             had_credit: false,
+            invoices: Vec::new(),
+            registration: None,
+            invited_to_register: false,
+            is_day_use: false,
         }
     }
 
@@ -218,6 +232,11 @@ impl Reservation {
     pub fn departure(&self) -> Date {
         let booked = self.lead_stay().check_out();
         self.departed_on().map_or(booked, |departed| departed.min(booked))
+    }
+
+    /// The day on which the guests leave. Unlike [`Self::departure`], it is the day of arrival for a day use that is not over.
+    pub fn last_day(&self) -> Date {
+        if self.is_day_use { self.dates().check_in() } else { self.departure() }
     }
 
     /// The nights for which it takes rooms.
@@ -333,9 +352,11 @@ impl Reservation {
         if self.was_confirmed() { self.as_quote().penalty_at(now).min(self.fee_max()) } else { 0 }
     }
 
-    /// The refund of a cancellation with this fee, in minor units. Fees of earlier changes stay.
+    /// The refund of a cancellation with this fee, in minor units. Fees of earlier changes and incidentals stay.
     pub fn refund_with(&self, fee: i64) -> i64 {
-        (self.paid() - self.folio.sum(|item| matches!(item, FolioItem::Fee(_))) - fee).max(0)
+        let incidentals = self.paid_for_due_at_hotel().min(self.folio.sum(FolioItem::is_incidental));
+        let fees = self.folio.sum(|item| matches!(item, FolioItem::Fee(_))) + fee;
+        (self.paid() - incidentals - fees.max(self.folio.paid_elsewhere())).max(0)
     }
 
     /// The refund of a cancellation by the guest at `now`: 0 if nothing is paid or the guest cannot cancel any more.

@@ -109,7 +109,7 @@ impl Reservation {
 
     /// The amount that the schedule and the fees make due by `now`, and that is not paid, in minor units.
     pub fn overdue_at(&self, now: Timestamp) -> i64 {
-        let due = self.totals().due_for_stay;
+        let due = (self.totals().due_for_stay - self.due_on_account()).max(0);
         match self.status() {
             Status::Held | Status::Expired => 0,
             Status::CheckedOut | Status::Cancelled | Status::NoShow => due,
@@ -124,7 +124,15 @@ impl Reservation {
         match self.status() {
             Status::Held => self.as_quote().charges_after(self.due_now(), BOOKING),
             Status::Confirmed | Status::CheckedIn if self.is_on_credit() => {
-                self.as_quote().charges_after(self.paid_for_total() + self.overdue_at(now), now)
+                let mut charges =
+                    self.as_quote().charges_after(self.paid_for_total() + self.overdue_at(now), now);
+                let mut left = self.totals().due_for_stay - self.due_on_account() - self.overdue_at(now);
+                charges.retain_mut(|charge| {
+                    charge.amount = charge.amount.min(left);
+                    left -= charge.amount;
+                    charge.amount > 0
+                });
+                charges
             }
             _ => Vec::new(),
         }

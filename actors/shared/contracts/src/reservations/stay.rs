@@ -2,7 +2,7 @@
 
 use domain::party::{RoomParty, distribute};
 use domain::pricing::allocate;
-use domain::{Date, MealPlan, RatePlanId, RoomTypeId};
+use domain::{Date, MealPlan, RatePlanId, RoomId, RoomTypeId};
 use serde::{Deserialize, Serialize};
 
 use super::{Quote, RoomPrices};
@@ -29,6 +29,8 @@ pub struct Stay {
     pub group: u16,
     /// Who sleeps there, if that is not the guest who has booked.
     pub guest_name: Option<String>,
+    /// Whether staff has chosen its numbered room. Automatic assignment then leaves it there.
+    pub is_room_locked: bool,
 }
 
 /// A night in one room. Its taxes are on the folio.
@@ -40,6 +42,17 @@ pub struct Night {
     pub rate_plan: RatePlanId,
     /// In minor units, without the taxes that are added.
     pub price: i64,
+    /// The numbered room. It can change until the guest arrives, unless [`Stay::is_room_locked`].
+    pub room: Option<RoomId>,
+    /// The room type that the guest gets in place of `room_type`, at the same price.
+    pub upgrade: Option<RoomTypeId>,
+}
+
+impl Night {
+    /// The room type whose inventory it takes.
+    pub fn occupied_type(&self) -> RoomTypeId {
+        self.upgrade.unwrap_or(self.room_type)
+    }
 }
 
 impl Stay {
@@ -114,14 +127,29 @@ impl Quote {
         let continued = continued_stays(before, from, rooms);
         let mut stays = self.empty_stays(rooms);
         for (index, stay) in stays.iter_mut().enumerate() {
+            stay.is_room_locked = continued.get(index).is_some_and(|old| old.is_room_locked);
             (stay.number, stay.nights, stay.guest_name) = match continued.get(index) {
                 Some(old) => (old.number, slept(old), old.guest_name.clone()),
                 None => (new_numbers.next().unwrap_or_default(), Vec::new(), None),
             };
         }
         for (date, price) in self.priced_nights().skip(self.nights_over.into()) {
-            for (stay, price) in stays.iter_mut().zip(self.divide(date, price, &continued)) {
-                stay.nights.push(Night { date, room_type: self.room_type, rate_plan: self.rate_plan, price });
+            for (index, (stay, price)) in
+                stays.iter_mut().zip(self.divide(date, price, &continued)).enumerate()
+            {
+                let Self { room_type, rate_plan, .. } = *self;
+                // A night keeps its numbered room, also if the upgrade becomes the booked room type.
+                let kept = continued.get(index).and_then(|old| old.night(date));
+                let kept = kept.filter(|old| old.room_type == room_type || old.upgrade == Some(room_type));
+                let upgrade = kept.and_then(|old| old.upgrade).filter(|upgrade| *upgrade != room_type);
+                stay.nights.push(Night {
+                    date,
+                    room_type,
+                    rate_plan,
+                    price,
+                    room: kept.and_then(|old| old.room),
+                    upgrade,
+                });
             }
         }
         let ended = before.iter().filter(|old| continued.iter().all(|kept| kept.number != old.number));
@@ -152,6 +180,7 @@ impl Quote {
             nights: Vec::new(),
             group: self.group,
             guest_name: None,
+            is_room_locked: false,
         };
         distribute(self.guests, &self.children, rooms).into_iter().map(stay).collect()
     }

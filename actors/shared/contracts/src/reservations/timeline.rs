@@ -63,6 +63,12 @@ pub enum TimelineEvent {
     /// One of several rooms was cancelled.
     RoomCancelled,
     FeesWaived,
+    /// Staff chose a numbered room, or left the choice to automatic assignment again.
+    RoomAssigned,
+    /// The registration form was filled in.
+    Registered,
+    /// The portal has cancelled or changed a stay after the desk had recorded its arrival or its end. The desk's record stands.
+    RevisionNotApplied,
 }
 
 impl TimelineEvent {
@@ -98,6 +104,9 @@ impl TimelineEvent {
             Self::PaymentRequested => "payment_requested",
             Self::RoomCancelled => "room_cancelled",
             Self::FeesWaived => "fees_waived",
+            Self::RoomAssigned => "room_assigned",
+            Self::Registered => "registered",
+            Self::RevisionNotApplied => "revision_not_applied",
         }
     }
 }

@@ -20,6 +20,7 @@ reason-correction = تم تصحيح الدفعة
 reason-by-hotel = استرداد من الفندق
 method = وسيلة الدفع
 method-card = بطاقة
+method-bank-transfer = تحويل مصرفي
 method-cash = نقدًا
 method-card-at-hotel = بطاقة، في الفندق
 
@@ -43,3 +44,19 @@ refund-returned = أعاد البنك المبلغ المسترد
 included-in-credit = يشمل: { $tax } { $amount }
 reduces-receipt = يخفّض هذا الإشعار الإيصال { $number } بمبلغ { $amount }.
 reversal-text = تعذّر صرف المبلغ المسترد في الإشعار { $number }، ولذلك لم يعد الإشعار صالحًا. ستتلقى إشعارًا جديدًا مع المبلغ المسترد.
+
+invoice = فاتورة
+banner-invoice = TEST – هذه ليست فاتورة صالحة
+invoice-reference = مرجعكم
+invoice-cancels = يلغي هذا الإشعار الدائن الفاتورة { $number } بتاريخ { $date } بالكامل.
+invoice-vat = ضريبة القيمة المضافة
+invoice-no-vat = غير خاضع لضريبة القيمة المضافة
+invoice-net = الصافي
+invoice-net-total = الإجمالي الصافي
+invoice-rounding = التقريب
+invoice-credited = إجمالي المبلغ الدائن
+invoice-due = المبلغ المستحق
+invoice-pay-by = يرجى دفع { $amount } في موعد أقصاه { $date } مع ذكر { $number }.
+invoice-settled = تم سداد هذه الفاتورة. شكرًا لكم.
+
+invoice-credit-note = إشعار دائن

@@ -105,3 +105,8 @@ guarantee-card = { $card }, wird nur mit Gebühren für Storno oder Nichtanreise
 fee-paid = Bezahlt wurden { $amount }.
 fee-charging = { $amount } werden von { $card } abgebucht.
 fee-owed = { $amount } sind noch zu zahlen.
+
+register-title = Online einchecken: { $hotel }
+register-text = { $hotel } erwartet Sie am { $date }. Tragen Sie jetzt Ihre Gäste und Ihre Anschrift ein, dann müssen Sie bei der Ankunft nur noch unterschreiben.
+register-open = Online einchecken
+register-note = Sie können das auch an der Rezeption erledigen. Der Link öffnet Ihre Buchung, bitte geben Sie ihn nicht weiter.

@@ -50,6 +50,7 @@ folio-cancellation-fee = Stornogebühr
 folio-no-show-fee = Gebühr für Nichtanreise
 folio-departure-fee = Gebühr für vorzeitige Abreise
 folio-discount = Nachlass
+folio-paid-elsewhere = Anderweitig bezahlt
 folio-payment = Zahlung
 folio-refund = Erstattung
 folio-refund-failed = Erstattung fehlgeschlagen

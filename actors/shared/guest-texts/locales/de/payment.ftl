@@ -20,6 +20,7 @@ reason-correction = Die Zahlung wurde berichtigt
 reason-by-hotel = Erstattung durch das Hotel
 method = Zahlungsart
 method-card = Karte
+method-bank-transfer = Überweisung
 method-cash = Bar
 method-card-at-hotel = Karte, im Hotel
 
@@ -43,3 +44,19 @@ refund-returned = Die Bank hat die Erstattung zurückgegeben
 included-in-credit = Darin enthalten: { $tax } { $amount }
 reduces-receipt = Diese Gutschrift mindert den Zahlungsbeleg { $number } um { $amount }.
 reversal-text = Die Erstattung zur Gutschrift { $number } konnte nicht ausgezahlt werden; diese Gutschrift ist deshalb ungültig. Mit Ihrer Erstattung erhalten Sie eine neue.
+
+invoice = Rechnung
+banner-invoice = TEST – dies ist keine gültige Rechnung
+invoice-reference = Ihr Zeichen
+invoice-cancels = Dieser Beleg storniert die Rechnung { $number } vom { $date } vollständig.
+invoice-vat = USt.
+invoice-no-vat = Ohne Umsatzsteuer
+invoice-net = Netto
+invoice-net-total = Summe netto
+invoice-rounding = Rundung
+invoice-credited = Stornierter Betrag
+invoice-due = Offener Betrag
+invoice-pay-by = Bitte zahlen Sie { $amount } bis { $date } unter Angabe von { $number }.
+invoice-settled = Diese Rechnung ist bezahlt. Vielen Dank.
+
+invoice-credit-note = Stornorechnung

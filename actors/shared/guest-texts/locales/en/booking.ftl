@@ -108,3 +108,8 @@ guarantee-card = { $card }, charged only for cancellation or no-show fees
 fee-paid = { $amount } has been paid.
 fee-charging = { $amount } will be charged to { $card }.
 fee-owed = { $amount } is still to be paid.
+
+register-title = Check in online: { $hotel }
+register-text = { $hotel } is expecting you on { $date }. Enter your guests and your address now, and you only need to sign when you arrive.
+register-open = Check in online
+register-note = You can also do this at the front desk. The link opens your booking, so please do not pass it on.

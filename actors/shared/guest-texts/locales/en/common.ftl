@@ -57,6 +57,7 @@ folio-cancellation-fee = Cancellation fee
 folio-no-show-fee = No-show fee
 folio-departure-fee = Early departure fee
 folio-discount = Discount
+folio-paid-elsewhere = Paid elsewhere
 folio-payment = Payment
 folio-refund = Refund
 folio-refund-failed = Refund failed

@@ -22,6 +22,7 @@ reason-correction = The payment was corrected
 reason-by-hotel = Refund by the hotel
 method = Method
 method-card = Card
+method-bank-transfer = Bank transfer
 method-cash = Cash
 method-card-at-hotel = Card, at the hotel
 
@@ -45,3 +46,19 @@ refund-returned = The bank returned the refund
 included-in-credit = Included: { $tax } { $amount }
 reduces-receipt = This credit note reduces receipt { $number } by { $amount }.
 reversal-text = The refund in credit note { $number } could not be paid out, so { $number } is void. You will receive a new credit note with your refund.
+
+invoice = Invoice
+banner-invoice = TEST – this is not a valid invoice
+invoice-reference = Your reference
+invoice-cancels = This credit note cancels invoice { $number } of { $date } in full.
+invoice-vat = VAT
+invoice-no-vat = Not subject to VAT
+invoice-net = Net
+invoice-net-total = Net total
+invoice-rounding = Rounding
+invoice-credited = Total credited
+invoice-due = Amount due
+invoice-pay-by = Please pay { $amount } by { $date }, quoting { $number }.
+invoice-settled = This invoice has been paid. Thank you.
+
+invoice-credit-note = Credit note

@@ -105,3 +105,8 @@ guarantee-card = { $card }, solo para gastos de cancelación o por no presentars
 fee-paid = Se ha pagado { $amount }.
 fee-charging = Se cargará { $amount } en { $card }.
 fee-owed = Queda por pagar { $amount }.
+
+register-title = Registro de entrada en línea: { $hotel }
+register-text = { $hotel } le espera el { $date }. Indique ahora los huéspedes y su dirección, y al llegar solo tendrá que firmar.
+register-open = Registrarse en línea
+register-note = También puede hacerlo en recepción. El enlace abre su reserva, así que no lo comparta.

@@ -20,6 +20,7 @@ reason-correction = El pago se corrigió
 reason-by-hotel = Devolución del hotel
 method = Medio de pago
 method-card = Tarjeta
+method-bank-transfer = Transferencia bancaria
 method-cash = Efectivo
 method-card-at-hotel = Tarjeta, en el hotel
 
@@ -43,3 +44,19 @@ refund-returned = El banco ha rechazado la devolución
 included-in-credit = Incluido: { $tax } { $amount }
 reduces-receipt = Esta nota de crédito reduce el recibo { $number } en { $amount }.
 reversal-text = La devolución de la nota de crédito { $number } no se pudo abonar, por lo que esa nota queda anulada. Recibirá una nueva con su devolución.
+
+invoice = Factura
+banner-invoice = TEST – esta factura no es válida
+invoice-reference = Su referencia
+invoice-cancels = Esta nota de crédito anula por completo la factura { $number } del { $date }.
+invoice-vat = IVA
+invoice-no-vat = No sujeto a IVA
+invoice-net = Base
+invoice-net-total = Base total
+invoice-rounding = Redondeo
+invoice-credited = Total abonado
+invoice-due = Importe pendiente
+invoice-pay-by = Le rogamos que pague { $amount } a más tardar el { $date }, indicando { $number }.
+invoice-settled = Esta factura está pagada. Gracias.
+
+invoice-credit-note = Factura rectificativa

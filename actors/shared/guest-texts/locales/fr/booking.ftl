@@ -105,3 +105,8 @@ guarantee-card = { $card }, débitée seulement des frais d’annulation ou de n
 fee-paid = Un montant de { $amount } a été payé.
 fee-charging = Un montant de { $amount } sera débité sur { $card }.
 fee-owed = Il reste { $amount } à payer.
+
+register-title = Enregistrement en ligne : { $hotel }
+register-text = { $hotel } vous attend le { $date }. Indiquez dès maintenant les voyageurs et votre adresse : à votre arrivée, il vous suffira de signer.
+register-open = S’enregistrer en ligne
+register-note = Vous pouvez aussi le faire à la réception. Le lien ouvre votre réservation : merci de ne pas le transmettre.

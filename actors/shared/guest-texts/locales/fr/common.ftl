@@ -53,6 +53,7 @@ folio-cancellation-fee = Frais d’annulation
 folio-no-show-fee = Frais de non-présentation
 folio-departure-fee = Frais de départ anticipé
 folio-discount = Remise
+folio-paid-elsewhere = Réglé par ailleurs
 folio-payment = Paiement
 folio-refund = Remboursement
 folio-refund-failed = Échec du remboursement

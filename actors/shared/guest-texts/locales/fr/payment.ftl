@@ -20,6 +20,7 @@ reason-correction = Le paiement a été corrigé
 reason-by-hotel = Remboursement par l’hôtel
 method = Moyen de paiement
 method-card = Carte
+method-bank-transfer = Virement bancaire
 method-cash = Espèces
 method-card-at-hotel = Carte, à l’hôtel
 
@@ -43,3 +44,19 @@ refund-returned = La banque a retourné le remboursement
 included-in-credit = Dont { $tax } { $amount }
 reduces-receipt = Cet avoir réduit le reçu { $number } de { $amount }.
 reversal-text = Le remboursement de l’avoir { $number } n’a pas pu être versé ; cet avoir est donc nul. Vous en recevrez un nouveau avec votre remboursement.
+
+invoice = Facture
+banner-invoice = TEST – ceci n’est pas une facture valable
+invoice-reference = Votre référence
+invoice-cancels = Cet avoir annule intégralement la facture { $number } du { $date }.
+invoice-vat = TVA
+invoice-no-vat = Non soumis à la TVA
+invoice-net = HT
+invoice-net-total = Total HT
+invoice-rounding = Arrondi
+invoice-credited = Total de l’avoir
+invoice-due = Reste à payer
+invoice-pay-by = Merci de régler { $amount } au plus tard le { $date }, en indiquant { $number }.
+invoice-settled = Cette facture est acquittée. Merci.
+
+invoice-credit-note = Avoir

@@ -105,3 +105,8 @@ guarantee-card = { $card }（キャンセル料・不泊料のみ請求）
 fee-paid = { $amount }はお支払い済みです。
 fee-charging = { $amount }を{ $card }に請求します。
 fee-owed = { $amount }が未払いです。
+
+register-title = オンラインチェックイン：{ $hotel }
+register-text = { $hotel }は{ $date }のお越しをお待ちしております。宿泊者とご住所を事前にご入力いただくと、到着時はご署名だけで済みます。
+register-open = オンラインでチェックイン
+register-note = フロントでもお手続きいただけます。このリンクからご予約が開きますので、他の方には共有しないでください。

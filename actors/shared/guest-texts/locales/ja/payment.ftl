@@ -20,6 +20,7 @@ reason-correction = お支払いの訂正のため
 reason-by-hotel = ホテルからの返金
 method = お支払い方法
 method-card = カード
+method-bank-transfer = 銀行振込
 method-cash = 現金
 method-card-at-hotel = カード（ホテルでお支払い）
 
@@ -43,3 +44,19 @@ refund-returned = 銀行が返金を受け付けませんでした
 included-in-credit = うち{ $tax } { $amount }
 reduces-receipt = この明細書により、領収書 { $number } の金額は{ $amount }減額されます。
 reversal-text = 返金明細書 { $number } の返金をお支払いできなかったため、この明細書は無効です。返金の際に新しい明細書をお送りします。
+
+invoice = 請求書
+banner-invoice = TEST – 有効な請求書ではありません
+invoice-reference = お客様参照番号
+invoice-cancels = 本書は{ $date }付の請求書 { $number } を全額取り消すものです。
+invoice-vat = 消費税
+invoice-no-vat = 消費税対象外
+invoice-net = 税抜
+invoice-net-total = 税抜合計
+invoice-rounding = 端数調整
+invoice-credited = 取消額合計
+invoice-due = ご請求額
+invoice-pay-by = { $date }までに { $number } を明記のうえ { $amount } をお支払いください。
+invoice-settled = 本請求書はお支払い済みです。ありがとうございました。
+
+invoice-credit-note = 取消請求書

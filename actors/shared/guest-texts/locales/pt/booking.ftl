@@ -105,3 +105,8 @@ guarantee-card = { $card }, cobrado apenas por taxas de cancelamento ou não com
 fee-paid = Foi pago o valor de { $amount }.
 fee-charging = O valor de { $amount } será cobrado no { $card }.
 fee-owed = Falta pagar { $amount }.
+
+register-title = Check-in on-line: { $hotel }
+register-text = { $hotel } espera por você em { $date }. Informe agora os hóspedes e seu endereço, e na chegada bastará assinar.
+register-open = Fazer check-in on-line
+register-note = Você também pode fazer isso na recepção. O link abre sua reserva, por isso não o compartilhe.

@@ -53,6 +53,7 @@ folio-cancellation-fee = Taxa de cancelamento
 folio-no-show-fee = Taxa de não comparecimento
 folio-departure-fee = Taxa de saída antecipada
 folio-discount = Desconto
+folio-paid-elsewhere = Pago por outro meio
 folio-payment = Pagamento
 folio-refund = Reembolso
 folio-refund-failed = Falha no reembolso

@@ -20,6 +20,7 @@ reason-correction = O pagamento foi corrigido
 reason-by-hotel = Reembolso pelo hotel
 method = Meio de pagamento
 method-card = Cartão
+method-bank-transfer = Transferência bancária
 method-cash = Dinheiro
 method-card-at-hotel = Cartão, no hotel
 
@@ -43,3 +44,19 @@ refund-returned = O banco devolveu o reembolso
 included-in-credit = Incluído: { $tax } { $amount }
 reduces-receipt = Esta nota de crédito reduz o recibo { $number } em { $amount }.
 reversal-text = O reembolso da nota de crédito { $number } não pôde ser pago; por isso, essa nota foi anulada. Você receberá uma nova com o seu reembolso.
+
+invoice = Fatura
+banner-invoice = TEST – esta fatura não é válida
+invoice-reference = Sua referência
+invoice-cancels = Esta nota de crédito cancela integralmente a fatura { $number } de { $date }.
+invoice-vat = IVA
+invoice-no-vat = Não sujeito a IVA
+invoice-net = Líquido
+invoice-net-total = Total líquido
+invoice-rounding = Arredondamento
+invoice-credited = Total creditado
+invoice-due = Valor a pagar
+invoice-pay-by = Pague { $amount } até { $date }, informando { $number }.
+invoice-settled = Esta fatura está paga. Obrigado.
+
+invoice-credit-note = Nota de crédito

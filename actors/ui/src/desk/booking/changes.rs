@@ -1,7 +1,7 @@
 //! Changes by staff: the guest's details, notes, emails, and cancelling.
 
 use contracts::reservations::{
-    AddNote, Cancel, Guest, Modify, RefundingAction, Reservation, SendLink, Status,
+    AddNote, Cancel, DetailsChange, Guest, Modify, RefundingAction, Reservation, SendLink, Status,
 };
 use contracts::users::{check_email, check_name};
 use domain::Money;
@@ -13,8 +13,10 @@ use super::{GUEST_FIELDS, Opened, page};
 use crate::context::{Fields, PageContext};
 use crate::desk::frame::Desk;
 use crate::error::PageError;
+use crate::format::Locale;
 use crate::format::{self, money, parse_amount};
 use crate::recent_sign_in;
+use crate::text::text;
 use crate::view::Form;
 
 /// The longest special requests, in characters.
@@ -27,35 +29,69 @@ pub(in crate::desk) async fn change_guest(
     fields: Fields,
 ) -> Result<Response, PageError> {
     let opened = Opened::of_form(&mut context, path, &fields).await?;
-    let (form, guest, requests) = read_guest(&fields);
+    let (mut form, guest, requests) = read_guest(context.locale, &fields);
+    let (stored, seen) = (&opened.reservation, fields.get("seen"));
+    if !seen.is_empty() && seen != guest_tag(stored) {
+        let theirs = [
+            Some(&stored.guest.name),
+            stored.guest.phone.as_ref(),
+            Some(&stored.guest.email),
+            stored.requests.as_ref(),
+        ];
+        let theirs = theirs
+            .into_iter()
+            .flatten()
+            .filter(|text| !text.is_empty())
+            .cloned()
+            .collect::<Vec<_>>()
+            .join(" · ");
+        form.fail(
+            &text!(context.locale, "desk-someone-else-changed-details"),
+            &text!(context.locale, "desk-they-now-theirs-yours", theirs = &theirs),
+        );
+    }
     if !form.is_valid() {
         return page(&mut context, opened, None, form).await;
     }
     let (reservation, guest, requests) = (opened.reservation.id, Some(guest), Some(requests));
-    let request = Modify { guest, requests, ..Modify::new(reservation) };
+    let typed = fields.get("country");
+    let country = gazetteer::Cities::new().country_named(typed).map(|country| country.code.to_owned());
+    if country.is_none() && !typed.is_empty() {
+        context.flash("failed", text!(context.locale, "desk-nothing-saved-type-name"));
+        return Ok(context.redirect(&opened.href()));
+    }
+    let details = DetailsChange { country: Some(country), ..DetailsChange::default() };
+    let request = Modify { guest, requests, details, ..Modify::new(reservation) };
     let changed = context.site.dependencies.client.call(&opened.desk.call, request).await;
-    opened.show_result(context, changed.map(|_| "The guest’s details have been saved.".to_owned()), "")
+    let result = changed.map(|_| text!(context.locale, "desk-guest-details-saved"));
+    opened.show_result(context, result, "")
+}
+
+/// Changes with the guest's details. The version of the reservation would also change with each payment.
+pub(super) fn guest_tag(reservation: &Reservation) -> String {
+    let details = protocol::codec::encode(&(&reservation.guest, &reservation.requests));
+    format!("{:x}", protocol::codec::hash128(&[&details]))
 }
 
 /// Reads and checks the guest's details. Only the name is required.
-pub(in crate::desk) fn read_guest(fields: &Fields) -> (Form, Guest, Option<String>) {
+pub(in crate::desk) fn read_guest(locale: Locale, fields: &Fields) -> (Form, Guest, Option<String>) {
     let mut form = Form::typed(&GUEST_FIELDS, fields);
     let (name, email, phone) = (fields.get("name"), fields.get("email"), fields.get("phone"));
     if let Err(why) = check_name(name) {
-        form.field_error("name", format!("The name {why}."));
+        form.field_error("name", crate::text::invalid(locale, why));
     }
     if !email.is_empty()
         && let Err(why) = check_email(email)
     {
-        form.field_error("email", format!("This {why}."));
+        form.field_error("email", crate::text::invalid(locale, why));
     }
     let number = domain::phone::parse(phone);
     if !phone.is_empty() && number.is_none() {
-        form.field_error("phone", "This is not a phone number.");
+        form.field_error("phone", text!(locale, "desk-not-phone-number"));
     }
     let requests = fields.get("requests").to_owned();
     if requests.chars().count() > REQUESTS_MAX {
-        form.field_error("requests", format!("Please use at most {REQUESTS_MAX} characters."));
+        form.field_error("requests", text!(locale, "desk-use-at-most-max", max = REQUESTS_MAX));
     }
     let guest = Guest { name: name.to_owned(), email: domain::email::readable(email), phone: number };
     (form, guest, Some(requests).filter(|requests| !requests.is_empty()))
@@ -69,7 +105,7 @@ pub(in crate::desk) async fn add_note(
 ) -> Result<Response, PageError> {
     let opened = Opened::of_form(&mut context, path, &fields).await?;
     let text = fields.get("note").to_owned();
-    let request = AddNote { reservation: opened.reservation.id, text };
+    let request = AddNote { reservation: opened.reservation.id, text, is_about_guest: false };
     let added = context.site.dependencies.client.call(&opened.desk.call, request).await;
     opened.show_result(context, added.map(|()| String::new()), "#notes")
 }
@@ -84,8 +120,10 @@ pub(in crate::desk) async fn send_mail(
     let opened = Opened::of_form(&mut context, path, &fields).await?;
     let request = SendLink { reservation: opened.reservation.id, expect: None };
     let sent = context.site.dependencies.client.call(&opened.desk.call, request).await;
-    let text = |sent: Reservation| format!("The confirmation is on its way to {}.", sent.guest.email);
-    opened.show_result(context, sent.map(text), "")
+    let text =
+        |sent: Reservation| text!(context.locale, "desk-confirmation-on-way", email = &sent.guest.email);
+    let result = sent.map(text);
+    opened.show_result(context, result, "")
 }
 
 /// The cancellation form: the amount paid, and the fee that the policy allows. On credit, a fee can exceed the amount paid.
@@ -119,7 +157,7 @@ pub(in crate::desk) async fn cancel(
         "other" => match parse_amount(context.locale, fields.get("amount"), format::minor_digits(currency)) {
             Some(bounds) if bounds.at_least == bounds.at_most => bounds.at_most,
             _ => {
-                context.flash("failed", "The booking is not cancelled yet. Please enter the amount that the hotel keeps as a number.");
+                context.flash("failed", text!(context.locale, "desk-booking-not-cancelled-yet"));
                 return Ok(context.redirect(&format!("{}#cancel", opened.href())));
             }
         },
@@ -137,12 +175,13 @@ pub(in crate::desk) async fn cancel(
     let text = |cancelled: Reservation| {
         let back = opened.reservation.refund_with(cancelled.penalty());
         match back {
-            0 => "The booking has been cancelled.".to_owned(),
+            0 => text!(context.locale, "desk-booking-cancelled"),
             back => {
                 let back = money(locale, Money::new(back, currency));
-                format!("The booking has been cancelled. {back} will be refunded to the guest.")
+                text!(context.locale, "desk-booking-cancelled-back-will", back = &back)
             }
         }
     };
-    opened.show_result(context, cancelled.map(text), "")
+    let result = cancelled.map(text);
+    opened.show_result(context, result, "")
 }

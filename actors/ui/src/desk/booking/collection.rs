@@ -12,21 +12,24 @@ use super::Opened;
 use super::money::typed_amount;
 use crate::context::{Fields, PageContext};
 use crate::error::PageError;
+use crate::format::Locale;
 use crate::format::{self, amount};
+use crate::text::text;
 
 pub(super) fn view(context: &PageContext, reservation: &Reservation) -> Value {
     let now = context.hotel_now;
     let price = |minor| amount(context.locale, minor, reservation.currency);
     let time = |at| format::deadline(context.locale, at, &reservation.time_zone, now);
-    let terms: std::collections::BTreeSet<_> = reservation.groups.iter().map(terms).collect();
+    let terms: std::collections::BTreeSet<_> =
+        reservation.groups.iter().map(|group| terms(context.locale, group)).collect();
     let request = |request: PaymentRequest| {
         let title = match request.reason {
-            RequestReason::Staff => "Payment requested",
-            RequestReason::NoCard => "A payment is due, and no card is saved",
-            RequestReason::ChargeFailed => "The card could not be charged",
-            RequestReason::AuthenticationRequired => "The guest’s bank requires 3-D Secure",
+            RequestReason::Staff => "desk-payment-requested",
+            RequestReason::NoCard => "desk-payment-due-and-no",
+            RequestReason::ChargeFailed => "desk-card-could-not-charged",
+            RequestReason::AuthenticationRequired => "desk-guest-bank-requires-3",
         };
-        json!({ "title": title, "amount": price(request.amount), "at": time(request.at) })
+        json!({ "title": text!(context.locale, title), "amount": price(request.amount), "at": time(request.at) })
     };
     let next = reservation.scheduled_charges(now).into_iter().next();
     let charging = match reservation.collection {
@@ -39,18 +42,18 @@ pub(super) fn view(context: &PageContext, reservation: &Reservation) -> Value {
     json!({
         "terms": terms, "card": reservation.card.as_ref().map(|card| &card.label), "charging": charging,
         "next": next.map(|charge| json!({ "amount": price(charge.amount), "at": time(charge.at) })),
-        "request": reservation.payment_request().map(request),
+        "can_charge": is_idle && reservation.card.is_some(), "request": reservation.payment_request().map(request),
         "can_link": is_idle && reservation.totals().due_for_stay > 0 && !reservation.guest.email.is_empty(),
         "overdue": (can_charge && overdue > 0).then(|| price(overdue)), "fees": (fees > 0).then(|| price(fees)),
     })
 }
 
-fn terms(group: &RoomGroup) -> String {
+fn terms(locale: Locale, group: &RoomGroup) -> String {
     match group.payment.due {
-        PaymentDue::Now => "Payment when booking".to_owned(),
-        PaymentDue::Deposit => format!("Deposit of {} %", group.payment.percent),
-        PaymentDue::Guarantee => "Card guarantee".to_owned(),
-        PaymentDue::AtHotel => "Payment at the hotel".to_owned(),
+        PaymentDue::Now => text!(locale, "desk-payment-when-booking"),
+        PaymentDue::Deposit => text!(locale, "desk-deposit-of-percent", percent = group.payment.percent),
+        PaymentDue::Guarantee => text!(locale, "desk-card-guarantee"),
+        PaymentDue::AtHotel => text!(locale, "desk-payment-at-hotel"),
     }
 }
 
@@ -63,13 +66,15 @@ pub(in crate::desk) async fn send_link(
     let opened = Opened::of_form(&mut context, path, &fields).await?;
     let amount = typed_amount(&context, &fields, &opened.reservation);
     if amount.is_none() && !fields.get("amount").is_empty() {
-        context.flash("failed", "No link was sent. Please enter the amount as a number, for example 50.");
+        context.flash("failed", text!(context.locale, "desk-no-link-sent-enter"));
         return Ok(context.redirect(&opened.href()));
     }
     let request = RequestPayment { reservation: opened.reservation.id, amount };
     let sent = context.site.dependencies.client.call(&opened.desk.call, request).await;
-    let text = |sent: Reservation| format!("The payment link is on its way to {}.", sent.guest.email);
-    opened.show_result(context, sent.map(text), "")
+    let text =
+        |sent: Reservation| text!(context.locale, "desk-payment-link-on-way", email = &sent.guest.email);
+    let result = sent.map(text);
+    opened.show_result(context, result, "")
 }
 
 #[handler]
@@ -79,10 +84,19 @@ pub(in crate::desk) async fn charge_again(
     fields: Fields,
 ) -> Result<Response, PageError> {
     let opened = Opened::of_form(&mut context, path, &fields).await?;
-    let request = RetryCharge { reservation: opened.reservation.id };
-    let started = context.site.dependencies.client.call(&opened.desk.call, request).await;
-    let text = "The card is being charged. Reload this page to see the result.";
-    opened.show_result(context, started.map(|_| text.to_owned()), "")
+    let amount = typed_amount(&context, &fields, &opened.reservation);
+    if amount.is_none() && !fields.get("amount").is_empty() {
+        context.flash("failed", text!(context.locale, "desk-nothing-charged-enter-amount"));
+        return Ok(context.redirect(&opened.href()));
+    }
+    let request = RetryCharge { reservation: opened.reservation.id, amount };
+    let call = match fields.get("once") {
+        "" => opened.desk.call.clone(),
+        once => opened.desk.call.with_key("desk charge", &opened.href(), once),
+    };
+    let started = context.site.dependencies.client.call(&call, request).await;
+    let text = text!(context.locale, "desk-card-being-charged-reload");
+    opened.show_result(context, started.map(|_| text), "")
 }
 
 #[handler]
@@ -94,5 +108,6 @@ pub(in crate::desk) async fn waive(
     let opened = Opened::of_form(&mut context, path, &fields).await?;
     let request = WaiveFees { reservation: opened.reservation.id };
     let waived = context.site.dependencies.client.call(&opened.desk.call, request).await;
-    opened.show_result(context, waived.map(|_| "The fee has been waived.".to_owned()), "")
+    let result = waived.map(|_| text!(context.locale, "desk-fee-waived"));
+    opened.show_result(context, result, "")
 }

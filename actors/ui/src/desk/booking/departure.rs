@@ -7,6 +7,7 @@ use serde_json::{Value, json};
 use crate::context::PageContext;
 use crate::desk::frame::Desk;
 use crate::format::{self, money};
+use crate::text::text;
 
 /// `None` unless the guest is in the house and has nights left.
 pub(super) async fn view(context: &PageContext, desk: &Desk, reservation: &Reservation) -> Option<Value> {
@@ -39,18 +40,22 @@ pub(super) async fn view(context: &PageContext, desk: &Desk, reservation: &Reser
             .ok()?
             .totals();
         let terms = match fee {
-            0 => "No fee".to_owned(),
-            _ if fee == whole => "Charge them in full".to_owned(),
-            _ => format!("The rate’s fee of {}", price(fee)),
+            0 => text!(context.locale, "desk-no-fee"),
+            _ if fee == whole => text!(context.locale, "desk-charge-them-in-full"),
+            _ => text!(context.locale, "desk-rate-fee-of-amount", amount = price(fee)),
         };
         let outcome = match (after.refundable, after.due) {
-            (0, 0) => "nothing to pay or refund".to_owned(),
-            (0, due) => format!("{} to pay", price(due)),
-            (refund, _) => format!("{} is refunded when the day ends", price(refund)),
+            (0, 0) => text!(context.locale, "desk-nothing-to-pay"),
+            (0, due) => text!(context.locale, "desk-amount-to-pay", amount = price(due)),
+            (refund, _) => text!(context.locale, "desk-amount-refunded-when-day", amount = price(refund)),
         };
         choices.push(json!({ "fee": format!("{fee} {currency}"), "text": format!("{terms}: {outcome}") }));
     }
-    let left =
-        format!("The remaining nights, from {}, cost {}", format::day(context.locale, today), price(whole));
+    let left = text!(
+        context.locale,
+        "desk-remaining-nights-from-date",
+        date = format::day(context.locale, today),
+        amount = price(whole)
+    );
     Some(json!({ "left": left, "choices": choices }))
 }

@@ -11,6 +11,7 @@ use serde_json::{Value, json};
 use crate::context::PageContext;
 use crate::desk::frame::Desk;
 use crate::format;
+use crate::text::text;
 
 /// The names of the people and clients in a history, by subject.
 pub(super) type Names = BTreeMap<String, String>;
@@ -22,6 +23,7 @@ pub(super) async fn names(
     notes: &[Note],
 ) -> Names {
     let authors = reservation.timeline.iter().filter_map(|entry| entry.by.as_ref());
+    let authors = authors.chain(reservation.folio.lines.iter().filter_map(|line| line.by.as_ref()));
     let subjects: Vec<_> = authors.chain(notes.iter().map(|note| &note.by)).cloned().collect();
     let users: Vec<UserId> = subjects.iter().filter_map(|subject| subject.parse().ok()).collect();
     let request = GetStaffNames { hotel: desk.hotel.id, users };
@@ -31,12 +33,12 @@ pub(super) async fn names(
     let name = |subject: &str| {
         let known = staff.iter().find(|(user, _)| user.to_string() == subject);
         match subject.get(..4).unwrap_or_default() {
-            _ if subject == own => "you".to_owned(),
+            _ if subject == own => text!(context.locale, "desk-yourself"),
             _ if known.is_some() => known.map(|(_, name)| name.clone()).unwrap_or_default(),
-            "gst_" | "lnk_" => "the guest".to_owned(),
-            "usr_" if reservation.owner.is(subject) => "the guest".to_owned(),
-            "usr_" => "a former colleague".to_owned(),
-            _ => "an app or a partner".to_owned(),
+            "gst_" | "lnk_" => text!(context.locale, "desk-the-guest"),
+            "usr_" if reservation.owner.is(subject) => text!(context.locale, "desk-the-guest"),
+            "usr_" => text!(context.locale, "desk-former-colleague"),
+            _ => text!(context.locale, "desk-app-or-partner"),
         }
     };
     subjects.into_iter().map(|subject| (subject.clone(), name(&subject))).collect()
@@ -47,7 +49,7 @@ fn at(context: &PageContext, desk: &Desk, at: protocol::Timestamp) -> String {
 }
 
 pub(super) fn notes(context: &PageContext, desk: &Desk, notes: &[Note], names: &Names) -> Vec<Value> {
-    let note = |note: &Note| json!({ "text": note.text, "by": names.get(&note.by), "at": at(context, desk, note.at) });
+    let note = |note: &Note| json!({ "text": note.text, "is_override": note.is_override, "by": names.get(&note.by), "at": at(context, desk, note.at) });
     notes.iter().rev().map(note).collect()
 }
 
@@ -59,46 +61,53 @@ pub(super) fn timeline(
 ) -> Vec<Value> {
     let entry = |entry: &TimelineEntry| {
         let by = entry.by.as_ref().and_then(|author| names.get(author));
-        json!({ "at": at(context, desk, entry.at), "what": text(entry.event, reservation), "by": by })
+        json!({ "at": at(context, desk, entry.at), "what": text!(context.locale, message(entry.event, reservation)), "by": by })
     };
     // The newest first.
     reservation.timeline.iter().rev().map(entry).collect()
 }
 
-fn text(event: TimelineEvent, reservation: &Reservation) -> &'static str {
+/// The key of the message for an event.
+fn message(event: TimelineEvent, reservation: &Reservation) -> &'static str {
     match event {
-        TimelineEvent::Held => "Booked",
-        TimelineEvent::HoldExtended => "Card accepted, room held longer",
-        TimelineEvent::PaymentStarted => "Payment started",
-        TimelineEvent::PaymentFailed => "Payment failed",
-        TimelineEvent::Confirmed => "Confirmed",
-        TimelineEvent::Expired => "Not paid in time, room released",
+        TimelineEvent::Held => "desk-booked",
+        TimelineEvent::HoldExtended => "desk-card-accepted-room-held",
+        TimelineEvent::PaymentStarted => "desk-payment-started",
+        TimelineEvent::PaymentFailed => "desk-payment-failed",
+        TimelineEvent::Confirmed => "desk-confirmed",
+        TimelineEvent::Expired => "desk-not-paid-in-time",
         TimelineEvent::Cancelled if reservation.cancelled_by() == Some(CancelledBy::Hotel) => {
-            "Cancelled by the hotel"
+            "desk-cancelled-by-hotel"
         }
-        TimelineEvent::Cancelled => "Cancelled",
-        TimelineEvent::PaidTooLate => "Paid too late, refund started",
-        TimelineEvent::Refunded => "Refunded",
-        TimelineEvent::RefundFailed => "Refund failed at the bank",
-        TimelineEvent::Changed => "Guest’s details changed",
-        TimelineEvent::CheckedIn => "Checked in",
-        TimelineEvent::CheckedOut => "Checked out",
-        TimelineEvent::NoShow => "No-show recorded",
-        TimelineEvent::DepartedEarly => "Departed early, remaining nights released",
-        TimelineEvent::CheckInUndone => "Check-in undone",
-        TimelineEvent::CheckOutUndone => "Check-out undone",
-        TimelineEvent::NoShowUndone => "No-show undone",
-        TimelineEvent::RoomsTakenAgain => "Paid late, room still available",
-        TimelineEvent::LinkReplaced => "New link to the booking",
-        TimelineEvent::ChangeHeld => "Change requested, waiting for payment",
-        TimelineEvent::ChangeEnded => "Change not paid, booking unchanged",
-        TimelineEvent::StayChanged => "Stay changed",
-        TimelineEvent::PayAtHotel => "To be paid at the hotel",
-        TimelineEvent::PaidLater => "Paid",
-        TimelineEvent::CardSaved => "Card saved",
-        TimelineEvent::PaymentRequested => "Payment requested from the guest",
-        TimelineEvent::RoomCancelled => "One room cancelled",
-        TimelineEvent::FeesWaived => "Fee waived",
+        TimelineEvent::Cancelled => "desk-cancelled",
+        TimelineEvent::PaidTooLate => "desk-paid-too-late-refund",
+        TimelineEvent::Refunded => "desk-refunded",
+        TimelineEvent::RefundFailed => "desk-refund-failed-at-bank",
+        TimelineEvent::Changed => "desk-guest-details-changed",
+        TimelineEvent::CheckedIn => "desk-checked-in",
+        TimelineEvent::CheckedOut => "desk-checked-out",
+        TimelineEvent::NoShow => "desk-no-show-recorded",
+        TimelineEvent::DepartedEarly => "desk-departed-early-remaining-nights",
+        TimelineEvent::CheckInUndone => "desk-check-in-undone",
+        TimelineEvent::CheckOutUndone => "desk-check-out-undone",
+        TimelineEvent::NoShowUndone => "desk-no-show-undone",
+        TimelineEvent::RoomsTakenAgain => "desk-paid-late-room-still",
+        TimelineEvent::LinkReplaced => "desk-new-link-to-booking",
+        TimelineEvent::ChangeHeld => "desk-change-requested-waiting",
+        TimelineEvent::ChangeEnded => "desk-change-not-paid-booking",
+        TimelineEvent::StayChanged => "desk-stay-changed",
+        TimelineEvent::RoomAssigned => "desk-room-changed",
+        TimelineEvent::RevisionNotApplied => "desk-revision-not-applied",
+        TimelineEvent::Registered => "desk-registration-form-filled-in",
+        TimelineEvent::PayAtHotel if reservation.source.external_id().is_some() => {
+            "desk-recorded-from-another-system"
+        }
+        TimelineEvent::PayAtHotel => "desk-to-paid-at-hotel",
+        TimelineEvent::PaidLater => "desk-paid",
+        TimelineEvent::CardSaved => "desk-card-saved",
+        TimelineEvent::PaymentRequested => "desk-payment-requested-from-guest",
+        TimelineEvent::RoomCancelled => "desk-one-room-cancelled",
+        TimelineEvent::FeesWaived => "desk-fee-waived-booking",
     }
 }
 
@@ -110,24 +119,37 @@ pub(super) fn mails(context: &PageContext, reservation: &Reservation, payments: 
     let mut mails: Vec<(protocol::Timestamp, String)> = Vec::new();
     for TimelineEntry { at: when, event, .. } in &reservation.timeline {
         match event {
-            TimelineEvent::Confirmed => mails.push((*when, "Confirmation".to_owned())),
+            // The other system has confirmed it.
+            TimelineEvent::Confirmed | TimelineEvent::Cancelled
+                if reservation.source.external_id().is_some()
+                    && (*event == TimelineEvent::Confirmed
+                        || reservation.cancelled_by() == Some(CancelledBy::Partner)) => {}
+            TimelineEvent::Confirmed => mails.push((*when, text!(context.locale, "desk-confirmation"))),
             TimelineEvent::Cancelled if reservation.was_confirmed() => {
-                mails.push((*when, "Cancellation".to_owned()));
+                mails.push((*when, text!(context.locale, "desk-cancellation")));
             }
-            TimelineEvent::PaymentRequested => mails.push((*when, "Payment link".to_owned())),
-            TimelineEvent::RoomCancelled => mails.push((*when, "Cancellation of a room".to_owned())),
+            TimelineEvent::PaymentRequested => {
+                mails.push((*when, text!(context.locale, "desk-payment-link")));
+            }
+            TimelineEvent::RoomCancelled => {
+                mails.push((*when, text!(context.locale, "desk-cancellation-of-room")));
+            }
             _ => {}
         }
     }
     for payment in payments {
         if let (Some(when), Some(number)) = (payment.succeeded_at, &payment.receipt_number) {
-            mails.push((when, format!("Receipt {number}")));
+            mails.push((when, text!(context.locale, "desk-receipt-receipt", receipt = number)));
         }
         let refunded = payment.refunds.iter().filter(|refund| refund.status == RefundStatus::Succeeded);
         let by_bank = refunded.filter(|refund| refund.settled_otherwise.is_none());
-        mails.extend(by_bank.filter_map(|refund| Some((refund.settled_at?, "Refund".to_owned()))));
+        mails.extend(
+            by_bank.filter_map(|refund| Some((refund.settled_at?, text!(context.locale, "desk-refund")))),
+        );
     }
-    mails.extend(reservation.link_sent_at.map(|when| (when, "Confirmation with a new link".to_owned())));
+    mails.extend(
+        reservation.link_sent_at.map(|when| (when, text!(context.locale, "desk-confirmation-with-new-link"))),
+    );
     mails.sort_by_key(|(when, _)| std::cmp::Reverse(*when));
     let zone = &reservation.time_zone;
     let mail = |(when, what): (protocol::Timestamp, String)| json!({ "what": what, "at": format::deadline(context.locale, when, zone, context.hotel_now) });

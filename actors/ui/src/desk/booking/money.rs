@@ -18,6 +18,7 @@ use crate::context::{Fields, PageContext};
 use crate::desk::frame::Desk;
 use crate::error::PageError;
 use crate::format::{self, money, parse_amount};
+use crate::text::text;
 
 /// How long a page waits until a payment is recorded.
 const WAIT: Duration = Duration::from_secs(5);
@@ -32,15 +33,22 @@ pub(super) fn view(
 ) -> Value {
     let price = |amount| money(context.locale, Money::new(amount, reservation.currency));
     let is_held = reservation.status() == Status::Held;
-    let due = reservation.totals().due;
-    let methods =
-        HotelMethod::ALL.map(|method| json!({ "name": method.as_str(), "label": method_label(method) }));
+    let (due, from_guest) = (reservation.totals().due, reservation.due_from_guest());
+    let open = reservation.open_invoices().into_iter().map(|(_, open)| open);
+    let first_due = [from_guest].into_iter().chain(open).find(|amount| *amount > 0).unwrap_or(0);
+    let methods = HotelMethod::ALL.map(
+        |method| json!({ "name": method.as_str(), "label": text!(context.locale, method_label(method)) }),
+    );
     let paid = payments.unwrap_or_default().iter().filter(|payment| is_money(payment));
     let refundable = payments.unwrap_or_default().iter().filter(|payment| left(payment) > 0);
+    let invoices =
+        reservation.open_invoices().into_iter().filter(|(one, open)| one.is_on_account && *open > 0);
+    let invoices: Vec<_> = invoices.map(|(one, open)| json!({ "id": one.invoice.id.to_string(), "number": one.invoice.number, "open": price(open), "field": format::amount_field(context.locale, open, reservation.currency) })).collect();
     json!({
-        "missing": payments.is_none(), "due_field": format::amount_field(context.locale, due, reservation.currency),
+        "invoices": invoices, "is_guest_due": from_guest > 0,
+        "missing": payments.is_none(), "due_field": format::amount_field(context.locale, first_due, reservation.currency),
         "due": (due > 0).then(|| price(due)), "methods": methods, "once": token::random_secret("once_"),
-        "card_href": (due > 0 && is_held).then(|| format!("/bookings/{}/pay", reservation.id)),
+        "is_held": is_held, "takes_card": super::card::payable(reservation).is_some(),
         "payments": paid.map(|payment| payment_view(context, desk, payment)).collect::<Vec<_>>(),
         "refundable": refundable.map(|payment| json!({
             "once": token::random_secret("once_"), "payment": payment.id.to_string(), "left": price(left(payment)),
@@ -57,9 +65,20 @@ fn is_money(payment: &Payment) -> bool {
 
 fn method_label(method: HotelMethod) -> &'static str {
     match method {
-        HotelMethod::Cash => "Paid in cash",
-        HotelMethod::CardTerminal => "Paid with the card terminal",
+        HotelMethod::Cash => "desk-paid-in-cash",
+        HotelMethod::CardTerminal => "desk-paid-with-card-terminal",
+        HotelMethod::BankTransfer => "desk-paid-by-bank-transfer",
     }
+}
+
+/// How a payment was made: `Cash`, `Visa ···· 4242`.
+fn method_name(context: &PageContext, payment: &Payment) -> String {
+    let Some(name) = &payment.method else { return text!(context.locale, "desk-card") };
+    let at_hotel = HotelMethod::ALL.into_iter().find(|method| method.label() == name);
+    at_hotel.map_or_else(
+        || name.clone(),
+        |method| text!(context.locale, &format!("desk-method-{}", method.as_str())),
+    )
 }
 
 /// The amount that can still be refunded, in minor units.
@@ -77,17 +96,17 @@ fn is_at_hotel(payment: &Payment) -> bool {
 
 fn payment_view(context: &PageContext, desk: &Desk, payment: &Payment) -> Value {
     let (word, pill) = match payment.status {
-        PaymentStatus::Processing => ("In progress", "heed"),
-        PaymentStatus::RequiresAction => ("Waiting for the guest’s bank", "heed"),
-        PaymentStatus::Succeeded => ("Paid", "good"),
-        PaymentStatus::Failed => ("Failed", ""),
-        PaymentStatus::PartiallyRefunded => ("Partly refunded", ""),
-        PaymentStatus::Refunded => ("Refunded", ""),
+        PaymentStatus::Processing => ("desk-in-progress", "heed"),
+        PaymentStatus::RequiresAction => ("desk-waiting-for-guest-bank", "heed"),
+        PaymentStatus::Succeeded => ("desk-paid", "good"),
+        PaymentStatus::Failed => ("desk-failed", ""),
+        PaymentStatus::PartiallyRefunded => ("desk-partly-refunded", ""),
+        PaymentStatus::Refunded => ("desk-refunded", ""),
     };
     let at = payment.succeeded_at.unwrap_or(payment.created_at);
     json!({
-        "amount": payment.amount.map(|amount| money(context.locale, amount)), "word": word, "pill": pill,
-        "method": payment.method.as_deref().unwrap_or("Card"), "receipt": payment.receipt_number,
+        "amount": payment.amount.map(|amount| money(context.locale, amount)), "word": text!(context.locale, word), "pill": pill,
+        "method": method_name(context, payment), "receipt": payment.receipt_number,
         "at": format::deadline(context.locale, at, &desk.hotel.time_zone, context.hotel_now),
         "refunds": payment.refunds.iter().map(|refund| refund_view(context, payment, refund)).collect::<Vec<_>>(),
         "credit_notes": payment.credit_notes.iter().map(|note| note.number.clone()).collect::<Vec<_>>(),
@@ -97,13 +116,13 @@ fn payment_view(context: &PageContext, desk: &Desk, payment: &Payment) -> Value 
 fn refund_view(context: &PageContext, payment: &Payment, refund: &Refund) -> Value {
     let is_open = refund.status == RefundStatus::Failed && refund.retried_as.is_none();
     let word = match refund.status {
-        RefundStatus::Pending => "on its way",
-        RefundStatus::Succeeded => "refunded",
-        RefundStatus::Failed if is_open => "to be paid out by the hotel",
-        RefundStatus::Failed => "replaced by another refund",
+        RefundStatus::Pending => "desk-on-way",
+        RefundStatus::Succeeded => "desk-refund-done",
+        RefundStatus::Failed if is_open => "desk-to-paid-out",
+        RefundStatus::Failed => "desk-replaced-by-another-refund",
     };
     json!({
-        "amount": money(context.locale, refund.amount), "word": word, "how": refund.settled_otherwise,
+        "amount": money(context.locale, refund.amount), "word": text!(context.locale, word), "how": refund.settled_otherwise,
         "settle": is_open.then(|| json!({ "payment": payment.id.to_string(), "refund": refund.id.to_string() })),
     })
 }
@@ -118,22 +137,19 @@ pub(in crate::desk) async fn take_payment(
     let method = HotelMethod::named(fields.get("method")).ok_or(PageError::BadRequest)?;
     let opened = Opened::of_form(&mut context, path, &fields).await?;
     let Some(paid) = typed_amount(&context, &fields, &opened.reservation) else {
-        context.flash("failed", "Nothing was recorded. Please enter the amount as a number, for example 50.");
+        context.flash("failed", text!(context.locale, "desk-nothing-recorded-enter-amount"));
         return Ok(context.redirect(&opened.href()));
     };
     let step = Money::new(paid.currency.rounding_increment(), paid.currency);
     if paid.amount % step.amount != 0 && paid.amount != opened.reservation.totals().due {
         let step = money(context.locale, step);
-        context.flash(
-            "failed",
-            format!("Nothing was recorded. Amounts in this currency are multiples of {step}."),
-        );
+        context.flash("failed", text!(context.locale, "desk-nothing-recorded-amounts", step = &step));
         return Ok(context.redirect(&opened.href()));
     }
-    match record(&context, &opened.desk.call, &opened.reservation, method, paid, fields.get("once")).await? {
+    match record(&context, &opened.desk.call, &opened.reservation, method, paid, &fields).await? {
         Ok(()) => {
             let paid = money(context.locale, paid);
-            context.flash("", format!("{paid} recorded as paid. The receipt is below."));
+            context.flash("", text!(context.locale, "desk-amount-recorded-as-paid", amount = &paid));
         }
         Err(why) => context.flash("failed", why),
     }
@@ -151,15 +167,15 @@ pub(super) fn typed_amount(
     (typed.at_least == typed.at_most && typed.at_most > 0).then(|| Money::new(typed.at_most, currency))
 }
 
-/// Records a payment, and waits until it has a receipt. The error says why there is none. `once` is the form's
-/// own: sent twice, it records one payment.
+/// Records a payment, and waits until it has a receipt. The error says why there is none. A form that is sent twice
+/// records one payment.
 pub(in crate::desk) async fn record(
     context: &PageContext,
     call: &Call,
     reservation: &Reservation,
     method: HotelMethod,
     amount: Money,
-    once: &str,
+    fields: &Fields,
 ) -> Result<Result<(), String>, PageError> {
     let bank = &context.site.dependencies.bank;
     let mode = match bank.test {
@@ -174,13 +190,14 @@ pub(in crate::desk) async fn record(
         method,
         amount: Some(amount),
         mode,
+        invoice: fields.get("invoice").parse().ok(),
     };
-    let keyed = call.with_key("desk payment", &reservation.id.to_string(), once);
+    let keyed = call.with_key("desk payment", &reservation.id.to_string(), fields.get("once"));
     let payment = match client.call(&keyed, request).await {
         Ok(payment) => payment,
         Err(Failure::Refused(refusal)) => return Ok(Err(refusal.explain(context))),
         Err(Failure::KeyReused) => {
-            return Ok(Err("This payment was sent before. Please check the payments below.".to_owned()));
+            return Ok(Err(text!(context.locale, "desk-payment-sent-before-check")));
         }
         Err(failure) => return Err(failure.into()),
     };
@@ -188,12 +205,8 @@ pub(in crate::desk) async fn record(
     let call = Call { deadline, ..call.clone() };
     let recorded = client.call(&call, AwaitPayment { payment, refund: None }).await?;
     Ok(match recorded.status {
-        PaymentStatus::Failed => {
-            Err("The payment was not recorded: this amount is not due. Please check the folio.".to_owned())
-        }
-        PaymentStatus::Processing => {
-            Err("This is taking longer than usual. Please reload this page in a moment.".to_owned())
-        }
+        PaymentStatus::Failed => Err(text!(context.locale, "desk-payment-not-recorded-amount")),
+        PaymentStatus::Processing => Err(text!(context.locale, "desk-taking-longer-than-usual")),
         _ => {
             await_report(context, &call, reservation, payment).await?;
             Ok(())
@@ -202,7 +215,7 @@ pub(in crate::desk) async fn record(
 }
 
 /// Waits until reservations has the payment, which payments reports a moment later. Otherwise the next page would still show it as due.
-async fn await_report(
+pub(super) async fn await_report(
     context: &PageContext,
     call: &Call,
     reservation: &Reservation,
@@ -228,7 +241,7 @@ pub(in crate::desk) async fn give_refund(
 ) -> Result<Response, PageError> {
     let opened = Opened::of_form(&mut context, path, &fields).await?;
     let Some(amount) = typed_amount(&context, &fields, &opened.reservation) else {
-        context.flash("failed", "Nothing was refunded. Please enter the amount as a number, for example 50.");
+        context.flash("failed", text!(context.locale, "desk-nothing-refunded-enter-amount"));
         return Ok(context.redirect(&opened.href()));
     };
     let call = opened.desk.call.with_key("desk refund", fields.get("payment"), fields.get("once"));
@@ -237,11 +250,10 @@ pub(in crate::desk) async fn give_refund(
     let request = RequestRefund { payment, amount: Some(amount.amount), reason, is_correction };
     let refunded = context.site.dependencies.client.call(&call, request).await;
     if let Err(Failure::KeyReused) = refunded {
-        context
-            .flash("failed", "This refund was sent before with another amount. Please check the payments.");
+        context.flash("failed", text!(context.locale, "desk-refund-sent-before"));
         return Ok(context.redirect(&opened.href()));
     }
-    let text = format!("{} refunded.", money(context.locale, amount));
+    let text = text!(context.locale, "desk-amount-refunded", amount = money(context.locale, amount));
     opened.show_result(context, refunded.map(|_| text), "")
 }
 
@@ -259,24 +271,24 @@ pub(in crate::desk) async fn settle(
         note: fields.get("note").to_owned(),
     };
     let settled = context.site.dependencies.client.call(&opened.desk.call, request).await;
-    opened.show_result(context, settled.map(|()| "The refund is recorded as paid out.".to_owned()), "")
+    let result = settled.map(|()| text!(context.locale, "desk-refund-recorded-as-paid"));
+    opened.show_result(context, result, "")
 }
 
 impl Explain for Refusal {
     fn explain(&self, context: &PageContext) -> String {
         match self {
             Self::PaymentOpen(_) => {
-                "A payment by card is in progress for this booking. Please wait until it has succeeded or failed."
-                    .to_owned()
+                text!(context.locale, "desk-payment-by-card")
             }
-            Self::MoreThanLeft { left: 0 } => "All of this payment has been refunded already.".to_owned(),
+            Self::MoreThanLeft { left: 0 } => text!(context.locale, "desk-all-of-payment-refunded"),
             Self::MoreThanLeft { .. } => {
-                "Nothing was refunded: the amount exceeds the refundable balance of the payment.".to_owned()
+                text!(context.locale, "desk-nothing-refunded-amount-exceeds")
             }
-            Self::RefundNotFailed => "This refund has already been handled.".to_owned(),
+            Self::RefundNotFailed => text!(context.locale, "desk-refund-already-handled"),
             refusal => {
                 tracing::debug!(request_id = context.request_id(), %refusal, "payments refused");
-                format!("This was not possible: {refusal}.")
+                text!(context.locale, "desk-not-possible-refusal", refusal = refusal.to_string())
             }
         }
     }

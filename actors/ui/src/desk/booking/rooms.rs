@@ -11,9 +11,9 @@ use serde_json::{Value, json};
 use super::Opened;
 use crate::context::{Fields, PageContext};
 use crate::desk::frame::Desk;
-use crate::desk::words::count;
 use crate::error::PageError;
 use crate::format::{self, amount, parse_amount};
+use crate::text::text;
 use crate::{party, recent_sign_in};
 
 /// Empty for a booking of one room without a guest of its own.
@@ -25,8 +25,8 @@ pub(super) async fn view(context: &PageContext, desk: &Desk, reservation: &Reser
     let room = |stay: &Stay, is_cancelled: bool, cancel: Option<Value>| {
         json!({
             "number": stay.number, "name": stay.room_name, "plan": stay.plan_name, "guest": stay.guest_name,
-            "people": count(stay.guests(), "guest"), "ages": party::ages(locale.in_english(), &stay.children),
-            "dates": format!("{} to {}", format::day_month(locale, stay.check_in()), format::day_month(locale, stay.check_out())),
+            "people": text!(context.locale, "guests", guests = stay.guests()), "ages": party::ages(locale, &stay.children),
+            "dates": text!(context.locale, "desk-from-to-to", from = format::day_month(locale, stay.check_in()), to = format::day_month(locale, stay.check_out())),
             "price": amount(locale, price(stay), reservation.currency), "is_cancelled": is_cancelled, "cancel": cancel,
         })
     };
@@ -73,7 +73,8 @@ pub(in crate::desk) async fn name_guest(
     let name = Some(fields.get("guest_name").to_owned()).filter(|name| !name.is_empty());
     let request = Modify { guest_names: vec![(stay, name)], ..Modify::new(opened.reservation.id) };
     let changed = context.site.dependencies.client.call(&opened.desk.call, request).await;
-    opened.show_result(context, changed.map(|_| "The guest’s name has been saved.".to_owned()), "")
+    let result = changed.map(|_| text!(context.locale, "desk-guest-name-saved"));
+    opened.show_result(context, result, "")
 }
 
 #[handler]
@@ -88,7 +89,7 @@ pub(in crate::desk) async fn cancel_room(
         _ if fields.get("fee").is_empty() => 0,
         Some(bounds) if bounds.at_least == bounds.at_most => bounds.at_most,
         _ => {
-            context.flash("failed", "The room is not cancelled yet. Please enter the fee as a number.");
+            context.flash("failed", text!(context.locale, "desk-room-not-cancelled-yet"));
             return Ok(context.redirect(&opened.href()));
         }
     };
@@ -102,11 +103,12 @@ pub(in crate::desk) async fn cancel_room(
     recent_sign_in::require(&context, &opened.desk.call, request.reservation, action).await?;
     let cancelled = context.site.dependencies.client.call(&opened.desk.call, request).await;
     let text = |cancelled: ChangedReservation| match cancelled.change.refund {
-        0 => "The room has been cancelled.".to_owned(),
+        0 => text!(context.locale, "desk-room-cancelled"),
         refund => {
             let refund = amount(locale, refund, currency);
-            format!("The room has been cancelled. {refund} will be refunded to the guest.")
+            text!(context.locale, "desk-room-cancelled-refund-will", refund = &refund)
         }
     };
-    opened.show_result(context, cancelled.map(text), "")
+    let result = cancelled.map(text);
+    opened.show_result(context, result, "")
 }

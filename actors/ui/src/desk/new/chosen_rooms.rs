@@ -34,7 +34,7 @@ pub(super) fn read(fields: &Fields, hotel: &Hotel, stay: StayDates) -> Vec<RoomC
             stay,
             rooms: field("rooms").parse().unwrap_or(0),
             guests: field("guests").parse().unwrap_or(0),
-            children: super::read_ages(field("children")),
+            children: crate::desk::words::read_ages(field("children")),
         })
     };
     filled(fields).filter_map(choice).collect()

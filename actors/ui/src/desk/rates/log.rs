@@ -1,25 +1,33 @@
 //! The latest changes of the calendar, in words.
 
 use contracts::reservations::{CalendarChange, RecordedChange};
-use domain::Currency;
+use domain::{Currency, Days};
 use serde_json::{Value, json};
 
 use crate::context::PageContext;
 use crate::desk::frame::Desk;
-use crate::desk::words::count;
+use crate::desk::words;
+use crate::desk::words::MONDAY;
 use crate::format::{self, amount};
+use crate::text::text;
 
 pub(super) fn view(context: &PageContext, desk: &Desk, recorded: &RecordedChange) -> Value {
-    let room = desk.hotel.room_types.iter().find(|room| room.id == recorded.room_type);
-    let day = |date| format::day_month(context.locale, date);
-    let nights = match recorded.nights {
-        nights if nights.from == nights.to => day(nights.from),
-        nights => format!("{} to {}", day(nights.from), day(nights.to)),
-    };
+    let rooms: Vec<_> = recorded.room_types.iter().map(|id| desk.room_type_name(*id)).collect();
+    let mut nights = words::nights(context, recorded.nights);
+    if let Some(edit) = recorded.edits.first().filter(|edit| edit.weekdays != Days::ALL.weekdays) {
+        let days = (0..7)
+            .filter(|day| edit.weekdays >> day & 1 == 1)
+            .map(|day| format::weekday(context.locale, MONDAY.plus_days(day)));
+        nights = format!("{nights} ({})", days.collect::<Vec<_>>().join(", "));
+    }
+    let what = recorded.edits.first().map_or_else(
+        || text!(context.locale, "desk-different-values-by-night"),
+        |edit| text(context, desk.hotel.currency, &edit.change),
+    );
     let own = context.session.user.as_ref().is_some_and(|user| user.user == recorded.by);
     json!({
-        "number": recorded.number, "room": room.map(|room| room.name.as_str()), "nights": nights,
-        "what": text(context, desk.hotel.currency, &recorded.change), "undone": recorded.undone, "own": own,
+        "number": recorded.number, "room": rooms.join(", "), "nights": nights,
+        "what": what, "undone": recorded.undone, "own": own,
         "at": format::deadline(context.locale, recorded.at, &desk.hotel.time_zone, context.hotel_now),
     })
 }
@@ -28,23 +36,29 @@ fn text(context: &PageContext, currency: Currency, change: &CalendarChange) -> S
     let mut parts = Vec::new();
     for (_, price) in &change.prices {
         parts.push(match price {
-            Some(price) => format!("price {}", amount(context.locale, *price, currency)),
-            None => "standard price".to_owned(),
+            Some(price) => {
+                text!(context.locale, "desk-price-amount", amount = amount(context.locale, *price, currency))
+            }
+            None => text!(context.locale, "desk-standard-price"),
         });
     }
     parts.extend(change.rooms.map(|rooms| match rooms {
-        Some(rooms) => count(rooms, "room"),
-        None => "standard number of rooms".to_owned(),
+        Some(rooms) => text!(context.locale, "rooms", rooms = rooms),
+        None => text!(context.locale, "desk-standard-number-of-rooms"),
     }));
     let choice = |value: Option<bool>, closed: &str, open: &str| {
-        value.map(|is_closed| if is_closed { closed.to_owned() } else { open.to_owned() })
+        value.map(|is_closed| text!(context.locale, if is_closed { closed } else { open }))
     };
-    parts.extend(choice(change.stop_sell, "closed for sale", "open for sale"));
+    parts.extend(choice(change.stop_sell, "desk-closed-for-sale-inline", "desk-open-for-sale"));
     parts.extend(change.min_stay.map(|nights| match nights {
-        0 | 1 => "no minimum stay".to_owned(),
-        nights => format!("minimum stay {}", count(nights, "night")),
+        0 | 1 => text!(context.locale, "desk-no-minimum-stay"),
+        nights => text!(
+            context.locale,
+            "desk-minimum-stay-nights",
+            nights = text!(context.locale, "nights", nights = nights)
+        ),
     }));
-    parts.extend(choice(change.closed_to_arrival, "no arrivals", "arrivals allowed"));
-    parts.extend(choice(change.closed_to_departure, "no departures", "departures allowed"));
+    parts.extend(choice(change.closed_to_arrival, "desk-no-arrivals-inline", "desk-arrivals-allowed"));
+    parts.extend(choice(change.closed_to_departure, "desk-no-departures-inline", "desk-departures-allowed"));
     parts.join(", ")
 }

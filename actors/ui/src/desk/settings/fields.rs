@@ -4,7 +4,10 @@ use domain::{Bed, Hotel, MealPlan, Penalty, RoomType};
 use serde_json::{Value, json};
 
 use crate::context::{Fields, PageContext};
+use crate::desk::words::MONDAY;
+use crate::format::Locale;
 use crate::format::{self, parse_amount};
+use crate::text::text;
 
 /// Empty lines for further rates.
 const SPARE: usize = 1;
@@ -76,7 +79,7 @@ pub(super) fn room_values(
         };
         let (percent, nights) = match plan.map(|plan| plan.cancellation.penalty) {
             Some(Penalty::Percent(percent)) => (Some(percent.to_string()), None),
-            Some(Penalty::Nights(nights)) => (None, Some(crate::desk::words::count(nights, "night"))),
+            Some(Penalty::Nights(nights)) => (None, Some(text!(context.locale, "nights", nights = nights))),
             None => (None, None),
         };
         let amount = |amount| format::amount_field(context.locale, amount, hotel.currency);
@@ -95,12 +98,14 @@ pub(super) fn room_values(
         json!({ "value": value(typed, &name, details.count(kind).to_string()), "name": name, "kind": kind.as_str() })
     };
     let season = room.map(|room| room.season.clone()).unwrap_or_default();
-    let factors = |names: &[&str], factors: &[u16]| -> Vec<Value> {
-        let field = |(name, factor): (&&str, &u16)| json!({ "name": name, "value": value(typed, name, (f64::from(*factor) / 10.0).to_string()) });
-        names.iter().zip(factors).map(field).collect()
+    let months = (1..=12).map(|month| text!(context.locale, &format!("desk-month-{month}"))).collect();
+    let weekdays = (0..7).map(|day| format::weekday(context.locale, MONDAY.plus_days(day))).collect();
+    let factors = |names: &[&str], labels: Vec<String>, factors: &[u16]| -> Vec<Value> {
+        let field = |((name, label), factor): ((&&str, String), &u16)| json!({ "name": name, "label": label, "value": value(typed, name, (f64::from(*factor) / 10.0).to_string()) });
+        names.iter().zip(labels).zip(factors).map(field).collect()
     };
     json!({
-        "factors": [factors(&MONTHS, &season.months), factors(&WEEKDAYS, &season.weekdays)],
+        "factors": [factors(&MONTHS, months, &season.months), factors(&WEEKDAYS, weekdays, &season.weekdays)],
         "cots": value(typed, "cots", of(|room| room.cots.to_string(), "0")),
         "description": value(typed, "description", details.description.as_str()),
         "size": value(typed, "size_m2", details.size_m2.map(|size| size.to_string()).unwrap_or_default()),
@@ -114,7 +119,7 @@ pub(super) fn room_values(
 
 /// The meal plans to select: name and label.
 pub(super) fn meal_plans(context: &PageContext) -> [Value; 5] {
-    let locale = context.locale.in_english();
+    let locale = context.locale;
     MealPlan::ALL.map(|plan| json!({ "name": plan.as_str(), "label": guest_texts::meals(locale, plan) }))
 }
 
@@ -222,56 +227,68 @@ pub(super) fn rate_plan_bodies(plans: &[Value]) -> Vec<Value> {
 }
 
 /// An invalid field in the words of the form. `pointer` is that of the request's body.
-pub(in crate::desk) fn explain(pointer: &str, detail: &str) -> String {
-    let parts: Vec<&str> = pointer.split('/').filter(|part| !part.is_empty()).collect();
-    let line = parts
-        .iter()
-        .find_map(|part| part.parse::<usize>().ok())
-        .map(|index| format!(" in line {}", index + 1));
-    let name = parts.iter().rfind(|part| part.parse::<usize>().is_err()).copied().unwrap_or_default();
-    if parts.first() == Some(&"season") {
-        return "Season and weekday factors: enter percentages from 10 to 1000.".to_owned();
+pub(in crate::desk) fn explain(locale: Locale, pointer: &str, detail: &str) -> String {
+    if pointer.starts_with("/season") {
+        return text!(locale, "desk-season-and-weekday-factors-enter");
     }
-    let detail = if name.ends_with("amount") { "please type an amount, such as 120" } else { detail };
+    let detail = if pointer.ends_with("amount") { &text!(locale, "desk-type-amount-such") } else { detail };
+    format!("{}: {detail}.", label(locale, pointer))
+}
+
+/// The name of the field at a pointer, with its line.
+pub(super) fn label(locale: Locale, pointer: &str) -> String {
+    let line = pointer.split('/').find_map(|part| part.parse::<usize>().ok());
+    let name = pointer.split('/').rfind(|part| part.parse::<usize>().is_err()).unwrap_or_default();
     let label = match name {
-        "name" => "Name",
-        "address" => "Address",
-        "city" => "City",
-        "postcode" => "Postcode",
-        "region" => "Region or island",
-        "time_zone" => "Time zone",
-        "stars" => "Stars",
-        "email" => "Email",
-        "description" => "Description",
-        "amenities" => "Amenities",
-        "photos" => "Photos",
-        "check_in_time" => "Check-in from",
-        "check_out_time" => "Check-out until",
-        "day_end_time" => "Business day ends at",
-        "phone" => "Phone for guests",
-        "vat_id" => "VAT ID",
-        "percent" => "Percent",
-        "valid_from" => "First night",
-        "valid_until" => "Last night",
-        "meal_amount" => "Meals per guest",
-        "exempt_below_age" => "Exempt under age",
-        "max_nights" => "Maximum nights",
-        "tourist_taxes" => "Tourist taxes",
-        "cots" => "Cots",
-        "beds" => "Beds",
-        "size_m2" => "Size",
-        "colour" => "Colour",
-        "translations" | "text" => "Translations",
-        "derived_from" | "seasonal_amounts" => "Price rules",
-        "sleeps" => "Guests per room",
-        "rooms" => "Number of rooms",
-        "amount" => "Price",
-        "meal_plan" => "Meals",
-        "free_until_hours" => "Free cancellation",
-        "penalty_percent" | "penalty_nights" => "Cancellation fee",
-        "steps" | "hours_before" => "Later cancellation fees",
-        "rate_plans" => "Rates",
-        _ => "Field",
+        "name" => "desk-name",
+        "address" => "desk-address",
+        "city" => "desk-city",
+        "postcode" => "desk-postcode",
+        "region" => "desk-region-or-island",
+        "time_zone" => "desk-time-zone",
+        "stars" => "desk-stars",
+        "email" => "desk-email",
+        "description" => "desk-description",
+        "amenities" => "desk-amenities",
+        "photos" => "desk-photos",
+        "check_in_time" => "desk-check-in-from",
+        "check_out_time" => "desk-check-out-until",
+        "day_end_time" => "desk-business-day-ends-at",
+        "phone" => "desk-phone-for-guests",
+        "vat_id" => "desk-vat-id",
+        "legal_name" => "desk-legal-name",
+        "prefix" => "desk-prefix-of-numbers",
+        "first_number" => "desk-first-number",
+        "payment_days" => "desk-days-to-pay",
+        "iban" => "desk-iban",
+        "bic" => "desk-bic",
+        "footer" => "desk-legal-notices",
+        "percent" => "desk-percent",
+        "valid_from" => "desk-first-night",
+        "valid_until" => "desk-last-night",
+        "meal_amount" => "desk-meals-per-guest-settings",
+        "exempt_below_age" => "desk-exempt-under-age",
+        "max_nights" => "desk-maximum-nights",
+        "tourist_taxes" => "desk-tourist-taxes",
+        "cots" => "desk-cots",
+        "beds" => "desk-beds",
+        "size_m2" => "desk-size",
+        "colour" => "desk-colour",
+        "translations" | "text" => "desk-translations",
+        "derived_from" | "seasonal_amounts" => "desk-price-rules",
+        "sleeps" => "desk-guests-per-room",
+        "rooms" => "desk-number-of-rooms",
+        "amount" => "desk-price",
+        "meal_plan" => "desk-meals",
+        "free_until_hours" => "desk-free-cancellation",
+        "penalty_percent" | "penalty_nights" => "desk-cancellation-fee",
+        "steps" | "hours_before" => "desk-later-cancellation-fees",
+        "rate_plans" => "desk-rates",
+        _ => "desk-field",
     };
-    format!("{label}{}: {detail}.", line.unwrap_or_default())
+    let label = text!(locale, label);
+    line.map_or_else(
+        || label.clone(),
+        |index| text!(locale, "desk-label-in-line-number", label = &label, number = index + 1),
+    )
 }

@@ -13,121 +13,123 @@ use super::{Property, outcome};
 use crate::context::{Fields, PageContext};
 use crate::desk::frame::{Desk, Section};
 use crate::error::PageError;
+use crate::format::Locale;
+use crate::text::text;
 
-const WEEKDAYS: Column = Column("weekdays", "Only on", Kind::Weekdays);
-const FIRST_NIGHT: Column = Column("valid_from", "First night", Kind::Date);
-const LAST_NIGHT: Column = Column("valid_until", "Last night", Kind::Date);
-const MIN_STAY: Column = Column("min_stay", "Minimum nights", Kind::Number);
-const PRICE: Column = Column("amount", "Price per night", Kind::Amount);
+const WEEKDAYS: Column = Column("weekdays", "desk-only-on", Kind::Weekdays);
+const FIRST_NIGHT: Column = Column("valid_from", "desk-first-night", Kind::Date);
+const LAST_NIGHT: Column = Column("valid_until", "desk-last-night", Kind::Date);
+const MIN_STAY: Column = Column("min_stay", "desk-minimum-nights", Kind::Number);
+const PRICE: Column = Column("amount", "desk-price-per-night", Kind::Amount);
 
 const ADULTS: Table = Table {
     member: "adult_amounts",
-    title: "Prices by number of adults",
-    hint: "The price of the whole room. Other numbers of adults pay the standard price, but never less than fewer adults.",
+    title: "desk-prices-by-number",
+    hint: "desk-price-of-whole-room",
     rows_max: 20,
-    columns: &[Column("adults", "Adults", Kind::Number), PRICE],
+    columns: &[Column("adults", "desk-adults", Kind::Number), PRICE],
 };
 const DERIVATION: Table = Table {
     member: "derived_from",
-    title: "Derive from another rate",
-    hint: "This rate then follows all prices of the other one, and has none of its own. Fill in one difference, such as -10 for less.",
+    title: "desk-derive-from-another-rate",
+    hint: "desk-rate-then-follows-all",
     rows_max: 1,
     columns: &[
-        Column("rate_plan", "Base rate", Kind::RatePlan),
-        Column("percent", "Percent", Kind::Decimal),
-        Column("amount", "Per room and night", Kind::Amount),
-        Column("amount_per_person", "Per person and night", Kind::Amount),
+        Column("rate_plan", "desk-base-rate", Kind::RatePlan),
+        Column("percent", "desk-percent", Kind::Decimal),
+        Column("amount", "desk-per-room-and-night", Kind::Amount),
+        Column("amount_per_person", "desk-per-person-and-night", Kind::Amount),
     ],
 };
 /// Its columns are members of the rate plan itself.
 const AVAILABILITY: Table = Table {
     member: "availability",
-    title: "Advance purchase and codes",
-    hint: "Set a minimum for an early-booking rate, and a maximum for a last-minute rate.",
+    title: "desk-advance-purchase-and-codes",
+    hint: "desk-set-minimum-for-early",
     rows_max: 1,
     columns: &[
-        Column("min_advance_days", "Minimum days before arrival", Kind::Number),
-        Column("max_advance_days", "Maximum days before arrival", Kind::Number),
-        Column("excludes_promotions", "Promotion codes do not apply", Kind::Flag),
+        Column("min_advance_days", "desk-minimum-days-before-arrival", Kind::Number),
+        Column("max_advance_days", "desk-maximum-days-before-arrival", Kind::Number),
+        Column("excludes_promotions", "desk-promotion-codes-do-not", Kind::Flag),
     ],
 };
 const RULES: [Table; 7] = [
     ADULTS,
     Table {
         member: "child_amounts",
-        title: "Prices for children",
-        hint: "Added to the room for each child. List the youngest first. Older children pay as adults.",
+        title: "desk-prices-for-children",
+        hint: "desk-added-to-room",
         rows_max: 6,
-        columns: &[Column("below_age", "Under the age of", Kind::Number), PRICE],
+        columns: &[Column("below_age", "desk-under-age-of", Kind::Number), PRICE],
     },
     Table {
         member: "seasonal_amounts",
-        title: "Season and weekday prices",
-        hint: "They replace the standard price. If several rows contain a night, the last one applies. A price in the calendar overrides them.",
+        title: "desk-season-and-weekday-prices",
+        hint: "desk-they-replace-standard-price",
         rows_max: 40,
         columns: &[FIRST_NIGHT, LAST_NIGHT, WEEKDAYS, PRICE],
     },
     DERIVATION,
     Table {
         member: "stay_discounts",
-        title: "Discounts for longer stays",
-        hint: "The discount applies to all nights.",
+        title: "desk-discounts-for-longer-stays",
+        hint: "desk-discount-applies-to-all",
         rows_max: 6,
-        columns: &[MIN_STAY, Column("percent", "Discount in %", Kind::Decimal)],
+        columns: &[MIN_STAY, Column("percent", "desk-discount-in", Kind::Decimal)],
     },
     Table {
         member: "restrictions",
-        title: "Restrictions",
-        hint: "For stays that begin on these days; “No departure” is for stays that end on them. Without dates and weekdays, a row always applies.",
+        title: "desk-restrictions",
+        hint: "desk-for-stays-begin",
         rows_max: 20,
         columns: &[
-            Column("valid_from", "First day", Kind::Date),
-            Column("valid_until", "Last day", Kind::Date),
+            Column("valid_from", "desk-first-day", Kind::Date),
+            Column("valid_until", "desk-last-day", Kind::Date),
             WEEKDAYS,
             MIN_STAY,
-            Column("max_stay", "Maximum nights", Kind::Number),
-            Column("closed_to_arrival", "No arrival", Kind::Flag),
-            Column("closed_to_departure", "No departure", Kind::Flag),
+            Column("max_stay", "desk-maximum-nights", Kind::Number),
+            Column("closed_to_arrival", "desk-no-arrival", Kind::Flag),
+            Column("closed_to_departure", "desk-no-departure", Kind::Flag),
         ],
     },
     AVAILABILITY,
 ];
 const UNITS: Kind = Kind::Choice(&[
-    ("stay", "Stay"),
-    ("night", "Night"),
-    ("person", "Person"),
-    ("person_night", "Person and night"),
+    ("stay", "desk-stay"),
+    ("night", "desk-night"),
+    ("person", "desk-person"),
+    ("person_night", "desk-person-and-night"),
 ]);
 const OF_HOTEL: [Table; 2] = [
     Table {
         member: "extras",
-        title: "Extras",
-        hint: "Guests choose them at checkout or later. They are not part of cancellation fees. Bookings keep the extras and prices that they have.",
+        title: "desk-extras",
+        hint: "desk-guests-choose-them",
         rows_max: 20,
         columns: &[
-            Column("name", "Name", Kind::Text),
-            Column("amount", "Price", Kind::Amount),
-            Column("per", "Per", UNITS),
-            Column("max_quantity", "Maximum per booking", Kind::Number),
-            Column("tax/name", "Tax", Kind::Text),
-            Column("tax/percent", "Tax in %", Kind::Decimal),
-            Column("tax/included", "Tax is included", Kind::Flag),
+            Column("name", "desk-name", Kind::Text),
+            Column("amount", "desk-price", Kind::Amount),
+            Column("per", "desk-per", UNITS),
+            Column("max_quantity", "desk-maximum-per-booking", Kind::Number),
+            Column("tax/name", "desk-tax", Kind::Text),
+            Column("tax/percent", "desk-tax-in", Kind::Decimal),
+            Column("tax/included", "desk-tax-included", Kind::Flag),
         ],
     },
     Table {
         member: "promotions",
-        title: "Promotion codes",
-        hint: "Fill in a percentage or an amount. Guests enter the code on your hotel’s page, or follow a link to it that ends in ?promo_code=CODE.",
+        title: "desk-promotion-codes",
+        hint: "desk-fill-in-percentage",
         rows_max: 100,
         columns: &[
-            Column("code", "Code", Kind::Text),
-            Column("percent", "Discount in %", Kind::Decimal),
-            Column("amount", "Discount per room and night", Kind::Amount),
+            Column("code", "desk-code", Kind::Text),
+            Column("percent", "desk-discount-in", Kind::Decimal),
+            Column("amount", "desk-discount-per-room", Kind::Amount),
             FIRST_NIGHT,
             LAST_NIGHT,
             WEEKDAYS,
             MIN_STAY,
-            Column("book_until", "Book by", Kind::Date),
+            Column("book_until", "desk-book-by", Kind::Date),
         ],
     },
 ];
@@ -152,12 +154,14 @@ pub(in crate::desk) async fn extras(
         match outcome(&mut context, &desk, property.patch(&[], &json!(body), typed).await?, "/hotel/extras")?
         {
             Ok(response) => return Ok(response),
-            Err(problem) => errors = explain(&problem, &[]),
+            Err(problem) => errors = explain(context.locale, &problem, &[]),
         }
     }
     let stored = |table: &Table| property.json[table.member].as_array().cloned().unwrap_or_default();
-    let tables = OF_HOTEL.iter().map(|table| table.view(&stored(table), typed, currency, &[]));
-    page(&mut context, &desk, "Extras and promotion codes", "", tables.collect(), errors)
+    let tables =
+        OF_HOTEL.iter().map(|table| table.view(context.locale, &stored(table), typed, currency, &[]));
+    let (title, tables) = (text!(context.locale, "desk-extras-and-promotion-codes"), tables.collect());
+    page(&mut context, &desk, &title, "", tables, errors)
 }
 
 /// Shows the rules of a rate plan, and saves them if the form was posted.
@@ -177,8 +181,10 @@ pub(in crate::desk) async fn rules(
         plans.iter().map(|plan| plan["name"].as_str().unwrap_or_default().to_owned()).collect();
     let at = names.iter().position(|name| *name == plan.name).ok_or(PageError::NotFound)?;
     let others: Vec<&str> = names.iter().map(String::as_str).filter(|name| *name != plan.name).collect();
-    let tables =
-        RULES.iter().map(|table| table.view(&rows(table, &plans[at]), typed, currency, &others)).collect();
+    let tables = RULES
+        .iter()
+        .map(|table| table.view(context.locale, &rows(table, &plans[at]), typed, currency, &others))
+        .collect();
     let mut errors = Vec::new();
     if let Some(typed) = typed {
         RULES.iter().for_each(|table| set_rows(table, &mut plans[at], table.items(typed, currency)));
@@ -187,11 +193,11 @@ pub(in crate::desk) async fn rules(
             .await?;
         match outcome(&mut context, &desk, saved, &format!("/hotel/rates/{id}"))? {
             Ok(response) => return Ok(response),
-            Err(problem) => errors = explain(&problem, &names),
+            Err(problem) => errors = explain(context.locale, &problem, &names),
         }
     }
     let price = crate::format::amount(context.locale, plan.amount, currency);
-    let about = format!("The standard price is {price} per night. Changes apply to new bookings.");
+    let about = text!(context.locale, "desk-standard-price-price-per", price = &price);
     page(&mut context, &desk, &format!("{}: {}", room.name, plan.name), &about, tables, errors)
 }
 
@@ -246,17 +252,17 @@ fn set_rows(table: &Table, plan: &mut Value, mut rows: Vec<Value>) {
 }
 
 /// The invalid fields of a problem in the words of the tables. `names` has the rate plans that were sent.
-fn explain(problem: &Problem, names: &[String]) -> Vec<String> {
+fn explain(locale: Locale, problem: &Problem, names: &[String]) -> Vec<String> {
     let in_tables = |path: &[&str], detail: &str| match RULES
         .iter()
         .chain(&OF_HOTEL)
         .find(|table| path.first() == Some(&table.member))
     {
         Some(table) if table.member == ADULTS.member => {
-            format!("{}: enter a number from 1 to 20 and an amount in each row.", table.title)
+            text!(locale, "desk-title-enter-number", title = text!(locale, table.title))
         }
-        Some(table) => table.explain(&path[1..], detail),
-        None => AVAILABILITY.explain(path, detail),
+        Some(table) => table.explain(locale, &path[1..], detail),
+        None => AVAILABILITY.explain(locale, path, detail),
     };
     let errors =
         problem.errors().iter().map(
@@ -267,7 +273,7 @@ fn explain(problem: &Problem, names: &[String]) -> Vec<String> {
                         .parse()
                         .ok()
                         .and_then(|index: usize| names.get(index))
-                        .map_or("Rate", String::as_str);
+                        .map_or("desk-rate", String::as_str);
                     format!("{name} · {}", in_tables(path, &error.detail))
                 }
                 path => in_tables(path, &error.detail),
@@ -287,5 +293,5 @@ pub(super) fn page(
     errors: Vec<String>,
 ) -> Result<Response, PageError> {
     let view = json!({ "heading": title, "about": about, "tables": tables, "errors": errors, "version": desk.version });
-    desk.page(context, "desk/tables.html", Section::Hotel, title, view)
+    desk.titled_page(context, "desk/tables.html", Section::Hotel, title, view)
 }

@@ -6,12 +6,14 @@ use serde_json::{Value, json};
 use super::fields::{decimal, number};
 use crate::context::Fields;
 use crate::format::{self, Locale, parse_amount};
+use crate::text::text;
 
 /// The values of `weekdays` in the REST API.
 const WEEKDAYS: [&str; 7] = ["monday", "tuesday", "wednesday", "thursday", "friday", "saturday", "sunday"];
 /// Empty rows for further items.
 const SPARE: usize = 2;
 
+/// Its title, its hint and all labels are keys of messages.
 pub(super) struct Table {
     /// The name of the list in the REST API.
     pub member: &'static str,
@@ -44,11 +46,13 @@ impl Table {
     /// The table in a template, with the `stored` items unless the form was `typed`.
     pub fn view(
         &self,
+        locale: Locale,
         stored: &[Value],
         typed: Option<&Fields>,
         currency: Currency,
         rate_plans: &[&str],
     ) -> Value {
+        let title = text!(locale, self.title);
         let count =
             typed.map_or(stored.len() + SPARE, |typed| typed.all(self.member).count()).min(self.rows_max);
         let cell = |row: usize, Column(member, label, kind): &Column| {
@@ -66,20 +70,30 @@ impl Table {
                 Kind::Number | Kind::Decimal | Kind::Amount => ("number", json!([])),
                 Kind::Date => ("date", json!([])),
                 Kind::Flag => ("flag", json!([])),
-                Kind::Weekdays => ("weekdays", json!(WEEKDAYS.map(|day| (day, &day[..2])))),
-                Kind::Choice(options) => ("choice", json!(options)),
+                Kind::Weekdays => ("weekdays", json!(WEEKDAYS)),
+                Kind::Choice(options) => (
+                    "choice",
+                    options.iter().map(|(value, label)| json!([value, text!(locale, label)])).collect(),
+                ),
                 Kind::RatePlan => ("choice", rate_plans.iter().map(|name| json!([name, name])).collect()),
             };
-            let label = format!("{}, row {}: {label}", self.title, row + 1);
+            let label = text!(
+                locale,
+                "desk-title-row-number-label",
+                title = &title,
+                number = row + 1,
+                label = text!(locale, label)
+            );
             json!({ "name": name, "label": label, "kind": kind, "options": options, "value": values.concat(), "values": values })
         };
         let heading = |Column(_, label, kind): &Column| {
-            if *kind == Kind::Amount { format!("{label} ({currency})") } else { (*label).to_owned() }
+            let label = text!(locale, label);
+            if *kind == Kind::Amount { format!("{label} ({currency})") } else { label }
         };
         let rows: Vec<Vec<_>> =
             (0..count).map(|row| self.columns.iter().map(|column| cell(row, column)).collect()).collect();
         let headings: Vec<_> = self.columns.iter().map(heading).collect();
-        json!({ "member": self.member, "title": self.title, "hint": self.hint, "headings": headings, "rows": rows })
+        json!({ "member": self.member, "title": title, "hint": text!(locale, self.hint), "headings": headings, "rows": rows })
     }
 
     /// The items of the rows that are not empty. A field that cannot be read stays text, which the API refuses by its name.
@@ -113,18 +127,25 @@ impl Table {
     }
 
     /// An invalid field in the words of the table. `path` is its JSON pointer within the list.
-    pub fn explain(&self, path: &[&str], detail: &str) -> String {
+    pub fn explain(&self, locale: Locale, path: &[&str], detail: &str) -> String {
         let (row, member) =
             match path.split_first().and_then(|(row, member)| Some((row.parse::<usize>().ok()?, member))) {
-                Some((row, member)) => (format!(", row {}", row + 1), member.join("/")),
+                Some((row, member)) => (text!(locale, "desk-row-number", number = row + 1), member.join("/")),
                 None => (String::new(), path.join("/")),
             };
+        let title = text!(locale, self.title);
         match self.columns.iter().find(|column| column.0 == member) {
             Some(Column(_, label, Kind::Amount)) => {
-                format!("{}{row}, {label}: enter an amount, such as 120.", self.title)
+                text!(
+                    locale,
+                    "desk-title-row-label-enter",
+                    title = title,
+                    row = row,
+                    label = text!(locale, label)
+                )
             }
-            Some(Column(_, label, _)) => format!("{}{row}, {label}: {detail}.", self.title),
-            None => format!("{}{row}: {detail}.", self.title),
+            Some(Column(_, label, _)) => format!("{title}{row}, {}: {detail}.", text!(locale, label)),
+            None => format!("{title}{row}: {detail}."),
         }
     }
 

@@ -13,43 +13,41 @@ use super::{Property, outcome, reasons};
 use crate::context::{Fields, PageContext};
 use crate::desk::frame::Desk;
 use crate::error::PageError;
+use crate::format::Locale;
+use crate::text::text;
 
 const DUE: Kind = Kind::Choice(&[
-    ("now", "Pays in full"),
-    ("deposit", "Pays a deposit"),
-    ("guarantee", "Gives a card as guarantee"),
-    ("at_hotel", "Pays nothing until arrival"),
+    ("now", "desk-pays-in-full"),
+    ("deposit", "desk-pays-deposit"),
+    ("guarantee", "desk-gives-card-as-guarantee"),
+    ("at_hotel", "desk-pays-nothing-until-arrival"),
 ]);
-const PERCENT: Column = Column("penalty_percent", "Fee in % of the price", Kind::Number);
-const NIGHTS: Column = Column("penalty_nights", "Or fee in nights", Kind::Number);
+const PERCENT: Column = Column("penalty_percent", "desk-fee-in-of-price", Kind::Number);
+const NIGHTS: Column = Column("penalty_nights", "desk-or-fee-in-nights", Kind::Number);
 const PAYMENT: Table = Table {
     member: "payment",
-    title: "Payment",
-    hint: "With a deposit or a guarantee, the card is saved and charged any fee. If you leave the days empty, the rest after a deposit is charged on the day of arrival, and a guest with a guarantee pays at the hotel.",
+    title: "desk-payment",
+    hint: "desk-with-deposit-or-guarantee",
     rows_max: 1,
     columns: &[
-        Column("due", "When booking, the guest", DUE),
-        Column("percent", "Deposit in %", Kind::Number),
-        Column("charge_days_before", "Charge the rest, days before arrival", Kind::Number),
+        Column("due", "desk-when-booking-guest", DUE),
+        Column("percent", "desk-deposit-in", Kind::Number),
+        Column("charge_days_before", "desk-charge-rest-days-before", Kind::Number),
     ],
 };
 const CANCELLATION: Table = Table {
     member: "cancellation",
-    title: "Cancellation",
-    hint: "Leave the hours empty if cancellation is never free. Fill in one fee: a percentage, or the price of the first nights.",
+    title: "desk-cancellation",
+    hint: "desk-leave-hours-empty-if",
     rows_max: 1,
-    columns: &[
-        Column("free_until_hours", "Free until, hours before check-in", Kind::Number),
-        PERCENT,
-        NIGHTS,
-    ],
+    columns: &[Column("free_until_hours", "desk-free-until-hours-before", Kind::Number), PERCENT, NIGHTS],
 };
 const STEPS: Table = Table {
     member: "steps",
-    title: "Later cancellation fees",
-    hint: "For a fee that rises closer to arrival, such as 100 % from 24 hours before check-in. List the earliest first. A no-show pays the highest fee.",
+    title: "desk-later-cancellation-fees",
+    hint: "desk-for-fee-rises-closer",
     rows_max: Cancellation::STEPS_MAX,
-    columns: &[Column("hours_before", "From, hours before check-in", Kind::Number), PERCENT, NIGHTS],
+    columns: &[Column("hours_before", "desk-from-hours-before-check", Kind::Number), PERCENT, NIGHTS],
 };
 
 /// Shows the terms, and saves them if the form was posted.
@@ -72,9 +70,9 @@ pub(in crate::desk) async fn show(
     });
     let steps = body["cancellation"]["steps"].as_array().cloned().unwrap_or_default();
     let tables = vec![
-        PAYMENT.view(&[payment], typed, currency, &[]),
-        CANCELLATION.view(std::slice::from_ref(&body["cancellation"]), typed, currency, &[]),
-        STEPS.view(&steps, typed, currency, &[]),
+        PAYMENT.view(context.locale, &[payment], typed, currency, &[]),
+        CANCELLATION.view(context.locale, std::slice::from_ref(&body["cancellation"]), typed, currency, &[]),
+        STEPS.view(context.locale, &steps, typed, currency, &[]),
     ];
     let mut errors = Vec::new();
     if let Some(typed) = typed {
@@ -86,22 +84,27 @@ pub(in crate::desk) async fn show(
         let saved = property.patch(&path, &json!({ "rate_plans": plans }), typed).await?;
         match outcome(&mut context, &desk, saved, &format!("/hotel/rates/{id}/terms"))? {
             Ok(response) => return Ok(response),
-            Err(problem) if problem.errors().is_empty() => errors = reasons(&problem),
+            Err(problem) if problem.errors().is_empty() => errors = reasons(context.locale, &problem),
             Err(problem) => {
-                errors.extend(problem.errors().iter().map(|error| explain(&error.pointer, &error.detail)));
+                errors.extend(
+                    problem
+                        .errors()
+                        .iter()
+                        .map(|error| explain(context.locale, &error.pointer, &error.detail)),
+                );
             }
         }
     }
-    let about = "Payment and cancellation terms. Changes apply to new bookings.";
+    let about = &text!(context.locale, "desk-payment-and-cancellation-terms");
     page(&mut context, &desk, &format!("{}: {}", room.name, plan.name), about, tables, errors)
 }
 
 /// An invalid field in the words of the tables.
-fn explain(pointer: &str, detail: &str) -> String {
+fn explain(locale: Locale, pointer: &str, detail: &str) -> String {
     match &pointer.split('/').skip(3).collect::<Vec<_>>()[..] {
-        ["payment", path @ ..] => PAYMENT.explain(path, detail),
-        ["cancellation", "steps", path @ ..] => STEPS.explain(path, detail),
-        ["cancellation", path @ ..] => CANCELLATION.explain(path, detail),
-        _ => fields::explain(pointer, detail),
+        ["payment", path @ ..] => PAYMENT.explain(locale, path, detail),
+        ["cancellation", "steps", path @ ..] => STEPS.explain(locale, path, detail),
+        ["cancellation", path @ ..] => CANCELLATION.explain(locale, path, detail),
+        _ => fields::explain(locale, pointer, detail),
     }
 }

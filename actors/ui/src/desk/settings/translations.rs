@@ -60,7 +60,7 @@ pub(in crate::desk) async fn show(
         let saved = Property::read(request, &desk).await?.patch(&[], &body, &fields).await?;
         match outcome(&mut context, &desk, saved, &format!("/hotel/translations?to={to}"))? {
             Ok(response) => return Ok(response),
-            Err(problem) => errors = reasons(&problem),
+            Err(problem) => errors = reasons(context.locale, &problem),
         }
     }
     let language = |language: Language| {
@@ -76,5 +76,5 @@ pub(in crate::desk) async fn show(
         "version": desk.version, "errors": errors, "own": own, "to": to, "languages": Language::ALL.map(language),
         "lines": lines, "current": current.len(),
     });
-    desk.page(&mut context, "desk/translations.html", Section::Hotel, "Translations", view)
+    desk.page(&mut context, "desk/translations.html", Section::Hotel, "desk-translations", view)
 }

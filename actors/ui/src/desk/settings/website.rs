@@ -11,6 +11,7 @@ use super::{Property, outcome, reasons};
 use crate::context::{Fields, PageContext};
 use crate::desk::frame::{Desk, Section};
 use crate::error::PageError;
+use crate::text::text;
 
 /// Shows the page, or saves the colour. The logo is uploaded like a photo.
 #[handler]
@@ -29,7 +30,7 @@ pub(in crate::desk) async fn show(
             Property::read(request, &desk).await?.patch(&[], &json!({ "colour": colour }), &fields).await?;
         match outcome(&mut context, &desk, saved, "/hotel/website")? {
             Ok(response) => return Ok(response),
-            Err(problem) => errors = reasons(&problem),
+            Err(problem) => errors = reasons(context.locale, &problem),
         }
     }
     let dependencies = &context.site.dependencies;
@@ -39,8 +40,8 @@ pub(in crate::desk) async fn show(
     let view = json!({
         "version": desk.version, "errors": errors, "colour": desk.hotel.colour.map(|colour| colour.to_string()),
         "logo": logo.map(|logo| json!({ "id": logo.id.to_string(), "src": logo.path(logo.width()) })),
-        "link": format!("<a href=\"{url}\">Book now</a>"), "widget": format!("<script src=\"{url}/widget.js\" async></script>"),
+        "link": format!("<a href=\"{url}\">{}</a>", text!(context.locale, "desk-book-now")), "widget": format!("<script src=\"{url}/widget.js\" async></script>"),
         "id": desk.hotel.id.to_string(),
     });
-    desk.page(&mut context, "desk/website.html", Section::Hotel, "Website", view)
+    desk.page(&mut context, "desk/website.html", Section::Hotel, "desk-website", view)
 }

@@ -282,6 +282,7 @@ class AsyncHotels(_Resource):
         stay_id: str | None = None,
         promo_code: str | None = None,
         extras: str | None = None,
+        override_restrictions: bool | None = None,
     ) -> AsyncPages[models.OfferPage, models.Offer]:
         """List the offers of a hotel for a stay.
 
@@ -298,6 +299,7 @@ class AsyncHotels(_Resource):
         - `stay_id`: With `reservation_id`: the one room that changes. Dates, guests and children are then those of this room, and each offer is for the whole reservation. Without it, a reservation of different rooms has one offer: the same rooms for these dates.
         - `promo_code`: A promotion code of the hotel; 422 if it is not valid for this stay. With `reservation_id`, the reservation's own code applies if this is omitted.
         - `extras`: Extras to include in each offer: ids from the hotel's `extras` separated by commas, each with an optional quantity after a colon. With `reservation_id`, they replace the reservation's extras, and `none` removes these.
+        - `override_restrictions`: For staff: also lists rooms that restrictions or closed nights exclude. They are booked with an `override_reason`.
         """
         call = Call(
             "GET",
@@ -312,6 +314,7 @@ class AsyncHotels(_Resource):
                 "stay_id": stay_id,
                 "promo_code": promo_code,
                 "extras": extras,
+                "override_restrictions": override_restrictions,
             },
         )
         return AsyncPages(self._transport, call, models.OfferPage)
@@ -354,6 +357,49 @@ class AsyncHotels(_Resource):
         """
         call = Call("GET", path("/v1/hotels/{}/reviews", hotel_id), query={"limit": limit})
         return AsyncPages(self._transport, call, models.ReviewPage)
+
+
+class AsyncInvoices(_Resource):
+    """Operations on `invoices`."""
+
+    async def get(self, invoice_id: str) -> models.Invoice:
+        """Get an invoice or a credit note.
+
+        Scope: `reservations:read`.
+        """
+        response = await self._transport.send(Call("GET", path("/v1/invoices/{}", invoice_id)))
+        return response.model(models.Invoice)
+
+    async def cancel(self, invoice_id: str) -> models.Invoice:
+        """Cancel an invoice with a credit note.
+
+        Its charges can then be invoiced again, for example with another address. No money is refunded, and the folio does not change.
+        Repeating it returns the same credit note.
+
+        Scope: `hotel:manage`.
+        """
+        response = await self._transport.send(Call("POST", path("/v1/invoices/{}/credit-note", invoice_id)))
+        return response.model(models.Invoice)
+
+    async def get_document(self, invoice_id: str) -> bytes:
+        """Get an invoice as PDF.
+
+        A PDF/A-3 with the XML inside (Factur-X, ZUGFeRD; profile EN 16931).
+
+        Scope: `reservations:read`.
+        """
+        response = await self._transport.send(Call("GET", path("/v1/invoices/{}/invoice.pdf", invoice_id)))
+        return response.content
+
+    async def get_xml(self, invoice_id: str) -> str:
+        """Get an invoice as XML.
+
+        EN 16931, in the syntax UN/CEFACT Cross Industry Invoice.
+
+        Scope: `reservations:read`.
+        """
+        response = await self._transport.send(Call("GET", path("/v1/invoices/{}/invoice.xml", invoice_id)))
+        return response.text
 
 
 class AsyncPayments(_Resource):
@@ -413,7 +459,7 @@ class AsyncPayments(_Resource):
         Once a payment is `succeeded`, every read of its reservation shows it.
 
         A confirmed reservation can have any number of payments, each up to the amount that is due. Staff of the hotel can record
-        payments made at the hotel, with the payment method `cash` or `card_terminal`.
+        payments made at the hotel, with the payment method `cash`, `card_terminal` or `bank_transfer`.
 
         Scope: `payments:write`.
         """
@@ -629,6 +675,31 @@ class AsyncProperties(_Resource):
         call = Call("GET", path("/v1/properties/{}/arrivals", property_id), query={"date": date})
         return AsyncPages(self._transport, call, models.ReservationPage)
 
+    def get_calendars(
+        self, property_id: str, *, from_: date, to: date
+    ) -> AsyncPages[models.RoomTypeCalendarPage, models.RoomTypeCalendar]:
+        """Get the calendar of all room types.
+
+        Rates, availability and restrictions for at most 732 nights. There is one page.
+
+        Scope: `hotel:manage`.
+
+        - `from_`: The first night
+        - `to`: The last night, included
+        """
+        call = Call("GET", path("/v1/properties/{}/calendar", property_id), query={"from": from_, "to": to})
+        return AsyncPages(self._transport, call, models.RoomTypeCalendarPage)
+
+    async def set_calendars(self, property_id: str, body: models.PropertyCalendarUpdate) -> None:
+        """Set rates, inventory or restrictions of many nights and room types.
+
+        All updates apply, or none. They are one change, which can be undone. Each room type gets one `rates.updated` event if its
+        prices or restrictions are set, and one `availability.updated` event if its inventory or its closed nights are.
+
+        Scope: `hotel:manage`.
+        """
+        await self._transport.send(Call("PUT", path("/v1/properties/{}/calendar", property_id), body=body))
+
     def list_calendar_changes(self, property_id: str) -> AsyncPages[models.CalendarChangePage, models.CalendarChange]:
         """List the latest changes of the calendars.
 
@@ -651,6 +722,28 @@ class AsyncProperties(_Resource):
             Call("DELETE", path("/v1/properties/{}/calendar-changes/{}", property_id, change_number))
         )
 
+    async def put_channel_reservation(
+        self, property_id: str, channel: str, external_id: str, body: models.ChannelReservation
+    ) -> models.Reservation:
+        """Deliver a portal's reservation.
+
+        Creates, changes or cancels it, with the portal's own prices. Safe to repeat, and in any order. Restrictions do not apply. If
+        no room is left, it is still recorded: `warnings` has `overbooked`, and the hotel is mailed. Once the guest has arrived, a
+        cancellation no longer changes the stay, and after the stay no revision does: `warnings` then has `not_applied`.
+
+        More than 60 nights or 10 rooms become several reservations, with the references `ID`, `ID/2` and so on. The response is the first.
+
+        Scope: `hotel:manage`.
+        """
+        response = await self._transport.send(
+            Call(
+                "PUT",
+                path("/v1/properties/{}/channel-reservations/{}/{}", property_id, channel, external_id),
+                body=body,
+            )
+        )
+        return response.model(models.Reservation)
+
     def list_departures(
         self, property_id: str, *, date: date
     ) -> AsyncPages[models.ReservationPage, models.Reservation]:
@@ -664,6 +757,83 @@ class AsyncProperties(_Resource):
         """
         call = Call("GET", path("/v1/properties/{}/departures", property_id), query={"date": date})
         return AsyncPages(self._transport, call, models.ReservationPage)
+
+    async def export(self, property_id: str) -> str:
+        """Export a property.
+
+        One line for `auberge import hotels`. Its invoices continue after the last number here.
+
+        Scope: `hotel:manage`.
+        """
+        response = await self._transport.send(Call("GET", path("/v1/properties/{}/export/hotel.jsonl", property_id)))
+        return response.text
+
+    def export_reservations(
+        self, property_id: str, *, limit: int | None = None
+    ) -> AsyncPages[models.ReservationRecordPage, models.ReservationRecord]:
+        """Export reservations.
+
+        All that were confirmed, by check-in date, with their guests, charges, payments and notes.
+
+        Scope: `hotel:manage`.
+
+        - `limit`: The maximum number of items of the page.
+        """
+        call = Call("GET", path("/v1/properties/{}/export/reservations", property_id), query={"limit": limit})
+        return AsyncPages(self._transport, call, models.ReservationRecordPage)
+
+    async def import_reservation_records(
+        self, property_id: str, body: models.ReservationRecords
+    ) -> models.ReservationRecordsResult:
+        """Import the reservations of an export.
+
+        For managers. No mail is sent and nothing is charged. Repeating it changes nothing.
+
+        Scope: `hotel:manage`.
+        """
+        response = await self._transport.send(
+            Call("POST", path("/v1/properties/{}/export/reservations", property_id), body=body)
+        )
+        return response.model(models.ReservationRecordsResult)
+
+    def list_calendar_feeds(self, property_id: str) -> AsyncPages[models.CalendarFeedPage, models.CalendarFeed]:
+        """List the portals' calendar feeds.
+
+        For managers. There is one page.
+
+        Scope: `hotel:manage`.
+        """
+        call = Call("GET", path("/v1/properties/{}/feeds", property_id))
+        return AsyncPages(self._transport, call, models.CalendarFeedPage)
+
+    async def add_calendar_feed(self, property_id: str, body: models.CalendarFeedCreate) -> models.CalendarFeed:
+        """Read a portal's calendar feed.
+
+        It is fetched now and every 15 minutes. Its bookings become reservations without a guest or a price, and are cancelled when they
+        leave the feed. A file that cannot be read changes nothing. Repeating the request returns the same feed.
+
+        Scope: `hotel:manage`.
+        """
+        response = await self._transport.send(Call("POST", path("/v1/properties/{}/feeds", property_id), body=body))
+        return response.model(models.CalendarFeed)
+
+    async def delete_calendar_feed(self, property_id: str, feed_id: str) -> None:
+        """Stop reading a calendar feed.
+
+        Its reservations stay.
+
+        Scope: `hotel:manage`.
+        """
+        await self._transport.send(Call("DELETE", path("/v1/properties/{}/feeds/{}", property_id, feed_id)))
+
+    async def refresh_calendar_feed(self, property_id: str, feed_id: str) -> None:
+        """Fetch a calendar feed now.
+
+        The result is in the list of feeds within some seconds.
+
+        Scope: `hotel:manage`.
+        """
+        await self._transport.send(Call("POST", path("/v1/properties/{}/feeds/{}/refresh", property_id, feed_id)))
 
     def list_in_house(self, property_id: str, *, date: date) -> AsyncPages[models.ReservationPage, models.Reservation]:
         """List the in-house guests of a date.
@@ -694,6 +864,34 @@ class AsyncProperties(_Resource):
         Scope: `hotel:manage`.
         """
         await self._transport.send(Call("DELETE", path("/v1/properties/{}/invitations/{}", property_id, email)))
+
+    def list_invoices(
+        self, property_id: str, *, only_open: bool | None = None, limit: int | None = None
+    ) -> AsyncPages[models.InvoicePage, models.Invoice]:
+        """List the invoices of a property.
+
+        With their credit notes, the newest first.
+
+        Scope: `hotel:manage`.
+
+        - `only_open`: Only those with an open amount
+        - `limit`: The maximum number of items of the page.
+        """
+        call = Call(
+            "GET", path("/v1/properties/{}/invoices", property_id), query={"only_open": only_open, "limit": limit}
+        )
+        return AsyncPages(self._transport, call, models.InvoicePage)
+
+    async def get_night_audit(self, property_id: str) -> models.NightAudit:
+        """Get the night audit.
+
+        A business day ends by itself, at the property's `day_end_time`. This lists the decisions that are left: guests who have neither
+        arrived nor left, stays without a room, unpaid amounts and overbooked nights.
+
+        Scope: `hotel:manage`.
+        """
+        response = await self._transport.send(Call("GET", path("/v1/properties/{}/night-audit", property_id)))
+        return response.model(models.NightAudit)
 
     def list_overdue_arrivals(
         self, property_id: str, *, date: date
@@ -775,13 +973,57 @@ class AsyncProperties(_Resource):
         )
         return response.model(models.PropertyPhoto)
 
+    def get_performance_report(
+        self, property_id: str, *, from_: date, to: date
+    ) -> AsyncPages[models.PerformanceDayPage, models.PerformanceDay]:
+        """Get occupancy and revenue by day.
+
+        At most 732 days, past or future, on one page. With `Accept: text/csv`, amounts have decimals.
+
+        Scope: `hotel:manage`.
+
+        - `from_`: The first night
+        - `to`: The last night, included
+        """
+        call = Call("GET", path("/v1/properties/{}/reports/performance", property_id), query={"from": from_, "to": to})
+        return AsyncPages(self._transport, call, models.PerformanceDayPage)
+
+    async def get_summary_report(self, property_id: str, *, from_: date, to: date) -> models.ReportSummary:
+        """Get the sums of a period.
+
+        Revenue by source and tax rate, payments by method, tourist tax and guests by country, against last year. A night counts on its
+        date. Any other line of a folio counts on the business date of its posting, or on the check-out date if it was posted later.
+
+        Scope: `hotel:manage`.
+
+        - `from_`: The first night
+        - `to`: The last night, included
+        """
+        response = await self._transport.send(
+            Call("GET", path("/v1/properties/{}/reports/summary", property_id), query={"from": from_, "to": to})
+        )
+        return response.model(models.ReportSummary)
+
+    async def get_report_document(self, property_id: str, *, from_: date, to: date) -> bytes:
+        """Get the report of a period as PDF.
+
+        Scope: `hotel:manage`.
+
+        - `from_`: The first night
+        - `to`: The last night, included
+        """
+        response = await self._transport.send(
+            Call("GET", path("/v1/properties/{}/reports/summary.pdf", property_id), query={"from": from_, "to": to})
+        )
+        return response.content
+
     async def book_for_guest(
         self, property_id: str, body: models.DeskReservationCreate, *, idempotency_key: str | None = None
     ) -> models.Reservation:
         """Book for a guest.
 
         For staff, by phone or at the desk. The reservation belongs to the hotel. A guest who pays at the hotel is booked at once;
-        record the payment with `POST /v1/payments` and the payment method `cash` or `card_terminal`. Refused like other
+        record the payment with `POST /v1/payments` and the payment method `cash`, `card_terminal` or `bank_transfer`. Refused like other
         reservations: 409 `sold-out`, `stop-sell`, `stay-restricted` or `inactive`, 410 `offer-expired`.
 
         Scope: `hotel:manage`.
@@ -795,6 +1037,22 @@ class AsyncProperties(_Resource):
             )
         )
         return response.model(models.Reservation)
+
+    async def import_reservations(
+        self, property_id: str, body: models.ReservationImport
+    ) -> models.ReservationImportResult:
+        """Import reservations.
+
+        For managers. Each row is one room, with the columns `reference`, `check_in`, `check_out`, `room_type`, `adults`, `total` and
+        `status`, and optionally `children`, `name`, `email`, `phone`, `country`, `paid`, `source` and `room`. No mail is sent and
+        nothing is charged. A file with an error changes nothing, and neither does a second run.
+
+        Scope: `hotel:manage`.
+        """
+        response = await self._transport.send(
+            Call("POST", path("/v1/properties/{}/reservations/import", property_id), body=body)
+        )
+        return response.model(models.ReservationImportResult)
 
     async def create_room_type(
         self,
@@ -870,6 +1128,139 @@ class AsyncProperties(_Resource):
             Call("PUT", path("/v1/properties/{}/room-types/{}/calendar", property_id, room_type_id), body=body)
         )
 
+    def list_rooms(self, property_id: str) -> AsyncPages[models.RoomPage, models.Room]:
+        """List the rooms.
+
+        By number, with their condition and today's arrivals and departures: the cleaning list. It has no data about guests, and all
+        staff can read it. There is one page.
+
+        Scope: `hotel:manage`.
+        """
+        call = Call("GET", path("/v1/properties/{}/rooms", property_id))
+        return AsyncPages(self._transport, call, models.RoomPage)
+
+    async def create_room(
+        self, property_id: str, body: models.RoomCreate, *, idempotency_key: str | None = None
+    ) -> models.Room:
+        """Add a room.
+
+        Confirmed stays get rooms automatically. The inventory stays that of the room type, however many rooms have a number.
+
+        Scope: `hotel:manage`.
+        """
+        response = await self._transport.send(
+            Call(
+                "POST",
+                path("/v1/properties/{}/rooms", property_id),
+                body=body,
+                idempotency_key=idempotency_key or new_key(),
+            )
+        )
+        return response.model(models.Room)
+
+    async def delete_room(self, property_id: str, room_id: str) -> None:
+        """Remove a room.
+
+        Its stays get other rooms. 409 `room-taken` while guests are in it, or staff has chosen it for a stay.
+
+        Scope: `hotel:manage`.
+        """
+        await self._transport.send(Call("DELETE", path("/v1/properties/{}/rooms/{}", property_id, room_id)))
+
+    async def get_room(self, property_id: str, room_id: str) -> models.Room:
+        """Get a room.
+
+        Scope: `hotel:manage`.
+        """
+        response = await self._transport.send(Call("GET", path("/v1/properties/{}/rooms/{}", property_id, room_id)))
+        return response.model(models.Room)
+
+    async def update_room(
+        self, property_id: str, room_id: str, body: models.RoomUpdate, *, if_match: str | None = None
+    ) -> models.Room:
+        """Change a room.
+
+        Its type can change under the same conditions under which it can be removed.
+
+        Scope: `hotel:manage`.
+        """
+        response = await self._transport.send(
+            Call("PATCH", path("/v1/properties/{}/rooms/{}", property_id, room_id), body=body, if_match=if_match)
+        )
+        return response.model(models.Room)
+
+    async def get_room_calendar_link(self, property_id: str, room_id: str) -> models.RoomCalendarLink:
+        """Get the address of a room's calendar feed.
+
+        Scope: `hotel:manage`.
+        """
+        response = await self._transport.send(
+            Call("GET", path("/v1/properties/{}/rooms/{}/calendar-link", property_id, room_id))
+        )
+        return response.model(models.RoomCalendarLink)
+
+    async def replace_room_calendar_link(self, property_id: str, room_id: str) -> models.RoomCalendarLink:
+        """Replace the address of a room's calendar feed.
+
+        The earlier address stops working.
+
+        Scope: `hotel:manage`.
+        """
+        response = await self._transport.send(
+            Call("POST", path("/v1/properties/{}/rooms/{}/calendar-link", property_id, room_id))
+        )
+        return response.model(models.RoomCalendarLink)
+
+    async def get_room_calendar(self, property_id: str, room_id: str, *, key: str | None = None) -> str:
+        """Get a room's calendar feed.
+
+        iCalendar (RFC 5545), for portals: the room's stays, and the nights on which it is out of order or its type is closed or sold out.
+        It has no data about guests.
+
+        - `key`: The secret in the address of the feed
+        """
+        response = await self._transport.send(
+            Call("GET", path("/v1/properties/{}/rooms/{}/calendar.ics", property_id, room_id), query={"key": key})
+        )
+        return response.text
+
+    async def set_room_condition(self, property_id: str, room_id: str, body: models.RoomConditionUpdate) -> models.Room:
+        """Set the condition of a room.
+
+        For housekeepers, receptionists and managers.
+
+        Scope: `hotel:manage`.
+        """
+        response = await self._transport.send(
+            Call("PUT", path("/v1/properties/{}/rooms/{}/condition", property_id, room_id), body=body)
+        )
+        return response.model(models.Room)
+
+    async def create_room_outage(self, property_id: str, room_id: str, body: models.RoomOutageCreate) -> models.Room:
+        """Take a room out of order.
+
+        Each night takes one room of the inventory, and the room's stays get other rooms. 409 `sold-out` if a night has no room left;
+        409 `room-taken` if guests are in it, or staff has chosen it for a stay.
+
+        Scope: `hotel:manage`.
+        """
+        response = await self._transport.send(
+            Call("POST", path("/v1/properties/{}/rooms/{}/outages", property_id, room_id), body=body)
+        )
+        return response.model(models.Room)
+
+    async def end_room_outage(self, property_id: str, room_id: str, first_night: str) -> models.Room:
+        """Return a room to service.
+
+        Nights that are over stay out of order. Repeating it changes nothing.
+
+        Scope: `hotel:manage`.
+        """
+        response = await self._transport.send(
+            Call("DELETE", path("/v1/properties/{}/rooms/{}/outages/{}", property_id, room_id, first_night))
+        )
+        return response.model(models.Room)
+
     async def get_staff(self, property_id: str) -> models.Staff:
         """Get the staff of a property.
 
@@ -897,6 +1288,21 @@ class AsyncProperties(_Resource):
         Scope: `hotel:manage`.
         """
         await self._transport.send(Call("PATCH", path("/v1/properties/{}/staff/{}", property_id, user_id), body=body))
+
+    async def get_tape_chart(self, property_id: str, *, from_: date, to: date) -> models.TapeChart:
+        """Get the tape chart.
+
+        The confirmed stays of at most 62 nights, in their rooms.
+
+        Scope: `hotel:manage`.
+
+        - `from_`: The first night
+        - `to`: The last night, included
+        """
+        response = await self._transport.send(
+            Call("GET", path("/v1/properties/{}/tape-chart", property_id), query={"from": from_, "to": to})
+        )
+        return response.model(models.TapeChart)
 
 
 class AsyncReservations(_Resource):
@@ -1083,17 +1489,22 @@ class AsyncReservations(_Resource):
         )
         return response.model(models.Reservation)
 
-    async def charge_saved_card(self, reservation_id: str, *, idempotency_key: str | None = None) -> models.Reservation:
-        """Charge the saved card again.
+    async def charge_saved_card(
+        self, reservation_id: str, body: models.SavedCardCharge | None = None, *, idempotency_key: str | None = None
+    ) -> models.Reservation:
+        """Charge the saved card.
 
-        After a charge has failed. The amount is `payment.now`, to which the guest has agreed. The bank answers later: read the
+        After a charge has failed, or to settle the bill. The bank answers later: read the
         reservation or its payments. 409 `not-payable` without a card, if nothing is due, or while a payment is open.
 
         Scope: `hotel:manage`.
         """
         response = await self._transport.send(
             Call(
-                "POST", path("/v1/reservations/{}/charge", reservation_id), idempotency_key=idempotency_key or new_key()
+                "POST",
+                path("/v1/reservations/{}/charge", reservation_id),
+                body=body,
+                idempotency_key=idempotency_key or new_key(),
             )
         )
         return response.model(models.Reservation)
@@ -1114,7 +1525,7 @@ class AsyncReservations(_Resource):
         """Check a guest in.
 
         Allowed from the beginning of the check-in date to 11:00 on the check-out date, the hotel's local time; otherwise 409
-        `wrong-day` with `from` and `until`.
+        `wrong-day` with `from` and `until`. `warnings` says if a room is dirty, still occupied or missing.
 
         Scope: `hotel:manage`.
         """
@@ -1142,7 +1553,7 @@ class AsyncReservations(_Resource):
         Before the last night it is an early departure: the nights from `departed_on` on are released and taken off the folio,
         with their tourist taxes. They incur the fee of the cancellation policy, unless the body sets another. The rest is refunded
         at the end of the hotel's day. After the stay, a confirmed reservation can be checked
-        out too: its check-in was not recorded.
+        out too: its check-in was not recorded. `warnings` has `open_balance` if an amount is still due.
 
         Scope: `hotel:manage`.
         """
@@ -1196,6 +1607,48 @@ class AsyncReservations(_Resource):
         )
         return response.model(models.Folio)
 
+    async def create_folio_line(
+        self, reservation_id: str, body: models.FolioLineCreate, *, idempotency_key: str | None = None
+    ) -> models.Folio:
+        """Post a line to a folio.
+
+        A charge or an extra becomes an `incidental`: it is due at the hotel, and is no part of the reservation's `total`. The response
+        is the folio, whose last line is the new one.
+
+        Scope: `hotel:manage`.
+        """
+        response = await self._transport.send(
+            Call(
+                "POST",
+                path("/v1/reservations/{}/folio/lines", reservation_id),
+                body=body,
+                idempotency_key=idempotency_key or new_key(),
+            )
+        )
+        return response.model(models.Folio)
+
+    async def reverse_folio_line(self, reservation_id: str, line_number: str) -> models.Folio:
+        """Reverse a line of a folio.
+
+        Appends the opposite of a line that staff has posted; other lines get 409 `not-reversible`. Repeating it changes nothing.
+
+        Scope: `hotel:manage`.
+        """
+        response = await self._transport.send(
+            Call("POST", path("/v1/reservations/{}/folio/lines/{}/reverse", reservation_id, line_number))
+        )
+        return response.model(models.Folio)
+
+    async def get_guest_profile(self, reservation_id: str) -> models.GuestProfile:
+        """Get the profile of a reservation's guest.
+
+        The guest's stays at this property, and the notes that were added with `about_guest`.
+
+        Scope: `hotel:manage`.
+        """
+        response = await self._transport.send(Call("GET", path("/v1/reservations/{}/guest-profile", reservation_id)))
+        return response.model(models.GuestProfile)
+
     def list_history(self, reservation_id: str) -> AsyncPages[models.HistoryEntryPage, models.HistoryEntry]:
         """Get the history of a reservation.
 
@@ -1205,6 +1658,36 @@ class AsyncReservations(_Resource):
         """
         call = Call("GET", path("/v1/reservations/{}/history", reservation_id))
         return AsyncPages(self._transport, call, models.HistoryEntryPage)
+
+    def list_invoices(self, reservation_id: str) -> AsyncPages[models.InvoicePage, models.Invoice]:
+        """List the invoices of a reservation.
+
+        With their credit notes, in the order of their issue. There is one page.
+
+        Scope: `reservations:read`.
+        """
+        call = Call("GET", path("/v1/reservations/{}/invoices", reservation_id))
+        return AsyncPages(self._transport, call, models.InvoicePage)
+
+    async def create_invoice(
+        self, reservation_id: str, body: models.InvoiceCreate, *, idempotency_key: str | None = None
+    ) -> models.Invoice:
+        """Issue an invoice.
+
+        To split a bill, name the `lines` that a company pays. An open amount is then neither asked of the guest nor charged to the saved
+        card; record its `bank_transfer` with `POST /v1/payments`. The property needs a `vat_id`.
+
+        Scope: `hotel:manage`.
+        """
+        response = await self._transport.send(
+            Call(
+                "POST",
+                path("/v1/reservations/{}/invoices", reservation_id),
+                body=body,
+                idempotency_key=idempotency_key or new_key(),
+            )
+        )
+        return response.model(models.Invoice)
 
     async def revoke_links(self, reservation_id: str, *, if_match: str | None = None) -> None:
         """Turn off the guest's links.
@@ -1269,6 +1752,15 @@ class AsyncReservations(_Resource):
         """
         await self._transport.send(Call("POST", path("/v1/reservations/{}/notes", reservation_id), body=body))
 
+    async def delete_guest_note(self, reservation_id: str, note_id: str) -> None:
+        """Remove a note about a guest.
+
+        Repeating it changes nothing.
+
+        Scope: `hotel:manage`.
+        """
+        await self._transport.send(Call("DELETE", path("/v1/reservations/{}/notes/{}", reservation_id, note_id)))
+
     async def send_payment_link(
         self, reservation_id: str, body: models.PaymentLinkCreate | None = None, *, idempotency_key: str | None = None
     ) -> models.Reservation:
@@ -1288,6 +1780,28 @@ class AsyncReservations(_Resource):
             )
         )
         return response.model(models.Reservation)
+
+    async def get_registration(self, reservation_id: str) -> models.RegistrationForm:
+        """Get the registration form.
+
+        404 until the guest has checked in online, or staff has entered it.
+
+        Scope: `reservations:read`.
+        """
+        response = await self._transport.send(Call("GET", path("/v1/reservations/{}/registration", reservation_id)))
+        return response.model(models.RegistrationForm)
+
+    async def set_registration(self, reservation_id: str, body: models.RegistrationForm) -> models.RegistrationForm:
+        """Fill in the registration form.
+
+        Replaces the earlier one. Possible from the confirmation until check-out.
+
+        Scope: `reservations:write`.
+        """
+        response = await self._transport.send(
+            Call("PUT", path("/v1/reservations/{}/registration", reservation_id), body=body)
+        )
+        return response.model(models.RegistrationForm)
 
     async def get_review_of_stay(self, reservation_id: str) -> models.Review:
         """Get the review of a stay.
@@ -1326,6 +1840,37 @@ class AsyncReservations(_Resource):
                 path("/v1/reservations/{}/stays/{}/cancel", reservation_id, stay_id),
                 body=body,
                 if_match=if_match,
+            )
+        )
+        return response.model(models.Reservation)
+
+    async def unlock_room(
+        self, reservation_id: str, stay_id: str, *, if_match: str | None = None
+    ) -> models.Reservation:
+        """Unlock the room of a stay.
+
+        Before check-in. The stay gets its room automatically again, and an upgrade ends.
+
+        Scope: `hotel:manage`.
+        """
+        response = await self._transport.send(
+            Call("DELETE", path("/v1/reservations/{}/stays/{}/room", reservation_id, stay_id), if_match=if_match)
+        )
+        return response.model(models.Reservation)
+
+    async def assign_room(
+        self, reservation_id: str, stay_id: str, body: models.RoomAssignment, *, if_match: str | None = None
+    ) -> models.Reservation:
+        """Put a stay into a room.
+
+        The stay is then locked there. 409 `room-taken` with the `night` if another stay has the room or it is out of order; 409
+        `sold-out` if the room type of an upgrade has no room left.
+
+        Scope: `hotel:manage`.
+        """
+        response = await self._transport.send(
+            Call(
+                "PUT", path("/v1/reservations/{}/stays/{}/room", reservation_id, stay_id), body=body, if_match=if_match
             )
         )
         return response.model(models.Reservation)
@@ -1796,6 +2341,7 @@ class AsyncResources:
         self.events = AsyncEvents(transport)
         self.findings = AsyncFindings(transport)
         self.hotels = AsyncHotels(transport)
+        self.invoices = AsyncInvoices(transport)
         self.payments = AsyncPayments(transport)
         self.privacy = AsyncPrivacy(transport)
         self.properties = AsyncProperties(transport)

@@ -99,6 +99,41 @@ class BookedExtra(Model):
     """
 
 
+class Buyer(Model):
+    """
+    The company or person that an invoice is addressed to.
+    """
+
+    address: str
+    """
+    Street and number.
+    """
+    city: str
+    """
+    The city, town or village.
+    """
+    country: str
+    """
+    ISO 3166-1 alpha-2.
+    """
+    name: str
+    """
+    The company or person.
+    """
+    postcode: str | None = None
+    """
+    Absent in places that have none.
+    """
+    reference: str | None = None
+    """
+    The buyer's order number or cost centre.
+    """
+    vat_id: str | None = None
+    """
+    The VAT id with its country prefix, or another tax number.
+    """
+
+
 class CalendarChange(Model):
     """
     A change of a calendar that was made.
@@ -120,9 +155,9 @@ class CalendarChange(Model):
     """
     Counts the changes of the property.
     """
-    room_type_id: str
+    room_type_ids: list[str]
     """
-    The room type.
+    The room types.
     """
     to: date_aliased
     """
@@ -140,6 +175,86 @@ class CalendarChangePage(Model):
     """
 
     items: list[CalendarChange]
+    """
+    The items of this page.
+    """
+    next_cursor: str | None = Field(...)
+    """
+    The cursor of the next page; null after the last page.
+    """
+
+
+class CalendarFeed(Model):
+    """
+    A portal's feed with the bookings of one room.
+    """
+
+    bookings: int
+    """
+    The number of its bookings that are not over.
+    """
+    by: str
+    """
+    The user or client that added it.
+    """
+    channel: str
+    """
+    The name of the portal.
+    """
+    error: str | None = None
+    """
+    Why the last attempt failed.
+    """
+    fetched_at: datetime | None = None
+    """
+    When it was last read.
+    """
+    id: str
+    """
+    `fed_…`
+    """
+    room_id: str
+    """
+    The room.
+    """
+    stale: bool
+    """
+    Whether it could not be read for two hours, or not at all.
+    """
+    url: str
+    """
+    The address of the feed.
+    """
+
+
+class CalendarFeedCreate(Model):
+    """
+    A portal's feed to read.
+    """
+
+    model_config = ConfigDict(
+        extra="forbid",
+    )
+    channel: str
+    """
+    The name of the portal, in reports: `Airbnb`.
+    """
+    room_id: str
+    """
+    The room that the portal sells.
+    """
+    url: str
+    """
+    The address that the portal shows for the export of its calendar: `https://` or `webcal://`.
+    """
+
+
+class CalendarFeedPage(Model):
+    """
+    One page of a list.
+    """
+
+    items: list[CalendarFeed]
     """
     The items of this page.
     """
@@ -266,6 +381,10 @@ class DeskGuest(Model):
     model_config = ConfigDict(
         extra="forbid",
     )
+    country: str | None = None
+    """
+    The country of residence (ISO 3166-1 alpha-2), for statistics.
+    """
     email: str | None = None
     """
     The email address; without one, no mails are sent.
@@ -485,6 +604,41 @@ class FindingResolve(Model):
     """
 
 
+class FolioLineCreate(Model):
+    """
+    A line to post: a charge with `description`, `amount` and `tax_percent`; an extra with `extra_id`; or a `discount`.
+    """
+
+    model_config = ConfigDict(
+        extra="forbid",
+    )
+    amount: int | None = None
+    """
+    With its tax, in minor units.
+    """
+    description: str | None = None
+    """
+    The text on the folio and on receipts.
+    """
+    discount: int | None = None
+    """
+    An amount to take off the stay, in minor units. It lowers the taxes in proportion. If it was paid, the balance becomes
+    negative until staff refunds it.
+    """
+    extra_id: str | None = None
+    """
+    One of the property's extras, at its present price and with its tax.
+    """
+    quantity: int | None = None
+    """
+    How many of the extra; 1 by default.
+    """
+    tax_percent: float | None = None
+    """
+    The rate of the tax in `amount`; 0 for none.
+    """
+
+
 class FolioTax(Model):
     """
     A tax in a line of a folio.
@@ -532,6 +686,33 @@ class Guest(Model):
     """
 
 
+class GuestNote(Model):
+    """
+    A note about a guest.
+    """
+
+    at: datetime
+    """
+    When it was written.
+    """
+    by: str
+    """
+    The user or client that wrote it.
+    """
+    note_id: str
+    """
+    Identifies it there.
+    """
+    reservation_id: str
+    """
+    The reservation that it was added to.
+    """
+    text: str
+    """
+    The note.
+    """
+
+
 class GuestUpdate(Model):
     """
     Changes to the guest's details. Absent fields are unchanged.
@@ -540,6 +721,10 @@ class GuestUpdate(Model):
     model_config = ConfigDict(
         extra="forbid",
     )
+    country: str | None = None
+    """
+    The country of residence (ISO 3166-1 alpha-2), for statistics.
+    """
     email: str | None = None
     """
     The mail address.
@@ -573,11 +758,11 @@ class HistoryEntry(Model):
     """
     text: str | None = None
     """
-    The text of a note.
+    The text of a note, the reason for an override, or the description of a line.
     """
     what: str
     """
-    The event, as in `timeline` of the reservation; `note` for a note.
+    The event, as in `timeline` of the reservation; `note` for a note; `restrictions_overridden` and `line_posted`.
     """
 
 
@@ -676,6 +861,120 @@ class InvoiceAddressOrNull(Model):
     """
 
 
+class InvoiceCreate(Model):
+    """
+    An invoice to issue.
+
+    - `buyer`: The company or person that it is addressed to.
+    """
+
+    model_config = ConfigDict(
+        extra="forbid",
+    )
+    buyer: Buyer
+    language: str | None = None
+    """
+    The language of the document, a tag of BCP 47; by default the guest's.
+    """
+    lines: list[int] | None = None
+    """
+    The numbers of charges on the folio; by default all that are on no valid invoice.
+    """
+    paid: int | None = None
+    """
+    The part of its total that is paid already, in minor units. By default its nights are paid as far as the stay is.
+    """
+    payment_days: int | None = None
+    """
+    The days until the rest is due; by default the property's. With 0, check-out warns of it like of any balance.
+    """
+
+
+class InvoiceLine(Model):
+    """
+    Equal charges at one rate of VAT.
+    """
+
+    description: str
+    """
+    As on the document.
+    """
+    from_: date_aliased
+    """
+    The date of the first charge.
+    """
+    net_amount: int
+    """
+    In minor units; negative for a discount or a reversal.
+    """
+    percent: float | None = None
+    """
+    The rate of VAT; absent if it is not subject to VAT.
+    """
+    quantity: int
+    """
+    The number of nights or items.
+    """
+    to: date_aliased
+    """
+    The date of the last charge.
+    """
+
+
+class InvoiceVat(Model):
+    """
+    The VAT at one rate.
+    """
+
+    amount: int
+    """
+    The tax, in minor units.
+    """
+    net_amount: int
+    """
+    The sum of the lines, in minor units.
+    """
+    percent: float | None = None
+    """
+    The rate; absent for amounts that are not subject to VAT.
+    """
+
+
+class Invoicing(Model):
+    """
+    The seller's details and terms on invoices. The address and the `vat_id` are the property's.
+    """
+
+    bic: str | None = None
+    """
+    The bank of that account.
+    """
+    first_number: int | None = None
+    """
+    The number of the first invoice, to continue the series of an earlier system; 1 by default.
+    """
+    footer: str | None = None
+    """
+    Legal notices, such as the entry in the trade register.
+    """
+    iban: str | None = None
+    """
+    The account for bank transfers.
+    """
+    legal_name: str | None = None
+    """
+    The company or person that runs the property; by default its name.
+    """
+    payment_days: int | None = None
+    """
+    The days from the date of an invoice to its due date; 14 by default.
+    """
+    prefix: str | None = None
+    """
+    The start of each number; `INV-` by default. Numbers go on when it changes.
+    """
+
+
 class Money(Model):
     """
     An amount of money.
@@ -762,6 +1061,10 @@ class NoteCreate(Model):
     model_config = ConfigDict(
         extra="forbid",
     )
+    about_guest: bool = False
+    """
+    Whether it is about the guest, and not about this stay. The guest's profile lists such notes.
+    """
     text: str
     """
     The note. The guest does not see it.
@@ -829,6 +1132,25 @@ class OtherRoom(Model):
     """
 
 
+class Overbooking(Model):
+    """
+    A night on which more rooms of a type are taken than exist.
+    """
+
+    date: date_aliased
+    """
+    The date on which the night begins.
+    """
+    room_type_id: str
+    """
+    The room type.
+    """
+    rooms_missing: int
+    """
+    The number of rooms that are missing.
+    """
+
+
 class PasswordResetConfirm(Model):
     """
     A new password, authorized by a link from a mail.
@@ -884,17 +1206,22 @@ class PaymentCreate(Model):
     A payment to start.
 
     - `amount`: A part of the balance of a confirmed reservation. By default all that is due; taxes that are paid at the hotel are part of
-    that only for `cash` and `card_terminal`. A hold, and a change that waits for its payment, are paid in full.
+    that only for the methods of staff. A hold, and a change that waits for its payment, are paid in full.
     """
 
     model_config = ConfigDict(
         extra="forbid",
     )
     amount: Money | None = None
+    invoice_id: str | None = None
+    """
+    For the methods of staff: the invoice that it settles. `amount` is then by default the amount due on that document. Without it,
+    a payment settles the guest's part first, unless it is a bank transfer of exactly an invoice's open amount.
+    """
     payment_method: str
     """
-    The bank's id of a card, `pm_…`. Card numbers are sent to the bank only. For staff also `cash` and `card_terminal`: the
-    guest paid at the hotel.
+    The bank's id of a card, `pm_…`. Card numbers are sent to the bank only. For staff also `cash`, `card_terminal` and
+    `bank_transfer`: the guest paid the hotel directly.
     """
     reservation_id: str
     """
@@ -934,7 +1261,7 @@ class PaymentRule(Model):
     """
     The payment terms of a rate plan.
 
-    - `due`: What confirms a booking.
+    - `due`: The payment that is due when booking.
     """
 
     charge_days_before: int | None = None
@@ -944,11 +1271,62 @@ class PaymentRule(Model):
     """
     due: Literal["now", "deposit", "guarantee", "at_hotel"] | str
     """
-    What confirms a booking: the total, a deposit, a saved card as guarantee, or nothing.
+    The payment that is due when booking: the total, a deposit, a saved card as guarantee, or nothing.
     """
     percent: int | None = None
     """
     The deposit, in percent of the total. Only for `deposit`, which requires it. 100 means `now`.
+    """
+
+
+class PerformanceDay(Model):
+    """
+    The figures of a date. Revenue is without taxes.
+
+    - `adr`: The average daily rate: `room_revenue` for each room sold.
+    - `other_revenue`: Extras, incidentals and fees, less discounts.
+    - `revpar`: `room_revenue` for each available room.
+    - `room_revenue`: The price of these rooms.
+    """
+
+    adr: Balance
+    date: date_aliased
+    """
+    The date on which the night begins.
+    """
+    occupancy_percent: float
+    """
+    `rooms_sold` in percent of `rooms_available`.
+    """
+    other_revenue: Balance
+    pick_up: int
+    """
+    The rooms that were booked in the last 7 days, less those that were cancelled.
+    """
+    revpar: Balance
+    room_revenue: Balance
+    rooms_available: int
+    """
+    The inventory, without rooms that are out of order.
+    """
+    rooms_sold: int
+    """
+    Without holds, cancellations and no-shows.
+    """
+
+
+class PerformanceDayPage(Model):
+    """
+    One page of a list.
+    """
+
+    items: list[PerformanceDay]
+    """
+    The items of this page.
+    """
+    next_cursor: str | None = Field(...)
+    """
+    The cursor of the next page; null after the last page.
     """
 
 
@@ -1099,6 +1477,188 @@ class PropertyWarning(Model):
     """
 
 
+class RecordGuest(Model):
+    """
+    The guest of a reservation in an export.
+    """
+
+    country: str | None = None
+    """
+    The country of residence.
+    """
+    email: str | None = None
+    """
+    The email address.
+    """
+    language: str | None = None
+    """
+    The language of mails and documents.
+    """
+    name: str
+    """
+    The full name.
+    """
+    phone: str | None = None
+    """
+    The phone number.
+    """
+
+
+class RecordInvoice(Model):
+    """
+    An invoice of a reservation in an export.
+    """
+
+    charge_indexes: list[int]
+    """
+    The positions of its other charges in `charges`, from 0.
+    """
+    issued_on: date_aliased
+    """
+    Its date.
+    """
+    number: str
+    """
+    Its number.
+    """
+    on_account: bool
+    """
+    Whether its buyer has time to pay.
+    """
+    open_amount: int
+    """
+    The amount that is not paid.
+    """
+    room_nights: list[date_aliased]
+    """
+    The nights whose rooms are on it.
+    """
+    tax_nights: list[date_aliased]
+    """
+    The nights whose tourist taxes are on it.
+    """
+
+
+class RecordNote(Model):
+    """
+    A note in an export.
+    """
+
+    about_guest: bool
+    """
+    Whether the guest's profile lists it.
+    """
+    at: datetime
+    """
+    When it was written.
+    """
+    by: str
+    """
+    The user or client that wrote it.
+    """
+    text: str
+    """
+    The note.
+    """
+
+
+class RecordPayment(Model):
+    """
+    A payment in an export.
+    """
+
+    amount: int
+    """
+    Negative for a refund.
+    """
+    date: date_aliased
+    """
+    The business date.
+    """
+    method: str
+    """
+    As in reports.
+    """
+
+
+class RecordStay(Model):
+    """
+    One room of a reservation in an export.
+    """
+
+    adults: int
+    """
+    The number of adults.
+    """
+    check_in: date_aliased
+    """
+    The date of arrival.
+    """
+    check_out: date_aliased
+    """
+    The date of departure; that of the arrival for a day use.
+    """
+    children: list[int]
+    """
+    The age of each child.
+    """
+    guest_name: str | None = None
+    """
+    The name of its guest, if that is not the guest who has booked.
+    """
+    night_prices: list[int]
+    """
+    The price of each night, without the taxes that are added.
+    """
+    night_rooms: list[str] | None = None
+    """
+    The number of its room on each night, if it has changed rooms.
+    """
+    rate_plan: str | None = None
+    """
+    The name of the rate plan; by default the first.
+    """
+    room: str | None = None
+    """
+    The number of the room of its last night.
+    """
+    room_type: str
+    """
+    The name of the room type of its last night.
+    """
+    total: int
+    """
+    The price of all nights, with all taxes other than those that are paid at the hotel.
+    """
+
+
+class RecordTax(Model):
+    """
+    A tax in a charge of an export.
+    """
+
+    amount: int
+    """
+    The tax.
+    """
+    included: bool
+    """
+    Whether prices include it.
+    """
+    name: str
+    """
+    Its name.
+    """
+    percent: float | None = None
+    """
+    The rate; absent for an amount for each person.
+    """
+    taxable_amount: int
+    """
+    The amount on which it is due.
+    """
+
+
 class RefundCreate(Model):
     """
     A refund to create.
@@ -1135,6 +1695,25 @@ class RefundSettle(Model):
     """
 
 
+class RegisteredGuest(Model):
+    """
+    A person who stays.
+    """
+
+    born_on: date_aliased | None = None
+    """
+    The date of birth.
+    """
+    name: str
+    """
+    The full name.
+    """
+    nationality: str | None = None
+    """
+    ISO 3166-1 alpha-2.
+    """
+
+
 class Registration(Model):
     """
     The result of a registration. It does not reveal whether the address had an account.
@@ -1147,6 +1726,117 @@ class Registration(Model):
     status: str
     """
     Always `verification_sent`
+    """
+
+
+class RegistrationForm(Model):
+    """
+    The data of a registration form.
+    """
+
+    address: str
+    """
+    Street and number of the first guest's home.
+    """
+    city: str
+    """
+    The city, town or village.
+    """
+    country: str
+    """
+    ISO 3166-1 alpha-2.
+    """
+    guests: list[RegisteredGuest]
+    """
+    The people who stay; at most as many as are booked. The first signs the form.
+    """
+    postcode: str | None = None
+    """
+    Absent in places that have none.
+    """
+
+
+class ReportCountry(Model):
+    """
+    The guests from one country.
+    """
+
+    arrivals: int
+    """
+    People whose first night is in the period.
+    """
+    country: str | None = None
+    """
+    Absent if it is not known.
+    """
+    guest_nights: int
+    """
+    One for each person and night.
+    """
+
+
+class ReportPayments(Model):
+    """
+    The money that came in one way.
+    """
+
+    paid_back: int
+    """
+    The sum of the refunds.
+    """
+    paid_by: str
+    """
+    `card`, `cash`, `card_terminal`, `bank_transfer` or `paid_elsewhere`.
+    """
+    received: int
+    """
+    The sum of the payments.
+    """
+
+
+class ReportSource(Model):
+    """
+    The room nights of one source.
+    """
+
+    commission: int
+    """
+    The commission for the reservations that begin in the period.
+    """
+    room_revenue: int
+    """
+    Their price.
+    """
+    rooms_sold: int
+    """
+    The number of room nights.
+    """
+    source: str
+    """
+    `website`, `front_desk`, `partner`, `import`, or the name of a channel.
+    """
+
+
+class ReportTax(Model):
+    """
+    The sum of a tax at one rate. Refunds can make it negative.
+    """
+
+    name: str
+    """
+    The name of the tax.
+    """
+    percent: float | None = None
+    """
+    The rate. Absent for a tax with an amount for each person.
+    """
+    tax: int
+    """
+    The tax.
+    """
+    taxable_revenue: int
+    """
+    The revenue on which it is due.
     """
 
 
@@ -1249,6 +1939,10 @@ class ReservationGuest(Model):
     The guest of a reservation.
     """
 
+    country: str | None = None
+    """
+    The country of residence, if it is known.
+    """
     email: str | None = None
     """
     The email address. Absent if staff booked for a guest without one, and after an erasure.
@@ -1264,6 +1958,89 @@ class ReservationGuest(Model):
     phone: str | None = None
     """
     The phone number, with country code.
+    """
+
+
+class ReservationImport(Model):
+    """
+    A file of reservations.
+    """
+
+    model_config = ConfigDict(
+        extra="forbid",
+    )
+    columns: dict[str, str] | None = None
+    """
+    The heading of each column that the file names differently, such as `{"check_in": "Arrival"}`.
+    """
+    csv: str
+    """
+    The file: a line of headings and at most 2,000 rows, separated by commas, semicolons or tabs.
+    """
+    dry_run: bool = False
+    """
+    If true, nothing changes: the response is the result that the import would have.
+    """
+
+
+class ReservationImportError(Model):
+    """
+    A reason why a file cannot be imported.
+    """
+
+    column: str | None = None
+    """
+    The column; absent if the error is about the whole line.
+    """
+    detail: str
+    """
+    The reason.
+    """
+    line: int
+    """
+    The line of the file, from 1.
+    """
+
+
+class ReservationImportResult(Model):
+    """
+    The result of an import.
+    """
+
+    created: int
+    """
+    The number of valid rows that are new.
+    """
+    errors: list[ReservationImportError]
+    """
+    The rows that cannot be imported.
+    """
+    imported: bool
+    """
+    Whether the rows were recorded: false for a dry run, and if there are `errors`.
+    """
+    overbooked_lines: list[int]
+    """
+    The lines whose stays have overbooked a night.
+    """
+    unchanged: int
+    """
+    The number of rows whose reference was imported before.
+    """
+
+
+class ReservationRecordsResult(Model):
+    """
+    The result of importing reservations of an export.
+    """
+
+    created: int
+    """
+    The number of reservations that are new, or have a higher revision.
+    """
+    unchanged: int
+    """
+    The number of reservations that are known.
     """
 
 
@@ -1351,6 +2128,143 @@ class ReviewReject(Model):
     """
     The reason, which the guest can read.
     """
+
+
+class RoomAssignment(Model):
+    """
+    The room for a stay.
+    """
+
+    model_config = ConfigDict(
+        extra="forbid",
+    )
+    from_: date_aliased | None = None
+    """
+    The first night in this room, for a move during the stay. By default the first night that is not over.
+    """
+    room_id: str
+    """
+    The room. One of another type is an upgrade at the same price.
+    """
+
+
+class RoomCalendarLink(Model):
+    """
+    The address of a room's own feed.
+    """
+
+    url: str
+    """
+    Secret: it needs no access token. Give it to the portals that sell the room.
+    """
+
+
+class RoomConditionUpdate(Model):
+    """
+    A room's new condition.
+    """
+
+    model_config = ConfigDict(
+        extra="forbid",
+    )
+    condition: Literal["dirty", "clean", "inspected"] | str
+    """
+    The housekeeping state of a room.
+    """
+
+
+class RoomCreate(Model):
+    """
+    A room to add.
+    """
+
+    model_config = ConfigDict(
+        extra="forbid",
+    )
+    number: str
+    """
+    As on the door. Unique in the property.
+    """
+    room_type_id: str
+    """
+    The room type.
+    """
+
+
+class RoomOutage(Model):
+    """
+    A period in which a room is out of order.
+    """
+
+    by: str
+    """
+    The user or client that entered it.
+    """
+    from_: date_aliased
+    """
+    The first night.
+    """
+    reason: str
+    """
+    Why, for colleagues.
+    """
+    to: date_aliased
+    """
+    The last night, included.
+    """
+
+
+class RoomOutageCreate(Model):
+    """
+    A period in which a room is out of order.
+    """
+
+    model_config = ConfigDict(
+        extra="forbid",
+    )
+    from_: date_aliased
+    """
+    The first night.
+    """
+    reason: str
+    """
+    Why, for colleagues.
+    """
+    to: date_aliased
+    """
+    The last night, included.
+    """
+
+
+class RoomUpdate(Model):
+    """
+    Changes to a room. Absent fields are unchanged.
+    """
+
+    model_config = ConfigDict(
+        extra="forbid",
+    )
+    number: str | None = None
+    """
+    As on the door.
+    """
+    room_type_id: str | None = None
+    """
+    Another room type. The room's stays get other rooms, and its periods out of order end.
+    """
+
+
+class SavedCardCharge(Model):
+    """
+    A charge of the saved card.
+
+    - `amount`: A part of the balance to which the guest has agreed. By default `payment.now`.
+    """
+
+    model_config = ConfigDict(
+        extra="forbid",
+    )
+    amount: Money | None = None
 
 
 class ScheduledCharge(Model):
@@ -1517,6 +2431,10 @@ class StayNight(Model):
     """
     The rate plan.
     """
+    room_id: str | None = None
+    """
+    The numbered room, once staff has chosen it or the guest has arrived.
+    """
     room_type_id: str
     """
     The room type.
@@ -1538,6 +2456,51 @@ class StayUpdate(Model):
     id: str
     """
     The id of the stay.
+    """
+
+
+class TapeChartBar(Model):
+    """
+    Consecutive nights of a stay in one room.
+
+    - `status`: That of the reservation.
+    """
+
+    from_: date_aliased
+    """
+    The first night.
+    """
+    guest_name: str
+    """
+    Who sleeps there.
+    """
+    locked: bool
+    """
+    Whether staff has chosen the room. Otherwise it can change until the guest arrives.
+    """
+    reservation_id: str
+    """
+    The reservation.
+    """
+    room_id: str | None = None
+    """
+    Absent if no room is free for all these nights.
+    """
+    room_type_id: str
+    """
+    The type of the room.
+    """
+    status: Literal["held", "confirmed", "checked_in", "checked_out", "expired", "cancelled", "no_show"] | str
+    """
+    The status of a reservation in requests and responses.
+    """
+    stay_id: str
+    """
+    The stay.
+    """
+    to: date_aliased
+    """
+    The last night, included.
     """
 
 
@@ -2022,6 +2985,10 @@ class CalendarNight(Model):
     """
     The minimum stay of guests who arrive on this day, in nights.
     """
+    own_prices: list[NightPrice]
+    """
+    The prices that are set for this night. The others follow from the rate plan and the season.
+    """
     prices: list[NightPrice]
     """
     The prices of the rate plans.
@@ -2029,6 +2996,10 @@ class CalendarNight(Model):
     rooms: int | None = Field(...)
     """
     The number of rooms, if it differs from the room type's own; null: the same.
+    """
+    rooms_left: int
+    """
+    The number of rooms that can be sold; 0 while the night is closed.
     """
     stop_sell: bool
     """
@@ -2095,6 +3066,12 @@ class CalendarUpdate(Model):
     """
     The last night, included.
     """
+    weekdays: (
+        list[Literal["monday", "tuesday", "wednesday", "thursday", "friday", "saturday", "sunday"] | str] | None
+    ) = None
+    """
+    Only these days of the week; all by default.
+    """
 
 
 class CancellationRule(Model):
@@ -2154,6 +3131,43 @@ class CancellationTerms(Model):
     """
     Higher fees that begin later, the earliest first. Omitted if there are none.
     """
+
+
+class ChannelStay(Model):
+    """
+    One room of a portal's reservation.
+
+    - `total`: The price of all nights, with all taxes other than those that are paid at the hotel.
+    """
+
+    model_config = ConfigDict(
+        extra="forbid",
+    )
+    adults: int
+    """
+    The number of adults.
+    """
+    check_in: date_aliased
+    """
+    The date of the first night.
+    """
+    check_out: date_aliased
+    """
+    The day after the last night, at most 360 nights after the first arrival.
+    """
+    children: list[int] | None = None
+    """
+    The age of each child.
+    """
+    rate_plan_id: str | None = None
+    """
+    The rate plan, for the meals and the cancellation policy. By default the first of the room type.
+    """
+    room_type_id: str
+    """
+    The room type.
+    """
+    total: Money
 
 
 class CheapestOffer(Model):
@@ -2335,6 +3349,15 @@ class DeskReservationCreate(Model):
     model_config = ConfigDict(
         extra="forbid",
     )
+    agreed_price: int | None = None
+    """
+    The price of the rooms with all taxes, in minor units, in place of that of the offer. Extras are added to it.
+    """
+    day_use: bool = False
+    """
+    Whether the guests leave on the day of their arrival. The offer is for that night, and `payment` is `at_hotel`. The price is an
+    incidental on the folio. The rooms are taken until the guests are checked out, and reports count no night.
+    """
     extras: list[ExtraChoice] | None = None
     """
     Extras to book, in place of those in the offer. They are added to its total at the hotel's current prices.
@@ -2343,6 +3366,10 @@ class DeskReservationCreate(Model):
     offer: str | None = None
     """
     The sealed offer. Required without `stays`.
+    """
+    override_reason: str | None = None
+    """
+    Why restrictions and closed nights do not apply. Such offers are listed with `override_restrictions`.
     """
     payment: Literal["card", "at_hotel"] | str
     """
@@ -2605,6 +3632,7 @@ class ExportedReservation(Model):
     A reservation in an export.
 
     - `invoice_address`: The buyer on receipts
+    - `registration`: The registration form
     - `total`: The price of the stay
     """
 
@@ -2632,6 +3660,10 @@ class ExportedReservation(Model):
     """
     The ages of the children
     """
+    country: str | None = None
+    """
+    The country of residence
+    """
     created_at: datetime
     """
     When it was made
@@ -2654,6 +3686,14 @@ class ExportedReservation(Model):
     `rsv_…`
     """
     invoice_address: InvoiceAddress | None = None
+    invoice_buyers: list[Buyer]
+    """
+    The buyers on its invoices
+    """
+    invoice_numbers: list[str]
+    """
+    The numbers of its invoices
+    """
     notes: list[str]
     """
     Notes of the hotel's staff
@@ -2662,6 +3702,7 @@ class ExportedReservation(Model):
     """
     The booker's own reference
     """
+    registration: RegistrationForm | None = None
     requests: str | None = None
     """
     Special requests
@@ -2851,7 +3892,8 @@ class FolioLine(Model):
     """
     A line of a folio.
 
-    - `kind`: A `room_night` has its taxes; tourist taxes have lines of the kind `tax`.
+    - `kind`: A `room_night` has its taxes; tourist taxes have lines of the kind `tax`. Staff posts an `incidental`. A portal or a
+    former system has collected `paid_elsewhere`.
     """
 
     amount: int
@@ -2866,7 +3908,14 @@ class FolioLine(Model):
     """
     The name of the room type, the extra or the tax, or a text in English.
     """
-    kind: Literal["room_night", "extra", "tax", "fee", "discount", "payment", "refund"] | str
+    invoice_id: str | None = None
+    """
+    The valid invoice that it is on.
+    """
+    kind: (
+        Literal["room_night", "extra", "tax", "fee", "discount", "payment", "refund", "incidental", "paid_elsewhere"]
+        | str
+    )
     """
     The subject of a line.
     """
@@ -2898,6 +3947,32 @@ class FolioLine(Model):
     """
     The taxes in `amount`.
     """
+
+
+class GuestStay(Model):
+    """
+    A reservation in a guest's profile.
+
+    - `total`: The sum of its charges.
+    """
+
+    check_in: date_aliased
+    """
+    The date of arrival.
+    """
+    check_out: date_aliased
+    """
+    The date of departure.
+    """
+    reservation_id: str
+    """
+    The reservation.
+    """
+    status: Literal["held", "confirmed", "checked_in", "checked_out", "expired", "cancelled", "no_show"] | str
+    """
+    The status of a reservation in requests and responses.
+    """
+    total: Money
 
 
 class HotelItem(Model):
@@ -3117,7 +4192,7 @@ class Invitation(Model):
     """
     When the invitation expires
     """
-    role: Literal["manager", "receptionist", "revenue_manager"] | str
+    role: Literal["manager", "receptionist", "revenue_manager", "housekeeper"] | str
     """
     The role of a member of staff at a property.
     """
@@ -3137,9 +4212,128 @@ class InvitationCreate(Model):
     """
     The email address
     """
-    role: Literal["manager", "receptionist", "revenue_manager"] | str
+    role: Literal["manager", "receptionist", "revenue_manager", "housekeeper"] | str
     """
     The role of a member of staff at a property.
+    """
+
+
+class Invoice(Model):
+    """
+    An invoice, or the credit note that cancels one. Only `open` and `credit_note_id` ever change.
+
+    - `buyer`: Absent once its retention period is over.
+    - `kind`: A `credit_note` has the amounts of the invoice that it cancels, with the same sign.
+    - `open`: The part that is still to be paid.
+    - `paid`: The part that was paid when it was issued.
+    - `total`: The sum of its charges on the folio.
+    """
+
+    buyer: Buyer | None = None
+    by: str
+    """
+    The user or client that issued it.
+    """
+    cancels_id: str | None = None
+    """
+    Of a credit note: the invoice that it cancels.
+    """
+    credit_note_id: str | None = None
+    """
+    Of an invoice: the credit note that has cancelled it.
+    """
+    due_on: date_aliased
+    """
+    The date by which it is to be paid.
+    """
+    folio_lines: list[int]
+    """
+    The numbers of its charges on the folio.
+    """
+    hash: str
+    """
+    SHA-256 of its content with `previous_hash`, in hexadecimal.
+    """
+    id: str
+    """
+    `inv_…`
+    """
+    issued_on: date_aliased
+    """
+    The local date of its issue.
+    """
+    kind: Literal["invoice", "credit_note"] | str
+    """
+    The kind of a document.
+    """
+    lines: list[InvoiceLine]
+    """
+    Equal charges share a line.
+    """
+    number: str
+    """
+    Consecutive for each property, with its prefix. After a restore, a new series begins.
+    """
+    open: Money
+    paid: Money
+    previous_hash: str
+    """
+    The `hash` of the property's previous document; zeros for the first.
+    """
+    reservation_id: str
+    """
+    The reservation.
+    """
+    rounding: int
+    """
+    The difference between `total` and the net amounts with their VAT, in minor units.
+    """
+    total: Money
+    vat: list[InvoiceVat]
+    """
+    One for each rate.
+    """
+
+
+class InvoicePage(Model):
+    """
+    One page of a list.
+    """
+
+    items: list[Invoice]
+    """
+    The items of this page.
+    """
+    next_cursor: str | None = Field(...)
+    """
+    The cursor of the next page; null after the last page.
+    """
+
+
+class NightAuditTask(Model):
+    """
+    A reservation that needs a decision.
+
+    - `kind`: The reason.
+    """
+
+    kind: (
+        Literal[
+            "overdue_arrival",
+            "overdue_departure",
+            "no_room",
+            "payment_requested",
+            "open_balance",
+            "cancelled_at_portal",
+        ]
+        | str
+    )
+    """
+    Why a reservation needs a decision.
+    """
+    reservation_id: str
+    """
+    The reservation.
     """
 
 
@@ -3153,7 +4347,7 @@ class OfferPayment(Model):
 
     due: Literal["now", "deposit", "guarantee", "at_hotel"] | str
     """
-    What confirms a booking: the total, a deposit, a saved card as guarantee, or nothing.
+    The payment that is due when booking: the total, a deposit, a saved card as guarantee, or nothing.
     """
     later: list[ScheduledCharge] | None = None
     """
@@ -3274,6 +4468,39 @@ class RatePlan(Model):
     payment: PaymentRule
 
 
+class RecordCharge(Model):
+    """
+    A charge in an export. An extra is an `item`, like an incidental.
+
+    - `kind`: Its subject.
+    """
+
+    amount: int
+    """
+    With its taxes.
+    """
+    date: date_aliased
+    """
+    The business date.
+    """
+    description: str
+    """
+    The name of an item; otherwise a text in English.
+    """
+    kind: Literal["item", "discount", "change_fee", "cancellation_fee", "no_show_fee", "early_departure_fee"] | str
+    """
+    The subject of a charge in an export.
+    """
+    quantity: int
+    """
+    The number of items.
+    """
+    taxes: list[RecordTax]
+    """
+    The taxes in `amount`.
+    """
+
+
 class Refund(Model):
     """
     A refund.
@@ -3312,6 +4539,73 @@ class Refund(Model):
     """
     The status of a refund.
     """
+
+
+class ReportPeriod(Model):
+    """
+    The sums of a period. Amounts are in minor units, and revenue is without taxes.
+    """
+
+    countries: list[ReportCountry]
+    """
+    By country of residence, the most nights first.
+    """
+    open_balance: int
+    """
+    The amount that is still due for stays that ended in the period.
+    """
+    other_revenue: int
+    """
+    Extras, incidentals and fees, less discounts.
+    """
+    payments: list[ReportPayments]
+    """
+    By method.
+    """
+    room_revenue: int
+    """
+    The price of these rooms.
+    """
+    rooms_available: int
+    """
+    The inventory, without rooms that are out of order.
+    """
+    rooms_sold: int
+    """
+    Without holds, cancellations and no-shows.
+    """
+    sources: list[ReportSource]
+    """
+    By source, the highest revenue first.
+    """
+    taxes: list[ReportTax]
+    """
+    By tax and rate.
+    """
+    tourist_taxes: list[ReportTax]
+    """
+    The tourist taxes of the nights.
+    """
+    untaxed_revenue: int
+    """
+    The revenue that has no tax.
+    """
+
+
+class ReportSummary(Model):
+    """
+    The sums of a period, and of the same dates a year before.
+
+    - `last_year`: The same dates a year before.
+    - `period`: The period that was asked for.
+    """
+
+    currency: str
+    """
+    The currency of all amounts, which are in minor units.
+    """
+    last_year: ReportPeriod
+    period: ReportPeriod
 
 
 class ReservationCreate(Model):
@@ -3373,7 +4667,7 @@ class ReservationPayment(Model):
     """
     due: Literal["now", "deposit", "guarantee", "at_hotel"] | str
     """
-    What confirms a booking: the total, a deposit, a saved card as guarantee, or nothing.
+    The payment that is due when booking: the total, a deposit, a saved card as guarantee, or nothing.
     """
     later: list[ScheduledCharge] | None = None
     """
@@ -3381,6 +4675,103 @@ class ReservationPayment(Model):
     """
     now: Money
     request: PaymentRequest | None = None
+
+
+class ReservationRecord(Model):
+    """
+    A reservation in an export. Amounts are in minor units of the property's currency.
+
+    - `registration`: The registration form.
+    - `status`: Neither `held` nor `expired`.
+    """
+
+    arrival_time: str | None = None
+    """
+    The planned time of arrival.
+    """
+    charges: list[RecordCharge]
+    """
+    The charges besides the nights.
+    """
+    commission: int | None = None
+    """
+    The portal's commission.
+    """
+    created_at: datetime
+    """
+    When it was made.
+    """
+    guest: RecordGuest
+    invoices: list[RecordInvoice] | None = None
+    """
+    Its valid invoices, whose charges an import does not let staff invoice again.
+    """
+    notes: list[RecordNote]
+    """
+    The notes of staff.
+    """
+    payments: list[RecordPayment]
+    """
+    Payments and refunds. An import records their sum as paid elsewhere.
+    """
+    reference: str
+    """
+    The booking number, or the id in the system that it came from. A second import skips the references that it knows.
+    """
+    registration: RegistrationForm | None = None
+    requests: str | None = None
+    """
+    Special requests of the guest.
+    """
+    revision: int | None = None
+    """
+    Present if `source` is a portal, which can go on to change it.
+    """
+    source: str
+    """
+    Where it was booked.
+    """
+    status: Literal["held", "confirmed", "checked_in", "checked_out", "expired", "cancelled", "no_show"] | str
+    """
+    The status of a reservation in requests and responses.
+    """
+    stays: list[RecordStay]
+    """
+    One for each room. A booking with more rooms is exported in parts.
+    """
+
+
+class ReservationRecordPage(Model):
+    """
+    One page of a list.
+    """
+
+    items: list[ReservationRecord]
+    """
+    The items of this page.
+    """
+    next_cursor: str | None = Field(...)
+    """
+    The cursor of the next page; null after the last page.
+    """
+
+
+class ReservationRecords(Model):
+    """
+    Reservations of an export.
+    """
+
+    model_config = ConfigDict(
+        extra="forbid",
+    )
+    dry_run: bool = False
+    """
+    If true, they are only checked.
+    """
+    items: list[ReservationRecord]
+    """
+    They are recorded all or none.
+    """
 
 
 class ReservationStay(Model):
@@ -3530,6 +4921,74 @@ class ReviewPage(Model):
     """
 
 
+class Room(Model):
+    """
+    A numbered room on the property's business date.
+
+    - `condition`: A check-out and each night in the room make it `dirty`.
+    """
+
+    arrival: bool
+    """
+    Whether new guests have it tonight.
+    """
+    condition: Literal["dirty", "clean", "inspected"] | str
+    """
+    The housekeeping state of a room.
+    """
+    condition_set_at: datetime
+    """
+    When the condition was last set.
+    """
+    condition_set_by: str
+    """
+    The user or client that last set it.
+    """
+    departure: bool
+    """
+    Whether last night's guests leave it today, or have left it.
+    """
+    id: str
+    """
+    `rom_…`
+    """
+    number: str
+    """
+    As on the door.
+    """
+    occupied: bool
+    """
+    Whether guests are checked in to it.
+    """
+    outages: list[RoomOutage]
+    """
+    Its periods out of order, past ones included.
+    """
+    room_type_id: str
+    """
+    The room type.
+    """
+    stayover: bool
+    """
+    Whether last night's guests stay tonight too.
+    """
+
+
+class RoomPage(Model):
+    """
+    One page of a list.
+    """
+
+    items: list[Room]
+    """
+    The items of this page.
+    """
+    next_cursor: str | None = Field(...)
+    """
+    The cursor of the next page; null after the last page.
+    """
+
+
 class RoomType(Model):
     """
     A room type: rooms that are sold as equal.
@@ -3577,6 +5036,54 @@ class RoomType(Model):
     """
 
 
+class RoomTypeCalendar(Model):
+    """
+    The nights of a room type.
+    """
+
+    nights: list[CalendarNight]
+    """
+    One for each night.
+    """
+    room_type_id: str
+    """
+    The room type.
+    """
+
+
+class RoomTypeCalendarPage(Model):
+    """
+    One page of a list.
+    """
+
+    items: list[RoomTypeCalendar]
+    """
+    The items of this page.
+    """
+    next_cursor: str | None = Field(...)
+    """
+    The cursor of the next page; null after the last page.
+    """
+
+
+class RoomTypeCalendarUpdate(Model):
+    """
+    Changes to the calendar of a room type, within 732 nights.
+    """
+
+    model_config = ConfigDict(
+        extra="forbid",
+    )
+    room_type_id: str
+    """
+    The room type.
+    """
+    updates: list[CalendarUpdate]
+    """
+    Where they overlap, the later one applies.
+    """
+
+
 class SeasonalAmount(Model):
     """
     The price of some nights, in place of the rate plan's `amount` and the room type's `season`.
@@ -3615,7 +5122,7 @@ class StaffMember(Model):
     """
     The user's name
     """
-    role: Literal["manager", "receptionist", "revenue_manager"] | str
+    role: Literal["manager", "receptionist", "revenue_manager", "housekeeper"] | str
     """
     The role of a member of staff at a property.
     """
@@ -3637,7 +5144,7 @@ class StaffMemberUpdate(Model):
     model_config = ConfigDict(
         extra="forbid",
     )
-    role: Literal["manager", "receptionist", "revenue_manager"] | str
+    role: Literal["manager", "receptionist", "revenue_manager", "housekeeper"] | str
     """
     The role of a member of staff at a property.
     """
@@ -3734,6 +5241,21 @@ class StayRestriction(Model):
     ) = None
     """
     Only these days of the week. Absent: all.
+    """
+
+
+class TapeChart(Model):
+    """
+    The rooms of a property, and their stays.
+    """
+
+    bars: list[TapeChartBar]
+    """
+    By their first night.
+    """
+    rooms: list[Room]
+    """
+    By number.
     """
 
 
@@ -3884,6 +5406,38 @@ class WebhookEndpointPage(Model):
     """
 
 
+class ChannelReservation(Model):
+    """
+    A reservation as a portal has it.
+
+    - `commission`: The portal's commission, for reports.
+    - `guest`: The guest. No mail is sent.
+    - `status`: Its status there.
+    """
+
+    model_config = ConfigDict(
+        extra="forbid",
+    )
+    commission: Money | None = None
+    guest: DeskGuest
+    paid_at_channel: bool = False
+    """
+    Whether the portal has collected the total. Otherwise the guest pays at the hotel.
+    """
+    revision: int
+    """
+    Grows with each change at the portal. A revision that is not higher than the last one changes nothing.
+    """
+    status: Literal["confirmed", "cancelled"] | str
+    """
+    The status of a reservation at its portal.
+    """
+    stays: list[ChannelStay]
+    """
+    One for each room, also if it is cancelled. Their dates leave no night out.
+    """
+
+
 class EventData(Model):
     """
     The data of an event.
@@ -3902,9 +5456,28 @@ class Folio(Model):
     """
 
     balance: Balance
+    due_on_account: int
+    """
+    The part of the balance that the buyers of invoices pay later, in minor units. The guest owes the rest.
+    """
     lines: list[FolioLine]
     """
     In the order of their posting. Lines are only appended: a correction is a line that `reverses` another.
+    """
+
+
+class GuestProfile(Model):
+    """
+    A guest at one property: the reservations with the same email address, or without one, with the same name and phone number.
+    """
+
+    notes: list[GuestNote]
+    """
+    The notes about the guest, the newest first.
+    """
+    stays: list[GuestStay]
+    """
+    The latest 100, by check-in date.
     """
 
 
@@ -4040,6 +5613,29 @@ class Hotel(Model):
     vat_id: str | None = None
     """
     The VAT id, or another tax number.
+    """
+
+
+class NightAudit(Model):
+    """
+    The decisions that the past business days have left to staff.
+    """
+
+    date: date_aliased
+    """
+    The present business date.
+    """
+    overbookings: list[Overbooking]
+    """
+    By night, from today on.
+    """
+    stale_feed_room_ids: list[str]
+    """
+    The rooms with a portal's calendar feed that could not be read for two hours.
+    """
+    tasks: list[NightAuditTask]
+    """
+    By kind.
     """
 
 
@@ -4279,6 +5875,20 @@ class PrivacyExport(Model):
     reviews: list[Review]
     """
     The reviews of the stays
+    """
+
+
+class PropertyCalendarUpdate(Model):
+    """
+    Changes to the calendars of a property: at most 5,000 updates.
+    """
+
+    model_config = ConfigDict(
+        extra="forbid",
+    )
+    room_types: list[RoomTypeCalendarUpdate]
+    """
+    The room types that change.
     """
 
 
@@ -4620,6 +6230,8 @@ class PropertyRoomTypeUpdate(Model):
 class PropertyUpdate(Model):
     """
     Changes to a property. Absent fields are unchanged.
+
+    - `invoicing`: All settings for invoices. Issued invoices do not change.
     """
 
     model_config = ConfigDict(
@@ -4673,6 +6285,7 @@ class PropertyUpdate(Model):
     """
     All services that guests can add to a stay. Reservations keep those that they have.
     """
+    invoicing: Invoicing | None = None
     language: str | None = None
     """
     The language of the property's own texts (ISO 639-1); null removes it.
@@ -4787,6 +6400,10 @@ class Reservation(Model):
     """
     When it was created.
     """
+    day_use: bool | None = None
+    """
+    Present and true if the guests leave on the day of their arrival. The price is then on the folio, and `check_out` is the next day.
+    """
     departed_on: date_aliased | None = None
     """
     The hotel's local date of check-out; only after check-out. Before the booked date it is an early departure, which
@@ -4864,6 +6481,10 @@ class Reservation(Model):
     """
     The number of rooms.
     """
+    source: str
+    """
+    Where it was made: `website`, `front_desk`, `partner`, `import`, or the name of a channel.
+    """
     status: Literal["held", "confirmed", "checked_in", "checked_out", "expired", "cancelled", "no_show"] | str
     """
     The status of a reservation in requests and responses.
@@ -4892,6 +6513,18 @@ class Reservation(Model):
     updated_at: datetime
     """
     When it was last changed.
+    """
+    warnings: (
+        list[
+            Literal[
+                "no_room", "room_occupied", "room_dirty", "open_balance", "overbooked", "old_revision", "not_applied"
+            ]
+            | str
+        ]
+        | None
+    ) = None
+    """
+    Only in the response to a check-in, a check-out or a portal's delivery that staff should look into.
     """
 
 
@@ -4969,6 +6602,8 @@ class EventPage(Model):
 class Property(Model):
     """
     A property.
+
+    - `invoicing`: The settings for invoices.
     """
 
     active: bool
@@ -5027,6 +6662,7 @@ class Property(Model):
     """
     Its id.
     """
+    invoicing: Invoicing
     language: str | None = None
     """
     The language of its own texts (ISO 639-1).
@@ -5112,6 +6748,8 @@ class Property(Model):
 class PropertyCreate(Model):
     """
     A property to create: the fields of an import line.
+
+    - `invoicing`: The settings for invoices. An import keeps the stored ones if they are absent.
     """
 
     model_config = ConfigDict(
@@ -5170,6 +6808,7 @@ class PropertyCreate(Model):
     """
     The services that guests can add to a stay. If absent, an import keeps the stored ones.
     """
+    invoicing: Invoicing | None = None
     language: str | None = None
     """
     The language of the property's own texts (ISO 639-1). An import keeps the stored value if it is absent.

@@ -62,9 +62,11 @@ export type ProblemCode =
   | "not-an-oauth-client"
   | "not-found"
   | "not-founded"
+  | "not-invoiceable"
   | "not-lost"
   | "not-payable"
   | "not-refundable"
+  | "not-reversible"
   | "offer-expired"
   | "one-node"
   | "one-node-at-a-time"
@@ -81,6 +83,7 @@ export type ProblemCode =
   | "refund-too-large"
   | "replica-behind"
   | "request-timeout"
+  | "room-taken"
   | "sandbox-only"
   | "sold-out"
   | "stale-sign-in"
@@ -304,6 +307,52 @@ export class HotelsResource extends Resource {
   }
 }
 
+/** Operations on `invoices`. */
+export class InvoicesResource extends Resource {
+  /**
+   * Get an invoice or a credit note.
+   *
+   * Scope: `reservations:read`.
+   */
+  get(invoiceId: string, options?: CallOptions): Promise<types.Invoice> {
+    return this.transport.json({ method: "GET", path: path`/v1/invoices/${invoiceId}` }, options);
+  }
+
+  /**
+   * Cancel an invoice with a credit note.
+   *
+   * Its charges can then be invoiced again, for example with another address. No money is refunded, and the folio does not change.
+   * Repeating it returns the same credit note.
+   *
+   * Scope: `hotel:manage`.
+   */
+  cancel(invoiceId: string, options?: CallOptions): Promise<types.Invoice> {
+    return this.transport.json({ method: "POST", path: path`/v1/invoices/${invoiceId}/credit-note` }, options);
+  }
+
+  /**
+   * Get an invoice as PDF.
+   *
+   * A PDF/A-3 with the XML inside (Factur-X, ZUGFeRD; profile EN 16931).
+   *
+   * Scope: `reservations:read`.
+   */
+  getDocument(invoiceId: string, options?: CallOptions): Promise<Uint8Array> {
+    return this.transport.bytes({ method: "GET", path: path`/v1/invoices/${invoiceId}/invoice.pdf` }, options);
+  }
+
+  /**
+   * Get an invoice as XML.
+   *
+   * EN 16931, in the syntax UN/CEFACT Cross Industry Invoice.
+   *
+   * Scope: `reservations:read`.
+   */
+  getXml(invoiceId: string, options?: CallOptions): Promise<string> {
+    return this.transport.text({ method: "GET", path: path`/v1/invoices/${invoiceId}/invoice.xml` }, options);
+  }
+}
+
 /** Operations on `payments`. */
 export class PaymentsResource extends Resource {
   /**
@@ -333,7 +382,7 @@ export class PaymentsResource extends Resource {
    * Once a payment is `succeeded`, every read of its reservation shows it.
    *
    * A confirmed reservation can have any number of payments, each up to the amount that is due. Staff of the hotel can record
-   * payments made at the hotel, with the payment method `cash` or `card_terminal`.
+   * payments made at the hotel, with the payment method `cash`, `card_terminal` or `bank_transfer`.
    *
    * Scope: `payments:write`.
    */
@@ -535,6 +584,29 @@ export class PropertiesResource extends Resource {
   }
 
   /**
+   * Get the calendar of all room types.
+   *
+   * Rates, availability and restrictions for at most 732 nights. There is one page.
+   *
+   * Scope: `hotel:manage`.
+   */
+  getCalendars(propertyId: string, query: types.GetPropertyCalendarQuery, options?: CallOptions): Pages<types.RoomTypeCalendarPage> {
+    return this.transport.pages({ method: "GET", path: path`/v1/properties/${propertyId}/calendar`, query }, options);
+  }
+
+  /**
+   * Set rates, inventory or restrictions of many nights and room types.
+   *
+   * All updates apply, or none. They are one change, which can be undone. Each room type gets one `rates.updated` event if its
+   * prices or restrictions are set, and one `availability.updated` event if its inventory or its closed nights are.
+   *
+   * Scope: `hotel:manage`.
+   */
+  setCalendars(propertyId: string, body: types.PropertyCalendarUpdate, options?: CallOptions): Promise<void> {
+    return this.transport.empty({ method: "PUT", path: path`/v1/properties/${propertyId}/calendar`, body }, options);
+  }
+
+  /**
    * List the latest changes of the calendars.
    *
    * The latest 200 changes of rates, inventory and restrictions of all room types, the newest first. There is one page.
@@ -558,6 +630,21 @@ export class PropertiesResource extends Resource {
   }
 
   /**
+   * Deliver a portal's reservation.
+   *
+   * Creates, changes or cancels it, with the portal's own prices. Safe to repeat, and in any order. Restrictions do not apply. If
+   * no room is left, it is still recorded: `warnings` has `overbooked`, and the hotel is mailed. Once the guest has arrived, a
+   * cancellation no longer changes the stay, and after the stay no revision does: `warnings` then has `not_applied`.
+   *
+   * More than 60 nights or 10 rooms become several reservations, with the references `ID`, `ID/2` and so on. The response is the first.
+   *
+   * Scope: `hotel:manage`.
+   */
+  putChannelReservation(propertyId: string, channel: string, externalId: string, body: types.ChannelReservation, options?: CallOptions): Promise<types.Reservation> {
+    return this.transport.json({ method: "PUT", path: path`/v1/properties/${propertyId}/channel-reservations/${channel}/${externalId}`, body }, options);
+  }
+
+  /**
    * List the departures of a date.
    *
    * Reservations with this date of departure, early departures included. There is one page.
@@ -566,6 +653,84 @@ export class PropertiesResource extends Resource {
    */
   listDepartures(propertyId: string, query: types.ListDeparturesQuery, options?: CallOptions): Pages<types.ReservationPage> {
     return this.transport.pages({ method: "GET", path: path`/v1/properties/${propertyId}/departures`, query }, options);
+  }
+
+  /**
+   * Export a property.
+   *
+   * One line for `auberge import hotels`. Its invoices continue after the last number here.
+   *
+   * Scope: `hotel:manage`.
+   */
+  export(propertyId: string, options?: CallOptions): Promise<string> {
+    return this.transport.text({ method: "GET", path: path`/v1/properties/${propertyId}/export/hotel.jsonl` }, options);
+  }
+
+  /**
+   * Export reservations.
+   *
+   * All that were confirmed, by check-in date, with their guests, charges, payments and notes.
+   *
+   * Scope: `hotel:manage`.
+   */
+  exportReservations(propertyId: string, query?: types.ExportReservationsQuery, options?: CallOptions): Pages<types.ReservationRecordPage> {
+    return this.transport.pages({ method: "GET", path: path`/v1/properties/${propertyId}/export/reservations`, query }, options);
+  }
+
+  /**
+   * Import the reservations of an export.
+   *
+   * For managers. No mail is sent and nothing is charged. Repeating it changes nothing.
+   *
+   * Scope: `hotel:manage`.
+   */
+  importReservationRecords(propertyId: string, body: types.ReservationRecords, options?: CallOptions): Promise<types.ReservationRecordsResult> {
+    return this.transport.json({ method: "POST", path: path`/v1/properties/${propertyId}/export/reservations`, body }, options);
+  }
+
+  /**
+   * List the portals' calendar feeds.
+   *
+   * For managers. There is one page.
+   *
+   * Scope: `hotel:manage`.
+   */
+  listCalendarFeeds(propertyId: string, options?: CallOptions): Pages<types.CalendarFeedPage> {
+    return this.transport.pages({ method: "GET", path: path`/v1/properties/${propertyId}/feeds` }, options);
+  }
+
+  /**
+   * Read a portal's calendar feed.
+   *
+   * It is fetched now and every 15 minutes. Its bookings become reservations without a guest or a price, and are cancelled when they
+   * leave the feed. A file that cannot be read changes nothing. Repeating the request returns the same feed.
+   *
+   * Scope: `hotel:manage`.
+   */
+  addCalendarFeed(propertyId: string, body: types.CalendarFeedCreate, options?: CallOptions): Promise<types.CalendarFeed> {
+    return this.transport.json({ method: "POST", path: path`/v1/properties/${propertyId}/feeds`, body }, options);
+  }
+
+  /**
+   * Stop reading a calendar feed.
+   *
+   * Its reservations stay.
+   *
+   * Scope: `hotel:manage`.
+   */
+  deleteCalendarFeed(propertyId: string, feedId: string, options?: CallOptions): Promise<void> {
+    return this.transport.empty({ method: "DELETE", path: path`/v1/properties/${propertyId}/feeds/${feedId}` }, options);
+  }
+
+  /**
+   * Fetch a calendar feed now.
+   *
+   * The result is in the list of feeds within some seconds.
+   *
+   * Scope: `hotel:manage`.
+   */
+  refreshCalendarFeed(propertyId: string, feedId: string, options?: CallOptions): Promise<void> {
+    return this.transport.empty({ method: "POST", path: path`/v1/properties/${propertyId}/feeds/${feedId}/refresh` }, options);
   }
 
   /**
@@ -599,6 +764,29 @@ export class PropertiesResource extends Resource {
    */
   revokeInvitation(propertyId: string, email: string, options?: CallOptions): Promise<void> {
     return this.transport.empty({ method: "DELETE", path: path`/v1/properties/${propertyId}/invitations/${email}` }, options);
+  }
+
+  /**
+   * List the invoices of a property.
+   *
+   * With their credit notes, the newest first.
+   *
+   * Scope: `hotel:manage`.
+   */
+  listInvoices(propertyId: string, query?: types.ListInvoicesQuery, options?: CallOptions): Pages<types.InvoicePage> {
+    return this.transport.pages({ method: "GET", path: path`/v1/properties/${propertyId}/invoices`, query }, options);
+  }
+
+  /**
+   * Get the night audit.
+   *
+   * A business day ends by itself, at the property's `day_end_time`. This lists the decisions that are left: guests who have neither
+   * arrived nor left, stays without a room, unpaid amounts and overbooked nights.
+   *
+   * Scope: `hotel:manage`.
+   */
+  getNightAudit(propertyId: string, options?: CallOptions): Promise<types.NightAudit> {
+    return this.transport.json({ method: "GET", path: path`/v1/properties/${propertyId}/night-audit` }, options);
   }
 
   /**
@@ -672,16 +860,61 @@ export class PropertiesResource extends Resource {
   }
 
   /**
+   * Get occupancy and revenue by day.
+   *
+   * At most 732 days, past or future, on one page. With `Accept: text/csv`, amounts have decimals.
+   *
+   * Scope: `hotel:manage`.
+   */
+  getPerformanceReport(propertyId: string, query: types.GetPerformanceReportQuery, options?: CallOptions): Pages<types.PerformanceDayPage> {
+    return this.transport.pages({ method: "GET", path: path`/v1/properties/${propertyId}/reports/performance`, query }, options);
+  }
+
+  /**
+   * Get the sums of a period.
+   *
+   * Revenue by source and tax rate, payments by method, tourist tax and guests by country, against last year. A night counts on its
+   * date. Any other line of a folio counts on the business date of its posting, or on the check-out date if it was posted later.
+   *
+   * Scope: `hotel:manage`.
+   */
+  getSummaryReport(propertyId: string, query: types.GetSummaryReportQuery, options?: CallOptions): Promise<types.ReportSummary> {
+    return this.transport.json({ method: "GET", path: path`/v1/properties/${propertyId}/reports/summary`, query }, options);
+  }
+
+  /**
+   * Get the report of a period as PDF.
+   *
+   * Scope: `hotel:manage`.
+   */
+  getReportDocument(propertyId: string, query: types.GetReportDocumentQuery, options?: CallOptions): Promise<Uint8Array> {
+    return this.transport.bytes({ method: "GET", path: path`/v1/properties/${propertyId}/reports/summary.pdf`, query }, options);
+  }
+
+  /**
    * Book for a guest.
    *
    * For staff, by phone or at the desk. The reservation belongs to the hotel. A guest who pays at the hotel is booked at once;
-   * record the payment with `POST /v1/payments` and the payment method `cash` or `card_terminal`. Refused like other
+   * record the payment with `POST /v1/payments` and the payment method `cash`, `card_terminal` or `bank_transfer`. Refused like other
    * reservations: 409 `sold-out`, `stop-sell`, `stay-restricted` or `inactive`, 410 `offer-expired`.
    *
    * Scope: `hotel:manage`.
    */
   bookForGuest(propertyId: string, body: types.DeskReservationCreate, options?: CallOptions & KeyOption): Promise<types.Reservation> {
     return this.transport.json({ method: "POST", path: path`/v1/properties/${propertyId}/reservations`, body, takesKey: true }, options);
+  }
+
+  /**
+   * Import reservations.
+   *
+   * For managers. Each row is one room, with the columns `reference`, `check_in`, `check_out`, `room_type`, `adults`, `total` and
+   * `status`, and optionally `children`, `name`, `email`, `phone`, `country`, `paid`, `source` and `room`. No mail is sent and
+   * nothing is charged. A file with an error changes nothing, and neither does a second run.
+   *
+   * Scope: `hotel:manage`.
+   */
+  importReservations(propertyId: string, body: types.ReservationImport, options?: CallOptions): Promise<types.ReservationImportResult> {
+    return this.transport.json({ method: "POST", path: path`/v1/properties/${propertyId}/reservations/import`, body }, options);
   }
 
   /**
@@ -729,6 +962,124 @@ export class PropertiesResource extends Resource {
   }
 
   /**
+   * List the rooms.
+   *
+   * By number, with their condition and today's arrivals and departures: the cleaning list. It has no data about guests, and all
+   * staff can read it. There is one page.
+   *
+   * Scope: `hotel:manage`.
+   */
+  listRooms(propertyId: string, options?: CallOptions): Pages<types.RoomPage> {
+    return this.transport.pages({ method: "GET", path: path`/v1/properties/${propertyId}/rooms` }, options);
+  }
+
+  /**
+   * Add a room.
+   *
+   * Confirmed stays get rooms automatically. The inventory stays that of the room type, however many rooms have a number.
+   *
+   * Scope: `hotel:manage`.
+   */
+  createRoom(propertyId: string, body: types.RoomCreate, options?: CallOptions & KeyOption): Promise<types.Room> {
+    return this.transport.json({ method: "POST", path: path`/v1/properties/${propertyId}/rooms`, body, takesKey: true }, options);
+  }
+
+  /**
+   * Remove a room.
+   *
+   * Its stays get other rooms. 409 `room-taken` while guests are in it, or staff has chosen it for a stay.
+   *
+   * Scope: `hotel:manage`.
+   */
+  deleteRoom(propertyId: string, roomId: string, options?: CallOptions): Promise<void> {
+    return this.transport.empty({ method: "DELETE", path: path`/v1/properties/${propertyId}/rooms/${roomId}` }, options);
+  }
+
+  /**
+   * Get a room.
+   *
+   * Scope: `hotel:manage`.
+   */
+  getRoom(propertyId: string, roomId: string, options?: CallOptions): Promise<types.Room> {
+    return this.transport.json({ method: "GET", path: path`/v1/properties/${propertyId}/rooms/${roomId}` }, options);
+  }
+
+  /**
+   * Change a room.
+   *
+   * Its type can change under the same conditions under which it can be removed.
+   *
+   * Scope: `hotel:manage`.
+   */
+  updateRoom(propertyId: string, roomId: string, body: types.RoomUpdate, options?: CallOptions & MatchOption): Promise<types.Room> {
+    return this.transport.json({ method: "PATCH", path: path`/v1/properties/${propertyId}/rooms/${roomId}`, body }, options);
+  }
+
+  /**
+   * Get the address of a room's calendar feed.
+   *
+   * Scope: `hotel:manage`.
+   */
+  getRoomCalendarLink(propertyId: string, roomId: string, options?: CallOptions): Promise<types.RoomCalendarLink> {
+    return this.transport.json({ method: "GET", path: path`/v1/properties/${propertyId}/rooms/${roomId}/calendar-link` }, options);
+  }
+
+  /**
+   * Replace the address of a room's calendar feed.
+   *
+   * The earlier address stops working.
+   *
+   * Scope: `hotel:manage`.
+   */
+  replaceRoomCalendarLink(propertyId: string, roomId: string, options?: CallOptions): Promise<types.RoomCalendarLink> {
+    return this.transport.json({ method: "POST", path: path`/v1/properties/${propertyId}/rooms/${roomId}/calendar-link` }, options);
+  }
+
+  /**
+   * Get a room's calendar feed.
+   *
+   * iCalendar (RFC 5545), for portals: the room's stays, and the nights on which it is out of order or its type is closed or sold out.
+   * It has no data about guests.
+   */
+  getRoomCalendar(propertyId: string, roomId: string, query?: types.GetRoomCalendarQuery, options?: CallOptions): Promise<string> {
+    return this.transport.text({ method: "GET", path: path`/v1/properties/${propertyId}/rooms/${roomId}/calendar.ics`, query }, options);
+  }
+
+  /**
+   * Set the condition of a room.
+   *
+   * For housekeepers, receptionists and managers.
+   *
+   * Scope: `hotel:manage`.
+   */
+  setRoomCondition(propertyId: string, roomId: string, body: types.RoomConditionUpdate, options?: CallOptions): Promise<types.Room> {
+    return this.transport.json({ method: "PUT", path: path`/v1/properties/${propertyId}/rooms/${roomId}/condition`, body }, options);
+  }
+
+  /**
+   * Take a room out of order.
+   *
+   * Each night takes one room of the inventory, and the room's stays get other rooms. 409 `sold-out` if a night has no room left;
+   * 409 `room-taken` if guests are in it, or staff has chosen it for a stay.
+   *
+   * Scope: `hotel:manage`.
+   */
+  createRoomOutage(propertyId: string, roomId: string, body: types.RoomOutageCreate, options?: CallOptions): Promise<types.Room> {
+    return this.transport.json({ method: "POST", path: path`/v1/properties/${propertyId}/rooms/${roomId}/outages`, body }, options);
+  }
+
+  /**
+   * Return a room to service.
+   *
+   * Nights that are over stay out of order. Repeating it changes nothing.
+   *
+   * Scope: `hotel:manage`.
+   */
+  endRoomOutage(propertyId: string, roomId: string, firstNight: string, options?: CallOptions): Promise<types.Room> {
+    return this.transport.json({ method: "DELETE", path: path`/v1/properties/${propertyId}/rooms/${roomId}/outages/${firstNight}` }, options);
+  }
+
+  /**
    * Get the staff of a property.
    *
    * For managers of the property and administrators.
@@ -759,6 +1110,17 @@ export class PropertiesResource extends Resource {
    */
   updateStaffMember(propertyId: string, userId: string, body: types.StaffMemberUpdate, options?: CallOptions): Promise<void> {
     return this.transport.empty({ method: "PATCH", path: path`/v1/properties/${propertyId}/staff/${userId}`, body }, options);
+  }
+
+  /**
+   * Get the tape chart.
+   *
+   * The confirmed stays of at most 62 nights, in their rooms.
+   *
+   * Scope: `hotel:manage`.
+   */
+  getTapeChart(propertyId: string, query: types.GetTapeChartQuery, options?: CallOptions): Promise<types.TapeChart> {
+    return this.transport.json({ method: "GET", path: path`/v1/properties/${propertyId}/tape-chart`, query }, options);
   }
 }
 
@@ -878,15 +1240,15 @@ export class ReservationsResource extends Resource {
   }
 
   /**
-   * Charge the saved card again.
+   * Charge the saved card.
    *
-   * After a charge has failed. The amount is `payment.now`, to which the guest has agreed. The bank answers later: read the
+   * After a charge has failed, or to settle the bill. The bank answers later: read the
    * reservation or its payments. 409 `not-payable` without a card, if nothing is due, or while a payment is open.
    *
    * Scope: `hotel:manage`.
    */
-  chargeSavedCard(reservationId: string, options?: CallOptions & KeyOption): Promise<types.Reservation> {
-    return this.transport.json({ method: "POST", path: path`/v1/reservations/${reservationId}/charge`, takesKey: true }, options);
+  chargeSavedCard(reservationId: string, body?: types.SavedCardCharge, options?: CallOptions & KeyOption): Promise<types.Reservation> {
+    return this.transport.json({ method: "POST", path: path`/v1/reservations/${reservationId}/charge`, body, takesKey: true }, options);
   }
 
   /**
@@ -904,7 +1266,7 @@ export class ReservationsResource extends Resource {
    * Check a guest in.
    *
    * Allowed from the beginning of the check-in date to 11:00 on the check-out date, the hotel's local time; otherwise 409
-   * `wrong-day` with `from` and `until`.
+   * `wrong-day` with `from` and `until`. `warnings` says if a room is dirty, still occupied or missing.
    *
    * Scope: `hotel:manage`.
    */
@@ -930,7 +1292,7 @@ export class ReservationsResource extends Resource {
    * Before the last night it is an early departure: the nights from `departed_on` on are released and taken off the folio,
    * with their tourist taxes. They incur the fee of the cancellation policy, unless the body sets another. The rest is refunded
    * at the end of the hotel's day. After the stay, a confirmed reservation can be checked
-   * out too: its check-in was not recorded.
+   * out too: its check-in was not recorded. `warnings` has `open_balance` if an amount is still due.
    *
    * Scope: `hotel:manage`.
    */
@@ -977,6 +1339,40 @@ export class ReservationsResource extends Resource {
   }
 
   /**
+   * Post a line to a folio.
+   *
+   * A charge or an extra becomes an `incidental`: it is due at the hotel, and is no part of the reservation's `total`. The response
+   * is the folio, whose last line is the new one.
+   *
+   * Scope: `hotel:manage`.
+   */
+  createFolioLine(reservationId: string, body: types.FolioLineCreate, options?: CallOptions & KeyOption): Promise<types.Folio> {
+    return this.transport.json({ method: "POST", path: path`/v1/reservations/${reservationId}/folio/lines`, body, takesKey: true }, options);
+  }
+
+  /**
+   * Reverse a line of a folio.
+   *
+   * Appends the opposite of a line that staff has posted; other lines get 409 `not-reversible`. Repeating it changes nothing.
+   *
+   * Scope: `hotel:manage`.
+   */
+  reverseFolioLine(reservationId: string, lineNumber: string, options?: CallOptions): Promise<types.Folio> {
+    return this.transport.json({ method: "POST", path: path`/v1/reservations/${reservationId}/folio/lines/${lineNumber}/reverse` }, options);
+  }
+
+  /**
+   * Get the profile of a reservation's guest.
+   *
+   * The guest's stays at this property, and the notes that were added with `about_guest`.
+   *
+   * Scope: `hotel:manage`.
+   */
+  getGuestProfile(reservationId: string, options?: CallOptions): Promise<types.GuestProfile> {
+    return this.transport.json({ method: "GET", path: path`/v1/reservations/${reservationId}/guest-profile` }, options);
+  }
+
+  /**
    * Get the history of a reservation.
    *
    * For staff: events, who caused them, and colleagues' notes, in chronological order. There is only one page.
@@ -985,6 +1381,29 @@ export class ReservationsResource extends Resource {
    */
   listHistory(reservationId: string, options?: CallOptions): Pages<types.HistoryEntryPage> {
     return this.transport.pages({ method: "GET", path: path`/v1/reservations/${reservationId}/history` }, options);
+  }
+
+  /**
+   * List the invoices of a reservation.
+   *
+   * With their credit notes, in the order of their issue. There is one page.
+   *
+   * Scope: `reservations:read`.
+   */
+  listInvoices(reservationId: string, options?: CallOptions): Pages<types.InvoicePage> {
+    return this.transport.pages({ method: "GET", path: path`/v1/reservations/${reservationId}/invoices` }, options);
+  }
+
+  /**
+   * Issue an invoice.
+   *
+   * To split a bill, name the `lines` that a company pays. An open amount is then neither asked of the guest nor charged to the saved
+   * card; record its `bank_transfer` with `POST /v1/payments`. The property needs a `vat_id`.
+   *
+   * Scope: `hotel:manage`.
+   */
+  createInvoice(reservationId: string, body: types.InvoiceCreate, options?: CallOptions & KeyOption): Promise<types.Invoice> {
+    return this.transport.json({ method: "POST", path: path`/v1/reservations/${reservationId}/invoices`, body, takesKey: true }, options);
   }
 
   /**
@@ -1047,6 +1466,17 @@ export class ReservationsResource extends Resource {
   }
 
   /**
+   * Remove a note about a guest.
+   *
+   * Repeating it changes nothing.
+   *
+   * Scope: `hotel:manage`.
+   */
+  deleteGuestNote(reservationId: string, noteId: string, options?: CallOptions): Promise<void> {
+    return this.transport.empty({ method: "DELETE", path: path`/v1/reservations/${reservationId}/notes/${noteId}` }, options);
+  }
+
+  /**
    * Mail the guest a payment link.
    *
    * At most once a minute. Until it is paid, the reservation has a `payment.request`. 409 `not-payable` if nothing is due or a
@@ -1056,6 +1486,28 @@ export class ReservationsResource extends Resource {
    */
   sendPaymentLink(reservationId: string, body?: types.PaymentLinkCreate, options?: CallOptions & KeyOption): Promise<types.Reservation> {
     return this.transport.json({ method: "POST", path: path`/v1/reservations/${reservationId}/payment-link`, body, takesKey: true }, options);
+  }
+
+  /**
+   * Get the registration form.
+   *
+   * 404 until the guest has checked in online, or staff has entered it.
+   *
+   * Scope: `reservations:read`.
+   */
+  getRegistration(reservationId: string, options?: CallOptions): Promise<types.RegistrationForm> {
+    return this.transport.json({ method: "GET", path: path`/v1/reservations/${reservationId}/registration` }, options);
+  }
+
+  /**
+   * Fill in the registration form.
+   *
+   * Replaces the earlier one. Possible from the confirmation until check-out.
+   *
+   * Scope: `reservations:write`.
+   */
+  setRegistration(reservationId: string, body: types.RegistrationForm, options?: CallOptions): Promise<types.RegistrationForm> {
+    return this.transport.json({ method: "PUT", path: path`/v1/reservations/${reservationId}/registration`, body }, options);
   }
 
   /**
@@ -1092,6 +1544,29 @@ export class ReservationsResource extends Resource {
    */
   cancelStay(reservationId: string, stayId: string, body?: types.StayCancel, options?: CallOptions & MatchOption): Promise<types.Reservation> {
     return this.transport.json({ method: "POST", path: path`/v1/reservations/${reservationId}/stays/${stayId}/cancel`, body }, options);
+  }
+
+  /**
+   * Unlock the room of a stay.
+   *
+   * Before check-in. The stay gets its room automatically again, and an upgrade ends.
+   *
+   * Scope: `hotel:manage`.
+   */
+  unlockRoom(reservationId: string, stayId: string, options?: CallOptions & MatchOption): Promise<types.Reservation> {
+    return this.transport.json({ method: "DELETE", path: path`/v1/reservations/${reservationId}/stays/${stayId}/room` }, options);
+  }
+
+  /**
+   * Put a stay into a room.
+   *
+   * The stay is then locked there. 409 `room-taken` with the `night` if another stay has the room or it is out of order; 409
+   * `sold-out` if the room type of an upgrade has no room left.
+   *
+   * Scope: `hotel:manage`.
+   */
+  assignRoom(reservationId: string, stayId: string, body: types.RoomAssignment, options?: CallOptions & MatchOption): Promise<types.Reservation> {
+    return this.transport.json({ method: "PUT", path: path`/v1/reservations/${reservationId}/stays/${stayId}/room`, body }, options);
   }
 
   /**
@@ -1539,6 +2014,7 @@ export class Resources {
   readonly events: EventsResource;
   readonly findings: FindingsResource;
   readonly hotels: HotelsResource;
+  readonly invoices: InvoicesResource;
   readonly payments: PaymentsResource;
   readonly privacy: PrivacyResource;
   readonly properties: PropertiesResource;
@@ -1558,6 +2034,7 @@ export class Resources {
     this.events = new EventsResource(transport);
     this.findings = new FindingsResource(transport);
     this.hotels = new HotelsResource(transport);
+    this.invoices = new InvoicesResource(transport);
     this.payments = new PaymentsResource(transport);
     this.privacy = new PrivacyResource(transport);
     this.properties = new PropertiesResource(transport);

@@ -94,6 +94,40 @@ export type BookedExtra = {
 };
 
 /**
+ * The company or person that an invoice is addressed to.
+ */
+export type Buyer = {
+    /**
+     * Street and number.
+     */
+    address: string;
+    /**
+     * The city, town or village.
+     */
+    city: string;
+    /**
+     * ISO 3166-1 alpha-2.
+     */
+    country: string;
+    /**
+     * The company or person.
+     */
+    name: string;
+    /**
+     * Absent in places that have none.
+     */
+    postcode?: string;
+    /**
+     * The buyer's order number or cost centre.
+     */
+    reference?: string;
+    /**
+     * The VAT id with its country prefix, or another tax number.
+     */
+    vat_id?: string;
+};
+
+/**
  * A change of a calendar that was made.
  */
 export type CalendarChange = {
@@ -114,9 +148,9 @@ export type CalendarChange = {
      */
     number: number;
     /**
-     * The room type.
+     * The room types.
      */
-    room_type_id: string;
+    room_type_ids: Array<string>;
     /**
      * The last night, included.
      */
@@ -135,6 +169,80 @@ export type CalendarChangePage = {
      * The items of this page.
      */
     items: Array<CalendarChange>;
+    /**
+     * The cursor of the next page; null after the last page.
+     */
+    next_cursor: string | null;
+};
+
+/**
+ * A portal's feed with the bookings of one room.
+ */
+export type CalendarFeed = {
+    /**
+     * The number of its bookings that are not over.
+     */
+    bookings: number;
+    /**
+     * The user or client that added it.
+     */
+    by: string;
+    /**
+     * The name of the portal.
+     */
+    channel: string;
+    /**
+     * Why the last attempt failed.
+     */
+    error?: string;
+    /**
+     * When it was last read.
+     */
+    fetched_at?: string;
+    /**
+     * `fed_…`
+     */
+    id: string;
+    /**
+     * The room.
+     */
+    room_id: string;
+    /**
+     * Whether it could not be read for two hours, or not at all.
+     */
+    stale: boolean;
+    /**
+     * The address of the feed.
+     */
+    url: string;
+};
+
+/**
+ * A portal's feed to read.
+ */
+export type CalendarFeedCreate = {
+    /**
+     * The name of the portal, in reports: `Airbnb`.
+     */
+    channel: string;
+    /**
+     * The room that the portal sells.
+     */
+    room_id: string;
+    /**
+     * The address that the portal shows for the export of its calendar: `https://` or `webcal://`.
+     */
+    url: string;
+};
+
+/**
+ * One page of a list.
+ */
+export type CalendarFeedPage = {
+    /**
+     * The items of this page.
+     */
+    items: Array<CalendarFeed>;
     /**
      * The cursor of the next page; null after the last page.
      */
@@ -162,6 +270,10 @@ export type CalendarNight = {
      */
     min_stay: number;
     /**
+     * The prices that are set for this night. The others follow from the rate plan and the season.
+     */
+    own_prices: Array<NightPrice>;
+    /**
      * The prices of the rate plans.
      */
     prices: Array<NightPrice>;
@@ -169,6 +281,10 @@ export type CalendarNight = {
      * The number of rooms, if it differs from the room type's own; null: the same.
      */
     rooms: number | null;
+    /**
+     * The number of rooms that can be sold; 0 while the night is closed.
+     */
+    rooms_left: number;
     /**
      * Whether the night is closed for sale.
      */
@@ -229,6 +345,10 @@ export type CalendarUpdate = {
      * The last night, included.
      */
     to: string;
+    /**
+     * Only these days of the week; all by default.
+     */
+    weekdays?: Array<Weekday>;
 };
 
 /**
@@ -309,6 +429,69 @@ export type CancellationTerms = {
  * Who cancelled a reservation.
  */
 export type CancelledBy = 'guest' | 'hotel' | 'partner';
+
+/**
+ * A reservation as a portal has it.
+ *
+ * - `commission`: The portal's commission, for reports.
+ * - `guest`: The guest. No mail is sent.
+ * - `status`: Its status there.
+ */
+export type ChannelReservation = {
+    commission?: Money;
+    guest: DeskGuest;
+    /**
+     * Whether the portal has collected the total. Otherwise the guest pays at the hotel.
+     */
+    paid_at_channel?: boolean;
+    /**
+     * Grows with each change at the portal. A revision that is not higher than the last one changes nothing.
+     */
+    revision: number;
+    status: ChannelStatus;
+    /**
+     * One for each room, also if it is cancelled. Their dates leave no night out.
+     */
+    stays: Array<ChannelStay>;
+};
+
+/**
+ * The status of a reservation at its portal.
+ */
+export type ChannelStatus = 'confirmed' | 'cancelled';
+
+/**
+ * One room of a portal's reservation.
+ *
+ * - `total`: The price of all nights, with all taxes other than those that are paid at the hotel.
+ */
+export type ChannelStay = {
+    /**
+     * The number of adults.
+     */
+    adults: number;
+    /**
+     * The date of the first night.
+     */
+    check_in: string;
+    /**
+     * The day after the last night, at most 360 nights after the first arrival.
+     */
+    check_out: string;
+    /**
+     * The age of each child.
+     */
+    children?: Array<number>;
+    /**
+     * The rate plan, for the meals and the cancellation policy. By default the first of the room type.
+     */
+    rate_plan_id?: string;
+    /**
+     * The room type.
+     */
+    room_type_id: string;
+    total: Money;
+};
 
 /**
  * The cheapest offer of a hotel.
@@ -565,6 +748,10 @@ export type Derivation = {
  */
 export type DeskGuest = {
     /**
+     * The country of residence (ISO 3166-1 alpha-2), for statistics.
+     */
+    country?: string;
+    /**
      * The email address; without one, no mails are sent.
      */
     email?: string;
@@ -594,6 +781,15 @@ export type DeskPaymentPlace = 'card' | 'at_hotel';
  */
 export type DeskReservationCreate = {
     /**
+     * The price of the rooms with all taxes, in minor units, in place of that of the offer. Extras are added to it.
+     */
+    agreed_price?: number;
+    /**
+     * Whether the guests leave on the day of their arrival. The offer is for that night, and `payment` is `at_hotel`. The price is an
+     * incidental on the folio. The rooms are taken until the guests are checked out, and reports count no night.
+     */
+    day_use?: boolean;
+    /**
      * Extras to book, in place of those in the offer. They are added to its total at the hotel's current prices.
      */
     extras?: Array<ExtraChoice>;
@@ -602,6 +798,10 @@ export type DeskReservationCreate = {
      * The sealed offer. Required without `stays`.
      */
     offer?: string;
+    /**
+     * Why restrictions and closed nights do not apply. Such offers are listed with `override_restrictions`.
+     */
+    override_reason?: string;
     payment: DeskPaymentPlace;
     /**
      * The hotel's own reference.
@@ -996,6 +1196,7 @@ export type ExportedPayment = {
  * A reservation in an export.
  *
  * - `invoice_address`: The buyer on receipts
+ * - `registration`: The registration form
  * - `total`: The price of the stay
  */
 export type ExportedReservation = {
@@ -1024,6 +1225,10 @@ export type ExportedReservation = {
      */
     children: Array<number>;
     /**
+     * The country of residence
+     */
+    country?: string;
+    /**
      * When it was made
      */
     created_at: string;
@@ -1046,6 +1251,14 @@ export type ExportedReservation = {
     id: string;
     invoice_address?: InvoiceAddress;
     /**
+     * The buyers on its invoices
+     */
+    invoice_buyers: Array<Buyer>;
+    /**
+     * The numbers of its invoices
+     */
+    invoice_numbers: Array<string>;
+    /**
      * Notes of the hotel's staff
      */
     notes: Array<string>;
@@ -1053,6 +1266,7 @@ export type ExportedReservation = {
      * The booker's own reference
      */
     reference?: string;
+    registration?: RegistrationForm;
     /**
      * Special requests
      */
@@ -1328,6 +1542,10 @@ export type FindingResolve = {
 export type Folio = {
     balance: Balance;
     /**
+     * The part of the balance that the buyers of invoices pay later, in minor units. The guest owes the rest.
+     */
+    due_on_account: number;
+    /**
      * In the order of their posting. Lines are only appended: a correction is a line that `reverses` another.
      */
     lines: Array<FolioLine>;
@@ -1336,7 +1554,8 @@ export type Folio = {
 /**
  * A line of a folio.
  *
- * - `kind`: A `room_night` has its taxes; tourist taxes have lines of the kind `tax`.
+ * - `kind`: A `room_night` has its taxes; tourist taxes have lines of the kind `tax`. Staff posts an `incidental`. A portal or a
+ * former system has collected `paid_elsewhere`.
  */
 export type FolioLine = {
     /**
@@ -1351,6 +1570,10 @@ export type FolioLine = {
      * The name of the room type, the extra or the tax, or a text in English.
      */
     description: string;
+    /**
+     * The valid invoice that it is on.
+     */
+    invoice_id?: string;
     kind: FolioLineKind;
     /**
      * `amount` without its taxes.
@@ -1383,9 +1606,40 @@ export type FolioLine = {
 };
 
 /**
+ * A line to post: a charge with `description`, `amount` and `tax_percent`; an extra with `extra_id`; or a `discount`.
+ */
+export type FolioLineCreate = {
+    /**
+     * With its tax, in minor units.
+     */
+    amount?: number;
+    /**
+     * The text on the folio and on receipts.
+     */
+    description?: string;
+    /**
+     * An amount to take off the stay, in minor units. It lowers the taxes in proportion. If it was paid, the balance becomes
+     * negative until staff refunds it.
+     */
+    discount?: number;
+    /**
+     * One of the property's extras, at its present price and with its tax.
+     */
+    extra_id?: string;
+    /**
+     * How many of the extra; 1 by default.
+     */
+    quantity?: number;
+    /**
+     * The rate of the tax in `amount`; 0 for none.
+     */
+    tax_percent?: number;
+};
+
+/**
  * The subject of a line.
  */
-export type FolioLineKind = 'room_night' | 'extra' | 'tax' | 'fee' | 'discount' | 'payment' | 'refund';
+export type FolioLineKind = 'room_night' | 'extra' | 'tax' | 'fee' | 'discount' | 'payment' | 'refund' | 'incidental' | 'paid_elsewhere';
 
 /**
  * A tax in a line of a folio.
@@ -1433,9 +1687,75 @@ export type Guest = {
 };
 
 /**
+ * A note about a guest.
+ */
+export type GuestNote = {
+    /**
+     * When it was written.
+     */
+    at: string;
+    /**
+     * The user or client that wrote it.
+     */
+    by: string;
+    /**
+     * Identifies it there.
+     */
+    note_id: string;
+    /**
+     * The reservation that it was added to.
+     */
+    reservation_id: string;
+    /**
+     * The note.
+     */
+    text: string;
+};
+
+/**
+ * A guest at one property: the reservations with the same email address, or without one, with the same name and phone number.
+ */
+export type GuestProfile = {
+    /**
+     * The notes about the guest, the newest first.
+     */
+    notes: Array<GuestNote>;
+    /**
+     * The latest 100, by check-in date.
+     */
+    stays: Array<GuestStay>;
+};
+
+/**
+ * A reservation in a guest's profile.
+ *
+ * - `total`: The sum of its charges.
+ */
+export type GuestStay = {
+    /**
+     * The date of arrival.
+     */
+    check_in: string;
+    /**
+     * The date of departure.
+     */
+    check_out: string;
+    /**
+     * The reservation.
+     */
+    reservation_id: string;
+    status: ReservationStatus;
+    total: Money;
+};
+
+/**
  * Changes to the guest's details. Absent fields are unchanged.
  */
 export type GuestUpdate = {
+    /**
+     * The country of residence (ISO 3166-1 alpha-2), for statistics.
+     */
+    country?: string;
     /**
      * The mail address.
      */
@@ -1467,11 +1787,11 @@ export type HistoryEntry = {
      */
     by?: string;
     /**
-     * The text of a note.
+     * The text of a note, the reason for an override, or the description of a line.
      */
     text?: string;
     /**
-     * The event, as in `timeline` of the reservation; `note` for a note.
+     * The event, as in `timeline` of the reservation; `note` for a note; `restrictions_overridden` and `line_posted`.
      */
     what: string;
 };
@@ -1903,6 +2223,79 @@ export type InvitationCreate = {
 };
 
 /**
+ * An invoice, or the credit note that cancels one. Only `open` and `credit_note_id` ever change.
+ *
+ * - `buyer`: Absent once its retention period is over.
+ * - `kind`: A `credit_note` has the amounts of the invoice that it cancels, with the same sign.
+ * - `open`: The part that is still to be paid.
+ * - `paid`: The part that was paid when it was issued.
+ * - `total`: The sum of its charges on the folio.
+ */
+export type Invoice = {
+    buyer?: Buyer;
+    /**
+     * The user or client that issued it.
+     */
+    by: string;
+    /**
+     * Of a credit note: the invoice that it cancels.
+     */
+    cancels_id?: string;
+    /**
+     * Of an invoice: the credit note that has cancelled it.
+     */
+    credit_note_id?: string;
+    /**
+     * The date by which it is to be paid.
+     */
+    due_on: string;
+    /**
+     * The numbers of its charges on the folio.
+     */
+    folio_lines: Array<number>;
+    /**
+     * SHA-256 of its content with `previous_hash`, in hexadecimal.
+     */
+    hash: string;
+    /**
+     * `inv_…`
+     */
+    id: string;
+    /**
+     * The local date of its issue.
+     */
+    issued_on: string;
+    kind: InvoiceKind;
+    /**
+     * Equal charges share a line.
+     */
+    lines: Array<InvoiceLine>;
+    /**
+     * Consecutive for each property, with its prefix. After a restore, a new series begins.
+     */
+    number: string;
+    open: Money;
+    paid: Money;
+    /**
+     * The `hash` of the property's previous document; zeros for the first.
+     */
+    previous_hash: string;
+    /**
+     * The reservation.
+     */
+    reservation_id: string;
+    /**
+     * The difference between `total` and the net amounts with their VAT, in minor units.
+     */
+    rounding: number;
+    total: Money;
+    /**
+     * One for each rate.
+     */
+    vat: Array<InvoiceVat>;
+};
+
+/**
  * Who receives the invoice. Receipts and credit notes show it.
  */
 export type InvoiceAddress = {
@@ -1939,6 +2332,132 @@ export type InvoiceAddressOrNull = {
 } | null;
 
 /**
+ * An invoice to issue.
+ *
+ * - `buyer`: The company or person that it is addressed to.
+ */
+export type InvoiceCreate = {
+    buyer: Buyer;
+    /**
+     * The language of the document, a tag of BCP 47; by default the guest's.
+     */
+    language?: string;
+    /**
+     * The numbers of charges on the folio; by default all that are on no valid invoice.
+     */
+    lines?: Array<number>;
+    /**
+     * The part of its total that is paid already, in minor units. By default its nights are paid as far as the stay is.
+     */
+    paid?: number;
+    /**
+     * The days until the rest is due; by default the property's. With 0, check-out warns of it like of any balance.
+     */
+    payment_days?: number;
+};
+
+/**
+ * The kind of a document.
+ */
+export type InvoiceKind = 'invoice' | 'credit_note';
+
+/**
+ * Equal charges at one rate of VAT.
+ */
+export type InvoiceLine = {
+    /**
+     * As on the document.
+     */
+    description: string;
+    /**
+     * The date of the first charge.
+     */
+    from: string;
+    /**
+     * In minor units; negative for a discount or a reversal.
+     */
+    net_amount: number;
+    /**
+     * The rate of VAT; absent if it is not subject to VAT.
+     */
+    percent?: number;
+    /**
+     * The number of nights or items.
+     */
+    quantity: number;
+    /**
+     * The date of the last charge.
+     */
+    to: string;
+};
+
+/**
+ * One page of a list.
+ */
+export type InvoicePage = {
+    /**
+     * The items of this page.
+     */
+    items: Array<Invoice>;
+    /**
+     * The cursor of the next page; null after the last page.
+     */
+    next_cursor: string | null;
+};
+
+/**
+ * The VAT at one rate.
+ */
+export type InvoiceVat = {
+    /**
+     * The tax, in minor units.
+     */
+    amount: number;
+    /**
+     * The sum of the lines, in minor units.
+     */
+    net_amount: number;
+    /**
+     * The rate; absent for amounts that are not subject to VAT.
+     */
+    percent?: number;
+};
+
+/**
+ * The seller's details and terms on invoices. The address and the `vat_id` are the property's.
+ */
+export type Invoicing = {
+    /**
+     * The bank of that account.
+     */
+    bic?: string;
+    /**
+     * The number of the first invoice, to continue the series of an earlier system; 1 by default.
+     */
+    first_number?: number;
+    /**
+     * Legal notices, such as the entry in the trade register.
+     */
+    footer?: string;
+    /**
+     * The account for bank transfers.
+     */
+    iban?: string;
+    /**
+     * The company or person that runs the property; by default its name.
+     */
+    legal_name?: string;
+    /**
+     * The days from the date of an invoice to its due date; 14 by default.
+     */
+    payment_days?: number;
+    /**
+     * The start of each number; `INV-` by default. Numbers go on when it changes.
+     */
+    prefix?: string;
+};
+
+/**
  * The meals that a rate plan includes: none, breakfast, breakfast and dinner, all three, or also snacks and drinks.
  */
 export type MealPlan = 'room_only' | 'breakfast' | 'half_board' | 'full_board' | 'all_inclusive';
@@ -1966,6 +2485,46 @@ export type NextAction = {
      */
     redirect_url: string;
 };
+
+/**
+ * The decisions that the past business days have left to staff.
+ */
+export type NightAudit = {
+    /**
+     * The present business date.
+     */
+    date: string;
+    /**
+     * By night, from today on.
+     */
+    overbookings: Array<Overbooking>;
+    /**
+     * The rooms with a portal's calendar feed that could not be read for two hours.
+     */
+    stale_feed_room_ids: Array<string>;
+    /**
+     * By kind.
+     */
+    tasks: Array<NightAuditTask>;
+};
+
+/**
+ * A reservation that needs a decision.
+ *
+ * - `kind`: The reason.
+ */
+export type NightAuditTask = {
+    kind: NightAuditTaskKind;
+    /**
+     * The reservation.
+     */
+    reservation_id: string;
+};
+
+/**
+ * Why a reservation needs a decision.
+ */
+export type NightAuditTaskKind = 'overdue_arrival' | 'overdue_departure' | 'no_room' | 'payment_requested' | 'open_balance' | 'cancelled_at_portal';
 
 /**
  * A price of a rate plan.
@@ -2017,6 +2576,10 @@ export type Nightly = {
  * A note for colleagues.
  */
 export type NoteCreate = {
+    /**
+     * Whether it is about the guest, and not about this stay. The guest's profile lists such notes.
+     */
+    about_guest?: boolean;
     /**
      * The note. The guest does not see it.
      */
@@ -2214,6 +2777,24 @@ export type OtherRoom = {
 };
 
 /**
+ * A night on which more rooms of a type are taken than exist.
+ */
+export type Overbooking = {
+    /**
+     * The date on which the night begins.
+     */
+    date: string;
+    /**
+     * The room type.
+     */
+    room_type_id: string;
+    /**
+     * The number of rooms that are missing.
+     */
+    rooms_missing: number;
+};
+
+/**
  * A new password, authorized by a link from a mail.
  */
 export type PasswordResetConfirm = {
@@ -2325,13 +2906,18 @@ export type PaymentAttention = 'refund_failed' | 'bank_mismatch';
  * A payment to start.
  *
  * - `amount`: A part of the balance of a confirmed reservation. By default all that is due; taxes that are paid at the hotel are part of
- * that only for `cash` and `card_terminal`. A hold, and a change that waits for its payment, are paid in full.
+ * that only for the methods of staff. A hold, and a change that waits for its payment, are paid in full.
  */
 export type PaymentCreate = {
     amount?: Money;
     /**
-     * The bank's id of a card, `pm_…`. Card numbers are sent to the bank only. For staff also `cash` and `card_terminal`: the
-     * guest paid at the hotel.
+     * For the methods of staff: the invoice that it settles. `amount` is then by default the amount due on that document. Without it,
+     * a payment settles the guest's part first, unless it is a bank transfer of exactly an invoice's open amount.
+     */
+    invoice_id?: string;
+    /**
+     * The bank's id of a card, `pm_…`. Card numbers are sent to the bank only. For staff also `cash`, `card_terminal` and
+     * `bank_transfer`: the guest paid the hotel directly.
      */
     payment_method: string;
     /**
@@ -2345,7 +2931,7 @@ export type PaymentCreate = {
 };
 
 /**
- * What confirms a booking: the total, a deposit, a saved card as guarantee, or nothing.
+ * The payment that is due when booking: the total, a deposit, a saved card as guarantee, or nothing.
  */
 export type PaymentDue = 'now' | 'deposit' | 'guarantee' | 'at_hotel';
 
@@ -2405,7 +2991,7 @@ export type PaymentRequestReason = 'staff' | 'no_card' | 'charge_failed' | 'auth
 /**
  * The payment terms of a rate plan.
  *
- * - `due`: What confirms a booking.
+ * - `due`: The payment that is due when booking.
  */
 export type PaymentRule = {
     /**
@@ -2424,6 +3010,55 @@ export type PaymentRule = {
  * The status of a payment.
  */
 export type PaymentStatus = 'processing' | 'requires_action' | 'succeeded' | 'failed' | 'partially_refunded' | 'refunded';
+
+/**
+ * The figures of a date. Revenue is without taxes.
+ *
+ * - `adr`: The average daily rate: `room_revenue` for each room sold.
+ * - `other_revenue`: Extras, incidentals and fees, less discounts.
+ * - `revpar`: `room_revenue` for each available room.
+ * - `room_revenue`: The price of these rooms.
+ */
+export type PerformanceDay = {
+    adr: Balance;
+    /**
+     * The date on which the night begins.
+     */
+    date: string;
+    /**
+     * `rooms_sold` in percent of `rooms_available`.
+     */
+    occupancy_percent: number;
+    other_revenue: Balance;
+    /**
+     * The rooms that were booked in the last 7 days, less those that were cancelled.
+     */
+    pick_up: number;
+    revpar: Balance;
+    room_revenue: Balance;
+    /**
+     * The inventory, without rooms that are out of order.
+     */
+    rooms_available: number;
+    /**
+     * Without holds, cancellations and no-shows.
+     */
+    rooms_sold: number;
+};
+
+/**
+ * One page of a list.
+ */
+export type PerformanceDayPage = {
+    /**
+     * The items of this page.
+     */
+    items: Array<PerformanceDay>;
+    /**
+     * The cursor of the next page; null after the last page.
+     */
+    next_cursor: string | null;
+};
 
 /**
  * A part of the price of a night.
@@ -2588,6 +3223,8 @@ export type Promotion = {
 
 /**
  * A property.
+ *
+ * - `invoicing`: The settings for invoices.
  */
 export type Property = {
     /**
@@ -2646,6 +3283,7 @@ export type Property = {
      * Its id.
      */
     id: string;
+    invoicing: Invoicing;
     /**
      * The language of its own texts (ISO 639-1).
      */
@@ -2729,7 +3367,19 @@ export type Property = {
 };
 
 /**
+ * Changes to the calendars of a property: at most 5,000 updates.
+ */
+export type PropertyCalendarUpdate = {
+    /**
+     * The room types that change.
+     */
+    room_types: Array<RoomTypeCalendarUpdate>;
+};
+
+/**
  * A property to create: the fields of an import line.
+ *
+ * - `invoicing`: The settings for invoices. An import keeps the stored ones if they are absent.
  */
 export type PropertyCreate = {
     /**
@@ -2785,6 +3435,7 @@ export type PropertyCreate = {
      * The services that guests can add to a stay. If absent, an import keeps the stored ones.
      */
     extras?: Array<ExtraCreate>;
+    invoicing?: Invoicing;
     /**
      * The language of the property's own texts (ISO 639-1). An import keeps the stored value if it is absent.
      */
@@ -3282,6 +3933,8 @@ export type PropertyRoomTypeUpdate = {
 
 /**
  * Changes to a property. Absent fields are unchanged.
+ *
+ * - `invoicing`: All settings for invoices. Issued invoices do not change.
  */
 export type PropertyUpdate = {
     /**
@@ -3332,6 +3985,7 @@ export type PropertyUpdate = {
      * All services that guests can add to a stay. Reservations keep those that they have.
      */
     extras?: Array<ExtraCreate>;
+    invoicing?: Invoicing;
     /**
      * The language of the property's own texts (ISO 639-1); null removes it.
      */
@@ -3430,6 +4084,216 @@ export type RatePlan = {
 };
 
 /**
+ * A charge in an export. An extra is an `item`, like an incidental.
+ *
+ * - `kind`: Its subject.
+ */
+export type RecordCharge = {
+    /**
+     * With its taxes.
+     */
+    amount: number;
+    /**
+     * The business date.
+     */
+    date: string;
+    /**
+     * The name of an item; otherwise a text in English.
+     */
+    description: string;
+    kind: RecordChargeKind;
+    /**
+     * The number of items.
+     */
+    quantity: number;
+    /**
+     * The taxes in `amount`.
+     */
+    taxes: Array<RecordTax>;
+};
+
+/**
+ * The subject of a charge in an export.
+ */
+export type RecordChargeKind = 'item' | 'discount' | 'change_fee' | 'cancellation_fee' | 'no_show_fee' | 'early_departure_fee';
+
+/**
+ * The guest of a reservation in an export.
+ */
+export type RecordGuest = {
+    /**
+     * The country of residence.
+     */
+    country?: string;
+    /**
+     * The email address.
+     */
+    email?: string;
+    /**
+     * The language of mails and documents.
+     */
+    language?: string;
+    /**
+     * The full name.
+     */
+    name: string;
+    /**
+     * The phone number.
+     */
+    phone?: string;
+};
+
+/**
+ * An invoice of a reservation in an export.
+ */
+export type RecordInvoice = {
+    /**
+     * The positions of its other charges in `charges`, from 0.
+     */
+    charge_indexes: Array<number>;
+    /**
+     * Its date.
+     */
+    issued_on: string;
+    /**
+     * Its number.
+     */
+    number: string;
+    /**
+     * Whether its buyer has time to pay.
+     */
+    on_account: boolean;
+    /**
+     * The amount that is not paid.
+     */
+    open_amount: number;
+    /**
+     * The nights whose rooms are on it.
+     */
+    room_nights: Array<string>;
+    /**
+     * The nights whose tourist taxes are on it.
+     */
+    tax_nights: Array<string>;
+};
+
+/**
+ * A note in an export.
+ */
+export type RecordNote = {
+    /**
+     * Whether the guest's profile lists it.
+     */
+    about_guest: boolean;
+    /**
+     * When it was written.
+     */
+    at: string;
+    /**
+     * The user or client that wrote it.
+     */
+    by: string;
+    /**
+     * The note.
+     */
+    text: string;
+};
+
+/**
+ * A payment in an export.
+ */
+export type RecordPayment = {
+    /**
+     * Negative for a refund.
+     */
+    amount: number;
+    /**
+     * The business date.
+     */
+    date: string;
+    /**
+     * As in reports.
+     */
+    method: string;
+};
+
+/**
+ * One room of a reservation in an export.
+ */
+export type RecordStay = {
+    /**
+     * The number of adults.
+     */
+    adults: number;
+    /**
+     * The date of arrival.
+     */
+    check_in: string;
+    /**
+     * The date of departure; that of the arrival for a day use.
+     */
+    check_out: string;
+    /**
+     * The age of each child.
+     */
+    children: Array<number>;
+    /**
+     * The name of its guest, if that is not the guest who has booked.
+     */
+    guest_name?: string;
+    /**
+     * The price of each night, without the taxes that are added.
+     */
+    night_prices: Array<number>;
+    /**
+     * The number of its room on each night, if it has changed rooms.
+     */
+    night_rooms?: Array<string>;
+    /**
+     * The name of the rate plan; by default the first.
+     */
+    rate_plan?: string;
+    /**
+     * The number of the room of its last night.
+     */
+    room?: string;
+    /**
+     * The name of the room type of its last night.
+     */
+    room_type: string;
+    /**
+     * The price of all nights, with all taxes other than those that are paid at the hotel.
+     */
+    total: number;
+};
+
+/**
+ * A tax in a charge of an export.
+ */
+export type RecordTax = {
+    /**
+     * The tax.
+     */
+    amount: number;
+    /**
+     * Whether prices include it.
+     */
+    included: boolean;
+    /**
+     * Its name.
+     */
+    name: string;
+    /**
+     * The rate; absent for an amount for each person.
+     */
+    percent?: number;
+    /**
+     * The amount on which it is due.
+     */
+    taxable_amount: number;
+};
+
+/**
  * A refund.
  */
 export type Refund = {
@@ -3499,6 +4363,24 @@ export type RefundSettle = {
 export type RefundStatus = 'pending' | 'succeeded' | 'failed';
 
 /**
+ * A person who stays.
+ */
+export type RegisteredGuest = {
+    /**
+     * The date of birth.
+     */
+    born_on?: string;
+    /**
+     * The full name.
+     */
+    name: string;
+    /**
+     * ISO 3166-1 alpha-2.
+     */
+    nationality?: string;
+};
+
+/**
  * The result of a registration. It does not reveal whether the address had an account.
  */
 export type Registration = {
@@ -3510,6 +4392,177 @@ export type Registration = {
      * Always `verification_sent`
      */
     status: string;
+};
+
+/**
+ * The data of a registration form.
+ */
+export type RegistrationForm = {
+    /**
+     * Street and number of the first guest's home.
+     */
+    address: string;
+    /**
+     * The city, town or village.
+     */
+    city: string;
+    /**
+     * ISO 3166-1 alpha-2.
+     */
+    country: string;
+    /**
+     * The people who stay; at most as many as are booked. The first signs the form.
+     */
+    guests: Array<RegisteredGuest>;
+    /**
+     * Absent in places that have none.
+     */
+    postcode?: string;
+};
+
+/**
+ * The guests from one country.
+ */
+export type ReportCountry = {
+    /**
+     * People whose first night is in the period.
+     */
+    arrivals: number;
+    /**
+     * Absent if it is not known.
+     */
+    country?: string;
+    /**
+     * One for each person and night.
+     */
+    guest_nights: number;
+};
+
+/**
+ * The money that came in one way.
+ */
+export type ReportPayments = {
+    /**
+     * The sum of the refunds.
+     */
+    paid_back: number;
+    /**
+     * `card`, `cash`, `card_terminal`, `bank_transfer` or `paid_elsewhere`.
+     */
+    paid_by: string;
+    /**
+     * The sum of the payments.
+     */
+    received: number;
+};
+
+/**
+ * The sums of a period. Amounts are in minor units, and revenue is without taxes.
+ */
+export type ReportPeriod = {
+    /**
+     * By country of residence, the most nights first.
+     */
+    countries: Array<ReportCountry>;
+    /**
+     * The amount that is still due for stays that ended in the period.
+     */
+    open_balance: number;
+    /**
+     * Extras, incidentals and fees, less discounts.
+     */
+    other_revenue: number;
+    /**
+     * By method.
+     */
+    payments: Array<ReportPayments>;
+    /**
+     * The price of these rooms.
+     */
+    room_revenue: number;
+    /**
+     * The inventory, without rooms that are out of order.
+     */
+    rooms_available: number;
+    /**
+     * Without holds, cancellations and no-shows.
+     */
+    rooms_sold: number;
+    /**
+     * By source, the highest revenue first.
+     */
+    sources: Array<ReportSource>;
+    /**
+     * By tax and rate.
+     */
+    taxes: Array<ReportTax>;
+    /**
+     * The tourist taxes of the nights.
+     */
+    tourist_taxes: Array<ReportTax>;
+    /**
+     * The revenue that has no tax.
+     */
+    untaxed_revenue: number;
+};
+
+/**
+ * The room nights of one source.
+ */
+export type ReportSource = {
+    /**
+     * The commission for the reservations that begin in the period.
+     */
+    commission: number;
+    /**
+     * Their price.
+     */
+    room_revenue: number;
+    /**
+     * The number of room nights.
+     */
+    rooms_sold: number;
+    /**
+     * `website`, `front_desk`, `partner`, `import`, or the name of a channel.
+     */
+    source: string;
+};
+
+/**
+ * The sums of a period, and of the same dates a year before.
+ *
+ * - `last_year`: The same dates a year before.
+ * - `period`: The period that was asked for.
+ */
+export type ReportSummary = {
+    /**
+     * The currency of all amounts, which are in minor units.
+     */
+    currency: string;
+    last_year: ReportPeriod;
+    period: ReportPeriod;
+};
+
+/**
+ * The sum of a tax at one rate. Refunds can make it negative.
+ */
+export type ReportTax = {
+    /**
+     * The name of the tax.
+     */
+    name: string;
+    /**
+     * The rate. Absent for a tax with an amount for each person.
+     */
+    percent?: number;
+    /**
+     * The tax.
+     */
+    tax: number;
+    /**
+     * The revenue on which it is due.
+     */
+    taxable_revenue: number;
 };
 
 /**
@@ -3560,6 +4613,10 @@ export type Reservation = {
      * When it was created.
      */
     created_at: string;
+    /**
+     * Present and true if the guests leave on the day of their arrival. The price is then on the folio, and `check_out` is the next day.
+     */
+    day_use?: boolean;
     /**
      * The hotel's local date of check-out; only after check-out. Before the booked date it is an early departure, which
      * releases the nights that are left: `nightly`, the taxes and `total` are then those of the nights stayed.
@@ -3634,6 +4691,10 @@ export type Reservation = {
      * The number of rooms.
      */
     rooms: number;
+    /**
+     * Where it was made: `website`, `front_desk`, `partner`, `import`, or the name of a channel.
+     */
+    source: string;
     status: ReservationStatus;
     /**
      * One for each room, and for each that was cancelled alone.
@@ -3660,6 +4721,10 @@ export type Reservation = {
      * When it was last changed.
      */
     updated_at: string;
+    /**
+     * Only in the response to a check-in, a check-out or a portal's delivery that staff should look into.
+     */
+    warnings?: Array<ReservationWarning>;
 };
 
 /**
@@ -3775,6 +4840,10 @@ export type ReservationFind = {
  */
 export type ReservationGuest = {
     /**
+     * The country of residence, if it is known.
+     */
+    country?: string;
+    /**
      * The email address. Absent if staff booked for a guest without one, and after an erasure.
      */
     email?: string;
@@ -3790,6 +4859,70 @@ export type ReservationGuest = {
      * The phone number, with country code.
      */
     phone?: string;
+};
+
+/**
+ * A file of reservations.
+ */
+export type ReservationImport = {
+    /**
+     * The heading of each column that the file names differently, such as `{"check_in": "Arrival"}`.
+     */
+    columns?: {
+        [key: string]: string;
+    };
+    /**
+     * The file: a line of headings and at most 2,000 rows, separated by commas, semicolons or tabs.
+     */
+    csv: string;
+    /**
+     * If true, nothing changes: the response is the result that the import would have.
+     */
+    dry_run?: boolean;
+};
+
+/**
+ * A reason why a file cannot be imported.
+ */
+export type ReservationImportError = {
+    /**
+     * The column; absent if the error is about the whole line.
+     */
+    column?: string;
+    /**
+     * The reason.
+     */
+    detail: string;
+    /**
+     * The line of the file, from 1.
+     */
+    line: number;
+};
+
+/**
+ * The result of an import.
+ */
+export type ReservationImportResult = {
+    /**
+     * The number of valid rows that are new.
+     */
+    created: number;
+    /**
+     * The rows that cannot be imported.
+     */
+    errors: Array<ReservationImportError>;
+    /**
+     * Whether the rows were recorded: false for a dry run, and if there are `errors`.
+     */
+    imported: boolean;
+    /**
+     * The lines whose stays have overbooked a night.
+     */
+    overbooked_lines: Array<number>;
+    /**
+     * The number of rows whose reference was imported before.
+     */
+    unchanged: number;
 };
 
 /**
@@ -3828,6 +4961,108 @@ export type ReservationPayment = {
     later?: Array<ScheduledCharge>;
     now: Money;
     request?: PaymentRequest;
+};
+
+/**
+ * A reservation in an export. Amounts are in minor units of the property's currency.
+ *
+ * - `registration`: The registration form.
+ * - `status`: Neither `held` nor `expired`.
+ */
+export type ReservationRecord = {
+    /**
+     * The planned time of arrival.
+     */
+    arrival_time?: string;
+    /**
+     * The charges besides the nights.
+     */
+    charges: Array<RecordCharge>;
+    /**
+     * The portal's commission.
+     */
+    commission?: number;
+    /**
+     * When it was made.
+     */
+    created_at: string;
+    guest: RecordGuest;
+    /**
+     * Its valid invoices, whose charges an import does not let staff invoice again.
+     */
+    invoices?: Array<RecordInvoice>;
+    /**
+     * The notes of staff.
+     */
+    notes: Array<RecordNote>;
+    /**
+     * Payments and refunds. An import records their sum as paid elsewhere.
+     */
+    payments: Array<RecordPayment>;
+    /**
+     * The booking number, or the id in the system that it came from. A second import skips the references that it knows.
+     */
+    reference: string;
+    registration?: RegistrationForm;
+    /**
+     * Special requests of the guest.
+     */
+    requests?: string;
+    /**
+     * Present if `source` is a portal, which can go on to change it.
+     */
+    revision?: number;
+    /**
+     * Where it was booked.
+     */
+    source: string;
+    status: ReservationStatus;
+    /**
+     * One for each room. A booking with more rooms is exported in parts.
+     */
+    stays: Array<RecordStay>;
+};
+
+/**
+ * One page of a list.
+ */
+export type ReservationRecordPage = {
+    /**
+     * The items of this page.
+     */
+    items: Array<ReservationRecord>;
+    /**
+     * The cursor of the next page; null after the last page.
+     */
+    next_cursor: string | null;
+};
+
+/**
+ * Reservations of an export.
+ */
+export type ReservationRecords = {
+    /**
+     * If true, they are only checked.
+     */
+    dry_run?: boolean;
+    /**
+     * They are recorded all or none.
+     */
+    items: Array<ReservationRecord>;
+};
+
+/**
+ * The result of importing reservations of an export.
+ */
+export type ReservationRecordsResult = {
+    /**
+     * The number of reservations that are new, or have a higher revision.
+     */
+    created: number;
+    /**
+     * The number of reservations that are known.
+     */
+    unchanged: number;
 };
 
 /**
@@ -3919,6 +5154,11 @@ export type ReservationUpdate = {
      */
     stays?: Array<StayUpdate>;
 };
+
+/**
+ * A circumstance that did not prevent a request.
+ */
+export type ReservationWarning = 'no_room' | 'room_occupied' | 'room_dirty' | 'open_balance' | 'overbooked' | 'old_revision' | 'not_applied';
 
 /**
  * The review of a stay.
@@ -4047,6 +5287,159 @@ export type ReviewReject = {
 export type ReviewStatus = 'pending' | 'published' | 'rejected';
 
 /**
+ * A numbered room on the property's business date.
+ *
+ * - `condition`: A check-out and each night in the room make it `dirty`.
+ */
+export type Room = {
+    /**
+     * Whether new guests have it tonight.
+     */
+    arrival: boolean;
+    condition: RoomCondition;
+    /**
+     * When the condition was last set.
+     */
+    condition_set_at: string;
+    /**
+     * The user or client that last set it.
+     */
+    condition_set_by: string;
+    /**
+     * Whether last night's guests leave it today, or have left it.
+     */
+    departure: boolean;
+    /**
+     * `rom_…`
+     */
+    id: string;
+    /**
+     * As on the door.
+     */
+    number: string;
+    /**
+     * Whether guests are checked in to it.
+     */
+    occupied: boolean;
+    /**
+     * Its periods out of order, past ones included.
+     */
+    outages: Array<RoomOutage>;
+    /**
+     * The room type.
+     */
+    room_type_id: string;
+    /**
+     * Whether last night's guests stay tonight too.
+     */
+    stayover: boolean;
+};
+
+/**
+ * The room for a stay.
+ */
+export type RoomAssignment = {
+    /**
+     * The first night in this room, for a move during the stay. By default the first night that is not over.
+     */
+    from?: string;
+    /**
+     * The room. One of another type is an upgrade at the same price.
+     */
+    room_id: string;
+};
+
+/**
+ * The address of a room's own feed.
+ */
+export type RoomCalendarLink = {
+    /**
+     * Secret: it needs no access token. Give it to the portals that sell the room.
+     */
+    url: string;
+};
+
+/**
+ * The housekeeping state of a room.
+ */
+export type RoomCondition = 'dirty' | 'clean' | 'inspected';
+
+/**
+ * A room's new condition.
+ */
+export type RoomConditionUpdate = {
+    condition: RoomCondition;
+};
+
+/**
+ * A room to add.
+ */
+export type RoomCreate = {
+    /**
+     * As on the door. Unique in the property.
+     */
+    number: string;
+    /**
+     * The room type.
+     */
+    room_type_id: string;
+};
+
+/**
+ * A period in which a room is out of order.
+ */
+export type RoomOutage = {
+    /**
+     * The user or client that entered it.
+     */
+    by: string;
+    /**
+     * The first night.
+     */
+    from: string;
+    /**
+     * Why, for colleagues.
+     */
+    reason: string;
+    /**
+     * The last night, included.
+     */
+    to: string;
+};
+
+/**
+ * A period in which a room is out of order.
+ */
+export type RoomOutageCreate = {
+    /**
+     * The first night.
+     */
+    from: string;
+    /**
+     * Why, for colleagues.
+     */
+    reason: string;
+    /**
+     * The last night, included.
+     */
+    to: string;
+};
+
+/**
+ * One page of a list.
+ */
+export type RoomPage = {
+    /**
+     * The items of this page.
+     */
+    items: Array<Room>;
+    /**
+     * The cursor of the next page; null after the last page.
+     */
+    next_cursor: string | null;
+};
+
+/**
  * A room type: rooms that are sold as equal.
  */
 export type RoomType = {
@@ -4090,6 +5483,71 @@ export type RoomType = {
      * The greatest number of guests in one room.
      */
     sleeps: number;
+};
+
+/**
+ * The nights of a room type.
+ */
+export type RoomTypeCalendar = {
+    /**
+     * One for each night.
+     */
+    nights: Array<CalendarNight>;
+    /**
+     * The room type.
+     */
+    room_type_id: string;
+};
+
+/**
+ * One page of a list.
+ */
+export type RoomTypeCalendarPage = {
+    /**
+     * The items of this page.
+     */
+    items: Array<RoomTypeCalendar>;
+    /**
+     * The cursor of the next page; null after the last page.
+     */
+    next_cursor: string | null;
+};
+
+/**
+ * Changes to the calendar of a room type, within 732 nights.
+ */
+export type RoomTypeCalendarUpdate = {
+    /**
+     * The room type.
+     */
+    room_type_id: string;
+    /**
+     * Where they overlap, the later one applies.
+     */
+    updates: Array<CalendarUpdate>;
+};
+
+/**
+ * Changes to a room. Absent fields are unchanged.
+ */
+export type RoomUpdate = {
+    /**
+     * As on the door.
+     */
+    number?: string;
+    /**
+     * Another room type. The room's stays get other rooms, and its periods out of order end.
+     */
+    room_type_id?: string;
+};
+
+/**
+ * A charge of the saved card.
+ *
+ * - `amount`: A part of the balance to which the guest has agreed. By default `payment.now`.
+ */
+export type SavedCardCharge = {
+    amount?: Money;
 };
 
 /**
@@ -4252,7 +5710,7 @@ export type StaffMemberUpdate = {
 /**
  * The role of a member of staff at a property.
  */
-export type StaffRole = 'manager' | 'receptionist' | 'revenue_manager';
+export type StaffRole = 'manager' | 'receptionist' | 'revenue_manager' | 'housekeeper';
 
 /**
  * How to cancel one room.
@@ -4371,6 +5829,10 @@ export type StayNight = {
      */
     rate_plan_id: string;
     /**
+     * The numbered room, once staff has chosen it or the guest has arrived.
+     */
+    room_id?: string;
+    /**
      * The room type.
      */
     room_type_id: string;
@@ -4422,6 +5884,61 @@ export type StayUpdate = {
      * The id of the stay.
      */
     id: string;
+};
+
+/**
+ * The rooms of a property, and their stays.
+ */
+export type TapeChart = {
+    /**
+     * By their first night.
+     */
+    bars: Array<TapeChartBar>;
+    /**
+     * By number.
+     */
+    rooms: Array<Room>;
+};
+
+/**
+ * Consecutive nights of a stay in one room.
+ *
+ * - `status`: That of the reservation.
+ */
+export type TapeChartBar = {
+    /**
+     * The first night.
+     */
+    from: string;
+    /**
+     * Who sleeps there.
+     */
+    guest_name: string;
+    /**
+     * Whether staff has chosen the room. Otherwise it can change until the guest arrives.
+     */
+    locked: boolean;
+    /**
+     * The reservation.
+     */
+    reservation_id: string;
+    /**
+     * Absent if no room is free for all these nights.
+     */
+    room_id?: string;
+    /**
+     * The type of the room.
+     */
+    room_type_id: string;
+    status: ReservationStatus;
+    /**
+     * The stay.
+     */
+    stay_id: string;
+    /**
+     * The last night, included.
+     */
+    to: string;
 };
 
 /**
@@ -5192,6 +6709,10 @@ export type ListOffersQuery = {
      * a colon. With `reservation_id`, they replace the reservation's extras, and `none` removes these.
      */
     extras?: string;
+    /**
+     * For staff: also lists rooms that restrictions or closed nights exclude. They are booked with an `override_reason`.
+     */
+    override_restrictions?: boolean;
 };
 
 /**
@@ -5295,6 +6816,20 @@ export type ListArrivalsQuery = {
 };
 
 /**
+ * Query parameters of `properties.getCalendars`.
+ */
+export type GetPropertyCalendarQuery = {
+    /**
+     * The first night
+     */
+    from: string;
+    /**
+     * The last night, included
+     */
+    to: string;
+};
+
+/**
  * Query parameters of `properties.listDepartures`.
  */
 export type ListDeparturesQuery = {
@@ -5302,6 +6837,20 @@ export type ListDeparturesQuery = {
      * The hotel's local date
      */
     date: string;
+};
+
+/**
+ * Query parameters of `properties.exportReservations`.
+ */
+export type ExportReservationsQuery = {
+    /**
+     * The maximum number of items of the page.
+     */
+    limit?: number;
+    /**
+     * The `next_cursor` of the previous page. Valid for the same filters and order only.
+     */
+    cursor?: string;
 };
 
 /**
@@ -5315,6 +6864,24 @@ export type ListInHouseQuery = {
 };
 
 /**
+ * Query parameters of `properties.listInvoices`.
+ */
+export type ListInvoicesQuery = {
+    /**
+     * Only those with an open amount
+     */
+    only_open?: boolean;
+    /**
+     * The maximum number of items of the page.
+     */
+    limit?: number;
+    /**
+     * The `next_cursor` of the previous page. Valid for the same filters and order only.
+     */
+    cursor?: string;
+};
+
+/**
  * Query parameters of `properties.listOverdueArrivals`.
  */
 export type ListOverdueArrivalsQuery = {
@@ -5325,9 +6892,75 @@ export type ListOverdueArrivalsQuery = {
 };
 
 /**
+ * Query parameters of `properties.getPerformanceReport`.
+ */
+export type GetPerformanceReportQuery = {
+    /**
+     * The first night
+     */
+    from: string;
+    /**
+     * The last night, included
+     */
+    to: string;
+};
+
+/**
+ * Query parameters of `properties.getSummaryReport`.
+ */
+export type GetSummaryReportQuery = {
+    /**
+     * The first night
+     */
+    from: string;
+    /**
+     * The last night, included
+     */
+    to: string;
+};
+
+/**
+ * Query parameters of `properties.getReportDocument`.
+ */
+export type GetReportDocumentQuery = {
+    /**
+     * The first night
+     */
+    from: string;
+    /**
+     * The last night, included
+     */
+    to: string;
+};
+
+/**
  * Query parameters of `properties.getCalendar`.
  */
 export type GetCalendarQuery = {
+    /**
+     * The first night
+     */
+    from: string;
+    /**
+     * The last night, included
+     */
+    to: string;
+};
+
+/**
+ * Query parameters of `properties.getRoomCalendar`.
+ */
+export type GetRoomCalendarQuery = {
+    /**
+     * The secret in the address of the feed
+     */
+    key?: string;
+};
+
+/**
+ * Query parameters of `properties.getTapeChart`.
+ */
+export type GetTapeChartQuery = {
     /**
      * The first night
      */

@@ -48,6 +48,11 @@ abstract class Groups {
     }
 
     /** The operations of this resource. */
+    public InvoicesApi invoices() {
+        return new InvoicesApi(transport);
+    }
+
+    /** The operations of this resource. */
     public PaymentsApi payments() {
         return new PaymentsApi(transport);
     }

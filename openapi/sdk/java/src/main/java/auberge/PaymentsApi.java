@@ -75,7 +75,7 @@ public final class PaymentsApi {
      * Once a payment is {@code succeeded}, every read of its reservation shows it.
      *
      * A confirmed reservation can have any number of payments, each up to the amount that is due. Staff of the hotel
-     * can record payments made at the hotel, with the payment method {@code cash} or {@code card_terminal}.
+     * can record payments made at the hotel, with the payment method {@code cash}, {@code card_terminal} or {@code bank_transfer}.
      *
      * Scope: {@code payments:write}.
      */

@@ -13,6 +13,25 @@ public final class ReservationsApi {
     }
 
     /**
+     * Put a stay into a room.
+     *
+     * The stay is then locked there. 409 {@code room-taken} with the {@code night} if another stay has the room or it is out of
+     * order; 409 {@code sold-out} if the room type of an upgrade has no room left.
+     *
+     * Scope: {@code hotel:manage}.
+     */
+    public Reservation assignRoom(String reservationId, String stayId, RoomAssignment body) {
+        return assignRoom(reservationId, stayId, body, RequestOptions.NONE);
+    }
+
+    /** The same with options for this request. */
+    public Reservation assignRoom(String reservationId, String stayId, RoomAssignment body, RequestOptions options) {
+        return transport.send(new Call("PUT", "/v1/reservations/{reservation_id}/stays/{stay_id}/room", List.of(reservationId, stayId),
+                                      null, body, false),
+                options, Reservation.class);
+    }
+
+    /**
      * List reservations.
      *
      * Your own reservations, newest first. With {@code hotel_id}, for staff of the hotel: its confirmed reservations by
@@ -115,21 +134,25 @@ public final class ReservationsApi {
     }
 
     /**
-     * Charge the saved card again.
+     * Charge the saved card.
      *
-     * After a charge has failed. The amount is {@code payment.now}, to which the guest has agreed. The bank answers later:
-     * read the reservation or its payments. 409 {@code not-payable} without a card, if nothing is due, or while a payment
-     * is open.
+     * After a charge has failed, or to settle the bill. The bank answers later: read the reservation or its
+     * payments. 409 {@code not-payable} without a card, if nothing is due, or while a payment is open.
      *
      * Scope: {@code hotel:manage}.
      */
     public Reservation chargeSavedCard(String reservationId) {
-        return chargeSavedCard(reservationId, RequestOptions.NONE);
+        return chargeSavedCard(reservationId, null, RequestOptions.NONE);
+    }
+
+    /** The same with a body. */
+    public Reservation chargeSavedCard(String reservationId, SavedCardCharge body) {
+        return chargeSavedCard(reservationId, body, RequestOptions.NONE);
     }
 
     /** The same with options for this request. */
-    public Reservation chargeSavedCard(String reservationId, RequestOptions options) {
-        return transport.send(new Call("POST", "/v1/reservations/{reservation_id}/charge", List.of(reservationId), null, null, true),
+    public Reservation chargeSavedCard(String reservationId, SavedCardCharge body, RequestOptions options) {
+        return transport.send(new Call("POST", "/v1/reservations/{reservation_id}/charge", List.of(reservationId), null, body, true),
                 options, Reservation.class);
     }
 
@@ -137,7 +160,8 @@ public final class ReservationsApi {
      * Check a guest in.
      *
      * Allowed from the beginning of the check-in date to 11:00 on the check-out date, the hotel's local time;
-     * otherwise 409 {@code wrong-day} with {@code from} and {@code until}.
+     * otherwise 409 {@code wrong-day} with {@code from} and {@code until}. {@code warnings} says if a room is dirty, still occupied or
+     * missing.
      *
      * Scope: {@code hotel:manage}.
      */
@@ -157,7 +181,7 @@ public final class ReservationsApi {
      * Before the last night it is an early departure: the nights from {@code departed_on} on are released and taken off
      * the folio, with their tourist taxes. They incur the fee of the cancellation policy, unless the body sets
      * another. The rest is refunded at the end of the hotel's day. After the stay, a confirmed reservation can be
-     * checked out too: its check-in was not recorded.
+     * checked out too: its check-in was not recorded. {@code warnings} has {@code open_balance} if an amount is still due.
      *
      * Scope: {@code hotel:manage}.
      */
@@ -221,6 +245,42 @@ public final class ReservationsApi {
     }
 
     /**
+     * Post a line to a folio.
+     *
+     * A charge or an extra becomes an {@code incidental}: it is due at the hotel, and is no part of the reservation's
+     * {@code total}. The response is the folio, whose last line is the new one.
+     *
+     * Scope: {@code hotel:manage}.
+     */
+    public Folio createFolioLine(String reservationId, FolioLineCreate body) {
+        return createFolioLine(reservationId, body, RequestOptions.NONE);
+    }
+
+    /** The same with options for this request. */
+    public Folio createFolioLine(String reservationId, FolioLineCreate body, RequestOptions options) {
+        return transport.send(new Call("POST", "/v1/reservations/{reservation_id}/folio/lines", List.of(reservationId), null, body, true),
+                options, Folio.class);
+    }
+
+    /**
+     * Issue an invoice.
+     *
+     * To split a bill, name the {@code lines} that a company pays. An open amount is then neither asked of the guest nor
+     * charged to the saved card; record its {@code bank_transfer} with {@code POST /v1/payments}. The property needs a {@code vat_id}.
+     *
+     * Scope: {@code hotel:manage}.
+     */
+    public Invoice createInvoice(String reservationId, InvoiceCreate body) {
+        return createInvoice(reservationId, body, RequestOptions.NONE);
+    }
+
+    /** The same with options for this request. */
+    public Invoice createInvoice(String reservationId, InvoiceCreate body, RequestOptions options) {
+        return transport.send(new Call("POST", "/v1/reservations/{reservation_id}/invoices", List.of(reservationId), null, body, true),
+                options, Invoice.class);
+    }
+
+    /**
      * Add a note to a reservation.
      *
      * For colleagues: guests do not see it. A reservation has at most 100 notes.
@@ -235,6 +295,24 @@ public final class ReservationsApi {
     public void createNote(String reservationId, NoteCreate body, RequestOptions options) {
         transport.sendForBytes(
                 new Call("POST", "/v1/reservations/{reservation_id}/notes", List.of(reservationId), null, body, false), options);
+    }
+
+    /**
+     * Remove a note about a guest.
+     *
+     * Repeating it changes nothing.
+     *
+     * Scope: {@code hotel:manage}.
+     */
+    public void deleteGuestNote(String reservationId, String noteId) {
+        deleteGuestNote(reservationId, noteId, RequestOptions.NONE);
+    }
+
+    /** The same with options for this request. */
+    public void deleteGuestNote(String reservationId, String noteId, RequestOptions options) {
+        transport.sendForBytes(
+                new Call("DELETE", "/v1/reservations/{reservation_id}/notes/{note_id}", List.of(reservationId, noteId), null, null, false),
+                options);
     }
 
     /**
@@ -323,6 +401,40 @@ public final class ReservationsApi {
     }
 
     /**
+     * Get the profile of a reservation's guest.
+     *
+     * The guest's stays at this property, and the notes that were added with {@code about_guest}.
+     *
+     * Scope: {@code hotel:manage}.
+     */
+    public GuestProfile getGuestProfile(String reservationId) {
+        return getGuestProfile(reservationId, RequestOptions.NONE);
+    }
+
+    /** The same with options for this request. */
+    public GuestProfile getGuestProfile(String reservationId, RequestOptions options) {
+        return transport.send(new Call("GET", "/v1/reservations/{reservation_id}/guest-profile", List.of(reservationId), null, null, false),
+                options, GuestProfile.class);
+    }
+
+    /**
+     * Get the registration form.
+     *
+     * 404 until the guest has checked in online, or staff has entered it.
+     *
+     * Scope: {@code reservations:read}.
+     */
+    public RegistrationForm getRegistration(String reservationId) {
+        return getRegistration(reservationId, RequestOptions.NONE);
+    }
+
+    /** The same with options for this request. */
+    public RegistrationForm getRegistration(String reservationId, RequestOptions options) {
+        return transport.send(new Call("GET", "/v1/reservations/{reservation_id}/registration", List.of(reservationId), null, null, false),
+                options, RegistrationForm.class);
+    }
+
+    /**
      * Get the review of a stay.
      *
      * The response says whether it is published. 404 if the stay has no review; a new one can take a second to
@@ -358,6 +470,23 @@ public final class ReservationsApi {
     }
 
     /**
+     * List the invoices of a reservation.
+     *
+     * With their credit notes, in the order of their issue. There is one page.
+     *
+     * Scope: {@code reservations:read}.
+     */
+    public InvoicePage listInvoices(String reservationId) {
+        return listInvoices(reservationId, RequestOptions.NONE);
+    }
+
+    /** The same with options for this request. */
+    public InvoicePage listInvoices(String reservationId, RequestOptions options) {
+        return transport.send(new Call("GET", "/v1/reservations/{reservation_id}/invoices", List.of(reservationId), null, null, false),
+                options, InvoicePage.class);
+    }
+
+    /**
      * Mark a reservation as a no-show.
      *
      * Allowed from the time of the check-in date at which check-in begins. Incurs the cancellation fee at that time,
@@ -374,6 +503,25 @@ public final class ReservationsApi {
     public Reservation noShow(String reservationId, RequestOptions options) {
         return transport.send(new Call("POST", "/v1/reservations/{reservation_id}/no-show", List.of(reservationId), null, null, false),
                 options, Reservation.class);
+    }
+
+    /**
+     * Reverse a line of a folio.
+     *
+     * Appends the opposite of a line that staff has posted; other lines get 409 {@code not-reversible}. Repeating it
+     * changes nothing.
+     *
+     * Scope: {@code hotel:manage}.
+     */
+    public Folio reverseFolioLine(String reservationId, Long lineNumber) {
+        return reverseFolioLine(reservationId, lineNumber, RequestOptions.NONE);
+    }
+
+    /** The same with options for this request. */
+    public Folio reverseFolioLine(String reservationId, Long lineNumber, RequestOptions options) {
+        return transport.send(new Call("POST", "/v1/reservations/{reservation_id}/folio/lines/{line_number}/reverse",
+                                      List.of(reservationId, lineNumber), null, null, false),
+                options, Folio.class);
     }
 
     /**
@@ -454,6 +602,23 @@ public final class ReservationsApi {
     }
 
     /**
+     * Fill in the registration form.
+     *
+     * Replaces the earlier one. Possible from the confirmation until check-out.
+     *
+     * Scope: {@code reservations:write}.
+     */
+    public RegistrationForm setRegistration(String reservationId, RegistrationForm body) {
+        return setRegistration(reservationId, body, RequestOptions.NONE);
+    }
+
+    /** The same with options for this request. */
+    public RegistrationForm setRegistration(String reservationId, RegistrationForm body, RequestOptions options) {
+        return transport.send(new Call("PUT", "/v1/reservations/{reservation_id}/registration", List.of(reservationId), null, body, false),
+                options, RegistrationForm.class);
+    }
+
+    /**
      * Undo a check-in.
      *
      * Allowed until the hotel's day ends ({@code day_end_time}). The reservation is confirmed again. Repeating it changes
@@ -506,6 +671,24 @@ public final class ReservationsApi {
     /** The same with options for this request. */
     public Reservation undoNoShow(String reservationId, RequestOptions options) {
         return transport.send(new Call("DELETE", "/v1/reservations/{reservation_id}/no-show", List.of(reservationId), null, null, false),
+                options, Reservation.class);
+    }
+
+    /**
+     * Unlock the room of a stay.
+     *
+     * Before check-in. The stay gets its room automatically again, and an upgrade ends.
+     *
+     * Scope: {@code hotel:manage}.
+     */
+    public Reservation unlockRoom(String reservationId, String stayId) {
+        return unlockRoom(reservationId, stayId, RequestOptions.NONE);
+    }
+
+    /** The same with options for this request. */
+    public Reservation unlockRoom(String reservationId, String stayId, RequestOptions options) {
+        return transport.send(new Call("DELETE", "/v1/reservations/{reservation_id}/stays/{stay_id}/room", List.of(reservationId, stayId),
+                                      null, null, false),
                 options, Reservation.class);
     }
 

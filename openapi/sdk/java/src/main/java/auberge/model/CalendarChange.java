@@ -4,6 +4,7 @@ package auberge.model;
 import com.fasterxml.jackson.annotation.JsonProperty;
 import java.time.Instant;
 import java.time.LocalDate;
+import java.util.List;
 
 /**
  * A change of a calendar that was made.
@@ -17,7 +18,7 @@ public final class CalendarChange {
 
     @JsonProperty("number") private long number;
 
-    @JsonProperty("room_type_id") private String roomTypeId;
+    @JsonProperty("room_type_ids") private List<String> roomTypeIds;
 
     @JsonProperty("to") private LocalDate to;
 
@@ -76,15 +77,15 @@ public final class CalendarChange {
     }
 
     /**
-     * The room type.
+     * The room types.
      */
-    public String roomTypeId() {
-        return roomTypeId;
+    public List<String> roomTypeIds() {
+        return roomTypeIds;
     }
 
-    /** Sets {@link #roomTypeId()}. */
-    public CalendarChange roomTypeId(String roomTypeId) {
-        this.roomTypeId = roomTypeId;
+    /** Sets {@link #roomTypeIds()}. */
+    public CalendarChange roomTypeIds(List<String> roomTypeIds) {
+        this.roomTypeIds = roomTypeIds;
         return this;
     }
 

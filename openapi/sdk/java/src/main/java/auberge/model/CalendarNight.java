@@ -17,9 +17,13 @@ public final class CalendarNight {
 
     @JsonProperty("min_stay") private int minStay;
 
+    @JsonProperty("own_prices") private List<NightPrice> ownPrices;
+
     @JsonProperty("prices") private List<NightPrice> prices;
 
     @JsonProperty("rooms") private Integer rooms;
+
+    @JsonProperty("rooms_left") private int roomsLeft;
 
     @JsonProperty("stop_sell") private boolean stopSell;
 
@@ -78,6 +82,19 @@ public final class CalendarNight {
     }
 
     /**
+     * The prices that are set for this night. The others follow from the rate plan and the season.
+     */
+    public List<NightPrice> ownPrices() {
+        return ownPrices;
+    }
+
+    /** Sets {@link #ownPrices()}. */
+    public CalendarNight ownPrices(List<NightPrice> ownPrices) {
+        this.ownPrices = ownPrices;
+        return this;
+    }
+
+    /**
      * The prices of the rate plans.
      */
     public List<NightPrice> prices() {
@@ -100,6 +117,19 @@ public final class CalendarNight {
     /** Sets {@link #rooms()}. */
     public CalendarNight rooms(Integer rooms) {
         this.rooms = rooms;
+        return this;
+    }
+
+    /**
+     * The number of rooms that can be sold; 0 while the night is closed.
+     */
+    public int roomsLeft() {
+        return roomsLeft;
+    }
+
+    /** Sets {@link #roomsLeft()}. */
+    public CalendarNight roomsLeft(int roomsLeft) {
+        this.roomsLeft = roomsLeft;
         return this;
     }
 

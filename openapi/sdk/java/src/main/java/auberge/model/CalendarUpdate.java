@@ -26,6 +26,8 @@ public final class CalendarUpdate {
 
     @JsonProperty("to") private LocalDate to;
 
+    @JsonProperty("weekdays") private List<Weekday> weekdays;
+
     /**
      * Whether these days are closed to arrival.
      */
@@ -87,6 +89,14 @@ public final class CalendarUpdate {
      */
     public CalendarUpdate to(LocalDate to) {
         this.to = to;
+        return this;
+    }
+
+    /**
+     * Only these days of the week; all by default.
+     */
+    public CalendarUpdate weekdays(List<Weekday> weekdays) {
+        this.weekdays = weekdays;
         return this;
     }
 }

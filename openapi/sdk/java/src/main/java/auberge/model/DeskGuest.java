@@ -7,6 +7,8 @@ import com.fasterxml.jackson.annotation.JsonProperty;
  * A guest for whom staff books.
  */
 public final class DeskGuest {
+    @JsonProperty("country") private String country;
+
     @JsonProperty("email") private String email;
 
     @JsonProperty("language") private String language;
@@ -14,6 +16,19 @@ public final class DeskGuest {
     @JsonProperty("name") private String name;
 
     @JsonProperty("phone") private String phone;
+
+    /**
+     * The country of residence (ISO 3166-1 alpha-2), for statistics.
+     */
+    public String country() {
+        return country;
+    }
+
+    /** Sets {@link #country()}. */
+    public DeskGuest country(String country) {
+        this.country = country;
+        return this;
+    }
 
     /**
      * The email address; without one, no mails are sent.

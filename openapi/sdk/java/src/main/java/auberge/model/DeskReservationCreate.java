@@ -8,11 +8,17 @@ import java.util.List;
  * A reservation that staff makes for a guest.
  */
 public final class DeskReservationCreate {
+    @JsonProperty("agreed_price") private Long agreedPrice;
+
+    @JsonProperty("day_use") private Boolean dayUse;
+
     @JsonProperty("extras") private List<ExtraChoice> extras;
 
     @JsonProperty("guest") private DeskGuest guest;
 
     @JsonProperty("offer") private String offer;
+
+    @JsonProperty("override_reason") private String overrideReason;
 
     @JsonProperty("payment") private DeskPaymentPlace payment;
 
@@ -21,6 +27,34 @@ public final class DeskReservationCreate {
     @JsonProperty("requests") private String requests;
 
     @JsonProperty("stays") private List<StayCreate> stays;
+
+    /**
+     * The price of the rooms with all taxes, in minor units, in place of that of the offer. Extras are added to it.
+     */
+    public Long agreedPrice() {
+        return agreedPrice;
+    }
+
+    /** Sets {@link #agreedPrice()}. */
+    public DeskReservationCreate agreedPrice(long agreedPrice) {
+        this.agreedPrice = agreedPrice;
+        return this;
+    }
+
+    /**
+     * Whether the guests leave on the day of their arrival. The offer is for that night, and {@code payment} is
+     * {@code at_hotel}. The price is an incidental on the folio. The rooms are taken until the guests are checked out, and
+     * reports count no night.
+     */
+    public Boolean dayUse() {
+        return dayUse;
+    }
+
+    /** Sets {@link #dayUse()}. */
+    public DeskReservationCreate dayUse(boolean dayUse) {
+        this.dayUse = dayUse;
+        return this;
+    }
 
     /**
      * Extras to book, in place of those in the offer. They are added to its total at the hotel's current prices.
@@ -58,6 +92,19 @@ public final class DeskReservationCreate {
     /** Sets {@link #offer()}. */
     public DeskReservationCreate offer(String offer) {
         this.offer = offer;
+        return this;
+    }
+
+    /**
+     * Why restrictions and closed nights do not apply. Such offers are listed with {@code override_restrictions}.
+     */
+    public String overrideReason() {
+        return overrideReason;
+    }
+
+    /** Sets {@link #overrideReason()}. */
+    public DeskReservationCreate overrideReason(String overrideReason) {
+        this.overrideReason = overrideReason;
         return this;
     }
 

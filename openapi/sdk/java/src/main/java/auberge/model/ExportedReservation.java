@@ -22,6 +22,8 @@ public final class ExportedReservation {
 
     @JsonProperty("children") private List<Integer> children;
 
+    @JsonProperty("country") private String country;
+
     @JsonProperty("created_at") private Instant createdAt;
 
     @JsonProperty("former_emails") private List<String> formerEmails;
@@ -36,9 +38,15 @@ public final class ExportedReservation {
 
     @JsonProperty("invoice_address") private InvoiceAddress invoiceAddress;
 
+    @JsonProperty("invoice_buyers") private List<Buyer> invoiceBuyers;
+
+    @JsonProperty("invoice_numbers") private List<String> invoiceNumbers;
+
     @JsonProperty("notes") private List<String> notes;
 
     @JsonProperty("reference") private String reference;
+
+    @JsonProperty("registration") private RegistrationForm registration;
 
     @JsonProperty("requests") private String requests;
 
@@ -129,6 +137,19 @@ public final class ExportedReservation {
     /** Sets {@link #children()}. */
     public ExportedReservation children(List<Integer> children) {
         this.children = children;
+        return this;
+    }
+
+    /**
+     * The country of residence
+     */
+    public String country() {
+        return country;
+    }
+
+    /** Sets {@link #country()}. */
+    public ExportedReservation country(String country) {
+        this.country = country;
         return this;
     }
 
@@ -224,6 +245,32 @@ public final class ExportedReservation {
     }
 
     /**
+     * The buyers on its invoices
+     */
+    public List<Buyer> invoiceBuyers() {
+        return invoiceBuyers;
+    }
+
+    /** Sets {@link #invoiceBuyers()}. */
+    public ExportedReservation invoiceBuyers(List<Buyer> invoiceBuyers) {
+        this.invoiceBuyers = invoiceBuyers;
+        return this;
+    }
+
+    /**
+     * The numbers of its invoices
+     */
+    public List<String> invoiceNumbers() {
+        return invoiceNumbers;
+    }
+
+    /** Sets {@link #invoiceNumbers()}. */
+    public ExportedReservation invoiceNumbers(List<String> invoiceNumbers) {
+        this.invoiceNumbers = invoiceNumbers;
+        return this;
+    }
+
+    /**
      * Notes of the hotel's staff
      */
     public List<String> notes() {
@@ -246,6 +293,19 @@ public final class ExportedReservation {
     /** Sets {@link #reference()}. */
     public ExportedReservation reference(String reference) {
         this.reference = reference;
+        return this;
+    }
+
+    /**
+     * The registration form
+     */
+    public RegistrationForm registration() {
+        return registration;
+    }
+
+    /** Sets {@link #registration()}. */
+    public ExportedReservation registration(RegistrationForm registration) {
+        this.registration = registration;
         return this;
     }
 

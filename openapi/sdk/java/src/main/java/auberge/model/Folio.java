@@ -10,6 +10,8 @@ import java.util.List;
 public final class Folio {
     @JsonProperty("balance") private Balance balance;
 
+    @JsonProperty("due_on_account") private long dueOnAccount;
+
     @JsonProperty("lines") private List<FolioLine> lines;
 
     /**
@@ -22,6 +24,19 @@ public final class Folio {
     /** Sets {@link #balance()}. */
     public Folio balance(Balance balance) {
         this.balance = balance;
+        return this;
+    }
+
+    /**
+     * The part of the balance that the buyers of invoices pay later, in minor units. The guest owes the rest.
+     */
+    public long dueOnAccount() {
+        return dueOnAccount;
+    }
+
+    /** Sets {@link #dueOnAccount()}. */
+    public Folio dueOnAccount(long dueOnAccount) {
+        this.dueOnAccount = dueOnAccount;
         return this;
     }
 

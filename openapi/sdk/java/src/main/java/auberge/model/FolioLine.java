@@ -16,6 +16,8 @@ public final class FolioLine {
 
     @JsonProperty("description") private String description;
 
+    @JsonProperty("invoice_id") private String invoiceId;
+
     @JsonProperty("kind") private FolioLineKind kind;
 
     @JsonProperty("net_amount") private long netAmount;
@@ -72,7 +74,21 @@ public final class FolioLine {
     }
 
     /**
-     * A {@code room_night} has its taxes; tourist taxes have lines of the kind {@code tax}.
+     * The valid invoice that it is on.
+     */
+    public String invoiceId() {
+        return invoiceId;
+    }
+
+    /** Sets {@link #invoiceId()}. */
+    public FolioLine invoiceId(String invoiceId) {
+        this.invoiceId = invoiceId;
+        return this;
+    }
+
+    /**
+     * A {@code room_night} has its taxes; tourist taxes have lines of the kind {@code tax}. Staff posts an {@code incidental}. A
+     * portal or a former system has collected {@code paid_elsewhere}.
      */
     public FolioLineKind kind() {
         return kind;

@@ -15,6 +15,8 @@ public enum FolioLineKind {
     DISCOUNT("discount"),
     PAYMENT("payment"),
     REFUND("refund"),
+    INCIDENTAL("incidental"),
+    PAID_ELSEWHERE("paid_elsewhere"),
     /** A value that this version of the package does not know. */
     @JsonEnumDefaultValue UNKNOWN("unknown");
 

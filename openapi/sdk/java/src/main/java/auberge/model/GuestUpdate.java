@@ -8,6 +8,8 @@ import java.util.Optional;
  * Changes to the guest's details. Absent fields are unchanged.
  */
 public final class GuestUpdate {
+    @JsonProperty("country") private String country;
+
     @JsonProperty("email") private String email;
 
     @JsonProperty("language") private String language;
@@ -15,6 +17,14 @@ public final class GuestUpdate {
     @JsonProperty("name") private String name;
 
     @JsonProperty("phone") private Optional<String> phone;
+
+    /**
+     * The country of residence (ISO 3166-1 alpha-2), for statistics.
+     */
+    public GuestUpdate country(String country) {
+        this.country = country;
+        return this;
+    }
 
     /**
      * The mail address.

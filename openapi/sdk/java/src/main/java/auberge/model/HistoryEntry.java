@@ -44,7 +44,7 @@ public final class HistoryEntry {
     }
 
     /**
-     * The text of a note.
+     * The text of a note, the reason for an override, or the description of a line.
      */
     public String text() {
         return text;
@@ -57,7 +57,8 @@ public final class HistoryEntry {
     }
 
     /**
-     * The event, as in {@code timeline} of the reservation; {@code note} for a note.
+     * The event, as in {@code timeline} of the reservation; {@code note} for a note; {@code restrictions_overridden} and
+     * {@code line_posted}.
      */
     public String what() {
         return what;

@@ -26,6 +26,8 @@ public final class ListOffersParams {
 
     @JsonProperty("extras") private String extras;
 
+    @JsonProperty("override_restrictions") private Boolean overrideRestrictions;
+
     /**
      * The check-in date, local to the hotel
      */
@@ -148,6 +150,20 @@ public final class ListOffersParams {
     /** Sets {@link #extras()}. */
     public ListOffersParams extras(String extras) {
         this.extras = extras;
+        return this;
+    }
+
+    /**
+     * For staff: also lists rooms that restrictions or closed nights exclude. They are booked with an
+     * {@code override_reason}.
+     */
+    public Boolean overrideRestrictions() {
+        return overrideRestrictions;
+    }
+
+    /** Sets {@link #overrideRestrictions()}. */
+    public ListOffersParams overrideRestrictions(boolean overrideRestrictions) {
+        this.overrideRestrictions = overrideRestrictions;
         return this;
     }
 }

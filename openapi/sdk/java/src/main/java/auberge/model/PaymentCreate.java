@@ -9,6 +9,8 @@ import com.fasterxml.jackson.annotation.JsonProperty;
 public final class PaymentCreate {
     @JsonProperty("amount") private Money amount;
 
+    @JsonProperty("invoice_id") private String invoiceId;
+
     @JsonProperty("payment_method") private String paymentMethod;
 
     @JsonProperty("reservation_id") private String reservationId;
@@ -17,8 +19,8 @@ public final class PaymentCreate {
 
     /**
      * A part of the balance of a confirmed reservation. By default all that is due; taxes that are paid at the hotel
-     * are part of that only for {@code cash} and {@code card_terminal}. A hold, and a change that waits for its payment, are
-     * paid in full.
+     * are part of that only for the methods of staff. A hold, and a change that waits for its payment, are paid in
+     * full.
      */
     public Money amount() {
         return amount;
@@ -31,8 +33,23 @@ public final class PaymentCreate {
     }
 
     /**
-     * The bank's id of a card, {@code pm_…}. Card numbers are sent to the bank only. For staff also {@code cash} and
-     * {@code card_terminal}: the guest paid at the hotel.
+     * For the methods of staff: the invoice that it settles. {@code amount} is then by default the amount due on that
+     * document. Without it, a payment settles the guest's part first, unless it is a bank transfer of exactly an
+     * invoice's open amount.
+     */
+    public String invoiceId() {
+        return invoiceId;
+    }
+
+    /** Sets {@link #invoiceId()}. */
+    public PaymentCreate invoiceId(String invoiceId) {
+        this.invoiceId = invoiceId;
+        return this;
+    }
+
+    /**
+     * The bank's id of a card, {@code pm_…}. Card numbers are sent to the bank only. For staff also {@code cash},
+     * {@code card_terminal} and {@code bank_transfer}: the guest paid the hotel directly.
      */
     public String paymentMethod() {
         return paymentMethod;

@@ -5,7 +5,7 @@ import com.fasterxml.jackson.annotation.JsonEnumDefaultValue;
 import com.fasterxml.jackson.annotation.JsonValue;
 
 /**
- * What confirms a booking: the total, a deposit, a saved card as guarantee, or nothing.
+ * The payment that is due when booking: the total, a deposit, a saved card as guarantee, or nothing.
  */
 public enum PaymentDue {
     NOW("now"),

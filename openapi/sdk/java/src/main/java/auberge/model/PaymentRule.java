@@ -28,7 +28,7 @@ public final class PaymentRule {
     }
 
     /**
-     * What confirms a booking.
+     * The payment that is due when booking.
      */
     public PaymentDue due() {
         return due;

@@ -37,6 +37,8 @@ public final class Property {
 
     @JsonProperty("id") private String id;
 
+    @JsonProperty("invoicing") private Invoicing invoicing;
+
     @JsonProperty("language") private String language;
 
     @JsonProperty("latitude") private double latitude;
@@ -257,6 +259,19 @@ public final class Property {
     /** Sets {@link #id()}. */
     public Property id(String id) {
         this.id = id;
+        return this;
+    }
+
+    /**
+     * The settings for invoices.
+     */
+    public Invoicing invoicing() {
+        return invoicing;
+    }
+
+    /** Sets {@link #invoicing()}. */
+    public Property invoicing(Invoicing invoicing) {
+        this.invoicing = invoicing;
         return this;
     }
 

@@ -34,6 +34,8 @@ public final class PropertyCreate {
 
     @JsonProperty("extras") private List<ExtraCreate> extras;
 
+    @JsonProperty("invoicing") private Invoicing invoicing;
+
     @JsonProperty("language") private String language;
 
     @JsonProperty("latitude") private double latitude;
@@ -235,6 +237,19 @@ public final class PropertyCreate {
     /** Sets {@link #extras()}. */
     public PropertyCreate extras(List<ExtraCreate> extras) {
         this.extras = extras;
+        return this;
+    }
+
+    /**
+     * The settings for invoices. An import keeps the stored ones if they are absent.
+     */
+    public Invoicing invoicing() {
+        return invoicing;
+    }
+
+    /** Sets {@link #invoicing()}. */
+    public PropertyCreate invoicing(Invoicing invoicing) {
+        this.invoicing = invoicing;
         return this;
     }
 

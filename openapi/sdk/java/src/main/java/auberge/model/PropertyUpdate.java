@@ -33,6 +33,8 @@ public final class PropertyUpdate {
 
     @JsonProperty("extras") private List<ExtraCreate> extras;
 
+    @JsonProperty("invoicing") private Invoicing invoicing;
+
     @JsonProperty("language") private Optional<String> language;
 
     @JsonProperty("latitude") private Double latitude;
@@ -156,6 +158,14 @@ public final class PropertyUpdate {
      */
     public PropertyUpdate extras(List<ExtraCreate> extras) {
         this.extras = extras;
+        return this;
+    }
+
+    /**
+     * All settings for invoices. Issued invoices do not change.
+     */
+    public PropertyUpdate invoicing(Invoicing invoicing) {
+        this.invoicing = invoicing;
         return this;
     }
 

@@ -30,6 +30,8 @@ public final class Reservation {
 
     @JsonProperty("created_at") private Instant createdAt;
 
+    @JsonProperty("day_use") private Boolean dayUse;
+
     @JsonProperty("departed_on") private LocalDate departedOn;
 
     @JsonProperty("extras") private List<BookedExtra> extras;
@@ -80,6 +82,8 @@ public final class Reservation {
 
     @JsonProperty("rooms") private int rooms;
 
+    @JsonProperty("source") private String source;
+
     @JsonProperty("status") private ReservationStatus status;
 
     @JsonProperty("stays") private List<ReservationStay> stays;
@@ -95,6 +99,8 @@ public final class Reservation {
     @JsonProperty("total") private Money total;
 
     @JsonProperty("updated_at") private Instant updatedAt;
+
+    @JsonProperty("warnings") private List<ReservationWarning> warnings;
 
     /**
      * When the guest plans to arrive, in the hotel's time. A time before noon is that of the next day.
@@ -224,6 +230,20 @@ public final class Reservation {
     /** Sets {@link #createdAt()}. */
     public Reservation createdAt(Instant createdAt) {
         this.createdAt = createdAt;
+        return this;
+    }
+
+    /**
+     * Present and true if the guests leave on the day of their arrival. The price is then on the folio, and
+     * {@code check_out} is the next day.
+     */
+    public Boolean dayUse() {
+        return dayUse;
+    }
+
+    /** Sets {@link #dayUse()}. */
+    public Reservation dayUse(boolean dayUse) {
+        this.dayUse = dayUse;
         return this;
     }
 
@@ -556,6 +576,19 @@ public final class Reservation {
     }
 
     /**
+     * Where it was made: {@code website}, {@code front_desk}, {@code partner}, {@code import}, or the name of a channel.
+     */
+    public String source() {
+        return source;
+    }
+
+    /** Sets {@link #source()}. */
+    public Reservation source(String source) {
+        this.source = source;
+        return this;
+    }
+
+    /**
      * The status of a reservation in requests and responses.
      */
     public ReservationStatus status() {
@@ -656,6 +689,19 @@ public final class Reservation {
     /** Sets {@link #updatedAt()}. */
     public Reservation updatedAt(Instant updatedAt) {
         this.updatedAt = updatedAt;
+        return this;
+    }
+
+    /**
+     * Only in the response to a check-in, a check-out or a portal's delivery that staff should look into.
+     */
+    public List<ReservationWarning> warnings() {
+        return warnings;
+    }
+
+    /** Sets {@link #warnings()}. */
+    public Reservation warnings(List<ReservationWarning> warnings) {
+        this.warnings = warnings;
         return this;
     }
 }

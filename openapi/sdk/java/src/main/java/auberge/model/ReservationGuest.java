@@ -7,6 +7,8 @@ import com.fasterxml.jackson.annotation.JsonProperty;
  * The guest of a reservation.
  */
 public final class ReservationGuest {
+    @JsonProperty("country") private String country;
+
     @JsonProperty("email") private String email;
 
     @JsonProperty("language") private String language;
@@ -14,6 +16,19 @@ public final class ReservationGuest {
     @JsonProperty("name") private String name;
 
     @JsonProperty("phone") private String phone;
+
+    /**
+     * The country of residence, if it is known.
+     */
+    public String country() {
+        return country;
+    }
+
+    /** Sets {@link #country()}. */
+    public ReservationGuest country(String country) {
+        this.country = country;
+        return this;
+    }
 
     /**
      * The email address. Absent if staff booked for a guest without one, and after an erasure.

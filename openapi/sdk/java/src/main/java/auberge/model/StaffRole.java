@@ -11,6 +11,7 @@ public enum StaffRole {
     MANAGER("manager"),
     RECEPTIONIST("receptionist"),
     REVENUE_MANAGER("revenue_manager"),
+    HOUSEKEEPER("housekeeper"),
     /** A value that this version of the package does not know. */
     @JsonEnumDefaultValue UNKNOWN("unknown");
 

@@ -14,6 +14,8 @@ public final class StayNight {
 
     @JsonProperty("rate_plan_id") private String ratePlanId;
 
+    @JsonProperty("room_id") private String roomId;
+
     @JsonProperty("room_type_id") private String roomTypeId;
 
     /**
@@ -52,6 +54,19 @@ public final class StayNight {
     /** Sets {@link #ratePlanId()}. */
     public StayNight ratePlanId(String ratePlanId) {
         this.ratePlanId = ratePlanId;
+        return this;
+    }
+
+    /**
+     * The numbered room, once staff has chosen it or the guest has arrived.
+     */
+    public String roomId() {
+        return roomId;
+    }
+
+    /** Sets {@link #roomId()}. */
+    public StayNight roomId(String roomId) {
+        this.roomId = roomId;
         return this;
     }
 

@@ -1,11 +1,17 @@
-//! The addresses that deliveries may go to. Clients choose the endpoints, which must not reach this machine's private network.
+//! HTTP requests to addresses that users choose: webhook endpoints and calendar feeds.
+//!
+//! Invariant: with [`AddressRule::Public`], no request reaches this machine or its private network.
+//!
+//! Deliberately absent: retries, and proxies, which could lead to an address that is not allowed.
 
 use std::net::{IpAddr, Ipv4Addr, Ipv6Addr};
+use std::time::Duration;
 
+pub use reqwest::Client;
 use reqwest::Url;
 use reqwest::dns::{Addrs, Name, Resolve, Resolving};
 
-/// Where endpoints may be.
+/// Where requests may go.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
 pub enum AddressRule {
     /// `https`, at public addresses.
@@ -14,9 +20,9 @@ pub enum AddressRule {
     Any,
 }
 
-/// Why a URL cannot be an endpoint.
+/// Why a URL is not allowed.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, thiserror::Error)]
-pub(crate) enum UrlError {
+pub enum UrlError {
     #[error("must be an absolute URL, such as https://example.com/webhooks")]
     Malformed,
     #[error("must begin with https://")]
@@ -29,8 +35,11 @@ pub(crate) enum UrlError {
     Private,
 }
 
-/// Checks the URL of an endpoint. The addresses of a host name are checked by [`Resolver`], at each connection.
-pub(crate) fn check_url(text: &str, rule: AddressRule) -> Result<Url, UrlError> {
+/// Checks a URL. The addresses of a host name are checked by the [`client`], at each connection.
+///
+/// # Errors
+/// If the rule does not allow it.
+pub fn check_url(text: &str, rule: AddressRule) -> Result<Url, UrlError> {
     let url = Url::parse(text).map_err(|_| UrlError::Malformed)?;
     let host = url.host_str().filter(|host| !host.is_empty()).ok_or(UrlError::Malformed)?;
     match (url.scheme(), rule) {
@@ -51,14 +60,40 @@ pub(crate) fn check_url(text: &str, rule: AddressRule) -> Result<Url, UrlError> 
     Ok(url)
 }
 
+/// A client that connects only to allowed addresses. It follows up to `redirects_max` redirects, to allowed URLs.
+///
+/// # Errors
+/// When TLS is not available.
+pub fn client(
+    rule: AddressRule,
+    user_agent: &str,
+    timeout: Duration,
+    redirects_max: usize,
+) -> reqwest::Result<reqwest::Client> {
+    let redirects = reqwest::redirect::Policy::custom(move |attempt| {
+        let is_allowed =
+            attempt.previous().len() <= redirects_max && check_url(attempt.url().as_str(), rule).is_ok();
+        if is_allowed { attempt.follow() } else { attempt.stop() }
+    });
+    let builder =
+        reqwest::Client::builder().user_agent(user_agent).timeout(timeout).redirect(redirects).referer(false);
+    builder.no_proxy().dns_resolver(std::sync::Arc::new(Resolver(rule))).build()
+}
+
+/// Why a request of the [`client`] found no address, if that is why it failed.
+pub fn resolve_error(error: &reqwest::Error) -> Option<ResolveError> {
+    std::iter::successors(std::error::Error::source(error), |cause| cause.source())
+        .find_map(|cause| cause.downcast_ref().copied())
+}
+
 /// Resolves host names to addresses that are allowed. The connection goes to one of the returned addresses, so that a second
 /// resolution with another result (DNS rebinding) has no effect.
 #[derive(Debug)]
-pub(super) struct Resolver(pub AddressRule);
+struct Resolver(AddressRule);
 
 /// Why a host name was not resolved.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, thiserror::Error)]
-pub(super) enum ResolveError {
+pub enum ResolveError {
     #[error("the host is unknown")]
     Unknown,
     #[error("the host has no public address")]

@@ -4,7 +4,7 @@ use std::io::{BufRead, BufReader, IsTerminal};
 use std::path::PathBuf;
 
 use anyhow::{Context, bail};
-use clap::Subcommand;
+use clap::Args;
 use serde::{Deserialize, Serialize};
 
 use admin_client::{ApiClient, Target};
@@ -16,20 +16,16 @@ const BYTES_MAX: usize = 900 << 10;
 /// Maximum length of a line, in bytes.
 const LINE_BYTES_MAX: usize = 256 << 10;
 
-/// Commands for imports.
-#[derive(Debug, Subcommand)]
-pub enum Arguments {
-    /// Import hotels, room types, rate plans and inventory: one JSON object per line, upserted by `reference`. An interrupted
-    /// import can be run again: hotels that were imported are left unchanged.
-    Hotels {
-        /// The file, or - for standard input.
-        file: PathBuf,
-        /// Print the result of each line as JSON.
-        #[arg(long)]
-        json: bool,
-        #[command(flatten)]
-        target: Target,
-    },
+/// The arguments of the command.
+#[derive(Debug, Args)]
+pub struct Arguments {
+    /// The file, or - for standard input.
+    file: PathBuf,
+    /// Print the result of each line as JSON.
+    #[arg(long)]
+    json: bool,
+    #[command(flatten)]
+    target: Target,
 }
 
 /// The result of a line.
@@ -76,7 +72,7 @@ struct Batch {
 
 /// Runs the command. A refused line is reported and does not stop the import; the exit code is 1 if there is one.
 pub async fn run(arguments: Arguments) -> anyhow::Result<()> {
-    let Arguments::Hotels { file, json, target } = arguments;
+    let Arguments { file, json, target } = arguments;
     let bytes = std::fs::metadata(&file).map_or(0, |file| file.len());
     let input: Box<dyn BufRead> = if file.as_os_str() == "-" {
         Box::new(BufReader::new(std::io::stdin()))

@@ -1,0 +1,87 @@
+//! The details that an export brings along.
+
+use contracts::reservations::{
+    DESCRIPTION_CHARS_MAX, ExternalCharge, ExternalDetails, ExternalInvoice, ExternalReservation, FolioItem,
+    FolioLine, GuestDetails, INVOICES_MAX, InvalidField, InvoiceReference, Invoiced, NOTE_CHARS_MAX,
+    NOTES_MAX, Registration, Reservation,
+};
+use domain::{Date, InvoiceId};
+
+use crate::booking::register;
+use crate::folio::LINES_MAX;
+use crate::hotel::limits::{AMOUNT_MAX, QUANTITY_MAX};
+
+/// The most taxes of a charge: those of a hotel, and its tourist taxes.
+const TAXES_MAX: usize = 15;
+
+pub(super) fn of_guest(external: &ExternalReservation) -> GuestDetails {
+    let ExternalDetails { language, arrival, .. } = &external.details;
+    GuestDetails {
+        language: language.clone(),
+        arrival: *arrival,
+        invoice: None,
+        country: external.country.clone(),
+    }
+}
+
+/// `today` is the hotel's local date.
+pub(super) fn check(external: &ExternalReservation, today: Date) -> Result<(), InvalidField> {
+    of_guest(external).check()?;
+    let ExternalDetails { requests, notes, registration, charges, invoices, .. } = &external.details;
+    if let Some(Registration { guests, address, .. }) = registration {
+        // The party may have become smaller since.
+        register::check(guests, address, QUANTITY_MAX, today)?;
+    }
+    let charges = charges.as_deref().unwrap_or_default();
+    let mut texts = notes.iter().flat_map(|note| [&note.text, &note.by]).chain(requests);
+    let is_valid = charges.len() <= LINES_MAX / 2
+        && charges.iter().all(is_valid)
+        && invoices.len() <= INVOICES_MAX
+        && invoices.iter().all(|invoice| invoice.number.chars().count() <= DESCRIPTION_CHARS_MAX)
+        && notes.len() <= NOTES_MAX
+        && texts.all(|text| text.chars().count() <= NOTE_CHARS_MAX);
+    is_valid.then_some(()).ok_or(InvalidField::ExternalDetails {
+        charges_max: LINES_MAX as u32 / 2,
+        notes_max: NOTES_MAX as u32,
+    })
+}
+
+fn is_valid(charge: &ExternalCharge) -> bool {
+    let is_amount = |amount: i64| (-AMOUNT_MAX..=AMOUNT_MAX).contains(&amount);
+    let is_name = |name: &str| name.chars().count() <= DESCRIPTION_CHARS_MAX;
+    let is_item = match &charge.item {
+        FolioItem::Incidental { name, quantity } => is_name(name) && (1..=QUANTITY_MAX).contains(quantity),
+        item => matches!(item, FolioItem::Fee(_) | FolioItem::Discount),
+    };
+    is_item
+        && is_amount(charge.amount)
+        && charge.taxes.len() <= TAXES_MAX
+        && charge.taxes.iter().all(|tax| is_name(&tax.name) && is_amount(tax.amount) && is_amount(tax.base))
+}
+
+/// The mark of another server's invoice on a folio. `positions` has the number of the line of each charge.
+pub(super) fn invoiced(
+    reservation: &Reservation,
+    invoice: &ExternalInvoice,
+    id: InvoiceId,
+    positions: &[Option<u32>],
+) -> Invoiced {
+    let is_on_it = |(number, line): &(u32, &FolioLine)| match line.item {
+        FolioItem::RoomNight { .. } => invoice.nights.contains(&line.date),
+        FolioItem::Tax { .. } => invoice.tax_nights.contains(&line.date),
+        _ => invoice.charges.iter().any(|index| positions.get(*index as usize) == Some(&Some(*number))),
+    };
+    let lines: Vec<_> = reservation.lines_to_invoice().into_iter().filter(is_on_it).collect();
+    let total = lines.iter().map(|(_, line)| line.amount).sum();
+    Invoiced {
+        invoice: InvoiceReference { id, number: invoice.number.clone(), issued_on: invoice.issued_on },
+        lines: lines.into_iter().map(|(number, _)| number).collect(),
+        total,
+        due: invoice.open.min(total).max(0),
+        is_on_account: invoice.is_on_account,
+        payments_before: 0,
+        credit_note: None,
+        is_anonymised: false,
+        is_imported: true,
+    }
+}

@@ -1,0 +1,337 @@
+//! Records reservations that a portal has sold, or that an import brings along. They are facts: a night without a free room is
+//! marked as overbooked, and the hotel is mailed. Guests get no mail, because the other system has confirmed their booking.
+
+mod details;
+mod quote;
+
+use contracts::HotelTask;
+use contracts::reservations::{
+    BookingNumber, CancelledBy, ExternalReservation, ExternalStatus, FeeKind, FolioItem, Hold, InvalidField,
+    NUMBERED_ROOMS_MAX, Owner, Quote, RECORDED_MAX, RecordOutcome, RecordReservations, Recorded, Refusal,
+    Reservation, Room, Settlement, Source, State, Status, StayChange, TimelineEntry, TimelineEvent,
+};
+use domain::text::lower_case;
+use domain::{Date, Hotel, HotelId, InvoiceId, ReservationId};
+use group::{Turn, View};
+use protocol::{Principal, codec};
+
+use self::quote::Priced;
+use super::change::{pending, terms};
+use super::{author, collect, find, list_for_owner, list_for_staff, record, save};
+use crate::folio::refund::refund_overpayment;
+use crate::folio::{LINES_MAX, Posting};
+use crate::inventory::taken::{self, Taken};
+use crate::state::{BY_EXTERNAL_ID, BY_HOTEL, BY_NUMBER, HOTELS, RESERVATIONS, ROOMS};
+use crate::{Effect, Occasion, Recipient, Reservations, access, clock, hotel, zone};
+
+pub(crate) fn record_reservations(
+    turn: &mut Turn<'_, Reservations>,
+    request: RecordReservations,
+) -> Result<Vec<Recorded>, Refusal> {
+    check(turn.caller(), &request)?;
+    record_all(turn, request)
+}
+
+/// Records reservations, whoever the caller is.
+pub(crate) fn record_all(
+    turn: &mut Turn<'_, Reservations>,
+    request: RecordReservations,
+) -> Result<Vec<Recorded>, Refusal> {
+    let hotel = turn.get(&HOTELS, &request.hotel).ok_or(Refusal::NoSuchHotel)?.hotel;
+    let (zone, now) = (zone::in_turn(turn, &hotel.time_zone), clock::now(turn, hotel.id));
+    let mut quotes = Vec::new();
+    for (index, external) in (0..).zip(&request.reservations) {
+        let quote = quote::checked(external, &hotel, &zone, zone::today(&zone, now));
+        quotes.push(quote.map_err(|why| Refusal::InvalidItem { index, why })?);
+    }
+    // No writes above this line, no refusals below it.
+    let names_rooms =
+        request.reservations.iter().flat_map(|external| &external.stays).any(|stay| stay.room.is_some());
+    let rooms = turn.scan(&ROOMS, &(hotel.id,), if names_rooms { NUMBERED_ROOMS_MAX } else { 0 });
+    let recorder = Recorder {
+        hotel: &hotel,
+        rooms: rooms.into_iter().map(|(_, room)| room).collect(),
+        posting: Posting { now, today: hotel.times.business_date(&zone, now) },
+        server_date: hotel.times.business_date(&zone, turn.now()),
+    };
+    Ok(request
+        .reservations
+        .into_iter()
+        .zip(quotes)
+        .map(|(external, quote)| recorder.record(turn, external, quote))
+        .collect())
+}
+
+pub(crate) fn preview(
+    view: &View<'_>,
+    caller: &Principal,
+    request: &RecordReservations,
+) -> Result<Vec<Result<RecordOutcome, InvalidField>>, Refusal> {
+    check(caller, request)?;
+    let hotel = hotel::queries::hotel(view, request.hotel)?.hotel;
+    let zone = zone::named(&hotel.time_zone);
+    let today = zone::today(&zone, clock::now_in(view, hotel.id));
+    let outcome = |external: &ExternalReservation| {
+        quote::checked(external, &hotel, &zone, today)?;
+        let known = view
+            .get(&BY_EXTERNAL_ID, &key(hotel.id, &external.source))
+            .or_else(|| Some(view.scan(&BY_NUMBER, &own_number(&external.source)?).next()?.0.1))
+            .and_then(|id| view.get(&RESERVATIONS, &id))
+            .filter(|known| known.hotel == hotel.id);
+        Ok(match known {
+            None => RecordOutcome::Created,
+            Some(known) if revision(&external.source) > revision(&known.source) => RecordOutcome::Updated,
+            Some(_) => RecordOutcome::Unchanged,
+        })
+    };
+    Ok(request.reservations.iter().map(outcome).collect())
+}
+
+fn check(caller: &Principal, request: &RecordReservations) -> Result<(), Refusal> {
+    let is_import =
+        request.reservations.iter().any(|external| matches!(external.source, Source::Import { .. }));
+    access::require(caller, request.hotel, if is_import { HotelTask::Hotel } else { HotelTask::Bookings })?;
+    if request.reservations.len() > RECORDED_MAX {
+        return Err(Refusal::Invalid(InvalidField::TooManyReservations { max: RECORDED_MAX as u32 }));
+    }
+    Ok(())
+}
+
+/// The key in [`BY_EXTERNAL_ID`].
+pub(crate) fn key(hotel: HotelId, source: &Source) -> (HotelId, u128) {
+    let (channel, id) = source.external_id().unwrap_or_default();
+    (hotel, codec::hash128(&[&codec::hash128(&[channel.as_bytes()]).to_be_bytes(), id.as_bytes()]))
+}
+
+/// The start of a key in [`BY_NUMBER`], if an import's id is a booking number: the export of this very store is imported. A booking
+/// with many rooms is exported in parts, whose ids continue after a slash.
+fn own_number(source: &Source) -> Option<(u64,)> {
+    let Source::Import { id, .. } = source else { return None };
+    Some((id.split('/').next()?.parse::<BookingNumber>().ok()?.0,))
+}
+
+pub(crate) const fn revision(source: &Source) -> u64 {
+    if let Source::Channel { revision, .. } = source { *revision } else { 0 }
+}
+
+/// The facts that all reservations of a request share.
+struct Recorder<'a> {
+    hotel: &'a Hotel,
+    /// Empty unless the request names rooms.
+    rooms: Vec<Room>,
+    posting: Posting,
+    /// The business date by the server's time, to which a hotel with a test clock can come back.
+    server_date: Date,
+}
+
+impl Recorder<'_> {
+    fn record(
+        &self,
+        turn: &mut Turn<'_, Reservations>,
+        external: ExternalReservation,
+        priced: Priced,
+    ) -> Recorded {
+        let Posting { now, today } = self.posting;
+        let key = key(self.hotel.id, &external.source);
+        let own = || Some(turn.scan(&BY_NUMBER, &own_number(&external.source)?, 1).first()?.0.1);
+        let known = turn.get(&BY_EXTERNAL_ID, &key).or_else(own).and_then(|id| find(turn, id));
+        let (mut reservation, outcome) = match known.filter(|known| known.hotel == self.hotel.id) {
+            Some(known) if revision(&external.source) <= revision(&known.source) => {
+                return Recorded {
+                    reservation: known.id,
+                    outcome: RecordOutcome::Unchanged,
+                    overbooked: Vec::new(),
+                };
+            }
+            Some(mut known) => {
+                pending::end(turn, &mut known, now);
+                (known, RecordOutcome::Updated)
+            }
+            None => (self.create(turn, &external, &priced), RecordOutcome::Created),
+        };
+        let mut before = Taken::new();
+        if outcome == RecordOutcome::Updated {
+            before = taken::of_reservation(&reservation);
+            self.revise(turn, &mut reservation, external, priced.quote);
+        } else {
+            turn.put(&BY_EXTERNAL_ID, &key, &reservation.id);
+        }
+        let after = taken::of_reservation(&reservation);
+        taken::exchange(turn, self.hotel.id, &before, &after, now);
+        let mut overbooked = taken::mark_overbooked(turn, &after, self.server_date);
+        overbooked.retain(|night| *night >= today);
+        let saved = save(turn, reservation, now);
+        if !overbooked.is_empty() && matches!(saved.source, Source::Channel { .. }) {
+            let occasion = Occasion::Overbooked { version: saved.version };
+            turn.effect(saved.id.0, &Effect::Mail { reservation: saved.id, occasion, to: Recipient::Hotel });
+        }
+        Recorded { reservation: saved.id, outcome, overbooked }
+    }
+
+    fn create(
+        &self,
+        turn: &mut Turn<'_, Reservations>,
+        external: &ExternalReservation,
+        priced: &Priced,
+    ) -> Reservation {
+        let (dates, details) = (priced.quote.stay, &external.details);
+        let (now, booked_at) =
+            (self.posting.now, details.booked_at.map_or(self.posting.now, |at| at.min(self.posting.now)));
+        let hold = Hold {
+            quote: priced.quote.clone(),
+            guest: external.guest.clone(),
+            requests: details.requests.clone(),
+            reference: external.source.external_id().map(|(_, id)| id.to_owned()),
+            admission: None,
+            details: details::of_guest(external),
+            guest_names: external.stays.iter().map(|stay| stay.guest_name.clone()).collect(),
+            has_verified_account: false,
+        };
+        let id = ReservationId(turn.fresh_id(self.hotel.id.slot()));
+        let entry = TimelineEntry { at: booked_at, event: TimelineEvent::Held, by: None };
+        let held = Reservation::held(id, Owner::Hotel(self.hotel.id), hold, entry, now);
+        // Saving it makes the first version.
+        let mut reservation = Reservation {
+            version: 0,
+            state: State::Confirmed,
+            source: external.source.clone(),
+            notes: details.notes.clone(),
+            registration: details.registration.clone(),
+            is_day_use: details.is_day_use,
+            ..held
+        };
+        for (index, (stay, wanted)) in reservation.stays.iter_mut().zip(&external.stays).enumerate() {
+            let named = |number: &String| {
+                let (number, mut rooms) = (lower_case(number), self.rooms.iter());
+                Some(
+                    rooms
+                        .find(|room| {
+                            room.room_type == wanted.room_type && lower_case(&room.number) == number
+                        })?
+                        .id,
+                )
+            };
+            let (room, moves) = (wanted.room.as_ref().and_then(named), details.night_rooms.get(index));
+            stay.is_room_locked = room.is_some();
+            for (nth, night) in stay.nights.iter_mut().enumerate() {
+                night.room = moves.and_then(|numbers| named(numbers.get(nth)?)).or(room);
+            }
+        }
+        record(&mut reservation, booked_at, TimelineEvent::PayAtHotel);
+        record(&mut reservation, booked_at, TimelineEvent::Confirmed);
+        list_for_owner(turn, &reservation);
+        list_for_staff(turn, &reservation);
+        // The money of a past stay belongs into the reports of its time.
+        let posting = Posting { now, today: self.posting.today.min(dates.check_out()) };
+        let (mut paid, fee) = (external.paid, if details.charges.is_none() { external.paid } else { 0 });
+        match external.status {
+            ExternalStatus::Confirmed => posting.open(&mut reservation),
+            ExternalStatus::CheckedIn => {
+                posting.open(&mut reservation);
+                reservation.state = State::CheckedIn;
+            }
+            ExternalStatus::CheckedOut => {
+                if !details.is_day_use {
+                    posting.open(&mut reservation);
+                }
+                reservation.state =
+                    State::CheckedOut { departed_on: reservation.last_day(), settlement: None };
+                if details.charges.is_none() && paid == reservation.booked_total() {
+                    paid += reservation.folio.sum(FolioItem::is_tax_at_hotel);
+                }
+            }
+            ExternalStatus::Cancelled => {
+                reservation.state = State::Cancelled { by: Some(CancelledBy::Partner), refund: 0 };
+                record(&mut reservation, booked_at, TimelineEvent::Cancelled);
+                keep_fee(posting, &mut reservation, FeeKind::Cancellation, fee);
+            }
+            ExternalStatus::NoShow => {
+                reservation.state =
+                    State::NoShow { final_at: now, settlement: Settlement::before(&reservation.folio) };
+                keep_fee(posting, &mut reservation, FeeKind::NoShow, fee);
+            }
+        }
+        let mut positions = Vec::new();
+        for charge in &priced.charges {
+            let by = author(turn).filter(|_| charge.item.is_incidental());
+            positions.push((charge.amount != 0).then_some(reservation.folio.lines.len() as u32 + 1));
+            posting.charge(&mut reservation.folio, charge.clone(), by);
+        }
+        for invoice in &details.invoices {
+            let id = InvoiceId(turn.fresh_id(self.hotel.id.slot()));
+            reservation.invoices.push(details::invoiced(&reservation, invoice, id, &positions));
+        }
+        posting.paid_elsewhere(&mut reservation.folio, paid);
+        reservation
+    }
+
+    /// Applies a later revision. Once the desk has recorded the end of a stay, or an arrival that the revision cancels, the desk's
+    /// record stands.
+    fn revise(
+        &self,
+        turn: &mut Turn<'_, Reservations>,
+        reservation: &mut Reservation,
+        external: ExternalReservation,
+        mut quote: Quote,
+    ) {
+        let (posting, since) = (self.posting, reservation.folio.lines.len());
+        reservation.source = external.source;
+        if reservation.erased_at.is_some() || since >= LINES_MAX || quote.currency != reservation.currency {
+            return;
+        }
+        match (reservation.status(), external.status) {
+            (Status::Confirmed, ExternalStatus::Cancelled) => {
+                posting.void_stay(reservation, FeeKind::Cancellation, 0);
+                posting.paid_elsewhere(&mut reservation.folio, 0);
+                reservation.state = State::Cancelled { by: Some(CancelledBy::Partner), refund: 0 };
+                collect::restart(turn, reservation);
+                let refund = refund_overpayment(turn, reservation, since);
+                reservation.state = State::Cancelled { by: Some(CancelledBy::Partner), refund };
+                record(reservation, posting.now, TimelineEvent::Cancelled);
+            }
+            (
+                status @ (Status::Confirmed | Status::CheckedIn | Status::Cancelled),
+                ExternalStatus::Confirmed,
+            ) => {
+                turn.remove(&BY_HOTEL, &(reservation.hotel, reservation.dates().check_in(), reservation.id));
+                let is_inside = |extra: &domain::BookedExtra| extra.from >= quote.stay.check_in();
+                let extras = reservation
+                    .extras
+                    .iter()
+                    .filter_map(|extra| extra.before(quote.stay.check_out()))
+                    .filter(is_inside)
+                    .collect();
+                quote = quote.with_extras(extras);
+                let is_changed = !terms::is_same(&reservation.as_quote(), &quote);
+                if status == Status::Cancelled {
+                    reservation.state = State::Confirmed;
+                    record(reservation, posting.now, TimelineEvent::Confirmed);
+                }
+                if is_changed || status == Status::Cancelled {
+                    let change: StayChange = terms::preview(reservation.booked_total(), quote);
+                    posting.change(reservation, &change);
+                }
+                record(
+                    reservation,
+                    posting.now,
+                    if is_changed { TimelineEvent::StayChanged } else { TimelineEvent::Changed },
+                );
+                posting.paid_elsewhere(&mut reservation.folio, external.paid);
+                refund_overpayment(turn, reservation, since);
+                list_for_staff(turn, reservation);
+                reservation.guest = external.guest;
+                reservation.details.country = external.country.or(reservation.details.country.take());
+            }
+            (Status::Cancelled, _) => {}
+            _ => record(reservation, posting.now, TimelineEvent::RevisionNotApplied),
+        }
+    }
+}
+
+/// Charges the fee of a stay that did not take place. It has its share of the taxes of the nights, like one that is charged here.
+fn keep_fee(posting: Posting, reservation: &mut Reservation, kind: FeeKind, fee: i64) {
+    if fee > 0 {
+        posting.open(reservation);
+        posting.void_stay(reservation, kind, fee);
+    }
+}

@@ -1,0 +1,139 @@
+//! The quote of a reservation from another system.
+
+use contracts::reservations::{
+    EXTERNAL_ID_CHARS_MAX, ExternalCharge, ExternalReservation, ExternalStatus, ExternalStay, InvalidField,
+    Nights, PARTS_MAX, PaymentSchedule, Quote, Source, check_children, check_party,
+};
+use domain::text::is_blank;
+use domain::tourist_tax::{Occupancy, due};
+use domain::{Date, Hotel, TaxDue};
+use jiff::tz::TimeZone;
+use protocol::Timestamp;
+
+use super::details;
+use crate::booking::agreed_price::{of_day_use, set_total};
+use crate::booking::hold::check_guest_name;
+use crate::hotel::limits::AMOUNT_MAX;
+use crate::inventory::calendar::check_bounds;
+use crate::zone;
+
+/// The nights of a reservation, and its other charges.
+pub(super) struct Priced {
+    pub quote: Quote,
+    pub charges: Vec<ExternalCharge>,
+}
+
+/// Checks a reservation, and prices its stays at their totals. `today` is the hotel's local date.
+pub(super) fn checked(
+    external: &ExternalReservation,
+    hotel: &Hotel,
+    zone: &TimeZone,
+    today: Date,
+) -> Result<Priced, InvalidField> {
+    let is_name = |text: &str| !is_blank(text) && text.chars().count() <= EXTERNAL_ID_CHARS_MAX;
+    let (has_names, commission) = match &external.source {
+        Source::Channel { name, id, commission, .. } => (is_name(name) && is_name(id), *commission),
+        Source::Import { id, name } => (is_name(id) && name.as_deref().is_none_or(is_name), 0),
+        Source::Website | Source::FrontDesk | Source::Partner => (false, 0),
+    };
+    if !has_names {
+        return Err(InvalidField::ExternalId { chars_max: EXTERNAL_ID_CHARS_MAX as u32 });
+    }
+    if !(0..=AMOUNT_MAX).contains(&commission) {
+        return Err(InvalidField::Commission);
+    }
+    check_guest_name(Some(&external.guest.name), true)
+        .map_err(|_| InvalidField::GuestName { chars_max: 120 })?;
+    details::check(external, today)?;
+    if !(1..=PARTS_MAX).contains(&external.stays.len()) {
+        return Err(InvalidField::TooManyParts { max: PARTS_MAX as u32 });
+    }
+    let parts = external.stays.iter().map(|stay| of_stay(stay, hotel, zone));
+    let mut quote = Quote::combine(parts.collect::<Result<_, _>>()?)?;
+    let mut charges = external.details.charges.clone().unwrap_or_default();
+    let paid_max = if external.details.charges.is_some() { AMOUNT_MAX } else { quote.total };
+    if external.details.is_day_use {
+        if quote.stay.length() > 1 {
+            return Err(InvalidField::DayUse);
+        }
+        let price = quote.total;
+        let charge = of_day_use(&mut quote, price, hotel)?;
+        charges.extend(
+            Some(charge)
+                .filter(|_| !matches!(external.status, ExternalStatus::Cancelled | ExternalStatus::NoShow)),
+        );
+    }
+    if !(0..=paid_max).contains(&external.paid) {
+        return Err(InvalidField::Paid);
+    }
+    let is_past = matches!(
+        external.status,
+        ExternalStatus::CheckedIn | ExternalStatus::CheckedOut | ExternalStatus::NoShow
+    );
+    if is_past && quote.stay.check_in() > today {
+        return Err(InvalidField::NotArrived);
+    }
+    Ok(Priced { quote, charges })
+}
+
+fn of_stay(stay: &ExternalStay, hotel: &Hotel, zone: &TimeZone) -> Result<Quote, InvalidField> {
+    let room_type = hotel
+        .room_types
+        .iter()
+        .find(|known| known.id == stay.room_type)
+        .ok_or(InvalidField::UnknownRoomType)?;
+    let plan = stay.rate_plan.map_or(room_type.rate_plans.first(), |plan| room_type.rate_plan(plan));
+    let plan = plan.ok_or(InvalidField::UnknownRatePlan)?;
+    check_bounds(Nights { from: stay.dates.check_in(), to: stay.dates.check_in() })
+        .map_err(|_| InvalidField::NightOutOfRange)?;
+    let (guests, mut children) =
+        (stay.adults.saturating_add(stay.children.len() as u32), stay.children.clone());
+    children.sort_unstable();
+    // Children can have a room of their own.
+    check_party(guests, 1).and_then(|()| check_children(guests.saturating_add(1), &children))?;
+    let people = Occupancy { nights: stay.dates.length(), guests, children: &children };
+    let [taxes, taxes_at_hotel] =
+        [TaxDue::Online, TaxDue::AtHotel].map(|when| due(&hotel.tourist_taxes, when, people, hotel.currency));
+    let mut quote = Quote {
+        hotel: hotel.id,
+        room_type: room_type.id,
+        rate_plan: plan.id,
+        room_name: room_type.name.clone(),
+        plan_name: plan.name.clone(),
+        time_zone: hotel.time_zone.clone(),
+        stay: stay.dates,
+        rooms: 1,
+        guests,
+        currency: hotel.currency,
+        nightly: Vec::new(),
+        total: 0,
+        taxes,
+        policy: zone::CheckIn::new(zone, stay.dates.check_in(), hotel.times.check_in)
+            .policy(&plan.cancellation),
+        expires_at: Timestamp::default(),
+        meal_plan: plan.meal_plan,
+        meal_amount: plan.meal_amount,
+        taxes_at_hotel,
+        children,
+        nights_over: 0,
+        untouched_nights: Vec::new(),
+        room_prices: Vec::new(),
+        extras: Vec::new(),
+        promo_code: None,
+        savings: 0,
+        payment: PaymentSchedule::AT_HOTEL,
+        combined: Vec::new(),
+        group: 0,
+        is_kept: false,
+        changed_room: None,
+    };
+    let has_prices = stay.nightly.len() == stay.dates.length() as usize
+        && stay.nightly.iter().all(|price| (0..=AMOUNT_MAX).contains(price));
+    if !has_prices && !stay.nightly.is_empty() {
+        return Err(InvalidField::Total);
+    }
+    check_guest_name(stay.guest_name.as_deref(), true)
+        .map_err(|_| InvalidField::GuestName { chars_max: 120 })?;
+    set_total(&mut quote, stay.total, &stay.nightly, hotel)?;
+    Ok(quote)
+}

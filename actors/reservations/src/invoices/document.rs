@@ -1,0 +1,91 @@
+//! An invoice as a PDF/A-3 file with its XML inside (Factur-X, ZUGFeRD). Only the invoice's own data is used, so the file never changes.
+
+use contracts::pdf::{self, RenderDocument};
+use contracts::privacy::ERASED_NAME;
+use contracts::reservations::{
+    BookingNumber, Buyer, Invoice, InvoiceDocument, InvoiceLine, PostalAddress, VatAmount,
+};
+use domain::Percent;
+use group::{Call, Client, Failure};
+use guest_texts::{Locale, text};
+use serde_json::{Value, json};
+
+/// Renders the file. `call` is in the name of `reservations`.
+///
+/// # Errors
+/// Returns the refusal of pdf, or an error if it is unavailable.
+pub async fn invoice_pdf(
+    client: &Client,
+    call: &Call,
+    document: &InvoiceDocument,
+) -> Result<Vec<u8>, Failure<pdf::Refusal>> {
+    let request = RenderDocument { template: pdf::INVOICE.to_owned(), data_json: data(document).to_string() };
+    client.call(call, request).await
+}
+
+/// The name under which the files of an invoice are saved, without the extension.
+pub fn invoice_file_name(invoice: &Invoice) -> String {
+    invoice.content.number.replace(|letter: char| !letter.is_ascii_alphanumeric(), "-")
+}
+
+/// The data for the template.
+fn data(document: &InvoiceDocument) -> Value {
+    let invoice @ Invoice { content, recipient, .. } = &document.status.invoice;
+    let (locale, seller, buyer) = (guest_texts::locale(&content.language), &content.seller, buyer(invoice));
+    let address = |address: &PostalAddress| json!({ "street": address.street, "town": address.town(), "country": address.country });
+    let line = |line: &InvoiceLine| {
+        json!({
+            "text": description(locale, line), "from": line.dates.0.to_string(), "to": line.dates.1.to_string(),
+            "quantity": line.quantity, "net": line.net, "percent": line.rate.map(Percent::to_f64),
+        })
+    };
+    let vat = |vat: &VatAmount| json!({ "percent": vat.rate.map(Percent::to_f64), "net": vat.net, "amount": vat.amount });
+    let terms = &seller.invoicing;
+    json!({
+        "language": content.language, "number": content.number, "test": content.is_test,
+        "cancels": content.cancels.as_ref().map(|one| json!({ "number": one.number, "issued_on": one.issued_on.to_string() })),
+        "issued_at": edge::Instant::from(content.issued_at).to_string(), "issued_on": content.issued_on.to_string(),
+        "due_on": content.due_on.to_string(),
+        "seller": {
+            "name": terms.legal_name.as_ref().unwrap_or(&seller.trading_name), "trading_name": seller.trading_name,
+            "address": address(&seller.address), "vat_id": seller.vat_id, "email": seller.email, "phone": seller.phone,
+            "iban": terms.iban.as_deref().map(in_groups), "bic": terms.bic, "footer": terms.footer,
+        },
+        "buyer": { "name": buyer.name, "address": address(&buyer.address), "vat_id": buyer.vat_id, "reference": buyer.reference },
+        "guest_name": recipient.as_ref().map_or(ERASED_NAME, |recipient| &recipient.guest_name),
+        "booking": {
+            "number": BookingNumber::from(content.reservation).to_string(),
+            "check_in": content.stay.0.to_string(), "check_out": content.stay.1.to_string(),
+        },
+        "currency": content.currency.code(), "lines": content.lines.iter().map(line).collect::<Vec<_>>(),
+        "vat": content.vat.iter().map(vat).collect::<Vec<_>>(), "net": content.net(), "rounding": content.rounding(),
+        "total": content.total, "paid": content.paid, "due": content.total - content.paid,
+        "brand": serde_json::from_str::<Value>(&document.letterhead).unwrap_or_default(),
+        "factur_x": super::xml::of(invoice),
+    })
+}
+
+/// The buyer, or a placeholder once the invoice is anonymised.
+pub(super) fn buyer(invoice: &Invoice) -> Buyer {
+    let erased = || Buyer {
+        name: ERASED_NAME.to_owned(),
+        address: PostalAddress {
+            country: invoice.content.seller.address.country.clone(),
+            ..PostalAddress::default()
+        },
+        vat_id: None,
+        reference: None,
+    };
+    invoice.recipient.as_ref().map_or_else(erased, |recipient| recipient.buyer.clone())
+}
+
+/// The text of a line.
+pub(crate) fn description(locale: Locale, line: &InvoiceLine) -> String {
+    let item = guest_texts::folio_text(locale, &line.item, line.net);
+    if line.is_meals { text!(locale, "line", label = item, value = text!(locale, "meals")) } else { item }
+}
+
+/// An IBAN as it is printed.
+fn in_groups(iban: &str) -> String {
+    iban.as_bytes().chunks(4).map(String::from_utf8_lossy).collect::<Vec<_>>().join(" ")
+}

@@ -1,0 +1,189 @@
+//! Issues invoices and credit notes.
+
+use contracts::HotelTask;
+use contracts::reservations::{
+    Buyer, FolioLine, INVOICE_LINES_MAX, INVOICE_NAME_CHARS_MAX, INVOICES_MAX, InvalidField, InvoiceContent,
+    InvoiceStatus, Invoiced, IssueCreditNote, IssueInvoice, PostalAddress, Recipient, Refusal, Reservation,
+    Seller, TextField, VAT_ID_CHARS_MAX,
+};
+use domain::text::is_language_tag;
+use domain::{DocumentNumber, Hotel, InvoiceId, Invoicing};
+use group::Turn;
+
+use super::{chain, lines, status};
+use crate::booking::{erase, find, find_visible, save};
+use crate::state::{HOTELS, INVOICES, LETTERHEADS};
+use crate::{Reservations, access, clock, zone};
+
+pub(crate) fn issue_invoice(
+    turn: &mut Turn<'_, Reservations>,
+    request: IssueInvoice,
+) -> Result<InvoiceStatus, Refusal> {
+    let mut reservation = find_visible(turn, request.reservation)?;
+    access::require(turn.caller(), reservation.hotel, HotelTask::Bookings)?;
+    erase::require_guest(&reservation)?;
+    let hotel = turn.get(&HOTELS, &reservation.hotel).ok_or(Refusal::NoSuchHotel)?.hotel;
+    check(&request, &reservation).map_err(Refusal::Invalid)?;
+    let (numbers, charges) = charges(&reservation, request.lines.as_deref())?;
+    let (total, currency) = (charges.iter().map(|charge| charge.amount).sum(), reservation.currency);
+    let lines = lines::of_charges(&charges, currency);
+    if total < 0 || lines.is_empty() {
+        return Err(Refusal::NothingToInvoice);
+    }
+    if lines.len() > INVOICE_LINES_MAX {
+        return Err(Refusal::Invalid(InvalidField::TooManyInvoiceLines { max: INVOICE_LINES_MAX as u32 }));
+    }
+    let (paid, (min, max)) =
+        (request.paid.unwrap_or_else(|| reservation.paid_of_lines(&charges)), reservation.paid_range(total));
+    if !(min..=max).contains(&paid) || (request.paid.is_some() && paid % currency.rounding_increment() != 0) {
+        return Err(Refusal::Invalid(InvalidField::InvoicePaid { min, max }));
+    }
+    let seller = seller(&hotel)?;
+    // No writes above this line, no refusals below it.
+    let now = clock::now(turn, hotel.id);
+    let issued_on = zone::today(&zone::in_turn(turn, &hotel.time_zone), now);
+    let days = request.payment_days.or(hotel.invoicing.payment_days).unwrap_or(Invoicing::PAYMENT_DAYS);
+    let letterhead = chain::letterhead_hash(&request.letterhead);
+    if !turn.has(&LETTERHEADS, &(hotel.id, letterhead)) {
+        turn.put(&LETTERHEADS, &(hotel.id, letterhead), &request.letterhead);
+    }
+    let content = InvoiceContent {
+        id: InvoiceId(turn.fresh_id(hotel.id.slot())),
+        hotel: hotel.id,
+        reservation: reservation.id,
+        sequence: 0,
+        position: DocumentNumber::default(),
+        number: String::new(),
+        cancels: None,
+        issued_at: now,
+        issued_on,
+        due_on: issued_on.plus_days(if paid < total { days.into() } else { 0 }),
+        by: turn.caller().effective_subject().to_owned(),
+        seller,
+        language: request.language.unwrap_or_else(|| reservation.details.language.clone()),
+        stay: (reservation.dates().check_in(), reservation.last_day()),
+        currency,
+        vat: lines::vat(&lines, currency),
+        lines,
+        total,
+        paid,
+        is_test: request.is_test || hotel.demo,
+        letterhead,
+        recipient_hash: [0; 32],
+        previous_hash: [0; 32],
+    };
+    let recipient = Recipient {
+        buyer: request.buyer,
+        guest_name: reservation.guest.name.clone(),
+        salt: turn.fresh_random(),
+    };
+    let invoice = chain::append(turn, &hotel, content, recipient);
+    reservation.invoices.push(Invoiced {
+        invoice: invoice.content.reference(),
+        lines: numbers,
+        total,
+        due: total - paid,
+        is_on_account: days > 0,
+        payments_before: reservation.payments.len() as u32,
+        credit_note: None,
+        is_anonymised: false,
+        is_imported: false,
+    });
+    Ok(status(invoice, &save(turn, reservation, now)))
+}
+
+pub(crate) fn issue_credit_note(
+    turn: &mut Turn<'_, Reservations>,
+    request: &IssueCreditNote,
+) -> Result<InvoiceStatus, Refusal> {
+    let invoice = turn.get(&INVOICES, &request.invoice).ok_or(Refusal::NoSuchInvoice)?;
+    let found = find(turn, invoice.content.reservation).filter(|found| access::may_see(turn.caller(), found));
+    let mut reservation = found.ok_or(Refusal::NoSuchInvoice)?;
+    access::require(turn.caller(), reservation.hotel, HotelTask::Bookings)?;
+    let index = reservation.invoices.iter().position(|invoiced| invoiced.invoice.id == request.invoice);
+    let index = index.ok_or(Refusal::IsCreditNote)?;
+    // A retry, because the first reply was lost.
+    if let Some(note) =
+        reservation.invoices[index].credit_note.as_ref().and_then(|note| turn.get(&INVOICES, &note.id))
+    {
+        return Ok(status(note, &reservation));
+    }
+    let recipient = invoice.recipient.ok_or(Refusal::GuestErased)?;
+    let hotel = turn.get(&HOTELS, &reservation.hotel).ok_or(Refusal::NoSuchHotel)?.hotel;
+    // No writes above this line, no refusals below it.
+    let now = clock::now(turn, hotel.id);
+    let issued_on = zone::today(&zone::in_turn(turn, &hotel.time_zone), now);
+    let content = InvoiceContent {
+        id: InvoiceId(turn.fresh_id(hotel.id.slot())),
+        cancels: Some(invoice.content.reference()),
+        issued_at: now,
+        issued_on,
+        due_on: issued_on,
+        by: turn.caller().effective_subject().to_owned(),
+        paid: 0,
+        ..invoice.content
+    };
+    let note = chain::append(turn, &hotel, content, recipient);
+    reservation.invoices[index].credit_note = Some(note.content.reference());
+    Ok(status(note, &save(turn, reservation, now)))
+}
+
+fn check(request: &IssueInvoice, reservation: &Reservation) -> Result<(), InvalidField> {
+    let Buyer { name, address, vat_id, reference } = &request.buyer;
+    TextField::BuyerName.check(name, INVOICE_NAME_CHARS_MAX)?;
+    address.check([
+        TextField::BuyerStreet,
+        TextField::BuyerPostcode,
+        TextField::BuyerCity,
+        TextField::BuyerCountry,
+    ])?;
+    vat_id.as_ref().map_or(Ok(()), |id| TextField::BuyerVatId.check(id, VAT_ID_CHARS_MAX))?;
+    reference.as_ref().map_or(Ok(()), |text| TextField::BuyerReference.check(text, 100))?;
+    if !request.language.as_deref().is_none_or(is_language_tag) {
+        return Err(InvalidField::Language);
+    }
+    if reservation.invoices.len() >= INVOICES_MAX {
+        return Err(InvalidField::TooManyInvoices { max: INVOICES_MAX as u32 });
+    }
+    Ok(())
+}
+
+/// The `wanted` charges with their numbers.
+fn charges<'a>(
+    reservation: &'a Reservation,
+    wanted: Option<&[u32]>,
+) -> Result<(Vec<u32>, Vec<&'a FolioLine>), Refusal> {
+    if !reservation.was_confirmed() {
+        return Err(Refusal::WrongStatus { status: reservation.status() });
+    }
+    let mut open = reservation.lines_to_invoice();
+    if let Some(wanted) = wanted {
+        // A line without an amount is on no invoice, but naming it is no mistake.
+        let is_free = |number: u32| {
+            (1..).zip(&reservation.folio.lines).any(|(own, line)| own == number && line.amount == 0)
+        };
+        if let Some(number) =
+            wanted.iter().find(|number| !is_free(**number) && open.iter().all(|(own, _)| own != *number))
+        {
+            return Err(Refusal::Invalid(InvalidField::InvoiceLine { number: *number }));
+        }
+        open.retain(|(number, _)| wanted.contains(number));
+    }
+    Ok(open.into_iter().unzip())
+}
+
+fn seller(hotel: &Hotel) -> Result<Seller, Refusal> {
+    Ok(Seller {
+        trading_name: hotel.name.clone(),
+        address: PostalAddress {
+            street: hotel.address.clone(),
+            postcode: hotel.postcode.clone().unwrap_or_default(),
+            city: hotel.city.clone(),
+            country: hotel.country.clone(),
+        },
+        vat_id: hotel.vat_id.clone().ok_or(Refusal::NoTaxNumber)?,
+        email: hotel.email.clone(),
+        phone: hotel.phone.clone(),
+        invoicing: hotel.invoicing.clone(),
+    })
+}

@@ -1,0 +1,26 @@
+//! Invoices and credit notes. They are issued in the turn that marks their charges on the reservation, so no charge is on two valid ones.
+//!
+//! [`lines`] turns charges into net amounts and VAT, [`chain`] numbers and links the documents, and [`xml`] and [`document`] write them.
+
+mod chain;
+pub(crate) mod document;
+pub(crate) mod invariants;
+pub(crate) mod issue;
+mod lines;
+pub(crate) mod queries;
+pub(crate) mod xml;
+
+use contracts::reservations::{Invoice, InvoiceStatus, Reservation};
+
+fn status(invoice: Invoice, reservation: &Reservation) -> InvoiceStatus {
+    let id = invoice.content.id;
+    let original = invoice.content.cancels.as_ref().map_or(id, |cancelled| cancelled.id);
+    let invoiced = reservation.invoices.iter().find(|invoiced| invoiced.invoice.id == original);
+    let open = reservation.open_invoices().into_iter().find(|(invoiced, _)| invoiced.invoice.id == id);
+    InvoiceStatus {
+        invoice,
+        folio_lines: invoiced.map(|invoiced| invoiced.lines.clone()).unwrap_or_default(),
+        open: open.map_or(0, |(_, open)| open),
+        credit_note: invoiced.filter(|_| original == id).and_then(|invoiced| invoiced.credit_note.clone()),
+    }
+}

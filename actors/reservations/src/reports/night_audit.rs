@@ -1,0 +1,76 @@
+//! The decisions that the end of a business day leaves to staff.
+
+use std::collections::BTreeSet;
+
+use contracts::HotelTask;
+use contracts::reservations::{
+    AuditTask, CALENDAR_NIGHTS_MAX, GetNightAudit, NightAudit, Nights, Overbooking, Refusal, Status,
+    TimelineEvent,
+};
+use domain::{ReservationId, StayDates};
+use group::View;
+use protocol::Principal;
+
+use crate::hotel::queries::{business_date, hotel};
+use crate::inventory::calendar::Calendar;
+use crate::state::{FEEDS, OPEN_BALANCES, PAYMENT_REQUESTED, RESERVATIONS, ROOMS};
+use crate::{access, rooms};
+
+/// The most tasks of one kind about money.
+const LISTED_MAX: usize = 500;
+
+pub(crate) fn get_night_audit(
+    view: &View<'_>,
+    caller: &Principal,
+    request: &GetNightAudit,
+) -> Result<NightAudit, Refusal> {
+    access::require(caller, request.hotel, HotelTask::Bookings)?;
+    let hotel = hotel(view, request.hotel)?.hotel;
+    let (today, prefix) = (business_date(view, &hotel), (hotel.id,));
+    let numbered: BTreeSet<_> = view.scan(&ROOMS, &prefix).map(|(_, room)| room.room_type).collect();
+    let mut tasks = BTreeSet::new();
+    for ((room_type, until, id, _), segment) in
+        rooms::queries::rows(view, &hotel, today.plus_days(-StayDates::NIGHTS_MAX), today.plus_days(2))
+    {
+        let task = match segment.status {
+            Status::Confirmed if segment.from < today => AuditTask::OverdueArrival,
+            Status::CheckedIn if segment.is_last && until < today => AuditTask::OverdueDeparture,
+            Status::Confirmed | Status::CheckedIn
+                if segment.room.is_none() && until > today && numbered.contains(&room_type) =>
+            {
+                AuditTask::NoRoom
+            }
+            Status::CheckedIn if is_cancelled_at_portal(view, id) => AuditTask::CancelledAtPortal,
+            _ => continue,
+        };
+        tasks.insert((task, id));
+    }
+    for (task, index) in
+        [(AuditTask::PaymentRequested, &PAYMENT_REQUESTED), (AuditTask::OpenBalance, &OPEN_BALANCES)]
+    {
+        tasks.extend(view.scan_back(index, &prefix).take(LISTED_MAX).map(|((_, id), ())| (task, id)));
+    }
+    let nights = Nights { from: today, to: today.plus_days(CALENDAR_NIGHTS_MAX) };
+    let mut overbookings = Vec::new();
+    for room_type in &hotel.room_types {
+        let calendar = Calendar::of_view(view, room_type.id, nights.from, nights.to);
+        let of_night = |night| Overbooking {
+            night,
+            room_type: room_type.id,
+            rooms: calendar.excess(night, room_type.rooms),
+        };
+        overbookings.extend(nights.each().map(of_night).filter(|overbooking| overbooking.rooms > 0));
+    }
+    overbookings.sort_by_key(|overbooking| overbooking.night);
+    let stale = view.scan(&FEEDS, &prefix).map(|(_, feed)| feed).filter(|feed| feed.is_stale(view.now()));
+    let stale_feeds = stale.map(|feed| (feed.room, feed.channel)).collect();
+    Ok(NightAudit { today, tasks: tasks.into_iter().collect(), overbookings, stale_feeds })
+}
+
+/// Until a later revision, or a change by staff, shows that the stay goes on.
+fn is_cancelled_at_portal(view: &View<'_>, id: ReservationId) -> bool {
+    use TimelineEvent::{Changed, RevisionNotApplied, StayChanged};
+    let is_decisive = |event: &TimelineEvent| matches!(event, Changed | RevisionNotApplied | StayChanged);
+    view.get(&RESERVATIONS, &id)
+        .is_some_and(|found| found.events().rfind(is_decisive) == Some(RevisionNotApplied))
+}

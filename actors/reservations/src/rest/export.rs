@@ -1,0 +1,140 @@
+//! Operations that `auberge export` and `auberge import folder` need besides the usual lists.
+
+use contracts::reservations::{
+    ListBy, ListInvoices, ListReservations, ListRooms, PreviewRecording, RecordOutcome, RecordReservations,
+    merge_pages,
+};
+use edge::{ApiError, Cursor, Json, JsonLines, Limit, Page, SignedIn};
+use poem_openapi::param::{Path, Query as Parameter};
+use poem_openapi::types::ToJSON;
+use poem_openapi::{Object, OpenApi};
+
+use super::record::ReservationRecord;
+use super::{Shared, Tag};
+use crate::hotel::import::PropertyCreate;
+
+pub(super) struct Api(pub Shared);
+
+/// Reservations of an export.
+#[derive(Object)]
+struct ReservationRecords {
+    /// They are recorded all or none.
+    #[oai(validator(min_items = 1, max_items = 200))]
+    items: Vec<ReservationRecord>,
+    /// If true, they are only checked.
+    #[oai(default)]
+    dry_run: bool,
+}
+
+/// The result of importing reservations of an export.
+#[derive(Debug, Object)]
+struct ReservationRecordsResult {
+    /// The number of reservations that are new, or have a higher revision.
+    created: u32,
+    /// The number of reservations that are known.
+    unchanged: u32,
+}
+
+#[OpenApi(prefix_path = "/v1", tag = "Tag::Properties")]
+impl Api {
+    /// Export a property
+    ///
+    /// One line for `auberge import hotels`. Its invoices continue after the last number here.
+    #[oai(
+        path = "/properties/:property_id/export/hotel.jsonl",
+        method = "get",
+        operation_id = "exportProperty"
+    )]
+    async fn hotel(
+        &self,
+        #[oai(scope = "api_types::scope::HOTEL_MANAGE")] caller: SignedIn,
+        /// The property
+        property_id: Path<String>,
+    ) -> Result<JsonLines, ApiError> {
+        let mut hotel = self.0.hotel(&caller.call(), api_types::id_in_path(&property_id)?).await?;
+        let last = self
+            .0
+            .call(&caller.call(), ListInvoices { hotel: hotel.id, before: None, only_open: false, limit: 1 })
+            .await?;
+        let next =
+            last.first().and_then(|last| u32::try_from(last.invoice.content.position.position + 1).ok());
+        hotel.invoicing.first_number = next.or(hotel.invoicing.first_number);
+        let line = PropertyCreate::from(&hotel).to_json_string() + "\n";
+        Ok(JsonLines { name: "hotel.jsonl".to_owned(), bytes: line.into_bytes() })
+    }
+
+    /// Export reservations
+    ///
+    /// All that were confirmed, by check-in date, with their guests, charges, payments and notes.
+    #[oai(
+        path = "/properties/:property_id/export/reservations",
+        method = "get",
+        operation_id = "exportReservations"
+    )]
+    async fn reservations(
+        &self,
+        #[oai(scope = "api_types::scope::HOTEL_MANAGE")] caller: SignedIn,
+        /// The property
+        property_id: Path<String>,
+        limit: Parameter<Limit>,
+        cursor: Parameter<Option<Cursor>>,
+    ) -> Result<Json<Page<ReservationRecord>>, ApiError> {
+        let (call, cursors) = (caller.call(), self.0.cursors.of(&caller));
+        let hotel = self.0.hotel(&call, api_types::id_in_path(&property_id)?).await?;
+        let list = ("exportReservations", hotel.id);
+        let request = ListReservations {
+            by: ListBy::Hotel(hotel.id),
+            status: None,
+            check_in_from: None,
+            check_in_to: None,
+            reference: None,
+            updated_since: None,
+            after: cursors.decode(&list, cursor.0)?,
+            limit: limit.0.get() as u32,
+        };
+        let (found, next) = merge_pages(vec![self.0.call(&call, request).await?], limit.0.get());
+        let rooms = self.0.call(&call, ListRooms { hotel: hotel.id }).await?;
+        let items = found.iter().flat_map(|found| ReservationRecord::of(found, &hotel, &rooms)).collect();
+        Ok(Json(Page { items, next_cursor: next.map(|next| cursors.encode(&list, &next)) }))
+    }
+
+    /// Import the reservations of an export
+    ///
+    /// For managers. No mail is sent and nothing is charged. Repeating it changes nothing.
+    #[oai(
+        path = "/properties/:property_id/export/reservations",
+        method = "post",
+        operation_id = "importReservationRecords"
+    )]
+    async fn import(
+        &self,
+        #[oai(scope = "api_types::scope::HOTEL_MANAGE")] caller: SignedIn,
+        /// The property
+        property_id: Path<String>,
+        records: Json<ReservationRecords>,
+    ) -> Result<Json<ReservationRecordsResult>, ApiError> {
+        let (call, ReservationRecords { items, dry_run }) = (caller.call(), records.0);
+        let hotel = self.0.hotel(&call, api_types::id_in_path(&property_id)?).await?;
+        let reservations = items
+            .into_iter()
+            .enumerate()
+            .map(|(nth, item)| item.into_contract(&format!("/items/{nth}"), &hotel));
+        let record =
+            RecordReservations { hotel: hotel.id, reservations: reservations.collect::<Result<_, _>>()? };
+        let mut result = ReservationRecordsResult { created: 0, unchanged: 0 };
+        for (nth, outcome) in
+            self.0.call(&call, PreviewRecording { record: record.clone() }).await?.into_iter().enumerate()
+        {
+            match outcome.map_err(|why| {
+                ApiError::unprocessable(format!("/items/{nth}"), format!("{}: {why}", why.field()))
+            })? {
+                RecordOutcome::Created | RecordOutcome::Updated => result.created += 1,
+                RecordOutcome::Unchanged => result.unchanged += 1,
+            }
+        }
+        if !dry_run && result.created > 0 {
+            self.0.call(&call, record).await?;
+        }
+        Ok(Json(result))
+    }
+}

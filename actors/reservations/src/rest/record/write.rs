@@ -1,0 +1,196 @@
+//! Writes a reservation for an export.
+
+use contracts::reservations::{
+    BookingNumber, FeeKind, FolioItem, FolioLine, Invoiced, Note, PARTS_MAX, PaymentKind, Reservation,
+    RoomStatus, Source, Stay,
+};
+use domain::pricing::allocate;
+use domain::{Hotel, Percent, TaxAmount};
+use guest_texts::Locale;
+
+use super::{
+    RecordCharge, RecordChargeKind, RecordGuest, RecordInvoice, RecordNote, RecordPayment, RecordStay,
+    RecordTax, ReservationRecord,
+};
+
+impl ReservationRecord {
+    /// One for each ten rooms. The first has the money and the notes.
+    pub(in crate::rest) fn of(found: &Reservation, hotel: &Hotel, rooms: &[RoomStatus]) -> Vec<Self> {
+        let (guest, details) = (&found.guest, &found.details);
+        let filled = |text: &String| Some(text.clone()).filter(|text| !text.is_empty());
+        let reference = found
+            .source
+            .external_id()
+            .map_or_else(|| BookingNumber::from(found.id).to_string(), |(_, id)| id.to_owned());
+        let channel = if let Source::Channel { revision, commission, .. } = found.source {
+            Some((revision, commission))
+        } else {
+            None
+        };
+        let standing = || found.folio.standing().map(|(_, line)| line);
+        let whole = Self {
+            reference,
+            source: found.source.name().to_owned(),
+            revision: channel.map(|(revision, _)| revision),
+            commission: channel.map(|(_, commission)| commission),
+            status: found.status().into(),
+            created_at: found.created_at.into(),
+            guest: RecordGuest {
+                name: guest.name.clone(),
+                email: filled(&guest.email),
+                phone: guest.phone.clone(),
+                language: filled(&details.language),
+                country: details.country.clone(),
+            },
+            requests: found.requests.clone(),
+            arrival_time: details.arrival.map(|time| time.to_string()),
+            stays: Vec::new(),
+            charges: standing().filter_map(charge).collect(),
+            payments: standing().filter_map(|line| payment(found, line)).collect(),
+            invoices: Some(
+                found.open_invoices().into_iter().map(|(one, open)| invoice(found, one, open)).collect(),
+            ),
+            notes: found.notes.iter().map(note).collect(),
+            registration: found.registration.clone().map(Into::into),
+        };
+        let stays: Vec<_> = found.stays.iter().filter_map(|one| stay(found, one, hotel, rooms)).collect();
+        let part = |(index, stays): (usize, &[RecordStay])| match index {
+            0 => Self { stays: stays.to_vec(), ..whole.clone() },
+            _ => Self {
+                reference: format!("{}/{}", whole.reference, index + 1),
+                stays: stays.to_vec(),
+                charges: Vec::new(),
+                payments: Vec::new(),
+                invoices: None,
+                notes: Vec::new(),
+                registration: None,
+                ..whole.clone()
+            },
+        };
+        stays.chunks(PARTS_MAX).enumerate().map(part).collect()
+    }
+}
+
+/// `None` for a room that the guests have left before its first night, while they have slept in another.
+fn stay(found: &Reservation, stay: &Stay, hotel: &Hotel, rooms: &[RoomStatus]) -> Option<RecordStay> {
+    let end = found.last_day();
+    let prices = |stay: &Stay| -> Vec<i64> {
+        stay.nights.iter().filter(|night| night.date < end).map(|night| night.price).collect()
+    };
+    let (night_prices, first_day) = (prices(stay), found.dates().check_in());
+    if night_prices.is_empty() && (end > first_day || stay.check_in() > first_day) {
+        return None;
+    }
+    let of_group = if found.status().takes_rooms() {
+        found.folio.of_group(stay.group).sum(FolioItem::is_in_room_price)
+    } else {
+        found.quote_of(found.group(stay.group)?).total
+    };
+    let group: Vec<_> = found.stays.iter().filter(|other| other.group == stay.group).collect();
+    let weights: Vec<i64> = group.iter().map(|other| prices(other).iter().sum()).collect();
+    let mut totals = group.iter().zip(allocate(of_group, &weights, found.currency.rounding_increment()));
+    let last = stay.nights[night_prices.len().saturating_sub(1)];
+    let room_type = hotel.room_types.iter().find(|known| known.id == last.occupied_type())?;
+    let number = |room| {
+        rooms.iter().find(|status| Some(status.room.id) == room).map(|status| status.room.number.clone())
+    };
+    let nights = &stay.nights[..night_prices.len()];
+    let has_moved = nights.iter().any(|night| night.room != last.room);
+    Some(RecordStay {
+        night_rooms: has_moved
+            .then(|| nights.iter().map(|night| number(night.room).unwrap_or_default()).collect()),
+        room_type: room_type.name.clone(),
+        rate_plan: room_type.rate_plan(last.rate_plan).map(|plan| plan.name.clone()),
+        room: number(last.room),
+        check_in: api_types::date(stay.check_in()),
+        check_out: api_types::date(stay.check_out().min(end)),
+        adults: stay.adults,
+        children: stay.children.clone(),
+        guest_name: stay.guest_name.clone(),
+        total: totals.find(|(other, _)| other.number == stay.number)?.1,
+        night_prices,
+    })
+}
+
+fn charge(line: &FolioLine) -> Option<RecordCharge> {
+    let (kind, quantity) = match line.item {
+        FolioItem::Extra { quantity, .. } | FolioItem::Incidental { quantity, .. } => {
+            (RecordChargeKind::Item, quantity)
+        }
+        FolioItem::Discount => (RecordChargeKind::Discount, 1),
+        FolioItem::Fee(FeeKind::Change) => (RecordChargeKind::ChangeFee, 1),
+        FolioItem::Fee(FeeKind::Cancellation | FeeKind::RoomCancellation) => {
+            (RecordChargeKind::CancellationFee, 1)
+        }
+        FolioItem::Fee(FeeKind::NoShow) => (RecordChargeKind::NoShowFee, 1),
+        FolioItem::Fee(FeeKind::EarlyDeparture) => (RecordChargeKind::EarlyDepartureFee, 1),
+        FolioItem::RoomNight { .. }
+        | FolioItem::Tax { .. }
+        | FolioItem::Payment(_)
+        | FolioItem::Refund(_)
+        | FolioItem::PaidElsewhere => return None,
+    };
+    let description = match &line.item {
+        FolioItem::Extra { name, .. } | FolioItem::Incidental { name, .. } => name.clone(),
+        item => guest_texts::folio_text(Locale::DEFAULT, item, line.amount),
+    };
+    let tax = |tax: &TaxAmount| RecordTax {
+        name: tax.name.clone(),
+        percent: tax.rate.map(Percent::to_f64),
+        taxable_amount: tax.base,
+        amount: tax.amount,
+        included: tax.included,
+    };
+    let (date, taxes) = (api_types::date(line.date), line.taxes.iter().map(tax).collect());
+    Some(RecordCharge { date, kind, description, quantity, amount: line.amount, taxes })
+}
+
+fn payment(found: &Reservation, line: &FolioLine) -> Option<RecordPayment> {
+    let kind = match line.item {
+        FolioItem::Payment(id) | FolioItem::Refund(id) => {
+            let method =
+                found.payments.iter().find(|payment| payment.id == id).and_then(|payment| payment.method);
+            method.map_or(PaymentKind::Online, PaymentKind::AtHotel)
+        }
+        FolioItem::PaidElsewhere => PaymentKind::Elsewhere,
+        _ => return None,
+    };
+    Some(RecordPayment {
+        date: api_types::date(line.date),
+        method: kind.as_str().to_owned(),
+        amount: -line.amount,
+    })
+}
+
+fn invoice(found: &Reservation, invoiced: &Invoiced, open_amount: i64) -> RecordInvoice {
+    let is_on_it = |number: u32| invoiced.lines.contains(&number);
+    let nights = |is_tax: bool| {
+        let lines =
+            found.folio.standing().filter(|(number, line)| is_on_it(*number) && line.item.is_of_night());
+        let lines = lines.filter(|(_, line)| matches!(line.item, FolioItem::Tax { .. }) == is_tax);
+        let dates: std::collections::BTreeSet<_> = lines.map(|(_, line)| line.date).collect();
+        dates.into_iter().map(api_types::date).collect()
+    };
+    let charges = (0..).zip(found.folio.standing().filter(|(_, line)| charge(line).is_some()));
+    RecordInvoice {
+        number: invoiced.invoice.number.clone(),
+        issued_on: api_types::date(invoiced.invoice.issued_on),
+        room_nights: nights(false),
+        tax_nights: nights(true),
+        charge_indexes: charges
+            .filter(|(_, (number, _))| is_on_it(*number))
+            .map(|(index, _)| index)
+            .collect(),
+        open_amount,
+        on_account: invoiced.is_on_account,
+    }
+}
+
+fn note(note: &Note) -> RecordNote {
+    RecordNote {
+        at: note.at.into(),
+        by: note.by.clone(),
+        text: note.text.clone(),
+        about_guest: note.is_about_guest,
+    }
+}

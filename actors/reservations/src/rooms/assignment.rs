@@ -1,0 +1,260 @@
+//! Automatic assignment. Guests see no room that can still change, so a move makes no new version of a reservation.
+
+use contracts::reservations::{NUMBERED_ROOMS_MAX, Refusal, Reservation, Room, Status};
+use domain::{Date, HotelId, ReservationId, RoomId, RoomTypeId, StayDates};
+use group::Turn;
+
+use super::board::{Block, Board, Lane};
+use super::segments::{self, Row};
+use super::{count_change, mark_dirty};
+use crate::Reservations;
+use crate::state::{CHART_REVISIONS, RESERVATIONS, ROOMS};
+
+/// How far around some changed nights other stays are moved or get a room, in days.
+const MARGIN_DAYS: i32 = 14;
+
+/// The most stays that get a room in one step.
+const PLACED_MAX: usize = 5_000;
+
+/// Writes a reservation with its rows in the index, and returns it with its rooms. `before` is the stored one.
+pub(crate) fn write(
+    turn: &mut Turn<'_, Reservations>,
+    before: Option<&Reservation>,
+    mut after: Reservation,
+    today: impl FnOnce(&Turn<'_, Reservations>, &Reservation) -> Date,
+) -> Reservation {
+    let (hotel, id) = (after.hotel, after.id);
+    let (old, mut new) =
+        (before.map(segments::of_reservation).unwrap_or_default(), segments::of_reservation(&after));
+    let has_rooms = !(old.is_empty() && new.is_empty()) && turn.has(&CHART_REVISIONS, &hotel);
+    let (is_changed, mut changed) = (old != new, Vec::new());
+    if is_changed {
+        segments::remove(turn, &old);
+        if has_rooms {
+            drop_taken_rooms(turn, &mut after);
+            changed = continue_rooms(turn, &mut after);
+            new = segments::of_reservation(&after);
+        }
+        segments::put(turn, &new);
+    }
+    turn.put(&RESERVATIONS, &id, &after);
+    if has_rooms {
+        count_change(turn, hotel);
+    }
+    if !has_rooms || !is_changed {
+        return after;
+    }
+    if after.status() == Status::CheckedOut
+        && before.is_some_and(|before| before.status() == Status::CheckedIn)
+    {
+        let last = after.departure().plus_days(-1).max(after.dates().check_in());
+        after.nights_on(last).filter_map(|night| night.room).for_each(|room| mark_dirty(turn, hotel, room));
+    }
+    changed.extend(old.into_iter().chain(new));
+    let today = today(turn, &after);
+    fill_around(turn, hotel, &changed, today);
+    turn.get(&RESERVATIONS, &id).unwrap_or(after)
+}
+
+/// The rows of other stays in a room, or the first night on which it is out of order.
+fn others_in(turn: &Turn<'_, Reservations>, room: &Room, from: Date, until: Date) -> Result<Vec<Row>, Date> {
+    if let Some(night) = (from.0..until.0).map(Date).find(|night| room.outage_on(*night).is_some()) {
+        return Err(night);
+    }
+    Ok(stays_in(turn, room, from, until))
+}
+
+/// The rows of the stays in a room from `from` to before `until`.
+pub(crate) fn stays_in(turn: &Turn<'_, Reservations>, room: &Room, from: Date, until: Date) -> Vec<Row> {
+    let mut rows = segments::in_turn(turn, room.room_type, from, until);
+    rows.retain(|(_, segment)| segment.room == Some(room.id));
+    rows
+}
+
+/// Nights that a reservation takes again, or that an import names a room for, lose a room that is not free. Its own rows are not in
+/// the index.
+fn drop_taken_rooms(turn: &Turn<'_, Reservations>, reservation: &mut Reservation) {
+    let mut kept: Vec<Row> = Vec::new();
+    for row @ ((room_type, until, ..), segment) in segments::of_reservation(reservation) {
+        let Some(room) = segment.room else { continue };
+        let is_free = |room: Room| {
+            room.room_type == room_type
+                && others_in(turn, &room, segment.from, until).is_ok_and(|others| others.is_empty())
+        };
+        if turn.get(&ROOMS, &(reservation.hotel, room)).is_some_and(is_free)
+            && !kept.iter().any(|own| shares_room(own, &row))
+        {
+            kept.push(row);
+        } else {
+            segments::set_room(reservation, row, None);
+        }
+    }
+}
+
+fn shares_room(((_, until, ..), one): &Row, ((_, other_until, ..), other): &Row) -> bool {
+    one.room == other.room && one.from < *other_until && other.from < *until
+}
+
+/// The added nights of a stay get the room of the nights next to them. Guests who are in it or were promised it displace movable
+/// stays, whose rows are returned. A movable stay gives up its room instead, so that it is not split.
+fn continue_rooms(turn: &mut Turn<'_, Reservations>, reservation: &mut Reservation) -> Vec<Row> {
+    let mut displaced = Vec::new();
+    for (key @ (room_type, until, _, stay), segment) in segments::of_reservation(reservation) {
+        let own = segments::of_reservation(reservation);
+        let touches = |((other_type, end, _, other_stay), other): &&Row| {
+            (*other_type, *other_stay) == (room_type, stay) && (*end == segment.from || other.from == until)
+        };
+        let Some(next_to) = own.iter().find(touches).filter(|_| segment.room.is_none()) else { continue };
+        let Some(room) = next_to.1.room.and_then(|room| turn.get(&ROOMS, &(reservation.hotel, room))) else {
+            continue;
+        };
+        let mut wanted = segment;
+        wanted.room = Some(room.id);
+        let others = others_in(turn, &room, segment.from, until).ok();
+        let others = others.filter(|_| !own.iter().any(|row| shares_room(row, &(key, wanted))));
+        match others {
+            Some(others) if others.iter().all(|(_, other)| other.is_movable() && !segment.is_movable()) => {
+                others.iter().for_each(|row| move_to(turn, *row, None));
+                displaced.extend(others);
+                segments::set_room(reservation, (key, segment), Some(room.id));
+            }
+            _ if segment.is_movable() => segments::set_room(reservation, *next_to, None),
+            _ => {}
+        }
+    }
+    displaced
+}
+
+/// Refuses stays that only staff can move.
+pub(super) fn require_movable(rows: &[Row], from: Date) -> Result<(), Refusal> {
+    let fixed = rows.iter().filter(|(_, segment)| !segment.is_movable());
+    fixed
+        .map(|(_, segment)| segment.from.max(from))
+        .min()
+        .map_or(Ok(()), |night| Err(Refusal::RoomTaken { night }))
+}
+
+/// A portal has sold this very room: movable stays other than its `own` lose it. The caller finds them other rooms.
+pub(crate) fn make_way(
+    turn: &mut Turn<'_, Reservations>,
+    room: &Room,
+    dates: StayDates,
+    own: Option<ReservationId>,
+) {
+    for row @ ((.., id, _), segment) in stays_in(turn, room, dates.check_in(), dates.check_out()) {
+        if segment.is_movable() && Some(id) != own {
+            move_to(turn, row, None);
+        }
+    }
+}
+
+/// The stays that have got the rooms of a reservation since it has left them before the night of `from`.
+///
+/// # Errors
+/// If one of them cannot be moved, or a room is out of order.
+pub(crate) fn successors(
+    turn: &Turn<'_, Reservations>,
+    reservation: &Reservation,
+    from: Date,
+) -> Result<Vec<Row>, Refusal> {
+    let mut found = Vec::new();
+    for night in reservation.nights().filter(|night| night.date >= from) {
+        let Some(room) = night.room.and_then(|room| turn.get(&ROOMS, &(reservation.hotel, room))) else {
+            continue;
+        };
+        let rows = others_in(turn, &room, night.date, night.date.plus_days(1));
+        let mut rows = rows.map_err(|night| Refusal::RoomTaken { night })?;
+        rows.retain(|row @ ((.., id, _), _)| *id != reservation.id && !found.contains(row));
+        found.extend(rows);
+    }
+    require_movable(&found, from).map(|()| found)
+}
+
+/// Gives a stored segment another room.
+pub(crate) fn move_to(turn: &mut Turn<'_, Reservations>, row @ ((.., id, _), _): Row, room: Option<RoomId>) {
+    let Some(mut reservation) = turn.get(&RESERVATIONS, &id) else { return };
+    segments::remove(turn, &segments::of_reservation(&reservation));
+    segments::set_room(&mut reservation, row, room);
+    segments::put(turn, &segments::of_reservation(&reservation));
+    turn.put(&RESERVATIONS, &id, &reservation);
+}
+
+/// Finds rooms for the stays without one, around the nights of these rows.
+pub(super) fn fill_around(turn: &mut Turn<'_, Reservations>, hotel: HotelId, rows: &[Row], today: Date) {
+    let mut spans = std::collections::BTreeMap::new();
+    for ((room_type, until, ..), segment) in rows.iter().filter(|((_, until, ..), _)| *until > today) {
+        let span = spans.entry(*room_type).or_insert((segment.from, *until));
+        *span = (span.0.min(segment.from), span.1.max(*until));
+    }
+    for (room_type, (from, until)) in spans {
+        fill(turn, hotel, room_type, (from.plus_days(-MARGIN_DAYS), until.plus_days(MARGIN_DAYS)), today);
+    }
+}
+
+/// Finds rooms for all stays of a room type that have none and are not over.
+pub(crate) fn fill_all(
+    turn: &mut Turn<'_, Reservations>,
+    hotel: HotelId,
+    room_type: RoomTypeId,
+    today: Date,
+) {
+    fill(turn, hotel, room_type, (today.plus_days(-StayDates::NIGHTS_MAX), Date(i32::MAX)), today);
+}
+
+fn fill(
+    turn: &mut Turn<'_, Reservations>,
+    hotel: HotelId,
+    room_type: RoomTypeId,
+    (from, until): (Date, Date),
+    today: Date,
+) {
+    let rows = segments::in_turn(turn, room_type, from, until);
+    let is_waiting = |((_, end, ..), segment): &Row| {
+        segment.room.is_none()
+            && segment.status != Status::CheckedOut
+            && segment.from >= from
+            && *end <= until
+            && *end > today
+    };
+    let mut waiting: Vec<_> = (0..rows.len()).filter(|index| is_waiting(&rows[*index])).collect();
+    if waiting.is_empty() {
+        return;
+    }
+    let rooms = turn.scan(&ROOMS, &(hotel,), NUMBERED_ROOMS_MAX).into_iter().map(|(_, room)| room);
+    let mut rooms: Vec<_> = rooms.filter(|room| room.room_type == room_type).collect();
+    rooms.sort_by_cached_key(Room::sort_key);
+    let block = |index: usize| {
+        let ((_, until, ..), segment) = rows[index];
+        Block {
+            from: segment.from,
+            until,
+            movable: (segment.is_movable() || segment.room.is_none()).then_some(index),
+        }
+    };
+    let lane = |room: &Room| {
+        let mut lane = Lane::default();
+        for outage in &room.outages {
+            lane.insert(Block {
+                from: outage.nights.from,
+                until: outage.nights.to.plus_days(1),
+                movable: None,
+            });
+        }
+        (0..rows.len())
+            .filter(|index| rows[*index].1.room == Some(room.id))
+            .for_each(|index| lane.insert(block(index)));
+        lane
+    };
+    let mut board = Board { lanes: rooms.iter().map(lane).collect(), known_until: until };
+    waiting.sort_by_key(|index| rows[*index].1.from);
+    for index in waiting.into_iter().take(PLACED_MAX) {
+        board.place(block(index));
+    }
+    for (lane, room) in board.lanes.iter().zip(&rooms) {
+        let moved = lane
+            .blocks()
+            .filter_map(|block| block.movable)
+            .filter(|index| rows[*index].1.room != Some(room.id));
+        moved.for_each(|index| move_to(turn, rows[index], Some(room.id)));
+    }
+}

@@ -1,0 +1,153 @@
+//! Adds, changes and removes numbered rooms, and sets their condition.
+
+use std::collections::BTreeSet;
+
+use contracts::HotelTask;
+use contracts::reservations::{
+    AddRooms, Condition, FEEDS_MAX, InvalidField, NUMBERED_ROOMS_MAX, ROOM_NUMBER_CHARS_MAX, Refusal,
+    RemoveRoom, ReplaceFeedKey, Room, SetCondition, UpdateRoom,
+};
+use domain::text::{is_blank, lower_case};
+use domain::{Date, HotelId, RoomId, RoomTypeId};
+use group::Turn;
+
+use super::assignment::{fill_all, move_to, require_movable, stays_in};
+use super::segments::Row;
+use super::{count_change, find, outages, save, signature};
+use crate::state::{FEEDS, ROOM_TYPES, ROOMS};
+use crate::{Reservations, access};
+
+pub(crate) fn add(turn: &mut Turn<'_, Reservations>, request: AddRooms) -> Result<Vec<Room>, Refusal> {
+    let AddRooms { hotel, rooms } = request;
+    access::require(turn.caller(), hotel, HotelTask::Hotel)?;
+    let condition_set = signature(turn, hotel)?;
+    let mut numbers = numbers(turn, hotel, None);
+    if numbers.len() + rooms.len() > NUMBERED_ROOMS_MAX {
+        return Err(Refusal::Invalid(InvalidField::TooManyNumberedRooms { max: NUMBERED_ROOMS_MAX as u32 }));
+    }
+    for (number, room_type) in &rooms {
+        check(turn, hotel, number, *room_type, &mut numbers)?;
+    }
+    // No writes above this line, no refusals below it.
+    let mut added = Vec::new();
+    for (number, room_type) in rooms {
+        let (id, condition_set) = (RoomId(turn.fresh_id(hotel.slot())), condition_set.clone());
+        let room = Room {
+            id,
+            hotel,
+            version: 1,
+            number,
+            room_type,
+            condition: Condition::Clean,
+            condition_set,
+            outages: Vec::new(),
+            feed_keys_replaced: 0,
+        };
+        save(turn, &room);
+        added.push(room);
+    }
+    for room_type in added.iter().map(|room| room.room_type).collect::<BTreeSet<_>>() {
+        fill_all(turn, hotel, room_type, condition_set.date);
+    }
+    Ok(added)
+}
+
+pub(crate) fn update(turn: &mut Turn<'_, Reservations>, request: UpdateRoom) -> Result<Room, Refusal> {
+    let UpdateRoom { hotel, room, expect, number, room_type } = request;
+    let mut room = find(turn, hotel, room, HotelTask::Hotel)?;
+    if expect.is_some_and(|version| version != room.version) {
+        return Err(Refusal::Changed);
+    }
+    let (number, room_type) =
+        (number.unwrap_or_else(|| room.number.clone()), room_type.unwrap_or(room.room_type));
+    check(turn, hotel, &number, room_type, &mut numbers(turn, hotel, Some(room.id)))?;
+    let (today, former_type) = (signature(turn, hotel)?.date, room.room_type);
+    let stays = if room_type == former_type { None } else { Some(future_stays(turn, &room, today)?) };
+    // No writes above this line, no refusals below it.
+    if let Some(stays) = &stays {
+        vacate(turn, &mut room, stays);
+    }
+    let room = Room { version: room.version + 1, number, room_type, ..room };
+    save(turn, &room);
+    if stays.is_some() {
+        [former_type, room_type].into_iter().for_each(|room_type| fill_all(turn, hotel, room_type, today));
+    }
+    Ok(room)
+}
+
+pub(crate) fn remove(turn: &mut Turn<'_, Reservations>, request: &RemoveRoom) -> Result<(), Refusal> {
+    let mut room = find(turn, request.hotel, request.room, HotelTask::Hotel)?;
+    let today = signature(turn, room.hotel)?.date;
+    let stays = future_stays(turn, &room, today)?;
+    // No writes above this line, no refusals below it.
+    vacate(turn, &mut room, &stays);
+    turn.remove(&ROOMS, &(room.hotel, room.id));
+    for (key, _) in
+        turn.scan(&FEEDS, &(room.hotel,), FEEDS_MAX).iter().filter(|(_, feed)| feed.room == room.id)
+    {
+        turn.remove(&FEEDS, key);
+    }
+    count_change(turn, room.hotel);
+    fill_all(turn, room.hotel, room.room_type, today);
+    Ok(())
+}
+
+pub(crate) fn set_condition(
+    turn: &mut Turn<'_, Reservations>,
+    request: &SetCondition,
+) -> Result<Room, Refusal> {
+    let room = find(turn, request.hotel, request.room, HotelTask::Housekeeping)?;
+    let room = Room { condition: request.condition, condition_set: signature(turn, room.hotel)?, ..room };
+    save(turn, &room);
+    Ok(room)
+}
+
+pub(crate) fn replace_feed_key(
+    turn: &mut Turn<'_, Reservations>,
+    request: &ReplaceFeedKey,
+) -> Result<Room, Refusal> {
+    let mut room = find(turn, request.hotel, request.room, HotelTask::Hotel)?;
+    room.feed_keys_replaced += 1;
+    save(turn, &room);
+    Ok(room)
+}
+
+/// The stays in a room that are not over, if all can move.
+fn future_stays(turn: &Turn<'_, Reservations>, room: &Room, today: Date) -> Result<Vec<Row>, Refusal> {
+    let stays = stays_in(turn, room, today, Date(i32::MAX));
+    require_movable(&stays, today)?;
+    Ok(stays)
+}
+
+/// The room leaves its type: its stays lose it, and its outages no longer take that type's inventory.
+fn vacate(turn: &mut Turn<'_, Reservations>, room: &mut Room, stays: &[Row]) {
+    stays.iter().for_each(|row| move_to(turn, *row, None));
+    for outage in std::mem::take(&mut room.outages) {
+        outages::release(turn, room, outage.nights);
+    }
+}
+
+/// The numbers of the other rooms, in lower case.
+fn numbers(turn: &Turn<'_, Reservations>, hotel: HotelId, own: Option<RoomId>) -> BTreeSet<String> {
+    let rooms = turn.scan(&ROOMS, &(hotel,), NUMBERED_ROOMS_MAX).into_iter().map(|(_, room)| room);
+    rooms.filter(|room| Some(room.id) != own).map(|room| lower_case(&room.number)).collect()
+}
+
+fn check(
+    turn: &Turn<'_, Reservations>,
+    hotel: HotelId,
+    number: &str,
+    room_type: RoomTypeId,
+    numbers: &mut BTreeSet<String>,
+) -> Result<(), Refusal> {
+    let why = if is_blank(number) || number.chars().count() > ROOM_NUMBER_CHARS_MAX {
+        InvalidField::RoomNumber { chars_max: ROOM_NUMBER_CHARS_MAX as u32 }
+    } else if !numbers.insert(lower_case(number)) {
+        InvalidField::RoomNumberTaken
+    } else if turn.get(&ROOM_TYPES, &room_type).is_none_or(|facts| facts.hotel != hotel) {
+        InvalidField::UnknownRoomType
+    } else {
+        return Ok(());
+    };
+    Err(Refusal::Invalid(why))
+}

@@ -1,0 +1,93 @@
+//! Takes rooms out of order, and returns them to service.
+
+use contracts::HotelTask;
+use contracts::reservations::{
+    AddOutage, EndOutage, InvalidField, Nights, Outage, REASON_CHARS_MAX, Refusal, Room,
+};
+use domain::text::is_blank;
+use group::Turn;
+
+use super::assignment::{fill_all, fill_around, move_to, require_movable, stays_in};
+use super::{find, save, signature};
+use crate::inventory::calendar::check_bounds;
+use crate::inventory::taken::{self, Taken};
+use crate::{Reservations, clock};
+
+/// The most periods that a room keeps. The oldest is forgotten for a new one, and its nights count as available in reports again.
+const OUTAGES_MAX: usize = 100;
+
+pub(crate) fn add(turn: &mut Turn<'_, Reservations>, request: AddOutage) -> Result<Room, Refusal> {
+    let AddOutage { hotel, room, nights, reason } = request;
+    let mut room = find(turn, hotel, room, HotelTask::Bookings)?;
+    let signature = signature(turn, hotel)?;
+    let (now, today) = (signature.at, signature.date);
+    check_bounds(nights)?;
+    check_reason(&reason)?;
+    // A retry, because the first reply was lost.
+    if room.outages.iter().any(|outage| (outage.nights, &outage.reason) == (nights, &reason)) {
+        return Ok(room);
+    }
+    if nights.from < today {
+        return Err(Refusal::Invalid(InvalidField::NightOver));
+    }
+    if let Some(night) = nights.each().find(|night| room.outage_on(*night).is_some()) {
+        return Err(Refusal::RoomTaken { night });
+    }
+    let is_full = room.outages.len() >= OUTAGES_MAX;
+    if is_full && room.outages[0].nights.to >= today {
+        return Err(Refusal::Invalid(InvalidField::TooManyOutages { max: OUTAGES_MAX as u32 }));
+    }
+    let (stays, rooms) =
+        (stays_in(turn, &room, nights.from, nights.to.plus_days(1)), taken_by(&room, nights));
+    require_movable(&stays, nights.from)?;
+    taken::check(turn, &Taken::new(), &rooms, today)?;
+    // No writes above this line, no refusals below it.
+    if is_full {
+        let oldest = room.outages.remove(0);
+        release(turn, &room, oldest.nights);
+    }
+    taken::exchange(turn, hotel, &Taken::new(), &rooms, now);
+    room.outages.push(Outage { nights, reason, signature });
+    room.outages.sort_by_key(|outage| outage.nights.from);
+    save(turn, &room);
+    stays.iter().for_each(|row| move_to(turn, *row, None));
+    fill_around(turn, hotel, &stays, today);
+    Ok(room)
+}
+
+pub(crate) fn end(turn: &mut Turn<'_, Reservations>, request: &EndOutage) -> Result<Room, Refusal> {
+    let mut room = find(turn, request.hotel, request.room, HotelTask::Bookings)?;
+    let today = signature(turn, room.hotel)?.date;
+    let is_open = |outage: &Outage| outage.nights.from == request.from && outage.nights.to >= today;
+    // It has ended already.
+    let Some(index) = room.outages.iter().position(is_open) else { return Ok(room) };
+    let nights = room.outages[index].nights;
+    release(turn, &room, Nights { from: nights.from.max(today), ..nights });
+    if nights.from < today {
+        room.outages[index].nights.to = today.plus_days(-1);
+    } else {
+        room.outages.remove(index);
+    }
+    save(turn, &room);
+    fill_all(turn, room.hotel, room.room_type, today);
+    Ok(room)
+}
+
+/// Refuses a reason that cannot be stored.
+pub(crate) fn check_reason(reason: &str) -> Result<(), Refusal> {
+    if is_blank(reason) || reason.chars().count() > REASON_CHARS_MAX {
+        return Err(Refusal::Invalid(InvalidField::Reason { chars_max: REASON_CHARS_MAX as u32 }));
+    }
+    Ok(())
+}
+
+/// The inventory that these nights of a room take.
+pub(crate) fn taken_by(room: &Room, nights: Nights) -> Taken {
+    nights.each().map(|night| ((room.room_type, night), 1)).collect()
+}
+
+/// Returns these nights of a room to the inventory.
+pub(super) fn release(turn: &mut Turn<'_, Reservations>, room: &Room, nights: Nights) {
+    let now = clock::now(turn, room.hotel);
+    taken::exchange(turn, room.hotel, &taken_by(room, nights), &Taken::new(), now);
+}

@@ -1,0 +1,122 @@
+//! Reads the rooms of a hotel, and its tape chart.
+
+use std::collections::BTreeMap;
+
+use contracts::HotelTask;
+use contracts::reservations::{
+    Bar, CHART_NIGHTS_MAX, Condition, GetChartRevision, GetTapeChart, InvalidField, ListRooms, Nights,
+    Refusal, Room, RoomStatus, Status, TapeChart,
+};
+use domain::{Date, Hotel};
+use group::View;
+use protocol::Principal;
+
+use super::segments::{self, Row};
+use crate::access;
+use crate::hotel::queries::{business_date, hotel};
+use crate::inventory::calendar::check_bounds;
+use crate::state::{CHART_REVISIONS, RESERVATIONS, ROOMS};
+
+/// How many past days are searched for nights that have made a room dirty. A check-out marks it for good.
+const PAST_DAYS: i32 = 14;
+
+pub(crate) fn list_rooms(
+    view: &View<'_>,
+    caller: &Principal,
+    request: &ListRooms,
+) -> Result<Vec<RoomStatus>, Refusal> {
+    access::require(caller, request.hotel, HotelTask::Read)?;
+    Ok(statuses(view, &hotel(view, request.hotel)?.hotel))
+}
+
+pub(crate) fn get_revision(
+    view: &View<'_>,
+    caller: &Principal,
+    request: &GetChartRevision,
+) -> Result<u64, Refusal> {
+    access::require(caller, request.hotel, HotelTask::Read)?;
+    Ok(view.get(&CHART_REVISIONS, &request.hotel).unwrap_or(0))
+}
+
+pub(crate) fn get_tape_chart(
+    view: &View<'_>,
+    caller: &Principal,
+    request: &GetTapeChart,
+) -> Result<TapeChart, Refusal> {
+    let nights = request.nights;
+    access::require(caller, request.hotel, HotelTask::Bookings)?;
+    check_bounds(nights)?;
+    if nights.to.0 - nights.from.0 >= CHART_NIGHTS_MAX {
+        return Err(Refusal::Invalid(InvalidField::TooManyNights { max: CHART_NIGHTS_MAX.unsigned_abs() }));
+    }
+    let hotel = hotel(view, request.hotel)?.hotel;
+    let rooms = statuses(view, &hotel);
+    let types: BTreeMap<_, _> = rooms.iter().map(|status| (status.room.id, status.room.room_type)).collect();
+    let bar = |((room_type, until, id, number), segment): Row| {
+        let mut found = view.get(&RESERVATIONS, &id)?;
+        let own_name =
+            found.stays.iter_mut().find(|stay| stay.number == number).and_then(|stay| stay.guest_name.take());
+        Some(Bar {
+            reservation: id,
+            version: found.version,
+            stay: number,
+            status: segment.status,
+            has_balance: found.totals().due > 0,
+            guest_name: own_name.unwrap_or(found.guest.name),
+            room_type,
+            // The room of a past stay may have been removed since, or have another type.
+            room: segment.room.filter(|room| types.get(room) == Some(&room_type)),
+            nights: Nights { from: segment.from, to: until.plus_days(-1) },
+            is_locked: segment.is_locked,
+        })
+    };
+    let mut bars: Vec<_> = rows(view, &hotel, nights.from, nights.to.plus_days(1)).filter_map(bar).collect();
+    bars.sort_by_key(|bar| bar.nights.from);
+    Ok(TapeChart { revision: view.get(&CHART_REVISIONS, &hotel.id).unwrap_or(0), rooms, bars })
+}
+
+/// The segments of all room types of a hotel that have a night from `from` to before `until`.
+pub(crate) fn rows<'a>(
+    view: &'a View<'_>,
+    hotel: &'a Hotel,
+    from: Date,
+    until: Date,
+) -> impl Iterator<Item = Row> + 'a {
+    hotel.room_types.iter().flat_map(move |room_type| segments::in_view(view, room_type.id, from, until))
+}
+
+fn statuses(view: &View<'_>, hotel: &Hotel) -> Vec<RoomStatus> {
+    let (today, prefix) = (business_date(view, hotel), (hotel.id,));
+    let vacant = |room: Room| RoomStatus {
+        condition: room.condition,
+        is_occupied: false,
+        has_departure: false,
+        has_arrival: false,
+        has_stayover: false,
+        is_out_of_order: room.outage_on(today).is_some(),
+        room,
+    };
+    let mut rooms: BTreeMap<_, _> =
+        view.scan(&ROOMS, &prefix).map(|((_, id), room)| (id, vacant(room))).collect();
+    if rooms.is_empty() {
+        return Vec::new();
+    }
+    for ((_, until, ..), segment) in rows(view, hotel, today.plus_days(-PAST_DAYS), today.plus_days(1)) {
+        let Some(status) = segment.room.and_then(|room| rooms.get_mut(&room)) else { continue };
+        let (is_in_house, has_slept) = (
+            segment.status == Status::CheckedIn,
+            segment.status != Status::Confirmed && segment.from < today,
+        );
+        if has_slept && until.min(today) > status.room.condition_set.date {
+            status.condition = Condition::Dirty;
+        }
+        status.is_occupied |= is_in_house && (until > today || segment.is_last);
+        status.has_departure |=
+            has_slept && (until == today || (until < today && is_in_house && segment.is_last));
+        status.has_stayover |= has_slept && until > today;
+        status.has_arrival |= !has_slept && until > today;
+    }
+    let mut rooms: Vec<_> = rooms.into_values().collect();
+    rooms.sort_by_cached_key(|status| status.room.sort_key());
+    rooms
+}

@@ -1,0 +1,92 @@
+//! The index of stays by room type and night: [`SEGMENTS`].
+
+use contracts::reservations::{Night, Reservation, Status};
+use domain::{Date, ReservationId, RoomId, RoomTypeId, StayDates};
+use group::{Turn, View};
+
+use crate::Reservations;
+use crate::state::{SEGMENTS, Segment, SegmentKey};
+
+/// The rows that a turn reads at a time.
+const PAGE: usize = 256;
+
+/// A row of the index.
+pub(crate) type Row = (SegmentKey, Segment);
+
+/// The rows of a reservation. A hold has none: it gets a room when it is confirmed.
+pub(crate) fn of_reservation(reservation: &Reservation) -> Vec<Row> {
+    let (status, departure) = (reservation.status(), reservation.departure());
+    if status == Status::Held || !status.takes_rooms() {
+        return Vec::new();
+    }
+    let mut rows = Vec::new();
+    for stay in &reservation.stays {
+        let nights = &stay.nights[..stay.nights.partition_point(|night| night.date < departure)];
+        let place = |night: &Night| (night.occupied_type(), night.room);
+        for run in nights.chunk_by(|one, next| place(one) == place(next)) {
+            let (first, until) = (run[0], run[0].date.plus_days(run.len() as i32));
+            let segment = Segment {
+                from: first.date,
+                room: first.room,
+                status,
+                is_locked: stay.is_room_locked,
+                is_last: until == departure,
+            };
+            rows.push(((first.occupied_type(), until, reservation.id, stay.number), segment));
+        }
+    }
+    rows
+}
+
+/// Gives the nights of a row another room.
+pub(super) fn set_room(
+    reservation: &mut Reservation,
+    ((_, until, _, number), segment): Row,
+    room: Option<RoomId>,
+) {
+    let nights =
+        reservation.stays.iter_mut().filter(|stay| stay.number == number).flat_map(|stay| &mut stay.nights);
+    nights.filter(|night| (segment.from..until).contains(&night.date)).for_each(|night| night.room = room);
+}
+
+pub(super) fn remove(turn: &mut Turn<'_, Reservations>, rows: &[Row]) {
+    rows.iter().for_each(|(key, _)| turn.remove(&SEGMENTS, key));
+}
+
+pub(super) fn put(turn: &mut Turn<'_, Reservations>, rows: &[Row]) {
+    rows.iter().for_each(|(key, segment)| turn.put(&SEGMENTS, key, segment));
+}
+
+/// The rows of a room type that have a night from `from` to before `until`, in a turn.
+pub(crate) fn in_turn(
+    turn: &Turn<'_, Reservations>,
+    room_type: RoomTypeId,
+    from: Date,
+    until: Date,
+) -> Vec<Row> {
+    let (mut rows, mut after) = (Vec::new(), before_first(room_type, from));
+    loop {
+        let page = turn.scan_after(&SEGMENTS, &(room_type,), &after, PAGE);
+        let last =
+            page.last().filter(|last| page.len() == PAGE && can_overlap(last, until)).map(|(key, _)| *key);
+        rows.extend(page.into_iter().filter(|(_, segment)| segment.from < until));
+        let Some(last) = last else { return rows };
+        after = last;
+    }
+}
+
+/// [`in_turn`], in a query.
+pub(crate) fn in_view(view: &View<'_>, room_type: RoomTypeId, from: Date, until: Date) -> Vec<Row> {
+    let (prefix, after) = ((room_type,), before_first(room_type, from));
+    let rows = view.scan_after(&SEGMENTS, &prefix, &after, false).take_while(|row| can_overlap(row, until));
+    rows.filter(|(_, segment)| segment.from < until).collect()
+}
+
+const fn before_first(room_type: RoomTypeId, night: Date) -> SegmentKey {
+    (room_type, night, ReservationId(u128::MAX), u16::MAX)
+}
+
+/// Whether this row or a later one can begin before `until`.
+fn can_overlap(((_, end, ..), _): &Row, until: Date) -> bool {
+    *end < until.plus_days(StayDates::NIGHTS_MAX)
+}

@@ -1,0 +1,156 @@
+//! Reservations of portals and imports, and the reports that count them.
+
+use contracts::payments::HotelMethod;
+use contracts::reservations::{
+    AuditTask, CheckIn, ExternalReservation, ExternalStatus, ExternalStay, GetNightAudit, GetReport, Nights,
+    PaymentKind, PaymentSucceeded, Performance, RecordOutcome, RecordReservations, Recorded, Source, Status,
+};
+use domain::{Money, PaymentId, StayDates};
+use proptest::prelude::*;
+use reservations::{Effect, Occasion, Recipient};
+
+use crate::common::*;
+
+fn external(
+    source: Source,
+    status: ExternalStatus,
+    dates: StayDates,
+    total: i64,
+    paid: i64,
+) -> ExternalReservation {
+    let stay = ExternalStay {
+        room_type: hotel().room_types[1].id,
+        rate_plan: None,
+        dates,
+        adults: 1,
+        children: Vec::new(),
+        total,
+        room: None,
+        nightly: Vec::new(),
+        guest_name: None,
+    };
+    ExternalReservation {
+        source,
+        status,
+        guest: guest(),
+        country: Some("PL".into()),
+        stays: vec![stay],
+        paid,
+        details: Default::default(),
+    }
+}
+
+fn portal(id: &str, revision: u64) -> Source {
+    Source::Channel { name: "portal".into(), id: id.into(), revision, commission: 1_500 }
+}
+
+fn record(bench: &ReservationBench, one: ExternalReservation) -> Recorded {
+    let recorded = bench
+        .call(&staff(hotel().id), RecordReservations { hotel: hotel().id, reservations: vec![one] })
+        .unwrap()
+        .remove(0);
+    assert_eq!(bench.violations(), [] as [String; 0]);
+    recorded
+}
+
+#[test]
+fn only_a_higher_revision_changes_a_portal_s_reservation() {
+    use ExternalStatus::{Cancelled, Confirmed};
+    use RecordOutcome::{Created, Unchanged, Updated};
+    let bench = open();
+    for (revision, status, length, expected) in [
+        (2, Cancelled, 1, (Created, Status::Cancelled, 0)),
+        (1, Confirmed, 1, (Unchanged, Status::Cancelled, 0)),
+        (3, Confirmed, 2, (Updated, Status::Confirmed, 20_002)),
+        (3, Confirmed, 3, (Unchanged, Status::Confirmed, 20_002)),
+        (4, Confirmed, 3, (Updated, Status::Confirmed, 30_003)),
+        (5, Cancelled, 3, (Updated, Status::Cancelled, 0)),
+    ] {
+        let total = 10_001 * i64::from(length);
+        let paid = if status == Confirmed { total } else { 0 };
+        let recorded = record(
+            &bench,
+            external(portal("A", revision), status, nights("2026-12-24", length), total, paid),
+        );
+        let found = read(&bench, &staff(hotel().id), recorded.reservation).unwrap();
+        assert_eq!(
+            ((recorded.outcome, found.status(), found.totals().charges), found.folio.balance()),
+            (expected, 0),
+            "{revision}"
+        );
+    }
+    assert_eq!((bench.effects(), refunds_ordered(&bench)), (Vec::new(), Vec::new()));
+}
+
+#[test]
+fn an_overbooking_is_recorded_and_reported() {
+    let (bench, clerk) = (open(), staff(hotel().id));
+    let deliver =
+        |id, stay| record(&bench, external(portal(id, 1), ExternalStatus::Confirmed, stay, 9_000, 0));
+    let (first, second) = (deliver("A", nights("2026-12-24", 2)), deliver("B", nights("2026-12-25", 2)));
+    assert_eq!((first.overbooked, second.overbooked), (vec![], vec![date("2026-12-25")]));
+    let occasion = Occasion::Overbooked { version: 1 };
+    assert_eq!(
+        bench.effects(),
+        [Effect::Mail { reservation: second.reservation, occasion, to: Recipient::Hotel }]
+    );
+    let overbookings = || bench.call(&clerk, GetNightAudit { hotel: hotel().id }).unwrap().overbookings.len();
+    assert_eq!(overbookings(), 1);
+    cancel(&bench, &clerk, first.reservation).unwrap();
+    assert_eq!((overbookings(), bench.violations()), (0, Vec::new()));
+}
+
+#[test]
+fn the_night_audit_lists_a_guest_in_the_house_whom_the_portal_has_cancelled() {
+    let (bench, clerk) = (open(), staff(hotel().id));
+    let deliver = |revision, status| {
+        record(&bench, external(portal("A", revision), status, nights("2026-11-24", 2), 9_000, 0))
+    };
+    let reservation = deliver(1, ExternalStatus::Confirmed).reservation;
+    bench.set_now(at("2026-11-24T15:00:00Z"));
+    bench.call(&clerk, CheckIn { reservation }).unwrap();
+    let tasks = || bench.call(&clerk, GetNightAudit { hotel: hotel().id }).unwrap().tasks;
+    deliver(2, ExternalStatus::Cancelled);
+    assert_eq!(tasks(), [(AuditTask::CancelledAtPortal, reservation)]);
+    deliver(3, ExternalStatus::Confirmed);
+    assert_eq!(tasks(), []);
+}
+
+proptest! {
+    #![proptest_config(ProptestConfig::with_cases(24))]
+
+    #[test]
+    fn a_report_equals_a_recount(rows in prop::collection::vec((0..50, 1..5, 1..20_000_i64, any::<bool>(), any::<bool>()), 1..15)) {
+        let (bench, clerk) = (open(), staff(hotel().id));
+        let nights = Nights { from: date("2026-10-01"), to: date("2026-10-31") };
+        let (mut sold, mut gross, mut open, mut cash, mut arrivals) = (0, 0, 0, 0, 0);
+        for (id, (day, length, price, has_stayed, pays_cash)) in rows.into_iter().enumerate() {
+            let from = date("2026-09-20").plus_days(day);
+            let (dates, total) = (StayDates::new(from, from.plus_days(length)).unwrap(), price * i64::from(length));
+            let status = if has_stayed { ExternalStatus::CheckedOut } else { ExternalStatus::Cancelled };
+            let reservation = record(&bench, external(Source::Import { id: id.to_string(), name: None }, status, dates, total, 0)).reservation;
+            if !has_stayed {
+                continue;
+            }
+            if pays_cash {
+                let (payment, amount) = (PaymentId(id as u128 + 1), Money::new(total, hotel().currency));
+                bench.call(&payments(), PaymentSucceeded { reservation, payment, amount, method: Some(HotelMethod::Cash), by: None,  invoice: None }).unwrap();
+            }
+            if nights.contains(dates.check_out()) {
+                *(if pays_cash { &mut cash } else { &mut open }) += total;
+            }
+            let within = dates.nights().filter(|night| nights.contains(*night)).count() as i64;
+            (sold, gross, arrivals) = (sold + within, gross + within * price, arrivals + i64::from(nights.contains(from)));
+        }
+        let report = bench.call(&clerk, GetReport { hotel: hotel().id, nights }).unwrap().period;
+        let sum = Performance::sum(&report.days);
+        prop_assert_eq!((sum.rooms_available, sum.rooms_sold, report.open_balance), (93, sold, open));
+        // The stays at the period's two ends round their nights differently.
+        let taxes: i64 = report.taxes.iter().map(|tax| tax.amount).sum();
+        prop_assert!((sum.room_revenue + taxes - gross).abs() <= sold, "{} + {taxes} of {gross}", sum.room_revenue);
+        prop_assert_eq!(report.sources.iter().map(|source| source.room_revenue).sum::<i64>(), sum.room_revenue);
+        let received = report.payments.iter().filter(|sums| sums.method == PaymentKind::AtHotel(HotelMethod::Cash));
+        prop_assert_eq!(received.map(|sums| sums.received).sum::<i64>(), cash);
+        prop_assert_eq!(report.countries.first().map_or((0, 0), |poland| (poland.guest_nights, poland.arrivals)), (sold, arrivals));
+    }
+}

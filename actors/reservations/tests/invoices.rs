@@ -1,0 +1,246 @@
+//! Invoices, credit notes, and the split of a bill.
+
+use contracts::payments::HotelMethod;
+use contracts::privacy::{AddressHash, Retention};
+use contracts::reservations::{
+    BookForGuest, Buyer, DeskPayment, EraseGuest, ErasureCause, GetInvoice, InvalidField, InvoiceStatus,
+    IssueCreditNote, IssueInvoice, ListInvoices, NewLine, PaymentSucceeded, PostLine, PostalAddress, Refusal,
+    Reservation, ReverseLine,
+};
+use domain::{Money, PaymentId, Percent, PricePart, TaxRule};
+use store::{Batch, State};
+
+use crate::common::*;
+use crate::rooms::clerk;
+
+/// The first byte of the keys of invoices.
+const INVOICES: u8 = 58;
+
+/// The folio lines of two nights, each with its tourist tax.
+const STAY: [u32; 4] = [1, 2, 3, 4];
+
+/// Rooms have 7 % VAT and a tourist tax of 5 % on top; the breakfast in their price has 19 %.
+fn open_inn() -> ReservationBench {
+    let mut inn = hotel();
+    let vat = |name, rate, applies_to| TaxRule {
+        applies_to,
+        ..TaxRule::new(name, Percent::from_basis_points(rate), true)
+    };
+    let city = TaxRule { is_tourist_tax: true, ..inn.taxes[1].clone() };
+    inn.taxes = vec![vat("VAT", 700, PricePart::Room), vat("VAT on meals", 1_900, PricePart::Meals), city];
+    inn.room_types[0].rate_plans[0].meal_amount = 595;
+    (inn.vat_id, inn.invoicing.prefix, inn.invoicing.first_number) =
+        (Some("DE123456789".into()), Some("RE-".into()), Some(41));
+    open_with(inn)
+}
+
+/// Two unpaid nights for 210.00, and a minibar for 11.90 as line 5.
+fn unpaid(bench: &ReservationBench) -> Reservation {
+    let request = BookForGuest {
+        quote: quote(bench, nights("2026-12-24", 2), 1),
+        guest: guest(),
+        requests: None,
+        reference: None,
+        payment: DeskPayment::AtHotel,
+        details: Default::default(),
+        guest_names: Vec::new(),
+        agreed_price: None,
+        override_reason: None,
+        is_day_use: false,
+    };
+    with_minibar(bench, &bench.call(&clerk(), request).unwrap())
+}
+
+fn with_minibar(bench: &ReservationBench, booked: &Reservation) -> Reservation {
+    let line = NewLine::Charge {
+        description: "Minibar".into(),
+        amount: 1_190,
+        tax: Percent::from_basis_points(1_900),
+    };
+    bench.call(&clerk(), PostLine { reservation: booked.id, line }).unwrap()
+}
+
+fn issue(
+    bench: &ReservationBench,
+    booked: &Reservation,
+    lines: Option<&[u32]>,
+) -> Result<InvoiceStatus, Refusal> {
+    let address = PostalAddress {
+        street: "Kai 1".into(),
+        postcode: "20457".into(),
+        city: "Hamburg".into(),
+        country: "DE".into(),
+    };
+    let request = IssueInvoice {
+        reservation: booked.id,
+        buyer: Buyer { name: "Nordwind AG".into(), address, vat_id: None, reference: None },
+        lines: lines.map(<[u32]>::to_vec),
+        paid: None,
+        payment_days: None,
+        language: None,
+        is_test: false,
+        letterhead: "{}".into(),
+    };
+    bench.call(&clerk(), request)
+}
+
+fn receive(
+    bench: &ReservationBench,
+    booked: &Reservation,
+    payment: u128,
+    method: HotelMethod,
+    amount: i64,
+) -> Reservation {
+    let amount = Money::new(amount, booked.currency);
+    bench
+        .call(
+            &payments(),
+            PaymentSucceeded {
+                reservation: booked.id,
+                payment: PaymentId(payment),
+                amount,
+                method: Some(method),
+                by: None,
+                invoice: None,
+            },
+        )
+        .unwrap();
+    read(bench, &clerk(), booked.id).unwrap()
+}
+
+#[test]
+fn each_rate_has_its_net_amount_and_the_tourist_tax_has_no_vat() {
+    let bench = open_inn();
+    let content = issue(&bench, &unpaid(&bench), None).unwrap().invoice.content;
+    let vat: Vec<_> =
+        content.vat.iter().map(|vat| (vat.rate.map(Percent::to_f64), vat.net, vat.amount)).collect();
+    // 2 × 88.10 for the room, 2 × 11.90 for breakfast, and the minibar.
+    assert_eq!(vat, [(Some(7.0), 16_467, 1_153), (Some(19.0), 3_000, 570), (None, 1_000, 0)]);
+    assert_eq!(
+        (content.number.as_str(), content.total, content.rounding(), content.lines.len()),
+        ("RE-000041", 22_190, 0, 4)
+    );
+    assert_eq!(content.due_on, content.issued_on.plus_days(14));
+}
+
+#[test]
+fn a_company_pays_the_rooms_later_and_the_guest_the_rest() {
+    let bench = open_inn();
+    let booked = unpaid(&bench);
+    let invoice = issue(&bench, &booked, Some(&STAY)).unwrap().invoice.content.id;
+    let open = || bench.call(&clerk(), GetInvoice { invoice }).unwrap().status.open;
+    assert_eq!(
+        issue(&bench, &booked, Some(&[2, 5])),
+        Err(Refusal::Invalid(InvalidField::InvoiceLine { number: 2 }))
+    );
+    assert_eq!((read(&bench, &clerk(), booked.id).unwrap().due_from_guest(), open()), (1_190, 21_000));
+    assert_eq!((receive(&bench, &booked, 1, HotelMethod::Cash, 1_190).due_from_guest(), open()), (0, 21_000));
+    let own = issue(&bench, &booked, None).unwrap();
+    assert_eq!((own.folio_lines, own.invoice.content.paid, own.open), (vec![5], 1_190, 0));
+    assert_eq!(
+        (receive(&bench, &booked, 2, HotelMethod::BankTransfer, 20_000).totals().due, open()),
+        (1_000, 1_000)
+    );
+    assert_eq!(issue(&bench, &booked, None), Err(Refusal::NothingToInvoice));
+    assert_eq!(bench.violations(), [] as [String; 0]);
+}
+
+#[test]
+fn an_address_that_comes_after_the_payment_needs_a_credit_note() {
+    let bench = open_inn();
+    let booked = with_minibar(&bench, &confirmed(&bench, &user("ann"), nights("2026-12-24", 2)));
+    let first = issue(&bench, &booked, Some(&STAY)).unwrap();
+    assert_eq!(
+        (first.invoice.content.paid, first.open),
+        (21_000, 0),
+        "the stay is paid, though the minibar is not"
+    );
+    let cancel = |invoice: &InvoiceStatus| {
+        bench.call(&clerk(), IssueCreditNote { invoice: invoice.invoice.content.id })
+    };
+    let note = cancel(&first).unwrap();
+    assert_eq!((cancel(&first), cancel(&note)), (Ok(note.clone()), Err(Refusal::IsCreditNote)));
+    bench.begin_generation();
+    issue(&bench, &booked, Some(&STAY)).unwrap();
+    let all = bench
+        .call(&clerk(), ListInvoices { hotel: booked.hotel, before: None, only_open: false, limit: 9 })
+        .unwrap();
+    let numbers: Vec<_> = all.iter().map(|status| status.invoice.content.number.as_str()).collect();
+    assert_eq!(numbers[1..], ["RE-000042", "RE-000041"]);
+    assert!(
+        numbers[0].starts_with("RE-2026") && numbers[0].ends_with("-000001"),
+        "a restored store begins a series: {numbers:?}"
+    );
+    assert_eq!(all[2].invoice, first.invoice);
+    let stranger = staff(hotel_in("other", "Europe/Berlin").id);
+    assert_eq!(
+        bench.call(&stranger, GetInvoice { invoice: note.invoice.content.id }),
+        Err(Refusal::NoSuchInvoice)
+    );
+    assert_eq!(bench.violations(), [] as [String; 0]);
+}
+
+#[test]
+fn the_chain_survives_anonymising_and_shows_a_change() {
+    let bench = open_inn();
+    let booked = unpaid(&bench);
+    let invoice = issue(&bench, &booked, Some(&STAY)).unwrap().invoice.content.id;
+    issue(&bench, &booked, None).unwrap();
+    let has_buyer = |time: &str, cause| {
+        bench.set_now(at(time));
+        bench
+            .call(&protocol::Principal::service("ui"), EraseGuest { reservation: booked.id, cause })
+            .unwrap();
+        assert_eq!(bench.violations(), [] as [String; 0]);
+        bench.call(&clerk(), GetInvoice { invoice }).unwrap().status.invoice.recipient.is_some()
+    };
+    let request = ErasureCause::Request {
+        hotel: booked.hotel,
+        address: Some(AddressHash::of(&booked.guest.email)),
+        account: None,
+    };
+    let retention = ErasureCause::Retention(Retention::default());
+    assert!(has_buyer("2027-01-10T12:00:00Z", request) && has_buyer("2036-12-30T12:00:00Z", retention));
+    assert!(!has_buyer("2037-01-02T12:00:00Z", retention));
+
+    let (key, mut value) = bench.rows().into_iter().find(|(key, _)| key[0] == INVOICES).unwrap();
+    let at = value.windows(3).position(|part| part == b"RE-").unwrap();
+    value[at] = b'X';
+    bench.memory().commit(Batch { rows: [(key.clone(), Some(value))].into() }).unwrap();
+    assert!(bench.violations()[0].ends_with("was changed after its issue"), "{:?}", bench.violations());
+    bench.memory().commit(Batch { rows: [(key, None)].into() }).unwrap();
+    assert!(
+        bench.violations().iter().any(|violation| violation.ends_with("is missing")),
+        "{:?}",
+        bench.violations()
+    );
+}
+
+#[test]
+fn a_hotel_without_a_tax_number_issues_none() {
+    let bench = open();
+    assert_eq!(issue(&bench, &unpaid(&bench), None), Err(Refusal::NoTaxNumber));
+}
+
+#[test]
+fn the_guest_and_the_company_each_pay_their_own_part() {
+    let bench = open_inn();
+    let booked = unpaid(&bench);
+    let invoice = issue(&bench, &booked, None).unwrap().invoice.content.id;
+    let dues = |found: Reservation| (found.due_from_guest(), found.due_on_account());
+    bench.call(&clerk(), ReverseLine { reservation: booked.id, line: 5 }).unwrap();
+    assert_eq!(dues(with_minibar(&bench, &booked)), (1_190, 21_000));
+    assert_eq!(dues(receive(&bench, &booked, 1, HotelMethod::BankTransfer, 1_000)), (190, 21_000));
+    let named = PaymentSucceeded {
+        reservation: booked.id,
+        payment: PaymentId(2),
+        amount: Money::new(100, booked.currency),
+        method: Some(HotelMethod::Cash),
+        by: Some("usr_clerk".into()),
+        invoice: Some(invoice),
+    };
+    bench.call(&payments(), named).unwrap();
+    let paid = read(&bench, &clerk(), booked.id).unwrap();
+    assert_eq!(paid.timeline.last().unwrap().by.as_deref(), Some("usr_clerk"));
+    assert_eq!(dues(paid), (190, 20_900));
+}

@@ -1,0 +1,151 @@
+//! Numbered rooms: assignment, moves, periods out of order and housekeeping.
+
+use contracts::HotelRole;
+use contracts::reservations::{
+    AddOutage, AddRooms, AssignRoom, CheckIn, CheckOut, Condition, DeskAction, EndOutage, GetTapeChart,
+    ListRooms, Nights, NoShow, Refusal, Reservation, RoomWarning, SetCondition, Undo,
+};
+use domain::{RoomId, StayDates};
+use protocol::Principal;
+
+use crate::change_stay::change;
+use crate::common::*;
+
+pub fn clerk() -> Principal {
+    staff(hotel().id)
+}
+
+/// The doubles 1 and 2, and the single 3.
+pub fn with_rooms() -> (ReservationBench, Vec<RoomId>) {
+    let (bench, hotel) = (open(), hotel());
+    let rooms = [("1", 0), ("2", 0), ("3", 1)]
+        .map(|(number, nth)| (number.to_owned(), hotel.room_types[nth].id))
+        .into();
+    let added = bench.call(&clerk(), AddRooms { hotel: hotel.id, rooms }).unwrap();
+    (bench, added.iter().map(|room| room.id).collect())
+}
+
+fn book(bench: &ReservationBench, stay: StayDates) -> Reservation {
+    confirmed(bench, &client("agency"), stay)
+}
+
+/// The index of the room of each night.
+pub fn rooms_of(bench: &ReservationBench, rooms: &[RoomId], booked: &Reservation) -> Vec<usize> {
+    assert_eq!(bench.violations(), [] as [String; 0]);
+    let now = read(bench, &clerk(), booked.id).unwrap();
+    now.nights().filter_map(|night| rooms.iter().position(|room| Some(*room) == night.room)).collect()
+}
+
+fn assign(
+    bench: &ReservationBench,
+    booked: &Reservation,
+    room: RoomId,
+    from: Option<&str>,
+) -> Result<Reservation, Refusal> {
+    bench.call(
+        &clerk(),
+        AssignRoom { reservation: booked.id, expect: None, stay: 1, room: Some(room), from: from.map(date) },
+    )
+}
+
+#[test]
+fn a_room_is_never_given_twice_and_an_upgrade_keeps_the_price() {
+    let (bench, rooms) = with_rooms();
+    let (one, other) = (book(&bench, nights("2026-11-24", 3)), book(&bench, nights("2026-11-25", 2)));
+    assert_eq!((rooms_of(&bench, &rooms, &one), rooms_of(&bench, &rooms, &other)), (vec![0; 3], vec![1; 2]));
+    assert_eq!(assign(&bench, &one, rooms[1], None), Err(Refusal::RoomTaken { night: date("2026-11-25") }));
+    let moved = assign(&bench, &one, rooms[2], Some("2026-11-26")).unwrap();
+    assert_eq!((rooms_of(&bench, &rooms, &one), moved.total()), (vec![0, 0, 2], one.total()));
+    let taken = [0, 1].map(|nth| taken(&bench, hotel().room_types[nth].id, date("2026-11-26")));
+    assert_eq!(taken, [1, 1]);
+    cancel(&bench, &clerk(), one.id).unwrap();
+    assert_eq!(bench.violations(), [] as [String; 0]);
+}
+
+#[test]
+fn guests_in_the_house_keep_their_room_when_they_stay_longer() {
+    let (bench, rooms) = with_rooms();
+    let (staying, next) = (book(&bench, nights("2026-11-24", 1)), book(&bench, nights("2026-11-25", 2)));
+    assert_eq!(rooms_of(&bench, &rooms, &next), [0, 0]);
+    bench.set_now(at("2026-11-24T15:00:00Z"));
+    let staying = bench.call(&clerk(), CheckIn { reservation: staying.id }).unwrap();
+    change(&bench, &clerk(), &staying, nights("2026-11-24", 2), 1).unwrap();
+    assert_eq!(
+        (rooms_of(&bench, &rooms, &staying), rooms_of(&bench, &rooms, &next)),
+        (vec![0, 0], vec![1, 1])
+    );
+}
+
+#[test]
+fn a_no_show_that_is_undone_gets_a_free_room() {
+    let (bench, rooms) = with_rooms();
+    let late = book(&bench, nights("2026-11-24", 1));
+    bench.set_now(at("2026-11-24T20:00:00Z"));
+    bench.call(&clerk(), NoShow { reservation: late.id }).unwrap();
+    let walk_in = book(&bench, nights("2026-11-24", 1));
+    bench.call(&clerk(), Undo { reservation: late.id, expect: None, action: DeskAction::NoShow }).unwrap();
+    assert_eq!((rooms_of(&bench, &rooms, &walk_in), rooms_of(&bench, &rooms, &late)), (vec![0], vec![1]));
+}
+
+#[test]
+fn a_room_out_of_order_is_not_sold() {
+    let (bench, rooms) = with_rooms();
+    let (hotel, stay) = (hotel().id, nights("2026-11-24", 2));
+    let (booked, night) = (book(&bench, stay), date("2026-11-25"));
+    let close = |room| {
+        bench.call(
+            &clerk(),
+            AddOutage { hotel, room, nights: Nights { from: night, to: night }, reason: "Leak".into() },
+        )
+    };
+    close(rooms[0]).unwrap();
+    assert_eq!(rooms_of(&bench, &rooms, &booked), [1, 1]);
+    assert_eq!(close(rooms[1]), Err(Refusal::SoldOut { night }));
+    assert_eq!(offers(&bench, stay, 2, 1).unwrap(), []);
+    bench.call(&clerk(), EndOutage { hotel, room: rooms[0], from: night }).unwrap();
+    assert_eq!(rooms_of(&bench, &rooms, &book(&bench, stay)), [0, 0]);
+}
+
+#[test]
+fn nights_and_departures_make_a_room_dirty_and_housekeepers_see_no_guests() {
+    let (bench, rooms) = with_rooms();
+    let (hotel, booked) = (hotel().id, book(&bench, nights("2026-11-24", 2)));
+    let housekeeper = Principal { resources: vec![HotelRole::Housekeeper.in_token(hotel)], ..clerk() };
+    let list = || bench.call(&housekeeper, ListRooms { hotel }).unwrap();
+    bench.set_now(at("2026-11-24T15:00:00Z"));
+    bench.call(&clerk(), CheckIn { reservation: booked.id }).unwrap();
+    assert_eq!(list()[0].condition, Condition::Clean);
+    bench.set_now(at("2026-11-25T09:00:00Z"));
+    assert_eq!((list()[0].condition, list()[0].has_stayover), (Condition::Dirty, true));
+    bench
+        .call(&housekeeper, SetCondition { hotel, room: rooms[0], condition: Condition::Inspected })
+        .unwrap();
+    assert_eq!(list()[0].condition, Condition::Inspected);
+    let next = book(&bench, nights("2026-11-26", 1));
+    bench.set_now(at("2026-11-26T09:00:00Z"));
+    assert_eq!(next.room_warnings(&list()), [RoomWarning::Occupied("1")]);
+    bench.call(&clerk(), CheckOut { reservation: booked.id, penalty: None, keep_price: false }).unwrap();
+    assert_eq!(next.room_warnings(&list()), [RoomWarning::Dirty("1")]);
+    let nights = Nights { from: date("2026-11-24"), to: date("2026-11-30") };
+    assert_eq!(bench.call(&housekeeper, GetTapeChart { hotel, nights }), Err(Refusal::NotYourHotel));
+    assert_eq!(read(&bench, &housekeeper, booked.id), Err(Refusal::NoSuchReservation));
+}
+
+#[test]
+fn a_check_out_is_undone_only_if_the_room_can_be_given_back() {
+    let (bench, rooms) = with_rooms();
+    let reservation = book(&bench, nights("2026-11-24", 3)).id;
+    bench.set_now(at("2026-11-24T15:00:00Z"));
+    let first = bench.call(&clerk(), CheckIn { reservation }).unwrap();
+    bench.set_now(at("2026-11-25T15:00:00Z"));
+    let leave = || bench.call(&clerk(), CheckOut { reservation, penalty: None, keep_price: true }).unwrap();
+    let undo = || bench.call(&clerk(), Undo { reservation, expect: None, action: DeskAction::CheckOut });
+    leave();
+    let next = book(&bench, nights("2026-11-25", 1));
+    assert_eq!(rooms_of(&bench, &rooms, &next), [0]);
+    undo().unwrap();
+    assert_eq!((rooms_of(&bench, &rooms, &first), rooms_of(&bench, &rooms, &next)), (vec![0; 3], vec![1]));
+    leave();
+    assign(&bench, &next, rooms[0], None).unwrap();
+    assert_eq!(undo(), Err(Refusal::RoomTaken { night: date("2026-11-25") }));
+}

@@ -1,0 +1,200 @@
+//! Reservations that were made in another system: on a portal, or in the program that the hotel used before.
+
+use domain::{Date, HotelId, RatePlanId, ReservationId, RoomTypeId, StayDates, TaxAmount, TimeOfDay};
+use protocol::{Request, Route, Timestamp};
+use serde::{Deserialize, Serialize};
+
+use super::list::STAFF;
+use super::{FolioItem, Guest, InvalidField, Note, Owner, Registration};
+
+/// The most reservations in one [`RecordReservations`].
+pub const RECORDED_MAX: usize = 200;
+/// The longest external id or name of a channel, in characters.
+pub const EXTERNAL_ID_CHARS_MAX: usize = 100;
+
+/// Where a reservation was made. Unlike its owner, it outlasts an erasure. Stored: variants are only appended.
+#[derive(Debug, Clone, Default, PartialEq, Eq, Serialize, Deserialize)]
+pub enum Source {
+    #[default]
+    Website,
+    FrontDesk,
+    /// An OAuth client that books offers.
+    Partner,
+    /// A portal.
+    Channel {
+        name: String,
+        id: String,
+        /// The latest that was delivered.
+        revision: u64,
+        /// In minor units.
+        commission: i64,
+    },
+    Import {
+        /// Its id in the former system.
+        id: String,
+        /// Its source there, if that is known.
+        name: Option<String>,
+    },
+}
+
+impl Source {
+    /// The source of a reservation that is made here.
+    pub const fn of(owner: &Owner) -> Self {
+        match owner {
+            Owner::Account(_) | Owner::Session(_) => Self::Website,
+            Owner::Hotel(_) => Self::FrontDesk,
+            Owner::Client(_) => Self::Partner,
+        }
+    }
+
+    /// The name in reports and REST responses: `website`, `front_desk`, `partner`, `import`, or that of a channel.
+    pub fn name(&self) -> &str {
+        match self {
+            Self::Website => "website",
+            Self::FrontDesk => "front_desk",
+            Self::Partner => "partner",
+            Self::Import { name, .. } => name.as_deref().unwrap_or("import"),
+            Self::Channel { name, .. } => name,
+        }
+    }
+
+    /// The channel, which is empty for an import, and the id there. `None` if the reservation was made here.
+    pub fn external_id(&self) -> Option<(&str, &str)> {
+        match self {
+            Self::Website | Self::FrontDesk | Self::Partner => None,
+            Self::Channel { name, id, .. } => Some((name, id)),
+            Self::Import { id, .. } => Some(("", id)),
+        }
+    }
+}
+
+/// A reservation as another system has it.
+#[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
+pub struct ExternalReservation {
+    /// [`Source::Channel`] or [`Source::Import`].
+    pub source: Source,
+    pub status: ExternalStatus,
+    /// The email address may be empty.
+    pub guest: Guest,
+    /// [`GuestDetails::country`](super::GuestDetails::country).
+    pub country: Option<String>,
+    /// 1 to [`PARTS_MAX`](super::PARTS_MAX) rooms, whose dates leave no night out.
+    pub stays: Vec<ExternalStay>,
+    /// The amount that was paid there, in minor units.
+    pub paid: i64,
+    /// Only a new reservation takes them.
+    pub details: ExternalDetails,
+}
+
+/// The facts that only the export of a hotel has, and a day use.
+#[derive(Debug, Clone, Default, PartialEq, Eq, Serialize, Deserialize)]
+pub struct ExternalDetails {
+    /// `None`: now.
+    pub booked_at: Option<Timestamp>,
+    /// See [`GuestDetails::language`](super::GuestDetails::language).
+    pub language: String,
+    pub arrival: Option<TimeOfDay>,
+    pub requests: Option<String>,
+    pub notes: Vec<Note>,
+    pub registration: Option<Registration>,
+    /// The charges besides the nights. `None`: they are unknown, so the money of a cancellation is its fee, and a past stay that is
+    /// paid has paid its tourist tax too.
+    pub charges: Option<Vec<ExternalCharge>>,
+    /// [`Reservation::is_day_use`](super::Reservation::is_day_use). Its stays have one night, whose total is the price of the day.
+    pub is_day_use: bool,
+    /// For each stay, the number of its room on each night; empty unless it has changed rooms.
+    pub night_rooms: Vec<Vec<String>>,
+    pub invoices: Vec<ExternalInvoice>,
+}
+
+/// A valid invoice of another server. Its charges cannot be invoiced again.
+#[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
+pub struct ExternalInvoice {
+    pub number: String,
+    pub issued_on: Date,
+    /// The nights whose rooms are on it.
+    pub nights: Vec<Date>,
+    /// The nights whose tourist taxes are on it.
+    pub tax_nights: Vec<Date>,
+    /// Positions in [`ExternalDetails::charges`], from 0.
+    pub charges: Vec<u32>,
+    /// In minor units.
+    pub open: i64,
+    /// See [`Invoiced::is_on_account`](super::Invoiced::is_on_account).
+    pub is_on_account: bool,
+}
+
+/// A fee, a discount or an incidental.
+#[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
+pub struct ExternalCharge {
+    pub date: Date,
+    pub item: FolioItem,
+    /// In minor units, with its taxes.
+    pub amount: i64,
+    pub taxes: Vec<TaxAmount>,
+}
+
+/// The status of an [`ExternalReservation`]. Portals know the first two.
+#[derive(Debug, Clone, Copy, PartialEq, Eq, Serialize, Deserialize)]
+pub enum ExternalStatus {
+    Confirmed,
+    Cancelled,
+    CheckedIn,
+    CheckedOut,
+    NoShow,
+}
+
+/// One room of an [`ExternalReservation`].
+#[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
+pub struct ExternalStay {
+    pub room_type: RoomTypeId,
+    /// It gives the stay its meals and its cancellation policy. `None`: the first of the room type.
+    pub rate_plan: Option<RatePlanId>,
+    pub dates: StayDates,
+    pub adults: u32,
+    /// The age of each child.
+    pub children: Vec<u8>,
+    /// The price of all its nights in minor units, with all taxes other than those that are due at the hotel.
+    pub total: i64,
+    /// The number of its room. If that is taken, the stay gets another.
+    pub room: Option<String>,
+    /// The price of each night, by which they share the total; empty for equal shares.
+    pub nightly: Vec<i64>,
+    /// [`Stay::guest_name`](super::Stay::guest_name).
+    pub guest_name: Option<String>,
+}
+
+/// Records reservations of a hotel, all or none. Neither restrictions nor the inventory can refuse them, and guests get no mail.
+///
+/// A known reservation changes only with a higher revision, so an import never changes one.
+#[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize, Request)]
+#[request(reply = Vec<Recorded>, route = Route::Slot(self.hotel.slot()), access = STAFF)]
+pub struct RecordReservations {
+    pub hotel: HotelId,
+    /// At most [`RECORDED_MAX`].
+    pub reservations: Vec<ExternalReservation>,
+}
+
+/// Checks each reservation of a [`RecordReservations`], and changes nothing.
+#[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize, Request)]
+#[request(reply = Vec<Result<RecordOutcome, InvalidField>>, route = Route::Slot(self.record.hotel.slot()), access = STAFF)]
+pub struct PreviewRecording {
+    pub record: RecordReservations,
+}
+
+/// The result for one [`ExternalReservation`].
+#[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
+pub struct Recorded {
+    pub reservation: ReservationId,
+    pub outcome: RecordOutcome,
+    /// Its nights that are not over, and on which more rooms are sold than exist.
+    pub overbooked: Vec<Date>,
+}
+
+/// The effect of recording a reservation.
+#[derive(Debug, Clone, Copy, PartialEq, Eq, Serialize, Deserialize)]
+pub enum RecordOutcome {
+    Created,
+    Updated,
+    Unchanged,
+}

@@ -1,0 +1,242 @@
+//! Invoices, and the credit notes that cancel them. Amounts are in minor units. The terms are those of EN 16931.
+
+use domain::{Currency, Date, DocumentNumber, HotelId, InvoiceId, Invoicing, Percent, ReservationId};
+use protocol::{Access, Request, Route, Timestamp};
+use serde::{Deserialize, Serialize};
+
+use super::list::STAFF;
+use super::{FolioItem, PostalAddress};
+use crate::scope;
+
+/// The most lines of an invoice. Equal charges share a line.
+pub const INVOICE_LINES_MAX: usize = 150;
+/// The most invoices of a reservation, without their credit notes.
+pub const INVOICES_MAX: usize = 100;
+
+/// Staff, and whoever has the guest's rights.
+const READERS: Access = Access::scopes(&[scope::HOTEL_MANAGE, scope::RESERVATIONS_READ]).or_services(&["ui"]);
+
+/// An issued document. Only its recipient is ever removed, when the retention period is over.
+#[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
+pub struct Invoice {
+    pub content: InvoiceContent,
+    pub recipient: Option<Recipient>,
+    /// SHA-256 of the content.
+    pub hash: [u8; 32],
+}
+
+/// An invoice without personal data.
+#[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
+pub struct InvoiceContent {
+    /// Contains the hotel's slot.
+    pub id: InvoiceId,
+    pub hotel: HotelId,
+    pub reservation: ReservationId,
+    /// Counts the hotel's invoices and credit notes over all series, from 1.
+    pub sequence: u64,
+    pub position: DocumentNumber,
+    /// `position` with the hotel's prefix.
+    pub number: String,
+    /// Of a credit note: the invoice that it cancels. Its amounts are those of that invoice, with the same sign.
+    pub cancels: Option<InvoiceReference>,
+    pub issued_at: Timestamp,
+    /// The local date at the hotel.
+    pub issued_on: Date,
+    pub due_on: Date,
+    /// The user or client that issued it.
+    pub by: String,
+    pub seller: Seller,
+    /// A tag of BCP 47; empty for English.
+    pub language: String,
+    /// The days of arrival and departure.
+    pub stay: (Date, Date),
+    pub currency: Currency,
+    pub lines: Vec<InvoiceLine>,
+    /// One for each rate of the lines.
+    pub vat: Vec<VatAmount>,
+    /// The sum of the folio's lines. The net amounts and the VAT differ from it by [`Self::rounding`].
+    pub total: i64,
+    /// The part of the total that was paid when it was issued.
+    pub paid: i64,
+    /// Whether it was issued with the sandbox bank, or by a demo hotel.
+    pub is_test: bool,
+    /// The hash of the hotel's logo and colour at the time.
+    pub letterhead: u128,
+    /// SHA-256 of the recipient. It stays when that is removed, so that the chain can still be verified.
+    pub recipient_hash: [u8; 32],
+    /// [`Invoice::hash`] of the hotel's previous document; zeros for the first.
+    pub previous_hash: [u8; 32],
+}
+
+/// The id, the number and the date of an invoice.
+#[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
+pub struct InvoiceReference {
+    pub id: InvoiceId,
+    pub number: String,
+    pub issued_on: Date,
+}
+
+/// The hotel, as it was when an invoice was issued.
+#[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
+pub struct Seller {
+    /// The hotel's own name.
+    pub trading_name: String,
+    pub address: PostalAddress,
+    /// Or another tax number.
+    pub vat_id: String,
+    pub email: Option<String>,
+    pub phone: Option<String>,
+    pub invoicing: Invoicing,
+}
+
+/// The company or person that an invoice is addressed to.
+#[derive(Clone, PartialEq, Eq, Serialize, Deserialize)]
+pub struct Buyer {
+    pub name: String,
+    pub address: PostalAddress,
+    /// Or another tax number.
+    pub vat_id: Option<String>,
+    /// The buyer's order number or cost centre.
+    pub reference: Option<String>,
+}
+
+/// The personal data on an invoice.
+#[derive(Clone, PartialEq, Eq, Serialize, Deserialize)]
+pub struct Recipient {
+    pub buyer: Buyer,
+    pub guest_name: String,
+    /// Random, so that the hash does not confirm a guessed name.
+    pub salt: u128,
+}
+
+// Personal data is never logged.
+impl std::fmt::Debug for Buyer {
+    fn fmt(&self, f: &mut std::fmt::Formatter<'_>) -> std::fmt::Result {
+        f.write_str("Buyer")
+    }
+}
+
+impl std::fmt::Debug for Recipient {
+    fn fmt(&self, f: &mut std::fmt::Formatter<'_>) -> std::fmt::Result {
+        f.write_str("Recipient")
+    }
+}
+
+/// Equal charges at one rate of VAT.
+#[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
+pub struct InvoiceLine {
+    /// With a quantity of 1.
+    pub item: FolioItem,
+    /// Whether it is for the meals in the price of nights.
+    pub is_meals: bool,
+    /// The dates of the first and the last charge.
+    pub dates: (Date, Date),
+    pub quantity: u32,
+    /// Negative for a discount or a reversal.
+    pub net: i64,
+    /// `None`: not subject to VAT, like a tourist tax.
+    pub rate: Option<Percent>,
+}
+
+/// The VAT at one rate.
+#[derive(Debug, Clone, Copy, PartialEq, Eq, Serialize, Deserialize)]
+pub struct VatAmount {
+    /// As in [`InvoiceLine`].
+    pub rate: Option<Percent>,
+    pub net: i64,
+    pub amount: i64,
+}
+
+impl InvoiceContent {
+    /// The sum of the lines.
+    pub fn net(&self) -> i64 {
+        self.vat.iter().map(|vat| vat.net).sum()
+    }
+
+    pub fn vat_total(&self) -> i64 {
+        self.vat.iter().map(|vat| vat.amount).sum()
+    }
+
+    /// The difference between the folio, which rounds each charge's tax, and the invoice, which rounds once for each rate.
+    pub fn rounding(&self) -> i64 {
+        self.total - self.net() - self.vat_total()
+    }
+
+    pub fn reference(&self) -> InvoiceReference {
+        InvoiceReference { id: self.id, number: self.number.clone(), issued_on: self.issued_on }
+    }
+}
+
+/// An invoice with its present state.
+#[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
+pub struct InvoiceStatus {
+    pub invoice: Invoice,
+    /// The numbers of its lines on the folio.
+    pub folio_lines: Vec<u32>,
+    /// The amount that is still to be paid.
+    pub open: i64,
+    /// The credit note that has cancelled it.
+    pub credit_note: Option<InvoiceReference>,
+}
+
+/// Issues an invoice for charges that are on no valid one.
+#[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize, Request)]
+#[request(reply = InvoiceStatus, route = Route::Slot(self.reservation.slot()), access = STAFF)]
+pub struct IssueInvoice {
+    pub reservation: ReservationId,
+    pub buyer: Buyer,
+    /// The numbers of lines of the folio; `None` for [all](super::Reservation::lines_to_invoice).
+    pub lines: Option<Vec<u32>>,
+    /// [`InvoiceContent::paid`]; `None` for [the usual share](super::Reservation::paid_of_lines).
+    pub paid: Option<i64>,
+    /// `None`: the hotel's. With 0, the open amount is due from the guest at check-out.
+    pub payment_days: Option<u8>,
+    /// `None`: that of the guest.
+    pub language: Option<String>,
+    pub is_test: bool,
+    /// The member `brand` of the data of documents, as JSON.
+    pub letterhead: String,
+}
+
+/// Cancels an invoice in full, so that its charges can be invoiced again. The folio does not change. Repeating it returns the same
+/// credit note.
+#[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize, Request)]
+#[request(reply = InvoiceStatus, route = Route::Slot(self.invoice.slot()), access = STAFF)]
+pub struct IssueCreditNote {
+    pub invoice: InvoiceId,
+}
+
+/// Reads an invoice or a credit note.
+#[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize, Request)]
+#[request(reply = InvoiceDocument, route = Route::Slot(self.invoice.slot()), access = READERS)]
+pub struct GetInvoice {
+    pub invoice: InvoiceId,
+}
+
+/// The reply to [`GetInvoice`].
+#[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
+pub struct InvoiceDocument {
+    pub status: InvoiceStatus,
+    /// [`IssueInvoice::letterhead`].
+    pub letterhead: String,
+}
+
+/// Reads the invoices and credit notes of a reservation, in the order of their issue.
+#[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize, Request)]
+#[request(reply = Vec<InvoiceStatus>, route = Route::Slot(self.reservation.slot()), access = READERS)]
+pub struct ListReservationInvoices {
+    pub reservation: ReservationId,
+}
+
+/// Reads the invoices and credit notes of a hotel, the newest first.
+#[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize, Request)]
+#[request(reply = Vec<InvoiceStatus>, route = Route::Slot(self.hotel.slot()), access = STAFF)]
+pub struct ListInvoices {
+    pub hotel: HotelId,
+    /// Only those before this [`InvoiceContent::sequence`].
+    pub before: Option<u64>,
+    /// Only those with an open amount.
+    pub only_open: bool,
+    /// 1 to 101.
+    pub limit: u32,
+}

@@ -1,0 +1,124 @@
+//! The split of a folio: the charges that are on invoices, and the payments that settle these.
+
+use std::collections::BTreeSet;
+
+use serde::{Deserialize, Serialize};
+
+use super::{FolioItem, FolioLine, InvoiceReference, Reservation};
+use crate::payments::HotelMethod;
+
+/// An invoice on its reservation. Amounts are in minor units.
+#[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
+pub struct Invoiced {
+    pub invoice: InvoiceReference,
+    /// The numbers of its lines on the folio, ascending.
+    pub lines: Vec<u32>,
+    pub total: i64,
+    /// The amount that was open when it was issued.
+    pub due: i64,
+    /// Whether its buyer has time to pay. Then its open amount is not asked of the guest.
+    pub is_on_account: bool,
+    /// The length of [`Reservation::payments`] when it was issued.
+    pub payments_before: u32,
+    pub credit_note: Option<InvoiceReference>,
+    /// Whether its recipient was removed.
+    pub is_anonymised: bool,
+    /// Whether another server has issued it, so that there is no document here.
+    pub is_imported: bool,
+}
+
+impl Reservation {
+    /// The invoices that no credit note has cancelled.
+    pub fn valid_invoices(&self) -> impl Iterator<Item = &Invoiced> {
+        self.invoices.iter().filter(|invoiced| invoiced.credit_note.is_none())
+    }
+
+    /// The charges that are on no valid invoice, with their numbers. A charge that was reversed before it was invoiced is left out.
+    pub fn lines_to_invoice(&self) -> Vec<(u32, &FolioLine)> {
+        let invoiced: BTreeSet<u32> =
+            self.valid_invoices().flat_map(|one| one.lines.iter().copied()).collect();
+        let mut lines: Vec<_> = (1..).zip(&self.folio.lines).collect();
+        lines
+            .retain(|(number, line)| line.item.is_charge() && line.amount != 0 && !invoiced.contains(number));
+        let pairs = lines.iter().filter_map(|(number, line)| Some([*number, line.reverses?]));
+        let void: BTreeSet<u32> =
+            pairs.filter(|[_, reversed]| !invoiced.contains(reversed)).flatten().collect();
+        lines.retain(|(number, _)| !void.contains(number));
+        lines
+    }
+
+    /// The valid invoices with their open amounts. A payment settles the invoice that it names, and a bank transfer the one with
+    /// exactly its amount. Other payments cover the charges without an invoice first, and the invoices on account last.
+    pub fn open_invoices(&self) -> Vec<(&Invoiced, i64)> {
+        let mut open: Vec<_> = self.valid_invoices().map(|invoiced| (invoiced, invoiced.due)).collect();
+        if open.is_empty() {
+            return open;
+        }
+        // Nobody owes a charge that was reversed after it was invoiced.
+        for (_, line) in self.lines_to_invoice() {
+            let has_original =
+                |one: &Invoiced| line.reverses.is_some_and(|number| one.lines.contains(&number));
+            if let Some((_, amount)) = open.iter_mut().find(|(one, _)| has_original(one)) {
+                *amount += line.amount;
+            }
+        }
+        open.iter_mut().for_each(|(one, amount)| *amount = (*amount).min(one.due).max(0));
+        for (index, payment) in (0..).zip(&self.payments).filter(|(_, payment)| payment.is_accepted) {
+            let paid = payment.captured - payment.given_back();
+            let is_meant = |(one, amount): &&mut (&Invoiced, i64)| match payment.invoice {
+                Some(named) => one.invoice.id == named,
+                None => {
+                    payment.method == Some(HotelMethod::BankTransfer)
+                        && one.payments_before <= index
+                        && *amount == paid
+                }
+            };
+            if let Some((_, amount)) = open.iter_mut().find(is_meant) {
+                *amount = (*amount - paid).max(0);
+            }
+        }
+        let mut excess = open.iter().map(|(_, amount)| amount).sum::<i64>() - self.totals().due;
+        for on_account in [false, true] {
+            for (_, amount) in open.iter_mut().filter(|(one, _)| one.is_on_account == on_account) {
+                let part = excess.clamp(0, *amount);
+                (*amount, excess) = (*amount - part, excess - part);
+            }
+        }
+        open
+    }
+
+    /// The part of the balance that the buyers of invoices pay later.
+    pub fn due_on_account(&self) -> i64 {
+        self.open_invoices()
+            .into_iter()
+            .filter(|(invoiced, _)| invoiced.is_on_account)
+            .map(|(_, open)| open)
+            .sum()
+    }
+
+    /// The part of the balance that the guest pays.
+    pub fn due_from_guest(&self) -> i64 {
+        self.totals().due - self.due_on_account()
+    }
+
+    /// The least and the most that a new invoice with this total can state as paid.
+    pub fn paid_range(&self, total: i64) -> (i64, i64) {
+        let (totals, invoices) = (self.totals(), self.open_invoices());
+        let open: i64 = invoices.iter().map(|(_, open)| open).sum();
+        let settled = invoices.iter().map(|(invoiced, _)| invoiced.total).sum::<i64>() - open;
+        let most = (totals.paid - settled).clamp(0, total.max(0));
+        ((total - (totals.due - open)).clamp(0, most), most)
+    }
+
+    /// The part of some charges that is paid: the stay as far as it is, and the charges that are due at the hotel as far as they are.
+    pub fn paid_of_lines(&self, lines: &[&FolioLine]) -> i64 {
+        let sum = |wanted: fn(&FolioItem) -> bool| -> i64 {
+            lines.iter().filter(|line| wanted(&line.item)).map(|line| line.amount).sum()
+        };
+        let (total, at_hotel, totals) = (sum(|_| true), sum(FolioItem::is_due_at_hotel), self.totals());
+        let due =
+            (total - at_hotel).min(totals.due_for_stay) + at_hotel.min(totals.due - totals.due_for_stay);
+        let (least, most) = self.paid_range(total);
+        (total - due).clamp(least, most)
+    }
+}

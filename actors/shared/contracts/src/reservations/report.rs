@@ -1,0 +1,195 @@
+//! Reports, and the night audit. Amounts are in minor units of the hotel's currency.
+
+use domain::{Date, HotelId, ReservationId, RoomTypeId, TaxAmount};
+use protocol::{Request, Route};
+use serde::{Deserialize, Serialize};
+
+use super::Nights;
+use super::list::STAFF;
+use crate::payments::HotelMethod;
+
+/// The days over which [`Performance::pick_up`] is counted.
+pub const PICK_UP_DAYS: i64 = 7;
+
+/// Reads the figures of a period, and those of the same dates a year before.
+#[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize, Request)]
+#[request(reply = Comparison, route = Route::Slot(self.hotel.slot()), access = STAFF)]
+pub struct GetReport {
+    pub hotel: HotelId,
+    /// At most [`CALENDAR_NIGHTS_MAX`](super::CALENDAR_NIGHTS_MAX).
+    pub nights: Nights,
+}
+
+/// The reply to [`GetReport`].
+#[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
+pub struct Comparison {
+    pub period: Report,
+    pub last_year: Report,
+}
+
+/// The figures of a period. A night counts on its date, whether it is over or only booked. Any other folio line counts on the
+/// business date of its posting, or on the day of departure if it was posted later.
+#[derive(Debug, Clone, Default, PartialEq, Eq, Serialize, Deserialize)]
+pub struct Report {
+    /// One for each date.
+    pub days: Vec<ReportDay>,
+    /// By revenue, the highest first.
+    pub sources: Vec<SourceFigures>,
+    /// By tax and rate, with the revenue on which each is due. Without tourist taxes.
+    pub taxes: Vec<TaxAmount>,
+    /// The revenue that has no tax.
+    pub untaxed_revenue: i64,
+    pub tourist_taxes: Vec<TaxAmount>,
+    pub payments: Vec<PaymentFigures>,
+    /// By nights, the most first.
+    pub countries: Vec<CountryFigures>,
+    /// The amount that is still due for stays that ended in the period.
+    pub open_balance: i64,
+}
+
+/// The figures of a date, or their sums.
+#[derive(Debug, Clone, Copy, Default, PartialEq, Eq, Serialize, Deserialize)]
+pub struct Performance {
+    /// The inventory, without rooms that are out of order.
+    pub rooms_available: i64,
+    /// Without holds, cancellations and no-shows.
+    pub rooms_sold: i64,
+    /// Without taxes, and before discounts on the folio.
+    pub room_revenue: i64,
+    /// Extras, incidentals and fees, less discounts. Without taxes.
+    pub other_revenue: i64,
+    /// The room nights that were booked in the last [`PICK_UP_DAYS`] days, less those that were cancelled.
+    pub pick_up: i64,
+}
+
+/// A date of a report.
+pub type ReportDay = (Date, Performance);
+
+/// The room nights of one [source](super::Source::name).
+#[derive(Debug, Clone, Default, PartialEq, Eq, Serialize, Deserialize)]
+pub struct SourceFigures {
+    pub name: String,
+    pub rooms_sold: i64,
+    pub room_revenue: i64,
+    /// A reservation's commission counts on its check-in date.
+    pub commission: i64,
+}
+
+/// The money that came in one way.
+#[derive(Debug, Clone, Copy, PartialEq, Eq, Serialize, Deserialize)]
+pub struct PaymentFigures {
+    pub method: PaymentKind,
+    pub received: i64,
+    pub refunded: i64,
+}
+
+/// The ways in which money comes in.
+#[derive(Debug, Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Serialize, Deserialize)]
+pub enum PaymentKind {
+    /// By card, at the bank.
+    Online,
+    AtHotel(HotelMethod),
+    /// [`FolioItem::PaidElsewhere`](super::FolioItem::PaidElsewhere).
+    Elsewhere,
+}
+
+/// The guests from one country.
+#[derive(Debug, Clone, Default, PartialEq, Eq, Serialize, Deserialize)]
+pub struct CountryFigures {
+    /// ISO 3166-1 alpha-2; `None` if it is not known.
+    pub country: Option<String>,
+    /// People whose first night is in the period.
+    pub arrivals: i64,
+    /// One for each person and night.
+    pub guest_nights: i64,
+}
+
+impl Performance {
+    /// The share of the available rooms that is sold, in thousandths.
+    pub fn occupancy_permille(self) -> i64 {
+        ratio(self.rooms_sold * 1_000, self.rooms_available)
+    }
+
+    /// The average daily rate: the room revenue for each room sold.
+    pub fn adr(self) -> i64 {
+        ratio(self.room_revenue, self.rooms_sold)
+    }
+
+    /// The room revenue for each available room.
+    pub fn revpar(self) -> i64 {
+        ratio(self.room_revenue, self.rooms_available)
+    }
+
+    /// The sums of some days.
+    pub fn sum(days: &[ReportDay]) -> Self {
+        let sum = |of: fn(&Self) -> i64| days.iter().map(|(_, day)| of(day)).fold(0, i64::saturating_add);
+        Self {
+            rooms_available: sum(|day| day.rooms_available),
+            rooms_sold: sum(|day| day.rooms_sold),
+            room_revenue: sum(|day| day.room_revenue),
+            other_revenue: sum(|day| day.other_revenue),
+            pick_up: sum(|day| day.pick_up),
+        }
+    }
+}
+
+/// Rounded half up; 0 if there is nothing to divide by.
+fn ratio(amount: i64, count: i64) -> i64 {
+    if count > 0 { amount.saturating_add(count / 2).div_euclid(count) } else { 0 }
+}
+
+impl PaymentKind {
+    /// The name in REST responses.
+    pub const fn as_str(self) -> &'static str {
+        match self {
+            Self::Online => "card",
+            Self::AtHotel(method) => method.as_str(),
+            Self::Elsewhere => "paid_elsewhere",
+        }
+    }
+}
+
+/// Reads the decisions that the past business days have left to staff. A day ends by itself, at the time that the hotel has set.
+#[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize, Request)]
+#[request(reply = NightAudit, route = Route::Slot(self.hotel.slot()), access = STAFF)]
+pub struct GetNightAudit {
+    pub hotel: HotelId,
+}
+
+/// The reply to [`GetNightAudit`].
+#[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
+pub struct NightAudit {
+    /// The present business date.
+    pub today: Date,
+    /// By kind.
+    pub tasks: Vec<(AuditTask, ReservationId)>,
+    /// By night, from today on.
+    pub overbookings: Vec<Overbooking>,
+    /// The room and the portal of each feed that [is stale](super::Feed::is_stale).
+    pub stale_feeds: Vec<(domain::RoomId, String)>,
+}
+
+/// A decision about a reservation.
+#[derive(Debug, Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Serialize, Deserialize)]
+pub enum AuditTask {
+    /// The guest is neither checked in nor a no-show.
+    OverdueArrival,
+    OverdueDeparture,
+    /// A stay has no numbered room for tonight or tomorrow.
+    NoRoom,
+    /// [`DayList::PaymentRequested`](super::DayList::PaymentRequested).
+    PaymentRequested,
+    /// [`DayList::OpenBalance`](super::DayList::OpenBalance).
+    OpenBalance,
+    /// The portal has cancelled the stay of a guest who is checked in.
+    CancelledAtPortal,
+}
+
+/// A night on which more rooms of a type are taken than exist.
+#[derive(Debug, Clone, Copy, PartialEq, Eq, Serialize, Deserialize)]
+pub struct Overbooking {
+    pub night: Date,
+    pub room_type: RoomTypeId,
+    /// The number of rooms that are missing.
+    pub rooms: u32,
+}

@@ -1,0 +1,173 @@
+//! Numbered rooms: their condition, and the periods in which they are out of order.
+
+use domain::{Date, HotelId, RoomId, RoomTypeId};
+use protocol::{Request, Route, Timestamp};
+use serde::{Deserialize, Serialize};
+
+use super::Nights;
+use super::list::STAFF;
+
+/// The longest room number, in characters.
+pub const ROOM_NUMBER_CHARS_MAX: usize = 20;
+/// The most numbered rooms of a hotel.
+pub const NUMBERED_ROOMS_MAX: usize = 2_000;
+/// The longest reason for a period out of order or an overridden restriction, in characters.
+pub const REASON_CHARS_MAX: usize = 200;
+
+/// A numbered room. The inventory is that of its room type, however many rooms have a number.
+#[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
+pub struct Room {
+    /// Contains the hotel's slot.
+    pub id: RoomId,
+    pub hotel: HotelId,
+    /// Grows when its number or its type changes.
+    pub version: u32,
+    /// As on the door: `12`, `Garden`. Unique in the hotel.
+    pub number: String,
+    pub room_type: RoomTypeId,
+    /// As it was last set. A night in the room makes it dirty too: see [`RoomStatus::condition`].
+    pub condition: Condition,
+    pub condition_set: Signature,
+    /// In the order of time, without overlap.
+    pub outages: Vec<Outage>,
+    /// How often the secret address of its calendar feed was replaced.
+    pub feed_keys_replaced: u32,
+}
+
+/// The housekeeping state of a room. Stored: variants are only appended.
+#[derive(Debug, Clone, Copy, PartialEq, Eq, Serialize, Deserialize)]
+pub enum Condition {
+    Dirty,
+    Clean,
+    Inspected,
+}
+
+impl Condition {
+    pub const ALL: [Self; 3] = [Self::Dirty, Self::Clean, Self::Inspected];
+
+    /// The name in REST responses and on pages.
+    pub const fn as_str(self) -> &'static str {
+        match self {
+            Self::Dirty => "dirty",
+            Self::Clean => "clean",
+            Self::Inspected => "inspected",
+        }
+    }
+}
+
+/// The author and the time of a change.
+#[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
+pub struct Signature {
+    /// A user or a client.
+    pub by: String,
+    /// By the hotel's clock.
+    pub at: Timestamp,
+    /// The business date.
+    pub date: Date,
+}
+
+/// A period in which a room is out of order. Each of its nights takes one room of the inventory.
+#[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
+pub struct Outage {
+    pub nights: Nights,
+    pub reason: String,
+    pub signature: Signature,
+}
+
+impl Room {
+    /// The period out of order that includes a night.
+    pub fn outage_on(&self, night: Date) -> Option<&Outage> {
+        self.outages.iter().find(|outage| outage.nights.contains(night))
+    }
+
+    /// Sorts `9` before `10`, and `A2` before `A10`.
+    pub fn sort_key(&self) -> (String, u64, String) {
+        let digits = self.number.trim_start_matches(|letter: char| !letter.is_ascii_digit());
+        let suffix = digits.trim_start_matches(|letter: char| letter.is_ascii_digit());
+        let prefix = &self.number[..self.number.len() - digits.len()];
+        (prefix.to_owned(), digits[..digits.len() - suffix.len()].parse().unwrap_or(0), self.number.clone())
+    }
+}
+
+/// A room on the hotel's business date. It has no data about guests.
+#[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
+pub struct RoomStatus {
+    pub room: Room,
+    /// Dirty if somebody has slept there since it was last set.
+    pub condition: Condition,
+    /// Whether guests are checked in to it.
+    pub is_occupied: bool,
+    /// Whether last night's guests leave the room today, or have left it.
+    pub has_departure: bool,
+    /// Whether tonight is the first night of its guests in the room.
+    pub has_arrival: bool,
+    /// Whether last night's guests stay tonight too.
+    pub has_stayover: bool,
+    pub is_out_of_order: bool,
+}
+
+/// Reads the numbered rooms of a hotel, by number.
+#[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize, Request)]
+#[request(reply = Vec<RoomStatus>, route = Route::Slot(self.hotel.slot()), access = STAFF)]
+pub struct ListRooms {
+    pub hotel: HotelId,
+}
+
+/// Adds rooms, all or none, and gives them to the stays that have none.
+#[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize, Request)]
+#[request(reply = Vec<Room>, route = Route::Slot(self.hotel.slot()), access = STAFF)]
+pub struct AddRooms {
+    pub hotel: HotelId,
+    /// The number and the type of each.
+    pub rooms: Vec<(String, RoomTypeId)>,
+}
+
+/// Renames a room or corrects its type. A room changes its type like one that is [removed](RemoveRoom) and added.
+#[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize, Request)]
+#[request(reply = Room, route = Route::Slot(self.hotel.slot()), access = STAFF)]
+pub struct UpdateRoom {
+    pub hotel: HotelId,
+    pub room: RoomId,
+    /// The version that the room must have.
+    pub expect: Option<u32>,
+    pub number: Option<String>,
+    pub room_type: Option<RoomTypeId>,
+}
+
+/// Removes a room. Its stays get other rooms. Refused if guests are in it, or staff has chosen it for a stay that is not over.
+#[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize, Request)]
+#[request(reply = (), route = Route::Slot(self.hotel.slot()), access = STAFF)]
+pub struct RemoveRoom {
+    pub hotel: HotelId,
+    pub room: RoomId,
+}
+
+/// Housekeeping: marks a room as dirty, clean or inspected.
+#[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize, Request)]
+#[request(reply = Room, route = Route::Slot(self.hotel.slot()), access = STAFF)]
+pub struct SetCondition {
+    pub hotel: HotelId,
+    pub room: RoomId,
+    pub condition: Condition,
+}
+
+/// Takes a room out of order. Its stays get other rooms. Refused if that oversells a night, if guests are in it, or if staff has
+/// chosen it for a stay.
+#[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize, Request)]
+#[request(reply = Room, route = Route::Slot(self.hotel.slot()), access = STAFF)]
+pub struct AddOutage {
+    pub hotel: HotelId,
+    pub room: RoomId,
+    pub nights: Nights,
+    pub reason: String,
+}
+
+/// Returns a room to service. Nights that are over stay out of order.
+#[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize, Request)]
+#[request(reply = Room, route = Route::Slot(self.hotel.slot()), access = STAFF)]
+pub struct EndOutage {
+    pub hotel: HotelId,
+    pub room: RoomId,
+    /// The first night of the period.
+    pub from: Date,
+}

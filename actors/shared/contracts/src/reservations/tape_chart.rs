@@ -1,0 +1,108 @@
+//! The stays in numbered rooms: the tape chart, and moves between rooms.
+
+use domain::{Date, HotelId, ReservationId, RoomId, RoomTypeId};
+use protocol::{Request, Route};
+use serde::{Deserialize, Serialize};
+
+use super::list::STAFF;
+use super::{Condition, Nights, Reservation, RoomStatus, Status};
+
+/// The most nights of a tape chart.
+pub const CHART_NIGHTS_MAX: i32 = 62;
+
+/// Reads the rooms of a hotel with their stays.
+#[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize, Request)]
+#[request(reply = TapeChart, route = Route::Slot(self.hotel.slot()), access = STAFF)]
+pub struct GetTapeChart {
+    pub hotel: HotelId,
+    pub nights: Nights,
+}
+
+/// The reply to [`GetTapeChart`].
+#[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
+pub struct TapeChart {
+    /// See [`GetChartRevision`].
+    pub revision: u64,
+    /// By number.
+    pub rooms: Vec<RoomStatus>,
+    /// By their first night.
+    pub bars: Vec<Bar>,
+}
+
+/// Consecutive nights of a confirmed stay in one room.
+#[derive(Clone, PartialEq, Eq, Serialize, Deserialize)]
+pub struct Bar {
+    pub reservation: ReservationId,
+    /// The version of the reservation.
+    pub version: u32,
+    /// The number of the stay.
+    pub stay: u16,
+    pub status: Status,
+    pub guest_name: String,
+    /// The type whose inventory it takes.
+    pub room_type: RoomTypeId,
+    /// `None` if no room is free for all its nights.
+    pub room: Option<RoomId>,
+    /// They can reach beyond the chart.
+    pub nights: Nights,
+    pub is_locked: bool,
+    /// Whether the reservation has an amount to pay.
+    pub has_balance: bool,
+}
+
+impl std::fmt::Debug for Bar {
+    // Personal data is never logged.
+    fn fmt(&self, f: &mut std::fmt::Formatter<'_>) -> std::fmt::Result {
+        f.debug_struct("Bar").field("reservation", &self.reservation).finish_non_exhaustive()
+    }
+}
+
+/// Reads a number that grows whenever the tape chart of a hotel changes. It is 0 until the hotel has a numbered room.
+#[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize, Request)]
+#[request(reply = u64, route = Route::Slot(self.hotel.slot()), access = STAFF)]
+pub struct GetChartRevision {
+    pub hotel: HotelId,
+}
+
+/// Puts a stay into a room, and locks it there. A room of another type is an upgrade at the same price.
+#[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize, Request)]
+#[request(reply = Reservation, route = Route::Slot(self.reservation.slot()), access = STAFF)]
+pub struct AssignRoom {
+    pub reservation: ReservationId,
+    /// The version that the reservation must have.
+    pub expect: Option<u32>,
+    /// The number of the stay.
+    pub stay: u16,
+    /// `None` unlocks the stay and ends its upgrade: it gets a room automatically.
+    pub room: Option<RoomId>,
+    /// The first night in this room. `None`: the first that is not over.
+    pub from: Option<Date>,
+}
+
+/// A reason to hesitate before a check-in.
+#[derive(Debug, Clone, Copy, PartialEq, Eq)]
+pub enum RoomWarning<'a> {
+    /// The hotel has numbered rooms, and a stay has none.
+    NoRoom,
+    /// The previous guests of the room with this number have not checked out.
+    Occupied(&'a str),
+    Dirty(&'a str),
+}
+
+impl Reservation {
+    /// The warnings about the rooms of the guests who arrive first. `rooms` are those of the hotel.
+    pub fn room_warnings<'a>(&self, rooms: &'a [RoomStatus]) -> Vec<RoomWarning<'a>> {
+        let night = self.dates().check_in();
+        let is_numbered = |room_type| rooms.iter().any(|status| status.room.room_type == room_type);
+        let nights = self.nights_on(night).filter(|night| is_numbered(night.occupied_type()));
+        let warnings =
+            nights.filter_map(|night| match rooms.iter().find(|status| Some(status.room.id) == night.room) {
+                None => Some(RoomWarning::NoRoom),
+                Some(status) if status.is_occupied => Some(RoomWarning::Occupied(&status.room.number)),
+                Some(status) => {
+                    (status.condition == Condition::Dirty).then_some(RoomWarning::Dirty(&status.room.number))
+                }
+            });
+        warnings.collect()
+    }
+}

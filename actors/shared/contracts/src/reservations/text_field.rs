@@ -1,0 +1,65 @@
+//! Fields with one line of text, and their check.
+
+use serde::{Deserialize, Serialize};
+
+use super::InvalidField;
+
+/// A field of [`InvalidField::Line`]. Stored: variants are only appended.
+#[derive(Debug, Clone, Copy, PartialEq, Eq, Serialize, Deserialize)]
+pub enum TextField {
+    BuyerName,
+    BuyerStreet,
+    BuyerPostcode,
+    BuyerCity,
+    BuyerCountry,
+    BuyerVatId,
+    BuyerReference,
+    Guests,
+    Street,
+    Postcode,
+    City,
+    Country,
+    Channel,
+    Url,
+}
+
+impl TextField {
+    pub(super) const fn pointer(self) -> &'static str {
+        match self {
+            Self::BuyerName => "buyer/name",
+            Self::BuyerStreet => "buyer/address",
+            Self::BuyerPostcode => "buyer/postcode",
+            Self::BuyerCity => "buyer/city",
+            Self::BuyerCountry => "buyer/country",
+            Self::BuyerVatId => "buyer/vat_id",
+            Self::BuyerReference => "buyer/reference",
+            Self::Guests => "guests",
+            Self::Street => "address",
+            Self::Postcode => "postcode",
+            Self::City => "city",
+            Self::Country => "country",
+            Self::Channel => "channel",
+            Self::Url => "url",
+        }
+    }
+
+    /// Refuses a text that is blank, too long, or not one line.
+    ///
+    /// # Errors
+    /// [`InvalidField::Line`].
+    pub fn check(self, text: &str, chars_max: usize) -> Result<(), InvalidField> {
+        let is_valid = !domain::text::is_blank(text)
+            && text.chars().count() <= chars_max
+            && !text.contains(char::is_control);
+        is_valid.then_some(()).ok_or(InvalidField::Line { of: self, chars_max: chars_max as u32 })
+    }
+
+    /// Refuses a text that is not two capitals.
+    ///
+    /// # Errors
+    /// [`InvalidField::CountryOf`].
+    pub fn check_country(self, code: &str) -> Result<(), InvalidField> {
+        let is_valid = code.len() == 2 && code.bytes().all(|letter| letter.is_ascii_uppercase());
+        is_valid.then_some(()).ok_or(InvalidField::CountryOf { of: self })
+    }
+}

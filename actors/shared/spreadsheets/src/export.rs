@@ -1,0 +1,64 @@
+//! The reservations of an export as a table, with the columns of an import and one row for each room.
+
+use std::io::Write;
+
+use domain::Currency;
+use serde_json::Value;
+
+use crate::report::{decimal, harmless};
+use crate::{COLUMNS, minor_digits};
+
+/// A table that is being written.
+#[derive(Debug)]
+pub struct Rows<W: Write> {
+    writer: csv::Writer<W>,
+    currency: Currency,
+}
+
+impl<W: Write> Rows<W> {
+    /// Writes the headings.
+    ///
+    /// # Errors
+    /// If the file cannot be written.
+    pub fn new(file: W, currency: Currency) -> csv::Result<Self> {
+        let mut writer = csv::Writer::from_writer(file);
+        writer.write_record(COLUMNS.map(|column| column.name))?;
+        Ok(Self { writer, currency })
+    }
+
+    /// Writes a `ReservationRecord` of the REST API. Its payments count for its rooms in turn; its other charges are left out.
+    ///
+    /// # Errors
+    /// If the file cannot be written.
+    pub fn add(&mut self, record: &Value) -> csv::Result<()> {
+        let list = |value: &'_ Value| value.as_array().cloned().unwrap_or_default();
+        let text = |value: &Value| harmless(value.as_str().unwrap_or_default());
+        let mut unshared: i64 =
+            list(&record["payments"]).iter().filter_map(|payment| payment["amount"].as_i64()).sum();
+        for (index, stay) in list(&record["stays"]).iter().enumerate() {
+            let total = stay["total"].as_i64().unwrap_or(0);
+            let paid = unshared.clamp(0, total.max(0));
+            unshared -= paid;
+            self.writer.write_record(COLUMNS.map(|column| match column.name {
+                "reference" if index > 0 => format!("{}/room-{}", text(&record["reference"]), index + 1),
+                "reference" | "status" | "source" => text(&record[column.name]),
+                "name" if stay["guest_name"].is_string() => text(&stay["guest_name"]),
+                "name" | "email" | "country" => text(&record["guest"][column.name]),
+                // Digits, which are no formula that does harm.
+                "phone" => record["guest"]["phone"].as_str().unwrap_or_default().to_owned(),
+                "adults" => stay["adults"].to_string(),
+                "children" => list(&stay["children"]).len().to_string(),
+                "total" => decimal(total, minor_digits(self.currency)),
+                "paid" => decimal(paid, minor_digits(self.currency)),
+                name => text(&stay[name]),
+            }))?;
+        }
+        Ok(())
+    }
+
+    /// # Errors
+    /// If the file cannot be written.
+    pub fn finish(mut self) -> std::io::Result<()> {
+        self.writer.flush()
+    }
+}

@@ -1,0 +1,20 @@
+//! Spreadsheets that hotels bring and take: the import and export of reservations, and reports. The REST API, the front desk and the command
+//! line share them.
+//!
+//! Invariant: a file with an error imports nothing.
+//!
+//! Deliberately absent: business rules. `reservations` checks each row again, and counts the reports.
+
+pub mod export;
+pub mod import;
+pub mod report;
+mod row;
+mod sheet;
+
+pub use row::{COLUMNS, Column};
+pub use sheet::{LineError, Mapping, Sheet};
+
+/// The number of decimals of a currency.
+pub fn minor_digits(currency: domain::Currency) -> u32 {
+    render::minor_digits(currency.code()).unwrap_or(2)
+}

@@ -1,0 +1,35 @@
+# Invoices and their settings.
+
+desk-14-by-default = Standard: 14
+desk-all-charges-of-booking = Alle Leistungen dieser Buchung sind abgerechnet.
+desk-amount-due-by-date = { $amount } fällig bis { $date }
+desk-amount-overdue = { $amount } überfällig
+desk-anonymised = Anonymisiert
+desk-bic = BIC
+desk-by-default-nights-count = Standardmäßig gelten Übernachtungen so weit als bezahlt wie der Aufenthalt.
+desk-cancelled-by-number = Storniert durch { $number }
+desk-cancels-number = Storniert { $number }
+desk-charges = Leistungen
+desk-company-or-person = Firma oder Person
+desk-days-to-pay-rest = Zahlungsziel für den Rest, in Tagen
+desk-iban = IBAN
+desk-if-not-hotel-name = Falls er vom Namen des Hotels abweicht
+desk-inv-by-default = Standard: INV-
+desk-invoice-cannot-changed-only = Eine Rechnung lässt sich nicht ändern, nur mit einer Stornorechnung aufheben.
+desk-invoice-to = Rechnungsempfänger
+desk-invoices-also-hotel-address = Rechnungen tragen auch die Anschrift und das Logo des Hotels. Bereits ausgestellte ändern sich nicht.
+desk-invoices-and-credit-notes = Rechnungen und Stornorechnungen
+desk-issue-invoice = Rechnung ausstellen
+desk-no-invoice-open = Keine Rechnung ist offen.
+desk-no-invoices-yet-open = Noch keine Rechnungen. Öffnen Sie eine Buchung, um eine zu erstellen.
+desk-older-invoices = Ältere Rechnungen
+desk-only-before-first-invoice = Nur vor der ersten Rechnung
+desk-order-number = Bestellnummer
+desk-paid-for-booking = Für diese Buchung bisher bezahlt: { $paid }
+desk-part-paid = Bereits bezahlter Teil
+desk-show-all = Alle anzeigen
+desk-show-only-open-invoices = Nur offene Rechnungen anzeigen
+desk-such-as-entry = Etwa Handelsregistereintrag und Geschäftsführung
+desk-to-split-bill-untick = Um die Rechnung aufzuteilen, wählen Sie die Leistungen ab, die jemand anderes bezahlt.
+desk-vat-id-or-tax = USt-IdNr. oder Steuernummer
+desk-with-0-guest-pays = Bei 0 zahlt der Gast beim Check-out.

@@ -1,0 +1,35 @@
+# Reports and the night audit.
+
+desk-bookings-ended-record-their = Diese Buchungen sind beendet. Erfassen Sie die Zahlung, senden Sie einen Link oder erlassen Sie den Betrag.
+desk-business-day-of-closed = Der Geschäftstag { $closed } wurde um { $day_end } automatisch abgeschlossen.
+desk-calendars-cannot-read = Nicht lesbare Kalender
+desk-check-guests = Checken Sie diese Gäste ein oder erfassen Sie einen No-Show.
+desk-check-guests-out = Checken Sie diese Gäste aus oder verlängern Sie ihren Aufenthalt.
+desk-check-portals-for-new = Sehen Sie auf diesen Portalen nach neuen Buchungen. Die Hotelleitung findet den Grund auf der Seite des Zimmers.
+desk-csv = CSV
+desk-csv-by-day = CSV nach Tagen
+desk-dashed-last-year = gestrichelt: Vorjahr
+desk-first-count-shown = Die ersten { $count } werden angezeigt.
+desk-last-month = Letzter Monat
+desk-last-year-value = Vorjahr { $value }
+desk-next-30-days = Nächste 30 Tage
+desk-night-audit = Tagesabschluss
+desk-no-single-room-free = Für diese Aufenthalte ist kein Zimmer durchgehend frei. Verschieben Sie sie im Zimmerplan.
+desk-nothing-needs-decision = Es steht keine Entscheidung an.
+desk-occupancy = Auslastung
+desk-open-balances = Offene Posten
+desk-overbooked-nights = Überbuchte Nächte
+desk-pdf = PDF
+desk-revenue-without-taxes-nights = Umsätze sind netto. Künftige Nächte zählen so, wie sie gebucht sind.
+desk-revpar = RevPAR
+desk-room-revenue = Logisumsatz
+desk-room-type-rooms-too = { $room_type }: { $rooms } zu wenig
+desk-see-report = Zum Tagesbericht
+desk-this-month = Dieser Monat
+desk-this-year = Dieses Jahr
+desk-title-last-table-figures = { $title }: Die Zahlen stehen in der letzten Tabelle
+desk-upgrade-guest-to-free = Geben Sie einem Gast ein Upgrade in eine freie Kategorie, oder bringen Sie ihn in einem anderen Hotel unter und stornieren Sie.
+desk-without-room = Ohne Zimmer
+desk-adr = ADR
+desk-cancelled-at-portal = Im Portal storniert
+desk-cancelled-at-portal-hint = Diese Gäste sind eingecheckt, ihr Aufenthalt bleibt also bestehen. Fragen Sie beim Portal nach und klären Sie mit den Gästen, wer bezahlt.

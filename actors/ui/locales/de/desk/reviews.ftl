@@ -1,0 +1,19 @@
+# Reviews.
+
+desk-earlier-reviews = Ältere Bewertungen
+desk-enter-why = bitte prüfen Sie die Eingabe ({ $why })
+desk-hotel-reply = Antwort des Hotels
+desk-later-reviews = Neuere Bewertungen
+desk-no-reviews-to-check = Keine Bewertungen zu prüfen.
+desk-publish = Veröffentlichen
+desk-publish-any-review-describes = Veröffentlichen Sie jede Bewertung, die einen Aufenthalt beschreibt, ob gut oder schlecht. Lehnen Sie Beleidigungen, Werbung und personenbezogene Daten Dritter ab.
+desk-reject = Ablehnen
+desk-reply-on-hotel-page = Die Antwort steht auf der Seite des Hotels.
+desk-reply-removed = Die Antwort wurde entfernt.
+desk-review-no-longer-published = Diese Bewertung ist nicht mehr veröffentlicht.
+desk-review-published = Die Bewertung wurde veröffentlicht.
+desk-review-rejected-guest-sees = Die Bewertung wurde abgelehnt. Der Gast sieht die Begründung.
+desk-reviews-to-check = Zu prüfende Bewertungen
+desk-save-reply = Antwort speichern
+desk-shown-publicly-below-review = Sie erscheint öffentlich unter der Bewertung. Leeren Sie das Feld, um sie zu entfernen.
+desk-there-no-reviews-yet = Es gibt noch keine Bewertungen. Gäste können nach dem Check-out eine schreiben.

@@ -1,0 +1,35 @@
+# Invoices and their settings.
+
+desk-14-by-default = 14 by default
+desk-all-charges-of-booking = All charges of this booking are on an invoice.
+desk-amount-due-by-date = { $amount } due by { $date }
+desk-amount-overdue = { $amount } overdue
+desk-anonymised = Anonymised
+desk-bic = BIC
+desk-by-default-nights-count = By default, nights count as paid as far as the stay is.
+desk-cancelled-by-number = Cancelled by { $number }
+desk-cancels-number = Cancels { $number }
+desk-charges = Charges
+desk-company-or-person = Company or person
+desk-days-to-pay-rest = Days to pay the rest
+desk-iban = IBAN
+desk-if-not-hotel-name = If it is not the hotel’s name
+desk-inv-by-default = INV- by default
+desk-invoice-cannot-changed-only = An invoice cannot be changed, only cancelled with a credit note.
+desk-invoice-to = Invoice to
+desk-invoices-also-hotel-address = Invoices also have the hotel’s address and logo. Those that are issued do not change.
+desk-invoices-and-credit-notes = Invoices and credit notes
+desk-issue-invoice = Issue the invoice
+desk-no-invoice-open = No invoice is open.
+desk-no-invoices-yet-open = No invoices yet. Open a booking to write one.
+desk-older-invoices = Older invoices
+desk-only-before-first-invoice = Only before the first invoice
+desk-order-number = Order number
+desk-paid-for-booking = Paid for this booking so far: { $paid }
+desk-part-paid = Part that is paid
+desk-show-all = Show all
+desk-show-only-open-invoices = Show only open invoices
+desk-such-as-entry = Such as the entry in the trade register and the directors
+desk-to-split-bill-untick = To split the bill, untick the charges that somebody else pays.
+desk-vat-id-or-tax = VAT ID or tax number
+desk-with-0-guest-pays = With 0, the guest pays at check-out.

@@ -1,0 +1,35 @@
+# Reports and the night audit.
+
+desk-bookings-ended-record-their = These bookings have ended. Record their payment, send a link, or waive the amount.
+desk-business-day-of-closed = The business day of { $closed } ended by itself at { $day_end }.
+desk-calendars-cannot-read = Calendars that cannot be read
+desk-check-guests = Check these guests in, or record a no-show.
+desk-check-guests-out = Check these guests out, or extend their stays.
+desk-check-portals-for-new = Check these portals for new bookings. A manager can see the reason on the page of the room.
+desk-csv = CSV
+desk-csv-by-day = CSV by day
+desk-dashed-last-year = dashed: last year
+desk-first-count-shown = The first { $count } are shown.
+desk-last-month = Last month
+desk-last-year-value = Last year { $value }
+desk-next-30-days = Next 30 days
+desk-night-audit = Night audit
+desk-no-single-room-free = No single room is free for these stays. Move them in the tape chart.
+desk-nothing-needs-decision = Nothing needs a decision.
+desk-occupancy = Occupancy
+desk-open-balances = Open balances
+desk-overbooked-nights = Overbooked nights
+desk-pdf = PDF
+desk-revenue-without-taxes-nights = Revenue is without taxes. Nights that are not over yet count as they are booked.
+desk-revpar = RevPAR
+desk-room-revenue = Room revenue
+desk-room-type-rooms-too = { $room_type }: { $rooms } too few
+desk-see-report = See its report
+desk-this-month = This month
+desk-this-year = This year
+desk-title-last-table-figures = { $title }: the last table has these figures
+desk-upgrade-guest-to-free = Upgrade a guest to a free room of another type, or find them another hotel and cancel.
+desk-without-room = Without a room
+desk-adr = ADR
+desk-cancelled-at-portal = Cancelled at the portal
+desk-cancelled-at-portal-hint = These guests are checked in, so their stays stand. Ask the portal, and agree with the guests who pays.

@@ -1,0 +1,19 @@
+# Reviews.
+
+desk-earlier-reviews = Earlier reviews
+desk-enter-why = please enter { $why }
+desk-hotel-reply = Hotel’s reply
+desk-later-reviews = Later reviews
+desk-no-reviews-to-check = No reviews to check.
+desk-publish = Publish
+desk-publish-any-review-describes = Publish any review that describes a stay, good or bad. Reject insults, advertising and personal data of others.
+desk-reject = Reject
+desk-reply-on-hotel-page = The reply is on the hotel’s page.
+desk-reply-removed = The reply has been removed.
+desk-review-no-longer-published = This review is no longer published.
+desk-review-published = The review has been published.
+desk-review-rejected-guest-sees = The review has been rejected. The guest sees the reason.
+desk-reviews-to-check = Reviews to check
+desk-save-reply = Save reply
+desk-shown-publicly-below-review = It is shown publicly below the review. Leave it empty to remove it.
+desk-there-no-reviews-yet = There are no reviews yet. Guests can write one after they have checked out.

@@ -1,0 +1,63 @@
+//! The night audit: the decisions that the past business days have left.
+
+use contracts::HotelTask;
+use contracts::reservations::{AuditTask, GetNightAudit, GetReservation, Overbooking};
+use futures::future::try_join_all;
+use poem::web::Path;
+use poem::{Response, handler};
+use serde_json::json;
+
+use super::frame::{Desk, Section};
+use super::today;
+use crate::context::PageContext;
+use crate::error::PageError;
+use crate::format;
+use crate::text::text;
+
+/// The most reservations that are shown of one kind.
+const SHOWN_MAX: usize = 50;
+
+/// The kinds of tasks, with their titles and the decisions to take.
+const KINDS: [(AuditTask, &str, &str); 6] = [
+    (AuditTask::CancelledAtPortal, "desk-cancelled-at-portal", "desk-cancelled-at-portal-hint"),
+    (AuditTask::OverdueArrival, "desk-overdue-arrivals", "desk-check-guests"),
+    (AuditTask::OverdueDeparture, "desk-overdue-departures", "desk-check-guests-out"),
+    (AuditTask::NoRoom, "desk-without-room", "desk-no-single-room-free"),
+    (AuditTask::PaymentRequested, "desk-waiting-for-payment", "desk-guests-asked-to-pay"),
+    (AuditTask::OpenBalance, "desk-open-balances", "desk-bookings-ended-record-their"),
+];
+
+#[handler]
+pub(super) async fn show(mut context: PageContext, Path(hotel): Path<String>) -> Result<Response, PageError> {
+    let desk = Desk::open(&mut context, &hotel, HotelTask::Bookings).await?;
+    let client = &context.site.dependencies.client;
+    let audit = client.call(&desk.call, GetNightAudit { hotel: desk.hotel.id }).await?;
+    let mut lists = Vec::new();
+    for (kind, title, hint) in KINDS {
+        let ids: Vec<_> = audit.tasks.iter().filter(|(task, _)| *task == kind).map(|(_, id)| *id).collect();
+        let found = try_join_all(
+            ids.iter().take(SHOWN_MAX).map(|id| client.call(&desk.call, GetReservation { reservation: *id })),
+        )
+        .await?;
+        let rows: Vec<_> = found.iter().map(|one| today::row(&context, &desk, one)).collect();
+        lists.push(json!({ "title": text!(context.locale, title), "hint": text!(context.locale, hint), "count": ids.len(), "rows": rows }));
+    }
+    let overbooking = |Overbooking { night, room_type, rooms }: &Overbooking| {
+        json!({
+            "night": format::day(context.locale, *night), "room_type": desk.room_type_name(*room_type), "rooms": text!(context.locale, "rooms", rooms = *rooms),
+            "from": night.plus_days(-3).to_string(),
+        })
+    };
+    let rooms = if audit.stale_feeds.is_empty() { Vec::new() } else { desk.rooms(&context).await? };
+    let stale = audit.stale_feeds.iter().map(|(room, channel)| {
+        let number = rooms.iter().find(|status| status.room.id == *room).map(|status| &status.room.number);
+        json!({ "id": room.to_string(), "number": number, "channel": channel })
+    });
+    let view = json!({
+        "stale_feeds": stale.collect::<Vec<_>>(),
+        "closed": format::day(context.locale, audit.today.plus_days(-1)), "yesterday": audit.today.plus_days(-1).to_string(),
+        "day_end": desk.hotel.times.day_end.to_string(), "lists": lists, "is_clear": audit.tasks.is_empty() && audit.overbookings.is_empty() && audit.stale_feeds.is_empty(),
+        "overbookings": audit.overbookings.iter().map(overbooking).collect::<Vec<_>>(),
+    });
+    desk.page(&mut context, "desk/audit.html", Section::Today, "desk-night-audit", view)
+}

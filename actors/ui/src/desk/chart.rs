@@ -1,0 +1,195 @@
+//! The tape chart: rooms down, nights across, a bar for each stay.
+
+use contracts::HotelTask;
+use contracts::reservations::{
+    Bar, GetCalendar, GetChartRevision, GetTapeChart, Nights, Outage, RoomStatus, Status, TapeChart,
+};
+use domain::{Date, RoomType};
+use futures::future::try_join_all;
+use poem::http::header;
+use poem::web::Path;
+use poem::{Response, handler};
+use serde::Serialize;
+use serde_json::{Value, json};
+
+use super::frame::{Desk, Section, staff};
+use super::words;
+use crate::context::{Fields, PageContext};
+use crate::error::PageError;
+use crate::format;
+use crate::text::text;
+
+/// The numbers of nights to choose from.
+const WIDTHS: [i32; 3] = [7, 14, 31];
+
+/// A bar or a period out of order, after some empty nights.
+#[derive(Default, Serialize)]
+struct Cell<'a> {
+    gap: i32,
+    span: i32,
+    /// CSS classes.
+    kind: String,
+    text: &'a str,
+    /// For screen readers, and as a tooltip.
+    about: String,
+    /// Empty for a period out of order.
+    reservation: String,
+    stay: u16,
+    /// The first night and the day after the last, counted from the chart's first night.
+    nights: (i32, i32),
+}
+
+/// A row of the chart.
+#[derive(Serialize)]
+struct Lane<'a> {
+    cells: Vec<Cell<'a>>,
+    /// The empty nights after the last cell.
+    rest: i32,
+}
+
+#[handler]
+pub(super) async fn show(
+    mut context: PageContext,
+    Path(hotel): Path<String>,
+    fields: Fields,
+) -> Result<Response, PageError> {
+    let desk = Desk::open(&mut context, &hotel, HotelTask::Bookings).await?;
+    let days = WIDTHS.into_iter().find(|days| fields.get("days").parse() == Ok(*days)).unwrap_or(WIDTHS[1]);
+    let is_near = |from: &Date| from.0.abs_diff(desk.today.0) < 20 * 366;
+    let from = fields.get("from").parse().ok().filter(is_near).unwrap_or(desk.today.plus_days(-1));
+    let (nights, hotel, client) =
+        (Nights { from, to: from.plus_days(days - 1) }, desk.hotel.id, &context.site.dependencies.client);
+    let calendars = desk
+        .hotel
+        .room_types
+        .iter()
+        .map(|room_type| client.call(&desk.call, GetCalendar { hotel, room_type: room_type.id, nights }));
+    let (chart, calendars) =
+        futures::try_join!(client.call(&desk.call, GetTapeChart { hotel, nights }), try_join_all(calendars))?;
+    let groups = desk.hotel.room_types.iter().zip(calendars).filter_map(|(room_type, calendar)| {
+        let free = calendar
+            .iter()
+            .map(|(_, night, _)| i64::from(night.rooms.unwrap_or(room_type.rooms)) - i64::from(night.taken));
+        group(&context, &chart, room_type, nights, free.collect())
+    });
+    let day = |date: Date| {
+        json!({
+            "weekday": format::weekday(context.locale, date), "day": date.civil().day(), "text": format::day(context.locale, date),
+            "kind": if date == desk.today { "today" } else if date.weekday0() >= 5 { "weekend" } else { "" },
+        })
+    };
+    let view = json!({
+        "from": from.to_string(), "days": days, "widths": WIDTHS, "period": words::nights(&context, nights),
+        "before": from.plus_days(-7).to_string(), "after": from.plus_days(7).to_string(), "today": desk.today.0 - from.0,
+        "dates": nights.each().map(day).collect::<Vec<_>>(), "groups": groups.collect::<Vec<_>>(),
+        "revision": chart.revision, "has_rooms": !chart.rooms.is_empty(),
+    });
+    desk.page(&mut context, "desk/chart.html", Section::Chart, "desk-tape-chart", view)
+}
+
+/// The rows of a room type; `None` if it is off sale and has nothing to show.
+fn group(
+    context: &PageContext,
+    chart: &TapeChart,
+    room_type: &RoomType,
+    nights: Nights,
+    free: Vec<i64>,
+) -> Option<Value> {
+    let bars: Vec<_> = chart.bars.iter().filter(|bar| bar.room_type == room_type.id).collect();
+    let room = |RoomStatus { room, condition, .. }: &RoomStatus| {
+        let stays =
+            bars.iter().filter(|bar| bar.room == Some(room.id)).map(|bar| (bar.nights, stay(context, bar)));
+        let outages = room
+            .outages
+            .iter()
+            .filter(|outage| outage.nights.to >= nights.from && outage.nights.from <= nights.to);
+        let cells =
+            stays.chain(outages.map(|outage| (outage.nights, out_of_order(context, outage)))).collect();
+        json!({ "id": room.id.to_string(), "number": room.number, "condition": condition.as_str(), "lane": lane(cells, nights) })
+    };
+    let rooms: Vec<_> =
+        chart.rooms.iter().filter(|status| status.room.room_type == room_type.id).map(room).collect();
+    let mut unassigned: Vec<Vec<(Nights, Cell<'_>)>> = Vec::new();
+    for bar in bars.iter().filter(|bar| bar.room.is_none()) {
+        let cell = (bar.nights, stay(context, bar));
+        match unassigned.iter_mut().find(|row| row.last().is_some_and(|(last, _)| last.to < bar.nights.from))
+        {
+            Some(row) => row.push(cell),
+            None => unassigned.push(vec![cell]),
+        }
+    }
+    let unassigned: Vec<_> = unassigned.into_iter().map(|cells| lane(cells, nights)).collect();
+    let is_shown = room_type.active || !rooms.is_empty() || !unassigned.is_empty();
+    is_shown
+        .then(|| json!({ "name": room_type.name, "free": free, "rooms": rooms, "unassigned": unassigned }))
+}
+
+fn stay<'a>(context: &PageContext, bar: &'a Bar) -> Cell<'a> {
+    let kind = match bar.status {
+        Status::CheckedIn => "in-house",
+        Status::CheckedOut => "departed",
+        _ => "expected",
+    };
+    let stay = Nights { to: bar.nights.to.plus_days(1), ..bar.nights };
+    let marks = [
+        (bar.has_balance, " owes", "desk-balance-due-inline"),
+        (bar.is_locked, " locked", "desk-room-chosen-by-staff"),
+    ];
+    let (classes, notes): (String, String) = marks
+        .into_iter()
+        .filter(|(applies, ..)| *applies)
+        .map(|(_, class, note)| (class, format!(", {}", text!(context.locale, note))))
+        .unzip();
+    Cell {
+        kind: format!("{kind}{classes}"),
+        text: &bar.guest_name,
+        about: format!(
+            "{}, {}{notes}",
+            words::nights(context, stay),
+            words::status(context.locale, bar.status).0
+        ),
+        reservation: bar.reservation.to_string(),
+        stay: bar.stay,
+        ..Cell::default()
+    }
+}
+
+fn out_of_order<'a>(context: &PageContext, outage: &'a Outage) -> Cell<'a> {
+    let about =
+        text!(context.locale, "desk-out-of-order-nights", nights = words::nights(context, outage.nights));
+    Cell { kind: "closed".to_owned(), text: &outage.reason, about, ..Cell::default() }
+}
+
+/// Places cells, which do not overlap, on the nights of the chart.
+fn lane(mut cells: Vec<(Nights, Cell<'_>)>, chart: Nights) -> Lane<'_> {
+    cells.sort_by_key(|(nights, _)| nights.from);
+    let (width, mut end) = (chart.to.0 - chart.from.0 + 1, 0);
+    let place = |(nights, cell)| {
+        let Nights { from, to } = nights;
+        let (first, until) = (from.0 - chart.from.0, to.0 - chart.from.0 + 1);
+        let (start, gap) = (first.max(end), (first - end).max(0));
+        end = until.min(width);
+        Cell { gap, span: end - start, nights: (first, until), ..cell }
+    };
+    let cells = cells.into_iter().map(place).collect();
+    Lane { cells, rest: width - end }
+}
+
+/// The number by which an open chart notices that it is out of date.
+#[handler]
+pub(super) async fn revision(
+    mut context: PageContext,
+    Path(hotel): Path<String>,
+) -> Result<Response, PageError> {
+    let (hotel, call) = (hotel.parse().map_err(|_| PageError::NotFound)?, staff(&mut context).await?);
+    let revision = match context.site.dependencies.client.call(&call, GetChartRevision { hotel }).await {
+        Err(group::Failure::Refused(_)) => return Err(PageError::NotFound),
+        found => found?,
+    };
+    Ok(context.with_session(
+        Response::builder()
+            .content_type("text/plain")
+            .header(header::CACHE_CONTROL, "no-store")
+            .body(revision.to_string()),
+    ))
+}

@@ -1,0 +1,90 @@
+//! The calendar feeds on the page of a room: its own, and those that it reads from portals.
+
+use contracts::HotelTask;
+use contracts::reservations::{Feed, GetFeedKey, ListFeeds, RefreshFeed, RemoveFeed, ReplaceFeedKey, Room};
+use edge::InProcess;
+use group::Failure;
+use poem::web::Path;
+use poem::{Request, Response, handler};
+use serde_json::{Value, json};
+
+use super::frame::Desk;
+use super::words;
+use crate::context::{Fields, PageContext};
+use crate::error::PageError;
+use crate::format;
+use crate::text::text;
+
+/// `None` for staff other than managers: the addresses are secret.
+pub(super) async fn view(
+    context: &PageContext,
+    desk: &Desk,
+    room: &Room,
+) -> Result<Option<Value>, PageError> {
+    if !desk.role.may(HotelTask::Hotel) {
+        return Ok(None);
+    }
+    let (dependencies, hotel) = (&context.site.dependencies, desk.hotel.id);
+    let key = dependencies.client.call(&desk.call, GetFeedKey { hotel, room: room.id }).await?;
+    let feeds = dependencies.client.call(&desk.call, ListFeeds { hotel }).await?;
+    let feed = |feed: &Feed| {
+        json!({
+            "id": feed.id.to_string(), "channel": feed.channel, "is_stale": feed.is_stale(context.now), "bookings": feed.events.len(),
+            "fetched_at": feed.fetched_at.map(|at| format::deadline(context.locale, at, &desk.hotel.time_zone, context.now)),
+            "error": feed.error.map(|error| words::sentence(&error.to_string())),
+        })
+    };
+    let incoming: Vec<_> = feeds.iter().filter(|feed| feed.room == room.id).map(feed).collect();
+    Ok(Some(json!({ "url": format!("{}{}", dependencies.public_url, key.path), "incoming": incoming })))
+}
+
+#[handler]
+pub(super) async fn change(
+    request: &Request,
+    mut context: PageContext,
+    Path((hotel, room)): Path<(String, String)>,
+    fields: Fields,
+) -> Result<Response, PageError> {
+    context.check_form(&fields)?;
+    let desk = Desk::open(&mut context, &hotel, HotelTask::Hotel).await?;
+    let (hotel, room, client) =
+        (desk.hotel.id, room.parse().map_err(|_| PageError::NotFound)?, &context.site.dependencies.client);
+    let feed = || fields.get("feed").parse().map_err(|_| PageError::BadRequest);
+    let result = match fields.get("action") {
+        "remove" => client
+            .call(&desk.call, RemoveFeed { hotel, feed: feed()? })
+            .await
+            .map(|()| "desk-calendar-no-longer-read"),
+        "refresh" => client
+            .call(&desk.call, RefreshFeed { hotel, feed: feed()? })
+            .await
+            .map(|()| "desk-calendar-being-read-reload"),
+        "replace" => client
+            .call(&desk.call, ReplaceFeedKey { hotel, room })
+            .await
+            .map(|_| "desk-old-address-no-longer"),
+        // The operation of the REST API checks the address.
+        _ => {
+            let api = InProcess::of(request).ok_or_else(|| PageError::Internal("no operations".into()))?;
+            let api = api.with_token(desk.call.token.as_deref().unwrap_or_default());
+            let body = json!({ "room_id": room.to_string(), "channel": fields.get("channel"), "url": fields.get("url") });
+            if let Err(problem) =
+                api.post::<Value>(&["v1", "properties", &hotel.to_string(), "feeds"], &body).await
+            {
+                let why = problem.errors().first().map_or(problem.kind().title, |error| &error.detail);
+                context.flash("failed", text!(context.locale, "desk-calendar-not-added-why", why = why));
+                return Ok(context.redirect(&desk.href(&format!("/rooms/{room}"))));
+            }
+            Ok("desk-calendar-being-read-reload")
+        }
+    };
+    match result {
+        Ok(done) => context.flash("", text!(context.locale, done)),
+        Err(Failure::Refused(refusal)) => {
+            let why = words::refusal(&context, &refusal);
+            context.flash("failed", why);
+        }
+        Err(failure) => return Err(failure.into()),
+    }
+    Ok(context.redirect(&desk.href(&format!("/rooms/{room}"))))
+}

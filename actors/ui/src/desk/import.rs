@@ -1,0 +1,103 @@
+//! Imports reservations from a CSV file: upload, mapping of its columns, a preview, and then the import.
+
+use std::time::Duration;
+
+use contracts::HotelTask;
+use group::Call;
+use poem::web::{Multipart, Path};
+use poem::{Response, handler};
+use serde_json::{Value, json};
+use spreadsheets::import::{self, Mode, ROWS_MAX, Summary};
+use spreadsheets::{COLUMNS, Column, Mapping, Sheet};
+
+use super::frame::{Desk, Section};
+use crate::context::{Fields, PageContext};
+use crate::error::PageError;
+use crate::text::text;
+
+/// How long the import of a file may take.
+const TIMEOUT: Duration = Duration::from_secs(25);
+/// The rows and the errors that the preview shows.
+const ROWS_SHOWN: usize = 5;
+const ERRORS_SHOWN: usize = 50;
+
+#[handler]
+pub(super) async fn show(mut context: PageContext, Path(hotel): Path<String>) -> Result<Response, PageError> {
+    let desk = Desk::open(&mut context, &hotel, HotelTask::Hotel).await?;
+    page(&mut context, &desk, &[], Value::Null)
+}
+
+fn page(
+    context: &mut PageContext,
+    desk: &Desk,
+    errors: &[String],
+    preview: Value,
+) -> Result<Response, PageError> {
+    let columns = COLUMNS.map(|Column { name, is_required, .. }| json!({ "name": name, "is_required": is_required, "about": text!(context.locale, &format!("desk-column-{name}")) }));
+    let view = json!({
+        "columns": columns, "rows_max": ROWS_MAX, "errors": &errors[..errors.len().min(ERRORS_SHOWN)], "error_count": errors.len(), "preview": preview,
+    });
+    desk.page(context, "desk/import.html", Section::Hotel, "desk-import-reservations", view)
+}
+
+/// The file comes as an upload first. The preview then has its text in a field, so that nothing is stored before the import.
+#[handler]
+pub(super) async fn upload(
+    mut context: PageContext,
+    Path(hotel): Path<String>,
+    mut form: Multipart,
+) -> Result<Response, PageError> {
+    let desk = Desk::open(&mut context, &hotel, HotelTask::Hotel).await?;
+    let (mut fields, mut file) = (Fields::default(), Vec::new());
+    while let Some(field) = form.next_field().await.map_err(|_| PageError::BadRequest)? {
+        let name = field.name().unwrap_or_default().to_owned();
+        let bytes = field.bytes().await.map_err(|_| PageError::BadRequest)?;
+        if name == "file" {
+            file = bytes;
+        } else {
+            fields.0.push((name, String::from_utf8_lossy(&bytes).into_owned()));
+        }
+    }
+    context.check_form(&fields)?;
+    let text = edge::text_file::decode(&file).map_err(|why| why.to_string());
+    let (sheet, text) =
+        match text.and_then(|text| Ok((Sheet::read(&text).map_err(|why| why.to_string())?, text))) {
+            Ok(read) => read,
+            Err(why) => return page(&mut context, &desk, &[why], Value::Null),
+        };
+    let chosen = COLUMNS.iter().filter(|_| !fields.get("action").is_empty());
+    let mapping: Mapping =
+        chosen.map(|column| (column.name.to_owned(), fields.get(column.name).to_owned())).collect();
+    let mode = if fields.get("action") == "import" { Mode::Import } else { Mode::DryRun };
+    let call = Call { deadline: tokio::time::Instant::now() + TIMEOUT, ..desk.call.clone() };
+    let Summary { created, unchanged, errors, overbooked } =
+        import::run(&context.site.dependencies.client, &call, &desk.hotel, &sheet, &mapping, mode).await?;
+    if mode == Mode::Import && errors.is_empty() {
+        let warning = if overbooked.is_empty() {
+            String::new()
+        } else {
+            format!(" {}", text!(context.locale, "desk-some-nights-overbooked-see"))
+        };
+        context.flash(
+            if overbooked.is_empty() { "" } else { "heed" },
+            text!(
+                context.locale,
+                "desk-reservations-imported-warning",
+                reservations = text!(context.locale, "desk-count-reservations", reservations = created),
+                warning = &warning
+            ),
+        );
+        return Ok(context.redirect(&desk.href("/chart")));
+    }
+    let positions = COLUMNS.map(|column| sheet.position(column.name, &mapping));
+    let used =
+        || COLUMNS.iter().zip(positions).filter_map(|(column, position)| Some((column.name, position?)));
+    let row = |(line, values): &(u64, Vec<String>)| {
+        (*line, used().map(|(_, position)| values[position].clone()).collect::<Vec<_>>())
+    };
+    let preview = json!({
+        "text": text, "headings": sheet.headings, "positions": positions, "new": text!(context.locale, "desk-count-reservations", reservations = created), "created": created, "unchanged": unchanged,
+        "names": used().map(|(name, _)| name).collect::<Vec<_>>(), "rows": sheet.rows.iter().take(ROWS_SHOWN).map(row).collect::<Vec<_>>(),
+    });
+    page(&mut context, &desk, &errors.iter().map(ToString::to_string).collect::<Vec<_>>(), preview)
+}

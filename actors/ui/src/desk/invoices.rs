@@ -1,0 +1,69 @@
+//! The invoices of the hotel.
+
+use contracts::HotelTask;
+use contracts::reservations::{InvoiceStatus, ListInvoices};
+use poem::web::Path;
+use poem::{Response, handler};
+use serde_json::{Value, json};
+
+use super::frame::{Desk, Section};
+use crate::context::{Fields, PageContext};
+use crate::error::PageError;
+use crate::format::{self, amount};
+use crate::text::text;
+
+/// The documents of a page.
+const PAGE: usize = 50;
+
+#[handler]
+pub(super) async fn list(
+    mut context: PageContext,
+    Path(hotel): Path<String>,
+    fields: Fields,
+) -> Result<Response, PageError> {
+    let desk = Desk::open(&mut context, &hotel, HotelTask::Bookings).await?;
+    let only_open = !fields.get("open").is_empty();
+    let request = ListInvoices {
+        hotel: desk.hotel.id,
+        before: fields.get("before").parse().ok(),
+        only_open,
+        limit: PAGE as u32 + 1,
+    };
+    let found = context.site.dependencies.client.call(&desk.call, request).await?;
+    let view = json!({
+        "invoices": found.iter().take(PAGE).map(|status| row(&context, &desk, status)).collect::<Vec<_>>(), "only_open": only_open,
+        "older": (found.len() > PAGE).then(|| found[PAGE - 1].invoice.content.sequence),
+    });
+    desk.page(&mut context, "desk/invoices.html", Section::Invoices, "desk-invoices", view)
+}
+
+/// An invoice or a credit note in a list.
+pub(super) fn row(context: &PageContext, desk: &Desk, status: &InvoiceStatus) -> Value {
+    let content = &status.invoice.content;
+    let price = |minor| amount(context.locale, minor, content.currency);
+    let (word, pill) = match (&content.cancels, &status.credit_note) {
+        (Some(invoice), _) => (text!(context.locale, "desk-cancels-number", number = &invoice.number), ""),
+        (_, Some(note)) => (text!(context.locale, "desk-cancelled-by-number", number = &note.number), ""),
+        _ if status.open == 0 => (text!(context.locale, "desk-paid"), "good"),
+        _ if content.due_on < desk.today => {
+            (text!(context.locale, "desk-amount-overdue", amount = price(status.open)), "bad")
+        }
+        _ => (
+            text!(
+                context.locale,
+                "desk-amount-due-by-date",
+                amount = price(status.open),
+                date = format::day_month(context.locale, content.due_on)
+            ),
+            "heed",
+        ),
+    };
+    json!({
+        "id": content.id.to_string(), "number": content.number, "date": format::day(context.locale, content.issued_on),
+        "buyer": status.invoice.recipient.as_ref().map(|recipient| &recipient.buyer.name), "word": word, "pill": pill,
+        "total": price(if content.cancels.is_some() { -content.total } else { content.total }),
+        "file": format!("/bookings/{}/invoices/{}.pdf", content.reservation, content.id),
+        "booking": desk.href(&format!("/bookings/{}#invoices", content.reservation)),
+        "can_cancel": content.cancels.is_none() && status.credit_note.is_none() && status.invoice.recipient.is_some(),
+    })
+}

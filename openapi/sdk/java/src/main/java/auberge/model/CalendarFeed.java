@@ -1,0 +1,145 @@
+// Generated from the OpenAPI document by `make generate`. Do not edit.
+package auberge.model;
+
+import com.fasterxml.jackson.annotation.JsonProperty;
+import java.time.Instant;
+
+/**
+ * A portal's feed with the bookings of one room.
+ */
+public final class CalendarFeed {
+    @JsonProperty("bookings") private long bookings;
+
+    @JsonProperty("by") private String by;
+
+    @JsonProperty("channel") private String channel;
+
+    @JsonProperty("error") private String error;
+
+    @JsonProperty("fetched_at") private Instant fetchedAt;
+
+    @JsonProperty("id") private String id;
+
+    @JsonProperty("room_id") private String roomId;
+
+    @JsonProperty("stale") private boolean stale;
+
+    @JsonProperty("url") private String url;
+
+    /**
+     * The number of its bookings that are not over.
+     */
+    public long bookings() {
+        return bookings;
+    }
+
+    /** Sets {@link #bookings()}. */
+    public CalendarFeed bookings(long bookings) {
+        this.bookings = bookings;
+        return this;
+    }
+
+    /**
+     * The user or client that added it.
+     */
+    public String by() {
+        return by;
+    }
+
+    /** Sets {@link #by()}. */
+    public CalendarFeed by(String by) {
+        this.by = by;
+        return this;
+    }
+
+    /**
+     * The name of the portal.
+     */
+    public String channel() {
+        return channel;
+    }
+
+    /** Sets {@link #channel()}. */
+    public CalendarFeed channel(String channel) {
+        this.channel = channel;
+        return this;
+    }
+
+    /**
+     * Why the last attempt failed.
+     */
+    public String error() {
+        return error;
+    }
+
+    /** Sets {@link #error()}. */
+    public CalendarFeed error(String error) {
+        this.error = error;
+        return this;
+    }
+
+    /**
+     * When it was last read.
+     */
+    public Instant fetchedAt() {
+        return fetchedAt;
+    }
+
+    /** Sets {@link #fetchedAt()}. */
+    public CalendarFeed fetchedAt(Instant fetchedAt) {
+        this.fetchedAt = fetchedAt;
+        return this;
+    }
+
+    /**
+     * {@code fed_…}
+     */
+    public String id() {
+        return id;
+    }
+
+    /** Sets {@link #id()}. */
+    public CalendarFeed id(String id) {
+        this.id = id;
+        return this;
+    }
+
+    /**
+     * The room.
+     */
+    public String roomId() {
+        return roomId;
+    }
+
+    /** Sets {@link #roomId()}. */
+    public CalendarFeed roomId(String roomId) {
+        this.roomId = roomId;
+        return this;
+    }
+
+    /**
+     * Whether it could not be read for two hours, or not at all.
+     */
+    public boolean stale() {
+        return stale;
+    }
+
+    /** Sets {@link #stale()}. */
+    public CalendarFeed stale(boolean stale) {
+        this.stale = stale;
+        return this;
+    }
+
+    /**
+     * The address of the feed.
+     */
+    public String url() {
+        return url;
+    }
+
+    /** Sets {@link #url()}. */
+    public CalendarFeed url(String url) {
+        this.url = url;
+        return this;
+    }
+}

@@ -1,0 +1,101 @@
+// Generated from the OpenAPI document by `make generate`. Do not edit.
+package auberge.model;
+
+import com.fasterxml.jackson.annotation.JsonProperty;
+
+/**
+ * A line to post: a charge with {@code description}, {@code amount} and {@code tax_percent}; an extra with {@code extra_id}; or a
+ * {@code discount}.
+ */
+public final class FolioLineCreate {
+    @JsonProperty("amount") private Long amount;
+
+    @JsonProperty("description") private String description;
+
+    @JsonProperty("discount") private Long discount;
+
+    @JsonProperty("extra_id") private String extraId;
+
+    @JsonProperty("quantity") private Integer quantity;
+
+    @JsonProperty("tax_percent") private Double taxPercent;
+
+    /**
+     * With its tax, in minor units.
+     */
+    public Long amount() {
+        return amount;
+    }
+
+    /** Sets {@link #amount()}. */
+    public FolioLineCreate amount(long amount) {
+        this.amount = amount;
+        return this;
+    }
+
+    /**
+     * The text on the folio and on receipts.
+     */
+    public String description() {
+        return description;
+    }
+
+    /** Sets {@link #description()}. */
+    public FolioLineCreate description(String description) {
+        this.description = description;
+        return this;
+    }
+
+    /**
+     * An amount to take off the stay, in minor units. It lowers the taxes in proportion. If it was paid, the balance
+     * becomes negative until staff refunds it.
+     */
+    public Long discount() {
+        return discount;
+    }
+
+    /** Sets {@link #discount()}. */
+    public FolioLineCreate discount(long discount) {
+        this.discount = discount;
+        return this;
+    }
+
+    /**
+     * One of the property's extras, at its present price and with its tax.
+     */
+    public String extraId() {
+        return extraId;
+    }
+
+    /** Sets {@link #extraId()}. */
+    public FolioLineCreate extraId(String extraId) {
+        this.extraId = extraId;
+        return this;
+    }
+
+    /**
+     * How many of the extra; 1 by default.
+     */
+    public Integer quantity() {
+        return quantity;
+    }
+
+    /** Sets {@link #quantity()}. */
+    public FolioLineCreate quantity(int quantity) {
+        this.quantity = quantity;
+        return this;
+    }
+
+    /**
+     * The rate of the tax in {@code amount}; 0 for none.
+     */
+    public Double taxPercent() {
+        return taxPercent;
+    }
+
+    /** Sets {@link #taxPercent()}. */
+    public FolioLineCreate taxPercent(double taxPercent) {
+        this.taxPercent = taxPercent;
+        return this;
+    }
+}

@@ -1,0 +1,296 @@
+// Generated from the OpenAPI document by `make generate`. Do not edit.
+package auberge.model;
+
+import com.fasterxml.jackson.annotation.JsonProperty;
+import java.time.LocalDate;
+import java.util.List;
+
+/**
+ * An invoice, or the credit note that cancels one. Only {@code open} and {@code credit_note_id} ever change.
+ */
+public final class Invoice {
+    @JsonProperty("buyer") private Buyer buyer;
+
+    @JsonProperty("by") private String by;
+
+    @JsonProperty("cancels_id") private String cancelsId;
+
+    @JsonProperty("credit_note_id") private String creditNoteId;
+
+    @JsonProperty("due_on") private LocalDate dueOn;
+
+    @JsonProperty("folio_lines") private List<Long> folioLines;
+
+    @JsonProperty("hash") private String hash;
+
+    @JsonProperty("id") private String id;
+
+    @JsonProperty("issued_on") private LocalDate issuedOn;
+
+    @JsonProperty("kind") private InvoiceKind kind;
+
+    @JsonProperty("lines") private List<InvoiceLine> lines;
+
+    @JsonProperty("number") private String number;
+
+    @JsonProperty("open") private Money open;
+
+    @JsonProperty("paid") private Money paid;
+
+    @JsonProperty("previous_hash") private String previousHash;
+
+    @JsonProperty("reservation_id") private String reservationId;
+
+    @JsonProperty("rounding") private long rounding;
+
+    @JsonProperty("total") private Money total;
+
+    @JsonProperty("vat") private List<InvoiceVat> vat;
+
+    /**
+     * Absent once its retention period is over.
+     */
+    public Buyer buyer() {
+        return buyer;
+    }
+
+    /** Sets {@link #buyer()}. */
+    public Invoice buyer(Buyer buyer) {
+        this.buyer = buyer;
+        return this;
+    }
+
+    /**
+     * The user or client that issued it.
+     */
+    public String by() {
+        return by;
+    }
+
+    /** Sets {@link #by()}. */
+    public Invoice by(String by) {
+        this.by = by;
+        return this;
+    }
+
+    /**
+     * Of a credit note: the invoice that it cancels.
+     */
+    public String cancelsId() {
+        return cancelsId;
+    }
+
+    /** Sets {@link #cancelsId()}. */
+    public Invoice cancelsId(String cancelsId) {
+        this.cancelsId = cancelsId;
+        return this;
+    }
+
+    /**
+     * Of an invoice: the credit note that has cancelled it.
+     */
+    public String creditNoteId() {
+        return creditNoteId;
+    }
+
+    /** Sets {@link #creditNoteId()}. */
+    public Invoice creditNoteId(String creditNoteId) {
+        this.creditNoteId = creditNoteId;
+        return this;
+    }
+
+    /**
+     * The date by which it is to be paid.
+     */
+    public LocalDate dueOn() {
+        return dueOn;
+    }
+
+    /** Sets {@link #dueOn()}. */
+    public Invoice dueOn(LocalDate dueOn) {
+        this.dueOn = dueOn;
+        return this;
+    }
+
+    /**
+     * The numbers of its charges on the folio.
+     */
+    public List<Long> folioLines() {
+        return folioLines;
+    }
+
+    /** Sets {@link #folioLines()}. */
+    public Invoice folioLines(List<Long> folioLines) {
+        this.folioLines = folioLines;
+        return this;
+    }
+
+    /**
+     * SHA-256 of its content with {@code previous_hash}, in hexadecimal.
+     */
+    public String hash() {
+        return hash;
+    }
+
+    /** Sets {@link #hash()}. */
+    public Invoice hash(String hash) {
+        this.hash = hash;
+        return this;
+    }
+
+    /**
+     * {@code inv_…}
+     */
+    public String id() {
+        return id;
+    }
+
+    /** Sets {@link #id()}. */
+    public Invoice id(String id) {
+        this.id = id;
+        return this;
+    }
+
+    /**
+     * The local date of its issue.
+     */
+    public LocalDate issuedOn() {
+        return issuedOn;
+    }
+
+    /** Sets {@link #issuedOn()}. */
+    public Invoice issuedOn(LocalDate issuedOn) {
+        this.issuedOn = issuedOn;
+        return this;
+    }
+
+    /**
+     * A {@code credit_note} has the amounts of the invoice that it cancels, with the same sign.
+     */
+    public InvoiceKind kind() {
+        return kind;
+    }
+
+    /** Sets {@link #kind()}. */
+    public Invoice kind(InvoiceKind kind) {
+        this.kind = kind;
+        return this;
+    }
+
+    /**
+     * Equal charges share a line.
+     */
+    public List<InvoiceLine> lines() {
+        return lines;
+    }
+
+    /** Sets {@link #lines()}. */
+    public Invoice lines(List<InvoiceLine> lines) {
+        this.lines = lines;
+        return this;
+    }
+
+    /**
+     * Consecutive for each property, with its prefix. After a restore, a new series begins.
+     */
+    public String number() {
+        return number;
+    }
+
+    /** Sets {@link #number()}. */
+    public Invoice number(String number) {
+        this.number = number;
+        return this;
+    }
+
+    /**
+     * The part that is still to be paid.
+     */
+    public Money open() {
+        return open;
+    }
+
+    /** Sets {@link #open()}. */
+    public Invoice open(Money open) {
+        this.open = open;
+        return this;
+    }
+
+    /**
+     * The part that was paid when it was issued.
+     */
+    public Money paid() {
+        return paid;
+    }
+
+    /** Sets {@link #paid()}. */
+    public Invoice paid(Money paid) {
+        this.paid = paid;
+        return this;
+    }
+
+    /**
+     * The {@code hash} of the property's previous document; zeros for the first.
+     */
+    public String previousHash() {
+        return previousHash;
+    }
+
+    /** Sets {@link #previousHash()}. */
+    public Invoice previousHash(String previousHash) {
+        this.previousHash = previousHash;
+        return this;
+    }
+
+    /**
+     * The reservation.
+     */
+    public String reservationId() {
+        return reservationId;
+    }
+
+    /** Sets {@link #reservationId()}. */
+    public Invoice reservationId(String reservationId) {
+        this.reservationId = reservationId;
+        return this;
+    }
+
+    /**
+     * The difference between {@code total} and the net amounts with their VAT, in minor units.
+     */
+    public long rounding() {
+        return rounding;
+    }
+
+    /** Sets {@link #rounding()}. */
+    public Invoice rounding(long rounding) {
+        this.rounding = rounding;
+        return this;
+    }
+
+    /**
+     * The sum of its charges on the folio.
+     */
+    public Money total() {
+        return total;
+    }
+
+    /** Sets {@link #total()}. */
+    public Invoice total(Money total) {
+        this.total = total;
+        return this;
+    }
+
+    /**
+     * One for each rate.
+     */
+    public List<InvoiceVat> vat() {
+        return vat;
+    }
+
+    /** Sets {@link #vat()}. */
+    public Invoice vat(List<InvoiceVat> vat) {
+        this.vat = vat;
+        return this;
+    }
+}

@@ -1,0 +1,86 @@
+// Generated from the OpenAPI document by `make generate`. Do not edit.
+package auberge.model;
+
+import com.fasterxml.jackson.annotation.JsonProperty;
+import java.util.List;
+
+/**
+ * An invoice to issue.
+ */
+public final class InvoiceCreate {
+    @JsonProperty("buyer") private Buyer buyer;
+
+    @JsonProperty("language") private String language;
+
+    @JsonProperty("lines") private List<Long> lines;
+
+    @JsonProperty("paid") private Long paid;
+
+    @JsonProperty("payment_days") private Integer paymentDays;
+
+    /**
+     * The company or person that it is addressed to.
+     */
+    public Buyer buyer() {
+        return buyer;
+    }
+
+    /** Sets {@link #buyer()}. */
+    public InvoiceCreate buyer(Buyer buyer) {
+        this.buyer = buyer;
+        return this;
+    }
+
+    /**
+     * The language of the document, a tag of BCP 47; by default the guest's.
+     */
+    public String language() {
+        return language;
+    }
+
+    /** Sets {@link #language()}. */
+    public InvoiceCreate language(String language) {
+        this.language = language;
+        return this;
+    }
+
+    /**
+     * The numbers of charges on the folio; by default all that are on no valid invoice.
+     */
+    public List<Long> lines() {
+        return lines;
+    }
+
+    /** Sets {@link #lines()}. */
+    public InvoiceCreate lines(List<Long> lines) {
+        this.lines = lines;
+        return this;
+    }
+
+    /**
+     * The part of its total that is paid already, in minor units. By default its nights are paid as far as the stay
+     * is.
+     */
+    public Long paid() {
+        return paid;
+    }
+
+    /** Sets {@link #paid()}. */
+    public InvoiceCreate paid(long paid) {
+        this.paid = paid;
+        return this;
+    }
+
+    /**
+     * The days until the rest is due; by default the property's. With 0, check-out warns of it like of any balance.
+     */
+    public Integer paymentDays() {
+        return paymentDays;
+    }
+
+    /** Sets {@link #paymentDays()}. */
+    public InvoiceCreate paymentDays(int paymentDays) {
+        this.paymentDays = paymentDays;
+        return this;
+    }
+}

@@ -1,0 +1,100 @@
+// Generated from the OpenAPI document by `make generate`. Do not edit.
+package auberge.model;
+
+import com.fasterxml.jackson.annotation.JsonProperty;
+import java.time.LocalDate;
+
+/**
+ * Equal charges at one rate of VAT.
+ */
+public final class InvoiceLine {
+    @JsonProperty("description") private String description;
+
+    @JsonProperty("from") private LocalDate from;
+
+    @JsonProperty("net_amount") private long netAmount;
+
+    @JsonProperty("percent") private Double percent;
+
+    @JsonProperty("quantity") private int quantity;
+
+    @JsonProperty("to") private LocalDate to;
+
+    /**
+     * As on the document.
+     */
+    public String description() {
+        return description;
+    }
+
+    /** Sets {@link #description()}. */
+    public InvoiceLine description(String description) {
+        this.description = description;
+        return this;
+    }
+
+    /**
+     * The date of the first charge.
+     */
+    public LocalDate from() {
+        return from;
+    }
+
+    /** Sets {@link #from()}. */
+    public InvoiceLine from(LocalDate from) {
+        this.from = from;
+        return this;
+    }
+
+    /**
+     * In minor units; negative for a discount or a reversal.
+     */
+    public long netAmount() {
+        return netAmount;
+    }
+
+    /** Sets {@link #netAmount()}. */
+    public InvoiceLine netAmount(long netAmount) {
+        this.netAmount = netAmount;
+        return this;
+    }
+
+    /**
+     * The rate of VAT; absent if it is not subject to VAT.
+     */
+    public Double percent() {
+        return percent;
+    }
+
+    /** Sets {@link #percent()}. */
+    public InvoiceLine percent(double percent) {
+        this.percent = percent;
+        return this;
+    }
+
+    /**
+     * The number of nights or items.
+     */
+    public int quantity() {
+        return quantity;
+    }
+
+    /** Sets {@link #quantity()}. */
+    public InvoiceLine quantity(int quantity) {
+        this.quantity = quantity;
+        return this;
+    }
+
+    /**
+     * The date of the last charge.
+     */
+    public LocalDate to() {
+        return to;
+    }
+
+    /** Sets {@link #to()}. */
+    public InvoiceLine to(LocalDate to) {
+        this.to = to;
+        return this;
+    }
+}

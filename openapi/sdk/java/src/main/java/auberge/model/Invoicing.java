@@ -1,0 +1,114 @@
+// Generated from the OpenAPI document by `make generate`. Do not edit.
+package auberge.model;
+
+import com.fasterxml.jackson.annotation.JsonProperty;
+
+/**
+ * The seller's details and terms on invoices. The address and the {@code vat_id} are the property's.
+ */
+public final class Invoicing {
+    @JsonProperty("bic") private String bic;
+
+    @JsonProperty("first_number") private Integer firstNumber;
+
+    @JsonProperty("footer") private String footer;
+
+    @JsonProperty("iban") private String iban;
+
+    @JsonProperty("legal_name") private String legalName;
+
+    @JsonProperty("payment_days") private Integer paymentDays;
+
+    @JsonProperty("prefix") private String prefix;
+
+    /**
+     * The bank of that account.
+     */
+    public String bic() {
+        return bic;
+    }
+
+    /** Sets {@link #bic()}. */
+    public Invoicing bic(String bic) {
+        this.bic = bic;
+        return this;
+    }
+
+    /**
+     * The number of the first invoice, to continue the series of an earlier system; 1 by default.
+     */
+    public Integer firstNumber() {
+        return firstNumber;
+    }
+
+    /** Sets {@link #firstNumber()}. */
+    public Invoicing firstNumber(int firstNumber) {
+        this.firstNumber = firstNumber;
+        return this;
+    }
+
+    /**
+     * Legal notices, such as the entry in the trade register.
+     */
+    public String footer() {
+        return footer;
+    }
+
+    /** Sets {@link #footer()}. */
+    public Invoicing footer(String footer) {
+        this.footer = footer;
+        return this;
+    }
+
+    /**
+     * The account for bank transfers.
+     */
+    public String iban() {
+        return iban;
+    }
+
+    /** Sets {@link #iban()}. */
+    public Invoicing iban(String iban) {
+        this.iban = iban;
+        return this;
+    }
+
+    /**
+     * The company or person that runs the property; by default its name.
+     */
+    public String legalName() {
+        return legalName;
+    }
+
+    /** Sets {@link #legalName()}. */
+    public Invoicing legalName(String legalName) {
+        this.legalName = legalName;
+        return this;
+    }
+
+    /**
+     * The days from the date of an invoice to its due date; 14 by default.
+     */
+    public Integer paymentDays() {
+        return paymentDays;
+    }
+
+    /** Sets {@link #paymentDays()}. */
+    public Invoicing paymentDays(int paymentDays) {
+        this.paymentDays = paymentDays;
+        return this;
+    }
+
+    /**
+     * The start of each number; {@code INV-} by default. Numbers go on when it changes.
+     */
+    public String prefix() {
+        return prefix;
+    }
+
+    /** Sets {@link #prefix()}. */
+    public Invoicing prefix(String prefix) {
+        this.prefix = prefix;
+        return this;
+    }
+}

@@ -1,0 +1,54 @@
+// Generated from the OpenAPI document by `make generate`. Do not edit.
+package auberge.model;
+
+import com.fasterxml.jackson.annotation.JsonProperty;
+
+/**
+ * Query parameters.
+ */
+public final class ListInvoicesParams {
+    @JsonProperty("only_open") private Boolean onlyOpen;
+
+    @JsonProperty("limit") private Integer limit;
+
+    @JsonProperty("cursor") private String cursor;
+
+    /**
+     * Only those with an open amount
+     */
+    public Boolean onlyOpen() {
+        return onlyOpen;
+    }
+
+    /** Sets {@link #onlyOpen()}. */
+    public ListInvoicesParams onlyOpen(boolean onlyOpen) {
+        this.onlyOpen = onlyOpen;
+        return this;
+    }
+
+    /**
+     * The maximum number of items of the page.
+     */
+    public Integer limit() {
+        return limit;
+    }
+
+    /** Sets {@link #limit()}. */
+    public ListInvoicesParams limit(int limit) {
+        this.limit = limit;
+        return this;
+    }
+
+    /**
+     * The {@code next_cursor} of the previous page. Valid for the same filters and order only.
+     */
+    public String cursor() {
+        return cursor;
+    }
+
+    /** Sets {@link #cursor()}. */
+    public ListInvoicesParams cursor(String cursor) {
+        this.cursor = cursor;
+        return this;
+    }
+}

@@ -1,0 +1,32 @@
+// Generated from the OpenAPI document by `make generate`. Do not edit.
+package auberge.model;
+
+import com.fasterxml.jackson.annotation.JsonEnumDefaultValue;
+import com.fasterxml.jackson.annotation.JsonValue;
+
+/**
+ * Why a reservation needs a decision.
+ */
+public enum NightAuditTaskKind {
+    OVERDUE_ARRIVAL("overdue_arrival"),
+    OVERDUE_DEPARTURE("overdue_departure"),
+    NO_ROOM("no_room"),
+    PAYMENT_REQUESTED("payment_requested"),
+    OPEN_BALANCE("open_balance"),
+    CANCELLED_AT_PORTAL("cancelled_at_portal"),
+    /** A value that this version of the package does not know. */
+    @JsonEnumDefaultValue UNKNOWN("unknown");
+
+    private final String value;
+
+    NightAuditTaskKind(String value) {
+        this.value = value;
+    }
+
+    /** Returns the value as it is sent. */
+    @JsonValue
+    @Override
+    public String toString() {
+        return value;
+    }
+}

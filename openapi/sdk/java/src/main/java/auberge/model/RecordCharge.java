@@ -1,0 +1,101 @@
+// Generated from the OpenAPI document by `make generate`. Do not edit.
+package auberge.model;
+
+import com.fasterxml.jackson.annotation.JsonProperty;
+import java.time.LocalDate;
+import java.util.List;
+
+/**
+ * A charge in an export. An extra is an {@code item}, like an incidental.
+ */
+public final class RecordCharge {
+    @JsonProperty("amount") private long amount;
+
+    @JsonProperty("date") private LocalDate date;
+
+    @JsonProperty("description") private String description;
+
+    @JsonProperty("kind") private RecordChargeKind kind;
+
+    @JsonProperty("quantity") private int quantity;
+
+    @JsonProperty("taxes") private List<RecordTax> taxes;
+
+    /**
+     * With its taxes.
+     */
+    public long amount() {
+        return amount;
+    }
+
+    /** Sets {@link #amount()}. */
+    public RecordCharge amount(long amount) {
+        this.amount = amount;
+        return this;
+    }
+
+    /**
+     * The business date.
+     */
+    public LocalDate date() {
+        return date;
+    }
+
+    /** Sets {@link #date()}. */
+    public RecordCharge date(LocalDate date) {
+        this.date = date;
+        return this;
+    }
+
+    /**
+     * The name of an item; otherwise a text in English.
+     */
+    public String description() {
+        return description;
+    }
+
+    /** Sets {@link #description()}. */
+    public RecordCharge description(String description) {
+        this.description = description;
+        return this;
+    }
+
+    /**
+     * Its subject.
+     */
+    public RecordChargeKind kind() {
+        return kind;
+    }
+
+    /** Sets {@link #kind()}. */
+    public RecordCharge kind(RecordChargeKind kind) {
+        this.kind = kind;
+        return this;
+    }
+
+    /**
+     * The number of items.
+     */
+    public int quantity() {
+        return quantity;
+    }
+
+    /** Sets {@link #quantity()}. */
+    public RecordCharge quantity(int quantity) {
+        this.quantity = quantity;
+        return this;
+    }
+
+    /**
+     * The taxes in {@code amount}.
+     */
+    public List<RecordTax> taxes() {
+        return taxes;
+    }
+
+    /** Sets {@link #taxes()}. */
+    public RecordCharge taxes(List<RecordTax> taxes) {
+        this.taxes = taxes;
+        return this;
+    }
+}

@@ -1,0 +1,85 @@
+// Generated from the OpenAPI document by `make generate`. Do not edit.
+package auberge.model;
+
+import com.fasterxml.jackson.annotation.JsonProperty;
+import java.util.List;
+
+/**
+ * The result of an import.
+ */
+public final class ReservationImportResult {
+    @JsonProperty("created") private int created;
+
+    @JsonProperty("errors") private List<ReservationImportError> errors;
+
+    @JsonProperty("imported") private boolean imported;
+
+    @JsonProperty("overbooked_lines") private List<Long> overbookedLines;
+
+    @JsonProperty("unchanged") private int unchanged;
+
+    /**
+     * The number of valid rows that are new.
+     */
+    public int created() {
+        return created;
+    }
+
+    /** Sets {@link #created()}. */
+    public ReservationImportResult created(int created) {
+        this.created = created;
+        return this;
+    }
+
+    /**
+     * The rows that cannot be imported.
+     */
+    public List<ReservationImportError> errors() {
+        return errors;
+    }
+
+    /** Sets {@link #errors()}. */
+    public ReservationImportResult errors(List<ReservationImportError> errors) {
+        this.errors = errors;
+        return this;
+    }
+
+    /**
+     * Whether the rows were recorded: false for a dry run, and if there are {@code errors}.
+     */
+    public boolean imported() {
+        return imported;
+    }
+
+    /** Sets {@link #imported()}. */
+    public ReservationImportResult imported(boolean imported) {
+        this.imported = imported;
+        return this;
+    }
+
+    /**
+     * The lines whose stays have overbooked a night.
+     */
+    public List<Long> overbookedLines() {
+        return overbookedLines;
+    }
+
+    /** Sets {@link #overbookedLines()}. */
+    public ReservationImportResult overbookedLines(List<Long> overbookedLines) {
+        this.overbookedLines = overbookedLines;
+        return this;
+    }
+
+    /**
+     * The number of rows whose reference was imported before.
+     */
+    public int unchanged() {
+        return unchanged;
+    }
+
+    /** Sets {@link #unchanged()}. */
+    public ReservationImportResult unchanged(int unchanged) {
+        this.unchanged = unchanged;
+        return this;
+    }
+}

@@ -1,0 +1,237 @@
+// Generated from the OpenAPI document by `make generate`. Do not edit.
+package auberge.model;
+
+import com.fasterxml.jackson.annotation.JsonProperty;
+import java.time.Instant;
+import java.util.List;
+
+/**
+ * A reservation in an export. Amounts are in minor units of the property's currency.
+ */
+public final class ReservationRecord {
+    @JsonProperty("arrival_time") private String arrivalTime;
+
+    @JsonProperty("charges") private List<RecordCharge> charges;
+
+    @JsonProperty("commission") private Long commission;
+
+    @JsonProperty("created_at") private Instant createdAt;
+
+    @JsonProperty("guest") private RecordGuest guest;
+
+    @JsonProperty("invoices") private List<RecordInvoice> invoices;
+
+    @JsonProperty("notes") private List<RecordNote> notes;
+
+    @JsonProperty("payments") private List<RecordPayment> payments;
+
+    @JsonProperty("reference") private String reference;
+
+    @JsonProperty("registration") private RegistrationForm registration;
+
+    @JsonProperty("requests") private String requests;
+
+    @JsonProperty("revision") private Long revision;
+
+    @JsonProperty("source") private String source;
+
+    @JsonProperty("status") private ReservationStatus status;
+
+    @JsonProperty("stays") private List<RecordStay> stays;
+
+    /**
+     * The planned time of arrival.
+     */
+    public String arrivalTime() {
+        return arrivalTime;
+    }
+
+    /** Sets {@link #arrivalTime()}. */
+    public ReservationRecord arrivalTime(String arrivalTime) {
+        this.arrivalTime = arrivalTime;
+        return this;
+    }
+
+    /**
+     * The charges besides the nights.
+     */
+    public List<RecordCharge> charges() {
+        return charges;
+    }
+
+    /** Sets {@link #charges()}. */
+    public ReservationRecord charges(List<RecordCharge> charges) {
+        this.charges = charges;
+        return this;
+    }
+
+    /**
+     * The portal's commission.
+     */
+    public Long commission() {
+        return commission;
+    }
+
+    /** Sets {@link #commission()}. */
+    public ReservationRecord commission(long commission) {
+        this.commission = commission;
+        return this;
+    }
+
+    /**
+     * When it was made.
+     */
+    public Instant createdAt() {
+        return createdAt;
+    }
+
+    /** Sets {@link #createdAt()}. */
+    public ReservationRecord createdAt(Instant createdAt) {
+        this.createdAt = createdAt;
+        return this;
+    }
+
+    /**
+     * The guest of a reservation in an export.
+     */
+    public RecordGuest guest() {
+        return guest;
+    }
+
+    /** Sets {@link #guest()}. */
+    public ReservationRecord guest(RecordGuest guest) {
+        this.guest = guest;
+        return this;
+    }
+
+    /**
+     * Its valid invoices, whose charges an import does not let staff invoice again.
+     */
+    public List<RecordInvoice> invoices() {
+        return invoices;
+    }
+
+    /** Sets {@link #invoices()}. */
+    public ReservationRecord invoices(List<RecordInvoice> invoices) {
+        this.invoices = invoices;
+        return this;
+    }
+
+    /**
+     * The notes of staff.
+     */
+    public List<RecordNote> notes() {
+        return notes;
+    }
+
+    /** Sets {@link #notes()}. */
+    public ReservationRecord notes(List<RecordNote> notes) {
+        this.notes = notes;
+        return this;
+    }
+
+    /**
+     * Payments and refunds. An import records their sum as paid elsewhere.
+     */
+    public List<RecordPayment> payments() {
+        return payments;
+    }
+
+    /** Sets {@link #payments()}. */
+    public ReservationRecord payments(List<RecordPayment> payments) {
+        this.payments = payments;
+        return this;
+    }
+
+    /**
+     * The booking number, or the id in the system that it came from. A second import skips the references that it
+     * knows.
+     */
+    public String reference() {
+        return reference;
+    }
+
+    /** Sets {@link #reference()}. */
+    public ReservationRecord reference(String reference) {
+        this.reference = reference;
+        return this;
+    }
+
+    /**
+     * The registration form.
+     */
+    public RegistrationForm registration() {
+        return registration;
+    }
+
+    /** Sets {@link #registration()}. */
+    public ReservationRecord registration(RegistrationForm registration) {
+        this.registration = registration;
+        return this;
+    }
+
+    /**
+     * Special requests of the guest.
+     */
+    public String requests() {
+        return requests;
+    }
+
+    /** Sets {@link #requests()}. */
+    public ReservationRecord requests(String requests) {
+        this.requests = requests;
+        return this;
+    }
+
+    /**
+     * Present if {@code source} is a portal, which can go on to change it.
+     */
+    public Long revision() {
+        return revision;
+    }
+
+    /** Sets {@link #revision()}. */
+    public ReservationRecord revision(long revision) {
+        this.revision = revision;
+        return this;
+    }
+
+    /**
+     * Where it was booked.
+     */
+    public String source() {
+        return source;
+    }
+
+    /** Sets {@link #source()}. */
+    public ReservationRecord source(String source) {
+        this.source = source;
+        return this;
+    }
+
+    /**
+     * Neither {@code held} nor {@code expired}.
+     */
+    public ReservationStatus status() {
+        return status;
+    }
+
+    /** Sets {@link #status()}. */
+    public ReservationRecord status(ReservationStatus status) {
+        this.status = status;
+        return this;
+    }
+
+    /**
+     * One for each room. A booking with more rooms is exported in parts.
+     */
+    public List<RecordStay> stays() {
+        return stays;
+    }
+
+    /** Sets {@link #stays()}. */
+    public ReservationRecord stays(List<RecordStay> stays) {
+        this.stays = stays;
+        return this;
+    }
+}

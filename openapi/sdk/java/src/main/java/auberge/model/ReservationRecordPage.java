@@ -1,0 +1,40 @@
+// Generated from the OpenAPI document by `make generate`. Do not edit.
+package auberge.model;
+
+import com.fasterxml.jackson.annotation.JsonProperty;
+import java.util.List;
+
+/**
+ * One page of a list.
+ */
+public final class ReservationRecordPage {
+    @JsonProperty("items") private List<ReservationRecord> items;
+
+    @JsonProperty("next_cursor") private String nextCursor;
+
+    /**
+     * The items of this page.
+     */
+    public List<ReservationRecord> items() {
+        return items;
+    }
+
+    /** Sets {@link #items()}. */
+    public ReservationRecordPage items(List<ReservationRecord> items) {
+        this.items = items;
+        return this;
+    }
+
+    /**
+     * The cursor of the next page; null after the last page.
+     */
+    public String nextCursor() {
+        return nextCursor;
+    }
+
+    /** Sets {@link #nextCursor()}. */
+    public ReservationRecordPage nextCursor(String nextCursor) {
+        this.nextCursor = nextCursor;
+        return this;
+    }
+}

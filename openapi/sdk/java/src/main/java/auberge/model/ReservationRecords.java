@@ -1,0 +1,40 @@
+// Generated from the OpenAPI document by `make generate`. Do not edit.
+package auberge.model;
+
+import com.fasterxml.jackson.annotation.JsonProperty;
+import java.util.List;
+
+/**
+ * Reservations of an export.
+ */
+public final class ReservationRecords {
+    @JsonProperty("dry_run") private Boolean dryRun;
+
+    @JsonProperty("items") private List<ReservationRecord> items;
+
+    /**
+     * If true, they are only checked.
+     */
+    public Boolean dryRun() {
+        return dryRun;
+    }
+
+    /** Sets {@link #dryRun()}. */
+    public ReservationRecords dryRun(boolean dryRun) {
+        this.dryRun = dryRun;
+        return this;
+    }
+
+    /**
+     * They are recorded all or none.
+     */
+    public List<ReservationRecord> items() {
+        return items;
+    }
+
+    /** Sets {@link #items()}. */
+    public ReservationRecords items(List<ReservationRecord> items) {
+        this.items = items;
+        return this;
+    }
+}

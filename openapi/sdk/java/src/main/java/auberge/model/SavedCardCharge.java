@@ -1,0 +1,24 @@
+// Generated from the OpenAPI document by `make generate`. Do not edit.
+package auberge.model;
+
+import com.fasterxml.jackson.annotation.JsonProperty;
+
+/**
+ * A charge of the saved card.
+ */
+public final class SavedCardCharge {
+    @JsonProperty("amount") private Money amount;
+
+    /**
+     * A part of the balance to which the guest has agreed. By default {@code payment.now}.
+     */
+    public Money amount() {
+        return amount;
+    }
+
+    /** Sets {@link #amount()}. */
+    public SavedCardCharge amount(Money amount) {
+        this.amount = amount;
+        return this;
+    }
+}

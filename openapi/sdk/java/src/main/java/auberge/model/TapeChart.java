@@ -1,0 +1,40 @@
+// Generated from the OpenAPI document by `make generate`. Do not edit.
+package auberge.model;
+
+import com.fasterxml.jackson.annotation.JsonProperty;
+import java.util.List;
+
+/**
+ * The rooms of a property, and their stays.
+ */
+public final class TapeChart {
+    @JsonProperty("bars") private List<TapeChartBar> bars;
+
+    @JsonProperty("rooms") private List<Room> rooms;
+
+    /**
+     * By their first night.
+     */
+    public List<TapeChartBar> bars() {
+        return bars;
+    }
+
+    /** Sets {@link #bars()}. */
+    public TapeChart bars(List<TapeChartBar> bars) {
+        this.bars = bars;
+        return this;
+    }
+
+    /**
+     * By number.
+     */
+    public List<Room> rooms() {
+        return rooms;
+    }
+
+    /** Sets {@link #rooms()}. */
+    public TapeChart rooms(List<Room> rooms) {
+        this.rooms = rooms;
+        return this;
+    }
+}

@@ -1,0 +1,146 @@
+//! `auberge export --hotel ID DIR`.
+
+use std::fs::{DirBuilder, File};
+use std::io::{BufWriter, Write};
+use std::os::unix::fs::DirBuilderExt;
+use std::path::{Path, PathBuf};
+
+use admin_client::{RetryingClient, Target};
+use anyhow::{Context, ensure};
+use clap::Args;
+use contracts::reservations::CALENDAR_NIGHTS_MAX;
+use serde_json::{Value, json};
+use spreadsheets::export::Rows;
+
+/// The arguments of the command.
+#[derive(Debug, Args)]
+pub struct Arguments {
+    /// The folder. It must be new or empty.
+    #[arg(value_name = "DIR")]
+    folder: PathBuf,
+    /// The id of the hotel.
+    #[arg(long, value_name = "ID")]
+    hotel: String,
+    /// Print the numbers of records as JSON.
+    #[arg(long)]
+    json: bool,
+    #[command(flatten)]
+    target: Target,
+}
+
+/// Runs the command. `hotel.jsonl` is written last, so that an export that was interrupted cannot be imported.
+pub async fn run(arguments: Arguments) -> anyhow::Result<()> {
+    let Arguments { folder, hotel, json, target } = arguments;
+    let (mut server, base) = (RetryingClient::sign_in(&target).await?, format!("/v1/properties/{hotel}"));
+    let property: Value = server.get(&base).await?;
+    let audit: Value = server.get(&format!("{base}/night-audit")).await?;
+    let today: domain::Date = text(&audit["date"]).parse().context("the hotel's date")?;
+    let is_used = folder.read_dir().is_ok_and(|mut entries| entries.next().is_some());
+    ensure!(!is_used, "{} is not empty; choose a new folder", folder.display());
+    for part in ["invoices", "photos"] {
+        // It has the data of guests.
+        let created = DirBuilder::new().recursive(true).mode(0o700).create(folder.join(part));
+        created.with_context(|| format!("creating {}", folder.display()))?;
+    }
+    let progress = admin_client::progress::spinner("exporting");
+    let mut export = Export { server, folder: &folder };
+    export.write("property.json", format!("{property:#}\n").as_bytes())?;
+    let staff: Value = export.server.get(&format!("{base}/staff")).await.context("exporting the staff")?;
+    export.write("staff.json", format!("{staff:#}\n").as_bytes())?;
+    let mut rows =
+        Rows::new(File::create(folder.join("reservations.csv"))?, text(&property["currency"]).parse()?)?;
+    let path = format!("{base}/export/reservations?limit=100");
+    let reservations = export.list("reservations.jsonl", &path, |record| Ok(rows.add(&record)?)).await?;
+    rows.finish()?;
+    let (mut files, mut photos) = (Vec::new(), Vec::new());
+    let add_invoice = |invoice: Value| {
+        let (name, id) = (text(&invoice["number"]).replace('/', "-"), text(&invoice["id"]));
+        files
+            .extend(["pdf", "xml"].map(|kind| {
+                (format!("invoices/{name}.{kind}"), format!("/v1/invoices/{id}/invoice.{kind}"))
+            }));
+        Ok(())
+    };
+    let invoices = export.list("invoices.jsonl", &format!("{base}/invoices?limit=100"), add_invoice).await?;
+    let add_photo = |photo: Value| {
+        photos.push((format!("photos/{}.jpg", text(&photo["id"])), text(&photo["path"]).to_owned()));
+        Ok(())
+    };
+    let photo_count = export.list("photos.jsonl", &format!("{base}/photos"), add_photo).await?;
+    let rooms = export.list("rooms.jsonl", &format!("{base}/rooms"), |_| Ok(())).await?;
+    let calendar = |first: i32| {
+        format!(
+            "{base}/calendar?from={}&to={}",
+            today.plus_days(first),
+            today.plus_days(first + CALENDAR_NIGHTS_MAX - 1)
+        )
+    };
+    for (name, path) in [
+        ("calendar.jsonl", calendar(0)),
+        ("calendar-past.jsonl", calendar(-CALENDAR_NIGHTS_MAX)),
+        ("feeds.jsonl", format!("{base}/feeds")),
+        ("reviews.jsonl", format!("/v1/hotels/{hotel}/reviews?limit=100")),
+    ] {
+        export.list(name, &path, |_| Ok(())).await?;
+    }
+    for (name, path) in files
+        .into_iter()
+        .chain(photos)
+        .chain([("hotel.jsonl".to_owned(), format!("{base}/export/hotel.jsonl"))])
+    {
+        let bytes = export.server.download(&path).await.with_context(|| format!("exporting {name}"))?;
+        export.write(&name, &bytes)?;
+    }
+    progress.finish_and_clear();
+    if json {
+        println!(
+            "{}",
+            json!({ "reservations": reservations, "invoices": invoices, "rooms": rooms, "photos": photo_count })
+        );
+    } else {
+        println!(
+            "{}: reservations {reservations}, invoices {invoices}, rooms {rooms}, photos {photo_count}",
+            folder.display()
+        );
+    }
+    Ok(())
+}
+
+struct Export<'a> {
+    server: RetryingClient<'a>,
+    folder: &'a Path,
+}
+
+impl Export<'_> {
+    fn write(&self, name: &str, bytes: &[u8]) -> anyhow::Result<()> {
+        std::fs::write(self.folder.join(name), bytes).with_context(|| format!("writing {name}"))
+    }
+
+    /// Writes each item of a list on a line, and returns their number. A list with several pages has a query in its `path`.
+    async fn list(
+        &mut self,
+        name: &str,
+        path: &str,
+        mut each: impl FnMut(Value) -> anyhow::Result<()>,
+    ) -> anyhow::Result<u64> {
+        let mut file =
+            BufWriter::new(File::create(self.folder.join(name)).with_context(|| format!("writing {name}"))?);
+        let (mut count, mut next) = (0, Some(path.to_owned()));
+        while let Some(address) = next {
+            let mut page: Value =
+                self.server.get(&address).await.with_context(|| format!("exporting {name}"))?;
+            next = page["next_cursor"].as_str().map(|cursor| format!("{path}&cursor={cursor}"));
+            for item in page["items"].as_array_mut().map(std::mem::take).unwrap_or_default() {
+                writeln!(file, "{item}")?;
+                each(item)?;
+                count += 1;
+            }
+        }
+        file.flush().with_context(|| format!("writing {name}"))?;
+        Ok(count)
+    }
+}
+
+fn text(value: &Value) -> &str {
+    value.as_str().unwrap_or_default()
+}

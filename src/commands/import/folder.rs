@@ -1,0 +1,213 @@
+//! `auberge import folder DIR`: the hotel of an export. Ids can differ between servers, so things are matched by their names.
+
+use std::path::{Path, PathBuf};
+
+use admin_client::{RetryingClient, Target};
+use anyhow::{Context, bail};
+use clap::Args;
+use serde_json::{Value, json};
+
+/// The reservations of one request.
+const RECORDS: usize = 50;
+
+/// The arguments of the command.
+#[derive(Debug, Args)]
+pub struct Arguments {
+    /// The folder that `auberge export` has written.
+    #[arg(value_name = "DIR")]
+    folder: PathBuf,
+    /// Print the result as JSON.
+    #[arg(long)]
+    json: bool,
+    #[command(flatten)]
+    target: Target,
+}
+
+/// Runs the command. All files are read before the first change, and all reservations are checked before the first is recorded.
+pub async fn run(arguments: Arguments) -> anyhow::Result<()> {
+    let Arguments { folder, json, target } = arguments;
+    let names = ["hotel", "calendar-past", "calendar", "rooms", "feeds", "photos", "reservations"];
+    let [hotel, past, future, rooms, feeds, photos, records] =
+        names.map(|name| lines(&folder, &format!("{name}.jsonl")));
+    let (hotel, calendars, rooms, feeds, photos, records) =
+        (hotel?, [past?, future?], rooms?, feeds?, photos?, records?);
+    let old: Value =
+        serde_json::from_str(&read(&folder, "property.json")?).context("reading property.json")?;
+    let mut server = RetryingClient::sign_in(&target).await?;
+    let imported: Value = server.post_idempotent("/v1/properties/import", &hotel).await?;
+    let Some(id) =
+        imported["items"][0]["property_id"].as_str().filter(|_| imported["items"][0]["problem"].is_null())
+    else {
+        bail!("hotel.jsonl was refused: {}", imported["items"][0]["problem"]);
+    };
+    let base = format!("/v1/properties/{id}");
+    let mut import = Import { new: server.get(&base).await?, old, server, base };
+    let unfinished = "the import is incomplete; run it again";
+    import.reservations(&records, true).await.context("the hotel was imported without its reservations")?;
+    for calendar in &calendars {
+        import.calendar(calendar).await.context(unfinished)?;
+    }
+    let room_ids = import.rooms(&rooms).await.context(unfinished)?;
+    let created = import.reservations(&records, false).await.context(unfinished)?;
+    import.feeds(&feeds, &room_ids).await.context(unfinished)?;
+    import.photos(&folder, &photos).await.context(unfinished)?;
+    let unchanged = records.len() as u64 - created;
+    if json {
+        println!("{}", json!({ "property_id": id, "created": created, "unchanged": unchanged }));
+    } else {
+        println!("{id}: {created} reservations created, {unchanged} unchanged");
+    }
+    Ok(())
+}
+
+struct Import<'a> {
+    server: RetryingClient<'a>,
+    /// The path of the property.
+    base: String,
+    /// The property as it was exported, and as it is here.
+    old: Value,
+    new: Value,
+}
+
+impl Import<'_> {
+    async fn post(&mut self, path: &str, body: &Value) -> anyhow::Result<Value> {
+        self.server.post_idempotent(&format!("{}{path}", self.base), body).await
+    }
+
+    /// The room type of the export with this id, and the one that has its name here.
+    fn room_type(&self, id: &Value) -> (&Value, &Value) {
+        let old = find(&self.old["room_types"], "id", id);
+        (old, find(&self.new["room_types"], "name", &old["name"]))
+    }
+
+    /// Returns how many are new.
+    async fn reservations(&mut self, records: &[Value], dry_run: bool) -> anyhow::Result<u64> {
+        let step = if dry_run { "reservations checked" } else { "reservations imported" };
+        let (progress, mut created) = (admin_client::progress::bar(records.len() as u64, step), 0);
+        for (index, items) in records.chunks(RECORDS).enumerate() {
+            let result =
+                self.post("/export/reservations", &json!({ "items": items, "dry_run": dry_run })).await;
+            let result = result.with_context(|| {
+                format!("reservations.jsonl, where item 0 is line {}", index * RECORDS + 1)
+            })?;
+            created += result["created"].as_u64().unwrap_or(0);
+            progress.inc(items.len() as u64);
+        }
+        progress.finish_and_clear();
+        Ok(created)
+    }
+
+    /// Sets the nights that have values of their own.
+    async fn calendar(&mut self, calendars: &[Value]) -> anyhow::Result<()> {
+        for calendar in calendars {
+            let (old, new) = self.room_type(&calendar["room_type_id"]);
+            let price = |price: &Value| {
+                let name = &find(&old["rate_plans"], "id", &price["rate_plan_id"])["name"];
+                json!({ "rate_plan_id": find(&new["rate_plans"], "name", name)["id"], "amount": price["amount"] })
+            };
+            let update = |night: &Value| {
+                let mut update = json!({});
+                let is_set = |name: &&str| ![json!(null), json!(false), json!([])].contains(&night[name]);
+                let names = ["rooms", "stop_sell", "closed_to_arrival", "closed_to_departure"]
+                    .into_iter()
+                    .filter(is_set);
+                names
+                    .chain((night["min_stay"].as_u64() > Some(1)).then_some("min_stay"))
+                    .for_each(|name| update[name] = night[name].clone());
+                if is_set(&"own_prices") {
+                    update["prices"] = items(&night["own_prices"]).iter().map(price).collect();
+                }
+                let is_empty = update == json!({});
+                (update["from"], update["to"]) = (night["date"].clone(), night["date"].clone());
+                (!is_empty).then_some(update)
+            };
+            let updates: Vec<_> = items(&calendar["nights"]).iter().filter_map(update).collect();
+            if !updates.is_empty() {
+                let body = json!({ "room_types": [{ "room_type_id": new["id"], "updates": updates }] });
+                self.server.put(&format!("{}/calendar", self.base), &body).await?;
+            }
+        }
+        Ok(())
+    }
+
+    /// Adds the rooms that are missing. Returns each room's id in the export and here.
+    async fn rooms(&mut self, rooms: &[Value]) -> anyhow::Result<Vec<(Value, Value)>> {
+        let known: Value = self.server.get(&format!("{}/rooms", self.base)).await?;
+        let today = self.server.get::<Value>(&format!("{}/night-audit", self.base)).await?["date"].take();
+        let mut ids = Vec::new();
+        for room in rooms {
+            let mut id = find(&known["items"], "number", &room["number"])["id"].clone();
+            if id.is_null() {
+                let body = json!({ "number": room["number"], "room_type_id": self.room_type(&room["room_type_id"]).1["id"] });
+                id = self.post("/rooms", &body).await?["id"].take();
+                let path = format!("/rooms/{}", id.as_str().unwrap_or_default());
+                self.server
+                    .put(
+                        &format!("{}{path}/condition", self.base),
+                        &json!({ "condition": room["condition"] }),
+                    )
+                    .await?;
+                for outage in
+                    items(&room["outages"]).iter().filter(|outage| outage["to"].as_str() >= today.as_str())
+                {
+                    let from = outage["from"].as_str().max(today.as_str());
+                    self.post(
+                        &format!("{path}/outages"),
+                        &json!({ "from": from, "to": outage["to"], "reason": outage["reason"] }),
+                    )
+                    .await?;
+                }
+            }
+            ids.push((room["id"].clone(), id));
+        }
+        Ok(ids)
+    }
+
+    async fn feeds(&mut self, feeds: &[Value], rooms: &[(Value, Value)]) -> anyhow::Result<()> {
+        for feed in feeds {
+            let room = rooms.iter().find(|(old, _)| *old == feed["room_id"]).map(|(_, new)| new);
+            self.post("/feeds", &json!({ "room_id": room, "channel": feed["channel"], "url": feed["url"] }))
+                .await?;
+        }
+        Ok(())
+    }
+
+    /// Photos are in the order of their upload, so a second run continues after those that are there.
+    async fn photos(&mut self, folder: &Path, photos: &[Value]) -> anyhow::Result<()> {
+        let known: Value = self.server.get(&format!("{}/photos", self.base)).await?;
+        for photo in photos.iter().skip(items(&known["items"]).len()) {
+            let id: domain::PhotoId =
+                photo["id"].as_str().unwrap_or_default().parse().context("reading photos.jsonl")?;
+            let file = std::fs::read(folder.join(format!("photos/{id}.jpg")))
+                .with_context(|| format!("reading photos/{id}.jpg"))?;
+            let mut body = json!({ "image": data_encoding::BASE64.encode(&file), "alt_text": photo["alt_text"], "logo": photo["logo"] });
+            if !photo["room_type_id"].is_null() {
+                body["room_type_id"] = self.room_type(&photo["room_type_id"]).1["id"].clone();
+            }
+            self.post("/photos", &body).await?;
+        }
+        Ok(())
+    }
+}
+
+fn read(folder: &Path, name: &str) -> anyhow::Result<String> {
+    let path = folder.join(name);
+    edge::text_file::read(&path)
+        .with_context(|| format!("reading {}; is this a complete export?", path.display()))
+}
+
+fn lines(folder: &Path, name: &str) -> anyhow::Result<Vec<Value>> {
+    let parse = |(number, line): (u64, &str)| {
+        serde_json::from_str(line).with_context(|| format!("{name}, line {number}"))
+    };
+    (1..).zip(read(folder, name)?.lines()).filter(|(_, line)| !line.trim().is_empty()).map(parse).collect()
+}
+
+fn items(list: &Value) -> &[Value] {
+    list.as_array().map_or(&[], Vec::as_slice)
+}
+
+/// The object of a list whose member has this value; null if there is none.
+fn find<'a>(list: &'a Value, member: &str, value: &Value) -> &'a Value {
+    items(list).iter().find(|item| item[member] == *value).unwrap_or(&Value::Null)
+}

@@ -1,0 +1,31 @@
+//! `auberge import`.
+
+mod folder;
+mod hotels;
+mod reservations;
+
+use clap::Subcommand;
+
+/// Commands for imports.
+#[derive(Debug, Subcommand)]
+pub enum Arguments {
+    /// Import hotels, room types, rate plans and inventory: one JSON object per line, upserted by `reference`. An interrupted
+    /// import can be run again: hotels that were imported are left unchanged.
+    Hotels(hotels::Arguments),
+    /// Import a hotel's reservations from a CSV file, with the columns reference, check_in, check_out, room_type, adults, total and
+    /// status, and optionally children, name, email, phone, country, paid, source and room. No mail is sent and nothing is charged.
+    /// A file with an error changes nothing, and neither does a second run.
+    Reservations(reservations::Arguments),
+    /// Import a folder of `auberge export`: the hotel with its calendar, rooms, reservations, feeds and photos. No mail is sent and
+    /// nothing is charged. An interrupted import can be run again.
+    Folder(folder::Arguments),
+}
+
+/// Runs the command.
+pub async fn run(arguments: Arguments) -> anyhow::Result<()> {
+    match arguments {
+        Arguments::Folder(arguments) => folder::run(arguments).await,
+        Arguments::Hotels(arguments) => hotels::run(arguments).await,
+        Arguments::Reservations(arguments) => reservations::run(arguments).await,
+    }
+}

@@ -1,0 +1,102 @@
+// A week of an inn with 14 rooms. It numbers them, imports its bookings, and works with the tape chart, the bill, housekeeping and reports.
+import assert from "node:assert/strict";
+import { arrive, browser, notice, shoot } from "./browser.mjs";
+import { guests } from "./guests.mjs";
+import { administrator, manager } from "./selling.mjs";
+import { download, inDays } from "./steps.mjs";
+
+const { SERVER_URL } = process.env;
+
+const type = (name, rooms, amount) => ({ name, sleeps: 2, rooms, rate_plans: [{ name: "Flexible", amount, cancellation: { free_until_hours: 24, penalty_percent: 100 } }] });
+const press = (page, name) => Promise.all([page.waitForEvent("load"), page.getByRole("button", { name }).first().click()]);
+const bar = (page, name) => page.locator("a.stay", { hasText: name });
+const roomOf = (page, name) => bar(page, name).locator("xpath=ancestor::tr/th/a").innerText();
+
+export async function week() {
+  const { page } = await browser();
+  const hotel = await manager(page, { room_types: [type("Double", 13, 10000), type("Suite", 1, 18000)] });
+  const [api, desk] = [await administrator(page), `${SERVER_URL}/desk/${hotel}`];
+  // The days of this journey count from the test clock's noon, whenever it runs.
+  const start = Date.parse(inDays(2));
+  const day = (days) => new Date(start + days * 86_400_000).toISOString().slice(0, 10);
+  await api("POST", "/v1/test-clocks", { property_id: hotel, now: `${day(0)}T12:00:00Z` });
+
+  await page.goto(`${desk}/rooms`);
+  for (const [name, numbers] of [["Double", "1-13"], ["Suite", "20"]]) {
+    await page.getByLabel(`New numbers for ${name}`).fill(numbers);
+    await press(page, `Add to ${name}`);
+  }
+  await shoot(page, "desk-rooms");
+
+  await page.goto(`${desk}/import`);
+  const row = (id, name, from, to, status, room = "") => [id, day(from), day(to), "Double", 2, `${(to - from) * 110},00`, status, name, room, "DE"].join(";");
+  const rows = [row(1, "Paula Past", -4, -1, "checked_out"), row(2, "Lena Leaving", -2, 0, "checked_in", 1), row(3, "Anton Arriving", 0, 3, "confirmed", 1), row(4, "Mona Moving", 2, 5, "confirmed", 2)];
+  const file = ["reference;Arrival;check_out;room_type;adults;total;status;name;room;country", ...rows].join("\r\n");
+  await page.getByLabel("CSV file").setInputFiles({ name: "old.csv", mimeType: "text/csv", buffer: Buffer.from(file) });
+  await press(page, "Preview");
+  await notice(page, "check_in: this column is missing");
+  await page.getByLabel("check_in").selectOption("Arrival");
+  await press(page, "Check again");
+  await shoot(page, "desk-import");
+  await press(page, "Import 4 reservations");
+  await notice(page, "4 reservations imported.");
+
+  const from = await bar(page, "Mona").boundingBox();
+  const to = await page.locator("tr[data-room]").nth(2).boundingBox();
+  await page.mouse.move(from.x + 20, from.y + 10);
+  await page.mouse.down();
+  await page.mouse.move(from.x + 20, to.y + 12, { steps: 4 });
+  await page.mouse.up();
+  await arrive(page, /\/move/);
+  await shoot(page, "desk-move");
+  await press(page, "Move");
+  assert.equal(await roomOf(page, "Mona"), "3");
+  await bar(page, "Mona").focus();
+  await page.keyboard.press("Shift+ArrowRight");
+  await page.keyboard.press("Enter");
+  await page.getByText("+ €100.00").waitFor();
+  await shoot(page, "desk-change");
+  await press(page, "Change the stay");
+  await notice(page, "The stay has been changed.");
+
+  // The open chart shows a portal's bookings, of which the second finds no room.
+  const suite = (await api("GET", `/v1/properties/${hotel}`)).room_types[1].id;
+  for (const name of ["Pia Portal", "Otto Over"]) {
+    const stays = [{ room_type_id: suite, check_in: day(4), check_out: day(6), adults: 2, total: { amount: 34000, currency: "EUR" } }];
+    await api("PUT", `/v1/properties/${hotel}/channel-reservations/portal/${name[0]}`, { revision: 1, status: "confirmed", guest: { name }, stays, paid_at_channel: true });
+  }
+  await bar(page, "Otto Over").waitFor();
+  await shoot(page, "desk-chart");
+  await page.goto(`${desk}/audit`);
+  await page.getByText("Suite: 1 room too few").first().waitFor();
+  await shoot(page, "desk-audit");
+
+  await page.goto(desk);
+  await press(page, /^Check out/);
+  await notice(page, "€220.00 is still to pay.");
+  await page.getByText("Post a charge").click();
+  await page.getByLabel("Description").fill("Minibar");
+  await page.getByLabel("Price with tax").fill("4.50");
+  await press(page, "Post the charge");
+  await page.getByText("To pay: €224.50").waitFor();
+  await shoot(page, "desk-bill");
+  await press(page, "Paid by bank transfer");
+  await press(page, "Check out");
+  await page.goto(desk);
+  await press(page, /^Check in/);
+  await notice(page, "Room 1 is dirty.");
+  await page.getByRole("link", { name: "Housekeeping" }).click();
+  await page.getByText("Arrival today").waitFor();
+  await shoot(page, "desk-housekeeping");
+  await press(page, /Mark room 1 as clean/i);
+  await page.goto(desk);
+  await press(page, /^Check in/);
+  await notice(page, "Anton Arriving is checked in.");
+
+  await guests(page, { desk, day, press, advance: (now) => api("POST", `/v1/test-clocks/${hotel}/advance`, { now }) });
+
+  await page.goto(`${desk}/reports?from=${day(-7)}&to=${day(7)}`);
+  assert.match(await page.getByRole("row", { name: /^Bank transfer/ }).innerText(), /€624\.50/);
+  await shoot(page, "desk-reports");
+  await download(page, "PDF", "main");
+}

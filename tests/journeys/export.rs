@@ -1,0 +1,142 @@
+//! A hotel is exported, and imported into another server. And channel managers write the calendar and deliver long stays.
+
+use std::path::Path;
+
+use serde_json::{Value, json};
+use test_support::{Stay, TestServer, day};
+
+use super::text;
+
+/// The lines of a file of an export, without the members that differ between servers.
+fn lines(folder: &Path, name: &str) -> Vec<Value> {
+    let line = |line: &str| {
+        let mut item: Value = serde_json::from_str(line).unwrap();
+        let paid: Option<i64> = item["payments"]
+            .as_array()
+            .map(|payments| payments.iter().map(|one| one["amount"].as_i64().unwrap()).sum());
+        item["payments"] = paid.into();
+        item.as_object_mut().unwrap().retain(|name, _| !["id", "condition_set_at"].contains(&name.as_str()));
+        item
+    };
+    std::fs::read_to_string(folder.join(name)).unwrap().lines().map(line).collect()
+}
+
+#[tokio::test]
+async fn importing_an_export_gives_the_same_hotel() {
+    let server = TestServer::open().await;
+    let (river, admin, booker) =
+        (server.hotel_id("river").await, server.admin().await, server.booker().await);
+    let base = format!("/v1/properties/{river}");
+    let property = admin.patch(&base, &json!({"vat_id": "PL5260250274"})).await.expect(200).json();
+    let (room_type, plan) =
+        (&property["room_types"][0]["id"], &property["room_types"][0]["rate_plans"][0]["id"]);
+    for number in ["1", "2"] {
+        admin
+            .post(&format!("{base}/rooms"), &json!({"number": number, "room_type_id": room_type}))
+            .await
+            .expect(201);
+    }
+    let nights = (0..500).map(|night| json!({"from": day(night), "to": day(night), "prices": [{"rate_plan_id": plan, "amount": 9_000 + night}]}));
+    let calendar =
+        json!({"room_types": [{"room_type_id": room_type, "updates": nights.collect::<Vec<_>>()}]});
+    admin.put(&format!("{base}/calendar"), &calendar).await.expect(204);
+    server.wait_until_outboxes_empty().await;
+    let events = admin.get("/v1/events?types=rates.updated").await.expect(200).json();
+    assert_eq!(events["items"].as_array().unwrap().len(), 1, "500 prices make one event");
+
+    let mut paths = Vec::new();
+    for start in [30, 40] {
+        let held = booker
+            .hold(&booker.offer(&river, &Stay::from_day(start, 3), "Flexible").await, "ann@guest.example")
+            .await;
+        booker.pay(&held, "pm_card_visa").await;
+        paths.push(format!("/v1/reservations/{}", text(&held["id"])));
+    }
+    let rooms = admin.get(&format!("{base}/rooms")).await.expect(200).json();
+    let moved = json!({"room_id": rooms["items"][1]["id"], "from": day(31)});
+    let stay = admin.get(&paths[0]).await.expect(200).json()["stays"][0]["id"].to_string().replace('"', "");
+    admin.put(&format!("{}/stays/{stay}/room", paths[0]), &moved).await.expect(200);
+    let address = json!({"address": "Rynek 1", "city": "Kraków", "country": "PL"});
+    let with = |name: &str, value: Value| {
+        Value::Object(
+            address.as_object().unwrap().clone().into_iter().chain([(name.to_owned(), value)]).collect(),
+        )
+    };
+    admin
+        .put(&format!("{}/registration", paths[0]), &with("guests", json!([{"name": "Ann"}])))
+        .await
+        .expect(200);
+    for (path, body) in [
+        ("folio/lines", json!({"description": "Minibar", "amount": 1_230, "tax_percent": 23})),
+        ("folio/lines", json!({"discount": 1_000})),
+        ("invoices", json!({"buyer": with("name", "Wisła S.A.".into())})),
+    ] {
+        admin.post(&format!("{}/{path}", paths[0]), &body).await.expect(201);
+    }
+    admin
+        .post(&format!("{}/notes", paths[0]), &json!({"text": "Likes room 1", "about_guest": true}))
+        .await
+        .expect(204);
+    admin
+        .post(&format!("{}/cancel", paths[1]), &json!({"penalty": {"amount": 5_000, "currency": "PLN"}}))
+        .await
+        .expect(200);
+    server.wait_until_outboxes_empty().await;
+
+    let other = TestServer::plan().hotels(Vec::new()).open().await;
+    let [first, second] = [&server, &other].map(|server| server.path().join("export"));
+    let folder = first.to_str().unwrap();
+    server.operate(&["export", "--hotel", &river, folder]).done();
+    assert!(
+        first.join("invoices/INV-000001.pdf").is_file()
+            && server.operate(&["export", "--hotel", &river, folder]).refused().contains("not empty")
+    );
+    for (server, created) in [(&other, 2), (&other, 0), (&server, 0)] {
+        assert!(
+            server
+                .operate(&["import", "folder", folder])
+                .done()
+                .contains(&format!("{created} reservations created"))
+        );
+    }
+    let table = first.join("reservations.csv");
+    assert_eq!(
+        other.operate(&["import", "reservations", table.to_str().unwrap(), "--hotel", &river]).done().trim(),
+        "0 created, 2 unchanged"
+    );
+    other.operate(&["export", "--hotel", &river, second.to_str().unwrap()]).done();
+    for name in ["hotel.jsonl", "rooms.jsonl", "calendar.jsonl", "reservations.jsonl"] {
+        assert_eq!(lines(&second, name), lines(&first, name), "{name}");
+    }
+    let report = format!("{base}/reports/performance?from={}&to={}", day(0), day(50));
+    assert_eq!(
+        other.admin().await.get(&report).await.expect(200).json(),
+        admin.get(&report).await.expect(200).json()
+    );
+    let imported =
+        other.admin().await.get(&format!("{base}/arrivals?date={}", day(30))).await.expect(200).json();
+    let again = format!("/v1/reservations/{}/invoices", text(&imported["items"][0]["id"]));
+    other.admin().await.post(&again, &json!({"buyer": with("name", "Wisła S.A.".into())})).await.expect(409);
+    assert!(other.mails().is_empty());
+    other.assert_invariants().await;
+}
+
+#[tokio::test]
+async fn a_portal_s_long_stay_is_recorded_in_parts_that_follow_its_revisions() {
+    let server = TestServer::open().await;
+    let (base, admin) = (format!("/v1/properties/{}", server.hotel_id("river").await), server.admin().await);
+    let room_type = admin.get(&base).await.expect(200).json()["room_types"][0]["id"].take();
+    for (revision, nights) in [(1, 92), (2, 3), (3, 130)] {
+        let total = json!({"amount": nights * 10_000, "currency": "PLN"});
+        let stay = json!({"room_type_id": room_type, "check_in": day(5), "check_out": day(5 + nights), "adults": 1, "total": total});
+        let booking = json!({"revision": revision, "status": "confirmed", "guest": {"name": "Lena Long"}, "stays": [stay]});
+        admin.put(&format!("{base}/channel-reservations/portal/A1"), &booking).await.expect(200);
+        let report = admin
+            .get(&format!("{base}/reports/summary?from={}&to={}", day(0), day(200)))
+            .await
+            .expect(200)
+            .json();
+        assert_eq!(report["period"]["rooms_sold"], nights);
+    }
+    server.assert_invariants().await;
+}
