@@ -1,5 +1,7 @@
-# The generator knows no other type of binary files.
+# The generator knows no other types of files.
 content_type_overrides:
   application/pdf: application/octet-stream
+  application/x-ndjson: text/plain
+  application/xml: text/plain
 # Formatting is not needed here.
 post_hooks: []
