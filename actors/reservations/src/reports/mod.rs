@@ -30,7 +30,11 @@ pub(crate) fn get_report(
         (hotel.id,),
         (hotel.id, last_year.from.plus_days(-StayDates::NIGHTS_MAX - 1), ReservationId(u128::MAX)),
     );
-    for ((.., id), ()) in view.scan_after(&BY_HOTEL, &prefix, &after, false) {
+    let mut ids: Vec<_> =
+        view.scan_after(&BY_HOTEL, &prefix, &after, false).map(|((.., id), ())| id).collect();
+    // In the order of the store, each of its blocks is read once.
+    ids.sort_unstable();
+    for id in ids {
         let Some(reservation) = view.get(&RESERVATIONS, &id) else { continue };
         tallies.iter_mut().for_each(|tally| tally.add(&reservation));
     }
