@@ -78,12 +78,14 @@ pub(super) async fn show(
             "kind": if date == desk.today { "today" } else if date.weekday0() >= 5 { "weekend" } else { "" },
         })
     };
-    let view = json!({
+    let mut view = json!({
         "from": from.to_string(), "days": days, "widths": WIDTHS, "period": words::nights(&context, nights),
         "before": from.plus_days(-7).to_string(), "after": from.plus_days(7).to_string(), "today": desk.today.0 - from.0,
-        "dates": nights.each().map(day).collect::<Vec<_>>(), "groups": groups.collect::<Vec<_>>(),
+        "dates": nights.each().map(day).collect::<Vec<_>>(),
         "revision": chart.revision, "has_rooms": !chart.rooms.is_empty(),
     });
+    // `json!` would copy thousands of cells.
+    view["groups"] = groups.collect();
     desk.page(&mut context, "desk/chart.html", Section::Chart, "desk-tape-chart", view)
 }
 
@@ -120,8 +122,9 @@ fn group(
     }
     let unassigned: Vec<_> = unassigned.into_iter().map(|cells| lane(cells, nights)).collect();
     let is_shown = room_type.active || !rooms.is_empty() || !unassigned.is_empty();
-    is_shown
-        .then(|| json!({ "name": room_type.name, "free": free, "rooms": rooms, "unassigned": unassigned }))
+    let mut group = json!({ "name": room_type.name, "free": free, "unassigned": unassigned });
+    group["rooms"] = rooms.into();
+    is_shown.then_some(group)
 }
 
 fn stay<'a>(context: &PageContext, bar: &'a Bar) -> Cell<'a> {
