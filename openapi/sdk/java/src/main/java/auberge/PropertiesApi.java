@@ -2,6 +2,7 @@
 package auberge;
 
 import auberge.model.*;
+import java.time.LocalDate;
 import java.util.List;
 
 /** The operations of this group. */
