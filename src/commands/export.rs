@@ -78,6 +78,7 @@ pub async fn run(arguments: Arguments) -> anyhow::Result<()> {
     for (name, path) in [
         ("calendar.jsonl", calendar(0)),
         ("calendar-past.jsonl", calendar(-CALENDAR_NIGHTS_MAX)),
+        ("invoice-originals.jsonl", format!("{base}/export/invoices?limit=100")),
         ("feeds.jsonl", format!("{base}/feeds")),
         ("reviews.jsonl", format!("/v1/hotels/{hotel}/reviews?limit=100")),
     ] {

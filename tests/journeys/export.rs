@@ -11,11 +11,10 @@ use super::text;
 fn lines(folder: &Path, name: &str) -> Vec<Value> {
     let line = |line: &str| {
         let mut item: Value = serde_json::from_str(line).unwrap();
-        let paid: Option<i64> = item["payments"]
-            .as_array()
-            .map(|payments| payments.iter().map(|one| one["amount"].as_i64().unwrap()).sum());
-        item["payments"] = paid.into();
-        item.as_object_mut().unwrap().retain(|name, _| !["id", "condition_set_at"].contains(&name.as_str()));
+        // Only the ids of reservations are kept.
+        let is_kept =
+            |member: &str| member != "condition_set_at" && (member != "id" || name != "rooms.jsonl");
+        item.as_object_mut().unwrap().retain(|member, _| is_kept(member));
         item
     };
     std::fs::read_to_string(folder.join(name)).unwrap().lines().map(line).collect()
@@ -27,7 +26,12 @@ async fn importing_an_export_gives_the_same_hotel() {
     let (river, admin, booker) =
         (server.hotel_id("river").await, server.admin().await, server.booker().await);
     let base = format!("/v1/properties/{river}");
-    let property = admin.patch(&base, &json!({"vat_id": "PL5260250274"})).await.expect(200).json();
+    let breakfast = json!({"name": "Breakfast", "amount": 4_000, "per": "night"});
+    let property = admin
+        .patch(&base, &json!({"vat_id": "PL5260250274", "extras": [breakfast]}))
+        .await
+        .expect(200)
+        .json();
     let (room_type, plan) =
         (&property["room_types"][0]["id"], &property["room_types"][0]["rate_plans"][0]["id"]);
     for number in ["1", "2"] {
@@ -46,8 +50,14 @@ async fn importing_an_export_gives_the_same_hotel() {
 
     let mut paths = Vec::new();
     for start in [30, 40] {
+        let stay = Stay::from_day(start, 3).query();
+        let offers =
+            format!("/v1/hotels/{river}/offers?{stay}&extras={}", text(&property["extras"][0]["id"]));
+        let offers = booker.get(&offers).await.expect(200).json();
+        let flexible =
+            offers["items"].as_array().unwrap().iter().find(|offer| offer["rate_plan"]["id"] == *plan);
         let held = booker
-            .hold(&booker.offer(&river, &Stay::from_day(start, 3), "Flexible").await, "ann@guest.example")
+            .hold(text(&flexible.unwrap_or_else(|| panic!("{offers}"))["offer"]), "ann@guest.example")
             .await;
         booker.pay(&held, "pm_card_visa").await;
         paths.push(format!("/v1/reservations/{}", text(&held["id"])));
@@ -108,15 +118,31 @@ async fn importing_an_export_gives_the_same_hotel() {
     for name in ["hotel.jsonl", "rooms.jsonl", "calendar.jsonl", "reservations.jsonl"] {
         assert_eq!(lines(&second, name), lines(&first, name), "{name}");
     }
-    let report = format!("{base}/reports/performance?from={}&to={}", day(0), day(50));
-    assert_eq!(
-        other.admin().await.get(&report).await.expect(200).json(),
-        admin.get(&report).await.expect(200).json()
-    );
-    let imported =
-        other.admin().await.get(&format!("{base}/arrivals?date={}", day(30))).await.expect(200).json();
-    let again = format!("/v1/reservations/{}/invoices", text(&imported["items"][0]["id"]));
-    other.admin().await.post(&again, &json!({"buyer": with("name", "Wisła S.A.".into())})).await.expect(409);
+    for name in ["invoices/INV-000001.pdf", "invoices.jsonl", "invoice-originals.jsonl"] {
+        assert!(
+            std::fs::read(second.join(name)).unwrap() == std::fs::read(first.join(name)).unwrap(),
+            "{name}"
+        );
+    }
+    let successor = other.admin().await;
+    for (report, from) in [("performance", 0), ("payments", -1)] {
+        let report = format!("{base}/reports/{report}?from={}&to={}", day(from), day(50));
+        assert_eq!(
+            successor.get(&report).await.expect(200).json(),
+            admin.get(&report).await.expect(200).json()
+        );
+    }
+    // The booking keeps its number, its charges stay invoiced, and the series goes on.
+    let (again, buyer) =
+        (format!("{}/invoices", paths[0]), json!({"buyer": with("name", "Wisła S.A.".into())}));
+    successor.post(&again, &buyer).await.expect(409);
+    let invoice = text(&lines(&first, "invoices.jsonl")[0]["id"]).to_owned();
+    successor.post(&format!("/v1/invoices/{invoice}/credit-note"), &json!({})).await.expect(201);
+    assert_eq!(successor.post(&again, &buyer).await.expect(201).json()["number"], "INV-000003");
+    let mut forged = lines(&first, "invoice-originals.jsonl").remove(0);
+    forged["original"] = text(&forged["original"]).chars().skip(4).collect::<String>().into();
+    let refused = successor.post(&format!("{base}/export/invoices"), &json!({"items": [forged]})).await;
+    assert_eq!(refused.expect(422).json()["errors"][0]["pointer"], "/items/0/original");
     assert!(other.mails().is_empty());
     other.assert_invariants().await;
 }

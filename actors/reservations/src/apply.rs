@@ -68,6 +68,7 @@ pub(crate) fn dispatch(turn: &mut Turn<'_, Reservations>, command: Command) -> R
         Command::RecordReservations(request) => external::record_reservations(turn, request)?.into(),
         Command::IssueInvoice(request) => issue::issue_invoice(turn, request)?.into(),
         Command::IssueCreditNote(request) => issue::issue_credit_note(turn, &request)?.into(),
+        Command::ImportInvoices(request) => crate::invoices::import::import_invoices(turn, request)?.into(),
         Command::Register(request) => register::register(turn, request)?.into(),
         Command::RemoveNote(request) => notes::remove_note(turn, &request)?.into(),
         Command::AddFeed(request) => feeds::add(turn, request)?.into(),

@@ -1,6 +1,7 @@
 //! `auberge import folder DIR`: the hotel of an export. Ids can differ between servers, so things are matched by their names.
 
 use std::path::{Path, PathBuf};
+use std::time::{Duration, Instant};
 
 use admin_client::{RetryingClient, Target};
 use anyhow::{Context, bail};
@@ -9,6 +10,9 @@ use serde_json::{Value, json};
 
 /// The reservations of one request.
 const RECORDS: usize = 50;
+/// The invoices of one request. Few, because each may have a logo.
+const INVOICES: usize = 10;
+const REVIEW_WAIT: Duration = Duration::from_secs(30);
 
 /// The arguments of the command.
 #[derive(Debug, Args)]
@@ -16,6 +20,9 @@ pub struct Arguments {
     /// The folder that `auberge export` has written.
     #[arg(value_name = "DIR")]
     folder: PathBuf,
+    /// Send each member of the staff an invitation with their role.
+    #[arg(long)]
+    invite_staff: bool,
     /// Print the result as JSON.
     #[arg(long)]
     json: bool,
@@ -25,14 +32,19 @@ pub struct Arguments {
 
 /// Runs the command. All files are read before the first change, and all reservations are checked before the first is recorded.
 pub async fn run(arguments: Arguments) -> anyhow::Result<()> {
-    let Arguments { folder, json, target } = arguments;
+    let Arguments { folder, invite_staff, json, target } = arguments;
     let names = ["hotel", "calendar-past", "calendar", "rooms", "feeds", "photos", "reservations"];
     let [hotel, past, future, rooms, feeds, photos, records] =
         names.map(|name| lines(&folder, &format!("{name}.jsonl")));
     let (hotel, calendars, rooms, feeds, photos, records) =
         (hotel?, [past?, future?], rooms?, feeds?, photos?, records?);
-    let old: Value =
-        serde_json::from_str(&read(&folder, "property.json")?).context("reading property.json")?;
+    let (mut invoices, reviews) =
+        (lines(&folder, "invoice-originals.jsonl")?, lines(&folder, "reviews.jsonl")?);
+    invoices.reverse();
+    let object = |name: &str| {
+        serde_json::from_str::<Value>(&read(&folder, name)?).with_context(|| format!("reading {name}"))
+    };
+    let (old, staff) = (object("property.json")?, object("staff.json")?);
     let mut server = RetryingClient::sign_in(&target).await?;
     let imported: Value = server.post_idempotent("/v1/properties/import", &hotel).await?;
     let Some(id) =
@@ -49,8 +61,19 @@ pub async fn run(arguments: Arguments) -> anyhow::Result<()> {
     }
     let room_ids = import.rooms(&rooms).await.context(unfinished)?;
     let created = import.reservations(&records, false).await.context(unfinished)?;
+    import.invoices(&invoices).await.context(unfinished)?;
     import.feeds(&feeds, &room_ids).await.context(unfinished)?;
     import.photos(&folder, &photos).await.context(unfinished)?;
+    import.reviews(&reviews).await.context(unfinished)?;
+    let staff = items(&staff["members"]);
+    if invite_staff {
+        import.invite(staff).await.context(unfinished)?;
+    } else if !staff.is_empty() {
+        eprintln!(
+            "Accounts are not moved. To invite the {} members of the staff, add --invite-staff.",
+            staff.len()
+        );
+    }
     let unchanged = records.len() as u64 - created;
     if json {
         println!("{}", json!({ "property_id": id, "created": created, "unchanged": unchanged }));
@@ -95,6 +118,52 @@ impl Import<'_> {
         }
         progress.finish_and_clear();
         Ok(created)
+    }
+
+    /// The oldest first.
+    async fn invoices(&mut self, invoices: &[Value]) -> anyhow::Result<()> {
+        for items in invoices.chunks(INVOICES) {
+            let imported = self.post("/export/invoices", &json!({ "items": items })).await;
+            imported.with_context(|| {
+                format!("invoice-originals.jsonl, where item 0 is {}", items[0]["number"])
+            })?;
+        }
+        Ok(())
+    }
+
+    /// Publishes the reviews that were published, with their answers. They have come with their reservations, and may be on their way to search.
+    async fn reviews(&mut self, reviews: &[Value]) -> anyhow::Result<()> {
+        for review in reviews {
+            let (path, begun) =
+                (format!("/v1/reviews/{}", review["id"].as_str().unwrap_or_default()), Instant::now());
+            while let Err(error) =
+                self.server.post_idempotent::<Value>(&format!("{path}/publish"), &Value::Null).await
+            {
+                if begun.elapsed() > REVIEW_WAIT {
+                    return Err(error.context("publishing the reviews"));
+                }
+                tokio::time::sleep(Duration::from_millis(200)).await;
+            }
+            if let Some(text) = review["answer"]["text"].as_str() {
+                self.server.put(&format!("{path}/answer"), &json!({ "text": text })).await?;
+            }
+        }
+        Ok(())
+    }
+
+    /// Invites those who are neither staff here nor invited.
+    async fn invite(&mut self, members: &[Value]) -> anyhow::Result<()> {
+        let known: Value = self.server.get(&format!("{}/staff", self.base)).await?;
+        for member in members {
+            if ["members", "invitations"]
+                .iter()
+                .all(|list| find(&known[list], "email", &member["email"]).is_null())
+            {
+                self.post("/invitations", &json!({ "email": member["email"], "role": member["role"] }))
+                    .await?;
+            }
+        }
+        Ok(())
     }
 
     /// Sets the nights that have values of their own.

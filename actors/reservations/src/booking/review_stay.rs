@@ -1,9 +1,9 @@
 //! Accepts the guest's review of a stay, and sends it to search.
 
-use contracts::reservations::{Refusal, ReviewStay};
+use contracts::reservations::{Refusal, Reservation, ReviewStay};
 use contracts::search::{AddReview, ReviewText};
 use group::Turn;
-use protocol::codec;
+use protocol::{Timestamp, codec};
 
 use super::erase::require_guest;
 use super::find_visible;
@@ -34,17 +34,21 @@ pub(crate) fn review_stay(turn: &mut Turn<'_, Reservations>, request: ReviewStay
     }
     // No writes above this line, no refusals below it.
     // Not a new version: no response shows it.
-    reservation.review = Some(hash);
+    send(turn, &mut reservation, content, turn.now());
     turn.put(&RESERVATIONS, &id, &reservation);
-    let review = AddReview {
-        reservation: id,
-        hotel: reservation.hotel,
-        stayed_until: reservation.departure(),
-        content,
-        at: turn.now(),
-    };
-    turn.emit(id.0, review);
     Ok(())
+}
+
+/// Sends a review to search, and notes it on the reservation.
+pub(super) fn send(
+    turn: &mut Turn<'_, Reservations>,
+    reservation: &mut Reservation,
+    content: ReviewText,
+    at: Timestamp,
+) {
+    reservation.review = Some(hash(&content));
+    let (id, hotel, stayed_until) = (reservation.id, reservation.hotel, reservation.departure());
+    turn.emit(id.0, AddReview { reservation: id, hotel, stayed_until, content, at });
 }
 
 fn hash(content: &ReviewText) -> u128 {

@@ -9,7 +9,8 @@ pub(crate) mod split;
 
 use contracts::payments::RefundSums;
 use contracts::reservations::{
-    ExternalCharge, FeeKind, Folio, FolioItem, FolioLine, ReceivedPayment, Reservation, StayChange,
+    ExternalCharge, FeeKind, Folio, FolioItem, FolioLine, PaymentKind, ReceivedPayment, Reservation,
+    StayChange,
 };
 use domain::{Date, PaymentId, TaxAmount};
 use group::Turn;
@@ -53,7 +54,7 @@ impl Posting {
         }
     }
 
-    /// Appends a charge with a date of its own, unless its amount is 0.
+    /// Appends a charge or a payment with a date of its own, unless its amount is 0.
     pub fn charge(self, folio: &mut Folio, charge: ExternalCharge, by: Option<String>) {
         let since = folio.lines.len();
         Self { today: charge.date, ..self }.line(folio, charge.item, charge.amount, charge.taxes);
@@ -155,11 +156,12 @@ impl Posting {
         self.line(&mut reservation.folio, FolioItem::Payment(id), -captured, Vec::new());
     }
 
-    /// Makes the money that others have collected this amount.
+    /// Makes the money that a portal has collected this amount.
     pub fn paid_elsewhere(self, folio: &mut Folio, amount: i64) {
-        if folio.paid_elsewhere() != amount {
-            self.reverse(folio, |_, line| line.item == FolioItem::PaidElsewhere);
-            self.line(folio, FolioItem::PaidElsewhere, -amount, Vec::new());
+        let item = FolioItem::PaidElsewhere(PaymentKind::Elsewhere);
+        if -folio.sum(|other| *other == item) != amount {
+            self.reverse(folio, |_, line| line.item == item);
+            self.line(folio, item, -amount, Vec::new());
         }
     }
 

@@ -28,15 +28,42 @@ pub(super) fn append(
     content.number = format!("{}{}", prefix.as_deref().unwrap_or(Invoicing::PREFIX), content.position);
     (content.previous_hash, content.recipient_hash) = (last.hash, hash(&recipient));
     let invoice = Invoice { hash: hash(&content), content, recipient: Some(recipient) };
-    let InvoiceContent { id, sequence, position, .. } = invoice.content;
-    turn.put(&INVOICES, &id, &invoice);
-    turn.put(&INVOICE_SEQUENCE, &(hotel.id, sequence), &id);
-    turn.put(&LAST_INVOICE, &hotel.id, &LastInvoice { sequence, position, generation, hash: invoice.hash });
+    store(turn, &invoice);
     invoice
 }
 
+/// Stores the next document of its hotel.
+pub(super) fn store(turn: &mut Turn<'_, Reservations>, invoice: &Invoice) {
+    let InvoiceContent { id, hotel, sequence, position, .. } = invoice.content;
+    let last = LastInvoice { sequence, position, generation: turn.generation(), hash: invoice.hash };
+    turn.put(&INVOICES, &id, invoice);
+    turn.put(&INVOICE_SEQUENCE, &(hotel, sequence), &id);
+    turn.put(&LAST_INVOICE, &hotel, &last);
+}
+
+/// The sequence, the position and the hash of a document.
+pub(super) type Link = (u64, DocumentNumber, [u8; 32]);
+
+/// Whether a document comes next after `last`, or first.
+pub(super) fn follows(content: &InvoiceContent, last: Option<Link>) -> bool {
+    match last {
+        Some((sequence, position, hash)) => {
+            content.sequence == sequence + 1
+                && content.position.follows(position)
+                && content.previous_hash == hash
+        }
+        None => content.sequence == 1 && content.previous_hash == [0; 32],
+    }
+}
+
+/// Whether a document has the content and the recipient of its hashes.
+pub(super) fn is_unchanged(Invoice { content, recipient, hash: stored }: &Invoice) -> bool {
+    hash(content) == *stored
+        && recipient.as_ref().is_none_or(|recipient| hash(recipient) == content.recipient_hash)
+}
+
 /// The stored encoding leaves out fields that have their default, so a field that is added later changes no hash.
-pub(super) fn hash(value: &impl serde::Serialize) -> [u8; 32] {
+fn hash(value: &impl serde::Serialize) -> [u8; 32] {
     Sha256::digest(codec::encode(value)).into()
 }
 

@@ -2,36 +2,30 @@
 
 use std::collections::{BTreeMap, BTreeSet};
 
-use contracts::reservations::{Invoice, Reservation};
-use domain::{DocumentNumber, HotelId};
+use contracts::reservations::Reservation;
+use domain::HotelId;
 use group::View;
 
-use super::chain::{hash, letterhead_hash};
+use super::chain::{Link, follows, is_unchanged, letterhead_hash};
 use crate::state::{INVOICE_SEQUENCE, INVOICES, LAST_INVOICE, LETTERHEADS};
 
 /// Each hotel's documents are unchanged, and form one chain without a gap in a series.
 pub(crate) fn documents_form_a_chain(view: &View<'_>) -> Vec<String> {
-    let (mut violations, mut ends) =
-        (Vec::new(), BTreeMap::<HotelId, (u64, DocumentNumber, [u8; 32])>::new());
+    let (mut violations, mut ends) = (Vec::new(), BTreeMap::<HotelId, Link>::new());
     for ((hotel, sequence), id) in view.all(&INVOICE_SEQUENCE) {
-        let Some(Invoice { content, recipient, hash: stored }) = view.get(&INVOICES, &id) else {
+        let Some(invoice) = view.get(&INVOICES, &id) else {
             violations.push(format!("{hotel}: invoice {id} is missing"));
             continue;
         };
+        let content = &invoice.content;
         let letterhead = view.get(&LETTERHEADS, &(hotel, content.letterhead));
-        let is_unchanged = hash(&content) == stored
-            && recipient.is_none_or(|recipient| hash(&recipient) == content.recipient_hash)
-            && letterhead.is_some_and(|letterhead| letterhead_hash(&letterhead) == content.letterhead);
-        if !is_unchanged {
+        if !is_unchanged(&invoice)
+            || letterhead.is_none_or(|text| letterhead_hash(&text) != content.letterhead)
+        {
             violations.push(format!("{hotel}: invoice {} was changed after its issue", content.number));
         }
-        let is_linked = match ends.insert(hotel, (sequence, content.position, stored)) {
-            Some((before, position, hash)) => {
-                sequence == before + 1 && content.position.follows(position) && content.previous_hash == hash
-            }
-            None => sequence == 1 && content.previous_hash == [0; 32],
-        };
-        if !is_linked {
+        let last = ends.insert(hotel, (sequence, content.position, invoice.hash));
+        if sequence != content.sequence || !follows(content, last) {
             violations.push(format!("{hotel}: invoice {} does not follow the one before it", content.number));
         }
     }

@@ -4,6 +4,7 @@
 
 mod chain;
 pub(crate) mod document;
+pub(crate) mod import;
 pub(crate) mod invariants;
 pub(crate) mod issue;
 mod lines;

@@ -132,9 +132,10 @@ impl Tally {
         match line.item {
             FolioItem::Payment(id) => return add(&mut self.method(kind_of(id)).received, -line.amount),
             FolioItem::Refund(id) => return add(&mut self.method(kind_of(id)).refunded, line.amount),
-            FolioItem::PaidElsewhere => {
-                return add(&mut self.method(PaymentKind::Elsewhere).received, -line.amount);
+            FolioItem::PaidElsewhere(kind) if kind != PaymentKind::Elsewhere && line.amount > 0 => {
+                return add(&mut self.method(kind).refunded, line.amount);
             }
+            FolioItem::PaidElsewhere(kind) => return add(&mut self.method(kind).received, -line.amount),
             FolioItem::RoomNight { .. } | FolioItem::Tax { .. } => {
                 add(&mut self.day(date).room_revenue, net);
                 add(&mut self.source(reservation).room_revenue, net);

@@ -1,13 +1,15 @@
 //! Operations that `auberge export` and `auberge import folder` need besides the usual lists.
 
 use contracts::reservations::{
-    ListBy, ListInvoices, ListReservations, ListRooms, PreviewRecording, RecordOutcome, RecordReservations,
-    merge_pages,
+    GetInvoice, ImportInvoices, InvoiceOriginal, InvoiceStatus, ListBy, ListInvoices, ListReservations,
+    ListRooms, PreviewRecording, RecordOutcome, RecordReservations, merge_pages,
 };
-use edge::{ApiError, Cursor, Json, JsonLines, Limit, Page, SignedIn};
+use data_encoding::BASE64;
+use edge::{ApiError, Cursor, Json, JsonLines, Limit, NoContent, Page, SignedIn};
 use poem_openapi::param::{Path, Query as Parameter};
 use poem_openapi::types::ToJSON;
 use poem_openapi::{Object, OpenApi};
+use protocol::codec;
 
 use super::record::ReservationRecord;
 use super::{Shared, Tag};
@@ -33,6 +35,25 @@ struct ReservationRecordsResult {
     created: u32,
     /// The number of reservations that are known.
     unchanged: u32,
+}
+
+/// An invoice or a credit note in an export.
+#[derive(Object)]
+struct InvoiceRecord {
+    /// Its number.
+    #[oai(validator(max_length = 100))]
+    number: String,
+    /// The bytes from which its hash, PDF and XML are made, in Base64.
+    #[oai(validator(max_length = 1000000))]
+    original: String,
+}
+
+/// Invoices and credit notes of an export.
+#[derive(Object)]
+struct InvoiceRecords {
+    /// The oldest first. They are imported all or none.
+    #[oai(validator(min_items = 1, max_items = 100))]
+    items: Vec<InvoiceRecord>,
 }
 
 #[OpenApi(prefix_path = "/v1", tag = "Tag::Properties")]
@@ -94,7 +115,11 @@ impl Api {
         };
         let (found, next) = merge_pages(vec![self.0.call(&call, request).await?], limit.0.get());
         let rooms = self.0.call(&call, ListRooms { hotel: hotel.id }).await?;
-        let items = found.iter().flat_map(|found| ReservationRecord::of(found, &hotel, &rooms)).collect();
+        let mut items = Vec::new();
+        for found in &found {
+            let review = if found.review.is_some() { self.0.review_of(found.id).await? } else { None };
+            items.extend(ReservationRecord::of(found, &hotel, &rooms, review));
+        }
         Ok(Json(Page { items, next_cursor: next.map(|next| cursors.encode(&list, &next)) }))
     }
 
@@ -136,5 +161,70 @@ impl Api {
             self.0.call(&call, record).await?;
         }
         Ok(Json(result))
+    }
+
+    /// Export invoices
+    ///
+    /// With their credit notes, the newest first, in the form that an import takes over unchanged.
+    #[oai(path = "/properties/:property_id/export/invoices", method = "get", operation_id = "exportInvoices")]
+    async fn invoices(
+        &self,
+        #[oai(scope = "api_types::scope::HOTEL_MANAGE")] caller: SignedIn,
+        /// The property
+        property_id: Path<String>,
+        limit: Parameter<Limit>,
+        cursor: Parameter<Option<Cursor>>,
+    ) -> Result<Json<Page<InvoiceRecord>>, ApiError> {
+        let (hotel, cursors) = (api_types::id_in_path(&property_id)?, self.0.cursors.of(&caller));
+        let (list, wanted) = (("exportInvoices", hotel), limit.0.get() as u32 + 1);
+        let request =
+            ListInvoices { hotel, before: cursors.decode(&list, cursor.0)?, only_open: false, limit: wanted };
+        let found = self.0.call(&caller.call(), request).await?;
+        let Page { items: found, next_cursor } =
+            cursors.page(found, limit.0, &list, |status| status.invoice.content.sequence);
+        let (mut items, mut before) = (Vec::new(), None);
+        for InvoiceStatus { invoice, .. } in found.into_iter().rev() {
+            let mut letterhead = None;
+            if before.replace(invoice.content.letterhead) != before {
+                letterhead = Some(
+                    self.0.call(&caller.call(), GetInvoice { invoice: invoice.content.id }).await?.letterhead,
+                );
+            }
+            let number = invoice.content.number.clone();
+            items.push(InvoiceRecord {
+                number,
+                original: BASE64.encode(&codec::encode(&InvoiceOriginal { invoice, letterhead })),
+            });
+        }
+        items.reverse();
+        Ok(Json(Page { items, next_cursor }))
+    }
+
+    /// Import the invoices of an export
+    ///
+    /// For managers, after the reservations. Each must be unchanged, and follow the property's last one. Repeating it changes nothing.
+    #[oai(
+        path = "/properties/:property_id/export/invoices",
+        method = "post",
+        operation_id = "importInvoiceRecords"
+    )]
+    async fn import_invoices(
+        &self,
+        #[oai(scope = "api_types::scope::HOTEL_MANAGE")] caller: SignedIn,
+        /// The property
+        property_id: Path<String>,
+        records: Json<InvoiceRecords>,
+    ) -> Result<NoContent, ApiError> {
+        let hotel = api_types::id_in_path(&property_id)?;
+        let read = |(nth, record): (usize, &InvoiceRecord)| {
+            let original =
+                BASE64.decode(record.original.as_bytes()).ok().and_then(|bytes| codec::decode(&bytes).ok());
+            original.ok_or_else(|| {
+                ApiError::unprocessable(format!("/items/{nth}/original"), "not a document of an export")
+            })
+        };
+        let originals = records.0.items.iter().enumerate().map(read).collect::<Result<_, _>>()?;
+        self.0.call(&caller.call(), ImportInvoices { hotel, originals }).await?;
+        Ok(NoContent)
     }
 }

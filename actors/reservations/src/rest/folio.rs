@@ -92,7 +92,7 @@ impl FolioLine {
             FolioItem::Payment(_) => FolioLineKind::Payment,
             FolioItem::Refund(_) => FolioLineKind::Refund,
             FolioItem::Incidental { .. } => FolioLineKind::Incidental,
-            FolioItem::PaidElsewhere => FolioLineKind::PaidElsewhere,
+            FolioItem::PaidElsewhere(_) => FolioLineKind::PaidElsewhere,
         };
         Self {
             number,

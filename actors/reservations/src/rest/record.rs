@@ -1,4 +1,4 @@
-//! A reservation in the export of a property. An import reads the same form, so it names room types, rate plans and rooms, and has no ids.
+//! A reservation in the export of a property. An import reads the same form, so it names room types, rate plans, rooms and extras.
 
 mod read;
 mod write;
@@ -12,6 +12,9 @@ use super::ReservationStatus;
 #[derive(Clone, Object)]
 #[oai(skip_serializing_if_is_none)]
 pub(super) struct ReservationRecord {
+    /// `rsv_…`. An import keeps it, and with it the booking number.
+    #[oai(validator(max_length = 40))]
+    id: Option<String>,
     /// The booking number, or the id in the system that it came from. A second import skips the references that it knows.
     #[oai(validator(min_length = 1, max_length = 100))]
     reference: String,
@@ -42,7 +45,10 @@ pub(super) struct ReservationRecord {
     /// The charges besides the nights.
     #[oai(validator(max_items = 1000))]
     charges: Vec<RecordCharge>,
-    /// Payments and refunds. An import records their sum as paid elsewhere.
+    /// The extras that were booked with the stay. Their charges are among `charges`.
+    #[oai(validator(max_items = 100))]
+    extras: Option<Vec<RecordExtra>>,
+    /// Payments and refunds. They cannot be refunded after an import, because the bank's records stay behind.
     #[oai(validator(max_items = 2000))]
     payments: Vec<RecordPayment>,
     /// Its valid invoices, whose charges an import does not let staff invoice again.
@@ -53,6 +59,46 @@ pub(super) struct ReservationRecord {
     notes: Vec<RecordNote>,
     /// The registration form.
     registration: Option<Registration>,
+    /// The guest's review, unless it was rejected.
+    review: Option<RecordReview>,
+}
+
+/// A booked extra in an export.
+#[derive(Clone, Object)]
+struct RecordExtra {
+    /// Its name on the price list.
+    #[oai(validator(max_length = 100))]
+    name: String,
+    /// The price of one item and charge, as it was booked.
+    #[oai(validator(minimum(value = "0"), maximum(value = "1000000000000")))]
+    amount: i64,
+    /// The number of items or persons.
+    #[oai(validator(minimum(value = "1"), maximum(value = "1000")))]
+    quantity: u32,
+    /// The date of the first charge.
+    from: edge::Date,
+    /// The number of daily charges.
+    #[oai(validator(minimum(value = "1"), maximum(value = "60")))]
+    charges: u8,
+}
+
+/// A review in an export. After an import it waits for an operator's decision.
+#[derive(Clone, Object)]
+struct RecordReview {
+    /// From 1 to 10.
+    #[oai(validator(minimum(value = "1"), maximum(value = "10")))]
+    rating: u8,
+    /// Empty if there is none.
+    #[oai(validator(max_length = 100))]
+    title: String,
+    /// Empty if the guest only rated the stay.
+    #[oai(validator(max_length = 3000))]
+    text: String,
+    /// The name under which it is published.
+    #[oai(validator(min_length = 1, max_length = 60))]
+    author: String,
+    /// When it was written.
+    written_at: edge::Instant,
 }
 
 /// The guest of a reservation in an export.
@@ -80,7 +126,7 @@ struct RecordGuest {
 #[derive(Clone, Object)]
 #[oai(skip_serializing_if_is_none)]
 struct RecordStay {
-    /// The name of the room type of its last night.
+    /// The name of the room type that is booked.
     #[oai(validator(max_length = 80))]
     room_type: String,
     /// The name of the rate plan; by default the first.
@@ -92,6 +138,9 @@ struct RecordStay {
     /// The number of its room on each night, if it has changed rooms.
     #[oai(validator(max_items = 60, max_length = 20))]
     night_rooms: Option<Vec<String>>,
+    /// The name of the room type of each night, if any night is in another than the booked one.
+    #[oai(validator(max_items = 60, max_length = 80))]
+    night_room_types: Option<Vec<String>>,
     /// The date of arrival.
     check_in: edge::Date,
     /// The date of departure; that of the arrival for a day use.
@@ -118,6 +167,7 @@ struct RecordStay {
 #[oai(rename_all = "snake_case")]
 enum RecordChargeKind {
     Item,
+    Extra,
     Discount,
     ChangeFee,
     CancellationFee,
@@ -125,14 +175,14 @@ enum RecordChargeKind {
     EarlyDepartureFee,
 }
 
-/// A charge in an export. An extra is an `item`, like an incidental.
+/// A charge in an export.
 #[derive(Clone, Object)]
 struct RecordCharge {
     /// The business date.
     date: edge::Date,
     /// Its subject.
     kind: RecordChargeKind,
-    /// The name of an item; otherwise a text in English.
+    /// The name of an item or an extra; otherwise a text in English.
     #[oai(validator(max_length = 100))]
     description: String,
     /// The number of items.

@@ -70,13 +70,23 @@ impl Api {
         let reservation = api_types::id_in_path::<ReservationId>(&reservation_id)?;
         // Whoever may not see the reservation does not see its review.
         self.0.call(&caller.call(), GetReservation { reservation }).await?;
-        let found = self.0.client.call(&self.0.service_call().await?, GetReviewOfStay { reservation }).await;
-        let found = found.map_err(|failure| {
+        let found = self.0.review_of(reservation).await?;
+        let review = found.ok_or_else(|| ApiError::not_found("The stay has no review."))?;
+        Ok(Json(Review::from(review)))
+    }
+}
+
+impl Shared {
+    /// The review of a stay that the caller may see.
+    pub(super) async fn review_of(
+        &self,
+        reservation: ReservationId,
+    ) -> Result<Option<contracts::search::Review>, ApiError> {
+        let found = self.client.call(&self.service_call().await?, GetReviewOfStay { reservation }).await;
+        found.map_err(|failure| {
             edge::api_error(failure, |refusal: contracts::search::Refusal| {
                 edge::Problem::new(&edge::problem_types::NOT_FOUND).detail(refusal.to_string())
             })
-        })?;
-        let review = found.ok_or_else(|| ApiError::not_found("The stay has no review."))?;
-        Ok(Json(Review::from(review)))
+        })
     }
 }

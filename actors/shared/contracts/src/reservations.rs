@@ -75,8 +75,8 @@ pub use details::{
 pub use domain::FeeKind;
 pub use external::{
     EXTERNAL_ID_CHARS_MAX, ExternalCharge, ExternalDetails, ExternalInvoice, ExternalReservation,
-    ExternalStatus, ExternalStay, PreviewRecording, RECORDED_MAX, RecordOutcome, RecordReservations,
-    Recorded, Source,
+    ExternalReview, ExternalStatus, ExternalStay, PreviewRecording, RECORDED_MAX, RecordOutcome,
+    RecordReservations, Recorded, Source,
 };
 pub use extras::ExtraChoice;
 pub use feed::{
@@ -94,9 +94,9 @@ pub use hotel::{
 };
 pub use invalid::InvalidField;
 pub use invoice::{
-    Buyer, GetInvoice, INVOICE_LINES_MAX, INVOICES_MAX, Invoice, InvoiceContent, InvoiceDocument,
-    InvoiceLine, InvoiceReference, InvoiceStatus, IssueCreditNote, IssueInvoice, ListInvoices,
-    ListReservationInvoices, Recipient, Seller, VatAmount,
+    Buyer, GetInvoice, INVOICE_LINES_MAX, INVOICES_MAX, ImportInvoices, Invoice, InvoiceContent,
+    InvoiceDocument, InvoiceLine, InvoiceOriginal, InvoiceReference, InvoiceStatus, IssueCreditNote,
+    IssueInvoice, ListInvoices, ListReservationInvoices, Recipient, Seller, VatAmount,
 };
 pub use invoiced::Invoiced;
 pub use link::{BookingLink, GetGuestContact, GuestContact, RevokeLinks, SendLink, booking_path};
@@ -223,6 +223,7 @@ protocol::contract! {
         RefreshFeed,
         FeedFetched,
         ReplaceFeedKey,
+        ImportInvoices,
     }
 
     /// The replies to commands.

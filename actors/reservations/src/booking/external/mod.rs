@@ -6,9 +6,10 @@ mod quote;
 
 use contracts::HotelTask;
 use contracts::reservations::{
-    BookingNumber, CancelledBy, ExternalReservation, ExternalStatus, FeeKind, FolioItem, Hold, InvalidField,
-    NUMBERED_ROOMS_MAX, Owner, Quote, RECORDED_MAX, RecordOutcome, RecordReservations, Recorded, Refusal,
-    Reservation, Room, Settlement, Source, State, Status, StayChange, TimelineEntry, TimelineEvent,
+    BookingNumber, CancelledBy, ExternalReservation, ExternalReview, ExternalStatus, FeeKind, FolioItem,
+    Hold, InvalidField, NUMBERED_ROOMS_MAX, Owner, Quote, RECORDED_MAX, RecordOutcome, RecordReservations,
+    Recorded, Refusal, Reservation, Room, Settlement, Source, State, Status, StayChange, TimelineEntry,
+    TimelineEvent,
 };
 use domain::text::lower_case;
 use domain::{Date, Hotel, HotelId, InvoiceId, ReservationId};
@@ -17,7 +18,7 @@ use protocol::{Principal, codec};
 
 use self::quote::Priced;
 use super::change::{pending, terms};
-use super::{author, collect, find, list_for_owner, list_for_staff, record, save};
+use super::{author, collect, find, list_for_owner, list_for_staff, record, review_stay, save};
 use crate::folio::refund::refund_overpayment;
 use crate::folio::{LINES_MAX, Posting};
 use crate::inventory::taken::{self, Taken};
@@ -187,7 +188,8 @@ impl Recorder<'_> {
             guest_names: external.stays.iter().map(|stay| stay.guest_name.clone()).collect(),
             has_verified_account: false,
         };
-        let id = ReservationId(turn.fresh_id(self.hotel.id.slot()));
+        let kept = details.id.filter(|id| id.slot() == self.hotel.id.slot() && !turn.has(&RESERVATIONS, id));
+        let id = kept.unwrap_or_else(|| ReservationId(turn.fresh_id(self.hotel.id.slot())));
         let entry = TimelineEntry { at: booked_at, event: TimelineEvent::Held, by: None };
         let held = Reservation::held(id, Owner::Hotel(self.hotel.id), hold, entry, now);
         // Saving it makes the first version.
@@ -201,21 +203,20 @@ impl Recorder<'_> {
             ..held
         };
         for (index, (stay, wanted)) in reservation.stays.iter_mut().zip(&external.stays).enumerate() {
-            let named = |number: &String| {
-                let (number, mut rooms) = (lower_case(number), self.rooms.iter());
-                Some(
-                    rooms
-                        .find(|room| {
-                            room.room_type == wanted.room_type && lower_case(&room.number) == number
-                        })?
-                        .id,
-                )
+            let named = |number: &String, room_type| {
+                let number = lower_case(number);
+                let is_it = |room: &&Room| room.room_type == room_type && lower_case(&room.number) == number;
+                Some(self.rooms.iter().find(is_it)?.id)
             };
-            let (room, moves) = (wanted.room.as_ref().and_then(named), details.night_rooms.get(index));
-            stay.is_room_locked = room.is_some();
+            let (numbers, types) = (details.night_rooms.get(index), details.night_room_types.get(index));
             for (nth, night) in stay.nights.iter_mut().enumerate() {
-                night.room = moves.and_then(|numbers| named(numbers.get(nth)?)).or(room);
+                night.upgrade =
+                    types.and_then(|types| types.get(nth).copied()).filter(|other| *other != night.room_type);
+                let mut numbers =
+                    numbers.and_then(|numbers| numbers.get(nth)).into_iter().chain(&wanted.room);
+                night.room = numbers.find_map(|number| named(number, night.occupied_type()));
             }
+            stay.is_room_locked = stay.last_night().room.is_some();
         }
         record(&mut reservation, booked_at, TimelineEvent::PayAtHotel);
         record(&mut reservation, booked_at, TimelineEvent::Confirmed);
@@ -253,15 +254,22 @@ impl Recorder<'_> {
         }
         let mut positions = Vec::new();
         for charge in &priced.charges {
-            let by = author(turn).filter(|_| charge.item.is_incidental());
-            positions.push((charge.amount != 0).then_some(reservation.folio.lines.len() as u32 + 1));
-            posting.charge(&mut reservation.folio, charge.clone(), by);
+            let position = details::post(posting, &mut reservation.folio, charge, author(turn), &positions);
+            positions.push(position);
         }
         for invoice in &details.invoices {
             let id = InvoiceId(turn.fresh_id(self.hotel.id.slot()));
             reservation.invoices.push(details::invoiced(&reservation, invoice, id, &positions));
         }
-        posting.paid_elsewhere(&mut reservation.folio, paid);
+        if details.payments.is_empty() {
+            posting.paid_elsewhere(&mut reservation.folio, paid);
+        }
+        for payment in &details.payments {
+            posting.charge(&mut reservation.folio, payment.clone(), None);
+        }
+        if let Some(ExternalReview { content, written_at }) = details.review.clone() {
+            review_stay::send(turn, &mut reservation, content, written_at.min(now));
+        }
         reservation
     }
 

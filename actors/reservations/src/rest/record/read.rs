@@ -1,15 +1,16 @@
 //! Reads a reservation of an export.
 
 use contracts::reservations::{
-    ExternalCharge, ExternalDetails, ExternalInvoice, ExternalReservation, ExternalStatus, ExternalStay,
-    FeeKind, FolioItem, Note, Registration, Source,
+    ExternalCharge, ExternalDetails, ExternalInvoice, ExternalReservation, ExternalReview, ExternalStatus,
+    ExternalStay, FeeKind, FolioItem, Note, PaymentKind, Registration, Source,
 };
-use domain::{Hotel, Percent, StayDates, TaxAmount};
+use contracts::search::ReviewText;
+use domain::{BookedExtra, Extra, Hotel, Percent, StayDates, TaxAmount};
 use edge::ApiError;
 
 use super::{
-    RecordCharge, RecordChargeKind, RecordGuest, RecordInvoice, RecordNote, RecordStay, RecordTax,
-    ReservationRecord,
+    RecordCharge, RecordChargeKind, RecordExtra, RecordGuest, RecordInvoice, RecordNote, RecordPayment,
+    RecordReview, RecordStay, RecordTax, ReservationRecord,
 };
 use crate::rest::ReservationStatus;
 use crate::rest::desk::checked_guest;
@@ -49,7 +50,31 @@ impl ReservationRecord {
             is_override: false,
             is_about_guest: about_guest,
         };
+        let payment = |(nth, RecordPayment { date, method, amount }): (usize, &RecordPayment)| {
+            let kind = PaymentKind::named(method)
+                .ok_or_else(|| invalid(&format!("payments/{nth}/method"), "not a payment method"))?;
+            let (date, item) = (api_types::contract_date(*date), FolioItem::PaidElsewhere(kind));
+            Ok::<_, ApiError>(ExternalCharge { date, item, amount: -amount, taxes: Vec::new() })
+        };
+        let room_types = |(nth, stay): (usize, &RecordStay)| {
+            let id = |name: &String| {
+                hotel.room_types.iter().find(|known| known.name == *name).map(|known| known.id)
+            };
+            let ids: Option<Vec<_>> = stay.night_room_types.iter().flatten().map(id).collect();
+            ids.ok_or_else(|| {
+                invalid(&format!("stays/{nth}/night_room_types"), "not a room type of this property")
+            })
+        };
         let details = ExternalDetails {
+            id: self
+                .id
+                .map(|id| id.parse())
+                .transpose()
+                .map_err(|_| invalid("id", "not the id of a reservation"))?,
+            night_room_types: self.stays.iter().enumerate().map(room_types).collect::<Result<_, _>>()?,
+            extras: self.extras.into_iter().flatten().filter_map(|one| extra(one, hotel)).collect(),
+            payments: self.payments.iter().enumerate().map(payment).collect::<Result<_, _>>()?,
+            review: self.review.map(review),
             booked_at: Some(self.created_at.into()),
             language: language.unwrap_or_default(),
             arrival: self
@@ -107,6 +132,19 @@ fn stay(stay: RecordStay, at: &str, hotel: &Hotel, is_day_use: bool) -> Result<E
     })
 }
 
+/// `None` if the price list no longer has it.
+fn extra(
+    RecordExtra { name, amount, quantity, from, charges }: RecordExtra,
+    hotel: &Hotel,
+) -> Option<BookedExtra> {
+    let extra = Extra { amount, ..hotel.extras.iter().find(|listed| listed.name == name)?.clone() };
+    Some(BookedExtra { extra, quantity, from: api_types::contract_date(from), charges })
+}
+
+fn review(RecordReview { rating, title, text, author, written_at }: RecordReview) -> ExternalReview {
+    ExternalReview { content: ReviewText { rating, title, text, author }, written_at: written_at.into() }
+}
+
 fn invoice(invoice: RecordInvoice) -> ExternalInvoice {
     let dates = |dates: Vec<_>| dates.into_iter().map(api_types::contract_date).collect();
     ExternalInvoice {
@@ -125,6 +163,7 @@ fn charge(charge: RecordCharge) -> ExternalCharge {
         RecordChargeKind::Item => {
             FolioItem::Incidental { name: charge.description, quantity: charge.quantity }
         }
+        RecordChargeKind::Extra => FolioItem::Extra { name: charge.description, quantity: charge.quantity },
         RecordChargeKind::Discount => FolioItem::Discount,
         RecordChargeKind::ChangeFee => FolioItem::Fee(FeeKind::Change),
         RecordChargeKind::CancellationFee => FolioItem::Fee(FeeKind::Cancellation),

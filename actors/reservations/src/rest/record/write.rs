@@ -4,18 +4,24 @@ use contracts::reservations::{
     BookingNumber, FeeKind, FolioItem, FolioLine, Invoiced, Note, PARTS_MAX, PaymentKind, Reservation,
     RoomStatus, Source, Stay,
 };
+use contracts::search::{Review, ReviewStatus, ReviewText};
 use domain::pricing::allocate;
-use domain::{Hotel, Percent, TaxAmount};
+use domain::{BookedExtra, Hotel, Percent, TaxAmount};
 use guest_texts::Locale;
 
 use super::{
-    RecordCharge, RecordChargeKind, RecordGuest, RecordInvoice, RecordNote, RecordPayment, RecordStay,
-    RecordTax, ReservationRecord,
+    RecordCharge, RecordChargeKind, RecordExtra, RecordGuest, RecordInvoice, RecordNote, RecordPayment,
+    RecordReview, RecordStay, RecordTax, ReservationRecord,
 };
 
 impl ReservationRecord {
     /// One for each ten rooms. The first has the money and the notes.
-    pub(in crate::rest) fn of(found: &Reservation, hotel: &Hotel, rooms: &[RoomStatus]) -> Vec<Self> {
+    pub(in crate::rest) fn of(
+        found: &Reservation,
+        hotel: &Hotel,
+        rooms: &[RoomStatus],
+        review: Option<Review>,
+    ) -> Vec<Self> {
         let (guest, details) = (&found.guest, &found.details);
         let filled = |text: &String| Some(text.clone()).filter(|text| !text.is_empty());
         let reference = found
@@ -29,6 +35,7 @@ impl ReservationRecord {
         };
         let standing = || found.folio.standing().map(|(_, line)| line);
         let whole = Self {
+            id: Some(found.id.to_string()),
             reference,
             source: found.source.name().to_owned(),
             revision: channel.map(|(revision, _)| revision),
@@ -46,6 +53,10 @@ impl ReservationRecord {
             arrival_time: details.arrival.map(|time| time.to_string()),
             stays: Vec::new(),
             charges: standing().filter_map(charge).collect(),
+            extras: Some(found.extras.iter().map(extra).collect()),
+            review: review
+                .filter(|review| !matches!(review.status, ReviewStatus::Rejected { .. }))
+                .map(Into::into),
             payments: standing().filter_map(|line| payment(found, line)).collect(),
             invoices: Some(
                 found.open_invoices().into_iter().map(|(one, open)| invoice(found, one, open)).collect(),
@@ -59,7 +70,10 @@ impl ReservationRecord {
             _ => Self {
                 reference: format!("{}/{}", whole.reference, index + 1),
                 stays: stays.to_vec(),
+                id: None,
                 charges: Vec::new(),
+                extras: None,
+                review: None,
                 payments: Vec::new(),
                 invoices: None,
                 notes: Vec::new(),
@@ -90,13 +104,17 @@ fn stay(found: &Reservation, stay: &Stay, hotel: &Hotel, rooms: &[RoomStatus]) -
     let weights: Vec<i64> = group.iter().map(|other| prices(other).iter().sum()).collect();
     let mut totals = group.iter().zip(allocate(of_group, &weights, found.currency.rounding_increment()));
     let last = stay.nights[night_prices.len().saturating_sub(1)];
-    let room_type = hotel.room_types.iter().find(|known| known.id == last.occupied_type())?;
+    let type_of = |id| hotel.room_types.iter().find(|known| known.id == id);
+    let room_type = type_of(last.room_type)?;
     let number = |room| {
         rooms.iter().find(|status| Some(status.room.id) == room).map(|status| status.room.number.clone())
     };
     let nights = &stay.nights[..night_prices.len()];
     let has_moved = nights.iter().any(|night| night.room != last.room);
+    let has_other_type = nights.iter().any(|night| night.occupied_type() != last.room_type);
+    let type_names = nights.iter().map(|night| Some(type_of(night.occupied_type())?.name.clone()));
     Some(RecordStay {
+        night_room_types: type_names.collect::<Option<_>>().filter(|_| has_other_type),
         night_rooms: has_moved
             .then(|| nights.iter().map(|night| number(night.room).unwrap_or_default()).collect()),
         room_type: room_type.name.clone(),
@@ -114,9 +132,8 @@ fn stay(found: &Reservation, stay: &Stay, hotel: &Hotel, rooms: &[RoomStatus]) -
 
 fn charge(line: &FolioLine) -> Option<RecordCharge> {
     let (kind, quantity) = match line.item {
-        FolioItem::Extra { quantity, .. } | FolioItem::Incidental { quantity, .. } => {
-            (RecordChargeKind::Item, quantity)
-        }
+        FolioItem::Extra { quantity, .. } => (RecordChargeKind::Extra, quantity),
+        FolioItem::Incidental { quantity, .. } => (RecordChargeKind::Item, quantity),
         FolioItem::Discount => (RecordChargeKind::Discount, 1),
         FolioItem::Fee(FeeKind::Change) => (RecordChargeKind::ChangeFee, 1),
         FolioItem::Fee(FeeKind::Cancellation | FeeKind::RoomCancellation) => {
@@ -128,7 +145,7 @@ fn charge(line: &FolioLine) -> Option<RecordCharge> {
         | FolioItem::Tax { .. }
         | FolioItem::Payment(_)
         | FolioItem::Refund(_)
-        | FolioItem::PaidElsewhere => return None,
+        | FolioItem::PaidElsewhere(_) => return None,
     };
     let description = match &line.item {
         FolioItem::Extra { name, .. } | FolioItem::Incidental { name, .. } => name.clone(),
@@ -152,7 +169,7 @@ fn payment(found: &Reservation, line: &FolioLine) -> Option<RecordPayment> {
                 found.payments.iter().find(|payment| payment.id == id).and_then(|payment| payment.method);
             method.map_or(PaymentKind::Online, PaymentKind::AtHotel)
         }
-        FolioItem::PaidElsewhere => PaymentKind::Elsewhere,
+        FolioItem::PaidElsewhere(kind) => kind,
         _ => return None,
     };
     Some(RecordPayment {
@@ -183,6 +200,18 @@ fn invoice(found: &Reservation, invoiced: &Invoiced, open_amount: i64) -> Record
             .collect(),
         open_amount,
         on_account: invoiced.is_on_account,
+    }
+}
+
+fn extra(booked: &BookedExtra) -> RecordExtra {
+    let BookedExtra { extra, quantity, from, charges } = booked.clone();
+    RecordExtra { name: extra.name, amount: extra.amount, quantity, from: api_types::date(from), charges }
+}
+
+impl From<Review> for RecordReview {
+    fn from(Review { content, written_at, .. }: Review) -> Self {
+        let ReviewText { rating, title, text, author } = content;
+        Self { rating, title, text, author, written_at: written_at.into() }
     }
 }
 

@@ -1,11 +1,14 @@
 //! Reservations that were made in another system: on a portal, or in the program that the hotel used before.
 
-use domain::{Date, HotelId, RatePlanId, ReservationId, RoomTypeId, StayDates, TaxAmount, TimeOfDay};
+use domain::{
+    BookedExtra, Date, HotelId, RatePlanId, ReservationId, RoomTypeId, StayDates, TaxAmount, TimeOfDay,
+};
 use protocol::{Request, Route, Timestamp};
 use serde::{Deserialize, Serialize};
 
 use super::list::STAFF;
 use super::{FolioItem, Guest, InvalidField, Note, Owner, Registration};
+use crate::search::ReviewText;
 
 /// The most reservations in one [`RecordReservations`].
 pub const RECORDED_MAX: usize = 200;
@@ -89,6 +92,8 @@ pub struct ExternalReservation {
 /// The facts that only the export of a hotel has, and a day use.
 #[derive(Debug, Clone, Default, PartialEq, Eq, Serialize, Deserialize)]
 pub struct ExternalDetails {
+    /// The id on the server that exported it, from which its booking number follows. It is kept unless it is in use.
+    pub id: Option<ReservationId>,
     /// `None`: now.
     pub booked_at: Option<Timestamp>,
     /// See [`GuestDetails::language`](super::GuestDetails::language).
@@ -104,7 +109,14 @@ pub struct ExternalDetails {
     pub is_day_use: bool,
     /// For each stay, the number of its room on each night; empty unless it has changed rooms.
     pub night_rooms: Vec<Vec<String>>,
+    /// For each stay, the room type that it occupies on each night; empty unless that is another than the booked one.
+    pub night_room_types: Vec<Vec<RoomTypeId>>,
     pub invoices: Vec<ExternalInvoice>,
+    /// Their charges are among `charges`.
+    pub extras: Vec<BookedExtra>,
+    /// Lines of [`FolioItem::PaidElsewhere`]. Their sum is [`ExternalReservation::paid`]; empty if only that is known.
+    pub payments: Vec<ExternalCharge>,
+    pub review: Option<ExternalReview>,
 }
 
 /// A valid invoice of another server. Its charges cannot be invoiced again.
@@ -124,7 +136,14 @@ pub struct ExternalInvoice {
     pub is_on_account: bool,
 }
 
-/// A fee, a discount or an incidental.
+/// The guest's review of a stay. Like a new one, it waits for an operator's decision.
+#[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
+pub struct ExternalReview {
+    pub content: ReviewText,
+    pub written_at: Timestamp,
+}
+
+/// A line of a folio other than a night.
 #[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
 pub struct ExternalCharge {
     pub date: Date,

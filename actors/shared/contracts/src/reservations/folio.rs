@@ -5,6 +5,8 @@ use domain::{Adjustment, Date, FeeKind, PaymentId, TaxAmount};
 use protocol::Timestamp;
 use serde::{Deserialize, Serialize};
 
+use super::PaymentKind;
+
 use super::{Reservation, Status};
 use crate::payments::{HotelMethod, RefundSums};
 
@@ -64,8 +66,9 @@ pub enum FolioItem {
         name: String,
         quantity: u32,
     },
-    /// Money that a portal has collected, or that was paid before an import. Negative. It cannot be refunded here.
-    PaidElsewhere,
+    /// Money that a portal has collected, or that was paid before an import. Negative, unless it was refunded there. It cannot be
+    /// refunded here. Only the export of a hotel names another kind than [`PaymentKind::Elsewhere`].
+    PaidElsewhere(PaymentKind),
 }
 
 /// A payment that has succeeded, with its refunds. Amounts are in minor units.
@@ -153,7 +156,7 @@ impl FolioItem {
 
     /// Whether it is neither a payment nor a refund.
     pub const fn is_charge(&self) -> bool {
-        !matches!(self, Self::Payment(_) | Self::Refund(_) | Self::PaidElsewhere)
+        !matches!(self, Self::Payment(_) | Self::Refund(_) | Self::PaidElsewhere(_))
     }
 
     pub const fn is_extra(&self) -> bool {
@@ -231,7 +234,7 @@ impl Folio {
 
     /// The money that others have collected, as a positive amount.
     pub fn paid_elsewhere(&self) -> i64 {
-        -self.sum(|item| *item == FolioItem::PaidElsewhere)
+        -self.sum(|item| matches!(item, FolioItem::PaidElsewhere(_)))
     }
 
     /// The sum of the room nights from `date` on: the most that an early departure can cost.

@@ -211,6 +211,12 @@ pub enum InvalidField {
     TooManyFeeds { max: u32 },
     #[error("at most {charges_max} charges and {notes_max} notes, each with a valid text and amount")]
     ExternalDetails { charges_max: u32, notes_max: u32 },
+    #[error("the document was changed after its issue")]
+    InvoiceChanged,
+    #[error("the document does not follow the last invoice of this property")]
+    InvoiceOutOfOrder,
+    #[error("the document's reservation is not here: import the reservations first")]
+    InvoiceWithoutReservation,
 }
 
 impl InvalidField {
@@ -279,6 +285,7 @@ impl InvalidField {
                 "lines"
             }
             Self::InvoicePaid { .. } => "paid",
+            Self::InvoiceChanged | Self::InvoiceOutOfOrder | Self::InvoiceWithoutReservation => "original",
             Self::RegisteredGuests { .. } | Self::BirthDate => "guests",
             Self::DayUse => "day_use",
             Self::DayUseFixed => "offer",

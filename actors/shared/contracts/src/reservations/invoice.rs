@@ -206,6 +206,24 @@ pub struct IssueCreditNote {
     pub invoice: InvoiceId,
 }
 
+/// A document as it was issued, with all that its PDF and its hash depend on.
+#[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
+pub struct InvoiceOriginal {
+    pub invoice: Invoice,
+    /// [`IssueInvoice::letterhead`]; `None` if an earlier document has the same.
+    pub letterhead: Option<String>,
+}
+
+/// Continues a hotel's chain with documents that another server has issued, all or none. Their reservations must have been imported.
+/// Documents that are here already are skipped.
+#[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize, Request)]
+#[request(reply = (), route = Route::Slot(self.hotel.slot()), access = STAFF)]
+pub struct ImportInvoices {
+    pub hotel: HotelId,
+    /// In the order of their issue.
+    pub originals: Vec<InvoiceOriginal>,
+}
+
 /// Reads an invoice or a credit note.
 #[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize, Request)]
 #[request(reply = InvoiceDocument, route = Route::Slot(self.invoice.slot()), access = READERS)]

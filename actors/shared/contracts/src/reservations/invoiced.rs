@@ -23,7 +23,7 @@ pub struct Invoiced {
     pub credit_note: Option<InvoiceReference>,
     /// Whether its recipient was removed.
     pub is_anonymised: bool,
-    /// Whether another server has issued it, so that there is no document here.
+    /// Whether another server has issued it. Its document arrives after the reservation, and a cancelled one names no lines.
     pub is_imported: bool,
 }
 

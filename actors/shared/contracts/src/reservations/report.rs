@@ -89,7 +89,7 @@ pub enum PaymentKind {
     /// By card, at the bank.
     Online,
     AtHotel(HotelMethod),
-    /// [`FolioItem::PaidElsewhere`](super::FolioItem::PaidElsewhere).
+    /// At a portal, or in an unknown way before an import.
     Elsewhere,
 }
 
@@ -139,6 +139,12 @@ fn ratio(amount: i64, count: i64) -> i64 {
 }
 
 impl PaymentKind {
+    /// The kind with this [`Self::as_str`].
+    pub fn named(name: &str) -> Option<Self> {
+        let other = || [Self::Online, Self::Elsewhere].into_iter().find(|kind| kind.as_str() == name);
+        HotelMethod::named(name).map(Self::AtHotel).or_else(other)
+    }
+
     /// The name in REST responses.
     pub const fn as_str(self) -> &'static str {
         match self {

@@ -1,0 +1,106 @@
+//! Takes over the documents of another server unchanged, so that their hashes stay valid and the chain goes on here.
+
+use std::collections::{BTreeMap, BTreeSet};
+
+use contracts::HotelTask;
+use contracts::reservations::{
+    INVOICE_LINES_MAX, INVOICES_MAX, ImportInvoices, InvalidField, Invoice, InvoiceContent, InvoiceOriginal,
+    Invoiced, Refusal, Reservation,
+};
+use group::Turn;
+
+use super::chain;
+use crate::booking::{find, save};
+use crate::hotel::limits::AMOUNT_MAX;
+use crate::state::{INVOICES, LAST_INVOICE, LETTERHEADS};
+use crate::{Reservations, access, clock};
+
+pub(crate) fn import_invoices(
+    turn: &mut Turn<'_, Reservations>,
+    request: ImportInvoices,
+) -> Result<(), Refusal> {
+    let ImportInvoices { hotel, originals } = request;
+    access::require(turn.caller(), hotel, HotelTask::Hotel)?;
+    let mut last = turn.get(&LAST_INVOICE, &hotel).map(|last| (last.sequence, last.position, last.hash));
+    let (mut new, mut letterheads, mut reservations) = (Vec::new(), BTreeMap::new(), BTreeMap::new());
+    let mut ids = BTreeSet::new();
+    for (index, InvoiceOriginal { invoice, letterhead }) in (0..).zip(originals) {
+        let (content, refuse) = (&invoice.content, |why| Err(Refusal::InvalidItem { index, why }));
+        letterheads.extend(letterhead.map(|text| (chain::letterhead_hash(&text), text)));
+        let known = turn.get(&INVOICES, &content.id);
+        if known.as_ref().is_some_and(|known| known.hash == invoice.hash) {
+            continue;
+        }
+        let has_letterhead = letterheads.contains_key(&content.letterhead)
+            || turn.has(&LETTERHEADS, &(hotel, content.letterhead));
+        if !chain::is_unchanged(&invoice) || !has_letterhead || !is_within_limits(content) {
+            return refuse(InvalidField::InvoiceChanged);
+        }
+        let is_of_hotel = content.hotel == hotel && content.id.slot() == hotel.slot();
+        if known.is_some() || !ids.insert(content.id) || !is_of_hotel || !chain::follows(content, last) {
+            return refuse(InvalidField::InvoiceOutOfOrder);
+        }
+        let found = reservations.remove(&content.reservation).or_else(|| find(turn, content.reservation));
+        let Some(mut reservation) = found.filter(|found| found.hotel == hotel) else {
+            return refuse(InvalidField::InvoiceWithoutReservation);
+        };
+        if let Err(why) = mark(&mut reservation, &invoice) {
+            return refuse(why);
+        }
+        reservations.insert(reservation.id, reservation);
+        last = Some((content.sequence, content.position, invoice.hash));
+        new.push(invoice);
+    }
+    // No writes above this line, no refusals below it.
+    for invoice in &new {
+        let hash = invoice.content.letterhead;
+        if let Some(text) = letterheads.remove(&hash) {
+            turn.put(&LETTERHEADS, &(hotel, hash), &text);
+        }
+        chain::store(turn, invoice);
+    }
+    let now = clock::now(turn, hotel);
+    for reservation in reservations.into_values() {
+        save(turn, reservation, now);
+    }
+    Ok(())
+}
+
+/// Anybody can compute a hash, so it does not show that sums of the amounts cannot overflow.
+fn is_within_limits(content: &InvoiceContent) -> bool {
+    let vat = content.vat.iter().flat_map(|vat| [vat.net, vat.amount]);
+    let mut amounts =
+        content.lines.iter().map(|line| line.net).chain(vat).chain([content.total, content.paid]);
+    content.lines.len().max(content.vat.len()) <= INVOICE_LINES_MAX
+        && content.lines.iter().all(|line| line.quantity > 0)
+        && amounts.all(|amount| (-AMOUNT_MAX..=AMOUNT_MAX).contains(&amount))
+}
+
+/// Links a document to its reservation. The import of the reservation has marked its valid invoices, by their numbers.
+fn mark(reservation: &mut Reservation, invoice: &Invoice) -> Result<(), InvalidField> {
+    let (content, count) = (&invoice.content, reservation.invoices.len());
+    let number = content.cancels.as_ref().map_or(&content.number, |cancelled| &cancelled.number);
+    let marked = reservation.invoices.iter_mut().find(|one| one.is_imported && one.invoice.number == *number);
+    match (marked, &content.cancels) {
+        (Some(marked), Some(_)) => marked.credit_note = Some(content.reference()),
+        (Some(marked), None) => {
+            (marked.invoice, marked.is_anonymised) = (content.reference(), invoice.recipient.is_none())
+        }
+        (None, Some(_)) => return Err(InvalidField::InvoiceOutOfOrder),
+        (None, None) if count >= INVOICES_MAX => {
+            return Err(InvalidField::TooManyInvoices { max: INVOICES_MAX as u32 });
+        }
+        (None, None) => reservation.invoices.push(Invoiced {
+            invoice: content.reference(),
+            lines: Vec::new(),
+            total: content.total,
+            due: 0,
+            is_on_account: false,
+            payments_before: 0,
+            credit_note: None,
+            is_anonymised: invoice.recipient.is_none(),
+            is_imported: true,
+        }),
+    }
+    Ok(())
+}
