@@ -12,5 +12,5 @@ mod waiting;
 
 pub use api_client::{ApiClient, Page, problem, send};
 pub use retrying::{OperatorAccess, RetryingClient};
-pub use target::{Target, default_url, is_plain_http_off_loopback, quoted, trimmed};
+pub use target::{Target, default_url, is_plain_http_off_loopback, quoted, trimmed, url_of};
 pub use waiting::reported;

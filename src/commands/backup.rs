@@ -1,19 +1,20 @@
-//! `auberge backup create FILE` and `auberge backup verify FILE`.
+//! `auberge backup`: archives on request, and the scheduled backups.
 
 use std::fs::File;
 use std::io::{BufReader, Write};
 use std::os::unix::fs::OpenOptionsExt;
-use std::path::{Path, PathBuf};
+use std::path::PathBuf;
 use std::time::Duration;
 
 use anyhow::{Context, bail};
 use clap::Subcommand;
-use token::ClusterKey;
 
 use admin_client::Target;
+use server::backups::catalogue;
 use server::{archive, restore};
 
-use super::check;
+use super::backup_source::BackupSource;
+use super::{check, output};
 
 /// Timeout of the download, which may be large and slow.
 const TIMEOUT: Duration = Duration::from_secs(24 * 60 * 60);
@@ -29,13 +30,18 @@ pub enum Arguments {
         #[command(flatten)]
         target: Target,
     },
-    /// Decrypt and read a whole archive, as a restore would. Needs no server.
+    /// List the scheduled backups in a target. Needs no server.
+    List {
+        #[command(flatten)]
+        source: BackupSource,
+        /// Print JSON.
+        #[arg(long)]
+        json: bool,
+    },
+    /// Decrypt and read a whole backup, as a restore would. Needs no server.
     Verify {
-        /// The archive.
-        file: PathBuf,
-        /// The cluster key of the server that the archive was made from: a copy of `DATA/cluster.key`.
-        #[arg(long, value_name = "FILE")]
-        key: PathBuf,
+        #[command(flatten)]
+        source: BackupSource,
         /// Also restore it into a temporary directory, and check every invariant there. No server is started, so this has no effect
         /// on the bank or on guests.
         #[arg(long)]
@@ -47,21 +53,63 @@ pub enum Arguments {
 pub async fn run(arguments: Arguments) -> anyhow::Result<()> {
     match arguments {
         Arguments::Create { file, target } => create(file, target).await,
-        Arguments::Verify { file, key, drill: true } => tokio::task::block_in_place(|| {
-            verify(&file, &key)?;
-            check::report(&restore::drill(&file, &key, check::check_store)?, false)
-        }),
-        Arguments::Verify { file, key, drill: false } => tokio::task::block_in_place(|| verify(&file, &key)),
+        Arguments::List { source, json } => list(&source, json).await,
+        Arguments::Verify { source, drill } => verify(&source, drill).await,
     }
 }
 
-fn verify(file: &Path, key: &Path) -> anyhow::Result<()> {
-    let key = ClusterKey::load(key).context("the cluster key")?;
-    let archive = File::open(file).with_context(|| format!("reading {}", file.display()))?;
-    let (groups, rows) = restore::verify(BufReader::new(archive), &key)
-        .with_context(|| format!("{} cannot be restored", file.display()))?;
-    println!("{} is complete: {groups} groups with {rows} rows", file.display());
+async fn list(source: &BackupSource, json: bool) -> anyhow::Result<()> {
+    let target =
+        source.open()?.target()?.context("this is an archive: name a folder, or s3://BUCKET/PREFIX")?;
+    let found = target.catalogue().await.with_context(|| format!("listing {}", target.address))?;
+    let latest = found.plan(None).map(|plan| plan.point());
+    let damaged: Vec<_> =
+        found.damaged.iter().map(|(object, why)| format!("{} is damaged ({why})", object.name())).collect();
+    if json {
+        let fulls: Vec<_> = found
+            .fulls()
+            .map(|full| serde_json::json!({"id": catalogue::id(full.at), "bytes": full.bytes}))
+            .collect();
+        return output::print_json(
+            &serde_json::json!({"full": fulls, "latest_point": latest.map(catalogue::id), "damaged": damaged}),
+        );
+    }
+    let latest = latest
+        .with_context(|| format!("{} has no complete backup that was made with this key", target.address))?;
+    let row = |full: &catalogue::Object| {
+        vec![
+            catalogue::id(full.at),
+            catalogue::readable(full.at),
+            format!("{:.1} MB", full.bytes as f64 / 1e6),
+        ]
+    };
+    output::print_table(&["id", "full backup of", "size"], found.fulls().map(row).collect());
+    println!("With the changes since, a restore reaches {}.", catalogue::readable(latest));
+    damaged.iter().for_each(|sentence| println!("! {sentence}"));
     Ok(())
+}
+
+async fn verify(source: &BackupSource, drill: bool) -> anyhow::Result<()> {
+    let (opened, scratch) = (source.open()?, tempfile::tempdir()?);
+    let fetched = opened.fetch(scratch.path()).await?;
+    if !fetched.damaged.is_empty() {
+        bail!("{}", fetched.damaged.join("; "));
+    }
+    let file = &fetched.source.archive;
+    let name = fetched.source.point.map_or_else(
+        || file.display().to_string(),
+        |at| format!("the backup of {}", catalogue::readable(at)),
+    );
+    tokio::task::block_in_place(|| {
+        let archive = BufReader::new(File::open(file).with_context(|| format!("reading {name}"))?);
+        let (groups, rows) =
+            restore::verify(archive, &opened.key).with_context(|| format!("{name} cannot be restored"))?;
+        println!("{name} is complete: {groups} groups with {rows} rows");
+        if !drill {
+            return Ok(());
+        }
+        check::report(&restore::drill(&fetched.source, opened.key_file.path(), check::check_store)?, false)
+    })
 }
 
 async fn create(file: PathBuf, target: Target) -> anyhow::Result<()> {

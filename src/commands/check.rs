@@ -138,7 +138,7 @@ pub(super) fn check_store(data: &Path) -> anyhow::Result<CheckResult> {
 /// The folders in `groups/` that the node needs, and that do not exist.
 fn missing_stores(data: &Path) -> anyhow::Result<Vec<String>> {
     let groups = match server::data_dir::read(data)? {
-        Some(metadata) if metadata.node.is_none() => server::cluster_node::groups_of(&metadata.shards),
+        Some(metadata) if metadata.node.is_none() => server::data_dir::groups_of(&metadata.shards),
         Some(_) | None => replica::active_groups(data)?,
     };
     let folders = groups.into_iter().map(|group| group.replace('/', "-"));

@@ -38,6 +38,17 @@ pub enum Arguments {
         #[command(flatten)]
         target: Target,
     },
+    /// Create the key with which emails are signed (DKIM), unless its file exists, and print the DNS records for it.
+    ///
+    /// This is for mail that the settings file configures: name the file in AUBERGE_MAIL__DKIM_KEY_FILE. Mail that is set up in the browser
+    /// gets a key by itself.
+    Dkim {
+        /// The file of the private key.
+        file: std::path::PathBuf,
+        /// The settings file, for `from` and `dkim_selector` of [mail].
+        #[arg(long, value_name = "FILE")]
+        config: Option<std::path::PathBuf>,
+    },
     /// Rotate the cluster key, which protects links, sessions, stored secrets and backups.
     #[command(subcommand)]
     Cluster(cluster_key::Arguments),
@@ -68,6 +79,7 @@ pub async fn run(arguments: Arguments) -> anyhow::Result<()> {
         Arguments::Rotate { json, target } => {
             show(&target.sign_in().await?.post("/v1/keys", &json!({})).await?, json)
         }
+        Arguments::Dkim { file, config } => dkim(&file, config.as_deref()),
         Arguments::Cluster(arguments) => cluster_key::run(arguments),
         Arguments::Withdraw { key, target } => {
             let server = target.sign_in().await?;
@@ -95,5 +107,26 @@ fn show(keys: &Keys, json: bool) -> anyhow::Result<()> {
     };
     let columns = ["key", "signs", "state", "active from", "retired at"];
     output::print_table(&columns, keys.items.iter().map(row).collect());
+    Ok(())
+}
+
+fn dkim(file: &std::path::Path, config: Option<&std::path::Path>) -> anyhow::Result<()> {
+    let mut settings = server::settings::load(config)?;
+    anyhow::ensure!(
+        settings.fixed_in("mail").contains("from"),
+        "the key is for the sender's domain: set `from` in [mail], and name the file with --config"
+    );
+    if !file.exists() {
+        server::files::write_private(&std::path::absolute(file)?, server::mail::new_dkim_key()?.as_bytes())?;
+    }
+    settings.mail.dkim_key = Some(edge::text_file::read(file)?);
+    server::mail::dkim(&settings)?;
+    println!(
+        "Set AUBERGE_MAIL__DKIM_KEY_FILE={}, and add these TXT records. Keep a _dmarc record that you have.\n",
+        file.display()
+    );
+    for (name, value) in server::mail::dns_records(&settings) {
+        println!("{name}\n  {value}");
+    }
     Ok(())
 }

@@ -3,6 +3,7 @@
 
 mod admin;
 mod backup;
+mod backup_source;
 mod bank;
 mod cert;
 mod check;
@@ -10,6 +11,7 @@ mod client;
 mod cluster;
 mod cluster_key;
 mod config;
+mod doctor;
 mod export;
 mod findings;
 mod health;
@@ -24,6 +26,7 @@ mod privacy;
 pub mod process;
 mod restore;
 mod serve;
+mod shell;
 mod user;
 
 use clap::Parser;
@@ -53,7 +56,7 @@ pub enum Command {
     /// Manage OAuth clients for partners and SDKs.
     #[command(subcommand)]
     Client(client::Arguments),
-    /// Manage the keys that sign access tokens, and the cluster key.
+    /// Manage the keys that sign access tokens and emails, and the cluster key.
     #[command(subcommand)]
     Keys(keys::Arguments),
     /// Recover administrator access. Run this on a node's machine.
@@ -67,16 +70,18 @@ pub enum Command {
     Privacy(privacy::Arguments),
     /// Generate load on a server and measure it.
     Load(load::Arguments),
+    /// Check whether this installation is fit for real guests, and say what to do.
+    Doctor(doctor::Arguments),
     /// Check every invariant of a store or of a running server.
     Check(check::Arguments),
     /// Check whether a server is ready for requests, for containers and scripts.
     Health(health::Arguments),
     /// Print a service's OpenAPI document, or the combined one.
     Openapi(openapi::Arguments),
-    /// Create an encrypted archive of all stores, while the server runs.
+    /// Create an encrypted archive of all stores, and list or verify backups.
     #[command(subcommand)]
     Backup(backup::Arguments),
-    /// Restore an archive into an empty data directory, for a single node or a new cluster's first node.
+    /// Restore a backup into an empty data directory, for a single node or a new cluster's first node.
     Restore(restore::Arguments),
     /// List the payments and guests that a recovery or restore has affected, and act on them.
     #[command(subcommand)]
@@ -87,6 +92,10 @@ pub enum Command {
     /// Check settings.
     #[command(subcommand)]
     Config(config::Arguments),
+    /// Print the script that completes these commands in a shell.
+    Completions(shell::Completions),
+    /// Write the manual pages.
+    Manual(shell::Manual),
 }
 
 impl Command {
@@ -123,6 +132,9 @@ impl Command {
             Self::Restore(arguments) => restore::run(arguments).await,
             Self::Findings(arguments) => findings::run(arguments).await,
             Self::Cert(arguments) => cert::run(arguments),
+            Self::Doctor(arguments) => doctor::run(arguments).await,
+            Self::Completions(arguments) => shell::completions(&arguments),
+            Self::Manual(arguments) => shell::manual(&arguments),
             Self::Config(arguments) => config::run(&arguments),
         }
     }

@@ -9,7 +9,7 @@ use anyhow::Context;
 use clap::Args;
 use tokio::sync::oneshot;
 
-use super::process::Stop;
+use super::process::{self, Ending, Stop};
 use server::cluster_node::{self, ClusterNode, Options, RunningNode, not_ready_because};
 use server::settings;
 
@@ -48,14 +48,21 @@ pub async fn run(arguments: Arguments) -> anyhow::Result<()> {
     let node =
         cluster_node::start(Options { name, settings, data, drop_unsynced }).await.context(starting)?;
     let running = RunningNode::start(Arc::clone(&node)).await?;
-    let lost = tokio::select! {
-        () = stop.wait() => None,
-        () = ended(orphaned) => None,
-        () = report(&node, begun) => None,
-        why = node.server.log_lost() => Some(why),
+    let ending = tokio::select! {
+        () = stop.wait() => Ending::Stopped,
+        () = ended(orphaned) => Ending::Stopped,
+        () = report(&node, begun) => Ending::Stopped,
+        // A parent initialises its cluster itself.
+        () = running.initialise_if_restored(), if !with_parent => Ending::Stopped,
+        () = running.restart_is_due() => Ending::Restart,
+        why = node.server.log_lost() => Ending::Failed(why),
     };
     running.stop().await?;
-    lost.map_or(Ok(()), Err)
+    match ending {
+        Ending::Stopped => Ok(()),
+        Ending::Restart => Err(process::restart(None)),
+        Ending::Failed(why) => Err(why),
+    }
 }
 
 /// Prints the node's status to standard output, each time that it changes. Never returns.

@@ -1,12 +1,10 @@
 //! Output that commands share: JSON and tables.
 
-use std::io::{IsTerminal, Write};
+use std::io::Write;
 
 use clap::builder::styling::{AnsiColor, Styles};
 use console::{Color, Style, Term};
 use serde::Serialize;
-
-use server::trust::AdministratorSignIn;
 
 /// The colours of `--help`.
 pub const HELP: Styles = Styles::styled()
@@ -94,15 +92,6 @@ pub fn with_colours(text: &str) -> String {
     STATES.iter().fold(text.to_owned(), |text, (state, colour)| {
         text.replace(state, &Style::new().fg(*colour).apply_to(state).to_string())
     })
-}
-
-/// The administrator's sign-in. The password is included on a terminal only, because pipes are often logged.
-pub fn administrator(sign_in: &AdministratorSignIn, public_url: &str) -> String {
-    if std::io::stdout().is_terminal() {
-        format!("{} with the password {} (shown once)", sign_in.email, sign_in.password)
-    } else {
-        format!("register at {public_url}/sign-up, then run `auberge user grant EMAIL --administrator`")
-    }
 }
 
 #[cfg(test)]

@@ -1,7 +1,10 @@
-//! The process: exit codes, file permissions, file descriptors and signals.
+//! The process: exit codes, file permissions, file descriptors, signals and restarts.
 
 use std::io::Write;
-use std::process::ExitCode;
+use std::net::TcpListener;
+use std::os::fd::{AsFd, OwnedFd};
+use std::os::unix::process::CommandExt;
+use std::process::{Command, ExitCode};
 
 use rustix::process::{Resource, Rlimit, getrlimit, setrlimit};
 use tokio::signal::unix::{Signal, SignalKind, signal};
@@ -45,6 +48,37 @@ pub fn raise_descriptor_limit() {
     if let Err(error) = setrlimit(Resource::Nofile, Rlimit { current: maximum, maximum }) {
         tracing::warn!(?current, ?maximum, %error, "cannot raise the limit of file descriptors");
     }
+}
+
+/// Set for a process whose standard input is the socket of its edge, as with inetd.
+const SOCKET_ON_STDIN: &str = "AUBERGE_RESTARTED";
+
+/// Replaces this process by the same command, which reads its settings again. It keeps its id, so a supervisor notices nothing.
+/// Connections wait in `socket` meanwhile. Returns only after a failure.
+pub fn restart(socket: Option<TcpListener>) -> anyhow::Error {
+    let mut command = Command::new(server::files::own_program());
+    // That was an order for the first start.
+    command.args(std::env::args_os().skip(1).filter(|argument| argument != "--take-over"));
+    if let Some(socket) = socket {
+        command.stdin(OwnedFd::from(socket)).env(SOCKET_ON_STDIN, "1");
+    }
+    anyhow::Error::from(command.exec()).context("starting again with the new settings")
+}
+
+/// The socket that [`restart`] has passed on, if it listens on this address.
+pub fn inherited_socket(address: std::net::SocketAddr) -> Option<TcpListener> {
+    std::env::var_os(SOCKET_ON_STDIN)?;
+    let socket = TcpListener::from(std::io::stdin().as_fd().try_clone_to_owned().ok()?);
+    // Otherwise it would stay open until the process ends.
+    rustix::stdio::dup2_stdin(std::fs::File::open("/dev/null").ok()?).ok()?;
+    (address.port() == 0 || socket.local_addr().ok()? == address).then_some(socket)
+}
+
+/// Why a server stops.
+pub enum Ending {
+    Stopped,
+    Restart,
+    Failed(anyhow::Error),
 }
 
 /// SIGINT or SIGTERM.

@@ -1,45 +1,50 @@
-//! `auberge restore FILE`.
+//! `auberge restore`.
 
-use std::path::PathBuf;
+use std::os::unix::process::CommandExt;
+use std::path::{Path, PathBuf};
 
+use anyhow::{Context, bail};
 use clap::Args;
 use serde_json::Value;
 
+use super::backup_source::{BackupSource, OpenSource};
+use super::cluster::init;
 use admin_client::Target;
-use server::restore;
-use server::take_over;
+use server::backups::catalogue::readable;
+use server::backups::recovery_file::RecoveryFile;
+use server::cluster_node::init::InitRequest;
+use server::{data_dir, restore, take_over};
 
-/// Restore an archive into an empty data directory: of a single node, or of the first node of a new cluster
-/// (`auberge cluster init --restore FILE` restores into a running node). Emails and payments of the restored store are paused
-/// until they are released, because they may have been sent after the backup was made. An archive does not contain the
-/// administrator's file: copy it into the data directory.
+/// Restore a backup into an empty data directory: of a single node, or of the first node of a new cluster, which may be running and waiting
+/// for `cluster init`. Emails and payments of the restored store are paused until it takes over, because the original may still run.
+///
+/// After losing every machine: auberge restore --recovery FILE --take-over --serve
 ///
 /// With --shards, services get another number of shards than they had: this is how a service that is close to its limit is
 /// divided.
 #[derive(Debug, Args)]
 pub struct Arguments {
-    /// The archive.
-    #[arg(required_unless_present = "take_over", requires = "key")]
-    file: Option<PathBuf>,
+    #[command(flatten)]
+    source: BackupSource,
     /// The data directory to create.
     #[arg(long, value_name = "DIR", default_value = "./auberge-data")]
     data: PathBuf,
-    /// The cluster key of the server that the archive was made from.
-    #[arg(long, value_name = "FILE", required_unless_present = "take_over")]
-    key: Option<PathBuf>,
     /// Create a directory for `auberge serve --nodes N`.
-    #[arg(long, conflicts_with = "take_over")]
+    #[arg(long)]
     nodes: bool,
     /// Restore a service (payments, reservations or ui) with a different number of shards, up to 1024; may be repeated. Change
     /// the number in the settings file, too.
-    #[arg(long, value_name = "SERVICE=N", value_delimiter = ',', value_parser = shards_of, requires = "file")]
+    #[arg(long, value_name = "SERVICE=N", value_delimiter = ',', value_parser = shards_of)]
     shards: Vec<(String, u16)>,
-    /// Let this store send emails and act on the bank in place of the original, which you must have stopped. Without FILE, this
+    /// Let this store send emails and act on the bank in place of the original, which you must have stopped. Without a backup, this
     /// applies to a store that was restored or copied before.
     #[arg(long)]
     take_over: bool,
+    /// Go on as `auberge serve`, with the domain and the address in the recovery file.
+    #[arg(long)]
+    serve: bool,
     /// Take over with a running server or cluster.
-    #[arg(long, requires = "take_over", conflicts_with = "file")]
+    #[arg(long, requires = "take_over", conflicts_with_all = ["place", "recovery", "serve"])]
     running: bool,
     #[command(flatten)]
     target: Target,
@@ -56,26 +61,110 @@ pub async fn run(arguments: Arguments) -> anyhow::Result<()> {
         );
         return Ok(());
     }
-    let (data, shards) = (&arguments.data, arguments.shards.into_iter().collect());
-    tokio::task::block_in_place(|| {
-        if let (Some(file), Some(key)) = (&arguments.file, &arguments.key) {
-            let progress = admin_client::progress::bar(0, "bytes");
-            if arguments.nodes {
-                return restore::restore_nodes(file, key, data, &shards, &progress);
-            }
-            println!("{}", restore::restore(file, key, data, &shards, &progress)?);
+    if !arguments.source.is_given() && (!arguments.take_over || !arguments.shards.is_empty()) {
+        bail!("name a backup: an archive, a folder, s3://BUCKET/PREFIX, or a recovery file with --recovery");
+    }
+    let source = arguments.source.is_given().then(|| arguments.source.open()).transpose()?;
+    let is_waiting = is_waiting_node(&arguments.data);
+    if let Some(source) = &source {
+        restore(&arguments, source, is_waiting).await?;
+        if is_waiting {
+            return Ok(());
         }
-        let warning = take_over::warning(data);
-        if arguments.take_over {
-            take_over::take_over(data)?;
-            println!("emails and payments are released, and resume at the next start; {warning}");
-        } else {
-            println!(
-                "Mails and payments are paused until you start it with `auberge serve --take-over`; {warning}"
-            );
+    }
+    let store = if arguments.nodes { arguments.data.join("n1") } else { arguments.data.clone() };
+    let warning = take_over::warning(&store);
+    if arguments.take_over {
+        tokio::task::block_in_place(|| take_over::take_over(&store))?;
+        println!("emails and payments are released, and resume at the next start; {warning}");
+    } else if !arguments.nodes {
+        println!(
+            "Mails and payments are paused until you start it with `auberge serve --take-over`; {warning}"
+        );
+    }
+    let serve = serve_arguments(&arguments, source.and_then(|source| source.recovery).as_ref());
+    if arguments.serve {
+        return Err(std::process::Command::new(server::files::own_program()).args(serve).exec())
+            .context("starting the server");
+    }
+    let serve: Vec<_> = serve.iter().map(|word| admin_client::quoted(word)).collect();
+    println!("Start it with `auberge {}`, or as the first node of a cluster.", serve.join(" "));
+    Ok(())
+}
+
+/// Whether a node runs in the directory, and has no cluster yet.
+fn is_waiting_node(data: &Path) -> bool {
+    let node = data_dir::read(data).ok().flatten().and_then(|metadata| metadata.node);
+    node.is_some_and(|node| !node.joined) && store::lock(data).is_err()
+}
+
+async fn restore(arguments: &Arguments, source: &OpenSource, is_waiting: bool) -> anyhow::Result<()> {
+    let (data, shards) = (&arguments.data, arguments.shards.iter().cloned().collect());
+    if !is_waiting {
+        restore::check_is_empty(data)?;
+    }
+    // Not in the folder for temporary files, which is often small.
+    std::fs::create_dir_all(data).with_context(|| format!("creating {}", data.display()))?;
+    let scratch = tempfile::Builder::new().prefix("download-").tempdir_in(data)?;
+    let fetched = source.fetch(scratch.path()).await?;
+    fetched.damaged.iter().for_each(|sentence| println!("warning: {sentence}, and was not used"));
+    let (point, key) = (fetched.source.point, source.key_file.path());
+    if is_waiting {
+        let request = InitRequest {
+            restore: Some(fetched.source),
+            take_over: arguments.take_over,
+            shards,
+            ..InitRequest::default()
+        };
+        let made = init::request_init(data, None, &request).await?;
+        println!(
+            "The cluster {} is restored, and serves at {}/ with {}.",
+            made.cluster,
+            made.url,
+            made.nodes.join(", ")
+        );
+        if made.effects_held {
+            println!("{}", init::RESTORED_HINT);
         }
-        Ok(())
-    })
+    } else {
+        let (restore, progress) = (
+            if arguments.nodes { restore::restore_nodes } else { restore::restore },
+            admin_client::progress::bar(0, "bytes"),
+        );
+        println!(
+            "{}",
+            tokio::task::block_in_place(|| restore(&fetched.source, key, data, &shards, &progress))?
+        );
+    }
+    if let Some(point) = point {
+        println!(
+            "It has everything until {}. The lost period is from then until now, {}.\nAfter the take-over, its card payments are read from \
+             the bank and listed for staff at /operate, and by `auberge findings list`.",
+            readable(point),
+            readable(protocol::Timestamp::wall_clock())
+        );
+    }
+    Ok(())
+}
+
+/// The command that serves the restored store as the original was served.
+fn serve_arguments(arguments: &Arguments, recovery: Option<&RecoveryFile>) -> Vec<String> {
+    let usual = |http: &std::net::SocketAddr| {
+        *http == server::settings::Http::default().address
+            || (http.port() == 443 && http.ip().is_unspecified())
+    };
+    let nodes = recovery.map(|recovery| recovery.nodes).filter(|nodes| *nodes > 1).unwrap_or(3);
+    let options = [
+        ("--data", Some(arguments.data.display().to_string())),
+        ("--domain", recovery.and_then(|recovery| recovery.domain.clone())),
+        (
+            "--http",
+            recovery.map(|recovery| recovery.http).filter(|http| !usual(http)).map(|http| http.to_string()),
+        ),
+        ("--nodes", arguments.nodes.then(|| nodes.to_string())),
+    ];
+    let given = options.into_iter().filter_map(|(name, value)| Some([name.to_owned(), value?]));
+    ["serve".to_owned()].into_iter().chain(given.flatten()).collect()
 }
 
 /// Reads `reservations=32`.

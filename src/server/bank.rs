@@ -1,11 +1,11 @@
-//! The bank: the sandbox, run by this process or another one, or Stripe.
+//! The bank: none, the sandbox, run by this process or another one, or Stripe.
 
 use std::path::Path;
 
 use anyhow::{Context, bail};
 use protocol::Timestamp;
 
-use crate::settings::{Bank, Settings};
+use crate::settings::{Bank, Settings, SharedSandbox};
 
 /// The settings that services and pages need to reach the bank.
 pub struct PaymentSettings {
@@ -48,33 +48,58 @@ pub async fn open_sandbox(
     Ok(bank)
 }
 
+/// The settings with which other processes reach a sandbox.
+pub fn shared(bank: &sandbox_bank::Running) -> SharedSandbox {
+    SharedSandbox {
+        base_url: bank.base_url.clone(),
+        secret_key: bank.secret_key.clone(),
+        publishable_key: bank.publishable_key.clone(),
+        webhook_secret: bank.webhook_secret.clone(),
+    }
+}
+
 impl PaymentSettings {
     /// The sandbox that this process runs.
     pub fn of_sandbox(bank: &sandbox_bank::Running) -> Self {
+        Self::of_shared_sandbox(shared(bank))
+    }
+
+    fn of_shared_sandbox(bank: SharedSandbox) -> Self {
+        let SharedSandbox { base_url, secret_key, publishable_key, webhook_secret } = bank;
         Self {
-            bank: payments::BankSettings {
-                base_url: bank.base_url.clone(),
-                secret_key: bank.secret_key.clone(),
-                sandbox: true,
-                timeout: None,
-            },
-            webhook_secret: Some(payments::WebhookSecret::new(bank.webhook_secret.clone())),
-            publishable_key: bank.publishable_key.clone(),
+            bank: payments::BankSettings { base_url, secret_key, sandbox: true, timeout: None },
+            webhook_secret: Some(payments::WebhookSecret::new(webhook_secret)),
+            publishable_key,
             script_url: String::new(),
         }
     }
 
-    /// The bank that the settings name: Stripe, or a sandbox of another process.
+    /// The bank that the settings name: none, Stripe, or a sandbox of another process.
     ///
     /// # Errors
     /// When a required setting is missing.
     pub fn of_settings(settings: &Settings, kind: Bank) -> anyhow::Result<Self> {
         let configured = &settings.payments;
+        let bank = match (kind, &configured.shared_sandbox) {
+            (Bank::None, _) => {
+                let bank = payments::BankSettings {
+                    base_url: String::new(),
+                    secret_key: String::new(),
+                    sandbox: false,
+                    timeout: None,
+                };
+                return Ok(Self {
+                    bank,
+                    webhook_secret: None,
+                    publishable_key: String::new(),
+                    script_url: String::new(),
+                });
+            }
+            (Bank::Sandbox, Some(shared)) => return Ok(Self::of_shared_sandbox(shared.clone())),
+            (Bank::Sandbox, None) => "sandbox",
+            (Bank::Stripe, _) => "stripe",
+        };
         let need = |name: &str, value: &Option<String>| {
-            let bank = match kind {
-                Bank::Sandbox => "sandbox",
-                Bank::Stripe => "stripe",
-            };
             value.clone().with_context(|| format!("payments.{name} is needed with bank = \"{bank}\""))
         };
         let sandbox = kind == Bank::Sandbox;

@@ -7,11 +7,14 @@
 //! DATA/node.json       the metadata ([`NodeMetadata`])
 //! DATA/admin.json      the administrator's client (0600)
 //! DATA/operators       hashes of the secrets of clients that may operate the cluster, sealed (0600); in no backup
+//! DATA/settings        a copy of the settings that were made in the browser, sealed (0600)
+//! DATA/site.pem        the certificate that ACME has issued, and its key (0600)
 //! DATA/clock           the time at which the server last ran
 //! DATA/log/            the log that all groups share
 //! DATA/groups/GROUP/   one store for each group
 //! DATA/bank/           the sandbox bank's store
 //! DATA/outbox/         mails, if no SMTP server is configured
+//! DATA/scheduled-backups/  unless they have another target
 //! ```
 
 use std::collections::BTreeMap;
@@ -21,6 +24,7 @@ use std::sync::{Mutex, MutexGuard, PoisonError};
 use std::time::Duration;
 
 use anyhow::{Context, bail};
+use contracts::payments::BankMode;
 use protocol::Timestamp;
 use serde::{Deserialize, Serialize};
 use store::DirLock;
@@ -28,7 +32,7 @@ use token::ClusterKey;
 
 use crate::files::write_private;
 use crate::instance::InstanceMetadata;
-use crate::settings::{Bank, Settings};
+use crate::settings::Settings;
 
 /// The node name of a single node.
 pub const SINGLE_NODE_NAME: &str = "n1";
@@ -52,8 +56,10 @@ pub struct NodeMetadata {
     pub epoch: u64,
     /// Shards of each service.
     pub shards: BTreeMap<String, u16>,
-    pub bank: Bank,
-    /// Whether the administrator and the first signing key were created.
+    /// The bank that this node has made the bank of the store.
+    #[serde(default)]
+    pub bank: Option<BankMode>,
+    /// Whether the administrator's client and the first signing key were created.
     pub set_up: bool,
     /// Whether the demo hotels were loaded, or declined with `--no-demo`.
     pub demo_settled: bool,
@@ -70,6 +76,9 @@ pub struct NodeMetadata {
     /// Whether the stores were restored from an archive and have not been started yet. There is no log then.
     #[serde(default)]
     pub restored: bool,
+    /// From the point of a restore until the restore: changes of this period are lost.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    pub lost: Option<(Timestamp, Timestamp)>,
     /// The fingerprint of the newest secret of the cluster key that the stores may have been written with.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub key_fingerprint: Option<String>,
@@ -102,7 +111,7 @@ impl DataDir {
     ///
     /// # Errors
     /// When another process holds the lock, the directory cannot be written, or the settings contradict the metadata.
-    pub fn open(path: &Path, settings: &Settings, bank: Bank) -> anyhow::Result<Self> {
+    pub fn open(path: &Path, settings: &Settings) -> anyhow::Result<Self> {
         if path.join(LOCAL_CLUSTER_FILE).exists() {
             bail!(
                 "{} has the nodes of a cluster: start them with --nodes, or name another directory with --data",
@@ -124,13 +133,13 @@ impl DataDir {
                 node.cluster
             ),
             Some(metadata) => {
-                check_settings(&metadata, settings, bank)?;
+                check_settings(&metadata, settings)?;
                 // A service that an earlier program did not have begins without data.
                 let mut shards = settings.shards();
                 shards.extend(metadata.shards);
                 NodeMetadata { restored: false, shards, ..metadata }
             }
-            None => NodeMetadata::new(settings, bank),
+            None => NodeMetadata::new(settings),
         };
         Self::create(path, key, metadata, lock)
     }
@@ -139,25 +148,20 @@ impl DataDir {
     ///
     /// # Errors
     /// As [`DataDir::open`], and when the directory belongs to another node.
-    pub fn open_node(
-        path: &Path,
-        settings: &Settings,
-        bank: Bank,
-        node: ClusterNodeMetadata,
-    ) -> anyhow::Result<Self> {
+    pub fn open_node(path: &Path, settings: &Settings, node: ClusterNodeMetadata) -> anyhow::Result<Self> {
         let lock = lock_with_retry(path)?;
         let key = ClusterKey::load(&path.join("cluster.key")).context("the cluster key")?;
         let metadata = match read(path)? {
             Some(metadata) => {
                 let joined = same_node(path, &metadata, &node)?.joined;
                 if joined {
-                    check_settings(&metadata, settings, bank)?;
+                    check_settings(&metadata, settings)?;
                 }
                 let fixed = joined || metadata.restored;
                 let shards = if fixed { metadata.shards } else { settings.shards() };
                 NodeMetadata { shards, node: Some(ClusterNodeMetadata { joined, ..node }), ..metadata }
             }
-            None => NodeMetadata { node: Some(node), ..NodeMetadata::new(settings, bank) },
+            None => NodeMetadata { node: Some(node), ..NodeMetadata::new(settings) },
         };
         Self::create(path, key, metadata, lock)
     }
@@ -208,12 +212,12 @@ impl Drop for DataDir {
 }
 
 impl NodeMetadata {
-    fn new(settings: &Settings, bank: Bank) -> Self {
+    fn new(settings: &Settings) -> Self {
         Self {
             format_version: FORMAT,
             epoch: 1,
             shards: settings.shards(),
-            bank,
+            bank: None,
             set_up: false,
             demo_settled: false,
             effects_held: false,
@@ -222,6 +226,7 @@ impl NodeMetadata {
             sessions_to_end: false,
             made_at: Timestamp::wall_clock(),
             restored: false,
+            lost: None,
             key_fingerprint: None,
             node: None,
         }
@@ -352,7 +357,7 @@ pub fn check_format(metadata: &NodeMetadata) -> anyhow::Result<()> {
 ///
 /// # Errors
 /// When the settings contradict the metadata.
-pub fn check_settings(metadata: &NodeMetadata, settings: &Settings, bank: Bank) -> anyhow::Result<()> {
+pub fn check_settings(metadata: &NodeMetadata, settings: &Settings) -> anyhow::Result<()> {
     for (name, service) in &settings.services {
         if let Some(shards) = metadata.shards.get(name).filter(|shards| **shards != service.shards) {
             bail!(
@@ -363,13 +368,16 @@ pub fn check_settings(metadata: &NodeMetadata, settings: &Settings, bank: Bank) 
             );
         }
     }
-    if metadata.bank != bank {
-        bail!(
-            "this store was created with another bank ({:?}); the bank of a store cannot change",
-            metadata.bank
-        );
-    }
     Ok(())
+}
+
+/// All groups except the directory.
+pub fn groups_of(shards: &BTreeMap<String, u16>) -> Vec<String> {
+    let of = |(name, count): (&String, &u16)| {
+        let name = name.clone();
+        (0..*count).map(move |shard| format!("{name}/{shard}"))
+    };
+    shards.iter().flat_map(of).collect()
 }
 
 #[cfg(test)]
@@ -379,13 +387,10 @@ mod tests {
     #[test]
     fn directories_of_other_formats_are_refused() {
         for (format, message) in [(FORMAT - 1, "before the first release"), (FORMAT + 1, "a newer version")] {
-            let metadata = NodeMetadata {
-                format_version: format,
-                ..NodeMetadata::new(&Settings::default(), Bank::Sandbox)
-            };
+            let metadata = NodeMetadata { format_version: format, ..NodeMetadata::new(&Settings::default()) };
             let why = check_format(&metadata).unwrap_err().to_string();
             assert!(why.contains(message), "{why}");
         }
-        check_format(&NodeMetadata::new(&Settings::default(), Bank::Sandbox)).unwrap();
+        check_format(&NodeMetadata::new(&Settings::default())).unwrap();
     }
 }

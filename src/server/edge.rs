@@ -1,9 +1,11 @@
 //! The edge of a process: its HTTP server with every API and page.
 
-use std::net::SocketAddr;
+use std::net::{SocketAddr, TcpListener};
 use std::sync::Arc;
 use std::time::Duration;
 
+use anyhow::Context;
+use futures::FutureExt;
 use replica::Node;
 use rustix::process::{Resource, getrlimit};
 use tokio::sync::oneshot;
@@ -11,6 +13,7 @@ use tokio::task::JoinHandle;
 
 use super::Server;
 use super::data_dir::DataDir;
+use crate::acme;
 use crate::security_log::SecurityLog;
 use crate::settings::{Limits, Settings};
 
@@ -33,10 +36,20 @@ pub struct Serving {
 /// When a page's template does not compile.
 pub fn http_server(server: &Server) -> anyhow::Result<edge::Server> {
     let apis = &server.dependencies.apis;
-    let http = edge::Server::new(settings(&server.settings, &apis.public_url))
+    let http = edge::Server::new(settings(&server.settings, &apis.public_url, &server.data.path))
         .verifier(Arc::clone(&server.verifier))
         .deprecated(services::DEPRECATED);
-    let http = services::mount(http, &server.client, &server.credentials, apis)?;
+    let http = redirect(http, server)?;
+    let http = services::mount_apis(http, &server.client, &server.credentials, apis);
+    #[cfg(feature = "ui")]
+    let http = {
+        let site = services::site(&server.client, &server.credentials, apis)?;
+        services::mount_pages(
+            http,
+            site.with_installation(Arc::new(crate::installation::Installation::of(server))),
+        )
+    };
+    let http = crate::doctor::mount(http, server);
     #[cfg(feature = "mcp")]
     let http = mount_assistants(http, server);
     let mail_files = crate::retention::MailFiles::of(server);
@@ -71,6 +84,15 @@ pub fn http_server(server: &Server) -> anyhow::Result<edge::Server> {
     Ok(http.ready(move || std::future::ready(readiness(&node, &data))))
 }
 
+/// Adds the port for ACME and redirects, if there is a domain.
+fn redirect(http: edge::Server, server: &Server) -> anyhow::Result<edge::Server> {
+    let Some(domain) = &server.settings.http.domain else { return Ok(http) };
+    acme::write_placeholder(&server.data.path, domain)?;
+    let sealed = server.reload.sealed.clone();
+    let challenge = Arc::new(move |token| acme::key_authorization(sealed.clone(), token).boxed());
+    Ok(http.redirect(edge::Redirect { address: server.settings.http.redirect(), challenge }))
+}
+
 /// The readiness of a single node: it can serve anything, and the demo hotels of a first start can be found.
 fn readiness(node: &Node, data: &DataDir) -> Result<(), String> {
     node.readiness()?;
@@ -83,12 +105,28 @@ fn readiness(node: &Node, data: &DataDir) -> Result<(), String> {
     Ok(())
 }
 
-/// Listens, and serves in the background.
+/// Opens the socket of the edge.
 ///
 /// # Errors
-/// When the address cannot be bound, or plain HTTP is not allowed on it.
-pub async fn serve(server: edge::Server, address: SocketAddr) -> anyhow::Result<Serving> {
-    let bound = server.bind(&address.to_string()).await?;
+/// When the address cannot be bound.
+pub async fn listen(address: SocketAddr) -> anyhow::Result<TcpListener> {
+    let socket = tokio::net::TcpListener::bind(address).await.map_err(|error| match error.kind() {
+        std::io::ErrorKind::PermissionDenied => {
+            anyhow::anyhow!(
+                "{error}: ports below 1024 need `sudo setcap cap_net_bind_service=+ep` on the program"
+            )
+        }
+        _ => error.into(),
+    });
+    Ok(socket.with_context(|| format!("cannot listen on {address}"))?.into_std()?)
+}
+
+/// Serves in the background.
+///
+/// # Errors
+/// When plain HTTP is not allowed on the socket, or a further address cannot be bound.
+pub async fn serve(server: edge::Server, socket: TcpListener) -> anyhow::Result<Serving> {
+    let bound = server.listen(tokio::net::TcpListener::from_std(socket)?).await?;
     if let Some(metrics) = bound.metrics_addr() {
         tracing::info!(%metrics, "serving metrics on a separate address");
     }
@@ -113,19 +151,24 @@ impl Serving {
     }
 }
 
-/// The files of the edge's certificate, if it has one.
-pub fn tls(settings: &Settings) -> Option<edge::Tls> {
+/// The files of the certificate that the operator provides.
+pub fn own_certificate(settings: &Settings) -> Option<edge::Tls> {
     Some(edge::Tls {
         certificate: settings.http.certificate.clone()?,
         key: settings.http.certificate_key.clone()?,
     })
 }
 
-fn settings(settings: &Settings, public_url: &str) -> edge::Settings {
+/// The files of the edge's certificate, if it has one.
+pub fn tls(settings: &Settings, data: &std::path::Path) -> Option<edge::Tls> {
+    settings.http.domain.as_ref().map(|_| acme::files(data)).or_else(|| own_certificate(settings))
+}
+
+fn settings(settings: &Settings, public_url: &str, data: &std::path::Path) -> edge::Settings {
     edge::Settings {
         public_url: public_url.to_owned(),
         behind_proxy: settings.http.behind_proxy,
-        tls: tls(settings),
+        tls: tls(settings, data),
         scopes: contracts::scope::DESCRIBED,
         dictionary: super::openapi::dictionary(),
         cors_origins: settings.http.cors_origins.clone(),

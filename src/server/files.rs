@@ -41,3 +41,8 @@ pub fn copy_private(from: &Path, to: &Path) -> anyhow::Result<()> {
     io::copy(&mut source, &mut target).with_context(|| format!("cannot write {}", to.display()))?;
     target.sync_all().with_context(|| format!("cannot write {}", to.display()))
 }
+
+/// The file of this program, also after an upgrade has replaced it.
+pub fn own_program() -> std::path::PathBuf {
+    std::env::current_exe().ok().filter(|path| path.exists()).unwrap_or_else(|| "/proc/self/exe".into())
+}

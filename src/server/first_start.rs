@@ -9,17 +9,6 @@ use super::Server;
 
 const TIMEOUT: Duration = Duration::from_secs(10);
 
-/// Checks that the store has no payments of another kind of bank, which this bank would not find.
-///
-/// # Errors
-/// When it has some.
-pub async fn check_bank(server: &Server) -> anyhow::Result<()> {
-    let token = server.credentials.service_token("payments", None).await?;
-    let call = Call::bearer(token, TIMEOUT);
-    let mode = server.dependencies.apis.bank.mode();
-    payments::flow::check_bank_mode(&server.client, &call, mode).await.map_err(anyhow::Error::msg)
-}
-
 /// Waits until `auth` can sign tokens: after its clock was set back it may need a new key.
 ///
 /// # Errors

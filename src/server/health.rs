@@ -1,4 +1,5 @@
-//! The health checks of everything outside the process: the bank, the mail server, and the files of certificates.
+//! The health checks of everything outside the process: the bank, the mail server, and certificates, of which it renews
+//! the automatic one.
 
 use std::sync::Arc;
 use std::time::Duration;
@@ -38,12 +39,13 @@ impl HealthChecks {
         tasks.spawn(async move {
             loop {
                 let (bank, mail) = tokio::join!(probe(|| bank.check()), probe(|| mailer.check()));
-                let advice = "check the bank's status, and `base_url` and `secret_key` in [payments]";
+                let advice =
+                    "check the bank's status, and the keys at /operate/settings/payments or in [payments]";
                 node.report_health(
                     HealthCheck::Bank,
                     bank.map_err(|why| format!("guests cannot pay ({why}): {advice}")),
                 );
-                let advice = "check the mail server, and [mail] in the settings";
+                let advice = "check the mail server, and its settings at /operate/settings/mail or in [mail]";
                 node.report_health(
                     HealthCheck::Mail,
                     mail.map_err(|why| format!("mail cannot be sent ({why}): {advice}")),
@@ -51,8 +53,13 @@ impl HealthChecks {
                 tokio::time::sleep(PROBE_EVERY).await;
             }
         });
+        if let Some(domain) = server.settings.http.domain.clone() {
+            let (node, sealed, settings) =
+                (Arc::clone(&server.node), server.reload.sealed.clone(), server.settings.acme.clone());
+            tasks.spawn(crate::acme::Renewal { node, sealed, domain, settings }.run());
+        }
         let certificates = [
-            (HealthCheck::Certificate, crate::edge::tls(&server.settings)),
+            (HealthCheck::Certificate, crate::edge::own_certificate(&server.settings)),
             (HealthCheck::NodeCertificate, node_certificate),
         ];
         for (check, files) in certificates {

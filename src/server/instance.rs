@@ -5,6 +5,7 @@
 //! choose different ones. The nodes of a cluster share theirs through `payments`.
 
 use std::sync::Arc;
+use std::sync::atomic::{AtomicBool, Ordering};
 use std::time::Duration;
 
 use anyhow::Context;
@@ -49,6 +50,7 @@ pub struct Instance {
     bank: payments::Bank,
     /// Held during a check or a take-over, so that an old result cannot replace a newer one.
     checking: Mutex<()>,
+    is_paused: AtomicBool,
 }
 
 impl Instance {
@@ -59,8 +61,15 @@ impl Instance {
         data: Arc<DataDir>,
         bank: payments::Bank,
     ) -> Self {
-        let instance =
-            Self { client: node.client(), node, credentials, data, bank, checking: Mutex::new(()) };
+        let instance = Self {
+            client: node.client(),
+            node,
+            credentials,
+            data,
+            bank,
+            checking: Mutex::new(()),
+            is_paused: AtomicBool::new(true),
+        };
         instance.pause_effects(true);
         // Before the node announces itself: see `has_joined_the_original`.
         if instance.data.metadata().instance.moved_at.is_some() {
@@ -164,8 +173,14 @@ impl Instance {
         acting.len() > paused.len()
     }
 
+    /// Whether this node may act on the outside world.
+    pub(crate) fn is_acting(&self) -> bool {
+        !self.is_paused.load(Ordering::Acquire)
+    }
+
     /// The effects of `auth` only make signing keys, without which nobody could take over.
-    fn pause_effects(&self, paused: bool) {
+    pub(crate) fn pause_effects(&self, paused: bool) {
+        self.is_paused.store(paused, Ordering::Release);
         let services: Vec<_> = services::NAMES.into_iter().filter(|name| paused && *name != "auth").collect();
         self.node.pause_effects_of(&services);
     }

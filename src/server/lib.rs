@@ -16,16 +16,23 @@
     allow(dead_code, unused_imports, unused_variables)
 )]
 
+pub mod acme;
 pub mod archive;
+mod background;
+pub mod backups;
 pub mod bank;
 pub mod clock;
 pub mod cluster_node;
 pub mod data_dir;
 pub mod demo;
+pub mod doctor;
 pub mod edge;
 pub mod files;
 pub mod first_start;
+pub mod going_live;
 pub mod health;
+#[cfg(feature = "ui")]
+mod installation;
 pub mod instance;
 pub mod local_cluster;
 mod local_node;
@@ -36,8 +43,10 @@ pub mod openapi;
 pub mod operator_texts;
 mod operators;
 pub mod reconciliation;
+mod reload;
 pub mod restore;
 mod retention;
+mod sealed;
 mod security_log;
 pub mod settings;
 mod single_node;
@@ -61,7 +70,9 @@ use bank::PaymentSettings;
 use data_dir::DataDir;
 use instance::Instance;
 use services::{ApiDependencies, ServiceDependencies};
-use trust::AdministratorSignIn;
+
+/// The node that leads this group makes the backups and orders certificates.
+const IN_CHARGE: &str = "auth/0";
 
 /// Options of [`Server::start`].
 pub struct Options<'a> {
@@ -84,15 +95,19 @@ pub struct Server {
     pub credentials: Arc<dyn Credentials>,
     pub verifier: Arc<Verifier>,
     pub data: Arc<DataDir>,
+    /// With the stored ones.
     pub settings: Settings,
+    /// Without the stored ones.
+    file_settings: Settings,
+    reload: reload::Reload,
     pub dependencies: Arc<ServiceDependencies>,
-    /// The administrator's sign-in, on the first start only.
-    pub sign_in: Option<AdministratorSignIn>,
+    /// Whether the store had newer settings than the data directory. The process has to start again then.
+    pub is_outdated: bool,
     log: Arc<NodeLog>,
     sandbox: Mutex<Option<sandbox_bank::Running>>,
     instance: Arc<Instance>,
-    /// Compares this store with the bank: its payments, and its epoch.
-    reconciliation: Mutex<Option<JoinHandle<()>>>,
+    /// See [`Server::start_background`].
+    background: Mutex<Option<JoinHandle<()>>>,
     _clock: clock::Watch,
 }
 
@@ -103,6 +118,10 @@ pub struct ServerParts {
     pub log: Arc<NodeLog>,
     pub verifier: Arc<Verifier>,
     pub node: Arc<Node>,
+    /// The settings without the stored ones.
+    pub file_settings: Settings,
+    /// The version of the stored ones.
+    pub settings_version: u64,
 }
 
 impl Server {
@@ -111,9 +130,11 @@ impl Server {
     /// # Errors
     /// When something cannot be opened.
     pub async fn start(options: Options<'_>) -> anyhow::Result<Self> {
-        let Options { data, settings, public_url, drop_unsynced } = options;
+        let Options { data, settings: file_settings, public_url, drop_unsynced } = options;
+        let data = Arc::new(DataDir::open(data, &file_settings)?);
+        let (settings_version, stored) = settings::stored::load(&data.path, &data.key);
+        let settings = file_settings.with_stored(&stored)?;
         let kind = settings.payments.bank.unwrap_or(Bank::Sandbox);
-        let data = Arc::new(DataDir::open(data, &settings, kind)?);
         take_over::hold_if_moved(&data)?;
         clock::start(&data.path, &settings);
         let log = open_log(&data.path, drop_unsynced).map_err(|fault| log_error(&data.path, &fault))?;
@@ -134,9 +155,9 @@ impl Server {
                 let payment_settings = PaymentSettings::of_sandbox(&sandbox);
                 (Some(sandbox), payment_settings)
             }
-            Bank::Stripe => (None, PaymentSettings::of_settings(&settings, kind)?),
+            Bank::Stripe | Bank::None => (None, PaymentSettings::of_settings(&settings, kind)?),
         };
-        let parts = ServerParts { data, log, verifier, node };
+        let parts = ServerParts { data, log, verifier, node, file_settings, settings_version };
         let mut server = Self::assemble(parts, settings, public_url, payment_settings, sandbox)?;
         match server.prepare().await {
             Ok(()) => Ok(server),
@@ -155,17 +176,26 @@ impl Server {
             clock::end_confirmation(&self.data.path)?;
         }
         take_over::begin_generation(&self.node, &self.data).await?;
-        self.unless_stopped("payments", first_start::check_bank(self).await)?;
+        self.is_outdated = self.reload.is_due().await.unwrap_or(false);
+        if self.is_outdated {
+            return Ok(());
+        }
+        match self.bank_choice().adopt().await {
+            Err(error) if error.is::<going_live::Unconfirmed>() => return Err(error),
+            adopted => self.unless_stopped("payments", self.unless_stopped("reservations", adopted))?,
+        }
         self.unless_stopped("reservations", first_start::configure(self).await)?;
         if self.data.metadata().sessions_to_end {
             first_start::end_sessions(self).await?;
             self.data.update_metadata(|metadata| metadata.sessions_to_end = false)?;
         }
         if !self.data.metadata().set_up {
-            self.sign_in = trust::set_up_account(&self.client, &*self.credentials).await?;
             self.data.update_metadata(|metadata| metadata.set_up = true)?;
         }
-        self.start_reconciliation();
+        if self.settings.http.domain.is_some() {
+            trust::move_client(&self.data, &self.dependencies.apis.public_url)?;
+        }
+        self.start_background(false);
         Ok(())
     }
 
@@ -184,7 +214,7 @@ impl Server {
         for warning in settings::warnings(&settings, "") {
             tracing::warn!("{warning}");
         }
-        let ServerParts { data, log, verifier, node } = parts;
+        let ServerParts { data, log, verifier, node, file_settings, settings_version } = parts;
         let client = node.client();
         let name = data.node_name();
         traces::export(&settings.traces, &name)?;
@@ -224,6 +254,12 @@ impl Server {
         let dependencies = Arc::new(dependencies);
         Ok(Self {
             _clock: clock::Watch::start(&data.path),
+            reload: reload::Reload {
+                sealed: sealed::SealedValues { client: client.clone(), data: Arc::clone(&data) },
+                version: settings_version,
+                saved: Arc::default(),
+            },
+            file_settings,
             node,
             client,
             credentials,
@@ -231,11 +267,11 @@ impl Server {
             data,
             settings,
             dependencies,
-            sign_in: None,
+            is_outdated: false,
             log,
             sandbox: Mutex::new(sandbox),
             instance: Arc::new(instance),
-            reconciliation: Mutex::default(),
+            background: Mutex::default(),
         })
     }
 
@@ -257,23 +293,9 @@ impl Server {
         single_node::host(node, &shards, others).await
     }
 
-    /// Has payments compared with the bank and with reservations from now on, until the server stops. Effects begin once the epoch at
-    /// the bank was checked.
-    pub fn start_reconciliation(&self) {
-        let (client, credentials) = (self.client.clone(), Arc::clone(&self.credentials));
-        let epoch = Arc::clone(&self.instance).watch(self.dependencies.reconcile_every);
-        let retention = retention::run(self);
-        let task = tokio::spawn(async move {
-            tokio::join!(reconciliation::keep_started(client, credentials), epoch, retention);
-        });
-        *self.reconciliation.lock().unwrap_or_else(PoisonError::into_inner) = Some(task);
-    }
-
     /// Closes the groups, the sandbox bank and the log.
     pub async fn stop(&self) {
-        if let Some(task) = self.reconciliation.lock().unwrap_or_else(PoisonError::into_inner).take() {
-            task.abort();
-        }
+        self.stop_background();
         let sandbox = self.sandbox.lock().unwrap_or_else(PoisonError::into_inner).take();
         if let Some(sandbox) = sandbox {
             sandbox.stop().await;
@@ -340,6 +362,7 @@ pub fn limits(settings: &Settings) -> Limits {
         calls_max: settings.limits.calls_max,
         check_every: settings.limits.check_every.0,
         heartbeat: settings.cluster.heartbeat.0,
+        log_kept_for: settings.backups.log_kept_for(),
         ..Limits::default()
     }
 }

@@ -21,7 +21,7 @@ use token::ClusterKey;
 use crate::data_dir::LOCAL_CLUSTER_FILE;
 use crate::files::copy_private;
 use crate::files::write_private;
-use crate::settings::{self, Bank, MailTransport, Settings};
+use crate::settings::{self, Settings};
 
 const HEAD: &str = "# Written by `auberge serve --nodes` at each start: changes to it are lost. It holds secrets of the sandbox bank.\n\n";
 /// The mesh ports.
@@ -46,6 +46,7 @@ pub struct LocalNode {
     pub data: PathBuf,
     link: SocketAddr,
     metrics_listen: Option<SocketAddr>,
+    redirect_address: Option<SocketAddr>,
     certificates: PathBuf,
 }
 
@@ -68,7 +69,8 @@ impl LocalCluster {
             );
         }
         // Holding the nodes' other ports keeps them from becoming mesh ports. A node reports a port that is in use when it starts.
-        let firsts = [Some(settings.http.address), settings.http.metrics_listen];
+        let redirect = settings.http.domain.as_ref().map(|_| settings.http.redirect());
+        let firsts = [Some(settings.http.address), settings.http.metrics_listen, redirect];
         let others =
             firsts.into_iter().flatten().flat_map(|first| (0..count).map(move |at| offset(first, at)));
         let mut taken: Vec<_> = others.filter_map(|address| TcpListener::bind(address.ok()?).ok()).collect();
@@ -77,9 +79,10 @@ impl LocalCluster {
             let http = offset(settings.http.address, at)?;
             let metrics_listen =
                 settings.http.metrics_listen.map(|address| offset(address, at)).transpose()?;
+            let redirect_address = redirect.map(|address| offset(address, at)).transpose()?;
             let link = free_link(before.nodes.get(&name).map(|node| node.link), &mut taken)?;
             let (data, certificates) = (dir.join(&name), dir.join("authority").join(&name));
-            anyhow::Ok(LocalNode { name, http, data, link, metrics_listen, certificates })
+            anyhow::Ok(LocalNode { name, http, data, link, metrics_listen, redirect_address, certificates })
         });
         let nodes = nodes.collect::<Result<_, _>>()?;
         Ok(Self { config: dir.join(LOCAL_CLUSTER_FILE), dir, nodes })
@@ -127,21 +130,11 @@ impl LocalCluster {
     pub fn write(&self, settings: &Settings, bank: Option<&sandbox_bank::Running>) -> anyhow::Result<()> {
         let mut settings = settings.clone();
         settings.http.public_url = Some(settings.public_url());
-        if settings.mail.transport == MailTransport::Files && settings.mail.folder.is_none() {
+        if settings.mail.folder.is_none() {
             settings.mail.folder = Some(self.dir.join("outbox"));
         }
-        if let Some(bank) = bank {
-            settings.payments = settings::Payments {
-                bank: Some(Bank::Sandbox),
-                base_url: Some(bank.base_url.clone()),
-                secret_key: Some(bank.secret_key.clone()),
-                publishable_key: Some(bank.publishable_key.clone()),
-                webhook_secret: Some(bank.webhook_secret.clone()),
-                script_url: None,
-                sandbox_address: None,
-                reconcile_every: settings.payments.reconcile_every,
-            };
-        }
+        settings.backups.folder.get_or_insert_with(|| self.dir.join("scheduled-backups"));
+        settings.payments.shared_sandbox = bank.map(crate::bank::shared);
         settings.cluster.seeds.clear();
         settings.cluster.insecure = false;
         settings.nodes = self.nodes.iter().map(|node| (node.name.clone(), node.settings())).collect();
@@ -156,6 +149,7 @@ impl LocalNode {
             link: self.link,
             http: Some(self.http),
             metrics_listen: self.metrics_listen,
+            redirect_address: self.redirect_address,
             certificates: Some(self.certificates.clone()),
             data: Some(self.data.clone()),
             ..settings::Node::default()
@@ -201,6 +195,7 @@ fn free_link(before: Option<SocketAddr>, taken: &mut Vec<TcpListener>) -> anyhow
 #[cfg(test)]
 mod tests {
     use super::*;
+    use crate::settings::Bank;
 
     #[test]
     fn a_mesh_port_is_never_an_http_port() {

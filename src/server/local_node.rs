@@ -7,8 +7,8 @@ use futures::future::BoxFuture;
 use replica::ClusterSnapshot;
 
 use super::archive;
-use super::cluster_node::groups_of;
 use super::data_dir::DataDir;
+use super::data_dir::groups_of;
 use super::{node_processes, restore};
 
 impl cluster_api::LocalNode for DataDir {
@@ -29,9 +29,7 @@ impl cluster_api::LocalNode for DataDir {
     }
 
     fn write_archive(&self, snapshot: &ClusterSnapshot, to: &mut dyn io::Write) -> io::Result<()> {
-        let mut metadata = self.metadata();
-        // An archive is of no node, and its groups were set up before it was made.
-        (metadata.set_up, metadata.demo_settled, metadata.node) = (true, true, None);
+        let metadata = self.metadata();
         archive::write(snapshot, &self.key, &metadata, to).map_err(io::Error::other)
     }
 

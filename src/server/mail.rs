@@ -3,7 +3,7 @@
 use std::path::Path;
 
 use anyhow::Context;
-use mail::{Address, Mailer};
+use mail::{Address, Dkim, Mailer};
 
 use crate::settings::{self, MailTransport, Settings};
 
@@ -13,7 +13,7 @@ use crate::settings::{self, MailTransport, Settings};
 /// When a required setting is missing, or a certificate cannot be read.
 pub fn mailer(settings: &Settings, data: &Path) -> anyhow::Result<Mailer> {
     let mail = &settings.mail;
-    let to = match mail.transport {
+    let to = match mail.transport.unwrap_or(MailTransport::Files) {
         MailTransport::Files => mail::Settings::Directory { path: folder(settings, data) },
         MailTransport::Smtp => {
             let host = mail.host.clone().context("mail.host is needed with transport = \"smtp\"")?;
@@ -34,7 +34,57 @@ pub fn mailer(settings: &Settings, data: &Path) -> anyhow::Result<Mailer> {
             })
         }
     };
-    Mailer::new(&to).context("mail")
+    let mailer = Mailer::new(&to)?;
+    Ok(dkim(settings)?.into_iter().fold(mailer, Mailer::signing))
+}
+
+/// The signer for the sender's domain, if there is a key.
+///
+/// # Errors
+/// When the key or the sender is not valid.
+pub fn dkim(settings: &Settings) -> anyhow::Result<Option<Dkim>> {
+    let Some(key) = &settings.mail.dkim_key else { return Ok(None) };
+    Ok(Some(Dkim::new(&sender_domain(settings)?, &settings.mail.dkim_selector, key)?))
+}
+
+fn sender_domain(settings: &Settings) -> anyhow::Result<String> {
+    Ok(address(&settings.mail.from)?.email.rsplit('@').next().unwrap_or_default().to_owned())
+}
+
+/// A new key for `dkim_key`. Blocks.
+///
+/// # Errors
+/// When the system has no random numbers.
+pub fn new_dkim_key() -> anyhow::Result<String> {
+    Ok(Dkim::generate_key()?)
+}
+
+/// The names and values of the TXT records that the sender's domain needs: DKIM and DMARC. None without a key.
+pub fn dns_records(settings: &Settings) -> Vec<(String, String)> {
+    let Ok(Some(Dkim { record, .. })) = dkim(settings) else { return Vec::new() };
+    let domain = record.0.split_once("._domainkey.").unwrap_or_default().1;
+    let dmarc = (format!("_dmarc.{domain}"), "v=DMARC1; p=none".to_owned());
+    vec![record, dmarc]
+}
+
+/// Sends a test mail with these settings.
+///
+/// # Errors
+/// The server's own words.
+pub async fn send_test(settings: &Settings, data: &Path, to: Address) -> anyhow::Result<()> {
+    let from = address(&settings.mail.from)?;
+    let message = mail::Message {
+        message_id: mail::message_id(&format!("test-{:x}", rand::random::<u64>()), &from),
+        to,
+        cc: Vec::new(),
+        from,
+        reply_to: None,
+        subject: format!("Test email from {}", settings.public_url()),
+        text: "Your booking site can send email.\n\nIf this one was in your spam folder, add the DNS records from the email settings.\n".to_owned(),
+        html: String::new(),
+        attachments: Vec::new(),
+    };
+    mailer(settings, data)?.try_out(Some(&message)).await.map_err(anyhow::Error::msg)
 }
 
 /// The folder for mails that are written to files.

@@ -29,7 +29,8 @@ pub fn check(value: &str) -> Result<(), String> {
     read(Path::new(value)).map(drop)
 }
 
-fn is_address(value: &str) -> bool {
+/// Whether a value names a page of another site.
+pub fn is_address(value: &str) -> bool {
     let plain = value.bytes().all(|byte| byte.is_ascii_graphic() && !b"\"<>".contains(&byte));
     plain && value.strip_prefix("https://").is_some_and(|rest| !rest.is_empty())
 }
@@ -48,6 +49,18 @@ fn translation(path: &Path, language: Language) -> PathBuf {
     path.with_extension(format!("{}.{extension}", language.code()))
 }
 
+/// A text that was written in the browser.
+#[cfg(feature = "ui")]
+fn written(text: &str) -> ui::OperatorText {
+    if is_address(text) {
+        return ui::OperatorText::Address(text.to_owned());
+    }
+    ui::OperatorText::Page {
+        default: ui::Article::new(text),
+        translations: std::collections::BTreeMap::new(),
+    }
+}
+
 /// Reads the texts for the pages.
 ///
 /// # Errors
@@ -55,7 +68,7 @@ fn translation(path: &Path, language: Language) -> PathBuf {
 #[cfg(feature = "ui")]
 pub fn load(site: &Site) -> anyhow::Result<ui::OperatorTexts> {
     let load = |name: &str, value: &Option<String>| -> anyhow::Result<Option<ui::OperatorText>> {
-        let Some(value) = value else { return Ok(None) };
+        let Some(value) = value else { return Ok(site.written.get(name).map(|text| written(text))) };
         check(value).map_err(|why| anyhow::anyhow!("[site] `{name}` {why}"))?;
         if is_address(value) {
             return Ok(Some(ui::OperatorText::Address(value.clone())));

@@ -1,6 +1,7 @@
 //! Restores an archive into an empty data directory.
 
 mod divided;
+mod replay;
 
 pub use divided::Shards;
 
@@ -10,16 +11,15 @@ use std::path::{Path, PathBuf};
 
 use anyhow::{Context, bail};
 use indicatif::ProgressBar;
+use protocol::Timestamp;
 use token::ClusterKey;
 
-use super::archive::{self, Head};
+use super::archive::{self, Head, Source, read_head, read_to_end};
 use super::data_dir::{self, DataDir, NodeMetadata};
 use crate::files::write_private;
 use crate::instance::InstanceMetadata;
-use crate::settings::Settings;
+use crate::settings::{Settings, stored};
 
-/// Maximum size of the head, in bytes.
-const HEAD_BYTES_MAX: u32 = 1 << 20;
 const CACHE_BYTES: u64 = 32 << 20;
 
 /// Restores an archive for `auberge serve --nodes`: the stores into the directory of the first node, and the cluster key
@@ -28,19 +28,33 @@ const CACHE_BYTES: u64 = 32 << 20;
 /// # Errors
 /// When `dir` has a cluster already, or the archive cannot be restored.
 pub fn restore_nodes(
-    file: &Path,
+    source: &Source,
     key_file: &Path,
     dir: &Path,
     shards: &Shards,
     progress: &ProgressBar,
-) -> anyhow::Result<()> {
-    if dir.join("nodes.toml").exists() || dir.join("authority").exists() {
-        bail!("{} already holds a cluster; specify an empty directory with --data", dir.display());
-    }
-    restore(file, key_file, &dir.join("n1"), shards, progress)?;
+) -> anyhow::Result<String> {
+    check_is_empty(dir)?;
+    let restored = restore(source, key_file, &dir.join("n1"), shards, progress)?;
     let authority = dir.join("authority");
     std::fs::create_dir_all(&authority).with_context(|| format!("making {}", authority.display()))?;
-    write_private(&authority.join("cluster.key"), &std::fs::read(key_file)?)
+    write_private(&authority.join("cluster.key"), &std::fs::read(key_file)?)?;
+    Ok(restored)
+}
+
+/// Checks that a restore would overwrite nothing.
+///
+/// # Errors
+/// When the directory has a store or a cluster.
+pub fn check_is_empty(data: &Path) -> anyhow::Result<()> {
+    let has = |names: &[&str]| names.iter().any(|name| data.join(name).exists());
+    if has(&["nodes.toml", "authority"]) {
+        bail!("{} already holds a cluster; specify an empty directory with --data", data.display());
+    }
+    if has(&["groups", "log", "node.json"]) {
+        bail!("{} already has a store; specify an empty directory with --data", data.display());
+    }
+    Ok(())
 }
 
 /// Restores an archive into an empty data directory. `shards` has the services that get another number of shards. `progress`
@@ -49,17 +63,15 @@ pub fn restore_nodes(
 /// # Errors
 /// When the directory already has a store, or the archive cannot be restored.
 pub fn restore(
-    file: &Path,
+    source: &Source,
     key_file: &Path,
     data: &Path,
     shards: &Shards,
     progress: &ProgressBar,
 ) -> anyhow::Result<String> {
-    if ["groups", "log", "node.json"].iter().any(|name| data.join(name).exists()) {
-        bail!("{} already has a store; specify an empty directory with --data", data.display());
-    }
+    check_is_empty(data)?;
     let key = ClusterKey::load(key_file).context("the cluster key")?;
-    let archive = Archive { file, key: &key, progress };
+    let archive = Archive { source, key: &key, progress };
     let (_, mut head) = archive.open()?;
     let before = std::mem::take(&mut head.metadata.shards);
     head.metadata.shards = divided::change(&before, shards)?;
@@ -68,7 +80,7 @@ pub fn restore(
     progress.finish_and_clear();
     write_private(&data.join("cluster.key"), &std::fs::read(key_file)?)?;
     let mut metadata = NodeMetadata { node: None, ..head.metadata.clone() };
-    set_restored(&mut metadata, &head);
+    set_restored(&mut metadata, &head, source);
     write_private(&data.join("node.json"), &serde_json::to_vec_pretty(&metadata)?)?;
     let groups = std::fs::read_dir(data.join("groups"))?.count();
     Ok(format!(
@@ -84,13 +96,13 @@ pub fn restore(
 /// # Errors
 /// When the archive cannot be restored, or the error of `check`.
 pub fn drill<T>(
-    file: &Path,
+    source: &Source,
     key_file: &Path,
     check: impl FnOnce(&Path) -> anyhow::Result<T>,
 ) -> anyhow::Result<T> {
     let scratch = tempfile::tempdir().context("creating a temporary directory; TMPDIR selects its place")?;
     let data = scratch.path().join("data");
-    restore(file, key_file, &data, &Shards::new(), &ProgressBar::hidden())?;
+    restore(source, key_file, &data, &Shards::new(), &ProgressBar::hidden())?;
     check(&data)
 }
 
@@ -98,19 +110,23 @@ pub fn drill<T>(
 ///
 /// # Errors
 /// When the settings contradict the archive, or the archive cannot be restored.
-pub fn into_node(file: &Path, data: &DataDir, settings: &Settings, shards: &Shards) -> anyhow::Result<()> {
+pub fn into_node(
+    source: &Source,
+    data: &DataDir,
+    settings: &Settings,
+    shards: &Shards,
+) -> anyhow::Result<()> {
     if data.path.join("groups").exists() {
         bail!("{} already has a store: restore into an empty directory", data.path.display());
     }
-    let archive = Archive { file, key: &data.key, progress: &ProgressBar::hidden() };
+    let archive = Archive { source, key: &data.key, progress: &ProgressBar::hidden() };
     let (_, mut head) = archive.open()?;
     let before = std::mem::take(&mut head.metadata.shards);
     head.metadata.shards = divided::change(&before, shards)?;
-    let bank = data.metadata().bank;
-    data_dir::check_settings(&head.metadata, settings, bank)
-        .with_context(|| format!("{}", file.display()))?;
+    data_dir::check_settings(&head.metadata, settings)
+        .with_context(|| source.archive.display().to_string())?;
     archive.restore(&before, &head, &data.path)?;
-    data.update_metadata(|metadata| set_restored(metadata, &head))
+    data.update_metadata(|metadata| set_restored(metadata, &head, source))
 }
 
 /// Reads an archive to its end without restoring it. Returns its groups and the number of their rows. Blocks.
@@ -119,7 +135,7 @@ pub fn into_node(file: &Path, data: &DataDir, settings: &Settings, shards: &Shar
 /// When it could not be restored.
 pub fn verify(archive: impl Read, key: &ClusterKey) -> anyhow::Result<(usize, u64)> {
     let mut opened = archive::open(key, archive)?;
-    let head = read_head(&mut opened)?;
+    let head: Head = read_head(&mut opened)?;
     data_dir::check_format(&head.metadata)?;
     let mut rows = 0;
     for group in &head.groups {
@@ -133,7 +149,7 @@ pub fn verify(archive: impl Read, key: &ClusterKey) -> anyhow::Result<(usize, u6
 }
 
 /// Sets the metadata of a store that was restored from `head`.
-fn set_restored(metadata: &mut NodeMetadata, head: &Head) {
+fn set_restored(metadata: &mut NodeMetadata, head: &Head, source: &Source) {
     metadata.epoch = head.metadata.epoch + 1;
     metadata.shards.clone_from(&head.metadata.shards);
     metadata.set_up = head.metadata.set_up;
@@ -143,6 +159,7 @@ fn set_restored(metadata: &mut NodeMetadata, head: &Head) {
     metadata.instance = InstanceMetadata::default();
     metadata.sessions_to_end = true;
     metadata.restored = true;
+    metadata.lost = source.point.map(|point| (point, Timestamp::wall_clock()));
 }
 
 /// The sentence about services with another number of shards.
@@ -155,18 +172,18 @@ fn of_shards(changed: &Shards) -> String {
 
 /// An archive that is restored.
 struct Archive<'a> {
-    file: &'a Path,
+    source: &'a Source,
     key: &'a ClusterKey,
     progress: &'a ProgressBar,
 }
 
 impl Archive<'_> {
     fn open(&self) -> anyhow::Result<(impl Read + use<>, Head)> {
-        let name = || self.file.display().to_string();
-        let archive = File::open(self.file).with_context(|| format!("reading {}", name()))?;
+        let name = || self.source.archive.display().to_string();
+        let archive = File::open(&self.source.archive).with_context(|| format!("reading {}", name()))?;
         let archive = self.progress.wrap_read(archive);
         let mut opened = archive::open(self.key, BufReader::new(archive))?;
-        let head = read_head(&mut opened)?;
+        let head: Head = read_head(&mut opened)?;
         data_dir::check_format(&head.metadata).with_context(name)?;
         Ok((opened, head))
     }
@@ -176,9 +193,12 @@ impl Archive<'_> {
     fn restore(&self, before: &Shards, head: &Head, data: &Path) -> anyhow::Result<()> {
         let restored = if *before == head.metadata.shards {
             self.restore_each(head, data)
-        } else {
+        } else if self.source.changes.is_empty() {
             self.restore_divided(before, head, data)
+        } else {
+            bail!("--shards needs a full backup: choose one from `auberge backup list` with --at")
         };
+        let restored = restored.and_then(|()| copy_settings(data));
         if restored.is_err() {
             let _ = std::fs::remove_dir_all(data.join("groups"));
         }
@@ -190,9 +210,11 @@ impl Archive<'_> {
         self.begin(1)?;
         let (mut opened, _) = self.open()?;
         for group in &head.groups {
-            replace(&mut store::RowReader::new(&mut opened), group, head, data)?;
+            fill(&mut store::RowReader::new(&mut opened), group, data)?;
         }
-        read_to_end(&mut opened)
+        read_to_end(&mut opened)?;
+        replay::replay(self.source, head, self.key, data, self.progress)?;
+        head.groups.iter().try_for_each(|group| begin_epoch(&open_store(data, group)?, group, head))
     }
 
     /// As [`Archive::restore_each`], with other numbers of shards.
@@ -213,7 +235,7 @@ impl Archive<'_> {
                     let kept = row.and_then(|row| Ok(contents.keeps(group, &row)?.then_some(row)));
                     kept.transpose()
                 });
-                replace(&mut { rows }, group, head, data)?;
+                begin_epoch(&fill(&mut { rows }, group, data)?, group, head)?;
             }
         }
         read_to_end(&mut opened)
@@ -222,24 +244,37 @@ impl Archive<'_> {
     /// Sets the length of the progress, for an archive that is read `times` times.
     fn begin(&self, times: u64) -> anyhow::Result<()> {
         self.progress.reset();
-        self.progress.set_length(times * std::fs::metadata(self.file)?.len());
+        self.progress.set_length(times * std::fs::metadata(&self.source.archive)?.len());
         Ok(())
     }
 }
 
-/// Writes the store of a group, which begins a new epoch.
-fn replace(
+fn open_store(data: &Path, group: &str) -> anyhow::Result<store::Disk> {
+    store::Disk::open(&store_of(data, group), CACHE_BYTES)
+        .map_err(|fault| anyhow::anyhow!("{group}: {fault}"))
+}
+
+/// Writes the store of a group.
+fn fill(
     rows: &mut dyn Iterator<Item = Result<store::Row, store::Fault>>,
     group: &str,
-    head: &Head,
     data: &Path,
-) -> anyhow::Result<()> {
-    let fault = |fault: store::Fault| anyhow::anyhow!("{group}: {fault}");
-    let disk = store::Disk::open(&store_of(data, group), CACHE_BYTES).map_err(fault)?;
-    store::State::replace(&disk, rows).map_err(fault)?;
+) -> anyhow::Result<store::Disk> {
+    let disk = open_store(data, group)?;
+    let filled = store::State::replace(&disk, rows).and_then(|()| store::State::flush(&disk));
+    filled.map(|()| disk).map_err(|fault| anyhow::anyhow!("{group}: {fault}"))
+}
+
+fn begin_epoch(disk: &store::Disk, group: &str, head: &Head) -> anyhow::Result<()> {
     let epoch = head.metadata.epoch;
-    group::engine::begin_epoch(&disk, epoch, epoch + 1).map_err(fault)?;
-    store::State::flush(&disk).map_err(fault)
+    let begun = group::engine::begin_epoch(disk, epoch, epoch + 1).and_then(|()| store::State::flush(disk));
+    begun.map_err(|fault| anyhow::anyhow!("{group}: {fault}"))
+}
+
+/// Lets the first start use the settings that were made in the browser.
+fn copy_settings(data: &Path) -> anyhow::Result<()> {
+    let disk = open_store(data, "auth/0")?;
+    stored::keep_copy(data, &auth::sealed_value(&group::View::new(&disk, Timestamp::default()), stored::NAME))
 }
 
 /// The directory of a group's store.
@@ -251,31 +286,12 @@ fn service_of(group: &str) -> &str {
     group.rsplit_once('/').map_or(group, |(service, _)| service)
 }
 
-/// Only the end of the archive shows that it is complete.
-fn read_to_end(opened: &mut impl Read) -> anyhow::Result<()> {
-    std::io::copy(opened, &mut std::io::sink()).context("reading the archive's end")?;
-    Ok(())
-}
-
-fn read_head(from: &mut impl Read) -> anyhow::Result<Head> {
-    let mut length = [0; 4];
-    from.read_exact(&mut length).context("reading the archive's head")?;
-    let length = u32::from_le_bytes(length);
-    if length > HEAD_BYTES_MAX {
-        bail!("the archive's head is damaged");
-    }
-    let mut head = vec![0; length as usize];
-    from.read_exact(&mut head).context("reading the archive's head")?;
-    serde_json::from_slice(&head).context("reading the archive's head")
-}
-
 #[cfg(test)]
 mod tests {
     use std::collections::BTreeMap;
     use std::io::Write;
 
     use super::*;
-    use crate::settings::Bank;
 
     #[test]
     fn a_partial_restore_is_removed_and_never_started() {
@@ -283,7 +299,7 @@ mod tests {
         let (file, key_file, data) =
             (dir.path().join("archive"), dir.path().join("key"), dir.path().join("data"));
         let key = ClusterKey::load_or_create(&key_file).unwrap();
-        let made = DataDir::open(&dir.path().join("made"), &Settings::default(), Bank::Sandbox).unwrap();
+        let made = DataDir::open(&dir.path().join("made"), &Settings::default()).unwrap();
         let head =
             Head { metadata: made.metadata(), groups: vec!["auth/0".into()], log_indexes: BTreeMap::new() };
         let head = serde_json::to_vec(&head).unwrap();
@@ -294,7 +310,8 @@ mod tests {
         sealer.write_all(&head).unwrap();
         sealer.finish().unwrap();
         std::fs::write(&file, archive).unwrap();
-        let restore = || super::restore(&file, &key_file, &data, &Shards::new(), &ProgressBar::hidden());
+        let restore =
+            || super::restore(&file.clone().into(), &key_file, &data, &Shards::new(), &ProgressBar::hidden());
         for _ in 0..2 {
             let why = restore().unwrap_err().to_string();
             assert!(why.starts_with("auth/0: "), "{why}");
@@ -302,7 +319,7 @@ mod tests {
         }
         // A restore that is killed leaves the stores that it has written.
         std::fs::create_dir_all(data.join("groups/auth-0")).unwrap();
-        let started = DataDir::open(&data, &Settings::default(), Bank::Sandbox).map(|_| ());
+        let started = DataDir::open(&data, &Settings::default()).map(|_| ());
         assert!(started.unwrap_err().to_string().contains("a restore did not finish"));
         let again = restore().unwrap_err().to_string();
         assert!(again.contains("already has a store"), "{again}");

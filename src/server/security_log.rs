@@ -1,4 +1,4 @@
-//! Adds backups to the security log. They change no service's state, so no turn can report them.
+//! Adds backups and changes of settings to the security log. They change no service's state, so no turn can report them.
 
 use std::sync::Arc;
 use std::time::Duration;
@@ -31,13 +31,14 @@ impl cluster_api::SecurityLog for SecurityLog {
         };
         let entry = RecordSecurityEntry::new(kind, by, Timestamp::wall_clock());
         let entry = RecordSecurityEntry { backup: backup.map(str::to_owned), ..entry };
-        Box::pin(async move {
-            let token =
-                self.credentials.service_token("cluster", None).await.map_err(|error| error.to_string())?;
-            self.client
-                .call(&Call::bearer(token, TIMEOUT), entry)
-                .await
-                .map_err(|failure| failure.to_string())
-        })
+        Box::pin(self.add(entry))
+    }
+}
+
+impl SecurityLog {
+    pub async fn add(&self, entry: RecordSecurityEntry) -> Result<(), String> {
+        let token =
+            self.credentials.service_token("cluster", None).await.map_err(|error| error.to_string())?;
+        self.client.call(&Call::bearer(token, TIMEOUT), entry).await.map_err(|failure| failure.to_string())
     }
 }

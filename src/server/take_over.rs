@@ -8,6 +8,7 @@
 use std::path::Path;
 
 use anyhow::{Context, bail};
+use contracts::payments::BankMode;
 use protocol::{Timestamp, codec};
 use replica::Node;
 use store::{Fault, State};
@@ -15,18 +16,17 @@ use store::{Fault, State};
 use crate::data_dir::{self, DataDir, NodeMetadata};
 use crate::files::write_private;
 use crate::instance::InstanceMetadata;
-use crate::settings::Bank;
 
 /// sled's cache for a store in which one row changes.
 const CACHE_BYTES: u64 = 1 << 20;
 
 /// The advice for an operator who takes over with the store in `data`.
 pub fn warning(data: &Path) -> &'static str {
-    match data_dir::read(data).ok().flatten().map(|metadata| metadata.bank) {
-        Some(Bank::Stripe) => {
+    match data_dir::read(data).ok().flatten().and_then(|metadata| metadata.bank) {
+        Some(BankMode::Test | BankMode::Live) => {
             "the original pauses its own within 30 s of the take-over, if it uses the same account at the bank"
         }
-        Some(Bank::Sandbox) | None => {
+        Some(BankMode::Sandbox | BankMode::None) | None => {
             "first stop the original, if it still runs: without a shared bank it cannot notice that it was replaced"
         }
     }
@@ -99,6 +99,16 @@ pub fn take_over(data: &Path) -> anyhow::Result<()> {
     let metadata =
         NodeMetadata { effects_held: false, location: Some(location(data)?), instance, ..metadata };
     write_private(&data.join(data_dir::NODE_FILE), &serde_json::to_vec_pretty(&metadata)?)
+}
+
+/// The same for the stores that were just restored into a running node, before it opens them.
+pub(crate) fn take_over_in_node(data: &DataDir) -> anyhow::Result<()> {
+    change_stores(&data.path, group::engine::release_effects)?;
+    data.update_metadata(|metadata| {
+        metadata.effects_held = false;
+        metadata.instance =
+            InstanceMetadata { takes_over: true, begins_generation: true, ..metadata.instance };
+    })
 }
 
 /// A hash of the machine's id, the directory's path, and the time of its creation, which no copy keeps.

@@ -4,10 +4,11 @@ use std::sync::Arc;
 use std::time::Duration;
 
 use anyhow::{Context, anyhow};
-use contracts::users::CreateAdministrator;
+use contracts::users::HasHadAdministrator;
 use group::{Call, Client, Credentials, Failure, Unavailable, Why};
+use protocol::Timestamp;
 use serde::{Deserialize, Serialize};
-use token::Verifier;
+use token::{ClusterKey, Verifier};
 
 use super::data_dir::DataDir;
 use super::operators;
@@ -21,6 +22,10 @@ const FIRST_KEYS_EVERY: Duration = Duration::from_millis(100);
 const RETRY: Duration = Duration::from_millis(5);
 /// Maximum time of the first start.
 const FIRST_START_MAX: Duration = Duration::from_secs(30);
+/// The purpose of the key of set-up links.
+const SET_UP_LINK: &str = "set-up-link";
+/// The link is in logs, and a server that is operated by `admin.json` alone may never get an administrator.
+const SET_UP_LINK_SECS: i64 = 24 * 3600;
 
 /// The content of `admin.json`.
 #[derive(Clone, Serialize, Deserialize)]
@@ -32,13 +37,6 @@ pub struct AdminFile {
     /// Addresses (`host:port`) of the edges of all nodes, by which commands reach the cluster while the node at `url` is down.
     #[serde(default, skip_serializing_if = "Vec::is_empty")]
     pub edges: Vec<String>,
-}
-
-/// The administrator's sign-in, which is printed once.
-#[derive(Clone, Serialize, Deserialize)]
-pub struct AdministratorSignIn {
-    pub email: String,
-    pub password: String,
 }
 
 /// Fetches keys and revocations once.
@@ -92,10 +90,31 @@ pub async fn set_up_client(
     url: &str,
     edges: Vec<String>,
 ) -> anyhow::Result<()> {
-    if data.metadata().set_up {
+    let (file, metadata) = (data.path.join("admin.json"), data.metadata());
+    if metadata.set_up {
+        // No backup has the file. The earlier client stays valid, for those who have kept a copy.
+        if metadata.sessions_to_end && !file.exists() {
+            let client_id = format!("{}-{:08x}", auth::ADMIN_CLIENT, rand::random::<u32>());
+            let new = AdminFile {
+                url: url.to_owned(),
+                client_id,
+                client_secret: token::random_secret("sec_"),
+                edges,
+            };
+            let request = auth::administrator_client(&new.client_id, &new.client_secret);
+            let call = || {
+                Call::bearer(
+                    data.key.node_credential(&data.node_name(), Timestamp::wall_clock()),
+                    FIRST_START_MAX,
+                )
+            };
+            until_ready(|| async { client.call(&call(), request.clone()).await })
+                .await
+                .context("creating the administrator's client")?;
+            write_private(&file, &serde_json::to_vec_pretty(&new)?)?;
+        }
         return Ok(());
     }
-    let file = data.path.join("admin.json");
     // An interrupted start has left its secret there.
     let before = std::fs::read(&file).ok().and_then(|text| serde_json::from_slice::<AdminFile>(&text).ok());
     let administrator = AdminFile {
@@ -111,36 +130,40 @@ pub async fn set_up_client(
     created.map(drop).context("creating the administrator's client")
 }
 
-/// Creates the administrator's account, unless there is one. The password is returned and stored only as a hash.
+/// Points `admin.json` at the server's new address.
 ///
 /// # Errors
-/// When `users` refuses.
-pub async fn set_up_account(
+/// When the file cannot be written.
+pub fn move_client(data: &DataDir, url: &str) -> anyhow::Result<()> {
+    let file = data.path.join("admin.json");
+    match std::fs::read(&file).ok().and_then(|text| serde_json::from_slice::<AdminFile>(&text).ok()) {
+        Some(before) if before.url != url => {
+            write_private(&file, &serde_json::to_vec_pretty(&AdminFile { url: url.to_owned(), ..before })?)
+        }
+        Some(_) | None => Ok(()),
+    }
+}
+
+/// The link that makes the first administrator. `None` once there has been one, and while `users` is not available.
+pub async fn set_up_link(
     client: &Client,
     credentials: &dyn Credentials,
-) -> anyhow::Result<Option<AdministratorSignIn>> {
-    // No mail reaches this domain (RFC 2606), so nobody can take the account over by resetting its password.
-    let email = "admin@auberge.invalid".to_owned();
-    let password = token::random_secret("");
-    let password_hash = hash_password(password.clone()).await?;
-    let request =
-        CreateAdministrator { email: email.clone(), name: "Administrator".to_owned(), password_hash };
-    let created = until_ready(|| async {
-        let token = credentials.service_token("users", None).await.map_err(Failure::Unavailable)?;
-        client.call(&Call::bearer(token, Duration::from_secs(10)), request.clone()).await
-    });
-    Ok(created.await?.map(|_| AdministratorSignIn { email, password }))
+    key: &ClusterKey,
+    public_url: &str,
+) -> Option<String> {
+    let token = credentials.service_token("users", None).await.ok()?;
+    let has_had =
+        client.call(&Call::bearer(token, Duration::from_secs(5)), HasHadAdministrator).await.ok()?;
+    let until = Timestamp::wall_clock().plus_secs(SET_UP_LINK_SECS).seconds().to_string();
+    (!has_had).then(|| format!("{public_url}/setup?key={until}-{}", key.mac(SET_UP_LINK).tag(&[&until])))
 }
 
-#[cfg(feature = "users")]
-async fn hash_password(password: String) -> anyhow::Result<String> {
-    let salt: [u8; 16] = rand::random();
-    Ok(tokio::task::spawn_blocking(move || users::password::hash(&password, salt)).await?)
-}
-
-#[cfg(not(feature = "users"))]
-async fn hash_password(_: String) -> anyhow::Result<String> {
-    anyhow::bail!("this program was built without `users`: initialise the cluster on another node")
+/// Whether `text` is the key of a set-up link that has not expired.
+pub fn is_set_up_key(key: &ClusterKey, text: &str) -> bool {
+    text.split_once('-').is_some_and(|(until, tag)| {
+        key.mac(SET_UP_LINK).verify(&[until], tag)
+            && until.parse().is_ok_and(|until: i64| Timestamp::wall_clock().seconds() < until)
+    })
 }
 
 /// Retries while a group has no leader yet.

@@ -40,7 +40,7 @@ use visitor::sign_in::SignIns;
 
 #[cfg(feature = "ui")]
 use documents::ReservationDocuments;
-pub use stored::{StoredService, stored};
+pub use stored::{StoredService, stored, stored_with_key};
 
 /// The names of all services.
 pub const NAMES: [&str; 8] = ["auth", "events", "payments", "pdf", "reservations", "search", "ui", "users"];
@@ -251,34 +251,6 @@ impl ServiceRegistry for Vec<Launcher> {
     }
 }
 
-/// Mounts the APIs of the services that this program has, and the pages.
-///
-/// # Errors
-/// When a page's template does not compile.
-#[cfg(not(feature = "ui"))]
-pub fn mount(
-    server: edge::Server,
-    client: &Client,
-    credentials: &Arc<dyn Credentials>,
-    apis: &ApiDependencies,
-) -> anyhow::Result<edge::Server> {
-    Ok(mount_apis(server, client, credentials, apis))
-}
-
-/// Mounts every API, and the pages.
-///
-/// # Errors
-/// When a page's template does not compile.
-#[cfg(feature = "ui")]
-pub fn mount(
-    server: edge::Server,
-    client: &Client,
-    credentials: &Arc<dyn Credentials>,
-    apis: &ApiDependencies,
-) -> anyhow::Result<edge::Server> {
-    Ok(mount_pages(mount_apis(server, client, credentials, apis), site(client, credentials, apis)?))
-}
-
 /// The site that renders the pages.
 ///
 /// # Errors
@@ -300,6 +272,7 @@ pub fn site(
         addresses: apis.key.mac(purpose::ADDRESSES),
         public_url: apis.public_url.clone(),
         bank: ui::Bank {
+            mode: apis.bank.mode(),
             test: apis.is_test_mode(),
             tokenise_url: if apis.bank.sandbox {
                 format!("{}/v1/payment_methods", bank_url(apis))
@@ -504,7 +477,7 @@ impl ApiDependencies {
 
     /// The sandbox, or a bank's test mode: pages, mails and PDFs are then marked TEST.
     fn is_test_mode(&self) -> bool {
-        self.bank.mode() != contracts::payments::BankMode::Live
+        self.bank.mode().is_test()
     }
 
     fn card_limits(&self) -> edge::rate_limit::CardLimits {

@@ -35,10 +35,14 @@ impl StoredService {
 
 /// The service of this name, if the program has it. It gets a random key: checking invariants decrypts no secrets.
 pub fn stored(service: &str) -> Option<StoredService> {
-    let key = ClusterKey::random();
+    stored_with_key(service, &ClusterKey::random())
+}
+
+/// The same with the key of its cluster, with which it applies entries as it did when they were committed.
+pub fn stored_with_key(service: &str, key: &ClusterKey) -> Option<StoredService> {
     Some(match service {
         #[cfg(feature = "auth")]
-        "auth" => StoredService::of(auth::Auth::new(key, "")),
+        "auth" => StoredService::of(auth::Auth::new(key.clone(), "")),
         #[cfg(feature = "events")]
         "events" => StoredService::of(events::Events),
         #[cfg(feature = "payments")]
@@ -46,13 +50,15 @@ pub fn stored(service: &str) -> Option<StoredService> {
         #[cfg(feature = "pdf")]
         "pdf" => StoredService::of(pdf::Pdf),
         #[cfg(feature = "reservations")]
-        "reservations" => StoredService::of(reservations::Reservations::new(key.mac(purpose::BOOKING_LINKS))),
+        "reservations" => {
+            StoredService::of(reservations::Reservations::new(key.booking_link_mac(purpose::BOOKING_LINKS)))
+        }
         #[cfg(feature = "search")]
         "search" => StoredService::of(search::Search::new()),
         #[cfg(feature = "ui")]
         "ui" => StoredService::of(ui::Ui),
         #[cfg(feature = "users")]
-        "users" => StoredService::of(users::Users::new(key.mac(purpose::ACCOUNT_LINKS))),
+        "users" => StoredService::of(users::Users::new(key.fixed_mac(purpose::ACCOUNT_LINKS))),
         _ => return None,
     })
 }

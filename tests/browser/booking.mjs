@@ -1,9 +1,9 @@
 // Journeys of guests who search, book and pay.
 import assert from "node:assert/strict";
 import { arrive, browser, cutOptions, expectComplaints, shoot } from "./browser.mjs";
-import { cancel, card, change, checkout, confirmed, download, mailed, search, who } from "./steps.mjs";
+import { bankField, cancel, card, change, checkout, confirmed, download, mailed, search, who } from "./steps.mjs";
 
-const { BANK_KEY, BANK_URL, SERVER_URL } = process.env;
+const { SERVER_URL } = process.env;
 
 // Without an account: search, booking, a declined card, a valid card, documents, the link in the mail without the cookie, cancellation.
 export async function guest() {
@@ -60,35 +60,7 @@ export async function guest() {
 // With a third-party bank the card is entered in the bank's own field, and no page has a field for a card number.
 export async function stripe() {
   const { context, page } = await browser();
-  // The script of this bank has a card field, but its createPaymentMethod does nothing. As at Stripe, the script sends the card and
-  // the publishable key to the bank, which creates the payment method.
-  await page.route(`${BANK_URL}/js.stripe.com/v3/`, async (route) => {
-    const script = await (await route.fetch()).text();
-    const body = `${script};
-      const withoutMethods = Stripe;
-      Stripe = (key) => ({ ...withoutMethods(key), createPaymentMethod: async ({ type, card }) => {
-        const fields = Object.entries(card.value.card).map(([name, value]) => ["card[" + name + "]", value]);
-        const response = await fetch("${BANK_URL}/v1/payment_methods", { method: "POST", body: new URLSearchParams([["type", type], ["key", key], ...fields]) });
-        const made = await response.json();
-        return response.ok ? { paymentMethod: made } : { error: made.error };
-      } });`;
-    await route.fulfill({ contentType: "text/javascript", body });
-  });
-  await page.route(`${BANK_URL}/v1/payment_methods`, async (route) => {
-    const fields = new URLSearchParams(route.request().postData());
-    assert.match(fields.get("key"), /^pk_test_/);
-    fields.delete("key");
-    const made = await fetch(route.request().url(), { method: "POST", body: fields, headers: { Authorization: `Bearer ${BANK_KEY}` } });
-    await route.fulfill({ status: made.status, contentType: "application/json", headers: { "Access-Control-Allow-Origin": "*" }, body: await made.text() });
-  });
-  const enter = async (number) => {
-    const field = page.locator("[data-element]");
-    await field.getByPlaceholder("number").fill(number);
-    await field.getByPlaceholder("exp_month").fill("12");
-    await field.getByPlaceholder("exp_year").fill("35");
-    await field.getByPlaceholder("cvc").fill("123");
-    await page.locator(".pay-line .button").click();
-  };
+  const enter = await bankField(page);
   await search(page, "Lisbon", 45);
   await checkout(page);
   await page.locator("[data-element] input").first().waitFor();

@@ -5,6 +5,7 @@ import { complaints, pages } from "./browser.mjs";
 import * as account from "./account.mjs";
 import * as booking from "./booking.mjs";
 import * as history from "./history.mjs";
+import * as live from "./live.mjs";
 import * as operator from "./operator.mjs";
 import { day } from "./day.mjs";
 import { desk } from "./desk.mjs";
@@ -17,7 +18,7 @@ import { site } from "./site.mjs";
 import { week } from "./week.mjs";
 
 const { SCREENSHOTS } = process.env;
-const journeys = { ...account, ...booking, ...history, ...operator, day, desk, family, goldens, phone, reference, selling, site, week };
+const journeys = { ...account, ...booking, ...history, ...live, ...operator, day, desk, family, goldens, phone, reference, selling, site, week };
 
 const [, , name] = process.argv;
 try {

@@ -2,6 +2,8 @@
 //! these tests are skipped. With `ALL_VIEWS=1`, every page is checked at both widths in both colour schemes, and saved to
 //! `target/screenshots`.
 
+mod live;
+
 use std::path::PathBuf;
 use std::process::Command;
 use std::time::SystemTime;
@@ -57,6 +59,7 @@ async fn play_in(plan: Plan, name: &str, bank_url: &str) {
     let Some(mut journey) = journey(name, &server.url, server.path()) else { return };
     journey
         .env("BANK_URL", bank_url)
+        .env("SET_UP_LINK", server.set_up_link())
         .env("BANK_KEY", StripeServer::SECRET_KEY)
         .env("OUTBOX", server.data.join("outbox"))
         .env("ADMIN", server.data.join("admin.json"));

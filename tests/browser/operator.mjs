@@ -52,7 +52,7 @@ export async function failover() {
   await page.locator('th[data-node="n1"] .pill', { hasText: "up" }).waitFor();
   await page.locator(".overview .pill", { hasText: "healthy" }).waitFor();
 
-  await page.locator("summary", { hasText: "Backups" }).click();
+  await page.locator("summary", { hasText: "Archives" }).click();
   // On a busy machine a group may still have no leader after the failure. A backup fails then, and says so.
   for (;;) {
     await page.locator("button", { hasText: "Create a backup" }).click();
@@ -81,9 +81,9 @@ export async function failover() {
   await security.getByLabel("Action").selectOption("refund.created");
   await security.locator("button", { hasText: "Filter" }).click();
   await security.getByText("No entry matches.").waitFor();
-  await security.getByLabel("Action").selectOption("role.granted");
+  await security.getByLabel("Action").selectOption("backup.created");
   await security.locator("button", { hasText: "Filter" }).click();
-  await security.locator("td", { hasText: "admin@auberge.invalid" }).waitFor();
+  await security.locator("td", { hasText: "Backup created" }).waitFor();
   await page.locator("summary", { hasText: "Failed refunds" }).click();
   await page.getByText("No failed refunds.").waitFor();
   await page.locator("summary", { hasText: "Settings" }).click();
@@ -96,6 +96,21 @@ export async function failover() {
     await accessible(page, colorScheme);
   }
   await shoot(page, "operate-settings");
+
+  await page.locator(".map a", { hasText: "search/0" }).click();
+  await page.locator(".details", { hasText: "Voters up" }).waitFor();
+  assert.equal(await page.locator(".map tbody tr").count(), 1);
+  await shoot(page, "operate-group");
+  await page.locator(".map a", { hasText: "n2" }).click();
+  await page.locator(".plot", { hasText: "CPU" }).waitFor();
+  await shoot(page, "operate-node");
+
+  // The page outlives the node that serves it, without a new sign-in.
+  await page.locator('button[aria-label="Kill n2"]').click();
+  await page.locator(".panel button", { hasText: /^Kill$/ }).click();
+  await page.waitForURL((url) => url.origin !== process.env.SERVER_URL);
+  await page.locator('th[data-node="n2"]', { hasText: "does not answer" }).waitFor();
+  expectComplaints(/ERR_|50[34]/);
   await context.close();
 }
 
@@ -104,6 +119,8 @@ export async function outage() {
   const { context, page } = await browser();
   await operate(page);
   await page.locator(".outage", { hasText: "nothing is lost" }).waitFor();
+  assert.deepEqual(await page.locator(".outage button:visible").allTextContents(), ["Show me how"], "the step that loses data is folded away");
+  assert.doesNotMatch(await page.locator('th[data-node="n2"]').textContent(), /do not stop/);
   await shoot(page, "operate-outage");
   await context.close();
   // Groups that do not answer are errors of the cluster, not of the page.

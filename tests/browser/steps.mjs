@@ -4,7 +4,7 @@ import { join } from "node:path";
 import assert from "node:assert/strict";
 import { arrive, shoot } from "./browser.mjs";
 
-const { ADMIN, DOWNLOADS, OUTBOX, SERVER_URL } = process.env;
+const { ADMIN, BANK_KEY, BANK_URL, DOWNLOADS, OUTBOX, SERVER_URL } = process.env;
 
 export const inDays = (days) => new Date(Date.now() + days * 86_400_000).toISOString().slice(0, 10);
 
@@ -108,4 +108,37 @@ export async function mailed(to, beginning) {
     await new Promise((resolve) => setTimeout(resolve, 100));
   }
   throw new Error(`no mail to ${to} with ${beginning}`);
+}
+
+// Prepares a page for the card field of localstripe. Returns the function that pays with a card number.
+export async function bankField(page) {
+  // The script of this bank has a card field, but its createPaymentMethod does nothing. As at Stripe, the script sends the card and
+  // the publishable key to the bank, which creates the payment method.
+  await page.route(`${BANK_URL}/js.stripe.com/v3/`, async (route) => {
+    const script = await (await route.fetch()).text();
+    const body = `${script};
+      const withoutMethods = Stripe;
+      Stripe = (key) => ({ ...withoutMethods(key), createPaymentMethod: async ({ type, card }) => {
+        const fields = Object.entries(card.value.card).map(([name, value]) => ["card[" + name + "]", value]);
+        const response = await fetch("${BANK_URL}/v1/payment_methods", { method: "POST", body: new URLSearchParams([["type", type], ["key", key], ...fields]) });
+        const made = await response.json();
+        return response.ok ? { paymentMethod: made } : { error: made.error };
+      } });`;
+    await route.fulfill({ contentType: "text/javascript", body });
+  });
+  await page.route(`${BANK_URL}/v1/payment_methods`, async (route) => {
+    const fields = new URLSearchParams(route.request().postData());
+    assert.match(fields.get("key"), /^pk_test_/);
+    fields.delete("key");
+    const made = await fetch(route.request().url(), { method: "POST", body: fields, headers: { Authorization: `Bearer ${BANK_KEY}` } });
+    await route.fulfill({ status: made.status, contentType: "application/json", headers: { "Access-Control-Allow-Origin": "*" }, body: await made.text() });
+  });
+  return async (number) => {
+    const field = page.locator("[data-element]");
+    await field.getByPlaceholder("number").fill(number);
+    await field.getByPlaceholder("exp_month").fill("12");
+    await field.getByPlaceholder("exp_year").fill("35");
+    await field.getByPlaceholder("cvc").fill("123");
+    await page.locator(".pay-line .button").click();
+  };
 }

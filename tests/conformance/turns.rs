@@ -15,9 +15,8 @@ const NAMES: [&str; 9] =
     ["group", "labels", "name", "node", "other", "room_type", "service", "full_name", "address"];
 
 /// Other texts in refusals, each with the reason why it may stay.
-const TEXTS: [(&str, &str); 6] = [
+const TEXTS: [(&str, &str); 5] = [
     ("directory::SettingValue::Labels.0", "names of labels"),
-    ("directory::SettingValue::Name.0", "the name of a bank"),
     ("directory::SettingValue::Services.0", "names of services"),
     ("pdf::Refusal::BadTemplate.reason", "the words of the template engine; only queries refuse with it"),
     ("pdf::Refusal::DataMismatch.reason", "the words of the template engine; only queries refuse with it"),

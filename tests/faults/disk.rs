@@ -48,9 +48,15 @@ async fn a_full_disk_refuses_and_loses_nothing() {
         }
     }
     println!("{} holds on the full disk, then {refused} refusals", ledger.lock().unwrap().reservations.len());
-    // Guests still find hotels.
-    let query = Stay::from_day(30, 1).query();
-    let found = server.anyone().get(&format!("/v1/hotels?city=Krak%C3%B3w&{query}")).await.expect(200).json();
+    // Guests still find hotels. If `search` was writing when the log failed, it is opened again first.
+    let (anyone, search) =
+        (server.anyone(), format!("/v1/hotels?city=Krak%C3%B3w&{}", Stay::from_day(30, 1).query()));
+    let found = test_support::eventually("a search on the full disk", || async {
+        Some(anyone.get(&search).await).filter(|answer| answer.status != 503)
+    })
+    .await
+    .expect(200)
+    .json();
     assert!(!found["items"].as_array().unwrap().is_empty(), "{found}");
     // The operator frees disk space and restarts the server: nothing is lost, and it serves again.
     server.kill();

@@ -4,6 +4,7 @@ mod backup;
 mod copies;
 mod crash;
 mod damage;
+mod disaster;
 mod disk;
 mod erasure;
 pub mod health;
@@ -11,6 +12,7 @@ mod ledger;
 mod load;
 mod shards;
 mod shared_bank;
+mod shipping;
 
 use serde_json::Value;
 

@@ -48,7 +48,21 @@ impl SharedBank {
     }
 
     pub async fn count(&self, objects: &str) -> usize {
-        let listed = self.caller().get(&format!("/v1/{objects}?limit=100")).await;
-        listed.json()["data"].as_array().unwrap().len()
+        self.all(objects).await.len()
+    }
+
+    pub async fn all(&self, objects: &str) -> Vec<serde_json::Value> {
+        let mut all: Vec<serde_json::Value> = Vec::new();
+        loop {
+            let after = all
+                .last()
+                .map(|last| format!("&starting_after={}", super::text(&last["id"])))
+                .unwrap_or_default();
+            let page = self.caller().get(&format!("/v1/{objects}?limit=100{after}")).await.json();
+            all.extend(page["data"].as_array().unwrap().iter().cloned());
+            if page["has_more"] != true {
+                return all;
+            }
+        }
     }
 }

@@ -11,9 +11,11 @@ use super::text;
 fn lines(folder: &Path, name: &str) -> Vec<Value> {
     let line = |line: &str| {
         let mut item: Value = serde_json::from_str(line).unwrap();
-        // Only the ids of reservations are kept.
-        let is_kept =
-            |member: &str| member != "condition_set_at" && (member != "id" || name != "rooms.jsonl");
+        // Rooms get new ids, and the lines of a folio new numbers.
+        let is_kept = |member: &str| {
+            !["condition_set_at", "folio_lines"].contains(&member)
+                && (member != "id" || name != "rooms.jsonl")
+        };
         item.as_object_mut().unwrap().retain(|member, _| is_kept(member));
         item
     };
@@ -55,7 +57,7 @@ async fn importing_an_export_gives_the_same_hotel() {
             format!("/v1/hotels/{river}/offers?{stay}&extras={}", text(&property["extras"][0]["id"]));
         let offers = booker.get(&offers).await.expect(200).json();
         let flexible =
-            offers["items"].as_array().unwrap().iter().find(|offer| offer["rate_plan"]["id"] == *plan);
+            offers["items"].as_array().unwrap().iter().find(|offer| offer["rate_plan_name"] == "Flexible");
         let held = booker
             .hold(text(&flexible.unwrap_or_else(|| panic!("{offers}"))["offer"]), "ann@guest.example")
             .await;
@@ -115,18 +117,18 @@ async fn importing_an_export_gives_the_same_hotel() {
         "0 created, 2 unchanged"
     );
     other.operate(&["export", "--hotel", &river, second.to_str().unwrap()]).done();
-    for name in ["hotel.jsonl", "rooms.jsonl", "calendar.jsonl", "reservations.jsonl"] {
+    for name in ["hotel.jsonl", "rooms.jsonl", "calendar.jsonl", "reservations.jsonl", "invoices.jsonl"] {
         assert_eq!(lines(&second, name), lines(&first, name), "{name}");
     }
-    for name in ["invoices/INV-000001.pdf", "invoices.jsonl", "invoice-originals.jsonl"] {
+    for name in ["invoices/INV-000001.pdf", "invoice-originals.jsonl"] {
         assert!(
             std::fs::read(second.join(name)).unwrap() == std::fs::read(first.join(name)).unwrap(),
             "{name}"
         );
     }
     let successor = other.admin().await;
-    for (report, from) in [("performance", 0), ("payments", -1)] {
-        let report = format!("{base}/reports/{report}?from={}&to={}", day(from), day(50));
+    for report in ["performance", "summary"] {
+        let report = format!("{base}/reports/{report}?from={}&to={}", day(-1), day(50));
         assert_eq!(
             successor.get(&report).await.expect(200).json(),
             admin.get(&report).await.expect(200).json()

@@ -12,6 +12,7 @@ mod documentation;
 mod erased_addresses;
 mod events;
 mod export;
+mod going_live;
 mod guest;
 mod guides;
 mod http;

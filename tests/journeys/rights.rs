@@ -72,12 +72,24 @@ async fn a_former_address_is_told_and_a_new_one_gets_no_text_of_the_sender() {
 }
 
 #[tokio::test]
-async fn no_mail_reaches_the_first_administrator() {
-    let server = TestServer::open().await;
+async fn only_the_printed_link_makes_the_first_administrator_and_only_once() {
+    let server = TestServer::plan().demo().open().await;
+    let (anyone, link) = (server.anyone(), server.set_up_link().replace(&server.url, ""));
+    let later = link.replacen("key=", "key=9", 1);
+    for wrong in ["/setup", &link[..link.len() - 1], &later] {
+        anyone.get(wrong).await.expect(403);
+    }
+    for page in ["/operate/settings/mail", "/operate/inbox", "/setup/hotel", "/setup/done"] {
+        assert!(anyone.get(page).await.expect(303).header("location").starts_with("/sign-in"), "{page}");
+    }
+    assert!(anyone.get(&link).await.expect(303).header("location").starts_with("/desk/htl_"));
+    anyone.get(&link).await.expect(410);
+
+    // No mail reaches the demo's administrator, so nobody can reset the password.
     let accounts = server.admin().await.get("/v1/users").await.expect(200).json();
     let email = "admin@auberge.invalid";
     assert_eq!(accounts["items"][0]["email"], email);
-    let asked = server.anyone().post("/v1/users/password-reset", &json!({"email": email})).await;
+    let asked = anyone.post("/v1/users/password-reset", &json!({"email": email})).await;
     assert!(asked.status < 300, "{}", asked.text());
     server.wait_until_outboxes_empty().await;
     assert!(server.mails().iter().all(|mail| !mail.to.contains(email)));
@@ -118,7 +130,18 @@ async fn pending_webhook_deliveries_of_a_lost_hotel_are_dropped() {
 async fn an_omitted_role_grants_nothing() {
     let server = TestServer::open().await;
     let (admin, river) = (server.admin().await, server.hotel_id("river").await);
-    let email = "admin@auberge.invalid";
+    let email = "clerk@inn.example";
+    super::sign_in::register(&server, email).await;
+    let link = server
+        .mail(email, "confirm your address")
+        .await
+        .link(&format!("{}/verify-email?token=", server.url))
+        .unwrap();
+    server
+        .anyone()
+        .post("/v1/users/verify-email", &json!({"token": link.split_once("token=").unwrap().1}))
+        .await
+        .expect(204);
     let invitations = format!("/v1/properties/{river}/invitations");
     admin.post(&invitations, &json!({"email": email})).await.complains_of(400, "invalid-request", "/role");
     let (new, everywhere) = (

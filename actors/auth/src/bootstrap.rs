@@ -48,17 +48,7 @@ pub async fn bootstrap(
         let key = tokio::task::spawn_blocking(move || new_sealed_id_token_key(&cluster)).await;
         client.call(&call(), InstallKey(key.expect("generating a key does not panic"))).await?;
     }
-    let administrator = CreateClient {
-        id: Some(ADMIN_CLIENT.to_owned()),
-        name: "Administrator".into(),
-        kind: ClientKind::Confidential,
-        secret_hash: Some(client_secret_hash(admin_secret)),
-        redirect_uris: Vec::new(),
-        scopes: scope::ALL.map(str::to_owned).into(),
-        grant_types: vec![GrantType::ClientCredentials],
-        hotels: vec![ALL_HOTELS.to_owned()],
-    };
-    match client.call(&call(), administrator).await {
+    match client.call(&call(), administrator_client(ADMIN_CLIENT, admin_secret)).await {
         Ok(_) => {}
         Err(Failure::Refused(Refusal::ClientExists)) => return Ok(Bootstrap::AlreadyInitialized),
         Err(failure) => return Err(failure),
@@ -76,6 +66,20 @@ pub async fn bootstrap(
     };
     client.call(&call(), login).await?;
     Ok(Bootstrap::Initialized)
+}
+
+/// The request for a client that may do everything.
+pub fn administrator_client(id: &str, secret: &str) -> CreateClient {
+    CreateClient {
+        id: Some(id.to_owned()),
+        name: "Administrator".into(),
+        kind: ClientKind::Confidential,
+        secret_hash: Some(client_secret_hash(secret)),
+        redirect_uris: Vec::new(),
+        scopes: scope::ALL.map(str::to_owned).into(),
+        grant_types: vec![GrantType::ClientCredentials],
+        hotels: vec![ALL_HOTELS.to_owned()],
+    }
 }
 
 /// Updates the trusted keys, revocations and operators of a node's verifier. Call it every two seconds. When it fails, the

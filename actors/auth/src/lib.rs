@@ -58,13 +58,15 @@ mod limits;
 mod query;
 pub mod rest;
 mod scopes;
+mod sealed;
 mod service;
 mod state;
 mod uri;
 
-pub use bootstrap::{ADMIN_CLIENT, Bootstrap, bootstrap, refresh_verifier};
+pub use bootstrap::{ADMIN_CLIENT, Bootstrap, administrator_client, bootstrap, refresh_verifier};
 pub use credentials::ServiceTokens;
 pub use effects::{AuthEffects, Effect, new_sealed_id_token_key, new_sealed_key};
 pub use limits::ACCESS_TOKEN_SECS;
 pub use rest::{Dependencies, api};
+pub use sealed::sealed_value;
 pub use service::{Auth, Timer};

@@ -131,6 +131,7 @@ impl Service for Auth {
             Command::StartBrowserSession(request) => {
                 apply::session::start_in_browser(turn, request).map(Reply::from)
             }
+            Command::PutSealed(request) => Ok(crate::sealed::put(turn, request).into()),
             Command::EndOwnSessions(request) => apply::own_sessions::end(turn, &request).map(Reply::from),
         }
     }

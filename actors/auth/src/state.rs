@@ -59,6 +59,9 @@ pub(crate) const BROWSERS: Tree<u128, String> = Tree::new(46, "browsers");
 /// Keys of ID tokens by id (the thumbprint of the JSON Web Key), as [`KEYS`].
 pub(crate) const ID_TOKEN_KEYS: Tree<String, Key> = Tree::new(47, "keys of ID tokens");
 
+/// The values of nodes, by name.
+pub(crate) const SEALED: Tree<String, contracts::auth::SealedValue> = Tree::new(48, "sealed values");
+
 /// A signing key.
 #[derive(Debug, Clone, PartialEq, Serialize, Deserialize)]
 pub(crate) struct Key {

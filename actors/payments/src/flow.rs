@@ -3,8 +3,7 @@
 use std::time::Duration;
 
 use contracts::payments::{
-    AwaitPayment, BankMode, CancelPayment, GetBankMode, GetPayment, Payment, Payments, Refund, Refusal,
-    RequestRefund, RetryRefund,
+    AwaitPayment, CancelPayment, GetPayment, Payment, Payments, Refund, Refusal, RequestRefund, RetryRefund,
 };
 use domain::{PaymentId, RefundId};
 use group::{Call, Client, Failure, Unavailable, Why};
@@ -87,31 +86,6 @@ pub async fn retry_and_wait(
 ) -> Result<(Payment, Refund), Failure<Refusal>> {
     let (payment, id) = (request.payment, client.call(call, request).await?);
     refund_settled(client, call, payment, id).await
-}
-
-/// Verifies, when a cluster starts, that its store has never used another kind of bank.
-///
-/// # Errors
-/// A message for the operator.
-pub async fn check_bank_mode(client: &Client, call: &Call, mode: BankMode) -> Result<(), String> {
-    let stored = client.call_every_shard(call, GetBankMode).await.map_err(|failure| failure.to_string())?;
-    match stored.into_iter().flatten().find(|stored| *stored != mode) {
-        None => Ok(()),
-        Some(stored) => Err(format!(
-            "this store's payments are with {}, which cannot be changed: correct [payments], or use an empty data \
-             directory for {}",
-            name(stored),
-            name(mode)
-        )),
-    }
-}
-
-fn name(mode: BankMode) -> &'static str {
-    match mode {
-        BankMode::Sandbox => "the sandbox bank",
-        BankMode::Test => "a bank in test mode",
-        BankMode::Live => "a bank in live mode",
-    }
 }
 
 async fn settled(

@@ -38,7 +38,7 @@ pub mod rest;
 mod shards;
 mod state;
 
-pub use bank::{Bank, BankSettings, Signature, WebhookSecret};
+pub use bank::{API_VERSION, Bank, BankSettings, Signature, WEBHOOK_EVENTS, WebhookSecret};
 pub use effects::PaymentEffects;
 pub use mails::{BookingUrl, Mails};
 pub use state::limits;

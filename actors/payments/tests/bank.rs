@@ -325,15 +325,26 @@ async fn a_wrong_key_waits_for_the_operator() {
 }
 
 #[tokio::test]
-async fn another_bank_mode_is_refused_at_start() {
-    let world = World::new().await;
+async fn a_test_payment_is_refunded_without_its_replaced_bank_and_a_live_bank_stays() {
+    use contracts::payments::{GetBankMode, RefundPayment, RefundReason, RefundStatus, SetBankMode};
+    let mut world = World::new().await;
+    let reservation = world.hold(1, euros(900));
+    let payment = world.pay(reservation, "pm_card_visa").await.id;
+    world.close_bank().await;
     let (client, call) = (world.services.client(), world.call(&own()));
-    let check = async |mode| payments::flow::check_bank_mode(&client, &call, mode).await;
-    assert_eq!(check(BankMode::Live).await, Ok(()));
-    world.pay(world.hold(1, euros(900)), "pm_card_visa").await;
-    assert_eq!(check(BankMode::Sandbox).await, Ok(()));
-    let refused = check(BankMode::Live).await.expect_err("refused");
-    assert!(refused.contains("the sandbox bank") && refused.contains("live"), "{refused}");
+    for mode in [BankMode::Live, BankMode::Sandbox] {
+        client.call(&call, SetBankMode { slot: payment.slot(), mode }).await.unwrap();
+    }
+    assert!(client.call_every_shard(&call, GetBankMode).await.unwrap().contains(&Some(BankMode::Live)));
+    let refund = RefundPayment {
+        payment,
+        reservation,
+        amount: euros(900),
+        reason: RefundReason::Cancelled,
+        credit: None,
+    };
+    client.call(&world.call(&protocol::Principal::service("reservations")), refund).await.unwrap();
+    assert_eq!(world.payment(payment).await.refunds[0].status, RefundStatus::Succeeded);
 }
 
 #[tokio::test]

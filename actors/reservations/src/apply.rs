@@ -32,6 +32,7 @@ pub(crate) fn dispatch(turn: &mut Turn<'_, Reservations>, command: Command) -> R
         Command::AdmitHold(request) => admission::admit_hold(turn, &request)?.into(),
         Command::EndAdmission(request) => admission::end_admission(turn, &request)?.into(),
         Command::Undo(request) => undo::undo(turn, &request)?.into(),
+        Command::SetBankMode(request) => crate::going_live::set_bank_mode(turn, request).into(),
         Command::Configure(request) => configure::configure(turn, &request).into(),
         Command::PaymentAccepted(request) => payment::accepted(turn, request).into(),
         Command::AddRoomType(request) => put::add_room_type(turn, request)?.into(),

@@ -25,6 +25,7 @@ pub mod documents;
 mod effects;
 mod feeds;
 mod folio;
+mod going_live;
 mod hotel;
 pub mod invariants;
 mod inventory;
@@ -163,6 +164,8 @@ impl Service for Reservations {
             Timer::Collect(reservation) => booking::collect::wake(turn, reservation),
             Timer::InviteToRegister(reservation) => booking::register::invite(turn, reservation),
             Timer::FetchFeed(hotel, feed) => feeds::wake(turn, hotel, feed),
+            Timer::CancelTestBookings(first) => going_live::cancel_test_bookings(turn, first),
+            Timer::CloseDemoHotels(first) => going_live::close_demo_hotels(turn, first),
             Timer::TestClock(hotel) => test_clock::wake(turn, hotel),
             Timer::InviteToReview(reservation) => {
                 booking::invite_to_review::invite_to_review(turn, reservation);
@@ -189,6 +192,7 @@ impl Service for Reservations {
             | Query::FindReservations(_)
             | Query::GetTapeChart(_)
             | Query::GetReport(_)
+            | Query::GetRehearsal(_)
             | Query::GetNightAudit(_)
             | Query::ListRooms(_)
             | Query::ListInvoices(_)

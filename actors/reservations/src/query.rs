@@ -18,6 +18,7 @@ pub(crate) fn dispatch(
     query: Query,
 ) -> Result<Answer, Refusal> {
     Ok(match query {
+        Query::GetRehearsal(_) => crate::going_live::rehearsal(view).into(),
         Query::GetHotel(request) => hotel::queries::get_hotel(view, &request)?.into(),
         Query::GetManagedHotel(request) => hotel::queries::get_managed_hotel(view, caller, &request)?.into(),
         Query::ListManagedHotels(request) => {

@@ -6,7 +6,7 @@ use group::Distribution;
 use protocol::Slot;
 
 use crate::state::{
-    ADMISSIONS, BY_EXTERNAL_ID, BY_GUEST, BY_HOTEL, BY_NUMBER, BY_OWNER, BY_REFERENCE, CALENDAR,
+    ADMISSIONS, BANK, BY_EXTERNAL_ID, BY_GUEST, BY_HOTEL, BY_NUMBER, BY_OWNER, BY_REFERENCE, CALENDAR,
     CALENDAR_CHANGES, CHART_REVISIONS, COUNTERS, FEEDS, HOTEL_TIMERS, HOTELS, INVOICE_SEQUENCE, INVOICES,
     LAST_CALENDAR_CHANGE, LAST_INVOICE, LETTERHEADS, OPEN_BALANCES, PAID, PAYMENT_REQUESTED, RECONCILED,
     RESERVATIONS, ROOM_TYPES, ROOMS, SEGMENTS, SETTINGS, TEST_CLOCKS, Timer, UNPAID,
@@ -24,6 +24,7 @@ pub(crate) fn distribution() -> Distribution {
         .by_slot(BY_REFERENCE, |(_, _, _, reservation)| reservation.slot())
         .by_slot(BY_HOTEL, |(hotel, _, _)| hotel.slot())
         .in_every_shard(SETTINGS, |settings, _| settings)
+        .in_every_shard(BANK, |mode, _| mode)
         .in_first_shard(ADMISSIONS)
         .in_first_shard(COUNTERS)
         .by_slot(PAID, |(_, reservation)| reservation.slot())
@@ -60,9 +61,10 @@ fn of_timer(timer: &Timer) -> Slot {
         Timer::ExpireHold(reservation)
         | Timer::SendRefund(reservation)
         | Timer::Collect(reservation)
+        | Timer::CancelTestBookings(reservation)
         | Timer::InviteToRegister(reservation)
         | Timer::InviteToReview(reservation) => reservation.slot(),
-        Timer::TestClock(hotel) | Timer::FetchFeed(hotel, _) => hotel.slot(),
+        Timer::TestClock(hotel) | Timer::CloseDemoHotels(hotel) | Timer::FetchFeed(hotel, _) => hotel.slot(),
         // With the rows of [`ADMISSIONS`] and [`COUNTERS`].
         Timer::ForgetAdmission(_) | Timer::ForgetRefusals(_) => Slot::default(),
     }

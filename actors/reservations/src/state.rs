@@ -256,7 +256,14 @@ pub enum Timer {
     InviteToRegister(ReservationId),
     /// A feed is due to be fetched, unless it was removed.
     FetchFeed(HotelId, FeedId),
+    /// The bank has changed: the reservations after this one are searched for test bookings.
+    CancelTestBookings(ReservationId),
+    /// The bank has changed: the hotels after this one are searched for demo hotels.
+    CloseDemoHotels(HotelId),
 }
+
+/// Under key 0: the kind of bank, once it is set.
+pub(crate) const BANK: Tree<u8, contracts::payments::BankMode> = Tree::new(64, "bank");
 
 /// A short, stable hash for index keys. Readers compare the reservation itself, so a collision discloses nothing.
 pub(crate) fn short_hash(text: &str) -> u64 {

@@ -280,6 +280,8 @@ impl PageContext {
         }
         // Stripe.js shows its card field and 3-D Secure in frames of these hosts.
         let frames = match scripts.as_str() {
+            // The inbox shows a mail in a frame.
+            _ if self.path().starts_with("/operate/inbox/") => "'self'".to_owned(),
             "" => "'none'".to_owned(),
             own => format!("{own} https://hooks.stripe.com").trim_start().to_owned(),
         };

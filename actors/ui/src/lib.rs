@@ -28,7 +28,9 @@ mod extras;
 mod folio;
 mod format;
 pub mod illustration;
+pub mod installation;
 mod map;
+mod operate;
 mod operator_texts;
 mod pages;
 mod party;
@@ -64,5 +66,5 @@ pub const PHOTOS_FORM: (&str, usize) = ("/desk/:hotel/photos", 32 << 20);
 
 /// All pages, for `edge::Server::pages`. Errors are rendered as pages.
 pub fn routes(site: Arc<Site>) -> BoxEndpoint<'static, Response> {
-    pages::routes(site, desk::add_to)
+    pages::routes(site, |routes| operate::add_to(desk::add_to(routes)))
 }

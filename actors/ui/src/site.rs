@@ -61,6 +61,7 @@ pub struct Dependencies {
 /// The bank's settings for browsers.
 #[derive(Debug, Clone, Serialize)]
 pub struct Bank {
+    pub mode: contracts::payments::BankMode,
     /// Test mode: pages show TEST and offer test cards to browsers without JavaScript.
     pub test: bool,
     /// The sandbox bank's address for card details: the browser exchanges them for a token, with the publishable key as bearer
@@ -109,6 +110,8 @@ pub trait Documents: Send + Sync + 'static {
 pub struct Site {
     pub(crate) dependencies: Dependencies,
     pub(crate) csrf: Csrf,
+    /// Without it, there are no pages for settings.
+    pub(crate) installation: Option<Arc<dyn crate::installation::Installation>>,
     /// One for each language, in the order of [`Language::ALL`].
     renderers: Vec<Renderer>,
     /// Cached access tokens by session, with their expiry.
@@ -143,11 +146,18 @@ impl Site {
         Ok(Self {
             dependencies,
             csrf,
+            installation: None,
             renderers,
             tokens: Cache::new(TOKENS_MAX),
             assets,
             brand: Default::default(),
         })
+    }
+
+    /// Adds the set-up, the settings and the inbox of the process.
+    #[must_use]
+    pub fn with_installation(self, installation: Arc<dyn crate::installation::Installation>) -> Self {
+        Self { installation: Some(installation), ..self }
     }
 
     /// For development: templates are read from `directory` for each page.

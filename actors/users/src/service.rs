@@ -216,6 +216,7 @@ impl Service for Users {
             Query::HasVerifiedAddress(_) => {
                 query::own_account(view, caller).map(|account| account.verified.into())
             }
+            Query::HasHadAdministrator(_) => Ok(view.has(&crate::state::HAD_ADMINISTRATOR, &0).into()),
             Query::GetUserInfo(_) => query::user_info(view, caller).map(Answer::from),
             Query::GetSecondFactor(request) => Ok(query::second_factor(view, request.user).into()),
             Query::GetPasskey(request) => Ok(query::passkey(view, &request).into()),
@@ -243,6 +244,7 @@ impl Service for Users {
             Query::GetGrants(_)
             | Query::GetOwnAccount(_)
             | Query::HasVerifiedAddress(_)
+            | Query::HasHadAdministrator(_)
             | Query::ListAccounts(_)
             | Query::GetAccount(_)
             | Query::FindUser(_)

@@ -33,6 +33,8 @@ pub(crate) const INVITATIONS: Tree<(String, HotelId), Invitation> = Tree::new(36
 pub(crate) const ERASURES: Tree<u128, Erasure> = Tree::new(37, "erasures");
 /// Accounts by the [`AddressHash`] of the address that is to replace theirs.
 pub(crate) const PENDING_ADDRESSES: Tree<(u128, UserId), ()> = Tree::new(38, "pending addresses");
+/// Under key 0, once an account has been an administrator: the set-up link is then void for ever.
+pub(crate) const HAD_ADMINISTRATOR: Tree<u8, ()> = Tree::new(39, "had an administrator");
 
 /// The key of a passkey: ids have different lengths.
 pub(crate) fn passkey_key(credential: &[u8]) -> u128 {

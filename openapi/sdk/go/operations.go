@@ -1055,6 +1055,54 @@ func (group *Properties) Export(ctx context.Context, propertyID string, options 
 	}, options)
 }
 
+// ExportInvoicesParams are the parameters of Properties.ExportInvoices.
+type ExportInvoicesParams struct {
+	// The maximum number of items of the page.
+	Limit int32
+	// The `next_cursor` of the previous page. Valid for the same filters and order only.
+	Cursor string
+}
+
+func (params *ExportInvoicesParams) query() url.Values {
+	query := url.Values{}
+	if params != nil {
+		set(query, "limit", params.Limit)
+		set(query, "cursor", params.Cursor)
+	}
+	return query
+}
+
+// ExportInvoices: Export invoices.
+//
+// With their credit notes, the newest first, in the form that an import takes over unchanged.
+//
+// Scope: `hotel:manage`.
+func (group *Properties) ExportInvoices(ctx context.Context, propertyID string, params *ExportInvoicesParams, options ...Option) (*InvoiceRecordPage, error) {
+	return send[InvoiceRecordPage](ctx, group.client, call{
+		method: http.MethodGet,
+		path:   expand("/v1/properties/{property_id}/export/invoices", propertyID),
+		query:  params.query(),
+	}, options)
+}
+
+// ExportInvoicesAll returns what ExportInvoices returns, from all pages. Pages are read when they are needed.
+func (group *Properties) ExportInvoicesAll(ctx context.Context, propertyID string, params *ExportInvoicesParams, options ...Option) *Iterator[InvoiceRecord] {
+	var page ExportInvoicesParams
+	if params != nil {
+		page = *params
+	}
+	return &Iterator[InvoiceRecord]{next: func(cursor string) ([]InvoiceRecord, *string, error) {
+		if cursor != "" {
+			page.Cursor = cursor
+		}
+		result, err := group.ExportInvoices(ctx, propertyID, &page, options...)
+		if err != nil {
+			return nil, nil, err
+		}
+		return result.Items, result.NextCursor, nil
+	}}
+}
+
 // ExportReservationsParams are the parameters of Properties.ExportReservations.
 type ExportReservationsParams struct {
 	// The maximum number of items of the page.
@@ -1376,6 +1424,20 @@ func (group *Properties) ImportAll(ctx context.Context, body []PropertyCreate, o
 		method: http.MethodPost,
 		path:   expand("/v1/properties/import"),
 		body:   body,
+	}, options)
+}
+
+// ImportInvoiceRecords: Import the invoices of an export.
+//
+// For managers, after the reservations. Each must be unchanged, and follow the property's last one. Repeating it
+// changes nothing.
+//
+// Scope: `hotel:manage`.
+func (group *Properties) ImportInvoiceRecords(ctx context.Context, propertyID string, body *InvoiceRecords, options ...Option) error {
+	return sendForNothing(ctx, group.client, call{
+		method: http.MethodPost,
+		path:   expand("/v1/properties/{property_id}/export/invoices", propertyID),
+		body:   optional(body),
 	}, options)
 }
 

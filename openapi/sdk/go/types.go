@@ -1450,6 +1450,28 @@ type InvoicePage struct {
 	NextCursor *string `json:"next_cursor"`
 }
 
+// An invoice or a credit note in an export.
+type InvoiceRecord struct {
+	// Its number.
+	Number string `json:"number"`
+	// The bytes from which its hash, PDF and XML are made, in Base64.
+	Original string `json:"original"`
+}
+
+// One page of a list.
+type InvoiceRecordPage struct {
+	// The items of this page.
+	Items []InvoiceRecord `json:"items"`
+	// The cursor of the next page; null after the last page.
+	NextCursor *string `json:"next_cursor"`
+}
+
+// Invoices and credit notes of an export.
+type InvoiceRecords struct {
+	// The oldest first. They are imported all or none.
+	Items []InvoiceRecord `json:"items"`
+}
+
 // The VAT at one rate.
 type InvoiceVat struct {
 	// The tax, in minor units.
@@ -2533,13 +2555,13 @@ type RatePlan struct {
 	Payment PaymentRule `json:"payment"`
 }
 
-// A charge in an export. An extra is an `item`, like an incidental.
+// A charge in an export.
 type RecordCharge struct {
 	// With its taxes.
 	Amount int64 `json:"amount"`
 	// The business date.
 	Date string `json:"date"`
-	// The name of an item; otherwise a text in English.
+	// The name of an item or an extra; otherwise a text in English.
 	Description string `json:"description"`
 	// Its subject.
 	Kind RecordChargeKind `json:"kind"`
@@ -2554,12 +2576,27 @@ type RecordChargeKind string
 
 const (
 	RecordChargeKindItem              RecordChargeKind = "item"
+	RecordChargeKindExtra             RecordChargeKind = "extra"
 	RecordChargeKindDiscount          RecordChargeKind = "discount"
 	RecordChargeKindChangeFee         RecordChargeKind = "change_fee"
 	RecordChargeKindCancellationFee   RecordChargeKind = "cancellation_fee"
 	RecordChargeKindNoShowFee         RecordChargeKind = "no_show_fee"
 	RecordChargeKindEarlyDepartureFee RecordChargeKind = "early_departure_fee"
 )
+
+// A booked extra in an export.
+type RecordExtra struct {
+	// The price of one item and charge, as it was booked.
+	Amount int64 `json:"amount"`
+	// The number of daily charges.
+	Charges int32 `json:"charges"`
+	// The date of the first charge.
+	From string `json:"from"`
+	// Its name on the price list.
+	Name string `json:"name"`
+	// The number of items or persons.
+	Quantity int32 `json:"quantity"`
+}
 
 // The guest of a reservation in an export.
 type RecordGuest struct {
@@ -2615,6 +2652,20 @@ type RecordPayment struct {
 	Method string `json:"method"`
 }
 
+// A review in an export. After an import it waits for an operator's decision.
+type RecordReview struct {
+	// The name under which it is published.
+	Author string `json:"author"`
+	// From 1 to 10.
+	Rating int32 `json:"rating"`
+	// Empty if the guest only rated the stay.
+	Text string `json:"text"`
+	// Empty if there is none.
+	Title string `json:"title"`
+	// When it was written.
+	WrittenAt time.Time `json:"written_at"`
+}
+
 // One room of a reservation in an export.
 type RecordStay struct {
 	// The number of adults.
@@ -2629,13 +2680,15 @@ type RecordStay struct {
 	GuestName string `json:"guest_name,omitempty"`
 	// The price of each night, without the taxes that are added.
 	NightPrices []int64 `json:"night_prices"`
+	// The name of the room type of each night, if any night is in another than the booked one.
+	NightRoomTypes []string `json:"night_room_types,omitempty"`
 	// The number of its room on each night, if it has changed rooms.
 	NightRooms []string `json:"night_rooms,omitempty"`
 	// The name of the rate plan; by default the first.
 	RatePlan string `json:"rate_plan,omitempty"`
 	// The number of the room of its last night.
 	Room string `json:"room,omitempty"`
-	// The name of the room type of its last night.
+	// The name of the room type that is booked.
 	RoomType string `json:"room_type"`
 	// The price of all nights, with all taxes other than those that are paid at the hotel.
 	Total int64 `json:"total"`
@@ -3065,13 +3118,17 @@ type ReservationRecord struct {
 	Commission *int64 `json:"commission,omitempty"`
 	// When it was made.
 	CreatedAt time.Time `json:"created_at"`
+	// The extras that were booked with the stay. Their charges are among `charges`.
+	Extras []RecordExtra `json:"extras,omitempty"`
 	// The guest of a reservation in an export.
 	Guest RecordGuest `json:"guest"`
+	// `rsv_…`. An import keeps it, and with it the booking number.
+	ID string `json:"id,omitempty"`
 	// Its valid invoices, whose charges an import does not let staff invoice again.
 	Invoices []RecordInvoice `json:"invoices,omitempty"`
 	// The notes of staff.
 	Notes []RecordNote `json:"notes"`
-	// Payments and refunds. An import records their sum as paid elsewhere.
+	// Payments and refunds. They cannot be refunded after an import, because the bank's records stay behind.
 	Payments []RecordPayment `json:"payments"`
 	// The booking number, or the id in the system that it came from. A second import skips the references that it
 	// knows.
@@ -3080,6 +3137,8 @@ type ReservationRecord struct {
 	Registration *RegistrationForm `json:"registration,omitempty"`
 	// Special requests of the guest.
 	Requests string `json:"requests,omitempty"`
+	// The guest's review, unless it was rejected.
+	Review *RecordReview `json:"review,omitempty"`
 	// Present if `source` is a portal, which can go on to change it.
 	Revision *int64 `json:"revision,omitempty"`
 	// Where it was booked.

@@ -12,7 +12,7 @@ use super::risk::{self, Force};
 use super::{follow, rebalance};
 use crate::commands::output;
 use admin_client::{RetryingClient, Target};
-use server::cluster_node::{bank_name, cluster_settings};
+use server::cluster_node::cluster_settings;
 use server::settings::{self, Settings};
 
 /// The endpoint.
@@ -21,7 +21,7 @@ pub const PATH: &str = "/v1/cluster/configure";
 /// Apply the settings `replicas`, `only_on`, `never_with` and `replace_after` of a settings file to the cluster.
 ///
 /// Prints the changes and the resulting moves. Replicas are then added, moved and removed automatically while the cluster stays
-/// online. The number of shards and the bank cannot change.
+/// online. The number of shards cannot change.
 #[derive(Debug, Args)]
 pub struct Configure {
     /// The settings file. Only [cluster] and [services] are applied.
@@ -83,8 +83,7 @@ struct Outcome<'a> {
 
 /// The request to apply the cluster-wide settings of a file.
 fn request(settings: &Settings, dry_run: bool) -> ConfigureRequest {
-    let bank = settings.payments.bank.map(bank_name);
-    let cluster = cluster_settings(settings, &settings.shards(), bank.unwrap_or_default());
+    let cluster = cluster_settings(settings, &settings.shards());
     let service = |(name, service): (String, directory::ServiceSettings)| ConfigureService {
         service: name,
         shards: Some(service.shards),
@@ -95,7 +94,6 @@ fn request(settings: &Settings, dry_run: bool) -> ConfigureRequest {
     ConfigureRequest {
         dry_run,
         force: false,
-        bank: bank.map(str::to_owned),
         replace_after_seconds: Some(cluster.replace_after_secs),
         services: cluster.services.into_iter().map(service).collect(),
     }
@@ -150,7 +148,7 @@ mod tests {
         std::fs::write(file.path(), text).unwrap();
         let request = request(&settings::load_cluster(file.path()).unwrap(), false);
         let asked = serde_json::to_value(request).unwrap();
-        assert_eq!((&asked["bank"], &asked["replace_after_seconds"]), (&json!("stripe"), &json!(7200)));
+        assert_eq!(asked["replace_after_seconds"], 7200);
         let of = |name: &str| {
             let services = asked["services"].as_array().unwrap();
             services.iter().find(|service| service["service"] == name).unwrap().clone()

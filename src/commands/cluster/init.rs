@@ -8,7 +8,7 @@ use clap::Args;
 use protocol::Timestamp;
 use token::ClusterKey;
 
-use crate::commands::output::{self, administrator};
+use crate::commands::output;
 use crate::commands::restore::shards_of;
 use server::cluster_node::init::{InitRequest, InitResponse, PATH};
 use server::data_dir::{self, ClusterNodeMetadata};
@@ -22,8 +22,8 @@ const TIMEOUT: Duration = Duration::from_secs(180);
 /// Timeout of a restore, because an archive may be large.
 const RESTORE_TIMEOUT: Duration = Duration::from_secs(6 * 60 * 60);
 
-/// Initialise a new cluster. Run this once, on one node, after starting the nodes. The bank cannot change later, and the number
-/// of shards only with a restore.
+/// Initialise a new cluster. Run this once, on one node, after starting the nodes. The number of shards changes only with a
+/// restore.
 #[derive(Debug, Args)]
 pub struct Init {
     /// The node's data directory, whose cluster key authorises the request.
@@ -59,12 +59,12 @@ pub struct Init {
 /// # Errors
 /// When the node cannot be reached, or refuses.
 pub async fn run(arguments: Init) -> anyhow::Result<()> {
-    let restore = arguments.restore.map(std::path::absolute).transpose()?;
+    let restore = arguments.restore.map(std::path::absolute).transpose()?.map(Into::into);
     let shards = arguments.shards.into_iter().collect();
-    let request = InitRequest { demo: arguments.demo, wait_for: Vec::new(), restore, shards };
+    let request = InitRequest { demo: arguments.demo, restore, shards, ..InitRequest::default() };
     let made = if let (Some(file), Some(url)) = (&arguments.cluster_key, &arguments.url) {
         let key = ClusterKey::load(file).context("the cluster key")?;
-        send(&key, "operator", url, &request).await?
+        send(&key, "operator", url, false, &request).await?
     } else {
         let data = match (arguments.data, &arguments.config) {
             (Some(data), _) => data,
@@ -87,8 +87,8 @@ pub async fn run(arguments: Init) -> anyhow::Result<()> {
     }
     println!("  guests    {}/", made.url);
     println!("  operate   auberge cluster status --admin {}", made.admin.display());
-    if let Some(sign_in) = &made.sign_in {
-        println!("  admin     {}", administrator(sign_in, &made.url));
+    if let Some(link) = &made.set_up_link {
+        println!("  set up    {link}");
     }
     if made.effects_held {
         println!("  restored  {RESTORED_HINT}");
@@ -107,14 +107,21 @@ pub async fn request_init(
 ) -> anyhow::Result<InitResponse> {
     let node = node_of(data)?;
     let key = ClusterKey::load(&data.join("cluster.key")).context("the cluster key")?;
-    send(&key, &node.name, url.unwrap_or(&node.url), init).await
+    send(&key, &node.name, url.unwrap_or(&node.url), url.is_none(), init).await
 }
 
-/// Sends the request in the name of `sender`.
-async fn send(key: &ClusterKey, sender: &str, url: &str, init: &InitRequest) -> anyhow::Result<InitResponse> {
+/// Sends the request in the name of `sender`. `is_own`: the address is that of a node on this machine.
+async fn send(
+    key: &ClusterKey,
+    sender: &str,
+    url: &str,
+    is_own: bool,
+    init: &InitRequest,
+) -> anyhow::Result<InitResponse> {
     let url = url.trim_end_matches('/');
     let at_most = if init.restore.is_some() { RESTORE_TIMEOUT } else { TIMEOUT };
-    let http = reqwest::Client::builder().timeout(at_most).build()?;
+    // A cluster with a domain gets its certificate only after this request.
+    let http = reqwest::Client::builder().timeout(at_most).tls_danger_accept_invalid_certs(is_own).build()?;
     // The credential is valid for a minute, on this cluster's nodes only.
     let credential = key.node_credential(sender, Timestamp::wall_clock());
     let request = http.post(format!("{url}{PATH}")).bearer_auth(credential).json(init);

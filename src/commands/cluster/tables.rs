@@ -10,6 +10,7 @@ use cluster_model::{
 use super::format::{bytes, count, duration, entries, rate, time_of_day};
 use super::outage;
 use crate::commands::output;
+use server::backups::catalogue::readable;
 
 /// The whole cluster, for `status` and `watch`. `options` are repeated in commands that are suggested.
 pub fn cluster(cluster: &ClusterResponse, options: &str) -> String {
@@ -20,6 +21,24 @@ pub fn cluster(cluster: &ClusterResponse, options: &str) -> String {
     let _ = writeln!(text, "\n{}\n{}", nodes(&cluster.nodes), groups(&cluster.groups));
     if !cluster.moves.is_empty() {
         let _ = writeln!(text, "Moves in progress\n{}", moves(&cluster.moves));
+    }
+    if let Some(backup) = &cluster.backup {
+        let age = backup
+            .age_seconds
+            .map_or_else(|| "none yet".to_owned(), |age| format!("{} ago", replica::duration(age)));
+        let place = if backup.off_site {
+            ""
+        } else {
+            ", which would be lost with its machine: set an off-site target"
+        };
+        let _ = writeln!(text, "Last good backup: {age}, by {} to {}{place}", backup.node, backup.target);
+        if let Some((from, until)) = backup.lost_from.zip(backup.lost_until) {
+            let (from, until) = (readable(from.0), readable(until.0));
+            let _ = writeln!(
+                text,
+                "Restored: changes from {from} to {until} were lost; see `auberge findings list`"
+            );
+        }
     }
     for sentence in &cluster.attention {
         let _ = writeln!(text, "! {sentence}");
@@ -61,7 +80,14 @@ pub fn nodes(nodes: &[NodeResponse]) -> String {
             node.leaders.to_string(),
             bytes(node.bytes),
             node.disk_free_bytes.map_or_else(|| "–".to_owned(), bytes),
-            if node.safe_to_stop { "yes" } else { "no" }.to_owned(),
+            if node.state == NodeState::Down {
+                "-"
+            } else if node.safe_to_stop {
+                "yes"
+            } else {
+                "no"
+            }
+            .to_owned(),
             rate(node.calls_per_second),
             node.restarts.to_string(),
             node.address.clone(),

@@ -1,8 +1,6 @@
 //! `auberge serve --nodes N`: a cluster of processes of this program on loopback. This process starts the nodes, runs the
 //! sandbox bank, and stops the nodes. A node that ends stays down until it is started again, by hand or in the operator console.
 
-use std::collections::BTreeMap;
-use std::io::Write;
 use std::path::Path;
 use std::process::{ExitStatus, Stdio};
 use std::time::{Duration, Instant};
@@ -15,16 +13,15 @@ use rustix::process::{Pid, Signal};
 use tokio::process::{Child, ChildStdin, Command};
 use tokio::sync::mpsc;
 
-use super::{Arguments, SANDBOX};
+use super::{Arguments, Banner};
 use crate::commands::cluster::init;
-use crate::commands::output::administrator;
 use crate::commands::process::Stop;
 use admin_client::{ApiClient, Target};
 use server::cluster_node::init::{InitRequest, InitResponse};
 use server::files::write_private;
 use server::local_cluster::{LocalCluster, LocalNode};
 use server::node_processes::{self, Outcome, Requested};
-use server::settings::{Bank, MailTransport, Settings};
+use server::settings::{Bank, Settings, stored};
 use server::{bank, data_dir};
 
 /// Maximum time for nodes to listen, or to end.
@@ -60,7 +57,7 @@ pub async fn run(arguments: &Arguments, settings: Settings, count: u16) -> anyho
     let public_url = settings.public_url();
     let sandbox = match settings.payments.bank.unwrap_or(Bank::Sandbox) {
         Bank::Sandbox => Some(bank::open_sandbox(&plan.dir, &settings, &public_url).await?),
-        Bank::Stripe => None,
+        Bank::Stripe | Bank::None => None,
     };
     plan.write(&settings, sandbox.as_ref())?;
     let mut requests = node_processes::receive(&plan.dir).unwrap_or_else(|error| {
@@ -82,7 +79,7 @@ pub async fn run(arguments: &Arguments, settings: Settings, count: u16) -> anyho
         wait_until_listening(&plan, &mut exits).await?;
         let initialised = initialise(&plan, arguments).await?;
         wait_for_replicas(&plan, &mut exits).await?;
-        announce(&plan, &settings, &running, sandbox.is_some(), initialised.as_ref(), begun);
+        announce(&plan, &settings, &running, initialised.as_ref(), begun);
         anyhow::Ok(())
     };
     let stopping = stop.wait();
@@ -222,12 +219,10 @@ async fn initialise(plan: &LocalCluster, arguments: &Arguments) -> anyhow::Resul
         None
     } else {
         let nodes = plan.nodes.iter().map(|node| node.name.clone()).collect();
-        let request =
-            InitRequest { demo: !arguments.no_demo, wait_for: nodes, restore: None, shards: BTreeMap::new() };
+        let request = InitRequest { demo: !arguments.no_demo, wait_for: nodes, ..InitRequest::default() };
         Some(init::request_init(&first.data, None, &request).await?)
     };
     if !admin.exists() {
-        // A restored cluster keeps its administrator, whose file is in no archive.
         let found = std::fs::read(first.data.join("admin.json"));
         let found = found.with_context(|| {
             format!("the administrator's file is missing: put a copy at {}", admin.display())
@@ -282,36 +277,26 @@ fn announce(
     plan: &LocalCluster,
     settings: &Settings,
     running: &[Running<'_>],
-    sandbox: bool,
     initialised: Option<&InitResponse>,
     begun: Instant,
 ) {
-    let public_url = settings.public_url();
-    let scheme = if settings.http.certificate.is_some() { "https" } else { "http" };
-    let mut out = std::io::stdout().lock();
-    let _ = writeln!(out, "Auberge is ready at {public_url}/ ({:.1} s)", begun.elapsed().as_secs_f64());
-    let _ = writeln!(out, "  API       {public_url}/docs");
-    let _ = writeln!(out, "  data      {}", plan.dir.display());
-    if settings.mail.transport == MailTransport::Files {
-        let folder = settings.mail.folder.clone().unwrap_or_else(|| plan.dir.join("outbox"));
-        let _ = writeln!(out, "  mail      {}", folder.display());
+    let first = &plan.nodes[0].data;
+    let stored = token::ClusterKey::load(&first.join("cluster.key")).map(|key| stored::load(first, &key).1);
+    let effective = settings.with_stored(&stored.unwrap_or_default());
+    let mut banner = Banner::new(effective.as_ref().unwrap_or(settings), &plan.dir, begun);
+    banner.add(
+        "restored",
+        initialised.is_some_and(|response| response.effects_held).then(|| init::RESTORED_HINT.to_owned()),
+    );
+    banner.add(
+        "status",
+        Some(format!("auberge cluster status --admin {}", quoted(&plan.dir.join("admin.json")))),
+    );
+    for Running { node, pid, .. } in running {
+        banner.add(&node.name, Some(format!("{}://{}/  pid {pid}", settings.http.scheme(), node.http)));
+        banner.add("", Some(format!("to restart: {}", command(plan, node))));
     }
-    if sandbox {
-        let _ = writeln!(out, "  bank      {SANDBOX}");
-    }
-    if let Some(sign_in) = initialised.and_then(|response| response.sign_in.as_ref()) {
-        let _ = writeln!(out, "  admin     {}", administrator(sign_in, &public_url));
-    }
-    if initialised.is_some_and(|response| response.effects_held) {
-        let _ = writeln!(out, "  restored  {}", init::RESTORED_HINT);
-    }
-    let _ =
-        writeln!(out, "  operate   auberge cluster status --admin {}", quoted(&plan.dir.join("admin.json")));
-    for node in running {
-        let _ = writeln!(out, "  {:<9} {scheme}://{}/  pid {}", node.node.name, node.node.http, node.pid);
-        let _ = writeln!(out, "            to restart: {}", command(plan, node.node));
-    }
-    let _ = out.flush();
+    banner.print(initialised.and_then(|response| response.set_up_link.as_deref()));
 }
 
 fn report_exit(plan: &LocalCluster, Exit { node, status, .. }: &Exit<'_>) {

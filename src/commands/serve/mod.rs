@@ -1,20 +1,20 @@
 //! `auberge serve`: all services on this machine.
 
+mod banner;
 mod local_cluster;
 
-use std::io::Write;
 use std::net::SocketAddr;
 use std::path::PathBuf;
-use std::time::Instant;
+use std::time::{Duration, Instant};
 
 use anyhow::{Context, bail};
 use clap::Args;
 
-use super::output::administrator;
-use super::process::Stop;
+use super::process::{self, Ending, Stop};
+use banner::Banner;
 use server::health::HealthChecks;
 use server::settings::{self, Settings};
-use server::{Options, Server, demo, edge, mail};
+use server::{Options, Server, demo, edge, trust};
 
 /// Run all services on this machine. No other program is needed.
 #[derive(Debug, Args)]
@@ -22,10 +22,14 @@ pub struct Arguments {
     /// The data directory; created if it is missing.
     #[arg(long, value_name = "DIR", default_value = "./auberge-data")]
     data: PathBuf,
-    /// The address to listen on [default: 127.0.0.1:8080].
+    /// The address to listen on [default: 127.0.0.1:8080, or port 443 with --domain].
     #[arg(long, value_name = "ADDR")]
     http: Option<SocketAddr>,
-    /// Do not load demo hotels into a new store.
+    /// Serve HTTPS for this name, with certificates from Let's Encrypt, whose terms you thereby accept. Its DNS records must point to this
+    /// machine, and ports 80 and 443 must be open.
+    #[arg(long, value_name = "NAME", value_parser = settings::check_domain)]
+    domain: Option<String>,
+    /// Do not load demo hotels into a new store: the set-up link then leads through creating your own.
     #[arg(long)]
     no_demo: bool,
     /// Run a cluster of N processes on this machine, each on its own HTTP port, to try out moves and failures.
@@ -52,6 +56,13 @@ pub async fn run(arguments: Arguments) -> anyhow::Result<()> {
         );
     }
     let mut settings = settings::load(arguments.config.as_deref())?;
+    if let Some(domain) = &arguments.domain {
+        settings.http.domain = Some(domain.clone());
+        settings.http.listen_for_domain();
+        if let Some((key, why)) = settings::errors_in(&settings, "http").first() {
+            bail!("`{key}` {why}");
+        }
+    }
     if let Some(address) = arguments.http {
         settings.http.address = address;
     }
@@ -79,7 +90,16 @@ async fn single_node(arguments: Arguments, settings: Settings) -> anyhow::Result
     })
     .await
     .with_context(|| format!("starting on {}", arguments.data.display()))?;
-    let serving = edge::serve(edge::http_server(&server)?, settings.http.address).await?;
+    let address = settings.http.address;
+    let socket = match process::inherited_socket(address) {
+        Some(socket) => socket,
+        None => edge::listen(address).await?,
+    };
+    if server.is_outdated {
+        server.stop().await;
+        return Err(process::restart(Some(socket)));
+    }
+    let serving = edge::serve(edge::http_server(&server)?, socket.try_clone()?).await?;
     let stop = Stop::listen()?;
     let health_checks = HealthChecks::start(&server, None)?;
     if !server.data.metadata().demo_settled {
@@ -88,44 +108,51 @@ async fn single_node(arguments: Arguments, settings: Settings) -> anyhow::Result
         }
         server.data.update_metadata(|metadata| metadata.demo_settled = true)?;
     }
-    announce(&server, &settings, &public_url, begun);
-    let lost = tokio::select! {
-        () = stop.wait() => None,
-        why = server.log_lost() => Some(why),
+    let serve = async {
+        announce(&server, begun).await;
+        server.settings_changed().await;
+    };
+    let ending = tokio::select! {
+        () = stop.wait() => Ending::Stopped,
+        () = serve => Ending::Restart,
+        why = server.log_lost() => Ending::Failed(why),
     };
     drop(health_checks);
+    let socket = matches!(ending, Ending::Restart).then_some(socket);
     let served = serving.stop().await;
     server.stop().await;
     served.context("serving")?;
-    lost.map_or(Ok(()), Err)
+    match ending {
+        Ending::Stopped => Ok(()),
+        Ending::Restart => Err(process::restart(socket)),
+        Ending::Failed(why) => Err(why),
+    }
 }
 
-fn announce(server: &Server, settings: &Settings, public_url: &str, begun: Instant) {
-    let mut out = std::io::stdout().lock();
-    let _ = writeln!(out, "Auberge is ready at {public_url}/ ({:.1} s)", begun.elapsed().as_secs_f64());
-    let _ = writeln!(out, "  API       {public_url}/docs");
-    let _ = writeln!(out, "  data      {}", server.data.path.display());
-    if settings.mail.transport == settings::MailTransport::Files {
-        let _ = writeln!(out, "  mail      {}", mail::folder(settings, &server.data.path).display());
-    }
-    if server.dependencies.apis.bank.sandbox {
-        let _ = writeln!(out, "  bank      {SANDBOX}");
-    }
-    if let Some(problem) = replica::clock_problem() {
-        let _ = writeln!(out, "  clock     {problem}");
-    }
-    if server.data.metadata().effects_held {
-        let _ = writeln!(
-            out,
-            "  paused    emails and payments of this restored or copied store: restart it with --take-over;\n            {}",
-            server::take_over::warning(&server.data.path)
-        );
-    }
-    if let Some(sign_in) = &server.sign_in {
-        let _ = writeln!(out, "  admin     {}", administrator(sign_in, public_url));
-    }
-    let _ = out.flush();
-}
+/// How long the banner waits for the first certificate, without which its links show a warning.
+const CERTIFICATE_MAX: Duration = Duration::from_secs(30);
 
-/// A hint about the sandbox bank.
-const SANDBOX: &str = "sandbox: no money moves; pay with pm_card_visa or 4242 4242 4242 4242";
+async fn announce(server: &Server, begun: Instant) {
+    let (data, url) = (&server.data, &server.dependencies.apis.public_url);
+    let problem = || server.node.failing_checks().remove(&replica::HealthCheck::Certificate);
+    let is_awaited =
+        || server.settings.http.domain.is_some() && server::acme::files(&data.path).check().is_err();
+    if is_awaited() {
+        println!("Getting a certificate for {url} …");
+        let asked = Instant::now();
+        while is_awaited() && asked.elapsed() < CERTIFICATE_MAX {
+            tokio::time::sleep(Duration::from_millis(100)).await;
+        }
+        // Until the edge has read it.
+        tokio::time::sleep(::edge::Tls::POLL).await;
+    }
+    let mut banner = Banner::new(&server.settings, &data.path, begun);
+    banner.add("TLS", problem().filter(|_| is_awaited()));
+    banner.add("clock", replica::clock_problem());
+    let paused = format!(
+        "emails and payments of this restored or copied store: restart it with --take-over;\n            {}",
+        server::take_over::warning(&data.path)
+    );
+    banner.add("paused", data.metadata().effects_held.then_some(paused));
+    banner.print(trust::set_up_link(&server.client, &*server.credentials, &data.key, url).await.as_deref());
+}

@@ -3,14 +3,18 @@
 //! contains the cluster key. The plaintext is a head, then the rows of each group. Decryption fails for a chunk that was
 //! changed, omitted or moved. An archive without its last chunk is incomplete.
 
+pub(crate) mod changes;
 mod stream;
 
-pub use stream::{is_complete, keep_tail, open};
+pub use stream::{OtherKey, is_complete, keep_tail, open};
 
 use std::collections::BTreeMap;
-use std::io::Write;
+use std::io::{Read, Write};
+use std::path::PathBuf;
 use std::time::{Duration, Instant};
 
+use anyhow::{Context, bail};
+use protocol::Timestamp;
 use replica::ClusterSnapshot;
 use serde::{Deserialize, Serialize};
 use token::ClusterKey;
@@ -18,8 +22,26 @@ use token::ClusterKey;
 use super::data_dir::NodeMetadata;
 pub(crate) use stream::Sealer;
 
+/// Maximum size of a head, in bytes.
+const HEAD_BYTES_MAX: u32 = 1 << 20;
 /// Maximum rate at which a backup reads a group.
 const BYTES_PER_SECOND: f64 = (96 << 20) as f64;
+
+/// A backup in files of this machine.
+#[derive(Debug, Clone, Serialize, Deserialize)]
+pub struct Source {
+    pub archive: PathBuf,
+    /// The changes that were shipped after it, in their order.
+    pub changes: Vec<PathBuf>,
+    /// The time of their end, if it is known.
+    pub point: Option<Timestamp>,
+}
+
+impl From<PathBuf> for Source {
+    fn from(archive: PathBuf) -> Self {
+        Self { archive, changes: Vec::new(), point: None }
+    }
+}
 
 /// The head of an archive.
 #[derive(Debug, Serialize, Deserialize)]
@@ -47,11 +69,10 @@ pub fn write(
     let runtime = tokio::runtime::Handle::current();
     let mut sealer = Sealer::begin(key, to)?;
     let log_indexes = moment.groups();
-    let head =
-        Head { metadata: metadata.clone(), groups: log_indexes.keys().cloned().collect(), log_indexes };
-    let text = serde_json::to_vec(&head)?;
-    sealer.write_all(&u32::try_from(text.len())?.to_le_bytes())?;
-    sealer.write_all(&text)?;
+    // An archive is of no node, and its groups were set up before it was made.
+    let metadata = NodeMetadata { set_up: true, demo_settled: true, node: None, ..metadata.clone() };
+    let head = Head { metadata, groups: log_indexes.keys().cloned().collect(), log_indexes };
+    write_head(&mut sealer, &head)?;
     for group in &head.groups {
         let (mut at, begun) = (0, Instant::now());
         loop {
@@ -67,4 +88,29 @@ pub fn write(
         }
     }
     sealer.finish()
+}
+
+/// Writes JSON, after its length.
+pub(crate) fn write_head(to: &mut impl Write, head: &impl Serialize) -> anyhow::Result<()> {
+    let text = serde_json::to_vec(head)?;
+    to.write_all(&u32::try_from(text.len())?.to_le_bytes())?;
+    Ok(to.write_all(&text)?)
+}
+
+pub(crate) fn read_head<T: serde::de::DeserializeOwned>(from: &mut impl Read) -> anyhow::Result<T> {
+    let mut length = [0; 4];
+    from.read_exact(&mut length).context("reading the archive's head")?;
+    let length = u32::from_le_bytes(length);
+    if length > HEAD_BYTES_MAX {
+        bail!("the archive's head is damaged");
+    }
+    let mut head = vec![0; length as usize];
+    from.read_exact(&mut head).context("reading the archive's head")?;
+    serde_json::from_slice(&head).context("reading the archive's head")
+}
+
+/// Only the end of an archive shows that it is complete.
+pub(crate) fn read_to_end(opened: &mut impl Read) -> anyhow::Result<()> {
+    std::io::copy(opened, &mut std::io::sink()).context("reading the archive's end")?;
+    Ok(())
 }

@@ -15,13 +15,16 @@ const END: &[u8] = b"end\n";
 const CHUNK_BYTES: usize = 256 << 10;
 const FINGERPRINT_BYTES: usize = 16;
 
+/// The fingerprint of a secret that is not in the key file.
+#[derive(Debug, thiserror::Error)]
+#[error(
+    "the archive was made with the key {0:?}, which is not in this key file: the file is another cluster's key, or a copy from before a \
+     rotation"
+)]
+pub struct OtherKey(String);
+
 fn key_of(key: &ClusterKey, fingerprint: &str) -> anyhow::Result<SecretKey> {
-    let Some(bytes) = key.derive_bytes(fingerprint, "backup") else {
-        bail!(
-            "the archive was made with the key {fingerprint:?}, which is not in this key file: the file is another cluster's key, \
-             or a copy from before a rotation"
-        );
-    };
+    let bytes = key.derive_bytes(fingerprint, "backup").ok_or_else(|| OtherKey(fingerprint.to_owned()))?;
     SecretKey::try_from(bytes.as_slice()).context("the backup key")
 }
 

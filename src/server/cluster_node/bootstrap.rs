@@ -19,8 +19,9 @@ use protocol::Timestamp;
 use super::follow;
 use super::init::{InitRequest, InitResponse, PATH};
 use super::membership::ClusterNode;
+use crate::data_dir::groups_of;
 use crate::settings::Settings;
-use crate::{demo, first_start, restore, trust};
+use crate::{demo, first_start, restore, take_over, trust};
 
 /// Maximum time to wait for the nodes of `wait_for`.
 const WANTED_MAX: Duration = Duration::from_secs(20);
@@ -76,7 +77,7 @@ async fn init(
         Ok(Ok(response)) => {
             let body = serde_json::to_vec(&response).map_err(|_| ApiError::unavailable(1))?;
             let response = Response::builder().content_type("application/json");
-            // The response contains the administrator's password.
+            // The response contains the set-up link.
             Ok(response.header("Cache-Control", "no-store").body(body))
         }
         Ok(Err(error)) => {
@@ -89,6 +90,19 @@ async fn init(
 
 fn conflict(detail: String) -> ApiError {
     Problem::new(&problem_types::CONFLICT).detail(detail).into()
+}
+
+/// Initialises the cluster from this node's restored store, if an operator has ordered its take-over.
+pub(super) async fn resume_restored(node: &Arc<ClusterNode>) {
+    let is_ordered = !node.server.data.metadata().effects_held;
+    while is_ordered && node.server.data.metadata().restored {
+        let busy = node.initialising.lock().await;
+        if let Err(error) = initialise(node, InitRequest::default()).await {
+            tracing::error!("the restored cluster is not initialised yet: {error:#}");
+            drop(busy);
+            tokio::time::sleep(SEEDS_MAX).await;
+        }
+    }
 }
 
 /// Initialises the cluster, or completes an earlier attempt.
@@ -106,10 +120,11 @@ async fn initialise(node: &Arc<ClusterNode>, request: InitRequest) -> anyhow::Re
         bail!("a cluster already exists, and this node is about to join it");
     }
     if let Some(archive) = request.restore.filter(|_| !metadata.restored) {
-        let (node, shards) = (Arc::clone(node), request.shards);
+        let (node, shards, takes_over) = (Arc::clone(node), request.shards, request.take_over);
         let restoring = tokio::task::spawn_blocking(move || {
             let server = &node.server;
-            restore::into_node(&archive, &server.data, &server.settings, &shards)
+            restore::into_node(&archive, &server.data, &server.settings, &shards)?;
+            if takes_over { take_over::take_over_in_node(&server.data) } else { Ok(()) }
         });
         restoring.await.context("restoring")??;
         metadata = server.data.metadata();
@@ -127,6 +142,13 @@ async fn initialise(node: &Arc<ClusterNode>, request: InitRequest) -> anyhow::Re
             let replica = node.open(&group).await?;
             placed.insert(group, location(replica));
         }
+        if metadata.instance.begins_generation && !node.is_joined() {
+            wait_until(LEADERS_MAX, "the restored groups", || {
+                placed.keys().all(|group| server.node.leads(group))
+            })
+            .await?;
+            take_over::begin_generation(&server.node, &server.data).await?;
+        }
     }
     let edges = server.settings.edges();
     trust::set_up_client(&server.client, &server.data, &server.dependencies.apis.public_url, edges).await?;
@@ -134,7 +156,7 @@ async fn initialise(node: &Arc<ClusterNode>, request: InitRequest) -> anyhow::Re
     let cluster_init = ClusterInit {
         name: node.identity.cluster.clone(),
         epoch: metadata.epoch,
-        settings: cluster_settings(&server.settings, &metadata.shards, node.bank_name()),
+        settings: cluster_settings(&server.settings, &metadata.shards),
         nodes: node.profiles_up(),
         placed,
     };
@@ -151,13 +173,15 @@ async fn initialise(node: &Arc<ClusterNode>, request: InitRequest) -> anyhow::Re
     let groups = groups_of(&metadata.shards);
     let all_led = || groups.iter().all(|group| node.has_leader(group));
     wait_until(LEADERS_MAX, "every group to have a leader", all_led).await?;
-    first_start::check_bank(server).await?;
+    // The bank of a restored store may be among its stored settings, which this process gets when it starts again.
+    if !server.reload.is_due().await? {
+        server.bank_choice().adopt().await?;
+    }
     first_start::configure(server).await?;
     if server.data.metadata().sessions_to_end {
         first_start::end_sessions(server).await?;
         server.data.update_metadata(|metadata| metadata.sessions_to_end = false)?;
     }
-    let sign_in = trust::set_up_account(&server.client, &*server.credentials).await?;
     if request.demo {
         demo::load(&server.client, &*server.credentials).await.context("loading demo hotels")?;
     }
@@ -176,26 +200,19 @@ async fn initialise(node: &Arc<ClusterNode>, request: InitRequest) -> anyhow::Re
         groups: u32::try_from(groups.len()).unwrap_or(u32::MAX) + 1,
         url: server.dependencies.apis.public_url.clone(),
         admin: std::path::absolute(server.data.path.join("admin.json"))?,
-        sign_in,
+        set_up_link: trust::set_up_link(
+            &server.client,
+            &*server.credentials,
+            &server.data.key,
+            &server.dependencies.apis.public_url,
+        )
+        .await,
         effects_held: metadata.effects_held,
     })
 }
 
-/// All groups except the directory.
-pub fn groups_of(shards: &BTreeMap<String, u16>) -> Vec<String> {
-    let of = |(name, count): (&String, &u16)| {
-        let name = name.clone();
-        (0..*count).map(move |shard| format!("{name}/{shard}"))
-    };
-    shards.iter().flat_map(of).collect()
-}
-
 /// The cluster settings, as the directory stores them.
-pub fn cluster_settings(
-    settings: &Settings,
-    shards: &BTreeMap<String, u16>,
-    bank: &str,
-) -> directory::Settings {
+pub fn cluster_settings(settings: &Settings, shards: &BTreeMap<String, u16>) -> directory::Settings {
     let default = settings.cluster.replicas;
     let count = |replicas: u16| u8::try_from(replicas).unwrap_or(u8::MAX);
     let service = |name: &str, shards: u16| {
@@ -210,11 +227,7 @@ pub fn cluster_settings(
     let mut all: BTreeMap<_, _> =
         services::NAMES.iter().map(|name| ((*name).to_owned(), service(name, shards[*name]))).collect();
     all.insert(directory::SERVICE.to_owned(), service(directory::SERVICE, 1));
-    directory::Settings {
-        bank: bank.to_owned(),
-        replace_after_secs: settings.cluster.replace_after.secs(),
-        services: all,
-    }
+    directory::Settings { replace_after_secs: settings.cluster.replace_after.secs(), services: all }
 }
 
 /// Waits for the nodes in `wanted`, and briefly for the others of the settings. Returns the unreachable ones.

@@ -16,7 +16,7 @@ use tokio::sync::watch;
 use tokio_util::sync::CancellationToken;
 
 use super::bootstrap::cluster_settings;
-use super::membership::{ClusterNode, Membership, bank_name};
+use super::membership::{ClusterNode, Membership};
 use super::tasks::Tasks;
 
 /// Interval of polling the directory.
@@ -89,12 +89,8 @@ async fn update(
             own.cluster
         );
     }
-    let bank = bank_name(node.server.data.metadata().bank);
-    if cluster.settings.bank != bank {
-        bail!("the cluster's bank is {}, and this node's settings have {bank}", cluster.settings.bank);
-    }
     let shards = shards_of(&cluster);
-    differences.report(node, &cluster, &shards, bank);
+    differences.report(node, &cluster, &shards);
     for (name, service) in &node.server.settings.services {
         if let Some(fixed) = shards.get(name).filter(|fixed| **fixed != service.shards) {
             bail!(
@@ -148,7 +144,7 @@ async fn add_new_services(
     if new.is_empty() {
         return;
     }
-    let own = cluster_settings(&node.server.settings, &node.server.settings.shards(), &settings.bank);
+    let own = cluster_settings(&node.server.settings, &node.server.settings.shards());
     let added = own.services.into_iter().filter(|(name, _)| new.contains(&name.as_str()));
     settings.services.extend(added);
     let command = ConfigureCluster { settings, force: false };
@@ -166,12 +162,12 @@ struct SettingsDifferences(Vec<Difference>);
 
 impl SettingsDifferences {
     /// Logs the differences, each time that they change.
-    fn report(&mut self, node: &ClusterNode, cluster: &Cluster, shards: &BTreeMap<String, u16>, bank: &str) {
+    fn report(&mut self, node: &ClusterNode, cluster: &Cluster, shards: &BTreeMap<String, u16>) {
         let all: BTreeMap<String, u16> = services::NAMES
             .iter()
             .map(|name| ((*name).to_owned(), shards.get(*name).copied().unwrap_or(1)))
             .collect();
-        let own = cluster_settings(&node.server.settings, &all, bank);
+        let own = cluster_settings(&node.server.settings, &all);
         let differs = cluster.settings.differences(&own);
         if differs != self.0 {
             if !differs.is_empty() {

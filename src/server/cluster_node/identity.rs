@@ -131,7 +131,7 @@ impl Identity {
         if address.ip().is_unspecified() {
             address.set_ip([127, 0, 0, 1].into());
         }
-        let scheme = if settings.http.certificate.is_some() { "https" } else { "http" };
+        let scheme = settings.http.scheme();
         format!("{scheme}://{address}")
     }
 

@@ -15,7 +15,6 @@ use tokio::sync::{Mutex, watch};
 use super::identity::Identity;
 use super::tasks;
 use crate::Server;
-use crate::settings::Bank;
 
 /// A node of a cluster.
 pub struct ClusterNode {
@@ -112,10 +111,6 @@ impl ClusterNode {
         self.cluster_view().leader(group).is_some()
     }
 
-    pub fn bank_name(&self) -> &'static str {
-        bank_name(self.server.data.metadata().bank)
-    }
-
     /// Opens this node's replica of a group as the group's first; does nothing if it is open.
     ///
     /// # Errors
@@ -180,13 +175,5 @@ impl ClusterNode {
         self.server.node.set_epoch(epoch);
         self.set_membership(Membership::Joined);
         Ok(())
-    }
-}
-
-/// The directory's name of a bank.
-pub fn bank_name(bank: Bank) -> &'static str {
-    match bank {
-        Bank::Sandbox => "sandbox",
-        Bank::Stripe => "stripe",
     }
 }

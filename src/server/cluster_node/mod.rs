@@ -27,9 +27,9 @@ use super::bank::PaymentSettings;
 use super::data_dir::DataDir;
 use super::health::HealthChecks;
 use super::{Server, ServerParts, edge, operators, trust};
-use crate::settings::Settings;
-pub use bootstrap::{cluster_settings, groups_of};
-pub use membership::{ClusterNode, bank_name};
+use crate::settings::{Bank, Settings, stored};
+pub use bootstrap::cluster_settings;
+pub use membership::ClusterNode;
 
 use bootstrap::BootstrapEndpoint;
 use identity::Identity;
@@ -75,14 +75,14 @@ impl RunningNode {
             Some(tls) => server.metrics(move || super::metrics::record_certificate(&tls.certificate)),
             None => server,
         };
-        let serving = edge::serve(server, node.server.settings.http.address).await?;
+        let serving = edge::serve(server, edge::listen(node.server.settings.http.address).await?).await?;
         let stopping = CancellationToken::new();
         let tasks = [
             tokio::spawn(follow::follow(Arc::clone(&node), stopping.clone())),
             tokio::spawn(follow::run_reconciler(Arc::clone(&node), stopping.clone())),
         ];
         let server = &node.server;
-        server.start_reconciliation();
+        server.start_background(true);
         let (client, verifier) = (server.client.clone(), Arc::clone(&server.verifier));
         let keys = tokio::spawn(trust::keep_fetching_keys(client, Arc::clone(&server.data), verifier));
         let certificate = node
@@ -92,6 +92,30 @@ impl RunningNode {
             .map(|files| ::edge::Tls { certificate: files.certificate, key: files.key });
         let health_checks = HealthChecks::start(server, certificate)?;
         Ok(Self { node, serving, tasks, keys, stopping, health_checks })
+    }
+
+    /// Resolves when the stored settings have changed, and it is this node's turn to start again.
+    pub async fn restart_is_due(&self) {
+        let (node, reload) = (&self.node, &self.node.server.reload);
+        let end_turn = async {
+            while not_ready_because(node).is_some() {
+                tokio::time::sleep(LISTEN_RETRY).await;
+            }
+            reload.end_turn().await;
+            std::future::pending::<()>().await;
+        };
+        tokio::select! {
+            () = node.server.settings_changed() => {}
+            () = end_turn => {}
+        }
+        drop(node.initialising.lock().await);
+        reload.begin_turn().await;
+    }
+
+    /// Initialises the cluster by itself if this node has a restored store that is to take over. Never returns.
+    pub async fn initialise_if_restored(&self) {
+        bootstrap::resume_restored(&self.node).await;
+        std::future::pending::<()>().await;
     }
 
     /// Transfers leaderships to other nodes, finishes accepted requests and closes everything.
@@ -123,19 +147,25 @@ pub async fn start(options: Options) -> anyhow::Result<Arc<ClusterNode>> {
     let own = settings.nodes.get(name).and_then(|node| node.data.clone());
     let path = data.or(own).unwrap_or_else(|| PathBuf::from("./auberge-data"));
     let identity = Identity::of(&settings, name, &path)?;
+    if settings.http.public_url.is_none() && settings.http.domain.is_none() {
+        bail!("a cluster needs `public_url` or `domain` in [http], the address that guests use");
+    }
+    // Before this node's own port applies: it is the same on all nodes.
+    settings.http.public_url = Some(settings.public_url());
     if let Some(address) = identity.settings.http {
         settings.http.address = address;
     }
     if let Some(address) = identity.settings.metrics_listen {
         settings.http.metrics_listen = Some(address);
     }
-    if settings.http.public_url.is_none() {
-        bail!("a cluster needs `public_url` in [http], the address that guests use");
-    }
-    let kind = settings.payments.bank.context("a node needs an explicit `bank` in [payments]")?;
-    let payment_settings = PaymentSettings::of_settings(&settings, kind)?;
+    settings.http.redirect_address = identity.settings.redirect_address.or(settings.http.redirect_address);
     identity.place_key(&path)?;
-    let data = Arc::new(DataDir::open_node(&path, &settings, kind, identity.metadata(&settings))?);
+    let data = Arc::new(DataDir::open_node(&path, &settings, identity.metadata(&settings))?);
+    let (file_settings, (settings_version, stored)) = (settings, stored::load(&data.path, &data.key));
+    let settings = file_settings.with_stored(&stored)?;
+    let default_bank = if settings.payments.shared_sandbox.is_some() { Bank::Sandbox } else { Bank::None };
+    let payment_settings =
+        PaymentSettings::of_settings(&settings, settings.payments.bank.unwrap_or(default_bank))?;
     super::take_over::note_if_moved(&data)?;
     super::clock::start(&data.path, &settings);
     super::clock::end_confirmation(&data.path)?;
@@ -152,7 +182,7 @@ pub async fn start(options: Options) -> anyhow::Result<Arc<ClusterNode>> {
         epoch: data.metadata().epoch,
         cache_bytes: settings.limits.cache_mib << 20,
     });
-    let parts = ServerParts { data, log, verifier, node: Arc::clone(&node) };
+    let parts = ServerParts { data, log, verifier, node: Arc::clone(&node), file_settings, settings_version };
     let seeds = settings.seeds().into_iter().filter(|seed| seed.name != *name);
     let seeds = seeds.map(|seed| mesh::Seed::from((seed.name, seed.address))).collect();
     let options = identity.link(seeds, settings.cluster.heartbeat.0);

@@ -42,11 +42,18 @@ pub enum Scope {
 struct Findings<'a> {
     text: &'a str,
     found: Vec<Finding>,
+    /// The table, the key and the message of those that concern one setting.
+    of_keys: Vec<(String, String, String)>,
 }
 
-impl Findings<'_> {
+impl<'a> Findings<'a> {
+    fn new(text: &'a str) -> Self {
+        Self { text, found: Vec::new(), of_keys: Vec::new() }
+    }
+
     /// Adds an error of `key` in `[table]`.
     fn add(&mut self, table: &str, key: &str, message: &str) {
+        self.of_keys.push((table.to_owned(), key.to_owned(), message.to_owned()));
         let line = line_of_key(self.text, table, key);
         // A value from a variable has no line, so its table is named.
         let prefix = if line.is_some() { String::new() } else { format!("[{table}] ") };
@@ -63,7 +70,7 @@ impl Findings<'_> {
 
 /// All errors in `settings`. `text` is the file that they come from, for the lines; empty if there is none.
 pub fn check(settings: &Settings, text: &str, scope: Scope) -> Vec<Finding> {
-    let mut findings = Findings { text, found: Vec::new() };
+    let mut findings = Findings::new(text);
     server::check_services(settings, &mut findings);
     if scope == Scope::Cluster {
         nodes::check_cluster(settings, &mut findings);
@@ -77,9 +84,21 @@ pub fn check(settings: &Settings, text: &str, scope: Scope) -> Vec<Finding> {
     findings.found
 }
 
+/// The errors in one table of a server's settings: each key, and a message that follows its name.
+pub fn errors_in(settings: &Settings, table: &str) -> Vec<(String, String)> {
+    let mut findings = Findings::new("");
+    server::check(settings, &mut findings);
+    findings
+        .of_keys
+        .into_iter()
+        .filter(|(of, ..)| of == table)
+        .map(|(_, key, message)| (key, message))
+        .collect()
+}
+
 /// The settings that are valid, but unsafe for real guests.
 pub fn warnings(settings: &Settings, text: &str) -> Vec<Finding> {
-    let mut findings = Findings { text, found: Vec::new() };
+    let mut findings = Findings::new(text);
     let url = settings.public_url();
     if url.starts_with("http://") && !super::is_on_loopback(&url) {
         let message = format!(
@@ -270,10 +289,7 @@ mod tests {
         let keys =
             "secret_key = \"sk_test_x\"\npublishable_key = \"pk_test_x\"\nwebhook_secret = \"whsec_x\"\n";
         assert_eq!(findings(&format!("{half}{keys}"), Scope::All), []);
-        assert_eq!(
-            findings(NODE, Scope::All)[0].text,
-            "[payments] `bank` is not set: a node needs sandbox or stripe"
-        );
+        assert_eq!(findings(NODE, Scope::All), [], "no bank");
     }
 
     #[test]

@@ -60,6 +60,8 @@ pub struct Node {
     pub http: Option<SocketAddr>,
     /// The address that serves `/metrics` only; `metrics_listen` of `[http]` by default.
     pub metrics_listen: Option<SocketAddr>,
+    /// The address that redirects to HTTPS; `redirect_address` of `[http]` by default.
+    pub redirect_address: Option<SocketAddr>,
     /// The failure domain, such as a rack or a data centre. Replicas are spread over zones.
     pub zone: String,
     /// Labels for placement rules: `[services.X] only_on`.
@@ -77,6 +79,7 @@ impl Default for Node {
             advertise: None,
             http: None,
             metrics_listen: None,
+            redirect_address: None,
             zone: String::new(),
             labels: Vec::new(),
             certificates: None,

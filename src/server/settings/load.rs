@@ -80,7 +80,8 @@ pub fn settings_of(text: &str, scope: Scope) -> (Settings, Vec<Finding>) {
             Err(error) => unreadable(&name, format!("cannot read {}: {error}", path.display())),
         }
     }
-    let settings: Settings = layers.extract().unwrap_or_default();
+    let mut settings: Settings = layers.extract().unwrap_or_default();
+    settings.http.listen_for_domain();
     findings.extend(check(&settings, text, scope));
     findings.sort_by_key(|finding| finding.line.unwrap_or(usize::MAX));
     (settings, findings)

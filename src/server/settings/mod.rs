@@ -1,18 +1,27 @@
-//! Settings: defaults, then a file, then `AUBERGE_*` variables, then flags. Later values override earlier ones.
+//! Settings: defaults, then those that were stored in the browser, then a file, then `AUBERGE_*` variables, then flags. Later values override earlier ones.
 
+mod backups;
 mod check;
 mod cluster;
 mod duration;
 mod load;
+mod mail;
 mod map;
+mod payments;
 mod retention;
+pub mod stored;
+mod tls;
 
-pub use check::{Place, Scope, check_files, warnings};
+pub use backups::Backups;
+pub use check::{Place, Scope, check_files, errors_in, warnings};
 pub use cluster::{Cluster, Node, Seed};
 pub use duration::Duration;
 pub use load::{load, load_cluster, settings_of};
+pub use mail::{Encryption, Mail, MailTransport};
 pub use map::Map;
+pub use payments::{Bank, Payments, SharedSandbox};
 pub use retention::Retention;
+pub use tls::{Acme, check_domain};
 
 use std::collections::BTreeMap;
 use std::net::SocketAddr;
@@ -32,8 +41,10 @@ pub struct Settings {
     pub map: Map,
     pub documents: Documents,
     pub http: Http,
+    pub acme: Acme,
     pub mail: Mail,
     pub payments: Payments,
+    pub backups: Backups,
     pub reservations: Reservations,
     pub webhooks: Webhooks,
     pub traces: Traces,
@@ -72,6 +83,9 @@ pub struct Site {
     pub privacy: Option<String>,
     /// How guests reach the operator, at `/contact`.
     pub contact: Option<String>,
+    /// The texts that were written in the browser, by the same names: Markdown, or an address.
+    #[serde(skip)]
+    pub written: stored::Values,
 }
 
 /// `[documents]`: confirmations, receipts and other PDF files.
@@ -90,6 +104,10 @@ pub struct Http {
     pub address: SocketAddr,
     /// The address that guests use: the prefix of links in emails and QR codes. `http://ADDRESS` by default.
     pub public_url: Option<String>,
+    /// The name for which certificates are obtained by ACME.
+    pub domain: Option<String>,
+    /// With `domain`: the address that answers ACME's challenges and redirects to HTTPS. Port 80 of `address` by default.
+    pub redirect_address: Option<SocketAddr>,
     /// Whether a reverse proxy terminates TLS.
     pub behind_proxy: bool,
     /// Origins whose pages may call the API (CORS).
@@ -107,6 +125,8 @@ impl Default for Http {
         Self {
             address: ([127, 0, 0, 1], 8080).into(),
             public_url: None,
+            domain: None,
+            redirect_address: None,
             behind_proxy: false,
             cors_origins: Vec::new(),
             certificate: None,
@@ -114,115 +134,6 @@ impl Default for Http {
             metrics_listen: None,
         }
     }
-}
-
-/// `[mail]`: how mails are sent.
-#[derive(Debug, Clone, Serialize, Deserialize)]
-#[serde(deny_unknown_fields, default)]
-pub struct Mail {
-    /// `files` (into `DATA/outbox/`) or `smtp`.
-    pub transport: MailTransport,
-    /// The sender: `Name <address>`.
-    pub from: String,
-    /// The SMTP server.
-    pub host: Option<String>,
-    /// The port of the server; the standard port of `encryption` by default.
-    pub port: Option<u16>,
-    /// `starttls`, `tls`, or `none` for a relay on this machine.
-    pub encryption: Encryption,
-    /// The account at the server.
-    pub user: Option<String>,
-    /// The password. Prefer a file, named by `AUBERGE_MAIL__PASSWORD_FILE`.
-    pub password: Option<String>,
-    /// A PEM file with certificates to trust beside the system's.
-    pub root_ca: Option<PathBuf>,
-    /// The folder of `files`; `DATA/outbox/` by default.
-    pub folder: Option<PathBuf>,
-}
-
-impl Default for Mail {
-    fn default() -> Self {
-        Self {
-            transport: MailTransport::Files,
-            from: "Auberge <reservations@auberge.example>".to_owned(),
-            host: None,
-            port: None,
-            encryption: Encryption::Starttls,
-            user: None,
-            password: None,
-            root_ca: None,
-            folder: None,
-        }
-    }
-}
-
-/// See [`Mail::transport`].
-#[derive(Debug, Clone, Copy, PartialEq, Eq, Serialize, Deserialize)]
-#[serde(rename_all = "lowercase")]
-pub enum MailTransport {
-    /// One `.eml` file for each mail.
-    Files,
-    /// An SMTP server.
-    Smtp,
-}
-
-/// See [`Mail::encryption`].
-#[derive(Debug, Clone, Copy, PartialEq, Eq, Serialize, Deserialize)]
-#[serde(rename_all = "lowercase")]
-pub enum Encryption {
-    /// STARTTLS, required.
-    Starttls,
-    /// TLS from the first byte.
-    Tls,
-    /// No encryption.
-    None,
-}
-
-/// `[payments]`: the bank.
-#[derive(Debug, Clone, Serialize, Deserialize)]
-#[serde(deny_unknown_fields, default)]
-pub struct Payments {
-    /// `sandbox` or `stripe`; `sandbox` is the default of `serve`.
-    pub bank: Option<Bank>,
-    /// The address of a server with Stripe's API; for nodes of a cluster also the address of their shared sandbox.
-    pub base_url: Option<String>,
-    /// The secret key. Prefer a file, named by `AUBERGE_PAYMENTS__SECRET_KEY_FILE`.
-    pub secret_key: Option<String>,
-    /// The publishable key, for the pages.
-    pub publishable_key: Option<String>,
-    /// The script with the bank's own card field, for the pages; Stripe's by default.
-    pub script_url: Option<String>,
-    /// The secret of webhook signatures. Prefer a file, named by `AUBERGE_PAYMENTS__WEBHOOK_SECRET_FILE`.
-    pub webhook_secret: Option<String>,
-    /// The address of the sandbox; any free port of loopback by default.
-    pub sandbox_address: Option<SocketAddr>,
-    /// How often a page of the bank's latest payments or refunds is compared with those of Auberge.
-    pub reconcile_every: Duration,
-}
-
-impl Default for Payments {
-    fn default() -> Self {
-        Self {
-            bank: None,
-            base_url: None,
-            secret_key: None,
-            publishable_key: None,
-            script_url: None,
-            webhook_secret: None,
-            sandbox_address: None,
-            reconcile_every: Duration::from_secs(60),
-        }
-    }
-}
-
-/// See [`Payments::bank`].
-#[derive(Debug, Clone, Copy, PartialEq, Eq, Serialize, Deserialize)]
-#[serde(rename_all = "lowercase")]
-pub enum Bank {
-    /// Built in. No money moves.
-    Sandbox,
-    /// Stripe, or a server with its API.
-    Stripe,
 }
 
 /// `[reservations]`: room holds, and invitations to review.
@@ -306,7 +217,8 @@ impl Webhooks {
     }
 }
 
-fn is_on_loopback(url: &str) -> bool {
+/// Whether only this machine reaches an address.
+pub fn is_on_loopback(url: &str) -> bool {
     let host = url.split_once("://").map_or(url, |(_, rest)| rest);
     ["127.0.0.1", "localhost", "[::1]"].iter().any(|loopback| {
         host.strip_prefix(loopback).is_some_and(|rest| rest.is_empty() || rest.starts_with([':', '/']))
@@ -424,18 +336,14 @@ impl Default for ServiceSettings {
     }
 }
 
-impl Payments {
-    /// The script with the bank's own card field.
-    pub fn script_url(&self) -> &str {
-        self.script_url.as_deref().unwrap_or("https://js.stripe.com/v3/")
-    }
-}
-
 impl Settings {
     /// The prefix of links, without a slash at its end.
     pub fn public_url(&self) -> String {
-        let scheme = if self.http.certificate.is_some() { "https" } else { "http" };
-        let own = || format!("{scheme}://{}", self.http.address);
+        let own = || match (&self.http.domain, self.http.address.port()) {
+            (Some(domain), 443) => format!("https://{domain}"),
+            (Some(domain), port) => format!("https://{domain}:{port}"),
+            (None, _) => format!("{}://{}", self.http.scheme(), self.http.address),
+        };
         self.http.public_url.clone().unwrap_or_else(own).trim_end_matches('/').to_owned()
     }
 

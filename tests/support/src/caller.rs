@@ -31,13 +31,26 @@ impl Caller {
     /// # Panics
     /// When the HTTP client cannot be created.
     pub fn new(url: impl Into<String>) -> Self {
-        let http = reqwest::Client::builder()
+        Self::of(reqwest::Client::builder(), url.into())
+    }
+
+    /// The same for a server whose certificate has this root, as PEM. Each request has a new connection, and so sees the current certificate.
+    ///
+    /// # Panics
+    /// When it is no certificate.
+    pub fn trusting(url: impl Into<String>, root: &[u8]) -> Self {
+        let root = reqwest::Certificate::from_pem(root).expect("a certificate");
+        Self::of(reqwest::Client::builder().tls_certs_only([root]).pool_max_idle_per_host(0), url.into())
+    }
+
+    fn of(builder: reqwest::ClientBuilder, url: String) -> Self {
+        let http = builder
             .timeout(Duration::from_secs(60))
             .redirect(reqwest::redirect::Policy::none())
             .no_proxy()
             .build()
             .expect("cannot create the HTTP client");
-        Self { http, url: url.into(), token: None }
+        Self { http, url, token: None }
     }
 
     /// A copy of this client that sends an access token.

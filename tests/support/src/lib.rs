@@ -9,6 +9,7 @@
 //!
 //! Deliberately absent: expected results. They belong to the tests.
 
+mod acme_server;
 mod booking;
 mod caller;
 mod cluster;
@@ -23,9 +24,12 @@ mod pdf;
 mod process;
 mod response;
 mod running;
+mod s3_server;
+mod smtp_server;
 mod stripe_server;
 mod webhook_receiver;
 
+pub use acme_server::AcmeServer;
 pub use booking::{Stay, day};
 pub use caller::{Caller, RequestBuilder};
 pub use cluster::{Cluster, NodePlan, TestClusterPlan};
@@ -40,6 +44,8 @@ pub use prerequisites::workspace;
 pub use process::{BackgroundProcess, Ran, free_port};
 pub use response::Answer;
 pub use running::{Plan, TestServer};
+pub use s3_server::S3Server;
+pub use smtp_server::SmtpServer;
 pub use stripe_server::StripeServer;
 pub use webhook_receiver::{Received, WebhookReceiver};
 

@@ -68,6 +68,13 @@ impl Plan {
         Self { localhost: true, ..self }
     }
 
+    /// Sets several variables.
+    #[must_use]
+    pub fn variables(mut self, variables: impl IntoIterator<Item = (String, String)>) -> Self {
+        self.variables.extend(variables);
+        self
+    }
+
     /// Starts the server and imports the hotels.
     pub async fn open(self) -> TestServer {
         let directory =
@@ -157,6 +164,33 @@ impl TestServer {
             command.arg("--no-demo");
         }
         command.args(&self.arguments);
+        self.run(command).await
+    }
+
+    /// Starts another command that ends up serving at the same address.
+    ///
+    /// # Panics
+    /// When it exits instead.
+    pub async fn start_with(&mut self, arguments: &[&str]) {
+        self.starts += 1;
+        let mut command = self.command();
+        command.args(arguments);
+        self.run(command).await.unwrap_or_else(|why| panic!("the server does not start: {why}"));
+    }
+
+    /// The link that makes the first administrator, from the server's output.
+    ///
+    /// # Panics
+    /// When it has printed none.
+    pub fn set_up_link(&self) -> String {
+        let log = self.log();
+        log.split_whitespace()
+            .find(|word| word.contains("/setup?key="))
+            .unwrap_or_else(|| panic!("no set-up link: {log}"))
+            .to_owned()
+    }
+
+    async fn run(&mut self, mut command: Command) -> Result<(), String> {
         let mut process = BackgroundProcess::start(
             &mut command,
             &self.directory.path().join(format!("serve-{}.log", self.starts)),
@@ -234,7 +268,7 @@ impl TestServer {
             command.env_remove(name);
         }
         command.current_dir(self.directory.path());
-        command.env(HOLDS_OF_CLIENTS.0, HOLDS_OF_CLIENTS.1);
+        command.envs([HOLDS_OF_CLIENTS, NO_BACKUPS]);
         command.envs(self.variables.iter().map(|(name, value)| (name, value)));
         command
     }
@@ -381,6 +415,9 @@ impl Drop for TestServer {
 /// A setting of the servers under test: their clients hold more rooms than a partner may by default.
 pub(crate) const HOLDS_OF_CLIENTS: (&str, &str) =
     ("AUBERGE_RESERVATIONS__CLIENT_UNPAID_HOLDS_DEFAULT", "1000000");
+
+/// Tests that need scheduled backups turn them on: they take processor time, and keep entries in the log.
+pub(crate) const NO_BACKUPS: (&str, &str) = ("AUBERGE_BACKUPS__ENABLED", "false");
 
 /// The binary of this build, in the parent directory of the test binaries. `AUBERGE_BIN` overrides the path.
 pub(crate) fn binary() -> PathBuf {

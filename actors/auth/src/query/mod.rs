@@ -40,6 +40,9 @@ pub(crate) fn answer(
         }
         Query::IntrospectRefreshToken(request) => introspect::refresh_token(view, &request).map(Answer::from),
         Query::GetDeviceAuthorization(request) => pending_device(view, &request).map(Answer::from),
+        Query::GetSealed(request) => Ok(Some(crate::sealed_value(view, &request.name))
+            .filter(|value| Some(value.version) != request.known)
+            .into()),
         Query::ListOperators(_) => Ok(lists::operators(view).into()),
         Query::ListOwnSessions(request) => own_sessions::list(auth, view, caller, &request).map(Answer::from),
     }

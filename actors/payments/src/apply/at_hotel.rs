@@ -3,7 +3,7 @@
 use contracts::payments::{RecordPayment, RefundReason, RefundStatus, Refusal};
 use domain::{Money, PaymentId, RefundId, TaxAmount};
 
-use super::{T, credit_note, refund, save, start};
+use super::{T, bank_mode, credit_note, refund, save, start};
 use crate::access;
 use crate::state::{Record, RefundRow, TimelineEvent};
 
@@ -39,7 +39,8 @@ pub(super) fn begin_refund(
     taxes: Option<Vec<TaxAmount>>,
 ) {
     let now = turn.now();
-    let is_paid = matches!(reason, RefundReason::Requested(_) | RefundReason::Correction);
+    let is_test = bank_mode::is_of_earlier_test(turn, &record);
+    let is_paid = is_test || matches!(reason, RefundReason::Requested(_) | RefundReason::Correction);
     let status = if is_paid { RefundStatus::Succeeded } else { RefundStatus::Failed };
     record.refunds.push(RefundRow {
         id,
@@ -51,7 +52,8 @@ pub(super) fn begin_refund(
         rechecks: 0,
         retried_as: None,
         // The code of the method, which readers word.
-        settled_otherwise: is_paid.then(|| record.payment_method.clone()),
+        settled_otherwise: is_paid
+            .then(|| if is_test { "TEST".to_owned() } else { record.payment_method.clone() }),
         taxes,
     });
     record.record(now, TimelineEvent::RefundStarted { amount });

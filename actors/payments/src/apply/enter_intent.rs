@@ -11,7 +11,7 @@ use crate::state::{
 
 pub(super) fn enter_intent(turn: &mut T<'_>, request: EnterIntent) {
     let EnterIntent { payment, reservation, intent, mode, payable, created_at, hotel, address } = request;
-    // A store never changes its bank.
+    // The bank has been replaced meanwhile.
     if turn.get(&BANK, &0).is_some_and(|bank| bank != mode) {
         return;
     }

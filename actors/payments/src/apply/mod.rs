@@ -2,6 +2,7 @@
 
 mod at_hotel;
 mod bank_event;
+mod bank_mode;
 mod cancel;
 mod check;
 mod count_card_attempt;
@@ -61,6 +62,7 @@ pub(crate) fn dispatch(turn: &mut T<'_>, command: Command) -> Result<Reply, Refu
         Command::ResolveFinding(request) => finding::resolve_finding(turn, request)?.into(),
         Command::PaymentUnmatched(request) => unmatched::payment_unmatched(turn, request).into(),
         Command::MailAffectedGuest(request) => finding::mail_affected_guest(turn, request)?.into(),
+        Command::SetBankMode(request) => bank_mode::set(turn, request).into(),
         Command::RecordEpoch(request) => pass::record_epoch(turn, request).into(),
         Command::ChargeSavedCard(request) => saved_card::charge(turn, request).into(),
     })

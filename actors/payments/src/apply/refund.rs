@@ -8,7 +8,7 @@ use contracts::reservations::RefundChanged;
 use domain::text::is_blank;
 use domain::{Money, PaymentId, RefundId, TaxAmount};
 
-use super::{T, at_hotel, credit_note, refund_key, save, within_bounds};
+use super::{T, at_hotel, bank_mode, credit_note, refund_key, save, within_bounds};
 use crate::state::{PAYMENTS, Record, RefundRow, Stage, TimelineEvent};
 use crate::{Effect, access, limits};
 
@@ -155,7 +155,7 @@ pub(super) fn begin(
 ) {
     let now = turn.now();
     let Some(currency) = record.currency() else { return };
-    if record.hotel_method().is_some() {
+    if record.hotel_method().is_some() || bank_mode::is_of_earlier_test(turn, &record) {
         return at_hotel::begin_refund(turn, record, id, Money::new(minor, currency), reason, taxes);
     }
     record.refunds.push(RefundRow {

@@ -21,10 +21,13 @@ const CONNECT_TIMEOUT: Duration = Duration::from_secs(5);
 /// The longest response that is read, in bytes.
 const RESPONSE_BYTES_MAX: usize = 4 << 20;
 
+/// The version of Stripe's API that requests are written for. Without it, the account's own version would apply.
+pub const API_VERSION: &str = "2024-06-20";
+
 /// The address and the key of the bank.
 #[derive(Clone)]
 pub struct BankSettings {
-    /// `https://api.stripe.com`, or any server with the same API; without `/v1`.
+    /// `https://api.stripe.com`, or any server with the same API; without `/v1`. Empty if there is no bank.
     pub base_url: String,
     /// `sk_…` or `rk_…`.
     pub secret_key: String,
@@ -45,6 +48,8 @@ impl BankSettings {
     pub fn mode(&self) -> BankMode {
         if self.sandbox {
             BankMode::Sandbox
+        } else if self.base_url.is_empty() {
+            BankMode::None
         } else if self.secret_key.contains("_live_") {
             BankMode::Live
         } else {
@@ -90,12 +95,7 @@ impl Bank {
     /// # Errors
     /// If the address is invalid or not `https`, or TLS is not available.
     pub fn new(settings: BankSettings) -> Result<Self, String> {
-        let url = reqwest::Url::parse(&settings.base_url)
-            .map_err(|error| format!("the bank's base_url: {error}"))?;
-        let local = url.host_str().is_some_and(|host| ["127.0.0.1", "localhost", "[::1]"].contains(&host));
-        if url.scheme() != "https" && !local {
-            return Err("the bank's base_url must be https, except on loopback".to_owned());
-        }
+        let local = settings.mode() == BankMode::None || is_local(&settings.base_url)?;
         let builder = reqwest::Client::builder()
             .timeout(settings.timeout.unwrap_or(TIMEOUT))
             .connect_timeout(CONNECT_TIMEOUT)
@@ -146,10 +146,42 @@ impl Bank {
     /// # Errors
     /// The reason.
     pub async fn check(&self) -> Result<(), String> {
+        if self.mode() == BankMode::None {
+            return Ok(());
+        }
         let listed =
             self.get::<serde::de::IgnoredAny>("/v1/payment_intents", vec![("limit", "1".to_owned())]).await;
         listed.map_err(|error| error.to_string())?;
         self.epoch().await.map(drop).map_err(|why| format!("listing customers: {why}"))
+    }
+
+    /// As [`Bank::check`], for an operator who has just entered the keys: the error has the bank's own words.
+    ///
+    /// # Errors
+    /// The key that the bank refuses, if it refuses one (`secret_key` or `publishable_key`), and the reason.
+    pub async fn try_keys(&self, publishable_key: &str) -> Result<(), (Option<&'static str>, String)> {
+        if self.mode() == BankMode::None {
+            return Ok(());
+        }
+        let url = |path| self.url(path).map_err(|error| (None, error.to_string()));
+        let listed =
+            self.http.get(url("/v1/payment_intents?limit=1")?).bearer_auth(&self.settings.secret_key);
+        let (status, answer) = answer_to(listed).await?;
+        if !status.is_success() {
+            return Err((matches!(status.as_u16(), 401 | 403).then_some("secret_key"), answer));
+        }
+        // Incomplete on purpose: they create nothing, and the key is checked first. Not every server takes it for both.
+        let method = self
+            .http
+            .post(url("/v1/payment_methods")?)
+            .bearer_auth(publishable_key)
+            .form(&[("type", "card")]);
+        let token = self.http.post(url("/v1/tokens")?).form(&[("key", publishable_key)]);
+        let (status, answer) = answer_to(method).await?;
+        if status == 401 && matches!(answer_to(token).await?.0.as_u16(), 401 | 404) {
+            return Err((Some("publishable_key"), answer));
+        }
+        self.check().await.map_err(|why| (None, why))
     }
 
     /// All refunds of an intent, newest first. One page holds the most refunds that a payment can have.
@@ -183,6 +215,9 @@ impl Bank {
         from: Timestamp,
         after: Option<&str>,
     ) -> Result<Page<T>, BankError> {
+        if self.mode() == BankMode::None {
+            return Ok(Page { items: Vec::new(), next: None });
+        }
         let from = from.seconds().max(0);
         let mut query = vec![("limit", PAGE_MAX.to_string())];
         query.extend(after.map(|after| ("starting_after", after.to_owned())));
@@ -246,6 +281,13 @@ impl Bank {
     }
 
     fn url(&self, path: &str) -> Result<reqwest::Url, BankError> {
+        if self.mode() == BankMode::None {
+            return Err(BankError::Refused {
+                status: 0,
+                code: "bank_refused".to_owned(),
+                message: "there is no bank".to_owned(),
+            });
+        }
         let url = format!("{}{path}", self.settings.base_url.trim_end_matches('/'));
         reqwest::Url::parse(&url).map_err(|_| BankError::Unavailable("its address is invalid".into()))
     }
@@ -283,6 +325,7 @@ impl Bank {
                 trace.state().into_iter().fold(request, |request, state| request.header("tracestate", state))
             }
         };
+        let request = request.header("Stripe-Version", API_VERSION);
         let response = request.bearer_auth(&self.settings.secret_key).send().await.map_err(unavailable)?;
         let status = response.status();
         let body = response.bytes().await.map_err(unavailable)?;
@@ -298,6 +341,31 @@ impl Bank {
         let error = serde_json::from_slice::<ErrorBody>(&body).map(|body| body.error).unwrap_or_default();
         Err(error_of(status.as_u16(), error))
     }
+}
+
+/// The status of a response, and a sentence with the bank's message.
+async fn answer_to(
+    request: reqwest::RequestBuilder,
+) -> Result<(reqwest::StatusCode, String), (Option<&'static str>, String)> {
+    let response = request.header("Stripe-Version", API_VERSION).send().await.map_err(|error| {
+        let cause =
+            std::iter::successors(Some(&error as &dyn std::error::Error), |error| error.source()).last();
+        (None, format!("the bank cannot be reached: {}", cause.map(ToString::to_string).unwrap_or_default()))
+    })?;
+    let status = response.status();
+    let message =
+        response.json::<ErrorBody>().await.ok().and_then(|body| body.error.message).unwrap_or_default();
+    Ok((status, format!("the bank answered {status}. {message}")))
+}
+
+/// Whether the bank is on this machine. Any other needs TLS.
+fn is_local(base_url: &str) -> Result<bool, String> {
+    let url = reqwest::Url::parse(base_url).map_err(|error| format!("the bank's base_url: {error}"))?;
+    let local = url.host_str().is_some_and(|host| ["127.0.0.1", "localhost", "[::1]"].contains(&host));
+    if url.scheme() != "https" && !local {
+        return Err("the bank's base_url must be https, except on loopback".to_owned());
+    }
+    Ok(local)
 }
 
 /// The amount in the bank's minor units.

@@ -5,6 +5,7 @@
 
 use std::collections::BTreeMap;
 
+use contracts::payments::BankMode;
 use protocol::Timestamp;
 use serde::Deserialize;
 
@@ -23,6 +24,9 @@ impl Bank {
     /// # Errors
     /// Why it could not be read.
     pub async fn epoch(&self) -> Result<Option<Timestamp>, String> {
+        if self.mode() == BankMode::None {
+            return Ok(None);
+        }
         let query = vec![("email", self.epoch_address()), ("limit", "100".to_owned())];
         let list: List<Customer> =
             self.get("/v1/customers", query).await.map_err(|error| error.to_string())?;
@@ -35,6 +39,9 @@ impl Bank {
     /// # Errors
     /// Why it could not be written.
     pub async fn write_epoch(&self, epoch: Timestamp) -> Result<(), String> {
+        if self.mode() == BankMode::None {
+            return Ok(());
+        }
         let form = vec![
             ("email", self.epoch_address()),
             ("description", "Auberge: a restored or copied server took over. Do not delete.".to_owned()),

@@ -12,9 +12,9 @@ mod objects;
 mod webhook;
 
 pub(crate) use booking::Booking;
-pub use client::{Bank, BankSettings};
+pub use client::{API_VERSION, Bank, BankSettings};
 pub(crate) use error::BankError;
 pub(crate) use intents::{CardUse, Confirmation, NewIntent};
 pub(crate) use objects::{BankRefund, Intent};
 pub(crate) use webhook::Event;
-pub use webhook::{Signature, WebhookSecret};
+pub use webhook::{Signature, WEBHOOK_EVENTS, WebhookSecret};

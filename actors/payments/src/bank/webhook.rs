@@ -13,6 +13,18 @@ const TOLERANCE_SECS: i64 = 300;
 /// The most signatures that are checked. A bank that rotates its secret sends two.
 const SIGNATURES_MAX: usize = 8;
 
+/// The events that the endpoint at the bank should send. Each only makes this service retrieve the object.
+pub const WEBHOOK_EVENTS: [&str; 8] = [
+    "payment_intent.succeeded",
+    "payment_intent.payment_failed",
+    "payment_intent.canceled",
+    "setup_intent.succeeded",
+    "setup_intent.setup_failed",
+    "setup_intent.canceled",
+    "refund.updated",
+    "refund.failed",
+];
+
 /// The secret that the bank signs with. It is never printed.
 #[derive(Clone)]
 pub struct WebhookSecret(String);

@@ -16,18 +16,18 @@ use crate::folio::refund::refund_overpayment;
 use crate::{Occasion, Reservations, clock, zone};
 
 pub(crate) fn cancel(turn: &mut Turn<'_, Reservations>, request: Cancel) -> Result<Reservation, Refusal> {
-    let mut reservation = find_expected(turn, request.reservation, request.expect)?;
+    let reservation = find_expected(turn, request.reservation, request.expect)?;
     let now = clock::now(turn, reservation.hotel);
     let is_staff = contracts::staff_may(turn.caller(), reservation.hotel, HotelTask::Bookings);
     let by = cancelled_by(Caller { principal: turn.caller(), is_staff }, &reservation, request.penalty)?;
-    let (was_confirmed, penalty) = match reservation.status() {
-        Status::Held => (false, held_penalty(request.penalty)?),
+    let penalty = match reservation.status() {
+        Status::Held => held_penalty(request.penalty)?,
         Status::Confirmed => {
             let until = cancellable_until(turn, &reservation, by);
             if now > until {
                 return Err(Refusal::TooLateToCancel { until, by });
             }
-            (true, paid_penalty(&reservation, by, request.penalty, now)?)
+            paid_penalty(&reservation, by, request.penalty, now)?
         }
         // A retry, because the first reply was lost.
         Status::Cancelled => return Ok(reservation),
@@ -36,6 +36,18 @@ pub(crate) fn cancel(turn: &mut Turn<'_, Reservations>, request: Cancel) -> Resu
         }
     };
     // No writes above this line, no refusals below it.
+    Ok(carry_out(turn, reservation, by, penalty, now))
+}
+
+/// Cancels a reservation that holds rooms. The penalty is in minor units.
+pub(crate) fn carry_out(
+    turn: &mut Turn<'_, Reservations>,
+    mut reservation: Reservation,
+    by: CancelledBy,
+    penalty: i64,
+    now: Timestamp,
+) -> Reservation {
+    let was_confirmed = reservation.status() != Status::Held;
     release_rooms(turn, &reservation, now);
     cancel_open_payment(turn, &reservation);
     set_state(turn, &mut reservation, State::Cancelled { by: Some(by), refund: 0 });
@@ -49,7 +61,7 @@ pub(crate) fn cancel(turn: &mut Turn<'_, Reservations>, request: Cancel) -> Resu
         mail(turn, reservation.id, Occasion::Cancelled);
         collect::collect(turn, &mut reservation, now);
     }
-    Ok(save(turn, reservation, now))
+    save(turn, reservation, now)
 }
 
 /// Who asks for a change, and whether this is staff that handles the hotel's bookings.

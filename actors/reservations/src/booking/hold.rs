@@ -13,7 +13,7 @@ use crate::clock::HotelClock;
 use crate::hotel::limits::{AMOUNT_MAX, QUANTITY_MAX};
 use crate::inventory::booking_window::BookingWindow;
 use crate::inventory::calendar::Calendar;
-use crate::state::{ROOM_TYPES, SETTINGS, Timer};
+use crate::state::{BANK, ROOM_TYPES, SETTINGS, Timer};
 use crate::{Reservations, publish, zone};
 
 pub(crate) fn hold(turn: &mut Turn<'_, Reservations>, request: Hold) -> Result<Reservation, Refusal> {
@@ -95,6 +95,7 @@ pub(crate) fn hold_for(
     request.admission.take_if(|_| total == 0);
     let entry = TimelineEntry { at: now, event: TimelineEvent::Held, by };
     let mut reservation = Reservation::held(id, owner, request, entry, expires_at);
+    reservation.test_bank = turn.get(&BANK, &0).filter(|bank| bank.is_test());
     list_for_owner(turn, &reservation);
     super::unpaid::limit_hold(turn, &mut reservation, now);
     // One message for all events, because holds are frequent.

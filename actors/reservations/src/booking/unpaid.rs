@@ -10,7 +10,7 @@ use protocol::Timestamp;
 
 use crate::Reservations;
 use crate::folio::Posting;
-use crate::state::{HOTELS, SETTINGS, UNPAID, UnpaidRow, short_hash};
+use crate::state::{BANK, HOTELS, SETTINGS, UNPAID, UnpaidRow, short_hash};
 
 /// The rooms whose terms ask for no payment in advance.
 fn unpaid_stays(reservation: &Reservation) -> impl Iterator<Item = &Stay> {
@@ -116,7 +116,9 @@ pub(super) fn exceeded(
     let is_full = |night| {
         u64::from(rooms(&|end, other| !other.has_card && (other.check_in..end).contains(&night))) > most
     };
-    let is_limited = !own.has_card && percent < 100;
+    // Without a bank, no guest can give a card.
+    let is_limited =
+        !own.has_card && percent < 100 && turn.get(&BANK, &0) != Some(contracts::payments::BankMode::None);
     (is_limited && StayDates::new(own.check_in, check_out).ok()?.nights().any(is_full))
         .then_some(UnpaidLimit::OfHotel)
 }

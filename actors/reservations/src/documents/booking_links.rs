@@ -43,8 +43,8 @@ impl BookingLinks {
     }
 
     /// Whether documents about this hotel are marked TEST.
-    pub fn is_test(&self, hotel: &Hotel) -> bool {
-        self.sandbox || hotel.demo
+    pub fn is_test(&self, hotel: &Hotel, reservation: &contracts::reservations::Reservation) -> bool {
+        self.sandbox || hotel.demo || reservation.test_bank.is_some()
     }
 
     /// The host of the public address, for message ids and calendar UIDs.

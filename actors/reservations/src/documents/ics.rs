@@ -14,7 +14,7 @@ use crate::zone;
 pub fn calendar_file(links: &BookingLinks, reservation: &Reservation, hotel: &Hotel) -> String {
     let locale = guest_texts::locale(&reservation.details.language);
     let (quote, stay) = (&reservation.as_quote(), reservation.dates());
-    let title = match links.is_test(hotel) {
+    let title = match links.is_test(hotel, reservation) {
         true => text!(locale, "test-subject", subject = &hotel.name),
         false => hotel.name.clone(),
     };

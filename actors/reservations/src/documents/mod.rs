@@ -181,7 +181,7 @@ pub(crate) fn data_for(
             "by": reservation.cancelled_by().map_or("", CancelledBy::as_str),
         },
         "time_zone": hotel.time_zone,
-        "test": links.is_test(hotel),
+        "test": links.is_test(hotel, reservation),
         "issued_at": instant(now),
     })
 }

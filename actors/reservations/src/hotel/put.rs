@@ -111,6 +111,14 @@ fn upsert(turn: &mut Turn<'_, Reservations>, mut hotel: Hotel) -> Result<(HotelR
     Ok((row, if found.is_some() { Upserted::Updated } else { Upserted::Created }))
 }
 
+pub(crate) fn take_off_sale(turn: &mut Turn<'_, Reservations>, row: HotelRow) {
+    let hotel = Hotel { active: false, ..row.hotel };
+    for room_type in &hotel.room_types {
+        turn.put(&ROOM_TYPES, &room_type.id, &facts(&hotel, room_type));
+    }
+    write(turn, hotel, row.version + 1);
+}
+
 /// Writes a new version of a hotel, and notifies search and the feed of events.
 fn write(turn: &mut Turn<'_, Reservations>, hotel: Hotel, version: u32) -> HotelRow {
     let row = HotelRow { version, updated_at: turn.now(), hotel };

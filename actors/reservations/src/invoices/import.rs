@@ -84,7 +84,7 @@ fn mark(reservation: &mut Reservation, invoice: &Invoice) -> Result<(), InvalidF
     match (marked, &content.cancels) {
         (Some(marked), Some(_)) => marked.credit_note = Some(content.reference()),
         (Some(marked), None) => {
-            (marked.invoice, marked.is_anonymised) = (content.reference(), invoice.recipient.is_none())
+            (marked.invoice, marked.is_anonymised) = (content.reference(), invoice.recipient.is_none());
         }
         (None, Some(_)) => return Err(InvalidField::InvoiceOutOfOrder),
         (None, None) if count >= INVOICES_MAX => {

@@ -67,7 +67,7 @@ pub(crate) fn issue_invoice(
         lines,
         total,
         paid,
-        is_test: request.is_test || hotel.demo,
+        is_test: request.is_test || hotel.demo || reservation.test_bank.is_some(),
         letterhead,
         recipient_hash: [0; 32],
         previous_hash: [0; 32],

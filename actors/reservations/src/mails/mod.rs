@@ -171,7 +171,7 @@ impl Mails {
             cc: Vec::new(),
             from: self.from.clone(),
             reply_to,
-            subject: if self.links.is_test(hotel) {
+            subject: if self.links.is_test(hotel, reservation) {
                 text!(locale, "test-subject", subject = subject)
             } else {
                 subject

@@ -34,8 +34,14 @@ pub(crate) fn get_report(
         view.scan_after(&BY_HOTEL, &prefix, &after, false).map(|((.., id), ())| id).collect();
     // In the order of the store, each of its blocks is read once.
     ids.sort_unstable();
+    // Test bookings count until their bank is replaced.
+    let bank = view.get(&crate::state::BANK, &0);
     for id in ids {
-        let Some(reservation) = view.get(&RESERVATIONS, &id) else { continue };
+        let found = view.get(&RESERVATIONS, &id);
+        let Some(reservation) = found.filter(|found| found.test_bank.is_none() || found.test_bank == bank)
+        else {
+            continue;
+        };
         tallies.iter_mut().for_each(|tally| tally.add(&reservation));
     }
     let [period, last_year] = tallies.map(Tally::finish);

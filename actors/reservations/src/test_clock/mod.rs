@@ -134,6 +134,8 @@ fn run(turn: &mut Turn<'_, Reservations>, hotel: HotelId, to: Option<Timestamp>)
             Timer::ForgetAdmission(_)
             | Timer::ForgetRefusals(_)
             | Timer::TestClock(_)
+            | Timer::CancelTestBookings(_)
+            | Timer::CloseDemoHotels(_)
             | Timer::FetchFeed(..) => {}
         }
     }

@@ -20,6 +20,7 @@ mod device;
 mod invalid;
 mod key;
 mod own_sessions;
+mod sealed;
 mod secret;
 mod session;
 mod token;
@@ -44,6 +45,7 @@ pub use own_sessions::{
     AuthorizedApp, BROWSER_CHARS_MAX, BrowserSession, EndOwnSessions, GetBrowserSession, ListOwnSessions,
     OwnSession, OwnSessions, StartBrowserSession,
 };
+pub use sealed::{GetSealed, PutSealed, SealedValue};
 pub use secret::{BearerToken, access_token_id, client_secret_hash, code_hash, device_hash, refresh_hash};
 pub use session::{
     EndAllSessions, EndSession, ExchangeCode, IssueAuthorizationCode, RefreshSession, SessionGrant,
@@ -164,6 +166,7 @@ protocol::contract! {
         UpdateClient,
         StartBrowserSession,
         EndOwnSessions,
+        PutSealed,
     }
 
     /// Replies to commands, stored by position.
@@ -176,6 +179,7 @@ protocol::contract! {
         DeviceStarted(StartedDeviceAuthorization),
         Pending(AuthorizationPending),
         Counted(AttemptCounted),
+        Stored(bool),
     }
 
     /// Queries. They are not stored; `Debug` does not show secrets.
@@ -196,6 +200,7 @@ protocol::contract! {
         GetBrowserSession,
         ListIdTokenKeys,
         IssueIdToken,
+        GetSealed,
     }
 
     /// Replies to queries.
@@ -212,6 +217,7 @@ protocol::contract! {
         OwnSessions(Vec<OwnSession>),
         BrowserSession(Option<BrowserSession>),
         IdToken(IdToken),
+        Sealed(Option<SealedValue>),
     }
 }
 

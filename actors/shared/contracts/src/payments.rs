@@ -15,7 +15,7 @@ mod refusal;
 pub use at_hotel::{HotelMethod, RecordPayment};
 pub use bank::{
     BankCard, BankEvent, BankEventReply, BankMode, BankReport, BankReported, GetBankMode, IntentSnapshot,
-    IntentState,
+    IntentState, SetBankMode,
 };
 pub use finding::{
     Finding, FindingDetails, FindingKind, FindingOutcome, GetFinding, ListFindings, MailAffectedGuest,
@@ -79,6 +79,7 @@ protocol::contract! {
         BeginPass,
         RecordPayment,
         ChargeSavedCard,
+        SetBankMode,
     }
 
     /// The replies to commands.

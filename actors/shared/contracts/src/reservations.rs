@@ -17,6 +17,7 @@ mod extras;
 mod feed;
 mod find;
 mod folio;
+mod going_live;
 mod group;
 mod hold;
 mod hotel;
@@ -86,6 +87,7 @@ pub use feed::{
 };
 pub use find::{AddNote, FindReservations, ListNotes, NOTE_CHARS_MAX, NOTES_MAX, Note, RemoveNote};
 pub use folio::{Folio, FolioItem, FolioLine, ReceivedPayment, Refund, RefundStatus, Totals};
+pub use going_live::{GetRehearsal, Rehearsal, SetBankMode, TEST_BOOKINGS_SHOWN, TestBooking};
 pub use group::RoomGroup;
 pub use hold::{Cancel, CancelRoom, GetReservation, GetReservationByLink, Hold, Modify, PreviewCancelRoom};
 pub use hotel::{
@@ -224,6 +226,7 @@ protocol::contract! {
         FeedFetched,
         ReplaceFeedKey,
         ImportInvoices,
+        SetBankMode,
     }
 
     /// The replies to commands.
@@ -290,6 +293,7 @@ protocol::contract! {
         ListFeeds,
         GetFeedKey,
         ListBusyPeriods,
+        GetRehearsal,
     }
 
     /// The replies to queries.
@@ -332,5 +336,6 @@ protocol::contract! {
         Feeds(Vec<Feed>),
         FeedKey(FeedKey),
         BusyPeriods(Vec<BusyPeriod>),
+        Rehearsal(Rehearsal),
     }
 }

@@ -214,9 +214,10 @@ pub struct SetRoles {
     pub kept_hotels: Vec<HotelId>,
 }
 
-/// Creates the administrator's account. The reply is `None` if the address has an account, which does not change.
+/// Creates the account of the first administrator, with a verified address. The reply is `None` if there has ever been an administrator,
+/// or the address has an account, which does not change.
 #[derive(Debug, Clone, PartialEq, Serialize, Deserialize, Request)]
-#[request(reply = Option<Account>, route = Route::SINGLE, access = Access::services(&["users"]))]
+#[request(reply = Option<Account>, route = Route::SINGLE, access = Access::services(&["ui", "users"]))]
 pub struct CreateAdministrator {
     pub email: String,
     /// The name of the account.
@@ -224,6 +225,11 @@ pub struct CreateAdministrator {
     /// argon2id, as a PHC string.
     pub password_hash: String,
 }
+
+/// Reads whether there has ever been an administrator.
+#[derive(Debug, Clone, PartialEq, Serialize, Deserialize, Request)]
+#[request(reply = bool, route = Route::SINGLE, access = Access::services(&["ui", "users"]))]
+pub struct HasHadAdministrator;
 
 /// Verifies a password. The reply is `None` if the account does not exist or the password is wrong. Queries are not
 /// stored, and `Debug` does not show the password.
@@ -425,6 +431,7 @@ protocol::contract! {
         FindDataSubject,
         ListErasures,
         ListUnverified,
+        HasHadAdministrator,
     }
 
     /// Replies to queries.
@@ -446,7 +453,7 @@ protocol::contract! {
         DataSubject(Box<DataSubject>),
         Erasures(Vec<Erasure>),
         Unverified(crate::privacy::Scanned<UserId>),
-        IsVerified(bool),
+        Yes(bool),
     }
 }
 
@@ -489,7 +496,7 @@ impl VariantOf<Answer> for Option<Grants> {
             | Answer::OwnRole(_)
             | Answer::DataSubject(_)
             | Answer::Erasures(_)
-            | Answer::IsVerified(_)
+            | Answer::Yes(_)
             | Answer::Unverified(_) => None,
         }
     }

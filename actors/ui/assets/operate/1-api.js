@@ -4,6 +4,15 @@
 const page = document.getElementById("operate");
 const KEPT = "operate-token";
 
+/** The node or the group that this page is about; neither on the overview. */
+const subject = (([, , kind, ...name]) => ({ [{ nodes: "node", groups: "group" }[kind]]: name.join("/") }))(decodeURIComponent(location.pathname).split("/"));
+
+// The page of a node that was killed has handed its token over. Browsers send no fragment to a server.
+if (location.hash.startsWith("#token=")) {
+  sessionStorage.setItem(KEPT, decodeURIComponent(location.hash.slice("#token=".length)));
+  window.history.replaceState(null, "", location.pathname);
+}
+
 /** The operator's token: `{ token, until, scopes }`. Client secrets are kept in memory only. */
 let session = JSON.parse(sessionStorage.getItem(KEPT) ?? "null");
 let credentials = null;

@@ -69,7 +69,7 @@ function planKill(node) {
     if (!other) return killed;
     // A node that kills itself does not answer.
     await killed.catch((error) => { if (error.status) throw error; });
-    location.assign(`${location.protocol}//${location.hostname}:${other.address.split(":").pop()}/operate`);
+    location.assign(`${location.protocol}//${location.hostname}:${other.address.split(":").pop()}/operate#token=${encodeURIComponent(JSON.stringify(session))}`);
   });
 }
 

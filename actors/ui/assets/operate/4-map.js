@@ -11,19 +11,20 @@ const ofGroup = (name) => cluster.groups.find((group) => group.group === name);
 const tones = { up: "good", healthy: "good", degraded: "heed", draining: "heed", drained: "heed", down: "bad", unavailable: "bad", decommissioned: "" };
 
 function drawMap() {
-  const nodes = cluster.nodes.filter((node) => node.state !== "decommissioned");
-  const next = JSON.stringify([nodes.map((node) => [node.name, node.zone]), cluster.groups.map((group) => group.group)]);
+  const nodes = cluster.nodes.filter((node) => node.state !== "decommissioned" && (subject.node ?? node.name) === node.name);
+  const groups = cluster.groups.filter((group) => (subject.group ?? group.group) === group.group);
+  const next = JSON.stringify([nodes.map((node) => [node.name, node.zone]), groups.map((group) => group.group)]);
   if (next !== shape) {
     shape = next;
     cells = new Map();
     map.replaceChildren(h("table", {},
       h("caption", { className: "unseen" }, "Replicas of each group on each node"),
       h("thead", {}, h("tr", {}, h("th", { scope: "col" }, "Group"), nodes.map((node) => h("th", { scope: "col", "data-node": node.name })))),
-      h("tbody", {}, cluster.groups.map((group) => h("tr", { "data-group": group.group },
+      h("tbody", {}, groups.map((group) => h("tr", { "data-group": group.group },
         h("th", { scope: "row" }), nodes.map((node) => cell(group.group, node.name)))))));
   }
   for (const node of nodes) head(map.querySelector(`th[data-node="${CSS.escape(node.name)}"]`), node);
-  for (const group of cluster.groups) row(group, nodes);
+  for (const group of groups) row(group, nodes);
 }
 
 function cell(group, node) {
@@ -56,23 +57,25 @@ function fill(element, key, content) {
 
 function head(element, node) {
   const figures = [node.zone, bytes(node.bytes), node.disk_free_bytes === undefined ? null : `${bytes(node.disk_free_bytes)} free`, rate(node.calls_per_second)].filter(Boolean).join(" · ");
-  const safe = node.safe_to_stop ? "safe to stop" : "do not stop";
+  const safe = node.state === "down" ? "does not answer" : node.safe_to_stop ? "safe to stop" : "do not stop";
   fill(element, JSON.stringify([node.state, figures, safe, node.unsafe_because, node.version, cluster.can_kill_nodes, session?.scopes]), () => [
-    h("span", { className: "row" }, h("b", {}, node.name), pill(words(node.state), tones[node.state])),
+    h("span", { className: "row" }, h("b", {}, h("a", { href: `/operate/nodes/${node.name}` }, node.name)), pill(words(node.state), tones[node.state])),
     h("small", {}, figures),
     h("small", { title: node.unsafe_because ?? node.quorum }, safe),
     cluster.nodes.length > 1 ? h("span", { className: "actions" }, nodeActions(node)) : "",
   ]);
 }
 
+async function startNodes(names) {
+  for (const name of names) await call("POST", `cluster/nodes/${name}/start`);
+  notify(`${names.join(" and ")} ${names.length === 1 ? "is" : "are"} starting, and will rejoin in a few seconds.`);
+}
+
 function nodeActions(node) {
   const action = (text, run) => h("button", { type: "button", className: "linklike", ariaLabel: `${text} ${node.name}`, onclick: doing(run) }, text);
   const drained = ["draining", "drained"].includes(node.state);
   // A node is also started in an outage, with the token of a single node.
-  const start = cluster.can_kill_nodes && node.state === "down" && (mayManage() || may("cluster:recover")) && action("Start", async () => {
-    await call("POST", `cluster/nodes/${node.name}/start`);
-    notify(`${node.name} is starting. It will rejoin in a few seconds.`);
-  });
+  const start = cluster.can_kill_nodes && node.state === "down" && (mayManage() || may("cluster:recover")) && action("Start", () => startNodes([node.name]));
   if (!mayManage()) return start ? [start] : [];
   return [
     start,
@@ -90,7 +93,7 @@ function row(group, nodes) {
   const waits = group.parked.length ? `${group.parked.length} parked` : group.outbox ? `${group.outbox} waiting` : "";
   const state = group.state === "healthy" ? "" : group.state;
   fill(name, [state, waits, rate(group.calls_per_second)].join(), () => [
-    h("b", {}, group.group), state && pill(state, tones[state]),
+    h("b", {}, h("a", { href: `/operate/groups/${group.group}` }, group.group)), state && pill(state, tones[state]),
     h("small", {}, [rate(group.calls_per_second), waits].filter(Boolean).join(" · ")),
   ]);
   for (const node of nodes) {

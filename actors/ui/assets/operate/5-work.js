@@ -1,11 +1,12 @@
 // Moves, and what waits for an operator.
 
 const ended = (move) => ["done", "failed", "cancelled"].includes(move.phase);
+const concerns = (move) => (subject.group ?? move.group) === move.group && (!subject.node || [...move.leave, ...move.take].includes(subject.node));
 const moves = h("section", { hidden: true });
 const parked = h("section", { hidden: true });
 
 function drawMoves() {
-  const shown = [...cluster.moves].sort((a, b) => b.started_at.localeCompare(a.started_at)).slice(0, 12);
+  const shown = cluster.moves.filter(concerns).sort((a, b) => b.started_at.localeCompare(a.started_at)).slice(0, 12);
   moves.hidden = !shown.length;
   fill(moves, JSON.stringify(shown), () => [h("h2", {}, "Moves"), h("ul", { className: "entries cards plain" }, shown.map(moveEntry))]);
 }
@@ -24,7 +25,7 @@ function moveEntry(move) {
 }
 
 function drawParked() {
-  const rows = cluster.groups.flatMap((group) => group.parked.map((row) => ({ group: group.group, ...row })));
+  const rows = cluster.groups.filter(({ group }) => (subject.group ?? group) === group).flatMap((group) => group.parked.map((row) => ({ group: group.group, ...row })));
   parked.hidden = !rows.length;
   fill(parked, JSON.stringify([rows, mayManage()]), () => [
     h("h2", {}, "Parked events and effects"),
@@ -45,6 +46,8 @@ function release(group, row, action, text, then = refresh) {
   return h("button", { type: "button", className: `button compact ${action === "skip" ? "danger" : ""}`, ariaLabel: `${text} row ${row} of ${group}`, onclick: doing(run) }, text);
 }
 
+let isRecovering = false;
+
 /** What is lost, and the next step. Groups are recovered in the order of the API: the directory first. */
 function outage({ groups, missing_nodes: missing, any_of: enough, working, not_working: stopped }) {
   const next = groups.find((group) => group.recover_on);
@@ -56,9 +59,20 @@ function outage({ groups, missing_nodes: missing, any_of: enough, working, not_w
     await refresh();
   });
   const names = new Intl.ListFormat("en", { type: enough.length ? "disjunction" : "conjunction" }).format(enough.length ? enough : missing);
+  const mayAct = mayManage() || may("cluster:recover");
+  const steps = () => openPanel(`Bring ${names} back`, h("ol", { className: "steps" },
+    h("li", {}, "Check that the machine runs and can be reached, and that its data disk is mounted. Do not empty its data directory."),
+    h("li", {}, "Start the node there: ", h("code", {}, "systemctl start auberge"), ". If it stops again, ", h("code", {}, "journalctl -u auberge"), " says why."),
+    h("li", {}, "Wait a few seconds. The groups elect leaders by themselves, and this page shows it.")));
+  // The step that loses nothing comes first, and the one that can lose data is folded away.
+  const safest = cluster.can_kill_nodes && mayAct ? button(`Start ${new Intl.ListFormat("en").format(missing)}`, doing(() => startNodes(missing))) : button("Show me how", steps);
   return h("div", { className: "notice failed outage" },
     h("div", {},
       h("p", {}, h("strong", {}, stopped.length ? `Not working: ${stopped.join(", ")}.` : "Groups have no majority."), working.length ? ` Working: ${working.join(", ")}.` : ""),
       names && h("p", {}, `Start ${names} with ${enough.length || missing.length === 1 ? "its disk" : "their disks"}, and nothing is lost.`)),
-    next && (mayManage() || may("cluster:recover")) ? button(`Recover ${next.group} …`, recover, "danger") : "");
+    names && safest,
+    next && mayAct && h("details", { open: isRecovering, ontoggle: (event) => { isRecovering = event.target.open; } },
+      h("summary", {}, "If their disks are lost for good"),
+      h("p", {}, "Recover each group from its last replica. Changes that only the lost nodes had are gone. If the last good backup is newer than that replica, restore it instead."),
+      button(`Recover ${next.group} …`, recover, "danger")));
 }

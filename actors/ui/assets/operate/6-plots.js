@@ -13,6 +13,7 @@ const FIGURES = [
   ["Log write latency (p99)", "log_write_p99_seconds", duration],
   ["Free disk", "disk_free_bytes", bytes],
   ["Stored data", "stored_bytes", bytes],
+  ["CPU", "cpu_cores", (cores) => `${Math.round(cores * 100)} %`],
   ["Memory", "memory_bytes", bytes],
 ];
 /** The choices: how many seconds are shown, and how many a sample is for. */
@@ -129,7 +130,7 @@ async function readHistory() {
   const asked = span;
   const { nodes } = await call("GET", `cluster/history?step_seconds=${each}&since=${new Date(since).toISOString()}`);
   if (asked !== span) return;
-  for (const { node, samples } of nodes) {
+  for (const { node, samples } of nodes.filter((one) => !subject.node || one.node === subject.node)) {
     const all = history.get(node) ?? new Map();
     for (const { at, ...sample } of samples) all.set(Date.parse(at), sample);
     const oldest = Math.max(...all.keys()) - seconds * 1000;

@@ -1,4 +1,24 @@
-// Backups: archives of all groups on the disks of the nodes.
+// Backups: the state of the scheduled ones, and archives of all groups on the disks of the nodes.
+
+const lastBackup = h("div", { className: "backup" });
+/** More than this is lost in a restore, in seconds. */
+const BACKUP_AGE_MAX = 60;
+
+function drawLastBackup() {
+  const { backup } = cluster;
+  const age = backup?.age_seconds;
+  const ago = age < 120 ? `${age} s` : age < 7200 ? `${Math.round(age / 60)} min` : `${Math.round(age / 3600)} h`;
+  const tone = age === undefined || age > BACKUP_AGE_MAX ? "failed" : backup.off_site ? "" : "heed";
+  fill(lastBackup, JSON.stringify(backup ?? null), () => [
+    h("div", { className: `notice ${tone}` },
+      h("p", {}, h("strong", {}, age === undefined ? "No good backup is known." : `Last good backup: ${ago} ago.`), " ",
+        !backup ? "Backups are turned off, or no node has reported one." : backup.off_site ? `It is in ${backup.target}.` : `It is on ${backup.node} only, and would be lost with that machine.`,
+        backup?.drilled_at && h("span", {}, " Last drill passed: ", time(backup.drilled_at), ".")),
+      h("a", { href: "/operate/settings/backups" }, backup && !backup.off_site ? "Set an off-site target" : "Backup settings")),
+    backup?.lost_from ? h("p", { className: "notice heed" }, h("span", {}, "This site was restored. Changes from ", time(backup.lost_from), " to ", time(backup.lost_until),
+      " were lost. Their card payments are listed on the overview, under the findings.")) : "",
+  ]);
+}
 
 const backups = h("div");
 const backupStates = { creating: ["being created", "heed"], created: ["complete", ""], verifying: ["being verified", "heed"], verified: ["verified", "good"], damaged: ["damaged", "bad"], failed: ["failed", "bad"] };
@@ -59,7 +79,7 @@ async function download({ id, bytes: total }) {
 }
 
 const backupList = () => {
-  const details = h("details", { className: "list" }, h("summary", {}, h("h2", {}, "Backups")),
+  const details = h("details", { className: "list" }, h("summary", {}, h("h2", {}, "Archives")),
     h("p", { className: "soft" }, "An archive of all data at one point in time, encrypted with the cluster key. It does not contain the key: keep copies of ", h("code", {}, "cluster.key"), " and of the archives on other machines."),
     backups);
   details.addEventListener("toggle", () => details.open && readBackups().catch((error) => notify(error.message, "failed")));

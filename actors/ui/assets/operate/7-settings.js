@@ -10,7 +10,7 @@ const settings = () => {
 
 const names = (text) => text.split(/[\s,]+/).filter(Boolean);
 
-function settingsForm({ bank, replace_after_seconds: replaceAfter, services }, again) {
+function settingsForm({ replace_after_seconds: replaceAfter, services }, again) {
   const fixed = !mayManage();
   const shown = Math.max(1, Math.round(replaceAfter / 60));
   const minutes = h("input", { id: "replace-after", type: "number", min: 1, max: 44_640, required: true, value: shown, disabled: fixed });
@@ -36,7 +36,7 @@ function settingsForm({ bank, replace_after_seconds: replaceAfter, services }, a
       h("thead", {}, h("tr", {}, ["Service", "Shards", "Replicas", "Only on nodes labelled", "Never beside"].map((heading) => h("th", { scope: "col" }, heading)))),
       h("tbody", {}, rows.map(({ one, replicas, onlyOn, neverWith }) => h("tr", {}, h("th", { scope: "row" }, one.service), [String(one.shards), replicas, onlyOn, neverWith].map((content) => h("td", {}, content))))))),
     h("p", {}, h("label", { htmlFor: "replace-after" }, "Replace the replicas of a node that is down after "), minutes, " minutes"),
-    h("p", { className: "soft small" }, `The bank (${bank}) and the number of shards were fixed when the cluster was created.`),
+    h("p", { className: "soft small" }, "The number of shards was fixed when the cluster was created."),
     !fixed && h("button", { className: "button compact" }, "Preview changes"));
 }
 

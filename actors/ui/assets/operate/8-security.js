@@ -9,6 +9,7 @@ const securityKinds = {
   "invitation.created": "Invitation created", "invitation.revoked": "Invitation revoked", "consent.granted": "App access granted",
   "consent.withdrawn": "App access withdrawn", "client.created": "Client created", "client.updated": "Client updated",
   "client.secret_rotated": "Client secret rotated", "client.revoked": "Client revoked", "backup.created": "Backup created",
+  "settings.changed": "Settings changed", "recovery_file.downloaded": "Recovery file downloaded",
   "backup.downloaded": "Backup downloaded", "personal_data.exported": "Personal data exported", "personal_data.erased": "Personal data erased",
   "refund.created": "Refund",
 };

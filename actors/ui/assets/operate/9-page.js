@@ -21,6 +21,8 @@ function draw() {
     cluster.outage ? outage(cluster.outage) : "",
     cluster.attention.length ? h("ul", { className: "notice heed" }, cluster.attention.map((text) => h("li", {}, sentence(text)))) : "",
   ]);
+  drawLastBackup();
+  drawSubject();
   drawMap();
   drawMoves();
   drawParked();
@@ -35,6 +37,7 @@ function put(list, key, value) {
 
 let refreshing = null;
 let refreshed = 0;
+let ageing = null;
 
 /** Reads the whole state: the sentences about what needs an operator are not in the events. */
 async function refresh() {
@@ -95,7 +98,7 @@ function askToSignIn(error) {
     (message) => { wrong.textContent = message; });
   const forbidden = error?.status === 403;
   const why = forbidden ? "Your account may not operate the system. An administrator can give it the role, and operators need two-step verification."
-    : !error || error.status === 401 ? "Operators sign in with their account and two-step verification."
+    : !error || error.status === 401 ? "Operators sign in with their account."
       : "Accounts cannot be checked at the moment. The client in an administrator's file still works.";
   page.replaceChildren(h("div", { className: "wrap narrow page stack" },
     h("h1", {}, "Operate"), h("p", {}, why),
@@ -108,11 +111,17 @@ function askToSignIn(error) {
 
 function start() {
   // The parts appear together, so that none moves another.
+  const name = subject.node ?? subject.group;
+  if (name) document.title = `${name} · ${document.title}`;
   const parts = h("div", { className: "wrap page loading" },
-    h("div", { className: "row between" }, h("h1", {}, "Operate"), h("span", { className: "soft small" }, live)),
-    notices, overview, reviewsToCheck(), attention, map, moves, parked, hours(), backupList(), settings(), mails(), bankCalls(), refunds(), findings(), affectedGuests(), audit(), securityLog(), clients(), accounts());
+    h("div", { className: "row between" }, h("h1", {}, name ? `${subject.node ? "Node" : "Group"} ${name}` : "Operate"), h("span", { className: "soft small" }, live)),
+    notices, lastBackup, overview,
+    name ? [attention, subjectFacts, map, moves, parked, subject.node && hours()]
+      : [attention, reviewsToCheck(), map, moves, parked, hours(), backupList(), settings(), mails(), bankCalls(), refunds(), findings(), affectedGuests(), audit(), securityLog(), clients(), accounts()]);
   page.replaceChildren(parts, panel);
   watch();
+  // The age of the backup is in no event.
+  ageing ??= setInterval(() => cluster && session && !document.hidden && Date.now() - refreshed > 9_000 && refresh().catch(() => {}), 5_000);
   Promise.race([Promise.all([firstDrawn, keepReading()]), pause(3000)]).then(() => parts.classList.remove("loading"));
 }
 

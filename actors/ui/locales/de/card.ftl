@@ -10,6 +10,7 @@ card-privacy = Ihre Kartendaten gehen direkt an die Bank, nie an unsere Server.
 card-details = Kartendaten
 card-element-privacy = Dieses Feld gehört der Bank. Ihre Kartendaten gelangen nie auf unsere Server.
 card-test = Testkarte
+card-no-bank = Dieses Hotel nimmt online keine Karten an. Bitte wenden Sie sich an das Hotel.
 card-script-needed = Diese Seite braucht JavaScript, um Ihre Kartendaten direkt an die Bank zu senden. Bitte aktivieren Sie es und laden Sie die Seite neu.
 
 card-number-wrong = Bitte geben Sie die Nummer auf der Vorderseite Ihrer Karte ein.

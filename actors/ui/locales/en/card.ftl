@@ -12,6 +12,7 @@ card-privacy = Your card details are sent directly to the bank. They never reach
 card-details = Card details
 card-element-privacy = This field is provided by the bank. Your card details never reach our servers.
 card-test = Test card
+card-no-bank = This hotel does not take cards online. Please contact the hotel.
 card-script-needed = This page needs JavaScript to send your card details directly to the bank. Please enable it and reload the page.
 
 card-number-wrong = Please enter the number on the front of your card.

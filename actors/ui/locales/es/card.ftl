@@ -10,6 +10,7 @@ card-privacy = Los datos de su tarjeta se envían directamente al banco. Nunca l
 card-details = Datos de la tarjeta
 card-element-privacy = Este campo pertenece al banco. Los datos de su tarjeta nunca llegan a nuestros servidores.
 card-test = Tarjeta de prueba
+card-no-bank = Este hotel no acepta tarjetas en línea. Póngase en contacto con el hotel.
 card-script-needed = Esta página necesita JavaScript para enviar los datos de su tarjeta directamente al banco. Actívelo y vuelva a cargar la página.
 
 card-number-wrong = Indique el número que figura en el anverso de su tarjeta.

@@ -10,6 +10,7 @@ card-privacy = Vos données de carte sont envoyées directement à la banque. El
 card-details = Données de la carte
 card-element-privacy = Ce champ appartient à la banque. Vos données de carte ne passent jamais par nos serveurs.
 card-test = Carte de test
+card-no-bank = Cet hôtel n’accepte pas les cartes en ligne. Veuillez contacter l’hôtel.
 card-script-needed = Cette page a besoin de JavaScript pour envoyer vos données de carte directement à la banque. Activez-le et rechargez la page.
 
 card-number-wrong = Indiquez le numéro figurant au recto de votre carte.

@@ -10,6 +10,7 @@ card-privacy = カード情報は銀行へ直接送信され、当サイトの�
 card-details = カード情報
 card-element-privacy = この入力欄は銀行が提供しています。カード情報が当サイトのサーバーに届くことはありません。
 card-test = テストカード
+card-no-bank = このホテルはオンラインでのカード決済に対応していません。ホテルにお問い合わせください。
 card-script-needed = カード情報を銀行へ直接送信するには、JavaScriptが必要です。有効にして、ページを再読み込みしてください。
 
 card-number-wrong = カード表面の番号を入力してください。

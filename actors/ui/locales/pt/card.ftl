@@ -10,6 +10,7 @@ card-privacy = Os dados do seu cartão vão diretamente para o banco. Eles nunca
 card-details = Dados do cartão
 card-element-privacy = Este campo pertence ao banco. Os dados do seu cartão nunca chegam aos nossos servidores.
 card-test = Cartão de teste
+card-no-bank = Este hotel não aceita cartões online. Contacte o hotel.
 card-script-needed = Esta página precisa de JavaScript para enviar os dados do seu cartão diretamente ao banco. Ative-o e recarregue a página.
 
 card-number-wrong = Informe o número que está na frente do seu cartão.

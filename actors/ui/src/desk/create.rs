@@ -160,7 +160,7 @@ fn description(
 }
 
 /// The hotel's own reference: the same for the same name and city, so that a form that is sent twice creates one hotel.
-fn reference(name: &str, city: &str) -> String {
+pub(crate) fn reference(name: &str, city: &str) -> String {
     let words = format!("{name} {city}").to_lowercase();
     let words = words.split(|letter: char| !letter.is_alphanumeric()).filter(|word| !word.is_empty());
     words.collect::<Vec<_>>().join("-").chars().take(100).collect()

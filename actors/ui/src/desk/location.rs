@@ -13,7 +13,7 @@ pub(super) const FIELDS: [&str; 6] = ["city", "postcode", "region", "country", "
 
 /// The location that a form describes. Empty fields are completed from the gazetteer.
 #[derive(Debug, PartialEq)]
-pub(super) struct Location {
+pub(crate) struct Location {
     pub city: String,
     pub country: &'static str,
     position: (f64, f64),

@@ -57,7 +57,7 @@ pub(super) async fn add(
 }
 
 /// Reads `1-3, 12a, Garden`.
-fn numbers(typed: &str) -> Vec<String> {
+pub(crate) fn numbers(typed: &str) -> Vec<String> {
     let range = |part: &str| {
         let (first, last) = part.split_once(['-', '–']).map(|(first, last)| (first.trim(), last.trim()))?;
         let (numbers, width) = (first.parse::<u32>().ok()?..=last.parse().ok()?, first.len());

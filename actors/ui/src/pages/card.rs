@@ -38,7 +38,7 @@ const POLL_INTERVAL: Duration = Duration::from_millis(100);
 pub(crate) fn form(locale: Locale, bank: &Bank) -> Value {
     json!({
         "test": bank.test, "tokenise_url": bank.tokenise_url, "script_url": bank.script_url,
-        "publishable_key": bank.publishable_key,
+        "publishable_key": bank.publishable_key, "absent": bank.mode == contracts::payments::BankMode::None,
         "cards": TEST_CARDS.map(|(token, name, key)| json!({ "token": token, "name": text!(locale, key, card = name) })),
     })
 }

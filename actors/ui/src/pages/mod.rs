@@ -28,7 +28,6 @@ mod hotel_map;
 mod hotel_reviews;
 mod links;
 pub(crate) mod lookup;
-mod operate;
 mod passkeys;
 mod pay;
 mod paying;
@@ -46,8 +45,8 @@ mod room_details;
 mod sealed_offer;
 pub(crate) mod search;
 mod sessions;
-mod sign_in;
-mod sign_up;
+pub(crate) mod sign_in;
+pub(crate) mod sign_up;
 mod site_map;
 mod structured_data;
 pub(crate) mod texts;
@@ -70,7 +69,7 @@ use crate::site::Site;
 pub use error_page::error_page;
 pub(crate) use hotel_reviews::paragraphs;
 
-/// The pages for guests and operators, plus any that `add` adds.
+/// The pages for guests, plus any that `add` adds.
 pub(crate) fn routes(site: Arc<Site>, add: impl FnOnce(Route) -> Route) -> BoxEndpoint<'static, Response> {
     let assets = site.assets.clone().endpoint();
     let route = Route::new()
@@ -126,8 +125,6 @@ pub(crate) fn routes(site: Arc<Site>, add: impl FnOnce(Route) -> Route) -> BoxEn
         .at("/account/passkeys/remove", post(passkeys::remove))
         .at("/account/two-step", get(two_step::show).post(two_step::enable))
         .at("/account/two-step/off", post(two_step::disable))
-        .at("/operate", get(operate::show))
-        .at("/operate/token", post(operate::token))
         .at("/pictures/skyline.svg", get(pictures::skyline))
         .at("/pictures/hotels/:hotel", get(pictures::hotel))
         .at("/pictures/cities/:city", get(pictures::city))

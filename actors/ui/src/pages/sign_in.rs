@@ -141,7 +141,7 @@ pub(super) async fn require_factor(context: &PageContext, user: UserId) -> Resul
 }
 
 /// Starts a session with these grants in this browser. One that it has ends.
-async fn start(
+pub(crate) async fn start(
     context: &mut PageContext,
     request: &Request,
     grants: Grants,

@@ -71,7 +71,7 @@ fn page(context: &mut PageContext, form: &Form) -> Result<Response, PageError> {
 }
 
 /// Hashes a password with a query to `users`, so that commands contain the hash only.
-pub(super) async fn hash(context: &PageContext, password: &str) -> Result<String, PageError> {
+pub(crate) async fn hash(context: &PageContext, password: &str) -> Result<String, PageError> {
     let salt = token::random_bytes()[..16].try_into().expect("16 of 32 bytes");
     let request = HashPassword { password: password.to_owned(), salt };
     Ok(context.site.dependencies.client.call(&context.as_ui().await?, request).await?)

@@ -1,4 +1,4 @@
-//! Creates the administrator's account during bootstrap.
+//! Creates the account of the first administrator.
 
 use contracts::events::EventType;
 use contracts::users::{Account, CreateAdministrator, Refusal, Roles, check_email, check_name};
@@ -10,9 +10,9 @@ use super::register::new_account;
 use super::security_log::record_roles;
 use super::{check_hash, publish, save};
 use crate::service::Users;
-use crate::state::{ADDRESSES, address_key};
+use crate::state::{ADDRESSES, HAD_ADMINISTRATOR, address_key};
 
-/// Without effect if the address has an account.
+/// Without effect if there has been one, or the address has an account.
 pub(crate) fn create_administrator(
     turn: &mut Turn<'_, Users>,
     request: CreateAdministrator,
@@ -21,7 +21,7 @@ pub(crate) fn create_administrator(
     check_email(&email).map_err(Refusal::Invalid)?;
     check_name(&name).map_err(Refusal::Invalid)?;
     check_hash(&password_hash)?;
-    if turn.has(&ADDRESSES, &address_key(&email)) {
+    if turn.has(&HAD_ADMINISTRATOR, &0) || turn.has(&ADDRESSES, &address_key(&email)) {
         return Ok(None);
     }
     let user = UserId(turn.fresh_id(Slot::default()));

@@ -53,6 +53,9 @@ fn save(turn: &mut Turn<'_, Users>, user: UserId, account: &AccountRecord) {
             turn.put(&PENDING_ADDRESSES, &(address.0, user), &());
         }
     }
+    if account.roles.administrator {
+        turn.put(&crate::state::HAD_ADMINISTRATOR, &0, &());
+    }
     turn.put(&ACCOUNTS, &user, account);
 }
 

@@ -194,6 +194,14 @@ pub fn mount(server: edge::Server, dependencies: Dependencies) -> edge::Server {
         })
 }
 
+/// Checks that a token may read the cluster's state, for endpoints of the process beside this API.
+///
+/// # Errors
+/// 401 or 403.
+pub fn authorize_reader(verifier: &Verifier, token: Option<&Arc<str>>) -> Result<(), edge::ApiError> {
+    allows(verifier, token, READ).map(drop)
+}
+
 /// Mounts the API for its OpenAPI document only: every call is answered with 503.
 pub fn describe(server: edge::Server) -> edge::Server {
     apis(server, None)

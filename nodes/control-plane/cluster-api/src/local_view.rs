@@ -5,6 +5,9 @@ use std::path::Path;
 use std::sync::Arc;
 use std::time::SystemTime;
 
+use cluster_model::BackupStatusResponse;
+use edge::Instant;
+use protocol::Timestamp;
 use replica::{Node, NodeInfo, NodeStatus, ObservedNode, ReplicaStatus};
 
 /// All nodes that this node knows of.
@@ -45,6 +48,27 @@ impl LocalView {
             nodes.insert(name.to_owned(), single_node(node, name, http_address, data));
         }
         Self { here: name.to_owned(), nodes }
+    }
+
+    /// The newest report of scheduled backups, also if its node is down now.
+    pub fn backup_status(&self) -> Option<BackupStatusResponse> {
+        let reports =
+            self.nodes.iter().filter_map(|(name, node)| Some((name, node.status.as_ref()?.backup.as_ref()?)));
+        let (node, report) = reports.max_by_key(|(_, report)| report.at)?;
+        let age = |until: Timestamp| {
+            u64::try_from(Timestamp::wall_clock().seconds() - until.seconds()).unwrap_or_default()
+        };
+        Some(BackupStatusResponse {
+            node: node.clone(),
+            target: report.target.clone(),
+            off_site: report.is_off_site,
+            good_until: report.good_until.map(Instant),
+            age_seconds: report.good_until.map(age),
+            full_at: report.full_at.map(Instant),
+            drilled_at: report.drilled_at.map(Instant),
+            lost_from: report.lost.map(|(from, _)| Instant(from)),
+            lost_until: report.lost.map(|(_, until)| Instant(until)),
+        })
     }
 
     /// A group's leader and its node: of the reachable replicas that lead, the one with the highest term.
@@ -121,6 +145,7 @@ fn single_node(node: &Node, name: &str, http_address: &str, data: &Path) -> Obse
         clock_problem: replica::clock_problem(),
         replicas,
         failing: node.failing_checks(),
+        backup: node.backup_report(),
         ..NodeStatus::default()
     };
     ObservedNode { status: Some(Arc::new(status)), live: true, since: SystemTime::now(), rtt: None }

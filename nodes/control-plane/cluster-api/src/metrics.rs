@@ -28,6 +28,10 @@ pub(crate) fn record(context: &Context) {
         gauge!("auberge_health_check_failing", "check" => check.as_str())
             .set(flag(failing.contains_key(&check)));
     }
+    if let Some(backup) = view.backup_status() {
+        gauge!("auberge_backup_off_site").set(flag(backup.off_site));
+        gauge!("auberge_backup_age_seconds").set(backup.age_seconds.map_or(f64::INFINITY, |age| age as f64));
+    }
     if let Ok(disk) = rustix::fs::statvfs(&context.data_dir) {
         gauge!("auberge_disk_free_bytes").set(disk.f_bavail.saturating_mul(disk.f_frsize) as f64);
         gauge!("auberge_disk_size_bytes").set(disk.f_blocks.saturating_mul(disk.f_frsize) as f64);
@@ -129,6 +133,8 @@ fn describe() {
     describe_gauge!("auberge_link_forwarded", "1 if the other node is reached only through a third one");
     describe_gauge!("auberge_link_round_trip_seconds", "Last round trip to the other node");
     describe_counter!("auberge_log_records_total", "Records written to the log");
+    describe_gauge!("auberge_backup_age_seconds", "Age of the last good backup; infinite if there is none");
+    describe_gauge!("auberge_backup_off_site", "1 if backups outlast the loss of the machine");
     describe_gauge!("auberge_log_bytes", "Size of the log");
     describe_gauge!("auberge_log_live_bytes", "Part of the log that is still needed");
     describe_gauge!("auberge_log_failed", "1 while the log refuses writes");

@@ -86,9 +86,6 @@ async fn violates_placement(
 /// The settings with the requested changes.
 fn changed(before: &Settings, asked: &Configure) -> Result<Settings, ApiError> {
     let mut after = before.clone();
-    if let Some(bank) = &asked.bank {
-        after.bank.clone_from(bank);
-    }
     if let Some(secs) = asked.replace_after_seconds {
         after.replace_after_secs = secs;
     }

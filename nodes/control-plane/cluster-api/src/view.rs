@@ -49,6 +49,7 @@ pub fn cluster(identity: &ClusterIdentity, records: Option<&State>, view: &Local
         state,
         outage: outage::outage(&groups, |node| view.is_up(node)),
         attention: Vec::new(),
+        backup: view.backup_status(),
         version: version.unwrap_or_default(),
         answered_by: view.here.clone(),
         can_kill_nodes: identity.has_processes,

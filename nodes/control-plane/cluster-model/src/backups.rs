@@ -50,3 +50,39 @@ pub struct Backups {
     /// Newest first
     pub items: Vec<BackupResponse>,
 }
+
+/// The state of scheduled backups.
+#[derive(Debug, Clone, PartialEq, Serialize, Deserialize, Object)]
+#[oai(rename = "BackupStatus")]
+pub struct BackupStatusResponse {
+    /// The node that makes them
+    pub node: String,
+    /// A folder of that node, or `s3://BUCKET/PREFIX`
+    pub target: String,
+    /// Whether they outlast the loss of that node's machine
+    pub off_site: bool,
+    /// The last good backup: a restore would have everything that was acknowledged until then; absent if there is none
+    #[oai(skip_serializing_if_is_none)]
+    #[serde(skip_serializing_if = "Option::is_none")]
+    pub good_until: Option<Instant>,
+    /// Seconds since then
+    #[oai(skip_serializing_if_is_none)]
+    #[serde(skip_serializing_if = "Option::is_none")]
+    pub age_seconds: Option<u64>,
+    /// The time of the newest full backup
+    #[oai(skip_serializing_if_is_none)]
+    #[serde(skip_serializing_if = "Option::is_none")]
+    pub full_at: Option<Instant>,
+    /// When a backup was last restored and checked in a drill
+    #[oai(skip_serializing_if_is_none)]
+    #[serde(skip_serializing_if = "Option::is_none")]
+    pub drilled_at: Option<Instant>,
+    /// For 30 days after a restore: the point that was restored. Later changes were lost
+    #[oai(skip_serializing_if_is_none)]
+    #[serde(skip_serializing_if = "Option::is_none")]
+    pub lost_from: Option<Instant>,
+    /// The time of that restore
+    #[oai(skip_serializing_if_is_none)]
+    #[serde(skip_serializing_if = "Option::is_none")]
+    pub lost_until: Option<Instant>,
+}

@@ -3,6 +3,7 @@
 use poem_openapi::{Enum, Object};
 use serde::{Deserialize, Serialize};
 
+use crate::backups::BackupStatusResponse;
 use crate::groups::GroupResponse;
 use crate::moves::MoveResponse;
 use crate::nodes::NodeResponse;
@@ -25,6 +26,10 @@ pub struct ClusterResponse {
     pub outage: Option<OutageResponse>,
     /// Conditions that need an operator, one sentence each; empty when there are none
     pub attention: Vec<String>,
+    /// The state of scheduled backups; absent if they are turned off, and until a node has reported it
+    #[oai(skip_serializing_if_is_none)]
+    #[serde(skip_serializing_if = "Option::is_none")]
+    pub backup: Option<BackupStatusResponse>,
     /// Version of the program on the node that answers
     pub version: String,
     /// The node that answers

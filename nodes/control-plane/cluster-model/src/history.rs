@@ -56,4 +56,6 @@ pub struct SampleResponse {
     pub stored_bytes: u64,
     /// Resident memory of the process in bytes
     pub memory_bytes: u64,
+    /// Processor time of the process per second: 1 is one busy core
+    pub cpu_cores: f64,
 }

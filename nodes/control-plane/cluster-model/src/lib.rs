@@ -26,7 +26,7 @@ mod vacuum;
 pub use directory::{MovePhase, NodeState};
 
 pub use audit::AuditResponse;
-pub use backups::{BackupResponse, BackupState, Backups};
+pub use backups::{BackupResponse, BackupState, BackupStatusResponse, Backups};
 pub use check::{CheckResult, LastCheckResponse};
 pub use clock::{ConfirmedClock, ResetGroup};
 pub use cluster::{ClusterResponse, ClusterState, LeaderResponse};

@@ -10,8 +10,6 @@ use crate::nodes::{GroupAtRiskResponse, StepResponse};
 #[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize, Object)]
 #[oai(rename = "ClusterSettings")]
 pub struct SettingsResponse {
-    /// The bank; fixed when the cluster was created
-    pub bank: String,
     /// The replicas of a node that is down for this long are replaced on other nodes, in seconds
     pub replace_after_seconds: u32,
     /// The services, by name
@@ -46,10 +44,6 @@ pub struct Configure {
     #[serde(default)]
     #[oai(default)]
     pub force: bool,
-    /// The bank: cannot change; a different value is refused
-    #[oai(validator(max_length = 64))]
-    #[serde(skip_serializing_if = "Option::is_none")]
-    pub bank: Option<String>,
     /// The replicas of a node that is down for this long are replaced on other nodes, in seconds
     #[oai(validator(minimum(value = "10"), maximum(value = "2678400")))]
     #[serde(skip_serializing_if = "Option::is_none")]
@@ -131,11 +125,7 @@ impl From<&Settings> for SettingsResponse {
             only_on: of.only_on.clone(),
             never_with: of.never_with.clone(),
         });
-        Self {
-            bank: settings.bank.clone(),
-            replace_after_seconds: settings.replace_after_secs,
-            services: services.collect(),
-        }
+        Self { replace_after_seconds: settings.replace_after_secs, services: services.collect() }
     }
 }
 

@@ -100,11 +100,6 @@ fn fixed_settings_cannot_change() {
     };
     assert_eq!(configure(|asked| asked.services.get_mut("s").unwrap().shards = 4), shards(2, 4));
     assert_eq!(configure(|asked| asked.services.clear()), shards(2, 0));
-    let refused = configure(|asked| asked.bank = name("stripe"));
-    let bank = |bank: &str| SettingValue::Name(name(bank));
-    assert_eq!(refused, fixed(Setting::Bank, bank("sandbox"), bank("stripe")));
-    let text = "payments.bank cannot change: it was fixed at sandbox when the cluster was made, not stripe";
-    assert_eq!(refused.unwrap_err().to_string(), text);
     assert_eq!(configure(|_| ()), Ok(Reply::Done(())));
     assert_eq!(configure(|asked| asked.services.get_mut("s").unwrap().replicas = 1), Ok(Reply::Done(())));
     let (plan, _) = started(tell(&bench, Repair));

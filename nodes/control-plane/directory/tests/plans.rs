@@ -97,7 +97,7 @@ fn initial_state(shape: &Shape) -> Option<State> {
             groups.insert(group, record);
         }
     }
-    let settings = Settings { bank: "sandbox".to_owned(), replace_after_secs: 300, services };
+    let settings = Settings { replace_after_secs: 300, services };
     let cluster = Cluster { name: "inn".to_owned(), epoch: 1, settings, created_at: NOW, denied: Vec::new() };
     let mut state =
         State { revision: 0, now: NOW, cluster, nodes: nodes.collect(), groups, moves: Vec::new() };

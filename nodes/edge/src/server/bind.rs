@@ -27,6 +27,8 @@ const UPKEEP_INTERVAL: Duration = Duration::from_secs(5);
 const FORGET_IDLE_EVERY: u32 = 12;
 /// The maximum number of connections to the address for metrics.
 const METRICS_CONNECTIONS_MAX: usize = 32;
+/// The same for the port that redirects.
+const REDIRECT_CONNECTIONS_MAX: usize = 256;
 
 /// Why a server cannot listen.
 #[derive(Debug, thiserror::Error)]
@@ -52,6 +54,7 @@ pub struct BoundServer {
     endpoint: BoxEndpoint<'static, Response>,
     settings: Settings,
     metrics_socket: Option<TcpAcceptor>,
+    redirect: Option<(TcpAcceptor, BoxEndpoint<'static, Response>)>,
     requests: Arc<RequestLimits>,
     metrics: Metrics,
     shutdown_sender: ShutdownSender,
@@ -73,12 +76,34 @@ impl Server {
     #[inline(never)]
     pub fn bind(self, address: &str) -> BoxFuture<'_, Result<BoundServer, BindError>> {
         // Boxed, so that the middleware is compiled here and not in the crate that awaits this.
-        Box::pin(self.bind_unboxed(address))
+        Box::pin(async move {
+            let socket = tokio::net::TcpListener::bind(address).await;
+            self.listen(socket.map_err(|source| BindError::Listen { address: address.to_owned(), source })?)
+                .await
+        })
     }
 
-    async fn bind_unboxed(self, address: &str) -> Result<BoundServer, BindError> {
-        let listen = |source| BindError::Listen { address: address.to_owned(), source };
-        let socket = tokio::net::TcpListener::bind(address).await.map_err(listen)?;
+    /// As [`Server::bind`], on a socket that listens already.
+    ///
+    /// # Errors
+    /// See [`BindError`].
+    #[inline(never)]
+    pub fn listen(
+        self,
+        socket: tokio::net::TcpListener,
+    ) -> BoxFuture<'static, Result<BoundServer, BindError>> {
+        Box::pin(self.listen_unboxed(socket))
+    }
+
+    async fn listen_unboxed(mut self, socket: tokio::net::TcpListener) -> Result<BoundServer, BindError> {
+        let listen = |source| BindError::Listen { address: "the socket".to_owned(), source };
+        let redirect = match self.redirect.take() {
+            Some(redirect) => Some((
+                bind_plain(redirect.address).await?,
+                redirect.endpoint(self.settings.public_url.clone()),
+            )),
+            None => None,
+        };
         let bound = socket.local_addr().map_err(listen)?;
         let settings = self.settings.clone();
         if settings.tls.is_none() && !settings.behind_proxy && !bound.ip().is_loopback() {
@@ -96,7 +121,7 @@ impl Server {
         let certificate = settings.tls.as_ref().map(read).transpose()?;
         let socket = TcpAcceptor::from_tokio(socket).map_err(listen)?;
         let metrics_socket = match settings.metrics_listen {
-            Some(address) => Some(bind_metrics(address).await?),
+            Some(address) => Some(bind_plain(address).await?),
             None => None,
         };
         Ok(BoundServer {
@@ -106,6 +131,7 @@ impl Server {
             endpoint,
             settings,
             metrics_socket,
+            redirect,
             requests,
             metrics,
             shutdown_sender,
@@ -114,7 +140,7 @@ impl Server {
     }
 }
 
-async fn bind_metrics(address: SocketAddr) -> Result<TcpAcceptor, BindError> {
+async fn bind_plain(address: SocketAddr) -> Result<TcpAcceptor, BindError> {
     let listen = |source| BindError::Listen { address: address.to_string(), source };
     let socket = tokio::net::TcpListener::bind(address).await.map_err(listen)?;
     TcpAcceptor::from_tokio(socket).map_err(listen)
@@ -170,6 +196,13 @@ impl BoundServer {
                 };
                 let serving = serving(builtin::metrics_only(self.metrics), limits);
                 tokio::spawn(serving.run(socket, stopping.clone()));
+            }
+            if let Some((socket, endpoint)) = self.redirect {
+                let limits = ConnectionLimits {
+                    connections_max: REDIRECT_CONNECTIONS_MAX,
+                    ..settings.connections.clone()
+                };
+                tokio::spawn(serving(endpoint, limits).run(socket, stopping.clone()));
             }
             let serving = serving(self.endpoint, settings.connections.clone());
             let serve = match settings.tls.clone().zip(self.certificate) {

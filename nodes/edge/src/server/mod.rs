@@ -15,6 +15,7 @@ mod middleware;
 mod negotiation;
 mod oauth_error;
 mod overload;
+mod redirect;
 mod request_limits;
 mod routes;
 mod serve;
@@ -30,6 +31,7 @@ pub use error_response::OwnErrorFormat;
 pub use fast_path::{FastAnswer, FastPath, PlainRequest, set_once};
 pub use headers::policy_with_form_actions;
 pub use in_process::InProcess;
+pub use redirect::Redirect;
 pub use shutdown::ShutdownSignal;
 pub use tls::{CertificateError, Tls};
 
@@ -161,6 +163,7 @@ pub struct Server {
     notice: Notice,
     authorize_metrics: AuthorizeMetrics,
     snapshots: Vec<Snapshot>,
+    redirect: Option<Redirect>,
 }
 
 impl std::fmt::Debug for Server {
@@ -194,6 +197,7 @@ impl Server {
             notice: Arc::new(|| None),
             authorize_metrics: Arc::new(|_| Box::pin(async { false })),
             snapshots: Vec::new(),
+            redirect: None,
         }
     }
 
@@ -290,6 +294,12 @@ impl Server {
         E::Endpoint: 'static,
     {
         Self { pages: Some(pages.map_to_response().boxed()), ..self }
+    }
+
+    /// Also listens on a plain HTTP port that redirects to the public URL.
+    #[must_use]
+    pub fn redirect(self, redirect: Redirect) -> Self {
+        Self { redirect: Some(redirect), ..self }
     }
 
     /// Sets the error page for browsers.

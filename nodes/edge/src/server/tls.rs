@@ -12,9 +12,6 @@ use tokio_rustls::rustls::pki_types::pem::PemObject;
 use tokio_rustls::rustls::pki_types::{CertificateDer, PrivateKeyDer};
 use tokio_rustls::rustls::sign::CertifiedKey;
 
-/// The interval at which the files are checked for changes.
-const RENEWAL_POLL: Duration = Duration::from_secs(5);
-
 /// A certificate and its key, as PEM files. They are reloaded when they change.
 #[derive(Debug, Clone)]
 pub struct Tls {
@@ -47,6 +44,9 @@ pub(super) struct Pair {
 }
 
 impl Tls {
+    /// The interval at which the files are checked for changes.
+    pub const POLL: Duration = Duration::from_secs(1);
+
     /// Checks that the files can be used now. Returns when the certificate expires.
     ///
     /// # Errors
@@ -54,6 +54,14 @@ impl Tls {
     pub fn check(&self) -> Result<jiff::Timestamp, CertificateError> {
         let pair = self.read()?;
         pair.check_dates().map(|()| pair.not_after)
+    }
+
+    /// The first and the last instant at which the certificate is valid.
+    ///
+    /// # Errors
+    /// When the files cannot be read, or do not match.
+    pub fn validity(&self) -> Result<(jiff::Timestamp, jiff::Timestamp), CertificateError> {
+        self.read().map(|pair| (pair.not_before, pair.not_after))
     }
 
     pub(super) fn read(&self) -> Result<Pair, CertificateError> {
@@ -82,7 +90,7 @@ impl Tls {
         let initial = stream::iter([first.config()]);
         let later = stream::unfold((self, first), |(files, in_use)| async move {
             loop {
-                tokio::time::sleep(RENEWAL_POLL).await;
+                tokio::time::sleep(Self::POLL).await;
                 // The health check reports files that cannot be used.
                 if let Some(new) = files.read().ok().filter(|new| *new != in_use && new.check_dates().is_ok())
                 {

@@ -77,7 +77,7 @@ impl Log {
             .map_err(io::Error::other)
     }
 
-    fn entries(&self, from: u64, to: u64) -> io::Result<Vec<LogEntry>> {
+    pub(crate) fn entries(&self, from: u64, to: u64) -> io::Result<Vec<LogEntry>> {
         let (newest, missing_to) = self.recent().range(from, to);
         if from >= missing_to {
             return Ok(newest);
@@ -104,7 +104,7 @@ impl Log {
         Ok(entries)
     }
 
-    fn purged(&self) -> io::Result<Option<LogId>> {
+    pub(crate) fn purged(&self) -> io::Result<Option<LogId>> {
         let purged = self.shared.log.purged(&self.shared.group);
         let purged = purged.map(|(_, mark)| self.decode("the mark of a purge", &mark)).transpose()?;
         Ok(purged.map(|id: format::LogId| id.into()))

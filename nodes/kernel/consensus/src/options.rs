@@ -47,6 +47,8 @@ pub struct Settings {
     /// When the log has more than so many bytes of entries, the state is flushed and the log is purged. Four times as many with
     /// peers.
     pub log_bytes_max: u64,
+    /// Entries stay in the log at least this long after they were applied, or the replica has started, so that backups can ship them.
+    pub keep_for: Duration,
     /// Maximum number of entries per message. [`Settings::message_bytes_max`] applies as well.
     pub message_entries_max: u64,
     /// Maximum length of a message, in bytes. A single longer entry is sent alone.
@@ -63,6 +65,7 @@ impl Default for Settings {
             snapshot_every_entries: 20_000,
             keep_entries: 5_000,
             log_bytes_max: 4 << 20,
+            keep_for: Duration::ZERO,
             message_entries_max: 1_000,
             message_bytes_max: 1 << 20,
             snapshot_timeout_ms: 60_000,

@@ -3,9 +3,9 @@
 //! A peer that needs purged entries receives a snapshot. If the log were purged while the snapshot is transferred,
 //! the peer would need another snapshot as soon as it had installed this one, and so on.
 
-use std::collections::BTreeMap;
+use std::collections::{BTreeMap, VecDeque};
 use std::sync::Arc;
-use std::time::Duration;
+use std::time::{Duration, Instant};
 
 use openraft::async_runtime::WatchReceiver;
 use openraft::{Raft, ServerState};
@@ -28,12 +28,36 @@ const PEERS_FACTOR: u64 = 4;
 pub(crate) struct Keep {
     pub entries: u64,
     pub bytes: u64,
+    pub time: Duration,
+}
+
+/// When entries were applied, to the second.
+#[derive(Default)]
+struct Ages {
+    /// The last applied entry at recent times, the oldest first.
+    recent: VecDeque<(Instant, u64)>,
+    /// The last entry that is old enough to be purged.
+    old: u64,
+}
+
+impl Ages {
+    fn note(&mut self, now: Instant, applied: u64, keep_for: Duration) {
+        if applied > self.recent.back().map_or(self.old, |(_, last)| *last) {
+            self.recent.push_back((now, applied));
+        }
+        while let Some(&(_, index)) =
+            self.recent.front().filter(|(at, _)| now.duration_since(*at) >= keep_for)
+        {
+            self.old = index;
+            self.recent.pop_front();
+        }
+    }
 }
 
 /// Purges the log periodically until the replica has stopped.
 pub(crate) async fn purge_periodically(raft: Raft<Types, Applier>, shared: Arc<Shared>, keep: Keep) {
     let mut metrics = raft.metrics();
-    let mut is_quiet = false;
+    let (mut is_quiet, mut ages) = (false, Ages::default());
     loop {
         // There is nothing to purge until the log or the state has changed.
         if is_quiet && metrics.changed().await.is_err() {
@@ -47,19 +71,24 @@ pub(crate) async fn purge_periodically(raft: Raft<Types, Applier>, shared: Arc<S
             let matched: BTreeMap<u64, u64> =
                 matched.map(|(id, log_id)| (*id, log_id.map_or(0, |log_id| log_id.index))).collect();
             let index = |log_id: Option<crate::types::LogId>| log_id.map(|log_id| log_id.index);
+            ages.note(
+                Instant::now(),
+                index(metrics.last_applied.max(metrics.snapshot)).unwrap_or_default(),
+                keep.time,
+            );
             let has_peers = metrics.membership_config.nodes().count() > 1;
             (index(metrics.snapshot), index(metrics.purged), matched, has_peers)
         };
-        is_quiet = !has_peers || shared.hibernation.is_hibernating();
+        is_quiet = ages.recent.is_empty() && (!has_peers || shared.hibernation.is_hibernating());
         let bytes = if has_peers { keep.bytes * PEERS_FACTOR } else { keep.bytes };
-        let beyond = shared.log.last_beyond(&shared.group, bytes);
+        let beyond = shared.log.last_beyond(&shared.group, bytes).map(|beyond| beyond.min(ages.old));
         // Only entries in a snapshot can be purged: in the next round, when there is one.
         if beyond > snapshot && raft.trigger().snapshot().await.is_err() {
             return;
         }
         let Some(snapshot) = snapshot else { continue };
         let newest = if has_peers { snapshot.saturating_sub(keep.entries) } else { snapshot };
-        let upto = newest.max(beyond.unwrap_or_default().min(snapshot));
+        let upto = newest.max(beyond.unwrap_or_default().min(snapshot)).min(ages.old);
         let Some(upto) = purge_index(snapshot, upto, &matched, &shared.outgoing.indexes()) else { continue };
         if purged.is_none_or(|purged| purged < upto) && raft.trigger().purge_log(upto).await.is_err() {
             return;
@@ -92,6 +121,16 @@ mod tests {
     use super::*;
 
     type Case<'a> = (u64, &'a [(u64, u64)], &'a [(u64, u64)], Option<u64>);
+
+    #[test]
+    fn entries_are_old_enough_some_time_after_they_were_applied() {
+        let (start, mut ages) = (Instant::now(), Ages::default());
+        for (secs, applied, old) in [(0, 10, 0), (5, 20, 0), (60, 20, 10), (64, 30, 10), (200, 30, 30)] {
+            ages.note(start + Duration::from_secs(secs), applied, Duration::from_secs(60));
+            assert_eq!(ages.old, old, "after {secs} s");
+        }
+        assert!(ages.recent.is_empty());
+    }
 
     #[test]
     fn entries_that_a_peer_needs_are_not_purged() {

@@ -41,6 +41,9 @@ pub(crate) struct Inner {
     /// Kept, because each read needs it, and subscribing writes memory that all processors share.
     pub server: WatchReceiverOf<Types, RaftServerMetrics<Types>>,
     pub shared: Arc<Shared>,
+    pub log: crate::log::Log,
+    /// See [`crate::Settings::keep_for`].
+    pub keep_for: Duration,
     pub role: watch::Receiver<Role>,
     pub rpc: RpcHandler,
     /// Reads that wait for [`crate::read_index::confirm_reads`].

@@ -101,6 +101,7 @@ impl Replica {
         let applied = verify_identity(&group, id, &log, &state).await?;
         let shared = Arc::new(Shared::new(Arc::clone(&group), Arc::clone(&log), state, applied.as_ref()));
         let storage = Log::new(Arc::clone(&shared), settings.message_bytes_max);
+        let log = storage.clone();
         let applier = Applier::open(Arc::clone(&shared), Arc::clone(&machine))?;
         // Also after a recovery, which writes a vote.
         let vote_pause = match shared.log.vote(&shared.group) {
@@ -134,7 +135,8 @@ impl Replica {
                 let _ = raft.shutdown().await;
             })
         };
-        let keep = Keep { entries: settings.keep_entries, bytes: settings.log_bytes_max };
+        let keep =
+            Keep { entries: settings.keep_entries, bytes: settings.log_bytes_max, time: settings.keep_for };
         let purge_task = tokio::spawn(purge_periodically(raft.clone(), Arc::clone(&shared), keep));
         let last_contact = Arc::new(LastContact::default());
         let elections_from = vote_pause.elections_from(settings.heartbeat());
@@ -160,6 +162,8 @@ impl Replica {
         tokio::spawn(confirm_reads(raft.clone(), Arc::clone(&shared), waiting));
         Ok(Self::new(Inner {
             id,
+            log,
+            keep_for: settings.keep_for,
             server: raft.server_metrics(),
             raft,
             shared,

@@ -19,7 +19,10 @@ impl Replica {
     /// If the replica has stopped, or these entries are not applied in time. Safe to retry.
     pub async fn purge_whole_log(&self) -> Result<(), Fault> {
         // Not only the applied ones: the log frees whole batches.
-        let (last, begun) = (self.status().last_log, Instant::now());
+        let last = self.status().last_log;
+        // Long enough for a backup to ship them, unless it fails.
+        tokio::time::sleep(self.inner.keep_for / 3).await;
+        let begun = Instant::now();
         let trigger = self.inner.raft.trigger();
         loop {
             let status = self.status();

@@ -4,6 +4,7 @@
 
 use std::collections::BTreeMap;
 
+use protocol::Timestamp;
 use serde::{Deserialize, Serialize};
 
 /// A health check. Sent: variants are only appended.
@@ -23,6 +24,8 @@ pub enum HealthCheck {
     NodeCertificate,
     /// This instance of the store is the one that acts on the bank and sends mail.
     Instance,
+    /// Backups are written, can be read back, and have passed their last drill.
+    Backup,
 }
 
 /// The failing checks of a node, each with its cause and remedy in one sentence.
@@ -30,7 +33,7 @@ pub type FailingChecks = BTreeMap<HealthCheck, String>;
 
 impl HealthCheck {
     /// All checks.
-    pub const ALL: [Self; 7] = [
+    pub const ALL: [Self; 8] = [
         Self::Disk,
         Self::Replication,
         Self::Bank,
@@ -38,6 +41,7 @@ impl HealthCheck {
         Self::Certificate,
         Self::NodeCertificate,
         Self::Instance,
+        Self::Backup,
     ];
 
     /// The name in metrics and in the log.
@@ -50,8 +54,28 @@ impl HealthCheck {
             Self::Certificate => "certificate",
             Self::NodeCertificate => "node_certificate",
             Self::Instance => "instance",
+            Self::Backup => "backup",
         }
     }
+}
+
+/// The state of scheduled backups, which the node that makes them announces.
+#[derive(Debug, Clone, PartialEq, Eq, Default, Serialize, Deserialize)]
+pub struct BackupReport {
+    /// When it was reported.
+    pub at: Timestamp,
+    /// A folder, or `s3://BUCKET/PREFIX`.
+    pub target: String,
+    /// Whether the target outlasts this machine.
+    pub is_off_site: bool,
+    /// A restore would have everything that was acknowledged until then.
+    pub good_until: Option<Timestamp>,
+    /// The time of the newest full backup.
+    pub full_at: Option<Timestamp>,
+    /// When the last drill passed.
+    pub drilled_at: Option<Timestamp>,
+    /// From the point of the last restore until the restore: changes of this period are lost.
+    pub lost: Option<(Timestamp, Timestamp)>,
 }
 
 /// The remedy for damaged data of which no other machine has a copy.

@@ -53,9 +53,10 @@ pub use checks::{
 };
 pub use clock_report::{clock_problem, duration, group_clock_problem};
 pub use cluster::view::{ClusterView, GroupLocation, NodeInfo, NodeStatus, ObservedNode, unconnected};
-pub use cluster_snapshot::{ClusterSnapshot, SnapshotError};
+pub use cluster_snapshot::{ClusterSnapshot, Cut, LogPart, SnapshotError};
+pub use consensus::LogPosition;
 pub use group::{RaftRole, ReplicaStatus, StartMode};
-pub use health::{FailingChecks, HealthCheck, RESTORE_ADVICE};
+pub use health::{BackupReport, FailingChecks, HealthCheck, RESTORE_ADVICE};
 pub use limits::Limits;
 pub use node::{
     HostError, Launcher, Node, NodeOptions, NodeVacuums, ReplicaVacuum, active_groups, give_up_log,

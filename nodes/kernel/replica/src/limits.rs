@@ -39,6 +39,8 @@ pub struct Limits {
     pub log_cut_every_entries: u64,
     /// In a cluster: entries that remain after truncation. A replica that lacks more gets a snapshot.
     pub log_kept_entries: u64,
+    /// How long entries stay in the log for backups.
+    pub log_kept_for: Duration,
     /// How often a group is checked by itself.
     pub check_every: Duration,
     /// A replica or a write that makes no progress for this long fails a health check.
@@ -66,6 +68,7 @@ impl Default for Limits {
             unload_after: Duration::from_secs(5 * 60),
             log_cut_every_entries: 20_000,
             log_kept_entries: 5_000,
+            log_kept_for: Duration::ZERO,
             check_every: Duration::from_secs(24 * 60 * 60),
             stall_max: Duration::from_secs(20),
             heartbeat: Duration::from_millis(consensus::Settings::default().heartbeat_ms),

@@ -108,6 +108,11 @@ impl MailFile {
         Ok(address.trim().trim_end_matches('>').to_owned())
     }
 
+    /// The whole mail. `None` if the file is gone or is no mail.
+    pub fn read(&self) -> Option<crate::Received> {
+        crate::Received::parse(&fs::read(&self.path).ok()?)
+    }
+
     /// Deletes the file, unless it is gone.
     ///
     /// # Errors

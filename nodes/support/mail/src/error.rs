@@ -35,6 +35,9 @@ pub enum SettingsError {
     /// The password would be sent unencrypted.
     #[error("mail: a password requires encryption = \"starttls\" or \"tls\", unless the host is local")]
     PasswordInTheClear,
+    /// The key for signatures is invalid.
+    #[error("mail: dkim_key is not a private RSA key in PEM: {0}")]
+    Dkim(String),
     /// The directory cannot be created.
     #[error("mail: the directory cannot be created: {0}")]
     Directory(String),

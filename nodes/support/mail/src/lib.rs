@@ -14,18 +14,22 @@
 mod address;
 mod connection;
 mod directory;
+mod dkim;
 mod error;
 mod health;
 mod id;
 mod mailer;
 mod message;
+mod received;
 mod settings;
 mod smtp;
 
 pub use address::{Address, AddressError};
 pub use directory::{MailFile, files_in};
+pub use dkim::Dkim;
 pub use error::{SendError, SettingsError};
 pub use id::message_id;
 pub use mailer::Mailer;
 pub use message::{Attachment, Message};
+pub use received::Received;
 pub use settings::{Encryption, Settings, Smtp};

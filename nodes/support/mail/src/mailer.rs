@@ -4,6 +4,7 @@ use std::sync::{Arc, Mutex, MutexGuard, PoisonError};
 use std::time::Instant;
 
 use crate::directory::Directory;
+use crate::dkim::Dkim;
 use crate::error::{SendError, SettingsError};
 use crate::health::Health;
 use crate::message::Message;
@@ -16,6 +17,7 @@ use futures::future::BoxFuture;
 pub struct Mailer {
     backend: Arc<Backend>,
     health: Arc<Mutex<Health>>,
+    dkim: Option<Arc<Dkim>>,
 }
 
 enum Backend {
@@ -46,7 +48,40 @@ impl Mailer {
                 Backend::Directory(Arc::new(directory))
             }
         };
-        Ok(Self { backend: Arc::new(backend), health: Arc::default() })
+        Ok(Self { backend: Arc::new(backend), health: Arc::default(), dkim: None })
+    }
+
+    /// Signs every mail.
+    #[must_use]
+    pub fn signing(self, dkim: Dkim) -> Self {
+        Self { dkim: Some(Arc::new(dkim)), ..self }
+    }
+
+    /// Signs in at the server, and sends a mail if one is given, for an operator who has just entered the settings.
+    ///
+    /// # Errors
+    /// The server's own words, which may contain addresses.
+    #[inline(never)]
+    pub fn try_out<'a>(&'a self, message: Option<&'a Message>) -> BoxFuture<'a, Result<(), String>> {
+        Box::pin(async move {
+            let built = message
+                .map(|message| self.build(message))
+                .transpose()
+                .map_err(|error| error.reason().to_owned())?;
+            match (&*self.backend, message) {
+                (Backend::Smtp(transport), _) => transport.try_out(built.as_ref()).await,
+                (Backend::Directory(_), Some(message)) => {
+                    self.attempt(message).await.map_err(|error| error.reason().to_owned())
+                }
+                (Backend::Directory(_), None) => Ok(()),
+            }
+        })
+    }
+
+    fn build(&self, message: &Message) -> Result<lettre::Message, SendError> {
+        let mut built = message.build()?;
+        self.dkim.iter().for_each(|dkim| dkim.sign(&mut built));
+        Ok(built)
     }
 
     /// Sends one mail. Safe to retry: the Message-ID stays the same, and a file is overwritten.
@@ -94,7 +129,7 @@ impl Mailer {
     }
 
     async fn attempt(&self, message: &Message) -> Result<(), SendError> {
-        let built = message.build()?;
+        let built = self.build(message)?;
         match &*self.backend {
             Backend::Smtp(transport) => transport.send(&built).await?,
             Backend::Directory(directory) => {

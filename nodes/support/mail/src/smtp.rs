@@ -47,6 +47,20 @@ impl Transport {
         Ok(())
     }
 
+    /// See [`crate::Mailer::try_out`].
+    pub async fn try_out(&self, message: Option<&Message>) -> Result<(), String> {
+        let connection = match message {
+            Some(message) => self.deliver(message).await,
+            None => Connection::open(&self.server).await,
+        };
+        let words = |failure| match failure {
+            Failure::Timeout => TIMED_OUT.to_owned(),
+            Failure::Closed(error) | Failure::Other(error) => error.to_string(),
+        };
+        connection.map_err(words)?.close().await;
+        Ok(())
+    }
+
     /// Returns the connection over which the mail was sent.
     async fn deliver(&self, message: &Message) -> Result<Connection, Failure> {
         let (envelope, content) = (message.envelope(), message.formatted());

@@ -933,6 +933,17 @@ pub struct EventPrice {
 
 /// Query parameters.
 #[derive(Debug, Clone, Default, PartialEq, Serialize, Deserialize)]
+pub struct ExportInvoicesParams {
+    /// The maximum number of items of the page.
+    #[serde(rename = "limit", skip_serializing_if = "Option::is_none")]
+    pub limit: Option<i32>,
+    /// The `next_cursor` of the previous page. Valid for the same filters and order only.
+    #[serde(rename = "cursor", skip_serializing_if = "Option::is_none")]
+    pub cursor: Option<String>,
+}
+
+/// Query parameters.
+#[derive(Debug, Clone, Default, PartialEq, Serialize, Deserialize)]
 pub struct ExportReservationsParams {
     /// The maximum number of items of the page.
     #[serde(rename = "limit", skip_serializing_if = "Option::is_none")]
@@ -2091,6 +2102,36 @@ pub struct InvoicePage {
     /// The cursor of the next page; null after the last page.
     #[serde(rename = "next_cursor")]
     pub next_cursor: Option<String>,
+}
+
+/// An invoice or a credit note in an export.
+#[derive(Debug, Clone, Default, PartialEq, Serialize, Deserialize)]
+pub struct InvoiceRecord {
+    /// Its number.
+    #[serde(rename = "number")]
+    pub number: String,
+    /// The bytes from which its hash, PDF and XML are made, in Base64.
+    #[serde(rename = "original")]
+    pub original: String,
+}
+
+/// One page of a list.
+#[derive(Debug, Clone, Default, PartialEq, Serialize, Deserialize)]
+pub struct InvoiceRecordPage {
+    /// The items of this page.
+    #[serde(rename = "items")]
+    pub items: Vec<models::InvoiceRecord>,
+    /// The cursor of the next page; null after the last page.
+    #[serde(rename = "next_cursor")]
+    pub next_cursor: Option<String>,
+}
+
+/// Invoices and credit notes of an export.
+#[derive(Debug, Clone, Default, PartialEq, Serialize, Deserialize)]
+pub struct InvoiceRecords {
+    /// The oldest first. They are imported all or none.
+    #[serde(rename = "items")]
+    pub items: Vec<models::InvoiceRecord>,
 }
 
 /// The VAT at one rate.
@@ -3947,7 +3988,7 @@ pub struct RatePlan {
     pub payment: models::PaymentRule,
 }
 
-/// A charge in an export. An extra is an `item`, like an incidental.
+/// A charge in an export.
 #[derive(Debug, Clone, Default, PartialEq, Serialize, Deserialize)]
 pub struct RecordCharge {
     /// With its taxes.
@@ -3956,7 +3997,7 @@ pub struct RecordCharge {
     /// The business date.
     #[serde(rename = "date")]
     pub date: String,
-    /// The name of an item; otherwise a text in English.
+    /// The name of an item or an extra; otherwise a text in English.
     #[serde(rename = "description")]
     pub description: String,
     /// Its subject.
@@ -3974,12 +4015,33 @@ crate::values::open_enum! {
     /// The subject of a charge in an export.
     RecordChargeKind {
         Item = "item",
+        Extra = "extra",
         Discount = "discount",
         ChangeFee = "change_fee",
         CancellationFee = "cancellation_fee",
         NoShowFee = "no_show_fee",
         EarlyDepartureFee = "early_departure_fee",
     }
+}
+
+/// A booked extra in an export.
+#[derive(Debug, Clone, Default, PartialEq, Serialize, Deserialize)]
+pub struct RecordExtra {
+    /// The price of one item and charge, as it was booked.
+    #[serde(rename = "amount")]
+    pub amount: i64,
+    /// The number of daily charges.
+    #[serde(rename = "charges")]
+    pub charges: i32,
+    /// The date of the first charge.
+    #[serde(rename = "from")]
+    pub from: String,
+    /// Its name on the price list.
+    #[serde(rename = "name")]
+    pub name: String,
+    /// The number of items or persons.
+    #[serde(rename = "quantity")]
+    pub quantity: i32,
 }
 
 /// The guest of a reservation in an export.
@@ -4059,6 +4121,26 @@ pub struct RecordPayment {
     pub method: String,
 }
 
+/// A review in an export. After an import it waits for an operator's decision.
+#[derive(Debug, Clone, Default, PartialEq, Serialize, Deserialize)]
+pub struct RecordReview {
+    /// The name under which it is published.
+    #[serde(rename = "author")]
+    pub author: String,
+    /// From 1 to 10.
+    #[serde(rename = "rating")]
+    pub rating: i32,
+    /// Empty if the guest only rated the stay.
+    #[serde(rename = "text")]
+    pub text: String,
+    /// Empty if there is none.
+    #[serde(rename = "title")]
+    pub title: String,
+    /// When it was written.
+    #[serde(rename = "written_at")]
+    pub written_at: String,
+}
+
 /// One room of a reservation in an export.
 #[derive(Debug, Clone, Default, PartialEq, Serialize, Deserialize)]
 pub struct RecordStay {
@@ -4080,6 +4162,9 @@ pub struct RecordStay {
     /// The price of each night, without the taxes that are added.
     #[serde(rename = "night_prices")]
     pub night_prices: Vec<i64>,
+    /// The name of the room type of each night, if any night is in another than the booked one.
+    #[serde(rename = "night_room_types", skip_serializing_if = "Option::is_none")]
+    pub night_room_types: Option<Vec<String>>,
     /// The number of its room on each night, if it has changed rooms.
     #[serde(rename = "night_rooms", skip_serializing_if = "Option::is_none")]
     pub night_rooms: Option<Vec<String>>,
@@ -4089,7 +4174,7 @@ pub struct RecordStay {
     /// The number of the room of its last night.
     #[serde(rename = "room", skip_serializing_if = "Option::is_none")]
     pub room: Option<String>,
-    /// The name of the room type of its last night.
+    /// The name of the room type that is booked.
     #[serde(rename = "room_type")]
     pub room_type: String,
     /// The price of all nights, with all taxes other than those that are paid at the hotel.
@@ -4697,16 +4782,22 @@ pub struct ReservationRecord {
     /// When it was made.
     #[serde(rename = "created_at")]
     pub created_at: String,
+    /// The extras that were booked with the stay. Their charges are among `charges`.
+    #[serde(rename = "extras", skip_serializing_if = "Option::is_none")]
+    pub extras: Option<Vec<models::RecordExtra>>,
     /// The guest of a reservation in an export.
     #[serde(rename = "guest")]
     pub guest: models::RecordGuest,
+    /// `rsv_…`. An import keeps it, and with it the booking number.
+    #[serde(rename = "id", skip_serializing_if = "Option::is_none")]
+    pub id: Option<String>,
     /// Its valid invoices, whose charges an import does not let staff invoice again.
     #[serde(rename = "invoices", skip_serializing_if = "Option::is_none")]
     pub invoices: Option<Vec<models::RecordInvoice>>,
     /// The notes of staff.
     #[serde(rename = "notes")]
     pub notes: Vec<models::RecordNote>,
-    /// Payments and refunds. An import records their sum as paid elsewhere.
+    /// Payments and refunds. They cannot be refunded after an import, because the bank's records stay behind.
     #[serde(rename = "payments")]
     pub payments: Vec<models::RecordPayment>,
     /// The booking number, or the id in the system that it came from. A second import skips the references that it
@@ -4719,6 +4810,9 @@ pub struct ReservationRecord {
     /// Special requests of the guest.
     #[serde(rename = "requests", skip_serializing_if = "Option::is_none")]
     pub requests: Option<String>,
+    /// The guest's review, unless it was rejected.
+    #[serde(rename = "review", skip_serializing_if = "Option::is_none")]
+    pub review: Option<models::RecordReview>,
     /// Present if `source` is a portal, which can go on to change it.
     #[serde(rename = "revision", skip_serializing_if = "Option::is_none")]
     pub revision: Option<i64>,

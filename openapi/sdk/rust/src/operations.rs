@@ -741,6 +741,44 @@ impl Properties<'_> {
         )
     }
 
+    /// Export invoices.
+    ///
+    /// With their credit notes, the newest first, in the form that an import takes over unchanged.
+    ///
+    /// Scope: `hotel:manage`.
+    pub fn export_invoices(
+        &self,
+        property_id: &str,
+        params: &models::ExportInvoicesParams,
+    ) -> Request<models::InvoiceRecordPage> {
+        Request::new(
+            self.0,
+            Method::GET,
+            "/v1/properties/{property_id}/export/invoices",
+            &[property_id],
+            json,
+        )
+        .query(params)
+    }
+
+    /// Returns the items of all pages. Pages are read when they are needed.
+    pub fn export_invoices_all(
+        &self,
+        property_id: &str,
+        params: &models::ExportInvoicesParams,
+    ) -> Pages<models::InvoiceRecord> {
+        Pages::new(
+            Request::new(
+                self.0,
+                Method::GET,
+                "/v1/properties/{property_id}/export/invoices",
+                &[property_id],
+                json,
+            )
+            .query(params),
+        )
+    }
+
     /// Export reservations.
     ///
     /// All that were confirmed, by check-in date, with their guests, charges, payments and notes.
@@ -970,6 +1008,23 @@ impl Properties<'_> {
     /// Scope: `hotel:manage`.
     pub fn import_all(&self, body: &Vec<models::PropertyCreate>) -> Request<models::ImportResults> {
         Request::new(self.0, Method::POST, "/v1/properties/import", &[], json).body(body)
+    }
+
+    /// Import the invoices of an export.
+    ///
+    /// For managers, after the reservations. Each must be unchanged, and follow the property's last one. Repeating it
+    /// changes nothing.
+    ///
+    /// Scope: `hotel:manage`.
+    pub fn import_invoice_records(&self, property_id: &str, body: &InvoiceRecords) -> Request<()> {
+        Request::new(
+            self.0,
+            Method::POST,
+            "/v1/properties/{property_id}/export/invoices",
+            &[property_id],
+            nothing,
+        )
+        .body(body)
     }
 
     /// Import the reservations of an export.

@@ -21,7 +21,7 @@ pub struct Place<'a> {
 
 /// All errors in the files that `settings` name. `text` is the settings file, for the lines.
 pub fn check(settings: &Settings, text: &str, place: Place<'_>) -> Vec<Finding> {
-    let mut findings = Findings { text, found: Vec::new() };
+    let mut findings = Findings::new(text);
     for (table, key, path, label) in [
         ("http", "certificate", &settings.http.certificate, "CERTIFICATE"),
         ("http", "certificate_key", &settings.http.certificate_key, "PRIVATE KEY"),

@@ -2,7 +2,7 @@
 
 use super::Findings;
 use crate::mail;
-use crate::settings::{Bank, Duration, Encryption, MailTransport, SHARDS_MAX, Settings};
+use crate::settings::{Bank, Duration, Encryption, SHARDS_MAX, Settings};
 
 const BRAND_CHARS_MAX: usize = 120;
 const DAY_SECS: u32 = 24 * 60 * 60;
@@ -15,12 +15,13 @@ const HORIZON_DAYS_MAX: u32 = 1100;
 const STRIPE_HOST: &str = "api.stripe.com";
 
 pub(super) const NOT_ON_LOOPBACK: &str =
-    "is not on loopback: set `certificate` and `certificate_key`, or `behind_proxy`";
+    "is not on loopback: set `domain`, or `certificate` and `certificate_key`, or `behind_proxy`";
 
 pub(super) fn check(settings: &Settings, findings: &mut Findings<'_>) {
     check_http(settings, findings);
     check_mail(settings, findings);
     check_payments(settings, findings);
+    check_backups(settings, findings);
     check_reservations(settings, findings);
     check_limits(settings, findings);
     check_traces(settings, findings);
@@ -52,18 +53,19 @@ pub(super) fn check_shared_bank(settings: &Settings, findings: &mut Findings<'_>
         return;
     }
     match settings.payments.bank {
-        None => findings.add("payments", "bank", "is not set: a node needs sandbox or stripe"),
-        Some(Bank::Sandbox) if settings.payments.base_url.is_none() => {
+        Some(Bank::Sandbox)
+            if settings.payments.base_url.is_none() && settings.payments.shared_sandbox.is_none() =>
+        {
             let message = "is sandbox, which the nodes share: start it with `auberge bank`, and copy the settings that it \
                          prints (`base_url` and its secrets)";
             findings.add("payments", "bank", message);
         }
-        Some(Bank::Sandbox | Bank::Stripe) => {}
+        Some(Bank::Sandbox | Bank::Stripe | Bank::None) | None => {}
     }
 }
 
 pub(super) fn is_plain_http(settings: &Settings) -> bool {
-    settings.http.certificate.is_none() && !settings.http.behind_proxy
+    settings.http.scheme() == "http" && !settings.http.behind_proxy
 }
 
 fn check_http(settings: &Settings, findings: &mut Findings<'_>) {
@@ -91,6 +93,19 @@ fn check_http(settings: &Settings, findings: &mut Findings<'_>) {
     if http.certificate.is_some() != http.certificate_key.is_some() {
         let set = if http.certificate.is_some() { "certificate" } else { "certificate_key" };
         findings.add("http", set, "is set alone: `certificate` and `certificate_key` must both be set");
+    }
+    if let Some(Err(why)) = http.domain.as_deref().map(crate::settings::check_domain) {
+        findings.add("http", "domain", why);
+    }
+    if http.domain.is_some() && (http.certificate.is_some() || http.behind_proxy) {
+        findings.add(
+            "http",
+            "domain",
+            "gets its own certificates: with `certificate` or `behind_proxy`, set `public_url` instead",
+        );
+    }
+    if !settings.acme.directory.starts_with("https://") {
+        findings.add("acme", "directory", "must begin with https://");
     }
     if is_plain_http(settings) && !http.address.ip().is_loopback() {
         findings.add("http", "address", NOT_ON_LOOPBACK);
@@ -145,7 +160,7 @@ fn check_map(settings: &Settings, findings: &mut Findings<'_>) {
 
 fn check_mail(settings: &Settings, findings: &mut Findings<'_>) {
     let mail = &settings.mail;
-    if mail.transport == MailTransport::Smtp && mail.host.is_none() {
+    if !mail.is_in_files() && mail.host.is_none() {
         findings.add("mail", "transport", "is smtp: set the server with `host`");
     }
     if mail::address(&mail.from).is_err() {
@@ -155,6 +170,16 @@ fn check_mail(settings: &Settings, findings: &mut Findings<'_>) {
     }
     if mail.host.as_deref().is_some_and(|host| host.is_empty() || host.contains(['/', ' ', '@'])) {
         findings.add("mail", "host", "must be a host name or an IP address; the port has its own setting");
+    }
+    if crate::settings::check_domain(&mail.dkim_selector).is_err() {
+        findings.add("mail", "dkim_selector", "must consist of a-z, 0-9 and -");
+    }
+    if mail::address(&mail.from).is_ok() && mail::dkim(settings).is_err() {
+        findings.add(
+            "mail",
+            "dkim_key",
+            "is not a private RSA key in PEM: make one with `auberge keys dkim`",
+        );
     }
     if mail.port == Some(0) {
         findings.add("mail", "port", "must be 1 to 65535");
@@ -182,11 +207,14 @@ fn check_payments(settings: &Settings, findings: &mut Findings<'_>) {
             "must be 1s to 1h: reconciliation finds charges without a booking",
         );
     }
+    if payments.replaces.as_deref().is_some_and(|bank| !["none", "sandbox", "test"].contains(&bank)) {
+        findings.add("payments", "replaces", "must be none, sandbox or test: a live bank is never replaced");
+    }
     let name = match payments.bank {
         Some(Bank::Stripe) => "stripe",
         // A single server has its own sandbox; nodes share the one at `base_url`.
         Some(Bank::Sandbox) if payments.base_url.is_some() => "sandbox",
-        Some(Bank::Sandbox) | None => return,
+        Some(Bank::Sandbox | Bank::None) | None => return,
     };
     for (key, value) in [
         ("base_url", &payments.base_url),
@@ -268,6 +296,34 @@ fn mode(key: &str) -> Option<&'static str> {
 
 fn is_loopback(host: &str) -> bool {
     host == "localhost" || host.parse::<std::net::IpAddr>().is_ok_and(|address| address.is_loopback())
+}
+
+fn check_backups(settings: &Settings, findings: &mut Findings<'_>) {
+    let backups = &settings.backups;
+    let is_bucket = |target: &str| {
+        target.strip_prefix("s3://").is_some_and(|rest| rest.starts_with(char::is_alphanumeric))
+    };
+    if backups.target.as_deref().is_some_and(|target| !is_bucket(target) && !target.starts_with('/')) {
+        findings.add("backups", "target", "must be s3://BUCKET/PREFIX, or the absolute path of a folder");
+    }
+    if let Some(Err(why)) = backups.endpoint.as_deref().map(check_url) {
+        findings.add("backups", "endpoint", why);
+    }
+    if backups.access_key_id.is_some() != backups.secret_access_key.is_some() {
+        findings.add("backups", "access_key_id", "and the secret access key must both be set");
+    }
+    for (key, every, secs_max, range) in [
+        ("ship_every", backups.ship_every, 600, "must be 1s to 10m"),
+        ("full_every", backups.full_every, 7 * DAY_SECS, "must be 1s to 168h"),
+        ("drill_every", backups.drill_every, 31 * DAY_SECS, "must be 1s to 744h"),
+    ] {
+        if !is_within(every, 1, secs_max) {
+            findings.add("backups", key, range);
+        }
+    }
+    if !(1..=3650).contains(&backups.keep_days) {
+        findings.add("backups", "keep_days", "must be 1 to 3650");
+    }
 }
 
 fn check_reservations(settings: &Settings, findings: &mut Findings<'_>) {

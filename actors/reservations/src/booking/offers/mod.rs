@@ -14,7 +14,7 @@ use protocol::Principal;
 use self::sale::{Own, Sale, Shop};
 use crate::folio::split;
 use crate::inventory::booking_window::BookingWindow;
-use crate::state::SETTINGS;
+use crate::state::{BANK, SETTINGS};
 use crate::{clock, zone};
 
 pub(crate) fn get_offers(
@@ -50,6 +50,7 @@ pub(crate) fn get_offers(
         today,
         window,
         promo_code: request.promo_code.as_deref(),
+        has_bank: view.get(&BANK, &0) != Some(contracts::payments::BankMode::None),
         is_overridden: request.overrides_restrictions
             && found.is_none()
             && staff_may(caller, hotel.id, HotelTask::Bookings),

@@ -3,8 +3,8 @@
 use std::borrow::Cow;
 
 use contracts::reservations::{
-    CancelledBy, InvalidField, Night, OFFER_SECS, Offer, Quote, ROOMS_MAX, Refusal, Reservation, RoomGroup,
-    continued_stays,
+    CancelledBy, InvalidField, Night, OFFER_SECS, Offer, PaymentSchedule, Quote, ROOMS_MAX, Refusal,
+    Reservation, RoomGroup, continued_stays,
 };
 use domain::party::distribute;
 use domain::tourist_tax::{Occupancy, TaxDue, due};
@@ -35,6 +35,8 @@ pub(super) struct Shop<'a> {
     pub promo_code: Option<&'a str>,
     /// Whether restrictions and closed nights do not apply.
     pub is_overridden: bool,
+    /// Without a bank, every rate plan is paid at the hotel.
+    pub has_bank: bool,
 }
 
 /// The rooms of a reservation that change.
@@ -210,7 +212,11 @@ impl<'a> Sale<'a> {
             extras: Vec::new(),
             promo_code: self.promo_code.clone().filter(|_| has_code),
             savings: priced.savings,
-            payment: self.check_in.payment(plan.payment, now),
+            payment: if self.shop.has_bank {
+                self.check_in.payment(plan.payment, now)
+            } else {
+                PaymentSchedule::AT_HOTEL
+            },
             combined: Vec::new(),
             group: 0,
             is_kept: false,

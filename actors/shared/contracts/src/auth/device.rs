@@ -80,7 +80,8 @@ impl VariantOf<Reply> for DevicePollReply {
             | Reply::Client(_)
             | Reply::Reused(_)
             | Reply::DeviceStarted(_)
-            | Reply::Counted(_) => None,
+            | Reply::Counted(_)
+            | Reply::Stored(_) => None,
         }
     }
 }

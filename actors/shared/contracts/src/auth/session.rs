@@ -51,7 +51,8 @@ impl VariantOf<Reply> for TokenExchangeReply {
             | Reply::Client(_)
             | Reply::DeviceStarted(_)
             | Reply::Pending(_)
-            | Reply::Counted(_) => None,
+            | Reply::Counted(_)
+            | Reply::Stored(_) => None,
         }
     }
 }

@@ -62,6 +62,8 @@ kinds! {
     PersonalDataExported = "personal_data.exported",
     PersonalDataErased = "personal_data.erased",
     RefundCreated = "refund.created",
+    SettingsChanged = "settings.changed",
+    RecoveryFileDownloaded = "recovery_file.downloaded",
 }
 
 /// The role in an entry about a role or an invitation.

@@ -7,7 +7,7 @@ use serde::{Deserialize, Serialize};
 use super::{FoundRefund, RefundStatus};
 use crate::scope;
 
-/// The kind of bank that a store's payments are with. A store never changes it.
+/// The kind of bank that a store's payments are with. It never changes once it is [`Self::Live`].
 #[derive(Debug, Clone, Copy, PartialEq, Eq, Serialize, Deserialize)]
 pub enum BankMode {
     /// The sandbox bank: no money moves.
@@ -16,6 +16,8 @@ pub enum BankMode {
     Test,
     /// Real money.
     Live,
+    /// No bank: guests pay at the hotel, with real money.
+    None,
 }
 
 impl BankMode {
@@ -23,12 +25,31 @@ impl BankMode {
     pub const fn is_test(self) -> bool {
         match self {
             Self::Sandbox | Self::Test => true,
-            Self::Live => false,
+            Self::Live | Self::None => false,
+        }
+    }
+
+    /// The name in settings.
+    pub const fn as_str(self) -> &'static str {
+        match self {
+            Self::Sandbox => "sandbox",
+            Self::Test => "test",
+            Self::Live => "live",
+            Self::None => "none",
         }
     }
 }
 
-/// Reads the kind of bank that was used first; `None` before the first payment. Sent to every shard.
+/// Sets the bank of a shard, unless it is live. Refunds of an earlier bank's test payments then succeed without a bank.
+#[derive(Debug, Clone, Copy, PartialEq, Eq, Serialize, Deserialize, Request)]
+#[request(reply = (), route = Route::Slot(self.slot), access = Access::services(&["payments"]))]
+pub struct SetBankMode {
+    /// Any slot of the shard.
+    pub slot: Slot,
+    pub mode: BankMode,
+}
+
+/// Reads the kind of bank; `None` until it is set. Sent to every shard.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, Serialize, Deserialize, Request)]
 #[request(
     reply = Option<BankMode>,

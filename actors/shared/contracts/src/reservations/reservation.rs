@@ -96,6 +96,8 @@ pub struct Reservation {
     /// The guests leave on the day of their arrival. The price is an incidental, and the stays have one night without a price, which
     /// keeps their rooms until check-out.
     pub is_day_use: bool,
+    /// The bank for tests that was in use when it was booked. `None` for real bookings, and for those of imports and portals.
+    pub test_bank: Option<crate::payments::BankMode>,
 }
 
 impl Reservation {
@@ -151,6 +153,7 @@ impl Reservation {
             registration: None,
             invited_to_register: false,
             is_day_use: false,
+            test_bank: None,
         }
     }
 

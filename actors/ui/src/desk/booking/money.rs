@@ -3,8 +3,8 @@
 use std::time::Duration;
 
 use contracts::payments::{
-    AwaitPayment, BankMode, HotelMethod, Payment, PaymentStatus, RecordPayment, Refund, RefundStatus,
-    Refusal, RequestRefund, SettleRefund,
+    AwaitPayment, HotelMethod, Payment, PaymentStatus, RecordPayment, Refund, RefundStatus, Refusal,
+    RequestRefund, SettleRefund,
 };
 use contracts::reservations::{GetReservation, Reservation, Status};
 use domain::{Money, PaymentId};
@@ -177,12 +177,7 @@ pub(in crate::desk) async fn record(
     amount: Money,
     fields: &Fields,
 ) -> Result<Result<(), String>, PageError> {
-    let bank = &context.site.dependencies.bank;
-    let mode = match bank.test {
-        false => BankMode::Live,
-        true if bank.script_url.is_empty() => BankMode::Sandbox,
-        true => BankMode::Test,
-    };
+    let mode = context.site.dependencies.bank.mode;
     let client = &context.site.dependencies.client;
     let request = RecordPayment {
         hotel: reservation.hotel,

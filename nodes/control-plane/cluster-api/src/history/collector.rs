@@ -73,6 +73,7 @@ impl Collector {
             disk_free_bytes: crate::local_view::free_bytes(&self.data_dir).unwrap_or_default(),
             stored_bytes: replicas.iter().map(|replica| replica.bytes).sum(),
             memory_bytes: now.memory_bytes as u64,
+            cpu_cores: ((now.cpu_seconds - before.cpu_seconds).max(0.0) / seconds) as f32,
         }
     }
 }

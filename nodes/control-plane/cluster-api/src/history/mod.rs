@@ -71,6 +71,7 @@ fn response(at: i64, sample: &Sample) -> SampleResponse {
         disk_free_bytes: sample.disk_free_bytes,
         stored_bytes: sample.stored_bytes,
         memory_bytes: sample.memory_bytes,
+        cpu_cores: rounded(sample.cpu_cores),
     }
 }
 

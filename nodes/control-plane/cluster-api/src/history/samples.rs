@@ -33,6 +33,8 @@ pub struct Sample {
     pub stored_bytes: u64,
     /// Resident memory.
     pub memory_bytes: u64,
+    /// Processor time of the process per second.
+    pub cpu_cores: f32,
 }
 
 impl Sample {
@@ -52,6 +54,7 @@ impl Sample {
             disk_free_bytes: all.iter().map(|one| one.disk_free_bytes).min().unwrap_or_default(),
             stored_bytes: most(|one| one.stored_bytes),
             memory_bytes: most(|one| one.memory_bytes),
+            cpu_cores: average(|one| one.cpu_cores),
         }
     }
 }

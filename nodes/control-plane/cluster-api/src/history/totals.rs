@@ -11,6 +11,8 @@ pub struct Totals {
     pub latency: Durations,
     /// Durations of writing to the log and syncing it.
     pub log_writes: Durations,
+    /// Processor time in seconds.
+    pub cpu_seconds: f64,
     /// Resident memory in bytes. Of now, and no total.
     pub memory_bytes: f64,
 }
@@ -32,6 +34,7 @@ impl Totals {
                 }
                 "auberge_http_request_seconds_bucket" => totals.latency.add(label(labels, "le"), value),
                 "auberge_log_write_seconds_bucket" => totals.log_writes.add(label(labels, "le"), value),
+                "process_cpu_seconds_total" => totals.cpu_seconds = value,
                 "process_resident_memory_bytes" => totals.memory_bytes = value,
                 _ => {}
             }

@@ -90,10 +90,6 @@ impl Settings {
     /// [`Refusal::Fixed`], which names the first field that differs.
     pub fn check_fixed(&self, asked: &Self) -> Result<(), Refusal> {
         let fixed = |setting, from, to| Err(Refusal::Fixed(Difference { setting, from, to }));
-        if self.bank != asked.bank {
-            let bank = |settings: &Self| SettingValue::Name(settings.bank.clone());
-            return fixed(Setting::Bank, bank(self), bank(asked));
-        }
         let shards = |settings: &Self, service: &String| {
             settings.services.get(service).map_or(0, |service| service.shards)
         };

@@ -37,7 +37,7 @@ pub struct InitCluster {
 
 // The first command of a cluster: `auth` cannot issue tokens yet.
 
-/// Changes the settings: replicas, placement rules, `replace_after_secs`. Shards and bank are fixed. The reconciler then
+/// Changes the settings: replicas, placement rules, `replace_after_secs`. Shards are fixed. The reconciler then
 /// starts the moves that follow; [`Intent::Configure`](super::Intent::Configure) returns them beforehand.
 #[derive(Debug, Clone, PartialEq, Serialize, Deserialize, Request)]
 #[request(reply = (), route = Route::SINGLE, access = bootstrap())]

@@ -22,7 +22,6 @@ pub struct Difference {
 /// A setting of the cluster or of a service. `Display` has its path: `services.pdf.replicas`.
 #[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
 pub enum Setting {
-    Bank,
     ReplaceAfter,
     Shards { service: String },
     Replicas { service: String },
@@ -33,7 +32,6 @@ pub enum Setting {
 /// The value of a setting.
 #[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
 pub enum SettingValue {
-    Name(String),
     Secs(u32),
     Number(u32),
     /// Labels of nodes, sorted; any node if empty.
@@ -51,7 +49,6 @@ impl fmt::Display for Difference {
 impl fmt::Display for Setting {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
         match self {
-            Self::Bank => f.write_str("payments.bank"),
             Self::ReplaceAfter => f.write_str("cluster.replace_after"),
             Self::Shards { service } => write!(f, "services.{service}.shards"),
             Self::Replicas { service } => write!(f, "services.{service}.replicas"),
@@ -66,7 +63,6 @@ impl fmt::Display for SettingValue {
         let listed =
             |names: &BTreeSet<String>| names.iter().map(String::as_str).collect::<Vec<_>>().join(", ");
         match self {
-            Self::Name(name) => f.write_str(name),
             Self::Secs(secs) => write!(f, "{secs}s"),
             Self::Number(number) => write!(f, "{number}"),
             Self::Labels(labels) if labels.is_empty() => f.write_str("anywhere"),
@@ -85,8 +81,6 @@ impl Settings {
                 found.push(Difference { setting, from, to });
             }
         };
-        let bank = |settings: &Self| SettingValue::Name(settings.bank.clone());
-        differ(Setting::Bank, bank(self), bank(asked));
         let replace_after = |settings: &Self| SettingValue::Secs(settings.replace_after_secs);
         differ(Setting::ReplaceAfter, replace_after(self), replace_after(asked));
         let names: BTreeSet<&String> = self.services.keys().chain(asked.services.keys()).collect();

@@ -37,8 +37,6 @@ pub struct Cluster {
 /// Settings of the cluster.
 #[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
 pub struct Settings {
-    /// The bank (`sandbox`, `stripe`): fixed.
-    pub bank: String,
     /// The replicas of a node that is down for this long are replaced on other nodes, in seconds.
     pub replace_after_secs: u32,
     /// The services, by name. `directory` is always one of them.

@@ -58,7 +58,7 @@ pub fn service(shards: u16, replicas: u8) -> ServiceSettings {
 /// Settings with these services.
 pub fn settings(services: &[(&str, ServiceSettings)]) -> Settings {
     let services = services.iter().map(|(name, service)| ((*name).to_owned(), service.clone())).collect();
-    Settings { bank: "sandbox".to_owned(), replace_after_secs: 300, services }
+    Settings { replace_after_secs: 300, services }
 }
 
 /// A cluster: the directory, and the simulated nodes.

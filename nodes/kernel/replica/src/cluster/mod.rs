@@ -62,6 +62,7 @@ impl Cluster {
             message_bytes_max: MESSAGE_BYTES_MAX,
             snapshot_every_entries: limits.log_cut_every_entries,
             keep_entries: limits.log_kept_entries,
+            keep_for: limits.log_kept_for,
             ..consensus::Settings::default()
         }
     }

@@ -30,6 +30,7 @@ impl StatusDelta {
             unconnected: later.unconnected.clone(),
             failing: later.failing.clone(),
             rolled_back: later.rolled_back.clone(),
+            backup: later.backup.clone(),
             ..*later
         };
         Some(Self { base: earlier.sequence, changed })

@@ -65,6 +65,8 @@ pub struct NodeStatus {
     pub log_position: u64,
     /// The peers that have returned on an older copy of their disk, each with the incarnation that did.
     pub rolled_back: BTreeMap<String, u64>,
+    /// The last report of the backups that this node makes, or has made.
+    pub backup: Option<crate::BackupReport>,
 }
 
 impl NodeStatus {

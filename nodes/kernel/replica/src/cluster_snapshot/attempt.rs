@@ -8,7 +8,7 @@ use futures::future::join_all;
 
 use super::coordinator::{Coordinator, SINGLE_NODE};
 use super::steps::{End, PinnedGroup, Step, StepError, StepOutput};
-use super::{ClusterSnapshot, Pinned, SnapshotError, WRONG_OUTPUT};
+use super::{ClusterSnapshot, Extent, Pinned, SnapshotError, WRONG_OUTPUT};
 use crate::node::Node;
 
 /// How long a group may be without a leader.
@@ -50,6 +50,7 @@ impl Node {
     pub(super) async fn attempt(
         self: &Arc<Self>,
         groups: &[String],
+        extent: Extent,
     ) -> Result<ClusterSnapshot, AttemptError> {
         let leaders = self.leaders(groups).await.map_err(AttemptError::Permanent)?;
         let coordinator = Coordinator::new(self);
@@ -57,7 +58,7 @@ impl Node {
         // Also nodes that lead nothing now: they may lead a group before the pins are confirmed.
         let mut nodes = self.reachable_nodes();
         nodes.extend(leaders.keys().cloned());
-        let pinned = coordinator.pin(&leaders, &nodes).await;
+        let pinned = coordinator.pin(&leaders, &nodes, extent).await;
         let end = if pinned.is_ok() { End::Resume } else { End::Release };
         let ending = join_all(coordinator.end(&nodes, end));
         let _ = tokio::time::timeout(RESUME_MAX, ending).await;
@@ -108,6 +109,7 @@ impl Coordinator {
         &self,
         leaders: &Leaders,
         nodes: &BTreeSet<String>,
+        extent: Extent,
     ) -> Result<BTreeMap<String, Pinned>, AttemptError> {
         // One by one and in the same order for every snapshot: in any other way, two concurrent snapshots could each
         // pause a part of the nodes and both fail.
@@ -115,15 +117,22 @@ impl Coordinator {
             let paused = self.step(node, Step::Pause, PAUSE_MAX).await;
             paused.map_err(|error| AttemptError::at(node, error))?;
         }
-        self.all(nodes.iter().map(|node| (node, Step::WaitIdle))).await?;
+        // A cut is made several times a minute, and does not keep guests waiting for a slow bank. Its deliveries in flight are repeated.
+        if extent == Extent::States {
+            self.all(nodes.iter().map(|node| (node, Step::WaitIdle))).await?;
+        }
+        let step = |groups| match extent {
+            Extent::States => Step::Pin { groups },
+            Extent::Positions => Step::Mark { groups },
+        };
         let mut pinned = BTreeMap::new();
-        for (node, output) in self.at_leaders(leaders, |groups| Step::Pin { groups }).await? {
+        for (node, output) in self.at_leaders(leaders, step).await? {
             let StepOutput::Pinned(groups) = output else {
                 return Err(AttemptError::at(node, WRONG_OUTPUT.into()));
             };
             let all = groups
                 .into_iter()
-                .map(|PinnedGroup { group, log_index }| (group, Pinned { node: node.clone(), log_index }));
+                .map(|PinnedGroup { group, position }| (group, Pinned { node: node.clone(), position }));
             pinned.extend(all);
         }
         self.at_leaders(leaders, |_| Step::Confirm).await?;

@@ -51,8 +51,11 @@ impl Coordinator {
             }
         };
         let deadline = Instant::now() + timeout;
-        let class =
-            if matches!(step, Step::Read { .. }) { TrafficClass::Bulk } else { TrafficClass::Interactive };
+        let class = if matches!(step, Step::Read { .. } | Step::ReadLog { .. }) {
+            TrafficClass::Bulk
+        } else {
+            TrafficClass::Interactive
+        };
         let token = self.token(timeout).await?.to_string();
         let bytes = codec::encode(&StepRequest { token, snapshot: self.snapshot, step });
         let left = deadline.saturating_duration_since(Instant::now());

@@ -20,6 +20,7 @@
 
 mod attempt;
 mod coordinator;
+mod cut;
 mod node_steps;
 mod steps;
 #[cfg(test)]
@@ -29,12 +30,14 @@ use std::collections::{BTreeMap, BTreeSet};
 use std::sync::Arc;
 use std::time::{Duration, Instant};
 
+use consensus::LogPosition;
 use tokio::task::JoinHandle;
 
 use crate::node::Node;
 use crate::pins::PINS_MAX;
 use attempt::AttemptError;
 use coordinator::Coordinator;
+pub use cut::{Cut, LogPart};
 use steps::{End, Step, StepOutput};
 
 /// The service whose tokens authorize the steps.
@@ -76,9 +79,18 @@ pub struct ClusterSnapshot {
 }
 
 /// Where a group's state is pinned.
+#[derive(Clone)]
 struct Pinned {
     node: String,
-    log_index: u64,
+    position: LogPosition,
+}
+
+/// How much of each group a snapshot takes.
+#[derive(Debug, Clone, Copy, PartialEq, Eq)]
+enum Extent {
+    States,
+    /// See [`Cut`].
+    Positions,
 }
 
 impl std::fmt::Debug for ClusterSnapshot {
@@ -103,7 +115,7 @@ impl ClusterSnapshot {
 
     /// Each group, and the index of the last log entry applied to its state.
     pub fn groups(&self) -> BTreeMap<String, u64> {
-        self.groups.iter().map(|(group, pinned)| (group.clone(), pinned.log_index)).collect()
+        self.groups.iter().map(|(group, pinned)| (group.clone(), pinned.position.index)).collect()
     }
 
     /// The next bytes of a group's state, in the format that [`store::RowReader`] reads: those from `at` on, where the
@@ -118,7 +130,9 @@ impl ClusterSnapshot {
         let step = Step::Read { group: group.to_owned(), at };
         match self.coordinator.step(&pinned.node, step, PART_MAX).await {
             Ok(StepOutput::Part(bytes)) => Ok(bytes),
-            Ok(StepOutput::Done | StepOutput::Pinned(_)) => Err(failed(WRONG_OUTPUT.to_owned())),
+            Ok(StepOutput::Done | StepOutput::Pinned(_) | StepOutput::Log(_)) => {
+                Err(failed(WRONG_OUTPUT.to_owned()))
+            }
             Err(why) => Err(failed(why.to_string())),
         }
     }
@@ -148,16 +162,28 @@ impl Node {
         self: &Arc<Self>,
         groups: Vec<String>,
     ) -> Result<ClusterSnapshot, SnapshotError> {
+        self.take(groups, Extent::States).await
+    }
+
+    async fn take(
+        self: &Arc<Self>,
+        groups: Vec<String>,
+        extent: Extent,
+    ) -> Result<ClusterSnapshot, SnapshotError> {
         let node = Arc::clone(self);
-        let taking = tokio::spawn(async move { node.attempts(&groups).await });
+        let taking = tokio::spawn(async move { node.attempts(&groups, extent).await });
         taking.await.unwrap_or_else(|_| Err(SnapshotError::Failed("taking the snapshot panicked".to_owned())))
     }
 
-    async fn attempts(self: &Arc<Self>, groups: &[String]) -> Result<ClusterSnapshot, SnapshotError> {
+    async fn attempts(
+        self: &Arc<Self>,
+        groups: &[String],
+        extent: Extent,
+    ) -> Result<ClusterSnapshot, SnapshotError> {
         let queued_until = Instant::now() + QUEUE_MAX;
         let mut attempt = 1;
         loop {
-            let (why, pause) = match self.attempt(groups).await {
+            let (why, pause) = match self.attempt(groups, extent).await {
                 Ok(snapshot) => return Ok(snapshot),
                 Err(AttemptError::Busy(why)) if Instant::now() < queued_until => (why, QUEUE_RETRY),
                 Err(AttemptError::Transient(why)) if attempt < ATTEMPTS => {

@@ -4,8 +4,10 @@ use std::collections::BTreeMap;
 use std::sync::{Arc, Weak};
 use std::time::{Duration, Instant};
 
+use consensus::LogPosition;
 use futures::future::{join_all, try_join_all};
 
+use super::Extent;
 use super::steps::{End, PinnedGroup, StepError};
 use crate::delivery_pause::{PauseError, Work};
 use crate::node::Node;
@@ -80,6 +82,7 @@ impl Node {
         self: &Arc<Self>,
         snapshot: u128,
         groups: Vec<String>,
+        extent: Extent,
     ) -> Result<Vec<PinnedGroup>, StepError> {
         self.still_paused(snapshot)?;
         let led = groups.iter().map(|group| Ok((group, self.led(group)?)));
@@ -92,11 +95,17 @@ impl Node {
         let gates = try_join_all(blocking).await?;
         let pinning = led.iter().map(|(group, handle)| async move {
             let term = confirmed_term(group, handle).await?;
-            let replica = handle.clone();
-            let pinned = tokio::task::spawn_blocking(move || replica.pin()).await;
-            let (log_index, state) = pinned.map_err(|_| format!("{group}: pinning panicked"))??;
-            let reader = tokio::sync::Mutex::new(PinReader::new(state));
-            let pinned = PinnedGroup { group: (*group).clone(), log_index };
+            let (index, reader) = match extent {
+                Extent::Positions => (handle.applied(), None),
+                Extent::States => {
+                    let replica = handle.clone();
+                    let pinned = tokio::task::spawn_blocking(move || replica.pin()).await;
+                    let (index, state) = pinned.map_err(|_| format!("{group}: pinning panicked"))??;
+                    (index, Some(tokio::sync::Mutex::new(PinReader::new(state))))
+                }
+            };
+            // A confirmed leader has applied an entry of its own term.
+            let pinned = PinnedGroup { group: (*group).clone(), position: LogPosition { index, term } };
             Ok::<_, StepError>((pinned, PinnedReplica { id: handle.id, term, reader }))
         });
         let mut pinned = Vec::new();
@@ -132,8 +141,14 @@ impl Node {
     pub(super) async fn read_pin(&self, snapshot: u128, group: &str, at: u64) -> Result<Vec<u8>, StepError> {
         let pin = self.pin(snapshot)?;
         pin.renew();
-        let pinned = pin.groups.get(group).ok_or("the group is not pinned on this node")?;
-        pinned.reader.lock().await.part(at).await.map_err(StepError::Failed)
+        let reader = pin.groups.get(group).and_then(|pinned| pinned.reader.as_ref());
+        reader
+            .ok_or("the group is not pinned on this node")?
+            .lock()
+            .await
+            .part(at)
+            .await
+            .map_err(StepError::Failed)
     }
 
     fn pin(&self, snapshot: u128) -> Result<Arc<Pin>, StepError> {

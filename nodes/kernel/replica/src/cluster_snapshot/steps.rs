@@ -2,10 +2,11 @@
 
 use std::sync::Arc;
 
+use consensus::LogPosition;
 use protocol::{Timestamp, codec};
 use serde::{Deserialize, Serialize};
 
-use super::DIRECTORY;
+use super::{DIRECTORY, Extent, LogPart};
 use crate::node::Node;
 use crate::pins::PINS_MAX;
 
@@ -38,6 +39,10 @@ pub(super) enum Step {
     ConfirmLeader { groups: Vec<String> },
     /// Wait until no delivery is in flight.
     WaitIdle,
+    /// As [`Step::Pin`], for a cut: only the positions of the groups are noted.
+    Mark { groups: Vec<String> },
+    /// Read the next committed entries. Needs no pin.
+    ReadLog { group: String, after: LogPosition, upto: u64 },
 }
 
 /// How a snapshot ends on a node.
@@ -64,12 +69,13 @@ pub(super) enum StepOutput {
     Pinned(Vec<PinnedGroup>),
     /// Empty at the end.
     Part(Vec<u8>),
+    Log(Option<LogPart>),
 }
 
 #[derive(Debug, PartialEq, Eq, Serialize, Deserialize)]
 pub(super) struct PinnedGroup {
     pub group: String,
-    pub log_index: u64,
+    pub position: LogPosition,
 }
 
 /// Why a step failed.
@@ -132,7 +138,15 @@ impl Node {
             Step::ConfirmLeader { groups } => self.confirm_leader(&groups).await?,
             Step::Pause => self.pause_for(snapshot)?,
             Step::WaitIdle => self.wait_idle(snapshot).await?,
-            Step::Pin { groups } => return self.pin_groups(snapshot, groups).await.map(StepOutput::Pinned),
+            Step::Pin { groups } => {
+                return self.pin_groups(snapshot, groups, Extent::States).await.map(StepOutput::Pinned);
+            }
+            Step::Mark { groups } => {
+                return self.pin_groups(snapshot, groups, Extent::Positions).await.map(StepOutput::Pinned);
+            }
+            Step::ReadLog { group, after, upto } => {
+                return self.read_log(&group, after, upto).await.map(StepOutput::Log);
+            }
             Step::Confirm => self.confirm_pins(snapshot).await?,
             Step::Resume => self.end_snapshot(snapshot, End::Resume),
             Step::Renew => self.pins.renew(snapshot),

@@ -74,6 +74,7 @@ impl LaunchOptions {
     pub async fn single_node(node: &Node, group: &str) -> Result<Self, HostError> {
         let mut options = consensus::Options::new(group, 1);
         options.settings.heartbeat_ms = 2000;
+        options.settings.keep_for = node.options.limits.log_kept_for;
         let bootstrap = Some([(1, consensus::RaftNode::default())].into());
         if node.options.log.contains_group(group) && !node.path_of(group).exists() {
             let missing = format!("{} is missing", node.path_of(group).display());

@@ -127,6 +127,7 @@ async fn announce(node: Arc<Node>) {
             replicas,
             unconnected: unconnected(&cluster.mesh),
             failing: node.failing_checks(),
+            backup: node.backup_report(),
             rolled_back: node.rollbacks.of_peers(),
             log_opened_at: node.log_opened_at,
             log_position: node.options.log.position(),

@@ -114,6 +114,7 @@ pub struct Node {
     /// Set once the task that checks the progress of replicas runs.
     watches_progress: OnceLock<()>,
     failing: Mutex<FailingChecks>,
+    backup: Mutex<Option<crate::BackupReport>>,
     created_at: Instant,
     /// All groups have had a leader, or the node has stopped waiting for them.
     has_started: AtomicBool,
@@ -192,6 +193,7 @@ impl Node {
             unloads_states: OnceLock::new(),
             watches_progress: OnceLock::new(),
             failing: Mutex::default(),
+            backup: Mutex::default(),
             rollbacks: rollback::Rollbacks::default(),
             vacuums: vacuum::Vacuums::default(),
             created_at: Instant::now(),

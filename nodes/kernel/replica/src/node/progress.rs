@@ -34,6 +34,17 @@ impl Node {
         self.failing.lock().unwrap_or_else(PoisonError::into_inner).clone()
     }
 
+    /// Announces the state of the backups that this node makes.
+    pub fn report_backup(&self, report: crate::BackupReport) {
+        *self.backup.lock().unwrap_or_else(PoisonError::into_inner) = Some(report);
+        self.changes.notify();
+    }
+
+    /// The last report of this node.
+    pub fn backup_report(&self) -> Option<crate::BackupReport> {
+        self.backup.lock().unwrap_or_else(PoisonError::into_inner).clone()
+    }
+
     /// Starts checking the disk and the replicas, unless that is already running.
     pub(super) fn watch_progress(self: &Arc<Self>) {
         let every = self.options.limits.stall_max / SAMPLES;

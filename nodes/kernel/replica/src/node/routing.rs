@@ -11,6 +11,11 @@ use crate::cluster::transport::MeshTransport;
 use crate::supervision::ReplicaHandle;
 
 impl Node {
+    /// Whether this node leads a group, as far as it knows.
+    pub fn leads(&self, group: &str) -> bool {
+        self.with_handle(group, |handle| handle.leads()).unwrap_or(false)
+    }
+
     fn find<T>(
         &self,
         service: &str,

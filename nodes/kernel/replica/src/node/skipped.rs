@@ -19,6 +19,14 @@ impl Node {
         self.add_skipped([(group.to_owned(), [turn].into())].into()).await
     }
 
+    /// The skipped turns of each group. Whoever applies its entries again has to skip them too. May block.
+    ///
+    /// # Errors
+    /// When they cannot be read.
+    pub fn skipped_turns(&self) -> io::Result<SkippedTurns> {
+        self.stored.skipped()
+    }
+
     pub(super) async fn add_skipped(&self, more: SkippedTurns) -> io::Result<()> {
         if more.is_empty() {
             return Ok(());

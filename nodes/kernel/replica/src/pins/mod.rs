@@ -30,7 +30,8 @@ pub(crate) struct Pin {
 pub(crate) struct PinnedReplica {
     pub id: u64,
     pub term: u64,
-    pub reader: tokio::sync::Mutex<PinReader>,
+    /// `None` in a cut.
+    pub reader: Option<tokio::sync::Mutex<PinReader>>,
 }
 
 impl Pins {

@@ -768,6 +768,29 @@ class AsyncProperties(_Resource):
         response = await self._transport.send(Call("GET", path("/v1/properties/{}/export/hotel.jsonl", property_id)))
         return response.text
 
+    def export_invoices(
+        self, property_id: str, *, limit: int | None = None
+    ) -> AsyncPages[models.InvoiceRecordPage, models.InvoiceRecord]:
+        """Export invoices.
+
+        With their credit notes, the newest first, in the form that an import takes over unchanged.
+
+        Scope: `hotel:manage`.
+
+        - `limit`: The maximum number of items of the page.
+        """
+        call = Call("GET", path("/v1/properties/{}/export/invoices", property_id), query={"limit": limit})
+        return AsyncPages(self._transport, call, models.InvoiceRecordPage)
+
+    async def import_invoice_records(self, property_id: str, body: models.InvoiceRecords) -> None:
+        """Import the invoices of an export.
+
+        For managers, after the reservations. Each must be unchanged, and follow the property's last one. Repeating it changes nothing.
+
+        Scope: `hotel:manage`.
+        """
+        await self._transport.send(Call("POST", path("/v1/properties/{}/export/invoices", property_id), body=body))
+
     def export_reservations(
         self, property_id: str, *, limit: int | None = None
     ) -> AsyncPages[models.ReservationRecordPage, models.ReservationRecord]:

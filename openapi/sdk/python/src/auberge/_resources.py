@@ -758,6 +758,29 @@ class Properties(_Resource):
         response = self._transport.send(Call("GET", path("/v1/properties/{}/export/hotel.jsonl", property_id)))
         return response.text
 
+    def export_invoices(
+        self, property_id: str, *, limit: int | None = None
+    ) -> Pages[models.InvoiceRecordPage, models.InvoiceRecord]:
+        """Export invoices.
+
+        With their credit notes, the newest first, in the form that an import takes over unchanged.
+
+        Scope: `hotel:manage`.
+
+        - `limit`: The maximum number of items of the page.
+        """
+        call = Call("GET", path("/v1/properties/{}/export/invoices", property_id), query={"limit": limit})
+        return Pages(self._transport, call, models.InvoiceRecordPage)
+
+    def import_invoice_records(self, property_id: str, body: models.InvoiceRecords) -> None:
+        """Import the invoices of an export.
+
+        For managers, after the reservations. Each must be unchanged, and follow the property's last one. Repeating it changes nothing.
+
+        Scope: `hotel:manage`.
+        """
+        self._transport.send(Call("POST", path("/v1/properties/{}/export/invoices", property_id), body=body))
+
     def export_reservations(
         self, property_id: str, *, limit: int | None = None
     ) -> Pages[models.ReservationRecordPage, models.ReservationRecord]:

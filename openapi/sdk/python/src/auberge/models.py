@@ -921,6 +921,50 @@ class InvoiceLine(Model):
     """
 
 
+class InvoiceRecord(Model):
+    """
+    An invoice or a credit note in an export.
+    """
+
+    number: str
+    """
+    Its number.
+    """
+    original: str
+    """
+    The bytes from which its hash, PDF and XML are made, in Base64.
+    """
+
+
+class InvoiceRecordPage(Model):
+    """
+    One page of a list.
+    """
+
+    items: list[InvoiceRecord]
+    """
+    The items of this page.
+    """
+    next_cursor: str | None = Field(...)
+    """
+    The cursor of the next page; null after the last page.
+    """
+
+
+class InvoiceRecords(Model):
+    """
+    Invoices and credit notes of an export.
+    """
+
+    model_config = ConfigDict(
+        extra="forbid",
+    )
+    items: list[InvoiceRecord]
+    """
+    The oldest first. They are imported all or none.
+    """
+
+
 class InvoiceVat(Model):
     """
     The VAT at one rate.
@@ -1477,6 +1521,33 @@ class PropertyWarning(Model):
     """
 
 
+class RecordExtra(Model):
+    """
+    A booked extra in an export.
+    """
+
+    amount: int
+    """
+    The price of one item and charge, as it was booked.
+    """
+    charges: int
+    """
+    The number of daily charges.
+    """
+    from_: date_aliased
+    """
+    The date of the first charge.
+    """
+    name: str
+    """
+    Its name on the price list.
+    """
+    quantity: int
+    """
+    The number of items or persons.
+    """
+
+
 class RecordGuest(Model):
     """
     The guest of a reservation in an export.
@@ -1581,6 +1652,33 @@ class RecordPayment(Model):
     """
 
 
+class RecordReview(Model):
+    """
+    A review in an export. After an import it waits for an operator's decision.
+    """
+
+    author: str
+    """
+    The name under which it is published.
+    """
+    rating: int
+    """
+    From 1 to 10.
+    """
+    text: str
+    """
+    Empty if the guest only rated the stay.
+    """
+    title: str
+    """
+    Empty if there is none.
+    """
+    written_at: datetime
+    """
+    When it was written.
+    """
+
+
 class RecordStay(Model):
     """
     One room of a reservation in an export.
@@ -1610,6 +1708,10 @@ class RecordStay(Model):
     """
     The price of each night, without the taxes that are added.
     """
+    night_room_types: list[str] | None = None
+    """
+    The name of the room type of each night, if any night is in another than the booked one.
+    """
     night_rooms: list[str] | None = None
     """
     The number of its room on each night, if it has changed rooms.
@@ -1624,7 +1726,7 @@ class RecordStay(Model):
     """
     room_type: str
     """
-    The name of the room type of its last night.
+    The name of the room type that is booked.
     """
     total: int
     """
@@ -4470,7 +4572,7 @@ class RatePlan(Model):
 
 class RecordCharge(Model):
     """
-    A charge in an export. An extra is an `item`, like an incidental.
+    A charge in an export.
 
     - `kind`: Its subject.
     """
@@ -4485,9 +4587,12 @@ class RecordCharge(Model):
     """
     description: str
     """
-    The name of an item; otherwise a text in English.
+    The name of an item or an extra; otherwise a text in English.
     """
-    kind: Literal["item", "discount", "change_fee", "cancellation_fee", "no_show_fee", "early_departure_fee"] | str
+    kind: (
+        Literal["item", "extra", "discount", "change_fee", "cancellation_fee", "no_show_fee", "early_departure_fee"]
+        | str
+    )
     """
     The subject of a charge in an export.
     """
@@ -4682,6 +4787,7 @@ class ReservationRecord(Model):
     A reservation in an export. Amounts are in minor units of the property's currency.
 
     - `registration`: The registration form.
+    - `review`: The guest's review, unless it was rejected.
     - `status`: Neither `held` nor `expired`.
     """
 
@@ -4701,7 +4807,15 @@ class ReservationRecord(Model):
     """
     When it was made.
     """
+    extras: list[RecordExtra] | None = None
+    """
+    The extras that were booked with the stay. Their charges are among `charges`.
+    """
     guest: RecordGuest
+    id: str | None = None
+    """
+    `rsv_…`. An import keeps it, and with it the booking number.
+    """
     invoices: list[RecordInvoice] | None = None
     """
     Its valid invoices, whose charges an import does not let staff invoice again.
@@ -4712,7 +4826,7 @@ class ReservationRecord(Model):
     """
     payments: list[RecordPayment]
     """
-    Payments and refunds. An import records their sum as paid elsewhere.
+    Payments and refunds. They cannot be refunded after an import, because the bank's records stay behind.
     """
     reference: str
     """
@@ -4723,6 +4837,7 @@ class ReservationRecord(Model):
     """
     Special requests of the guest.
     """
+    review: RecordReview | None = None
     revision: int | None = None
     """
     Present if `source` is a portal, which can go on to change it.

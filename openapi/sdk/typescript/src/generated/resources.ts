@@ -667,6 +667,28 @@ export class PropertiesResource extends Resource {
   }
 
   /**
+   * Export invoices.
+   *
+   * With their credit notes, the newest first, in the form that an import takes over unchanged.
+   *
+   * Scope: `hotel:manage`.
+   */
+  exportInvoices(propertyId: string, query?: types.ExportInvoicesQuery, options?: CallOptions): Pages<types.InvoiceRecordPage> {
+    return this.transport.pages({ method: "GET", path: path`/v1/properties/${propertyId}/export/invoices`, query }, options);
+  }
+
+  /**
+   * Import the invoices of an export.
+   *
+   * For managers, after the reservations. Each must be unchanged, and follow the property's last one. Repeating it changes nothing.
+   *
+   * Scope: `hotel:manage`.
+   */
+  importInvoiceRecords(propertyId: string, body: types.InvoiceRecords, options?: CallOptions): Promise<void> {
+    return this.transport.empty({ method: "POST", path: path`/v1/properties/${propertyId}/export/invoices`, body }, options);
+  }
+
+  /**
    * Export reservations.
    *
    * All that were confirmed, by check-in date, with their guests, charges, payments and notes.

@@ -2406,6 +2406,44 @@ export type InvoicePage = {
 };
 
 /**
+ * An invoice or a credit note in an export.
+ */
+export type InvoiceRecord = {
+    /**
+     * Its number.
+     */
+    number: string;
+    /**
+     * The bytes from which its hash, PDF and XML are made, in Base64.
+     */
+    original: string;
+};
+
+/**
+ * One page of a list.
+ */
+export type InvoiceRecordPage = {
+    /**
+     * The items of this page.
+     */
+    items: Array<InvoiceRecord>;
+    /**
+     * The cursor of the next page; null after the last page.
+     */
+    next_cursor: string | null;
+};
+
+/**
+ * Invoices and credit notes of an export.
+ */
+export type InvoiceRecords = {
+    /**
+     * The oldest first. They are imported all or none.
+     */
+    items: Array<InvoiceRecord>;
+};
+
+/**
  * The VAT at one rate.
  */
 export type InvoiceVat = {
@@ -4084,7 +4122,7 @@ export type RatePlan = {
 };
 
 /**
- * A charge in an export. An extra is an `item`, like an incidental.
+ * A charge in an export.
  *
  * - `kind`: Its subject.
  */
@@ -4098,7 +4136,7 @@ export type RecordCharge = {
      */
     date: string;
     /**
-     * The name of an item; otherwise a text in English.
+     * The name of an item or an extra; otherwise a text in English.
      */
     description: string;
     kind: RecordChargeKind;
@@ -4115,7 +4153,33 @@ export type RecordCharge = {
 /**
  * The subject of a charge in an export.
  */
-export type RecordChargeKind = 'item' | 'discount' | 'change_fee' | 'cancellation_fee' | 'no_show_fee' | 'early_departure_fee';
+export type RecordChargeKind = 'item' | 'extra' | 'discount' | 'change_fee' | 'cancellation_fee' | 'no_show_fee' | 'early_departure_fee';
+
+/**
+ * A booked extra in an export.
+ */
+export type RecordExtra = {
+    /**
+     * The price of one item and charge, as it was booked.
+     */
+    amount: number;
+    /**
+     * The number of daily charges.
+     */
+    charges: number;
+    /**
+     * The date of the first charge.
+     */
+    from: string;
+    /**
+     * Its name on the price list.
+     */
+    name: string;
+    /**
+     * The number of items or persons.
+     */
+    quantity: number;
+};
 
 /**
  * The guest of a reservation in an export.
@@ -4218,6 +4282,32 @@ export type RecordPayment = {
 };
 
 /**
+ * A review in an export. After an import it waits for an operator's decision.
+ */
+export type RecordReview = {
+    /**
+     * The name under which it is published.
+     */
+    author: string;
+    /**
+     * From 1 to 10.
+     */
+    rating: number;
+    /**
+     * Empty if the guest only rated the stay.
+     */
+    text: string;
+    /**
+     * Empty if there is none.
+     */
+    title: string;
+    /**
+     * When it was written.
+     */
+    written_at: string;
+};
+
+/**
  * One room of a reservation in an export.
  */
 export type RecordStay = {
@@ -4246,6 +4336,10 @@ export type RecordStay = {
      */
     night_prices: Array<number>;
     /**
+     * The name of the room type of each night, if any night is in another than the booked one.
+     */
+    night_room_types?: Array<string>;
+    /**
      * The number of its room on each night, if it has changed rooms.
      */
     night_rooms?: Array<string>;
@@ -4258,7 +4352,7 @@ export type RecordStay = {
      */
     room?: string;
     /**
-     * The name of the room type of its last night.
+     * The name of the room type that is booked.
      */
     room_type: string;
     /**
@@ -4967,6 +5061,7 @@ export type ReservationPayment = {
  * A reservation in an export. Amounts are in minor units of the property's currency.
  *
  * - `registration`: The registration form.
+ * - `review`: The guest's review, unless it was rejected.
  * - `status`: Neither `held` nor `expired`.
  */
 export type ReservationRecord = {
@@ -4986,7 +5081,15 @@ export type ReservationRecord = {
      * When it was made.
      */
     created_at: string;
+    /**
+     * The extras that were booked with the stay. Their charges are among `charges`.
+     */
+    extras?: Array<RecordExtra>;
     guest: RecordGuest;
+    /**
+     * `rsv_…`. An import keeps it, and with it the booking number.
+     */
+    id?: string;
     /**
      * Its valid invoices, whose charges an import does not let staff invoice again.
      */
@@ -4996,7 +5099,7 @@ export type ReservationRecord = {
      */
     notes: Array<RecordNote>;
     /**
-     * Payments and refunds. An import records their sum as paid elsewhere.
+     * Payments and refunds. They cannot be refunded after an import, because the bank's records stay behind.
      */
     payments: Array<RecordPayment>;
     /**
@@ -5008,6 +5111,7 @@ export type ReservationRecord = {
      * Special requests of the guest.
      */
     requests?: string;
+    review?: RecordReview;
     /**
      * Present if `source` is a portal, which can go on to change it.
      */
@@ -6837,6 +6941,20 @@ export type ListDeparturesQuery = {
      * The hotel's local date
      */
     date: string;
+};
+
+/**
+ * Query parameters of `properties.exportInvoices`.
+ */
+export type ExportInvoicesQuery = {
+    /**
+     * The maximum number of items of the page.
+     */
+    limit?: number;
+    /**
+     * The `next_cursor` of the previous page. Valid for the same filters and order only.
+     */
+    cursor?: string;
 };
 
 /**

@@ -258,6 +258,35 @@ public final class PropertiesApi {
     }
 
     /**
+     * Export invoices.
+     *
+     * With their credit notes, the newest first, in the form that an import takes over unchanged.
+     *
+     * Scope: {@code hotel:manage}.
+     */
+    public InvoiceRecordPage exportInvoices(String propertyId) {
+        return exportInvoices(propertyId, null, RequestOptions.NONE);
+    }
+
+    /** The same with parameters. */
+    public InvoiceRecordPage exportInvoices(String propertyId, ExportInvoicesParams params) {
+        return exportInvoices(propertyId, params, RequestOptions.NONE);
+    }
+
+    /** The same with options for this request. */
+    public InvoiceRecordPage exportInvoices(String propertyId, ExportInvoicesParams params, RequestOptions options) {
+        return transport.send(new Call("GET", "/v1/properties/{property_id}/export/invoices", List.of(propertyId), params, null, false),
+                options, InvoiceRecordPage.class);
+    }
+
+    /** Returns the items of all pages. Pages are read when they are needed. */
+    public Listing<InvoiceRecord> exportInvoicesAll(String propertyId, ExportInvoicesParams params) {
+        return new Listing<>(transport,
+                new Call("GET", "/v1/properties/{property_id}/export/invoices", List.of(propertyId), params, null, false),
+                InvoiceRecord.class);
+    }
+
+    /**
      * Export reservations.
      *
      * All that were confirmed, by check-in date, with their guests, charges, payments and notes.
@@ -507,6 +536,24 @@ public final class PropertiesApi {
     /** The same with options for this request. */
     public ImportResults importAll(List<PropertyCreate> body, RequestOptions options) {
         return transport.send(new Call("POST", "/v1/properties/import", List.of(), null, body, false), options, ImportResults.class);
+    }
+
+    /**
+     * Import the invoices of an export.
+     *
+     * For managers, after the reservations. Each must be unchanged, and follow the property's last one. Repeating it
+     * changes nothing.
+     *
+     * Scope: {@code hotel:manage}.
+     */
+    public void importInvoiceRecords(String propertyId, InvoiceRecords body) {
+        importInvoiceRecords(propertyId, body, RequestOptions.NONE);
+    }
+
+    /** The same with options for this request. */
+    public void importInvoiceRecords(String propertyId, InvoiceRecords body, RequestOptions options) {
+        transport.sendForBytes(
+                new Call("POST", "/v1/properties/{property_id}/export/invoices", List.of(propertyId), null, body, false), options);
     }
 
     /**

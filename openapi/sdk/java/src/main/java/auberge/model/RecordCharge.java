@@ -6,7 +6,7 @@ import java.time.LocalDate;
 import java.util.List;
 
 /**
- * A charge in an export. An extra is an {@code item}, like an incidental.
+ * A charge in an export.
  */
 public final class RecordCharge {
     @JsonProperty("amount") private long amount;
@@ -48,7 +48,7 @@ public final class RecordCharge {
     }
 
     /**
-     * The name of an item; otherwise a text in English.
+     * The name of an item or an extra; otherwise a text in English.
      */
     public String description() {
         return description;

@@ -9,6 +9,7 @@ import com.fasterxml.jackson.annotation.JsonValue;
  */
 public enum RecordChargeKind {
     ITEM("item"),
+    EXTRA("extra"),
     DISCOUNT("discount"),
     CHANGE_FEE("change_fee"),
     CANCELLATION_FEE("cancellation_fee"),

@@ -21,6 +21,8 @@ public final class RecordStay {
 
     @JsonProperty("night_prices") private List<Long> nightPrices;
 
+    @JsonProperty("night_room_types") private List<String> nightRoomTypes;
+
     @JsonProperty("night_rooms") private List<String> nightRooms;
 
     @JsonProperty("rate_plan") private String ratePlan;
@@ -110,6 +112,19 @@ public final class RecordStay {
     }
 
     /**
+     * The name of the room type of each night, if any night is in another than the booked one.
+     */
+    public List<String> nightRoomTypes() {
+        return nightRoomTypes;
+    }
+
+    /** Sets {@link #nightRoomTypes()}. */
+    public RecordStay nightRoomTypes(List<String> nightRoomTypes) {
+        this.nightRoomTypes = nightRoomTypes;
+        return this;
+    }
+
+    /**
      * The number of its room on each night, if it has changed rooms.
      */
     public List<String> nightRooms() {
@@ -149,7 +164,7 @@ public final class RecordStay {
     }
 
     /**
-     * The name of the room type of its last night.
+     * The name of the room type that is booked.
      */
     public String roomType() {
         return roomType;

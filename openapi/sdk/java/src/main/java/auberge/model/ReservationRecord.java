@@ -17,7 +17,11 @@ public final class ReservationRecord {
 
     @JsonProperty("created_at") private Instant createdAt;
 
+    @JsonProperty("extras") private List<RecordExtra> extras;
+
     @JsonProperty("guest") private RecordGuest guest;
+
+    @JsonProperty("id") private String id;
 
     @JsonProperty("invoices") private List<RecordInvoice> invoices;
 
@@ -30,6 +34,8 @@ public final class ReservationRecord {
     @JsonProperty("registration") private RegistrationForm registration;
 
     @JsonProperty("requests") private String requests;
+
+    @JsonProperty("review") private RecordReview review;
 
     @JsonProperty("revision") private Long revision;
 
@@ -92,6 +98,19 @@ public final class ReservationRecord {
     }
 
     /**
+     * The extras that were booked with the stay. Their charges are among {@code charges}.
+     */
+    public List<RecordExtra> extras() {
+        return extras;
+    }
+
+    /** Sets {@link #extras()}. */
+    public ReservationRecord extras(List<RecordExtra> extras) {
+        this.extras = extras;
+        return this;
+    }
+
+    /**
      * The guest of a reservation in an export.
      */
     public RecordGuest guest() {
@@ -101,6 +120,19 @@ public final class ReservationRecord {
     /** Sets {@link #guest()}. */
     public ReservationRecord guest(RecordGuest guest) {
         this.guest = guest;
+        return this;
+    }
+
+    /**
+     * {@code rsv_…}. An import keeps it, and with it the booking number.
+     */
+    public String id() {
+        return id;
+    }
+
+    /** Sets {@link #id()}. */
+    public ReservationRecord id(String id) {
+        this.id = id;
         return this;
     }
 
@@ -131,7 +163,7 @@ public final class ReservationRecord {
     }
 
     /**
-     * Payments and refunds. An import records their sum as paid elsewhere.
+     * Payments and refunds. They cannot be refunded after an import, because the bank's records stay behind.
      */
     public List<RecordPayment> payments() {
         return payments;
@@ -180,6 +212,19 @@ public final class ReservationRecord {
     /** Sets {@link #requests()}. */
     public ReservationRecord requests(String requests) {
         this.requests = requests;
+        return this;
+    }
+
+    /**
+     * The guest's review, unless it was rejected.
+     */
+    public RecordReview review() {
+        return review;
+    }
+
+    /** Sets {@link #review()}. */
+    public ReservationRecord review(RecordReview review) {
+        this.review = review;
         return this;
     }
 

@@ -13,7 +13,7 @@ use crate::error::PageError;
 
 #[handler]
 pub(super) async fn show(mut context: PageContext) -> Result<Response, PageError> {
-    context.page("operate.html", "Operate", json!({}))
+    context.page("operate/console.html", "Operate", json!({ "frame": super::Frame::Console.view("") }))
 }
 
 /// An access token for the page's script, with the scopes that the page needs. Only signed-in operators get one.

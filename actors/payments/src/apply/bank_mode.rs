@@ -1,0 +1,17 @@
+//! The change from one bank to another.
+
+use contracts::payments::{BankMode, SetBankMode};
+
+use super::T;
+use crate::state::{BANK, Record};
+
+pub(super) fn set(turn: &mut T<'_>, request: SetBankMode) {
+    if turn.get(&BANK, &0) != Some(BankMode::Live) {
+        turn.put(&BANK, &0, &request.mode);
+    }
+}
+
+/// Whether a payment was a test, made with a bank that has been replaced since. No money has moved, so none is paid back.
+pub(super) fn is_of_earlier_test(turn: &T<'_>, record: &Record) -> bool {
+    record.mode.is_some_and(|mode| mode.is_test() && turn.get(&BANK, &0).is_some_and(|bank| bank != mode))
+}

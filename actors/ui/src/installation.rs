@@ -1,0 +1,106 @@
+//! The interface of the pages for operators to the process that serves them. The binary implements it.
+
+use std::collections::{BTreeMap, BTreeSet};
+use std::sync::Arc;
+
+use async_trait::async_trait;
+use contracts::payments::BankMode;
+use domain::HotelId;
+use protocol::{Principal, Timestamp};
+use serde::Serialize;
+
+use crate::File;
+
+/// Settings by their names in the settings file.
+pub type Values = BTreeMap<String, String>;
+
+/// A table of the settings file that has a page.
+#[derive(Debug, Clone, Copy, PartialEq, Eq)]
+pub enum Table {
+    Payments,
+    Mail,
+    Backups,
+    Site,
+}
+
+impl Table {
+    pub const ALL: [Self; 4] = [Self::Payments, Self::Mail, Self::Backups, Self::Site];
+
+    /// Its name in the file and in addresses.
+    pub const fn as_str(self) -> &'static str {
+        match self {
+            Self::Payments => "payments",
+            Self::Mail => "mail",
+            Self::Backups => "backups",
+            Self::Site => "site",
+        }
+    }
+}
+
+/// The current settings of a table.
+#[derive(Debug, Clone, Serialize)]
+pub struct TableState {
+    /// Without secrets.
+    pub values: Values,
+    /// The secrets that are set.
+    pub secrets: BTreeSet<String>,
+    /// The settings that the file sets, which cannot be changed here.
+    pub fixed: BTreeSet<String>,
+    /// Whether the file decides the whole table.
+    pub is_fixed: bool,
+    pub has_sandbox: bool,
+    /// The names and values of TXT records for the sender's domain.
+    pub dns_records: Vec<(String, String)>,
+    /// The events that the bank should send.
+    pub webhook_events: &'static [&'static str],
+    /// The version of the bank's API.
+    pub api_version: &'static str,
+}
+
+/// Why settings do not work, in English, with the other side's answer.
+#[derive(Debug, Clone, PartialEq, Eq)]
+pub struct Rejection {
+    pub field: Option<String>,
+    pub why: String,
+}
+
+/// A mail that was written to a file.
+#[derive(Debug, Clone)]
+pub struct InboxMail {
+    /// The name of the file.
+    pub name: String,
+    pub at: Timestamp,
+    pub to: String,
+    pub subject: String,
+    pub html: String,
+    pub attachments: Vec<File>,
+}
+
+/// The pages have authorised the caller of each method. In `values`, a secret that is empty stays as it is. `recipient` gets the test mail.
+#[async_trait]
+pub trait Installation: Send + Sync {
+    /// The caller of a valid access token.
+    fn principal(&self, token: &str) -> Option<Arc<Principal>>;
+    /// Whether this is the key of a set-up link that has not expired.
+    fn is_set_up_key(&self, key: &str) -> bool;
+    /// The id of the demo's hotel in full operation, if only this machine reaches the site. It need not exist.
+    fn local_demo_hotel(&self) -> Option<HotelId>;
+    /// Fails while the store is not available.
+    async fn state(&self, table: Table) -> Result<TableState, String>;
+    /// Tries settings out, and returns the result in a sentence.
+    async fn test(&self, table: Table, values: Values, recipient: &str) -> Result<String, Rejection>;
+    /// The bank of these settings, if it would replace another one.
+    async fn new_bank(&self, values: Values) -> Result<Option<BankMode>, Rejection>;
+    /// Tests settings, and stores them if they work. All processes then start again.
+    async fn save(
+        &self,
+        by: &Principal,
+        table: Table,
+        values: Values,
+        recipient: &str,
+    ) -> Result<String, Rejection>;
+    /// The recovery file, as JSON. Fails unless the security log has recorded it.
+    async fn recovery_file(&self, by: &Principal) -> Result<Vec<u8>, String>;
+    /// The newest mails, or the one with this name. `None` if mails go to a server. Blocks.
+    fn inbox(&self, name: Option<&str>) -> Option<Vec<InboxMail>>;
+}

@@ -1,0 +1,76 @@
+//! The mails that were written to files. They contain the links to accounts and bookings, so only operators read them.
+
+use poem::http::header;
+use poem::web::Path;
+use poem::{Response, handler};
+use serde_json::{Value, json};
+
+use super::{Frame, Operator};
+use crate::context::{Fields, PageContext};
+use crate::error::PageError;
+use crate::format;
+use crate::installation::InboxMail;
+use crate::pages::search::escape;
+
+/// A mail has inline styles, and runs in no origin. Its links open in tabs of their own.
+const MAIL_POLICY: &str = "sandbox allow-popups allow-popups-to-escape-sandbox; default-src 'none'; style-src 'unsafe-inline'; img-src * data:; \
+                           frame-ancestors 'self'";
+
+async fn read(context: &mut PageContext, name: Option<String>) -> Result<Option<Vec<InboxMail>>, PageError> {
+    let installation = Operator::of(context).await?.installation;
+    let read = tokio::task::spawn_blocking(move || installation.inbox(name.as_deref())).await;
+    read.map_err(|error| PageError::Internal(error.to_string()))
+}
+
+fn view(context: &PageContext, mail: &InboxMail) -> Value {
+    json!({
+        "href": format!("/operate/inbox/{}", escape(&mail.name)), "to": mail.to, "subject": mail.subject,
+        "at": format::instant(context.locale, mail.at, "UTC"), "attachments": mail.attachments.iter().map(|file| &file.name).collect::<Vec<_>>(),
+    })
+}
+
+#[handler]
+pub(super) async fn list(mut context: PageContext) -> Result<Response, PageError> {
+    let mails = read(&mut context, None).await?;
+    let shown: Vec<_> = mails.iter().flatten().map(|mail| view(&context, mail)).collect();
+    context.page(
+        "operate/inbox.html",
+        "Inbox",
+        json!({ "frame": Frame::Console.view("inbox"), "mails": shown, "is_in_files": mails.is_some() }),
+    )
+}
+
+/// The page of a mail; with `part`, its `body` or the attachment with that number.
+#[handler]
+pub(super) async fn show(
+    mut context: PageContext,
+    Path(name): Path<String>,
+    fields: Fields,
+) -> Result<Response, PageError> {
+    let mail =
+        read(&mut context, Some(name)).await?.and_then(|mut found| found.pop()).ok_or(PageError::NotFound)?;
+    let response = Response::builder().header(header::CACHE_CONTROL, "private, no-store");
+    match fields.get("part") {
+        "" => {
+            let view = json!({ "frame": Frame::Console.view("inbox"), "mail": view(&context, &mail) });
+            context.page("operate/message.html", &mail.subject, view)
+        }
+        "body" => Ok(response
+            .content_type("text/html; charset=utf-8")
+            .header(header::CONTENT_SECURITY_POLICY, MAIL_POLICY)
+            .header(header::X_FRAME_OPTIONS, "SAMEORIGIN")
+            .body(mail.html.replace("<a ", "<a target=\"_blank\" "))),
+        number => {
+            let file = number
+                .parse()
+                .ok()
+                .and_then(|number| mail.attachments.into_iter().nth(number))
+                .ok_or(PageError::NotFound)?;
+            let disposition = format!("attachment; filename*=UTF-8''{}", escape(&file.name));
+            Ok(response
+                .content_type("application/octet-stream")
+                .header(header::CONTENT_DISPOSITION, disposition)
+                .body(file.bytes))
+        }
+    }
+}

@@ -1,0 +1,40 @@
+// Generated from the OpenAPI document by `make generate`. Do not edit.
+package auberge.model;
+
+import com.fasterxml.jackson.annotation.JsonProperty;
+import java.util.List;
+
+/**
+ * One page of a list.
+ */
+public final class InvoiceRecordPage {
+    @JsonProperty("items") private List<InvoiceRecord> items;
+
+    @JsonProperty("next_cursor") private String nextCursor;
+
+    /**
+     * The items of this page.
+     */
+    public List<InvoiceRecord> items() {
+        return items;
+    }
+
+    /** Sets {@link #items()}. */
+    public InvoiceRecordPage items(List<InvoiceRecord> items) {
+        this.items = items;
+        return this;
+    }
+
+    /**
+     * The cursor of the next page; null after the last page.
+     */
+    public String nextCursor() {
+        return nextCursor;
+    }
+
+    /** Sets {@link #nextCursor()}. */
+    public InvoiceRecordPage nextCursor(String nextCursor) {
+        this.nextCursor = nextCursor;
+        return this;
+    }
+}

@@ -1,0 +1,85 @@
+// Generated from the OpenAPI document by `make generate`. Do not edit.
+package auberge.model;
+
+import com.fasterxml.jackson.annotation.JsonProperty;
+import java.time.LocalDate;
+
+/**
+ * A booked extra in an export.
+ */
+public final class RecordExtra {
+    @JsonProperty("amount") private long amount;
+
+    @JsonProperty("charges") private int charges;
+
+    @JsonProperty("from") private LocalDate from;
+
+    @JsonProperty("name") private String name;
+
+    @JsonProperty("quantity") private int quantity;
+
+    /**
+     * The price of one item and charge, as it was booked.
+     */
+    public long amount() {
+        return amount;
+    }
+
+    /** Sets {@link #amount()}. */
+    public RecordExtra amount(long amount) {
+        this.amount = amount;
+        return this;
+    }
+
+    /**
+     * The number of daily charges.
+     */
+    public int charges() {
+        return charges;
+    }
+
+    /** Sets {@link #charges()}. */
+    public RecordExtra charges(int charges) {
+        this.charges = charges;
+        return this;
+    }
+
+    /**
+     * The date of the first charge.
+     */
+    public LocalDate from() {
+        return from;
+    }
+
+    /** Sets {@link #from()}. */
+    public RecordExtra from(LocalDate from) {
+        this.from = from;
+        return this;
+    }
+
+    /**
+     * Its name on the price list.
+     */
+    public String name() {
+        return name;
+    }
+
+    /** Sets {@link #name()}. */
+    public RecordExtra name(String name) {
+        this.name = name;
+        return this;
+    }
+
+    /**
+     * The number of items or persons.
+     */
+    public int quantity() {
+        return quantity;
+    }
+
+    /** Sets {@link #quantity()}. */
+    public RecordExtra quantity(int quantity) {
+        this.quantity = quantity;
+        return this;
+    }
+}

@@ -1,0 +1,85 @@
+// Generated from the OpenAPI document by `make generate`. Do not edit.
+package auberge.model;
+
+import com.fasterxml.jackson.annotation.JsonProperty;
+import java.time.Instant;
+
+/**
+ * A review in an export. After an import it waits for an operator's decision.
+ */
+public final class RecordReview {
+    @JsonProperty("author") private String author;
+
+    @JsonProperty("rating") private int rating;
+
+    @JsonProperty("text") private String text;
+
+    @JsonProperty("title") private String title;
+
+    @JsonProperty("written_at") private Instant writtenAt;
+
+    /**
+     * The name under which it is published.
+     */
+    public String author() {
+        return author;
+    }
+
+    /** Sets {@link #author()}. */
+    public RecordReview author(String author) {
+        this.author = author;
+        return this;
+    }
+
+    /**
+     * From 1 to 10.
+     */
+    public int rating() {
+        return rating;
+    }
+
+    /** Sets {@link #rating()}. */
+    public RecordReview rating(int rating) {
+        this.rating = rating;
+        return this;
+    }
+
+    /**
+     * Empty if the guest only rated the stay.
+     */
+    public String text() {
+        return text;
+    }
+
+    /** Sets {@link #text()}. */
+    public RecordReview text(String text) {
+        this.text = text;
+        return this;
+    }
+
+    /**
+     * Empty if there is none.
+     */
+    public String title() {
+        return title;
+    }
+
+    /** Sets {@link #title()}. */
+    public RecordReview title(String title) {
+        this.title = title;
+        return this;
+    }
+
+    /**
+     * When it was written.
+     */
+    public Instant writtenAt() {
+        return writtenAt;
+    }
+
+    /** Sets {@link #writtenAt()}. */
+    public RecordReview writtenAt(Instant writtenAt) {
+        this.writtenAt = writtenAt;
+        return this;
+    }
+}

@@ -1,0 +1,110 @@
+//! The arguments that name a backup and its key, for `restore` and `backup`.
+
+use std::path::{Path, PathBuf};
+
+use anyhow::{Context, bail};
+use clap::Args;
+use protocol::Timestamp;
+use server::backups::catalogue;
+use server::backups::fetch::{self, Fetched};
+use server::backups::recovery_file::RecoveryFile;
+use server::backups::target::Target;
+use server::settings::{self, Backups};
+use tempfile::NamedTempFile;
+use token::ClusterKey;
+
+#[derive(Debug, Args)]
+pub struct BackupSource {
+    /// An archive, or the target of scheduled backups: s3://BUCKET/PREFIX or a folder [default: the target in the recovery file].
+    #[arg(value_name = "FILE|TARGET")]
+    pub place: Option<String>,
+    /// The recovery file from /operate/settings/backups, which has the key, the target and its credentials.
+    #[arg(long, value_name = "FILE", conflicts_with = "key")]
+    pub recovery: Option<PathBuf>,
+    /// The cluster key instead: a copy of `DATA/cluster.key`. A bucket's endpoint and credentials then come from the AWS_… or
+    /// AUBERGE_BACKUPS__… variables.
+    #[arg(long, value_name = "FILE")]
+    key: Option<PathBuf>,
+    /// The latest point that is not after this time, or this id from `auberge backup list` [default: the latest of all].
+    #[arg(long, value_name = "TIME", value_parser = catalogue::parse_time)]
+    at: Option<Timestamp>,
+}
+
+/// A source whose files were read.
+pub struct OpenSource {
+    pub key: ClusterKey,
+    /// A private copy of the key's file.
+    pub key_file: NamedTempFile,
+    pub recovery: Option<RecoveryFile>,
+    place: String,
+    at: Option<Timestamp>,
+}
+
+impl BackupSource {
+    pub fn is_given(&self) -> bool {
+        self.place.is_some() || self.recovery.is_some()
+    }
+
+    pub fn open(&self) -> anyhow::Result<OpenSource> {
+        let recovery = self.recovery.as_deref().map(RecoveryFile::read).transpose()?;
+        let key_file = NamedTempFile::new()?;
+        match (&recovery, &self.key) {
+            (Some(recovery), _) => std::fs::write(&key_file, &recovery.cluster_key)?,
+            (None, Some(file)) => {
+                ClusterKey::load(file).context("the cluster key")?;
+                std::fs::copy(file, &key_file)?;
+            }
+            (None, None) => bail!(
+                "backups are encrypted: name the recovery file with --recovery, or the cluster key with --key"
+            ),
+        }
+        let key =
+            ClusterKey::load(key_file.path()).ok().context("the key in the recovery file is damaged")?;
+        let place = self.place.clone().or_else(|| recovery.as_ref()?.backups.target.clone());
+        Ok(OpenSource {
+            key,
+            key_file,
+            recovery,
+            place: place.context("name an archive, a folder or s3://BUCKET/PREFIX")?,
+            at: self.at,
+        })
+    }
+}
+
+impl OpenSource {
+    /// The target of scheduled backups; `None` for an archive.
+    pub fn target(&self) -> anyhow::Result<Option<Target>> {
+        let place = Path::new(&self.place);
+        let address = match self.place.starts_with("s3://") {
+            true => self.place.clone(),
+            false if place.metadata().with_context(|| format!("reading {}", self.place))?.is_dir() => {
+                std::path::absolute(place)?.display().to_string()
+            }
+            false => return Ok(None),
+        };
+        let backups = match &self.recovery {
+            Some(recovery)
+                if recovery.backups.access_key_id.is_some() || recovery.backups.endpoint.is_some() =>
+            {
+                recovery.backups.clone()
+            }
+            Some(_) | None => settings::load(None)?.backups,
+        };
+        Target::open(&Backups { target: Some(address), ..backups }, &self.key).map(Some)
+    }
+
+    /// Makes the backup available in files. Those of a target are downloaded into `scratch`.
+    pub async fn fetch(&self, scratch: &Path) -> anyhow::Result<Fetched> {
+        let Some(target) = self.target()? else {
+            if self.at.is_some() {
+                bail!("an archive has one point in time: leave out --at");
+            }
+            return Ok(Fetched { source: std::path::absolute(&self.place)?.into(), damaged: Vec::new() });
+        };
+        let progress = admin_client::progress::bar(0, "bytes");
+        let fetched =
+            fetch::fetch(&target, &self.key, self.at, &std::path::absolute(scratch)?, &progress).await;
+        progress.finish_and_clear();
+        fetched
+    }
+}

@@ -1,0 +1,74 @@
+//! The work of a process besides requests. All of it acts on the outside world, so it waits until the settings are known to be the
+//! store's.
+
+use std::sync::{Arc, PoisonError};
+use std::time::Duration;
+
+use replica::{HealthCheck, Node};
+
+use crate::going_live::{BankChoice, Unconfirmed};
+use crate::{Server, backups, reconciliation, retention};
+
+const RETRY: Duration = Duration::from_millis(250);
+/// Until another node may have confirmed the change of the bank.
+const UNCONFIRMED_RETRY: Duration = Duration::from_secs(30);
+
+impl Server {
+    /// Starts effects, the comparison with the bank, retention and backups. A single node has checked its settings and its bank before;
+    /// the node of a cluster does so now, because the groups that know them may be down.
+    pub(crate) fn start_background(&self, checks_settings: bool) {
+        let (client, credentials) = (self.client.clone(), Arc::clone(&self.credentials));
+        let epoch = Arc::clone(&self.instance).watch(self.dependencies.reconcile_every);
+        let (retention, backups) = (retention::run(self), backups::schedule::run(self));
+        let (reload, bank, node) = (self.reload.clone(), self.bank_choice(), Arc::clone(&self.node));
+        let task = tokio::spawn(async move {
+            if checks_settings {
+                reload.confirmed().await;
+                adopt(&bank, &node).await;
+            }
+            tokio::join!(reconciliation::keep_started(client, credentials), epoch, retention, backups);
+        });
+        *self.background.lock().unwrap_or_else(PoisonError::into_inner) = Some(task);
+    }
+
+    pub(crate) fn stop_background(&self) {
+        if let Some(task) = self.background.lock().unwrap_or_else(PoisonError::into_inner).take() {
+            task.abort();
+        }
+    }
+
+    /// Resolves when the stored settings have changed. Effects are paused then, and the process has to start again.
+    pub async fn settings_changed(&self) {
+        self.reload.due().await;
+        tracing::info!("the stored settings have changed: starting again");
+        self.stop_background();
+        self.instance.pause_effects(true);
+    }
+
+    pub(crate) fn bank_choice(&self) -> BankChoice {
+        BankChoice {
+            client: self.client.clone(),
+            credentials: Arc::clone(&self.credentials),
+            data: Arc::clone(&self.data),
+            mode: self.dependencies.apis.bank.mode(),
+            replaces: self.settings.payments.replaces.clone(),
+        }
+    }
+}
+
+/// Only after a change, so that a node that restarts does not wait for every shard.
+async fn adopt(bank: &BankChoice, node: &Node) {
+    while bank.data.metadata().bank != Some(bank.mode) {
+        match bank.adopt().await {
+            Ok(()) => {}
+            Err(error) if error.is::<Unconfirmed>() => {
+                node.report_health(
+                    HealthCheck::Instance,
+                    Err(format!("emails and payments are paused: {error}")),
+                );
+                tokio::time::sleep(UNCONFIRMED_RETRY).await;
+            }
+            Err(_) => tokio::time::sleep(RETRY).await,
+        }
+    }
+}

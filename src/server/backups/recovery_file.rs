@@ -1,0 +1,54 @@
+//! The recovery file: all that a restore needs after every machine is lost.
+
+use std::net::SocketAddr;
+use std::path::Path;
+
+use anyhow::Context;
+use serde::{Deserialize, Serialize};
+
+use crate::settings::{Backups, Settings};
+
+const NOTE: &str = "This file opens all data of your Auberge site. Keep it in a password manager, not on the server. After losing the \
+                    server, run on a new one: auberge restore --recovery THIS_FILE --take-over --serve";
+
+/// Its content, as JSON.
+#[derive(Serialize, Deserialize)]
+pub struct RecoveryFile {
+    note: String,
+    /// The content of `cluster.key`.
+    pub cluster_key: String,
+    /// The target and its credentials.
+    pub backups: Backups,
+    pub domain: Option<String>,
+    /// The address that the edge listened on; of the first node in a cluster.
+    pub http: SocketAddr,
+    /// The number of nodes; 0 for a single node.
+    pub nodes: usize,
+}
+
+impl RecoveryFile {
+    /// The file of a server with these settings.
+    ///
+    /// # Errors
+    /// When the cluster key cannot be read.
+    pub fn of(settings: &Settings, data: &Path) -> anyhow::Result<Self> {
+        Ok(Self {
+            note: NOTE.to_owned(),
+            cluster_key: std::fs::read_to_string(data.join("cluster.key"))
+                .context("reading the cluster key")?,
+            backups: settings.backups.or_folder_in(data),
+            domain: settings.http.domain.clone(),
+            http: settings.nodes.values().next().and_then(|node| node.http).unwrap_or(settings.http.address),
+            nodes: settings.nodes.len(),
+        })
+    }
+
+    /// Reads one.
+    ///
+    /// # Errors
+    /// When it cannot be read, or is no recovery file.
+    pub fn read(path: &Path) -> anyhow::Result<Self> {
+        let text = edge::text_file::read(path).with_context(|| format!("reading {}", path.display()))?;
+        serde_json::from_str(&text).with_context(|| format!("{} is not a recovery file", path.display()))
+    }
+}

@@ -1,0 +1,210 @@
+//! The folder or bucket that backups go to.
+
+use std::fs::File;
+use std::io::Seek;
+use std::sync::Arc;
+use std::time::Duration;
+
+use anyhow::{Context, anyhow, ensure};
+use futures::{StreamExt, TryStreamExt};
+use object_store::aws::AmazonS3Builder;
+use object_store::local::LocalFileSystem;
+use object_store::path::Path;
+use object_store::{ClientOptions, ObjectStore, ObjectStoreExt, RetryConfig};
+use token::ClusterKey;
+use tokio::io::{AsyncReadExt, AsyncWriteExt};
+
+use super::catalogue::{Catalogue, Object};
+use crate::settings::Backups;
+
+/// Larger objects are uploaded in parts of this size, one at a time. S3 takes 10,000 parts.
+const PART_BYTES: u64 = 8 << 20;
+/// How long the store may be silent. A part has to be uploaded in this time.
+const SILENCE_MAX: Duration = Duration::from_secs(60);
+const PROBE_MAX: Duration = Duration::from_secs(20);
+/// The types of NFS, SMB 2, CIFS and Ceph in `statfs`.
+const NETWORK_FILE_SYSTEMS: [i128; 4] = [0x6969, 0xfe53_4d42, 0xff53_4d42, 0x00c3_6400];
+
+/// The part of a target that belongs to one installation. Errors have the store's own words.
+#[derive(Clone)]
+pub struct Target {
+    store: Arc<dyn ObjectStore>,
+    prefix: String,
+    pub address: String,
+    /// Whether it outlasts this machine: a bucket, or a folder on a network file system.
+    pub is_off_site: bool,
+}
+
+impl Target {
+    /// Creates a folder if it is missing. Does not contact a bucket.
+    ///
+    /// # Errors
+    /// When there is no target, or its settings are not valid.
+    pub fn open(settings: &Backups, key: &ClusterKey) -> anyhow::Result<Self> {
+        let address = settings.target.clone().context("no target of backups is set")?;
+        let installation =
+            blake3::hash(key.fixed_mac("backup-folder").tag(&[]).as_bytes()).to_hex()[..12].to_owned();
+        let Some(location) = address.strip_prefix("s3://") else {
+            std::fs::create_dir_all(&address).with_context(|| format!("creating {address}"))?;
+            let is_off_site = NETWORK_FILE_SYSTEMS.contains(&rustix::fs::statfs(&address)?.f_type.into());
+            let store = Arc::new(LocalFileSystem::new_with_prefix(&address)?.with_fsync(true));
+            return Ok(Self { store, prefix: installation, address, is_off_site });
+        };
+        let (bucket, prefix) = location.split_once('/').unwrap_or((location, ""));
+        // Objects are encrypted, and requests signed, so plain HTTP discloses nothing.
+        let options =
+            ClientOptions::new().with_allow_http(true).with_timeout_disabled().with_read_timeout(SILENCE_MAX);
+        let retry = RetryConfig { max_retries: 2, retry_timeout: SILENCE_MAX, ..RetryConfig::default() };
+        let mut builder = match settings.access_key_id.as_ref().zip(settings.secret_access_key.as_ref()) {
+            Some((id, secret)) => {
+                AmazonS3Builder::new().with_access_key_id(id).with_secret_access_key(secret)
+            }
+            None => AmazonS3Builder::from_env(),
+        };
+        builder = settings
+            .endpoint
+            .iter()
+            .fold(builder, |builder, endpoint| builder.with_endpoint(endpoint.trim_end_matches('/')));
+        builder = settings.region.iter().fold(builder, AmazonS3Builder::with_region);
+        // The library panics on values that do not fit into a header or an address.
+        let is_plain = |text: &str| {
+            text.bytes().all(|byte| byte.is_ascii_alphanumeric() || b"-._:/[]+=@".contains(&byte))
+        };
+        let texts = [&settings.endpoint, &settings.region, &settings.access_key_id];
+        ensure!(
+            is_plain(bucket) && texts.into_iter().flatten().all(|text| is_plain(text)),
+            "the bucket, endpoint, region or key id has a space or a special character"
+        );
+        settings
+            .endpoint
+            .iter()
+            .try_for_each(|endpoint| reqwest::Url::parse(endpoint).map(drop))
+            .context("the endpoint")?;
+        let store =
+            builder.with_bucket_name(bucket).with_client_options(options).with_retry(retry).build()?;
+        Ok(Self {
+            store: Arc::new(store),
+            prefix: format!("{prefix}/{installation}"),
+            address,
+            is_off_site: true,
+        })
+    }
+
+    fn path(&self, name: &str) -> Path {
+        Path::from(format!("{}/{name}", self.prefix))
+    }
+
+    /// Lists the objects.
+    ///
+    /// # Errors
+    /// When the store fails.
+    pub async fn catalogue(&self) -> anyhow::Result<Catalogue> {
+        let (root, mut catalogue) = (self.path(""), Catalogue::default());
+        let mut listed = self.store.list(Some(&root));
+        while let Some(object) = listed.try_next().await.map_err(words)? {
+            catalogue.add(
+                object
+                    .location
+                    .as_ref()
+                    .strip_prefix(root.as_ref())
+                    .unwrap_or_default()
+                    .trim_start_matches('/'),
+                object.size,
+            );
+        }
+        Ok(catalogue)
+    }
+
+    /// Writes, reads and deletes a small object, and lists.
+    ///
+    /// # Errors
+    /// When any of it fails.
+    pub async fn probe(&self) -> anyhow::Result<()> {
+        let probe = async {
+            // First, because some stores create a missing bucket for whoever writes to it.
+            self.store.list(Some(&self.path("probe"))).try_next().await.map_err(words)?;
+            let path = self.path(&format!("probe/{:x}", rand::random::<u64>()));
+            self.store.put(&path, "Auberge".into()).await.map_err(words)?;
+            let read = self.store.get(&path).await.map_err(words)?.bytes().await.map_err(words)?;
+            self.store.delete(&path).await.map_err(words)?;
+            ensure!(read == "Auberge", "an object was changed by the store");
+            Ok(())
+        };
+        tokio::time::timeout(PROBE_MAX, probe).await.context("no response in time")?
+    }
+
+    /// Uploads a file as an object, and reads it back. An object that differs is deleted.
+    pub(super) async fn upload(&self, object: &Object, mut file: File) -> anyhow::Result<()> {
+        file.rewind()?;
+        let (path, mut file, mut sent) =
+            (self.path(&object.name()), tokio::fs::File::from_std(file), blake3::Hasher::new());
+        let mut next_part = async || {
+            let size = PART_BYTES.max(object.bytes / 9_000).min(object.bytes);
+            let mut part = Vec::with_capacity(usize::try_from(size)?);
+            (&mut file).take(size).read_to_end(&mut part).await?;
+            sent.update(&part);
+            anyhow::Ok(part)
+        };
+        if object.bytes <= PART_BYTES {
+            self.store.put(&path, next_part().await?.into()).await.map_err(words)?;
+        } else {
+            let mut upload = self.store.put_multipart(&path).await.map_err(words)?;
+            let uploaded = loop {
+                let part = next_part().await?;
+                if part.is_empty() {
+                    break upload.complete().await.map(drop);
+                }
+                if let Err(error) = upload.put_part(part.into()).await {
+                    break Err(error);
+                }
+            };
+            if let Err(error) = uploaded {
+                let _ = upload.abort().await;
+                return Err(words(error));
+            }
+        }
+        let verified = async {
+            let (mut parts, mut read) =
+                (self.store.get(&path).await.map_err(words)?.into_stream(), blake3::Hasher::new());
+            while let Some(part) = parts.try_next().await.map_err(words)? {
+                read.update(&part);
+            }
+            ensure!(read.finalize() == sent.finalize(), "the store has damaged it");
+            Ok(())
+        };
+        let verified = verified.await;
+        if verified.is_err() {
+            let _ = self.store.delete(&path).await;
+        }
+        verified.context("reading an object back")
+    }
+
+    /// Downloads an object into a file.
+    pub(super) async fn download(&self, object: &Object, file: File) -> anyhow::Result<()> {
+        let mut parts = self.store.get(&self.path(&object.name())).await.map_err(words)?.into_stream();
+        let mut file = tokio::fs::File::from_std(file);
+        while let Some(part) = parts.try_next().await.map_err(words)? {
+            file.write_all(&part).await?;
+        }
+        Ok(file.flush().await?)
+    }
+
+    pub(super) async fn delete(&self, objects: &[Object]) -> anyhow::Result<()> {
+        let paths: Vec<_> = objects.iter().map(|object| Ok(self.path(&object.name()))).collect();
+        self.store
+            .delete_stream(futures::stream::iter(paths).boxed())
+            .try_for_each(|_| async { Ok(()) })
+            .await
+            .map_err(words)
+    }
+}
+
+/// The innermost cause, without the request's address, its duration and the XML around the store's message.
+fn words(error: object_store::Error) -> anyhow::Error {
+    let text = anyhow::Error::from(error).root_cause().to_string();
+    let within = |tag: &str| Some(text.split_once(&format!("<{tag}>"))?.1.split_once('<')?.0);
+    match (within("Code"), within("Message")) {
+        (Some(code), Some(message)) => anyhow!("{code}: {message}"),
+        _ => anyhow!("{}", text.chars().take(300).collect::<String>().trim()),
+    }
+}

@@ -1,0 +1,303 @@
+//! The process as the pages for operators see it: its stored settings, the recovery file, and the mails in its folder.
+
+use std::collections::BTreeSet;
+use std::sync::Arc;
+
+use async_trait::async_trait;
+use contracts::events::{RecordSecurityEntry, SecurityKind};
+use contracts::payments::BankMode;
+use protocol::{Principal, Timestamp};
+use token::Verifier;
+use ui::installation::{InboxMail, Rejection, Table, TableState, Values};
+
+use crate::backups::recovery_file::RecoveryFile;
+use crate::backups::target::Target;
+use crate::bank::PaymentSettings;
+use crate::reload::Reload;
+use crate::security_log::SecurityLog;
+use crate::settings::stored::{self, Tables};
+use crate::settings::{self, Bank, Settings};
+use crate::{Server, going_live, mail, operator_texts, trust};
+
+/// They are never shown. Left empty, they stay as they are.
+const SECRETS: [&str; 5] = ["password", "dkim_key", "secret_key", "webhook_secret", "secret_access_key"];
+/// The sealed key of DKIM. It is made once, so that its DNS record stays valid.
+const DKIM_KEY: &str = "dkim-key";
+const INBOX_MAX: usize = 100;
+
+pub(crate) struct Installation {
+    reload: Reload,
+    file: Settings,
+    /// The bank of this process.
+    bank: BankMode,
+    /// Whether the sandbox is run for this process, if it is chosen.
+    has_sandbox: bool,
+    /// The folder of mails, if they are written to files.
+    inbox: Option<std::path::PathBuf>,
+    verifier: Arc<Verifier>,
+    security_log: SecurityLog,
+}
+
+impl Installation {
+    pub fn of(server: &Server) -> Self {
+        let settings = &server.settings;
+        Self {
+            reload: server.reload.clone(),
+            file: server.file_settings.clone(),
+            bank: server.dependencies.apis.bank.mode(),
+            has_sandbox: server.data.metadata().node.is_none() || settings.payments.shared_sandbox.is_some(),
+            inbox: settings.mail.is_in_files().then(|| mail::folder(settings, &server.data.path)),
+            verifier: Arc::clone(&server.verifier),
+            security_log: SecurityLog {
+                client: server.client.clone(),
+                credentials: Arc::clone(&server.credentials),
+            },
+        }
+    }
+
+    fn data(&self) -> &std::path::Path {
+        &self.reload.sealed.data.path
+    }
+
+    async fn stored(&self) -> anyhow::Result<(u64, Tables)> {
+        self.reload.sealed.get(stored::NAME).await
+    }
+
+    /// The values to store, and the settings that they would result in.
+    async fn candidate(&self, table: Table, mut values: Values) -> Result<(Values, Settings), Rejection> {
+        let (name, (_, mut stored)) = (table.as_str(), self.stored().await.map_err(whole)?);
+        let before = stored.remove(name).unwrap_or_default();
+        for secret in SECRETS {
+            if let (Some(typed), Some(known)) =
+                (values.get_mut(secret).filter(|typed| typed.is_empty()), before.get(secret))
+            {
+                typed.clone_from(known);
+            }
+        }
+        values.retain(|_, value| !value.is_empty());
+        if table == Table::Mail && values.get("transport").is_some_and(|transport| transport == "smtp") {
+            values.insert("dkim_key".to_owned(), self.dkim_key().await.map_err(whole)?);
+        }
+        stored.insert(name.to_owned(), values.clone());
+        let settings = self.file.with_stored(&stored).map_err(whole)?;
+        match settings::errors_in(&settings, name).into_iter().next() {
+            Some((key, message)) => {
+                Err(Rejection { field: Some(key), why: format!("This {}", message.replace('`', "")) })
+            }
+            None => Ok((values, settings)),
+        }
+    }
+
+    async fn dkim_key(&self) -> anyhow::Result<String> {
+        let sealed = &self.reload.sealed;
+        if let (0, _) = sealed.get::<String>(DKIM_KEY).await? {
+            sealed.put(DKIM_KEY, 0, &tokio::task::spawn_blocking(mail::new_dkim_key).await??).await?;
+        }
+        Ok(sealed.get(DKIM_KEY).await?.1)
+    }
+
+    /// Returns the result in a sentence.
+    async fn try_out(&self, table: Table, settings: &Settings, recipient: &str) -> Result<String, Rejection> {
+        match table {
+            Table::Mail if settings.mail.is_in_files() => {
+                Ok("Emails stay on this server, in the inbox.".to_owned())
+            }
+            Table::Mail => {
+                let to = mail::address(recipient).map_err(|_| Rejection {
+                    field: Some("recipient".to_owned()),
+                    why: "Enter your email address".to_owned(),
+                })?;
+                mail::send_test(settings, self.data(), to)
+                    .await
+                    .map_err(|error| whole(error.context("The mail server did not take the test email")))?;
+                Ok(format!("The mail server has accepted a test email to {recipient}."))
+            }
+            Table::Payments => {
+                let mode = self.mode_of(settings)?;
+                if matches!(mode, BankMode::None | BankMode::Sandbox) {
+                    return Ok(format!("There is nothing to test with {}.", going_live::name(mode)));
+                }
+                let PaymentSettings { bank, publishable_key, .. } =
+                    PaymentSettings::of_settings(settings, Bank::Stripe).map_err(whole)?;
+                let bank = payments::Bank::new(bank)
+                    .map_err(|why| Rejection { field: Some("base_url".to_owned()), why })?;
+                bank.try_keys(&publishable_key)
+                    .await
+                    .map_err(|(key, why)| Rejection { field: key.map(str::to_owned), why })?;
+                Ok(format!("{} work.", going_live::name(mode)))
+            }
+            Table::Backups => {
+                let probed = async {
+                    let target = Target::open(
+                        &settings.backups.or_folder_in(self.data()),
+                        &self.reload.sealed.data.key,
+                    )?;
+                    target
+                        .probe()
+                        .await
+                        .map(|()| format!("A test file was written to {}, read and deleted.", target.address))
+                };
+                probed.await.map_err(|error| whole(error.context("The target did not take a test file")))
+            }
+            Table::Site => {
+                let is_wrong = |text: &str| {
+                    text.contains("://")
+                        && !text.contains(char::is_whitespace)
+                        && !operator_texts::is_address(text)
+                };
+                match settings.site.written.iter().find(|(_, text)| is_wrong(text)) {
+                    Some((key, _)) => Err(Rejection {
+                        field: Some(key.clone()),
+                        why: "An address must begin with https://".to_owned(),
+                    }),
+                    None => Ok("The texts are valid.".to_owned()),
+                }
+            }
+        }
+    }
+
+    fn mode_of(&self, settings: &Settings) -> Result<BankMode, Rejection> {
+        let mode =
+            match settings.payments.bank.unwrap_or(if self.has_sandbox { Bank::Sandbox } else { Bank::None })
+            {
+                Bank::Sandbox => BankMode::Sandbox,
+                kind => PaymentSettings::of_settings(settings, kind).map_err(whole)?.bank.mode(),
+            };
+        let why = match mode {
+            _ if mode == self.bank => return Ok(mode),
+            _ if self.bank == BankMode::Live => {
+                "This site takes real payments, which only live keys can refund"
+            }
+            BankMode::Sandbox if !self.has_sandbox => {
+                "The nodes of a cluster get a sandbox from their settings file"
+            }
+            _ => return Ok(mode),
+        };
+        Err(Rejection { field: None, why: why.to_owned() })
+    }
+
+    async fn record(&self, kind: SecurityKind, by: &Principal) -> Result<(), String> {
+        self.security_log.add(RecordSecurityEntry::new(kind, by, Timestamp::wall_clock())).await
+    }
+}
+
+fn whole(error: anyhow::Error) -> Rejection {
+    Rejection { field: None, why: format!("{error:#}") }
+}
+
+#[async_trait]
+impl ui::installation::Installation for Installation {
+    fn principal(&self, token: &str) -> Option<Arc<Principal>> {
+        self.verifier.verify(token, Timestamp::wall_clock()).ok()
+    }
+
+    fn is_set_up_key(&self, key: &str) -> bool {
+        trust::is_set_up_key(&self.reload.sealed.data.key, key)
+    }
+
+    fn local_demo_hotel(&self) -> Option<domain::HotelId> {
+        settings::is_on_loopback(&self.file.public_url()).then(|| demo::inn::hotel().id)
+    }
+
+    async fn state(&self, table: Table) -> Result<TableState, String> {
+        let read = async {
+            let (name, (_, stored)) = (table.as_str(), self.stored().await?);
+            let settings = self.file.with_stored(&stored)?;
+            let mut values = settings.values_of(name);
+            values.extend(settings.site.written.clone().into_iter().filter(|_| table == Table::Site));
+            let secrets: BTreeSet<_> = SECRETS
+                .into_iter()
+                .filter(|secret| values.remove(*secret).is_some())
+                .map(str::to_owned)
+                .collect();
+            anyhow::Ok(TableState {
+                values,
+                secrets,
+                fixed: self.file.fixed_in(name),
+                is_fixed: self.file.fixes_all_of(name),
+                has_sandbox: self.has_sandbox,
+                dns_records: if table == Table::Mail { mail::dns_records(&settings) } else { Vec::new() },
+                webhook_events: &payments::WEBHOOK_EVENTS,
+                api_version: payments::API_VERSION,
+            })
+        };
+        read.await.map_err(|error| format!("{error:#}"))
+    }
+
+    async fn test(&self, table: Table, values: Values, recipient: &str) -> Result<String, Rejection> {
+        self.try_out(table, &self.candidate(table, values).await?.1, recipient).await
+    }
+
+    async fn new_bank(&self, values: Values) -> Result<Option<BankMode>, Rejection> {
+        let mode = self.mode_of(&self.candidate(Table::Payments, values).await?.1)?;
+        Ok(Some(mode).filter(|mode| *mode != self.bank))
+    }
+
+    async fn save(
+        &self,
+        by: &Principal,
+        table: Table,
+        values: Values,
+        recipient: &str,
+    ) -> Result<String, Rejection> {
+        let (name, (mut values, settings)) = (table.as_str(), self.candidate(table, values).await?);
+        let result = self.try_out(table, &settings, recipient).await?;
+        let (version, mut stored) = self.stored().await.map_err(whole)?;
+        let busy = || Rejection {
+            field: None,
+            why: "Other settings are being applied. Save again in a few seconds".to_owned(),
+        };
+        if table == Table::Payments {
+            // The bank of this process may not be the store's any more.
+            if version != self.reload.version {
+                return Err(busy());
+            }
+            let earlier = stored.get(name).and_then(|before| before.get("replaces").cloned());
+            let replaces = if self.mode_of(&settings)? == self.bank {
+                earlier
+            } else {
+                Some(self.bank.as_str().to_owned())
+            };
+            values.extend(replaces.map(|bank| ("replaces".to_owned(), bank)));
+        }
+        if stored.insert(name.to_owned(), values.clone()).unwrap_or_default() != values {
+            self.record(SecurityKind::SettingsChanged, by)
+                .await
+                .map_err(|why| Rejection { field: None, why })?;
+            if !self.reload.sealed.put(stored::NAME, version, &stored).await.map_err(whole)? {
+                return Err(busy());
+            }
+            self.reload.saved.notify_one();
+        }
+        Ok(result)
+    }
+
+    async fn recovery_file(&self, by: &Principal) -> Result<Vec<u8>, String> {
+        self.record(SecurityKind::RecoveryFileDownloaded, by).await?;
+        let made = async {
+            let settings = self.file.with_stored(&self.stored().await?.1)?;
+            anyhow::Ok(serde_json::to_vec_pretty(&RecoveryFile::of(&settings, self.data())?)?)
+        };
+        made.await.map_err(|error| format!("{error:#}"))
+    }
+
+    fn inbox(&self, name: Option<&str>) -> Option<Vec<InboxMail>> {
+        let mut files = ::mail::files_in(self.inbox.as_ref()?).unwrap_or_default();
+        files.retain(|file| !file.name.starts_with('.') && name.is_none_or(|name| file.name == name));
+        files.sort_by_key(|file| std::cmp::Reverse(file.written_at_millis));
+        let read = |file: ::mail::MailFile| {
+            let ::mail::Received { to, subject, html, attachments, .. } = file.read()?;
+            let attachments =
+                attachments.into_iter().map(|file| ui::File { name: file.name, bytes: file.bytes }).collect();
+            Some(InboxMail {
+                name: file.name,
+                at: Timestamp(file.written_at_millis),
+                to,
+                subject,
+                html,
+                attachments,
+            })
+        };
+        Some(files.into_iter().take(INBOX_MAX).filter_map(read).collect())
+    }
+}

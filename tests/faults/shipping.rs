@@ -1,0 +1,164 @@
+//! Scheduled backups while their target fails.
+
+use serde_json::Value;
+use test_support::{Caller, S3Server, Stay, TestServer, eventually};
+
+use crate::faults::text;
+
+/// Waits until a backup has everything that was acknowledged before the call, and returns the status.
+pub async fn shipped(admin: &Caller) -> Value {
+    let now = jiff::Timestamp::now();
+    eventually("a good backup of now", || async {
+        let backup = admin.get("/v1/cluster").await.expect(200).json()["backup"].take();
+        (backup["good_until"].as_str()?.parse::<jiff::Timestamp>().unwrap() > now).then_some(backup)
+    })
+    .await
+}
+
+/// Waits until the status names a failure of backups.
+async fn reported(admin: &Caller, words: &str) -> Value {
+    eventually(&format!("a failure with `{words}`"), || async {
+        let cluster = admin.get("/v1/cluster").await.expect(200).json();
+        let attention = cluster["attention"].to_string();
+        (attention.contains("backups to") && attention.contains(words)).then_some(cluster)
+    })
+    .await
+}
+
+async fn book(server: &TestServer, email: &str) -> Value {
+    let partner = server.booker().await;
+    let held = partner
+        .hold(
+            &partner.offer(&server.hotel_id("river").await, &Stay::from_day(30, 1), "Flexible").await,
+            email,
+        )
+        .await;
+    partner.pay(&held, "pm_card_visa").await;
+    partner.once(&held, "confirmed").await
+}
+
+/// Restores into a new directory, and returns the output and a server on it.
+async fn restored(server: &TestServer, target: &str, name: &str, more: &[&str]) -> (String, TestServer) {
+    let (key, data) = (server.data.join("cluster.key"), server.path().join(name));
+    let arguments = ["restore", target, "--key", key.to_str().unwrap(), "--data", data.to_str().unwrap()];
+    (
+        server.auberge(&[&arguments, more].concat()).done(),
+        TestServer::plan().data(data).hotels(vec![]).open().await,
+    )
+}
+
+async fn status_of(server: &TestServer, booking: &Value) -> u16 {
+    server.admin().await.get(&format!("/v1/reservations/{}", text(&booking["id"]))).await.status
+}
+
+#[tokio::test(flavor = "multi_thread", worker_threads = 2)]
+async fn bookings_go_on_while_the_bucket_is_away_slow_or_full() {
+    let Some(mut bucket) = S3Server::open().await else { return };
+    let server = TestServer::plan().variables(bucket.variables()).open().await;
+    let (admin, mut bookings) = (server.admin().await, Vec::new());
+    assert_eq!(shipped(&admin).await["off_site"], true);
+    for (fault, words) in [("away", "refused"), ("slow", "too slow"), ("full", "quota")] {
+        match fault {
+            "away" => bucket.kill(),
+            "slow" => bucket.hang(true),
+            _ => bucket.set_full(true),
+        }
+        let before = jiff::Timestamp::now();
+        bookings.push(book(&server, &format!("{fault}@guest.example")).await);
+        let cluster = reported(&admin, words).await;
+        assert_eq!(cluster["state"], "degraded");
+        assert!(
+            text(&cluster["backup"]["good_until"]).parse::<jiff::Timestamp>().unwrap() < before,
+            "{fault}: {cluster}"
+        );
+        match fault {
+            "away" => bucket.start().await,
+            "slow" => bucket.hang(false),
+            _ => bucket.set_full(false),
+        }
+        shipped(&admin).await;
+    }
+    assert!(admin.get("/metrics").await.text().contains("\nauberge_backup_age_seconds "));
+    let (_, copy) = restored(&server, S3Server::TARGET, "copy", &[]).await;
+    for booking in &bookings {
+        assert_eq!(status_of(&copy, booking).await, 200);
+    }
+    copy.assert_invariants().await;
+}
+
+#[tokio::test(flavor = "multi_thread", worker_threads = 2)]
+async fn a_damaged_object_is_never_reported_as_good() {
+    let Some(bucket) = S3Server::open().await else { return };
+    let variables = || {
+        bucket.variables().into_iter().chain([("AUBERGE_BACKUPS__SHIP_EVERY".to_owned(), "10s".to_owned())])
+    };
+    let mut server = TestServer::plan().variables(variables()).open().await;
+    let admin = server.admin().await;
+    let early = book(&server, "early@guest.example").await;
+    shipped(&admin).await;
+    let intact = bucket.objects(".changes").await.len();
+    let late = book(&server, "late@guest.example").await;
+    shipped(&admin).await;
+    server.kill();
+
+    // A restore stops before changes that are cut short, and says so.
+    bucket.damage(&bucket.objects(".changes").await[intact], |bytes| bytes.truncate(bytes.len() / 2)).await;
+    let key = server.data.join("cluster.key").display().to_string();
+    assert!(
+        server
+            .auberge(&["backup", "verify", S3Server::TARGET, "--key", &key])
+            .refused()
+            .contains("is damaged")
+    );
+    let (said, copy) = restored(&server, S3Server::TARGET, "copy", &[]).await;
+    assert!(said.contains("is damaged") && said.contains("The lost period"), "{said}");
+    assert_eq!((status_of(&copy, &early).await, status_of(&copy, &late).await), (200, 404));
+
+    // The server replaces it. A changed byte in the full backup is found by the drill, and mended too.
+    server.start().await;
+    shipped(&admin).await;
+    server.kill();
+    let (said, copy) = restored(&server, S3Server::TARGET, "mended", &[]).await;
+    assert!(!said.contains("is damaged") && status_of(&copy, &late).await == 200, "{said}");
+    drop(copy);
+    bucket.damage(bucket.objects(".backup").await.last().unwrap(), |bytes| bytes[1000] ^= 1).await;
+    let drilled: Vec<_> =
+        variables().chain([("AUBERGE_BACKUPS__DRILL_EVERY".to_owned(), "5s".to_owned())]).collect();
+    server.set_variables(&drilled.iter().map(|(name, value)| (&**name, &**value)).collect::<Vec<_>>());
+    server.start().await;
+    assert!(reported(&admin, "the last drill failed").await["backup"]["drilled_at"].is_null());
+    eventually("a drill that passes", || async {
+        admin.get("/v1/cluster").await.json()["backup"]["drilled_at"].as_str().map(drop)
+    })
+    .await;
+}
+
+#[tokio::test(flavor = "multi_thread", worker_threads = 2)]
+async fn backups_go_to_a_folder_by_default_go_on_after_a_crash_and_restore_earlier_points() {
+    let plan = TestServer::plan()
+        .variable("AUBERGE_BACKUPS__ENABLED", "true")
+        .variable("AUBERGE_BACKUPS__SHIP_EVERY", "10s");
+    let mut server = plan.open().await;
+    let (admin, early) = (server.admin().await, book(&server, "early@guest.example").await);
+    let point = shipped(&admin).await;
+    assert!(server.operate(&["cluster", "status"]).status().contains("would be lost with its machine"));
+    let late = book(&server, "late@guest.example").await;
+    server.kill();
+    server.start().await;
+    assert_eq!(shipped(&admin).await["full_at"], point["full_at"], "no further full backup was needed");
+    let (folder, just_after) = (
+        text(&point["target"]),
+        text(&point["good_until"]).parse::<jiff::Timestamp>().unwrap() + std::time::Duration::from_secs(1),
+    );
+    for (name, more, expected) in
+        [("latest", &[][..], 200), ("earlier", &["--at", &just_after.to_string()], 404)]
+    {
+        let (_, copy) = restored(&server, folder, name, more).await;
+        assert_eq!(
+            (status_of(&copy, &early).await, status_of(&copy, &late).await),
+            (200, expected),
+            "{name}"
+        );
+        copy.assert_invariants().await;
+    }
+}
