@@ -27,6 +27,7 @@ mod payment_terms;
 mod prices;
 pub mod privacy;
 mod refusals;
+mod released;
 mod rights;
 mod security_log;
 mod settings;

@@ -149,6 +149,18 @@ groups:
         labels: {severity: ticket}
         annotations: {summary: "the certificate of {{ $labels.instance }} expires in {{ $value | humanizeDuration }}"}
 
+      - alert: BackupTooOld
+        expr: min(auberge_backup_age_seconds) > 300
+        for: 10m
+        labels: {severity: page}
+        annotations: {summary: "the last good backup is {{ $value | humanizeDuration }} old"}
+
+      - alert: BackupNotOffSite
+        expr: max(auberge_backup_off_site) == 0
+        for: 1h
+        labels: {severity: ticket}
+        annotations: {summary: "backups are on the disk of the data, and would be lost with it"}
+
       - alert: MoveStuck
         expr: auberge_moves_oldest_seconds > 3600
         for: 5m

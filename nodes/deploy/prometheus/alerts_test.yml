@@ -18,6 +18,8 @@ tests:
       - {series: 'auberge_call_seconds_bucket{service="auth",kind="command",le="5"}', values: '0+601x300'}
       - {series: 'auberge_call_seconds_bucket{service="auth",kind="command",le="+Inf"}', values: '0+601x300'}
       - {series: 'auberge_calls_total{service="auth",result="overloaded"}', values: '5x300'}
+      - {series: 'auberge_backup_age_seconds', values: '19x300'}
+      - {series: 'auberge_backup_off_site', values: '1x300'}
       - {series: 'auberge_disk_free_bytes', values: '50x300'}
       - {series: 'auberge_disk_size_bytes', values: '100x300'}
       - {series: 'auberge_log_failed', values: '0x300'}
@@ -80,6 +82,8 @@ tests:
       - {series: 'auberge_clock_offset_seconds', values: '-3x300'}
       - {series: 'auberge_clock_uncertain', values: '0x300'}
       - {series: 'auberge_certificate_expiry_timestamp_seconds', values: '900000x300'}
+      - {series: 'auberge_backup_age_seconds', values: '0+60x300'}
+      - {series: 'auberge_backup_off_site', values: '0x300'}
       - {series: 'auberge_moves_oldest_seconds', values: '7200x300'}
       - {series: 'process_open_fds{job="auberge"}', values: '900x300'}
       - {series: 'process_max_fds{job="auberge"}', values: '1000x300'}
@@ -111,5 +115,7 @@ tests:
           - {labels: '{alertname="AttentionNeeded"}', value: 1}
           - {labels: '{alertname="ClockWrong"}', value: 1}
           - {labels: '{alertname="CertificateExpires"}', value: 1}
+          - {labels: '{alertname="BackupTooOld"}', value: 1}
+          - {labels: '{alertname="BackupNotOffSite"}', value: 1}
           - {labels: '{alertname="MoveStuck"}', value: 1}
           - {labels: '{alertname="DescriptorsUsed"}', value: 1}
