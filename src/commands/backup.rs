@@ -84,7 +84,10 @@ async fn list(source: &BackupSource, json: bool) -> anyhow::Result<()> {
         ]
     };
     output::print_table(&["id", "full backup of", "size"], found.fulls().map(row).collect());
-    println!("With the changes since, a restore reaches {}.", catalogue::readable(latest));
+    println!(
+        "With the changes since, they reach {}. Only names and sizes were checked: `auberge backup verify` reads them.",
+        catalogue::readable(latest)
+    );
     damaged.iter().for_each(|sentence| println!("! {sentence}"));
     Ok(())
 }

@@ -54,6 +54,14 @@ impl BackupSource {
                 ClusterKey::load(file).context("the cluster key")?;
                 std::fs::copy(file, &key_file)?;
             }
+            (None, None)
+                if self
+                    .place
+                    .as_ref()
+                    .is_some_and(|place| Path::new(place).extension() == Some("json".as_ref())) =>
+            {
+                bail!("if this is the recovery file, put --recovery before it")
+            }
             (None, None) => bail!(
                 "backups are encrypted: name the recovery file with --recovery, or the cluster key with --key"
             ),

@@ -80,7 +80,9 @@ async fn without_server(arguments: &Arguments, url: Option<String>) -> anyhow::R
         http.domain = has_domain.then(|| server::mail::host_of(&url).to_owned());
         http.public_url = Some(url);
     }
-    Ok(Patient { settings, data, key, failing: replica::FailingChecks::new() }.examine().await)
+    let is_paused =
+        server::data_dir::read(&data).ok().flatten().is_some_and(|metadata| metadata.effects_held);
+    Ok(Patient { settings, data, key, failing: replica::FailingChecks::new(), is_paused }.examine().await)
 }
 
 fn print(check: &Check) {

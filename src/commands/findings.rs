@@ -84,6 +84,13 @@ pub async fn run(arguments: Arguments) -> anyhow::Result<()> {
             }
             let refund: Value = server.post(&format!("/v1/payments/{id}/refunds"), &json!({})).await?;
             if refund["status"] == "failed" {
+                // A refund also fails when the bank has an earlier one, which was lost here.
+                let now: Value = server.get(&format!("/v1/payments/{id}")).await?;
+                let mut refunds = now["refunds"].as_array().into_iter().flatten();
+                if refunds.any(|other| other["status"] != "failed") {
+                    println!("{payment} had been refunded at the bank already; nothing is refunded twice");
+                    return Ok(());
+                }
                 bail!(
                     "the bank refused the refund of {payment}: retry it at /operate, or pay the guest in another way"
                 );

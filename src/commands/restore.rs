@@ -76,7 +76,7 @@ pub async fn run(arguments: Arguments) -> anyhow::Result<()> {
     let warning = take_over::warning(&store);
     if arguments.take_over {
         tokio::task::block_in_place(|| take_over::take_over(&store))?;
-        println!("emails and payments are released, and resume at the next start; {warning}");
+        println!("emails and payments are released; {warning}");
     } else if !arguments.nodes {
         println!(
             "Mails and payments are paused until you start it with `auberge serve --take-over`; {warning}"
@@ -139,7 +139,8 @@ async fn restore(arguments: &Arguments, source: &OpenSource, is_waiting: bool) -
     if let Some(point) = point {
         println!(
             "It has everything until {}. The lost period is from then until now, {}.\nAfter the take-over, its card payments are read from \
-             the bank and listed for staff at /operate, and by `auberge findings list`.",
+             the bank and listed for staff at /operate, and by `auberge findings list`.\nIf you expected more, check whether backups went to \
+             another target later, which a newer recovery file names.",
             readable(point),
             readable(protocol::Timestamp::wall_clock())
         );

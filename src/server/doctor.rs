@@ -66,15 +66,24 @@ pub struct Patient {
     pub key: Option<ClusterKey>,
     /// The failing health checks of the nodes that run.
     pub failing: FailingChecks,
+    /// Whether the store was restored or copied, and has not taken over.
+    pub is_paused: bool,
 }
 
 pub(crate) fn mount(http: edge::Server, server: &Server) -> edge::Server {
     let (key, failing) = (Some(server.data.key.clone()), FailingChecks::new());
-    let patient = Patient { settings: server.settings.clone(), data: server.data.path.clone(), key, failing };
+    let patient = Patient {
+        settings: server.settings.clone(),
+        data: server.data.path.clone(),
+        key,
+        failing,
+        is_paused: false,
+    };
     let (verifier, node) = (Arc::clone(&server.verifier), Arc::clone(&server.node));
     let respond = poem::endpoint::make(move |request: Request| {
         let (mut patient, verifier) =
             (Patient { failing: node.failing_checks(), ..patient.clone() }, Arc::clone(&verifier));
+        patient.is_paused = node.status().iter().any(|replica| replica.effects_held);
         let view = Arc::clone(&node.cluster_view().borrow());
         let others = view.nodes.values().filter(|seen| seen.live).filter_map(|seen| seen.status.as_ref());
         patient.failing.extend(others.flat_map(|status| status.failing.clone()));
@@ -126,7 +135,17 @@ impl Patient {
             .filter(|(name, file)| file.is_none() && !site.written.contains_key(*name))
             .map(|(name, _)| *name)
             .collect();
-        if let Some(why) = self.failing.get(&HealthCheck::Instance) {
+        if self.key.is_none() {
+            warning(
+                format!("valid, but {} has no store", self.data.display()),
+                "name yours with --data, or create one with `auberge serve`",
+            )
+        } else if self.is_paused {
+            failed(
+                "this store was restored or copied: its emails, payments and backups are paused",
+                "stop the original, then run `auberge restore --take-over --running`, or start with --take-over",
+            )
+        } else if let Some(why) = self.failing.get(&HealthCheck::Instance) {
             failed("this store does not act on the outside world", why)
         } else if let Some(unsafe_setting) = settings::warnings(&self.settings, "").first() {
             warning("a setting is unsafe for real guests", &unsafe_setting.text)
@@ -302,7 +321,7 @@ impl Patient {
             target.probe().await?;
             anyhow::Ok((target.catalogue().await?.plan(None), target))
         };
-        let (plan, Target { address, is_off_site, .. }) = match examined.await {
+        let (plan, target) = match examined.await {
             Ok(examined) => examined,
             Err(error) => {
                 return failed(
@@ -311,7 +330,22 @@ impl Patient {
                 );
             }
         };
-        let finding = plan.as_ref().map(|plan| format!("{address} restores {}", readable(plan.point())));
+        let (address, is_off_site) = (&target.address, target.is_off_site);
+        let finding = match plan.is_some() {
+            true => match tokio::time::timeout(TIMEOUT, self.read_backups(&target, key)).await {
+                Ok(Ok(point)) => Some(format!("{address} was read, and restores {}", readable(point))),
+                Ok(Err(error)) => {
+                    return failed(
+                        format!("{error:#}"),
+                        "run `auberge backup create FILE` now; the server replaces damaged backups when its next listing or drill finds them",
+                    );
+                }
+                Err(_) => Some(format!(
+                    "{address} has backups, which are too large to read here (`auberge backup verify` does)"
+                )),
+            },
+            false => None,
+        };
         match (self.failing.get(&HealthCheck::Backup), finding) {
             (Some(why), _) => failed(
                 why,
@@ -327,6 +361,14 @@ impl Patient {
             ),
             (None, Some(finding)) => ok(finding),
         }
+    }
+
+    /// Decrypts what a restore would use, and returns its point.
+    async fn read_backups(&self, target: &Target, key: &ClusterKey) -> anyhow::Result<Timestamp> {
+        let (scratch, progress) = (tempfile::tempdir_in(&self.data)?, indicatif::ProgressBar::hidden());
+        let fetched = crate::backups::fetch::fetch(target, key, None, scratch.path(), &progress).await?;
+        anyhow::ensure!(fetched.damaged.is_empty(), "{}", fetched.damaged.join("; "));
+        Ok(fetched.source.point.unwrap_or_default())
     }
 }
 

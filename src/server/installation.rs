@@ -21,6 +21,8 @@ use crate::{Server, going_live, mail, operator_texts, trust};
 
 /// They are never shown. Left empty, they stay as they are.
 const SECRETS: [&str; 5] = ["password", "dkim_key", "secret_key", "webhook_secret", "secret_access_key"];
+/// Where secrets are sent.
+const ADDRESSES: [&str; 3] = ["host", "base_url", "endpoint"];
 /// The sealed key of DKIM. It is made once, so that its DNS record stays valid.
 const DKIM_KEY: &str = "dkim-key";
 const INBOX_MAX: usize = 100;
@@ -67,10 +69,20 @@ impl Installation {
     async fn candidate(&self, table: Table, mut values: Values) -> Result<(Values, Settings), Rejection> {
         let (name, (_, mut stored)) = (table.as_str(), self.stored().await.map_err(whole)?);
         let before = stored.remove(name).unwrap_or_default();
+        let is_moved = ADDRESSES
+            .iter()
+            .any(|key| values.get(*key).filter(|typed| !typed.is_empty()) != before.get(*key));
         for secret in SECRETS {
             if let (Some(typed), Some(known)) =
                 (values.get_mut(secret).filter(|typed| typed.is_empty()), before.get(secret))
             {
+                // Otherwise a session would be enough to have it sent to another server.
+                if is_moved && secret != "webhook_secret" {
+                    return Err(Rejection {
+                        field: Some(secret.to_owned()),
+                        why: "The address has changed, so enter this again".to_owned(),
+                    });
+                }
                 typed.clone_from(known);
             }
         }
@@ -115,7 +127,12 @@ impl Installation {
             Table::Payments => {
                 let mode = self.mode_of(settings)?;
                 if matches!(mode, BankMode::None | BankMode::Sandbox) {
-                    return Ok(format!("There is nothing to test with {}.", going_live::name(mode)));
+                    return Ok(if mode == BankMode::None {
+                        "Guests pay at the hotel."
+                    } else {
+                        "The sandbox needs no keys."
+                    }
+                    .to_owned());
                 }
                 let PaymentSettings { bank, publishable_key, .. } =
                     PaymentSettings::of_settings(settings, Bank::Stripe).map_err(whole)?;
@@ -201,7 +218,7 @@ impl ui::installation::Installation for Installation {
 
     async fn state(&self, table: Table) -> Result<TableState, String> {
         let read = async {
-            let (name, (_, stored)) = (table.as_str(), self.stored().await?);
+            let (name, (version, stored)) = (table.as_str(), self.stored().await?);
             let settings = self.file.with_stored(&stored)?;
             let mut values = settings.values_of(name);
             values.extend(settings.site.written.clone().into_iter().filter(|_| table == Table::Site));
@@ -215,6 +232,7 @@ impl ui::installation::Installation for Installation {
                 secrets,
                 fixed: self.file.fixed_in(name),
                 is_fixed: self.file.fixes_all_of(name),
+                is_pending: version != self.reload.version,
                 has_sandbox: self.has_sandbox,
                 dns_records: if table == Table::Mail { mail::dns_records(&settings) } else { Vec::new() },
                 webhook_events: &payments::WEBHOOK_EVENTS,

@@ -145,6 +145,10 @@ export async function goLive() {
   await reloadUntil(page, booking, "Cancelled");
 
   await page.goto(`${SERVER_URL}/operate/settings/payments`);
+  await page.locator("details").evaluate((details) => { details.open = true; });
+  await fill(page, { base_url: "http://127.0.0.1:9" });
+  await press(page, "Test the keys");
+  await page.getByText("The address has changed").first().waitFor();
   await enterKeys(page, "live");
   await press(page, "Save");
   await page.getByText("demo hotels go off sale").waitFor();

@@ -48,7 +48,7 @@ export async function failover() {
   await page.locator('th[data-node="n1"] .pill', { hasText: "down" }).waitFor();
   await page.waitForFunction(() => document.querySelectorAll(".replica.leads:not(.away)").length === document.querySelectorAll(".map tbody tr").length);
   await shoot(page, "operate-killed");
-  await page.locator('button[aria-label="Start n1"]').click();
+  await page.locator(".overview button", { hasText: "Start n1" }).click();
   await page.locator('th[data-node="n1"] .pill', { hasText: "up" }).waitFor();
   await page.locator(".overview .pill", { hasText: "healthy" }).waitFor();
 
@@ -119,7 +119,7 @@ export async function outage() {
   const { context, page } = await browser();
   await operate(page);
   await page.locator(".outage", { hasText: "nothing is lost" }).waitFor();
-  assert.deepEqual(await page.locator(".outage button:visible").allTextContents(), ["Show me how"], "the step that loses data is folded away");
+  assert.match((await page.locator(".outage button:visible").allTextContents()).join("|"), /^How to bring [^|]* back$/, "the step that loses data is folded away");
   assert.doesNotMatch(await page.locator('th[data-node="n2"]').textContent(), /do not stop/);
   await shoot(page, "operate-outage");
   await context.close();

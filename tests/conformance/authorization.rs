@@ -181,7 +181,6 @@ const HOTEL: &str = "HOTEL";
 /// Bodies that satisfy constraints outside the schema.
 fn overridden(name: &str, mut body: Value) -> Value {
     match name {
-        "importInvoiceRecords" => body = json!({"items": []}),
         "registerUser" => body["email"] = json!("a@guest.example"),
         "setUserRoles" => body = json!({"email": "a@guest.example", "administrator": false, "hotels": []}),
         "createClient" => body["scope"] = json!("reservations:read"),

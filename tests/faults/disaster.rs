@@ -78,8 +78,11 @@ async fn lose_everything(nodes: u16) {
     ];
     let said = server.auberge(&restore[..restore.len() - usize::from(nodes == 1)]).done();
     assert!(said.contains("The lost period is from"), "{said}");
+    // As `--serve` starts it.
+    server.demo = true;
     server.start().await;
     let (partner, admin) = (server.sign_in(&id, &secret).await, server.admin().await);
+    assert_eq!(admin.get("/v1/properties").await.expect(200).json()["items"].as_array().unwrap().len(), 2);
     kept.is_kept(&partner, &admin, &Marks::default()).await;
     eventually("the lost payment to be listed", || async {
         admin.get("/v1/findings?limit=100").await.text().contains(&lost).then_some(())

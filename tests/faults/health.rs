@@ -37,7 +37,7 @@ async fn a_wrong_key_of_the_bank_shows_before_the_first_payment() {
         .variable("AUBERGE_PAYMENTS__WEBHOOK_SECRET", "whsec_any")
         .variable("AUBERGE_PAYMENTS__PUBLISHABLE_KEY", "pk_test_any");
     let status = failing(&plan.open().await, "bank").await;
-    assert!(status.contains("401") && status.contains("secret_key"), "{status}");
+    assert!(status.contains("401") && status.contains("/operate/settings/payments"), "{status}");
 }
 
 /// A self-signed certificate in DER and in PEM, and its key.

@@ -122,6 +122,8 @@ async fn a_damaged_object_is_never_reported_as_good() {
     assert!(!said.contains("is damaged") && status_of(&copy, &late).await == 200, "{said}");
     drop(copy);
     bucket.damage(bucket.objects(".backup").await.last().unwrap(), |bytes| bytes[1000] ^= 1).await;
+    let doctor = server.auberge(&["doctor", "--data", server.data.to_str().unwrap()]);
+    assert!(doctor.out.contains("FAILED  backups") && doctor.out.contains("is damaged"), "{}", doctor.out);
     let drilled: Vec<_> =
         variables().chain([("AUBERGE_BACKUPS__DRILL_EVERY".to_owned(), "5s".to_owned())]).collect();
     server.set_variables(&drilled.iter().map(|(name, value)| (&**name, &**value)).collect::<Vec<_>>());

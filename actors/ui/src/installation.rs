@@ -48,6 +48,8 @@ pub struct TableState {
     pub fixed: BTreeSet<String>,
     /// Whether the file decides the whole table.
     pub is_fixed: bool,
+    /// Whether this process has yet to start again with them.
+    pub is_pending: bool,
     pub has_sandbox: bool,
     /// The names and values of TXT records for the sender's domain.
     pub dns_records: Vec<(String, String)>,

@@ -8,6 +8,8 @@ const TIME: &str = "%Y%m%dT%H%M%S%.3fZ";
 const DAY_MILLIS: i64 = 86_400_000;
 /// So many full backups are kept in any case, with all changes since: the older one serves if the newer one is damaged.
 const NEWEST_KEPT: usize = 2;
+/// The last points before so many breaks of the chain are kept: a restore is one, and may have been a mistake.
+const BREAKS_KEPT: usize = 5;
 
 /// A full backup, or shipped changes.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, PartialOrd, Ord)]
@@ -32,6 +34,8 @@ pub struct Catalogue {
     pub whole: BTreeSet<Object>,
     /// Those that cannot be used, with the reason.
     pub damaged: BTreeMap<Object, String>,
+    /// The store's entity tags, which change with the content.
+    pub tags: BTreeMap<Object, String>,
 }
 
 /// A time as in the names of objects: `20270601T031500.250Z`.
@@ -47,12 +51,13 @@ pub fn readable(at: Timestamp) -> String {
         .to_string()
 }
 
-/// Reads an id, or a time of RFC 3339.
+/// Reads an id, a time of RFC 3339, or one of [`readable`], which stands for the end of its second.
 ///
 /// # Errors
 /// When it is neither.
 pub fn parse_time(text: &str) -> Result<Timestamp, String> {
     let at = text
+        .replace(" UTC", ".999Z")
         .parse::<jiff::Timestamp>()
         .map_err(|_| "write an id from `auberge backup list`, or a time such as 2027-06-01T03:15:00Z")?;
     Ok(Timestamp(at.as_millisecond()))
@@ -86,8 +91,9 @@ impl Plan {
 
 impl Catalogue {
     /// Adds a listed object. Those with other names are not ours.
-    pub fn add(&mut self, name: &str, size: u64) {
+    pub fn add(&mut self, name: &str, size: u64, tag: Option<String>) {
         let Some(object) = Object::parse(name) else { return };
+        self.tags.extend(tag.map(|tag| (object, tag)));
         self.whole.insert(object);
         if size != object.bytes {
             self.mark_damaged(object, format!("it has {size} of {} bytes", object.bytes));
@@ -97,6 +103,16 @@ impl Catalogue {
     pub fn mark_damaged(&mut self, object: Object, why: String) {
         self.whole.remove(&object);
         self.damaged.insert(object, why);
+    }
+
+    /// Marks the objects whose tags differ from those that they first had, and adds the tags of new objects to those.
+    pub fn mark_changed(&mut self, first: &mut BTreeMap<Object, String>) {
+        first.retain(|object, _| self.tags.contains_key(object));
+        for (object, tag) in std::mem::take(&mut self.tags) {
+            if *first.entry(object).or_insert_with(|| tag.clone()) != tag && self.whole.contains(&object) {
+                self.mark_damaged(object, "it was changed after it was written".to_owned());
+            }
+        }
     }
 
     /// The full backups, the oldest first.
@@ -128,12 +144,21 @@ impl Catalogue {
         let needed_from = self.plan(None).map_or(oldest_needed.at, |plan| plan.full.at.min(oldest_needed.at));
         let last_of_day: BTreeMap<i64, Object> =
             self.fulls().map(|full| (full.at.millis() / DAY_MILLIS, *full)).collect();
+        let is_recent =
+            |object: &Object| now.millis() - object.at.millis() <= i64::from(keep_days) * DAY_MILLIS;
         let is_daily = |object: &Object| {
-            last_of_day.get(&(object.at.millis() / DAY_MILLIS)) == Some(object)
-                && now.millis() - object.at.millis() <= i64::from(keep_days) * DAY_MILLIS
+            last_of_day.get(&(object.at.millis() / DAY_MILLIS)) == Some(object) && is_recent(object)
         };
+        let breaks =
+            self.whole.iter().rev().filter(|object| object.after == Some(object.at) && is_recent(object));
+        let ends =
+            breaks.take(BREAKS_KEPT).filter_map(|first| self.plan(Some(Timestamp(first.at.millis() - 1))));
+        let ends: BTreeSet<Object> =
+            ends.flat_map(|plan| plan.changes.into_iter().chain([plan.full])).collect();
         let all = self.whole.iter().chain(self.damaged.keys());
-        all.filter(|object| object.at < needed_from && !is_daily(object)).copied().collect()
+        all.filter(|object| object.at < needed_from && !is_daily(object) && !ends.contains(object))
+            .copied()
+            .collect()
     }
 }
 
@@ -150,7 +175,7 @@ mod tests {
 
     fn catalogue(objects: &[(Option<i64>, i64)]) -> Catalogue {
         let mut catalogue = Catalogue::default();
-        objects.iter().for_each(|one| catalogue.add(&object(*one).name(), 9));
+        objects.iter().for_each(|one| catalogue.add(&object(*one).name(), 9, None));
         catalogue
     }
 
@@ -177,15 +202,50 @@ mod tests {
             (Some(8), 8),
             (Some(8), 9),
         ]);
-        all.add("full/notes.txt", 1);
+        all.add("full/notes.txt", 1, None);
         assert_eq!(
             (way(&all, None), way(&all, Some(4)), way(&all, Some(0))),
             (vec![3, 5, 6], vec![3, 4], vec![])
         );
-        all.add(&object((None, 3)).name(), 8);
+        all.add(&object((None, 3)).name(), 8, None);
         assert_eq!(way(&all, None), [1, 2, 3, 5, 6]);
-        all.add(&object((Some(3), 5)).name(), 0);
+        all.add(&object((Some(3), 5)).name(), 0, None);
         assert_eq!((way(&all, None), all.damaged.len()), (vec![1, 2, 3, 4], 2));
+    }
+
+    #[test]
+    fn the_state_before_a_restore_outlasts_further_restores() {
+        let all = catalogue(&[
+            (None, 1),
+            (Some(1), 2),
+            (None, 3),
+            (Some(3), 3),
+            (None, 4),
+            (Some(4), 4),
+            (None, 5),
+        ]);
+        assert_eq!(all.expired(Timestamp(6 * HOUR), 1), [object((Some(3), 3))]);
+        assert_eq!(all.expired(Timestamp(60 * HOUR), 1).len(), 4);
+    }
+
+    #[test]
+    fn an_object_that_was_overwritten_stays_damaged() {
+        let mut first = BTreeMap::new();
+        for (tag, damaged) in [("a", 0), ("a", 0), ("b", 1), ("b", 1)] {
+            let mut listed = Catalogue::default();
+            listed.add(&object((None, 1)).name(), 9, Some(tag.to_owned()));
+            listed.mark_changed(&mut first);
+            assert_eq!(listed.damaged.len(), damaged);
+        }
+    }
+
+    #[test]
+    fn a_printed_time_names_the_point_that_it_was_printed_for() {
+        let at = Timestamp(1_800_000_000_250);
+        assert_eq!(
+            (parse_time(&id(at)), parse_time(&readable(at))),
+            (Ok(at), Ok(Timestamp(1_800_000_000_999)))
+        );
     }
 
     #[test]

@@ -1,5 +1,6 @@
 //! Ships changes, and makes a full backup when one is due. It keeps nothing on disk: it continues from the target's newest object.
 
+use std::collections::BTreeMap;
 use std::fs::File;
 use std::io::{BufWriter, Seek, Write};
 use std::sync::Arc;
@@ -52,6 +53,8 @@ pub(super) struct Shipper {
     /// Backups before this time have failed a drill.
     distrusted_before: Timestamp,
     prune_failure: Option<String>,
+    /// The tag that each object had when it was first listed.
+    tags: BTreeMap<Object, String>,
 }
 
 impl Shipper {
@@ -71,6 +74,7 @@ impl Shipper {
             damage: None,
             distrusted_before,
             prune_failure: None,
+            tags: BTreeMap::new(),
         })
     }
 
@@ -122,6 +126,7 @@ impl Shipper {
     /// Finds out from the target what can be restored, and deletes what has expired.
     async fn audit(&mut self) -> anyhow::Result<()> {
         let mut catalogue = self.target.catalogue().await?;
+        catalogue.mark_changed(&mut self.tags);
         if self.tip.is_none() {
             self.tip = self.newest_cut(&mut catalogue).await?;
         }

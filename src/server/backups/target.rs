@@ -110,6 +110,7 @@ impl Target {
                     .unwrap_or_default()
                     .trim_start_matches('/'),
                 object.size,
+                object.e_tag.clone(),
             );
         }
         Ok(catalogue)

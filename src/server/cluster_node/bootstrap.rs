@@ -182,7 +182,7 @@ async fn initialise(node: &Arc<ClusterNode>, request: InitRequest) -> anyhow::Re
         first_start::end_sessions(server).await?;
         server.data.update_metadata(|metadata| metadata.sessions_to_end = false)?;
     }
-    if request.demo {
+    if request.demo && !server.data.metadata().restored {
         demo::load(&server.client, &*server.credentials).await.context("loading demo hotels")?;
     }
     server.data.update_metadata(|metadata| {

@@ -157,7 +157,8 @@ async fn the_operators_page_opens_for_everybody_and_only_operators_get_a_token()
     // Staff of a hotel, who may not operate the cluster.
     sign_in(&mut browser, STAFF_EMAIL, "/operate").await;
     let page = browser.get("/operate").await;
-    assert!(page.has("data-csrf") && !page.has("href=\"/operate\""), "{}", page.body);
+    assert!(page.has("data-csrf"), "{}", page.body);
+    assert!(!browser.get("/account").await.has("href=\"/operate\""));
     let refused = browser.post("/operate/token", &[("csrf", &*page.hidden("csrf"))]).await;
     assert_eq!(refused.status, StatusCode::FORBIDDEN);
     assert!(refused.has("no role for operating the system"), "{}", refused.body);

@@ -113,7 +113,8 @@ pub struct TestServer {
     /// The base URL, without a trailing slash.
     pub url: String,
     port: u16,
-    demo: bool,
+    /// Whether the next start is without `--no-demo`.
+    pub demo: bool,
     arguments: Vec<String>,
     variables: Vec<(String, String)>,
     descriptors_max: Option<u32>,

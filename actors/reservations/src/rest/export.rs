@@ -216,6 +216,8 @@ impl Api {
         records: Json<InvoiceRecords>,
     ) -> Result<NoContent, ApiError> {
         let hotel = api_types::id_in_path(&property_id)?;
+        // Only bytes from the hotel's staff are decoded.
+        self.0.call(&caller.call(), contracts::reservations::GetManagedHotel { hotel }).await?;
         let read = |(nth, record): (usize, &InvoiceRecord)| {
             let original =
                 BASE64.decode(record.original.as_bytes()).ok().and_then(|bytes| codec::decode(&bytes).ok());

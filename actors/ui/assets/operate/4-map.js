@@ -56,7 +56,7 @@ function fill(element, key, content) {
 }
 
 function head(element, node) {
-  const figures = [node.zone, bytes(node.bytes), node.disk_free_bytes === undefined ? null : `${bytes(node.disk_free_bytes)} free`, rate(node.calls_per_second)].filter(Boolean).join(" · ");
+  const figures = [node.zone, bytes(node.bytes), node.disk_free_bytes === undefined ? null : `${bytes(node.disk_free_bytes)} free`, node.state !== "down" && rate(node.calls_per_second)].filter(Boolean).join(" · ");
   const safe = node.state === "down" ? "does not answer" : node.safe_to_stop ? "safe to stop" : "do not stop";
   fill(element, JSON.stringify([node.state, figures, safe, node.unsafe_because, node.version, cluster.can_kill_nodes, session?.scopes]), () => [
     h("span", { className: "row" }, h("b", {}, h("a", { href: `/operate/nodes/${node.name}` }, node.name)), pill(words(node.state), tones[node.state])),
@@ -79,12 +79,12 @@ function nodeActions(node) {
   if (!mayManage()) return start ? [start] : [];
   return [
     start,
-    // The last one that is up has this page.
-    cluster.can_kill_nodes && node.state !== "down" && cluster.nodes.some((other) => other !== node && other.state !== "down") && action("Kill", () => planKill(node)),
     drained
       ? action("Uncordon", async () => { await call("POST", `cluster/nodes/${node.name}/uncordon`); notify(`${node.name} accepts replicas again.`); })
       : node.state === "up" && action("Drain", () => planNode(node.name, "drain", "Drain")),
     action("Remove", () => planNode(node.name, "decommission", "Remove")),
+    // The last one that is up has this page.
+    cluster.can_kill_nodes && node.state !== "down" && cluster.nodes.some((other) => other !== node && other.state !== "down") && action("Kill", () => planKill(node)),
   ].filter(Boolean);
 }
 

@@ -48,6 +48,17 @@ function release(group, row, action, text, then = refresh) {
 
 let isRecovering = false;
 
+/** The button that starts nodes again, or says how to. */
+function bringBack(nodes) {
+  const names = new Intl.ListFormat("en").format(nodes);
+  const steps = () => openPanel(`Bring ${names} back`, h("ol", { className: "steps" },
+    h("li", {}, "Check that the machine runs and can be reached, and that its data disk is mounted. Do not empty its data directory."),
+    h("li", {}, "Start the node there: ", h("code", {}, "systemctl start auberge"), ". If it stops again, ", h("code", {}, "journalctl -u auberge"), " says why."),
+    h("li", {}, "Wait a few seconds. The groups elect leaders by themselves, and this page shows it.")));
+  const mayStart = cluster.can_kill_nodes && (mayManage() || may("cluster:recover"));
+  return mayStart ? button(`Start ${names}`, doing(() => startNodes(nodes))) : button(`How to bring ${names} back`, steps);
+}
+
 /** What is lost, and the next step. Groups are recovered in the order of the API: the directory first. */
 function outage({ groups, missing_nodes: missing, any_of: enough, working, not_working: stopped }) {
   const next = groups.find((group) => group.recover_on);
@@ -60,17 +71,12 @@ function outage({ groups, missing_nodes: missing, any_of: enough, working, not_w
   });
   const names = new Intl.ListFormat("en", { type: enough.length ? "disjunction" : "conjunction" }).format(enough.length ? enough : missing);
   const mayAct = mayManage() || may("cluster:recover");
-  const steps = () => openPanel(`Bring ${names} back`, h("ol", { className: "steps" },
-    h("li", {}, "Check that the machine runs and can be reached, and that its data disk is mounted. Do not empty its data directory."),
-    h("li", {}, "Start the node there: ", h("code", {}, "systemctl start auberge"), ". If it stops again, ", h("code", {}, "journalctl -u auberge"), " says why."),
-    h("li", {}, "Wait a few seconds. The groups elect leaders by themselves, and this page shows it.")));
   // The step that loses nothing comes first, and the one that can lose data is folded away.
-  const safest = cluster.can_kill_nodes && mayAct ? button(`Start ${new Intl.ListFormat("en").format(missing)}`, doing(() => startNodes(missing))) : button("Show me how", steps);
   return h("div", { className: "notice failed outage" },
     h("div", {},
       h("p", {}, h("strong", {}, stopped.length ? `Not working: ${stopped.join(", ")}.` : "Groups have no majority."), working.length ? ` Working: ${working.join(", ")}.` : ""),
       names && h("p", {}, `Start ${names} with ${enough.length || missing.length === 1 ? "its disk" : "their disks"}, and nothing is lost.`)),
-    names && safest,
+    names && bringBack(missing),
     next && mayAct && h("details", { open: isRecovering, ontoggle: (event) => { isRecovering = event.target.open; } },
       h("summary", {}, "If their disks are lost for good"),
       h("p", {}, "Recover each group from its last replica. Changes that only the lost nodes had are gone. If the last good backup is newer than that replica, restore it instead."),

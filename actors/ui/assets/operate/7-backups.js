@@ -16,7 +16,7 @@ function drawLastBackup() {
         backup?.drilled_at && h("span", {}, " Last drill passed: ", time(backup.drilled_at), ".")),
       h("a", { href: "/operate/settings/backups" }, backup && !backup.off_site ? "Set an off-site target" : "Backup settings")),
     backup?.lost_from ? h("p", { className: "notice heed" }, h("span", {}, "This site was restored. Changes from ", time(backup.lost_from), " to ", time(backup.lost_until),
-      " were lost. Their card payments are listed on the overview, under the findings.")) : "",
+      " were lost. "), subject.node || subject.group ? "" : button("Show their card payments", showAffectedGuests, "second")) : "",
   ]);
 }
 

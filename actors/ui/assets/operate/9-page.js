@@ -11,9 +11,11 @@ function draw() {
   // A browser ends a drag when its element is replaced.
   if (!cluster || dragged) return;
   const { name, state, epoch, version, answered_by: here } = cluster;
-  fill(overview, JSON.stringify([name, state, epoch, version, here, mayManage()]), () => [
+  const down = cluster.nodes.filter((node) => node.state === "down").map((node) => node.name);
+  fill(overview, JSON.stringify([name, state, epoch, version, here, mayManage(), down, !cluster.outage]), () => [
     h("span", { className: "row" }, pill(state, tones[state]), h("span", { className: "soft small" }, `${name} · version ${version} · answered by ${here}`)),
-    cluster.nodes.length > 1 && mayManage() ? button("Rebalance", doing(planRebalance), "second") : "",
+    down.length && !cluster.outage ? bringBack(down) : "",
+    cluster.nodes.length > 1 && !down.length && mayManage() ? button("Rebalance", doing(planRebalance), "second") : "",
   ]);
   fill(attention, JSON.stringify([cluster.attention, cluster.outage, session?.scopes]), () => [
     !mayManage() ? h("div", { className: "notice heed" }, h("p", {}, may("cluster:recover") ? "A node signed you in by itself: you can read and recover groups until the others answer again." : "You can read, but your role does not permit changes."),

@@ -79,7 +79,12 @@ pub(super) async fn step(
             (None, Ok(hotel), Ok(room_types)) if here == "prices" => {
                 let property = property(&context, &fields, hotel, room_types).unwrap_or_default();
                 match create(request, &context, &operator, &property, room_types).await? {
-                    Ok(()) => return Ok(context.redirect(&Frame::step_after(&here))),
+                    Ok(is_new) => {
+                        if !is_new {
+                            context.flash("heed", "This hotel exists already, and was not changed. Change its rooms and prices at the front desk.".to_owned());
+                        }
+                        return Ok(context.redirect(&Frame::step_after(&here)));
+                    }
                     Err(why) => form.fail("The hotel was not created", &why),
                 }
             }
@@ -199,14 +204,15 @@ fn property(
     Ok(body)
 }
 
-/// Creates the hotel and its rooms. The inner error is the reason of a refusal. A form that is sent again completes the same hotel.
+/// Creates the hotel and its rooms; `false` if it has them already. The inner error is the reason of a refusal.
+/// A form that is sent again completes the same hotel.
 async fn create(
     request: &Request,
     context: &PageContext,
     operator: &Operator,
     property: &Value,
     room_types: &[RoomType<'_>],
-) -> Result<Result<(), String>, PageError> {
+) -> Result<Result<bool, String>, PageError> {
     let api = InProcess::of(request).ok_or_else(|| PageError::Internal("no operations".into()))?;
     let (api, client, call) = (
         api.with_token(operator.call.token.as_deref().unwrap_or_default()),
@@ -230,7 +236,7 @@ async fn create(
     }
     let hotel = domain::HotelId::of_reference(property["reference"].as_str().unwrap_or_default());
     if !client.call(call, ListRooms { hotel }).await?.is_empty() {
-        return Ok(Ok(()));
+        return Ok(Ok(false));
     }
     let stored = client.call(call, GetManagedHotel { hotel }).await?.hotel.room_types;
     let rooms = room_types
@@ -238,7 +244,7 @@ async fn create(
         .zip(stored)
         .flat_map(|(room, stored)| room.numbers.iter().map(move |number| (number.clone(), stored.id)));
     match client.call(call, AddRooms { hotel, rooms: rooms.collect() }).await {
-        Ok(_) => Ok(Ok(())),
+        Ok(_) => Ok(Ok(true)),
         Err(Failure::Refused(why)) => Ok(Err(format!("Its room numbers were refused: {why}."))),
         Err(failure) => Err(failure.into()),
     }

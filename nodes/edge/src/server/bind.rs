@@ -17,7 +17,7 @@ use super::connections::{ConnectionLimits, Connections};
 use super::request_limits::RequestLimits;
 use super::serve::Serving;
 use super::shutdown::ShutdownSender;
-use super::tls::{CertificateError, Pair, Tls};
+use super::tls::{AfterCertificate, CertificateError, Pair, Tls};
 use super::{Server, Settings, ShutdownSignal, builtin};
 use crate::metrics::Metrics;
 
@@ -207,9 +207,9 @@ impl BoundServer {
             let serving = serving(self.endpoint, settings.connections.clone());
             let serve = match settings.tls.clone().zip(self.certificate) {
                 None => serving.run(self.socket, stopping).boxed(),
-                Some((tls, first)) => {
-                    serving.run(self.socket.rustls(tls.renewals(first).boxed()), stopping).boxed()
-                }
+                Some((tls, first)) => serving
+                    .run(AfterCertificate::new(self.socket).rustls(tls.renewals(first).boxed()), stopping)
+                    .boxed(),
             };
             let stop = async {
                 shutdown.await;

@@ -5,7 +5,9 @@ use std::path::PathBuf;
 use std::time::Duration;
 
 use futures::{Stream, stream};
-use poem::listener::{RustlsCertificate, RustlsConfig};
+use poem::http::uri::Scheme;
+use poem::listener::{Acceptor, RustlsCertificate, RustlsConfig, TcpAcceptor};
+use poem::web::{LocalAddr, RemoteAddr};
 use protocol::Timestamp;
 use tokio_rustls::rustls::crypto::aws_lc_rs;
 use tokio_rustls::rustls::pki_types::pem::PemObject;
@@ -118,6 +120,33 @@ impl Pair {
     fn config(&self) -> RustlsConfig {
         RustlsConfig::new()
             .fallback(RustlsCertificate::new().cert(self.certificate.clone()).key(self.key.clone()))
+    }
+}
+
+/// Lets the first certificate win the race with connections that already wait, as they do after a restart. Poem would drop them.
+pub(super) struct AfterCertificate {
+    socket: TcpAcceptor,
+    is_first: bool,
+}
+
+impl AfterCertificate {
+    pub(super) fn new(socket: TcpAcceptor) -> Self {
+        Self { socket, is_first: true }
+    }
+}
+
+impl Acceptor for AfterCertificate {
+    type Io = <TcpAcceptor as Acceptor>::Io;
+
+    fn local_addr(&self) -> Vec<LocalAddr> {
+        self.socket.local_addr()
+    }
+
+    async fn accept(&mut self) -> std::io::Result<(Self::Io, LocalAddr, RemoteAddr, Scheme)> {
+        if std::mem::take(&mut self.is_first) {
+            tokio::task::yield_now().await;
+        }
+        self.socket.accept().await
     }
 }
 
