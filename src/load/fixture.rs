@@ -36,8 +36,8 @@ const FETCHERS: usize = 16;
 /// Maximum time until search finds the hotels.
 const FOUND_MAX: Duration = Duration::from_secs(20);
 
-/// The scopes of a partner. It manages the hotels, because the unpaid holds of other clients are limited.
-const SCOPE: &str = "reservations:read reservations:write payments:read payments:write hotel:manage";
+/// The scopes of a partner.
+const SCOPE: &str = "reservations:read reservations:write payments:read payments:write";
 
 /// A client that books for guests.
 #[derive(Deserialize)]
@@ -73,10 +73,13 @@ struct OfferItem {
 }
 
 impl Partner {
-    /// Creates a partner.
-    pub async fn create(server: &ApiClient) -> anyhow::Result<Self> {
-        let body = json!({"name": "auberge load", "scope": SCOPE, "hotels": [contracts::ALL_HOTELS],
-            "grant_types": ["client_credentials"]});
+    /// Creates a partner. One that manages the hotels needs no admission for its holds.
+    pub async fn create(server: &ApiClient, manages_hotels: bool) -> anyhow::Result<Self> {
+        let mut body = json!({"name": "auberge load", "scope": SCOPE, "grant_types": ["client_credentials"]});
+        if manages_hotels {
+            (body["scope"], body["hotels"]) =
+                (json!(format!("{SCOPE} hotel:manage")), json!([contracts::ALL_HOTELS]));
+        }
         server.post("/v1/clients", &body).await.context("creating the partner's client")
     }
 

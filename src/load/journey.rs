@@ -43,7 +43,8 @@ impl Worker {
     /// Succeeds when the reservation is confirmed, and cancelled if it is to be.
     pub(super) async fn journey(&mut self) -> Result<(), Why> {
         let shared = Arc::clone(&self.shared);
-        let (site, token) = (&shared.plan.site, shared.plan.token.as_str());
+        let (site, token) =
+            (&shared.plan.site, shared.plan.bookers[self.below(shared.plan.bookers.len())].as_str());
         let stay = shared.plan.stays[self.below(shared.plan.stays.len())];
 
         let (check_in, check_out, city) = (stay.0, stay.1, encoded(CITY));
@@ -64,7 +65,8 @@ impl Worker {
             return Err(Why::failed("nothing offered"));
         }
         let offer = &offers.items[self.below(offers.items.len())].offer;
-        let held: Resource = read(self.send_keyed(Some("hold"), built(shared.plan.hold(offer))?).await?)?;
+        let held: Resource =
+            read(self.send_keyed(Some("hold"), built(shared.plan.hold(offer, token))?).await?)?;
 
         let body = format!(r#"{{"reservation_id":"{}","payment_method":"pm_card_visa"}}"#, held.id);
         let pay = built(site.post("/v1/payments", Some(token), "application/json", body))?;

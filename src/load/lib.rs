@@ -54,6 +54,7 @@ const WARM_UP: Duration = Duration::from_secs(1);
 const SECONDS_MAX: u64 = 540;
 const CONNECTIONS_MAX: u64 = 4096;
 const SUBSCRIBERS_MAX: u64 = 2000;
+const PARTNERS_MAX: u64 = 500;
 const PER_SECOND_MAX: u64 = 100_000;
 /// Fewer requests a second show nothing about the recovery.
 const RECOVERY_PER_SECOND_MIN: u64 = 50;
@@ -85,6 +86,10 @@ pub struct Options {
     /// Open N streams of `GET /v1/events` as well, and measure the time until they get the event of a hold.
     #[arg(long, value_name = "N", value_parser = clap::value_parser!(u64).range(1..=SUBSCRIBERS_MAX))]
     subscribers: Option<u64>,
+    /// Book as N partners whose holds are admitted, up to the server's `client_unpaid_holds_default` each [default: as one that manages
+    /// the hotels, and has no limit].
+    #[arg(long, value_name = "N", value_parser = clap::value_parser!(u64).range(1..=PARTNERS_MAX))]
+    partners: Option<u64>,
     /// Stop early after N successes.
     #[arg(long, value_name = "N", value_parser = clap::value_parser!(u64).range(1..))]
     count: Option<u64>,
@@ -125,10 +130,10 @@ pub async fn run(options: &Options, show: impl FnOnce(&Report) -> anyhow::Result
     if given.is_none() && !site.is_loopback() {
         bail!("{} is not on this machine: name it with --url to generate load on it", server.url());
     }
-    let partner = Partner::create(&server).await?;
-    let measured = book(options, mix, site, &server, &partner).await.and_then(|report| show(&report));
+    let mut partners = vec![Partner::create(&server, true).await?];
+    let measured = book(options, mix, site, &server, &mut partners).await.and_then(|report| show(&report));
     // Cleaned up in any case; the first error is reported.
-    let cleaned = clean_up(&server, &partner).await;
+    let cleaned = clean_up(&server, &partners).await;
     measured.and(cleaned)
 }
 
@@ -137,16 +142,25 @@ async fn book(
     mix: Option<Mix>,
     site: Site,
     server: &ApiClient,
-    partner: &Partner,
+    partners: &mut Vec<Partner>,
 ) -> anyhow::Result<Report> {
+    for _ in 0..options.partners.unwrap_or(0) {
+        partners.push(Partner::create(server, false).await?);
+    }
     let hotels = fixture::hotels(server, true).await?;
-    let plan = plan_requests(options, mix, site).await?.with_bookings(partner, hotels, today()).await?;
+    let plan = plan_requests(options, mix, site)
+        .await?
+        .with_bookings((&partners[0], &partners[1..]), hotels, today())
+        .await?;
     measure(options, plan, server.url().to_owned()).await
 }
 
-async fn clean_up(server: &ApiClient, partner: &Partner) -> anyhow::Result<()> {
-    let deactivated = fixture::hotels(server, false).await.map(drop);
-    partner.revoke(server).await.and(deactivated)
+async fn clean_up(server: &ApiClient, partners: &[Partner]) -> anyhow::Result<()> {
+    let mut cleaned = fixture::hotels(server, false).await.map(drop);
+    for partner in partners {
+        cleaned = partner.revoke(server).await.and(cleaned);
+    }
+    cleaned
 }
 
 /// The requests that do not book.

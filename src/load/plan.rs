@@ -59,8 +59,10 @@ pub(super) struct Plan {
     /// Without their `Idempotency-Key`.
     pub holds: Vec<Request>,
     pub sign_in: Option<Request>,
-    /// The partner's token.
+    /// The token of the partner that manages the hotels.
     pub token: String,
+    /// The tokens of those who book.
+    pub bookers: Vec<String>,
     /// The ids of the fixture's hotels.
     pub hotels: Vec<String>,
     /// Check-in and check-out dates of journeys.
@@ -77,6 +79,7 @@ impl Plan {
             holds: Vec::new(),
             sign_in: None,
             token: String::new(),
+            bookers: Vec::new(),
             hotels: Vec::new(),
             stays: Vec::new(),
         }
@@ -104,32 +107,39 @@ impl Plan {
         Ok(self)
     }
 
-    /// Adds bookings by `partner` at the fixture's hotels.
+    /// Adds bookings at the fixture's hotels: by the `others`, or without any by `partner`, which manages them.
     pub async fn with_bookings(
         mut self,
-        partner: &Partner,
+        (partner, others): (&Partner, &[Partner]),
         hotels: Vec<String>,
         today: Date,
     ) -> anyhow::Result<Self> {
         self.sign_in = Some(partner.sign_in(&self.site)?);
         self.token = partner.token(&self.site).await?;
+        for other in others {
+            self.bookers.push(other.token(&self.site).await?);
+        }
+        if others.is_empty() {
+            self.bookers.push(self.token.clone());
+        }
         self.hotels = hotels;
         self.stays = fixture::stays(today).collect();
         if self.mix == Some(Mix::Journey) {
             fixture::wait_until_found(&self.site).await?;
         } else {
             let offers = fixture::offers(&self.site, &self.hotels, today).await?;
-            self.holds = offers.iter().map(|offer| self.hold(offer)).collect::<Result<_, _>>()?;
+            let holds = offers.iter().zip(self.bookers.iter().cycle());
+            self.holds = holds.map(|(offer, token)| self.hold(offer, token)).collect::<Result<_, _>>()?;
         }
         Ok(self)
     }
 
     /// A request to hold a room with an offer.
-    pub fn hold(&self, offer: &str) -> anyhow::Result<Request> {
+    pub fn hold(&self, offer: &str, token: &str) -> anyhow::Result<Request> {
         // Offers are PASETO tokens, which JSON need not escape.
         let body =
             format!(r#"{{"offer":"{offer}","guest":{{"name":"Load Guest","email":"guest@load.example"}}}}"#);
-        self.site.post("/v1/reservations", Some(&self.token), "application/json", body)
+        self.site.post("/v1/reservations", Some(token), "application/json", body)
     }
 }
 

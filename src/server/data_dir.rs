@@ -158,10 +158,14 @@ impl DataDir {
                     check_settings(&metadata, settings)?;
                 }
                 let fixed = joined || metadata.restored;
-                let shards = if fixed { metadata.shards } else { settings.shards() };
+                let shards = if fixed { metadata.shards } else { settings.cluster_shards() };
                 NodeMetadata { shards, node: Some(ClusterNodeMetadata { joined, ..node }), ..metadata }
             }
-            None => NodeMetadata { node: Some(node), ..NodeMetadata::new(settings) },
+            None => NodeMetadata {
+                node: Some(node),
+                shards: settings.cluster_shards(),
+                ..NodeMetadata::new(settings)
+            },
         };
         Self::create(path, key, metadata, lock)
     }
@@ -358,13 +362,11 @@ pub fn check_format(metadata: &NodeMetadata) -> anyhow::Result<()> {
 /// # Errors
 /// When the settings contradict the metadata.
 pub fn check_settings(metadata: &NodeMetadata, settings: &Settings) -> anyhow::Result<()> {
-    for (name, service) in &settings.services {
-        if let Some(shards) = metadata.shards.get(name).filter(|shards| **shards != service.shards) {
+    for (name, named) in settings.named_shards() {
+        if let Some(shards) = metadata.shards.get(name).filter(|shards| **shards != named) {
             bail!(
-                "{name} has {shards} shards in this store; the settings have {}. The number changes only when a backup is restored \
-                 (`auberge restore --shards {name}={}`)",
-                service.shards,
-                service.shards
+                "{name} has {shards} shards in this store; the settings have {named}. The number changes only when a backup is restored \
+                 (`auberge restore --shards {name}={named}`)"
             );
         }
     }

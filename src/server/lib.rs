@@ -142,6 +142,7 @@ impl Server {
         operators::load(&data.path, &data.key, &verifier);
         let node = Node::new(NodeOptions {
             data: data.path.clone(),
+            volume: Arc::new(store::LocalVolume),
             log: Arc::clone(&log),
             verifier: Arc::clone(&verifier),
             network: Arc::new(consensus::NoNetwork),
@@ -374,7 +375,7 @@ pub fn limits(settings: &Settings) -> Limits {
 pub fn open_log(data: &Path, drop_unsynced: bool) -> Result<Arc<NodeLog>, store::Fault> {
     let dir = data.join("log");
     if drop_unsynced {
-        store::SegmentLogStorage::open(&dir).and_then(|rows| {
+        store::SegmentLogStorage::open(Arc::new(store::LocalVolume), &dir).and_then(|rows| {
             NodeLog::with_storage(
                 Arc::new(store::UnsyncedLogStorage::new(Arc::new(rows))),
                 LogSettings::default(),

@@ -250,7 +250,8 @@ impl Archive<'_> {
 }
 
 fn open_store(data: &Path, group: &str) -> anyhow::Result<store::Disk> {
-    store::Disk::open(&store_of(data, group), CACHE_BYTES)
+    let is_finished = services::stored(service_of(group)).map(|service| service.is_finished);
+    store::Disk::open_with(&store_of(data, group), CACHE_BYTES, is_finished.unwrap_or(|_, _| false))
         .map_err(|fault| anyhow::anyhow!("{group}: {fault}"))
 }
 

@@ -17,6 +17,7 @@
 
 #[cfg(feature = "ui")]
 mod documents;
+pub mod reconciler;
 mod stored;
 
 #[cfg(feature = "pdf")]

@@ -15,13 +15,18 @@ type Opened = Result<Box<dyn AnyEngine>, Halt>;
 pub struct StoredService {
     /// How its rows are distributed over shards. `None` if it always has one shard.
     pub distribution: Option<Distribution>,
+    pub is_finished: store::IsFinished,
     open: Box<dyn FnOnce(Arc<dyn State>) -> Opened>,
 }
 
 impl StoredService {
     fn of<S: Service>(service: S) -> Self {
         let open = |state| -> Opened { Ok(Box::new(Engine::open(service, state, Box::new(|_| {}))?)) };
-        Self { distribution: S::distribution(), open: Box::new(open) }
+        Self {
+            distribution: S::distribution(),
+            is_finished: group::engine::is_finished::<S>,
+            open: Box::new(open),
+        }
     }
 
     /// Opens the service on the state of one of its groups.

@@ -12,6 +12,9 @@ target=${CARGO_TARGET_DIR:-target}/bench
 # What is measured; AUBERGE_BIN names one that is built already.
 program=${AUBERGE_BIN:-$target/dist/auberge}
 postgres=
+# Bookings are made by partners, whose holds are admitted like those of any other. Their limit is out of the way.
+partners=(--partners 96)
+export AUBERGE_RESERVATIONS__CLIENT_UNPAID_HOLDS_DEFAULT=1000000
 
 say() { printf '%s %s\n' "$(date +%T)" "$*" >&2; }
 fail() { say "$*"; exit 1; }
@@ -81,7 +84,7 @@ load() { # FILE ARGUMENTS…: the report as JSON in FILE
         [[ $before != --seconds ]] || lasts=$argument
         before=$argument
     done
-    timeout $((lasts + 120)) "$program" load --json "$@" >"$file" 2>"$file.log" ||
+    timeout $((lasts + 120)) "$program" load --json "${partners[@]}" "$@" >"$file" 2>"$file.log" ||
         fail "load $* failed: $(tail -n 1 "$file.log")"
     told "$file"
 }
@@ -99,13 +102,6 @@ grow() { # COUNT ADMIN URL: makes at least so many reservations; sets `made`
 
 settings_for_groups() { # COUNT: of a server with so many groups. Six services have one each.
     printf '[services.%s]\nshards = %s\n' reservations $((($1 - 6) / 2)) payments $((($1 - 6) / 2))
-}
-
-until_merged() { # DATA: until no state has two databases, which it has while its files are merged; for up to three minutes
-    for _ in $(seq 60); do
-        sleep 3
-        [[ -n $(dirname "$1"/groups/*/tree* | uniq -d) ]] || return 0
-    done
 }
 
 # The most holds a second, then SHARE times as many offered: `peak`, and the report of the second in overload.json. The server has as

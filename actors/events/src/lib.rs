@@ -68,6 +68,8 @@ impl Service for Events {
     type Timer = Timer;
     type Note = ();
 
+    const IS_FINISHED: Option<group::IsFinished> = Some(state::is_finished);
+
     fn apply(&self, turn: &mut Turn<'_, Self>, command: Command) -> Result<Reply, Refusal> {
         apply::dispatch(turn, command)
     }

@@ -159,3 +159,11 @@ pub mod limits {
     /// For how long further failed sign-ins of an account are counted in the entry of the first, in seconds.
     pub const SHARED_FAILURE_SECS: i64 = 600;
 }
+
+/// Events and the entries of the security log are only ever removed.
+pub(crate) fn is_finished(key: &[u8], _value: &[u8]) -> bool {
+    EVENTS.contains(key)
+        || SECURITY_ENTRIES.contains(key)
+        || ENTRIES_BY_KIND.contains(key)
+        || ENTRIES_BY_PARTY.contains(key)
+}

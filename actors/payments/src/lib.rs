@@ -142,6 +142,8 @@ impl Service for Payments {
     type Timer = Timer;
     type Note = ();
 
+    const IS_FINISHED: Option<group::IsFinished> = Some(state::is_finished);
+
     fn distribution() -> Option<Distribution> {
         Some(shards::distribution())
     }

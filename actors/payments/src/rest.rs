@@ -118,6 +118,7 @@ impl Api {
         let cursors = self.settings.cursors.of(&caller);
         let after: Option<PaymentCursor> = cursors.decode(&filters, cursor.0)?;
         let call = caller.call();
+        let mut unreachable = Vec::new();
         let mut found = match &reservation_id.0 {
             Some(id) => {
                 let reservation: ReservationId = api_types::id_in_body(id, "/reservation_id")?;
@@ -136,19 +137,20 @@ impl Api {
                 let request = ListPayments { hotel, status, after, limit, needs_attention };
                 if let Some(updated_since) = updated_since {
                     let request = ListChangedPayments { list: request, updated_since };
-                    let pages = self.client.call_every_shard(&call, request).await.map_err(failed)?;
-                    let page = PaymentPage::merge(pages, limit as usize - 1);
+                    let pages = self.client.call_available_shards(&call, request).await.map_err(failed)?;
+                    let page = PaymentPage::merge(pages.replies, limit as usize - 1);
                     let next_cursor = page.scanned_to.map(|next| cursors.encode(&filters, &next));
                     let items = page.items.into_iter().map(Payment::from).collect();
-                    return Ok(Json(Page { items, next_cursor }));
+                    return Ok(Json(Page { items, next_cursor, unreachable: pages.missing }));
                 }
-                let pages = self.client.call_every_shard(&call, request).await.map_err(failed)?;
-                pages.into_iter().flatten().collect()
+                let pages = self.client.call_available_shards(&call, request).await.map_err(failed)?;
+                unreachable = pages.missing;
+                pages.replies.into_iter().flatten().collect()
             }
         };
         found.sort_by_key(|payment| std::cmp::Reverse(position(payment)));
         let page = cursors.page(found, limit.0, &filters, position);
-        Ok(Json(page.map(Payment::from)))
+        Ok(Json(Page { unreachable, ..page.map(Payment::from) }))
     }
 
     /// Pay for a reservation

@@ -30,7 +30,7 @@ pub(crate) fn distribution() -> Distribution {
         .by_slot(PARKED, |(_, event)| Slot::of(codec::hash128(&[event.as_bytes()])))
         .counts(&PARKED_COUNT, &PARKED)
         .by_slot(ATTENTION, |(_, _, payment)| payment.slot())
-        .in_first_shard(ATTEMPTS)
+        .by_slot(ATTEMPTS, |key| Slot::of(*key))
         .by_slot(CAPTURED, |(_, payment)| payment.slot())
         .in_first_shard(RECONCILIATION)
         .in_first_shard(EPOCH)
@@ -47,8 +47,9 @@ fn of_timer(timer: &Timer) -> Slot {
         | Timer::RecheckRefund(payment, _)
         | Timer::RetryFinding(payment)
         | Timer::ForgetFinding(payment) => payment.slot(),
-        // With the rows of [`ATTEMPTS`] and [`RECONCILIATION`].
-        Timer::ForgetAttempts(_) | Timer::Reconcile => Slot::default(),
+        Timer::ForgetAttempts(key) => Slot::of(*key),
+        // With the row of [`RECONCILIATION`].
+        Timer::Reconcile => Slot::default(),
     }
 }
 

@@ -43,7 +43,7 @@ pub(crate) const PARKED_COUNT: Tree<u8, u32> = Tree::new(42, "parked events, cou
 /// The payments that need the attention of staff, by creation time. All keys begin with [`ALL`].
 pub(crate) const ATTENTION: Tree<(u8, Timestamp, PaymentId), ()> = Tree::new(50, "payments for staff");
 
-/// The cards that were tried lately, by the hash of a guest or of an address; only in the shard of [`protocol::Route::SINGLE`].
+/// The cards that were tried lately, by the hash of a guest or of an address. The key has the slot of the counter.
 pub(crate) const ATTEMPTS: Tree<u128, AttemptsRow> = Tree::new(51, "card attempts");
 
 /// The payments whose money was captured, by the time of their last change: these are compared with reservations.
@@ -330,6 +330,21 @@ pub(crate) fn receipt_number(number: Number) -> String {
 /// The number of a credit note in its printed form.
 pub(crate) fn credit_note_number(number: Number) -> String {
     format!("CN-{number}")
+}
+
+/// Payments that the bank has decided, issued documents, and the indexes that only grow.
+pub(crate) fn is_finished(key: &[u8], value: &[u8]) -> bool {
+    use contracts::payments::PaymentStatus::{Processing, RequiresAction};
+    PAYMENTS
+        .value_of(key, value)
+        .is_some_and(|record| !matches!(record.status(), Processing | RequiresAction))
+        || OF_RESERVATION.contains(key)
+        || BY_TIME.contains(key)
+        || BY_OWNER.contains(key)
+        || BY_HOTEL.contains(key)
+        || CAPTURED.contains(key)
+        || RECEIPTS.contains(key)
+        || CREDIT_NOTES.contains(key)
 }
 
 #[cfg(test)]

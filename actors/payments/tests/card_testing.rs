@@ -7,7 +7,10 @@ use payments::limits;
 use protocol::Principal;
 
 fn count(bench: &PaymentBench, who: &Principal, address: Option<u128>) -> Result<(), Refusal> {
-    bench.call(who, CountCardAttempt { address, visitor_max: 3, address_max: 5 })
+    bench.call(who, CountCardAttempt { counter: CardCounter::of_guest(who.effective_subject()), max: 3 })?;
+    address.map_or(Ok(()), |hash| {
+        bench.call(who, CountCardAttempt { counter: CardCounter::Address(hash), max: 5 })
+    })
 }
 
 fn session(n: u32) -> Principal {

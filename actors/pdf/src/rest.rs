@@ -119,7 +119,7 @@ impl Api {
         let name = |template: &Summary| template.name.clone();
         let (items, next) = edge::read_matching(limit.0.get(), after, name, matches, read).await?;
         let next_cursor = next.map(|next| cursors.encode(&list, &next));
-        Ok(Json(Page { items: items.into_iter().map(TemplateSummary::from).collect(), next_cursor }))
+        Ok(Json(Page::new(items.into_iter().map(TemplateSummary::from).collect(), next_cursor)))
     }
 
     /// Get a template

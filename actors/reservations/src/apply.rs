@@ -30,6 +30,8 @@ pub(crate) fn dispatch(turn: &mut Turn<'_, Reservations>, command: Command) -> R
         Command::CheckOut(request) => check_out::check_out(turn, &request)?.into(),
         Command::NoShow(request) => front_desk::no_show(turn, request)?.into(),
         Command::AdmitHold(request) => admission::admit_hold(turn, &request)?.into(),
+        Command::AdmitRooms(request) => admission::admit_rooms(turn, &request.hold).into(),
+        Command::EndRoomsAdmission(request) => admission::end_rooms_admission(turn, &request).into(),
         Command::EndAdmission(request) => admission::end_admission(turn, &request)?.into(),
         Command::Undo(request) => undo::undo(turn, &request)?.into(),
         Command::SetBankMode(request) => crate::going_live::set_bank_mode(turn, request).into(),

@@ -132,13 +132,8 @@ fn rooms_taken_are_those_of_live_reservations(view: &View<'_>, mut reserved: Roo
 fn counters_are_the_sums_of_admissions(view: &View<'_>) -> Vec<String> {
     let mut sums: BTreeMap<u128, i64> = BTreeMap::new();
     for (_, row) in view.all(&ADMISSIONS) {
-        for (key, amount) in row
-            .owner
-            .into_iter()
-            .map(|key| (key, 1))
-            .chain(row.addresses.into_iter().map(|key| (key, i64::from(row.rooms))))
-        {
-            *sums.entry(key).or_default() += amount;
+        for key in row.counters {
+            *sums.entry(key).or_default() += i64::from(row.amount);
         }
     }
     for (key, row) in view.all(&COUNTERS) {

@@ -146,6 +146,7 @@ impl Service for Reservations {
     type Note = ();
 
     const TIME_ZONES: bool = true;
+    const IS_FINISHED: Option<group::IsFinished> = Some(state::is_finished);
 
     fn distribution() -> Option<Distribution> {
         Some(shards::distribution())

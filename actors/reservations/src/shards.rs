@@ -25,8 +25,8 @@ pub(crate) fn distribution() -> Distribution {
         .by_slot(BY_HOTEL, |(hotel, _, _)| hotel.slot())
         .in_every_shard(SETTINGS, |settings, _| settings)
         .in_every_shard(BANK, |mode, _| mode)
-        .in_first_shard(ADMISSIONS)
-        .in_first_shard(COUNTERS)
+        .by_slot(ADMISSIONS, |key| Slot::of(*key))
+        .by_slot(COUNTERS, |key| Slot::of(*key))
         .by_slot(PAID, |(_, reservation)| reservation.slot())
         .in_every_shard(RECONCILED, |one, other| one.common(other))
         .by_slot(TEST_CLOCKS, |hotel| hotel.slot())
@@ -65,8 +65,7 @@ fn of_timer(timer: &Timer) -> Slot {
         | Timer::InviteToRegister(reservation)
         | Timer::InviteToReview(reservation) => reservation.slot(),
         Timer::TestClock(hotel) | Timer::CloseDemoHotels(hotel) | Timer::FetchFeed(hotel, _) => hotel.slot(),
-        // With the rows of [`ADMISSIONS`] and [`COUNTERS`].
-        Timer::ForgetAdmission(_) | Timer::ForgetRefusals(_) => Slot::default(),
+        Timer::ForgetAdmission(key) | Timer::ForgetRefusals(key) => Slot::of(*key),
     }
 }
 

@@ -41,10 +41,11 @@ pub(crate) const BY_HOTEL: Tree<(HotelId, Date, ReservationId), ()> = Tree::new(
 /// The shard's settings under key 0. An absent row means the defaults.
 pub(crate) const SETTINGS: Tree<u8, Settings> = Tree::new(39, "settings");
 
-/// Admitted holds by the hash of owner and admission, until the longest lifetime of a hold is over. Only in the shard of slot 0.
+/// Admitted holds by the hash of owner and admission, until the longest lifetime of a hold is over: in the slot of the
+/// owner, and for a visitor also in that of the address.
 pub(crate) const ADMISSIONS: Tree<u128, AdmissionRow> = Tree::new(40, "admissions");
 
-/// The counters that limit admitted holds, by the hash of an owner or of an address. Only in the shard of slot 0. An absent
+/// The counters that limit admitted holds, by the hash of an owner or of an address. The key has their slot. An absent
 /// row means that nothing is counted.
 pub(crate) const COUNTERS: Tree<u128, CounterRow> = Tree::new(41, "hold counters");
 
@@ -180,11 +181,12 @@ pub(crate) struct TestClockRow {
 /// See [`ADMISSIONS`].
 #[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
 pub(crate) struct AdmissionRow {
-    /// The counter of the owner, while it counts this hold.
-    pub owner: Option<u128>,
-    /// The counters of addresses that count its rooms.
-    pub addresses: Vec<u128>,
-    pub rooms: u32,
+    /// The counters that still count it.
+    pub counters: Vec<u128>,
+    /// What it adds to each: one hold for an owner, its rooms for an address.
+    pub amount: u32,
+    /// In the row of an owner: the key of the row of the address.
+    pub at_address: Option<u128>,
 }
 
 /// See [`COUNTERS`].
@@ -273,4 +275,21 @@ pub(crate) fn short_hash(text: &str) -> u64 {
 /// The rank of an instant in a list that is sorted newest first.
 pub(crate) fn rank(at: Timestamp) -> u64 {
     u64::MAX - at.millis().unsigned_abs()
+}
+
+/// Reservations that have ended, issued documents, and the indexes that only grow.
+pub(crate) fn is_finished(key: &[u8], value: &[u8]) -> bool {
+    use contracts::reservations::Status::{Cancelled, CheckedOut, Expired, NoShow};
+    let has_ended = |found: Reservation| matches!(found.status(), CheckedOut | Expired | Cancelled | NoShow);
+    RESERVATIONS.value_of(key, value).is_some_and(has_ended)
+        || BY_OWNER.contains(key)
+        || BY_REFERENCE.contains(key)
+        || BY_HOTEL.contains(key)
+        || BY_NUMBER.contains(key)
+        || BY_EXTERNAL_ID.contains(key)
+        || BY_GUEST.contains(key)
+        || PAID.contains(key)
+        || SEGMENTS.contains(key)
+        || INVOICES.contains(key)
+        || INVOICE_SEQUENCE.contains(key)
 }

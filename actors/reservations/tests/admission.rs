@@ -40,7 +40,7 @@ impl Visitors {
     fn ask_as(&self, caller: &Principal, property: u128, rooms: u32, address: VisitorAddress) -> Admission {
         self.asked.set(self.asked.get() + 1);
         let request = request(self.asked.get().into(), HotelId(property), rooms, address);
-        self.bench.call(caller, request).unwrap()
+        ask_admission(&self.bench, caller, request).unwrap()
     }
 
     /// How many rooms an address gets, one by one, over properties that are chosen in turn.
@@ -134,13 +134,16 @@ fn an_address_beyond_its_limit_waits_longer_each_time() {
 #[test]
 fn more_rooms_than_the_limit_are_refused_at_once() {
     let bench = open();
-    let ask = |rooms, place| bench.call(&session(1), request(1, HotelId(1), rooms, place));
+    let ask = |rooms, place| ask_admission(&bench, &session(1), request(1, HotelId(1), rooms, place));
     assert_eq!(ask(11, HERE), Err(Refusal::TooManyRooms { limit: 10 }));
     assert_eq!(ask(10, HERE), Ok(Admission::Counted));
     // A client has no limit of rooms.
-    assert_eq!(bench.call(&client("partner"), request(2, HotelId(1), 50, HERE)), Ok(Admission::Counted));
+    assert_eq!(
+        ask_admission(&bench, &client("partner"), request(2, HotelId(1), 50, HERE)),
+        Ok(Admission::Counted)
+    );
     let refusal = Refusal::Invalid(PartyError::Rooms.into());
-    assert_eq!(bench.call(&client("partner"), request(3, HotelId(1), 51, HERE)), Err(refusal));
+    assert_eq!(ask_admission(&bench, &client("partner"), request(3, HotelId(1), 51, HERE)), Err(refusal));
 }
 
 #[test]
@@ -150,12 +153,12 @@ fn a_repeated_admission_counts_once_and_belongs_to_its_owner() {
     bench.call(&administrator(), Configure { slot: hotel().id.slot(), settings }).unwrap();
     let one = request(1, hotel().id, 2, HERE);
     for _ in 0..3 {
-        assert_eq!(bench.call(&session(1), one.clone()), Ok(Admission::Counted));
+        assert_eq!(ask_admission(&bench, &session(1), one.clone()), Ok(Admission::Counted));
     }
     let refused = Err(Refusal::TooManyHolds { limit: 1 });
-    assert_eq!(bench.call(&session(1), request(2, hotel().id, 2, HERE)), refused);
+    assert_eq!(ask_admission(&bench, &session(1), request(2, hotel().id, 2, HERE)), refused);
     // The same number of another owner is another admission.
-    assert_eq!(bench.call(&session(2), one.clone()), Ok(Admission::Counted));
+    assert_eq!(ask_admission(&bench, &session(2), one.clone()), Ok(Admission::Counted));
     let end = |caller: &Principal, owner: Option<&Principal>, end| {
         let owner = owner.map(|owner| owner.effective_subject().to_owned());
         bench.call(caller, EndAdmission { owner, admission: one.admission, end })
@@ -165,11 +168,11 @@ fn a_repeated_admission_counts_once_and_belongs_to_its_owner() {
         assert_eq!(end(&caller, None, AdmissionEnd::Paid), Err(Refusal::NoSuchReservation));
         assert_eq!(end(&caller, Some(&session(1)), AdmissionEnd::Refused), Err(Refusal::NoSuchReservation));
     }
-    assert_eq!(bench.call(&session(1), request(2, hotel().id, 2, HERE)), refused);
+    assert_eq!(ask_admission(&bench, &session(1), request(2, hotel().id, 2, HERE)), refused);
     end(&session(1), None, AdmissionEnd::Refused).unwrap();
-    assert_eq!(bench.call(&session(1), request(2, hotel().id, 2, HERE)), Ok(Admission::Counted));
+    assert_eq!(ask_admission(&bench, &session(1), request(2, hotel().id, 2, HERE)), Ok(Admission::Counted));
     // Given back is given back: the number cannot be used for another hold.
-    assert_eq!(bench.call(&session(1), one.clone()), Ok(Admission::Counted));
+    assert_eq!(ask_admission(&bench, &session(1), one.clone()), Ok(Admission::Counted));
     end(&Principal::service("reservations"), Some(&session(1)), AdmissionEnd::Released).unwrap();
     assert_eq!(bench.violations(), [] as [String; 0]);
 }
@@ -178,12 +181,13 @@ fn a_repeated_admission_counts_once_and_belongs_to_its_owner() {
 fn a_paid_hold_counts_no_more_and_a_released_one_counts_on_for_its_address() {
     let bench = open();
     let full = |bench: &ReservationBench, number: u128, rooms: u32| {
-        let asked = bench.call(&session(99), request(number, hotel().id, rooms, HERE)).unwrap();
+        let asked = ask_admission(bench, &session(99), request(number, hotel().id, rooms, HERE)).unwrap();
         if asked == Admission::Counted {
             let admission = AdmissionId(number);
             bench
                 .call(&session(99), EndAdmission { owner: None, admission, end: AdmissionEnd::Refused })
                 .unwrap();
+            deliver(bench);
         }
         asked != Admission::Counted
     };
@@ -240,7 +244,7 @@ fn a_hold_needs_an_admission_unless_its_caller_manages_the_hotel() {
     };
     let elsewhere = clerk(hotel_in("other", "UTC").id);
     assert_eq!(bench.call(&elsewhere, request(quote(&bench, nights(DAY, 1), 1))), Err(Refusal::NotAdmitted));
-    let admit = |caller: &Principal| bench.call(caller, self::request(1, hotel().id, 1, HERE));
+    let admit = |caller: &Principal| ask_admission(&bench, caller, self::request(1, hotel().id, 1, HERE));
     assert_eq!(admit(&elsewhere), Ok(Admission::Counted));
     assert_eq!(admit(&clerk(hotel().id)), Ok(Admission::Exempt));
     bench.call(&clerk(hotel().id), request(quote(&bench, nights(DAY, 1), 1))).unwrap();
@@ -261,4 +265,40 @@ fn users_of_a_named_client_are_not_limited_by_address() {
         });
         assert_eq!(counted.count(), expected, "{client_id}");
     }
+}
+
+#[test]
+fn owners_and_addresses_are_spread_over_the_shards() {
+    use protocol::Request as _;
+    let shard_of = |route| match route {
+        protocol::Route::Slot(slot) => slot.shard(8),
+        protocol::Route::AllShards => panic!("a command has one shard"),
+    };
+    let of_owner = |owner: u32, command| {
+        let admission = AdmissionId::new(command, &format!("gst_{owner}"), hotel().id, 1);
+        shard_of(AdmitHold { admission, hotel: hotel().id, rooms: 1, address: HERE }.route())
+    };
+    assert!((0..100).all(|command| of_owner(1, command) == of_owner(1, 0)), "one shard counts an owner");
+    assert_eq!((0..100).map(|owner| of_owner(owner, 0)).collect::<std::collections::BTreeSet<_>>().len(), 8);
+    assert_eq!(address(1 << 120, 5 << 120).slot(), address(9 << 120, 5 << 120).slot(), "and one a network");
+}
+
+#[test]
+fn a_hold_that_had_to_wait_counts_when_it_is_repeated() {
+    let visitors = Visitors::new();
+    let (bench, one) = (&visitors.bench, request(1_000, HotelId(0), 1, HERE));
+    let settings = Settings { unpaid_holds_max: 1, ..Settings::default() };
+    bench.call(&administrator(), Configure { slot: hotel().id.slot(), settings }).unwrap();
+    assert_eq!(visitors.rooms(0..1, HERE), 10);
+    assert!(matches!(ask_admission(bench, &session(99), one.clone()), Ok(Admission::Later { .. })));
+    let elsewhere = VisitorAddress { address: 8, network: None };
+    assert_eq!(
+        ask_admission(bench, &session(99), AdmitHold { address: elsewhere, ..one.clone() }),
+        Ok(Admission::Counted)
+    );
+    let another = request(1_001, HotelId(0), 1, elsewhere);
+    assert_eq!(ask_admission(bench, &session(99), another), Err(Refusal::TooManyHolds { limit: 1 }));
+    // Once it is counted, a retry is admitted from any address.
+    assert_eq!(ask_admission(bench, &session(99), one), Ok(Admission::Counted));
+    assert_eq!(bench.violations(), [] as [String; 0]);
 }

@@ -86,6 +86,7 @@ async fn refused_holds_do_not_count_and_paid_or_cancelled_ones_free_their_owner(
     for attempt in 0..30 {
         let sold_out = book(&api, &ann, &one, &format!("sold-out-{attempt}")).await;
         assert_eq!((sold_out.status, &sold_out.json["type"]), (409, &json!("/problems/sold-out")));
+        api.services.settle().await;
     }
     let cancel = |id: &Value| format!("/v1/reservations/{}/cancel", id.as_str().unwrap());
     api.post(&partner, &cancel(&taken.json["id"]), Value::Null).await;

@@ -233,7 +233,7 @@ async fn booked(api: &TestApi, owner: &Principal) -> (ReservationId, String) {
     };
     let quote = client.call(&call(owner), offers).await.unwrap().offers.remove(0).quote;
     let guest = Guest { phone: Some("+48 12 345 67 89".into()), ..guest() };
-    let admission = contracts::reservations::AdmissionId::new(1, quote.hotel, quote.rooms);
+    let admission = contracts::reservations::AdmissionId::new(1, "", quote.hotel, quote.rooms);
     let (hotel, rooms) = (quote.hotel, quote.rooms);
     let admit = contracts::reservations::AdmitHold { admission, hotel, rooms, address: HERE };
     client.call(&call(owner), admit).await.unwrap();

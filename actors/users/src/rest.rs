@@ -507,7 +507,7 @@ impl Api {
         let found = edge::read_matching(limit.0.get(), after, address, matches, read).await;
         let (found, next) = found.map_err(failed)?;
         let next_cursor = next.map(|next| cursors.encode(&list, &next));
-        Ok(Json(Page { items: found.into_iter().map(User::from).collect(), next_cursor }))
+        Ok(Json(Page::new(found.into_iter().map(User::from).collect(), next_cursor)))
     }
 
     /// Set roles

@@ -87,7 +87,7 @@ impl Cursors {
         items.truncate(limit.get());
         let last = if more { items.last() } else { None };
         let next_cursor = last.map(|last| self.encode(list, &position(last)));
-        Page { items, next_cursor }
+        Page::new(items, next_cursor)
     }
 
     fn list_id(&self, list: &impl Serialize) -> u128 {
@@ -233,17 +233,29 @@ pub struct Page<T> {
     pub items: Vec<T>,
     /// The cursor of the next page; none after the last page.
     pub next_cursor: Option<Cursor>,
+    /// The groups whose items are missing, because they did not answer: `reservations/3`.
+    #[serde(default, skip_serializing_if = "Vec::is_empty")]
+    pub unreachable: Vec<String>,
 }
 
 impl<T> Page<T> {
+    /// A page from which nothing is missing.
+    pub fn new(items: Vec<T>, next_cursor: Option<Cursor>) -> Self {
+        Self { items, next_cursor, unreachable: Vec::new() }
+    }
+
     /// A list of one page.
     pub fn single(items: Vec<T>) -> Self {
-        Self { items, next_cursor: None }
+        Self::new(items, None)
     }
 
     /// The page with converted items.
     pub fn map<U>(self, convert: impl FnMut(T) -> U) -> Page<U> {
-        Page { items: self.items.into_iter().map(convert).collect(), next_cursor: self.next_cursor }
+        Page {
+            items: self.items.into_iter().map(convert).collect(),
+            next_cursor: self.next_cursor,
+            unreachable: self.unreachable,
+        }
     }
 }
 
@@ -273,6 +285,14 @@ impl<T: Type> Type for Page<T> {
                 nullable: true,
                 ..MetaSchema::new("string")
             };
+            let unreachable = MetaSchema {
+                description: Some(
+                    "Present if shards did not answer, whose items are therefore missing: `reservations/3`. To get all items, \
+                     list again later, from the first page.",
+                ),
+                items: Some(Box::new(String::schema_ref())),
+                ..MetaSchema::new("array")
+            };
             MetaSchema {
                 title: Some(Self::name().into_owned()),
                 description: Some("One page of a list."),
@@ -280,6 +300,7 @@ impl<T: Type> Type for Page<T> {
                 properties: vec![
                     ("items", MetaSchemaRef::Inline(Box::new(items))),
                     ("next_cursor", MetaSchemaRef::Inline(Box::new(next))),
+                    ("unreachable", MetaSchemaRef::Inline(Box::new(unreachable))),
                 ],
                 ..MetaSchema::new("object")
             }
@@ -300,7 +321,11 @@ impl<T: ToJSON> ToJSON for Page<T> {
         let items: Vec<Value> = self.items.iter().filter_map(ToJSON::to_json).collect();
         let next_cursor = self.next_cursor.as_ref().map(|cursor| cursor.0.as_str());
         // Not `json!`, which would copy the items.
-        Some(Value::from_iter([("items", Value::from(items)), ("next_cursor", next_cursor.into())]))
+        let mut page = Value::from_iter([("items", Value::from(items)), ("next_cursor", next_cursor.into())]);
+        if !self.unreachable.is_empty() {
+            page["unreachable"] = self.unreachable.clone().into();
+        }
+        Some(page)
     }
 }
 

@@ -105,6 +105,9 @@ type CalendarChangePage struct {
 	Items []CalendarChange `json:"items"`
 	// The cursor of the next page; null after the last page.
 	NextCursor *string `json:"next_cursor"`
+	// Present if shards did not answer, whose items are therefore missing: `reservations/3`. To get all items, list
+	// again later, from the first page.
+	Unreachable []string `json:"unreachable,omitempty"`
 }
 
 // A portal's feed with the bookings of one room.
@@ -145,6 +148,9 @@ type CalendarFeedPage struct {
 	Items []CalendarFeed `json:"items"`
 	// The cursor of the next page; null after the last page.
 	NextCursor *string `json:"next_cursor"`
+	// Present if shards did not answer, whose items are therefore missing: `reservations/3`. To get all items, list
+	// again later, from the first page.
+	Unreachable []string `json:"unreachable,omitempty"`
 }
 
 // A night of a room type.
@@ -177,6 +183,9 @@ type CalendarNightPage struct {
 	Items []CalendarNight `json:"items"`
 	// The cursor of the next page; null after the last page.
 	NextCursor *string `json:"next_cursor"`
+	// Present if shards did not answer, whose items are therefore missing: `reservations/3`. To get all items, list
+	// again later, from the first page.
+	Unreachable []string `json:"unreachable,omitempty"`
 }
 
 // Changes to each night of a range. Absent fields are unchanged.
@@ -407,6 +416,9 @@ type CityMatchPage struct {
 	Items []CityMatch `json:"items"`
 	// The cursor of the next page; null after the last page.
 	NextCursor *string `json:"next_cursor"`
+	// Present if shards did not answer, whose items are therefore missing: `reservations/3`. To get all items, list
+	// again later, from the first page.
+	Unreachable []string `json:"unreachable,omitempty"`
 }
 
 // A credit note: it reduces the amount paid on the receipt. Receipts are never changed.
@@ -430,6 +442,9 @@ type CreditNotePage struct {
 	Items []CreditNote `json:"items"`
 	// The cursor of the next page; null after the last page.
 	NextCursor *string `json:"next_cursor"`
+	// Present if shards did not answer, whose items are therefore missing: `reservations/3`. To get all items, list
+	// again later, from the first page.
+	Unreachable []string `json:"unreachable,omitempty"`
 }
 
 // The difference of a rate plan's prices from those of another one. It has exactly one of `percent`, `amount`
@@ -528,6 +543,9 @@ type DestinationPage struct {
 	Items []Destination `json:"items"`
 	// The cursor of the next page; null after the last page.
 	NextCursor *string `json:"next_cursor"`
+	// Present if shards did not answer, whose items are therefore missing: `reservations/3`. To get all items, list
+	// again later, from the first page.
+	Unreachable []string `json:"unreachable,omitempty"`
 }
 
 // A document to render.
@@ -921,6 +939,9 @@ type FindingPage struct {
 	Items []Finding `json:"items"`
 	// The cursor of the next page; null after the last page.
 	NextCursor *string `json:"next_cursor"`
+	// Present if shards did not answer, whose items are therefore missing: `reservations/3`. To get all items, list
+	// again later, from the first page.
+	Unreachable []string `json:"unreachable,omitempty"`
 }
 
 // The action that staff took to resolve a difference.
@@ -1097,6 +1118,9 @@ type HistoryEntryPage struct {
 	Items []HistoryEntry `json:"items"`
 	// The cursor of the next page; null after the last page.
 	NextCursor *string `json:"next_cursor"`
+	// Present if shards did not answer, whose items are therefore missing: `reservations/3`. To get all items, list
+	// again later, from the first page.
+	Unreachable []string `json:"unreachable,omitempty"`
 }
 
 // The next step of a hold.
@@ -1258,6 +1282,9 @@ type HotelNightPage struct {
 	Items []HotelNight `json:"items"`
 	// The cursor of the next page; null after the last page.
 	NextCursor *string `json:"next_cursor"`
+	// Present if shards did not answer, whose items are therefore missing: `reservations/3`. To get all items, list
+	// again later, from the first page.
+	Unreachable []string `json:"unreachable,omitempty"`
 }
 
 // The order of a list of hotels.
@@ -1448,6 +1475,9 @@ type InvoicePage struct {
 	Items []Invoice `json:"items"`
 	// The cursor of the next page; null after the last page.
 	NextCursor *string `json:"next_cursor"`
+	// Present if shards did not answer, whose items are therefore missing: `reservations/3`. To get all items, list
+	// again later, from the first page.
+	Unreachable []string `json:"unreachable,omitempty"`
 }
 
 // An invoice or a credit note in an export.
@@ -1464,6 +1494,9 @@ type InvoiceRecordPage struct {
 	Items []InvoiceRecord `json:"items"`
 	// The cursor of the next page; null after the last page.
 	NextCursor *string `json:"next_cursor"`
+	// Present if shards did not answer, whose items are therefore missing: `reservations/3`. To get all items, list
+	// again later, from the first page.
+	Unreachable []string `json:"unreachable,omitempty"`
 }
 
 // Invoices and credit notes of an export.
@@ -1656,6 +1689,9 @@ type OfferPage struct {
 	Items []Offer `json:"items"`
 	// The cursor of the next page; null after the last page.
 	NextCursor *string `json:"next_cursor"`
+	// Present if shards did not answer, whose items are therefore missing: `reservations/3`. To get all items, list
+	// again later, from the first page.
+	Unreachable []string `json:"unreachable,omitempty"`
 }
 
 // Equal rooms in a combination.
@@ -1826,6 +1862,9 @@ type PaymentPage struct {
 	Items []Payment `json:"items"`
 	// The cursor of the next page; null after the last page.
 	NextCursor *string `json:"next_cursor"`
+	// Present if shards did not answer, whose items are therefore missing: `reservations/3`. To get all items, list
+	// again later, from the first page.
+	Unreachable []string `json:"unreachable,omitempty"`
 }
 
 // An amount that the guest was asked to pay.
@@ -1900,6 +1939,9 @@ type PerformanceDayPage struct {
 	Items []PerformanceDay `json:"items"`
 	// The cursor of the next page; null after the last page.
 	NextCursor *string `json:"next_cursor"`
+	// Present if shards did not answer, whose items are therefore missing: `reservations/3`. To get all items, list
+	// again later, from the first page.
+	Unreachable []string `json:"unreachable,omitempty"`
 }
 
 // A part of the price of a night.
@@ -2244,6 +2286,9 @@ type PropertyPage struct {
 	Items []Property `json:"items"`
 	// The cursor of the next page; null after the last page.
 	NextCursor *string `json:"next_cursor"`
+	// Present if shards did not answer, whose items are therefore missing: `reservations/3`. To get all items, list
+	// again later, from the first page.
+	Unreachable []string `json:"unreachable,omitempty"`
 }
 
 // A photo that staff has uploaded.
@@ -2285,6 +2330,9 @@ type PropertyPhotoPage struct {
 	Items []PropertyPhoto `json:"items"`
 	// The cursor of the next page; null after the last page.
 	NextCursor *string `json:"next_cursor"`
+	// Present if shards did not answer, whose items are therefore missing: `reservations/3`. To get all items, list
+	// again later, from the first page.
+	Unreachable []string `json:"unreachable,omitempty"`
 }
 
 // Changes to a photo. Absent fields are unchanged.
@@ -3089,6 +3137,9 @@ type ReservationPage struct {
 	Items []Reservation `json:"items"`
 	// The cursor of the next page; null after the last page.
 	NextCursor *string `json:"next_cursor"`
+	// Present if shards did not answer, whose items are therefore missing: `reservations/3`. To get all items, list
+	// again later, from the first page.
+	Unreachable []string `json:"unreachable,omitempty"`
 }
 
 // When a reservation is paid. Whatever is charged neither now nor later is paid at the hotel.
@@ -3155,6 +3206,9 @@ type ReservationRecordPage struct {
 	Items []ReservationRecord `json:"items"`
 	// The cursor of the next page; null after the last page.
 	NextCursor *string `json:"next_cursor"`
+	// Present if shards did not answer, whose items are therefore missing: `reservations/3`. To get all items, list
+	// again later, from the first page.
+	Unreachable []string `json:"unreachable,omitempty"`
 }
 
 // Reservations of an export.
@@ -3311,6 +3365,9 @@ type ReviewPage struct {
 	Items []Review `json:"items"`
 	// The cursor of the next page; null after the last page.
 	NextCursor *string `json:"next_cursor"`
+	// Present if shards did not answer, whose items are therefore missing: `reservations/3`. To get all items, list
+	// again later, from the first page.
+	Unreachable []string `json:"unreachable,omitempty"`
 }
 
 // Why a review is not published.
@@ -3419,6 +3476,9 @@ type RoomPage struct {
 	Items []Room `json:"items"`
 	// The cursor of the next page; null after the last page.
 	NextCursor *string `json:"next_cursor"`
+	// Present if shards did not answer, whose items are therefore missing: `reservations/3`. To get all items, list
+	// again later, from the first page.
+	Unreachable []string `json:"unreachable,omitempty"`
 }
 
 // A room type: rooms that are sold as equal.
@@ -3459,6 +3519,9 @@ type RoomTypeCalendarPage struct {
 	Items []RoomTypeCalendar `json:"items"`
 	// The cursor of the next page; null after the last page.
 	NextCursor *string `json:"next_cursor"`
+	// Present if shards did not answer, whose items are therefore missing: `reservations/3`. To get all items, list
+	// again later, from the first page.
+	Unreachable []string `json:"unreachable,omitempty"`
 }
 
 // Changes to the calendar of a room type, within 732 nights.
@@ -3807,6 +3870,9 @@ type TemplateSummaryPage struct {
 	Items []TemplateSummary `json:"items"`
 	// The cursor of the next page; null after the last page.
 	NextCursor *string `json:"next_cursor"`
+	// Present if shards did not answer, whose items are therefore missing: `reservations/3`. To get all items, list
+	// again later, from the first page.
+	Unreachable []string `json:"unreachable,omitempty"`
 }
 
 // The clock of a property for tests. It goes on at the normal pace, and can be advanced.
@@ -3839,6 +3905,9 @@ type TestClockPage struct {
 	Items []TestClock `json:"items"`
 	// The cursor of the next page; null after the last page.
 	NextCursor *string `json:"next_cursor"`
+	// Present if shards did not answer, whose items are therefore missing: `reservations/3`. To get all items, list
+	// again later, from the first page.
+	Unreachable []string `json:"unreachable,omitempty"`
 }
 
 // An event in the history of a resource.
@@ -3970,6 +4039,9 @@ type WebhookDeliveryPage struct {
 	Items []WebhookDelivery `json:"items"`
 	// The cursor of the next page; null after the last page.
 	NextCursor *string `json:"next_cursor"`
+	// Present if shards did not answer, whose items are therefore missing: `reservations/3`. To get all items, list
+	// again later, from the first page.
+	Unreachable []string `json:"unreachable,omitempty"`
 }
 
 // The status of a delivery.
@@ -4029,6 +4101,9 @@ type WebhookEndpointPage struct {
 	Items []WebhookEndpoint `json:"items"`
 	// The cursor of the next page; null after the last page.
 	NextCursor *string `json:"next_cursor"`
+	// Present if shards did not answer, whose items are therefore missing: `reservations/3`. To get all items, list
+	// again later, from the first page.
+	Unreachable []string `json:"unreachable,omitempty"`
 }
 
 // Whether an endpoint gets events.

@@ -85,8 +85,8 @@ struct Outcome<'a> {
 fn request(settings: &Settings, dry_run: bool) -> ConfigureRequest {
     let cluster = cluster_settings(settings, &settings.shards());
     let service = |(name, service): (String, directory::ServiceSettings)| ConfigureService {
+        shards: settings.services.get(&name).and_then(|named| named.shards),
         service: name,
-        shards: Some(service.shards),
         replicas: Some(service.replicas),
         only_on: Some(service.only_on),
         never_with: Some(service.never_with),
@@ -153,7 +153,8 @@ mod tests {
             let services = asked["services"].as_array().unwrap();
             services.iter().find(|service| service["service"] == name).unwrap().clone()
         };
-        let pdf = json!({"service": "pdf", "shards": 1, "replicas": 1, "only_on": ["big"], "never_with": []});
+        let pdf =
+            json!({"service": "pdf", "shards": null, "replicas": 1, "only_on": ["big"], "never_with": []});
         assert_eq!(of("pdf"), pdf);
         assert_eq!((&of("reservations")["shards"], &of("directory")["replicas"]), (&json!(4), &json!(3)));
         std::fs::write(file.path(), "[services.pdf]\nreplicas = 2\n").unwrap();

@@ -7,17 +7,15 @@ use std::time::Duration;
 
 use anyhow::bail;
 use directory::{
-    ClientRecords, Cluster, ConfigureCluster, Difference, GetCluster, GetRevision, Lifecycle, ListNodes,
-    NodeRecord, Reconciler, ReconcilerOptions,
+    Cluster, ConfigureCluster, Difference, GetCluster, GetRevision, Lifecycle, ListNodes, NodeRecord,
+    ReconcilerOptions,
 };
 use group::{Client, Failure};
 use mesh::{Fingerprint, Seed};
-use tokio::sync::watch;
 use tokio_util::sync::CancellationToken;
 
 use super::bootstrap::cluster_settings;
 use super::membership::{ClusterNode, Membership};
-use super::tasks::Tasks;
 
 /// Interval of polling the directory.
 const POLL_INTERVAL: Duration = Duration::from_secs(1);
@@ -91,11 +89,10 @@ async fn update(
     }
     let shards = shards_of(&cluster);
     differences.report(node, &cluster, &shards);
-    for (name, service) in &node.server.settings.services {
-        if let Some(fixed) = shards.get(name).filter(|fixed| **fixed != service.shards) {
+    for (name, named) in node.server.settings.named_shards() {
+        if let Some(fixed) = shards.get(name).filter(|fixed| **fixed != named) {
             bail!(
-                "the cluster has {fixed} shards of {name}, and their number cannot change; the settings have {}",
-                service.shards
+                "the cluster has {fixed} shards of {name}, and their number cannot change; the settings have {named}"
             );
         }
     }
@@ -213,38 +210,18 @@ fn seeds(node: &ClusterNode, nodes: &[NodeRecord]) -> Vec<Seed> {
         .collect()
 }
 
-/// The reconciler of this node, which works while this node leads the directory.
-fn reconciler(node: &Arc<ClusterNode>) -> Reconciler {
-    let records = {
-        let node = Arc::clone(node);
-        let client = node.server.client.clone();
-        ClientRecords::new(client, move || node.credential().into())
-    };
-    let tasks = Arc::new(Tasks::new(Arc::clone(&node.server.node)));
-    Reconciler::new(tasks, Arc::new(records), node.directory_changes.clone(), ReconcilerOptions::default())
-}
-
 /// Runs the reconciler until `stop`.
 pub async fn run_reconciler(node: Arc<ClusterNode>, stop: CancellationToken) {
-    let reconciler = reconciler(&node);
-    let (leads, led) = watch::channel(false);
-    let mut board = node.server.node.cluster_view();
-    let watch_leader = async {
-        loop {
-            board.mark_unchanged();
-            let leader = node.server.node.leader_of(directory::GROUP);
-            let now = leader.as_deref() == Some(node.identity.name.as_str());
-            leads.send_if_modified(|leads| std::mem::replace(leads, now) != now);
-            if board.changed().await.is_err() {
-                return;
-            }
-        }
-    };
-    tokio::select! {
-        () = stop.cancelled() => {}
-        () = reconciler.run(led) => {}
-        () = watch_leader => {}
-    }
+    let (name, key, changes) =
+        (node.identity.name.clone(), node.server.data.key.clone(), node.directory_changes.clone());
+    let running = services::reconciler::run(
+        Arc::clone(&node.server.node),
+        name,
+        key,
+        changes,
+        ReconcilerOptions::default(),
+    );
+    stop.run_until_cancelled(running).await;
 }
 
 /// Converts a failure into an error.

@@ -13,7 +13,6 @@ use replica::{ClusterView, StartMode};
 use tokio::sync::{Mutex, watch};
 
 use super::identity::Identity;
-use super::tasks;
 use crate::Server;
 
 /// A node of a cluster.
@@ -97,7 +96,7 @@ impl ClusterNode {
     pub fn profiles_up(&self) -> Vec<NodeProfile> {
         let board = self.cluster_view();
         let up = board.nodes.values().filter(|seen| seen.live);
-        up.filter_map(|seen| seen.status.as_deref().map(tasks::profile)).collect()
+        up.filter_map(|seen| seen.status.as_deref().map(services::reconciler::profile)).collect()
     }
 
     /// Whether another node has a replica of the directory, which means that a cluster exists.

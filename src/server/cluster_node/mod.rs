@@ -9,7 +9,6 @@ mod follow;
 mod identity;
 pub mod init;
 mod membership;
-mod tasks;
 
 use std::path::{Path, PathBuf};
 use std::sync::Arc;
@@ -175,6 +174,7 @@ pub async fn start(options: Options) -> anyhow::Result<Arc<ClusterNode>> {
     operators::load(&data.path, &data.key, &verifier);
     let node = Node::new(NodeOptions {
         data: data.path.clone(),
+        volume: Arc::new(store::LocalVolume),
         log: Arc::clone(&log),
         verifier: Arc::clone(&verifier),
         network: Arc::new(consensus::NoNetwork),

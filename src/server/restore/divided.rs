@@ -9,7 +9,7 @@ use group::Distribution;
 use group::engine::{Contents, Division};
 use store::{Batch, Disk, Fault, Row, State};
 
-use super::{CACHE_BYTES, read_to_end, store_of};
+use super::{open_store, read_to_end};
 use crate::archive::Head;
 use crate::settings::SHARDS_MAX;
 
@@ -84,7 +84,7 @@ pub(super) fn divide(
     let unflushed_bytes_max = (UNFLUSHED_BYTES / usize::from(shards)).max(STORE_UNFLUSHED_BYTES_MIN);
     let stores = (0..shards).map(|shard| {
         let group = format!("{service}/{shard}");
-        NewStore::create(&store_of(data, &group), unflushed_bytes_max).with_context(|| group)
+        open_store(data, &group).map(|disk| NewStore { disk, batch: Batch::default(), unflushed_bytes_max })
     });
     let mut stores = stores.collect::<anyhow::Result<Vec<_>>>()?;
     for group in groups {
@@ -111,10 +111,6 @@ struct NewStore {
 }
 
 impl NewStore {
-    fn create(path: &Path, unflushed_bytes_max: usize) -> Result<Self, Fault> {
-        Ok(Self { disk: Disk::open(path, CACHE_BYTES)?, batch: Batch::default(), unflushed_bytes_max })
-    }
-
     fn put(&mut self, (key, value): Row) -> Result<(), Fault> {
         self.batch.put(key, value);
         if self.batch.rows.len() < BATCH_ROWS {

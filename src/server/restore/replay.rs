@@ -67,7 +67,6 @@ fn apply(engine: &dyn AnyEngine, frames: &[u8]) -> anyhow::Result<()> {
     engine.apply(&entries, Vec::new()).map_err(|halt| anyhow!("{halt}"))?;
     if engine.state().unflushed_bytes() > UNFLUSHED_BYTES {
         engine.state().flush()?;
-        while engine.state().compact()? {}
     }
     Ok(())
 }

@@ -317,23 +317,17 @@ impl Default for Limits {
 }
 
 /// `[services.NAME]`: a service.
-#[derive(Debug, Clone, Serialize, Deserialize)]
+#[derive(Debug, Clone, Default, Serialize, Deserialize)]
 #[serde(deny_unknown_fields, default)]
 pub struct ServiceSettings {
-    /// The number of shards, which is fixed when the store is created or restored.
-    pub shards: u16,
+    /// The number of shards, which is fixed when the store is created or restored. See [`Settings::cluster_shards`] for the default.
+    pub shards: Option<u16>,
     /// Replicas of each of its groups, if not `replicas` of `[cluster]`.
     pub replicas: Option<u16>,
     /// Replicas are placed only on nodes with one of these labels.
     pub only_on: Vec<String>,
     /// Replicas are never placed on a node that has one of these services.
     pub never_with: Vec<String>,
-}
-
-impl Default for ServiceSettings {
-    fn default() -> Self {
-        Self { shards: 1, replicas: None, only_on: Vec::new(), never_with: Vec::new() }
-    }
 }
 
 impl Settings {
@@ -347,10 +341,28 @@ impl Settings {
         self.http.public_url.clone().unwrap_or_else(own).trim_end_matches('/').to_owned()
     }
 
-    /// The number of shards that a new store gets, by service.
+    /// The number of shards that the new store of one machine gets, by service.
     pub fn shards(&self) -> BTreeMap<String, u16> {
-        let count = |name: &str| self.services.get(name).map_or(1, |service| service.shards);
-        services::NAMES.iter().map(|name| ((*name).to_owned(), count(name))).collect()
+        self.shards_or(|_| 1)
+    }
+
+    /// The number of shards that a new cluster gets, by service. Those that grow with the bookings get enough for four times the
+    /// nodes of the settings to lead one each.
+    pub fn cluster_shards(&self) -> BTreeMap<String, u16> {
+        let nodes = u16::try_from(self.nodes.len().max(self.seeds().len())).unwrap_or(u16::MAX);
+        let many = nodes.saturating_mul(4).clamp(1, SHARDS_MAX);
+        self.shards_or(|name| if matches!(name, "reservations" | "payments") { many } else { 1 })
+    }
+
+    fn shards_or(&self, default: impl Fn(&str) -> u16) -> BTreeMap<String, u16> {
+        let count =
+            |name| self.services.get(name).and_then(|service| service.shards).unwrap_or(default(name));
+        services::NAMES.iter().map(|name| ((*name).to_owned(), count(*name))).collect()
+    }
+
+    /// The numbers of shards that the settings name, by service.
+    pub fn named_shards(&self) -> impl Iterator<Item = (&String, u16)> {
+        self.services.iter().filter_map(|(name, service)| Some((name, service.shards?)))
     }
 
     /// The addresses of the nodes' edges for other machines: `host:port`.

@@ -89,7 +89,7 @@ impl Gallery {
         let stay = StayDates::new(check_in, check_in.plus_days(3)).expect("three nights");
         let offers = self.as_partner(GetOffers::new(hotel, stay, 2, 1)).await.offers;
         let quote = offers.into_iter().next().expect("a free room").quote;
-        let admission = AdmissionId::new(codec::hash128(&[&token::random_bytes()]), hotel, 1);
+        let admission = AdmissionId::new(codec::hash128(&[&token::random_bytes()]), "", hotel, 1);
         let address = VisitorAddress { address: 0, network: None };
         self.as_partner(AdmitHold { admission, hotel, rooms: 1, address }).await;
         let hold = Hold {

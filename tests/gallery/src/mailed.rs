@@ -139,7 +139,7 @@ impl MailingHotel<'_> {
 
     async fn hold(&self, quote: Quote, language: &str, guest_names: Vec<Option<String>>) -> Reservation {
         let (hotel, rooms, random) = (self.id, quote.rooms, codec::hash128(&[&token::random_bytes()]));
-        let admission = AdmissionId::new(random, hotel, rooms);
+        let admission = AdmissionId::new(random, "", hotel, rooms);
         let address = VisitorAddress { address: random as _, network: None };
         self.gallery.call(&visitor(), AdmitHold { admission, hotel, rooms, address }).await;
         let hold = Hold {

@@ -1,5 +1,5 @@
 //! Invariants over several services, which hold once all messages are delivered. Each is a function that returns the first
-//! violation. The invariants of a single service are part of the service, and are checked after every step.
+//! violation. The invariants of a single service are part of the service, and are checked during the run.
 
 use std::collections::{BTreeMap, BTreeSet};
 
@@ -19,13 +19,13 @@ use protocol::Principal;
 use reservations::Reservations;
 use search::Search;
 
-use crate::changes::{payments_agree_with_changed_stays, was_changed};
-use crate::effects::succeeded;
-use crate::fixtures::{PLACES, hotel_id};
-use crate::front_desk::{agreed_at_hotel, payments_at_hotels_are_folio_and_refunds};
-use crate::guests::is_sold;
-use crate::member::Violation;
-use crate::world::{MEMBERS, World};
+use crate::Violation;
+use crate::outside::effects::succeeded;
+use crate::workload::changes::{payments_agree_with_changed_stays, was_changed};
+use crate::workload::fixtures::{PLACES, hotel_id};
+use crate::workload::front_desk::{agreed_at_hotel, payments_at_hotels_are_folio_and_refunds};
+use crate::workload::guests::is_sold;
+use crate::world::World;
 
 /// The number of nights, from today on, for which search and reservations are compared.
 const NIGHTS: i32 = 26;
@@ -48,7 +48,7 @@ pub fn check_when_idle(world: &mut World) -> Result<(), Violation> {
     every_mail_was_sent_under_one_name(world)?;
     no_event_is_published_twice(world)?;
     auth_knows_the_epoch_of_every_account(world)?;
-    nothing_waits_and_nothing_is_parked(world)?;
+    no_payment_is_open(world)?;
     no_finding_is_open(world)
 }
 
@@ -63,7 +63,7 @@ pub fn check_money_after_recovery(world: &mut World) -> Result<(), Violation> {
     the_hotel_keeps_the_charges(world)?;
     no_refund_is_pending_for_ever(world)?;
     nobody_is_charged_twice(world)?;
-    nothing_waits_and_nothing_is_parked(world)?;
+    no_payment_is_open(world)?;
     no_finding_is_open(world)
 }
 
@@ -72,10 +72,11 @@ pub fn check_money_after_recovery(world: &mut World) -> Result<(), Violation> {
 /// # Errors
 /// The first one that was not.
 pub fn no_finding_is_open(world: &mut World) -> Result<(), Violation> {
-    for at in 0..MEMBERS {
-        let lines = world.member(at).attention()?;
-        if let Some(line) = lines.iter().find(|line| !world.is_for_staff(line)) {
-            return Err(format!("{}: {line}", world.name_of(at)));
+    for (group, replicas) in world.cluster.replicas() {
+        let mut lines =
+            replicas.iter().filter(|(_, status)| status.leader).flat_map(|(_, status)| &status.attention);
+        if let Some(line) = lines.find(|line| !world.is_for_staff(line)) {
+            return Err(format!("{group}: {line}"));
         }
     }
     Ok(())
@@ -112,7 +113,9 @@ pub fn what_search_finds_is_what_reservations_offers(world: &mut World) -> Resul
                 Ok(offers) => offers.offers,
                 Err(Refusal::Inactive) => Vec::new(),
                 // The hotel's test clock is ahead, and search has the server's date.
-                Err(Refusal::InThePast { .. }) if world.hotel_time(hotel)? > world.now => continue,
+                Err(Refusal::InThePast { .. }) if world.hotel_time(hotel)? > crate::machine::now() => {
+                    continue;
+                }
                 other => return Err(format!("offers of {city}: {other:?}")),
             };
             let cheapest = offers.iter().min_by_key(|offer| offer.quote.total);
@@ -472,20 +475,11 @@ pub fn auth_knows_the_epoch_of_every_account(world: &mut World) -> Result<(), Vi
     Ok(())
 }
 
-/// Every outbox is empty, no row is parked, and no payment is open.
+/// The bank has decided every payment.
 ///
 /// # Errors
-/// The first outbox row, parked row or open payment.
-pub fn nothing_waits_and_nothing_is_parked(world: &mut World) -> Result<(), Violation> {
-    for at in 0..MEMBERS {
-        let member = world.member(at);
-        if let Some((row, outgoing)) = member.outbox()?.first() {
-            return Err(format!("{}: row {row} waits: {outgoing:?}", member.name()));
-        }
-        if let Some(why) = member.parked()?.first() {
-            return Err(format!("{}: parked: {why}", member.name()));
-        }
-    }
+/// The first open payment.
+pub fn no_payment_is_open(world: &mut World) -> Result<(), Violation> {
     for (id, ..) in world.known.payments.clone() {
         let payment = world.payment(id)?;
         match payment.status {

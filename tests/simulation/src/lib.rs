@@ -1,39 +1,31 @@
-//! Deterministic simulation: all services run in one thread from a seed. Messages are lost, duplicated and delayed, the bank
-//! responds late and twice, leaders change, replicas restart from their last flush, and every invariant is checked after
-//! every step.
+//! Deterministic simulation: the real cluster in one thread, from a seed.
 //!
-//! The simulation uses the kernel's [`group::engine`] with stores in memory. The network, the leaders' outboxes, the bank and
-//! the mail server are modelled here, one file each. A run depends only on its seed and the number of its steps.
+//! Four nodes run the product's consensus, log, replicas, outboxes, directory, reconciler and services. Time, entropy, disks and the
+//! network are simulated (`machine`, `cluster`), and so are the bank and the mail server (`outside`). Guests, hotels and operators take
+//! random steps (`workload`) while faults come and go. Then everything heals, and the invariants have to hold.
 //!
-//! Invariants: no acknowledged entry is lost, because the logs are kept here; [`rng`] is the only source of randomness.
+//! A run depends only on its seed and the number of its steps, if it has a process of the `simulation` binary to itself.
 //!
-//! Deliberately absent: Raft (consensus has its own tests), tokens (callers are trusted, but the access rules of the contract
-//! are checked), HTTP, and the content of documents and mails (only their names are simulated).
+//! Deliberately absent: sled and fjall (see the store's power-loss test), TCP and TLS, HTTP, the issuing of tokens, and the content of
+//! documents and mails.
 
-mod accounts;
-pub mod bank;
-mod changes;
-mod effects;
+mod cluster;
 mod extremes;
-mod fixtures;
-mod front_desk;
-mod guests;
-pub mod invariants;
-pub mod member;
-mod network;
-mod reconcile;
+mod invariants;
+mod linearizability;
+pub mod machine;
+mod outside;
 mod recovery;
 mod restore;
 pub mod rng;
-mod rooms;
 mod run;
-mod terms;
-mod test_clocks;
 mod trace;
+mod workload;
 mod world;
 
 pub use extremes::{Findings, run_with_extremes};
-pub use recovery::run_with_recovery;
-pub use restore::run_with_restore;
-pub use run::{Failed, Tally, run, run_broken};
+pub use run::{Tally, run};
 pub use world::Sabotage;
+
+/// The description of a violation.
+pub type Violation = String;

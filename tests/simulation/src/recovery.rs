@@ -2,60 +2,47 @@
 //! entries are lost, and the other services and the bank know of them.
 
 use contracts::payments::{FindingKind, ListFindings, PAGE_MAX, RequestRefund};
+use directory::{Directory, RecordRecovery};
 use payments::Payments;
-use protocol::{ReplyMessage, Variant};
 
-use crate::fixtures::administrator;
-use crate::invariants;
-use crate::member::Violation;
-use crate::run::{Failed, Tally, finish, run_play, take_steps};
-use crate::world::{MEMBERS, Resident, SHARDS, Sabotage, World};
+use crate::cluster::{Fault, NAMES, NODES};
+use crate::workload::fixtures::administrator;
+use crate::world::World;
+use crate::{Violation, invariants, trace};
 
-/// Runs a seed: some steps, a recovery, more steps, and then without faults until the cluster is idle. Everything that the bank has
-/// captured must then be a booking, refunded, or listed for staff.
-///
-/// # Errors
-/// The violation.
-pub fn run_with_recovery(
-    seed: u64,
-    steps: usize,
-    lines_max: usize,
-    sabotage: Sabotage,
-) -> Result<Tally, Box<Failed>> {
-    run_play(seed, lines_max, sabotage, |world| play(world, steps))
-}
+/// The most steps that the replica which survives has missed.
+const MISSED_STEPS_MAX: usize = 60;
 
-fn play(world: &mut World, steps: usize) -> Result<(), Violation> {
+/// Some steps, a recovery, more steps, and then without faults until the cluster is idle. Everything that the bank has captured must then
+/// be a booking, refunded, or listed for staff.
+pub fn play(world: &mut World, steps: usize) -> Result<(), Violation> {
     world.known.only_bank = true;
-    world.import()?;
-    world.start_reconciliation()?;
+    world.open_for_business()?;
     let lost_at = steps * 2 / 3;
-    take_steps(world, 0..lost_at)?;
-    world.lose_entries()?;
-    take_steps(world, lost_at..steps)?;
+    let missed = lost_at.saturating_sub(world.rng.below(MISSED_STEPS_MAX))..lost_at;
+    world.take_steps(0..missed.start)?;
+    world.lose_entries(missed)?;
+    world.take_steps(lost_at..steps)?;
     // Each server repeats it, because the recovered group may lack the timer.
     world.start_reconciliation()?;
-    finish(world, steps)?;
+    world.finish()?;
     world.refund_lost_bookings()?;
-    finish(world, steps)?;
+    world.finish()?;
     invariants::check_money_after_recovery(world)
 }
 
 impl World {
     /// Staff refunds the charges that are listed for it. Any other charge that is not on a folio then violates an invariant.
     fn refund_lost_bookings(&mut self) -> Result<(), Violation> {
-        let (now, mut findings) = (self.now, Vec::new());
-        for shard in 0..SHARDS {
-            let request = ListFindings { open: true, after: None, limit: PAGE_MAX };
-            let answer = Payments::group(self, shard).query(&administrator(), now, request.into())?;
-            let answer = answer.map_err(|refused| refused.to_string())?;
-            findings.extend(
-                ListFindings::reply(ReplyMessage::Answer(answer)).ok_or("an answer of another type")?,
-            );
-        }
-        for finding in findings.into_iter().filter(|finding| finding.kind == FindingKind::BookingLost) {
+        let findings = self.every_shard::<Payments, _>(
+            &administrator(),
+            ListFindings { open: true, after: None, limit: PAGE_MAX },
+        )?;
+        for finding in
+            findings.into_iter().flatten().filter(|finding| finding.kind == FindingKind::BookingLost)
+        {
             let payment = finding.payment;
-            self.trace.note(format_args!("staff refunds {payment}, whose booking was lost"));
+            trace::note(format_args!("staff refunds {payment}, whose booking was lost"));
             let request =
                 RequestRefund { payment, amount: None, reason: String::new(), is_correction: false };
             let refunded = self.call::<Payments, _>(&administrator(), request)?;
@@ -66,18 +53,38 @@ impl World {
         Ok(())
     }
 
-    /// Recovers one or more groups of payments and reservations.
-    fn lose_entries(&mut self) -> Result<(), Violation> {
-        let candidates = MEMBERS - 2 * usize::from(SHARDS)..MEMBERS;
-        let certain = candidates.start + self.rng.below(candidates.len());
-        for at in candidates {
-            if at == certain || self.rng.chance(25) {
-                let name = self.name_of(at);
-                self.trace.note(format_args!("{name} is recovered from its follower"));
-                self.with_dice(|world, rng| world.member(at).recover(rng))?;
-            }
+    /// A node misses some steps. Then one or more groups of payments and reservations are recovered from its replicas.
+    fn lose_entries(&mut self, missed: std::ops::Range<usize>) -> Result<(), Violation> {
+        self.calm_down()?;
+        let mut groups = self.cluster.program.groups();
+        groups.retain(|group| group.starts_with("payments/") || group.starts_with("reservations/"));
+        let (certain, replicas) = (groups[self.rng.below(groups.len())].clone(), self.cluster.replicas());
+        let survivor = replicas[&certain][self.rng.below(3)].0;
+        groups.retain(|group| {
+            *group == certain
+                || (replicas[group].iter().any(|(node, _)| *node == survivor) && self.rng.chance(25))
+        });
+        self.is_calm = true;
+        self.cluster.begin_fault(Fault::Isolation(survivor))?;
+        self.take_steps(missed)?;
+        (0..NODES)
+            .filter(|node| *node != survivor)
+            .try_for_each(|node| self.cluster.begin_fault(Fault::Kill(node)))?;
+        self.cluster.program.attempts.lock().expect("no panic inside").clear();
+        let mut recovered = Vec::new();
+        for group in groups {
+            trace::note(format_args!("{group} is recovered on {}", NAMES[survivor]));
+            let name = group.clone();
+            let replica = self.cluster.run(survivor, 30_000, async move |node| node.recover(&name).await)?;
+            let replica = replica.ok_or("a recovery does not end")?.map_err(|error| error.to_string())?;
+            recovered.push(RecordRecovery { group, node: NAMES[survivor].to_owned(), replica });
         }
-        self.recovered = true;
+        self.cluster.end_faults()?;
+        for request in recovered {
+            self.call::<Directory, _>(&administrator(), request)?.map_err(|refused| refused.to_string())?;
+        }
+        self.calm_down()?;
+        (self.recovered, self.is_calm, self.disk_copy) = (true, false, None);
         self.forget_what_is_lost()
     }
 

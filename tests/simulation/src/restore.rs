@@ -11,61 +11,69 @@ use store::{Batch, Fault, Memory, Row, State};
 use token::ClusterKey;
 use ui::Ui;
 
-use crate::invariants;
-use crate::member::{Violation, rows_of};
-use crate::network::Network;
-use crate::run::{Failed, Tally, finish, run_play, take_steps};
-use crate::world::{MEMBERS, Sabotage, World};
+use crate::cluster::{Archive, rows_of};
+use crate::world::World;
+use crate::{Violation, invariants, trace};
 
 /// The most shards that a service gets.
 const SHARDS_MAX: usize = 9;
 
-/// Groups and their rows.
-type Archive = BTreeMap<String, Vec<Row>>;
 /// The number of shards by service.
 type Shards = BTreeMap<String, u16>;
 
-/// Runs a seed: some steps, a restore with other numbers of shards, more steps, and then without faults until the cluster is idle.
-///
-/// # Errors
-/// The violation.
-pub fn run_with_restore(seed: u64, steps: usize, lines_max: usize) -> Result<Tally, Box<Failed>> {
-    run_play(seed, lines_max, Sabotage::Nothing, |world| {
-        world.import()?;
-        world.start_reconciliation()?;
-        take_steps(world, 0..steps / 2)?;
-        world.restore()?;
-        take_steps(world, steps / 2..steps)?;
-        finish(world, steps)?;
-        invariants::check_when_idle(world)
-    })
+/// Some steps, a restore with other numbers of shards, more steps, and then without faults until the cluster is idle.
+pub fn play(world: &mut World, steps: usize) -> Result<(), Violation> {
+    world.open_for_business()?;
+    let (calm_from, restored_at) = (steps / 2, steps * 6 / 10);
+    world.take_steps(0..calm_from)?;
+    world.calm_down()?;
+    world.is_calm = true;
+    world.take_steps(calm_from..restored_at)?;
+    world.restore()?;
+    world.is_calm = false;
+    world.take_steps(restored_at..steps)?;
+    world.finish()?;
+    invariants::check_when_idle(world)
 }
 
 impl World {
     fn restore(&mut self) -> Result<(), Violation> {
+        // No node runs meanwhile, so the replicas that are furthest ahead are a consistent cut.
         let mut archive = Archive::new();
-        for at in 0..MEMBERS {
-            archive.insert(self.name_of(at), self.member(at).rows()?);
+        for (group, replicas) in
+            self.cluster.replicas().into_iter().filter(|(group, _)| group != directory::GROUP)
+        {
+            let latest = replicas.iter().max_by_key(|(_, status)| status.applied);
+            let state =
+                latest.and_then(|(node, _)| self.cluster.state(*node, &group)).ok_or("a group is missing")?;
+            archive.insert(group, rows_of(&state));
         }
-        let own = shards_of(&archive);
+        let (own, mut epoch) = (shards_of(&archive), self.cluster.epoch);
         let mut others = own.clone();
         for service in ["payments", "reservations", "ui"] {
             others.insert(service.to_owned(), 1 + self.rng.below(SHARDS_MAX) as u16);
         }
-        self.trace.note(format_args!("everything is restored, by way of {others:?}"));
+        trace::note(format_args!("everything is restored, by way of {others:?}"));
         for shards in [&others, &own] {
-            archive = divided(&archive, self.epoch, shards).map_err(|fault| fault.to_string())?;
-            self.epoch += 1;
+            archive = divided(&archive, epoch, shards).map_err(|fault| fault.to_string())?;
+            epoch += 1;
             check(&archive)?;
         }
-        for at in 0..MEMBERS {
-            let rows = archive.remove(&self.name_of(at)).ok_or("a group is missing")?;
-            self.member(at).restore(rows)?;
+        self.cluster.restore(epoch, archive, &mut self.rng)?;
+        self.disk_copy = None;
+        for group in self.cluster.program.groups() {
+            let release = async move |node: std::sync::Arc<replica::Node>| {
+                node.task_at_leader(
+                    replica::Task::ReleaseEffects { group },
+                    std::time::Duration::from_secs(10),
+                )
+                .await
+            };
+            self.cluster
+                .run(0, 20_000, release)?
+                .ok_or("effects stay held")?
+                .map_err(|error| error.to_string())?;
         }
-        // What leaders had in memory is lost, and the rows of outboxes have other numbers.
-        self.network = Network::default();
-        self.accounts.performed.clear();
-        self.mails.names.clear();
         Ok(())
     }
 }
@@ -99,7 +107,7 @@ fn divided(archive: &Archive, epoch: u64, shards: &Shards) -> Result<Archive, Fa
                         }
                     }
                     begin_epoch(&memory, epoch, epoch + 1)?;
-                    restored.insert(group, rows_of(&memory)?);
+                    restored.insert(group, rows_of(&memory));
                 }
             }
             Some(distribution) => {
@@ -115,7 +123,7 @@ fn divided(archive: &Archive, epoch: u64, shards: &Shards) -> Result<Archive, Fa
                 }
                 for (shard, memory) in (0..*shards).zip(new) {
                     division.complete(shard).into_iter().try_for_each(|row| put(&memory, row))?;
-                    restored.insert(format!("{service}/{shard}"), rows_of(&memory)?);
+                    restored.insert(format!("{service}/{shard}"), rows_of(&memory));
                 }
             }
         }

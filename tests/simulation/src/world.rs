@@ -1,88 +1,69 @@
-//! The groups, the clock, and how clients send commands and queries.
+//! The cluster with its surroundings, and how clients call it.
 
 use std::collections::{BTreeMap, BTreeSet};
 use std::rc::Rc;
+use std::sync::Arc;
+use std::time::Duration;
 
-use auth::Auth;
-use events::Events;
-use group::engine::{Applied, EntryResult, Stamp};
-use group::{Answer, Command, Query, Refusal, Reply, Service};
-use payments::Payments;
-use pdf::Pdf;
-use protocol::{Contract, Principal, ReplyMessage, RequestMessage, Route, Timestamp, Variant, codec};
-use reservations::Reservations;
-use search::Search;
-use token::{ClusterKey, MacKey};
-use ui::Ui;
-use users::Users;
+use group::{Answer, Call, Client, Command, Failure, Query, Refusal, Reply, Service};
+use protocol::{Contract, Principal, ReplyMessage, RequestMessage, Timestamp, Variant, codec};
+use replica::Limits;
+use token::MacKey;
 
-use crate::accounts::Accounts;
-use crate::bank::Bank;
-use crate::guests::Known;
-use crate::member::{Group, Member, Violation};
-use crate::network::Network;
+use crate::cluster::{Archive, Cluster, Disk, Program};
+use crate::outside::bank::Bank;
 use crate::rng::Rng;
-use crate::trace::Trace;
+use crate::workload::accounts::Accounts;
+use crate::workload::counting::Counted;
+use crate::workload::guests::Known;
+use crate::{Violation, machine, trace};
 
-/// Shards of the two services that have several.
-pub const SHARDS: u16 = 2;
-/// The number of groups, see [`World::member`].
-pub const MEMBERS: usize = 6 + 2 * SHARDS as usize;
 /// The most commands that are kept for repetition.
 const REPEATS_MAX: usize = 60;
+/// Idempotency keys are remembered for a day.
+const REPEATED_SECS: i64 = 23 * 3600;
+/// The timeout of a call, after which a client tries another node.
+pub const TIMEOUT: Duration = Duration::from_millis(1_500);
+/// No fault lasts nearly this long.
+pub const PATIENCE_MILLIS: i64 = 60_000;
 
 type Again = Rc<dyn Fn(&mut World) -> Result<(), Violation>>;
 
 /// The response to a command: its reply or its refusal.
 pub type Response<S> = Result<Reply<S>, Refusal<S>>;
 
-/// A command that its client can repeat as if the response had been lost.
-pub struct Repeat {
-    sent_at: Timestamp,
-    keyed: bool,
-    again: Again,
-}
-
-/// A deliberate defect, to prove that it is found.
-#[derive(Debug, Clone, Copy, PartialEq, Eq)]
+/// A deliberate defect of the surroundings, to prove that it is found.
+#[derive(Debug, Clone, Copy, PartialEq, Eq, clap::ValueEnum)]
 pub enum Sabotage {
-    /// Nothing.
-    Nothing,
-    /// Receivers treat each delivery as the first from its sender.
-    InboxesForget,
-    /// Lost packets are acknowledged as if they had been delivered.
-    EventsVanish,
-    /// A restarted leader has lost the last entry of its log, which was acknowledged.
-    LogsAreCut,
+    /// Disks report syncs that they have not made.
+    DisksLie,
     /// Some mails are marked as sent, but never sent.
     MailsVanish,
     /// The reconciliation compares nothing.
     NothingIsReconciled,
 }
 
-/// The simulated cluster and its environment.
+/// The simulated cluster and its surroundings.
 pub struct World {
-    pub sabotage: Sabotage,
+    pub cluster: Cluster,
+    pub sabotage: Option<Sabotage>,
     pub rng: Rng,
-    pub now: Timestamp,
-    pub trace: Trace,
-    pub auth: Group<Auth>,
-    pub users: Group<Users>,
-    pub search: Group<Search>,
-    pub pdf: Group<Pdf>,
-    pub ui: Group<Ui>,
-    pub events: Group<Events>,
-    pub reservations: Vec<Group<Reservations>>,
-    pub payments: Vec<Group<Payments>>,
-    pub network: Network,
-    /// The epoch: 1, and 1 more for each restore.
-    pub epoch: u64,
     pub bank: Bank,
     pub mails: Mails,
     pub account_links: MacKey,
     pub known: Known,
     pub accounts: Accounts,
-    pub repeats: Vec<Repeat>,
+    pub counted: Counted,
+    /// Commands that their clients can repeat as if the response had been lost.
+    pub repeats: Vec<(Timestamp, Again)>,
+    /// The last entry of each group at which its invariants were checked.
+    pub checked: BTreeMap<String, u64>,
+    /// An earlier copy of a node's disk.
+    pub disk_copy: Option<(usize, Disk)>,
+    /// Whether steps begin no faults and no operations.
+    pub is_calm: bool,
+    /// Whether the run is ending: the surroundings do not fail any more.
+    pub is_healed: bool,
     /// Whether a group was recovered and lacks entries. Search is not told what the lost entries had changed.
     pub recovered: bool,
 }
@@ -92,158 +73,130 @@ pub struct World {
 pub struct Mails {
     /// Name → what it was about → how often.
     pub sent: BTreeMap<String, BTreeMap<String, u32>>,
-    /// Group and outbox row → names.
-    pub names: BTreeMap<(usize, u64), BTreeSet<String>>,
-}
-
-/// A service that runs in the simulation.
-pub trait Resident: Service {
-    /// The group of a shard.
-    fn group(world: &mut World, shard: u16) -> &mut Group<Self>;
-    /// The number of shards.
-    const SHARDS: u16 = 1;
-}
-
-macro_rules! residents {
-    ($($service:ident $field:ident;)*) => {$(
-        impl Resident for $service {
-            fn group(world: &mut World, _shard: u16) -> &mut Group<Self> {
-                &mut world.$field
-            }
-        }
-    )*};
-}
-
-residents! { Auth auth; Users users; Search search; Pdf pdf; Ui ui; Events events; }
-
-impl Resident for Reservations {
-    const SHARDS: u16 = SHARDS;
-    fn group(world: &mut World, shard: u16) -> &mut Group<Self> {
-        &mut world.reservations[usize::from(shard)]
-    }
-}
-
-impl Resident for Payments {
-    const SHARDS: u16 = SHARDS;
-    fn group(world: &mut World, shard: u16) -> &mut Group<Self> {
-        &mut world.payments[usize::from(shard)]
-    }
+    /// The id of an effect → names.
+    pub names: BTreeMap<String, BTreeSet<String>>,
 }
 
 impl World {
-    /// An empty cluster. The clock starts on a fixed day in November.
-    ///
-    /// # Errors
-    /// If a service cannot be opened.
-    pub fn new(seed: u64) -> Result<Self, Violation> {
-        let key = ClusterKey::random();
-        let (booking_links, account_links) = (key.mac("booking-link"), key.mac("account-link"));
-        let desk = |shard| {
-            let links = booking_links.clone();
-            Group::new(shard, move || Reservations::new(links.clone()))
+    /// An initialised cluster without data. Its limits are so small that a run purges logs, sends snapshots and overflows outboxes.
+    pub fn new(seed: u64, sabotage: Option<Sabotage>, log_kept_for: Duration) -> Result<Self, Violation> {
+        let (mut rng, program) = (Rng::new(seed), Arc::new(Program::new()));
+        let limits = Limits {
+            delivery_rows_max: 1 + rng.below(12),
+            outbox_queue_rows_max: if rng.chance(50) { 4 } else { 1_000 },
+            log_cut_every_entries: rng.between(10, 200).unsigned_abs(),
+            log_kept_entries: rng.between(0, 20).unsigned_abs(),
+            log_kept_for,
+            backoff_max: Duration::from_secs(2),
+            delivery_timeout: Duration::from_secs(2),
+            ..Limits::default()
         };
-        let users_links = account_links.clone();
-        let auth_key = key.clone();
+        let account_links = program.key.mac("account-link");
+        let mut cluster = Cluster::create(program, limits, 1, Archive::new(), &mut rng)?;
+        cluster.disks_lie = sabotage == Some(Sabotage::DisksLie);
         Ok(Self {
-            sabotage: Sabotage::Nothing,
-            rng: Rng::new(seed),
-            now: Timestamp(1_795_435_200_000),
-            trace: Trace::default(),
-            auth: Group::new(0, move || Auth::new(auth_key.clone(), "https://auberge.example"))?,
-            users: Group::new(0, move || Users::new(users_links.clone()))?,
-            search: Group::new(0, Search::new)?,
-            pdf: Group::new(0, || Pdf)?,
-            ui: Group::new(0, Ui::default)?,
-            events: Group::new(0, Events::default)?,
-            reservations: (0..SHARDS).map(desk).collect::<Result<_, _>>()?,
-            payments: (0..SHARDS).map(|shard| Group::new(shard, || Payments)).collect::<Result<_, _>>()?,
-            network: Network::default(),
-            epoch: 1,
+            cluster,
+            sabotage,
+            rng,
             bank: Bank::default(),
             mails: Mails::default(),
             account_links,
             known: Known::default(),
             accounts: Accounts::default(),
+            counted: Counted::default(),
             repeats: Vec::new(),
+            checked: BTreeMap::new(),
+            disk_copy: None,
+            is_calm: false,
+            is_healed: false,
             recovered: false,
         })
     }
 
-    /// A group by its number.
-    pub fn member(&mut self, at: usize) -> &mut dyn Member {
-        let shards = usize::from(SHARDS);
-        match at {
-            0 => &mut self.auth,
-            1 => &mut self.users,
-            2 => &mut self.search,
-            3 => &mut self.pdf,
-            4 => &mut self.ui,
-            5 => &mut self.events,
-            at if at < 6 + shards => &mut self.reservations[at - 6],
-            at => &mut self.payments[at - 6 - shards],
+    /// A call by `caller`.
+    pub fn call_by(&self, caller: &Principal, key: Option<u128>) -> impl Fn() -> Call + Send + use<> {
+        let token = (!caller.is_anonymous()).then(|| self.cluster.program.token(caller));
+        move || Call { token: token.clone(), key, ..Call::anonymous(TIMEOUT) }
+    }
+
+    /// Makes a call at one node after the other, until the cluster answers it.
+    pub fn request<T, R, F>(
+        &mut self,
+        caller: &Principal,
+        key: Option<u128>,
+        send: impl Fn(Client, Call) -> F,
+    ) -> Result<Result<T, R>, Violation>
+    where
+        T: Send,
+        R: Send + std::fmt::Debug,
+        F: Future<Output = Result<T, Failure<R>>> + Send + 'static,
+    {
+        let (call, until) = (self.call_by(caller, key), machine::elapsed() + PATIENCE_MILLIS);
+        loop {
+            let node = self.rng.pick(&self.cluster.running()).copied().unwrap_or_default();
+            let why = match self.cluster.run(node, 2_000, |node| send(node.client(), call()))? {
+                Some(Ok(reply)) => return Ok(Ok(reply)),
+                Some(Err(Failure::Refused(refusal))) => return Ok(Err(refusal)),
+                Some(Err(Failure::Unavailable(unavailable))) => unavailable.to_string(),
+                Some(Err(failure)) => return Err(format!("a call by {}: {failure:?}", caller.subject)),
+                None => "no response".to_owned(),
+            };
+            trace::note(format_args!("  n{node}: {why}"));
+            if machine::elapsed() > until {
+                return Err(format!("a call is not answered for a minute: {why}"));
+            }
+            self.cluster.wait(100)?;
         }
     }
 
-    /// The number of the group that owns a slot of a service.
-    pub fn number(service: &str, slot: u16) -> Option<usize> {
-        let shard = usize::from(protocol::Slot::of(u128::from(slot) << 112).shard(SHARDS));
-        match service {
-            "auth" => Some(0),
-            "users" => Some(1),
-            "search" => Some(2),
-            "pdf" => Some(3),
-            "ui" => Some(4),
-            "events" => Some(5),
-            "reservations" => Some(6 + shard),
-            "payments" => Some(6 + usize::from(SHARDS) + shard),
-            _ => None,
-        }
-    }
-
-    /// The stamp of an entry that is proposed now.
-    pub fn stamp(&mut self) -> Stamp {
-        Stamp { now: self.now, entropy: self.rng.wide() }
-    }
-
-    /// Sends a command. It may be repeated later, and must then have the same response.
-    ///
-    /// # Errors
-    /// A violation.
-    pub fn send<S: Resident>(
+    /// Sends a command under an idempotency key. It may be repeated later, and must then have the same response.
+    pub fn send<S: Service>(
         &mut self,
         caller: &Principal,
         command: Command<S>,
     ) -> Result<Response<S>, Violation> {
-        let (random, keyed) = (self.rng.wide(), self.rng.chance(50));
-        let (id, digest) = if keyed {
-            (random, digest(&command))
-        } else {
-            // As `Attempt::first`: it begins with the time.
-            (u128::from(self.now.millis().unsigned_abs()) << 80 | random >> 48, 0)
+        trace::note(format_args!("{} {}: {command:?}", S::Contract::SERVICE, caller.effective_subject()));
+        let (caller, key) = (caller.clone(), Some(self.rng.wide()));
+        let send = move |world: &mut Self| {
+            world.request(&caller, key, |client, call| {
+                let command = command.clone();
+                async move { client.command::<S::Contract>(&call, command).await }
+            })
         };
-        self.trace.note(format_args!("{} {}: {command:?}", S::Contract::SERVICE, caller.effective_subject()));
-        let result = self.execute::<S>(caller, id, digest, command.clone())?;
-        let response = response::<S>(result)?;
-        self.trace.note(format_args!("  → {response:?}"));
-        let (caller, before) = (caller.clone(), codec::encode(&response));
-        let again = move |world: &mut Self| {
-            repeats_are_answered_alike::<S>(world, &caller, id, digest, &command, &before)
+        let response = send(self)?;
+        trace::note(format_args!("  → {response:?}"));
+        let before = response.clone();
+        let again = move |world: &mut Self| match send(world)? {
+            now if codec::encode(&now) == codec::encode(&before) => Ok(()),
+            now => Err(format!("a repeated command is answered with {now:?} instead of {before:?}")),
         };
         if self.repeats.len() == REPEATS_MAX {
             self.repeats.remove(0);
         }
-        self.repeats.push(Repeat { sent_at: self.now, keyed, again: Rc::new(again) });
-        if self.rng.chance(10) {
-            self.repeat_one(self.repeats.len() - 1)?;
-        }
+        self.repeats.push((machine::now(), Rc::new(again)));
         Ok(response)
     }
 
-    /// Executes a typed request. A query to every shard is executed by the first.
-    ///
-    /// # Errors
-    /// If an invariant does not hold.
-    pub fn call<S: Resident, M: Variant<Contract = S::Contract>>(
+    /// Repeats an earlier command.
+    pub fn repeat(&mut self) -> Result<(), Violation> {
+        self.repeats.retain(|(sent_at, _)| sent_at.plus_secs(REPEATED_SECS) > machine::now());
+        self.rng.pick(&self.repeats).cloned().map_or(Ok(()), |(_, again)| again(self))
+    }
+
+    /// Executes a query. A query to every shard is executed by the first.
+    pub fn query<S: Service>(
+        &mut self,
+        caller: &Principal,
+        query: Query<S>,
+    ) -> Result<Result<Answer<S>, Refusal<S>>, Violation> {
+        self.request(caller, None, |client, call| {
+            let query = query.clone();
+            async move { client.query::<S::Contract>(&call, query).await }
+        })
+    }
+
+    /// Executes a typed request.
+    pub fn call<S: Service, M: Variant<Contract = S::Contract>>(
         &mut self,
         caller: &Principal,
         request: M,
@@ -255,88 +208,20 @@ impl World {
         Ok(replied.map(|reply| M::reply(reply).expect("the reply of the request")))
     }
 
-    fn execute<S: Resident>(
+    /// Executes a query on every shard.
+    pub fn every_shard<S: Service, M: Variant<Contract = S::Contract>>(
         &mut self,
         caller: &Principal,
-        id: u128,
-        digest: u64,
-        command: Command<S>,
-    ) -> Result<Applied<S>, Violation> {
-        let Route::Slot(slot) = S::Contract::route_command(&command) else {
-            return Err(format!("a command to every shard: {command:?}"));
-        };
-        let stamp = self.stamp();
-        S::group(self, slot.shard(S::SHARDS)).command(caller, id, digest, command, stamp)
+        request: M,
+    ) -> Result<Vec<M::Reply>, Violation> {
+        let RequestMessage::Query(query) = request.into_message() else { panic!("a command to every shard") };
+        let answers = self.request(caller, None, |client, call| {
+            let query = query.clone();
+            async move { client.query_every::<S::Contract>(&call, query).await }
+        });
+        let answers = answers?.map_err(|refused| format!("{refused:?}"))?.into_iter();
+        Ok(answers
+            .map(|answer| M::reply(ReplyMessage::Answer(answer)).expect("the reply of the request"))
+            .collect())
     }
-
-    /// Executes a query. A query to every shard is executed by the first.
-    ///
-    /// # Errors
-    /// A violation.
-    pub fn query<S: Resident>(
-        &mut self,
-        caller: &Principal,
-        query: Query<S>,
-    ) -> Result<Result<Answer<S>, Refusal<S>>, Violation> {
-        let shard = match S::Contract::route_query(&query) {
-            Route::Slot(slot) => slot.shard(S::SHARDS),
-            Route::AllShards => 0,
-        };
-        let now = self.now;
-        S::group(self, shard).query(caller, now, query)
-    }
-
-    /// Repeats a command.
-    ///
-    /// # Errors
-    /// If the response differs.
-    pub fn repeat_one(&mut self, at: usize) -> Result<(), Violation> {
-        let Some(repeat) = self.repeats.get(at) else { return Ok(()) };
-        let again = Rc::clone(&repeat.again);
-        again(self)
-    }
-
-    /// Removes the commands with a key sent before `keyed`, and those without one sent before `others`.
-    pub fn forget_repeats(&mut self, keyed: Timestamp, others: Timestamp) {
-        self.repeats.retain(|repeat| repeat.sent_at >= if repeat.keyed { keyed } else { others });
-    }
-}
-
-/// The same key and content has the same response; the same key with other content is refused.
-fn repeats_are_answered_alike<S: Resident>(
-    world: &mut World,
-    caller: &Principal,
-    id: u128,
-    digest: u64,
-    command: &Command<S>,
-    before: &[u8],
-) -> Result<(), Violation> {
-    let result = world.execute::<S>(caller, id, digest, command.clone())?;
-    if codec::encode(&response::<S>(result)?) != before {
-        return Err(format!("a repeated command is answered otherwise: {command:?}"));
-    }
-    if digest != 0
-        && !matches!(world.execute::<S>(caller, id, digest ^ 1, command.clone())?, EntryResult::KeyReused)
-    {
-        return Err(format!("a key is good for two commands: {command:?}"));
-    }
-    Ok(())
-}
-
-fn response<S: Service>(result: Applied<S>) -> Result<Response<S>, Violation> {
-    match result {
-        EntryResult::Reply(reply) => Ok(Ok(reply)),
-        EntryResult::Refused(refusal) => Ok(Err(refusal)),
-        EntryResult::Repeated(result) => Ok(result),
-        EntryResult::KeyReused
-        | EntryResult::Dropped(_)
-        | EntryResult::Delivered(_)
-        | EntryResult::More(_)
-        | EntryResult::Done => Err(format!("the result of a command is {result:?}")),
-    }
-}
-
-fn digest<C: protocol::Message>(command: &C) -> u64 {
-    // Not 0, which means that there is no key.
-    codec::hash128(&[&codec::encode(command)]) as u64 | 2
 }

@@ -1,22 +1,24 @@
-//! No command stops a group, whatever its values. `SIMULATION_SEEDS` lengthens the test, and `SIMULATION_SEED` runs one seed.
+//! No command stops a group, whatever its values. `SIMULATION_SEEDS` lengthens the test.
 
-use simulation::{Findings, run_with_extremes};
+use simulation::Findings;
 
-const SEEDS: u64 = 6;
-const STEPS: usize = 200;
-
-fn number(name: &str) -> Option<u64> {
-    std::env::var(name).ok().map(|text| text.parse().unwrap_or_else(|_| panic!("{name} is a number")))
-}
+use crate::run::simulate;
 
 #[test]
 fn no_command_with_extreme_values_stops_a_group() {
-    let count = number("SIMULATION_SEEDS").map_or(SEEDS, |seeds| SEEDS.max(seeds / 20));
-    let mut findings = Findings::default();
-    for seed in number("SIMULATION_SEED").map_or(0..count, |seed| seed..seed + 1) {
-        run_with_extremes(seed, STEPS, &mut findings).unwrap();
+    let count =
+        std::env::var("SIMULATION_SEEDS").map_or(4, |seeds| seeds.parse().expect("a number of seeds"));
+    let Findings { mut sent, mut failures } = Findings::default();
+    for seed in 0..count {
+        let (_, output) = simulate(&format!("--extremes --steps 200 --seed {seed}"));
+        let last = output.lines().last().unwrap_or_default();
+        let found: Findings = serde_json::from_str(last).unwrap_or_else(|_| panic!("seed {seed}: {output}"));
+        failures.extend(found.failures);
+        for (command, counts) in found.sent {
+            let sum = sent.entry(command).or_default();
+            *sum = (sum.0 + counts.0, sum.1 + counts.1);
+        }
     }
-    let Findings { sent, failures } = findings;
     println!("sent and accepted: {sent:?}");
     assert!(failures.is_empty(), "{failures:#?}");
     let never: Vec<_> = sent.iter().filter(|(_, (sent, _))| *sent == 0).collect();

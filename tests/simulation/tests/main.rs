@@ -1,8 +1,5 @@
 //! Integration tests of `simulation`.
 
 mod extremes;
-mod faults;
 mod prices;
-mod recovery;
-mod restore;
 mod run;

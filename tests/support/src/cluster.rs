@@ -17,6 +17,9 @@ use crate::running::{HOLDS_OF_CLIENTS, NO_BACKUPS, binary};
 
 /// The name of every test cluster.
 const NAME: &str = "inn";
+
+/// As a part of the settings: the cluster gets the product's default number of shards.
+pub const DEFAULT_SHARDS: &str = "# default shards\n";
 /// Longer than the default: unoptimised nodes that share a busy machine stall for long enough to be voted out.
 const HEARTBEAT: &str = "500ms";
 const HEARTBEAT_VARIABLE: &str = "AUBERGE_CLUSTER__HEARTBEAT";
@@ -276,6 +279,15 @@ impl Cluster {
         );
         if !more.contains("[cluster]") {
             let _ = writeln!(settings, "[cluster]\nname = \"{NAME}\"\n");
+        }
+        // Tests name the groups that they disturb, so there is one of each service unless they ask for more.
+        for service in ["reservations", "payments"].into_iter().filter(|_| !more.contains(DEFAULT_SHARDS)) {
+            let table = format!("[services.{service}]\n");
+            match settings.split_once(&table) {
+                Some((_, rest)) if rest.starts_with("shards") => {}
+                Some(_) => settings = settings.replace(&table, &format!("{table}shards = 1\n")),
+                None => settings += &format!("{table}shards = 1\n\n"),
+            }
         }
         for (name, node) in &self.nodes {
             let (Node { http, link, data, plan, .. }, home) = (node, self.authority());

@@ -227,7 +227,7 @@ impl Clients {
         let id = |client: &ClientProfile| client.id.clone();
         let (items, next) = edge::read_matching(limit.0.get(), after, id, matches, read).await?;
         let next_cursor = next.map(|next| cursors.encode(&list, &next));
-        Ok(Json(Page { items: items.into_iter().map(ClientBody::from).collect(), next_cursor }))
+        Ok(Json(Page::new(items.into_iter().map(ClientBody::from).collect(), next_cursor)))
     }
 
     /// Get a client

@@ -12,7 +12,7 @@ use crate::state::{DELIVERIES, DUE, DeliveryRow, ENDPOINTS, EVENTS, FEED, PENDIN
 pub(crate) fn remove_old(turn: &mut T<'_>) {
     let mut feed = turn.get(&FEED, &0).unwrap_or_default();
     let oldest_kept = EventId::first_at(turn.now().plus_secs(-limits::EVENT_SECS));
-    let mut old = turn.first(&EVENTS, limits::REMOVED_MAX);
+    let mut old = turn.scan_after(&EVENTS, &(), &feed.removed, limits::REMOVED_MAX);
     old.retain(|(id, _)| *id < oldest_kept);
     if let Some((last, _)) = old.last() {
         feed.removed = *last;
@@ -24,7 +24,10 @@ pub(crate) fn remove_old(turn: &mut T<'_>) {
     let next = if old.len() == limits::REMOVED_MAX || deliveries {
         Some(turn.now())
     } else {
-        let oldest = turn.first(&EVENTS, 1).first().map(|(id, _)| id.time().plus_secs(limits::EVENT_SECS));
+        let oldest = turn
+            .scan_after(&EVENTS, &(), &feed.removed, 1)
+            .first()
+            .map(|(id, _)| id.time().plus_secs(limits::EVENT_SECS));
         oldest.map(|due| due.max(turn.now().plus_secs(limits::REMOVE_PAUSE_SECS)))
     };
     feed.removing = next.is_some();

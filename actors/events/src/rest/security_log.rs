@@ -98,10 +98,10 @@ impl Api {
         let before = cursors.decode(&list, cursor.0)?;
         let request = ListSecurityEntries { before, limit: limit.0.get() as u16, filter: filter.clone() };
         let found = self.shared.call(&caller.call(), request).await?;
-        Ok(Json(Page {
-            items: found.entries.into_iter().map(SecurityEntry::from).collect(),
-            next_cursor: found.next.map(|next| cursors.encode(&list, &next)),
-        }))
+        Ok(Json(Page::new(
+            found.entries.into_iter().map(SecurityEntry::from).collect(),
+            found.next.map(|next| cursors.encode(&list, &next)),
+        )))
     }
 }
 

@@ -1,6 +1,6 @@
 //! The checks around the creation of a payment.
 
-use contracts::payments::{CountCardAttempt, ListReservationPayments, NotPayable};
+use contracts::payments::{ListReservationPayments, NotPayable};
 use contracts::reservations::{GetPayable, GetReservation, Refusal, Reservation};
 use domain::{Money, ReservationId};
 use edge::{ApiError, Caller, Problem};
@@ -71,14 +71,10 @@ impl Api {
         caller: &Caller,
         request: &poem::Request,
     ) -> Result<(), ApiError> {
-        // `payments` would count nothing for an OAuth client. It verifies the token when the payment is started.
-        if caller.unverified_subject().is_some_and(|subject| !CountCardAttempt::concerns(&subject)) {
-            return Ok(());
-        }
-        let limits = &self.settings.card_limits;
-        let address = limits.hash(edge::ClientAddress::of(request));
-        let (visitor_max, address_max) = (limits.visitor_max, limits.address_max);
-        self.call(&caller.call(), CountCardAttempt { address, visitor_max, address_max }).await
+        let (limits, address) = (&self.settings.card_limits, edge::ClientAddress::of(request));
+        visitor::card_attempts::count(&self.client, &caller.call(), limits, address)
+            .await
+            .map_err(super::failed)
     }
 
     /// Adds the id of the reservation's open payment to a problem that says that there is one.

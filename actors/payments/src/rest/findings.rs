@@ -161,11 +161,11 @@ impl FindingsApi {
         let filters = ("listFindings", open, affected, updated_since);
         let cursors = self.settings.cursors.of(&caller);
         let after: Option<PaymentCursor> = cursors.decode(&filters, cursor.0)?;
-        let call = &caller.call();
+        let (call, missing) = (&caller.call(), &group::Missing::default());
         let read = |after: Option<PaymentCursor>| async move {
             let request = ListFindings { open, after, limit: PAGE_MAX };
-            let pages = self.client.call_every_shard(call, request).await.map_err(failed)?;
-            let mut found: Vec<_> = pages.into_iter().flatten().collect();
+            let pages = self.client.call_available_shards(call, request).await.map_err(failed)?;
+            let mut found: Vec<_> = missing.note(pages).into_iter().flatten().collect();
             found.sort_by_key(|finding| std::cmp::Reverse(position(finding)));
             let more = found.len() >= PAGE_MAX as usize;
             found.truncate(PAGE_MAX as usize);
@@ -186,7 +186,7 @@ impl FindingsApi {
                 some.iter().map(|finding| self.read(call, finding.payment, deadline)).collect();
             items.extend(futures::future::try_join_all(reads).await?);
         }
-        Ok(Json(Page { items, next_cursor }))
+        Ok(Json(Page { items, next_cursor, unreachable: missing.groups() }))
     }
 
     /// Get a finding

@@ -7,12 +7,12 @@
 
 use contracts::HotelTask;
 use contracts::reservations::{
-    Admission, AdmissionEnd, AdmissionId, AdmitHold, EndAdmission, PartyError, ROOMS_MAX, Refusal, Settings,
-    VisitorAddress,
+    Admission, AdmissionEnd, AdmissionId, AdmitHold, EndAdmission, EndRoomsAdmission, PartyError, ROOMS_MAX,
+    Refusal, Settings, VisitorAddress,
 };
 use domain::HotelId;
 use group::Turn;
-use protocol::{Principal, Timestamp, codec};
+use protocol::{Principal, Slot, Timestamp, codec};
 
 use crate::Reservations;
 use crate::state::{ADMISSIONS, AdmissionRow, COUNTERS, CounterRow, SETTINGS, Timer};
@@ -36,8 +36,6 @@ const DAY_SECS_MAX: i64 = 25 * 3600;
 /// A limit that a hold counts against.
 struct Limit {
     key: u128,
-    /// The amount that the hold adds.
-    amount: u32,
     max: u32,
 }
 
@@ -68,49 +66,57 @@ pub(crate) fn admit_hold(
     request: &AdmitHold,
 ) -> Result<Admission, Refusal> {
     let AdmitHold { admission, hotel, rooms, address } = *request;
-    let (owner, now) = (turn.caller().effective_subject().to_owned(), turn.now());
     if contracts::staff_may(turn.caller(), hotel, HotelTask::Bookings) {
         return Ok(Admission::Exempt);
     }
     if rooms == 0 || rooms > ROOMS_MAX {
         return Err(Refusal::Invalid(PartyError::Rooms.into()));
     }
-    let key = key_of(&owner, admission);
+    let owner = turn.caller().effective_subject();
+    let (key, at_address) = (owner_key(owner, admission), address_key(owner, request));
+    let reply = |row: &AdmissionRow| {
+        if row.at_address == Some(at_address) { Admission::AskAddress } else { Admission::Counted }
+    };
     // A retry, because the first reply was lost, or under the same idempotency key.
-    if turn.has(&ADMISSIONS, &key) {
-        return Ok(Admission::Counted);
+    if let Some(row) = turn.get(&ADMISSIONS, &key) {
+        return Ok(reply(&row));
     }
     let settings = turn.get(&SETTINGS, &0).unwrap_or_default();
-    let own = own_limit(turn.caller(), &settings);
-    if counter(turn, own.key).amount.saturating_add(own.amount) > own.max {
+    let own = own_limit(turn.caller(), admission.slot(), &settings);
+    if counter(turn, own.key).amount >= own.max {
         return Err(Refusal::TooManyHolds { limit: own.max });
     }
-    let limits = address_limits(turn.caller(), address, hotel, rooms, &settings);
-    if let Some(limit) = limits.iter().find(|limit| limit.amount > limit.max) {
+    let limits = address_limits(turn.caller(), address, hotel, &settings);
+    if let Some(limit) = limits.iter().find(|limit| rooms > limit.max) {
         return Err(Refusal::TooManyRooms { limit: limit.max });
     }
-    let waiting = limits.iter().map(|limit| counter(turn, limit.key).not_before).max();
-    if let Some(until) = waiting.filter(|until| *until > now) {
-        return Ok(Admission::Later { retry_after_secs: seconds_until(until, now) });
-    }
-    let exceeded: Vec<u128> = limits
-        .iter()
-        .filter(|limit| counter(turn, limit.key).amount.saturating_add(limit.amount) > limit.max)
-        .map(|limit| limit.key)
-        .collect();
     // No writes above this line, no refusals below it.
-    if !exceeded.is_empty() {
-        let until = exceeded.into_iter().map(|key| delay(turn, key)).max().unwrap_or(now);
-        return Ok(Admission::Later { retry_after_secs: seconds_until(until, now) });
+    let at_address = (!limits.is_empty()).then_some(at_address);
+    let row = AdmissionRow { counters: vec![own.key], amount: 1, at_address };
+    count(turn, key, &row, &settings);
+    Ok(reply(&row))
+}
+
+pub(crate) fn admit_rooms(turn: &mut Turn<'_, Reservations>, request: &AdmitHold) -> Admission {
+    let AdmitHold { hotel, rooms, address, .. } = *request;
+    let (key, now) = (address_key(turn.caller().effective_subject(), request), turn.now());
+    if turn.has(&ADMISSIONS, &key) {
+        return Admission::Counted;
     }
-    add(turn, own.key, own.amount);
-    for limit in &limits {
-        add(turn, limit.key, limit.amount);
+    let settings = turn.get(&SETTINGS, &0).unwrap_or_default();
+    let limits = address_limits(turn.caller(), address, hotel, &settings);
+    let waiting = limits.iter().map(|limit| counter(turn, limit.key).not_before).max();
+    let until = waiting.filter(|until| *until > now).or_else(|| {
+        let is_exceeded = |limit: &&Limit| counter(turn, limit.key).amount.saturating_add(rooms) > limit.max;
+        let exceeded: Vec<_> = limits.iter().filter(is_exceeded).collect();
+        exceeded.into_iter().map(|limit| delay(turn, limit.key)).max()
+    });
+    if let Some(until) = until {
+        return Admission::Later { retry_after_secs: seconds_until(until, now) };
     }
-    let addresses = limits.iter().map(|limit| limit.key).collect();
-    turn.put(&ADMISSIONS, &key, &AdmissionRow { owner: Some(own.key), addresses, rooms });
-    turn.schedule(now.plus_secs(hold_secs_max(&settings)), Timer::ForgetAdmission(key));
-    Ok(Admission::Counted)
+    let counters = limits.iter().map(|limit| limit.key).collect();
+    count(turn, key, &AdmissionRow { counters, amount: rooms, at_address: None }, &settings);
+    Admission::Counted
 }
 
 /// The row stays until its timer fires, so that a repeated [`AdmitHold`] counts nothing.
@@ -118,40 +124,57 @@ pub(crate) fn end_admission(
     turn: &mut Turn<'_, Reservations>,
     request: &EndAdmission,
 ) -> Result<(), Refusal> {
-    let EndAdmission { owner, admission, end } = request;
+    let EndAdmission { ref owner, admission, end } = *request;
     let owner = match owner {
         Some(owner) if turn.caller().as_service() == Some("reservations") => owner.as_str(),
-        None if *end == AdmissionEnd::Refused => turn.caller().effective_subject(),
+        None if matches!(end, AdmissionEnd::Refused | AdmissionEnd::Withdrawn) => {
+            turn.caller().effective_subject()
+        }
         Some(_) | None => return Err(Refusal::NoSuchReservation),
     };
-    let key = key_of(owner, *admission);
-    let Some(mut row) = turn.get(&ADMISSIONS, &key) else { return Ok(()) };
     // No writes above this line, no refusals below it.
-    if let Some(owner) = row.owner.take() {
-        subtract(turn, owner, 1);
+    let key = owner_key(owner, admission);
+    match (end, uncount(turn, key).and_then(|row| row.at_address)) {
+        (AdmissionEnd::Withdrawn, _) => turn.remove(&ADMISSIONS, &key),
+        (AdmissionEnd::Paid | AdmissionEnd::Refused, Some(key)) => {
+            turn.emit(key, EndRoomsAdmission { key, is_paid: end == AdmissionEnd::Paid });
+        }
+        (AdmissionEnd::Released, _) | (_, None) => {}
     }
-    if *end != AdmissionEnd::Released {
-        for address in std::mem::take(&mut row.addresses) {
-            subtract(turn, address, row.rooms);
-            if *end == AdmissionEnd::Paid {
-                forgive(turn, address);
-            }
+    Ok(())
+}
+
+pub(crate) fn end_rooms_admission(turn: &mut Turn<'_, Reservations>, request: &EndRoomsAdmission) {
+    if let Some(row) = uncount(turn, request.key).filter(|_| request.is_paid) {
+        for key in row.counters {
+            forgive(turn, key);
         }
     }
-    turn.put(&ADMISSIONS, &key, &row);
-    Ok(())
 }
 
 /// The longest lifetime of a hold is over.
 pub(crate) fn forget_admission(turn: &mut Turn<'_, Reservations>, key: u128) {
-    let Some(row) = turn.get(&ADMISSIONS, &key) else { return };
-    turn.remove(&ADMISSIONS, &key);
-    if let Some(owner) = row.owner {
-        subtract(turn, owner, 1);
+    if uncount(turn, key).is_some() {
+        turn.remove(&ADMISSIONS, &key);
     }
-    for address in row.addresses {
-        subtract(turn, address, row.rooms);
+}
+
+fn count(turn: &mut Turn<'_, Reservations>, key: u128, row: &AdmissionRow, settings: &Settings) {
+    for counter in &row.counters {
+        add(turn, *counter, row.amount);
     }
+    turn.put(&ADMISSIONS, &key, row);
+    turn.schedule(turn.now().plus_secs(hold_secs_max(settings)), Timer::ForgetAdmission(key));
+}
+
+/// Takes an admission off its counters, and returns it as it was.
+fn uncount(turn: &mut Turn<'_, Reservations>, key: u128) -> Option<AdmissionRow> {
+    let row = turn.get(&ADMISSIONS, &key)?;
+    for counter in &row.counters {
+        subtract(turn, *counter, row.amount);
+    }
+    turn.put(&ADMISSIONS, &key, &AdmissionRow { counters: Vec::new(), ..row });
+    Some(row)
 }
 
 /// Removes the refusals of a counter, if there was none since the timer was set.
@@ -162,19 +185,25 @@ pub(crate) fn forget_refusals(turn: &mut Turn<'_, Reservations>, key: u128) {
 }
 
 /// The key of an admission: another owner cannot use or end it.
-fn key_of(owner: &str, admission: AdmissionId) -> u128 {
-    codec::hash128(&[b"admission", owner.as_bytes(), &admission.0.to_be_bytes()])
+fn owner_key(owner: &str, admission: AdmissionId) -> u128 {
+    admission.slot().prefix(codec::hash128(&[b"admission", owner.as_bytes(), &admission.0.to_be_bytes()]))
+}
+
+/// The key of an admission in the shard of its address.
+fn address_key(owner: &str, request: &AdmitHold) -> u128 {
+    let (admission, address) = (request.admission.0.to_be_bytes(), request.address.address.to_be_bytes());
+    request.address.slot().prefix(codec::hash128(&[b"rooms", owner.as_bytes(), &admission, &address]))
 }
 
 /// The holds of one owner.
-fn own_limit(caller: &Principal, settings: &Settings) -> Limit {
+fn own_limit(caller: &Principal, slot: Slot, settings: &Settings) -> Limit {
     let owner = caller.effective_subject();
     let max = if is_visitor(owner) {
         settings.unpaid_holds_max
     } else {
         settings.client_unpaid_holds_max.get(owner).copied().unwrap_or(settings.client_unpaid_holds_default)
     };
-    Limit { key: codec::hash128(&[b"owner", owner.as_bytes()]), amount: 1, max }
+    Limit { key: slot.prefix(codec::hash128(&[b"owner", owner.as_bytes()])), max }
 }
 
 /// The rooms of a visitor's address. Clients are not limited by address, and neither are users of clients that the settings
@@ -183,7 +212,6 @@ fn address_limits(
     caller: &Principal,
     address: VisitorAddress,
     hotel: HotelId,
-    rooms: u32,
     settings: &Settings,
 ) -> Vec<Limit> {
     let owner = caller.effective_subject();
@@ -195,7 +223,8 @@ fn address_limits(
     let mut limits = Vec::with_capacity(4);
     for (place, factor) in networks.into_iter().filter_map(|(place, factor)| Some((place?, factor))) {
         let place = place.to_be_bytes();
-        let limit = |key, max: u32| Limit { key, amount: rooms, max: max.saturating_mul(factor) };
+        let limit =
+            |key, max: u32| Limit { key: address.slot().prefix(key), max: max.saturating_mul(factor) };
         limits.push(limit(codec::hash128(&[class, &place]), settings.address_rooms_max));
         let at_property = codec::hash128(&[class, &place, &hotel.0.to_be_bytes()]);
         limits.push(limit(at_property, settings.address_property_rooms_max));

@@ -154,7 +154,7 @@ impl Api {
             Ok(held) => held,
             Err(failure) => {
                 if matches!(failure, Failure::Refused(_)) {
-                    self.0.give_back(&call, admission).await;
+                    visitor::admission::give_back(&self.0.client, &call, admission).await;
                 }
                 // Boxed, so that the future of each successful hold is not as large as this one.
                 return Err(Box::pin(self.hold_error(&caller.call(), &quote, failure)).await);
@@ -229,9 +229,14 @@ impl Api {
         let filters = ("listReservations", ListReservations { limit: 0, ..listing.clone() });
         let cursors = self.0.cursors.of(&caller);
         listing.after = cursors.decode::<Position>(&filters, cursor.0)?;
-        let (found, next) = self.list_page(&caller.call(), listing, limit.0.get()).await?;
+        let pages = self.list_pages(&caller.call(), listing).await?;
+        let (found, next) = merge_pages(pages.replies, limit.0.get());
         let next_cursor = next.map(|next| cursors.encode(&filters, &next));
-        Ok(Json(Page { items: self.0.responses(&caller.call(), found).await, next_cursor }))
+        Ok(Json(Page {
+            items: self.0.responses(&caller.call(), found).await,
+            next_cursor,
+            unreachable: pages.missing,
+        }))
     }
 
     /// Get a reservation
@@ -457,17 +462,17 @@ impl Api {
         }
     }
 
-    async fn list_page(
+    async fn list_pages(
         &self,
         call: &Call,
         listing: ListReservations,
-        limit: usize,
-    ) -> Result<(Vec<Reservation>, Option<Position>), ApiError> {
-        let pages = match listing.by {
-            ListBy::Owner => self.0.call_every_shard(call, listing).await?,
-            ListBy::Hotel(_) => vec![self.0.call(call, listing).await?],
-        };
-        Ok(merge_pages(pages, limit))
+    ) -> Result<group::Partial<contracts::reservations::ReservationPage>, ApiError> {
+        match listing.by {
+            ListBy::Owner => self.0.call_available_shards(call, listing).await,
+            ListBy::Hotel(_) => {
+                Ok(group::Partial { replies: vec![self.0.call(call, listing).await?], missing: Vec::new() })
+            }
+        }
     }
 
     /// The problem of a failed hold, with alternatives if the offer is not available any more.

@@ -171,7 +171,7 @@ impl Api {
             Ok(changed) => Ok(self.response(&caller, changed.reservation, changed.change).await),
             Err(failure) => {
                 if matches!(failure, Failure::Refused(_)) {
-                    self.0.give_back(&call, admission).await;
+                    visitor::admission::give_back(&self.0.client, &call, admission).await;
                 }
                 Err(edge::api_error(failure, problem))
             }

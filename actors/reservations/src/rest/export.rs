@@ -120,7 +120,7 @@ impl Api {
             let review = if found.review.is_some() { self.0.review_of(found.id).await? } else { None };
             items.extend(ReservationRecord::of(found, &hotel, &rooms, review));
         }
-        Ok(Json(Page { items, next_cursor: next.map(|next| cursors.encode(&list, &next)) }))
+        Ok(Json(Page::new(items, next.map(|next| cursors.encode(&list, &next)))))
     }
 
     /// Import the reservations of an export
@@ -180,7 +180,7 @@ impl Api {
         let request =
             ListInvoices { hotel, before: cursors.decode(&list, cursor.0)?, only_open: false, limit: wanted };
         let found = self.0.call(&caller.call(), request).await?;
-        let Page { items: found, next_cursor } =
+        let Page { items: found, next_cursor, .. } =
             cursors.page(found, limit.0, &list, |status| status.invoice.content.sequence);
         let (mut items, mut before) = (Vec::new(), None);
         for InvoiceStatus { invoice, .. } in found.into_iter().rev() {
@@ -197,7 +197,7 @@ impl Api {
             });
         }
         items.reverse();
-        Ok(Json(Page { items, next_cursor }))
+        Ok(Json(Page::new(items, next_cursor)))
     }
 
     /// Import the invoices of an export

@@ -61,12 +61,12 @@ impl Api {
         let after = cursors.decode::<HotelId>(&operation, cursor.0)?;
         // With a filter, larger pages need fewer calls. One more hotel shows whether there is a next page.
         let size = 1 + if updated_since.is_some() { usize::from(Limit::MAX) } else { limit.0.get() };
-        let call = &caller.call();
+        let (call, missing) = (&caller.call(), &group::Missing::default());
         let read = |after: Option<HotelId>| async move {
             let request = ListManagedHotels { after, limit: u32::try_from(size).unwrap_or(101) };
-            let pages = self.0.call_every_shard(call, request).await?;
+            let pages = self.0.call_available_shards(call, request).await?;
             // Each hotel is in one shard, so there are no duplicates.
-            let mut found: Vec<_> = pages.into_iter().flatten().collect();
+            let mut found: Vec<_> = missing.note(pages).into_iter().flatten().collect();
             found.sort_by_key(|managed| managed.hotel.id);
             found.truncate(size);
             let more = found.len() == size;
@@ -76,7 +76,11 @@ impl Api {
         let found = edge::read_matching(limit.0.get(), after, |managed| managed.hotel.id, matches, read);
         let (found, next) = found.await?;
         let next_cursor = next.map(|next| cursors.encode(&operation, &next));
-        Ok(Json(Page { items: found.into_iter().map(Into::into).collect(), next_cursor }))
+        Ok(Json(Page {
+            items: found.into_iter().map(Into::into).collect(),
+            next_cursor,
+            unreachable: missing.groups(),
+        }))
     }
 
     /// Import properties
@@ -92,7 +96,7 @@ impl Api {
     ) -> Result<Json<ImportResults>, ApiError> {
         let call = caller.call();
         // Lines are refused one by one. This call refuses callers who may not import at all, even with an empty file.
-        self.0.call_every_shard(&call, ListManagedHotels { after: None, limit: 1 }).await?;
+        self.0.call_available_shards(&call, ListManagedHotels { after: None, limit: 1 }).await?;
         import(&self.0, &call, items.0).await.map(Json)
     }
 

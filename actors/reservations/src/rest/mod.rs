@@ -191,11 +191,18 @@ impl Shared {
         self.client.call(call, request).await.map_err(|failure| edge::api_error(failure, problem))
     }
 
-    async fn call_every_shard<M>(&self, call: &Call, request: M) -> Result<Vec<M::Reply>, ApiError>
+    async fn call_available_shards<M>(
+        &self,
+        call: &Call,
+        request: M,
+    ) -> Result<group::Partial<M::Reply>, ApiError>
     where
         M: Variant<Contract = contracts::reservations::Reservations>,
     {
-        self.client.call_every_shard(call, request).await.map_err(|failure| edge::api_error(failure, problem))
+        self.client
+            .call_available_shards(call, request)
+            .await
+            .map_err(|failure| edge::api_error(failure, problem))
     }
 
     /// Refuses an action that refunds money if the sign-in of staff is not recent.

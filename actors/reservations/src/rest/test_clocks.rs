@@ -93,11 +93,11 @@ impl Api {
         let after = cursors.decode::<HotelId>(&"listTestClocks", cursor.0)?;
         // One more shows whether there is a next page.
         let request = ListTestClocks { after, limit: u32::try_from(limit.0.get()).unwrap_or(100) + 1 };
-        let pages = self.0.call_every_shard(&caller.call(), request).await?;
-        let mut found: Vec<_> = pages.into_iter().flatten().collect();
+        let pages = self.0.call_available_shards(&caller.call(), request).await?;
+        let mut found: Vec<_> = pages.replies.into_iter().flatten().collect();
         found.sort_by_key(|clock| clock.hotel);
         let page = cursors.page(found, limit.0, &"listTestClocks", |last| last.hotel);
-        Ok(Json(page.map(TestClock::from)))
+        Ok(Json(Page { unreachable: pages.missing, ..page.map(TestClock::from) }))
     }
 
     /// Get the test clock of a property

@@ -3,9 +3,10 @@ use std::sync::atomic::{AtomicU64, Ordering};
 
 use contracts::payments::{RefundReason, RefundSums};
 use contracts::reservations::{
-    Admission, AdmissionId, AdmitHold, Cancel, GetCalendar, GetManagedHotel, GetOffers, GetReservation,
-    Guest, Hold, ImportHotels, ManagedHotel, Nights, Offer, OpenPayment, PaymentAccepted, PaymentSucceeded,
-    Precondition, PutHotel, Quote, RefundChanged, Refusal, Reservation, Status, VisitorAddress,
+    Admission, AdmissionEnd, AdmissionId, AdmitHold, AdmitRooms, Cancel, EndAdmission, GetCalendar,
+    GetManagedHotel, GetOffers, GetReservation, Guest, Hold, ImportHotels, ManagedHotel, Nights, Offer,
+    OpenPayment, PaymentAccepted, PaymentSucceeded, Precondition, PutHotel, Quote, RefundChanged, Refusal,
+    Reservation, Status, VisitorAddress,
 };
 use contracts::scope;
 use domain::{
@@ -231,8 +232,12 @@ pub fn hold(bench: &ReservationBench, caller: &Principal, quote: Quote) -> Resul
 
 /// Delivers the events that the service has sent to itself.
 pub fn deliver(bench: &ReservationBench) {
-    for command in bench.sent::<contracts::reservations::Reservations>() {
-        bench.command(&Principal::service("reservations"), command).unwrap();
+    while let sent = bench.sent::<contracts::reservations::Reservations>()
+        && !sent.is_empty()
+    {
+        for command in sent {
+            bench.command(&Principal::service("reservations"), command).unwrap();
+        }
     }
 }
 
@@ -251,12 +256,34 @@ pub fn admit(
 ) -> Result<Option<AdmissionId>, Refusal> {
     static ADMITTED: AtomicU64 = AtomicU64::new(1);
     let (hotel, rooms) = (quote.hotel, quote.rooms);
-    let admission = AdmissionId::new(ADMITTED.fetch_add(1, Ordering::Relaxed).into(), hotel, rooms);
-    match bench.call(caller, AdmitHold { admission, hotel, rooms, address })? {
+    let admission = AdmissionId::new(
+        ADMITTED.fetch_add(1, Ordering::Relaxed).into(),
+        caller.effective_subject(),
+        hotel,
+        rooms,
+    );
+    match ask_admission(bench, caller, AdmitHold { admission, hotel, rooms, address })? {
         Admission::Counted => Ok(Some(admission)),
         Admission::Exempt => Ok(None),
-        Admission::Later { retry_after_secs } => panic!("wait {retry_after_secs} seconds"),
+        other => panic!("{other:?}"),
     }
+}
+
+/// Asks the shard of the owner and then that of the address, as the edge does.
+pub fn ask_admission(
+    bench: &ReservationBench,
+    caller: &Principal,
+    hold: AdmitHold,
+) -> Result<Admission, Refusal> {
+    let admission = hold.admission;
+    let mut reply = bench.call(caller, hold.clone())?;
+    if reply == Admission::AskAddress {
+        reply = bench.call(caller, AdmitRooms { hold })?;
+    }
+    if matches!(reply, Admission::Later { .. }) {
+        bench.call(caller, EndAdmission { owner: None, admission, end: AdmissionEnd::Withdrawn })?;
+    }
+    Ok(reply)
 }
 
 pub fn read(bench: &ReservationBench, caller: &Principal, id: ReservationId) -> Result<Reservation, Refusal> {

@@ -137,6 +137,6 @@ impl Api {
 impl Api {
     fn page(&self, list: &impl Serialize, found: ReviewPage) -> Json<Page<Review>> {
         let next_cursor = found.next.map(|next| self.0.cursors.encode(list, &next));
-        Json(Page { items: found.reviews.into_iter().map(Review::from).collect(), next_cursor })
+        Json(Page::new(found.reviews.into_iter().map(Review::from).collect(), next_cursor))
     }
 }

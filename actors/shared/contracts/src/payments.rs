@@ -24,9 +24,9 @@ pub use finding::{
 pub use invalid::InvalidField;
 pub use payable::{NotPayable, Payable, Quoted, rooms_text};
 pub use payment::{
-    Attention, AwaitPayment, CancelPayment, ChargeSavedCard, CountCardAttempt, Failure, GetPayment,
-    GuestReturned, ListChangedPayments, ListPayments, ListReservationPayments, Payment, PaymentCursor,
-    PaymentPage, PaymentStatus, StartPayment,
+    Attention, AwaitPayment, CancelPayment, CardCounter, ChargeSavedCard, CountCardAttempt, Failure,
+    GetPayment, GuestReturned, ListChangedPayments, ListPayments, ListReservationPayments, Payment,
+    PaymentCursor, PaymentPage, PaymentStatus, StartPayment,
 };
 pub use privacy::{ErasePayer, FindGuestPayments, GuestPayment, ListGuestPayments};
 pub use receipt::{CreditNote, GetCreditNote, GetReceipt, Receipt};

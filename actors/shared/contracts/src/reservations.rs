@@ -50,7 +50,10 @@ mod text_field;
 mod timeline;
 mod translated;
 
-pub use admission::{Admission, AdmissionEnd, AdmissionId, AdmitHold, EndAdmission, VisitorAddress};
+pub use admission::{
+    Admission, AdmissionEnd, AdmissionId, AdmitHold, AdmitRooms, EndAdmission, EndRoomsAdmission,
+    VisitorAddress,
+};
 pub use applied::AwaitPaymentApplied;
 pub use bill::{DESCRIPTION_CHARS_MAX, NewLine, PostLine, ReverseLine};
 pub use book_for_guest::{BookForGuest, DeskPayment};
@@ -181,7 +184,9 @@ protocol::contract! {
         Undo,
         PaymentAccepted,
         AdmitHold,
+        AdmitRooms,
         EndAdmission,
+        EndRoomsAdmission,
         AddRoomType,
         SendLink,
         RevokeLinks,

@@ -1,10 +1,12 @@
-//! Website visitors: sign-in, session cookie, choice of language, and attempt limits. The pages and the OAuth endpoints
+//! Website visitors: sign-in, session cookie, choice of language, and the limits of attempts and holds. The pages and the OAuth endpoints
 //! share these, so that both apply the same rules.
 //!
 //! Deliberately absent: accounts (see `users`) and tokens (see `auth`).
 
+pub mod admission;
 pub mod attempts;
 pub mod browser_session;
+pub mod card_attempts;
 pub mod failures;
 pub mod language_choice;
 pub mod mail_link;

@@ -1,4 +1,5 @@
 bookings-upcoming = القادمة
+bookings-incomplete = يتعذّر عرض بعض الحجوزات الآن. لم تُفقد، فيُرجى المحاولة مرة أخرى بعد بضع دقائق.
 bookings-past = السابقة
 bookings-cancelled = الملغاة أو المنتهية
 bookings-this-browser = الحجوزات التي أُجريت في هذا المتصفح.

@@ -1,4 +1,5 @@
 bookings-upcoming = Bevorstehend
+bookings-incomplete = Einige Buchungen können gerade nicht angezeigt werden. Sie sind nicht verloren: Bitte versuchen Sie es in ein paar Minuten erneut.
 bookings-past = Vergangen
 bookings-cancelled = Storniert oder abgelaufen
 bookings-this-browser = Buchungen aus diesem Browser.

@@ -1,6 +1,7 @@
 # The list of bookings
 
 bookings-upcoming = Upcoming
+bookings-incomplete = Some bookings cannot be shown just now. They are not lost: please try again in a few minutes.
 bookings-past = Past
 bookings-cancelled = Cancelled or expired
 bookings-this-browser = Bookings made in this browser.

@@ -1,4 +1,5 @@
 bookings-upcoming = Próximas
+bookings-incomplete = Algunas reservas no se pueden mostrar en este momento. No se han perdido: inténtelo de nuevo en unos minutos.
 bookings-past = Anteriores
 bookings-cancelled = Canceladas o caducadas
 bookings-this-browser = Reservas hechas en este navegador.

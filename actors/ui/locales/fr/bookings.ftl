@@ -1,4 +1,5 @@
 bookings-upcoming = À venir
+bookings-incomplete = Certaines réservations ne peuvent pas être affichées pour le moment. Elles ne sont pas perdues : veuillez réessayer dans quelques minutes.
 bookings-past = Passées
 bookings-cancelled = Annulées ou expirées
 bookings-this-browser = Réservations faites dans ce navigateur.

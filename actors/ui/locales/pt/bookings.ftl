@@ -1,4 +1,5 @@
 bookings-upcoming = Próximas
+bookings-incomplete = Algumas reservas não podem ser mostradas neste momento. Elas não foram perdidas: tente novamente em alguns minutos.
 bookings-past = Anteriores
 bookings-cancelled = Canceladas ou expiradas
 bookings-this-browser = Reservas feitas neste navegador.

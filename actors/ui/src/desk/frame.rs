@@ -76,7 +76,7 @@ impl Desk {
         let (hotel, role, others) = futures::join!(
             client.call(&call, GetManagedHotel { hotel: id }),
             client.call(&call, GetOwnRole { hotel: id }),
-            client.call_every_shard(&call, ListManagedHotels { after: None, limit: MENU_MAX }),
+            client.call_available_shards(&call, ListManagedHotels { after: None, limit: MENU_MAX }),
         );
         let ManagedHotel { hotel, version, .. } = match hotel {
             Ok(found) => found,
@@ -96,7 +96,8 @@ impl Desk {
             return Err(PageError::OtherRole { path: format!("{start}{own}"), explained });
         }
         lookup::set_time(context, id).await;
-        let mut others: Vec<_> = others.unwrap_or_default().into_iter().flatten().map(name).collect();
+        let mut others: Vec<_> =
+            others.into_iter().flat_map(|others| others.replies).flatten().map(name).collect();
         others.retain(|(other, _)| *other != id);
         others.sort_by(by_name);
         others.truncate(MENU_MAX as usize);

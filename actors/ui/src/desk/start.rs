@@ -24,16 +24,19 @@ const REPLY_MAX: u32 = 101;
 pub(super) async fn start(mut context: PageContext, fields: Fields) -> Result<Response, PageError> {
     let call = staff(&mut context).await?;
     let wanted = fields.get("q").to_owned();
-    let mut hotels = match hotels(&context, &call, &wanted).await {
+    let missing = group::Missing::default();
+    let mut hotels = match hotels(&context, &call, &wanted, &missing).await {
         Ok(hotels) => hotels,
         // The scope is missing: the account has no role, or not yet because of two-step verification.
         Err(Failure::Forbidden(_)) => Vec::new(),
         Err(failure) => return Err(failure.into()),
     };
+    let incomplete = !missing.groups().is_empty();
     let creates = create::may_create(&context, &call).await;
     if let [(only, _)] = hotels.as_slice()
         && wanted.is_empty()
         && !creates
+        && !incomplete
     {
         return Ok(context.redirect(&format!("/desk/{only}")));
     }
@@ -45,7 +48,7 @@ pub(super) async fn start(mut context: PageContext, fields: Fields) -> Result<Re
     context.form_page(
         "desk/start.html",
         &text!(context.locale, "desk-front-desk"),
-        json!({ "hotels": hotels, "more": more, "q": wanted, "creates": creates, "desk": null, "reviews": reviews }),
+        json!({ "hotels": hotels, "more": more, "incomplete": incomplete, "q": wanted, "creates": creates, "desk": null, "reviews": reviews }),
     )
 }
 
@@ -54,6 +57,7 @@ async fn hotels(
     context: &PageContext,
     call: &Call,
     wanted: &str,
+    missing: &group::Missing,
 ) -> Result<Vec<(HotelId, String)>, Failure<contracts::reservations::Refusal>> {
     let wanted = language::folded(wanted);
     let is_wanted = |managed: &ManagedHotel| {
@@ -64,7 +68,8 @@ async fn hotels(
     let (mut found, mut read, mut after) = (Vec::new(), 0, None);
     while found.len() <= SHOWN_MAX && read < READ_MAX {
         let request = ListManagedHotels { after, limit: REPLY_MAX };
-        let replies = context.site.dependencies.client.call_every_shard(call, request).await?;
+        let replies =
+            missing.note(context.site.dependencies.client.call_available_shards(call, request).await?);
         // After the earliest hotel at which a full reply ends, that shard may have others.
         let full = replies.iter().filter(|reply| reply.len() >= REPLY_MAX as usize);
         let known = full.filter_map(|reply| reply.last()).map(|last| last.hotel.id).min();

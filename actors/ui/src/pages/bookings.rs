@@ -29,12 +29,13 @@ pub(super) async fn bookings(mut context: PageContext, fields: Fields) -> Result
     let after: Option<Position> =
         context.site.dependencies.sessions.open(fields.get("cursor"), context.now).ok();
     let call = context.as_visitor().await?;
-    let (own, next) = list(&context, &call, after).await?;
+    let missing = group::Missing::default();
+    let (own, next) = list(&context, &call, after, &missing).await?;
     let mut found: BTreeMap<ReservationId, Reservation> = own.into_iter().map(|one| (one.id, one)).collect();
     if after.is_none() {
         if context.session.user.is_some() {
             let call = context.on_behalf_of(&context.session.guest).await?;
-            found.extend(list(&context, &call, None).await?.0.into_iter().map(|one| (one.id, one)));
+            found.extend(list(&context, &call, None, &missing).await?.0.into_iter().map(|one| (one.id, one)));
         }
         for one in opened_by_link(&context).await? {
             found.entry(one.id).or_insert(one);
@@ -68,7 +69,7 @@ pub(super) async fn bookings(mut context: PageContext, fields: Fields) -> Result
     let next_href = next.map(|position| {
         format!("/bookings?cursor={}", context.site.dependencies.sessions.seal(&position, None))
     });
-    let view = json!({ "groups": groups, "next_href": next_href, "empty_picture": picture::of_city(20, 46.0, 30_000) });
+    let view = json!({ "groups": groups, "incomplete": !missing.groups().is_empty(), "next_href": next_href, "empty_picture": picture::of_city(20, 46.0, 30_000) });
     context.page("bookings.html", &text!(context.locale, "my-bookings"), view)
 }
 
@@ -85,6 +86,7 @@ async fn list(
     context: &PageContext,
     call: &Call,
     after: Option<Position>,
+    missing: &group::Missing,
 ) -> Result<(Vec<Reservation>, Option<Position>), PageError> {
     let listing = ListReservations {
         by: ListBy::Owner,
@@ -96,8 +98,8 @@ async fn list(
         after,
         limit: PAGE,
     };
-    match context.site.dependencies.client.call_every_shard(call, listing).await {
-        Ok(pages) => Ok(merge_pages(pages, PAGE as usize)),
+    match context.site.dependencies.client.call_available_shards(call, listing).await {
+        Ok(pages) => Ok(merge_pages(missing.note(pages), PAGE as usize)),
         Err(Failure::Refused(_) | Failure::Forbidden(_)) => Ok((Vec::new(), None)),
         Err(failure) => Err(failure.into()),
     }

@@ -3,7 +3,7 @@
 use std::time::Duration;
 
 use contracts::payments::{
-    self, CancelPayment, CountCardAttempt, GuestReturned, ListReservationPayments, Payment, StartPayment,
+    self, CancelPayment, GuestReturned, ListReservationPayments, Payment, StartPayment,
 };
 use contracts::reservations::{self, Awaited, GetPayable, Reservation, StayChange};
 use domain::{Money, PaymentId, ReservationId};
@@ -136,9 +136,7 @@ pub(crate) async fn start(
         Err(failure) => return Err(failure.into()),
     }
     let limits = &context.site.dependencies.card_limits;
-    let address = limits.hash(context.address);
-    let (visitor_max, address_max) = (limits.visitor_max, limits.address_max);
-    match client.call(call, CountCardAttempt { address, visitor_max, address_max }).await {
+    match visitor::card_attempts::count(client, call, limits, context.address).await {
         Ok(()) => {}
         Err(Failure::Refused(payments::Refusal::TooManyCards { retry_after_secs })) => {
             let minutes = retry_after_secs.div_ceil(60);

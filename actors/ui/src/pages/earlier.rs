@@ -42,8 +42,14 @@ impl Earlier {
                 limit: LIMIT,
             };
             let call = Call { deadline: call.deadline.min(until), ..call };
-            let pages =
-                context.site.dependencies.client.call_every_shard(&call, request).await.unwrap_or_default();
+            let pages = context
+                .site
+                .dependencies
+                .client
+                .call_available_shards(&call, request)
+                .await
+                .map(|pages| pages.replies)
+                .unwrap_or_default();
             let all = pages.into_iter().flat_map(|page| page.items).map(|(_, one)| one);
             found.extend(all.filter(|one| one.hotel == quote.hotel));
         }

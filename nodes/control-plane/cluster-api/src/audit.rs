@@ -40,9 +40,9 @@ impl AuditApi {
         let matches = |record: &AuditRecord| updated_since.is_none_or(|since| record.at >= since);
         // The log is in the order of time: all further entries are older.
         let next = next.filter(|_| items.last().is_none_or(matches));
-        Ok(Json(Page {
-            items: items.into_iter().filter(matches).map(AuditResponse::from).collect(),
-            next_cursor: next.map(|next| cursors.encode(&list, &next)),
-        }))
+        Ok(Json(Page::new(
+            items.into_iter().filter(matches).map(AuditResponse::from).collect(),
+            next.map(|next| cursors.encode(&list, &next)),
+        )))
     }
 }

@@ -20,7 +20,6 @@ pub(crate) fn record(context: &Context) {
     for (group, bytes) in context.node.unflushed_bytes() {
         gauge!("auberge_store_unflushed_bytes", "group" => group).set(bytes as f64);
     }
-    gauge!("auberge_store_loaded_states").set(context.node.loaded_states() as f64);
     gauge!("auberge_replicas_hibernating").set(context.node.hibernating_replicas() as f64);
     record_log(&context.node);
     let failing = context.node.failing_checks();
@@ -124,10 +123,6 @@ fn describe() {
     describe_gauge!(
         "auberge_store_unflushed_bytes",
         "Changes that are in the log and not yet in the state on disk"
-    );
-    describe_gauge!(
-        "auberge_store_loaded_states",
-        "States that are in memory. Those of quiet groups are on disk only"
     );
     describe_gauge!("auberge_link_up", "1 if there is a direct connection to the other node");
     describe_gauge!("auberge_link_forwarded", "1 if the other node is reached only through a third one");

@@ -49,10 +49,10 @@ impl MovesApi {
         let before = before.map(MoveId);
         let found = edge::read_matching(limit.0.get(), before, |record| record.id, matches, read);
         let (items, next) = found.await?;
-        Ok(Json(Page {
-            items: items.iter().map(MoveResponse::from).collect(),
-            next_cursor: next.map(|next| cursors.encode(&list, &next.0)),
-        }))
+        Ok(Json(Page::new(
+            items.iter().map(MoveResponse::from).collect(),
+            next.map(|next| cursors.encode(&list, &next.0)),
+        )))
     }
 
     /// Move a replica, or leadership

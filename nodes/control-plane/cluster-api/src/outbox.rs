@@ -48,7 +48,7 @@ impl OutboxApi {
         let more = rows.len() > count;
         rows.truncate(count);
         let last = rows.last().filter(|_| more).map(|row| cursors.encode(&query, &row.place));
-        Ok(Json(Page { items: rows.into_iter().map(response).collect(), next_cursor: last }))
+        Ok(Json(Page::new(rows.into_iter().map(response).collect(), last)))
     }
 }
 

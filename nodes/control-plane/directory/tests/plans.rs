@@ -92,6 +92,7 @@ fn initial_state(shape: &Shape) -> Option<State> {
                 leader: None,
                 bytes: 1000,
                 version: Version::default(),
+                calls_per_second: 0,
                 leader_pinned_until: None,
             };
             groups.insert(group, record);
@@ -385,4 +386,39 @@ proptest! {
             }
         }
     }
+}
+
+/// Eight groups on four nodes, with two leaders on each node. The two groups that `n0` leads are busy.
+fn with_two_busy_groups(nodes_of: fn(usize) -> Vec<usize>) -> State {
+    let mut state =
+        initial_state(&Shape { nodes: vec![(0, 0); 4], services: vec![(8, 0, None, None)] }).unwrap();
+    for (number, group) in state.groups.values_mut().enumerate() {
+        group.replicas =
+            nodes_of(number).into_iter().map(|node| voter(format!("n{node}"), node as u64)).collect();
+        group.leader = Some(format!("n{}", number % 4));
+        group.calls_per_second = if number % 4 == 0 { 2_000 } else { 10 };
+    }
+    state
+}
+
+#[test]
+fn busy_groups_are_parted_although_the_counts_are_even() {
+    let mut state = with_two_busy_groups(|number| vec![number % 4]);
+    let plan = plan::rebalance(&state);
+    apply_plan(&mut state, &plan);
+    let node_of = |group: &str| &state.groups[group].replicas[0].location.node;
+    assert_ne!(node_of("s0/0"), node_of("s0/4"), "{plan:?}");
+}
+
+#[test]
+fn busy_leaders_are_parted_and_stay_so_when_the_load_wavers() {
+    let mut state = with_two_busy_groups(|number| (0..3).map(|next| (number + next) % 4).collect());
+    for _ in 0..3 {
+        for handover in plan::leaders(&state) {
+            state.groups.get_mut(&handover.group).unwrap().leader = Some(handover.to);
+        }
+    }
+    assert_ne!(state.groups["s0/0"].leader, state.groups["s0/4"].leader);
+    state.groups.get_mut("s0/0").unwrap().calls_per_second = 2_400;
+    assert_eq!(plan::leaders(&state), []);
 }

@@ -18,6 +18,7 @@
 //! Deliberately absent: the meaning of payloads; sockets and actors; placement of replicas; retries and deadlines of
 //! callers.
 
+pub mod blocking;
 mod error;
 mod format;
 mod heartbeat;
@@ -29,6 +30,7 @@ mod metadata;
 mod network;
 mod options;
 mod outgoing;
+mod pipeline;
 mod purge;
 mod read_index;
 mod recovery;
@@ -50,10 +52,10 @@ mod write_permit;
 pub use error::{ChangeError, ProposeError, StateError, StopReason};
 pub use membership::ExpectedMember;
 pub use metadata::{applied_index, replica_id};
-pub use network::{Network, NetworkError, NoNetwork};
+pub use network::{Lane, Network, NetworkError, NoNetwork};
 pub use options::{Options, Settings};
 pub use recovery::recover_as_sole_voter;
-pub use replica::Replica;
+pub use replica::{Proposal, Replica};
 pub use role::Role;
 pub use shipping::{Committed, LogPosition};
 pub use start::StartError;

@@ -15,9 +15,10 @@ use serde::de::DeserializeOwned;
 use store::{Done, Fault, Record};
 use tokio::sync::oneshot;
 
+use crate::blocking;
 use crate::error::StateError;
 use crate::format::{self, Entries, Entry};
-use crate::shared::{Shared, blocking};
+use crate::shared::Shared;
 use crate::types::{LogEntry, LogId, Types, Vote};
 
 /// Limits of the cache: entries, and bytes of their payloads.
@@ -83,7 +84,7 @@ impl Log {
             return Ok(newest);
         }
         // Entries that are not cached are on disk.
-        blocking(|| {
+        blocking::in_place(|| {
             let mut entries = self.stored_entries(from, missing_to)?;
             entries.extend(newest);
             Ok(entries)
@@ -239,6 +240,7 @@ impl RaftLogStorage<Types> for Log {
             return Ok(());
         };
         self.submit(batch_record(first, &entries)?, Some(done));
+        self.shared.appended.send_replace(first + entries.len() as u64 - 1);
         let mut recent = self.recent();
         entries.into_iter().for_each(|entry| recent.push(entry));
         Ok(())
@@ -261,7 +263,7 @@ fn size(entry: &LogEntry) -> usize {
     const HEAD: usize = 32;
     match &entry.payload {
         EntryPayload::Blank | EntryPayload::Membership(_) => HEAD,
-        EntryPayload::Normal(payload) => HEAD + payload.0.len(),
+        EntryPayload::Normal(payload) => HEAD + payload.0.iter().map(|one| one.0.len()).sum::<usize>(),
     }
 }
 

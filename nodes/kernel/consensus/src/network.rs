@@ -7,8 +7,10 @@ use std::sync::atomic::Ordering;
 use std::time::Duration;
 
 use futures::future::BoxFuture;
+use futures::stream::{BoxStream, Stream, StreamExt};
 use openraft::errors::{RPCError, ReplicationClosed, StreamingError, Unreachable};
 use openraft::network::RPCOption;
+use openraft::raft::StreamAppendResult;
 use openraft::raft::{
     AppendEntriesRequest, AppendEntriesResponse, SnapshotResponse, TransferLeaderRequest,
     TransferLeaderResponse, VoteRequest, VoteResponse,
@@ -17,50 +19,37 @@ use openraft::{OptionalSend, RaftNetworkFactory, RaftNetworkV2};
 
 use crate::format::{self, Refused, Request, Response, Settled, SnapshotEnd};
 use crate::outgoing::OutgoingSnapshot;
+use crate::pipeline;
 use crate::shared::Shared;
-use crate::snapshot::{Snapshot, SnapshotData};
-use crate::types::{Bytes, RaftNode, Types, Vote};
-
-/// Length of a part of a snapshot, in bytes. Fits into one part of a mesh call.
-const SNAPSHOT_PART_BYTES: usize = 250 << 10;
+use crate::snapshot::{OutgoingRows, Snapshot, SnapshotData};
+use crate::types::{RaftNode, Types, Vote};
 
 /// Transports messages between the replicas of a group.
 pub trait Network: Send + Sync + 'static {
-    /// Calls [`crate::Replica::handle`] of replica `target` of `group` with `bytes`, on the node that `node` names,
-    /// and returns its response. Fails after `timeout`.
+    /// Calls [`crate::Replica::handle`] of replica `target` of `group` with `bytes`, on the node that `node` names, and
+    /// returns its response. Fails after `timeout`.
     fn call<'a>(
         &'a self,
+        lane: Lane,
         target: u64,
         node: &'a RaftNode,
         group: &'a str,
         bytes: Vec<u8>,
         timeout: Duration,
     ) -> BoxFuture<'a, Result<Vec<u8>, NetworkError>>;
+}
 
-    /// The same for bulk traffic (parts of snapshots), which must not delay other messages.
-    fn bulk<'a>(
-        &'a self,
-        target: u64,
-        node: &'a RaftNode,
-        group: &'a str,
-        bytes: Vec<u8>,
-        timeout: Duration,
-    ) -> BoxFuture<'a, Result<Vec<u8>, NetworkError>> {
-        self.call(target, node, group, bytes, timeout)
-    }
-
-    /// The same for periodic heartbeats. All groups send theirs at the same time, and they may wait a few milliseconds, so that
-    /// those to one node can be sent together.
-    fn heartbeat<'a>(
-        &'a self,
-        target: u64,
-        node: &'a RaftNode,
-        group: &'a str,
-        bytes: Vec<u8>,
-        timeout: Duration,
-    ) -> BoxFuture<'a, Result<Vec<u8>, NetworkError>> {
-        self.call(target, node, group, bytes, timeout)
-    }
+/// How a message may be sent.
+#[derive(Debug, Clone, Copy, PartialEq, Eq, Hash)]
+pub enum Lane {
+    /// By itself, at once.
+    Urgent,
+    /// With those of other groups to the same node. Their responses wait for the same write of its log.
+    Appends,
+    /// The same for periodic heartbeats. All groups send theirs at the same time, and they may wait for a millisecond.
+    Heartbeats,
+    /// Without delaying other messages.
+    Bulk,
 }
 
 /// Why a call to a peer failed.
@@ -84,6 +73,7 @@ pub struct NoNetwork;
 impl Network for NoNetwork {
     fn call<'a>(
         &'a self,
+        _lane: Lane,
         _target: u64,
         _node: &'a RaftNode,
         _group: &'a str,
@@ -139,20 +129,29 @@ impl PeerFactory {
 }
 
 impl Peer {
+    async fn append(
+        &self,
+        request: Request,
+        timeout: Duration,
+    ) -> Result<AppendEntriesResponse<Types>, RPCError<Types>> {
+        let Response::Append(response) = self.call(&request, timeout).await? else {
+            return Err(unexpected_response());
+        };
+        response.try_into().map_err(failed)
+    }
+
     async fn call(&self, request: &Request, timeout: Duration) -> Result<Response, RPCError<Types>> {
         let bytes = format::encode(request);
         let PeerFactory { network, group, shared, .. } = &self.peers;
-        let result = match request {
+        let lane = match request {
+            Request::Append(_) | Request::Pipelined(_) if !self.heartbeats => Lane::Appends,
             // A read waits for the heartbeats that confirm it.
-            Request::Append(_) if self.heartbeats && !shared.confirms_reads.load(Ordering::Relaxed) => {
-                network.heartbeat(self.target, &self.node, group, bytes, timeout).await
-            }
-            Request::Append(_) | Request::Vote(_) | Request::PreVote(_) | Request::Transfer(_) => {
-                network.call(self.target, &self.node, group, bytes, timeout).await
-            }
-            Request::Hibernate(_) => network.heartbeat(self.target, &self.node, group, bytes, timeout).await,
-            Request::Snapshot { .. } => network.bulk(self.target, &self.node, group, bytes, timeout).await,
+            Request::Append(_) if shared.confirms_reads.load(Ordering::Relaxed) => Lane::Urgent,
+            Request::Append(_) | Request::Pipelined(_) | Request::Hibernate(_) => Lane::Heartbeats,
+            Request::Vote(_) | Request::PreVote(_) | Request::Transfer(_) => Lane::Urgent,
+            Request::Snapshot { .. } => Lane::Bulk,
         };
+        let result = network.call(lane, self.target, &self.node, group, bytes, timeout).await;
         let bytes = result.map_err(|error| match error {
             NetworkError::Unreachable(_) => unreachable_peer(error),
             NetworkError::Failed(_) | NetworkError::Timeout => failed(error),
@@ -172,7 +171,7 @@ fn failed(why: impl ToString) -> RPCError<Types> {
 }
 
 /// The snapshot cannot be read on this node. openraft restarts the transfer with a new snapshot.
-fn local_error(error: &std::io::Error) -> StreamingError<Types> {
+fn local_error(error: &(impl std::error::Error + 'static)) -> StreamingError<Types> {
     StreamingError::Network(openraft::errors::NetworkError::new(error))
 }
 
@@ -188,14 +187,26 @@ impl RaftNetworkV2<Types> for Peer {
         rpc: AppendEntriesRequest<Types>,
         option: RPCOption,
     ) -> Result<AppendEntriesResponse<Types>, RPCError<Types>> {
-        match self.call(&Request::Append(rpc.into()), option.hard_ttl()).await? {
-            Response::Append(response) => response.try_into().map_err(failed),
-            Response::Vote(_)
-            | Response::Transfer(_)
-            | Response::Part
-            | Response::Snapshot(_)
-            | Response::Hibernate(_) => Err(unexpected_response()),
-        }
+        self.append(Request::Append(rpc.into()), option.hard_ttl()).await
+    }
+
+    fn stream_append<'s, S>(
+        &'s mut self,
+        input: S,
+        option: RPCOption,
+    ) -> BoxFuture<
+        's,
+        Result<BoxStream<'s, Result<StreamAppendResult<Types>, RPCError<Types>>>, RPCError<Types>>,
+    >
+    where
+        S: Stream<Item = AppendEntriesRequest<Types>> + OptionalSend + Unpin + 'static,
+    {
+        let peer = &*self;
+        let responses = pipeline::run(input, move |request, follows_another| {
+            let kind = if follows_another { Request::Pipelined } else { Request::Append };
+            peer.append(kind(request.into()), option.hard_ttl())
+        });
+        Box::pin(std::future::ready(Ok(responses.boxed())))
     }
 
     async fn vote(
@@ -257,15 +268,13 @@ impl RaftNetworkV2<Types> for Peer {
         let Snapshot { meta, snapshot } = snapshot;
         let index = meta.last_log_id.map_or(0, |last| last.index);
         let _transfer = OutgoingSnapshot::begin(&self.peers.shared.outgoing, self.target, index);
-        let mut parts = snapshot.read(SNAPSHOT_PART_BYTES).map_err(|error| local_error(&error))?;
-        let mut last = Some(Box::new(SnapshotEnd::new(vote, meta)));
-        let mut number = 0;
+        let rows = OutgoingRows::of(snapshot).map_err(|error| local_error(&error))?;
+        let (end, mut reading, mut number) = (SnapshotEnd::new(vote, meta), rows.next_part(), 0);
         loop {
-            let part = parts.recv().await.transpose().map_err(|error| local_error(&error))?;
-            // An empty part with the metadata follows the last part.
-            let last = if part.is_none() { last.take() } else { None };
-            let is_last = last.is_some();
-            let bytes = Bytes(part.unwrap_or_default().into());
+            let part = reading.await.map_err(|panic| local_error(&panic))?;
+            let (bytes, is_last) = part.map_err(|fault| local_error(&fault))?;
+            reading = rows.next_part();
+            let last = is_last.then(|| Box::new(end.clone()));
             let request = Request::Snapshot { transfer, number, bytes, last };
             let response = tokio::select! {
                 closed = &mut cancel => return Err(StreamingError::Closed(closed)),

@@ -12,7 +12,7 @@ use crate::log::{Log, batch_record, purge_record, vote_record};
 use crate::metadata::{REPLICATED_FROM, applied_row, applied_state, new_identity_row};
 use crate::shared::Shared;
 use crate::start::StartError;
-use crate::types::{Bytes, LogEntry, LogId, RaftNode, Vote};
+use crate::types::{Bytes, LogEntry, LogId, Payloads, RaftNode, Vote};
 
 /// Makes the replica with this state and log the only voter of its group, under the new Raft id `id`. The replica
 /// must be closed. When it is started next, it leads with all entries in its log, including those that it does not
@@ -71,7 +71,7 @@ pub async fn recover_as_sole_voter(
         },
         LogEntry {
             log_id: LogId::new_term_index(term, index + 1),
-            payload: EntryPayload::Normal(Bytes(payload.into())),
+            payload: EntryPayload::Normal(Payloads([Bytes(payload.into())].into())),
         },
     ];
     own.write(vote_record(Vote::new(term, id))).await.map_err(store_error)?;
@@ -79,7 +79,7 @@ pub async fn recover_as_sole_voter(
     // The log is written first: a state with the new id but without the log entries would wait for peers that it does
     // not have.
     let (state, name) = (Arc::clone(state), group.to_string());
-    let written = tokio::task::spawn_blocking(move || {
+    let written = crate::blocking::spawn(move || {
         let mut batch = Batch::default();
         let (key, value) = new_identity_row(&name, id);
         batch.put(key, value);
@@ -93,7 +93,7 @@ pub async fn recover_as_sole_voter(
 /// The members as of the last applied entry, and the id of the replica that owns the state.
 async fn members_of(state: &Arc<dyn State>) -> Result<BTreeSet<u64>, StartError> {
     let state = Arc::clone(state);
-    let found = tokio::task::spawn_blocking(move || {
+    let found = crate::blocking::spawn(move || {
         let (_, membership) = applied_state(&*state)?;
         let own = crate::metadata::replica_id(&*state)?;
         Ok(membership.nodes().map(|(id, _)| *id).chain(own).collect())
@@ -105,7 +105,7 @@ async fn members_of(state: &Arc<dyn State>) -> Result<BTreeSet<u64>, StartError>
 /// applied the first entry.
 async fn applied_of(state: &Arc<dyn State>) -> Result<Option<LogId>, StartError> {
     let state = Arc::clone(state);
-    let found = tokio::task::spawn_blocking(move || {
+    let found = crate::blocking::spawn(move || {
         let (applied, _) = applied_state(&*state)?;
         if applied.is_some() || state.scan(REPLICATED_FROM, Bound::Unbounded, 1, false)?.is_empty() {
             return Ok(applied);

@@ -20,8 +20,15 @@ use crate::read_index::WaitingRead;
 use crate::role::{Role, stop_reason};
 use crate::shared::Shared;
 use crate::state_machine::Applier;
-use crate::types::{ApplyResult, Bytes, Completion, RaftNode, Types};
+use crate::types::{ApplyResult, Bytes, Completion, Payloads, RaftNode, Types};
 use crate::wire::RpcHandler;
+
+/// A payload, and the callback that gets its result once it is committed and applied here. That runs in the task that applies
+/// entries, and must not block.
+pub struct Proposal {
+    pub payload: Vec<u8>,
+    pub done: Box<dyn FnOnce(Result<ApplyResult, ProposeError>) + Send>,
+}
 
 /// A replica of a group. Cheap to clone.
 #[derive(Clone)]
@@ -95,28 +102,35 @@ impl Replica {
             // An error means that the caller stopped waiting.
             let _ = sender.send(result);
         };
-        self.submit(payload, done).await?;
+        self.submit(vec![Proposal { payload, done: Box::new(done) }]).await?;
         match self.unless_stopped(receiver).await {
             Some(Ok(result)) => result,
             Some(Err(_)) | None => Err(self.dropped_proposal().await),
         }
     }
 
-    /// Proposes a payload without waiting for the result. Calls `done` with it once the payload is committed and applied
-    /// here; `done` runs in the task that applies entries and must not block. Payloads that are submitted one after
-    /// another are written to the log in one batch. If the replica stops first, `done` is dropped without a call, and
-    /// [`Replica::dropped_proposal`] returns the error.
+    /// Proposes payloads in one entry, without waiting for their results. If the replica stops first, their callbacks are dropped
+    /// without a call, and [`Replica::dropped_proposal`] returns the error.
     ///
     /// # Errors
-    /// If the replica has stopped. Nothing is proposed, and `done` is dropped.
-    pub async fn submit(
-        &self,
-        payload: Vec<u8>,
-        done: impl FnOnce(Result<ApplyResult, ProposeError>) + Send + 'static,
-    ) -> Result<(), ProposeError> {
+    /// If the replica has stopped. Nothing is proposed, and the callbacks are dropped.
+    pub async fn submit(&self, proposals: Vec<Proposal>) -> Result<(), ProposeError> {
         self.wake_to_write().await;
-        let completion = Completion(Box::new(move |written| done(apply_result(written))));
-        let submitted = self.inner.raft.client_write_ff(Bytes(payload.into()), Some(completion)).await;
+        let (payloads, callbacks): (Vec<_>, Vec<_>) =
+            proposals.into_iter().map(|Proposal { payload, done }| (Bytes(payload.into()), done)).unzip();
+        let completion = Completion(Box::new(move |written| {
+            let mut results = apply_results(written).map(Vec::into_iter);
+            let missing = || ProposeError::Stopped("the state machine returned no result".to_owned());
+            for done in callbacks {
+                done(
+                    results
+                        .as_mut()
+                        .map_err(|error| error.clone())
+                        .and_then(|results| results.next().flatten().ok_or_else(missing)),
+                );
+            }
+        }));
+        let submitted = self.inner.raft.client_write_ff(Payloads(payloads.into()), Some(completion)).await;
         submitted.map_err(|_| self.stopped())
     }
 
@@ -325,12 +339,9 @@ impl Replica {
     }
 }
 
-fn apply_result(written: ClientWriteResult<Types>) -> Result<ApplyResult, ProposeError> {
+fn apply_results(written: ClientWriteResult<Types>) -> Result<Vec<Option<ApplyResult>>, ProposeError> {
     match written {
-        Ok(response) => {
-            let missing = || ProposeError::Stopped("the state machine returned no result".to_owned());
-            response.data.result.ok_or_else(missing)
-        }
+        Ok(response) => Ok(response.data.results),
         Err(ClientWriteError::ForwardToLeader(forward)) => Err(not_leader(forward)),
         Err(ClientWriteError::LogEntryDiscarded(_)) => Err(ProposeError::Unknown),
         Err(

@@ -6,7 +6,6 @@ use std::sync::atomic::{AtomicBool, AtomicU64, Ordering};
 use std::time::{Duration, Instant};
 
 use store::{Fault, NodeLog, State};
-use tokio::runtime::{Handle, RuntimeFlavor};
 use tokio::sync::{Notify, oneshot, watch};
 
 use crate::error::{StateError, StopReason};
@@ -23,10 +22,6 @@ const UNFLUSHED_BYTES_MAX: usize = 32 << 20;
 /// Fewer unflushed bytes than this are little: applying their entries again takes some milliseconds.
 const LITTLE_BYTES: usize = 1 << 20;
 const LITTLE_WAITS: u32 = 5;
-/// A state that has not changed for so long is taken to be not in use.
-const QUIET: Duration = Duration::from_secs(5);
-/// Until the next attempt after a failed compaction: the disk may be full.
-const COMPACTION_RETRY: Duration = Duration::from_secs(60);
 
 /// State that the tasks of a replica share.
 pub(crate) struct Shared {
@@ -50,8 +45,8 @@ pub(crate) struct Shared {
     pub outgoing: Arc<OutgoingSnapshots>,
     /// Notified when an early flush is needed.
     full: Notify,
-    /// Notified after a flush.
-    flushed: Notify,
+    /// The index of the entry that was appended to the log last.
+    pub appended: watch::Sender<u64>,
     /// Notified when `applied_next` has changed.
     applied: Notify,
 }
@@ -76,7 +71,7 @@ impl Shared {
             hibernation: Hibernation::default(),
             outgoing: Arc::default(),
             full: Notify::new(),
-            flushed: Notify::new(),
+            appended: watch::Sender::new(0),
             applied: Notify::new(),
         }
     }
@@ -108,29 +103,7 @@ impl Shared {
         // Before the barrier: entries that are applied while this waits must be in the log on disk, too.
         let permit = WritePermit::acquire().await;
         barrier(&self.log).await?;
-        self.write(permit, |state| state.flush()).await?;
-        self.flushed.notify_one();
-        Ok(())
-    }
-
-    /// Compacts the state after flushes, and leaves most of the time to other work: deferred work is merged together later.
-    pub(crate) async fn compact_periodically(&self) -> ! {
-        loop {
-            self.flushed.notified().await;
-            loop {
-                let permit = WritePermit::acquire().await;
-                let begun = Instant::now();
-                match self.write(permit, |state| state.compact()).await {
-                    Ok(true) => tokio::time::sleep(begun.elapsed() * 4).await,
-                    Ok(false) => break,
-                    // The state can be used further. If its disk fails, flushing it fails as well.
-                    Err(fault) => {
-                        tracing::warn!(group = %self.group, %fault, "the state was not compacted; it takes more disk until then");
-                        tokio::time::sleep(COMPACTION_RETRY).await;
-                    }
-                }
-            }
-        }
+        self.write(permit, |state| state.flush()).await
     }
 
     /// Limits unflushed data after entries were applied: triggers a flush, or waits for one.
@@ -153,40 +126,20 @@ impl Shared {
         loop {
             let _ = tokio::time::timeout(every, self.full.notified()).await;
             let applied = self.applied_next.load(Ordering::Acquire);
-            let age = flushed_at.elapsed();
-            let done = if flushed != Some(applied) {
-                if self.state.unflushed_bytes() < LITTLE_BYTES && age < every * LITTLE_WAITS {
-                    continue;
-                }
-                self.flush().await
-            } else if age > QUIET {
-                let shortened =
-                    self.write(WritePermit::acquire().await, |state| state.shorten_opening()).await;
-                if shortened.is_ok() {
-                    // Nothing has to be done until the state changes again.
-                    self.applied.notified().await;
-                }
-                shortened
-            } else {
+            if flushed == Some(applied) {
+                // Nothing has to be done until the state changes again.
+                self.applied.notified().await;
+                flushed_at = Instant::now();
                 continue;
-            };
-            if let Err(fault) = done {
+            }
+            if self.state.unflushed_bytes() < LITTLE_BYTES && flushed_at.elapsed() < every * LITTLE_WAITS {
+                continue;
+            }
+            if let Err(fault) = self.flush().await {
                 return fault;
             }
             (flushed, flushed_at) = (Some(applied), Instant::now());
         }
-    }
-
-    /// Loads the state if it was not used for a while: using it then would block a worker of the async runtime.
-    pub(crate) async fn load_state(&self) -> Result<(), Fault> {
-        if !self.state.is_unloaded() {
-            return Ok(());
-        }
-        // A caller waits for it, so it does not queue behind the writes of other groups.
-        let state = Arc::clone(&self.state);
-        tokio::task::spawn_blocking(move || state.load())
-            .await
-            .unwrap_or_else(|_| Err(Fault::Io("loading the state panicked".to_owned())))
     }
 
     pub(crate) async fn write<T: Send + 'static>(
@@ -209,14 +162,6 @@ pub(crate) async fn barrier(log: &NodeLog) -> Result<(), Fault> {
         let _ = sender.send(result);
     }));
     receiver.await.unwrap_or_else(|_| Err(Fault::Io("the log was closed".to_owned())))
-}
-
-/// Runs blocking code without delaying other tasks of this worker thread, if the runtime supports it.
-pub(crate) fn blocking<T>(call: impl FnOnce() -> T) -> T {
-    match Handle::current().runtime_flavor() {
-        RuntimeFlavor::MultiThread => tokio::task::block_in_place(call),
-        _ => call(),
-    }
 }
 
 /// Runs state machine code. A panic in it stops this replica, not the process.

@@ -56,9 +56,10 @@ impl Replica {
                 return Ok(None);
             };
             read.last = position(entry.log_id);
-            if let EntryPayload::Normal(payload) = entry.payload {
-                bytes += payload.0.len();
-                read.payloads.push((read.last.index, payload.0));
+            if let EntryPayload::Normal(payloads) = entry.payload {
+                bytes += payloads.0.iter().map(|payload| payload.0.len()).sum::<usize>();
+                read.payloads
+                    .extend(payloads.0.iter().map(|payload| (read.last.index, Arc::clone(&payload.0))));
             }
         }
         Ok(Some(read))

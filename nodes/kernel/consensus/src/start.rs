@@ -127,10 +127,7 @@ impl Replica {
         let flush_task = {
             let (raft, shared, every) = (raft.clone(), Arc::clone(&shared), settings.flush_every());
             tokio::spawn(async move {
-                let fault = tokio::select! {
-                    fault = shared.flush_periodically(every) => fault,
-                    never = shared.compact_periodically() => never,
-                };
+                let fault = shared.flush_periodically(every).await;
                 shared.stop(StopReason::Store(fault.to_string()));
                 let _ = raft.shutdown().await;
             })
@@ -155,7 +152,6 @@ impl Replica {
             last_contact,
             vote_pause,
             lease: settings.lease(),
-            snapshot_timeout: settings.snapshot_timeout(),
             reported: AtomicBool::new(false),
         };
         let (reads, waiting) = mpsc::unbounded_channel();

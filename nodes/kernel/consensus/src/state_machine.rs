@@ -1,6 +1,7 @@
 //! Applying committed entries to the state machine.
 
 use std::io;
+use std::ops::Range;
 use std::sync::Arc;
 use std::sync::atomic::Ordering;
 
@@ -9,11 +10,12 @@ use openraft::storage::{ApplyResponder, EntryResponder, RaftStateMachine};
 use openraft::{EntryPayload, OptionalSend};
 use store::{Fault, Row};
 
+use crate::blocking;
 use crate::error::{StateError, StopReason};
 use crate::metadata::{REPLICATED_FROM, applied_row, applied_state, identity_row, membership_row};
-use crate::shared::{Shared, blocking, catch_panic};
+use crate::shared::{Shared, catch_panic};
 use crate::snapshot::{Builder, Snapshot, SnapshotData};
-use crate::types::{ApplyResult, LogId, Membership, Response, SnapshotMeta, Types};
+use crate::types::{ApplyResult, Bytes, LogId, Membership, Response, SnapshotMeta, Types};
 
 /// Maximum number of entries per batch. Each turn reads the writes of previous turns through an overlay in memory,
 /// and other tasks of the thread wait meanwhile.
@@ -48,7 +50,7 @@ pub trait StateMachine: Send + Sync + 'static {
 /// A committed payload.
 #[derive(Debug, Clone, PartialEq, Eq)]
 pub struct Entry {
-    /// Index in the group's log. Indexes have gaps, because openraft appends entries of its own.
+    /// Index in the group's log. Payloads that were submitted together share one, and openraft appends entries of its own.
     pub index: u64,
     /// Term of the leader that appended it.
     pub term: u64,
@@ -70,8 +72,8 @@ pub(crate) struct Applier {
 #[derive(Default)]
 struct Batch {
     entries: Vec<Entry>,
-    /// Waiting callers, with the position of their payload in `entries`; `None` for entries without a payload.
-    waiting: Vec<(Option<usize>, ApplyResponder<Types>)>,
+    /// Waiting callers, with the positions of their payloads in `entries`.
+    waiting: Vec<(Range<usize>, ApplyResponder<Types>)>,
     last: Option<LogId>,
     membership: Option<Membership>,
 }
@@ -105,7 +107,7 @@ impl Applier {
         self.shared.set_applied(last.index + 1);
         self.applied = Some(last);
         for (at, responder) in waiting {
-            responder.send(Response { result: at.and_then(|at| results[at].take()) });
+            responder.send(Response { results: results[at].iter_mut().map(Option::take).collect() });
         }
         self.shared.applied_term.send_if_modified(|known| std::mem::replace(known, term) != term);
         Ok(())
@@ -148,26 +150,26 @@ impl RaftStateMachine<Types> for Applier {
     where
         S: Stream<Item = io::Result<EntryResponder<Types>>> + Unpin + OptionalSend,
     {
-        self.shared.load_state().await.map_err(|fault| self.failed(fault))?;
         let mut batch = Batch::default();
         while let Some(item) = items.next().await {
             let (entry, responder) = item?;
-            let mut at = None;
+            let first = batch.entries.len();
             match entry.payload {
                 EntryPayload::Blank => {}
-                EntryPayload::Normal(payload) => {
-                    at = Some(batch.entries.len());
+                EntryPayload::Normal(payloads) => {
                     let (index, term) = (entry.log_id.index, entry.log_id.leader_id.term);
                     let awaited = responder.is_some();
-                    batch.entries.push(Entry { index, term, payload: payload.0, awaited });
+                    let entry =
+                        |payload: &Bytes| Entry { index, term, payload: Arc::clone(&payload.0), awaited };
+                    batch.entries.extend(payloads.0.iter().map(entry));
                 }
                 EntryPayload::Membership(membership) => {
                     batch.membership = Some(Membership::new(Some(entry.log_id), membership));
                 }
             }
-            batch.waiting.extend(responder.map(|responder| (at, responder)));
+            batch.waiting.extend(responder.map(|responder| (first..batch.entries.len(), responder)));
             batch.last = Some(entry.log_id);
-            if batch.entries.len() == BATCH_ENTRIES_MAX {
+            if batch.entries.len() >= BATCH_ENTRIES_MAX {
                 self.apply_batch(std::mem::take(&mut batch))?;
                 self.limit_unflushed().await?;
             }
@@ -187,14 +189,14 @@ impl RaftStateMachine<Types> for Applier {
         let mut own = vec![membership_row(&meta.last_membership)];
         own.extend(meta.last_log_id.map(applied_row));
         let installed = match data {
-            SnapshotData::Staged(staged) => blocking(|| {
+            SnapshotData::Staged(mut staged) => blocking::in_place(|| {
                 catch_panic(|| {
                     own.extend(identity_row(&*state)?);
-                    let mut staged = Some((staged, own));
+                    staged.add(own)?;
+                    let mut staged = Some(staged);
                     machine.replace(&mut || {
                         let twice = || Fault::Io("the snapshot was already installed".to_owned());
-                        let (staged, own) = staged.take().ok_or_else(twice)?;
-                        state.install(staged, own)
+                        state.install(staged.take().ok_or_else(twice)?)
                     })
                 })
             }),

@@ -7,7 +7,7 @@ use std::time::Duration;
 
 use futures::future::BoxFuture;
 
-use crate::{Network, NetworkError, RaftNode, Replica};
+use crate::{Lane, Network, NetworkError, RaftNode, Replica};
 
 /// Network between replicas of one process. Each replica has its own [`InMemoryNetwork::endpoint`].
 #[derive(Clone, Default)]
@@ -94,6 +94,7 @@ struct Endpoint {
 impl Network for Endpoint {
     fn call<'a>(
         &'a self,
+        _lane: Lane,
         target: u64,
         _node: &'a RaftNode,
         group: &'a str,

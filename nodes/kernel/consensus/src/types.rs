@@ -17,7 +17,7 @@ use serde::{Deserialize, Deserializer, Serialize, Serializer};
 pub(crate) struct Types;
 
 impl openraft::RaftTypeConfig for Types {
-    type D = Bytes;
+    type D = Payloads;
     type R = Response;
     type NodeId = u64;
     type Node = RaftNode;
@@ -62,9 +62,13 @@ impl fmt::Debug for Bytes {
     }
 }
 
-impl fmt::Display for Bytes {
+/// The payloads of one entry, in the order in which they are applied.
+#[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
+pub(crate) struct Payloads(pub Arc<[Bytes]>);
+
+impl fmt::Display for Payloads {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
-        fmt::Debug::fmt(self, f)
+        write!(f, "{} payloads", self.0.len())
     }
 }
 
@@ -104,7 +108,8 @@ pub type ApplyResult = Box<dyn Any + Send + Sync>;
 /// Result of an entry. It never leaves the process.
 #[derive(Debug, Default)]
 pub(crate) struct Response {
-    pub result: Option<ApplyResult>,
+    /// One for each payload.
+    pub results: Vec<Option<ApplyResult>>,
 }
 
 /// Calls a function with the result of a proposal.

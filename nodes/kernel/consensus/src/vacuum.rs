@@ -53,15 +53,15 @@ impl Replica {
     /// If the replica has stopped, or its disk fails. Safe to retry.
     pub async fn vacuum_state(&self) -> Result<(), Fault> {
         let shared = &self.inner.shared;
-        let mut progress = None;
+        let mut is_first_step = true;
         // The state on disk must not get ahead of the log on disk.
         shared.flush().await?;
         while shared.stop_reason().is_none() {
             let (permit, begun) = (WritePermit::acquire().await, Instant::now());
-            progress = shared.write(permit, move |state| state.vacuum(progress)).await?;
-            if progress.is_none() {
+            if !shared.write(permit, move |state| state.vacuum(is_first_step)).await? {
                 return Ok(());
             }
+            is_first_step = false;
             tokio::time::sleep(begun.elapsed()).await;
         }
         Err(Fault::Io("the replica has stopped".to_owned()))

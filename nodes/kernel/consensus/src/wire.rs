@@ -10,15 +10,19 @@ use openraft::raft::{AppendEntriesResponse, TransferLeaderRequest, VoteRequest, 
 use store::Fault;
 use tokio::sync::Mutex;
 
+use crate::blocking;
 use crate::error::StateError;
-use crate::format::{self, Refused, Request, Response, SnapshotEnd};
+use crate::format::{self, Append, Refused, Request, Response, SnapshotEnd};
 use crate::heartbeat::settled;
 use crate::last_contact::LastContact;
 use crate::shared::Shared;
 use crate::snapshot::{IncomingSnapshot, Snapshot, SnapshotData};
 use crate::state_machine::Applier;
-use crate::types::Types;
+use crate::types::{Bytes, Types};
 use crate::vote_pause::VotePause;
+
+/// How long an append waits for the one that it has overtaken. If that was lost, this one is refused as a conflict.
+const OVERTAKEN_MAX: Duration = Duration::from_millis(50);
 
 /// Handles requests from peers.
 pub(crate) struct RpcHandler {
@@ -29,8 +33,6 @@ pub(crate) struct RpcHandler {
     pub last_contact: Arc<LastContact>,
     pub vote_pause: VotePause,
     pub lease: Duration,
-    /// The longest time between two parts of a snapshot.
-    pub snapshot_timeout: Duration,
     /// Whether a message of a newer format was reported.
     pub reported: AtomicBool,
 }
@@ -60,13 +62,13 @@ impl RpcHandler {
                 let has_the_same = settled(&self.raft) == Some(of_leader);
                 Ok(Response::Hibernate(has_the_same && self.shared.hibernation.begin_as_follower()))
             }
-            Request::Append(append) => {
-                let append = append.try_into().map_err(malformed)?;
-                let response = self.raft.append_entries(append).await.map_err(stopped)?;
-                if !matches!(response, AppendEntriesResponse::HigherVote(_)) {
-                    self.last_contact.record();
-                }
-                Ok(Response::Append(response.into()))
+            Request::Append(append) => self.append(append).await,
+            Request::Pipelined(append) => {
+                let (previous, mut appended) =
+                    (append.previous.map_or(0, |id| id.index), self.shared.appended.subscribe());
+                let _ =
+                    tokio::time::timeout(OVERTAKEN_MAX, appended.wait_for(|last| *last >= previous)).await;
+                self.append(append).await
             }
             Request::Vote(request) => {
                 let request: VoteRequest<Types> = request.try_into().map_err(malformed)?;
@@ -93,13 +95,22 @@ impl RpcHandler {
                 Ok(Response::Transfer(response.into()))
             }
             Request::Snapshot { transfer, number, bytes, last } => {
-                let received = self.receive_part(transfer, number, bytes.0.to_vec(), last.is_some()).await;
+                let received = self.receive_part(transfer, number, bytes, last.is_some()).await;
                 match (received.map_err(Refused::Snapshot)?, last) {
                     (Some(snapshot), Some(last)) => self.install(snapshot, *last).await,
                     (None, _) | (_, None) => Ok(Response::Part),
                 }
             }
         }
+    }
+
+    async fn append(&self, append: Append) -> Result<Response, Refused> {
+        let response =
+            self.raft.append_entries(append.try_into().map_err(malformed)?).await.map_err(stopped)?;
+        if !matches!(response, AppendEntriesResponse::HigherVote(_)) {
+            self.last_contact.record();
+        }
+        Ok(Response::Append(response.into()))
     }
 
     /// openraft refuses votes during the leases that it has granted since the start. This covers the others.
@@ -125,25 +136,22 @@ impl RpcHandler {
         &self,
         transfer: u64,
         number: u64,
-        part: Vec<u8>,
+        part: Bytes,
         last: bool,
     ) -> Result<Option<SnapshotData>, String> {
         let mut current = self.incoming.lock().await;
         if number == 0 {
-            *current =
-                Some(IncomingSnapshot::new(transfer, Arc::clone(&self.shared.state), self.snapshot_timeout));
+            // An earlier transfer was abandoned.
+            blocking::in_place(|| *current = None);
+            let staged =
+                blocking::in_place(|| self.shared.state.stage()).map_err(|fault| fault.to_string())?;
+            *current = Some(IncomingSnapshot { transfer, next: 0, staged });
         }
-        let expected =
-            current.as_mut().filter(|incoming| incoming.transfer == transfer && incoming.next == number);
-        let incoming = expected.ok_or_else(|| "a part is out of order".to_owned())?;
-        if let Err(why) = incoming.add_part(part).await {
-            *current = None;
-            return Err(why);
-        }
-        match current.take_if(|_| last) {
-            Some(incoming) => incoming.finish().await.map(Some),
-            None => Ok(None),
-        }
+        let expected = current.take_if(|incoming| incoming.transfer == transfer && incoming.next == number);
+        let mut incoming = expected.ok_or("a part is out of order")?;
+        let added = blocking::spawn(move || incoming.add_part(&part).map(|()| incoming)).await;
+        *current = Some(added.map_err(|panic| panic.to_string())?.map_err(|error| error.to_string())?);
+        Ok(current.take_if(|_| last).map(|incoming| SnapshotData::Staged(incoming.staged)))
     }
 }
 

@@ -28,7 +28,7 @@ impl WritePermit {
         write: impl FnOnce() -> T + Send + 'static,
     ) -> Result<T, JoinError> {
         let Self(permit) = self;
-        tokio::task::spawn_blocking(move || {
+        crate::blocking::spawn(move || {
             // The write continues when its caller stops waiting.
             let _permit = permit;
             write()
@@ -46,7 +46,7 @@ mod tests {
 
     use super::*;
 
-    #[tokio::test]
+    #[tokio::test(flavor = "multi_thread")]
     async fn few_writes_run_at_once_and_those_that_panic_return_their_permits() {
         static RUNNING: AtomicUsize = AtomicUsize::new(0);
         for _ in 0..AT_ONCE {

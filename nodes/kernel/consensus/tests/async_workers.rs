@@ -79,13 +79,13 @@ impl<T: State> State for Watched<T> {
         self.1.watch("reading a pin");
         self.0.pinned(pin, limit)
     }
-    fn stage(&self, rows: &mut dyn Iterator<Item = Result<Row, Fault>>) -> Result<Staged, Fault> {
+    fn stage(&self) -> Result<Box<dyn Staged>, Fault> {
         self.1.watch("staging a snapshot");
-        self.0.stage(rows)
+        self.0.stage()
     }
-    fn install(&self, staged: Staged, more: Vec<Row>) -> Result<(), Fault> {
+    fn install(&self, staged: Box<dyn Staged>) -> Result<(), Fault> {
         self.1.watch("installing a snapshot");
-        self.0.install(staged, more)
+        self.0.install(staged)
     }
 }
 

@@ -26,8 +26,8 @@ mod view;
 
 pub use client::{
     Attempt, Call, Client, Credentials, Delivery, EffectContext, EncodedCommand, Failure, GroupHandle, Inbox,
-    OpenSpan, Placement, Replayed, Span, SpanKind, SpanRecorder, StateReader, Target, TraceContext,
-    Transport, TransportError, Unavailable, Why, check_access, record_spans, wire,
+    Missing, OpenSpan, Partial, Placement, Replayed, Span, SpanKind, SpanRecorder, StateReader, Target,
+    TraceContext, Transport, TransportError, Unavailable, Why, check_access, record_spans, wire,
 };
 pub use description::{EffectDescription, EffectKind};
 pub use distribution::Distribution;
@@ -35,6 +35,7 @@ pub use replica::{LastCheck, PoisonEntry, RaftRole, ReplicaStatus, StartMode};
 pub use service::{
     Answer, Command, Cost, Effects, IsFinal, NoEffects, Outcome, Query, Refusal, Reply, Service,
 };
+pub use store::IsFinished;
 pub use store_limit::StoreLimit;
 pub use tree::{FIRST_PREFIX, Key, RowKey, Tree, Value};
 pub use turn::{Outgoing, Turn};

@@ -3,6 +3,7 @@
 use std::future::Future;
 
 use protocol::{Contract, Message, Principal};
+use store::IsFinished;
 
 use crate::{Distribution, EffectContext, EffectDescription, EffectKind, RowKey, Turn, View};
 
@@ -44,6 +45,10 @@ pub trait Service: Send + Sync + Sized + 'static {
 
     /// Whether turns need local time: [`Turn::time_zone`].
     const TIME_ZONES: bool = false;
+
+    /// Recognises the stored rows that are not expected to change again, such as past stays: see [`Tree::contains`](crate::Tree::contains).
+    /// They are kept more cheaply than live rows, and so are the service's replies. For services whose state grows without limit.
+    const IS_FINISHED: Option<IsFinished> = None;
 
     /// Where the rows belong when the number of shards changes. `None` for services with one shard: all their messages go to
     /// [`protocol::Route::SINGLE`].

@@ -58,6 +58,16 @@ impl<K: Key, V: Value> Tree<K, V> {
         self.prefixed(key)
     }
 
+    /// Whether a row of the state is in this tree.
+    pub fn contains(&self, key: &[u8]) -> bool {
+        key.first() == Some(&self.prefix)
+    }
+
+    /// The value of a row of the state, if it is in this tree and can be read.
+    pub fn value_of(&self, key: &[u8], value: &[u8]) -> Option<V> {
+        self.contains(key).then(|| codec::decode(value).ok())?
+    }
+
     /// The prefix of all keys whose first fields are `part`.
     pub(crate) fn prefixed<P: storekey::Encode>(&self, part: &P) -> Vec<u8> {
         let mut bytes = Vec::with_capacity(KEY_BYTES);

@@ -39,6 +39,7 @@ mod frame;
 mod handshake;
 mod identity;
 mod inner;
+mod link;
 mod liveness;
 mod mesh;
 mod message;
@@ -55,6 +56,7 @@ pub use identity::{
     CertificateInfo, Fingerprint, Identity, Identity as PeerIdentity, NAME_BYTES_MAX, is_valid_name,
     parse_certificate,
 };
+pub use link::Link;
 pub use mesh::Mesh;
 pub use options::{Limits, Options, Seed, StartError, TlsFiles};
 pub use peers::{Peer, PeerState};

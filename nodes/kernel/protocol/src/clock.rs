@@ -12,6 +12,7 @@
 
 mod decision;
 
+use std::cell::Cell;
 use std::sync::atomic::{AtomicBool, AtomicI64, Ordering};
 use std::sync::{LazyLock, Mutex, MutexGuard, PoisonError};
 use std::time::{Duration, Instant, SystemTime, UNIX_EPOCH};
@@ -74,7 +75,8 @@ pub struct Status {
     pub uncertain: bool,
 }
 
-struct ProcessClock {
+/// The clock of a process.
+pub struct ProcessClock {
     begun: Instant,
     /// Time in suspension since `begun`, in milliseconds: the monotonic clock stands still then.
     suspended: AtomicI64,
@@ -87,52 +89,50 @@ struct ProcessClock {
     clock: Mutex<Clock>,
 }
 
-static PROCESS: LazyLock<ProcessClock> = LazyLock::new(|| {
-    let wall = wall_clock();
-    ProcessClock {
-        begun: Instant::now(),
-        suspended: AtomicI64::new(0),
-        offset: AtomicI64::new(wall),
-        checked: AtomicI64::new(0),
-        uncertain: AtomicBool::new(false),
-        uptime_at_begin: uptime(),
-        clock: Mutex::new(Clock::start(Reading { elapsed: 0, wall }, None, OFFSET_MAX)),
-    }
-});
+static PROCESS: LazyLock<ProcessClock> = LazyLock::new(|| ProcessClock::new(uptime()));
+
+thread_local! {
+    /// See [`ProcessClock::enter`].
+    static ENTERED: Cell<Option<&'static ProcessClock>> = const { Cell::new(None) };
+}
+
+fn process() -> &'static ProcessClock {
+    ENTERED.get().unwrap_or_else(|| &PROCESS)
+}
 
 /// How far a clock may be off the majority by default.
 pub const OFFSET_MAX: Duration = Duration::from_secs(2);
 
 /// The time of this process.
 pub(crate) fn now() -> Timestamp {
-    let elapsed = PROCESS.elapsed();
-    if elapsed - PROCESS.checked.load(Ordering::Relaxed) >= CHECK_EVERY_MILLIS
+    let elapsed = process().elapsed();
+    if elapsed - process().checked.load(Ordering::Relaxed) >= CHECK_EVERY_MILLIS
         // Whoever holds the lock is checking.
-        && let Ok(mut clock) = PROCESS.clock.try_lock()
+        && let Ok(mut clock) = process().clock.try_lock()
     {
-        return PROCESS.check(&mut clock, Clock::observe);
+        return process().check(&mut clock, Clock::observe);
     }
-    Timestamp(elapsed + PROCESS.offset.load(Ordering::Relaxed))
+    Timestamp(elapsed + process().offset.load(Ordering::Relaxed))
 }
 
 /// Compares the wall clock with the time at which the process last ran, and sets how far a clock may be off the majority.
 /// To be called before anything is opened.
 pub fn start(last_run: Option<Timestamp>, offset_max: Duration) {
-    PROCESS.check(&mut PROCESS.clock(), |clock, reading| {
+    process().check(&mut process().clock(), |clock, reading| {
         *clock = Clock::start(reading, last_run, offset_max);
     });
 }
 
 /// This node's announcement to others.
 pub fn announcement() -> Announcement {
-    let mut clock = PROCESS.clock();
-    PROCESS.check(&mut clock, Clock::observe);
+    let mut clock = process().clock();
+    process().check(&mut clock, Clock::observe);
     clock.announcement()
 }
 
 /// Takes the clock of another node into account. `round_trip` is the time that the question for it took.
 pub fn compare(node: &str, announced: Announcement, round_trip: Duration) {
-    PROCESS.check(&mut PROCESS.clock(), |clock, reading| {
+    process().check(&mut process().clock(), |clock, reading| {
         clock.compare(node, announced, round_trip, reading);
     });
 }
@@ -141,20 +141,20 @@ pub fn compare(node: &str, announced: Announcement, round_trip: Duration) {
 /// contradicts it.
 pub fn confirm() -> bool {
     let mut followed = false;
-    PROCESS.check(&mut PROCESS.clock(), |clock, reading| followed = clock.confirm(reading));
+    process().check(&mut process().clock(), |clock, reading| followed = clock.confirm(reading));
     followed
 }
 
 /// The state of this process's clock.
 pub fn status() -> Status {
-    let mut clock = PROCESS.clock();
-    PROCESS.check(&mut clock, Clock::observe);
+    let mut clock = process().clock();
+    process().check(&mut clock, Clock::observe);
     clock.status()
 }
 
 /// [`Status::uncertain`], for each call.
 pub fn is_uncertain() -> bool {
-    PROCESS.uncertain.load(Ordering::Relaxed)
+    process().uncertain.load(Ordering::Relaxed)
 }
 
 /// The wall clock of the machine as it is, in milliseconds since 1970. For comparisons with it only.
@@ -164,6 +164,32 @@ pub fn wall_clock() -> i64 {
 }
 
 impl ProcessClock {
+    /// The clock of a simulated process, which is never suspended. It is never freed.
+    pub fn simulated() -> &'static Self {
+        Box::leak(Box::new(Self::new(None)))
+    }
+
+    /// Makes this the process's clock while `run` runs on this thread.
+    pub fn enter<T>(&'static self, run: impl FnOnce() -> T) -> T {
+        let before = ENTERED.replace(Some(self));
+        let result = run();
+        ENTERED.set(before);
+        result
+    }
+
+    fn new(uptime_at_begin: Option<i64>) -> Self {
+        let wall = wall_clock();
+        Self {
+            begun: Instant::now(),
+            suspended: AtomicI64::new(0),
+            offset: AtomicI64::new(wall),
+            checked: AtomicI64::new(0),
+            uncertain: AtomicBool::new(false),
+            uptime_at_begin,
+            clock: Mutex::new(Clock::start(Reading { elapsed: 0, wall }, None, OFFSET_MAX)),
+        }
+    }
+
     fn elapsed(&self) -> i64 {
         let running = i64::try_from(self.begun.elapsed().as_millis()).unwrap_or(i64::MAX);
         running.saturating_add(self.suspended.load(Ordering::Relaxed))
@@ -191,7 +217,9 @@ impl ProcessClock {
 
     /// Reads the machine's clocks, changes the clock, and publishes the result.
     fn check(&self, clock: &mut Clock, change: impl FnOnce(&mut Clock, Reading)) -> Timestamp {
-        if let (Some(begin), Some(now)) = (self.uptime_at_begin, uptime()) {
+        if let Some(begin) = self.uptime_at_begin
+            && let Some(now) = uptime()
+        {
             let running = i64::try_from(self.begun.elapsed().as_millis()).unwrap_or(i64::MAX);
             let suspended = now - begin - running;
             // Smaller differences come from the resolution of the uptime.

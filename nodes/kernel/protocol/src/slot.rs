@@ -16,6 +16,11 @@ impl Slot {
         Self((value >> 112) as u16 % SLOTS)
     }
 
+    /// `value` with this slot in its high bits.
+    pub const fn prefix(self, value: u128) -> u128 {
+        (self.0 as u128) << 112 | value & (u128::MAX >> 16)
+    }
+
     /// The slot's number.
     pub const fn number(self) -> u16 {
         self.0

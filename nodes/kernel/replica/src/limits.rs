@@ -32,9 +32,6 @@ pub struct Limits {
     pub reopens_max: usize,
     /// The pause between two steps of the task that verifies stored data. Each reads 128 rows of a state, or 16 of the log.
     pub verify_pause: Duration,
-    /// An idle state is unloaded from memory after one to two times this duration. It should exceed the interval of a service's
-    /// periodic work, such as reconciliation: loading a state writes half a megabyte.
-    pub unload_after: Duration,
     /// In a cluster: after so many entries, a group's log is truncated up to what its state has on disk.
     pub log_cut_every_entries: u64,
     /// In a cluster: entries that remain after truncation. A replica that lacks more gets a snapshot.
@@ -65,7 +62,6 @@ impl Default for Limits {
             keys_per_caller_max: 1_000_000,
             reopens_max: 3,
             verify_pause: Duration::from_millis(250),
-            unload_after: Duration::from_secs(5 * 60),
             log_cut_every_entries: 20_000,
             log_kept_entries: 5_000,
             log_kept_for: Duration::ZERO,

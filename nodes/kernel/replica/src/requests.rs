@@ -10,18 +10,18 @@ use futures::{FutureExt, StreamExt};
 use mesh::{Handler, Identity};
 use protocol::codec;
 
-use crate::cluster::heartbeats::{Heartbeat, HeartbeatResponse};
+use crate::cluster::batcher::{Message, Response};
 use crate::cluster::status_delta::StatusDelta;
 use crate::cluster::transport::{
-    CALL, FENCED_REPLICAS, HEARTBEATS, NODE_REQUEST, NODE_STATUS, NODE_STATUS_DELTA, RAFT, SNAPSHOT, TASK,
+    CALL, FENCED_REPLICAS, NODE_REQUEST, NODE_STATUS, NODE_STATUS_DELTA, RAFT, RAFT_BATCH, SNAPSHOT, TASK,
     raft_target,
 };
 use crate::cluster::view::NodeStatus;
 use crate::node::Node;
 use crate::supervision::ReplicaHandle;
 
-/// The part of the time for a message of heartbeats after which it is answered without the replicas that are late.
-const HEARTBEATS_PART: f64 = 0.75;
+/// The part of the time for a batch of consensus messages after which it is answered without the replicas that are late.
+const BATCH_PART: f64 = 0.75;
 
 struct RequestHandler(Weak<Node>);
 
@@ -45,8 +45,8 @@ impl Handler for RequestHandler {
             if topic.starts_with(RAFT) {
                 let (group, id) = raft_target(topic).ok_or("the topic names no replica")?;
                 Ok(replica(&node, group, id)?.handle(bytes).await)
-            } else if topic == HEARTBEATS {
-                heartbeats(&node, &bytes, deadline).await
+            } else if topic == RAFT_BATCH {
+                batch(&node, &bytes, deadline).await
             } else if let Some(group) = topic.strip_prefix(CALL) {
                 call(&node, group, bytes, deadline).await
             } else if topic == NODE_STATUS {
@@ -74,13 +74,13 @@ fn replica(node: &Node, group: &str, id: u64) -> Result<consensus::Replica, Stri
     Ok(found.ok_or("the replica is not open")?)
 }
 
-async fn heartbeats(node: &Arc<Node>, bytes: &[u8], deadline: Instant) -> Result<Vec<u8>, String> {
-    let all: Vec<Heartbeat> = codec::decode(bytes).map_err(|unreadable| unreadable.to_string())?;
-    let mut responses = vec![HeartbeatResponse::Late; all.len()];
-    let handled = all.into_iter().enumerate().map(|(index, heartbeat)| async move {
-        let response = match replica(node, &heartbeat.group, heartbeat.id) {
-            Ok(replica) => HeartbeatResponse::Handled(replica.handle(heartbeat.bytes).await),
-            Err(why) => HeartbeatResponse::Refused(why),
+async fn batch(node: &Arc<Node>, bytes: &[u8], deadline: Instant) -> Result<Vec<u8>, String> {
+    let all: Vec<Message> = codec::decode(bytes).map_err(|unreadable| unreadable.to_string())?;
+    let mut responses = vec![Response::Late; all.len()];
+    let handled = all.into_iter().enumerate().map(|(index, message)| async move {
+        let response = match replica(node, &message.group, message.id) {
+            Ok(replica) => Response::Handled(replica.handle(message.bytes.into_vec()).await.into()),
+            Err(why) => Response::Refused(why),
         };
         (index, response)
     });
@@ -92,7 +92,7 @@ async fn heartbeats(node: &Arc<Node>, bytes: &[u8], deadline: Instant) -> Result
     };
     // The response has to arrive before the deadline, also if a replica is late.
     let left = deadline.saturating_duration_since(Instant::now());
-    let _ = tokio::time::timeout(left.mul_f64(HEARTBEATS_PART), handle_all).await;
+    let _ = tokio::time::timeout(left.mul_f64(BATCH_PART), handle_all).await;
     Ok(codec::encode(&responses))
 }
 

@@ -62,7 +62,8 @@ async fn a_snapshot_has_all_commands_acknowledged_before_it_and_no_gaps() {
                 counted.range(first..&(first + 1_000_000)).map(|(number, _)| *number).collect();
             assert!(own.iter().enumerate().all(|(nth, number)| *number == first + nth as u64), "a gap");
         }
-        assert!(at >= counted.len() as u64, "{} counted at {at}", counted.len());
+        // Each writer has at most one command in an entry.
+        assert!(at * writers.len() as u64 >= counted.len() as u64, "{} counted at {at}", counted.len());
         assert!(pinned(&snapshot, GROUP).await.is_err(), "it can be read once");
     }
     stop.store(true, Ordering::Relaxed);

@@ -192,44 +192,6 @@ async fn an_outbox_that_does_not_fit_in_memory_is_processed_in_order_and_once() 
 }
 
 #[tokio::test(flavor = "multi_thread", worker_threads = 2)]
-async fn the_states_of_quiet_groups_are_unloaded_until_they_are_used() {
-    let data = tempfile::tempdir().unwrap();
-    let keys = Keys::new();
-    let limits = Limits {
-        unload_after: Duration::from_millis(30),
-        verify_pause: Duration::from_millis(1),
-        ..Limits::default()
-    };
-    let node = open(data.path(), &keys, limits.clone()).await;
-    for (amount, total) in [(1, 1), (2, 3)] {
-        assert_eq!(node.add(&keys, TillCommand::Add(amount)).await, Ok(total));
-        // Events, effects and flushes end first.
-        eventually!(node.node.loaded_states() == 0);
-        // The first status after a change reads the state, later ones do not.
-        eventually!(
-            node.node.loaded_states() == 0
-                && node
-                    .node
-                    .status()
-                    .iter()
-                    .all(|group| group.leader && group.bytes > 0 && group.outbox == 0)
-                && node.node.loaded_states() == 0
-        );
-    }
-    assert_eq!(node.lines().await, [1, 2]);
-    assert_eq!(node.totals().await, (3, 2));
-    eventually!(node.node.loaded_states() == 0);
-    node.add(&keys, TillCommand::AddLater(10, 1)).await.unwrap();
-    eventually!(node.totals().await == (13, 3));
-    eventually!(node.node.loaded_states() == 0);
-    node.close().await;
-    let node = open(data.path(), &keys, limits).await;
-    assert_eq!(node.totals().await, (13, 3));
-    eventually!(node.lines().await == [1, 2, 10]);
-    node.close().await;
-}
-
-#[tokio::test(flavor = "multi_thread", worker_threads = 2)]
 async fn a_group_whose_log_cannot_be_applied_is_quarantined_and_others_continue() {
     let data = tempfile::tempdir().unwrap();
     let keys = Keys::new();

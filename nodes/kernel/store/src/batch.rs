@@ -1,5 +1,7 @@
 //! Rows, and batches of changes to them.
 
+use crate::fault::Fault;
+
 /// The longest key, in bytes: sled's inner pages have up to 320 keys.
 pub const KEY_BYTES_MAX: usize = 384;
 
@@ -22,5 +24,15 @@ impl Batch {
     /// Removes `key`.
     pub fn remove(&mut self, key: Vec<u8>) {
         self.rows.push((key, None));
+    }
+}
+
+/// Checks that the keys of a batch can be stored.
+pub(crate) fn check_keys(batch: &Batch) -> Result<(), Fault> {
+    match batch.rows.iter().map(|(key, _)| key.len()).max() {
+        Some(longest) if longest > KEY_BYTES_MAX => {
+            Err(Fault::Io(format!("a key has {longest} bytes; at most {KEY_BYTES_MAX} can be stored")))
+        }
+        _ => Ok(()),
     }
 }

@@ -3,10 +3,11 @@
 use std::fs::{DirBuilder, File};
 use std::io;
 use std::ops::Range;
-use std::os::unix::fs::{DirBuilderExt, FileExt};
+use std::os::unix::fs::DirBuilderExt;
 use std::path::Path;
 
 use crate::fault::Fault;
+use crate::volume::VolumeFile;
 
 /// Converts an I/O error, with its path. Errors that indicate unexpected content count as corruption.
 pub(crate) fn io_fault(path: &Path, error: &io::Error) -> Fault {
@@ -37,19 +38,30 @@ pub(crate) fn sync_dir(dir: &Path) -> io::Result<()> {
 
 /// Writes a part of a file over itself, and syncs it. After a failed sync, Linux keeps the pages readable but marks them as clean:
 /// data that was read from the page cache is on disk only after it was written again.
-pub(crate) fn rewrite(file: &File, part: Range<u64>) -> io::Result<()> {
+pub(crate) fn rewrite(file: &dyn VolumeFile, part: Range<u64>) -> io::Result<()> {
     const STEP_BYTES: u64 = 1 << 20;
     for at in part.clone().step_by(STEP_BYTES as usize) {
         let mut bytes = vec![0; (part.end - at).min(STEP_BYTES) as usize];
-        file.read_exact_at(&mut bytes, at)?;
-        file.write_all_at(&bytes, at)?;
+        file.read_from(at, &mut bytes)?;
+        file.write_to(at, &bytes)?;
     }
-    file.sync_data()
+    file.sync()
 }
 
-pub(crate) fn remove_if_exists(path: &Path) -> io::Result<()> {
-    match std::fs::remove_file(path) {
-        Err(error) if error.kind() != io::ErrorKind::NotFound => Err(error),
+/// Calls [`rewrite`] for a file, or for all files below a directory, whose entries are synced as well.
+pub(crate) fn rewrite_all(path: &Path) -> io::Result<()> {
+    if path.is_dir() {
+        path.read_dir()?.try_for_each(|entry| rewrite_all(&entry?.path()))?;
+        return sync_dir(path);
+    }
+    let file = File::options().read(true).write(true).open(path)?;
+    rewrite(&file, 0..file.metadata()?.len())
+}
+
+/// Removes a directory with its contents, if it exists.
+pub(crate) fn remove_dir(path: &Path) -> Result<(), Fault> {
+    match std::fs::remove_dir_all(path) {
+        Err(error) if error.kind() != io::ErrorKind::NotFound => Err(io_fault(path, &error)),
         _ => Ok(()),
     }
 }

@@ -1,5 +1,5 @@
 //! Durable storage of a node: the state of each replica ([`State`]) and the log that all replicas share
-//! ([`NodeLog`]). The only crate that uses sled.
+//! ([`NodeLog`]). The only crate that uses sled and fjall.
 //!
 //! A replica's state is one ordered map of bytes that changes in atomic batches. The kernel stores typed trees in it.
 //! The replicas of a node share one log, in files of its own, so that one fsync serves all of them.
@@ -13,32 +13,22 @@
 //!
 //! Deliberately absent: any knowledge of consensus (log records are opaque bytes) and of services; async.
 
-mod archive;
-mod backend;
 mod batch;
-mod compaction;
 mod disk;
+mod export;
 mod fault;
-mod files;
 mod fs;
-mod gaps;
-mod journal;
-mod large;
-mod layers;
 mod lock;
 mod log;
 mod memory;
-mod overlay;
 mod pin;
 mod point_in_time;
-mod row_cache;
-mod sorted;
 mod state;
-mod tree;
+mod volume;
 
-pub use archive::{PartWriter, RowReader, export, export_pinned};
 pub use batch::{Batch, KEY_BYTES_MAX, Row};
-pub use disk::Disk;
+pub use disk::{Disk, IsFinished};
+pub use export::{PartWriter, RowReader, export, export_pinned};
 pub use fault::Fault;
 pub use lock::{DirLock, lock};
 pub use log::{
@@ -48,4 +38,5 @@ pub use log::{
 pub use memory::Memory;
 pub use pin::Pin;
 pub use point_in_time::PointInTime;
-pub use state::{Slice, Staged, State};
+pub use state::{Staged, State};
+pub use volume::{LocalVolume, Volume, VolumeFile};

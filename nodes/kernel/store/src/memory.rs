@@ -4,11 +4,10 @@ use std::collections::BTreeMap;
 use std::ops::Bound;
 use std::sync::RwLock;
 
-use crate::batch::{Batch, Row};
+use crate::batch::{Batch, Row, check_keys};
 use crate::fault::Fault;
-use crate::large::check_keys;
 use crate::pin::{Pin, Pins};
-use crate::state::State;
+use crate::state::{Staged, State, own_stage};
 
 /// A [`State`] in memory. [`Memory::crash`] returns what a crash would leave: the rows as of the last flush.
 #[derive(Debug, Default)]
@@ -20,7 +19,8 @@ pub struct Memory {
 #[derive(Debug, Default)]
 struct Maps {
     live: BTreeMap<Vec<u8>, Vec<u8>>,
-    flushed: BTreeMap<Vec<u8>, Vec<u8>>,
+    /// The rows that have changed since the last flush, as they were then.
+    undo: BTreeMap<Vec<u8>, Option<Vec<u8>>>,
 }
 
 impl Memory {
@@ -32,8 +32,12 @@ impl Memory {
     /// The state after a power failure: the rows as of the last flush.
     #[must_use]
     pub fn crash(&self) -> Self {
-        let flushed = self.maps.read().expect("no writer panics").flushed.clone();
-        Self { maps: RwLock::new(Maps { live: flushed.clone(), flushed }), pins: Pins::default() }
+        let maps = self.maps.read().expect("no writer panics");
+        let mut live = maps.live.clone();
+        for (key, before) in maps.undo.clone() {
+            set(&mut live, key, before);
+        }
+        Self { maps: RwLock::new(Maps { live, undo: BTreeMap::new() }), pins: Pins::default() }
     }
 }
 
@@ -66,19 +70,16 @@ impl State for Memory {
         check_keys(&batch)?;
         let mut pins = self.pins.lock();
         pins.preserve(&batch, |key| self.get(key))?;
-        let live = &mut self.maps.write().expect("no writer panics").live;
+        let Maps { live, undo } = &mut *self.maps.write().expect("no writer panics");
         for (key, value) in batch.rows {
-            match value {
-                Some(value) => live.insert(key, value),
-                None => live.remove(&key),
-            };
+            let before = set(live, key.clone(), value);
+            undo.entry(key).or_insert(before);
         }
         Ok(())
     }
 
     fn flush(&self) -> Result<(), Fault> {
-        let mut maps = self.maps.write().expect("no writer panics");
-        maps.flushed = maps.live.clone();
+        self.maps.write().expect("no writer panics").undo.clear();
         Ok(())
     }
 
@@ -92,16 +93,35 @@ impl State for Memory {
     }
 
     fn pinned(&self, pin: &Pin, limit: usize) -> Result<Option<Vec<Row>>, Fault> {
-        self.pins.lock().read(pin, |from| self.scan_slice(from, Bound::Unbounded, limit, false))
+        self.pins.lock().read(pin, self, limit)
     }
 
-    /// Atomic, also in a crash.
-    fn replace(&self, rows: &mut dyn Iterator<Item = Result<Row, Fault>>) -> Result<(), Fault> {
-        let live: BTreeMap<_, _> = rows.collect::<Result<_, _>>()?;
+    fn stage(&self) -> Result<Box<dyn Staged>, Fault> {
+        Ok(Box::<StagedRows>::default())
+    }
+
+    fn install(&self, staged: Box<dyn Staged>) -> Result<(), Fault> {
+        let StagedRows(live) = *own_stage(staged)?;
         self.pins.lock().invalidate();
-        let mut maps = self.maps.write().expect("no writer panics");
-        maps.flushed = live.clone();
-        maps.live = live;
+        *self.maps.write().expect("no writer panics") = Maps { live, undo: BTreeMap::new() };
+        Ok(())
+    }
+}
+
+/// Sets or removes a row, and returns what it was.
+fn set(rows: &mut BTreeMap<Vec<u8>, Vec<u8>>, key: Vec<u8>, value: Option<Vec<u8>>) -> Option<Vec<u8>> {
+    match value {
+        Some(value) => rows.insert(key, value),
+        None => rows.remove(&key),
+    }
+}
+
+#[derive(Debug, Default)]
+struct StagedRows(BTreeMap<Vec<u8>, Vec<u8>>);
+
+impl Staged for StagedRows {
+    fn add(&mut self, rows: Vec<Row>) -> Result<(), Fault> {
+        self.0.extend(rows);
         Ok(())
     }
 }

@@ -10,12 +10,11 @@
 use std::collections::BTreeMap;
 use std::ops::Bound;
 use std::sync::{Arc, Mutex, MutexGuard, PoisonError, Weak};
-use std::time::Duration;
 
 use crate::batch::{Batch, Row};
 use crate::fault::Fault;
 use crate::memory::is_empty;
-use crate::state::Slice;
+use crate::state::State;
 
 /// The memory that the previous values of one pin may take, in bytes, unless [`Pin::limit`] sets another limit.
 pub(crate) const PRESERVED_BYTES_MAX: usize = 256 << 20;
@@ -59,12 +58,6 @@ pub(crate) struct Pins {
 
 /// Lock on the pins of a state. While it is held, nothing is committed and no pin is created.
 pub(crate) struct PinsGuard<'a>(MutexGuard<'a, Vec<Weak<Mutex<Progress>>>>);
-
-/// To be called after a slice without rows. Locks are not fair: a reader that has nothing to do with its slice would take them again before a
-/// waiting commit has woken up.
-pub(crate) fn yield_to_commits() {
-    std::thread::sleep(Duration::from_micros(500));
-}
 
 impl Pins {
     pub(crate) fn pin(&self, from: Bound<&[u8]>) -> Pin {
@@ -111,15 +104,17 @@ impl PinsGuard<'_> {
         }
     }
 
-    /// The next rows of `pin`. `None` at the end. `scan` reads the current rows.
+    /// The next rows of `pin`. `None` at the end.
     pub(crate) fn read(
         &mut self,
         pin: &Pin,
-        scan: impl FnOnce(Bound<&[u8]>) -> Result<Slice, Fault>,
+        state: &dyn State,
+        limit: usize,
     ) -> Result<Option<Vec<Row>>, Fault> {
         let mut progress = pin.readable()?;
         let Some(next) = progress.next.take() else { return Ok(None) };
-        let Slice { rows: present, end: last } = scan(next.as_ref().map(Vec::as_slice))?;
+        let present = state.scan(next.as_ref().map(Vec::as_slice), Bound::Unbounded, limit, false)?;
+        let last = present.get(limit - 1).map(|(key, _)| key.clone());
         let mut rows: BTreeMap<Vec<u8>, Vec<u8>> = present.into_iter().collect();
         // Split instead of iterated: there may be many more preserved rows than rows to read, and commits wait
         // meanwhile.

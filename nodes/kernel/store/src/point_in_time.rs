@@ -10,7 +10,7 @@ use std::sync::Arc;
 
 use crate::batch::{Batch, Row};
 use crate::fault::Fault;
-use crate::pin::{Pin, PreservedRow, yield_to_commits};
+use crate::pin::{Pin, PreservedRow};
 use crate::state::State;
 
 /// Rows that are read from the state at a time. A commit may wait for as many.
@@ -79,13 +79,10 @@ impl State for PointInTime {
         while found.len() < limit {
             let range = (from.as_ref().map(Vec::as_slice), to.as_ref().map(Vec::as_slice));
             let rows_max = SCAN_ROWS.min(limit - found.len());
-            let current = self.state.scan_slice(range.0, range.1, rows_max, reverse)?;
-            if current.rows.is_empty() && current.end.is_some() {
-                yield_to_commits();
-            }
+            let current = self.state.scan(range.0, range.1, rows_max, reverse)?;
             let changed = self.pin.changed(range, rows_max, reverse)?;
-            let end = end_of_both(current.end.as_ref(), &changed, rows_max, reverse);
-            let rows = merge(current.rows, changed, end.as_deref(), reverse);
+            let end = end_of_both(current.get(rows_max - 1).map(|(key, _)| key), &changed, rows_max, reverse);
+            let rows = merge(current, changed, end.as_deref(), reverse);
             if reverse {
                 found.extend(rows.into_iter().rev());
             } else {

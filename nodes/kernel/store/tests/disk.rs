@@ -66,6 +66,7 @@ fn all_implementations_behave_the_same() {
     let dir = tempfile::tempdir().unwrap();
     check_state(&Memory::new());
     check_state(&Disk::open(&dir.path().join("plain"), CACHE).unwrap());
+    check_state(&Disk::open_with(&dir.path().join("finished"), CACHE, |key, _| key[0] % 2 == 0).unwrap());
 }
 
 #[test]
@@ -344,22 +345,25 @@ fn unflushed_bytes_are_counted() {
 fn a_state_stays_usable_while_rows_are_staged_and_only_the_last_stage_can_be_installed() {
     let dir = tempfile::tempdir().unwrap();
     let disk = Disk::open(dir.path(), CACHE).unwrap();
-    let rows =
-        |names: &[&str]| names.iter().map(|name| Ok((name.as_bytes().to_vec(), vec![1]))).collect::<Vec<_>>();
+    let stage = |disk: &Disk, names: &[&str]| {
+        let mut staged = disk.stage().unwrap();
+        staged.add(names.iter().map(|name| (name.as_bytes().to_vec(), vec![1])).collect()).unwrap();
+        staged
+    };
     put(&disk, &[("a", "1")]);
-    let first = disk.stage(&mut rows(&["x"]).into_iter()).unwrap();
+    let first = stage(&disk, &["x"]);
     put(&disk, &[("b", "2")]);
     disk.flush().unwrap();
     assert_eq!(keys(all(&disk)), ["a", "b"]);
-    let second = disk.stage(&mut rows(&["y", "z"]).into_iter()).unwrap();
-    assert!(disk.install(first, Vec::new()).is_err(), "it was discarded");
+    let second = stage(&disk, &["y", "z"]);
+    assert!(disk.install(first).is_err(), "it was discarded");
     drop(disk);
     let disk = Disk::open(dir.path(), CACHE).unwrap();
     assert_eq!(keys(all(&disk)), ["a", "b"], "opening installs nothing");
-    assert!(disk.install(second, Vec::new()).is_err(), "it was staged before reopening");
-    let third = disk.stage(&mut rows(&["y", "z"]).into_iter()).unwrap();
+    assert!(disk.install(second).is_err(), "it was staged before reopening");
+    let third = stage(&disk, &["own", "y", "z"]);
     put(&disk, &[("c", "3")]);
-    disk.install(third, vec![(b"own".to_vec(), Vec::new())]).unwrap();
+    disk.install(third).unwrap();
     assert_eq!(keys(all(&disk)), ["own", "y", "z"]);
     put(&disk, &[("c", "4")]);
     disk.flush().unwrap();
@@ -452,46 +456,6 @@ fn a_state_that_failed_can_be_reopened() {
 
 /// sled writes a snapshot of its page table when it opens a database, which fails on a full disk.
 #[test]
-fn a_database_is_opened_again_while_it_is_in_use_so_that_the_next_start_is_short() {
-    let dir = tempfile::tempdir().unwrap();
-    let state = Disk::open(dir.path(), CACHE).unwrap();
-    let page_tables = || {
-        let files =
-            std::fs::read_dir(dir.path().join("tree")).unwrap().map(|entry| entry.unwrap().file_name());
-        files.filter(|name| name.to_string_lossy().starts_with("snap.")).collect::<Vec<_>>()
-    };
-    put(&state, &[("small", "1")]);
-    state.flush().unwrap();
-    let before = page_tables();
-    state.shorten_opening().unwrap();
-    assert_eq!(page_tables(), before, "too little was written");
-
-    let value = "x".repeat(4000);
-    let mut written: Vec<String> = (0..16_000).map(|n| format!("{n:06}")).collect();
-    put(&state, &written.iter().map(|key| (&**key, &*value)).collect::<Vec<_>>());
-    state.flush().unwrap();
-    put(&state, &[("unflushed", "2")]);
-    let pin = state.pin(Bound::Unbounded).unwrap();
-    std::thread::scope(|scope| {
-        let writer = scope.spawn(|| (0..200).for_each(|n| put(&state, &[(&format!("later {n:03}"), "3")])));
-        state.shorten_opening().unwrap();
-        writer.join().unwrap();
-    });
-    assert_ne!(page_tables(), before);
-    written.extend(["small", "unflushed"].map(str::to_owned));
-    let mut pinned = Vec::new();
-    while let Some(rows) = state.pinned(&pin, 1000).unwrap() {
-        pinned.extend(rows);
-    }
-    assert_eq!(keys(pinned), written, "pins stay valid");
-    written.extend((0..200).map(|n| format!("later {n:03}")));
-    written.sort();
-    assert_eq!(keys(all(&state)), written);
-    state.flush().unwrap();
-    assert_eq!(keys(all(&Disk::open(crashed(dir.path()).path(), CACHE).unwrap())), written);
-}
-
-#[test]
 fn an_unfinished_snapshot_of_the_page_table_is_no_damage() {
     let dir = tempfile::tempdir().unwrap();
     let disk = Disk::open(dir.path(), CACHE).unwrap();
@@ -522,7 +486,7 @@ fn damage_that_a_reader_finds_is_remembered_and_other_rows_stay_readable() {
                 .ok()
         })
         .expect("the files are still locked");
-    let rows = db.open_tree("a").unwrap();
+    let rows = db.open_tree("rows").unwrap();
     let value = rows.get("a").unwrap().unwrap();
     rows.insert("b", value).unwrap();
     drop((rows, db));
@@ -533,121 +497,4 @@ fn damage_that_a_reader_finds_is_remembered_and_other_rows_stay_readable() {
     assert!(matches!(disk.damage(), Some(Fault::Corrupt(_))));
     assert_eq!(disk.get(b"a").unwrap(), Some(b"1".to_vec()));
     disk.health().unwrap();
-}
-
-/// Unloads a state, which was used until now.
-fn unload(disk: &Disk) {
-    disk.unload_if_unused().unwrap();
-    assert!(!disk.is_unloaded(), "it was used since the last call");
-    disk.unload_if_unused().unwrap();
-    assert!(disk.is_unloaded());
-}
-
-#[test]
-fn a_state_that_is_not_used_is_unloaded_and_the_next_use_loads_it() {
-    let dir = tempfile::tempdir().unwrap();
-    let disk = Disk::open(dir.path(), CACHE).unwrap();
-    put(&disk, &[("a", "1")]);
-    for _ in 0..3 {
-        disk.unload_if_unused().unwrap();
-    }
-    assert!(!disk.is_unloaded(), "a commit is not flushed");
-    disk.flush().unwrap();
-    disk.unload_if_unused().unwrap();
-    disk.unload_if_unused().unwrap();
-    assert!(disk.is_unloaded());
-
-    let size = disk.size();
-    disk.health().unwrap();
-    disk.flush().unwrap();
-    disk.shorten_opening().unwrap();
-    assert!(disk.damage().is_none() && disk.verify(Bound::Unbounded, 1).unwrap().is_none());
-    assert!(size > 0 && disk.is_unloaded(), "none of these is a use");
-
-    put(&disk, &[("b", "2")]);
-    let pin = disk.pin(Bound::Unbounded).unwrap();
-    disk.flush().unwrap();
-    assert!(!disk.is_unloaded(), "a flush writes the commit");
-    unload(&disk);
-    put(&disk, &[("a", "3")]);
-    assert_eq!(disk.pinned(&pin, 10).unwrap().map(keys), Some(vec!["a".into(), "b".into()]));
-    assert_eq!(all(&disk), [(b"a".to_vec(), b"3".to_vec()), (b"b".to_vec(), b"2".to_vec())]);
-    drop(disk);
-    let disk = Disk::open(dir.path(), CACHE).unwrap();
-    assert_eq!(disk.get(b"a").unwrap(), Some(b"1".to_vec()), "the last commit was not flushed");
-}
-
-#[test]
-fn verifying_is_no_use_of_a_state() {
-    let dir = tempfile::tempdir().unwrap();
-    let disk = Disk::open(dir.path(), CACHE).unwrap();
-    put(&disk, &[("a", "1"), ("b", "2")]);
-    disk.flush().unwrap();
-    disk.unload_if_unused().unwrap();
-    assert_eq!(disk.verify(Bound::Unbounded, 1).unwrap(), Some(b"a".to_vec()));
-    assert_eq!(disk.verify(Bound::Excluded(b"a"), 2).unwrap(), None);
-    disk.unload_if_unused().unwrap();
-    assert!(disk.is_unloaded());
-}
-
-#[test]
-fn staged_rows_are_not_removed_before_they_can_be_installed() {
-    let dir = tempfile::tempdir().unwrap();
-    let disk = Disk::open(dir.path(), CACHE).unwrap();
-    let mut rows = (0..3).map(|n| {
-        // Nothing else uses the state while the rows arrive.
-        disk.unload_if_unused().unwrap();
-        Ok((vec![n], vec![n]))
-    });
-    let staged = disk.stage(&mut rows).unwrap();
-    disk.unload_if_unused().unwrap();
-    disk.install(staged, Vec::new()).unwrap();
-    assert_eq!(all(&disk).len(), 3);
-}
-
-#[test]
-fn a_state_can_be_unloaded_at_any_time() {
-    let dir = tempfile::tempdir().unwrap();
-    let disk = Disk::open(dir.path(), CACHE).unwrap();
-    let running = std::sync::atomic::AtomicBool::new(true);
-    std::thread::scope(|scope| {
-        scope.spawn(|| {
-            while running.load(std::sync::atomic::Ordering::Relaxed) {
-                disk.unload_if_unused().unwrap();
-                disk.unload_if_unused().unwrap();
-            }
-        });
-        let reader = scope.spawn(|| {
-            let mut last = 0;
-            while last < 300 {
-                let now = disk.scan(Bound::Unbounded, Bound::Unbounded, 1000, false).unwrap().len();
-                assert!(now >= last);
-                last = now;
-            }
-        });
-        for n in 0..300 {
-            let key = format!("{n:03}");
-            put(&disk, &[(&key, "1")]);
-            if n % 10 == 9 {
-                disk.flush().unwrap();
-            }
-            assert_eq!(disk.get(key.as_bytes()).unwrap(), Some(b"1".to_vec()));
-        }
-        let read = reader.join();
-        running.store(false, std::sync::atomic::Ordering::Relaxed);
-        read.unwrap();
-    });
-}
-
-#[test]
-fn data_that_is_lost_while_a_state_is_unloaded_is_noticed() {
-    let dir = tempfile::tempdir().unwrap();
-    let disk = Disk::open(dir.path(), CACHE).unwrap();
-    put(&disk, &[("a", "1")]);
-    disk.flush().unwrap();
-    unload(&disk);
-    std::fs::remove_dir_all(dir.path().join("tree")).unwrap();
-    assert!(matches!(disk.get(b"a"), Err(Fault::Corrupt(_))));
-    assert!(matches!(disk.health(), Err(Fault::Corrupt(_))));
-    assert!(disk.damage().is_some(), "the directory replaces the replica");
 }

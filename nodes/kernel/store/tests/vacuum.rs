@@ -24,16 +24,14 @@ fn set(state: &Disk, key: &[u8], value: Option<&[u8]>) {
 
 fn vacuum(state: &Disk) {
     state.flush().unwrap();
-    let mut progress = state.vacuum(None).unwrap();
-    while progress.is_some() {
-        progress = state.vacuum(progress).unwrap();
-    }
+    let mut is_first_step = true;
+    while state.vacuum(std::mem::take(&mut is_first_step)).unwrap() {}
 }
 
 #[test]
 fn changed_and_removed_rows_leave_the_database_the_files_and_the_journal() {
     let dir = tempfile::tempdir().unwrap();
-    let state = Disk::open(dir.path(), 1 << 20).unwrap();
+    let state = Disk::open_with(dir.path(), 1 << 20, |key, _| key == b"in a file").unwrap();
     set(&state, b"in a file", Some(SECRET));
     set(&state, b"kept", Some(b"value"));
     vacuum(&state);

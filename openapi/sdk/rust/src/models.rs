@@ -143,6 +143,10 @@ pub struct CalendarChangePage {
     /// The cursor of the next page; null after the last page.
     #[serde(rename = "next_cursor")]
     pub next_cursor: Option<String>,
+    /// Present if shards did not answer, whose items are therefore missing: `reservations/3`. To get all items, list
+    /// again later, from the first page.
+    #[serde(rename = "unreachable", skip_serializing_if = "Option::is_none")]
+    pub unreachable: Option<Vec<String>>,
 }
 
 /// A portal's feed with the bookings of one room.
@@ -200,6 +204,10 @@ pub struct CalendarFeedPage {
     /// The cursor of the next page; null after the last page.
     #[serde(rename = "next_cursor")]
     pub next_cursor: Option<String>,
+    /// Present if shards did not answer, whose items are therefore missing: `reservations/3`. To get all items, list
+    /// again later, from the first page.
+    #[serde(rename = "unreachable", skip_serializing_if = "Option::is_none")]
+    pub unreachable: Option<Vec<String>>,
 }
 
 /// A night of a room type.
@@ -246,6 +254,10 @@ pub struct CalendarNightPage {
     /// The cursor of the next page; null after the last page.
     #[serde(rename = "next_cursor")]
     pub next_cursor: Option<String>,
+    /// Present if shards did not answer, whose items are therefore missing: `reservations/3`. To get all items, list
+    /// again later, from the first page.
+    #[serde(rename = "unreachable", skip_serializing_if = "Option::is_none")]
+    pub unreachable: Option<Vec<String>>,
 }
 
 /// Changes to each night of a range. Absent fields are unchanged.
@@ -562,6 +574,10 @@ pub struct CityMatchPage {
     /// The cursor of the next page; null after the last page.
     #[serde(rename = "next_cursor")]
     pub next_cursor: Option<String>,
+    /// Present if shards did not answer, whose items are therefore missing: `reservations/3`. To get all items, list
+    /// again later, from the first page.
+    #[serde(rename = "unreachable", skip_serializing_if = "Option::is_none")]
+    pub unreachable: Option<Vec<String>>,
 }
 
 /// A credit note: it reduces the amount paid on the receipt. Receipts are never changed.
@@ -594,6 +610,10 @@ pub struct CreditNotePage {
     /// The cursor of the next page; null after the last page.
     #[serde(rename = "next_cursor")]
     pub next_cursor: Option<String>,
+    /// Present if shards did not answer, whose items are therefore missing: `reservations/3`. To get all items, list
+    /// again later, from the first page.
+    #[serde(rename = "unreachable", skip_serializing_if = "Option::is_none")]
+    pub unreachable: Option<Vec<String>>,
 }
 
 /// The difference of a rate plan's prices from those of another one. It has exactly one of `percent`, `amount`
@@ -726,6 +746,10 @@ pub struct DestinationPage {
     /// The cursor of the next page; null after the last page.
     #[serde(rename = "next_cursor")]
     pub next_cursor: Option<String>,
+    /// Present if shards did not answer, whose items are therefore missing: `reservations/3`. To get all items, list
+    /// again later, from the first page.
+    #[serde(rename = "unreachable", skip_serializing_if = "Option::is_none")]
+    pub unreachable: Option<Vec<String>>,
 }
 
 /// A document to render.
@@ -1307,6 +1331,10 @@ pub struct FindingPage {
     /// The cursor of the next page; null after the last page.
     #[serde(rename = "next_cursor")]
     pub next_cursor: Option<String>,
+    /// Present if shards did not answer, whose items are therefore missing: `reservations/3`. To get all items, list
+    /// again later, from the first page.
+    #[serde(rename = "unreachable", skip_serializing_if = "Option::is_none")]
+    pub unreachable: Option<Vec<String>>,
 }
 
 /// The action that staff took to resolve a difference.
@@ -1614,6 +1642,10 @@ pub struct HistoryEntryPage {
     /// The cursor of the next page; null after the last page.
     #[serde(rename = "next_cursor")]
     pub next_cursor: Option<String>,
+    /// Present if shards did not answer, whose items are therefore missing: `reservations/3`. To get all items, list
+    /// again later, from the first page.
+    #[serde(rename = "unreachable", skip_serializing_if = "Option::is_none")]
+    pub unreachable: Option<Vec<String>>,
 }
 
 crate::values::open_enum! {
@@ -1843,6 +1875,10 @@ pub struct HotelNightPage {
     /// The cursor of the next page; null after the last page.
     #[serde(rename = "next_cursor")]
     pub next_cursor: Option<String>,
+    /// Present if shards did not answer, whose items are therefore missing: `reservations/3`. To get all items, list
+    /// again later, from the first page.
+    #[serde(rename = "unreachable", skip_serializing_if = "Option::is_none")]
+    pub unreachable: Option<Vec<String>>,
 }
 
 crate::values::open_enum! {
@@ -2102,6 +2138,10 @@ pub struct InvoicePage {
     /// The cursor of the next page; null after the last page.
     #[serde(rename = "next_cursor")]
     pub next_cursor: Option<String>,
+    /// Present if shards did not answer, whose items are therefore missing: `reservations/3`. To get all items, list
+    /// again later, from the first page.
+    #[serde(rename = "unreachable", skip_serializing_if = "Option::is_none")]
+    pub unreachable: Option<Vec<String>>,
 }
 
 /// An invoice or a credit note in an export.
@@ -2124,6 +2164,10 @@ pub struct InvoiceRecordPage {
     /// The cursor of the next page; null after the last page.
     #[serde(rename = "next_cursor")]
     pub next_cursor: Option<String>,
+    /// Present if shards did not answer, whose items are therefore missing: `reservations/3`. To get all items, list
+    /// again later, from the first page.
+    #[serde(rename = "unreachable", skip_serializing_if = "Option::is_none")]
+    pub unreachable: Option<Vec<String>>,
 }
 
 /// Invoices and credit notes of an export.
@@ -2767,6 +2811,10 @@ pub struct OfferPage {
     /// The cursor of the next page; null after the last page.
     #[serde(rename = "next_cursor")]
     pub next_cursor: Option<String>,
+    /// Present if shards did not answer, whose items are therefore missing: `reservations/3`. To get all items, list
+    /// again later, from the first page.
+    #[serde(rename = "unreachable", skip_serializing_if = "Option::is_none")]
+    pub unreachable: Option<Vec<String>>,
 }
 
 /// Equal rooms in a combination.
@@ -2998,6 +3046,10 @@ pub struct PaymentPage {
     /// The cursor of the next page; null after the last page.
     #[serde(rename = "next_cursor")]
     pub next_cursor: Option<String>,
+    /// Present if shards did not answer, whose items are therefore missing: `reservations/3`. To get all items, list
+    /// again later, from the first page.
+    #[serde(rename = "unreachable", skip_serializing_if = "Option::is_none")]
+    pub unreachable: Option<Vec<String>>,
 }
 
 /// An amount that the guest was asked to pay.
@@ -3093,6 +3145,10 @@ pub struct PerformanceDayPage {
     /// The cursor of the next page; null after the last page.
     #[serde(rename = "next_cursor")]
     pub next_cursor: Option<String>,
+    /// Present if shards did not answer, whose items are therefore missing: `reservations/3`. To get all items, list
+    /// again later, from the first page.
+    #[serde(rename = "unreachable", skip_serializing_if = "Option::is_none")]
+    pub unreachable: Option<Vec<String>>,
 }
 
 crate::values::open_enum! {
@@ -3539,6 +3595,10 @@ pub struct PropertyPage {
     /// The cursor of the next page; null after the last page.
     #[serde(rename = "next_cursor")]
     pub next_cursor: Option<String>,
+    /// Present if shards did not answer, whose items are therefore missing: `reservations/3`. To get all items, list
+    /// again later, from the first page.
+    #[serde(rename = "unreachable", skip_serializing_if = "Option::is_none")]
+    pub unreachable: Option<Vec<String>>,
 }
 
 /// A photo that staff has uploaded.
@@ -3596,6 +3656,10 @@ pub struct PropertyPhotoPage {
     /// The cursor of the next page; null after the last page.
     #[serde(rename = "next_cursor")]
     pub next_cursor: Option<String>,
+    /// Present if shards did not answer, whose items are therefore missing: `reservations/3`. To get all items, list
+    /// again later, from the first page.
+    #[serde(rename = "unreachable", skip_serializing_if = "Option::is_none")]
+    pub unreachable: Option<Vec<String>>,
 }
 
 /// Changes to a photo. Absent fields are unchanged.
@@ -4741,6 +4805,10 @@ pub struct ReservationPage {
     /// The cursor of the next page; null after the last page.
     #[serde(rename = "next_cursor")]
     pub next_cursor: Option<String>,
+    /// Present if shards did not answer, whose items are therefore missing: `reservations/3`. To get all items, list
+    /// again later, from the first page.
+    #[serde(rename = "unreachable", skip_serializing_if = "Option::is_none")]
+    pub unreachable: Option<Vec<String>>,
 }
 
 /// When a reservation is paid. Whatever is charged neither now nor later is paid at the hotel.
@@ -4836,6 +4904,10 @@ pub struct ReservationRecordPage {
     /// The cursor of the next page; null after the last page.
     #[serde(rename = "next_cursor")]
     pub next_cursor: Option<String>,
+    /// Present if shards did not answer, whose items are therefore missing: `reservations/3`. To get all items, list
+    /// again later, from the first page.
+    #[serde(rename = "unreachable", skip_serializing_if = "Option::is_none")]
+    pub unreachable: Option<Vec<String>>,
 }
 
 /// Reservations of an export.
@@ -5045,6 +5117,10 @@ pub struct ReviewPage {
     /// The cursor of the next page; null after the last page.
     #[serde(rename = "next_cursor")]
     pub next_cursor: Option<String>,
+    /// Present if shards did not answer, whose items are therefore missing: `reservations/3`. To get all items, list
+    /// again later, from the first page.
+    #[serde(rename = "unreachable", skip_serializing_if = "Option::is_none")]
+    pub unreachable: Option<Vec<String>>,
 }
 
 /// Why a review is not published.
@@ -5189,6 +5265,10 @@ pub struct RoomPage {
     /// The cursor of the next page; null after the last page.
     #[serde(rename = "next_cursor")]
     pub next_cursor: Option<String>,
+    /// Present if shards did not answer, whose items are therefore missing: `reservations/3`. To get all items, list
+    /// again later, from the first page.
+    #[serde(rename = "unreachable", skip_serializing_if = "Option::is_none")]
+    pub unreachable: Option<Vec<String>>,
 }
 
 /// A room type: rooms that are sold as equal.
@@ -5246,6 +5326,10 @@ pub struct RoomTypeCalendarPage {
     /// The cursor of the next page; null after the last page.
     #[serde(rename = "next_cursor")]
     pub next_cursor: Option<String>,
+    /// Present if shards did not answer, whose items are therefore missing: `reservations/3`. To get all items, list
+    /// again later, from the first page.
+    #[serde(rename = "unreachable", skip_serializing_if = "Option::is_none")]
+    pub unreachable: Option<Vec<String>>,
 }
 
 /// Changes to the calendar of a room type, within 732 nights.
@@ -5725,6 +5809,10 @@ pub struct TemplateSummaryPage {
     /// The cursor of the next page; null after the last page.
     #[serde(rename = "next_cursor")]
     pub next_cursor: Option<String>,
+    /// Present if shards did not answer, whose items are therefore missing: `reservations/3`. To get all items, list
+    /// again later, from the first page.
+    #[serde(rename = "unreachable", skip_serializing_if = "Option::is_none")]
+    pub unreachable: Option<Vec<String>>,
 }
 
 /// The clock of a property for tests. It goes on at the normal pace, and can be advanced.
@@ -5769,6 +5857,10 @@ pub struct TestClockPage {
     /// The cursor of the next page; null after the last page.
     #[serde(rename = "next_cursor")]
     pub next_cursor: Option<String>,
+    /// Present if shards did not answer, whose items are therefore missing: `reservations/3`. To get all items, list
+    /// again later, from the first page.
+    #[serde(rename = "unreachable", skip_serializing_if = "Option::is_none")]
+    pub unreachable: Option<Vec<String>>,
 }
 
 /// An event in the history of a resource.
@@ -5950,6 +6042,10 @@ pub struct WebhookDeliveryPage {
     /// The cursor of the next page; null after the last page.
     #[serde(rename = "next_cursor")]
     pub next_cursor: Option<String>,
+    /// Present if shards did not answer, whose items are therefore missing: `reservations/3`. To get all items, list
+    /// again later, from the first page.
+    #[serde(rename = "unreachable", skip_serializing_if = "Option::is_none")]
+    pub unreachable: Option<Vec<String>>,
 }
 
 crate::values::open_enum! {
@@ -6031,6 +6127,10 @@ pub struct WebhookEndpointPage {
     /// The cursor of the next page; null after the last page.
     #[serde(rename = "next_cursor")]
     pub next_cursor: Option<String>,
+    /// Present if shards did not answer, whose items are therefore missing: `reservations/3`. To get all items, list
+    /// again later, from the first page.
+    #[serde(rename = "unreachable", skip_serializing_if = "Option::is_none")]
+    pub unreachable: Option<Vec<String>>,
 }
 
 crate::values::open_enum! {

@@ -32,7 +32,7 @@ pub(super) fn check_services(settings: &Settings, findings: &mut Findings<'_>) {
     for (name, service) in &settings.services {
         let table = format!("services.{name}");
         if name == directory::SERVICE {
-            if service.shards != 1 {
+            if service.shards.is_some_and(|shards| shards != 1) {
                 findings.add(&table, "shards", "must be 1: the directory has one shard");
             }
             continue;
@@ -41,7 +41,7 @@ pub(super) fn check_services(settings: &Settings, findings: &mut Findings<'_>) {
             let message = format!("is not a service; the services are {}", services::NAMES.join(", "));
             findings.add_table(&table, &message);
         }
-        if !(1..=SHARDS_MAX).contains(&service.shards) {
+        if service.shards.is_some_and(|shards| !(1..=SHARDS_MAX).contains(&shards)) {
             findings.add(&table, "shards", &format!("must be 1 to {SHARDS_MAX}"));
         }
     }

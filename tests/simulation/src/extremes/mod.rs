@@ -16,10 +16,11 @@ use group::{Command, Service};
 use protocol::{Contract, Principal, Timestamp, codec};
 use store::Memory;
 
-use crate::member::{Group, Violation};
+use crate::cluster::SHARDS;
 use crate::rng::Rng;
 use crate::run::play;
 use crate::world::World;
+use crate::{Violation, machine, trace};
 use generator::{KnownFields, generate, variants};
 
 /// How often each command of a contract is generated in a run.
@@ -30,7 +31,7 @@ const CHANGED_PERCENT: u64 = 25;
 const LATER_DAYS: [i64; 3] = [1, 400, 4000];
 
 /// The results of runs.
-#[derive(Debug, Default)]
+#[derive(Debug, Default, serde::Serialize, serde::Deserialize)]
 pub struct Findings {
     /// `service::Command` → how often it was sent, and how often it was accepted.
     pub sent: BTreeMap<String, (u32, u32)>,
@@ -42,24 +43,61 @@ pub struct Findings {
 ///
 /// # Errors
 /// If the ordinary run fails.
-pub fn run_with_extremes(seed: u64, steps: usize, findings: &mut Findings) -> Result<(), Violation> {
-    let mut world = World::new(seed)?;
-    play(&mut world, steps)?;
-    let mut run =
-        Run { rng: Rng::new(seed), known: KnownFields::new(), callers: Vec::new(), now: world.now, findings };
-    for shard in &world.reservations {
-        run.replay(shard)?;
+pub fn run_with_extremes(seed: u64, steps: usize) -> Result<Findings, Violation> {
+    machine::begin(seed);
+    trace::begin(false);
+    let world = Box::leak(Box::new(World::new(seed, None, std::time::Duration::from_secs(365 * 86_400))?));
+    // A replica that begins with a snapshot lacks the entries before it.
+    world.is_calm = true;
+    play(world, steps)?;
+    let (key, groups) = (world.cluster.program.key.clone(), world.cluster.program.groups());
+    let logs =
+        world.cluster.run(0, 60_000, |node| read_logs(node, groups))?.ok_or("the logs are not read")??;
+    let mut findings = Findings::default();
+    let mut run = Run {
+        rng: Rng::new(seed),
+        known: KnownFields::new(),
+        callers: Vec::new(),
+        now: machine::now(),
+        findings: &mut findings,
+    };
+    for shard in 0..SHARDS {
+        run.replay(
+            reservations::Reservations::new(key.mac("booking-link")),
+            &logs[&format!("reservations/{shard}")],
+        )?;
     }
-    for shard in &world.payments {
-        run.replay(shard)?;
+    for shard in 0..SHARDS {
+        run.replay(payments::Payments, &logs[&format!("payments/{shard}")])?;
     }
-    run.replay(&world.users)?;
-    run.replay(&world.auth)?;
-    run.replay(&world.search)?;
-    run.replay(&world.events)?;
-    run.replay(&world.pdf)?;
-    run.replay(&world.ui)?;
-    run.replay(&Group::new(0, || Directory::new(directory::ChangeNotifier::default()))?)
+    run.replay(users::Users::new(key.mac("account-link")), &logs["users/0"])?;
+    run.replay(auth::Auth::new(key, "https://auberge.example"), &logs["auth/0"])?;
+    run.replay(search::Search::new(), &logs["search/0"])?;
+    run.replay(events::Events, &logs["events/0"])?;
+    run.replay(pdf::Pdf, &logs["pdf/0"])?;
+    run.replay(ui::Ui, &logs["ui/0"])?;
+    run.replay(Directory::new(directory::ChangeNotifier::default()), &logs[directory::GROUP])?;
+    Ok(findings)
+}
+
+/// The entries of each group, read as a backup ships them.
+async fn read_logs(
+    node: Arc<replica::Node>,
+    mut groups: Vec<String>,
+) -> Result<BTreeMap<String, Vec<u8>>, Violation> {
+    groups.push(directory::GROUP.to_owned());
+    let cut = node.take_cut(groups).await.map_err(|error| error.to_string())?;
+    let mut logs = BTreeMap::<_, Vec<u8>>::new();
+    for (group, end) in cut.positions() {
+        let mut after = replica::LogPosition { index: 0, term: 0 };
+        while after != end {
+            let part = cut.read(&group, after).await.map_err(|error| error.to_string())?;
+            let part = part.ok_or_else(|| format!("the log of {group} is purged"))?;
+            logs.entry(group.clone()).or_default().extend(part.frames);
+            after = part.last;
+        }
+    }
+    Ok(logs)
 }
 
 struct Run<'a> {
@@ -72,10 +110,12 @@ struct Run<'a> {
 }
 
 impl Run<'_> {
-    fn replay<S: Service>(&mut self, group: &Group<S>) -> Result<(), Violation> {
-        let engine = Engine::open(group.service(), Arc::new(Memory::new()), Box::new(|_| {}));
+    fn replay<S: Service>(&mut self, service: S, log: &[u8]) -> Result<(), Violation> {
+        let engine = Engine::open(service, Arc::new(Memory::new()), Box::new(|_| {}));
         let engine = engine.map_err(|halt| halt.to_string())?;
-        let entries: Vec<_> = group.entries().collect();
+        let entries = replica::LogPart::entries(log).ok_or("a damaged log")?.into_iter();
+        let entries: Vec<Entry<Command<S>>> =
+            entries.map(|(_, entry)| codec::decode(entry).expect("this program wrote it")).collect();
         let names = variants::<Command<S>>();
         let (mut generated, count) = (0, entries.len());
         let mut delivered = BTreeSet::new();

@@ -136,21 +136,42 @@ pub struct ChargeSavedCard {
     pub amount: Money,
 }
 
-/// Counts an attempt to pay by card before it is made, against card testing: by guest and by the guest's address, over all
-/// shards. OAuth clients are not counted here; the attempts of one reservation are limited for everybody.
+/// Counts an attempt to pay by card before it is made, against card testing. OAuth clients are not counted here; the attempts of one
+/// reservation are limited for everybody.
 #[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize, Request)]
 #[request(
     reply = (),
-    route = Route::SINGLE,
+    route = Route::Slot(self.counter.slot()),
     access = Access::scopes(&[scope::PAYMENTS_WRITE]).or_services(&["ui"]),
 )]
 pub struct CountCardAttempt {
-    /// A keyed hash of the guest's address; `None` for a guest on this machine.
-    pub address: Option<u128>,
-    /// The most attempts of an account or of a guest's session in an hour.
-    pub visitor_max: u32,
-    /// The most attempts of an address in an hour.
-    pub address_max: u32,
+    pub counter: CardCounter,
+    /// The most attempts in an hour.
+    pub max: u32,
+}
+
+/// Whose attempts are counted. Each counter is in one shard.
+#[derive(Debug, Clone, Copy, PartialEq, Eq, Serialize, Deserialize)]
+pub enum CardCounter {
+    /// The caller, an account or a guest's session, in this slot.
+    Guest(protocol::Slot),
+    /// A keyed hash of the guest's address.
+    Address(u128),
+}
+
+impl CardCounter {
+    /// The counter of this subject.
+    pub fn of_guest(subject: &str) -> Self {
+        Self::Guest(protocol::Slot::of(protocol::codec::hash128(&[subject.as_bytes()])))
+    }
+
+    /// The slot in which it is kept.
+    pub const fn slot(self) -> protocol::Slot {
+        match self {
+            Self::Guest(slot) => slot,
+            Self::Address(hash) => protocol::Slot::of(hash),
+        }
+    }
 }
 
 impl CountCardAttempt {

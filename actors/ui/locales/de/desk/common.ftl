@@ -57,6 +57,7 @@ desk-first-number = Erste Nummer
 desk-for-guest = für { $guest }
 desk-from-to-to = { $from } bis { $to }
 desk-front-desk = Rezeption
+desk-hotels-incomplete = Einige Hotels sind gerade nicht erreichbar und fehlen in dieser Liste. Versuchen Sie es in ein paar Minuten erneut.
 desk-guest = Gast
 desk-guest-in-room-number = Gast in Zimmer { $number }
 desk-guests = Gäste

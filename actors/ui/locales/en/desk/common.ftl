@@ -57,6 +57,7 @@ desk-first-number = First number
 desk-for-guest = for { $guest }
 desk-from-to-to = { $from } to { $to }
 desk-front-desk = Front desk
+desk-hotels-incomplete = Some hotels cannot be reached just now, and are missing from this list. Try again in a few minutes.
 desk-guest = Guest
 desk-guest-in-room-number = Guest in room { $number }
 desk-guests = Guests

@@ -119,6 +119,7 @@ fn fresh(service: &str, shard: u16, wanted: u8) -> GroupRecord {
         leader: None,
         bytes: 0,
         version: Version::default(),
+        calls_per_second: 0,
         leader_pinned_until: None,
     }
 }

@@ -14,10 +14,11 @@ pub(crate) fn measured(turn: &mut Turn<'_, Directory>, measured: &RecordMeasurem
             put_node(turn, &node);
         }
     }
-    for MeasuredGroup { group, leader, bytes, version } in &measured.groups {
+    for MeasuredGroup { group, leader, bytes, calls_per_second, version } in &measured.groups {
         if let Some(mut group) = turn.group(group) {
             group.leader = Some(leader.clone());
             group.bytes = *bytes;
+            group.calls_per_second = *calls_per_second;
             group.version = *version;
             put_group(turn, &mut group);
         }

@@ -121,6 +121,8 @@ pub struct MeasuredGroup {
     pub leader: String,
     /// Size of its state in bytes.
     pub bytes: u64,
+    /// The calls that the leader answers.
+    pub calls_per_second: u32,
     /// The state-machine version that the group has activated.
     pub version: Version,
 }

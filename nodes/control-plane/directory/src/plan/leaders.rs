@@ -15,8 +15,8 @@ pub struct Handover {
     pub to: String,
 }
 
-/// Transfers that balance leaders, given [`GroupRecord::leader`]. Leaders on nodes that are draining or drained come
-/// first. A difference of one is left as it is, since moving it would only swap the nodes. A leader that an operator has
+/// Transfers that balance leaders by [`GroupRecord::weight`]. Leaders on nodes that are draining or drained come
+/// first. A difference of one group is left as it is, since moving it would only swap the nodes. A leader that an operator has
 /// pinned only leaves a node that is draining.
 pub fn leaders(state: &State) -> Vec<Handover> {
     balance(state, |group| group.leader_pinned_until.is_some_and(|until| state.now < until))
@@ -34,12 +34,12 @@ pub(super) fn balance(state: &State, is_pinned: impl Fn(&GroupRecord) -> bool) -
     for group in &groups {
         let leader = group.leader.as_deref().expect("filtered");
         leads.insert(&group.group, leader);
-        *led.entry(leader).or_default() += 1;
+        *led.entry(leader).or_default() += group.weight();
     }
     // Leaders of groups that are being moved count, but are not transferred.
     for group in state.groups.values().filter(|group| group.moving.is_some()) {
         if let Some(leader) = group.leader.as_deref() {
-            *led.entry(leader).or_default() += 1;
+            *led.entry(leader).or_default() += group.weight();
         }
     }
     let serves =
@@ -53,7 +53,7 @@ pub(super) fn balance(state: &State, is_pinned: impl Fn(&GroupRecord) -> bool) -
     for must in [true, false] {
         // Terminates because each transfer reduces the differences; the bound is a safeguard.
         for _ in 0..=groups.len() {
-            let mut best: Option<(usize, &str, String)> = None;
+            let mut best: Option<(isize, &GroupRecord, String)> = None;
             for group in &groups {
                 let from = leads[group.group.as_str()];
                 let leaving = state.nodes.get(from).is_some_and(|node| node.lifecycle != Lifecycle::Active);
@@ -63,20 +63,22 @@ pub(super) fn balance(state: &State, is_pinned: impl Fn(&GroupRecord) -> bool) -
                 }
                 for to in takers(group).into_iter().filter(|to| to != from) {
                     let (most, least) = (led[from], led[to.as_str()]);
-                    if !must && most < least + 2 {
+                    if !must && !group.evens_out(most, least) {
                         continue;
                     }
-                    let gain = (most + groups.len()).saturating_sub(least);
+                    // By how much the sum of the squares of the loads falls, halved.
+                    let weight = group.weight().cast_signed();
+                    let gain = weight * (most.cast_signed() - least.cast_signed() - weight);
                     if best.as_ref().is_none_or(|(other, ..)| gain > *other) {
-                        best = Some((gain, &group.group, to));
+                        best = Some((gain, group, to));
                     }
                 }
             }
             let Some((_, group, to)) = best else { break };
-            let from = leads[group];
-            *led.get_mut(from).expect("counted") -= 1;
-            *led.get_mut(to.as_str()).expect("a taker is counted") += 1;
-            handovers.push(Handover { group: group.to_owned(), from: from.to_owned(), to });
+            let from = leads[group.group.as_str()];
+            *led.get_mut(from).expect("counted") -= group.weight();
+            *led.get_mut(to.as_str()).expect("a taker is counted") += group.weight();
+            handovers.push(Handover { group: group.group.clone(), from: from.to_owned(), to });
         }
     }
     handovers

@@ -64,9 +64,9 @@ impl<'a> Projection<'a> {
         }
     }
 
-    /// The number of groups on a node.
+    /// The sum of the [weights](GroupRecord::weight) of the groups on a node.
     pub fn load(&self, node: &str) -> usize {
-        self.on.get(node).map_or(0, BTreeSet::len)
+        self.groups_on(node).map(|group| self.state.groups.get(group).map_or(1, GroupRecord::weight)).sum()
     }
 
     /// The groups on a node.

@@ -11,8 +11,8 @@ use crate::records::{GroupRecord, MoveCause, Plan, PlannedMove, ReplicaRecord, S
 /// Largest number of moves in one plan; the next plan has the rest.
 const MOVES_MAX: usize = 256;
 
-/// Corrects placement violations, spreads replicas over zones, and balances replicas over nodes; then balances the
-/// leaders of groups that do not move.
+/// Corrects placement violations, spreads replicas over zones, and balances replicas over nodes by their measured load; then
+/// balances the leaders of groups that do not move.
 pub fn rebalance(state: &State) -> Plan {
     let mut projection = Projection::new(state);
     let mut plan = Plan::default();
@@ -131,7 +131,7 @@ fn spread_over_zones(state: &State, projection: &Projection<'_>, group: &GroupRe
     move_replica(state, group, replica, to, MoveCause::Rebalance)
 }
 
-/// Moves a replica from a node to another one with at least two groups fewer, if the spread over zones does not get worse.
+/// Moves a replica from a node to another one with less load, if that evens them out and the spread over zones does not get worse.
 fn level_load(
     state: &State,
     projection: &Projection<'_>,
@@ -142,9 +142,11 @@ fn level_load(
     nodes.sort_by_key(|node| (projection.load(node), (*node).to_owned()));
     for from in nodes.iter().rev() {
         for to in nodes.iter().take_while(|to| projection.load(from) >= projection.load(to) + 2) {
-            let mut best = None;
+            let (mut best, loads) = (None, (projection.load(from), projection.load(to)));
             for group in groups {
-                if plan.moves.iter().any(|planned| planned.group == group.group) {
+                if !group.evens_out(loads.0, loads.1)
+                    || plan.moves.iter().any(|planned| planned.group == group.group)
+                {
                     continue;
                 }
                 let mut voters = group.voters();
@@ -157,10 +159,15 @@ fn level_load(
                 if projection.zone_skew(keep.iter().copied().chain([*to])) > now {
                     continue;
                 }
-                // Spreads shards of one service first, then prefers small groups.
+                // Moves busy groups first, then spreads the shards of one service, then prefers small groups.
                 let shards = Reverse(projection.shards_on(from, &group.service));
-                let score =
-                    (shards, projection.shards_on(to, &group.service), group.bytes, group.group.clone());
+                let score = (
+                    Reverse(group.weight()),
+                    shards,
+                    projection.shards_on(to, &group.service),
+                    group.bytes,
+                    group.group.clone(),
+                );
                 if best.as_ref().is_none_or(|(least, _): &(_, PlannedMove)| score < *least)
                     && let Some(planned) =
                         move_replica(state, group, replica, (*to).to_owned(), MoveCause::Rebalance)

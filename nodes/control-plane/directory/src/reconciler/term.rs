@@ -178,7 +178,7 @@ impl Term {
         Ok(changed)
     }
 
-    /// Records leaders, sizes and free disk space that changed considerably.
+    /// Records leaders, sizes, load and free disk space that changed considerably.
     async fn measure(&mut self, observed: &Observed, records: &State) -> Result<bool, String> {
         if self.measured.is_some_and(|at| at.elapsed() < self.context.options.report_every) {
             return Ok(false);
@@ -194,11 +194,14 @@ impl Term {
             // Being without a leader for a moment is not recorded.
             let Some((node, leader)) = leader_of(observed, group) else { continue };
             let changed = group.leader.as_deref() != Some(node) || group.version != leader.version;
-            if changed || differs(group.bytes, leader.bytes) {
+            let noise = (group.calls_per_second / 4).max(crate::GroupRecord::CALLS_PER_WEIGHT / 2);
+            let is_load_other = group.calls_per_second.abs_diff(leader.calls_per_second) > noise;
+            if changed || is_load_other || differs(group.bytes, leader.bytes) {
                 measured.groups.push(MeasuredGroup {
                     group: group.group.clone(),
                     leader: node.to_owned(),
                     bytes: leader.bytes,
+                    calls_per_second: leader.calls_per_second,
                     version: leader.version,
                 });
             }

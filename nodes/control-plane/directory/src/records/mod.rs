@@ -247,6 +247,8 @@ pub struct GroupRecord {
     pub leader: Option<String>,
     /// Size of its state in bytes when it was last measured.
     pub bytes: u64,
+    /// The calls that its leader answered when it was last measured.
+    pub calls_per_second: u32,
     /// The state-machine version that it had activated when it was last measured.
     pub version: Version,
     /// After an operator has moved the leadership: automatic balancing leaves it alone until then.
@@ -264,6 +266,21 @@ pub struct ReplicaRecord {
 }
 
 impl GroupRecord {
+    /// The calls per second that weigh as much as a quiet group. Fewer make no difference to a node.
+    pub const CALLS_PER_WEIGHT: u32 = 100;
+
+    /// What the group counts for when load is balanced: 1 if it is quiet, and more by its measured calls.
+    pub fn weight(&self) -> usize {
+        1 + (self.calls_per_second / Self::CALLS_PER_WEIGHT) as usize
+    }
+
+    /// Whether moving this group from a node with the load `from` to one with the load `to` is worth it. For a busy group the gain has
+    /// to exceed the noise of the measurements.
+    pub fn evens_out(&self, from: usize, to: usize) -> bool {
+        let noise = if self.weight() > 1 { from / 4 } else { 0 };
+        from > to + self.weight() + noise
+    }
+
     /// Its voters.
     pub fn voters(&self) -> impl Iterator<Item = &ReplicaRecord> {
         self.replicas.iter().filter(|replica| replica.voter)

@@ -36,7 +36,7 @@ fn entries() -> Vec<Entry> {
     let entry = |index, payload| Entry { id: LogId { term: 7, index }, payload };
     vec![
         entry(1, Payload::Blank),
-        entry(2, Payload::Normal(Bytes(b"pay".as_slice().into()))),
+        entry(2, Payload::Normal(types::Payloads([Bytes(b"pay".as_slice().into())].into()))),
         entry(3, Payload::Membership(membership())),
     ]
 }
@@ -53,7 +53,7 @@ fn stored_values_keep_their_bytes() {
     );
     let none = AppliedMembership::from(types::Membership::default());
     check(&none, &[1, 0, 0, 0]);
-    let log = b"\x01\x03\x07\x01\0\x07\x02\x01\x03pay\x07\x03\x02\x02\x01\x01\x02\x01\xfb\x2c\x01\x02\x01\x02n1\xfb\x2c\x01\x02n2";
+    let log = b"\x01\x03\x07\x01\0\x07\x02\x01\x01\x03pay\x07\x03\x02\x02\x01\x01\x02\x01\xfb\x2c\x01\x02\x01\x02n1\xfb\x2c\x01\x02n2";
     check(&entries(), log);
     // The log writes them from openraft's entries.
     let used: Vec<LogEntry> = entries().into_iter().map(|entry| entry.into_log_entry().unwrap()).collect();
@@ -74,7 +74,7 @@ fn messages_keep_their_bytes() {
     let requests: [(Request, &[u8]); 6] = [
         (
             Request::Append(append),
-            b"\x01\0\x07\x01\xfb\x2c\x01\x01\x01\x07\xfc\x70\x11\x01\0\x03\x07\x01\0\x07\x02\x01\x03pay\x07\x03\x02\x02\x01\x01\x02\x01\xfb\x2c\x01\x02\x01\x02n1\xfb\x2c\x01\x02n2\0",
+            b"\x01\0\x07\x01\xfb\x2c\x01\x01\x01\x07\xfc\x70\x11\x01\0\x03\x07\x01\0\x07\x02\x01\x01\x03pay\x07\x03\x02\x02\x01\x01\x02\x01\xfb\x2c\x01\x02\x01\x02n1\xfb\x2c\x01\x02n2\0",
         ),
         (Request::Vote(candidate.clone()), b"\x01\x01\x07\x01\xfb\x2c\x01\x01\x01\x07\xfc\x70\x11\x01\0\x01"),
         (

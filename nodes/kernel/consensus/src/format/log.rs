@@ -7,7 +7,7 @@ use openraft::vote::RaftLeaderId;
 use serde::{Deserialize, Serialize, Serializer};
 use store::Fault;
 
-use crate::types::{self, Bytes, LogEntry, RaftNode};
+use crate::types::{self, LogEntry, Payloads, RaftNode};
 
 /// Identifies an entry: a term has at most one leader.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, Serialize, Deserialize)]
@@ -37,7 +37,7 @@ pub(crate) struct Entry {
 pub(crate) enum Payload {
     /// A new leader begins its term with it.
     Blank,
-    Normal(Bytes),
+    Normal(Payloads),
     Membership(Membership),
 }
 

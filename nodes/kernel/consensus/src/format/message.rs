@@ -18,7 +18,7 @@ pub(crate) enum Request {
     /// Would the replica vote for this candidate?
     PreVote(VoteRequest),
     Transfer(Transfer),
-    /// A part of a snapshot. The last part has no rows.
+    /// A part of a snapshot.
     Snapshot {
         transfer: u64,
         number: u64,
@@ -27,6 +27,8 @@ pub(crate) enum Request {
     },
     /// The leader will send no more heartbeats if all followers agree.
     Hibernate(Settled),
+    /// Entries that were sent before the response to the previous ones. They may arrive first.
+    Pipelined(Append),
 }
 
 /// The state that all replicas of a quiet group have in common.

@@ -11,7 +11,7 @@ mod log;
 mod message;
 
 pub(crate) use log::{AppliedMembership, Entries, Entry, Identity, LogId, Vote};
-pub(crate) use message::{Refused, Request, Response, Settled, SnapshotEnd};
+pub(crate) use message::{Append, Refused, Request, Response, Settled, SnapshotEnd};
 
 use protocol::codec::{DecodeError, positional};
 use serde::Serialize;

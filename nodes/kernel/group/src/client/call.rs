@@ -62,6 +62,13 @@ impl Call {
         Self { key: Some(key), ..self.clone() }
     }
 
+    /// For a request that comes before the one of this call: without the key, and with half of the time that is left.
+    #[must_use]
+    pub fn preliminary(&self) -> Self {
+        let half = self.deadline.saturating_duration_since(Instant::now()) / 2;
+        Self { key: None, replayed: None, deadline: self.deadline - half, ..self.clone() }
+    }
+
     /// Records that the reply to this call was stored before, if the caller asks and has sent a key.
     pub fn mark_replayed(&self) {
         if let Some(replayed) = self.replayed.as_ref().filter(|_| self.key.is_some()) {

@@ -30,6 +30,14 @@ pub enum Failure<R> {
     TooLarge(StoreLimit),
 }
 
+impl<R> Failure<R> {
+    /// Whether the group is down, rather than busy or unwilling.
+    pub fn is_outage(&self) -> bool {
+        let Self::Unavailable(Unavailable { why, .. }) = self else { return false };
+        matches!(why, Why::NoLeader | Why::Deadline | Why::Quarantined | Why::Store(_))
+    }
+}
+
 /// The service cannot answer now.
 #[derive(Debug, Clone, PartialEq, Eq, thiserror::Error, serde::Serialize, serde::Deserialize)]
 #[error("unavailable: {why}")]

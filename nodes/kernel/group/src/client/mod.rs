@@ -28,6 +28,7 @@ pub(crate) use retry::REPEATED_MAX;
 use retry::RetryPolicy;
 pub use span::{OpenSpan, Span, SpanKind, SpanRecorder, record_spans};
 pub use trace::TraceContext;
+pub use typed::{Missing, Partial};
 use wire::CallKind;
 
 /// Calls services. Cheap to clone.

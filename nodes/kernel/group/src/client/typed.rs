@@ -8,7 +8,63 @@ use super::{Call, Client, Failure, Unavailable, Why};
 /// The refusals of the service that a request is for.
 type RefusalOf<M> = <<M as Variant>::Contract as Contract>::Refusal;
 
+/// The replies of the shards that are available.
+#[derive(Debug, Clone, PartialEq, Eq)]
+pub struct Partial<T> {
+    /// In shard order.
+    pub replies: Vec<T>,
+    /// The groups without a reply: `reservations/3`.
+    pub missing: Vec<String>,
+}
+
+/// The groups that were missing in any of several [`Partial`] replies.
+#[derive(Debug, Default)]
+pub struct Missing(std::sync::Mutex<std::collections::BTreeSet<String>>);
+
+impl Missing {
+    /// Notes what is missing, and returns the replies.
+    pub fn note<T>(&self, partial: Partial<T>) -> Vec<T> {
+        self.0.lock().unwrap_or_else(std::sync::PoisonError::into_inner).extend(partial.missing);
+        partial.replies
+    }
+
+    /// Each group once.
+    pub fn groups(&self) -> Vec<String> {
+        self.0.lock().unwrap_or_else(std::sync::PoisonError::into_inner).iter().cloned().collect()
+    }
+}
+
 impl Client {
+    /// Sends a query to every shard of its service, for a list that is of use without some of them.
+    ///
+    /// # Errors
+    /// See [`Failure`]. Unavailability is an error only if no shard replies.
+    pub async fn call_available_shards<M: Variant>(
+        &self,
+        call: &Call,
+        request: M,
+    ) -> Result<Partial<M::Reply>, Failure<RefusalOf<M>>> {
+        let RequestMessage::Query(query) = request.into_message() else {
+            panic!("a command is for one shard");
+        };
+        let asked = (0..self.shards::<M::Contract>()?)
+            .map(|shard| self.query_shard::<M::Contract>(call, shard, &query));
+        let answers = futures::future::join_all(asked).await;
+        let has_any = answers.iter().any(Result::is_ok);
+        let mut partial = Partial { replies: Vec::new(), missing: Vec::new() };
+        for (shard, answer) in answers.into_iter().enumerate() {
+            match answer {
+                Err(Failure::Unavailable(_)) if has_any => {
+                    partial.missing.push(format!("{}/{shard}", M::Contract::SERVICE));
+                }
+                answer => {
+                    partial.replies.push(M::reply(ReplyMessage::Answer(answer?)).ok_or_else(wrong_type)?);
+                }
+            }
+        }
+        Ok(partial)
+    }
+
     /// Sends a request to the group that it is for and returns its reply. Retried until the call's deadline; a command is
     /// applied once.
     ///

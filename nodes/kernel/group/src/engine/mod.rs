@@ -363,6 +363,11 @@ impl<S: Service> Engine<S> {
     }
 }
 
+/// Whether a row of a service's state is finished: see [`Service::IS_FINISHED`].
+pub fn is_finished<S: Service>(key: &[u8], value: &[u8]) -> bool {
+    S::IS_FINISHED.is_some_and(|is_finished| rows::REPLIES.contains(key) || is_finished(key, value))
+}
+
 /// The name of a service, from its contract.
 pub fn service_name<S: Service>() -> &'static str {
     <S::Contract as protocol::Contract>::SERVICE

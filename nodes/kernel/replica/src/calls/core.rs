@@ -63,17 +63,6 @@ impl Core {
         self.consensus.propose(entry).await
     }
 
-    /// Loads the state if it was not used for a while: reading it then would block this worker of the async runtime.
-    pub async fn load_state(&self) -> Result<(), Unavailable> {
-        if !self.engine.state().is_unloaded() {
-            return Ok(());
-        }
-        let state = Arc::clone(self.engine.state());
-        let loaded = tokio::task::spawn_blocking(move || state.load()).await;
-        let loaded = loaded.map_err(|_| Unavailable::new(Why::Quarantined))?;
-        loaded.map_err(|fault| self.read_failure(&Halt::Store(fault)))
-    }
-
     /// The engine with the types of its service.
     ///
     /// # Errors

@@ -19,7 +19,7 @@ use tokio::sync::{OwnedSemaphorePermit, Semaphore, oneshot};
 use super::core::{Core, Gate, LastPoison, downcast, unavailable};
 use super::key_counts::KeyCounts;
 use super::measure;
-use super::proposer::{Proposal, Proposals};
+use super::proposer::Proposals;
 use super::query::answer;
 use crate::change_notifier::ChangeNotifier;
 use crate::limits::Limits;
@@ -210,7 +210,7 @@ impl ReplicaEndpoint {
             let _ = sender.send(result);
             drop(permit);
         };
-        open.proposals.push(Proposal { entry, done: Box::new(done) })?;
+        open.proposals.push(consensus::Proposal { payload: entry, done: Box::new(done) })?;
         let waiting = async {
             match receiver.await {
                 Ok(result) => result.map_err(unavailable),

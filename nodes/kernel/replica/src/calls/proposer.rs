@@ -1,22 +1,24 @@
-//! The actor that proposes entries to consensus, in the order in which they arrive. It takes all entries that are queued,
-//! and submits them one after another without waiting for results; consensus writes them in one batch.
+//! The actor that proposes commands to consensus, in the order in which they arrive. All that are queued go into one entry of the
+//! log. While two entries are in flight, further commands collect in the queue: the cost of an entry is shared by more of them as the
+//! load grows.
 
 use std::sync::Arc;
 use std::sync::atomic::{AtomicBool, Ordering};
+use std::time::Duration;
 
-use consensus::{ApplyResult, ProposeError};
+use consensus::Proposal;
 use group::{Unavailable, Why};
 use ractor::{Actor, ActorProcessingErr, ActorRef};
-use tokio::sync::mpsc;
+use tokio::sync::{Semaphore, mpsc};
 
 use super::core::Core;
 
-/// An encoded entry, and the function that gets its result. The function is dropped without a call when the replica
-/// closes first.
-pub(crate) struct Proposal {
-    pub entry: Vec<u8>,
-    pub done: Box<dyn FnOnce(Result<ApplyResult, ProposeError>) + Send>,
-}
+/// Entries that are proposed and not applied yet.
+const IN_FLIGHT_MAX: usize = 2;
+/// Commands wait no longer for these: a leader that is cut off never applies them, and later commands have to learn that.
+const WAIT_MAX: Duration = Duration::from_millis(100);
+/// An entry ends with the command that reaches this size.
+const ENTRY_BYTES: usize = 128 << 10;
 
 /// The queue of a proposer. Callers bound its length: see `Limits::calls_max`.
 #[derive(Clone)]
@@ -61,7 +63,11 @@ impl Proposals {
     fn parts(core: Arc<Core>) -> (mpsc::UnboundedSender<Proposal>, Arc<AtomicBool>, ProposerState) {
         let (sender, queue) = mpsc::unbounded_channel();
         let scheduled = Arc::new(AtomicBool::new(false));
-        (sender, Arc::clone(&scheduled), ProposerState { core, queue, scheduled })
+        (
+            sender,
+            Arc::clone(&scheduled),
+            ProposerState { core, queue, scheduled, in_flight: Arc::new(Semaphore::new(IN_FLIGHT_MAX)) },
+        )
     }
 
     /// Stops the proposer; queued entries are dropped.
@@ -82,6 +88,7 @@ struct ProposerState {
     core: Arc<Core>,
     queue: mpsc::UnboundedReceiver<Proposal>,
     scheduled: Arc<AtomicBool>,
+    in_flight: Arc<Semaphore>,
 }
 
 impl Actor for Proposer {
@@ -106,16 +113,25 @@ impl Actor for Proposer {
         // Before the queue is emptied: anything queued from now on schedules another run.
         state.scheduled.store(false, Ordering::Release);
         let core = &state.core;
-        // Shared by the batch: whoever locks the gate waits until all of it is applied.
-        let gate = Arc::new(Arc::clone(&core.gate).read_owned().await);
-        while let Ok(Proposal { entry, done }) = state.queue.try_recv() {
-            let gate = Arc::clone(&gate);
+        while !state.queue.is_empty() {
+            let place = tokio::time::timeout(WAIT_MAX, Arc::clone(&state.in_flight).acquire_owned()).await;
+            // Whoever locks the gate waits until the entry is applied.
+            let gate = Arc::clone(&core.gate).read_owned().await;
+            let (mut proposals, mut bytes) = (Vec::new(), 0);
+            while bytes < ENTRY_BYTES
+                && let Ok(proposal) = state.queue.try_recv()
+            {
+                bytes += proposal.payload.len();
+                proposals.push(proposal);
+            }
+            let Some(Proposal { payload, done }) = proposals.pop() else { break };
             let done = move |result| {
                 done(result);
-                drop(gate);
+                drop((gate, place));
             };
-            // A replica that has stopped drops `done`, and its caller finds out why.
-            if core.consensus.submit(entry, done).await.is_err() {
+            proposals.push(Proposal { payload, done: Box::new(done) });
+            // A replica that has stopped drops the callbacks, and their callers find out why.
+            if core.consensus.submit(proposals).await.is_err() {
                 tracing::debug!(group = %core.name, "a proposal to a stopped replica");
             }
         }

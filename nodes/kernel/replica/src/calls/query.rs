@@ -1,5 +1,6 @@
 //! Answering queries.
 
+use consensus::blocking;
 use std::sync::Arc;
 use std::time::Duration;
 
@@ -23,7 +24,6 @@ pub(super) async fn answer<S: Service>(
 ) -> Result<Answer<S>, Failure<Refusal<S>>> {
     let core = &open.core;
     wait_until_recent::<S>(core, &query).await?;
-    core.load_state().await?;
     match S::cost(&query) {
         Cost::Memory => run::<S>(core, caller, query, Engine::query),
         Cost::Disk => {
@@ -34,7 +34,7 @@ pub(super) async fn answer<S: Service>(
             // A caller that stops waiting drops this future, and no work is done for it.
             let permit = Arc::clone(&open.heavy).acquire_owned().await;
             let (core, caller) = (Arc::clone(core), Arc::clone(caller));
-            let running = tokio::task::spawn_blocking(move || {
+            let running = blocking::spawn(move || {
                 let _permit = permit;
                 run::<S>(&core, &caller, query, Engine::query_slowly)
             });

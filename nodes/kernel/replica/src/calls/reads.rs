@@ -7,6 +7,7 @@
 //! of a read for a few milliseconds. Moving tasks for that reason created hundreds of threads, each of which keeps memory of its
 //! own.
 
+use consensus::blocking;
 use std::collections::HashMap;
 use std::sync::atomic::{AtomicU64, Ordering};
 use std::sync::{PoisonError, RwLock};
@@ -30,7 +31,7 @@ impl SlowReads {
             self.record(kind, begun.elapsed());
             result
         };
-        if self.is_slow(kind) { tokio::task::block_in_place(timed) } else { timed() }
+        if self.is_slow(kind) { blocking::in_place(timed) } else { timed() }
     }
 
     fn is_slow(&self, kind: &'static str) -> bool {

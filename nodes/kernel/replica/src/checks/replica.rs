@@ -1,5 +1,6 @@
 //! One replica's part in a check, and the results of its latest checks.
 
+use consensus::blocking;
 use std::collections::VecDeque;
 use std::sync::atomic::{AtomicBool, AtomicU64, Ordering};
 use std::sync::{Arc, Mutex, MutexGuard, PoisonError};
@@ -140,7 +141,7 @@ pub(crate) async fn check_queued(
         let Some(run) = checks.find(checkpoint.id) else { continue };
         let permit = checks.permit.acquire(&run.rows).await;
         let (engine, stop) = (Arc::clone(&engine), Arc::clone(&stop.0));
-        let checking = tokio::task::spawn_blocking(move || {
+        let checking = blocking::spawn(move || {
             let _permit = permit;
             let result = check(checkpoint, &*engine, replica, Arc::clone(&run.rows), stop);
             run.result().get_or_insert(result);

@@ -1,14 +1,14 @@
 //! A node's connection to its cluster: the mesh, and the nodes' announcements. Does not depend on [`crate::Node`].
 
+pub(crate) mod batcher;
 pub(crate) mod fenced;
-pub(crate) mod heartbeats;
 pub(crate) mod status_delta;
 pub(crate) mod transport;
 pub(crate) mod view;
 
 use std::sync::{Arc, Mutex, OnceLock, PoisonError};
 
-use mesh::Mesh;
+use mesh::Link;
 use tokio::sync::watch;
 use tokio::task::JoinHandle;
 
@@ -21,7 +21,7 @@ use view::{ClusterView, NodeInfo, NodeStatus};
 const MESSAGE_BYTES_MAX: usize = 512 << 10;
 
 pub(crate) struct Cluster {
-    pub mesh: Mesh,
+    pub mesh: Arc<dyn Link>,
     /// This node's name.
     pub name: Arc<str>,
     pub transport: Arc<MeshTransport>,
@@ -37,12 +37,17 @@ pub(crate) struct Cluster {
 }
 
 impl Cluster {
-    pub fn new(mesh: Mesh, info: NodeInfo, key: token::ClusterKey, fenced: fenced::FencedReplicas) -> Self {
+    pub fn new(
+        mesh: Arc<dyn Link>,
+        info: NodeInfo,
+        key: token::ClusterKey,
+        fenced: fenced::FencedReplicas,
+    ) -> Self {
         let mut view = ClusterView::default();
         view.fenced = Arc::new(fenced.clone());
         Self {
             name: mesh.identity().node.as_str().into(),
-            transport: Arc::new(MeshTransport::new(mesh.clone())),
+            transport: Arc::new(MeshTransport::new(Arc::clone(&mesh))),
             mesh,
             key,
             view: watch::Sender::new(Arc::new(view)),

@@ -1,14 +1,15 @@
 //! Carries consensus messages and calls to other nodes over the mesh, and names the topics of all requests between
 //! nodes.
 
+use std::sync::Arc;
 use std::time::Duration;
 
-use consensus::{NetworkError, RaftNode};
+use consensus::{Lane, NetworkError, RaftNode};
 use futures::future::BoxFuture;
 use group::TransportError;
-use mesh::{Mesh, MeshError, TrafficClass};
+use mesh::{Link, MeshError, TrafficClass};
 
-use super::heartbeats::{Heartbeat, Heartbeats};
+use super::batcher::{Batcher, Message};
 
 /// Consensus messages: `raft/GROUP/ID`. The target's raft id is part of the topic, so that a message never reaches a
 /// later replica of the group on the same node.
@@ -28,32 +29,18 @@ pub(crate) const SNAPSHOT: &str = "cluster-snapshot";
 /// Requests of parts outside of this crate: [`crate::Node::request`].
 pub(crate) const NODE_REQUEST: &str = "node-request";
 
-/// [`Heartbeat`]s of several groups.
-pub(crate) const HEARTBEATS: &str = "raft-heartbeats";
+/// Consensus [`Message`]s of several groups.
+pub(crate) const RAFT_BATCH: &str = "raft-batch";
 
 pub(crate) struct MeshTransport {
-    mesh: Mesh,
-    heartbeats: Heartbeats,
+    mesh: Arc<dyn Link>,
+    batcher: Batcher,
 }
 
 impl MeshTransport {
-    pub fn new(mesh: Mesh) -> Self {
-        Self { heartbeats: Heartbeats::new(mesh.clone()), mesh }
+    pub fn new(mesh: Arc<dyn Link>) -> Self {
+        Self { batcher: Batcher::new(Arc::clone(&mesh)), mesh }
     }
-}
-
-/// Sends a consensus message to the replica `target`, and returns its response.
-pub(crate) async fn send(
-    mesh: &Mesh,
-    class: TrafficClass,
-    target: u64,
-    node: &str,
-    group: &str,
-    bytes: Vec<u8>,
-    timeout: Duration,
-) -> Result<Vec<u8>, NetworkError> {
-    let topic = format!("{RAFT}{group}/{target:x}");
-    mesh.call(node, class, &topic, bytes, timeout).await.inspect_err(count).map_err(network_error)
 }
 
 pub(crate) fn network_error(error: MeshError) -> NetworkError {
@@ -87,36 +74,29 @@ pub(crate) fn raft_target(topic: &str) -> Option<(&str, u64)> {
 impl consensus::Network for MeshTransport {
     fn call<'a>(
         &'a self,
+        lane: Lane,
         target: u64,
         member: &'a RaftNode,
         group: &'a str,
         bytes: Vec<u8>,
         timeout: Duration,
     ) -> BoxFuture<'a, Result<Vec<u8>, NetworkError>> {
-        Box::pin(send(&self.mesh, TrafficClass::Control, target, &member.node, group, bytes, timeout))
-    }
-
-    fn bulk<'a>(
-        &'a self,
-        target: u64,
-        member: &'a RaftNode,
-        group: &'a str,
-        bytes: Vec<u8>,
-        timeout: Duration,
-    ) -> BoxFuture<'a, Result<Vec<u8>, NetworkError>> {
-        Box::pin(send(&self.mesh, TrafficClass::Bulk, target, &member.node, group, bytes, timeout))
-    }
-
-    fn heartbeat<'a>(
-        &'a self,
-        target: u64,
-        member: &'a RaftNode,
-        group: &'a str,
-        bytes: Vec<u8>,
-        timeout: Duration,
-    ) -> BoxFuture<'a, Result<Vec<u8>, NetworkError>> {
-        let heartbeat = Heartbeat { group: group.to_owned(), id: target, bytes };
-        Box::pin(self.heartbeats.send(&member.node, heartbeat, timeout))
+        let class = match lane {
+            Lane::Appends | Lane::Heartbeats => {
+                let message = Message { group: group.to_owned(), id: target, bytes: bytes.into() };
+                return Box::pin(self.batcher.send(lane, &member.node, message, timeout));
+            }
+            Lane::Urgent => TrafficClass::Control,
+            Lane::Bulk => TrafficClass::Bulk,
+        };
+        Box::pin(async move {
+            let topic = format!("{RAFT}{group}/{target:x}");
+            self.mesh
+                .call(&member.node, class, &topic, bytes, timeout)
+                .await
+                .inspect_err(count)
+                .map_err(network_error)
+        })
     }
 }
 

@@ -1,6 +1,7 @@
 //! A consistent cut: the position of every group's log at one time. The entries between two cuts lead from the states of the first to
 //! those of the second.
 
+use consensus::blocking;
 use std::collections::BTreeMap;
 use std::sync::Arc;
 
@@ -94,7 +95,7 @@ impl Node {
     ) -> Result<Option<LogPart>, StepError> {
         let consensus =
             self.handle(group).and_then(|handle| handle.consensus()).ok_or("the replica is closed")?;
-        let read = tokio::task::spawn_blocking(move || {
+        let read = blocking::spawn(move || {
             let Some(committed) = consensus.committed_after(after, upto, PART_BYTES)? else {
                 return Ok(None);
             };

@@ -1,5 +1,6 @@
 //! A node's part in a cluster snapshot: it pauses its outboxes, blocks proposals and pins states, all under leases.
 
+use consensus::blocking;
 use std::collections::BTreeMap;
 use std::sync::{Arc, Weak};
 use std::time::{Duration, Instant};
@@ -99,7 +100,7 @@ impl Node {
                 Extent::Positions => (handle.applied(), None),
                 Extent::States => {
                     let replica = handle.clone();
-                    let pinned = tokio::task::spawn_blocking(move || replica.pin()).await;
+                    let pinned = blocking::spawn(move || replica.pin()).await;
                     let (index, state) = pinned.map_err(|_| format!("{group}: pinning panicked"))??;
                     (index, Some(tokio::sync::Mutex::new(PinReader::new(state))))
                 }

@@ -1,5 +1,6 @@
 //! Checks the groups that this node leads once a day, each at its own time of the day, and new groups soon.
 
+use consensus::blocking;
 use std::sync::{Arc, Weak};
 use std::time::Duration;
 
@@ -29,7 +30,7 @@ async fn run(node: Weak<Node>, every: Duration) {
         let led: Vec<_> = node.handles().into_iter().filter(|(_, replica)| replica.leads()).collect();
         // One after the other, to keep the load low.
         for (group, replica) in led {
-            let last = tokio::task::spawn_blocking(move || replica.last_check()).await;
+            let last = blocking::spawn(move || replica.last_check()).await;
             let Ok(Ok(last)) = last else { continue };
             if last.is_none_or(|last| is_due(&group, last.at, Timestamp::wall_clock(), every)) {
                 let id = CheckId::random();

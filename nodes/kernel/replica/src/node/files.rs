@@ -1,11 +1,12 @@
 //! A replica's files on this node's disk: its store in `DATA/groups/`, its entries in the shared log, and its record
 //! in `DATA/replicas.json`.
 
+use consensus::blocking;
 use std::path::PathBuf;
 use std::sync::Arc;
 
 use consensus::StateError;
-use store::{Fault, Record, State};
+use store::{Fault, IsFinished, Record, State};
 use tokio::sync::oneshot;
 
 use super::stored::StoredReplica;
@@ -28,10 +29,10 @@ impl Node {
         if self.options.log.contains_group(group) {
             return Ok(Unlisted::Replica);
         }
-        if !self.path_of(group).exists() {
+        if !self.has_state(group) {
             return Ok(Unlisted::Nothing);
         }
-        let state = self.open_state(group).await?;
+        let state = self.open_state(group, |_, _| false).await?;
         Ok(match self.identity(group, &state).await? {
             Some(_) => Unlisted::Replica,
             None => Unlisted::RestoredRows,
@@ -45,7 +46,7 @@ impl Node {
         state: &Arc<dyn State>,
     ) -> Result<Option<u64>, HostError> {
         let state = Arc::clone(state);
-        let read = tokio::task::spawn_blocking(move || consensus::replica_id(&*state));
+        let read = blocking::spawn(move || consensus::replica_id(&*state));
         read.await.unwrap_or_else(|_| Err(panicked().into())).map_err(|error| HostError::state(group, error))
     }
 
@@ -55,7 +56,7 @@ impl Node {
             return Ok(false);
         }
         let state = Arc::clone(state);
-        let applied = tokio::task::spawn_blocking(move || consensus::applied_index(&*state)).await;
+        let applied = blocking::spawn(move || consensus::applied_index(&*state)).await;
         let applied = applied.unwrap_or_else(|_| Err(panicked().into()));
         Ok(applied.map_err(|error| HostError::state(group, error))?.is_some())
     }
@@ -65,8 +66,9 @@ impl Node {
         // Renamed first, so that a crash does not leave a part of the store under the group's name.
         let (path, trash) =
             (self.path_of(group), self.groups_dir().join(format!(".gone-{:016x}", generate_id())));
-        let deleted = tokio::task::spawn_blocking(move || match std::fs::rename(&path, &trash) {
-            Ok(()) => std::fs::remove_dir_all(&trash),
+        let volume = Arc::clone(&self.options.volume);
+        let deleted = blocking::spawn(move || match volume.rename(&path, &trash) {
+            Ok(()) => volume.remove(&trash),
             Err(error) if error.kind() == std::io::ErrorKind::NotFound => Ok(()),
             Err(error) => Err(error),
         });
@@ -85,12 +87,21 @@ impl Node {
         Ok(())
     }
 
-    pub(super) async fn open_state(&self, group: &str) -> Result<Arc<dyn State>, HostError> {
-        let (path, cache_bytes) = (self.path_of(group), self.options.cache_bytes);
+    pub(super) async fn open_state(
+        &self,
+        group: &str,
+        is_finished: IsFinished,
+    ) -> Result<Arc<dyn State>, HostError> {
+        let (volume, path, cache_bytes) =
+            (Arc::clone(&self.options.volume), self.path_of(group), self.options.cache_bytes);
         let _permit = self.opening.acquire().await;
-        let opened = tokio::task::spawn_blocking(move || store::Disk::open(&path, cache_bytes)).await;
+        let opened = blocking::spawn(move || volume.open_state(&path, cache_bytes, is_finished)).await;
         let opened = opened.unwrap_or_else(|_| Err(panicked()));
-        Ok(Arc::new(opened.map_err(|fault| HostError::store(group, fault))?))
+        opened.map_err(|fault| HostError::store(group, fault))
+    }
+
+    pub(super) fn has_state(&self, group: &str) -> bool {
+        self.options.volume.exists(&self.path_of(group))
     }
 
     fn groups_dir(&self) -> PathBuf {
@@ -111,7 +122,7 @@ impl Node {
         replica: Option<StoredReplica>,
     ) -> Result<(), HostError> {
         let (stored, name) = (Arc::clone(&self.stored), group.to_owned());
-        let written = tokio::task::spawn_blocking(move || stored.set(&name, replica)).await;
+        let written = blocking::spawn(move || stored.set(&name, replica)).await;
         let written = written.unwrap_or_else(|error| Err(std::io::Error::other(error)));
         written.map_err(|error| HostError::io(group, &error))
     }

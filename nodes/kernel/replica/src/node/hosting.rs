@@ -180,10 +180,10 @@ impl Node {
             Lifecycle::LogLost => return Err(damaged(LOG_MISSING)),
             Lifecycle::Creating | Lifecycle::Active | Lifecycle::Deleting | Lifecycle::Recovering(_) => {}
         }
-        if stored.lifecycle == Lifecycle::Active && !self.path_of(group).exists() {
+        if stored.lifecycle == Lifecycle::Active && !self.has_state(group) {
             return Err(damaged(STATE_MISSING));
         }
-        let state = self.open_state(group).await?;
+        let state = self.open_state(group, launcher.is_finished).await?;
         match stored.lifecycle {
             Lifecycle::Creating | Lifecycle::Deleting | Lifecycle::LogLost => {}
             // An empty store must not be taken for that of the old voter, which has given votes.

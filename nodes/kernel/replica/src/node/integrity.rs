@@ -8,6 +8,7 @@
 //! replicas are closed and announced as damaged: the directory creates new ones, with new raft ids. On a single machine the
 //! log stays closed, and an operator decides.
 
+use consensus::blocking;
 use std::collections::{BTreeSet, HashMap};
 use std::ops::Bound;
 use std::path::{Path, PathBuf};
@@ -15,7 +16,7 @@ use std::sync::atomic::Ordering;
 use std::sync::{Arc, Weak};
 use std::time::Instant;
 
-use store::Fault;
+use store::{Fault, LocalVolume};
 
 use super::stored::{Lifecycle, StoredReplica, StoredReplicas};
 use super::{HostError, Node};
@@ -36,8 +37,10 @@ const LOG_PAUSES: u32 = 8;
 /// # Errors
 /// When a file cannot be written.
 pub fn give_up_log(data: &Path, log: &Path) -> Result<PathBuf, Fault> {
-    StoredReplicas::new(data).set_log_lost().map_err(|error| Fault::Io(error.to_string()))?;
-    store::set_log_aside(log)
+    StoredReplicas::new(Arc::new(LocalVolume), data)
+        .set_log_lost()
+        .map_err(|error| Fault::Io(error.to_string()))?;
+    store::set_log_aside(&LocalVolume, log)
 }
 
 /// The groups of which a stopped node of a cluster has a replica in use.
@@ -45,7 +48,7 @@ pub fn give_up_log(data: &Path, log: &Path) -> Result<PathBuf, Fault> {
 /// # Errors
 /// When `replicas.json` cannot be read.
 pub fn active_groups(data: &Path) -> std::io::Result<Vec<String>> {
-    let all = StoredReplicas::new(data).all()?.into_iter();
+    let all = StoredReplicas::new(Arc::new(LocalVolume), data).all()?.into_iter();
     Ok(all.filter(|(_, stored)| stored.lifecycle == Lifecycle::Active).map(|(group, _)| group).collect())
 }
 
@@ -68,7 +71,7 @@ impl Node {
         tracing::error!(%fault, "the log is damaged: it is set aside, and all replicas of this node are to be replaced");
         self.lose_all_logs().await?;
         let log = Arc::clone(log);
-        let set_aside = tokio::task::spawn_blocking(move || log.set_aside()).await;
+        let set_aside = blocking::spawn(move || log.set_aside()).await;
         let set_aside =
             set_aside.unwrap_or_else(|_| Err(Fault::Io("setting the log aside panicked".to_owned())));
         set_aside.map_err(|fault| HostError::store("the log", fault))
@@ -124,7 +127,7 @@ async fn verify(node: Weak<Node>) {
             return;
         }
         let Some(log) = node.upgrade().map(|node| Arc::clone(&node.options.log)) else { return };
-        let verified = tokio::task::spawn_blocking(move || log.verify(log_row, LOG_ROWS)).await;
+        let verified = blocking::spawn(move || log.verify(log_row, LOG_ROWS)).await;
         log_row = verified.ok().and_then(Result::ok).flatten().unwrap_or_default();
     }
 }
@@ -135,11 +138,14 @@ async fn verify_state(node: &Weak<Node>, group: &str) -> bool {
     while let Some(start) = pause(node, 1).await.then_some(from) {
         let state = node.upgrade().and_then(|node| node.with_handle(group, |handle| handle.state())?);
         let Some(state) = state else { return false };
-        let verified =
-            tokio::task::spawn_blocking(move || state.verify(start.as_ref().map(Vec::as_slice), STATE_ROWS));
+        let verified = blocking::spawn(move || {
+            state.scan(start.as_ref().map(Vec::as_slice), Bound::Unbounded, STATE_ROWS, false)
+        });
         match verified.await {
-            Ok(Ok(Some(next))) => from = Bound::Excluded(next),
-            Ok(Ok(None)) => return true,
+            Ok(Ok(mut rows)) if rows.len() == STATE_ROWS => {
+                from = Bound::Excluded(rows.swap_remove(STATE_ROWS - 1).0);
+            }
+            Ok(Ok(_)) => return true,
             Ok(Err(fault)) => {
                 if let Some(node) = node.upgrade() {
                     let advice = node.cluster.get().is_none().then_some(RESTORE_ADVICE);

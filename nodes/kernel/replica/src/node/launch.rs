@@ -28,6 +28,7 @@ const START_MAX: Duration = Duration::from_secs(60);
 #[derive(Clone)]
 pub struct Launcher {
     service: &'static str,
+    pub(super) is_finished: store::IsFinished,
     open: Arc<OpenEngine>,
     effects: Arc<dyn AnyEffects>,
     calls: fn(Arc<ReplicaEndpoint>) -> TypedCalls,
@@ -38,6 +39,7 @@ impl Launcher {
     pub fn new<S: Service, E: Effects<S>>(make: impl Fn() -> S + Send + Sync + 'static, effects: E) -> Self {
         Self {
             service: S::Contract::SERVICE,
+            is_finished: group::engine::is_finished::<S>,
             open: Arc::new(move |state, listener| Ok(Arc::new(Engine::open(make(), state, listener)?))),
             effects: Arc::new(TypedEffects::<S, E>::new(Arc::new(effects))),
             calls: TypedCalls::new::<S>,
@@ -71,16 +73,16 @@ pub(super) struct LaunchOptions {
 impl LaunchOptions {
     /// For the only replica of a group on a single node. It sends heartbeats to no one and wins its election at once,
     /// so that a long heartbeat interval has no cost, and an idle machine stays idle.
-    pub async fn single_node(node: &Node, group: &str) -> Result<Self, HostError> {
+    pub async fn single_node(node: &Node, group: &str, launcher: &Launcher) -> Result<Self, HostError> {
         let mut options = consensus::Options::new(group, 1);
         options.settings.heartbeat_ms = 2000;
         options.settings.keep_for = node.options.limits.log_kept_for;
         let bootstrap = Some([(1, consensus::RaftNode::default())].into());
-        if node.options.log.contains_group(group) && !node.path_of(group).exists() {
+        if node.options.log.contains_group(group) && !node.has_state(group) {
             let missing = format!("{} is missing", node.path_of(group).display());
             return Err(HostError::store(group, store::Fault::Corrupt(missing)));
         }
-        let state = node.open_state(group).await?;
+        let state = node.open_state(group, launcher.is_finished).await?;
         Ok(Self { options, state, network: Arc::clone(&node.options.network), bootstrap })
     }
 }
@@ -142,7 +144,6 @@ async fn launch(node: Arc<Node>, launcher: &Launcher, options: LaunchOptions) ->
     node.watch_progress();
     node.schedule_checks();
     node.follow_active_services();
-    node.unload_unused_states();
     node.start_vacuums();
     Ok(())
 }

@@ -1,10 +1,11 @@
 //! Exchanges node status with the other nodes, and tracks which of them are reachable.
 
+use consensus::blocking;
 use std::collections::HashMap;
 use std::sync::Arc;
 use std::time::{Duration, Instant, SystemTime};
 
-use mesh::{Mesh, MeshError, TrafficClass};
+use mesh::{Link, MeshError, TrafficClass};
 use protocol::codec;
 use tokio::sync::watch;
 use tokio::task::JoinHandle;
@@ -36,10 +37,10 @@ impl Node {
     /// Connects this node to the others over `mesh`, whose requests [`Node::handler`] must serve. From then on the node
     /// announces its status and accepts tasks. `key` is the cluster's key, which signs the node's own credential. Has
     /// no effect on a node that is connected already.
-    pub fn connect(self: &Arc<Self>, mesh: Mesh, info: NodeInfo, key: token::ClusterKey) {
+    pub fn connect(self: &Arc<Self>, mesh: impl Link, info: NodeInfo, key: token::ClusterKey) {
         // If the file cannot be read, opening the first replica reports the error.
         let fenced = self.stored.fenced().unwrap_or_default();
-        if self.cluster.set(Cluster::new(mesh, info, key, fenced)).is_err() {
+        if self.cluster.set(Cluster::new(Arc::new(mesh), info, key, fenced)).is_err() {
             return;
         }
         let Some(cluster) = self.cluster.get() else { return };
@@ -125,7 +126,7 @@ async fn announce(node: Arc<Node>) {
             leaving: cluster.is_leaving(),
             clock_problem: crate::clock_problem(),
             replicas,
-            unconnected: unconnected(&cluster.mesh),
+            unconnected: unconnected(&*cluster.mesh),
             failing: node.failing_checks(),
             backup: node.backup_report(),
             rolled_back: node.rollbacks.of_peers(),
@@ -145,7 +146,7 @@ async fn announce(node: Arc<Node>) {
 }
 
 /// The peers that `mesh` does not reach directly now.
-fn unconnected(mesh: &Mesh) -> Vec<String> {
+fn unconnected(mesh: &dyn Link) -> Vec<String> {
     let peers = mesh.peers();
     let peers = peers.borrow();
     let others = peers.iter().filter(|peer| !peer.name.is_empty() && !transport::is_direct(peer));
@@ -155,10 +156,9 @@ fn unconnected(mesh: &Mesh) -> Vec<String> {
 /// Takes the expensive measurements, on a thread that may block. Returns the free bytes on the disk.
 async fn measure(node: &Arc<Node>) -> Option<u64> {
     let node = Arc::clone(node);
-    let measured = tokio::task::spawn_blocking(move || {
+    let measured = blocking::spawn(move || {
         node.measure();
-        let stat = rustix::fs::statvfs(&node.options.data).ok()?;
-        Some(stat.f_bavail.saturating_mul(stat.f_frsize))
+        node.options.volume.free_bytes(&node.options.data).ok()
     });
     measured.await.ok().flatten()
 }
@@ -196,7 +196,7 @@ async fn watch_peers(node: Arc<Node>) {
             }
             true
         });
-        let unconnected_now = unconnected(&cluster.mesh);
+        let unconnected_now = unconnected(&*cluster.mesh);
         if unconnected_now != unconnected_before {
             unconnected_before = unconnected_now;
             node.changes.notify();
@@ -208,7 +208,7 @@ async fn watch_peers(node: Arc<Node>) {
         for (name, peer) in known {
             if transport::is_up(peer) && !sessions.contains_key(name) {
                 let latest = cluster.latest_status.subscribe();
-                let statuses = send_statuses(cluster.mesh.clone(), name.to_owned(), latest);
+                let statuses = send_statuses(Arc::clone(&cluster.mesh), name.to_owned(), latest);
                 let fenced = exchange_fenced(Arc::clone(&node), name.to_owned());
                 let task = tokio::spawn(async move {
                     tokio::join!(statuses, fenced);
@@ -232,12 +232,16 @@ impl Drop for Session {
 }
 
 /// Sends this node's status to a peer, one announcement at a time. Those superseded meanwhile are skipped.
-async fn send_statuses(mesh: Mesh, peer: String, mut latest: watch::Receiver<Option<Arc<NodeStatus>>>) {
+async fn send_statuses(
+    mesh: Arc<dyn Link>,
+    peer: String,
+    mut latest: watch::Receiver<Option<Arc<NodeStatus>>>,
+) {
     let mut received = None;
     loop {
         let status = latest.borrow_and_update().clone();
         if let Some(status) = status {
-            if let Err(error) = send_status(&mesh, &peer, received.take(), &status).await {
+            if let Err(error) = send_status(&*mesh, &peer, received.take(), &status).await {
                 tracing::debug!(peer, %error, "sending the node status failed");
                 tokio::time::sleep(RETRY).await;
                 continue;
@@ -252,7 +256,7 @@ async fn send_statuses(mesh: Mesh, peer: String, mut latest: watch::Receiver<Opt
 
 /// Sends the changes since the status that the peer has `received`, or else the whole status.
 async fn send_status(
-    mesh: &Mesh,
+    mesh: &dyn Link,
     peer: &str,
     received: Option<Arc<NodeStatus>>,
     status: &NodeStatus,

@@ -2,7 +2,7 @@
 //!
 //! [`Node`] and its parts: creating and opening replicas (`hosting`, `launch`, `files`, `stored`), routes to groups
 //! (`routing`), the exchange with other nodes (`membership`, `fenced`, `skipped`), changes of leaders (`succession`, `clock`),
-//! checks (`integrity`, `rollback`, `progress`, `readiness`), and upkeep (`unused`, `vacuum`).
+//! checks (`integrity`, `rollback`, `progress`, `readiness`), and upkeep (`vacuum`).
 
 mod clock;
 mod copies;
@@ -22,7 +22,6 @@ mod routing;
 mod skipped;
 mod stored;
 mod succession;
-mod unused;
 mod vacuum;
 
 use std::collections::BTreeMap;
@@ -58,6 +57,8 @@ const OPENED_AT_ONCE: usize = 16;
 pub struct NodeOptions {
     /// The data directory. Stores of groups are in its subdirectory `groups/`.
     pub data: PathBuf,
+    /// The file system of the data directory.
+    pub volume: Arc<dyn store::Volume>,
     /// The log that all groups of the node share.
     pub log: Arc<store::NodeLog>,
     /// Verifies callers' tokens.
@@ -109,8 +110,6 @@ pub struct Node {
     active_services: watch::Sender<ActiveServices>,
     /// Set once the task that updates `active_services` runs.
     follows_active_services: OnceLock<()>,
-    /// Set once the task that unloads unused states runs.
-    unloads_states: OnceLock<()>,
     /// Set once the task that checks the progress of replicas runs.
     watches_progress: OnceLock<()>,
     failing: Mutex<FailingChecks>,
@@ -165,7 +164,7 @@ impl Node {
     /// Creates a node without groups.
     pub fn new(options: NodeOptions) -> Arc<Self> {
         let cores = std::thread::available_parallelism().map_or(2, std::num::NonZero::get);
-        let stored = Arc::new(StoredReplicas::new(&options.data));
+        let stored = Arc::new(StoredReplicas::new(Arc::clone(&options.volume), &options.data));
         Arc::new(Self {
             epoch: AtomicU64::new(options.epoch),
             log_opened_at: options.log.position(),
@@ -190,7 +189,6 @@ impl Node {
             opening: Arc::new(Semaphore::new(OPENED_AT_ONCE)),
             active_services: watch::Sender::new(ActiveServices::default()),
             follows_active_services: OnceLock::new(),
-            unloads_states: OnceLock::new(),
             watches_progress: OnceLock::new(),
             failing: Mutex::default(),
             backup: Mutex::default(),
@@ -253,7 +251,7 @@ impl Node {
         let service = launcher.service();
         self.register_remote(service, shards);
         let group = format!("{service}/{shard}");
-        let hosted = match LaunchOptions::single_node(self, &group).await {
+        let hosted = match LaunchOptions::single_node(self, &group, &launcher).await {
             Ok(options) => launcher.launch(Arc::clone(self), options).await,
             Err(error) => Err(error),
         };
@@ -311,11 +309,6 @@ impl Node {
     pub fn unflushed_bytes(&self) -> Vec<(String, usize)> {
         let all = self.handles().into_iter();
         all.filter_map(|(group, handle)| Some((group, handle.state()?.unflushed_bytes()))).collect()
-    }
-
-    /// How many groups have their state in memory. Idle states are unloaded after a while.
-    pub fn loaded_states(&self) -> usize {
-        self.handles().values().filter_map(ReplicaHandle::state).filter(|state| !state.is_unloaded()).count()
     }
 
     /// The status of each replica of this node.

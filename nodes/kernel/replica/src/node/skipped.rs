@@ -3,6 +3,7 @@
 //! Their ids are stored in `replicas.json` and exchanged together with the fenced replicas, so every node has them: also one that was
 //! down, or that gets a replica of the group later. A replica reads them each time that it is opened.
 
+use consensus::blocking;
 use std::io;
 use std::sync::Arc;
 
@@ -32,7 +33,7 @@ impl Node {
             return Ok(());
         }
         let (stored, groups) = (Arc::clone(&self.stored), Vec::from_iter(more.keys().cloned()));
-        if tokio::task::spawn_blocking(move || stored.add_skipped(&more)).await?? {
+        if blocking::spawn(move || stored.add_skipped(&more)).await?? {
             groups.iter().filter_map(|group| self.handle(group)).for_each(|handle| handle.retry_now());
             if let Some(cluster) = self.cluster.get() {
                 // Starts an exchange with each peer.

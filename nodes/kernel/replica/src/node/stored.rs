@@ -11,14 +11,13 @@
 //! store on the disk is either listed here, or was not created by this node.
 
 use std::collections::BTreeMap;
-use std::fs::{self, File, OpenOptions};
-use std::io::{self, Write};
-use std::os::unix::fs::OpenOptionsExt;
+use std::io;
 use std::path::{Path, PathBuf};
-use std::sync::{Mutex, MutexGuard, PoisonError};
+use std::sync::{Arc, Mutex, MutexGuard, PoisonError};
 
 use group::StartMode;
 use serde::{Deserialize, Serialize};
+use store::Volume;
 
 use crate::cluster::fenced::{FencedReplicas, SkippedTurns};
 
@@ -62,13 +61,14 @@ struct StoredFile {
 
 /// The file, and its content once it was read.
 pub(crate) struct StoredReplicas {
+    volume: Arc<dyn Volume>,
     path: PathBuf,
     content: Mutex<Option<StoredFile>>,
 }
 
 impl StoredReplicas {
-    pub fn new(data: &Path) -> Self {
-        Self { path: data.join(FILE), content: Mutex::new(None) }
+    pub fn new(volume: Arc<dyn Volume>, data: &Path) -> Self {
+        Self { volume, path: data.join(FILE), content: Mutex::new(None) }
     }
 
     /// All replicas, by group.
@@ -165,7 +165,7 @@ impl StoredReplicas {
 
     fn loaded<'a>(&self, content: &'a mut Option<StoredFile>) -> io::Result<&'a StoredFile> {
         if content.is_none() {
-            let written = match fs::read(&self.path) {
+            let written = match self.volume.read(&self.path) {
                 Ok(text) => serde_json::from_slice::<StoredFile>(&text).map_err(io::Error::other)?,
                 Err(error) if error.kind() == io::ErrorKind::NotFound => StoredFile::default(),
                 Err(error) => return Err(error),
@@ -182,12 +182,11 @@ impl StoredReplicas {
     fn write(&self, content: &StoredFile) -> io::Result<()> {
         let written = StoredFile { format: FORMAT, ..content.clone() };
         let temporary = self.path.with_extension("new");
-        let mut file =
-            OpenOptions::new().write(true).create(true).truncate(true).mode(0o600).open(&temporary)?;
-        file.write_all(&serde_json::to_vec_pretty(&written).map_err(io::Error::other)?)?;
-        file.sync_all()?;
-        fs::rename(&temporary, &self.path)?;
-        File::open(self.path.parent().unwrap_or(Path::new(".")))?.sync_all()
+        let file = self.volume.create(&temporary)?;
+        file.write_to(0, &serde_json::to_vec_pretty(&written).map_err(io::Error::other)?)?;
+        file.sync()?;
+        self.volume.rename(&temporary, &self.path)?;
+        self.volume.sync_dir(self.path.parent().unwrap_or(Path::new(".")))
     }
 }
 
@@ -201,11 +200,11 @@ mod tests {
         let first = StoredReplica { id: 7, start: StartMode::Bootstrap, lifecycle: Lifecycle::Active };
         let second =
             StoredReplica { id: u64::MAX, start: StartMode::Join, lifecycle: Lifecycle::Recovering(9) };
-        let replicas = StoredReplicas::new(data.path());
+        let replicas = StoredReplicas::new(Arc::new(store::LocalVolume), data.path());
         assert_eq!(replicas.all().unwrap(), BTreeMap::new());
         replicas.set("till/0", Some(first)).unwrap();
         replicas.set("till/1", Some(second)).unwrap();
-        let again = StoredReplicas::new(data.path());
+        let again = StoredReplicas::new(Arc::new(store::LocalVolume), data.path());
         assert_eq!(again.get("till/0").unwrap(), Some(first));
         assert_eq!(again.get("till/1").unwrap(), Some(second));
         let fenced =
@@ -214,9 +213,12 @@ mod tests {
         assert_eq!(again.add_fenced(&fenced(&[6])).unwrap(), None, "no id is new");
         assert_eq!(again.add_fenced(&fenced(&[7])).unwrap(), Some(fenced(&[5, 6, 7])));
         again.set("till/0", None).unwrap();
-        assert_eq!(StoredReplicas::new(data.path()).fenced().unwrap(), fenced(&[5, 6, 7]));
         assert_eq!(
-            StoredReplicas::new(data.path()).all().unwrap(),
+            StoredReplicas::new(Arc::new(store::LocalVolume), data.path()).fenced().unwrap(),
+            fenced(&[5, 6, 7])
+        );
+        assert_eq!(
+            StoredReplicas::new(Arc::new(store::LocalVolume), data.path()).all().unwrap(),
             BTreeMap::from([("till/1".to_owned(), second)])
         );
     }
@@ -224,7 +226,7 @@ mod tests {
     #[test]
     fn a_file_of_a_newer_version_is_not_overwritten() {
         let data = tempfile::tempdir().unwrap();
-        fs::write(data.path().join(FILE), r#"{"format": 2, "replicas": {}}"#).unwrap();
-        assert!(StoredReplicas::new(data.path()).set("till/0", None).is_err());
+        std::fs::write(data.path().join(FILE), r#"{"format": 2, "replicas": {}}"#).unwrap();
+        assert!(StoredReplicas::new(Arc::new(store::LocalVolume), data.path()).set("till/0", None).is_err());
     }
 }

@@ -2,6 +2,7 @@
 //! files of each replica whose group has had one. A file beside the state names the last vacuum that is complete here, so a node that was
 //! down, or that crashes meanwhile, catches up.
 
+use consensus::blocking;
 use std::collections::BTreeMap;
 use std::sync::atomic::{AtomicBool, Ordering};
 use std::sync::{Arc, Mutex, OnceLock, PoisonError, Weak};
@@ -51,7 +52,7 @@ pub struct ReplicaVacuum {
     pub is_done: bool,
 }
 
-/// A replica as of its last applied entry. Without a newer one it is not read again, so that an idle state stays unloaded.
+/// A replica as of its last applied entry. Without a newer one it is not read again.
 struct Known {
     id: u64,
     applied: u64,
@@ -84,8 +85,8 @@ impl Node {
 
     /// The last vacuum of a group that is complete on this node. A damaged file only causes another one.
     fn last_vacuum(&self, group: &str) -> u128 {
-        let text = std::fs::read_to_string(self.path_of(group).join(DONE_FILE)).unwrap_or_default();
-        text.parse().unwrap_or_default()
+        let text = self.options.volume.read(&self.path_of(group).join(DONE_FILE)).unwrap_or_default();
+        String::from_utf8_lossy(&text).parse().unwrap_or_default()
     }
 
     /// Brings `known` up to date. Returns whether a replica has left the node. May block.
@@ -118,11 +119,13 @@ impl Node {
                 continue;
             };
             match replica.propose_vacuum().await {
-                // Rows may have waited behind a parked one that is dropped now.
-                Ok(()) => replica.resume_outbox(),
+                Ok(()) => {
+                    // Rows may have waited behind a parked one that is dropped now.
+                    replica.resume_outbox();
+                    self.vacuums.wake.notify_one();
+                }
                 Err(why) => tracing::debug!(group, %why, "a vacuum was interrupted"),
             }
-            self.vacuums.wake.notify_one();
         }
     }
 
@@ -150,15 +153,15 @@ impl Node {
         }
         if *log_is_due || !rewritten.is_empty() {
             let log = Arc::clone(&self.options.log);
-            let vacuumed = tokio::task::spawn_blocking(move || log.vacuum()).await;
+            let vacuumed = blocking::spawn(move || log.vacuum()).await;
             let vacuumed = vacuumed.unwrap_or_else(|error| Err(Fault::Io(error.to_string())));
             vacuumed.map_err(|fault| format!("the log: {fault}"))?;
             *log_is_due = false;
         }
         for (group, known) in rewritten {
-            let written =
-                tokio::fs::write(self.path_of(group).join(DONE_FILE), known.vacuum.latest.to_string());
-            written.await.map_err(|error| format!("{group}: {error}"))?;
+            let (path, text) = (self.path_of(group).join(DONE_FILE), known.vacuum.latest.to_string());
+            blocking::in_place(|| self.options.volume.create(&path)?.write_to(0, text.as_bytes()))
+                .map_err(|error| format!("{group}: {error}"))?;
             known.done = known.vacuum.latest;
             tracing::info!(group, "erased data has left the disk");
         }
@@ -175,7 +178,7 @@ async fn run(weak: Weak<Node>) {
         let Some(node) = weak.upgrade() else { return };
         let is_urgent = node.vacuums.is_urgent.swap(false, Ordering::AcqRel);
         let reading = Arc::clone(&node);
-        let read = tokio::task::spawn_blocking(move || (reading.read_vacuums(&mut known), known)).await;
+        let read = blocking::spawn(move || (reading.read_vacuums(&mut known), known)).await;
         let Ok((has_left, read)) = read else { return };
         known = read;
         if log_vacuumed_at.elapsed() > LOG_EVERY {

@@ -16,6 +16,7 @@ mod settle;
 mod window;
 mod work;
 
+use consensus::blocking;
 use std::collections::HashMap;
 use std::sync::{Arc, Mutex, PoisonError, Weak};
 
@@ -42,7 +43,7 @@ pub(crate) enum OutboxMessage {
     Leading(bool),
     /// Rows were committed.
     Committed(Vec<(u64, Outgoing)>),
-    /// A delivery has ended; these rows were removed or parked.
+    /// A delivery has ended; these rows are done or parked.
     Delivered { to: StreamName, term: u64, done: Vec<u64>, parked: Vec<u64> },
     /// A delivery failed, or the entry that removes its rows.
     DeliveryFailed { to: StreamName, term: u64 },
@@ -141,7 +142,7 @@ impl Actor for Outbox {
                     // Work in progress continues: no effect is performed twice at the same time.
                     state.streams.values_mut().for_each(Stream::clear_waiting);
                     state.effects.clear_waiting();
-                    tokio::task::block_in_place(|| state.read())?;
+                    blocking::in_place(|| state.read())?;
                     state.work(&myself);
                 }
             }
@@ -215,7 +216,7 @@ impl OutboxState {
         self.context.failures.clear();
         self.effects = effect_queue(&self.context.limits);
         if leading {
-            tokio::task::block_in_place(|| self.read())?;
+            blocking::in_place(|| self.read())?;
             self.work(myself);
         }
         Ok(())

@@ -2,6 +2,7 @@
 
 use std::collections::BTreeSet;
 use std::sync::{Mutex, MutexGuard, PoisonError};
+use std::time::Duration;
 
 /// The rows that are done and still in the outbox.
 #[derive(Debug, Default)]
@@ -12,15 +13,23 @@ pub(crate) struct DoneRows {
 }
 
 impl DoneRows {
-    /// Returns once `rows` are removed. `propose` removes rows of the outbox: these, and those of the tasks that wait meanwhile.
+    /// Returns once `rows` are removed: after `delay`, so that others can share the entry. `propose` removes rows of the outbox: these, and those of the tasks that wait meanwhile.
     ///
     /// # Errors
     /// That of `propose`. The other tasks then propose their rows themselves.
-    pub async fn remove<E, P>(&self, rows: &[u64], propose: impl FnOnce(Vec<u64>) -> P) -> Result<(), E>
+    pub async fn remove<E, P>(
+        &self,
+        rows: &[u64],
+        delay: Duration,
+        propose: impl FnOnce(Vec<u64>) -> P,
+    ) -> Result<(), E>
     where
         P: Future<Output = Result<(), E>>,
     {
         self.rows().extend(rows);
+        if !delay.is_zero() {
+            tokio::time::sleep(delay).await;
+        }
         let _proposing = self.proposing.lock().await;
         let done: Vec<u64> = self.rows().iter().copied().collect();
         if !rows.iter().any(|row| done.binary_search(row).is_ok()) {
@@ -53,13 +62,15 @@ mod tests {
             proposed.lock().unwrap().push(rows);
             async { Ok::<_, ()>(()) }
         };
-        let mut first = Box::pin(done.remove(&[4, 5], |rows| {
+        let mut first = Box::pin(done.remove(&[4, 5], Duration::ZERO, |rows| {
             proposed.lock().unwrap().push(rows);
             first_entry.map(|result| result.unwrap())
         }));
         assert_eq!(first.as_mut().now_or_never(), None);
-        let (mut second, mut third) =
-            (Box::pin(done.remove(&[9], propose)), Box::pin(done.remove(&[7], propose)));
+        let (mut second, mut third) = (
+            Box::pin(done.remove(&[9], Duration::ZERO, propose)),
+            Box::pin(done.remove(&[7], Duration::ZERO, propose)),
+        );
         assert_eq!((second.as_mut().now_or_never(), third.as_mut().now_or_never()), (None, None));
         committed.send(Ok::<_, ()>(())).unwrap();
         for task in [first.now_or_never(), second.now_or_never(), third.now_or_never()] {
@@ -73,10 +84,11 @@ mod tests {
     fn after_a_failure_each_task_proposes_its_own_rows() {
         let done = DoneRows::default();
         let (committed, first_entry) = oneshot::channel();
-        let mut first = Box::pin(done.remove(&[1], |_| first_entry.map(|result| result.unwrap())));
+        let mut first =
+            Box::pin(done.remove(&[1], Duration::ZERO, |_| first_entry.map(|result| result.unwrap())));
         assert_eq!(first.as_mut().now_or_never(), None);
-        let mut second = Box::pin(done.remove(&[2], |rows| async move { Err(rows) }));
-        let mut third = Box::pin(done.remove(&[3], |rows| async move { Err(rows) }));
+        let mut second = Box::pin(done.remove(&[2], Duration::ZERO, |rows| async move { Err(rows) }));
+        let mut third = Box::pin(done.remove(&[3], Duration::ZERO, |rows| async move { Err(rows) }));
         assert_eq!((second.as_mut().now_or_never(), third.as_mut().now_or_never()), (None, None));
         committed.send(Err(vec![1])).unwrap();
         assert_eq!(first.now_or_never(), Some(Err(vec![1])));

@@ -2,7 +2,7 @@
 
 use std::panic::AssertUnwindSafe;
 use std::sync::Arc;
-use std::time::Instant;
+use std::time::{Duration, Instant};
 
 use futures::FutureExt;
 use group::engine::{Entry, Halt};
@@ -21,10 +21,15 @@ use crate::delivery_pause::InFlight;
 
 /// The contents that one delivery carries, unless a single row is larger.
 const DELIVERY_BYTES_MAX: usize = 1 << 20;
+/// See [`interval`].
+const INTERVAL_PER_SHARD: Duration = Duration::from_millis(8);
+const INTERVAL_MAX: Duration = Duration::from_millis(250);
+/// Delivered rows stay in the outbox this long, so that one entry removes those of many deliveries.
+const REMOVAL_DELAY: Duration = Duration::from_millis(250);
 
 /// Delivers rows to another group, and removes or parks them.
 pub(super) async fn deliver(
-    _in_flight: InFlight,
+    in_flight: InFlight,
     context: Arc<OutboxContext>,
     outbox: ActorRef<OutboxMessage>,
     term: u64,
@@ -40,6 +45,7 @@ pub(super) async fn deliver(
             return;
         }
     };
+    let next_at = tokio::time::Instant::now() + interval(&context, &to, rows.len());
     let numbers: Vec<u64> = rows.iter().map(|(row, _)| *row).collect();
     if numbers.is_empty() {
         let _ = outbox.cast(OutboxMessage::Delivered { to, term, done: removed, parked: Vec::new() });
@@ -64,7 +70,8 @@ pub(super) async fn deliver(
             }
             let parked_rows = parked.iter().map(|(row, _)| *row).collect();
             let settled = if parked.is_empty() {
-                remove(&context, &done).await
+                tokio::spawn(remove_delivered(Arc::clone(&context), done.clone()));
+                Ok(())
             } else {
                 context.core.propose(&Entry::Settle { done: done.clone(), parked }).await.map(drop)
             };
@@ -84,16 +91,33 @@ pub(super) async fn deliver(
     let result = if matches!(message, OutboxMessage::Delivered { .. }) { "done" } else { "failed" };
     metrics::counter!("auberge_deliveries_total", "service" => context.core.service, "result" => result)
         .increment(1);
+    drop(in_flight);
+    tokio::time::sleep_until(next_at).await;
     let _ = outbox.cast(message);
 }
 
+/// The shortest time from this delivery of `rows` rows to the next. A group to which all shards of a service deliver gets batches, so
+/// that its work depends on the rows and not on the number of shards.
+fn interval(context: &OutboxContext, to: &StreamName, rows: usize) -> Duration {
+    let shards = |service| context.client.shards_of(service).unwrap_or(1);
+    if shards(&to.service) > 1 || rows >= context.limits.delivery_rows_max {
+        return Duration::ZERO;
+    }
+    (INTERVAL_PER_SHARD * shards(context.core.service).into()).min(INTERVAL_MAX)
+}
+
+/// The next delivery does not wait for this: the receiver recognises rows that it gets again.
+async fn remove_delivered(context: Arc<OutboxContext>, rows: Vec<u64>) {
+    while remove(&context, &rows, REMOVAL_DELAY).await.is_err() && context.core.consensus.is_leader() {}
+}
+
 /// Removes rows that are done from the outbox.
-async fn remove(context: &OutboxContext, rows: &[u64]) -> Result<(), Unavailable> {
+async fn remove(context: &OutboxContext, rows: &[u64], delay: Duration) -> Result<(), Unavailable> {
     let propose = |done| async move {
         let entry = Entry::Settle { done, parked: Vec::new() };
         context.core.propose(&entry).await.map(drop)
     };
-    context.done.remove(rows, propose).await
+    context.done.remove(rows, delay, propose).await
 }
 
 /// The rows of one delivery.
@@ -231,7 +255,7 @@ async fn settle(context: &OutboxContext, row: u64, outcome: Outcome<Vec<u8>>) ->
     let core = &context.core;
     let (entry, parked) = match outcome {
         Outcome::Done => {
-            remove(context, &[row]).await.map_err(|error| error.to_string())?;
+            remove(context, &[row], Duration::ZERO).await.map_err(|error| error.to_string())?;
             return Ok(false);
         }
         Outcome::Report(command) if core.engine.accepted(&command).is_none() => {

@@ -1,5 +1,6 @@
 //! The actor that fires due timers and deletes expired idempotency keys. It is active on the leader only.
 
+use consensus::blocking;
 use std::sync::Arc;
 use std::time::{Duration, Instant};
 
@@ -16,7 +17,7 @@ const EXPIRED_ROWS_MAX: u16 = 64;
 const RECENT_ROWS_MAX: u16 = 512;
 /// How often expired keys are deleted.
 const EXPIRE_EVERY: Duration = Duration::from_secs(60);
-/// The same while nothing else happens in the group, so that its state can stay unloaded.
+/// The same while nothing else happens in the group.
 const EXPIRE_QUIET_EVERY: Duration = Duration::from_secs(6 * 60 * 60);
 /// While a timer is set, the wall clock is read at least this often: it may be adjusted, or the machine may sleep.
 const CHECK_EVERY: Duration = Duration::from_secs(30);
@@ -124,7 +125,7 @@ impl Actor for Clock {
         myself: ActorRef<Self::Msg>,
         (core, limits): Self::Arguments,
     ) -> Result<Self::State, ActorProcessingErr> {
-        myself.send_interval(EXPIRE_EVERY, || ClockMessage::Expire);
+        myself.send_after(EXPIRE_EVERY, || ClockMessage::Expire);
         Ok(ClockState { core, limits, leading: false, next: None, alarm: 0, expired: None })
     }
 
@@ -137,11 +138,8 @@ impl Actor for Clock {
         match message {
             ClockMessage::Leading(leading) => {
                 state.leading = leading;
-                let next = if leading {
-                    tokio::task::block_in_place(|| state.core.engine.next_timer())?
-                } else {
-                    None
-                };
+                let next =
+                    if leading { blocking::in_place(|| state.core.engine.next_timer())? } else { None };
                 state.set(&myself, next);
             }
             ClockMessage::Due(at) => {
@@ -158,6 +156,8 @@ impl Actor for Clock {
                 if state.leading {
                     state.expire().await;
                 }
+                // Not an interval, which would make up for each minute for which the process was stopped.
+                myself.send_after(EXPIRE_EVERY, || ClockMessage::Expire);
             }
         }
         Ok(())

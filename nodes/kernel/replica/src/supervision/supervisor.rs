@@ -3,6 +3,7 @@
 //! is tried again from time to time, because the nodes that run the newer version may be rolled back. A quarantined replica
 //! is tried again from time to time as well, unless its data is damaged: the disk may have been full for a while.
 
+use consensus::blocking;
 use std::collections::VecDeque;
 use std::sync::Arc;
 use std::time::{Duration, Instant};
@@ -186,7 +187,7 @@ impl SupervisorState {
     async fn open(&mut self, myself: &ActorRef<SupervisorMessage>) -> Result<(), ActorProcessingErr> {
         let (log, state) = (Arc::clone(&self.plan.log), Arc::clone(&self.plan.state));
         // After a failure of the disk. Does nothing else.
-        tokio::task::spawn_blocking(move || log.reopen().and_then(|()| state.reopen())).await??;
+        blocking::spawn(move || log.reopen().and_then(|()| state.reopen())).await??;
         let plan = &self.plan;
         let (committed, commits) = mpsc::unbounded_channel::<Committed>();
         let (to_check, checkpoints) = mpsc::unbounded_channel::<Checkpoint>();
@@ -199,7 +200,7 @@ impl SupervisorState {
         });
         let (open_engine, state) = (Arc::clone(&plan.open), Arc::clone(&plan.state));
         let permit = plan.opening.acquire().await;
-        let engine = tokio::task::spawn_blocking(move || open_engine(state, listener)).await??;
+        let engine = blocking::spawn(move || open_engine(state, listener)).await??;
         drop(permit);
         engine.skip_turns((plan.skipped_turns)()?);
         let poison = Arc::clone(&plan.endpoint.poison);

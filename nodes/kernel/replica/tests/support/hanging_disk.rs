@@ -13,7 +13,10 @@ pub struct HangingDisk {
 
 impl HangingDisk {
     pub fn open(dir: &Path) -> Self {
-        Self { rows: SegmentLogStorage::open(dir).unwrap(), hangs: AtomicBool::new(false) }
+        Self {
+            rows: SegmentLogStorage::open(std::sync::Arc::new(store::LocalVolume), dir).unwrap(),
+            hangs: AtomicBool::new(false),
+        }
     }
 
     /// Makes syncs hang, or return again.

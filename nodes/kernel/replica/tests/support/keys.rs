@@ -69,6 +69,7 @@ impl Keys {
     pub fn node_with(self: &Arc<Self>, data: &Path, log: Arc<store::NodeLog>, limits: Limits) -> Arc<Node> {
         let node = Node::new(NodeOptions {
             data: data.to_owned(),
+            volume: Arc::new(store::LocalVolume),
             log,
             verifier: self.verifier(),
             network: Arc::new(consensus::NoNetwork),

@@ -1,9 +1,9 @@
-//! The thread that writes the log.
+//! Writes the rows of the log: on a thread of its own, or step by step in a simulation.
 
 use std::collections::BTreeMap;
 use std::panic::{AssertUnwindSafe, catch_unwind};
-use std::sync::Arc;
 use std::sync::atomic::Ordering;
+use std::sync::{Arc, MutexGuard};
 use std::time::Instant;
 
 use super::index::{Current, LiveRecord, RecordKey, Sequence, record_key};
@@ -60,12 +60,35 @@ impl Drop for Callbacks {
 }
 
 fn write_rows(shared: &Shared) {
-    let mut candidates = Vec::new();
-    let mut dead = Vec::new();
-    loop {
-        let mut state = wait(shared);
-        if state.queue.is_empty() {
-            return;
+    let mut flusher = Flusher::default();
+    while flusher.begin(wait(shared)) {
+        flusher.finish(shared);
+    }
+}
+
+/// The state of the writer between rows.
+#[derive(Default)]
+pub(crate) struct Flusher {
+    candidates: Vec<Candidate>,
+    /// Rows that are to be removed.
+    dead: Vec<u64>,
+    begun: Option<(Flush, Callbacks)>,
+}
+
+/// The contents of a row that is being written.
+struct Flush {
+    row: u64,
+    tail: u64,
+    jobs: Vec<Job>,
+    relocated: Vec<(Candidate, Current)>,
+    is_vacuuming: bool,
+}
+
+impl Flusher {
+    /// Takes the queue for the next row, unless a row is begun. Returns whether one is.
+    pub fn begin(&mut self, mut state: MutexGuard<'_, LogState>) -> bool {
+        if self.begun.is_some() || state.queue.is_empty() {
+            return self.begun.is_some();
         }
         let mut jobs = std::mem::take(&mut state.queue);
         // Reversed, because they are called from the end.
@@ -74,50 +97,46 @@ fn write_rows(shared: &Shared) {
         state.writing = Some(Instant::now());
         // The queue is taken and the index is read under one lock, so the records that are live now are those that
         // are live after replaying all rows and the queue.
-        let relocated: Vec<(Candidate, Current)> = candidates
-            .drain(..)
-            .filter_map(|candidate: Candidate| {
-                state.index.current(&candidate.live).map(|now| (candidate, now))
-            })
-            .collect();
-        let row = state.index.next_row();
+        let current = |candidate: Candidate| state.index.current(&candidate.live).map(|now| (candidate, now));
+        let relocated: Vec<_> = self.candidates.drain(..).filter_map(current).collect();
         let moving: Vec<LiveRecord> = relocated.iter().map(|(candidate, _)| candidate.live.clone()).collect();
-        let tail = state.index.tail_without(&moving);
+        let (row, tail) = (state.index.next_row(), state.index.tail_without(&moving));
         let is_vacuuming = state.index.row_range().0 < state.relocated_before;
-        drop(state);
+        self.begun = Some((Flush { row, tail, jobs, relocated, is_vacuuming }, callbacks));
+        true
+    }
 
-        let written = write(shared, row, tail, jobs, relocated, is_vacuuming);
-        let records = match written {
-            Ok(settled) => {
-                let mut state = shared.lock();
-                state.writing = None;
-                if let Some((placed, bytes)) = settled {
-                    state.failing = None;
-                    state.index.add_row(row, bytes);
-                    for Placed { group, key, sequence, span } in placed {
-                        state.index.set_location(&group, key, sequence, span);
-                    }
-                    dead.extend(state.index.remove_before_tail(tail));
-                }
-                state.index.compaction_candidates(
-                    shared.settings.compaction_floor_bytes,
-                    shared.settings.compaction_step_bytes,
-                    state.relocated_before,
-                )
-            }
+    /// Writes and syncs the row that is begun, and calls its callbacks.
+    pub fn finish(&mut self, shared: &Shared) {
+        let Some((flush, callbacks)) = self.begun.take() else { return };
+        let (row, tail) = (flush.row, flush.tail);
+        let written = match write(shared, flush) {
+            Ok(written) => written,
             Err(fault) => {
                 tracing::error!(%fault, "cannot write the log; all further writes fail");
                 // First, so that a caller that learns of the failure can reopen the log.
                 shared.fail(&fault);
                 shared.lock().writing = None;
-                callbacks.call(&Err(fault));
-                continue;
+                return callbacks.call(&Err(fault));
             }
         };
+        let mut state = shared.lock();
+        state.writing = None;
+        if let Some((placed, bytes)) = written {
+            state.failing = None;
+            state.index.add_row(row, bytes);
+            for Placed { group, key, sequence, span } in placed {
+                state.index.set_location(&group, key, sequence, span);
+            }
+            self.dead.extend(state.index.remove_before_tail(tail));
+        }
+        let (floor, step) = (shared.settings.compaction_floor_bytes, shared.settings.compaction_step_bytes);
+        let records = state.index.compaction_candidates(floor, step, state.relocated_before);
+        drop(state);
         callbacks.call(&Ok(()));
         // A fault here is reported by the next write. Until then, old rows are merely kept too long.
-        candidates = fetch(shared, records).unwrap_or_default();
-        let now: Vec<u64> = dead.drain(..dead.len().min(REMOVALS_PER_FLUSH)).collect();
+        self.candidates = fetch(shared, records).unwrap_or_default();
+        let now: Vec<u64> = self.dead.drain(..self.dead.len().min(REMOVALS_PER_FLUSH)).collect();
         if let Err(fault) = shared.storage.remove(&now) {
             tracing::warn!(%fault, "cannot remove old rows of the log");
         }
@@ -126,7 +145,7 @@ fn write_rows(shared: &Shared) {
 
 /// Waits until there is something to write: an item with a callback, an item older than `linger`, or the end of the
 /// log.
-fn wait(shared: &Shared) -> std::sync::MutexGuard<'_, LogState> {
+fn wait(shared: &Shared) -> MutexGuard<'_, LogState> {
     let mut state = shared.lock();
     let mut until = None;
     loop {
@@ -156,14 +175,7 @@ struct Placed {
 
 type Written = Result<Option<(Vec<Placed>, usize)>, Fault>;
 
-fn write(
-    shared: &Shared,
-    row: u64,
-    tail: u64,
-    jobs: Vec<Job>,
-    relocated: Vec<(Candidate, Current)>,
-    is_vacuuming: bool,
-) -> Written {
+fn write(shared: &Shared, Flush { row, tail, jobs, relocated, is_vacuuming }: Flush) -> Written {
     let mut writer = RowWriter::new(row);
     let mut placed = Vec::with_capacity(jobs.len() + relocated.len());
     // Only the last of several committed marks of a group is written.

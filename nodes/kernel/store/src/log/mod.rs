@@ -41,7 +41,8 @@ pub use segments::{SegmentLogStorage, set_log_aside};
 pub use storage::{LogStorage, MemoryLogStorage, ReadRow, UnsyncedLogStorage};
 
 use crate::fault::Fault;
-use flusher::Job;
+use crate::volume::LocalVolume;
+use flusher::{Flusher, Job};
 use index::{Index, Location};
 
 /// Called once a record is on disk, or with the fault that prevents it. Runs on the log's own thread, so it must be
@@ -102,6 +103,8 @@ pub struct Chunk {
 pub struct NodeLog {
     shared: Arc<Shared>,
     flusher: Mutex<Option<JoinHandle<()>>>,
+    /// Instead of a thread: see [`NodeLog::stepped`].
+    steps: Option<Mutex<Flusher>>,
     /// Serializes reopening and vacuuming.
     reopening: Mutex<()>,
 }
@@ -168,6 +171,18 @@ impl LogState {
 }
 
 impl Shared {
+    fn open(storage: Arc<dyn LogStorage>, settings: LogSettings) -> Result<Arc<Self>, Fault> {
+        let state = Mutex::new(LogState { index: index::replay(&*storage)?, ..LogState::default() });
+        Ok(Arc::new(Self {
+            state,
+            wake: Condvar::new(),
+            storage,
+            settings,
+            flushes: 0.into(),
+            records: 0.into(),
+        }))
+    }
+
     pub(crate) fn lock(&self) -> MutexGuard<'_, LogState> {
         self.state.lock().unwrap_or_else(PoisonError::into_inner)
     }
@@ -191,7 +206,7 @@ impl NodeLog {
     /// # Errors
     /// [`Fault::Io`] if the file system fails; [`Fault::Corrupt`] if rows are damaged or missing.
     pub fn open(dir: &Path, settings: LogSettings) -> Result<Arc<Self>, Fault> {
-        Self::with_storage(Arc::new(SegmentLogStorage::open(dir)?), settings)
+        Self::with_storage(Arc::new(SegmentLogStorage::open(Arc::new(LocalVolume), dir)?), settings)
     }
 
     /// Opens a log on the given storage.
@@ -199,21 +214,43 @@ impl NodeLog {
     /// # Errors
     /// As [`NodeLog::open`].
     pub fn with_storage(storage: Arc<dyn LogStorage>, settings: LogSettings) -> Result<Arc<Self>, Fault> {
-        let index = index::replay(&*storage)?;
-        let shared = Arc::new(Shared {
-            state: Mutex::new(LogState { index, ..LogState::default() }),
-            wake: Condvar::new(),
-            storage,
-            settings,
-            flushes: AtomicU64::new(0),
-            records: AtomicU64::new(0),
-        });
+        let shared = Shared::open(storage, settings)?;
         let own = Arc::clone(&shared);
         let flusher = std::thread::Builder::new()
             .name("log".to_owned())
             .spawn(move || flusher::run(&own))
             .map_err(|error| Fault::Io(format!("cannot start the thread of the log: {error}")))?;
-        Ok(Arc::new(Self { shared, flusher: Mutex::new(Some(flusher)), reopening: Mutex::default() }))
+        Ok(Arc::new(Self {
+            shared,
+            flusher: Mutex::new(Some(flusher)),
+            steps: None,
+            reopening: Mutex::default(),
+        }))
+    }
+
+    /// Opens a log without a thread, for a simulation: its owner calls [`NodeLog::begin_write`] and [`NodeLog::finish_write`].
+    ///
+    /// # Errors
+    /// As [`NodeLog::open`].
+    pub fn stepped(storage: Arc<dyn LogStorage>, settings: LogSettings) -> Result<Arc<Self>, Fault> {
+        let (shared, steps) = (Shared::open(storage, settings)?, Some(Mutex::default()));
+        Ok(Arc::new(Self { shared, flusher: Mutex::default(), steps, reopening: Mutex::default() }))
+    }
+
+    /// Begins a row of a stepped log, if records are queued. Returns whether a row is begun.
+    pub fn begin_write(&self) -> bool {
+        self.steps().is_some_and(|mut flusher| flusher.begin(self.shared.lock()))
+    }
+
+    /// Completes the row that is begun.
+    pub fn finish_write(&self) {
+        if let Some(mut flusher) = self.steps() {
+            flusher.finish(&self.shared);
+        }
+    }
+
+    fn steps(&self) -> Option<MutexGuard<'_, Flusher>> {
+        self.steps.as_ref().map(|flusher| flusher.lock().unwrap_or_else(PoisonError::into_inner))
     }
 
     /// Submits a record of `group`. It is readable at once. `done`, if given, is called once it is on disk. Records
@@ -237,6 +274,9 @@ impl NodeLog {
         self.barrier(Box::new(move |result| {
             let _ = sender.send(result);
         }));
+        while self.begin_write() {
+            self.finish_write();
+        }
         receiver.recv().unwrap_or_else(|_| Err(closed()))
     }
 

@@ -1,12 +1,12 @@
 //! One segment file: its rows, and whether the first row that is missing was never written or is damaged.
 
-use std::fs::{File, OpenOptions};
 use std::path::PathBuf;
 use std::sync::Arc;
 
 use super::frame::{BLOCK_BYTES, FRAME_BYTES, Frame, framed_length};
 use crate::fault::Fault;
 use crate::fs::{io_fault, rewrite};
+use crate::volume::{Volume, VolumeFile};
 
 /// Size of the rows in a segment. A longer row has a segment of its own.
 pub(super) const SEGMENT_BYTES: u64 = 4 << 20;
@@ -21,13 +21,13 @@ pub(super) struct Segment {
     pub(super) end: u64,
     /// The file as it was read when the log was opened, until the rows were read from it.
     pub(super) content: Vec<u8>,
-    pub(super) file: Arc<File>,
+    pub(super) file: Arc<dyn VolumeFile>,
     pub(super) path: PathBuf,
 }
 
 impl Segment {
-    pub(super) fn empty(first: u64, file: File, path: PathBuf) -> Self {
-        Self { first, rows: Vec::new(), end: 0, content: Vec::new(), file: Arc::new(file), path }
+    pub(super) fn empty(first: u64, file: Arc<dyn VolumeFile>, path: PathBuf) -> Self {
+        Self { first, rows: Vec::new(), end: 0, content: Vec::new(), file, path }
     }
 
     /// Reads the rows of a segment, up to the first that is not complete. `log` is the id of the log, which the first
@@ -35,10 +35,15 @@ impl Segment {
     ///
     /// At most one row is being written at a time. If the first incomplete row is followed by a later row, or by a mark
     /// that it was synced, it is damaged. Else a crash interrupted its writing, and it was never acknowledged.
-    pub(super) fn open(first: u64, path: PathBuf, log: &mut Option<u64>) -> Result<Self, Fault> {
+    pub(super) fn open(
+        volume: &dyn Volume,
+        first: u64,
+        path: PathBuf,
+        log: &mut Option<u64>,
+    ) -> Result<Self, Fault> {
         let failed = |error| io_fault(&path, &error);
-        let bytes = std::fs::read(&path).map_err(failed)?;
-        let file = OpenOptions::new().read(true).write(true).open(&path).map_err(failed)?;
+        let bytes = volume.read(&path).map_err(failed)?;
+        let file = volume.open(&path).map_err(failed)?;
         let mut segment = Self::empty(first, file, path.clone());
         let own = |found: u64, log: Option<u64>| log.is_none_or(|log| log == found);
         loop {
@@ -78,7 +83,7 @@ impl Segment {
         if matches!(behind, Some((Frame::Synced { number }, _)) if number + 1 == self.next()) {
             return Ok(());
         }
-        rewrite(&self.file, start - FRAME_BYTES as u64..self.end)
+        rewrite(&*self.file, start - FRAME_BYTES as u64..self.end)
             .map_err(|error| io_fault(&self.path, &error))
     }
 

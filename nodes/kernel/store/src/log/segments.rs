@@ -9,11 +9,9 @@
 //! `DIR/newest-NUMBER`: an empty file that names the newest segment, to detect that it is missing. `DIR/spare-N`: files for reuse. `DIR/fresh`: a file that is being created.
 
 use std::collections::VecDeque;
-use std::fs::{File, OpenOptions};
 use std::hash::{BuildHasher, RandomState};
-use std::io::{self, Read};
+use std::io;
 use std::mem::take;
-use std::os::unix::fs::{FileExt, OpenOptionsExt};
 use std::path::{Path, PathBuf};
 use std::sync::{Arc, Mutex, MutexGuard, PoisonError};
 
@@ -21,7 +19,8 @@ use super::frame::{self, framed_length};
 use super::segment::{ALLOCATED_BYTES, SEGMENT_BYTES, Segment, damaged};
 use super::storage::{LogStorage, ReadRow, missing, part};
 use crate::fault::Fault;
-use crate::fs::{io_fault, private_dir, sync_dir};
+use crate::fs::io_fault;
+use crate::volume::{Volume, VolumeFile};
 
 /// Maximum number of files kept for reuse.
 const SPARES_MAX: usize = 4;
@@ -31,6 +30,7 @@ const NEWEST: &str = "newest-";
 /// Rows in a directory. See the module documentation.
 #[derive(Debug)]
 pub struct SegmentLogStorage {
+    volume: Arc<dyn Volume>,
     dir: PathBuf,
     state: Mutex<Segments>,
 }
@@ -61,9 +61,9 @@ impl SegmentLogStorage {
     /// # Errors
     /// [`Fault::Io`] if the file system fails; [`Fault::Corrupt`], with the file, if synced rows are damaged or
     /// missing.
-    pub fn open(dir: &Path) -> Result<Self, Fault> {
-        private_dir(dir)?;
-        Ok(Self { dir: dir.to_owned(), state: Mutex::new(Segments::read(dir)?) })
+    pub fn open(volume: Arc<dyn Volume>, dir: &Path) -> Result<Self, Fault> {
+        volume.create_dir(dir)?;
+        Ok(Self { state: Mutex::new(Segments::read(&*volume, dir)?), volume, dir: dir.to_owned() })
     }
 
     fn lock(&self) -> MutexGuard<'_, Segments> {
@@ -71,7 +71,7 @@ impl SegmentLogStorage {
     }
 
     /// The file, offset and length of a row.
-    fn find(&self, row: u64) -> Option<(Arc<File>, u64, u64)> {
+    fn find(&self, row: u64) -> Option<(Arc<dyn VolumeFile>, u64, u64)> {
         let state = self.lock();
         if row < state.tail {
             return None;
@@ -84,9 +84,15 @@ impl SegmentLogStorage {
 
     /// Reads a part of a row that [`SegmentLogStorage::find`] found. `None` if the row was removed meanwhile: its
     /// file may have been reused.
-    fn read_at(&self, row: u64, file: &File, at: u64, length: u64) -> Result<Option<Vec<u8>>, Fault> {
+    fn read_at(
+        &self,
+        row: u64,
+        file: &dyn VolumeFile,
+        at: u64,
+        length: u64,
+    ) -> Result<Option<Vec<u8>>, Fault> {
         let mut bytes = vec![0; usize::try_from(length).map_err(|_| damaged(&self.dir, row))?];
-        let read = file.read_exact_at(&mut bytes, at);
+        let read = file.read_from(at, &mut bytes);
         if self.find(row).is_none() {
             return Ok(None);
         }
@@ -99,30 +105,31 @@ impl SegmentLogStorage {
         let path = self.dir.join(format!("{first:016x}.rows"));
         let file = match spare {
             Some(spare) => {
-                let file = OpenOptions::new().read(true).write(true).open(&spare)?;
-                std::fs::rename(&spare, &path)?;
+                let file = self.volume.open(&spare)?;
+                self.volume.rename(&spare, &path)?;
                 file
             }
             None => {
                 let fresh = self.dir.join(FRESH);
                 // On a full disk, a part of a file would take space that other files need.
-                let file = allocate(&fresh).inspect_err(|_| drop(std::fs::remove_file(&fresh)))?;
-                std::fs::rename(&fresh, &path)?;
+                let file =
+                    allocate(&*self.volume, &fresh).inspect_err(|_| drop(self.volume.remove(&fresh)))?;
+                self.volume.rename(&fresh, &path)?;
                 file
             }
         };
         // After the segment, so that it never names one that does not exist.
         let newest = self.dir.join(format!("{NEWEST}{first:016x}"));
         match self.lock().newest.replace(newest.clone()) {
-            Some(before) => std::fs::rename(before, newest)?,
-            None => drop(File::create(newest)?),
+            Some(before) => self.volume.rename(&before, &newest)?,
+            None => drop(self.volume.create(&newest)?),
         }
-        sync_dir(&self.dir)?;
+        self.volume.sync_dir(&self.dir)?;
         Ok(Segment::empty(first, file, path))
     }
 
     /// Prepares the segment for the next row. Returns its file and the offset.
-    fn place(&self, row: u64, framed: u64) -> Result<(Arc<File>, u64), Fault> {
+    fn place(&self, row: u64, framed: u64) -> Result<(Arc<dyn VolumeFile>, u64), Fault> {
         let spare = {
             let mut state = self.lock();
             if let Some(newest) = state.live.back() {
@@ -147,20 +154,17 @@ impl SegmentLogStorage {
 }
 
 /// Creates a file for a segment.
-fn allocate(path: &Path) -> io::Result<File> {
-    let mut options = OpenOptions::new();
-    let mut file = options.read(true).write(true).create(true).truncate(true).mode(0o600).open(path)?;
-    io::copy(&mut io::repeat(0).take(ALLOCATED_BYTES), &mut file)?;
-    file.sync_all()?;
-    Ok(file)
+fn allocate(volume: &dyn Volume, path: &Path) -> io::Result<Arc<dyn VolumeFile>> {
+    let file = volume.create(path)?;
+    file.write_to(0, &vec![0; ALLOCATED_BYTES as usize])?;
+    file.sync().map(|()| file)
 }
 
 impl Segments {
     /// Reads the segments in `dir`.
-    fn read(dir: &Path) -> Result<Self, Fault> {
+    fn read(volume: &dyn Volume, dir: &Path) -> Result<Self, Fault> {
         let (mut found, mut newest) = (Vec::new(), None);
-        for entry in dir.read_dir().map_err(|error| io_fault(dir, &error))? {
-            let path = entry.map_err(|error| io_fault(dir, &error))?.path();
+        for path in volume.list(dir).map_err(|error| io_fault(dir, &error))? {
             let name = path.file_name().and_then(|name| name.to_str()).unwrap_or_default();
             if let Some(first) = name.strip_suffix(".rows") {
                 let wrong = |_| Fault::Corrupt(format!("{}: its name is not a number", path.display()));
@@ -169,7 +173,7 @@ impl Segments {
                 newest = Some((u64::from_str_radix(first, 16).unwrap_or_default(), path));
             } else if name.starts_with("spare-") || name == FRESH {
                 // Spare files are only used by a running process. Removing them is cheaper than checking them.
-                std::fs::remove_file(&path).map_err(|error| io_fault(&path, &error))?;
+                volume.remove(&path).map_err(|error| io_fault(&path, &error))?;
             }
         }
         found.sort();
@@ -180,7 +184,7 @@ impl Segments {
             {
                 return Err(damaged(&before.path, before.next()));
             }
-            live.push_back(Segment::open(first, path, &mut id)?);
+            live.push_back(Segment::open(volume, first, path, &mut id)?);
         }
         if let Some((first, _)) = &newest
             && live.back().is_none_or(|segment| segment.first < *first)
@@ -189,8 +193,8 @@ impl Segments {
         }
         live.back().map_or(Ok(()), Segment::secure_last_row)?;
         // The same applies to the name of the newest segment.
-        sync_dir(dir).map_err(|error| io_fault(dir, &error))?;
-        let id = id.unwrap_or_else(|| RandomState::new().hash_one(std::process::id()));
+        volume.sync_dir(dir).map_err(|error| io_fault(dir, &error))?;
+        let id = id.unwrap_or_else(|| RandomState::new().hash_one(dir));
         let newest = newest.map(|(_, path)| path);
         Ok(Self { id, live, synced: true, newest, ..Self::default() })
     }
@@ -205,19 +209,18 @@ impl Segments {
 ///
 /// # Errors
 /// If the file system fails.
-pub fn set_log_aside(dir: &Path) -> Result<PathBuf, Fault> {
+pub fn set_log_aside(volume: &dyn Volume, dir: &Path) -> Result<PathBuf, Fault> {
     let failed = |error: io::Error| io_fault(dir, &error);
-    let aside = (1..).map(|number| dir.join(format!("damaged-{number}"))).find(|path| !path.exists());
+    let aside = (1..).map(|number| dir.join(format!("damaged-{number}"))).find(|path| !volume.exists(path));
     let aside = aside.unwrap_or_else(|| dir.join("damaged"));
-    private_dir(&aside)?;
-    for entry in dir.read_dir().map_err(failed)? {
-        let path = entry.map_err(failed)?.path();
+    volume.create_dir(&aside)?;
+    for path in volume.list(dir).map_err(failed)? {
         let name = path.file_name().and_then(|name| name.to_str()).unwrap_or_default();
         if name.ends_with(".rows") || name.starts_with(NEWEST) {
-            std::fs::rename(&path, aside.join(name)).map_err(failed)?;
+            volume.rename(&path, &aside.join(name)).map_err(failed)?;
         }
     }
-    sync_dir(&aside).and_then(|()| sync_dir(dir)).map_err(failed)?;
+    volume.sync_dir(&aside).and_then(|()| volume.sync_dir(dir)).map_err(failed)?;
     Ok(aside)
 }
 
@@ -233,7 +236,7 @@ impl LogStorage for SegmentLogStorage {
             state.synced = false;
             state.id
         };
-        file.write_all_at(&frame::row(id, row, &bytes), at).map_err(|error| io_fault(&self.dir, &error))?;
+        file.write_to(at, &frame::row(id, row, &bytes)).map_err(|error| io_fault(&self.dir, &error))?;
         if let Some(newest) = self.lock().live.back_mut() {
             newest.add(length);
         }
@@ -249,9 +252,9 @@ impl LogStorage for SegmentLogStorage {
                 .map(|newest| (Arc::clone(&newest.file), newest.next() - 1, newest.end, state.id))
         };
         let Some((file, last, end, id)) = newest else { return Ok(()) };
-        file.sync_data().map_err(|error| io_fault(&self.dir, &error))?;
+        file.sync().map_err(|error| io_fault(&self.dir, &error))?;
         self.lock().synced = true;
-        file.write_all_at(&frame::synced(id, last), end).map_err(|error| io_fault(&self.dir, &error))
+        file.write_to(end, &frame::synced(id, last)).map_err(|error| io_fault(&self.dir, &error))
     }
 
     fn read(&self, row: u64, offset: u32, length: u32) -> Result<Option<Vec<u8>>, Fault> {
@@ -259,12 +262,12 @@ impl LogStorage for SegmentLogStorage {
         if u64::from(offset) + u64::from(length) > row_length {
             return part(&[], offset, length).map(Some);
         }
-        self.read_at(row, &file, start + u64::from(offset), length.into())
+        self.read_at(row, &*file, start + u64::from(offset), length.into())
     }
 
     fn row(&self, row: u64) -> Result<Option<Vec<u8>>, Fault> {
         let Some((file, start, length)) = self.find(row) else { return Ok(None) };
-        self.read_at(row, &file, start, length)
+        self.read_at(row, &*file, start, length)
     }
 
     /// From what [`Segment::open`] has read, if it is the first time.
@@ -304,10 +307,10 @@ impl LogStorage for SegmentLogStorage {
             let done = if is_reusable && state.spares.len() < SPARES_MAX {
                 state.spares_made += 1;
                 let spare = self.dir.join(format!("spare-{}", state.spares_made));
-                let renamed = std::fs::rename(&path, &spare);
+                let renamed = self.volume.rename(&path, &spare);
                 renamed.map(|()| state.spares.push(spare))
             } else {
-                std::fs::remove_file(&path)
+                self.volume.remove(&path)
             };
             done.map_err(|error| io_fault(&path, &error))?;
         }
@@ -317,18 +320,18 @@ impl LogStorage for SegmentLogStorage {
     fn seal(&self) -> Result<(), Fault> {
         let mut state = self.lock();
         state.is_sealed = true;
-        let remove = |spare: &PathBuf| std::fs::remove_file(spare).map_err(|error| io_fault(spare, &error));
+        let remove = |spare: &PathBuf| self.volume.remove(spare).map_err(|error| io_fault(spare, &error));
         take(&mut state.spares).iter().try_for_each(remove)
     }
 
     fn reopen(&self) -> Result<(), Fault> {
-        let read = Segments::read(&self.dir)?;
+        let read = Segments::read(&*self.volume, &self.dir)?;
         *self.lock() = read;
         Ok(())
     }
 
     fn set_aside(&self) -> Result<(), Fault> {
-        set_log_aside(&self.dir)?;
+        set_log_aside(&*self.volume, &self.dir)?;
         self.reopen()
     }
 }
@@ -336,6 +339,9 @@ impl LogStorage for SegmentLogStorage {
 #[cfg(test)]
 mod tests {
     use super::frame::{BLOCK_BYTES, FRAME_BYTES};
+    use std::fs::OpenOptions;
+    use std::os::unix::fs::FileExt;
+
     use super::*;
 
     fn row(number: u64) -> Vec<u8> {
@@ -343,7 +349,7 @@ mod tests {
     }
 
     fn filled(dir: &Path, rows: u64) -> SegmentLogStorage {
-        let storage = SegmentLogStorage::open(dir).unwrap();
+        let storage = SegmentLogStorage::open(Arc::new(crate::LocalVolume), dir).unwrap();
         for number in 1..=rows {
             storage.put(number, row(number)).unwrap();
             storage.sync().unwrap();
@@ -373,7 +379,7 @@ mod tests {
         }
         storage.sync().unwrap();
         drop(storage);
-        let storage = SegmentLogStorage::open(dir.path()).unwrap();
+        let storage = SegmentLogStorage::open(Arc::new(crate::LocalVolume), dir.path()).unwrap();
         assert_eq!(storage.last().unwrap(), Some(250));
         for number in 241..=250 {
             assert_eq!(storage.row(number).unwrap().as_deref(), Some(&row(number)[..]), "row {number}");
@@ -386,14 +392,14 @@ mod tests {
     #[test]
     fn a_row_longer_than_a_segment_has_its_own_segment() {
         let dir = tempfile::tempdir().unwrap();
-        let storage = SegmentLogStorage::open(dir.path()).unwrap();
+        let storage = SegmentLogStorage::open(Arc::new(crate::LocalVolume), dir.path()).unwrap();
         let long = vec![7; SEGMENT_BYTES as usize + 1];
         for (number, bytes) in [(1, vec![1]), (2, long.clone()), (3, vec![3])] {
             storage.put(number, bytes).unwrap();
         }
         storage.sync().unwrap();
         drop(storage);
-        let storage = SegmentLogStorage::open(dir.path()).unwrap();
+        let storage = SegmentLogStorage::open(Arc::new(crate::LocalVolume), dir.path()).unwrap();
         assert_eq!(storage.row(2).unwrap(), Some(long));
         assert_eq!(storage.row(3).unwrap(), Some(vec![3]));
     }
@@ -408,12 +414,15 @@ mod tests {
         // Row 6 was never synced. Half of it is missing.
         let path = segments(dir.path()).pop().unwrap();
         OpenOptions::new().write(true).open(path).unwrap().write_all_at(&[0; 100], start + 50).unwrap();
-        let storage = SegmentLogStorage::open(dir.path()).unwrap();
+        let storage = SegmentLogStorage::open(Arc::new(crate::LocalVolume), dir.path()).unwrap();
         assert_eq!(storage.last().unwrap(), Some(5));
         storage.put(6, vec![6]).unwrap();
         storage.sync().unwrap();
         drop(storage);
-        assert_eq!(SegmentLogStorage::open(dir.path()).unwrap().row(6).unwrap(), Some(vec![6]));
+        assert_eq!(
+            SegmentLogStorage::open(Arc::new(crate::LocalVolume), dir.path()).unwrap().row(6).unwrap(),
+            Some(vec![6])
+        );
     }
 
     #[test]
@@ -424,11 +433,11 @@ mod tests {
             let paths = segments(dir.path());
             let path = &paths[nth.min(paths.len() - 1)];
             damage(path, FRAME_BYTES as u64 + 40);
-            let fault = SegmentLogStorage::open(dir.path()).unwrap_err();
+            let fault = SegmentLogStorage::open(Arc::new(crate::LocalVolume), dir.path()).unwrap_err();
             let name = path.file_name().unwrap().to_string_lossy().into_owned();
             assert!(matches!(&fault, Fault::Corrupt(text) if text.contains(&name)), "{what}: {fault}");
             std::fs::remove_file(path).unwrap();
-            let reopened = SegmentLogStorage::open(dir.path());
+            let reopened = SegmentLogStorage::open(Arc::new(crate::LocalVolume), dir.path());
             // Without its oldest segment the rest is valid. A reader that needs a row of it gets an error.
             assert_eq!(reopened.is_ok(), nth == 0, "{what} removed");
         }
@@ -444,7 +453,7 @@ mod tests {
     #[test]
     fn damage_of_any_row_of_the_newest_segment_is_told_from_its_end() {
         let dir = tempfile::tempdir().unwrap();
-        let storage = SegmentLogStorage::open(dir.path()).unwrap();
+        let storage = SegmentLogStorage::open(Arc::new(crate::LocalVolume), dir.path()).unwrap();
         for number in 1..=6 {
             storage.put(number, vec![number as u8; number as usize * 1500]).unwrap();
             storage.sync().unwrap();
@@ -456,12 +465,17 @@ mod tests {
             // The beginning of the frame, its length, its number, and the content.
             for at in [at - FRAME_BYTES as u64, at - 24, at - 8, at, at + 1499] {
                 damage(&path, at);
-                let fault = SegmentLogStorage::open(dir.path()).unwrap_err().to_string();
+                let fault = SegmentLogStorage::open(Arc::new(crate::LocalVolume), dir.path())
+                    .unwrap_err()
+                    .to_string();
                 assert!(fault.contains(&format!("row {number} is damaged")), "byte {at}: {fault}");
                 damage(&path, at);
             }
         }
-        assert_eq!(SegmentLogStorage::open(dir.path()).unwrap().last().unwrap(), Some(6));
+        assert_eq!(
+            SegmentLogStorage::open(Arc::new(crate::LocalVolume), dir.path()).unwrap().last().unwrap(),
+            Some(6)
+        );
     }
 
     #[test]
@@ -479,7 +493,7 @@ mod tests {
     #[test]
     fn stored_bytes_that_look_like_a_later_row_are_no_proof_of_damage() {
         let dir = tempfile::tempdir().unwrap();
-        let storage = SegmentLogStorage::open(dir.path()).unwrap();
+        let storage = SegmentLogStorage::open(Arc::new(crate::LocalVolume), dir.path()).unwrap();
         storage.put(1, vec![1]).unwrap();
         storage.sync().unwrap();
         // A caller stores a frame of row 9, placed on a block of its own. It cannot know the id of the log.
@@ -490,6 +504,9 @@ mod tests {
         drop(storage);
         // Its writing was interrupted: its first block did not reach the disk.
         damage(&segments(dir.path()).pop().unwrap(), start);
-        assert_eq!(SegmentLogStorage::open(dir.path()).unwrap().last().unwrap(), Some(1));
+        assert_eq!(
+            SegmentLogStorage::open(Arc::new(crate::LocalVolume), dir.path()).unwrap().last().unwrap(),
+            Some(1)
+        );
     }
 }

@@ -1,5 +1,5 @@
 //! Power cuts at any moment. A process writes a log and a state, and each of its calls that changes a file is recorded:
-//! those of our own files, and those of sled. From the record follow the files that a power cut at any of these calls may
+//! those of our own files, and those of sled and fjall. From the record follow the files that a power cut at any of these calls may
 //! leave (see [`simulated_disk`]). The log and the state are opened with each of them, and must contain everything that was
 //! acknowledged, and nothing that was removed.
 //!
@@ -264,7 +264,7 @@ fn check_state(dir: &Path, rows: &[Rows; 2]) -> Result<(), String> {
     let mut batch = Batch::default();
     batch.put(vec![255; 9], vec![1; 9000]);
     disk.commit(batch).and_then(|()| disk.flush()).map_err(|fault| format!("writing the state: {fault}"))?;
-    while disk.compact().map_err(|fault| format!("compacting the state: {fault}"))? {}
+    disk.vacuum(true).map_err(|fault| format!("vacuuming the state: {fault}"))?;
     drop(disk);
     let disk = open()?;
     let mut batch = Batch::default();

@@ -137,9 +137,10 @@ ssize_t write(int fd, const void *data, size_t length) {
     char buffer[4096];
     pthread_mutex_lock(&mutex);
     const char *path = path_of(fd, buffer);
-    off64_t offset = path ? lseek64(fd, 0, SEEK_CUR) : 0;
     ssize_t written = REAL(write)(fd, data, length);
-    if (written > 0 && path) record(WRITE, synchronous(fd), inode_of(fd), offset, NULL, data, written);
+    /* The position is read afterwards, because the file may be open for appending. */
+    if (written > 0 && path)
+        record(WRITE, synchronous(fd), inode_of(fd), lseek64(fd, 0, SEEK_CUR) - written, NULL, data, written);
     pthread_mutex_unlock(&mutex);
     return written;
 }

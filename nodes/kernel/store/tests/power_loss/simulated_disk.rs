@@ -25,8 +25,15 @@ pub struct SimulatedDisk<'a> {
 }
 
 enum Node<'a> {
-    File { synced: Vec<u8>, unsynced: Vec<Change<'a>> },
+    File { synced: Content, unsynced: Vec<Change<'a>> },
     Directory { now: BTreeMap<String, usize>, synced: BTreeMap<String, usize>, unsynced: Vec<Entry> },
+}
+
+/// A file is `bytes` and then zeroes up to its length: fjall's journal begins as 64 MiB of them.
+#[derive(Clone, Default)]
+struct Content {
+    bytes: Vec<u8>,
+    length: usize,
 }
 
 #[derive(Clone, Copy)]
@@ -63,7 +70,7 @@ impl<'a> SimulatedDisk<'a> {
     pub fn apply(&mut self, call: &Call<'a>) {
         match *call {
             Call::CreateFile { path, inode } => {
-                self.add(path, inode, Node::File { synced: Vec::new(), unsynced: Vec::new() });
+                self.add(path, inode, Node::File { synced: Content::default(), unsynced: Vec::new() });
             }
             Call::CreateDirectory { path, inode } => {
                 let (now, synced) = (BTreeMap::new(), BTreeMap::new());
@@ -167,7 +174,7 @@ impl<'a> SimulatedDisk<'a> {
 }
 
 /// The content of a file after a power cut.
-fn left(synced: &[u8], unsynced: &[Change<'_>], random: &mut Random) -> Vec<u8> {
+fn left(synced: &Content, unsynced: &[Change<'_>], random: &mut Random) -> Content {
     let survival = match random.below(5) {
         0 => Survival::Nothing,
         1 => Survival::Everything,
@@ -175,7 +182,7 @@ fn left(synced: &[u8], unsynced: &[Change<'_>], random: &mut Random) -> Vec<u8> 
         _ => Survival::SomeSectors,
     };
     let odds = 1 + random.below(9);
-    let (mut content, mut length) = (synced.to_vec(), synced.len());
+    let (mut content, mut length) = (synced.clone(), synced.length);
     for change in unsynced {
         let whole = random.below(10) < odds;
         length = match *change {
@@ -190,19 +197,20 @@ fn left(synced: &[u8], unsynced: &[Change<'_>], random: &mut Random) -> Vec<u8> 
         });
     }
     // The length of a file can reach the disk without its data.
-    if content.len() < length && random.below(2) == 0 {
-        content.resize(length, 0);
+    if content.length < length && random.below(2) == 0 {
+        content.length = length;
     }
     content
 }
 
 impl Change<'_> {
     /// Applies the sectors for which `survives` is true, or everything if it is on disk for certain.
-    fn apply(&self, content: &mut Vec<u8>, mut survives: impl FnMut(usize) -> bool) {
+    fn apply(&self, content: &mut Content, mut survives: impl FnMut(usize) -> bool) {
         match *self {
             Self::Truncate { length, synchronous } => {
                 if synchronous || survives(length) {
-                    content.resize(length, 0);
+                    content.bytes.truncate(length);
+                    content.length = length;
                 }
             }
             Self::Write { offset, data, synchronous } => {
@@ -211,6 +219,8 @@ impl Change<'_> {
                 while at < end {
                     let next = ((at / SECTOR_BYTES + 1) * SECTOR_BYTES).min(end);
                     if synchronous || survives(at) {
+                        content.length = content.length.max(next);
+                        let content = &mut content.bytes;
                         if content.len() < next {
                             content.resize(next, 0);
                         }
@@ -245,11 +255,11 @@ fn name(path: &Path) -> String {
     path.file_name().unwrap().to_str().unwrap().to_owned()
 }
 
-fn write_sparse(content: &[u8], to: &Path) {
+fn write_sparse(content: &Content, to: &Path) {
     let file = File::create(to).unwrap();
-    file.set_len(content.len() as u64).unwrap();
-    for (page, bytes) in content.chunks(PAGE_BYTES).enumerate() {
-        if bytes.iter().any(|byte| *byte != 0) {
+    file.set_len(content.length as u64).unwrap();
+    for (page, bytes) in content.bytes.chunks(PAGE_BYTES).enumerate() {
+        if *bytes != [0; PAGE_BYTES][..bytes.len()] {
             file.write_all_at(bytes, (page * PAGE_BYTES) as u64).unwrap();
         }
     }

@@ -18,8 +18,6 @@ const LOG_STEPS: u64 = 3;
 const REOPENED_EVERY: u64 = 15;
 const GROUPS: [&str; 3] = ["search/0", "auth/0", "reservations/7"];
 const CACHE_BYTES: u64 = 1 << 20;
-/// So few that the state is compacted again and again.
-const COMPACT_FROM_BYTES: u64 = 400 << 10;
 /// File to which the process writes a letter when a step is on disk: `L` for the log, `S` for the state.
 pub const ACKNOWLEDGED: &str = "acknowledged";
 
@@ -51,11 +49,11 @@ pub fn run(root: &Path, seed: u64, steps: u64) {
             flushed = if is_stored { Ok(()) } else { before.clone().step(seed, Some(&disk)) };
         }
         acknowledged.write_all(b"S").unwrap();
-        // Compactions take several steps, between which the state changes and is opened again.
-        if disk.compact().is_err() {
+        // Vacuums take several steps, between which the state changes and is opened again.
+        if step % 40 < 8 && disk.vacuum(step % 40 == 0).is_err() {
             retry(|| disk.reopen());
         }
-        // As `State::shorten_opening` does: sled then replaces the stored page table.
+        // sled then replaces the stored page table.
         if step % REOPENED_EVERY == 0 {
             drop(disk);
             disk = retry(|| open_disk(root));
@@ -85,7 +83,10 @@ pub fn open_log(root: &Path) -> Result<Arc<NodeLog>, Fault> {
 }
 
 pub fn open_disk(root: &Path) -> Result<Disk, Fault> {
-    Ok(Disk::open(&root.join("state"), CACHE_BYTES)?.compact_from(COMPACT_FROM_BYTES))
+    // Rows move between sled and fjall as their values change.
+    Disk::open_with(&root.join("state"), CACHE_BYTES, |_, value| {
+        value.first().is_some_and(|byte| byte % 4 > 0)
+    })
 }
 
 /// Expected content of the log.
@@ -201,7 +202,7 @@ impl Rows {
             self.rows.insert(key.clone(), value.as_slice().into());
             batch.put(key, value);
         }
-        // Most flushes have enough new rows for a file of their own.
+        // Enough new rows that fjall writes tables.
         for _ in 0..random.below(4) * 4 {
             let (key, value) =
                 (random.next().to_be_bytes().to_vec(), random.next().to_le_bytes().repeat(200));

@@ -182,6 +182,10 @@ class CalendarChangePage(Model):
     """
     The cursor of the next page; null after the last page.
     """
+    unreachable: list[str] | None = None
+    """
+    Present if shards did not answer, whose items are therefore missing: `reservations/3`. To get all items, list again later, from the first page.
+    """
 
 
 class CalendarFeed(Model):
@@ -261,6 +265,10 @@ class CalendarFeedPage(Model):
     next_cursor: str | None = Field(...)
     """
     The cursor of the next page; null after the last page.
+    """
+    unreachable: list[str] | None = None
+    """
+    Present if shards did not answer, whose items are therefore missing: `reservations/3`. To get all items, list again later, from the first page.
     """
 
 
@@ -779,6 +787,10 @@ class HistoryEntryPage(Model):
     """
     The cursor of the next page; null after the last page.
     """
+    unreachable: list[str] | None = None
+    """
+    Present if shards did not answer, whose items are therefore missing: `reservations/3`. To get all items, list again later, from the first page.
+    """
 
 
 class ImportFault(Model):
@@ -948,6 +960,10 @@ class InvoiceRecordPage(Model):
     next_cursor: str | None = Field(...)
     """
     The cursor of the next page; null after the last page.
+    """
+    unreachable: list[str] | None = None
+    """
+    Present if shards did not answer, whose items are therefore missing: `reservations/3`. To get all items, list again later, from the first page.
     """
 
 
@@ -1372,6 +1388,10 @@ class PerformanceDayPage(Model):
     """
     The cursor of the next page; null after the last page.
     """
+    unreachable: list[str] | None = None
+    """
+    Present if shards did not answer, whose items are therefore missing: `reservations/3`. To get all items, list again later, from the first page.
+    """
 
 
 class PrivacyKept(Model):
@@ -1481,6 +1501,10 @@ class PropertyPhotoPage(Model):
     next_cursor: str | None = Field(...)
     """
     The cursor of the next page; null after the last page.
+    """
+    unreachable: list[str] | None = None
+    """
+    Present if shards did not answer, whose items are therefore missing: `reservations/3`. To get all items, list again later, from the first page.
     """
 
 
@@ -2767,6 +2791,10 @@ class TemplateSummaryPage(Model):
     """
     The cursor of the next page; null after the last page.
     """
+    unreachable: list[str] | None = None
+    """
+    Present if shards did not answer, whose items are therefore missing: `reservations/3`. To get all items, list again later, from the first page.
+    """
 
 
 class TestClock(Model):
@@ -2832,6 +2860,10 @@ class TestClockPage(Model):
     next_cursor: str | None = Field(...)
     """
     The cursor of the next page; null after the last page.
+    """
+    unreachable: list[str] | None = None
+    """
+    Present if shards did not answer, whose items are therefore missing: `reservations/3`. To get all items, list again later, from the first page.
     """
 
 
@@ -3126,6 +3158,10 @@ class CalendarNightPage(Model):
     """
     The cursor of the next page; null after the last page.
     """
+    unreachable: list[str] | None = None
+    """
+    Present if shards did not answer, whose items are therefore missing: `reservations/3`. To get all items, list again later, from the first page.
+    """
 
 
 class CalendarUpdate(Model):
@@ -3398,6 +3434,10 @@ class CityMatchPage(Model):
     """
     The cursor of the next page; null after the last page.
     """
+    unreachable: list[str] | None = None
+    """
+    Present if shards did not answer, whose items are therefore missing: `reservations/3`. To get all items, list again later, from the first page.
+    """
 
 
 class CreditNote(Model):
@@ -3438,6 +3478,10 @@ class CreditNotePage(Model):
     next_cursor: str | None = Field(...)
     """
     The cursor of the next page; null after the last page.
+    """
+    unreachable: list[str] | None = None
+    """
+    Present if shards did not answer, whose items are therefore missing: `reservations/3`. To get all items, list again later, from the first page.
     """
 
 
@@ -3542,6 +3586,10 @@ class DestinationPage(Model):
     next_cursor: str | None = Field(...)
     """
     The cursor of the next page; null after the last page.
+    """
+    unreachable: list[str] | None = None
+    """
+    Present if shards did not answer, whose items are therefore missing: `reservations/3`. To get all items, list again later, from the first page.
     """
 
 
@@ -3988,6 +4036,10 @@ class FindingPage(Model):
     """
     The cursor of the next page; null after the last page.
     """
+    unreachable: list[str] | None = None
+    """
+    Present if shards did not answer, whose items are therefore missing: `reservations/3`. To get all items, list again later, from the first page.
+    """
 
 
 class FolioLine(Model):
@@ -4219,6 +4271,10 @@ class HotelNightPage(Model):
     """
     The cursor of the next page; null after the last page.
     """
+    unreachable: list[str] | None = None
+    """
+    Present if shards did not answer, whose items are therefore missing: `reservations/3`. To get all items, list again later, from the first page.
+    """
 
 
 class ImportResult(Model):
@@ -4409,6 +4465,10 @@ class InvoicePage(Model):
     next_cursor: str | None = Field(...)
     """
     The cursor of the next page; null after the last page.
+    """
+    unreachable: list[str] | None = None
+    """
+    Present if shards did not answer, whose items are therefore missing: `reservations/3`. To get all items, list again later, from the first page.
     """
 
 
@@ -4869,6 +4929,10 @@ class ReservationRecordPage(Model):
     """
     The cursor of the next page; null after the last page.
     """
+    unreachable: list[str] | None = None
+    """
+    Present if shards did not answer, whose items are therefore missing: `reservations/3`. To get all items, list again later, from the first page.
+    """
 
 
 class ReservationRecords(Model):
@@ -5034,6 +5098,10 @@ class ReviewPage(Model):
     """
     The cursor of the next page; null after the last page.
     """
+    unreachable: list[str] | None = None
+    """
+    Present if shards did not answer, whose items are therefore missing: `reservations/3`. To get all items, list again later, from the first page.
+    """
 
 
 class Room(Model):
@@ -5101,6 +5169,10 @@ class RoomPage(Model):
     next_cursor: str | None = Field(...)
     """
     The cursor of the next page; null after the last page.
+    """
+    unreachable: list[str] | None = None
+    """
+    Present if shards did not answer, whose items are therefore missing: `reservations/3`. To get all items, list again later, from the first page.
     """
 
 
@@ -5178,6 +5250,10 @@ class RoomTypeCalendarPage(Model):
     next_cursor: str | None = Field(...)
     """
     The cursor of the next page; null after the last page.
+    """
+    unreachable: list[str] | None = None
+    """
+    Present if shards did not answer, whose items are therefore missing: `reservations/3`. To get all items, list again later, from the first page.
     """
 
 
@@ -5447,6 +5523,10 @@ class WebhookDeliveryPage(Model):
     """
     The cursor of the next page; null after the last page.
     """
+    unreachable: list[str] | None = None
+    """
+    Present if shards did not answer, whose items are therefore missing: `reservations/3`. To get all items, list again later, from the first page.
+    """
 
 
 class WebhookEndpoint(Model):
@@ -5518,6 +5598,10 @@ class WebhookEndpointPage(Model):
     next_cursor: str | None = Field(...)
     """
     The cursor of the next page; null after the last page.
+    """
+    unreachable: list[str] | None = None
+    """
+    Present if shards did not answer, whose items are therefore missing: `reservations/3`. To get all items, list again later, from the first page.
     """
 
 
@@ -5873,6 +5957,10 @@ class OfferPage(Model):
     """
     The cursor of the next page; null after the last page.
     """
+    unreachable: list[str] | None = None
+    """
+    Present if shards did not answer, whose items are therefore missing: `reservations/3`. To get all items, list again later, from the first page.
+    """
 
 
 class Payment(Model):
@@ -5956,6 +6044,10 @@ class PaymentPage(Model):
     next_cursor: str | None = Field(...)
     """
     The cursor of the next page; null after the last page.
+    """
+    unreachable: list[str] | None = None
+    """
+    Present if shards did not answer, whose items are therefore missing: `reservations/3`. To get all items, list again later, from the first page.
     """
 
 
@@ -6656,6 +6748,10 @@ class ReservationPage(Model):
     """
     The cursor of the next page; null after the last page.
     """
+    unreachable: list[str] | None = None
+    """
+    Present if shards did not answer, whose items are therefore missing: `reservations/3`. To get all items, list again later, from the first page.
+    """
 
 
 class Staff(Model):
@@ -7009,4 +7105,8 @@ class PropertyPage(Model):
     next_cursor: str | None = Field(...)
     """
     The cursor of the next page; null after the last page.
+    """
+    unreachable: list[str] | None = None
+    """
+    Present if shards did not answer, whose items are therefore missing: `reservations/3`. To get all items, list again later, from the first page.
     """

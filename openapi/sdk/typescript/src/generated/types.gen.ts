@@ -173,6 +173,10 @@ export type CalendarChangePage = {
      * The cursor of the next page; null after the last page.
      */
     next_cursor: string | null;
+    /**
+     * Present if shards did not answer, whose items are therefore missing: `reservations/3`. To get all items, list again later, from the first page.
+     */
+    unreachable?: Array<string>;
 };
 
 /**
@@ -247,6 +251,10 @@ export type CalendarFeedPage = {
      * The cursor of the next page; null after the last page.
      */
     next_cursor: string | null;
+    /**
+     * Present if shards did not answer, whose items are therefore missing: `reservations/3`. To get all items, list again later, from the first page.
+     */
+    unreachable?: Array<string>;
 };
 
 /**
@@ -307,6 +315,10 @@ export type CalendarNightPage = {
      * The cursor of the next page; null after the last page.
      */
     next_cursor: string | null;
+    /**
+     * Present if shards did not answer, whose items are therefore missing: `reservations/3`. To get all items, list again later, from the first page.
+     */
+    unreachable?: Array<string>;
 };
 
 /**
@@ -679,6 +691,10 @@ export type CityMatchPage = {
      * The cursor of the next page; null after the last page.
      */
     next_cursor: string | null;
+    /**
+     * Present if shards did not answer, whose items are therefore missing: `reservations/3`. To get all items, list again later, from the first page.
+     */
+    unreachable?: Array<string>;
 };
 
 /**
@@ -718,6 +734,10 @@ export type CreditNotePage = {
      * The cursor of the next page; null after the last page.
      */
     next_cursor: string | null;
+    /**
+     * Present if shards did not answer, whose items are therefore missing: `reservations/3`. To get all items, list again later, from the first page.
+     */
+    unreachable?: Array<string>;
 };
 
 /**
@@ -869,6 +889,10 @@ export type DestinationPage = {
      * The cursor of the next page; null after the last page.
      */
     next_cursor: string | null;
+    /**
+     * Present if shards did not answer, whose items are therefore missing: `reservations/3`. To get all items, list again later, from the first page.
+     */
+    unreachable?: Array<string>;
 };
 
 /**
@@ -1522,6 +1546,10 @@ export type FindingPage = {
      * The cursor of the next page; null after the last page.
      */
     next_cursor: string | null;
+    /**
+     * Present if shards did not answer, whose items are therefore missing: `reservations/3`. To get all items, list again later, from the first page.
+     */
+    unreachable?: Array<string>;
 };
 
 /**
@@ -1808,6 +1836,10 @@ export type HistoryEntryPage = {
      * The cursor of the next page; null after the last page.
      */
     next_cursor: string | null;
+    /**
+     * Present if shards did not answer, whose items are therefore missing: `reservations/3`. To get all items, list again later, from the first page.
+     */
+    unreachable?: Array<string>;
 };
 
 /**
@@ -2087,6 +2119,10 @@ export type HotelNightPage = {
      * The cursor of the next page; null after the last page.
      */
     next_cursor: string | null;
+    /**
+     * Present if shards did not answer, whose items are therefore missing: `reservations/3`. To get all items, list again later, from the first page.
+     */
+    unreachable?: Array<string>;
 };
 
 /**
@@ -2403,6 +2439,10 @@ export type InvoicePage = {
      * The cursor of the next page; null after the last page.
      */
     next_cursor: string | null;
+    /**
+     * Present if shards did not answer, whose items are therefore missing: `reservations/3`. To get all items, list again later, from the first page.
+     */
+    unreachable?: Array<string>;
 };
 
 /**
@@ -2431,6 +2471,10 @@ export type InvoiceRecordPage = {
      * The cursor of the next page; null after the last page.
      */
     next_cursor: string | null;
+    /**
+     * Present if shards did not answer, whose items are therefore missing: `reservations/3`. To get all items, list again later, from the first page.
+     */
+    unreachable?: Array<string>;
 };
 
 /**
@@ -2738,6 +2782,10 @@ export type OfferPage = {
      * The cursor of the next page; null after the last page.
      */
     next_cursor: string | null;
+    /**
+     * Present if shards did not answer, whose items are therefore missing: `reservations/3`. To get all items, list again later, from the first page.
+     */
+    unreachable?: Array<string>;
 };
 
 /**
@@ -3004,6 +3052,10 @@ export type PaymentPage = {
      * The cursor of the next page; null after the last page.
      */
     next_cursor: string | null;
+    /**
+     * Present if shards did not answer, whose items are therefore missing: `reservations/3`. To get all items, list again later, from the first page.
+     */
+    unreachable?: Array<string>;
 };
 
 /**
@@ -3096,6 +3148,10 @@ export type PerformanceDayPage = {
      * The cursor of the next page; null after the last page.
      */
     next_cursor: string | null;
+    /**
+     * Present if shards did not answer, whose items are therefore missing: `reservations/3`. To get all items, list again later, from the first page.
+     */
+    unreachable?: Array<string>;
 };
 
 /**
@@ -3559,6 +3615,10 @@ export type PropertyPage = {
      * The cursor of the next page; null after the last page.
      */
     next_cursor: string | null;
+    /**
+     * Present if shards did not answer, whose items are therefore missing: `reservations/3`. To get all items, list again later, from the first page.
+     */
+    unreachable?: Array<string>;
 };
 
 /**
@@ -3630,6 +3690,10 @@ export type PropertyPhotoPage = {
      * The cursor of the next page; null after the last page.
      */
     next_cursor: string | null;
+    /**
+     * Present if shards did not answer, whose items are therefore missing: `reservations/3`. To get all items, list again later, from the first page.
+     */
+    unreachable?: Array<string>;
 };
 
 /**
@@ -5031,6 +5095,10 @@ export type ReservationPage = {
      * The cursor of the next page; null after the last page.
      */
     next_cursor: string | null;
+    /**
+     * Present if shards did not answer, whose items are therefore missing: `reservations/3`. To get all items, list again later, from the first page.
+     */
+    unreachable?: Array<string>;
 };
 
 /**
@@ -5139,6 +5207,10 @@ export type ReservationRecordPage = {
      * The cursor of the next page; null after the last page.
      */
     next_cursor: string | null;
+    /**
+     * Present if shards did not answer, whose items are therefore missing: `reservations/3`. To get all items, list again later, from the first page.
+     */
+    unreachable?: Array<string>;
 };
 
 /**
@@ -5373,6 +5445,10 @@ export type ReviewPage = {
      * The cursor of the next page; null after the last page.
      */
     next_cursor: string | null;
+    /**
+     * Present if shards did not answer, whose items are therefore missing: `reservations/3`. To get all items, list again later, from the first page.
+     */
+    unreachable?: Array<string>;
 };
 
 /**
@@ -5541,6 +5617,10 @@ export type RoomPage = {
      * The cursor of the next page; null after the last page.
      */
     next_cursor: string | null;
+    /**
+     * Present if shards did not answer, whose items are therefore missing: `reservations/3`. To get all items, list again later, from the first page.
+     */
+    unreachable?: Array<string>;
 };
 
 /**
@@ -5615,6 +5695,10 @@ export type RoomTypeCalendarPage = {
      * The cursor of the next page; null after the last page.
      */
     next_cursor: string | null;
+    /**
+     * Present if shards did not answer, whose items are therefore missing: `reservations/3`. To get all items, list again later, from the first page.
+     */
+    unreachable?: Array<string>;
 };
 
 /**
@@ -6195,6 +6279,10 @@ export type TemplateSummaryPage = {
      * The cursor of the next page; null after the last page.
      */
     next_cursor: string | null;
+    /**
+     * Present if shards did not answer, whose items are therefore missing: `reservations/3`. To get all items, list again later, from the first page.
+     */
+    unreachable?: Array<string>;
 };
 
 /**
@@ -6251,6 +6339,10 @@ export type TestClockPage = {
      * The cursor of the next page; null after the last page.
      */
     next_cursor: string | null;
+    /**
+     * Present if shards did not answer, whose items are therefore missing: `reservations/3`. To get all items, list again later, from the first page.
+     */
+    unreachable?: Array<string>;
 };
 
 /**
@@ -6471,6 +6563,10 @@ export type WebhookDeliveryPage = {
      * The cursor of the next page; null after the last page.
      */
     next_cursor: string | null;
+    /**
+     * Present if shards did not answer, whose items are therefore missing: `reservations/3`. To get all items, list again later, from the first page.
+     */
+    unreachable?: Array<string>;
 };
 
 /**
@@ -6569,6 +6665,10 @@ export type WebhookEndpointPage = {
      * The cursor of the next page; null after the last page.
      */
     next_cursor: string | null;
+    /**
+     * Present if shards did not answer, whose items are therefore missing: `reservations/3`. To get all items, list again later, from the first page.
+     */
+    unreachable?: Array<string>;
 };
 
 /**

@@ -12,6 +12,8 @@ public final class PropertyPage {
 
     @JsonProperty("next_cursor") private String nextCursor;
 
+    @JsonProperty("unreachable") private List<String> unreachable;
+
     /**
      * The items of this page.
      */
@@ -35,6 +37,20 @@ public final class PropertyPage {
     /** Sets {@link #nextCursor()}. */
     public PropertyPage nextCursor(String nextCursor) {
         this.nextCursor = nextCursor;
+        return this;
+    }
+
+    /**
+     * Present if shards did not answer, whose items are therefore missing: {@code reservations/3}. To get all items, list
+     * again later, from the first page.
+     */
+    public List<String> unreachable() {
+        return unreachable;
+    }
+
+    /** Sets {@link #unreachable()}. */
+    public PropertyPage unreachable(List<String> unreachable) {
+        this.unreachable = unreachable;
         return this;
     }
 }

@@ -1,0 +1,115 @@
+//! The finished rows of a state, in a fjall database.
+
+use std::ops::Bound;
+use std::path::{Path, PathBuf};
+
+use fjall::config::{BlockSizePolicy, CompressionPolicy};
+use fjall::{CompressionType, Keyspace, KeyspaceCreateOptions, OwnedWriteBatch, PersistMode};
+
+use super::database::{DIRTY_FILE, mark_dirty};
+use super::layers::{Found, directed};
+use crate::batch::KEY_BYTES_MAX;
+use crate::fault::Fault;
+use crate::fs::{io_fault, rewrite_all};
+
+/// Its value is the number of the last flush that has changed this database. No row has a key of this length.
+const LAST_FLUSH: [u8; KEY_BYTES_MAX + 1] = [0; _];
+const CACHE_BYTES: u64 = 4 << 20;
+/// Small, because a node has one for each shard.
+const MEMTABLE_BYTES: u64 = 8 << 20;
+const TABLE_BYTES: u64 = 8 << 20;
+const BLOCK_BYTES: u32 = 8 << 10;
+
+pub(super) struct Finished {
+    rows: Keyspace,
+    db: fjall::Database,
+    path: PathBuf,
+}
+
+impl std::fmt::Debug for Finished {
+    fn fmt(&self, f: &mut std::fmt::Formatter<'_>) -> std::fmt::Result {
+        write!(f, "Finished({})", self.path.display())
+    }
+}
+
+impl Drop for Finished {
+    /// Notices a failure of fjall's own thread.
+    fn drop(&mut self) {
+        let _ = self.db.persist(PersistMode::Buffer).map_err(|error| fault(&self.path, &error));
+    }
+}
+
+impl Finished {
+    /// Opens the database in `path`, or creates one in an empty directory.
+    pub fn open(path: &Path) -> Result<Self, Fault> {
+        let dirty = path.join(DIRTY_FILE);
+        if dirty.exists() {
+            rewrite_all(path)
+                .and_then(|()| std::fs::remove_file(dirty))
+                .map_err(|error| io_fault(path, &error))?;
+        }
+        let options = || {
+            let leveled = fjall::compaction::Leveled::default().with_table_target_size(TABLE_BYTES);
+            KeyspaceCreateOptions::default()
+                .max_memtable_size(MEMTABLE_BYTES)
+                .compaction_strategy(std::sync::Arc::new(leveled))
+                .data_block_size_policy(BlockSizePolicy::all(BLOCK_BYTES))
+                .data_block_compression_policy(CompressionPolicy::all(CompressionType::Lz4))
+        };
+        let builder = fjall::Database::builder(path).cache_size(CACHE_BYTES).max_journaling_size(64 << 20);
+        let opened = builder.worker_threads(1).open().and_then(|db| Ok((db.keyspace("rows", options)?, db)));
+        let (rows, db) = opened.map_err(|error| fault(path, &error))?;
+        Ok(Self { rows, db, path: path.to_owned() })
+    }
+
+    pub fn get(&self, key: &[u8]) -> Result<Option<Vec<u8>>, Fault> {
+        Ok(self.rows.get(key).map_err(|error| fault(&self.path, &error))?.map(|value| value.to_vec()))
+    }
+
+    pub fn range(&self, range: (Bound<&[u8]>, Bound<&[u8]>), reverse: bool) -> impl Iterator<Item = Found> {
+        directed(self.rows.range::<&[u8], _>(range), reverse).filter_map(|row| match row.into_inner() {
+            Ok((key, value)) => (*key != LAST_FLUSH).then(|| Ok((key.to_vec(), Some(value.to_vec())))),
+            Err(error) => Some(Err(fault(&self.path, &error))),
+        })
+    }
+
+    /// Sets and removes rows as part of flush `number`, and syncs them.
+    pub fn write(&self, number: u64, changes: Vec<(&[u8], Option<&[u8]>)>) -> Result<(), Fault> {
+        let mut batch = OwnedWriteBatch::with_capacity(self.db.clone(), changes.len() + 1);
+        for (key, value) in changes {
+            match value {
+                Some(value) => batch.insert(&self.rows, key, value),
+                None => batch.remove(&self.rows, key),
+            }
+        }
+        batch.insert(&self.rows, LAST_FLUSH.as_slice(), number.to_le_bytes());
+        batch.durability(Some(PersistMode::SyncAll)).commit().map_err(|error| fault(&self.path, &error))
+    }
+
+    /// The number that was written last; 0 if there is none.
+    pub fn last_flush(&self) -> Result<u64, Fault> {
+        Ok(self.get(&LAST_FLUSH)?.and_then(|number| number.try_into().ok()).map_or(0, u64::from_le_bytes))
+    }
+
+    /// Approximate size on disk, in bytes. The file of fjall's journal is sparse, and so has a misleading length.
+    pub fn size(&self) -> u64 {
+        self.rows.disk_space() + self.db.write_buffer_size()
+    }
+}
+
+/// Converts an error. After one of the disk, the files are written again when they are opened next.
+fn fault(path: &Path, error: &fjall::Error) -> Fault {
+    let causes = std::iter::successors(Some(error as &dyn std::error::Error), |error| error.source());
+    let fault = match (error, causes.filter_map(|cause| cause.downcast_ref::<std::io::Error>()).next()) {
+        (_, Some(cause)) if cause.kind() != std::io::ErrorKind::NotFound => io_fault(path, cause),
+        (fjall::Error::Poisoned, _) => {
+            Fault::Io(format!("{}: Input/output error in the background", path.display()))
+        }
+        (fjall::Error::Locked, _) => {
+            return Fault::Io(format!("{} is open in another process", path.display()));
+        }
+        (error, _) => Fault::Corrupt(format!("{}: {error}", path.display())),
+    };
+    mark_dirty(path, &fault);
+    fault
+}

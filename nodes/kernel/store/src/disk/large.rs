@@ -1,0 +1,110 @@
+//! How rows are stored in sled's trees: small values as they are, large ones in parts.
+//!
+//! sled stores a page, which has up to 20 rows, as one message, and a message of more than about 128 KiB in a file of its
+//! own that it never syncs. A row of a tree therefore has [`PART_BYTES`] at most.
+//!
+//! Two trees:
+//! - `rows`. Key: the row's key. Value: the value if it is small, or its length in bytes (8 bytes, little-endian);
+//!   then 4 bytes of checksum over key and value; then 0 or 1, which tells them apart.
+//! - `parts` of large values. Key: length of the row's key (2 bytes), the row's key, number of the part (4 bytes), both
+//!   big-endian. Value: up to [`PART_BYTES`] of the value.
+
+/// Longest part of a value, in bytes. 20 of them are below sled's limit.
+pub(crate) const PART_BYTES: usize = 4096;
+const CHECKSUM_BYTES: usize = 4;
+const SMALL: u8 = 0;
+const LARGE: u8 = 1;
+
+/// The trees of a state.
+#[derive(Debug, Clone)]
+pub(crate) struct Rows {
+    pub(crate) rows: sled::Tree,
+    pub(crate) parts: sled::Tree,
+}
+
+/// A stored row that was decoded.
+pub(crate) enum Stored<'a> {
+    Value(&'a [u8]),
+    /// The value is in parts, and has this length in bytes.
+    Parts(usize, [u8; CHECKSUM_BYTES]),
+}
+
+impl Rows {
+    /// Sets or removes a row. `repeated`: a crash may have interrupted the same change before. Returns whether the row existed.
+    pub(crate) fn set(&self, key: &[u8], value: Option<&[u8]>, repeated: bool) -> sled::Result<bool> {
+        let mut parts = 0;
+        let before = match value {
+            Some(value) if key.len() + value.len() <= PART_BYTES => {
+                self.rows.insert(key, encode(key, value, value, SMALL))?
+            }
+            Some(value) => {
+                for part in value.chunks(PART_BYTES) {
+                    self.parts.insert(part_key(key, parts), part)?;
+                    parts += 1;
+                }
+                self.rows.insert(key, encode(key, value, &(value.len() as u64).to_le_bytes(), LARGE))?
+            }
+            None => self.rows.remove(key)?,
+        };
+        // If the change is repeated, the row may be changed already, and its parts still there.
+        if repeated || before.as_ref().is_some_and(|before| before.last() == Some(&LARGE)) {
+            self.remove_parts(key, parts)?;
+        }
+        Ok(before.is_some())
+    }
+
+    /// Removes the parts of a row from number `from` on.
+    fn remove_parts(&self, key: &[u8], from: u32) -> sled::Result<()> {
+        for part in self.parts.range(part_key(key, from)..=part_key(key, u32::MAX)).keys() {
+            self.parts.remove(part?)?;
+        }
+        Ok(())
+    }
+
+    /// Reads a value that is stored in parts. The caller ensures that the row is not changed meanwhile.
+    pub(crate) fn join(&self, key: &[u8], length: usize) -> sled::Result<Vec<u8>> {
+        let mut value = Vec::new();
+        for part in self.parts.range(part_key(key, 0)..=part_key(key, u32::MAX)).values() {
+            if value.len() >= length {
+                break;
+            }
+            value.extend_from_slice(&part?);
+        }
+        Ok(value)
+    }
+}
+
+/// Decodes a row of the tree `rows`. `None` if it is damaged.
+pub(crate) fn decode<'a>(key: &[u8], stored: &'a [u8]) -> Option<Stored<'a>> {
+    let (kind, rest) = stored.split_last()?;
+    let (content, sum) = rest.split_last_chunk::<CHECKSUM_BYTES>()?;
+    match *kind {
+        SMALL => (checksum(key, content) == *sum).then_some(Stored::Value(content)),
+        LARGE => Some(Stored::Parts(u64::from_le_bytes(content.try_into().ok()?).try_into().ok()?, *sum)),
+        _ => None,
+    }
+}
+
+/// Covers key and value, so that a value stored under another key is detected.
+pub(crate) fn checksum(key: &[u8], value: &[u8]) -> [u8; CHECKSUM_BYTES] {
+    let mut hasher = crc32fast::Hasher::new();
+    hasher.update(key);
+    hasher.update(value);
+    hasher.finalize().to_le_bytes()
+}
+
+fn encode(key: &[u8], value: &[u8], content: &[u8], kind: u8) -> Vec<u8> {
+    let mut stored = Vec::with_capacity(content.len() + CHECKSUM_BYTES + 1);
+    stored.extend_from_slice(content);
+    stored.extend_from_slice(&checksum(key, value));
+    stored.push(kind);
+    stored
+}
+
+fn part_key(key: &[u8], number: u32) -> Vec<u8> {
+    let mut bytes = Vec::with_capacity(key.len() + 6);
+    bytes.extend_from_slice(&(key.len() as u16).to_be_bytes());
+    bytes.extend_from_slice(key);
+    bytes.extend_from_slice(&number.to_be_bytes());
+    bytes
+}

@@ -1,0 +1,159 @@
+//! What the nodes run: the services' own state machines, whose effects are handed to the world, and an issuer of tokens.
+
+use std::collections::BTreeMap;
+use std::sync::{Arc, Mutex};
+
+use futures::future::BoxFuture;
+use group::engine::{AnyEngine, Engine, Halt};
+use group::{Command, Credentials, EffectContext, Effects, NoEffects, Outcome, Service, Unavailable};
+use protocol::{Contract, Principal, codec};
+use replica::Launcher;
+use store::State;
+use token::{AUDIENCE, Claims, ClusterKey, PublicKeys, SigningKey, Verifier};
+use tokio::sync::oneshot;
+
+use super::counter::Counter;
+use crate::machine::START;
+
+const ISSUER: &str = "https://auberge.example";
+
+/// The shards of the two services that have several.
+pub const SHARDS: u16 = 2;
+
+/// An attempt at an effect, for which a leader waits.
+pub struct Attempted {
+    /// [`EffectContext::id`].
+    pub id: String,
+    pub service: &'static str,
+    pub attempt: u32,
+    pub effect: Vec<u8>,
+    /// A report is an encoded command.
+    pub respond: oneshot::Sender<Outcome<Vec<u8>>>,
+}
+
+pub type Attempts = Arc<Mutex<Vec<Attempted>>>;
+
+struct Relay(Attempts);
+
+impl<S: Service> Effects<S> for Relay {
+    async fn perform(&self, context: &EffectContext, effect: S::Effect) -> Outcome<Command<S>> {
+        let (respond, response) = oneshot::channel();
+        let EffectContext { service, attempt, .. } = *context;
+        let attempted =
+            Attempted { id: context.id.clone(), service, attempt, effect: codec::encode(&effect), respond };
+        self.0.lock().expect("no panic inside").push(attempted);
+        match response.await {
+            Ok(Outcome::Done) => Outcome::Done,
+            Ok(Outcome::Report(command)) => {
+                Outcome::Report(codec::decode(&command).expect("a command of the service"))
+            }
+            Ok(Outcome::Retry(why) | Outcome::Poison(why)) => Outcome::Retry(why),
+            Err(_) => Outcome::Retry("no response".to_owned()),
+        }
+    }
+}
+
+type Inspect = dyn Fn(Arc<dyn State>) -> Result<Box<dyn AnyEngine>, Halt> + Send + Sync;
+
+/// A service of the simulated cluster.
+pub struct Hosted {
+    pub shards: u16,
+    pub launcher: Launcher,
+    /// Opens another engine on a replica's state, to read it.
+    pub inspect: Box<Inspect>,
+}
+
+/// The same on all nodes.
+pub struct Program {
+    pub key: ClusterKey,
+    pub verifier: Arc<Verifier>,
+    pub attempts: Attempts,
+    pub services: BTreeMap<&'static str, Hosted>,
+    signing: SigningKey,
+    tokens: Mutex<Vec<(Principal, Arc<str>)>>,
+}
+
+impl Program {
+    pub fn new() -> Self {
+        let (key, signing) = (ClusterKey::random(), SigningKey::generate());
+        let verifier = Arc::new(Verifier::new(ISSUER, &key));
+        verifier.replace_keys(PublicKeys::from_paserk([signing.public().paserk()]));
+        let (attempts, services, tokens) = Default::default();
+        let mut program = Self { key: key.clone(), verifier, attempts, services, signing, tokens };
+        let (booking_links, account_links) = (key.mac("booking-link"), key.mac("account-link"));
+        program.add(1, move || auth::Auth::new(key.clone(), ISSUER));
+        program.add(1, move || users::Users::new(account_links.clone()));
+        program.add(1, search::Search::new);
+        program.add(1, || pdf::Pdf);
+        program.add(1, ui::Ui::default);
+        program.add(1, || events::Events);
+        program.add(SHARDS, move || reservations::Reservations::new(booking_links.clone()));
+        program.add(SHARDS, || payments::Payments);
+        program.add(1, || Counter::<2>);
+        program
+    }
+
+    fn add<S: Service>(&mut self, shards: u16, make: impl Fn() -> S + Clone + Send + Sync + 'static) {
+        let launcher = Launcher::new(make.clone(), Relay(Arc::clone(&self.attempts)));
+        let inspect: Box<Inspect> =
+            Box::new(move |state| Ok(Box::new(Engine::open(make(), state, Box::new(|_| {}))?)));
+        self.services.insert(S::Contract::SERVICE, Hosted { shards, launcher, inspect });
+    }
+
+    /// Registers the services with a node. Its build differs in the version of the counter.
+    pub fn register(&self, node: &replica::Node, is_upgraded: bool) {
+        self.services.values().for_each(|hosted| node.register(hosted.shards, hosted.launcher.clone()));
+        if !is_upgraded {
+            node.register(1, Launcher::new(|| Counter::<1>, NoEffects));
+        }
+    }
+
+    /// All groups but the directory.
+    pub fn groups(&self) -> Vec<String> {
+        let of = |(name, hosted): (&&'static str, &Hosted)| {
+            (0..hosted.shards).map(|shard| format!("{name}/{shard}")).collect::<Vec<_>>()
+        };
+        self.services.iter().flat_map(of).collect()
+    }
+
+    /// A token that lasts for the whole run: signatures would take most of its time.
+    pub fn token(&self, caller: &Principal) -> Arc<str> {
+        let mut tokens = self.tokens.lock().expect("no panic inside");
+        if let Some((_, token)) = tokens.iter().find(|(known, _)| known == caller) {
+            return Arc::clone(token);
+        }
+        let issued_at = START.plus_secs(-3_600);
+        let claims = Claims {
+            issuer: ISSUER.into(),
+            subject: caller.subject.clone(),
+            audience: AUDIENCE.into(),
+            issued_at,
+            not_before: issued_at,
+            expires_at: START.plus_secs(1_000 * 86_400),
+            token_id: tokens.len().to_string(),
+            client_id: caller.client_id.clone(),
+            scope: caller.scopes.join(" "),
+            on_behalf_of: caller.on_behalf_of.clone(),
+            resources: caller.resources.clone(),
+            epoch: 0,
+            family: None,
+            client_epoch: 0,
+            auth_time: None,
+        };
+        let token: Arc<str> = self.signing.sign(&claims).into();
+        tokens.push((caller.clone(), Arc::clone(&token)));
+        token
+    }
+}
+
+impl Credentials for Program {
+    fn service_token<'a>(
+        &'a self,
+        service: &'a str,
+        on_behalf_of: Option<&'a str>,
+    ) -> BoxFuture<'a, Result<Arc<str>, Unavailable>> {
+        let caller =
+            Principal { on_behalf_of: on_behalf_of.map(str::to_owned), ..Principal::service(service) };
+        Box::pin(async move { Ok(self.token(&caller)) })
+    }
+}

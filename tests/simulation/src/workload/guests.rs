@@ -1,0 +1,402 @@
+//! Random steps of hotels and guests: import, calendar changes, holds, payments, cancellations, check-in, refunds and reads.
+
+use std::collections::BTreeSet;
+
+use contracts::payments::{
+    BankEvent, CancelPayment, GuestReturned, ListReservationPayments, RefundStatus, RequestRefund,
+    RetryRefund, StartPayment,
+};
+use contracts::reservations::{
+    Admission, AdmissionEnd, AdmissionId, AdmitHold, AdmitRooms, BookingLink, CalendarChange, Cancel,
+    EndAdmission, GetOffers, GetPayable, GetReservation, Guest, Hold, ImportHotels, Modify, Nights, Owner,
+    Quote, Refusal, Reservation, RevokeLinks, SendLink, SetCalendar, Status, VisitorAddress,
+};
+use contracts::scope;
+use domain::{Date, Money, PaymentId, ReservationId, RoomTypeId, StayDates};
+use payments::Payments;
+use protocol::Principal;
+use reservations::{Reservations, zone};
+
+use crate::Violation;
+use crate::outside::bank::CARDS;
+use crate::workload::fixtures::{GUESTS, PLACES, administrator, guest, hotel, hotel_id, staff};
+use crate::workload::front_desk::BeforeActions;
+use crate::world::World;
+
+/// The most quotes that are kept for later holds.
+const QUOTES_MAX: usize = 12;
+
+/// The ids that clients have received.
+#[derive(Debug, Default)]
+pub struct Known {
+    /// Whether the hotel of each place was imported.
+    pub hotels: [bool; PLACES.len()],
+    /// Quotes that guests have received.
+    quotes: Vec<Quote>,
+    /// Reservations and their owners.
+    pub reservations: Vec<(ReservationId, Principal)>,
+    /// Payments, their reservations and their owners.
+    pub payments: Vec<(PaymentId, ReservationId, Principal)>,
+    /// Whether hotels take no payments themselves: of those that a recovery loses, no bank knows.
+    pub only_bank: bool,
+    /// Payments that hotels took themselves. If a recovery loses one, no bank has it: staff has to resolve that.
+    pub at_hotel: BTreeSet<PaymentId>,
+    /// Reservations before the latest action of the front desk.
+    pub before_actions: BeforeActions,
+    /// The races so far.
+    pub races: i32,
+}
+
+impl World {
+    /// The local date at a place.
+    pub fn today(&self, place: usize) -> Date {
+        zone::today(&zone::named(PLACES[place].2), crate::machine::now())
+    }
+
+    pub fn some_place(&mut self) -> Option<usize> {
+        let known: Vec<_> = (0..PLACES.len()).filter(|place| self.known.hotels[*place]).collect();
+        self.rng.pick(&known).copied()
+    }
+
+    pub fn some_reservation(&mut self) -> Option<(ReservationId, Principal)> {
+        let known = &self.known.reservations;
+        // Mostly a recent one.
+        let from = if self.rng.chance(80) { known.len().saturating_sub(8) } else { 0 };
+        self.rng.pick(&known[from..]).cloned()
+    }
+
+    /// Creates or updates a hotel.
+    pub fn import(&mut self) -> Result<(), Violation> {
+        let place = self.rng.below(PLACES.len());
+        let profile = hotel(place, &mut self.rng);
+        let request = ImportHotels { hotels: vec![profile] };
+        if self.call::<Reservations, _>(&administrator(), request)?.is_ok() {
+            self.known.hotels[place] = true;
+        }
+        Ok(())
+    }
+
+    /// Staff changes the calendar of some nights.
+    pub fn change_calendar(&mut self) -> Result<(), Violation> {
+        let Some(place) = self.some_place() else { return Ok(()) };
+        let (hotel, today) = (hotel_id(place), self.today(place));
+        let room_type = RoomTypeId::of_name(hotel, if self.rng.chance(50) { "Double" } else { "Family" });
+        let plan = domain::RatePlanId::of_name(room_type, "Flexible");
+        let from = today.plus_days(self.rng.between(0, 20) as i32);
+        let nights = Nights { from, to: from.plus_days(self.rng.between(0, 5) as i32) };
+        let change = match self.rng.below(7) {
+            0 | 1 => CalendarChange {
+                rooms: Some(Some(self.rng.between(0, 5) as u32)),
+                ..CalendarChange::default()
+            },
+            2 => CalendarChange { rooms: Some(None), ..CalendarChange::default() },
+            3 => CalendarChange {
+                prices: vec![(plan, Some(self.rng.between(1_000, 30_000)))],
+                ..CalendarChange::default()
+            },
+            4 => CalendarChange { prices: vec![(plan, None)], ..CalendarChange::default() },
+            5 => CalendarChange { stop_sell: Some(self.rng.chance(30)), ..CalendarChange::default() },
+            _ => CalendarChange {
+                min_stay: Some(self.rng.between(0, 2) as u8),
+                closed_to_arrival: Some(self.rng.chance(20)),
+                closed_to_departure: Some(self.rng.chance(20)),
+                ..CalendarChange::default()
+            },
+        };
+        let request = SetCalendar::one(hotel, room_type, nights, change);
+        self.call::<Reservations, _>(&staff(hotel), request).map(|_| ())
+    }
+
+    /// A guest holds an offer, either a current one or one that was read earlier.
+    pub fn hold(&mut self) -> Result<(), Violation> {
+        if self.known.quotes.is_empty() || self.rng.chance(75) {
+            self.ask_offers()?;
+        }
+        let Some(quote) = self.rng.pick(&self.known.quotes).cloned() else { return Ok(()) };
+        let who = guest(self.rng.below(GUESTS));
+        let named = Guest { name: "Łukasz Żółć".into(), email: "guest@example.org".into(), phone: None };
+        let reference = self.rng.chance(20).then(|| "trip".to_owned());
+        // Like the edge, this first asks for an admission. Sometimes no hold follows.
+        let place = u128::from(self.rng.below(3) as u64);
+        let address = VisitorAddress { address: place, network: (place > 0).then_some(9 << 122) };
+        let (hotel, rooms) = (quote.hotel, quote.rooms);
+        let admission = AdmissionId::new(self.rng.wide(), who.effective_subject(), hotel, rooms);
+        let request = AdmitHold { admission, hotel, rooms, address };
+        if self.admit(&who, request)? != Ok(Admission::Counted) || self.rng.chance(5) {
+            return Ok(());
+        }
+        let request = Hold {
+            quote,
+            guest: named,
+            requests: None,
+            reference,
+            admission: Some(admission),
+            details: Default::default(),
+            guest_names: Vec::new(),
+            has_verified_account: false,
+        };
+        match self.call::<Reservations, _>(&who, request)? {
+            Ok(held) => self.known.reservations.push((held.id, who)),
+            Err(_) => {
+                let request = EndAdmission { owner: None, admission, end: AdmissionEnd::Refused };
+                self.call::<Reservations, _>(&who, request)?.map_err(|refused| format!("{refused:?}"))?;
+            }
+        }
+        Ok(())
+    }
+
+    /// Asks the shard of the owner and then that of the address, as the edge does.
+    pub fn admit(
+        &mut self,
+        who: &Principal,
+        hold: AdmitHold,
+    ) -> Result<Result<Admission, Refusal>, Violation> {
+        let admission = hold.admission;
+        let mut reply = self.call::<Reservations, _>(who, hold.clone())?;
+        if reply == Ok(Admission::AskAddress) {
+            reply = self.call::<Reservations, _>(who, AdmitRooms { hold })?;
+        }
+        if matches!(reply, Ok(Admission::Later { .. })) {
+            let _ = self.call::<Reservations, _>(
+                who,
+                EndAdmission { owner: None, admission, end: AdmissionEnd::Withdrawn },
+            )?;
+        }
+        Ok(reply)
+    }
+
+    fn ask_offers(&mut self) -> Result<(), Violation> {
+        let Some(place) = self.some_place() else { return Ok(()) };
+        let check_in = self.today(place).plus_days(self.rng.between(0, 9) as i32);
+        let stay = StayDates::new(check_in, check_in.plus_days(self.rng.between(1, 4) as i32));
+        let (Ok(stay), guests) = (stay, self.rng.between(1, 4) as u32) else { return Ok(()) };
+        let rooms = if guests > 1 && self.rng.chance(30) { 2 } else { 1 };
+        let request = GetOffers {
+            hotel: hotel_id(place),
+            stay,
+            guests,
+            rooms,
+            children: None,
+            change_of: None,
+            promo_code: None,
+            extras: crate::workload::fixtures::choose_extras(hotel_id(place), &mut self.rng),
+            chosen_rooms: Vec::new(),
+            changed_room: None,
+            overrides_restrictions: false,
+        };
+        if let Ok(found) = self.call::<Reservations, _>(&Principal::anonymous(), request)?
+            && let Some(offer) = self.rng.pick(&found.offers)
+        {
+            if self.known.quotes.len() == QUOTES_MAX {
+                self.known.quotes.remove(0);
+            }
+            // Refused if the two are of different hotels, or their dates are apart.
+            let earlier = self.known.quotes.last().filter(|earlier| earlier.rooms < 3 && self.rng.chance(70));
+            let both =
+                earlier.and_then(|earlier| Quote::combine(vec![earlier.clone(), offer.quote.clone()]).ok());
+            self.known.quotes.push(both.unwrap_or_else(|| offer.quote.clone()));
+        }
+        Ok(())
+    }
+
+    /// A guest pays. Like the API, this first queries reservations in the guest's name.
+    pub fn pay(&mut self) -> Result<(), Violation> {
+        let Some((reservation, who)) = self.some_reservation() else { return Ok(()) };
+        let request = GetPayable { reservation, amount: None, at_hotel: false };
+        let Ok(payable) = self.call::<Reservations, _>(&who, request)? else { return Ok(()) };
+        let amount = self.some_amount(payable.amount, 30);
+        let payment_method = self.rng.pick(&CARDS).copied().unwrap_or_default().to_owned();
+        let return_url = "https://auberge.example/back".to_owned();
+        let request = StartPayment { reservation, payment_method, return_url, amount };
+        if let Ok(payment) = self.call::<Payments, _>(&who, request)? {
+            self.known.payments.push((payment, reservation, who));
+        }
+        Ok(())
+    }
+
+    /// The amount that a payer names, in `percent` of the cases: all that is due, or a part of it.
+    pub fn some_amount(&mut self, due: Money, percent: u64) -> Option<Money> {
+        let amount = if self.rng.chance(60) { due.amount } else { self.rng.between(1, due.amount.max(2)) };
+        self.rng.chance(percent).then(|| Money::new(amount, due.currency))
+    }
+
+    /// A guest cancels a reservation, or the hotel does, with or without a fee.
+    pub fn cancel_reservation(&mut self) -> Result<(), Violation> {
+        let Some((reservation, guest)) = self.some_reservation() else { return Ok(()) };
+        let by_hotel = self.rng.chance(30);
+        let who = if by_hotel { administrator() } else { guest };
+        let fee = (by_hotel && self.rng.chance(50)).then(|| self.rng.between(0, 15_000));
+        let penalty = match fee {
+            Some(fee) => Some(Money::new(fee, self.reservation(reservation)?.currency)),
+            None => None,
+        };
+        self.call::<Reservations, _>(&who, Cancel { reservation, expect: None, penalty }).map(|_| ())
+    }
+
+    /// A guest asks for a new link, turns links off, or moves to another mailbox.
+    pub fn replace_link(&mut self) -> Result<(), Violation> {
+        let Some((reservation, who)) = self.some_reservation() else { return Ok(()) };
+        match self.rng.below(3) {
+            0 => self.call::<Reservations, _>(&who, SendLink { reservation, expect: None }).map(|_| ()),
+            1 => self.call::<Reservations, _>(&who, RevokeLinks { reservation, expect: None }).map(|_| ()),
+            _ => {
+                let email = format!("guest{}@example.org", self.rng.below(3));
+                let guest = Some(Guest { name: "A guest".to_owned(), email, phone: None });
+                let request = Modify { guest, ..Modify::new(reservation) };
+                self.call::<Reservations, _>(&who, request).map(|_| ())
+            }
+        }
+    }
+
+    /// A guest changes the special requests.
+    pub fn modify(&mut self) -> Result<(), Violation> {
+        let Some((reservation, who)) = self.some_reservation() else { return Ok(()) };
+        let requests = Some(self.rng.chance(70).then(|| "A quiet room".to_owned()));
+        let request = Modify { requests, ..Modify::new(reservation) };
+        self.call::<Reservations, _>(&who, request).map(|_| ())
+    }
+
+    /// Staff refunds a payment as goodwill, or retries a refund that failed.
+    pub fn goodwill(&mut self) -> Result<(), Violation> {
+        let Some((payment, ..)) = self.rng.pick(&self.known.payments).cloned() else { return Ok(()) };
+        if self.rng.chance(30) {
+            let refunds = self.payment(payment)?.refunds;
+            let failed = refunds.into_iter().find(|refund| refund.status == RefundStatus::Failed);
+            let Some(refund) = failed.map(|refund| refund.id) else { return Ok(()) };
+            return self.call::<Payments, _>(&administrator(), RetryRefund { payment, refund }).map(|_| ());
+        }
+        let amount = self.rng.chance(80).then(|| self.rng.between(1, 3_000));
+        let request =
+            RequestRefund { payment, amount, reason: "the noise".into(), is_correction: self.rng.chance(15) };
+        self.call::<Payments, _>(&administrator(), request).map(|_| ())
+    }
+
+    /// A guest returns from the bank's page, or abandons the payment.
+    pub fn returned(&mut self) -> Result<(), Violation> {
+        let Some((payment, _, who)) = self.rng.pick(&self.known.payments).cloned() else { return Ok(()) };
+        if self.rng.chance(50) {
+            return self.call::<Payments, _>(&who, CancelPayment { payment }).map(|_| ());
+        }
+        self.call::<Payments, _>(&who, GuestReturned { payment }).map(|_| ())
+    }
+
+    /// An intent or a refund changes at the bank.
+    pub fn bank_moves(&mut self) {
+        let (undecided, refunds) = (self.bank.undecided(), self.bank.refunds());
+        match self.rng.below(12) {
+            0..6 => {
+                if let Some(intent) = self.rng.pick(&undecided) {
+                    self.bank.decide(intent, self.rng.chance(75));
+                    crate::trace::note(format_args!("the bank decides {intent}"));
+                }
+            }
+            6..10 => {
+                let pending: Vec<_> =
+                    refunds.iter().filter(|found| found.2 == RefundStatus::Pending).collect();
+                if let Some((intent, at, _)) = self.rng.pick(&pending) {
+                    let good = self.rng.chance(85);
+                    let status = if good { RefundStatus::Succeeded } else { RefundStatus::Failed };
+                    self.bank.decide_refund(intent, *at, status);
+                    crate::trace::note(format_args!("a refund of {intent}: {status:?}"));
+                }
+            }
+            10 => {
+                if self.rng.chance(15)
+                    && let Some((intent, at, _)) = self.rng.pick(&refunds)
+                {
+                    self.bank.decide_refund(intent, *at, RefundStatus::Failed);
+                    crate::trace::note(format_args!("a refund of {intent} fails after all"));
+                }
+            }
+            _ => self.bank.tell_of_others(),
+        }
+        if !self.bank.lost.is_empty() && self.rng.chance(50) {
+            let at = self.rng.below(self.bank.lost.len());
+            crate::trace::note("a request to confirm comes late");
+            self.bank.confirm_late(at, &mut self.rng);
+        }
+    }
+
+    /// Delivers a random event of the bank, possibly twice, or loses it.
+    pub fn webhook(&mut self) -> Result<(), Violation> {
+        if self.bank.events.is_empty() {
+            return Ok(());
+        }
+        let at = self.rng.below(self.bank.events.len());
+        let event = self.bank.events[at].clone();
+        if self.rng.chance(75) {
+            self.bank.events.swap_remove(at);
+        }
+        if self.rng.chance(15) {
+            return Ok(());
+        }
+        let request = BankEvent {
+            event: event.id,
+            kind: event.kind.to_owned(),
+            payment: event.payment,
+            intent: Some(event.intent),
+        };
+        self.call::<Payments, _>(&Principal::service("payments"), request).map(|_| ())
+    }
+
+    /// Reads a reservation: its owner sees it, a stranger does not.
+    pub fn look(&mut self) -> Result<(), Violation> {
+        let Some((reservation, who)) = self.some_reservation() else { return Ok(()) };
+        let scopes = [
+            scope::RESERVATIONS_READ,
+            scope::RESERVATIONS_WRITE,
+            scope::PAYMENTS_READ,
+            scope::PAYMENTS_WRITE,
+        ];
+        let stranger = crate::workload::fixtures::principal("usr_stranger", &scopes);
+        let link = match self.call::<Reservations, _>(&who, GetReservation { reservation })? {
+            // A booking that staff made belongs to the hotel.
+            Ok(found)
+                if found.owner.is(who.effective_subject()) || found.owner == Owner::Hotel(found.hotel) =>
+            {
+                found.link()
+            }
+            other => return Err(format!("the owner of {reservation} sees {other:?}")),
+        };
+        for number in [link.number - 1, link.number, link.number + 1] {
+            let bearer = Principal {
+                on_behalf_of: Some(BookingLink { reservation, number }.subject()),
+                ..Principal::service("ui")
+            };
+            match self.call::<Reservations, _>(&bearer, GetReservation { reservation })? {
+                Ok(_) if number == link.number => {}
+                Err(Refusal::NoSuchReservation) if number != link.number => {}
+                other => return Err(format!("link {number} of {link:?} opens {other:?}")),
+            }
+        }
+        match self.call::<Reservations, _>(&stranger, GetReservation { reservation })? {
+            Err(Refusal::NoSuchReservation) => {}
+            other => return Err(format!("a stranger sees {reservation}: {other:?}")),
+        }
+        match self.call::<Payments, _>(&stranger, ListReservationPayments { reservation })? {
+            Ok(found) if found.is_empty() => Ok(()),
+            other => Err(format!("a stranger sees payments of {reservation}: {other:?}")),
+        }
+    }
+
+    /// Whether a reservation exists.
+    pub fn exists(&mut self, id: ReservationId) -> Result<bool, Violation> {
+        let request = GetReservation { reservation: id };
+        Ok(self.call::<Reservations, _>(&Principal::service("payments"), request)?.is_ok())
+    }
+
+    /// Reads a reservation in the name of payments.
+    pub fn reservation(&mut self, id: ReservationId) -> Result<Reservation, Violation> {
+        let request = GetReservation { reservation: id };
+        let found = self.call::<Reservations, _>(&Principal::service("payments"), request)?;
+        found.map_err(|refused| format!("{id}: {refused:?}"))
+    }
+}
+
+/// Whether the reservation is paid and was not cancelled.
+pub const fn is_sold(status: Status) -> bool {
+    match status {
+        Status::Confirmed | Status::CheckedIn | Status::CheckedOut | Status::NoShow => true,
+        Status::Held | Status::Expired | Status::Cancelled => false,
+    }
+}
