@@ -28,6 +28,7 @@ mod one_machine;
 mod read_your_writes;
 mod rolling_restart;
 mod rolling_upgrade;
+mod shards;
 mod untrusted_nodes;
 
 use serde_json::Value;

@@ -32,7 +32,7 @@ mod webhook_receiver;
 pub use acme_server::AcmeServer;
 pub use booking::{Stay, day};
 pub use caller::{Caller, RequestBuilder};
-pub use cluster::{Cluster, NodePlan, TestClusterPlan};
+pub use cluster::{Cluster, DEFAULT_SHARDS, NodePlan, TestClusterPlan};
 pub use disk::{ReadOnly, SmallDisk};
 pub use event_stream::EventStream;
 pub use faketime::WallClock;

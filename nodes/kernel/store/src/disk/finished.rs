@@ -3,7 +3,7 @@
 use std::ops::Bound;
 use std::path::{Path, PathBuf};
 
-use fjall::config::{BlockSizePolicy, CompressionPolicy};
+use fjall::config::{BlockSizePolicy, CompressionPolicy, PartitioningPolicy, PinningPolicy};
 use fjall::{CompressionType, Keyspace, KeyspaceCreateOptions, OwnedWriteBatch, PersistMode};
 
 use super::database::{DIRTY_FILE, mark_dirty};
@@ -55,6 +55,10 @@ impl Finished {
                 .compaction_strategy(std::sync::Arc::new(leveled))
                 .data_block_size_policy(BlockSizePolicy::all(BLOCK_BYTES))
                 .data_block_compression_policy(CompressionPolicy::all(CompressionType::Lz4))
+                // Each read of a row that does not exist asks the filters. One that is too large for the cache would be read each time.
+                .filter_block_partitioning_policy(PartitioningPolicy::all(false))
+                .filter_block_pinning_policy(PinningPolicy::all(true))
+                .index_block_pinning_policy(PinningPolicy::all(true))
         };
         let builder = fjall::Database::builder(path).cache_size(CACHE_BYTES).max_journaling_size(64 << 20);
         let opened = builder.worker_threads(1).open().and_then(|db| Ok((db.keyspace("rows", options)?, db)));
