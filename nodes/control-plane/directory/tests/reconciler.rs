@@ -452,3 +452,16 @@ async fn a_forced_decommission_goes_on_while_another_node_is_down() {
     cluster.until("quiet", |state| state.nodes["n3"].up && cluster.is_quiet(state)).await;
     assert_eq!(cluster.world.voters("s/0").len(), 1);
 }
+
+#[tokio::test]
+async fn a_learner_that_a_move_adds_to_a_recovered_group_is_removed() {
+    let cluster = Cluster::new(3, &[("s", service(1, 3))]).await;
+    let former =
+        cluster.group("s/0").replicas.into_iter().find(|replica| replica.location.node == "n2").unwrap();
+    let replica = cluster.world.recover("s/0", "n1");
+    cluster.world.do_add_learner("s/0", former.location.replica, "n2").unwrap();
+    cluster.act(RecordRecovery { group: "s/0".to_owned(), node: "n1".to_owned(), replica }).unwrap();
+    let is_whole = |state: &State| state.groups["s/0"].voters().count() == 3 && cluster.is_quiet(state);
+    cluster.until("whole", is_whole).await;
+    assert!(cluster.world.observed().leader("s/0").is_some_and(|(_, leader)| leader.learners.is_empty()));
+}

@@ -24,6 +24,8 @@ pub(super) enum Job {
     Bootstrap(String, String),
     /// Delete a stale replica from a node.
     Drop(String, String, u64),
+    /// Remove a former replica from the learners of a group.
+    RemoveLearner(String, u64),
     /// Transfer a group's leadership to a replica.
     Lead(String, u64),
     /// Send a node the fingerprints of all denied certificates.
@@ -50,7 +52,7 @@ impl Job {
         match self {
             Self::Move(_) => Kind::Move,
             Self::Bootstrap(..) => Kind::Bootstrap,
-            Self::Drop(..) => Kind::Drop,
+            Self::Drop(..) | Self::RemoveLearner(..) => Kind::Drop,
             Self::Lead(..) => Kind::Lead,
             Self::Deny(..) => Kind::Deny,
         }
@@ -68,6 +70,9 @@ impl Job {
             }
             Self::Drop(node, group, replica) => {
                 nodes.drop_replica(node, group, *replica).await.map_err(|why| why.to_string())
+            }
+            Self::RemoveLearner(group, replica) => {
+                nodes.remove_learner(group, *replica).await.map_err(|why| why.to_string())
             }
             Self::Lead(group, to) => nodes.transfer(group, *to).await.map_err(|why| why.to_string()),
             Self::Deny(node, all) => nodes.deny(node, all).await.map_err(|why| why.to_string()),

@@ -84,6 +84,7 @@ impl Term {
         self.bootstrap_groups(&observed, &records);
         self.execute_moves(&records);
         record_moves(&records.moves, records.now);
+        self.remove_former_learners(&observed, &records);
         self.drop_stale(&observed, &records);
         let leading = self.hand_over(&observed, &records);
         self.record_drained(&records, &leading).await?;
@@ -235,6 +236,17 @@ impl Term {
             let free = self.jobs.count(Kind::Move) < most;
             if free || record.leader_only || record.abort.is_some() {
                 self.jobs.start(&self.context, Job::Move(record.id));
+            }
+        }
+    }
+
+    /// A move's task can add its learner after the move has ended, for example by a recovery.
+    fn remove_former_learners(&mut self, observed: &Observed, records: &State) {
+        for group in records.groups.values() {
+            let learners =
+                leader_of(observed, group).into_iter().flat_map(|(_, leader)| leader.learners.keys());
+            for id in learners.filter(|id| group.former.contains(id)) {
+                self.jobs.start(&self.context, Job::RemoveLearner(group.group.clone(), *id));
             }
         }
     }
