@@ -7,8 +7,8 @@ use std::time::Duration;
 use crate::world::{ActionLimit, Cluster, StopAt, operator, service};
 use directory::{
     Answer, CancelMove, ConfigureCluster, DecommissionNode, DrainNode, GROUP, GetPlan, Lifecycle, MoveCause,
-    MoveId, MovePhase, NodeState, Query, RebalanceCluster, RecordRecovery, Refusal, Reply, StartedMoves,
-    State, UncordonNode,
+    MoveId, MovePhase, NodeClient, NodeState, Query, RebalanceCluster, RecordRecovery, Refusal, Reply,
+    StartedMoves, State, UncordonNode,
 };
 
 /// Work for the reconciler, and the expected result.
