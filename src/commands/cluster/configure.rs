@@ -153,8 +153,7 @@ mod tests {
             let services = asked["services"].as_array().unwrap();
             services.iter().find(|service| service["service"] == name).unwrap().clone()
         };
-        let pdf =
-            json!({"service": "pdf", "shards": null, "replicas": 1, "only_on": ["big"], "never_with": []});
+        let pdf = json!({"service": "pdf", "replicas": 1, "only_on": ["big"], "never_with": []});
         assert_eq!(of("pdf"), pdf);
         assert_eq!((&of("reservations")["shards"], &of("directory")["replicas"]), (&json!(4), &json!(3)));
         std::fs::write(file.path(), "[services.pdf]\nreplicas = 2\n").unwrap();
