@@ -67,6 +67,15 @@ impl World {
         self.is_calm = true;
         self.cluster.begin_fault(Fault::Isolation(survivor))?;
         self.take_steps(missed)?;
+        // So that money is at stake.
+        for _ in 0..8 {
+            self.hold()?;
+            self.pay()?;
+            for _ in 0..4 {
+                self.cluster.wait(30)?;
+                while self.perform_some()? {}
+            }
+        }
         (0..NODES)
             .filter(|node| *node != survivor)
             .try_for_each(|node| self.cluster.begin_fault(Fault::Kill(node)))?;

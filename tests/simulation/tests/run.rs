@@ -37,7 +37,10 @@ fn what_is_broken_on_purpose_is_found() {
         ("mails-vanish", &["went out under 0 names"]),
         ("nothing-is-reconciled", &["pay_"]),
     ] {
-        let (passed, output) = simulate(&format!("--seeds 100 --sabotage {sabotage}"));
-        assert!(!passed && symptoms.iter().any(|symptom| output.contains(symptom)), "{sabotage}: {output}");
+        let is_found = |seed| {
+            let (passed, output) = simulate(&format!("--seed {seed} --sabotage {sabotage}"));
+            !passed && symptoms.iter().any(|symptom| output.contains(symptom))
+        };
+        assert!((0..50).any(is_found), "{sabotage} is not found");
     }
 }

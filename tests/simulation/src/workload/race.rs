@@ -94,6 +94,8 @@ impl World {
             None => (client.held.pop().map_or(Intent::Hold, Intent::Cancel), self.rng.wide(), now),
         };
         let (call, quote) = (self.call_by(&administrator(), Some(key)), quote.clone());
+        // Its node may be cut off for good.
+        let node = (node + ((now - invoked_at) / 10_000) as usize) % NODES;
         let attempt = self.cluster.spawn(node, move |node| attempt(node, call(), intent, quote));
         client.asking = Some((intent, key, invoked_at, attempt));
         Ok(None)
