@@ -1,8 +1,7 @@
 //! Heartbeats, sent by all replicas of a process at the same time.
 //!
-//! openraft would wake each replica five times per heartbeat interval, each at its own time. With many groups this
-//! dominates the load of an idle node, and heartbeats cannot be batched. Here a common schedule sends them together.
-//! openraft's own ticks are enabled only while the leader is missing, because they drive elections.
+//! openraft would wake each replica at its own time, and then heartbeats cannot be batched. Here a common schedule sends them
+//! together. openraft's election timer runs only while the leader is missing.
 //! Quiet groups have no heartbeats: see [`crate::hibernation`].
 
 use std::sync::atomic::Ordering;
@@ -23,8 +22,7 @@ use crate::types::Types;
 
 /// Reference point of the schedule.
 static START: LazyLock<Instant> = LazyLock::new(Instant::now);
-/// After this many heartbeat intervals without contact the leader counts as missing, and openraft's ticks are
-/// enabled.
+/// After this many heartbeat intervals without contact the leader counts as missing.
 const MISSED_HEARTBEATS: u32 = 2;
 /// A group hibernates after this many heartbeat intervals without a call.
 const QUIET_HEARTBEATS: u32 = 25;
@@ -50,7 +48,7 @@ pub(crate) async fn run(
         let heartbeat_at = next(now, heartbeat);
         let wake = elections_from.map_or(heartbeat_at, |from| heartbeat_at.min(from));
         if hibernation.is_hibernating() {
-            raft.runtime_config().tick(false);
+            set_election_timer(&raft, false);
             tokio::select! {
                 () = hibernation.woken() => {}
                 _ = server.changed() => hibernation.wake(),
@@ -71,7 +69,10 @@ pub(crate) async fn run(
         let waits =
             peers.shared.elects_late.load(Ordering::Relaxed) && leaderless_heartbeats < LATE_HEARTBEATS;
         let may_elect = elections_from.is_none_or(|from| wake >= from) && !waits;
-        raft.runtime_config().tick(!healthy && may_elect);
+        set_election_timer(
+            &raft,
+            !healthy && may_elect && !peers.shared.never_elects.load(Ordering::Relaxed),
+        );
         if is_leader && has_successor && peers.shared.log.stalled_for() > STALL_MAX {
             // A transfer of leadership would wait for the same disk.
             let why = format!("a write to the log has taken more than {} s", STALL_MAX.as_secs());
@@ -95,6 +96,13 @@ pub(crate) async fn run(
                 return;
             }
         }
+    }
+}
+
+fn set_election_timer(raft: &Raft<Types, Applier>, runs: bool) {
+    // Setting it wakes the replica.
+    if raft.runtime_config().is_elect_enabled() != runs {
+        raft.runtime_config().elect(runs);
     }
 }
 

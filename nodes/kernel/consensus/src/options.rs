@@ -105,13 +105,15 @@ impl Settings {
             snapshot_policy: SnapshotPolicy::LogsSinceLast(self.snapshot_every_entries),
             // Purging is done by `purge.rs`.
             max_in_snapshot_log_to_keep: u64::MAX,
+            // Both timers are left to `heartbeat.rs`.
+            enable_tick: false,
+            enable_elect: false,
             enable_pre_vote: Some(true),
-            // A restarted leader would continue in its old term. Having applied an entry of that term would then not
-            // imply that all acknowledged entries are applied. In a new term it does.
+            // A restarted leader observes the pause of `vote_pause.rs`, like any other replica.
             enable_leader_restore: Some(false),
             // A follower on an older copy of its disk must not stop the leader. It catches up until it is replaced.
             allow_log_reversion: Some(true),
-            backoff: "20ms 50ms 100ms ...200ms".to_owned(),
+            backoff: Some("20ms 50ms 100ms ...200ms".to_owned()),
             ..Config::default()
         }
         .validate()

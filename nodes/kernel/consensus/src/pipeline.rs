@@ -6,7 +6,7 @@ use std::time::Duration;
 
 use futures::{Stream, StreamExt, stream};
 use openraft::errors::RPCError;
-use openraft::raft::{AppendEntriesRequest, AppendEntriesResponse, StreamAppendResult};
+use openraft::raft::{AppendEntriesRequest, AppendResult};
 
 use crate::types::Types;
 
@@ -22,20 +22,18 @@ type Request = AppendEntriesRequest<Types>;
 pub(crate) fn run<'a, F>(
     requests: impl Stream<Item = Request> + Send + Unpin + 'a,
     send: impl Fn(Request, bool) -> F + Send + 'a,
-) -> impl Stream<Item = Result<StreamAppendResult<Types>, RPCError<Types>>> + Send + 'a
+) -> impl Stream<Item = Result<AppendResult<Types>, RPCError<Types>>> + Send + 'a
 where
-    F: Future<Output = Result<AppendEntriesResponse<Types>, RPCError<Types>>> + Send + 'a,
+    F: Future<Output = Result<AppendResult<Types>, RPCError<Types>>> + Send + 'a,
 {
     let in_flight = Arc::new(AtomicUsize::new(0));
     let responses = without_superseded(requests).map(move |request| {
-        let previous = request.prev_log_id;
-        let last = request.entries.last().map(|entry| entry.log_id).or(previous);
+        let last = request.entries.last().map(|entry| entry.log_id).or(request.prev_log_id);
         let in_flight = Arc::clone(&in_flight);
         let sent = send(request, in_flight.fetch_add(1, Ordering::Relaxed) > 0);
         async move {
-            let response = sent.await;
+            let result = sent.await;
             in_flight.fetch_sub(1, Ordering::Relaxed);
-            let result = response.map(|response| response.into_stream_result(previous, last));
             let is_complete = matches!(&result, Ok(Ok(matched)) if *matched == last);
             (result, is_complete)
         }

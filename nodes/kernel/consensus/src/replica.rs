@@ -84,9 +84,9 @@ impl Replica {
         use openraft::errors::InitializeError;
         match self.inner.raft.initialize(voters).await {
             Ok(()) | Err(RaftError::APIError(InitializeError::NotAllowed(_))) => Ok(()),
-            Err(RaftError::APIError(InitializeError::NotInMembers(error))) => {
-                Err(ChangeError::Refused(error.to_string()))
-            }
+            Err(RaftError::APIError(
+                error @ (InitializeError::NotInMembers(_) | InitializeError::InvalidMembership(_)),
+            )) => Err(ChangeError::Refused(error.to_string())),
             Err(RaftError::Fatal(_)) => Err(self.stopped().into()),
         }
     }
@@ -284,6 +284,7 @@ impl Replica {
 
     /// Disables elections by this replica, which is about to be closed.
     pub fn disable_elections(&self) {
+        self.inner.shared.never_elects.store(true, Ordering::Relaxed);
         self.inner.raft.runtime_config().elect(false);
     }
 

@@ -40,6 +40,8 @@ pub(crate) struct Shared {
     pub confirms_reads: AtomicBool,
     /// See [`crate::Replica::delay_elections`].
     pub elects_late: AtomicBool,
+    /// See [`crate::Replica::disable_elections`].
+    pub never_elects: AtomicBool,
     pub hibernation: Hibernation,
     /// Snapshots that are being sent to peers.
     pub outgoing: Arc<OutgoingSnapshots>,
@@ -68,6 +70,7 @@ impl Shared {
             started: AtomicBool::new(false),
             confirms_reads: AtomicBool::new(false),
             elects_late: AtomicBool::new(false),
+            never_elects: AtomicBool::new(false),
             hibernation: Hibernation::default(),
             outgoing: Arc::default(),
             full: Notify::new(),

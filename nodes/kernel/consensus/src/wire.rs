@@ -6,7 +6,7 @@ use std::time::Duration;
 
 use openraft::Raft;
 use openraft::async_runtime::WatchReceiver;
-use openraft::raft::{AppendEntriesResponse, TransferLeaderRequest, VoteRequest, VoteResponse};
+use openraft::raft::{AppendError, TransferLeaderRequest, VoteRequest, VoteResponse};
 use store::Fault;
 use tokio::sync::Mutex;
 
@@ -73,7 +73,8 @@ impl RpcHandler {
             Request::Vote(request) => {
                 let request: VoteRequest<Types> = request.try_into().map_err(malformed)?;
                 // The leader itself has ended its lease for a transfer.
-                let response = if self.may_vote() || request.leadership_transfer {
+                let own = self.raft.server_metrics().borrow_watched().vote;
+                let response = if self.may_vote() || request.leadership_transfer_from == Some(own) {
                     self.raft.vote(request).await.map_err(stopped)?
                 } else {
                     self.no_vote()
@@ -107,7 +108,7 @@ impl RpcHandler {
     async fn append(&self, append: Append) -> Result<Response, Refused> {
         let response =
             self.raft.append_entries(append.try_into().map_err(malformed)?).await.map_err(stopped)?;
-        if !matches!(response, AppendEntriesResponse::HigherVote(_)) {
+        if !matches!(response, Err(AppendError::HigherVote(_))) {
             self.last_contact.record();
         }
         Ok(Response::Append(response.into()))

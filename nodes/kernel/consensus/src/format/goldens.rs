@@ -63,7 +63,7 @@ fn stored_values_keep_their_bytes() {
 #[test]
 fn messages_keep_their_bytes() {
     let append = Append { vote: VOTE, previous: Some(ID), entries: entries(), committed: None };
-    let candidate = VoteRequest { vote: VOTE, last: Some(ID), transfer: true };
+    let candidate = VoteRequest { vote: VOTE, last: Some(ID), transfer_from: Some(VOTE) };
     let end = SnapshotEnd {
         vote: VOTE,
         last: Some(ID),
@@ -76,9 +76,9 @@ fn messages_keep_their_bytes() {
             Request::Append(append),
             b"\x01\0\x07\x01\xfb\x2c\x01\x01\x01\x07\xfc\x70\x11\x01\0\x03\x07\x01\0\x07\x02\x01\x01\x03pay\x07\x03\x02\x02\x01\x01\x02\x01\xfb\x2c\x01\x02\x01\x02n1\xfb\x2c\x01\x02n2\0",
         ),
-        (Request::Vote(candidate.clone()), b"\x01\x01\x07\x01\xfb\x2c\x01\x01\x01\x07\xfc\x70\x11\x01\0\x01"),
+        (Request::Vote(candidate.clone()), b"\x01\x01\x07\x01\xfb\x2c\x01\x01\x01\x07\xfc\x70\x11\x01\0\x01\x07\x01\xfb\x2c\x01\x01"),
         (
-            Request::PreVote(VoteRequest { last: None, transfer: false, ..candidate }),
+            Request::PreVote(VoteRequest { last: None, transfer_from: None, ..candidate }),
             b"\x01\x02\x07\x01\xfb\x2c\x01\x01\0\0",
         ),
         (
@@ -95,11 +95,10 @@ fn messages_keep_their_bytes() {
         check(request, golden);
     }
     let missing = Transferred::EntriesMissing { expected: Some(ID), actual: None };
-    let responses: [(Result<Response, Refused>, &[u8]); 14] = [
-        (Ok(Response::Append(Appended::All)), b"\x01\0\0\0"),
-        (Ok(Response::Append(Appended::Upto(Some(ID)))), b"\x01\0\0\x01\x01\x07\xfc\x70\x11\x01\0"),
-        (Ok(Response::Append(Appended::Conflict)), b"\x01\0\0\x02"),
-        (Ok(Response::Append(Appended::HigherVote(VOTE))), b"\x01\0\0\x03\x07\x01\xfb\x2c\x01\x01"),
+    let responses: [(Result<Response, Refused>, &[u8]); 13] = [
+        (Ok(Response::Append(Appended::Upto(Some(ID)))), b"\x01\0\0\0\x01\x07\xfc\x70\x11\x01\0"),
+        (Ok(Response::Append(Appended::Conflict(ID))), b"\x01\0\0\x01\x07\xfc\x70\x11\x01\0"),
+        (Ok(Response::Append(Appended::HigherVote(VOTE))), b"\x01\0\0\x02\x07\x01\xfb\x2c\x01\x01"),
         (
             Ok(Response::Vote(VoteResponse { vote: VOTE, granted: true, last: Some(ID) })),
             b"\x01\0\x01\x07\x01\xfb\x2c\x01\x01\x01\x01\x07\xfc\x70\x11\x01\0",

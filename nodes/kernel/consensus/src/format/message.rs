@@ -1,7 +1,7 @@
 //! Messages between the replicas of a group. Every request gets a response, or a [`Refused`].
 
 use openraft::raft::{
-    AppendEntriesRequest, AppendEntriesResponse, TransferLeaderError, TransferLeaderRequest,
+    AppendEntriesRequest, AppendError, AppendResult, TransferLeaderError, TransferLeaderRequest,
     TransferLeaderResponse,
 };
 use serde::{Deserialize, Serialize};
@@ -78,11 +78,10 @@ pub(crate) struct Append {
 
 #[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
 pub(crate) enum Appended {
-    All,
     /// The replica has the entries up to this one.
     Upto(Option<LogId>),
-    /// The replica does not have the entry before them.
-    Conflict,
+    /// The replica does not have this entry, the one before them.
+    Conflict(LogId),
     HigherVote(Vote),
 }
 
@@ -90,8 +89,8 @@ pub(crate) enum Appended {
 pub(crate) struct VoteRequest {
     pub vote: Vote,
     pub last: Option<LogId>,
-    /// The leader has asked the candidate to take over, so that its lease does not count.
-    pub transfer: bool,
+    /// The leader that has asked the candidate to take over, so that its lease does not count.
+    pub transfer_from: Option<Vote>,
 }
 
 #[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
@@ -160,26 +159,24 @@ impl TryFrom<Append> for AppendEntriesRequest<Types> {
     }
 }
 
-impl From<AppendEntriesResponse<Types>> for Appended {
-    fn from(response: AppendEntriesResponse<Types>) -> Self {
+impl From<AppendResult<Types>> for Appended {
+    fn from(response: AppendResult<Types>) -> Self {
         match response {
-            AppendEntriesResponse::Success => Self::All,
-            AppendEntriesResponse::PartialSuccess(upto) => Self::Upto(to_stored(upto)),
-            AppendEntriesResponse::Conflict => Self::Conflict,
-            AppendEntriesResponse::HigherVote(vote) => Self::HigherVote(vote.into()),
+            Ok(upto) => Self::Upto(to_stored(upto)),
+            Err(AppendError::Conflict { log_id, hint: _ }) => Self::Conflict(log_id.into()),
+            Err(AppendError::HigherVote(vote)) => Self::HigherVote(vote.into()),
         }
     }
 }
 
-impl TryFrom<Appended> for AppendEntriesResponse<Types> {
+impl TryFrom<Appended> for AppendResult<Types> {
     type Error = Fault;
 
     fn try_from(appended: Appended) -> Result<Self, Fault> {
         Ok(match appended {
-            Appended::All => Self::Success,
-            Appended::Upto(upto) => Self::PartialSuccess(from_stored(upto)),
-            Appended::Conflict => Self::Conflict,
-            Appended::HigherVote(vote) => Self::HigherVote(vote.try_into()?),
+            Appended::Upto(upto) => Ok(from_stored(upto)),
+            Appended::Conflict(id) => Err(AppendError::Conflict { log_id: id.into(), hint: None }),
+            Appended::HigherVote(vote) => Err(AppendError::HigherVote(vote.try_into()?)),
         })
     }
 }
@@ -189,7 +186,7 @@ impl From<openraft::raft::VoteRequest<Types>> for VoteRequest {
         Self {
             vote: request.vote.into(),
             last: to_stored(request.last_log_id),
-            transfer: request.leadership_transfer,
+            transfer_from: request.leadership_transfer_from.map(Into::into),
         }
     }
 }
@@ -201,7 +198,7 @@ impl TryFrom<VoteRequest> for openraft::raft::VoteRequest<Types> {
         Ok(Self {
             vote: request.vote.try_into()?,
             last_log_id: from_stored(request.last),
-            leadership_transfer: request.transfer,
+            leadership_transfer_from: request.transfer_from.map(TryInto::try_into).transpose()?,
         })
     }
 }
