@@ -1,7 +1,6 @@
 //! A connection to an SMTP server, over which mails are sent one after another.
 //!
-//! lettre's own transport takes five round trips for a mail, and writes its final dot separately, which waits for a delayed
-//! acknowledgement of TCP. With pipelining (RFC 2920), a mail takes two round trips here.
+//! lettre's asynchronous transport has no timeout for responses, and cannot connect without signing in.
 
 use std::time::Duration;
 
@@ -9,11 +8,7 @@ use lettre::address::Envelope;
 use lettre::transport::smtp;
 use lettre::transport::smtp::authentication::{Credentials, DEFAULT_MECHANISMS};
 use lettre::transport::smtp::client::{AsyncSmtpConnection, TlsParameters};
-use lettre::transport::smtp::commands::{Data, Ehlo, Mail, Rcpt};
 use lettre::transport::smtp::extension::ClientId;
-
-/// The server closes the connection.
-const CLOSING: u16 = 421;
 
 /// How to connect.
 pub(crate) struct Server {
@@ -22,21 +17,18 @@ pub(crate) struct Server {
     pub starttls: Option<TlsParameters>,
     pub credentials: Option<Credentials>,
     pub hello_name: ClientId,
-    /// For connecting and for each response.
+    /// For connecting, and for each mail.
     pub timeout: Duration,
 }
 
 /// Why a mail was not sent. The connection must be dropped then: the server discards an unfinished mail.
 pub(crate) enum Failure {
     Timeout,
-    /// The connection had ended before the server accepted anything of the mail.
-    Closed(smtp::Error),
     Other(smtp::Error),
 }
 
 pub(crate) struct Connection {
     smtp: AsyncSmtpConnection,
-    has_pipelining: bool,
     timeout: Duration,
 }
 
@@ -60,10 +52,7 @@ impl Connection {
         if let Some(tls) = &server.starttls {
             within(timeout, smtp.starttls(tls.clone(), name)).await?;
         }
-        // Asked again: lettre keeps only the extensions that it uses itself.
-        let extensions = within(timeout, smtp.command(Ehlo::new(name.clone()))).await?;
-        let has_pipelining = extensions.message().any(|line| line.trim().eq_ignore_ascii_case("PIPELINING"));
-        Ok(Self { smtp, has_pipelining, timeout })
+        Ok(Self { smtp, timeout })
     }
 
     pub async fn close(mut self) {
@@ -71,34 +60,13 @@ impl Connection {
     }
 
     pub async fn send(&mut self, envelope: &Envelope, content: &[u8]) -> Result<(), Failure> {
-        let sender = Mail::new(envelope.from().cloned(), Vec::new()).to_string();
-        let recipients = envelope.to().iter().map(|to| Rcpt::new(to.clone(), Vec::new()).to_string());
-        let commands: Vec<String> =
-            [sender].into_iter().chain(recipients).chain([Data.to_string()]).collect();
-        if !content.is_ascii() || !commands.iter().all(|command| command.is_ascii()) {
-            // Rare. lettre negotiates the extensions for it.
-            return within(self.timeout, self.smtp.send(envelope, content)).await.map(drop);
-        }
-        let together = if self.has_pipelining { commands.len() } else { 1 };
-        for (nth, group) in commands.chunks(together).enumerate() {
-            match within(self.timeout, self.smtp.command(group.concat())).await {
-                Err(Failure::Other(error)) if nth == 0 && is_closed(&error) => {
-                    return Err(Failure::Closed(error));
-                }
-                response => response?,
-            };
-            for _ in 1..group.len() {
-                within(self.timeout, self.smtp.read_response()).await?;
-            }
-        }
-        // RFC 5321, 4.5.2. The first line is a header.
-        let data = String::from_utf8_lossy(content).replace("\r\n.", "\r\n..") + "\r\n.\r\n";
-        within(self.timeout, self.smtp.command(data)).await.map(drop)
+        within(self.timeout, self.smtp.send(envelope, content)).await.map(drop)
     }
-}
 
-fn is_closed(error: &smtp::Error) -> bool {
-    error.status().is_none_or(|code| u16::from(code) == CLOSING)
+    /// Whether the server still answers.
+    pub async fn is_open(&mut self) -> bool {
+        tokio::time::timeout(self.timeout, self.smtp.test_connected()).await.unwrap_or(false)
+    }
 }
 
 async fn within<T>(

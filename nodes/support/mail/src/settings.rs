@@ -38,7 +38,7 @@ pub struct Smtp {
     /// PEM certificates that are trusted in addition to the system's.
     #[serde(default)]
     pub root_ca: Option<String>,
-    /// Timeout for connecting and for each response, in seconds.
+    /// Timeout for connecting and for sending each mail, in seconds.
     #[serde(default = "default_timeout_secs")]
     pub timeout_secs: u64,
     /// Maximum number of connections.

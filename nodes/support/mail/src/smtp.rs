@@ -55,7 +55,7 @@ impl Transport {
         };
         let words = |failure| match failure {
             Failure::Timeout => TIMED_OUT.to_owned(),
-            Failure::Closed(error) | Failure::Other(error) => error.to_string(),
+            Failure::Other(error) => error.to_string(),
         };
         connection.map_err(words)?.close().await;
         Ok(())
@@ -63,15 +63,17 @@ impl Transport {
 
     /// Returns the connection over which the mail was sent.
     async fn deliver(&self, message: &Message) -> Result<Connection, Failure> {
-        let (envelope, content) = (message.envelope(), message.formatted());
-        if let Some(mut connection) = self.take_idle() {
-            match connection.send(envelope, &content).await {
-                Err(Failure::Closed(_)) => {}
-                sent => return sent.map(|()| connection),
+        let mut connection = match self.take_idle() {
+            Some(mut idle) => {
+                if idle.is_open().await {
+                    idle
+                } else {
+                    Connection::open(&self.server).await?
+                }
             }
-        }
-        let mut connection = Connection::open(&self.server).await?;
-        connection.send(envelope, &content).await.map(|()| connection)
+            None => Connection::open(&self.server).await?,
+        };
+        connection.send(message.envelope(), &message.formatted()).await.map(|()| connection)
     }
 
     fn take_idle(&self) -> Option<Connection> {
@@ -89,7 +91,7 @@ impl From<Failure> for SendError {
     fn from(failure: Failure) -> Self {
         match failure {
             Failure::Timeout => Self::Transient(TIMED_OUT.to_owned()),
-            Failure::Closed(error) | Failure::Other(error) => classify(&error),
+            Failure::Other(error) => classify(&error),
         }
     }
 }

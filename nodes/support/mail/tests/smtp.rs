@@ -157,51 +157,23 @@ async fn a_server_without_starttls_receives_no_mail() {
     assert!(!received.lock().expect("unpoisoned").contains("MAIL"));
 }
 
-/// Accepts a connection, announces pipelining, and responds only when it has all commands up to `DATA`. Returns what follows them, up to
-/// the end of the mail or of the connection, which it closes then.
-async fn accept_pipelined(listener: &TcpListener, responses: &str) -> String {
-    let (read, mut write) = listener.accept().await.expect("a connection").0.into_split();
-    let (mut lines, mut content) = (BufReader::new(read).lines(), None::<String>);
-    let mut respond = async |text: &str| write.write_all(text.as_bytes()).await.expect("written");
-    respond("220 test ESMTP\r\n").await;
-    while let Ok(Some(line)) = lines.next_line().await {
-        if let Some(content) = &mut content {
-            content.push_str(&line);
-            if line == "." {
-                respond("250 queued\r\n").await;
-                break;
-            }
-        } else if line.starts_with("EHLO") {
-            respond("250-test\r\n250 PIPELINING\r\n").await;
-        } else if line == "DATA" {
-            respond(responses).await;
-            content = Some(String::new());
-        }
-    }
-    content.expect("the commands of a mail")
-}
-
 #[tokio::test]
-async fn commands_are_pipelined_and_a_connection_that_the_server_has_closed_is_replaced() {
-    let listener = TcpListener::bind("127.0.0.1:0").await.expect("a port");
-    let (mailer, message) = (mailer(listener.local_addr().expect("bound").port()), message());
+async fn a_connection_that_the_server_has_closed_is_replaced() {
+    let (port, received) = server(Script { command: "NOOP", response: "" }).await;
+    let mailer = mailer(port);
     for _ in 0..2 {
-        let send = async { mailer.send(&message).await.expect("sent") };
-        let ((), content) =
-            tokio::join!(send, accept_pipelined(&listener, "250 ok\r\n250 ok\r\n354 go on\r\n"));
-        assert!(content.contains("A line..another"), "{content}");
+        mailer.send(&message()).await.expect("sent");
     }
+    let received = received.lock().expect("unpoisoned").clone();
+    assert_eq!((received.matches("(connected)").count(), received.matches("\n.\n").count()), (2, 2));
 }
 
 #[tokio::test]
-async fn no_content_follows_when_one_of_the_pipelined_recipients_is_refused() {
-    let listener = TcpListener::bind("127.0.0.1:0").await.expect("a port");
-    let mailer = mailer(listener.local_addr().expect("bound").port());
-    let message = Message { cc: vec![message().from], ..message() };
-    let responses = "250 ok\r\n550 unknown\r\n250 ok\r\n354 go on\r\n";
-    let (sent, content) = tokio::join!(mailer.send(&message), accept_pipelined(&listener, responses));
+async fn no_content_follows_when_a_recipient_is_refused() {
+    let (port, received) = server(Script { command: "RCPT", response: "550 unknown\r\n" }).await;
+    let sent = mailer(port).send(&message()).await;
     assert!(matches!(sent, Err(SendError::Permanent(_))), "{sent:?}");
-    assert_eq!(content, "");
+    assert!(!received.lock().expect("unpoisoned").contains("Subject"));
 }
 
 #[tokio::test(start_paused = true)]
