@@ -183,7 +183,7 @@ pub(crate) struct TestClockRow {
 pub(crate) struct AdmissionRow {
     /// The counters that still count it.
     pub counters: Vec<u128>,
-    /// What it adds to each: one hold for an owner, its rooms for an address.
+    /// The amount that it adds to each: one hold for an owner, its rooms for an address.
     pub amount: u32,
     /// In the row of an owner: the key of the row of the address.
     pub at_address: Option<u128>,

@@ -9,6 +9,9 @@ use std::sync::atomic::{AtomicU64, Ordering::Relaxed};
 use clap::{Parser, ValueEnum};
 use simulation::{Sabotage, Tally};
 
+#[global_allocator]
+static ALLOCATOR: mimalloc::MiMalloc = mimalloc::MiMalloc;
+
 /// Runs the cluster under faults, from seeds.
 #[derive(Parser)]
 struct Arguments {
@@ -65,7 +68,10 @@ fn run_all(arguments: &Arguments) -> Result<serde_json::Value, String> {
         {
             match run_one(seed, arguments) {
                 Ok(tally) => add(&mut sum.lock().expect("no panic inside"), tally),
-                Err(why) => failures.lock().expect("no panic inside").push((seed, why)),
+                Err(why) => {
+                    eprintln!("seed {seed} has failed");
+                    failures.lock().expect("no panic inside").push((seed, why));
+                }
             }
             if (seed + 1 - arguments.first).is_multiple_of(100) {
                 eprintln!("seed {seed}, {} failed", failures.lock().expect("no panic inside").len());

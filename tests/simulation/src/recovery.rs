@@ -66,6 +66,12 @@ impl World {
         });
         self.is_calm = true;
         self.cluster.begin_fault(Fault::Isolation(survivor))?;
+        if self.rng.chance(25) {
+            // The directory replaces the survivor's replicas, with members that it has never heard of.
+            self.cluster.wait(3_000)?;
+            self.cluster.jump(7_200)?;
+            self.cluster.wait(3_000)?;
+        }
         self.take_steps(missed)?;
         // So that money is at stake.
         for _ in 0..8 {

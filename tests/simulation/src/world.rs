@@ -166,7 +166,10 @@ impl World {
         let response = send(self)?;
         trace::note(format_args!("  → {response:?}"));
         let before = response.clone();
+        let epoch = self.cluster.epoch;
         let again = move |world: &mut Self| match send(world)? {
+            // A restored cluster has a new directory.
+            _ if S::Contract::SERVICE == "directory" && world.cluster.epoch != epoch => Ok(()),
             now if codec::encode(&now) == codec::encode(&before) => Ok(()),
             now => Err(format!("a repeated command is answered with {now:?} instead of {before:?}")),
         };

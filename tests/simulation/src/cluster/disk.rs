@@ -30,7 +30,7 @@ struct Contents {
     syncs: Syncs,
 }
 
-/// What becomes of a sync.
+/// The outcome of a sync.
 #[derive(Debug, Clone, Copy, Default, PartialEq, Eq)]
 pub enum Syncs {
     #[default]

@@ -24,7 +24,7 @@ type Response = Result<Vec<u8>, MeshError>;
 #[derive(Clone)]
 pub struct Network(Arc<Mutex<Wires>>);
 
-/// What a node looks like from outside.
+/// A node as its peers see it.
 #[derive(Debug, Clone, Copy, Default, PartialEq, Eq)]
 pub enum Presence {
     Running,

@@ -1,4 +1,4 @@
-//! What the nodes run: the services' own state machines, whose effects are handed to the world, and an issuer of tokens.
+//! The program of the nodes: the services' own state machines, whose effects are handed to the world, and an issuer of tokens.
 
 use std::collections::BTreeMap;
 use std::sync::{Arc, Mutex};

@@ -1,4 +1,4 @@
-//! What operators do to the cluster, and the faults after which it has something to prove.
+//! The actions of operators, and the faults after which the cluster has something to prove.
 
 use std::time::Duration;
 

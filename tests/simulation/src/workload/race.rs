@@ -35,7 +35,7 @@ type Attempt = Result<Option<(Operation, Option<ReservationId>)>, Violation>;
 struct Client {
     held: Vec<ReservationId>,
     next_at: i64,
-    /// What it asks for, under which key, since when; and the attempt in progress.
+    /// Its request, with its key and its start, and the attempt in progress.
     asking: Option<(Intent, u128, i64, Spawned<Attempt>)>,
 }
 

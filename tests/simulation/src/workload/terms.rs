@@ -1,6 +1,6 @@
 //! Random steps of bookings that are not paid at once, and of bookings of several rooms.
 
-use contracts::reservations::{CancelRoom, Confirm, RequestPayment, RetryCharge, Status, WaiveFees};
+use contracts::reservations::{CancelRoom, Confirm, Night, RequestPayment, RetryCharge, Status, WaiveFees};
 use domain::Money;
 use reservations::Reservations;
 
@@ -40,11 +40,19 @@ impl World {
             self.reservation(reservation)?;
         let stay = stays.remove(self.rng.below(stays.len())).number;
         let who = if self.rng.chance(30) { administrator() } else { guest };
+        // Any change may assign rooms.
+        let terms = |night: &Night| (night.date, night.room_type, night.rate_plan, night.price);
         match self.call::<Reservations, _>(
             &who,
             CancelRoom { reservation, expect: Some(version), stay, penalty: None },
         )? {
-            Ok(changed) if !changed.reservation.nights().eq(stays.iter().flat_map(|stay| &stay.nights)) => {
+            Ok(changed)
+                if !changed
+                    .reservation
+                    .nights()
+                    .map(terms)
+                    .eq(stays.iter().flat_map(|stay| &stay.nights).map(terms)) =>
+            {
                 Err(format!("{reservation}: cancelling room {stay} has changed {stays:?}"))
             }
             Ok(_) | Err(_) => Ok(()),

@@ -259,12 +259,13 @@ impl Term {
                 if group.has(replica.id) || group.replicas.is_empty() {
                     continue;
                 }
-                // A replica of a move in this phase is about to be recorded.
-                let expected = records.moves.iter().any(|record| {
-                    record.group == group.group
-                        && record.phase == MovePhase::Adding
-                        && record.add.iter().any(|target| target.node == *node)
-                });
+                // A replica of a move in this phase is about to be recorded. A former one would misdirect the move's calls.
+                let expected = !group.former.contains(&replica.id)
+                    && records.moves.iter().any(|record| {
+                        record.group == group.group
+                            && record.phase == MovePhase::Adding
+                            && record.add.iter().any(|target| target.node == *node)
+                    });
                 let Some((_, leader)) = leader_of(observed, group) else { continue };
                 let member =
                     leader.voters.contains_key(&replica.id) || leader.learners.contains_key(&replica.id);

@@ -269,7 +269,7 @@ impl GroupRecord {
     /// The calls per second that weigh as much as a quiet group. Fewer make no difference to a node.
     pub const CALLS_PER_WEIGHT: u32 = 100;
 
-    /// What the group counts for when load is balanced: 1 if it is quiet, and more by its measured calls.
+    /// The group's weight when load is balanced: 1 if it is quiet, and more by its measured calls.
     pub fn weight(&self) -> usize {
         1 + (self.calls_per_second / Self::CALLS_PER_WEIGHT) as usize
     }
