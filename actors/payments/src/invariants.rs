@@ -93,7 +93,10 @@ fn a_mismatch_is_refunded_in_full(id: PaymentId, record: &Record) -> Option<Stri
 /// A refund that failed names an existing replacement, or its payment is in the list for staff.
 fn failed_refunds_are_replaced_or_listed(view: &View<'_>, id: PaymentId, record: &Record) -> Option<String> {
     let known = |replacement| record.refunds.iter().any(|refund| refund.id == replacement);
-    let lost = record.refunds.iter().any(|refund| refund.retried_as.is_some_and(|other| !known(other)));
+    // See `refunds_found`: a replacement may be entered only when the pending refunds have ended.
+    let is_settled = record.refunds.iter().all(|refund| refund.status != RefundStatus::Pending);
+    let lost = is_settled
+        && record.refunds.iter().any(|refund| refund.retried_as.is_some_and(|other| !known(other)));
     let listed = view.has(&ATTENTION, &(ALL, record.created_at, id));
     if lost {
         Some(format!("{id}: a refund was replaced by one that does not exist"))

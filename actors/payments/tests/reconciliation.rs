@@ -233,6 +233,30 @@ fn refunds_that_were_lost_are_not_made_twice() {
 }
 
 #[test]
+fn a_lost_refund_replaces_several_that_were_requested_since() {
+    use RefundStatus::{Failed, Succeeded};
+    let bench = bench();
+    let payment = succeeded(&bench, 1, 100);
+    // Each amount is the total that is due.
+    let requested = [20, 50].map(|amount| {
+        let (amount, reason) = (euros(amount), RefundReason::Cancelled);
+        let request = RefundPayment { payment, reservation: reservation(1), amount, reason, credit: None };
+        bench.call(&from_reservations(), request).expect("a refund").expect("a refund")
+    });
+    let (reason, created_at) = (RefundReason::Cancelled, Timestamp(5));
+    let lost = FoundRefund { refund: RefundId(1), amount: 100, status: Succeeded, reason, created_at };
+    for refund in requested {
+        report(
+            &bench,
+            payment,
+            BankReport::RefundsFound { refunds: vec![lost.clone()], instead_of: Some(refund) },
+        );
+        assert_invariants(&bench);
+    }
+    assert_eq!(refunds(&bench, payment), [(20, Failed, true), (30, Failed, true), (100, Succeeded, false)]);
+}
+
+#[test]
 fn refunds_that_only_the_bank_has_are_entered_again() {
     let bench = bench();
     let payment = succeeded(&bench, 1, 100);

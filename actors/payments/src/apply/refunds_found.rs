@@ -43,6 +43,9 @@ pub(super) fn refunds_found(
             (None, _) => {}
         }
     }
+    // Other pending refunds are covered as well. The effect of each finds these again, and the last one has them entered.
+    let refunds =
+        if covered > record.left() && record.refunds.iter().any(is_pending) { Vec::new() } else { refunds };
     for found in &refunds {
         record.refunds.push(RefundRow {
             id: found.refund,

@@ -81,7 +81,7 @@ pub struct Event {
 #[derive(Debug, Clone)]
 enum Kept {
     Created(String),
-    Confirmed(Result<IntentSnapshot, Trouble>),
+    Confirmed(String, Result<IntentSnapshot, Trouble>),
     Refunded(RefundId),
 }
 
@@ -165,7 +165,7 @@ impl Bank {
         }
         let made = match self.keys.get(key) {
             Some(Kept::Created(id)) => id.clone(),
-            Some(Kept::Confirmed(_) | Kept::Refunded(_)) => {
+            Some(Kept::Confirmed(..) | Kept::Refunded(_)) => {
                 return Err(Trouble::Refused { code: "key_reused" });
             }
             None if card == "pm_card_unknown" => return Err(Trouble::Refused { code: "resource_missing" }),
@@ -222,8 +222,8 @@ impl Bank {
 
     fn confirm_now(&mut self, id: &str, key: &str, rng: &mut Rng) -> Result<IntentSnapshot, Trouble> {
         match self.keys.get(key) {
-            Some(Kept::Confirmed(answer)) => return answer.clone(),
-            Some(Kept::Created(_) | Kept::Refunded(_)) => {
+            Some(Kept::Confirmed(intent, answer)) if intent == id => return answer.clone(),
+            Some(_) => {
                 return Err(Trouble::Refused { code: "key_reused" });
             }
             None => {}
@@ -255,7 +255,7 @@ impl Bank {
                 }
             }
         };
-        self.keys.insert(key.to_owned(), Kept::Confirmed(answer.clone()));
+        self.keys.insert(key.to_owned(), Kept::Confirmed(id.to_owned(), answer.clone()));
         answer
     }
 
