@@ -4,15 +4,15 @@
 //! and there are no redirects, no compression, no TLS and no retries.
 
 use std::io;
-use std::net::SocketAddr;
+use std::net::{Ipv4Addr, SocketAddr};
 
 use anyhow::{Context, bail};
 use http_body_util::{BodyExt, Full};
 use hyper::body::Bytes;
 use hyper::client::conn::http1::{self, SendRequest};
-use hyper::header::{ACCEPT, AUTHORIZATION, CONTENT_TYPE, HOST, RETRY_AFTER};
+use hyper::header::{ACCEPT, AUTHORIZATION, CONTENT_TYPE, HOST, HeaderMap, RETRY_AFTER};
 use hyper_util::rt::TokioIo;
-use tokio::net::TcpStream;
+use tokio::net::{TcpSocket, TcpStream};
 
 /// Maximum size of a response body, in bytes.
 const BODY_BYTES_MAX: usize = 16 << 20;
@@ -103,6 +103,7 @@ pub(super) struct Response<'a> {
     pub status: u16,
     /// The seconds of `Retry-After`.
     pub retry_after: Option<u32>,
+    pub headers: &'a HeaderMap,
     pub body: &'a [u8],
 }
 
@@ -110,13 +111,37 @@ pub(super) struct Response<'a> {
 #[derive(Debug)]
 pub(super) struct Connection {
     address: SocketAddr,
+    source: Option<Ipv4Addr>,
     sender: Option<SendRequest<Full<Bytes>>>,
+    headers: HeaderMap,
     body: Vec<u8>,
 }
 
 impl Connection {
     pub fn to(site: &Site) -> Self {
-        Self { address: site.address, sender: None, body: Vec::new() }
+        Self {
+            address: site.address,
+            source: None,
+            sender: None,
+            headers: HeaderMap::new(),
+            body: Vec::new(),
+        }
+    }
+
+    /// Connects from the loopback address with this number, since guests are limited by address. That is possible only on Linux, and
+    /// only to a server on this machine.
+    pub fn use_own_address(&mut self, number: u16) {
+        let [high, low] = number.to_be_bytes();
+        let is_possible =
+            cfg!(target_os = "linux") && self.address.is_ipv4() && self.address.ip().is_loopback();
+        self.source = is_possible.then_some(Ipv4Addr::new(127, 1, high, low));
+    }
+
+    async fn connect(&self) -> io::Result<TcpStream> {
+        let Some(source) = self.source else { return TcpStream::connect(self.address).await };
+        let socket = TcpSocket::new_v4()?;
+        socket.bind((source, 0).into())?;
+        socket.connect(self.address).await
     }
 
     /// Connects, unless it is connected.
@@ -125,7 +150,7 @@ impl Connection {
     /// When the server does not accept the connection.
     pub async fn open(&mut self) -> io::Result<()> {
         if self.sender.as_ref().is_none_or(SendRequest::is_closed) {
-            let stream = TcpStream::connect(self.address).await?;
+            let stream = self.connect().await?;
             stream.set_nodelay(true)?;
             let (sender, connection) = http1::handshake(TokioIo::new(stream)).await.map_err(io_error)?;
             tokio::spawn(connection);
@@ -156,7 +181,13 @@ impl Connection {
         self.sender = Some(sender);
         let retry_after =
             response.headers().get(RETRY_AFTER).and_then(|seconds| seconds.to_str().ok()?.parse().ok());
-        Ok(Response { status: response.status().as_u16(), retry_after, body: &self.body })
+        self.headers = std::mem::take(response.headers_mut());
+        Ok(Response {
+            status: response.status().as_u16(),
+            retry_after,
+            headers: &self.headers,
+            body: &self.body,
+        })
     }
 }
 

@@ -100,7 +100,7 @@ impl Worker {
     }
 }
 
-fn built(request: anyhow::Result<Request>) -> Result<Request, Why> {
+pub(super) fn built(request: anyhow::Result<Request>) -> Result<Request, Why> {
     request.map_err(|error| Why::failed(error.to_string()))
 }
 

@@ -5,8 +5,9 @@
 //! latencies count from then.
 //!
 //! The mixes `hold`, `journey` and `hotel` book as a partner that is created for the run, at hotels of their own (`load-…`), which
-//! are active only during the run.
+//! are active only during the run. `checkout` books the same hotels as guests do, through the pages.
 
+mod checkout;
 mod fixture;
 mod gap;
 mod http;
@@ -60,8 +61,8 @@ const PER_SECOND_MAX: u64 = 100_000;
 const RECOVERY_PER_SECOND_MIN: u64 = 50;
 const TICK: Duration = Duration::from_millis(250);
 
-/// Generate load on a server and measure it. Responses with status 429 or 503 count as refused, not as failed. `hold`, `journey` and
-/// `hotel` book hotels of their own, as a partner that is created for the run: they need the administrator's file.
+/// Generate load on a server and measure it. Responses with status 429 or 503 count as refused, not as failed. All mixes except
+/// `search` book hotels of their own, and create a partner for the run: they need the administrator's file.
 #[derive(Debug, Args)]
 pub struct Options {
     /// The mix of requests.
@@ -176,7 +177,7 @@ async fn plan_requests(options: &Options, mix: Option<Mix>, site: Site) -> anyho
             Ok(plan)
         }
         (Some(Mix::Search | Mix::Hotel), _) => plan.with_searches(&options.cities, today()).await,
-        (Some(Mix::Hold | Mix::Journey), _) => Ok(plan),
+        (Some(Mix::Hold | Mix::Checkout | Mix::Journey), _) => Ok(plan),
     }
 }
 
@@ -188,7 +189,7 @@ fn today() -> Date {
 
 async fn measure(options: &Options, plan: Plan, url: String) -> anyhow::Result<Report> {
     let connections = options.connections as usize;
-    let opened = open_connections(connections, &plan.site, &url, &options.urls).await?;
+    let opened = open_connections(connections, &plan, &url, &options.urls).await?;
     let name = plan.mix.map_or("get", Mix::name);
     let start = Instant::now();
     let (before, after) = options.recovery.map(|_| (recovery::BEFORE, recovery::AFTER)).unwrap_or_default();
@@ -267,17 +268,20 @@ fn schedule(start: Instant, window: Window, per_second: u64, recovery: Option<u6
 /// Opens connections, spread over the edges.
 async fn open_connections(
     count: usize,
-    first: &Site,
+    plan: &Plan,
     url: &str,
     urls: &[String],
 ) -> anyhow::Result<Vec<Connection>> {
-    let mut sites = vec![(first.clone(), url)];
+    let mut sites = vec![(plan.site.clone(), url)];
     for url in urls.iter().skip(1) {
         sites.push((Site::at(url).await?, url));
     }
     let mut opened = Vec::with_capacity(count);
-    for (site, url) in sites.iter().cycle().take(count) {
+    for (number, (site, url)) in (0..).zip(sites.iter().cycle().take(count)) {
         let mut connection = Connection::to(site);
+        if plan.mix == Some(Mix::Checkout) {
+            connection.use_own_address(number);
+        }
         connection.open().await.with_context(|| format!("no response from {url}: is the server running?"))?;
         opened.push(connection);
     }

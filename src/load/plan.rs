@@ -16,6 +16,8 @@ pub enum Mix {
     Search,
     /// Hold a room for three nights, as a partner.
     Hold,
+    /// A new guest opens the checkout page and submits it with a test card, which holds a room and starts the payment.
+    Checkout,
     /// Search, get offers, hold, pay, read until confirmed; one in five is cancelled.
     Journey,
     /// DeathStarBench's hotel mix: 60 % search, 39 % recommendation, 0.5 % sign-in, 0.5 % reserve.
@@ -27,6 +29,7 @@ impl Mix {
         match self {
             Self::Search => "search",
             Self::Hold => "hold",
+            Self::Checkout => "checkout",
             Self::Journey => "journey",
             Self::Hotel => "hotel",
         }
@@ -36,7 +39,7 @@ impl Mix {
     pub const fn books(self) -> bool {
         match self {
             Self::Search => false,
-            Self::Hold | Self::Journey | Self::Hotel => true,
+            Self::Hold | Self::Checkout | Self::Journey | Self::Hotel => true,
         }
     }
 }
@@ -58,6 +61,8 @@ pub(super) struct Plan {
     pub recommendations: Vec<Request>,
     /// Without their `Idempotency-Key`.
     pub holds: Vec<Request>,
+    /// The sealed offers that guests book.
+    pub offers: Vec<String>,
     pub sign_in: Option<Request>,
     /// The token of the partner that manages the hotels.
     pub token: String,
@@ -77,6 +82,7 @@ impl Plan {
             searches: Vec::new(),
             recommendations: Vec::new(),
             holds: Vec::new(),
+            offers: Vec::new(),
             sign_in: None,
             token: String::new(),
             bookers: Vec::new(),
@@ -130,6 +136,7 @@ impl Plan {
             let offers = fixture::offers(&self.site, &self.hotels, today).await?;
             let holds = offers.iter().zip(self.bookers.iter().cycle());
             self.holds = holds.map(|(offer, token)| self.hold(offer, token)).collect::<Result<_, _>>()?;
+            self.offers = offers;
         }
         Ok(self)
     }

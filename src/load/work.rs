@@ -182,6 +182,7 @@ impl Worker {
         match self.shared.plan.mix {
             None | Some(Mix::Search) => self.search(None).await,
             Some(Mix::Hold) => self.hold(None).await,
+            Some(Mix::Checkout) => self.checkout().await,
             Some(Mix::Journey) => self.journey().await,
             Some(Mix::Hotel) => match self.below(1000) {
                 0..600 => self.search(Some("search")).await,
@@ -254,7 +255,8 @@ fn record<'a>(
     sent: std::io::Result<Response<'a>>,
 ) -> Result<Response<'a>, Why> {
     let response = sent.map_err(|error| Why::failed(error.kind().to_string()))?;
-    if !(200..300).contains(&response.status) {
+    // Forms answer with "See Other".
+    if !matches!(response.status, 200..300 | 303) {
         return Err(cause(response));
     }
     tally.bodies += 1;
@@ -321,7 +323,10 @@ mod tests {
             (500, None, "<html>", Why::failed("status 500")),
         ];
         for (status, retry_after, body, expected) in table {
-            assert_eq!(cause(Response { status, retry_after, body: body.as_bytes() }), expected);
+            assert_eq!(
+                cause(Response { status, retry_after, headers: &Default::default(), body: body.as_bytes() }),
+                expected
+            );
         }
     }
 

@@ -12,9 +12,11 @@ target=${CARGO_TARGET_DIR:-target}/bench
 # What is measured; AUBERGE_BIN names one that is built already.
 program=${AUBERGE_BIN:-$target/dist/auberge}
 postgres=
-# Bookings are made by partners, whose holds are admitted like those of any other. Their limit is out of the way.
+# Bookings are made by partners, whose holds are admitted like those of any other. Guests book in the step `guests`. The limits of both are out of
+# the way.
 partners=(--partners 96)
 export AUBERGE_RESERVATIONS__CLIENT_UNPAID_HOLDS_DEFAULT=1000000
+export AUBERGE_RESERVATIONS__ADDRESS_ROOMS_MAX=1000000 AUBERGE_RESERVATIONS__ADDRESS_PROPERTY_ROOMS_MAX=1000000
 
 say() { printf '%s %s\n' "$(date +%T)" "$*" >&2; }
 fail() { say "$*"; exit 1; }

@@ -57,6 +57,9 @@ async fn hotels_sell_and_lists_answer_while_other_shards_are_down() {
         assert_eq!(listed["unreachable"].as_array().map(Vec::len), Some(down.len()));
     }
 
+    let page = admin.signed_out().get("/bookings").await.expect(200).text();
+    assert!(page.contains("Some bookings cannot be shown just now"), "{page}");
+
     cluster.start("n3").await;
     eventually("the whole list", || async {
         (ids(&admin.get("/v1/properties?limit=100").await.expect(200).json()).len() == HOTELS).then_some(())
