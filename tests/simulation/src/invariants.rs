@@ -167,11 +167,11 @@ pub fn everything_captured_is_folio_and_refunds(world: &mut World) -> Result<(),
     let intents: Vec<_> = world.bank.intents.values().filter(|intent| intent.charges > 0).cloned().collect();
     for intent in intents {
         let id = intent.payment;
-        let payment = match world.payment(id) {
-            // The reconciliation is about money: it does not enter a lost payment again that has only saved a card.
-            Err(_) if world.recovered && intent.amount.amount == 0 => continue,
-            payment => payment?,
-        };
+        // The reconciliation is about money: it does not enter a lost intent again that has only saved a card.
+        if world.recovered && intent.amount.amount == 0 {
+            continue;
+        }
+        let payment = world.payment(id)?;
         // Only a recovery loses reservations. Staff decides about their money, whichever amount the bank has captured.
         let lost = payment.timeline.iter().any(|(_, event)| event == "booking_lost");
         let matches = intent.received() == intent.amount.amount;

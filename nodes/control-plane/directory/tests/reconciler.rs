@@ -380,6 +380,29 @@ async fn a_new_node_takes_its_share_after_a_rebalance() {
 }
 
 #[tokio::test]
+async fn a_move_to_an_old_node_fails_if_the_group_is_upgraded_meanwhile() {
+    let cluster = Cluster::new(4, &[("s", service(1, 3))]).await;
+    let to = cluster.free_node("s/0");
+    let id = cluster.start("s/0", None, &to, false);
+    cluster.world.activate("s/0", group::engine::Version { engine: 1, service: 2 });
+    cluster.until("ended", |_| cluster.move_record(id).phase.is_final()).await;
+    assert_eq!((cluster.move_record(id).phase, cluster.world.has(&to, "s/0")), (MovePhase::Failed, 0));
+}
+
+#[tokio::test]
+async fn a_new_replica_votes_only_when_it_has_applied_what_it_has_received() {
+    let cluster = Cluster::new(4, &[("s", service(1, 3))]).await;
+    cluster.world.set_log("s/0", 1_000);
+    cluster.world.set_unapplied("s/0", 500);
+    let id = cluster.start("s/0", None, &cluster.free_node("s/0"), false);
+    cluster.until("catching up", |_| cluster.move_record(id).phase != MovePhase::Adding).await;
+    cluster.work(200).await;
+    assert_eq!(cluster.move_record(id).phase, MovePhase::CatchingUp);
+    cluster.world.set_unapplied("s/0", 0);
+    cluster.until("done", |_| cluster.move_record(id).phase == MovePhase::Done).await;
+}
+
+#[tokio::test]
 async fn a_move_fails_without_residue_when_its_new_node_is_lost() {
     let cluster = Cluster::new(4, &[("s", service(1, 3))]).await;
     let to = cluster.free_node("s/0");

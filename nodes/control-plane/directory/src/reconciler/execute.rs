@@ -24,8 +24,10 @@ enum Next {
 struct Attempt {
     /// Node → since when it cannot be reached, or does not report the new replica.
     unreachable_since: BTreeMap<String, Instant>,
-    /// In how many consecutive polls the new replicas had nearly caught up.
-    near_polls: u32,
+    /// The entry that the new replicas have to apply in this round of catching up, and when it began.
+    round: Option<(u64, Instant)>,
+    /// The rounds that have ended.
+    rounds: u32,
     /// How often a transfer of leadership was requested.
     transfers: u32,
     /// Since when it waits, and for what.
@@ -36,6 +38,8 @@ struct Attempt {
 
 /// How often a transfer of leadership is requested, one poll apart, before the move fails.
 const TRANSFERS_MAX: u32 = 100;
+/// After so many rounds a new replica is as near as it will get.
+const ROUNDS_MAX: u32 = 10;
 
 /// Executes a move to its end.
 pub(super) async fn execute(context: &Context, id: MoveId) -> Result<(), String> {
@@ -186,16 +190,21 @@ async fn catching_up(
     let mut known = true;
     for target in &record.add {
         let Some(replica) = target.replica else { continue };
-        let there = {
-            let observed = context.nodes.observed();
-            observed.is_live(&target.node)
-                && observed.on(&target.node, &record.group).any(|seen| seen.id == replica)
-        };
-        if is_overdue(context, attempt, &target.node, there) {
+        let progress = context.nodes.progress(&record.group, replica).await;
+        let observed = context.nodes.observed();
+        if is_too_old(&observed, group, &target.node) {
+            let why = format!("the group was upgraded meanwhile, and `{}` was not", target.node);
+            return Ok(Next::Done(Step::Fail { why }));
+        }
+        let seen = observed.on(&target.node, &record.group).find(|seen| seen.id == replica);
+        let has_stopped = seen.is_some_and(|seen| seen.quarantined.is_some());
+        let is_running = observed.is_live(&target.node) && seen.is_some() && !has_stopped;
+        if is_overdue(context, attempt, &target.node, is_running) {
             let why = format!("the new replica on `{}` cannot be reached", target.node);
             return Ok(Next::Done(Step::Fail { why }));
         }
-        match context.nodes.progress(&record.group, replica).await {
+        // In a small group even a replica without any entry is near enough.
+        match progress.filter(|_| !has_stopped) {
             Some(progress) => {
                 whole.bytes_done += progress.bytes_done;
                 whole.bytes_total += progress.bytes_total;
@@ -205,16 +214,38 @@ async fn catching_up(
         }
     }
     if !known {
-        attempt.near_polls = 0;
         let why = format!("the leader of {} does not report the progress of the new replica", group.group);
         return Ok(Next::Wait(Some(why)));
     }
     context.progress.update(record.id, whole);
-    attempt.near_polls = if whole.lag <= context.options.lag_busy_max { attempt.near_polls + 1 } else { 0 };
-    if whole.lag <= context.options.lag_max || attempt.near_polls >= context.options.lag_polls {
-        return Ok(Next::Done(Step::CaughtUp));
+    Ok(if has_caught_up(context, attempt, record) { Next::Done(Step::CaughtUp) } else { Next::Wait(None) })
+}
+
+/// Catching up takes rounds, as in section 4.2.1 of Ongaro's dissertation. It counts applied entries, not received ones: a new replica
+/// may become the leader next, and its group would then wait until it has applied them all.
+fn has_caught_up(context: &Context, attempt: &mut Attempt, record: &MoveRecord) -> bool {
+    let observed = context.nodes.observed();
+    let Some((_, leader)) = observed.leader(&record.group) else { return false };
+    let applied_by = |id| observed.replica(&record.group, id).map_or(0, |(_, seen)| seen.applied);
+    let applied = record.add.iter().filter_map(|target| target.replica).map(applied_by).min();
+    let applied = applied.unwrap_or(leader.last_log);
+    if leader.last_log.saturating_sub(applied) <= context.options.lag_max {
+        return true;
     }
-    Ok(Next::Wait(None))
+    let (last, begun) = *attempt.round.get_or_insert((leader.last_log, Instant::now()));
+    if applied < last {
+        return false;
+    }
+    (attempt.round, attempt.rounds) = (None, attempt.rounds + 1);
+    begun.elapsed() <= context.options.round_max || attempt.rounds >= ROUNDS_MAX
+}
+
+/// Whether a node's program lacks the group's version. The group can activate one until the new replica is a member.
+fn is_too_old(observed: &Observed, group: &GroupRecord, node: &str) -> bool {
+    let Some(((_, leader), seen)) = observed.leader(&group.group).zip(observed.nodes.get(node)) else {
+        return false;
+    };
+    !seen.profile.versions.get(&group.service).copied().unwrap_or_default().includes(leader.version)
 }
 
 async fn transferring(

@@ -35,12 +35,10 @@ pub struct ReconcilerOptions {
     pub handovers_max: usize,
     /// Groups that are bootstrapped concurrently.
     pub bootstraps_max: usize,
-    /// A new replica has caught up when it lags by at most this many log entries,
+    /// A new replica has caught up when it has applied all but this many log entries,
     pub lag_max: u64,
-    /// or by at most this many in [`ReconcilerOptions::lag_polls`] consecutive polls: replicas of a busy group always lag.
-    pub lag_busy_max: u64,
-    /// See [`ReconcilerOptions::lag_busy_max`].
-    pub lag_polls: u32,
+    /// or when a round of catching up takes no longer than this: replicas of a busy group always lag.
+    pub round_max: Duration,
 }
 
 impl Default for ReconcilerOptions {
@@ -62,8 +60,7 @@ impl Default for ReconcilerOptions {
             handovers_max: 2,
             bootstraps_max: 8,
             lag_max: 64,
-            lag_busy_max: 2_000,
-            lag_polls: 5,
+            round_max: Duration::from_millis(1_500),
         }
     }
 }

@@ -6,6 +6,7 @@ use std::time::Duration;
 
 use directory::{NodeClient, NodeError, NodeProfile, Observed, ObservedNode, State};
 use futures::future::BoxFuture;
+use group::engine::Version;
 use group::{ReplicaStatus, StartMode};
 
 /// Log entries that a learner gets between two polls.
@@ -34,7 +35,10 @@ struct Raft {
     learners: BTreeSet<u64>,
     leader: Option<u64>,
     term: u64,
+    version: Version,
     log: u64,
+    /// The entries that each replica has received but not applied.
+    unapplied: u64,
     matched: BTreeMap<u64, u64>,
 }
 
@@ -156,6 +160,14 @@ impl World {
         let mut inner = self.inner();
         let id = inner.nodes[node].replicas.iter().find(|(of, _)| of == group).unwrap().1;
         inner.damaged.insert(id);
+    }
+
+    pub fn activate(&self, group: &str, version: Version) {
+        self.inner().rafts.get_mut(group).unwrap().version = version;
+    }
+
+    pub fn set_unapplied(&self, group: &str, entries: u64) {
+        self.inner().rafts.get_mut(group).unwrap().unapplied = entries;
     }
 
     pub fn set_log(&self, group: &str, log: u64) {
@@ -357,8 +369,10 @@ impl NodeClient for World {
                     voters: members(&raft.voters),
                     learners: members(&raft.learners),
                     last_log: raft.log,
+                    applied: raft.matched.get(id).map_or(0, |matched| matched.saturating_sub(raft.unapplied)),
                     matched: if leader { matched.collect() } else { BTreeMap::new() },
                     damaged,
+                    version: raft.version,
                     bytes: raft.matched.get(id).copied().unwrap_or(0) * 100,
                     ..ReplicaStatus::default()
                 }
