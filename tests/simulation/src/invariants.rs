@@ -375,7 +375,10 @@ pub fn nobody_is_charged_twice(world: &mut World) -> Result<(), Violation> {
 /// The first hotel with a gap.
 pub fn receipts_run_without_a_gap(world: &mut World) -> Result<(), Violation> {
     let mut numbers: BTreeMap<_, Vec<String>> = BTreeMap::new();
-    for (payment, ..) in world.known.payments.clone() {
+    let mut payments: BTreeSet<_> = world.known.payments.iter().map(|(payment, ..)| *payment).collect();
+    // Nobody has started the charges of saved cards.
+    payments.extend(world.bank.intents.values().map(|intent| intent.payment));
+    for payment in payments {
         let payment = world.payment(payment)?;
         if let (Some(hotel), Some(number)) = (payment.hotel, payment.receipt_number) {
             let (series, position) = number.rsplit_once('-').unwrap_or_default();

@@ -74,6 +74,12 @@ impl Node {
         });
         let deleted = deleted.await.unwrap_or_else(|error| Err(std::io::Error::other(error)));
         deleted.map_err(|error| HostError::io(group, &error))?;
+        if !self.log_is_healthy() {
+            // Otherwise supervisors do this, but a drained node has none left.
+            let log = Arc::clone(&self.options.log);
+            let reopened = blocking::spawn(move || log.reopen()).await.unwrap_or_else(|_| Err(panicked()));
+            reopened.map_err(|fault| HostError::store(group, fault))?;
+        }
         let (sender, receiver) = oneshot::channel();
         let done = Box::new(move |result| {
             let _ = sender.send(result);

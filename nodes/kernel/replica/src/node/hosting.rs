@@ -160,9 +160,30 @@ impl Node {
                 self.clear_failed(group);
                 self.changes.notify();
             }
-            Err(error) => self.set_failed(group, stored.id, error),
+            Err(error) => {
+                let was_retried = self.is_retried(group);
+                self.set_failed(group, stored.id, error);
+                if !was_retried && self.is_retried(group) {
+                    self.retry_opening(group);
+                }
+            }
         }
         started.map(|()| stored.id)
+    }
+
+    /// A replica whose store did not open has no supervisor that would try again.
+    fn retry_opening(self: &Arc<Self>, group: &str) {
+        let (node, group, pause) = (Arc::downgrade(self), group.to_owned(), self.options.limits.backoff_max);
+        tokio::spawn(async move {
+            loop {
+                tokio::time::sleep(pause).await;
+                let Some(node) = node.upgrade().filter(|node| node.is_retried(&group)) else { return };
+                // The node announces a failure.
+                let _ = node
+                    .change_replica(&group, |node, group| async move { node.reopen_locked(&group).await })
+                    .await;
+            }
+        });
     }
 
     async fn try_start(self: &Arc<Self>, group: &str, stored: &mut StoredReplica) -> Result<(), HostError> {

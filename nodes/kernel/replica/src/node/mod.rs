@@ -130,6 +130,8 @@ struct Failed {
     why: String,
     /// Its data is damaged or missing, so that it must be replaced.
     damaged: bool,
+    /// The disk has failed, so that it is opened again later.
+    is_retried: bool,
 }
 
 /// A service that the cluster has.
@@ -274,7 +276,8 @@ impl Node {
     /// Records that a replica of this node could not be opened. It is announced as quarantined.
     fn set_failed(&self, group: &str, id: u64, error: &HostError) {
         let damaged = matches!(error, HostError::Store { fault: store::Fault::Corrupt(_), .. });
-        self.failed().insert(group.to_owned(), Failed { id, why: error.to_string(), damaged });
+        let is_retried = matches!(error, HostError::Store { fault: store::Fault::Io(_), .. });
+        self.failed().insert(group.to_owned(), Failed { id, why: error.to_string(), damaged, is_retried });
         self.changes.notify();
     }
 
@@ -284,6 +287,10 @@ impl Node {
 
     fn has_failed(&self, group: &str) -> bool {
         self.failed().contains_key(group)
+    }
+
+    fn is_retried(&self, group: &str) -> bool {
+        self.failed().get(group).is_some_and(|failed| failed.is_retried)
     }
 
     fn failed(&self) -> MutexGuard<'_, BTreeMap<String, Failed>> {
@@ -379,6 +386,7 @@ impl Node {
     pub async fn shutdown(&self) {
         self.transfer_leadership().await;
         self.pins.clear();
+        self.failed().clear();
         let groups = std::mem::take(&mut *self.groups.write().unwrap_or_else(PoisonError::into_inner));
         futures::future::join_all(groups.values().map(ReplicaHandle::close)).await;
         if let Some(cluster) = self.cluster.get() {
