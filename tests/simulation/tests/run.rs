@@ -12,7 +12,7 @@ pub fn simulate(arguments: &str) -> (bool, String) {
 
 #[test]
 fn every_invariant_holds_in_thirty_seeds() {
-    let (_, output) = simulate("--seeds 30");
+    let (_, output) = simulate("--seeds 30 --steps 200");
     let sum: Tally = serde_json::from_str(&output).unwrap_or_else(|_| panic!("{output}"));
     assert!(
         sum.held > 100 && sum.charged > 20 && sum.refunds > 2 && sum.mails > 100,
