@@ -356,3 +356,24 @@ fn the_language_of_templates() {
     }
     assert!(document.windows(4).any(|window| window == b"/URI"), "the link can be followed");
 }
+
+#[test]
+fn deep_and_wide_markdown_is_drawn_or_refused() {
+    let syntax = hostile_input::Syntax {
+        frames: &[("", "")],
+        pieces: &[
+            (">", ""),
+            ("- ", ""),
+            ("*a ", " a*"),
+            ("[", "](a)"),
+            ("![", "]"),
+            ("|a", "|-"),
+            ("<a ", ">"),
+            ("`", ""),
+            ("\u{202b}", "\u{301}"),
+        ],
+        core: "a\n",
+        bytes_max: 16 << 10,
+    };
+    syntax.fuzz(|source| drop(pdf::document(source, "{}", Purpose::Document)));
+}

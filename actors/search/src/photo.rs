@@ -333,4 +333,47 @@ mod tests {
         let file = [&header[..], b"\0\0\0\x02IDAT\x78\x9c"].concat();
         assert_eq!(read(&file, check_size).err(), Some(PhotoError::TooManyDetails));
     }
+
+    /// The letters of a text stand for the segments or chunks that follow a file's header.
+    #[test]
+    fn files_with_any_number_of_odd_segments_are_read_or_refused() {
+        let syntax = hostile_input::Syntax {
+            frames: &[("", "")],
+            pieces: &[("0", ""), ("1", ""), ("2", "0"), ("3", "")],
+            core: "",
+            bytes_max: 4_000,
+        };
+        let jpeg: [&[u8]; 4] = [
+            // Exif whose directory refers to itself.
+            b"\xff\xe1\0\x16Exif\0\0MM\0\x2a\0\0\0\x08\0\0\0\0\0\x08",
+            b"\xff\xe2\0\x12ICC_PROFILE\0\x01\xff\0\0",
+            b"\xff\xd8",
+            // A frame of 65,535 by 65,535 pixels.
+            b"\xff\xc2\0\x0b\x08\xff\xff\xff\xff\x01\x01\x11\0",
+        ];
+        let png: [&[u8]; 4] = [
+            b"\0\0\0\0IDAT\x35\xaf\x06\x1e",
+            b"\0\0\0\0tEXt\0\0\0\0",
+            b"\x7f\xff\xff\xffiCCP",
+            b"\0\0\0\0acTL",
+        ];
+        let webp: [&[u8]; 4] = [
+            b"RIFF\xff\xff\xff\xffWEBP",
+            b"ANMF\0\0\0\0",
+            b"EXIF\xff\xff\xff\x7f",
+            b"VP8X\x0a\0\0\0\x3e\0\0\0\xff\xff\0\xff\xff\0",
+        ];
+        for (format, header, segments) in
+            [(ImageFormat::Jpeg, 2, jpeg), (ImageFormat::Png, 33, png), (ImageFormat::WebP, 12, webp)]
+        {
+            let whole = encoded(&picture(40, 40), format);
+            syntax.fuzz(|letters| {
+                let odd = letters.bytes().flat_map(|letter| segments[usize::from(letter - b'0')]);
+                let file: Vec<u8> =
+                    whole[..header].iter().chain(odd).chain(&whole[header..]).copied().collect();
+                let read = read(&file, |_, _| Ok(()));
+                assert!(read.is_err() || read.is_ok_and(|image| image.width() == 40));
+            });
+        }
+    }
 }

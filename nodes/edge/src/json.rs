@@ -160,4 +160,25 @@ mod tests {
             ("", "a member is given more than once")
         );
     }
+
+    #[test]
+    fn deep_and_wide_json_is_read_or_refused() {
+        let syntax = hostile_input::Syntax {
+            frames: &[("", ""), ("[", "]"), ("{\"a\":", "}")],
+            pieces: &[
+                ("[", "]"),
+                ("{\"~/\":", "}"),
+                ("1,", ""),
+                ("1,\"a\":", ""),
+                ("9", "0"),
+                ("\"\\", "\""),
+            ],
+            core: "1",
+            bytes_max: 128 << 10,
+        };
+        syntax.fuzz(|text| {
+            let repeated = parse_json(text.as_bytes()).map(|(_, repeated)| repeated).unwrap_or_default();
+            assert!(repeated.len() <= ERRORS_MAX);
+        });
+    }
 }

@@ -4,7 +4,7 @@ use std::time::Duration;
 
 use contracts::reservations::{FeedError, FeedEvent};
 use domain::Date;
-use icalendar::parser::{Component, read_calendar_simple, unfold};
+use icalendar::parser::{Property, unfold};
 use outbound::{AddressRule, ResolveError};
 
 use crate::state::short_hash;
@@ -14,8 +14,8 @@ const REDIRECTS_MAX: usize = 3;
 const BYTES_MAX: usize = 2 << 20;
 /// With past ones.
 const EVENTS_MAX: usize = 5_000;
-/// The parser recurses into components. Calendars have three levels.
-const DEPTH_MAX: i32 = 8;
+/// Calendars have three levels of components.
+const DEPTH_MAX: usize = 8;
 
 /// The summaries of dates that a host has blocked at Airbnb or Vrbo. They repeat our own feed, and are no bookings. Booking.com calls
 /// its bookings `CLOSED - Not available`.
@@ -51,38 +51,50 @@ impl Fetcher {
                 return Err(FeedError::TooLarge);
             }
         }
-        events(&String::from_utf8_lossy(&body))
+        let reading = tokio::task::spawn_blocking(move || events(&String::from_utf8_lossy(&body)));
+        reading.await.unwrap_or(Err(FeedError::Malformed))
     }
 }
 
 /// The bookings of a file. One that is cut off, or has an event without dates, is refused: its missing bookings would be cancelled.
+///
+/// The library's parser of components recurses without a limit, so it gets single lines only.
 fn events(text: &str) -> Result<Vec<FeedEvent>, FeedError> {
-    let text = unfold(text.trim_start_matches('\u{feff}').trim());
-    let starts = |line: &str, word: &str| {
-        line.trim_start().get(..word.len()).is_some_and(|start| start.eq_ignore_ascii_case(word))
-    };
-    let depths = text.lines().scan(0, |depth, line| {
-        *depth = (*depth + i32::from(starts(line, "BEGIN:")) - i32::from(starts(line, "END:"))).max(0);
-        Some(*depth)
-    });
-    if depths.max() > Some(DEPTH_MAX) || !text.ends_with("END:VCALENDAR") {
-        return Err(FeedError::Malformed);
+    let text = unfold(text.trim_start_matches('\u{feff}'));
+    let (mut open, mut properties, mut events) = (Vec::new(), Vec::new(), Vec::new());
+    let mut has_calendar = false;
+    for line in text.lines().map(str::trim).filter(|line| !line.is_empty()) {
+        let (key, name) = line.split_once(':').unwrap_or((line, ""));
+        let is_in_event = open == ["VCALENDAR", "VEVENT"];
+        if key.eq_ignore_ascii_case("BEGIN") && open.len() < DEPTH_MAX {
+            open.push(name.to_ascii_uppercase());
+            has_calendar |= open == ["VCALENDAR"];
+        } else if key.eq_ignore_ascii_case("END") {
+            open.pop().filter(|begun| begun.eq_ignore_ascii_case(name)).ok_or(FeedError::Malformed)?;
+            if is_in_event {
+                let properties = std::mem::take(&mut properties);
+                if is_booking(&properties) {
+                    events.push(event(&properties).ok_or(FeedError::Malformed)?);
+                }
+            }
+        } else if key.eq_ignore_ascii_case("BEGIN") || open.is_empty() {
+            return Err(FeedError::Malformed);
+        } else if is_in_event {
+            properties.push(Property::try_from(line).map_err(|_| FeedError::Malformed)?);
+        }
+        if events.len() > EVENTS_MAX {
+            return Err(FeedError::TooLarge);
+        }
     }
-    // The parser cannot read a mixture of line endings.
-    let text: String = text.lines().flat_map(|line| [line, "\r\n"]).collect();
-    let roots = read_calendar_simple(&text).map_err(|_| FeedError::Malformed)?;
-    let calendar = roots.iter().find(|root| root.name == "VCALENDAR").ok_or(FeedError::Malformed)?;
-    let bookings =
-        calendar.components.iter().filter(|component| component.name == "VEVENT" && is_booking(component));
-    let events: Vec<_> = bookings.map(event).collect::<Option<_>>().ok_or(FeedError::Malformed)?;
-    if events.len() > EVENTS_MAX { Err(FeedError::TooLarge) } else { Ok(events) }
+    if has_calendar && open.is_empty() { Ok(events) } else { Err(FeedError::Malformed) }
 }
 
-fn value<'a>(component: &'a Component<'_>, name: &str) -> Option<&'a str> {
-    component.find_prop(name).map(|property| property.val.as_str().trim())
+fn value<'a>(component: &'a [Property<'_>], name: &str) -> Option<&'a str> {
+    let property = component.iter().find(|property| property.name.as_str().eq_ignore_ascii_case(name));
+    property.map(|property| property.val.as_str().trim())
 }
 
-fn is_booking(component: &Component<'_>) -> bool {
+fn is_booking(component: &[Property<'_>]) -> bool {
     value(component, "STATUS") != Some("CANCELLED")
         && !BLOCKS.iter().any(|block| {
             value(component, "SUMMARY").is_some_and(|summary| summary.eq_ignore_ascii_case(block))
@@ -90,7 +102,7 @@ fn is_booking(component: &Component<'_>) -> bool {
 }
 
 /// Of a date with a time, only the date counts. An event without an end lasts for its `DURATION` in days, or for one night.
-fn event(component: &Component<'_>) -> Option<FeedEvent> {
+fn event(component: &[Property<'_>]) -> Option<FeedEvent> {
     let date = |text: &str| jiff::civil::Date::strptime("%Y%m%d", text.get(..8)?).ok().map(Date::from);
     let check_in = date(value(component, "DTSTART")?)?;
     let check_out = match (value(component, "DTEND"), value(component, "DURATION")) {
@@ -165,5 +177,39 @@ mod tests {
         ] {
             assert_eq!(events(text), Err(FeedError::Malformed), "{}", &text[..text.len().min(200)]);
         }
+    }
+
+    #[test]
+    fn components_that_begin_in_the_middle_of_a_line_are_refused() {
+        let text = format!("BEGIN:VCALENDAR\n{}END:VCALENDAR", "BEGIN:A\nEND:ABEGIN:B\n".repeat(3_000));
+        assert_eq!(events(&text), Err(FeedError::Malformed));
+    }
+
+    #[test]
+    fn the_properties_of_an_alarm_are_not_those_of_its_event() {
+        let alarm = "BEGIN:VALARM\nSUMMARY:Blocked\nDURATION:PT5M\nEND:VALARM";
+        let read = events(&calendar(&[&format!("{alarm}\nDTSTART:20270601\nDURATION:P3D")])).unwrap();
+        assert_eq!(read[0].check_out.to_string(), "2027-06-04");
+    }
+
+    #[test]
+    fn deep_and_wide_feeds_are_read_or_refused() {
+        let syntax = hostile_input::Syntax {
+            frames: &[
+                ("BEGIN:VCALENDAR\n", "\nEND:VCALENDAR"),
+                ("BEGIN:VCALENDAR\nBEGIN:VEVENT\nDTSTART:99991231\nDURATION", "\nEND:VEVENT\nEND:VCALENDAR"),
+            ],
+            pieces: &[
+                ("BEGIN:A\n", "\nEND:A"),
+                ("BEGIN:A\nEND:ABEGIN:B\n", ""),
+                ("BEGIN:VEVENT\nDTSTART:20270601\nEND:VEVENT\n", ""),
+                (";A=\"ż\"", ""),
+                (":P1D\nX", ""),
+                ("\n ", "\\"),
+            ],
+            core: ":P999999W",
+            bytes_max: BYTES_MAX / 8,
+        };
+        syntax.fuzz(|text| assert!(events(text).unwrap_or_default().len() <= EVENTS_MAX));
     }
 }

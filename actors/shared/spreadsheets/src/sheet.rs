@@ -4,6 +4,10 @@ use std::collections::{BTreeMap, BTreeSet};
 
 use crate::row::COLUMNS;
 
+/// The desk offers every heading for each of the [`COLUMNS`]. Other programs export fewer than 200.
+const HEADINGS_MAX: usize = 500;
+const HEADING_CHARS_MAX: usize = 200;
+
 /// A file with a line of headings.
 #[derive(Debug, Clone)]
 pub struct Sheet {
@@ -51,7 +55,7 @@ impl Sheet {
     /// Reads values that are separated by commas, semicolons or tabs.
     ///
     /// # Errors
-    /// If the file is empty, or a line has another number of values than there are headings.
+    /// If the file is empty or too wide, or a line has another number of values than there are headings.
     pub fn read(text: &str) -> Result<Self, LineError> {
         let text = text.trim_start_matches('\u{feff}');
         let first = text.lines().next().unwrap_or_default();
@@ -61,7 +65,6 @@ impl Sheet {
             .delimiter(delimiter)
             .has_headers(false)
             .flexible(true)
-            .trim(csv::Trim::All)
             .from_reader(text.as_bytes());
         let (mut rows, mut line, mut counted) = (Vec::new(), 1, 0);
         for record in reader.into_records() {
@@ -72,14 +75,22 @@ impl Sheet {
                 + text.as_bytes()[start..].iter().take_while(|byte| matches!(byte, b'\r' | b'\n')).count();
             line += text[counted..start].matches('\n').count() as u64;
             counted = start;
-            if record.iter().any(|value| !value.is_empty()) {
-                rows.push((line, record.iter().map(str::to_owned).collect::<Vec<_>>()));
+            if record.len() > HEADINGS_MAX {
+                let why = format!("more than {HEADINGS_MAX} columns: delete those that are not needed");
+                return Err(LineError::new(line, "", why));
+            }
+            if record.iter().any(|value| !value.trim().is_empty()) {
+                rows.push((line, record.iter().map(|value| value.trim().to_owned()).collect::<Vec<_>>()));
             }
         }
         if rows.is_empty() {
             return Err(LineError::new(1, "", "the file is empty"));
         }
-        let (_, headings) = rows.remove(0);
+        let (line, headings) = rows.remove(0);
+        if headings.iter().any(|heading| heading.chars().count() > HEADING_CHARS_MAX) {
+            let why = format!("a heading has more than {HEADING_CHARS_MAX} characters");
+            return Err(LineError::new(line, "", why));
+        }
         match rows.iter().find(|(_, values)| values.len() != headings.len()) {
             Some((line, values)) => Err(LineError::new(
                 *line,
@@ -166,5 +177,35 @@ mod tests {
         assert_eq!(sheet.position("check_in", &Mapping::new()), Some(1));
         assert_eq!(Sheet::read(&sheet.part(&sheet.rows)).unwrap().rows[1].0, 3);
         assert_eq!(Sheet::read("a,b\n1,2\n3\n").unwrap_err().line, 3);
+    }
+
+    #[test]
+    fn a_file_that_is_too_wide_to_show_is_refused() {
+        let refused = |text: String| Sheet::read(&text).map(drop).unwrap_err().to_string();
+        assert!(refused("a,".repeat(400_000)).starts_with("line 1: more than 500 columns"));
+        assert!(refused("a".repeat(400_000)).starts_with("line 1: a heading has more than 200 characters"));
+    }
+
+    #[test]
+    fn deep_and_wide_files_are_read_or_refused() {
+        let syntax = hostile_input::Syntax {
+            frames: &[("", ""), ("reference,b\n", "\n")],
+            pieces: &[
+                ("a,", ""),
+                (";", "\t"),
+                ("\"", "\""),
+                ("ż,ż\r\n", ""),
+                ("\r", "\n"),
+                ("\u{feff}", " "),
+            ],
+            core: "a",
+            bytes_max: 256 << 10,
+        };
+        syntax.fuzz(|text| {
+            if let Ok(sheet) = Sheet::read(text) {
+                assert!(sheet.headings.len() <= HEADINGS_MAX);
+                sheet.check(&Mapping::new());
+            }
+        });
     }
 }

@@ -4,8 +4,15 @@
 //! is exhausted), refers to other templates or disables escaping is refused, with its line, before the engine parses
 //! the template. What remains selects and formats: `{{ a.b[0]|filter }}`, `if`, `for`, `set` of one expression,
 //! comparisons, `-`, `/` and `%`.
+//!
+//! The engine recurses into operators, filters and `elif` without a limit, so the size of tags and their nesting are limited here.
 
 use crate::error::RenderError;
+
+/// The most names, strings, digits and signs in one tag.
+const TAG_PARTS_MAX: usize = 200;
+/// The most open `if` and `for`. Each `elif` counts as one until its `endif`.
+const DEPTH_MAX: usize = 64;
 
 const STATEMENTS: [&str; 7] = ["if", "elif", "else", "endif", "for", "endfor", "set"];
 
@@ -59,6 +66,7 @@ const OPERATORS: [&str; 9] = ["in", "if", "elif", "else", "and", "or", "not", "i
 pub(crate) fn check(source: &str) -> Result<(), RenderError> {
     let mut rest = source;
     let mut line = 1;
+    let mut open = Vec::new();
     while let Some(start) = next_tag(rest) {
         line += newlines(&rest[..start]);
         let kind = rest.as_bytes()[start + 1];
@@ -66,7 +74,7 @@ pub(crate) fn check(source: &str) -> Result<(), RenderError> {
         let length = if kind == b'#' {
             body.find("#}").map(|end| end + 2)
         } else {
-            Some(tag(body, if kind == b'{' { "}}" } else { "%}" }, line)?)
+            Some(tag(body, if kind == b'{' { "}}" } else { "%}" }, line, &mut open)?)
         };
         // An unclosed comment extends to the end. The engine reports it.
         let Some(length) = length else { return Ok(()) };
@@ -86,14 +94,15 @@ fn next_tag(text: &str) -> Option<usize> {
 }
 
 /// Checks one tag that begins at `body` (after the opening delimiter). Returns its length, including the closing
-/// delimiter.
-fn tag(body: &str, end: &str, line: u32) -> Result<usize, RenderError> {
+/// delimiter. `open` has the statements that enclose it.
+fn tag<'a>(body: &'a str, end: &str, line: u32, open: &mut Vec<&'a str>) -> Result<usize, RenderError> {
     let mut line = line;
     let mut at = 0;
     // The character before a bracket decides whether it indexes or builds a list.
     let mut before = b' ';
     let mut words = Vec::new();
     let mut assigns = false;
+    let mut parts = 0;
     let bytes = body.as_bytes();
     loop {
         let Some(&byte) = bytes.get(at) else {
@@ -101,6 +110,10 @@ fn tag(body: &str, end: &str, line: u32) -> Result<usize, RenderError> {
         };
         if body[at..].starts_with(end) {
             break;
+        }
+        parts += usize::from(!byte.is_ascii_whitespace());
+        if parts > TAG_PARTS_MAX {
+            return Err(refused(line, &format!("a tag with more than {TAG_PARTS_MAX} names and signs")));
         }
         match byte {
             b'\n' => line += 1,
@@ -150,6 +163,14 @@ fn tag(body: &str, end: &str, line: u32) -> Result<usize, RenderError> {
     }
     if end == "%}" {
         statement(&words, assigns, line)?;
+        match words[0] {
+            opening @ ("if" | "elif" | "for") => open.push(opening),
+            "endif" | "endfor" => while open.pop() == Some("elif") {},
+            _ => {}
+        }
+        if open.len() > DEPTH_MAX {
+            return Err(refused(line, &format!("nesting more than {DEPTH_MAX} `if`, `elif` and `for`")));
+        }
     }
     Ok(at + end.len())
 }

@@ -100,3 +100,47 @@ fn values_escape_for_their_format() {
         assert_eq!(render_untrusted(format, "{{ x }}", &data, Limits::default()).as_deref(), Ok(expect));
     }
 }
+
+/// The engine recurses into operators, filters and `elif` without a limit of its own.
+#[test]
+fn deep_and_wide_templates_are_rendered_or_refused() {
+    let limits = Limits::default();
+    let expressions = hostile_input::Syntax {
+        frames: &[("{{ ", " }}"), ("{% if ", " %}{% endif %}")],
+        pieces: &[
+            ("not ", ""),
+            ("-", ""),
+            ("(", ")"),
+            ("(", ",)"),
+            ("a[", "]"),
+            ("a if a else ", ""),
+            ("a or ", ""),
+            ("1<", ""),
+            ("", ".a"),
+            ("", "|d"),
+            ("", "()"),
+            ("", " is odd"),
+            ("'a'", ""),
+        ],
+        core: "a",
+        bytes_max: limits.source_bytes_max,
+    };
+    let statements = hostile_input::Syntax {
+        frames: &[("", ""), ("{% if b %}", "{% endif %}")],
+        pieces: &[
+            ("{% if a %}", "{% endif %}"),
+            ("{% elif b %}", ""),
+            ("{% for a in list %}", "{% endfor %}"),
+            ("{% endif %}", "{% if a %}"),
+            ("{% set a = a|d %}", ""),
+            ("{#", "#}"),
+        ],
+        ..expressions
+    };
+    for syntax in [expressions, statements] {
+        syntax.fuzz(|source| {
+            let rendered = markdown(source, &json!({"a": 1, "b": false, "list": [1, 2]}));
+            assert!(rendered.is_err() || check_untrusted(source, limits).is_ok());
+        });
+    }
+}
