@@ -3,6 +3,7 @@
 use std::sync::Arc;
 use std::sync::atomic::{AtomicBool, Ordering};
 
+use futures::future::BoxFuture;
 use openraft::Raft;
 use store::{Batch, Fault, NodeLog, State};
 use tokio::sync::{Mutex, mpsc, watch};
@@ -89,7 +90,19 @@ impl Replica {
     ///
     /// # Errors
     /// See [`StartError`].
-    pub async fn start(
+    // Behind a pointer, so that openraft is compiled in this crate and at its level of optimisation, not in the caller's.
+    #[inline(never)]
+    pub fn start(
+        options: Options,
+        log: Arc<NodeLog>,
+        state: Arc<dyn State>,
+        machine: Arc<dyn StateMachine>,
+        network: Arc<dyn Network>,
+    ) -> BoxFuture<'static, Result<Self, StartError>> {
+        Box::pin(Self::open(options, log, state, machine, network))
+    }
+
+    async fn open(
         options: Options,
         log: Arc<NodeLog>,
         state: Arc<dyn State>,
