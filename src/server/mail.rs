@@ -30,6 +30,7 @@ pub fn mailer(settings: &Settings, data: &Path) -> anyhow::Result<Mailer> {
                 user: mail.user.clone(),
                 password: mail.password.clone(),
                 root_ca: mail.root_ca.as_ref().map(read).transpose()?,
+                hello_name: site_name(settings),
                 ..mail::Smtp::new(host)
             })
         }
@@ -45,6 +46,11 @@ pub fn mailer(settings: &Settings, data: &Path) -> anyhow::Result<Mailer> {
 pub fn dkim(settings: &Settings) -> anyhow::Result<Option<Dkim>> {
     let Some(key) = &settings.mail.dkim_key else { return Ok(None) };
     Ok(Some(Dkim::new(&sender_domain(settings)?, &settings.mail.dkim_selector, key)?))
+}
+
+/// The host of the site's address, unless that is an IP address. Unlike the machine's name, it is in the DNS.
+fn site_name(settings: &Settings) -> Option<String> {
+    reqwest::Url::parse(&settings.public_url()).ok()?.domain().map(str::to_owned)
 }
 
 fn sender_domain(settings: &Settings) -> anyhow::Result<String> {

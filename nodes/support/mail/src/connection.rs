@@ -24,7 +24,9 @@ pub(crate) struct Server {
 /// Why a mail was not sent. The connection must be dropped then: the server discards an unfinished mail.
 pub(crate) enum Failure {
     Timeout,
-    Other(smtp::Error),
+    /// While connecting, greeting or signing in.
+    Session(smtp::Error),
+    Mail(smtp::Error),
 }
 
 pub(crate) struct Connection {
@@ -60,7 +62,8 @@ impl Connection {
     }
 
     pub async fn send(&mut self, envelope: &Envelope, content: &[u8]) -> Result<(), Failure> {
-        within(self.timeout, self.smtp.send(envelope, content)).await.map(drop)
+        let sent = tokio::time::timeout(self.timeout, self.smtp.send(envelope, content)).await;
+        sent.map_err(|_| Failure::Timeout)?.map(drop).map_err(Failure::Mail)
     }
 
     /// Whether the server still answers.
@@ -73,5 +76,5 @@ async fn within<T>(
     timeout: Duration,
     step: impl Future<Output = Result<T, smtp::Error>>,
 ) -> Result<T, Failure> {
-    tokio::time::timeout(timeout, step).await.map_err(|_| Failure::Timeout)?.map_err(Failure::Other)
+    tokio::time::timeout(timeout, step).await.map_err(|_| Failure::Timeout)?.map_err(Failure::Session)
 }

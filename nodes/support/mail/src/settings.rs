@@ -44,7 +44,7 @@ pub struct Smtp {
     /// Maximum number of connections.
     #[serde(default = "default_connections")]
     pub connections_max: u32,
-    /// Host name sent in EHLO. Defaults to the machine's name.
+    /// Host name sent in EHLO. Defaults to the machine's name. An address is sent instead of a name without a domain.
     #[serde(default)]
     pub hello_name: Option<String>,
 }

@@ -1,5 +1,6 @@
 //! Delivery to an SMTP server.
 
+use std::net::Ipv4Addr;
 use std::sync::{Mutex, MutexGuard, PoisonError};
 use std::time::{Duration, Instant};
 
@@ -55,7 +56,7 @@ impl Transport {
         };
         let words = |failure| match failure {
             Failure::Timeout => TIMED_OUT.to_owned(),
-            Failure::Other(error) => error.to_string(),
+            Failure::Session(error) | Failure::Mail(error) => error.to_string(),
         };
         connection.map_err(words)?.close().await;
         Ok(())
@@ -91,7 +92,9 @@ impl From<Failure> for SendError {
     fn from(failure: Failure) -> Self {
         match failure {
             Failure::Timeout => Self::Transient(TIMED_OUT.to_owned()),
-            Failure::Other(error) => classify(&error),
+            // The server has not seen the mail yet.
+            Failure::Session(error) => Self::Transient(classify(&error).reason().to_owned()),
+            Failure::Mail(error) => classify(&error),
         }
     }
 }
@@ -119,7 +122,7 @@ pub(crate) fn transport(settings: &Smtp) -> Result<Transport, SettingsError> {
         implicit_tls,
         starttls,
         credentials,
-        hello_name: settings.hello_name.clone().map_or_else(ClientId::default, ClientId::Domain),
+        hello_name: hello_name(settings),
         timeout: Duration::from_secs(settings.timeout_secs),
     };
     Ok(Transport {
@@ -127,6 +130,14 @@ pub(crate) fn transport(settings: &Smtp) -> Result<Transport, SettingsError> {
         permits: Semaphore::new(settings.connections_max.max(1) as usize),
         idle: Mutex::default(),
     })
+}
+
+/// A fully qualified name, or else an address (RFC 5321, 4.1.4): strict servers take no mail after a bare host name.
+fn hello_name(settings: &Smtp) -> ClientId {
+    match settings.hello_name.clone().map_or_else(ClientId::default, ClientId::Domain) {
+        ClientId::Domain(name) if name.contains('.') => ClientId::Domain(name),
+        _ => ClientId::Ipv4(Ipv4Addr::LOCALHOST),
+    }
 }
 
 fn parameters(settings: &Smtp) -> Result<TlsParameters, SettingsError> {
@@ -161,12 +172,36 @@ fn classify(error: &smtp::Error) -> SendError {
         return SendError::Transient(what.to_owned());
     };
     let code = u16::from(code);
-    let detail = std::error::Error::source(error).and_then(|source| enhanced_code(&source.to_string()));
-    let reason = match detail {
+    let text = std::error::Error::source(error).map(ToString::to_string).unwrap_or_default();
+    let detail = enhanced_code(&text);
+    let reason = match &detail {
         Some(detail) => format!("the server responded {code} {detail}"),
         None => format!("the server responded {code}"),
     };
-    if refuses_message(code) { SendError::Permanent(reason) } else { SendError::Transient(reason) }
+    if refuses_message(code) && !is_sending_limit(code, detail.as_deref(), &text) {
+        SendError::Permanent(reason)
+    } else {
+        SendError::Transient(reason)
+    }
+}
+
+/// Whether the sender has used up its mails of the hour or day. Providers report that with permanent codes, and only Gmail's
+/// enhanced code is specific. 552 and 5.2.2 are limits of one mail or mailbox.
+fn is_sending_limit(code: u16, detail: Option<&str>, text: &str) -> bool {
+    const WORDS: [&str; 7] = [
+        "submissionquota",
+        "sending quota",
+        "message quota",
+        "sending limit",
+        "rate limit",
+        "per hour",
+        "daily",
+    ];
+    // Without addresses, which may contain any word.
+    let text: Vec<_> = text.split_whitespace().filter(|word| !word.contains('@')).collect();
+    let text = text.join(" ").to_ascii_lowercase();
+    let is_of_mail = code == 552 || detail == Some("5.2.2");
+    detail == Some("5.4.5") || !is_of_mail && WORDS.iter().any(|word| text.contains(word))
 }
 
 /// Codes that permanently refuse this mailbox or this content. Other codes above 500 concern commands, encryption or

@@ -122,6 +122,20 @@ async fn failures_are_classified_and_contain_no_address() {
     for (command, response, is_permanent, words) in [
         ("RCPT", "550 5.1.1 <lukasz@example.org> unknown\r\n", permanent, "550 5.1.1"),
         (".", "554 5.7.1 lukasz@example.org looks like spam\r\n", permanent, "554 5.7.1"),
+        ("RCPT", "552 5.2.2 lukasz@example.org is over quota\r\n", permanent, "552 5.2.2"),
+        (".", "552 5.3.4 message size limit exceeded\r\n", permanent, "552 5.3.4"),
+        // The sender's quota, in the words of Gmail, Microsoft and Exim.
+        ("DATA", "550 5.4.5 Daily user sending limit exceeded\r\n", !permanent, "550 5.4.5"),
+        (
+            ".",
+            "554 5.2.0 STOREDRV.Submission.Exception:SubmissionQuotaExceededException\r\n",
+            !permanent,
+            "554",
+        ),
+        ("RCPT", "550 Domain has exceeded the max emails per hour\r\n", !permanent, "550"),
+        // No mail was named yet.
+        ("EHLO", "550 5.7.1 invalid HELO name\r\n", !permanent, "550 5.7.1"),
+        ("(connect)", "554 no service for your address\r\n", !permanent, "554"),
         ("RCPT", "450 4.2.1 lukasz@example.org is busy\r\n", !permanent, "450 4.2.1"),
         (".", "451 try later\r\n", !permanent, "451"),
         ("MAIL", "530 5.7.0 must issue a STARTTLS command first\r\n", !permanent, "530 5.7.0"),
@@ -137,6 +151,18 @@ async fn failures_are_classified_and_contain_no_address() {
         assert_eq!(matches!(error, SendError::Permanent(_)), is_permanent, "{command} {response}: {error}");
         assert!(error.to_string().contains(words), "{command} {response}: {error}");
         assert!(!error.to_string().contains("lukasz"), "{error}");
+    }
+}
+
+#[tokio::test]
+async fn the_greeting_has_a_full_domain_name_or_an_address() {
+    for (name, greeting) in [("booking.example.com", "booking.example.com"), ("inn", "[127.0.0.1]")] {
+        let (port, received) = server(NO_ERRORS).await;
+        let (port, hello_name) = (Some(port), Some(name.to_owned()));
+        let smtp = Smtp { port, hello_name, encryption: Encryption::None, ..Smtp::new("127.0.0.1") };
+        Mailer::new(&Settings::Smtp(smtp)).expect("set up").send(&message()).await.expect("sent");
+        let received = received.lock().expect("unpoisoned").clone();
+        assert!(received.contains(&format!("EHLO {greeting}\n")), "{received}");
     }
 }
 
