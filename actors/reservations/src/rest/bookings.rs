@@ -533,7 +533,7 @@ fn changed<T, U>(
 
 /// Text of several lines; `None` if it is empty.
 pub(super) fn prose(text: Option<String>, pointer: &str) -> Result<Option<String>, ApiError> {
-    let text = text.map(|text| text.trim().replace("\r\n", "\n")).filter(|text| !text.is_empty());
+    let text = text.map(|text| api_types::details::with_line_feeds(&text)).filter(|text| !text.is_empty());
     match &text {
         Some(text) if text.contains(|letter: char| letter.is_control() && letter != '\n') => {
             Err(ApiError::invalid(pointer, "no control characters except line breaks"))

@@ -68,7 +68,7 @@ impl From<reservations::Buyer> for Buyer {
 /// The street, postcode, city and country of the object at a JSON pointer.
 pub(crate) fn postal_address(parts: [String; 4], at: &str) -> Result<PostalAddress, ApiError> {
     let [street, postcode, city, country] =
-        parts.map(|part| part.trim().replace("\r\n", "\n").replace('\n', ", "));
+        parts.map(|part| crate::details::with_line_feeds(&part).replace('\n', ", "));
     if gazetteer::country(&country).is_none() {
         return Err(ApiError::invalid(format!("{at}/country"), "a country code of ISO 3166-1, such as DE"));
     }

@@ -44,7 +44,7 @@ impl InvoiceAddress {
             }
             text => Ok(text.to_owned()),
         };
-        let address = self.address.trim().replace("\r\n", "\n");
+        let address = with_line_feeds(&self.address);
         if address.is_empty() || address.contains(|letter: char| letter.is_control() && letter != '\n') {
             let detail = "street, city and country, without control characters except line breaks";
             return Err(ApiError::invalid("/invoice_address/address", detail));
@@ -55,6 +55,11 @@ impl InvoiceAddress {
             vat_id: self.vat_id.map(|id| line(id, "vat_id")).transpose()?,
         })
     }
+}
+
+/// Text of several lines, trimmed, with the line breaks of any system as line feeds.
+pub fn with_line_feeds(text: &str) -> String {
+    text.trim().replace("\r\n", "\n").replace('\r', "\n")
 }
 
 /// The time of arrival in a request.

@@ -96,7 +96,7 @@ impl Check {
         check.that("/time_zone", zone::exists(&new.time_zone), "an IANA time zone, such as Europe/Berlin");
         check.that("/stars", new.stars <= 5, "0 to 5");
         check.that("/rating", (0.0..=10.0).contains(&new.rating), "0 to 10");
-        check.prose("/description", &new.description, 4_000);
+        let description = check.prose("/description", &new.description, 4_000);
         check.amenities("", &new.amenities, AMENITIES_MAX);
         let currency = new
             .currency
@@ -153,7 +153,7 @@ impl Check {
             time_zone: new.time_zone.clone(),
             stars: new.stars,
             rating_tenths: (new.rating * 10.0).round() as u8,
-            description: new.description.trim().to_owned(),
+            description,
             amenities: amenities.into_iter().collect(),
             currency: currency?,
             taxes,
@@ -194,10 +194,13 @@ impl Check {
         })
     }
 
-    pub fn prose(&mut self, pointer: &str, text: &str, most: usize) {
+    /// Returns the text as it is stored.
+    pub fn prose(&mut self, pointer: &str, text: &str, most: usize) -> String {
+        let text = api_types::details::with_line_feeds(text);
         self.that(pointer, text.chars().count() <= most, &format!("at most {most} characters"));
         let control = |letter: char| letter.is_control() && letter != '\n';
         self.that(pointer, !text.contains(control), "no control characters except line breaks");
+        text
     }
 
     pub fn unique_names<'a>(&mut self, pointer: &str, names: impl Iterator<Item = &'a str>) {

@@ -13,8 +13,8 @@ const TRANSLATED_CHARS_MAX: usize = 100_000;
 impl Check {
     pub fn room_details(&mut self, pointer: &str, details: &api_types::RoomDetails) -> RoomDetails {
         self.amenities(pointer, details.amenities.as_deref().unwrap_or_default(), 20);
-        let details = RoomDetails::from(details.clone());
-        self.prose(&format!("{pointer}/description"), &details.description, 1_000);
+        let mut details = RoomDetails::from(details.clone());
+        details.description = self.prose(&format!("{pointer}/description"), &details.description, 1_000);
         self.that(&format!("{pointer}/beds"), details.beds.len() <= 20, "at most 20");
         self.that(&format!("{pointer}/size_m2"), details.size_m2 <= Some(2_000), "0 to 2000");
         self.photos(pointer, &details.photos, 12);
@@ -58,19 +58,16 @@ impl Check {
         let (mut seen, mut checked) = (BTreeSet::new(), Vec::new());
         for (index, translation) in translations.iter().enumerate() {
             let at = |field: &str| format!("/translations/{index}/{field}");
-            let (language, original, text) =
-                (&translation.language, translation.original.trim(), translation.text.trim());
+            let language = &translation.language;
             self.language(&at("language"), language);
-            for (field, text, most) in [("original", original, 4_000), ("text", text, 5_000)] {
-                self.that(&at(field), !text.is_empty(), "not empty");
-                self.prose(&at(field), text, most);
-            }
-            self.that(&at("original"), seen.insert((language, original)), "this text is translated above");
-            checked.push(Translation {
-                language: language.clone(),
-                original: original.to_owned(),
-                text: text.to_owned(),
+            let fields = [("original", &translation.original, 4_000), ("text", &translation.text, 5_000)];
+            let [original, text] = fields.map(|(field, text, most)| {
+                self.that(&at(field), !text.trim().is_empty(), "not empty");
+                self.prose(&at(field), text, most)
             });
+            let is_new = seen.insert((language, original.clone()));
+            self.that(&at("original"), is_new, "this text is translated above");
+            checked.push(Translation { language: language.clone(), original, text });
         }
         checked
     }

@@ -174,6 +174,16 @@ mod tests {
     }
 
     #[test]
+    fn descriptions_may_have_the_line_breaks_of_any_system() {
+        let mut line = good();
+        line["description"] = json!("One.\r\nTwo.\rThree.\n");
+        line["room_types"][0]["description"] = line["description"].clone();
+        let hotel = hotel_of_json(&line.to_string()).unwrap().hotel;
+        assert_eq!(hotel.description, "One.\nTwo.\nThree.");
+        assert_eq!(hotel.room_types[0].details.description, hotel.description);
+    }
+
+    #[test]
     fn an_import_keeps_absent_settings_and_removes_empty_ones() {
         let mut line = good();
         line["room_types"][0]["rate_plans"][0]["meal_plan"] = json!("half_board");
