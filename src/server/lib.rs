@@ -232,7 +232,7 @@ impl Server {
             webhook_secret: payment_settings.webhook_secret,
             publishable_key: payment_settings.publishable_key,
             bank_script_url: payment_settings.script_url,
-            private_webhooks: settings.webhooks.allows_private(&public_url),
+            private_webhooks: settings.allows_private_addresses(),
             public_url,
             card_attempts_max: settings.limits.card_attempts_max,
             address_card_attempts_max: settings.limits.address_card_attempts_max,

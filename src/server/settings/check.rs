@@ -154,6 +154,7 @@ mod tests {
             ("[http]\naddres = \"127.0.0.1:80\"\n".to_owned(), Some((2, "unknown field `addres`"))),
             ("[http]\naddress = \"nowhere\"\n".to_owned(), Some((2, "invalid socket address"))),
             ("[http]\naddress = \"0.0.0.0:80\"\n".to_owned(), Some((2, "not on loopback"))),
+            ("[http]\nbehind_proxy = true\n".to_owned(), Some((2, "needs `public_url`"))),
             ("[http]\npublic_url = \"inn.example\"\n".to_owned(), Some((2, "must begin with https://"))),
             ("[http]\npublic_url = \"https://inn.example/?a=b\"\n".to_owned(), Some((2, "query"))),
             ("[http]\npublic_url = \"https://\"\n".to_owned(), Some((2, "host"))),

@@ -210,13 +210,6 @@ pub struct Webhooks {
     pub allow_private: Option<bool>,
 }
 
-impl Webhooks {
-    /// See [`Webhooks::allow_private`].
-    pub fn allows_private(&self, public_url: &str) -> bool {
-        self.allow_private.unwrap_or_else(|| is_on_loopback(public_url))
-    }
-}
-
 /// Whether only this machine reaches an address.
 pub fn is_on_loopback(url: &str) -> bool {
     let host = url.split_once("://").map_or(url, |(_, rest)| rest);
@@ -339,6 +332,12 @@ impl Settings {
             (None, _) => format!("{}://{}", self.http.scheme(), self.http.address),
         };
         self.http.public_url.clone().unwrap_or_else(own).trim_end_matches('/').to_owned()
+    }
+
+    /// Whether webhooks and calendar feeds may have private addresses: by default, only if the site is for this machine alone.
+    pub fn allows_private_addresses(&self) -> bool {
+        let is_local = || !self.http.behind_proxy && is_on_loopback(&self.public_url());
+        self.webhooks.allow_private.unwrap_or_else(is_local)
     }
 
     /// The number of shards that the new store of one machine gets, by service.

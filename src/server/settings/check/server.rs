@@ -104,6 +104,13 @@ fn check_http(settings: &Settings, findings: &mut Findings<'_>) {
             "gets its own certificates: with `certificate` or `behind_proxy`, set `public_url` instead",
         );
     }
+    if http.behind_proxy && http.public_url.is_none() && http.domain.is_none() {
+        findings.add(
+            "http",
+            "behind_proxy",
+            "needs `public_url`: the address at which guests reach the proxy",
+        );
+    }
     if !settings.acme.directory.starts_with("https://") {
         findings.add("acme", "directory", "must begin with https://");
     }
