@@ -7,6 +7,7 @@ use std::time::Instant;
 use anyhow::{Context, bail};
 use clap::Args;
 use cluster_model::CheckResult;
+use group::Shard;
 use group::engine::{AHEAD_MAX_MILLIS, AnyEngine};
 use protocol::Timestamp;
 use serde_json::json;
@@ -118,12 +119,17 @@ pub(super) fn check_store(data: &Path) -> anyhow::Result<CheckResult> {
     let mut groups: Vec<_> = std::fs::read_dir(data.join("groups"))?.collect::<Result<_, _>>()?;
     groups.sort_by_key(std::fs::DirEntry::file_name);
     found.groups_total = groups.len() as u32;
+    let metadata = server::data_dir::read(data)?;
     let progress = admin_client::progress::spinner("checking");
     for entry in groups {
         let name = entry.file_name().to_string_lossy().into_owned();
         found.checking = Some(name.clone());
         progress.set_message(in_progress(&found));
-        let (rows, violations) = check_group(&name, &entry.path(), has_log).with_context(|| name.clone())?;
+        let group = name.rsplit_once('-').map(|(service, index)| format!("{service}/{index}"));
+        let shard = metadata.as_ref().zip(group).map(|(metadata, group)| metadata.shard_of(&group));
+        let shard = shard.unwrap_or(Shard { index: 0, count: 1 });
+        let (rows, violations) =
+            check_group(&name, shard, &entry.path(), has_log).with_context(|| name.clone())?;
         found.groups += 1;
         found.replicas += 1;
         found.rows += rows;
@@ -146,7 +152,7 @@ fn missing_stores(data: &Path) -> anyhow::Result<Vec<String>> {
 }
 
 /// The number of rows, and the violations.
-fn check_group(name: &str, path: &Path, has_log: bool) -> anyhow::Result<(u64, Vec<String>)> {
+fn check_group(name: &str, shard: Shard, path: &Path, has_log: bool) -> anyhow::Result<(u64, Vec<String>)> {
     let disk = match store::Disk::open(path, CACHE_BYTES) {
         Ok(disk) => disk,
         Err(fault) => return Ok((0, vec![fault.to_string()])),
@@ -161,7 +167,7 @@ fn check_group(name: &str, path: &Path, has_log: bool) -> anyhow::Result<(u64, V
         return Ok((rows, vec![why.to_owned()]));
     }
     let service = name.rsplit_once('-').map_or(name, |(service, _)| service);
-    let violations = match services::stored(service).map(|service| service.open(Arc::new(disk))) {
+    let violations = match services::stored(service).map(|service| service.open(Arc::new(disk), shard)) {
         None => vec!["this version has no such service".to_owned()],
         Some(Err(halt)) => vec![halt.to_string()],
         Some(Ok(engine)) => violations(&*engine),

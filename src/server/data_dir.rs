@@ -216,6 +216,12 @@ impl Drop for DataDir {
 }
 
 impl NodeMetadata {
+    /// The shard of a group, such as `reservations/3`.
+    pub fn shard_of(&self, group: &str) -> group::Shard {
+        let count = group.split_once('/').and_then(|(service, _)| self.shards.get(service));
+        group::Shard::of_group(group, count.copied().unwrap_or(1))
+    }
+
     fn new(settings: &Settings) -> Self {
         Self {
             format_version: FORMAT,

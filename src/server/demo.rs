@@ -1,5 +1,6 @@
 //! Loads the demo hotels into an empty store.
 
+use std::collections::BTreeMap;
 use std::time::Duration;
 
 use anyhow::Context;
@@ -7,7 +8,7 @@ use contracts::reservations::{
     AddRooms, GetNightAudit, ImportHotels, ListRooms, RecordReservations, Reservations,
 };
 use group::{Call, Client, Credentials, Failure};
-use protocol::Variant;
+use protocol::{Contract, Variant};
 
 use super::trust::until_ready;
 
@@ -20,15 +21,25 @@ const BATCH: usize = 50;
 /// When reservations refuses a hotel, or a service cannot be reached.
 pub async fn load(client: &Client, credentials: &dyn Credentials) -> anyhow::Result<()> {
     open_inn(client, credentials).await?;
-    let mut hotels = demo::hotels();
-    let mut last = None;
-    loop {
-        let batch: Vec<_> = hotels.by_ref().take(BATCH).collect();
-        let Some(hotel) = batch.last() else { break };
-        last = Some(hotel.id);
-        send(client, credentials, ImportHotels { hotels: batch }).await?;
+    // A command goes to one shard.
+    let shards = client.shards_of(Reservations::SERVICE).unwrap_or(1);
+    let mut batches = vec![Vec::new(); shards.into()];
+    let mut last = BTreeMap::new();
+    for hotel in demo::hotels() {
+        let shard = usize::from(hotel.id.slot().shard(shards));
+        last.insert(shard, hotel.id);
+        batches[shard].push(hotel);
+        if batches[shard].len() == BATCH {
+            send(client, credentials, ImportHotels { hotels: std::mem::take(&mut batches[shard]) }).await?;
+        }
     }
-    wait_until_found(client, last).await
+    for hotels in batches.into_iter().filter(|hotels| !hotels.is_empty()) {
+        send(client, credentials, ImportHotels { hotels }).await?;
+    }
+    for hotel in last.into_values() {
+        wait_until_found(client, hotel).await?;
+    }
+    Ok(())
 }
 
 /// The hotel that is in full operation. A second run on the same day adds nothing.
@@ -57,9 +68,8 @@ where
     .await
 }
 
-/// Waits until search finds the last hotel: events arrive in order, so the others have arrived before it.
-async fn wait_until_found(client: &Client, last: Option<domain::HotelId>) -> anyhow::Result<()> {
-    let Some(last) = last else { return Ok(()) };
+/// Waits until search finds the last hotel of a shard: its events arrive in order, so the others have arrived before it.
+async fn wait_until_found(client: &Client, last: domain::HotelId) -> anyhow::Result<()> {
     let call = Call::anonymous(Duration::from_secs(60));
     loop {
         let found = client.call(&call, contracts::search::GetHotel { hotel: last }).await;

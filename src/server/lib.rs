@@ -149,6 +149,7 @@ impl Server {
             limits: limits(&settings),
             epoch: data.metadata().epoch,
             cache_bytes: settings.limits.cache_mib << 20,
+            counts_crashes: true,
         });
         let (sandbox, payment_settings) = match kind {
             Bank::Sandbox => {

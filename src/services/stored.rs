@@ -3,7 +3,7 @@
 use std::sync::Arc;
 
 use group::engine::{AnyEngine, Engine, Halt};
-use group::{Distribution, Service};
+use group::{Distribution, Service, Shard};
 use store::State;
 use token::ClusterKey;
 
@@ -33,8 +33,8 @@ impl StoredService {
     ///
     /// # Errors
     /// When the state cannot be read.
-    pub fn open(self, state: Arc<dyn State>) -> Opened {
-        (self.open)(state)
+    pub fn open(self, state: Arc<dyn State>, shard: Shard) -> Opened {
+        (self.open)(state).inspect(|engine| engine.set_shard(shard))
     }
 }
 

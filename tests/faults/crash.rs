@@ -3,7 +3,7 @@
 use std::sync::Arc;
 use std::time::{Duration, Instant};
 
-use test_support::{TestServer, hotel};
+use test_support::{TestServer, eventually, hotel};
 
 use crate::faults::ledger::{Ledger, Marks, Shared, mails_arrived};
 use crate::faults::load::guests;
@@ -49,7 +49,12 @@ async fn rounds(plan: test_support::Plan) {
         for lane in busy {
             lane.await.unwrap_or_else(|error| panic!("round {round}: {error}"));
         }
+        let marks = std::fs::read_dir(server.data.join("effects")).into_iter().flatten().flatten();
+        let interrupted: Vec<_> = marks.map(|mark| mark.path()).collect();
         server.start().await;
+        // A second kill during the same effect would park it: see `effects.rs`.
+        let have_ended = || interrupted.iter().all(|mark| !mark.exists()).then_some(());
+        eventually("the end of the interrupted effects", || std::future::ready(have_ended())).await;
     }
     // After the last round: checks everything that was ever acknowledged, and every mail.
     let (partner, admin) = (server.sign_in(&id, &secret).await, server.admin().await);

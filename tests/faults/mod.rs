@@ -6,6 +6,7 @@ mod crash;
 mod damage;
 mod disaster;
 mod disk;
+mod effects;
 mod erasure;
 pub mod health;
 mod ledger;

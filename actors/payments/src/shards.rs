@@ -26,8 +26,8 @@ pub(crate) fn distribution() -> Distribution {
         .by_slot(CREDIT_NOTES, |(hotel, _, _)| hotel.slot())
         .by_slot(LAST_CREDIT_NOTE, |hotel| hotel.slot())
         .in_every_shard(BANK, |mode, _| mode)
-        // Any shard will do, because the payment is unknown.
-        .by_slot(PARKED, |(_, event)| Slot::of(codec::hash128(&[event.as_bytes()])))
+        // The payment is unknown.
+        .in_any_shard(PARKED, |(_, event)| Slot::of(codec::hash128(&[event.as_bytes()])))
         .counts(&PARKED_COUNT, &PARKED)
         .by_slot(ATTENTION, |(_, _, payment)| payment.slot())
         .by_slot(ATTEMPTS, |key| Slot::of(*key))

@@ -1,4 +1,4 @@
-//! Where rows belong when the number of shards changes: with the hotel, whose slot the ids of its reservations have. Each tree of
+//! The shard of each row: with the hotel, whose slot the ids of its reservations have. Each tree of
 //! [`crate::state`] has its line here.
 
 use contracts::reservations::Reply;

@@ -181,6 +181,7 @@ pub async fn start(options: Options) -> anyhow::Result<Arc<ClusterNode>> {
         limits: super::limits(&settings),
         epoch: data.metadata().epoch,
         cache_bytes: settings.limits.cache_mib << 20,
+        counts_crashes: true,
     });
     let parts = ServerParts { data, log, verifier, node: Arc::clone(&node), file_settings, settings_version };
     let seeds = settings.seeds().into_iter().filter(|seed| seed.name != *name);

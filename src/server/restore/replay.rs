@@ -46,7 +46,7 @@ pub(super) fn replay(
                     bail!("this program was built without the service of {group}")
                 };
                 let engine = service
-                    .open(Arc::new(open_store(data, &group)?))
+                    .open(Arc::new(open_store(data, &group)?), head.metadata.shard_of(&group))
                     .map_err(|halt| anyhow!("{group}: {halt}"))?;
                 engine.skip_turns(skipped.get(&group).into_iter().flatten().copied().collect());
                 engines.insert(group.clone(), engine);

@@ -1,4 +1,4 @@
-//! Where the rows of a service belong when its number of shards changes.
+//! The shard to which each row of a service belongs.
 
 use std::collections::BTreeMap;
 
@@ -10,12 +10,12 @@ use crate::engine::StoredReply;
 use crate::service::{Reply, Service};
 use crate::tree::{Key, Tree, Value};
 
-type SlotOf = Box<dyn Fn(&[u8]) -> Result<Slot, Fault>>;
-type SlotOfReply = Box<dyn Fn(&[u8]) -> Option<Slot>>;
-type Combine = Box<dyn Fn(&[u8], &[u8]) -> Result<Vec<u8>, Fault>>;
+type SlotOf = Box<dyn Fn(&[u8]) -> Result<Slot, Fault> + Send + Sync>;
+type SlotOfReply = Box<dyn Fn(&[u8]) -> Option<Slot> + Send + Sync>;
+type Combine = Box<dyn Fn(&[u8], &[u8]) -> Result<Vec<u8>, Fault> + Send + Sync>;
 
-/// Where the rows of a service belong when an archive is restored with another number of shards. It names every tree of the
-/// service: a row of any other tree cannot be restored. A conformance test finds trees that are missing.
+/// Where the rows of a service belong. Turns and checks are held to it, and a restore with another number of shards follows it. It
+/// names every tree of the service: a row of any other tree cannot be restored. A conformance test finds trees that are missing.
 pub struct Distribution {
     trees: BTreeMap<u8, Rule>,
     timer: SlotOf,
@@ -25,12 +25,27 @@ pub struct Distribution {
 
 /// Where the rows of a tree belong.
 pub(crate) enum Rule {
-    /// In one shard, by the row's key.
-    Slot(SlotOf),
+    /// In one shard, by the row's key. Unless `is_owner`, that is only where a restore puts it.
+    Slot { tree: &'static str, slot: SlotOf, is_owner: bool },
     /// In every shard. Where several shards become one, the values of a key are combined.
     EveryShard(Combine),
     /// Under key 0: the number of rows of the tree with this prefix.
     Count(u8),
+}
+
+impl Rule {
+    fn slot<K: Key + 'static, V: Value + 'static>(
+        tree: Tree<K, V>,
+        slot: fn(&K) -> Slot,
+        is_owner: bool,
+    ) -> Self {
+        let name = tree.name();
+        Self::Slot {
+            tree: name,
+            slot: Box::new(move |key| tree.decode_key(key).map(|key| slot(&key))),
+            is_owner,
+        }
+    }
 }
 
 impl Distribution {
@@ -53,8 +68,17 @@ impl Distribution {
         tree: Tree<K, V>,
         slot: fn(&K) -> Slot,
     ) -> Self {
-        let prefix = tree.prefix();
-        self.with(prefix, Rule::Slot(Box::new(move |key| tree.decode_key(key).map(|key| slot(&key)))))
+        self.with(tree.prefix(), Rule::slot(tree, slot, true))
+    }
+
+    /// The rows of `tree` may be in any shard. A restore with another number of shards spreads them by `slot`.
+    #[must_use]
+    pub fn in_any_shard<K: Key + 'static, V: Value + 'static>(
+        self,
+        tree: Tree<K, V>,
+        slot: fn(&K) -> Slot,
+    ) -> Self {
+        self.with(tree.prefix(), Rule::slot(tree, slot, false))
     }
 
     /// The rows of `tree` are in the shard of [`protocol::Route::SINGLE`] only.
@@ -109,11 +133,19 @@ impl Distribution {
         self.trees.get(&prefix)
     }
 
+    /// The tree and the slot of a row, if one shard owns it.
+    pub(crate) fn owner(&self, key: &[u8]) -> Result<Option<(&'static str, Slot)>, Fault> {
+        match key.first().and_then(|prefix| self.rule(*prefix)) {
+            Some(Rule::Slot { tree, slot, is_owner: true }) => Ok(Some((tree, slot(key)?))),
+            Some(Rule::Slot { .. } | Rule::EveryShard(_) | Rule::Count(_)) | None => Ok(None),
+        }
+    }
+
     /// The trees that have the number of rows of others: prefix, and that of the counted tree.
     pub(crate) fn counted(&self) -> impl Iterator<Item = (u8, u8)> {
         self.trees.iter().filter_map(|(prefix, rule)| match rule {
             Rule::Count(of) => Some((*prefix, *of)),
-            Rule::Slot(_) | Rule::EveryShard(_) => None,
+            Rule::Slot { .. } | Rule::EveryShard(_) => None,
         })
     }
 

@@ -5,6 +5,7 @@
 //!
 //! Invariants:
 //! - a turn is committed as a whole or not at all, together with the reply that is stored under its idempotency key;
+//! - a turn writes no row that another shard owns;
 //! - only the leader processes outboxes, timers and effects;
 //! - the receiving group verifies the token of every caller, including callers inside the cluster;
 //! - a command is encoded once; the same bytes are hashed, logged and sent.
@@ -15,6 +16,7 @@ mod client;
 mod description;
 mod distribution;
 pub mod engine;
+mod ownership;
 mod replica;
 mod row_bytes;
 mod service;
@@ -31,6 +33,7 @@ pub use client::{
 };
 pub use description::{EffectDescription, EffectKind};
 pub use distribution::Distribution;
+pub use ownership::Shard;
 pub use replica::{LastCheck, PoisonEntry, RaftRole, ReplicaStatus, StartMode};
 pub use service::{
     Answer, Command, Cost, Effects, IsFinal, NoEffects, Outcome, Query, Refusal, Reply, Service,

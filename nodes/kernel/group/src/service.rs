@@ -50,7 +50,7 @@ pub trait Service: Send + Sync + Sized + 'static {
     /// They are kept more cheaply than live rows, and so are the service's replies. For services whose state grows without limit.
     const IS_FINISHED: Option<IsFinished> = None;
 
-    /// Where the rows belong when the number of shards changes. `None` for services with one shard: all their messages go to
+    /// The shard to which each row belongs. `None` for services with one shard: all their messages go to
     /// [`protocol::Route::SINGLE`].
     fn distribution() -> Option<Distribution> {
         None

@@ -18,6 +18,9 @@ pub enum StoreLimit {
     Value,
     #[error("too much would change at once")]
     Turn,
+    /// A defect of the sender, which has routed the command to one shard with data of another.
+    #[error("a record belongs to another shard")]
+    Shard,
 }
 
 impl StoreLimit {

@@ -5,5 +5,6 @@ mod clock;
 mod failover;
 mod growing_records;
 mod long_poll;
+mod ownership;
 mod replies;
 mod world;

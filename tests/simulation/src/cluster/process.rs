@@ -66,6 +66,7 @@ impl Process {
                 limits,
                 epoch,
                 cache_bytes: 0,
+                counts_crashes: false,
             });
             node.set_credentials(Arc::<Program>::clone(program));
             let changes = ChangeNotifier::default();

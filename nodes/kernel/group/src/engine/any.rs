@@ -8,6 +8,7 @@ use protocol::Timestamp;
 use store::{Fault, Row, State};
 
 use super::{Engine, Entry, EntryResult, Halt, LogEntry, Parked, Version};
+use crate::ownership::Shard;
 use crate::replica::LastCheck;
 use crate::service::Service;
 use crate::turn::Outgoing;
@@ -39,6 +40,8 @@ pub trait AnyEngine: Any + Send + Sync {
     fn reopen(&self) -> Result<(), Halt>;
     /// As [`Engine::skip_turns`].
     fn skip_turns(&self, ids: Vec<u64>);
+    /// As [`Engine::set_shard`].
+    fn set_shard(&self, shard: Shard);
     /// The state of the service.
     fn state(&self) -> &Arc<dyn State>;
     /// As [`Engine::read`].
@@ -176,6 +179,10 @@ impl<S: Service> AnyEngine for Engine<S> {
 
     fn skip_turns(&self, ids: Vec<u64>) {
         Self::skip_turns(self, ids);
+    }
+
+    fn set_shard(&self, shard: Shard) {
+        Self::set_shard(self, shard);
     }
 
     fn state(&self) -> &Arc<dyn State> {

@@ -209,6 +209,10 @@ impl<S: Service> Engine<S> {
             let rows = writes.iter().map(|(key, value)| (key.len(), value.as_ref().map_or(0, Vec::len)));
             let outgoing = output.outgoing.iter().map(|outgoing| (0, outgoing.content().len()));
             StoreLimit::check(rows.chain(outgoing)).map_err(Dropped::TooLarge)?;
+            if let Some(tree) = self.ownership.get().and_then(|ownership| ownership.foreign_write(&writes)) {
+                tracing::error!(service = service_name::<S>(), tree, "a turn wrote a row of another shard");
+                return Err(Dropped::TooLarge(StoreLimit::Shard));
+            }
             batch.add(now, writes, output);
         }
         Ok(result)

@@ -70,7 +70,7 @@ impl<S: Service> Engine<S> {
     /// # Errors
     /// When the state cannot be read.
     pub fn violations_at(&self, state: &dyn State, clock: Timestamp) -> Result<Vec<String>, Halt> {
-        guarded(0, || self.service.violations(&View::new(state, clock)))
+        guarded(0, || self.stored_violations(state, clock))
     }
 
     /// Checks a part of the service's in-memory data. Commits wait meanwhile. See [`Service::memory_violations`].

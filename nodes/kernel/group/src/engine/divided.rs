@@ -213,7 +213,7 @@ impl<'a> Division<'a> {
     ) -> Result<(), Fault> {
         let prefix = key[0];
         match self.distribution.rule(prefix) {
-            Some(Rule::Slot(slot)) => {
+            Some(Rule::Slot { slot, .. }) => {
                 let shard = slot(&key)?.shard(self.shards);
                 *self.last[usize::from(shard)].counts.entry(prefix).or_default() += 1;
                 put(shard, (key, value))

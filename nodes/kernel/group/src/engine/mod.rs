@@ -43,6 +43,7 @@ pub(crate) use time_zones::TimeZoneCache;
 pub use vacuum::Vacuum;
 pub use version::Version;
 
+use crate::ownership::{Ownership, Shard};
 use crate::service::{Answer, Query, Refusal, Service};
 use crate::turn::Outgoing;
 use crate::view::View;
@@ -130,6 +131,8 @@ pub struct Engine<S: Service> {
     listener: Listener,
     /// See [`Engine::skip_turns`].
     skipped: OnceLock<Vec<u64>>,
+    /// See [`Engine::set_shard`]. Unset while the engine owns all rows.
+    ownership: OnceLock<Ownership>,
 }
 
 impl<S: Service> Engine<S> {
@@ -151,6 +154,7 @@ impl<S: Service> Engine<S> {
             awaited_rows: AwaitedRows::default(),
             listener,
             skipped: OnceLock::new(),
+            ownership: OnceLock::new(),
         };
         engine.reopen()?;
         Ok(engine)
@@ -227,6 +231,19 @@ impl<S: Service> Engine<S> {
         let _ = self.skipped.set(ids);
     }
 
+    /// Limits turns to the rows that this shard owns. To be called once, before the first entry is applied.
+    pub fn set_shard(&self, shard: Shard) {
+        if let Some(distribution) = S::distribution().filter(|_| shard.count > 1) {
+            let _ = self.ownership.set(Ownership { shard, distribution });
+        }
+    }
+
+    /// The violations of the service's invariants in `state`, and its rows that other shards own.
+    fn stored_violations(&self, state: &dyn State, now: Timestamp) -> Vec<String> {
+        let foreign = self.ownership.get().map(|ownership| ownership.violations(state));
+        [self.service.violations(&View::new(state, now)), foreign.unwrap_or_default()].concat()
+    }
+
     fn skipped(&self) -> &[u64] {
         self.skipped.get().map_or(&[], Vec::as_slice)
     }
@@ -267,7 +284,7 @@ impl<S: Service> Engine<S> {
     pub fn violations(&self) -> Result<Vec<String>, Halt> {
         self.read(Timestamp::default(), |view| {
             let in_memory = (0..).map_while(|part| self.service.memory_violations(view, part)).flatten();
-            self.service.violations(view).into_iter().chain(in_memory).collect()
+            self.stored_violations(&*self.state, view.now()).into_iter().chain(in_memory).collect()
         })
     }
 

@@ -101,6 +101,7 @@ async fn launch(node: Arc<Node>, launcher: &Launcher, options: LaunchOptions) ->
     let plan = Plan {
         name: Arc::clone(&options.group),
         service,
+        shard: group::Shard::of_group(&group, node.shards_of(service).unwrap_or(1)),
         open: Arc::clone(&launcher.open),
         effects: Arc::clone(&launcher.effects),
         options,
@@ -117,6 +118,7 @@ async fn launch(node: Arc<Node>, launcher: &Launcher, options: LaunchOptions) ->
         epoch: node.epoch(),
         checks: Arc::clone(&checks),
         outbox: Arc::clone(&outbox),
+        crash_files: node.crash_files.clone(),
         skipped_turns: {
             let (stored, group) = (Arc::clone(&node.stored), group.clone());
             Box::new(move || Ok(stored.skipped()?.remove(&group).into_iter().flatten().collect()))

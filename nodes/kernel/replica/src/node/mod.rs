@@ -41,6 +41,7 @@ use crate::delivery_pause::DeliveryPause;
 use crate::health::FailingChecks;
 use crate::limits::Limits;
 use crate::node_requests::Respond;
+use crate::outbox::CrashFiles;
 use crate::pins::Pins;
 use crate::supervision::ReplicaHandle;
 use crate::supervision::activation::ActiveServices;
@@ -71,6 +72,9 @@ pub struct NodeOptions {
     pub epoch: u64,
     /// Size of sled's cache for each group, in bytes.
     pub cache_bytes: u64,
+    /// Whether an effect is parked when the process has died twice during it. This uses the machine's own file system, in the
+    /// subdirectory `effects/`.
+    pub counts_crashes: bool,
 }
 
 /// A node's groups. It is also the [`group::Placement`] by which its clients find all groups, on this node and others.
@@ -121,6 +125,7 @@ pub struct Node {
     log_opened_at: u64,
     rollbacks: rollback::Rollbacks,
     vacuums: vacuum::Vacuums,
+    crash_files: Option<CrashFiles>,
 }
 
 /// A replica that could not be opened.
@@ -170,6 +175,7 @@ impl Node {
         Arc::new(Self {
             epoch: AtomicU64::new(options.epoch),
             log_opened_at: options.log.position(),
+            crash_files: options.counts_crashes.then(|| CrashFiles::new(&options.data.join("effects"))),
             options,
             heavy: Arc::new(Semaphore::new(cores)),
             groups: RwLock::default(),

@@ -8,6 +8,7 @@
 //!
 //! However many rows wait, a limited number of them is in memory ([`window`]).
 
+mod crashes;
 mod effects;
 mod failures;
 mod list;
@@ -26,6 +27,7 @@ use ractor::{Actor, ActorProcessingErr, ActorRef};
 use crate::calls::core::Core;
 use crate::delivery_pause::{DeliveryPause, Work};
 use crate::limits::Limits;
+pub(crate) use crashes::{CrashFiles, CrashGuard};
 pub(crate) use effects::{AnyEffects, TypedEffects};
 use failures::Failures;
 pub(crate) use list::rows_of;
@@ -77,6 +79,7 @@ pub(crate) struct OutboxContext {
     /// The operator's summary of effects that are being retried.
     pub failures: Failures,
     pub done: DoneRows,
+    pub crash_guard: Option<CrashGuard>,
 }
 
 /// The outbox of a replica, as long as that is open.

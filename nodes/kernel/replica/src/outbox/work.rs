@@ -197,7 +197,11 @@ pub(super) async fn perform(
     let begun = Instant::now();
     let recorded = OpenSpan::begin(&trace, SpanKind::Consumer);
     let name = recorded.is_some().then(|| context.effects.name(&effect));
-    let attempted = attempt_once(&context, row, effect, attempt, trace.clone()).instrument(span).await;
+    let attempting = Box::pin(attempt_once(&context, row, effect, attempt, trace.clone()).instrument(span));
+    let attempted = match &context.crash_guard {
+        Some(guard) => guard.run(row, attempting).await,
+        None => attempting.await,
+    };
     if matches!(attempted, Outcome::Report(_)) {
         // Follow-up work belongs to the same trace.
         context.core.traces.proposed(row.into(), Some(&trace));

@@ -21,7 +21,7 @@ use crate::calls::proposer::Proposals;
 use crate::change_notifier::ChangeNotifier;
 use crate::checks::{ReplicaChecks, check_queued};
 use crate::delivery_pause::DeliveryPause;
-use crate::outbox::{AnyEffects, OpenOutbox, Outbox, OutboxContext, OutboxMessage};
+use crate::outbox::{AnyEffects, CrashFiles, OpenOutbox, Outbox, OutboxContext, OutboxMessage};
 use crate::supervision::activation::{self, Programs};
 use crate::supervision::clock::{Clock, ClockMessage};
 
@@ -37,6 +37,7 @@ pub(crate) struct Plan {
     pub name: Arc<str>,
     /// The name of the service.
     pub service: &'static str,
+    pub shard: group::Shard,
     /// Opens the service on its state. May read all of it.
     pub open: Arc<OpenEngine>,
     pub effects: Arc<dyn AnyEffects>,
@@ -55,6 +56,7 @@ pub(crate) struct Plan {
     pub epoch: u64,
     pub checks: Arc<ReplicaChecks>,
     pub outbox: Arc<OpenOutbox>,
+    pub crash_files: Option<CrashFiles>,
     /// The turns that operators have skipped in this group.
     pub skipped_turns: Box<dyn Fn() -> std::io::Result<Vec<u64>> + Send + Sync>,
 }
@@ -203,6 +205,14 @@ impl SupervisorState {
         let engine = blocking::spawn(move || open_engine(state, listener)).await??;
         drop(permit);
         engine.skip_turns((plan.skipped_turns)()?);
+        engine.set_shard(plan.shard);
+        let crash_guard = match plan.crash_files.clone() {
+            Some(files) => {
+                let (name, epoch, engine) = (Arc::clone(&plan.name), plan.epoch, Arc::clone(&engine));
+                Some(blocking::spawn(move || files.open(&name, epoch, &*engine)).await?)
+            }
+            None => None,
+        };
         let poison = Arc::clone(&plan.endpoint.poison);
         let machine = Arc::new(EngineStateMachine { engine: Arc::clone(&engine), poison });
         let checking =
@@ -236,6 +246,7 @@ impl SupervisorState {
             epoch: plan.epoch,
             failures: Default::default(),
             done: Default::default(),
+            crash_guard,
         });
         plan.outbox.open(&context);
         let outbox = Actor::spawn_linked(None, Outbox, context, me.clone()).await?.0;
@@ -269,10 +280,14 @@ impl SupervisorState {
             }
             self.plan.checks.interrupt();
             open.proposals.stop();
+            let context = self.plan.outbox.get();
             open.outbox.stop(None);
             open.clock.stop(None);
             if let Err(fault) = open.core.consensus.shutdown().await {
                 tracing::error!(group = %self.plan.name, %fault, "flushing the state failed; the log still has all entries");
+            }
+            if let Some(guard) = context.as_ref().and_then(|context| context.crash_guard.as_ref()) {
+                guard.close().await;
             }
         }
     }

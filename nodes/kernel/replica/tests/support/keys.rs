@@ -76,6 +76,7 @@ impl Keys {
             limits,
             epoch: 1,
             cache_bytes: 4 << 20,
+            counts_crashes: true,
         });
         node.set_credentials(Arc::<Self>::clone(self));
         node
