@@ -15,10 +15,11 @@ import { phone } from "./phone.mjs";
 import { reference } from "./reference.mjs";
 import { selling } from "./selling.mjs";
 import { site } from "./site.mjs";
+import { tour } from "./tour.mjs";
 import { week } from "./week.mjs";
 
 const { SCREENSHOTS } = process.env;
-const journeys = { ...account, ...booking, ...history, ...live, ...operator, day, desk, family, goldens, phone, reference, selling, site, week };
+const journeys = { ...account, ...booking, ...history, ...live, ...operator, day, desk, family, goldens, phone, reference, selling, site, tour, week };
 
 const [, , name] = process.argv;
 try {

@@ -202,6 +202,19 @@ async fn an_operator_drains_a_node_loses_one_and_makes_a_backup() {
     });
 }
 
+#[tokio::test(flavor = "multi_thread", worker_threads = 2)]
+async fn the_tour_of_a_cluster_opens_hotels_and_books_before_and_after_a_failure() {
+    let readme = std::fs::read_to_string(workspace().join("README.md")).unwrap();
+    assert!(readme.contains("serve --nodes 4"), "the README's tour has another number of nodes");
+    if browser().is_none() {
+        return;
+    }
+    let server = TestServer::plan().demo().argument("--nodes=4").open().await;
+    let Some(mut journey) = journey("tour", &server.url, server.path()) else { return };
+    journey.env("ADMIN", server.data.join("admin.json"));
+    run(journey);
+}
+
 /// An operator sees the cluster, lets another node lead, and still sees it without a quorum.
 #[tokio::test(flavor = "multi_thread", worker_threads = 2)]
 async fn an_operator_moves_a_leader_and_sees_an_outage() {

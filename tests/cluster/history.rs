@@ -32,7 +32,7 @@ const PATIENCE: Duration = Duration::from_secs(4);
 
 /// The hotel that the clients book.
 pub fn inn() -> Vec<Value> {
-    vec![hotel("inn", "The Inn", ROOMS)]
+    vec![hotel(test_support::IN_FIRST_SHARD, "The Inn", ROOMS)]
 }
 
 /// Clients that generate load, and the recorded history.

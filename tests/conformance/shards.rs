@@ -43,3 +43,9 @@ fn sources(folder: &std::path::Path) -> Vec<std::path::PathBuf> {
         .filter(|path| path.extension().is_some_and(|extension| extension == "rs"))
         .collect()
 }
+
+#[test]
+fn the_hotels_of_the_tests_are_in_the_shards_that_the_tests_disturb() {
+    let shard = |reference| domain::HotelId::of_reference(reference).slot().shard(2);
+    assert_eq!([test_support::IN_FIRST_SHARD, "attic", "river"].map(shard), [0, 0, 1]);
+}

@@ -197,7 +197,7 @@ impl Cluster {
     /// A cluster of `nodes` nodes, named `n1`, `n2` and so on.
     pub fn plan(nodes: usize) -> TestClusterPlan {
         let nodes = (1..=nodes).map(|at| (format!("n{at}"), NodePlan::default())).collect();
-        let hotels = vec![crate::hotel("river", "Hotel Rzeka", 200)];
+        let hotels = vec![crate::hotel(crate::IN_FIRST_SHARD, "Hotel Rzeka", 200)];
         TestClusterPlan {
             nodes,
             settings: String::new(),
@@ -280,13 +280,13 @@ impl Cluster {
         if !more.contains("[cluster]") {
             let _ = writeln!(settings, "[cluster]\nname = \"{NAME}\"\n");
         }
-        // Tests name the groups that they disturb, so there is one of each service unless they ask for more.
+        // Two shards show a request that goes to the wrong one, and cost less than the default number.
         for service in ["reservations", "payments"].into_iter().filter(|_| !more.contains(DEFAULT_SHARDS)) {
             let table = format!("[services.{service}]\n");
             match settings.split_once(&table) {
                 Some((_, rest)) if rest.starts_with("shards") => {}
-                Some(_) => settings = settings.replace(&table, &format!("{table}shards = 1\n")),
-                None => settings += &format!("{table}shards = 1\n\n"),
+                Some(_) => settings = settings.replace(&table, &format!("{table}shards = 2\n")),
+                None => settings += &format!("{table}shards = 2\n\n"),
             }
         }
         for (name, node) in &self.nodes {

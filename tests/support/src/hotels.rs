@@ -2,6 +2,9 @@
 
 use serde_json::{Value, json};
 
+/// The reference of a hotel that is in `reservations/0` and `payments/0` when there are two shards, for tests that disturb these groups.
+pub const IN_FIRST_SHARD: &str = "lodge";
+
 /// A hotel in the format of `auberge import hotels`. It has one room type, `Double`, with `rooms` rooms; the rate plans `Flexible`
 /// (100.00 PLN) and `Saver` (80.00 PLN, no refund); and a tax of 8 % on top of the price.
 pub fn hotel(reference: &str, name: &str, rooms: u32) -> Value {
@@ -19,7 +22,7 @@ pub fn hotel(reference: &str, name: &str, rooms: u32) -> Value {
     })
 }
 
-/// The two hotels of most tests: one with 200 rooms and one with a single room.
+/// The two hotels of most tests: one with 200 rooms in the second of two shards, and one with a single room in the first.
 pub fn two_hotels() -> Vec<Value> {
     vec![hotel("river", "Hotel Rzeka", 200), hotel("attic", "Pokój na Strychu", 1)]
 }

@@ -36,7 +36,7 @@ pub use cluster::{Cluster, DEFAULT_SHARDS, NodePlan, TestClusterPlan};
 pub use disk::{ReadOnly, SmallDisk};
 pub use event_stream::EventStream;
 pub use faketime::WallClock;
-pub use hotels::{hotel, two_hotels};
+pub use hotels::{IN_FIRST_SHARD, hotel, two_hotels};
 pub use mail::{Attachment, Mail, read as read_mails};
 pub use network::Network;
 pub use pdf::pdf_text;

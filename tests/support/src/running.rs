@@ -164,6 +164,11 @@ impl TestServer {
         if !self.demo {
             command.arg("--no-demo");
         }
+        // A store keeps its number of shards, and a local cluster has many by default.
+        let is_cluster = self.arguments.iter().any(|argument| argument.starts_with("--nodes"));
+        if !is_cluster && !self.data.join("node.json").exists() {
+            command.envs(TWO_SHARDS).envs(self.variables.iter().map(|(name, value)| (name, value)));
+        }
         command.args(&self.arguments);
         self.run(command).await
     }
@@ -416,6 +421,10 @@ impl Drop for TestServer {
 /// A setting of the servers under test: their clients hold more rooms than a partner may by default.
 pub(crate) const HOLDS_OF_CLIENTS: (&str, &str) =
     ("AUBERGE_RESERVATIONS__CLIENT_UNPAID_HOLDS_DEFAULT", "1000000");
+
+/// With one shard, a request that is sent to the wrong shard would go unnoticed.
+const TWO_SHARDS: [(&str, &str); 2] =
+    [("AUBERGE_SERVICES__RESERVATIONS__SHARDS", "2"), ("AUBERGE_SERVICES__PAYMENTS__SHARDS", "2")];
 
 /// Tests that need scheduled backups turn them on: they take processor time, and keep entries in the log.
 pub(crate) const NO_BACKUPS: (&str, &str) = ("AUBERGE_BACKUPS__ENABLED", "false");
