@@ -24,6 +24,10 @@ pub(crate) enum Behaviour {
     AuthenticatesOnSetup,
     /// Can be saved; every charge is declined.
     SavedThenDeclined,
+    /// A charge is `processing` until it is [decided](crate::Embedded::decide).
+    Processes,
+    /// Succeeds with one minor unit less than was requested.
+    PaysLess,
 }
 
 impl Behaviour {
@@ -165,6 +169,14 @@ impl Card {
     /// A documented token, `pm_card_…`; tokens of countries (`pm_card_de`) succeed.
     pub fn of_token(token: &str) -> Option<Self> {
         let name = token.strip_prefix("pm_card_")?;
+        // For the simulation: Stripe has no such cards.
+        for (own, behaviour) in
+            [("sandboxProcessing", Behaviour::Processes), ("sandboxPaysLess", Behaviour::PaysLess)]
+        {
+            if name == own {
+                return Some(Self { brand: "visa".to_owned(), last4: "4242".to_owned(), behaviour });
+            }
+        }
         let known = TEST_CARDS.iter().find(|card| card.tokens.contains(&name));
         let country = name.len() == 2 && name.bytes().all(|byte| byte.is_ascii_lowercase());
         known.or(if country { TEST_CARDS.first() } else { None }).map(TestCard::to_card)

@@ -45,16 +45,19 @@ pub(crate) fn create(tx: &mut Transaction<'_>, form: &Form) -> Result<ApiRespons
         created: now_secs(),
         sequence: tx.next()?,
     };
-    lists::append(tx, &customer.id, &customer);
+    lists::append(tx, Customer::KIND, &customer.id, &customer);
+    if let Some(email) = &customer.email {
+        lists::append(tx, &format!("customer-of-{email}"), &customer.id, &customer);
+    }
     tx.put(&format!("{}/{}", Customer::KIND, customer.id), &customer);
     Ok(ApiResponse::ok(to_json(&customer)))
 }
 
 /// `GET /v1/customers`: newest first. The filter `email` is case-sensitive.
 pub(crate) fn list(tx: &Transaction<'_>, form: &Form) -> Result<ApiResponse, Fault> {
-    let email = form.get("email");
-    let matches = |customer: &Customer| email.is_none() || customer.email.as_deref() == email;
-    lists::page_of_matching(tx, form, matches, to_json)
+    let list =
+        form.get("email").map_or_else(|| Customer::KIND.to_owned(), |email| format!("customer-of-{email}"));
+    lists::page(tx, &list, form, to_json)
 }
 
 fn to_json(customer: &Customer) -> Value {

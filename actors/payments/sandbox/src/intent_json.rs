@@ -2,7 +2,7 @@
 
 use serde_json::{Value, json};
 
-use crate::intents::{Intent, PaymentFailure, Status};
+use crate::intents::{Intent, PaymentFailure};
 use crate::response::ApiResponse;
 
 /// The error for an operation that the status of an intent does not allow.
@@ -48,7 +48,7 @@ pub(crate) fn to_json(intent: &Intent, base: &str) -> Value {
         json!({
             "amount": intent.amount,
             "amount_capturable": 0,
-            "amount_received": if intent.status == Status::Succeeded { intent.amount } else { 0 },
+            "amount_received": intent.received(),
             "canceled_at": intent.canceled_at,
             "capture_method": "automatic",
             "confirmation_method": "automatic",

@@ -6,7 +6,7 @@ use serde::{Deserialize, Serialize};
 use serde_json::json;
 use store::Fault;
 
-use crate::cards::Decline;
+use crate::cards::{Behaviour, Decline};
 use crate::charges;
 use crate::currencies;
 use crate::database::{Transaction, now_secs, random_id};
@@ -17,6 +17,10 @@ use crate::methods::{self, Method};
 use crate::response::{ApiResponse, invalid, invalid_param, not_found};
 use crate::{saved_cards, webhooks};
 
+/// The names of the lists.
+pub(crate) const PAYMENTS: &str = "intent";
+pub(crate) const SETUPS: &str = "setup";
+
 #[derive(Debug, Clone, Copy, PartialEq, Eq, Serialize, Deserialize)]
 #[serde(rename_all = "snake_case")]
 pub(crate) enum Status {
@@ -25,6 +29,7 @@ pub(crate) enum Status {
     RequiresAction,
     Succeeded,
     Canceled,
+    Processing,
 }
 
 impl Status {
@@ -35,6 +40,7 @@ impl Status {
             Self::RequiresAction => "requires_action",
             Self::Succeeded => "succeeded",
             Self::Canceled => "canceled",
+            Self::Processing => "processing",
         }
     }
 }
@@ -72,11 +78,18 @@ pub(crate) struct Intent {
     pub customer: Option<String>,
     /// `on_session` or `off_session`, if the card is to be saved.
     pub usage: Option<String>,
+    /// The part of the amount that a success has not received.
+    #[serde(default)]
+    pub shortfall: i64,
 }
 
 impl Intent {
     pub const fn is_setup(&self) -> bool {
         self.amount == 0
+    }
+
+    pub fn received(&self) -> i64 {
+        if self.status == Status::Succeeded { self.amount - self.shortfall } else { 0 }
     }
 
     /// The name of its kind in responses and events.
@@ -98,9 +111,11 @@ impl Listed for Intent {
     }
 }
 
-/// `GET /v1/payment_intents`: newest first.
-pub(crate) fn list(tx: &Transaction<'_>, form: &Form, base: &str) -> Result<ApiResponse, Fault> {
-    lists::page::<Intent>(tx, form, |intent| to_json(intent, base))
+/// `GET /v1/payment_intents` or `/v1/setup_intents`: newest first. The filter `customer` is for the former.
+pub(crate) fn list(tx: &Transaction<'_>, kind: &str, form: &Form, base: &str) -> Result<ApiResponse, Fault> {
+    let list =
+        form.get("customer").map_or_else(|| kind.to_owned(), |customer| format!("{kind}-of-{customer}"));
+    lists::page::<Intent>(tx, &list, form, |intent| to_json(intent, base))
 }
 
 /// `POST /v1/payment_intents`.
@@ -159,9 +174,12 @@ fn insert(
         sequence: tx.next()?,
         customer: customer.map(str::to_owned),
         usage: usage.map(str::to_owned),
+        shortfall: 0,
     };
-    if !intent.is_setup() {
-        lists::append(tx, &intent.id, &intent);
+    let kind = if intent.is_setup() { SETUPS } else { PAYMENTS };
+    lists::append(tx, kind, &intent.id, &intent);
+    if let Some(customer) = customer {
+        lists::append(tx, &format!("{kind}-of-{customer}"), &intent.id, &intent);
     }
     if form.get("confirm") == Some("true") {
         return confirm_now(tx, &mut intent, form, base);
@@ -239,7 +257,9 @@ pub(crate) fn cancel(
     let Some(mut intent) = find(tx, id)? else { return Ok(not_found(404, "payment_intent", "intent")) };
     match intent.status {
         Status::RequiresPaymentMethod | Status::RequiresConfirmation | Status::RequiresAction => {}
-        Status::Succeeded | Status::Canceled => return Ok(unexpected(&intent, "cancel", base)),
+        Status::Succeeded | Status::Canceled | Status::Processing => {
+            return Ok(unexpected(&intent, "cancel", base));
+        }
     }
     intent.status = Status::Canceled;
     intent.action = None;
@@ -257,7 +277,16 @@ pub(crate) fn authenticated(
     success: bool,
     base: &str,
 ) -> Result<Option<Intent>, Fault> {
-    let Some(mut intent) = awaiting(tx, id, action)? else { return Ok(None) };
+    awaiting(tx, id, action)?.map_or(Ok(None), |intent| decide(tx, intent, success, base))
+}
+
+/// Ends the authentication or the processing of an intent.
+pub(crate) fn decide(
+    tx: &mut Transaction<'_>,
+    mut intent: Intent,
+    success: bool,
+    base: &str,
+) -> Result<Option<Intent>, Fault> {
     let method = match &intent.payment_method {
         Some(method) => methods::find(tx, method)?,
         None => None,
@@ -313,7 +342,10 @@ fn confirm_now(
     }
     intent.failure = None;
     let (behaviour, is_away) = (method.card.behaviour, form.get("off_session") == Some("true"));
-    if !behaviour.authenticates() || (is_away && saved_cards::is_exempt(&method)) {
+    if behaviour == Behaviour::Processes {
+        intent.status = Status::Processing;
+        announce(tx, intent, "processing", base)?;
+    } else if !behaviour.authenticates() || (is_away && saved_cards::is_exempt(&method)) {
         charge(tx, intent, &method, behaviour.decline(intent.is_setup()), base)?;
     } else if is_away {
         charge(tx, intent, &method, Some(Decline::AuthenticationRequired), base)?;
@@ -343,6 +375,7 @@ fn charge(
         return fail(tx, intent, PaymentFailure::Declined(decline), base);
     }
     intent.status = Status::Succeeded;
+    intent.shortfall = i64::from(method.card.behaviour == Behaviour::PaysLess && !intent.is_setup());
     saved_cards::attach(tx, intent, method);
     announce(tx, intent, "succeeded", base)
 }

@@ -20,6 +20,7 @@ mod control;
 mod currencies;
 mod customers;
 mod database;
+mod embedded;
 mod faults;
 mod form;
 mod idempotency;
@@ -35,5 +36,6 @@ mod server;
 mod start;
 mod webhooks;
 
+pub use embedded::Embedded;
 pub use faults::{Fault, Faults, Operation};
 pub use start::{Options, Running, Sandbox, StartError};

@@ -12,7 +12,7 @@ use crate::response::{ApiResponse, invalid_param, not_found};
 /// The rows that are read at a time.
 const CHUNK: usize = 100;
 
-/// An object that is listed. It is stored under `KIND/ID`, and its id under `KIND-list/SEQUENCE`.
+/// An object that is listed. It is stored under `KIND/ID`, and its id under `LIST-list/SEQUENCE`.
 pub(crate) trait Listed: DeserializeOwned {
     /// The first part of its keys.
     const KIND: &str;
@@ -24,29 +24,20 @@ pub(crate) trait Listed: DeserializeOwned {
     fn created(&self) -> u64;
 }
 
-/// Adds a new object to its list.
-pub(crate) fn append<T: Listed>(tx: &mut Transaction<'_>, id: &str, object: &T) {
-    tx.put(&row::<T>(object.sequence()), &id);
+/// Adds a new object to a list. Each filter has a list of its own, so that a page costs the same in a large bank.
+pub(crate) fn append<T: Listed>(tx: &mut Transaction<'_>, list: &str, id: &str, object: &T) {
+    tx.put(&row(list, object.sequence()), &id);
 }
 
-fn row<T: Listed>(sequence: u64) -> String {
-    format!("{}-list/{sequence:020}", T::KIND)
+fn row(list: &str, sequence: u64) -> String {
+    format!("{list}-list/{sequence:020}")
 }
 
 /// One page of a list.
 pub(crate) fn page<T: Listed>(
     tx: &Transaction<'_>,
+    list: &str,
     form: &Form,
-    to_json: impl Fn(&T) -> Value,
-) -> Result<ApiResponse, Fault> {
-    page_of_matching(tx, form, |_| true, to_json)
-}
-
-/// One page of the objects that `matches` accepts.
-pub(crate) fn page_of_matching<T: Listed>(
-    tx: &Transaction<'_>,
-    form: &Form,
-    matches: impl Fn(&T) -> bool,
     to_json: impl Fn(&T) -> Value,
 ) -> Result<ApiResponse, Fault> {
     let limit = match form.integer("limit") {
@@ -68,11 +59,11 @@ pub(crate) fn page_of_matching<T: Listed>(
         let Some(object) = tx.get::<T>(&format!("{}/{id}", T::KIND))? else {
             return Ok(not_found(400, T::KIND, if newer { "ending_before" } else { "starting_after" }));
         };
-        last = Some(row::<T>(object.sequence()));
+        last = Some(row(list, object.sequence()));
     }
     let mut found = Vec::new();
     'chunks: while found.len() <= limit {
-        let rows = tx.neighbours::<String>(&format!("{}-list/", T::KIND), last.as_deref(), newer, CHUNK)?;
+        let rows = tx.neighbours::<String>(&format!("{list}-list/"), last.as_deref(), newer, CHUNK)?;
         let Some((key, _)) = rows.last() else { break };
         last = Some(key.clone());
         for (_, id) in rows {
@@ -80,7 +71,7 @@ pub(crate) fn page_of_matching<T: Listed>(
             if !newer && object.created() < created.from {
                 break 'chunks;
             }
-            if (created.from..=created.to).contains(&object.created()) && matches(&object) {
+            if (created.from..=created.to).contains(&object.created()) {
                 found.push(object);
             }
         }

@@ -77,7 +77,7 @@ pub(crate) fn create(tx: &mut Transaction<'_>, form: &Form, delay: Duration) -> 
     let (Status::Succeeded, Some(charge)) = (intent.status, &intent.latest_charge) else {
         return Ok(invalid("This PaymentIntent does not have a successful charge to refund."));
     };
-    let left = intent.amount - refunded(tx, &intent.id)?;
+    let left = intent.received() - refunded(tx, &intent.id)?;
     let amount = match form.integer("amount") {
         None => left,
         Some(Ok(amount)) if amount > 0 => amount,
@@ -117,7 +117,7 @@ pub(crate) fn create(tx: &mut Transaction<'_>, form: &Form, delay: Duration) -> 
     };
     tx.put(&format!("refund/{}", refund.id), &refund);
     tx.put(&format!("refunds-of/{}/{:020}", intent.id, refund.sequence), &refund.id);
-    lists::append(tx, &refund.id, &refund);
+    lists::append(tx, Refund::KIND, &refund.id, &refund);
     if let Some(status) = later {
         let due = now_millis() + u64::try_from(delay.as_millis()).unwrap_or(u64::MAX / 2);
         tx.put(&format!("later/{due:020}/{}", refund.id), &DueChange { refund: refund.id.clone(), status });
@@ -135,7 +135,7 @@ pub(crate) fn retrieve(tx: &Transaction<'_>, id: &str) -> Result<ApiResponse, Fa
 /// `GET /v1/refunds`, or those of one intent with `payment_intent=`: newest first.
 pub(crate) fn list(tx: &Transaction<'_>, form: &Form) -> Result<ApiResponse, Fault> {
     let Some(intent) = form.get("payment_intent") else {
-        return lists::page::<Refund>(tx, form, to_json);
+        return lists::page::<Refund>(tx, Refund::KIND, form, to_json);
     };
     if intents::find(tx, intent)?.is_none() {
         return Ok(not_found(404, "payment_intent", "payment_intent"));
@@ -160,14 +160,20 @@ pub(crate) fn apply_due_changes(tx: &mut Transaction<'_>) -> Result<(), Fault> {
             break;
         }
         tx.remove(&key);
-        let row = format!("refund/{}", later.refund);
-        let Some(mut refund) = tx.get::<Refund>(&row)? else { continue };
-        refund.status = later.status;
-        tx.put(&row, &refund);
-        let kind = if later.status == RefundStatus::Failed { "refund.failed" } else { "refund.updated" };
-        webhooks::enqueue(tx, kind, &to_json(&refund))?;
+        change(tx, &later.refund, later.status)?;
     }
     Ok(())
+}
+
+/// Changes the status of a refund. One that has failed stays so.
+pub(crate) fn change(tx: &mut Transaction<'_>, id: &str, status: RefundStatus) -> Result<(), Fault> {
+    let row = format!("refund/{id}");
+    let changes = |refund: &Refund| refund.status != RefundStatus::Failed && refund.status != status;
+    let Some(refund) = tx.get::<Refund>(&row)?.filter(changes) else { return Ok(()) };
+    let refund = Refund { status, ..refund };
+    tx.put(&row, &refund);
+    let kind = if status == RefundStatus::Failed { "refund.failed" } else { "refund.updated" };
+    webhooks::enqueue(tx, kind, &to_json(&refund))
 }
 
 fn of_intent(tx: &Transaction<'_>, intent: &str) -> Result<Vec<Refund>, Fault> {
@@ -197,7 +203,7 @@ fn behaviour(tx: &Transaction<'_>, intent: &Intent, charge: &str) -> Result<Opti
     Ok(method.map(|method| method.card.behaviour))
 }
 
-fn to_json(refund: &Refund) -> Value {
+pub(crate) fn to_json(refund: &Refund) -> Value {
     json!({
         "id": refund.id,
         "object": "refund",

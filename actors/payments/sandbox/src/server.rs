@@ -36,13 +36,13 @@ pub(crate) struct Bank {
 }
 
 /// A parsed request.
-struct ApiRequest {
-    method: Method,
-    path: String,
-    query: String,
-    key: Option<String>,
-    idempotency: Option<String>,
-    body: Vec<u8>,
+pub(crate) struct ApiRequest {
+    pub method: Method,
+    pub path: String,
+    pub query: String,
+    pub key: Option<String>,
+    pub idempotency: Option<String>,
+    pub body: Vec<u8>,
 }
 
 /// The bank as poem's endpoint.
@@ -93,7 +93,7 @@ impl Api {
 }
 
 impl Bank {
-    fn execute(&self, request: &ApiRequest) -> ApiResponse {
+    pub fn execute(&self, request: &ApiRequest) -> ApiResponse {
         let result = self.database.transact(|tx| self.route(tx, request));
         self.request_done.notify_one();
         result.unwrap_or_else(|fault| {
@@ -151,7 +151,8 @@ impl Bank {
         }
         let response = match (request.method.as_str(), path.as_slice()) {
             ("POST", ["v1", "payment_intents"]) => intents::create(tx, &form, &base)?,
-            ("GET", ["v1", "payment_intents"]) => intents::list(tx, &form, &base)?,
+            ("GET", ["v1", "payment_intents"]) => intents::list(tx, intents::PAYMENTS, &form, &base)?,
+            ("GET", ["v1", "setup_intents"]) => intents::list(tx, intents::SETUPS, &form, &base)?,
             ("POST", ["v1", "setup_intents"]) => intents::create_setup(tx, &form, &base)?,
             (_, ["v1", kind @ ("payment_intents" | "setup_intents"), id, ..])
                 if id.starts_with("seti_") != (*kind == "setup_intents") =>
