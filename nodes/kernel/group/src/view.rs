@@ -27,6 +27,11 @@ impl<'a> View<'a> {
         self.now
     }
 
+    /// See [`crate::Turn::generation`].
+    pub fn generation(&self) -> u32 {
+        self.get(&crate::engine::META, &0).map_or(0, |meta| meta.generation)
+    }
+
     /// The value under `key`.
     pub fn get<K: Key, V: Value>(&self, tree: &Tree<K, V>, key: &K) -> Option<V> {
         sound(self.state.get(&tree.key(key))).map(|bytes| tree.read_value(&bytes))

@@ -26,6 +26,8 @@ pub enum HealthCheck {
     Instance,
     /// Backups are written, can be read back, and have passed their last drill.
     Backup,
+    /// Payments are compared with the bank on schedule, and every step succeeds.
+    Reconciliation,
 }
 
 /// The failing checks of a node, each with its cause and remedy in one sentence.
@@ -33,7 +35,7 @@ pub type FailingChecks = BTreeMap<HealthCheck, String>;
 
 impl HealthCheck {
     /// All checks.
-    pub const ALL: [Self; 8] = [
+    pub const ALL: [Self; 9] = [
         Self::Disk,
         Self::Replication,
         Self::Bank,
@@ -42,6 +44,7 @@ impl HealthCheck {
         Self::NodeCertificate,
         Self::Instance,
         Self::Backup,
+        Self::Reconciliation,
     ];
 
     /// The name in metrics and in the log.
@@ -55,6 +58,7 @@ impl HealthCheck {
             Self::NodeCertificate => "node_certificate",
             Self::Instance => "instance",
             Self::Backup => "backup",
+            Self::Reconciliation => "reconciliation",
         }
     }
 }

@@ -37,8 +37,8 @@ pub use divided::{Contents, Division};
 pub use entry::{CommandHead, Dropped, Entry, EntryResult, ReportHead, Stamp};
 pub use poll::poll;
 pub use restored::{begin_epoch, hold_effects, release_effects};
+pub(crate) use rows::{META, SERVICES, StoredReply, TIME_ZONES, VACUUM};
 pub use rows::{Meta, Parked};
-pub(crate) use rows::{SERVICES, StoredReply, TIME_ZONES, VACUUM};
 pub(crate) use time_zones::TimeZoneCache;
 pub use vacuum::Vacuum;
 pub use version::Version;
@@ -49,7 +49,7 @@ use crate::view::View;
 use changes::AwaitedRows;
 use commit_lock::CommitLock;
 use inbox::refusal_text;
-use rows::{BUCKETS, EFFECTS_HELD, META, OUTBOX, PARKED, ParkReason, TIME_ZONE_RELEASE, TIMERS};
+use rows::{BUCKETS, EFFECTS_HELD, OUTBOX, PARKED, ParkReason, TIME_ZONE_RELEASE, TIMERS};
 
 /// An entry of the log that is to be applied.
 #[derive(Debug, Clone, Copy)]

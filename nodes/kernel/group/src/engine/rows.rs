@@ -54,7 +54,7 @@ pub struct Meta {
     /// The active version.
     pub(super) version: Version,
     /// See [`crate::Turn::generation`].
-    pub(super) generation: u32,
+    pub(crate) generation: u32,
 }
 
 /// A state that may lack entries skips this many row numbers, so that numbers issued by the missing entries are not reused.
