@@ -28,13 +28,13 @@ pub(crate) async fn booking(
         return Ok(Some(payable.clone().into()));
     }
     let (Some(bank), Some(intent)) = (bank, &details.intent) else { return Ok(None) };
-    match bank.retrieve(intent).await {
-        Ok(intent) if details.is_erased => Ok(bank.booking_of(&intent).map(|booking| Booking {
+    match bank.retrieve_with_booking(intent).await {
+        Ok((_, booking)) if details.is_erased => Ok(booking.map(|booking| Booking {
             guest_name: String::new(),
             guest_email: String::new(),
             ..booking
         })),
-        Ok(intent) => Ok(bank.booking_of(&intent)),
+        Ok((_, booking)) => Ok(booking),
         Err(unavailable @ BankError::Unavailable(_)) => Err(unavailable.to_string()),
         Err(BankError::Declined { .. } | BankError::Refused { .. }) => Ok(None),
     }

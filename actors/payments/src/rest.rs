@@ -10,7 +10,7 @@ use std::sync::Arc;
 use std::time::Duration;
 
 use contracts::payments::{
-    self, BankEvent, BankEventReply, CancelPayment, GetCreditNote, GetPayment, GetReceipt, HotelMethod,
+    self, BankEventReply, CancelPayment, GetCreditNote, GetPayment, GetReceipt, HotelMethod,
     ListChangedPayments, ListPayments, ListReservationPayments, PaymentCursor, PaymentPage, RecordPayment,
     RequestRefund, RetryRefund, SettleRefund, StartPayment,
 };
@@ -26,7 +26,7 @@ use poem_openapi::param::{Header, Path, Query};
 use poem_openapi::{Object, OpenApi, Tags};
 use protocol::{Timestamp, Variant};
 
-use crate::bank::{Bank, Event, Signature, WebhookSecret};
+use crate::bank::{Bank, Signature, WebhookSecret, read_event};
 use crate::flow;
 pub use findings::{Finding, FindingKind, FindingOutcome, FindingResolve, FindingsApi};
 pub use problems::ALL;
@@ -416,14 +416,12 @@ impl Api {
             Signature::Stale => return Err(ApiError::new(&problems::STALE_SIGNATURE)),
             Signature::Wrong => return Err(ApiError::new(&problems::BAD_SIGNATURE)),
         }
-        let Some(event) = Event::read(&body) else {
+        let Some(event) = read_event(&body) else {
             return Err(ApiError::bad_request("The body is not an event."));
         };
         let call = Call::bearer(self.own_token().await?, TIMEOUT);
         let kind = event.kind.clone();
-        let command =
-            BankEvent { event: event.id, kind: event.kind, payment: event.payment, intent: event.intent };
-        let reply = self.call(&call, command).await?;
+        let reply = self.call(&call, event).await?;
         tracing::debug!(%kind, parked = reply == BankEventReply::Parked, "bank event");
         Ok(Json(Received { received: true }))
     }

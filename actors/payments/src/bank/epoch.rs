@@ -3,20 +3,12 @@
 //! Each take-over creates a customer whose address is derived from the store's name. Customers can be listed by their address, and
 //! lists show a new object at once, which the search API does not. Nothing is ever updated, so concurrent writers lose nothing.
 
-use std::collections::BTreeMap;
-
 use contracts::payments::BankMode;
 use protocol::Timestamp;
-use serde::Deserialize;
 
 use super::client::Bank;
-use super::objects::List;
-
-#[derive(Deserialize)]
-struct Customer {
-    #[serde(default)]
-    metadata: Option<BTreeMap<String, String>>,
-}
+use super::error::BankError;
+use super::objects::{Customer, List};
 
 impl Bank {
     /// The newest epoch; `None` if no instance has ever taken over.
@@ -32,6 +24,14 @@ impl Bank {
             self.get("/v1/customers", query).await.map_err(|error| error.to_string())?;
         let epoch = |customer: Customer| customer.metadata?.get("epoch")?.parse().ok();
         Ok(list.data.into_iter().filter_map(epoch).max().map(Timestamp))
+    }
+
+    /// Fails unless this is the newest instance of the store. Called before money moves.
+    pub(crate) async fn check_epoch(&self) -> Result<(), BankError> {
+        if self.signals.is_replaced_by(self.epoch().await.map_err(BankError::Unavailable)?) {
+            return Err(BankError::Unavailable("another instance of this store has taken over".to_owned()));
+        }
+        Ok(())
     }
 
     /// Adds an epoch. Safe to repeat.
@@ -52,6 +52,6 @@ impl Bank {
 
     /// The domain is reserved, so nothing is delivered there.
     fn epoch_address(&self) -> String {
-        format!("auberge-{}@example.com", self.installation())
+        format!("auberge-{}@example.com", self.installation)
     }
 }

@@ -1,6 +1,8 @@
 //! The errors of requests to the bank.
 
-use super::objects::{ErrorObject, Intent, decline_code_of};
+use contracts::payments::IntentSnapshot;
+
+use super::objects::{ErrorObject, decline_code_of};
 
 /// Why a request to the bank failed.
 #[derive(Debug, Clone, thiserror::Error)]
@@ -13,38 +15,61 @@ pub(crate) enum BankError {
     Declined {
         code: String,
         /// The current intent, if the response contains it.
-        intent: Option<Box<Intent>>,
+        intent: Option<Box<IntentSnapshot>>,
     },
     /// The request is invalid, and retrying it is useless.
-    #[error("refused with {status}: {code}")]
+    #[error("refused with {code}")]
     Refused {
-        status: u16,
+        /// Whether it names an object that the bank does not have.
+        is_unknown: bool,
         code: String,
         /// The bank's message; never shown to guests.
         message: String,
     },
 }
 
+impl BankError {
+    /// A request that is not even sent.
+    pub(super) fn refused(code: &str) -> Self {
+        Self::Refused { is_unknown: false, code: code.to_owned(), message: String::new() }
+    }
+
+    pub(super) fn is_internal(&self) -> bool {
+        matches!(self, Self::Unavailable(why) if *why == responded_with(500))
+    }
+
+    /// Whether a server with a subset of the API has refused this parameter.
+    pub(super) fn rejects(&self, parameter: &str) -> bool {
+        matches!(self, Self::Refused { is_unknown: false, message, .. } if message.contains(parameter))
+    }
+}
+
+fn responded_with(status: u16) -> String {
+    format!("it responded with {status}")
+}
+
 /// Converts an error response.
 pub(super) fn error_of(status: u16, error: ErrorObject) -> BankError {
+    let intent = error.payment_intent.map(|intent| Box::new(intent.snapshot()));
     match status {
         // An operator has to correct a wrong key (401, 403). A concurrent request with the same idempotency key, rate limits
         // and server errors are temporary.
-        401 | 403 | 409 | 429 | 500.. => BankError::Unavailable(format!("it responded with {status}")),
+        401 | 403 | 409 | 429 | 500.. => BankError::Unavailable(responded_with(status)),
         402 => {
             let code = decline_code_of(error.code.as_deref(), error.decline_code.as_deref());
-            BankError::Declined { code, intent: error.payment_intent }
+            BankError::Declined { code, intent }
         }
         _ if error.kind.as_deref() == Some("card_error") => {
             let code = decline_code_of(error.code.as_deref(), error.decline_code.as_deref());
-            BankError::Declined { code, intent: error.payment_intent }
+            BankError::Declined { code, intent }
         }
         _ if error.code.as_deref() == Some("lock_timeout") => {
             BankError::Unavailable("the intent is busy".into())
         }
         _ => {
             let code = error.code.unwrap_or_else(|| "bank_refused".to_owned());
-            BankError::Refused { status, code, message: error.message.unwrap_or_default() }
+            let is_unknown = status == 404 || code == "resource_missing";
+            BankError::Refused { is_unknown, code, message: error.message.unwrap_or_default() }
         }
     }
 }

@@ -2,13 +2,13 @@
 //!
 //! Sources: <https://docs.stripe.com/payments/save-during-payment>, <https://docs.stripe.com/payments/save-and-reuse>.
 
+use contracts::payments::IntentSnapshot;
 use domain::{Money, PaymentId, ReservationId};
-use serde::Deserialize;
 
 use super::booking::Booking;
 use super::client::{Bank, minor_units};
 use super::error::BankError;
-use super::objects::Intent;
+use super::objects::{Customer, Intent};
 
 /// An intent that is to be created.
 pub(crate) struct NewIntent {
@@ -30,6 +30,8 @@ pub(crate) enum CardUse {
     /// The card was saved for this customer of the bank.
     Saved {
         customer: String,
+        /// See [`contracts::payments::ChargeSavedCard::key`].
+        key: u32,
     },
 }
 
@@ -41,23 +43,18 @@ pub(crate) struct Confirmation {
     pub card_to_set_up: Option<String>,
 }
 
-#[derive(Deserialize)]
-struct Customer {
-    id: String,
-}
-
 impl Bank {
     /// Creates an unconfirmed intent. It has no idempotency key, because the sealed metadata differs each time and the bank would
-    /// refuse the repetition.
-    pub(crate) async fn create(&self, new: NewIntent) -> Result<Intent, BankError> {
+    /// refuse the repetition. Returns the bank's id.
+    pub(crate) async fn create(&self, new: NewIntent) -> Result<String, BankError> {
         let NewIntent { payment, reservation, amount, payment_method, card_use, booking } = new;
         let mut form = vec![
             ("payment_method_types[]", "card".to_owned()),
             ("metadata[payment]", payment.to_string()),
             ("metadata[reservation]", reservation.to_string()),
-            ("metadata[installation]", self.installation().to_owned()),
+            ("metadata[installation]", self.installation.to_string()),
         ];
-        form.extend(booking.map(|booking| booking.to_metadata(self.guests())).unwrap_or_default());
+        form.extend(booking.map(|booking| booking.to_metadata(self.guests.as_ref())).unwrap_or_default());
         let (path, usage) = if amount.amount == 0 {
             ("/v1/setup_intents", "usage")
         } else {
@@ -73,23 +70,19 @@ impl Bank {
                 let customer: Customer = self.post("/v1/customers", names, None).await?;
                 form.extend([("customer", customer.id), (usage, "off_session".to_owned())]);
             }
-            CardUse::Saved { customer } => form.push(("customer", customer)),
+            CardUse::Saved { customer, key } => {
+                form.extend([("customer", customer), ("metadata[charge_key]", key.to_string())]);
+            }
         }
-        match self.post(path, form.clone(), None).await {
+        let created: Result<Intent, _> = match self.post(path, form.clone(), None).await {
             // Some servers with a subset of the API charge any card again without it.
-            Err(BankError::Refused { status: 400, message, .. })
-                if message.contains("setup_future_usage") =>
-            {
+            Err(error) if error.rejects("setup_future_usage") => {
                 form.retain(|(name, _)| *name != usage);
                 self.post(path, form, None).await
             }
             result => result,
-        }
-    }
-
-    /// The booking in the metadata of an intent.
-    pub(crate) fn booking_of(&self, intent: &Intent) -> Option<Booking> {
-        Booking::from_metadata(intent.metadata.as_ref()?, self.guests())
+        };
+        Ok(created?.id)
     }
 
     /// Confirms an intent: this charges or saves the card, or requires authentication.
@@ -98,34 +91,51 @@ impl Bank {
         intent: &str,
         confirmation: &Confirmation,
         key: &str,
-    ) -> Result<Intent, BankError> {
+    ) -> Result<IntentSnapshot, BankError> {
         let path = format!("{}/confirm", path_of(intent)?);
         let mut bare = vec![("expand[]", "payment_method".to_owned())];
         bare.extend(confirmation.card_to_set_up.clone().map(|card| ("payment_method", card)));
         let (name, value) =
             confirmation.return_url.as_deref().map_or(("off_session", "true"), |url| ("return_url", url));
-        match self.post(&path, [bare.clone(), vec![(name, value.to_owned())]].concat(), Some(key)).await {
+        let confirmed: Result<Intent, _> = match self
+            .post(&path, [bare.clone(), vec![(name, value.to_owned())]].concat(), Some(key))
+            .await
+        {
             // Some servers with a subset of the API know neither parameter, which cards without 3-D Secure do not need.
-            Err(BankError::Refused { status: 400, message, .. }) if message.contains(name) => {
-                self.post(&path, bare, Some(&format!("{key}-bare"))).await
-            }
+            Err(error) if error.rejects(name) => self.post(&path, bare, Some(&format!("{key}-bare"))).await,
             result => result,
-        }
+        };
+        Ok(confirmed?.snapshot())
     }
 
-    pub(crate) async fn retrieve(&self, intent: &str) -> Result<Intent, BankError> {
-        self.get(&path_of(intent)?, vec![("expand[]", "payment_method".to_owned())]).await
+    pub(crate) async fn retrieve(&self, intent: &str) -> Result<IntentSnapshot, BankError> {
+        Ok(self.intent(intent).await?.snapshot())
     }
 
-    pub(crate) async fn cancel(&self, intent: &str) -> Result<Intent, BankError> {
-        self.post(&format!("{}/cancel", path_of(intent)?), Vec::new(), None).await
+    /// Also returns the booking in the intent's metadata.
+    pub(crate) async fn retrieve_with_booking(
+        &self,
+        intent: &str,
+    ) -> Result<(IntentSnapshot, Option<Booking>), BankError> {
+        let intent = self.intent(intent).await?;
+        let booking = |metadata| Booking::from_metadata(metadata, self.guests.as_ref());
+        Ok((intent.snapshot(), intent.metadata.as_ref().and_then(booking)))
+    }
+
+    pub(crate) async fn cancel(&self, intent: &str) -> Result<IntentSnapshot, BankError> {
+        let cancelled: Intent = self.post(&format!("{}/cancel", path_of(intent)?), Vec::new(), None).await?;
+        Ok(cancelled.snapshot())
+    }
+
+    async fn intent(&self, id: &str) -> Result<Intent, BankError> {
+        self.get(&path_of(id)?, vec![("expand[]", "payment_method".to_owned())]).await
     }
 }
 
 /// Checks an id of the bank before it becomes part of a URL.
 fn path_of(id: &str) -> Result<String, BankError> {
     if id.is_empty() || !id.bytes().all(|byte| byte.is_ascii_alphanumeric() || byte == b'_') {
-        return Err(BankError::Refused { status: 0, code: "invalid_id".to_owned(), message: String::new() });
+        return Err(BankError::refused("invalid_id"));
     }
     Ok(format!("/v1/{}/{id}", if id.starts_with("seti_") { "setup_intents" } else { "payment_intents" }))
 }

@@ -1,4 +1,7 @@
-//! The client of the bank: the parts of Stripe's API that payments need.
+//! The bank, in the terms of this service: the methods of [`Bank`] take and return our own ids, amounts and states. The parts of
+//! Stripe's API behind them, with their types, parameters and status codes, do not leave this module.
+//!
+//! Requests go through a [`Transport`]: HTTP, or the sandbox bank's logic in the same thread for the simulation.
 //!
 //! Sources: <https://docs.stripe.com/api/payment_intents>, `/api/setup_intents`, `/api/refunds`, `/api/customers`, `/api/errors`, `/webhooks/signature`.
 
@@ -7,14 +10,21 @@ mod client;
 mod epoch;
 mod error;
 mod intents;
+mod keys;
+mod lists;
+mod marks;
 mod minor;
 mod objects;
+mod refunds;
+mod signals;
+mod transport;
 mod webhook;
 
 pub(crate) use booking::Booking;
-pub use client::{API_VERSION, Bank, BankSettings};
+pub use client::{Bank, BankSettings};
 pub(crate) use error::BankError;
 pub(crate) use intents::{CardUse, Confirmation, NewIntent};
-pub(crate) use objects::{BankRefund, Intent};
-pub(crate) use webhook::Event;
-pub use webhook::{Signature, WEBHOOK_EVENTS, WebhookSecret};
+pub(crate) use lists::OwnIntent;
+pub use signals::BankSignals;
+pub use transport::{API_VERSION, BankRequest, BankResponse, Transport};
+pub use webhook::{Signature, WEBHOOK_EVENTS, WebhookSecret, read_event};

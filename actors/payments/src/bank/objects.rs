@@ -10,7 +10,7 @@ use super::minor::from_bank;
 
 /// A PaymentIntent or a SetupIntent.
 #[derive(Debug, Clone, Deserialize)]
-pub(crate) struct Intent {
+pub(super) struct Intent {
     pub id: String,
     #[serde(default)]
     pub status: String,
@@ -35,36 +35,36 @@ pub(crate) struct Intent {
 }
 
 #[derive(Debug, Clone, Deserialize)]
-pub(crate) struct NextAction {
+pub(super) struct NextAction {
     pub redirect_to_url: Option<RedirectToUrl>,
 }
 
 #[derive(Debug, Clone, Deserialize)]
-pub(crate) struct RedirectToUrl {
+pub(super) struct RedirectToUrl {
     pub url: Option<String>,
 }
 
 #[derive(Debug, Clone, Deserialize)]
-pub(crate) struct PaymentMethod {
+pub(super) struct PaymentMethod {
     pub card: Card,
 }
 
 #[derive(Debug, Clone, Deserialize)]
-pub(crate) struct Card {
+pub(super) struct Card {
     pub brand: Option<String>,
     pub last4: Option<String>,
 }
 
 /// Why the last attempt failed.
 #[derive(Debug, Clone, Deserialize)]
-pub(crate) struct PaymentError {
+pub(super) struct PaymentError {
     pub code: Option<String>,
     pub decline_code: Option<String>,
 }
 
 /// A Refund.
 #[derive(Debug, Clone, Deserialize)]
-pub(crate) struct BankRefund {
+pub(super) struct BankRefund {
     #[serde(default)]
     pub id: String,
     #[serde(default)]
@@ -80,16 +80,27 @@ pub(crate) struct BankRefund {
     pub status: Option<String>,
 }
 
+/// A Customer. Marks and epochs are customers too.
+#[derive(Debug, Clone, Deserialize)]
+pub(super) struct Customer {
+    pub id: String,
+    /// Seconds since 1970.
+    #[serde(default)]
+    pub created: i64,
+    #[serde(default)]
+    pub metadata: Option<BTreeMap<String, String>>,
+}
+
 /// One page of a list.
 #[derive(Debug, Clone, Deserialize)]
-pub(crate) struct List<T> {
+pub(super) struct List<T> {
     pub data: Vec<T>,
     #[serde(default)]
     pub has_more: bool,
 }
 
 /// An object of a list that the bank pages by id.
-pub(crate) trait Listed {
+pub(super) trait Listed {
     /// The bank's id.
     fn id(&self) -> &str;
     /// Seconds since 1970.
@@ -116,14 +127,24 @@ impl Listed for BankRefund {
     }
 }
 
+impl Listed for Customer {
+    fn id(&self) -> &str {
+        &self.id
+    }
+
+    fn created(&self) -> i64 {
+        self.created
+    }
+}
+
 /// The body of an error response.
 #[derive(Debug, Clone, Deserialize)]
-pub(crate) struct ErrorBody {
+pub(super) struct ErrorBody {
     pub error: ErrorObject,
 }
 
 #[derive(Debug, Clone, Default, Deserialize)]
-pub(crate) struct ErrorObject {
+pub(super) struct ErrorObject {
     #[serde(rename = "type")]
     pub kind: Option<String>,
     pub code: Option<String>,
@@ -159,11 +180,6 @@ impl Intent {
         let metadata = self.metadata.as_ref()?;
         let is_own = metadata.get("installation").is_some_and(|found| found == installation);
         is_own.then_some((metadata.get("payment")?.parse().ok()?, metadata.get("reservation")?.parse().ok()?))
-    }
-
-    /// Whether it waits for confirmation.
-    pub fn is_unconfirmed(&self) -> bool {
-        self.state() == IntentState::Unconfirmed
     }
 
     fn state(&self) -> IntentState {
@@ -221,22 +237,18 @@ impl BankRefund {
         let reason = metadata.get("reason").map_or("", String::as_str);
         let refund = FoundRefund {
             refund: metadata.get("refund")?.parse().ok()?,
-            amount: from_bank(self.amount, &self.currency.to_ascii_uppercase())?,
+            // The refund of a mistaken capture may have an amount that its currency does not allow.
+            amount: from_bank(self.amount, &self.currency.to_ascii_uppercase()).unwrap_or(self.amount),
             status: self.status(),
             reason: reason_of(reason),
             created_at: Timestamp(self.created.saturating_mul(1000)),
         };
         Some((metadata.get("payment")?.parse().ok()?, refund))
     }
-
-    /// Whether its metadata has this id of a refund.
-    pub fn is(&self, refund: &str) -> bool {
-        self.metadata.as_ref().and_then(|metadata| metadata.get("refund")).is_some_and(|id| id == refund)
-    }
 }
 
 /// The reason of a refund in its metadata. Text written by staff is not sent.
-pub(crate) const fn reason_code(reason: &RefundReason) -> &'static str {
+pub(super) const fn reason_code(reason: &RefundReason) -> &'static str {
     match reason {
         RefundReason::Cancelled => "cancelled",
         RefundReason::TooLate => "too_late",
@@ -261,7 +273,7 @@ fn reason_of(code: &str) -> RefundReason {
 }
 
 /// The most specific code: the issuer's decline code if there is one, otherwise the bank's code.
-pub(crate) fn decline_code_of(code: Option<&str>, decline_code: Option<&str>) -> String {
+pub(super) fn decline_code_of(code: Option<&str>, decline_code: Option<&str>) -> String {
     let specific = decline_code.filter(|code| !code.is_empty() && *code != "generic_decline");
     let code = specific.or(code).unwrap_or("card_declined");
     let plain = |byte: u8| byte.is_ascii_lowercase() || byte.is_ascii_digit() || byte == b'_';

@@ -2,7 +2,7 @@
 //!
 //! Source: <https://docs.stripe.com/webhooks/signature>.
 
-use domain::PaymentId;
+use contracts::payments::BankEvent;
 use hmac::{Hmac, Mac};
 use protocol::Timestamp;
 use serde::Deserialize;
@@ -84,15 +84,6 @@ impl Signature {
     }
 }
 
-/// The fields of an event that are read.
-#[derive(Debug, Clone, PartialEq, Eq)]
-pub(crate) struct Event {
-    pub id: String,
-    pub kind: String,
-    pub payment: Option<PaymentId>,
-    pub intent: Option<String>,
-}
-
 #[derive(Deserialize)]
 struct Raw {
     id: String,
@@ -106,25 +97,24 @@ struct Data {
     object: serde_json::Value,
 }
 
-impl Event {
-    /// Reads the body of an event; `None` if it is not an event.
-    pub fn read(body: &[u8]) -> Option<Self> {
-        let raw: Raw = serde_json::from_slice(body).ok()?;
-        let object = &raw.data.object;
-        let text =
-            |value: &serde_json::Value| value.as_str().filter(|text| text.len() <= 255).map(str::to_owned);
-        let is_intent = object["object"] == "payment_intent" || object["object"] == "setup_intent";
-        let intent = if is_intent { text(&object["id"]) } else { None };
-        let intent = intent.or_else(|| text(&object["payment_intent"]));
-        let intent = intent.or_else(|| text(&object["payment_intent"]["id"]));
-        let payment = object["metadata"]["payment"].as_str().and_then(|id| id.parse().ok());
-        let (id, kind) = (raw.id, raw.kind);
-        (id.len() <= 255 && kind.len() <= 255).then_some(Self { id, kind, payment, intent })
-    }
+/// Reads the body of an event; `None` if it is not an event.
+pub fn read_event(body: &[u8]) -> Option<BankEvent> {
+    let raw: Raw = serde_json::from_slice(body).ok()?;
+    let object = &raw.data.object;
+    let text = |value: &serde_json::Value| value.as_str().filter(|text| text.len() <= 255).map(str::to_owned);
+    let is_intent = object["object"] == "payment_intent" || object["object"] == "setup_intent";
+    let intent = if is_intent { text(&object["id"]) } else { None };
+    let intent = intent.or_else(|| text(&object["payment_intent"]));
+    let intent = intent.or_else(|| text(&object["payment_intent"]["id"]));
+    let payment = object["metadata"]["payment"].as_str().and_then(|id| id.parse().ok());
+    let (id, kind) = (raw.id, raw.kind);
+    (id.len() <= 255 && kind.len() <= 255).then_some(BankEvent { event: id, kind, payment, intent })
 }
 
 #[cfg(test)]
 mod tests {
+    use domain::PaymentId;
+
     use super::*;
 
     const BODY: &[u8] = br#"{"id":"evt_1"}"#;
@@ -173,13 +163,13 @@ mod tests {
             r#"{{"id":"evt_1","type":"payment_intent.succeeded","new":1,
                "data":{{"object":{{"object":"payment_intent","id":"pi_1","metadata":{{"payment":"{payment}"}}}}}}}}"#
         );
-        let read = Event::read(intent.as_bytes()).expect("an event");
+        let read = read_event(intent.as_bytes()).expect("an event");
         assert_eq!((read.payment, read.intent.as_deref()), (Some(payment), Some("pi_1")));
         let refund = br#"{"id":"evt_2","type":"refund.updated","data":{"object":{"object":"refund","id":"re_1","payment_intent":"pi_1"}}}"#;
-        let read = Event::read(refund).expect("an event");
+        let read = read_event(refund).expect("an event");
         assert_eq!((read.payment, read.intent.as_deref()), (None, Some("pi_1")));
         for garbage in [&b""[..], b"{}", b"[]", b"{\"id\":1}", b"\xff"] {
-            assert_eq!(Event::read(garbage), None);
+            assert_eq!(read_event(garbage), None);
         }
     }
 }

@@ -1,0 +1,76 @@
+//! The test of keys that an operator has entered.
+
+use contracts::payments::BankMode;
+
+use super::client::Bank;
+use super::objects::ErrorBody;
+use super::transport::BankRequest;
+
+/// The key that the bank refuses, if it refuses one (`secret_key` or `publishable_key`), and the reason.
+type Rejection = (Option<&'static str>, String);
+
+/// The lists that have to succeed, each with the permission of a restricted key that it needs.
+const LISTS: [(&str, &str); 4] = [
+    ("read PaymentIntents", "/v1/payment_intents"),
+    ("read SetupIntents", "/v1/setup_intents"),
+    ("read Refunds", "/v1/refunds"),
+    ("read Customers", "/v1/customers"),
+];
+
+/// Requests that lack a parameter or name an object that does not exist, and so change nothing. The bank checks permissions first.
+const INVALID: [(&str, bool, &str); 5] = [
+    ("write PaymentIntents", true, "/v1/payment_intents"),
+    ("write SetupIntents", true, "/v1/setup_intents"),
+    ("write Refunds", true, "/v1/refunds"),
+    ("write Customers", true, "/v1/customers/cus_auberge_test"),
+    ("read PaymentMethods", false, "/v1/payment_methods/pm_auberge_test"),
+];
+
+impl Bank {
+    /// Tries both keys, and each permission that the secret key needs. The error has the bank's own words.
+    ///
+    /// # Errors
+    /// The key that the bank refuses, if it refuses one (`secret_key` or `publishable_key`), and the reason.
+    pub async fn try_keys(&self, publishable_key: &str) -> Result<(), Rejection> {
+        if self.mode() == BankMode::None {
+            return Ok(());
+        }
+        let rejection = |permission: &str, status: u16, answer: String| {
+            (matches!(status, 401 | 403).then_some("secret_key"), format!("cannot {permission}: {answer}"))
+        };
+        for (permission, path) in LISTS {
+            let (status, answer) =
+                self.answer_to(self.request(false, path, vec![("limit", "1".to_owned())])).await?;
+            if !(200..300).contains(&status) {
+                return Err(rejection(permission, status, answer));
+            }
+        }
+        for (permission, is_post, path) in INVALID {
+            // A SetupIntent has no required parameter.
+            let form = path.ends_with("setup_intents").then(|| ("customer", "none".to_owned()));
+            let (status, answer) =
+                self.answer_to(self.request(is_post, path, form.into_iter().collect())).await?;
+            if matches!(status, 401 | 403 | 429 | 500..) {
+                return Err(rejection(permission, status, answer));
+            }
+        }
+        // Not every server takes the publishable key for both of these.
+        let key = publishable_key.to_owned();
+        let token =
+            BankRequest { api_key: None, ..self.request(true, "/v1/tokens", vec![("key", key.clone())]) };
+        let method = self.request(true, "/v1/payment_methods", vec![("type", "card".to_owned())]);
+        let (status, answer) = self.answer_to(BankRequest { api_key: Some(key), ..method }).await?;
+        if status == 401 && matches!(self.answer_to(token).await?.0, 401 | 404) {
+            return Err((Some("publishable_key"), answer));
+        }
+        Ok(())
+    }
+
+    /// The status of a response, and a sentence with the bank's message.
+    async fn answer_to(&self, request: BankRequest) -> Result<(u16, String), Rejection> {
+        let response = self.transport.send(request).await;
+        let (status, body) = response.map_err(|why| (None, format!("the bank cannot be reached: {why}")))?;
+        let message = serde_json::from_slice::<ErrorBody>(&body).ok().and_then(|body| body.error.message);
+        Ok((status, format!("the bank answered {status}. {}", message.unwrap_or_default())))
+    }
+}

@@ -1,0 +1,83 @@
+//! The state that the clients of the bank in one process share with its health checks. An idle node hardly reads the bank, so it
+//! learns of failures and of a newer instance from the requests that guests cause.
+
+use std::collections::BTreeMap;
+use std::sync::{Arc, Mutex, MutexGuard, PoisonError};
+use std::time::{Duration, Instant};
+
+use protocol::Timestamp;
+use tokio::sync::Notify;
+
+/// One lost connection is no outage.
+const FAILURES_MIN: u32 = 2;
+/// A kind of request that is not repeated for this long no longer counts as failing.
+const FORGET_AFTER: Duration = Duration::from_secs(120);
+
+/// Cheap to clone; clones share their state.
+#[derive(Debug, Clone, Default)]
+pub struct BankSignals(Arc<Shared>);
+
+#[derive(Debug, Default)]
+struct Shared {
+    state: Mutex<State>,
+    newer_epoch: Notify,
+}
+
+#[derive(Debug, Default)]
+struct State {
+    own_epoch: Option<Timestamp>,
+    /// By the kind of request, because a key may lack the permission for one kind only.
+    failing: BTreeMap<String, Failing>,
+}
+
+#[derive(Debug)]
+struct Failing {
+    times: u32,
+    at: Instant,
+    why: String,
+    /// Without a response, the failure is not specific to its kind of request.
+    has_response: bool,
+}
+
+impl BankSignals {
+    /// Sets the epoch of this instance. No money moves while the bank has a newer one.
+    pub fn set_own_epoch(&self, epoch: Option<Timestamp>) {
+        self.state().own_epoch = epoch;
+    }
+
+    /// Resolves when a request has found an epoch that is newer than that of this instance.
+    pub async fn newer_epoch(&self) {
+        self.0.newer_epoch.notified().await;
+    }
+
+    /// Why requests of some kind keep failing, if they do.
+    pub fn failure(&self) -> Option<String> {
+        let state = self.state();
+        let counts = |failing: &Failing| failing.times >= FAILURES_MIN && failing.at.elapsed() < FORGET_AFTER;
+        let (kind, failing) = state.failing.iter().find(|(_, failing)| counts(failing))?;
+        Some(format!("{kind}: {}", failing.why))
+    }
+
+    pub(super) fn is_replaced_by(&self, at_bank: Option<Timestamp>) -> bool {
+        let is_replaced = at_bank > self.state().own_epoch;
+        if is_replaced {
+            self.0.newer_epoch.notify_one();
+        }
+        is_replaced
+    }
+
+    pub(super) fn succeeded(&self, kind: &str) {
+        self.state().failing.retain(|other, failing| other != kind && failing.has_response);
+    }
+
+    pub(super) fn failed(&self, kind: String, why: String, has_response: bool) {
+        let mut state = self.state();
+        let before = state.failing.get(&kind).filter(|before| before.at.elapsed() < FORGET_AFTER);
+        let times = before.map_or(0, |before| before.times).saturating_add(1);
+        state.failing.insert(kind, Failing { times, at: Instant::now(), why, has_response });
+    }
+
+    fn state(&self) -> MutexGuard<'_, State> {
+        self.0.state.lock().unwrap_or_else(PoisonError::into_inner)
+    }
+}

@@ -1,0 +1,304 @@
+//! The effects at the bank. The simulation runs them as they are.
+
+use std::sync::Arc;
+use std::time::Duration;
+
+use contracts::payments::{
+    BankMode, BankReport, BankReported, Command, IntentSnapshot, IntentState, Mark, RefundReason,
+    RefundStatus,
+};
+use domain::{Money, PaymentId, RefundId};
+use group::{EffectContext, Outcome};
+use protocol::Timestamp;
+
+use crate::bank::{Bank, BankError, BankSignals, Booking, CardUse, Confirmation, NewIntent};
+use crate::reconcile::Reconciliation;
+use crate::state::PAYMENTS;
+use crate::{Effect, repetition};
+
+/// The number of attempts under one idempotency key. The bank repeats its response for a key, including its own errors, so a
+/// new key is used after that. Retrieving first has shown by then that nothing was done under the old key.
+const ATTEMPTS_PER_KEY: u32 = 5;
+
+/// The default of [`BankEffects::reconcile_every`].
+const RECONCILE_EVERY: Duration = Duration::from_secs(3600);
+
+/// Performs all effects but mails.
+#[derive(Clone)]
+pub struct BankEffects {
+    pub(crate) bank: Bank,
+    pub(crate) clock: Arc<dyn Fn() -> Timestamp + Send + Sync>,
+    reconcile_every: Duration,
+}
+
+impl BankEffects {
+    /// Uses the system clock.
+    pub fn new(bank: Bank) -> Self {
+        Self { bank, clock: Arc::new(Timestamp::wall_clock), reconcile_every: RECONCILE_EVERY }
+    }
+
+    /// Sets the pause between two passes of the reconciliation while no data was lost.
+    #[must_use]
+    pub fn reconcile_every(self, pause: Duration) -> Self {
+        Self { reconcile_every: pause, ..self }
+    }
+
+    /// Makes one attempt.
+    pub async fn perform(&self, context: &EffectContext, effect: Effect) -> Outcome<Command> {
+        Self { bank: self.bank.within(&context.trace), ..self.clone() }.attempt(context, effect).await
+    }
+
+    async fn attempt(&self, context: &EffectContext, effect: Effect) -> Outcome<Command> {
+        let key_number = context.attempt / ATTEMPTS_PER_KEY;
+        match effect {
+            Effect::CreateIntent { payment, reservation, amount, payment_method } => {
+                let (card_use, booking) = (CardUse::Once, None);
+                self.create(
+                    context,
+                    NewIntent { payment, reservation, amount, payment_method, card_use, booking },
+                )
+                .await
+            }
+            Effect::Confirm { payment, intent, return_url, not_after } => {
+                self.confirm_once(context, payment, &intent, return_url, not_after).await
+            }
+            Effect::Check { payment, intent } => reported(payment, self.bank.retrieve(&intent).await),
+            Effect::Cancel { payment, intent } => reported(payment, self.cancel(&intent).await),
+            Effect::Refund { payment, refund, intent, amount } => {
+                self.refund(context, payment, refund, &intent, Some(amount), key_number).await
+            }
+            Effect::RefundAll { payment, refund, intent } => {
+                if context.attempt == 0 {
+                    tracing::error!(
+                        %payment, %refund,
+                        "the bank captured another amount, currency or in another mode than was requested: refunding all of it"
+                    );
+                    edge::count("auberge_bank_mismatches_total");
+                }
+                self.refund(context, payment, refund, &intent, None, key_number).await
+            }
+            Effect::Reconcile { pass } => {
+                self.reconciliation(context, self.own_signals()).advance(pass).await
+            }
+            Effect::LeaveMark { mark } => self.leave_mark(mark).await,
+            Effect::MailReceipt { .. } | Effect::MailRefund { .. } | Effect::MailLoss { .. } => {
+                Outcome::Poison("a mail is no request to the bank".to_owned())
+            }
+        }
+    }
+
+    fn reconciliation<'a>(&self, context: &'a EffectContext, bank: Bank) -> Reconciliation<'a> {
+        Reconciliation { bank, context, now: (self.clock)(), every: self.reconcile_every }
+    }
+
+    /// A client whose failures do not count as those of guests' payments. The reconciliation has a health check of its own.
+    fn own_signals(&self) -> Bank {
+        self.bank.clone().with_signals(BankSignals::default())
+    }
+
+    async fn leave_mark(&self, mark: Mark) -> Outcome<Command> {
+        if self.bank.mode() == BankMode::None {
+            return Outcome::Done;
+        }
+        // A mark can cause a refund.
+        match async {
+            self.bank.check_epoch().await?;
+            self.bank.leave_mark(mark).await
+        }
+        .await
+        {
+            Ok(()) => Outcome::Done,
+            Err(BankError::Unavailable(why)) => Outcome::Retry(why),
+            Err(refused) => Outcome::Poison(refused.to_string()),
+        }
+    }
+
+    /// Creating a second intent charges nothing, because an intent that is not recorded is never confirmed.
+    async fn create(&self, context: &EffectContext, mut new: NewIntent) -> Outcome<Command> {
+        let payment = new.payment;
+        match context.read(|view| view.get(&PAYMENTS, &payment)).await {
+            Ok(Some(record)) => {
+                new.card_use = match &record.card {
+                    Some(card) if record.is_off_session => CardUse::Saved {
+                        customer: card.customer.clone(),
+                        key: record.charge_key.unwrap_or_default(),
+                    },
+                    _ if record.saves_card() => CardUse::Save,
+                    _ => CardUse::Once,
+                };
+                new.booking = record.payable.map(Booking::from);
+            }
+            Ok(None) => {}
+            Err(unavailable) => return Outcome::Retry(unavailable.to_string()),
+        }
+        let report = match self.bank.create(new).await {
+            Ok(intent) => BankReport::IntentCreated { intent, mode: self.bank.mode() },
+            Err(BankError::Unavailable(why)) => return Outcome::Retry(why),
+            Err(BankError::Declined { code, .. }) => BankReport::NoIntent { code },
+            Err(BankError::Refused { is_unknown, code, message: _ }) => {
+                tracing::warn!(%payment, %code, "the bank refused to create an intent");
+                // The bank does not know the payment method.
+                let code = if is_unknown { "invalid_payment_method" } else { "bank_refused" };
+                BankReport::NoIntent { code: code.to_owned() }
+            }
+        };
+        Outcome::Report(BankReported { payment, report }.into())
+    }
+
+    /// Confirms an intent, unless the bank has made its charge before.
+    async fn confirm_once(
+        &self,
+        context: &EffectContext,
+        payment: PaymentId,
+        intent: &str,
+        return_url: String,
+        not_after: Timestamp,
+    ) -> Outcome<Command> {
+        let (record, generation) =
+            match context.read(|view| (view.get(&PAYMENTS, &payment), view.generation())).await {
+                Ok(read) => read,
+                Err(unavailable) => return Outcome::Retry(unavailable.to_string()),
+            };
+        if let Some(record) =
+            record.as_ref().filter(|record| record.is_off_session || record.generation != generation)
+        {
+            match repetition::find(&self.reconciliation(context, self.bank.clone()), record, intent).await {
+                Ok(Some(report)) => return Outcome::Report(BankReported { payment, report }.into()),
+                Ok(None) => {}
+                Err(why) => return Outcome::Retry(why),
+            }
+        }
+        // Abandoned since this effect was stored, for example while the bank was unavailable: nothing is charged.
+        let not_after = record.iter().all(|record| record.cancelling.is_none()).then_some(not_after);
+        let confirmation = Confirmation {
+            return_url: record.iter().all(|record| !record.is_off_session).then_some(return_url),
+            card_to_set_up: record
+                .filter(|record| record.amount().is_some_and(|amount| amount.amount == 0))
+                .map(|record| record.payment_method),
+        };
+        let key_number = context.attempt / ATTEMPTS_PER_KEY;
+        reported(payment, self.confirm(payment, intent, &confirmation, not_after, key_number).await)
+    }
+
+    /// Confirms an intent that an earlier attempt, perhaps of another leader, may have confirmed already: the bank repeats its
+    /// response for a key then. Only with a new key the intent is retrieved first. Without `not_after`, or after it, the intent
+    /// is cancelled.
+    async fn confirm(
+        &self,
+        payment: PaymentId,
+        intent: &str,
+        confirmation: &Confirmation,
+        not_after: Option<Timestamp>,
+        key_number: u32,
+    ) -> Result<IntentSnapshot, BankError> {
+        if key_number > 0 {
+            let found = self.bank.retrieve(intent).await?;
+            if found.state != IntentState::Unconfirmed {
+                return Ok(found);
+            }
+        }
+        // The hold has ended: a payment would only be refunded.
+        if not_after.is_none_or(|not_after| (self.clock)() > not_after) {
+            return self.cancel(intent).await;
+        }
+        self.bank.check_epoch().await?;
+        match self.bank.confirm(intent, confirmation, &format!("{payment}-confirm-{key_number}")).await {
+            Err(BankError::Refused { code, .. }) => {
+                tracing::warn!(%payment, %code, "the bank refused to confirm an intent");
+                let now = self.bank.retrieve(intent).await?;
+                // Either it was confirmed between the two requests, or it never will be.
+                if now.state == IntentState::Unconfirmed {
+                    Err(BankError::Declined { code: "bank_refused".into(), intent: Some(Box::new(now)) })
+                } else {
+                    Ok(now)
+                }
+            }
+            Err(BankError::Declined { code, intent: None }) => {
+                let now = self.bank.retrieve(intent).await?;
+                Err(BankError::Declined { code, intent: Some(Box::new(now)) })
+            }
+            result => result,
+        }
+    }
+
+    async fn cancel(&self, intent: &str) -> Result<IntentSnapshot, BankError> {
+        match self.bank.cancel(intent).await {
+            // It succeeded, is processing, or was cancelled before.
+            Err(BankError::Refused { .. }) => self.bank.retrieve(intent).await,
+            result => result,
+        }
+    }
+
+    /// Looks for an existing refund first, by its metadata. Without an amount, all that was captured is refunded.
+    async fn refund(
+        &self,
+        context: &EffectContext,
+        payment: PaymentId,
+        refund: RefundId,
+        intent: &str,
+        amount: Option<Money>,
+        key_number: u32,
+    ) -> Outcome<Command> {
+        let report = |status| {
+            Outcome::Report(BankReported { payment, report: BankReport::Refund { refund, status } }.into())
+        };
+        let record = match context.read(|view| view.get(&PAYMENTS, &payment)).await {
+            Ok(record) => record,
+            Err(unavailable) => return Outcome::Retry(unavailable.to_string()),
+        };
+        let known = record.map(|record| record.refunds).unwrap_or_default();
+        let refunds = match self.bank.refunds(intent).await {
+            Ok(refunds) => refunds,
+            Err(BankError::Unavailable(why)) => return Outcome::Retry(why),
+            Err(refused) => return Outcome::Poison(refused.to_string()),
+        };
+        if let Some((_, found)) = refunds.iter().find(|(_, found)| found.refund == refund) {
+            if found.status == RefundStatus::Failed {
+                tracing::error!(%payment, %refund, "a refund failed at the bank: staff has to resolve it");
+            }
+            return report(found.status);
+        }
+        // This group has lost refunds: the requested one may have been made already.
+        let lost = refunds.into_iter().filter(|(of, _)| *of == payment).map(|(_, refund)| refund);
+        let lost: Vec<_> = lost.filter(|lost| known.iter().all(|row| row.id != lost.refund)).collect();
+        if !lost.is_empty() {
+            let report = BankReport::RefundsFound { refunds: lost, instead_of: Some(refund) };
+            return Outcome::Report(BankReported { payment, report }.into());
+        }
+        let reason = known.into_iter().find(|row| row.id == refund).map(|row| row.reason);
+        let reason = reason.unwrap_or(RefundReason::TooLate);
+        let key = format!("{refund}-{key_number}");
+        if let Err(why) = self.bank.check_epoch().await {
+            return Outcome::Retry(why.to_string());
+        }
+        match self.bank.refund(payment, refund, intent, amount, &reason, &key).await {
+            Ok(status) => report(status),
+            Err(BankError::Unavailable(why)) => Outcome::Retry(why),
+            Err(BankError::Declined { code, .. } | BankError::Refused { code, .. }) => {
+                tracing::error!(%payment, %refund, %code, attempt = context.attempt, "the bank refused a refund: staff has to resolve it");
+                report(RefundStatus::Failed)
+            }
+        }
+    }
+}
+
+/// The result of a request about an intent, as a command.
+fn reported(payment: PaymentId, found: Result<IntentSnapshot, BankError>) -> Outcome<Command> {
+    let found = match found {
+        Ok(intent) => intent,
+        Err(BankError::Unavailable(why)) => return Outcome::Retry(why),
+        Err(BankError::Declined { code, intent: Some(intent) }) => {
+            IntentSnapshot { state: IntentState::Failed { code }, ..*intent }
+        }
+        // Another bank, or the bank lost its data.
+        Err(BankError::Refused { is_unknown: true, .. }) => {
+            tracing::error!(%payment, "the bank does not know the intent of a payment");
+            let report = BankReport::NoIntent { code: "bank_refused".to_owned() };
+            return Outcome::Report(BankReported { payment, report }.into());
+        }
+        Err(refused @ (BankError::Declined { intent: None, .. } | BankError::Refused { .. })) => {
+            return Outcome::Poison(refused.to_string());
+        }
+    };
+    Outcome::Report(BankReported { payment, report: BankReport::Intent(found) }.into())
+}
