@@ -35,6 +35,9 @@ fn is_recorded(view: &View<'_>, object: &Recorded) -> bool {
             // The effect of a pending refund finds the others itself.
             record.refunds.iter().any(|row| row.id == *refund || row.status == RefundStatus::Pending)
         }
+        (Recorded::SavedCard { intent, .. }, record) => {
+            record.is_some_and(|record| record.stage.is_open() || record.intent.as_ref() == Some(intent))
+        }
         (Recorded::Payment(_), record) => record.is_some() || view.has(&FINDINGS, &payment),
     }
 }
@@ -82,11 +85,12 @@ pub(crate) fn get_finding(
     Ok(FindingDetails { finding, captured, refunded, payable, intent, is_erased })
 }
 
-/// The differences that cannot be mended without staff: violations of the invariants over all services. A lost booking is
-/// none, because its money is accounted for.
+/// The differences that cannot be mended without staff: violations of the invariants over all services. A lost booking,
+/// cancellation or change is none, because its money is accounted for.
 pub(crate) fn waiting_for_staff(view: &View<'_>) -> Vec<String> {
     let findings = view.all(&OPEN_FINDINGS).filter_map(|((_, payment), ())| view.get(&FINDINGS, &payment));
-    let violates = |finding: &Finding| finding.kind.needs_staff() && finding.kind != FindingKind::BookingLost;
+    let violates =
+        |finding: &Finding| matches!(finding.kind, FindingKind::PaymentMissing | FindingKind::ChargedTwice);
     findings.filter(violates).map(|finding| sentence(&finding)).collect()
 }
 
@@ -114,7 +118,13 @@ fn sentence(finding: &Finding) -> String {
             "{reservation} is paid by {payment}, which neither payments nor the bank has: staff has to resolve it"
         ),
         FindingKind::BookingLost => format!(
-            "{payment} of {reservation} was charged and pays for no booking: refund it or resolve the finding (`auberge findings list`)"
+            "{payment} of {reservation} has charged or saved a card for a booking that was lost: refund it or resolve the finding (`auberge findings list`)"
+        ),
+        FindingKind::CancellationLost => format!(
+            "the cancellation of {reservation} was lost: settle its fee at the desk, and resolve the finding of {payment}"
+        ),
+        FindingKind::ChangeLost => format!(
+            "a change of {reservation} was lost, and its card is not charged: ask the guest, make the change again, and resolve the finding of {payment}"
         ),
         FindingKind::ChargedTwice => format!(
             "the bank has charged {payment} of {reservation} twice: refund the second charge at the bank, and resolve the finding"

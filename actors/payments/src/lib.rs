@@ -9,6 +9,8 @@
 //! - refunds never exceed the captured amount;
 //! - a refund that failed is replaced by another one, paid another way, or listed for staff;
 //! - an amount that the bank captured by mistake is refunded in full;
+//! - no saved card is charged after a restore or a recovery until the reconciliation has read the bank, and no charge is made
+//!   whose key the bank has already;
 //! - a charge whose booking was lost is only refunded by staff;
 //! - the receipt numbers of a series have no gap: each is assigned in the turn that records the success;
 //! - the credit note numbers of a series have no gap, and the credit notes of a payment add up to the refunded amount;
@@ -22,6 +24,7 @@ mod access;
 mod affected;
 mod apply;
 mod bank;
+mod bank_effects;
 mod comparison;
 mod credit_note;
 mod description;
@@ -34,16 +37,22 @@ mod query;
 mod receipt;
 mod reconcile;
 mod record;
+mod repetition;
 pub mod rest;
 mod shards;
 mod state;
 
-pub use bank::{API_VERSION, Bank, BankSettings, Signature, WEBHOOK_EVENTS, WebhookSecret};
+pub use bank::{
+    API_VERSION, Bank, BankRequest, BankResponse, BankSettings, BankSignals, Signature, Transport,
+    WEBHOOK_EVENTS, WebhookSecret, read_event,
+};
+pub use bank_effects::BankEffects;
 pub use effects::PaymentEffects;
 pub use mails::{BookingUrl, Mails};
+pub use reconcile::schedule::problem as reconciliation_problem;
 pub use state::limits;
 
-use contracts::payments::{Answer, Command, Pass, Query, Refusal, Reply};
+use contracts::payments::{Answer, Command, Mark, Pass, Query, Refusal, Reply};
 use domain::{Money, PaymentId, RefundId, ReservationId};
 use group::{Distribution, IsFinal, RowKey, Service, Turn, View};
 use protocol::{Principal, Timestamp};
@@ -107,7 +116,7 @@ pub enum Effect {
         /// The bank's id.
         intent: String,
     },
-    /// Compares one page of the records of the bank, this service and reservations. `None`: a new pass begins.
+    /// Compares the next pages of the records of the bank, this service and reservations. `None`: a pass begins if one is due.
     Reconcile { pass: Option<Pass> },
     /// Mails the guest that their booking or payment was lost.
     MailLoss {
@@ -115,6 +124,8 @@ pub enum Effect {
         /// The refund that is the occasion, in place of [`Effect::MailRefund`], which needs the booking.
         refund: Option<(RefundId, Money)>,
     },
+    /// Writes a mark at the bank.
+    LeaveMark { mark: Mark },
 }
 
 /// The timers of the service. Stored: variants are only appended.
@@ -196,6 +207,7 @@ impl Service for Payments {
             | Query::ListCaptured(_)
             | Query::GetFinding(_)
             | Query::GetEpoch(_)
+            | Query::GetReconciliationHealth(_)
             | Query::ListFindings(_) => None,
         }
     }

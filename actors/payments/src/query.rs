@@ -17,7 +17,8 @@ use crate::credit_note;
 use crate::limits;
 use crate::receipt;
 use crate::state::{
-    ALL, ATTENTION, BANK, BY_HOTEL, BY_OWNER, BY_TIME, EPOCH, OF_RESERVATION, PAYMENTS, RECONCILED, Record,
+    ALL, ATTENTION, BANK, BY_HOTEL, BY_OWNER, BY_TIME, EPOCH, OF_RESERVATION, PAYMENTS, RECONCILED,
+    RECONCILIATION, Record,
 };
 
 /// The most payments on one page, including the one that shows whether there is another page.
@@ -47,7 +48,12 @@ pub(crate) fn dispatch(view: &View<'_>, caller: &Principal, query: Query) -> Res
         }
         Query::GetBankMode(_) => view.get(&BANK, &0).into(),
         Query::GetCreditNote(request) => get_credit_note(view, caller, &request)?.into(),
-        Query::GetReconciledUntil(_) => view.get(&RECONCILED, &0).and_then(|compared| compared.until).into(),
+        Query::GetReconciledUntil(_) => {
+            view.get(&RECONCILED, &0).unwrap_or_default().reply(view.generation()).into()
+        }
+        Query::GetReconciliationHealth(_) => {
+            view.get(&RECONCILIATION, &0).map(|progress| progress.health).into()
+        }
         Query::AreRecorded(request) => comparison::are_recorded(view, &request).into(),
         Query::ListCaptured(request) => comparison::list_captured(view, &request).into(),
         Query::ListFindings(request) => comparison::list_findings(view, caller, &request).into(),

@@ -53,6 +53,8 @@ impl Record {
             is_off_session: false,
             recorded_by: None,
             invoice: None,
+            charge_key: None,
+            generation: 0,
         }
     }
 

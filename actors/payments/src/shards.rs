@@ -64,6 +64,7 @@ fn of_effect(effect: &Effect) -> Slot {
         | Effect::MailRefund { payment, .. }
         | Effect::MailLoss { payment, .. }
         | Effect::RefundAll { payment, .. } => payment.slot(),
+        Effect::LeaveMark { mark } => mark.reservation.slot(),
         Effect::Reconcile { .. } => Slot::default(),
     }
 }

@@ -1,7 +1,8 @@
 //! The trees of the store: key, value and meaning.
 
 use contracts::payments::{
-    BankCard, BankMode, Failure, Finding, Pass, Payable, Reconciled, RefundReason, RefundStatus,
+    BankCard, BankMode, Failure, Finding, Pass, Payable, Reconciled, ReconciliationHealth, RefundReason,
+    RefundStatus,
 };
 use domain::{HotelId, Money, PaymentId, RefundId, ReservationId, TaxAmount};
 use group::Tree;
@@ -68,6 +69,7 @@ pub(crate) struct Progress {
     pub pass: Option<Pass>,
     /// When it continues; `None` while the effect is in the outbox.
     pub due: Option<Timestamp>,
+    pub health: ReconciliationHealth,
 }
 
 /// See [`ATTEMPTS`].
@@ -181,6 +183,10 @@ pub(crate) struct Record {
     pub recorded_by: Option<String>,
     /// The invoice that staff has named for it.
     pub invoice: Option<domain::InvoiceId>,
+    /// See [`contracts::payments::ChargeSavedCard::key`].
+    pub charge_key: Option<u32>,
+    /// The [generation](group::Turn::generation) in which it was started. In a later one, the bank may have charged it already.
+    pub generation: u32,
 }
 
 /// The stage of a payment; more detailed than its status.
@@ -451,6 +457,8 @@ mod tests {
             is_off_session: true,
             recorded_by: None,
             invoice: None,
+            charge_key: None,
+            generation: 0,
         }
     }
 

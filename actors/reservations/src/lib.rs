@@ -214,6 +214,7 @@ impl Service for Reservations {
             | Query::GetReconciledUntil(_)
             | Query::CompareCaptured(_)
             | Query::ListPaid(_)
+            | Query::GetBookingStates(_)
             | Query::GetReceiptDetails(_)
             | Query::GetTestClock(_)
             | Query::ListTestClocks(_)

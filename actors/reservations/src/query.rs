@@ -34,7 +34,10 @@ pub(crate) fn dispatch(
         Query::GetCalendar(request) => calendar_queries::get_calendar(view, caller, &request)?.into(),
         Query::GetDayList(request) => day_list::get_day_list(view, caller, &request)?.into(),
         Query::GetGuestContact(request) => queries::get_guest_contact(view, caller, &request)?.into(),
-        Query::GetReconciledUntil(_) => view.get(&RECONCILED, &0).and_then(|compared| compared.until).into(),
+        Query::GetReconciledUntil(_) => {
+            view.get(&RECONCILED, &0).unwrap_or_default().reply(view.generation()).into()
+        }
+        Query::GetBookingStates(request) => reconciliation::booking_states(view, &request).into(),
         Query::CompareCaptured(request) => reconciliation::compare_captured(view, &request).into(),
         Query::ListPaid(request) => reconciliation::list_paid(view, &request).into(),
         Query::GetReceiptDetails(request) => queries::get_receipt_details(view, &request)?.into(),

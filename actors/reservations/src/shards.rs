@@ -8,8 +8,8 @@ use protocol::Slot;
 use crate::state::{
     ADMISSIONS, BANK, BY_EXTERNAL_ID, BY_GUEST, BY_HOTEL, BY_NUMBER, BY_OWNER, BY_REFERENCE, CALENDAR,
     CALENDAR_CHANGES, CHART_REVISIONS, COUNTERS, FEEDS, HOTEL_TIMERS, HOTELS, INVOICE_SEQUENCE, INVOICES,
-    LAST_CALENDAR_CHANGE, LAST_INVOICE, LETTERHEADS, OPEN_BALANCES, PAID, PAYMENT_REQUESTED, RECONCILED,
-    RESERVATIONS, ROOM_TYPES, ROOMS, SEGMENTS, SETTINGS, TEST_CLOCKS, Timer, UNPAID,
+    LAST_CALENDAR_CHANGE, LAST_INVOICE, LETTERHEADS, OPEN_BALANCES, PAID, PAYMENT_REQUESTED, POSTPONED,
+    RECONCILED, RESERVATIONS, ROOM_TYPES, ROOMS, SEGMENTS, SETTINGS, TEST_CLOCKS, Timer, UNPAID,
 };
 use crate::{Effect, Reservations};
 
@@ -29,6 +29,7 @@ pub(crate) fn distribution() -> Distribution {
         .by_slot(COUNTERS, |key| Slot::of(*key))
         .by_slot(PAID, |(_, reservation)| reservation.slot())
         .in_every_shard(RECONCILED, |one, other| one.common(other))
+        .by_slot(POSTPONED, |reservation| reservation.slot())
         .by_slot(TEST_CLOCKS, |hotel| hotel.slot())
         .by_slot(HOTEL_TIMERS, |(hotel, _, _)| hotel.slot())
         .by_slot(BY_NUMBER, |(_, reservation)| reservation.slot())

@@ -56,6 +56,9 @@ pub(crate) const PAID: Tree<(Timestamp, ReservationId), ()> = Tree::new(42, "pai
 /// Under key 0: how far this shard was compared with payments.
 pub(crate) const RECONCILED: Tree<u8, Reconciled> = Tree::new(43, "reconciled");
 
+/// The reservations whose collection waits until the reconciliation has caught up with the bank.
+pub(crate) const POSTPONED: Tree<ReservationId, ()> = Tree::new(70, "postponed collections");
+
 /// The test clocks of hotels, which only stores with the sandbox bank have.
 pub(crate) const TEST_CLOCKS: Tree<HotelId, TestClockRow> = Tree::new(44, "test clocks");
 

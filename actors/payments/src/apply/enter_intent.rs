@@ -1,12 +1,12 @@
 //! The bank has an intent that this service lacks, because its group lost entries: the payment is entered again.
 
-use contracts::payments::{EnterIntent, Failure, FindingKind, IntentState};
+use contracts::payments::{EnterIntent, EnterSavedCard, Failure, FindingKind, IntentState};
 use contracts::reservations::PaymentFailed;
 
 use super::{T, check, finding, intent_reported, save, succeed, unmatched};
 use crate::Effect;
 use crate::state::{
-    ALL, BANK, BY_HOTEL, BY_OWNER, BY_TIME, OF_RESERVATION, PAYMENTS, Record, Stage, TimelineEvent,
+    ALL, BANK, BY_HOTEL, BY_OWNER, BY_TIME, FINDINGS, OF_RESERVATION, PAYMENTS, Record, Stage, TimelineEvent,
 };
 
 pub(super) fn enter_intent(turn: &mut T<'_>, request: EnterIntent) {
@@ -64,6 +64,32 @@ pub(super) fn enter_intent(turn: &mut T<'_>, request: EnterIntent) {
         save(turn, &record);
         turn.emit(reservation.0, PaymentFailed { reservation, payment, needs_authentication: false });
         turn.effect(payment.0, &Effect::Cancel { payment, intent: id });
+    }
+}
+
+/// The card stays usable if only its payment was lost. A booking that was lost goes to staff, as if it were paid.
+pub(super) fn enter_saved_card(turn: &mut T<'_>, request: EnterSavedCard) {
+    let EnterIntent { payment, reservation, intent, mode, payable, created_at, hotel, address } =
+        request.found;
+    let owner = payable.as_ref().map(|payable| payable.owner.clone()).unwrap_or_default();
+    let mut record =
+        turn.get(&PAYMENTS, &payment).unwrap_or_else(|| Record::new(payment, reservation, owner, created_at));
+    let is_in_progress = record.stage.is_open() && turn.has(&PAYMENTS, &payment);
+    if is_in_progress || turn.get(&BANK, &0).is_some_and(|bank| bank != mode) {
+        return;
+    }
+    if record.stage != Stage::CardSaved && record.intent.as_ref() != Some(&intent.intent) {
+        (record.intent, record.card, record.method) = (Some(intent.intent), intent.card, intent.method);
+        (record.stage, record.failure, record.succeeded_at) = (Stage::CardSaved, None, Some(created_at));
+        (record.mode, record.hotel_at_bank, record.address_at_bank) = (Some(mode), hotel, address);
+        record.payable = record.payable.or(payable);
+        record.record(turn.now(), TimelineEvent::EnteredAgain);
+        turn.put(&BANK, &0, &mode);
+        write_indices(turn, &record);
+        save(turn, &record);
+    }
+    if request.is_booking_lost && !turn.has(&FINDINGS, &payment) {
+        finding::found(turn, &record, FindingKind::BookingLost);
     }
 }
 

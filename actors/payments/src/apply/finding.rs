@@ -3,7 +3,7 @@
 
 use contracts::payments::{
     Finding, FindingKind, FindingOutcome, MailAffectedGuest, PaymentDiffers, PaymentMissing,
-    PaymentReconciled, Refusal, ResolveFinding,
+    PaymentReconciled, Refusal, ReportFinding, ResolveFinding,
 };
 use contracts::reservations::ReconcilePayment;
 use domain::{HotelId, PaymentId, ReservationId};
@@ -20,11 +20,29 @@ pub(super) fn payment_differs(turn: &mut T<'_>, request: PaymentDiffers) {
     let record = turn
         .get(&PAYMENTS, &request.payment)
         .filter(|record| record.version == request.version && !record.unmatched);
-    // While a difference is being mended, the timer sends it again.
-    let is_open = turn.get(&FINDINGS, &request.payment).is_some_and(|finding| finding.outcome.is_none());
-    if let Some(record) = record.filter(|_| !is_open) {
-        found(turn, &record, FindingKind::ReservationDiffers);
-        send(turn, &record);
+    let Some(record) = record else { return };
+    match turn.get(&FINDINGS, &request.payment).filter(|finding| finding.outcome.is_none()) {
+        // While a difference is being mended, the timer sends it again.
+        Some(open) if !open.kind.needs_staff() => return,
+        Some(_) => {}
+        None => found(turn, &record, FindingKind::ReservationDiffers),
+    }
+    send(turn, &record);
+}
+
+/// Reservations has found that a cancellation or a change was lost.
+pub(super) fn reported(turn: &mut T<'_>, request: ReportFinding) {
+    let ReportFinding { payment, reservation, hotel, kind, outcome } = request;
+    // A cancellation makes a lost change irrelevant. Other findings stay until staff has resolved them.
+    let stays = |found: Finding| {
+        found.outcome.is_none() && found.kind.needs_staff() && found.kind != FindingKind::ChangeLost
+    };
+    if turn.get(&FINDINGS, &payment).is_some_and(stays) {
+        return;
+    }
+    put(turn, payment, reservation, Some(hotel), kind);
+    if let Some(outcome) = outcome {
+        end(turn, payment, outcome, None);
     }
 }
 
@@ -49,7 +67,9 @@ pub(super) fn payment_reconciled(turn: &mut T<'_>, request: PaymentReconciled) {
         save(turn, &record);
         put(turn, payment, record.reservation, record.hotel(), FindingKind::ReservationDiffers);
     }
-    end(turn, payment, outcome, None);
+    if turn.get(&FINDINGS, &payment).is_some_and(|finding| !finding.kind.needs_staff()) {
+        end(turn, payment, outcome, None);
+    }
 }
 
 /// From staff.
@@ -105,8 +125,10 @@ pub(super) fn send(turn: &mut T<'_>, record: &Record) {
 /// Ends an open finding.
 pub(super) fn end(turn: &mut T<'_>, payment: PaymentId, outcome: FindingOutcome, note: Option<String>) {
     let finding = turn.get(&FINDINGS, &payment).filter(|finding| finding.outcome.is_none());
-    if let Some(finding) = finding {
+    if let Some(mut finding) = finding {
         let now = turn.now();
+        // The guest has cancelled, and must not read that the booking was lost or that it stands.
+        finding.guest_affected &= outcome != FindingOutcome::Cancelled;
         turn.remove(&OPEN_FINDINGS, &(finding.found_at, payment));
         let ended = Finding { outcome: Some(outcome), ended_at: Some(now), note, ..finding };
         turn.put(&FINDINGS, &payment, &ended);
@@ -154,7 +176,9 @@ fn put(
     if let Some(before) = turn.get(&FINDINGS, &payment) {
         turn.remove(&FINDINGS_BY_TIME, &(before.found_at, payment));
         turn.remove(&OPEN_FINDINGS, &(before.found_at, payment));
-        guest_affected |= before.guest_affected;
+        // The mail would say that the booking has not changed.
+        guest_affected |=
+            before.guest_affected && !matches!(kind, FindingKind::CancellationLost | FindingKind::ChangeLost);
         // An earlier mail has said that the booking stands.
         mailed_at = before.mailed_at.filter(|_| kind != FindingKind::BookingLost);
     }

@@ -2,12 +2,12 @@
 
 use contracts::payments::{BankMode, IntentSnapshot, IntentState};
 use contracts::reservations::PaymentAccepted;
-use domain::Money;
+use domain::{Money, PaymentId};
 
-use super::{T, check, fail, mismatch, save, saved_card, succeed, unmatched};
+use super::{T, check, fail, finding, mismatch, pass, save, saved_card, succeed, unmatched};
 use crate::Effect;
 use crate::limits;
-use crate::state::{BANK, Record, Stage, TimelineEvent};
+use crate::state::{BANK, PAYMENTS, Record, Stage, TimelineEvent};
 
 /// The bank has created an intent. Its id is recorded before it is confirmed.
 pub(super) fn intent_created(turn: &mut T<'_>, mut record: Record, intent: String, mode: BankMode) {
@@ -18,6 +18,10 @@ pub(super) fn intent_created(turn: &mut T<'_>, mut record: Record, intent: Strin
             turn.effect(payment.0, &Effect::Cancel { payment, intent });
         }
         return;
+    }
+    if record.is_off_session && pass::is_set_back(turn) {
+        turn.effect(payment.0, &Effect::Cancel { payment, intent });
+        return saved_card::postpone(turn, record);
     }
     let bank = turn.get(&BANK, &0);
     record.intent = Some(intent.clone());
@@ -39,6 +43,29 @@ pub(super) fn intent_created(turn: &mut T<'_>, mut record: Record, intent: Strin
 pub(super) fn no_intent(turn: &mut T<'_>, mut record: Record, code: &str) {
     check::completed(turn, &mut record);
     fail::fail(turn, record, code);
+}
+
+/// The intent of `record` was not confirmed, because the bank has `intent` of the payment `earlier`.
+pub(super) fn charged_before(
+    turn: &mut T<'_>,
+    mut record: Record,
+    earlier: PaymentId,
+    intent: IntentSnapshot,
+) {
+    let payment = record.id;
+    let Some(unconfirmed) = record.intent.clone().filter(|_| record.stage == Stage::Confirming) else {
+        return;
+    };
+    turn.effect(payment.0, &Effect::Cancel { payment, intent: unconfirmed });
+    if earlier == payment {
+        record.intent = Some(intent.intent.clone());
+        return intent_retrieved(turn, record, intent);
+    }
+    // Its reservation lacks it, or it would have ordered a charge with another key.
+    if let Some(earlier) = turn.get(&PAYMENTS, &earlier) {
+        finding::send(turn, &earlier);
+    }
+    saved_card::postpone(turn, record);
 }
 
 /// The intent was retrieved.

@@ -13,6 +13,7 @@ mod expire;
 mod fail;
 mod finding;
 mod intent_reported;
+mod mark;
 mod mismatch;
 mod pass;
 mod publish;
@@ -64,6 +65,11 @@ pub(crate) fn dispatch(turn: &mut T<'_>, command: Command) -> Result<Reply, Refu
         Command::MailAffectedGuest(request) => finding::mail_affected_guest(turn, request)?.into(),
         Command::SetBankMode(request) => bank_mode::set(turn, request).into(),
         Command::RecordEpoch(request) => pass::record_epoch(turn, request).into(),
+        Command::ResumeCharges(request) => pass::resume_charges(turn, request).into(),
+        Command::EnterSavedCard(request) => enter_intent::enter_saved_card(turn, request).into(),
+        Command::LeaveMark(request) => mark::leave(turn, request.mark).into(),
+        Command::EnterMark(request) => mark::enter(turn, request.mark).into(),
+        Command::ReportFinding(request) => finding::reported(turn, request).into(),
         Command::ChargeSavedCard(request) => saved_card::charge(turn, request).into(),
     })
 }
@@ -75,6 +81,9 @@ fn bank_reported(turn: &mut T<'_>, request: BankReported) -> Result<(), Refusal>
             intent_reported::intent_created(turn, record, intent, mode);
         }
         BankReport::Intent(intent) => intent_reported::intent_retrieved(turn, record, intent),
+        BankReport::ChargedBefore { payment, intent } => {
+            intent_reported::charged_before(turn, record, payment, intent);
+        }
         BankReport::NoIntent { code } => intent_reported::no_intent(turn, record, &code),
         BankReport::Refund { refund, status } => {
             refund_reported::refund_reported(turn, record, refund, status);

@@ -1,42 +1,70 @@
-//! The schedule of the reconciliation: one effect at a time compares one page, reports its progress, and a timer starts the
+//! The schedule of the reconciliation: one effect at a time compares some pages, reports its progress, and a timer starts the
 //! next one. Also the epoch, with which each node compares that of the bank.
 
-use contracts::payments::{BeginPass, MarkReconciled, Pass, PassAdvanced, RecordEpoch};
+use contracts::payments::{
+    BeginPass, MarkReconciled, PassAdvanced, PassEnd, ReconciliationHealth, RecordEpoch, ResumeCharges,
+};
 use protocol::{Timestamp, codec};
 
 use super::T;
 use crate::state::{EPOCH, Progress, RECONCILED, RECONCILIATION};
 use crate::{Effect, Timer, limits};
 
-/// Begins the first pass, unless there was one.
+/// Begins the first pass, unless there was one. A state that was set back does not wait for its timer.
 pub(super) fn start_reconciliation(turn: &mut T<'_>) {
-    if !turn.has(&RECONCILIATION, &0) {
-        advance(turn, None);
+    match turn.get(&RECONCILIATION, &0) {
+        None => {
+            let health = ReconciliationHealth { succeeded_at: turn.now(), ..ReconciliationHealth::default() };
+            advance(turn, Progress { pass: None, due: None, health });
+        }
+        Some(progress) if progress.due.is_some() && is_set_back(turn) => advance(turn, progress),
+        Some(_) => {}
     }
 }
 
-/// The effect has compared a page.
+/// The effect has compared some pages, or found that no pass is due.
 pub(super) fn pass_advanced(turn: &mut T<'_>, request: PassAdvanced) {
-    let PassAdvanced { pass, pause_secs } = request;
-    let due = turn.now().plus_secs(i64::from(pause_secs).min(limits::RECONCILE_SECS_MAX));
-    turn.put(&RECONCILIATION, &0, &Progress { pass, due: Some(due) });
+    let (PassAdvanced { pass, pause_secs, end }, now) = (request, turn.now());
+    let before = turn.get(&RECONCILIATION, &0).map(|progress| progress.health).unwrap_or_default();
+    let health = match end {
+        None => before,
+        Some(PassEnd::Succeeded) => {
+            ReconciliationHealth { succeeded_at: now, ended_at: Some(now), ..ReconciliationHealth::default() }
+        }
+        Some(PassEnd::Failed(why)) => ReconciliationHealth {
+            ended_at: Some(now),
+            failures: before.failures.saturating_add(1),
+            why,
+            ..before
+        },
+    };
+    let due = now.plus_secs(i64::from(pause_secs).min(limits::RECONCILE_SECS_MAX));
+    turn.put(&RECONCILIATION, &0, &Progress { pass, due: Some(due), health });
     turn.schedule(due, Timer::Reconcile);
 }
 
 /// A timer: the next page is due.
 pub(super) fn reconcile(turn: &mut T<'_>) {
-    let now = turn.now();
-    let progress = turn.get(&RECONCILIATION, &0);
-    if let Some(Progress { pass, due: Some(due) }) = progress
-        && due <= now
-    {
-        advance(turn, pass);
+    let is_due = |progress: &Progress| progress.due.is_some_and(|due| due <= turn.now());
+    if let Some(progress) = turn.get(&RECONCILIATION, &0).filter(is_due) {
+        advance(turn, progress);
     }
+}
+
+/// Whether this shard may lack charges that the bank has made.
+pub(super) fn is_set_back(turn: &T<'_>) -> bool {
+    turn.get(&RECONCILED, &0).unwrap_or_default().is_set_back(turn.generation())
 }
 
 pub(super) fn begin_pass(turn: &mut T<'_>, request: BeginPass) {
     let mut compared = turn.get(&RECONCILED, &0).unwrap_or_default();
-    compared.begin(request.from, request.until, turn.now());
+    compared.begin(request.from, request.until, turn.now(), turn.generation());
+    turn.put(&RECONCILED, &0, &compared);
+}
+
+pub(super) fn resume_charges(turn: &mut T<'_>, request: ResumeCharges) {
+    let mut compared = turn.get(&RECONCILED, &0).unwrap_or_default();
+    compared.catch_up(request.until);
     turn.put(&RECONCILED, &0, &compared);
 }
 
@@ -52,7 +80,8 @@ pub(super) fn record_epoch(turn: &mut T<'_>, request: RecordEpoch) -> Option<Tim
     Some(epoch)
 }
 
-fn advance(turn: &mut T<'_>, pass: Option<Pass>) {
-    turn.put(&RECONCILIATION, &0, &Progress { pass: pass.clone(), due: None });
+fn advance(turn: &mut T<'_>, progress: Progress) {
+    let pass = progress.pass.clone();
+    turn.put(&RECONCILIATION, &0, &Progress { due: None, ..progress });
     turn.effect(codec::hash128(&[b"reconciliation"]), &Effect::Reconcile { pass });
 }

@@ -1,9 +1,9 @@
 //! Saved cards: reports one to reservations, and charges it later.
 
 use contracts::payments::ChargeSavedCard;
-use contracts::reservations::{CardSaved, PaymentFailed, SavedCard};
+use contracts::reservations::{CardSaved, ChargePostponed, PaymentFailed, SavedCard};
 
-use super::{T, fail, save, start};
+use super::{T, fail, pass, save, start};
 use crate::state::{OPEN, PAYMENTS, Record, Stage, TimelineEvent};
 
 /// Reports the card of a payment that has succeeded, if it was to be saved and the bank has saved it.
@@ -28,11 +28,22 @@ pub(super) fn set_up(turn: &mut T<'_>, mut record: Record) {
     save(turn, &record);
 }
 
+/// Ends a charge that may repeat a lost one. Reservations orders it again if it is still due.
+pub(super) fn postpone(turn: &mut T<'_>, record: Record) {
+    let (reservation, payment) = (record.reservation, record.id);
+    // Before the event of the failure, which then finds no charge in progress.
+    turn.emit(reservation.0, ChargePostponed { reservation, payment });
+    fail::fail(turn, record, "charge_postponed");
+}
+
 pub(super) fn charge(turn: &mut T<'_>, request: ChargeSavedCard) {
-    let ChargeSavedCard { reservation, payment, card, amount } = request;
+    let ChargeSavedCard { reservation, payment, card, amount, key } = request;
     // A repeated event.
     if turn.has(&PAYMENTS, &payment) {
         return;
+    }
+    if pass::is_set_back(turn) {
+        return turn.emit(reservation.0, ChargePostponed { reservation, payment });
     }
     let saved = turn.get(&PAYMENTS, &card).filter(|saved| saved.reservation == reservation);
     let Some(Record { card: Some(card), owner, method, .. }) =
@@ -46,6 +57,7 @@ pub(super) fn charge(turn: &mut T<'_>, request: ChargeSavedCard) {
         method,
         card: Some(card),
         is_off_session: true,
+        charge_key: Some(key),
         ..Record::new(payment, reservation, owner, turn.now())
     };
     start::start(turn, record);

@@ -36,6 +36,7 @@ pub(super) fn check_no_other(turn: &T<'_>, reservation: ReservationId) -> Result
 /// Writes a new payment, and requests the amount from reservations.
 pub(super) fn start(turn: &mut T<'_>, mut record: Record) {
     let (id, reservation, now) = (record.id, record.reservation, record.created_at);
+    record.generation = turn.generation();
     record.record(now, TimelineEvent::Started);
     save(turn, &record);
     turn.put(&OPEN, &reservation, &id);

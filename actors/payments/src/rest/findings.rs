@@ -38,8 +38,12 @@ pub enum FindingKind {
     /// The bank has charged a payment twice. Staff has to resolve it.
     ChargedTwice,
     /// A captured payment pays for no booking: the booking or a change of it was lost, or its rooms are gone. Staff refunds the
-    /// payment, or resolves the finding.
+    /// payment, or resolves the finding. Without an `amount`, the lost booking had only saved a card.
     BookingLost,
+    /// A cancellation was lost. If its fee is unknown or unpaid, nothing is collected until staff does so.
+    CancellationLost,
+    /// A change of a stay with a saved card was lost. The card is not charged on schedule until the change is made again.
+    ChangeLost,
 }
 
 /// How a difference ended.
@@ -140,7 +144,7 @@ pub struct FindingsApi {
 impl FindingsApi {
     /// List findings
     ///
-    /// The bank, payments and reservations are compared all the time. They differ after data was lost: a group was recovered from
+    /// The bank, payments and reservations are compared every hour by default, and at once after a loss of data. They differ when a group was recovered from
     /// a replica that lagged, or a backup was restored. Newest first: those of your hotels, or all for an administrator.
     #[oai(path = "/findings", method = "get", operation_id = "listFindings")]
     async fn list(
@@ -285,6 +289,8 @@ impl Finding {
                 payments::FindingKind::PaymentMissing => FindingKind::PaymentMissing,
                 payments::FindingKind::ChargedTwice => FindingKind::ChargedTwice,
                 payments::FindingKind::BookingLost => FindingKind::BookingLost,
+                payments::FindingKind::CancellationLost => FindingKind::CancellationLost,
+                payments::FindingKind::ChangeLost => FindingKind::ChangeLost,
             },
             needs_staff: finding.kind.needs_staff(),
             found_at: finding.found_at.into(),

@@ -1,11 +1,14 @@
 //! Collects the rest of a stay, or a fee, when it is due. The saved card is charged once. If that fails or there is no card, the guest is
 //! mailed a payment link, and staff sees the reservation until it is paid.
+//!
+//! A state that was restored or recovered collects nothing until the reconciliation has read the bank: the guest may have paid or
+//! cancelled in the period that was lost.
 
 use contracts::HotelTask;
 use contracts::payments::{ChargeSavedCard, NotPayable};
 use contracts::reservations::{
-    Collection, InvalidField, PaymentFailed, PaymentRequest, Refusal, RequestPayment, RequestReason,
-    Reservation, RetryCharge, State, Status, TimelineEvent, WaiveFees,
+    ChargePostponed, Collection, InvalidField, PaymentFailed, PaymentRequest, Refusal, RequestPayment,
+    RequestReason, Reservation, RetryCharge, State, Status, TimelineEvent, WaiveFees,
 };
 use domain::{Money, PaymentId, ReservationId};
 use group::Turn;
@@ -14,7 +17,7 @@ use protocol::Timestamp;
 use super::{cancel_open_payment, find, find_visible, mail, mail_guest, record, save};
 use crate::clock::{self, HotelClock};
 use crate::folio::{Posting, receipt};
-use crate::state::{HOTELS, OPEN_BALANCES, PAYMENT_REQUESTED, Timer};
+use crate::state::{HOTELS, OPEN_BALANCES, PAYMENT_REQUESTED, POSTPONED, RECONCILED, Timer};
 use crate::{Occasion, Reservations, access};
 
 /// How long a collection waits for another payment to end, and for `payments` to take up its charge, in seconds.
@@ -47,6 +50,9 @@ pub(crate) fn schedule(turn: &mut Turn<'_, Reservations>, reservation: &Reservat
 
 /// Since the timer was set, the amount may have been paid or the stay moved.
 pub(crate) fn wake(turn: &mut Turn<'_, Reservations>, id: ReservationId) {
+    if turn.has(&POSTPONED, &id) {
+        turn.remove(&POSTPONED, &id);
+    }
     let Some(before) = find(turn, id) else { return };
     let (mut reservation, now) = (before.clone(), clock::now(turn, before.hotel));
     collect(turn, &mut reservation, now);
@@ -62,6 +68,7 @@ pub(super) fn collect(turn: &mut Turn<'_, Reservations>, reservation: &mut Reser
         || can_be_undone(reservation, now)
         || reservation.status() == Status::CheckedOut
         || reservation.erased_at.is_some()
+        || is_left_to_staff(reservation)
     {
         return;
     }
@@ -69,6 +76,7 @@ pub(super) fn collect(turn: &mut Turn<'_, Reservations>, reservation: &mut Reser
     let amount = reservation.overdue_at(now).min(max);
     match reservation.collection {
         _ if amount < min => {}
+        _ if is_set_back(turn) => turn.put(&POSTPONED, &reservation.id, &()),
         Some(Collection::Requested(request))
             if request.reason != RequestReason::Staff && request.amount >= amount => {}
         Some(Collection::Charging { since, .. }) if turn.now() < since.plus_secs(WAIT_SECS) => {}
@@ -81,6 +89,39 @@ pub(super) fn collect(turn: &mut Turn<'_, Reservations>, reservation: &mut Reser
         }
         _ if reservation.card.is_some() => charge(turn, reservation, amount),
         _ => request(turn, reservation, amount, RequestReason::NoCard, now),
+    }
+}
+
+fn is_set_back(turn: &Turn<'_, Reservations>) -> bool {
+    turn.get(&RECONCILED, &0).unwrap_or_default().is_set_back(turn.generation())
+}
+
+/// After a lost change, the amount that is due is unknown. After a lost cancellation, its fee may have been waived or paid in cash.
+fn is_left_to_staff(reservation: &Reservation) -> bool {
+    reservation.changes.number < reservation.lost_change
+        || matches!(reservation.state, State::Cancelled { by: None, .. })
+}
+
+/// Continues the collections that have waited for the reconciliation, each in a turn of its own.
+pub(super) fn resume(turn: &mut Turn<'_, Reservations>) {
+    for (id, ()) in turn.first(&POSTPONED, usize::MAX) {
+        turn.schedule(turn.now(), Timer::Collect(id));
+    }
+}
+
+/// `payments` has not made a charge, because data was lost.
+pub(crate) fn postponed(turn: &mut Turn<'_, Reservations>, request: ChargePostponed) {
+    let Some(before) = find(turn, request.reservation) else { return };
+    let mut reservation = before.clone();
+    reservation.open_payment.take_if(|open| *open == request.payment);
+    if is_charge(&reservation, request.payment) {
+        reservation.collection = None;
+        turn.put(&POSTPONED, &reservation.id, &());
+        // The reconciliation may have caught up meanwhile.
+        wait(turn, reservation.id);
+    }
+    if reservation != before {
+        save(turn, reservation, clock::now(turn, before.hotel));
     }
 }
 
@@ -106,10 +147,9 @@ fn charge(turn: &mut Turn<'_, Reservations>, reservation: &mut Reservation, amou
     let Some(card) = reservation.card.as_ref().map(|card| card.payment) else { return };
     let (id, payment) = (reservation.id, PaymentId(turn.fresh_id(reservation.id.slot())));
     reservation.collection = Some(Collection::Charging { payment, amount, since: turn.now() });
-    turn.emit(
-        id.0,
-        ChargeSavedCard { reservation: id, payment, card, amount: Money::new(amount, reservation.currency) },
-    );
+    let key = reservation.payments.iter().filter(|received| received.method.is_none()).count() as u32;
+    let amount = Money::new(amount, reservation.currency);
+    turn.emit(id.0, ChargeSavedCard { reservation: id, payment, card, amount, key });
     wait(turn, id);
 }
 
@@ -139,6 +179,10 @@ pub(super) fn failed(
     now: Timestamp,
 ) {
     reservation.collection = None;
+    // The same charge may have succeeded in the period that was lost.
+    if is_set_back(turn) {
+        return turn.put(&POSTPONED, &reservation.id, &());
+    }
     let amount = reservation.overdue_at(now);
     if amount >= *reservation.currency.charge_limits().start() {
         let reason = if failure.needs_authentication {
@@ -216,6 +260,7 @@ pub(crate) fn retry_charge(
     let (min, max) = reservation.currency.charge_limits().into_inner();
     match reservation.card {
         None => return Err(Refusal::NoSavedCard),
+        Some(_) if is_set_back(turn) => return Err(Refusal::ChargesPaused),
         Some(_) if can_be_undone(&reservation, now) => {
             return Err(Refusal::WrongStatus { status: Status::NoShow });
         }

@@ -1,18 +1,21 @@
-//! A captured payment, as payments has it now, and its reservation differ, because one of the groups has lost entries.
+//! A reservation differs from its payments or from its marks at the bank, because one of the groups has lost entries. Only facts are
+//! entered again. No fee is inferred from the money that is left: staff decides.
 
 use contracts::payments::{
-    CapturedPayment, FindingOutcome, PAGE_MAX, PaymentReconciled, PaymentUnmatched, RefundReason,
+    CapturedPayment, FindingKind, FindingOutcome, LeaveMark, Mark, MarkKind, PAGE_MAX, PaymentReconciled,
+    PaymentUnmatched, RefundReason, ReportFinding,
 };
 use contracts::reservations::{
-    BeginPass, CompareCaptured, Compared, FeeKind, ListPaid, MarkReconciled, PaidReservation,
-    ReconcilePayment, Reservation, State, Status, TimelineEvent,
+    BeginPass, BookingState, CompareCaptured, Compared, FeeKind, FolioItem, GetBookingStates, ListPaid,
+    MarkReconciled, PaidReservation, ReconcilePayment, Reservation, ResumeCharges, State, Status,
+    TimelineEvent,
 };
-use domain::{Money, ReservationId};
+use domain::{Money, PaymentId, ReservationId};
 use group::{Turn, View};
 use protocol::Timestamp;
 
 use super::payment::receive;
-use super::{cancel_open_payment, find, record, release_rooms, save, set_state};
+use super::{cancel_open_payment, collect, find, record, release_rooms, save, set_state};
 use crate::folio::agreement::{Difference, difference};
 use crate::folio::{Posting, refund};
 use crate::state::{PAID, RECONCILED, RESERVATIONS};
@@ -49,6 +52,92 @@ pub(crate) fn list_paid(view: &View<'_>, request: &ListPaid) -> Vec<PaidReservat
     paid.take(PAGE_MAX as usize).collect()
 }
 
+pub(crate) fn booking_states(view: &View<'_>, request: &GetBookingStates) -> Vec<Option<BookingState>> {
+    let ids = request.reservations.iter().take(PAGE_MAX as usize);
+    ids.map(|id| view.get(&RESERVATIONS, id).as_ref().map(booking_state)).collect()
+}
+
+fn booking_state(found: &Reservation) -> BookingState {
+    BookingState {
+        status: found.status(),
+        was_confirmed: found.was_confirmed(),
+        was_cancelled: found.has_event(TimelineEvent::Cancelled) || found.lost_change == u8::MAX,
+        has_card: found.card.is_some(),
+        change: found.changes.number.max(found.lost_change),
+        updated_at: found.updated_at,
+    }
+}
+
+/// Has the bank record that a reservation which is written was cancelled, or that its saved card owes another amount.
+pub(super) fn leave_mark(
+    turn: &mut Turn<'_, Reservations>,
+    before: Option<&Reservation>,
+    after: &Reservation,
+) {
+    let Some(before) = before.filter(|before| before.was_confirmed()) else { return };
+    let card = after.card.as_ref().map(|card| card.payment);
+    let by_card = || after.accepted_payments().find(|paid| paid.method.is_none()).map(|paid| paid.id);
+    let Some(payment) = card.or_else(by_card) else { return };
+    let terms = |reservation: &Reservation| (reservation.dates(), reservation.booked_total());
+    let kind = match after.state {
+        State::Cancelled { by: Some(_), .. } if before.status() != Status::Cancelled => {
+            MarkKind::Cancelled { fee: (fees(after) - after.folio.discount()).max(0) }
+        }
+        State::Confirmed | State::CheckedIn if card.is_some() && terms(before) != terms(after) => {
+            MarkKind::Changed { number: after.changes.number }
+        }
+        _ => return,
+    };
+    turn.emit(after.id.0, LeaveMark { mark: Mark { reservation: after.id, payment, kind } });
+}
+
+fn fees(reservation: &Reservation) -> i64 {
+    reservation.folio.sum(|item| matches!(item, FolioItem::Fee(_)))
+}
+
+/// A booking that was lost as a whole has a finding of its own.
+pub(crate) fn reconcile_mark(turn: &mut Turn<'_, Reservations>, mark: Mark) {
+    let lacks = |found: &Reservation| found.was_confirmed() && booking_state(found).lacks(mark.kind);
+    let Some(mut reservation) = find(turn, mark.reservation).filter(lacks) else { return };
+    let now = clock::now(turn, reservation.hotel);
+    let (kind, is_settled) = match mark.kind {
+        MarkKind::Cancelled { fee } if reservation.status() == Status::Confirmed => {
+            // The bank's dashboard can edit a mark.
+            let fee =
+                fee.saturating_sub(fees(&reservation)).clamp(0, *reservation.currency.charge_limits().end());
+            let since = reservation.folio.lines.len();
+            cancel_again(turn, &mut reservation, fee, now);
+            // The orders are for totals, so the refunds that the bank has made count.
+            let refund = refund::refund_overpayment(turn, &mut reservation, since);
+            let earlier: i64 = reservation.accepted_payments().map(|paid| paid.refunds.sent()).sum();
+            reservation.state = State::Cancelled { by: None, refund: refund + earlier };
+            (FindingKind::CancellationLost, reservation.totals().due == 0)
+        }
+        // The desk has recorded an arrival or a no-show since.
+        MarkKind::Cancelled { .. } => {
+            reservation.lost_change = u8::MAX;
+            (FindingKind::CancellationLost, false)
+        }
+        MarkKind::Changed { number } => {
+            reservation.lost_change = number;
+            (FindingKind::ChangeLost, false)
+        }
+    };
+    collect::restart(turn, &mut reservation);
+    report(turn, &reservation, mark.payment, kind, is_settled.then_some(FindingOutcome::Cancelled));
+    save(turn, reservation, now);
+}
+
+fn report(
+    turn: &mut Turn<'_, Reservations>,
+    of: &Reservation,
+    payment: PaymentId,
+    kind: FindingKind,
+    outcome: Option<FindingOutcome>,
+) {
+    turn.emit(of.id.0, ReportFinding { payment, reservation: of.id, hotel: of.hotel, kind, outcome });
+}
+
 pub(crate) fn reconcile_payment(turn: &mut Turn<'_, Reservations>, request: ReconcilePayment) {
     let (key, payment) = (request.payment.reservation.0, request.payment.payment);
     match resolve(turn, &request.payment) {
@@ -59,8 +148,15 @@ pub(crate) fn reconcile_payment(turn: &mut Turn<'_, Reservations>, request: Reco
 
 pub(crate) fn begin_pass(turn: &mut Turn<'_, Reservations>, request: BeginPass) {
     let mut compared = turn.get(&RECONCILED, &0).unwrap_or_default();
-    compared.begin(request.from, request.until, turn.now());
+    compared.begin(request.from, request.until, turn.now(), turn.generation());
     turn.put(&RECONCILED, &0, &compared);
+}
+
+pub(crate) fn resume_charges(turn: &mut Turn<'_, Reservations>, request: ResumeCharges) {
+    let mut compared = turn.get(&RECONCILED, &0).unwrap_or_default();
+    compared.catch_up(request.until);
+    turn.put(&RECONCILED, &0, &compared);
+    collect::resume(turn);
 }
 
 pub(crate) fn mark_reconciled(turn: &mut Turn<'_, Reservations>, request: MarkReconciled) {
@@ -98,47 +194,52 @@ fn resolve(turn: &mut Turn<'_, Reservations>, payment: &CapturedPayment) -> Opti
             return None;
         }
         Difference::CancelAgain => {
-            cancel_again(turn, &mut reservation, payment, now);
+            cancel_by_refund(turn, &mut reservation, payment, now);
             FindingOutcome::Cancelled
         }
         Difference::Update => FindingOutcome::Updated,
     };
     Posting::at(turn, &reservation, now).refunds(&mut reservation, payment.payment, payment.refunds);
+    if difference == Difference::CancelAgain && reservation.totals().refundable > 0 {
+        report(turn, &reservation, payment.payment, FindingKind::CancellationLost, None);
+    }
     save(turn, reservation, now);
     Some(outcome)
 }
 
-/// The refund shows that the reservation was cancelled, and the amount kept is the fee. The guest was already notified.
-fn cancel_again(
+/// A refund shows that the reservation was cancelled, and there is no mark with the fee. The money that is left may be a fee, or a
+/// refund that never reached the bank, so it stays on the folio as owed to the guest.
+fn cancel_by_refund(
     turn: &mut Turn<'_, Reservations>,
     reservation: &mut Reservation,
     payment: &CapturedPayment,
     now: Timestamp,
 ) {
+    reservation.open_payment.take_if(|open| *open == payment.payment);
+    if !reservation.was_paid() {
+        Posting::at(turn, reservation, now).payment(reservation, payment.payment, payment.captured.amount);
+    }
+    let (by, refund) = (reservation.cancelled_by(), payment.captured.amount - payment.left());
+    for known in &mut reservation.payments {
+        known.for_due_at_hotel = 0;
+        if known.id == payment.payment {
+            known.promised = refund;
+        }
+    }
+    cancel_again(turn, reservation, 0, now);
+    collect::restart(turn, reservation);
+    reservation.state = State::Cancelled { by, refund };
+}
+
+/// Enters a cancellation that was lost. The guest was already notified.
+fn cancel_again(turn: &mut Turn<'_, Reservations>, reservation: &mut Reservation, fee: i64, now: Timestamp) {
     if reservation.status().takes_rooms() {
         release_rooms(turn, reservation, now);
     }
-    reservation.open_payment.take_if(|open| *open == payment.payment);
     cancel_open_payment(turn, reservation);
     if reservation.status() != Status::Cancelled {
         record(reservation, now, TimelineEvent::Cancelled);
     }
-    let posting = Posting::at(turn, reservation, now);
-    if !reservation.was_paid() {
-        posting.payment(reservation, payment.payment, payment.captured.amount);
-    }
-    set_state(
-        turn,
-        reservation,
-        State::Cancelled { by: reservation.cancelled_by(), refund: payment.captured.amount - payment.left() },
-    );
-    for known in &mut reservation.payments {
-        known.for_due_at_hotel = 0;
-        if known.id == payment.payment {
-            known.promised = known.captured - payment.left();
-        }
-    }
-    // The refunds of other payments follow when those are compared, and lower it.
-    let fee = reservation.totals().fee_max;
-    posting.void_stay(reservation, FeeKind::Cancellation, fee);
+    set_state(turn, reservation, State::Cancelled { by: None, refund: 0 });
+    Posting::at(turn, reservation, now).void_stay(reservation, FeeKind::Cancellation, fee);
 }

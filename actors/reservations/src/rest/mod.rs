@@ -335,7 +335,7 @@ pub(crate) fn problem(refusal: Refusal) -> Problem {
         Refusal::NotPayable(NotPayable::BeyondBankLimits { .. }) => {
             of(&problem_types::UNPROCESSABLE).field("/amount", "no card can be charged this amount")
         }
-        Refusal::NotPayable(_) | Refusal::NoSavedCard => of(&problems::NOT_PAYABLE),
+        Refusal::NotPayable(_) | Refusal::ChargesPaused | Refusal::NoSavedCard => of(&problems::NOT_PAYABLE),
         Refusal::NotYourHotel | Refusal::NotTheGuest => of(&problem_types::FORBIDDEN),
         Refusal::LinkReplaced => of(&problems::LINK_REPLACED),
         Refusal::LinkJustSent { wait_secs } => of(&problem_types::RATE_LIMITED).retry_after(wait_secs),

@@ -4,6 +4,7 @@ mod at_hotel;
 mod bank;
 mod finding;
 mod invalid;
+mod mark;
 mod payable;
 mod payment;
 mod privacy;
@@ -19,9 +20,10 @@ pub use bank::{
 };
 pub use finding::{
     Finding, FindingDetails, FindingKind, FindingOutcome, GetFinding, ListFindings, MailAffectedGuest,
-    ResolveFinding,
+    ReportFinding, ResolveFinding,
 };
 pub use invalid::InvalidField;
+pub use mark::{EnterMark, LeaveMark, Mark, MarkKind};
 pub use payable::{NotPayable, Payable, Quoted, rooms_text};
 pub use payment::{
     Attention, AwaitPayment, CancelPayment, CardCounter, ChargeSavedCard, CountCardAttempt, Failure,
@@ -31,9 +33,10 @@ pub use payment::{
 pub use privacy::{ErasePayer, FindGuestPayments, GuestPayment, ListGuestPayments};
 pub use receipt::{CreditNote, GetCreditNote, GetReceipt, Receipt};
 pub use reconciliation::{
-    AreRecorded, BeginPass, CapturedPayment, EnterIntent, FoundRefund, GetEpoch, GetReconciledUntil,
-    ListCaptured, MarkReconciled, PAGE_MAX, Pass, PassAdvanced, PassStep, PaymentDiffers, PaymentMissing,
-    PaymentReconciled, PaymentUnmatched, Reconciled, RecordEpoch, Recorded, StartReconciliation,
+    AreRecorded, BeginPass, CapturedPayment, EnterIntent, EnterSavedCard, FoundRefund, GetEpoch,
+    GetReconciledUntil, GetReconciliationHealth, ListCaptured, MarkReconciled, PAGE_MAX, Pass, PassAdvanced,
+    PassEnd, PassStep, PaymentDiffers, PaymentMissing, PaymentReconciled, PaymentUnmatched, Reconciled,
+    ReconciledUntil, ReconciliationHealth, RecordEpoch, Recorded, ResumeCharges, StartReconciliation,
     reconcile_from,
 };
 pub use refund::{
@@ -80,6 +83,11 @@ protocol::contract! {
         RecordPayment,
         ChargeSavedCard,
         SetBankMode,
+        ResumeCharges,
+        EnterSavedCard,
+        LeaveMark,
+        EnterMark,
+        ReportFinding,
     }
 
     /// The replies to commands.
@@ -114,6 +122,7 @@ protocol::contract! {
         GetFinding,
         GetEpoch,
         ListChangedPayments,
+        GetReconciliationHealth,
     }
 
     /// The replies to queries.
@@ -133,6 +142,8 @@ protocol::contract! {
         Findings(Vec<Finding>),
         Finding(FindingDetails),
         Page(PaymentPage),
+        ReconciledUntil(ReconciledUntil),
+        ReconciliationHealth(Option<ReconciliationHealth>),
     }
 }
 

@@ -116,8 +116,9 @@ pub use privacy::{
     RequestVacuum,
 };
 pub use reconciliation::{
-    BeginPass, CompareCaptured, Compared, GetReceiptDetails, GetReconciledUntil, ListPaid, MarkReconciled,
-    PaidReservation, ReconcilePayment,
+    BeginPass, BookingState, ChargePostponed, CompareCaptured, Compared, GetBookingStates, GetReceiptDetails,
+    GetReconciledUntil, ListPaid, MarkReconciled, PaidReservation, ReconcileMark, ReconcilePayment,
+    ResumeCharges,
 };
 pub use refusal::{CurrencyUse, Refusal};
 pub use registration::{
@@ -232,6 +233,9 @@ protocol::contract! {
         ReplaceFeedKey,
         ImportInvoices,
         SetBankMode,
+        ResumeCharges,
+        ChargePostponed,
+        ReconcileMark,
     }
 
     /// The replies to commands.
@@ -299,6 +303,7 @@ protocol::contract! {
         GetFeedKey,
         ListBusyPeriods,
         GetRehearsal,
+        GetBookingStates,
     }
 
     /// The replies to queries.
@@ -315,7 +320,7 @@ protocol::contract! {
         Payable(Payable),
         Calendar(Vec<CalendarNight>),
         GuestContact(GuestContact),
-        ReconciledUntil(Option<Timestamp>),
+        ReconciledUntil(crate::payments::ReconciledUntil),
         Compared(Compared),
         Paid(Vec<PaidReservation>),
         TestClock(TestClock),
@@ -342,5 +347,6 @@ protocol::contract! {
         FeedKey(FeedKey),
         BusyPeriods(Vec<BusyPeriod>),
         Rehearsal(Rehearsal),
+        BookingStates(Vec<Option<BookingState>>),
     }
 }

@@ -57,7 +57,7 @@ function findingRow(finding, again) {
     lines(finding.hotel_name ?? finding.hotel_id, finding.check_in && `${finding.check_in} to ${finding.check_out}`, finding.booking_number),
     lines(finding.guest_name, finding.guest_email, finding.mailed_at && "Emailed", mayMail && action("Email guest", act(`findings/${id}/mail`))),
     words(finding.kind),
-    waits ? lines(h("form", { className: "row", onsubmit: resolve }, note, h("button", { className: "button compact" }, "Resolve")), finding.kind === "booking_lost" && action("Refund", refund))
+    waits ? lines(h("form", { className: "row", onsubmit: resolve }, note, h("button", { className: "button compact" }, "Resolve")), finding.kind === "booking_lost" && finding.amount && action("Refund", refund))
       : finding.note ?? finding.outcome ?? "being repaired"];
 }
 

@@ -157,6 +157,7 @@ pub(super) fn refusal(context: &PageContext, refusal: &Refusal) -> String {
         }
         Refusal::Invalid(why) => sentence(&why.to_string()),
         Refusal::NoSuchStay => text!(context.locale, "desk-room-no-longer-part"),
+        Refusal::ChargesPaused => text!(context.locale, "desk-charges-paused"),
         Refusal::NoSavedCard => text!(context.locale, "desk-no-card-saved"),
         Refusal::TooManyUnpaidRooms => text!(context.locale, "desk-no-more-unpaid-rooms"),
         Refusal::NotPayable(NotPayable::WrongAmount { due, .. }) => {

@@ -54,6 +54,7 @@ pub(super) fn refusal_text(context: &PageContext, refusal: &Refusal) -> String {
             text!(locale, "invalid-name-long", max = *chars_max)
         }
         Refusal::Invalid(_)
+        | Refusal::ChargesPaused
         | Refusal::NoSavedCard
         | Refusal::NoSuchReservation
         | Refusal::NoSuchHotel

@@ -132,6 +132,12 @@ pub enum BankReport {
         /// The refund that was about to be made without knowledge of them. The bank does not have it.
         instead_of: Option<RefundId>,
     },
+    /// The intent was not confirmed, because the bank has made this charge before, in a period that was lost.
+    ChargedBefore {
+        /// The payment of the earlier intent: the same one, or another with the same [key](super::ChargeSavedCard::key).
+        payment: PaymentId,
+        intent: IntentSnapshot,
+    },
 }
 
 /// From this service's own effects: the bank's report.

@@ -40,8 +40,12 @@ pub enum FindingKind {
     PaymentMissing,
     /// The bank has charged two intents of one payment.
     ChargedTwice,
-    /// A captured payment pays for no booking. Staff refunds it, or resolves the finding.
+    /// A captured payment or a saved card belongs to no booking. Staff refunds the payment, or resolves the finding.
     BookingLost,
+    /// A cancellation was lost, and its fee is unknown or unpaid. Nothing is collected without staff.
+    CancellationLost,
+    /// A change of a stay with a saved card was lost. Nothing is collected without staff until the change is made again.
+    ChangeLost,
 }
 
 impl FindingKind {
@@ -49,7 +53,11 @@ impl FindingKind {
     pub const fn needs_staff(self) -> bool {
         match self {
             Self::PaymentLost | Self::ReservationDiffers => false,
-            Self::PaymentMissing | Self::ChargedTwice | Self::BookingLost => true,
+            Self::PaymentMissing
+            | Self::ChargedTwice
+            | Self::BookingLost
+            | Self::CancellationLost
+            | Self::ChangeLost => true,
         }
     }
 
@@ -57,7 +65,9 @@ impl FindingKind {
     pub const fn affects_guest(self) -> bool {
         match self {
             Self::PaymentLost | Self::PaymentMissing | Self::BookingLost => true,
-            Self::ReservationDiffers | Self::ChargedTwice => false,
+            Self::ReservationDiffers | Self::ChargedTwice | Self::CancellationLost | Self::ChangeLost => {
+                false
+            }
         }
     }
 }
@@ -77,6 +87,18 @@ pub enum FindingOutcome {
     Agreed,
     /// Staff has resolved it.
     Resolved,
+}
+
+/// From `reservations`: a cancellation or a change was lost.
+#[derive(Debug, Clone, Copy, PartialEq, Eq, Serialize, Deserialize, Request)]
+#[request(reply = (), route = Route::Slot(self.payment.slot()), access = Access::services(&["reservations"]))]
+pub struct ReportFinding {
+    pub payment: PaymentId,
+    pub reservation: ReservationId,
+    pub hotel: HotelId,
+    pub kind: FindingKind,
+    /// `None` if staff has to act.
+    pub outcome: Option<FindingOutcome>,
 }
 
 /// Reads the differences that were found, newest first. Every shard returns one page; the caller merges them.

@@ -35,7 +35,8 @@ pub enum PaymentStatus {
 pub struct Failure {
     /// A stable code: the bank's decline code (`card_declined`, `insufficient_funds`, `expired_card`, …), or one of this
     /// service: `reservation_not_found`, `reservation_not_held`, `reservation_paid`, `reservation_payment_open`, `amount_changed`, `cancelled`,
-    /// `amount_beyond_bank_limits`, `authentication_required`, `authentication_expired`, `bank_unavailable`, `bank_refused`, `bank_mismatch`.
+    /// `amount_beyond_bank_limits`, `authentication_required`, `authentication_expired`, `bank_unavailable`, `bank_refused`, `bank_mismatch`,
+    /// `charge_postponed`.
     pub code: String,
 }
 
@@ -134,6 +135,9 @@ pub struct ChargeSavedCard {
     /// [`SavedCard::payment`](crate::reservations::SavedCard::payment).
     pub card: PaymentId,
     pub amount: Money,
+    /// The number of card payments that the reservation has received. A restored reservation that orders the charge again gives it
+    /// another id and the same key. The bank keeps the key in the intent's metadata, because its idempotency keys expire in a day.
+    pub key: u32,
 }
 
 /// Counts an attempt to pay by card before it is made, against card testing. OAuth clients are not counted here; the attempts of one

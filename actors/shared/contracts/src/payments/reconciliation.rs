@@ -2,7 +2,8 @@
 //! from a backup, lacks data that the others have.
 //!
 //! Each shard of both services stores the instant up to which its state was compared. A rolled-back state has an earlier
-//! instant, so the next pass begins there, whatever caused the rollback.
+//! instant, so the next pass begins there, whatever caused the rollback. It also has a new generation, and charges no saved
+//! card until a pass has caught up with the bank.
 
 use domain::{HotelId, Money, PaymentId, RefundId, ReservationId};
 use protocol::{Access, Request, Route, Slot, Timestamp};
@@ -29,26 +30,53 @@ pub struct Reconciled {
     pub until: Option<Timestamp>,
     /// The [`Pass::until`] of the pass in progress, which identifies it.
     pub pass: Option<Timestamp>,
+    /// The last generation of the state for which a pass has caught up with the bank.
+    pub generation: u32,
+    /// The generation in which the pass in progress began.
+    pub pass_generation: u32,
 }
 
 impl Reconciled {
     /// Begins a pass, unless it leaves out something that this shard was never compared for.
-    pub fn begin(&mut self, from: Timestamp, until: Timestamp, now: Timestamp) {
+    pub fn begin(&mut self, from: Timestamp, until: Timestamp, now: Timestamp, generation: u32) {
         self.pass = (reconcile_from(self.until, now) >= from).then_some(until);
+        self.pass_generation = generation;
+    }
+
+    /// Whether the state, which has this generation, may lack charges or cancellations that the bank has.
+    pub const fn is_set_back(self, generation: u32) -> bool {
+        self.generation != generation
+    }
+
+    /// The reply of a shard with this generation to [`GetReconciledUntil`].
+    pub const fn reply(self, generation: u32) -> ReconciledUntil {
+        ReconciledUntil { until: self.until, is_set_back: self.is_set_back(generation) }
+    }
+
+    /// The pass has caught up with the bank. That does not count for a generation that began during the pass.
+    pub fn catch_up(&mut self, until: Timestamp) {
+        if self.pass == Some(until) {
+            self.generation = self.pass_generation;
+        }
     }
 
     /// Completes a pass. Does nothing if the state was set back since the pass began: changes were lost that it may have seen, and
     /// the next pass begins earlier.
     pub fn complete(&mut self, until: Timestamp) {
         if self.pass == Some(until) {
-            *self = Self { until: Some(until), pass: None };
+            (self.until, self.pass) = (Some(until), None);
         }
     }
 
     /// How far two shards were compared that become one.
     #[must_use]
     pub fn common(self, other: Self) -> Self {
-        Self { until: self.until.min(other.until), pass: self.pass.filter(|pass| other.pass == Some(*pass)) }
+        Self {
+            until: self.until.min(other.until),
+            pass: self.pass.filter(|pass| other.pass == Some(*pass)),
+            generation: self.generation.min(other.generation),
+            pass_generation: self.pass_generation.min(other.pass_generation),
+        }
     }
 }
 
@@ -64,9 +92,15 @@ pub struct Pass {
     pub step: PassStep,
     /// Whether something may differ that is in progress: the next pass begins where this one began.
     pub again: bool,
+    /// Whether it ends with [`ResumeCharges`], because a shard was set back.
+    pub catches_up: bool,
+    /// How often the next page has failed.
+    pub attempts: u8,
+    /// The steps that were given up, each with the reason.
+    pub failed: Vec<(PassStep, String)>,
 }
 
-/// The next page of a [`Pass`], in the order of the steps. `after` is the last object of the page before it.
+/// The next page of a [`Pass`]. `after` is the last object of the page before it.
 #[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
 pub enum PassStep {
     /// Intents that the bank has and this service lacks.
@@ -77,6 +111,10 @@ pub enum PassStep {
     Payments { after: Option<PaymentCursor> },
     /// Paid reservations whose payment this service lacks.
     Reservations { after: Option<(Timestamp, ReservationId)> },
+    /// Cards that the bank has saved without a charge, and whose payments or bookings were lost.
+    SavedCards { after: Option<String> },
+    /// [Marks](super::Mark) that their reservations lack.
+    Marks { after: Option<String> },
 }
 
 /// Begins the reconciliation of this store, unless it has begun. Safe to repeat at any time.
@@ -88,11 +126,39 @@ pub struct StartReconciliation;
 #[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize, Request)]
 #[request(reply = (), route = Route::SINGLE, access = OWN)]
 pub struct PassAdvanced {
-    /// Where it continues; `None`: it is complete, and another one follows.
+    /// Where it continues; `None` between two passes.
     pub pass: Option<Pass>,
     /// The pause before the next page, in seconds.
     pub pause_secs: u32,
+    /// Present if a pass has just ended.
+    pub end: Option<PassEnd>,
 }
+
+/// How a pass ended.
+#[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
+pub enum PassEnd {
+    Succeeded,
+    /// With the steps that failed, and why.
+    Failed(String),
+}
+
+/// The outcome of the latest passes.
+#[derive(Debug, Clone, Default, PartialEq, Eq, Serialize, Deserialize)]
+pub struct ReconciliationHealth {
+    /// When the last pass succeeded, or else when the reconciliation was started.
+    pub succeeded_at: Timestamp,
+    /// When the last pass ended.
+    pub ended_at: Option<Timestamp>,
+    /// The passes that have failed since the last success.
+    pub failures: u32,
+    /// Why the last of them failed.
+    pub why: String,
+}
+
+/// Reads the outcome of the latest passes; `None` until the reconciliation is started.
+#[derive(Debug, Clone, Copy, PartialEq, Eq, Serialize, Deserialize, Request)]
+#[request(reply = Option<ReconciliationHealth>, route = Route::SINGLE, access = OWN)]
+pub struct GetReconciliationHealth;
 
 /// A pass begins that compares the changes between `from` and `until`.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, Serialize, Deserialize, Request)]
@@ -113,10 +179,26 @@ pub struct MarkReconciled {
     pub until: Timestamp,
 }
 
-/// Reads up to which instant each shard was compared; `None`: never.
+/// The pass that compares the changes up to `until` has caught up with the bank. See [`Reconciled::catch_up`].
 #[derive(Debug, Clone, Copy, PartialEq, Eq, Serialize, Deserialize, Request)]
-#[request(reply = Option<Timestamp>, route = Route::AllShards, access = OWN)]
+#[request(reply = (), route = Route::Slot(self.slot), access = OWN)]
+pub struct ResumeCharges {
+    /// Any slot of the shard.
+    pub slot: Slot,
+    pub until: Timestamp,
+}
+
+/// Reads how far each shard was compared.
+#[derive(Debug, Clone, Copy, PartialEq, Eq, Serialize, Deserialize, Request)]
+#[request(reply = ReconciledUntil, route = Route::AllShards, access = OWN)]
 pub struct GetReconciledUntil;
+
+/// See [`Reconciled`].
+#[derive(Debug, Clone, Copy, Default, PartialEq, Eq, Serialize, Deserialize)]
+pub struct ReconciledUntil {
+    pub until: Option<Timestamp>,
+    pub is_set_back: bool,
+}
 
 /// An object of the bank, or a payment that a reservation names.
 #[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
@@ -133,13 +215,22 @@ pub enum Recorded {
         refund: RefundId,
     },
     Payment(PaymentId),
+    /// An intent that has saved a card without a charge.
+    SavedCard {
+        payment: PaymentId,
+        /// The bank's id.
+        intent: String,
+    },
 }
 
 impl Recorded {
     /// The payment, which determines the shard.
     pub const fn payment(&self) -> PaymentId {
         match self {
-            Self::Intent { payment, .. } | Self::Refund { payment, .. } | Self::Payment(payment) => *payment,
+            Self::Intent { payment, .. }
+            | Self::Refund { payment, .. }
+            | Self::Payment(payment)
+            | Self::SavedCard { payment, .. } => *payment,
         }
     }
 }
@@ -172,6 +263,14 @@ pub struct EnterIntent {
     pub hotel: Option<HotelId>,
     /// The guest's address there.
     pub address: Option<crate::privacy::AddressHash>,
+}
+
+/// The bank has saved a card without a charge, and its payment or its booking was lost.
+#[derive(Debug, Clone, PartialEq, Serialize, Deserialize, Request)]
+#[request(reply = (), route = Route::Slot(self.found.payment.slot()), access = OWN)]
+pub struct EnterSavedCard {
+    pub found: EnterIntent,
+    pub is_booking_lost: bool,
 }
 
 /// A refund that the bank has and this service lacks.

@@ -4,7 +4,8 @@ use domain::{HotelId, PaymentId, ReservationId};
 use protocol::{Access, Request, Route, Slot, Timestamp};
 use serde::{Deserialize, Serialize};
 
-use crate::payments::{CapturedPayment, Payable};
+use super::Status;
+use crate::payments::{CapturedPayment, Mark, MarkKind, Payable, ReconciledUntil};
 
 /// Only `payments` sends it.
 const BILLING: Access = Access::services(&["payments"]);
@@ -36,9 +37,67 @@ pub struct MarkReconciled {
     pub until: Timestamp,
 }
 
-/// Reads up to which instant each shard was compared; `None`: never.
+/// The pass that compares the changes up to `until` has caught up with the bank: the amounts that became due meanwhile are collected.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, Serialize, Deserialize, Request)]
-#[request(reply = Option<Timestamp>, route = Route::AllShards, access = BILLING)]
+#[request(reply = (), route = Route::Slot(self.slot), access = BILLING)]
+pub struct ResumeCharges {
+    /// Any slot of the shard.
+    pub slot: Slot,
+    pub until: Timestamp,
+}
+
+/// The charge of a saved card was not made, because data was lost. Unlike after a failure, the guest is not asked to pay.
+#[derive(Debug, Clone, Copy, PartialEq, Eq, Serialize, Deserialize, Request)]
+#[request(reply = (), route = Route::Slot(self.reservation.slot()), access = BILLING)]
+pub struct ChargePostponed {
+    pub reservation: ReservationId,
+    pub payment: PaymentId,
+}
+
+/// The bank has a mark that its reservation may lack. If it does, the answer is the event [`crate::payments::ReportFinding`].
+#[derive(Debug, Clone, Copy, PartialEq, Eq, Serialize, Deserialize, Request)]
+#[request(reply = (), route = Route::Slot(self.mark.reservation.slot()), access = BILLING)]
+pub struct ReconcileMark {
+    pub mark: Mark,
+}
+
+/// Reads the states of reservations, in their order; `None` for one that does not exist. All are of one shard.
+#[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize, Request)]
+#[request(
+    reply = Vec<Option<BookingState>>,
+    route = self.reservations.first().map_or(Route::SINGLE, |reservation| Route::Slot(reservation.slot())),
+    access = BILLING,
+)]
+pub struct GetBookingStates {
+    pub reservations: Vec<ReservationId>,
+}
+
+/// The facts of a reservation that are compared with the saved cards and the marks at the bank.
+#[derive(Debug, Clone, Copy, PartialEq, Eq, Serialize, Deserialize)]
+pub struct BookingState {
+    pub status: Status,
+    pub was_confirmed: bool,
+    /// Also if a portal has reinstated it since, or its lost cancellation was left to staff.
+    pub was_cancelled: bool,
+    pub has_card: bool,
+    /// The number of the latest change that was made, or found to be lost.
+    pub change: u8,
+    pub updated_at: Timestamp,
+}
+
+impl BookingState {
+    /// Whether the event of a mark is missing.
+    pub const fn lacks(&self, kind: MarkKind) -> bool {
+        match kind {
+            MarkKind::Cancelled { .. } => !self.was_cancelled,
+            MarkKind::Changed { number } => !self.was_cancelled && self.change < number,
+        }
+    }
+}
+
+/// Reads how far each shard was compared.
+#[derive(Debug, Clone, Copy, PartialEq, Eq, Serialize, Deserialize, Request)]
+#[request(reply = ReconciledUntil, route = Route::AllShards, access = BILLING)]
 pub struct GetReconciledUntil;
 
 /// Reads which of these payments their reservations do not agree with. All reservations are of one shard.

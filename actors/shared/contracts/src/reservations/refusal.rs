@@ -176,6 +176,10 @@ pub enum Refusal {
     NoTaxNumber,
     #[error("a credit note cannot be cancelled: issue a new invoice")]
     IsCreditNote,
+    #[error(
+        "saved cards are not charged after a restore or a recovery until the payments have been compared with the bank: try again in a few minutes"
+    )]
+    ChargesPaused,
 }
 
 /// Why a currency is in use.

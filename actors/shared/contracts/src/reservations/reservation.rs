@@ -98,6 +98,9 @@ pub struct Reservation {
     pub is_day_use: bool,
     /// The bank for tests that was in use when it was booked. `None` for real bookings, and for those of imports and portals.
     pub test_bank: Option<crate::payments::BankMode>,
+    /// The number of a change that a restore or a recovery has lost, [`u8::MAX`] for a cancellation that could not be entered again,
+    /// or 0. While [`Changes::number`] is lower, only staff collects money.
+    pub lost_change: u8,
 }
 
 impl Reservation {
@@ -154,6 +157,7 @@ impl Reservation {
             invited_to_register: false,
             is_day_use: false,
             test_bank: None,
+            lost_change: 0,
         }
     }
 

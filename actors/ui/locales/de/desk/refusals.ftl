@@ -14,6 +14,7 @@ desk-expired = Verfallen
 desk-held = Option
 desk-later-change-concerns-same = Eine spätere Änderung betrifft dieselben Nächte. Bitte nehmen Sie diese zuerst zurück.
 desk-night-of-date-closed = Für die Nacht vom { $date } gilt ein Verkaufsstopp. Sie können ihn unter „Raten“ aufheben.
+desk-charges-paused = Daten wurden wiederhergestellt, und die Zahlungen werden mit der Bank abgeglichen. Bitte versuchen Sie es in einigen Minuten erneut.
 desk-no-card-saved = Für diese Buchung ist keine Karte hinterlegt. Bitte senden Sie einen Zahlungslink.
 desk-no-more-unpaid-rooms = Für diese Nächte lassen sich keine weiteren unbezahlten Zimmer buchen.
 desk-no-room-assigned = Es ist kein Zimmer zugewiesen.

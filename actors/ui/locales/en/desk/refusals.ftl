@@ -14,6 +14,7 @@ desk-expired = Expired
 desk-held = Held
 desk-later-change-concerns-same = A later change concerns the same nights. Please undo that one first.
 desk-night-of-date-closed = The night of { $date } is closed for sale. You can open it under Rates.
+desk-charges-paused = Data was restored, and payments are being compared with the bank. Please try again in a few minutes.
 desk-no-card-saved = No card is saved for this booking. Please send a payment link.
 desk-no-more-unpaid-rooms = No more unpaid rooms can be booked for these nights.
 desk-no-room-assigned = No room is assigned.

@@ -1,0 +1,71 @@
+//! Looks at the bank for a charge that a payment would repeat. A state that was set back orders the charges of the lost period
+//! again: with the same id if it had begun them, and otherwise with the same key.
+
+use contracts::payments::{BankReport, IntentState};
+use protocol::Timestamp;
+
+use crate::bank::OwnIntent;
+use crate::reconcile::{Reconciliation, Why};
+use crate::state::{PAYMENTS, Record};
+
+/// The bank's clock may be so far behind, in seconds.
+const CLOCK_MARGIN_SECS: i64 = 300;
+
+/// The report that takes the place of confirming `intent`, if the bank has such a charge.
+pub(crate) async fn find(
+    with: &Reconciliation<'_>,
+    record: &Record,
+    intent: &str,
+) -> Result<Option<BankReport>, Why> {
+    for earlier in candidates(with, record, intent).await? {
+        let payment = earlier.payment;
+        let known =
+            with.context.read(|view| view.get(&PAYMENTS, &payment)).await.map_err(|why| why.to_string())?;
+        // It was refunded, or staff has it: the amount is due again.
+        let is_void = |known: Record| {
+            known.captured > 0 && known.to_captured().is_none_or(|captured| captured.left() == 0)
+        };
+        if known.is_some_and(is_void) {
+            continue;
+        }
+        // An earlier attempt has confirmed it, so its outcome has to be recorded.
+        if with.bank.retrieve(intent).await.map_err(|why| why.to_string())?.state != IntentState::Unconfirmed
+        {
+            return Ok(None);
+        }
+        tracing::warn!(payment = %record.id, earlier = %payment, "the bank has made this charge before: it is not repeated");
+        if payment != record.id {
+            with.enter(&earlier).await?;
+        }
+        let intent = with.bank.retrieve(&earlier.snapshot.intent).await.map_err(|why| why.to_string())?;
+        return Ok(Some(BankReport::ChargedBefore { payment, intent }));
+    }
+    Ok(None)
+}
+
+/// The other intents with the id or the key of the payment that have charged the card, or still may.
+async fn candidates(with: &Reconciliation<'_>, record: &Record, intent: &str) -> Result<Vec<OwnIntent>, Why> {
+    // Each booking has a customer of its own.
+    let customer = record.card.as_ref().filter(|_| record.is_off_session).map(|card| card.customer.as_str());
+    let from = customer.map_or(record.created_at.plus_secs(-CLOCK_MARGIN_SECS), |_| Timestamp::default());
+    let is_candidate = |other: &OwnIntent| {
+        let has_key = record.charge_key.is_some() && other.charge_key == record.charge_key;
+        let may_charge = match other.snapshot.state {
+            IntentState::Succeeded | IntentState::Processing => true,
+            IntentState::RequiresAction { .. } => !record.is_off_session,
+            IntentState::Unconfirmed | IntentState::Failed { .. } | IntentState::Canceled => false,
+        };
+        let is_same = other.payment == record.id || (other.reservation == record.reservation && has_key);
+        is_same && may_charge && other.snapshot.intent != intent
+    };
+    let (mut found, mut after) = (Vec::new(), None::<String>);
+    loop {
+        let page =
+            with.bank.list_charges(from, customer, after.as_deref()).await.map_err(|why| why.to_string())?;
+        found.extend(page.items.into_iter().filter(is_candidate));
+        after = page.next;
+        if after.is_none() {
+            return Ok(found);
+        }
+    }
+}

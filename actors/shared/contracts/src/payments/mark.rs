@@ -1,0 +1,42 @@
+//! Marks at the bank. After a loss of data, only they show that a guest no longer owes what the restored booking would charge.
+
+use domain::{PaymentId, ReservationId};
+use protocol::{Access, Request, Route};
+use serde::{Deserialize, Serialize};
+
+/// A record at the bank of an event in a booking that has a saved card or a card payment.
+#[derive(Debug, Clone, Copy, PartialEq, Eq, Serialize, Deserialize)]
+pub struct Mark {
+    pub reservation: ReservationId,
+    /// The payment that saved the card, or else the first by card. A finding about the mark has this id.
+    pub payment: PaymentId,
+    pub kind: MarkKind,
+}
+
+/// The event of a [`Mark`].
+#[derive(Debug, Clone, Copy, PartialEq, Eq, Serialize, Deserialize)]
+pub enum MarkKind {
+    Cancelled {
+        /// All fees that the guest owes, those of earlier changes included, in minor units.
+        fee: i64,
+    },
+    /// The dates or the total have changed, or a room was cancelled.
+    Changed {
+        /// See [`Changes::number`](crate::reservations::Changes::number).
+        number: u8,
+    },
+}
+
+/// From `reservations`: writes a mark at the bank.
+#[derive(Debug, Clone, Copy, PartialEq, Eq, Serialize, Deserialize, Request)]
+#[request(reply = (), route = Route::Slot(self.mark.reservation.slot()), access = Access::services(&["reservations"]))]
+pub struct LeaveMark {
+    pub mark: Mark,
+}
+
+/// The bank has a mark that its reservation lacks. `reservations` gets the payments of the reservation, and then the mark.
+#[derive(Debug, Clone, Copy, PartialEq, Eq, Serialize, Deserialize, Request)]
+#[request(reply = (), route = Route::Slot(self.mark.reservation.slot()), access = Access::services(&["payments"]))]
+pub struct EnterMark {
+    pub mark: Mark,
+}
