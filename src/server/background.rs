@@ -19,6 +19,11 @@ impl Server {
     pub(crate) fn start_background(&self, checks_settings: bool) {
         let (client, credentials) = (self.client.clone(), Arc::clone(&self.credentials));
         let epoch = Arc::clone(&self.instance).watch(self.dependencies.reconcile_every);
+        let health = reconciliation::watch(
+            Arc::clone(&self.node),
+            Arc::clone(&credentials),
+            self.dependencies.reconcile_every,
+        );
         let (retention, backups) = (retention::run(self), backups::schedule::run(self));
         let (reload, bank, node) = (self.reload.clone(), self.bank_choice(), Arc::clone(&self.node));
         let task = tokio::spawn(async move {
@@ -26,7 +31,13 @@ impl Server {
                 reload.confirmed().await;
                 adopt(&bank, &node).await;
             }
-            tokio::join!(reconciliation::keep_started(client, credentials), epoch, retention, backups);
+            tokio::join!(
+                reconciliation::keep_started(client, credentials),
+                health,
+                epoch,
+                retention,
+                backups
+            );
         });
         *self.background.lock().unwrap_or_else(PoisonError::into_inner) = Some(task);
     }

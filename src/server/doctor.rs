@@ -281,6 +281,9 @@ impl Patient {
         let (payments, page) = (&self.settings.payments, self.page("payments"));
         let is_single = self.settings.nodes.is_empty() || payments.shared_sandbox.is_some();
         let kind = payments.bank.unwrap_or(if is_single { Bank::Sandbox } else { Bank::None });
+        if let Some(why) = self.failing.get(&HealthCheck::Reconciliation) {
+            return failed("payments are not reconciled", why);
+        }
         if kind == Bank::Sandbox {
             return warning(
                 "the sandbox: no money moves",

@@ -11,12 +11,12 @@ use tokio::task::JoinSet;
 
 use crate::Server;
 
-/// The interval of checks over the network. With two attempts, a failure shows within a minute.
+/// The interval of checks of the mail server. With two attempts, a failure shows within a minute.
 const PROBE_EVERY: Duration = Duration::from_secs(30);
 const PROBE_MAX: Duration = Duration::from_secs(10);
 /// The pause before the second attempt: one lost connection is no outage.
 const RETRY: Duration = Duration::from_secs(2);
-/// The interval of checks of files.
+/// The interval of checks that need no network.
 const READ_EVERY: Duration = Duration::from_secs(5);
 /// A certificate fails its check this long before it expires, in days. Automatic renewals happen earlier.
 const EXPIRY_DAYS: i64 = 14;
@@ -28,23 +28,14 @@ pub struct HealthChecks {
 
 impl HealthChecks {
     /// `node_certificate` is the node's certificate in its cluster.
-    ///
-    /// # Errors
-    /// When the settings of the bank are not valid.
-    pub fn start(server: &Server, node_certificate: Option<Tls>) -> anyhow::Result<Self> {
+    pub fn start(server: &Server, node_certificate: Option<Tls>) -> Self {
         let mut tasks = JoinSet::new();
-        let bank = payments::Bank::new(server.dependencies.apis.bank.clone()).map_err(anyhow::Error::msg)?;
+        tasks.spawn(watch_bank(Arc::clone(&server.node), server.dependencies.apis.bank_signals.clone()));
         let mailer = server.dependencies.mailer.clone();
         let node = Arc::clone(&server.node);
         tasks.spawn(async move {
             loop {
-                let (bank, mail) = tokio::join!(probe(|| bank.check()), probe(|| mailer.check()));
-                let advice =
-                    "check the bank's status, and the keys at /operate/settings/payments or in [payments]";
-                node.report_health(
-                    HealthCheck::Bank,
-                    bank.map_err(|why| format!("guests cannot pay ({why}): {advice}")),
-                );
+                let mail = probe(|| mailer.check()).await;
                 let advice = "check the mail server, and its settings at /operate/settings/mail or in [mail]";
                 node.report_health(
                     HealthCheck::Mail,
@@ -66,7 +57,18 @@ impl HealthChecks {
             let (node, Some(files)) = (Arc::clone(&server.node), files) else { continue };
             tasks.spawn(watch_certificate(node, check, files));
         }
-        Ok(Self { _tasks: tasks })
+        Self { _tasks: tasks }
+    }
+}
+
+/// Banks limit the reads of an account, so this makes none. It judges by the requests of guests, and by those for the epoch.
+async fn watch_bank(node: Arc<Node>, signals: payments::BankSignals) {
+    let advice = "check the bank's status, and the keys at /operate/settings/payments or in [payments]";
+    loop {
+        let failure =
+            signals.failure().map(|why| format!("guests cannot pay or be refunded ({why}): {advice}"));
+        node.report_health(HealthCheck::Bank, failure.map_or(Ok(()), Err));
+        tokio::time::sleep(READ_EVERY).await;
     }
 }
 

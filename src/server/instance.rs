@@ -1,12 +1,13 @@
 //! Lets only the newest instance of a store act on the bank and send mail. An instance that takes over writes an epoch at the bank.
-//! Each node reads it before its first effect and then regularly, and pauses its effects while that epoch is newer than its own.
+//! Each node reads it before its first effect and before money moves, and pauses its effects while that epoch is newer than its own.
+//! Banks limit the reads of an account, so only one node of an idle cluster reads it regularly. The others follow its health check.
 //!
 //! An epoch is the time of the take-over, so that it can be chosen while the bank is unavailable, and so that two copies of one store
 //! choose different ones. The nodes of a cluster share theirs through `payments`.
 
 use std::sync::Arc;
 use std::sync::atomic::{AtomicBool, Ordering};
-use std::time::Duration;
+use std::time::{Duration, Instant};
 
 use anyhow::Context;
 use contracts::payments::{GetEpoch, RecordEpoch};
@@ -20,10 +21,12 @@ use crate::data_dir::DataDir;
 
 /// The deadline of a call to the bank or to `payments`.
 const TIMEOUT: Duration = Duration::from_secs(5);
-/// The longest pause between two checks.
-const CHECK_EVERY_MAX: Duration = Duration::from_secs(30);
-/// The same while the check fails.
-const RETRY_MAX: Duration = Duration::from_secs(3);
+/// The longest pause between two reads of the epoch by the node that leads `payments/0`: 2,976 reads in a month.
+const PROBE_EVERY_MAX: Duration = Duration::from_secs(15 * 60);
+/// The same for any node whose reads keep failing.
+const RETRY_MAX: Duration = Duration::from_secs(30);
+/// The longest pause between two checks, most of which do not read the bank.
+const CHECK_EVERY_MAX: Duration = Duration::from_secs(3);
 const TAKE_OVER: &str = "`auberge restore --take-over --running`";
 
 /// The part of `node.json` about the instances of the store. It decides while the bank is unavailable.
@@ -49,8 +52,29 @@ pub struct Instance {
     data: Arc<DataDir>,
     bank: payments::Bank,
     /// Held during a check or a take-over, so that an old result cannot replace a newer one.
-    checking: Mutex<()>,
+    checking: Mutex<Probes>,
     is_paused: AtomicBool,
+}
+
+/// The latest reads of the epoch at the bank.
+#[derive(Default)]
+struct Probes {
+    last: Option<Instant>,
+    /// The failures since the last success, and the reason for the last one.
+    failed: Option<(u32, String)>,
+}
+
+impl Probes {
+    fn is_due(&self, every: Duration, is_prober: bool) -> bool {
+        let pause = match self.failed {
+            // The second failure shows in the bank's health check.
+            Some((1, _)) => Duration::ZERO,
+            Some(_) => every.min(RETRY_MAX),
+            None if is_prober => every.min(PROBE_EVERY_MAX),
+            None => Duration::MAX,
+        };
+        self.last.is_none_or(|last| last.elapsed() >= pause)
+    }
 }
 
 impl Instance {
@@ -67,7 +91,7 @@ impl Instance {
             credentials,
             data,
             bank,
-            checking: Mutex::new(()),
+            checking: Mutex::default(),
             is_paused: AtomicBool::new(true),
         };
         instance.pause_effects(true);
@@ -78,22 +102,29 @@ impl Instance {
         instance
     }
 
-    /// Checks until it is aborted, at least once in `every`.
+    /// Checks until it is aborted. One node of the cluster reads the bank at least once in `every`.
     pub(crate) async fn watch(self: Arc<Self>, every: Duration) {
+        let (mut has_news, mut paused_peers) = (false, 0);
         loop {
-            let passes = if self.data.metadata().instance.takes_over {
-                let taken = self.take_over().await;
-                if let Err(error) = &taken {
+            if self.data.metadata().instance.takes_over {
+                if let Err(error) = self.take_over().await {
                     let why =
                         format!("emails and payments are paused until the take-over succeeds: {error:#}");
                     self.node.report_health(HealthCheck::Instance, Err(why));
                 }
-                taken.is_ok()
             } else {
-                let _checking = self.checking.lock().await;
-                self.check().await
-            };
-            tokio::time::sleep(every.min(if passes { CHECK_EVERY_MAX } else { RETRY_MAX })).await;
+                let mut probes = self.checking.lock().await;
+                let paused_before = std::mem::replace(&mut paused_peers, self.peers().0);
+                let is_prober = crate::reconciliation::leads(&self.node);
+                // A node that is paused has read the bank, and only waits for `payments`.
+                let reads = (self.is_acting() && (has_news || paused_peers > paused_before))
+                    || probes.is_due(every, is_prober);
+                if reads || !self.is_acting() || probes.failed.is_some() {
+                    self.check(&mut probes, reads).await;
+                }
+            }
+            let news = self.bank.signals().newer_epoch();
+            has_news = tokio::time::timeout(every.min(CHECK_EVERY_MAX), news).await.is_ok();
         }
     }
 
@@ -102,7 +133,7 @@ impl Instance {
     /// # Errors
     /// When `payments` is not available, or the data directory cannot be written.
     pub(crate) async fn take_over(&self) -> anyhow::Result<()> {
-        let _checking = self.checking.lock().await;
+        let mut probes = self.checking.lock().await;
         let known = self.data.metadata().instance;
         // The clock of another instance may have been ahead.
         let newest = timely(self.bank.epoch()).await.ok().flatten().max(known.newest_epoch).max(known.epoch);
@@ -113,21 +144,36 @@ impl Instance {
                 InstanceMetadata { epoch, takes_over: false, moved_at: None, ..metadata.instance };
         })?;
         tracing::warn!("audit: this instance of the store has taken over");
-        self.check().await;
+        self.check(&mut probes, true).await;
         Ok(())
     }
 
-    /// Compares the epochs, pauses or resumes effects, and returns whether the health check passes.
-    async fn check(&self) -> bool {
+    /// Reads the epoch at the bank, and writes that of this instance if it is newer.
+    async fn probe(&self, probes: &mut Probes, own: Option<Timestamp>) -> Option<Timestamp> {
+        // The request outlives the short deadline, so that the bank's health check learns how it ends.
+        let read = tokio::spawn({
+            let bank = self.bank.clone();
+            async move { bank.epoch().await }
+        });
+        let mut at_bank = timely(async { read.await.map_err(|error| error.to_string())? }).await;
+        if let (Ok(found), Some(epoch)) = (&at_bank, own)
+            && *found < own
+        {
+            at_bank = timely(self.bank.write_epoch(epoch)).await.map(|()| own);
+        }
+        let failures = probes.failed.as_ref().map_or(0, |(failures, _)| *failures);
+        probes.failed = at_bank.clone().err().map(|why| (failures.saturating_add(1), why));
+        probes.last = Some(Instant::now());
+        at_bank.ok().flatten()
+    }
+
+    /// Compares the epochs, and pauses or resumes effects.
+    async fn check(&self, probes: &mut Probes, reads_bank: bool) {
         let before = self.data.metadata().instance;
         let InstanceMetadata { mut epoch, mut newest_epoch, mut moved_at, .. } = before;
-        let mut at_bank = timely(self.bank.epoch()).await;
-        if let (Ok(found), Some(own)) = (&at_bank, epoch)
-            && *found < epoch
-        {
-            at_bank = timely(self.bank.write_epoch(own)).await.map(|()| epoch);
+        if reads_bank {
+            newest_epoch = newest_epoch.max(self.probe(probes, epoch).await);
         }
-        newest_epoch = newest_epoch.max(at_bank.clone().ok().flatten());
         let mut is_certain = true;
         // Another node of this cluster may have taken over.
         if newest_epoch > epoch || moved_at.is_some() {
@@ -152,25 +198,30 @@ impl Instance {
             }
             None => moved_at.map(|_| moved()),
         };
+        self.bank.signals().set_own_epoch(epoch);
         self.pause_effects(paused.is_some());
-        let unwritten = at_bank.err().filter(|_| newest_epoch < epoch).map(|why| {
+        let unwritten = probes.failed.as_ref().filter(|_| newest_epoch < epoch).map(|(_, why)| {
             format!("the take-over is not recorded at the bank yet ({why}): stop the original, which cannot notice it")
         });
         let failure = paused.or(unwritten);
-        let passes = failure.is_none();
         self.node.report_health(HealthCheck::Instance, failure.map_or(Ok(()), Err));
-        passes
     }
 
     /// Whether this node was moved within its cluster. In a copy of a cluster, most nodes were moved.
     fn has_joined_the_original(&self) -> bool {
+        let (paused, acting) = self.peers();
+        acting > paused
+    }
+
+    /// The numbers of other nodes whose check fails and passes.
+    fn peers(&self) -> (usize, usize) {
         let (view, own) = (Arc::clone(&self.node.cluster_view().borrow()), self.data.node_name());
         let peers = view.nodes.iter().filter(|(name, seen)| seen.live && **name != own);
         let peers =
             peers.filter_map(|(_, seen)| seen.status.as_deref()).filter(|peer| !peer.replicas.is_empty());
         let (paused, acting): (Vec<&NodeStatus>, Vec<_>) =
             peers.partition(|peer| peer.failing.contains_key(&HealthCheck::Instance));
-        acting.len() > paused.len()
+        (paused.len(), acting.len())
     }
 
     /// Whether this node may act on the outside world.

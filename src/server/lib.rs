@@ -229,6 +229,7 @@ impl Server {
         let apis = ApiDependencies {
             key: data.key.clone(),
             bank: payment_settings.bank,
+            bank_signals: payments::BankSignals::default(),
             webhook_secret: payment_settings.webhook_secret,
             publishable_key: payment_settings.publishable_key,
             bank_script_url: payment_settings.script_url,

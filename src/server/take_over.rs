@@ -24,7 +24,7 @@ const CACHE_BYTES: u64 = 1 << 20;
 pub fn warning(data: &Path) -> &'static str {
     match data_dir::read(data).ok().flatten().and_then(|metadata| metadata.bank) {
         Some(BankMode::Test | BankMode::Live) => {
-            "the original pauses its own within 30 s of the take-over, if it uses the same account at the bank"
+            "if the original uses the same account at the bank, it moves no more money, and pauses its emails within 15 minutes"
         }
         Some(BankMode::Sandbox | BankMode::None) | None => {
             "first stop the original, if it still runs: without a shared bank it cannot notice that it was replaced"

@@ -98,6 +98,8 @@ pub struct ApiDependencies {
     /// The cluster key, from which all other keys are derived.
     pub key: ClusterKey,
     pub bank: payments::BankSettings,
+    /// Shared by all clients of [`Self::bank_client`].
+    pub bank_signals: payments::BankSignals,
     /// Verifies the signatures of the bank's webhooks.
     pub webhook_secret: Option<payments::WebhookSecret>,
     /// The bank's key for pages.
@@ -441,6 +443,7 @@ impl ApiDependencies {
                 sandbox: true,
                 timeout: None,
             },
+            bank_signals: payments::BankSignals::default(),
             webhook_secret: None,
             publishable_key: String::new(),
             bank_script_url: String::new(),
@@ -463,6 +466,7 @@ impl ApiDependencies {
     /// When the settings of the bank are not valid.
     pub fn bank_client(&self) -> anyhow::Result<payments::Bank> {
         let bank = payments::Bank::new(self.bank.clone()).map_err(anyhow::Error::msg).context("the bank")?;
+        let bank = bank.with_signals(self.bank_signals.clone());
         let name = self.key.fixed_mac(purpose::INSTALLATION).tag(&[]);
         Ok(bank.of_installation(&name, self.key.stored_seal(purpose::GUESTS_AT_BANK)))
     }

@@ -101,7 +101,7 @@ async fn single_node(arguments: Arguments, settings: Settings) -> anyhow::Result
     }
     let serving = edge::serve(edge::http_server(&server)?, socket.try_clone()?).await?;
     let stop = Stop::listen()?;
-    let health_checks = HealthChecks::start(&server, None)?;
+    let health_checks = HealthChecks::start(&server, None);
     if !server.data.metadata().demo_settled {
         if !arguments.no_demo {
             demo::load(&server.client, &*server.credentials).await.context("loading demo hotels")?;

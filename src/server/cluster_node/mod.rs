@@ -89,7 +89,7 @@ impl RunningNode {
             .tls
             .clone()
             .map(|files| ::edge::Tls { certificate: files.certificate, key: files.key });
-        let health_checks = HealthChecks::start(server, certificate)?;
+        let health_checks = HealthChecks::start(server, certificate);
         Ok(Self { node, serving, tasks, keys, stopping, health_checks })
     }
 

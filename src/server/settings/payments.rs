@@ -26,7 +26,7 @@ pub struct Payments {
     pub webhook_secret: Option<String>,
     /// The address of the sandbox; any free port of loopback by default.
     pub sandbox_address: Option<SocketAddr>,
-    /// How often a page of the bank's latest payments or refunds is compared with those of Auberge.
+    /// How often the bank's latest records are compared with those of Auberge. After a loss of data they are compared at once.
     pub reconcile_every: Duration,
     /// The sandbox that `serve --nodes` runs for its nodes.
     pub shared_sandbox: Option<SharedSandbox>,
@@ -54,7 +54,7 @@ impl Default for Payments {
             script_url: None,
             webhook_secret: None,
             sandbox_address: None,
-            reconcile_every: Duration::from_secs(60),
+            reconcile_every: Duration::from_secs(3600),
         }
     }
 }

@@ -1,0 +1,162 @@
+//! The steps that compare the bank's lists with this service and with reservations. An object that fails does not keep the rest of
+//! its page from being entered.
+
+use std::collections::BTreeMap;
+
+use contracts::payments::{
+    BankReport, BankReported, EnterIntent, EnterMark, EnterSavedCard, FoundRefund, IntentState, Mark, Pass,
+    Payable, Recorded,
+};
+use contracts::privacy::AddressHash;
+use contracts::reservations::{
+    self, BookingState, GetBookingStates, GetReceiptDetails, Reservations, Status,
+};
+use domain::{PaymentId, ReservationId};
+use group::Failure;
+use protocol::Timestamp;
+
+use super::{Reconciliation, TIMEOUT, Why, away};
+use crate::bank::OwnIntent;
+
+impl Reconciliation<'_> {
+    /// Returns whether the bank still processes an intent of the period. Its payment may lack it, so that it has to be compared again
+    /// when it has ended.
+    pub(super) async fn compare_intents(
+        &self,
+        intents: Vec<OwnIntent>,
+        until: Timestamp,
+    ) -> Result<bool, Why> {
+        let in_progress = intents
+            .iter()
+            .any(|own| own.created_at <= until && own.snapshot.state == IntentState::Processing);
+        // Oldest first, so that receipts get their numbers in the order of the payments.
+        let live = intents.into_iter().rev().filter_map(|own| {
+            let charged = own.snapshot.state == IntentState::Succeeded;
+            let ended = matches!(own.snapshot.state, IntentState::Failed { .. } | IntentState::Canceled);
+            let object =
+                Recorded::Intent { payment: own.payment, intent: own.snapshot.intent.clone(), charged };
+            (!ended).then_some((object, own))
+        });
+        let mut result = Ok(in_progress);
+        for (_, own) in self.not_recorded(live.collect()).await? {
+            result = self.enter(&own).await.and(result);
+        }
+        result
+    }
+
+    /// Enters a charge again, unless its shard has it.
+    pub async fn enter(&self, own: &OwnIntent) -> Result<(), Why> {
+        tracing::warn!(payment = %own.payment, reservation = %own.reservation, "the bank has a payment that may be missing here: it is entered again");
+        self.call(self.fetch(own).await?).await
+    }
+
+    pub(super) async fn compare_saved_cards(
+        &self,
+        mut intents: Vec<OwnIntent>,
+        pass: &Pass,
+    ) -> Result<(), Why> {
+        intents.retain(|own| own.snapshot.state == IntentState::Succeeded);
+        let object = |own: &OwnIntent| Recorded::SavedCard {
+            payment: own.payment,
+            intent: own.snapshot.intent.clone(),
+        };
+        let missing = self.not_recorded(intents.iter().map(|own| (object(own), ())).collect()).await?;
+        let is_missing = |own: &OwnIntent| missing.contains(&(object(own), ()));
+        // Reservations alone may have been set back.
+        intents.retain(|own| is_missing(own) || (pass.catches_up && own.created_at <= pass.until));
+        let mut result = Ok(());
+        for (own, state) in self.with_states(intents, |own| own.reservation).await? {
+            let is_booking_lost = state.is_none_or(|state| was_maybe_confirmed(state, pass.from));
+            if is_booking_lost || is_missing(&own) {
+                result = self.enter_saved_card(&own, is_booking_lost).await.and(result);
+            }
+        }
+        result
+    }
+
+    async fn enter_saved_card(&self, own: &OwnIntent, is_booking_lost: bool) -> Result<(), Why> {
+        self.call(EnterSavedCard { found: self.fetch(own).await?, is_booking_lost }).await
+    }
+
+    pub(super) async fn compare_refunds(&self, refunds: Vec<(PaymentId, FoundRefund)>) -> Result<(), Why> {
+        let own = refunds.into_iter().rev();
+        let own = own.map(|(payment, found)| (Recorded::Refund { payment, refund: found.refund }, found));
+        let mut lost: BTreeMap<PaymentId, Vec<FoundRefund>> = BTreeMap::new();
+        for (object, refund) in self.not_recorded(own.collect()).await? {
+            lost.entry(object.payment()).or_default().push(refund);
+        }
+        let mut result = Ok(());
+        for (payment, refunds) in lost {
+            tracing::warn!(%payment, "the bank has refunds that are missing here: they are entered again");
+            let report = BankReport::RefundsFound { refunds, instead_of: None };
+            result = self.call(BankReported { payment, report }).await.and(result);
+        }
+        result
+    }
+
+    pub(super) async fn compare_marks(&self, mut marks: Vec<Mark>) -> Result<(), Why> {
+        marks.reverse();
+        let mut result = Ok(());
+        for (mark, state) in self.with_states(marks, |mark| mark.reservation).await? {
+            if state.is_none_or(|state| state.lacks(mark.kind)) {
+                tracing::warn!(reservation = %mark.reservation, "the bank has the mark of a cancellation or a change that is missing here");
+                result = self.call(EnterMark { mark }).await.and(result);
+            }
+        }
+        result
+    }
+
+    /// An intent as it is now, not as it was in the list, with the details of its receipt.
+    async fn fetch(&self, own: &OwnIntent) -> Result<EnterIntent, Why> {
+        let OwnIntent { payment, reservation, created_at, .. } = *own;
+        let (intent, booking) = self.bank.retrieve_with_booking(&own.snapshot.intent).await.map_err(away)?;
+        let hotel = booking.as_ref().map(|booking| booking.hotel);
+        let address = booking.map(|booking| AddressHash::of(&booking.guest_email));
+        let payable =
+            self.receipt_details(GetReceiptDetails { reservation, payment, amount: intent.amount }).await?;
+        Ok(EnterIntent {
+            payment,
+            reservation,
+            intent,
+            mode: self.bank.mode(),
+            payable,
+            created_at,
+            hotel,
+            address,
+        })
+    }
+
+    async fn receipt_details(&self, request: GetReceiptDetails) -> Result<Option<Payable>, Why> {
+        let call = self.context.call(TIMEOUT).await.map_err(|why| why.to_string())?;
+        match self.context.client.call(&call, request).await {
+            Ok(payable) => Ok(Some(payable)),
+            Err(Failure::Refused(reservations::Refusal::NoSuchReservation)) => Ok(None),
+            Err(failure) => Err(failure.to_string()),
+        }
+    }
+
+    /// The items of one page, each with the state of its reservation.
+    async fn with_states<T: Sync>(
+        &self,
+        items: Vec<T>,
+        reservation: fn(&T) -> ReservationId,
+    ) -> Result<Vec<(T, Option<BookingState>)>, Why> {
+        let mut paired = Vec::new();
+        for items in self.by_shard::<Reservations, _>(items, |item| reservation(item).slot())? {
+            let reservations = items.iter().map(reservation).collect();
+            let states = self.call(GetBookingStates { reservations }).await?;
+            paired.extend(items.into_iter().zip(states));
+        }
+        Ok(paired)
+    }
+}
+
+/// Whether a hold whose card the bank has saved may have been confirmed after `since`, in a period that was lost.
+fn was_maybe_confirmed(state: BookingState, since: Timestamp) -> bool {
+    match state.status {
+        _ if state.was_confirmed => false,
+        // With a card it waits for the guest's code.
+        Status::Held => !state.has_card,
+        status => status == Status::Expired && state.updated_at >= since,
+    }
+}

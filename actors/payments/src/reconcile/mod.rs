@@ -1,0 +1,281 @@
+//! Compares the records of the bank, this service and reservations, page by page. Each is read at its leader; a difference is
+//! sent as a command to the shard that owns the payment, which decides in a turn.
+//!
+//! The repairs reach a reservation through this service's outbox, in the order of the steps. So does the request for the amount of a
+//! later charge, which therefore never overtakes them.
+
+mod at_bank;
+pub(crate) mod schedule;
+mod stores;
+
+use std::collections::BTreeMap;
+use std::time::Duration;
+
+use contracts::payments::{
+    AreRecorded, BeginPass, Command, GetReconciledUntil, MarkReconciled, PAGE_MAX, Pass, PassAdvanced,
+    PassEnd, PassStep, Payments, ReconciledUntil, ReconciliationHealth, Recorded, ResumeCharges,
+    reconcile_from,
+};
+use contracts::reservations::{self, Reservations};
+use group::{EffectContext, Outcome};
+use protocol::{Contract, Slot, Timestamp, Variant};
+
+use crate::bank::Bank;
+use crate::state::RECONCILIATION;
+
+/// The deadline of a call to another shard.
+const TIMEOUT: Duration = Duration::from_secs(10);
+/// The pause between two pages of one of the bank's lists, and before a page is tried again, in seconds.
+const PAGE_PAUSE_SECS: u32 = 2;
+/// The attempts at a page, after which the pass goes on with the next step.
+const ATTEMPTS_MAX: u8 = 3;
+/// The most pages that one attempt of the effect compares.
+const PAGES_MAX: usize = 24;
+/// The bank's lists are read again from so long before the last pass, in seconds: an intent succeeds some time after its
+/// creation.
+const BANK_OVERLAP_SECS: i64 = 3600;
+/// The same for the payments and reservations: one side may have changed while the other was compared.
+const OVERLAP_SECS: i64 = 300;
+
+/// One attempt at [`crate::Effect::Reconcile`].
+pub(crate) struct Reconciliation<'a> {
+    pub bank: Bank,
+    pub context: &'a EffectContext,
+    pub now: Timestamp,
+    /// See [`crate::BankEffects::reconcile_every`].
+    pub every: Duration,
+}
+
+/// Why a page could not be compared now.
+pub(crate) type Why = String;
+
+impl Reconciliation<'_> {
+    /// Compares the next pages of the pass, or begins one that is due. A failure is recorded, and does not keep the effect in the
+    /// outbox.
+    pub async fn advance(&self, pass: Option<Pass>) -> Outcome<Command> {
+        let health = match self.context.read(|view| view.get(&RECONCILIATION, &0)).await {
+            Ok(progress) => progress.map(|progress| progress.health).unwrap_or_default(),
+            Err(unavailable) => return Outcome::Retry(unavailable.to_string()),
+        };
+        let pass = if pass.is_some() { Ok(pass) } else { self.begin_if_due(&health).await };
+        let advanced = match pass {
+            Ok(Some(pass)) => self.compare(pass).await,
+            Ok(None) => PassAdvanced { pass: None, pause_secs: schedule::tick_secs(self.every), end: None },
+            Err(why) => self.ended(Err(format!("beginning a pass: {why}")), false),
+        };
+        Outcome::Report(advanced.into())
+    }
+
+    /// Asks the shards, and not the bank, whether one was set back.
+    async fn begin_if_due(&self, health: &ReconciliationHealth) -> Result<Option<Pass>, Why> {
+        let is_due = |is_set_back| schedule::is_due(health, self.now, self.every, is_set_back);
+        let shards = match self.progress_of_shards().await {
+            Err(_) if !is_due(false) => return Ok(None),
+            shards => shards?,
+        };
+        let catches_up = shards.iter().any(|shard| shard.is_set_back);
+        if !is_due(catches_up) {
+            return Ok(None);
+        }
+        // The latest changes may be in progress. But they may also be the lost ones.
+        let margin_secs = if catches_up { 0 } else { schedule::tick_secs(self.every) };
+        let until = self.now.plus_secs(-i64::from(margin_secs));
+        // Earlier than the shards expect of a first pass, whose clocks may be slow.
+        let first = self.now.plus_secs(-BANK_OVERLAP_SECS);
+        // Where the shard that was compared least recently has left off.
+        let from = shards.iter().map(|shard| reconcile_from(shard.until, first)).fold(until, Timestamp::min);
+        for slot in self.slot_of_each_shard::<Payments>() {
+            self.call(BeginPass { slot, from, until }).await?;
+        }
+        for slot in self.slot_of_each_shard::<Reservations>() {
+            self.call(reservations::BeginPass { slot, from, until }).await?;
+        }
+        let step = PassStep::Intents { after: None };
+        Ok(Some(Pass { from, until, step, again: false, catches_up, attempts: 0, failed: Vec::new() }))
+    }
+
+    async fn progress_of_shards(&self) -> Result<Vec<ReconciledUntil>, Why> {
+        let mut shards = self.call_every_shard(GetReconciledUntil).await?;
+        shards.extend(self.call_every_shard(reservations::GetReconciledUntil).await?);
+        Ok(shards)
+    }
+
+    async fn compare(&self, mut pass: Pass) -> PassAdvanced {
+        let pause = |pass, pause_secs| PassAdvanced { pass: Some(pass), pause_secs, end: None };
+        for _ in 0..PAGES_MAX {
+            let compared = self.compare_page(&mut pass).await;
+            pass.attempts = if compared.is_err() { pass.attempts.saturating_add(1) } else { 0 };
+            match compared {
+                Ok(Some(page @ (PassStep::Payments { .. } | PassStep::Reservations { .. }))) => {
+                    pass.step = page;
+                    continue;
+                }
+                // The bank limits the rate of requests.
+                Ok(Some(page)) => return pause(Pass { step: page, ..pass }, PAGE_PAUSE_SECS),
+                Ok(None) => {}
+                Err(_) if pass.attempts < ATTEMPTS_MAX => return pause(pass, PAGE_PAUSE_SECS),
+                Err(why) => {
+                    pass.failed.push((pass.step.clone(), why));
+                    pass.attempts = 0;
+                }
+            }
+            match next_step(&pass) {
+                Some(step) => pass.step = step,
+                None => return self.ended(self.complete(&pass).await, pass.catches_up),
+            }
+        }
+        pause(pass, 1)
+    }
+
+    /// Returns the next page of the same step, if there is one.
+    async fn compare_page(&self, pass: &mut Pass) -> Result<Option<PassStep>, Why> {
+        let bank_from = pass.from.plus_secs(-BANK_OVERLAP_SECS);
+        let period = (pass.from.plus_secs(-OVERLAP_SECS), pass.until);
+        Ok(match pass.step.clone() {
+            PassStep::Intents { after } => {
+                let page = self.bank.list_charges(bank_from, None, after.as_deref()).await.map_err(away)?;
+                pass.again |= self.compare_intents(page.items, pass.until).await?;
+                page.next.map(|last| PassStep::Intents { after: Some(last) })
+            }
+            PassStep::SavedCards { after } => {
+                let page = self.bank.list_saved_cards(bank_from, after.as_deref()).await.map_err(away)?;
+                self.compare_saved_cards(page.items, pass).await?;
+                page.next.map(|last| PassStep::SavedCards { after: Some(last) })
+            }
+            PassStep::Refunds { after } => {
+                let page = self.bank.list_refunds(bank_from, after.as_deref()).await.map_err(away)?;
+                self.compare_refunds(page.items).await?;
+                page.next.map(|last| PassStep::Refunds { after: Some(last) })
+            }
+            PassStep::Marks { after } => {
+                let page = self.bank.list_marks(bank_from, after.as_deref()).await.map_err(away)?;
+                self.compare_marks(page.items).await?;
+                page.next.map(|last| PassStep::Marks { after: Some(last) })
+            }
+            PassStep::Payments { after } => {
+                let (last, in_progress) = self.compare_payments(period, after).await?;
+                pass.again |= in_progress;
+                // A reservation may still lack a payment, so another pass has to catch up.
+                pass.catches_up &= !in_progress;
+                last.map(|last| PassStep::Payments { after: Some(last) })
+            }
+            PassStep::Reservations { after } => {
+                let last = self.compare_reservations(period, after).await?;
+                last.map(|last| PassStep::Reservations { after: Some(last) })
+            }
+        })
+    }
+
+    /// Stores in every shard that it was compared, unless a step has failed.
+    async fn complete(&self, pass: &Pass) -> Result<(), Why> {
+        if !pass.failed.is_empty() {
+            let failed: Vec<_> =
+                pass.failed.iter().map(|(step, why)| format!("{}: {why}", name(step))).collect();
+            return Err(failed.join("; "));
+        }
+        let until = pass.until;
+        // Payments first, so that it accepts the charges that reservations then orders.
+        for slot in self.slot_of_each_shard::<Payments>() {
+            if pass.catches_up {
+                self.call(ResumeCharges { slot, until }).await?;
+            }
+            if !pass.again {
+                self.call(MarkReconciled { slot, until }).await?;
+            }
+        }
+        for slot in self.slot_of_each_shard::<Reservations>() {
+            if pass.catches_up {
+                self.call(reservations::ResumeCharges { slot, until }).await?;
+            }
+            if !pass.again {
+                self.call(reservations::MarkReconciled { slot, until }).await?;
+            }
+        }
+        Ok(())
+    }
+
+    /// After catching up, the shards are asked again soon: a take-over reaches them one after the other.
+    fn ended(&self, result: Result<(), Why>, has_caught_up: bool) -> PassAdvanced {
+        let tick_secs = schedule::tick_secs(self.every);
+        let pause_secs =
+            if has_caught_up || result.is_err() { tick_secs.min(schedule::RETRY_SECS) } else { tick_secs };
+        let end = result.map_or_else(
+            |why| {
+                tracing::warn!(why, "payments could not be compared with the bank and with reservations");
+                PassEnd::Failed(why)
+            },
+            |()| PassEnd::Succeeded,
+        );
+        PassAdvanced { pass: None, pause_secs, end: Some(end) }
+    }
+
+    /// The objects that their shards have not recorded.
+    async fn not_recorded<T: Sync>(&self, objects: Vec<(Recorded, T)>) -> Result<Vec<(Recorded, T)>, Why> {
+        let mut missing = Vec::new();
+        for objects in self.by_shard::<Payments, _>(objects, |(object, _)| object.payment().slot())? {
+            let mut recorded = Vec::new();
+            for page in objects.chunks(PAGE_MAX as usize) {
+                let objects = page.iter().map(|(object, _)| object.clone()).collect();
+                recorded.extend(self.call(AreRecorded { objects }).await?);
+            }
+            let paired = objects.into_iter().zip(recorded);
+            missing.extend(paired.filter(|(_, recorded)| !recorded).map(|(object, _)| object));
+        }
+        Ok(missing)
+    }
+
+    async fn call<M: Variant>(&self, request: M) -> Result<M::Reply, Why> {
+        let call = self.context.call(TIMEOUT).await.map_err(|why| why.to_string())?;
+        self.context.client.call(&call, request).await.map_err(|failure| failure.to_string())
+    }
+
+    async fn call_every_shard<M: Variant>(&self, request: M) -> Result<Vec<M::Reply>, Why> {
+        let call = self.context.call(TIMEOUT).await.map_err(|why| why.to_string())?;
+        self.context.client.call_every_shard(&call, request).await.map_err(|failure| failure.to_string())
+    }
+
+    /// The items of each shard, in their order.
+    fn by_shard<C: Contract, T>(&self, items: Vec<T>, slot: impl Fn(&T) -> Slot) -> Result<Vec<Vec<T>>, Why> {
+        let mut shards: BTreeMap<u16, Vec<T>> = BTreeMap::new();
+        for item in items {
+            let shard = self.context.client.shard_of::<C>(slot(&item)).map_err(|why| why.to_string())?;
+            shards.entry(shard).or_default().push(item);
+        }
+        Ok(shards.into_values().collect())
+    }
+
+    fn slot_of_each_shard<C: Contract>(&self) -> Vec<Slot> {
+        let shards = self.context.client.shards_of(C::SERVICE).unwrap_or(1);
+        Slot::of_each_shard(shards).collect()
+    }
+}
+
+/// Charges come before their refunds, and both before the cancellations that count them.
+fn next_step(pass: &Pass) -> Option<PassStep> {
+    let lacks_charges = pass.failed.iter().any(|(step, _)| matches!(step, PassStep::Intents { .. }));
+    Some(match pass.step {
+        PassStep::Intents { .. } => PassStep::SavedCards { after: None },
+        PassStep::SavedCards { .. } => PassStep::Refunds { after: None },
+        PassStep::Refunds { .. } => PassStep::Marks { after: None },
+        PassStep::Marks { .. } => PassStep::Payments { after: None },
+        // The last step would tell staff that the bank lacks payments which were only not read.
+        PassStep::Payments { .. } if lacks_charges => return None,
+        PassStep::Payments { .. } => PassStep::Reservations { after: None },
+        PassStep::Reservations { .. } => return None,
+    })
+}
+
+const fn name(step: &PassStep) -> &'static str {
+    match step {
+        PassStep::Intents { .. } => "the bank's charges",
+        PassStep::SavedCards { .. } => "the bank's saved cards",
+        PassStep::Refunds { .. } => "the bank's refunds",
+        PassStep::Marks { .. } => "the marks of cancellations at the bank",
+        PassStep::Payments { .. } => "captured payments",
+        PassStep::Reservations { .. } => "paid reservations",
+    }
+}
+
+fn away(error: crate::bank::BankError) -> Why {
+    error.to_string()
+}

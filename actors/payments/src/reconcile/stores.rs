@@ -1,0 +1,62 @@
+//! The steps that compare this service with reservations.
+
+use std::collections::BTreeMap;
+
+use contracts::payments::{ListCaptured, PAGE_MAX, PaymentCursor, PaymentDiffers, PaymentMissing, Recorded};
+use contracts::reservations::{CompareCaptured, ListPaid, Reservations};
+use domain::ReservationId;
+use protocol::Timestamp;
+
+use super::{Reconciliation, Why};
+
+impl Reconciliation<'_> {
+    /// Returns the last payment of the page, unless it is the last page, and whether something in progress has to be compared again.
+    pub(super) async fn compare_payments(
+        &self,
+        (from, until): (Timestamp, Timestamp),
+        after: Option<PaymentCursor>,
+    ) -> Result<(Option<PaymentCursor>, bool), Why> {
+        let pages = self.call_every_shard(ListCaptured { from, until, after }).await?;
+        let mut page: Vec<_> = pages.into_iter().flatten().collect();
+        page.sort_by_key(|payment| (payment.changed_at, payment.payment));
+        page.truncate(PAGE_MAX as usize);
+        let last = page.last().filter(|_| page.len() == PAGE_MAX as usize);
+        let last = last.map(|last| PaymentCursor { created_at: last.changed_at, payment: last.payment });
+        let versions: BTreeMap<_, _> =
+            page.iter().map(|payment| (payment.payment, payment.version)).collect();
+        let mut in_progress = false;
+        for payments in self.by_shard::<Reservations, _>(page, |payment| payment.reservation.slot())? {
+            let compared = self.call(CompareCaptured { payments, until }).await?;
+            in_progress |= compared.in_progress;
+            for payment in compared.differing {
+                let Some(&version) = versions.get(&payment) else { continue };
+                tracing::warn!(%payment, "a payment succeeded and its reservation does not agree");
+                self.call(PaymentDiffers { payment, version }).await?;
+            }
+        }
+        Ok((last, in_progress))
+    }
+
+    /// Returns the last reservation of the page, unless it is the last page.
+    pub(super) async fn compare_reservations(
+        &self,
+        (from, until): (Timestamp, Timestamp),
+        after: Option<(Timestamp, ReservationId)>,
+    ) -> Result<Option<(Timestamp, ReservationId)>, Why> {
+        let pages = self.call_every_shard(ListPaid { from, until, after }).await?;
+        let mut page: Vec<_> = pages.into_iter().flatten().collect();
+        page.sort_by_key(|paid| (paid.changed_at, paid.reservation));
+        page.truncate(PAGE_MAX as usize);
+        let last = page.last().filter(|_| page.len() == PAGE_MAX as usize);
+        let last = last.map(|last| (last.changed_at, last.reservation));
+        let objects = page.iter().flat_map(|paid| {
+            paid.payments.iter().map(|payment| (Recorded::Payment(*payment), (paid.reservation, paid.hotel)))
+        });
+        for (object, (reservation, hotel)) in self.not_recorded(objects.collect()).await? {
+            let payment = object.payment();
+            tracing::error!(%payment, %reservation, "a reservation is paid by a payment that does not exist: staff has to resolve it");
+            self.call(PaymentMissing { pass: until, payment, reservation, hotel }).await?;
+        }
+        Ok(last)
+    }
+}
