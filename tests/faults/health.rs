@@ -8,6 +8,8 @@ use std::time::Duration;
 use rcgen::{CertificateParams, KeyPair};
 use test_support::{BackgroundProcess, TestServer, eventually, free_port};
 
+use crate::faults::shared_bank::SharedBank;
+
 /// Waits until a check fails, and returns the output of `auberge cluster status`.
 pub async fn failing(server: &TestServer, check: &str) -> String {
     let metric = format!("auberge_health_check_failing{{check=\"{check}\"}} 1");
@@ -38,6 +40,18 @@ async fn a_wrong_key_of_the_bank_shows_before_the_first_payment() {
         .variable("AUBERGE_PAYMENTS__PUBLISHABLE_KEY", "pk_test_any");
     let status = failing(&plan.open().await, "bank").await;
     assert!(status.contains("401") && status.contains("/operate/settings/payments"), "{status}");
+}
+
+#[tokio::test]
+async fn a_reconciliation_that_fails_shows_in_the_status_and_to_the_doctor() {
+    let bank = SharedBank::open().await;
+    let server = bank.server().hotels(Vec::new()).open().await;
+    let fault = serde_json::json!({"operation": "list_refunds", "fault": "error", "times": u32::MAX});
+    bank.caller().post("/_sandbox/faults", &fault).await.expect(200);
+    let status = failing(&server, "reconciliation").await;
+    assert!(status.contains("the bank's refunds") && !status.contains("guests cannot pay"), "{status}");
+    let doctor = server.auberge(&["doctor", "--data", server.data.to_str().unwrap()]);
+    assert!(doctor.code == Some(1) && doctor.out.contains("payments are not reconciled"), "{}", doctor.out);
 }
 
 /// A self-signed certificate in DER and in PEM, and its key.

@@ -125,6 +125,68 @@ async fn a_deposit_is_paid_now_and_the_rest_is_charged_when_it_is_due() {
 }
 
 #[tokio::test]
+async fn a_restored_store_repeats_no_charge_and_charges_no_booking_that_was_cancelled() {
+    let mut inn = Inn::open().await;
+    let (client, secret) =
+        inn.server.new_client("hotel:manage reservations:read payments:read", &[&inn.id]).await;
+    let (stays, cancels) =
+        (inn.hold("Deposit", "ann@guest.example").await, inn.hold("Deposit", "bo@guest.example").await);
+    for held in [&stays, &cancels] {
+        inn.partner.pay(held, "pm_card_visa").await;
+        inn.partner.once(held, "confirmed").await;
+    }
+    let (archive, data) =
+        (inn.server.path().join("backup").display().to_string(), inn.server.path().join("restored"));
+    inn.server.operate(&["backup", "create", &archive]).done();
+
+    // The period that is lost.
+    let guaranteed = inn.hold("Guarantee", "cy@guest.example").await;
+    let saved = inn.partner.settled(inn.partner.pay(&guaranteed, "pm_card_visa").await).await;
+    inn.partner.post(&path(&cancels, "cancel"), &json!({})).await.expect(200);
+    inn.advance(23, 20).await;
+    inn.once(&stays, "/balance/amount", json!(0)).await;
+    inn.server.wait_until_outboxes_empty().await;
+    inn.server.stop();
+
+    let key = inn.server.data.join("cluster.key").display().to_string();
+    inn.server.auberge(&["restore", &archive, "--key", &key, "--data", &data.display().to_string()]).done();
+    // The sandbox bank is no part of a backup.
+    for name in ["bank", "admin.json"] {
+        std::fs::rename(inn.server.data.join(name), data.join(name)).unwrap();
+    }
+    let server = TestServer::plan().data(data).hotels(Vec::new()).open().await;
+    let staff = server.sign_in(&client, &secret).await;
+    let restored = Inn { server, id: inn.id.clone(), partner: staff.clone(), staff };
+    restored.advance(23, 20).await;
+    restored.server.operate(&["restore", "--take-over", "--running", "--url", &restored.server.url]).done();
+    restored.once(&stays, "/balance/amount", json!(0)).await;
+    let cancelled = restored.once(&cancels, "/refund/status", json!("succeeded")).await;
+    assert_eq!(
+        json!([cancelled["status"], cancelled["paid"]["amount"], cancelled["balance"]["amount"]]),
+        json!(["cancelled", 0, 0])
+    );
+    restored.server.wait_until_outboxes_empty().await;
+    let payments = restored.staff.get("/v1/payments").await.expect(200).json();
+    let mut amounts: Vec<_> = payments["items"]
+        .as_array()
+        .unwrap()
+        .iter()
+        .filter_map(|payment| payment["amount"]["amount"].as_i64())
+        .collect();
+    amounts.sort_unstable();
+    assert_eq!(amounts, [9_000, 9_000, 21_000]);
+    let open = restored.staff.get("/v1/findings?open=true").await.expect(200).json()["items"].take();
+    assert_eq!(
+        json!([open[0]["payment_id"], open[0]["kind"], open[0]["guest_email"], open[1]]),
+        json!([saved["id"], "booking_lost", "cy@guest.example", null])
+    );
+    restored.staff.post(&format!("/v1/findings/{}/mail", text(&saved["id"])), &json!({})).await.expect(200);
+    let mail = restored.server.mail("cy@guest.example", "Important: your booking").await;
+    assert!(mail.text.contains("Your card was saved"), "{}", mail.text);
+    restored.close().await;
+}
+
+#[tokio::test]
 async fn a_guarantee_saves_the_card_which_pays_the_fee_of_a_late_cancellation_or_a_no_show() {
     let inn = Inn::open().await;
     let (late, absent) =

@@ -301,14 +301,6 @@ fn events_about_lost_payments_are_not_refused() {
     assert_eq!(bench.call(&guest(), CancelPayment { payment: LOST }), Err(Refusal::NoSuchPayment));
 }
 
-/// Has the bank, payments and reservations compared completely.
-async fn reconcile(world: &World) {
-    for _ in 0..4 {
-        world.services.advance_secs(3600);
-        world.services.settle().await;
-    }
-}
-
 #[tokio::test]
 async fn a_state_without_payments_gets_back_what_the_bank_has() {
     let world = World::new().await;
@@ -330,9 +322,8 @@ async fn a_state_without_payments_gets_back_what_the_bank_has() {
         state.confirmed.remove(&late);
         state.held.insert(late, euros(700));
     }
-    world.services.client().call(&world.call(&own()), StartReconciliation).await.expect("it starts");
     for _ in 0..2 {
-        reconcile(&world).await;
+        world.reconcile().await;
         let found = world.payment(paid.id).await;
         assert_eq!((found.status, found.refunded), (PaymentStatus::PartiallyRefunded, 50));
         assert_eq!((found.amount, found.method), (paid.amount, paid.method.clone()));
@@ -388,8 +379,7 @@ async fn the_payments_of_another_store_with_the_same_account_are_left_alone() {
     let url = format!("{}/v1/payment_intents", world.bank().base_url);
     let made = http.post(url).bearer_auth(&world.bank().secret_key).form(&form).send().await;
     assert_eq!(made.expect("an answer").status(), 200);
-    world.services.client().call(&world.call(&own()), StartReconciliation).await.expect("it starts");
-    reconcile(&world).await;
+    world.reconcile().await;
     assert_eq!(world.at_bank("/v1/refunds").await["data"].as_array().map(Vec::len), Some(0));
     let request = ListFindings { open: false, after: None, limit: 10 };
     let found = world.services.client().call_every_shard(&world.call(&admin()), request).await;
@@ -407,7 +397,7 @@ fn a_state_that_was_set_back_during_a_pass_is_compared_again() {
     let complete = |until: i64| {
         bench.call(&own(), MarkReconciled { slot, until: now.plus_secs(until) }).expect("a mark");
         let marks = bench.call(&own(), GetReconciledUntil).expect("an answer");
-        marks.map(|mark| (mark.millis() - now.millis()) / 1000)
+        marks.until.map(|mark| (mark.millis() - now.millis()) / 1000)
     };
     begin(-60, -30);
     assert_eq!(complete(-30), None, "the pass did not include the first month of a shard without a mark");

@@ -77,6 +77,7 @@ fn report(effect: Effect, rng: &mut Rng) -> Option<BankReported> {
         Effect::MailReceipt { .. }
         | Effect::MailRefund { .. }
         | Effect::MailLoss { .. }
+        | Effect::LeaveMark { .. }
         | Effect::Reconcile { .. } => return None,
     };
     Some(BankReported { payment, report })

@@ -151,7 +151,7 @@ fn a_hotel_that_cancels_refunds_everything_unless_staff_sets_a_fee() {
         let sent =
             RefundPayment { payment, reservation, amount, reason: RefundReason::Cancelled, credit: None }
                 .into();
-        assert_eq!(bench.sent::<Payments>(), if back > 0 { vec![sent] } else { vec![] });
+        assert_eq!(sent_except_marks(&bench), if back > 0 { vec![sent] } else { vec![] });
         assert_eq!(taken(&bench, paid.room_type(), date(DAY)), 0);
         assert_eq!(bench.violations(), [] as [String; 0]);
     }

@@ -187,7 +187,7 @@ fn a_cheaper_stay_is_refunded_in_full_while_cancellation_is_free() {
         reason: RefundReason::Cancelled,
         credit: None,
     };
-    assert_eq!(bench.sent::<Payments>(), [all.into()]);
+    assert_eq!(sent_except_marks(&bench), [all.into()]);
     assert_eq!((cancelled.penalty(), cancelled.refund().unwrap().amount), (0, 31_500));
     check(&bench);
 }
@@ -250,7 +250,7 @@ fn a_dearer_stay_waits_for_its_payment_and_both_stays_are_held() {
             credit: None,
         })
     };
-    assert_eq!(bench.sent::<Payments>(), [refund(72, 10_500), refund(paid.id.0, 21_000)]);
+    assert_eq!(sent_except_marks(&bench), [refund(72, 10_500), refund(paid.id.0, 21_000)]);
     check(&bench);
 }
 
@@ -374,7 +374,7 @@ fn after_free_cancellation_the_dates_are_fixed_and_what_is_given_up_costs_the_fe
         reason: RefundReason::Cancelled,
         credit: None,
     };
-    assert_eq!(bench.sent::<Payments>(), [refund.into()]);
+    assert_eq!(sent_except_marks(&bench), [refund.into()]);
     check(&bench);
 }
 
@@ -453,7 +453,7 @@ fn a_refund_by_staff_counts_towards_that_of_a_change() {
         reason: RefundReason::Cancelled,
         credit: None,
     };
-    assert_eq!(bench.sent::<Payments>(), [all.into()]);
+    assert_eq!(sent_except_marks(&bench), [all.into()]);
 }
 
 #[test]
@@ -544,7 +544,7 @@ fn what_a_change_by_the_hotel_costs_is_paid_there() {
     pay_sum(&bench, &paid, 10, money(21_000));
     assert_eq!(refunds_ordered(&bench), [(10, 21_000, RefundReason::TooLate)]);
     cancel(&bench, &desk, paid.id).unwrap();
-    assert_eq!(bench.sent::<Payments>().len(), 2);
+    assert_eq!(sent_except_marks(&bench).len(), 2);
     check(&bench);
 }
 

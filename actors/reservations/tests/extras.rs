@@ -84,7 +84,7 @@ fn a_cancellation_fee_is_not_charged_on_extras_and_their_tax_is_credited_in_full
     bench.sent::<Payments>();
     let cancelled = cancel(&bench, &user("ann"), booked.id).unwrap();
     assert_eq!((cancelled.penalty(), charges(&cancelled)), (10_000, vec![]));
-    let [Command::RefundPayment(order)] = &bench.sent::<Payments>()[..] else { panic!("one refund") };
+    let [Command::RefundPayment(order)] = &sent_except_marks(&bench)[..] else { panic!("one refund") };
     let (amount, taxes) = order.credit.clone().unwrap();
     assert_eq!((amount, taxes.iter().map(|tax| tax.amount).collect::<Vec<_>>()), (14_760, vec![654, 760]));
     check(&bench);

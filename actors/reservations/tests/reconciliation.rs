@@ -37,7 +37,7 @@ fn reconcile(
 ) -> (FindingOutcome, Option<(i64, RefundReason)>) {
     bench.sent::<Payments>();
     bench.call(&payments(), ReconcilePayment { payment: payment.clone() }).unwrap();
-    let (mut outcome, mut refund) = (None, None);
+    let (mut outcome, mut refund, mut is_for_staff) = (None, None, false);
     for sent in bench.sent::<Payments>() {
         match sent {
             payments::Command::PaymentReconciled(answer) => outcome = Some(answer.outcome),
@@ -45,10 +45,15 @@ fn reconcile(
                 assert_eq!(id, payment.payment);
                 refund = Some((amount.amount, reason));
             }
+            payments::Command::ReportFinding(found) => {
+                assert_eq!((found.kind, found.outcome), (payments::FindingKind::CancellationLost, None));
+                is_for_staff = true;
+            }
             other => panic!("{other:?}"),
         }
     }
     assert_eq!(bench.violations(), [] as [String; 0]);
+    assert_eq!(is_for_staff, outcome == Some(FindingOutcome::Cancelled) && payment.left() > 0);
     (outcome.expect("an answer"), refund)
 }
 
@@ -108,7 +113,7 @@ fn a_payment_that_can_pay_for_nothing_is_left_to_staff() {
 }
 
 #[test]
-fn a_cancellation_that_was_lost_is_entered_again() {
+fn a_cancellation_that_only_a_refund_shows_gets_no_fee() {
     let bench = open();
     let ann = user("ann");
     let paid = confirmed(&bench, &ann, nights(DAY, 1));
@@ -123,10 +128,11 @@ fn a_cancellation_that_was_lost_is_entered_again() {
         assert!(differs(&bench, &payment));
         assert_eq!(reconcile(&bench, &payment), (FindingOutcome::Cancelled, None));
         let found = read(&bench, &ann, reservation.id).unwrap();
-        assert_eq!((found.status(), found.refunded(), found.penalty()), (Status::Cancelled, 2_100, 8_400));
+        assert_eq!((found.status(), found.refunded(), found.penalty()), (Status::Cancelled, 2_100, 0));
         assert_eq!(
             (found.first_payment(), found.paid(), found.totals().balance),
-            (Some(payment.payment), 8_400, 0)
+            (Some(payment.payment), 8_400, -8_400),
+            "the money that is left may be a refund that was never made"
         );
         assert!(!differs(&bench, &payment));
     }

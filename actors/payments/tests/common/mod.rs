@@ -132,6 +132,8 @@ pub struct FakeState {
     pub details: reservations::GuestDetails,
     /// Whether it claims that no success has arrived yet.
     pub lags: bool,
+    /// Whether payments save their cards.
+    pub saves_cards: bool,
 }
 
 impl FakeState {
@@ -146,7 +148,7 @@ impl FakeState {
 
     fn payable(&self, reservation: ReservationId) -> Result<Payable, NotPayable> {
         match self.held.get(&reservation) {
-            Some(amount) => Ok(payable(*amount)),
+            Some(amount) => Ok(Payable { saves_card: self.saves_cards, ..payable(*amount) }),
             None if self.confirmed.contains_key(&reservation) => Err(NotPayable::Paid),
             None => Err(NotPayable::NotHeld),
         }
@@ -232,6 +234,9 @@ impl Service for FakeReservations {
             }
             reservations::Command::RefundChanged(_)
             | reservations::Command::BeginPass(_)
+            | reservations::Command::CardSaved(_)
+            | reservations::Command::ChargePostponed(_)
+            | reservations::Command::ReconcileMark(_)
             | reservations::Command::MarkReconciled(_)
             | reservations::Command::PaymentFailed(_)
             | reservations::Command::PaymentAccepted(_) => {}
@@ -269,12 +274,17 @@ impl Service for FakeReservations {
                 }
                 .into())
             }
-            reservations::Query::GetReconciledUntil(_) => Ok(reservations::Answer::ReconciledUntil(None)),
+            reservations::Query::GetReconciledUntil(_) => {
+                Ok(reservations::Answer::ReconciledUntil(Default::default()))
+            }
             reservations::Query::CompareCaptured(CompareCaptured { payments, .. }) => {
                 let state = self.state();
                 let differing = payments.iter().filter(|payment| !state.agrees(payment));
                 let differing = differing.map(|payment| payment.payment).collect();
                 Ok(Compared { differing, in_progress: false }.into())
+            }
+            reservations::Query::GetBookingStates(request) => {
+                Ok(reservations::Answer::BookingStates(vec![None; request.reservations.len()]))
             }
             reservations::Query::ListPaid(request) => {
                 let paid = self.state().confirmed.clone().into_iter();
@@ -368,6 +378,7 @@ pub struct World {
     dir: tempfile::TempDir,
     settings: BankSettings,
     key: token::ClusterKey,
+    pub signals: payments::BankSignals,
 }
 
 impl World {
@@ -390,24 +401,72 @@ impl World {
         services.add(reservations.clone(), NoEffects);
         services.add(FakePdf, NoEffects);
         services.add(FakeEvents, NoEffects);
-        let world =
-            Self { services, reservations, bank: None, dir, settings, key: token::ClusterKey::random() };
+        let world = Self {
+            services,
+            reservations,
+            bank: None,
+            dir,
+            settings,
+            key: token::ClusterKey::random(),
+            signals: Default::default(),
+        };
         world.open_payments();
         world
     }
 
     /// Opens payments with an empty state, also in place of one that has payments: as after a recovery that lost all entries.
     pub fn open_payments(&self) {
+        self.open_payments_with(self.bank_client());
+    }
+
+    pub fn open_payments_with(&self, bank: Bank) {
         let path = self.dir.path().join("outbox");
         let mailer = Mailer::new(&mail::Settings::Directory { path }).expect("a mailer");
         let from = Address::new("Auberge", "no-reply@auberge.example").expect("an address");
         let mails = Mails::new(mailer, from, Arc::new(booking_url), "https://inn.example");
         let clock = self.services.clone();
-        let bank = Bank::new(self.settings.clone())
-            .expect("a client")
-            .of_installation("test", self.key.seal("guests"));
         let effects = PaymentEffects::new(bank, mails);
         self.services.add(Payments, effects.with_clock(Arc::new(move || clock.now())));
+    }
+
+    pub fn bank_client(&self) -> Bank {
+        let bank = Bank::new(self.settings.clone()).expect("a client").with_signals(self.signals.clone());
+        bank.of_installation("test", self.key.seal("guests"))
+    }
+
+    /// Creates a confirmed intent of this store behind its back, as in a period that was lost. Without an amount it saves a card.
+    pub async fn lost_intent(&self, payment: PaymentId, reservation: ReservationId, more: &[(&str, &str)]) {
+        let (payment, reservation) = (payment.to_string(), reservation.to_string());
+        let form = [
+            ("payment_method", "pm_card_visa"),
+            ("confirm", "true"),
+            ("currency", "eur"),
+            ("metadata[payment]", &payment),
+            ("metadata[reservation]", &reservation),
+            ("metadata[installation]", "test"),
+        ];
+        let kind = if more.iter().any(|(name, _)| *name == "amount") { "payment" } else { "setup" };
+        let http = reqwest::Client::builder().no_proxy().build().expect("a client");
+        let request = http.post(format!("{}/v1/{kind}_intents", self.bank().base_url));
+        let made =
+            request.bearer_auth(&self.bank().secret_key).form(&[&form[..], more].concat()).send().await;
+        assert_eq!(made.expect("an answer").status(), 200);
+    }
+
+    /// Has the bank, payments and reservations compared completely.
+    pub async fn reconcile(&self) {
+        let start = contracts::payments::StartReconciliation;
+        self.services.client().call(&self.call(&own()), start).await.expect("it starts");
+        for _ in 0..16 {
+            self.services.advance_secs(900);
+            self.services.settle().await;
+        }
+    }
+
+    pub async fn open_findings(&self) -> Vec<(PaymentId, contracts::payments::FindingKind)> {
+        let request = contracts::payments::ListFindings { open: true, after: None, limit: 10 };
+        let found = self.services.client().call_every_shard(&self.call(&admin()), request).await;
+        found.expect("a list").concat().iter().map(|finding| (finding.payment, finding.kind)).collect()
     }
 
     pub fn bank(&self) -> &Running {

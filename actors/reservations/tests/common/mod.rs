@@ -344,6 +344,13 @@ pub fn refunds_ordered(bench: &ReservationBench) -> Vec<(u128, i64, RefundReason
     bench.sent::<contracts::payments::Payments>().into_iter().filter_map(order).collect()
 }
 
+/// The messages to `payments`. The marks of cancellations have tests of their own.
+pub fn sent_except_marks(bench: &ReservationBench) -> Vec<contracts::payments::Command> {
+    let mut sent = bench.sent::<contracts::payments::Payments>();
+    sent.retain(|command| !matches!(command, contracts::payments::Command::LeaveMark(_)));
+    sent
+}
+
 pub fn cancel(
     bench: &ReservationBench,
     caller: &Principal,

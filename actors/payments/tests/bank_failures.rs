@@ -1,0 +1,113 @@
+//! A bank that fails in part, lacks a permission, or belongs to a newer instance; and how often it is read.
+
+use std::sync::Arc;
+use std::sync::atomic::{AtomicU32, Ordering};
+use std::time::Duration;
+
+use contracts::payments::*;
+use domain::PaymentId;
+use futures::future::BoxFuture;
+use payments::{Bank, BankRequest, BankResponse, BankSettings, Transport};
+use protocol::Timestamp;
+use sandbox_bank::{Fault, Operation};
+
+use crate::common::*;
+
+#[tokio::test]
+async fn a_list_that_fails_does_not_hide_a_lost_charge() {
+    let world = World::new().await;
+    world.bank().faults().arm(Operation::ListRefunds, Fault::Error, u32::MAX);
+    world.reconcile().await;
+    world.lost_intent(PaymentId(5), reservation(9), &[("amount", "24000")]).await;
+    world.reconcile().await;
+    assert_eq!(world.open_findings().await, [(PaymentId(5), FindingKind::BookingLost)]);
+    let why = problem(&world).await.expect("a failing health check");
+    assert!(why.contains("the bank's refunds") && why.contains("500"), "{why}");
+    assert_eq!(world.signals.failure(), None, "guests can pay");
+    world.bank().faults().clear();
+    world.reconcile().await;
+    assert_eq!(problem(&world).await, None);
+    // No effect is performed any more.
+    world.services.advance_secs(2 * 3600);
+    assert!(problem(&world).await.is_some_and(|why| why.contains("has succeeded since")));
+}
+
+async fn problem(world: &World) -> Option<String> {
+    let health = world.services.client().call(&world.call(&own()), GetReconciliationHealth).await;
+    let health = health.expect("an answer").expect("it has started");
+    payments::reconciliation_problem(&health, world.services.now(), Duration::from_secs(3600))
+}
+
+/// Counts the requests, and answers each with an empty list.
+#[derive(Default)]
+struct EmptyBank(AtomicU32);
+
+impl Transport for EmptyBank {
+    fn send(&self, _: BankRequest) -> BoxFuture<'_, BankResponse> {
+        self.0.fetch_add(1, Ordering::Relaxed);
+        Box::pin(async { Ok((200, br#"{"data":[]}"#.to_vec())) })
+    }
+}
+
+#[tokio::test]
+async fn an_idle_store_reads_four_lists_an_hour() {
+    let (world, empty) = (World::new().await, Arc::new(EmptyBank::default()));
+    let settings =
+        BankSettings { base_url: String::new(), secret_key: String::new(), sandbox: true, timeout: None };
+    world.open_payments_with(Bank::with_transport(settings, Arc::<EmptyBank>::clone(&empty)));
+    world.services.client().call(&world.call(&own()), StartReconciliation).await.expect("it starts");
+    for _ in 0..3 * 60 {
+        world.services.settle().await;
+        world.services.advance_secs(60);
+    }
+    // With the four probes of each hour, 5,952 in a month.
+    assert_eq!(empty.0.load(Ordering::Relaxed), 3 * 4);
+}
+
+#[tokio::test]
+async fn a_request_that_keeps_failing_shows_until_it_succeeds() {
+    let world = World::new().await;
+    let bank = world.bank_client();
+    world.bank().faults().arm(Operation::Any, Fault::Down, 2);
+    for shows in [false, true] {
+        assert!(bank.write_epoch(Timestamp(5)).await.is_err());
+        assert_eq!(world.signals.failure().is_some(), shows);
+    }
+    assert_eq!(bank.epoch().await, Ok(None));
+    assert_eq!(world.signals.failure().as_deref(), Some("POST /v1/customers: it responded with 503"));
+    assert_eq!((bank.write_epoch(Timestamp(5)).await, world.signals.failure()), (Ok(()), None));
+}
+
+#[tokio::test]
+async fn a_lost_booking_with_only_a_saved_card_is_listed() {
+    let world = World::new().await;
+    world.lost_intent(PaymentId(5), reservation(9), &[]).await;
+    world.reconcile().await;
+    assert_eq!(world.open_findings().await, [(PaymentId(5), FindingKind::BookingLost)]);
+}
+
+#[tokio::test]
+async fn the_test_of_the_keys_tries_each_permission() {
+    let world = World::new().await;
+    let (bank, key) = (world.bank_client(), &world.bank().publishable_key);
+    assert_eq!(bank.try_keys(key).await, Ok(()));
+    for operation in [Operation::Create, Operation::Refund, Operation::ListRefunds] {
+        world.bank().faults().arm(operation, Fault::Error, u32::MAX);
+        assert!(bank.try_keys(key).await.is_err(), "{operation:?}");
+        world.bank().faults().clear();
+    }
+}
+
+#[tokio::test]
+async fn an_instance_that_was_replaced_moves_no_money() {
+    let world = World::new().await;
+    world.bank_client().write_epoch(Timestamp(5)).await.expect("an epoch");
+    world.begin(world.hold(1, euros(900)), "pm_card_visa").await;
+    // It gives up with a panic when an effect keeps failing.
+    let services = world.services.clone();
+    let settled = tokio::spawn(async move { services.settle().await }).await;
+    assert_eq!((world.charged().await, settled.is_err()), (0, true));
+    world.signals.set_own_epoch(Some(Timestamp(5)));
+    world.services.settle().await;
+    assert_eq!(world.charged().await, 1);
+}

@@ -1,0 +1,110 @@
+//! A state that was set back repeats no charge of the lost period, and gets back the marks of its cancellations.
+
+use contracts::payments::*;
+use contracts::reservations::{self, ChargePostponed, ReconcileMark, Reservations};
+use domain::PaymentId;
+use payments::Effect;
+use protocol::Timestamp;
+
+use crate::common::bench::*;
+use crate::common::*;
+
+#[tokio::test]
+async fn a_charge_whose_key_or_id_the_bank_has_is_not_made_again() {
+    let ordered = PaymentId(6);
+    // The charge of the lost period, and the charges at the bank in the end, with the deposit.
+    for (lost, key, charges) in [(PaymentId(5), "1", 2), (ordered, "1", 2), (PaymentId(5), "0", 3)] {
+        let world = World::new().await;
+        world.reservations.state().saves_cards = true;
+        let reservation = world.hold(1, euros(6_000));
+        let card = world.pay(reservation, "pm_card_visa").await.id;
+        let deposit = world.at_bank("/v1/payment_intents").await;
+        let customer = deposit["data"][0]["customer"].as_str().expect("a customer");
+        let more = [("amount", "14000"), ("customer", customer), ("metadata[charge_key]", key)];
+        world.lost_intent(lost, reservation, &more).await;
+
+        world.hold(1, euros(14_000));
+        let charge = ChargeSavedCard { reservation, payment: ordered, card, amount: euros(14_000), key: 1 };
+        world.services.client().call(&world.call(&from_reservations()), charge).await.expect("a charge");
+        world.services.settle().await;
+        let paid = if charges == 2 { lost } else { ordered };
+        assert_eq!(
+            (world.charged().await, world.payment(paid).await.status),
+            (charges, PaymentStatus::Succeeded)
+        );
+        assert_eq!(world.reservations.state().confirmed.get(&reservation), Some(&paid));
+        assert_eq!(world.services.violations(), [] as [String; 0]);
+    }
+}
+
+#[test]
+fn a_shard_that_was_set_back_postpones_charges_until_a_pass_has_caught_up() {
+    let bench = bench();
+    let (reservation, card) = (reservation(1), begin(&bench, 1));
+    let payable = Payable { saves_card: true, ..payable(euros(100)) };
+    bench.call(&from_reservations(), Quoted { payment: card, answer: Ok(payable) }).expect("a quote");
+    created(&bench, card);
+    let saved = BankCard { customer: "cus_1".into(), payment_method: "pm_1".into(), fingerprint: None };
+    report(
+        &bench,
+        card,
+        BankReport::Intent(IntentSnapshot { card: Some(saved), ..seen(IntentState::Succeeded, 100) }),
+    );
+    let is_postponed = |payment| {
+        let postponed: reservations::Command = ChargePostponed { reservation, payment }.into();
+        bench.sent::<Reservations>().contains(&postponed)
+    };
+    let charge = |payment| {
+        let charge = ChargeSavedCard { reservation, payment, card, amount: euros(50), key: 1 };
+        bench.call(&from_reservations(), charge).expect("an event");
+        is_postponed(payment)
+    };
+    // It is in progress when the backup is made.
+    assert!(!charge(PaymentId(1)));
+    quote(&bench, PaymentId(1), 50);
+    bench.begin_generation();
+    bench.effects();
+    created(&bench, PaymentId(1));
+    assert_eq!(bench.effects(), [Effect::Cancel { payment: PaymentId(1), intent: "pi_1".into() }]);
+    assert!(is_postponed(PaymentId(1)) && charge(PaymentId(2)));
+
+    let (slot, until) = (card.slot(), bench.now());
+    for is_set_back_again in [true, false] {
+        bench.call(&own(), BeginPass { slot, from: Timestamp(0), until }).expect("a pass");
+        if is_set_back_again {
+            bench.begin_generation();
+        }
+        bench.call(&own(), ResumeCharges { slot, until }).expect("its end");
+        assert_eq!(
+            bench.call(&own(), GetReconciledUntil).map(|shard| shard.is_set_back),
+            Ok(is_set_back_again)
+        );
+        assert_eq!(charge(PaymentId(3)), is_set_back_again);
+    }
+    assert_invariants(&bench);
+}
+
+#[tokio::test]
+async fn a_mark_comes_back_from_the_bank_and_ends_the_finding_of_a_free_cancellation() {
+    let world = World::new().await;
+    let mark = |n: u64, kind| Mark { reservation: reservation(n), payment: PaymentId(n.into()), kind };
+    let marks = [
+        mark(1, MarkKind::Cancelled { fee: 0 }),
+        mark(2, MarkKind::Cancelled { fee: 500 }),
+        mark(3, MarkKind::Changed { number: 2 }),
+    ];
+    for mark in marks {
+        world.lost_intent(mark.payment, mark.reservation, &[]).await;
+        world
+            .services
+            .client()
+            .call(&world.call(&from_reservations()), LeaveMark { mark })
+            .await
+            .expect("a mark");
+    }
+    world.reconcile().await;
+    let received = world.reservations.state().received.clone();
+    assert!(marks.into_iter().all(|mark| received.contains(&ReconcileMark { mark }.into())), "{received:?}");
+    let open: Vec<_> = world.open_findings().await.into_iter().map(|(payment, _)| payment.0).collect();
+    assert_eq!(open, [3, 2]);
+}

@@ -1,0 +1,169 @@
+//! Saved cards after a restore or a recovery: nothing is charged twice, or for a booking that was cancelled or changed.
+
+use contracts::payments::{
+    self, CapturedPayment, FindingKind, FindingOutcome, Mark, MarkKind, Payments, RefundSums,
+};
+use contracts::reservations::{
+    BeginPass, ChargePostponed, NoShow, PaymentFailed, ReconcileMark, ReconcilePayment, Refusal, Reservation,
+    ResumeCharges, RetryCharge, Status,
+};
+use domain::{Money, PaymentId};
+use protocol::Timestamp;
+
+use crate::change_stay::change;
+use crate::collection::{DAY, DEPOSIT, GUARANTEE, agency, booked_with, charged, charges, go_to, now};
+use crate::common::*;
+
+const DUE: &str = "2026-12-17T14:00:00Z";
+
+/// A booking with a deposit of 63.00, whose rest of 147.00 became due after the state was set back.
+fn restored() -> (ReservationBench, Reservation) {
+    let (bench, booked) = booked_with(DEPOSIT);
+    bench.begin_generation();
+    go_to(&bench, DUE);
+    (bench, booked)
+}
+
+fn catch_up(bench: &ReservationBench) {
+    let (slot, until) = (hotel().id.slot(), bench.now());
+    bench.call(&payments(), BeginPass { slot, from: Timestamp(0), until }).unwrap();
+    bench.call(&payments(), ResumeCharges { slot, until }).unwrap();
+    bench.advance_secs(0);
+}
+
+fn marks(bench: &ReservationBench) -> Vec<MarkKind> {
+    let mark = |sent| if let payments::Command::LeaveMark(left) = sent { Some(left.mark.kind) } else { None };
+    bench.sent::<Payments>().into_iter().filter_map(mark).collect()
+}
+
+/// The finding that a mark causes, and the total refund that it orders.
+fn enter(
+    bench: &ReservationBench,
+    of: &Reservation,
+    kind: MarkKind,
+) -> (Option<(FindingKind, Option<FindingOutcome>)>, i64) {
+    bench.sent::<Payments>();
+    let mark = Mark { reservation: of.id, payment: PaymentId(1), kind };
+    bench.call(&payments(), ReconcileMark { mark }).unwrap();
+    let (mut finding, mut refund) = (None, 0);
+    for sent in bench.sent::<Payments>() {
+        match sent {
+            payments::Command::ReportFinding(found) => finding = Some((found.kind, found.outcome)),
+            payments::Command::RefundPayment(order) => refund += order.amount.amount,
+            other => panic!("{other:?}"),
+        }
+    }
+    (finding, refund)
+}
+
+#[test]
+fn a_state_that_was_set_back_charges_no_card_before_the_bank_was_read() {
+    let (bench, booked) = restored();
+    go_to(&bench, "2026-12-17T16:00:00Z");
+    assert_eq!((charges(&bench), now(&bench, &booked).collection), (vec![], None));
+    let by_staff = RetryCharge { reservation: booked.id, amount: None };
+    assert_eq!(bench.call(&staff(hotel().id), by_staff), Err(Refusal::ChargesPaused));
+    catch_up(&bench);
+    assert_eq!(charged(&bench, 14_700).key, 1);
+}
+
+#[test]
+fn a_charge_that_the_reconciliation_has_found_is_not_made_again() {
+    let (bench, booked) = restored();
+    let payment = CapturedPayment {
+        payment: PaymentId(2),
+        reservation: booked.id,
+        captured: Money::new(14_700, booked.currency),
+        refunds: RefundSums::default(),
+        cancelled: false,
+        changed_at: bench.now(),
+        version: 1,
+    };
+    bench.call(&payments(), ReconcilePayment { payment }).unwrap();
+    catch_up(&bench);
+    assert_eq!((charges(&bench), now(&bench, &booked).totals().balance), (vec![], 0));
+}
+
+#[test]
+fn a_charge_that_the_loss_has_interrupted_keeps_its_key_and_mails_no_link() {
+    for is_postponed in [true, false] {
+        let (bench, booked) = booked_with(DEPOSIT);
+        go_to(&bench, DUE);
+        let first = charged(&bench, 14_700);
+        let (reservation, payment) = (booked.id, first.payment);
+        bench.effects();
+        if is_postponed {
+            bench.call(&payments(), ChargePostponed { reservation, payment }).unwrap();
+        } else {
+            bench.begin_generation();
+            bench
+                .call(&payments(), PaymentFailed { reservation, payment, needs_authentication: false })
+                .unwrap();
+        }
+        catch_up(&bench);
+        let second = charged(&bench, 14_700);
+        assert_eq!((second.key, second.payment == payment, bench.effects()), (first.key, false, vec![]));
+    }
+}
+
+#[test]
+fn a_cancellation_leaves_its_fee_at_the_bank_also_without_a_refund() {
+    for (time, fee) in [("2026-12-01T00:00:00Z", 0), ("2026-12-24T08:00:00Z", 16_800)] {
+        let (bench, booked) = booked_with(GUARANTEE);
+        go_to(&bench, time);
+        cancel(&bench, &agency(), booked.id).unwrap();
+        assert_eq!(marks(&bench), [MarkKind::Cancelled { fee }]);
+    }
+    // A card that has paid everything is not saved.
+    let bench = open();
+    cancel(&bench, &agency(), confirmed(&bench, &agency(), nights(DAY, 1)).id).unwrap();
+    assert_eq!(marks(&bench), [MarkKind::Cancelled { fee: 0 }]);
+}
+
+#[test]
+fn a_lost_cancellation_gets_the_fee_of_its_mark_and_charges_nothing() {
+    let cancelled = Some(FindingOutcome::Cancelled);
+    for (fee, refund, outcome) in [(0, 6_300, cancelled), (2_000, 4_300, cancelled), (16_800, 0, None)] {
+        let (bench, booked) = restored();
+        let kind = MarkKind::Cancelled { fee };
+        assert_eq!(enter(&bench, &booked, kind), (Some((FindingKind::CancellationLost, outcome)), refund));
+        assert_eq!(enter(&bench, &booked, kind), (None, 0));
+        catch_up(&bench);
+        let found = now(&bench, &booked);
+        assert_eq!(
+            (found.status(), found.penalty(), found.collection, charges(&bench)),
+            (Status::Cancelled, fee, None, vec![])
+        );
+    }
+}
+
+#[test]
+fn a_guest_who_has_cancelled_pays_no_fee_for_a_no_show() {
+    let (bench, booked) = booked_with(GUARANTEE);
+    bench.begin_generation();
+    go_to(&bench, "2026-12-24T22:00:00Z");
+    bench.call(&staff(hotel().id), NoShow { reservation: booked.id }).unwrap();
+    assert_eq!(
+        enter(&bench, &booked, MarkKind::Cancelled { fee: 0 }),
+        (Some((FindingKind::CancellationLost, None)), 0)
+    );
+    catch_up(&bench);
+    go_to(&bench, "2026-12-27T00:00:00Z");
+    assert_eq!((charges(&bench), now(&bench, &booked).collection), (vec![], None));
+}
+
+#[test]
+fn after_a_lost_change_the_card_is_charged_only_when_the_change_is_made_again() {
+    for is_made_again in [false, true] {
+        let (bench, booked) = booked_with(DEPOSIT);
+        let kind = MarkKind::Changed { number: 1 };
+        assert_eq!(enter(&bench, &booked, kind), (Some((FindingKind::ChangeLost, None)), 0));
+        if is_made_again {
+            change(&bench, &agency(), &booked, nights(DAY, 1), 1).unwrap();
+            assert_eq!(marks(&bench), [kind]);
+        }
+        go_to(&bench, DUE);
+        let amounts: Vec<_> = charges(&bench).iter().map(|charge| charge.amount.amount).collect();
+        assert_eq!(amounts, Vec::from_iter(is_made_again.then_some(10_500 - 6_300)));
+    }
+}
