@@ -13,13 +13,14 @@ use contracts::reservations::{
     TimelineEvent,
 };
 use contracts::search::{self as finding, CityName, FindHotels, Sort};
-use domain::{EventId, ReservationId, StayDates, UserId};
+use domain::{EventId, Money, ReservationId, StayDates, UserId};
 use payments::Payments;
 use protocol::Principal;
 use reservations::Reservations;
 use search::Search;
 
 use crate::Violation;
+use crate::outside::bank;
 use crate::outside::effects::succeeded;
 use crate::workload::changes::{payments_agree_with_changed_stays, was_changed};
 use crate::workload::fixtures::{PLACES, hotel_id};
@@ -164,25 +165,25 @@ pub fn what_search_finds_is_what_reservations_offers(world: &mut World) -> Resul
 /// # Errors
 /// The first payment for which this does not hold.
 pub fn everything_captured_is_folio_and_refunds(world: &mut World) -> Result<(), Violation> {
-    let intents: Vec<_> = world.bank.intents.values().filter(|intent| intent.charges > 0).cloned().collect();
-    for intent in intents {
+    for intent in world.bank.succeeded() {
         let id = intent.payment;
-        // The reconciliation is about money: it does not enter a lost intent again that has only saved a card.
-        if world.recovered && intent.amount.amount == 0 {
-            continue;
-        }
         let payment = world.payment(id)?;
         // Only a recovery loses reservations. Staff decides about their money, whichever amount the bank has captured.
         let lost = payment.timeline.iter().any(|(_, event)| event == "booking_lost");
-        let matches = intent.received() == intent.amount.amount;
+        let matches = intent.received == intent.amount;
         let counted = if matches { succeeded(payment.status) } else { payment.failure.is_some() };
         let is_mismatch = payment.failure.as_ref().is_some_and(|failure| failure.code == "bank_mismatch");
         // The stay of a hold was changed after a recovery had lost the payment: it does not pay the new total, and is refunded.
         let of_former_stay = is_mismatch && !payment.refunds.is_empty();
-        if !lost && (!counted || (payment.amount != Some(intent.amount) && !of_former_stay)) {
-            return Err(format!("{id}: the bank took {}, payments says {payment:?}", intent.received()));
+        // A card that was saved for a lost booking has no currency.
+        let is_same = |own: Money| {
+            own.amount == intent.amount && (own.amount == 0 || own.currency.code() == intent.currency)
+        };
+        let has_amount = payment.amount.map_or(world.recovered && intent.amount == 0, is_same);
+        if !lost && (!counted || (!has_amount && !of_former_stay)) {
+            return Err(format!("{id}: the bank took {}, payments says {payment:?}", intent.received));
         }
-        for (refund, amount, status) in &intent.refunds {
+        for bank::Refund { refund, amount, status, .. } in &intent.refunds {
             let told = payment.refunds.iter().find(|told| told.id == *refund);
             // Staff settles only refunds that the bank could not make.
             let at_bank =
@@ -191,10 +192,14 @@ pub fn everything_captured_is_folio_and_refunds(world: &mut World) -> Result<(),
                 return Err(format!("{refund} of {id} is {status:?} at the bank: payments says {told:?}"));
             }
         }
-        let made = intent.refunds.iter().filter(|found| found.2 != RefundStatus::Failed).map(|found| found.1);
+        let made = intent
+            .refunds
+            .iter()
+            .filter(|found| found.status != RefundStatus::Failed)
+            .map(|found| found.amount);
         let settled = payment.refunds.iter().filter(|refund| refund.settled_otherwise.is_some());
         let made = made.chain(settled.map(|refund| refund.amount.amount)).sum();
-        refunds_fit_the_folio(world, &payment, intent.received(), made)?;
+        refunds_fit_the_folio(world, &payment, intent.received, made)?;
     }
     Ok(())
 }
@@ -360,8 +365,8 @@ pub fn no_refund_is_pending_for_ever(world: &mut World) -> Result<(), Violation>
 /// The first payment that was charged twice.
 pub fn nobody_is_charged_twice(world: &mut World) -> Result<(), Violation> {
     let mut charges = BTreeMap::new();
-    for intent in world.bank.intents.values() {
-        *charges.entry(intent.payment).or_insert(0) += intent.charges;
+    for intent in world.bank.succeeded().into_iter().filter(|intent| intent.amount > 0) {
+        *charges.entry(intent.payment).or_insert(0) += 1;
     }
     match charges.into_iter().find(|(_, charges)| *charges > 1) {
         None => Ok(()),
@@ -377,7 +382,7 @@ pub fn receipts_run_without_a_gap(world: &mut World) -> Result<(), Violation> {
     let mut numbers: BTreeMap<_, Vec<String>> = BTreeMap::new();
     let mut payments: BTreeSet<_> = world.known.payments.iter().map(|(payment, ..)| *payment).collect();
     // Nobody has started the charges of saved cards.
-    payments.extend(world.bank.intents.values().map(|intent| intent.payment));
+    payments.extend(world.bank.intents().iter().map(|intent| intent.payment));
     for payment in payments {
         let payment = world.payment(payment)?;
         if let (Some(hotel), Some(number)) = (payment.hotel, payment.receipt_number) {

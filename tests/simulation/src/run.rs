@@ -57,7 +57,7 @@ pub fn run(
     }
     Ok(Tally {
         held: world.known.reservations.len(),
-        charged: world.bank.intents.values().filter(|intent| intent.charges > 0).count(),
+        charged: world.bank.succeeded().len(),
         refunds: world.bank.refunds().len(),
         mails: world.mails.sent.len(),
         seconds: world.cluster.ran_millis / 1000,
@@ -113,7 +113,7 @@ impl World {
                 self.bank_moves();
                 Ok(())
             }
-            100..107 => self.webhook(),
+            100..107 => self.webhook().map(drop),
             107..111 => self.look(),
             111 => self.replace_link(),
             112..118 => self.repeat(),
@@ -186,7 +186,7 @@ impl World {
     /// Ends all faults, lets the days pass in which anything is due, and compares the replicas.
     pub(crate) fn finish(&mut self) -> Result<(), Violation> {
         trace::note("everything heals");
-        (self.is_calm, self.is_healed, self.bank.healed) = (true, true, true);
+        (self.is_calm, self.is_healed, self.bank.connection().is_healed) = (true, true, true);
         self.calm_down()?;
         self.remove_feeds()?;
         let (end, mut stride) = (machine::now().plus_secs(AFTERMATH_SECS), 60);
@@ -244,20 +244,14 @@ impl World {
     }
 
     fn bank_decides_everything(&mut self) -> Result<(), Violation> {
-        while !self.bank.lost.is_empty() {
-            self.bank.confirm_late(0, &mut self.rng);
-        }
+        while self.bank.confirm_late(&mut self.rng) {}
         for intent in self.bank.undecided() {
             self.bank.decide(&intent, self.rng.chance(75));
         }
-        for (intent, at, _) in
-            self.bank.refunds().into_iter().filter(|refund| refund.2 == RefundStatus::Pending)
-        {
-            self.bank.decide_refund(&intent, at, RefundStatus::Succeeded);
+        for refund in self.bank.refunds().iter().filter(|refund| refund.status == RefundStatus::Pending) {
+            self.bank.decide_refund(refund, true);
         }
-        while !self.bank.events.is_empty() {
-            self.webhook()?;
-        }
+        while self.webhook()? {}
         Ok(())
     }
 

@@ -48,7 +48,7 @@ pub struct World {
     pub cluster: Cluster,
     pub sabotage: Option<Sabotage>,
     pub rng: Rng,
-    pub bank: Bank,
+    pub bank: Arc<Bank>,
     pub mails: Mails,
     pub account_links: MacKey,
     pub known: Known,
@@ -80,7 +80,8 @@ pub struct Mails {
 impl World {
     /// An initialised cluster without data. Its limits are so small that a run purges logs, sends snapshots and overflows outboxes.
     pub fn new(seed: u64, sabotage: Option<Sabotage>, log_kept_for: Duration) -> Result<Self, Violation> {
-        let (mut rng, program) = (Rng::new(seed), Arc::new(Program::new()));
+        let (mut rng, bank) = (Rng::new(seed), Arc::new(Bank::new(seed.rotate_left(32) ^ 1)));
+        let program = Arc::new(Program::new(Arc::clone(&bank)));
         let limits = Limits {
             delivery_rows_max: 1 + rng.below(12),
             outbox_queue_rows_max: if rng.chance(50) { 4 } else { 1_000 },
@@ -98,7 +99,7 @@ impl World {
             cluster,
             sabotage,
             rng,
-            bank: Bank::default(),
+            bank,
             mails: Mails::default(),
             account_links,
             known: Known::default(),

@@ -1,11 +1,14 @@
-//! The program of the nodes: the services' own state machines, whose effects are handed to the world, and an issuer of tokens.
+//! The program of the nodes: the services' own state machines, whose effects wait for the world, and an issuer of tokens.
 
 use std::collections::BTreeMap;
 use std::sync::{Arc, Mutex};
+use std::time::Duration;
 
+use contracts::payments::{Command as PaymentsCommand, PassAdvanced};
 use futures::future::BoxFuture;
 use group::engine::{AnyEngine, Engine, Halt};
 use group::{Command, Credentials, EffectContext, Effects, NoEffects, Outcome, Service, Unavailable};
+use payments::{BankEffects, BankSettings, Effect, Payments};
 use protocol::{Contract, Principal, codec};
 use replica::Launcher;
 use store::State;
@@ -14,6 +17,7 @@ use tokio::sync::oneshot;
 
 use super::counter::Counter;
 use crate::machine::START;
+use crate::outside::bank::Bank;
 
 const ISSUER: &str = "https://auberge.example";
 
@@ -25,7 +29,6 @@ pub struct Attempted {
     /// [`EffectContext::id`].
     pub id: String,
     pub service: &'static str,
-    pub attempt: u32,
     pub effect: Vec<u8>,
     /// A report is an encoded command.
     pub respond: oneshot::Sender<Outcome<Vec<u8>>>,
@@ -33,14 +36,15 @@ pub struct Attempted {
 
 pub type Attempts = Arc<Mutex<Vec<Attempted>>>;
 
+#[derive(Clone)]
 struct Relay(Attempts);
 
 impl<S: Service> Effects<S> for Relay {
     async fn perform(&self, context: &EffectContext, effect: S::Effect) -> Outcome<Command<S>> {
         let (respond, response) = oneshot::channel();
-        let EffectContext { service, attempt, .. } = *context;
+        let service = context.service;
         let attempted =
-            Attempted { id: context.id.clone(), service, attempt, effect: codec::encode(&effect), respond };
+            Attempted { id: context.id.clone(), service, effect: codec::encode(&effect), respond };
         self.0.lock().expect("no panic inside").push(attempted);
         match response.await {
             Ok(Outcome::Done) => Outcome::Done,
@@ -49,6 +53,37 @@ impl<S: Service> Effects<S> for Relay {
             }
             Ok(Outcome::Retry(why) | Outcome::Poison(why)) => Outcome::Retry(why),
             Err(_) => Outcome::Retry("no response".to_owned()),
+        }
+    }
+}
+
+/// Performs the product's own effects at the bank, once the world lets them begin.
+#[derive(Clone)]
+struct AtBank {
+    relay: Relay,
+    bank: Arc<Bank>,
+    effects: BankEffects,
+}
+
+impl Effects<Payments> for AtBank {
+    async fn perform(&self, context: &EffectContext, effect: Effect) -> Outcome<PaymentsCommand> {
+        let is_mail = matches!(
+            effect,
+            Effect::MailReceipt { .. } | Effect::MailRefund { .. } | Effect::MailLoss { .. }
+        );
+        match Effects::<Payments>::perform(&self.relay, context, effect.clone()).await {
+            Outcome::Done if !is_mail => {}
+            outcome => return outcome,
+        }
+        match self.effects.perform(context, effect).await {
+            Outcome::Report(_) if self.bank.fails(5) => Outcome::Retry("the response was lost".to_owned()),
+            // The last days of a run have no time for a timer in every minute.
+            Outcome::Report(PaymentsCommand::PassAdvanced(idle @ PassAdvanced { pause_secs: 60.., .. }))
+                if self.bank.connection().is_healed =>
+            {
+                Outcome::Report(PassAdvanced { pause_secs: 86_400, ..idle }.into())
+            }
+            outcome => outcome,
         }
     }
 }
@@ -68,19 +103,21 @@ pub struct Program {
     pub key: ClusterKey,
     pub verifier: Arc<Verifier>,
     pub attempts: Attempts,
+    pub bank: Arc<Bank>,
     pub services: BTreeMap<&'static str, Hosted>,
     signing: SigningKey,
     tokens: Mutex<Vec<(Principal, Arc<str>)>>,
 }
 
 impl Program {
-    pub fn new() -> Self {
+    pub fn new(bank: Arc<Bank>) -> Self {
         let (key, signing) = (ClusterKey::random(), SigningKey::generate());
         let verifier = Arc::new(Verifier::new(ISSUER, &key));
         verifier.replace_keys(PublicKeys::from_paserk([signing.public().paserk()]));
         let (attempts, services, tokens) = Default::default();
-        let mut program = Self { key: key.clone(), verifier, attempts, services, signing, tokens };
+        let mut program = Self { key: key.clone(), verifier, attempts, bank, services, signing, tokens };
         let (booking_links, account_links) = (key.mac("booking-link"), key.mac("account-link"));
+        let at_bank = program.at_bank();
         program.add(1, move || auth::Auth::new(key.clone(), ISSUER));
         program.add(1, move || users::Users::new(account_links.clone()));
         program.add(1, search::Search::new);
@@ -88,13 +125,31 @@ impl Program {
         program.add(1, ui::Ui::default);
         program.add(1, || events::Events);
         program.add(SHARDS, move || reservations::Reservations::new(booking_links.clone()));
-        program.add(SHARDS, || payments::Payments);
+        program.add_with(SHARDS, || Payments, at_bank);
         program.add(1, || Counter::<2>);
         program
     }
 
     fn add<S: Service>(&mut self, shards: u16, make: impl Fn() -> S + Clone + Send + Sync + 'static) {
-        let launcher = Launcher::new(make.clone(), Relay(Arc::clone(&self.attempts)));
+        self.add_with(shards, make, Relay(Arc::clone(&self.attempts)));
+    }
+
+    fn at_bank(&self) -> AtBank {
+        let secret_key = sandbox_bank::Embedded::SECRET_KEY.to_owned();
+        let settings = BankSettings { base_url: String::new(), secret_key, sandbox: true, timeout: None };
+        let client = payments::Bank::with_transport(settings, Arc::<Bank>::clone(&self.bank));
+        let effects = BankEffects::new(client.of_installation("simulation", self.key.stored_seal("guests")));
+        let (relay, bank) = (Relay(Arc::clone(&self.attempts)), Arc::clone(&self.bank));
+        AtBank { relay, bank, effects: effects.reconcile_every(Duration::from_secs(120)) }
+    }
+
+    fn add_with<S: Service>(
+        &mut self,
+        shards: u16,
+        make: impl Fn() -> S + Clone + Send + Sync + 'static,
+        effects: impl Effects<S> + Clone,
+    ) {
+        let launcher = Launcher::new(make.clone(), effects);
         let inspect: Box<Inspect> =
             Box::new(move |state| Ok(Box::new(Engine::open(make(), state, Box::new(|_| {}))?)));
         self.services.insert(S::Contract::SERVICE, Hosted { shards, launcher, inspect });

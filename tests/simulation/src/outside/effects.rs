@@ -1,27 +1,22 @@
-//! The effects of leaders: requests to the bank and mails, as the services' own effects make them. A leader can fail before
-//! it has proposed the outcome.
+//! The effects of leaders. Mails are recorded under the names that the services' own effects give them. A leader can fail before it
+//! has proposed the outcome.
 //!
-//! The effects of payments mirror `payments::PaymentEffects` request by request: change both together.
+//! Requests to the bank and the reconciliation are the product's own code, and run on the leader. The world only decides when.
 
 use contracts::auth as keys;
 use contracts::payments::{
-    BankMode, BankReport, BankReported, Command, GetPayment, IntentSnapshot, IntentState, Payment,
-    PaymentStatus, RefundStatus,
+    Command, GetPayment, PassAdvanced, Payment, PaymentStatus, RefundStatus, StartReconciliation,
 };
 use contracts::reservations::{GetManagedHotel, GetReservation};
-use domain::{PaymentId, RefundId};
+use domain::PaymentId;
 use payments::Payments;
 use protocol::codec;
 use reservations::{Occasion, Recipient, Reservations};
 
 use crate::Violation;
 use crate::cluster::Attempted;
-use crate::outside::bank::Trouble;
 use crate::trace;
 use crate::world::{Sabotage, World};
-
-/// The number of attempts under one idempotency key, as in `payments`.
-const ATTEMPTS_PER_KEY: u32 = 5;
 
 /// The outcome of an attempt.
 #[derive(Debug, Clone)]
@@ -35,7 +30,7 @@ enum Outcome {
 impl World {
     /// Performs a random effect for which a leader waits. Returns false if there is none.
     pub fn perform_some(&mut self) -> Result<bool, Violation> {
-        let Attempted { id, service, attempt, effect, respond } = {
+        let Attempted { id, service, effect, respond } = {
             let mut attempts = self.cluster.program.attempts.lock().expect("no panic inside");
             attempts.retain(|attempted| !attempted.respond.is_closed());
             if attempts.is_empty() {
@@ -45,7 +40,7 @@ impl World {
             attempts.swap_remove(at)
         };
         let outcome = match service {
-            "payments" => self.pay_effect(&id, read(&id, &effect)?, attempt)?,
+            "payments" => self.pay_effect(&id, read(&id, &effect)?)?,
             "reservations" => self.desk_mail(&id, read(&id, &effect)?)?,
             "users" => {
                 self.account_mail(&id, read(&id, &effect)?);
@@ -74,48 +69,28 @@ impl World {
         Ok(true)
     }
 
-    fn pay_effect(&mut self, id: &str, effect: payments::Effect, attempt: u32) -> Result<Outcome, Violation> {
+    /// Begins the first pass, as each server does.
+    pub fn start_reconciliation(&mut self) -> Result<(), Violation> {
+        let started =
+            self.call::<Payments, _>(&protocol::Principal::service("payments"), StartReconciliation)?;
+        started.map_err(|refused| format!("refused: {refused:?}"))
+    }
+
+    fn pay_effect(&mut self, id: &str, effect: payments::Effect) -> Result<Outcome, Violation> {
         use payments::Effect;
-        let tried = attempt / ATTEMPTS_PER_KEY;
-        self.bank.now = crate::machine::now();
-        let paid = |payment, report| Outcome::Paid(Box::new(BankReported { payment, report }.into()));
         Ok(match effect {
-            Effect::CreateIntent { payment, reservation, amount, payment_method } => {
-                let key = format!("{payment}-create-{attempt}");
-                let of = (payment, reservation);
-                match self.bank.create(of, amount, &payment_method, &key, &mut self.rng) {
-                    Ok(intent) => {
-                        paid(payment, BankReport::IntentCreated { intent, mode: BankMode::Sandbox })
-                    }
-                    Err(Trouble::Away) => Outcome::Retry,
-                    Err(Trouble::Declined { code, .. }) => {
-                        paid(payment, BankReport::NoIntent { code: code.into() })
-                    }
-                    Err(Trouble::Refused { .. }) => {
-                        paid(payment, BankReport::NoIntent { code: "invalid_payment_method".into() })
-                    }
-                }
+            Effect::Reconcile { .. } if self.sabotage == Some(Sabotage::NothingIsReconciled) => {
+                Outcome::Paid(Box::new(PassAdvanced { pass: None, pause_secs: 86_400, end: None }.into()))
             }
-            Effect::Confirm { payment, intent, return_url: _, not_after } => {
-                let not_after = (!self.payment(payment)?.cancelling).then_some(not_after);
-                let seen = self.confirm(payment, &intent, not_after, tried);
-                self.reported(payment, seen)?
-            }
-            Effect::Check { payment, intent } => {
-                let seen = self.bank.retrieve(&intent, &mut self.rng);
-                self.reported(payment, seen)?
-            }
-            Effect::Cancel { payment, intent } => {
-                let seen = self.cancel(&intent);
-                self.reported(payment, seen)?
-            }
-            Effect::Refund { payment, refund, intent, amount } => {
-                self.refund(payment, refund, &intent, Some(amount.amount), tried)?
-            }
-            Effect::RefundAll { payment, refund, intent } => {
-                self.refund(payment, refund, &intent, None, tried)?
-            }
-            Effect::Reconcile { pass } => Outcome::Paid(Box::new(self.reconcile(pass)?.into())),
+            // The leader goes ahead.
+            Effect::CreateIntent { .. }
+            | Effect::Confirm { .. }
+            | Effect::Check { .. }
+            | Effect::Cancel { .. }
+            | Effect::Refund { .. }
+            | Effect::RefundAll { .. }
+            | Effect::LeaveMark { .. }
+            | Effect::Reconcile { .. } => Outcome::Done,
             Effect::MailReceipt { payment } => {
                 let found = self.payment(payment)?;
                 if found.receipt_number.is_none() {
@@ -139,101 +114,6 @@ impl World {
                 }
             }
         })
-    }
-
-    fn confirm(
-        &mut self,
-        payment: PaymentId,
-        intent: &str,
-        not_after: Option<protocol::Timestamp>,
-        tried: u32,
-    ) -> Result<IntentSnapshot, Trouble> {
-        let found = self.bank.retrieve(intent, &mut self.rng)?;
-        if found.state != IntentState::Unconfirmed {
-            return Ok(found);
-        }
-        if not_after.is_none_or(|not_after| crate::machine::now() > not_after) {
-            return self.cancel(intent);
-        }
-        match self.bank.confirm(intent, &format!("{payment}-confirm-{tried}"), &mut self.rng) {
-            Err(Trouble::Refused { .. }) => {
-                let now = self.bank.retrieve(intent, &mut self.rng)?;
-                if now.state == IntentState::Unconfirmed {
-                    Err(Trouble::Declined { code: "bank_refused", seen: Some(Box::new(now)) })
-                } else {
-                    Ok(now)
-                }
-            }
-            Err(Trouble::Declined { code, seen: None }) => {
-                let now = self.bank.retrieve(intent, &mut self.rng)?;
-                Err(Trouble::Declined { code, seen: Some(Box::new(now)) })
-            }
-            answer => answer,
-        }
-    }
-
-    fn cancel(&mut self, intent: &str) -> Result<IntentSnapshot, Trouble> {
-        match self.bank.cancel(intent, &mut self.rng) {
-            Err(Trouble::Refused { .. }) => self.bank.retrieve(intent, &mut self.rng),
-            answer => answer,
-        }
-    }
-
-    fn refund(
-        &mut self,
-        payment: PaymentId,
-        refund: RefundId,
-        intent: &str,
-        amount: Option<i64>,
-        tried: u32,
-    ) -> Result<Outcome, Violation> {
-        let report = |status| {
-            let report = BankReport::Refund { refund, status };
-            Outcome::Paid(Box::new(BankReported { payment, report }.into()))
-        };
-        let known = self.payment(payment)?.refunds;
-        let found = match self.bank.refunds_of(intent, &mut self.rng) {
-            Ok(found) => found,
-            Err(Trouble::Away) => return Ok(Outcome::Retry),
-            Err(refused) => return Err(format!("{refund}: would be poisoned: {refused:?}")),
-        };
-        if let Some(found) = found.iter().find(|found| found.refund == refund) {
-            return Ok(report(found.status));
-        }
-        let lost = found.into_iter().filter(|found| known.iter().all(|known| known.id != found.refund));
-        let refunds: Vec<_> = lost.collect();
-        if !refunds.is_empty() {
-            let report = BankReport::RefundsFound { refunds, instead_of: Some(refund) };
-            return Ok(Outcome::Paid(Box::new(BankReported { payment, report }.into())));
-        }
-        let reason = known.into_iter().find(|known| known.id == refund).map(|known| known.reason);
-        let reason = reason.ok_or_else(|| format!("{refund} of {payment} is made and does not exist"))?;
-        let key = format!("{refund}-{tried}");
-        Ok(match self.bank.refund(intent, refund, amount, reason, &key, &mut self.rng) {
-            Ok(status) => report(status),
-            Err(Trouble::Away) => Outcome::Retry,
-            Err(Trouble::Declined { .. } | Trouble::Refused { .. }) => report(RefundStatus::Failed),
-        })
-    }
-
-    fn reported(
-        &self,
-        payment: PaymentId,
-        seen: Result<IntentSnapshot, Trouble>,
-    ) -> Result<Outcome, Violation> {
-        let seen = match seen {
-            Ok(seen) => seen,
-            Err(Trouble::Away) => return Ok(Outcome::Retry),
-            Err(Trouble::Declined { code, seen: Some(mut seen) }) => {
-                seen.state = IntentState::Failed { code: code.to_owned() };
-                *seen
-            }
-            Err(refused @ (Trouble::Declined { seen: None, .. } | Trouble::Refused { .. })) => {
-                return Err(format!("{payment}: would be poisoned: {refused:?}"));
-            }
-        };
-        let report = BankReport::Intent(seen);
-        Ok(Outcome::Paid(Box::new(BankReported { payment, report }.into())))
     }
 
     /// Sends a mail under the name that `reservations::ReservationEffects` gives it.

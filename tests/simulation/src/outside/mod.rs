@@ -2,4 +2,3 @@
 
 pub mod bank;
 pub mod effects;
-mod reconcile;

@@ -30,8 +30,13 @@ pub fn hotel_id(place: usize) -> HotelId {
 
 /// A random description of a hotel, with few rooms, so that it sells out.
 pub fn hotel(place: usize, rng: &mut Rng) -> Hotel {
+    hotel_named(reference(place), place, rng)
+}
+
+/// The same with another reference, which the random steps do not know.
+pub fn hotel_named(reference: String, place: usize, rng: &mut Rng) -> Hotel {
     let (city, country, zone, latitude, longitude, currency) = PLACES[place];
-    let id = hotel_id(place);
+    let id = HotelId::of_reference(&reference);
     let later = |sleeps| match sleeps {
         2 => PaymentTerms { due: PaymentDue::Deposit, percent: 30, charge_days_before: Some(1) },
         _ => PaymentTerms { due: PaymentDue::Guarantee, ..PaymentTerms::default() },
@@ -94,7 +99,7 @@ pub fn hotel(place: usize, rng: &mut Rng) -> Hotel {
     let price = rng.between(50, 200) * 100;
     Hotel {
         id,
-        reference: reference(place),
+        reference,
         name: format!("Hotel {city}"),
         city: city.into(),
         postcode: None,
@@ -183,10 +188,15 @@ pub fn receptionist(hotel: HotelId) -> Principal {
 const BOOKER_SCOPES: &[&str] =
     &[scope::RESERVATIONS_READ, scope::RESERVATIONS_WRITE, scope::PAYMENTS_READ, scope::PAYMENTS_WRITE];
 
+/// A partner's client.
+pub fn partner(name: &str) -> Principal {
+    principal(name, BOOKER_SCOPES)
+}
+
 /// A booker: a partner's client, a guest session without an account, or a user.
 pub fn guest(number: usize) -> Principal {
     match number {
-        0 => principal("cli_partner", BOOKER_SCOPES),
+        0 => partner("cli_partner"),
         1 | 2 => Principal {
             on_behalf_of: Some(format!("gst_0123456789abcdef{number}")),
             ..Principal::service("ui")

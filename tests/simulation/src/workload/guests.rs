@@ -3,8 +3,8 @@
 use std::collections::BTreeSet;
 
 use contracts::payments::{
-    BankEvent, CancelPayment, GuestReturned, ListReservationPayments, RefundStatus, RequestRefund,
-    RetryRefund, StartPayment,
+    CancelPayment, GuestReturned, ListReservationPayments, RefundStatus, RequestRefund, RetryRefund,
+    StartPayment,
 };
 use contracts::reservations::{
     Admission, AdmissionEnd, AdmissionId, AdmitHold, AdmitRooms, BookingLink, CalendarChange, Cancel,
@@ -282,61 +282,40 @@ impl World {
 
     /// An intent or a refund changes at the bank.
     pub fn bank_moves(&mut self) {
-        let (undecided, refunds) = (self.bank.undecided(), self.bank.refunds());
         match self.rng.below(12) {
             0..6 => {
-                if let Some(intent) = self.rng.pick(&undecided) {
+                if let Some(intent) = self.rng.pick(&self.bank.undecided()) {
                     self.bank.decide(intent, self.rng.chance(75));
-                    crate::trace::note(format_args!("the bank decides {intent}"));
                 }
             }
             6..10 => {
-                let pending: Vec<_> =
-                    refunds.iter().filter(|found| found.2 == RefundStatus::Pending).collect();
-                if let Some((intent, at, _)) = self.rng.pick(&pending) {
-                    let good = self.rng.chance(85);
-                    let status = if good { RefundStatus::Succeeded } else { RefundStatus::Failed };
-                    self.bank.decide_refund(intent, *at, status);
-                    crate::trace::note(format_args!("a refund of {intent}: {status:?}"));
+                let mut pending = self.bank.refunds();
+                pending.retain(|refund| refund.status == RefundStatus::Pending);
+                if let Some(refund) = self.rng.pick(&pending) {
+                    self.bank.decide_refund(refund, self.rng.chance(85));
                 }
             }
             10 => {
                 if self.rng.chance(15)
-                    && let Some((intent, at, _)) = self.rng.pick(&refunds)
+                    && let Some(refund) = self.rng.pick(&self.bank.refunds())
                 {
-                    self.bank.decide_refund(intent, *at, RefundStatus::Failed);
-                    crate::trace::note(format_args!("a refund of {intent} fails after all"));
+                    self.bank.decide_refund(refund, false);
                 }
             }
-            _ => self.bank.tell_of_others(),
+            _ => self.bank.tell_of_others(&mut self.rng),
         }
-        if !self.bank.lost.is_empty() && self.rng.chance(50) {
-            let at = self.rng.below(self.bank.lost.len());
-            crate::trace::note("a request to confirm comes late");
-            self.bank.confirm_late(at, &mut self.rng);
+        if self.rng.chance(50) {
+            self.bank.confirm_late(&mut self.rng);
         }
     }
 
-    /// Delivers a random event of the bank, possibly twice, or loses it.
-    pub fn webhook(&mut self) -> Result<(), Violation> {
-        if self.bank.events.is_empty() {
-            return Ok(());
-        }
-        let at = self.rng.below(self.bank.events.len());
-        let event = self.bank.events[at].clone();
-        if self.rng.chance(75) {
-            self.bank.events.swap_remove(at);
-        }
+    /// Delivers a random event of the bank, possibly twice, or loses it. Returns false if there is none.
+    pub fn webhook(&mut self) -> Result<bool, Violation> {
+        let Some(event) = self.bank.some_event(&mut self.rng) else { return Ok(false) };
         if self.rng.chance(15) {
-            return Ok(());
+            return Ok(true);
         }
-        let request = BankEvent {
-            event: event.id,
-            kind: event.kind.to_owned(),
-            payment: event.payment,
-            intent: Some(event.intent),
-        };
-        self.call::<Payments, _>(&Principal::service("payments"), request).map(|_| ())
+        self.call::<Payments, _>(&Principal::service("payments"), event).map(|_| true)
     }
 
     /// Reads a reservation: its owner sees it, a stranger does not.
