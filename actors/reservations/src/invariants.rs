@@ -9,13 +9,13 @@ use domain::{Date, RoomTypeId};
 use group::View;
 
 use crate::booking::collect::has_open_balance;
-use crate::booking::external;
+use crate::booking::{day_list, external};
 use crate::inventory::chunk::night_at;
 use crate::inventory::taken;
 use crate::invoices::invariants as invoices;
 use crate::rooms::{outages, segments};
 use crate::state::{
-    ADMISSIONS, BY_EXTERNAL_ID, BY_HOTEL, BY_OWNER, CALENDAR, COUNTERS, OPEN_BALANCES, PAID,
+    ADMISSIONS, BY_EXTERNAL_ID, BY_HOTEL, BY_OWNER, CALENDAR, COUNTERS, NO_SHOWS, OPEN_BALANCES, PAID,
     PAYMENT_REQUESTED, RESERVATIONS, ROOM_TYPES, ROOMS, SEGMENTS, rank, short_hash,
 };
 use crate::zone;
@@ -251,6 +251,7 @@ fn a_reservation_is_in_its_indices(view: &View<'_>, found: &Reservation) -> Opti
     let is_missing = !view
         .has(&BY_OWNER, &(short_hash(&found.owner.subject()), rank(found.created_at), found.id))
         || (is_confirmed && !view.has(&BY_HOTEL, &(found.hotel, found.dates().check_in(), found.id)))
+        || day_list::no_show_key(found).is_some_and(|key| !view.has(&NO_SHOWS, &key))
         || (is_paid && !view.has(&PAID, &(found.updated_at, found.id)))
         || found.payment_request().is_some() != view.has(&PAYMENT_REQUESTED, &(found.hotel, found.id))
         || has_open_balance(found) != view.has(&OPEN_BALANCES, &(found.hotel, found.id))

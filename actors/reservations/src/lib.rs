@@ -186,7 +186,7 @@ impl Service for Reservations {
         query::dispatch(self, view, caller, query)
     }
 
-    /// The list of a day is found among all reservations of some months, which may be many thousands.
+    /// Heavy queries may read many thousands of rows.
     fn cost(query: &Query) -> Cost {
         match query {
             Query::GetDayList(_)

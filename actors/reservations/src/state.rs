@@ -118,6 +118,9 @@ pub(crate) const BY_GUEST: Tree<(HotelId, u128, Date, ReservationId), ()> =
 /// The calendar feeds that a hotel reads from portals.
 pub(crate) const FEEDS: Tree<(HotelId, FeedId), Feed> = Tree::new(63, "feeds");
 
+/// The no-shows of a hotel, by the time at which staff has recorded them.
+pub(crate) const NO_SHOWS: Tree<(HotelId, Timestamp, ReservationId), ()> = Tree::new(84, "no-shows");
+
 /// See [`LAST_INVOICE`].
 #[derive(Debug, Clone, Copy, Default, PartialEq, Eq, Serialize, Deserialize)]
 pub(crate) struct LastInvoice {
@@ -288,6 +291,7 @@ pub(crate) fn is_finished(key: &[u8], value: &[u8]) -> bool {
         || BY_NUMBER.contains(key)
         || BY_EXTERNAL_ID.contains(key)
         || BY_GUEST.contains(key)
+        || NO_SHOWS.contains(key)
         || PAID.contains(key)
         || SEGMENTS.contains(key)
         || INVOICES.contains(key)

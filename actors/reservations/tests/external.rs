@@ -11,7 +11,7 @@ use reservations::{Effect, Occasion, Recipient};
 
 use crate::common::*;
 
-fn external(
+pub fn external(
     source: Source,
     status: ExternalStatus,
     dates: StayDates,

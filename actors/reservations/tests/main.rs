@@ -27,6 +27,7 @@ mod identity;
 mod invariants;
 mod invoices;
 mod links;
+mod long_lists;
 mod model;
 mod owners;
 mod payments;

@@ -1,15 +1,19 @@
 //! The arrivals, departures and in-house guests of a hotel on a date.
 
-use contracts::HotelTask;
-use contracts::reservations::{DayList, GetDayList, Refusal, Reservation, ReservationPage, Status};
-use domain::{Date, HotelId, ReservationId, StayDates};
-use group::{Tree, View};
-use protocol::Principal;
+use std::collections::BTreeSet;
 
-use super::list::{SCANNED_MAX, position_by_check_in};
+use contracts::HotelTask;
+use contracts::reservations::{
+    DayList, GetDayList, Refusal, Reservation, ReservationPage, Status, TimelineEvent,
+};
+use domain::{Date, Hotel, HotelId, ReservationId, StayDates};
+use group::{Tree, Turn, View};
+use protocol::{Principal, Timestamp};
+
+use super::list::position_by_check_in;
 use super::queries::reservation;
-use crate::access;
-use crate::state::{BY_HOTEL, OPEN_BALANCES, PAYMENT_REQUESTED};
+use crate::state::{BY_HOTEL, NO_SHOWS, OPEN_BALANCES, PAYMENT_REQUESTED, Segment};
+use crate::{Reservations, access, rooms, zone};
 
 pub(crate) fn get_day_list(
     view: &View<'_>,
@@ -18,44 +22,80 @@ pub(crate) fn get_day_list(
 ) -> Result<ReservationPage, Refusal> {
     let GetDayList { hotel, date, list } = *request;
     access::require(caller, hotel, HotelTask::Bookings)?;
-    // Guests who are in the hotel on a date arrived at most the longest stay before.
-    let first = match list {
-        DayList::Arrivals => date,
-        DayList::PaymentRequested => return Ok(of_index(view, &PAYMENT_REQUESTED, hotel)),
-        DayList::OpenBalance => return Ok(of_index(view, &OPEN_BALANCES, hotel)),
-        DayList::Departures | DayList::InHouse | DayList::Overdue => date.plus_days(-StayDates::NIGHTS_MAX),
-    };
-    let after = (hotel, first.plus_days(-1), ReservationId(u128::MAX));
-    let prefix = (hotel,);
-    let rows =
-        view.scan_after(&BY_HOTEL, &prefix, &after, false).take_while(|((_, day, _), ())| *day <= date);
-    let found =
-        rows.filter_map(|((_, day, id), ())| Some((position_by_check_in(day, id), reservation(view, id)?)));
-    let items = found.filter(|(_, found)| found.status().takes_rooms() && is_listed(found, date, list));
-    Ok(ReservationPage { items: items.take(SCANNED_MAX).collect(), scanned_to: None })
+    let ids = candidates(view, &crate::hotel::queries::hotel(view, hotel)?.hotel, date, list);
+    let found = ids.into_iter().filter_map(|id| reservation(view, id));
+    let positioned = |found: Reservation| (position_by_check_in(found.dates().check_in(), found.id), found);
+    let mut items: Vec<_> = found.filter(|found| is_listed(found, date, list)).map(positioned).collect();
+    items.sort_by_key(|(position, _)| *position);
+    Ok(ReservationPage { items, scanned_to: None })
 }
 
-fn of_index<'a>(
-    view: &View<'a>,
-    index: &'a Tree<(HotelId, ReservationId), ()>,
-    hotel: HotelId,
-) -> ReservationPage {
-    let prefix = (hotel,);
-    let found = view.scan_back(index, &prefix).filter_map(|((_, id), ())| reservation(view, id));
-    let positioned = |found: Reservation| (position_by_check_in(found.dates().check_in(), found.id), found);
-    let mut items: Vec<_> = found.take(SCANNED_MAX).map(positioned).collect();
-    items.sort_by_key(|(position, _)| *position);
-    ReservationPage { items, scanned_to: None }
+/// The reservations that the indexes have for a list. Few of them are not [listed](is_listed), so that a list costs as much as it is long.
+fn candidates(view: &View<'_>, hotel: &Hotel, date: Date, list: DayList) -> BTreeSet<ReservationId> {
+    let prefix = (hotel.id,);
+    let arrivals =
+        || view.scan(&BY_HOTEL, &(hotel.id, date)).map(|((.., id), ())| id).collect::<BTreeSet<_>>();
+    let stays = |from: Date, until: Date, is_wanted: &dyn Fn(Date, Segment) -> bool| {
+        let rows = rooms::queries::rows(view, hotel, from, until);
+        let rows = rows.filter(|((_, end, ..), segment)| is_wanted(*end, *segment));
+        rows.map(|((.., id, _), _)| id).collect::<BTreeSet<_>>()
+    };
+    let all = |index: &'static Tree<(HotelId, ReservationId), ()>| {
+        view.scan(index, &prefix).map(|((_, id), ())| id).collect()
+    };
+    let earliest = date.plus_days(-StayDates::NIGHTS_MAX);
+    match list {
+        DayList::Arrivals => arrivals(),
+        // Guests who have left on the day of their arrival have no night.
+        DayList::Departures => &stays(date.plus_days(-1), date, &|end, _| end == date) | &arrivals(),
+        DayList::InHouse => stays(date, date.plus_days(1), &|_, _| true),
+        DayList::Overdue => stays(earliest, date, &|_, segment| segment.status == Status::Confirmed),
+        DayList::OverdueDepartures => {
+            stays(earliest, date, &|end, segment| segment.status == Status::CheckedIn && end < date)
+        }
+        DayList::PaymentRequested => all(&PAYMENT_REQUESTED),
+        DayList::OpenBalance => all(&OPEN_BALANCES),
+        DayList::NoShows => {
+            let zone = zone::named(&hotel.time_zone);
+            let [from, until] = [date, date.plus_days(1)].map(|day| hotel.times.day_end.on(day, &zone));
+            let first = (hotel.id, from, ReservationId(0));
+            let rows = view.scan_after(&NO_SHOWS, &prefix, &first, false);
+            rows.take_while(|((_, at, _), ())| *at < until).map(|((.., id), ())| id).collect()
+        }
+    }
 }
 
 fn is_listed(reservation: &Reservation, date: Date, list: DayList) -> bool {
     let (check_in, departure) = (reservation.dates().check_in(), reservation.departure());
+    let status = reservation.status();
     match list {
-        DayList::Arrivals => check_in == date,
-        DayList::Departures => departure == date,
+        DayList::Arrivals => status.takes_rooms() && check_in == date,
+        DayList::Departures => status.takes_rooms() && departure == date,
         DayList::InHouse => check_in <= date && date < departure,
-        DayList::Overdue => check_in < date && reservation.status() == Status::Confirmed,
+        DayList::Overdue => check_in < date && status == Status::Confirmed,
+        DayList::OverdueDepartures => departure < date && status == Status::CheckedIn,
+        DayList::NoShows => status == Status::NoShow,
         DayList::PaymentRequested => reservation.payment_request().is_some(),
         DayList::OpenBalance => super::collect::has_open_balance(reservation),
+    }
+}
+
+/// The key in [`NO_SHOWS`]. An imported no-show has none.
+pub(crate) fn no_show_key(reservation: &Reservation) -> Option<(HotelId, Timestamp, ReservationId)> {
+    let at =
+        (reservation.status() == Status::NoShow).then(|| reservation.time_of(TimelineEvent::NoShow))??;
+    Some((reservation.hotel, at, reservation.id))
+}
+
+/// Keeps [`NO_SHOWS`] in step with a reservation that is written.
+pub(super) fn update_index(
+    turn: &mut Turn<'_, Reservations>,
+    before: Option<&Reservation>,
+    after: &Reservation,
+) {
+    let (old, new) = (before.and_then(no_show_key), no_show_key(after));
+    if old != new {
+        old.inspect(|key| turn.remove(&NO_SHOWS, key));
+        new.inspect(|key| turn.put(&NO_SHOWS, key, &()));
     }
 }

@@ -12,7 +12,7 @@ use crate::state::{BY_HOTEL, BY_OWNER, BY_REFERENCE, short_hash};
 
 /// The most reservations that are scanned for one page. No turn is applied during a query, so this bound keeps a page to a
 /// few milliseconds. A page that ends here is short and has a next page.
-pub(crate) const SCANNED_MAX: usize = 1_000;
+const SCANNED_MAX: usize = 1_000;
 
 pub(crate) fn list_reservations(
     view: &View<'_>,

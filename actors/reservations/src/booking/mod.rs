@@ -161,6 +161,7 @@ fn write(
     now: Timestamp,
 ) -> Reservation {
     profile::update_index(turn, before, &after);
+    day_list::update_index(turn, before, &after);
     assignment::write(turn, before, after, |turn, after| Posting::at(turn, after, now).today)
 }
 

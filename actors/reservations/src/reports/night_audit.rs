@@ -16,9 +16,6 @@ use crate::inventory::calendar::Calendar;
 use crate::state::{FEEDS, OPEN_BALANCES, PAYMENT_REQUESTED, RESERVATIONS, ROOMS};
 use crate::{access, rooms};
 
-/// The most tasks of one kind about money.
-const LISTED_MAX: usize = 500;
-
 pub(crate) fn get_night_audit(
     view: &View<'_>,
     caller: &Principal,
@@ -48,7 +45,7 @@ pub(crate) fn get_night_audit(
     for (task, index) in
         [(AuditTask::PaymentRequested, &PAYMENT_REQUESTED), (AuditTask::OpenBalance, &OPEN_BALANCES)]
     {
-        tasks.extend(view.scan_back(index, &prefix).take(LISTED_MAX).map(|((_, id), ())| (task, id)));
+        tasks.extend(view.scan_back(index, &prefix).map(|((_, id), ())| (task, id)));
     }
     let nights = Nights { from: today, to: today.plus_days(CALENDAR_NIGHTS_MAX) };
     let mut overbookings = Vec::new();

@@ -2,10 +2,10 @@
 
 use contracts::HotelTask;
 use contracts::reservations::{
-    CalendarNight, DayList, GetCalendar, GetDayList, GetNightAudit, GetReservation, ListBy, ListReservations,
-    Nights, Reservation, ReservationPage, Status, TimelineEvent,
+    CalendarNight, DayList, GetCalendar, GetDayList, GetNightAudit, GetReservation, Nights, Reservation,
+    ReservationPage, Status, TimelineEvent,
 };
-use domain::{Date, ReservationId, RoomType, StayDates};
+use domain::{Date, ReservationId, RoomType};
 use futures::future::{join_all, try_join_all};
 use poem::web::Path;
 use poem::{Response, handler};
@@ -20,9 +20,6 @@ use crate::text::text;
 
 /// The nights for which free rooms are shown.
 const NIGHTS: i32 = 7;
-
-/// The most reservations of a list by status.
-const LISTED_MAX: u32 = 100;
 
 #[handler]
 pub(super) async fn show(
@@ -99,28 +96,15 @@ impl Lists {
     async fn read(context: &PageContext, desk: &Desk, date: Date) -> Result<Self, PageError> {
         let client = &context.site.dependencies.client;
         let of_day = |list| client.call(&desk.call, GetDayList { hotel: desk.hotel.id, date, list });
-        let with_status = |status| {
-            let request = ListReservations {
-                by: ListBy::Hotel(desk.hotel.id),
-                status: Some(status),
-                check_in_from: Some(date.plus_days(-StayDates::NIGHTS_MAX)),
-                check_in_to: Some(date),
-                reference: None,
-                updated_since: None,
-                after: None,
-                limit: LISTED_MAX,
-            };
-            client.call(&desk.call, request)
-        };
         let days = [DayList::Arrivals, DayList::Departures, DayList::InHouse].map(of_day);
         // Tasks left over from earlier days appear on today's page only.
         let is_today = date == desk.today;
-        let (days, requested, overdue, checked_in, no_shows) = futures::join!(
+        let (days, requested, overdue, overstayed, no_shows) = futures::join!(
             try_join_all(days),
             of_day(DayList::PaymentRequested),
             of_day(DayList::Overdue),
-            with_status(Status::CheckedIn),
-            with_status(Status::NoShow),
+            of_day(DayList::OverdueDepartures),
+            of_day(DayList::NoShows),
         );
         let sorted = |page: ReservationPage| {
             let mut found: Vec<_> = page.items.into_iter().map(|(_, one)| one).collect();
@@ -132,11 +116,8 @@ impl Lists {
         let (arrivals, departures, in_house) = (next(), next(), next());
         let guests = in_house.iter().map(|one| one.guests()).sum();
         let today_only = |page: ReservationPage| if is_today { sorted(page) } else { Vec::new() };
-        let (mut overdue, mut overstayed, mut no_shows) =
-            (today_only(overdue?), today_only(checked_in?), today_only(no_shows?));
-        overstayed.retain(|one| one.departure() < date);
-        no_shows.retain(|one| was_done_today(desk, one, TimelineEvent::NoShow));
-        overdue.retain(|one| one.dates().check_in() < date);
+        let (overdue, overstayed, no_shows) =
+            (today_only(overdue?), today_only(overstayed?), today_only(no_shows?));
         let listed: Vec<_> = overdue.iter().chain(&arrivals).map(|one| one.id).collect();
         let others =
             |list: Vec<Reservation>| list.into_iter().filter(|one| !listed.contains(&one.id)).collect();

@@ -86,7 +86,7 @@ pub fn merge_pages(pages: Vec<ReservationPage>, limit: usize) -> (Vec<Reservatio
     (items.into_values().take(limit).collect(), next)
 }
 
-/// Reads the arrivals, departures or in-house guests of a date, for staff.
+/// Reads the arrivals, departures or in-house guests of a date, for staff. The one page is the whole list.
 #[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize, Request)]
 #[request(
     reply = ReservationPage,
@@ -107,7 +107,7 @@ pub enum DayList {
     /// Guests who stay for the night.
     InHouse,
     /// Confirmed reservations with a check-in before the date, which are neither checked in nor marked as no-shows: the work of
-    /// the night audit. Those of the [`StayDates::NIGHTS_MAX`] days before the date.
+    /// the night audit. Those with a night in the [`StayDates::NIGHTS_MAX`] days before the date.
     ///
     /// [`StayDates::NIGHTS_MAX`]: domain::Stay::NIGHTS_MAX
     Overdue,
@@ -115,4 +115,8 @@ pub enum DayList {
     PaymentRequested,
     /// Reservations of any date that have ended, and of which an amount is still due.
     OpenBalance,
+    /// Guests who are still checked in, and were to depart before the date. It goes back as far as [`Self::Overdue`].
+    OverdueDepartures,
+    /// The no-shows that were recorded on this business date.
+    NoShows,
 }
