@@ -15,7 +15,7 @@ use crate::common::*;
 use crate::several_rooms::{cancel_room, chosen, room};
 
 const DAY: &str = "2026-12-24";
-const DEPOSIT: PaymentTerms =
+pub const DEPOSIT: PaymentTerms =
     PaymentTerms { due: PaymentDue::Deposit, percent: 30, charge_days_before: Some(7) };
 pub const GUARANTEE: PaymentTerms =
     PaymentTerms { due: PaymentDue::Guarantee, percent: 0, charge_days_before: None };
@@ -28,16 +28,16 @@ pub fn hotel_with(terms: PaymentTerms) -> Hotel {
     hotel
 }
 
-fn agency() -> Principal {
+pub fn agency() -> Principal {
     client("agency")
 }
 
-fn now(bench: &ReservationBench, of: &Reservation) -> Reservation {
+pub fn now(bench: &ReservationBench, of: &Reservation) -> Reservation {
     check(bench);
     read(bench, &payments(), of.id).unwrap()
 }
 
-fn go_to(bench: &ReservationBench, time: &str) {
+pub fn go_to(bench: &ReservationBench, time: &str) {
     bench.advance_secs(at(time).seconds() - bench.now().seconds());
 }
 
@@ -59,21 +59,21 @@ pub fn give_card(bench: &ReservationBench, held: &Reservation) -> Reservation {
 }
 
 /// A double for two nights and 210.00.
-fn booked_with(terms: PaymentTerms) -> (ReservationBench, Reservation) {
+pub fn booked_with(terms: PaymentTerms) -> (ReservationBench, Reservation) {
     let bench = open_with(hotel_with(terms));
     let booked = give_card(&bench, &hold(&bench, &agency(), quote(&bench, nights(DAY, 2), 1)).unwrap());
     assert_eq!(booked.status(), Status::Confirmed);
     (bench, booked)
 }
 
-fn charges(bench: &ReservationBench) -> Vec<ChargeSavedCard> {
+pub fn charges(bench: &ReservationBench) -> Vec<ChargeSavedCard> {
     let charge =
         |command| if let payments::Command::ChargeSavedCard(charge) = command { Some(charge) } else { None };
     bench.sent::<Payments>().into_iter().filter_map(charge).collect()
 }
 
 #[track_caller]
-fn charged(bench: &ReservationBench, amount: i64) -> ChargeSavedCard {
+pub fn charged(bench: &ReservationBench, amount: i64) -> ChargeSavedCard {
     let mut found = charges(bench);
     assert_eq!(
         found.iter().map(|charge| (charge.card.0, charge.amount.amount)).collect::<Vec<_>>(),

@@ -5,6 +5,7 @@ mod admission_api;
 mod api;
 mod bill;
 mod cancellation;
+mod card_limit;
 mod change_by_night;
 mod change_stay;
 mod collection;

@@ -135,6 +135,7 @@ fn profile(index: usize) -> Hotel {
         translations: Vec::new(),
         colour: None,
         invoicing: domain::Invoicing::default(),
+        card_incidentals_max: None,
     }
 }
 

@@ -12,7 +12,7 @@ pub(super) struct Api {
     pub shared: Shared,
 }
 
-/// An entry of the security log. It has ids only, and no names or addresses.
+/// An entry of the security log. It has ids and amounts only, and no names or addresses.
 #[derive(Debug, Clone, Object)]
 #[oai(skip_serializing_if_is_none)]
 struct SecurityEntry {
@@ -30,16 +30,20 @@ struct SecurityEntry {
     user_id: Option<String>,
     /// The OAuth client that it concerns; for a sign-in, the app or the website
     client_id: Option<String>,
-    /// The hotel of a role, an invitation or a refund
+    /// The hotel of a role, an invitation, a refund or a charge
     hotel_id: Option<String>,
     /// The role that was granted, revoked or offered
     role: Option<String>,
-    /// The payment of a refund
+    /// The payment of a refund, or of a charge of a saved card
     payment_id: Option<String>,
     /// The refund
     refund_id: Option<String>,
     /// The backup, if a node keeps it
     backup_id: Option<String>,
+    /// The reservation whose saved card was charged
+    reservation_id: Option<String>,
+    /// The amount of the charge
+    amount: Option<api_types::Money>,
 }
 
 impl From<contract::SecurityEntry> for SecurityEntry {
@@ -49,6 +53,8 @@ impl From<contract::SecurityEntry> for SecurityEntry {
             LoggedRole::AllHotels => "all_hotels",
             LoggedRole::Staff(role) => role.as_str(),
         });
+        let charge = action.charge;
+        let payment = action.refund.map(|(payment, _)| payment).or(charge.map(|charge| charge.payment));
         Self {
             id: id.to_string(),
             kind: action.kind.as_str().to_owned(),
@@ -59,9 +65,11 @@ impl From<contract::SecurityEntry> for SecurityEntry {
             client_id: action.client_id,
             hotel_id: action.hotel.map(|hotel| hotel.to_string()),
             role: role.map(str::to_owned),
-            payment_id: action.refund.map(|(payment, _)| payment.to_string()),
+            payment_id: payment.map(|payment| payment.to_string()),
             refund_id: action.refund.map(|(_, refund)| refund.to_string()),
             backup_id: action.backup,
+            reservation_id: charge.map(|charge| charge.reservation.to_string()),
+            amount: charge.map(|charge| api_types::Money::new(charge.amount.amount, charge.amount.currency)),
         }
     }
 }
@@ -70,7 +78,7 @@ impl From<contract::SecurityEntry> for SecurityEntry {
 impl Api {
     /// Get the security log
     ///
-    /// Sign-ins and their failures, changes of credentials, roles and clients, consents, exports, erasures and refunds, newest
+    /// Sign-ins and their failures, changes of credentials, roles and clients, consents, exports, erasures, refunds and charges of saved cards, newest
     /// first. Entries are kept for a year, and at most 100,000 of each kind. With filters, a page may have few items, or none, and
     /// still have a next page.
     #[oai(path = "/security-log", method = "get", operation_id = "listSecurityEntries")]

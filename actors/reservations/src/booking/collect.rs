@@ -11,7 +11,7 @@ use domain::{Money, PaymentId, ReservationId};
 use group::Turn;
 use protocol::Timestamp;
 
-use super::{cancel_open_payment, find, find_visible, mail, mail_guest, record, save};
+use super::{cancel_open_payment, find, find_visible, mail, mail_guest, mandate, record, save};
 use crate::clock::{self, HotelClock};
 use crate::folio::{Posting, receipt};
 use crate::state::{HOTELS, OPEN_BALANCES, PAYMENT_REQUESTED, Timer};
@@ -79,7 +79,11 @@ pub(super) fn collect(turn: &mut Turn<'_, Reservations>, reservation: &mut Reser
         Some(Collection::Charging { .. }) => {
             request(turn, reservation, amount, RequestReason::ChargeFailed, now);
         }
-        _ if reservation.card.is_some() => charge(turn, reservation, amount),
+        _ if reservation.card.is_some() => match amount.min(reservation.chargeable_for_stay()) {
+            // The timer of this charge asks the guest for any rest.
+            agreed if agreed >= min => charge(turn, reservation, agreed),
+            _ => request(turn, reservation, amount, RequestReason::NotAgreed, now),
+        },
         _ => request(turn, reservation, amount, RequestReason::NoCard, now),
     }
 }
@@ -110,6 +114,7 @@ fn charge(turn: &mut Turn<'_, Reservations>, reservation: &mut Reservation, amou
         id.0,
         ChargeSavedCard { reservation: id, payment, card, amount: Money::new(amount, reservation.currency) },
     );
+    mandate::ordered(turn, reservation, payment, amount);
     wait(turn, id);
 }
 
@@ -226,8 +231,12 @@ pub(crate) fn retry_charge(
         }
         Some(_) => {}
     }
+    let chargeable = mandate::chargeable(turn, &reservation);
+    if chargeable < command.amount.map_or(min, |_| amount) {
+        return Err(Refusal::NotAgreed { chargeable: Money::new(chargeable, reservation.currency) });
+    }
     // No writes above this line, no refusals below it.
-    charge(turn, &mut reservation, amount.min(max));
+    charge(turn, &mut reservation, amount.min(chargeable).min(max));
     Ok(save(turn, reservation, now))
 }
 

@@ -54,6 +54,7 @@ pub(crate) fn card_saved(turn: &mut Turn<'_, Reservations>, request: CardSaved) 
         reservation.status() == Status::Held || (reservation.status() == Status::Expired && !ends_payment);
     if is_wanted && reservation.erased_at.is_none() && reservation.card.as_ref() != Some(&card) {
         reservation.card = Some(card);
+        super::mandate::agree(&mut reservation);
         record(&mut reservation, now, TimelineEvent::CardSaved);
         if ends_payment {
             advance(turn, &mut reservation, false, now);

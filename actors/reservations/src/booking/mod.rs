@@ -20,6 +20,7 @@ pub(crate) mod invite_to_review;
 pub(crate) mod links;
 pub(crate) mod list;
 pub(crate) mod lookup;
+mod mandate;
 pub(crate) mod modify;
 pub(crate) mod notes;
 pub(crate) mod offers;

@@ -59,6 +59,7 @@ pub(crate) fn modify(turn: &mut Turn<'_, Reservations>, request: Modify) -> Resu
         record(&mut reservation, now, TimelineEvent::Changed);
         if moves {
             replace_link(&mut reservation, now);
+            super::mandate::address_changed(turn, &mut reservation);
             (reservation.email_check.is_confirmed, reservation.email_check.code) = (false, None);
             // A hold has had no mail yet. Its confirmation goes to the new address.
             if reservation.was_confirmed() {

@@ -11,7 +11,7 @@ use group::Turn;
 use protocol::Timestamp;
 
 use super::change::pending;
-use super::{collect, confirm, extend_hold, find, record, save};
+use super::{collect, confirm, extend_hold, find, mandate, record, save};
 use crate::Reservations;
 use crate::clock;
 use crate::folio::{Posting, receipt, refund};
@@ -76,6 +76,7 @@ pub(crate) fn failed(turn: &mut Turn<'_, Reservations>, request: PaymentFailed) 
     }
     let now = clock::now(turn, reservation.hotel);
     record(&mut reservation, now, TimelineEvent::PaymentFailed);
+    mandate::settle(&mut reservation, request.payment, 0);
     if was_charge {
         collect::failed(turn, &mut reservation, &request, now);
     }
@@ -150,6 +151,7 @@ pub(super) fn receive(
     }
     Posting::at(turn, reservation, now).payment(reservation, payment, amount.amount);
     collect::paid(reservation, payment, amount.amount);
+    mandate::settle(reservation, payment, amount.amount);
     true
 }
 

@@ -22,7 +22,7 @@ struct PaymentLinkCreate {
 #[derive(Debug, Object)]
 #[oai(deny_unknown_fields)]
 struct SavedCardCharge {
-    /// A part of the balance to which the guest has agreed. By default `payment.now`.
+    /// A part of the balance. By default as much of `payment.now` as the guest has agreed to.
     amount: Option<api_types::Money>,
 }
 
@@ -57,6 +57,10 @@ impl Api {
     ///
     /// After a charge has failed, or to settle the bill. The bank answers later: read the
     /// reservation or its payments. 409 `not-payable` without a card, if nothing is due, or while a payment is open.
+    ///
+    /// The card is charged at most the stay and the fees that the guest has agreed to, and from check-in on, incidentals up to the
+    /// property's `card_incidentals_max`. More is refused with 409 `not-payable`, which names the `chargeable` amount. Each charge is
+    /// in the security log.
     #[oai(path = "/reservations/:reservation_id/charge", method = "post", operation_id = "chargeSavedCard")]
     async fn charge(
         &self,

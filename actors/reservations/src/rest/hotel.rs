@@ -128,6 +128,9 @@ pub(super) struct PropertyUpdate {
     pub colour: MaybeUndefined<String>,
     /// All settings for invoices. Issued invoices do not change.
     pub invoicing: Option<Invoicing>,
+    /// The most incidentals of a stay that its saved card is charged, in minor units. Null: the price of one of its nights.
+    #[oai(nullable, validator(minimum(value = "0"), maximum(value = "1000000000000")))]
+    pub card_incidentals_max: MaybeUndefined<i64>,
     /// Whether it can be booked.
     pub active: Option<bool>,
 }
@@ -261,6 +264,9 @@ pub(super) struct HotelResponse {
     pub colour: Option<String>,
     /// The settings for invoices.
     pub invoicing: Invoicing,
+    /// The most incidentals of a stay that its saved card is charged, in minor units. Absent: the price of one of its nights.
+    #[oai(skip_serializing_if_is_none)]
+    pub card_incidentals_max: Option<i64>,
     /// The room types.
     pub room_types: Vec<RoomTypeResponse>,
     /// Whether it can be booked.
@@ -308,6 +314,7 @@ impl From<ManagedHotel> for HotelResponse {
             translations: hotel.translations.into_iter().map(Into::into).collect(),
             colour: hotel.colour.map(|colour| colour.to_string()),
             invoicing: hotel.invoicing.into(),
+            card_incidentals_max: hotel.card_incidentals_max,
             room_types: hotel.room_types.into_iter().map(Into::into).collect(),
             active: hotel.active,
             updated_at: managed.updated_at.into(),
@@ -399,6 +406,7 @@ impl PropertyUpdate {
             translations: self.translations.or(old.translations),
             colour: changed(self.colour, old.colour),
             invoicing: self.invoicing.or(old.invoicing),
+            card_incidentals_max: changed(self.card_incidentals_max, old.card_incidentals_max),
             active: self.active.unwrap_or(old.active),
             ..old
         };

@@ -336,6 +336,8 @@ pub(crate) fn problem(refusal: Refusal) -> Problem {
             of(&problem_types::UNPROCESSABLE).field("/amount", "no card can be charged this amount")
         }
         Refusal::NotPayable(_) | Refusal::NoSavedCard => of(&problems::NOT_PAYABLE),
+        Refusal::NotAgreed { chargeable } => of(&problems::NOT_PAYABLE)
+            .with("chargeable", &api_types::Money::new(chargeable.amount, chargeable.currency)),
         Refusal::NotYourHotel | Refusal::NotTheGuest => of(&problem_types::FORBIDDEN),
         Refusal::LinkReplaced => of(&problems::LINK_REPLACED),
         Refusal::LinkJustSent { wait_secs } => of(&problem_types::RATE_LIMITED).retry_after(wait_secs),

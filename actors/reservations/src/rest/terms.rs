@@ -129,7 +129,8 @@ pub struct PaymentRequest {
     pub reason: PaymentRequestReason,
 }
 
-/// Why a guest was asked to pay: staff has sent the link, no card is saved, its charge has failed, or it needs 3-D Secure.
+/// Why a guest was asked to pay: staff has sent the link, no card is saved, its charge has failed, it needs 3-D Secure, or the guest has not agreed
+/// to a charge of this amount.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, Enum)]
 #[oai(rename_all = "snake_case")]
 pub enum PaymentRequestReason {
@@ -137,6 +138,7 @@ pub enum PaymentRequestReason {
     NoCard,
     ChargeFailed,
     AuthenticationRequired,
+    NotAgreed,
 }
 
 impl ReservationPayment {
@@ -162,6 +164,7 @@ impl ReservationPayment {
                     RequestReason::NoCard => PaymentRequestReason::NoCard,
                     RequestReason::ChargeFailed => PaymentRequestReason::ChargeFailed,
                     RequestReason::AuthenticationRequired => PaymentRequestReason::AuthenticationRequired,
+                    RequestReason::NotAgreed => PaymentRequestReason::NotAgreed,
                 },
             }),
         }

@@ -124,6 +124,7 @@ pub fn hotel_in(reference: &str, zone: &str) -> Hotel {
         translations: Vec::new(),
         colour: None,
         invoicing: Default::default(),
+        card_incidentals_max: None,
     }
 }
 

@@ -94,6 +94,7 @@ pub fn hotel(reference: &str, room_types: Vec<RoomType>) -> Hotel {
         translations: Vec::new(),
         colour: None,
         invoicing: Default::default(),
+        card_incidentals_max: None,
     };
     with_ids(&mut hotel);
     hotel

@@ -26,8 +26,8 @@ pub use event::{
     RefundChange, ReservationChange,
 };
 pub use security::{
-    ListSecurityEntries, LoggedRole, RecordSecurityEntry, SecurityEntry, SecurityFilter, SecurityKind,
-    SecurityPage,
+    ListSecurityEntries, LoggedCharge, LoggedRole, RecordSecurityEntry, SecurityEntry, SecurityFilter,
+    SecurityKind, SecurityPage,
 };
 pub use viewer::{Viewer, audiences};
 

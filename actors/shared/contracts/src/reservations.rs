@@ -26,6 +26,7 @@ mod invoice;
 mod invoiced;
 mod link;
 mod list;
+mod mandate;
 mod number;
 mod offer;
 mod owner;
@@ -106,6 +107,7 @@ pub use invoice::{
 pub use invoiced::Invoiced;
 pub use link::{BookingLink, GetGuestContact, GuestContact, RevokeLinks, SendLink, booking_path};
 pub use list::{DayList, GetDayList, ListBy, ListReservations, Position, ReservationPage, merge_pages};
+pub use mandate::Mandate;
 pub use number::{BookingNumber, FindBooking, MailLink, NotABookingNumber};
 pub use offer::{GetOffers, LocalTime, OFFER_SECS, Offer, Offers, Quote, Restriction, RoomPrices};
 pub use owner::Owner;

@@ -123,6 +123,7 @@ fn hotel(
         translations: Vec::new(),
         colour: None,
         invoicing: domain::Invoicing::default(),
+        card_incidentals_max: None,
     };
     info::add_to(&mut hotel);
     hotel.tourist_taxes = tourist_tax::tourist_taxes(&hotel);

@@ -72,6 +72,8 @@ pub struct Hotel {
     /// The colour of its pages, mails and documents.
     pub colour: Option<Colour>,
     pub invoicing: Invoicing,
+    /// The most incidentals of a stay that its saved card is charged, in minor units. `None`: the price of one of its nights.
+    pub card_incidentals_max: Option<i64>,
 }
 
 impl Hotel {

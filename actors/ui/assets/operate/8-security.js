@@ -11,7 +11,7 @@ const securityKinds = {
   "client.secret_rotated": "Client secret rotated", "client.revoked": "Client revoked", "backup.created": "Backup created",
   "settings.changed": "Settings changed", "recovery_file.downloaded": "Recovery file downloaded",
   "backup.downloaded": "Backup downloaded", "personal_data.exported": "Personal data exported", "personal_data.erased": "Personal data erased",
-  "refund.created": "Refund",
+  "refund.created": "Refund", "card.charged": "Saved card charged",
 };
 
 /** The email address of each account that was shown, as a promise. A closed account has none. */
@@ -30,7 +30,7 @@ function party(id) {
 function securityEntry(entry) {
   const { kind, occurrences, role } = entry;
   const name = securityKinds[kind] ?? kind;
-  const ids = [entry.client_id, entry.hotel_id, entry.payment_id, entry.refund_id, entry.backup_id].filter(Boolean);
+  const ids = [entry.client_id, entry.hotel_id, entry.reservation_id, entry.payment_id, entry.refund_id, entry.backup_id].filter(Boolean);
   return [time(entry.created_at), party(entry.actor),
     [kind.endsWith(".failed") ? pill(name, "bad") : h("b", {}, name), occurrences > 1 ? h("small", {}, count(occurrences, "attempt")) : ""],
     kind === "sign_in.failed" && !entry.user_id ? "Unknown address" : party(entry.user_id),

@@ -188,7 +188,7 @@ async fn page(
         "has_terms": matches!(reservation.status(), Status::Held | Status::Confirmed),
         "row": row, "warnings": warnings, "bill": bill::view(context, &desk, &reservation, &names),
         "assigned": moves::view(&desk, &reservation, &numbered), "country": reservation.details.country,
-        "departure": departure, "rooms": rooms, "collection": collection::view(context, &reservation),
+        "departure": departure, "rooms": rooms, "collection": collection::view(context, &desk.hotel, &reservation),
         "money": money::view(context, &desk, &reservation, payments.as_deref()),
         "can_change": reservation.erased_at.is_none()
             && matches!(reservation.status(), Status::Held | Status::Confirmed | Status::CheckedIn),

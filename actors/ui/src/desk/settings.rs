@@ -57,7 +57,7 @@ async fn page(
         .as_ref()
         .map(|refused| json!({ "form": refused.form, "errors": reasons(context.locale, &refused.problem) }));
     let view = json!({
-        "version": desk.version, "details": fields::details(hotel, typed("details")),
+        "version": desk.version, "details": fields::details(context.locale, hotel, typed("details")),
         "taxes": taxes::lines(hotel, typed("taxes")),
         "tourist_taxes": tourist_taxes::lines(context, hotel, typed("tourist-taxes")), "rooms": rooms, "refused": faults,
         "meal_plans": fields::meal_plans(context), "extras": hotel.extras.len(), "promotions": hotel.promotions.len(),
@@ -81,7 +81,9 @@ pub(super) async fn save(
     let property = Property::read(request, &desk).await?;
     let form = fields.get("form").to_owned();
     let saved = match form.as_str() {
-        "details" => property.patch(&[], &fields::details_body(&fields), &fields).await?,
+        "details" => {
+            property.patch(&[], &fields::details_body(context.locale, &desk.hotel, &fields), &fields).await?
+        }
         "location" => match Location::of(&fields) {
             Ok(location) => {
                 let mut body = json!({});

@@ -158,6 +158,10 @@ pub(super) fn refusal(context: &PageContext, refusal: &Refusal) -> String {
         Refusal::Invalid(why) => sentence(&why.to_string()),
         Refusal::NoSuchStay => text!(context.locale, "desk-room-no-longer-part"),
         Refusal::NoSavedCard => text!(context.locale, "desk-no-card-saved"),
+        Refusal::NotAgreed { chargeable } => {
+            let most = format::amount(context.locale, chargeable.amount, chargeable.currency);
+            text!(context.locale, "desk-charge-not-agreed", amount = most)
+        }
         Refusal::TooManyUnpaidRooms => text!(context.locale, "desk-no-more-unpaid-rooms"),
         Refusal::NotPayable(NotPayable::WrongAmount { due, .. }) => {
             text!(

@@ -55,6 +55,7 @@ pub(super) fn refusal_text(context: &PageContext, refusal: &Refusal) -> String {
         }
         Refusal::Invalid(_)
         | Refusal::NoSavedCard
+        | Refusal::NotAgreed { .. }
         | Refusal::NoSuchReservation
         | Refusal::NoSuchHotel
         | Refusal::NoSuchRoomType

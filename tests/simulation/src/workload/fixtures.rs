@@ -134,6 +134,7 @@ pub fn hotel(place: usize, rng: &mut Rng) -> Hotel {
         translations: Vec::new(),
         colour: None,
         invoicing: domain::Invoicing::default(),
+        card_incidentals_max: None,
     }
 }
 

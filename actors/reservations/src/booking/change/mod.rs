@@ -190,6 +190,7 @@ fn change_hold(
     cancel_open_payment(turn, reservation);
     reservation.open_payment = None;
     reservation.accept(quote);
+    super::mandate::stay_changed(turn, reservation);
     unpaid::limit_hold(turn, reservation, now);
     record(reservation, now, TimelineEvent::StayChanged);
     if quote.total == 0 {
@@ -215,6 +216,7 @@ fn take_effect(
         posting.payment(reservation, payment, change.payable);
     }
     let refund = refund_overpayment(turn, reservation, since);
+    super::mandate::stay_changed(turn, reservation);
     turn.put(&BY_HOTEL, &place(reservation), &());
     super::register::schedule(turn, reservation);
     if ends_earlier {

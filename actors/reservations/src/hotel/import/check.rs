@@ -137,6 +137,8 @@ impl Check {
         let extras = check.extras(HotelId::of_reference(&new.reference), &new.extras);
         let invoicing = check.invoicing(new.invoicing.clone().unwrap_or_default());
         let promotions = check.promotions(&new.promotions);
+        let card_incidentals_max =
+            new.card_incidentals_max.map(|max| check.amount("/card_incidentals_max", max));
         let amenities: BTreeSet<_> =
             new.amenities.iter().map(|amenity| amenity.trim().to_lowercase()).collect();
         Some(Hotel {
@@ -172,6 +174,7 @@ impl Check {
             translations,
             colour: colour.ok()?,
             invoicing,
+            card_incidentals_max,
         })
     }
 

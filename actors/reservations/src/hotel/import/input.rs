@@ -170,6 +170,10 @@ pub(crate) struct PropertyCreate {
     pub colour: Option<String>,
     /// The settings for invoices. An import keeps the stored ones if they are absent.
     pub invoicing: Option<super::invoicing::Invoicing>,
+    /// The most incidentals of a stay that its saved card is charged, in minor units. By default the price of one of its nights. An
+    /// import keeps the stored value if it is absent.
+    #[oai(validator(minimum(value = "0"), maximum(value = "1000000000000")))]
+    pub card_incidentals_max: Option<i64>,
     /// The room types.
     #[oai(validator(min_items = 1, max_items = 50))]
     pub room_types: Vec<PropertyRoomTypeCreate>,
@@ -222,6 +226,7 @@ impl From<&domain::Hotel> for PropertyCreate {
             translations: Some(hotel.translations.iter().cloned().map(Into::into).collect()),
             colour: hotel.colour.map(|colour| colour.to_string()),
             invoicing: Some(hotel.invoicing.clone().into()),
+            card_incidentals_max: hotel.card_incidentals_max,
             room_types: hotel.room_types.iter().map(PropertyRoomTypeCreate::from).collect(),
             active: hotel.active,
         }

@@ -81,6 +81,7 @@ impl Description {
         keep(&line.tourist_taxes, &mut hotel.tourist_taxes, &stored.tourist_taxes);
         keep(&line.extras, &mut hotel.extras, &stored.extras);
         keep(&line.promotions, &mut hotel.promotions, &stored.promotions);
+        keep(&line.card_incidentals_max, &mut hotel.card_incidentals_max, &stored.card_incidentals_max);
         for (room_type, line) in hotel.room_types.iter_mut().zip(&line.room_types) {
             let Some(stored) = stored.room_types.iter().find(|stored| stored.id == room_type.id) else {
                 continue;

@@ -51,6 +51,7 @@ pub(super) fn line(value: Value) -> Result<PropertyCreate, Vec<Fault>> {
             translations: fields.optional_list("translations", translation),
             colour: fields.optional("colour"),
             invoicing: fields.object("invoicing", |fields| fields.whole(super::invoicing::read)),
+            card_incidentals_max: fields.optional("card_incidentals_max"),
             room_types,
             active: fields.optional("active").unwrap_or(true),
         };

@@ -1,6 +1,6 @@
-//! The security log: who did what, and when. Entries hold ids only, so that an erasure never has to change one.
+//! The security log: who did what, and when. Entries hold ids and amounts only, so that an erasure never has to change one.
 
-use domain::{HotelId, PaymentId, RefundId, SecurityEntryId, UserId};
+use domain::{HotelId, Money, PaymentId, RefundId, ReservationId, SecurityEntryId, UserId};
 use protocol::{Access, Principal, Request, Route, Timestamp, codec};
 use serde::{Deserialize, Serialize};
 
@@ -64,6 +64,8 @@ kinds! {
     RefundCreated = "refund.created",
     SettingsChanged = "settings.changed",
     RecoveryFileDownloaded = "recovery_file.downloaded",
+    /// A charge of a saved card was ordered. Its payment has the outcome.
+    CardCharged = "card.charged",
 }
 
 /// The role in an entry about a role or an invitation.
@@ -81,7 +83,7 @@ pub enum LoggedRole {
 #[request(
     reply = (),
     route = Route::SINGLE,
-    access = Access::services(&["auth", "cluster", "payments", "users"]),
+    access = Access::services(&["auth", "cluster", "payments", "reservations", "users"]),
 )]
 pub struct RecordSecurityEntry {
     pub kind: SecurityKind,
@@ -98,6 +100,15 @@ pub struct RecordSecurityEntry {
     pub refund: Option<(PaymentId, RefundId)>,
     /// The id of a backup that a node keeps.
     pub backup: Option<String>,
+    pub charge: Option<LoggedCharge>,
+}
+
+/// The charge in an entry about a saved card.
+#[derive(Debug, Clone, Copy, PartialEq, Eq, Serialize, Deserialize)]
+pub struct LoggedCharge {
+    pub reservation: ReservationId,
+    pub payment: PaymentId,
+    pub amount: Money,
 }
 
 impl RecordSecurityEntry {
@@ -114,6 +125,7 @@ impl RecordSecurityEntry {
             role: None,
             refund: None,
             backup: None,
+            charge: None,
         }
     }
 

@@ -62,6 +62,8 @@ pub enum RequestReason {
     ChargeFailed,
     /// The card's issuer wants 3-D Secure, which needs the guest.
     AuthenticationRequired,
+    /// The amount is beyond the [mandate](super::Mandate) of the saved card.
+    NotAgreed,
 }
 
 impl RequestReason {
@@ -72,6 +74,7 @@ impl RequestReason {
             Self::NoCard => "no_card",
             Self::ChargeFailed => "charge_failed",
             Self::AuthenticationRequired => "authentication_required",
+            Self::NotAgreed => "not_agreed",
         }
     }
 }
@@ -85,12 +88,12 @@ pub struct RequestPayment {
     pub amount: Option<Money>,
 }
 
-/// Staff charges the saved card.
+/// Staff charges the saved card, at most [`Reservation::chargeable`].
 #[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize, Request)]
 #[request(reply = Reservation, route = Route::Slot(self.reservation.slot()), access = Access::scopes(&[scope::HOTEL_MANAGE]))]
 pub struct RetryCharge {
     pub reservation: ReservationId,
-    /// A part of the balance. `None`: [`Reservation::overdue_at`].
+    /// A part of the balance. `None`: as much of [`Reservation::overdue_at`] as can be charged.
     pub amount: Option<Money>,
 }
 

@@ -22,7 +22,7 @@ pub struct Policy {
 }
 
 /// A cancellation fee as guests are told it.
-#[derive(Debug, Clone, Copy, PartialEq, Eq)]
+#[derive(Debug, Clone, Copy, PartialEq, Eq, Serialize, Deserialize)]
 pub struct FeeStep {
     /// It applies after this instant; `None`: from the booking on.
     pub after: Option<Timestamp>,

@@ -1,6 +1,6 @@
 //! Why `reservations` refuses a request.
 
-use domain::{Currency, Date};
+use domain::{Currency, Date, Money};
 use serde::{Deserialize, Serialize};
 
 use super::offer::Restriction;
@@ -176,6 +176,9 @@ pub enum Refusal {
     NoTaxNumber,
     #[error("a credit note cannot be cancelled: issue a new invoice")]
     IsCreditNote,
+    /// See [`Reservation::chargeable`](super::Reservation::chargeable).
+    #[error("the guest has not agreed to this charge of the saved card: send a payment link")]
+    NotAgreed { chargeable: Money },
 }
 
 /// Why a currency is in use.

@@ -8,8 +8,8 @@ use serde::{Deserialize, Serialize};
 
 use super::{
     BookingLink, CancelledBy, Changes, Collection, EmailCheck, Folio, FolioItem, GuestDetails, Hold,
-    Invoiced, Night, Note, Owner, Quote, ReceivedPayment, Registration, RoomGroup, SavedCard, Source, State,
-    Status, Stay, StayChange, TimelineEntry, TimelineEvent, UnpaidLimit,
+    Invoiced, Mandate, Night, Note, Owner, Quote, ReceivedPayment, Registration, RoomGroup, SavedCard,
+    Source, State, Status, Stay, StayChange, TimelineEntry, TimelineEvent, UnpaidLimit,
 };
 
 /// The guest who stays.
@@ -98,6 +98,8 @@ pub struct Reservation {
     pub is_day_use: bool,
     /// The bank for tests that was in use when it was booked. `None` for real bookings, and for those of imports and portals.
     pub test_bank: Option<crate::payments::BankMode>,
+    /// The limit of the charges of `card`.
+    pub mandate: Option<Box<Mandate>>,
 }
 
 impl Reservation {
@@ -154,6 +156,7 @@ impl Reservation {
             invited_to_register: false,
             is_day_use: false,
             test_bank: None,
+            mandate: None,
         }
     }
 

@@ -174,6 +174,7 @@ desk-passport-or-id-number = Pass- oder Ausweisnummer
 desk-payment-at-hotel = Zahlung im Hotel
 desk-payment-by-card = Für diese Buchung läuft eine Kartenzahlung. Bitte warten Sie, bis sie abgeschlossen oder fehlgeschlagen ist.
 desk-payment-due-and-no = Eine Zahlung ist fällig, und es ist keine Karte hinterlegt
+desk-payment-due-not-agreed = Eine Zahlung ist fällig, die die hinterlegte Karte nicht abdeckt
 desk-payment-failed = Zahlung fehlgeschlagen
 desk-payment-link = Zahlungslink
 desk-payment-link-on-way = Der Zahlungslink ist unterwegs an { $email }.

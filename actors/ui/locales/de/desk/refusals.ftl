@@ -15,6 +15,7 @@ desk-held = Option
 desk-later-change-concerns-same = Eine spätere Änderung betrifft dieselben Nächte. Bitte nehmen Sie diese zuerst zurück.
 desk-night-of-date-closed = Für die Nacht vom { $date } gilt ein Verkaufsstopp. Sie können ihn unter „Raten“ aufheben.
 desk-no-card-saved = Für diese Buchung ist keine Karte hinterlegt. Bitte senden Sie einen Zahlungslink.
+desk-charge-not-agreed = Die hinterlegte Karte kann mit höchstens { $amount } belastet werden. Senden Sie für mehr einen Zahlungslink.
 desk-no-more-unpaid-rooms = Für diese Nächte lassen sich keine weiteren unbezahlten Zimmer buchen.
 desk-no-room-assigned = Es ist kein Zimmer zugewiesen.
 desk-possible-from-time = Das ist ab { $time } möglich.

@@ -174,6 +174,7 @@ desk-passport-or-id-number = Passport or ID number
 desk-payment-at-hotel = Payment at the hotel
 desk-payment-by-card = A payment by card is in progress for this booking. Please wait until it has succeeded or failed.
 desk-payment-due-and-no = A payment is due, and no card is saved
+desk-payment-due-not-agreed = A payment is due that the saved card does not cover
 desk-payment-failed = Payment failed
 desk-payment-link = Payment link
 desk-payment-link-on-way = The payment link is on its way to { $email }.

@@ -15,6 +15,7 @@ desk-held = Held
 desk-later-change-concerns-same = A later change concerns the same nights. Please undo that one first.
 desk-night-of-date-closed = The night of { $date } is closed for sale. You can open it under Rates.
 desk-no-card-saved = No card is saved for this booking. Please send a payment link.
+desk-charge-not-agreed = The saved card can be charged at most { $amount }. For more, send a payment link.
 desk-no-more-unpaid-rooms = No more unpaid rooms can be booked for these nights.
 desk-no-room-assigned = No room is assigned.
 desk-possible-from-time = This is possible from { $time }.

@@ -3,7 +3,7 @@
 use contracts::reservations::{
     Collection, PaymentRequest, RequestPayment, RequestReason, Reservation, RetryCharge, RoomGroup, WaiveFees,
 };
-use domain::PaymentDue;
+use domain::{Hotel, PaymentDue};
 use poem::web::Path;
 use poem::{Response, handler};
 use serde_json::{Value, json};
@@ -16,7 +16,7 @@ use crate::format::Locale;
 use crate::format::{self, amount};
 use crate::text::text;
 
-pub(super) fn view(context: &PageContext, reservation: &Reservation) -> Value {
+pub(super) fn view(context: &PageContext, hotel: &Hotel, reservation: &Reservation) -> Value {
     let now = context.hotel_now;
     let price = |minor| amount(context.locale, minor, reservation.currency);
     let time = |at| format::deadline(context.locale, at, &reservation.time_zone, now);
@@ -28,6 +28,7 @@ pub(super) fn view(context: &PageContext, reservation: &Reservation) -> Value {
             RequestReason::NoCard => "desk-payment-due-and-no",
             RequestReason::ChargeFailed => "desk-card-could-not-charged",
             RequestReason::AuthenticationRequired => "desk-guest-bank-requires-3",
+            RequestReason::NotAgreed => "desk-payment-due-not-agreed",
         };
         json!({ "title": text!(context.locale, title), "amount": price(request.amount), "at": time(request.at) })
     };
@@ -37,12 +38,14 @@ pub(super) fn view(context: &PageContext, reservation: &Reservation) -> Value {
         Some(Collection::Requested(_)) | None => None,
     };
     let is_idle = reservation.was_confirmed() && reservation.erased_at.is_none() && charging.is_none();
-    let (overdue, fees) = (reservation.overdue_at(now), reservation.unpaid_fees());
+    let chargeable = reservation.chargeable(hotel);
+    let (overdue, fees) = (reservation.overdue_at(now).min(chargeable), reservation.unpaid_fees());
+    let is_limited = is_idle && reservation.card.is_some() && chargeable < reservation.totals().due;
     let can_charge = is_idle && reservation.card.is_some() && reservation.payment_request().is_some();
     json!({
         "terms": terms, "card": reservation.card.as_ref().map(|card| &card.label), "charging": charging,
         "next": next.map(|charge| json!({ "amount": price(charge.amount), "at": time(charge.at) })),
-        "can_charge": is_idle && reservation.card.is_some(), "request": reservation.payment_request().map(request),
+        "can_charge": is_idle && chargeable > 0, "chargeable": is_limited.then(|| price(chargeable)), "request": reservation.payment_request().map(request),
         "can_link": is_idle && reservation.totals().due_for_stay > 0 && !reservation.guest.email.is_empty(),
         "overdue": (can_charge && overdue > 0).then(|| price(overdue)), "fees": (fees > 0).then(|| price(fees)),
     })

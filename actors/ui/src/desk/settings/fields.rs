@@ -21,9 +21,11 @@ pub(super) fn value(typed: Option<&Fields>, name: &str, stored: impl Into<String
     typed.map_or_else(|| stored.into(), |typed| typed.get(name).to_owned())
 }
 
-pub(super) fn details(hotel: &Hotel, typed: Option<&Fields>) -> Value {
+pub(super) fn details(locale: Locale, hotel: &Hotel, typed: Option<&Fields>) -> Value {
     let active = typed.map_or(hotel.active, |typed| typed.get("active") == "1");
+    let incidentals = hotel.card_incidentals_max.map(|max| format::amount_field(locale, max, hotel.currency));
     json!({
+        "card_incidentals_max": value(typed, "card_incidentals_max", incidentals.unwrap_or_default()),
         "name": value(typed, "name", &hotel.name), "address": value(typed, "address", &hotel.address),
         "stars": value(typed, "stars", hotel.stars.to_string()), "email": value(typed, "email", hotel.email.as_deref().unwrap_or_default()),
         "description": value(typed, "description", &hotel.description),
@@ -37,13 +39,18 @@ pub(super) fn details(hotel: &Hotel, typed: Option<&Fields>) -> Value {
     })
 }
 
-pub(super) fn details_body(fields: &Fields) -> Value {
+pub(super) fn details_body(locale: Locale, hotel: &Hotel, fields: &Fields) -> Value {
     let list = |name: &str, separators: &[char]| {
         let parts = fields.get(name).split(separators).map(str::trim).filter(|part| !part.is_empty());
         parts.map(str::to_owned).collect::<Vec<_>>()
     };
     let or_null = |name: &str| Some(fields.get(name)).filter(|text| !text.is_empty());
+    let amount = |text: &str| {
+        let parsed = parse_amount(locale, text, format::minor_digits(hotel.currency));
+        parsed.map_or_else(|| Value::from(text), |amount| amount.at_most.into())
+    };
     json!({
+        "card_incidentals_max": or_null("card_incidentals_max").map(amount),
         "name": fields.get("name"), "address": fields.get("address"), "stars": number(fields.get("stars")), "email": or_null("email"),
         "description": fields.get("description"), "amenities": list("amenities", &[',', '\n']),
         "photos": list("photos", &['\n']), "active": fields.get("active") == "1",
@@ -231,7 +238,8 @@ pub(in crate::desk) fn explain(locale: Locale, pointer: &str, detail: &str) -> S
     if pointer.starts_with("/season") {
         return text!(locale, "desk-season-and-weekday-factors-enter");
     }
-    let detail = if pointer.ends_with("amount") { &text!(locale, "desk-type-amount-such") } else { detail };
+    let is_amount = pointer.ends_with("amount") || pointer == "/card_incidentals_max";
+    let detail = if is_amount { &text!(locale, "desk-type-amount-such") } else { detail };
     format!("{}: {detail}.", label(locale, pointer))
 }
 
@@ -254,6 +262,7 @@ pub(super) fn label(locale: Locale, pointer: &str) -> String {
         "check_in_time" => "desk-check-in-from",
         "check_out_time" => "desk-check-out-until",
         "day_end_time" => "desk-business-day-ends-at",
+        "card_incidentals_max" => "desk-card-incidentals",
         "phone" => "desk-phone-for-guests",
         "vat_id" => "desk-vat-id",
         "legal_name" => "desk-legal-name",

@@ -1,0 +1,69 @@
+//! The mandate of a saved card: how much it may be charged without its guest.
+//!
+//! Staff can write the folio, change the stay and set fees, so the balance is no limit. The mandate grows only when the guest agrees.
+
+use domain::{Hotel, PaymentId};
+use protocol::Timestamp;
+use serde::{Deserialize, Serialize};
+
+use super::{FeeStep, FolioItem, Reservation, Status};
+
+/// The terms that the guest agreed to with the card, or with a later change. Amounts are in minor units.
+#[derive(Debug, Clone, Default, PartialEq, Eq, Serialize, Deserialize)]
+pub struct Mandate {
+    /// The part of the agreed total, with the taxes that are due at the hotel, that is not paid yet.
+    pub unpaid: i64,
+    /// The fees that were on the folio then.
+    pub fees: i64,
+    /// The cancellation fees of the agreed stay.
+    pub fee_steps: Vec<FeeStep>,
+    /// The agreed total by the number of nights: the limit of incidentals, unless the hotel has set one.
+    pub night_price: i64,
+    /// The incidentals that the card was charged.
+    pub incidentals: i64,
+    /// The charges without an outcome, each with its part for incidentals.
+    pub ordered: Vec<(PaymentId, i64)>,
+    /// Whether somebody other than the owner has had the secret link sent to another address. Its bearer then cannot agree to more.
+    pub is_link_redirected: bool,
+}
+
+impl Mandate {
+    fn fee_at(&self, at: Timestamp) -> i64 {
+        let has_begun = |step: &&FeeStep| step.after.is_none_or(|after| after < at);
+        self.fee_steps.iter().rfind(has_begun).map_or(0, |step| step.amount)
+    }
+}
+
+impl Reservation {
+    /// The most that the saved card can be charged now, in minor units.
+    pub fn chargeable(&self, hotel: &Hotel) -> i64 {
+        let Some(mandate) = self.mandate.as_deref().filter(|_| self.card.is_some()) else { return 0 };
+        let limit = match self.status() {
+            Status::CheckedIn | Status::CheckedOut => {
+                let of_hotel = hotel.card_incidentals_max.filter(|_| hotel.currency == self.currency);
+                of_hotel.unwrap_or(mandate.night_price)
+            }
+            Status::Held | Status::Expired | Status::Confirmed | Status::Cancelled | Status::NoShow => 0,
+        };
+        let left = self.folio.sum(FolioItem::is_incidental).min(limit) - mandate.incidentals;
+        let amount =
+            self.chargeable_for_stay() + left.min(self.totals().due - self.due_without_incidentals()).max(0);
+        amount - amount % self.currency.rounding_increment()
+    }
+
+    /// The part of [`Self::chargeable`] that is not for incidentals.
+    pub fn chargeable_for_stay(&self) -> i64 {
+        let Some(mandate) = &self.mandate else { return 0 };
+        let is_fee = |item: &FolioItem| matches!(item, FolioItem::Fee(_));
+        let latest = self.folio.standing().filter(|(_, line)| is_fee(&line.item) && line.amount > 0).last();
+        let agreed = mandate.fees + latest.map_or(0, |(_, line)| mandate.fee_at(line.posted_at));
+        let excess = (self.folio.sum(is_fee) - agreed).max(0);
+        (self.due_without_incidentals() - excess).min(mandate.unpaid).max(0)
+    }
+
+    /// The amount that is due for the stay, its taxes and its fees, in minor units. Payments cover incidentals last.
+    pub fn due_without_incidentals(&self) -> i64 {
+        let totals = self.totals();
+        (totals.due - self.folio.sum(FolioItem::is_incidental).max(0)).max(totals.due_for_stay)
+    }
+}
