@@ -160,7 +160,7 @@ fn stays_have_consecutive_nights(found: &Reservation) -> Option<String> {
     (!is_right).then(|| format!("{}: its stays have gaps or share a number", found.id))
 }
 
-/// A hold has no folio, and has something to pay. The folio has each night that takes rooms, with their number and price, and no other.
+/// A hold has no folio. The folio has each night that takes rooms, with their number and price, and no other.
 /// Its extras and taxes are those that were quoted.
 fn the_folio_has_the_nights_of_the_stays(found: &Reservation) -> Option<String> {
     let mut difference: BTreeMap<Date, (i64, i64)> = BTreeMap::new();
@@ -186,7 +186,7 @@ fn the_folio_has_the_nights_of_the_stays(found: &Reservation) -> Option<String> 
     let quoted_at_hotel =
         found.groups.iter().flat_map(|group| &group.taxes_at_hotel).map(|tax| tax.amount).sum();
     let is_right = match found.status() {
-        Status::Held => found.booked_total() > 0 && found.folio.lines.is_empty(),
+        Status::Held => found.folio.lines.is_empty(),
         Status::CheckedOut if found.departure() < found.dates().check_out() => has_nights,
         Status::Confirmed | Status::CheckedIn | Status::CheckedOut => {
             let is_posted = |group: &RoomGroup| {

@@ -159,9 +159,11 @@ impl Segment {
 pub(crate) struct UnpaidRow {
     pub check_in: Date,
     pub rooms: u32,
-    pub has_card: bool,
+    /// The part of `rooms` for which no card can be charged.
+    pub unguaranteed_rooms: u32,
     /// Hashes of the mailbox, the owner and the card. Bookings that share one are those of one guest.
     pub guest: Vec<u64>,
+    pub room_nights: u32,
 }
 
 /// See [`CALENDAR_CHANGES`].

@@ -460,7 +460,7 @@ fn a_refund_by_staff_counts_towards_that_of_a_change() {
 fn a_stay_that_was_free_can_become_one_that_is_paid() {
     let mut free = hotel();
     free.room_types[0].rate_plans[1].amount = 0;
-    let (bench, ann) = (open_with(free), user("ann"));
+    let (bench, ann) = (open_with(free), client("ann"));
     let stay = nights(DAY, 1);
     let quote = offers(&bench, stay, 1, 1).unwrap().remove(1).quote;
     assert_eq!(quote.total, 0);
@@ -479,7 +479,7 @@ fn a_stay_that_was_free_can_become_one_that_is_paid() {
 fn a_payment_of_a_hold_that_became_free_is_refunded() {
     let mut free = hotel();
     free.room_types[0].rate_plans[1].amount = 0;
-    let (bench, ann) = (open_with(free), user("ann"));
+    let (bench, ann) = (open_with(free), client("ann"));
     let stay = nights(DAY, 1);
     let held = hold(&bench, &ann, quote(&bench, stay, 1)).unwrap();
     open_payment(&bench, held.id, 7);

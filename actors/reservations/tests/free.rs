@@ -1,4 +1,4 @@
-//! Stays with a total of 0: confirmed without a payment.
+//! Stays with a total of 0: confirmed without a payment. `unpaid_nights` has the rules for visitors.
 
 use crate::common::*;
 use contracts::payments::{self, NotPayable, Payments, Quoted};
@@ -26,7 +26,7 @@ fn a_stay_for_nothing_is_confirmed_and_mailed_at_once_and_does_not_expire() {
     let bench = open_with(free_hotel());
     let offer = quote(&bench, nights(DAY, 2), 1);
     assert_eq!((offer.total, offer.penalty()), (0, 0));
-    let booked = hold(&bench, &user("ann"), offer).unwrap();
+    let booked = hold(&bench, &client("agency"), offer).unwrap();
     assert_eq!((booked.status(), booked.hold_expires_at()), (Status::Confirmed, None));
     assert_eq!((booked.open_payment, booked.was_paid()), (None, false));
     let events: Vec<_> = booked.events().collect();
@@ -54,22 +54,22 @@ fn a_stay_for_nothing_is_confirmed_and_mailed_at_once_and_does_not_expire() {
 #[test]
 fn there_is_nothing_to_pay_and_the_reason_is_said() {
     let bench = open_with(free_hotel());
-    let booked = hold(&bench, &user("ann"), quote(&bench, nights(DAY, 1), 1)).unwrap();
+    let booked = hold(&bench, &client("agency"), quote(&bench, nights(DAY, 1), 1)).unwrap();
     let ask = GetPayable { reservation: booked.id, amount: None, at_hotel: false };
-    assert_eq!(bench.call(&user("ann"), ask), Err(Refusal::NotPayable(NotPayable::NothingDue)));
+    assert_eq!(bench.call(&client("agency"), ask), Err(Refusal::NotPayable(NotPayable::NothingDue)));
     open_payment(&bench, booked.id, 7);
     let expected = Quoted { payment: PaymentId(7), answer: Err(NotPayable::NothingDue) };
     assert_eq!(bench.sent::<Payments>(), [payments::Command::from(expected)]);
-    assert_eq!(read(&bench, &user("ann"), booked.id).unwrap(), booked);
+    assert_eq!(read(&bench, &client("agency"), booked.id).unwrap(), booked);
 }
 
 #[test]
 fn a_free_stay_is_cancelled_free_of_charge_even_after_the_deadline() {
     for day in ["2026-12-24", "2026-11-24"] {
         let bench = open_with(free_hotel());
-        let booked = hold(&bench, &user("ann"), quote(&bench, nights(day, 1), 1)).unwrap();
+        let booked = hold(&bench, &client("agency"), quote(&bench, nights(day, 1), 1)).unwrap();
         bench.effects();
-        let cancelled = cancel(&bench, &user("ann"), booked.id).unwrap();
+        let cancelled = cancel(&bench, &client("agency"), booked.id).unwrap();
         assert_eq!(
             (cancelled.status(), cancelled.penalty(), cancelled.refund()),
             (Status::Cancelled, 0, None)
@@ -93,7 +93,7 @@ fn a_calendar_price_of_nothing_is_free_too_and_a_price_on_one_night_is_not() {
         bench.call(&administrator(), request).unwrap();
     };
     set(DAY);
-    let book = |length| hold(&bench, &user("ann"), quote(&bench, nights(DAY, length), 1)).unwrap();
+    let book = |length| hold(&bench, &client("agency"), quote(&bench, nights(DAY, length), 1)).unwrap();
     assert_eq!(book(1).status(), Status::Confirmed);
     assert_eq!(book(2).status(), Status::Held);
 }
@@ -107,7 +107,7 @@ fn free_stays_count_like_unpaid_holds() {
     let sixth = || hold(&bench, &user("ann"), quote(&bench, nights(DAY, 1), 1));
     assert_eq!(sixth(), Err(Refusal::TooManyHolds { limit: 5 }));
     bench.advance_secs(1501);
-    assert_eq!(sixth().unwrap().status(), Status::Confirmed);
+    assert_eq!(sixth().unwrap().status(), Status::Held);
 }
 
 fn free_room_type(rooms: u32) -> domain::RoomType {

@@ -46,3 +46,4 @@ mod terms;
 mod test_clock;
 mod tourist_tax;
 mod unpaid;
+mod unpaid_nights;

@@ -13,7 +13,7 @@ use crate::common::*;
 
 const DAY: &str = "2026-12-24";
 
-fn confirm(
+pub fn confirm(
     bench: &ReservationBench,
     caller: &Principal,
     of: &Reservation,
@@ -34,7 +34,7 @@ fn codes_mailed(bench: &ReservationBench) -> usize {
         .count()
 }
 
-fn set_email(bench: &ReservationBench, caller: &Principal, of: &Reservation, email: &str) {
+pub fn set_email(bench: &ReservationBench, caller: &Principal, of: &Reservation, email: &str) {
     bench
         .call(caller, Modify { guest: Some(Guest { email: email.into(), ..guest() }), ..Modify::new(of.id) })
         .unwrap();

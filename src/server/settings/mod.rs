@@ -159,6 +159,8 @@ pub struct Reservations {
     pub address_property_rooms_max: u32,
     /// Maximum number of rooms of a property that one email address, account or card has booked without paying anything.
     pub guest_unpaid_rooms_max: u32,
+    /// The same for the nights of these rooms together.
+    pub guest_unpaid_room_nights_max: u32,
     /// The share of a property's rooms that visitors may book for a night with neither a payment nor a card, in percent.
     pub unguaranteed_rooms_percent: u8,
     /// Guests get one mail, a day after departure, that invites them to review their stay.
@@ -178,6 +180,7 @@ impl Default for Reservations {
             address_rooms_max: default.address_rooms_max,
             address_property_rooms_max: default.address_property_rooms_max,
             guest_unpaid_rooms_max: default.guest_unpaid_rooms_max,
+            guest_unpaid_room_nights_max: default.guest_unpaid_room_nights_max,
             unguaranteed_rooms_percent: default.unguaranteed_rooms_percent,
             review_invitations: true,
         }
@@ -196,6 +199,7 @@ impl From<Reservations> for contracts::reservations::Settings {
             address_rooms_max: settings.address_rooms_max,
             address_property_rooms_max: settings.address_property_rooms_max,
             guest_unpaid_rooms_max: settings.guest_unpaid_rooms_max,
+            guest_unpaid_room_nights_max: settings.guest_unpaid_room_nights_max,
             unguaranteed_rooms_percent: settings.unguaranteed_rooms_percent,
         }
     }

@@ -9,7 +9,7 @@ use contracts::reservations::{
 use group::Turn;
 
 use super::hold::Restrictions;
-use super::{agreed_price, author, confirm, hold, record, save};
+use super::{agreed_price, author, confirm, hold, record, save, unpaid};
 use crate::folio::Posting;
 use crate::rooms::outages::check_reason;
 use crate::state::{HOTELS, RESERVATIONS};
@@ -79,7 +79,8 @@ pub(crate) fn book_for_guest(
     if payment == DeskPayment::Card || reservation.status() != Status::Held {
         return Ok(reservation);
     }
+    let checked = unpaid::check(turn, &reservation, 0, now).expect("the hotel's own bookings have no limit");
     record(&mut reservation, now, TimelineEvent::PayAtHotel);
-    confirm(turn, &mut reservation, now);
+    confirm(turn, &mut reservation, checked, now);
     Ok(save(turn, reservation, now))
 }

@@ -11,7 +11,6 @@ use protocol::Timestamp;
 use super::{
     cancel_open_payment, confirm, extend_hold, find, find_visible, mail_guest, record, save, unpaid,
 };
-use crate::folio::Posting;
 use crate::{Occasion, Reservations, clock};
 
 /// The least time between two mails with the same code, in seconds.
@@ -28,18 +27,21 @@ pub(crate) fn confirm_hold(
         Status::Confirmed => return Ok(before),
         status => return Err(Refusal::WrongStatus { status }),
     }
-    // No writes above this line, no refusals below it.
     let (mut reservation, now) = (before.clone(), clock::now(turn, before.hotel));
     let check = &mut reservation.email_check;
     let is_right = request.code.is_some() && request.code == check.code && !check.is_used_up();
     if is_right || request.has_verified_account {
         (check.is_confirmed, check.code) = (true, None);
     }
+    if check.is_confirmed {
+        unpaid::require_possible(turn, &reservation, now)?;
+    }
+    // No writes above this line, no refusals below it.
+    let check = &mut reservation.email_check;
     if request.code.is_some() && check.code.is_some() {
         check.failures = (check.failures + 1).min(EmailCheck::FAILURES_MAX);
     } else {
-        let by_staff = contracts::staff_may(turn.caller(), reservation.hotel, HotelTask::Bookings);
-        advance(turn, &mut reservation, by_staff, now);
+        advance(turn, &mut reservation, now);
     }
     Ok(if reservation == before { before } else { save(turn, reservation, now) })
 }
@@ -57,7 +59,7 @@ pub(crate) fn card_saved(turn: &mut Turn<'_, Reservations>, request: CardSaved) 
         super::mandate::agree(&mut reservation);
         record(&mut reservation, now, TimelineEvent::CardSaved);
         if ends_payment {
-            advance(turn, &mut reservation, false, now);
+            advance(turn, &mut reservation, now);
         }
     }
     if reservation != before {
@@ -65,24 +67,35 @@ pub(crate) fn card_saved(turn: &mut Turn<'_, Reservations>, request: CardSaved) 
     }
 }
 
+/// Confirms a new or changed hold with a total of 0, unless a visitor has to prove an address first. The caller saves it.
+pub(super) fn confirm_if_free(turn: &mut Turn<'_, Reservations>, hold: &mut Reservation, now: Timestamp) {
+    if hold.booked_total() == 0 && !needs_code(turn, hold) {
+        advance(turn, hold, now);
+    }
+}
+
+fn needs_code(turn: &Turn<'_, Reservations>, hold: &Reservation) -> bool {
+    hold.owner.is_guest()
+        && !hold.email_check.is_confirmed
+        && !contracts::staff_may(turn.caller(), hold.hotel, HotelTask::Bookings)
+}
+
 /// Takes the next step of a hold that waits for neither a payment nor a card.
-fn advance(turn: &mut Turn<'_, Reservations>, reservation: &mut Reservation, by_staff: bool, now: Timestamp) {
+fn advance(turn: &mut Turn<'_, Reservations>, reservation: &mut Reservation, now: Timestamp) {
     if !matches!(reservation.awaited(), Some(Awaited::EmailCode | Awaited::Confirmation)) {
         return;
     }
-    if reservation.owner.is_guest() && !by_staff {
-        if !reservation.email_check.is_confirmed {
-            return mail_code(turn, reservation, now);
-        }
-        // Only now, because a limit tells that an address has other bookings.
-        let today = Posting::at(turn, reservation, now).today;
-        if let Some(limit) = unpaid::exceeded(turn, reservation, today) {
-            reservation.unpaid_limit = Some(limit);
-            return;
-        }
+    if needs_code(turn, reservation) {
+        return mail_code(turn, reservation, now);
     }
-    cancel_open_payment(turn, reservation);
-    confirm(turn, reservation, now);
+    // Only now, because a limit tells that an address has other bookings.
+    match unpaid::check(turn, reservation, 0, now) {
+        Ok(checked) => {
+            cancel_open_payment(turn, reservation);
+            confirm(turn, reservation, checked, now);
+        }
+        Err(limit) => reservation.unpaid_limit = Some(limit),
+    }
 }
 
 fn mail_code(turn: &mut Turn<'_, Reservations>, reservation: &mut Reservation, now: Timestamp) {

@@ -1,4 +1,4 @@
-//! Holds rooms for every night of a stay, or for none. A stay with a total of 0 has nothing to wait for: it is confirmed.
+//! Holds rooms for every night of a stay, or for none. A stay with a total of 0 is confirmed, unless a visitor has to prove an address first.
 
 use contracts::HotelTask;
 use contracts::reservations::{
@@ -8,7 +8,8 @@ use contracts::reservations::{
 use domain::{BookedExtra, Date, RoomTypeId};
 use group::Turn;
 
-use super::{author, confirm, list_for_owner, write};
+use super::confirm_unpaid::confirm_if_free;
+use super::{author, list_for_owner, unpaid, write};
 use crate::clock::HotelClock;
 use crate::hotel::limits::{AMOUNT_MAX, QUANTITY_MAX};
 use crate::inventory::booking_window::BookingWindow;
@@ -75,20 +76,10 @@ pub(crate) fn hold_for(
         if let Some(night) = stay.nights().find(is_short) {
             return Err(Refusal::SoldOut { night });
         }
-        inventory.push(facts.rooms);
+        inventory.push((part.room_type, stay, part.rooms, facts.rooms));
     }
-    // No writes above this line, no refusals below it.
     let id = domain::ReservationId(turn.fresh_id(quote.hotel.slot()));
     let expires_at = now.plus_secs(i64::from(settings.hold_secs));
-    let mut availability = Vec::new();
-    for (part, inventory) in quote.parts().iter().zip(inventory) {
-        let mut calendar =
-            Calendar::of_turn(turn, part.room_type, part.stay.check_in(), part.stay.check_out());
-        calendar.take(part.stay, i64::from(part.rooms));
-        calendar.write(turn);
-        calendar.notify_search(turn, quote.hotel, part.stay);
-        availability.push(calendar.availability(quote.hotel, part.stay.nights(), inventory));
-    }
     // Holds are frequent, and their owner is recorded anyway.
     let by = if owner.is(turn.caller().effective_subject()) { None } else { author(turn) };
     // No payment ends the admission of a stay for 0: it counts until the longest lifetime of a hold is over.
@@ -96,13 +87,23 @@ pub(crate) fn hold_for(
     let entry = TimelineEntry { at: now, event: TimelineEvent::Held, by };
     let mut reservation = Reservation::held(id, owner, request, entry, expires_at);
     reservation.test_bank = turn.get(&BANK, &0).filter(|bank| bank.is_test());
+    unpaid::require_possible(turn, &reservation, now)?;
+    // No writes above this line, no refusals below it.
+    let mut availability = Vec::new();
+    for (room_type, stay, rooms, inventory) in inventory {
+        let mut calendar = Calendar::of_turn(turn, room_type, stay.check_in(), stay.check_out());
+        calendar.take(stay, i64::from(rooms));
+        calendar.write(turn);
+        calendar.notify_search(turn, reservation.hotel, stay);
+        availability.push(calendar.availability(reservation.hotel, stay.nights(), inventory));
+    }
     list_for_owner(turn, &reservation);
-    super::unpaid::limit_hold(turn, &mut reservation, now);
+    unpaid::limit_hold(turn, &mut reservation, now);
     // One message for all events, because holds are frequent.
     let mut changes = vec![publish::of_reservation(None, &reservation)];
     changes.append(&mut availability);
-    if total == 0 {
-        confirm(turn, &mut reservation, now);
+    confirm_if_free(turn, &mut reservation, now);
+    if reservation.status() == Status::Confirmed {
         changes.push(publish::of_reservation(Some(Status::Held), &reservation));
     } else {
         clock.schedule(turn, expires_at, id, Timer::ExpireHold(id));

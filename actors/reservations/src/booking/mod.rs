@@ -194,7 +194,12 @@ fn end_admission(
 }
 
 /// Confirms a held reservation, and opens its folio. The caller saves it.
-fn confirm(turn: &mut Turn<'_, Reservations>, reservation: &mut Reservation, now: Timestamp) {
+fn confirm(
+    turn: &mut Turn<'_, Reservations>,
+    reservation: &mut Reservation,
+    _: unpaid::WithinLimits,
+    now: Timestamp,
+) {
     set_state(turn, reservation, State::Confirmed);
     reservation.email_check.code = None;
     Posting::at(turn, reservation, now).open(reservation);

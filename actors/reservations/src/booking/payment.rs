@@ -4,14 +4,14 @@
 use contracts::payments::{NotPayable, Payable, PaymentUnmatched, Quoted, RefundStatus};
 use contracts::reservations::{
     FolioItem, OpenPayment, PaymentAccepted, PaymentFailed, PaymentSucceeded, RefundChanged, Reservation,
-    Status, TimelineEvent,
+    Status, TimelineEvent, UnpaidLimit,
 };
 use domain::{Money, PaymentId};
 use group::Turn;
 use protocol::Timestamp;
 
 use super::change::pending;
-use super::{collect, confirm, extend_hold, find, mandate, record, save};
+use super::{collect, confirm, extend_hold, find, mandate, record, save, unpaid};
 use crate::Reservations;
 use crate::clock;
 use crate::folio::{Posting, receipt, refund};
@@ -33,6 +33,19 @@ fn quote(turn: &mut Turn<'_, Reservations>, request: &OpenPayment) -> Result<Pay
         return Err(NotPayable::PaymentOpen);
     }
     let payable = receipt::payable(&reservation, &hotel, amount, at_hotel)?;
+    let now = clock::now(turn, reservation.hotel);
+    // Other bookings may have been confirmed since the hold was made. The guest is told so before any money moves.
+    if reservation.status() == Status::Held
+        && reservation.open_payment.is_none()
+        && payable.amount.amount > 0
+        && let Err(limit) = unpaid::check(turn, &reservation, payable.amount.amount, now)
+        && (limit == UnpaidLimit::OfGuest || !payable.saves_card)
+    {
+        reservation.unpaid_limit = Some(limit);
+        let due = Money::new(reservation.due_now(), reservation.currency);
+        save(turn, reservation, now);
+        return Err(NotPayable::WrongAmount { due, in_full: true });
+    }
     match reservation.open_payment {
         Some(open) if open == payment => return Ok(payable),
         Some(_) if reservation.status() == Status::Held => return Err(NotPayable::PaymentOpen),
@@ -45,7 +58,6 @@ fn quote(turn: &mut Turn<'_, Reservations>, request: &OpenPayment) -> Result<Pay
         pending.change.payment = Some(payment);
         reservation.changes.payment = Some(payment);
     }
-    let now = clock::now(turn, reservation.hotel);
     record(&mut reservation, now, TimelineEvent::PaymentStarted);
     save(turn, reservation, now);
     Ok(payable)
@@ -124,34 +136,60 @@ pub(super) fn receive(
     now: Timestamp,
 ) -> bool {
     reservation.open_payment.take_if(|open| *open == payment);
+    if let Some(change) = reservation.pending_change().filter(|change| change.payment == Some(payment))
+        && unpaid::check_change(turn, reservation, change, Posting::at(turn, reservation, now)).is_err()
+    {
+        pending::end(turn, reservation, now);
+    }
     if pending::pay(turn, reservation, payment, amount, now) {
         return true;
     }
-    let is_asked =
-        amount == reservation.total() || amount == Money::new(reservation.due_now(), reservation.currency);
-    let is_due = match reservation.status() {
-        Status::Held => is_asked,
-        Status::Expired => is_asked && reservation.erased_at.is_none() && take_rooms_again(turn, reservation),
-        Status::Confirmed | Status::CheckedIn | Status::CheckedOut | Status::Cancelled | Status::NoShow => {
-            amount.currency == reservation.currency
-                && amount.amount <= reservation.totals().due
-                && reservation.changes.payment != Some(payment)
+    match reservation.status() {
+        Status::Held | Status::Expired => {
+            if !confirm_paid(turn, reservation, amount, now) {
+                return false;
+            }
         }
-    };
-    if !is_due {
-        return false;
-    }
-    if reservation.status() == Status::Expired {
-        record(reservation, now, TimelineEvent::RoomsTakenAgain);
-    }
-    if matches!(reservation.status(), Status::Held | Status::Expired) {
-        confirm(turn, reservation, now);
-    } else {
-        record(reservation, now, TimelineEvent::PaidLater);
+        Status::Confirmed | Status::CheckedIn | Status::CheckedOut | Status::Cancelled | Status::NoShow => {
+            let is_due = amount.currency == reservation.currency
+                && amount.amount <= reservation.totals().due
+                && reservation.changes.payment != Some(payment);
+            if !is_due {
+                return false;
+            }
+            record(reservation, now, TimelineEvent::PaidLater);
+        }
     }
     Posting::at(turn, reservation, now).payment(reservation, payment, amount.amount);
     collect::paid(reservation, payment, amount.amount);
     mandate::settle(reservation, payment, amount.amount);
+    true
+}
+
+/// Confirms a hold, even an expired one, if a payment of `amount` suffices, and returns whether it does.
+fn confirm_paid(
+    turn: &mut Turn<'_, Reservations>,
+    hold: &mut Reservation,
+    amount: Money,
+    now: Timestamp,
+) -> bool {
+    if amount != hold.total() && amount != Money::new(hold.due_now(), hold.currency) {
+        return false;
+    }
+    let checked = match unpaid::check(turn, hold, amount.amount, now) {
+        Ok(checked) => checked,
+        Err(limit) => {
+            hold.unpaid_limit = Some(limit);
+            return false;
+        }
+    };
+    if hold.status() == Status::Expired {
+        if hold.erased_at.is_some() || !take_rooms_again(turn, hold) {
+            return false;
+        }
+        record(hold, now, TimelineEvent::RoomsTakenAgain);
+    }
+    confirm(turn, hold, checked, now);
     true
 }
 

@@ -45,7 +45,7 @@ fn subject(
             .then(|| of_change(reservation, change, hotel))
             .ok_or(NotPayable::WrongAmount { due, in_full: true });
     }
-    if reservation.status() == Status::Held {
+    if reservation.status() == Status::Held && totals.due > 0 {
         // The desk cannot save a card.
         let due = Some(reservation.due_now()).filter(|due| *due > 0 || !at_hotel).unwrap_or(totals.due);
         let (due, total) = (Money::new(due, currency), reservation.total());

@@ -108,7 +108,8 @@ impl Api {
     /// Create a reservation
     ///
     /// Holds the rooms for 15 minutes at the price of the offer. `payment.awaits` names the step that confirms it. A
-    /// reservation with a total of 0 is `confirmed` at once. 409 `sold-out`, `stop-sell`, `stay-restricted` or `inactive`, with alternatives; 409
+    /// reservation with a total of 0 is `confirmed` at once, unless a user has to prove an address first.
+    /// 409 `sold-out`, `stop-sell`, `stay-restricted` or `inactive`, with alternatives; 409
     /// `too-many-holds` with the `limit`; 410 `offer-expired`, with a fresh offer. 429 when too many unpaid rooms are held from
     /// a visitor's network; holds that were released count for up to 25 minutes.
     #[oai(path = "/reservations", method = "post", operation_id = "createReservation")]
@@ -136,8 +137,7 @@ impl Api {
         let shards = self.0.client.shards_of("reservations").unwrap_or(1);
         let mut in_progress = InProgress::begin(quote.hotel.slot(), shards);
         let admission = self.0.admit(&call, ClientAddress::of(request), &quote).await?;
-        let is_unpaid = quote.total > 0 && quote.due_now() == 0;
-        let has_verified_account = is_unpaid && self.0.has_verified_account(&caller).await;
+        let has_verified_account = quote.due_now() == 0 && self.0.has_verified_account(&caller).await;
         let hold = Hold {
             quote: quote.clone(),
             guest,

@@ -305,6 +305,7 @@ pub(crate) fn problem(refusal: Refusal) -> Problem {
         Refusal::TooManyHolds { limit } | Refusal::TooManyRooms { limit } => {
             of(&problems::TOO_MANY_HOLDS).with("limit", &limit)
         }
+        Refusal::UnpaidLimitReached => of(&problems::TOO_MANY_HOLDS),
         Refusal::NotAdmitted => of(&problem_types::FORBIDDEN),
         Refusal::Invalid(why) => {
             Problem::new(&problem_types::UNPROCESSABLE).field(format!("/{}", why.field()), why.to_string())

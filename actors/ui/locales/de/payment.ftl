@@ -19,6 +19,7 @@ pay-card-title = Mit Karte garantieren
 pay-limit-of-hotel = Für diese Tage braucht das Hotel eine Karte als Garantie. Jetzt wird nichts abgebucht.
 pay-limit-of-guest = Sie haben die Höchstzahl unbezahlter Zimmer in diesem Hotel erreicht. Bitte bezahlen Sie diese Buchung jetzt.
 refused-unpaid-rooms = Diese Änderung überschreitet die Höchstzahl unbezahlter Zimmer. Bitte wenden Sie sich an das Hotel.
+refused-unpaid-limit = Ohne Zahlung können online keine weiteren Zimmer gebucht werden. Bitte wenden Sie sich an das Hotel.
 paying-card-title = Ihre Karte wird geprüft
 bank-card-title = Karte bei Ihrer Bank bestätigen
 bank-card-text = Ihre Bank bittet Sie, diese Karte zu bestätigen. Jetzt wird nichts abgebucht, und Ihr Zimmer bleibt reserviert.

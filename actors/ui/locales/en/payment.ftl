@@ -20,6 +20,7 @@ pay-card-title = Guarantee with a card
 pay-limit-of-hotel = For these dates the hotel needs a card as a guarantee. Nothing is charged now.
 pay-limit-of-guest = You have reached the limit of unpaid rooms at this hotel. Please pay for this booking now.
 refused-unpaid-rooms = This change exceeds the limit of unpaid rooms. Please contact the hotel.
+refused-unpaid-limit = No more rooms can be booked online without a payment. Please contact the hotel.
 paying-card-title = Checking your card
 bank-card-title = Confirm the card at your bank
 bank-card-text = Your bank asks you to confirm this card. Nothing is charged now, and we are holding your room.

@@ -19,6 +19,7 @@ pay-card-title = Garantizar con una tarjeta
 pay-limit-of-hotel = Para estas fechas, el hotel necesita una tarjeta como garantía. No se cobra nada ahora.
 pay-limit-of-guest = Ha alcanzado el límite de habitaciones sin pagar en este hotel. Pague esta reserva ahora.
 refused-unpaid-rooms = Este cambio supera el límite de habitaciones sin pagar. Póngase en contacto con el hotel.
+refused-unpaid-limit = No se pueden reservar más habitaciones en línea sin pago. Póngase en contacto con el hotel.
 paying-card-title = Comprobando su tarjeta
 bank-card-title = Confirme la tarjeta en su banco
 bank-card-text = Su banco le pide que confirme esta tarjeta. No se cobra nada ahora y su habitación sigue reservada.

@@ -19,6 +19,7 @@ pay-card-title = Garantir avec une carte
 pay-limit-of-hotel = Pour ces dates, l’hôtel demande une carte en garantie. Rien n’est débité maintenant.
 pay-limit-of-guest = Vous avez atteint la limite de chambres non payées dans cet hôtel. Veuillez payer cette réservation maintenant.
 refused-unpaid-rooms = Cette modification dépasse la limite de chambres non payées. Contactez l’hôtel.
+refused-unpaid-limit = Il n’est plus possible de réserver de chambres en ligne sans paiement. Veuillez contacter l’hôtel.
 paying-card-title = Vérification de votre carte
 bank-card-title = Confirmez la carte auprès de votre banque
 bank-card-text = Votre banque vous demande de confirmer cette carte. Rien n’est débité maintenant et votre chambre reste réservée.

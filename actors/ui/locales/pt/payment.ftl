@@ -19,6 +19,7 @@ pay-card-title = Garantir com um cartão
 pay-limit-of-hotel = Para essas datas, o hotel precisa de um cartão como garantia. Nada é cobrado agora.
 pay-limit-of-guest = Você atingiu o limite de quartos não pagos neste hotel. Pague esta reserva agora.
 refused-unpaid-rooms = Esta alteração ultrapassa o limite de quartos não pagos. Fale com o hotel.
+refused-unpaid-limit = Não é possível reservar mais quartos online sem pagamento. Entre em contato com o hotel.
 paying-card-title = Verificando seu cartão
 bank-card-title = Confirme o cartão no seu banco
 bank-card-text = Seu banco pede que você confirme este cartão. Nada é cobrado agora, e seu quarto continua reservado.

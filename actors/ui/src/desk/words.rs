@@ -162,7 +162,9 @@ pub(super) fn refusal(context: &PageContext, refusal: &Refusal) -> String {
             let most = format::amount(context.locale, chargeable.amount, chargeable.currency);
             text!(context.locale, "desk-charge-not-agreed", amount = most)
         }
-        Refusal::TooManyUnpaidRooms => text!(context.locale, "desk-no-more-unpaid-rooms"),
+        Refusal::TooManyUnpaidRooms | Refusal::UnpaidLimitReached => {
+            text!(context.locale, "desk-no-more-unpaid-rooms")
+        }
         Refusal::NotPayable(NotPayable::WrongAmount { due, .. }) => {
             text!(
                 context.locale,

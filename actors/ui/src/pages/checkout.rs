@@ -168,8 +168,7 @@ pub(super) async fn book(mut context: PageContext, fields: Fields) -> Result<Res
         Err(Failure::Refused(refusal)) => return back_to_hotel(&mut context, quote, &refusal).await,
         Err(failure) => return Err(failure.into()),
     };
-    let has_verified_account =
-        quote.due_now() == 0 && quote.total > 0 && lookup::is_verified(&mut context).await?;
+    let has_verified_account = quote.due_now() == 0 && lookup::is_verified(&mut context).await?;
     let quote = quote.clone();
     let hold = Hold {
         quote,

@@ -1,6 +1,8 @@
 //! Confirming a hold for which nothing is due now. Visitors enter the code that they were mailed.
 
-use contracts::reservations::{Awaited, Confirm, EmailCheck, EmailCode, Guest, Modify, Reservation};
+use contracts::reservations::{
+    Awaited, Cancel, Confirm, EmailCheck, EmailCode, Guest, Modify, Refusal, Reservation,
+};
 use group::{Call, Failure};
 use poem::web::Path;
 use poem::{Response, handler};
@@ -41,6 +43,12 @@ pub(super) async fn send(
     let confirm = Confirm { reservation: hold.id, code, has_verified_account };
     match context.site.dependencies.client.call(call, confirm).await {
         Ok(reservation) => Ok(reservation),
+        // Nothing that the guest can do would confirm the hold, so its rooms are released.
+        Err(Failure::Refused(refusal @ Refusal::UnpaidLimitReached)) => {
+            context.flash("failed", super::refusals::refusal_text(context, &refusal));
+            let cancel = Cancel { reservation: hold.id, expect: Some(hold.version), penalty: None };
+            Ok(context.site.dependencies.client.call(call, cancel).await.unwrap_or_else(|_| hold.clone()))
+        }
         Err(Failure::Refused(_)) => Ok(hold.clone()),
         Err(failure) => Err(failure.into()),
     }

@@ -45,6 +45,7 @@ pub(super) fn refusal_text(context: &PageContext, refusal: &Refusal) -> String {
         }
         Refusal::NothingChanges => text!(locale, "refused-no-change"),
         Refusal::TooManyUnpaidRooms => text!(locale, "refused-unpaid-rooms"),
+        Refusal::UnpaidLimitReached => text!(locale, "refused-unpaid-limit"),
         Refusal::NoSuchStay => text!(locale, "refused-no-room"),
         Refusal::Invalid(InvalidField::OnlyRoom) => text!(locale, "refused-only-room"),
         Refusal::Invalid(InvalidField::ChooseRoom) => text!(locale, "change-rule-all-rooms"),

@@ -18,8 +18,8 @@ use protocol::Timestamp;
 
 use super::cancel::Caller;
 use super::{
-    cancel_open_payment, collect, confirm, end_admission, find_expected, find_visible, invite_to_review,
-    mail, record, save, unpaid,
+    cancel_open_payment, collect, end_admission, find_expected, find_visible, invite_to_review, mail, record,
+    save, unpaid,
 };
 use crate::clock::HotelClock;
 use crate::folio::refund::refund_overpayment;
@@ -85,13 +85,7 @@ pub(crate) fn change_stay(
         return Err(Refusal::OfferExpired);
     }
     taken::check(turn, &before, &after, today)?;
-    if !by_staff && !is_held && after.iter().any(|(place, rooms)| before.get(place) < Some(rooms)) {
-        let mut changed = reservation.clone();
-        Posting { now, today }.change(&mut changed, &change);
-        if unpaid::exceeded(turn, &changed, today).is_some() {
-            return Err(Refusal::TooManyUnpaidRooms);
-        }
-    }
+    unpaid::check_change(turn, &reservation, &change, Posting { now, today })?;
     // No writes above this line, no refusals below it.
     taken::exchange(turn, reservation.hotel, &before, &after, now);
     if is_held {
@@ -193,9 +187,7 @@ fn change_hold(
     super::mandate::stay_changed(turn, reservation);
     unpaid::limit_hold(turn, reservation, now);
     record(reservation, now, TimelineEvent::StayChanged);
-    if quote.total == 0 {
-        confirm(turn, reservation, now);
-    }
+    super::confirm_unpaid::confirm_if_free(turn, reservation, now);
 }
 
 /// Gives a reservation that is not a hold its new stay, with the payment of the change if it has one. The rooms are exchanged by the

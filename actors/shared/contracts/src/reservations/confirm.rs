@@ -87,7 +87,7 @@ impl EmailCheck {
 pub enum UnpaidLimit {
     /// Too many of the hotel's rooms are booked without a card. This booking needs one as a guarantee.
     OfHotel,
-    /// The guest has too many unpaid rooms at the hotel. This booking is paid now.
+    /// The guest has too many unpaid rooms or room nights at the hotel. This booking is paid now.
     OfGuest,
 }
 
@@ -136,7 +136,8 @@ impl Reservation {
 
     /// Whether a hold needs a saved card, unless it is paid in full.
     pub fn needs_card(&self) -> bool {
-        self.unpaid_limit == Some(UnpaidLimit::OfHotel)
-            || self.groups.iter().any(|group| group.payment.due.saves_card())
+        let is_asked = self.unpaid_limit == Some(UnpaidLimit::OfHotel)
+            || self.groups.iter().any(|group| group.payment.due.saves_card());
+        is_asked && self.booked_total() > 0
     }
 }

@@ -179,6 +179,9 @@ pub enum Refusal {
     /// See [`Reservation::chargeable`](super::Reservation::chargeable).
     #[error("the guest has not agreed to this charge of the saved card: send a payment link")]
     NotAgreed { chargeable: Money },
+    /// A hold exceeds an [`UnpaidLimit`](super::UnpaidLimit), and no card or payment can change that.
+    #[error("no more rooms can be booked without a payment: ask the hotel")]
+    UnpaidLimitReached,
 }
 
 /// Why a currency is in use.

@@ -40,6 +40,8 @@ pub struct Settings {
     /// The most rooms of a hotel that visitors have booked for a night with neither a payment nor a card, in percent. One room is
     /// always allowed, unless it is 0.
     pub unguaranteed_rooms_percent: u8,
+    /// As `guest_unpaid_rooms_max`, for the nights of these rooms together.
+    pub guest_unpaid_room_nights_max: u32,
 }
 
 impl Default for Settings {
@@ -56,6 +58,7 @@ impl Default for Settings {
             address_property_rooms_max: 10,
             guest_unpaid_rooms_max: 8,
             unguaranteed_rooms_percent: 50,
+            guest_unpaid_room_nights_max: 60,
         }
     }
 }
