@@ -5,18 +5,18 @@ use std::collections::BTreeMap;
 use contracts::reservations::{
     FolioItem, ReceivedPayment, Reservation, RoomGroup, Status, Stay, TimelineEvent,
 };
-use domain::{Date, RoomTypeId};
+use domain::{Date, HotelId, RoomTypeId};
 use group::View;
 
 use crate::booking::collect::has_open_balance;
-use crate::booking::{day_list, external};
+use crate::booking::{day_list, external, promotions};
 use crate::inventory::chunk::night_at;
 use crate::inventory::taken;
 use crate::invoices::invariants as invoices;
 use crate::rooms::{outages, segments};
 use crate::state::{
     ADMISSIONS, BY_EXTERNAL_ID, BY_HOTEL, BY_OWNER, CALENDAR, COUNTERS, NO_SHOWS, OPEN_BALANCES, PAID,
-    PAYMENT_REQUESTED, RESERVATIONS, ROOM_TYPES, ROOMS, SEGMENTS, rank, short_hash,
+    PAYMENT_REQUESTED, PROMOTION_USES, RESERVATIONS, ROOM_TYPES, ROOMS, SEGMENTS, rank, short_hash,
 };
 use crate::zone;
 
@@ -39,7 +39,11 @@ type Rooms = BTreeMap<(RoomTypeId, Date), i64>;
 pub fn all(view: &View<'_>) -> Vec<String> {
     let mut violations = never_more_rooms_taken_than_exist(view);
     let (mut reserved, mut indexed) = (Rooms::new(), 0);
+    let mut uses = BTreeMap::new();
     for (_, reservation) in view.all(&RESERVATIONS) {
+        for code in promotions::used_by(&reservation) {
+            *uses.entry((reservation.hotel, code.to_owned())).or_default() += 1;
+        }
         violations.extend(OF_EACH_RESERVATION.iter().filter_map(|check| check(&reservation)));
         violations.extend(a_reservation_is_in_its_indices(view, &reservation));
         violations.extend(invoices::a_charge_is_invoiced_once(view, &reservation));
@@ -61,7 +65,14 @@ pub fn all(view: &View<'_>) -> Vec<String> {
     violations.extend(rooms_taken_are_those_of_live_reservations(view, reserved));
     violations.extend(invoices::documents_form_a_chain(view));
     violations.extend(counters_are_the_sums_of_admissions(view));
+    violations.extend(the_uses_of_codes_are_counted(view, &uses));
     violations
+}
+
+/// The counter of a promotion code is the number of reservations that use it.
+fn the_uses_of_codes_are_counted(view: &View<'_>, uses: &BTreeMap<(HotelId, String), u32>) -> Option<String> {
+    let is_wrong = view.all(&PROMOTION_USES).collect::<BTreeMap<_, _>>() != *uses;
+    is_wrong.then(|| "the counted uses of promotion codes are not those of the reservations".to_owned())
 }
 
 /// For each room type and each night from the hotel's current date on, the rooms held and sold do not exceed the inventory by

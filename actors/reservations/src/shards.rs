@@ -9,7 +9,8 @@ use crate::state::{
     ADMISSIONS, BANK, BY_EXTERNAL_ID, BY_GUEST, BY_HOTEL, BY_NUMBER, BY_OWNER, BY_REFERENCE, CALENDAR,
     CALENDAR_CHANGES, CHART_REVISIONS, COUNTERS, FEEDS, HOTEL_TIMERS, HOTELS, INVOICE_SEQUENCE, INVOICES,
     LAST_CALENDAR_CHANGE, LAST_INVOICE, LETTERHEADS, NO_SHOWS, OPEN_BALANCES, PAID, PAYMENT_REQUESTED,
-    RECONCILED, RESERVATIONS, ROOM_TYPES, ROOMS, SEGMENTS, SETTINGS, TEST_CLOCKS, Timer, UNPAID,
+    PROMOTION_USES, RECONCILED, RESERVATIONS, ROOM_TYPES, ROOMS, SEGMENTS, SETTINGS, TEST_CLOCKS, Timer,
+    UNPAID,
 };
 use crate::{Effect, Reservations};
 
@@ -46,6 +47,7 @@ pub(crate) fn distribution() -> Distribution {
         .by_slot(LAST_INVOICE, |hotel| hotel.slot())
         .by_slot(LETTERHEADS, |(hotel, _)| hotel.slot())
         .by_slot(NO_SHOWS, |(hotel, ..)| hotel.slot())
+        .by_slot(PROMOTION_USES, |(hotel, _)| hotel.slot())
         .by_slot(BY_GUEST, |(hotel, ..)| hotel.slot())
         .by_slot(FEEDS, |(hotel, _)| hotel.slot())
 }

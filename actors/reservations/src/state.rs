@@ -121,6 +121,9 @@ pub(crate) const FEEDS: Tree<(HotelId, FeedId), Feed> = Tree::new(63, "feeds");
 /// The no-shows of a hotel, by the time at which staff has recorded them.
 pub(crate) const NO_SHOWS: Tree<(HotelId, Timestamp, ReservationId), ()> = Tree::new(84, "no-shows");
 
+/// The number of reservations that use a promotion code, by the code. An absent row means none.
+pub(crate) const PROMOTION_USES: Tree<(HotelId, String), u32> = Tree::new(85, "uses of promotion codes");
+
 /// See [`LAST_INVOICE`].
 #[derive(Debug, Clone, Copy, Default, PartialEq, Eq, Serialize, Deserialize)]
 pub(crate) struct LastInvoice {

@@ -33,6 +33,7 @@ mod model;
 mod owners;
 mod payments;
 mod price_rules;
+mod promotion_codes;
 mod reconciliation;
 mod refund_sign_in;
 mod review_invitations;

@@ -50,6 +50,7 @@ impl Gallery {
             nights: Days::ALL,
             min_stay: None,
             book_until: None,
+            uses_max: None,
         });
         self.as_administrator(PutHotel { hotel, expect: Precondition::Version(version) }).await;
         let photo = Photo {

@@ -54,6 +54,7 @@ pub(crate) fn hold_for(
     if admission.is_none() && !is_staff {
         return Err(Refusal::NotAdmitted);
     }
+    super::promotions::require_uses(turn, quote, None)?;
     let mut inventory = Vec::new();
     for part in quote.parts() {
         let facts = turn.get(&ROOM_TYPES, &part.room_type).filter(|facts| facts.hotel == quote.hotel);

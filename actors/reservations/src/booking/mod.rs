@@ -26,6 +26,7 @@ pub(crate) mod notes;
 pub(crate) mod offers;
 pub(crate) mod payment;
 pub(crate) mod profile;
+pub(crate) mod promotions;
 pub(crate) mod queries;
 pub(crate) mod reconciliation;
 pub(crate) mod register;
@@ -163,6 +164,7 @@ fn write(
 ) -> Reservation {
     profile::update_index(turn, before, &after);
     day_list::update_index(turn, before, &after);
+    promotions::count(turn, before, &after);
     assignment::write(turn, before, after, |turn, after| Posting::at(turn, after, now).today)
 }
 

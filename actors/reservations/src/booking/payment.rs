@@ -184,7 +184,8 @@ fn confirm_paid(
         }
     };
     if hold.status() == Status::Expired {
-        if hold.erased_at.is_some() || !take_rooms_again(turn, hold) {
+        let has_uses = super::promotions::require_uses(turn, &hold.as_quote(), None).is_ok();
+        if hold.erased_at.is_some() || !has_uses || !take_rooms_again(turn, hold) {
             return false;
         }
         record(hold, now, TimelineEvent::RoomsTakenAgain);

@@ -1,7 +1,7 @@
 //! Reads hotels.
 
 use contracts::reservations::{GetHotel, GetManagedHotel, ListManagedHotels, ManagedHotel, Refusal};
-use contracts::{HotelTask, hotels_of, manages_all_hotels};
+use contracts::{HotelTask, hotels_of, manages_all_hotels, staff_may};
 use domain::{Date, Hotel, HotelId};
 use group::View;
 use protocol::Principal;
@@ -31,7 +31,14 @@ pub(crate) fn get_managed_hotel(
     if caller.as_service() != Some("reservations") {
         access::require(caller, request.hotel, HotelTask::Read)?;
     }
-    Ok(row.into())
+    Ok(shown_to(caller, row))
+}
+
+fn shown_to(caller: &Principal, mut row: HotelRow) -> ManagedHotel {
+    if !staff_may(caller, row.hotel.id, HotelTask::Rates) {
+        row.hotel.promotions.clear();
+    }
+    row.into()
 }
 
 /// All hotels for callers who manage all of them; for others the hotels that their token names.
@@ -49,5 +56,5 @@ pub(crate) fn list_managed_hotels(
     }
     let own = hotels_of(caller, HotelTask::Read).into_iter();
     let rest = own.filter(|hotel| request.after.is_none_or(|after| *hotel > after));
-    rest.filter_map(|hotel| view.get(&HOTELS, &hotel)).take(limit).map(HotelRow::into).collect()
+    rest.filter_map(|hotel| view.get(&HOTELS, &hotel)).take(limit).map(|row| shown_to(caller, row)).collect()
 }

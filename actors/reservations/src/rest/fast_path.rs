@@ -39,7 +39,7 @@ impl edge::FastPath for FastOffers {
         let guests = guests.unwrap_or_else(|| default_guests(rooms));
         let request = GetOffers::new(hotel, stay, guests, rooms);
         Some(Box::pin(async move {
-            let page = offers::list(&self.client, &self.seal, &caller.call(), request).await?;
+            let page = offers::page(self.client.call(&caller.call(), request).await, &self.seal, None)?;
             Ok(serde_json::to_vec(&page).expect("offers serialise"))
         }))
     }

@@ -252,7 +252,7 @@ pub(super) struct HotelResponse {
     pub photos: Vec<String>,
     /// The services that guests can add to a stay.
     pub extras: Vec<api_types::Extra>,
-    /// The promotion codes.
+    /// The promotion codes. Empty unless the caller is a manager or a revenue manager.
     pub promotions: Vec<Promotion>,
     /// The language of its own texts (ISO 639-1).
     #[oai(skip_serializing_if_is_none)]

@@ -1,9 +1,9 @@
 //! Offers: the prices of a stay.
 
-use contracts::reservations::{GetHotel, GetOffers, Quote, Refusal, default_guests};
+use contracts::reservations::{GetHotel, GetOffers, Offers, Quote, Refusal, default_guests};
 use domain::{HotelId, ReservationId};
-use edge::{ApiError, Caller, Json, Page};
-use group::{Call, Client, Failure};
+use edge::{ApiError, Caller, ClientAddress, Json, Page};
+use group::{Call, Failure};
 use poem_openapi::OpenApi;
 use poem_openapi::param::{Path, Query as Parameter};
 use token::Seal;
@@ -28,6 +28,7 @@ impl Api {
     async fn offers(
         &self,
         caller: Caller,
+        http: &poem::Request,
         /// The hotel
         hotel_id: Path<String>,
         /// The check-in date, local to the hotel
@@ -53,8 +54,8 @@ impl Api {
         /// for the whole reservation. Without it, a reservation of different rooms has one offer: the same rooms for these dates.
         #[oai(validator(min_length = 1, max_length = 5))]
         stay_id: Parameter<Option<String>>,
-        /// A promotion code of the hotel; 422 if it is not valid for this stay. With `reservation_id`, the reservation's own code
-        /// applies if this is omitted.
+        /// A promotion code of the hotel; 422 if it is not valid for this stay or is used up, and 429 after ten wrong codes from one
+        /// address. With `reservation_id`, the reservation's own code applies if this is omitted.
         #[oai(validator(max_length = 30))]
         promo_code: Parameter<Option<String>>,
         /// Extras to include in each offer: ids from the hotel's `extras` separated by commas, each with an optional quantity after
@@ -91,19 +92,19 @@ impl Api {
             changed_room,
             overrides_restrictions: override_restrictions.0.unwrap_or(false),
         };
-        list(&self.0.client, &self.0.offers, &caller.call(), request).await.map(Json)
+        let (Shared { client, attempts, offers: seal, .. }, address) = (&self.0, ClientAddress::of(http));
+        let found = visitor::promo_codes::offers(client, &caller.call(), attempts, address, request).await?;
+        page(found, seal, change_of).map(Json)
     }
 }
 
 /// The offers for a stay, each sealed.
-pub(super) async fn list(
-    client: &Client,
+pub(super) fn page(
+    found: Result<Offers, Failure<Refusal>>,
     seal: &Seal,
-    call: &Call,
-    request: GetOffers,
+    change_of: Option<ReservationId>,
 ) -> Result<Page<OfferItem>, ApiError> {
-    let change_of = request.change_of;
-    let found = client.call(call, request).await.map_err(|failure| edge::api_error(failure, problem))?;
+    let found = found.map_err(|failure| edge::api_error(failure, problem))?;
     Ok(Page::single(found.offers.iter().map(|offer| OfferItem::seal(offer, seal, change_of)).collect()))
 }
 

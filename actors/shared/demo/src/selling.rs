@@ -38,8 +38,14 @@ pub(crate) fn add_to(hotel: &mut Hotel, country: &Country) {
         hotel.extras.push(Extra { id, name: name.into(), amount, per, quantity_max, tax: vat.clone() });
     }
     let change = PriceChange::PercentOff(Percent::from_basis_points(1_000));
-    hotel.promotions =
-        vec![Promotion { code: CODE.into(), change, nights: Days::ALL, min_stay: None, book_until: None }];
+    hotel.promotions = vec![Promotion {
+        code: CODE.into(),
+        change,
+        nights: Days::ALL,
+        min_stay: None,
+        book_until: None,
+        uses_max: None,
+    }];
     if random.percent(60) {
         let terms = &LATER[random.below(LATER.len())];
         hotel.room_types.iter_mut().for_each(|room_type| add_later_payment(room_type, terms, country));

@@ -63,7 +63,7 @@ pub struct Hotel {
     pub tourist_taxes: Vec<TouristTax>,
     /// The services that guests can add to a stay.
     pub extras: Vec<Extra>,
-    /// Secret: only staff can read them.
+    /// Secret: only staff who set prices can read them.
     pub promotions: Vec<Promotion>,
     /// The language of its own texts (ISO 639-1), if it is known.
     pub language: Option<String>,

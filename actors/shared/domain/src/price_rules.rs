@@ -163,7 +163,7 @@ impl PriceRules {
     }
 }
 
-/// A discount for guests who know its code. Only staff can read it.
+/// A discount for guests who know its code. Only staff who set prices can read it.
 #[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
 pub struct Promotion {
     /// In capitals. Guests can type it in any case.
@@ -176,6 +176,8 @@ pub struct Promotion {
     pub min_stay: Option<u8>,
     /// The hotel's last date on which it can be used.
     pub book_until: Option<Date>,
+    /// The most reservations that have it, without those that were cancelled or have expired.
+    pub uses_max: Option<u32>,
 }
 
 impl Promotion {

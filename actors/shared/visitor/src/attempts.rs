@@ -1,4 +1,4 @@
-//! Attempt limits that several APIs and the pages share: passwords, client secrets, codes of devices, requests for mails.
+//! Attempt limits that several APIs and the pages share: passwords, client secrets, codes of devices, promotion codes, requests for mails.
 //! The counters are in `auth`, so that all edges of a cluster count together.
 //!
 //! Limits must not be usable against others. Therefore failed sign-ins are counted by account *and* client address, counters
@@ -12,6 +12,7 @@ use std::sync::Arc;
 use std::time::Duration;
 
 use contracts::auth::{AttemptCounter, AttemptRule, AttemptSucceeded, CountAttempt, Refusal};
+use domain::HotelId;
 use edge::rate_limit::network;
 use edge::{ApiError, ClientAddress};
 use group::{Call, Client, Credentials, Failure, Unavailable};
@@ -120,6 +121,24 @@ impl AttemptLimits {
     pub async fn user_code(&self, address: ClientAddress) -> Result<Attempt, AttemptRefused> {
         let own = self.counter(&["user code", &of_client(address)], rules::USER_CODE);
         self.count(own, self.of_wide_network("user code", address, rules::USER_CODE_NETWORK)).await
+    }
+
+    /// Counts an attempt to use a promotion code, before it is looked up. A code that has worked from this address is not delayed by
+    /// others, and does not reset their delay.
+    ///
+    /// # Errors
+    /// When it must be made later.
+    pub async fn promo_code(
+        &self,
+        hotel: HotelId,
+        code: &str,
+        address: ClientAddress,
+    ) -> Result<Attempt, AttemptRefused> {
+        let (kind, client) = ("promo code", of_client(address));
+        let own = self.counter(&[kind, &hotel.to_string(), &code.to_uppercase(), &client], rules::PROMO_CODE);
+        let mut shared = vec![self.counter(&[kind, "address", &client], rules::PROMO_CODE_ADDRESS)];
+        shared.extend(self.of_wide_network(kind, address, rules::PROMO_CODE_NETWORK));
+        self.count(own, shared).await
     }
 
     /// Counts a failed authentication of an OAuth client, after the secret was found wrong: the right secret is always

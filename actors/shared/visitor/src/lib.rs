@@ -10,4 +10,5 @@ pub mod card_attempts;
 pub mod failures;
 pub mod language_choice;
 pub mod mail_link;
+pub mod promo_codes;
 pub mod sign_in;

@@ -118,7 +118,9 @@ async fn page(
                 changed_room: None,
                 overrides_restrictions: !fields.get("override").is_empty(),
             };
-            match context.site.dependencies.client.call(&desk.call, request).await {
+            let (client, attempts) = (&context.site.dependencies.client, &context.site.dependencies.attempts);
+            match visitor::promo_codes::offers(client, &desk.call, attempts, context.address, request).await?
+            {
                 Ok(found) => found.offers,
                 Err(Failure::Refused(refusal)) => {
                     let why = words::refusal(context, &refusal);

@@ -142,7 +142,10 @@ pub(super) async fn offers(
         ..GetOffers::new(hotel, stay, search.guests.into(), search.rooms.into())
     };
     let (client, call) = (&context.site.dependencies.client, context.anonymous());
-    let (found, notice) = match client.call(&call, request.clone()).await {
+    let attempts = &context.site.dependencies.attempts;
+    let found =
+        visitor::promo_codes::offers(client, &call, attempts, context.address, request.clone()).await?;
+    let (found, notice) = match found {
         Err(Failure::Refused(refusal @ Refusal::Invalid(why))) if why.field() == "promo_code" => (
             client.call(&call, GetOffers { promo_code: None, ..request }).await,
             Some(refusal_text(context, &refusal)),

@@ -86,6 +86,7 @@ pub(crate) fn change_stay(
     }
     taken::check(turn, &before, &after, today)?;
     unpaid::check_change(turn, &reservation, &change, Posting { now, today })?;
+    super::promotions::require_uses(turn, &change.quote, Some(&reservation))?;
     // No writes above this line, no refusals below it.
     taken::exchange(turn, reservation.hotel, &before, &after, now);
     if is_held {

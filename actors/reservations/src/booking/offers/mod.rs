@@ -41,6 +41,13 @@ pub(crate) fn get_offers(
         staff_may(caller, hotel.id, HotelTask::Bookings),
     );
     let today = hotel.times.business_date(&time_zone, now);
+    super::promotions::require_valid(
+        view,
+        hotel,
+        request.promo_code.as_deref(),
+        found.as_ref(),
+        window.today,
+    )?;
     let shop = Shop {
         view,
         caller,

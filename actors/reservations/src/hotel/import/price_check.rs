@@ -250,6 +250,9 @@ impl Check {
                 min_stay.is_none_or(|nights| (1..=60).contains(&nights)),
                 "1 to 60 nights",
             );
+            let uses_max = promotion.max_uses;
+            let is_valid = uses_max.is_none_or(|uses| (1..=1_000_000).contains(&uses));
+            check.that(&format!("{at}/max_uses"), is_valid, "1 to 1000000");
             let nights =
                 check.days(at, promotion.valid_from, promotion.valid_until, promotion.weekdays.as_deref());
             Promotion {
@@ -258,6 +261,7 @@ impl Check {
                 nights,
                 min_stay,
                 book_until: promotion.book_until.map(api_types::contract_date),
+                uses_max,
             }
         })
     }

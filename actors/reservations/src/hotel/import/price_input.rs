@@ -188,6 +188,9 @@ pub(crate) struct Promotion {
     /// The last day on which the code can be used, local to the hotel.
     #[oai(skip_serializing_if_is_none)]
     pub book_until: Option<edge::Date>,
+    /// The most reservations that can have the code. Holds count, and those that are cancelled or expire give their use back.
+    #[oai(skip_serializing_if_is_none, validator(minimum(value = "1"), maximum(value = "1000000")))]
+    pub max_uses: Option<u32>,
 }
 
 /// The members `valid_from`, `valid_until` and `weekdays`.
@@ -281,6 +284,16 @@ impl From<&domain::Promotion> for Promotion {
         };
         let (code, min_stay, book_until) =
             (promotion.code.clone(), promotion.min_stay, promotion.book_until.map(api_types::date));
-        Self { code, percent, amount, valid_from, valid_until, weekdays, min_stay, book_until }
+        Self {
+            code,
+            percent,
+            amount,
+            valid_from,
+            valid_until,
+            weekdays,
+            min_stay,
+            book_until,
+            max_uses: promotion.uses_max,
+        }
     }
 }

@@ -75,5 +75,6 @@ pub(super) fn promotion(fields: &mut Fields<'_>) -> Promotion {
         weekdays: fields.optional("weekdays"),
         min_stay: fields.optional("min_stay"),
         book_until: date(fields, "book_until"),
+        max_uses: fields.optional("max_uses"),
     }
 }

@@ -77,7 +77,7 @@ pub struct GetHotel {
     pub hotel: HotelId,
 }
 
-/// Reads one hotel as its staff sees it.
+/// Reads one hotel as its staff sees it. Only those who set prices get its promotion codes.
 #[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize, Request)]
 #[request(
     reply = ManagedHotel,

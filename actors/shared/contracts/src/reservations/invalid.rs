@@ -116,7 +116,7 @@ pub enum InvalidField {
     /// Of a hotel.
     #[error("at most {max}, each with an amount above 0")]
     TouristTaxes { max: u32 },
-    /// The hotel has no such code, or it has expired.
+    /// The hotel has no such code, or it has expired or is used up.
     #[error("not a valid promotion code at this hotel")]
     UnknownPromoCode,
     #[error("the promotion code is not valid for these dates or this length of stay")]

@@ -31,6 +31,16 @@ pub(super) const USER_CODE: AttemptRule =
 pub(super) const USER_CODE_NETWORK: AttemptRule =
     AttemptRule { free: 100, delay_secs: 2, delay_secs_max: MINUTE, forget_secs: HOUR };
 
+/// One promotion code from one address. Repeating a code is no guess, so this only bounds the requests of a moment.
+pub(super) const PROMO_CODE: AttemptRule =
+    AttemptRule { free: 1_000, delay_secs: 1, delay_secs_max: 1, forget_secs: MINUTE };
+/// Wrong promotion codes from one address, over all hotels.
+pub(super) const PROMO_CODE_ADDRESS: AttemptRule =
+    AttemptRule { free: 10, delay_secs: 2, delay_secs_max: MINUTE, forget_secs: 15 * MINUTE };
+/// The same from one IPv6 /48.
+pub(super) const PROMO_CODE_NETWORK: AttemptRule =
+    AttemptRule { free: 100, delay_secs: 2, delay_secs_max: MINUTE, forget_secs: 15 * MINUTE };
+
 /// Wrong secrets of one client from one address.
 pub(super) const CLIENT: AttemptRule =
     AttemptRule { free: 20, delay_secs: 1, delay_secs_max: MINUTE, forget_secs: 15 * MINUTE };

@@ -14,6 +14,7 @@ desk-base-and-dates = Bemessung und Zeitraum der Steuer { $number }
 desk-base-rate = Basisrate
 desk-beds = Betten
 desk-book-by = Buchbar bis
+desk-maximum-uses = Höchstzahl Buchungen
 desk-card-incidentals = Nebenkosten auf hinterlegter Karte
 desk-card-incidentals-hint = So viel kann das Personal ab dem Check-in höchstens pro Aufenthalt abbuchen. Leer: der Preis einer Nacht.
 desk-business-day-ends-at = Geschäftstag endet um

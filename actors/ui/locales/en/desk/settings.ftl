@@ -14,6 +14,7 @@ desk-base-and-dates = Base and dates of tax { $number }
 desk-base-rate = Base rate
 desk-beds = Beds
 desk-book-by = Book by
+desk-maximum-uses = Maximum bookings
 desk-card-incidentals = Incidentals on a saved card
 desk-card-incidentals-hint = The most that staff can charge per stay, from check-in on. Empty: the price of one night.
 desk-business-day-ends-at = Business day ends at

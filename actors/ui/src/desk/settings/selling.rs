@@ -130,6 +130,7 @@ const OF_HOTEL: [Table; 2] = [
             WEEKDAYS,
             MIN_STAY,
             Column("book_until", "desk-book-by", Kind::Date),
+            Column("max_uses", "desk-maximum-uses", Kind::Number),
         ],
     },
 ];
