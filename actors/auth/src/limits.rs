@@ -69,5 +69,5 @@ pub(crate) const ATTEMPT_ROWS_MAX: u64 = 200_000;
 /// How long the previous secret of a client can stay valid: 30 days (in seconds).
 pub(crate) const SECRET_OVERLAP_SECS_MAX: u32 = 30 * 86_400;
 
-/// Clients that are read to find another one that can operate the cluster.
+/// Clients that are read at a time to find another one that can operate the cluster.
 pub(crate) const CLIENTS_SCANNED_MAX: usize = 10_000;

@@ -1,8 +1,8 @@
 //! Queries.
 
 use contracts::events::{
-    Answer, Delivery, Endpoint, EventList, EventObject, Filter, FollowedFeed, ListDeliveries, ListEndpoints,
-    ListEvents, OpenedFeed, Query, Refusal, Viewer,
+    Answer, DeliveryPage, Endpoint, EventList, EventObject, Filter, FollowedFeed, ListDeliveries,
+    ListEndpoints, ListEvents, OpenedFeed, Query, Refusal, Viewer,
 };
 use domain::{EndpointId, EventId};
 use group::View;
@@ -71,13 +71,21 @@ fn list_deliveries(
     view: &View<'_>,
     viewer: &Viewer,
     request: &ListDeliveries,
-) -> Result<Vec<Delivery>, Refusal> {
+) -> Result<DeliveryPage, Refusal> {
     let endpoint = find_own(view, viewer, request.endpoint)?.endpoint.id;
     let (prefix, before) = ((endpoint,), (endpoint, request.before.unwrap_or(EventId(u128::MAX))));
-    let found = view.scan_after(&DELIVERIES, &prefix, &before, true).take(limits::ROWS_SCANNED_MAX);
-    let found = found.map(|(_, row)| row.delivery);
-    let wanted = found.filter(|delivery| request.status.is_none_or(|status| status == delivery.status));
-    Ok(wanted.take(request.limit.into()).collect())
+    let (mut deliveries, mut last) = (Vec::new(), request.before);
+    for (scanned, ((_, event), row)) in view.scan_after(&DELIVERIES, &prefix, &before, true).enumerate() {
+        let is_wanted = request.status.is_none_or(|status| status == row.delivery.status);
+        if (is_wanted && deliveries.len() == usize::from(request.limit))
+            || scanned == limits::ROWS_SCANNED_MAX
+        {
+            return Ok(DeliveryPage { deliveries, next: last });
+        }
+        deliveries.extend(is_wanted.then_some(row.delivery));
+        last = Some(event);
+    }
+    Ok(DeliveryPage { deliveries, next: None })
 }
 
 /// Whether an endpoint wants an event.

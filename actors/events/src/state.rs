@@ -122,12 +122,10 @@ pub mod limits {
     pub const REMOVE_PAUSE_SECS: i64 = 600;
     /// The most rows of one kind that a turn removes.
     pub const REMOVED_MAX: usize = 1000;
-    /// The most rows that are read for one page of events.
+    /// The most rows that are read for one page of a list.
     pub const ROWS_SCANNED_MAX: usize = 10_000;
     /// The most endpoints of an OAuth client.
     pub const ENDPOINTS_MAX: usize = 16;
-    /// The most endpoints that one event is delivered to.
-    pub const RECEIVERS_MAX: usize = 1000;
     /// The longest URL, in bytes.
     pub const URL_BYTES_MAX: usize = 2048;
     /// The longest description, in characters.

@@ -54,7 +54,7 @@ fn report(
 
 fn deliveries(bench: &Bench<Events>, endpoint: EndpointId) -> Vec<Delivery> {
     let list = ListDeliveries { endpoint, before: None, limit: 100, status: None };
-    bench.call(&partner(), list).unwrap()
+    bench.call(&partner(), list).unwrap().deliveries
 }
 
 const FAILED: Option<Result<(), AttemptError>> = Some(Err(AttemptError::Status));
@@ -293,4 +293,40 @@ fn deliveries_are_removed_with_their_events_and_their_endpoint() {
     assert_eq!(bench.violations(), Vec::<String>::new(), "no row is left");
     // A round that was in progress.
     report(&bench, endpoint, &[(&last, ACCEPTED)]);
+}
+
+#[test]
+fn a_list_of_deliveries_that_stops_early_has_a_next_page() {
+    let bench = Bench::new(Events);
+    let endpoint = create(&bench, &[]).id;
+    let created = |number| reservation(EventType::ReservationCreated, number as u128);
+    publish(&bench, (0..=limits::ROWS_SCANNED_MAX).map(created).collect());
+    let events = bench
+        .call(&Principal::service("events"), FollowFeed { after: EventId::START, limit: u16::MAX })
+        .unwrap()
+        .events;
+    let outcomes =
+        events.iter().enumerate().map(|(index, event)| (event, if index == 0 { FAILED } else { ACCEPTED }));
+    report(&bench, endpoint, &outcomes.collect::<Vec<_>>());
+    let page = |before| {
+        let list = ListDeliveries { endpoint, before, limit: 100, status: Some(DeliveryStatus::Pending) };
+        bench.call(&partner(), list).unwrap()
+    };
+    let (first, second) = (page(None), page(page(None).next));
+    assert_eq!((first.deliveries, second.next), (vec![], None));
+    assert_eq!(second.deliveries.iter().map(|delivery| delivery.event).collect::<Vec<_>>(), [events[0].id]);
+}
+
+#[test]
+fn an_event_reaches_every_endpoint_of_a_large_audience() {
+    let bench = Bench::new(Events);
+    for number in 0..1_001 {
+        let (url, email) = ("https://partner.example/hooks".to_owned(), "ops@partner.example".to_owned());
+        let request =
+            CreateEndpoint { url, email, description: None, filter: Filter::default(), key_generation: 0 };
+        let scopes = [scope::RESERVATIONS_READ, scope::HOTEL_MANAGE];
+        bench.call(&client(&format!("cli_{number}"), &scopes, &["*"]), request).unwrap();
+    }
+    publish(&bench, vec![reservation(EventType::ReservationCreated, 1)]);
+    assert_eq!(bench.effects().len(), 1_001);
 }

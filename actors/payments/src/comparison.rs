@@ -60,7 +60,7 @@ pub(crate) fn list_findings(view: &View<'_>, caller: &Principal, request: &ListF
         .after
         .map_or((Timestamp(i64::MAX), PaymentId(u128::MAX)), |after| (after.created_at, after.payment));
     let may = |finding: &Finding| access::may(caller, finding.hotel);
-    let rows = view.scan_after(tree, &(), &after, true).take(limits::ROWS_SCANNED_MAX);
+    let rows = view.scan_after(tree, &(), &after, true);
     let findings = rows.filter_map(|((_, payment), ())| view.get(&FINDINGS, &payment)).filter(may);
     findings.take(request.limit.min(PAGE_MAX + 1) as usize).collect()
 }

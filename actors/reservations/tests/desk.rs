@@ -41,7 +41,7 @@ fn book(
 }
 
 fn found(bench: &ReservationBench, text: &str) -> Vec<String> {
-    let request = FindReservations { hotel: hotel().id, text: text.into(), limit: 100 };
+    let request = FindReservations { hotel: hotel().id, text: text.into(), limit: 100, after: None };
     let page = bench.call(&clerk(), request).unwrap();
     page.items.into_iter().map(|(_, one)| one.guest.name).collect()
 }
@@ -166,7 +166,7 @@ fn only_staff_of_the_hotel_uses_the_desk() {
         is_day_use: false,
     };
     assert_eq!(bench.call(&other, request), Err(Refusal::NotYourHotel));
-    let find = FindReservations { hotel: hotel().id, text: "Ada".into(), limit: 10 };
+    let find = FindReservations { hotel: hotel().id, text: "Ada".into(), limit: 10, after: None };
     assert_eq!(bench.call(&other, find), Err(Refusal::NotYourHotel));
     let reservation = booked.id;
     assert_eq!(
@@ -298,7 +298,7 @@ fn each_role_does_its_own_work() {
     for role in HotelRole::ALL {
         let caller = with(role);
         let (bookings, rates) = (role.may(HotelTask::Bookings), role.may(HotelTask::Rates));
-        let find = FindReservations { hotel: own, text: "Ada".into(), limit: 10 };
+        let find = FindReservations { hotel: own, text: "Ada".into(), limit: 10, after: None };
         assert_eq!(bench.call(&caller, find).is_ok(), bookings, "{role:?}");
         let note = AddNote { reservation, text: "x".into(), is_about_guest: false };
         assert_eq!(bench.call(&caller, note).is_ok(), bookings, "{role:?}");

@@ -1,10 +1,12 @@
 //! No list stops at a number of rows without a cursor.
 
 use contracts::reservations::{
-    AuditTask, CheckIn, DayList, ExternalStatus, GetDayList, GetNightAudit, NoShow, RecordReservations,
-    Source,
+    AuditTask, CheckIn, DayList, ExternalStatus, FindReservations, GetDayList, GetGuestProfile,
+    GetNightAudit, NoShow, RecordReservations, Source,
 };
-use domain::{ReservationId, StayDates};
+use domain::{Date, HotelId, ReservationId, StayDates};
+use group::Tree;
+use store::{Batch, State as _};
 
 use crate::common::*;
 use crate::external::external;
@@ -72,4 +74,38 @@ fn the_lists_of_a_day_and_the_night_audit_are_complete_in_a_busy_hotel() {
     let no_shows =
         ["2026-11-24", "2026-11-25", "2026-11-26"].map(|day| listed(&bench, day, DayList::NoShows));
     assert_eq!(no_shows, [vec![], vec![recent[1]], vec![]]);
+}
+
+#[test]
+fn a_search_that_stops_early_says_so_and_can_be_continued() {
+    const BY_HOTEL: Tree<(HotelId, Date, ReservationId), ()> = Tree::new(38, "reservations by hotel");
+    let bench = large_hotel();
+    let old = import(&bench, 1, ExternalStatus::CheckedOut, nights("2026-05-01", 2))[0];
+    // Rows of the index stand for later bookings of other guests, which would take minutes to make.
+    let own = BY_HOTEL.key(&(hotel().id, date("2026-05-01"), old));
+    let (_, value) = bench.rows().into_iter().find(|(key, _)| *key == own).unwrap();
+    let mut batch = Batch::default();
+    for other in 0..50_000 {
+        batch.put(BY_HOTEL.key(&(hotel().id, date(TODAY), ReservationId(other))), value.clone());
+    }
+    bench.memory().commit(batch).unwrap();
+    let request = FindReservations { hotel: hotel().id, text: guest().email, limit: 10, after: None };
+    let first = bench.call(&staff(hotel().id), request.clone()).unwrap();
+    assert!(first.items.is_empty() && first.scanned_to.is_some());
+    let next =
+        bench.call(&staff(hotel().id), FindReservations { after: first.scanned_to, ..request }).unwrap();
+    assert_eq!(
+        (next.items.iter().map(|(_, found)| found.id).collect::<Vec<_>>(), next.scanned_to),
+        (vec![old], None)
+    );
+}
+
+#[test]
+fn a_profile_says_that_it_lacks_earlier_stays() {
+    let bench = large_hotel();
+    let reservation = import(&bench, 100, ExternalStatus::CheckedOut, nights("2026-11-01", 1))[0];
+    let has_more = || bench.call(&staff(hotel().id), GetGuestProfile { reservation }).unwrap().has_more;
+    assert!(!has_more());
+    import(&bench, 1, ExternalStatus::CheckedOut, nights("2026-10-01", 1));
+    assert!(has_more());
 }

@@ -44,8 +44,15 @@ fn is_ui(turn: &Turn<'_, Auth>, client_id: &str) -> Result<bool, Refusal> {
 
 /// Whether no client except this one can operate the cluster.
 fn is_last_operator(turn: &Turn<'_, Auth>, id: &str) -> bool {
-    let clients = turn.first(&CLIENTS, CLIENTS_SCANNED_MAX);
-    !clients.iter().any(|(other, client)| other != id && client.operates_cluster())
+    let mut after = String::new();
+    loop {
+        let mut clients = turn.scan_after(&CLIENTS, &(), &after, CLIENTS_SCANNED_MAX);
+        if clients.iter().any(|(other, client)| other != id && client.operates_cluster()) {
+            return false;
+        }
+        let Some((last, _)) = clients.pop() else { return true };
+        after = last;
+    }
 }
 
 /// Refuses grants of an earlier epoch of the user.

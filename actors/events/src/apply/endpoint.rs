@@ -141,7 +141,7 @@ pub(super) fn restrict(turn: &mut T<'_>, mut row: EndpointRow, left: &Viewer) {
 /// The endpoints of an owner.
 pub(super) fn owned(turn: &T<'_>, viewer: &Viewer) -> Vec<EndpointRow> {
     let Some(audience) = viewer.audiences().into_iter().next() else { return Vec::new() };
-    let found = turn.scan(&AUDIENCES, &(audience,), limits::RECEIVERS_MAX).into_iter();
+    let found = turn.scan(&AUDIENCES, &(audience,), usize::MAX).into_iter();
     let rows = found.filter_map(|((_, id), ())| turn.get(&ENDPOINTS, &id));
     rows.filter(|row| row.viewer.subject == viewer.subject).collect()
 }

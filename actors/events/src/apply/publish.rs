@@ -21,7 +21,7 @@ pub(super) fn publish(turn: &mut T<'_>, request: Publish) {
         let id = feed.next(turn.now());
         for audience in has_endpoints.then(|| audiences(&change.object)).into_iter().flatten() {
             let endpoints = receivers.entry(audience).or_insert_with(|| {
-                let found = turn.scan(&AUDIENCES, &(audience,), limits::RECEIVERS_MAX);
+                let found = turn.scan(&AUDIENCES, &(audience,), usize::MAX);
                 found.into_iter().map(|((_, endpoint), ())| endpoint).collect()
             });
             for endpoint in endpoints {

@@ -210,7 +210,7 @@ impl Api {
         /// The endpoint's id
         #[oai(validator(max_length = 64))]
         endpoint_id: Path<String>,
-        /// Only with this status
+        /// Only with this status. A page may then have few items, or none, and still have a next page.
         status: Query<Option<WebhookDeliveryStatus>>,
         limit: Query<Limit>,
         cursor: Query<Option<Cursor>>,
@@ -219,10 +219,10 @@ impl Api {
         let status = status.0.map(events::DeliveryStatus::from);
         let list = ("listWebhookDeliveries", endpoint, status);
         let before: Option<EventId> = self.shared.cursors.decode(&list, cursor.0)?;
-        let request = ListDeliveries { endpoint, before, limit: limit.0.get() as u16 + 1, status };
+        let request = ListDeliveries { endpoint, before, limit: limit.0.get() as u16, status };
         let found = self.shared.call(&caller.call(), request).await?;
-        let page = self.shared.cursors.page(found, limit.0, &list, |last: &events::Delivery| last.event);
-        Ok(Json(page.map(WebhookDelivery::from)))
+        let next_cursor = found.next.map(|next| self.shared.cursors.encode(&list, &next));
+        Ok(Json(Page::new(found.deliveries, next_cursor).map(WebhookDelivery::from)))
     }
 
     /// Deliver an event again

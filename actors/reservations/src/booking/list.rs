@@ -105,7 +105,7 @@ pub(crate) fn position_by_check_in(date: Date, reservation: ReservationId) -> Po
     Position { rank: (i64::from(date.0) - i64::from(i32::MIN)).unsigned_abs(), reservation }
 }
 
-fn check_in_of(position: Position) -> Date {
+pub(super) fn check_in_of(position: Position) -> Date {
     let days = i64::try_from(position.rank).unwrap_or(i64::MAX).saturating_add(i64::from(i32::MIN));
     Date(i32::try_from(days).unwrap_or(i32::MAX))
 }

@@ -1,18 +1,18 @@
 //! Finds reservations by the details that a guest gives at the desk.
 
 use contracts::HotelTask;
-use contracts::reservations::{
-    BookingNumber, FindReservations, Position, Refusal, Reservation, ReservationPage,
-};
+use contracts::reservations::{BookingNumber, FindReservations, Refusal, Reservation, ReservationPage};
+use domain::{Date, ReservationId};
 use group::View;
 use language::folded;
 use protocol::Principal;
 
+use super::list::{check_in_of, position_by_check_in};
 use super::queries::reservation;
 use crate::access;
 use crate::state::BY_HOTEL;
 
-/// The most reservations that are read, the latest check-in first: some years of a large hotel.
+/// The most reservations that are read for one page, the latest check-in first.
 const SCANNED_MAX: usize = 50_000;
 /// Shorter numbers are not compared with phone numbers, most of which contain them.
 const PHONE_DIGITS_MIN: usize = 4;
@@ -27,18 +27,23 @@ pub(crate) fn find_reservations(
     if wanted.words.is_empty() {
         return Ok(ReservationPage { items: Vec::new(), scanned_to: None });
     }
-    // Positions are in the order of the reply.
-    let position = |rank: usize, reservation| Position { rank: rank as u64, reservation };
     let prefix = (request.hotel,);
-    let rows = view.scan_back(&BY_HOTEL, &prefix).take(SCANNED_MAX);
-    let found = rows.enumerate().filter_map(|(rank, ((_, _, id), ()))| {
-        let found = reservation(view, id).filter(|found| wanted.matches(found))?;
-        Some((position(rank, id), found))
-    });
-    Ok(ReservationPage {
-        items: found.take(request.limit.clamp(1, 100) as usize).collect(),
-        scanned_to: None,
-    })
+    let (day, id) = request
+        .after
+        .map_or((Date(i32::MAX), ReservationId(u128::MAX)), |at| (check_in_of(at), at.reservation));
+    let after = (request.hotel, day, id);
+    let mut rows = view.scan_after(&BY_HOTEL, &prefix, &after, true).enumerate().peekable();
+    let (limit, mut items) = (request.limit.clamp(1, 100) as usize, Vec::new());
+    while let Some((index, ((_, day, id), ()))) = rows.next() {
+        let position = position_by_check_in(day, id);
+        items.extend(
+            reservation(view, id).filter(|found| wanted.matches(found)).map(|found| (position, found)),
+        );
+        if items.len() == limit || index + 1 == SCANNED_MAX {
+            return Ok(ReservationPage { items, scanned_to: rows.peek().map(|_| position) });
+        }
+    }
+    Ok(ReservationPage { items, scanned_to: None })
 }
 
 /// A search text.

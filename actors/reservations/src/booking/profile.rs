@@ -44,8 +44,12 @@ pub(crate) fn get_guest_profile(
 ) -> Result<GuestProfile, Refusal> {
     let found = visible(view, caller, request.reservation)?;
     access::require(caller, found.hotel, HotelTask::Bookings)?;
-    let Some((hotel, guest, ..)) = key(&found) else { return Ok(GuestProfile { reservations: vec![found] }) };
+    let Some((hotel, guest, ..)) = key(&found) else {
+        return Ok(GuestProfile { reservations: vec![found], has_more: false });
+    };
     let prefix = (hotel, guest);
-    let rows = view.scan_back(&BY_GUEST, &prefix).take(PROFILE_STAYS_MAX);
-    Ok(GuestProfile { reservations: rows.filter_map(|((.., id), ())| reservation(view, id)).collect() })
+    let mut rows = view.scan_back(&BY_GUEST, &prefix);
+    let latest = rows.by_ref().take(PROFILE_STAYS_MAX);
+    let reservations = latest.filter_map(|((.., id), ())| reservation(view, id)).collect();
+    Ok(GuestProfile { reservations, has_more: rows.next().is_some() })
 }

@@ -19,9 +19,6 @@ use crate::hotel::queries::hotel;
 use crate::state::{BY_NUMBER, HOTELS, RESERVATIONS};
 use crate::{Reservations, access, clock};
 
-/// How many bookings with one number are compared. Two with the same number are rare.
-const NUMBERS_CHECKED: usize = 20;
-
 /// How many earlier links are recognized as replaced, so that a request costs little.
 const EARLIER_LINKS_CHECKED: u32 = 32;
 
@@ -70,12 +67,12 @@ pub(crate) fn list_notes(
 /// The booking with this number and this mail address.
 pub(crate) fn find_booking(view: &View<'_>, request: &FindBooking) -> Option<ReservationId> {
     let number = (request.number.0,);
-    let ids = view.scan_back(&BY_NUMBER, &number).map(|((_, id), ())| id);
+    let mut ids = view.scan_back(&BY_NUMBER, &number).map(|((_, id), ())| id);
     let email = domain::email::key(&request.email);
     let has_address = |id: &ReservationId| {
         reservation(view, *id).is_some_and(|found| domain::email::key(&found.guest.email) == email)
     };
-    ids.take(NUMBERS_CHECKED).find(has_address)
+    ids.find(has_address)
 }
 
 pub(crate) fn preview_change(

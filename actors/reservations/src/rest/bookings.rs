@@ -188,7 +188,7 @@ impl Api {
         /// Only if changed at or after this instant
         updated_since: Parameter<Option<edge::Instant>>,
         /// With `hotel_id`: a part of the name, the phone number, the email address, the booking
-        /// number or the reference. The latest check-in comes first, there is one page, and other filters are not possible
+        /// number or the reference. The latest check-in comes first, and other filters are not possible
         #[oai(validator(min_length = 1, max_length = 120))]
         q: Parameter<Option<String>>,
         limit: Parameter<Limit>,
@@ -211,10 +211,13 @@ impl Api {
             let hotel = hotel.filter(|_| !others);
             let hotel = hotel
                 .ok_or_else(|| ApiError::invalid("/q", "only with `hotel_id`, and without other filters"))?;
-            let request = FindReservations { hotel, text, limit: u32::try_from(limit.0.get()).unwrap_or(20) };
-            let found =
-                self.0.call(&caller.call(), request).await?.items.into_iter().map(|(_, one)| one).collect();
-            return Ok(Json(Page::single(self.0.responses(&caller.call(), found).await)));
+            let (filters, cursors) = (("listReservations", hotel, text.clone()), self.0.cursors.of(&caller));
+            let after = cursors.decode::<Position>(&filters, cursor.0)?;
+            let limit = u32::try_from(limit.0.get()).unwrap_or(20);
+            let page = self.0.call(&caller.call(), FindReservations { hotel, text, limit, after }).await?;
+            let next_cursor = page.scanned_to.map(|next| cursors.encode(&filters, &next));
+            let found = page.items.into_iter().map(|(_, one)| one).collect();
+            return Ok(Json(Page::new(self.0.responses(&caller.call(), found).await, next_cursor)));
         }
         let mut listing = ListReservations {
             by: hotel.map_or(ListBy::Owner, ListBy::Hotel),

@@ -19,6 +19,8 @@ struct GuestProfile {
     stays: Vec<GuestStay>,
     /// The notes about the guest, the newest first.
     notes: Vec<GuestNote>,
+    /// Whether earlier stays, and their notes, are left out.
+    has_more: bool,
 }
 
 /// A reservation in a guest's profile.
@@ -131,6 +133,7 @@ impl Api {
         Ok(Json(GuestProfile {
             stays: profile.reservations.iter().map(stay).collect(),
             notes: profile.notes().into_iter().map(note).collect(),
+            has_more: profile.has_more,
         }))
     }
 

@@ -14,8 +14,8 @@ use protocol::{Access, ReadConsistency, Request, Route, Timestamp};
 use serde::{Deserialize, Serialize};
 
 pub use delivery::{
-    Attempt, AttemptError, Delivered, DeliveredEvent, Delivery, DeliveryStatus, ListDeliveries, Progress,
-    Redeliver, SendTest,
+    Attempt, AttemptError, Delivered, DeliveredEvent, Delivery, DeliveryPage, DeliveryStatus, ListDeliveries,
+    Progress, Redeliver, SendTest,
 };
 pub use endpoint::{
     CreateEndpoint, DeleteEndpoint, DisabledBy, EndAccess, Endpoint, EndpointChange, EndpointStatus,
@@ -211,7 +211,7 @@ protocol::contract! {
         Followed(FollowedFeed),
         Endpoint(Box<Endpoint>),
         Endpoints(Vec<Endpoint>),
-        Deliveries(Vec<Delivery>),
+        Deliveries(DeliveryPage),
         SecurityEntries(SecurityPage),
     }
 }

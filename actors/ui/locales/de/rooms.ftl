@@ -19,6 +19,7 @@ choose-none = Kein freies Zimmer passt für diese Gäste. Bitte teilen Sie sie a
 choose-empty-room = In jedem Zimmer muss mindestens ein Gast schlafen.
 choose-infant-alone = Kinder unter 2 Jahren schlafen im Zimmer eines Erwachsenen.
 choose-too-few = Von diesen Zimmern sind nicht genug frei. Bitte wählen Sie für eines eine andere Kategorie.
+choose-some-rates = Für ein Zimmer ohne Erwachsene werden nur einige Tarife angezeigt. Für weitere wenden Sie sich bitte an das Hotel.
 choose-other-rate = Ein gewähltes Zimmer ist für seine Gäste nicht verfügbar. Bitte prüfen Sie die Auswahl.
 cancel-room-title = Dieses Zimmer stornieren?
 cancel-room-kept = Sie behalten

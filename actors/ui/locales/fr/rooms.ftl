@@ -19,6 +19,7 @@ choose-none = Aucune chambre libre ne convient à ces personnes. Répartissez-le
 choose-empty-room = Chaque chambre doit avoir au moins un occupant.
 choose-infant-alone = Les enfants de moins de 2 ans doivent dormir dans la chambre d’un adulte.
 choose-too-few = Il ne reste pas assez de ces chambres. Choisissez un autre type pour l’une d’elles.
+choose-some-rates = Seuls certains tarifs sont affichés pour une chambre sans adulte. Pour les autres, veuillez contacter l’hôtel.
 choose-other-rate = Une chambre choisie n’est pas disponible pour ses occupants. Vérifiez votre sélection.
 cancel-room-title = Annuler cette chambre ?
 cancel-room-kept = Vous conservez

@@ -1,7 +1,7 @@
 //! Finding a booking by the guest's details: a name, a phone number, an email address or a number.
 
 use contracts::HotelTask;
-use contracts::reservations::{FindReservations, GetReservation, Reservation, Status};
+use contracts::reservations::{FindReservations, GetReservation, Position, Reservation, Status};
 use domain::ReservationId;
 use poem::web::Path;
 use poem::{Response, handler};
@@ -35,12 +35,16 @@ pub(super) async fn find(
     {
         return Ok(context.redirect(&desk.href(&format!("/bookings/{reservation}"))));
     }
-    let request = FindReservations { hotel: desk.hotel.id, text: text.clone(), limit: FOUND_MAX };
-    let found: Vec<_> =
-        client.call(&desk.call, request).await?.items.into_iter().map(|(_, one)| one).collect();
-    let more = found.len() == FOUND_MAX as usize;
+    let after = fields
+        .get("after")
+        .split_once('-')
+        .and_then(|(rank, id)| Some(Position { rank: rank.parse().ok()?, reservation: id.parse().ok()? }));
+    let request = FindReservations { hotel: desk.hotel.id, text: text.clone(), limit: FOUND_MAX, after };
+    let page = client.call(&desk.call, request).await?;
+    let more = page.scanned_to.map(|last| format!("{}-{}", last.rank, last.reservation));
+    let found = page.items.into_iter().map(|(_, one)| one);
     // Guests who are here or expected come first.
-    let (mut now, past): (Vec<_>, Vec<_>) = found.into_iter().partition(|one| {
+    let (mut now, past): (Vec<_>, Vec<_>) = found.partition(|one| {
         matches!(one.status(), Status::CheckedIn | Status::Confirmed | Status::Held)
             && one.departure() >= desk.today
     });

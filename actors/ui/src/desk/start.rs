@@ -15,8 +15,6 @@ use crate::text::text;
 
 /// The most hotels on the page.
 const SHOWN_MAX: usize = 60;
-/// The most hotels that are read to find those with a name.
-const READ_MAX: usize = 10_000;
 /// The most hotels in one reply of a shard.
 const REPLY_MAX: u32 = 101;
 
@@ -65,8 +63,8 @@ async fn hotels(
         wanted.is_empty()
             || [&hotel.name, &hotel.city].iter().any(|text| language::folded(text).contains(&wanted))
     };
-    let (mut found, mut read, mut after) = (Vec::new(), 0, None);
-    while found.len() <= SHOWN_MAX && read < READ_MAX {
+    let (mut found, mut after) = (Vec::new(), None);
+    while found.len() <= SHOWN_MAX {
         let request = ListManagedHotels { after, limit: REPLY_MAX };
         let replies =
             missing.note(context.site.dependencies.client.call_available_shards(call, request).await?);
@@ -75,9 +73,7 @@ async fn hotels(
         let known = full.filter_map(|reply| reply.last()).map(|last| last.hotel.id).min();
         let page =
             replies.into_iter().flatten().filter(|one| known.is_none_or(|known| one.hotel.id <= known));
-        let page: Vec<_> = page.collect();
-        read += page.len();
-        found.extend(page.into_iter().filter(is_wanted).map(name));
+        found.extend(page.filter(is_wanted).map(name));
         after = known;
         if after.is_none() {
             break;

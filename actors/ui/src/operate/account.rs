@@ -13,6 +13,9 @@ use crate::pages::{sign_in, sign_up};
 use crate::text::invalid;
 use crate::view::Form;
 
+/// The most hotels that are read from a shard at a time.
+const HOTELS_PAGE: u32 = 100;
+
 const FIELDS: [&str; 4] = ["name", "email", "password", "key"];
 /// No mail reaches this domain (RFC 2606), so nobody can take the account over by resetting its password.
 const DEMO_EMAIL: &str = "admin@auberge.invalid";
@@ -66,13 +69,17 @@ pub(super) async fn create(
         return page(&mut context, &form);
     }
     let call = context.as_user().await?.ok_or(PageError::SignInRequired(String::new()))?;
-    let hotels = context
-        .site
-        .dependencies
-        .client
-        .call_every_shard(&call, ListManagedHotels { after: None, limit: 100 })
-        .await?;
-    let has_own = hotels.iter().flatten().any(|managed| !managed.hotel.demo);
+    let mut after = None;
+    let has_own = loop {
+        let request = ListManagedHotels { after, limit: HOTELS_PAGE };
+        let pages = context.site.dependencies.client.call_every_shard(&call, request).await?;
+        let is_found = pages.iter().flatten().any(|managed| !managed.hotel.demo);
+        let full = pages.iter().filter(|page| page.len() == HOTELS_PAGE as usize);
+        after = full.filter_map(|page| page.last()).map(|last| last.hotel.id).min();
+        if is_found || after.is_none() {
+            break is_found;
+        }
+    };
     Ok(context.redirect(if has_own { "/setup/payments" } else { "/setup/hotel" }))
 }
 

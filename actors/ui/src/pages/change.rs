@@ -26,9 +26,6 @@ use crate::rooms::RoomLine;
 use crate::text::text;
 use crate::view::{Form, HotelView, Price, PriceLine, StaySummary};
 
-/// The most offers on the page.
-const OFFERS_MAX: usize = 30;
-
 /// Whether this visitor can change the stay now.
 pub(super) fn can_change(reservation: &Reservation, visitor: Visitor, now: protocol::Timestamp) -> bool {
     match reservation.status() {
@@ -253,7 +250,7 @@ async fn page(
         };
         match context.site.dependencies.client.call(&call, request).await {
             Ok(found) => {
-                for offer in found.offers.into_iter().take(OFFERS_MAX) {
+                for offer in found.offers {
                     match change_offers::view(context, &call, &reservation, &hotel, offer.quote, visitor)
                         .await?
                     {

@@ -20,7 +20,7 @@ use crate::party;
 use crate::text::text;
 use crate::view::HotelView;
 
-/// The most rates that are listed for one room.
+/// The most rates that are listed for a room of children. Each takes a query of its own.
 const RATES_MAX: usize = 30;
 
 /// The address for the parameters of a search. It has the rooms of a quote for that search, if one is given.
@@ -74,6 +74,9 @@ pub(super) async fn show(mut context: PageContext, fields: Fields) -> Result<Res
         }
         Some(_) => notice = Some(text!(locale, "choose-other-rate")),
         None => {}
+    }
+    if parties.iter().any(|party| party.adults == 0 && shop.rates_for(party).len() > RATES_MAX) {
+        notice = notice.or_else(|| Some(text!(locale, "choose-some-rates")));
     }
     let adults = (1..=search.adults).map(|number| text!(locale, "choose-adult", number = number));
     let children = search.children.iter().map(|age| text!(locale, "choose-child", age = *age));
@@ -181,6 +184,13 @@ impl Shop<'_> {
 
     /// Children get a room of their own only together with a room of adults, so each rate is asked for with one.
     async fn for_children(&self, party: &RoomParty, adults: &RoomChoice) -> Result<Vec<Quote>, PageError> {
+        let choices = self.rates_for(party).into_iter().take(RATES_MAX);
+        let asked: Vec<_> = choices.map(|choice| self.together(vec![adults.clone(), choice])).collect();
+        Ok(try_join_all(asked).await?.into_iter().filter_map(|both| both?.combined.pop()).collect())
+    }
+
+    /// The rates of the room types that fit a party.
+    fn rates_for(&self, party: &RoomParty) -> Vec<RoomChoice> {
         let room_types = self.hotel.profile.room_types.iter();
         let fitting = room_types.filter(|room| room.active && room.fits(guests(party), &party.children, 1));
         let mut choices = Vec::new();
@@ -194,10 +204,7 @@ impl Shop<'_> {
                 children: party.children.clone(),
             }));
         }
-        choices.truncate(RATES_MAX);
-        let asked: Vec<_> =
-            choices.into_iter().map(|choice| self.together(vec![adults.clone(), choice])).collect();
-        Ok(try_join_all(asked).await?.into_iter().filter_map(|both| both?.combined.pop()).collect())
+        choices
     }
 
     async fn together(&self, chosen_rooms: Vec<RoomChoice>) -> Result<Option<Quote>, PageError> {
@@ -213,7 +220,7 @@ impl Shop<'_> {
 
     async fn quotes(&self, request: GetOffers) -> Result<Vec<Quote>, PageError> {
         match self.context.site.dependencies.client.call(&self.context.anonymous(), request).await {
-            Ok(found) => Ok(found.offers.into_iter().take(RATES_MAX).map(|offer| offer.quote).collect()),
+            Ok(found) => Ok(found.offers.into_iter().map(|offer| offer.quote).collect()),
             Err(Failure::Refused(Refusal::NoSuchHotel)) => Err(PageError::NotFound),
             Err(Failure::Refused(_)) => Ok(Vec::new()),
             Err(failure) => Err(failure.into()),

@@ -3,7 +3,7 @@
 
 use std::time::Duration;
 
-use contracts::reservations::{Guest, ListBy, ListReservations, Quote, Reservation, Status};
+use contracts::reservations::{Guest, ListBy, ListReservations, Quote, Reservation, Status, merge_pages};
 use group::Call;
 use poem::Response;
 use serde_json::json;
@@ -16,7 +16,7 @@ use crate::view::{HotelView, StaySummary};
 
 /// The list comes from all shards. One that is down must not stop the bookings of the others.
 const WAIT: Duration = Duration::from_secs(2);
-/// The most bookings that are read from a shard.
+/// The most bookings that are read at a time.
 const LIMIT: u32 = 100;
 
 /// The visitor's bookings with this hotel and check-in date, in any status.
@@ -31,7 +31,7 @@ impl Earlier {
         let (check_in, until) = (Some(quote.stay.check_in()), tokio::time::Instant::now() + WAIT);
         let mut found = Vec::new();
         for call in calls {
-            let request = ListReservations {
+            let mut request = ListReservations {
                 by: ListBy::Owner,
                 status: None,
                 check_in_from: check_in,
@@ -42,16 +42,16 @@ impl Earlier {
                 limit: LIMIT,
             };
             let call = Call { deadline: call.deadline.min(until), ..call };
-            let pages = context
-                .site
-                .dependencies
-                .client
-                .call_available_shards(&call, request)
-                .await
-                .map(|pages| pages.replies)
-                .unwrap_or_default();
-            let all = pages.into_iter().flat_map(|page| page.items).map(|(_, one)| one);
-            found.extend(all.filter(|one| one.hotel == quote.hotel));
+            while let Ok(pages) =
+                context.site.dependencies.client.call_available_shards(&call, request.clone()).await
+            {
+                let (page, next) = merge_pages(pages.replies, LIMIT as usize);
+                found.extend(page.into_iter().filter(|one| one.hotel == quote.hotel));
+                request.after = next;
+                if next.is_none() {
+                    break;
+                }
+            }
         }
         Ok(Self(found))
     }

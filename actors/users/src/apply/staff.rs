@@ -113,7 +113,7 @@ pub(crate) fn accept(turn: &mut Turn<'_, Users>) -> Result<(), Refusal> {
         return Err(Refusal::Unverified);
     }
     let key = address_key(&account.email);
-    let found = turn.scan(&INVITATIONS, &(key.clone(),), INVITATIONS_MAX);
+    let found = turn.scan(&INVITATIONS, &(key.clone(),), usize::MAX);
     let mut valid = found.iter().filter(|(_, invitation)| invitation.expires_at > turn.now()).peekable();
     if valid.peek().is_none() {
         return Err(Refusal::NotInvited);

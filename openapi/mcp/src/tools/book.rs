@@ -109,21 +109,28 @@ impl ReserveRoom {
     async fn held_before(&self, visit: &Visit, offers: &[OfferId]) -> Result<Option<Stored>, Failed> {
         let (offer, sum) =
             (&offers[0], |of: fn(&OfferId) -> u16| offers.iter().map(of).fold(0, u16::saturating_add));
-        let query = [
+        let first = [
             ("status", "held".to_owned()),
             ("check_in_from", offer.check_in.clone()),
             ("check_in_to", offer.check_in.clone()),
             ("limit", "100".to_owned()),
         ];
-        let page: StoredPage = visit.api.get(&["v1", "reservations"], &query).await?;
-        Ok(page.items.into_iter().find(|held| {
+        let is_same = |held: &Stored| {
             (&held.hotel_id, &held.room_type_id, &held.rate_plan_id)
                 == (&offer.hotel_id, &offer.room_type_id, &offer.rate_plan_id)
                 && (held.check_out.as_str(), held.guests, held.rooms)
                     == (&offer.check_out, sum(|offer| offer.guests), sum(|offer| offer.rooms))
                 && contracts::privacy::AddressHash::of(&self.guest.email).matches(&held.guest.email)
                 && held.total.text() == self.total.trim()
-        }))
+        };
+        let mut query = first.to_vec();
+        loop {
+            let page: StoredPage = visit.api.get(&["v1", "reservations"], &query).await?;
+            match (page.items.into_iter().find(is_same), page.next_cursor) {
+                (None, Some(cursor)) => query = [&first[..], &[("cursor", cursor)]].concat(),
+                (found, _) => return Ok(found),
+            }
+        }
     }
 }
 

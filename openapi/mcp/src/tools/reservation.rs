@@ -239,7 +239,7 @@ pub(super) struct Reservations {
 #[derive(Deserialize)]
 pub(super) struct StoredPage {
     pub items: Vec<Stored>,
-    next_cursor: Option<String>,
+    pub next_cursor: Option<String>,
 }
 
 impl Call for ListReservations {

@@ -88,7 +88,7 @@ pub struct Redeliver {
 
 /// Lists the deliveries to one of the caller's endpoints, newest event first.
 #[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize, Request)]
-#[request(reply = Vec<Delivery>, route = Route::SINGLE, access = READERS)]
+#[request(reply = DeliveryPage, route = Route::SINGLE, access = READERS)]
 pub struct ListDeliveries {
     pub endpoint: EndpointId,
     /// Only deliveries of events before this one.
@@ -96,6 +96,14 @@ pub struct ListDeliveries {
     /// The most deliveries.
     pub limit: u16,
     pub status: Option<DeliveryStatus>,
+}
+
+/// The reply to [`ListDeliveries`]. With a status, it can be short or empty and still have a next page.
+#[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
+pub struct DeliveryPage {
+    pub deliveries: Vec<Delivery>,
+    /// The `before` of the next page, if there is one.
+    pub next: Option<EventId>,
 }
 
 /// From the service's effects: the result of a round of deliveries to an endpoint.

@@ -25,6 +25,8 @@ pub struct FindReservations {
     pub text: String,
     /// The most reservations in the reply, 1 to 100.
     pub limit: u32,
+    /// The `scanned_to` of the previous page. A page ends at `limit`, or after many reservations that do not match.
+    pub after: Option<super::Position>,
 }
 
 impl std::fmt::Debug for FindReservations {

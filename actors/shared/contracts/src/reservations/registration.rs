@@ -103,6 +103,8 @@ pub struct GetGuestProfile {
 pub struct GuestProfile {
     /// The latest check-in first; at most [`PROFILE_STAYS_MAX`].
     pub reservations: Vec<Reservation>,
+    /// Whether earlier ones are left out.
+    pub has_more: bool,
 }
 
 impl GuestProfile {

@@ -2,6 +2,7 @@
 
 desk-action-anyway = Trotzdem: { $action }
 desk-add-email-address = Ergänzen Sie in der Buchung eine E-Mail-Adresse oder Telefonnummer, um weitere Aufenthalte dieses Gastes zu finden.
+desk-latest-stays-shown = Nur die letzten { $count } Aufenthalte und ihre Notizen werden angezeigt.
 desk-all-of-payment-refunded = Diese Zahlung wurde bereits vollständig erstattet.
 desk-all-rooms-of-type = In der Nacht vom { $date } werden alle Zimmer dieser Kategorie gebraucht.
 desk-amount-as-number = den Betrag als Zahl (etwa 4,50)

@@ -2,6 +2,7 @@
 
 desk-action-anyway = { $action } anyway
 desk-add-email-address = Add an email address or a phone number to the booking to find this guest’s other stays.
+desk-latest-stays-shown = Only the latest { $count } stays and their notes are shown.
 desk-all-of-payment-refunded = All of this payment has been refunded already.
 desk-all-rooms-of-type = All rooms of this type are needed on the night of { $date }.
 desk-amount-as-number = the amount as a number, for example 4.50

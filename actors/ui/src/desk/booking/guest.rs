@@ -67,6 +67,7 @@ pub(in crate::desk) async fn profile(
     let note = |(reservation, note): (ReservationId, &Note)| json!({ "id": format!("{reservation} {}", note.at.millis()), "text": note.text, "at": format::instant(locale, note.at, &desk.hotel.time_zone) });
     let view = json!({
         "href": opened.href(), "email": guest.email, "phone": guest.phone, "is_erased": opened.reservation.erased_at.is_some(),
+        "has_more": found.has_more,
         "stays": found.reservations.iter().map(stay).collect::<Vec<_>>(), "notes": found.notes().into_iter().map(note).collect::<Vec<_>>(),
     });
     desk.titled_page(&mut context, "desk/profile.html", Section::Other, &guest.name, view)
