@@ -18,6 +18,7 @@ mod guides;
 mod http;
 mod input;
 mod languages;
+mod limits;
 mod lists;
 mod metrics;
 mod operators;

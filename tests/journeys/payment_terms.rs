@@ -43,12 +43,12 @@ impl Inn {
     }
 
     /// Advances to this hour of a day, in UTC.
-    async fn advance(&self, days: i64, hour: u8) {
+    pub async fn advance(&self, days: i64, hour: u8) {
         let now = json!({"now": format!("{}T{hour:02}:00:00Z", day(days))});
         self.staff.post(&format!("/v1/test-clocks/{}/advance", self.id), &now).await.expect(200);
     }
 
-    async fn once(&self, reservation: &Value, pointer: &str, value: Value) -> Value {
+    pub async fn once(&self, reservation: &Value, pointer: &str, value: Value) -> Value {
         eventually(&format!("{pointer} to be {value}"), || async {
             Some(self.partner.reservation(reservation).await)
                 .filter(|found| found.pointer(pointer) == Some(&value))
