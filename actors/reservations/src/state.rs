@@ -121,6 +121,12 @@ pub(crate) const BY_GUEST: Tree<(HotelId, u128, Date, ReservationId), ()> =
 /// The calendar feeds that a hotel reads from portals.
 pub(crate) const FEEDS: Tree<(HotelId, FeedId), Feed> = Tree::new(63, "feeds");
 
+/// The no-shows of a hotel, by the time at which staff has recorded them.
+pub(crate) const NO_SHOWS: Tree<(HotelId, Timestamp, ReservationId), ()> = Tree::new(84, "no-shows");
+
+/// The number of reservations that use a promotion code, by the code. An absent row means none.
+pub(crate) const PROMOTION_USES: Tree<(HotelId, String), u32> = Tree::new(85, "uses of promotion codes");
+
 /// See [`LAST_INVOICE`].
 #[derive(Debug, Clone, Copy, Default, PartialEq, Eq, Serialize, Deserialize)]
 pub(crate) struct LastInvoice {
@@ -159,9 +165,11 @@ impl Segment {
 pub(crate) struct UnpaidRow {
     pub check_in: Date,
     pub rooms: u32,
-    pub has_card: bool,
+    /// The part of `rooms` for which no card can be charged.
+    pub unguaranteed_rooms: u32,
     /// Hashes of the mailbox, the owner and the card. Bookings that share one are those of one guest.
     pub guest: Vec<u64>,
+    pub room_nights: u32,
 }
 
 /// See [`CALENDAR_CHANGES`].
@@ -291,6 +299,7 @@ pub(crate) fn is_finished(key: &[u8], value: &[u8]) -> bool {
         || BY_NUMBER.contains(key)
         || BY_EXTERNAL_ID.contains(key)
         || BY_GUEST.contains(key)
+        || NO_SHOWS.contains(key)
         || PAID.contains(key)
         || SEGMENTS.contains(key)
         || INVOICES.contains(key)

@@ -14,7 +14,7 @@ use domain::{Money, PaymentId, ReservationId};
 use group::Turn;
 use protocol::Timestamp;
 
-use super::{cancel_open_payment, find, find_visible, mail, mail_guest, record, save};
+use super::{cancel_open_payment, find, find_visible, mail, mail_guest, mandate, record, save};
 use crate::clock::{self, HotelClock};
 use crate::folio::{Posting, receipt};
 use crate::state::{HOTELS, OPEN_BALANCES, PAYMENT_REQUESTED, POSTPONED, RECONCILED, Timer};
@@ -87,7 +87,11 @@ pub(super) fn collect(turn: &mut Turn<'_, Reservations>, reservation: &mut Reser
         Some(Collection::Charging { .. }) => {
             request(turn, reservation, amount, RequestReason::ChargeFailed, now);
         }
-        _ if reservation.card.is_some() => charge(turn, reservation, amount),
+        _ if reservation.card.is_some() => match amount.min(reservation.chargeable_for_stay()) {
+            // The timer of this charge asks the guest for any rest.
+            agreed if agreed >= min => charge(turn, reservation, agreed),
+            _ => request(turn, reservation, amount, RequestReason::NotAgreed, now),
+        },
         _ => request(turn, reservation, amount, RequestReason::NoCard, now),
     }
 }
@@ -116,6 +120,7 @@ pub(crate) fn postponed(turn: &mut Turn<'_, Reservations>, request: ChargePostpo
     reservation.open_payment.take_if(|open| *open == request.payment);
     if is_charge(&reservation, request.payment) {
         reservation.collection = None;
+        mandate::settle(&mut reservation, request.payment, 0);
         turn.put(&POSTPONED, &reservation.id, &());
         // The reconciliation may have caught up meanwhile.
         wait(turn, reservation.id);
@@ -148,8 +153,9 @@ fn charge(turn: &mut Turn<'_, Reservations>, reservation: &mut Reservation, amou
     let (id, payment) = (reservation.id, PaymentId(turn.fresh_id(reservation.id.slot())));
     reservation.collection = Some(Collection::Charging { payment, amount, since: turn.now() });
     let key = reservation.payments.iter().filter(|received| received.method.is_none()).count() as u32;
-    let amount = Money::new(amount, reservation.currency);
-    turn.emit(id.0, ChargeSavedCard { reservation: id, payment, card, amount, key });
+    let money = Money::new(amount, reservation.currency);
+    turn.emit(id.0, ChargeSavedCard { reservation: id, payment, card, amount: money, key });
+    mandate::ordered(turn, reservation, payment, amount);
     wait(turn, id);
 }
 
@@ -271,8 +277,12 @@ pub(crate) fn retry_charge(
         }
         Some(_) => {}
     }
+    let chargeable = mandate::chargeable(turn, &reservation);
+    if chargeable < command.amount.map_or(min, |_| amount) {
+        return Err(Refusal::NotAgreed { chargeable: Money::new(chargeable, reservation.currency) });
+    }
     // No writes above this line, no refusals below it.
-    charge(turn, &mut reservation, amount.min(max));
+    charge(turn, &mut reservation, amount.min(chargeable).min(max));
     Ok(save(turn, reservation, now))
 }
 

@@ -12,7 +12,7 @@ use crate::state::{BY_HOTEL, BY_OWNER, BY_REFERENCE, short_hash};
 
 /// The most reservations that are scanned for one page. No turn is applied during a query, so this bound keeps a page to a
 /// few milliseconds. A page that ends here is short and has a next page.
-pub(crate) const SCANNED_MAX: usize = 1_000;
+const SCANNED_MAX: usize = 1_000;
 
 pub(crate) fn list_reservations(
     view: &View<'_>,
@@ -105,7 +105,7 @@ pub(crate) fn position_by_check_in(date: Date, reservation: ReservationId) -> Po
     Position { rank: (i64::from(date.0) - i64::from(i32::MIN)).unsigned_abs(), reservation }
 }
 
-fn check_in_of(position: Position) -> Date {
+pub(super) fn check_in_of(position: Position) -> Date {
     let days = i64::try_from(position.rank).unwrap_or(i64::MAX).saturating_add(i64::from(i32::MIN));
     Date(i32::try_from(days).unwrap_or(i32::MAX))
 }

@@ -20,11 +20,13 @@ pub(crate) mod invite_to_review;
 pub(crate) mod links;
 pub(crate) mod list;
 pub(crate) mod lookup;
+mod mandate;
 pub(crate) mod modify;
 pub(crate) mod notes;
 pub(crate) mod offers;
 pub(crate) mod payment;
 pub(crate) mod profile;
+pub(crate) mod promotions;
 pub(crate) mod queries;
 pub(crate) mod reconciliation;
 pub(crate) mod register;
@@ -162,6 +164,8 @@ fn write(
     now: Timestamp,
 ) -> Reservation {
     profile::update_index(turn, before, &after);
+    day_list::update_index(turn, before, &after);
+    promotions::count(turn, before, &after);
     assignment::write(turn, before, after, |turn, after| Posting::at(turn, after, now).today)
 }
 
@@ -193,7 +197,12 @@ fn end_admission(
 }
 
 /// Confirms a held reservation, and opens its folio. The caller saves it.
-fn confirm(turn: &mut Turn<'_, Reservations>, reservation: &mut Reservation, now: Timestamp) {
+fn confirm(
+    turn: &mut Turn<'_, Reservations>,
+    reservation: &mut Reservation,
+    _: unpaid::WithinLimits,
+    now: Timestamp,
+) {
     set_state(turn, reservation, State::Confirmed);
     reservation.email_check.code = None;
     Posting::at(turn, reservation, now).open(reservation);

@@ -108,7 +108,8 @@ impl Api {
     /// Create a reservation
     ///
     /// Holds the rooms for 15 minutes at the price of the offer. `payment.awaits` names the step that confirms it. A
-    /// reservation with a total of 0 is `confirmed` at once. 409 `sold-out`, `stop-sell`, `stay-restricted` or `inactive`, with alternatives; 409
+    /// reservation with a total of 0 is `confirmed` at once, unless a user has to prove an address first.
+    /// 409 `sold-out`, `stop-sell`, `stay-restricted` or `inactive`, with alternatives; 409
     /// `too-many-holds` with the `limit`; 410 `offer-expired`, with a fresh offer. 429 when too many unpaid rooms are held from
     /// a visitor's network; holds that were released count for up to 25 minutes.
     #[oai(path = "/reservations", method = "post", operation_id = "createReservation")]
@@ -136,8 +137,7 @@ impl Api {
         let shards = self.0.client.shards_of("reservations").unwrap_or(1);
         let mut in_progress = InProgress::begin(quote.hotel.slot(), shards);
         let admission = self.0.admit(&call, ClientAddress::of(request), &quote).await?;
-        let is_unpaid = quote.total > 0 && quote.due_now() == 0;
-        let has_verified_account = is_unpaid && self.0.has_verified_account(&caller).await;
+        let has_verified_account = quote.due_now() == 0 && self.0.has_verified_account(&caller).await;
         let hold = Hold {
             quote: quote.clone(),
             guest,
@@ -188,7 +188,7 @@ impl Api {
         /// Only if changed at or after this instant
         updated_since: Parameter<Option<edge::Instant>>,
         /// With `hotel_id`: a part of the name, the phone number, the email address, the booking
-        /// number or the reference. The latest check-in comes first, there is one page, and other filters are not possible
+        /// number or the reference. The latest check-in comes first, and other filters are not possible
         #[oai(validator(min_length = 1, max_length = 120))]
         q: Parameter<Option<String>>,
         limit: Parameter<Limit>,
@@ -211,10 +211,13 @@ impl Api {
             let hotel = hotel.filter(|_| !others);
             let hotel = hotel
                 .ok_or_else(|| ApiError::invalid("/q", "only with `hotel_id`, and without other filters"))?;
-            let request = FindReservations { hotel, text, limit: u32::try_from(limit.0.get()).unwrap_or(20) };
-            let found =
-                self.0.call(&caller.call(), request).await?.items.into_iter().map(|(_, one)| one).collect();
-            return Ok(Json(Page::single(self.0.responses(&caller.call(), found).await)));
+            let (filters, cursors) = (("listReservations", hotel, text.clone()), self.0.cursors.of(&caller));
+            let after = cursors.decode::<Position>(&filters, cursor.0)?;
+            let limit = u32::try_from(limit.0.get()).unwrap_or(20);
+            let page = self.0.call(&caller.call(), FindReservations { hotel, text, limit, after }).await?;
+            let next_cursor = page.scanned_to.map(|next| cursors.encode(&filters, &next));
+            let found = page.items.into_iter().map(|(_, one)| one).collect();
+            return Ok(Json(Page::new(self.0.responses(&caller.call(), found).await, next_cursor)));
         }
         let mut listing = ListReservations {
             by: hotel.map_or(ListBy::Owner, ListBy::Hotel),

@@ -63,7 +63,7 @@ pub struct Hotel {
     pub tourist_taxes: Vec<TouristTax>,
     /// The services that guests can add to a stay.
     pub extras: Vec<Extra>,
-    /// Secret: only staff can read them.
+    /// Secret: only staff who set prices can read them.
     pub promotions: Vec<Promotion>,
     /// The language of its own texts (ISO 639-1), if it is known.
     pub language: Option<String>,
@@ -72,6 +72,8 @@ pub struct Hotel {
     /// The colour of its pages, mails and documents.
     pub colour: Option<Colour>,
     pub invoicing: Invoicing,
+    /// The most incidentals of a stay that its saved card is charged, in minor units. `None`: the price of one of its nights.
+    pub card_incidentals_max: Option<i64>,
 }
 
 impl Hotel {

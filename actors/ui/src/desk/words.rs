@@ -159,7 +159,13 @@ pub(super) fn refusal(context: &PageContext, refusal: &Refusal) -> String {
         Refusal::NoSuchStay => text!(context.locale, "desk-room-no-longer-part"),
         Refusal::ChargesPaused => text!(context.locale, "desk-charges-paused"),
         Refusal::NoSavedCard => text!(context.locale, "desk-no-card-saved"),
-        Refusal::TooManyUnpaidRooms => text!(context.locale, "desk-no-more-unpaid-rooms"),
+        Refusal::NotAgreed { chargeable } => {
+            let most = format::amount(context.locale, chargeable.amount, chargeable.currency);
+            text!(context.locale, "desk-charge-not-agreed", amount = most)
+        }
+        Refusal::TooManyUnpaidRooms | Refusal::UnpaidLimitReached => {
+            text!(context.locale, "desk-no-more-unpaid-rooms")
+        }
         Refusal::NotPayable(NotPayable::WrongAmount { due, .. }) => {
             text!(
                 context.locale,

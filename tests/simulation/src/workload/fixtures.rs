@@ -139,6 +139,7 @@ pub fn hotel_named(reference: String, place: usize, rng: &mut Rng) -> Hotel {
         translations: Vec::new(),
         colour: None,
         invoicing: domain::Invoicing::default(),
+        card_incidentals_max: None,
     }
 }
 

@@ -1,6 +1,6 @@
 //! Why `reservations` refuses a request.
 
-use domain::{Currency, Date};
+use domain::{Currency, Date, Money};
 use serde::{Deserialize, Serialize};
 
 use super::offer::Restriction;
@@ -180,6 +180,12 @@ pub enum Refusal {
         "saved cards are not charged after a restore or a recovery until the payments have been compared with the bank: try again in a few minutes"
     )]
     ChargesPaused,
+    /// See [`Reservation::chargeable`](super::Reservation::chargeable).
+    #[error("the guest has not agreed to this charge of the saved card: send a payment link")]
+    NotAgreed { chargeable: Money },
+    /// A hold exceeds an [`UnpaidLimit`](super::UnpaidLimit), and no card or payment can change that.
+    #[error("no more rooms can be booked without a payment: ask the hotel")]
+    UnpaidLimitReached,
 }
 
 /// Why a currency is in use.

@@ -8,8 +8,8 @@ use serde::{Deserialize, Serialize};
 
 use super::{
     BookingLink, CancelledBy, Changes, Collection, EmailCheck, Folio, FolioItem, GuestDetails, Hold,
-    Invoiced, Night, Note, Owner, Quote, ReceivedPayment, Registration, RoomGroup, SavedCard, Source, State,
-    Status, Stay, StayChange, TimelineEntry, TimelineEvent, UnpaidLimit,
+    Invoiced, Mandate, Night, Note, Owner, Quote, ReceivedPayment, Registration, RoomGroup, SavedCard,
+    Source, State, Status, Stay, StayChange, TimelineEntry, TimelineEvent, UnpaidLimit,
 };
 
 /// The guest who stays.
@@ -101,6 +101,8 @@ pub struct Reservation {
     /// The number of a change that a restore or a recovery has lost, [`u8::MAX`] for a cancellation that could not be entered again,
     /// or 0. While [`Changes::number`] is lower, only staff collects money.
     pub lost_change: u8,
+    /// The limit of the charges of `card`.
+    pub mandate: Option<Box<Mandate>>,
 }
 
 impl Reservation {
@@ -158,6 +160,7 @@ impl Reservation {
             is_day_use: false,
             test_bank: None,
             lost_change: 0,
+            mandate: None,
         }
     }
 

@@ -2,6 +2,7 @@
 
 desk-action-anyway = Trotzdem: { $action }
 desk-add-email-address = Ergänzen Sie in der Buchung eine E-Mail-Adresse oder Telefonnummer, um weitere Aufenthalte dieses Gastes zu finden.
+desk-latest-stays-shown = Nur die letzten { $count } Aufenthalte und ihre Notizen werden angezeigt.
 desk-all-of-payment-refunded = Diese Zahlung wurde bereits vollständig erstattet.
 desk-all-rooms-of-type = In der Nacht vom { $date } werden alle Zimmer dieser Kategorie gebraucht.
 desk-amount-as-number = den Betrag als Zahl (etwa 4,50)
@@ -174,6 +175,7 @@ desk-passport-or-id-number = Pass- oder Ausweisnummer
 desk-payment-at-hotel = Zahlung im Hotel
 desk-payment-by-card = Für diese Buchung läuft eine Kartenzahlung. Bitte warten Sie, bis sie abgeschlossen oder fehlgeschlagen ist.
 desk-payment-due-and-no = Eine Zahlung ist fällig, und es ist keine Karte hinterlegt
+desk-payment-due-not-agreed = Eine Zahlung ist fällig, die die hinterlegte Karte nicht abdeckt
 desk-payment-failed = Zahlung fehlgeschlagen
 desk-payment-link = Zahlungslink
 desk-payment-link-on-way = Der Zahlungslink ist unterwegs an { $email }.

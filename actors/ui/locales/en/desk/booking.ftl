@@ -2,6 +2,7 @@
 
 desk-action-anyway = { $action } anyway
 desk-add-email-address = Add an email address or a phone number to the booking to find this guest’s other stays.
+desk-latest-stays-shown = Only the latest { $count } stays and their notes are shown.
 desk-all-of-payment-refunded = All of this payment has been refunded already.
 desk-all-rooms-of-type = All rooms of this type are needed on the night of { $date }.
 desk-amount-as-number = the amount as a number, for example 4.50
@@ -174,6 +175,7 @@ desk-passport-or-id-number = Passport or ID number
 desk-payment-at-hotel = Payment at the hotel
 desk-payment-by-card = A payment by card is in progress for this booking. Please wait until it has succeeded or failed.
 desk-payment-due-and-no = A payment is due, and no card is saved
+desk-payment-due-not-agreed = A payment is due that the saved card does not cover
 desk-payment-failed = Payment failed
 desk-payment-link = Payment link
 desk-payment-link-on-way = The payment link is on its way to { $email }.
