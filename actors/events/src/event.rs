@@ -35,9 +35,9 @@ pub struct EventData {
 #[derive(Debug, Clone, Default, Object)]
 #[oai(skip_serializing_if_is_none)]
 pub struct EventObject {
-    /// The kind of object: `reservation`, `payment`, `refund`, `availability`, `rates`, `hotel`, `user` or `webhook_endpoint`.
+    /// The kind of object: `reservation`, `payment`, `refund`, `availability`, `rates`, `hotel`, `user`, `webhook_endpoint` or `feed`.
     pub object: String,
-    /// The id of the resource; absent for `availability` and `rates`.
+    /// The id of the resource; absent for `availability`, `rates` and `feed`.
     pub id: Option<String>,
     /// The version of the resource, as in its `ETag`.
     pub version: Option<u64>,
@@ -91,6 +91,8 @@ pub struct EventObject {
     pub created_at: Option<Instant>,
     /// When a reservation was last changed.
     pub updated_at: Option<Instant>,
+    /// Of `feed`: events between this time and this event may be missing. If it is absent, any earlier event may be.
+    pub missing_since: Option<Instant>,
 }
 
 /// A night of `availability` or `rates`.
@@ -154,6 +156,9 @@ impl From<&events::EventObject> for EventObject {
             events::EventObject::User(user) => Self { id: Some(user.to_string()), ..Self::of("user") },
             events::EventObject::Endpoint(endpoint) => {
                 Self { id: Some(endpoint.to_string()), ..Self::of("webhook_endpoint") }
+            }
+            events::EventObject::Gap { since } => {
+                Self { missing_since: since.map(Into::into), ..Self::of("feed") }
             }
         }
     }

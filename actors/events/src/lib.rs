@@ -9,6 +9,7 @@
 //!
 //! Invariants (see [`Events`]'s `violations`):
 //! - event ids only increase, even after a restore or a recovery: a reader who continues from an id misses no later event;
+//! - if the feed alone is set back to a backup, every reader and endpoint gets a `feed.gap` event;
 //! - an endpoint gets each event that it subscribes to at least once, and the events of one object in order;
 //! - a pending delivery is attempted until it succeeds, or for three days; its result stays visible;
 //! - no secret is stored: signing keys are derived from the cluster key;

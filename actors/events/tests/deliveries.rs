@@ -1,9 +1,9 @@
 //! Webhook endpoints and their deliveries at the command boundary. The tests play the leader: they report the outcome of each
 //! effect.
 
-use crate::common::{availability, client, hotel, partner, publish, reservation};
+use crate::common::{availability, client, hotel, partner, publish, reservation, seen};
 use contracts::events::{
-    Attempt, AttemptError, CreateEndpoint, DeleteEndpoint, Delivered, DeliveredEvent, Delivery,
+    AnnounceGap, Attempt, AttemptError, CreateEndpoint, DeleteEndpoint, Delivered, DeliveredEvent, Delivery,
     DeliveryStatus, DisabledBy, EndAccess, Endpoint, EndpointChange, EndpointStatus, Event, EventType,
     Filter, FollowFeed, GetEndpoint, ListDeliveries, ListEndpoints, Progress, Redeliver, Refusal,
     RotateSecret, SendTest, UpdateEndpoint,
@@ -293,4 +293,16 @@ fn deliveries_are_removed_with_their_events_and_their_endpoint() {
     assert_eq!(bench.violations(), Vec::<String>::new(), "no row is left");
     // A round that was in progress.
     report(&bench, endpoint, &[(&last, ACCEPTED)]);
+}
+
+#[test]
+fn a_gap_reaches_every_reader_and_endpoint_whatever_its_filter() {
+    let bench = Bench::new(Events);
+    let endpoint = create(&bench, &[EventType::ReservationCancelled]).id;
+    bench.call(&Principal::service("cluster"), AnnounceGap { since: Some(bench.now()) }).unwrap();
+    assert_eq!(bench.effects(), [Effect::Deliver { endpoint }]);
+    assert_eq!(seen(&bench, &client("cli_other", &[scope::PROFILE], &[]), None), [EventType::FeedGap]);
+    let filter = Filter { types: vec![EventType::RatesUpdated], hotel: Some(hotel(1)) };
+    assert!(filter.matches(&feed(&bench)[0].change));
+    assert_eq!(bench.violations(), Vec::<String>::new());
 }

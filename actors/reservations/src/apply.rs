@@ -7,7 +7,7 @@ use crate::booking::{
     admission, assign_room, bill, book_for_guest, cancel, change, check_out, collect, confirm_unpaid, erase,
     external, front_desk, hold, links, modify, notes, payment, reconciliation, register, review_stay, undo,
 };
-use crate::hotel::put;
+use crate::hotel::{put, reindex};
 use crate::inventory::{calendar_history, set_calendar};
 use crate::invoices::issue;
 use crate::rooms::{edit, outages};
@@ -35,6 +35,7 @@ pub(crate) fn dispatch(turn: &mut Turn<'_, Reservations>, command: Command) -> R
         Command::EndAdmission(request) => admission::end_admission(turn, &request)?.into(),
         Command::Undo(request) => undo::undo(turn, &request)?.into(),
         Command::SetBankMode(request) => crate::going_live::set_bank_mode(turn, request).into(),
+        Command::Reindex(_) => reindex::begin(turn).into(),
         Command::Configure(request) => configure::configure(turn, &request).into(),
         Command::PaymentAccepted(request) => payment::accepted(turn, request).into(),
         Command::AddRoomType(request) => put::add_room_type(turn, request)?.into(),

@@ -167,6 +167,7 @@ impl Service for Reservations {
             Timer::FetchFeed(hotel, feed) => feeds::wake(turn, hotel, feed),
             Timer::CancelTestBookings(first) => going_live::cancel_test_bookings(turn, first),
             Timer::CloseDemoHotels(first) => going_live::close_demo_hotels(turn, first),
+            Timer::Reindex(after) => hotel::reindex::send_next(turn, after),
             Timer::TestClock(hotel) => test_clock::wake(turn, hotel),
             Timer::InviteToReview(reservation) => {
                 booking::invite_to_review::invite_to_review(turn, reservation);

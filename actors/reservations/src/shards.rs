@@ -64,7 +64,10 @@ fn of_timer(timer: &Timer) -> Slot {
         | Timer::CancelTestBookings(reservation)
         | Timer::InviteToRegister(reservation)
         | Timer::InviteToReview(reservation) => reservation.slot(),
-        Timer::TestClock(hotel) | Timer::CloseDemoHotels(hotel) | Timer::FetchFeed(hotel, _) => hotel.slot(),
+        Timer::TestClock(hotel)
+        | Timer::CloseDemoHotels(hotel)
+        | Timer::Reindex(hotel)
+        | Timer::FetchFeed(hotel, _) => hotel.slot(),
         Timer::ForgetAdmission(key) | Timer::ForgetRefusals(key) => Slot::of(*key),
     }
 }

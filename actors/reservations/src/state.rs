@@ -262,6 +262,8 @@ pub enum Timer {
     CancelTestBookings(ReservationId),
     /// The bank has changed: the hotels after this one are searched for demo hotels.
     CloseDemoHotels(HotelId),
+    /// `search` has lost updates: the hotel after this one is sent to it again.
+    Reindex(HotelId),
 }
 
 /// Under key 0: the kind of bank, once it is set.

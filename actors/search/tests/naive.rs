@@ -57,6 +57,7 @@ impl Model {
             | Command::AddReview(_)
             | Command::EraseReview(_)
             | Command::ModerateReview(_)
+            | Command::ReplaceNights(_)
             | Command::AnswerReview(_) => {}
         }
     }

@@ -1,7 +1,7 @@
 //! The lowest prices of nights.
 
 use crate::common::*;
-use contracts::search::{GetNightPrices, Night, NightPrice, Refusal};
+use contracts::search::{GetNightPrices, Night, NightPrice, Refusal, ReplaceNights};
 use domain::{HotelId, TaxRule};
 
 #[test]
@@ -62,4 +62,20 @@ fn unknown_hotels_and_distant_nights_have_no_prices() {
     let unknown = GetNightPrices { hotel: HotelId(7), ..request.clone() };
     assert_eq!(ask(&bench, unknown), Err(Refusal::NoSuchHotel));
     assert!(matches!(ask(&bench, GetNightPrices { rooms: 3, ..request }), Err(Refusal::Party(_))));
+}
+
+#[test]
+fn a_whole_calendar_replaces_earlier_nights_and_keeps_later_ones() {
+    let bench = bench();
+    let made = hotel("a", vec![room("Double", 2, 1, vec![plan("Flexible", 10_000)])]);
+    add(&bench, &made);
+    take(&bench, &made, 1, &[1], 0);
+    take(&bench, &made, 3, &[1], 20);
+    let nights = vec![(day(2), Night { stop_sell: true, ..Night::default() })];
+    apply(&bench, ReplaceNights { hotel: made.id, room_type: made.room_types[0].id, nights, at: at(10) });
+    let request =
+        GetNightPrices { hotel: made.id, from: day(1), nights: 3, guests: 2, rooms: 1, children: Vec::new() };
+    let prices: Vec<_> = ask(&bench, request).unwrap().nights.iter().map(|night| night.price).collect();
+    assert_eq!(prices, [Some(10_000), None, None]);
+    assert_valid(&bench);
 }

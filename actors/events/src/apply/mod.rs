@@ -24,6 +24,7 @@ type T<'a> = Turn<'a, Events>;
 pub(crate) fn dispatch(turn: &mut T<'_>, command: Command) -> Result<Reply, Refusal> {
     Ok(match command {
         Command::Publish(request) => publish::publish(turn, request).into(),
+        Command::AnnounceGap(request) => publish::announce_gap(turn, &request).into(),
         Command::CreateEndpoint(request) => endpoint::create(turn, request)?.into(),
         Command::UpdateEndpoint(request) => endpoint::update(turn, request)?.into(),
         Command::DeleteEndpoint(request) => endpoint::delete(turn, &request)?.into(),

@@ -2,7 +2,9 @@
 
 use std::collections::BTreeMap;
 
-use contracts::events::{Change, EndpointStatus, Event, Publish, audiences};
+use contracts::events::{
+    AnnounceGap, Change, EndpointStatus, Event, EventObject, EventType, Publish, audiences,
+};
 use domain::EndpointId;
 
 use super::{T, round};
@@ -39,6 +41,18 @@ pub(super) fn publish(turn: &mut T<'_>, request: Publish) {
     turn.put(&FEED, &0, &feed);
     for (endpoint, first) in wanted {
         round::published(turn, endpoint, first);
+    }
+}
+
+pub(super) fn announce_gap(turn: &mut T<'_>, request: &AnnounceGap) {
+    let change = Change { kind: EventType::FeedGap, object: EventObject::Gap { since: request.since } };
+    let at = turn.now();
+    publish(turn, Publish { changes: vec![change], at });
+    let gap = turn.get(&FEED, &0).unwrap_or_default().latest;
+    for (endpoint, row) in turn.first(&ENDPOINTS, usize::MAX) {
+        if row.endpoint.status == EndpointStatus::Enabled {
+            round::published(turn, endpoint, gap);
+        }
     }
 }
 

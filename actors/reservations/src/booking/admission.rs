@@ -52,7 +52,7 @@ pub(crate) fn timer_secs_max(turn: &Turn<'_, Reservations>, timer: &Timer) -> Op
         }
         Timer::ForgetRefusals(_) => i64::from(DELAY_SECS_MAX) + FORGET_SECS,
         // The end of the day, in the hotel's time zone.
-        Timer::CancelTestBookings(_) | Timer::CloseDemoHotels(_) => 1,
+        Timer::CancelTestBookings(_) | Timer::CloseDemoHotels(_) | Timer::Reindex(_) => 1,
         Timer::SendRefund(_) => DAY_SECS_MAX,
         Timer::TestClock(_) => DAY_SECS_MAX.max(hold_secs_max(&turn.get(&SETTINGS, &0).unwrap_or_default())),
         Timer::FetchFeed(..) => contracts::reservations::FEED_INTERVAL_SECS,

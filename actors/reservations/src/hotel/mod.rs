@@ -7,3 +7,4 @@ pub mod import;
 pub(crate) mod limits;
 pub(crate) mod put;
 pub(crate) mod queries;
+pub(crate) mod reindex;

@@ -123,10 +123,14 @@ pub(crate) fn take_off_sale(turn: &mut Turn<'_, Reservations>, row: HotelRow) {
 fn write(turn: &mut Turn<'_, Reservations>, hotel: Hotel, version: u32) -> HotelRow {
     let row = HotelRow { version, updated_at: turn.now(), hotel };
     turn.put(&HOTELS, &row.hotel.id, &row);
-    let update = UpdateHotel { hotel: Hotel { promotions: Vec::new(), ..row.hotel.clone() }, at: turn.now() };
-    turn.emit(row.hotel.id.0, update);
+    notify_search(turn, &row.hotel);
     publish::publish(turn, row.hotel.id, clock::now(turn, row.hotel.id), vec![publish::of_hotel(&row)]);
     row
+}
+
+pub(super) fn notify_search(turn: &mut Turn<'_, Reservations>, hotel: &Hotel) {
+    let update = UpdateHotel { hotel: Hotel { promotions: Vec::new(), ..hotel.clone() }, at: turn.now() };
+    turn.emit(hotel.id.0, update);
 }
 
 fn facts(hotel: &Hotel, room_type: &RoomType) -> RoomTypeFacts {

@@ -136,6 +136,7 @@ fn run(turn: &mut Turn<'_, Reservations>, hotel: HotelId, to: Option<Timestamp>)
             | Timer::TestClock(_)
             | Timer::CancelTestBookings(_)
             | Timer::CloseDemoHotels(_)
+            | Timer::Reindex(_)
             | Timer::FetchFeed(..) => {}
         }
     }

@@ -5,7 +5,9 @@ mod review;
 mod update_hotel;
 mod update_nights;
 
-use contracts::search::{Command, Refusal, Reply, UpdateHotel, UpdateNights, UpdateTakenRooms};
+use contracts::search::{
+    Command, Refusal, ReplaceNights, Reply, UpdateHotel, UpdateNights, UpdateTakenRooms,
+};
 use domain::ReviewId;
 use group::Turn;
 use protocol::Timestamp;
@@ -22,6 +24,10 @@ pub(crate) fn apply(turn: &mut Turn<'_, Search>, command: Command) -> Result<Rep
         }
         Command::UpdateNights(UpdateNights { hotel, room_type, nights, at }) => {
             update_nights::update_nights(turn, (hotel, room_type), nights, at);
+            at
+        }
+        Command::ReplaceNights(ReplaceNights { hotel, room_type, nights, at }) => {
+            update_nights::replace_nights(turn, (hotel, room_type), nights, at);
             at
         }
         Command::UpdateTakenRooms(UpdateTakenRooms { hotel, room_type, from, taken, at }) => {

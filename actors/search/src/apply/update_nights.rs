@@ -30,6 +30,14 @@ pub(super) fn update_nights(turn: &mut Turn<'_, Search>, of: Of, nights: Vec<(Da
     rows.write(turn);
 }
 
+pub(super) fn replace_nights(turn: &mut Turn<'_, Search>, of: Of, nights: Vec<(Date, Night)>, at: Timestamp) {
+    let stored = turn.scan(&NIGHTS, &of, usize::MAX).into_iter().flat_map(|((_, _, row), nights)| {
+        nights.into_iter().map(move |stored| (date_of(row, stored.day), Night::default()))
+    });
+    let all: BTreeMap<Date, Night> = stored.chain(nights).collect();
+    update_nights(turn, of, all.into_iter().collect(), at);
+}
+
 pub(super) fn update_taken_rooms(
     turn: &mut Turn<'_, Search>,
     of: Of,

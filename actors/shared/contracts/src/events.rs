@@ -58,6 +58,14 @@ pub struct Publish {
     pub at: Timestamp,
 }
 
+/// Appends a `feed.gap` event, which every reader and every endpoint gets: the feed was set back to a backup.
+#[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize, Request)]
+#[request(reply = (), route = Route::SINGLE, access = Access::services(&["cluster"]))]
+pub struct AnnounceGap {
+    /// Events since then may be missing. `None` if it is not known.
+    pub since: Option<Timestamp>,
+}
+
 /// Lists events that the caller may see, in the order of the feed.
 #[derive(Debug, Clone, PartialEq, Serialize, Deserialize, Request)]
 #[request(
@@ -84,8 +92,11 @@ pub struct Filter {
 }
 
 impl Filter {
-    /// Whether a change passes the filter.
+    /// Whether a change passes the filter. A gap passes all, because the missing events may be of any type and hotel.
     pub fn matches(&self, change: &Change) -> bool {
+        if change.kind == EventType::FeedGap {
+            return true;
+        }
         let of_type = self.types.is_empty() || self.types.contains(&change.kind);
         of_type && self.hotel.is_none_or(|hotel| change.object.hotel() == Some(hotel))
     }
@@ -185,6 +196,7 @@ protocol::contract! {
         Delivered,
         EndAccess,
         RecordSecurityEntry,
+        AnnounceGap,
     }
 
     /// Replies to commands, stored by position.

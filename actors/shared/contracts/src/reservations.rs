@@ -134,7 +134,7 @@ pub use room::{
     ROOM_NUMBER_CHARS_MAX, RemoveRoom, Room, RoomStatus, SetCondition, Signature, UpdateRoom,
 };
 pub use schedule::{PaymentSchedule, ScheduledCharge};
-pub use settings::{Configure, Settings};
+pub use settings::{Configure, Reindex, Settings};
 pub use sign_in::{CheckSignIn, RefundingAction, SignInStatus};
 pub use state::{CancelledBy, Settlement, State, Status};
 pub use stay::{Night, Stay, continued_stays};
@@ -232,6 +232,7 @@ protocol::contract! {
         ReplaceFeedKey,
         ImportInvoices,
         SetBankMode,
+        Reindex,
     }
 
     /// The replies to commands.

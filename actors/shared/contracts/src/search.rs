@@ -71,6 +71,17 @@ pub struct UpdateNights {
     pub at: Timestamp,
 }
 
+/// As [`UpdateNights`], with the whole calendar of a room type: all other nights lose their entries.
+#[derive(Debug, Clone, PartialEq, Serialize, Deserialize, Request)]
+#[request(reply = (), route = Route::SINGLE, access = Access::services(&["reservations"]))]
+pub struct ReplaceNights {
+    pub hotel: HotelId,
+    pub room_type: RoomTypeId,
+    pub nights: Vec<(Date, Night)>,
+    /// The time of the calendar, by the clock of `reservations`.
+    pub at: Timestamp,
+}
+
 /// Stores how many rooms are taken on consecutive nights. All other values of the nights are kept.
 #[derive(Debug, Clone, PartialEq, Serialize, Deserialize, Request)]
 #[request(reply = (), route = Route::SINGLE, access = Access::services(&["reservations"]))]
@@ -484,6 +495,7 @@ protocol::contract! {
         UpdatePhoto,
         RemovePhoto,
         EraseReview,
+        ReplaceNights,
     }
 
     /// Replies to commands, stored by position.

@@ -84,7 +84,7 @@ fn changes() -> Vec<Change> {
         EventObject::User(UserId(12)),
         EventObject::Endpoint(ENDPOINT),
     ];
-    let kinds = EventType::ALL.iter().rev();
+    let kinds = EventType::ALL.iter().rev().skip_while(|kind| **kind != EventType::EndpointTest);
     objects.into_iter().zip(kinds).map(|(object, kind)| Change { kind: *kind, object }).collect()
 }
 

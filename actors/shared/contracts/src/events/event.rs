@@ -66,6 +66,8 @@ event_types! {
     UserDeleted = "user.deleted",
     /// The owner of a webhook endpoint tests it.
     EndpointTest = "webhook_endpoint.test",
+    /// Earlier events are missing.
+    FeedGap = "feed.gap",
 }
 
 impl std::str::FromStr for EventType {
@@ -110,6 +112,10 @@ pub enum EventObject {
     },
     User(UserId),
     Endpoint(EndpointId),
+    /// See [`AnnounceGap`](super::AnnounceGap).
+    Gap {
+        since: Option<Timestamp>,
+    },
 }
 
 impl EventObject {
@@ -122,7 +128,7 @@ impl EventObject {
             Self::Availability(availability) => Some(availability.hotel),
             Self::Rates(rates) => Some(rates.hotel),
             Self::Hotel { hotel, .. } => Some(*hotel),
-            Self::User(_) | Self::Endpoint(_) => None,
+            Self::User(_) | Self::Endpoint(_) | Self::Gap { .. } => None,
         }
     }
 
@@ -137,6 +143,7 @@ impl EventObject {
             Self::Hotel { hotel, .. } => hotel.0,
             Self::User(user) => user.0,
             Self::Endpoint(endpoint) => endpoint.0,
+            Self::Gap { .. } => 0,
         }
     }
 }

@@ -63,6 +63,7 @@ impl Viewer {
             | EventObject::Rates(_)
             | EventObject::Hotel { .. }
             | EventObject::Endpoint(_) => false,
+            EventObject::Gap { .. } => true,
         };
         let manages = |hotel| self.all_hotels || self.hotels.binary_search(&hotel).is_ok();
         as_owner || object.hotel().is_some_and(manages)
@@ -82,7 +83,7 @@ impl Viewer {
 /// The audience of events of any hotel.
 const ALL_HOTELS: u64 = 0;
 
-/// The hashes that identify the permitted viewers of this object's events.
+/// The hashes that identify the permitted viewers of this object's events. A gap is for all viewers, and has none.
 pub fn audiences(object: &EventObject) -> Vec<u64> {
     let mut found = match object {
         EventObject::Reservation(reservation) => vec![subject(&reservation.owner)],
@@ -92,7 +93,8 @@ pub fn audiences(object: &EventObject) -> Vec<u64> {
         EventObject::Availability(_)
         | EventObject::Rates(_)
         | EventObject::Hotel { .. }
-        | EventObject::Endpoint(_) => Vec::new(),
+        | EventObject::Endpoint(_)
+        | EventObject::Gap { .. } => Vec::new(),
     };
     if let Some(hotel) = object.hotel() {
         found.extend([hotel_audience(hotel), ALL_HOTELS]);

@@ -16,6 +16,14 @@ pub struct Configure {
     pub settings: Settings,
 }
 
+/// Has one shard send all its hotels and calendars to `search` again, which has lost updates.
+#[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize, Request)]
+#[request(reply = (), route = Route::Slot(self.slot), access = Access::services(&["cluster"]))]
+pub struct Reindex {
+    /// Any slot of the shard.
+    pub slot: Slot,
+}
+
 /// The settings of one shard.
 #[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
 pub struct Settings {

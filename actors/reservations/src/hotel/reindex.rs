@@ -1,0 +1,30 @@
+//! Sends all hotels and calendars to `search` again. A timer does this for one hotel at a time, whose calendars may have megabytes.
+
+use contracts::search::{Night, ReplaceNights};
+use domain::{Date, HotelId};
+use group::Turn;
+
+use super::put;
+use crate::Reservations;
+use crate::inventory::chunk::{NIGHTS, night_at, place};
+use crate::state::{CALENDAR, HOTELS, Timer};
+
+pub(crate) fn begin(turn: &mut Turn<'_, Reservations>) {
+    turn.schedule(turn.now(), Timer::Reindex(HotelId(0)));
+}
+
+pub(crate) fn send_next(turn: &mut Turn<'_, Reservations>, after: HotelId) {
+    let Some((id, row)) = turn.scan_after(&HOTELS, &(), &after, 1).pop() else { return };
+    turn.schedule(turn.now(), Timer::Reindex(id));
+    put::notify_search(turn, &row.hotel);
+    // In every time zone, earlier nights are over.
+    let (first, _) = place(Date(turn.now().seconds().div_euclid(86_400) as i32 - 2));
+    for room_type in row.hotel.room_types.iter().map(|room_type| room_type.id) {
+        let chunks = turn.scan_after(&CALENDAR, &(room_type,), &(room_type, first - 1), usize::MAX);
+        let nights = chunks.iter().flat_map(|((_, number), chunk)| {
+            (0..NIGHTS as u8).map(|index| (night_at(*number, index), chunk.night(index)))
+        });
+        let nights = nights.filter(|(_, night)| *night != Night::default()).collect();
+        turn.emit(id.0, ReplaceNights { hotel: id, room_type, nights, at: turn.now() });
+    }
+}
