@@ -144,6 +144,7 @@ pub fn api_error<R>(failure: Failure<R>, refused: impl FnOnce(R) -> Problem) -> 
                     "The server is being upgraded and does not support this request yet. It was not processed. Retry it later."
                 }
                 Why::TooManyKeys => "Too many idempotency keys of this caller are stored at present.",
+                Why::Replaced => "The request was not processed: another server has replaced this one.",
                 Why::ClockUncertain => {
                     "The request was not processed: the server's operator has to confirm its clock first."
                 }

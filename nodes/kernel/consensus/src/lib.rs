@@ -54,7 +54,7 @@ pub use membership::ExpectedMember;
 pub use metadata::{applied_index, replica_id};
 pub use network::{Lane, Network, NetworkError, NoNetwork};
 pub use options::{Options, Settings};
-pub use recovery::recover_as_sole_voter;
+pub use recovery::{begin_log_after, recover_as_sole_voter};
 pub use replica::{Proposal, Replica};
 pub use role::Role;
 pub use shipping::{Committed, LogPosition};

@@ -90,6 +90,18 @@ pub async fn recover_as_sole_voter(
     Ok(before)
 }
 
+/// Has the log of a restored state begin after `index`, once [`recover_as_sole_voter`] creates it. With an index beyond those of the
+/// group's lost log, no position of that log is taken for one of the new.
+///
+/// # Errors
+/// If the state cannot be written.
+pub fn begin_log_after(state: &dyn State, index: u64) -> Result<(), store::Fault> {
+    let mut batch = Batch::default();
+    let (key, value) = applied_row(LogId::new_term_index(0, index));
+    batch.put(key, value);
+    state.commit(batch)
+}
+
 /// The members as of the last applied entry, and the id of the replica that owns the state.
 async fn members_of(state: &Arc<dyn State>) -> Result<BTreeSet<u64>, StartError> {
     let state = Arc::clone(state);

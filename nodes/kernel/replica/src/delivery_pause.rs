@@ -3,7 +3,8 @@
 //! A pause has a lease, so that deliveries resume even if its owner is lost. A pause that has ended cannot be started
 //! again: requests of its owner that arrive late have no effect.
 //!
-//! The effects of some services can also be paused without a lease, while another instance of the store performs them.
+//! The effects of some services can also be paused without a lease, while another instance of the store performs them. Commands
+//! of people and clients can be refused then, too.
 
 use std::collections::VecDeque;
 use std::sync::{Arc, Mutex, MutexGuard, PoisonError};
@@ -31,6 +32,8 @@ struct PauseState {
     effects: usize,
     /// The services whose effects are paused.
     services: Vec<&'static str>,
+    /// The services that take commands from other services only.
+    closed: &'static [&'static str],
 }
 
 #[derive(Debug, Clone, Copy)]
@@ -117,6 +120,14 @@ impl DeliveryPause {
 
     pub fn pauses_effects_of(&self, service: &'static str) -> bool {
         self.state().services.contains(&service)
+    }
+
+    pub fn close_services(&self, services: &'static [&'static str]) {
+        self.state().closed = services;
+    }
+
+    pub fn is_closed(&self, service: &'static str) -> bool {
+        self.state().closed.contains(&service)
     }
 
     /// Whether the pause of `owner` is in force.

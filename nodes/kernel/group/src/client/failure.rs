@@ -87,6 +87,9 @@ pub enum Why {
     /// The time is not certain: an operator has to confirm the clock of the leader's machine. Nothing was applied.
     #[error("the machine's clock is not confirmed")]
     ClockUncertain,
+    /// Another instance of the store has taken over. Nothing was applied.
+    #[error("another instance of the store has taken over")]
+    Replaced,
 }
 
 impl Unavailable {

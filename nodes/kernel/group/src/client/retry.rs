@@ -213,10 +213,12 @@ impl<'a> RetryPolicy<'a> {
             }
             Why::Quarantined | Why::Store(_) => Decision::Fail,
             // "Overloaded" means that nothing was applied, which is not certain any more.
-            Why::Overloaded | Why::TooManyKeys | Why::ClockUncertain if self.maybe_applied => {
+            Why::Overloaded | Why::TooManyKeys | Why::ClockUncertain | Why::Replaced
+                if self.maybe_applied =>
+            {
                 Decision::Retry(None)
             }
-            Why::Overloaded | Why::TooManyKeys | Why::ClockUncertain => Decision::Fail,
+            Why::Overloaded | Why::TooManyKeys | Why::ClockUncertain | Why::Replaced => Decision::Fail,
             Why::Busy => {
                 self.busy += 1;
                 if self.busy > BUSY_MAX && !self.maybe_applied {
@@ -243,7 +245,8 @@ impl<'a> RetryPolicy<'a> {
             | Why::NoService(_)
             | Why::TooManyKeys
             | Why::Upgrading
-            | Why::ClockUncertain) => why,
+            | Why::ClockUncertain
+            | Why::Replaced) => why,
         };
         Unavailable { why, retry_after_secs }.into()
     }

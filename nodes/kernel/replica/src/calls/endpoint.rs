@@ -22,6 +22,7 @@ use super::measure;
 use super::proposer::Proposals;
 use super::query::answer;
 use crate::change_notifier::ChangeNotifier;
+use crate::delivery_pause::DeliveryPause;
 use crate::limits::Limits;
 
 /// The failure of a request that is not accepted before an upgrade is complete.
@@ -48,6 +49,8 @@ pub(crate) struct ReplicaEndpoint {
     /// See [`Gate`].
     pub gate: Arc<Gate>,
     pub poison: Arc<LastPoison>,
+    /// The node's, which has the closed services.
+    pub pause: Arc<DeliveryPause>,
     /// Calls since this was created.
     calls: AtomicU64,
     /// Failures of the replica since this was created.
@@ -86,6 +89,7 @@ impl ReplicaEndpoint {
             changes,
             gate: Arc::default(),
             poison: Arc::default(),
+            pause: Arc::default(),
             calls: AtomicU64::new(0),
             restarts: AtomicU32::new(0),
             state: RwLock::new(ReplicaState::Opening),
@@ -277,6 +281,9 @@ impl<S: Service> GroupHandle<S::Contract> for TypedEndpoint<S> {
             let of_service = caller.as_service().is_some() && caller.on_behalf_of.is_none();
             if protocol::clock::is_uncertain() && !of_service {
                 return Err(Unavailable { why: Why::ClockUncertain, retry_after_secs: 60 }.into());
+            }
+            if !of_service && self.pause.is_closed(self.endpoint.service) {
+                return Err(Unavailable { why: Why::Replaced, retry_after_secs: 5 }.into());
             }
             let open = self.open_replica()?;
             ReplicaEndpoint::check_version(&open, S::Contract::command_since(command.command()))?;

@@ -110,7 +110,8 @@ fn name_of<T, R>(result: &Result<T, Failure<R>>) -> &'static str {
             | Why::NoService(_)
             | Why::Unknown
             | Why::Upgrading
-            | Why::ClockUncertain => "unavailable",
+            | Why::ClockUncertain
+            | Why::Replaced => "unavailable",
         },
     }
 }

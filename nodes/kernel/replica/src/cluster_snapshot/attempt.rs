@@ -84,6 +84,29 @@ impl Node {
         Ok(leaders)
     }
 
+    /// Whether a group has a leader that can be reached, by this node's latest information.
+    pub fn has_leader(&self, group: &str) -> bool {
+        self.known_leader(group).is_some()
+    }
+
+    /// The groups that have a damaged replica and no intact leader, by this node's latest information.
+    pub fn damaged_groups(&self) -> BTreeSet<String> {
+        let replicas = match self.cluster.get() {
+            None => self.known_status(),
+            Some(cluster) => {
+                let view = cluster.view();
+                let live =
+                    view.nodes.values().filter(|seen| seen.live).filter_map(|seen| seen.status.as_ref());
+                live.flat_map(|status| status.replicas.clone()).collect()
+            }
+        };
+        let damaged = replicas.into_iter().filter(|replica| replica.damaged.is_some());
+        damaged
+            .filter(|replica| replica.leader || !self.has_leader(&replica.group))
+            .map(|replica| replica.group)
+            .collect()
+    }
+
     fn known_leader(&self, group: &str) -> Option<String> {
         let Some(cluster) = self.cluster.get() else {
             return self.with_handle(group, |handle| handle.leads())?.then(|| SINGLE_NODE.to_owned());

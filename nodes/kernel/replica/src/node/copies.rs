@@ -13,6 +13,12 @@ impl Node {
         }
     }
 
+    /// Has this node's replicas of these services refuse commands of people and clients with [`group::Why::Replaced`], and those of
+    /// all other services accept them again.
+    pub fn close_services(&self, services: &'static [&'static str]) {
+        self.delivery_pause.close_services(services);
+    }
+
     /// Begins a [generation](group::Turn::generation) of a group. To be called on the node that leads the group.
     ///
     /// # Errors

@@ -20,7 +20,6 @@ use store::{Fault, LocalVolume};
 
 use super::stored::{Lifecycle, StoredReplica, StoredReplicas};
 use super::{HostError, Node};
-use crate::health::RESTORE_ADVICE;
 
 /// Rows of a state that are verified at a time.
 const STATE_ROWS: usize = 128;
@@ -148,7 +147,7 @@ async fn verify_state(node: &Weak<Node>, group: &str) -> bool {
             Ok(Ok(_)) => return true,
             Ok(Err(fault)) => {
                 if let Some(node) = node.upgrade() {
-                    let advice = node.cluster.get().is_none().then_some(RESTORE_ADVICE);
+                    let advice = node.cluster.get().is_none().then_some("see `auberge cluster status`");
                     tracing::error!(group, %fault, advice, "the state of a replica is damaged");
                     node.changes.notify();
                 }

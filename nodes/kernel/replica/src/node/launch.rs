@@ -94,7 +94,9 @@ async fn launch(node: Arc<Node>, launcher: &Launcher, options: LaunchOptions) ->
     let limits = node.options.limits.clone();
     let service = launcher.service;
     let (verifier, changes) = (Arc::clone(&node.options.verifier), Arc::clone(&node.changes));
-    let endpoint = Arc::new(ReplicaEndpoint::new(service, verifier, limits, changes));
+    let mut endpoint = ReplicaEndpoint::new(service, verifier, limits, changes);
+    endpoint.pause = Arc::clone(&node.delivery_pause);
+    let endpoint = Arc::new(endpoint);
     let checks = Arc::new(ReplicaChecks::new(Arc::clone(&node.check_permit)));
     let outbox = Arc::<OpenOutbox>::default();
     let store = Arc::downgrade(&state);

@@ -335,7 +335,7 @@ impl Node {
     }
 
     /// The status of each replica, with the costly parts as measured last.
-    fn known_status(&self) -> Vec<ReplicaStatus> {
+    pub(crate) fn known_status(&self) -> Vec<ReplicaStatus> {
         let mut all: Vec<ReplicaStatus> = self.handles().values().map(|handle| handle.status()).collect();
         all.extend(self.failed().iter().map(|(group, failed)| ReplicaStatus {
             group: group.clone(),
