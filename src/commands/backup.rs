@@ -14,6 +14,7 @@ use server::backups::catalogue;
 use server::{archive, restore};
 
 use super::backup_source::BackupSource;
+use super::process::Incomplete;
 use super::{check, output};
 
 /// Timeout of the download, which may be large and slow.
@@ -23,7 +24,8 @@ const TIMEOUT: Duration = Duration::from_secs(24 * 60 * 60);
 #[derive(Debug, Subcommand)]
 pub enum Arguments {
     /// Create an encrypted, checksummed archive of every group's store, while the server or cluster runs. The archive does
-    /// not contain the cluster key and cannot be opened without it: keep a copy of `DATA/cluster.key` elsewhere.
+    /// not contain the cluster key and cannot be opened without it: keep a copy of `DATA/cluster.key` elsewhere. Damaged groups are
+    /// left out, and the exit code is 3 then.
     Create {
         /// The archive to create. An existing file is not overwritten.
         file: PathBuf,
@@ -108,6 +110,7 @@ async fn verify(source: &BackupSource, drill: bool) -> anyhow::Result<()> {
         let (groups, rows) =
             restore::verify(archive, &opened.key).with_context(|| format!("{name} cannot be restored"))?;
         println!("{name} is complete: {groups} groups with {rows} rows");
+        opened.print_groups_behind(&fetched.source)?;
         if !drill {
             return Ok(());
         }
@@ -130,6 +133,8 @@ async fn create(file: PathBuf, target: Target) -> anyhow::Result<()> {
         let status = response.status();
         return Err(admin_client::problem(status, &response.bytes().await.unwrap_or_default()));
     }
+    let omitted = response.headers().get(cluster_api::OMITTED_GROUPS);
+    let omitted = omitted.map(|groups| String::from_utf8_lossy(groups.as_bytes()).into_owned());
     let progress = admin_client::progress::bar(0, "bytes");
     let mut last = Vec::new();
     loop {
@@ -159,5 +164,8 @@ async fn create(file: PathBuf, target: Target) -> anyhow::Result<()> {
         file.display(),
         archive.metadata()?.len()
     );
-    Ok(())
+    omitted.map_or(Ok(()), |groups| {
+        let why = format!("the archive has nothing of the damaged {groups}: keep your earlier backups, and see `auberge cluster status`");
+        Err(Incomplete(why).into())
+    })
 }

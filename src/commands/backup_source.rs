@@ -5,6 +5,7 @@ use std::path::{Path, PathBuf};
 use anyhow::{Context, bail};
 use clap::Args;
 use protocol::Timestamp;
+use server::archive::Source;
 use server::backups::catalogue;
 use server::backups::fetch::{self, Fetched};
 use server::backups::recovery_file::RecoveryFile;
@@ -27,7 +28,7 @@ pub struct BackupSource {
     key: Option<PathBuf>,
     /// The latest point that is not after this time, or this id from `auberge backup list` [default: the latest of all].
     #[arg(long, value_name = "TIME", value_parser = catalogue::parse_time)]
-    at: Option<Timestamp>,
+    pub at: Option<Timestamp>,
 }
 
 /// A source whose files were read.
@@ -80,6 +81,17 @@ impl BackupSource {
 }
 
 impl OpenSource {
+    /// The target of the scheduled backups of a data directory, whose server has this settings file.
+    pub fn of_store(data: &Path, config: Option<&Path>, at: Option<Timestamp>) -> anyhow::Result<Self> {
+        let (file, key_file) = (data.join("cluster.key"), NamedTempFile::new()?);
+        let key = ClusterKey::load(&file).context("the cluster key")?;
+        std::fs::copy(file, &key_file)?;
+        let settings = settings::load(config)?.with_stored(&settings::stored::load(data, &key).1)?;
+        let recovery = RecoveryFile::of(&settings, data)?;
+        let place = recovery.backups.target.clone().unwrap_or_default();
+        Ok(Self { key, key_file, recovery: Some(recovery), place, at })
+    }
+
     /// The target of scheduled backups; `None` for an archive.
     pub fn target(&self) -> anyhow::Result<Option<Target>> {
         let place = Path::new(&self.place);
@@ -99,6 +111,18 @@ impl OpenSource {
             Some(_) | None => settings::load(None)?.backups,
         };
         Target::open(&Backups { target: Some(address), ..backups }, &self.key).map(Some)
+    }
+
+    /// Warns of the groups that were stopped or damaged when a backup was made.
+    pub fn print_groups_behind(&self, source: &Source) -> anyhow::Result<()> {
+        for (group, until) in source.behind(&self.key)? {
+            let has = until.map_or_else(
+                || "nothing of it, and restores it empty".to_owned(),
+                |until| format!("its changes only until {}", catalogue::readable(until)),
+            );
+            println!("warning: {group} was stopped or damaged: this backup has {has}");
+        }
+        Ok(())
     }
 
     /// Makes the backup available in files. Those of a target are downloaded into `scratch`.

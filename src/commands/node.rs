@@ -55,6 +55,7 @@ pub async fn run(arguments: Arguments) -> anyhow::Result<()> {
         // A parent initialises its cluster itself.
         () = running.initialise_if_restored(), if !with_parent => Ending::Stopped,
         () = running.restart_is_due() => Ending::Restart,
+        () = node.server.rollback_staged() => Ending::Restart,
         why = node.server.log_lost() => Ending::Failed(why),
     };
     running.stop().await?;

@@ -13,12 +13,16 @@ use admin_client::Target;
 use server::backups::catalogue::readable;
 use server::backups::recovery_file::RecoveryFile;
 use server::cluster_node::init::InitRequest;
-use server::{data_dir, restore, take_over};
+use server::{data_dir, restore, rollback, settings, take_over};
+
+const ERASED_HINT: &str = "Personal data that was erased after this backup is back: repeat those erasures with `auberge privacy erase`.";
 
 /// Restore a backup into an empty data directory: of a single node, or of the first node of a new cluster, which may be running and waiting
 /// for `cluster init`. Emails and payments of the restored store are paused until it takes over, because the original may still run.
 ///
 /// After losing every machine: auberge restore --recovery FILE --take-over --serve
+///
+/// With --group, one damaged group of search, ui or events goes back to a backup, and all other groups stay as they are.
 ///
 /// With --shards, services get another number of shards than they had: this is how a service that is close to its limit is
 /// divided.
@@ -40,9 +44,19 @@ pub struct Arguments {
     /// applies to a store that was restored or copied before.
     #[arg(long)]
     take_over: bool,
-    /// Go on as `auberge serve`, with the domain and the address in the recovery file.
+    /// Go on as `auberge serve`, with the domain, the address and the settings in the recovery file.
     #[arg(long)]
     serve: bool,
+    /// The settings file of the server, for --serve and --group.
+    #[arg(long, value_name = "FILE")]
+    config: Option<PathBuf>,
+    /// Restore only this group, such as search/0, into the existing data directory. A running server starts again with it. Without a
+    /// backup, the server's scheduled backups are used.
+    #[arg(long, value_name = "GROUP", conflicts_with_all = ["nodes", "shards", "take_over", "serve"])]
+    group: Option<String>,
+    /// Start that group without any data, if there is no backup of it.
+    #[arg(long, requires = "group", conflicts_with_all = ["place", "recovery"])]
+    empty: bool,
     /// Take over with a running server or cluster.
     #[arg(long, requires = "take_over", conflicts_with_all = ["place", "recovery", "serve"])]
     running: bool,
@@ -56,13 +70,20 @@ pub async fn run(arguments: Arguments) -> anyhow::Result<()> {
         let server = arguments.target.sign_in().await?;
         let _: Value = server.post("/v1/cluster/release-effects", &Value::Null).await?;
         println!(
-            "emails and payments are released. An original with the same account at the bank pauses its own within 30 s; any other \
-             cannot notice that it was replaced: stop it"
+            "emails and payments are released. An original with the same account at the bank or the same target of backups stops within \
+             30 s; any other cannot notice that it was replaced: stop it"
         );
         return Ok(());
     }
+    if let Some(group) = &arguments.group {
+        return restore_group(&arguments, group).await;
+    }
     if !arguments.source.is_given() && (!arguments.take_over || !arguments.shards.is_empty()) {
         bail!("name a backup: an archive, a folder, s3://BUCKET/PREFIX, or a recovery file with --recovery");
+    }
+    if let Some(config) = &arguments.config {
+        // Before a restore that may take long.
+        settings::load(Some(config))?;
     }
     let source = arguments.source.is_given().then(|| arguments.source.open()).transpose()?;
     let is_waiting = is_waiting_node(&arguments.data);
@@ -82,7 +103,12 @@ pub async fn run(arguments: Arguments) -> anyhow::Result<()> {
             "Mails and payments are paused until you start it with `auberge serve --take-over`; {warning}"
         );
     }
-    let serve = serve_arguments(&arguments, source.and_then(|source| source.recovery).as_ref());
+    let recovery = source.and_then(|source| source.recovery);
+    let config = match (&arguments.config, &recovery) {
+        (None, Some(recovery)) => recovered_settings(&arguments, recovery)?,
+        (config, _) => config.clone(),
+    };
+    let serve = serve_arguments(&arguments, recovery.as_ref(), config.as_deref());
     if arguments.serve {
         return Err(std::process::Command::new(server::files::own_program()).args(serve).exec())
             .context("starting the server");
@@ -108,6 +134,7 @@ async fn restore(arguments: &Arguments, source: &OpenSource, is_waiting: bool) -
     let scratch = tempfile::Builder::new().prefix("download-").tempdir_in(data)?;
     let fetched = source.fetch(scratch.path()).await?;
     fetched.damaged.iter().for_each(|sentence| println!("warning: {sentence}, and was not used"));
+    source.print_groups_behind(&fetched.source)?;
     let (point, key) = (fetched.source.point, source.key_file.path());
     if is_waiting {
         let request = InitRequest {
@@ -145,18 +172,77 @@ async fn restore(arguments: &Arguments, source: &OpenSource, is_waiting: bool) -
             readable(protocol::Timestamp::wall_clock())
         );
     }
+    println!("{ERASED_HINT}");
     Ok(())
 }
 
+async fn restore_group(arguments: &Arguments, group: &str) -> anyhow::Result<()> {
+    let data = &arguments.data;
+    let metadata = data_dir::read(data)?
+        .with_context(|| format!("{} has no store: name yours with --data", data.display()))?;
+    let source = match arguments.source.is_given() {
+        true => arguments.source.open()?,
+        false => OpenSource::of_store(data, arguments.config.as_deref(), arguments.source.at)?,
+    };
+    let scratch = restore::scratch_in(data)?;
+    let fetched = match arguments.empty {
+        true => None,
+        false => Some(
+            source
+                .fetch(scratch.path())
+                .await
+                .context("no backup was read (--empty starts the group without one)")?,
+        ),
+    };
+    let backup = fetched.as_ref().map(|fetched| &fetched.source);
+    let point = tokio::task::block_in_place(|| rollback::stage(data, &source.key, group, backup))?;
+    let state = match point {
+        Some(point) => format!("its state of {}", readable(point)),
+        None if arguments.empty => "an empty state".to_owned(),
+        None => "its state in the archive".to_owned(),
+    };
+    println!("{group} goes back to {state} at the next start; a running server starts again by itself.");
+    if let Some(node) = metadata.node {
+        println!("Then run: auberge cluster recover {group} --on {} --accept-data-loss", node.name);
+    }
+    if !arguments.empty {
+        println!("{ERASED_HINT}");
+    }
+    Ok(())
+}
+
+/// Writes the settings of the original into the data directory. Returns their file, if `auberge serve` can use it as it is.
+fn recovered_settings(arguments: &Arguments, recovery: &RecoveryFile) -> anyhow::Result<Option<PathBuf>> {
+    let (Some(text), file) = (&recovery.settings, arguments.data.join("recovered.toml")) else {
+        return Ok(None);
+    };
+    server::files::write_private(&file, text.as_bytes())?;
+    let obstacle = if recovery.nodes > 0 || arguments.nodes || !arguments.shards.is_empty() {
+        Some("their nodes, addresses and shards may differ now".to_owned())
+    } else {
+        settings::load(Some(&file)).err().map(|error| format!("{error:#}"))
+    };
+    let Some(why) = obstacle else { return Ok(Some(file)) };
+    println!(
+        "The settings of the original are in {}. Check them, and name them with --config: {why}",
+        file.display()
+    );
+    Ok(None)
+}
+
 /// The command that serves the restored store as the original was served.
-fn serve_arguments(arguments: &Arguments, recovery: Option<&RecoveryFile>) -> Vec<String> {
+fn serve_arguments(
+    arguments: &Arguments,
+    recovery: Option<&RecoveryFile>,
+    config: Option<&Path>,
+) -> Vec<String> {
     let usual = |http: &std::net::SocketAddr| {
-        *http == server::settings::Http::default().address
-            || (http.port() == 443 && http.ip().is_unspecified())
+        *http == settings::Http::default().address || (http.port() == 443 && http.ip().is_unspecified())
     };
     let nodes = recovery.map(|recovery| recovery.nodes).filter(|nodes| *nodes > 1).unwrap_or(3);
     let options = [
         ("--data", Some(arguments.data.display().to_string())),
+        ("--config", config.map(|config| config.display().to_string())),
         ("--domain", recovery.and_then(|recovery| recovery.domain.clone())),
         (
             "--http",

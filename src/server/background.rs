@@ -6,8 +6,9 @@ use std::time::Duration;
 
 use replica::{HealthCheck, Node};
 
+use crate::backups::epochs::TargetEpochs;
 use crate::going_live::{BankChoice, Unconfirmed};
-use crate::{Server, backups, reconciliation, retention};
+use crate::{Server, backups, reconciliation, retention, rollback};
 
 const RETRY: Duration = Duration::from_millis(250);
 /// Until another node may have confirmed the change of the bank.
@@ -21,11 +22,14 @@ impl Server {
         let epoch = Arc::clone(&self.instance).watch(self.dependencies.reconcile_every);
         let (retention, backups) = (retention::run(self), backups::schedule::run(self));
         let (reload, bank, node) = (self.reload.clone(), self.bank_choice(), Arc::clone(&self.node));
+        let (mut target_epochs, rollbacks) = (TargetEpochs::of(self), rollback::watch::run(self));
         let task = tokio::spawn(async move {
             if checks_settings {
                 reload.confirmed().await;
                 adopt(&bank, &node).await;
+                target_epochs.compare().await;
             }
+            let backups = async { tokio::join!(backups, target_epochs.watch(), rollbacks) };
             tokio::join!(reconciliation::keep_started(client, credentials), epoch, retention, backups);
         });
         *self.background.lock().unwrap_or_else(PoisonError::into_inner) = Some(task);

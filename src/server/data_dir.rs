@@ -15,10 +15,15 @@
 //! DATA/bank/           the sandbox bank's store
 //! DATA/outbox/         mails, if no SMTP server is configured
 //! DATA/scheduled-backups/  unless they have another target
+//! DATA/rollback/       groups that were restored alone, until the next start
+//! DATA/damaged/        the stores that these have replaced
+//! DATA/scratch/        temporary files, removed at each start
+//! DATA/recovered.toml  the settings file of the original, after a restore with a recovery file (0600)
 //! ```
 
 use std::collections::BTreeMap;
 use std::fs;
+use std::net::SocketAddr;
 use std::path::{Path, PathBuf};
 use std::sync::{Mutex, MutexGuard, PoisonError};
 use std::time::Duration;
@@ -32,6 +37,7 @@ use token::ClusterKey;
 
 use crate::files::write_private;
 use crate::instance::InstanceMetadata;
+use crate::rollback::Rollback;
 use crate::settings::Settings;
 
 /// The node name of a single node.
@@ -85,6 +91,12 @@ pub struct NodeMetadata {
     /// The node's place in its cluster; `None` for a single node.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub node: Option<ClusterNodeMetadata>,
+    /// The last rollback of each group that has had one.
+    #[serde(default, skip_serializing_if = "BTreeMap::is_empty")]
+    pub rollbacks: BTreeMap<String, Rollback>,
+    /// Where the edge has listened since the last start, for commands on this machine.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    pub address: Option<SocketAddr>,
 }
 
 /// The metadata of a cluster's node.
@@ -103,6 +115,7 @@ pub struct ClusterNodeMetadata {
 /// The format of directories that this program reads and writes.
 const FORMAT: u16 = 1;
 pub(crate) const NODE_FILE: &str = "node.json";
+pub(crate) const SCRATCH: &str = "scratch";
 /// The settings file in the directory of `auberge serve --nodes`.
 pub const LOCAL_CLUSTER_FILE: &str = "nodes.toml";
 
@@ -176,6 +189,7 @@ impl DataDir {
         let metadata = NodeMetadata { key_fingerprint, ..metadata };
         let dir = Self { path: path.to_owned(), key, metadata: Mutex::new(metadata), _lock: lock };
         dir.update_metadata(|_| ())?;
+        let _ = fs::remove_dir_all(path.join(SCRATCH));
         write_private(&path.join("pid"), format!("{}\n", std::process::id()).as_bytes())?;
         Ok(dir)
     }
@@ -233,6 +247,8 @@ impl NodeMetadata {
             lost: None,
             key_fingerprint: None,
             node: None,
+            rollbacks: BTreeMap::new(),
+            address: None,
         }
     }
 

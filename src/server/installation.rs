@@ -294,7 +294,9 @@ impl ui::installation::Installation for Installation {
         self.record(SecurityKind::RecoveryFileDownloaded, by).await?;
         let made = async {
             let settings = self.file.with_stored(&self.stored().await?.1)?;
-            anyhow::Ok(serde_json::to_vec_pretty(&RecoveryFile::of(&settings, self.data())?)?)
+            anyhow::Ok(serde_json::to_vec_pretty(
+                &RecoveryFile::of(&settings, self.data())?.with_settings(&self.file)?,
+            )?)
         };
         made.await.map_err(|error| format!("{error:#}"))
     }

@@ -1,5 +1,6 @@
 //! Lets only the newest instance of a store act on the bank and send mail. An instance that takes over writes an epoch at the bank.
 //! Each node reads it before its first effect and then regularly, and pauses its effects while that epoch is newer than its own.
+//! It then sells nothing either. [`crate::backups::epochs`] exchanges the same epochs through the target of backups.
 //!
 //! An epoch is the time of the take-over, so that it can be chosen while the bank is unavailable, and so that two copies of one store
 //! choose different ones. The nodes of a cluster share theirs through `payments`.
@@ -24,6 +25,8 @@ const TIMEOUT: Duration = Duration::from_secs(5);
 const CHECK_EVERY_MAX: Duration = Duration::from_secs(30);
 /// The same while the check fails.
 const RETRY_MAX: Duration = Duration::from_secs(3);
+/// The services that take no commands from people and clients of an instance that was replaced.
+const SELLING: &[&str] = &["payments", "reservations"];
 const TAKE_OVER: &str = "`auberge restore --take-over --running`";
 
 /// The part of `node.json` about the instances of the store. It decides while the bank is unavailable.
@@ -31,7 +34,7 @@ const TAKE_OVER: &str = "`auberge restore --take-over --running`";
 pub struct InstanceMetadata {
     /// The epoch of this instance; `None` if it has never taken over.
     pub epoch: Option<Timestamp>,
-    /// The newest epoch that the bank is known to have had.
+    /// The newest epoch that the bank or the target of backups is known to have had.
     pub newest_epoch: Option<Timestamp>,
     /// Whether an operator has ordered a take-over while the store was not running.
     pub takes_over: bool,
@@ -71,6 +74,8 @@ impl Instance {
             is_paused: AtomicBool::new(true),
         };
         instance.pause_effects(true);
+        let known = instance.data.metadata().instance;
+        instance.set_replaced(known.newest_epoch > known.epoch && !known.takes_over);
         // Before the node announces itself: see `has_joined_the_original`.
         if instance.data.metadata().instance.moved_at.is_some() {
             instance.node.report_health(HealthCheck::Instance, Err(moved()));
@@ -117,6 +122,26 @@ impl Instance {
         Ok(())
     }
 
+    /// Takes note of an epoch that the target of backups has.
+    pub(crate) async fn learn(&self, epoch: Timestamp) {
+        let _checking = self.checking.lock().await;
+        let known = self.data.metadata().instance;
+        if Some(epoch) <= known.newest_epoch.max(known.epoch) {
+            return;
+        }
+        if let Err(error) = self.data.update_metadata(|metadata| metadata.instance.newest_epoch = Some(epoch))
+        {
+            tracing::warn!("the epoch of another instance cannot be stored: {error:#}");
+        }
+        if !known.takes_over {
+            self.check().await;
+        }
+    }
+
+    fn set_replaced(&self, is_replaced: bool) {
+        self.node.close_services(if is_replaced { SELLING } else { &[] });
+    }
+
     /// Compares the epochs, pauses or resumes effects, and returns whether the health check passes.
     async fn check(&self) -> bool {
         let before = self.data.metadata().instance;
@@ -153,6 +178,9 @@ impl Instance {
             None => moved_at.map(|_| moved()),
         };
         self.pause_effects(paused.is_some());
+        if is_certain || newest_epoch <= epoch {
+            self.set_replaced(newest_epoch > epoch);
+        }
         let unwritten = at_bank.err().filter(|_| newest_epoch < epoch).map(|why| {
             format!("the take-over is not recorded at the bank yet ({why}): stop the original, which cannot notice it")
         });
@@ -205,7 +233,7 @@ async fn timely<T>(call: impl Future<Output = Result<T, String>>) -> Result<T, S
 fn replaced(at: Timestamp) -> String {
     let at = jiff::Timestamp::from_second(at.seconds()).unwrap_or_default();
     format!(
-        "emails and payments are paused, because another instance of this store took over at {at}: stop this one, or stop the other \
+        "bookings, emails and payments are paused, because another instance of this store took over at {at}: stop this one, or stop the other \
          and run {TAKE_OVER}"
     )
 }

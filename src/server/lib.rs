@@ -46,6 +46,7 @@ pub mod reconciliation;
 mod reload;
 pub mod restore;
 mod retention;
+pub mod rollback;
 mod sealed;
 mod security_log;
 pub mod settings;
@@ -138,6 +139,7 @@ impl Server {
         take_over::hold_if_moved(&data)?;
         clock::start(&data.path, &settings);
         let log = open_log(&data.path, drop_unsynced).map_err(|fault| log_error(&data.path, &fault))?;
+        rollback::apply(&data, &log).await?;
         let verifier = Arc::new(Verifier::new(public_url.clone(), &data.key));
         operators::load(&data.path, &data.key, &verifier);
         let node = Node::new(NodeOptions {
@@ -196,6 +198,8 @@ impl Server {
         if self.settings.http.domain.is_some() {
             trust::move_client(&self.data, &self.dependencies.apis.public_url)?;
         }
+        // Before the first request, which an instance that was replaced must not take.
+        backups::epochs::TargetEpochs::of(self).compare().await;
         self.start_background(false);
         Ok(())
     }
@@ -218,6 +222,7 @@ impl Server {
         let ServerParts { data, log, verifier, node, file_settings, settings_version } = parts;
         let client = node.client();
         let name = data.node_name();
+        data.update_metadata(|metadata| metadata.address = Some(settings.http.address))?;
         traces::export(&settings.traces, &name)?;
         #[cfg(feature = "pdf")]
         if let Some(folder) = &settings.documents.fonts {

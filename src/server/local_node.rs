@@ -30,7 +30,7 @@ impl cluster_api::LocalNode for DataDir {
 
     fn write_archive(&self, snapshot: &ClusterSnapshot, to: &mut dyn io::Write) -> io::Result<()> {
         let metadata = self.metadata();
-        archive::write(snapshot, &self.key, &metadata, to).map_err(io::Error::other)
+        archive::write(snapshot, archive::Omitted::new(), &self.key, &metadata, to).map_err(io::Error::other)
     }
 
     fn verify_archive(&self, from: &mut dyn io::Read) -> io::Result<()> {

@@ -2,8 +2,11 @@
 
 mod divided;
 mod replay;
+mod some_groups;
 
 pub use divided::Shards;
+pub(crate) use some_groups::groups;
+pub use some_groups::scratch_in;
 
 use std::fs::File;
 use std::io::{BufReader, Read};
@@ -14,10 +17,11 @@ use indicatif::ProgressBar;
 use protocol::Timestamp;
 use token::ClusterKey;
 
-use super::archive::{self, Head, Source, read_head, read_to_end};
+use super::archive::{self, Behind, Head, Source, read_head, read_to_end};
 use super::data_dir::{self, DataDir, NodeMetadata};
 use crate::files::write_private;
 use crate::instance::InstanceMetadata;
+use crate::rollback::{EVENTS, Rollback, SEARCH};
 use crate::settings::{Settings, stored};
 
 const CACHE_BYTES: u64 = 32 << 20;
@@ -80,7 +84,7 @@ pub fn restore(
     progress.finish_and_clear();
     write_private(&data.join("cluster.key"), &std::fs::read(key_file)?)?;
     let mut metadata = NodeMetadata { node: None, ..head.metadata.clone() };
-    set_restored(&mut metadata, &head, source);
+    set_restored(&mut metadata, &head, source, &source.behind(&key)?);
     write_private(&data.join("node.json"), &serde_json::to_vec_pretty(&metadata)?)?;
     let groups = std::fs::read_dir(data.join("groups"))?.count();
     Ok(format!(
@@ -126,7 +130,8 @@ pub fn into_node(
     data_dir::check_settings(&head.metadata, settings)
         .with_context(|| source.archive.display().to_string())?;
     archive.restore(&before, &head, &data.path)?;
-    data.update_metadata(|metadata| set_restored(metadata, &head, source))
+    let behind = source.behind(&data.key)?;
+    data.update_metadata(|metadata| set_restored(metadata, &head, source, &behind))
 }
 
 /// Reads an archive to its end without restoring it. Returns its groups and the number of their rows. Blocks.
@@ -149,7 +154,7 @@ pub fn verify(archive: impl Read, key: &ClusterKey) -> anyhow::Result<(usize, u6
 }
 
 /// Sets the metadata of a store that was restored from `head`.
-fn set_restored(metadata: &mut NodeMetadata, head: &Head, source: &Source) {
+fn set_restored(metadata: &mut NodeMetadata, head: &Head, source: &Source, behind: &Behind) {
     metadata.epoch = head.metadata.epoch + 1;
     metadata.shards.clone_from(&head.metadata.shards);
     metadata.set_up = head.metadata.set_up;
@@ -160,6 +165,12 @@ fn set_restored(metadata: &mut NodeMetadata, head: &Head, source: &Source) {
     metadata.sessions_to_end = true;
     metadata.restored = true;
     metadata.lost = source.point.map(|point| (point, Timestamp::wall_clock()));
+    metadata.rollbacks.clone_from(&head.metadata.rollbacks);
+    // Messages from or to a group that is behind were lost, so the index and the feed may differ from the bookings.
+    if let Some(point) = behind.values().min() {
+        let rollback = Rollback { point: *point, at: None, is_followed_up: false };
+        metadata.rollbacks.extend([SEARCH, EVENTS].map(|group| (group.to_owned(), rollback)));
+    }
 }
 
 /// The sentence about services with another number of shards.
@@ -213,7 +224,7 @@ impl Archive<'_> {
             fill(&mut store::RowReader::new(&mut opened), group, data)?;
         }
         read_to_end(&mut opened)?;
-        replay::replay(self.source, head, self.key, data, self.progress)?;
+        replay::replay(self.source, head, &head.groups, self.key, data, self.progress)?;
         head.groups.iter().try_for_each(|group| begin_epoch(&open_store(data, group)?, group, head))
     }
 
@@ -249,7 +260,7 @@ impl Archive<'_> {
     }
 }
 
-fn open_store(data: &Path, group: &str) -> anyhow::Result<store::Disk> {
+pub(crate) fn open_store(data: &Path, group: &str) -> anyhow::Result<store::Disk> {
     let is_finished = services::stored(service_of(group)).map(|service| service.is_finished);
     store::Disk::open_with(&store_of(data, group), CACHE_BYTES, is_finished.unwrap_or(|_, _| false))
         .map_err(|fault| anyhow::anyhow!("{group}: {fault}"))
@@ -279,7 +290,7 @@ fn copy_settings(data: &Path) -> anyhow::Result<()> {
 }
 
 /// The directory of a group's store.
-fn store_of(data: &Path, group: &str) -> PathBuf {
+pub(crate) fn store_of(data: &Path, group: &str) -> PathBuf {
     data.join("groups").join(group.replace('/', "-"))
 }
 
@@ -301,8 +312,8 @@ mod tests {
             (dir.path().join("archive"), dir.path().join("key"), dir.path().join("data"));
         let key = ClusterKey::load_or_create(&key_file).unwrap();
         let made = DataDir::open(&dir.path().join("made"), &Settings::default()).unwrap();
-        let head =
-            Head { metadata: made.metadata(), groups: vec!["auth/0".into()], log_indexes: BTreeMap::new() };
+        let (groups, log_indexes, behind) = (vec!["auth/0".into()], BTreeMap::new(), Behind::new());
+        let head = Head { metadata: made.metadata(), groups, log_indexes, behind };
         let head = serde_json::to_vec(&head).unwrap();
         let mut archive = Vec::new();
         // A complete archive without the rows of the group that its head names.

@@ -22,7 +22,7 @@ pub async fn host(
             opening.spawn(async move {
                 match node.host(shard, shards, launcher).await {
                     Err(HostError::Store { group, fault: fault @ store::Fault::Corrupt(_) }) => {
-                        let advice = replica::RESTORE_ADVICE;
+                        let advice = cluster_api::damage_advice(&group, None);
                         tracing::error!(group, %fault, advice, "the store of a group is damaged: the other groups start without it");
                         Ok(())
                     }

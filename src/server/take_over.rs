@@ -24,10 +24,10 @@ const CACHE_BYTES: u64 = 1 << 20;
 pub fn warning(data: &Path) -> &'static str {
     match data_dir::read(data).ok().flatten().and_then(|metadata| metadata.bank) {
         Some(BankMode::Test | BankMode::Live) => {
-            "the original pauses its own within 30 s of the take-over, if it uses the same account at the bank"
+            "the original pauses its own within 30 s of the take-over, if it uses the same account at the bank or the same target of backups"
         }
         Some(BankMode::Sandbox | BankMode::None) | None => {
-            "first stop the original, if it still runs: without a shared bank it cannot notice that it was replaced"
+            "first stop the original, if it still runs: without a shared bank, it notices the take-over only through a shared target of backups"
         }
     }
 }

@@ -7,6 +7,7 @@ use test_support::{Caller, Stay, TestServer, eventually};
 
 use crate::faults::health::failing;
 use crate::faults::shared_bank::SharedBank;
+use crate::faults::shipping::{shipped, status_of, to_folder};
 use crate::faults::text;
 
 #[tokio::test]
@@ -109,6 +110,8 @@ async fn a_restored_store_replaces_the_original_and_leaves_lost_bookings_to_staf
     original.operate(&["backup", "create", &archive]).done();
     let refunded = book(&partner, &hotel, "refunded@guest.example", "de").await;
     let settled = book(&partner, &hotel, "settled@guest.example", "en").await;
+    let offer = partner.offer(&hotel, &Stay::from_day(50, 1), "Flexible").await;
+    let held = partner.hold(&offer, "waits@guest.example").await;
     original.wait_until_outboxes_empty().await;
 
     // The original still runs.
@@ -165,10 +168,8 @@ async fn a_restored_store_replaces_the_original_and_leaves_lost_bookings_to_staf
     let (intents, mails) = (bank.count("payment_intents").await, original.mails().len());
     let account = json!({"email": "ann@guest.example", "password": "a long sentence", "name": "Ann"});
     original.anyone().post("/v1/users", &account).await.expect(201);
-    let offer = partner.offer(&hotel, &Stay::from_day(50, 1), "Flexible").await;
-    let held = partner.hold(&offer, "waits@guest.example").await;
     let payment = json!({"reservation_id": held["id"], "payment_method": "pm_card_visa"});
-    partner.post("/v1/payments", &payment).header("prefer", "wait=0").await;
+    partner.post("/v1/payments", &payment).await.problem(503, "unavailable");
     original.stop();
     original.start().await;
     failing(&original, "instance").await;
@@ -178,6 +179,51 @@ async fn a_restored_store_replaces_the_original_and_leaves_lost_bookings_to_staf
     // An operator can return to it.
     original.operate(&["restore", "--take-over", "--running"]).done();
     original.mail("ann@guest.example", "confirm your address").await;
+    partner.pay(&held, "pm_card_visa").await;
     partner.once(&held, "confirmed").await;
     failing(&restored, "instance").await;
+}
+
+#[tokio::test(flavor = "multi_thread", worker_threads = 2)]
+async fn without_a_bank_an_old_machine_neither_sells_nor_mails_nor_gets_the_backups_back() {
+    let folder = tempfile::tempdir().unwrap();
+    let plan =
+        || TestServer::plan().variable("AUBERGE_PAYMENTS__BANK", "none").variables(to_folder(folder.path()));
+    let mut old = plan().open().await;
+    let (id, secret) = old.new_client("reservations:read reservations:write", &[]).await;
+    let hotel = old.hotel_id("river").await;
+    shipped(&old.admin().await).await;
+    old.kill();
+
+    let (target, key) = (folder.path().to_str().unwrap(), old.data.join("cluster.key").display().to_string());
+    let restore = |name: &str| {
+        let data = old.path().join(name);
+        old.auberge(&["restore", target, "--key", &key, "--data", data.to_str().unwrap(), "--take-over"])
+            .done();
+        data
+    };
+    let (data, last) = (restore("new"), old.path().join("last"));
+    let mut new = plan().data(data).hotels(Vec::new()).open().await;
+    let partner = new.sign_in(&id, &secret).await;
+    let held = partner
+        .hold(&partner.offer(&hotel, &Stay::from_day(30, 1), "Flexible").await, "new@guest.example")
+        .await;
+    shipped(&new.admin().await).await;
+    new.kill();
+
+    old.start().await;
+    let (partner, admin) = (old.sign_in(&id, &secret).await, old.admin().await);
+    let offer = partner.offer(&hotel, &Stay::from_day(31, 1), "Flexible").await;
+    let body = json!({"offer": offer, "guest": {"name": "Ann Guest", "email": "old@guest.example"}});
+    let sale = partner.post("/v1/reservations", &body).await.status;
+    let account = json!({"email": "ann@guest.example", "password": "a long sentence", "name": "Ann"});
+    old.anyone().post("/v1/users", &account).await.expect(201);
+    if admin.get("/v1/cluster").await.json()["state"] == "healthy" {
+        shipped(&admin).await;
+    }
+    old.auberge(&["restore", target, "--key", &key, "--data", last.to_str().unwrap()]).done();
+    let last = TestServer::plan().variable("AUBERGE_PAYMENTS__BANK", "none").data(last).hotels(Vec::new());
+    assert_eq!((sale, old.mails().len(), status_of(&last.open().await, &held).await), (503, 0, 200));
+    assert!(failing(&old, "instance").await.contains("another instance of this store took over"));
+    assert_eq!(old.auberge(&["health", "--url", &old.url]).code, Some(3));
 }

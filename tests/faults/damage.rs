@@ -97,8 +97,8 @@ async fn a_server_serves_all_groups_but_the_damaged_one() {
     anyone.get(&format!("/v1/hotels/{hotel}/offers?{stay}")).await.problem(503, "unavailable");
     assert!(anyone.get("/readyz").await.expect(200).text().contains("reservations/0"));
     assert_restore_is_advised(&server, "reservations/0");
-    let refused = server.operate(&["backup", "create", "damaged.backup"]).refused();
-    assert!(refused.contains("auberge restore"), "{refused}");
+    let created = server.operate(&["backup", "create", "damaged.backup"]);
+    assert!(created.code == Some(3) && created.err.contains("reservations/0"), "{}", created.err);
     server.stop();
 
     // Nothing was written to the damaged store.
@@ -189,7 +189,7 @@ fn what_is_no_data_directory_is_left_alone() {
     }
 }
 
-fn files(directory: &Path) -> Vec<PathBuf> {
+pub fn files(directory: &Path) -> Vec<PathBuf> {
     let mut found = Vec::new();
     for entry in fs::read_dir(directory).unwrap().flatten() {
         if entry.path().is_dir() {
@@ -200,6 +200,12 @@ fn files(directory: &Path) -> Vec<PathBuf> {
     }
     found.sort();
     found
+}
+
+/// Damages the store of a group of a stopped server.
+pub fn spoil_group(data: &Path, group: &str) {
+    let store = files(&data.join("groups").join(group.replace('/', "-")));
+    spoil(store.iter().find(|file| is_store(file)).unwrap());
 }
 
 /// Whether this is the file with the rows of a store.

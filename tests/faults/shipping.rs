@@ -1,5 +1,8 @@
 //! Scheduled backups while their target fails.
 
+use std::fs;
+use std::path::Path;
+
 use serde_json::Value;
 use test_support::{Caller, S3Server, Stay, TestServer, eventually};
 
@@ -15,6 +18,21 @@ pub async fn shipped(admin: &Caller) -> Value {
     .await
 }
 
+/// The environment of a server that ships to a folder every second.
+pub fn to_folder(folder: &Path) -> Vec<(String, String)> {
+    let all = [("ENABLED", "true"), ("TARGET", folder.to_str().unwrap()), ("SHIP_EVERY", "1s")];
+    all.map(|(name, value)| (format!("AUBERGE_BACKUPS__{name}"), value.to_owned())).into()
+}
+
+/// Waits until there is a newer full backup than in an earlier status.
+pub async fn next_full(admin: &Caller, before: &Value) {
+    eventually("another full backup", || async {
+        let full_at = admin.get("/v1/cluster").await.expect(200).json()["backup"]["full_at"].take();
+        (full_at.is_string() && full_at != before["full_at"]).then_some(())
+    })
+    .await;
+}
+
 /// Waits until the status names a failure of backups.
 async fn reported(admin: &Caller, words: &str) -> Value {
     eventually(&format!("a failure with `{words}`"), || async {
@@ -25,7 +43,7 @@ async fn reported(admin: &Caller, words: &str) -> Value {
     .await
 }
 
-async fn book(server: &TestServer, email: &str) -> Value {
+pub async fn book(server: &TestServer, email: &str) -> Value {
     let partner = server.booker().await;
     let held = partner
         .hold(
@@ -38,7 +56,7 @@ async fn book(server: &TestServer, email: &str) -> Value {
 }
 
 /// Restores into a new directory, and returns the output and a server on it.
-async fn restored(server: &TestServer, target: &str, name: &str, more: &[&str]) -> (String, TestServer) {
+pub async fn restored(server: &TestServer, target: &str, name: &str, more: &[&str]) -> (String, TestServer) {
     let (key, data) = (server.data.join("cluster.key"), server.path().join(name));
     let arguments = ["restore", target, "--key", key.to_str().unwrap(), "--data", data.to_str().unwrap()];
     (
@@ -47,7 +65,7 @@ async fn restored(server: &TestServer, target: &str, name: &str, more: &[&str]) 
     )
 }
 
-async fn status_of(server: &TestServer, booking: &Value) -> u16 {
+pub async fn status_of(server: &TestServer, booking: &Value) -> u16 {
     server.admin().await.get(&format!("/v1/reservations/{}", text(&booking["id"]))).await.status
 }
 
@@ -114,9 +132,9 @@ async fn a_damaged_object_is_never_reported_as_good() {
     assert!(said.contains("is damaged") && said.contains("The lost period"), "{said}");
     assert_eq!((status_of(&copy, &early).await, status_of(&copy, &late).await), (200, 404));
 
-    // The server replaces it. A changed byte in the full backup is found by the drill, and mended too.
+    // The server replaces it. A changed byte in the full backup is found at the next start, and mended too.
     server.start().await;
-    shipped(&admin).await;
+    let mended = shipped(&admin).await;
     server.kill();
     let (said, copy) = restored(&server, S3Server::TARGET, "mended", &[]).await;
     assert!(!said.contains("is damaged") && status_of(&copy, &late).await == 200, "{said}");
@@ -124,11 +142,20 @@ async fn a_damaged_object_is_never_reported_as_good() {
     bucket.damage(bucket.objects(".backup").await.last().unwrap(), |bytes| bytes[1000] ^= 1).await;
     let doctor = server.auberge(&["doctor", "--data", server.data.to_str().unwrap()]);
     assert!(doctor.out.contains("FAILED  backups") && doctor.out.contains("is damaged"), "{}", doctor.out);
+    server.start().await;
+    next_full(&admin, &mended).await;
+    let trusted = shipped(&admin).await;
+    server.kill();
+
+    // After a failed drill, the backups are replaced as well. This one cannot create its directory.
+    fs::write(server.data.join("drill"), "").unwrap();
     let drilled: Vec<_> =
         variables().chain([("AUBERGE_BACKUPS__DRILL_EVERY".to_owned(), "5s".to_owned())]).collect();
     server.set_variables(&drilled.iter().map(|(name, value)| (&**name, &**value)).collect::<Vec<_>>());
     server.start().await;
     assert!(reported(&admin, "the last drill failed").await["backup"]["drilled_at"].is_null());
+    next_full(&admin, &trusted).await;
+    fs::remove_file(server.data.join("drill")).unwrap();
     eventually("a drill that passes", || async {
         admin.get("/v1/cluster").await.json()["backup"]["drilled_at"].as_str().map(drop)
     })
@@ -163,4 +190,22 @@ async fn backups_go_to_a_folder_by_default_go_on_after_a_crash_and_restore_earli
         );
         copy.assert_invariants().await;
     }
+}
+
+#[tokio::test(flavor = "multi_thread", worker_threads = 2)]
+async fn an_object_that_is_overwritten_right_after_its_upload_is_replaced() {
+    let folder = tempfile::tempdir().unwrap();
+    let server = TestServer::plan().variables(to_folder(folder.path())).open().await;
+    let admin = server.admin().await;
+    shipped(&admin).await;
+    let booking = book(&server, "kept@guest.example").await;
+    let before = shipped(&admin).await;
+    let mut objects = super::damage::files(folder.path());
+    let newest = objects.iter_mut().rfind(|file| file.extension() == Some("changes".as_ref())).unwrap();
+    let mut bytes = fs::read(&newest).unwrap();
+    bytes[100] ^= 1;
+    fs::write(newest, bytes).unwrap();
+    next_full(&admin, &before).await;
+    let (said, copy) = restored(&server, folder.path().to_str().unwrap(), "copy", &[]).await;
+    assert!(!said.contains("is damaged") && status_of(&copy, &booking).await == 200, "{said}");
 }

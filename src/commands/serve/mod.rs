@@ -115,6 +115,7 @@ async fn single_node(arguments: Arguments, settings: Settings) -> anyhow::Result
     let ending = tokio::select! {
         () = stop.wait() => Ending::Stopped,
         () = serve => Ending::Restart,
+        () = server.rollback_staged() => Ending::Restart,
         why = server.log_lost() => Ending::Failed(why),
     };
     drop(health_checks);

@@ -10,7 +10,7 @@ use replica::{Cut, LogPosition};
 use serde::{Deserialize, Serialize};
 use token::ClusterKey;
 
-use crate::archive::{self, Sealer};
+use crate::archive::{self, Behind, Sealer};
 
 /// A cut of all groups.
 #[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
@@ -19,6 +19,8 @@ pub(crate) struct Point {
     /// The epochs of the store and of its instance. After a restore or a copy, the same positions mean other entries.
     pub lineage: (u64, Option<Timestamp>),
     pub positions: BTreeMap<String, LogPosition>,
+    /// The groups that are not part of the cut. They keep their earlier positions.
+    pub behind: Behind,
 }
 
 #[derive(Debug, Serialize, Deserialize)]
@@ -30,6 +32,11 @@ pub(crate) struct Head {
 }
 
 impl Point {
+    /// The epoch of its instance, as in the names of objects.
+    pub fn epoch(&self) -> Timestamp {
+        self.lineage.1.unwrap_or_default()
+    }
+
     pub fn indexes(&self) -> BTreeMap<String, u64> {
         self.positions.iter().map(|(group, position)| (group.clone(), position.index)).collect()
     }

@@ -9,7 +9,9 @@ mod stream;
 pub use stream::{OtherKey, is_complete, keep_tail, open};
 
 use std::collections::BTreeMap;
-use std::io::{Read, Write};
+use std::fs::File;
+use std::io::{BufReader, Read, Write};
+use std::ops::Bound;
 use std::path::PathBuf;
 use std::time::{Duration, Instant};
 
@@ -19,13 +21,30 @@ use replica::ClusterSnapshot;
 use serde::{Deserialize, Serialize};
 use token::ClusterKey;
 
-use super::data_dir::NodeMetadata;
+use super::data_dir::{NodeMetadata, groups_of};
 pub(crate) use stream::Sealer;
 
 /// Maximum size of a head, in bytes.
 const HEAD_BYTES_MAX: u32 = 1 << 20;
 /// Maximum rate at which a backup reads a group.
 const BYTES_PER_SECOND: f64 = (96 << 20) as f64;
+
+/// The groups that were stopped or damaged when a backup was made, each with the time until which the backup has its changes. `None`:
+/// it has nothing of the group.
+pub type Behind = BTreeMap<String, Option<Timestamp>>;
+
+/// The groups of an archive that are not in its snapshot.
+pub type Omitted = BTreeMap<String, OmittedGroup>;
+
+#[derive(Default)]
+pub struct OmittedGroup {
+    /// Its state in an earlier backup.
+    pub state: Option<store::Disk>,
+    /// The last log entry that the state includes.
+    pub index: u64,
+    /// See [`Behind`].
+    pub until: Option<Timestamp>,
+}
 
 /// A backup in files of this machine.
 #[derive(Debug, Clone, Serialize, Deserialize)]
@@ -35,6 +54,21 @@ pub struct Source {
     pub changes: Vec<PathBuf>,
     /// The time of their end, if it is known.
     pub point: Option<Timestamp>,
+}
+
+impl Source {
+    /// The groups of which it has an older state than of the others. Blocks.
+    ///
+    /// # Errors
+    /// When its last file cannot be read.
+    pub fn behind(&self, key: &ClusterKey) -> anyhow::Result<Behind> {
+        match self.changes.last() {
+            Some(last) => Ok(changes::Reader::open(key, File::open(last)?)?.head.to.behind),
+            None => {
+                Ok(read_head::<Head>(&mut open(key, BufReader::new(File::open(&self.archive)?))?)?.behind)
+            }
+        }
+    }
 }
 
 impl From<PathBuf> for Source {
@@ -54,26 +88,43 @@ pub struct Head {
     /// The last log entry that each group's rows include.
     #[serde(default)]
     pub log_indexes: BTreeMap<String, u64>,
+    #[serde(default, skip_serializing_if = "Behind::is_empty")]
+    pub behind: Behind,
 }
 
-/// Writes an archive of a snapshot of all groups. Blocks.
+/// Writes an archive of all groups. One that is neither in the snapshot nor has a state in `omitted` is empty. Blocks.
 ///
 /// # Errors
 /// When a state cannot be read to its end, or `to` cannot be written.
 pub fn write(
     moment: &ClusterSnapshot,
+    mut omitted: Omitted,
     key: &ClusterKey,
     metadata: &NodeMetadata,
     to: &mut dyn Write,
 ) -> anyhow::Result<()> {
     let runtime = tokio::runtime::Handle::current();
     let mut sealer = Sealer::begin(key, to)?;
-    let log_indexes = moment.groups();
+    let (mut log_indexes, mut behind) = (moment.groups(), Behind::new());
+    for group in groups_of(&metadata.shards) {
+        log_indexes.entry(group.clone()).or_insert_with(|| {
+            let OmittedGroup { index, until, .. } = omitted.entry(group.clone()).or_default();
+            behind.insert(group, *until);
+            *index
+        });
+    }
     // An archive is of no node, and its groups were set up before it was made.
     let metadata = NodeMetadata { set_up: true, demo_settled: true, node: None, ..metadata.clone() };
-    let head = Head { metadata, groups: log_indexes.keys().cloned().collect(), log_indexes };
+    let head = Head { metadata, groups: log_indexes.keys().cloned().collect(), log_indexes, behind };
     write_head(&mut sealer, &head)?;
     for group in &head.groups {
+        if let Some(OmittedGroup { state, .. }) = omitted.remove(group) {
+            match state {
+                Some(state) => store::export(&state, Bound::Unbounded, &mut sealer)?,
+                None => store::export(&store::Memory::default(), Bound::Unbounded, &mut sealer)?,
+            };
+            continue;
+        }
         let (mut at, begun) = (0, Instant::now());
         loop {
             let part = runtime.block_on(moment.read(group, at))?;

@@ -11,14 +11,18 @@ const NEWEST_KEPT: usize = 2;
 /// The last points before so many breaks of the chain are kept: a restore is one, and may have been a mistake.
 const BREAKS_KEPT: usize = 5;
 
-/// A full backup, or shipped changes.
+/// A full backup, or shipped changes. Those of a newer instance come after all of an older one, whatever their times.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, PartialOrd, Ord)]
 pub struct Object {
+    /// The epoch of the instance that wrote it: see [`crate::instance`]. 0 before the first take-over.
+    pub epoch: Timestamp,
     /// The time of its cut. It has everything that was acknowledged before.
     pub at: Timestamp,
     /// The cut that changes continue; `None` for a full backup. Changes that begin a chain are empty, and continue their own cut.
     pub after: Option<Timestamp>,
     pub bytes: u64,
+    /// The first half of the BLAKE3 hash of its content, taken before the upload.
+    pub checksum: u128,
 }
 
 /// The objects from which a point is restored.
@@ -34,7 +38,7 @@ pub struct Catalogue {
     pub whole: BTreeSet<Object>,
     /// Those that cannot be used, with the reason.
     pub damaged: BTreeMap<Object, String>,
-    /// The store's entity tags, which change with the content.
+    /// The store's entity tags, which change with the content. Empty if it has none.
     pub tags: BTreeMap<Object, String>,
 }
 
@@ -65,27 +69,43 @@ pub fn parse_time(text: &str) -> Result<Timestamp, String> {
 
 impl Object {
     pub fn name(&self) -> String {
+        let rest = format!("{}-{}-{}-{:032x}", id(self.at), self.bytes, self.epoch.millis(), self.checksum);
         match self.after {
-            None => format!("full/{}-{}.backup", id(self.at), self.bytes),
-            Some(after) => format!("changes/{}-{}-{}.changes", id(after), id(self.at), self.bytes),
+            None => format!("full/{rest}.backup"),
+            Some(after) => format!("changes/{}-{rest}.changes", id(after)),
         }
     }
 
     fn parse(name: &str) -> Option<Self> {
         let parts: Vec<&str> = name.split_once('/')?.1.rsplit_once('.')?.0.split('-').collect();
-        let (after, at, bytes) = match parts[..] {
-            [at, bytes] => (None, at, bytes),
-            [after, at, bytes] => (Some(parse_time(after).ok()?), at, bytes),
-            _ => return None,
+        let (after, [at, bytes, epoch, checksum]) = parts.split_last_chunk()?;
+        let object = Self {
+            epoch: Timestamp(epoch.parse().ok()?),
+            at: parse_time(at).ok()?,
+            after: after.first().map(|after| parse_time(after)).transpose().ok()?,
+            bytes: bytes.parse().ok()?,
+            checksum: u128::from_str_radix(checksum, 16).ok()?,
         };
-        Some(Self { at: parse_time(at).ok()?, after, bytes: bytes.parse().ok()? })
-            .filter(|object| object.name() == name)
+        (object.name() == name).then_some(object)
+    }
+
+    /// The place of its cut in the history of the target.
+    pub fn rank(&self) -> (Timestamp, Timestamp) {
+        (self.epoch, self.at)
     }
 }
 
 impl Plan {
     pub fn point(&self) -> Timestamp {
-        self.changes.last().unwrap_or(&self.full).at
+        self.last().at
+    }
+
+    pub fn last(&self) -> &Object {
+        self.changes.last().unwrap_or(&self.full)
+    }
+
+    pub fn objects(&self) -> impl Iterator<Item = Object> {
+        [self.full].into_iter().chain(self.changes.iter().copied())
     }
 }
 
@@ -93,7 +113,7 @@ impl Catalogue {
     /// Adds a listed object. Those with other names are not ours.
     pub fn add(&mut self, name: &str, size: u64, tag: Option<String>) {
         let Some(object) = Object::parse(name) else { return };
-        self.tags.extend(tag.map(|tag| (object, tag)));
+        self.tags.insert(object, tag.unwrap_or_default());
         self.whole.insert(object);
         if size != object.bytes {
             self.mark_damaged(object, format!("it has {size} of {} bytes", object.bytes));
@@ -105,34 +125,29 @@ impl Catalogue {
         self.damaged.insert(object, why);
     }
 
-    /// Marks the objects whose tags differ from those that they first had, and adds the tags of new objects to those.
-    pub fn mark_changed(&mut self, first: &mut BTreeMap<Object, String>) {
-        first.retain(|object, _| self.tags.contains_key(object));
-        for (object, tag) in std::mem::take(&mut self.tags) {
-            if *first.entry(object).or_insert_with(|| tag.clone()) != tag && self.whole.contains(&object) {
-                self.mark_damaged(object, "it was changed after it was written".to_owned());
-            }
-        }
-    }
-
     /// The full backups, the oldest first.
     pub fn fulls(&self) -> impl DoubleEndedIterator<Item = &Object> {
         self.whole.iter().filter(|object| object.after.is_none())
     }
 
-    /// The way to the latest point that is not after `until`, from the newest full backup that leads there. Two nodes may have shipped
-    /// from the same cut, so the changes form a tree.
+    /// The way to the latest point that is not after `until`, of the newest instance that has one, from the newest full backup that leads
+    /// there. Two nodes may have shipped from the same cut, so the changes form a tree.
     pub fn plan(&self, until: Option<Timestamp>) -> Option<Plan> {
-        let mut reached: BTreeMap<Timestamp, Object> = BTreeMap::new();
+        self.plan_among(|object| until.is_none_or(|until| object.at <= until))
+    }
+
+    fn plan_among(&self, is_wanted: impl Fn(&Object) -> bool) -> Option<Plan> {
+        let mut reached = BTreeMap::new();
         // At each time, the full backup comes first.
-        for object in self.whole.iter().filter(|object| until.is_none_or(|until| object.at <= until)) {
-            if object.after.is_none_or(|after| reached.contains_key(&after)) {
-                reached.entry(object.at).or_insert(*object);
+        for object in self.whole.iter().filter(|object| is_wanted(object)) {
+            if object.after.is_none_or(|after| reached.contains_key(&(object.epoch, after))) {
+                reached.entry(object.rank()).or_insert(*object);
             }
         }
         let (mut last, mut changes) = (*reached.values().next_back()?, Vec::new());
         while let Some(after) = last.after {
-            changes.push(std::mem::replace(&mut last, reached[&after]));
+            changes.push(last);
+            last = reached[&(last.epoch, after)];
         }
         changes.reverse();
         Some(Plan { full: last, changes })
@@ -141,7 +156,7 @@ impl Catalogue {
     /// The objects that retention deletes. The last full backup of each UTC day is kept for `keep_days`.
     pub fn expired(&self, now: Timestamp, keep_days: u32) -> Vec<Object> {
         let Some(oldest_needed) = self.fulls().nth_back(NEWEST_KEPT - 1) else { return Vec::new() };
-        let needed_from = self.plan(None).map_or(oldest_needed.at, |plan| plan.full.at.min(oldest_needed.at));
+        let needed_from = self.plan(None).map_or(*oldest_needed, |plan| plan.full.min(*oldest_needed)).rank();
         let last_of_day: BTreeMap<i64, Object> =
             self.fulls().map(|full| (full.at.millis() / DAY_MILLIS, *full)).collect();
         let is_recent =
@@ -151,12 +166,13 @@ impl Catalogue {
         };
         let breaks =
             self.whole.iter().rev().filter(|object| object.after == Some(object.at) && is_recent(object));
-        let ends =
-            breaks.take(BREAKS_KEPT).filter_map(|first| self.plan(Some(Timestamp(first.at.millis() - 1))));
+        let ends = breaks
+            .take(BREAKS_KEPT)
+            .filter_map(|first| self.plan_among(|object| object.rank() < first.rank()));
         let ends: BTreeSet<Object> =
             ends.flat_map(|plan| plan.changes.into_iter().chain([plan.full])).collect();
         let all = self.whole.iter().chain(self.damaged.keys());
-        all.filter(|object| object.at < needed_from && !is_daily(object) && !ends.contains(object))
+        all.filter(|object| object.rank() < needed_from && !is_daily(object) && !ends.contains(object))
             .copied()
             .collect()
     }
@@ -170,7 +186,8 @@ mod tests {
 
     /// In hours: `(None, at)` is a full backup.
     fn object((after, at): (Option<i64>, i64)) -> Object {
-        Object { at: Timestamp(at * HOUR), after: after.map(|after| Timestamp(after * HOUR)), bytes: 9 }
+        let (at, after) = (Timestamp(at * HOUR), after.map(|after| Timestamp(after * HOUR)));
+        Object { epoch: Timestamp(0), at, after, bytes: 9, checksum: 7 }
     }
 
     fn catalogue(objects: &[(Option<i64>, i64)]) -> Catalogue {
@@ -229,14 +246,19 @@ mod tests {
     }
 
     #[test]
-    fn an_object_that_was_overwritten_stays_damaged() {
-        let mut first = BTreeMap::new();
-        for (tag, damaged) in [("a", 0), ("a", 0), ("b", 1), ("b", 1)] {
-            let mut listed = Catalogue::default();
-            listed.add(&object((None, 1)).name(), 9, Some(tag.to_owned()));
-            listed.mark_changed(&mut first);
-            assert_eq!(listed.damaged.len(), damaged);
-        }
+    fn later_objects_of_a_replaced_instance_neither_win_nor_displace_those_of_the_new_one() {
+        let mut all = catalogue(&[(None, 1), (Some(1), 2), (Some(2), 6), (None, 7), (None, 8), (Some(8), 9)]);
+        let new = [(None, 3), (Some(3), 3), (Some(3), 4)]
+            .map(|one| Object { epoch: Timestamp(3 * HOUR), ..object(one) });
+        new.iter().for_each(|one| all.add(&one.name(), 9, None));
+        assert_eq!(
+            (way(&all, None), way(&all, Some(8)), way(&all, Some(2))),
+            (vec![3, 4], vec![3, 4], vec![1, 2])
+        );
+        assert_eq!(
+            all.expired(Timestamp(999 * HOUR), 1),
+            [(None, 1), (Some(1), 2), (Some(2), 6), (None, 7)].map(object)
+        );
     }
 
     #[test]

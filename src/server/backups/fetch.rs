@@ -5,13 +5,14 @@ use std::fs::File;
 use std::io::BufReader;
 use std::path::{Path, PathBuf};
 
-use anyhow::{Context, bail, ensure};
+use anyhow::{Context, anyhow, bail, ensure};
 use futures::{StreamExt, TryStreamExt};
 use indicatif::ProgressBar;
 use protocol::Timestamp;
 use token::ClusterKey;
 
 use super::catalogue::{Object, readable};
+use super::checksums::MISMATCH;
 use super::target::Target;
 use crate::archive::Source;
 use crate::archive::changes::Reader;
@@ -57,12 +58,7 @@ pub async fn fetch(
                 ),
             }
         };
-        let missing: Vec<Object> = [&plan.full]
-            .into_iter()
-            .chain(&plan.changes)
-            .filter(|object| fetched.insert(**object))
-            .copied()
-            .collect();
+        let missing: Vec<Object> = plan.objects().filter(|object| fetched.insert(*object)).collect();
         if missing.is_empty() {
             break plan;
         }
@@ -70,11 +66,14 @@ pub async fn fetch(
         let downloads = futures::stream::iter(missing).map(|object| {
             let (path, key) = (file(&object), key.clone());
             async move {
-                target
+                let is_intact = target
                     .download(&object, File::create(&path)?)
                     .await
                     .with_context(|| format!("downloading {}", object.name()))?;
                 progress.inc(object.bytes);
+                if !is_intact {
+                    return Ok((object, Err(anyhow!(MISMATCH))));
+                }
                 anyhow::Ok((object, tokio::task::spawn_blocking(move || verify(&object, &path, &key)).await?))
             }
         });
@@ -91,9 +90,10 @@ pub async fn fetch(
         }
     };
     // Damaged changes that were shipped again are of no concern.
-    let needed_after = |object: &Object| if object.after.is_some() { plan.point() } else { plan.full.at };
+    let needed_after =
+        |object: &Object| if object.after.is_some() { plan.last().rank() } else { plan.full.rank() };
     let relevant = catalogue.damaged.iter().filter(|(object, _)| {
-        object.at > needed_after(object) && until.is_none_or(|until| object.at <= until)
+        object.rank() > needed_after(object) && until.is_none_or(|until| object.at <= until)
     });
     let damaged = relevant.map(|(object, why)| format!("{} is damaged ({why})", object.name())).collect();
     let changes: Vec<PathBuf> = plan.changes.iter().map(file).collect();
@@ -103,9 +103,15 @@ pub async fn fetch(
 fn verify(object: &Object, path: &Path, key: &ClusterKey) -> anyhow::Result<()> {
     let file = File::open(path)?;
     let Some(after) = object.after else {
-        return archive::read_to_end(&mut archive::open(key, BufReader::new(file))?);
+        let mut opened = archive::open(key, BufReader::new(file))?;
+        let head: archive::Head = archive::read_head(&mut opened)?;
+        ensure!(head.metadata.instance.epoch.unwrap_or_default() == object.epoch, "it was renamed");
+        return archive::read_to_end(&mut opened);
     };
     let head = Reader::open(key, file)?.verify()?;
-    ensure!((head.from.at, head.to.at) == (after, object.at), "it was renamed");
+    ensure!(
+        (head.from.at, head.to.at, head.to.epoch()) == (after, object.at, object.epoch),
+        "it was renamed"
+    );
     Ok(())
 }

@@ -24,6 +24,9 @@ pub struct RecoveryFile {
     pub http: SocketAddr,
     /// The number of nodes; 0 for a single node.
     pub nodes: usize,
+    /// The settings that were not made in the browser, as a settings file.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    pub settings: Option<String>,
 }
 
 impl RecoveryFile {
@@ -40,7 +43,16 @@ impl RecoveryFile {
             domain: settings.http.domain.clone(),
             http: settings.nodes.values().next().and_then(|node| node.http).unwrap_or(settings.http.address),
             nodes: settings.nodes.len(),
+            settings: None,
         })
+    }
+
+    /// Adds the settings of the server's file, flags and environment.
+    ///
+    /// # Errors
+    /// When they cannot be written as TOML.
+    pub fn with_settings(self, settings: &Settings) -> anyhow::Result<Self> {
+        Ok(Self { settings: Some(toml::to_string(settings).context("writing settings")?), ..self })
     }
 
     /// Reads one.

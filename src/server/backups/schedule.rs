@@ -113,7 +113,7 @@ impl Schedule {
             }
             tokio::select! {
                 () = tokio::time::sleep_until(begun + if shipped.is_ok() { every } else { every.min(RETRY) }) => {}
-                () = shipper.full_ended() => {}
+                () = shipper.has_news() => {}
                 Some(_) = drills.join_next() => {}
             }
         }
@@ -143,7 +143,8 @@ impl Schedule {
         });
         let drill = history.drill_failure.as_ref().map(|(_, why)| format!("the last drill failed ({why})"));
         let problem = failure.or_else(|| shipper.problem()).or(drill);
-        self.node.report_health(HealthCheck::Backup, problem.map_or(Ok(()), |why| Err(self.advice(&why))));
+        let problem = problem.map(|why| self.advice(&why)).or_else(|| shipper.behind());
+        self.node.report_health(HealthCheck::Backup, problem.map_or(Ok(()), Err));
     }
 
     fn advice(&self, why: &str) -> String {

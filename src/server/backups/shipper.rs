@@ -1,22 +1,25 @@
 //! Ships changes, and makes a full backup when one is due. It keeps nothing on disk: it continues from the target's newest object.
 
-use std::collections::BTreeMap;
+use std::collections::BTreeSet;
 use std::fs::File;
 use std::io::{BufWriter, Seek, Write};
 use std::sync::Arc;
-use std::time::Instant;
+use std::time::{Duration, Instant};
 
 use anyhow::{Context, ensure};
 use protocol::Timestamp;
-use replica::{ClusterSnapshot, Cut, Node};
+use replica::{ClusterSnapshot, Cut, LogPosition, Node};
 use tokio::task::JoinSet;
 
-use super::catalogue::{Catalogue, Object};
+use super::carried;
+use super::catalogue::{Catalogue, Object, readable};
+use super::checksums::{Checked, Checks, Hashing, MISMATCH, checksum};
 use super::target::Target;
-use crate::archive;
+use crate::archive::Behind;
 use crate::archive::changes::{self, Head, Point, Reader};
 use crate::data_dir::{DataDir, groups_of};
 use crate::settings::Backups;
+use crate::{IN_CHARGE, archive};
 
 /// The target is listed every so many rounds, to find objects that were lost or cut short. A failed full backup waits as long.
 const AUDIT_ROUNDS: u32 = 15;
@@ -24,6 +27,11 @@ const AUDIT_ROUNDS: u32 = 15;
 const REPLAY_BYTES: u64 = 256 << 20;
 /// Backups leave this much of the disk free, in bytes.
 const RESERVE_BYTES: u64 = 256 << 20;
+/// A round waits this long for an election, before it leaves the group out.
+const LEADER_MAX: Duration = Duration::from_secs(5);
+const LEADER_RETRY: Duration = Duration::from_millis(50);
+/// The position of a group whose rows in a full backup are not those of a known entry. No log continues it.
+const NOWHERE: LogPosition = LogPosition { index: u64::MAX, term: 0 };
 
 /// The latest point that a restore would reach.
 #[derive(Debug, Clone, Copy)]
@@ -45,7 +53,7 @@ pub(super) struct Shipper {
     pub coverage: Option<Coverage>,
     audited_at: Option<Instant>,
     /// The full backup in progress.
-    full: JoinSet<anyhow::Result<()>>,
+    full: JoinSet<anyhow::Result<(Object, Checked)>>,
     /// When and why the last one failed.
     full_failure: Option<(Instant, String)>,
     /// Why the backups that exist do not reach the tip, until a full backup has mended it.
@@ -53,8 +61,9 @@ pub(super) struct Shipper {
     /// Backups before this time have failed a drill.
     distrusted_before: Timestamp,
     prune_failure: Option<String>,
-    /// The tag that each object had when it was first listed.
-    tags: BTreeMap<Object, String>,
+    checks: Checks,
+    /// The latest point of any instance, trusted or not.
+    fallback: Option<Timestamp>,
 }
 
 impl Shipper {
@@ -74,7 +83,8 @@ impl Shipper {
             damage: None,
             distrusted_before,
             prune_failure: None,
-            tags: BTreeMap::new(),
+            checks: Checks::default(),
+            fallback: None,
         })
     }
 
@@ -85,6 +95,19 @@ impl Shipper {
         failed.or_else(|| self.damage.clone()).or_else(|| self.prune_failure.clone())
     }
 
+    /// The groups that the last round has left out, in a sentence.
+    pub fn behind(&self) -> Option<String> {
+        let behind = &self.tip.as_ref()?.behind;
+        let losses = behind.iter().map(|(group, until)| match until {
+            Some(until) => format!("the changes of {group} since {}", readable(*until)),
+            None => format!("all of {group}"),
+        });
+        let losses = losses.collect::<Vec<_>>().join(", ");
+        (!behind.is_empty()).then(|| {
+            format!("not all groups can be backed up: a restore would lose {losses}. The other groups are still backed up")
+        })
+    }
+
     /// Takes the backups before a time as damaged.
     pub fn distrust(&mut self, before: Timestamp) {
         if before > self.distrusted_before {
@@ -92,12 +115,17 @@ impl Shipper {
         }
     }
 
-    /// Resolves when the full backup in progress has ended; never, without one.
-    pub async fn full_ended(&mut self) {
-        let Some(ended) = self.full.join_next().await else { return std::future::pending().await };
-        let failure = ended.map_err(anyhow::Error::from).and_then(|written| written).err();
-        (self.full_failure, self.audited_at) =
-            (failure.map(|error| (Instant::now(), format!("{error:#}"))), None);
+    /// Resolves when the full backup in progress has ended, or a damaged object was found.
+    pub async fn has_news(&mut self) {
+        tokio::select! {
+            Some(ended) = self.full.join_next() => {
+                let ended = ended.map_err(anyhow::Error::from).and_then(|written| written);
+                let failure = ended.map(|(object, checked)| self.checks.record(object, checked)).err();
+                self.full_failure = failure.map(|error| (Instant::now(), format!("{error:#}")));
+            }
+            () = self.checks.found_damage() => {}
+        }
+        self.audited_at = None;
     }
 
     /// Takes a cut, and ships the changes up to it.
@@ -126,11 +154,16 @@ impl Shipper {
     /// Finds out from the target what can be restored, and deletes what has expired.
     async fn audit(&mut self) -> anyhow::Result<()> {
         let mut catalogue = self.target.catalogue().await?;
-        catalogue.mark_changed(&mut self.tags);
+        let epoch = self.data.metadata().instance.epoch.unwrap_or_default();
+        let is_newest = catalogue.whole.last().is_none_or(|newest| newest.epoch <= epoch);
+        ensure!(is_newest, "it has backups of an instance that has taken over since");
+        self.checks.apply(&mut catalogue, &self.target);
         if self.tip.is_none() {
             self.tip = self.newest_cut(&mut catalogue).await?;
         }
-        let plan = catalogue.plan(None).filter(|plan| plan.full.at >= self.distrusted_before);
+        let plan = catalogue.plan(None);
+        self.fallback = plan.as_ref().map(|plan| plan.point());
+        let plan = plan.filter(|plan| plan.full.epoch == epoch && plan.full.at >= self.distrusted_before);
         let known = self.coverage;
         self.coverage = plan.map(|plan| Coverage {
             point: plan.point(),
@@ -141,7 +174,8 @@ impl Shipper {
             changes_bytes: plan.changes.iter().map(|changes| changes.bytes).sum(),
         });
         let point = self.coverage.map(|coverage| coverage.point);
-        let damaged = catalogue.damaged.iter().find(|(object, _)| Some(object.at) > point);
+        let damaged =
+            catalogue.damaged.iter().find(|(object, _)| object.epoch == epoch && Some(object.at) > point);
         self.damage = damaged.map(|(object, why)| {
             format!("the backup {} is damaged ({why}), and is being replaced", object.name())
         });
@@ -162,7 +196,10 @@ impl Shipper {
             return Ok(None);
         };
         let (mut file, key) = (self.spool(newest.bytes)?, self.data.key.clone());
-        self.target.download(&newest, file.try_clone()?).await?;
+        if !self.target.download(&newest, file.try_clone()?).await? {
+            catalogue.mark_damaged(newest, MISMATCH.to_owned());
+            return Ok(None);
+        }
         file.rewind()?;
         match tokio::task::spawn_blocking(move || Reader::open(&key, file)?.verify()).await? {
             Ok(head) => Ok(Some(head.to)),
@@ -176,23 +213,42 @@ impl Shipper {
     /// Returns `false` if the logs do not continue the tip, and no full backup was to be made. Nothing is shipped then.
     async fn ship(&mut self, with_full: bool) -> anyhow::Result<bool> {
         let metadata = self.data.metadata();
+        let (groups, damaged) = (groups_of(&metadata.shards), self.node.damaged_groups());
+        let mut taken = self.led_groups(&groups, &damaged).await?;
+        // A damaged state cannot be read to its end, but its log can.
+        taken.retain(|group| !(with_full && damaged.contains(group)));
         let after_tip = self.tip.as_ref().map_or(0, |tip| tip.at.millis() + 1);
         // Before the cut, which then has everything that was acknowledged until this time.
-        let (at, groups) = (Timestamp::wall_clock().max(Timestamp(after_tip)), groups_of(&metadata.shards));
-        let snapshot = if with_full { Some(self.node.take_snapshot(groups.clone()).await?) } else { None };
+        let at = Timestamp::wall_clock().max(Timestamp(after_tip));
+        let snapshot = if with_full { Some(self.node.take_snapshot(taken.clone()).await?) } else { None };
         let cut = Arc::new(match &snapshot {
             Some(snapshot) => snapshot.cut(),
-            None => self.node.take_cut(groups).await?,
+            None => self.node.take_cut(taken).await?,
         });
-        let to = Point { at, lineage: (metadata.epoch, metadata.instance.epoch), positions: cut.positions() };
+        let lineage = (metadata.epoch, metadata.instance.epoch);
+        let mut to = Point { at, lineage, positions: cut.positions(), behind: Behind::new() };
         let is_covered =
             self.coverage.zip(self.tip.as_ref()).is_some_and(|(coverage, tip)| coverage.point == tip.at);
         let mut coverage = self.coverage.filter(|_| is_covered);
-        if !with_full
-            && self
-                .tip
-                .as_ref()
-                .is_some_and(|tip| (tip.lineage, &tip.positions) == (to.lineage, &to.positions))
+        // A full backup can have the rows of the tip only if the target restores them.
+        let kept = self.tip.as_ref().filter(|tip| tip.lineage == lineage && (is_covered || !with_full));
+        let carried_from = kept.map(|tip| tip.at);
+        let until = coverage.map(|coverage| coverage.good_until).or(carried_from).or(self.fallback);
+        for group in groups {
+            let before = kept.and_then(|tip| tip.positions.get(&group).copied()).unwrap_or(NOWHERE);
+            let is_behind = match to.positions.get(&group) {
+                Some(now) if damaged.contains(&group) => {
+                    *now != before && cut.read(&group, before).await?.is_none()
+                }
+                position => position.is_none(),
+            };
+            if is_behind {
+                let known = self.tip.as_ref().and_then(|tip| tip.behind.get(&group).copied());
+                to.behind.insert(group.clone(), known.unwrap_or(until));
+                to.positions.insert(group, before);
+            }
+        }
+        if !with_full && kept.is_some_and(|tip| (&tip.positions, &tip.behind) == (&to.positions, &to.behind))
         {
             self.coverage =
                 coverage.map(|coverage| Coverage { good_until: at, ..coverage }).or(self.coverage);
@@ -212,28 +268,54 @@ impl Shipper {
             changes_bytes: before.changes_bytes + bytes,
             ..before
         };
-        (self.tip, self.coverage) = (Some(to), coverage.map(extend).or(self.coverage));
+        (self.tip, self.coverage) = (Some(to.clone()), coverage.map(extend).or(self.coverage));
         if let Some(snapshot) = snapshot {
             // A folder on this disk takes it a second time.
             let stored: u64 = self.node.status().iter().map(|replica| replica.bytes).sum();
             let file = self.spool(self.coverage.map_or(stored, |coverage| coverage.full.bytes) * 2);
-            self.full.spawn(upload_full(snapshot, at, file, Arc::clone(&self.data), self.target.clone()));
+            let (data, target) = (Arc::clone(&self.data), self.target.clone());
+            self.full.spawn(upload_full(snapshot, (to, carried_from), file, data, target));
         }
         Ok(true)
     }
 
+    /// The groups that have a leader. Waits for those that may be electing one.
+    async fn led_groups(&self, groups: &[String], damaged: &BTreeSet<String>) -> anyhow::Result<Vec<String>> {
+        let until = Instant::now() + LEADER_MAX.min(self.settings.ship_every.0);
+        let is_known = |group: &String| {
+            damaged.contains(group) || self.tip.as_ref().is_some_and(|tip| tip.behind.contains_key(group))
+        };
+        loop {
+            let (led, stopped): (Vec<_>, Vec<_>) =
+                groups.iter().cloned().partition(|group| self.node.has_leader(group));
+            if stopped.iter().all(is_known) || Instant::now() >= until {
+                // Otherwise it may be this node that is cut off.
+                ensure!(led.iter().any(|group| group == IN_CHARGE), "{IN_CHARGE} has no leader");
+                return Ok(led);
+            }
+            tokio::time::sleep(LEADER_RETRY).await;
+        }
+    }
+
     /// Returns the size of the object; `None` if the logs do not have the entries.
-    async fn upload_changes(&self, from: Point, to: &Point, cut: &Arc<Cut>) -> anyhow::Result<Option<u64>> {
+    async fn upload_changes(
+        &mut self,
+        from: Point,
+        to: &Point,
+        cut: &Arc<Cut>,
+    ) -> anyhow::Result<Option<u64>> {
         let (after, head) =
             (Some(from.at), Head { from, to: to.clone(), skipped: self.node.skipped_turns()? });
         let (cut, key) = (Arc::clone(cut), self.data.key.clone());
-        let (is_complete, file) =
+        let (is_complete, file, checksum) =
             fill(self.spool(0)?, move |file| changes::write(&head, &cut, &key, file)).await?;
         if !is_complete {
             return Ok(None);
         }
-        let object = Object { at: to.at, after, bytes: file.metadata()?.len() };
-        self.target.upload(&object, file).await.map(|()| Some(object.bytes))
+        let object = Object { epoch: to.epoch(), at: to.at, after, bytes: file.metadata()?.len(), checksum };
+        let checked = self.target.upload(&object, file).await?;
+        self.checks.record(object, checked);
+        Ok(Some(object.bytes))
     }
 
     /// A file without a name, which a crash does not leave behind.
@@ -249,25 +331,32 @@ impl Shipper {
     }
 }
 
+/// The groups that are behind in `point` get their rows from the point `carried_from`.
 async fn upload_full(
     snapshot: ClusterSnapshot,
-    at: Timestamp,
+    (point, carried_from): (Point, Option<Timestamp>),
     file: anyhow::Result<File>,
     data: Arc<DataDir>,
     target: Target,
-) -> anyhow::Result<()> {
-    let ((), file) =
-        fill(file?, move |file| archive::write(&snapshot, &data.key, &data.metadata(), file)).await?;
-    target.upload(&Object { at, after: None, bytes: file.metadata()?.len() }, file).await
+) -> anyhow::Result<(Object, Checked)> {
+    let (file, mut metadata) = (file?, data.metadata());
+    metadata.instance.epoch = point.lineage.1;
+    let (omitted, _scratch) = carried::restore(&target, &data, &point, carried_from).await?;
+    let ((), file, checksum) =
+        fill(file, move |file| archive::write(&snapshot, omitted, &data.key, &metadata, file)).await?;
+    let object =
+        Object { epoch: point.epoch(), at: point.at, after: None, bytes: file.metadata()?.len(), checksum };
+    Ok((object, target.upload(&object, file).await?))
 }
 
+/// Also returns the checksum of the bytes that were written.
 async fn fill<T: Send + 'static>(
     file: File,
     write: impl FnOnce(&mut dyn Write) -> anyhow::Result<T> + Send + 'static,
-) -> anyhow::Result<(T, File)> {
+) -> anyhow::Result<(T, File, u128)> {
     let filling = move || {
-        let mut file = BufWriter::new(file);
-        Ok((write(&mut file)?, file.into_inner()?))
+        let mut file = Hashing { to: BufWriter::new(file), hasher: blake3::Hasher::new() };
+        Ok((write(&mut file)?, file.to.into_inner()?, checksum(&file.hasher)))
     };
     tokio::task::spawn_blocking(filling).await?
 }

@@ -11,10 +11,12 @@ use object_store::aws::AmazonS3Builder;
 use object_store::local::LocalFileSystem;
 use object_store::path::Path;
 use object_store::{ClientOptions, ObjectStore, ObjectStoreExt, RetryConfig};
-use token::ClusterKey;
-use tokio::io::{AsyncReadExt, AsyncWriteExt};
+use protocol::Timestamp;
+use token::{ClusterKey, MacKey};
+use tokio::io::{AsyncReadExt, AsyncWrite, AsyncWriteExt};
 
 use super::catalogue::{Catalogue, Object};
+use super::checksums::{Checked, checksum};
 use crate::settings::Backups;
 
 /// Larger objects are uploaded in parts of this size, one at a time. S3 takes 10,000 parts.
@@ -30,6 +32,8 @@ const NETWORK_FILE_SYSTEMS: [i128; 4] = [0x6969, 0xfe53_4d42, 0xff53_4d42, 0x00c
 pub struct Target {
     store: Arc<dyn ObjectStore>,
     prefix: String,
+    /// Signs the names of epochs, so that access to the target is not enough to stop an instance.
+    epochs: MacKey,
     pub address: String,
     /// Whether it outlasts this machine: a bucket, or a folder on a network file system.
     pub is_off_site: bool,
@@ -44,11 +48,12 @@ impl Target {
         let address = settings.target.clone().context("no target of backups is set")?;
         let installation =
             blake3::hash(key.fixed_mac("backup-folder").tag(&[]).as_bytes()).to_hex()[..12].to_owned();
+        let epochs = key.fixed_mac("backup-epoch");
         let Some(location) = address.strip_prefix("s3://") else {
             std::fs::create_dir_all(&address).with_context(|| format!("creating {address}"))?;
             let is_off_site = NETWORK_FILE_SYSTEMS.contains(&rustix::fs::statfs(&address)?.f_type.into());
             let store = Arc::new(LocalFileSystem::new_with_prefix(&address)?.with_fsync(true));
-            return Ok(Self { store, prefix: installation, address, is_off_site });
+            return Ok(Self { store, prefix: installation, epochs, address, is_off_site });
         };
         let (bucket, prefix) = location.split_once('/').unwrap_or((location, ""));
         // Objects are encrypted, and requests signed, so plain HTTP discloses nothing.
@@ -80,11 +85,14 @@ impl Target {
             .iter()
             .try_for_each(|endpoint| reqwest::Url::parse(endpoint).map(drop))
             .context("the endpoint")?;
+        // Not all stores have DeleteObjects.
+        builder = builder.with_disable_bulk_delete(true);
         let store =
             builder.with_bucket_name(bucket).with_client_options(options).with_retry(retry).build()?;
         Ok(Self {
             store: Arc::new(store),
             prefix: format!("{prefix}/{installation}"),
+            epochs,
             address,
             is_off_site: true,
         })
@@ -116,6 +124,23 @@ impl Target {
         Ok(catalogue)
     }
 
+    /// The epoch of the newest instance that has used this target.
+    pub(super) async fn newest_epoch(&self) -> anyhow::Result<Option<Timestamp>> {
+        let listed: Vec<_> =
+            self.store.list(Some(&self.path("epochs"))).try_collect().await.map_err(words)?;
+        let epochs = listed.iter().filter_map(|object| {
+            let (millis, tag) = object.location.filename()?.split_once('-')?;
+            millis.parse().ok().filter(|_| self.epochs.verify(&[millis], tag)).map(Timestamp)
+        });
+        Ok(epochs.max())
+    }
+
+    pub(super) async fn add_epoch(&self, epoch: Timestamp) -> anyhow::Result<()> {
+        let millis = epoch.millis().to_string();
+        let path = self.path(&format!("epochs/{millis}-{}", self.epochs.tag(&[&millis])));
+        self.store.put(&path, "Auberge".into()).await.map(drop).map_err(words)
+    }
+
     /// Writes, reads and deletes a small object, and lists.
     ///
     /// # Errors
@@ -134,16 +159,14 @@ impl Target {
         tokio::time::timeout(PROBE_MAX, probe).await.context("no response in time")?
     }
 
-    /// Uploads a file as an object, and reads it back. An object that differs is deleted.
-    pub(super) async fn upload(&self, object: &Object, mut file: File) -> anyhow::Result<()> {
+    /// Uploads a file as an object, and reads it back. An object that differs from its checksum is deleted.
+    pub(super) async fn upload(&self, object: &Object, mut file: File) -> anyhow::Result<Checked> {
         file.rewind()?;
-        let (path, mut file, mut sent) =
-            (self.path(&object.name()), tokio::fs::File::from_std(file), blake3::Hasher::new());
+        let (path, mut file) = (self.path(&object.name()), tokio::fs::File::from_std(file));
         let mut next_part = async || {
             let size = PART_BYTES.max(object.bytes / 9_000).min(object.bytes);
             let mut part = Vec::with_capacity(usize::try_from(size)?);
             (&mut file).take(size).read_to_end(&mut part).await?;
-            sent.update(&part);
             anyhow::Ok(part)
         };
         if object.bytes <= PART_BYTES {
@@ -165,13 +188,9 @@ impl Target {
             }
         }
         let verified = async {
-            let (mut parts, mut read) =
-                (self.store.get(&path).await.map_err(words)?.into_stream(), blake3::Hasher::new());
-            while let Some(part) = parts.try_next().await.map_err(words)? {
-                read.update(&part);
-            }
-            ensure!(read.finalize() == sent.finalize(), "the store has damaged it");
-            Ok(())
+            let checked = self.read(object, tokio::io::sink()).await?;
+            ensure!(checked.is_intact, "the store has damaged it");
+            Ok(checked)
         };
         let verified = verified.await;
         if verified.is_err() {
@@ -180,14 +199,26 @@ impl Target {
         verified.context("reading an object back")
     }
 
-    /// Downloads an object into a file.
-    pub(super) async fn download(&self, object: &Object, file: File) -> anyhow::Result<()> {
-        let mut parts = self.store.get(&self.path(&object.name())).await.map_err(words)?.into_stream();
-        let mut file = tokio::fs::File::from_std(file);
+    /// Downloads an object into a file. Returns whether it matches its checksum.
+    pub(super) async fn download(&self, object: &Object, file: File) -> anyhow::Result<bool> {
+        Ok(self.read(object, tokio::fs::File::from_std(file)).await?.is_intact)
+    }
+
+    /// Copies an object, and compares it with its checksum.
+    pub(super) async fn read(
+        &self,
+        object: &Object,
+        mut to: impl AsyncWrite + Unpin,
+    ) -> anyhow::Result<Checked> {
+        let found = self.store.get(&self.path(&object.name())).await.map_err(words)?;
+        let tag = found.meta.e_tag.clone().unwrap_or_default();
+        let (mut parts, mut hasher) = (found.into_stream(), blake3::Hasher::new());
         while let Some(part) = parts.try_next().await.map_err(words)? {
-            file.write_all(&part).await?;
+            hasher.update(&part);
+            to.write_all(&part).await?;
         }
-        Ok(file.flush().await?)
+        to.flush().await?;
+        Ok(Checked { tag, is_intact: checksum(&hasher) == object.checksum })
     }
 
     pub(super) async fn delete(&self, objects: &[Object]) -> anyhow::Result<()> {
@@ -207,5 +238,54 @@ fn words(error: object_store::Error) -> anyhow::Error {
     match (within("Code"), within("Message")) {
         (Some(code), Some(message)) => anyhow!("{code}: {message}"),
         _ => anyhow!("{}", text.chars().take(300).collect::<String>().trim()),
+    }
+}
+
+#[cfg(test)]
+mod tests {
+    use poem::http::{Method, StatusCode};
+    use poem::listener::TcpAcceptor;
+    use poem::{Request, Response};
+
+    use super::*;
+
+    #[tokio::test]
+    async fn a_bucket_without_delete_objects_passes_the_probe() {
+        let bucket = poem::endpoint::make_sync(|request: Request| {
+            let ok = Response::builder()
+                .header("etag", "1")
+                .header("last-modified", "Tue, 01 Jun 2027 03:15:00 GMT");
+            match *request.method() {
+                Method::GET if request.uri().query().is_some() => {
+                    ok.body("<ListBucketResult></ListBucketResult>")
+                }
+                Method::GET => ok.body("Auberge"),
+                Method::PUT | Method::DELETE => ok.finish(),
+                _ => StatusCode::METHOD_NOT_ALLOWED.into(),
+            }
+        });
+        let socket = tokio::net::TcpListener::bind("127.0.0.1:0").await.unwrap();
+        let settings = Backups {
+            target: Some("s3://backups/inn".to_owned()),
+            endpoint: Some(format!("http://{}", socket.local_addr().unwrap())),
+            access_key_id: Some("id".to_owned()),
+            secret_access_key: Some("secret".to_owned()),
+            ..Backups::default()
+        };
+        tokio::spawn(poem::Server::new_with_acceptor(TcpAcceptor::from_tokio(socket).unwrap()).run(bucket));
+        Target::open(&settings, &ClusterKey::random()).unwrap().probe().await.unwrap();
+    }
+
+    #[tokio::test]
+    async fn an_epoch_counts_only_if_the_cluster_key_has_signed_it() {
+        let folder = tempfile::tempdir().unwrap();
+        let settings = Backups { target: Some(folder.path().display().to_string()), ..Backups::default() };
+        let target = Target::open(&settings, &ClusterKey::random()).unwrap();
+        assert_eq!(target.newest_epoch().await.unwrap(), None);
+        let stranger = Target { epochs: ClusterKey::random().fixed_mac("backup-epoch"), ..target.clone() };
+        for (writer, epoch) in [(&target, 10), (&target, 9), (&stranger, 11)] {
+            writer.add_epoch(Timestamp(epoch)).await.unwrap();
+        }
+        assert_eq!(target.newest_epoch().await.unwrap(), Some(Timestamp(10)));
     }
 }

@@ -169,6 +169,7 @@ pub async fn start(options: Options) -> anyhow::Result<Arc<ClusterNode>> {
     super::clock::start(&data.path, &settings);
     super::clock::end_confirmation(&data.path)?;
     let log = open_log(&data.path, settings.nodes.len() > 1, drop_unsynced)?;
+    super::rollback::apply(&data, &log).await?;
     let public_url = settings.public_url();
     let verifier = Arc::new(Verifier::new(public_url.clone(), &data.key));
     operators::load(&data.path, &data.key, &verifier);

@@ -19,9 +19,11 @@ use crate::archive::changes::Reader;
 /// A store is flushed when this much of it is in memory only, in bytes.
 const UNFLUSHED_BYTES: usize = 32 << 20;
 
+/// Applies the entries of `groups`.
 pub(super) fn replay(
     source: &Source,
     head: &Head,
+    groups: &[String],
     key: &ClusterKey,
     data: &Path,
     progress: &ProgressBar,
@@ -42,6 +44,9 @@ pub(super) fn replay(
         );
         while let Some((group, frames)) = changes.next_part()? {
             if !engines.contains_key(&group) {
+                if !groups.contains(&group) {
+                    continue;
+                }
                 let Some(service) = services::stored_with_key(service_of(&group), key) else {
                     bail!("this program was built without the service of {group}")
                 };

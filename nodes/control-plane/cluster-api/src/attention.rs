@@ -5,6 +5,7 @@ use std::collections::BTreeMap;
 use cluster_model::{ClusterResponse, GroupResponse, GroupState, NodeState};
 use directory::State;
 
+use crate::damage;
 use crate::local_view::LocalView;
 use crate::outage::has_majority;
 
@@ -90,15 +91,33 @@ pub fn failing_checks(view: &LocalView) -> Vec<String> {
 
 /// The remedy for a group that does not recover by itself.
 pub fn remedy(view: &LocalView, group: &str, single_node: bool) -> Option<String> {
-    if let Some(poison) = view.replicas(group).find_map(|(_, replica)| replica.poison) {
-        let index = poison.index;
-        return Some(format!(
-            "entry {index} of {group} causes a panic: install a version with the fix, or skip it with `auberge cluster skip {group} {index}`"
-        ));
+    if let Some(remedy) = poison_remedy(view, group) {
+        return Some(remedy);
     }
-    let is_lost = single_node && view.replicas(group).any(|(_, replica)| replica.damaged.is_some());
-    is_lost
-        .then(|| format!("{group} is damaged, and no other machine has a copy: {}", replica::RESTORE_ADVICE))
+    let reachable: Vec<_> = view.replicas(group).filter(|(node, _)| view.is_up(node)).collect();
+    if reachable.is_empty() || reachable.iter().any(|(_, replica)| replica.damaged.is_none()) {
+        return None;
+    }
+    let backup = view.backup_status();
+    Some(if single_node {
+        format!(
+            "{group} is damaged, and no other machine has a copy: {}",
+            damage::damage_advice(group, backup.as_ref())
+        )
+    } else {
+        format!(
+            "every reachable replica of {group} is damaged: {}",
+            damage::cluster_advice(group, backup.as_ref())
+        )
+    })
+}
+
+/// The remedy for a group that has stopped at an entry.
+pub fn poison_remedy(view: &LocalView, group: &str) -> Option<String> {
+    let index = view.replicas(group).find_map(|(_, replica)| replica.poison)?.index;
+    Some(format!(
+        "entry {index} of {group} causes a panic: install a version with the fix, or skip it with `auberge cluster skip {group} {index}`"
+    ))
 }
 
 /// Wrong clocks of machines and of groups.

@@ -14,6 +14,8 @@ use crate::attention;
 use crate::context::{Context, allows};
 use crate::{Export, MANAGE};
 
+/// The header that names the damaged groups, which are empty in the archive.
+pub const OMITTED_GROUPS: &str = "auberge-omitted-groups";
 /// How long the leader of a group may take to release its effects.
 const RELEASE_MAX: Duration = Duration::from_secs(10);
 /// Bytes of an archive that are buffered between its writer and the response.
@@ -24,10 +26,15 @@ const BUFFER_BYTES: usize = 256 << 10;
 pub async fn stream(request: &poem::Request, context: poem::web::Data<&Context>) -> poem::Result<Response> {
     let caller = edge::Caller::of(request)?;
     let by = allows(&context.verifier, caller.token(), MANAGE.with_recent_sign_in())?;
-    context.check_groups_are_whole()?;
-    let snapshot =
-        context.node.take_snapshot(context.local.groups()).await.map_err(|error| unavailable(&error))?;
-    context.record_export(&by, Export::Downloaded, None).await?;
+    context.check_no_poison()?;
+    let damaged = context.node.damaged_groups();
+    let (omitted, groups): (Vec<_>, Vec<_>) =
+        context.local.groups().into_iter().partition(|group| damaged.contains(group));
+    let snapshot = context.node.take_snapshot(groups).await.map_err(|error| unavailable(&error))?;
+    // While the security log itself is damaged, the log of the process has the only record.
+    if !damaged.contains("events/0") {
+        context.record_export(&by, Export::Downloaded, None).await?;
+    }
     tracing::warn!(by = by.subject, "audit: backup started");
     let local = Arc::clone(&context.local);
     let (writer, reader) = tokio::io::duplex(BUFFER_BYTES);
@@ -38,7 +45,14 @@ pub async fn stream(request: &poem::Request, context: poem::web::Data<&Context>)
             tracing::error!(%error, "backup failed");
         }
     });
-    Ok(Response::builder().content_type("application/octet-stream").body(Body::from_async_read(reader)))
+    let response = Response::builder().content_type("application/octet-stream");
+    let response =
+        if omitted.is_empty() { response } else { response.header(OMITTED_GROUPS, omitted.join(", ")) };
+    Ok(response.body(Body::from_async_read(reader)))
+}
+
+fn no_backup(why: &str) -> ApiError {
+    Problem::new(&problem_types::CONFLICT).detail(format!("No backup was made: {why}.")).into()
 }
 
 /// The error names groups and nodes, which are not secret.
@@ -69,18 +83,23 @@ pub async fn release_effects(
 }
 
 impl Context {
-    /// Refuses a backup that cannot succeed until an operator acts.
+    /// Refuses a backup that would not have all groups until an operator acts.
     pub(crate) fn check_groups_are_whole(&self) -> Result<(), ApiError> {
-        let view = self.local_view();
-        let remedy = view.groups().find_map(|group| attention::remedy(&view, group, self.is_single_node()));
-        remedy.map_or(Ok(()), |remedy| {
-            Err(Problem::new(&problem_types::CONFLICT)
-                .detail(format!("No backup was made: {remedy}."))
-                .into())
+        self.check_no_poison()?;
+        self.node.damaged_groups().first().map_or(Ok(()), |group| {
+            Err(no_backup(&format!(
+                "{group} is damaged. `auberge backup create FILE` archives the other groups"
+            )))
         })
     }
 
-    /// Adds an export to the security log. No archive is written or sent without its entry.
+    fn check_no_poison(&self) -> Result<(), ApiError> {
+        let view = self.local_view();
+        let remedy = view.groups().find_map(|group| attention::poison_remedy(&view, group));
+        remedy.map_or(Ok(()), |remedy| Err(no_backup(&remedy)))
+    }
+
+    /// Adds an export to the security log. While that works, no archive is written or sent without its entry.
     pub(crate) async fn record_export(
         &self,
         by: &Principal,

@@ -148,7 +148,10 @@ impl GroupsApi {
         let Recovery { on, accept_data_loss, force } = recovery.0;
         let name = format!("{}/{}", service.0, shard.0);
         if context.is_single_node() {
-            return Err(problems::single_node());
+            let remedy = crate::attention::remedy(&context.local_view(), &name, true);
+            let conflict =
+                |remedy| Problem::new(&problem_types::CONFLICT).detail(format!("{remedy}.")).into();
+            return Err(remedy.map_or_else(problems::single_node, conflict));
         }
         if !accept_data_loss {
             return Err(ApiError::unprocessable("/accept_data_loss", "must be true: data may be lost"));

@@ -18,6 +18,7 @@ mod backups;
 mod check;
 mod clock;
 mod context;
+mod damage;
 mod events;
 mod groups;
 mod history;
@@ -49,8 +50,10 @@ use replica::{ClusterSnapshot, Node};
 use serde::{Deserialize, Serialize};
 use token::Verifier;
 
+pub use backup::OMITTED_GROUPS;
 use backups::BackupFiles;
 use context::{Context, allows};
+pub use damage::{damage_advice, is_restored_alone};
 pub use vacuum::RemoveErasedFiles;
 
 const NAME: &str = "cluster";

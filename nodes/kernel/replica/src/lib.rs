@@ -60,6 +60,7 @@ pub use health::{BackupReport, FailingChecks, HealthCheck, RESTORE_ADVICE};
 pub use limits::Limits;
 pub use node::{
     HostError, Launcher, Node, NodeOptions, NodeVacuums, ReplicaVacuum, active_groups, give_up_log,
+    give_up_replica,
 };
 pub use node_requests::Respond;
 pub use outbox::{OutboxList, OutboxRow, RowKind, RowPlace};

@@ -42,6 +42,16 @@ pub fn give_up_log(data: &Path, log: &Path) -> Result<PathBuf, Fault> {
     store::set_log_aside(&LocalVolume, log)
 }
 
+/// Marks one replica of a stopped node as having lost its log. It stays closed until the group is recovered from it, or it is replaced.
+///
+/// # Errors
+/// When `replicas.json` cannot be read or written.
+pub fn give_up_replica(data: &Path, group: &str) -> std::io::Result<()> {
+    let replicas = StoredReplicas::new(Arc::new(LocalVolume), data);
+    let lost = replicas.get(group)?.map(|stored| StoredReplica { lifecycle: Lifecycle::LogLost, ..stored });
+    replicas.set(group, lost)
+}
+
 /// The groups of which a stopped node of a cluster has a replica in use.
 ///
 /// # Errors

@@ -44,7 +44,7 @@ use crate::node_requests::Respond;
 use crate::pins::Pins;
 use crate::supervision::ReplicaHandle;
 use crate::supervision::activation::ActiveServices;
-pub use integrity::{active_groups, give_up_log};
+pub use integrity::{active_groups, give_up_log, give_up_replica};
 use launch::LaunchOptions;
 pub use launch::Launcher;
 use stored::StoredReplicas;

@@ -1,0 +1,157 @@
+//! Sets one group back to a backup, while all others keep their states. Only for services that no booking depends on: see
+//! [`cluster_api::is_restored_alone`].
+//!
+//! 1. [`stage`] restores the group into `DATA/rollback/GROUP`, also while the server runs.
+//! 2. The process starts again, and [`apply`] replaces the group's store and log before any group is opened.
+//! 3. [`watch`] has `search` rebuild its index, and `events` announce the gap.
+//!
+//! A single node stages a damaged group by itself. In a cluster other replicas usually replace it; if none is left, an operator stages
+//! it on one node, and recovers the group from there.
+
+pub(crate) mod watch;
+
+use std::fs;
+use std::path::{Path, PathBuf};
+use std::sync::Arc;
+
+use anyhow::{Context, anyhow, ensure};
+use protocol::Timestamp;
+use serde::{Deserialize, Serialize};
+use store::{NodeLog, Record, State};
+use token::ClusterKey;
+
+use crate::archive::Source;
+use crate::data_dir::{self, DataDir, groups_of};
+use crate::files::write_private;
+use crate::restore::{self, open_store, store_of};
+
+pub(crate) const SEARCH: &str = "search/0";
+pub(crate) const EVENTS: &str = "events/0";
+/// The folder of the stores that were replaced.
+pub(crate) const DAMAGED: &str = "damaged";
+const STAGED: &str = "rollback";
+const POINT_FILE: &str = "point.json";
+
+/// The last rollback of a group, in `node.json`.
+#[derive(Debug, Clone, Copy, PartialEq, Eq, Serialize, Deserialize)]
+pub struct Rollback {
+    /// The time of its backup, if it is known.
+    pub point: Option<Timestamp>,
+    /// When the store was replaced; `None` for a restore of all groups.
+    pub at: Option<Timestamp>,
+    /// Whether the index is being rebuilt, or the gap was announced.
+    pub is_followed_up: bool,
+}
+
+/// Restores a group for the next start; without a source, as an empty one. Returns the time of its state, if it is known. Blocks.
+///
+/// # Errors
+/// When the group cannot be restored alone, or the backup does not have it.
+pub fn stage(
+    data: &Path,
+    key: &ClusterKey,
+    group: &str,
+    source: Option<&Source>,
+) -> anyhow::Result<Option<Timestamp>> {
+    let metadata = data_dir::read(data)?.with_context(|| format!("{} has no store", data.display()))?;
+    metadata.check_key(key)?;
+    let name = group.to_owned();
+    ensure!(groups_of(&metadata.shards).contains(&name), "there is no group {group}");
+    ensure!(
+        cluster_api::is_restored_alone(group),
+        "only groups of search, ui and events can be restored alone: {group} must agree with the other groups"
+    );
+    let has_replica = metadata.node.is_none()
+        || store_of(data, group).exists()
+        || replica::active_groups(data)?.contains(&name);
+    ensure!(has_replica, "this node has no replica of {group}: use one that `auberge cluster status` lists");
+    let scratch = restore::scratch_in(data)?;
+    let (disk, point) = match source {
+        Some(source) => {
+            let behind = source.behind(key)?.remove(group);
+            ensure!(
+                behind != Some(None),
+                "this backup has nothing of {group}: use an earlier one, or --empty"
+            );
+            let mut restored = restore::groups(source, key, &[name], &metadata, scratch.path())?;
+            (restored.remove(group).context("no store")?, behind.unwrap_or(source.point))
+        }
+        None => (open_store(scratch.path(), group)?, None),
+    };
+    // The shipper must not take the new log for the old one, which has had fewer entries than there have been milliseconds.
+    consensus::begin_log_after(&disk, Timestamp::wall_clock().millis().unsigned_abs())?;
+    if metadata.effects_held {
+        group::engine::hold_effects(&disk)?;
+    } else {
+        group::engine::release_effects(&disk)?;
+    }
+    drop(disk);
+    write_private(&scratch.path().join(POINT_FILE), &serde_json::to_vec(&point)?)?;
+    let staged = folder_of(data, STAGED, group);
+    move_over(scratch.path(), &staged).with_context(|| format!("writing {}", staged.display()))?;
+    Ok(point)
+}
+
+/// The groups that wait for the next start.
+fn staged(data: &DataDir) -> Vec<String> {
+    let mut groups = groups_of(&data.metadata().shards);
+    groups.retain(|group| {
+        cluster_api::is_restored_alone(group) && folder_of(&data.path, STAGED, group).exists()
+    });
+    groups
+}
+
+/// Replaces the stores and the logs of the staged groups. No group may be open. After a crash it is repeated.
+pub(crate) async fn apply(data: &DataDir, log: &Arc<NodeLog>) -> anyhow::Result<()> {
+    for group in staged(data) {
+        replace(data, log, &group).await.with_context(|| format!("setting {group} back to its backup"))?;
+    }
+    Ok(())
+}
+
+async fn replace(data: &DataDir, log: &Arc<NodeLog>, group: &str) -> anyhow::Result<()> {
+    let (staged, kept) = (folder_of(&data.path, STAGED, group), folder_of(&data.path, DAMAGED, group));
+    let point: Option<Timestamp> = serde_json::from_slice(&fs::read(staged.join(POINT_FILE))?)?;
+    let rollback = Rollback { point, at: Some(Timestamp::wall_clock()), is_followed_up: false };
+    data.update_metadata(|metadata| {
+        metadata.rollbacks.insert(group.to_owned(), rollback);
+    })?;
+    let (restored, own) = (store_of(&staged, group), store_of(&data.path, group));
+    if restored.exists() {
+        if own.exists() {
+            move_over(&own, &kept)?;
+        }
+        move_over(&restored, &own)?;
+    }
+    let (name, (done, dropped)) = (Arc::from(group), tokio::sync::oneshot::channel());
+    log.submit(&name, Record::Drop, Some(Box::new(move |result| drop(done.send(result)))));
+    dropped.await??;
+    // In a cluster, `auberge cluster recover` begins the new log, and fences the other replicas.
+    if data.metadata().node.is_some() {
+        replica::give_up_replica(&data.path, group)?;
+    } else {
+        let state: Arc<dyn State> = Arc::new(open_store(&data.path, group)?);
+        let (member, first) = (consensus::RaftNode::default(), group::engine::Entry::skip_rows());
+        let recovered = consensus::recover_as_sole_voter(&name, 1, member, log, &state, &first).await;
+        recovered.map_err(|error| anyhow!("{error}"))?;
+    }
+    // Renamed first, so that a crash leaves no part of it.
+    move_over(&staged, restore::scratch_in(&data.path)?.path())?;
+    let point = point.map(crate::backups::catalogue::readable);
+    tracing::warn!(group, point, kept = %kept.display(), "audit: a group was set back to its backup");
+    Ok(())
+}
+
+fn folder_of(data: &Path, folder: &str, group: &str) -> PathBuf {
+    data.join(folder).join(group.replace('/', "-"))
+}
+
+/// Renames a directory durably, and deletes one that has the new name.
+fn move_over(from: &Path, to: &Path) -> std::io::Result<()> {
+    if to.exists() {
+        fs::remove_dir_all(to)?;
+    }
+    to.parent().map_or(Ok(()), fs::create_dir_all)?;
+    fs::rename(from, to)?;
+    [to, from].into_iter().filter_map(Path::parent).try_for_each(|parent| fs::File::open(parent)?.sync_all())
+}
