@@ -21,6 +21,6 @@ WORKDIR /var/lib/auberge
 VOLUME /var/lib/auberge
 # The address that `auberge health` and the commands of operators use. Set it if the server listens elsewhere.
 ENV AUBERGE_URL=http://127.0.0.1:8080
-HEALTHCHECK --interval=10s --timeout=6s --start-period=60s CMD ["auberge", "health"]
+HEALTHCHECK --interval=10s --timeout=6s --start-period=60s CMD ["auberge", "health", "--ready"]
 ENTRYPOINT ["auberge"]
 CMD ["serve", "--data", "/var/lib/auberge"]

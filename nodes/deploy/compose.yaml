@@ -104,7 +104,7 @@ services:
     profiles: [cluster]
     restart: on-failure
     entrypoint: [/bin/sh, -ec]
-    command: ["auberge health || auberge cluster init --data . --demo"]
+    command: ["auberge health --ready || auberge cluster init --data . --demo"]
     environment: {AUBERGE_URL: "http://127.0.0.1:8181"}
     healthcheck: {disable: true}
     volumes: ["n1:/var/lib/auberge"]

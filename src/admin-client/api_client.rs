@@ -37,6 +37,15 @@ impl ApiClient {
         Ok(Self { http, url: trimmed(&url), token })
     }
 
+    /// The same for the server that has the administrator's `file` in its data directory, whether or not the file exists.
+    ///
+    /// # Errors
+    /// When the HTTP client cannot be created.
+    pub async fn of_own_server(url: &str, token: String, file: &std::path::Path) -> anyhow::Result<Self> {
+        let edge = super::edges::find_own(url, &[], file).await?;
+        Ok(Self { http: edge.http, url: edge.url, token })
+    }
+
     pub fn url(&self) -> &str {
         &self.url
     }

@@ -1,11 +1,12 @@
 //! Finds a node that answers: the one at the administrator's URL may be the one that is down.
 
-use std::net::IpAddr;
+use std::net::{IpAddr, Ipv4Addr, Ipv6Addr, SocketAddr};
+use std::path::Path;
 use std::time::Duration;
 
 use anyhow::{Context, bail};
 use futures::stream::{FuturesUnordered, StreamExt};
-use reqwest::{Client, Url};
+use reqwest::{Client, ClientBuilder, Url};
 
 use super::api_client::TIMEOUT;
 use super::target::trimmed;
@@ -14,6 +15,8 @@ use super::target::trimmed;
 const SEARCH_MAX: Duration = Duration::from_millis(1500);
 /// The next edge is tried if the ones before it have not answered for this long.
 const STAGGER: Duration = Duration::from_millis(150);
+/// How long the public address may be silent while the server runs on this machine.
+const PUBLIC_MAX: Duration = Duration::from_secs(5);
 
 /// An edge, and a client that reaches it.
 pub struct Edge {
@@ -33,10 +36,38 @@ impl Edge {
     /// The edge of the node with this address (`host:port`). It is addressed by the name in `url` where there is one, so that
     /// its certificate is verified as that of `url`.
     fn of_node(url: &str, address: &str) -> Option<Self> {
+        Self::build(url, address, Client::builder())
+    }
+
+    /// The edge of the server that runs in the directory of an administrator's file. Its certificate is not verified, because the
+    /// connection stays on this machine.
+    fn beside(url: &str, file: &Path) -> Option<Self> {
+        let folder = file.parent().filter(|folder| !folder.as_os_str().is_empty()).unwrap_or(Path::new("."));
+        // That of `serve --nodes` has the directories of the nodes.
+        let nodes = (1..).map(|number| folder.join(format!("n{number}"))).take_while(|node| node.is_dir());
+        let mut address: SocketAddr = [folder.to_owned()].into_iter().chain(nodes).find_map(|data| {
+            let address = server::data_dir::read(&data).ok()??.address?;
+            (data.join("pid").exists() && store::lock(&data).is_err()).then_some(address)
+        })?;
+        if address.ip().is_unspecified() {
+            address.set_ip(if address.is_ipv4() {
+                Ipv4Addr::LOCALHOST.into()
+            } else {
+                Ipv6Addr::LOCALHOST.into()
+            });
+        }
+        Self::build(
+            url,
+            &address.to_string(),
+            Client::builder().no_proxy().tls_danger_accept_invalid_certs(true),
+        )
+    }
+
+    fn build(url: &str, address: &str, builder: ClientBuilder) -> Option<Self> {
         let mut target = Url::parse(url).ok()?;
         let (host, port) = address.rsplit_once(':')?;
         let ip = host.trim_matches(['[', ']']).parse::<IpAddr>().ok();
-        let builder = Client::builder().timeout(TIMEOUT);
+        let builder = builder.timeout(TIMEOUT);
         let name = target.domain().map(str::to_owned);
         let builder = match (name, ip) {
             (Some(name), Some(ip)) => builder.resolve(&name, (ip, 0).into()),
@@ -56,6 +87,27 @@ impl Edge {
             Err(error) if error.is_connect() => Err(format!("{} refuses connections", self.url)),
             Err(_) => Err(format!("{} does not answer", self.url)),
         }
+    }
+}
+
+/// As [`find`], for the server of an administrator's file. If it runs on this machine, it is reached even while its certificate or its DNS
+/// records are bad.
+///
+/// # Errors
+/// When none answers.
+pub async fn find_own(url: &str, nodes: &[String], file: &Path) -> anyhow::Result<Edge> {
+    let Some(local) = url.starts_with("https://").then(|| Edge::beside(url, file)).flatten() else {
+        return find(url, nodes).await;
+    };
+    if let Ok(Ok(public)) = tokio::time::timeout(PUBLIC_MAX, Edge::at(url.to_owned())?.answers()).await {
+        return Ok(public);
+    }
+    match tokio::time::timeout(PUBLIC_MAX, local.answers()).await {
+        Ok(Ok(local)) => {
+            eprintln!("{url} cannot be reached with a valid certificate: using the server on this machine");
+            Ok(local)
+        }
+        Ok(Err(_)) | Err(_) => find(url, nodes).await,
     }
 }
 

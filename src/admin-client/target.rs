@@ -101,7 +101,7 @@ impl Target {
                 file.display()
             );
         }
-        let edge = edges::find(&url, &nodes).await?;
+        let edge = find_edge(&url, &nodes, (url == own).then_some(&*file)).await?;
         let form = [
             ("grant_type", "client_credentials"),
             ("client_id", &administrator.client_id),
@@ -141,7 +141,8 @@ impl Target {
         };
         let stored = self.stored_sign_in(given.as_deref())?.map(|(_, sign_in)| sign_in);
         if let Some(sign_in) = stored.as_ref().filter(|sign_in| sign_in.is_fresh()) {
-            let edge = edges::find(&sign_in.url, &edges_of(&sign_in.url)).await?;
+            let is_own = url_of(&file).as_ref() == Some(&sign_in.url);
+            let edge = find_edge(&sign_in.url, &edges_of(&sign_in.url), is_own.then_some(&*file)).await?;
             return Ok(ApiClient { http: edge.http, url: edge.url, token: sign_in.access_token.clone() });
         }
         let Some(administrator) = &administrator else { return self.sign_in().await };
@@ -153,7 +154,7 @@ impl Target {
         if self.admin.is_none() && (other || url != own) {
             return self.sign_in().await;
         }
-        let edge = edges::find(&url, &nodes).await?;
+        let edge = find_edge(&url, &nodes, (url == own).then_some(&*file)).await?;
         let sign_in = OperatorSignIn {
             client_id: administrator.client_id.clone(),
             client_secret: administrator.client_secret.clone(),
@@ -244,6 +245,14 @@ impl Target {
     /// The value of `--url`, for commands that need no sign-in.
     pub fn address(&self) -> Option<String> {
         self.url.clone().map(|url| trimmed(&url))
+    }
+}
+
+/// `file` is the administrator's, if it names the server at `url`.
+async fn find_edge(url: &str, nodes: &[String], file: Option<&Path>) -> anyhow::Result<edges::Edge> {
+    match file {
+        Some(file) => edges::find_own(url, nodes, file).await,
+        None => edges::find(url, nodes).await,
     }
 }
 

@@ -69,7 +69,8 @@ pub async fn run(arguments: Arguments) -> anyhow::Result<()> {
     let key = ClusterKey::load(&data.join("cluster.key")).context("the cluster key")?;
     let name = node.map_or_else(|| data_dir::SINGLE_NODE_NAME.to_owned(), |node| node.name);
     // The credential is valid for a minute, on nodes with the same cluster key only.
-    let server = ApiClient::with_token(url.clone(), key.node_credential(&name, Timestamp::wall_clock()))?;
+    let credential = key.node_credential(&name, Timestamp::wall_clock());
+    let server = ApiClient::of_own_server(&url, credential, &file).await?;
     let recovered = recover(&server).await?;
     let (client_id, client_secret) = (text(&recovered, "client_id")?, text(&recovered, "client_secret")?);
     let administrator = AdminFile { url, client_id, client_secret, edges };

@@ -9,6 +9,7 @@ use mesh::certificates::{CertificateAuthority, NODE_DAYS};
 use token::ClusterKey;
 
 use super::output;
+use server::backups::recovery_file::RecoveryFile;
 use server::files::copy_private;
 
 /// Commands for certificates. They need no running server.
@@ -25,6 +26,9 @@ pub enum Arguments {
         /// The cluster key (`cluster.key`) of a store to turn into a cluster [default: a new key].
         #[arg(long, value_name = "FILE")]
         cluster_key: Option<PathBuf>,
+        /// Take the cluster key from a recovery file, for new nodes that replace a cluster whose authority is lost.
+        #[arg(long, value_name = "FILE", conflicts_with = "cluster_key")]
+        recovery: Option<PathBuf>,
     },
     /// Create a node's folder: its certificate, its key, the authority's certificate and the cluster key.
     Node {
@@ -62,7 +66,14 @@ pub enum Arguments {
 /// When a name is not valid, or files exist already or cannot be written.
 pub fn run(arguments: Arguments) -> anyhow::Result<()> {
     match arguments {
-        Arguments::Init { dir, cluster, cluster_key } => init(&dir, &cluster, cluster_key.as_deref()),
+        Arguments::Init { dir, cluster, recovery: Some(recovery), .. } => {
+            let key = tempfile::NamedTempFile::new()?;
+            std::fs::write(&key, RecoveryFile::read(&recovery)?.cluster_key)?;
+            init(&dir, &cluster, Some(key.path()))
+        }
+        Arguments::Init { dir, cluster, cluster_key, recovery: None } => {
+            init(&dir, &cluster, cluster_key.as_deref())
+        }
         Arguments::Node { name, dir, addresses, json } => {
             let authority = open(&dir)?;
             let described = authority.add_node(&dir, &name, &addresses).with_context(|| {

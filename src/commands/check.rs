@@ -1,5 +1,6 @@
 //! `auberge check`: every invariant, over a store or a running server.
 
+use std::collections::BTreeMap;
 use std::path::{Path, PathBuf};
 use std::sync::Arc;
 use std::time::Instant;
@@ -133,6 +134,21 @@ pub(super) fn check_store(data: &Path) -> anyhow::Result<CheckResult> {
     found.checking = None;
     found.seconds = begun.elapsed().as_secs_f64();
     Ok(found)
+}
+
+/// The groups of a stopped server whose stores are missing or cannot be read to their end, each with its condition.
+pub(super) fn damaged_stores(data: &Path) -> BTreeMap<String, String> {
+    let Ok(stores) = std::fs::read_dir(data.join("groups")) else { return BTreeMap::new() };
+    let Ok(_lock) = store::lock(data) else { return BTreeMap::new() };
+    let unreadable = stores.flatten().filter_map(|entry| {
+        let disk = store::Disk::open(&entry.path(), CACHE_BYTES);
+        let read =
+            disk.and_then(|disk| store::export(&disk, std::ops::Bound::Unbounded, &mut std::io::sink()));
+        Some((entry.file_name().to_string_lossy().into_owned(), format!("is damaged ({})", read.err()?)))
+    });
+    let missing =
+        missing_stores(data).unwrap_or_default().into_iter().map(|name| (name, "is missing".to_owned()));
+    unreadable.chain(missing).map(|(name, why)| (name.replace('-', "/"), why)).collect()
 }
 
 /// The folders in `groups/` that the node needs, and that do not exist.

@@ -6,12 +6,12 @@ use anyhow::bail;
 use clap::Args;
 use console::style;
 
-use super::output;
+use super::{check, output};
 use admin_client::Target;
 use server::doctor::{self, Check, Patient, Verdict};
 use server::settings::{self, stored};
 
-/// Check the settings, disk, clock, certificate, public address, mail, bank and backups, and say what to do about each.
+/// Check the settings, disk, groups, clock, certificate, public address, mail, bank and backups, and say what to do about each.
 ///
 /// A running server checks its own settings. If it does not answer, those of --config and of the data directory are checked. The exit
 /// code is 1 if a check fails; warnings do not count.
@@ -77,12 +77,15 @@ async fn without_server(arguments: &Arguments, url: Option<String>) -> anyhow::R
     let http = &mut settings.http;
     if let Some(url) = url.filter(|_| http.domain.is_none() && http.public_url.is_none()) {
         let has_domain = url.starts_with("https://") && server::acme::files(&data).certificate.exists();
-        http.domain = has_domain.then(|| server::mail::host_of(&url).to_owned());
+        http.domain = reqwest::Url::parse(&url)?.host_str().filter(|_| has_domain).map(str::to_owned);
         http.public_url = Some(url);
     }
     let is_paused =
         server::data_dir::read(&data).ok().flatten().is_some_and(|metadata| metadata.effects_held);
-    Ok(Patient { settings, data, key, failing: replica::FailingChecks::new(), is_paused }.examine().await)
+    let bad_groups = tokio::task::block_in_place(|| check::damaged_stores(&data));
+    Ok(Patient { settings, data, key, failing: replica::FailingChecks::new(), is_paused, bad_groups }
+        .examine()
+        .await)
 }
 
 fn print(check: &Check) {

@@ -6,10 +6,13 @@ use anyhow::{Context, bail};
 use clap::Args;
 use reqwest::Url;
 
+use super::process::Incomplete;
+
 /// Timeout of the request.
 const TIMEOUT: Duration = Duration::from_secs(5);
 
-/// Check whether a server is ready for requests: exit code 0 if it does, and 1 otherwise. Needs no credentials.
+/// Check whether a server is ready for requests: exit code 0 if it is, and 1 otherwise. On the server's own machine, the exit code is 3 if it
+/// serves only in part, such as with a damaged group. Needs no credentials.
 #[derive(Debug, Args)]
 pub struct Arguments {
     /// The server's address. On loopback any certificate is accepted, because certificates do not contain this address.
@@ -18,6 +21,9 @@ pub struct Arguments {
     /// Check only whether the process answers: a node also answers before its cluster is initialised.
     #[arg(long)]
     live: bool,
+    /// Check only whether it serves anything, for supervisors that restart it otherwise.
+    #[arg(long, conflicts_with = "live")]
+    ready: bool,
 }
 
 /// Runs the command.
@@ -25,7 +31,7 @@ pub struct Arguments {
 /// # Errors
 /// When the server does not answer, or is not ready; the reason, on its own machine.
 pub async fn run(arguments: Arguments) -> anyhow::Result<()> {
-    let Arguments { url, live } = arguments;
+    let Arguments { url, live, ready } = arguments;
     let url = url.join(if live { "/healthz" } else { "/readyz" })?;
     let http = reqwest::Client::builder().timeout(TIMEOUT).tls_danger_accept_invalid_certs(is_loopback(&url));
     let response = http.build()?.get(url.clone()).send().await;
@@ -38,6 +44,9 @@ pub async fn run(arguments: Arguments) -> anyhow::Result<()> {
     let text = String::from_utf8_lossy(&text);
     if text.is_empty() {
         bail!("{url} is not an Auberge server");
+    }
+    if let Some(notice) = text.strip_prefix("ready: ").filter(|_| !ready) {
+        return Err(Incomplete(format!("the server is ready, but {}", notice.trim_end())).into());
     }
     println!("{}", text.trim_end());
     Ok(())

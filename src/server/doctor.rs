@@ -1,5 +1,8 @@
 //! The checks of `auberge doctor`. A running server makes them with its own settings, at [`PATH`]; without one, the command does.
 
+mod groups;
+
+use std::collections::BTreeMap;
 use std::path::{Path, PathBuf};
 use std::sync::Arc;
 use std::time::Duration;
@@ -68,6 +71,8 @@ pub struct Patient {
     pub failing: FailingChecks,
     /// Whether the store was restored or copied, and has not taken over.
     pub is_paused: bool,
+    /// The groups that are stopped or damaged, each with its condition.
+    pub bad_groups: BTreeMap<String, String>,
 }
 
 pub(crate) fn mount(http: edge::Server, server: &Server) -> edge::Server {
@@ -78,12 +83,15 @@ pub(crate) fn mount(http: edge::Server, server: &Server) -> edge::Server {
         key,
         failing,
         is_paused: false,
+        bad_groups: BTreeMap::new(),
     };
     let (verifier, node) = (Arc::clone(&server.verifier), Arc::clone(&server.node));
+    let data = Arc::clone(&server.data);
     let respond = poem::endpoint::make(move |request: Request| {
         let (mut patient, verifier) =
             (Patient { failing: node.failing_checks(), ..patient.clone() }, Arc::clone(&verifier));
         patient.is_paused = node.status().iter().any(|replica| replica.effects_held);
+        patient.bad_groups = groups::of_node(&node, &data);
         let view = Arc::clone(&node.cluster_view().borrow());
         let others = view.nodes.values().filter(|seen| seen.live).filter_map(|seen| seen.status.as_ref());
         patient.failing.extend(others.flat_map(|status| status.failing.clone()));
@@ -104,6 +112,7 @@ impl Patient {
         let all = [
             ("settings", self.settings()),
             ("disk", self.disk()),
+            ("groups", groups::examine(&self.bad_groups, &self.data)),
             ("clock", clock),
             ("certificate", self.certificate()),
             ("address", address),
@@ -347,6 +356,7 @@ impl Patient {
             false => None,
         };
         match (self.failing.get(&HealthCheck::Backup), finding) {
+            (Some(why), _) if !self.bad_groups.is_empty() => failed(why, "see the check of the groups"),
             (Some(why), _) => failed(
                 why,
                 "the target works now: if this stays, see the server's log, and free space on both sides",

@@ -75,8 +75,12 @@ pub fn http_server(server: &Server) -> anyhow::Result<edge::Server> {
     };
     let http = api_docs::mount(cluster_api::mount(http, dependencies))?;
     let node = Arc::clone(&server.node);
-    let unavailable =
-        move || node.unready_group().map(|(group, why)| format!("{group} is unavailable: {why}"));
+    let unavailable = move || {
+        let stopped = node.unready_group().map(|(group, why)| format!("{group} is unavailable: {why}"));
+        stopped
+            .or_else(|| node.damaged_groups().first().map(|group| format!("{group} is damaged")))
+            .or_else(|| node.failing_checks().remove(&replica::HealthCheck::Instance))
+    };
     let http = http
         .notice(move || unavailable().or_else(replica::clock_problem))
         .refuse_when(reservations::rest::congestion::is_overloaded, NEW_BOOKINGS);

@@ -4,12 +4,12 @@ use std::collections::BTreeSet;
 use std::sync::Arc;
 
 use serde_json::Value;
-use test_support::{Cluster, NodePlan, S3Server, Stay, eventually};
+use test_support::{Cluster, NodePlan, S3Server, Stay, TestServer, eventually};
 
 use crate::faults::ledger::{Ledger, Marks, Shared};
 use crate::faults::load::guests;
 use crate::faults::shared_bank::SharedBank;
-use crate::faults::shipping::shipped;
+use crate::faults::shipping::{shipped, to_folder};
 use crate::faults::text;
 
 async fn lose_everything(nodes: u16) {
@@ -131,6 +131,7 @@ async fn a_cluster_ships_from_another_node_and_is_restored_with_one_command() {
     let admin = cluster.admin(&survivor).await;
     assert_ne!(shipped(&admin).await["node"], shipper);
 
+    let cluster_name = text(&admin.get("/v1/cluster").await.expect(200).json()["name"]).to_owned();
     let recovery = cluster.path().join("recovery.json");
     let backups = serde_json::json!({"target": S3Server::TARGET, "endpoint": bucket.endpoint(), "access_key_id": S3Server::KEY_ID, "secret_access_key": S3Server::SECRET});
     let key = std::fs::read_to_string(cluster.data("n1").join("cluster.key")).unwrap();
@@ -139,6 +140,17 @@ async fn a_cluster_ships_from_another_node_and_is_restored_with_one_command() {
         for name in names {
             cluster.kill(name);
             std::fs::remove_dir_all(cluster.data(name)).unwrap();
+        }
+        if !are_running {
+            // The authority is lost too.
+            let (home, file) = (cluster.authority().display().to_string(), recovery.to_str().unwrap());
+            std::fs::remove_dir_all(&home).unwrap();
+            cluster
+                .auberge(&["cert", "init", "--dir", &home, "--cluster", &cluster_name, "--recovery", file])
+                .done();
+            for name in names {
+                cluster.auberge(&["cert", "node", name, "--dir", &home, "--address", "127.0.0.1"]).done();
+            }
         }
         for name in names.into_iter().filter(|_| are_running) {
             cluster.launch(name);
@@ -161,5 +173,29 @@ async fn a_cluster_ships_from_another_node_and_is_restored_with_one_command() {
         assert_eq!(admin.get("/v1/cluster").await.expect(200).json()["epoch"], epoch);
         assert_eq!(admin.get("/v1/properties").await.expect(200).json()["items"][0]["reference"], "river");
         shipped(&admin).await;
+    }
+}
+
+/// The store does not start with another bank than its own, so each start shows that it has the settings.
+#[tokio::test(flavor = "multi_thread", worker_threads = 2)]
+async fn a_restore_serves_with_the_settings_of_the_recovery_file_or_of_a_named_one() {
+    const SETTINGS: &str = "[payments]\nbank = \"none\"\n";
+    let folder = tempfile::tempdir().unwrap();
+    let plan =
+        TestServer::plan().variable("AUBERGE_PAYMENTS__BANK", "none").variables(to_folder(folder.path()));
+    let mut server = plan.hotels(Vec::new()).open().await;
+    shipped(&server.admin().await).await;
+    let key = std::fs::read_to_string(server.data.join("cluster.key")).unwrap();
+    std::fs::write(server.path().join("inn.toml"), SETTINGS).unwrap();
+    server.set_variables(&[]);
+    for (data, settings, more) in [("recovered", SETTINGS, &[][..]), ("named", "", &["--config", "inn.toml"])]
+    {
+        server.kill();
+        let (backups, http) =
+            (serde_json::json!({"target": folder.path()}), server.url.replace("http://", ""));
+        let recovery = serde_json::json!({"note": "", "cluster_key": key, "backups": backups, "http": http, "nodes": 0, "settings": settings});
+        std::fs::write(server.path().join("recovery.json"), recovery.to_string()).unwrap();
+        let restore = ["restore", "--recovery", "recovery.json", "--take-over", "--serve", "--data", data];
+        server.start_with(&[&restore, more].concat()).await;
     }
 }

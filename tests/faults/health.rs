@@ -6,7 +6,7 @@ use std::process::Command;
 use std::time::Duration;
 
 use rcgen::{CertificateParams, KeyPair};
-use test_support::{BackgroundProcess, TestServer, eventually, free_port};
+use test_support::{BackgroundProcess, Ran, TestServer, eventually, free_port};
 
 /// Waits until a check fails, and returns the output of `auberge cluster status`.
 pub async fn failing(server: &TestServer, check: &str) -> String {
@@ -100,4 +100,34 @@ async fn a_wrong_certificate_never_replaces_a_working_one() {
     write("key.pem", &key);
     eventually("the refusal", || async { server.log().contains("expired on").then_some(()) }).await;
     assert!(connect(port).await.0 == new);
+}
+
+#[tokio::test]
+async fn commands_reach_their_own_server_while_its_certificate_has_expired() {
+    let (dir, port) = (tempfile::tempdir().unwrap(), free_port());
+    let (_, pem, key) = certificate(-2);
+    fs::write(dir.path().join("certificate.pem"), &pem).unwrap();
+    fs::write(dir.path().join("key.pem"), key).unwrap();
+    let mut server = serve_with_tls(dir.path(), port);
+    server.wait_for_log("Auberge is ready").await.unwrap();
+    let run = |arguments: &[&str]| {
+        Ran::of(Command::new(env!("CARGO_BIN_EXE_auberge")).args(arguments).current_dir(dir.path()))
+    };
+    run(&["backup", "create", "inn.backup"]).done();
+    assert!(run(&["cluster", "status"]).status().contains("expired on"));
+    let doctor = run(&["doctor"]);
+    assert!(
+        doctor.out.contains("expired on") && !doctor.err.contains("without the server"),
+        "{}",
+        doctor.err
+    );
+
+    // A copy of the file says nothing about where its server is.
+    fs::copy(dir.path().join("auberge-data/admin.json"), dir.path().join("admin.json")).unwrap();
+    run(&["cluster", "status", "--admin", "admin.json"]).refused();
+
+    server.kill();
+    fs::write(dir.path().join("auberge-data/site.pem"), pem).unwrap();
+    let doctor = run(&["doctor"]).out;
+    assert!(doctor.contains("FAILED  certificate") && !doctor.contains("auberge.example"), "{doctor}");
 }

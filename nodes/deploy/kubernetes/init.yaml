@@ -23,7 +23,7 @@ spec:
           command: [/bin/sh, -ec]
           args:
             - |
-              auberge health && exit
+              auberge health --ready && exit
               install --mode=0400 /run/secrets/auberge-0/cluster.key /tmp/
               auberge cluster init --cluster-key /tmp/cluster.key --url "$AUBERGE_URL"
           env:

@@ -1,0 +1,38 @@
+//! The check of the groups.
+
+use std::collections::BTreeMap;
+use std::path::Path;
+
+use replica::Node;
+
+use super::{Outcome, failed, ok, warning};
+use crate::data_dir::{DataDir, groups_of};
+use crate::rollback::DAMAGED;
+
+/// The groups that are stopped or damaged, as a running node sees them.
+pub(super) fn of_node(node: &Node, data: &DataDir) -> BTreeMap<String, String> {
+    let metadata = data.metadata();
+    let directory = metadata.node.map(|_| directory::GROUP.to_owned());
+    let stopped =
+        groups_of(&metadata.shards).into_iter().chain(directory).filter(|group| !node.has_leader(group));
+    let damaged = node.damaged_groups().into_iter().map(|group| (group, "is damaged".to_owned()));
+    stopped.map(|group| (group, "has no leader".to_owned())).chain(damaged).collect()
+}
+
+pub(super) fn examine(bad_groups: &BTreeMap<String, String>, data: &Path) -> Outcome {
+    let kept = data.join(DAMAGED);
+    if !bad_groups.is_empty() {
+        let findings: Vec<_> = bad_groups.iter().map(|(group, why)| format!("{group} {why}")).collect();
+        failed(
+            findings.join("; "),
+            "while the server runs, `auberge cluster status` has the remedy, and what it would lose",
+        )
+    } else if kept.read_dir().is_ok_and(|mut stores| stores.next().is_some()) {
+        warning(
+            format!("a group was set back to its backup, and its old store is in {}", kept.display()),
+            "check the disk, then delete that folder: erasures do not reach it",
+        )
+    } else {
+        ok("none is stopped or damaged")
+    }
+}
