@@ -10,6 +10,7 @@ mod erasure;
 pub mod health;
 mod ledger;
 mod load;
+mod one_group;
 mod shards;
 mod shared_bank;
 mod shipping;
