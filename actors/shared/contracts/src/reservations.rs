@@ -137,7 +137,7 @@ pub use room::{
     ROOM_NUMBER_CHARS_MAX, RemoveRoom, Room, RoomStatus, SetCondition, Signature, UpdateRoom,
 };
 pub use schedule::{PaymentSchedule, ScheduledCharge};
-pub use settings::{Configure, Settings};
+pub use settings::{Configure, Reindex, Settings};
 pub use sign_in::{CheckSignIn, RefundingAction, SignInStatus};
 pub use state::{CancelledBy, Settlement, State, Status};
 pub use stay::{Night, Stay, continued_stays};
@@ -238,6 +238,7 @@ protocol::contract! {
         ResumeCharges,
         ChargePostponed,
         ReconcileMark,
+        Reindex,
     }
 
     /// The replies to commands.

@@ -20,7 +20,6 @@ use store::{Fault, LocalVolume};
 
 use super::stored::{Lifecycle, StoredReplica, StoredReplicas};
 use super::{HostError, Node};
-use crate::health::RESTORE_ADVICE;
 
 /// Rows of a state that are verified at a time.
 const STATE_ROWS: usize = 128;
@@ -41,6 +40,16 @@ pub fn give_up_log(data: &Path, log: &Path) -> Result<PathBuf, Fault> {
         .set_log_lost()
         .map_err(|error| Fault::Io(error.to_string()))?;
     store::set_log_aside(&LocalVolume, log)
+}
+
+/// Marks one replica of a stopped node as having lost its log. It stays closed until the group is recovered from it, or it is replaced.
+///
+/// # Errors
+/// When `replicas.json` cannot be read or written.
+pub fn give_up_replica(data: &Path, group: &str) -> std::io::Result<()> {
+    let replicas = StoredReplicas::new(Arc::new(LocalVolume), data);
+    let lost = replicas.get(group)?.map(|stored| StoredReplica { lifecycle: Lifecycle::LogLost, ..stored });
+    replicas.set(group, lost)
 }
 
 /// The groups of which a stopped node of a cluster has a replica in use.
@@ -148,7 +157,7 @@ async fn verify_state(node: &Weak<Node>, group: &str) -> bool {
             Ok(Ok(_)) => return true,
             Ok(Err(fault)) => {
                 if let Some(node) = node.upgrade() {
-                    let advice = node.cluster.get().is_none().then_some(RESTORE_ADVICE);
+                    let advice = node.cluster.get().is_none().then_some("see `auberge cluster status`");
                     tracing::error!(group, %fault, advice, "the state of a replica is damaged");
                     node.changes.notify();
                 }

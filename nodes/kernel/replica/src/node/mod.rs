@@ -45,7 +45,7 @@ use crate::outbox::CrashFiles;
 use crate::pins::Pins;
 use crate::supervision::ReplicaHandle;
 use crate::supervision::activation::ActiveServices;
-pub use integrity::{active_groups, give_up_log};
+pub use integrity::{active_groups, give_up_log, give_up_replica};
 use launch::LaunchOptions;
 pub use launch::Launcher;
 use stored::StoredReplicas;
@@ -341,7 +341,7 @@ impl Node {
     }
 
     /// The status of each replica, with the costly parts as measured last.
-    fn known_status(&self) -> Vec<ReplicaStatus> {
+    pub(crate) fn known_status(&self) -> Vec<ReplicaStatus> {
         let mut all: Vec<ReplicaStatus> = self.handles().values().map(|handle| handle.status()).collect();
         all.extend(self.failed().iter().map(|(group, failed)| ReplicaStatus {
             group: group.clone(),
